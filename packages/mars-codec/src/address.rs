@@ -75,25 +75,25 @@ fn characters(values: &[u8]) -> impl Iterator<Item = char> {
     values.iter().filter_map(|value| CHARSET.get(usize::from(*value))).map(|byte| char::from(*byte))
 }
 
-/// Converts groups of `from` bits to groups of `to` bits. `None` if the bits left over are not zero padding.
-fn regroup(data: &[u8], from: u32, to: u32, pad: bool) -> Option<Vec<u8>> {
+/// Converts groups of `FROM` bits to groups of `TO` bits. `None` if the bits left over are not zero padding.
+fn regroup<const FROM: u32, const TO: u32>(data: &[u8], pad: bool) -> Option<Vec<u8>> {
     let (mut buffer, mut bits) = (0_u32, 0_u32);
-    let mask = (1_u32 << to) - 1;
+    let mask = (1_u32 << TO) - 1;
     let mut groups = Vec::with_capacity(data.len() * 2);
     for value in data {
-        buffer = (buffer << from) | u32::from(*value);
-        bits += from;
-        while bits >= to {
-            bits -= to;
+        buffer = (buffer << FROM) | u32::from(*value);
+        bits += FROM;
+        while bits >= TO {
+            bits -= TO;
             groups.push(u8::try_from((buffer >> bits) & mask).ok()?);
         }
         buffer &= (1 << bits) - 1;
     }
     if pad {
         if bits > 0 {
-            groups.push(u8::try_from((buffer << (to - bits)) & mask).ok()?);
+            groups.push(u8::try_from((buffer << (TO - bits)) & mask).ok()?);
         }
-    } else if bits >= from || buffer != 0 {
+    } else if bits >= FROM || buffer != 0 {
         return None;
     }
     Some(groups)
@@ -104,7 +104,7 @@ pub fn encode(prefix: &str, bytes: &[u8]) -> String {
     if bytes.is_empty() {
         return String::new();
     }
-    let values = regroup(bytes, 8, 5, true).unwrap_or_default();
+    let values = regroup::<8, 5>(bytes, true).unwrap_or_default();
     let mut text = String::with_capacity(prefix.len() + 1 + values.len() + CHECKSUM);
     text.push_str(prefix);
     text.push('1');
@@ -146,7 +146,7 @@ fn decode_any(text: &str) -> Result<(String, Vec<u8>), String> {
         let [expected, sum] = [&expected[..], sum].map(|values| characters(values).collect::<String>());
         return Err(format!("invalid checksum (expected {expected} got {sum})"));
     }
-    let bytes = regroup(payload, 5, 8, false).ok_or("invalid incomplete group")?;
+    let bytes = regroup::<5, 8>(payload, false).ok_or("invalid incomplete group")?;
     Ok((prefix.to_owned(), bytes))
 }
 

@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 use cosmos_sdk_proto::cosmos::base::v1beta1::Coin as ProtoCoin;
 pub use cosmwasm_std_vm::Uint256;
-use cosmwasm_std_vm::Uint512;
+use cosmwasm_std_vm::{Uint128, Uint512};
 
 use crate::gotext;
 
@@ -35,8 +35,13 @@ impl Coin {
 
 impl fmt::Display for Coin {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}{}", self.amount, self.denom)
+        write!(f, "{}{}", digits(self.amount), self.denom)
     }
+}
+
+/// An amount in decimal digits. Nearly all fit into 128 bits, which are much faster to print.
+pub fn digits(amount: Uint256) -> String {
+    Uint128::try_from(amount).map_or_else(|_| amount.to_string(), |small| small.u128().to_string())
 }
 
 /// Coins as the SDK prints them: `1a,2b`, or an empty string.
@@ -47,7 +52,8 @@ pub fn text(coins: &[Coin]) -> String {
 /// Protobuf coins as the SDK prints them, valid or not.
 pub fn proto_text(coins: &[ProtoCoin]) -> String {
     let amount = |text: &str| match integer(text) {
-        Ok((negative, amount)) => format!("{}{amount}", if negative { "-" } else { "" }),
+        Ok((false, amount)) => digits(amount),
+        Ok((true, amount)) => format!("-{amount}"),
         Err(_) => text.to_owned(),
     };
     coins.iter().map(|coin| amount(&coin.amount) + &coin.denom).collect::<Vec<_>>().join(",")

@@ -249,6 +249,7 @@ impl Scanner<'_> {
     fn text(&mut self) -> Result<(), Fault> {
         self.at += 1;
         loop {
+            self.skip_plain_text();
             match self.step(|byte| byte >= 0x20, "in string literal")? {
                 b'"' => return Ok(()),
                 b'\\' => {
@@ -265,6 +266,17 @@ impl Scanner<'_> {
                 _ => {}
             }
         }
+    }
+
+    /// Skips chunks of a string in which no byte needs attention. Without an early exit, the compiler compares a
+    /// whole chunk at once.
+    fn skip_plain_text(&mut self) {
+        const CHUNK: usize = 16;
+        let is_plain = |byte: &u8| (*byte >= 0x20) & (*byte != b'"') & (*byte != b'\\');
+        let (chunks, _) = self.bytes.get(self.at..).unwrap_or_default().as_chunks::<CHUNK>();
+        let plain =
+            chunks.iter().take_while(|chunk| chunk.iter().fold(true, |all, byte| all & is_plain(byte)));
+        self.at += plain.count() * CHUNK;
     }
 
     fn digits(&mut self) {
@@ -483,7 +495,7 @@ pub fn base64(text: &str) -> Result<Vec<u8>, String> {
 /// # Errors
 /// The error of `encoding/base64`.
 pub fn base64_of(text: &str, alphabet: &Alphabet) -> Result<Vec<u8>, String> {
-    let text: String = text.chars().filter(|c| !matches!(c, '\r' | '\n')).collect();
+    let text: String = text.split('\n').flat_map(|line| line.split('\r')).collect();
     let config = GeneralPurposeConfig::new().with_decode_allow_trailing_bits(true);
     GeneralPurpose::new(alphabet, config).decode(&text).map_err(|error| {
         let at = match error {
@@ -509,6 +521,16 @@ pub fn is_print(character: char) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn special_characters_are_found_anywhere_in_a_long_string() {
+        for before in 0..50 {
+            let is_valid = |special: &str| {
+                check(format!("\"{}{special}{}\"", "a".repeat(before), "é".repeat(20)).as_bytes()).is_ok()
+            };
+            assert_eq!(["", "\\\"", "\"", "\x1f", "\\x"].map(is_valid), [true, true, false, false, false]);
+        }
+    }
 
     #[test]
     fn syntax_errors_match_go() {

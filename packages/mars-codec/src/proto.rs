@@ -98,5 +98,5 @@ pub fn any<M: Message + Name>(message: &M) -> Any {
 
 /// The type URL of `M`.
 pub fn type_url<M: Name>() -> String {
-    format!("/{}", M::full_name())
+    ["/", &M::full_name()].concat()
 }

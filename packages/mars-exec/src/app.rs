@@ -371,7 +371,7 @@ impl App {
             return TxResult::failed(&error, (gas_wanted, gas.consumed()), Vec::new());
         }
         ctx.absorb(&ante.ctx);
-        let ante_events = ante.ctx.events.take();
+        let mut events = if ctx.mode == Mode::Check { Vec::new() } else { ante.ctx.events.take() };
         let run = ante.ctx.fork();
         let result =
             if ctx.mode == Mode::Check { Ok((Vec::new(), Vec::new())) } else { self.run_msgs(&run, &tx) };
@@ -383,9 +383,9 @@ impl App {
             }
         };
         match result {
-            Ok((data, events)) => {
+            Ok((data, message_events)) => {
                 ctx.absorb(&run);
-                let events = if ctx.mode == Mode::Check { events } else { [ante_events, events].concat() };
+                events.extend(message_events);
                 TxResult {
                     code: 0,
                     codespace: String::new(),
@@ -404,7 +404,7 @@ impl App {
                     )),
                     other => other,
                 };
-                TxResult::failed(&error, (gas_wanted, gas.consumed()), ante_events)
+                TxResult::failed(&error, (gas_wanted, gas.consumed()), events)
             }
         }
     }

@@ -113,7 +113,7 @@ fn set_balance(ctx: &Ctx, address: &[u8], denom: &str, amount: Uint256) -> Resul
         return kv.delete(&balance);
     }
     kv.set(&holder, &[])?;
-    kv.set(&balance, amount.to_string().as_bytes())
+    kv.set(&balance, coin::digits(amount).as_bytes())
 }
 
 fn set_supply(ctx: &Ctx, denom: &str, amount: Uint256) -> Result<()> {
@@ -121,7 +121,7 @@ fn set_supply(ctx: &Ctx, denom: &str, amount: Uint256) -> Result<()> {
     if amount.is_zero() {
         return kv.delete(&key(SUPPLY, denom));
     }
-    kv.set(&key(SUPPLY, denom), amount.to_string().as_bytes())
+    kv.set(&key(SUPPLY, denom), coin::digits(amount).as_bytes())
 }
 
 fn overflow(error: impl std::fmt::Display) -> Error {

@@ -16,10 +16,10 @@ use crate::{address, coin};
 /// The maximum gas limit of a transaction.
 pub const MAX_GAS_WANTED: u64 = (1 << 63) - 1;
 
-/// The number of cached transactions. It covers those between submission and inclusion in a block.
-const MAX_CACHED: usize = 1_000;
+/// The number of cached transactions. It covers a full mempool, so that a block need not decode them again.
+const MAX_CACHED: usize = 5_000;
 /// Maximum size in bytes of a cached transaction. Larger ones are rare and would take much memory.
-const MAX_CACHED_BYTES: usize = 16_384;
+const MAX_CACHED_BYTES: usize = 4_096;
 
 /// Recently decoded transactions by hash. Decoding depends only on the bytes, so all chains of a process
 /// share the cache.

@@ -1,7 +1,7 @@
 //! Rejects transactions with unknown fields, as the SDK does: signers must not sign anything that the chain
 //! ignores.
 
-use std::collections::HashMap;
+use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock, PoisonError, RwLock};
 
 use prost::Message;
@@ -136,7 +136,7 @@ fn wire_name(wire: u64) -> String {
 struct Schema {
     name: String,
     go_name: String,
-    fields: HashMap<u32, Field>,
+    fields: BTreeMap<u32, Field>,
 }
 
 struct Field {
@@ -179,7 +179,7 @@ enum Contents {
 
 impl Schema {
     fn of(kind: &MessageDescriptor) -> Result<Arc<Self>> {
-        static KNOWN: OnceLock<RwLock<HashMap<String, Arc<Schema>>>> = OnceLock::new();
+        static KNOWN: OnceLock<RwLock<BTreeMap<String, Arc<Schema>>>> = OnceLock::new();
         let known = KNOWN.get_or_init(RwLock::default);
         let found = known.read().unwrap_or_else(PoisonError::into_inner).get(kind.full_name()).cloned();
         if let Some(schema) = found {

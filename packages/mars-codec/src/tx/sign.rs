@@ -8,6 +8,7 @@ use prost::Message;
 use ripemd::Ripemd160;
 use sha2::{Digest, Sha256};
 
+use super::recent::Recent;
 use super::{Tx, amino, schema, verified};
 use crate::error::{Error, Result};
 use crate::proto::cosmos::crypto::multisig::LegacyAminoPubKey;
@@ -157,8 +158,7 @@ impl PubKey {
         if verified::contains(&triple) {
             return true;
         }
-        let (Ok(key), Ok(signature)) = (PublicKey::from_slice(key), Signature::from_compact(signature))
-        else {
+        let (Some(key), Ok(signature)) = (decompress(key), Signature::from_compact(signature)) else {
             return false;
         };
         let digest = ::secp256k1::Message::from_digest(Sha256::digest(message).into());
@@ -196,6 +196,17 @@ impl PubKey {
             }
         }
     }
+}
+
+/// Finds the point of a secp256k1 key. It takes a tenth of a verification, and accounts sign more than once.
+fn decompress(key: &[u8]) -> Option<PublicKey> {
+    static POINTS: LazyLock<Recent<Vec<u8>, PublicKey>> = LazyLock::new(|| Recent::new(1_000));
+    let key = key.to_vec();
+    POINTS.get(&key).or_else(|| {
+        let point = PublicKey::from_slice(&key).ok()?;
+        POINTS.insert(key, point);
+        Some(point)
+    })
 }
 
 fn verifies_ed25519(key: &[u8], message: &[u8], signature: &[u8]) -> bool {

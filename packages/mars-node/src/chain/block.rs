@@ -191,7 +191,7 @@ impl Validator {
         let chunks: Vec<&[u8]> = bytes.chunks(PART_BYTES).collect();
         let total = u32::try_from(chunks.len()).map_err(failed)?;
         let part_set_header = parts::Header::new(total, merkle(&chunks)).map_err(failed)?;
-        let id = block::Id { hash: header.hash(), part_set_header };
+        let id = block::Id { hash: header.hash_with::<MerkleHasher>(), part_set_header };
         let commit = self.commit(&header, id)?;
         Ok(Block {
             header,

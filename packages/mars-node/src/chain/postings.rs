@@ -17,6 +17,9 @@ use crate::chain::block::Block;
 /// A height and a transaction index, or [`OF_BLOCK`] for the block itself.
 pub type Place = (u64, u32);
 
+/// Separates key and value. No text contains this byte.
+const EQUALS: &[u8] = &[0xff];
+
 /// A term that can be looked up.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Term(pub(super) u64);
@@ -29,7 +32,7 @@ impl Term {
 
     /// An attribute with this composite key has this value.
     pub fn equal(key: &str, value: &str) -> Self {
-        Self::of(&[key.as_bytes(), &[0xff], value.as_bytes()])
+        Self::of(&[key.as_bytes(), EQUALS, value.as_bytes()])
     }
 
     /// The transaction with this hash.
@@ -44,8 +47,13 @@ impl Term {
 
     /// The hashes are stored on disk, so they must be the same in every build.
     fn of(parts: &[&[u8]]) -> Self {
-        let mut hasher = FnvHasher::default();
-        parts.iter().for_each(|part| hasher.write(part));
+        parts.iter().fold(Self(FnvHasher::default().finish()), |term, part| term.followed_by(part))
+    }
+
+    /// Continues the hash, so that a prefix of several terms is hashed once.
+    fn followed_by(self, bytes: &[u8]) -> Self {
+        let mut hasher = FnvHasher::with_key(self.0);
+        hasher.write(bytes);
         Self(hasher.finish())
     }
 }
@@ -58,16 +66,17 @@ pub const OF_BLOCK: u32 = u32::MAX;
 
 /// Passes all terms of `events` to `note`, possibly several times.
 fn terms(events: &[Event], mut note: impl FnMut(Term)) {
-    let mut key = String::new();
     for event in events.iter().filter(|event| !event.kind.is_empty()) {
+        let kind = Term::of(&[event.kind.as_bytes(), b"."]);
         for attribute in event.attributes.iter().filter(|attribute| !attribute.key.is_empty()) {
-            key.clear();
-            key.extend([event.kind.as_str(), ".", attribute.key.as_str()]);
-            note(Term::key(&key));
-            note(Term::equal(&key, &attribute.value));
+            let key = kind.followed_by(attribute.key.as_bytes());
+            note(key);
+            let mut term = key.followed_by(EQUALS);
             // A search for `x` finds `x/y`.
-            for (slash, _) in attribute.value.match_indices('/') {
-                note(Term::equal(&key, attribute.value.get(..slash).unwrap_or_default()));
+            for part in attribute.value.split('/') {
+                term = term.followed_by(part.as_bytes());
+                note(term);
+                term = term.followed_by(b"/");
             }
         }
     }

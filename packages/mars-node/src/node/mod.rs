@@ -6,10 +6,11 @@
 
 pub mod dev;
 mod log;
+mod mempool;
 pub mod metrics;
 mod worker;
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -28,6 +29,7 @@ use crate::chain::clock::Clock;
 use crate::chain::{Chain, ChainError, Included, Reader};
 use crate::node::dev::{Closed, DebugLog};
 use crate::node::metrics::Metrics;
+use mempool::Mempool;
 use worker::Command;
 
 pub use crate::chain::clock::{ClockSource, MAX_TIME};
@@ -173,7 +175,7 @@ impl Node {
             metrics: metrics.clone(),
             by_clock: by_clock.clone(),
             blocks: blocks.clone(),
-            pending: VecDeque::new(),
+            pending: Mempool::default(),
             clock: Clock::new(settings.clock),
             snapshots: BTreeMap::new(),
             last_wall_time: None,

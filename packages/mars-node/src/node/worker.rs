@@ -1,6 +1,6 @@
 //! The thread that produces blocks.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{self, RecvTimeoutError};
@@ -13,6 +13,7 @@ use mars_exec::context::Ctx;
 use tokio::sync::{broadcast, oneshot, watch};
 
 use super::log::log_block;
+use super::mempool::Mempool;
 use super::{Broadcast, Mining, NodeError, Settings};
 use crate::chain::block::Block;
 use crate::chain::clock::{Clock, ClockSource, MAX_TIME, nanos, system_time};
@@ -55,7 +56,7 @@ fn report_halt(halt: &watch::Sender<Option<ChainError>>, error: ChainError) {
 #[derive(Clone)]
 pub(crate) struct NodeSnapshot {
     chain: Snapshot,
-    pending: VecDeque<([u8; 32], Vec<u8>)>,
+    pending: Mempool,
     clock: Clock,
 }
 
@@ -65,7 +66,7 @@ pub(crate) struct Worker {
     pub(super) metrics: Arc<Metrics>,
     pub(super) by_clock: Arc<AtomicBool>,
     pub(super) blocks: broadcast::Sender<Arc<Block>>,
-    pub pending: VecDeque<([u8; 32], Vec<u8>)>,
+    pub pending: Mempool,
     pub(super) clock: Clock,
     pub snapshots: BTreeMap<u64, NodeSnapshot>,
     /// The computer's time when this process produced the latest block, in nanoseconds since 1970.
@@ -93,30 +94,20 @@ impl Worker {
             if let Err(error) = self.chain.require_running() {
                 report_halt(&self.halt, error);
             }
-            let command = match self.settings.mining {
+            let mut next = match self.settings.mining {
                 Mining::Interval(interval) => {
-                    let wait = interval.saturating_sub(last.elapsed());
-                    match inbox.recv_timeout(wait) {
-                        Ok(command) => command,
-                        Err(RecvTimeoutError::Timeout) => {
-                            // The next interval tries again.
-                            if let Err(error) = self.mine_pending() {
-                                tracing::error!(%error, "cannot produce a block");
-                            }
-                            self.commit();
-                            last = Instant::now();
-                            continue;
-                        }
+                    match inbox.recv_timeout(interval.saturating_sub(last.elapsed())) {
+                        Ok(command) => Some(command),
+                        Err(RecvTimeoutError::Timeout) => None,
                         Err(RecvTimeoutError::Disconnected) => return,
                     }
                 }
                 Mining::Auto | Mining::Manual => match inbox.recv() {
-                    Ok(command) => command,
+                    Ok(command) => Some(command),
                     Err(_) => return,
                 },
             };
             let began = Instant::now();
-            let mut next = Some(command);
             while let Some(command) = next {
                 if matches!(command, Command::Stop) {
                     // Senders receive the error. The caller of `stop` does not need it.
@@ -127,6 +118,16 @@ impl Worker {
                 next =
                     if began.elapsed() < self.settings.group_commit { inbox.try_recv().ok() } else { None };
             }
+            // A block that is due does not wait for an empty inbox, which may never come.
+            if matches!(self.settings.mining, Mining::Interval(interval) if last.elapsed() >= interval) {
+                // The interval includes the time for the block, during which other threads verify the
+                // signatures for the next one.
+                last = Instant::now();
+                // The next interval tries again.
+                if let Err(error) = self.mine_pending() {
+                    tracing::error!(%error, "cannot produce a block");
+                }
+            }
             self.commit();
         }
     }
@@ -134,8 +135,7 @@ impl Worker {
     /// Stores the new blocks in the background. When they are stored, they are published, and waiting callers
     /// get their response.
     fn commit(&mut self) {
-        let waiting = self.pending.iter().map(|(_, tx)| tx.len());
-        self.metrics.mempool(self.pending.len(), waiting.sum());
+        self.metrics.mempool(self.pending.len(), self.pending.bytes());
         if self.made.is_empty() {
             return;
         }
@@ -195,18 +195,15 @@ impl Worker {
                 self.recheck();
                 let _ = reply.send(outcome);
             }
-            Command::Pending { reply } => {
-                drop(reply.send(self.pending.iter().map(|(_, bytes)| bytes.clone()).collect()));
-            }
+            Command::Pending { reply } => drop(reply.send(self.pending.to_vec())),
             Command::Stored { reply } => {
                 let _ = self.chain.commit_in_background(move |_| {
                     let _ = reply.send(());
                 });
             }
             Command::Drop { hash, reply } => {
-                let before = self.pending.len();
-                self.pending.retain(|(pending, _)| *pending != hash);
-                let found = self.pending.len() != before;
+                let found = self.pending.contains(&hash);
+                self.pending.retain(|pending, _| *pending != hash);
                 self.recheck();
                 let _ = reply.send(found);
             }
@@ -239,8 +236,7 @@ impl Worker {
         }
         // CometBFT remembers accepted transactions until they fail in a block.
         let succeeded = |tx: Included| tx.result().is_some_and(TxResult::is_ok);
-        let known = self.pending.iter().any(|(pending, _)| *pending == hash);
-        if known || self.chain.uncommitted().recent_tx(&hash).is_some_and(succeeded) {
+        if self.pending.contains(&hash) || self.chain.uncommitted().recent_tx(&hash).is_some_and(succeeded) {
             return reject(sdk::TX_IN_MEMPOOL, "tx already exists in cache".to_owned());
         }
         if self.pending.len() >= self.settings.mempool {
@@ -252,7 +248,7 @@ impl Worker {
         let check = self.chain.check_tx(&bytes);
         let mut included = None;
         if check.is_ok() {
-            self.pending.push_back((hash, bytes));
+            self.pending.push(hash, bytes);
             if self.settings.mining == Mining::Auto {
                 self.mine_pending()?;
                 included = self.chain.uncommitted().recent_tx(&hash);
@@ -282,18 +278,8 @@ impl Worker {
 
     fn mine_pending(&mut self) -> Result<Arc<Block>, NodeError> {
         let max_bytes = usize::try_from(mars_exec::genesis::MAX_BYTES).unwrap_or(usize::MAX) / 2;
-        let mut bytes = 0_usize;
-        let mut count = 0;
-        for (_, tx) in &self.pending {
-            bytes = bytes.saturating_add(tx.len());
-            if bytes > max_bytes && count > 0 {
-                break;
-            }
-            count += 1;
-        }
-        let txs: Vec<Vec<u8>> = self.pending.iter().take(count).map(|(_, tx)| tx.clone()).collect();
-        let block = self.mine(txs)?;
-        self.pending.drain(..count);
+        let block = self.mine(self.pending.oldest(max_bytes))?;
+        self.pending.remove_oldest(block.txs.len());
         if !self.pending.is_empty() {
             self.recheck();
         }
@@ -343,7 +329,7 @@ impl Worker {
     pub(crate) fn recheck(&mut self) {
         self.chain.clear_checks();
         let chain = &self.chain;
-        self.pending.retain(|(_, bytes)| chain.check_tx(bytes).is_ok());
+        self.pending.retain(|_, bytes| chain.check_tx(bytes).is_ok());
     }
 
     fn shift(&mut self, by: Duration) -> Result<(), NodeError> {

@@ -166,6 +166,25 @@ fn manual_mining_stops_the_interval() {
 }
 
 #[test]
+fn blocks_are_produced_while_requests_keep_arriving() {
+    let interval = Duration::from_millis(20);
+    let Running { node, .. } = &start(Mining::Interval(interval));
+    let (seen, heights) = std::sync::mpsc::channel();
+    // All are queued at once, and each takes a whole interval.
+    let requests = (0..10).map(|_| {
+        let seen = seen.clone();
+        node.edit(move |ctx| {
+            std::thread::sleep(interval);
+            seen.send(ctx.block.height).unwrap();
+            Ok(())
+        })
+    });
+    wait(futures_util::future::try_join_all(requests)).unwrap();
+    let heights: Vec<u64> = heights.try_iter().collect();
+    assert!(heights.len() == 10 && heights.is_sorted_by(|one, next| one < next), "{heights:?}");
+}
+
+#[test]
 fn invalid_transactions_are_rejected() {
     let Running { node, .. } = &start(Mining::Auto);
     let Broadcast { check, included, .. } = node.broadcast_blocking(b"nonsense".to_vec()).unwrap();

@@ -4,6 +4,7 @@
 use std::convert::Infallible;
 use std::future::Future;
 use std::io::{self, Cursor};
+use std::pin::{Pin, pin};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -87,57 +88,67 @@ pub async fn serve(listener: TcpListener, router: Router, limits: Limits, stop: 
             continue;
         };
         let (router, permit) = (TowerToHyperService::new(router.clone()), Arc::new(permit));
-        let answer = service_fn(move |request| answer(&router, permit.clone(), request));
-        let stop = stop.clone();
-        // Errors of connections are ignored, because only the client is affected.
+        let connection =
+            Connection { stream, router, permit, read_timeout: limits.read_timeout, stop: stop.clone() };
         match limits.protocol {
-            Protocol::Http1 => {
-                let (read, write) = stream.into_split();
-                let stream = tokio::io::join(Escaped::new(read), write);
-                let connection = http1::Builder::new()
-                    .timer(TokioTimer::new())
-                    .header_read_timeout(limits.read_timeout)
-                    .serve_connection(TokioIo::new(stream), answer)
-                    .with_upgrades();
-                tasks.spawn(async move {
-                    let mut connection = std::pin::pin!(connection);
-                    tokio::select! {
-                        _ = connection.as_mut() => {}
-                        () = stop.cancelled() => {
-                            connection.as_mut().graceful_shutdown();
-                            let _ = tokio::time::timeout(SHUTDOWN_TIMEOUT, connection).await;
-                        }
-                    }
-                });
-            }
-            Protocol::Http2 { streams } => {
-                tasks.spawn(async move {
-                    // HTTP/2 itself has no timeout for the preface.
-                    let started = tokio::select! {
-                        started = tokio::time::timeout(limits.read_timeout, preface(stream)) => started,
-                        () = stop.cancelled() => return,
-                    };
-                    let Ok(Ok(stream)) = started else { return };
-                    let connection = http2::Builder::new(TokioExecutor::new())
-                        .timer(TokioTimer::new())
-                        .keep_alive_interval(KEEPALIVE)
-                        .max_concurrent_streams(streams)
-                        .serve_connection(TokioIo::new(stream), answer);
-                    let mut connection = std::pin::pin!(connection);
-                    tokio::select! {
-                        _ = connection.as_mut() => {}
-                        () = stop.cancelled() => {
-                            connection.as_mut().graceful_shutdown();
-                            let _ = tokio::time::timeout(SHUTDOWN_TIMEOUT, connection).await;
-                        }
-                    }
-                });
-            }
+            Protocol::Http1 => connection.spawn_http1(&tasks),
+            Protocol::Http2 { streams } => drop(tasks.spawn(connection.serve_http2(streams))),
         }
     }
     drop(listener);
     tasks.close();
     tasks.wait().await;
+}
+
+/// An accepted connection. Its errors are ignored, because only the client is affected.
+struct Connection {
+    stream: TcpStream,
+    router: TowerToHyperService<Router>,
+    permit: Permit,
+    read_timeout: Duration,
+    stop: CancellationToken,
+}
+
+impl Connection {
+    /// Not `async`, because such a function is compiled into the crate that runs it, and `marsd` is not optimised.
+    fn spawn_http1(self, tasks: &TaskTracker) {
+        let Self { stream, router, permit, read_timeout, stop } = self;
+        let answer = service_fn(move |request| answer(&router, permit.clone(), request));
+        let (read, write) = stream.into_split();
+        let stream = tokio::io::join(Escaped::new(read), write);
+        let connection = http1::Builder::new()
+            .timer(TokioTimer::new())
+            .header_read_timeout(read_timeout)
+            .serve_connection(TokioIo::new(stream), answer)
+            .with_upgrades();
+        tasks.spawn(run_until(stop, connection, |connection| connection.graceful_shutdown()));
+    }
+
+    async fn serve_http2(self, streams: u32) {
+        let Self { stream, router, permit, read_timeout, stop } = self;
+        let answer = service_fn(move |request| answer(&router, permit.clone(), request));
+        // HTTP/2 itself has no timeout for the preface.
+        let started = tokio::select! {
+            started = tokio::time::timeout(read_timeout, preface(stream)) => started,
+            () = stop.cancelled() => return,
+        };
+        let Ok(Ok(stream)) = started else { return };
+        let connection = http2::Builder::new(TokioExecutor::new())
+            .timer(TokioTimer::new())
+            .keep_alive_interval(KEEPALIVE)
+            .max_concurrent_streams(streams)
+            .serve_connection(TokioIo::new(stream), answer);
+        run_until(stop, connection, |connection| connection.graceful_shutdown()).await;
+    }
+}
+
+/// Runs `connection` until it closes. After `stop`, it is shut down and may finish its current requests.
+async fn run_until<C: Future>(stop: CancellationToken, connection: C, shut_down: fn(Pin<&mut C>)) {
+    let mut connection = pin!(connection);
+    if stop.run_until_cancelled(connection.as_mut()).await.is_none() {
+        shut_down(connection.as_mut());
+        let _ = tokio::time::timeout(SHUTDOWN_TIMEOUT, connection).await;
+    }
 }
 
 fn answer(

@@ -425,7 +425,8 @@ impl ArchiveWriter {
             }
             None => next,
         };
-        self.gathered.sort_unstable();
+        // Merges the runs of the blocks, which are already sorted.
+        self.gathered.sort();
         self.gathered.dedup();
         for piece in self.gathered.chunks(PIECE) {
             let Some((term, (height, index))) = piece.first() else { continue };

@@ -10,7 +10,6 @@ use flate2::Compression;
 use flate2::read::GzDecoder;
 use flate2::write::GzEncoder;
 use imbl::OrdMap;
-use mars_codec::tx::Tx;
 use mars_exec::store::{Change, State};
 use mars_exec::wasm::keeper;
 use prost::Message;
@@ -77,7 +76,7 @@ impl Image {
             stored: worker.chain.stored(),
             reader: worker.chain.reader().freeze(),
             clock: worker.clock(),
-            pending: worker.pending.iter().map(|(_, bytes)| bytes.clone()).collect(),
+            pending: worker.pending.to_vec(),
         }
     }
 
@@ -200,7 +199,7 @@ impl Loaded {
     /// The dump is of another chain, or cannot be stored.
     pub(super) fn install(self, worker: &mut Worker) -> Result<(), DevError> {
         worker.chain.load(self.stored)?;
-        worker.pending = self.pending.into_iter().map(|bytes| (Tx::hash(&bytes), bytes)).collect();
+        worker.pending = self.pending.into_iter().collect();
         let clock = Clock::new(worker.settings.clock);
         worker.set_clock(Clock { ahead: self.ahead, next: self.next_time, ..clock });
         worker.recheck();

@@ -260,7 +260,7 @@ impl Controls {
     pub async fn reset(&self, genesis: Option<Genesis>) -> Result<()> {
         let restart = |worker: &mut Worker| -> Result<(), NodeError> {
             worker.chain.reset(genesis)?;
-            worker.pending.clear();
+            worker.pending = Default::default();
             worker.set_clock(Clock::new(worker.settings.clock));
             worker.mine(Vec::new())?;
             worker.commit_and_wait()
