@@ -1,10 +1,15 @@
 //! The published test accounts, listed in `scripts/accounts`.
 
+use mars_client::Error;
 use mars_client::keyring::{HdPath, Key, Words};
+use mars_client::network::Network;
+use mars_node::address::decode_with_any_prefix;
 
 use crate::failure::Failure;
 
 pub const PUBLISHED: &str = include_str!("../../../scripts/accounts");
+/// The chain that these accounts are made for.
+const LOCAL_CHAIN_ID: &str = "mars-local-1";
 
 /// An account with a published key.
 pub struct TestAccount {
@@ -30,9 +35,25 @@ pub fn all() -> impl Iterator<Item = TestAccount> {
 pub fn key(name: &str) -> Result<Key, Failure> {
     let account = all().find(|account| account.name == name);
     let account = account.ok_or_else(|| Failure::config(format!("test account {name} does not exist")))?;
-    let path = HdPath::cosmos(0, account.index).map_err(mars_client::Error::from)?;
-    let words = Words::parse(mnemonic()).map_err(mars_client::Error::from)?;
-    Ok(words.derive(&path).map_err(mars_client::Error::from)?)
+    let path = HdPath::cosmos(0, account.index).map_err(Error::from)?;
+    let words = Words::parse(mnemonic()).map_err(Error::from)?;
+    Ok(words.derive(&path).map_err(Error::from)?)
+}
+
+/// Refuses the account `name` if its key is published and the network is not one for tests.
+pub fn require_unpublished(network: &Network, name: &str, address: &str) -> Result<(), Error> {
+    let is_test =
+        network.chain_id == LOCAL_CHAIN_ID || network.mars.keyring_backend.as_deref() == Some("test");
+    // The same key has another prefix on each chain.
+    let bytes = |address: &str| decode_with_any_prefix(address).ok().map(|(_, bytes)| bytes);
+    if is_test || all().all(|account| bytes(account.address) != bytes(address)) {
+        return Ok(());
+    }
+    Err(Error::Config(format!(
+        "the key {name} is a published test account, so anyone can use it; if {} is a test chain, set \
+         mars.keyring_backend to \"test\" in its network file",
+        network.chain_id
+    )))
 }
 
 #[cfg(test)]
@@ -46,5 +67,23 @@ mod tests {
             assert_eq!(address.as_ref(), account.address, "{}", account.name);
         }
         assert_eq!(all().count(), 11);
+    }
+
+    #[test]
+    fn published_keys_are_refused_on_public_chains_with_any_prefix() {
+        let accepts = |chain_id: &str, backend: Option<&str>, key: &Key, prefix: &str| {
+            let mut network: Network =
+                serde_json::from_str(include_str!("../../../scripts/network.json")).unwrap();
+            (network.chain_id, network.mars.keyring_backend) = (chain_id.into(), backend.map(Into::into));
+            require_unpublished(&network, "key", key.public().address(prefix).unwrap().as_ref()).is_ok()
+        };
+        let (published, own) = (key("guardian").unwrap(), Key::from_hex(&"01".repeat(32)).unwrap());
+        for prefix in ["mars", "osmo"] {
+            assert!(!accepts("public-1", None, &published, prefix));
+            assert!(!accepts("public-1", Some("file"), &published, prefix));
+            assert!(accepts("public-1", None, &own, prefix));
+            assert!(accepts("staging-1", Some("test"), &published, prefix));
+            assert!(accepts("mars-local-1", None, &published, prefix));
+        }
     }
 }

@@ -13,7 +13,7 @@ use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::output::json_of;
 use crate::render::deploy::{Comparison, report_event, table};
-use crate::wasm_check;
+use crate::{test_accounts, wasm_check};
 
 /// Default file name of the proposal, next to the network file.
 const PROPOSAL: &str = "deployment-proposal.toml";
@@ -25,7 +25,7 @@ impl Deploy {
         let mut network = context.network()?.clone();
         let chain_id = context.checked_status(&chain).await?.chain_id;
         let accounts = |name: &str| match context.address(name) {
-            Ok(address) => Ok(address),
+            Ok(address) => test_accounts::require_unpublished(&network, name, &address).map(|()| address),
             Err(Failure::Client(error)) => Err(*error),
             Err(_) => Err(Error::Config(format!("{name:?} is not an account"))),
         };

@@ -59,16 +59,11 @@ async fn run(context: &Context, jobs: Jobs) -> Outcome {
 fn open(context: &Context, path: &Path) -> Result<Running, Failure> {
     let config = Config::load(path)?;
     let network = context.network()?.clone();
-    let is_test = network.mars.keyring_backend.as_deref() == Some("test");
     let mut keys = Keys::new();
     for name in config.keys() {
         let key = context.key(name)?;
         let address = key.public.address(context.prefix())?;
-        if !is_test && test_accounts::all().any(|account| account.address == address.to_string()) {
-            return Err(Failure::config(format!(
-                "the key {name} is a published test account, so anyone can use it"
-            )));
-        }
+        test_accounts::require_unpublished(&network, name, address.as_ref())?;
         keys.insert(name.into(), (context.open(&key)?, context.lock(&network.chain_id, &address)));
     }
     Ok(Running::new(config, network, &keys, Box::new(|text| say(text)))?)

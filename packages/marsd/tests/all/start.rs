@@ -50,7 +50,9 @@ impl Running {
         let mut line = String::new();
         BufReader::new(process.stdout.as_mut().unwrap()).read_line(&mut line).unwrap();
         let output: Value = serde_json::from_str(&line).unwrap();
-        assert_eq!(output["chain_id"], "mars-local-1");
+        if !arguments.contains(&"--genesis") {
+            assert_eq!(output["chain_id"], "mars-local-1");
+        }
         let rpc = output["rpc"].as_str().unwrap().to_string();
         Self { process, output, rpc }
     }
@@ -342,6 +344,29 @@ fn quiet_prints_only_the_main_value() {
     assert_eq!(home.result(&["query", "tx", hash, "--node", &chain.rpc])["txhash"], hash);
     let shown = home.exits(0, &["keys", "show", "minter", "-q"]);
     assert_eq!(text(&shown.get_output().stdout), format!("{MINTER}\n"));
+    chain.stop();
+}
+
+#[test]
+fn deployments_and_keepers_refuse_published_keys_on_a_public_chain() {
+    let home = Home::with_network();
+    let file = |name: &str| home.folder.path().join(name);
+    let public = |text: &str| text.replace("mars-local-1", "public-1");
+    let network = public(&fs::read_to_string(file("network.json")).unwrap());
+    fs::write(file("network.json"), network.replace(r#""test""#, r#""file""#)).unwrap();
+    fs::write(file("keeper.toml"), mars_keeper::config::EXAMPLE.replace(r#""keeper""#, r#""deployer""#))
+        .unwrap();
+    fs::write(file("genesis.json"), public(include_str!("../../genesis.json"))).unwrap();
+    let operator = Home::empty();
+    let chain = Running::with(&operator, &["--memory", "--genesis", file("genesis.json").to_str().unwrap()]);
+
+    let deployment = concat!(env!("CARGO_MANIFEST_DIR"), "/../../scripts/local.toml");
+    for command in [["deploy", deployment], ["keeper", "check"]] {
+        let error =
+            home.error(3, &[&command[..], &["--keyring-backend", "test", "--node", &chain.rpc]].concat());
+        let message = error["message"].as_str().unwrap();
+        assert!(message.contains("the key deployer is a published test account"), "{message}");
+    }
     chain.stop();
 }
 
