@@ -13,7 +13,7 @@ import { Stage } from "./stage";
 import { story } from "./story";
 
 /** Added to the usual ports. */
-const PORT_OFFSET = 7_000;
+const PORT_OFFSET = 2_300;
 
 class Wasmd {
   readonly rpc = `http://127.0.0.1:${26_657 + PORT_OFFSET}`;

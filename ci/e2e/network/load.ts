@@ -230,6 +230,7 @@ function write(file: string, row: (string | number)[]): void {
   appendFileSync(file, `| ${row.join(" | ")} |\n`);
 }
 
+/** The transactions of the steps with all kinds, so that the kinds are compared under the same load. */
 const all: Sent[] = [];
 /** Runs a step and writes its row. Returns whether 95 % were final within two blocks. */
 async function measure(name: string, withVote: boolean, step: () => Promise<Sent[]>): Promise<boolean> {
@@ -242,7 +243,7 @@ async function measure(name: string, withVote: boolean, step: () => Promise<Sent
   const found = percentiles(sent);
   const row = [validators, name, (sent.length / (elapsed / 1000)).toFixed(0), ...found.map(seconds), seconds(block)];
   write(times, row);
-  all.push(...sent);
+  if (withVote) all.push(...sent);
   return (found[1] ?? Infinity) <= 2 * block;
 }
 

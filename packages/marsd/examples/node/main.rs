@@ -39,7 +39,7 @@ struct Args {
     #[arg(long = "part", value_enum, default_values_t = Part::ALL)]
     parts: Vec<Part>,
     /// Number to add to the ports of wasmd, which cannot choose free ports
-    #[arg(long, default_value_t = 8_000)]
+    #[arg(long, default_value_t = 2_400)]
     port_offset: u16,
     /// Write the figures to docs/reference/speed.md
     #[arg(long, conflicts_with = "parts")]
