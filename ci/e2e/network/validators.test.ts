@@ -1,12 +1,14 @@
 // Validators that stop, lag behind or lose their connections.
 
 import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer } from "node:net";
 import { join } from "node:path";
 import { afterEach, describe, test } from "node:test";
 
 import { output } from "../marsd.ts";
 import { booksHold } from "./books.ts";
-import { continues, file, height, home, isHalted, latest, network, producesBlocks, run, timed, until } from "./control.ts";
+import { continues, file, height, home, isHalted, latest, network, producesBlocks, run, timed, until, validatorRpc } from "./control.ts";
 
 const mint = () => output("tx", "treasury", "mint", "10USDC", "--from", "trader");
 
@@ -48,6 +50,18 @@ describe("validators", () => {
       "--p2p.laddr", "tcp://127.0.0.1:0", "--grpc.enable=false", "--api.enable=false"];
     await assert.rejects(run(file("engine/bin/wasmd"), second, { timeout: 30_000 }), /resource temporarily unavailable/);
     await producesBlocks();
+  });
+
+  test("the port of one is taken: its start fails with that reason", async () => {
+    await network("kill", "mars-2");
+    const other = createServer((socket) => socket.destroy()).listen(Number(new URL(validatorRpc(2)).port), "127.0.0.1");
+    try {
+      await once(other, "listening");
+      await assert.rejects(network("start", "mars-2"), /mars-2 exited: .*address already in use/);
+    } finally {
+      await once(other.close(), "close");
+      await network("start", "mars-2");
+    }
   });
 
   test("the clock of one is a minute ahead: the time of blocks stays right", async (t) => {

@@ -28,15 +28,12 @@ use std::process::ExitCode;
 
 use clap::Parser;
 use clap::error::ErrorKind;
+use mars_alloc as _;
 
 use crate::args::Cli;
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::output::{OutputFormat, Style};
-
-/// Blocks allocate and free many small objects, which mimalloc does faster than the system allocator.
-#[global_allocator]
-static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 #[tokio::main]
 async fn main() -> ExitCode {
