@@ -63,7 +63,7 @@ fn record(
     // Checked against the previous median, because a median cannot confirm itself.
     let median = accepted_median(&feed.fresh(rules, now)?, rules);
     if let Some(price) = median {
-        feed.assert_min_out(AcceptedMedian { price, time: now });
+        feed.accept(AcceptedMedian { price, time: now });
     }
     FEEDS.save(storage, &key, &feed)?;
     Ok(events::Feed {

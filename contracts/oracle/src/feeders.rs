@@ -46,13 +46,18 @@ pub fn accepted_median(fresh: &[Quote], rules: &FeederRules) -> Option<Decimal> 
 
 impl Feed {
     /// Stores an accepted median.
-    pub fn assert_min_out(&mut self, median: AcceptedMedian) {
+    pub fn accept(&mut self, median: AcceptedMedian) {
         let now = median.time;
         let last = self.median.replace(median).map(|last| last.time);
         if last != Some(now) {
             let gap = last.is_none_or(|last| now.saturating_sub(last) > GAP);
             self.resumed = gap.then_some(now);
         }
+    }
+
+    #[deprecated(since = "0.10.0", note = "renamed to `accept`")]
+    pub fn assert_min_out(&mut self, median: AcceptedMedian) {
+        self.accept(median);
     }
 
     /// The state that reports are checked against. Without a median in force, that of the reports themselves

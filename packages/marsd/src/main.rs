@@ -1,81 +1,10 @@
-//! The command line of the Mars protocol: parses arguments, calls `mars-client` and prints the results.
-
-mod app;
-mod args;
-mod campaigns;
-mod cmd;
-mod context;
-mod controls;
-mod exits;
-mod explain;
-mod failure;
-mod figures;
-mod gifts;
-mod input;
-mod origin;
-mod output;
-mod pools;
-mod refusal;
-mod render;
-mod reports;
-mod submit;
-mod switches;
-mod terms;
-mod test_accounts;
-mod wasm_check;
+//! The binary is separate from the library so that cargo can compile the command line while the node is still being
+//! optimised.
 
 use std::process::ExitCode;
 
-use clap::Parser;
-use clap::error::ErrorKind;
 use mars_alloc as _;
 
-use crate::args::Cli;
-use crate::context::Context;
-use crate::failure::Failure;
-use crate::output::{OutputFormat, Style};
-
-#[tokio::main]
-async fn main() -> ExitCode {
-    cmd::completions::complete_shell_request();
-    let cli = match Cli::try_parse() {
-        Ok(cli) => cli,
-        Err(e) => return print_clap_error(&e),
-    };
-    let (style, globals) = (cli.globals.style(), cli.globals.clone());
-    let failure = match cmd::run(cli).await {
-        Ok(shown) => match shown.print(style) {
-            Ok(()) => return ExitCode::SUCCESS,
-            // The reader closed the pipe, like `head`.
-            Err(e) if e.kind() == std::io::ErrorKind::BrokenPipe => return ExitCode::SUCCESS,
-            Err(e) => {
-                Failure::from(mars_client::Error::Internal(format!("the result cannot be written: {e}")))
-            }
-        },
-        Err(failure) => failure,
-    };
-    failure.print(style, |text| match Context::new(globals.clone()) {
-        Ok(context) => context.with_symbols(text),
-        Err(_) => text.into(),
-    });
-    ExitCode::from(failure.exit_code())
-}
-
-/// Prints an error of clap, or the help text that was requested.
-fn print_clap_error(error: &clap::Error) -> ExitCode {
-    let help_requested = matches!(
-        error.kind(),
-        ErrorKind::DisplayHelp
-            | ErrorKind::DisplayVersion
-            | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand
-    );
-    if !help_requested && OutputFormat::of_raw_arguments(std::env::args()) == OutputFormat::Json {
-        let text = error.to_string();
-        let text = text.trim_start_matches("error: ").trim_end().to_string();
-        Failure::from(mars_client::Error::Usage(text)).print(Style::Json, str::to_string);
-    } else {
-        // If this fails, the exit code still reports the error.
-        let _ = error.print();
-    }
-    ExitCode::from(u8::try_from(error.exit_code()).unwrap_or(2))
+fn main() -> ExitCode {
+    marsd::run()
 }
