@@ -172,6 +172,7 @@ impl Context {
 
     /// Resolves an address, the name of a key or the name of a contract of this network.
     pub fn address(&self, who: &str) -> Result<String> {
+        let who = who.trim();
         match who.parse::<AccountId>() {
             // Upper case is valid too, but contracts compare addresses in lower case.
             Ok(address) if address.prefix() == self.prefix() => Ok(address.to_string().to_lowercase()),

@@ -52,6 +52,9 @@ fn dev_commands_control_the_chain() {
     assert_eq!(bench.text(&["dev", "mine", "--step", "5s"]), "the latest block is 4");
     let time = bench.text(&["dev", "time", "next", "2100-01-01T00:00:00Z"]);
     assert_eq!(time, "the next block's time is 2100-01-01T00:00:00Z");
+    for same in ["4102444800", "4102444800000000000", "2100-01-01 00:00 UTC"] {
+        assert_eq!(bench.text(&["dev", "time", "next", same]), time, "{same}");
+    }
     bench.text(&["dev", "time", "set", "2100-01-02T00:00:00Z"]);
     bench.text(&["dev", "mine"]);
     bench.text(&["dev", "time", "increase", "1d"]);
@@ -69,8 +72,8 @@ fn dev_commands_control_the_chain() {
     // A fee of two coins needs more gas, which the estimate includes.
     bench.result(&["tx", "bank", "send", "trader", "7umars", "--from", "minter", "--fees", "1USDC,1MARS"]);
     bench.text(&["dev", "set-balance", "trader", "7umars"]);
-    // Upper case addresses are valid, but contracts get them in lower case.
-    let capitals = TRADER.to_uppercase();
+    // Upper case addresses are valid, but contracts get them in lower case. Pasted ones can have spaces around them.
+    let capitals = format!(" {} ", TRADER.to_uppercase());
     let send = ["tx", "token", "send", &capitals, "1USDM", "--from", "minter", "--gas", "1", "--dry-run"];
     assert_eq!(bench.result(&send)["messages"][0]["msg"]["transfer"]["recipient"], TRADER);
     // Balances can be queried by symbol, alias and denom, but not for cw20 tokens.
@@ -129,6 +132,7 @@ fn dev_commands_control_the_chain() {
     assert!(bench.error(5, &["dev", "set-state", MINTER, "00", "AA=="]).contains("there is no contract at"));
     assert!(bench.error(2, &["dev", "sudo", MINTER, "{"]).contains("the message is not valid JSON"));
     assert!(bench.error(2, &["dev", "mine", "0"]).contains("is not between 1 and 100000"));
+    assert!(bench.error(2, &["dev", "time", "next", "4102444800000"]).contains("use seconds: 4102444800"));
     let no_time = bench.error(2, &["dev", "time", "set", "yesterday"]);
     assert_eq!(no_time, "time: \"yesterday\" is not a time such as 2030-01-01T00:00:00Z");
     assert!(bench.error(2, &["dev", "time", "increase", "1500ms"]).contains("a whole number of seconds"));
