@@ -22,7 +22,7 @@ use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 
 use crate::error::Refused;
-use crate::response::{AbciQuery, Broadcast, ConsensusState, NodeStatus, TxResponse};
+use crate::response::{AbciInfo, AbciQuery, Broadcast, ConsensusState, NodeStatus, TxResponse};
 pub use crate::response::{Attribute, BlockResponse, BlockResults, Event};
 use crate::rpc::{RpcClient, RpcError};
 use crate::{Error, Result};
@@ -122,6 +122,16 @@ impl Chain {
     pub fn at(mut self, height: Option<u64>) -> Self {
         self.height = height;
         self
+    }
+
+    /// A client whose queries all see the same block: the one set by [`Chain::at`], or else the latest.
+    pub async fn pinned(&self) -> Result<Self> {
+        if self.height.is_some() {
+            return Ok(self.clone());
+        }
+        // The status can name a block that is stored, but not executed yet.
+        let AbciInfo { response } = self.call("abci_info", json!({})).await?;
+        Ok(self.clone().at(Some(response.last_block_height).filter(|height| *height > 0)))
     }
 
     /// The address of the node, as given.

@@ -39,6 +39,18 @@ pub(crate) struct RoundState {
 }
 
 #[derive(Deserialize)]
+pub(crate) struct AbciInfo {
+    pub response: AppInfo,
+}
+
+#[derive(Deserialize)]
+pub(crate) struct AppInfo {
+    /// Missing before the first block.
+    #[serde(default, deserialize_with = "number")]
+    pub last_block_height: u64,
+}
+
+#[derive(Deserialize)]
 pub(crate) struct AbciQuery {
     pub response: AbciResponse,
 }

@@ -3,10 +3,9 @@
 use cosmwasm_std::{Decimal, Decimal256, Uint128, Uint256};
 use mars_client::amount::Amount;
 use mars_client::chain::Chain;
-use mars_client::deploy::all_pools;
 use mars_client::network::Asset;
 use mars_client::route::Goal;
-use mars_client::{Error, route};
+use mars_client::{Error, list, route};
 use mars_types::swap::{Hop, HopReceipt, PoolResponse, QueryMsg, SwapReceipt};
 use mars_types::{AssetUnchecked, Simulation};
 use serde::Serialize;
@@ -29,7 +28,7 @@ pub struct Quote {
 }
 
 pub async fn pools(context: &Context, chain: &Chain) -> Result<Vec<PoolResponse>, Failure> {
-    Ok(all_pools(chain, &context.network()?.contract(SWAP)?.address).await?)
+    Ok(list::pools(chain, &context.network()?.contract(SWAP)?.address).await?)
 }
 
 /// Finds the best route and simulates the swap.

@@ -1,23 +1,19 @@
 //! All pause switches of the protocol and their state.
 
 use mars_client::chain::Chain;
-use mars_types::pause::{PauseSwitch, PausesResponse};
-use mars_types::{Asset, swap};
+use mars_client::pauses;
+use mars_types::Asset;
+use mars_types::pause::{PauseEntry, PauseSwitch};
 use serde_json::{Value, json};
 
-use crate::campaigns::open_switches;
+use crate::campaigns::campaigns;
+use crate::context::Context;
 use crate::context::names::{
     AIRDROP, BRIDGE, COLLECTOR, FIXED_INCOME, INCENTIVES, MEMBERSHIP, ORACLE, PAYMENTS, STAKING, SWAP,
     TREASURY,
 };
-use crate::context::{Context, ask};
 use crate::failure::Failure;
 use crate::figures::utc;
-use crate::output::json_of;
-use crate::reports::sources;
-
-/// Maximum number of pools in one response of the swap contract.
-const POOLS: u32 = 30;
 
 /// A pause switch of a contract.
 pub struct Switch {
@@ -57,47 +53,28 @@ impl Switch {
 }
 
 pub async fn all(context: &Context, chain: &Chain) -> Result<Vec<Switch>, Failure> {
-    let mut switches = Vec::new();
-    let query = json!({"pauses": {}});
+    let network = context.network()?;
     // Not every network has these.
-    let has = |contract: &str| context.network().is_ok_and(|network| network.contract(contract).is_ok());
-    let optional =
-        [INCENTIVES, FIXED_INCOME, MEMBERSHIP, PAYMENTS, BRIDGE].into_iter().filter(|contract| has(contract));
-    for contract in [TREASURY, STAKING, COLLECTOR].into_iter().chain(optional) {
-        let answer: PausesResponse<Value> = ask(context, chain, contract, &query).await?;
-        switches.extend(of(contract, answer));
-    }
-    if has(AIRDROP) {
-        for entry in open_switches(context, chain).await? {
-            let (id, state) = (entry.switch.into(), entry.state);
-            switches.push(Switch { contract: AIRDROP, id, state, paused: entry.paused });
+    let optional = [INCENTIVES, FIXED_INCOME, MEMBERSHIP, PAYMENTS, BRIDGE, AIRDROP];
+    let optional = optional.into_iter().filter(|contract| network.contract(contract).is_ok());
+    let mut switches = Vec::new();
+    for contract in [TREASURY, STAKING, COLLECTOR].into_iter().chain(optional).chain([SWAP, ORACLE]) {
+        let mut entries = pauses::query(chain, network, contract).await?;
+        if contract == AIRDROP {
+            let open = open_campaigns(context, chain).await?;
+            entries.retain(|entry| open.contains(&entry.switch));
         }
-    }
-    let mut last = None;
-    loop {
-        let page = swap::QueryMsg::Pauses { start_after: last, limit: Some(POOLS) };
-        let answer: PausesResponse<swap::Switch> = ask(context, chain, SWAP, &page).await?;
-        let Some(entry) = answer.pauses.last() else {
-            break;
-        };
-        let (swap::Switch::Swap(pool) | swap::Switch::Provide(pool)) = entry.switch;
-        last = Some(pool);
-        for entry in answer.pauses {
-            let id = json_of(&entry.switch)?;
-            switches.push(Switch { contract: SWAP, id, state: entry.state, paused: entry.paused });
-        }
-    }
-    let now = chain.status().await?.block_time;
-    for entry in sources(context, chain).await?.sources {
-        let (id, state) = (json_of(&entry.asset)?, entry.switch);
-        switches.push(Switch { contract: ORACLE, id, state, paused: state.paused(now) });
+        let switch = |PauseEntry { switch, state, paused }| Switch { contract, id: switch, state, paused };
+        switches.extend(entries.into_iter().map(switch));
     }
     Ok(switches)
 }
 
-fn of(contract: &'static str, answer: PausesResponse<Value>) -> impl Iterator<Item = Switch> {
-    let entries = answer.pauses.into_iter();
-    entries.map(move |entry| Switch { contract, id: entry.switch, state: entry.state, paused: entry.paused })
+/// Labels of the campaigns that can still be claimed from.
+async fn open_campaigns(context: &Context, chain: &Chain) -> Result<Vec<Value>, Failure> {
+    let now = chain.status().await?.block_time;
+    let open = campaigns(context, chain).await?.into_iter().filter(|campaign| campaign.end > now);
+    Ok(open.map(|campaign| campaign.label.into()).collect())
 }
 
 /// The switch's name in events: `mint`, `swap:3`, `native:uusdc`.

@@ -39,7 +39,9 @@ pub use file::{
     SourceSpec, TokenSpec,
 };
 pub use plan::{ApplyOptions, ApplyOptions as Means, Event, Plan, Step, Upload};
-pub use setup::{all_pools, provide_messages, provide_messages as provision};
+pub use setup::{provide_messages, provide_messages as provision};
+
+pub use crate::list::pools as all_pools;
 
 use changes::{Changes, Owners};
 use plan::{NewInstance, PlannedContract};

@@ -22,9 +22,8 @@ use super::file::{AssetSpec, Deployment, PoolSpec, PositionSpec, RouteSpec, Sour
 use super::plan::Call;
 use crate::amount::{Amount, decimal_text, find_asset};
 use crate::chain::Chain;
-use crate::message;
 use crate::network::Asset;
-use crate::{Error, Result};
+use crate::{Error, Result, list, message};
 
 /// The deployment's messages need no deadline, because they are in one transaction.
 const NO_DEADLINE: u64 = u64::MAX;
@@ -272,10 +271,14 @@ impl SetupPlanner<'_> {
         let mut known = vec![];
         let mut natives = BTreeSet::new();
         if !self.new.contains("swap") {
-            known = all_pools(self.chain, &swap).await?;
-            let query = swap::QueryMsg::Natives { start_after: None, limit: Some(30) };
-            let answer: swap::NativesResponse = self.chain.smart(&swap, &query).await?;
-            natives.extend(answer.natives.into_iter().map(|native| native.denom));
+            known = list::pools(self.chain, &swap).await?;
+            let after = |last: Option<&String>| swap::QueryMsg::Natives {
+                start_after: last.cloned(),
+                limit: list::PAGE,
+            };
+            let denoms =
+                |page: swap::NativesResponse| page.natives.into_iter().map(|one| one.denom).collect();
+            natives.extend(self.chain.list(&swap, after, denoms).await?);
         }
         let mut next = u32::try_from(known.len()).unwrap_or(u32::MAX);
         for spec in specs {
@@ -557,20 +560,6 @@ impl SetupPlanner<'_> {
 fn id_of(pools: &Pools, name: &str) -> Result<Option<u32>> {
     let found = pools.get(name).copied();
     found.ok_or_else(|| Error::Config(format!("the deployment file has no pool {name:?}")))
-}
-
-/// Queries all pools of a swap contract.
-pub async fn all_pools(chain: &Chain, swap: &str) -> Result<Vec<swap::PoolResponse>> {
-    let mut pools: Vec<swap::PoolResponse> = vec![];
-    loop {
-        let start_after = pools.last().map(|pool| pool.pool);
-        let query = swap::QueryMsg::Pools { start_after, limit: Some(30) };
-        let page: swap::PoolsResponse = chain.smart(swap, &query).await?;
-        if page.pools.is_empty() {
-            return Ok(pools);
-        }
-        pools.extend(page.pools);
-    }
 }
 
 /// Messages that provide liquidity, with amounts in the order of the pool's assets: an allowance for each

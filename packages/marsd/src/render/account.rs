@@ -2,8 +2,10 @@
 
 use cosmwasm_std::Uint128;
 use mars_types::governance::Choice;
+use mars_types::incentives::StakeResponse;
 use mars_types::staking::StakerResponse;
 use mars_types::treasury::ClaimEntry;
+use mars_types::vesting::AccountResponse;
 use mars_types::{AssetAmount, AssetUnchecked};
 use serde::Serialize;
 use serde_json::Value;
@@ -22,7 +24,10 @@ pub struct Account {
     pub coins: Value,
     pub tokens: Vec<Token>,
     pub liquidity: Vec<Liquidity>,
+    /// LP tokens that are staked for XMS.
+    pub mining: Vec<StakeResponse>,
     pub staking: Option<StakerResponse>,
+    pub vesting: Option<AccountResponse>,
     pub claims: Vec<ClaimEntry>,
     /// On active proposals.
     pub votes: Vec<Vote>,
@@ -60,7 +65,9 @@ impl Account {
             coins: Value::Null,
             tokens: Vec::new(),
             liquidity: Vec::new(),
+            mining: Vec::new(),
             staking: None,
+            vesting: None,
             claims: Vec::new(),
             votes: Vec::new(),
         }
@@ -82,8 +89,16 @@ impl Account {
                 assets.iter().map(|part| context.show_amount(&part.asset, part.amount)).collect();
             row("liquidity", lp_text(*lp), format!("{} in pool {pool}", assets.join(" + ")));
         }
+        let xms = |value| token(context, "xms", value);
+        for StakeResponse { pool, lp, owed } in &self.mining {
+            row("staked liquidity", lp_text(*lp), format!("in pool {pool}"));
+            row(
+                "mining rewards",
+                xms(*owed)?,
+                format!("harvest them with marsd tx incentives harvest {pool}"),
+            );
+        }
         if let Some(staker) = &self.staking {
-            let xms = |value| token(context, "xms", value);
             row("stake", xms(staker.stake)?, String::new());
             row("staking rewards", xms(staker.owed)?, "claim them with marsd tx staking claim".into());
             for part in &staker.unbonding {
@@ -94,6 +109,14 @@ impl Account {
                 .as_ref()
                 .map(|to| format!("own votes delegated to {}", context.name(to.as_str())));
             row("voting power", xms(staker.power)?, delegation.unwrap_or_default());
+        }
+        if let Some(AccountResponse { locked, claimable, .. }) = &self.vesting {
+            if !locked.is_zero() {
+                row("vesting", xms(*locked)?, "not released yet".into());
+            }
+            if !claimable.is_zero() {
+                row("vested", xms(*claimable)?, "claim it with marsd tx vesting claim".into());
+            }
         }
         for claim in &self.claims {
             let detail = format!("claim {} of the redemption queue, since {}", claim.id, utc(claim.since));

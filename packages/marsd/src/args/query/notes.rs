@@ -12,6 +12,7 @@ pub enum Notes {
     /// List loans of a date, and when they are late
     Loans {
         date: NoteDate,
+        /// Show only the first N [default: all]
         #[arg(long, value_name = "N")]
         limit: Option<u32>,
     },

@@ -5,12 +5,12 @@ pub mod probe;
 use std::fmt;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-use mars_client::Kind;
 use mars_client::chain::{Chain, Status};
 use mars_client::network::{Api, Network};
+use mars_client::{Kind, invariants};
 use mars_types::oracle::PricesResponse;
 use mars_types::treasury::AssetsResponse;
-use mars_types::{Contract, InvariantsResponse, oracle, treasury};
+use mars_types::{Contract, oracle, treasury};
 use serde_json::json;
 
 use crate::cmd::doctor::probe::{connect, cors, http, is_tls, not_probed};
@@ -83,7 +83,7 @@ pub async fn run(context: &Context) -> Outcome {
             checkup.contracts(&chain, network).await;
             checkup.prices(context, &chain).await;
             checkup.pauses(context, &chain).await;
-            checkup.invariants(context, &chain).await;
+            checkup.invariants(&chain, network).await;
         }
     }
     checkup.outcome()
@@ -253,29 +253,21 @@ impl Checkup {
         }
     }
 
-    async fn invariants(&mut self, context: &Context, chain: &Chain) {
-        // All contracts of the protocol support this query.
-        let query = json!({"invariants": {}});
-        let Ok(network) = context.network() else { return };
+    async fn invariants(&mut self, chain: &Chain, network: &Network) {
         for name in contracts(network) {
-            let answer = ask(context, chain, name, &query).await;
-            let found =
-                answer.map_err(|failure: Failure| failure.text()).and_then(|response: InvariantsResponse| {
-                    let broken: Vec<&str> = response
-                        .invariants
-                        .iter()
-                        .filter(|invariant| !invariant.holds)
-                        .map(|invariant| invariant.name.as_str())
-                        .collect();
-                    match broken.is_empty() {
-                        true => Ok(match response.invariants.len() {
-                            0 => "nothing to check yet".into(),
-                            1 => "1 invariant holds".into(),
-                            number => format!("{number} invariants hold"),
-                        }),
-                        false => Err(format!("broken: {}", broken.join(", "))),
-                    }
-                });
+            let answer = invariants::query(chain, network, name).await;
+            let found = answer.map_err(|error| Failure::from(error).text()).and_then(|response| {
+                let broken = response.invariants.iter().filter(|invariant| !invariant.holds);
+                let broken: Vec<&str> = broken.map(|invariant| invariant.name.as_str()).collect();
+                match broken.is_empty() {
+                    true => Ok(match response.invariants.len() {
+                        0 => "nothing to check yet".into(),
+                        1 => "1 invariant holds".into(),
+                        number => format!("{} hold", count(length(number), "invariant")),
+                    }),
+                    false => Err(format!("broken: {}", broken.join(", "))),
+                }
+            });
             self.record(format!("invariants of {name}"), found);
         }
     }

@@ -3,14 +3,15 @@
 use cosmwasm_std::Uint128;
 use cw20::{BalanceResponse, Cw20QueryMsg};
 use mars_client::chain::Chain;
+use mars_client::list::PAGE;
 use mars_client::message;
-use mars_types::AssetAmount;
 use mars_types::governance::{self, ProposalsResponse, Status, VoteResponse};
 use mars_types::staking::{self, StakerResponse};
 use mars_types::swap::PoolResponse;
-use mars_types::treasury::{self, ClaimsResponse};
+use mars_types::treasury::{self, ClaimEntry, ClaimsResponse};
+use mars_types::{AssetAmount, incentives, vesting};
 
-use crate::context::names::{DAO, STAKING, SWAP, TREASURY};
+use crate::context::names::{DAO, INCENTIVES, STAKING, SWAP, TREASURY, VESTING};
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::pools::pools;
@@ -37,10 +38,22 @@ pub async fn run(context: &Context, chain: &Chain, account: &str) -> Outcome {
         let query = staking::QueryMsg::Staker { address: address.clone() };
         found.staking = Some(ask::<StakerResponse>(context, chain, STAKING, &query).await?);
     }
+    if deployed(INCENTIVES) {
+        let query = incentives::QueryMsg::Staker { address: address.clone() };
+        found.mining = ask::<incentives::StakerResponse>(context, chain, INCENTIVES, &query).await?.stakes;
+    }
+    if deployed(VESTING) {
+        let query = vesting::QueryMsg::Account { address: address.clone() };
+        found.vesting = Some(ask(context, chain, VESTING, &query).await?);
+    }
     if deployed(TREASURY) {
-        let query =
-            treasury::QueryMsg::Claims { owner: Some(address.clone()), start_after: None, limit: Some(30) };
-        found.claims = ask::<ClaimsResponse>(context, chain, TREASURY, &query).await?.claims;
+        let after = |last: Option<&ClaimEntry>| treasury::QueryMsg::Claims {
+            owner: Some(address.clone()),
+            start_after: last.map(|claim| claim.id),
+            limit: PAGE,
+        };
+        let contract = &context.network()?.contract(TREASURY)?.address;
+        found.claims = chain.list(contract, after, |page: ClaimsResponse| page.claims).await?;
     }
     if deployed(DAO) {
         found.votes = votes(context, chain, &address).await?;
@@ -77,7 +90,7 @@ async fn balance(chain: &Chain, token: &str, account: &str) -> Result<Uint128, F
 
 /// The account's votes on active proposals, including those on which it can still vote.
 async fn votes(context: &Context, chain: &Chain, account: &str) -> Result<Vec<Vote>, Failure> {
-    let newest = governance::QueryMsg::Proposals { start_before: None, limit: None };
+    let newest = governance::QueryMsg::Proposals { start_before: None, limit: PAGE };
     let newest: ProposalsResponse = ask(context, chain, DAO, &newest).await?;
     let mut votes = Vec::new();
     for entry in newest.proposals.into_iter().filter(|entry| entry.status == Status::Active) {

@@ -1,6 +1,5 @@
 use cw_ownable::Ownership;
 use mars_client::chain::Chain;
-use mars_types::InvariantsResponse;
 use mars_types::pause::PausesResponse;
 use serde_json::{Value, json};
 
@@ -20,9 +19,8 @@ impl ContractQuery {
                 Ok(config(context, contract, answer))
             }
             Self::Pauses => {
-                let query = json!({"pauses": {}});
-                let answer: PausesResponse<Value> = ask(context, chain, contract, &query).await?;
-                pauses(context, contract, &answer)
+                let entries = mars_client::pauses::query(chain, context.network()?, contract).await?;
+                pauses(context, contract, &PausesResponse { pauses: entries })
             }
             Self::Ownership => {
                 let answer: Ownership<String> =
@@ -30,9 +28,7 @@ impl ContractQuery {
                 Ok(fields_of(json_of(&answer)?))
             }
             Self::Invariants => {
-                let answer: InvariantsResponse =
-                    ask(context, chain, contract, &json!({"invariants": {}})).await?;
-                invariants(&answer)
+                invariants(&mars_client::invariants::query(chain, context.network()?, contract).await?)
             }
         }
     }

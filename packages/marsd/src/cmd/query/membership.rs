@@ -1,6 +1,7 @@
 use mars_client::chain::Chain;
+use mars_client::list::tokens;
 use mars_types::membership::{
-    AllNftInfoResponse, DropResponse, DropsResponse, QueryMsg, TokensResponse, WornResponse,
+    AllNftInfoResponse, DropResponse, DropsResponse, MAX_DROPS, QueryMsg, TokensResponse, WornResponse,
 };
 
 use crate::args::query::membership::Membership;
@@ -15,7 +16,7 @@ impl Membership {
     pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
         match self {
             Self::Drops => {
-                let query = QueryMsg::Drops { start_after: None, limit: Some(100) };
+                let query = QueryMsg::Drops { start_after: None, limit: Some(MAX_DROPS) };
                 let answer: DropsResponse = ask(context, chain, MEMBERSHIP, &query).await?;
                 let row = |drop: &DropResponse| {
                     let minted = format!("{} of {}", drop.minted, drop.details.supply);
@@ -30,8 +31,8 @@ impl Membership {
             }
             Self::Tokens { account } => {
                 let owner = context.address(&account)?;
-                let query = QueryMsg::Tokens { owner, start_after: None, limit: Some(100) };
-                let answer: TokensResponse = ask(context, chain, MEMBERSHIP, &query).await?;
+                let contract = &context.network()?.contract(MEMBERSHIP)?.address;
+                let answer = TokensResponse { tokens: tokens(chain, contract, Some(&owner)).await? };
                 Ok(Output::new(json_of(&answer)?, answer.tokens.join("\n")))
             }
             Self::Token { token } => {

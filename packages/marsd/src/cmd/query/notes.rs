@@ -1,8 +1,9 @@
 use mars_client::chain::Chain;
+use mars_client::list;
 use mars_types::Simulation;
 use mars_types::fixed_income::{
-    AccountResponse, BorrowReceipt, CollateralResponse, DateResponse, DatesResponse, LendReceipt,
-    LoansResponse, QueryMsg, Size,
+    AccountResponse, BorrowReceipt, CollateralResponse, DateResponse, LendReceipt, LoansResponse, QueryMsg,
+    Size,
 };
 
 use crate::args::note_date::NoteDate;
@@ -20,8 +21,7 @@ impl Notes {
     pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
         match self {
             Self::Dates => {
-                let query = QueryMsg::Dates { start_after: None, limit: Some(30) };
-                let answer: DatesResponse = ask(context, chain, FIXED_INCOME, &query).await?;
+                let answer = list::dates(chain, &context.network()?.contract(FIXED_INCOME)?.address).await?;
                 Ok(Output::new(json_of(&answer)?, dates(context, &answer)?))
             }
             Self::Date { date: NoteDate(date) } => {
@@ -30,8 +30,8 @@ impl Notes {
                 Ok(Output::new(json_of(&answer)?, one_date(context, &answer)?))
             }
             Self::Loans { date: NoteDate(date), limit } => {
-                let query = QueryMsg::Loans { date, start_after: None, limit };
-                let answer: LoansResponse = ask(context, chain, FIXED_INCOME, &query).await?;
+                let contract = &context.network()?.contract(FIXED_INCOME)?.address;
+                let answer = LoansResponse { loans: list::loans(chain, contract, date, limit).await? };
                 Ok(Output::new(json_of(&answer)?, loans(context, &answer)?))
             }
             Self::Account { date: NoteDate(date), account: name } => {

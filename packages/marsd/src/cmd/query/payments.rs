@@ -1,4 +1,5 @@
 use mars_client::chain::Chain;
+use mars_client::list;
 use mars_types::payments::{InvoiceResponse, MerchantsResponse, PaymentsResponse, QueryMsg};
 
 use crate::args::query::payments::Payments;
@@ -12,8 +13,8 @@ impl Payments {
     pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
         match self {
             Self::Merchants => {
-                let query = QueryMsg::Merchants { start_after: None, limit: Some(100) };
-                let answer: MerchantsResponse = ask(context, chain, PAYMENTS, &query).await?;
+                let contract = &context.network()?.contract(PAYMENTS)?.address;
+                let answer = MerchantsResponse { merchants: list::merchants(chain, contract).await? };
                 Ok(Output::new(json_of(&answer)?, merchants(context, &answer.merchants)?))
             }
             Self::Invoice { merchant, id } => {

@@ -1,5 +1,8 @@
 use mars_client::chain::Chain;
-use mars_types::vesting::{AccountResponse, AccountsResponse, MAX_LIMIT, PlanKey, PlansResponse, QueryMsg};
+use mars_client::list::PAGE;
+use mars_types::vesting::{
+    AccountResponse, AccountsResponse, PlanKey, PlanResponse, PlansResponse, QueryMsg,
+};
 use mars_types::voting::VotingPowerResponse;
 
 use crate::args::query::page::Page;
@@ -53,17 +56,11 @@ impl Vesting {
 }
 
 async fn all_plans(context: &Context, chain: &Chain) -> Result<PlansResponse, Failure> {
-    let mut plans = Vec::new();
-    loop {
-        let last = plans.last().map(|plan: &mars_types::vesting::PlanResponse| PlanKey {
-            grantor: plan.grantor.to_string(),
-            name: plan.name.clone(),
-        });
-        let query = QueryMsg::Plans { start_after: last, limit: Some(MAX_LIMIT) };
-        let page: PlansResponse = ask(context, chain, VESTING, &query).await?;
-        if page.plans.is_empty() {
-            return Ok(PlansResponse { plans });
-        }
-        plans.extend(page.plans);
-    }
+    let after = |last: Option<&PlanResponse>| {
+        let start_after =
+            last.map(|plan| PlanKey { grantor: plan.grantor.to_string(), name: plan.name.clone() });
+        QueryMsg::Plans { start_after, limit: PAGE }
+    };
+    let contract = &context.network()?.contract(VESTING)?.address;
+    Ok(PlansResponse { plans: chain.list(contract, after, |page: PlansResponse| page.plans).await? })
 }

@@ -1,0 +1,113 @@
+//! Lists that contracts return in pages.
+
+use mars_types::airdrop::{self, CampaignResponse, CampaignsResponse};
+use mars_types::fixed_income::{
+    self, DateResponse, DatesResponse, LoanKeyUnchecked, LoanResponse, LoansResponse,
+};
+use mars_types::membership::{self, TokensResponse};
+use mars_types::payments::{self, MerchantResponse, MerchantsResponse};
+use mars_types::swap::{self, PoolResponse, PoolsResponse};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+use crate::Result;
+use crate::chain::Chain;
+
+/// The `limit` for the largest page. A contract with a lower maximum returns fewer entries.
+pub const PAGE: Option<u32> = Some(100);
+
+impl Chain {
+    /// Queries a list of a contract to its end. `after` makes the query for the page after an entry, or for the
+    /// first page. `entries` takes the entries out of a response.
+    pub async fn list<Q: Serialize, R: DeserializeOwned, T>(
+        &self,
+        contract: &str,
+        after: impl Fn(Option<&T>) -> Q,
+        mut entries: impl FnMut(R) -> Vec<T>,
+    ) -> Result<Vec<T>> {
+        let mut all = Vec::new();
+        loop {
+            let page = entries(self.smart(contract, &after(all.last())).await?);
+            if page.is_empty() {
+                return Ok(all);
+            }
+            all.extend(page);
+        }
+    }
+}
+
+/// Queries all pools of a swap contract.
+pub async fn pools(chain: &Chain, contract: &str) -> Result<Vec<PoolResponse>> {
+    let after = |last: Option<&PoolResponse>| swap::QueryMsg::Pools {
+        start_after: last.map(|last| last.pool),
+        limit: PAGE,
+    };
+    chain.list(contract, after, |page: PoolsResponse| page.pools).await
+}
+
+/// Queries all campaigns of an airdrop contract.
+pub async fn campaigns(chain: &Chain, contract: &str) -> Result<Vec<CampaignResponse>> {
+    let after = |last: Option<&CampaignResponse>| airdrop::QueryMsg::Campaigns {
+        start_after: last.map(|last| last.label.clone()),
+        limit: PAGE,
+    };
+    chain.list(contract, after, |page: CampaignsResponse| page.campaigns).await
+}
+
+/// Queries all merchants of a payments contract.
+pub async fn merchants(chain: &Chain, contract: &str) -> Result<Vec<MerchantResponse>> {
+    let after = |last: Option<&MerchantResponse>| payments::QueryMsg::Merchants {
+        start_after: last.map(|last| last.merchant),
+        limit: PAGE,
+    };
+    chain.list(contract, after, |page: MerchantsResponse| page.merchants).await
+}
+
+/// Queries the ids of the membership tokens of an owner, or of all.
+pub async fn tokens(chain: &Chain, contract: &str, owner: Option<&str>) -> Result<Vec<String>> {
+    let after = |last: Option<&String>| match owner {
+        Some(owner) => {
+            membership::QueryMsg::Tokens { owner: owner.into(), start_after: last.cloned(), limit: PAGE }
+        }
+        None => membership::QueryMsg::AllTokens { start_after: last.cloned(), limit: PAGE },
+    };
+    chain.list(contract, after, |page: TokensResponse| page.tokens).await
+}
+
+/// Queries all dates of a fixed income contract.
+pub async fn dates(chain: &Chain, contract: &str) -> Result<DatesResponse> {
+    let after = |last: Option<&DateResponse>| fixed_income::QueryMsg::Dates {
+        start_after: last.map(|last| last.date),
+        limit: PAGE,
+    };
+    let mut can_open = Vec::new();
+    let entries = |page: DatesResponse| {
+        can_open = page.can_open;
+        page.dates
+    };
+    let dates = chain.list(contract, after, entries).await?;
+    Ok(DatesResponse { dates, can_open })
+}
+
+/// Queries the loans of a date: all, or the first `limit`.
+pub async fn loans(
+    chain: &Chain,
+    contract: &str,
+    date: u64,
+    limit: Option<u32>,
+) -> Result<Vec<LoanResponse>> {
+    let after = |last: Option<&LoanResponse>| {
+        let start_after = last.map(|last| LoanKeyUnchecked {
+            asset: last.asset.clone().into(),
+            borrower: last.borrower.to_string(),
+        });
+        fixed_income::QueryMsg::Loans { date, start_after, limit: PAGE }
+    };
+    let mut left = limit.and_then(|limit| usize::try_from(limit).ok()).unwrap_or(usize::MAX);
+    let entries = |LoansResponse { mut loans }| {
+        loans.truncate(left);
+        left = left.saturating_sub(loans.len());
+        loans
+    };
+    chain.list(contract, after, entries).await
+}

@@ -1,0 +1,57 @@
+//! The pause switches of the protocol's contracts.
+
+use mars_types::oracle::{self, SourcesResponse};
+use mars_types::pause::{PauseEntry, PausesResponse};
+use mars_types::{Contract, airdrop, swap};
+use serde::Serialize;
+use serde_json::{Value, json};
+
+use crate::chain::Chain;
+use crate::list::PAGE;
+use crate::network::Network;
+use crate::{Error, Result};
+
+/// Queries all switches of the contract `name` in the network file, each as it appears in the contract's
+/// messages. Those of the oracle are its assets. Tokens and the MarsDAO have none.
+pub async fn query(chain: &Chain, network: &Network, name: &str) -> Result<Vec<PauseEntry<Value>>> {
+    let address = &network.contract(name)?.address;
+    match Contract::ALL.into_iter().find(|contract| contract.info().key == name) {
+        Some(Contract::Usdm | Contract::Xms | Contract::Lp | Contract::Governance) => Ok(vec![]),
+        Some(Contract::Oracle) => {
+            let now = chain.status().await?.block_time;
+            let query = oracle::QueryMsg::Sources { start_after: None, limit: PAGE };
+            let sources = chain.smart::<SourcesResponse>(address, &query).await?.sources;
+            untyped(sources.into_iter().map(|entry| PauseEntry {
+                switch: entry.asset,
+                state: entry.switch,
+                paused: entry.switch.paused(now),
+            }))
+        }
+        Some(Contract::Swap) => {
+            let after = |last: Option<&PauseEntry<swap::Switch>>| {
+                let start_after = last.map(|entry| {
+                    let (swap::Switch::Swap(pool) | swap::Switch::Provide(pool)) = entry.switch;
+                    pool
+                });
+                swap::QueryMsg::Pauses { start_after, limit: PAGE }
+            };
+            untyped(chain.list(address, after, |page: PausesResponse<_>| page.pauses).await?)
+        }
+        Some(Contract::Airdrop) => {
+            let after = |last: Option<&PauseEntry<String>>| airdrop::QueryMsg::Pauses {
+                start_after: last.map(|entry| entry.switch.clone()),
+                limit: PAGE,
+            };
+            untyped(chain.list(address, after, |page: PausesResponse<_>| page.pauses).await?)
+        }
+        _ => Ok(chain.smart::<PausesResponse<Value>>(address, &json!({"pauses": {}})).await?.pauses),
+    }
+}
+
+fn untyped<S: Serialize>(entries: impl IntoIterator<Item = PauseEntry<S>>) -> Result<Vec<PauseEntry<Value>>> {
+    let convert = |PauseEntry { switch, state, paused }: PauseEntry<S>| {
+        let switch = serde_json::to_value(switch).map_err(|error| Error::Internal(error.to_string()))?;
+        Ok(PauseEntry { switch, state, paused })
+    };
+    entries.into_iter().map(convert).collect()
+}
