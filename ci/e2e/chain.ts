@@ -9,8 +9,9 @@ import { CosmWasmClient, SigningCosmWasmClient } from "@cosmjs/cosmwasm";
 import { stringToPath } from "@cosmjs/crypto";
 import { fromHex } from "@cosmjs/encoding";
 import { DirectSecp256k1HdWallet, type OfflineSigner } from "@cosmjs/proto-signing";
-import { GasPrice } from "@cosmjs/stargate";
+import { assertIsDeliverTxSuccess, type Coin, GasPrice } from "@cosmjs/stargate";
 import { Comet38Client } from "@cosmjs/tendermint-rpc";
+import { MsgMultiSend } from "cosmjs-types/cosmos/bank/v1beta1/tx";
 
 export const repository = new URL("../../../", import.meta.url);
 
@@ -22,7 +23,7 @@ interface Contract {
 
 type ContractName =
   | "usdm" | "xms" | "oracle" | "treasury" | "swap" | "staking" | "collector" | "governance"
-  | "vesting" | "genesis" | "sale" | "incentives" | "membership" | "bridge";
+  | "vesting" | "genesis" | "sale" | "incentives" | "airdrop" | "membership" | "payments" | "bridge";
 
 interface Network {
   chain_id: string;
@@ -107,11 +108,26 @@ export async function signer(role: Role, mode: SignMode = "direct"): Promise<Off
 const broadcastPollIntervalMs = 250;
 
 export async function connect(role: Role, mode: SignMode = "direct"): Promise<SigningCosmWasmClient> {
-  return SigningCosmWasmClient.connectWithSigner(rpc, await signer(role, mode), {
+  return connectWith(await signer(role, mode));
+}
+
+export async function connectWith(wallet: OfflineSigner): Promise<SigningCosmWasmClient> {
+  return SigningCosmWasmClient.connectWithSigner(rpc, wallet, {
     gasPrice,
     broadcastPollIntervalMs,
     broadcastTimeoutMs: 30_000,
   });
+}
+
+/** Sends coins of the minter to each of these addresses, in one transaction. `each` is sorted by denom. */
+export async function fund(addresses: string[], each: Coin[]): Promise<void> {
+  const minter = address("minter");
+  const total = each.map(({ denom, amount }) => ({ denom, amount: String(BigInt(amount) * BigInt(addresses.length)) }));
+  const outputs = addresses.map((address) => ({ address, coins: each }));
+  const value = MsgMultiSend.fromPartial({ inputs: [{ address: minter, coins: total }], outputs });
+  const client = await connect("minter");
+  assertIsDeliverTxSuccess(await client.signAndBroadcast(minter, [{ typeUrl: MsgMultiSend.typeUrl, value }], 1.4));
+  client.disconnect();
 }
 
 /** Reads the chain independently of `marsd`. */

@@ -5,6 +5,7 @@ import { before, describe, test } from "node:test";
 
 import * as chain from "./chain.ts";
 import { decide } from "./dao.ts";
+import { due } from "./keeper.ts";
 import { exit, failure, output, refused, result } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
 
@@ -163,6 +164,7 @@ describe("recovery", () => {
       supply: BigInt((await protocol.solvency()).usdm_supply),
     };
     const [usdm = 0n, usdc = 0n] = pool.reserves.map((reserve) => (BigInt(reserve) * BigInt(lp)) / BigInt(pool.lp_supply));
+    assert.deepEqual(await due("unwind"), [`recovery needs the liquidity in pool ${usdmUsdc}`]);
     await output("tx", "treasury", "unwind", String(usdmUsdc), "--from", "keeper");
     assert.deepEqual([(await protocol.position(usdmUsdc)).lp, (await protocol.position(usdmUsdc)).minted], ["0", "0"]);
     assert.equal(await protocol.held(uusdc), held + usdc);

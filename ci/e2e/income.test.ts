@@ -21,6 +21,13 @@ interface Receipt {
   receipt: Record<string, string>;
 }
 
+/** Sends the same message 100 times, which fills a page of a query. */
+async function fillPage(contractAddress: string, msg: object): Promise<void> {
+  const client = await chain.connect("minter");
+  await client.executeMultiple(chain.address("minter"), Array(100).fill({ contractAddress, msg }), 1.3);
+  client.disconnect();
+}
+
 describe("fixed income", () => {
   let date: string;
 
@@ -57,8 +64,8 @@ describe("fixed income", () => {
 describe("membership", () => {
   test("marsd: what is worn boosts a stake and cannot be transferred", async () => {
     const drop = {
-      class: "captain", name: "Captain", text: "", art: "<svg/>", supply: 10, price: null, list: null,
-      open: { start: 0, limit: 1 }, end: 4_000_000_000,
+      class: "captain", name: "Captain", text: "", art: "<svg/>", supply: 200, price: null, list: null,
+      open: { start: 0, limit: 100 }, end: 4_000_000_000,
     };
     await decide("A drop of captains", { contractAddress: protocol.membership, msg: { create_drop: { drop } } });
     const { drops } = await result<{ drops: { drop: number }[] }>("query", "membership", "drops");
@@ -70,6 +77,13 @@ describe("membership", () => {
     assert.equal((await refused("tx", "membership", "transfer", token, "minter", "--from", "trader")).code, "worn");
     await output("tx", "membership", "take-off", token, "--from", "trader");
     await output("tx", "membership", "transfer", token, "minter", "--from", "trader");
+  });
+
+  test("marsd: lists and counts more tokens than one query returns", async () => {
+    await fillPage(protocol.membership, { mint: { drop: 1 } });
+    assert.equal((await result<{ tokens: string[] }>("query", "membership", "tokens", "minter")).tokens.length, 101);
+    const { invariants: [counted] } = await result<protocol.Invariants>("query", "membership", "invariants");
+    assert.deepEqual(counted, { name: "tokens_of_drop_1_are_counted", left: "101", relation: "=", right: "101", holds: true });
   });
 });
 
@@ -129,5 +143,14 @@ describe("payments", () => {
     await output("tx", "payments", "refund", merchant, coffee.id, "4.5USDM", "--from", "minter");
     assert.equal(await usdm(trader), refunded + 4_500_000n);
     assert.equal((await refused("tx", "payments", "pay", coffee.link, "--with", "0.001BTC", "--from", "trader")).code, "duplicate");
+  });
+
+  test("marsd: lists and checks more merchants than one query returns", async () => {
+    type Merchants = { merchants: { details: { keys: string[] } }[] };
+    const { merchants: [first] } = await result<Merchants>("query", "payments", "merchants");
+    await fillPage(chain.contracts.payments.address, { open_merchant: { name: "Kiosk", keys: first?.details.keys } });
+    assert.equal((await result<Merchants>("query", "payments", "merchants")).merchants.length, 101);
+    const { invariants } = await result<protocol.Invariants>("query", "payments", "invariants");
+    assert.deepEqual([invariants.length, invariants.at(-1)?.name], [101, "refunds_of_merchant_101_were_paid"]);
   });
 });

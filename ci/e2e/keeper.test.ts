@@ -1,32 +1,111 @@
-// The keeper on a running chain. The test moves the time by weeks.
+// The keeper on a running chain, after the launch. The tests move the time by weeks.
 
 import assert from "node:assert/strict";
-import { after, describe, test } from "node:test";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { describe, test } from "node:test";
+
+import { toBase64, toUtf8 } from "@cosmjs/encoding";
 
 import * as chain from "./chain.ts";
 import { moveTo } from "./clock.ts";
-import { output, result } from "./marsd.ts";
+import { decide } from "./dao.ts";
+import { once, settings } from "./keeper.ts";
+import { exit, home, marsd, output, result } from "./marsd.ts";
+import * as protocol from "./protocol.ts";
+import { unfed, withTestSettings } from "./stage.ts";
+
+const DAY = 86_400;
+const XMS = 1_000_000n;
+const { airdrop, genesis } = chain.contracts;
+const dao = protocol.governance;
+
+const reasons = async (job: string) => (await once(job)).map(({ why }) => why);
+const xmsOf = (holder: string) => chain.tokens(holder, protocol.xms);
+const sendXms = (contract: string, amount: bigint, hook: object) => ({
+  contractAddress: protocol.xms,
+  msg: { send: { contract, amount: String(amount), msg: toBase64(toUtf8(JSON.stringify(hook))) } },
+});
 
 describe("the keeper", () => {
-  const folder = mkdtempSync(join(tmpdir(), "mars-keeper-"));
-  after(() => rmSync(folder, { recursive: true, force: true }));
+  test("sends the proceeds of the sale, and the XMS that nobody got, to the MarsDAO", async () => {
+    const { amount: bonus } = await chain.reader.queryContractSmart(genesis.address, { non_circulating: {} });
+    const [usdc, xms] = [await chain.coins(dao, "uusdc"), await xmsOf(dao)];
+    await once("launch");
+    assert.equal(await chain.coins(dao, "uusdc"), usdc + 80_000_000_000n);
+    // Of 1,000,000 XMS, buyers got 440,000, and stakers will get 40,000.
+    assert.equal(await xmsOf(dao), xms + 520_000n * XMS + BigInt(bonus));
+    assert.deepEqual(await once("launch"), []);
+  });
 
-  test("marsd: repays a late loan for collateral that is worth more", async () => {
-    const file = join(folder, "keeper.toml");
-    writeFileSync(file, `
-      [chain]
-      key = "keeper"
-      max_gas_price = "0.1umars"
-      max_daily_spend = "100MARS"
+  test("pays the stakers' part of the sale once it is planned, and leaves running campaigns alone", async () => {
+    const end = (await chain.now()) + 15 * DAY;
+    const { drops: [drop] } = await chain.reader.queryContractSmart(protocol.membership, { drops: {} });
+    const emission = { total: String(40_000n * XMS), duration: 180 * DAY };
+    await decide(
+      "An emission, an airdrop and a reward for members",
+      { contractAddress: protocol.staking, msg: { plan_emission: { emission } } },
+      sendXms(airdrop.address, 7n * XMS, { open: { label: "unclaimed", root: "00".repeat(32), leaves: 1, end } }),
+      sendXms(protocol.membership, BigInt(drop.alive) * XMS, { reward: { drop: drop.drop, each: String(XMS), until: end } }),
+    );
+    const before = await xmsOf(protocol.staking);
+    assert.deepEqual(await reasons("launch"), ["the stakers' part of the sale can be paid"]);
+    assert.equal(await xmsOf(protocol.staking), before + 40_000n * XMS);
+    assert.deepEqual((await reasons("fees")).filter((why) => why.includes("drop")), []);
 
-      [liquidate]
-      max_usdm = "2000USDM"
-    `);
+    // For the next tests: enough trade for fees of more than $50.
+    await output("tx", "swap", "sell", "150000USDC", "XMS", "--max-impact", "10", "--from", "minter");
+    await output("tx", "swap", "buy", "149000USDC", "XMS", "--max-impact", "10", "--from", "minter");
+    await moveTo(end + 1);
+  });
+
+  test("returns what is left of an airdrop after its end", async () => {
+    const before = await xmsOf(dao);
+    assert.deepEqual(await reasons("launch"), ["the rest of the airdrop unclaimed can return to the owner"]);
+    assert.equal(await xmsOf(dao), before + 7n * XMS);
+  });
+
+  test("collects fees and unclaimed rewards, and pays them to stakers as XMS", async () => {
+    const collected = await reasons("fees");
+    assert(collected.includes("fees of pool 1 can be collected"), String(collected));
+    assert(collected.includes("the unclaimed rewards of drop 1 can be collected"), String(collected));
+    assert.deepEqual((await protocol.pool(1)).fees_owed, ["0", "0"]);
+    const [usdc, staked] = [await chain.coins(protocol.collector, "uusdc"), await xmsOf(protocol.staking)];
+    const xms = await xmsOf(protocol.collector);
+    await moveTo((await chain.now()) + DAY);
+    await once("fees");
+    assert((await chain.coins(protocol.collector, "uusdc")) < usdc, "USDC was converted");
+    // If the collector had no XMS before, distributing it is due only now.
+    await once("fees");
+    assert((await xmsOf(protocol.staking)) > staked + xms, "stakers got what was collected and what was bought");
+  });
+
+  test("closes an epoch that is overdue, once", async () => {
+    assert.match(String(await reasons("poke")), /^the last closing was \d+ s ago$/);
+    assert.deepEqual(await once("poke"), []);
+  });
+
+  test("adds liquidity of the treasury for a reward", async () => {
     const keeper = chain.address("keeper");
-    const liquidate = () => result<{ job: string; reward: string }[]>("keeper", "once", "liquidate", "--config", file);
+    const before = await chain.tokens(keeper, protocol.usdm);
+    const [done, ...rest] = await once("allocate");
+    assert(done && rest.length === 0 && BigInt(done.reward) > 0n);
+    assert.equal(await chain.tokens(keeper, protocol.usdm), before + BigInt(done.reward));
+  });
+
+  test("pays the redemption queue when the budget has refilled", async () => {
+    const { epoch_budget } = await protocol.epoch();
+    const amount = BigInt(epoch_budget.capacity) + 200_000_000n;
+    await output("tx", "treasury", "redeem", `${amount}uusdm`, "--queue", "--min-out", "1uxms", "--from", "minter");
+    assert.notEqual((await protocol.solvency()).queue, "0");
+    await moveTo((await chain.now()) + 180);
+    assert.equal((await once("settle")).length, 1);
+    assert.equal((await protocol.solvency()).queue, "0");
+  });
+
+  test("repays a late loan for collateral that is worth more", async () => {
+    const keeper = chain.address("keeper");
+    const liquidate = () => once("liquidate", '[liquidate]\nmax_usdm = "2000USDM"');
 
     const { can_open } = await result<{ can_open: number[] }>("query", "notes", "dates");
     const date = can_open[0] ?? assert.fail("no date can be opened");
@@ -36,7 +115,7 @@ describe("the keeper", () => {
     assert.deepEqual(await liquidate(), [], "the loan is covered");
 
     const before = await chain.coins(keeper, "sats");
-    await moveTo(date + 4 * 86_400);
+    await moveTo(date + 4 * DAY);
     const [done, ...rest] = await liquidate();
     assert.deepEqual([done?.job, rest.length], ["liquidate", 0]);
     assert(BigInt(done?.reward ?? 0) > 45_000_000n, `a reward of ${done?.reward} uusdm`);
@@ -44,5 +123,31 @@ describe("the keeper", () => {
     const taken = (await chain.coins(keeper, "sats")) - before;
     assert(taken > 1_750_000n && taken < 1_800_000n, `${taken} sats`);
     assert.deepEqual(await liquidate(), []);
+  });
+
+  test("reports prices although one feeder has no coins, and the others may not report one asset", async () => {
+    await withTestSettings();
+    await output("keys", "add", "penniless", "--no-backup");
+    const asset = (name: string) => `[[asset]]\nname = "${name}"\nmin_sources = 1\nsources = [{ command = ["echo", "1"] }]\n`;
+    const feed = `[feed]\nkeys = ["penniless", "staker", "voter", "keeper"]\n${asset("BTC")}${asset("MARS")}`;
+    assert.equal((await protocol.price(unfed.asset)).price, null);
+    const { status, stderr } = await marsd(["keeper", "once", "feed", ...settings(feed)]);
+    assert.notEqual(status, exit.success);
+    assert.equal(stderr.match(/^feed: 1 price: [0-9A-F]{64}$/gm)?.length, 3, stderr);
+    assert.equal((await protocol.price(unfed.asset)).price?.median, "1");
+  });
+
+  test("sends an alert when a price is paused", async () => {
+    await output("tx", "oracle", "pause", "MARS", "--from", "guardian");
+    const received = join(home, "alerts.jsonl");
+    const watch = `[watch]\nalert = ["sh", "-c", "{ cat; echo; } >>'${received}'"]`;
+    const stop = new AbortController();
+    const running = marsd(["keeper", "run", "guard", ...settings(watch)], stop.signal);
+    const alert = await chain.eventually("an alert", 30, async () =>
+      existsSync(received) && /^.*"pause".*oracle.*\}$/m.exec(readFileSync(received, "utf8"))?.[0],
+    ).finally(() => stop.abort());
+    assert.deepEqual(JSON.parse(alert), { kind: "pause", about: 'oracle {"native":"umars"}', text: "it is paused" });
+    assert.equal((await running).status, exit.success);
+    assert.doesNotMatch(readFileSync(received, "utf8"), /"unanswered"|"invariant"/);
   });
 });

@@ -1,11 +1,15 @@
-// Three people deposit twice what genesis accepts, and two buy XMS. Everybody gets exactly their share.
+// Three people deposit twice what genesis accepts, and a crowd buys XMS. Everybody gets exactly their share.
 
 import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
 import { before, describe, test } from "node:test";
+
+import { DirectSecp256k1Wallet } from "@cosmjs/proto-signing";
 
 import * as chain from "./chain.ts";
 import { moveTo } from "./clock.ts";
-import { output, refused } from "./marsd.ts";
+import { due } from "./keeper.ts";
+import { output, refused, result } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
 
 const { genesis, sale, vesting } = chain.contracts;
@@ -46,12 +50,30 @@ async function gained(holder: string, act: () => Promise<unknown>) {
   };
 }
 
+/** Lets 100 new accounts buy for 1 USDC each, so that the buyers fill more than one page of a query. */
+async function crowdBuys(): Promise<void> {
+  const buyers = await Promise.all(Array.from({ length: 100 }, async (_, index) => {
+    const key = createHash("sha256").update(`buyer ${index}`).digest();
+    const wallet = await DirectSecp256k1Wallet.fromKey(key, chain.network.bech32_prefix);
+    return { wallet, address: (await wallet.getAccounts())[0]?.address ?? "" };
+  }));
+  const payment = { denom: "uusdc", amount: "1000000" };
+  await chain.fund(buyers.map(({ address }) => address), [{ denom: chain.feeDenom, amount: "100000" }, payment]);
+  const fee = { amount: [{ denom: chain.feeDenom, amount: "10000" }], gas: "300000" };
+  await Promise.all(buyers.map(async ({ wallet, address }) => {
+    const client = await chain.connectWith(wallet);
+    await client.execute(address, sale.address, { buy: {} }, fee, "", [payment]);
+    client.disconnect();
+  }));
+}
+
 const deposits = { minter: million, trader: (million * 6n) / 10n, staker: (million * 4n) / 10n } as const;
 
 describe("the launch", () => {
   before(async () => {
     await output("tx", "sale", "buy", "50000USDC", "--from", "trader");
-    await output("tx", "sale", "buy", "30000USDC", "--from", "minter");
+    await output("tx", "sale", "buy", "29900USDC", "--from", "minter");
+    await crowdBuys();
     await output("tx", "genesis", "deposit", "1000000USDC", "--from", "minter");
     await output("tx", "genesis", "deposit", "600000USDC", "--from", "trader");
     const client = await chain.connect("staker");
@@ -70,6 +92,7 @@ describe("the launch", () => {
     assert.equal(BigInt(deposits), 2n * million);
     await moveTo(end);
     const supply = BigInt((await protocol.solvency()).usdm_supply);
+    assert.deepEqual(await due("launch"), ["genesis can launch", "the sale is over"]);
     await output("tx", "genesis", "launch", "--from", "keeper");
     const { status, launched } = await event(genesis.address);
     assert.deepEqual([status, launched?.accepted, launched?.usdm], ["closed", String(million), String(million)]);
@@ -97,6 +120,20 @@ describe("the launch", () => {
     assert.deepEqual([outcome?.sold, outcome?.bonus], ["400000000000", "40000000000"]);
     const got = await gained(chain.address("trader"), () => output("tx", "sale", "claim", "--from", "trader"));
     assert.deepEqual(got, { uusdc: 0n, usdm: 0n, xms: 0n, vesting: 275_000_000_000n });
+  });
+
+  test("marsd: an account shows the XMS that vests", async () => {
+    const { vesting } = await result<{ vesting: { locked: string } }>("query", "account", "trader");
+    assert(BigInt(vesting.locked) > 250_000_000_000n, vesting.locked);
+    assert.match(await output("query", "account", "trader"), /vesting +[\d,.]+ XMS +not released yet/);
+  });
+
+  test("marsd: checks the invariants of the sale over all buyers", async () => {
+    const { invariants } = await result<protocol.Invariants>("query", "sale", "invariants");
+    assert.deepEqual(invariants.slice(0, 2).map(({ left, relation, right }) => [left, relation, right]), [
+      ["80000000000", "=", "80000000000"],
+      ["80000000000", "<=", "80000000000"],
+    ]);
   });
 
   test("all invariants hold", async () => {

@@ -11,7 +11,8 @@ import * as chain from "./chain.ts";
 import { type Refusal, refusalIn } from "./refusal.ts";
 
 const binary = process.env["MARSD"] ?? fileURLToPath(new URL("target/node/marsd", chain.repository));
-const home = mkdtempSync(join(tmpdir(), "mars-e2e-"));
+/** The folder of its keys, which is deleted at the end. */
+export const home = mkdtempSync(join(tmpdir(), "mars-e2e-"));
 process.on("exit", () => rmSync(home, { recursive: true, force: true }));
 
 /** The exit codes of `marsd`, which scripts depend on. */
@@ -25,7 +26,7 @@ export interface Run {
   stderr: string;
 }
 
-function spawned(args: readonly string[], input: string): Promise<Run> {
+function spawned(args: readonly string[], input: string, stop?: AbortSignal): Promise<Run> {
   const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith("MARSD"));
   const child = spawn(binary, args, {
     env: {
@@ -35,6 +36,7 @@ function spawned(args: readonly string[], input: string): Promise<Run> {
       MARSD_KEYRING_BACKEND: "test",
     },
   });
+  stop?.addEventListener("abort", () => child.kill());
   const run: Run = { status: null, stdout: "", stderr: "" };
   child.stdout.setEncoding("utf8").on("data", (text: string) => (run.stdout += text));
   child.stderr.setEncoding("utf8").on("data", (text: string) => (run.stderr += text));
@@ -58,10 +60,10 @@ async function recoverKeys(): Promise<void> {
 
 let keys: Promise<void> | undefined;
 
-/** Runs `marsd` on the chain under test. */
-export async function marsd(args: readonly string[]): Promise<Run> {
+/** Runs `marsd` on the chain under test. `stop` sends it SIGTERM. */
+export async function marsd(args: readonly string[], stop?: AbortSignal): Promise<Run> {
   await (keys ??= recoverKeys());
-  return spawned(args, "");
+  return spawned(args, "", stop);
 }
 
 /** Runs a command that must succeed, and returns its output. */

@@ -154,10 +154,14 @@ export async function redemptionPrice(): Promise<string> {
   return market.redeem;
 }
 
+export interface Invariants {
+  invariants: { name: string; left: string; relation: string; right: string; holds: boolean }[];
+}
+
 /** The violated invariants of all contracts. */
 export async function brokenInvariants(): Promise<unknown[]> {
   const answers = await Promise.all(Object.values(chain.contracts).map(({ address: contract }) =>
-    query<{ invariants: { name: string; holds: boolean }[] }>(contract, { invariants: {} })));
+    query<Invariants>(contract, { invariants: {} })));
   return answers.flatMap(({ invariants }) => invariants).filter(({ holds }) => !holds);
 }
 

@@ -11,7 +11,7 @@ import { SigningCosmWasmClient } from "@cosmjs/cosmwasm";
 import { toBase64, toUtf8 } from "@cosmjs/encoding";
 import { DirectSecp256k1Wallet, type EncodeObject } from "@cosmjs/proto-signing";
 import { calculateFee } from "@cosmjs/stargate";
-import { MsgMultiSend, MsgSend } from "cosmjs-types/cosmos/bank/v1beta1/tx";
+import { MsgSend } from "cosmjs-types/cosmos/bank/v1beta1/tx";
 import { TxRaw } from "cosmjs-types/cosmos/tx/v1beta1/tx";
 import { MsgExecuteContract } from "cosmjs-types/cosmwasm/wasm/v1/tx";
 
@@ -147,15 +147,12 @@ class Sender {
 /** Gives every account coins, and XMS that votes. */
 async function fund(senders: Sender[]): Promise<void> {
   const minter = chain.address("minter");
+  const coins = [{ denom: "umars", amount: "100000000" }, { denom: "uusdc", amount: "1000000000" }];
+  await chain.fund(senders.map(({ address }) => address), coins);
   const client = await chain.connect("minter");
-  const coins = [{ denom: "umars", amount: "100000000" }, { denom: "uusdc", amount: "1000000000" }]
-    .sort((one, other) => one.denom.localeCompare(other.denom));
-  const total = coins.map(({ denom, amount }) => ({ denom, amount: String(BigInt(amount) * BigInt(senders.length)) }));
-  const outputs = senders.map(({ address }) => ({ address, coins }));
-  const send = { typeUrl: MsgMultiSend.typeUrl, value: MsgMultiSend.fromPartial({ inputs: [{ address: minter, coins: total }], outputs }) };
   const transfers = senders.map(({ address }) =>
     execute(minter, protocol.xms, { transfer: { recipient: address, amount: "1000000" } }));
-  const { code, rawLog } = await client.signAndBroadcast(minter, [send, ...transfers], 1.4);
+  const { code, rawLog } = await client.signAndBroadcast(minter, transfers, 1.4);
   assert.equal(code, 0, rawLog);
   client.disconnect();
   const msg = toBase64(toUtf8(JSON.stringify({ stake: {} })));

@@ -26,6 +26,10 @@ impl Alert {
     pub fn new(kind: &'static str, about: impl Into<String>, text: impl Into<String>) -> Self {
         Self { kind, about: about.into(), text: text.into() }
     }
+
+    fn key(&self) -> (&'static str, String) {
+        (self.kind, self.about.clone())
+    }
 }
 
 #[derive(Debug, Default)]
@@ -43,21 +47,29 @@ impl Alerts {
 
     /// Returns the alerts to send now: new ones, and those to repeat. Alerts that have ended are forgotten.
     pub fn due(&mut self, now: u64, alerts: Vec<Alert>) -> Vec<Alert> {
-        let key = |alert: &Alert| (alert.kind, alert.about.clone());
-        self.sent.retain(|sent, _| alerts.iter().any(|alert| key(alert) == *sent));
+        self.sent.retain(|sent, _| alerts.iter().any(|alert| alert.key() == *sent));
         let mut due = vec![];
         for alert in alerts {
-            let sent = self.sent.get(&key(&alert)).copied();
+            let sent = self.sent.get(&alert.key()).copied();
             if sent.is_none_or(|sent| now.saturating_sub(sent) >= REPEAT) {
-                self.sent.insert(key(&alert), now);
+                self.sent.insert(alert.key(), now);
                 due.push(alert);
             }
         }
         due
     }
 
+    /// Sends an alert. If that fails, it is due again in the next round.
+    pub async fn send(&mut self, alert: &Alert) -> Result<(), String> {
+        let sent = self.run(alert).await;
+        if sent.is_err() {
+            self.sent.remove(&alert.key());
+        }
+        sent
+    }
+
     /// Runs the operator's program with the alert as JSON on its standard input.
-    pub async fn send(&self, alert: &Alert) -> Result<(), String> {
+    async fn run(&self, alert: &Alert) -> Result<(), String> {
         let Some((program, arguments)) = self.command.split_first() else { return Ok(()) };
         let json = serde_json::to_vec(alert).map_err(|error| error.to_string())?;
         let run = async {
@@ -103,14 +115,20 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("alert");
         let script = format!("cat > {}", file.display());
-        let alerts = Alerts::new(["sh", "-c", &script].map(String::from).into());
+        let mut alerts = Alerts::new(["sh", "-c", &script].map(String::from).into());
         alerts.send(&alert("mint; rm -rf $HOME")).await.unwrap();
         let received: serde_json::Value = serde_json::from_slice(&std::fs::read(file).unwrap()).unwrap();
         assert_eq!(
             received,
             serde_json::json!({"kind": "pause", "about": "mint; rm -rf $HOME", "text": "why"})
         );
-        let broken = Alerts::new(["sh", "-c", "exit 3"].map(String::from).into());
+    }
+
+    #[tokio::test]
+    async fn an_alert_that_was_not_delivered_is_due_again() {
+        let mut broken = Alerts::new(["sh", "-c", "exit 3"].map(String::from).into());
+        assert_eq!(broken.due(0, vec![alert("mint")]), [alert("mint")]);
         assert!(broken.send(&alert("mint")).await.unwrap_err().contains("exit status: 3"));
+        assert_eq!(broken.due(60, vec![alert("mint")]), [alert("mint")]);
     }
 }

@@ -3,10 +3,9 @@
 use mars_client::Result;
 use mars_client::amount::find_asset;
 use mars_types::AssetUnchecked;
-use mars_types::oracle::{MAX_ASSETS, QueryMsg as OracleQuery, SourcesResponse};
 use mars_types::treasury::{ConfigResponse, QueryMsg as TreasuryQuery};
 
-use crate::feed::Feed;
+use crate::feed::{self, Feed};
 use crate::keeper::Finding;
 use crate::node::{self, clock};
 use crate::shared::Shared;
@@ -43,15 +42,11 @@ pub async fn check(shared: &Shared, feed: &Feed, accounts: &[(&str, &str)]) -> R
         let text = if acts { Ok("may pause".into()) } else { Err("is not the treasury's guardian".into()) };
         found.push(finding("role of the guardian", text));
     }
-    let limit = u32::try_from(MAX_ASSETS).ok();
-    let sources: SourcesResponse =
-        view.ask("oracle", &OracleQuery::Sources { start_after: None, limit }).await?;
+    let sources = feed::sources(view).await?;
     for feeder in of_role("feeder") {
         for asset in &shared.config.assets {
             let id = AssetUnchecked::from(find_asset(&asset.name, &shared.network.assets)?);
-            let source = sources.sources.iter().find(|entry| AssetUnchecked::from(entry.asset.clone()) == id);
-            let feeders = source.and_then(|entry| entry.source.feeders()).map(|(feeders, _)| feeders);
-            let known = feeders.is_some_and(|feeders| feeders.iter().any(|known| known.as_str() == feeder));
+            let known = feed::may_report(&sources, &id, feeder);
             let text =
                 if known { Ok("may report".into()) } else { Err("is not a feeder of this asset".into()) };
             found.push(finding(format!("{} by {feeder}", asset.name), text));

@@ -1,7 +1,7 @@
-//! Price sources that do not respond, and the age of the feeders' reports.
+//! Price sources that do not respond, and feeders that do not report.
 
 use std::cell::RefCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::alerts::Alert;
 
@@ -17,6 +17,8 @@ pub struct Health {
     silent: RefCell<BTreeMap<String, u64>>,
     /// Time of the last report by asset and feeder.
     reports: RefCell<BTreeMap<String, u64>>,
+    /// Assets and feeders whose reports the oracle does not accept.
+    unlisted: RefCell<BTreeSet<String>>,
 }
 
 impl Health {
@@ -34,6 +36,15 @@ impl Health {
         self.reports.borrow_mut().insert(name, time);
     }
 
+    pub fn role(&self, name: String, is_listed: bool) {
+        if is_listed {
+            self.unlisted.borrow_mut().remove(&name);
+        } else {
+            self.reports.borrow_mut().remove(&name);
+            self.unlisted.borrow_mut().insert(name);
+        }
+    }
+
     pub fn alerts(&self, now: u64) -> Vec<Alert> {
         let age = |since: u64| now.saturating_sub(since);
         let (silent, reports) = (self.silent.borrow(), self.reports.borrow());
@@ -45,7 +56,10 @@ impl Health {
         let reports = reports.map(|(asset, time)| {
             Alert::new("report", asset, format!("the last report is {} s old", age(*time)))
         });
-        silent.chain(reports).collect()
+        let unlisted = self.unlisted.borrow();
+        let unlisted =
+            unlisted.iter().map(|name| Alert::new("role", name, "the oracle does not list this feeder"));
+        silent.chain(reports).chain(unlisted).collect()
     }
 }
 
@@ -64,6 +78,16 @@ mod tests {
         health.source("BTC from a".into(), true, 402);
         health.source("BTC from a".into(), false, 403);
         assert_eq!(health.alerts(403), []);
+    }
+
+    #[test]
+    fn a_feeder_that_lost_its_role_is_not_called_late() {
+        let health = Health::default();
+        health.report("XMS by mars1a".into(), 1_000);
+        health.role("XMS by mars1a".into(), false);
+        assert_eq!(health.alerts(2_000).iter().map(|alert| alert.kind).collect::<Vec<_>>(), ["role"]);
+        health.role("XMS by mars1a".into(), true);
+        assert_eq!(health.alerts(2_000), []);
     }
 
     #[test]

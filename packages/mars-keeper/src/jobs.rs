@@ -40,7 +40,7 @@ pub enum Job {
     Fees,
     /// Adds liquidity of the treasury.
     Allocate,
-    /// Launches genesis, and finishes the sale.
+    /// Launches genesis, finishes the sale, and pays out what they and airdrops owe the owner and stakers.
     Launch,
 }
 
@@ -122,8 +122,19 @@ impl View<'_> {
         self.network.contract(contract).is_ok()
     }
 
+    pub fn address(&self, contract: &str) -> Result<&str> {
+        Ok(&self.network.contract(contract)?.address)
+    }
+
     pub async fn ask<T: DeserializeOwned>(&self, contract: &str, query: &impl Serialize) -> Result<T> {
-        self.chain.smart(&self.network.contract(contract)?.address, query).await
+        self.chain.smart(self.address(contract)?, query).await
+    }
+
+    /// Reads an item of a contract's storage.
+    async fn stored<T: DeserializeOwned>(&self, contract: &str, key: &str) -> Result<T> {
+        let item = self.chain.raw(self.address(contract)?, key.as_bytes()).await?;
+        serde_json::from_slice(&item)
+            .map_err(|error| Error::Internal(format!("{key} of {contract}: {error}")))
     }
 
     /// The receipt of a simulation; none if the contract would refuse.
@@ -154,6 +165,19 @@ impl Job {
     }
 }
 
+/// Joins the calls of the independent parts of a job. A part that cannot be queried does not hold up the others:
+/// its error is returned once they have nothing to do.
+fn combine(parts: impl IntoIterator<Item = Result<Vec<Call>>>) -> Result<Vec<Call>> {
+    let (mut calls, mut failed) = (vec![], None);
+    for part in parts {
+        match part {
+            Ok(found) => calls.extend(found),
+            Err(error) => failed = failed.or(Some(error)),
+        }
+    }
+    failed.filter(|_| calls.is_empty()).map_or(Ok(calls), Err)
+}
+
 /// Whether a reward is worth twice its fee, which is in whole coins of this price.
 pub fn is_worth(reward: Uint128, fee: Decimal, fee_coin_usd: Decimal) -> bool {
     let reward = Decimal::from_atomics(reward, 6).unwrap_or(Decimal::MAX);
@@ -171,6 +195,15 @@ mod tests {
             assert_eq!(job.to_string().parse(), Ok(job));
         }
         assert!("mint".parse::<Job>().unwrap_err().contains("feed, guard"));
+    }
+
+    #[test]
+    fn a_part_that_fails_does_not_hold_up_the_others() {
+        let failed = || Err(Error::NotFound("no client".into()));
+        let call = Call::new("treasury", &"pause", "why").unwrap();
+        assert_eq!(combine([failed(), Ok(vec![call.clone()])]).unwrap(), [call]);
+        assert!(matches!(combine([failed(), Ok(vec![])]), Err(Error::NotFound(_))));
+        assert_eq!(combine([Ok(vec![])]).unwrap(), []);
     }
 
     #[test]

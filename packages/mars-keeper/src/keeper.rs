@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use futures_util::future::join_all;
+use mars_client::chain::{Chain, Status};
 use mars_client::keyring::Key;
 use mars_client::network::Network;
 use mars_client::{Error, Result};
@@ -15,11 +16,12 @@ use crate::alerts::{Alert, Alerts};
 use crate::config::Config;
 use crate::feed::{self, Feed};
 use crate::jobs::{Call, Job};
+use crate::node;
 use crate::prices::Quote;
 pub use crate::shared::Planned;
 use crate::shared::Shared;
 use crate::turns::Turns;
-use crate::watch::Watch;
+use crate::watch::{self, Watch};
 
 /// How often prices are read.
 const PRICE_PERIOD: Duration = Duration::from_secs(10);
@@ -50,14 +52,12 @@ pub struct Keeper {
     guardian: Option<Account>,
     turns: Turns,
     watch: Watch,
-    alerts: Alerts,
 }
 
 impl Keeper {
     /// Creates a keeper. `keys` must have all keys that the file names.
     pub fn new(config: Config, network: Network, keys: &Keys, log: Box<dyn Fn(&str)>) -> Result<Self> {
         let feed = Feed::new(config.assets.clone())?;
-        let alerts = Alerts::new(config.watch.alert.clone());
         let shared = Shared::new(config, network, log)?;
         let account = |name: &str| {
             let found = keys.get(name).cloned();
@@ -70,12 +70,12 @@ impl Keeper {
         let feeders = feeders.map(|key| account(key)).collect::<Result<_>>()?;
         let guardian = shared.config.guard.as_ref().map(|guard| account(&guard.key)).transpose()?;
         let (turns, watch) = (Turns::default(), Watch::default());
-        Ok(Self { shared, payer, feeders, feed, guardian, turns, watch, alerts })
+        Ok(Self { shared, payer, feeders, feed, guardian, turns, watch })
     }
 
     /// Does these jobs whenever they are due, and never returns.
     pub async fn run(&mut self, jobs: &[Job]) {
-        let Self { shared, payer, feeders, feed, guardian, turns, watch, alerts } = self;
+        let Self { shared, payer, feeders, feed, guardian, turns, watch } = self;
         let shared = &*shared;
         let addresses: Vec<String> = std::iter::once(&*payer)
             .chain(&*feeders)
@@ -91,8 +91,8 @@ impl Keeper {
                     (quotes, read) = (feed.read(shared).await, Some(Instant::now()));
                 }
                 let reports = feeders.iter_mut().map(|feeder| report(shared, feeder, &quotes));
-                for done in join_all(reports).await {
-                    log_result(shared, Job::Feed, done);
+                for done in join_all(reports).await.into_iter().filter_map(Result::transpose) {
+                    log_result(shared, Job::Feed, &done);
                 }
             }
         };
@@ -101,18 +101,19 @@ impl Keeper {
             loop {
                 ticks.tick().await;
                 for job in jobs {
-                    let done = run_job(shared, payer, guardian.as_mut(), turns, *job).await;
-                    log_result(shared, *job, done);
+                    let done = run_job(shared, payer, guardian.as_mut(), Some(turns), *job).await;
+                    done.iter().for_each(|done| log_result(shared, *job, done));
                 }
             }
         };
-        let watching = async {
-            let mut ticks = ticks(WATCH_PERIOD);
-            loop {
-                ticks.tick().await;
-                update_alerts(shared, &addresses, watch, alerts).await;
+        let watching = send_alerts(shared, async || check_all(shared, &addresses, watch).await);
+        // In a loop of their own, because they take long if there are many records.
+        let auditing = send_alerts(shared, async || match shared.node().await {
+            Ok((chain, status)) => {
+                watch::violations(shared.view(&chain, status.block_time), &shared.metrics).await
             }
-        };
+            Err(_) => vec![],
+        });
         let metrics = async {
             if let Some(address) = &shared.config.watch.metrics
                 && let Err(error) = shared.metrics.serve(address).await
@@ -120,30 +121,31 @@ impl Keeper {
                 shared.log(&error.to_string());
             }
         };
-        tokio::join!(prices, calls, watching, metrics);
+        tokio::join!(prices, calls, watching, auditing, metrics);
     }
 
-    /// Does what is due now, without waiting for other keepers.
+    /// Does what is due now, without waiting for other keepers. If a call fails, the others are still made: then all
+    /// of them are logged, and the first error is returned.
     pub async fn once(&mut self, jobs: &[Job]) -> Result<Vec<Planned>> {
-        let mut done = vec![];
+        let Self { shared, payer, feeders, feed, guardian, .. } = self;
+        shared.node().await?;
+        let mut results = vec![];
         for job in jobs {
             if *job == Job::Feed {
-                let quotes = self.feed.read(&self.shared).await;
-                for feeder in &mut self.feeders {
-                    done.extend(report(&self.shared, feeder, &quotes).await?);
+                let quotes = feed.read(shared).await;
+                for feeder in feeders.iter_mut() {
+                    results
+                        .extend(report(shared, feeder, &quotes).await.transpose().map(|done| (*job, done)));
                 }
-                continue;
-            }
-            let (chain, status) = self.shared.node().await?;
-            for call in due(&self.shared, &self.payer, *job, &chain, status.block_time).await? {
-                let account = if *job == Job::Guard { self.guardian.as_mut() } else { Some(&mut self.payer) };
-                let Some(account) = account else { continue };
-                if self.shared.plan(&chain, account, *job, &call).await?.is_some() {
-                    done.push(self.shared.send(&chain, account, *job, &call, status.block_time).await?);
-                }
+            } else {
+                let done = run_job(shared, payer, guardian.as_mut(), None, *job).await;
+                results.extend(done.into_iter().map(|done| (*job, done)));
             }
         }
-        Ok(done)
+        if results.len() > 1 && results.iter().any(|(_, done)| done.is_err()) {
+            results.iter().for_each(|(job, done)| log_result(shared, *job, done));
+        }
+        results.into_iter().map(|(_, done)| done).collect()
     }
 
     /// What [`Keeper::once`] would do, with its cost.
@@ -182,34 +184,28 @@ fn ticks(period: Duration) -> tokio::time::Interval {
     ticks
 }
 
-fn log_result(shared: &Shared, job: Job, done: Result<Vec<Planned>>) {
-    match done {
-        Ok(done) => {
-            for Planned { why, txhash, .. } in done {
-                shared.log(&format!("{job}: {why}: {}", txhash.unwrap_or_default()));
-            }
-        }
-        Err(error) => shared.log(&format!("{job}: {error}")),
-    }
+fn log_result(shared: &Shared, job: Job, done: &Result<Planned>) {
+    shared.log(&match done {
+        Ok(Planned { why, txhash, .. }) => format!("{job}: {why}: {}", txhash.as_deref().unwrap_or_default()),
+        Err(error) => format!("{job}: {error}"),
+    });
 }
 
-async fn report(shared: &Shared, feeder: &mut Account, quotes: &[(String, Quote)]) -> Result<Vec<Planned>> {
+async fn report(
+    shared: &Shared,
+    feeder: &mut Account,
+    quotes: &[(String, Quote)],
+) -> Result<Option<Planned>> {
     let (chain, status) = shared.node().await?;
     let view = shared.view(&chain, status.block_time);
     let Some(call) = feed::due(shared, view, feeder.address.as_ref(), quotes).await? else {
-        return Ok(vec![]);
+        return Ok(None);
     };
-    Ok(vec![shared.send(&chain, feeder, Job::Feed, &call, status.block_time).await?])
+    Ok(Some(shared.send(&chain, feeder, Job::Feed, &call, status.block_time).await?))
 }
 
 /// The calls of a job that `payer` can make. Some jobs are done only if the file has a section for them.
-async fn due(
-    shared: &Shared,
-    payer: &Account,
-    job: Job,
-    chain: &mars_client::chain::Chain,
-    now: u64,
-) -> Result<Vec<Call>> {
+async fn due(shared: &Shared, payer: &Account, job: Job, chain: &Chain, now: u64) -> Result<Vec<Call>> {
     let is_on = match job {
         Job::Guard => shared.config.guard.is_some(),
         Job::Liquidate => shared.config.liquidate.is_some(),
@@ -221,59 +217,73 @@ async fn due(
     job.due(shared.view(chain, now), payer.address.as_ref(), shared.max_usdm).await
 }
 
-/// Does a job if it is due and this keeper's turn.
+/// Does a job if it is due and, with `turns`, if it is this keeper's turn. Returns the result of each call.
 async fn run_job(
     shared: &Shared,
     payer: &mut Account,
     guardian: Option<&mut Account>,
-    turns: &mut Turns,
+    turns: Option<&mut Turns>,
     job: Job,
-) -> Result<Vec<Planned>> {
-    let (chain, status) = shared.node().await?;
-    let now = status.block_time;
-    let calls = due(shared, payer, job, &chain, now).await?;
+) -> Vec<Result<Planned>> {
+    let found = async {
+        let (chain, Status { block_time, .. }) = shared.node().await?;
+        Ok((due(shared, payer, job, &chain, block_time).await?, chain, block_time))
+    };
+    let (calls, chain, now) = match found.await {
+        Ok(found) => found,
+        Err(error) => return vec![Err(error)],
+    };
     let account = match guardian {
         Some(guardian) if job == Job::Guard => guardian,
         _ => payer,
     };
-    let address = account.address.to_string();
-    if calls.is_empty() {
+    if let Some(turns) = turns {
+        let wait = shared.config.chain.wait.as_secs();
+        if !calls.is_empty() && !turns.is_mine(job, account.address.as_ref(), wait, now) {
+            return vec![];
+        }
         turns.end(job);
-        return Ok(vec![]);
     }
-    if !turns.is_mine(job, &address, shared.config.chain.wait.as_secs(), now) {
-        return Ok(vec![]);
-    }
-    turns.end(job);
-    let mut done = vec![];
+    let mut results = vec![];
     for call in calls {
-        if shared.plan(&chain, account, job, &call).await?.is_some() {
-            done.push(shared.send(&chain, account, job, &call, now).await?);
+        match shared.plan(&chain, account, job, &call).await {
+            Ok(Some(_)) => results.push(shared.send(&chain, account, job, &call, now).await),
+            Ok(None) => {}
+            Err(error) => results.push(Err(error)),
         }
     }
-    Ok(done)
+    results
 }
 
-async fn update_alerts(shared: &Shared, addresses: &[String], watch: &mut Watch, alerts: &mut Alerts) {
-    let (found, now) = match shared.node().await {
-        Err(error) => (vec![Alert::new("node", "chain", error.to_string())], crate::node::clock()),
-        Ok((chain, status)) => {
-            let view = shared.view(&chain, status.block_time);
-            let mut found = watch.alerts(view, &shared.metrics).await;
-            found.extend(balances(shared, &chain, addresses).await);
-            found.extend(shared.health.alerts(crate::node::clock()));
-            (found, status.block_time)
+/// Runs a check every minute, and sends its alerts. Never returns.
+async fn send_alerts(shared: &Shared, mut check: impl AsyncFnMut() -> Vec<Alert>) {
+    let mut alerts = Alerts::new(shared.config.watch.alert.clone());
+    let mut ticks = ticks(WATCH_PERIOD);
+    loop {
+        ticks.tick().await;
+        let found = check().await;
+        for alert in alerts.due(node::clock(), found) {
+            shared.log(&format!("alert: {} {}: {}", alert.kind, alert.about, alert.text));
+            if let Err(error) = alerts.send(&alert).await {
+                shared.log(&format!("watch.alert: {error}"));
+            }
         }
+    }
+}
+
+/// Checks the node, the protocol, the keeper's balances and its prices.
+async fn check_all(shared: &Shared, addresses: &[String], watch: &mut Watch) -> Vec<Alert> {
+    let (chain, status) = match shared.node().await {
+        Ok(node) => node,
+        Err(error) => return vec![Alert::new("node", "chain", error.to_string())],
     };
-    for alert in alerts.due(now, found) {
-        shared.log(&format!("alert: {} {}: {}", alert.kind, alert.about, alert.text));
-        if let Err(error) = alerts.send(&alert).await {
-            shared.log(&format!("watch.alert: {error}"));
-        }
-    }
+    let mut found = watch.alerts(shared.view(&chain, status.block_time), &shared.metrics).await;
+    found.extend(balances(shared, &chain, addresses).await);
+    found.extend(shared.health.alerts(node::clock()));
+    found
 }
 
-async fn balances(shared: &Shared, chain: &mars_client::chain::Chain, addresses: &[String]) -> Vec<Alert> {
+async fn balances(shared: &Shared, chain: &Chain, addresses: &[String]) -> Vec<Alert> {
     let denom = &shared.config.chain.max_gas_price.denom;
     let least = shared.max_daily_spend.saturating_mul(MIN_DAYS.into());
     let mut alerts = vec![];

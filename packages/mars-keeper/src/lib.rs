@@ -9,6 +9,7 @@ mod alerts;
 mod check;
 pub mod config;
 mod feed;
+mod foreign;
 mod health;
 mod jobs;
 mod keeper;

@@ -1,14 +1,15 @@
 //! Price sources: a server, a file or a program, each with a time and a size limit.
 
 use std::fmt;
-use std::net::IpAddr;
 use std::path::PathBuf;
 use std::process::Stdio;
 use std::time::{Duration, UNIX_EPOCH};
 
 use cosmwasm_std::Decimal;
-use mars_client::decimal;
-use reqwest::{Client, Url};
+use mars_client::moment::{Moment, MomentError};
+use mars_client::rpc::is_local;
+use mars_client::{decimal, json, text};
+use reqwest::{Client, RequestBuilder, Url};
 use serde::Deserialize;
 use serde_json::Value;
 use tokio::io::{AsyncRead, AsyncReadExt};
@@ -17,14 +18,15 @@ use tokio::time::timeout;
 
 const TIMEOUT: Duration = Duration::from_secs(5);
 const MAX_BYTES: usize = 65_536;
-/// Maximum age of a price, seconds.
+/// Maximum difference between the time of a price and the clock, seconds.
 const MAX_AGE: u64 = 60;
 
-/// Paths are JSON pointers, like `/data/amount`.
+/// Paths are JSON pointers, like `/data/amount`. At `time` is a date with its zone, or a time since 1970 in seconds or
+/// a smaller unit.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(untagged, deny_unknown_fields)]
 pub enum Source {
-    /// An answer to GET. `time` is in seconds since 1970.
+    /// An answer to GET.
     Url { url: String, path: String, time: Option<String> },
     /// A file that another program updates. Without `time`, the file's modification time is used.
     File { file: PathBuf, path: String, time: Option<String> },
@@ -42,9 +44,23 @@ impl fmt::Display for Source {
     }
 }
 
-/// A client for [`Source::Url`]. It follows no redirects, so a source cannot send it to another host.
-pub fn client() -> reqwest::Result<Client> {
-    Client::builder().timeout(TIMEOUT).redirect(reqwest::redirect::Policy::none()).build()
+/// The clients for [`Source::Url`]. They follow no redirects, so a source cannot send them to another host.
+pub struct Http {
+    remote: Client,
+    /// Without the system's proxy, which cannot reach servers on this machine.
+    local: Client,
+}
+
+impl Http {
+    pub fn new() -> reqwest::Result<Self> {
+        let builder = || Client::builder().timeout(TIMEOUT).redirect(reqwest::redirect::Policy::none());
+        Ok(Self { remote: builder().build()?, local: builder().no_proxy().build()? })
+    }
+
+    fn get(&self, url: &str) -> RequestBuilder {
+        let client = if url.parse().is_ok_and(|url| is_local(&url)) { &self.local } else { &self.remote };
+        client.get(url)
+    }
 }
 
 impl Source {
@@ -53,11 +69,9 @@ impl Source {
         match self {
             Self::Url { url, .. } => {
                 let parsed: Url = url.parse().map_err(|error| format!("{error}"))?;
-                let host = parsed.host_str().unwrap_or_default().trim_matches(['[', ']']);
-                let local = host == "localhost" || host.parse::<IpAddr>().is_ok_and(|ip| ip.is_loopback());
                 match parsed.scheme() {
                     "https" => Ok(()),
-                    "http" if local => Ok(()),
+                    "http" if is_local(&parsed) => Ok(()),
                     _ => Err("expected https://, or http:// to this machine".into()),
                 }
             }
@@ -68,11 +82,12 @@ impl Source {
     }
 
     /// Reads the price, in US dollars per whole token.
-    pub async fn read(&self, http: &Client, now: u64) -> Result<Decimal, String> {
+    pub async fn read(&self, http: &Http, now: u64) -> Result<Decimal, String> {
         let read = timeout(TIMEOUT, self.fetch(http)).await;
         let (price, time) = read.map_err(|_| format!("no answer within {} s", TIMEOUT.as_secs()))??;
-        if let Some(age) = time.map(|time| now.saturating_sub(time)).filter(|age| *age > MAX_AGE) {
-            return Err(format!("the price is {age} s old, the limit is {MAX_AGE}"));
+        if let Some(time) = time.filter(|time| time.abs_diff(now) > MAX_AGE) {
+            let when = if time < now { "old" } else { "in the future" };
+            return Err(format!("the price is {} s {when}, the limit is {MAX_AGE}", time.abs_diff(now)));
         }
         match decimal::parse(&price).map_err(|error| error.to_string())? {
             price if price.is_zero() => Err("the price is 0".into()),
@@ -81,7 +96,7 @@ impl Source {
     }
 
     /// Returns the price as text, and its time if it is known.
-    async fn fetch(&self, http: &Client) -> Result<(String, Option<u64>), String> {
+    async fn fetch(&self, http: &Http) -> Result<(String, Option<u64>), String> {
         match self {
             Self::Url { url, path, time } => {
                 let answer = http.get(url).send().await.and_then(|answer| answer.error_for_status());
@@ -118,7 +133,7 @@ impl Source {
                 if !status.success() {
                     return Err(format!("it ended with {status}"));
                 }
-                Ok((String::from_utf8_lossy(&printed).trim().into(), None))
+                Ok((text::decode(&printed).map_err(|error| error.to_string())?.trim().into(), None))
             }
         }
     }
@@ -137,16 +152,22 @@ fn within_limit(length: usize) -> Result<(), String> {
 }
 
 /// Finds the price and its time in JSON.
-fn parse(json: &[u8], path: &str, time: Option<&str>) -> Result<(String, Option<u64>), String> {
-    let json: Value = serde_json::from_slice(json).map_err(|error| format!("not JSON: {error}"))?;
-    let text = |path: &str| match json.pointer(path) {
+fn parse(bytes: &[u8], path: &str, time: Option<&str>) -> Result<(String, Option<u64>), String> {
+    let invalid = |error: &dyn fmt::Display| format!("not JSON: {error}");
+    let text = text::decode(bytes).map_err(|error| invalid(&error))?;
+    // Unlike `json::parse`, this accepts huge numbers, which other fields of an answer may have.
+    let checked = json::message(&text).map_err(|error| invalid(&error))?;
+    let json: Value = serde_json::from_str(checked.get()).map_err(|error| invalid(&error))?;
+    let field = |path: &str| match json.pointer(path) {
         Some(Value::String(text)) => Ok(text.clone()),
         Some(Value::Number(number)) => Ok(number.to_string()),
         _ => Err(format!("there is no number at {path}")),
     };
-    let seconds =
-        |path| text(path)?.parse().map_err(|_| format!("there are no seconds since 1970 at {path}"));
-    Ok((text(path)?, time.map(seconds).transpose()?))
+    let seconds = |path| match field(path)?.parse() {
+        Ok(Moment::At(seconds)) | Err(MomentError::Unit { seconds, .. }) => Ok(seconds),
+        _ => Err(format!("there is no date or time since 1970 at {path}")),
+    };
+    Ok((field(path)?, time.map(seconds).transpose()?))
 }
 
 #[cfg(test)]
@@ -160,7 +181,7 @@ mod tests {
     }
 
     async fn read(source: &Source, now: u64) -> Result<String, String> {
-        source.read(&client().unwrap(), now).await.map(|price| price.to_string())
+        source.read(&Http::new().unwrap(), now).await.map(|price| price.to_string())
     }
 
     #[tokio::test]
@@ -181,18 +202,52 @@ mod tests {
     async fn files_expire_after_a_minute() {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("prices.json");
-        std::fs::write(&file, r#"{"time": 1000, "BTC": {"usd": "6.1e4"}, "XMS": 0.25}"#).unwrap();
+        std::fs::write(&file, r#"{"time": 1800000000, "BTC": {"usd": "6.1e4"}, "XMS": 0.25}"#).unwrap();
         let source = |path: &str, time: Option<&str>| Source::File {
             file: file.clone(),
             path: path.into(),
             time: time.map(Into::into),
         };
-        assert_eq!(read(&source("/BTC/usd", Some("/time")), 1_060).await, Ok("61000".into()));
-        assert!(read(&source("/BTC/usd", Some("/time")), 1_061).await.unwrap_err().contains("61 s old"));
+        assert_eq!(read(&source("/BTC/usd", Some("/time")), 1_800_000_060).await, Ok("61000".into()));
+        assert!(
+            read(&source("/BTC/usd", Some("/time")), 1_800_000_061).await.unwrap_err().contains("61 s old")
+        );
         let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap().as_secs();
         assert_eq!(read(&source("/XMS", None), now).await, Ok("0.25".into()));
         assert!(read(&source("/XMS", None), now + 100).await.is_err());
         assert!(read(&source("/ETH", None), now).await.unwrap_err().contains("/ETH"));
+    }
+
+    /// Reads the price at `/usd` of a file with this content, with the time at `/time`.
+    async fn read_file(content: impl AsRef<[u8]>, now: u64) -> Result<String, String> {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        std::fs::write(&file, content).unwrap();
+        read(&Source::File { file: file.path().into(), path: "/usd".into(), time: Some("/time".into()) }, now)
+            .await
+    }
+
+    #[tokio::test]
+    async fn prices_expire_in_whatever_form_their_time_is() {
+        for time in ["1800000000", "1800000000999", r#""1800000000000000""#, r#""2027-01-15T08:00:00.5Z""#] {
+            let json = format!(r#"{{"usd": 2, "time": {time}}}"#);
+            assert_eq!(read_file(&json, 1_800_000_060).await, Ok("2".into()), "{time}");
+            assert!(read_file(&json, 1_800_000_061).await.unwrap_err().contains("61 s old"), "{time}");
+            assert!(
+                read_file(&json, 1_799_999_939).await.unwrap_err().contains("61 s in the future"),
+                "{time}"
+            );
+        }
+    }
+
+    #[tokio::test]
+    async fn files_are_read_as_programs_save_them() {
+        let json = "\u{feff}{\"usd\": 2,\r\n\"time\": 1800000000, \"volume\": 100000000000000000000000}\r\n";
+        let utf16: Vec<u8> = json.encode_utf16().flat_map(u16::to_le_bytes).collect();
+        for saved in [json.as_bytes(), &utf16] {
+            assert_eq!(read_file(saved, 1_800_000_000).await, Ok("2".into()));
+        }
+        let twice = read_file(r#"{"usd": 2, "usd": 3, "time": 1800000000}"#, 1_800_000_000).await;
+        assert!(twice.unwrap_err().contains("appears twice"));
     }
 
     #[test]

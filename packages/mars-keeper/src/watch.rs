@@ -1,16 +1,16 @@
-//! Checks of the protocol and its connections to other chains.
+//! Checks of the protocol and its connections to other chains. A query that fails is an alert too, and does not
+//! hide the other checks.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use mars_client::Result;
 use mars_client::ibc::Client;
-use mars_types::bridge::{ChannelsResponse, LanesResponse, PortResponse, QueryMsg as BridgeQuery};
-use mars_types::pause::PausesResponse;
+use mars_client::{Result, invariants, pauses};
+use mars_types::Contract;
+use mars_types::bridge::{LanesResponse, PortResponse, QueryMsg as BridgeQuery};
 use mars_types::treasury::{QueryMsg as TreasuryQuery, RecoveryResponse};
-use mars_types::{Contract, InvariantsResponse};
-use serde_json::{Value, json};
 
 use crate::alerts::Alert;
+use crate::foreign;
 use crate::jobs::View;
 use crate::metrics::{Metrics, signed};
 
@@ -26,42 +26,45 @@ pub struct Watch {
 }
 
 impl Watch {
-    /// Returns all alerts. A query that fails is an alert too.
+    /// Returns the alerts about pauses, recovery and other chains.
     pub async fn alerts(&mut self, view: View<'_>, metrics: &Metrics) -> Vec<Alert> {
         let mut alerts = vec![];
-        let mut collect = |about: &str, found: Result<Vec<Alert>>| match found {
-            Ok(found) => alerts.extend(found),
-            Err(error) => alerts.push(Alert::new("unanswered", about, error.to_string())),
-        };
-        collect("invariants", invariants(view, metrics).await);
-        collect("pauses", pauses(view).await);
-        collect("recovery", recovery(view).await);
+        for contract in contracts(view) {
+            alerts.extend(or_unanswered(&format!("pauses of {contract}"), paused(view, contract).await));
+        }
+        alerts.extend(or_unanswered("recovery", recovery(view).await));
+        alerts.extend(or_unanswered("foreign coins", foreign_coins(view, metrics).await));
         if view.has("bridge") {
-            collect("bridge", self.bridge(view, metrics).await);
+            alerts.extend(or_unanswered("bridge", self.bridge(view, metrics).await));
         }
         alerts
     }
 
+    /// Checks the channels that have a lane. Anyone can open others.
     async fn bridge(&mut self, view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
         let PortResponse { port_id } = view.ask("bridge", &BridgeQuery::Port {}).await?;
         let lanes: LanesResponse = view.ask("bridge", &BridgeQuery::Lanes {}).await?;
-        let listed = |channel: &str| lanes.lanes.iter().any(|lane| lane.channel == channel);
-        let query = BridgeQuery::Channels { start_after: None, limit: Some(mars_types::bridge::MAX_LIMIT) };
-        let channels: ChannelsResponse = view.ask("bridge", &query).await?;
+        let channels: BTreeSet<String> = lanes.lanes.into_iter().map(|lane| lane.channel).collect();
         let mut alerts = vec![];
-        for channel in channels.channels.into_iter().filter(|channel| listed(&channel.channel)) {
-            let id = channel.channel;
-            let client = view.chain.ibc_client(&port_id, &id).await?;
-            metrics.client(&client.id, client.expires.saturating_sub(view.now));
-            alerts.extend(expiry(&client, view.now));
-            let oldest = view.chain.ibc_in_flight(&port_id, &id).await?.first().copied();
-            if let Some(seconds) =
-                self.transit(&id, oldest, view.now).filter(|seconds| *seconds > MAX_TRANSIT)
-            {
-                let text =
-                    format!("a transfer over {id} has been pending for {seconds} s; is a relayer running?");
-                alerts.push(Alert::new("transit", id, text));
-            }
+        for channel in channels {
+            alerts.extend(or_unanswered(&channel, self.channel(view, metrics, &port_id, &channel).await));
+        }
+        Ok(alerts)
+    }
+
+    async fn channel(
+        &mut self,
+        view: View<'_>,
+        metrics: &Metrics,
+        port: &str,
+        id: &str,
+    ) -> Result<Vec<Alert>> {
+        let mut alerts = check_client(&view.chain.ibc_client(port, id).await?, view.now, metrics);
+        let oldest = view.chain.ibc_in_flight(port, id).await?.first().copied();
+        if let Some(seconds) = self.transit(id, oldest, view.now).filter(|seconds| *seconds > MAX_TRANSIT) {
+            let text =
+                format!("a transfer over {id} has been pending for {seconds} s; is a relayer running?");
+            alerts.push(Alert::new("transit", id, text));
         }
         Ok(alerts)
     }
@@ -81,6 +84,38 @@ impl Watch {
     }
 }
 
+/// Returns an alert for each invariant that does not hold.
+pub async fn violations(view: View<'_>, metrics: &Metrics) -> Vec<Alert> {
+    let mut alerts = vec![];
+    for contract in contracts(view) {
+        alerts.extend(or_unanswered(&format!("invariants of {contract}"), violated(view, contract).await));
+    }
+    let broken = alerts.iter().filter(|alert| alert.kind == "invariant").count();
+    metrics.broken_invariants.set(signed(u64::try_from(broken).unwrap_or(u64::MAX)));
+    alerts
+}
+
+fn or_unanswered(about: &str, found: Result<Vec<Alert>>) -> Vec<Alert> {
+    found.unwrap_or_else(|error| vec![Alert::new("unanswered", about, error.to_string())])
+}
+
+async fn foreign_coins(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
+    let mut alerts = vec![];
+    for denom in foreign::denoms(view).await? {
+        let origin = foreign::origin(view, &denom).await;
+        alerts.extend(or_unanswered(
+            &denom,
+            origin.map(|(_, client)| check_client(&client, view.now, metrics)),
+        ));
+    }
+    Ok(alerts)
+}
+
+fn check_client(client: &Client, now: u64, metrics: &Metrics) -> Vec<Alert> {
+    metrics.client(&client.id, client.expires.saturating_sub(now));
+    expiry(client, now).into_iter().collect()
+}
+
 fn expiry(client: &Client, now: u64) -> Option<Alert> {
     let Client { id, chain_id, status, expires } = client;
     let left = expires.saturating_sub(now);
@@ -95,39 +130,27 @@ fn expiry(client: &Client, now: u64) -> Option<Alert> {
     Some(Alert::new("client", id, text))
 }
 
-/// Names of the contracts on this network that have invariants.
+/// Names of the protocol's contracts on this network. LP tokens are not listed, each pool has its own.
 fn contracts(view: View<'_>) -> impl Iterator<Item = &'static str> {
-    let of_protocol = Contract::ALL.into_iter().filter(|contract| !contract.is_token());
-    of_protocol.map(|contract| contract.info().key).filter(move |key| view.has(key))
+    let listed = Contract::ALL.into_iter().filter(|contract| *contract != Contract::Lp);
+    listed.map(|contract| contract.info().key).filter(move |key| view.has(key))
 }
 
-async fn invariants(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
-    let mut alerts = vec![];
-    for contract in contracts(view) {
-        let answer: InvariantsResponse = view.ask(contract, &json!({"invariants": {}})).await?;
-        for law in answer.invariants.into_iter().filter(|law| !law.holds) {
-            let text = format!("{} {} {} does not hold", law.left, law.relation, law.right);
-            alerts.push(Alert::new("invariant", format!("{contract} {}", law.name), text));
-        }
-    }
-    metrics.broken_invariants.set(signed(u64::try_from(alerts.len()).unwrap_or(u64::MAX)));
-    Ok(alerts)
+async fn violated(view: View<'_>, contract: &str) -> Result<Vec<Alert>> {
+    let all = invariants::query(view.chain, view.network, contract).await?.invariants;
+    let alerts = all.into_iter().filter(|law| !law.holds).map(|law| {
+        let text = format!("{} {} {} does not hold", law.left, law.relation, law.right);
+        Alert::new("invariant", format!("{contract} {}", law.name), text)
+    });
+    Ok(alerts.collect())
 }
 
-async fn pauses(view: View<'_>) -> Result<Vec<Alert>> {
-    let mut alerts = vec![];
-    for contract in contracts(view).filter(|contract| !["oracle", "governance"].contains(contract)) {
-        // The lists of these two have pages.
-        let query = match contract {
-            "swap" | "airdrop" => json!({"pauses": {"limit": 30}}),
-            _ => json!({"pauses": {}}),
-        };
-        let answer: PausesResponse<Value> = view.ask(contract, &query).await?;
-        for pause in answer.pauses.into_iter().filter(|pause| pause.paused) {
-            alerts.push(Alert::new("pause", format!("{contract} {}", pause.switch), "it is paused"));
-        }
-    }
-    Ok(alerts)
+async fn paused(view: View<'_>, contract: &str) -> Result<Vec<Alert>> {
+    let paused =
+        pauses::query(view.chain, view.network, contract).await?.into_iter().filter(|entry| entry.paused);
+    Ok(paused
+        .map(|entry| Alert::new("pause", format!("{contract} {}", entry.switch), "it is paused"))
+        .collect())
 }
 
 async fn recovery(view: View<'_>) -> Result<Vec<Alert>> {

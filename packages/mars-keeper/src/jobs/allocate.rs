@@ -52,9 +52,8 @@ pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
 
 /// The asset that is added together with USDM or XMS, with its decimals.
 fn beside(view: View<'_>, position: &Position) -> Result<Option<(Asset, u8)>> {
-    let own = [&view.network.contract("usdm")?.address, &view.network.contract("xms")?.address];
-    let is_own =
-        |asset: &Asset| matches!(asset, Asset::Cw20(token) if own.iter().any(|own| *own == token.as_str()));
+    let own = [view.address("usdm")?, view.address("xms")?];
+    let is_own = |asset: &Asset| matches!(asset, Asset::Cw20(token) if own.contains(&token.as_str()));
     let mut held = position.assets.iter().zip(&position.decimals);
     Ok(held.find(|(asset, _)| !is_own(asset)).map(|(asset, decimals)| (asset.clone(), *decimals)))
 }

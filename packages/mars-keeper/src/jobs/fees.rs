@@ -1,34 +1,71 @@
 use cosmwasm_std::Uint128;
-use mars_client::Result;
+use mars_client::{Result, list};
 use mars_types::collector::{self, ConfigResponse, ConvertReceipt, DistributeReceipt, RoutesResponse};
+use mars_types::membership::{self, DropsResponse, MAX_DROPS};
 use mars_types::oracle::{PricesResponse, QueryMsg as OracleQuery};
-use mars_types::swap::{self, PoolResponse, PoolsResponse, QueryMsg as SwapQuery};
-use mars_types::{Asset, AssetUnchecked, fixed_income};
+use mars_types::swap::{self, MAX_POOLS_PER_CALL, PoolResponse};
+use mars_types::{AssetUnchecked, fixed_income};
 
-use super::{Call, View};
+use super::{Call, View, combine};
 
 /// Minimum value of the fees to collect from a pool, µUSD.
 const MIN_OWED: u128 = 50_000_000;
-/// Pools per query.
-const PAGE: u32 = 30;
 
-/// Collects fees from the pools and from loans, converts them to XMS, and distributes it to stakers.
+/// Collects fees from the pools and from loans, and rewards that members did not claim. Converts them to XMS, and
+/// distributes it to stakers.
 pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
-    let mut calls = vec![];
-    let pools = owing(view).await?;
-    if !pools.is_empty() {
-        let why = format!("fees of {} pools can be collected", pools.len());
-        calls.push(Call::new("swap", &swap::ExecuteMsg::CollectFees { pools }, why)?);
+    combine([
+        of_pools(view).await,
+        of_loans(view).await,
+        of_drops(view).await,
+        conversions(view).await,
+        distribution(view).await,
+    ])
+}
+
+async fn of_pools(view: View<'_>) -> Result<Vec<Call>> {
+    let collect = |pools: &[u32]| {
+        let why = match pools {
+            [pool] => format!("fees of pool {pool} can be collected"),
+            _ => format!("fees of {} pools can be collected", pools.len()),
+        };
+        Call::new("swap", &swap::ExecuteMsg::CollectFees { pools: pools.to_vec() }, why)
+    };
+    owing(view).await?.chunks(MAX_POOLS_PER_CALL).map(collect).collect()
+}
+
+async fn of_loans(view: View<'_>) -> Result<Vec<Call>> {
+    if !view.has("fixed-income") {
+        return Ok(vec![]);
     }
-    if view.has("fixed-income") {
-        let books: fixed_income::ConfigResponse =
-            view.ask("fixed-income", &fixed_income::QueryMsg::Config {}).await?;
-        if surplus(&books) >= MIN_OWED {
-            let collect = fixed_income::ExecuteMsg::Collect {};
-            calls.push(Call::new("fixed-income", &collect, "the reserve of fixed income has a surplus")?);
-        }
+    let books = view.ask("fixed-income", &fixed_income::QueryMsg::Config {}).await?;
+    if surplus(&books) < MIN_OWED {
+        return Ok(vec![]);
     }
+    let collect = fixed_income::ExecuteMsg::Collect {};
+    Ok(vec![Call::new("fixed-income", &collect, "the reserve of fixed income has a surplus")?])
+}
+
+async fn of_drops(view: View<'_>) -> Result<Vec<Call>> {
+    if !view.has("membership") {
+        return Ok(vec![]);
+    }
+    let query = membership::QueryMsg::Drops { start_after: None, limit: Some(MAX_DROPS) };
+    let drops = view.ask::<DropsResponse>("membership", &query).await?.drops;
+    let ended = drops.into_iter().filter(|drop| {
+        drop.reward.as_ref().is_some_and(|reward| reward.until < view.now && !reward.left.is_zero())
+    });
+    ended
+        .map(|membership::DropResponse { drop, .. }| {
+            let why = format!("the unclaimed rewards of drop {drop} can be collected");
+            Call::new("membership", &membership::ExecuteMsg::EndReward { drop }, why)
+        })
+        .collect()
+}
+
+async fn conversions(view: View<'_>) -> Result<Vec<Call>> {
     let routes: RoutesResponse = view.ask("collector", &collector::QueryMsg::Routes {}).await?;
+    let mut calls = vec![];
     for entry in routes.routes.into_iter().filter(|entry| entry.next_run <= view.now) {
         let asset: AssetUnchecked = entry.asset.into();
         let query = collector::QueryMsg::SimulateConvert { asset: asset.clone() };
@@ -38,16 +75,24 @@ pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
             calls.push(Call::new("collector", &collector::ExecuteMsg::Convert { asset }, why)?);
         }
     }
-    let config: ConfigResponse = view.ask("collector", &collector::QueryMsg::Config {}).await?;
-    if config.next_distribution <= view.now {
-        let query = collector::QueryMsg::SimulateDistribute {};
-        let receipt: Option<DistributeReceipt> = view.simulate("collector", &query).await?;
-        if receipt.is_some_and(|receipt| !receipt.to_stakers.is_zero()) {
-            let distribute = collector::ExecuteMsg::Distribute {};
-            calls.push(Call::new("collector", &distribute, "XMS can be distributed to stakers")?);
-        }
-    }
     Ok(calls)
+}
+
+async fn distribution(view: View<'_>) -> Result<Vec<Call>> {
+    let config: ConfigResponse = view.ask("collector", &collector::QueryMsg::Config {}).await?;
+    if config.next_distribution > view.now {
+        return Ok(vec![]);
+    }
+    let query = collector::QueryMsg::SimulateDistribute {};
+    let receipt: Option<DistributeReceipt> = view.simulate("collector", &query).await?;
+    if receipt.is_none_or(|receipt| receipt.to_stakers.is_zero()) {
+        return Ok(vec![]);
+    }
+    Ok(vec![Call::new(
+        "collector",
+        &collector::ExecuteMsg::Distribute {},
+        "XMS can be distributed to stakers",
+    )?])
 }
 
 /// What the reserve of fixed income has above its goal, uusdm.
@@ -58,23 +103,16 @@ fn surplus(books: &fixed_income::ConfigResponse) -> u128 {
 
 /// Pools whose fees are worth collecting.
 async fn owing(view: View<'_>) -> Result<Vec<u32>> {
+    let pools = list::pools(view.chain, view.address("swap")?).await?;
     let mut found = vec![];
-    let mut start_after = None;
-    loop {
-        let page: PoolsResponse =
-            view.ask("swap", &SwapQuery::Pools { start_after, limit: Some(PAGE) }).await?;
-        let Some(last) = page.pools.last() else { return Ok(found) };
-        start_after = Some(last.pool);
-        for pool in page.pools.iter().filter(|pool| pool.fees_owed.iter().any(|fee| !fee.is_zero())) {
-            let assets: Vec<Asset> = pool.assets.iter().map(|held| held.asset.clone()).collect();
-            let query =
-                OracleQuery::Prices { assets: assets.into_iter().map(Into::into).collect(), market: None };
-            let prices: PricesResponse = view.ask("oracle", &query).await?;
-            if value(pool, &prices) >= MIN_OWED {
-                found.push(pool.pool);
-            }
+    for pool in pools.iter().filter(|pool| pool.fees_owed.iter().any(|fee| !fee.is_zero())) {
+        let assets = pool.assets.iter().map(|held| held.asset.clone().into()).collect();
+        let prices = view.ask("oracle", &OracleQuery::Prices { assets, market: None }).await?;
+        if value(pool, &prices) >= MIN_OWED {
+            found.push(pool.pool);
         }
     }
+    Ok(found)
 }
 
 /// The value of the fees that a pool owes, µUSD. Assets without a price count as 0.

@@ -2,9 +2,10 @@ use mars_client::Result;
 use mars_client::ibc::Client;
 use mars_types::Asset;
 use mars_types::pause::PausesResponse;
-use mars_types::treasury::{AssetsResponse, ExecuteMsg, QueryMsg, Switch, SwitchUnchecked};
+use mars_types::treasury::{ExecuteMsg, QueryMsg, Switch, SwitchUnchecked};
 
-use super::{Call, View};
+use super::{Call, View, combine};
+use crate::foreign;
 
 /// A client that expires sooner counts as expired, seconds.
 const MIN_LIFE: u64 = 86_400;
@@ -12,30 +13,26 @@ const MIN_LIFE: u64 = 86_400;
 /// Pauses minting with coins that cannot be sent back to their chain. They trade below their price, and would be bought
 /// to mint USDM.
 pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
-    let assets: AssetsResponse = view.ask("treasury", &QueryMsg::Assets {}).await?;
     let pauses: PausesResponse<Switch> = view.ask("treasury", &QueryMsg::Pauses {}).await?;
-    let mut calls = vec![];
-    for entry in assets.assets.into_iter().filter(|entry| entry.listed) {
-        let Asset::Native(denom) = &entry.asset else { continue };
-        let switch = Switch::Asset(entry.asset.clone());
-        let is_paused = pauses.pauses.iter().any(|pause| pause.switch == switch && pause.paused);
-        if !denom.starts_with("ibc/") || is_paused {
-            continue;
-        }
-        let origin = view.chain.ibc_denom(denom).await?;
-        let Some(hop) = origin.trace.first() else { continue };
-        let client = view.chain.ibc_client(&hop.port_id, &hop.channel_id).await?;
-        if !is_alive(&client, view.now) {
-            let pause = ExecuteMsg::Pause { switch: SwitchUnchecked::Asset(entry.asset.clone().into()) };
-            let (base, id, status) = (&origin.base, &client.id, client.status.to_lowercase());
-            let why = format!(
-                "{base} cannot be sent back: its client {id} is {status}, and expires at {}",
-                client.expires
-            );
-            calls.push(Call::new("treasury", &pause, why)?);
+    let mut parts = vec![];
+    for denom in foreign::denoms(view).await? {
+        let switch = Switch::Asset(Asset::Native(denom.clone()));
+        if !pauses.pauses.iter().any(|pause| pause.switch == switch && pause.paused) {
+            parts.push(of_coin(view, denom).await);
         }
     }
-    Ok(calls)
+    combine(parts)
+}
+
+async fn of_coin(view: View<'_>, denom: String) -> Result<Vec<Call>> {
+    let (base, client) = foreign::origin(view, &denom).await?;
+    if is_alive(&client, view.now) {
+        return Ok(vec![]);
+    }
+    let pause = ExecuteMsg::Pause { switch: SwitchUnchecked::Asset(Asset::Native(denom).into()) };
+    let (id, status, expires) = (&client.id, client.status.to_lowercase(), client.expires);
+    let why = format!("{base} cannot be sent back: its client {id} is {status}, and expires at {expires}");
+    Ok(vec![Call::new("treasury", &pause, why)?])
 }
 
 fn is_alive(client: &Client, now: u64) -> bool {

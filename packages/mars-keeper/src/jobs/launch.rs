@@ -1,25 +1,91 @@
-use mars_client::Result;
+use cosmwasm_std::Uint128;
+use mars_client::{Result, list};
+use mars_types::circulating::{NonCirculatingResponse, QueryMsg as CirculatingQuery};
 use mars_types::launch::LaunchReceipt;
-use mars_types::{genesis, sale};
+use mars_types::raise::Status;
+use mars_types::{airdrop, genesis, sale, staking};
+use serde::Deserialize;
 
-use super::{Call, View};
+use super::{Call, View, combine};
 
-/// Launches genesis, which must happen within three hours after its end, and finishes the sale.
+/// Where the sale stores its [`Payouts`].
+const PAYOUTS_KEY: &str = "payouts";
+
+/// What a finished sale has not paid out yet, from its storage. No query returns it.
+#[derive(Deserialize)]
+struct Payouts {
+    proceeds: Uint128,
+    stakers: Uint128,
+}
+
+/// Launches genesis and finishes the sale, and then sends the owner and the stakers what is due to them.
 pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
-    let mut calls = vec![];
-    if view.has("genesis") {
-        let receipt: Option<LaunchReceipt> =
-            view.simulate("genesis", &genesis::QueryMsg::SimulateLaunch {}).await?;
-        if receipt.is_some() {
-            calls.push(Call::new("genesis", &genesis::ExecuteMsg::Launch {}, "genesis can launch")?);
-        }
+    combine([of_genesis(view).await, of_sale(view).await, of_airdrops(view).await])
+}
+
+/// The launch must happen within three hours after the end. Without one the bonus stays where it is, because the
+/// owner may still reschedule the event.
+async fn of_genesis(view: View<'_>) -> Result<Vec<Call>> {
+    if !view.has("genesis") {
+        return Ok(vec![]);
     }
-    if view.has("sale") {
-        let receipt: Option<sale::Outcome> =
-            view.simulate("sale", &sale::QueryMsg::SimulateFinish {}).await?;
-        if receipt.is_some() {
-            calls.push(Call::new("sale", &sale::ExecuteMsg::Finish {}, "the sale is over")?);
+    let event: genesis::EventResponse = view.ask("genesis", &genesis::QueryMsg::Event {}).await?;
+    let query = genesis::QueryMsg::SimulateLaunch {};
+    let (msg, why) = match event.status {
+        Status::Open if view.simulate::<LaunchReceipt>("genesis", &query).await?.is_some() => {
+            (genesis::ExecuteMsg::Launch {}, "genesis can launch")
         }
+        Status::Closed if !unassigned(view, "genesis").await?.is_zero() => {
+            (genesis::ExecuteMsg::Recover {}, "the rest of the bonus can return to the owner")
+        }
+        _ => return Ok(vec![]),
+    };
+    Ok(vec![Call::new("genesis", &msg, why)?])
+}
+
+async fn of_sale(view: View<'_>) -> Result<Vec<Call>> {
+    if !view.has("sale") {
+        return Ok(vec![]);
     }
-    Ok(calls)
+    let event: sale::EventResponse = view.ask("sale", &sale::QueryMsg::Event {}).await?;
+    let query = sale::QueryMsg::SimulateFinish {};
+    match event.status {
+        Status::Open if view.simulate::<sale::Outcome>("sale", &query).await?.is_some() => {
+            Ok(vec![Call::new("sale", &sale::ExecuteMsg::Finish {}, "the sale is over")?])
+        }
+        Status::Closed => payouts(view).await,
+        _ => Ok(vec![]),
+    }
+}
+
+async fn payouts(view: View<'_>) -> Result<Vec<Call>> {
+    let Payouts { proceeds, stakers } = view.stored("sale", PAYOUTS_KEY).await?;
+    let config: staking::ConfigResponse = view.ask("staking", &staking::QueryMsg::Config {}).await?;
+    let is_planned = config.planned.is_some_and(|planned| planned.total == stakers);
+    let has_unsold = unassigned(view, "sale").await? > stakers;
+    let all = [
+        (!proceeds.is_zero(), sale::ExecuteMsg::Collect {}, "the proceeds of the sale can go to the owner"),
+        (has_unsold, sale::ExecuteMsg::Recover {}, "the XMS that was not sold can return to the owner"),
+        (is_planned, sale::ExecuteMsg::FundStakers {}, "the stakers' part of the sale can be paid"),
+    ];
+    all.into_iter().filter(|(is_due, ..)| *is_due).map(|(_, msg, why)| Call::new("sale", &msg, why)).collect()
+}
+
+/// The XMS of a contract that belongs to no depositor.
+async fn unassigned(view: View<'_>, contract: &str) -> Result<Uint128> {
+    Ok(view.ask::<NonCirculatingResponse>(contract, &CirculatingQuery::NonCirculating {}).await?.amount)
+}
+
+async fn of_airdrops(view: View<'_>) -> Result<Vec<Call>> {
+    if !view.has("airdrop") {
+        return Ok(vec![]);
+    }
+    let campaigns = list::campaigns(view.chain, view.address("airdrop")?).await?;
+    let ended = campaigns.into_iter().filter(|campaign| campaign.end <= view.now && !campaign.left.is_zero());
+    ended
+        .map(|airdrop::CampaignResponse { label, .. }| {
+            let why = format!("the rest of the airdrop {label} can return to the owner");
+            Call::new("airdrop", &airdrop::ExecuteMsg::Sweep { label }, why)
+        })
+        .collect()
 }

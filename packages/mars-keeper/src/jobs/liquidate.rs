@@ -1,10 +1,9 @@
 use cosmwasm_std::{Uint128, to_json_binary};
 use cw20::{BalanceResponse, Cw20ExecuteMsg, Cw20QueryMsg};
-use mars_client::{Error, Result};
+use mars_client::{Error, Result, list};
 use mars_types::AssetUnchecked;
 use mars_types::fixed_income::{
-    CollateralEntry, CollateralResponse, Cw20HookMsg, DateResponse, DatesResponse, LiquidateReceipt,
-    LoanKeyUnchecked, LoanResponse, LoansResponse, MAX_LIMIT, QueryMsg,
+    CollateralEntry, CollateralResponse, Cw20HookMsg, DateResponse, LiquidateReceipt, LoanResponse, QueryMsg,
 };
 use mars_types::oracle::{PriceResponse, QueryMsg as OracleQuery};
 
@@ -29,7 +28,8 @@ pub async fn due(view: View<'_>, account: &str, max_usdm: Uint128) -> Result<Vec
         collateral.push(Priced { entry, high18: price.price.map(|price| price.band.high18()) });
     }
     let mut calls = vec![];
-    for date in dates(view).await? {
+    let dates = list::dates(view.chain, view.address(CONTRACT)?).await?.dates;
+    for date in dates.into_iter().filter(|date| !date.debt.is_zero()) {
         for (loan, priced) in candidates(view, &date, &collateral).await? {
             let usdm = left.min(max_usdm);
             if usdm.is_zero() {
@@ -72,22 +72,9 @@ fn payment(receipt: &LiquidateReceipt, max: Uint128) -> Uint128 {
 
 fn send(view: View<'_>, amount: Uint128, hook: &Cw20HookMsg, borrower: &str) -> Result<Call> {
     let msg = to_json_binary(hook).map_err(|error| Error::Internal(error.to_string()))?;
-    let contract = view.network.contract(CONTRACT)?.address.clone();
+    let contract = view.address(CONTRACT)?.into();
     let why = format!("the loan of {borrower} can be liquidated for {amount} uusdm");
     Call::new("usdm", &Cw20ExecuteMsg::Send { contract, amount, msg }, why)
-}
-
-/// Dates with debt.
-async fn dates(view: View<'_>) -> Result<Vec<DateResponse>> {
-    let mut found = vec![];
-    let mut start_after = None;
-    loop {
-        let query = QueryMsg::Dates { start_after, limit: Some(MAX_LIMIT) };
-        let page: DatesResponse = view.ask(CONTRACT, &query).await?;
-        let Some(last) = page.dates.last() else { return Ok(found) };
-        start_after = Some(last.date);
-        found.extend(page.dates.into_iter().filter(|date| !date.debt.is_zero()));
-    }
 }
 
 /// Loans of a date that look as if they could be liquidated. The contract decides.
@@ -96,21 +83,12 @@ async fn candidates<'a>(
     date: &DateResponse,
     collateral: &'a [Priced],
 ) -> Result<Vec<(LoanResponse, &'a Priced)>> {
-    let mut found = vec![];
-    let mut start_after = None;
-    loop {
-        let query = QueryMsg::Loans { date: date.date, start_after, limit: Some(MAX_LIMIT) };
-        let page: LoansResponse = view.ask(CONTRACT, &query).await?;
-        let Some(last) = page.loans.last() else { return Ok(found) };
-        start_after =
-            Some(LoanKeyUnchecked { asset: last.asset.clone().into(), borrower: last.borrower.to_string() });
-        for loan in page.loans {
-            let priced = collateral.iter().find(|priced| priced.entry.asset == loan.asset);
-            if let Some(priced) = priced.filter(|priced| priced.is_candidate(&loan, date, view.now)) {
-                found.push((loan, priced));
-            }
-        }
-    }
+    let loans = list::loans(view.chain, view.address(CONTRACT)?, date.date, None).await?;
+    let found = loans.into_iter().filter_map(|loan| {
+        let priced = collateral.iter().find(|priced| priced.entry.asset == loan.asset)?;
+        priced.is_candidate(&loan, date, view.now).then_some((loan, priced))
+    });
+    Ok(found.collect())
 }
 
 struct Priced {

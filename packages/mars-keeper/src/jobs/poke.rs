@@ -1,4 +1,4 @@
-use mars_client::{Error, Result};
+use mars_client::Result;
 use mars_types::Epoch;
 use mars_types::treasury::{CLOSING_KEY, Clocks, ExecuteMsg, QueryMsg, Queue, RecoveryResponse};
 use serde::Deserialize;
@@ -16,10 +16,7 @@ struct Closing {
 }
 
 pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
-    let treasury = &view.network.contract("treasury")?.address;
-    let closing = view.chain.raw(treasury, CLOSING_KEY.as_bytes()).await?;
-    let closing: Closing = serde_json::from_slice(&closing)
-        .map_err(|error| Error::Internal(format!("the last closing of the treasury: {error}")))?;
+    let closing: Closing = view.stored("treasury", CLOSING_KEY).await?;
     let queue: Queue = view.ask("treasury", &QueryMsg::Queue {}).await?;
     let recovery: RecoveryResponse = view.ask("treasury", &QueryMsg::Recovery {}).await?;
     let is_urgent = !queue.waiting.is_zero() || recovery.running.is_some() || has_clock(&recovery.clocks);
