@@ -75,10 +75,9 @@ export class Live {
 
   answer = (key: string): Answer<unknown> | undefined => this.watched.get(key)?.answer;
 
-  /** Sends a query once. */
-  async query<T>(question: Query<T>): Promise<T> {
-    const { path, data } = question;
-    return readReply(question, await this.rpc.call<Abci>("abci_query", { path, data, prove: false }));
+  /** Sends a query once, by default for the newest block. */
+  async query<T>(question: Query<T>, height?: number): Promise<T> {
+    return this.read(question, await this.rpc.call<Abci>("abci_query", paramsOf(question, height)), height);
   }
 
   /** Whether the node has developer controls. Only nodes of a devnet are asked. */
@@ -143,18 +142,27 @@ export class Live {
   }
 
   private async queryBatch(part: Watched[], height: number): Promise<void> {
-    const calls = part.map(({ question: { path, data } }) => ({
-      method: "abci_query",
-      params: { path, data, height: String(height), prove: false },
-    }));
+    const calls = part.map(({ question }) => ({ method: "abci_query", params: paramsOf(question, height) }));
     const results = await this.rpc.send(calls);
-    part.forEach((entry, index) => {
+    for (const [index, entry] of part.entries()) {
       try {
-        entry.answer = { value: readReply(entry.question, results[index] as Abci | NodeError), height };
+        const value = await this.read(entry.question, results[index] as Abci | NodeError, height);
+        entry.answer = { value, height };
       } catch (error) {
         entry.answer = { ...entry.answer, error: (error as Error).message };
       }
-    });
+    }
+  }
+
+  /** Reads a reply, and queries the pages that follow it. */
+  private async read<T>(question: Query<T>, reply: Abci | NodeError, height?: number): Promise<T> {
+    if (reply instanceof NodeError) throw reply;
+    const { code, log, value } = reply.response;
+    if (code) throw new NodeError(log ?? `The node answered with code ${code}.`);
+    const bytes = fromBase64(value ?? "");
+    const answer = question.read(bytes);
+    const next = question.more?.(answer, bytes);
+    return next === undefined ? answer : this.query(next, height);
   }
 
   private setConnection(line: Connection): void {
@@ -191,9 +199,6 @@ export class Live {
   }
 }
 
-function readReply<T>(question: Query<T>, reply: Abci | NodeError): T {
-  if (reply instanceof NodeError) throw reply;
-  const { code, log, value } = reply.response;
-  if (code) throw new NodeError(log ?? `The node answered with code ${code}.`);
-  return question.read(fromBase64(value ?? ""));
+function paramsOf({ path, data }: Query<unknown>, height?: number) {
+  return { path, data, prove: false, ...(height !== undefined && { height: String(height) }) };
 }

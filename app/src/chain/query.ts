@@ -1,4 +1,4 @@
-import { decodeFields, encodeFields, toText } from "./wire";
+import { decodeFields, encodeFields, fromHex, toText } from "./wire";
 
 /** A query to the chain. Queries with the same key are sent once, whoever uses them. */
 export type Query<T> = {
@@ -6,13 +6,16 @@ export type Query<T> = {
   path: string;
   data: string;
   read: (bytes: Uint8Array) => T;
+  /** If the answer is a page of a list: the query that adds the next page to `value`, unless this was the last. */
+  more?(value: T, bytes: Uint8Array): Query<T> | undefined;
   /** The query as people can read it, for the source of a number. */
   shownAs: { contract?: string; message: unknown };
 };
 
-/** The same query with its answer converted. `name` distinguishes the two. */
+/** The same query with its answer converted, which must not come in pages. `name` distinguishes the two. */
 export function mapQuery<T, U>(query: Query<T>, name: string, turn: (answer: T) => U): Query<U> {
-  return { ...query, key: `${name} ${query.key}`, read: (bytes) => turn(query.read(bytes)) };
+  const { path, data, shownAs } = query;
+  return { key: `${name} ${query.key}`, path, data, shownAs, read: (bytes) => turn(query.read(bytes)) };
 }
 
 /** A query of a contract. */
@@ -29,19 +32,23 @@ export function contractQuery<T>(contract: string, message: object): Query<T> {
 
 /** All coins of an account, by denom. */
 export function bankBalances(address: string): Query<Map<string, bigint>> {
-  return {
+  const page = (before: Map<string, bigint>, key?: Uint8Array): Query<Map<string, bigint>> => ({
     key: `coins ${address}`,
     path: "/cosmos.bank.v1beta1.Query/AllBalances",
-    data: encodeFields(address),
+    data: key === undefined ? encodeFields(address) : encodeFields(address, fromHex(encodeFields(key))),
     read: (bytes) => {
-      const entries = decodeFields(bytes).get(1) ?? [];
-      return new Map(
-        entries.map((entry) => {
-          const coin = decodeFields(entry);
-          return [toText(coin.get(1)?.[0]), BigInt(toText(coin.get(2)?.[0]))];
-        }),
-      );
+      const coins = (decodeFields(bytes).get(1) ?? []).map((entry) => {
+        const coin = decodeFields(entry);
+        return [toText(coin.get(1)?.[0]), BigInt(toText(coin.get(2)?.[0]))] as const;
+      });
+      return new Map([...before, ...coins]);
+    },
+    more: (value, bytes) => {
+      const pagination = decodeFields(bytes).get(2)?.[0];
+      const next = pagination && decodeFields(pagination).get(1)?.[0];
+      return next?.length ? page(value, next) : undefined;
     },
     shownAs: { message: { bank: { all_balances: { address } } } },
-  };
+  });
+  return page(new Map());
 }

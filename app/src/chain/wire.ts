@@ -13,11 +13,11 @@ function varint(value: number): number[] {
 export const toHex = (bytes: Iterable<number>) =>
   Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
 
-/** A message of strings: field 1, field 2 and so on; in hexadecimal digits. */
-export function encodeFields(...fields: string[]): string {
+/** A message of strings or bytes: field 1, field 2 and so on; in hexadecimal digits. */
+export function encodeFields(...fields: (string | Uint8Array)[]): string {
   return toHex(
     fields.flatMap((field, index) => {
-      const value = utf8.encode(field);
+      const value = typeof field === "string" ? utf8.encode(field) : field;
       return [((index + 1) << 3) | 2, ...varint(value.length), ...value];
     }),
   );

@@ -1,7 +1,7 @@
 import { type FormEvent, useId, useState } from "react";
-
 import { type Entitlement, findEntitlement, type ReadFile, readFolder, readSite } from "../actions/airdrop";
 import { explain } from "../actions/explain";
+import { allCampaigns } from "../chain/lists";
 import type { CampaignResponse } from "../chain/schema/airdrop";
 import { format, formatExact } from "../money/amount";
 import { formatTime } from "../money/time";
@@ -15,7 +15,7 @@ export default function Airdrops() {
   const { network } = useApp();
   const account = useAccount()?.address ?? "";
   const [typed, type] = useState<string>();
-  const question = network.query("airdrop", { campaigns: { limit: 30 } });
+  const question = allCampaigns(network);
   const address = typed ?? account;
   return (
     <>

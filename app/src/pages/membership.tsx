@@ -1,8 +1,8 @@
 import "../ui/look/membership.css";
 
 import { useEffect, useState } from "react";
-
 import { type Member, memberOf, partner } from "../actions/membership";
+import { tokensOf } from "../chain/lists";
 import type { WornResponse } from "../chain/schema/membership";
 import { percent } from "../money/amount";
 import { ActionButton, ActionStatus } from "../ui/action-button";
@@ -77,8 +77,7 @@ function useMembers(address: string): Member[] | undefined {
   useEffect(() => {
     let current = true;
     const read = async () => {
-      const owned = network.query("membership", { tokens: { owner: address, limit: 100 } });
-      const { tokens } = await live.query(owned);
+      const { tokens } = await live.query(tokensOf(network, address));
       const found = await Promise.all(
         tokens.map(async (id) =>
           memberOf(id, await live.query(network.query("membership", { nft_info: { token_id: id } }))),

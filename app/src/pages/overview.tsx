@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { Link } from "wouter";
 
+import { allPools } from "../chain/lists";
 import { assetKey } from "../chain/network";
 import type { PoolResponse } from "../chain/schema/swap";
 import { format, formatPrice, min, percent } from "../money/amount";
@@ -20,7 +21,7 @@ export default function Overview() {
   const { network } = useApp();
   const solvency = network.query("treasury", { solvency: {} });
   const epoch = network.query("treasury", { epoch: {} });
-  const pools = network.query("swap", { pools: { limit: 30 } });
+  const pools = allPools(network);
   const earned = network.query("collector", { simulate_distribute: {} });
   const usdm = network.asset("USDM").key;
   const answer = together(useAnswer(solvency), useAnswer(epoch), useAnswer(pools));

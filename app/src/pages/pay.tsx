@@ -1,12 +1,12 @@
 import "../ui/look/payments.css";
 
 import { type FormEvent, useEffect, useState } from "react";
-
 import { balance } from "../actions/exchange";
 import { explain } from "../actions/explain";
 import { parseLink, type SignedInvoice } from "../actions/invoice";
 import { type Cost, costs, invoiceAmount, payCall } from "../actions/pay-invoice";
 import { formatAmount } from "../actions/preview";
+import { allPools } from "../chain/lists";
 import type { Asset } from "../chain/network";
 import type { PaymentResponse } from "../chain/schema/payments";
 import { formatExact } from "../money/amount";
@@ -113,7 +113,7 @@ function Form({ signed }: { signed: SignedInvoice }) {
   const now = useNow();
   const usdm = network.asset("USDM");
   const [key, choose] = useState(usdm.key);
-  const pools = useAnswer(network.query("swap", { pools: { limit: 30 } })).value?.pools ?? [];
+  const pools = useAnswer(allPools(network)).value?.pools ?? [];
   const assets = [usdm, ...network.assets.filter((asset) => asset.key !== usdm.key && reaches(asset))];
   const asset = assets.find((each) => each.key === key) ?? usdm;
   const answers = useAnswers(asset === usdm ? [] : costs(network, pools, asset, signed));

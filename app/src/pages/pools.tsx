@@ -1,5 +1,6 @@
 import { Link } from "wouter";
 import { fundedPerDay, waits } from "../actions/farm";
+import { allPools } from "../chain/lists";
 import { format } from "../money/amount";
 import { Answer } from "../ui/answer";
 import { useAnswer, useApp, useFarms, useTitle } from "../ui/hooks";
@@ -9,7 +10,7 @@ import { Source } from "../ui/source";
 export default function Pools() {
   useTitle("Pools");
   const { network } = useApp();
-  const question = network.query("swap", { pools: { limit: 30 } });
+  const question = allPools(network);
   const answer = useAnswer(question);
   const farms = useFarms();
   const earns = (pool: number) => {

@@ -1,6 +1,6 @@
 import { Link } from "wouter";
-
 import { fundedPerDay, waits } from "../actions/farm";
+import { allPools } from "../chain/lists";
 import type { PoolResponse as Farm, StakeResponse } from "../chain/schema/incentives";
 import { format } from "../money/amount";
 import { ActionButton, ActionStatus } from "../ui/action-button";
@@ -14,7 +14,7 @@ export default function Rewards() {
   const { network } = useApp();
   const account = useAccount();
   const farms = network.query("incentives", { pools: {} });
-  const pools = useAnswer(network.query("swap", { pools: { limit: 30 } }));
+  const pools = useAnswer(allPools(network));
   const mine = useAnswer(
     account && network.query("incentives", { staker: { address: account.address } }),
   ).value;

@@ -1,7 +1,7 @@
 import { useMemo } from "react";
 import { Link } from "wouter";
-
 import { swap } from "../actions/swap";
+import { allPools } from "../chain/lists";
 import type { Asset, Network } from "../chain/network";
 import { assetKey } from "../chain/network";
 import type { PoolResponse } from "../chain/schema/swap";
@@ -13,7 +13,7 @@ import { PoolRow } from "../ui/pool-row";
 export default function Swap() {
   useTitle("Swap");
   const { network } = useApp();
-  const answer = useAnswer(network.query("swap", { pools: { limit: 30 } }));
+  const answer = useAnswer(allPools(network));
   const empty = (
     <p>
       There is no pool with liquidity yet. <Link href="/pools">See all pools</Link>

@@ -1,25 +1,16 @@
 import { useEffect, useState } from "react";
 
+import { allOwed } from "../chain/lists";
 import type { Live } from "../chain/live";
 import type { Network } from "../chain/network";
 import { formatExact } from "../money/amount";
 import { ActionButton, ActionStatus } from "./action-button";
 import { useAccount, useApp, useLive } from "./hooks";
 
-const PAGE = 100;
-
 /** What the bridge owes an account in a token. The contract lists debts by owner. */
 async function owedTo(live: Live, network: Network, token: string, owner: string): Promise<bigint> {
-  for (let start_after: string | undefined; ; ) {
-    const question = network.query("bridge", {
-      owed: { token, limit: PAGE, ...(start_after !== undefined && { start_after }) },
-    });
-    const { owed } = await live.query(question);
-    const own = owed.find((entry) => entry.owner === owner);
-    if (own !== undefined) return BigInt(own.amount);
-    if (owed.length < PAGE) return 0n;
-    start_after = owed.at(-1)?.owner;
-  }
+  const { owed } = await live.query(allOwed(network, token));
+  return BigInt(owed.find((entry) => entry.owner === owner)?.amount ?? 0);
 }
 
 /** Refunds of this account that could not be paid. */

@@ -1,5 +1,6 @@
 import { exitClaim } from "../actions/exit";
 import { formatAmount } from "../actions/preview";
+import { claimsOf } from "../chain/lists";
 import type { ClaimEntry } from "../chain/schema/treasury";
 import { format, formatExact } from "../money/amount";
 import { formatTime } from "../money/time";
@@ -19,8 +20,7 @@ export function Queue() {
   const { value: settled } = useAnswer(
     network.query("treasury", { simulate_settle: { limit: MAX_SETTLED } }),
   );
-  const mine = useAnswer(account && network.query("treasury", { claims: { owner: account.address } })).value
-    ?.claims;
+  const mine = useAnswer(account && claimsOf(network, account.address)).value?.claims;
   if (queue === undefined) return null;
   const pays = settled?.receipt?.claims.reduce((sum, claim) => sum + BigInt(claim.burned), 0n) ?? 0n;
   return (

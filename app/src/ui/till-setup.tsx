@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
-
 import { newKey, publicKey } from "../actions/invoice";
+import { allMerchants } from "../chain/lists";
 import type { MerchantResponse } from "../chain/schema/payments";
 import { ActionButton } from "./action-button";
 import { useAccount, useAnswer, useApp } from "./hooks";
@@ -35,8 +35,7 @@ export function TillSetup({ done }: { done: (till: Till) => void }) {
   useEffect(() => {
     void publicKey(key).then(setKnown);
   }, [key]);
-  const merchants =
-    useAnswer(network.query("payments", { merchants: { limit: 100 } })).value?.merchants ?? [];
+  const merchants = useAnswer(allMerchants(network)).value?.merchants ?? [];
   const accepted = merchants.find(({ details }) => details.keys.includes(known));
   useEffect(() => {
     if (accepted !== undefined) done({ merchant: accepted.merchant, key });

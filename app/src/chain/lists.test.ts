@@ -1,0 +1,60 @@
+import { afterEach, expect, test, vi } from "vitest";
+
+import { network } from "../test/network";
+import { allPools } from "./lists";
+import { Live } from "./live";
+import { bankBalances } from "./query";
+import { decodeFields, encodeFields, fromHex, toBase64, toText } from "./wire";
+
+type Call = { id: number; method: string; params: { data: string; height?: string } };
+
+/** A connection to a node at block 7 that answers queries like this. Also returns the heights that were asked for. */
+function connect(answer: (request: Map<number, Uint8Array[]>) => string) {
+  const heights: (string | undefined)[] = [];
+  const reply = ({ id, method, params }: Call) => {
+    if (method === "status") {
+      const sync_info = { latest_block_height: "7", latest_block_time: "2030-01-01T00:00:00Z" };
+      return { id, result: { node_info: { network: "mars-test-1" }, sync_info } };
+    }
+    heights.push(params.height);
+    const value = toBase64(fromHex(answer(decodeFields(fromHex(params.data)))));
+    return { id, result: { response: { value } } };
+  };
+  vi.stubGlobal("document", { addEventListener() {} });
+  vi.stubGlobal("WebSocket", class {});
+  vi.stubGlobal("fetch", async (_: string, { body }: { body: string }) => {
+    const calls: Call | Call[] = JSON.parse(body);
+    return Response.json(Array.isArray(calls) ? calls.map(reply) : reply(calls));
+  });
+  return { live: new Live(network.rpc, "mars-test-1"), heights };
+}
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+});
+
+test.each([
+  [29, 1],
+  [30, 2],
+  [65, 3],
+])("%i pools are read with %i queries of the same block", async (count, queries) => {
+  const pools = Array.from({ length: count }, (_, index) => ({ pool: index + 1 }));
+  const { live, heights } = connect((request) => {
+    const { start_after = 0, limit } = JSON.parse(toText(request.get(2)?.[0])).pools;
+    return encodeFields(JSON.stringify({ pools: pools.slice(start_after, start_after + limit) }));
+  });
+  const question = allPools(network);
+  await new Promise<void>((resolve) => live.watch(question, resolve));
+  expect(live.answer(question.key)).toEqual({ value: { pools }, height: 7 });
+  expect(heights).toEqual(Array(queries).fill("7"));
+});
+
+test("coins on a later page are not hidden by those that others sent", async () => {
+  const coin = (denom: string, amount: string) => fromHex(encodeFields(denom, amount));
+  const { live } = connect((request) => {
+    const key = toText(decodeFields(request.get(2)?.[0] ?? new Uint8Array()).get(1)?.[0]);
+    if (key === "uusdc") return encodeFields(coin("uusdc", "5"));
+    return encodeFields(coin("ibc/DUST", "1"), fromHex(encodeFields("uusdc")));
+  });
+  expect(Object.fromEntries(await live.query(bankBalances("mars1a")))).toEqual({ "ibc/DUST": 1n, uusdc: 5n });
+});

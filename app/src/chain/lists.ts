@@ -1,0 +1,65 @@
+// Lists that contracts return in pages, read to their end.
+
+import type { Network } from "./network";
+import type { Query } from "./query";
+import type { CampaignsResponse } from "./schema/airdrop";
+import type { OwedResponse } from "./schema/bridge";
+import type { TokensResponse } from "./schema/membership";
+import type { MerchantsResponse } from "./schema/payments";
+import type { PoolsResponse } from "./schema/swap";
+import type { ClaimsResponse } from "./schema/treasury";
+
+/** All pages of the list in `field`. `page` asks for `limit` entries after the last one, or for the first ones. */
+function paged<F extends string, T extends Record<F, unknown[]>>(
+  field: F,
+  limit: number,
+  page: (limit: number, last?: T[F][number]) => Query<T>,
+): Query<T> {
+  const after = (before: T[F][number][]): Query<T> => {
+    const query = page(limit, before.at(-1));
+    return {
+      ...query,
+      read(bytes) {
+        const answer = query.read(bytes);
+        return { ...answer, [field]: [...before, ...answer[field]] };
+      },
+      more: (value) => (value[field].length < before.length + limit ? undefined : after(value[field])),
+    };
+  };
+  return after([]);
+}
+
+const from = <K>(key: K | undefined) => (key === undefined ? {} : { start_after: key });
+
+export const allPools = (network: Network): Query<PoolsResponse> =>
+  paged<"pools", PoolsResponse>("pools", 30, (limit, last) =>
+    network.query("swap", { pools: { limit, ...from(last?.pool) } }),
+  );
+
+export const allCampaigns = (network: Network): Query<CampaignsResponse> =>
+  paged<"campaigns", CampaignsResponse>("campaigns", 100, (limit, last) =>
+    network.query("airdrop", { campaigns: { limit, ...from(last?.label) } }),
+  );
+
+export const allMerchants = (network: Network): Query<MerchantsResponse> =>
+  paged<"merchants", MerchantsResponse>("merchants", 100, (limit, last) =>
+    network.query("payments", { merchants: { limit, ...from(last?.merchant) } }),
+  );
+
+/** The membership tokens of an account. */
+export const tokensOf = (network: Network, owner: string): Query<TokensResponse> =>
+  paged<"tokens", TokensResponse>("tokens", 100, (limit, last) =>
+    network.query("membership", { tokens: { owner, limit, ...from(last) } }),
+  );
+
+/** The claims of an account in the redemption queue. */
+export const claimsOf = (network: Network, owner: string): Query<ClaimsResponse> =>
+  paged<"claims", ClaimsResponse>("claims", 30, (limit, last) =>
+    network.query("treasury", { claims: { owner, limit, ...from(last?.id) } }),
+  );
+
+/** The refunds in a token that the bridge could not pay. */
+export const allOwed = (network: Network, token: string): Query<OwedResponse> =>
+  paged<"owed", OwedResponse>("owed", 100, (limit, last) =>
+    network.query("bridge", { owed: { token, limit, ...from(last?.owner) } }),
+  );
