@@ -6,6 +6,8 @@ use std::time::{Duration, Instant};
 
 use cosmwasm_std::Uint128;
 use cw20::{BalanceResponse, Cw20Coin, Cw20ExecuteMsg, Cw20QueryMsg};
+use k256::ecdsa::signature::Signer as _;
+use k256::ecdsa::{Signature, SigningKey};
 use mars_client::chain::Chain;
 use mars_client::keyring::{HdPath, Key, Words};
 use mars_client::message::{self, Instance};
@@ -44,7 +46,7 @@ pub enum Load {
 }
 
 struct Sender {
-    key: Key,
+    key: SigningKey,
     address: String,
     number: u64,
     sequence: u64,
@@ -52,7 +54,7 @@ struct Sender {
 
 impl Sender {
     fn sign(&mut self, message: Any) -> Vec<u8> {
-        let key = PubKey { key: self.key.public().to_bytes() };
+        let key = PubKey { key: self.key.verifying_key().to_sec1_bytes().into() };
         let mode_info = ModeInfo { sum: Some(Sum::Single(Single { mode: 1 })) };
         let signer =
             SignerInfo { public_key: Some(any(&key)), mode_info: Some(mode_info), sequence: self.sequence };
@@ -64,11 +66,11 @@ impl Sender {
             chain_id: CHAIN_ID.into(),
             account_number: self.number,
         };
-        let signature = self.key.sign(&document.encode_to_vec());
+        let signature: Signature = self.key.sign(&document.encode_to_vec());
         self.sequence += 1;
         let (body_bytes, auth_info_bytes) =
             (std::mem::take(&mut document.body_bytes), std::mem::take(&mut document.auth_info_bytes));
-        TxRaw { body_bytes, auth_info_bytes, signatures: vec![signature] }.encode_to_vec()
+        TxRaw { body_bytes, auth_info_bytes, signatures: vec![signature.to_vec()] }.encode_to_vec()
     }
 }
 
@@ -97,7 +99,7 @@ impl Stage {
         let sender = |number: usize| {
             let key = Key::from_hex(&format!("{:064x}", number + 1)).unwrap();
             let address = key.public().address("mars").unwrap().to_string();
-            Sender { key, address, number: 0, sequence: 0 }
+            Sender { key: key.signing_key(), address, number: 0, sequence: 0 }
         };
         let senders: Vec<Sender> = (0..SENDERS).map(sender).collect();
         let token = Self::fund(tools, &chain, &senders).await;

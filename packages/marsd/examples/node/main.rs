@@ -26,6 +26,9 @@ use figures::{Figures, Goal, median, percentile};
 use load::{Load, SENDERS, Stage};
 use process::{Running, Tools};
 
+/// How often two chains are compared. Odd, so that one round is the median.
+const ROUNDS: usize = 5;
+
 /// Measures the embedded chain.
 #[derive(Parser)]
 struct Args {
@@ -114,52 +117,64 @@ async fn latency(tools: &Tools, figures: &mut Figures) {
     figures.goal("bank send to its block, p99 of 2,000", most, "ms", Goal::AtMost(10.0));
 }
 
-/// Transactions per second: bank sends, and transfers of a cw20 token.
-async fn rates(stage: &mut Stage, sends: usize, transfers: usize) -> [f64; 2] {
-    let sends = stage.run(Load::Sends(sends)).await;
-    [sends, stage.run(Load::Transfers(transfers)).await]
-}
-
 async fn throughput(tools: &Tools, port_offset: u16, figures: &mut Figures) {
     let home = tools.home();
     let chain = Running::marsd(tools, &home, &[]);
     let mut stage = Stage::new(tools, &chain).await;
-    let [sends, transfers] = rates(&mut stage, 40_000, 20_000).await;
+    let (sends, transfers) = (stage.run(Load::Sends(40_000)).await, stage.run(Load::Transfers(20_000)).await);
     figures.goal("bank sends, a block each", sends, "/s", Goal::AtLeast(2_000.0));
     figures.goal("cw20 transfers, a block each", transfers, "/s", Goal::AtLeast(1_000.0));
 
     Connection::open(chain.address).call("dev_setInterval", &json!({ "milliseconds": 100 }));
-    let [sends, transfers] = rates(&mut stage, 40_000, 20_000).await;
-    figures.plain("bank sends, a block every 100 ms", sends, "/s");
-    figures.plain("cw20 transfers, a block every 100 ms", transfers, "/s");
-    drop(chain);
-
-    let home = tools.home();
-    let chain = Running::wasmd(tools, &home, port_offset);
-    let mut stage = Stage::new(tools, &chain).await;
-    let [their_sends, their_transfers] = rates(&mut stage, 20_000, 12_000).await;
-    figures.plain("wasmd: bank sends", their_sends, "/s");
-    figures.plain("wasmd: cw20 transfers", their_transfers, "/s");
-    let [sends, transfers] = [sends / their_sends, transfers / their_transfers];
-    figures.goal("bank sends, blocks every 100 ms, beside wasmd's", sends, "×", Goal::AtLeast(10.0));
-    figures.goal("cw20 transfers, likewise", transfers, "×", Goal::AtLeast(4.0));
+    let their_home = tools.home();
+    let wasmd = Running::wasmd(tools, &their_home, port_offset);
+    let mut theirs = Stage::new(tools, &wasmd).await;
+    for (name, loads, goal) in [
+        ("bank sends", [Load::Sends(40_000), Load::Sends(12_000)], 10.0),
+        ("cw20 transfers", [Load::Transfers(20_000), Load::Transfers(8_000)], 4.0),
+    ] {
+        let Comparison { rates: [own, of_wasmd], ratios } = compare([&mut stage, &mut theirs], loads).await;
+        figures.plain(&format!("{name}, a block every 100 ms"), own, "/s");
+        figures.plain(&format!("wasmd: {name}"), of_wasmd, "/s");
+        figures.goal(&format!("{name} beside wasmd's"), ratios[ROUNDS / 2], "×", Goal::AtLeast(goal));
+        figures.plain("the lowest ratio of a round", ratios[0], "×");
+        figures.plain("the highest", ratios[ROUNDS - 1], "×");
+    }
 }
 
-/// Time per block with one transfer at the start and after 100,000 blocks, and the memory used.
-async fn growth(tools: &Tools, figures: &mut Figures) {
-    const WINDOW: usize = 10_000;
-    let home = tools.home();
-    let chain = Running::marsd(tools, &home, &[]);
-    let mut stage = Stage::new(tools, &chain).await;
-    let mut costs = vec![];
-    while stage.height().await < 100_000 {
-        costs.push(1e6 / stage.run(Load::Sends(WINDOW)).await);
+/// The rates of two chains.
+struct Comparison {
+    /// The median of each.
+    rates: [f64; 2],
+    /// First rate ÷ second rate of each round, in ascending order.
+    ratios: Vec<f64>,
+}
+
+/// Loads two chains in turn, because the speed of a shared machine changes from minute to minute.
+async fn compare([one, other]: [&mut Stage; 2], loads: [Load; 2]) -> Comparison {
+    let mut rounds = vec![];
+    for _ in 0..ROUNDS {
+        rounds.push([one.run(loads[0]).await, other.run(loads[1]).await]);
     }
-    let (first, last) = (costs[0], costs[costs.len() - 1]);
-    figures.plain("time of a block, the first 10,000 of 100,000", first, "µs");
-    figures.plain("time of a block, the last 10,000", last, "µs");
-    figures.goal("growth of that", (last / first - 1.0) * 100.0, "%", Goal::AtMost(5.0));
-    figures.goal("memory after 100,000 blocks", chain.resident_megabytes(), "MB", Goal::AtMost(500.0));
+    let mut ratios: Vec<f64> = rounds.iter().map(|[one, other]| one / other).collect();
+    ratios.sort_by(f64::total_cmp);
+    let rates = [0, 1].map(|chain| median(&mut rounds.iter().map(|round| round[chain]).collect::<Vec<_>>()));
+    Comparison { rates, ratios }
+}
+
+/// Time per block with one transfer after 100,000 blocks, beside that of a new chain, and the memory used.
+async fn growth(tools: &Tools, figures: &mut Figures) {
+    let homes = [tools.home(), tools.home()];
+    let chains = homes.each_ref().map(|home| Running::marsd(tools, home, &[]));
+    let (mut new, mut old) = (Stage::new(tools, &chains[0]).await, Stage::new(tools, &chains[1]).await);
+    while old.height().await < 100_000 {
+        old.run(Load::Sends(10_000)).await;
+    }
+    figures.goal("memory after 100,000 blocks", chains[1].resident_megabytes(), "MB", Goal::AtMost(500.0));
+    let Comparison { rates, ratios } = compare([&mut new, &mut old], [Load::Sends(3_000); 2]).await;
+    figures.plain("time of a block on a new chain", 1e6 / rates[0], "µs");
+    figures.plain("time of a block after 100,000", 1e6 / rates[1], "µs");
+    figures.goal("growth of that", (ratios[ROUNDS / 2] - 1.0) * 100.0, "%", Goal::AtMost(5.0));
 }
 
 /// Time to take a snapshot, and to revert to it.
