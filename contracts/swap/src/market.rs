@@ -7,12 +7,13 @@ use mars_types::Asset;
 
 use crate::error::ContractError;
 use crate::rings::{self, NewPoints};
-use crate::state::{self, Book, Kind, Series, Terms};
+use crate::state::{self, Book, Kind, Series, StoredBook, Terms};
 
 pub struct Market {
     pub pool: u32,
     pub terms: Terms,
     pub book: Book,
+    idle: u64,
     now: u64,
     points: NewPoints,
 }
@@ -21,8 +22,9 @@ impl Market {
     /// Loads a pool with liquidity and records its price up to now, so that its reserves can change.
     pub fn open(storage: &dyn Storage, pool: u32, now: u64) -> Result<Self, ContractError> {
         let terms = state::terms(storage, pool)?;
-        let book = state::book(storage, pool)?.ok_or(ContractError::EmptyPool { pool })?;
-        let mut market = Self { pool, terms, book, now, points: NewPoints::default() };
+        let StoredBook { book, idle } =
+            state::stored_book(storage, pool)?.ok_or(ContractError::EmptyPool { pool })?;
+        let mut market = Self { pool, terms, book, idle, now, points: NewPoints::default() };
         market.record_price()?;
         Ok(market)
     }
@@ -41,12 +43,12 @@ impl Market {
             slow: Default::default(),
         };
         let points = rings::push(&mut book, now);
-        Self { pool, terms, book, now, points }
+        Self { pool, terms, book, idle: 0, now, points }
     }
 
     pub fn save(self, storage: &mut dyn Storage) -> Result<(), ContractError> {
         rings::save(storage, self.pool, self.points)?;
-        Ok(state::save_book(storage, self.pool, &self.book)?)
+        Ok(state::store_book(storage, self.pool, &StoredBook { book: self.book, idle: self.idle })?)
     }
 
     /// Before the first change in a block, records the price since the last change and keeps the reserves.
@@ -56,6 +58,7 @@ impl Market {
         }
         self.book.series = series_until(&self.terms, &self.book, self.now)?;
         self.book.before.clone_from(&self.book.reserves);
+        self.idle = self.now.saturating_sub(self.book.changed);
         self.book.changed = self.now;
         self.points = rings::push(&mut self.book, self.now);
         Ok(())

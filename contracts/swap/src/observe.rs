@@ -9,7 +9,7 @@ use mars_types::{Asset, InvalidInput, ListError, PriceBand};
 use crate::error::ContractError;
 use crate::market::{curve, series_until};
 use crate::rings;
-use crate::state::{self, uints, Book, Kind, Series, Terms};
+use crate::state::{self, uints, Book, Kind, Series, StoredBook, Terms};
 
 /// Pools as of the end of the previous block.
 pub fn pools(
@@ -31,20 +31,17 @@ pub fn pools(
 fn one(deps: Deps, now: u64, pool: u32, windows: &[u64]) -> Result<PoolObservation, ContractError> {
     let terms = state::terms(deps.storage, pool)?;
     let shares = state::shares(deps.storage, pool)?;
-    let book = state::book(deps.storage, pool)?;
-    // The time of the last change distinguishes changes in this block from earlier ones.
-    let (reserves, changed) = match &book {
-        None => (vec![0; terms.assets.len()], None),
-        Some(book) if book.changed < now => (book.reserves.clone(), Some(book.changed)),
-        Some(book) => (book.before.clone(), earlier_change(book, now)),
-    };
+    let previous = state::stored_book(deps.storage, pool)?.map(|stored| previous_block(&terms, stored, now));
+    let previous = previous.transpose()?;
+    let reserves =
+        previous.as_ref().map_or_else(|| vec![0; terms.assets.len()], |(book, _)| book.reserves.clone());
     let existed = reserves.iter().all(|reserve| *reserve > 0);
-    let prices = match &book {
-        Some(book) if existed => {
+    let (changed, prices) = match &previous {
+        Some((book, end)) if existed => {
             let history = History { deps, now, pool, terms: &terms, book, opened: shares.opened };
-            history.prices(&reserves, windows)?
+            (Some(book.changed), history.prices(end, windows)?)
         }
-        _ => vec![],
+        _ => (None, vec![]),
     };
     Ok(PoolObservation {
         pool,
@@ -53,17 +50,30 @@ fn one(deps: Deps, now: u64, pool: u32, windows: &[u64]) -> Result<PoolObservati
         lp_supply: Uint128::new(if shares.changed < now { shares.supply } else { shares.before }),
         average_lp_supply: Some(shares.average_until(now)?.into()),
         age: if existed { now.saturating_sub(shares.opened) } else { 0 },
-        changed: if existed { changed } else { None },
+        changed,
         prices,
         paused: mars_control::load_switch(deps.storage, &Switch::Swap(pool).to_string())?.paused(now),
         assets: assets(&terms),
     })
 }
 
-/// Only the time of the last change is stored. The price history gives that of the previous one
-/// approximately.
-fn earlier_change(book: &Book, now: u64) -> Option<u64> {
-    [book.fast.time, book.slow.time].into_iter().filter(|time| *time < now).max()
+/// The reserves and the price history at the end of the previous block, and the cumulative prices up to now.
+fn previous_block(terms: &Terms, stored: StoredBook, now: u64) -> Result<(Book, Vec<Series>), ContractError> {
+    let StoredBook { mut book, idle } = stored;
+    let end = series_until(terms, &book, now)?;
+    if book.changed < now {
+        return Ok((book, end));
+    }
+    book.reserves.clone_from(&book.before);
+    book.changed = now.saturating_sub(idle);
+    for series in &mut book.series {
+        // Cannot saturate, because this block added exactly that much.
+        series.cumulative = series.cumulative.saturating_sub(series.last.saturating_mul(idle.into()));
+    }
+    for ring in [&mut book.fast, &mut book.slow].into_iter().filter(|ring| ring.time == now) {
+        ring.count = ring.count.saturating_sub(1);
+    }
+    Ok((book, end))
 }
 
 fn invariant(
@@ -94,13 +104,12 @@ struct History<'a> {
 }
 
 impl History<'_> {
-    /// Spot prices at the end of the previous block, and averages up to now.
-    fn prices(&self, reserves: &[u128], windows: &[u64]) -> Result<Vec<BasePrice>, ContractError> {
+    /// Spot prices at the end of the previous block, and averages up to now, where `end` has the cumulative prices.
+    fn prices(&self, end: &[Series], windows: &[u64]) -> Result<Vec<BasePrice>, ContractError> {
         let curve = curve(self.terms, self.now);
-        let end = series_until(self.terms, self.book, self.now)?;
-        let quotes = self.terms.assets.iter().skip(1).zip(&end).enumerate();
+        let quotes = self.terms.assets.iter().skip(1).zip(end).enumerate();
         let price = |(series, (quote, end)): (usize, (&Asset, &Series))| {
-            let (floor, ceil) = curve.price18(reserves, 0, series.saturating_add(1))?;
+            let (floor, ceil) = curve.price18(&self.book.reserves, 0, series.saturating_add(1))?;
             Ok(BasePrice {
                 quote: quote.clone(),
                 spot: band(floor, ceil),

@@ -73,9 +73,10 @@ struct Points<'a> {
 }
 
 impl Points<'_> {
-    /// Number of the oldest point.
+    /// Number of the oldest point that counts. The one before it is still stored, but the next trade may overwrite
+    /// it, and no trade may change an average in its own block.
     fn first(&self) -> u32 {
-        self.ring.count.saturating_sub(self.size.slots)
+        self.ring.count.saturating_sub(self.size.slots.saturating_sub(1))
     }
 
     fn get(&self, number: u32) -> Result<Point, ContractError> {

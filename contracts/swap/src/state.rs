@@ -57,6 +57,21 @@ pub struct Book {
     pub slow: Ring,
 }
 
+/// A book as it is stored, with what it takes to undo the block of its last change.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct StoredBook {
+    pub book: Book,
+    /// Seconds from the previous block with a change to `changed`; 0 if there is none.
+    pub idle: u64,
+}
+
+/// The format up to 0.10.0, which records keep until they change.
+impl From<Book> for StoredBook {
+    fn from(book: Book) -> Self {
+        Self { book, idle: 0 }
+    }
+}
+
 /// Cumulative price of the base in one other asset.
 #[derive(Serialize, Deserialize, Clone, Copy, Debug, PartialEq, Default)]
 pub struct Series {
@@ -152,7 +167,7 @@ pub const NATIVES: Map<&str, u8> = Map::new("natives");
 // Pool id → record. The names have one letter because they are part of every key, and every stored byte costs
 // gas.
 const TERMS: PackedMap<u32, Terms> = PackedMap::new("t");
-const BOOKS: PackedMap<u32, Book> = PackedMap::new("b");
+const BOOKS: PackedMap<u32, StoredBook> = PackedMap::new("b");
 const SHARES: PackedMap<u32, Shares> = PackedMap::new("s");
 /// Pool → the only account that can provide its first liquidity. Read only while a pool has none.
 pub const OPENERS: PackedMap<u32, Addr> = PackedMap::new("o");
@@ -182,11 +197,21 @@ pub fn save_shares(storage: &mut dyn Storage, pool: u32, shares: &Shares) -> Std
 
 /// None before the first liquidity.
 pub fn book(storage: &dyn Storage, pool: u32) -> StdResult<Option<Book>> {
-    BOOKS.may_load(storage, pool)
+    Ok(stored_book(storage, pool)?.map(|stored| stored.book))
 }
 
+/// Saves a book whose reserves have not changed.
 pub fn save_book(storage: &mut dyn Storage, pool: u32, book: &Book) -> StdResult<()> {
-    BOOKS.save(storage, pool, book)
+    let idle = stored_book(storage, pool)?.map_or(0, |stored| stored.idle);
+    store_book(storage, pool, &StoredBook { book: book.clone(), idle })
+}
+
+pub(crate) fn stored_book(storage: &dyn Storage, pool: u32) -> StdResult<Option<StoredBook>> {
+    BOOKS.may_load_since::<Book>(storage, pool)
+}
+
+pub(crate) fn store_book(storage: &mut dyn Storage, pool: u32, stored: &StoredBook) -> StdResult<()> {
+    BOOKS.save(storage, pool, stored)
 }
 
 pub fn uints(amounts: &[u128]) -> Vec<Uint128> {

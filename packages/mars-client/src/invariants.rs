@@ -52,7 +52,7 @@ enum Records {
 
 impl Records {
     fn of(name: &str) -> Option<Self> {
-        match Contract::ALL.into_iter().find(|contract| contract.info().key == name)? {
+        match Contract::from_key(name)? {
             Contract::Genesis | Contract::Sale => Some(Self::Deposits),
             Contract::Membership => Some(Self::Tokens),
             Contract::Payments => Some(Self::Merchants),

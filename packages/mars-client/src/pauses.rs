@@ -15,7 +15,7 @@ use crate::{Error, Result};
 /// messages. Those of the oracle are its assets. Tokens and the MarsDAO have none.
 pub async fn query(chain: &Chain, network: &Network, name: &str) -> Result<Vec<PauseEntry<Value>>> {
     let address = &network.contract(name)?.address;
-    match Contract::ALL.into_iter().find(|contract| contract.info().key == name) {
+    match Contract::from_key(name) {
         Some(Contract::Usdm | Contract::Xms | Contract::Lp | Contract::Governance) => Ok(vec![]),
         Some(Contract::Oracle) => {
             let now = chain.status().await?.block_time;

@@ -192,6 +192,11 @@ contracts! {
 }
 
 impl Contract {
+    /// The contract with this key in a network file.
+    pub fn from_key(key: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|contract| contract.info().key == key)
+    }
+
     /// Name in the contract's version record (cw2).
     pub const fn name(self) -> &'static str {
         self.info().name

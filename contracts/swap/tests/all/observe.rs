@@ -4,7 +4,7 @@ use cosmwasm_std::{Decimal, Uint256};
 use mars_testing::Actor::{Owner, Trader};
 use mars_testing::Token::{Usdc, Xms};
 use mars_testing::{decimal, hop, Mars, START, USDM_USDC, XMS_USDC};
-use mars_types::swap::{ObserveResponse, PoolInvariant, QueryMsg};
+use mars_types::swap::{ExecuteMsg, ObserveResponse, PoolInvariant, QueryMsg};
 use mars_types::{PriceBand, RefusalCode};
 
 use super::{MILLION, ONE};
@@ -135,7 +135,7 @@ fn averages_are_correct_after_the_rings_wrap_around() {
     mars.advance(7);
     let end = sums.last().unwrap().1 + held * decimal("7");
     let now = mars.now();
-    for window in [20, 180, 1_800, 7_600, 9_000, 86_400] {
+    for window in [20, 180, 1_800, 7_500, 9_000, 86_400] {
         let start = now - window;
         let place = sums.partition_point(|(time, _)| *time <= start);
         let (from, before) = sums[place - 1];
@@ -147,7 +147,7 @@ fn averages_are_correct_after_the_rings_wrap_around() {
         let difference = if band.low > expected { band.low - expected } else { expected - band.low };
         // The fast ring is exact, because it has a point for every trade. The slow one interpolates over 900
         // seconds.
-        let slack = if window <= 7_600 { Decimal::raw(10) } else { expected * decimal("0.0005") };
+        let slack = if window <= 7_500 { Decimal::raw(10) } else { expected * decimal("0.0005") };
         assert!(difference <= slack, "window {window}: {band:?} {expected}");
     }
 }
@@ -161,11 +161,7 @@ fn observations_do_not_change_within_a_block() {
     mars.provide(Trader, XMS_USDC, &[MILLION, 0]).unwrap();
     let lp = mars.lp_of(Owner, XMS_USDC);
     mars.withdraw(Owner, XMS_USDC, lp / 2).unwrap();
-    let after = mars.observe(XMS_USDC, &WINDOWS);
-    assert_eq!(
-        (&before.reserves, before.lp_supply, &before.invariant, before.age, &before.prices),
-        (&after.reserves, after.lp_supply, &after.invariant, after.age, &after.prices)
-    );
+    assert_eq!(mars.observe(XMS_USDC, &WINDOWS), before);
     assert_ne!(
         mars.reserves(XMS_USDC),
         before.reserves.iter().map(|amount| amount.u128()).collect::<Vec<_>>()
@@ -174,10 +170,10 @@ fn observations_do_not_change_within_a_block() {
     assert_eq!(mars.observe(XMS_USDC, &[]).changed, Some(mars.now() - 1));
 }
 
-/// A change less than 15 seconds after a point of the history gets no point of its own. The next trade makes an average forget
-/// when exactly it happened, which moves the average by at most 15 seconds of the difference in price.
+/// A change less than 15 seconds after a point of the history gets no point of its own. From the block after the next trade,
+/// an average no longer knows when it happened, and is off by at most 15 seconds of the difference in price.
 #[test]
-fn a_trade_changes_an_average_only_by_what_lies_between_two_points() {
+fn a_trade_between_two_points_counts_until_the_end_of_the_next_block_with_a_trade() {
     let mut mars = open();
     mars.advance(600);
     buy(&mut mars, 1);
@@ -186,12 +182,27 @@ fn a_trade_changes_an_average_only_by_what_lies_between_two_points() {
     buy(&mut mars, 50_000);
     let second = price(&mars);
     mars.advance(3_000);
-    let before = twap(&mars, 1_800);
-    assert_close(before, second);
+    let before = mars.observe(XMS_USDC, &WINDOWS);
+    assert_close(twap(&mars, 1_800), second);
     buy(&mut mars, 1);
-    let after = twap(&mars, 1_800);
-    let most = (second - first) * Decimal::from_ratio(15u128, 1_800u128);
-    assert!(after.low < before.low && before.low - after.low <= most, "{before:?} {after:?}");
+    mars.tell_swap(Trader, &ExecuteMsg::CollectFees { pools: vec![XMS_USDC] }).unwrap();
+    assert_eq!(mars.observe(XMS_USDC, &WINDOWS), before);
+    mars.advance(1);
+    let (later, most) = (twap(&mars, 1_800), (second - first) * Decimal::from_ratio(15u128, 1_800u128));
+    assert!(later.low < second && second - later.low <= most, "{later:?} {second}");
+}
+
+#[test]
+fn a_trade_that_overwrites_the_oldest_point_changes_no_average_in_its_block() {
+    let mut mars = open();
+    for round in 0..140 {
+        mars.advance(20);
+        // These windows start in the oldest gaps of the fast ring, and the shortest one after its last point.
+        let windows = [1, 2_510, 2_530, 2_550, 2_570];
+        let before = mars.observe(XMS_USDC, &windows);
+        buy(&mut mars, 100 + round % 7 * 500);
+        assert_eq!(mars.observe(XMS_USDC, &windows), before, "round {round}");
+    }
 }
 
 #[test]

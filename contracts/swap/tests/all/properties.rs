@@ -20,6 +20,7 @@ enum Step {
 }
 
 const WHO: [Actor; 4] = [Attacker, Trader, Minter, Owner];
+const WINDOWS: [u64; 3] = [5, 60, 1_800];
 
 fn amount() -> impl Strategy<Value = u128> {
     prop_oneof![3 => 1..100_000 * ONE, 2 => 1..100u128, 1 => 1..5 * MILLION]
@@ -40,7 +41,8 @@ fn step() -> impl Strategy<Value = Step> {
         3 => provide,
         3 => withdraw,
         1 => (0..4usize).prop_map(|who| Step::Collect { who }),
-        3 => (0..2_000u64).prop_map(|seconds| Step::Wait { seconds }),
+        // Often less than the distance between two points of the price history.
+        4 => prop_oneof![0..20u64, 0..2_000u64].prop_map(|seconds| Step::Wait { seconds }),
     ]
 }
 
@@ -120,10 +122,6 @@ fn steps() -> usize {
     std::env::var("MARS_SWAP_STEPS").ok().and_then(|steps| steps.parse().ok()).unwrap_or(25)
 }
 
-fn cases() -> u32 {
-    std::env::var("PROPTEST_CASES").ok().and_then(|cases| cases.parse().ok()).unwrap_or(24)
-}
-
 thread_local! {
     static START: (std::cell::RefCell<Mars>, Snapshot) = {
         let mars = open();
@@ -142,21 +140,19 @@ fn fresh<T>(test: impl FnOnce(&mut Mars) -> T) -> T {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: cases(), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig::with_cases(24))]
 
     #[test]
     fn invariants_hold_after_any_sequence_of_calls(steps in prop::collection::vec(step(), 1..=steps())) {
         fresh(|mars| {
             for step in &steps {
-                let before = [1, 2, 3, 4].map(|pool| mars.observe(pool, &[60]));
+                let before = [1, 2, 3, 4].map(|pool| mars.observe(pool, &WINDOWS));
                 let time = mars.now();
                 run(mars, step);
                 if mars.now() == time {
                     // Changes in a block are not visible in it.
                     for (before, pool) in before.iter().zip([1, 2, 3, 4]) {
-                        let after = mars.observe(pool, &[60]);
-                        assert_eq!((&after.reserves, &after.prices), (&before.reserves, &before.prices), "{step:?}");
-                        assert_eq!(after.lp_supply, before.lp_supply);
+                        assert_eq!(&mars.observe(pool, &WINDOWS), before, "{step:?}");
                     }
                 }
                 mars.assert_invariants();

@@ -233,7 +233,7 @@ fn who_wants_rewards_pays_for_their_records() {
     assert!(rewarded.iter().zip(plain).all(|(rewarded, plain)| rewarded - plain <= 12_000), "{rewarded:?}");
 }
 
-const CONSTANT_PRODUCT: [usize; 4] = [7_826, 7_856, 10_699, 13_539];
-const STABLE_OF_TWO: [usize; 4] = [7_883, 7_883, 10_723, 13_563];
-const STABLE_OF_FOUR: [usize; 4] = [10_493, 10_493, 13_993, 17_493];
-const TWO_HOPS: [usize; 4] = [15_652, 15_712, 21_398, 27_078];
+const CONSTANT_PRODUCT: [usize; 4] = [7_892, 7_892, 10_732, 13_602];
+const STABLE_OF_TWO: [usize; 4] = [7_949, 7_919, 10_756, 13_626];
+const STABLE_OF_FOUR: [usize; 4] = [10_559, 10_529, 14_026, 17_556];
+const TWO_HOPS: [usize; 4] = [15_784, 15_784, 21_464, 27_204];
