@@ -102,12 +102,8 @@ fn end(world: &mut World, date: u64) {
     assert!(left <= 3_000, "{left} uusdm are left");
 }
 
-fn cases() -> u32 {
-    std::env::var("MARS_FIXED_INCOME_CASES").ok().and_then(|text| text.parse().ok()).unwrap_or(16)
-}
-
 proptest! {
-    #![proptest_config(ProptestConfig { cases: cases(), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig::with_cases(16))]
 
     #[test]
     fn the_books_add_up_and_everybody_is_paid(steps in prop::collection::vec(step(), 1..60)) {

@@ -77,12 +77,8 @@ fn run(mars: &mut Mars, step: &Step) -> bool {
     }
 }
 
-fn cases() -> u32 {
-    std::env::var("MARS_GOVERNANCE_CASES").ok().and_then(|text| text.parse().ok()).unwrap_or(16)
-}
-
 proptest! {
-    #![proptest_config(ProptestConfig { cases: cases(), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig::with_cases(16))]
 
     #[test]
     fn tallies_equal_the_votes_and_closed_proposals_stay_closed(

@@ -72,12 +72,8 @@ fn run(mars: &mut Mars, step: &Step) -> u128 {
     })
 }
 
-fn cases() -> u32 {
-    std::env::var("MARS_INCENTIVES_CASES").ok().and_then(|text| text.parse().ok()).unwrap_or(16)
-}
-
 proptest! {
-    #![proptest_config(ProptestConfig { cases: cases(), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig::with_cases(16))]
 
     #[test]
     fn never_more_is_owed_than_was_funded(steps in prop::collection::vec(step(), 1..50)) {

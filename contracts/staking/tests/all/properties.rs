@@ -60,12 +60,8 @@ fn run(mars: &mut Mars, step: &Step) {
     }
 }
 
-fn cases() -> u32 {
-    std::env::var("MARS_STAKING_CASES").ok().and_then(|text| text.parse().ok()).unwrap_or(24)
-}
-
 proptest! {
-    #![proptest_config(ProptestConfig { cases: cases(), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig::with_cases(24))]
 
     #[test]
     fn books_hold_and_the_past_stands(steps in prop::collection::vec(step(), 1..60)) {

@@ -89,12 +89,8 @@ fn run(mars: &mut Mars, given: &mut Given, step: &Step) {
     }
 }
 
-fn cases() -> u32 {
-    std::env::var("MARS_VESTING_CASES").ok().and_then(|text| text.parse().ok()).unwrap_or(24)
-}
-
 proptest! {
-    #![proptest_config(ProptestConfig { cases: cases(), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig::with_cases(24))]
 
     #[test]
     fn everybody_gets_exactly_what_he_was_given(steps in prop::collection::vec(step(), 1..60)) {

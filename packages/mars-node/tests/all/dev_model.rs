@@ -245,10 +245,6 @@ fn run(steps: &[Step]) -> Result<(), TestCaseError> {
     })
 }
 
-fn cases() -> u32 {
-    std::env::var("DEV_MODEL_CASES").ok().and_then(|text| text.parse().ok()).unwrap_or(24)
-}
-
 /// Sequences that find errors in the clock, in past states and in the removal of snapshots.
 #[test]
 fn fixed_sequences_match_the_model() {
@@ -318,9 +314,8 @@ fn fixed_sequences_match_the_model() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: cases(), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig::with_cases(24))]
 
-    /// `DEV_MODEL_CASES` sets the number of sequences.
     #[test]
     fn random_sequences_match_the_model(steps in proptest::collection::vec(step_strategy(), 1..40)) {
         run(&steps)?;
