@@ -1,6 +1,7 @@
 //! Addresses: bech32 encoding as in the Cosmos SDK, and the hashes from which module and contract addresses
 //! are derived.
 
+use std::borrow::Cow;
 use std::sync::LazyLock;
 
 use sha2::{Digest, Sha256};
@@ -113,18 +114,20 @@ pub fn encode(prefix: &str, bytes: &[u8]) -> String {
     text
 }
 
-fn decode_any(text: &str) -> Result<(String, Vec<u8>), String> {
+fn decode_any(text: &str) -> Result<(Cow<'_, str>, Vec<u8>), String> {
     if text.len() > MAX_TEXT || text.len() < 8 {
         return Err(format!("invalid bech32 string length {}", text.len()));
     }
-    if let Some(byte) = text.bytes().find(|byte| !(33..=126).contains(byte)) {
-        return Err(format!("invalid character in string: '{}'", char::from(byte)));
+    let (mut upper, mut lower) = (false, false);
+    for byte in text.bytes() {
+        if !byte.is_ascii_graphic() {
+            return Err(format!("invalid character in string: '{}'", char::from(byte)));
+        }
+        (upper, lower) = (upper | byte.is_ascii_uppercase(), lower | byte.is_ascii_lowercase());
     }
-    let upper = text.bytes().any(|byte| byte.is_ascii_uppercase());
-    if upper && text.bytes().any(|byte| byte.is_ascii_lowercase()) {
+    if upper && lower {
         return Err("string not all lowercase or all uppercase".to_owned());
     }
-    let text = text.to_ascii_lowercase();
     let separator = text.rfind('1');
     let Some((prefix, data)) = separator
         .filter(|at| *at >= 1 && at + CHECKSUM < text.len())
@@ -133,21 +136,20 @@ fn decode_any(text: &str) -> Result<(String, Vec<u8>), String> {
         let at = separator.map_or("-1".to_owned(), |at| at.to_string());
         return Err(format!("invalid separator index {at}"));
     };
-    let mut values = Vec::with_capacity(data.len());
-    for byte in data.bytes() {
-        match VALUES.get(usize::from(byte)).copied().flatten() {
-            Some(value) => values.push(value),
-            None => return Err(format!("invalid character not part of charset: {byte}")),
-        }
+    let prefix = if upper { Cow::Owned(prefix.to_ascii_lowercase()) } else { Cow::Borrowed(prefix) };
+    let mut values = data.as_bytes().to_ascii_lowercase();
+    for byte in &mut values {
+        let value = VALUES.get(usize::from(*byte)).copied().flatten();
+        *byte = value.ok_or_else(|| format!("invalid character not part of charset: {byte}"))?;
     }
     let (payload, sum) = values.split_at(values.len().saturating_sub(CHECKSUM));
-    let expected = checksum(prefix, payload);
+    let expected = checksum(&prefix, payload);
     if sum != expected {
         let [expected, sum] = [&expected[..], sum].map(|values| characters(values).collect::<String>());
         return Err(format!("invalid checksum (expected {expected} got {sum})"));
     }
     let bytes = regroup::<5, 8>(payload, false).ok_or("invalid incomplete group")?;
-    Ok((prefix.to_owned(), bytes))
+    Ok((prefix, bytes))
 }
 
 /// Decodes the address `text`, which must have the given bech32 `prefix`.
@@ -188,7 +190,9 @@ fn decode_or(prefix: &str, text: &str, wrong_prefix: impl FnOnce(&str) -> Error)
 /// # Errors
 /// The text is not bech32.
 pub fn decode_with_any_prefix(text: &str) -> Result<(String, Vec<u8>)> {
-    decode_any(text).map_err(|error| Error::unregistered(format!("decoding bech32 failed: {error}")))
+    let (prefix, bytes) =
+        decode_any(text).map_err(|error| Error::unregistered(format!("decoding bech32 failed: {error}")))?;
+    Ok((prefix.into_owned(), bytes))
 }
 
 /// Checks the length of an address: 20 bytes for keys and modules, 32 bytes for contracts.

@@ -30,6 +30,10 @@ impl Event {
     /// Adds an attribute.
     #[must_use]
     pub fn with(mut self, key: impl Into<String>, value: impl Into<String>) -> Self {
+        // Events stay in memory, and most have less than the four attributes for which a vector makes room.
+        if self.attributes.is_empty() {
+            self.attributes.reserve_exact(2);
+        }
         self.attributes.push(Attribute { key: key.into(), value: value.into() });
         self
     }

@@ -495,9 +495,12 @@ pub fn base64(text: &str) -> Result<Vec<u8>, String> {
 /// # Errors
 /// The error of `encoding/base64`.
 pub fn base64_of(text: &str, alphabet: &Alphabet) -> Result<Vec<u8>, String> {
-    let text: String = text.split('\n').flat_map(|line| line.split('\r')).collect();
+    let mut text = Cow::Borrowed(text);
+    if text.contains('\n') || text.contains('\r') {
+        text.to_mut().retain(|character| !matches!(character, '\n' | '\r'));
+    }
     let config = GeneralPurposeConfig::new().with_decode_allow_trailing_bits(true);
-    GeneralPurpose::new(alphabet, config).decode(&text).map_err(|error| {
+    GeneralPurpose::new(alphabet, config).decode(&*text).map_err(|error| {
         let at = match error {
             base64::DecodeError::InvalidByte(at, _) | base64::DecodeError::InvalidLastSymbol(at, _) => at,
             base64::DecodeError::InvalidPadding if text.ends_with('=') => text.len(),

@@ -385,6 +385,8 @@ impl App {
         match result {
             Ok((data, message_events)) => {
                 ctx.absorb(&run);
+                // Results stay in memory, so they get no room to grow.
+                events.reserve_exact(message_events.len());
                 events.extend(message_events);
                 TxResult {
                     code: 0,
@@ -440,6 +442,7 @@ impl App {
                 message = message.with("module", module);
             }
             let index = index.to_string();
+            events.reserve(handled.events.len().saturating_add(1));
             events.extend(
                 [message].into_iter().chain(handled.events).map(|event| event.with("msg_index", &index)),
             );

@@ -29,8 +29,12 @@ fn key(kind: u8, name: &str) -> Vec<u8> {
 
 /// The prefix of all balances of `address`.
 pub fn balances_of(address: &[u8]) -> Vec<u8> {
+    balance_key(address, "")
+}
+
+fn balance_key(address: &[u8], denom: &str) -> Vec<u8> {
     let length = u8::try_from(address.len()).unwrap_or(u8::MAX);
-    [&[BALANCES, length], address].concat()
+    [&[BALANCES, length], address, denom.as_bytes()].concat()
 }
 
 /// The prefix under which the holders of `denom` are listed.
@@ -40,7 +44,7 @@ pub fn holders_of(denom: &str) -> Vec<u8> {
 
 fn holder_key(denom: &str, address: &[u8]) -> Vec<u8> {
     let length = u8::try_from(address.len()).unwrap_or(u8::MAX);
-    [&holders_of(denom), &[length][..], address].concat()
+    [&[HOLDERS], denom.as_bytes(), &[0, length], address].concat()
 }
 
 /// The prefix of all supplies.
@@ -52,7 +56,9 @@ pub const ALL_SEND_ENABLED: &[u8] = &[SEND_ENABLED];
 
 /// Decodes a stored amount.
 pub fn amount(bytes: &[u8]) -> Uint256 {
-    std::str::from_utf8(bytes).ok().and_then(|text| text.parse().ok()).unwrap_or_default()
+    // Nearly all amounts fit into 64 bits, which are much faster to parse.
+    let parse = |text: &str| text.parse::<u64>().map(Uint256::from).or_else(|_| text.parse()).ok();
+    std::str::from_utf8(bytes).ok().and_then(parse).unwrap_or_default()
 }
 
 fn read_amount(kv: &Kv, key: &[u8]) -> Result<Uint256> {
@@ -61,7 +67,7 @@ fn read_amount(kv: &Kv, key: &[u8]) -> Result<Uint256> {
 
 /// The balance of `address` in `denom`.
 pub fn balance(ctx: &Ctx, address: &[u8], denom: &str) -> Result<Uint256> {
-    read_amount(&ctx.kv(StoreKey::Bank), &[&balances_of(address), denom.as_bytes()].concat())
+    read_amount(&ctx.kv(StoreKey::Bank), &balance_key(address, denom))
 }
 
 /// All balances of `address`, sorted by denomination.
@@ -107,7 +113,7 @@ pub fn params(ctx: &Ctx) -> Result<Params> {
 
 fn set_balance(ctx: &Ctx, address: &[u8], denom: &str, amount: Uint256) -> Result<()> {
     let kv = ctx.kv(StoreKey::Bank);
-    let (balance, holder) = ([&balances_of(address), denom.as_bytes()].concat(), holder_key(denom, address));
+    let (balance, holder) = (balance_key(address, denom), holder_key(denom, address));
     if amount.is_zero() {
         kv.delete(&holder)?;
         return kv.delete(&balance);
@@ -160,7 +166,9 @@ fn sub_coins(ctx: &Ctx, address: &[u8], coins: &[Coin], [spender, amount]: [&str
         }
         set_balance(ctx, address, &coin.denom, held.saturating_sub(coin.amount))?;
     }
-    ctx.emit(Event::new("coin_spent").with("spender", spender).with("amount", amount));
+    if ctx.keeps_events() {
+        ctx.emit(Event::new("coin_spent").with("spender", spender).with("amount", amount));
+    }
     Ok(())
 }
 
@@ -171,23 +179,31 @@ fn add_coins(ctx: &Ctx, address: &[u8], coins: &[Coin], [receiver, amount]: [&st
         let held = balance(ctx, address, &coin.denom)?;
         set_balance(ctx, address, &coin.denom, held.checked_add(coin.amount).map_err(overflow)?)?;
     }
-    ctx.emit(Event::new("coin_received").with("receiver", receiver).with("amount", amount));
+    if ctx.keeps_events() {
+        ctx.emit(Event::new("coin_received").with("receiver", receiver).with("amount", amount));
+    }
     Ok(())
 }
 
 /// Transfers `coins` without checking whether the receiver is blocked. Creates the receiver's account if
 /// necessary.
 pub fn send(ctx: &Ctx, from: &[u8], to: &[u8], coins: &[Coin]) -> Result<()> {
-    let (sender, recipient, amount) = (ctx.text(from), ctx.text(to), coin::text(coins));
+    let texts = ctx.keeps_events().then(|| (ctx.text(from), ctx.text(to), coin::text(coins)));
+    let (sender, recipient, amount) = texts.unwrap_or_default();
     sub_coins(ctx, from, coins, [&sender, &amount])?;
     add_coins(ctx, to, coins, [&recipient, &amount])?;
     if !auth::has(ctx, to)? {
         auth::new_account(ctx, to)?;
     }
-    ctx.emit(
-        Event::new("transfer").with("recipient", recipient).with("sender", &sender).with("amount", amount),
-    );
-    ctx.emit(Event::new("message").with("sender", sender));
+    if ctx.keeps_events() {
+        ctx.emit(
+            Event::new("transfer")
+                .with("recipient", recipient)
+                .with("sender", &sender)
+                .with("amount", amount),
+        );
+        ctx.emit(Event::new("message").with("sender", sender));
+    }
     Ok(())
 }
 

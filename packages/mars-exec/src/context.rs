@@ -152,6 +152,11 @@ impl Ctx {
         self.events.emit(event);
     }
 
+    /// Whether anyone reads the events. Those of a check are discarded, so they need not be made.
+    pub(crate) fn keeps_events(&self) -> bool {
+        self.mode != Mode::Check || self.recorder.is_some()
+    }
+
     /// Runs `work`, and records it as `action` with its gas and error if there is a recorder.
     pub fn recorded<T>(
         &self,

@@ -10,6 +10,7 @@ pub mod expiry;
 pub mod feegrant;
 pub mod gas;
 pub mod genesis;
+mod key;
 pub mod overrides;
 pub mod page;
 pub mod store;

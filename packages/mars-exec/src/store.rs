@@ -9,6 +9,7 @@ use imbl::ordmap::DiffItem;
 use mars_codec::error::Result;
 
 use crate::gas::{GasMeter, length};
+use crate::key::{Key, Probe};
 
 /// Bytes shared between versions of the state.
 pub type Bytes = Arc<[u8]>;
@@ -71,7 +72,7 @@ impl StoreKey {
 /// One version of the whole state. Cloning takes constant time.
 #[derive(Debug, Clone, Default)]
 pub struct State {
-    map: OrdMap<Bytes, Bytes>,
+    map: OrdMap<Key, Bytes>,
 }
 
 /// A changed key with its new value, or `None` if it was removed.
@@ -80,12 +81,12 @@ pub type Change = (Bytes, Option<Bytes>);
 impl State {
     /// Restores a state from the entries in a backend.
     pub fn from_entries(entries: impl IntoIterator<Item = (Bytes, Bytes)>) -> Self {
-        Self { map: entries.into_iter().collect() }
+        Self { map: entries.into_iter().map(|(key, value)| (Key::new(key), value)).collect() }
     }
 
     /// All entries in the order of their keys. The first byte of a key identifies the store.
     pub fn entries(&self) -> impl Iterator<Item = (&Bytes, &Bytes)> {
-        self.map.iter()
+        self.map.iter().map(|(key, value)| (key.bytes(), value))
     }
 
     /// The number of keys.
@@ -102,8 +103,8 @@ impl State {
     pub fn apply(&mut self, changes: &[Change]) {
         for (key, value) in changes {
             match value {
-                Some(value) => self.map.insert(key.clone(), value.clone()),
-                None => self.map.remove(key),
+                Some(value) => self.map.insert(Key::new(key.clone()), value.clone()),
+                None => self.map.remove(&Probe::new(key)),
             };
         }
     }
@@ -114,9 +115,9 @@ impl State {
         differences
             .map(|difference| match difference {
                 DiffItem::Add(key, value) | DiffItem::Update { new: (key, value), .. } => {
-                    (key.clone(), Some(value.clone()))
+                    (key.bytes().clone(), Some(value.clone()))
                 }
-                DiffItem::Remove(key, _) => (key.clone(), None),
+                DiffItem::Remove(key, _) => (key.bytes().clone(), None),
             })
             .collect()
     }
@@ -132,21 +133,25 @@ impl State {
 #[derive(Debug, Clone, Default)]
 struct Draft {
     state: State,
-    changes: OrdMap<Bytes, Option<Bytes>>,
+    changes: OrdMap<Key, Option<Bytes>>,
 }
 
 impl Draft {
     fn get(&self, key: &[u8]) -> Option<&Bytes> {
+        let key = &Probe::new(key);
         self.changes.get(key).map_or_else(|| self.state.map.get(key), Option::as_ref)
     }
 
     fn insert(&mut self, key: Bytes, value: Bytes) {
-        self.changes.insert(key, Some(value));
+        // Replacing a value copies the path to it, and many writes repeat an earlier one.
+        if !matches!(self.changes.get(&Probe::new(&key)), Some(Some(known)) if *known == value) {
+            self.changes.insert(Key::new(key), Some(value));
+        }
     }
 
     fn remove(&mut self, key: &[u8]) {
         if self.get(key).is_some() {
-            self.changes.insert(key.into(), None);
+            self.changes.insert(Key::new(key.into()), None);
         }
     }
 }
@@ -170,7 +175,8 @@ impl Working {
     /// again.
     pub fn settle(&self) -> (State, Vec<Change>) {
         let Draft { mut state, changes } = self.lock().clone();
-        let changes: Vec<Change> = changes.into_iter().collect();
+        let changes: Vec<Change> =
+            changes.into_iter().map(|(key, value)| (key.bytes().clone(), value)).collect();
         state.apply(&changes);
         (state, changes)
     }
@@ -378,8 +384,8 @@ impl Cursor {
             Order::Ascending => (stored.next(), changed.next()),
             Order::Descending => (stored.next_back(), changed.next_back()),
         };
-        let changed = changed.map(|(key, value)| (key, value.as_ref()));
-        let stored = stored.map(|(key, value)| (key, Some(value)));
+        let changed = changed.map(|(key, value)| (key.bytes(), value.as_ref()));
+        let stored = stored.map(|(key, value)| (key.bytes(), Some(value)));
         match (stored, changed) {
             (Some((stored_key, _)), Some((key, _))) => {
                 let first = match self.order {

@@ -30,7 +30,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::api::rest;
 use crate::api::rpc;
-use crate::chain::backend::disk;
+use crate::chain::backend::records;
 use crate::chain::index::Fact;
 use crate::{Chain, Genesis, Memory, Mining, Node, Query, Reader, Retention, Settings};
 
@@ -176,14 +176,14 @@ fn read_address(input: &[u8]) {
 }
 
 fn read_block_record(input: &[u8]) {
-    let Ok(block) = disk::decode_block(input) else { return };
-    let again = disk::decode_block(&disk::encode_block(&block));
+    let Ok(block) = records::decode_block(input) else { return };
+    let again = records::decode_block(&records::encode_block(&block));
     assert!(again.is_ok_and(|again| again == block), "blocks round-trip");
 }
 
 fn read_change_record(input: &[u8]) {
-    let Ok(changes) = disk::decode_changes(input) else { return };
-    assert_eq!(disk::decode_changes(&disk::encode_changes(&changes)), Ok(changes));
+    let Ok(changes) = records::decode_changes(input) else { return };
+    assert_eq!(records::decode_changes(&records::encode_changes(&changes)), Ok(changes));
 }
 
 fn read_coin(input: &[u8]) {

@@ -214,6 +214,14 @@ impl Tx {
     /// # Errors
     /// The first violation.
     pub fn validate_basic(&self, prefix: &str) -> Result<()> {
+        self.validated_signers(prefix).map(drop)
+    }
+
+    /// The [signers](Self::signers) of a transaction that passes [`Tx::validate_basic`].
+    ///
+    /// # Errors
+    /// The first violation.
+    pub fn validated_signers(&self, prefix: &str) -> Result<Vec<Vec<u8>>> {
         let fee = self.fee()?;
         if fee.gas_limit > MAX_GAS_WANTED {
             return Err(sdk::INVALID_REQUEST
@@ -233,14 +241,14 @@ impl Tx {
         if self.raw.signatures.is_empty() {
             return Err(sdk::NO_SIGNATURES.plain());
         }
-        let signers = self.signers(prefix)?.len();
-        if self.raw.signatures.len() != signers {
-            return Err(sdk::UNAUTHORIZED.wrap(format!(
-                "wrong number of signers; expected {signers}, got {}",
-                self.raw.signatures.len()
-            )));
+        let signers = self.signers(prefix)?;
+        let (expected, got) = (signers.len(), self.raw.signatures.len());
+        if got != expected {
+            return Err(
+                sdk::UNAUTHORIZED.wrap(format!("wrong number of signers; expected {expected}, got {got}"))
+            );
         }
-        Ok(())
+        Ok(signers)
     }
 
     /// The coins of the fee.

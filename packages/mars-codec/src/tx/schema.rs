@@ -1,8 +1,8 @@
 //! Rejects transactions with unknown fields, as the SDK does: signers must not sign anything that the chain
 //! ignores.
 
-use std::collections::BTreeMap;
-use std::sync::{Arc, OnceLock, PoisonError, RwLock};
+use std::collections::{BTreeMap, HashMap};
+use std::sync::{OnceLock, PoisonError, RwLock};
 
 use prost::Message;
 use prost_reflect::{FieldDescriptor, Kind, MessageDescriptor};
@@ -134,7 +134,7 @@ fn wire_name(wire: u64) -> String {
 
 /// The fields of a message.
 struct Schema {
-    name: String,
+    kind: MessageDescriptor,
     go_name: String,
     fields: BTreeMap<u32, Field>,
 }
@@ -172,24 +172,37 @@ enum Contents {
     Plain,
     /// A big integer, as text.
     Integer,
-    Nested(MessageDescriptor),
+    Nested(Nested),
     /// A packed message, and the interface that it must implement.
     Packed(Option<String>),
 }
 
+/// The type of a nested message. Its schema is looked up on first use, because messages can contain each other.
+struct Nested(MessageDescriptor, OnceLock<&'static Schema>);
+
+impl Nested {
+    fn schema(&self, interface: &Interface) -> &'static Schema {
+        self.1.get_or_init(|| Schema::of(interface, &self.0))
+    }
+}
+
 impl Schema {
-    fn of(kind: &MessageDescriptor) -> Result<Arc<Self>> {
-        static KNOWN: OnceLock<RwLock<BTreeMap<String, Arc<Schema>>>> = OnceLock::new();
+    /// The schema of a type is made once and never freed, like the interface with its fixed number of types.
+    fn of(interface: &Interface, kind: &MessageDescriptor) -> &'static Self {
+        static KNOWN: OnceLock<RwLock<HashMap<String, &'static Schema>>> = OnceLock::new();
         let known = KNOWN.get_or_init(RwLock::default);
-        let found = known.read().unwrap_or_else(PoisonError::into_inner).get(kind.full_name()).cloned();
-        if let Some(schema) = found {
-            return Ok(schema);
+        if let Some(schema) = known.read().unwrap_or_else(PoisonError::into_inner).get(kind.full_name()) {
+            return schema;
         }
-        let interface = Interface::recorded()?;
-        let fields = kind.fields().map(|field| (field.number(), Field::of(interface, &field))).collect();
-        let schema = Arc::new(Self { name: kind.full_name().to_owned(), go_name: go_name(kind), fields });
-        known.write().unwrap_or_else(PoisonError::into_inner).insert(schema.name.clone(), schema.clone());
-        Ok(schema)
+        let mut known = known.write().unwrap_or_else(PoisonError::into_inner);
+        known.entry(kind.full_name().to_owned()).or_insert_with(|| {
+            let fields = kind.fields().map(|field| (field.number(), Field::of(interface, &field))).collect();
+            Box::leak(Box::new(Self { kind: kind.clone(), go_name: go_name(kind), fields }))
+        })
+    }
+
+    fn is_repeated(&self, number: u32) -> bool {
+        self.kind.get_field(number).is_some_and(|field| field.is_list())
     }
 }
 
@@ -212,7 +225,7 @@ impl Field {
                 let known_interface = known_interface.map(str::to_owned);
                 Contents::Packed(known_interface.or_else(|| text("cosmos_proto.accepts_interface")))
             }
-            Kind::Message(kind) => Contents::Nested(kind),
+            Kind::Message(kind) => Contents::Nested(Nested(kind, OnceLock::new())),
             Kind::String if text("gogoproto.customtype").is_some_and(|name| name.ends_with("math.Int")) => {
                 Contents::Integer
             }
@@ -297,30 +310,35 @@ pub fn go_interface(interface: &str) -> String {
 
 /// Go's error for decoding `bytes` as the message `name`. `None` if they are valid.
 pub fn decode_error(name: &str, bytes: &[u8]) -> Option<String> {
-    let kind = Interface::recorded().ok()?.message(name)?;
-    check_gogoproto(&kind, bytes, MAX_DEPTH).err()
+    let interface = Interface::recorded().ok()?;
+    check_gogoproto(interface, Schema::of(interface, &interface.message(name)?), bytes, MAX_DEPTH).err()
 }
 
 /// Checks `bytes` like the decoder that gogoproto generates for a message.
-fn check_gogoproto(kind: &MessageDescriptor, mut bytes: &[u8], depth: u32) -> Result<(), String> {
+fn check_gogoproto(
+    interface: &Interface,
+    schema: &Schema,
+    mut bytes: &[u8],
+    depth: u32,
+) -> Result<(), String> {
     let malformed = |error| match error {
         Malformed::Overflow => "proto: integer overflow".to_owned(),
         _ => Malformed::Truncated.to_string(),
     };
     let depth = depth.checked_sub(1).ok_or("recursion limit reached")?;
-    let schema = schema(kind)?;
     while !bytes.is_empty() {
         let (tag, used) = varint(bytes).map_err(malformed)?;
         let (number, wire) = (tag >> 3, tag & 7);
         if wire == END_GROUP {
-            return Err(format!("proto: {}: wiretype end group for non-group", kind.name()));
+            return Err(format!("proto: {}: wiretype end group for non-group", schema.kind.name()));
         }
         let Some(number) = u32::try_from(number).ok().filter(|number| *number > 0) else {
-            return Err(format!("proto: {}: illegal tag {number} (wire type {tag})", kind.name()));
+            return Err(format!("proto: {}: illegal tag {number} (wire type {tag})", schema.kind.name()));
         };
         let field = schema.fields.get(&number);
-        let repeated = || kind.get_field(number).is_some_and(|field| field.is_list());
-        if let Some(field) = field.filter(|field| wire != field.wire && !(wire == BYTES && repeated())) {
+        if let Some(field) =
+            field.filter(|field| wire != field.wire && !(wire == BYTES && schema.is_repeated(number)))
+        {
             return Err(format!("proto: wrong wireType = {wire} for field {}", field.go_name));
         }
         if wire > FIXED32 {
@@ -331,7 +349,12 @@ fn check_gogoproto(kind: &MessageDescriptor, mut bytes: &[u8], depth: u32) -> Re
         bytes = rest;
         if let Some(Contents::Nested(nested)) = field.map(|field| &field.contents) {
             let prefix = varint(contents).map_or(0, |(_, used)| used);
-            check_gogoproto(nested, contents.get(prefix..).unwrap_or_default(), depth)?;
+            check_gogoproto(
+                interface,
+                nested.schema(interface),
+                contents.get(prefix..).unwrap_or_default(),
+                depth,
+            )?;
         }
     }
     Ok(())
@@ -348,11 +371,11 @@ pub fn check(name: &str, bytes: &[u8], lenient: bool) -> Result<bool> {
     let kind = interface
         .message(name)
         .ok_or_else(|| Error::unregistered(format!("the recorded interface of wasmd has no {name}")))?;
-    let checker = Checker { interface, lenient };
+    let (checker, schema) = (Checker { interface, lenient }, Schema::of(interface, &kind));
     let parse = |text: String| sdk::TX_DECODE.wrap(text);
-    let ignored = checker.fields(&kind, bytes, MAX_DEPTH).map_err(parse)?;
-    checker.contents(&kind, bytes, MAX_DEPTH).map_err(parse)?;
-    checker.packed(&kind, bytes, MAX_PACKED_DEPTH).map_err(parse)?;
+    let ignored = checker.fields(schema, bytes, MAX_DEPTH).map_err(parse)?;
+    checker.contents(schema, bytes, MAX_DEPTH).map_err(parse)?;
+    checker.packed(schema, bytes, MAX_PACKED_DEPTH).map_err(parse)?;
     Ok(ignored)
 }
 
@@ -385,22 +408,17 @@ fn next(bytes: &[u8]) -> Result<WireField<'_>, String> {
     Ok(WireField { number, wire, value: contents.get(prefix..).unwrap_or_default(), rest })
 }
 
-fn schema(kind: &MessageDescriptor) -> Result<Arc<Schema>, String> {
-    Schema::of(kind).map_err(|error| error.to_string())
-}
-
 fn any(bytes: &[u8]) -> Result<Any, String> {
     Any::decode(bytes).map_err(|error| error.to_string())
 }
 
 impl Checker {
     /// Checks for unknown fields.
-    fn fields(&self, kind: &MessageDescriptor, mut bytes: &[u8], depth: u32) -> Result<bool, String> {
+    fn fields(&self, schema: &Schema, mut bytes: &[u8], depth: u32) -> Result<bool, String> {
         if bytes.is_empty() {
             return Ok(false);
         }
         let depth = depth.checked_sub(1).ok_or("recursion limit reached")?;
-        let schema = schema(kind)?;
         let mut ignored = false;
         while !bytes.is_empty() {
             let (number, wire, _) = tag(bytes).map_err(|_| "invalid length")?;
@@ -430,18 +448,20 @@ impl Checker {
             let WireField { value: contents, rest, .. } = next(bytes)?;
             bytes = rest;
             ignored |= match field.map(|field| &field.contents) {
-                Some(Contents::Nested(nested)) => self.fields(nested, contents, depth)?,
+                Some(Contents::Nested(nested)) => {
+                    self.fields(nested.schema(self.interface), contents, depth)?
+                }
                 Some(Contents::Packed(_)) => {
-                    let ignored = self
-                        .interface
-                        .message("google.protobuf.Any")
-                        .map_or(Ok(false), |kind| self.fields(&kind, contents, depth.saturating_sub(1)))?;
+                    let ignored =
+                        self.interface.message("google.protobuf.Any").map_or(Ok(false), |kind| {
+                            self.fields(Schema::of(self.interface, &kind), contents, depth.saturating_sub(1))
+                        })?;
                     let any = any(contents)?;
                     let kind = self
                         .interface
                         .registered(&any.type_url)
                         .ok_or_else(|| format!("unable to resolve type URL {}", any.type_url))?;
-                    self.fields(&kind, &any.value, depth)? || ignored
+                    self.fields(Schema::of(self.interface, &kind), &any.value, depth)? || ignored
                 }
                 _ => false,
             };
@@ -450,15 +470,13 @@ impl Checker {
     }
 
     /// Checks the values of a message, except for packed messages.
-    fn contents(&self, kind: &MessageDescriptor, mut bytes: &[u8], depth: u32) -> Result<(), String> {
+    fn contents(&self, schema: &Schema, mut bytes: &[u8], depth: u32) -> Result<(), String> {
         let depth = depth.checked_sub(1).ok_or("recursion limit reached")?;
-        let schema = schema(kind)?;
         while !bytes.is_empty() {
             let WireField { number, wire, value: contents, rest } = next(bytes)?;
             bytes = rest;
             let Some(field) = schema.fields.get(&number) else { continue };
-            let repeated = || kind.get_field(number).is_some_and(|field| field.is_list());
-            if wire != field.wire && !repeated() {
+            if wire != field.wire && !schema.is_repeated(number) {
                 return Err(format!("proto: wrong wireType = {wire} for field {}", field.go_name));
             }
             match &field.contents {
@@ -466,7 +484,7 @@ impl Checker {
                     coin::integer(&String::from_utf8_lossy(contents))?;
                 }
                 Contents::Nested(nested) => {
-                    self.contents(nested, contents, depth)?;
+                    self.contents(nested.schema(self.interface), contents, depth)?;
                     field.go_time.map_or(Ok(()), |time| time.check(contents))?;
                 }
                 Contents::Plain | Contents::Packed(_) => {}
@@ -476,20 +494,22 @@ impl Checker {
     }
 
     /// Checks the packed messages in a message.
-    fn packed(&self, kind: &MessageDescriptor, mut bytes: &[u8], depth: u32) -> Result<(), String> {
+    fn packed(&self, schema: &Schema, mut bytes: &[u8], depth: u32) -> Result<(), String> {
         let depth = depth.checked_sub(1).ok_or("max depth exceeded")?;
-        let schema = schema(kind)?;
         while !bytes.is_empty() {
             let WireField { number, value: contents, rest, .. } = next(bytes)?;
             bytes = rest;
             match schema.fields.get(&number).map(|field| &field.contents) {
-                Some(Contents::Nested(nested)) => self.packed(nested, contents, depth.saturating_add(1))?,
+                Some(Contents::Nested(nested)) => {
+                    self.packed(nested.schema(self.interface), contents, depth.saturating_add(1))?
+                }
                 Some(Contents::Packed(Some(expected))) => {
                     self.unpack(&any(contents)?, expected, depth).map_err(|error| {
                         // The only message whose errors name the field.
-                        match kind
+                        match schema
+                            .kind
                             .get_field(number)
-                            .filter(|_| schema.name == "cosmwasm.wasm.v1.ContractGrant")
+                            .filter(|_| schema.kind.full_name() == "cosmwasm.wasm.v1.ContractGrant")
                         {
                             Some(field) => format!("{}: {error}", field.name()),
                             None => error,
@@ -517,7 +537,8 @@ impl Checker {
             ));
         }
         let Some(kind) = self.interface.message(&any.type_url) else { return Ok(()) };
-        self.contents(&kind, &any.value, MAX_DEPTH)?;
-        self.packed(&kind, &any.value, depth)
+        let schema = Schema::of(self.interface, &kind);
+        self.contents(schema, &any.value, MAX_DEPTH)?;
+        self.packed(schema, &any.value, depth)
     }
 }

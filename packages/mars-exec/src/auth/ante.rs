@@ -74,25 +74,29 @@ pub fn run(ctx: &Ctx, tx: &Tx) -> AnteOutcome {
 fn checks(ctx: &mut Ctx, tx: &Tx) -> Result<()> {
     count_tx(ctx)?;
     for msg in &tx.msgs {
-        ctx.app.clone().require_enabled(ctx, &msg.type_url())?;
+        ctx.app.require_enabled(ctx, &msg.type_url())?;
     }
     if !tx.body.extension_options.is_empty() {
         return Err(sdk::UNKNOWN_EXTENSION_OPTIONS.plain());
     }
-    let prefix = ctx.app.prefix.clone();
-    tx.validate_basic(&prefix)?;
+    let signers = tx.validated_signers(&ctx.app.prefix)?;
     timeout(ctx, tx)?;
     memo(ctx, tx)?;
-    size_gas(ctx, tx)?;
-    deduct_fee(ctx, tx)?;
-    let signers = tx.signers(&prefix)?;
+    size_gas(ctx, tx, &signers)?;
+    deduct_fee(ctx, tx, &signers)?;
     let cache = &mut AccountCache::default();
-    set_pub_keys(ctx, tx, &signers, cache)?;
-    signature_count(ctx, tx)?;
-    signature_gas(ctx, tx, &signers, cache)?;
-    verify_signatures(ctx, tx, &signers, cache)?;
+    let keys = tx.pub_keys()?;
+    set_pub_keys(ctx, &keys, &signers, cache)?;
+    let signatures = tx.signatures()?;
+    emit_signatures(ctx, tx, &signatures, &signers)?;
+    signature_count(ctx, &keys)?;
+    signature_gas(ctx, &signatures, &signers, cache)?;
+    verify_signatures(ctx, tx, &signatures, &signers, cache)?;
     increment_sequences(ctx, tx, &signers, cache)
 }
+
+/// See [`Tx::signatures`].
+type Signatures = [(Option<SignatureData>, u64)];
 
 fn count_tx(ctx: &mut Ctx) -> Result<()> {
     if ctx.simulate() {
@@ -149,7 +153,7 @@ fn memo(ctx: &Ctx, tx: &Tx) -> Result<()> {
     Ok(())
 }
 
-fn size_gas(ctx: &Ctx, tx: &Tx) -> Result<()> {
+fn size_gas(ctx: &Ctx, tx: &Tx, signers: &[Vec<u8>]) -> Result<()> {
     let params = account::params(ctx)?;
     let charge = |bytes: u64| ctx.gas.consume(params.tx_size_cost_per_byte.saturating_mul(bytes), "txSize");
     charge(length(&tx.bytes))?;
@@ -157,7 +161,7 @@ fn size_gas(ctx: &Ctx, tx: &Tx) -> Result<()> {
         return Ok(());
     }
     let signatures = tx.signatures()?;
-    for (index, signer) in tx.signers(&ctx.app.prefix)?.iter().enumerate() {
+    for (index, signer) in signers.iter().enumerate() {
         let given = signatures.get(index).and_then(|(signature, _)| signature.as_ref());
         if given.is_some_and(|signature| !signature.is_incomplete()) {
             continue;
@@ -176,7 +180,7 @@ fn size_gas(ctx: &Ctx, tx: &Tx) -> Result<()> {
     Ok(())
 }
 
-fn deduct_fee(ctx: &Ctx, tx: &Tx) -> Result<()> {
+fn deduct_fee(ctx: &Ctx, tx: &Tx, signers: &[Vec<u8>]) -> Result<()> {
     let fee = tx.fee()?;
     if !ctx.simulate() && ctx.block.height > 0 && fee.gas_limit == 0 {
         return Err(sdk::INVALID_GAS_LIMIT.wrap("must provide positive gas"));
@@ -184,7 +188,10 @@ fn deduct_fee(ctx: &Ctx, tx: &Tx) -> Result<()> {
     if ctx.mode == Mode::Check {
         require_min_fee(ctx, tx, fee.gas_limit)?;
     }
-    let payer = tx.fee_payer(&ctx.app.prefix)?;
+    let payer = match signers.first() {
+        Some(first) if fee.payer.is_empty() => first.clone(),
+        _ => tx.fee_payer(&ctx.app.prefix)?,
+    };
     let mut source = payer.clone();
     if !fee.granter.is_empty() {
         let granter = ctx.address(&fee.granter).map_err(Error::panic)?;
@@ -216,9 +223,11 @@ fn deduct_fee(ctx: &Ctx, tx: &Tx) -> Result<()> {
             out_of_gas => out_of_gas,
         })?;
     }
-    ctx.emit(
-        Event::new("tx").with("fee", coin::proto_text(&fee.amount)).with("fee_payer", ctx.text(&source)),
-    );
+    if ctx.keeps_events() {
+        ctx.emit(
+            Event::new("tx").with("fee", coin::proto_text(&fee.amount)).with("fee_payer", ctx.text(&source)),
+        );
+    }
     Ok(())
 }
 
@@ -266,17 +275,14 @@ fn require_min_fee(ctx: &Ctx, tx: &Tx, gas: u64) -> Result<()> {
 struct AccountCache(Option<(Bytes, Account)>);
 
 impl AccountCache {
-    fn signer(&mut self, ctx: &Ctx, signer: &[u8]) -> Result<Account> {
+    fn signer(&mut self, ctx: &Ctx, signer: &[u8]) -> Result<&Account> {
         let missing = || sdk::UNKNOWN_ADDRESS.wrap(format!("account {} does not exist", ctx.text(signer)));
         let stored = account::read(ctx, signer)?.ok_or_else(missing)?;
-        match &self.0 {
-            Some((bytes, account)) if Arc::ptr_eq(bytes, &stored) => Ok(account.clone()),
-            _ => {
-                let account = Account::read(&stored)?;
-                self.0 = Some((stored, account.clone()));
-                Ok(account)
-            }
-        }
+        let account = match self.0.take() {
+            Some((bytes, account)) if Arc::ptr_eq(&bytes, &stored) => account,
+            _ => Account::read(&stored)?,
+        };
+        Ok(&self.0.insert((stored, account)).1)
     }
 }
 
@@ -286,12 +292,17 @@ fn signer_at(signers: &[Vec<u8>], index: usize) -> Result<&[u8]> {
     })
 }
 
-fn set_pub_keys(ctx: &Ctx, tx: &Tx, signers: &[Vec<u8>], cache: &mut AccountCache) -> Result<()> {
-    for (index, key) in tx.pub_keys()?.into_iter().enumerate() {
+fn set_pub_keys(
+    ctx: &Ctx,
+    keys: &[Option<PubKey>],
+    signers: &[Vec<u8>],
+    cache: &mut AccountCache,
+) -> Result<()> {
+    for (index, key) in keys.iter().enumerate() {
         let signer = signer_at(signers, index)?;
         let key = match key {
             Some(key) => key,
-            None if ctx.simulate() => PubKey::Secp256k1(SIMULATED_KEY.to_vec()),
+            None if ctx.simulate() => &PubKey::Secp256k1(SIMULATED_KEY.to_vec()),
             None => continue,
         };
         let impersonated = ctx.overrides().is_impersonated(signer)?;
@@ -304,30 +315,39 @@ fn set_pub_keys(ctx: &Ctx, tx: &Tx, signers: &[Vec<u8>], cache: &mut AccountCach
                 ctx.text(signer)
             )));
         }
-        let mut account = cache.signer(ctx, signer)?;
+        let account = cache.signer(ctx, signer)?;
         // An impersonated transaction does not contain the account's own key.
         if account.pub_key()?.is_none() && !impersonated {
-            account.set_pub_key(&key);
+            let mut account = account.clone();
+            account.set_pub_key(key);
             account::put(ctx, signer, &account)?;
-        }
-    }
-    for (index, (signature, sequence)) in tx.signatures()?.into_iter().enumerate() {
-        if !tx.body.unordered {
-            let signer = ctx.text(signer_at(signers, index)?);
-            ctx.emit(Event::new("tx").with("acc_seq", format!("{signer}/{sequence}")));
-        }
-        let signature = signature.ok_or_else(|| Error::unregistered("got empty SignatureData"))?;
-        for raw in signature.raw() {
-            ctx.emit(Event::new("tx").with("signature", STANDARD.encode(raw)));
         }
     }
     Ok(())
 }
 
-fn signature_count(ctx: &Ctx, tx: &Tx) -> Result<()> {
+fn emit_signatures(ctx: &Ctx, tx: &Tx, signatures: &Signatures, signers: &[Vec<u8>]) -> Result<()> {
+    for (index, (signature, sequence)) in signatures.iter().enumerate() {
+        if !tx.body.unordered {
+            let signer = signer_at(signers, index)?;
+            if ctx.keeps_events() {
+                ctx.emit(Event::new("tx").with("acc_seq", format!("{}/{sequence}", ctx.text(signer))));
+            }
+        }
+        let signature = signature.as_ref().ok_or_else(|| Error::unregistered("got empty SignatureData"))?;
+        if ctx.keeps_events() {
+            for raw in signature.raw() {
+                ctx.emit(Event::new("tx").with("signature", STANDARD.encode(raw)));
+            }
+        }
+    }
+    Ok(())
+}
+
+fn signature_count(ctx: &Ctx, keys: &[Option<PubKey>]) -> Result<()> {
     let limit = account::params(ctx)?.tx_sig_limit;
     let mut count = 0_u64;
-    for key in tx.pub_keys()?.into_iter().flatten() {
+    for key in keys.iter().flatten() {
         count = count.saturating_add(key.count());
         if count > limit {
             return Err(sdk::TOO_MANY_SIGNATURES.wrap(format!("signatures: {count}, limit: {limit}")));
@@ -336,9 +356,14 @@ fn signature_count(ctx: &Ctx, tx: &Tx) -> Result<()> {
     Ok(())
 }
 
-fn signature_gas(ctx: &Ctx, tx: &Tx, signers: &[Vec<u8>], cache: &mut AccountCache) -> Result<()> {
+fn signature_gas(
+    ctx: &Ctx,
+    signatures: &Signatures,
+    signers: &[Vec<u8>],
+    cache: &mut AccountCache,
+) -> Result<()> {
     let params = account::params(ctx)?;
-    for (index, (signature, _)) in tx.signatures()?.into_iter().enumerate() {
+    for (index, (signature, _)) in signatures.iter().enumerate() {
         let mut key = cache.signer(ctx, signer_at(signers, index)?)?.pub_key()?;
         if key.is_none() && (ctx.simulate() || ctx.overrides().is_impersonated(signer_at(signers, index)?)?) {
             key = Some(PubKey::Secp256k1(SIMULATED_KEY.to_vec()));
@@ -388,11 +413,16 @@ fn charge_signature(
     }
 }
 
-fn verify_signatures(ctx: &Ctx, tx: &Tx, signers: &[Vec<u8>], cache: &mut AccountCache) -> Result<()> {
+fn verify_signatures(
+    ctx: &Ctx,
+    tx: &Tx,
+    signatures: &Signatures,
+    signers: &[Vec<u8>],
+    cache: &mut AccountCache,
+) -> Result<()> {
     if tx.body.unordered && !ctx.app.unordered_enabled {
         return Err(sdk::NOT_SUPPORTED.wrap("unordered transactions are not enabled"));
     }
-    let signatures = tx.signatures()?;
     if signatures.len() != signers.len() {
         return Err(sdk::UNAUTHORIZED.wrap(format!(
             "invalid number of signer;  expected: {}, got {}",
@@ -403,7 +433,7 @@ fn verify_signatures(ctx: &Ctx, tx: &Tx, signers: &[Vec<u8>], cache: &mut Accoun
     if tx.body.unordered {
         use_nonce(ctx, tx, signers)?;
     }
-    for (signer, (signature, sequence)) in signers.iter().zip(&signatures) {
+    for (signer, (signature, sequence)) in signers.iter().zip(signatures) {
         if *sequence > 0 && tx.body.unordered {
             return Err(sdk::INVALID_REQUEST.wrap("sequence is not allowed for unordered transactions"));
         }
@@ -466,10 +496,11 @@ pub fn verify_ahead(ctx: &Ctx, tx: &Tx) -> Result<()> {
     let signers = tx.signers(&ctx.app.prefix)?;
     let signatures = tx.signatures()?;
     let keys = tx.pub_keys()?;
+    let cache = &mut AccountCache::default();
     for ((signer, (signature, sequence)), key) in
         signers.iter().zip(&signatures).zip(keys).take(MAX_ADVANCE_SIGNERS)
     {
-        let account = AccountCache::default().signer(ctx, signer)?;
+        let account = cache.signer(ctx, signer)?;
         let (Some(signature), Some(key @ PubKey::Secp256k1(_))) = (signature, account.pub_key()?.or(key))
         else {
             continue;
@@ -525,7 +556,7 @@ fn increment_sequences(ctx: &Ctx, tx: &Tx, signers: &[Vec<u8>], cache: &mut Acco
         return Ok(());
     }
     for signer in signers {
-        let mut account = cache.signer(ctx, signer)?;
+        let mut account = cache.signer(ctx, signer)?.clone();
         account.set_sequence(account.sequence().saturating_add(1));
         account::put(ctx, signer, &account)?;
     }

@@ -73,11 +73,13 @@ fn terms(events: &[Event], mut note: impl FnMut(Term)) {
             note(key);
             let mut term = key.followed_by(EQUALS);
             // A search for `x` finds `x/y`.
-            for part in attribute.value.split('/') {
-                term = term.followed_by(part.as_bytes());
-                note(term);
-                term = term.followed_by(b"/");
+            for byte in attribute.value.bytes() {
+                if byte == b'/' {
+                    note(term);
+                }
+                term = term.followed_by(&[byte]);
             }
+            note(term);
         }
     }
 }
@@ -91,6 +93,12 @@ pub fn note_block(block: &Block, mut note: impl FnMut(Posting)) {
         note((Term::tx(&Tx::hash(bytes)), (height, index)));
         terms(&result.events, |term| note((term, (height, index))));
     }
+}
+
+/// About how many postings `block` has, so that large buffers need not grow.
+fn postings_hint(block: &Block) -> usize {
+    let of = |events: &[Event]| 2 + events.iter().map(|event| 2 * event.attributes.len() + 1).sum::<usize>();
+    of(&block.events) + block.results.iter().map(|result| of(&result.events)).sum::<usize>()
 }
 
 /// The number of blocks whose postings are merged into a run.
@@ -134,12 +142,19 @@ impl Run {
             let source = std::mem::take(&mut *self.source.lock().unwrap_or_else(PoisonError::into_inner));
             let mut postings = Vec::new();
             match source {
-                Source::Block(block) => note_block(&block, |posting| postings.push(posting)),
-                Source::Runs(runs) => runs.iter().for_each(|run| postings.extend_from_slice(run.postings())),
+                Source::Block(block) => {
+                    postings.reserve_exact(postings_hint(&block));
+                    note_block(&block, |posting| postings.push(posting));
+                    // Its transactions are already in order, so only the block's own events can be out of place.
+                    postings.sort_by_key(|(term, (_, index))| (*term, *index == OF_BLOCK));
+                }
+                Source::Runs(runs) => {
+                    runs.iter().for_each(|run| postings.extend_from_slice(run.postings()));
+                    // Fast for runs that are already sorted.
+                    postings.sort();
+                }
                 Source::Used => {}
             }
-            // Fast for runs that are already sorted.
-            postings.sort();
             postings.dedup();
             postings.into()
         })

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use mars_codec::{gojson, gotext};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use serde_json::value::RawValue;
 
@@ -33,7 +33,7 @@ const GO_REQUEST: &str = "struct { JSONRPC string \"json:\\\"jsonrpc\\\"\"; ID i
      Method string \"json:\\\"method\\\"\"; Params json.RawMessage \"json:\\\"params\\\"\" }";
 
 impl Request {
-    /// Parses a request. `None` if it has no ID, which means that it gets no response.
+    /// Parses a request that [`gotext::parse`] has read. `None` if it has no ID, which means that it gets no response.
     ///
     /// # Errors
     /// Go's error for an invalid request.
@@ -45,7 +45,7 @@ impl Request {
         if !text.starts_with('{') {
             return Err(gotext::mismatch(&gotext::parse(text)?, GO_REQUEST));
         }
-        let fields: BTreeMap<String, Box<RawValue>> = gotext::parse(text)?;
+        let fields: BTreeMap<String, &RawValue> = parts(text)?;
         // Go ignores the case of field names.
         let field = |name: &str| {
             fields
@@ -75,7 +75,7 @@ impl Request {
                 return Err(format!("json-rpc ID ({shown}) is of unknown type ({go})"));
             }
         };
-        Ok(Some(Self { id, method, params: field("params").cloned() }))
+        Ok(Some(Self { id, method, params: field("params").map(|raw| (*raw).to_owned()) }))
     }
 
     /// Parses the body of a POST: one request, or a batch of them. Those without an ID are dropped.
@@ -88,7 +88,7 @@ impl Request {
         if !whole.get().starts_with('[') {
             return Ok(Self::parse(&whole).map_err(parse_error)?.into_iter().collect());
         }
-        let items: Vec<Box<RawValue>> = gotext::parse(whole.get()).map_err(parse_error)?;
+        let items: Vec<&RawValue> = parts(whole.get()).map_err(parse_error)?;
         let requests: Result<Vec<Option<Self>>, String> =
             items.iter().map(|item| Self::parse(item)).collect();
         let Ok(requests) = requests else {
@@ -106,6 +106,11 @@ impl Request {
     }
 }
 
+/// Splits JSON that [`gotext::parse`] has read, without checking it again.
+pub fn parts<'a, T: Deserialize<'a>>(json: &'a str) -> Result<T, String> {
+    serde_json::from_str(json).map_err(|error| error.to_string())
+}
+
 /// An ID of any type. Go reads numbers as floats.
 fn read_id(text: &str) -> Result<Value, String> {
     gotext::parse(text).map_err(|reason| match text.parse::<f64>() {
@@ -116,6 +121,10 @@ fn read_id(text: &str) -> Result<Value, String> {
 
 /// Converts a number to `int` like Go: through a 64-bit float, without the fraction.
 fn to_go_int(number: &serde_json::Number) -> i64 {
+    // Floats have all numbers of 32 bits.
+    if let Some(small) = number.as_i64().filter(|number| i32::try_from(*number).is_ok()) {
+        return small;
+    }
     let float = number.as_f64().unwrap_or_default();
     format!("{:.0}", float.trunc()).parse().unwrap_or(i64::MIN)
 }

@@ -160,7 +160,8 @@ async fn read(server: &RpcServer, body: Body) -> Result<String, HttpResponse> {
         .map_err(|_| error("i/o timeout".to_owned()))?
         .map_err(|source| error(read_error(&source)))?;
     // Like Go, replace invalid UTF-8.
-    Ok(String::from_utf8_lossy(&bytes).into_owned())
+    Ok(String::from_utf8(bytes.into())
+        .unwrap_or_else(|error| String::from_utf8_lossy(error.as_bytes()).into()))
 }
 
 fn read_error(error: &axum::Error) -> String {

@@ -7,6 +7,7 @@ use mars_codec::gotext;
 use serde_json::Value;
 use serde_json::value::RawValue;
 
+use super::envelope::parts;
 use crate::api::http::uri;
 
 /// The arguments, from either format.
@@ -32,7 +33,7 @@ impl Params {
     pub fn json(params: &RawValue, names: &[&str]) -> Outcome<Self> {
         let text = params.get();
         if text.starts_with('{') {
-            return Ok(Self::Json(gotext::parse(text)?));
+            return Ok(Self::Json(parts(text)?));
         }
         if text == "null" {
             return Ok(Self::Json(BTreeMap::new()));

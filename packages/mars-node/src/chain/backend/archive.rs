@@ -16,7 +16,8 @@ use redb::{
 };
 
 use super::PendingBlock;
-use super::disk::{FACTS, decode_block, set_fact, unreadable};
+use super::disk::{FACTS, set_fact, unreadable};
+use super::records::decode_block;
 use crate::chain::block::Block;
 use crate::chain::postings::{Place, Posting, Term, note_block};
 

@@ -12,20 +12,15 @@ use std::sync::Arc;
 
 use imbl::OrdMap;
 use imbl::ordmap::DiffItem;
-use mars_codec::event::{Attribute, Event};
-use mars_exec::app::TxResult;
 use mars_exec::store::{Bytes, Change, State};
-use prost::Message;
-use prost::encoding::{self, WireType};
 use redb::{
     Builder, Database, DatabaseError, ReadableDatabase, ReadableTable, StorageBackend, Table,
     TableDefinition, TableError, WriteTransaction,
 };
-use tendermint_proto::v0_38::types as pb_types;
 
 use super::archive::{Archive, ArchiveWriter};
+use super::records::{decode_block, decode_changes, encode_block, encode_changes};
 use super::{Backend, BackendError, PendingBlock, Stored};
-use crate::chain::block::Block;
 use crate::chain::postings::Run;
 use crate::chain::{Retention, block_time};
 
@@ -432,176 +427,4 @@ impl Backend for Disk {
             set_fact(transaction, APP_HASH, &to.app_hash)
         })
     }
-}
-
-#[derive(Clone, PartialEq, Message)]
-struct KeptBlock {
-    #[prost(message, optional, tag = "1")]
-    block: Option<pb_types::Block>,
-    #[prost(message, optional, tag = "2")]
-    commit: Option<pb_types::Commit>,
-    #[prost(message, repeated, tag = "3")]
-    results: Vec<KeptResult>,
-    #[prost(message, repeated, tag = "4")]
-    events: Vec<KeptEvent>,
-    #[prost(bytes = "vec", tag = "5")]
-    app_hash: Vec<u8>,
-}
-
-#[derive(Clone, PartialEq, Message)]
-struct KeptResult {
-    #[prost(uint32, tag = "1")]
-    code: u32,
-    #[prost(string, tag = "2")]
-    codespace: String,
-    #[prost(string, tag = "3")]
-    log: String,
-    #[prost(bytes = "vec", tag = "4")]
-    data: Vec<u8>,
-    #[prost(uint64, tag = "5")]
-    gas_wanted: u64,
-    #[prost(uint64, tag = "6")]
-    gas_used: u64,
-    #[prost(message, repeated, tag = "7")]
-    events: Vec<KeptEvent>,
-}
-
-#[derive(Clone, PartialEq, Message)]
-struct KeptEvent {
-    #[prost(string, tag = "1")]
-    kind: String,
-    /// Keys and values alternate.
-    #[prost(string, repeated, tag = "2")]
-    attributes: Vec<String>,
-}
-
-impl From<KeptEvent> for Event {
-    fn from(event: KeptEvent) -> Self {
-        let mut attributes = Vec::with_capacity(event.attributes.len() / 2);
-        let mut texts = event.attributes.into_iter();
-        while let (Some(key), Some(value)) = (texts.next(), texts.next()) {
-            attributes.push(Attribute { key, value });
-        }
-        Self { kind: event.kind, attributes }
-    }
-}
-
-impl From<KeptResult> for TxResult {
-    fn from(result: KeptResult) -> Self {
-        Self {
-            code: result.code,
-            codespace: result.codespace,
-            log: result.log,
-            data: result.data,
-            gas_wanted: result.gas_wanted,
-            gas_used: result.gas_used,
-            events: result.events.into_iter().map(Event::from).collect(),
-        }
-    }
-}
-
-/// Writes the nested message `tag` with the contents that `write` writes.
-fn nested(out: &mut Vec<u8>, tag: u32, write: impl FnOnce(&mut Vec<u8>)) {
-    encoding::encode_key(tag, WireType::LengthDelimited, out);
-    let begin = out.len();
-    write(out);
-    let mut length = Vec::with_capacity(10);
-    encoding::encode_varint(u64::try_from(out.len() - begin).unwrap_or(u64::MAX), &mut length);
-    out.splice(begin..begin, length);
-}
-
-fn item(out: &mut Vec<u8>, tag: u32, value: &[u8]) {
-    encoding::encode_key(tag, WireType::LengthDelimited, out);
-    encoding::encode_varint(u64::try_from(value.len()).unwrap_or(u64::MAX), out);
-    out.extend_from_slice(value);
-}
-
-/// Writes the field `tag` unless it is empty, like protobuf.
-fn bytes(out: &mut Vec<u8>, tag: u32, value: &[u8]) {
-    if !value.is_empty() {
-        item(out, tag, value);
-    }
-}
-
-fn events(out: &mut Vec<u8>, tag: u32, events: &[Event]) {
-    for event in events {
-        nested(out, tag, |out| {
-            bytes(out, 1, event.kind.as_bytes());
-            for text in event.attributes.iter().flat_map(|attribute| [&attribute.key, &attribute.value]) {
-                item(out, 2, text.as_bytes());
-            }
-        });
-    }
-}
-
-/// Encodes a [`KeptBlock`] without copying its contents.
-pub(crate) fn encode_block(block: &Block) -> Vec<u8> {
-    let mut out = Vec::new();
-    encoding::message::encode(1, &pb_types::Block::from(block.to_tendermint()), &mut out);
-    encoding::message::encode(2, &pb_types::Commit::from(block.commit.clone()), &mut out);
-    for result in &block.results {
-        nested(&mut out, 3, |out| {
-            if result.code != 0 {
-                encoding::uint32::encode(1, &result.code, out);
-            }
-            bytes(out, 2, result.codespace.as_bytes());
-            bytes(out, 3, result.log.as_bytes());
-            bytes(out, 4, &result.data);
-            for (tag, gas) in [(5, result.gas_wanted), (6, result.gas_used)] {
-                if gas != 0 {
-                    encoding::uint64::encode(tag, &gas, out);
-                }
-            }
-            events(out, 7, &result.events);
-        });
-    }
-    events(&mut out, 4, &block.events);
-    bytes(&mut out, 5, &block.app_hash);
-    out
-}
-
-pub(crate) fn decode_block(bytes: &[u8]) -> Result<Block, String> {
-    let kept = KeptBlock::decode(bytes).map_err(|error| error.to_string())?;
-    let block = kept.block.ok_or("no block")?;
-    let block = tendermint::Block::try_from(block).map_err(|error| error.to_string())?;
-    let commit = kept.commit.ok_or("no commit")?;
-    let commit = tendermint::block::Commit::try_from(commit).map_err(|error| error.to_string())?;
-    Ok(Block {
-        id: commit.block_id,
-        header: block.header,
-        txs: block.data,
-        last_commit: block.last_commit,
-        commit,
-        results: kept.results.into_iter().map(TxResult::from).collect(),
-        events: kept.events.into_iter().map(Event::from).collect(),
-        app_hash: kept.app_hash,
-    })
-}
-
-#[derive(Clone, PartialEq, Message)]
-struct KeptChanges {
-    #[prost(message, repeated, tag = "1")]
-    changes: Vec<KeptChange>,
-}
-
-#[derive(Clone, PartialEq, Message)]
-struct KeptChange {
-    #[prost(bytes = "vec", tag = "1")]
-    key: Vec<u8>,
-    #[prost(bytes = "vec", optional, tag = "2")]
-    value: Option<Vec<u8>>,
-}
-
-pub(crate) fn encode_changes(changes: &[Change]) -> Vec<u8> {
-    let changes = changes.iter().map(|(key, value)| KeptChange {
-        key: key.to_vec(),
-        value: value.as_ref().map(|value| value.to_vec()),
-    });
-    KeptChanges { changes: changes.collect() }.encode_to_vec()
-}
-
-pub(crate) fn decode_changes(bytes: &[u8]) -> Result<Vec<Change>, prost::DecodeError> {
-    let kept = KeptChanges::decode(bytes)?;
-    let changes = kept.changes.into_iter();
-    Ok(changes.map(|change| (change.key.into(), change.value.map(Bytes::from))).collect())
 }

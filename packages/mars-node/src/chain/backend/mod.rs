@@ -2,6 +2,7 @@
 
 mod archive;
 pub(crate) mod disk;
+pub(crate) mod records;
 
 use std::fmt;
 use std::sync::Arc;
@@ -15,7 +16,7 @@ use crate::chain::block::Block;
 use crate::chain::postings::Run;
 pub use archive::Archive;
 pub use disk::{Disk, DiskError};
-pub(crate) use disk::{decode_block, decode_changes, encode_block, encode_changes};
+pub(crate) use records::{decode_block, decode_changes, encode_block, encode_changes};
 
 /// Why something could not be stored.
 #[derive(Debug, Clone, PartialEq, Eq)]
