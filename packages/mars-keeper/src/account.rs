@@ -17,6 +17,8 @@ const WAIT: Duration = Duration::from_secs(60);
 const DAY: u64 = 86_400;
 /// Factor for the next try after the chain refused a gas price.
 const RAISE: Decimal = Decimal::percent(150);
+/// For how long a raised gas price is paid before the usual one is tried again, seconds.
+const RAISED_FOR: u64 = 600;
 
 pub struct Account {
     key: Key,
@@ -24,9 +26,39 @@ pub struct Account {
     lock: PathBuf,
     pub address: AccountId,
     chain_id: String,
-    price: GasPrice,
-    max_price: GasPrice,
+    bid: Bid,
     spent: Spent,
+}
+
+/// The gas price to offer.
+struct Bid {
+    price: GasPrice,
+    usual: Decimal,
+    max: Decimal,
+    raised_until: u64,
+}
+
+impl Bid {
+    fn new(price: GasPrice, max: Decimal) -> Self {
+        Self { usual: price.amount, price, max, raised_until: 0 }
+    }
+
+    /// Returns false if the price cannot rise any further.
+    fn raise(&mut self, now: u64) -> bool {
+        let raised = self.price.amount.saturating_mul(RAISE).min(self.max);
+        if raised <= self.price.amount {
+            return false;
+        }
+        self.price.amount = raised;
+        self.raised_until = now.saturating_add(RAISED_FOR);
+        true
+    }
+
+    fn expire(&mut self, now: u64) {
+        if now >= self.raised_until {
+            self.price.amount = self.usual;
+        }
+    }
 }
 
 /// Fees paid on a UTC day, in base units.
@@ -59,7 +91,8 @@ impl Account {
             )));
         }
         let address = key.public().address(prefix)?;
-        Ok(Self { key, lock, address, chain_id: chain_id.into(), price, max_price, spent: Spent::default() })
+        let bid = Bid::new(price, max_price.amount);
+        Ok(Self { key, lock, address, chain_id: chain_id.into(), bid, spent: Spent::default() })
     }
 
     /// Simulates messages, and returns their fee in base units of the fee coin.
@@ -80,22 +113,21 @@ impl Account {
         max_daily_spend: Uint128,
         now: u64,
     ) -> Result<(Included, Uint128)> {
+        self.bid.expire(now);
         loop {
             let cost = self.cost(chain, messages).await?;
             let spent = self.spent.at(now);
             let after = spent.amount.saturating_add(cost);
             if after > max_daily_spend {
-                let denom = &self.price.denom;
+                let denom = &self.bid.price.denom;
                 return Err(Error::Usage(format!("the fee of {cost}{denom} exceeds what is left for today")));
             }
             let options = self.options(Gas::Auto { adjustment: GAS_ADJUSTMENT });
             match self.signer(chain)?.send(messages, &options, WAIT, &|_| {}).await {
                 Err(Error::Rejected(refused)) if refused.codespace == "sdk" && refused.code == 13 => {
-                    let raised = self.price.amount.saturating_mul(RAISE).min(self.max_price.amount);
-                    if raised <= self.price.amount {
+                    if !self.bid.raise(now) {
                         return Err(Error::Rejected(refused));
                     }
-                    self.price.amount = raised;
                 }
                 outcome => {
                     // Transactions that fail in a block cost their fee too.
@@ -116,13 +148,23 @@ impl Account {
     }
 
     fn options(&self, gas: Gas) -> TxOptions {
-        TxOptions { gas, fee: FeeChoice::AtPrice(self.price.clone()), note: String::new() }
+        TxOptions { gas, fee: FeeChoice::AtPrice(self.bid.price.clone()), note: String::new() }
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_gas_price_rises_to_its_limit_and_comes_down_after_ten_minutes() {
+        let mut bid = Bid::new("0.04umars".parse().unwrap(), Decimal::percent(8));
+        assert_eq!([bid.raise(100), bid.raise(101), bid.raise(102)], [true, true, false]);
+        bid.expire(700);
+        assert_eq!(bid.price.amount, Decimal::percent(8));
+        bid.expire(701);
+        assert_eq!(bid.price.amount, Decimal::percent(4));
+    }
 
     #[test]
     fn a_new_day_begins_with_nothing_spent() {

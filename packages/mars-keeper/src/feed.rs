@@ -15,7 +15,7 @@ use crate::jobs::{Call, View};
 use crate::node::clock;
 use crate::prices::{LastReport, Quote, agreed};
 use crate::shared::Shared;
-use crate::source::Http;
+use crate::source::{Http, Source};
 
 /// The price sources of all assets.
 pub struct Feed {
@@ -44,15 +44,13 @@ impl Feed {
         quotes
     }
 
-    /// Reads every source.
+    /// Reads every source, all at once.
     pub async fn read_all(&self) -> Vec<(String, Result<Decimal, String>)> {
-        let mut found = vec![];
-        for asset in &self.assets {
-            for source in &asset.sources {
-                found.push((format!("{} from {source}", asset.name), source.read(&self.http, clock()).await));
-            }
-        }
-        found
+        let read = async |asset: &AssetConfig, source: &Source| {
+            (format!("{} from {source}", asset.name), source.read(&self.http, clock()).await)
+        };
+        let sources = self.assets.iter().flat_map(|asset| asset.sources.iter().map(move |one| (asset, one)));
+        join_all(sources.map(|(asset, source)| read(asset, source))).await
     }
 }
 

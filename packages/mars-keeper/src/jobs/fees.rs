@@ -24,6 +24,10 @@ pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
 }
 
 async fn of_pools(view: View<'_>) -> Result<Vec<Call>> {
+    collections(&owing(view).await?)
+}
+
+fn collections(pools: &[u32]) -> Result<Vec<Call>> {
     let collect = |pools: &[u32]| {
         let why = match pools {
             [pool] => format!("fees of pool {pool} can be collected"),
@@ -31,7 +35,7 @@ async fn of_pools(view: View<'_>) -> Result<Vec<Call>> {
         };
         Call::new("swap", &swap::ExecuteMsg::CollectFees { pools: pools.to_vec() }, why)
     };
-    owing(view).await?.chunks(MAX_POOLS_PER_CALL).map(collect).collect()
+    pools.chunks(MAX_POOLS_PER_CALL).map(collect).collect()
 }
 
 async fn of_loans(view: View<'_>) -> Result<Vec<Call>> {
@@ -123,4 +127,17 @@ fn value(pool: &PoolResponse, prices: &PricesResponse) -> u128 {
         let value = mars_math::value_floor(Uint128::u128(fee), price, held.decimals);
         sum.saturating_add(value.unwrap_or(0))
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn fees_of_many_pools_are_collected_in_calls_that_the_contract_accepts() {
+        let calls = collections(&Vec::from_iter(1..=41)).unwrap();
+        let reasons: Vec<&str> = calls.iter().map(|call| call.why.as_str()).collect();
+        let twenty = "fees of 20 pools can be collected";
+        assert_eq!(reasons, [twenty, twenty, "fees of pool 41 can be collected"]);
+    }
 }
