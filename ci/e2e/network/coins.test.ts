@@ -8,6 +8,7 @@ import { after, before, describe, test } from "node:test";
 import * as chain from "../chain.ts";
 import { enact, withVotes } from "../dao.ts";
 import { exit, failure, output, refused, result } from "../marsd.ts";
+import { alerted } from "./alerts.ts";
 import { booksHold, voucher } from "./books.ts";
 import { file, home, network, run, timed, until, validatorRpc } from "./control.ts";
 import * as orbit from "./orbit.ts";
@@ -88,6 +89,10 @@ describe("a coin of orbit", () => {
     await output("tx", "treasury", "mint", "100OUSDC", "--from", "trader");
     const minted = (await balance()) - before;
     assert.ok(minted > 99_000_000n && minted <= 100_000_000n, String(minted));
+  });
+
+  test("is reported by a keeper when its client is about to expire", async () => {
+    await alerted(chain.rpc, new RegExp(`${(await client()).id} of orbit-local-1 expires in \\d+ s`));
   });
 
   test("is paused by a keeper when its client is about to expire", async () => {

@@ -1,35 +1,16 @@
 // A validator whose disk is full. Only root can limit the size of a folder, so others cannot run this test.
 
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { after, describe, test } from "node:test";
 
-import * as chain from "../chain.ts";
+import { alerted } from "./alerts.ts";
 import { booksHold } from "./books.ts";
-import { file, home, isHalted, network, producesBlocks, run, timed, until, validatorRpc } from "./control.ts";
+import { home, isHalted, network, producesBlocks, run, timed, until, validatorRpc } from "./control.ts";
 
 const data = join(home, "mars-3/data");
 const saved = `${data}.saved`;
-
-/** Lets a keeper watch only this validator, until it sends an alert about it. */
-async function alerted(): Promise<void> {
-  const [config, received] = [join(home, "client/watch.toml"), join(home, "client/alerts.jsonl")];
-  rmSync(received, { force: true });
-  writeFileSync(config, `[chain]\nnodes = ["${validatorRpc(3)}"]\nkey = "keeper"\nmax_gas_price = "0.1umars"\n` +
-    `max_daily_spend = "50MARS"\n[watch]\nalert = ["sh", "-c", "cat >>'${received}'"]\n`);
-  const keeper = spawn(process.env["MARSD"] ?? file("target/node/marsd"), ["keeper", "run", "guard", "--config", config], {
-    env: { ...process.env, MARSD_HOME: join(home, "client"), MARSD_NETWORK: chain.networkFile, MARSD_KEYRING_BACKEND: "test" },
-    stdio: "ignore",
-  });
-  try {
-    // Its last block must be 30 s old. Other tests leave something to report too.
-    await until("an alert", 90, async () => readFileSync(received, "utf8").includes('"kind":"node"'));
-  } finally {
-    keeper.kill();
-  }
-}
 
 describe("a validator", { skip: process.getuid?.() !== 0 && "needs root" }, () => {
   after(async () => {
@@ -56,7 +37,8 @@ describe("a validator", { skip: process.getuid?.() !== 0 && "needs root" }, () =
     await assert.rejects(run("dd", ["if=/dev/zero", `of=${filler}`, "bs=4096"]), /No space left on device/);
     await isHalted(3);
     await producesBlocks();
-    await alerted();
+    // Its last block must be 30 s old.
+    await alerted(validatorRpc(3), /"kind":"node"/);
 
     rmSync(filler);
     await network("kill", "mars-3");

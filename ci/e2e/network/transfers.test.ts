@@ -34,6 +34,15 @@ describe("transfers", () => {
     t.diagnostic(`all arrived after ${await until("all transfers", 90, async () => (await balance()) === before)} s`);
   });
 
+  test("a transfer right after the start of the relayer arrives", async () => {
+    for (let i = 0; i < 3; i++) {
+      await network("kill", "relayer");
+      await network("start", "relayer");
+      await send("1USDM");
+      await settled();
+    }
+  });
+
   test("USDM that cannot arrive in time is refunded", async (t) => {
     const before = await balance();
     await network("kill", "relayer");
