@@ -2,6 +2,8 @@
 
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
+import { createServer, type ServerResponse } from "node:http";
+import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { describe, test } from "node:test";
 
@@ -135,6 +137,33 @@ describe("the keeper", () => {
     assert.notEqual(status, exit.success);
     assert.equal(stderr.match(/^feed: 1 price: [0-9A-F]{64}$/gm)?.length, 3, stderr);
     assert.equal((await protocol.price(unfed.asset)).price?.median, "1");
+  });
+
+  test("reads all sources at once, and only those of other machines through the proxy", async (t) => {
+    // It answers only when both of its prices are asked for, and as a proxy it lets nothing through.
+    const waiting = new Set<ServerResponse>();
+    const tunnels: (string | undefined)[] = [];
+    let pairs = 0;
+    const server = createServer((_, response) => {
+      waiting.add(response.on("close", () => waiting.delete(response)));
+      if (waiting.size < 2) return;
+      pairs += 1;
+      for (const one of waiting) one.end('{"usd": 1}');
+    });
+    server.on("connect", ({ url }, socket) => {
+      tunnels.push(url);
+      socket.end("HTTP/1.1 403 Forbidden\r\n\r\n");
+    });
+    await new Promise<void>((listening) => server.listen(0, "127.0.0.1", listening));
+    t.after(() => server.close());
+    const local = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    const asset = (name: string, ...urls: string[]) =>
+      `[[asset]]\nname = "${name}"\nmin_sources = 1\nsources = [${urls.map((url) => `{ url = "${url}", path = "/usd" }`)}]\n`;
+    const feed = `[feed]\nkeys = ["keeper"]\n${asset("BTC", local)}${asset("MARS", local, "https://prices.invalid")}`;
+    // Nothing listens on port 1.
+    const env = { HTTPS_PROXY: local, HTTP_PROXY: "http://127.0.0.1:1", NO_PROXY: "" };
+    for (const command of ["check", "plan"]) await marsd(["keeper", command, ...settings(feed)], undefined, env);
+    assert.deepEqual({ pairs, tunnels }, { pairs: 2, tunnels: ["prices.invalid:443", "prices.invalid:443"] });
   });
 
   test("sends an alert when a price is paused", async () => {

@@ -26,7 +26,7 @@ export interface Run {
   stderr: string;
 }
 
-function spawned(args: readonly string[], input: string, stop?: AbortSignal): Promise<Run> {
+function spawned(args: readonly string[], input: string, stop?: AbortSignal, env: NodeJS.ProcessEnv = {}): Promise<Run> {
   const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith("MARSD"));
   const child = spawn(binary, args, {
     env: {
@@ -34,6 +34,7 @@ function spawned(args: readonly string[], input: string, stop?: AbortSignal): Pr
       MARSD_HOME: home,
       MARSD_NETWORK: chain.networkFile,
       MARSD_KEYRING_BACKEND: "test",
+      ...env,
     },
   });
   stop?.addEventListener("abort", () => child.kill());
@@ -60,10 +61,10 @@ async function recoverKeys(): Promise<void> {
 
 let keys: Promise<void> | undefined;
 
-/** Runs `marsd` on the chain under test. `stop` sends it SIGTERM. */
-export async function marsd(args: readonly string[], stop?: AbortSignal): Promise<Run> {
+/** Runs `marsd` on the chain under test. `stop` sends it SIGTERM, and `env` is added to its environment. */
+export async function marsd(args: readonly string[], stop?: AbortSignal, env?: NodeJS.ProcessEnv): Promise<Run> {
   await (keys ??= recoverKeys());
-  return spawned(args, "", stop);
+  return spawned(args, "", stop, env);
 }
 
 /** Runs a command that must succeed, and returns its output. */

@@ -103,7 +103,7 @@ describe("Mars Swap", () => {
     });
   }
 
-  test("marsd: provides liquidity in proportion to the reserves, and withdraws it", async () => {
+  test("marsd: provides liquidity in proportion to the reserves, stakes it, and withdraws it", async () => {
     const { reserves: [base = "", quote = ""], lp_supply, lp_token } = await protocol.pool(xmsUsdc);
     const usdc = 10_000_000n;
     const given = (usdc * BigInt(base)) / BigInt(quote);
@@ -115,6 +115,12 @@ describe("Mars Swap", () => {
     // The smallest deviation from the reserves' proportion costs an imbalance fee.
     const share = (given * BigInt(lp_supply)) / BigInt(base);
     assert(lp <= share && lp + 5n >= share, `${lp} LP units for a share of ${share}`);
+
+    await output("tx", "incentives", "deposit", String(xmsUsdc), "--from", "trader");
+    const { mining } = await result<{ mining: { pool: number; lp: string }[] }>("query", "account", "trader");
+    assert.deepEqual(mining.map((stake) => [stake.pool, BigInt(stake.lp)]), [[xmsUsdc, lp]]);
+    assert.match(await output("query", "account", "trader"), new RegExp(`staked liquidity +[\\d,.]+ LP +in pool ${xmsUsdc}`));
+    await output("tx", "incentives", "withdraw", String(xmsUsdc), "--from", "trader");
 
     const now = await protocol.pool(xmsUsdc);
     const [xmsBefore, usdcBefore] = [await chain.tokens(trader, protocol.xms), await chain.coins(trader, "uusdc")];
