@@ -144,7 +144,9 @@ describe("the keeper", () => {
     const waiting = new Set<ServerResponse>();
     const tunnels: (string | undefined)[] = [];
     let pairs = 0;
-    const server = createServer((_, response) => {
+    const server = createServer(({ url }, response) => {
+      // A request to a proxy has the whole URL.
+      if (url !== "/") return void response.writeHead(403).end();
       waiting.add(response.on("close", () => waiting.delete(response)));
       if (waiting.size < 2) return;
       pairs += 1;
@@ -160,8 +162,7 @@ describe("the keeper", () => {
     const asset = (name: string, ...urls: string[]) =>
       `[[asset]]\nname = "${name}"\nmin_sources = 1\nsources = [${urls.map((url) => `{ url = "${url}", path = "/usd" }`)}]\n`;
     const feed = `[feed]\nkeys = ["keeper"]\n${asset("BTC", local)}${asset("MARS", local, "https://prices.invalid")}`;
-    // Nothing listens on port 1.
-    const env = { HTTPS_PROXY: local, HTTP_PROXY: "http://127.0.0.1:1", NO_PROXY: "" };
+    const env = { HTTPS_PROXY: local, HTTP_PROXY: local, NO_PROXY: "" };
     for (const command of ["check", "plan"]) await marsd(["keeper", command, ...settings(feed)], undefined, env);
     assert.deepEqual({ pairs, tunnels }, { pairs: 2, tunnels: ["prices.invalid:443", "prices.invalid:443"] });
   });

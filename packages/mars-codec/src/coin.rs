@@ -46,7 +46,7 @@ pub fn digits(amount: Uint256) -> String {
 
 /// Coins as the SDK prints them: `1a,2b`, or an empty string.
 pub fn text(coins: &[Coin]) -> String {
-    coins.iter().map(Coin::to_string).collect::<Vec<_>>().join(",")
+    list(coins.iter().map(|coin| digits(coin.amount) + &coin.denom))
 }
 
 /// Protobuf coins as the SDK prints them, valid or not.
@@ -56,7 +56,11 @@ pub fn proto_text(coins: &[ProtoCoin]) -> String {
         Ok((true, amount)) => format!("-{amount}"),
         Err(_) => text.to_owned(),
     };
-    coins.iter().map(|coin| amount(&coin.amount) + &coin.denom).collect::<Vec<_>>().join(",")
+    list(coins.iter().map(|coin| amount(&coin.amount) + &coin.denom))
+}
+
+fn list(coins: impl Iterator<Item = String>) -> String {
+    coins.reduce(|list, coin| list + "," + &coin).unwrap_or_default()
 }
 
 /// Coins as protobuf messages.

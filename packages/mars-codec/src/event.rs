@@ -30,7 +30,7 @@ impl Event {
     /// Adds an attribute.
     #[must_use]
     pub fn with(mut self, key: impl Into<String>, value: impl Into<String>) -> Self {
-        // Events stay in memory, and most have less than the four attributes for which a vector makes room.
+        // Events stay in memory, and most have fewer attributes than the four that a vector reserves.
         if self.attributes.is_empty() {
             self.attributes.reserve_exact(2);
         }

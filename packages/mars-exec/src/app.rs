@@ -337,19 +337,14 @@ impl App {
             );
         }
         let rejected = |error: Error| TxResult::failed(&error, (0, GAS_BEFORE_CHECKS), Vec::new());
-        let tx = match Tx::read(bytes) {
-            Ok(tx) => tx,
+        let (tx, hash) = match Tx::read_with_hash(bytes) {
+            Ok(read) => read,
             // In a block there is no reason, because its proposer should have left out such bytes.
             Err(_) if ctx.mode == Mode::Finalize => return rejected(sdk::TX_DECODE.plain()),
             Err(error) => return rejected(sdk::TX_DECODE.wrap(error)),
         };
         let mut ctx = ctx.clone();
-        ctx.tx = Some(TxInfo {
-            bytes: bytes.into(),
-            hash: Tx::hash(bytes),
-            counter: None,
-            loaded: LoadedCodes::default(),
-        });
+        ctx.tx = Some(TxInfo { bytes: bytes.into(), hash, counter: None, loaded: LoadedCodes::default() });
         if let Err(error) = self.precheck(&ctx, &tx) {
             return rejected(error);
         }

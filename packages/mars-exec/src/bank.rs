@@ -44,7 +44,7 @@ pub fn holders_of(denom: &str) -> Vec<u8> {
 
 fn holder_key(denom: &str, address: &[u8]) -> Vec<u8> {
     let length = u8::try_from(address.len()).unwrap_or(u8::MAX);
-    [&[HOLDERS], denom.as_bytes(), &[0, length], address].concat()
+    [&holders_of(denom), &[length][..], address].concat()
 }
 
 /// The prefix of all supplies.
@@ -147,9 +147,8 @@ pub fn amount_of(coins: &[Coin], denom: &str) -> Uint256 {
     coins.iter().find(|coin| coin.denom == denom).map_or(Uint256::zero(), |coin| coin.amount)
 }
 
-/// Subtracts `coins` from the balances of `address`. The last argument has the address and the coins as text
-/// for the event.
-fn sub_coins(ctx: &Ctx, address: &[u8], coins: &[Coin], [spender, amount]: [&str; 2]) -> Result<()> {
+/// Subtracts `coins` from the balances of `address`.
+fn sub_coins(ctx: &Ctx, address: &[u8], coins: &[Coin]) -> Result<()> {
     let locked = locked(ctx, address)?;
     for coin in coins {
         let held = balance(ctx, address, &coin.denom)?;
@@ -166,44 +165,39 @@ fn sub_coins(ctx: &Ctx, address: &[u8], coins: &[Coin], [spender, amount]: [&str
         }
         set_balance(ctx, address, &coin.denom, held.saturating_sub(coin.amount))?;
     }
-    if ctx.keeps_events() {
-        ctx.emit(Event::new("coin_spent").with("spender", spender).with("amount", amount));
-    }
+    ctx.emit_with(|| {
+        Event::new("coin_spent").with("spender", ctx.text(address)).with("amount", coin::text(coins))
+    });
     Ok(())
 }
 
-/// Adds `coins` to the balances of `address`. The last argument has the address and the coins as text for the
-/// event.
-fn add_coins(ctx: &Ctx, address: &[u8], coins: &[Coin], [receiver, amount]: [&str; 2]) -> Result<()> {
+/// Adds `coins` to the balances of `address`.
+fn add_coins(ctx: &Ctx, address: &[u8], coins: &[Coin]) -> Result<()> {
     for coin in coins {
         let held = balance(ctx, address, &coin.denom)?;
         set_balance(ctx, address, &coin.denom, held.checked_add(coin.amount).map_err(overflow)?)?;
     }
-    if ctx.keeps_events() {
-        ctx.emit(Event::new("coin_received").with("receiver", receiver).with("amount", amount));
-    }
+    ctx.emit_with(|| {
+        Event::new("coin_received").with("receiver", ctx.text(address)).with("amount", coin::text(coins))
+    });
     Ok(())
 }
 
 /// Transfers `coins` without checking whether the receiver is blocked. Creates the receiver's account if
 /// necessary.
 pub fn send(ctx: &Ctx, from: &[u8], to: &[u8], coins: &[Coin]) -> Result<()> {
-    let texts = ctx.keeps_events().then(|| (ctx.text(from), ctx.text(to), coin::text(coins)));
-    let (sender, recipient, amount) = texts.unwrap_or_default();
-    sub_coins(ctx, from, coins, [&sender, &amount])?;
-    add_coins(ctx, to, coins, [&recipient, &amount])?;
+    sub_coins(ctx, from, coins)?;
+    add_coins(ctx, to, coins)?;
     if !auth::has(ctx, to)? {
         auth::new_account(ctx, to)?;
     }
-    if ctx.keeps_events() {
-        ctx.emit(
-            Event::new("transfer")
-                .with("recipient", recipient)
-                .with("sender", &sender)
-                .with("amount", amount),
-        );
-        ctx.emit(Event::new("message").with("sender", sender));
-    }
+    ctx.emit_with(|| {
+        Event::new("transfer")
+            .with("recipient", ctx.text(to))
+            .with("sender", ctx.text(from))
+            .with("amount", coin::text(coins))
+    });
+    ctx.emit_with(|| Event::new("message").with("sender", ctx.text(from)));
     Ok(())
 }
 
@@ -215,26 +209,24 @@ pub fn send_to_module(ctx: &Ctx, from: &[u8], module: &str, coins: &[Coin]) -> R
 
 /// Mints `coins` to `address`.
 pub fn mint(ctx: &Ctx, address: &[u8], coins: &[Coin]) -> Result<()> {
-    let (minter, amount) = (ctx.text(address), coin::text(coins));
-    add_coins(ctx, address, coins, [&minter, &amount])?;
+    add_coins(ctx, address, coins)?;
     for coin in coins {
         let supply = supply(ctx, &coin.denom)?;
         set_supply(ctx, &coin.denom, supply.checked_add(coin.amount).map_err(overflow)?)?;
     }
-    ctx.emit(Event::new("coinbase").with("minter", minter).with("amount", amount));
+    ctx.emit(Event::new("coinbase").with("minter", ctx.text(address)).with("amount", coin::text(coins)));
     Ok(())
 }
 
 /// Burns `coins` of a module account.
 pub fn burn(ctx: &Ctx, module: &str, coins: &[Coin]) -> Result<()> {
     let address = auth::get_module_address(ctx, module)?;
-    let (burner, amount) = (ctx.text(&address), coin::text(coins));
-    sub_coins(ctx, &address, coins, [&burner, &amount])?;
+    sub_coins(ctx, &address, coins)?;
     for coin in coins {
         let supply = supply(ctx, &coin.denom)?;
         set_supply(ctx, &coin.denom, supply.checked_sub(coin.amount).map_err(overflow)?)?;
     }
-    ctx.emit(Event::new("burn").with("burner", burner).with("amount", amount));
+    ctx.emit(Event::new("burn").with("burner", ctx.text(&address)).with("amount", coin::text(coins)));
     Ok(())
 }
 
@@ -387,15 +379,14 @@ pub fn handle_multi_send(ctx: &Ctx, msg: &MsgMultiSend) -> Result<()> {
             auth::new_account(ctx, to)?;
         }
     }
-    sub_coins(ctx, &from, &coins, [&ctx.text(&from), &coin::text(&coins)])?;
+    sub_coins(ctx, &from, &coins)?;
     for (to, output, coins) in &outputs {
-        let amount = coin::text(coins);
-        add_coins(ctx, to, coins, [&ctx.text(to), &amount])?;
+        add_coins(ctx, to, coins)?;
         ctx.emit(
             Event::new("transfer")
                 .with("recipient", &output.address)
                 .with("sender", &input.address)
-                .with("amount", amount),
+                .with("amount", coin::text(coins)),
         );
     }
     Ok(())

@@ -152,9 +152,11 @@ impl Ctx {
         self.events.emit(event);
     }
 
-    /// Whether anyone reads the events. Those of a check are discarded, so they need not be made.
-    pub(crate) fn keeps_events(&self) -> bool {
-        self.mode != Mode::Check || self.recorder.is_some()
+    /// Adds an event, unless nobody would read it: the events of a check are discarded.
+    pub(crate) fn emit_with(&self, event: impl FnOnce() -> Event) {
+        if self.mode != Mode::Check || self.recorder.is_some() {
+            self.emit(event());
+        }
     }
 
     /// Runs `work`, and records it as `action` with its gas and error if there is a recorder.

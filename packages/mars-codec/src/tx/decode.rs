@@ -16,8 +16,8 @@ use crate::{address, coin};
 /// The maximum gas limit of a transaction.
 pub const MAX_GAS_WANTED: u64 = (1 << 63) - 1;
 
-/// The number of cached transactions. It covers a full mempool, so that a block need not decode them again.
-const MAX_CACHED: usize = 5_000;
+/// The number of cached transactions. Most are executed right after they arrive, and a larger cache is slower.
+const MAX_CACHED: usize = 500;
 /// Maximum size in bytes of a cached transaction. Larger ones are rare and would take much memory.
 const MAX_CACHED_BYTES: usize = 4_096;
 
@@ -102,15 +102,23 @@ impl Tx {
     /// # Errors
     /// Same as [`Tx::decode`].
     pub fn read(bytes: &[u8]) -> Result<Arc<Self>> {
+        Self::read_with_hash(bytes).map(|(tx, _)| tx)
+    }
+
+    /// Like [`Tx::read`], and also returns the [hash](Tx::hash).
+    ///
+    /// # Errors
+    /// Same as [`Tx::decode`].
+    pub fn read_with_hash(bytes: &[u8]) -> Result<(Arc<Self>, [u8; 32])> {
         let hash = Self::hash(bytes);
         if let Some(tx) = CACHE.get(&hash) {
-            return Ok(tx);
+            return Ok((tx, hash));
         }
         let tx = Arc::new(Self::decode(bytes)?);
         if bytes.len() <= MAX_CACHED_BYTES {
             CACHE.insert(hash, tx.clone());
         }
-        Ok(tx)
+        Ok((tx, hash))
     }
 
     /// The hash of an encoded transaction.

@@ -3,6 +3,7 @@
 
 use std::collections::HashMap;
 use std::hash::Hash;
+use std::mem;
 use std::sync::{Mutex, PoisonError};
 
 /// Caches at least the latest `capacity` entries, and at most twice as many.
@@ -28,10 +29,12 @@ impl<K: Eq + Hash, V: Clone> Recent<K, V> {
     pub fn insert(&self, key: K, value: V) {
         let mut halves = self.halves.lock().unwrap_or_else(PoisonError::into_inner);
         let [newer, older] = &mut *halves;
-        if newer.len() >= self.capacity {
-            *older = std::mem::take(newer);
-        }
+        let evicted = (newer.len() >= self.capacity)
+            .then(|| mem::replace(older, mem::replace(newer, HashMap::with_capacity(self.capacity))));
         newer.insert(key, value);
+        // Other threads need not wait while thousands of entries are freed.
+        drop(halves);
+        drop(evicted);
     }
 }
 

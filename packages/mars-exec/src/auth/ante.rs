@@ -223,11 +223,9 @@ fn deduct_fee(ctx: &Ctx, tx: &Tx, signers: &[Vec<u8>]) -> Result<()> {
             out_of_gas => out_of_gas,
         })?;
     }
-    if ctx.keeps_events() {
-        ctx.emit(
-            Event::new("tx").with("fee", coin::proto_text(&fee.amount)).with("fee_payer", ctx.text(&source)),
-        );
-    }
+    ctx.emit_with(|| {
+        Event::new("tx").with("fee", coin::proto_text(&fee.amount)).with("fee_payer", ctx.text(&source))
+    });
     Ok(())
 }
 
@@ -330,15 +328,11 @@ fn emit_signatures(ctx: &Ctx, tx: &Tx, signatures: &Signatures, signers: &[Vec<u
     for (index, (signature, sequence)) in signatures.iter().enumerate() {
         if !tx.body.unordered {
             let signer = signer_at(signers, index)?;
-            if ctx.keeps_events() {
-                ctx.emit(Event::new("tx").with("acc_seq", format!("{}/{sequence}", ctx.text(signer))));
-            }
+            ctx.emit_with(|| Event::new("tx").with("acc_seq", format!("{}/{sequence}", ctx.text(signer))));
         }
         let signature = signature.as_ref().ok_or_else(|| Error::unregistered("got empty SignatureData"))?;
-        if ctx.keeps_events() {
-            for raw in signature.raw() {
-                ctx.emit(Event::new("tx").with("signature", STANDARD.encode(raw)));
-            }
+        for raw in signature.raw() {
+            ctx.emit_with(|| Event::new("tx").with("signature", STANDARD.encode(raw)));
         }
     }
     Ok(())

@@ -121,7 +121,7 @@ fn read_id(text: &str) -> Result<Value, String> {
 
 /// Converts a number to `int` like Go: through a 64-bit float, without the fraction.
 fn to_go_int(number: &serde_json::Number) -> i64 {
-    // Floats have all numbers of 32 bits.
+    // Formatting a float is slow, and every 32-bit integer converts exactly.
     if let Some(small) = number.as_i64().filter(|number| i32::try_from(*number).is_ok()) {
         return small;
     }
