@@ -2,8 +2,10 @@
 
 use std::collections::BTreeMap;
 use std::path::Path;
+use std::sync::Arc;
 
 use proptest::prelude::{Just, ProptestConfig, Strategy, prop_oneof, proptest};
+use proptest::sample::select;
 
 use crate::dev::unsigned_tx;
 use crate::proto::any;
@@ -24,8 +26,12 @@ fn genesis(id: &str) -> Genesis {
     Genesis::new(id, "mars", "umars").with_account(text(ADA), coins).with_account(text(BEN), coins)
 }
 
-fn open(home: &Path) -> Chain {
-    let disk = Disk::open(&home.join("chain.redb")).unwrap();
+/// Block memory for a few transactions, and for any number of them.
+const SMALL: usize = 10_000;
+const UNLIMITED: usize = usize::MAX;
+
+fn open(home: &Path, block_memory: usize) -> Chain {
+    let disk = Disk::open(&home.join("chain.redb")).unwrap().with_block_memory(block_memory);
     Chain::new(genesis("history"), &home.join("code"), Box::new(disk), Retention::default()).unwrap()
 }
 
@@ -110,10 +116,10 @@ fn steps() -> impl Strategy<Value = Vec<Step>> {
 }
 
 /// After any steps, a chain on disk must have the same blocks as one that keeps all of them in memory.
-fn compare(steps: Vec<Step>) {
+fn compare(steps: Vec<Step>, block_memory: usize) {
     let home = tempfile::tempdir().unwrap();
     let code = tempfile::tempdir().unwrap();
-    let (mut disk, mut memory) = (open(home.path()), in_memory(code.path()));
+    let (mut disk, mut memory) = (open(home.path(), block_memory), in_memory(code.path()));
     let mut snapshots = Vec::new();
     for step in steps {
         match step {
@@ -138,7 +144,7 @@ fn compare(steps: Vec<Step>) {
             Step::Reopen => {
                 snapshots.clear();
                 drop(disk);
-                disk = open(home.path());
+                disk = open(home.path(), block_memory);
             }
         }
         let (on_disk, in_memory) = (everything(&disk.reader()), everything(&memory.reader()));
@@ -150,18 +156,19 @@ fn compare(steps: Vec<Step>) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(12))]
+    #![proptest_config(ProptestConfig::with_cases(18))]
 
     #[test]
-    fn all_blocks_are_stored_and_found(steps in steps()) {
-        compare([vec![Step::Mine(25), Step::Snapshot], steps, vec![Step::Mine(3), Step::Reopen]].concat());
+    fn all_blocks_are_stored_and_found(steps in steps(), block_memory in select(&[0, SMALL, UNLIMITED][..])) {
+        let steps = [vec![Step::Mine(25), Step::Snapshot], steps, vec![Step::Mine(3), Step::Reopen]].concat();
+        compare(steps, block_memory);
     }
 }
 
 #[test]
 fn blocks_after_a_revert_are_found_after_a_restart() {
     for replaced in [1, 3, 8] {
-        compare(vec![
+        let steps = vec![
             Step::Mine(40),
             Step::Snapshot,
             Step::Mine(8),
@@ -169,14 +176,83 @@ fn blocks_after_a_revert_are_found_after_a_restart() {
             Step::Mine(replaced),
             Step::Reopen,
             Step::Mine(29),
-        ]);
+        ];
+        compare(steps.clone(), UNLIMITED);
+        compare(steps, SMALL);
     }
+}
+
+#[test]
+fn blocks_that_replace_archived_ones_are_found_after_a_restart() {
+    for back in [Step::Reset, Step::Revert(0)] {
+        let steps = [
+            Step::Mine(2),
+            Step::Snapshot,
+            Step::Mine(40),
+            back,
+            Step::Mine(2),
+            Step::Reopen,
+            Step::Mine(25),
+        ];
+        compare(steps.to_vec(), UNLIMITED);
+    }
+}
+
+#[test]
+fn large_blocks_leave_memory_early() {
+    let home = tempfile::tempdir().unwrap();
+    let mut chain = open(home.path(), SMALL);
+    let mut blocks = Vec::new();
+    for _ in 0..12 {
+        mine(&mut chain, Some(ADA));
+        blocks.push(Arc::downgrade(&chain.reader().block(0).unwrap()));
+    }
+    // This waits until the storage thread has finished with the last block.
+    mine(&mut chain, None);
+    let alive: Vec<bool> = blocks.iter().map(|block| block.strong_count() > 0).collect();
+    let count = alive.iter().filter(|alive| **alive).count();
+    assert!(alive.is_sorted() && (2..=4).contains(&count), "{alive:?}");
+}
+
+#[test]
+fn past_states_and_exports_do_not_depend_on_block_memory() {
+    let [small, unlimited] = [SMALL, UNLIMITED].map(|block_memory| {
+        let home = tempfile::tempdir().unwrap();
+        let mut chain = open(home.path(), block_memory);
+        (0..25).for_each(|_| mine(&mut chain, Some(ADA)));
+        drop(chain);
+        let chain = open(home.path(), block_memory);
+        let past = |height| {
+            let reader = chain.reader().at(height).unwrap();
+            (reader.time(), auth::get(&reader.context(), &ADA).unwrap().unwrap().sequence())
+        };
+        ((1..=25).map(past).collect::<Vec<_>>(), chain.stored().blocks)
+    });
+    assert_eq!(small, unlimited);
+    assert_eq!((small.0[0].1, small.1.len()), (1, 20));
+}
+
+#[test]
+fn blocks_that_are_committed_together_can_exceed_block_memory() {
+    let (home, code) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+    let (mut disk, mut memory) = (open(home.path(), SMALL), in_memory(code.path()));
+    mine(&mut disk, None);
+    mine(&mut memory, None);
+    for _ in 0..10 {
+        mine(&mut memory, Some(ADA));
+        let block = memory.reader().block(0).unwrap();
+        disk.make_block(block.txs.clone(), memory.reader().time().0).unwrap();
+    }
+    disk.commit_blocks().unwrap();
+    let by_ada = Query::parse(&format!("transfer.sender = '{}'", text(ADA))).unwrap();
+    let found = |chain: &Chain| places(chain.reader().search_txs(&by_ada, false, 0, 100).items);
+    assert_eq!((found(&disk), found(&disk).len()), (found(&memory), 10));
 }
 
 #[test]
 fn a_lower_retention_removes_old_blocks() {
     let home = tempfile::tempdir().unwrap();
-    let mut chain = open(home.path());
+    let mut chain = open(home.path(), UNLIMITED);
     (0..50).for_each(|_| mine(&mut chain, Some(ADA)));
     assert_eq!(chain.reader().lowest(), 1);
     drop(chain);
@@ -187,6 +263,6 @@ fn a_lower_retention_removes_old_blocks() {
     assert_eq!(chain.reader().lowest(), 41);
     mine(&mut chain, None);
     drop(chain);
-    let chain = open(home.path());
+    let chain = open(home.path(), UNLIMITED);
     assert_eq!((chain.reader().lowest(), chain.reader().block(41).is_none()), (42, true));
 }

@@ -28,6 +28,8 @@ pub mod chain;
 pub mod node;
 
 mod api;
+#[cfg(test)]
+mod execute_ahead;
 #[cfg(any(test, feature = "fuzz"))]
 pub mod fuzz;
 #[cfg(test)]

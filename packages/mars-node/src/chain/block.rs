@@ -2,7 +2,7 @@
 
 use ed25519_consensus::SigningKey;
 use mars_codec::error::{Error, Result};
-use mars_codec::event::Event;
+use mars_codec::event::{Attribute, Event};
 use mars_exec::app::TxResult;
 use prost::Message;
 use sha2::{Digest, Sha256};
@@ -11,6 +11,8 @@ use tendermint::block::{self, Commit, CommitSig, Header, Height, Round, parts};
 use tendermint::merkle::simple_hash_from_byte_vectors;
 use tendermint::{AppHash, Hash, PublicKey, Signature, Time, account, chain, evidence, validator, vote};
 use tendermint_proto::v0_38::{abci as pb_abci, types as pb_types};
+
+use crate::chain::postings::Posting;
 
 pub use mars_exec::genesis::{MAX_BYTES, consensus_params_json};
 
@@ -59,6 +61,21 @@ impl Block {
     /// The size of the encoded block.
     pub fn size(&self) -> usize {
         pb_types::Block::from(self.to_tendermint()).encoded_len()
+    }
+
+    /// About how many bytes of memory the transactions take, with their results and postings.
+    pub(super) fn memory(&self) -> usize {
+        let of_attribute = |Attribute { key, value }: &Attribute| {
+            size_of::<Attribute>() + 2 * size_of::<Posting>() + key.len() + value.len()
+        };
+        let of_event = |event: &Event| {
+            size_of::<Event>() + event.kind.len() + event.attributes.iter().map(of_attribute).sum::<usize>()
+        };
+        let of_tx = |(bytes, result): (&Vec<u8>, &TxResult)| {
+            let events: usize = result.events.iter().map(of_event).sum();
+            size_of::<TxResult>() + bytes.len() + result.data.len() + result.log.len() + events
+        };
+        self.txs.iter().zip(&self.results).map(of_tx).sum()
     }
 }
 

@@ -63,9 +63,14 @@ impl Clock {
     /// The time of a block produced now, after a block at `last`. It is always later than `last`. If the
     /// source is behind, time continues from `last`.
     pub fn next_time(&self, last: u64) -> u64 {
-        self.next
-            .unwrap_or_else(|| self.time_at(system_time(), self.since.elapsed(), last))
-            .max(last.saturating_add(1))
+        self.next_time_in(Duration::ZERO, last)
+    }
+
+    /// Like [`Clock::next_time`], for a block that is produced after `wait`.
+    pub fn next_time_in(&self, wait: Duration, last: u64) -> u64 {
+        let system = system_time().saturating_add(nanos(wait));
+        let time = self.time_at(system, self.since.elapsed().saturating_add(wait), last);
+        self.next.unwrap_or(time).max(last.saturating_add(1))
     }
 
     fn time_at(&self, system: u64, elapsed: Duration, last: u64) -> u64 {

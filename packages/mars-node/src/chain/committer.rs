@@ -135,6 +135,8 @@ impl Thread {
             waiting.push(commit.done);
             newest = Some((commit.tip, commit.retention));
         }
+        // It may be the last owner of large blocks. Nobody should wait while they are freed.
+        let previous = self.shared.tip();
         let outcome = match (self.halted.get(), newest) {
             (Some(error), _) => Err(ChainError::Halted(error.clone())),
             (None, Some((tip, retention))) if !blocks.is_empty() => self.store(&blocks, tip, retention),
@@ -144,6 +146,7 @@ impl Thread {
         for done in waiting {
             done(outcome.clone());
         }
+        drop(previous);
         if self.halted.get().is_none() {
             runs.iter().for_each(|run| self.backend.index(run));
         }
@@ -155,7 +158,8 @@ impl Thread {
         mut tip: Arc<Tip>,
         retention: Retention,
     ) -> Result<(), ChainError> {
-        if let Err(error) = self.backend.commit(blocks, retention) {
+        let lowest = tip.lowest_in_memory().unwrap_or_default();
+        if let Err(error) = self.backend.commit_and_archive(blocks, retention, lowest) {
             let _ = self.halted.set(error.clone());
             // Transactions that were checked on top of these blocks must be checked again.
             let state = self.shared.tip().state.clone();

@@ -5,6 +5,7 @@ pub mod block;
 pub(crate) mod clock;
 mod committer;
 pub mod index;
+mod open_block;
 pub mod postings;
 pub mod query;
 mod reader;
@@ -14,6 +15,7 @@ mod writer;
 use mars_codec::error::Error;
 use mars_exec::context::Time;
 use mars_exec::wasm::VmError;
+use tendermint_proto::google::protobuf::Timestamp;
 
 use crate::chain::backend::BackendError;
 use crate::chain::block::Block;
@@ -26,7 +28,7 @@ pub use writer::{Chain, Snapshot};
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Retention {
     /// The number of blocks with their results. [`Retention::ALL`] means all blocks on disk, and the latest
-    /// 10,000 in memory.
+    /// 10,000 in memory, or fewer if they exceed [`Backend::block_memory`](backend::Backend::block_memory).
     pub blocks: u64,
     /// The number of states that can be queried.
     pub states: u64,
@@ -38,7 +40,7 @@ impl Default for Retention {
     }
 }
 
-/// The number of blocks in memory if all blocks are stored on disk. Tests use fewer.
+/// Maximum number of blocks in memory if all blocks are stored on disk. Tests use fewer.
 const BLOCKS_IN_MEMORY: u64 = if cfg!(test) { 20 } else { 10_000 };
 
 impl Retention {
@@ -50,7 +52,7 @@ impl Retention {
         self.blocks == Self::ALL
     }
 
-    /// The lowest block in memory if `height` is the latest.
+    /// The lowest block that can be in memory if `height` is the latest.
     pub fn lowest_in_memory(self, height: u64) -> u64 {
         let blocks = if self.keeps_all() { BLOCKS_IN_MEMORY } else { self.blocks.max(1) };
         height.saturating_add(1).saturating_sub(blocks)
@@ -125,7 +127,10 @@ impl ChainError {
 
 /// The time of a block.
 pub fn block_time(block: &Block) -> Time {
-    let time = tendermint_proto::google::protobuf::Timestamp::from(block.header.time);
+    timestamp_time(block.header.time.into())
+}
+
+fn timestamp_time(time: Timestamp) -> Time {
     let seconds = u64::try_from(time.seconds).unwrap_or_default();
     Time(seconds.saturating_mul(1_000_000_000).saturating_add(u64::try_from(time.nanos).unwrap_or_default()))
 }

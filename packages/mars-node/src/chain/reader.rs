@@ -12,6 +12,7 @@ use mars_exec::genesis::Genesis;
 use mars_exec::store::Working;
 
 use super::tip::Tip;
+use crate::chain::backend::Stored;
 use crate::chain::block::{Block, Validator};
 use crate::chain::clock::Clock;
 use crate::chain::index::Query;
@@ -252,6 +253,11 @@ impl Reader {
     /// The transaction with that hash, if its block is in memory.
     pub(crate) fn recent_tx(&self, hash: &[u8; 32]) -> Option<Included> {
         self.tip().find_recent_tx(hash)
+    }
+
+    /// See [`Chain::stored`](super::Chain::stored).
+    pub(crate) fn export(&self) -> Stored {
+        self.tip().export()
     }
 
     /// The transactions that match `query`, oldest or newest first: `limit` of them after the first `skip`.

@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
-use imbl::{OrdMap, OrdSet};
+use imbl::OrdMap;
 use mars_codec::error::{Error, Result};
 use mars_codec::tx::Tx;
 use mars_exec::app::{App, TxResult};
@@ -64,8 +64,10 @@ pub struct Tip {
     pub(super) hashes: OrdMap<[u8; 32], u64>,
     /// Height and index of transactions by hash.
     pub(super) txs: OrdMap<[u8; 32], (u64, u32)>,
-    /// Heights of blocks with transactions, for searches without conditions on events.
-    pub(super) filled: OrdSet<u64>,
+    /// The blocks with transactions: the memory that each takes, by height.
+    pub(super) filled: OrdMap<u64, usize>,
+    /// The memory that all of them take.
+    pub(super) memory: usize,
     /// The search index.
     pub(super) events: Postings,
 }
@@ -88,7 +90,8 @@ pub(super) fn first_tip(app: &Arc<App>, origin: Arc<Origin>) -> Result<Tip> {
         archive: Archive::default(),
         hashes: OrdMap::new(),
         txs: OrdMap::new(),
-        filled: OrdSet::new(),
+        filled: OrdMap::new(),
+        memory: 0,
         events: Postings::default(),
     })
 }
@@ -105,7 +108,8 @@ pub(super) fn restore(stored: Stored, origin: Arc<Origin>, retention: Retention)
         archive: Archive::default(),
         hashes: OrdMap::new(),
         txs: OrdMap::new(),
-        filled: OrdSet::new(),
+        filled: OrdMap::new(),
+        memory: 0,
         events: Postings::default(),
     };
     for block in stored.blocks.values() {
@@ -167,17 +171,21 @@ impl Tip {
             }
         }
         if !block.txs.is_empty() {
-            self.filled.insert(height);
+            let memory = block.memory();
+            self.filled.insert(height, memory);
+            self.memory += memory;
         }
         let run = self.events.note(block);
         self.limit_states(retention);
         let lowest = retention.lowest_in_memory(height);
-        while let Some((oldest, block)) =
-            self.blocks.get_min().filter(|(oldest, _)| *oldest < lowest).cloned()
-        {
-            self.forget(oldest, &block);
-        }
+        self.evict_while(|_, oldest| oldest < lowest);
         run
+    }
+
+    /// Removes the oldest blocks from memory until the rest takes at most `limit` bytes. The latest block
+    /// always stays.
+    pub(super) fn limit_memory(&mut self, limit: usize) {
+        self.evict_while(|tip, oldest| tip.memory > limit && oldest < tip.height);
     }
 
     fn succeeded(&self, (height, index): Place) -> bool {
@@ -191,7 +199,7 @@ impl Tip {
         self.archive.lowest().or_else(|| self.lowest_in_memory()).unwrap_or_default()
     }
 
-    fn lowest_in_memory(&self) -> Option<u64> {
+    pub(super) fn lowest_in_memory(&self) -> Option<u64> {
         self.blocks.get_min().map(|(height, _)| *height)
     }
 
@@ -252,7 +260,7 @@ impl Tip {
             self.archive.rarest(&terms, &archived)
         };
         places.extend(self.events.rarest(&terms, &heights).unwrap_or_else(|| {
-            let blocks = self.filled.range(heights).filter_map(|height| self.blocks.get(height));
+            let blocks = self.filled.range(heights).filter_map(|(height, _)| self.blocks.get(height));
             blocks.flat_map(|block| (0..).zip(&block.txs).map(|(index, _)| (block.height(), index))).collect()
         }));
         places.retain(|(_, index)| *index != OF_BLOCK);
@@ -280,9 +288,18 @@ impl Tip {
         }
     }
 
-    pub(super) fn forget(&mut self, height: u64, block: &Block) {
+    /// Removes the oldest block from memory as long as `condition` holds for its height.
+    fn evict_while(&mut self, condition: impl Fn(&Self, u64) -> bool) {
+        while let Some((height, block)) =
+            self.blocks.get_min().filter(|(height, _)| condition(self, *height)).cloned()
+        {
+            self.evict(height, &block);
+        }
+    }
+
+    fn evict(&mut self, height: u64, block: &Block) {
         self.blocks.remove(&height);
-        self.filled.remove(&height);
+        self.memory -= self.filled.remove(&height).unwrap_or_default();
         self.events.forget_below(height.saturating_add(1));
         let hash: Option<[u8; 32]> = block.id.hash.as_bytes().try_into().ok();
         if let Some(hash) = hash {
@@ -313,6 +330,7 @@ impl Tip {
         Arc::new(BlockInfo { height: self.height, time: now, gas: GasMeter::infinite(), max_gas })
     }
 
+    /// The version with the blocks that are in memory.
     pub(super) fn stored(&self) -> Stored {
         Stored {
             genesis: self.origin.json.clone(),
@@ -321,5 +339,14 @@ impl Tip {
             blocks: self.blocks.clone(),
             states: self.states.clone(),
         }
+    }
+
+    /// Like [`Tip::stored`], including the blocks that were archived early because of their size.
+    pub(super) fn export(&self) -> Stored {
+        let mut stored = self.stored();
+        let lowest = self.lowest().max(Retention::default().lowest_in_memory(self.height));
+        let archived = self.archived(&(lowest..=self.height)).rev();
+        stored.blocks.extend(archived.map_while(|height| Some((height, self.archive.block(height)?))));
+        stored
     }
 }

@@ -5,17 +5,18 @@ use std::sync::{Arc, PoisonError, RwLock, mpsc};
 
 use mars_codec::error::{Error, Result};
 use mars_exec::app::{App, TxResult};
-use mars_exec::context::{BlockInfo, Ctx, Mode, Time};
+use mars_exec::context::{Ctx, Mode, Time};
 use mars_exec::genesis::Genesis;
 use mars_exec::store::Working;
 use mars_exec::wasm::Vm;
 
 use super::committer::{Commit, Committer, Done};
+use super::open_block::OpenBlock;
 use super::reader::{Reader, Shared};
 use super::tip::{Origin, Tip, first_tip, invalid_genesis, next_app_hash, restore};
 use super::{ChainError, Retention};
 use crate::chain::backend::{Backend, BackendError, PendingBlock, Stored};
-use crate::chain::block::{Block, Proposal, Validator};
+use crate::chain::block::{Block, Validator};
 use crate::chain::clock::Clock;
 use crate::chain::postings::Run;
 
@@ -24,8 +25,12 @@ pub struct Chain {
     shared: Arc<Shared>,
     committer: Committer,
     retention: Retention,
+    /// Maximum memory of the latest blocks in bytes, if the backend archives the others.
+    block_memory: Option<usize>,
     /// The chain after the newest block. Readers see the last stored block.
     uncommitted: Arc<Tip>,
+    /// The next block, if some of its transactions were executed ahead.
+    open_block: Option<OpenBlock>,
     /// Blocks that were not sent to the committer yet, and their postings.
     made: Vec<PendingBlock>,
     runs: Vec<Arc<Run>>,
@@ -91,9 +96,19 @@ impl Chain {
             check: RwLock::new(check),
             clock: RwLock::new(None),
         });
+        let block_memory = backend.block_memory().filter(|_| retention.keeps_all());
         let committer = Committer::start(backend, shared.clone())?;
-        let (made, runs) = (Vec::new(), Vec::new());
-        let chain = Self { shared, committer, retention, uncommitted, made, runs, handed_over: 0 };
+        let chain = Self {
+            shared,
+            committer,
+            retention,
+            block_memory,
+            uncommitted,
+            open_block: None,
+            made: Vec::new(),
+            runs: Vec::new(),
+            handed_over: 0,
+        };
         chain.pin_codes().map_err(ChainError::refused)?;
         Ok(chain)
     }
@@ -160,39 +175,49 @@ impl Chain {
     /// # Errors
     /// The time is not later than the last block, or the chain is halted.
     pub fn make_block(&mut self, txs: Vec<Vec<u8>>, time: u64) -> Result<Arc<Block>, ChainError> {
-        self.require_running()?;
-        let tip = self.uncommitted.clone();
-        if time <= tip.time.0 {
-            return Err(ChainError::Time { last: tip.time.0, given: time });
-        }
-        let height =
-            if tip.height == 0 { tip.origin.genesis.initial_height } else { tip.height.saturating_add(1) };
-        let proposal = Proposal {
-            chain_id: &tip.origin.genesis.chain_id,
-            height,
-            time,
-            previous: tip.blocks.get(&tip.height).map(Arc::as_ref),
-            app_hash: &tip.app_hash,
-            txs,
-            max_block_gas: tip.max_block_gas(),
-        };
-        let mut block = self.shared.validator.make(proposal).map_err(ChainError::refused)?;
-
-        let info = Arc::new(BlockInfo::new(height, Time(time), tip.max_block_gas()));
-        let working = Working::new(tip.state.clone());
-        let ctx = self.shared.app.context(working.clone(), info, Mode::Finalize, tip.prices());
-        block.events = self.shared.app.begin_block(&ctx).map_err(ChainError::refused)?;
-        block.results = block.txs.iter().map(|bytes| self.shared.app.run_tx(&ctx, bytes)).collect();
-        self.shared.app.end_block(&ctx).map_err(ChainError::refused)?;
-
-        let (state, changes) = working.settle();
-        block.app_hash = next_app_hash(&tip.app_hash, &changes);
-        drop(tip);
+        self.open_block = self.open_block.take().filter(|open| txs.starts_with(open.txs()));
+        let open = self.execute(|executed| txs.into_iter().skip(executed), time)?;
+        let (block, state, changes) = open.seal(&self.shared.validator).map_err(ChainError::refused)?;
         let block = Arc::new(block);
-        self.runs.push(Arc::make_mut(&mut self.uncommitted).push(&block, state, self.retention));
+        let tip = Arc::make_mut(&mut self.uncommitted);
+        self.runs.push(tip.push(&block, state, self.retention));
+        if let Some(limit) = self.block_memory {
+            tip.limit_memory(limit);
+        }
         self.made.push(PendingBlock { block: block.clone(), changes });
         self.clear_checks();
         Ok(block)
+    }
+
+    /// Executes transactions before their block is produced. `after(n)` returns those after the first `n`, which
+    /// were executed already. This changes nothing, but [`Chain::make_block`] need not execute them again if the
+    /// chain is still the same, and its block has this time and starts with them.
+    pub(crate) fn execute_ahead<Txs>(&mut self, after: impl FnOnce(usize) -> Txs, time: u64)
+    where
+        Txs: Iterator<Item = Vec<u8>>,
+    {
+        // Producing the block returns the same error.
+        self.open_block = self.execute(after, time).ok();
+    }
+
+    /// Continues the open block, or begins a new one. See [`Chain::execute_ahead`].
+    fn execute<Txs>(&mut self, after: impl FnOnce(usize) -> Txs, time: u64) -> Result<OpenBlock, ChainError>
+    where
+        Txs: Iterator<Item = Vec<u8>>,
+    {
+        self.require_running()?;
+        let tip = &self.uncommitted;
+        if time <= tip.time.0 {
+            return Err(ChainError::Time { last: tip.time.0, given: time });
+        }
+        let mut open = match self.open_block.take().filter(|open| open.follows(tip, Time(time))) {
+            Some(open) => open,
+            None => {
+                OpenBlock::begin(&self.shared.app, tip.clone(), Time(time)).map_err(ChainError::refused)?
+            }
+        };
+        after(open.txs().len()).for_each(|tx| open.execute(tx));
+        Ok(open)
     }
 
     /// Stores all new blocks atomically, and shows them to readers. Returns those that were not stored yet,
@@ -324,9 +349,9 @@ impl Chain {
         self.go_to(Arc::new(tip))
     }
 
-    /// All stored data except for contract codes.
+    /// The stored chain without contract codes. If all blocks are kept, it has the latest 10,000.
     pub fn stored(&self) -> Stored {
-        self.shared.tip().stored()
+        self.reader().export()
     }
 
     /// Replaces the chain by one that was stored elsewhere. Its contract codes must already be in the virtual

@@ -38,6 +38,11 @@ impl Mempool {
         }
     }
 
+    /// Copies of the transactions after the `count` oldest ones.
+    pub fn skip(&self, count: usize) -> impl Iterator<Item = Vec<u8>> {
+        self.txs.iter().skip(count).map(|(_, tx)| tx.clone())
+    }
+
     /// All transactions, oldest first.
     pub fn to_vec(&self) -> Vec<Vec<u8>> {
         self.oldest(usize::MAX)

@@ -177,6 +177,7 @@ impl Node {
             blocks: blocks.clone(),
             pending: Mempool::default(),
             clock: Clock::new(settings.clock),
+            planned: None,
             snapshots: BTreeMap::new(),
             last_wall_time: None,
             last_snapshot: 0,

@@ -40,6 +40,15 @@ pub(super) enum Command {
     Stop,
 }
 
+/// How far the planned time of a block may be from the clock when the block is due. They differ if the
+/// process was suspended or the computer's clock was set.
+const MAX_DRIFT: Duration = Duration::from_secs(1);
+
+/// Maximum size of the transactions in a block.
+fn max_block_bytes() -> usize {
+    usize::try_from(mars_exec::genesis::MAX_BYTES).unwrap_or(usize::MAX) / 2
+}
+
 fn check_latest(time: u64) -> Result<(), NodeError> {
     if time > MAX_TIME { Err(NodeError::Late { latest: MAX_TIME, given: time }) } else { Ok(()) }
 }
@@ -68,6 +77,8 @@ pub(crate) struct Worker {
     pub(super) blocks: broadcast::Sender<Arc<Block>>,
     pub pending: Mempool,
     pub(super) clock: Clock,
+    /// The next block at an interval, if its transactions are executed as they arrive.
+    pub(super) planned: Option<PlannedBlock>,
     pub snapshots: BTreeMap<u64, NodeSnapshot>,
     /// The computer's time when this process produced the latest block, in nanoseconds since 1970.
     pub last_wall_time: Option<u64>,
@@ -87,6 +98,15 @@ pub(super) struct NewBlock {
     took: Duration,
 }
 
+/// A block that is not due yet.
+#[derive(Clone, Copy)]
+pub(super) struct PlannedBlock {
+    /// Its time, in nanoseconds since 1970.
+    time: u64,
+    /// How long its transactions have taken so far.
+    took: Duration,
+}
+
 impl Worker {
     pub(super) fn run(mut self, inbox: &mpsc::Receiver<Command>) {
         let mut last = Instant::now();
@@ -94,18 +114,10 @@ impl Worker {
             if let Err(error) = self.chain.require_running() {
                 report_halt(&self.halt, error);
             }
-            let mut next = match self.settings.mining {
-                Mining::Interval(interval) => {
-                    match inbox.recv_timeout(interval.saturating_sub(last.elapsed())) {
-                        Ok(command) => Some(command),
-                        Err(RecvTimeoutError::Timeout) => None,
-                        Err(RecvTimeoutError::Disconnected) => return,
-                    }
-                }
-                Mining::Auto | Mining::Manual => match inbox.recv() {
-                    Ok(command) => Some(command),
-                    Err(_) => return,
-                },
+            let mut next = match inbox.recv_timeout(self.until_due(last).unwrap_or(Duration::MAX)) {
+                Ok(command) => Some(command),
+                Err(RecvTimeoutError::Timeout) => None,
+                Err(RecvTimeoutError::Disconnected) => return,
             };
             let began = Instant::now();
             while let Some(command) = next {
@@ -114,22 +126,52 @@ impl Worker {
                     let _ = self.commit_and_wait();
                     return;
                 }
+                let is_broadcast = matches!(command, Command::Broadcast { .. });
                 self.dispatch(command);
-                next =
-                    if began.elapsed() < self.settings.group_commit { inbox.try_recv().ok() } else { None };
+                if is_broadcast && let Some(wait) = self.until_due(last) {
+                    self.execute_ahead(wait);
+                }
+                // A block that is due does not wait for an empty inbox, which may never come.
+                let is_over = began.elapsed() >= self.settings.group_commit || self.is_due(last);
+                next = if is_over { None } else { inbox.try_recv().ok() };
             }
-            // A block that is due does not wait for an empty inbox, which may never come.
-            if matches!(self.settings.mining, Mining::Interval(interval) if last.elapsed() >= interval) {
-                // The interval includes the time for the block, during which other threads verify the
-                // signatures for the next one.
+            if self.is_due(last) {
+                // The interval includes the time for the block.
                 last = Instant::now();
                 // The next interval tries again.
-                if let Err(error) = self.mine_pending() {
+                if let Err(error) = self.mine_due() {
                     tracing::error!(%error, "cannot produce a block");
                 }
             }
             self.commit();
         }
+    }
+
+    /// The time until the next block, if blocks are produced at an interval that began at `last`.
+    fn until_due(&self, last: Instant) -> Option<Duration> {
+        match self.settings.mining {
+            Mining::Interval(interval) => Some(interval.saturating_sub(last.elapsed())),
+            Mining::Auto | Mining::Manual => None,
+        }
+    }
+
+    fn is_due(&self, last: Instant) -> bool {
+        self.until_due(last) == Some(Duration::ZERO)
+    }
+
+    /// Executes the new transactions of the mempool for the block that is due after `wait`. Otherwise all of
+    /// them would be executed then, while no others can be checked.
+    fn execute_ahead(&mut self, wait: Duration) {
+        if self.pending.is_empty() || self.pending.bytes() > max_block_bytes() {
+            return;
+        }
+        let planned = self.planned.get_or_insert_with(|| PlannedBlock {
+            time: self.clock.next_time_in(wait, self.chain.uncommitted().time().0),
+            took: Duration::ZERO,
+        });
+        let began = Instant::now();
+        self.chain.execute_ahead(|executed| self.pending.skip(executed), planned.time);
+        planned.took += began.elapsed();
     }
 
     /// Stores the new blocks in the background. When they are stored, they are published, and waiting callers
@@ -276,9 +318,25 @@ impl Worker {
         Ok(made)
     }
 
+    /// Produces the block of an interval, at its planned time if that is still right.
+    fn mine_due(&mut self) -> Result<Arc<Block>, NodeError> {
+        let now = self.next_block();
+        let planned =
+            self.planned.take().filter(|planned| planned.time.abs_diff(now.time) <= nanos(MAX_DRIFT));
+        self.mine_pending_as(planned.unwrap_or(now))
+    }
+
+    /// A block that is produced now.
+    fn next_block(&self) -> PlannedBlock {
+        PlannedBlock { time: self.clock.next_time(self.chain.uncommitted().time().0), took: Duration::ZERO }
+    }
+
     fn mine_pending(&mut self) -> Result<Arc<Block>, NodeError> {
-        let max_bytes = usize::try_from(mars_exec::genesis::MAX_BYTES).unwrap_or(usize::MAX) / 2;
-        let block = self.mine(self.pending.oldest(max_bytes))?;
+        self.mine_pending_as(self.next_block())
+    }
+
+    fn mine_pending_as(&mut self, planned: PlannedBlock) -> Result<Arc<Block>, NodeError> {
+        let block = self.mine_as(self.pending.oldest(max_block_bytes()), planned)?;
         self.pending.remove_oldest(block.txs.len());
         if !self.pending.is_empty() {
             self.recheck();
@@ -287,12 +345,15 @@ impl Worker {
     }
 
     pub(crate) fn mine(&mut self, txs: Vec<Vec<u8>>) -> Result<Arc<Block>, NodeError> {
+        self.mine_as(txs, self.next_block())
+    }
+
+    fn mine_as(&mut self, txs: Vec<Vec<u8>>, planned: PlannedBlock) -> Result<Arc<Block>, NodeError> {
         let previous = self.chain.uncommitted().time().0;
-        let time = self.clock.next_time(previous);
-        check_latest(time)?;
+        check_latest(planned.time)?;
         let began = Instant::now();
-        let block = self.chain.make_block(txs, time)?;
-        let took = began.elapsed();
+        let block = self.chain.make_block(txs, planned.time)?;
+        let took = planned.took + began.elapsed();
         let mut clock = self.clock;
         clock.tick();
         self.set_clock(clock);
@@ -303,6 +364,7 @@ impl Worker {
 
     fn set_mining(&mut self, mining: Mining) -> Result<(), NodeError> {
         self.settings.mining = mining;
+        self.planned = None;
         self.by_clock.store(mining.is_by_clock(), Ordering::SeqCst);
         self.mine_waiting()
     }
@@ -322,6 +384,7 @@ impl Worker {
     /// Sets the clock for blocks, queries and checks.
     pub(crate) fn set_clock(&mut self, clock: Clock) {
         self.clock = clock;
+        self.planned = None;
         self.chain.set_clock(clock);
     }
 

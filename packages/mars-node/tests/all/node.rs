@@ -185,6 +185,38 @@ fn blocks_are_produced_while_requests_keep_arriving() {
 }
 
 #[test]
+fn blocks_at_an_interval_follow_the_clock_and_its_controls() {
+    const HOUR: Duration = Duration::from_secs(3_600);
+    let code = tempfile::tempdir().unwrap();
+    let chain = Chain::new(redb::genesis(), code.path(), Box::new(Memory), Retention::default()).unwrap();
+    let settings = Settings { mining: Mining::Interval(HOUR), ..Settings::default() };
+    let Running { node, .. } = &Running { node: Node::start(chain, settings).unwrap(), _code: code };
+    let mut sender = Sender::new(redb::CHAIN);
+    let now = || std::time::UNIX_EPOCH.elapsed().unwrap();
+    // Sends a transaction, runs `control`, and checks that its block is `ahead` of the computer's clock.
+    let mut check = |ahead: Duration, control: &dyn Fn()| {
+        let (mut blocks, before) = (node.subscribe(), now());
+        let sent = node.broadcast_blocking(sender.send(1)).unwrap();
+        control();
+        while node.reader().tx(&sent.hash).is_none() {
+            let _ = wait(blocks.recv());
+        }
+        let included = node.reader().tx(&sent.hash).unwrap();
+        let time = Duration::from_nanos(mars_node::chain::block_time(&included.block).0) - ahead;
+        let tolerance = Duration::from_secs(1);
+        assert!((before - tolerance..now() + tolerance).contains(&time), "{time:?} after {before:?}");
+        assert!(included.result().unwrap().is_ok());
+    };
+    let speed_up = || wait(node.set_mining(Mining::Interval(Duration::from_millis(20)))).unwrap();
+    check(Duration::ZERO, &|| drop(node.mine_blocking(1, None).unwrap()));
+    check(24 * HOUR, &|| {
+        wait(node.increase_time(24 * HOUR)).unwrap();
+        speed_up();
+    });
+    check(24 * HOUR, &|| ());
+}
+
+#[test]
 fn invalid_transactions_are_rejected() {
     let Running { node, .. } = &start(Mining::Auto);
     let Broadcast { check, included, .. } = node.broadcast_blocking(b"nonsense".to_vec()).unwrap();

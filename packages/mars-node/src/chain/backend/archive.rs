@@ -9,7 +9,7 @@ use std::ops::RangeInclusive;
 use std::sync::{Arc, Weak};
 
 use imbl::OrdMap;
-use prost::Message;
+use mars_exec::context::Time;
 use redb::{
     Database, ReadTransaction, ReadableDatabase, ReadableTable, Table, TableDefinition, TableError,
     WriteTransaction,
@@ -17,7 +17,7 @@ use redb::{
 
 use super::PendingBlock;
 use super::disk::{FACTS, set_fact, unreadable};
-use super::records::decode_block;
+use super::records::{count_txs, decode_block, decode_time};
 use crate::chain::block::Block;
 use crate::chain::postings::{Place, Posting, Term, note_block};
 
@@ -42,18 +42,6 @@ const RUN_BLOCKS: u64 = if cfg!(test) { 6 } else { 1_024 };
 const MERGED_POSTINGS: usize = 32_768;
 const PIECE: usize = 200;
 const POSTING_BYTES: usize = 20;
-
-/// The part of a stored block that is needed to count its transactions.
-#[derive(Clone, PartialEq, Message)]
-struct Results {
-    #[prost(message, repeated, tag = "3")]
-    results: Vec<()>,
-}
-
-fn count_txs(block: &[u8]) -> Result<u32, redb::Error> {
-    let counted = Results::decode(block).map_err(|error| unreadable("a block", error))?;
-    Ok(u32::try_from(counted.results.len()).unwrap_or(u32::MAX))
-}
 
 fn encode(postings: &[Posting]) -> Vec<u8> {
     let mut bytes = Vec::with_capacity(postings.len() * POSTING_BYTES);
@@ -104,13 +92,20 @@ impl Archive {
 
     /// The block at `height`.
     pub fn block(&self, height: u64) -> Option<Arc<Block>> {
+        self.decode(height, decode_block).map(Arc::new)
+    }
+
+    /// The time of the block at `height`.
+    pub(super) fn time(&self, height: u64) -> Option<Time> {
+        self.decode(height, decode_time)
+    }
+
+    fn decode<T>(&self, height: u64, decode: fn(&[u8]) -> Result<T, String>) -> Option<T> {
         let (_, branch) = self.branches.get_prev(&height)?;
         self.read(|transaction| {
-            let Some(bytes) = transaction.open_table(ARCHIVE)?.get((*branch, height))? else {
-                return Ok(None);
-            };
-            let block = decode_block(bytes.value());
-            Ok(Some(Arc::new(block.map_err(|error| unreadable(&format!("block {height}"), error))?)))
+            let bytes = transaction.open_table(ARCHIVE)?.get((*branch, height))?;
+            let decoded = bytes.map(|bytes| decode(bytes.value())).transpose();
+            decoded.map_err(|error| unreadable(&format!("block {height}"), error))
         })?
     }
 
@@ -349,7 +344,7 @@ impl ArchiveWriter {
         }
         if self.ends.get(&branch).is_none_or(|end| *end < height) {
             tables.blocks.insert((branch, height), block)?;
-            let count = count_txs(block)?;
+            let count = count_txs(block).map_err(|error| unreadable(&format!("block {height}"), error))?;
             if count > 0 {
                 tables.txs.insert((branch, height), count)?;
             }

@@ -38,6 +38,9 @@ const VERSION: u8 = 1;
 const VERSION_WITH_ARCHIVE: u8 = 2;
 /// The cache is small, because the chain keeps its state in memory and reads the file only once.
 const CACHE_BYTES: usize = 16 << 20;
+/// The default of [`Backend::block_memory`]. It is enough for 10,000 bank sends, the number of transactions
+/// that CometBFT remembers to reject duplicates.
+const BLOCK_MEMORY: usize = 64 << 20;
 
 /// Why a file cannot be used to store a chain.
 #[derive(Debug)]
@@ -88,6 +91,7 @@ pub struct Disk {
     archive_writer: ArchiveWriter,
     /// Whether older blocks are moved to the archive.
     has_archive: bool,
+    block_memory: usize,
 }
 
 /// Adds the path to an error of the database.
@@ -153,6 +157,12 @@ impl Disk {
         Self::sound(builder().create_with_backend(storage), name)
     }
 
+    /// Sets how many bytes the latest blocks may take in memory. The default is 64 MiB.
+    #[must_use]
+    pub fn with_block_memory(self, bytes: usize) -> Self {
+        Self { block_memory: bytes, ..self }
+    }
+
     fn sound(database: Result<Database, DatabaseError>, path: &Path) -> Result<Self, DiskError> {
         let database = database.map_err(|error| at(path, error))?;
         let mut disk = Self {
@@ -160,6 +170,7 @@ impl Disk {
             path: path.to_owned(),
             archive_writer: ArchiveWriter::default(),
             has_archive: false,
+            block_memory: BLOCK_MEMORY,
         };
         match disk.format().map_err(|error| at(path, error))? {
             Format::Ours | Format::Empty => {
@@ -229,8 +240,11 @@ impl Disk {
         let undo = transaction.open_table(UNDO)?;
         let mut states = OrdMap::new();
         let mut past = state.clone();
-        for (height, block) in blocks.iter().rev() {
-            states.insert(*height, (block_time(block), past.clone()));
+        let latest = blocks.get_max().map_or(0, |(height, _)| *height);
+        for height in (1..=latest).rev() {
+            let time = blocks.get(&height).map(|block| block_time(block));
+            let Some(time) = time.or_else(|| self.archive_writer.archive().time(height)) else { break };
+            states.insert(height, (time, past.clone()));
             let Some(changes) = undo.get(height)? else { break };
             let changes = decode_changes(changes.value())
                 .map_err(|error| unreadable(&format!("state before block {height}"), error))?;
@@ -321,7 +335,20 @@ impl Backend for Disk {
         self.archive_writer.archive().clone()
     }
 
+    fn block_memory(&self) -> Option<usize> {
+        Some(self.block_memory)
+    }
+
     fn commit(&mut self, made: &[PendingBlock], retention: Retention) -> Result<(), BackendError> {
+        self.commit_and_archive(made, retention, 0)
+    }
+
+    fn commit_and_archive(
+        &mut self,
+        made: &[PendingBlock],
+        retention: Retention,
+        lowest: u64,
+    ) -> Result<(), BackendError> {
         let Some(newest) = made.last() else { return Ok(()) };
         let height = newest.block.height();
         self.has_archive = retention.keeps_all();
@@ -338,7 +365,7 @@ impl Backend for Disk {
             writing.end(&mut state)?;
             // The oldest stored state needs no undo entry.
             prune(&mut undo, retention.lowest_state(height).saturating_add(1), |_, _| Ok(()))?;
-            let lowest = retention.lowest_in_memory(height);
+            let lowest = lowest.max(retention.lowest_in_memory(height));
             if retention.keeps_all() {
                 let mut archive = ArchiveWriter::tables(transaction)?;
                 prune(&mut blocks, lowest, |height, block| {
@@ -392,6 +419,9 @@ impl Backend for Disk {
             writing.make(&state, &from.state.changes_to(&to.state))?;
             writing.end(&mut state)?;
             let mut blocks = transaction.open_table(BLOCKS)?;
+            // All later blocks will be replaced, including archived ones.
+            let next = to.blocks.get_max().map_or(0, |(height, _)| height.saturating_add(1));
+            archive_writer.changed_from(transaction, next)?;
             for difference in from.blocks.diff(&to.blocks) {
                 match difference {
                     DiffItem::Add(height, block) | DiffItem::Update { new: (height, block), .. } => {
@@ -399,10 +429,7 @@ impl Backend for Disk {
                         archive_writer.gather(block);
                         blocks.insert(height, encode_block(block).as_slice())?
                     }
-                    DiffItem::Remove(height, _) => {
-                        archive_writer.changed_from(transaction, *height)?;
-                        blocks.remove(height)?
-                    }
+                    DiffItem::Remove(height, _) => blocks.remove(height)?,
                 };
             }
             let mut undo = transaction.open_table(UNDO)?;

@@ -88,6 +88,27 @@ pub trait Backend: Send {
         Archive::default()
     }
 
+    /// How many bytes the latest blocks may take in memory. Beyond that, the chain leaves the oldest ones to
+    /// [`Backend::commit_and_archive`]. `None` if the backend does not implement that.
+    fn block_memory(&self) -> Option<usize> {
+        None
+    }
+
+    /// Like [`Backend::commit`], for a chain that has no blocks below `lowest` in memory. If all blocks are
+    /// kept, those are in the archive when this returns.
+    ///
+    /// # Errors
+    /// The store cannot be written.
+    fn commit_and_archive(
+        &mut self,
+        made: &[PendingBlock],
+        retention: Retention,
+        lowest: u64,
+    ) -> Result<(), BackendError> {
+        let _ = lowest;
+        self.commit(made, retention)
+    }
+
     /// Adds the postings of a committed block to the index, for searches when the block is in the archive.
     fn index(&mut self, run: &Run) {
         let _ = run;

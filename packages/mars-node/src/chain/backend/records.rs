@@ -2,12 +2,18 @@
 
 use mars_codec::event::{Attribute, Event};
 use mars_exec::app::TxResult;
+use mars_exec::context::Time;
 use mars_exec::store::{Bytes, Change};
 use prost::Message;
 use prost::encoding::{self, WireType};
+use tendermint_proto::google::protobuf::Timestamp;
 use tendermint_proto::v0_38::types as pb_types;
 
 use crate::chain::block::Block;
+use crate::chain::timestamp_time;
+
+/// Enough for the result of a bank send or a token transfer.
+const TYPICAL_RESULT_BYTES: usize = 1_500;
 
 #[derive(Clone, PartialEq, Message)]
 struct StoredBlock {
@@ -123,15 +129,16 @@ fn events(out: &mut Vec<u8>, tag: u32, events: &[Event]) {
     }
 }
 
-/// Encodes a [`StoredBlock`] without copying its events, and into a buffer that need not grow.
+/// Encodes a [`StoredBlock`] without copying its events.
 pub(crate) fn encode_block(block: &Block) -> Vec<u8> {
     let head = StoredBlock {
         block: Some(block.to_tendermint().into()),
         commit: Some(block.commit.clone().into()),
         ..StoredBlock::default()
     };
-    let with_size = |result: &TxResult| {
-        let TxResult { code, codespace, log, data, gas_wanted, gas_used, events } = result;
+    let mut out = Vec::with_capacity(head.encoded_len() + block.results.len() * TYPICAL_RESULT_BYTES);
+    head.encode_raw(&mut out);
+    for TxResult { code, codespace, log, data, gas_wanted, gas_used, events: emitted } in &block.results {
         let head = StoredResult {
             code: *code,
             codespace: codespace.clone(),
@@ -141,18 +148,9 @@ pub(crate) fn encode_block(block: &Block) -> Vec<u8> {
             gas_used: *gas_used,
             events: Vec::new(),
         };
-        (head.encoded_len() + events_size(events), head)
-    };
-    let results: Vec<(usize, StoredResult)> = block.results.iter().map(with_size).collect();
-    let results_size: usize = results.iter().map(|(size, _)| field_size(*size)).sum();
-    let mut out = Vec::with_capacity(
-        head.encoded_len() + results_size + events_size(&block.events) + bytes_size(&block.app_hash),
-    );
-    head.encode_raw(&mut out);
-    for ((size, head), result) in results.iter().zip(&block.results) {
-        header(&mut out, 3, *size);
+        header(&mut out, 3, head.encoded_len() + events_size(emitted));
         head.encode_raw(&mut out);
-        events(&mut out, 7, &result.events);
+        events(&mut out, 7, emitted);
     }
     events(&mut out, 4, &block.events);
     bytes(&mut out, 5, &block.app_hash);
@@ -175,6 +173,40 @@ pub(crate) fn decode_block(bytes: &[u8]) -> Result<Block, String> {
         events: stored.events.into_iter().map(Event::from).collect(),
         app_hash: stored.app_hash,
     })
+}
+
+/// The parts of a [`StoredBlock`] that are quick to decode, however large it is.
+#[derive(Clone, PartialEq, Message)]
+struct Outline {
+    #[prost(message, optional, tag = "1")]
+    block: Option<HeaderOnly>,
+    #[prost(message, repeated, tag = "3")]
+    results: Vec<()>,
+}
+
+#[derive(Clone, PartialEq, Message)]
+struct HeaderOnly {
+    #[prost(message, optional, tag = "1")]
+    header: Option<TimeOnly>,
+}
+
+#[derive(Clone, PartialEq, Message)]
+struct TimeOnly {
+    #[prost(message, optional, tag = "4")]
+    time: Option<Timestamp>,
+}
+
+/// The time of a stored block.
+pub(super) fn decode_time(bytes: &[u8]) -> Result<Time, String> {
+    let outline = Outline::decode(bytes).map_err(|error| error.to_string())?;
+    let time = outline.block.and_then(|block| block.header?.time).ok_or("no time")?;
+    Ok(timestamp_time(time))
+}
+
+/// The number of transactions of a stored block.
+pub(super) fn count_txs(bytes: &[u8]) -> Result<u32, String> {
+    let outline = Outline::decode(bytes).map_err(|error| error.to_string())?;
+    Ok(u32::try_from(outline.results.len()).unwrap_or(u32::MAX))
 }
 
 #[derive(Clone, PartialEq, Message)]

@@ -63,7 +63,6 @@ fn as_changes(state: &State) -> Vec<Change> {
 
 /// The data for a dump. Creating it is cheap.
 pub(super) struct Image {
-    stored: Stored,
     reader: Reader,
     clock: Clock,
     pending: Vec<Vec<u8>>,
@@ -73,7 +72,6 @@ impl Image {
     /// Captures the current chain of `worker`.
     pub(super) fn take(worker: &Worker) -> Self {
         Self {
-            stored: worker.chain.stored(),
             reader: worker.chain.reader().freeze(),
             clock: worker.clock(),
             pending: worker.pending.to_vec(),
@@ -85,7 +83,8 @@ impl Image {
     /// # Errors
     /// The virtual machine does not have a code, or the state cannot be read.
     pub(super) fn write(self) -> Result<Vec<u8>, DevError> {
-        let Self { stored, reader, clock, pending } = self;
+        let Self { reader, clock, pending } = self;
+        let stored = reader.export();
         let vm = &reader.app().vm;
         let code = |checksum: &Vec<u8>| {
             vm.code(checksum).map_err(|error| DevError::Code { checksum: hex::encode(checksum), error })
