@@ -46,7 +46,7 @@ pub fn digits(amount: Uint256) -> String {
 
 /// Coins as the SDK prints them: `1a,2b`, or an empty string.
 pub fn text(coins: &[Coin]) -> String {
-    list(coins.iter().map(|coin| digits(coin.amount) + &coin.denom))
+    list(coins.iter().map(Coin::to_string))
 }
 
 /// Protobuf coins as the SDK prints them, valid or not.

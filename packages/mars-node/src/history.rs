@@ -233,6 +233,17 @@ fn past_states_and_exports_do_not_depend_on_block_memory() {
 }
 
 #[test]
+fn an_export_fails_if_the_archive_cannot_be_read() {
+    let home = tempfile::tempdir().unwrap();
+    let mut chain = open(home.path(), SMALL);
+    (0..12).for_each(|_| mine(&mut chain, Some(ADA)));
+    let reader = chain.reader();
+    assert_eq!(reader.export().unwrap().blocks.len(), 12);
+    drop(chain);
+    assert_eq!(reader.export().err().unwrap().0, "block 1 cannot be read from the archive");
+}
+
+#[test]
 fn blocks_that_are_committed_together_can_exceed_block_memory() {
     let (home, code) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
     let (mut disk, mut memory) = (open(home.path(), SMALL), in_memory(code.path()));

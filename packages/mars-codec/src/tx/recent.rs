@@ -29,8 +29,11 @@ impl<K: Eq + Hash, V: Clone> Recent<K, V> {
     pub fn insert(&self, key: K, value: V) {
         let mut halves = self.halves.lock().unwrap_or_else(PoisonError::into_inner);
         let [newer, older] = &mut *halves;
-        let evicted = (newer.len() >= self.capacity)
-            .then(|| mem::replace(older, mem::replace(newer, HashMap::with_capacity(self.capacity))));
+        let mut evicted = HashMap::new();
+        if newer.len() >= self.capacity {
+            evicted = mem::take(older);
+            *older = mem::replace(newer, HashMap::with_capacity(self.capacity));
+        }
         newer.insert(key, value);
         // Other threads need not wait while thousands of entries are freed.
         drop(halves);

@@ -167,26 +167,33 @@ struct Faucet {
 }
 
 /// Serves the faucet of `node` on `listener` until `stop`, then finishes the current requests.
-pub async fn serve(listener: TcpListener, node: Node, options: Options, stop: CancellationToken) {
-    let faucet = Faucet {
-        account: account(&options.key),
-        node,
-        options,
-        credited: Mutex::default(),
-        sequence_lock: Mutex::default(),
-    };
-    let cors = CorsLayer::new()
-        .allow_origin(AllowOrigin::mirror_request())
-        .allow_methods([Method::GET, Method::HEAD, Method::POST])
-        .allow_headers(AllowHeaders::mirror_request());
-    let router = Router::new()
-        .route("/", any_method(welcome))
-        .route("/healthz", any_method(welcome))
-        .route("/status", any_method(status))
-        .route("/credit", any_method(credit))
-        .layer(cors)
-        .with_state(Arc::new(faucet));
-    connections::serve(listener, router, LIMITS, stop).await;
+pub fn serve(
+    listener: TcpListener,
+    node: Node,
+    options: Options,
+    stop: CancellationToken,
+) -> impl Future<Output = ()> {
+    async move {
+        let faucet = Faucet {
+            account: account(&options.key),
+            node,
+            options,
+            credited: Mutex::default(),
+            sequence_lock: Mutex::default(),
+        };
+        let cors = CorsLayer::new()
+            .allow_origin(AllowOrigin::mirror_request())
+            .allow_methods([Method::GET, Method::HEAD, Method::POST])
+            .allow_headers(AllowHeaders::mirror_request());
+        let router = Router::new()
+            .route("/", any_method(welcome))
+            .route("/healthz", any_method(welcome))
+            .route("/status", any_method(status))
+            .route("/credit", any_method(credit))
+            .layer(cors)
+            .with_state(Arc::new(faucet));
+        connections::serve(listener, router, LIMITS, stop).await;
+    }
 }
 
 /// The address of `key`.

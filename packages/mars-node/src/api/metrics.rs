@@ -26,10 +26,17 @@ struct MetricsServer {
 
 /// Serves `GET /metrics` of `node` on `listener` until `stop`. The metrics include the size of the file
 /// `store`, if given.
-pub async fn serve(listener: TcpListener, node: Node, store: Option<PathBuf>, stop: CancellationToken) {
-    let server = Arc::new(MetricsServer { node, store });
-    let router = Router::new().route("/metrics", get(answer)).with_state(server);
-    connections::serve(listener, router, LIMITS, stop).await;
+pub fn serve(
+    listener: TcpListener,
+    node: Node,
+    store: Option<PathBuf>,
+    stop: CancellationToken,
+) -> impl Future<Output = ()> {
+    async move {
+        let server = Arc::new(MetricsServer { node, store });
+        let router = Router::new().route("/metrics", get(answer)).with_state(server);
+        connections::serve(listener, router, LIMITS, stop).await;
+    }
 }
 
 async fn answer(State(server): State<Arc<MetricsServer>>) -> Response {

@@ -12,7 +12,7 @@ use tendermint::merkle::simple_hash_from_byte_vectors;
 use tendermint::{AppHash, Hash, PublicKey, Signature, Time, account, chain, evidence, validator, vote};
 use tendermint_proto::v0_38::{abci as pb_abci, types as pb_types};
 
-use crate::chain::postings::Posting;
+use crate::chain::postings::{Posting, postings_hint};
 
 pub use mars_exec::genesis::{MAX_BYTES, consensus_params_json};
 
@@ -65,9 +65,8 @@ impl Block {
 
     /// About how many bytes of memory the transactions take, with their results and postings.
     pub(super) fn memory(&self) -> usize {
-        let of_attribute = |Attribute { key, value }: &Attribute| {
-            size_of::<Attribute>() + 2 * size_of::<Posting>() + key.len() + value.len()
-        };
+        let of_attribute =
+            |Attribute { key, value }: &Attribute| size_of::<Attribute>() + key.len() + value.len();
         let of_event = |event: &Event| {
             size_of::<Event>() + event.kind.len() + event.attributes.iter().map(of_attribute).sum::<usize>()
         };
@@ -75,7 +74,8 @@ impl Block {
             let events: usize = result.events.iter().map(of_event).sum();
             size_of::<TxResult>() + bytes.len() + result.data.len() + result.log.len() + events
         };
-        self.txs.iter().zip(&self.results).map(of_tx).sum()
+        let txs: usize = self.txs.iter().zip(&self.results).map(of_tx).sum();
+        txs + postings_hint(self) * size_of::<Posting>()
     }
 }
 
@@ -173,6 +173,11 @@ impl Validator {
     /// The address of the validator.
     pub fn address(&self) -> account::Id {
         self.set.proposer().as_ref().map_or(account::Id::new([0; 20]), |info| info.address)
+    }
+
+    /// The ed25519 public key of the validator.
+    pub(super) fn public_key(&self) -> [u8; 32] {
+        self.key.verification_key().to_bytes()
     }
 
     /// Creates and signs a block. Its results, events and app hash must be filled in later.

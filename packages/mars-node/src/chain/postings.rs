@@ -95,8 +95,8 @@ pub fn note_block(block: &Block, mut note: impl FnMut(Posting)) {
     }
 }
 
-/// About how many postings `block` has, so that large buffers need not grow.
-fn postings_hint(block: &Block) -> usize {
+/// About how many postings `block` has.
+pub(super) fn postings_hint(block: &Block) -> usize {
     let of = |events: &[Event]| 2 + events.iter().map(|event| 2 * event.attributes.len() + 1).sum::<usize>();
     of(&block.events) + block.results.iter().map(|result| of(&result.events)).sum::<usize>()
 }

@@ -12,7 +12,7 @@ use mars_exec::genesis::Genesis;
 use mars_exec::store::Working;
 
 use super::tip::Tip;
-use crate::chain::backend::Stored;
+use crate::chain::backend::{BackendError, Stored};
 use crate::chain::block::{Block, Validator};
 use crate::chain::clock::Clock;
 use crate::chain::index::Query;
@@ -255,8 +255,8 @@ impl Reader {
         self.tip().find_recent_tx(hash)
     }
 
-    /// See [`Chain::stored`](super::Chain::stored).
-    pub(crate) fn export(&self) -> Stored {
+    /// Like [`Chain::stored`](super::Chain::stored), but fails if the archive cannot be read.
+    pub(crate) fn export(&self) -> Result<Stored, BackendError> {
         self.tip().export()
     }
 

@@ -79,39 +79,11 @@ pub(super) fn first_tip(app: &Arc<App>, origin: Arc<Origin>) -> Result<Tip> {
     let ctx = app.context(working.clone(), info, Mode::Finalize, origin.prices.clone());
     genesis.write(&ctx)?;
     let (state, changes) = working.settle();
-    Ok(Tip {
-        height: 0,
-        time: Time(genesis.time),
-        origin,
-        app_hash: next_app_hash(&[], &changes),
-        state,
-        states: OrdMap::new(),
-        blocks: OrdMap::new(),
-        archive: Archive::default(),
-        hashes: OrdMap::new(),
-        txs: OrdMap::new(),
-        filled: OrdMap::new(),
-        memory: 0,
-        events: Postings::default(),
-    })
+    Ok(Tip::without_blocks(origin, state, next_app_hash(&[], &changes)))
 }
 
 pub(super) fn restore(stored: Stored, origin: Arc<Origin>, retention: Retention) -> Result<Tip, ChainError> {
-    let mut tip = Tip {
-        height: 0,
-        time: Time(origin.genesis.time),
-        origin,
-        app_hash: Vec::new(),
-        state: stored.state.clone(),
-        states: OrdMap::new(),
-        blocks: OrdMap::new(),
-        archive: Archive::default(),
-        hashes: OrdMap::new(),
-        txs: OrdMap::new(),
-        filled: OrdMap::new(),
-        memory: 0,
-        events: Postings::default(),
-    };
+    let mut tip = Tip::without_blocks(origin, stored.state.clone(), Vec::new());
     for block in stored.blocks.values() {
         if tip.height > 0 && block.height() != tip.height.saturating_add(1) {
             return Err(ChainError::Backend(BackendError(format!(
@@ -150,6 +122,24 @@ pub(super) fn next_app_hash(previous: &[u8], changes: &[Change]) -> Vec<u8> {
 }
 
 impl Tip {
+    fn without_blocks(origin: Arc<Origin>, state: State, app_hash: Vec<u8>) -> Self {
+        Self {
+            height: 0,
+            time: Time(origin.genesis.time),
+            origin,
+            app_hash,
+            state,
+            states: OrdMap::new(),
+            blocks: OrdMap::new(),
+            archive: Archive::default(),
+            hashes: OrdMap::new(),
+            txs: OrdMap::new(),
+            filled: OrdMap::new(),
+            memory: 0,
+            events: Postings::default(),
+        }
+    }
+
     /// Adds `block`, with the state after it. Returns its postings, which must be added to the backend's
     /// index.
     pub(super) fn push(&mut self, block: &Arc<Block>, state: State, retention: Retention) -> Arc<Run> {
@@ -342,11 +332,13 @@ impl Tip {
     }
 
     /// Like [`Tip::stored`], including the blocks that were archived early because of their size.
-    pub(super) fn export(&self) -> Stored {
+    pub(super) fn export(&self) -> Result<Stored, BackendError> {
         let mut stored = self.stored();
         let lowest = self.lowest().max(Retention::default().lowest_in_memory(self.height));
-        let archived = self.archived(&(lowest..=self.height)).rev();
-        stored.blocks.extend(archived.map_while(|height| Some((height, self.archive.block(height)?))));
-        stored
+        for height in self.archived(&(lowest..=self.height)) {
+            let unreadable = || BackendError(format!("block {height} cannot be read from the archive"));
+            stored.blocks.insert(height, self.archive.block(height).ok_or_else(unreadable)?);
+        }
+        Ok(stored)
     }
 }

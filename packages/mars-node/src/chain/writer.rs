@@ -349,9 +349,11 @@ impl Chain {
         self.go_to(Arc::new(tip))
     }
 
-    /// The stored chain without contract codes. If all blocks are kept, it has the latest 10,000.
+    /// The stored chain without contract codes. If all blocks are kept, it has the latest 10,000, or
+    /// only those in memory if the archive cannot be read.
     pub fn stored(&self) -> Stored {
-        self.reader().export()
+        let tip = self.shared.tip();
+        tip.export().unwrap_or_else(|_| tip.stored())
     }
 
     /// Replaces the chain by one that was stored elsewhere. Its contract codes must already be in the virtual

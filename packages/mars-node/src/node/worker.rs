@@ -139,7 +139,8 @@ impl Worker {
                 // The interval includes the time for the block.
                 last = Instant::now();
                 // The next interval tries again.
-                if let Err(error) = self.mine_due() {
+                if let Err(error) = self.mine_pending(self.due_block()) {
+                    self.planned = None;
                     tracing::error!(%error, "cannot produce a block");
                 }
             }
@@ -292,7 +293,7 @@ impl Worker {
         if check.is_ok() {
             self.pending.push(hash, bytes);
             if self.settings.mining == Mining::Auto {
-                self.mine_pending()?;
+                self.mine_pending(self.next_block())?;
                 included = self.chain.uncommitted().recent_tx(&hash);
             }
         }
@@ -308,7 +309,7 @@ impl Worker {
                 check_latest(next)?;
                 self.set_clock(Clock { next: Some(next), ..self.clock });
             }
-            made.push(self.mine_pending()?);
+            made.push(self.mine_pending(self.next_block())?);
             if began.elapsed() > self.settings.group_commit {
                 self.commit();
                 began = Instant::now();
@@ -318,12 +319,10 @@ impl Worker {
         Ok(made)
     }
 
-    /// Produces the block of an interval, at its planned time if that is still right.
-    fn mine_due(&mut self) -> Result<Arc<Block>, NodeError> {
+    /// The block of an interval, at its planned time if that is still right.
+    fn due_block(&self) -> PlannedBlock {
         let now = self.next_block();
-        let planned =
-            self.planned.take().filter(|planned| planned.time.abs_diff(now.time) <= nanos(MAX_DRIFT));
-        self.mine_pending_as(planned.unwrap_or(now))
+        self.planned.filter(|planned| planned.time.abs_diff(now.time) <= nanos(MAX_DRIFT)).unwrap_or(now)
     }
 
     /// A block that is produced now.
@@ -331,11 +330,7 @@ impl Worker {
         PlannedBlock { time: self.clock.next_time(self.chain.uncommitted().time().0), took: Duration::ZERO }
     }
 
-    fn mine_pending(&mut self) -> Result<Arc<Block>, NodeError> {
-        self.mine_pending_as(self.next_block())
-    }
-
-    fn mine_pending_as(&mut self, planned: PlannedBlock) -> Result<Arc<Block>, NodeError> {
+    fn mine_pending(&mut self, planned: PlannedBlock) -> Result<Arc<Block>, NodeError> {
         let block = self.mine_as(self.pending.oldest(max_block_bytes()), planned)?;
         self.pending.remove_oldest(block.txs.len());
         if !self.pending.is_empty() {
@@ -372,7 +367,7 @@ impl Worker {
     /// With [`Mining::Auto`], includes all transactions in the mempool.
     pub(crate) fn mine_waiting(&mut self) -> Result<(), NodeError> {
         while self.settings.mining == Mining::Auto && !self.pending.is_empty() {
-            self.mine_pending()?;
+            self.mine_pending(self.next_block())?;
         }
         self.commit_and_wait()
     }

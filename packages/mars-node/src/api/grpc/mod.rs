@@ -54,28 +54,32 @@ impl Default for Options {
 ///
 /// # Errors
 /// The recorded interface of wasmd is damaged.
-pub async fn serve(
+pub fn serve(
     listener: TcpListener,
     node: Node,
     options: Options,
     stop: CancellationToken,
-) -> io::Result<()> {
-    let interface = Interface::recorded().map_err(io::Error::other)?;
-    let reflection = || {
-        let services =
-            SERVICES.iter().fold(tonic_reflection::server::Builder::configure(), |builder, name| {
-                builder.with_service_name(*name)
-            });
-        services.include_reflection_service(false).register_encoded_file_descriptor_set(interface.encoded())
-    };
-    let router = axum::Router::new().fallback(answer).with_state((QueryService::new(node), options));
-    let routes = Routes::from(router)
-        .add_service(reflection().build_v1().map_err(io::Error::other)?)
-        .add_service(reflection().build_v1alpha().map_err(io::Error::other)?);
-    let Options { streams, connections, read_timeout, .. } = options;
-    let limits = Limits { protocol: Protocol::Http2 { streams }, connections, read_timeout };
-    connections::serve(listener, routes.prepare().into_axum_router(), limits, stop).await;
-    Ok(())
+) -> impl Future<Output = io::Result<()>> {
+    async move {
+        let interface = Interface::recorded().map_err(io::Error::other)?;
+        let reflection = || {
+            let services =
+                SERVICES.iter().fold(tonic_reflection::server::Builder::configure(), |builder, name| {
+                    builder.with_service_name(*name)
+                });
+            services
+                .include_reflection_service(false)
+                .register_encoded_file_descriptor_set(interface.encoded())
+        };
+        let router = axum::Router::new().fallback(answer).with_state((QueryService::new(node), options));
+        let routes = Routes::from(router)
+            .add_service(reflection().build_v1().map_err(io::Error::other)?)
+            .add_service(reflection().build_v1alpha().map_err(io::Error::other)?);
+        let Options { streams, connections, read_timeout, .. } = options;
+        let limits = Limits { protocol: Protocol::Http2 { streams }, connections, read_timeout };
+        connections::serve(listener, routes.prepare().into_axum_router(), limits, stop).await;
+        Ok(())
+    }
 }
 
 async fn answer(State((service, options)): State<(QueryService, Options)>, request: Request) -> Response {

@@ -31,7 +31,7 @@ pub fn is_call(request: &Request) -> bool {
 }
 
 /// Handles a call whose message has at most `max_bytes`.
-pub async fn answer(service: &QueryService, max_bytes: usize, request: Request) -> Response {
+pub(crate) async fn answer(service: &QueryService, max_bytes: usize, request: Request) -> Response {
     let kind = kind(&request).unwrap_or(KIND).to_owned();
     let is_text = kind.starts_with("application/grpc-web-text");
     let (mut head, body) = request.into_parts();

@@ -146,7 +146,11 @@ fn read_timeout(text: &str) -> Result<Duration, String> {
 ///
 /// # Errors
 /// The message is incomplete, or larger than `max_bytes`.
-pub async fn message(mut body: Body, compression: Compression, max_bytes: usize) -> Result<Vec<u8>, Status> {
+pub(crate) async fn message(
+    mut body: Body,
+    compression: Compression,
+    max_bytes: usize,
+) -> Result<Vec<u8>, Status> {
     let fail = |code: GrpcCode, text: String| Err(code.error(text).into());
     let mut read = Vec::new();
     let Some(head) = fill(&mut body, &mut read, HEAD).await else {

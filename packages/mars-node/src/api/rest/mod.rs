@@ -62,17 +62,19 @@ struct Gateway {
 ///
 /// # Errors
 /// The recorded interface of wasmd is damaged.
-pub async fn serve(
+pub fn serve(
     listener: TcpListener,
     node: Node,
     options: Options,
     stop: CancellationToken,
-) -> io::Result<()> {
-    let router = router(node, options)?;
-    let Options { connections, read_timeout, .. } = options;
-    let limits = Limits { protocol: Protocol::Http1, connections, read_timeout };
-    connections::serve(listener, router, limits, stop).await;
-    Ok(())
+) -> impl Future<Output = io::Result<()>> {
+    async move {
+        let router = router(node, options)?;
+        let Options { connections, read_timeout, .. } = options;
+        let limits = Limits { protocol: Protocol::Http1, connections, read_timeout };
+        connections::serve(listener, router, limits, stop).await;
+        Ok(())
+    }
 }
 
 pub(crate) fn router(node: Node, options: Options) -> io::Result<Router> {

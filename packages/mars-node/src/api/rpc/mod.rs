@@ -97,17 +97,19 @@ impl RpcServer {
 ///
 /// # Errors
 /// The listener has no address.
-pub async fn serve(
+pub fn serve(
     listener: TcpListener,
     node: Node,
     options: Options,
     stop: CancellationToken,
-) -> std::io::Result<()> {
-    let Options { connections, read_timeout, .. } = options;
-    let limits = Limits { protocol: Protocol::Http1, connections, read_timeout };
-    let server = Arc::new(RpcServer::new(node, options, listener.local_addr()?, stop.clone()));
-    connections::serve(listener, router(server), limits, stop).await;
-    Ok(())
+) -> impl Future<Output = std::io::Result<()>> {
+    async move {
+        let Options { connections, read_timeout, .. } = options;
+        let limits = Limits { protocol: Protocol::Http1, connections, read_timeout };
+        let server = Arc::new(RpcServer::new(node, options, listener.local_addr()?, stop.clone()));
+        connections::serve(listener, router(server), limits, stop).await;
+        Ok(())
+    }
 }
 
 pub(crate) fn router(server: Arc<RpcServer>) -> Router {

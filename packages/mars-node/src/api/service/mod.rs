@@ -9,12 +9,13 @@ use broadcast::{require_mode, sent};
 use mars_codec::error::{Error, GrpcCode, Result, sdk};
 use mars_codec::interface::Interface;
 use mars_codec::proto::cosmos::tx::v1beta1::{BroadcastTxRequest, BroadcastTxResponse};
+use mars_query::invalid_request;
 use prost::Message;
 use prost_reflect::ServiceDescriptor;
 use tokio::sync::Semaphore;
 
 use crate::chain::Reader;
-use crate::chain::query::{answer, invalid_request};
+use crate::chain::query::answer;
 use crate::node::{Node, NodeError};
 
 /// The name of the header, and of the gRPC metadata, that carries a height.

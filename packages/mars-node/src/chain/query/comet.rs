@@ -18,6 +18,7 @@ use mars_codec::proto::cosmos::crypto::ed25519;
 use mars_codec::proto::{Timestamp, any};
 use mars_exec::context::Ctx;
 use mars_exec::page::DEFAULT_LIMIT;
+use mars_query::Call;
 use prost::Message;
 use tendermint_proto::google::protobuf::Duration;
 use tendermint_proto::p2p::{DefaultNodeInfo, DefaultNodeInfoOther, ProtocolVersion};
@@ -25,7 +26,6 @@ use tendermint_proto::types::{
     AbciParams, BlockParams, ConsensusParams, EvidenceParams, ValidatorParams, VersionParams,
 };
 
-use super::Call;
 use crate::chain::Reader;
 use crate::chain::block;
 use crate::chain::block::{Block, MAX_BYTES};
@@ -73,8 +73,7 @@ pub fn node_info(reader: &Reader) -> DefaultNodeInfo {
     }
 }
 
-pub fn answer(call: &Call<'_>, method: &str) -> Option<Result<Vec<u8>>> {
-    let reader = call.reader;
+pub fn answer(call: &Call<'_>, reader: &Reader, method: &str) -> Option<Result<Vec<u8>>> {
     Some(match method {
         "GetNodeInfo" => call.handle(|_, _: GetNodeInfoRequest| {
             let module = |(path, version): &(&str, &str)| Module {
@@ -216,8 +215,7 @@ fn abci_query(reader: &Reader, request: AbciQueryRequest) -> Result<AbciQueryRes
 }
 
 /// `cosmos.base.node.v1beta1.Service`.
-pub fn node(call: &Call<'_>, method: &str) -> Option<Result<Vec<u8>>> {
-    let reader = call.reader;
+pub fn node(call: &Call<'_>, reader: &Reader, method: &str) -> Option<Result<Vec<u8>>> {
     Some(match method {
         "Config" => call.handle(|ctx, _: ConfigRequest| {
             let price = |price: &mars_exec::context::GasPrice| {

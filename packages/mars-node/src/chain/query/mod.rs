@@ -1,65 +1,23 @@
-//! Routes all queries by the path of their gRPC method.
+//! Routes all queries by the path of their gRPC method. Those of the modules are in `mars-query`.
 
 mod abci;
-mod auth;
-mod authz;
-mod bank;
 mod comet;
-mod economy;
-mod empty;
-mod feegrant;
 mod tx;
-mod wasm;
 
 use std::sync::Arc;
 
-use prost::Message;
 use tendermint_proto::types::{BlockId, PartSetHeader};
 
 pub use abci::{QueryResponse, abci_query};
 pub use comet::{COMET_VERSION, WASMD_VERSION, node_info};
 pub use mars_exec::bank::all_metadata;
 
-use mars_codec::error::{Error, GrpcCode, Result, UNREADABLE, sdk};
+use mars_codec::error::{Error, GrpcCode, Result, sdk};
 use mars_codec::interface::Interface;
-use mars_exec::context::Ctx;
+use mars_query::{Call, Validator};
 
 use crate::chain::Reader;
-use crate::chain::block::Block;
-
-/// A call of a gRPC method: the request, and the state that it is about.
-struct Call<'a> {
-    reader: &'a Reader,
-    ctx: Ctx,
-    path: &'a str,
-    request: &'a [u8],
-}
-
-impl Call<'_> {
-    /// Decodes the request and encodes the response of `handle`.
-    fn handle<Q, A>(&self, handle: impl FnOnce(&Ctx, Q) -> Result<A>) -> Result<Vec<u8>>
-    where
-        Q: Message + Default,
-        A: Message,
-    {
-        let request =
-            Q::decode(self.request).map_err(|error| invalid_request(self.path, self.request, &error))?;
-        Ok(handle(&self.ctx, request)?.encode_to_vec())
-    }
-
-    /// Returns `answer` without reading the request.
-    fn respond<A: Message>(&self, answer: &A) -> Result<Vec<u8>> {
-        Ok(answer.encode_to_vec())
-    }
-}
-
-/// The error for a request that cannot be decoded for the method at `path`.
-pub(crate) fn invalid_request(path: &str, request: &[u8], error: &prost::DecodeError) -> Error {
-    let kind =
-        Interface::recorded().ok().and_then(|interface| interface.method(path)).map(|method| method.input());
-    let reason = kind.and_then(|kind| mars_codec::tx::decode_error(kind.full_name(), request));
-    GrpcCode::Internal.error(format!("{UNREADABLE}{}", reason.unwrap_or_else(|| error.to_string())))
-}
+use crate::chain::block::{Block, POWER};
 
 /// See [`Reader::query`].
 ///
@@ -73,27 +31,21 @@ pub fn answer(reader: &Reader, path: &str, request: &[u8]) -> Result<Vec<u8>> {
     if reader.height() == 0 {
         return Err(sdk::INVALID_HEIGHT.wrap("the chain is not ready; please wait for first block"));
     }
-    // In wasmd, these services query CometBFT, which ignores the requested height.
-    let newest = reader.newest();
-    let queries_comet =
-        ["cosmos.base.tendermint.v1beta1.Service", "cosmos.tx.v1beta1.Service"].contains(&service);
-    let call =
-        Call { reader: if queries_comet { &newest } else { reader }, ctx: reader.context(), path, request };
+    let (address, key) = (reader.validator().address(), reader.validator().public_key());
+    let validator =
+        Validator { moniker: comet::MONIKER, address: address.as_bytes(), key: &key, power: POWER };
+    let call = Call { ctx: reader.context(), validator, path, request };
     let answer = match service {
-        "cosmos.auth.v1beta1.Query" => auth::answer(&call, method),
-        "cosmos.authz.v1beta1.Query" => authz::answer(&call, method),
-        "cosmos.bank.v1beta1.Query" => bank::answer(&call, method),
-        "cosmos.base.node.v1beta1.Service" => comet::node(&call, method),
-        "cosmos.base.tendermint.v1beta1.Service" => comet::answer(&call, method),
+        // In wasmd, these two services query CometBFT, which ignores the requested height.
+        "cosmos.base.tendermint.v1beta1.Service" => comet::answer(&call, &reader.newest(), method),
+        "cosmos.tx.v1beta1.Service" => tx::answer(&call, &reader.newest(), method),
+        "cosmos.base.node.v1beta1.Service" => comet::node(&call, reader, method),
         "cosmos.consensus.v1.Query" => comet::consensus(&call, method),
-        "cosmos.feegrant.v1beta1.Query" => feegrant::answer(&call, method),
-        "cosmos.tx.v1beta1.Service" => tx::answer(&call, method),
         "cosmos.reflection.v1.ReflectionService" if method == "FileDescriptors" => {
             // The response has the same encoding as a `FileDescriptorSet`.
             Interface::recorded().map(|interface| Some(interface.encoded().to_vec())).transpose()
         }
-        "cosmwasm.wasm.v1.Query" => wasm::answer(&call, method),
-        _ => economy::answer(&call, service, method).or_else(|| empty::answer(&call, service, method)),
+        _ => mars_query::answer(&call, service, method),
     };
     answer.unwrap_or_else(|| Err(unknown()))
 }

@@ -18,10 +18,10 @@ use mars_codec::proto::cosmos::tx::v1beta1::{
 use mars_codec::tx::Tx;
 use mars_codec::{amino, gotext, time};
 use mars_exec::app::TxResult;
+use mars_query::Call;
 use prost::Message;
 use tendermint_proto::abci;
 
-use super::Call;
 use crate::chain::block::Block;
 use crate::chain::index::Query;
 use crate::chain::{Included, Reader};
@@ -87,13 +87,13 @@ struct AminoJson {
     amino_json: Vec<u8>,
 }
 
-pub fn answer(call: &Call<'_>, method: &str) -> Option<Result<Vec<u8>>> {
+pub fn answer(call: &Call<'_>, reader: &Reader, method: &str) -> Option<Result<Vec<u8>>> {
     Some(match method {
-        "Simulate" => call.handle(|_, request: SimulateRequest| simulate(call.reader, request)),
-        "GetTx" => call.handle(|_, request: GetTxRequest| get(call.reader, &request.hash)),
-        "GetTxsEvent" => call.handle(|_, request: GetTxsEventRequest| search(call.reader, &request)),
+        "Simulate" => call.handle(|_, request: SimulateRequest| simulate(reader, request)),
+        "GetTx" => call.handle(|_, request: GetTxRequest| get(reader, &request.hash)),
+        "GetTxsEvent" => call.handle(|_, request: GetTxsEventRequest| search(reader, &request)),
         "GetBlockWithTxs" => call.handle(|_, request: GetBlockWithTxsRequest| {
-            block_with_txs(call.reader, request.height, request.pagination.as_ref())
+            block_with_txs(reader, request.height, request.pagination.as_ref())
         }),
         "TxDecode" => call.handle(|_, request: TxDecodeRequest| {
             if request.tx_bytes.is_empty() {

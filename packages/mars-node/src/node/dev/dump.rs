@@ -19,7 +19,7 @@ use super::{DevError, count};
 use crate::chain::backend::{Stored, decode_block, decode_changes, encode_block, encode_changes};
 use crate::chain::block::Block;
 use crate::chain::clock::Clock;
-use crate::chain::{Reader, block_time};
+use crate::chain::{ChainError, Reader, block_time};
 use crate::node::Worker;
 
 const MAGIC: &[u8] = b"dump of a mars-node chain\n";
@@ -81,10 +81,10 @@ impl Image {
     /// Encodes the dump.
     ///
     /// # Errors
-    /// The virtual machine does not have a code, or the state cannot be read.
+    /// The virtual machine does not have a code, or the state or a block cannot be read.
     pub(super) fn write(self) -> Result<Vec<u8>, DevError> {
         let Self { reader, clock, pending } = self;
-        let stored = reader.export();
+        let stored = reader.export().map_err(ChainError::Backend)?;
         let vm = &reader.app().vm;
         let code = |checksum: &Vec<u8>| {
             vm.code(checksum).map_err(|error| DevError::Code { checksum: hex::encode(checksum), error })

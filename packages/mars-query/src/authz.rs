@@ -12,7 +12,7 @@ use mars_exec::page::{Paging, page};
 use mars_exec::store::StoreKey;
 use prost::Message;
 
-use super::Call;
+use crate::Call;
 
 pub fn answer(call: &Call<'_>, method: &str) -> Option<Result<Vec<u8>>> {
     Some(match method {

@@ -20,9 +20,7 @@ use mars_exec::page::BOTH;
 use prost::Message;
 use tendermint_proto::google::protobuf::Duration;
 
-use super::Call;
-use super::comet::MONIKER;
-use crate::chain::block::POWER;
+use crate::Call;
 
 type Answer = Option<Result<Vec<u8>>>;
 
@@ -77,25 +75,25 @@ fn check_validator(ctx: &Ctx, address: &str) -> Result<()> {
 
 /// The operator address of the only validator. It signs the blocks and has no delegations.
 fn operator(call: &Call<'_>) -> String {
-    let address = call.reader.validator().address();
-    mars_codec::address::encode(&format!("{}valoper", call.ctx.app.prefix), address.as_bytes())
+    mars_codec::address::encode(&format!("{}valoper", call.ctx.app.prefix), call.validator.address)
 }
 
 /// The stake that corresponds to the validator's power.
-fn stake() -> String {
-    u64::from(POWER).saturating_mul(1_000_000).to_string()
+fn stake(call: &Call<'_>) -> String {
+    u64::from(call.validator.power).saturating_mul(1_000_000).to_string()
 }
 
 fn validator_info(call: &Call<'_>) -> staking::Validator {
-    let keys = call.reader.validator().set().validators().iter().map(|info| info.pub_key.to_bytes());
-    let consensus_pubkey = keys.map(|key| any(&ed25519::PubKey { key })).next();
     staking::Validator {
         operator_address: operator(call),
-        consensus_pubkey,
+        consensus_pubkey: Some(any(&ed25519::PubKey { key: call.validator.key.to_vec() })),
         status: staking::BondStatus::Bonded.into(),
-        tokens: stake(),
-        delegator_shares: format!("{}{}", stake(), "0".repeat(18)),
-        description: Some(staking::Description { moniker: MONIKER.to_owned(), ..Default::default() }),
+        tokens: stake(call),
+        delegator_shares: format!("{}{}", stake(call), "0".repeat(18)),
+        description: Some(staking::Description {
+            moniker: call.validator.moniker.to_owned(),
+            ..Default::default()
+        }),
         unbonding_time: Some(Timestamp::default()),
         commission: Some(staking::Commission {
             commission_rates: Some(staking::CommissionRates {
@@ -123,7 +121,7 @@ fn staking(call: &Call<'_>, method: &str) -> Answer {
             }),
         }),
         "Pool" => call.respond(&staking::QueryPoolResponse {
-            pool: Some(staking::Pool { not_bonded_tokens: "0".to_owned(), bonded_tokens: stake() }),
+            pool: Some(staking::Pool { not_bonded_tokens: "0".to_owned(), bonded_tokens: stake(call) }),
         }),
         "Validators" => call.handle(|_, request: staking::QueryValidatorsRequest| {
             let status = request.status;

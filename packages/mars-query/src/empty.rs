@@ -8,7 +8,7 @@ use prost::Message;
 use prost_reflect::{DynamicMessage, MethodDescriptor, ReflectMessage};
 use serde_json::{Value, json};
 
-use super::{Call, invalid_request};
+use crate::{Call, invalid_request};
 
 /// The fixed response of a method. Request fields and `{bond_denom}` are replaced.
 enum Fixed {

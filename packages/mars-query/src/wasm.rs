@@ -22,7 +22,7 @@ use mars_exec::store::{Kv, StoreKey};
 use mars_exec::wasm::{keeper, predictable};
 use prost::Message;
 
-use super::Call;
+use crate::Call;
 
 /// Maximum number of entries per page, as in wasmd.
 const MAX_ENTRIES: u64 = 100;
