@@ -2,8 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 
 import react from "@vitejs/plugin-react";
-import type { Plugin, Rolldown } from "vite";
-import { defineConfig } from "vitest/config";
+import { defineConfig, type Plugin, type Rolldown } from "vite";
 
 /** `npm run dev` shows the chain of the network file that MARS_NETWORK names. */
 const network = (): Plugin => ({
@@ -41,17 +40,6 @@ function firstPagesUse(id: string, graph: Rolldown.ChunkingContext, seen = new S
   return (graph.getModuleInfo(id)?.importers ?? []).some((importer) => firstPagesUse(importer, graph, seen));
 }
 
-const inBrowser = (name: string, files: string) => ({
-  test: {
-    name,
-    include: [files],
-    globalSetup: "e2e/setup.ts",
-    testTimeout: 180_000,
-    hookTimeout: 120_000,
-    maxWorkers: 2,
-  },
-});
-
 export default defineConfig({
   plugins: [react(), network(), packed()],
   server: { fs: { allow: [".."] } },
@@ -78,24 +66,5 @@ export default defineConfig({
       },
     },
     chunkSizeWarningLimit: 1100,
-  },
-  test: {
-    projects: [
-      {
-        extends: true,
-        test: {
-          name: "unit",
-          include: ["src/**/*.test.{ts,tsx}"],
-          pool: "threads",
-          isolate: false,
-          testTimeout: 30_000,
-        },
-      },
-      inBrowser("browser", "e2e/*.test.ts"),
-      inBrowser("speed", "e2e/speed.ts"),
-      inBrowser("screenshots", "e2e/screenshots.ts"),
-      inBrowser("wasmd", "e2e/wasmd.ts"),
-      inBrowser("network", "e2e/network.ts"),
-    ],
   },
 });

@@ -1,0 +1,37 @@
+import { defineConfig } from "vitest/config";
+
+import vite from "./vite.config";
+
+const inBrowser = (name: string, files: string) => ({
+  test: {
+    name,
+    include: [files],
+    globalSetup: "e2e/setup.ts",
+    testTimeout: 180_000,
+    hookTimeout: 120_000,
+    maxWorkers: 2,
+  },
+});
+
+export default defineConfig({
+  ...vite,
+  test: {
+    projects: [
+      {
+        extends: true,
+        test: {
+          name: "unit",
+          include: ["src/**/*.test.{ts,tsx}"],
+          pool: "threads",
+          isolate: false,
+          testTimeout: 30_000,
+        },
+      },
+      inBrowser("browser", "e2e/*.test.ts"),
+      inBrowser("speed", "e2e/speed.ts"),
+      inBrowser("screenshots", "e2e/screenshots.ts"),
+      inBrowser("wasmd", "e2e/wasmd.ts"),
+      inBrowser("network", "e2e/network.ts"),
+    ],
+  },
+});
