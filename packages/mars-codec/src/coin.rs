@@ -46,7 +46,7 @@ pub fn digits(amount: Uint256) -> String {
 
 /// Coins as the SDK prints them: `1a,2b`, or an empty string.
 pub fn text(coins: &[Coin]) -> String {
-    list(coins.iter().map(Coin::to_string))
+    comma_separated(coins.iter().map(Coin::to_string))
 }
 
 /// Protobuf coins as the SDK prints them, valid or not.
@@ -56,10 +56,10 @@ pub fn proto_text(coins: &[ProtoCoin]) -> String {
         Ok((true, amount)) => format!("-{amount}"),
         Err(_) => text.to_owned(),
     };
-    list(coins.iter().map(|coin| amount(&coin.amount) + &coin.denom))
+    comma_separated(coins.iter().map(|coin| amount(&coin.amount) + &coin.denom))
 }
 
-fn list(coins: impl Iterator<Item = String>) -> String {
+fn comma_separated(coins: impl Iterator<Item = String>) -> String {
     coins.reduce(|list, coin| list + "," + &coin).unwrap_or_default()
 }
 

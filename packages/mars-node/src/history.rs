@@ -7,6 +7,7 @@ use std::sync::Arc;
 use proptest::prelude::{Just, ProptestConfig, Strategy, prop_oneof, proptest};
 use proptest::sample::select;
 
+use crate::chain::block::Block;
 use crate::dev::unsigned_tx;
 use crate::proto::any;
 use crate::proto::cosmos::bank::v1beta1::MsgSend;
@@ -212,6 +213,21 @@ fn large_blocks_leave_memory_early() {
     let alive: Vec<bool> = blocks.iter().map(|block| block.strong_count() > 0).collect();
     let count = alive.iter().filter(|alive| **alive).count();
     assert!(alive.is_sorted() && (2..=4).contains(&count), "{alive:?}");
+}
+
+#[test]
+fn an_archived_block_is_decoded_once_and_belongs_to_its_branch() {
+    let home = tempfile::tempdir().unwrap();
+    let mut chain = open(home.path(), 0);
+    for sender in [ADA, BEN] {
+        chain.reset(None).unwrap();
+        mine(&mut chain, Some(sender));
+        let produced = Block::clone(&chain.reader().block(1).unwrap());
+        mine(&mut chain, Some(sender));
+        let archived = chain.reader().block(1).unwrap();
+        assert_eq!(*archived, produced);
+        assert!(Arc::ptr_eq(&archived, &chain.reader().tx(&Tx::hash(&produced.txs[0])).unwrap().block));
+    }
 }
 
 #[test]

@@ -5,6 +5,7 @@ use mars_codec::proto::cosmos::authz::v1beta1::{
     Grant, GrantAuthorization, QueryGranteeGrantsRequest, QueryGranteeGrantsResponse,
     QueryGranterGrantsRequest, QueryGranterGrantsResponse, QueryGrantsRequest, QueryGrantsResponse,
 };
+use mars_codec::proto::cosmos::base::query::v1beta1::{PageRequest, PageResponse};
 use mars_exec::authz::{self, GRANTS};
 use mars_exec::context::Ctx;
 use mars_exec::expiry::with_length;
@@ -17,44 +18,44 @@ use crate::Call;
 pub fn answer(call: &Call<'_>, method: &str) -> Option<Result<Vec<u8>>> {
     Some(match method {
         "Grants" => call.handle(grants),
-        "GranterGrants" => call.handle(|ctx, request: QueryGranterGrantsRequest| {
-            let granter = ctx.address(&request.granter)?;
-            let kv = ctx.kv(StoreKey::Authz).narrow(&[&[GRANTS][..], &with_length(&granter)].concat());
-            let (grants, pagination) = page(
-                &kv,
-                request.pagination.as_ref(),
-                Paging::Store,
-                GrpcCode::InvalidArgument,
-                |key, value| {
-                    let (grantee, _) = party(key).unwrap_or_default();
-                    let Grant { authorization, expiration } = grant(value)?;
-                    let (granter, grantee) = (request.granter.clone(), ctx.text(grantee));
-                    Ok(Some(GrantAuthorization { granter, grantee, authorization, expiration }))
-                },
-            )?;
-            Ok(QueryGranterGrantsResponse { grants, pagination: Some(pagination) })
-        }),
-        "GranteeGrants" => call.handle(|ctx, request: QueryGranteeGrantsRequest| {
-            let expected = ctx.address(&request.grantee)?;
-            let kv = ctx.kv(StoreKey::Authz).narrow(&[GRANTS]);
-            let (grants, pagination) = page(
-                &kv,
-                request.pagination.as_ref(),
-                Paging::Store,
-                GrpcCode::InvalidArgument,
-                |key, value| {
-                    let (granter, rest) = party(key).unwrap_or_default();
-                    if party(rest).is_none_or(|(grantee, _)| grantee != expected) {
-                        return Ok(None);
-                    }
-                    let Grant { authorization, expiration } = grant(value)?;
-                    let (granter, grantee) = (ctx.text(granter), request.grantee.clone());
-                    Ok(Some(GrantAuthorization { granter, grantee, authorization, expiration }))
-                },
-            )?;
-            Ok(QueryGranteeGrantsResponse { grants, pagination: Some(pagination) })
-        }),
+        "GranterGrants" => call.handle(granter_grants),
+        "GranteeGrants" => call.handle(grantee_grants),
         _ => return None,
+    })
+}
+
+fn granter_grants(ctx: &Ctx, request: QueryGranterGrantsRequest) -> Result<QueryGranterGrantsResponse> {
+    let prefix = with_length(&ctx.address(&request.granter)?);
+    let (grants, pagination) = authorizations(ctx, &prefix, request.pagination.as_ref(), |key| {
+        let (grantee, _) = party(key)?;
+        Some((request.granter.clone(), ctx.text(grantee)))
+    })?;
+    Ok(QueryGranterGrantsResponse { grants, pagination: Some(pagination) })
+}
+
+fn grantee_grants(ctx: &Ctx, request: QueryGranteeGrantsRequest) -> Result<QueryGranteeGrantsResponse> {
+    let expected = ctx.address(&request.grantee)?;
+    let (grants, pagination) = authorizations(ctx, &[], request.pagination.as_ref(), |key| {
+        let (granter, rest) = party(key)?;
+        let (grantee, _) = party(rest)?;
+        (grantee == expected).then(|| (ctx.text(granter), request.grantee.clone()))
+    })?;
+    Ok(QueryGranteeGrantsResponse { grants, pagination: Some(pagination) })
+}
+
+/// A page of the grants under `prefix`. `parties` returns the granter and the grantee for the rest of a key,
+/// or `None` to skip it.
+fn authorizations(
+    ctx: &Ctx,
+    prefix: &[u8],
+    request: Option<&PageRequest>,
+    parties: impl Fn(&[u8]) -> Option<(String, String)>,
+) -> Result<(Vec<GrantAuthorization>, PageResponse)> {
+    let kv = ctx.kv(StoreKey::Authz).narrow(&[GRANTS]).narrow(prefix);
+    page(&kv, request, Paging::Store, GrpcCode::InvalidArgument, |key, value| {
+        let Some((granter, grantee)) = parties(key) else { return Ok(None) };
+        let Grant { authorization, expiration } = grant(value)?;
+        Ok(Some(GrantAuthorization { granter, grantee, authorization, expiration }))
     })
 }
 

@@ -120,29 +120,32 @@ impl Worker {
                 Err(RecvTimeoutError::Disconnected) => return,
             };
             let began = Instant::now();
+            let mut has_broadcasts = false;
             while let Some(command) = next {
                 if matches!(command, Command::Stop) {
                     // Senders receive the error. The caller of `stop` does not need it.
                     let _ = self.commit_and_wait();
                     return;
                 }
-                let is_broadcast = matches!(command, Command::Broadcast { .. });
+                has_broadcasts |= matches!(command, Command::Broadcast { .. });
                 self.dispatch(command);
-                if is_broadcast && let Some(wait) = self.until_due(last) {
-                    self.execute_ahead(wait);
-                }
                 // A block that is due does not wait for an empty inbox, which may never come.
                 let is_over = began.elapsed() >= self.settings.group_commit || self.is_due(last);
                 next = if is_over { None } else { inbox.try_recv().ok() };
             }
-            if self.is_due(last) {
-                // The interval includes the time for the block.
-                last = Instant::now();
-                // The next interval tries again.
-                if let Err(error) = self.mine_pending(self.due_block()) {
-                    self.planned = None;
-                    tracing::error!(%error, "cannot produce a block");
+            match self.until_due(last) {
+                Some(Duration::ZERO) => {
+                    // The interval includes the time for the block.
+                    last = Instant::now();
+                    let block = self.take_due_block();
+                    // The next interval tries again.
+                    if let Err(error) = self.mine_pending(block) {
+                        tracing::error!(%error, "cannot produce a block");
+                    }
                 }
+                // After the whole group has been answered: waking a thread for each answer is expensive.
+                Some(wait) if has_broadcasts => self.execute_ahead(wait),
+                _ => {}
             }
             self.commit();
         }
@@ -320,9 +323,10 @@ impl Worker {
     }
 
     /// The block of an interval, at its planned time if that is still right.
-    fn due_block(&self) -> PlannedBlock {
+    fn take_due_block(&mut self) -> PlannedBlock {
         let now = self.next_block();
-        self.planned.filter(|planned| planned.time.abs_diff(now.time) <= nanos(MAX_DRIFT)).unwrap_or(now)
+        let is_on_time = |planned: &PlannedBlock| planned.time.abs_diff(now.time) <= nanos(MAX_DRIFT);
+        self.planned.take().filter(is_on_time).unwrap_or(now)
     }
 
     /// A block that is produced now.

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
-use std::sync::{Arc, Weak};
+use std::sync::{Arc, Mutex, PoisonError, Weak};
 
 use imbl::OrdMap;
 use mars_exec::context::Time;
@@ -21,10 +21,11 @@ use super::records::{count_txs, decode_block, decode_time};
 use crate::chain::block::Block;
 use crate::chain::postings::{Place, Posting, Term, note_block};
 
-/// By branch and height.
-const ARCHIVE: TableDefinition<'_, (u32, u64), &[u8]> = TableDefinition::new("archive");
-/// The number of transactions of a block, by branch and height. Empty blocks are omitted.
-const TXS: TableDefinition<'_, (u32, u64), u32> = TableDefinition::new("archive_txs");
+/// A branch and a height. The block with a given key never changes.
+type BlockKey = (u32, u64);
+const ARCHIVE: TableDefinition<'_, BlockKey, &[u8]> = TableDefinition::new("archive");
+/// The number of transactions of a block. Empty blocks are omitted.
+const TXS: TableDefinition<'_, BlockKey, u32> = TableDefinition::new("archive_txs");
 /// The run, and the first posting in the value: its term, height and transaction index.
 type PlacesKey = (u64, u64, u64, u32);
 /// Sorted runs of postings, split into pieces.
@@ -69,6 +70,14 @@ pub struct Archive {
     database: Weak<Database>,
     /// The branches by their first height.
     branches: OrdMap<u64, u32>,
+    /// Clients often ask for the transactions of a block one by one, which would decode it for each.
+    last_read: Arc<Mutex<Option<CachedBlock>>>,
+}
+
+#[derive(Debug, Clone)]
+struct CachedBlock {
+    key: BlockKey,
+    block: Arc<Block>,
 }
 
 impl Archive {
@@ -92,21 +101,27 @@ impl Archive {
 
     /// The block at `height`.
     pub fn block(&self, height: u64) -> Option<Arc<Block>> {
-        self.decode(height, decode_block).map(Arc::new)
+        let key = self.key(height)?;
+        let last_read = || self.last_read.lock().unwrap_or_else(PoisonError::into_inner);
+        self.read(|transaction| {
+            let cached = last_read().clone();
+            if let Some(cached) = cached.filter(|cached| cached.key == key) {
+                return Ok(Some(cached.block));
+            }
+            let block = read_block(transaction, key, decode_block)?.map(Arc::new);
+            *last_read() = block.clone().map(|block| CachedBlock { key, block });
+            Ok(block)
+        })?
     }
 
     /// The time of the block at `height`.
     pub(super) fn time(&self, height: u64) -> Option<Time> {
-        self.decode(height, decode_time)
+        let key = self.key(height)?;
+        self.read(|transaction| read_block(transaction, key, decode_time))?
     }
 
-    fn decode<T>(&self, height: u64, decode: fn(&[u8]) -> Result<T, String>) -> Option<T> {
-        let (_, branch) = self.branches.get_prev(&height)?;
-        self.read(|transaction| {
-            let bytes = transaction.open_table(ARCHIVE)?.get((*branch, height))?;
-            let decoded = bytes.map(|bytes| decode(bytes.value())).transpose();
-            decoded.map_err(|error| unreadable(&format!("block {height}"), error))
-        })?
+    fn key(&self, height: u64) -> Option<BlockKey> {
+        self.branches.get_prev(&height).map(|(_, branch)| (*branch, height))
     }
 
     /// The places of all transactions at `heights`, in order.
@@ -158,6 +173,17 @@ impl Archive {
     }
 }
 
+/// Reads a block, or the part of it that `decode` returns.
+fn read_block<T>(
+    transaction: &ReadTransaction,
+    key @ (_, height): BlockKey,
+    decode: fn(&[u8]) -> Result<T, String>,
+) -> Result<Option<T>, redb::Error> {
+    let bytes = transaction.open_table(ARCHIVE)?.get(key)?;
+    let decoded = bytes.map(|bytes| decode(bytes.value())).transpose();
+    decoded.map_err(|error| unreadable(&format!("block {height}"), error))
+}
+
 /// The places of `term` at `heights`. `None` if there are `limit` or more.
 fn places(
     table: &impl ReadableTable<PlacesKey, &'static [u8]>,
@@ -190,8 +216,8 @@ fn places(
 
 /// The tables of archived blocks.
 pub(super) struct Tables<'a> {
-    blocks: Table<'a, (u32, u64), &'static [u8]>,
-    txs: Table<'a, (u32, u64), u32>,
+    blocks: Table<'a, BlockKey, &'static [u8]>,
+    txs: Table<'a, BlockKey, u32>,
 }
 
 /// Writes the archive, and collects postings for the next run.
@@ -262,9 +288,9 @@ impl ArchiveWriter {
         self.ends.is_empty()
     }
 
-    /// The blocks, by branch and height, that no version of the chain refers to after it is opened with
-    /// `lowest` as its lowest block in memory.
-    pub fn forgotten(&self, lowest: u64) -> Vec<RangeInclusive<(u32, u64)>> {
+    /// The blocks that no version of the chain refers to after it is opened with `lowest` as its lowest block
+    /// in memory.
+    pub fn forgotten(&self, lowest: u64) -> Vec<RangeInclusive<BlockKey>> {
         let mut forgotten = Vec::new();
         for (branch, end) in &self.ends {
             let first =
@@ -285,7 +311,7 @@ impl ArchiveWriter {
     pub fn forget(
         &mut self,
         transaction: &WriteTransaction,
-        forgotten: &[RangeInclusive<(u32, u64)>],
+        forgotten: &[RangeInclusive<BlockKey>],
     ) -> Result<(), redb::Error> {
         let mut tables = Self::tables(transaction)?;
         for range in forgotten {
