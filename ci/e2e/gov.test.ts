@@ -157,4 +157,11 @@ describe("the MarsDAO", () => {
     await output(...veto, "guardian");
     assert.equal((await proposal(id)).status, "vetoed");
   });
+
+  test("says when unstaked XMS can be withdrawn", async () => {
+    await output("tx", "staking", "stake", "1500XMS", "--from", "staker");
+    const unstaked = await output("tx", "staking", "unstake", "1500XMS", "--from", "staker");
+    assert.match(unstaked, /unbonding +1,500 XMS.*can be withdrawn from +\d{4}-[\d: -]+ UTC/s);
+    assert.match(await output("tx", "staking", "rebond", "1500XMS", "--from", "staker"), /staked +1,500 XMS/);
+  });
 });

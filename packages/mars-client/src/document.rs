@@ -6,8 +6,8 @@ use serde::de::DeserializeOwned;
 
 use crate::{Result, json, text};
 
-/// Loads a file, or standard input if `path` is `-`. Files that start with a brace are JSON regardless of
-/// their name, because TOML cannot start with one. `what` describes the file in errors, like `proposal file`.
+/// Loads a file, or standard input if `path` is `-`. The content decides the format, because TOML cannot start
+/// with a brace. `what` describes the file in errors, like `proposal file`.
 pub fn load<T: DeserializeOwned>(what: &str, path: &Path) -> Result<T> {
     parse(what, path, &text::read(what, path)?)
 }
@@ -15,7 +15,8 @@ pub fn load<T: DeserializeOwned>(what: &str, path: &Path) -> Result<T> {
 /// Like [`load`], for a text that has been read from `path`.
 pub(crate) fn parse<T: DeserializeOwned>(what: &str, path: &Path, text: &str) -> Result<T> {
     let has_json_extension = path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("json"));
-    if has_json_extension || text.trim_start().starts_with('{') {
+    let is_invalid_json = || has_json_extension && text.parse::<toml::Table>().is_err();
+    if text.trim_start().starts_with('{') || is_invalid_json() {
         return json::parse(text).map_err(|error| text::file_error(what, path, &error));
     }
     toml::from_str(text).map_err(|error| {
@@ -47,9 +48,9 @@ mod tests {
         };
         for name in ["a.json", "A.JSON", "a.txt", "a", "a.toml"] {
             assert_eq!(read(name, " {\"a\": 1}"), Ok(json!({"a": 1})), "{name}");
+            assert_eq!(read(name, "a = 1"), Ok(json!({"a": 1})), "{name}");
         }
-        assert_eq!(read("b.txt", "a = 1"), Ok(json!({"a": 1})));
-        assert!(read("b.JSON", "a = 1").unwrap_err().contains("expected value"));
+        assert!(read("b.JSON", "// a\n{}").unwrap_err().contains("expected value"));
         assert!(read("c.toml", "a = 1\nb = “2”").unwrap_err().contains("line 2 has a curly quote"));
         assert!(read("d.toml", "a = 1\na = 2").unwrap_err().contains("duplicate key"));
     }

@@ -8,8 +8,8 @@ use mars_merkle::list::{Entry as Leaf, ListTree};
 use mars_types::membership::MAX_LIMIT_PER_ACCOUNT;
 use serde::{Deserialize, Serialize};
 
-use crate::airdrop::{Entry, read_json, write_json};
-use crate::{Error, Result};
+use crate::airdrop::{Entry, write_json};
+use crate::{Error, Result, json};
 
 /// Amounts of the table reader have 6 decimals.
 const WHOLE: u128 = 1_000_000;
@@ -58,7 +58,7 @@ impl DropList {
     /// # Errors
     /// `Config`: this is not such a file.
     pub fn load(file: &Path) -> Result<Self> {
-        read_json(file)
+        json::load("list file", file)
     }
 
     /// Limit and proof of an account; none if it is not on the list.

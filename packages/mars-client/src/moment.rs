@@ -8,7 +8,8 @@ use cosmrs::tendermint::Time;
 /// The maximum duration, 100 years, with which sums of times cannot overflow.
 pub const MAX_DURATION: Duration = Duration::from_secs(36_525 * 86_400);
 /// The last timestamp that chains support, in 2554, because they count nanoseconds in 64 bits.
-pub const MAX_TIMESTAMP: u64 = u64::MAX / 1_000_000_000;
+pub const MAX_TIMESTAMP: u64 = u64::MAX / NANOS_PER_SECOND;
+const NANOS_PER_SECOND: u64 = 1_000_000_000;
 /// In 1973. Smaller numbers are probably meant as durations.
 const MIN_TIMESTAMP: u64 = 100_000_000;
 
@@ -105,8 +106,49 @@ impl FromStr for Moment {
 
     fn from_str(text: &str) -> Result<Self, MomentError> {
         let text = text.trim();
-        if !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit()) {
+        if is_number(text) {
             return since_1970(text).map(Self::At);
+        }
+        Ok(match text.parse()? {
+            BlockTime::After(duration) => Self::After(duration),
+            BlockTime::At(nanos) => Self::At(nanos / NANOS_PER_SECOND),
+        })
+    }
+}
+
+impl Moment {
+    /// The time in seconds since 1970.
+    pub fn after(self, block_time: u64) -> u64 {
+        match self {
+            Self::At(seconds) => seconds,
+            Self::After(duration) => block_time.saturating_add(duration.as_secs()),
+        }
+    }
+}
+
+/// A [`Moment`] as exact as the time of a block: dates keep fractions of a second, and numbers can also be
+/// nanoseconds.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum BlockTime {
+    After(Duration),
+    /// Nanoseconds since 1970.
+    At(u64),
+}
+
+impl FromStr for BlockTime {
+    type Err = MomentError;
+
+    fn from_str(text: &str) -> Result<Self, MomentError> {
+        let text = text.trim();
+        if is_number(text) {
+            let nanos =
+                since_1970(text).map(|seconds| seconds * NANOS_PER_SECOND).or_else(|error| match error {
+                    MomentError::Unit { unit: "nanoseconds", .. } | MomentError::Late { .. } => {
+                        text.parse().map_err(|_| error)
+                    }
+                    _ => Err(error),
+                });
+            return nanos.map(Self::At);
         }
         // Starts with a year.
         if text.get(4..5) == Some("-") {
@@ -120,14 +162,8 @@ impl FromStr for Moment {
     }
 }
 
-impl Moment {
-    /// The time in seconds since 1970.
-    pub fn after(self, block_time: u64) -> u64 {
-        match self {
-            Self::At(seconds) => seconds,
-            Self::After(duration) => block_time.saturating_add(duration.as_secs()),
-        }
-    }
+fn is_number(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 fn since_1970(text: &str) -> Result<u64, MomentError> {
@@ -149,9 +185,9 @@ fn since_1970(text: &str) -> Result<u64, MomentError> {
     }
 }
 
-/// Parses RFC 3339 dates. Seconds are optional, `T` can be a space, and the zone can be `UTC`, as in the
-/// output of marsd.
-fn date(text: &str) -> Result<u64, MomentError> {
+/// Parses an RFC 3339 date into nanoseconds since 1970. Seconds are optional, `T` can be a space, and the zone
+/// can be `UTC`, as in the output of marsd.
+pub fn date(text: &str) -> Result<u64, MomentError> {
     let invalid = || MomentError::Moment { text: text.into() };
     let (day, time) =
         text.split_once(['T', 't', ' ']).ok_or_else(|| MomentError::Zone { text: text.into() })?;
@@ -164,10 +200,8 @@ fn date(text: &str) -> Result<u64, MomentError> {
     };
     let seconds = if time.matches(':').count() == 1 { ":00" } else { "" };
     let time = Time::parse_from_rfc3339(&format!("{day}T{time}{seconds}{zone}")).map_err(|_| invalid())?;
-    match u64::try_from(time.unix_timestamp()) {
-        Ok(seconds) if seconds > MAX_TIMESTAMP => Err(MomentError::Late { text: text.into() }),
-        seconds => seconds.map_err(|_| invalid()),
-    }
+    let nanos = u128::try_from(time.unix_timestamp_nanos()).map_err(|_| invalid())?;
+    u64::try_from(nanos).map_err(|_| MomentError::Late { text: text.into() })
 }
 
 #[cfg(test)]
@@ -236,5 +270,22 @@ mod tests {
         }
         assert!(matches!(at("2600-01-01T00:00:00Z"), Err(MomentError::Late { .. })));
         assert!(matches!(at(&"9".repeat(50)), Err(MomentError::Late { .. })));
+    }
+
+    #[test]
+    fn block_times_have_nanoseconds() {
+        for (text, nanos) in [
+            ("1796000000", 1_796_000_000_000_000_000),
+            ("1796000000000000001", 1_796_000_000_000_000_001),
+            ("18446744073709551615", u64::MAX),
+            ("2026-11-24 22:33:00.5 UTC", 1_795_559_580_500_000_000),
+            ("2026-11-24T23:33:00.000000001+01:00", 1_795_559_580_000_000_001),
+        ] {
+            assert_eq!(text.parse(), Ok(BlockTime::At(nanos)), "{text}");
+        }
+        for invalid in ["1796000000000", "3600", "18446744073709551616"] {
+            let error = invalid.parse::<Moment>().unwrap_err();
+            assert_eq!(invalid.parse::<BlockTime>(), Err(error));
+        }
     }
 }

@@ -4,7 +4,7 @@ use std::future::Future;
 use std::time::Duration;
 
 use mars_client::rpc::{METHOD_NOT_FOUND, RpcClient, RpcError};
-use mars_client::{AccountId, Error};
+use mars_client::{AccountId, Error, moment};
 use mars_node::dev::NodeInfo;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
@@ -60,6 +60,12 @@ impl DevClient {
         let typed = T::deserialize(&answer)
             .map_err(|error| Error::Protocol { node: self.node.clone(), reason: reason(error) })?;
         Ok((typed, answer))
+    }
+
+    /// The time that a block would have now, in nanoseconds since 1970.
+    pub async fn next_time(&self) -> Result<u64, Failure> {
+        let (info, _) = self.ask::<NodeInfo>("dev_nodeInfo", json!({})).await?;
+        moment::date(&info.next_time).map_err(|error| self.failure(RpcError::Protocol(error.to_string())))
     }
 
     pub async fn dump(&self) -> Result<Vec<u8>, Failure> {

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use crate::explain;
 use crate::output::{Output, Style, say};
-use crate::refusal::refusal_text;
+use crate::refusal::{hint_text, refusal_text};
 use crate::wasm_check::WasmCheckError;
 
 /// The result of every command.
@@ -230,8 +230,10 @@ impl Failure {
                 say(error);
             }
             Style::Text | Style::Brief => {
-                say(format_args!("error: {}", symbols(&self.text())));
-                if let Some(hint) = self.hint() {
+                let text = self.text();
+                say(format_args!("error: {}", symbols(&text)));
+                let hint = self.hint().map(|hint| hint_text(&hint, &text)).unwrap_or_default();
+                if !hint.is_empty() {
                     say(format_args!("hint: {hint}"));
                 }
             }

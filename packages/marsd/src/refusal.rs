@@ -1,30 +1,51 @@
 //! Formats refusals of the protocol's contracts for people. Programs get the original text, with value and
 //! limit in brackets.
 
-use mars_types::{Refusal, RefusalCode};
+use std::ops::RangeInclusive;
+
+use mars_client::moment::MAX_TIMESTAMP;
+use mars_types::{Refusal, RefusalCode as Code};
 
 use crate::figures::{decimal, grouped, utc};
 
 /// Unit marks in messages of contracts, and the unit to display: one million base units.
 const UNITS: [(&str, &str); 3] = [(" (uusdm)", "USDM"), (" (uxms)", "XMS"), (" (µUSD)", "USD")];
 
-/// Numbers from here on are displayed as dates. Heights and amounts with the same codes are smaller.
-const FIRST_MOMENT: u64 = 1_000_000_000;
+/// The numbers that are displayed as dates. Heights and durations in the same refusals are smaller.
+const TIMESTAMPS: RangeInclusive<u64> = 1_000_000_000..=MAX_TIMESTAMP;
+
+/// The fields of messages that are times.
+const TIME_FIELDS: [&str; 6] = ["end", "expires", "guardian sunset", "schedule.start", "start", "until"];
+
+/// How sentences begin that tell programs how to read value and limit.
+const FOR_PROGRAMS: [&str; 4] = ["The limit ", "Value and limit ", "Both numbers ", "The error names "];
+
+/// What the numbers in a refusal are.
+#[derive(Clone, Copy)]
+enum Unit {
+    /// Millionths of the asset with this symbol.
+    Micro(&'static str),
+    /// Base units of an asset that the refusal does not name.
+    Base,
+    Time,
+    Other,
+}
 
 /// The message with value and limit in readable units.
 pub fn refusal_text(refusal: &Refusal) -> String {
-    let mut units: Vec<(usize, &str)> = UNITS
-        .iter()
-        .filter_map(|(mark, symbol)| refusal.message.find(mark).map(|place| (place, *symbol)))
-        .collect();
-    units.sort_unstable();
     let message = UNITS.iter().fold(refusal.message.clone(), |text, (mark, _)| text.replace(mark, ""));
-    // If a message has two units, the first is that of the value.
-    let value = figure(refusal.code, &refusal.value, units.first());
-    let limit = figure(refusal.code, &refusal.limit, units.last());
+    let (value_unit, limit_unit) = units(refusal);
+    let (value, limit) = (figure(&refusal.value, value_unit), figure(&refusal.limit, limit_unit));
     let limit = match refusal.code {
-        RefusalCode::WrongStatus => format!("; it must be {limit}"),
-        RefusalCode::Paused | RefusalCode::AlreadyPaused => match refusal.limit.as_str() {
+        // The value is only the current time.
+        Code::PauseResting | Code::TooEarly | Code::Unreleased | Code::Window => {
+            return match refusal.limit.split(' ').any(|word| timestamp(word).is_some()) {
+                true => format!("{message}; it is possible from {}", limit.trim_start_matches("from ")),
+                false => message,
+            };
+        }
+        Code::WrongStatus => format!("; it must be {limit}"),
+        Code::Paused | Code::AlreadyPaused => match refusal.limit.as_str() {
             "owner" => " until the owner lifts it".into(),
             _ => format!(" until {limit}"),
         },
@@ -38,36 +59,83 @@ pub fn refusal_text(refusal: &Refusal) -> String {
     }
 }
 
-fn figure(code: RefusalCode, text: &str, unit: Option<&(usize, &str)>) -> String {
-    match (text.parse::<u128>(), unit) {
-        (Ok(number), Some((_, symbol))) => format!("{} {symbol}", decimal(number.into(), 6)),
-        (Ok(number), None) if has_times(code) => match u64::try_from(number) {
-            Ok(seconds) if seconds >= FIRST_MOMENT => utc(seconds),
-            _ => text.into(),
-        },
-        (Ok(_), None) => grouped(text),
-        (Err(_), _) => match text.strip_prefix("since ").and_then(|seconds| seconds.parse().ok()) {
-            Some(seconds) => format!("since {}", utc(seconds)),
-            None => text.into(),
-        },
-    }
+/// The sentences of `hint` that add something for people who have read `error`.
+pub fn hint_text(hint: &str, error: &str) -> String {
+    let error = error.to_lowercase();
+    let is_useful = |sentence: &&str| {
+        let repeats = error.contains(&sentence.trim_end_matches(['.', ' ']).to_lowercase());
+        !repeats && !FOR_PROGRAMS.iter().any(|start| sentence.starts_with(start))
+    };
+    hint.split_inclusive(". ").filter(is_useful).collect::<String>().trim_end().into()
 }
 
-fn has_times(code: RefusalCode) -> bool {
-    use RefusalCode as Code;
-    matches!(
-        code,
+/// The units of value and limit.
+fn units(refusal: &Refusal) -> (Unit, Unit) {
+    let mut marked: Vec<(usize, &str)> = UNITS
+        .iter()
+        .filter_map(|(mark, symbol)| refusal.message.find(mark).map(|place| (place, *symbol)))
+        .collect();
+    marked.sort_unstable();
+    // If a message has two units, the first is that of the value.
+    if let (Some((_, first)), Some((_, last))) = (marked.first(), marked.last()) {
+        return (Unit::Micro(first), Unit::Micro(last));
+    }
+    let field = refusal.message.strip_suffix(" is out of bounds").unwrap_or_default();
+    let unit = match refusal.code {
+        Code::InvalidInput if TIME_FIELDS.contains(&field) => Unit::Time,
         Code::AlreadyPaused
-            | Code::DeadlinePassed
-            | Code::ExpiryPast
-            | Code::InvalidInput
-            | Code::Paused
-            | Code::PauseResting
-            | Code::ReportTime
-            | Code::TooEarly
-            | Code::Unreleased
-            | Code::Unwinding
-    )
+        | Code::DateClosed
+        | Code::DeadlinePassed
+        | Code::ExpiryPast
+        | Code::Paused
+        | Code::PauseResting
+        | Code::RampStep
+        | Code::RatioStep
+        | Code::Recovery
+        | Code::ReportTime
+        | Code::TooEarly
+        | Code::Unreleased
+        | Code::Unwinding
+        | Code::Window
+        | Code::WrongStatus => Unit::Time,
+        Code::AccountCap
+        | Code::Allowance
+        | Code::AssetCap
+        | Code::BadDebt
+        | Code::Balance
+        | Code::BridgeLimit
+        | Code::DebtCap
+        | Code::LiquidityShort
+        | Code::MaxIn
+        | Code::MinOut
+        | Code::WrongAmount => Unit::Base,
+        _ => Unit::Other,
+    };
+    (unit, unit)
+}
+
+/// Formats a value or a limit: a number, or words with numbers like `1795650894 to 1795660894`.
+fn figure(text: &str, unit: Unit) -> String {
+    if let (Ok(number), Unit::Micro(symbol)) = (text.parse::<u128>(), unit) {
+        return format!("{} {symbol}", decimal(number.into(), 6));
+    }
+    let word = |word: &str| match (unit, word.parse::<u128>()) {
+        (Unit::Time, _) => timestamp(word).map_or_else(|| word.into(), utc),
+        (Unit::Base, Ok(1)) => "1 base unit".into(),
+        (Unit::Base, Ok(_)) => format!("{} base units", grouped(word)),
+        (_, Ok(_)) => grouped(word),
+        (_, Err(_)) => word.into(),
+    };
+    let text = text.replace(&format!(" to {}", u64::MAX), " or more");
+    // Other values can be any text of a user, so only ranges are split.
+    let separator = if matches!(unit, Unit::Other) { " to " } else { " " };
+    text.split(separator).map(word).collect::<Vec<_>>().join(separator)
+}
+
+/// Parses seconds since 1970, which can have a fraction.
+fn timestamp(word: &str) -> Option<u64> {
+    let seconds = word.split_once('.').map_or(word, |(seconds, _)| seconds);
+    seconds.parse().ok().filter(|seconds| TIMESTAMPS.contains(seconds))
 }
 
 #[cfg(test)]
@@ -76,7 +144,6 @@ mod tests {
 
     #[test]
     fn value_and_limit_have_readable_units() {
-        use RefusalCode as Code;
         for (refusal, text) in [
             (
                 Refusal::new(
@@ -117,8 +184,55 @@ mod tests {
                 Refusal::new(Code::Recovery, "this is closed in recovery", "since 1795650894", ""),
                 "this is closed in recovery: since 2026-11-25 23:54:54 UTC",
             ),
+            (
+                Refusal::new(
+                    Code::Window,
+                    "nobody can launch now",
+                    1_795_650_000,
+                    "1795650894 to 1795650900",
+                ),
+                "nobody can launch now; it is possible from 2026-11-25 23:54:54 UTC to 2026-11-25 23:55:00 UTC",
+            ),
+            (
+                Refusal::new(Code::Window, "the sale has not ended", 1_795_650_000, "from 1795650894"),
+                "the sale has not ended; it is possible from 2026-11-25 23:54:54 UTC",
+            ),
+            (Refusal::new(Code::TooEarly, "this is not open", 1_795_650_000, u64::MAX), "this is not open"),
+            (
+                Refusal::new(Code::ExpiryPast, "it expired", "time: 1795650894.000000000", "after height 70"),
+                "it expired: time: 2026-11-25 23:54:54 UTC, limit after height 70",
+            ),
+            (
+                Refusal::new(
+                    Code::InvalidInput,
+                    "end is out of bounds",
+                    5,
+                    format!("1795650894 to {}", u64::MAX),
+                ),
+                "end is out of bounds: 5, limit 2026-11-25 23:54:54 UTC or more",
+            ),
+            (
+                Refusal::new(Code::InvalidInput, "min_depth is out of bounds", 1_795_650_894, "0 to 1000"),
+                "min_depth is out of bounds: 1,795,650,894, limit 0 to 1,000",
+            ),
+            (
+                Refusal::new(Code::InvalidInput, "name is out of bounds", "Shop 20000", "letters"),
+                "name is out of bounds: Shop 20000",
+            ),
+            (
+                Refusal::new(Code::Balance, "the balance is smaller than the amount", 5_000_000, 1),
+                "the balance is smaller than the amount: 5,000,000 base units, limit 1 base unit",
+            ),
         ] {
             assert_eq!(refusal_text(&refusal), text);
         }
+    }
+
+    #[test]
+    fn hints_leave_out_repetitions_and_what_is_for_programs() {
+        let hint = |code: Code, error: &str| hint_text(code.explain(), error);
+        assert_eq!(hint(Code::Worn, "the token is worn: 7"), "Take it off first.");
+        assert_eq!(hint(Code::TooSmall, "the amount is too small to yield anything: 0"), "");
+        assert_eq!(hint(Code::RefundLimit, "too much"), "Refunds cannot exceed what was paid.");
     }
 }

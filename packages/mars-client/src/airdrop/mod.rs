@@ -1,4 +1,4 @@
-//! Lists of airdrops: read as spreadsheets save them, and published as files from which everybody finds his proof.
+//! Lists of airdrops: read as spreadsheets save them, and published as files in which everybody finds their proof.
 
 mod numbers;
 mod published;
@@ -8,7 +8,7 @@ pub use numbers::Mark;
 pub use published::{Claim, PART, Published, Summary};
 pub use table::{ListProblems, parse};
 
-pub(crate) use published::{read as read_json, write as write_json};
+pub(crate) use published::write as write_json;
 
 /// One account of a list.
 #[derive(Debug, Clone, PartialEq, Eq)]

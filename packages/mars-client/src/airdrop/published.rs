@@ -1,14 +1,13 @@
-//! A list as it is published: a summary, and parts of a thousand accounts. Who is in a part finds his proof from it alone.
+//! A published list: a summary, and parts of a thousand accounts. One part is enough to prove the claims in it.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use mars_merkle::{EMPTY, Hash, Leaf, Tree};
-use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::airdrop::Entry;
-use crate::{Error, Result};
+use crate::{Error, Result, json};
 
 /// Accounts of a part: a whole subtree.
 pub const PART: usize = 1_024;
@@ -86,7 +85,11 @@ impl Published {
     /// # Errors
     /// `Config`: there is no published list in the folder.
     pub fn open(folder: &Path) -> Result<Self> {
-        Ok(Self { folder: folder.into(), summary: read(&folder.join("summary.json"))? })
+        Ok(Self { folder: folder.into(), summary: json::load("airdrop file", &folder.join("summary.json"))? })
+    }
+
+    fn part(&self, number: usize) -> Result<Part> {
+        json::load("airdrop file", &self.folder.join(part_name(number)))
     }
 
     /// The claim of an account; none if it is not on the list.
@@ -98,7 +101,7 @@ impl Published {
         let Some(number) = number.checked_sub(1) else {
             return Ok(None);
         };
-        let Part { entries, beside } = read(&self.folder.join(part_name(number)))?;
+        let Part { entries, beside } = self.part(number)?;
         let Some(place) = entries.iter().position(|(own, _)| own == account) else {
             return Ok(None);
         };
@@ -132,7 +135,7 @@ impl Published {
         let Summary { contract, label, first, .. } = &self.summary;
         let (mut all, mut total) = (vec![], 0u128);
         for number in 0..first.len() {
-            let Part { entries, .. } = read(&self.folder.join(part_name(number)))?;
+            let Part { entries, .. } = self.part(number)?;
             let entries = entries.iter().map(units).collect::<Result<Vec<_>>>()?;
             total = entries.iter().fold(total, |sum, (_, amount)| sum.saturating_add(*amount));
             let start = u32::try_from(all.len()).unwrap_or(u32::MAX);
@@ -181,12 +184,6 @@ pub(crate) fn write(path: &Path, value: &impl Serialize) -> Result<()> {
     fs::write(path, text).map_err(|error| Error::Config(format!("{}: {error}", path.display())))
 }
 
-pub(crate) fn read<T: DeserializeOwned>(path: &Path) -> Result<T> {
-    let wrong = |error: &dyn std::fmt::Display| Error::Config(format!("{}: {error}", path.display()));
-    let text = fs::read(path).map_err(|error| wrong(&error))?;
-    serde_json::from_slice(&text).map_err(|error| wrong(&error))
-}
-
 #[cfg(test)]
 mod tests {
     use mars_merkle::root_of;
@@ -228,6 +225,17 @@ mod tests {
             assert_eq!((recounted, usize::try_from(leaves)), (opened.summary.root.clone(), Ok(count)));
             assert_eq!(total.to_string(), opened.summary.total);
         }
+    }
+
+    #[test]
+    fn files_can_have_a_byte_order_mark() {
+        let folder = tempfile::tempdir().unwrap();
+        Published::write(folder.path(), "mars1airdrop", "june", &entries(5)).unwrap();
+        for path in ["summary.json", "parts/0000.json"].map(|name| folder.path().join(name)) {
+            fs::write(&path, format!("\u{feff}{}\r\n", fs::read_to_string(&path).unwrap())).unwrap();
+        }
+        let claim = Published::open(folder.path()).unwrap().claim("mars10000004").unwrap();
+        assert_eq!(claim.unwrap().amount, 5);
     }
 
     #[test]

@@ -3,7 +3,7 @@ use std::time::Duration;
 
 use clap::{Args, Subcommand};
 
-use mars_client::moment::{Moment, MomentError, duration, seconds};
+use mars_client::moment::{BlockTime, duration, seconds};
 
 #[derive(Debug, Subcommand)]
 pub enum Dev {
@@ -131,15 +131,13 @@ pub enum Time {
     },
     /// Set the time of the next block; later blocks continue from there
     Set {
-        /// Like 2030-01-01T00:00Z, or seconds or nanoseconds since 1970
-        #[arg(value_parser = block_time)]
-        time: String,
+        /// Like 2030-01-01T00:00Z, "in 2h", or seconds or nanoseconds since 1970
+        time: BlockTime,
     },
     /// Set the time of the next block only
     Next {
-        /// Like 2030-01-01T00:00Z, or seconds or nanoseconds since 1970
-        #[arg(value_parser = block_time)]
-        time: String,
+        /// Like 2030-01-01T00:00Z, "in 2h", or seconds or nanoseconds since 1970
+        time: BlockTime,
     },
     /// Set how far the chain's time is ahead of the system clock
     Offset {
@@ -156,15 +154,4 @@ pub struct Who {
     /// All accounts
     #[arg(long)]
     pub everyone: bool,
-}
-
-/// Reads a time as other commands do, and returns it for the node. The node reads what is finer than seconds itself.
-fn block_time(text: &str) -> Result<String, MomentError> {
-    match text.parse() {
-        Ok(Moment::At(seconds)) if !text.contains('.') => {
-            Ok(Duration::from_secs(seconds).as_nanos().to_string())
-        }
-        Err(error @ MomentError::Unit { unit, .. }) if unit != "nanoseconds" => Err(error),
-        _ => Ok(text.into()),
-    }
 }

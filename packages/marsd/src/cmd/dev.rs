@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use mars_client::moment::BlockTime;
 use mars_client::{Error, Refused, text};
 use mars_node::dev::{DebugLine, NodeInfo, Trace, Waiting};
 use serde_json::{Value, json};
@@ -31,6 +32,16 @@ fn parse(what: &str, text: &str) -> Result<Value, Failure> {
 
 fn milliseconds(duration: Duration) -> u64 {
     u64::try_from(duration.as_millis()).unwrap_or(u64::MAX)
+}
+
+/// Nanoseconds since 1970, as text because JSON numbers are not exact enough. A duration counts from the time
+/// that the next block would have.
+async fn nanoseconds(node: &DevClient, time: BlockTime) -> Result<String, Failure> {
+    let nanos = match time {
+        BlockTime::At(nanos) => u128::from(nanos),
+        BlockTime::After(duration) => u128::from(node.next_time().await?) + duration.as_nanos(),
+    };
+    Ok(nanos.to_string())
 }
 
 fn debug_text(line: &DebugLine) -> String {
@@ -66,8 +77,8 @@ impl Dev {
             Self::Time(time) => {
                 let (method, params) = match time {
                     Time::Increase { by } => ("dev_increaseTime", json!([by.as_secs()])),
-                    Time::Set { time } => ("dev_setTime", json!([time])),
-                    Time::Next { time } => ("dev_setNextBlockTime", json!([time])),
+                    Time::Set { time } => ("dev_setTime", json!([nanoseconds(&node, time).await?])),
+                    Time::Next { time } => ("dev_setNextBlockTime", json!([nanoseconds(&node, time).await?])),
                     Time::Offset { milliseconds } => ("dev_setTimeOffset", json!([milliseconds])),
                 };
                 node.call(method, params).await?;

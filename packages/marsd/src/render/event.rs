@@ -8,7 +8,7 @@ use serde_json::{Map, Value};
 
 use crate::context::Context;
 use crate::context::assets::amount_text;
-use crate::figures::{decimal, grouped, lp_text, utc};
+use crate::figures::{decimal, grouped, lp_text, span, utc};
 use crate::output::Output;
 use crate::render::table::{Table, fields, list};
 
@@ -32,11 +32,28 @@ pub fn first<E: TypedEvent>(tx: &Included) -> Option<EventReceipt> {
     all::<E>(tx).into_iter().next()
 }
 
-/// Shows the first event of a type without formatting its attributes.
-pub fn show_event<E: TypedEvent>(_: &Context, tx: &Included) -> Option<Output> {
+/// Shows the first event of a type. Its amounts are XMS, unless it names a token.
+pub fn show_event<E: TypedEvent>(context: &Context, tx: &Included) -> Option<Output> {
+    show_event_in::<E>(context, tx, "xms")
+}
+
+/// Like [`show_event`], with amounts in the token of the contract called `currency`.
+pub fn show_event_in<E: TypedEvent>(context: &Context, tx: &Included, currency: &str) -> Option<Output> {
     let receipt = first::<E>(tx)?;
-    let rows: Vec<(&str, &str)> = E::ATTRIBUTES.iter().map(|name| (*name, receipt.text(name))).collect();
-    let table = fields(rows);
+    let row = |name: &&'static str| {
+        let (value, token) = (receipt.text(name), receipt.text("token"));
+        let text = match *name {
+            "start" | "end" | "timeout" => receipt.moment(name),
+            "duration" => value.parse().map_or_else(|_| value.into(), span),
+            "amount" if !token.is_empty() => amount(context, value, &format!("cw20:{token}")),
+            "amount" | "assigned" | "funded" | "left" | "price" | "total" => {
+                receipt.token(context, name, currency)
+            }
+            _ => value.into(),
+        };
+        (name.replace('_', " "), text)
+    };
+    let table = fields(E::ATTRIBUTES.iter().map(row));
     Some(receipt.with(table))
 }
 
@@ -150,5 +167,55 @@ pub fn amount_of(value: &str, asset: &Asset) -> String {
     match value.parse() {
         Ok(value) => amount_text(value, asset),
         Err(_) => format!("{value} {}", asset.base),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::Parser;
+    use cosmwasm_std::Addr;
+    use mars_client::chain::{Attribute, Event};
+    use mars_types::events::{BridgedOut, Streamed};
+
+    use super::*;
+    use crate::args::Cli;
+
+    fn context() -> Context {
+        let network = concat!(env!("CARGO_MANIFEST_DIR"), "/../mars-client/tests/stored/0.1.0/network.json");
+        Context::new(Cli::parse_from(["marsd", "--network", network, "status"]).globals).unwrap()
+    }
+
+    fn shown<E: TypedEvent + Into<cosmwasm_std::Event>>(event: E) -> String {
+        let attributes = event.into().attributes.into_iter();
+        let attributes = attributes.map(|pair| Attribute { key: pair.key, value: pair.value }).collect();
+        let tx = Included {
+            txhash: String::new(),
+            height: 1,
+            codespace: String::new(),
+            code: 0,
+            log: String::new(),
+            gas_used: 0,
+            gas_wanted: 0,
+            events: vec![Event { kind: format!("wasm-{}", E::TYPE), attributes }],
+            tx: Vec::new(),
+        };
+        show_event::<E>(&context(), &tx).unwrap().text().into()
+    }
+
+    #[test]
+    fn amounts_and_times_have_units() {
+        let (sender, amount) = (Addr::unchecked("mars1sender"), Uint128::new(1_500_000_000));
+        let total = amount + amount;
+        let stream = "emission".into();
+        let streamed = shown(Streamed { sender: sender.clone(), stream, amount, total, duration: 172_800 });
+        assert!(
+            ["1,500 XMS", "3,000 XMS", "2 days"].iter().all(|text| streamed.contains(text)),
+            "{streamed}"
+        );
+
+        let token = Addr::unchecked(&context().network().unwrap().contract("usdm").unwrap().address);
+        let (channel, receiver) = ("channel-0".into(), "other1receiver".into());
+        let sent = shown(BridgedOut { sender, channel, receiver, token, amount, timeout: 1_795_650_894 });
+        assert!(sent.contains("1,500 USDM") && sent.contains("2026-11-25 23:54:54 UTC"), "{sent}");
     }
 }

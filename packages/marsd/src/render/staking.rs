@@ -58,6 +58,16 @@ pub fn staked(context: &Context, tx: &Included) -> Option<Output> {
     Some(receipt.with(fields(rows)))
 }
 
+pub fn unstaked(context: &Context, tx: &Included) -> Option<Output> {
+    let receipt = event::first::<events::Unstaked>(tx)?;
+    let rows = [
+        ("unbonding", receipt.token(context, "amount", "xms")),
+        ("can be withdrawn from", receipt.moment("release")),
+        ("stake", receipt.token(context, "stake", "xms")),
+    ];
+    Some(receipt.with(fields(rows)))
+}
+
 pub fn claimed(context: &Context, tx: &Included) -> Option<Output> {
     let receipt = event::first::<events::Claimed>(tx)?;
     let what = if receipt.text("restaked") == "true" { "staked" } else { "paid" };

@@ -129,12 +129,23 @@ pub async fn submit_to_contract(
     contract: &str,
     msg: &impl serde::Serialize,
 ) -> Outcome {
+    let name = contract.to_string();
+    let receipt = Box::new(move |context: &Context, tx: &Included| switched(context, &name, tx));
+    execute(context, args, contract, msg, receipt).await
+}
+
+/// Sends a message without funds to a contract of the protocol.
+pub async fn execute(
+    context: &Context,
+    args: &TxArgs,
+    contract: &str,
+    msg: &impl serde::Serialize,
+    receipt: Receipt,
+) -> Outcome {
     let sender = args.sender(context)?;
     let address = &context.network()?.contract(contract)?.address;
-    let execute = message::execute(sender.as_ref(), address, msg, vec![])?;
-    let contract = contract.to_string();
-    let receipt = Box::new(move |context: &Context, tx: &Included| switched(context, &contract, tx));
-    submit(context, context.chain()?, args, Draft { messages: vec![execute], expected: None, receipt }).await
+    let messages = vec![message::execute(sender.as_ref(), address, msg, vec![])?];
+    submit(context, context.chain()?, args, Draft { messages, expected: None, receipt }).await
 }
 
 /// Parses coins of the bank module, separated by commas.

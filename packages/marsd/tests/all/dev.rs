@@ -55,6 +55,9 @@ fn dev_commands_control_the_chain() {
     for same in ["4102444800", "4102444800000000000", "2100-01-01 00:00 UTC"] {
         assert_eq!(bench.text(&["dev", "time", "next", same]), time, "{same}");
     }
+    bench.text(&["dev", "time", "next", "2100-01-01 00:00:00.5 UTC"]);
+    let later = bench.text(&["dev", "time", "next", "in 2h"]);
+    assert_eq!(later, "the next block's time is 2100-01-01T02:00:00.5Z");
     bench.text(&["dev", "time", "set", "2100-01-02T00:00:00Z"]);
     bench.text(&["dev", "mine"]);
     bench.text(&["dev", "time", "increase", "1d"]);
@@ -133,8 +136,8 @@ fn dev_commands_control_the_chain() {
     assert!(bench.error(2, &["dev", "sudo", MINTER, "{"]).contains("the message is not valid JSON"));
     assert!(bench.error(2, &["dev", "mine", "0"]).contains("is not between 1 and 100000"));
     assert!(bench.error(2, &["dev", "time", "next", "4102444800000"]).contains("use seconds: 4102444800"));
-    let no_time = bench.error(2, &["dev", "time", "set", "yesterday"]);
-    assert_eq!(no_time, "time: \"yesterday\" is not a time such as 2030-01-01T00:00:00Z");
+    assert!(bench.error(2, &["dev", "time", "set", "yesterday"]).contains("is not a valid time"));
+    assert!(bench.error(2, &["dev", "time", "set", "2100-01-01 10:00"]).contains("has no time zone"));
     assert!(bench.error(2, &["dev", "time", "increase", "1500ms"]).contains("a whole number of seconds"));
     assert_eq!(bench.error(2, &["dev", "drop", "00"]), "hash: expected 32 bytes, got 1");
     assert!(

@@ -172,6 +172,14 @@ fn aliases_of_release_0_1_0_are_accepted() {
 }
 
 #[test]
+fn votes_can_be_in_upper_case() {
+    let home = Home::with_network();
+    for choice in ["Yes", "NO", "Abstain"] {
+        home.error(4, &["tx", "gov", "vote", "1", choice, "--from", "minter"]);
+    }
+}
+
+#[test]
 fn admin_or_no_admin_is_required() {
     let home = Home::with_network();
     let instantiate = ["tx", "wasm", "instantiate", "1", "{}", "--label", "x", "--from", "minter"];

@@ -113,6 +113,7 @@ impl From<VoteChoice> for Choice {
 pub struct VoteArgs {
     pub proposal: u64,
     /// yes and no work too
+    #[arg(ignore_case = true)]
     pub choice: VoteChoice,
     /// If voting has not begun, wait until it does
     #[arg(long)]

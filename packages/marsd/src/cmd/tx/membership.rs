@@ -3,6 +3,7 @@ use std::path::Path;
 use cosmwasm_std::{HexBinary, Timestamp, Uint128};
 use cw20::Expiration;
 use mars_client::Error;
+use mars_client::chain::Included;
 use mars_client::drop_list::DropList;
 use mars_client::message;
 use mars_client::moment::Moment;
@@ -16,7 +17,7 @@ use crate::context::names::MEMBERSHIP;
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::input::json_message;
-use crate::render::event::show_event;
+use crate::render::event::{show_event, show_event_in};
 use crate::submit::payment::send_xms;
 use crate::submit::{Draft, send_token, submit, submit_to_contract};
 
@@ -118,21 +119,21 @@ async fn mint(context: &Context, drop: u32, list: Option<&Path>, tx: &TxArgs) ->
     }
     let (price, network) = (drop_of(context, drop).await?.details.price, context.network()?);
     let contract = &network.contract(MEMBERSHIP)?.address;
+    let currency = if matches!(price, Some(Price::Xms(_))) { "xms" } else { "usdm" };
     let message = match price {
         None => {
             let msg = ExecuteMsg::Mint { drop, proof, limit };
             message::execute(tx.sender(context)?.as_ref(), contract, &msg, vec![])?
         }
         Some(price) => {
-            let token = match price {
-                Price::Usdm(_) => &network.contract("usdm")?.address,
-                Price::Xms(_) => &network.contract("xms")?.address,
-            };
+            let token = &network.contract(currency)?.address;
             let hook = Cw20HookMsg::Mint { drop, proof, limit };
             send_token(context, tx, token, contract, price.amount(), &hook)?
         }
     };
-    let receipt = Box::new(show_event::<events::Minted>);
+    let receipt = Box::new(move |context: &Context, tx: &Included| {
+        show_event_in::<events::Minted>(context, tx, currency)
+    });
     submit(context, context.chain()?, tx, Draft { messages: vec![message], expected: None, receipt }).await
 }
 

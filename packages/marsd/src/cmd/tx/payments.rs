@@ -17,7 +17,7 @@ use crate::context::names::PAYMENTS;
 use crate::failure::{Failure, Outcome};
 use crate::pools::quote;
 use crate::render::event::{show_event, show_income};
-use crate::submit::{Draft, Receipt, send_token, submit, submit_to_contract};
+use crate::submit::{Draft, Receipt, execute, send_token, submit, submit_to_contract};
 
 impl Payments {
     pub async fn run(self, context: &Context) -> Outcome {
@@ -35,11 +35,8 @@ impl Payments {
             Self::Open { name, tills, payout, tx } => {
                 let payout = payout.map(|account| context.address(&account)).transpose()?;
                 let msg = ExecuteMsg::OpenMerchant { name, payout, keys: keys(context, &tills)? };
-                let contract = &context.network()?.contract(PAYMENTS)?.address;
-                let message = message::execute(tx.sender(context)?.as_ref(), contract, &msg, vec![])?;
                 let receipt = Box::new(show_event::<events::MerchantSet>);
-                let draft = Draft { messages: vec![message], expected: None, receipt };
-                return submit(context, context.chain()?, &tx, draft).await;
+                return execute(context, &tx, PAYMENTS, &msg, receipt).await;
             }
             Self::Update { merchant, name, tills, payout, owner, tx } => {
                 let keys = if tills.is_empty() { None } else { Some(keys(context, &tills)?) };

@@ -10,10 +10,10 @@ use crate::context::{Context, ask};
 use crate::failure::Outcome;
 use crate::output::{Output, json_of};
 use crate::render::event::show_event;
-use crate::render::staking::{claimed, staked, staker};
+use crate::render::staking::{claimed, staked, staker, unstaked};
 use crate::submit::payment::send_xms;
 use crate::submit::roles::delegate;
-use crate::submit::{Draft, submit, submit_to_contract};
+use crate::submit::{Draft, execute, submit, submit_to_contract};
 
 impl Staking {
     pub async fn run(self, context: &Context) -> Outcome {
@@ -28,12 +28,19 @@ impl Staking {
                     .await;
             }
             Self::Unstake(Amount { amount, tx }) => {
-                (ExecuteMsg::Unstake { amount: of_token(context, &amount, "xms")?.value }, tx)
+                let amount = of_token(context, &amount, "xms")?.value;
+                return execute(context, &tx, STAKING, &ExecuteMsg::Unstake { amount }, Box::new(unstaked))
+                    .await;
             }
             Self::Rebond(Amount { amount, tx }) => {
-                (ExecuteMsg::Rebond { amount: of_token(context, &amount, "xms")?.value }, tx)
+                let amount = of_token(context, &amount, "xms")?.value;
+                return execute(context, &tx, STAKING, &ExecuteMsg::Rebond { amount }, Box::new(staked))
+                    .await;
             }
-            Self::Withdraw(tx) => (ExecuteMsg::Withdraw {}, tx),
+            Self::Withdraw(tx) => {
+                let receipt = Box::new(show_event::<events::Withdrawn>);
+                return execute(context, &tx, STAKING, &ExecuteMsg::Withdraw {}, receipt).await;
+            }
             Self::Claim { restake, tx } => return claim(context, restake, &tx).await,
             Self::Delegate(args) => return delegate(context, args).await,
             Self::PlanEmission { amount, over, none: _, tx } => {

@@ -3,7 +3,6 @@ pub mod schedule;
 pub mod template;
 
 use mars_client::chain::Included;
-use mars_client::message;
 use mars_types::events;
 use mars_types::governance::ExecuteMsg;
 
@@ -16,8 +15,8 @@ use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 use crate::render::event::show_event;
 use crate::render::proposal::{queued, voted};
+use crate::submit::execute;
 use crate::submit::roles::delegate;
-use crate::submit::{Draft, submit};
 
 impl Gov {
     pub async fn run(self, context: &Context) -> Outcome {
@@ -70,9 +69,5 @@ async fn send(
     msg: &ExecuteMsg,
     receipt: fn(&Context, &Included) -> Option<Output>,
 ) -> Outcome {
-    let sender = tx.sender(context)?;
-    let dao = &context.network()?.contract(DAO)?.address;
-    let messages = vec![message::execute(sender.as_ref(), dao, msg, vec![])?];
-    let draft = Draft { messages, expected: None, receipt: Box::new(receipt) };
-    submit(context, context.chain()?, tx, draft).await
+    execute(context, tx, DAO, msg, Box::new(receipt)).await
 }
