@@ -1,5 +1,7 @@
 //! Native coins: balances, supply and transfers.
 
+use std::cell::OnceCell;
+
 use mars_codec::coin::{self, Coin, Uint256};
 use mars_codec::error::{Error, GrpcCode, Kind, Result, bank, sdk};
 use mars_codec::event::Event;
@@ -147,8 +149,25 @@ pub fn amount_of(coins: &[Coin], denom: &str) -> Uint256 {
     coins.iter().find(|coin| coin.denom == denom).map_or(Uint256::zero(), |coin| coin.amount)
 }
 
-/// Subtracts `coins` from the balances of `address`.
-fn sub_coins(ctx: &Ctx, address: &[u8], coins: &[Coin]) -> Result<()> {
+/// The sender or the receiver of coins. Its address is in several events, and is encoded only once.
+struct Party<'a> {
+    address: &'a [u8],
+    text: OnceCell<String>,
+}
+
+impl<'a> Party<'a> {
+    fn new(address: &'a [u8]) -> Self {
+        Self { address, text: OnceCell::new() }
+    }
+
+    fn text(&self, ctx: &Ctx) -> &str {
+        self.text.get_or_init(|| ctx.text(self.address))
+    }
+}
+
+/// Subtracts `coins` from the balances of `spender`.
+fn sub_coins(ctx: &Ctx, spender: &Party<'_>, coins: &[Coin]) -> Result<()> {
+    let address = spender.address;
     let locked = locked(ctx, address)?;
     for coin in coins {
         let held = balance(ctx, address, &coin.denom)?;
@@ -166,19 +185,20 @@ fn sub_coins(ctx: &Ctx, address: &[u8], coins: &[Coin]) -> Result<()> {
         set_balance(ctx, address, &coin.denom, held.saturating_sub(coin.amount))?;
     }
     ctx.emit_with(|| {
-        Event::new("coin_spent").with("spender", ctx.text(address)).with("amount", coin::text(coins))
+        Event::new("coin_spent").with("spender", spender.text(ctx)).with("amount", coin::text(coins))
     });
     Ok(())
 }
 
-/// Adds `coins` to the balances of `address`.
-fn add_coins(ctx: &Ctx, address: &[u8], coins: &[Coin]) -> Result<()> {
+/// Adds `coins` to the balances of `receiver`.
+fn add_coins(ctx: &Ctx, receiver: &Party<'_>, coins: &[Coin]) -> Result<()> {
+    let address = receiver.address;
     for coin in coins {
         let held = balance(ctx, address, &coin.denom)?;
         set_balance(ctx, address, &coin.denom, held.checked_add(coin.amount).map_err(overflow)?)?;
     }
     ctx.emit_with(|| {
-        Event::new("coin_received").with("receiver", ctx.text(address)).with("amount", coin::text(coins))
+        Event::new("coin_received").with("receiver", receiver.text(ctx)).with("amount", coin::text(coins))
     });
     Ok(())
 }
@@ -186,18 +206,19 @@ fn add_coins(ctx: &Ctx, address: &[u8], coins: &[Coin]) -> Result<()> {
 /// Transfers `coins` without checking whether the receiver is blocked. Creates the receiver's account if
 /// necessary.
 pub fn send(ctx: &Ctx, from: &[u8], to: &[u8], coins: &[Coin]) -> Result<()> {
-    sub_coins(ctx, from, coins)?;
-    add_coins(ctx, to, coins)?;
+    let (sender, recipient) = (Party::new(from), Party::new(to));
+    sub_coins(ctx, &sender, coins)?;
+    add_coins(ctx, &recipient, coins)?;
     if !auth::has(ctx, to)? {
         auth::new_account(ctx, to)?;
     }
     ctx.emit_with(|| {
         Event::new("transfer")
-            .with("recipient", ctx.text(to))
-            .with("sender", ctx.text(from))
+            .with("recipient", recipient.text(ctx))
+            .with("sender", sender.text(ctx))
             .with("amount", coin::text(coins))
     });
-    ctx.emit_with(|| Event::new("message").with("sender", ctx.text(from)));
+    ctx.emit_with(|| Event::new("message").with("sender", sender.text(ctx)));
     Ok(())
 }
 
@@ -209,7 +230,7 @@ pub fn send_to_module(ctx: &Ctx, from: &[u8], module: &str, coins: &[Coin]) -> R
 
 /// Mints `coins` to `address`.
 pub fn mint(ctx: &Ctx, address: &[u8], coins: &[Coin]) -> Result<()> {
-    add_coins(ctx, address, coins)?;
+    add_coins(ctx, &Party::new(address), coins)?;
     for coin in coins {
         let supply = supply(ctx, &coin.denom)?;
         set_supply(ctx, &coin.denom, supply.checked_add(coin.amount).map_err(overflow)?)?;
@@ -221,7 +242,7 @@ pub fn mint(ctx: &Ctx, address: &[u8], coins: &[Coin]) -> Result<()> {
 /// Burns `coins` of a module account.
 pub fn burn(ctx: &Ctx, module: &str, coins: &[Coin]) -> Result<()> {
     let address = auth::get_module_address(ctx, module)?;
-    sub_coins(ctx, &address, coins)?;
+    sub_coins(ctx, &Party::new(&address), coins)?;
     for coin in coins {
         let supply = supply(ctx, &coin.denom)?;
         set_supply(ctx, &coin.denom, supply.checked_sub(coin.amount).map_err(overflow)?)?;
@@ -379,9 +400,9 @@ pub fn handle_multi_send(ctx: &Ctx, msg: &MsgMultiSend) -> Result<()> {
             auth::new_account(ctx, to)?;
         }
     }
-    sub_coins(ctx, &from, &coins)?;
+    sub_coins(ctx, &Party::new(&from), &coins)?;
     for (to, output, coins) in &outputs {
-        add_coins(ctx, to, coins)?;
+        add_coins(ctx, &Party::new(to), coins)?;
         ctx.emit(
             Event::new("transfer")
                 .with("recipient", &output.address)
