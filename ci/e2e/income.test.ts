@@ -1,4 +1,4 @@
-// Fixed income, membership and payments, as somebody uses them together: he borrows against BTC, wears a pass, and pays in a
+// Fixed income, membership and payments, used together: an account borrows against BTC, wears a pass, and pays in a
 // shop that runs docs/operate/shop.
 
 import assert from "node:assert/strict";

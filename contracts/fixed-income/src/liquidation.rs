@@ -1,4 +1,4 @@
-//! What a liquidator can pay for a loan, and what he gets for it.
+//! What a liquidator can pay for a loan, and gets in return.
 
 use mars_math::{
     bps_of_floor, minus, mul_div_ceil, mul_div_floor, payment_ceil, reward_value_floor, within_share,

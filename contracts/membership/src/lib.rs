@@ -1,6 +1,6 @@
 //! Membership: a cw721 collection of passes, captains and items.
 //!
-//! Who wears tokens earns more on his stake. What is worn cannot move, so the listeners are told only when somebody puts
+//! Wearing tokens raises staking rewards. What is worn cannot move, so the listeners are told only when somebody puts
 //! something on or takes it off.
 //!
 //! How to stop it: the guardian or the owner pauses `mint`. Taking off, transfers and rewards go on.

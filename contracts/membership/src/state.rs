@@ -92,7 +92,7 @@ pub const LAST_TOKEN: PackedItem<u64> = PackedItem::new("last_token");
 pub const TOKENS: PackedMap<u64, Token> = PackedMap::new("token");
 /// Owner and id of every token.
 pub const OWNED: PackedMap<(&Addr, u64), bool> = PackedMap::new("owned");
-/// Owner and account that may transfer all of his tokens.
+/// Owner and account that may transfer all of the owner's tokens.
 pub const OPERATORS: Map<(&Addr, &Addr), Expiration> = Map::new("operator");
 pub const WORN: PackedMap<&Addr, Worn> = PackedMap::new("worn");
 /// Rewards that have not been claimed.

@@ -31,7 +31,7 @@ pub fn load_own(storage: &dyn Storage, id: &str, sender: &Addr) -> Result<(u64, 
     Ok((id, token))
 }
 
-/// The owner of the token, or an account that may transfer all of his.
+/// The owner of the token, or an account that may transfer all of the owner's tokens.
 pub fn assert_manager(
     storage: &dyn Storage,
     env: &Env,

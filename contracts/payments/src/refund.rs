@@ -15,7 +15,7 @@ struct Refunded {
     receipt: RefundReceipt,
 }
 
-/// Passes USDM of a merchant on to who paid him, or whom the payer named.
+/// Forwards a merchant's USDM to the payer, or to the account that the payer named.
 pub fn execute(
     deps: DepsMut,
     sender: &Addr,

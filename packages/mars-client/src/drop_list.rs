@@ -91,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn everybody_computes_his_proof_from_the_file() {
+    fn everybody_computes_their_proof_from_the_file() {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("drop.json");
         list(&[WHOLE, 2 * WHOLE, 100 * WHOLE]).unwrap().write(&file).unwrap();

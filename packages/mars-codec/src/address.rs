@@ -72,15 +72,15 @@ fn checksum(prefix: &str, values: &[u8]) -> [u8; CHECKSUM] {
     })
 }
 
-fn characters(values: &[u8]) -> impl Iterator<Item = char> {
-    values.iter().filter_map(|value| CHARSET.get(usize::from(*value))).map(|byte| char::from(*byte))
+fn character(value: u8) -> u8 {
+    CHARSET.get(usize::from(value)).copied().unwrap_or_default()
 }
 
-/// Converts groups of `FROM` bits to groups of `TO` bits. `None` if the bits left over are not zero padding.
-fn regroup<const FROM: u32, const TO: u32>(data: &[u8], pad: bool) -> Option<Vec<u8>> {
+/// Converts groups of `FROM` bits to groups of `TO` bits, and appends them to `groups`. `None` if the bits left
+/// over are not zero padding.
+fn regroup<const FROM: u32, const TO: u32>(data: &[u8], pad: bool, mut groups: Vec<u8>) -> Option<Vec<u8>> {
     let (mut buffer, mut bits) = (0_u32, 0_u32);
     let mask = (1_u32 << TO) - 1;
-    let mut groups = Vec::with_capacity(data.len() * 2);
     for value in data {
         buffer = (buffer << FROM) | u32::from(*value);
         bits += FROM;
@@ -105,13 +105,15 @@ pub fn encode(prefix: &str, bytes: &[u8]) -> String {
     if bytes.is_empty() {
         return String::new();
     }
-    let values = regroup::<8, 5>(bytes, true).unwrap_or_default();
-    let mut text = String::with_capacity(prefix.len() + 1 + values.len() + CHECKSUM);
-    text.push_str(prefix);
-    text.push('1');
-    text.extend(characters(&values));
-    text.extend(characters(&checksum(prefix, &values)));
-    text
+    // The text first holds the values of its characters.
+    let mut text = Vec::with_capacity(prefix.len() + 1 + (bytes.len() * 8).div_ceil(5) + CHECKSUM);
+    text.extend_from_slice(prefix.as_bytes());
+    text.push(b'1');
+    let start = text.len();
+    let mut text = regroup::<8, 5>(bytes, true, text).unwrap_or_default();
+    text.extend(checksum(prefix, text.get(start..).unwrap_or_default()));
+    text.iter_mut().skip(start).for_each(|value| *value = character(*value));
+    String::from_utf8(text).unwrap_or_default()
 }
 
 fn decode_any(text: &str) -> Result<(Cow<'_, str>, Vec<u8>), String> {
@@ -145,10 +147,12 @@ fn decode_any(text: &str) -> Result<(Cow<'_, str>, Vec<u8>), String> {
     let (payload, sum) = values.split_at(values.len().saturating_sub(CHECKSUM));
     let expected = checksum(&prefix, payload);
     if sum != expected {
-        let [expected, sum] = [&expected[..], sum].map(|values| characters(values).collect::<String>());
+        let [expected, sum] = [&expected[..], sum]
+            .map(|values| values.iter().map(|value| char::from(character(*value))).collect::<String>());
         return Err(format!("invalid checksum (expected {expected} got {sum})"));
     }
-    let bytes = regroup::<5, 8>(payload, false).ok_or("invalid incomplete group")?;
+    let bytes = regroup::<5, 8>(payload, false, Vec::with_capacity(payload.len() * 5 / 8))
+        .ok_or("invalid incomplete group")?;
     Ok((prefix, bytes))
 }
 

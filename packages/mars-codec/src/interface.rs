@@ -88,7 +88,11 @@ impl Interface {
 
     /// The message type of `type_url`, if wasmd has registered it for an interface.
     pub fn registered(&self, type_url: &str) -> Option<MessageDescriptor> {
-        self.registered.contains(type_url).then(|| self.message(type_url)).flatten()
+        self.is_registered(type_url).then(|| self.message(type_url)).flatten()
+    }
+
+    pub(crate) fn is_registered(&self, type_url: &str) -> bool {
+        self.registered.contains(type_url)
     }
 
     /// Whether `type_url` implements `interface`, such as `cosmos.crypto.PubKey`.

@@ -1,10 +1,12 @@
 //! Protobuf messages: those of `cosmos-sdk-proto`, and the few to which wasmd 0.61 and the SDK 0.53 have
 //! added fields.
 
+use std::borrow::Cow;
+
 pub use cosmos_sdk_proto::cosmos;
 pub use cosmos_sdk_proto::cosmwasm::wasm::v1 as wasm;
 pub use cosmos_sdk_proto::{Any, Timestamp};
-use prost::{Message, Name};
+use prost::{DecodeError, Message, Name};
 
 /// `cosmos.tx.v1beta1.TxBody` with the fields that the SDK 0.53 added.
 #[derive(Clone, PartialEq, Message)]
@@ -99,4 +101,62 @@ pub fn any<M: Message + Name>(message: &M) -> Any {
 /// The type URL of `M`.
 pub fn type_url<M: Name>() -> String {
     ["/", &M::full_name()].concat()
+}
+
+/// An [`Any`] that borrows from its encoding if possible.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct AnyRef<'a> {
+    pub type_url: Cow<'a, str>,
+    pub value: Cow<'a, [u8]>,
+}
+
+impl<'a> AnyRef<'a> {
+    /// Decodes an `Any`.
+    ///
+    /// # Errors
+    /// Those of decoding an [`Any`].
+    pub fn decode(bytes: &'a [u8]) -> Result<Self, DecodeError> {
+        if let Some((type_url, rest)) = split_field(1, bytes)
+            && let Some((value, [])) = split_field(2, rest)
+            && let Ok(type_url) = str::from_utf8(type_url)
+        {
+            return Ok(Self { type_url: type_url.into(), value: value.into() });
+        }
+        Any::decode(bytes).map(|any| Self { type_url: any.type_url.into(), value: any.value.into() })
+    }
+}
+
+/// If `bytes` start with the length-delimited field `number`, which must be below 16, returns its contents and the rest.
+pub(crate) fn split_field(number: u8, bytes: &[u8]) -> Option<(&[u8], &[u8])> {
+    let mut rest = bytes.strip_prefix(&[number << 3 | 2])?;
+    let length = prost::encoding::decode_varint(&mut rest).ok()?;
+    rest.split_at_checked(length.try_into().ok()?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_borrowed_any_decodes_like_an_owned_one() {
+        let fields: [&[u8]; 8] = [
+            b"",
+            b"\x0a\x02/a",
+            b"\x0a\x82\x00/b",
+            b"\x0a\x01\xff",
+            b"\x12\x01v",
+            b"\x12\x00",
+            b"\x12\x7fv",
+            b"\x18\x01",
+        ];
+        let longer = |starts: Vec<Vec<u8>>| -> Vec<Vec<u8>> {
+            starts.iter().flat_map(|start| fields.map(|field| [start, field].concat())).collect()
+        };
+        for bytes in longer(longer(longer(vec![vec![]]))) {
+            let borrowed = AnyRef::decode(&bytes)
+                .map(|any| Any { type_url: any.type_url.into_owned(), value: any.value.into_owned() });
+            assert_eq!(borrowed, Any::decode(bytes.as_slice()), "{bytes:?}");
+        }
+        assert!(matches!(AnyRef::decode(b"\x0a\x02/a\x12\x01v").unwrap().value, Cow::Borrowed(b"v")));
+    }
 }

@@ -92,6 +92,10 @@ impl TxResult {
         self.code == 0
     }
 
+    fn succeeded(data: Vec<u8>, (gas_wanted, gas_used): (u64, u64), events: Vec<Event>) -> Self {
+        Self { code: 0, codespace: String::new(), log: String::new(), data, gas_wanted, gas_used, events }
+    }
+
     fn failed(error: &Error, gas: (u64, u64), events: Vec<Event>) -> Self {
         let AbciError { codespace, code, log } = error.abci();
         Self { code, codespace, log, data: Vec::new(), gas_wanted: gas.0, gas_used: gas.1, events }
@@ -160,7 +164,7 @@ impl App {
     fn route_unrecorded(&self, ctx: &Ctx, msg: &Msg) -> Result<Handled> {
         let ctx = &ctx.with_events(Events::default());
         self.validate_basic(ctx, msg)?;
-        self.require_enabled(ctx, &msg.type_url())?;
+        self.require_enabled(ctx, msg.static_type_url())?;
         let response = self.handle(ctx, msg)?;
         Ok(Handled { events: ctx.events.take(), response })
     }
@@ -351,6 +355,7 @@ impl App {
         if let Some(recorder) = &ctx.recorder {
             recorder.begin(Action::Checks);
         }
+        ctx.working.flush();
         let ante = auth::run(&ctx.fork(), &tx);
         if let Some(recorder) = &ctx.recorder {
             recorder.end(ante.ctx.gas.consumed(), ante.result.as_ref().err());
@@ -366,11 +371,13 @@ impl App {
             return TxResult::failed(&error, (gas_wanted, gas.consumed()), Vec::new());
         }
         ctx.absorb(&ante.ctx);
-        let mut events = if ctx.mode == Mode::Check { Vec::new() } else { ante.ctx.events.take() };
-        let run = ante.ctx.fork();
-        let result =
-            if ctx.mode == Mode::Check { Ok((Vec::new(), Vec::new())) } else { self.run_msgs(&run, &tx) };
-        let result = match result {
+        if ctx.mode == Mode::Check {
+            return TxResult::succeeded(Vec::new(), (gas_wanted, gas.consumed()), Vec::new());
+        }
+        let mut events = ante.ctx.events.take();
+        // The checks ran on a fork, so the messages can continue on it.
+        let run = &ante.ctx;
+        let result = match self.run_msgs(run, &tx) {
             Ok(done) => block_gas(&ctx).map(|()| done),
             Err(error) => {
                 let _ = block_gas(&ctx);
@@ -379,19 +386,11 @@ impl App {
         };
         match result {
             Ok((data, message_events)) => {
-                ctx.absorb(&run);
+                ctx.absorb(run);
                 // Results stay in memory, so they get no room to grow.
                 events.reserve_exact(message_events.len());
                 events.extend(message_events);
-                TxResult {
-                    code: 0,
-                    codespace: String::new(),
-                    log: String::new(),
-                    data,
-                    gas_wanted,
-                    gas_used: gas.consumed(),
-                    events,
-                }
+                TxResult::succeeded(data, (gas_wanted, gas.consumed()), events)
             }
             Err(error) => {
                 let error = match error {

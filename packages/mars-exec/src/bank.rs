@@ -14,6 +14,7 @@ use prost::Message;
 
 use crate::auth::{self, Account};
 use crate::context::Ctx;
+use crate::key::{KeyBuf, concat};
 use crate::page::{Paging, page};
 use crate::store::{Bytes, Kv, Order, StoreKey};
 
@@ -25,28 +26,32 @@ const SEND_ENABLED: u8 = 4;
 /// The key of the parameters.
 pub const PARAMS: &[u8] = &[5];
 
-fn key(kind: u8, name: &str) -> Vec<u8> {
-    [&[kind], name.as_bytes()].concat()
+fn key(kind: u8, name: &str) -> KeyBuf {
+    concat([&[kind], name.as_bytes()])
 }
 
 /// The prefix of all balances of `address`.
 pub fn balances_of(address: &[u8]) -> Vec<u8> {
-    balance_key(address, "")
+    balance_key(address, "").into_vec()
 }
 
-fn balance_key(address: &[u8], denom: &str) -> Vec<u8> {
+fn balance_key(address: &[u8], denom: &str) -> KeyBuf {
     let length = u8::try_from(address.len()).unwrap_or(u8::MAX);
-    [&[BALANCES, length], address, denom.as_bytes()].concat()
+    concat([&[BALANCES, length], address, denom.as_bytes()])
 }
 
 /// The prefix under which the holders of `denom` are listed.
 pub fn holders_of(denom: &str) -> Vec<u8> {
-    [&[HOLDERS], denom.as_bytes(), &[0]].concat()
+    holders_prefix(denom).into_vec()
 }
 
-fn holder_key(denom: &str, address: &[u8]) -> Vec<u8> {
+fn holders_prefix(denom: &str) -> KeyBuf {
+    concat([&[HOLDERS], denom.as_bytes(), &[0]])
+}
+
+fn holder_key(denom: &str, address: &[u8]) -> KeyBuf {
     let length = u8::try_from(address.len()).unwrap_or(u8::MAX);
-    [&holders_of(denom), &[length][..], address].concat()
+    concat([&holders_prefix(denom), &[length], address])
 }
 
 /// The prefix of all supplies.

@@ -5,8 +5,26 @@ use std::borrow::Borrow;
 use std::cmp::Ordering;
 
 use equivalent::{Comparable, Equivalent};
+use smallvec::SmallVec;
 
 use crate::store::Bytes;
+
+/// The bytes of a key that is being built. Those of usual length need no allocation.
+pub type KeyBuf = SmallVec<[u8; 96]>;
+
+/// Builds a key from its parts.
+#[inline]
+pub fn concat<const N: usize>(parts: [&[u8]; N]) -> KeyBuf {
+    // This is several times as fast as extending an empty key.
+    let mut key = KeyBuf::from_elem(0, parts.iter().map(|part| part.len()).sum());
+    let mut rest = key.as_mut_slice();
+    for part in parts {
+        if let Some(place) = rest.split_off_mut(..part.len()) {
+            place.copy_from_slice(part);
+        }
+    }
+    key
+}
 
 /// A key in a map.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]

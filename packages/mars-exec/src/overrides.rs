@@ -9,6 +9,7 @@ use mars_codec::error::Result;
 use crate::context::GasPrice;
 use crate::gas::GasMeter;
 use crate::genesis;
+use crate::key::{KeyBuf, concat};
 use crate::store::{Bytes, Kv, Order, State, StoreKey, Working};
 
 const EVERYONE: &[u8] = &[0];
@@ -19,8 +20,8 @@ const BLOCK_GAS: &[u8] = &[3];
 /// The developer's overrides in a state.
 pub struct Overrides(Kv);
 
-fn account(address: &[u8]) -> Vec<u8> {
-    [&[ACCOUNT], address].concat()
+fn account(address: &[u8]) -> KeyBuf {
+    concat([&[ACCOUNT], address])
 }
 
 impl Overrides {

@@ -110,7 +110,7 @@ impl Mars {
         Ok(receipt.paid.u128())
     }
 
-    /// A farm hands in rewards for somebody. What is paid to him at once, uxms.
+    /// A farm deposits rewards for an account. Returns the uxms paid out at once.
     pub fn harvest_to(&mut self, farm: impl Who, to: impl Who, uxms: u128) -> Result<u128, Refusal> {
         let (farm, to, vesting) = (farm.address(), to.address(), self.vesting.clone());
         let before = self.xms_of(&to) - if farm == to { uxms.min(self.xms_of(&to)) } else { 0 };

@@ -1,4 +1,4 @@
-//! Membership: passes, captains and items. Who wears them earns more on his stake, and some tokens bring XMS once.
+//! Membership: passes, captains and items. Wearing them raises staking rewards, and some tokens bring XMS once.
 //!
 //! Messages and queries of cw721 0.18 have its names and fields, so wallets and marketplaces can use them.
 

@@ -4,14 +4,15 @@ use cosmwasm_schema::cw_serde;
 use cosmwasm_schema::schemars::JsonSchema;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
+/// Each code has a summary for people, which may be followed by how programs should read value and limit.
 macro_rules! refusal_codes {
-    ($($variant:ident $code:literal $explanation:literal)*) => {
+    ($($variant:ident $code:literal $summary:literal $($fields:literal)?)*) => {
         /// Reason for a refusal, the same in a failed transaction and in a simulation. Codes are never
         /// renamed or reused.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, JsonSchema)]
         #[schemars(crate = "::cosmwasm_schema::schemars", rename_all = "snake_case")]
         pub enum RefusalCode {
-            $(#[doc = $explanation] $variant,)*
+            $(#[doc = $summary] $(#[doc = $fields])? $variant,)*
         }
 
         impl RefusalCode {
@@ -23,8 +24,13 @@ macro_rules! refusal_codes {
             }
 
             /// What it means and what the caller can do about it.
+            pub fn summary(self) -> &'static str {
+                match self { $(Self::$variant => $summary,)* }
+            }
+
+            /// The [summary](Self::summary), and what value and limit are if that is not obvious.
             pub fn explain(self) -> &'static str {
-                match self { $(Self::$variant => $explanation,)* }
+                match self { $(Self::$variant => concat!($summary $(, " ", $fields)?),)* }
             }
         }
     };
@@ -32,25 +38,25 @@ macro_rules! refusal_codes {
 
 refusal_codes! {
     Unauthorized "unauthorized" "The sender does not have the role that this message requires: owner, guardian before its sunset, feeder or minter."
-    Paused "paused" "This switch is paused. The limit is the time at which the pause ends, or `owner` if only the owner can lift it."
+    Paused "paused" "This switch is paused." "The limit is the time at which the pause ends, or `owner` if only the owner can lift it."
     AlreadyPaused "already_paused" "The switch is already paused. The guardian can neither shorten nor extend a pause."
-    PauseResting "pause_resting" "The guardian paused this switch recently and cannot pause it again before the time given as the limit."
+    PauseResting "pause_resting" "The guardian paused this switch recently and cannot pause it again yet." "The limit is the time from which it can."
     NotListed "not_listed" "The asset is not registered, or was delisted, so it is not accepted."
     AlreadyListed "already_listed" "The asset is already registered. Its level and decimals never change."
     WrongFunds "wrong_funds" "The attached coins are not exactly what the message takes: one coin of one listed denom, or none at all."
     WrongToken "wrong_token" "This message has to come with another cw20 token."
     UnknownHook "unknown_hook" "This contract does not know the message inside the cw20 `Send`."
-    InvalidInput "invalid_input" "A field of the message is invalid or out of bounds. The error names the field, its value and the limit."
+    InvalidInput "invalid_input" "A field of the message is invalid or out of bounds." "The error names the field, its value and the limit."
     DeadlinePassed "deadline_passed" "The transaction was executed after its deadline. Send it again with a later one."
     NoPrice "no_price" "There is no usable price: too few fresh reports, a paused or failing source, or no source at all. Try again later."
     BelowStableGate "below_stable_gate" "The stablecoin trades below the minimum price (0.995 by default) and is not accepted until it regains its peg."
     BootstrapLevelOne "bootstrap_level_one" "Only stablecoins are accepted until the treasury holds enough external assets."
     ClassLimit "class_limit" "The deposit would raise the share of this asset class above its maximum."
-    AssetCap "asset_cap" "The deposit would raise the treasury's holding above the cap of this asset. Both numbers are in units of the asset."
+    AssetCap "asset_cap" "The deposit would raise the treasury's holding above the cap of this asset." "Both numbers are in units of the asset."
     MintLimit "mint_limit" "The mint exceeds what is left of the daily limit, which refills steadily over a day."
     SupplyCap "supply_cap" "After the mint, user-owned USDM would exceed `cap_user`, the amount that XMS supports in this epoch."
     CoverageShort "coverage_short" "USDM can be minted with XMS only out of surplus, but user-owned USDM would exceed the external assets."
-    SpendLimit "spend_limit" "The value exceeds what is left of the daily spending limit, a share of the external assets that refills over a day. Both numbers are in 10^-6 US dollars."
+    SpendLimit "spend_limit" "The value exceeds what is left of the daily spending limit, a share of the external assets that refills over a day." "Both numbers are in 10^-6 US dollars."
     MinOut "min_out" "The result would be less than the minimum that the caller accepts."
     TooSmall "too_small" "The amount is too small to yield anything."
     EpochBudget "epoch_budget" "The redemption exceeds what is left of the budget for this epoch. It refills within 180 seconds."
@@ -65,8 +71,8 @@ refusal_codes! {
     NoRecovery "no_recovery" "This is possible only while the protocol is in recovery."
     Unwinding "unwinding" "Only treasuries before 0.2.0 refuse with this code: assets can be claimed once the treasury has withdrawn its positions, or 24 hours after recovery started."
     Disagree "disagree" "The sources of this price disagree by more than the allowed distance, so none of them can be trusted."
-    PoolYoung "pool_young" "The pool that provides this price is too new. The limit is the minimum age in seconds."
-    PoolShallow "pool_shallow" "No pool is deep enough to provide this price. Value and limit are in 10^-6 US dollars."
+    PoolYoung "pool_young" "The pool that provides this price is too new." "The limit is the minimum age in seconds."
+    PoolShallow "pool_shallow" "No pool is deep enough to provide this price." "Value and limit are in 10^-6 US dollars."
     OffPeg "off_peg" "The price is quoted in USDM, which trades below 0.95 or has no price of its own."
     PoolPrice "pool_price" "The price of the pool is more than 0.3 % away from the oracle's, now or at the end of the previous block, so liquidity is neither added nor removed."
     SliceLimit "slice_limit" "Per epoch, at most 0.25 % of user-owned USDM can be allocated to one pool."
@@ -83,15 +89,15 @@ refusal_codes! {
     PowerShort "power_short" "The account did not have enough voting power as of the previous block to submit a proposal. Stake more XMS, or have votes delegated to you."
     NoPower "no_power" "The account had no voting power when the proposal was submitted. Later stakes count for later proposals."
     Voted "voted" "The account has already voted on this proposal. A vote is final."
-    WrongStatus "wrong_status" "This is not possible in the current status of the proposal or event. The limit lists the statuses in which it is."
-    TooEarly "too_early" "This was done recently. The limit is the first block time at which it can be done again."
+    WrongStatus "wrong_status" "This is not possible in the current status of the proposal or event." "The limit lists the statuses in which it is."
+    TooEarly "too_early" "This is not possible yet." "The limit is the first block time at which it is."
     BeyondVeto "beyond_veto" "The guardian cannot veto a proposal that only replaces guardians."
     ControlRatio "control_ratio" "External assets cannot be moved while the market value of XMS is less than twice theirs, or unknown."
     MessageFailed "message_failed" "A message of the proposal failed, so none took effect. The proposal can be executed again until it expires."
     Allowance "allowance" "The allowance is missing, has expired or is smaller than the amount."
     ExpiryPast "expiry_past" "The expiry of an allowance must be in the future."
     Balance "balance" "The amount exceeds the balance, stake or unbonding amount."
-    Unreleased "unreleased" "Nothing has finished unbonding. The limit is the first block time at which something will, or `nothing unbonds`."
+    Unreleased "unreleased" "Nothing has finished unbonding." "The limit is the first block time at which something will, or `nothing unbonds`."
     TokenItself "token_itself" "Tokens cannot be sent to the token's own contract, where they would be lost."
     NoMinter "no_minter" "Nobody can mint this token."
     NotInPool "not_in_pool" "The pool does not hold this asset, or the asset would be swapped for itself."
@@ -101,8 +107,8 @@ refusal_codes! {
     ShareLimit "share_limit" "The trade would raise the share of an asset in the stable pool above its maximum. Trades in the opposite direction and withdrawals of a share of every asset still work."
     RampStep "ramp_step" "A ramp can at most double or halve the amplification, and ramps must start at least a day apart."
     NotConverged "not_converged" "The pool's curve has no solution for this amount within 255 rounds. Nothing was changed."
-    Window "window" "This is not possible at this time of the event. The limit says when it is."
-    AccountCap "account_cap" "The payments of one account into a sale are limited. Both numbers are in units of the asset."
+    Window "window" "This is not possible at this time of the event." "The limit says when it is."
+    AccountCap "account_cap" "The payments of one account into a sale are limited." "Both numbers are in units of the asset."
     RaiseShort "raise_short" "The launch would accept less than its minimum. Unless somebody launches in time, all deposits can be claimed back."
     LaunchTerms "launch_terms" "The conditions of the launch are not met now: the price of the stablecoin, the room under the supply cap, or the circulating XMS."
     Claimed "claimed" "This has already been claimed."
@@ -112,7 +118,7 @@ refusal_codes! {
     BadDebt "bad_debt" "More than a thousandth of the notes of this date is lost, so they are no longer traded. Once somebody makes good the loss they are again."
     CollateralShort "collateral_short" "The collateral is worth too little for the debt. Add collateral, or borrow less."
     Healthy "healthy" "The loan is neither late nor short of collateral, so it cannot be liquidated."
-    DebtCap "debt_cap" "The debts against this asset would exceed its cap. Both numbers are in 10^-6 notes."
+    DebtCap "debt_cap" "The debts against this asset would exceed its cap." "Both numbers are in 10^-6 notes."
     Worn "worn" "The token is worn. Take it off first."
     Behind "behind" "A contract has not been told yet that the last wearer took this off. Anyone can send `tell` for that account."
     RewardWaits "reward_waits" "A reward waits for this token and would be lost. Claim it first."
@@ -120,7 +126,7 @@ refusal_codes! {
     NotOnList "not_on_list" "The list of this drop does not contain the account with this limit."
     DropLimit "drop_limit" "The account has minted as many tokens of this drop as it may."
     BadSignature "bad_signature" "No key of the merchant signed exactly this invoice. Ask the merchant for a new one."
-    RefundLimit "refund_limit" "Refunds cannot exceed what was paid. Both numbers are in uusdm."
+    RefundLimit "refund_limit" "Refunds cannot exceed what was paid." "Both numbers are in uusdm."
     WrongAmount "wrong_amount" "The payment has to be exactly the amount given as the limit."
     BridgeLimit "bridge_limit" "The amount exceeds what can pass the bridge in this direction now, given as the limit. It refills over a day, and sooner when transfers go the other way."
     MemoAsks "memo_asks" "The memo of a transfer from another chain asks for a contract call or for forwarding, which the bridge does not do. The transfer is refunded there."

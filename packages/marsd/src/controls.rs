@@ -62,9 +62,14 @@ impl DevClient {
         Ok((typed, answer))
     }
 
+    /// The state of the controls, typed and as JSON.
+    pub async fn info(&self) -> Result<(NodeInfo, Value), Failure> {
+        self.ask("dev_nodeInfo", json!({})).await
+    }
+
     /// The time that a block would have now, in nanoseconds since 1970.
     pub async fn next_time(&self) -> Result<u64, Failure> {
-        let (info, _) = self.ask::<NodeInfo>("dev_nodeInfo", json!({})).await?;
+        let (info, _) = self.info().await?;
         moment::date(&info.next_time).map_err(|error| self.failure(RpcError::Protocol(error.to_string())))
     }
 
@@ -84,7 +89,7 @@ pub async fn impersonated<T>(
     sending: impl Future<Output = mars_client::Result<T>>,
 ) -> Result<T, Failure> {
     let node = DevClient::open(context)?;
-    let (info, _) = node.ask::<NodeInfo>("dev_nodeInfo", json!({})).await?;
+    let (info, _) = node.info().await?;
     let already =
         info.everyone_impersonated || info.impersonated.iter().any(|address| address == account.as_ref());
     if !already {

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use mars_client::keyring::KeyringError;
 use mars_client::proposal::{DryRun, Simulated};
 use mars_client::{Error, Kind, Refused};
-use mars_types::Refusal;
+use mars_types::{Refusal, RefusalCode};
 use serde_json::{Value, json};
 
 use crate::explain;
@@ -158,14 +158,14 @@ impl Failure {
         }
     }
 
-    /// Advice for the user.
-    fn hint(&self) -> Option<String> {
+    /// Advice for the user. `describe` gives that for a refusal of the protocol.
+    fn hint(&self, describe: fn(RefusalCode) -> &'static str) -> Option<String> {
         if let Self::WouldRefuse { advice: Some(advice), .. } = self {
             return Some(advice.clone());
         }
         if let Some(refused) = self.refused() {
             return match refused.refusal() {
-                Some(refusal) => Some(refusal.code.explain().into()),
+                Some(refusal) => Some(describe(refusal.code).into()),
                 // Simulations return this code for every error, so only the text is useful.
                 None if refused.codespace == "sdk" && refused.code == 6 => None,
                 None => explain::chain_code(&refused.codespace, refused.code).map(Into::into),
@@ -173,7 +173,7 @@ impl Failure {
         }
         let error = match self {
             Self::Client(error) => error,
-            Self::WouldRefuse { refusal, .. } => return Some(refusal.code.explain().into()),
+            Self::WouldRefuse { refusal, .. } => return Some(describe(refusal.code).into()),
             Self::Wasm { error, .. } => return Some(error.fix().into()),
             Self::Guarded { hint, .. } => return Some(hint.clone()),
             _ => return None,
@@ -226,13 +226,14 @@ impl Failure {
                     _ => None,
                 };
                 let error = json!({"error": {"kind": self.kind(), "code": code, "codespace": codespace,
-                    "message": self.message(), "hint": self.hint(), "txhash": txhash}});
+                    "message": self.message(), "hint": self.hint(RefusalCode::explain), "txhash": txhash}});
                 say(error);
             }
             Style::Text | Style::Brief => {
                 let text = self.text();
                 say(format_args!("error: {}", symbols(&text)));
-                let hint = self.hint().map(|hint| hint_text(&hint, &text)).unwrap_or_default();
+                let hint =
+                    self.hint(RefusalCode::summary).map(|hint| hint_text(&hint, &text)).unwrap_or_default();
                 if !hint.is_empty() {
                     say(format_args!("hint: {hint}"));
                 }

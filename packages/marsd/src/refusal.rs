@@ -17,9 +17,6 @@ const TIMESTAMPS: RangeInclusive<u64> = 1_000_000_000..=MAX_TIMESTAMP;
 /// The fields of messages that are times.
 const TIME_FIELDS: [&str; 6] = ["end", "expires", "guardian sunset", "schedule.start", "start", "until"];
 
-/// How sentences begin that tell programs how to read value and limit.
-const FOR_PROGRAMS: [&str; 4] = ["The limit ", "Value and limit ", "Both numbers ", "The error names "];
-
 /// What the numbers in a refusal are.
 #[derive(Clone, Copy)]
 enum Unit {
@@ -37,12 +34,11 @@ pub fn refusal_text(refusal: &Refusal) -> String {
     let (value_unit, limit_unit) = units(refusal);
     let (value, limit) = (figure(&refusal.value, value_unit), figure(&refusal.limit, limit_unit));
     let limit = match refusal.code {
-        // The value is only the current time.
         Code::PauseResting | Code::TooEarly | Code::Unreleased | Code::Window => {
-            return match refusal.limit.split(' ').any(|word| timestamp(word).is_some()) {
-                true => format!("{message}; it is possible from {}", limit.trim_start_matches("from ")),
-                false => message,
-            };
+            let Some(last) = refusal.limit.rsplit(' ').find_map(timestamp) else { return message };
+            let is_over = timestamp(&refusal.value).is_some_and(|now| now >= last);
+            let verb = if is_over { "was" } else { "is" };
+            return format!("{message}; it {verb} possible from {}", limit.trim_start_matches("from "));
         }
         Code::WrongStatus => format!("; it must be {limit}"),
         Code::Paused | Code::AlreadyPaused => match refusal.limit.as_str() {
@@ -62,11 +58,8 @@ pub fn refusal_text(refusal: &Refusal) -> String {
 /// The sentences of `hint` that add something for people who have read `error`.
 pub fn hint_text(hint: &str, error: &str) -> String {
     let error = error.to_lowercase();
-    let is_useful = |sentence: &&str| {
-        let repeats = error.contains(&sentence.trim_end_matches(['.', ' ']).to_lowercase());
-        !repeats && !FOR_PROGRAMS.iter().any(|start| sentence.starts_with(start))
-    };
-    hint.split_inclusive(". ").filter(is_useful).collect::<String>().trim_end().into()
+    let is_new = |sentence: &&str| !error.contains(&sentence.trim_end_matches(['.', ' ']).to_lowercase());
+    hint.split_inclusive(". ").filter(is_new).collect::<String>().trim_end().into()
 }
 
 /// The units of value and limit.
@@ -197,6 +190,19 @@ mod tests {
                 Refusal::new(Code::Window, "the sale has not ended", 1_795_650_000, "from 1795650894"),
                 "the sale has not ended; it is possible from 2026-11-25 23:54:54 UTC",
             ),
+            (
+                Refusal::new(
+                    Code::Window,
+                    "nothing is taken now",
+                    1_795_650_900,
+                    "1795650894 to before 1795650900",
+                ),
+                "nothing is taken now; it was possible from 2026-11-25 23:54:54 UTC to before 2026-11-25 23:55:00 UTC",
+            ),
+            (
+                Refusal::new(Code::TooEarly, "the day is not over", 3, 1_795_650_894),
+                "the day is not over; it is possible from 2026-11-25 23:54:54 UTC",
+            ),
             (Refusal::new(Code::TooEarly, "this is not open", 1_795_650_000, u64::MAX), "this is not open"),
             (
                 Refusal::new(Code::ExpiryPast, "it expired", "time: 1795650894.000000000", "after height 70"),
@@ -230,9 +236,13 @@ mod tests {
 
     #[test]
     fn hints_leave_out_repetitions_and_what_is_for_programs() {
-        let hint = |code: Code, error: &str| hint_text(code.explain(), error);
+        let hint = |code: Code, error: &str| hint_text(code.summary(), error);
         assert_eq!(hint(Code::Worn, "the token is worn: 7"), "Take it off first.");
         assert_eq!(hint(Code::TooSmall, "the amount is too small to yield anything: 0"), "");
         assert_eq!(hint(Code::RefundLimit, "too much"), "Refunds cannot exceed what was paid.");
+        assert_eq!(
+            Code::RefundLimit.explain(),
+            "Refunds cannot exceed what was paid. Both numbers are in uusdm."
+        );
     }
 }

@@ -9,7 +9,7 @@ use mars_types::RefusalCode;
 use super::{list, DAY, ONE};
 
 #[test]
-fn everybody_on_the_list_takes_his_part_once() {
+fn everybody_on_the_list_claims_their_part_once() {
     let mut mars = Mars::deploy();
     let june = list(&mars, "june");
     mars.open_drop(&june, june.sum(), None).unwrap();

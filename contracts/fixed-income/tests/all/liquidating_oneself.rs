@@ -4,7 +4,7 @@ use super::world::{btc, World, BTC, DATE, ONE};
 
 const DEBT: u128 = 42_000 * ONE;
 
-/// What the borrower keeps in µUSD if he liquidates himself, and what lenders lose.
+/// What the borrower keeps in µUSD by liquidating their own loan, and what lenders lose.
 fn liquidated(price: u32) -> (u128, u128) {
     let mut world = World::state_a();
     world.set_loan("ada", &btc(), BTC, DEBT);
@@ -19,7 +19,7 @@ fn it_gains_nothing_while_the_collateral_covers_debt_and_least_bonus() {
     for price in [43_050, 43_500, 44_000] {
         assert_eq!(liquidated(price), (u128::from(price) * ONE - DEBT, 0));
     }
-    // Below, it takes 2.5 % of what he pays, not 5 %.
+    // Below, it takes 2.5 % of the payment, not 5 %.
     let (kept, lost) = liquidated(42_840);
     assert!(kept <= DEBT * 251 / 10_000 && lost < 210 * ONE, "kept {kept}, lost {lost}");
 }

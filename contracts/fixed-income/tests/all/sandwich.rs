@@ -1,4 +1,4 @@
-//! Attack 4: sell before a borrower does, and buy back after him.
+//! Attack 4: sell before a borrower does, and buy back afterwards.
 
 use mars_fixed_income::state::Books;
 use mars_sandbox::refused;

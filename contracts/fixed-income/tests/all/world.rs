@@ -341,7 +341,7 @@ impl World {
         self.chain.execute(&who, &contract, msg, &[])
     }
 
-    /// Sends USDM. The sender gets what he lacks.
+    /// Sends USDM. The sender is funded if necessary.
     pub fn send(&mut self, who: &str, usdm: u128, hook: &Cw20HookMsg) -> Result<AppResponse, Refusal> {
         let lacks = usdm.saturating_sub(self.usdm_of(who));
         if lacks > 0 {

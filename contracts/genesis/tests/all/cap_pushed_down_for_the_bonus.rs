@@ -17,7 +17,7 @@ fn the_bonus_shrinks_with_what_is_accepted() {
     let_circulate(&mut mars, 100 * MILLION);
     mars.deposit_genesis(Attacker, Token::Usdc, 5 * MILLION).unwrap();
     until_end(&mut mars);
-    // He sells XMS until it can carry a few USDM more than there are.
+    // The attacker sells XMS until it supports only a few more USDM than exist.
     mars.jump_price(Token::Xms, "0.006");
     let wanted = 5 * MILLION;
     refused(mars.launch(Attacker), RefusalCode::LaunchTerms, 140_000 * ONE, wanted);

@@ -21,7 +21,7 @@ fn the_start_moves_only_before_the_first_deposit() {
     refused(mars.tell_genesis(Owner, &again), RefusalCode::InvalidInput, ONE, "none");
 }
 
-/// There is no pause. Whoever stops the event gives everybody his deposit back.
+/// There is no pause. Stopping the event refunds all deposits.
 #[test]
 fn a_cancellation_treats_all_alike() {
     let mut mars = fresh("10");

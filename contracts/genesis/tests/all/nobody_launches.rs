@@ -9,7 +9,7 @@ use mars_types::RefusalCode;
 use super::{fresh, fresh_terms, until_end, HOUR, MILLION};
 
 #[test]
-fn three_hours_after_the_end_everybody_has_his_deposit_back() {
+fn three_hours_after_the_end_all_deposits_are_refunded() {
     let mut mars = fresh("10");
     mars.deposit_genesis(Minter, Token::Usdc, 10 * MILLION).unwrap();
     let end = mars.genesis_event().end;

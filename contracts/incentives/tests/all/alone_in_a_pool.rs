@@ -29,7 +29,7 @@ fn the_stream_waits_for_enough_liquidity() {
     mars.advance(DAY);
     let earned = mars.farmed(Trader, XMS_USDC).owed.u128();
     assert!(earned > 28_799 * ONE && earned <= 28_800 * ONE, "{earned}");
-    assert!(mars.farmed(Attacker, XMS_USDC).owed.u128() < 10, "his share of a day");
+    assert!(mars.farmed(Attacker, XMS_USDC).owed.u128() < 10, "the share of a day");
     assert_eq!(mars.farm(XMS_USDC).stream.elapsed, DAY, "what was not given waits");
     // One unit less, and it waits again.
     mars.withdraw_lp(Trader, XMS_USDC, 1).unwrap();

@@ -8,7 +8,7 @@ use mars_types::swap::ExecuteMsg as Swap;
 use super::{funded, DAY, ONE};
 
 #[test]
-fn an_owner_of_the_whole_pool_pays_more_than_he_earns() {
+fn an_owner_of_the_whole_pool_pays_more_than_they_earn() {
     let mut mars = funded();
     mars.fund_rewards(Owner, Purpose::Trades, 1_000_000 * ONE).unwrap();
     let [busd, usdc] = [Token::Busd, Token::Usdc].map(|token| mars.asset(token));

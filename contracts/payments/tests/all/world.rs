@@ -155,7 +155,7 @@ impl World {
         sign(&till(), &invoice.signed_text(&chain_id, self.contract.as_str()))
     }
 
-    /// Pays as `buyer`, who gets what he pays with. The simulation has to say the same.
+    /// Pays as `buyer`, who is funded first. The simulation must agree.
     pub fn pay(
         &mut self,
         invoice: &Invoice,

@@ -61,7 +61,7 @@ fn proceeds_and_what_was_not_sold_go_to_the_owner_whoever_asks() {
 }
 
 #[test]
-fn after_a_cancellation_everybody_has_what_was_his() {
+fn after_a_cancellation_everything_is_refunded() {
     let mut mars = open();
     mars.buy(Minter, 5_000 * ONE).unwrap();
     mars.tell_sale(Guardian, &ExecuteMsg::Cancel {}).unwrap();

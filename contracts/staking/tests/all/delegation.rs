@@ -41,7 +41,7 @@ fn delegation_moves_on_and_comes_back_but_does_not_chain() {
     mars.stake(Trader, ONE).unwrap();
     mars.delegate(Minter, Trader).unwrap();
     mars.delegate(Trader, Stranger).unwrap();
-    // What was delegated to the trader stays with him.
+    // The trader keeps the delegated votes.
     let power = |mars: &Mars| [Minter, Trader, Stranger, Keeper].map(|who| mars.staker(who).power.u128());
     assert_eq!(power(&mars), [0, 10 * ONE, ONE, 0]);
     mars.delegate(Minter, Keeper).unwrap();

@@ -20,7 +20,7 @@ fn staking_around_a_buy_back_in_one_block_earns_nothing() {
     assert_eq!(mars.owed(Minter), 100_000 * ONE);
 }
 
-/// Whoever comes for one block gets that block's share, and his stake is away for seven days.
+/// Staking for one block earns that block's share, and locks the stake for seven days.
 #[test]
 fn one_block_earns_one_block_and_costs_a_week() {
     let mut mars = Mars::deploy();

@@ -1,4 +1,4 @@
-//! Whoever unstakes in a thousand bits has a short list, pays for his own work and stands in nobody's way.
+//! Unstaking a thousand times keeps the list short, and costs nobody but the sender.
 
 use mars_testing::Actor::{Attacker, Minter};
 use mars_testing::Mars;

@@ -83,7 +83,7 @@ fn votes_go_over_whoever_votes_with_them() {
         let to = Some(to.addr().into_string());
         mars.tell_vesting(from, &ExecuteMsg::Delegate { to }).unwrap();
     };
-    // The receiver votes with what he is given; the giver votes with the receiver's.
+    // The receiver votes with the gift; the giver votes with the receiver's.
     lend(&mut mars, Minter, Trader);
     lend(&mut mars, Trader, Minter);
     lend(&mut mars, Keeper, Minter);

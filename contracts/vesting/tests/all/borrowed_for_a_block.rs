@@ -8,7 +8,7 @@ use mars_types::RefusalCode;
 use super::{linear, DAY, MILLION};
 
 #[test]
-fn nobody_locks_xms_for_himself() {
+fn nobody_locks_xms_for_themselves() {
     let mut mars = Mars::deploy();
     let lock = mars.open_plan(Attacker, "mine", 50 * MILLION, linear(&mars, 7));
     refused(lock, RefusalCode::Unauthorized, Attacker.addr(), "plans or genesis");

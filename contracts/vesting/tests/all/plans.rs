@@ -124,7 +124,7 @@ fn the_launch_begins_once() {
     assert_eq!(mars.vesting_config().launched_at, Some(launched));
     let expected = format!("launched at {launched}");
     refused(mars.tell_vesting(Owner, &begin), RefusalCode::WrongStatus, expected, "before the launch");
-    // Who gets his part later is as far as the others.
+    // A part that is assigned later has vested as far as the others.
     mars.assign(Owner, "investors", &[(Stranger.addr(), MILLION / 2)]).unwrap();
     mars.advance(30 * DAY);
     for who in [Minter.address(), Stranger.address()] {

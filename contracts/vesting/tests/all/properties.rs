@@ -1,4 +1,4 @@
-//! Random lives of vesting. After every step the books hold, account by account; at the end everybody has exactly what he was
+//! Random lives of vesting. After every step the books hold, account by account; at the end everybody has exactly what they were
 //! given, and the past is as it was.
 
 use std::collections::BTreeMap;
@@ -93,7 +93,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(24))]
 
     #[test]
-    fn everybody_gets_exactly_what_he_was_given(steps in prop::collection::vec(step(), 1..60)) {
+    fn everybody_gets_exactly_what_they_were_given(steps in prop::collection::vec(step(), 1..60)) {
         let mut mars = Mars::deploy();
         mars.add_grantor(Keeper, GrantorRole::Farm);
         let owned = PEOPLE.map(|who| mars.xms_of(who));

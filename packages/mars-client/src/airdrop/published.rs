@@ -196,7 +196,7 @@ mod tests {
     }
 
     #[test]
-    fn everybody_finds_his_proof_in_his_part() {
+    fn everybody_finds_their_proof_in_their_part() {
         for count in [1, 2, 1_000, 1_024, 1_025, 3_000] {
             let folder = tempfile::tempdir().unwrap();
             let list = entries(count);

@@ -1,5 +1,7 @@
 //! The messages that the chain can execute.
 
+use std::sync::LazyLock;
+
 use prost::{Message, Name};
 
 use crate::address;
@@ -44,7 +46,15 @@ macro_rules! messages {
 
             /// The type URL.
             pub fn type_url(&self) -> String {
-                match self { $(Self::$variant(_) => type_url::<$message>()),* }
+                self.static_type_url().to_owned()
+            }
+
+            /// Like [`Msg::type_url`], without allocating.
+            pub fn static_type_url(&self) -> &'static str {
+                match self { $(Self::$variant(_) => {
+                    static TYPE_URL: LazyLock<String> = LazyLock::new(type_url::<$message>);
+                    &TYPE_URL
+                }),* }
             }
 
             /// Packs the message in an `Any`.
@@ -114,11 +124,11 @@ impl Msg {
 
     /// The module in the message's event: the second part of the type's name.
     pub fn module(&self) -> String {
-        self.type_url().split('.').nth(1).unwrap_or_default().to_owned()
+        self.static_type_url().split('.').nth(1).unwrap_or_default().to_owned()
     }
 
     /// The name of the message's Go type, which some error texts contain.
     pub fn go_type(&self) -> String {
-        super::go_type(&self.type_url())
+        super::go_type(self.static_type_url())
     }
 }

@@ -1,6 +1,7 @@
 //! A cache for results that depend only on their input. Transactions are checked when they arrive and again
 //! in their block.
 
+use std::borrow::Borrow;
 use std::collections::HashMap;
 use std::hash::Hash;
 use std::mem;
@@ -20,7 +21,10 @@ impl<K: Eq + Hash, V: Clone> Recent<K, V> {
     }
 
     /// The value for `key`, if it is still cached.
-    pub fn get(&self, key: &K) -> Option<V> {
+    pub fn get<Q: Eq + Hash + ?Sized>(&self, key: &Q) -> Option<V>
+    where
+        K: Borrow<Q>,
+    {
         let halves = self.halves.lock().unwrap_or_else(PoisonError::into_inner);
         halves.iter().find_map(|half| half.get(key)).cloned()
     }

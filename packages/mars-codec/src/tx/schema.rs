@@ -2,7 +2,7 @@
 //! ignores.
 
 use std::collections::{BTreeMap, HashMap};
-use std::sync::{OnceLock, PoisonError, RwLock};
+use std::sync::{LazyLock, OnceLock, PoisonError, RwLock};
 
 use prost::Message;
 use prost_reflect::{FieldDescriptor, Kind, MessageDescriptor};
@@ -10,7 +10,7 @@ use prost_reflect::{FieldDescriptor, Kind, MessageDescriptor};
 use crate::coin;
 use crate::error::{Error, Result, sdk};
 use crate::interface::{Interface, set_option};
-use crate::proto::{Any, Timestamp};
+use crate::proto::{AnyRef, Timestamp};
 use crate::time;
 
 const MAX_DEPTH: u32 = 10_000;
@@ -186,15 +186,19 @@ impl Nested {
     }
 }
 
+/// By full name. A schema is made once and never freed, like the interface with its fixed number of types.
+static SCHEMAS: LazyLock<RwLock<HashMap<String, &'static Schema>>> = LazyLock::new(RwLock::default);
+
 impl Schema {
-    /// The schema of a type is made once and never freed, like the interface with its fixed number of types.
+    /// The schema of the type with this name or type URL, if there is one.
+    fn named(interface: &Interface, name: &str) -> Option<&'static Self> {
+        let name = name.strip_prefix('/').unwrap_or(name);
+        let known = SCHEMAS.read().unwrap_or_else(PoisonError::into_inner).get(name).copied();
+        known.or_else(|| Some(Self::of(interface, &interface.pool().get_message_by_name(name)?)))
+    }
+
     fn of(interface: &Interface, kind: &MessageDescriptor) -> &'static Self {
-        static KNOWN: OnceLock<RwLock<HashMap<String, &'static Schema>>> = OnceLock::new();
-        let known = KNOWN.get_or_init(RwLock::default);
-        if let Some(schema) = known.read().unwrap_or_else(PoisonError::into_inner).get(kind.full_name()) {
-            return schema;
-        }
-        let mut known = known.write().unwrap_or_else(PoisonError::into_inner);
+        let mut known = SCHEMAS.write().unwrap_or_else(PoisonError::into_inner);
         known.entry(kind.full_name().to_owned()).or_insert_with(|| {
             let fields = kind.fields().map(|field| (field.number(), Field::of(interface, &field))).collect();
             Box::leak(Box::new(Self { kind: kind.clone(), go_name: go_name(kind), fields }))
@@ -311,7 +315,7 @@ pub fn go_interface(interface: &str) -> String {
 /// Go's error for decoding `bytes` as the message `name`. `None` if they are valid.
 pub fn decode_error(name: &str, bytes: &[u8]) -> Option<String> {
     let interface = Interface::recorded().ok()?;
-    check_gogoproto(interface, Schema::of(interface, &interface.message(name)?), bytes, MAX_DEPTH).err()
+    check_gogoproto(interface, Schema::named(interface, name)?, bytes, MAX_DEPTH).err()
 }
 
 /// Checks `bytes` like the decoder that gogoproto generates for a message.
@@ -368,10 +372,9 @@ fn check_gogoproto(
 /// `tx parse error` with the reason.
 pub fn check(name: &str, bytes: &[u8], lenient: bool) -> Result<bool> {
     let interface = Interface::recorded()?;
-    let kind = interface
-        .message(name)
+    let schema = Schema::named(interface, name)
         .ok_or_else(|| Error::unregistered(format!("the recorded interface of wasmd has no {name}")))?;
-    let (checker, schema) = (Checker { interface, lenient }, Schema::of(interface, &kind));
+    let checker = Checker { interface, lenient };
     let parse = |text: String| sdk::TX_DECODE.wrap(text);
     let ignored = checker.fields(schema, bytes, MAX_DEPTH).map_err(parse)?;
     checker.contents(schema, bytes, MAX_DEPTH).map_err(parse)?;
@@ -408,8 +411,8 @@ fn next(bytes: &[u8]) -> Result<WireField<'_>, String> {
     Ok(WireField { number, wire, value: contents.get(prefix..).unwrap_or_default(), rest })
 }
 
-fn any(bytes: &[u8]) -> Result<Any, String> {
-    Any::decode(bytes).map_err(|error| error.to_string())
+fn any(bytes: &[u8]) -> Result<AnyRef<'_>, String> {
+    AnyRef::decode(bytes).map_err(|error| error.to_string())
 }
 
 impl Checker {
@@ -452,16 +455,14 @@ impl Checker {
                     self.fields(nested.schema(self.interface), contents, depth)?
                 }
                 Some(Contents::Packed(_)) => {
-                    let ignored =
-                        self.interface.message("google.protobuf.Any").map_or(Ok(false), |kind| {
-                            self.fields(Schema::of(self.interface, &kind), contents, depth.saturating_sub(1))
-                        })?;
+                    let ignored = Schema::named(self.interface, "google.protobuf.Any")
+                        .map_or(Ok(false), |any| self.fields(any, contents, depth.saturating_sub(1)))?;
                     let any = any(contents)?;
-                    let kind = self
-                        .interface
-                        .registered(&any.type_url)
+                    let packed = Some(&*any.type_url)
+                        .filter(|type_url| self.interface.is_registered(type_url))
+                        .and_then(|type_url| Schema::named(self.interface, type_url))
                         .ok_or_else(|| format!("unable to resolve type URL {}", any.type_url))?;
-                    self.fields(Schema::of(self.interface, &kind), &any.value, depth)? || ignored
+                    self.fields(packed, &any.value, depth)? || ignored
                 }
                 _ => false,
             };
@@ -522,7 +523,7 @@ impl Checker {
         Ok(())
     }
 
-    fn unpack(&self, any: &Any, expected: &str, depth: u32) -> Result<(), String> {
+    fn unpack(&self, any: &AnyRef<'_>, expected: &str, depth: u32) -> Result<(), String> {
         if any.type_url.is_empty() {
             return Ok(());
         }
@@ -536,8 +537,7 @@ impl Checker {
                 go_interface(expected)
             ));
         }
-        let Some(kind) = self.interface.message(&any.type_url) else { return Ok(()) };
-        let schema = Schema::of(self.interface, &kind);
+        let Some(schema) = Schema::named(self.interface, &any.type_url) else { return Ok(()) };
         self.contents(schema, &any.value, MAX_DEPTH)?;
         self.packed(schema, &any.value, depth)
     }

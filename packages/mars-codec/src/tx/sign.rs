@@ -17,7 +17,7 @@ use crate::proto::cosmos::crypto::{ed25519, secp256k1};
 use crate::proto::cosmos::tx::signing::v1beta1::SignMode;
 use crate::proto::cosmos::tx::v1beta1::mode_info::Sum;
 use crate::proto::cosmos::tx::v1beta1::{ModeInfo, SignDoc, SignDocDirectAux};
-use crate::proto::{Any, any};
+use crate::proto::{Any, any, split_field};
 
 /// The number of `SIGN_MODE_DIRECT`.
 pub const DIRECT: i32 = 1;
@@ -52,9 +52,11 @@ impl PubKey {
     fn decode_with_depth(any: &Any, depth: u32) -> Result<Self> {
         let malformed = |error: prost::DecodeError| Error::unregistered(error.to_string());
         match any.type_url.as_str() {
-            "/cosmos.crypto.secp256k1.PubKey" => {
-                Ok(Self::Secp256k1(secp256k1::PubKey::decode(any.value.as_slice()).map_err(malformed)?.key))
-            }
+            // Each check of a transaction decodes its key several times.
+            "/cosmos.crypto.secp256k1.PubKey" => Ok(Self::Secp256k1(match split_field(1, &any.value) {
+                Some((key, [])) => key.to_vec(),
+                _ => secp256k1::PubKey::decode(any.value.as_slice()).map_err(malformed)?.key,
+            })),
             "/cosmos.crypto.ed25519.PubKey" => {
                 Ok(Self::Ed25519(ed25519::PubKey::decode(any.value.as_slice()).map_err(malformed)?.key))
             }
@@ -201,10 +203,9 @@ impl PubKey {
 /// Finds the point of a secp256k1 key. It takes a tenth of a verification, and accounts sign more than once.
 fn decompress(key: &[u8]) -> Option<PublicKey> {
     static POINTS: LazyLock<Recent<Vec<u8>, PublicKey>> = LazyLock::new(|| Recent::new(1_000));
-    let key = key.to_vec();
-    POINTS.get(&key).or_else(|| {
-        let point = PublicKey::from_slice(&key).ok()?;
-        POINTS.insert(key, point);
+    POINTS.get(key).or_else(|| {
+        let point = PublicKey::from_slice(key).ok()?;
+        POINTS.insert(key.to_vec(), point);
         Some(point)
     })
 }

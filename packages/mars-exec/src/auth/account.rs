@@ -7,11 +7,12 @@ use mars_codec::proto::cosmos::vesting::v1beta1::{
     BaseVestingAccount, ContinuousVestingAccount, DelayedVestingAccount, PeriodicVestingAccount,
     PermanentLockedAccount,
 };
-use mars_codec::proto::{Any, any};
+use mars_codec::proto::{Any, AnyRef, any};
 use mars_codec::tx::PubKey;
 use prost::Message;
 
 use crate::context::Ctx;
+use crate::key::{KeyBuf, concat};
 use crate::store::{Bytes, StoreKey};
 
 /// The key of the parameters.
@@ -43,16 +44,20 @@ impl Account {
     /// # Errors
     /// The account type is not supported.
     pub fn decode(any: &Any) -> Result<Self> {
-        fn read<M: Message + Default>(any: &Any) -> Result<M> {
-            M::decode(any.value.as_slice()).map_err(|error| Error::unregistered(error.to_string()))
+        Self::unpack(&any.type_url, &any.value)
+    }
+
+    fn unpack(type_url: &str, value: &[u8]) -> Result<Self> {
+        fn read<M: Message + Default>(value: &[u8]) -> Result<M> {
+            M::decode(value).map_err(|error| Error::unregistered(error.to_string()))
         }
-        match any.type_url.as_str() {
-            "/cosmos.auth.v1beta1.BaseAccount" => read(any).map(Self::Base),
-            "/cosmos.auth.v1beta1.ModuleAccount" => read(any).map(Self::Module),
-            "/cosmos.vesting.v1beta1.ContinuousVestingAccount" => read(any).map(Self::Continuous),
-            "/cosmos.vesting.v1beta1.DelayedVestingAccount" => read(any).map(Self::Delayed),
-            "/cosmos.vesting.v1beta1.PeriodicVestingAccount" => read(any).map(Self::Periodic),
-            "/cosmos.vesting.v1beta1.PermanentLockedAccount" => read(any).map(Self::Locked),
+        match type_url {
+            "/cosmos.auth.v1beta1.BaseAccount" => read(value).map(Self::Base),
+            "/cosmos.auth.v1beta1.ModuleAccount" => read(value).map(Self::Module),
+            "/cosmos.vesting.v1beta1.ContinuousVestingAccount" => read(value).map(Self::Continuous),
+            "/cosmos.vesting.v1beta1.DelayedVestingAccount" => read(value).map(Self::Delayed),
+            "/cosmos.vesting.v1beta1.PeriodicVestingAccount" => read(value).map(Self::Periodic),
+            "/cosmos.vesting.v1beta1.PermanentLockedAccount" => read(value).map(Self::Locked),
             other => Err(Error::unregistered(format!("unable to resolve type URL {other}"))),
         }
     }
@@ -62,7 +67,8 @@ impl Account {
     /// # Errors
     /// The bytes are invalid.
     pub(crate) fn read(stored: &[u8]) -> Result<Self> {
-        Self::decode(&Any::decode(stored).map_err(Error::panic)?)
+        let any = AnyRef::decode(stored).map_err(Error::panic)?;
+        Self::unpack(&any.type_url, &any.value)
     }
 
     /// Packs the account in an `Any`, the form used in storage and in responses.
@@ -158,12 +164,12 @@ pub fn params(ctx: &Ctx) -> Result<Params> {
     Ok(stored.and_then(|bytes| Params::decode(&*bytes).ok()).unwrap_or_default())
 }
 
-fn address_key(address: &[u8]) -> Vec<u8> {
-    [&[BY_ADDRESS], address].concat()
+fn address_key(address: &[u8]) -> KeyBuf {
+    concat([&[BY_ADDRESS], address])
 }
 
-fn number_key(number: u64) -> Vec<u8> {
-    [BY_NUMBER, &number.to_be_bytes()].concat()
+fn number_key(number: u64) -> KeyBuf {
+    concat([BY_NUMBER, &number.to_be_bytes()])
 }
 
 /// The account at `address`.
@@ -194,9 +200,20 @@ pub fn has(ctx: &Ctx, address: &[u8]) -> Result<bool> {
 
 /// Stores `account` at `address`, and indexes it by its number.
 pub fn put(ctx: &Ctx, address: &[u8], account: &Account) -> Result<()> {
+    let old_number = get(ctx, address)?.map(|old| old.number());
+    write(ctx, address, account, old_number)
+}
+
+/// Like [`put`], for an account that keeps its number. The stored one is read for its gas, but not decoded.
+pub(crate) fn update(ctx: &Ctx, address: &[u8], account: &Account) -> Result<()> {
+    let old_number = read(ctx, address)?.map(|_| account.number());
+    write(ctx, address, account, old_number)
+}
+
+fn write(ctx: &Ctx, address: &[u8], account: &Account, old_number: Option<u64>) -> Result<()> {
     let kv = ctx.kv(StoreKey::Auth);
-    if let Some(old) = get(ctx, address)? {
-        kv.delete(&number_key(old.number()))?;
+    if let Some(old_number) = old_number {
+        kv.delete(&number_key(old_number))?;
     }
     let number = number_key(account.number());
     if kv.has(&number)? {

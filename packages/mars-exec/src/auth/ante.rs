@@ -9,11 +9,12 @@ use mars_codec::coin::{self, Coin, Uint256};
 use mars_codec::error::{Error, Result, go_text, sdk};
 use mars_codec::event::Event;
 use mars_codec::proto::cosmos::auth::v1beta1::Params;
-use mars_codec::tx::{PubKey, SignatureData, SignerData, Tx};
+use mars_codec::tx::{DIRECT, PubKey, SignatureData, SignerData, Tx};
 
 use super::account::{self, Account};
 use crate::context::{Ctx, GasPrice, Mode};
 use crate::gas::{GasMeter, length};
+use crate::key::concat;
 use crate::store::{Bytes, StoreKey};
 use crate::{bank, feegrant};
 
@@ -74,7 +75,7 @@ pub fn run(ctx: &Ctx, tx: &Tx) -> AnteOutcome {
 fn checks(ctx: &mut Ctx, tx: &Tx) -> Result<()> {
     count_tx(ctx)?;
     for msg in &tx.msgs {
-        ctx.app.require_enabled(ctx, &msg.type_url())?;
+        ctx.app.require_enabled(ctx, msg.static_type_url())?;
     }
     if !tx.body.extension_options.is_empty() {
         return Err(sdk::UNKNOWN_EXTENSION_OPTIONS.plain());
@@ -110,7 +111,7 @@ fn count_tx(ctx: &mut Ctx) -> Result<()> {
     });
     let counter = stored.filter(|(height, _)| *height == ctx.block.height).map_or(0, |(_, counter)| counter);
     let next = counter.saturating_add(1);
-    kv.set(TX_COUNTER, &[&ctx.block.height.to_be_bytes()[..], &next.to_be_bytes()].concat())?;
+    kv.set(TX_COUNTER, &concat([&ctx.block.height.to_be_bytes(), &next.to_be_bytes()]))?;
     if let Some(tx) = &mut ctx.tx {
         tx.counter = Some(counter);
     }
@@ -274,13 +275,19 @@ struct AccountCache(Option<(Bytes, Account)>);
 
 impl AccountCache {
     fn signer(&mut self, ctx: &Ctx, signer: &[u8]) -> Result<&Account> {
+        let entry = self.take(ctx, signer)?;
+        Ok(&self.0.insert(entry).1)
+    }
+
+    /// Reads the account of `signer`, in encoded and decoded form, and leaves the cache empty.
+    fn take(&mut self, ctx: &Ctx, signer: &[u8]) -> Result<(Bytes, Account)> {
         let missing = || sdk::UNKNOWN_ADDRESS.wrap(format!("account {} does not exist", ctx.text(signer)));
         let stored = account::read(ctx, signer)?.ok_or_else(missing)?;
         let account = match self.0.take() {
             Some((bytes, account)) if Arc::ptr_eq(&bytes, &stored) => account,
             _ => Account::read(&stored)?,
         };
-        Ok(&self.0.insert((stored, account)).1)
+        Ok((stored, account))
     }
 }
 
@@ -318,7 +325,7 @@ fn set_pub_keys(
         if account.pub_key()?.is_none() && !impersonated {
             let mut account = account.clone();
             account.set_pub_key(key);
-            account::put(ctx, signer, &account)?;
+            account::update(ctx, signer, &account)?;
         }
     }
     Ok(())
@@ -450,17 +457,10 @@ fn verify_signatures(
         if tx.auth_info.signer_infos.iter().any(|info| info.public_key.is_none()) {
             return Err(Error::panic("runtime error: invalid memory address or nil pointer dereference"));
         }
-        let data = SignerData {
-            chain_id: ctx.app.chain_id.clone(),
-            account_number: number,
-            sequence: *sequence,
-            address: ctx.text(signer),
-            key: key.clone(),
-        };
         let (Some(key), Some(signature)) = (key, signature) else {
             return Err(Error::panic("unexpected SignatureData <nil>"));
         };
-        if let Err(error) = key.verify(signature, &|mode| tx.sign_bytes(mode, &data)) {
+        if let Err(error) = verify(ctx, tx, signer, &key, (number, *sequence), signature) {
             let chain_id = &ctx.app.chain_id;
             let text = if signature.is_amino_only() {
                 format!(
@@ -476,6 +476,26 @@ fn verify_signatures(
         }
     }
     Ok(())
+}
+
+/// Verifies the signature of `signer`, who has `key` and this account number and sequence.
+fn verify(
+    ctx: &Ctx,
+    tx: &Tx,
+    signer: &[u8],
+    key: &PubKey,
+    (account_number, sequence): (u64, u64),
+    signature: &SignatureData,
+) -> Result<()> {
+    key.verify(signature, &|mode| {
+        // The usual mode signs neither, and encoding an address takes time.
+        let (address, key) = match mode {
+            DIRECT => (String::new(), None),
+            _ => (ctx.text(signer), Some(key.clone())),
+        };
+        let chain_id = ctx.app.chain_id.clone();
+        tx.sign_bytes(mode, &SignerData { chain_id, account_number, sequence, address, key })
+    })
 }
 
 /// Maximum number of signers whose signatures are verified in advance.
@@ -499,15 +519,7 @@ pub fn verify_ahead(ctx: &Ctx, tx: &Tx) -> Result<()> {
         else {
             continue;
         };
-        let chain_id = ctx.app.chain_id.clone();
-        let data = SignerData {
-            chain_id,
-            account_number: account.number(),
-            sequence: *sequence,
-            address: ctx.text(signer),
-            key: Some(key.clone()),
-        };
-        key.verify(signature, &|mode| tx.sign_bytes(mode, &data))?;
+        verify(ctx, tx, signer, &key, (account.number(), *sequence), signature)?;
     }
     Ok(())
 }
@@ -550,9 +562,9 @@ fn increment_sequences(ctx: &Ctx, tx: &Tx, signers: &[Vec<u8>], cache: &mut Acco
         return Ok(());
     }
     for signer in signers {
-        let mut account = cache.signer(ctx, signer)?.clone();
+        let (_, mut account) = cache.take(ctx, signer)?;
         account.set_sequence(account.sequence().saturating_add(1));
-        account::put(ctx, signer, &account)?;
+        account::update(ctx, signer, &account)?;
     }
     Ok(())
 }

@@ -76,7 +76,7 @@ proptest! {
         }
     }
 
-    /// A liquidator who pays for all collateral never gets more than the bonus above what he pays.
+    /// A liquidator who pays for all collateral never gets more than the bonus above the payment.
     #[test]
     fn a_payment_covers_its_collateral(
         value in 1..1u128 << 80,

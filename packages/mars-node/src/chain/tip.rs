@@ -47,6 +47,17 @@ impl Origin {
     }
 }
 
+/// The hash of a transaction as numbers, which compare faster than bytes.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct TxKey([u64; 4]);
+
+impl TxKey {
+    fn new(hash: &[u8; 32]) -> Self {
+        let (words, _) = hash.as_chunks();
+        Self(std::array::from_fn(|index| words.get(index).copied().map_or(0, u64::from_ne_bytes)))
+    }
+}
+
 /// An immutable version of the chain. Clones share all data.
 #[derive(Clone)]
 pub struct Tip {
@@ -63,7 +74,7 @@ pub struct Tip {
     /// Heights of blocks by the hash of their header.
     pub(super) hashes: OrdMap<[u8; 32], u64>,
     /// Height and index of transactions by hash.
-    pub(super) txs: OrdMap<[u8; 32], (u64, u32)>,
+    pub(super) txs: OrdMap<TxKey, Place>,
     /// The blocks with transactions: the memory that each takes, by height.
     pub(super) filled: OrdMap<u64, usize>,
     /// The memory that all of them take.
@@ -154,7 +165,7 @@ impl Tip {
             self.hashes.insert(hash, height);
         }
         for ((index, bytes), result) in (0_u32..).zip(&block.txs).zip(&block.results) {
-            let hash = Tx::hash(bytes);
+            let hash = TxKey::new(&Tx::hash(bytes));
             // The same transaction may be included again after it failed. The successful one counts.
             if result.is_ok() || !self.txs.get(&hash).is_some_and(|place| self.succeeded(*place)) {
                 self.txs.insert(hash, (height, index));
@@ -209,7 +220,7 @@ impl Tip {
     }
 
     pub(super) fn find_recent_tx(&self, hash: &[u8; 32]) -> Option<Included> {
-        let (height, index) = self.txs.get(hash)?;
+        let (height, index) = self.txs.get(&TxKey::new(hash))?;
         Some(Included { block: self.blocks.get(height)?.clone(), index: *index })
     }
 
@@ -296,7 +307,7 @@ impl Tip {
             self.hashes.remove(&hash);
         }
         for bytes in &block.txs {
-            let hash = Tx::hash(bytes);
+            let hash = TxKey::new(&Tx::hash(bytes));
             // A later block may contain the same transaction.
             if self.txs.get(&hash).is_some_and(|(found, _)| *found == height) {
                 self.txs.remove(&hash);

@@ -1,6 +1,7 @@
 //! Compares the CometBFT RPC with recorded responses of wasmd (`tests/golden/rpc.json`): errors exactly, and
 //! results by their structure.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use base64::Engine;
@@ -343,6 +344,30 @@ async fn broadcast_tx_commit_waits_for_the_block_or_times_out() {
     assert_eq!(result["height"], blocks[0].height().to_string());
     assert_eq!((&result["check_tx"]["code"], &result["tx_result"]["code"]), (&json!(0), &json!(0)));
     assert_eq!(result["tx_result"]["gas_wanted"], "200000");
+    bench.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_waiting_broadcast_does_not_keep_blocks_in_memory() {
+    let options = Options { commit_timeout: Duration::from_secs(3_600), ..Options::default() };
+    let bench = Bench::start(Mining::Manual, options).await;
+    let node = &bench.node;
+    let snapshot = node.snapshot().await.unwrap();
+    let block = Arc::downgrade(&node.mine(1, None).await.unwrap()[0]);
+    let commit = bench.call("broadcast_tx_commit", json!({ "tx": STANDARD.encode(bench.send(0)) }));
+    let revert = async {
+        while node.pending().await.unwrap().is_empty() {
+            tokio::task::yield_now().await;
+        }
+        node.revert(snapshot).await.unwrap();
+        let holders = block.strong_count();
+        // The revert emptied the mempool, and the call is still waiting.
+        node.broadcast(bench.send(0)).await.unwrap();
+        node.mine(1, None).await.unwrap();
+        holders
+    };
+    let (answer, holders) = tokio::join!(commit, revert);
+    assert_eq!((holders, &answer["result"]["height"]), (0, &json!("2")));
     bench.stop().await;
 }
 

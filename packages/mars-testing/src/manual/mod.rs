@@ -145,7 +145,7 @@ impl World {
                 || call.message.starts_with("receive: ");
         for (role, refusal) in refusals {
             let who = self.mars.who(role);
-            let for_who_he_is = match refusal.code {
+            let is_for_role = match refusal.code {
                 RefusalCode::Unauthorized => refusal.value == who.as_str(),
                 // Plans, offers and deposits are looked up among those of the sender.
                 RefusalCode::NotFound => {
@@ -157,7 +157,7 @@ impl World {
             };
             let (contract, message) = (call.contract.title(), &call.message);
             let unsupported = call.contract.is_token() && call.is_always_refused();
-            assert!(for_who_he_is || unsupported, "{contract} {message} by {role:?}: {refusal}");
+            assert!(is_for_role || unsupported, "{contract} {message} by {role:?}: {refusal}");
         }
         if senders.contains(&Role::Staker) {
             senders.remove(&Role::Proposer);

@@ -42,7 +42,7 @@ pub struct Params {
     pub to_reserve: Bps,
     /// By level of the collateral, 1 to 3.
     pub levels: [CollateralTerms; 3],
-    /// What a liquidator gets on top of what he pays: 300 to 800 bp.
+    /// What a liquidator gets on top of the payment: 300 to 800 bp.
     pub bonus: Bps,
     /// The same where the collateral does not suffice for that: from 100 bp to the bonus.
     pub least: Bps,

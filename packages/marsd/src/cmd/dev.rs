@@ -6,7 +6,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use mars_client::moment::BlockTime;
 use mars_client::{Error, Refused, text};
-use mars_node::dev::{DebugLine, NodeInfo, Trace, Waiting};
+use mars_node::dev::{DebugLine, Trace, Waiting};
 use serde_json::{Value, json};
 
 use crate::args::dev::{Dev, Switch, Time, Who};
@@ -82,7 +82,7 @@ impl Dev {
                     Time::Offset { milliseconds } => ("dev_setTimeOffset", json!([milliseconds])),
                 };
                 node.call(method, params).await?;
-                let (info, answer) = node.ask::<NodeInfo>("dev_nodeInfo", json!({})).await?;
+                let (info, answer) = node.info().await?;
                 Ok(Output::new(answer, format!("the next block's time is {}", info.next_time)))
             }
             Self::Snapshot => {

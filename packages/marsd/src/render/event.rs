@@ -32,6 +32,16 @@ pub fn first<E: TypedEvent>(tx: &Included) -> Option<EventReceipt> {
     all::<E>(tx).into_iter().next()
 }
 
+/// Shows the first event of a type, with each attribute as `format` returns it.
+fn show_first<E: TypedEvent>(
+    tx: &Included,
+    format: impl Fn(&EventReceipt, &str) -> String,
+) -> Option<Output> {
+    let receipt = first::<E>(tx)?;
+    let table = fields(E::ATTRIBUTES.iter().map(|name| (name.replace('_', " "), format(&receipt, name))));
+    Some(receipt.with(table))
+}
+
 /// Shows the first event of a type. Its amounts are XMS, unless it names a token.
 pub fn show_event<E: TypedEvent>(context: &Context, tx: &Included) -> Option<Output> {
     show_event_in::<E>(context, tx, "xms")
@@ -39,10 +49,9 @@ pub fn show_event<E: TypedEvent>(context: &Context, tx: &Included) -> Option<Out
 
 /// Like [`show_event`], with amounts in the token of the contract called `currency`.
 pub fn show_event_in<E: TypedEvent>(context: &Context, tx: &Included, currency: &str) -> Option<Output> {
-    let receipt = first::<E>(tx)?;
-    let row = |name: &&'static str| {
+    show_first::<E>(tx, |receipt, name| {
         let (value, token) = (receipt.text(name), receipt.text("token"));
-        let text = match *name {
+        match name {
             "start" | "end" | "timeout" => receipt.moment(name),
             "duration" => value.parse().map_or_else(|_| value.into(), span),
             "amount" if !token.is_empty() => amount(context, value, &format!("cw20:{token}")),
@@ -50,35 +59,26 @@ pub fn show_event_in<E: TypedEvent>(context: &Context, tx: &Included, currency: 
                 receipt.token(context, name, currency)
             }
             _ => value.into(),
-        };
-        (name.replace('_', " "), text)
-    };
-    let table = fields(E::ATTRIBUTES.iter().map(row));
-    Some(receipt.with(table))
+        }
+    })
 }
 
 /// Shows the first event of fixed income or payments of a type.
 pub fn show_income<E: TypedEvent>(context: &Context, tx: &Included) -> Option<Output> {
-    let receipt = first::<E>(tx)?;
-    let row = |name: &&'static str| {
-        let text = match *name {
-            "date" => receipt.moment(name),
-            "asset" => receipt.symbol(context, name),
-            "paid" | "taken" | "collateral" => receipt.amount(context, name, "asset"),
-            "amount" if E::ATTRIBUTES.contains(&"asset") => receipt.amount(context, name, "asset"),
-            "notes" | "usdm" | "fee" | "net" | "debt" | "amount" | "reserve" | "refunded" | "left" => {
-                receipt.token(context, name, "usdm")
-            }
-            "units" | "held" => {
-                let number = receipt.text(name).parse::<u128>();
-                number.map_or_else(|_| receipt.text(name).into(), |units| decimal(units.into(), 6))
-            }
-            _ => receipt.text(name).into(),
-        };
-        (name.replace('_', " "), text)
-    };
-    let table = fields(E::ATTRIBUTES.iter().map(row));
-    Some(receipt.with(table))
+    show_first::<E>(tx, |receipt, name| match name {
+        "date" => receipt.moment(name),
+        "asset" => receipt.symbol(context, name),
+        "paid" | "taken" | "collateral" => receipt.amount(context, name, "asset"),
+        "amount" if E::ATTRIBUTES.contains(&"asset") => receipt.amount(context, name, "asset"),
+        "notes" | "usdm" | "fee" | "net" | "debt" | "amount" | "reserve" | "refunded" | "left" => {
+            receipt.token(context, name, "usdm")
+        }
+        "units" | "held" => {
+            let number = receipt.text(name).parse::<u128>();
+            number.map_or_else(|_| receipt.text(name).into(), |units| decimal(units.into(), 6))
+        }
+        _ => receipt.text(name).into(),
+    })
 }
 
 /// Shows several events as a list. None if there are no events.

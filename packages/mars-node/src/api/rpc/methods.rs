@@ -2,24 +2,22 @@
 
 use std::sync::Arc;
 
-use mars_codec::error::sdk;
 use mars_codec::time;
 use mars_codec::tx::Tx;
-use mars_exec::app::TxResult;
 use serde::Serialize;
 use serde_json::value::RawValue;
 
 use super::envelope::{Code, Id, Request, Response, raw};
 use super::params::Params;
-use super::shape::{self, Base64, Base64List, Hex, Number, Outcome};
-use super::{RpcServer, dev};
+use super::shape::{self, Base64, Base64List, Number, Outcome};
+use super::{RpcServer, broadcast, dev};
+use crate::chain::Reader;
 use crate::chain::block::{Block, consensus_params_json};
 use crate::chain::index::Query;
 use crate::chain::query::{self, WASMD_VERSION};
-use crate::chain::{Included, Reader};
+use crate::node::NodeError;
 use crate::node::dev::{Closed, DevError};
 use crate::node::metrics::UNKNOWN;
-use crate::node::{Broadcast, NodeError};
 
 /// All methods with the names of their arguments, in positional order.
 pub const METHODS: [(&str, &[&str]); 28] = [
@@ -176,7 +174,8 @@ macro_rules! argument {
     };
 }
 
-fn answer<T: Serialize>(value: &T) -> Answer {
+/// A successful result.
+pub fn answer<T: Serialize>(value: &T) -> Answer {
     Ok(raw(value)?)
 }
 
@@ -185,6 +184,17 @@ fn answer<T: Serialize>(value: &T) -> Answer {
 /// # Errors
 /// See [`Failure`].
 pub async fn call(server: &Arc<RpcServer>, method: &str, params: &Params) -> Answer {
+    let tx = || Ok::<_, Failure>(argument!(params.bytes("tx", "types.Tx")));
+    match method {
+        "broadcast_tx_sync" => broadcast::tx_sync(server, tx()?).await,
+        "broadcast_tx_async" => broadcast::tx_async(server, tx()?).await,
+        "broadcast_tx_commit" => broadcast::tx_commit(server, tx()?).await,
+        _ => read(server, method, params).await,
+    }
+}
+
+/// Calls a method that reads the current version of the chain.
+async fn read(server: &Arc<RpcServer>, method: &str, params: &Params) -> Answer {
     let reader = server.node.reader().freeze();
     match method {
         "health" => answer(&shape::Empty {}),
@@ -323,18 +333,6 @@ pub async fn call(server: &Arc<RpcServer>, method: &str, params: &Params) -> Ans
             let reader = server.node.reader().clone();
             server.work(move || answer(&Outcome::checked(&reader.check(&tx)))).await
         }
-        "broadcast_tx_sync" => {
-            let sent = send(server, argument!(params.bytes("tx", "types.Tx"))).await?;
-            let TxResult { code, log, codespace, data, .. } = &sent.check;
-            let (data, hash) = (Hex(data.clone()), Hex(sent.hash.to_vec()));
-            answer(&shape::Sent { code: *code, data, log, codespace, hash })
-        }
-        "broadcast_tx_async" => {
-            let sent = send(server, argument!(params.bytes("tx", "types.Tx"))).await?;
-            let hash = Hex(sent.hash.to_vec());
-            answer(&shape::Sent { code: 0, data: Hex(Vec::new()), log: "", codespace: "", hash })
-        }
-        "broadcast_tx_commit" => commit(server, argument!(params.bytes("tx", "types.Tx"))).await,
         "broadcast_evidence" => {
             argument!(params.evidence("evidence"));
             Err(Failure::Internal("no evidence was provided".to_owned()))
@@ -490,58 +488,6 @@ async fn unconfirmed(server: &RpcServer, limit: Option<usize>) -> Answer {
         total_bytes: Number(pending.iter().map(Vec::len).sum()),
         txs: limit.map(|_| Base64List(shown)),
     })
-}
-
-/// Sends a transaction to the mempool. Transactions that CometBFT rejects before the application checks them
-/// are errors of the call.
-async fn send(server: &RpcServer, tx: Vec<u8>) -> Result<Broadcast, Failure> {
-    let sent = server.node.broadcast(tx).await.map_err(|error| Failure::Internal(error.to_string()))?;
-    let mempool = [sdk::TX_IN_MEMPOOL, sdk::MEMPOOL_FULL, sdk::TX_TOO_LARGE];
-    let rejected = mempool
-        .into_iter()
-        .find(|kind| sent.check.codespace == kind.codespace && sent.check.code == kind.code);
-    let Some(kind) = rejected else { return Ok(sent) };
-    let log = sent.check.log.strip_suffix(kind.text).unwrap_or(&sent.check.log).trim_end_matches(": ");
-    Err(Failure::Internal(match kind {
-        sdk::MEMPOOL_FULL => format!("{}: {log}", kind.text),
-        _ => log.to_owned(),
-    }))
-}
-
-async fn commit(server: &RpcServer, tx: Vec<u8>) -> Answer {
-    let mut blocks = server.node.subscribe();
-    let sent = send(server, tx).await.map_err(|failure| match failure {
-        Failure::Internal(text) => Failure::Internal(format!("error on broadcastTxCommit: {text}")),
-        other => other,
-    })?;
-    let hash = sent.hash;
-    let report = |included: Option<&Included>| {
-        answer(&shape::Committed {
-            check_tx: Outcome::checked(&sent.check),
-            tx_result: included.and_then(Included::result).map_or_else(Outcome::none, Outcome::from),
-            hash: Hex(hash.to_vec()),
-            height: Number(included.map_or(0, |tx| tx.block.height())),
-        })
-    };
-    if !sent.check.is_ok() || sent.included.is_some() {
-        return report(sent.included.as_ref());
-    }
-    let inclusion = async {
-        loop {
-            // The transaction is also found if the subscription missed its block.
-            let closed = matches!(blocks.recv().await, Err(tokio::sync::broadcast::error::RecvError::Closed));
-            if let Some(found) = server.node.reader().tx(&hash) {
-                return Ok(found);
-            }
-            if closed {
-                return Err("txSub was canceled (reason: CometBFT exited)");
-            }
-        }
-    };
-    let included = tokio::time::timeout(server.options.commit_timeout, inclusion)
-        .await
-        .unwrap_or(Err("timed out waiting for tx to be included in a block"));
-    report(Some(&included.map_err(|text| Failure::Internal(text.to_owned()))?))
 }
 
 /// CometBFT's consensus step between two blocks: before a height until its time comes, or at the start of the

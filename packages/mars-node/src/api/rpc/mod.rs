@@ -2,6 +2,7 @@
 //! websocket with subscriptions. Responses and error texts are the same as those of a wasmd 0.61 node. Where
 //! this chain has less information (there are no peers and no proofs of state), the fields are empty.
 
+mod broadcast;
 mod dev;
 mod envelope;
 mod methods;

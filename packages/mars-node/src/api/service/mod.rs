@@ -73,6 +73,8 @@ impl QueryService {
         let reader = at(self.node.reader(), height)?;
         let height = reader.height();
         if path == BROADCAST {
+            // It would keep old blocks in memory while the transaction waits.
+            drop(reader);
             return Ok(Reply { body: self.broadcast(&request).await?, height });
         }
         require_known(path)?;

@@ -116,7 +116,7 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
     }
 }
 
-/// Somebody with more than a unit of USDM, and how much he has.
+/// Somebody with more than a unit of USDM, and their balance.
 fn lender(world: &World, dice: &mut Dice) -> Option<(Actor, u128)> {
     let start = dice.below(USERS.len());
     let users = USERS.into_iter().cycle().skip(start).take(USERS.len());

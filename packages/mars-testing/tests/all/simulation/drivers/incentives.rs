@@ -104,7 +104,7 @@ fn any_pool(dice: &mut Dice) -> u32 {
     *dice.pick(&[XMS_USDC, USDM_USDC]).unwrap()
 }
 
-/// LP tokens that somebody has, or those of XMS that he provides for it.
+/// LP tokens that somebody has, or those of XMS that they provide for it.
 fn deposit(world: &mut World, dice: &mut Dice) -> Outcome {
     let (who, pool) = (world.user(dice), any_pool(dice));
     if dice.once_in(3) {

@@ -1,6 +1,8 @@
 //! The state: a persistent ordered map, so that copies are free and a rollback means dropping a copy.
 //! Transactions, sub-messages and snapshots each have their own copy.
 
+mod draft;
+
 use std::ops::Bound;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -9,7 +11,8 @@ use imbl::ordmap::DiffItem;
 use mars_codec::error::Result;
 
 use crate::gas::{GasMeter, length};
-use crate::key::{Key, Probe};
+use crate::key::{self, Key, KeyBuf, Probe};
+use draft::{Draft, Layers};
 
 /// Bytes shared between versions of the state.
 pub type Bytes = Arc<[u8]>;
@@ -128,34 +131,6 @@ impl State {
     }
 }
 
-/// A state and the changes to it. They are separate because writing to a shared map copies a path for each
-/// key, and paths are shorter in a small map.
-#[derive(Debug, Clone, Default)]
-struct Draft {
-    state: State,
-    changes: OrdMap<Key, Option<Bytes>>,
-}
-
-impl Draft {
-    fn get(&self, key: &[u8]) -> Option<&Bytes> {
-        let key = &Probe::new(key);
-        self.changes.get(key).map_or_else(|| self.state.map.get(key), Option::as_ref)
-    }
-
-    fn insert(&mut self, key: Bytes, value: Bytes) {
-        // Replacing a value copies the path to it, and many writes repeat an earlier one.
-        if !matches!(self.changes.get(&Probe::new(&key)), Some(Some(known)) if *known == value) {
-            self.changes.insert(Key::new(key), Some(value));
-        }
-    }
-
-    fn remove(&mut self, key: &[u8]) {
-        if self.get(key).is_some() {
-            self.changes.insert(Key::new(key.into()), None);
-        }
-    }
-}
-
 /// A mutable state. Clones share it; [`Working::fork`] copies it.
 #[derive(Debug, Clone)]
 pub struct Working(Arc<Mutex<Draft>>);
@@ -163,7 +138,7 @@ pub struct Working(Arc<Mutex<Draft>>);
 impl Working {
     /// Starts with `state`.
     pub fn new(state: State) -> Self {
-        Self(Arc::new(Mutex::new(Draft { state, changes: OrdMap::new() })))
+        Self(Arc::new(Mutex::new(Draft::new(state))))
     }
 
     /// An independent copy. [`Working::replace`] takes over its changes.
@@ -174,7 +149,7 @@ impl Working {
     /// The current state, and the changes in the order of keys. They include keys whose value is the same
     /// again.
     pub fn settle(&self) -> (State, Vec<Change>) {
-        let Draft { mut state, changes } = self.lock().clone();
+        let Layers { mut state, changes } = self.lock().flush().clone();
         let changes: Vec<Change> =
             changes.into_iter().map(|(key, value)| (key.bytes().clone(), value)).collect();
         state.apply(&changes);
@@ -185,6 +160,11 @@ impl Working {
     pub fn replace(&self, fork: &Self) {
         let draft = fork.lock().clone();
         *self.lock() = draft;
+    }
+
+    /// Makes later forks cheaper. It is itself cheapest while there are none, that is between transactions.
+    pub(crate) fn flush(&self) {
+        self.lock().flush();
     }
 
     fn lock(&self) -> MutexGuard<'_, Draft> {
@@ -227,12 +207,8 @@ impl Kv {
         &self.gas
     }
 
-    fn full(&self, key: &[u8]) -> Vec<u8> {
-        let mut full = Vec::with_capacity(self.prefix.len() + key.len() + 1);
-        full.push(self.store.id());
-        full.extend_from_slice(&self.prefix);
-        full.extend_from_slice(key);
-        full
+    fn full(&self, key: &[u8]) -> KeyBuf {
+        key::concat([&[self.store.id()], &self.prefix, key])
     }
 
     fn key_length(&self, key: &[u8]) -> u64 {
@@ -263,7 +239,7 @@ impl Kv {
         self.gas.consume(WRITE_COST, "WriteFlat")?;
         self.gas.consume(WRITE_COST_PER_BYTE.saturating_mul(self.key_length(key)), "WritePerByte")?;
         self.gas.consume(WRITE_COST_PER_BYTE.saturating_mul(length(value)), "WritePerByte")?;
-        self.working.lock().insert(self.full(key).into(), value.into());
+        self.working.lock().insert(&self.full(key), value);
         Ok(())
     }
 
@@ -277,13 +253,13 @@ impl Kv {
     /// Iterates over the keys from `start` (inclusive) to `end` (exclusive). The cursor uses a copy of the
     /// current state, so later writes do not affect it.
     pub fn iterate(&self, start: Option<&[u8]>, end: Option<&[u8]>, order: Order) -> Result<Cursor> {
-        let lower = self.full(start.unwrap_or_default());
+        let lower = self.full(start.unwrap_or_default()).into_vec();
         let upper = match end {
-            Some(end) => Some(self.full(end)),
+            Some(end) => Some(self.full(end).into_vec()),
             None => after_prefix(&self.full(&[])),
         };
         let mut cursor = Cursor {
-            draft: self.working.lock().clone(),
+            layers: self.working.lock().flush().clone(),
             gas: self.gas.clone(),
             lower,
             upper,
@@ -313,7 +289,7 @@ fn after_prefix(prefix: &[u8]) -> Option<Vec<u8>> {
 /// A position in a range of keys.
 #[derive(Debug)]
 pub struct Cursor {
-    draft: Draft,
+    layers: Layers,
     gas: GasMeter,
     lower: Vec<u8>,
     upper: Option<Vec<u8>>,
@@ -377,8 +353,8 @@ impl Cursor {
             (Order::Descending, Some(previous)) => to = Bound::Excluded(previous),
         }
         let (mut stored, mut changed) = (
-            self.draft.state.map.range::<_, [u8]>((from, to)),
-            self.draft.changes.range::<_, [u8]>((from, to)),
+            self.layers.state.map.range::<_, [u8]>((from, to)),
+            self.layers.changes.range::<_, [u8]>((from, to)),
         );
         let (stored, changed) = match self.order {
             Order::Ascending => (stored.next(), changed.next()),
@@ -395,6 +371,97 @@ impl Cursor {
                 if first { changed } else { stored }
             }
             (stored, changed) => changed.or(stored),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeMap;
+
+    use proptest::prelude::{Just, Strategy, prop_oneof, proptest};
+
+    use super::*;
+
+    /// More than a draft buffers.
+    const KEYS: u8 = 40;
+
+    #[derive(Debug, Clone, Copy)]
+    enum Step {
+        Set(u8, u8),
+        Delete(u8),
+        Iterate,
+        Fork,
+        Commit,
+        Rollback,
+    }
+
+    fn step() -> impl Strategy<Value = Step> {
+        prop_oneof![
+            30 => (0..KEYS, 0..3_u8).prop_map(|(key, value)| Step::Set(key, value)),
+            10 => (0..KEYS).prop_map(Step::Delete),
+            1 => Just(Step::Iterate),
+            2 => Just(Step::Fork),
+            1 => Just(Step::Commit),
+            1 => Just(Step::Rollback),
+        ]
+    }
+
+    /// Keys of many lengths, also too long to be built without an allocation.
+    fn key(number: u8) -> Vec<u8> {
+        vec![7; 3 * usize::from(number)]
+    }
+
+    fn kv(working: &Working) -> Kv {
+        Kv::new(working.clone(), GasMeter::infinite(), StoreKey::Bank).narrow(b"prefix")
+    }
+
+    fn entries(working: &Working) -> Vec<(Vec<u8>, u8)> {
+        let mut cursor = kv(working).iterate(None, None, Order::Ascending).unwrap();
+        let mut entries = Vec::new();
+        while let Some((key, value)) = cursor.current() {
+            entries.push((key.to_vec(), value[0]));
+            cursor.advance().unwrap();
+        }
+        entries
+    }
+
+    proptest! {
+        #[test]
+        fn forks_behave_like_copies_of_a_map(steps in proptest::collection::vec(step(), 0..150)) {
+            let mut model: BTreeMap<_, _> = (0..KEYS).step_by(3).map(|number| (key(number), 0)).collect();
+            let first = Working::new(State::default());
+            model.keys().for_each(|key| kv(&first).set(key, &[0]).unwrap());
+            let mut working = Working::new(first.settle().0);
+            let mut parents = Vec::new();
+            for step in steps {
+                match step {
+                    Step::Set(number, value) => {
+                        kv(&working).set(&key(number), &[value]).unwrap();
+                        model.insert(key(number), value);
+                    }
+                    Step::Delete(number) => {
+                        kv(&working).delete(&key(number)).unwrap();
+                        model.remove(&key(number));
+                    }
+                    Step::Iterate => assert_eq!(entries(&working), Vec::from_iter(model.clone())),
+                    Step::Fork => {
+                        let fork = working.fork();
+                        parents.push((std::mem::replace(&mut working, fork), model.clone()));
+                    }
+                    Step::Commit => {
+                        if let Some((parent, _)) = parents.pop() {
+                            parent.replace(&working);
+                            working = parent;
+                        }
+                    }
+                    Step::Rollback => (working, model) = parents.pop().unwrap_or((working, model)),
+                }
+                for key in (0..KEYS).map(key) {
+                    assert_eq!(kv(&working).get(&key).unwrap().map(|value| value[0]), model.get(&key).copied());
+                }
+            }
+            assert_eq!(entries(&Working::new(working.settle().0)), Vec::from_iter(model));
         }
     }
 }
