@@ -19,6 +19,7 @@ use mars_node::{
 };
 use proptest::prelude::{Just, ProptestConfig, Strategy, prop_assert, prop_assert_eq, prop_oneof, proptest};
 use prost::Message;
+use redb::{ReadableDatabase, ReadableTable};
 use serde_json::{Value, json};
 
 use crate::sender::{DENOM, RECEIVER, Sender, binary, contract_of, probe, write};
@@ -283,6 +284,41 @@ fn expired_blocks_and_states_are_deleted() {
 }
 
 #[test]
+fn large_blocks_are_compressed_and_raise_the_format() {
+    let home = Home::new();
+    // The version of the format, and the size of the latest block in the file.
+    let stored = || {
+        let database = redb::Database::open(home.file()).unwrap();
+        let transaction = database.begin_read().unwrap();
+        let facts = transaction.open_table(redb::TableDefinition::<&str, &[u8]>::new("facts")).unwrap();
+        let blocks = transaction.open_table(redb::TableDefinition::<u64, &[u8]>::new("blocks")).unwrap();
+        let size = blocks.last().unwrap().unwrap().1.value().len();
+        (facts.get("format").unwrap().unwrap().value()[0], size)
+    };
+    let mut sender = Sender::new(CHAIN);
+    // All blocks but the latest are archived.
+    let open = || {
+        let disk = Disk::open(&home.file()).unwrap().with_block_memory(0);
+        Chain::new(genesis(), &home.0.path().join("code"), Box::new(disk), Retention::default()).unwrap()
+    };
+    let mut mine = |sends: usize| {
+        let mut chain = open();
+        let txs = (0..sends).map(|_| sender.send(1)).collect();
+        chain.produce_block(txs, chain.reader().time().0 + 1).unwrap()
+    };
+    mine(10);
+    let (format, size_of_ten) = stored();
+    assert_eq!(format, 1);
+    let large = mine(100);
+    assert!(matches!(stored(), (3, size) if size < 3 * size_of_ten), "{:?} {size_of_ten}", stored());
+    mine(1);
+    assert_eq!(stored().0, 3);
+    let chain = open();
+    let found = chain.reader().search_txs(&Query::parse("tx.height = 2").unwrap(), false, 0, 1);
+    assert_eq!((found.total, &found.items[0].block), (100, &large));
+}
+
+#[test]
 fn errors_of_invalid_files_contain_the_path() {
     let home = Home::new();
     let path = home.file();
@@ -304,10 +340,10 @@ fn errors_of_invalid_files_contain_the_path() {
     };
     write("author", b"someone");
     assert!(matches!(Disk::open(&path).err().unwrap(), DiskError::Foreign(_)));
-    write("format", &[3]);
+    write("format", &[4]);
     assert_eq!(
         text(Disk::open(&path).err().unwrap()),
-        "HOME/chain.redb: unsupported format [3], expected [1] or [2]"
+        "HOME/chain.redb: unsupported format [4], expected [1] to [3]"
     );
 
     fs::remove_file(&path).unwrap();

@@ -16,6 +16,7 @@ use redb::{
 };
 
 use super::PendingBlock;
+use super::compression::decompress;
 use super::disk::{FACTS, set_fact, unreadable};
 use super::records::{count_txs, decode_block, decode_time};
 use crate::chain::block::Block;
@@ -180,7 +181,7 @@ fn read_block<T>(
     decode: fn(&[u8]) -> Result<T, String>,
 ) -> Result<Option<T>, redb::Error> {
     let bytes = transaction.open_table(ARCHIVE)?.get(key)?;
-    let decoded = bytes.map(|bytes| decode(bytes.value())).transpose();
+    let decoded = bytes.map(|bytes| decode(&decompress(bytes.value())?)).transpose();
     decoded.map_err(|error| unreadable(&format!("block {height}"), error))
 }
 
@@ -370,7 +371,9 @@ impl ArchiveWriter {
         }
         if self.ends.get(&branch).is_none_or(|end| *end < height) {
             tables.blocks.insert((branch, height), block)?;
-            let count = count_txs(block).map_err(|error| unreadable(&format!("block {height}"), error))?;
+            let count = decompress(block)
+                .and_then(|record| count_txs(&record))
+                .map_err(|error| unreadable(&format!("block {height}"), error))?;
             if count > 0 {
                 tables.txs.insert((branch, height), count)?;
             }

@@ -19,8 +19,10 @@ use redb::{
 };
 
 use super::archive::{Archive, ArchiveWriter};
+use super::compression::{compress, decompress};
 use super::records::{decode_block, decode_changes, encode_block, encode_changes};
 use super::{Backend, BackendError, PendingBlock, Stored};
+use crate::chain::block::Block;
 use crate::chain::postings::Run;
 use crate::chain::{Retention, block_time};
 
@@ -36,6 +38,8 @@ const APP_HASH: &str = "app_hash";
 /// version than one without, because release 0.1.0 would leave gaps in the archive.
 const VERSION: u8 = 1;
 const VERSION_WITH_ARCHIVE: u8 = 2;
+/// A file that has ever had a compressed block, which releases before 0.15.0 cannot read.
+const VERSION_WITH_COMPRESSION: u8 = 3;
 /// The cache is small, because the chain keeps its state in memory and reads the file only once.
 const CACHE_BYTES: usize = 16 << 20;
 /// The default of [`Backend::block_memory`]. It is enough for 10,000 bank sends, the number of transactions
@@ -66,7 +70,7 @@ impl fmt::Display for DiskError {
             Self::Foreign(path) => write!(f, "{}: not the store of a chain", path.display()),
             Self::Format { path, found } => write!(
                 f,
-                "{}: unsupported format {found:?}, expected [{VERSION}] or [{VERSION_WITH_ARCHIVE}]",
+                "{}: unsupported format {found:?}, expected [{VERSION}] to [{VERSION_WITH_COMPRESSION}]",
                 path.display()
             ),
             Self::Damaged { path, what } => write!(f, "{}: damaged: {what}", path.display()),
@@ -194,7 +198,7 @@ impl Disk {
         };
         Ok(match facts.get(FORMAT)?.map(|found| found.value().to_vec()) {
             None => Format::Foreign,
-            Some(found) if found == [VERSION] || found == [VERSION_WITH_ARCHIVE] => Format::Ours,
+            Some(found) if matches!(found[..], [VERSION..=VERSION_WITH_COMPRESSION]) => Format::Ours,
             Some(found) => Format::Other(found),
         })
     }
@@ -232,7 +236,8 @@ impl Disk {
         let mut blocks = OrdMap::new();
         for entry in transaction.open_table(BLOCKS)?.iter()? {
             let (height, bytes) = entry?;
-            let block = decode_block(bytes.value())
+            let block = decompress(bytes.value())
+                .and_then(|record| decode_block(&record))
                 .map_err(|error| unreadable(&format!("block {}", height.value()), error))?;
             self.archive_writer.gather_unindexed(&block);
             blocks.insert(height.value(), Arc::new(block));
@@ -296,8 +301,29 @@ impl Writing {
     }
 }
 
-fn version(archive_writer: &ArchiveWriter) -> u8 {
-    if archive_writer.is_empty() { VERSION } else { VERSION_WITH_ARCHIVE }
+/// Sets the lowest version that describes the file.
+fn set_version(transaction: &WriteTransaction, archive_writer: &ArchiveWriter) -> Result<(), redb::Error> {
+    let mut facts = transaction.open_table(FACTS)?;
+    if facts.get(FORMAT)?.is_none_or(|found| found.value() != [VERSION_WITH_COMPRESSION]) {
+        let version = if archive_writer.is_empty() { VERSION } else { VERSION_WITH_ARCHIVE };
+        facts.insert(FORMAT, [version].as_slice())?;
+    }
+    Ok(())
+}
+
+/// Stores `block` in `table`, compressed if it is large.
+fn insert_block(
+    transaction: &WriteTransaction,
+    table: &mut Table<'_, u64, &[u8]>,
+    block: &Block,
+) -> Result<(), redb::Error> {
+    let mut record = encode_block(block);
+    if let Some(compressed) = compress(&record) {
+        set_fact(transaction, FORMAT, &[VERSION_WITH_COMPRESSION])?;
+        record = compressed;
+    }
+    table.insert(block.height(), record.as_slice())?;
+    Ok(())
 }
 
 pub(super) fn set_fact(transaction: &WriteTransaction, name: &str, value: &[u8]) -> Result<(), redb::Error> {
@@ -360,7 +386,7 @@ impl Backend for Disk {
             for PendingBlock { block, changes } in made {
                 let undone = writing.make(&state, changes)?;
                 undo.insert(block.height(), encode_changes(&undone).as_slice())?;
-                blocks.insert(block.height(), encode_block(block).as_slice())?;
+                insert_block(transaction, &mut blocks, block)?;
             }
             writing.end(&mut state)?;
             // The oldest stored state needs no undo entry.
@@ -377,7 +403,7 @@ impl Backend for Disk {
                 prune(&mut blocks, lowest, |_, _| Ok(()))?;
                 archive_writer.clear(transaction)?;
             }
-            set_fact(transaction, FORMAT, &[version(archive_writer)])?;
+            set_version(transaction, archive_writer)?;
             set_fact(transaction, APP_HASH, &newest.block.app_hash)
         })
     }
@@ -427,10 +453,10 @@ impl Backend for Disk {
                     DiffItem::Add(height, block) | DiffItem::Update { new: (height, block), .. } => {
                         archive_writer.changed_from(transaction, *height)?;
                         archive_writer.gather(block);
-                        blocks.insert(height, encode_block(block).as_slice())?
+                        insert_block(transaction, &mut blocks, block)?;
                     }
-                    DiffItem::Remove(height, _) => blocks.remove(height)?,
-                };
+                    DiffItem::Remove(height, _) => drop(blocks.remove(height)?),
+                }
             }
             let mut undo = transaction.open_table(UNDO)?;
             for height in from.states.keys().filter(|height| !to.states.contains_key(*height)) {
@@ -449,7 +475,7 @@ impl Backend for Disk {
                     undo.insert(height, encode_changes(&after.changes_to(before)).as_slice())?;
                 }
             }
-            set_fact(transaction, FORMAT, &[version(archive_writer)])?;
+            set_version(transaction, archive_writer)?;
             set_fact(transaction, GENESIS, to.genesis.as_bytes())?;
             set_fact(transaction, APP_HASH, &to.app_hash)
         })

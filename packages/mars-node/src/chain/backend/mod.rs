@@ -1,6 +1,7 @@
 //! Storage of a chain between runs.
 
 mod archive;
+mod compression;
 pub(crate) mod disk;
 pub(crate) mod records;
 
