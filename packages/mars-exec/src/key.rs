@@ -15,7 +15,7 @@ pub type KeyBuf = SmallVec<[u8; 96]>;
 /// Builds a key from its parts.
 #[inline]
 pub fn concat<const N: usize>(parts: [&[u8]; N]) -> KeyBuf {
-    // This is several times as fast as extending an empty key.
+    // This is faster than extending an empty key part by part.
     let mut key = KeyBuf::from_elem(0, parts.iter().map(|part| part.len()).sum());
     let mut rest = key.as_mut_slice();
     for part in parts {

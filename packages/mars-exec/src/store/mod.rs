@@ -162,7 +162,8 @@ impl Working {
         *self.lock() = draft;
     }
 
-    /// Makes later forks cheaper. It is itself cheapest while there are none, that is between transactions.
+    /// Empties the write buffer, so that forks need not copy it. This is cheapest between transactions, when
+    /// no fork shares the changes.
     pub(crate) fn flush(&self) {
         self.lock().flush();
     }
