@@ -3,7 +3,7 @@ FROM debian:bookworm-slim
 RUN useradd --create-home mars && install --directory --owner mars /home/mars/.marsd
 COPY engine/bin/wasmd engine/bin/libwasmvm.so /opt/mars/engine/bin/
 COPY engine/healthy /opt/mars/engine/
-COPY scripts/localnet scripts/accounts /opt/mars/scripts/
+COPY scripts/localnet packages/marsd/assets/accounts /opt/mars/scripts/
 COPY scripts/tools/chain /opt/mars/scripts/tools/
 ENV WASMD=/opt/mars/engine/bin/wasmd
 USER mars

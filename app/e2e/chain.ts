@@ -48,7 +48,7 @@ export class Chain {
     const [process, endpoints] = await start<Endpoints>(args, this.env);
     this.process = process;
     this.rpc = endpoints.rpc;
-    const file = JSON.parse(await readFile(`${repository}scripts/network.json`, "utf8")) as NetworkFile;
+    const file = JSON.parse(await readFile(`${repository}packages/marsd/assets/network.json`, "utf8")) as NetworkFile;
     await this.writeNetwork({
       ...file,
       apis: { rpc: [{ address: endpoints.rpc }], rest: [{ address: endpoints.rest }] },
@@ -102,7 +102,7 @@ export class Chain {
     // A feeder cannot report twice within a second.
     await this.dev("increaseTime", { seconds: 2 });
     await this.dev("mine", { blocks: 1 });
-    const prices = (await readFile(`${repository}scripts/prices`, "utf8")).split("\n");
+    const prices = (await readFile(`${repository}deploy/prices`, "utf8")).split("\n");
     const assets = prices.filter((line) => line !== "" && !line.startsWith("#"));
     const feeders = ["feeder1", "feeder2", "feeder3"].flatMap((name) => ["--from", name]);
     await this.marsd("tx", "oracle", "feed", ...assets, ...feeders, "--yes");

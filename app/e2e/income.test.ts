@@ -1,4 +1,4 @@
-// Fixed income and payments, with the contracts of scripts/local.toml.
+// Fixed income and payments, with the contracts of deploy/local.toml.
 
 import { test } from "vitest";
 

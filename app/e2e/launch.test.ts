@@ -1,4 +1,4 @@
-// The launch, with the terms of scripts/local.toml.
+// The launch, with the terms of deploy/local.toml.
 
 import { test } from "vitest";
 

@@ -31,7 +31,7 @@ export default async function setup(project: TestProject) {
 
 async function deploy(chain: Chain, stage: string): Promise<void> {
   await call(`${repository}scripts/store-keys`, [], chain.env);
-  await chain.marsd("deploy", "scripts/local.toml", "--yes");
+  await chain.marsd("deploy", "deploy/local.toml", "--yes");
   await chain.feed();
   await chain.save(stage);
 }

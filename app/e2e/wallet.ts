@@ -4,7 +4,7 @@ import { Secp256k1HdWallet } from "@cosmjs/amino";
 import { stringToPath } from "@cosmjs/crypto";
 import { DirectSecp256k1HdWallet } from "@cosmjs/proto-signing";
 
-import published from "../../scripts/accounts?raw";
+import published from "../../packages/marsd/assets/accounts?raw";
 import type { Keplr } from "../src/wallet/keplr";
 
 export type Script = {

@@ -3,7 +3,7 @@
 import { stringToPath } from "@cosmjs/crypto";
 import { DirectSecp256k1HdWallet } from "@cosmjs/proto-signing";
 
-import published from "../../../scripts/accounts?raw";
+import published from "../../../packages/marsd/assets/accounts?raw";
 import type { Network } from "../chain/network";
 import type { Keplr } from "./keplr";
 

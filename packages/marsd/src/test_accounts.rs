@@ -1,4 +1,4 @@
-//! The published test accounts, listed in `scripts/accounts`.
+//! The published test accounts, listed in `packages/marsd/assets/accounts`.
 
 use mars_client::Error;
 use mars_client::keyring::{HdPath, Key, Words};
@@ -7,7 +7,7 @@ use mars_node::address::decode_with_any_prefix;
 
 use crate::failure::Failure;
 
-pub const PUBLISHED: &str = include_str!("../../../scripts/accounts");
+pub const PUBLISHED: &str = include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/assets/accounts"));
 /// The chain that these accounts are made for.
 const LOCAL_CHAIN_ID: &str = "mars-local-1";
 
@@ -72,8 +72,11 @@ mod tests {
     #[test]
     fn published_keys_are_refused_on_public_chains_with_any_prefix() {
         let accepts = |chain_id: &str, backend: Option<&str>, key: &Key, prefix: &str| {
-            let mut network: Network =
-                serde_json::from_str(include_str!("../../../scripts/network.json")).unwrap();
+            let mut network: Network = serde_json::from_str(include_str!(concat!(
+                env!("CARGO_MANIFEST_DIR"),
+                "/assets/network.json"
+            )))
+            .unwrap();
             (network.chain_id, network.mars.keyring_backend) = (chain_id.into(), backend.map(Into::into));
             require_unpublished(&network, "key", key.public().address(prefix).unwrap().as_ref()).is_ok()
         };

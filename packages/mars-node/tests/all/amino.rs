@@ -3,10 +3,10 @@
 
 use serde_json::{Value, json};
 
-use crate::ask::Addresses;
-use crate::compare::without_locations;
 use crate::golden;
 use crate::servers::Servers;
+use mars_conformance::ask::Addresses;
+use mars_conformance::compare::without_locations;
 
 /// Cases with a different response than wasmd: module accounts have their own JSON, but nobody sends them.
 const DIFFERENT: [&str; 1] = ["cosmos-sdk/ModuleAccount"];

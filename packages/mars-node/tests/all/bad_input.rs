@@ -3,12 +3,12 @@
 
 use serde_json::{Value, json};
 
-use crate::ask::Addresses;
-use crate::compare::without_locations;
 use crate::golden;
 use crate::rest::recorded_node;
 use crate::rpc::compare_shapes;
 use crate::servers::{Limits, Servers};
+use mars_conformance::ask::Addresses;
+use mars_conformance::compare::without_locations;
 
 /// Cases with a different response than wasmd, by reason.
 const DIFFERENT: &[(&str, &[&str])] = &[

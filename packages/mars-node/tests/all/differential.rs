@@ -8,8 +8,8 @@ use mars_node::tx::Msg;
 use mars_node::{Chain, Genesis, Memory, Retention, TxResult};
 use serde_json::{Value, json};
 
-use crate::compare::{self, Differences};
 use crate::golden;
+use mars_conformance::compare::{self, Differences};
 
 struct Replay {
     chain: Chain,

@@ -131,7 +131,8 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let network = folder.path().join("network.json");
         let mut file: Network =
-            serde_json::from_str(include_str!("../../../../scripts/network.json")).unwrap();
+            serde_json::from_str(include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/assets/network.json")))
+                .unwrap();
         file.apis.rpc = vec![Api { address: rpc.into(), other: Map::new() }];
         file.save(&network).unwrap();
         (folder, Site { network, node: None })

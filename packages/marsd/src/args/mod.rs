@@ -45,7 +45,7 @@ Examples:
   marsd tx treasury mint 100USDC --from minter
   marsd tx treasury mint 100USDC --from minter --dry-run
   marsd query treasury solvency --output json
-  marsd deploy scripts/local.toml --dry-run
+  marsd deploy deploy/local.toml --dry-run
   marsd dev trace HASH
   marsd doctor
 

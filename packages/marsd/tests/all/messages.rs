@@ -14,7 +14,7 @@ const PAGE: &str = include_str!("../../../../docs/reference/messages.md");
 enum By {
     /// By this command. `--dry-run` shows the message.
     Command(&'static str),
-    /// By this command, which queries the contract first, so the test only checks that it exists. ci/e2e
+    /// By this command, which queries the contract first, so the test only checks that it exists. tests/e2e
     /// covers the message.
     Querying(&'static str),
     /// By a proposal of the MarsDAO, with this template of `marsd tx gov template`.

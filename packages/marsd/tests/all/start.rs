@@ -156,8 +156,10 @@ fn full_disk_stops_the_chain_without_losing_acknowledged_blocks() {
 
 #[test]
 fn genesis_has_the_published_accounts() {
-    let genesis: Value = serde_json::from_str(include_str!("../../genesis.json")).unwrap();
-    let published = include_str!("../../../../scripts/accounts");
+    let genesis: Value =
+        serde_json::from_str(include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/assets/genesis.json")))
+            .unwrap();
+    let published = include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/assets/accounts"));
     let published: Vec<&str> = published
         .lines()
         .filter(|line| line.starts_with(|c: char| c.is_ascii_digit()))
@@ -356,11 +358,15 @@ fn deployments_and_keepers_refuse_published_keys_on_a_public_chain() {
     fs::write(file("network.json"), network.replace(r#""test""#, r#""file""#)).unwrap();
     fs::write(file("keeper.toml"), mars_keeper::config::EXAMPLE.replace(r#""keeper""#, r#""deployer""#))
         .unwrap();
-    fs::write(file("genesis.json"), public(include_str!("../../genesis.json"))).unwrap();
+    fs::write(
+        file("genesis.json"),
+        public(include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/assets/genesis.json"))),
+    )
+    .unwrap();
     let operator = Home::empty();
     let chain = Running::with(&operator, &["--memory", "--genesis", file("genesis.json").to_str().unwrap()]);
 
-    let deployment = concat!(env!("CARGO_MANIFEST_DIR"), "/../../scripts/local.toml");
+    let deployment = concat!(env!("CARGO_MANIFEST_DIR"), "/../../deploy/local.toml");
     for command in [["deploy", deployment], ["keeper", "check"]] {
         let error =
             home.error(3, &[&command[..], &["--keyring-backend", "test", "--node", &chain.rpc]].concat());

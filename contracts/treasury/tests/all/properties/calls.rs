@@ -13,7 +13,7 @@ use mars_types::{Refusal, RefusalCode, Simulation};
 
 use super::world::World;
 use super::Terms;
-use crate::all::ONE;
+use crate::ONE;
 
 impl World {
     pub fn mint(&mut self, who: Actor, token: Token, value: u64, terms: Terms) {

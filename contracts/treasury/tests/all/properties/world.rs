@@ -12,7 +12,7 @@ use mars_types::{Asset, Bps, RefusalCode};
 
 use super::calls::assert_code;
 use super::Step;
-use crate::all::{MILLION, THOUSAND};
+use crate::{MILLION, THOUSAND};
 
 /// The protocol, and independent bookkeeping by the test.
 pub struct World {

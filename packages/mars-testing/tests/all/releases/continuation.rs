@@ -10,7 +10,7 @@ use mars_types::governance::{Choice, Status};
 use mars_types::{incentives, membership, payments, sale, staking, swap, treasury, vesting};
 
 use super::deployment::{STABLES, airdrop_list};
-use crate::all::{ONE, THOUSAND};
+use crate::{ONE, THOUSAND};
 
 const DAY: u64 = 86_400;
 

@@ -15,7 +15,7 @@ use mars_types::{
     Asset, Bps, genesis, governance, membership, oracle, payments, sale, staking, swap, treasury, vesting,
 };
 
-use crate::all::{MILLION, ONE, THOUSAND};
+use crate::{MILLION, ONE, THOUSAND};
 
 const DAY: u64 = 86_400;
 

@@ -17,7 +17,7 @@ use mars_types::{
 use serde::Serialize;
 
 use super::deployment::{STABLES, airdrop_list, invoice};
-use crate::all::{MILLION, ONE};
+use crate::{MILLION, ONE};
 
 const DAY: u64 = 86_400;
 

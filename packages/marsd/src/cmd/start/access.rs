@@ -14,7 +14,7 @@ use crate::render::start::Announcement;
 use crate::test_accounts;
 
 /// Network file of the local test chain.
-const NETWORK: &str = include_str!("../../../../../scripts/network.json");
+const NETWORK: &str = include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/assets/network.json"));
 /// Timeout for connecting to a server on this machine.
 const CONNECT_TIMEOUT: Duration = Duration::from_millis(200);
 

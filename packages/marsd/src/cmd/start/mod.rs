@@ -26,7 +26,7 @@ use crate::render::start::Announcement;
 use crate::test_accounts;
 
 /// The same chain as `scripts/localnet` runs: chain id, coins and test accounts.
-const GENESIS: &str = include_str!("../../../genesis.json");
+const GENESIS: &str = include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/assets/genesis.json"));
 
 const FAUCET_PORT: u16 = 8_000;
 

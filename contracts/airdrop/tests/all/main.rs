@@ -1,0 +1,28 @@
+//! Airdrops against the bench of the whole protocol. Files named after an attack hold attacks.
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
+
+use mars_testing::Actor::{Attacker, Keeper, Minter, Trader};
+use mars_testing::{DropList, Mars};
+
+/// One XMS.
+pub const ONE: u128 = 1_000_000;
+pub const DAY: u64 = 86_400;
+
+/// Five places, two of them for one account.
+pub fn list(mars: &Mars, label: &str) -> DropList {
+    let entries =
+        [(Minter, ONE), (Trader, 2 * ONE), (Keeper, 3 * ONE), (Attacker, 4 * ONE), (Minter, 5 * ONE)];
+    DropList::new(mars, label, &entries.map(|(who, amount)| (who.addr(), amount)))
+}
+
+mod access;
+mod claim;
+mod claimed_twice;
+mod false_sum;
+mod forged_leaf;
+mod lifecycle;
+mod open;
+mod other_campaign;
+mod paused_until_the_end;
+mod storage_cost;
+mod sweep;

@@ -1,0 +1,23 @@
+#![allow(
+    clippy::unwrap_used,
+    clippy::expect_used,
+    clippy::panic,
+    clippy::indexing_slicing,
+    clippy::arithmetic_side_effects
+)]
+
+mod access;
+mod drift_attack;
+mod feed;
+mod freshness;
+mod guarded;
+mod lifecycle;
+mod outage;
+mod pause;
+mod pools;
+mod properties;
+mod queries;
+mod roles;
+mod setup;
+mod source;
+mod xms_needs_a_pool;

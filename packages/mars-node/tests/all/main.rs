@@ -1,0 +1,35 @@
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
+
+mod amino;
+mod attacks;
+mod bad_input;
+mod beside;
+mod chain;
+mod concurrency;
+mod cosmrs_client;
+mod determinism;
+mod dev;
+mod dev_model;
+mod dev_trace;
+mod differential;
+mod faucet;
+mod faults;
+mod golden;
+mod grpc;
+mod grpc_reflection;
+mod keeping;
+mod keplr;
+mod layers;
+mod light_client;
+mod metrics;
+mod node;
+mod redb;
+mod released;
+mod rest;
+mod rpc;
+mod rpc_client;
+mod rpc_websocket;
+mod sender;
+mod servers;
+mod simulated_codes;
+mod stored;

@@ -1,0 +1,14 @@
+//! Tests of the command line: parsing, errors, keys, and chains that it starts.
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
+
+mod airdrop;
+mod amounts;
+mod bench;
+mod dev;
+mod failures;
+mod help;
+mod keys;
+mod messages;
+mod start;
+mod terminal;
+mod wasm;

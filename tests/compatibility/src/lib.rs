@@ -1,0 +1,1 @@
+//! Programs written against each release, which must keep compiling.
