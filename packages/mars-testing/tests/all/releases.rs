@@ -1,6 +1,6 @@
 //! Loads the stored state of earlier releases into the current code. Every query must return the same
-//! response as before, and everything must continue to work. docs/contribute/releasing.md explains when the
-//! files are written.
+//! response as before, and everything must continue to work. docs/reference/compatibility.md explains when
+//! the files are written.
 
 mod continuation;
 mod deployment;
@@ -15,60 +15,104 @@ use continuation::continue_using;
 use deployment::used_deployment;
 use responses::responses;
 
+/// Every released version of the contracts, grouped by the state that it stores. Only the first of a group
+/// has files, because the states of the others differ in nothing but the version string.
+const RELEASES: &[&[&str]] = &[
+    &["0.1.0"],
+    &["0.2.0"],
+    &["0.3.0"],
+    &["0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0"],
+    &["0.11.0", "0.12.0", "0.13.0", "0.14.0", "0.15.0"],
+];
+
 fn file(name: &str) -> PathBuf {
     [env!("CARGO_MANIFEST_DIR"), "tests", "frozen", name].iter().collect()
 }
 
-/// Writes the file if the variable is set, and otherwise compares it.
-fn write_or_compare(variable: &str, name: &str, text: &str) {
-    if std::env::var_os(variable).is_some() {
-        fs::write(file(name), text).unwrap();
-        return;
+/// The version of the contracts, which need not be that of this crate.
+fn current_version() -> String {
+    Mars::deploy().version(Contract::Treasury).version
+}
+
+fn is_released(version: &str) -> bool {
+    RELEASES.concat().contains(&version)
+}
+
+/// The version whose files `version` uses.
+fn frozen_as(version: &str) -> &str {
+    RELEASES.iter().find(|group| group.contains(&version)).map_or(version, |group| group[0])
+}
+
+fn state_of(version: &str) -> String {
+    let frozen = frozen_as(version);
+    let field = |version: &str| format!(r#""version":"{version}""#);
+    fs::read_to_string(file(&format!("{frozen}.state"))).unwrap().replace(&field(frozen), &field(version))
+}
+
+fn updating() -> bool {
+    std::env::var_os("UPDATE_SNAPSHOTS").is_some()
+}
+
+#[track_caller]
+fn assert_same_lines(now: &str, frozen: &str, what: &str) {
+    let help = "see docs/reference/compatibility.md";
+    for (number, (now, frozen)) in now.lines().zip(frozen.lines()).enumerate() {
+        assert_eq!(now, frozen, "line {} of {what}; {help}", number + 1);
     }
-    let written = fs::read_to_string(file(name)).unwrap_or_default();
-    for (number, (now, then)) in text.lines().zip(written.lines()).enumerate() {
-        assert_eq!(now, then, "line {} of {name}; see docs/contribute/releasing.md", number + 1);
-    }
-    assert_eq!(
-        text.lines().count(),
-        written.lines().count(),
-        "lines of {name}; see docs/contribute/releasing.md"
-    );
+    assert_eq!(now.lines().count(), frozen.lines().count(), "lines of {what}; {help}");
 }
 
 #[test]
 fn the_stored_format_of_this_version_does_not_change() {
-    write_or_compare(
-        "FREEZE",
-        concat!(env!("CARGO_PKG_VERSION"), ".state"),
-        &used_deployment().export_state(),
-    );
+    let (version, state) = (current_version(), used_deployment().export_state());
+    if updating() && !is_released(&version) {
+        fs::write(file(&format!("{version}.state")), &state).unwrap();
+    }
+    assert_same_lines(&state, &state_of(&version), &format!("the state of {version}"));
+}
+
+#[test]
+fn every_frozen_state_belongs_to_a_release_or_to_this_version() {
+    let current = current_version();
+    for entry in fs::read_dir(file("")).unwrap() {
+        let name = entry.unwrap().file_name().into_string().unwrap();
+        if let Some(version) = name.strip_suffix(".state") {
+            assert!(is_released(version) || version == current, "add {version} to RELEASES");
+        }
+    }
 }
 
 #[test]
 fn the_state_of_every_release_can_be_migrated() {
-    let states =
-        fs::read_dir(file("")).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap());
-    let releases: Vec<String> =
-        states.filter_map(|name| name.strip_suffix(".state").map(Into::into)).collect();
-    assert!(releases.iter().any(|release| release == env!("CARGO_PKG_VERSION")));
-    for release in releases {
-        let frozen = fs::read_to_string(file(&format!("{release}.state"))).unwrap();
-        let mut mars = Mars::import_state(&frozen);
-        assert_eq!(mars.export_state(), frozen);
-        let mut contracts = Contract::ALL.to_vec();
-        contracts.retain(|contract| *contract != Contract::Lp && mars.has(*contract));
-        for contract in contracts {
-            assert_eq!(mars.version(contract).version, release);
-            if release == env!("CARGO_PKG_VERSION") {
-                // This state was stored by the current version, which a migration would refuse as not newer.
-                mars.set_stored_version(contract, contract.name(), "0.0.1");
-            }
-            mars.migrate(contract).unwrap();
-            assert_eq!(mars.version(contract).version, env!("CARGO_PKG_VERSION"));
-        }
-        write_or_compare("ANSWER", &format!("{release}.answers"), &responses(&mars));
-        mars.assert_invariants();
-        continue_using(&mut mars);
+    let current = current_version();
+    for release in RELEASES.concat() {
+        assert_migrates(release, &state_of(release), &current);
     }
+    if !is_released(&current) {
+        // Not from the file, which the first test may still have to update.
+        assert_migrates(&current, &used_deployment().export_state(), &current);
+    }
+}
+
+fn assert_migrates(release: &str, state: &str, current: &str) {
+    let mut mars = Mars::import_state(state);
+    assert_eq!(mars.export_state(), state);
+    let mut contracts = Contract::ALL.to_vec();
+    contracts.retain(|contract| *contract != Contract::Lp && mars.has(*contract));
+    for contract in contracts {
+        assert_eq!(mars.version(contract).version, release);
+        if release == current {
+            // This state was stored by the current version, which a migration would refuse as not newer.
+            mars.set_stored_version(contract, contract.name(), "0.0.1");
+        }
+        mars.migrate(contract).unwrap();
+        assert_eq!(mars.version(contract).version, current);
+    }
+    let (answers, now) = (file(&format!("{}.answers", frozen_as(release))), responses(&mars));
+    if updating() && frozen_as(release) == release {
+        fs::write(&answers, &now).unwrap();
+    }
+    assert_same_lines(&now, &fs::read_to_string(answers).unwrap(), &format!("the responses of {release}"));
+    mars.assert_invariants();
+    continue_using(&mut mars);
 }
