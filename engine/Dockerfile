@@ -3,8 +3,9 @@ FROM debian:bookworm-slim
 RUN useradd --create-home mars && install --directory --owner mars /home/mars/.marsd
 COPY engine/bin/wasmd engine/bin/libwasmvm.so /opt/mars/engine/bin/
 COPY engine/healthy /opt/mars/engine/
-COPY scripts/localnet packages/marsd/assets/accounts /opt/mars/scripts/
-COPY scripts/tools/chain /opt/mars/scripts/tools/
+COPY packages/marsd/assets/accounts /opt/mars/packages/marsd/assets/
+COPY scripts/localnet /opt/mars/scripts/
+COPY scripts/tools/lib.sh scripts/tools/chain.sh /opt/mars/scripts/tools/
 ENV WASMD=/opt/mars/engine/bin/wasmd
 USER mars
 EXPOSE 26657 1317 9090

@@ -1,14 +1,16 @@
-# Creates and connects the chains of the test network, for scripts/network and for containers. They define:
+# Creates and connects the chains of the test network, for scripts/network and for containers. They
+# source lib.sh first, and define:
 #
-#   root home validators   the repository, the directory of the network, and the names of its validators
+#   home validators        the directory of the network, and the names of its validators
 #   wasmd orbitd marsd hermes   binaries
 #   has_orbit              whether there is a second chain
 #   address NODE KIND      prints HOST:PORT, on which a node serves rpc, p2p, grpc or rest
 #   peer NODE OTHER        prints HOST:PORT, on which a validator reaches another one
-#   die TEXT
 #
-# shellcheck source=scripts/tools/chain
-source "$root/scripts/tools/chain"
+# shellcheck shell=bash disable=SC2154 # the variables above
+
+# shellcheck source=chain.sh
+source "$root/scripts/tools/chain.sh"
 
 # set_peers NODE PEERS: makes a new node connect to these peers only.
 set_peers() {
@@ -74,7 +76,7 @@ deploy() {
     fi
     MARSD=$marsd "$root/scripts/store-keys"
     for file in local $(! has_orbit || echo bridge); do
-        "$marsd" deploy "$root/scripts/$file.toml" --yes >>"$home/logs/deploy.log" 2>&1 ||
+        "$marsd" deploy "$root/deploy/$file.toml" --yes >>"$home/logs/deploy.log" 2>&1 ||
             die "the deployment failed: $(tail --lines 3 "$home/logs/deploy.log")"
     done
 }

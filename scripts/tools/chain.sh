@@ -1,5 +1,7 @@
-# Settings of the test chains and functions to create one, for scripts that run wasmd. They define `die` and
-# `wasmd`, the path of the binary.
+# Settings of the test chains and functions to create one, for scripts that run wasmd. They source
+# lib.sh first, and set `wasmd` to the path of the binary.
+#
+# shellcheck shell=bash disable=SC2154 # wasmd
 
 chain_id="mars-local-1"
 gas_price=0.025umars
