@@ -75,8 +75,10 @@ fn the_tables_are_complete() {
 #[test]
 fn overflows_trap_in_release_builds() {
     let manifest = read("Cargo.toml");
-    let release = manifest.split("[profile.release]").nth(1).unwrap().split("\n[").next().unwrap();
+    let profile = |name: &str| manifest.split(name).nth(1).unwrap().split("\n[").next().unwrap();
+    let (release, wasm) = (profile("[profile.release]"), profile("[profile.wasm]"));
     assert!(release.lines().any(|line| line == "overflow-checks = true"), "{release}");
+    assert!(wasm.contains("inherits = \"release\"") && !wasm.contains("overflow-checks"), "{wasm}");
 }
 
 /// All Rust files of a contract.

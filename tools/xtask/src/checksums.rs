@@ -1,0 +1,31 @@
+//! Sets of files, and their checksums in the format of `sha256sum`.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use anyhow::Result;
+use sha2::{Digest, Sha256};
+
+use crate::workspace::{files_in, read};
+
+/// Contents by relative path.
+pub type Files = BTreeMap<String, Vec<u8>>;
+
+pub fn sha256(bytes: &[u8]) -> String {
+    hex::encode(Sha256::digest(bytes))
+}
+
+pub fn list(files: &Files) -> String {
+    files.iter().map(|(name, content)| format!("{}  {name}\n", sha256(content))).collect()
+}
+
+/// The file names in a list.
+pub fn names(list: &str) -> impl Iterator<Item = &str> {
+    list.lines().filter_map(|line| Some(line.split_once("  ")?.1))
+}
+
+/// Reads all files in a folder and below it.
+pub fn read_folder(folder: &Path) -> Result<Files> {
+    let entry = |path: &Path| Ok((path.strip_prefix(folder)?.to_string_lossy().into_owned(), read(path)?));
+    files_in(folder)?.iter().map(|path| entry(path)).collect()
+}

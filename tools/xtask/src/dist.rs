@@ -1,0 +1,81 @@
+//! The release archive.
+
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context, Result};
+use clap::Args;
+
+use crate::checksums::{self, Files, read_folder};
+use crate::process::Run;
+use crate::workspace::{Workspace, read, write};
+use crate::{archive, prebuilt};
+
+const PROGRAM: &str = "bin/marsd";
+/// Shells, and where each looks for the completions of a program that is installed under a prefix.
+const COMPLETIONS: [(&str, &str); 3] = [
+    ("bash", "share/bash-completion/completions/marsd"),
+    ("fish", "share/fish/vendor_completions.d/marsd.fish"),
+    ("zsh", "share/zsh/site-functions/_marsd"),
+];
+
+/// Write the release archive for this machine's system, and print its path
+///
+/// It has an optimized marsd with the web app, the contracts and their schemas, the deployment files, the manual,
+/// shell completions, manual pages and the checksums of all of them.
+#[derive(Args)]
+pub struct Dist {
+    /// Folder for the archive and its checksum [default: target/dist]
+    #[arg(long, value_name = "DIR")]
+    out: Option<PathBuf>,
+}
+
+impl Dist {
+    pub fn run(self, workspace: &Workspace) -> Result<()> {
+        // marsd embeds these contracts, so they must be those of the sources.
+        let contracts = prebuilt::current(workspace).context("run scripts/generate checksums first")?;
+        workspace.script("app/build").run()?;
+        let marsd = workspace.build_marsd("release")?;
+
+        let mut files = generated_by(workspace, &marsd)?;
+        files.insert(PROGRAM.into(), read(&marsd)?);
+        files.insert("artifacts/checksums.txt".into(), checksums::list(&contracts).into());
+        files.extend(within("artifacts", contracts));
+        for folder in ["deploy", "docs", "schema"] {
+            files.extend(within(folder, read_folder(&workspace.root.join(folder))?));
+        }
+        for name in ["CHANGELOG.md", "LICENSE", "README.md", "SECURITY.md"] {
+            files.insert(name.into(), read(workspace.root.join(name))?);
+        }
+        files.insert("SHA256SUMS".into(), checksums::list(&files).into());
+
+        let system = workspace.command("rustc").args(["--print", "host-tuple"]).text()?;
+        let name = format!("marsd-{}-{}", workspace.package("marsd")?.version, system.trim());
+        let packed = archive::gzip(&archive::pack(&within(&name, files), |path| path.ends_with(PROGRAM))?)?;
+        let (out, file) =
+            (self.out.unwrap_or_else(|| workspace.target.join("dist")), format!("{name}.tar.gz"));
+        write(out.join(&file), &packed)?;
+        let checksum = checksums::list(&Files::from([(file.clone(), packed)]));
+        write(out.join(format!("{file}.sha256")), checksum.as_bytes())?;
+        println!("{}", out.join(file).display());
+        Ok(())
+    }
+}
+
+/// The manual pages and shell completions.
+fn generated_by(workspace: &Workspace, marsd: &Path) -> Result<Files> {
+    let pages = tempfile::tempdir()?;
+    workspace.command(marsd).arg("man").arg(pages.path()).bytes()?;
+    let mut files = within("share/man/man1", read_folder(pages.path())?);
+    for (shell, path) in COMPLETIONS {
+        files.insert(
+            path.into(),
+            workspace.command(marsd).args(["completions", shell, "--output=text"]).bytes()?,
+        );
+    }
+    Ok(files)
+}
+
+/// Moves the files into a folder.
+fn within(folder: &str, files: Files) -> Files {
+    files.into_iter().map(|(name, content)| (format!("{folder}/{name}"), content)).collect()
+}

@@ -1,0 +1,133 @@
+//! The generated files of the repository.
+
+use std::fs;
+
+use anyhow::{Context, Result, bail, ensure};
+use clap::{Args, ValueEnum};
+
+use crate::checksums::{self, Files};
+use crate::process::Run;
+use crate::workspace::{Workspace, read, write};
+use crate::{prebuilt, wasm};
+
+/// Regenerate the generated files; scripts/test fails if one is outdated, and names its PART
+#[derive(Args)]
+pub struct Generate {
+    /// What to generate [default: everything, in this order]
+    #[arg(value_name = "PART")]
+    parts: Vec<Part>,
+    /// Change nothing, but fail if a file is outdated
+    #[arg(long)]
+    check: bool,
+}
+
+#[derive(Clone, Copy, ValueEnum)]
+enum Part {
+    /// schema/, from the messages of the contracts
+    Schema,
+    /// docs/reference/messages.md, from the behavior of the contracts
+    Messages,
+    /// packages/marsd/tests/all/tree.txt, the list of marsd's commands
+    Commands,
+    /// The traces in packages/mars-node/tests/golden
+    Trace,
+    /// docs/reference/gas/actions.md
+    Gas,
+    /// docs/reference/checksums.txt and prebuilt/
+    Checksums,
+    /// The output of the commands in docs/story.md and docs/operate/own-contract.md
+    Story,
+}
+
+impl Generate {
+    pub fn run(self, workspace: &Workspace) -> Result<()> {
+        let parts = if self.parts.is_empty() { Part::value_variants() } else { &self.parts };
+        for part in parts {
+            let value = part.to_possible_value().context("every part has a name")?;
+            let name = value.get_name();
+            eprintln!("xtask: {name}");
+            match self.part(workspace, *part) {
+                Err(error) if self.check => bail!("{error:#}; to update it, run scripts/generate {name}"),
+                done => done?,
+            }
+        }
+        Ok(())
+    }
+
+    fn part(&self, workspace: &Workspace, part: Part) -> Result<()> {
+        match part {
+            Part::Schema => self.schema(workspace),
+            Part::Messages => self.snapshots(workspace, "package(mars-testing) & test(messages::)"),
+            Part::Commands => self.snapshots(workspace, "package(marsd) & test(help::)"),
+            Part::Trace => self.snapshots(workspace, "package(mars-node) & test(dev_trace::)"),
+            Part::Gas => {
+                let mode = if self.check { "--check" } else { "--update" };
+                workspace.script("scripts/bench").args(["gas", "--part", "actions", mode]).run()
+            }
+            Part::Checksums => self.checksums(workspace),
+            Part::Story => {
+                workspace.build_marsd("node")?;
+                wasm::install(&wasm::build(workspace)?, &workspace.root.join("artifacts"))?;
+                workspace.script("ci/story").args((!self.check).then_some("--update")).run()
+            }
+        }
+    }
+
+    fn snapshots(&self, workspace: &Workspace, tests: &str) -> Result<()> {
+        let tools = workspace.script("ci/bootstrap/tools").text()?;
+        let mut nextest = workspace.command(format!("{}/cargo-nextest", tools.trim_end()));
+        // For one package alone, cargo would compile many dependencies again with other features.
+        nextest.args(["nextest", "run", "--locked", "--workspace", "--filterset", tests]);
+        nextest.envs((!self.check).then_some(("UPDATE_SNAPSHOTS", "1"))).run()
+    }
+
+    fn schema(&self, workspace: &Workspace) -> Result<()> {
+        let (folder, schemas) = (workspace.root.join("schema"), schemas(workspace)?);
+        if self.check {
+            ensure!(checksums::read_folder(&folder)? == schemas, "schema/ is outdated");
+            return Ok(());
+        }
+        fs::remove_dir_all(&folder)?;
+        schemas.iter().try_for_each(|(name, schema)| write(folder.join(name), schema))
+    }
+
+    fn checksums(&self, workspace: &Workspace) -> Result<()> {
+        let contracts = wasm::build(workspace)?;
+        if self.check {
+            let packed = prebuilt::current(workspace)?;
+            let differing = contracts.keys().filter(|name| packed.get(*name) != contracts.get(*name));
+            let differing: Vec<&str> = differing.map(String::as_str).collect();
+            ensure!(
+                packed == contracts,
+                "this machine builds other files from the same source: {differing:?}"
+            );
+            return Ok(());
+        }
+        write(workspace.root.join(prebuilt::CHECKSUMS), checksums::list(&contracts).as_bytes())?;
+        prebuilt::pack(workspace, &contracts)
+    }
+}
+
+/// The JSON schemas of all contracts, and their combined description for clients.
+fn schemas(workspace: &Workspace) -> Result<Files> {
+    let targets = workspace.contracts().into_iter().flat_map(|package| &package.targets);
+    let programs: Vec<&str> =
+        targets.filter(|target| target.kind == ["bin"]).map(|target| &*target.name).collect();
+    workspace
+        .command("cargo")
+        .args(["build", "--quiet", "--locked", "--workspace", "--example=protocol-schema"])
+        .args(programs.iter().map(|name| format!("--bin={name}")))
+        .run()?;
+    let built = workspace.target.join("debug");
+    let mut schemas = Files::new();
+    for program in programs {
+        // Each program empties its output folder, so each gets its own.
+        let folder = tempfile::tempdir()?;
+        workspace.command(built.join(program)).current_dir(&folder).bytes()?;
+        let name = format!("{}.json", program.trim_end_matches("-schema"));
+        schemas.insert(name.clone(), read(folder.path().join("schema").join(name))?);
+    }
+    schemas
+        .insert("protocol.json".into(), workspace.command(built.join("examples/protocol-schema")).bytes()?);
+    Ok(schemas)
+}
