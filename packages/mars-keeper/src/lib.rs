@@ -15,6 +15,7 @@ mod jobs;
 mod keeper;
 mod metrics;
 mod node;
+pub mod price_list;
 mod prices;
 mod shared;
 mod source;

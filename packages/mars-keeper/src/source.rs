@@ -16,6 +16,8 @@ use tokio::io::{AsyncRead, AsyncReadExt};
 use tokio::process::Command;
 use tokio::time::timeout;
 
+use crate::price_list;
+
 const TIMEOUT: Duration = Duration::from_secs(5);
 const MAX_BYTES: usize = 65_536;
 /// Maximum difference between the time of a price and the clock, seconds.
@@ -30,6 +32,9 @@ pub enum Source {
     Url { url: String, path: String, time: Option<String> },
     /// A file that another program updates. Without `time`, the file's modification time is used.
     File { file: PathBuf, path: String, time: Option<String> },
+    /// The price of `name` in a [list](crate::price_list) that is edited by hand. It never gets old, so it is only
+    /// for test chains.
+    List { list: PathBuf, name: String },
     /// A program, run without a shell, that prints a price and nothing else.
     Command { command: Vec<String> },
 }
@@ -39,6 +44,7 @@ impl fmt::Display for Source {
         match self {
             Self::Url { url, .. } => f.write_str(url),
             Self::File { file, .. } => write!(f, "{}", file.display()),
+            Self::List { list, .. } => write!(f, "{}", list.display()),
             Self::Command { command } => f.write_str(&command.join(" ")),
         }
     }
@@ -75,7 +81,7 @@ impl Source {
                     _ => Err("expected https://, or http:// to this machine".into()),
                 }
             }
-            Self::File { .. } => Ok(()),
+            Self::File { .. } | Self::List { .. } => Ok(()),
             Self::Command { command } if command.is_empty() => Err("there is no program to run".into()),
             Self::Command { .. } => Ok(()),
         }
@@ -117,6 +123,11 @@ impl Source {
                 let modified = modified.ok().and_then(|time| time.duration_since(UNIX_EPOCH).ok());
                 let (price, time) = parse(&read_limited(open).await?, path, time.as_deref())?;
                 Ok((price, time.or(modified.map(|time| time.as_secs()))))
+            }
+            Self::List { list, name } => {
+                let prices = price_list::read(list).map_err(|error| error.to_string())?;
+                let price = prices.get(name).ok_or_else(|| format!("it has no price of {name}"))?;
+                Ok((price.to_string(), None))
             }
             Self::Command { command } => {
                 let (program, arguments) = command.split_first().ok_or("there is no program to run")?;

@@ -69,6 +69,10 @@ impl Failure {
         Error::Usage(message.into()).into()
     }
 
+    pub fn internal(error: impl std::fmt::Display) -> Self {
+        Error::Internal(error.to_string()).into()
+    }
+
     pub fn config(message: impl Into<String>) -> Self {
         Error::Config(message.into()).into()
     }
@@ -180,7 +184,7 @@ impl Failure {
         };
         let hint = match error.as_ref() {
             Error::Unreachable { .. } => {
-                "is the chain running? marsd start runs a local one, scripts/start one with the whole protocol; --node selects another"
+                "is the chain running? marsd start runs a local one, marsd up one with the whole protocol; --node selects another"
             }
             Error::Protocol { .. } => "marsd doctor checks the node in detail",
             Error::TimedOut { .. } => {

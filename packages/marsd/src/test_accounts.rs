@@ -9,7 +9,7 @@ use crate::failure::Failure;
 
 pub const PUBLISHED: &str = include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/assets/accounts"));
 /// The chain that these accounts are made for.
-const LOCAL_CHAIN_ID: &str = "mars-local-1";
+pub const LOCAL_CHAIN_ID: &str = "mars-local-1";
 
 /// An account with a published key.
 pub struct TestAccount {

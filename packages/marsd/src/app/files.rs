@@ -4,7 +4,7 @@ use std::io::Read;
 
 use flate2::read::GzDecoder;
 
-/// Paths and contents. The paths of compressed files end in `.gz`.
+/// Relative paths and contents. The paths of compressed files end in `.gz`.
 const FILES: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/app_files.rs"));
 
 #[derive(Debug, Clone, Copy)]
@@ -16,6 +16,7 @@ pub struct File {
 
 impl File {
     pub fn find(path: &str) -> Option<Self> {
+        let path = path.strip_prefix('/')?;
         let (name, bytes) =
             FILES.iter().find(|(name, _)| name.strip_suffix(".gz").unwrap_or(name) == path)?;
         Some(Self { content_type: content_type(path), compressed: name.ends_with(".gz"), bytes })

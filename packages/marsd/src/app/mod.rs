@@ -19,8 +19,8 @@ use tokio::net::TcpListener;
 use self::files::File;
 
 /// Shown if marsd was built without the app.
-const MISSING: &str = "This marsd was built without the web app.\n\n\
-    In its source folder, run app/build, which needs Node.js 20 or newer, and then build marsd again.\n";
+pub const MISSING: &str = "This marsd was built without the web app. To get it, download a release archive, or \
+    install Node.js 20 or newer and build marsd again.";
 
 /// The network to serve the app for. Its file is read on every request, so that a new deployment needs no
 /// restart.

@@ -17,6 +17,7 @@ pub mod percent;
 pub mod query;
 pub mod start;
 pub mod tx;
+pub mod up;
 pub mod wasm;
 
 use std::path::PathBuf;
@@ -128,6 +129,8 @@ impl Globals {
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
+    /// Run the whole protocol locally: a chain, the contracts, prices and the web app
+    Up(up::Up),
     /// Run a local chain in this process, for development
     Start(start::Start),
     /// Serve the web app

@@ -7,6 +7,8 @@ use mars_node::{Coin, coin};
 
 use mars_client::moment::{duration, interval};
 
+pub const FAUCET_COOLDOWN: &str = "20s";
+
 /// Runs a local chain in this process until Ctrl-C or SIGTERM. For development only: never keep anything of
 /// value on it.
 #[derive(Debug, Args)]
@@ -30,6 +32,27 @@ pub struct Start {
     /// transactions then always produce the same chain
     #[arg(long, value_name = "DURATION", value_parser = interval, conflicts_with = "block_time")]
     pub step: Option<Duration>,
+    #[command(flatten)]
+    pub ports: Ports,
+    /// Do not run a faucet
+    #[arg(long, conflicts_with_all = ["faucet_port", "faucet_credit", "faucet_cooldown"])]
+    pub no_faucet: bool,
+    /// Coins that the faucet sends per request, like 5000000umars,100uusdc [default: 10000000 of each coin that it has]
+    #[arg(long, value_name = "COINS", value_parser = credit)]
+    pub faucet_credit: Option<Credit>,
+    /// Time before an address can use the faucet again
+    #[arg(long, value_name = "DURATION", value_parser = duration, default_value = FAUCET_COOLDOWN)]
+    pub faucet_cooldown: Duration,
+    /// Write endpoints, chain id and process id to this file (JSON) once the chain is ready; removed when it stops
+    #[arg(long, value_name = "FILE")]
+    pub ready_file: Option<PathBuf>,
+    #[command(flatten)]
+    pub log: Log,
+}
+
+/// Where a local chain listens.
+#[derive(Debug, Clone, Args)]
+pub struct Ports {
     /// Address to listen on
     #[arg(long, value_name = "ADDR", default_value = "127.0.0.1")]
     pub host: IpAddr,
@@ -49,20 +72,6 @@ pub struct Start {
     /// Add N to every port that is not 0
     #[arg(long, value_name = "N", default_value_t = 0)]
     pub port_offset: u16,
-    /// Do not run a faucet
-    #[arg(long, conflicts_with_all = ["faucet_port", "faucet_credit", "faucet_cooldown"])]
-    pub no_faucet: bool,
-    /// Coins that the faucet sends per request, like 5000000umars,100uusdc [default: 10000000 of each coin that it has]
-    #[arg(long, value_name = "COINS", value_parser = credit)]
-    pub faucet_credit: Option<Credit>,
-    /// Time before an address can use the faucet again
-    #[arg(long, value_name = "DURATION", value_parser = duration, default_value = "20s")]
-    pub faucet_cooldown: Duration,
-    /// Write endpoints, chain id and process id to this file (JSON) once the chain is ready; removed when it stops
-    #[arg(long, value_name = "FILE")]
-    pub ready_file: Option<PathBuf>,
-    #[command(flatten)]
-    pub log: Log,
 }
 
 /// Coins that the faucet sends per request.
@@ -78,12 +87,12 @@ pub fn credit(text: &str) -> Result<Credit, String> {
     }
 }
 
-#[derive(Debug, Args)]
+#[derive(Debug, Clone, Args)]
 pub struct Log {
     /// Log level: error, warn, info, debug or trace, also by module, like warn,mars_node=debug [default: info]
     #[arg(long, env = "RUST_LOG", hide_env_values = true, value_name = "FILTER")]
     pub log_level: Option<String>,
-    /// Log format; the log goes to standard error
+    /// Log format
     #[arg(long, value_name = "FORM", default_value = "text")]
     pub log_format: Format,
 }

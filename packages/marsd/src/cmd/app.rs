@@ -1,6 +1,5 @@
 use std::net::SocketAddr;
 
-use mars_client::Error;
 use serde_json::json;
 use tokio::net::TcpListener;
 
@@ -9,6 +8,7 @@ use crate::args::app::App;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::output::{Output, say};
+use crate::ports;
 
 impl App {
     pub async fn run(self, context: &Context) -> Outcome {
@@ -17,19 +17,15 @@ impl App {
         let listener = TcpListener::bind(address).await.map_err(|error| {
             Failure::config(format!("{address}: {error}; choose another one with --port"))
         })?;
-        let url = format!("http://{}", listener.local_addr().map_err(internal)?);
+        let url = ports::url(&listener)?;
         if !app::is_built_in() {
-            say("this marsd was built without the web app; the page explains how to add it");
+            say(app::MISSING);
         }
         let text = format!("The web app of {chain_id}: {url}\nStop it with Ctrl-C.");
         let announcement = Output::new(json!({ "app": url, "chain_id": chain_id }), text).with_brief(&url);
-        announcement.print_line(context.globals.style()).map_err(internal)?;
+        announcement.print_line(context.globals.style()).map_err(Failure::internal)?;
         let site = Site { network: context.network_path().into(), node: context.globals.node.clone() };
-        app::serve(listener, site).await.map_err(internal)?;
+        app::serve(listener, site).await.map_err(Failure::internal)?;
         Ok(Output::nothing())
     }
-}
-
-fn internal(error: impl std::fmt::Display) -> Failure {
-    Error::Internal(error.to_string()).into()
 }

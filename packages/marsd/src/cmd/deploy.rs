@@ -3,7 +3,7 @@ use std::path::PathBuf;
 use std::thread;
 
 use mars_client::chain::Chain;
-use mars_client::deploy::{ApplyOptions, Deployment, Plan};
+use mars_client::deploy::{ApplyOptions, Deployment, Event, Plan};
 use mars_client::keyring::Backend;
 use mars_client::network::Network;
 use mars_client::{Error, atomic_file};
@@ -18,8 +18,21 @@ use crate::{test_accounts, wasm_check};
 /// Default file name of the proposal, next to the network file.
 const PROPOSAL: &str = "deployment-proposal.toml";
 
+/// Shows the progress of a deployment.
+type Report<'a> = dyn Fn(Event) + Sync + 'a;
+
 impl Deploy {
     pub async fn run(self, context: &Context) -> Outcome {
+        let (comparison, network) = self.deploy(context, &|event| report_event(context, event)).await?;
+        if self.flags.dry_run { comparison.planned(&network) } else { comparison.applied(&network) }
+    }
+
+    /// Deploys what is missing, unless this is a dry run. Also returns the network as it is afterwards.
+    pub async fn deploy(
+        &self,
+        context: &Context,
+        report: &Report<'_>,
+    ) -> Result<(Comparison, Network), Failure> {
         let deployment = Deployment::load(&self.file)?;
         let chain = context.chain()?;
         let mut network = context.network()?.clone();
@@ -38,7 +51,7 @@ impl Deploy {
         let mut comparison =
             Comparison { steps: plan.steps(), left: plan.left(), missing_funds, proposal: None };
         if self.flags.dry_run {
-            return comparison.planned(&network);
+            return Ok((comparison, network));
         }
         preflight(&plan, &comparison)?;
         if plan.is_empty() {
@@ -48,10 +61,10 @@ impl Deploy {
                 network.save(context.network_path())?;
             }
         } else {
-            self.apply(context, chain, &chain_id, &mut plan, &mut network).await?;
+            self.apply(context, chain, &chain_id, &mut plan, &mut network, report).await?;
         }
         comparison.proposal = self.write_proposal(context, &plan)?;
-        comparison.applied(&network)
+        Ok((comparison, network))
     }
 
     async fn apply(
@@ -61,6 +74,7 @@ impl Deploy {
         chain_id: &str,
         plan: &mut Plan,
         network: &mut Network,
+        report: &Report<'_>,
     ) -> Result<(), Failure> {
         let key = context.key(plan.deployer())?;
         let steps = table(&plan.steps());
@@ -72,10 +86,8 @@ impl Deploy {
         }
         let signer = context.signer(chain, chain_id, &key)?;
         let save = |network: &Network| network.save(context.network_path());
-        let report = |event| report_event(context, event);
         let options = self.flags.options(context)?;
-        let apply =
-            ApplyOptions { signer: &signer, options: &options, limit: self.flags.timeout, report: &report };
+        let apply = ApplyOptions { signer: &signer, options: &options, limit: self.flags.timeout, report };
         Ok(plan.apply_mut(&apply, network, &save).await?)
     }
 

@@ -3,14 +3,14 @@ use std::path::Path;
 use mars_keeper::config::EXAMPLE;
 use mars_keeper::{Config, Finding, Keeper as Running, Keys, Planned};
 use serde_json::{Value, json};
-use tokio::signal::unix::{SignalKind, signal};
+use tokio::signal::unix::SignalKind;
 
 use crate::args::keeper::{File, Jobs, Keeper};
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::output::{Output, say};
 use crate::render::table::list;
-use crate::test_accounts;
+use crate::{signal, test_accounts};
 
 const FILE: &str = "keeper.toml";
 
@@ -35,16 +35,13 @@ impl Keeper {
 async fn run(context: &Context, jobs: Jobs) -> Outcome {
     let list = jobs.list().to_vec();
     let path = &context.file(jobs.file.config, FILE);
-    let listen =
-        |kind| signal(kind).map_err(|error| Failure::config(format!("signals cannot be handled: {error}")));
-    let (mut terminate, mut interrupt) = (listen(SignalKind::terminate())?, listen(SignalKind::interrupt())?);
-    let mut hang_up = listen(SignalKind::hangup())?;
+    let mut stop = std::pin::pin!(signal::stop()?);
+    let mut hang_up = signal::listen(SignalKind::hangup())?;
     let mut keeper = open(context, path)?;
     loop {
         tokio::select! {
             () = keeper.run(&list) => {}
-            _ = terminate.recv() => return Ok(Output::nothing()),
-            _ = interrupt.recv() => return Ok(Output::nothing()),
+            () = &mut stop => return Ok(Output::nothing()),
             _ = hang_up.recv() => match open(context, path) {
                 Ok(changed) => {
                     say("reloaded the settings");
@@ -57,7 +54,11 @@ async fn run(context: &Context, jobs: Jobs) -> Outcome {
 }
 
 fn open(context: &Context, path: &Path) -> Result<Running, Failure> {
-    let config = Config::load(path)?;
+    with_config(context, Config::load(path)?, Box::new(|text| say(text)))
+}
+
+/// Opens the keys that the settings name, and creates the keeper.
+pub fn with_config(context: &Context, config: Config, log: Box<dyn Fn(&str)>) -> Result<Running, Failure> {
     let network = context.network()?.clone();
     let mut keys = Keys::new();
     for name in config.keys() {
@@ -66,7 +67,7 @@ fn open(context: &Context, path: &Path) -> Result<Running, Failure> {
         test_accounts::require_unpublished(&network, name, address.as_ref())?;
         keys.insert(name.into(), (context.open(&key)?, context.lock(&network.chain_id, &address)));
     }
-    Ok(Running::new(config, network, &keys, Box::new(|text| say(text)))?)
+    Ok(Running::new(config, network, &keys, log)?)
 }
 
 fn calls(context: &Context, calls: &[Planned]) -> Output {

@@ -1,5 +1,5 @@
 //! The commands, one file each: they query the chain or send a transaction, and pass the result to `render`.
-//! Commands do not depend on each other.
+//! Commands do not depend on each other, except for `up`, which combines several.
 
 pub mod airdrop;
 pub mod app;
@@ -17,6 +17,7 @@ pub mod query;
 pub mod start;
 pub mod status;
 pub mod tx;
+pub mod up;
 pub mod wasm;
 
 use crate::args::{Cli, Command};
@@ -27,6 +28,7 @@ pub async fn run(cli: Cli) -> Outcome {
     // Created only when needed, because some commands work without a home directory and network file.
     let context = || Context::new(cli.globals.clone());
     match cli.command {
+        Command::Up(up) => up.run(&cli.globals).await,
         Command::Start(start) => start.run(&cli.globals).await,
         Command::App(app) => app.run(&context()?).await,
         Command::Keys(keys) => keys.run(&context()?),

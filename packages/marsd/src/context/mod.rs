@@ -69,7 +69,7 @@ impl Context {
     pub fn network(&self) -> Result<&Network> {
         self.network.as_ref().ok_or_else(|| {
             Failure::config(format!(
-                "network file {} does not exist; marsd start and scripts/start create one, --network selects another",
+                "network file {} does not exist; marsd up and marsd start create one, --network selects another",
                 self.network_path.display()
             ))
         })

@@ -59,14 +59,19 @@ impl Comparison {
     /// The result after all changes of the deployer.
     pub fn applied(&self, network: &Network) -> Outcome {
         let contracts = list(&["contract", "address", ">code id"], contract_rows(network));
-        let mut text = format!("{contracts}{}", self.differences());
+        Ok(self.output(network, true, format!("{contracts}{}", self.remarks())))
+    }
+
+    /// What is still different after a deployment, and how to change it. Empty if nothing is.
+    pub fn remarks(&self) -> String {
+        let mut text = self.differences();
         if let Some(path) = &self.proposal {
             text.push_str(&format!(
                 "\nThe MarsDAO can make these changes: marsd tx gov propose {} --from KEY",
                 path.display()
             ));
         }
-        Ok(self.output(network, true, text))
+        text
     }
 
     fn differences(&self) -> String {

@@ -26,6 +26,7 @@ pub mod table;
 pub mod treasury;
 pub mod tx;
 pub mod units;
+pub mod up;
 pub mod values;
 pub mod vesting;
 pub mod wasm;

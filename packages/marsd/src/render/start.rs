@@ -9,6 +9,8 @@ use crate::render::table::fields;
 use crate::test_accounts;
 use crate::test_accounts::TestAccount;
 
+const MEMORY_ONLY: &str = "memory only, lost when the chain stops";
+
 /// Endpoints and accounts of a running chain.
 pub struct Announcement {
     pub chain_id: String,
@@ -18,7 +20,7 @@ pub struct Announcement {
     pub rest: String,
     pub grpc: String,
     pub faucet: Option<String>,
-    pub metrics: String,
+    pub metrics: Option<String>,
     /// Where the chain is stored, or none if it is only in memory.
     pub home: Option<PathBuf>,
     /// The network file that points other commands to this chain.
@@ -28,6 +30,11 @@ pub struct Announcement {
 }
 
 impl Announcement {
+    /// Only a chain in this process has metrics that we know of.
+    fn is_embedded(&self) -> bool {
+        self.metrics.is_some()
+    }
+
     pub fn json(&self) -> Value {
         let accounts = self.accounts.iter().map(
             |account| json!({ "index": account.index, "name": account.name, "address": account.address }),
@@ -49,7 +56,8 @@ impl Announcement {
         })
     }
 
-    pub fn output(&self) -> Output {
+    /// The test accounts and the endpoints, for people.
+    pub fn tables(&self) -> String {
         let mut text = String::new();
         if !self.accounts.is_empty() {
             text.push_str("TEST accounts with published keys: never send them anything of value\n");
@@ -66,21 +74,27 @@ impl Announcement {
                 test_accounts::mnemonic()
             ));
         }
-        let home = match &self.home {
-            Some(home) => home.display().to_string(),
-            None => "memory only, lost when the chain stops".to_string(),
-        };
+        let path = |path: &PathBuf| path.display().to_string();
         let rows = [
-            ("chain", format!("{} at height {}, {}", self.chain_id, self.height, self.mining)),
-            ("RPC", self.rpc.clone()),
-            ("REST", self.rest.clone()),
-            ("gRPC", self.grpc.trim_start_matches("http://").to_string()),
-            ("faucet", self.faucet.clone().unwrap_or_else(|| "off".to_string())),
+            ("chain", Some(format!("{} at height {}, {}", self.chain_id, self.height, self.mining))),
+            ("RPC", Some(self.rpc.clone())),
+            ("REST", Some(self.rest.clone())),
+            ("gRPC", Some(self.grpc.trim_start_matches("http://").to_string())),
+            ("faucet", Some(self.faucet.clone().unwrap_or_else(|| "off".to_string()))),
             ("metrics", self.metrics.clone()),
-            ("stored in", home),
-            ("network file", self.network.as_ref().map_or("-".into(), |path| path.display().to_string())),
+            (
+                "stored in",
+                Some(self.home.as_ref().map_or(MEMORY_ONLY.into(), path)).filter(|_| self.is_embedded()),
+            ),
+            ("network file", Some(self.network.as_ref().map_or("-".into(), path))),
         ];
+        let rows = rows.into_iter().filter_map(|(name, value)| Some((name, value?)));
         text.push_str(&format!("{}\n", fields(rows)));
+        text
+    }
+
+    pub fn output(&self) -> Output {
+        let mut text = self.tables();
         if self.network.is_some() {
             text.push_str("In another terminal: marsd tx bank send trader 5MARS --from minter\n");
         } else if !self.accounts.is_empty() {

@@ -11,4 +11,5 @@ mod keys;
 mod messages;
 mod start;
 mod terminal;
+mod up;
 mod wasm;

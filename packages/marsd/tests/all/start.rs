@@ -9,6 +9,8 @@ use serde_json::{Value, json};
 
 use crate::bench::{Home, MINTER, TRADER, WORDS, text};
 
+pub const FREE_PORTS: [&str; 6] = ["--rpc-port", "0", "--rest-port", "0", "--grpc-port", "0"];
+
 /// A running chain on free ports.
 pub struct Running {
     process: Child,
@@ -36,10 +38,15 @@ impl Running {
     }
 
     fn begin(home: &Home, mut command: Command, arguments: &[&str]) -> Self {
-        let ports = ["--rpc-port", "0", "--rest-port", "0", "--grpc-port", "0"];
+        command.arg("start");
+        Self::run(home, command, arguments)
+    }
+
+    /// Runs `marsd start` or `marsd up` until it announces the chain.
+    pub fn run(home: &Home, mut command: Command, arguments: &[&str]) -> Self {
         let mut process = command
-            .args(["start", "--output", "json"])
-            .args(ports)
+            .args(["--output", "json"])
+            .args(FREE_PORTS)
             .args(arguments)
             .env("MARSD_HOME", home.folder.path())
             .env_remove("RUST_LOG")

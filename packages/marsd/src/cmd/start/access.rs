@@ -79,7 +79,7 @@ mod tests {
 
     fn chain(rpc: &str) -> Announcement {
         let (chain_id, rpc) = ("mars-local-1".into(), rpc.into());
-        let (rest, grpc, metrics) = ("http://127.0.0.1:2".into(), "http://127.0.0.1:3".into(), String::new());
+        let (rest, grpc, metrics) = ("http://127.0.0.1:2".into(), "http://127.0.0.1:3".into(), None);
         let (mining, faucet, home, network, accounts) = (String::new(), None, None, None, Vec::new());
         Announcement {
             chain_id,

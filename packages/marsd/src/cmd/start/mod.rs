@@ -2,28 +2,27 @@ pub mod access;
 pub mod log;
 pub mod ready_file;
 
-use std::future::Future;
-use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-use mars_client::{Error, json, text};
+use mars_client::{json, text};
 use mars_node::{
     Backend, Chain, ClockSource, Disk, DiskError, Genesis, Memory, Mining, Node, NodeError, Retention,
     Settings, faucet, grpc, metrics, rest, rpc,
 };
-use tokio::net::TcpListener;
+use tempfile::TempDir;
+use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
 use crate::args::Globals;
 use crate::args::start::Start;
 use crate::cmd::start::ready_file::ReadyFile;
-use crate::context;
 use crate::failure::Failure;
 use crate::failure::Outcome;
 use crate::output::{Output, say};
+use crate::ports::url;
 use crate::render::start::Announcement;
-use crate::test_accounts;
+use crate::{context, signal, test_accounts};
 
 /// The same chain as `scripts/localnet` runs: chain id, coins and test accounts.
 const GENESIS: &str = include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/assets/genesis.json"));
@@ -34,18 +33,51 @@ const METRICS_PORT: u16 = 26_660;
 
 impl Start {
     pub async fn run(self, globals: &Globals) -> Outcome {
-        let stop = stop_signal().map_err(internal)?;
+        let stop = signal::stop()?;
         let _log = self.log.init(globals)?;
+        let mut chain = self.launch(globals).await?;
+        // Only now, because a running chain with the same ports or folder may own the file.
+        if let Some(path) = &self.ready_file {
+            ReadyFile::clear(path)?;
+        }
+        let announcement = &mut chain.announcement;
+        if !announcement.accounts.is_empty() && !self.public {
+            // The chain works without them, for example if the home directory is read-only.
+            match context::home(globals).and_then(|home| access::prepare(&home, announcement, self.reset)) {
+                Ok(network) => announcement.network = network,
+                Err(failure) => {
+                    say(format_args!("test keys and network file were not stored: {}", failure.text()))
+                }
+            }
+        }
+        announcement.output().print_line(globals.style()).map_err(Failure::internal)?;
+        let _ready = self
+            .ready_file
+            .as_deref()
+            .map(|path| ReadyFile::write(path, &announcement.json()))
+            .transpose()?;
+
+        let ended = tokio::select! {
+            () = stop => Ok(Output::nothing()),
+            failure = chain.failure() => Err(failure),
+        };
+        chain.stop().await;
+        ended
+    }
+
+    /// Opens or creates the chain, and starts its servers.
+    pub async fn launch(&self, globals: &Globals) -> Result<Running, Failure> {
         let genesis = self.read_genesis()?;
+        let ports = &self.ports;
         let (rpc_listener, rest_listener, grpc_listener, metrics_listener) = (
-            self.listen(self.rpc_port).await?,
-            self.listen(self.rest_port).await?,
-            self.listen(self.grpc_port).await?,
-            self.listen(self.port_or_default(self.metrics_port, METRICS_PORT)).await?,
+            ports.listen(ports.rpc_port).await?,
+            ports.listen(ports.rest_port).await?,
+            ports.listen(ports.grpc_port).await?,
+            ports.listen(ports.or_default(ports.metrics_port, METRICS_PORT)).await?,
         );
         let faucet_listener = match self.public || self.no_faucet {
             true => None,
-            false => Some(self.listen(self.port_or_default(self.faucet_port, FAUCET_PORT)).await?),
+            false => Some(ports.listen(ports.or_default(ports.faucet_port, FAUCET_PORT)).await?),
         };
         // A chain in memory must not share the code folder of a chain on disk, nor leave files behind.
         let temporary = self.memory.then(tempfile::tempdir).transpose();
@@ -59,11 +91,7 @@ impl Start {
             delete_chain(&folder)?;
         }
         let node = self.node(genesis, &folder)?;
-        // Only now, because a running chain with the same ports or folder may own the file.
-        if let Some(path) = &self.ready_file {
-            ReadyFile::clear(path)?;
-        }
-        let mut announcement = Announcement {
+        let announcement = Announcement {
             chain_id: node.reader().genesis().chain_id.clone(),
             height: node.reader().height(),
             mining: self.block_time.map_or_else(
@@ -74,24 +102,14 @@ impl Start {
             rest: url(&rest_listener)?,
             grpc: url(&grpc_listener)?,
             faucet: faucet_listener.as_ref().map(url).transpose()?,
-            metrics: format!("{}/metrics", url(&metrics_listener)?),
+            metrics: Some(format!("{}/metrics", url(&metrics_listener)?)),
             home: (!self.memory).then(|| folder.clone()),
             network: None,
             accounts: if self.genesis.is_none() { test_accounts::all().collect() } else { Vec::new() },
         };
 
-        if !announcement.accounts.is_empty() && !self.public {
-            // The chain works without them, for example if the home directory is read-only.
-            match context::home(globals).and_then(|home| access::prepare(&home, &announcement, self.reset)) {
-                Ok(network) => announcement.network = network,
-                Err(failure) => {
-                    say(format_args!("test keys and network file were not stored: {}", failure.text()))
-                }
-            }
-        }
-
         let shutdown = CancellationToken::new();
-        let mut servers = tokio::task::JoinSet::new();
+        let mut servers = JoinSet::new();
         servers.spawn(rpc::serve(rpc_listener, node.clone(), rpc::Options::default(), shutdown.clone()));
         servers.spawn(rest::serve(rest_listener, node.clone(), rest::Options::default(), shutdown.clone()));
         servers.spawn(grpc::serve(grpc_listener, node.clone(), grpc::Options::default(), shutdown.clone()));
@@ -109,32 +127,7 @@ impl Start {
                 Ok(())
             });
         }
-        announcement.output().print_line(globals.style()).map_err(internal)?;
-        let _ready =
-            self.ready_file.as_deref().map(|path| ReadyFile::write(path, &announcement)).transpose()?;
-
-        let ended = tokio::select! {
-            () = stop => Ok(Output::nothing()),
-            error = node.halted() => Err(Failure::config(format!(
-                "{error}. All acknowledged blocks, up to block {}, are stored; restart when {} is writable",
-                node.reader().height(),
-                folder.display()
-            ))),
-            ended = servers.join_next() => match ended {
-                None | Some(Ok(Ok(()))) => Ok(Output::nothing()),
-                Some(Ok(Err(error))) => Err(internal(error)),
-                Some(Err(error)) => Err(internal(error)),
-            },
-        };
-        shutdown.cancel();
-        while servers.join_next().await.is_some() {}
-        node.stop();
-        ended
-    }
-
-    fn port_or_default(&self, port: Option<u16>, default: u16) -> u16 {
-        // A free RPC port is requested to run several chains on this machine.
-        port.unwrap_or(if self.rpc_port == 0 { 0 } else { default })
+        Ok(Running { node, announcement, servers, shutdown, folder, _temporary: temporary })
     }
 
     fn faucet(&self, node_url: &str) -> Result<faucet::Options, Failure> {
@@ -153,15 +146,6 @@ impl Start {
         json::parse(&text).map_err(|error| Failure::config(format!("genesis {name}: {error}")))
     }
 
-    async fn listen(&self, port: u16) -> Result<TcpListener, Failure> {
-        let offset = if port == 0 { 0 } else { self.port_offset };
-        let port = port
-            .checked_add(offset)
-            .ok_or_else(|| Failure::usage(format!("--port-offset {offset} results in a port above 65535")))?;
-        let address = SocketAddr::new(self.host, port);
-        TcpListener::bind(address).await.map_err(|error| Failure::config(format!("{address}: {error}")))
-    }
-
     fn node(&self, genesis: Genesis, folder: &Path) -> Result<Node, Failure> {
         fs::create_dir_all(folder)
             .map_err(|error| Failure::config(format!("{}: {error}", folder.display())))?;
@@ -176,8 +160,42 @@ impl Start {
         let settings = Settings { mining, clock, public: self.public, ..Settings::default() };
         Node::start(chain, settings).map_err(|error| match error {
             NodeError::Late { .. } => Failure::usage(format!("invalid block time: {error}")),
-            other => internal(other),
+            other => Failure::internal(other),
         })
+    }
+}
+
+/// A chain whose servers accept requests.
+pub struct Running {
+    pub node: Node,
+    pub announcement: Announcement,
+    servers: JoinSet<io::Result<()>>,
+    shutdown: CancellationToken,
+    folder: PathBuf,
+    _temporary: Option<TempDir>,
+}
+
+impl Running {
+    /// Completes if the chain or one of its servers cannot go on.
+    pub async fn failure(&mut self) -> Failure {
+        tokio::select! {
+            error = self.node.halted() => Failure::config(format!(
+                "{error}. All acknowledged blocks, up to block {}, are stored; restart when {} is writable",
+                self.node.reader().height(),
+                self.folder.display()
+            )),
+            ended = self.servers.join_next() => match ended {
+                Some(Ok(Err(error))) => Failure::internal(error),
+                Some(Err(error)) => Failure::internal(error),
+                None | Some(Ok(Ok(()))) => Failure::internal("a server of the chain has stopped"),
+            },
+        }
+    }
+
+    pub async fn stop(mut self) {
+        self.shutdown.cancel();
+        while self.servers.join_next().await.is_some() {}
+        self.node.stop();
     }
 }
 
@@ -196,24 +214,4 @@ fn delete_chain(folder: &Path) -> Result<(), Failure> {
 
 fn chain_file(folder: &Path) -> PathBuf {
     folder.join("chain.redb")
-}
-
-fn url(listener: &TcpListener) -> Result<String, Failure> {
-    Ok(format!("http://{}", listener.local_addr().map_err(internal)?))
-}
-
-fn internal(error: impl std::fmt::Display) -> Failure {
-    Error::Internal(error.to_string()).into()
-}
-
-/// Completes on Ctrl-C or SIGTERM.
-fn stop_signal() -> io::Result<impl Future<Output = ()>> {
-    use tokio::signal::unix::{SignalKind, signal};
-    let (mut interrupt, mut terminate) = (signal(SignalKind::interrupt())?, signal(SignalKind::terminate())?);
-    Ok(async move {
-        tokio::select! {
-            _ = interrupt.recv() => {}
-            _ = terminate.recv() => {}
-        }
-    })
 }

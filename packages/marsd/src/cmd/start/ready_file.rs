@@ -4,9 +4,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use mars_client::atomic_file;
+use serde_json::Value;
 
 use crate::failure::Failure;
-use crate::render::start::Announcement;
 
 pub struct ReadyFile(PathBuf);
 
@@ -19,8 +19,8 @@ impl ReadyFile {
         }
     }
 
-    pub fn write(path: &Path, announcement: &Announcement) -> Result<Self, Failure> {
-        let text = format!("{:#}\n", announcement.json());
+    pub fn write(path: &Path, content: &Value) -> Result<Self, Failure> {
+        let text = format!("{content:#}\n");
         atomic_file::replace(path, text.as_bytes(), 0o644).map_err(|error| file_error(path, &error))?;
         Ok(Self(path.to_owned()))
     }

@@ -227,9 +227,7 @@ fn is_temporary(kind: Kind) -> bool {
 
 /// Completes on SIGTERM.
 fn termination() -> Result<impl Future<Output = ()>, Failure> {
-    use tokio::signal::unix::{SignalKind, signal};
-    let mut terminate = signal(SignalKind::terminate())
-        .map_err(|e| Error::Internal(format!("signals cannot be handled: {e}")))?;
+    let mut terminate = crate::signal::listen(tokio::signal::unix::SignalKind::terminate())?;
     Ok(async move {
         terminate.recv().await;
     })
