@@ -32,6 +32,7 @@ export default defineConfig({
       inBrowser("screenshots", "e2e/screenshots.ts"),
       inBrowser("wasmd", "e2e/wasmd.ts"),
       inBrowser("network", "e2e/network.ts"),
+      inBrowser("release", "e2e/release.ts"),
     ],
   },
 });
