@@ -9,6 +9,7 @@ import { ActionButton } from "../ui/action-button";
 import { useAnswer, useApp, useTitle } from "../ui/hooks";
 import { Message } from "../ui/message";
 import { SchemaForm, type Values } from "../ui/schema-form";
+import { Timelock } from "../ui/timelock";
 import { TrialResult, useTrial } from "../ui/trial";
 
 type Draft = { id: number; contract: ContractName; message: string; values: Values };
@@ -90,6 +91,7 @@ export default function Compose() {
       </div>
       <aside className="stack">
         <Weight messages={messages} />
+        <Timelock messages={messages} />
         <Propose title={title} description={description} messages={messages} />
       </aside>
     </article>
@@ -176,6 +178,7 @@ function Weight({ messages }: { messages: ChainMessage[] }) {
   return (
     <p>
       <b>Needs {needs} of all XMS</b>
+      {weight.heavy && " and a majority of the circulating votes"}
       {because}.
     </p>
   );

@@ -4,7 +4,7 @@ import type { ProposalSummary, Status } from "../chain/schema/governance";
 import { Answer } from "../ui/answer";
 import { useAnswer, useApp, useNow, useTitle } from "../ui/hooks";
 import { statusText } from "../ui/status";
-import { standing, Tally } from "../ui/tally";
+import { standing, Tally, useCirculating } from "../ui/tally";
 
 const GROUPS: { name: string; has: Status[] }[] = [
   { name: "Open for voting", has: ["active", "pending"] },
@@ -57,7 +57,7 @@ function Group({ name, proposals }: { name: string; proposals: ProposalSummary[]
               </Link>
               <p className="dim">
                 Proposal {proposal.proposal} · {statusText(proposal, now)}
-                {proposal.status === "active" && ` · ${standing(proposal.tally, proposal.quorum)}`}
+                {proposal.status === "active" && <Standing proposal={proposal} />}
               </p>
             </div>
             <Tally tally={proposal.tally} quorum={proposal.quorum} />
@@ -66,4 +66,8 @@ function Group({ name, proposals }: { name: string; proposals: ProposalSummary[]
       </ul>
     </section>
   );
+}
+
+function Standing({ proposal: { proposal, tally, quorum } }: { proposal: ProposalSummary }) {
+  return ` · ${standing(tally, quorum, useCirculating(proposal))}`;
 }

@@ -11,7 +11,8 @@ import { useAccount, useAnswer, useApp, useNow, useTitle } from "../ui/hooks";
 import { Message } from "../ui/message";
 import { statusText } from "../ui/status";
 import { Study, takeStudy } from "../ui/study";
-import { standing, Tally } from "../ui/tally";
+import { standing, Tally, useCirculating } from "../ui/tally";
+import { Timelock } from "../ui/timelock";
 import { Trial } from "../ui/trial";
 
 export default function Proposal() {
@@ -30,6 +31,8 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
   const { title, description, messages, dry_run } = proposal;
   useTitle(title);
   const { table, rest } = takeStudy(description);
+  const circulating = useCirculating(proposal.proposal);
+  const unqueued = ["pending", "active", "succeeded"].includes(proposal.status);
   return (
     <article className="beside proposal">
       <div className="proposal-head">
@@ -41,10 +44,18 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
       </div>
       <aside className="stack">
         <section>
-          <h2>{standing(proposal.tally, proposal.quorum)}</h2>
+          <h2>{standing(proposal.tally, proposal.quorum, circulating)}</h2>
           <Tally tally={proposal.tally} quorum={proposal.quorum} />
           <Sides proposal={proposal} />
         </section>
+        {circulating && (
+          <p>
+            Circulating XMS: <b>{format(BigInt(circulating.votes_for), 6, 0)}</b> for,{" "}
+            <b>{format(BigInt(circulating.against), 6, 0)}</b> against. This proposal needs a majority of
+            these votes too. XMS in vesting does not count here.
+          </p>
+        )}
+        {unqueued && <Timelock messages={messages} />}
         <Vote proposal={proposal} />
         <Next proposal={proposal} />
         <ActionStatus place={`proposal ${proposal.proposal}`} />

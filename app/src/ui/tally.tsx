@@ -1,5 +1,6 @@
 import type { Tally as Votes } from "../chain/schema/governance";
 import { format, max, ratio } from "../money/amount";
+import { useAnswer, useApp } from "./hooks";
 
 const whole = (amount: bigint | string) => format(BigInt(amount), 6, 0);
 
@@ -20,9 +21,19 @@ export function Tally({ tally, quorum }: { tally: Votes; quorum: string }) {
   );
 }
 
-/** The state of the vote in words. */
-export function standing({ votes_for, against }: Votes, quorum: string): string {
+/** The state of the vote in words. `circulating` is given if the proposal needs a majority of those votes. */
+export function standing({ votes_for, against }: Votes, quorum: string, circulating?: Votes | null): string {
   const missing = BigInt(quorum) - BigInt(votes_for);
   if (missing > 0n) return `${whole(missing)} more votes needed`;
-  return BigInt(against) > BigInt(votes_for) ? "Failing: more votes against than for" : "Passing";
+  if (BigInt(against) > BigInt(votes_for)) return "Failing: more votes against than for";
+  if (circulating && BigInt(circulating.votes_for) <= BigInt(circulating.against)) {
+    return "Failing: no majority of circulating XMS";
+  }
+  return "Passing";
+}
+
+/** The votes cast with circulating XMS, if the proposal needs a majority of them. */
+export function useCirculating(proposal: number): Votes | null | undefined {
+  const { network } = useApp();
+  return useAnswer(network.query("governance", { circulating_votes: { proposal } })).value?.tally;
 }

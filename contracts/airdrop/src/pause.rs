@@ -9,7 +9,10 @@ use crate::open::announced;
 use crate::state::{self, CAMPAIGNS};
 
 pub fn pause(deps: DepsMut, env: &Env, sender: &Addr, label: &str) -> Result<Response, ContractError> {
-    change(deps, env, label, |storage| mars_control::pause(storage, env, sender, label, GUARDIAN_PAUSE))
+    let role = mars_control::acting_role(deps.as_ref(), env, sender)?;
+    change(deps, env, label, |storage| {
+        mars_control::pause_with_role(storage, env, sender, role, label, GUARDIAN_PAUSE)
+    })
 }
 
 pub fn confirm(deps: DepsMut, env: &Env, sender: &Addr, label: &str) -> Result<Response, ContractError> {

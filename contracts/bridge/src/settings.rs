@@ -1,7 +1,7 @@
 //! What the owner and the guardian can change.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response, Storage, Uint128};
-use mars_control::{assert_owner, assert_token, pause_role};
+use mars_control::{acting_role, assert_owner, assert_token};
 use mars_types::bridge::{Switch, MAX_LANES, MAX_LANE_LIMIT, MIN_HOME_LIMIT};
 use mars_types::pause::{GUARDIAN_BRIDGE_PAUSE, GUARDIAN_PAUSE};
 use mars_types::{checked_address, events, InvalidInput, ListError};
@@ -66,7 +66,7 @@ fn connected(storage: &dyn Storage, id: &str) -> Result<Channel, ContractError> 
 }
 
 pub fn pause(deps: DepsMut, env: &Env, sender: &Addr, switch: &Switch) -> Result<Response, ContractError> {
-    let role = pause_role(deps.storage, env, sender)?;
+    let role = acting_role(deps.as_ref(), env, sender)?;
     connected(deps.storage, switch.channel())?;
     let rule = match switch {
         Switch::Out(_) => GUARDIAN_PAUSE,

@@ -42,7 +42,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         }
         ExecuteMsg::Pause { switch } => {
             let name = switch.to_string();
-            Ok(mars_control::pause(deps.storage, &env, &info.sender, &name, GUARDIAN_PAUSE)?)
+            Ok(mars_control::pause_switch(deps, &env, &info.sender, &name, GUARDIAN_PAUSE)?)
         }
         ExecuteMsg::ConfirmPause { switch } => {
             Ok(mars_control::confirm_pause(deps.storage, &env, &info.sender, &switch.to_string())?)

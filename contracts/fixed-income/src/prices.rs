@@ -3,7 +3,7 @@
 use cosmwasm_std::Deps;
 use mars_math::PRICE_ONE;
 use mars_types::oracle::{ActionKind, InspectResponse, PriceResponse, QueryMsg};
-use mars_types::{Asset, PriceBand};
+use mars_types::{Asset, Price, PriceBand};
 
 use crate::error::ContractError;
 use crate::state::{Config, CONFIG};
@@ -14,9 +14,13 @@ const MAX_USDM: u128 = PRICE_ONE / 10 * 11;
 /// Price for new debt. Pools must not take part in it, because anyone can move them.
 pub fn for_debt(deps: Deps, asset: &Asset) -> Result<PriceBand, ContractError> {
     let answer = inspect(deps, asset)?;
-    let band = usable(&answer, ActionKind::Mint)?;
+    usable(&answer, ActionKind::Mint)?;
     assert_no_pool(&answer)?;
-    Ok(band)
+    // `inspect` shows the reports as they are. Only `price` applies the oracle's speed limit.
+    let oracle = CONFIG.load(deps.storage)?.oracle;
+    let query = QueryMsg::Price { asset: asset.clone().into() };
+    let limited: PriceResponse = mars_control::query(deps.querier, &oracle, &query)?;
+    band(asset, limited.price)
 }
 
 pub fn for_liquidation(deps: Deps, asset: &Asset) -> Result<PriceBand, ContractError> {
@@ -50,6 +54,10 @@ fn usable(answer: &InspectResponse, action: ActionKind) -> Result<PriceBand, Con
     if let Some(refusal) = verdict.and_then(|verdict| verdict.refusal.clone()) {
         return Err(refusal.into());
     }
-    let no_price = || ContractError::NoPrice { asset: answer.asset.clone(), reason: "none".into() };
-    Ok(answer.price.ok_or_else(no_price)?.band)
+    band(&answer.asset, answer.price)
+}
+
+fn band(asset: &Asset, price: Option<Price>) -> Result<PriceBand, ContractError> {
+    let no_price = || ContractError::NoPrice { asset: asset.clone(), reason: "none".into() };
+    Ok(price.ok_or_else(no_price)?.band)
 }

@@ -8,7 +8,7 @@ use mars_types::governance::{ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg};
 use crate::error::ContractError;
 use crate::state::{Content, CONTRACTS, LAST, PACE, PARAMS, SOURCES, XMS};
 use crate::weight::Registry;
-use crate::{execute as execution, propose, query, queue, settings, stop, vote};
+use crate::{execute as execution, propose, query, queue, settings, stop, timelock, vote};
 
 const NAME: &str = "mars:governance";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -103,6 +103,10 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
             to_json_binary(&query::weight(&registry(deps.storage, &env)?, &messages))
         }
         QueryMsg::Invariants {} => to_json_binary(&query::invariants(deps)?),
+        QueryMsg::CirculatingVotes { proposal } => to_json_binary(&query::circulating_votes(deps, proposal)?),
+        QueryMsg::Timelock { messages } => {
+            to_json_binary(&timelock::of(deps, &registry(deps.storage, &env)?, &messages)?)
+        }
     }?)
 }
 

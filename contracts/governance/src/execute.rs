@@ -5,7 +5,7 @@ use mars_types::governance::Status;
 use crate::control;
 use crate::error::ContractError;
 use crate::propose::count;
-use crate::state::{self, Proposal, Stage, CONTENTS, PROPOSALS, RECEIPTS};
+use crate::state::{self, Proposal, Stage, CONTENTS, LIGHT_EXECUTION, PROPOSALS, RECEIPTS};
 use crate::weight::Registry;
 
 /// The reply id of a message is the id of its proposal times this number, plus the number of the message.
@@ -27,6 +27,14 @@ pub fn execute(
     }
     let messages = CONTENTS.load(deps.storage, id)?.messages;
     control::assert_assets_movable(deps.as_ref(), registry, &messages)?;
+    // A light proposal can reach foreign code, such as a token that the swap contract pays fees in. A proposal
+    // executed from there would remove the mark, and the remaining pauses of the first one would have no end.
+    if LIGHT_EXECUTION.exists(deps.storage) {
+        return Err(ContractError::WrongStatus { status, allowed: "ready, outside of a light proposal" });
+    }
+    if !proposal.heavy {
+        LIGHT_EXECUTION.save(deps.storage, &count(&messages))?;
+    }
     PROPOSALS.save(
         deps.storage,
         id,
@@ -54,6 +62,9 @@ pub fn reply(deps: DepsMut, reply: Reply) -> Result<Response, ContractError> {
         SubMsgResult::Err(error) => Err(ContractError::MessageFailed { proposal, message, error }),
         #[allow(deprecated, reason = "the only field that every supported version of the chain sets")]
         SubMsgResult::Ok(answer) => {
+            if LIGHT_EXECUTION.may_load(deps.storage)? == Some(message) {
+                LIGHT_EXECUTION.remove(deps.storage);
+            }
             RECEIPTS.save(deps.storage, (proposal, message), &answer.data)?;
             Ok(Response::new().add_event(events::MessageExecuted { proposal, message }))
         }

@@ -19,5 +19,6 @@ pub mod queue;
 pub mod settings;
 pub mod state;
 pub mod stop;
+pub mod timelock;
 pub mod vote;
 pub mod weight;

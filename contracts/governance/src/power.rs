@@ -1,6 +1,6 @@
 use cosmwasm_std::{Addr, Deps, StdResult, Storage, Uint128};
 use mars_types::voting::{QueryMsg, VotingPowerResponse};
-use mars_types::ListError;
+use mars_types::{Contract, ListError};
 
 use crate::error::ContractError;
 use crate::state::{PARAMS, SOURCES};
@@ -13,6 +13,14 @@ pub fn sources(storage: &dyn Storage, without: &[String]) -> Result<Vec<Addr>, C
         sources.remove(place.ok_or_else(|| ListError::not_found("source", skipped))?);
     }
     Ok(sources)
+}
+
+/// Whether the votes of a source are circulating XMS. Only those of a staking contract are, because only XMS
+/// that its holder could sell can be staked. Neither delegation nor a change of beneficiary moves votes from
+/// one source to another.
+pub fn circulates(deps: Deps, source: &Addr) -> bool {
+    let version = cw2::query_contract_info(&deps.querier, source);
+    version.is_ok_and(|version| version.contract == Contract::Staking.name())
 }
 
 /// Voting power of `address` after block `height`.

@@ -6,7 +6,9 @@ use mars_types::{events, token, Bps, InvalidInput, ListError};
 
 use crate::error::ContractError;
 use crate::power;
-use crate::state::{self, Content, Proposal, Stage, CONTENTS, LAST, LATEST, PARAMS, PROPOSALS, XMS};
+use crate::state::{
+    self, Content, Proposal, Stage, Tallies, Votes, CONTENTS, LAST, LATEST, PARAMS, PROPOSALS, TALLIES, XMS,
+};
 use crate::weight::Registry;
 
 /// Submits a proposal. Voting power counts as of the previous block, so nothing in this block can affect it.
@@ -60,6 +62,13 @@ pub fn execute(
     LATEST.save(deps.storage, &proposer, &id)?;
     PROPOSALS.save(deps.storage, id, &proposal)?;
     CONTENTS.save(deps.storage, id, &content)?;
+    if heavy {
+        TALLIES.save(
+            deps.storage,
+            id,
+            &Tallies { all: Votes::default(), circulating: Some(Votes::default()) },
+        )?;
+    }
     let messages = count(&content.messages);
     Ok(Response::new().add_attribute("action", "propose").add_event(events::Proposed {
         proposal: id,

@@ -1,7 +1,7 @@
 use cosmwasm_std::{Addr, CosmosMsg, Deps, Env, Order, StdResult, Uint128};
 use mars_types::governance::{
-    Ballot, ConfigResponse, ProposalResponse, ProposalSummary, ProposalsResponse, Receipt, ReceiptsResponse,
-    Tally, VoteResponse, VotesResponse, WeightResponse, DEFAULT_LIMIT, MAX_LIMIT,
+    Ballot, CirculatingVotesResponse, ConfigResponse, ProposalResponse, ProposalSummary, ProposalsResponse,
+    Receipt, ReceiptsResponse, Tally, VoteResponse, VotesResponse, WeightResponse, DEFAULT_LIMIT, MAX_LIMIT,
 };
 use mars_types::voting::VotingPowerResponse;
 use mars_types::{checked_address, Invariant, InvariantsResponse};
@@ -9,8 +9,8 @@ use mars_types::{checked_address, Invariant, InvariantsResponse};
 use crate::error::ContractError;
 use crate::power;
 use crate::state::{
-    self, Cast, Proposal, Stage, Timelock, Votes, CASTS, CONTENTS, CONTRACTS, LAST, PACE, PARAMS, RECEIPTS,
-    SOURCES, XMS,
+    self, Cast, Proposal, Stage, Tallies, Timelock, Votes, CASTS, CONTENTS, CONTRACTS, LAST, PACE, PARAMS,
+    RECEIPTS, SOURCES, XMS,
 };
 use crate::weight::Registry;
 
@@ -42,7 +42,7 @@ pub fn proposal(deps: Deps, env: &Env, id: u64) -> Result<ProposalResponse, Cont
         snapshot_height: proposal.snapshot,
         supply: proposal.supply.into(),
         quorum: proposal.quorum.into(),
-        tally: tally(&votes),
+        tally: tally(&votes.all),
         starts: proposal.starts,
         ends: proposal.ends,
         eta,
@@ -68,7 +68,7 @@ pub fn proposals(
             title: CONTENTS.load(deps.storage, id)?.title,
             proposer: proposal.proposer,
             heavy: proposal.heavy,
-            tally: tally(&votes),
+            tally: tally(&votes.all),
             quorum: proposal.quorum.into(),
             starts: proposal.starts,
             ends: proposal.ends,
@@ -78,6 +78,11 @@ pub fn proposals(
     };
     let ids = (1..=newest).rev().take(page(limit));
     Ok(ProposalsResponse { proposals: ids.map(summary).collect::<Result<_, ContractError>>()? })
+}
+
+pub fn circulating_votes(deps: Deps, id: u64) -> Result<CirculatingVotesResponse, ContractError> {
+    let (_, votes) = state::load(deps.storage, id)?;
+    Ok(CirculatingVotesResponse { tally: votes.circulating.as_ref().map(tally) })
 }
 
 pub fn vote(deps: Deps, id: u64, voter: &str) -> Result<VoteResponse, ContractError> {
@@ -142,7 +147,7 @@ pub fn invariants(deps: Deps) -> Result<InvariantsResponse, ContractError> {
     let last = LAST.load(deps.storage)?;
     let mut laws = vec![];
     for id in (1..=last).rev().take(10) {
-        let (proposal, votes) = state::load(deps.storage, id)?;
+        let (proposal, Tallies { all: votes, .. }) = state::load(deps.storage, id)?;
         let cast = [votes.votes_for, votes.against, votes.abstain].into_iter().fold(0, u128::saturating_add);
         laws.push(Invariant::at_most(format!("votes_on_{id}_are_within_supply"), cast, proposal.supply));
         if matches!(proposal.stage, Stage::Queued { .. } | Stage::Timelocked(_) | Stage::Executed { .. }) {

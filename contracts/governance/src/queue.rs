@@ -1,11 +1,11 @@
 use cosmwasm_std::{DepsMut, Env, Response};
 use mars_types::events;
-use mars_types::governance::{Pace, Status, MAX_TIMELOCK, TIMELOCK_BLOCKS};
+use mars_types::governance::{Pace, Status, TimelockReason, TimelockResponse, TIMELOCK_BLOCKS};
 
-use crate::control;
 use crate::error::ContractError;
 use crate::state::{self, Proposal, Stage, Timelock, CONTENTS, PACE, PARAMS, PROPOSALS};
 use crate::weight::Registry;
+use crate::{control, timelock};
 
 /// Starts the timelock of a passed proposal.
 pub fn execute(deps: DepsMut, env: &Env, registry: &Registry, id: u64) -> Result<Response, ContractError> {
@@ -16,11 +16,9 @@ pub fn execute(deps: DepsMut, env: &Env, registry: &Registry, id: u64) -> Result
     }
     let messages = CONTENTS.load(deps.storage, id)?.messages;
     control::assert_assets_movable(deps.as_ref(), registry, &messages)?;
-    let doubled = control::doubles_timelock(deps.as_ref(), registry, &messages);
-    let params = PARAMS.load(deps.storage)?;
-    let timelock = params.timelock.saturating_mul(if doubled { 2 } else { 1 }).min(MAX_TIMELOCK);
+    let TimelockResponse { seconds: timelock, reason } = timelock::of(deps.as_ref(), registry, &messages)?;
     let eta = env.block.time.seconds().saturating_add(timelock);
-    let expires = eta.saturating_add(params.grace);
+    let expires = eta.saturating_add(PARAMS.load(deps.storage)?.grace);
     let blocks = match PACE.load(deps.storage)? {
         Pace::Network => TIMELOCK_BLOCKS,
         Pace::Test => 0,
@@ -31,7 +29,7 @@ pub fn execute(deps: DepsMut, env: &Env, registry: &Registry, id: u64) -> Result
     Ok(Response::new().add_attribute("action", "queue").add_event(events::Queued {
         proposal: id,
         timelock,
-        doubled,
+        doubled: reason == TimelockReason::Doubled,
         eta,
         expires,
     }))

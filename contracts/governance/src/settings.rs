@@ -19,7 +19,8 @@ pub fn update_params(deps: DepsMut, sender: &Addr, params: Params) -> Result<Res
     Ok(done("update_params"))
 }
 
-/// The new sources must have enough votes for a heavy proposal, so that the DAO can always change them again.
+/// The new sources must have enough votes for a heavy proposal, circulating ones among them, so that the DAO
+/// can always change them again.
 pub fn update_sources(
     deps: DepsMut,
     env: &Env,
@@ -35,12 +36,17 @@ pub fn update_sources(
     }
     let sources = add_sources(deps.api, sources, add)?;
     SOURCES.save(deps.storage, &sources)?;
-    let votes = power::total(deps.as_ref(), sources, env.block.height.saturating_sub(1))?;
+    let height = env.block.height.saturating_sub(1);
+    let votes = power::total(deps.as_ref(), sources.clone(), height)?;
     let supply = token::query_supply(&deps.querier, &XMS.load(deps.storage)?)?;
     let quorum = mars_math::bps_of_ceil(supply.u128(), PARAMS.load(deps.storage)?.heavy_quorum.u128())?;
     if votes < quorum {
         let limit = format!("at least the heavy quorum, {quorum}");
         return Err(InvalidInput::new("votes (uxms) of the sources", votes, limit).into());
+    }
+    let circulating = sources.into_iter().filter(|source| power::circulates(deps.as_ref(), source));
+    if power::total(deps.as_ref(), circulating.collect(), height)? == 0 {
+        return Err(InvalidInput::new("staked XMS (uxms) of the sources", 0, "at least 1").into());
     }
     Ok(done("update_sources"))
 }

@@ -1,7 +1,8 @@
 use cosmwasm_std::{Addr, Binary, BlockInfo, CosmosMsg, Storage};
 use cw_storage_plus::{Item, Map};
+use mars_math::MathError;
 use mars_storage::{PackedItem, PackedMap};
-use mars_types::governance::{Choice, Member, Pace, Params, Status};
+use mars_types::governance::{Choice, Member, Pace, Params, Status, LIGHT_EXECUTION_KEY};
 use mars_types::ListError;
 use serde::{Deserialize, Serialize};
 
@@ -79,8 +80,35 @@ pub struct Votes {
     pub abstain: u128,
 }
 
+impl Votes {
+    pub fn add(&mut self, choice: Choice, power: u128) -> Result<(), MathError> {
+        let side = match choice {
+            Choice::For => &mut self.votes_for,
+            Choice::Against => &mut self.against,
+            Choice::Abstain => &mut self.abstain,
+        };
+        *side = mars_math::plus(*side, power)?;
+        Ok(())
+    }
+}
+
+/// The votes on a proposal.
+#[derive(Clone, Copy, Default, Serialize, Deserialize)]
+pub struct Tallies {
+    pub all: Votes,
+    /// The part cast with circulating XMS, if the proposal needs a majority of it.
+    pub circulating: Option<Votes>,
+}
+
+/// The format up to 0.15.0. Its proposals are decided by the rules under which they were submitted.
+impl From<Votes> for Tallies {
+    fn from(all: Votes) -> Self {
+        Self { all, circulating: None }
+    }
+}
+
 impl Proposal {
-    pub fn status(&self, votes: &Votes, block: &BlockInfo) -> Status {
+    pub fn status(&self, votes: &Tallies, block: &BlockInfo) -> Status {
         let now = block.time.seconds();
         match self.stage {
             Stage::Queued { eta, expires } => Timelock { eta, expires, height: 0 }.status(block),
@@ -96,9 +124,12 @@ impl Proposal {
         }
     }
 
-    /// Enough votes for it, and no more against it than for it.
-    fn passed(&self, votes: &Votes) -> bool {
-        votes.votes_for >= self.quorum && votes.votes_for >= votes.against
+    /// Enough votes for it and no more against it than for it. Where circulating votes are counted, more of
+    /// them must be for it than against it.
+    fn passed(&self, Tallies { all, circulating }: &Tallies) -> bool {
+        all.votes_for >= self.quorum
+            && all.votes_for >= all.against
+            && circulating.is_none_or(|votes| votes.votes_for > votes.against)
     }
 }
 
@@ -130,16 +161,18 @@ pub const CONTRACTS: Item<Vec<Member>> = Item::new("contracts");
 pub const LAST: PackedItem<u64> = PackedItem::new("last");
 pub const PROPOSALS: PackedMap<u64, Proposal> = PackedMap::new("proposal");
 pub const CONTENTS: Map<u64, Content> = Map::new("content");
-/// Missing until the first vote.
-pub const TALLIES: PackedMap<u64, Votes> = PackedMap::new("tally");
+/// Missing until the first vote, unless the proposal counts circulating votes.
+pub const TALLIES: PackedMap<u64, Tallies> = PackedMap::new("tally");
 pub const CASTS: PackedMap<(u64, &Addr), Cast> = PackedMap::new("cast");
 /// Proposer → id of its latest proposal.
 pub const LATEST: PackedMap<&Addr, u64> = PackedMap::new("latest");
 /// (Proposal, number of the message starting at 1) → data that the message returned.
 pub const RECEIPTS: Map<(u64, u64), Option<Binary>> = Map::new("receipt");
+/// Number of messages of the light proposal that is being executed; missing at all other times.
+pub const LIGHT_EXECUTION: Item<u64> = Item::new(LIGHT_EXECUTION_KEY);
 
 /// An existing proposal with its votes.
-pub fn load(storage: &dyn Storage, id: u64) -> Result<(Proposal, Votes), ContractError> {
+pub fn load(storage: &dyn Storage, id: u64) -> Result<(Proposal, Tallies), ContractError> {
     let proposal = PROPOSALS.may_load(storage, id)?.ok_or_else(|| ListError::not_found("proposal", id))?;
-    Ok((proposal, TALLIES.may_load(storage, id)?.unwrap_or_default()))
+    Ok((proposal, TALLIES.may_load_since::<Votes>(storage, id)?.unwrap_or_default()))
 }

@@ -1,4 +1,4 @@
-use cosmwasm_std::{Addr, DepsMut, Env, OverflowError, OverflowOperation, Response};
+use cosmwasm_std::{Addr, DepsMut, Env, Response};
 use mars_types::events;
 use mars_types::governance::{Choice, Status};
 
@@ -24,16 +24,19 @@ pub fn execute(
         return Err(ContractError::Voted { voter: voter.into_string(), proposal: id });
     }
     let sources = power::sources(deps.storage, without)?;
-    let power = power::at(deps.as_ref(), sources, voter.as_str(), proposal.snapshot)?;
+    let counted = votes.circulating.is_some();
+    let (circulating, others) =
+        sources.into_iter().partition(|source| counted && power::circulates(deps.as_ref(), source));
+    let power_in = |sources| power::at(deps.as_ref(), sources, voter.as_str(), proposal.snapshot);
+    let circulating = power_in(circulating)?;
+    let power = mars_math::plus(circulating, power_in(others)?)?;
     if power == 0 {
         return Err(ContractError::NoPower { voter: voter.into_string(), height: proposal.snapshot });
     }
-    let side = match choice {
-        Choice::For => &mut votes.votes_for,
-        Choice::Against => &mut votes.against,
-        Choice::Abstain => &mut votes.abstain,
-    };
-    *side = side.checked_add(power).ok_or(OverflowError { operation: OverflowOperation::Add })?;
+    votes.all.add(choice, power)?;
+    if let Some(votes) = &mut votes.circulating {
+        votes.add(choice, circulating)?;
+    }
     TALLIES.save(deps.storage, id, &votes)?;
     CASTS.save(deps.storage, (id, &voter), &Cast { choice, power })?;
     Ok(Response::new().add_attribute("action", "vote").add_event(events::Voted {

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use cosmwasm_std::{from_json, Addr, CosmosMsg, WasmMsg};
+use cosmwasm_std::{from_json, Addr, Binary, CosmosMsg, WasmMsg};
 use mars_types::governance::{Member, Role, TREASURY_KEEPS_ASSETS};
 use mars_types::{Bps, Contract};
 use serde::de::{DeserializeOwned, IgnoredAny};
@@ -73,11 +73,7 @@ impl Registry {
         if !funds.is_empty() {
             return None;
         }
-        let mut fields = from_json::<BTreeMap<String, IgnoredAny>>(msg).ok()?.into_keys();
-        match (fields.next(), fields.next()) {
-            (Some(name), None) => Some((role, name)),
-            _ => None,
-        }
+        Some((role, message_name(msg)?))
     }
 
     /// Role of a registered contract. For the DAO itself this is `Other`, so that none of its messages are
@@ -91,6 +87,12 @@ impl Registry {
             .find(|member| is_same_address(&member.address, address))
             .map(|member| member.role)
     }
+}
+
+/// The name of a contract's message; none unless it has exactly one.
+pub fn message_name(msg: &Binary) -> Option<String> {
+    let mut fields = from_json::<BTreeMap<String, IgnoredAny>>(msg).ok()?.into_keys();
+    fields.next().filter(|_| fields.next().is_none())
 }
 
 /// The parameters set by an `update_params` message, if `is_target` accepts its recipient.

@@ -9,6 +9,8 @@ use crate::error::ContractError;
 #[derive(Default)]
 pub struct Assessment {
     pub price: Option<Price>,
+    /// The price without the speed limit, if feeders take part in it.
+    pub reported: Option<Price>,
     pub failures: Vec<ContractError>,
     pub path: Vec<Leg>,
     /// Only set for pool prices.
@@ -24,6 +26,11 @@ impl Assessment {
 
     pub fn failed(failure: ContractError) -> Self {
         Self { failures: vec![failure], ..Self::default() }
+    }
+
+    /// The price without the speed limit.
+    pub fn unlimited(&self) -> Option<Price> {
+        self.reported.or(self.price)
     }
 
     /// The price, unless one of its problems rules out `action`.

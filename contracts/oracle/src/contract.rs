@@ -5,7 +5,7 @@ use mars_types::oracle::{ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg};
 
 use crate::error::ContractError;
 use crate::state::USDM;
-use crate::{feed, invariants, pause, query, source};
+use crate::{feed, invariants, pause, query, redemption, source};
 
 const NAME: &str = "mars:oracle";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -66,6 +66,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary, ContractErro
         }
         QueryMsg::Feeds { asset } => to_json_binary(&query::feeds(deps, now, asset)?),
         QueryMsg::Invariants {} => to_json_binary(&invariants::invariants(deps, now)?),
+        QueryMsg::RedemptionPauses {} => to_json_binary(&redemption::pauses(deps)?),
     }?)
 }
 

@@ -6,6 +6,7 @@ use mars_types::{Asset, Price, PriceBand};
 
 use crate::assessment::Assessment;
 use crate::error::ContractError;
+use crate::speed;
 use crate::state::{Feed, Quote, FEEDS};
 
 /// A gap between reports of more than this many seconds could be a halt of the chain.
@@ -21,9 +22,12 @@ pub fn assess(
 ) -> Result<Assessment, ContractError> {
     let feed = FEEDS.may_load(storage, &asset.key())?.unwrap_or_default();
     let (last, resumed) = (feed.median, feed.resumed == Some(now));
+    let anchor = feed.anchor_at(now);
     let fresh = feed.with_reference(rules, now)?.fresh(rules, now)?;
     if let Some(median) = accepted_median(&fresh, rules) {
-        return Ok(Assessment { resumed, ..Assessment::of(summary(&fresh, now, median)) });
+        let reported = summary(&fresh, now, median);
+        let price = speed::limited(reported, anchor);
+        return Ok(Assessment { resumed, reported: Some(reported), ..Assessment::of(price) });
     }
     let failure =
         ContractError::NoPrice { asset: asset.clone(), fresh: fresh.len(), min_fresh: rules.min_fresh };
@@ -32,6 +36,7 @@ pub fn assess(
         median: price,
         age: now.saturating_sub(time),
     });
+    let price = price.map(|price| speed::limited(price, anchor));
     Ok(Assessment { price, failures: vec![failure], ..Assessment::default() })
 }
 
@@ -48,6 +53,7 @@ impl Feed {
     /// Stores an accepted median.
     pub fn accept(&mut self, median: AcceptedMedian) {
         let now = median.time;
+        self.anchor = self.anchor_at(now).filter(|anchor| *anchor != median.price);
         let last = self.median.replace(median).map(|last| last.time);
         if last != Some(now) {
             let gap = last.is_none_or(|last| now.saturating_sub(last) > GAP);

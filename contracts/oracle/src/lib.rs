@@ -16,7 +16,8 @@
 //!
 //! This is safe while less than half of the fresh feeders are dishonest, because the median is then within
 //! the honest reports. A single dishonest feeder can widen the band by `deviation` or, if exactly `min_fresh`
-//! feeders report, withhold the price, but cannot move it.
+//! feeders report, withhold the price, but cannot move it. A dishonest majority is slowed down by the limit
+//! in [`speed`].
 //!
 //! For `Twap`, the deepest registered pool with the asset as its base provides the price. `low` is the lowest
 //! of its averages over 3 minutes, 30 minutes and a day, and under stress also of the spot price. `high` is
@@ -40,7 +41,9 @@ pub mod pause;
 pub mod pools;
 pub mod price;
 pub mod query;
+pub mod redemption;
 pub mod source;
+pub mod speed;
 pub mod state;
 
 pub use error::ContractError;

@@ -5,8 +5,9 @@ use cosmwasm_std::{Addr, Decimal, Deps, Env, StdError, Uint128};
 use mars_control::ControlError;
 use mars_types::oracle::{ActionKind, Leg, Market, Peg, PoolRules, Source};
 use mars_types::price::is_price;
-use mars_types::swap::{BasePrice, ObserveResponse, PoolObservation, QueryMsg, Switch};
+use mars_types::swap::{BasePrice, ObserveResponse, PoolAsset, PoolObservation, QueryMsg, Switch};
 use mars_types::{Asset, Price, PriceBand};
+use serde::Deserialize;
 
 use crate::assessment::Assessment;
 use crate::error::ContractError;
@@ -38,6 +39,17 @@ impl<'a> Registered<'a> {
         let failed = |error: StdError| ContractError::SwapFailed { reason: error.to_string() };
         deps.querier.query_wasm_smart(self.swap, &query).map_err(failed)
     }
+}
+
+/// The assets of a pool; empty if it does not exist.
+pub fn assets_of(deps: Deps, swap: &Addr, pool: u32) -> Vec<PoolAsset> {
+    /// Parsing the whole response would exceed the number of locals that chains allow per function.
+    #[derive(Deserialize)]
+    struct Pool {
+        assets: Vec<PoolAsset>,
+    }
+    let response = deps.querier.query_wasm_smart::<Pool>(swap, &QueryMsg::Pool { pool });
+    response.map(|response| response.assets).unwrap_or_default()
 }
 
 /// A price provided by one pool, and how reliable it is.
@@ -251,6 +263,7 @@ impl PoolPrice {
         let leg = Leg { asset: asset.clone(), source: "twap".into(), pool: Some(self.pool), band: quoted };
         Ok(Assessment {
             price: Some(Price { band, median: market.twap_30m, age: self.age_of_unit }),
+            reported: None,
             failures,
             path: std::iter::once(leg).chain(self.path).collect(),
             market: Some(market),

@@ -59,10 +59,8 @@ fn assess_source(
             let disagreement = disagreement(asset, &parts, *bound)?;
             let mut whole = Assessment::default();
             for part in parts {
-                whole.price = match (whole.price, part.price) {
-                    (Some(one), Some(other)) => Some(one.joined(&other)),
-                    (one, other) => one.or(other),
-                };
+                whole.price = joined(whole.price, part.price);
+                whole.reported = joined(whole.reported, part.unlimited());
                 whole.failures.extend(part.failures);
                 whole.path.extend(part.path);
                 whole.market = whole.market.or(part.market);
@@ -74,6 +72,13 @@ fn assess_source(
     }
 }
 
+fn joined(one: Option<Price>, other: Option<Price>) -> Option<Price> {
+    match (one, other) {
+        (Some(one), Some(other)) => Some(one.joined(&other)),
+        _ => one.or(other),
+    }
+}
+
 /// Sources disagree by the gap between their bands. The width of a band does not matter, because the averages
 /// of a pool differ whenever its price moves.
 fn disagreement(
@@ -81,7 +86,7 @@ fn disagreement(
     parts: &[Assessment],
     bound: Bps,
 ) -> Result<Option<ContractError>, ContractError> {
-    let bands = || parts.iter().filter_map(|part| part.price).map(|price| price.band);
+    let bands = || parts.iter().filter_map(Assessment::unlimited).map(|price| price.band);
     let ends = (bands().map(|band| band.high).min(), bands().map(|band| band.low).max());
     let (Some(low), Some(high)) = ends else {
         return Ok(None);

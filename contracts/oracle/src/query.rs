@@ -47,7 +47,9 @@ pub fn inspect(deps: Deps, env: &Env, asset: AssetUnchecked) -> Result<InspectRe
         Verdict { action, refusal: failure.or_else(missing).map(ContractError::refusal) }
     };
     let verdicts = ActionKind::ALL.map(verdict).into();
-    Ok(InspectResponse { price: assessment.price, path: assessment.path, verdicts, asset })
+    let liquidates = verdict(ActionKind::Liquidate).refusal.is_none();
+    let price = if liquidates { assessment.unlimited() } else { assessment.price };
+    Ok(InspectResponse { price, path: assessment.path, verdicts, asset })
 }
 
 pub fn market(deps: Deps, env: &Env, asset: AssetUnchecked) -> Result<MarketResponse, ContractError> {

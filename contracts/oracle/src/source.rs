@@ -1,15 +1,13 @@
 //! Setting and removing price sources.
 
 use cosmwasm_std::{to_json_string, Addr, Deps, DepsMut, Order, Response};
-use cw20::MinterResponse;
 use mars_control::assert_owner;
 use mars_types::oracle::{Source, SourceUnchecked, MAX_ASSETS};
-use mars_types::swap::{self, PoolAsset};
-use mars_types::{events, token, treasury, Asset, AssetUnchecked, ListError};
-use serde::Deserialize;
+use mars_types::{events, Asset, AssetUnchecked, ListError};
 
 use crate::error::ContractError;
-use crate::pools::Registered;
+use crate::pools::{self, Registered};
+use crate::redemption::Treasury;
 use crate::state::{FEEDS, POOLED, SOURCES, USDM};
 
 /// Sets the source of an asset. Reports are kept only if feeders and their rules do not change, so that an
@@ -46,19 +44,13 @@ pub fn set(
 /// Once a pool for XMS was registered, the depth of its pools counts permanently. Without any pool, the
 /// supply cap and all budgets would be 0.
 fn assert_has_depth(deps: Deps, asset: &Asset, source: &Source) -> Result<(), ContractError> {
-    /// Parsing the whole response would exceed the number of locals that chains allow per function.
-    #[derive(Deserialize)]
-    struct Pool {
-        assets: Vec<PoolAsset>,
-    }
     let counted = source.is_pooled() || POOLED.has(deps.storage, &asset.key());
-    if !counted || !is_xms(deps, asset)? {
+    if !counted || Treasury::find(deps)?.is_none_or(|treasury| treasury.xms != *asset) {
         return Ok(());
     }
     let usdm = Asset::Cw20(USDM.load(deps.storage)?);
     let provides_depth = |swap: &Addr, pool: u32| {
-        let response = deps.querier.query_wasm_smart::<Pool>(swap, &swap::QueryMsg::Pool { pool });
-        let assets = response.map(|response| response.assets).unwrap_or_default();
+        let assets = pools::assets_of(deps, swap, pool);
         matches!(assets.as_slice(), [base, quote, ..] if base.asset == *asset && quote.asset != usdm)
     };
     let has_depth = source
@@ -71,22 +63,6 @@ fn assert_has_depth(deps: Deps, asset: &Asset, source: &Source) -> Result<(), Co
     } else {
         Err(ContractError::DepthUnknown { asset: asset.clone() })
     }
-}
-
-/// XMS as configured in the treasury, the minter of USDM. Unknown before the treasury exists, when nothing
-/// can be minted either.
-fn is_xms(deps: Deps, asset: &Asset) -> Result<bool, ContractError> {
-    #[derive(Deserialize)]
-    struct Config {
-        xms: Addr,
-    }
-    let usdm = USDM.load(deps.storage)?;
-    let minter = deps.querier.query_wasm_smart::<Option<MinterResponse>>(usdm, &token::QueryMsg::Minter {});
-    let Ok(Some(MinterResponse { minter, .. })) = minter else {
-        return Ok(false);
-    };
-    let config = deps.querier.query_wasm_smart::<Config>(minter, &treasury::QueryMsg::Config {});
-    Ok(config.is_ok_and(|config| *asset == Asset::Cw20(config.xms)))
 }
 
 /// Removes the source of an asset and its reports. Pauses are kept, so this is no way to lift one.

@@ -23,6 +23,9 @@ pub struct Feed {
     /// Block time of the first median after a gap, until a later block has a median too.
     #[serde(rename = "r", default, skip_serializing_if = "Option::is_none")]
     pub resumed: Option<u64>,
+    /// The anchor of the speed limit at the time of the median; none if it equals the median.
+    #[serde(rename = "a", default, skip_serializing_if = "Option::is_none")]
+    pub anchor: Option<Decimal>,
 }
 
 /// One report. Field names are short because every stored byte costs gas in each report.

@@ -10,6 +10,7 @@ pub mod collect;
 pub mod contract;
 pub mod create;
 pub mod error;
+mod liquidity;
 pub mod market;
 pub mod mined;
 pub mod observe;

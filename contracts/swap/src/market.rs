@@ -6,6 +6,7 @@ use mars_types::swap::Ramp;
 use mars_types::Asset;
 
 use crate::error::ContractError;
+use crate::liquidity::Liquidity;
 use crate::rings::{self, NewPoints};
 use crate::state::{self, Book, Kind, Series, StoredBook, Terms};
 
@@ -14,17 +15,19 @@ pub struct Market {
     pub terms: Terms,
     pub book: Book,
     idle: u64,
+    average: Liquidity,
     now: u64,
     points: NewPoints,
 }
 
 impl Market {
-    /// Loads a pool with liquidity and records its price up to now, so that its reserves can change.
+    /// Loads a pool with liquidity and records its price and liquidity up to now, so that its reserves can change.
     pub fn open(storage: &dyn Storage, pool: u32, now: u64) -> Result<Self, ContractError> {
         let terms = state::terms(storage, pool)?;
-        let StoredBook { book, idle } =
-            state::stored_book(storage, pool)?.ok_or(ContractError::EmptyPool { pool })?;
-        let mut market = Self { pool, terms, book, idle, now, points: NewPoints::default() };
+        let stored = state::stored_book(storage, pool)?.ok_or(ContractError::EmptyPool { pool })?;
+        let average = Liquidity::average(storage, pool, &terms, &stored, now)?;
+        let StoredBook { book, idle, .. } = stored;
+        let mut market = Self { pool, terms, book, idle, average, now, points: NewPoints::default() };
         market.record_price()?;
         Ok(market)
     }
@@ -43,12 +46,13 @@ impl Market {
             slow: Default::default(),
         };
         let points = rings::push(&mut book, now);
-        Self { pool, terms, book, idle: 0, now, points }
+        Self { pool, terms, book, idle: 0, average: Liquidity::default(), now, points }
     }
 
     pub fn save(self, storage: &mut dyn Storage) -> Result<(), ContractError> {
         rings::save(storage, self.pool, self.points)?;
-        Ok(state::store_book(storage, self.pool, &StoredBook { book: self.book, idle: self.idle })?)
+        let stored = StoredBook { book: self.book, idle: self.idle, average: Some(self.average) };
+        Ok(state::store_book(storage, self.pool, &stored)?)
     }
 
     /// Before the first change in a block, records the price since the last change and keeps the reserves.

@@ -7,6 +7,7 @@ use mars_types::swap::{
 use mars_types::{Asset, InvalidInput, ListError, PriceBand};
 
 use crate::error::ContractError;
+use crate::liquidity::{Liquidity, WINDOW};
 use crate::market::{curve, series_until};
 use crate::rings;
 use crate::state::{self, uints, Book, Kind, Series, StoredBook, Terms};
@@ -31,35 +32,51 @@ pub fn pools(
 fn one(deps: Deps, now: u64, pool: u32, windows: &[u64]) -> Result<PoolObservation, ContractError> {
     let terms = state::terms(deps.storage, pool)?;
     let shares = state::shares(deps.storage, pool)?;
-    let previous = state::stored_book(deps.storage, pool)?.map(|stored| previous_block(&terms, stored, now));
-    let previous = previous.transpose()?;
-    let reserves =
-        previous.as_ref().map_or_else(|| vec![0; terms.assets.len()], |(book, _)| book.reserves.clone());
-    let existed = reserves.iter().all(|reserve| *reserve > 0);
-    let (changed, prices) = match &previous {
-        Some((book, end)) if existed => {
-            let history = History { deps, now, pool, terms: &terms, book, opened: shares.opened };
-            (Some(book.changed), history.prices(end, windows)?)
-        }
-        _ => (None, vec![]),
-    };
-    Ok(PoolObservation {
+    let mut observation = PoolObservation {
         pool,
-        invariant: invariant(&terms, &reserves, now, existed)?,
-        reserves: uints(&reserves),
-        lp_supply: Uint128::new(if shares.changed < now { shares.supply } else { shares.before }),
-        average_lp_supply: Some(shares.average_until(now)?.into()),
-        age: if existed { now.saturating_sub(shares.opened) } else { 0 },
-        changed,
-        prices,
-        paused: mars_control::load_switch(deps.storage, &Switch::Swap(pool).to_string())?.paused(now),
         assets: assets(&terms),
-    })
+        reserves: vec![Uint128::zero(); terms.assets.len()],
+        lp_supply: Uint128::new(if shares.changed < now { shares.supply } else { shares.before }),
+        average_lp_supply: Some(Uint128::zero()),
+        invariant: match terms.kind {
+            Kind::ConstantProduct => PoolInvariant::ConstantProduct(Uint256::zero()),
+            Kind::Stable { .. } => PoolInvariant::Stable(Uint256::zero()),
+        },
+        age: 0,
+        changed: None,
+        prices: vec![],
+        paused: mars_control::load_switch(deps.storage, &Switch::Swap(pool).to_string())?.paused(now),
+    };
+    let Some(stored) = state::stored_book(deps.storage, pool)? else {
+        return Ok(observation);
+    };
+    let average = Liquidity::average(deps.storage, pool, &terms, &stored, now)?;
+    let (book, end) = previous_block(&terms, stored, now)?;
+    observation.reserves = uints(&book.reserves);
+    if book.reserves.contains(&0) {
+        return Ok(observation);
+    }
+    let history = History { deps, now, pool, terms: &terms, book: &book, opened: shares.opened };
+    let invariant = curve(&terms, now).invariant(&book.reserves)?;
+    observation.invariant = match (&terms.kind, observation.reserves.as_slice()) {
+        (Kind::ConstantProduct, [x, y]) => PoolInvariant::ConstantProduct(x.full_mul(*y)),
+        _ => PoolInvariant::Stable(Uint256::from_u128(invariant)),
+    };
+    observation.age = now.saturating_sub(shares.opened);
+    observation.changed = Some(book.changed);
+    observation.prices = history.prices(&end, windows)?;
+    let quote = match terms.kind {
+        Kind::ConstantProduct => history.fair_quote(&observation, &end, windows)?,
+        Kind::Stable { .. } => 0,
+    };
+    let units = average.in_lp_units(Liquidity { invariant, quote }, observation.lp_supply.u128())?;
+    observation.average_lp_supply = Some(units.into());
+    Ok(observation)
 }
 
 /// The reserves and the price history at the end of the previous block, and the cumulative prices up to now.
 fn previous_block(terms: &Terms, stored: StoredBook, now: u64) -> Result<(Book, Vec<Series>), ContractError> {
-    let StoredBook { mut book, idle } = stored;
+    let StoredBook { mut book, idle, .. } = stored;
     let end = series_until(terms, &book, now)?;
     if book.changed < now {
         return Ok((book, end));
@@ -74,23 +91,6 @@ fn previous_block(terms: &Terms, stored: StoredBook, now: u64) -> Result<(Book, 
         ring.count = ring.count.saturating_sub(1);
     }
     Ok((book, end))
-}
-
-fn invariant(
-    terms: &Terms,
-    reserves: &[u128],
-    now: u64,
-    existed: bool,
-) -> Result<PoolInvariant, ContractError> {
-    Ok(match (&terms.kind, reserves) {
-        (Kind::ConstantProduct, [x, y]) => {
-            PoolInvariant::ConstantProduct(Uint128::new(*x).full_mul(Uint128::new(*y)))
-        }
-        (Kind::Stable { .. }, _) if existed => {
-            PoolInvariant::Stable(Uint256::from_u128(curve(terms, now).invariant(reserves)?))
-        }
-        _ => PoolInvariant::Stable(Uint256::zero()),
-    })
 }
 
 /// The price history of a pool.
@@ -120,6 +120,24 @@ impl History<'_> {
             })
         };
         quotes.map(price).collect()
+    }
+
+    /// The quote side of a constant-product pool at the lower of spot and the half-hour average, which is how
+    /// the oracle values it.
+    fn fair_quote(
+        &self,
+        seen: &PoolObservation,
+        end: &[Series],
+        windows: &[u64],
+    ) -> Result<u128, ContractError> {
+        let (Some(price), Some(end)) = (seen.prices.first(), end.first()) else {
+            return Ok(0);
+        };
+        let half_hour = match windows.iter().zip(&price.twaps).find(|(window, _)| **window == WINDOW) {
+            Some((_, known)) => *known,
+            None => self.twap(0, end.cumulative, WINDOW)?,
+        };
+        Ok(seen.side_floor(1, PriceBand::exact(half_hour.low.min(price.spot.low)))?)
     }
 
     /// The average over a window that ends now, where `end` is the current cumulative price.

@@ -1,18 +1,58 @@
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response};
 use mars_control::PauseRole;
+use mars_types::governance::{Member, Role};
+use mars_types::oracle::SwapPool;
 use mars_types::pause::GUARDIAN_PAUSE;
 use mars_types::swap::Switch;
+use serde::{Deserialize, Serialize};
 
 use crate::error::ContractError;
 use crate::state::{self, CONFIG};
+
+/// The queries that this contract sends to the DAO and to the oracle.
+#[derive(Serialize)]
+#[serde(rename_all = "snake_case")]
+enum Query {
+    Config {},
+    RedemptionPauses {},
+}
 
 /// The pauser has the same limits as a guardian, but no sunset (R68).
 pub fn pause(deps: DepsMut, env: &Env, sender: &Addr, switch: Switch) -> Result<Response, ContractError> {
     let name = name(deps.as_ref(), switch)?;
     let is_pauser = CONFIG.load(deps.storage)?.pauser.is_some_and(|pauser| pauser == sender);
-    let capacity =
-        if is_pauser { PauseRole::Guardian } else { mars_control::pause_role(deps.storage, env, sender)? };
-    Ok(mars_control::pause_with_role(deps.storage, env, sender, capacity, &name, GUARDIAN_PAUSE)?)
+    let role =
+        if is_pauser { PauseRole::Guardian } else { mars_control::acting_role(deps.as_ref(), env, sender)? };
+    let shared_rest = match switch {
+        Switch::Swap(pool) => redemption_rest(deps.as_ref(), env, pool),
+        Switch::Provide(_) => None,
+    };
+    Ok(match shared_rest {
+        Some(until) => mars_control::pause_redemption(deps.storage, env, sender, role, &name, until)?,
+        None => mars_control::pause_with_role(deps.storage, env, sender, role, &name, GUARDIAN_PAUSE)?,
+    })
+}
+
+/// If the price of XMS depends on this pool, the end of the rest shared by all switches that stop redemption.
+/// The oracle is found in the registry of the DAO, so under another owner no pool counts as such.
+fn redemption_rest(deps: Deps, env: &Env, pool: u32) -> Option<u64> {
+    #[derive(Deserialize)]
+    struct Dao {
+        contracts: Vec<Member>,
+    }
+    #[derive(Deserialize)]
+    struct Shared {
+        pools: Vec<SwapPool>,
+        rests_until: u64,
+    }
+    let owner = cw_ownable::get_ownership(deps.storage).ok()?.owner?;
+    let dao: Dao = mars_control::query(deps.querier, &owner, &Query::Config {}).ok()?;
+    let pool = SwapPool { swap: env.contract.address.clone(), pool };
+    dao.contracts.iter().filter(|member| member.role == Role::Oracle).find_map(|oracle| {
+        let query = Query::RedemptionPauses {};
+        let shared: Shared = mars_control::query(deps.querier, &oracle.address, &query).ok()?;
+        shared.pools.contains(&pool).then_some(shared.rests_until)
+    })
 }
 
 /// Only existing pools have switches.

@@ -7,6 +7,7 @@ use mars_types::{Asset, AssetAmount, Bps, ListError};
 use serde::{Deserialize, Serialize};
 
 use crate::error::ContractError;
+use crate::liquidity::{Liquidity, WINDOW};
 
 #[cw_serde]
 pub struct Config {
@@ -63,12 +64,21 @@ pub(crate) struct StoredBook {
     pub book: Book,
     /// Seconds from the previous block with a change to `changed`; 0 if there is none.
     pub idle: u64,
+    /// Average liquidity at `changed`; none until the first change since 0.16.0.
+    pub average: Option<Liquidity>,
 }
 
-/// The format up to 0.10.0, which records keep until they change.
+/// The format up to 0.15.0, which records keep until they change.
+impl From<(Book, u64)> for StoredBook {
+    fn from((book, idle): (Book, u64)) -> Self {
+        Self { book, idle, average: None }
+    }
+}
+
+/// The format up to 0.10.0.
 impl From<Book> for StoredBook {
     fn from(book: Book) -> Self {
-        Self { book, idle: 0 }
+        (book, 0).into()
     }
 }
 
@@ -109,13 +119,9 @@ pub struct Shares {
     pub changed: u64,
     /// Block time of the first liquidity; 0 if there is none yet.
     pub opened: u64,
-    /// Average supply at the last change.
+    /// Average supply at the last change. A book from before 0.16.0 derives its first average from it.
     pub average: u128,
 }
-
-/// Window of the average supply, seconds. Others rely on this average, so adding or withdrawing liquidity for
-/// one block has almost no effect on them.
-const WINDOW: u64 = 1_800;
 
 impl Shares {
     /// Changes the supply.
@@ -202,12 +208,15 @@ pub fn book(storage: &dyn Storage, pool: u32) -> StdResult<Option<Book>> {
 
 /// Saves a book whose reserves have not changed.
 pub fn save_book(storage: &mut dyn Storage, pool: u32, book: &Book) -> StdResult<()> {
-    let idle = stored_book(storage, pool)?.map_or(0, |stored| stored.idle);
-    store_book(storage, pool, &StoredBook { book: book.clone(), idle })
+    let (idle, average) =
+        stored_book(storage, pool)?.map_or((0, None), |stored| (stored.idle, stored.average));
+    store_book(storage, pool, &StoredBook { book: book.clone(), idle, average })
 }
 
 pub(crate) fn stored_book(storage: &dyn Storage, pool: u32) -> StdResult<Option<StoredBook>> {
-    BOOKS.may_load_since::<Book>(storage, pool)
+    BOOKS
+        .may_load_since::<(Book, u64)>(storage, pool)
+        .or_else(|_| BOOKS.may_load_since::<Book>(storage, pool))
 }
 
 pub(crate) fn store_book(storage: &mut dyn Storage, pool: u32, stored: &StoredBook) -> StdResult<()> {

@@ -1,6 +1,7 @@
-use cosmwasm_std::{Addr, DepsMut, Env, MessageInfo, Response, Storage};
+use cosmwasm_std::{Addr, Deps, DepsMut, Env, MessageInfo, Response, Storage};
 use cw_ownable::{Action, OwnershipError};
 use cw_storage_plus::Item;
+use mars_types::governance::LIGHT_EXECUTION_KEY;
 use mars_types::{Guardian, GuardianUnchecked, InvalidInput, checked_address, events};
 
 use crate::error::ControlError;
@@ -44,7 +45,16 @@ pub fn assert_owner(storage: &dyn Storage, sender: &Addr) -> Result<(), ControlE
     Err(ControlError::unauthorized(sender, "owner"))
 }
 
-/// The role in which the sender can pause things now.
+/// The role in which the sender pauses things now. While the DAO executes a light proposal, it has only the
+/// powers of a guardian.
+pub fn acting_role(deps: Deps, env: &Env, sender: &Addr) -> Result<PauseRole, ControlError> {
+    let role = pause_role(deps.storage, env, sender)?;
+    // The query may fail for an owner that is not a contract.
+    let light = || matches!(deps.querier.query_wasm_raw(sender, LIGHT_EXECUTION_KEY.as_bytes()), Ok(Some(_)));
+    Ok(if role == PauseRole::Owner && light() { PauseRole::Guardian } else { role })
+}
+
+/// Whether the sender is the owner or the guardian. To pause something, use [`acting_role`].
 pub fn pause_role(storage: &dyn Storage, env: &Env, sender: &Addr) -> Result<PauseRole, ControlError> {
     if cw_ownable::is_owner(storage, sender)? {
         return Ok(PauseRole::Owner);

@@ -1,18 +1,27 @@
 use std::fmt::Display;
 
-use cosmwasm_std::{Addr, Env, Response, Storage};
+use cosmwasm_std::{Addr, DepsMut, Env, QuerierWrapper, Response, Storage};
 use cw_storage_plus::Map;
-use mars_types::pause::{GuardianPause, PauseEntry, PauseError, PausesResponse};
+use mars_types::pause::{GUARDIAN_EXIT_PAUSE, GuardianPause, PauseEntry, PauseError, PausesResponse};
 use mars_types::{PauseSwitch, events};
 
 use crate::error::ControlError;
-use crate::owner::{PauseRole, assert_owner, pause_role};
+use crate::owner::{PauseRole, acting_role, assert_owner, pause_role};
 
 /// Name of the switch → its state. Missing if it was never paused.
 const SWITCHES: Map<&str, PauseSwitch> = Map::new("switches");
 
 pub fn load_switch(storage: &dyn Storage, name: &str) -> Result<PauseSwitch, ControlError> {
     Ok(SWITCHES.may_load(storage, name)?.unwrap_or_default())
+}
+
+/// Reads a switch of another contract without running its code.
+pub fn query_switch(
+    querier: &QuerierWrapper,
+    contract: &Addr,
+    name: &str,
+) -> Result<PauseSwitch, ControlError> {
+    Ok(SWITCHES.query(querier, contract.clone(), name)?.unwrap_or_default())
 }
 
 /// The current state of these switches, for queries.
@@ -37,7 +46,41 @@ pub fn assert_not_paused(storage: &dyn Storage, env: &Env, name: &str) -> Result
     Err(ControlError::Paused { switch: name.into(), until: until(&state) })
 }
 
-/// Pauses a switch: as the owner without an end, as the guardian for as long as `rule` allows.
+/// Pauses a switch: as the owner without an end, as the guardian or by a light proposal for as long as `rule`
+/// allows.
+pub fn pause_switch(
+    deps: DepsMut,
+    env: &Env,
+    sender: &Addr,
+    name: &str,
+    rule: GuardianPause,
+) -> Result<Response, ControlError> {
+    let role = acting_role(deps.as_ref(), env, sender)?;
+    pause_with_role(deps.storage, env, sender, role, name, rule)
+}
+
+/// Pauses one of the switches that stop redemption. They share their periods, so that a guardian cannot
+/// pause one after the other. `rests_until` is the end of their shared rest.
+pub fn pause_redemption(
+    storage: &mut dyn Storage,
+    env: &Env,
+    sender: &Addr,
+    role: PauseRole,
+    name: &str,
+    rests_until: u64,
+) -> Result<Response, ControlError> {
+    let now = env.block.time.seconds();
+    let rule = match role {
+        PauseRole::Owner => GUARDIAN_EXIT_PAUSE,
+        PauseRole::Guardian => GUARDIAN_EXIT_PAUSE
+            .shared(now, rests_until)
+            .map_err(|_| ControlError::PauseResting { now, until: rests_until })?,
+    };
+    pause_with_role(storage, env, sender, role, name, rule)
+}
+
+/// Same as [`pause_switch`], but a pause by a light proposal has no end.
+#[deprecated(since = "0.16.0", note = "use `pause_switch`, which limits pauses by light proposals")]
 pub fn pause(
     storage: &mut dyn Storage,
     env: &Env,
@@ -49,7 +92,7 @@ pub fn pause(
     pause_with_role(storage, env, sender, role, name, rule)
 }
 
-/// Same as [`pause`], for contracts that determine the role themselves.
+/// Same as [`pause_switch`], for contracts that determine the role themselves.
 pub fn pause_with_role(
     storage: &mut dyn Storage,
     env: &Env,

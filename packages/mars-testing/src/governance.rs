@@ -4,8 +4,8 @@ use cosmwasm_std::{Addr, CosmosMsg, Empty, WasmMsg};
 use cw_multi_test::{AppResponse, Executor};
 use cw_ownable::Action;
 use mars_types::governance::{
-    Choice, ConfigResponse, ExecuteMsg, InstantiateMsg, MemberUnchecked, Pace, ProposalResponse, QueryMsg,
-    Role, Status, VotesResponse, WeightResponse,
+    Choice, CirculatingVotesResponse, ConfigResponse, ExecuteMsg, InstantiateMsg, MemberUnchecked, Pace,
+    ProposalResponse, QueryMsg, Role, Status, Tally, TimelockResponse, VotesResponse, WeightResponse,
 };
 use mars_types::{GuardianUnchecked, Refusal, staking};
 use serde::Serialize;
@@ -156,6 +156,14 @@ impl Mars {
 
     pub fn weight(&self, messages: &[CosmosMsg]) -> WeightResponse {
         self.ask_governance(&QueryMsg::Weight { messages: messages.to_vec() })
+    }
+
+    pub fn circulating_votes(&self, proposal: u64) -> Option<Tally> {
+        self.ask_governance::<CirculatingVotesResponse>(&QueryMsg::CirculatingVotes { proposal }).tally
+    }
+
+    pub fn timelock(&self, messages: &[CosmosMsg]) -> TimelockResponse {
+        self.ask_governance(&QueryMsg::Timelock { messages: messages.to_vec() })
     }
 
     /// A message to a contract, for a proposal.

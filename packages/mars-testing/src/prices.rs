@@ -2,7 +2,8 @@
 
 use cosmwasm_std::{Decimal, Uint128};
 use mars_types::epoch::Epoch;
-use mars_types::oracle::{ExecuteMsg, FeederRules, Report, SourceUnchecked};
+use mars_types::oracle::{ExecuteMsg, FeederRules, InspectResponse, QueryMsg, Report, SourceUnchecked};
+use oracle::state::FEEDS;
 
 use crate::actors::Actor::{self, Owner};
 use crate::deploy::{Feed, Mars};
@@ -68,8 +69,15 @@ impl Mars {
         self.report(token, prices.map(decimal));
     }
 
-    /// Moves a price in steps of at most 2 % and one second each, then reports all other prices again.
+    /// Moves a price in steps of at most 2 % and one second each, then reports all other prices again. The
+    /// oracle's speed limit is skipped, as if the market had taken its time.
     pub fn move_price(&mut self, token: Token, price: &str) {
+        self.rush_price(token, price);
+        self.skip_speed_limit(token);
+    }
+
+    /// Same as [`Mars::move_price`], but under the oracle's speed limit.
+    pub fn rush_price(&mut self, token: Token, price: &str) {
         let target = decimal(price);
         let mut at = self.median(token);
         while at != target {
@@ -82,11 +90,21 @@ impl Mars {
         self.refresh();
     }
 
-    /// Sets any price, after waiting 600 seconds for the oracle to drop the last median.
+    /// Sets any price, after waiting 600 seconds for the oracle to drop the last median. The oracle's speed
+    /// limit is skipped.
     pub fn jump_price(&mut self, token: Token, price: &str) {
         self.advance(FeederRules::default().memory);
         self.report(token, [decimal(price); 3]);
         self.refresh();
+        self.skip_speed_limit(token);
+    }
+
+    fn skip_speed_limit(&mut self, token: Token) {
+        let (key, address) = (self.asset(token).key(), self.oracle.clone());
+        let mut storage = self.app.contract_storage_mut(&address);
+        let mut feed = FEEDS.load(&*storage, &key).unwrap();
+        feed.anchor = None;
+        FEEDS.save(&mut *storage, &key, &feed).unwrap();
     }
 
     /// Replaces the feeders of a token with a fixed price. Takes no time.
@@ -140,8 +158,9 @@ impl Mars {
         self.feed(&[(token, prices)]);
         let low = prices.iter().min().copied();
         let high = prices.iter().max().copied();
-        let price =
-            self.price(token).expect("a price after three reports: jump_price or move_price goes further");
+        self.price(token).expect("a price after three reports: jump_price or move_price goes further");
+        let reported: InspectResponse = self.ask_oracle(&QueryMsg::Inspect { asset: self.unchecked(token) });
+        let price = reported.price.unwrap();
         assert_eq!((Some(price.band.low), Some(price.band.high)), (low, high));
     }
 

@@ -15,7 +15,7 @@ pub struct ContractInfo {
     pub role: Option<Role>,
     /// Messages that do not make a proposal heavy. Everything else does: messages that move assets or reach
     /// outside the protocol, change owners, admins, guardians, code, price sources, the support ratio or
-    /// registries, and anything unknown.
+    /// registries, make a pause last without an end, and anything unknown.
     pub light: &'static [&'static str],
 }
 
@@ -67,7 +67,7 @@ contracts! {
         name: "mars:oracle",
         wasm: "mars_oracle.wasm",
         role: Some(Role::Oracle),
-        light: &["pause", "confirm_pause", "unpause"],
+        light: &["pause", "unpause"],
     }
     Treasury {
         key: "treasury",
@@ -80,7 +80,6 @@ contracts! {
             "update_asset",
             "lower_limits",
             "pause",
-            "confirm_pause",
             "unpause",
         ],
     }
@@ -100,7 +99,6 @@ contracts! {
             "ramp_amplification",
             "stop_ramp",
             "pause",
-            "confirm_pause",
             "unpause",
         ],
     }
@@ -109,14 +107,14 @@ contracts! {
         name: "mars:staking",
         wasm: "mars_staking.wasm",
         role: Some(Role::Staking),
-        light: &["plan_emission", "update_params", "pause", "confirm_pause", "unpause"],
+        light: &["plan_emission", "update_params", "pause", "unpause"],
     }
     Collector {
         key: "collector",
         name: "mars:collector",
         wasm: "mars_collector.wasm",
         role: Some(Role::Collector),
-        light: &["convert", "distribute", "update_params", "pause", "confirm_pause", "unpause"],
+        light: &["convert", "distribute", "update_params", "pause", "unpause"],
     }
     Vesting {
         key: "vesting",
@@ -130,14 +128,14 @@ contracts! {
         name: "mars:airdrop",
         wasm: "mars_airdrop.wasm",
         role: Some(Role::Airdrop),
-        light: &["pause", "confirm_pause", "unpause"],
+        light: &["pause", "unpause"],
     }
     Incentives {
         key: "incentives",
         name: "mars:incentives",
         wasm: "mars_incentives.wasm",
         role: Some(Role::Incentives),
-        light: &["update_params", "pause", "confirm_pause", "unpause"],
+        light: &["update_params", "pause", "unpause"],
     }
     Genesis {
         key: "genesis",
@@ -158,28 +156,28 @@ contracts! {
         name: "mars:fixed-income",
         wasm: "mars_fixed_income.wasm",
         role: Some(Role::FixedIncome),
-        light: &["update_params", "update_collateral", "lower_cap", "pause", "confirm_pause", "unpause"],
+        light: &["update_params", "update_collateral", "lower_cap", "pause", "unpause"],
     }
     Membership {
         key: "membership",
         name: "mars:membership",
         wasm: "mars_membership.wasm",
         role: Some(Role::Membership),
-        light: &["create_drop", "update_drop", "pause", "confirm_pause", "unpause"],
+        light: &["create_drop", "update_drop", "pause", "unpause"],
     }
     Payments {
         key: "payments",
         name: "mars:payments",
         wasm: "mars_payments.wasm",
         role: Some(Role::Payments),
-        light: &["set_fee", "pause", "confirm_pause", "unpause"],
+        light: &["set_fee", "pause", "unpause"],
     }
     Bridge {
         key: "bridge",
         name: "mars:bridge",
         wasm: "mars_bridge.wasm",
         role: Some(Role::Bridge),
-        light: &["pause", "confirm_pause", "unpause"],
+        light: &["pause", "unpause"],
     }
     /// The MarsDAO. No message to itself is light.
     Governance {

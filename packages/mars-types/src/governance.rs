@@ -32,6 +32,14 @@ pub const MAX_SOURCES: usize = 5;
 pub const MAX_CONTRACTS: usize = 30;
 /// Maximum timelock in seconds, doubled or not (R67).
 pub const MAX_TIMELOCK: u64 = 30 * DAY;
+/// Minimum timelock in days of a proposal that only replaces guardians, which no guardian can veto.
+pub const BEYOND_VETO_DAYS: u64 = 30;
+/// Minimum timelock in days of a proposal that can replace the code, admin or owner of a contract, so that
+/// holders can exit first.
+pub const HANDOVER_DAYS: u64 = 7;
+/// Storage key that the DAO sets while it executes a light proposal. The contracts that it owns read the key
+/// to limit the proposal's pauses.
+pub const LIGHT_EXECUTION_KEY: &str = "light_execution";
 /// Minimum blocks between queueing and execution with [`Pace::Network`], so that a guardian can still veto
 /// after the chain was halted.
 pub const TIMELOCK_BLOCKS: u64 = 5_000;
@@ -62,8 +70,19 @@ pub struct MigrateMsg {}
 pub enum Pace {
     /// At least 12 hours before voting, 3 days of voting, 1 day of timelock and 3 days to execute.
     Network,
-    /// At least one second each, for test chains.
+    /// At least one second each, for test chains. The minimum timelocks of 7 and 30 days last 7 and 30
+    /// seconds.
     Test,
+}
+
+impl Pace {
+    /// Seconds that a minimum timelock of `days` lasts at this pace.
+    pub const fn seconds(self, days: u64) -> u64 {
+        match self {
+            Self::Network => days.saturating_mul(DAY),
+            Self::Test => days,
+        }
+    }
 }
 
 /// Role of a contract in the protocol.
@@ -253,7 +272,7 @@ pub enum ExecuteMsg {
     /// that raises the heavy quorum must itself reach the new one.
     UpdateParams { params: Params },
     /// The DAO: removes, then adds, contracts whose balances carry votes. The result must have enough votes
-    /// for a heavy proposal.
+    /// for a heavy proposal, and some of them must be staked XMS.
     UpdateSources { add: Vec<String>, remove: Vec<String> },
     /// The DAO: removes, then adds, contracts of the protocol.
     UpdateContracts { add: Vec<MemberUnchecked>, remove: Vec<String> },

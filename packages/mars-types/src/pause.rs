@@ -4,7 +4,7 @@ use cosmwasm_schema::cw_serde;
 /// confirms it.
 pub const GUARDIAN_PAUSE: GuardianPause = GuardianPause { lapse: 14 * 86_400, rest: 0 };
 /// For redemption, prices and anything else that could block a withdrawal: a guardian's pause ends after 72
-/// hours and cannot be repeated for 7 days.
+/// hours and cannot be repeated for 7 days. The switches that stop redemption share both periods.
 pub const GUARDIAN_EXIT_PAUSE: GuardianPause = GuardianPause { lapse: 72 * 3_600, rest: 7 * 86_400 };
 /// For transfers from another chain. A vote of the DAO takes 8 days, and a hostile chain must stay blocked until it
 /// ends. A guardian's pause ends after 14 days and cannot be repeated for 7 days.
@@ -16,6 +16,24 @@ pub const GUARDIAN_BRIDGE_PAUSE: GuardianPause = GuardianPause { lapse: 14 * 86_
 pub struct GuardianPause {
     pub lapse: u64,
     pub rest: u64,
+}
+
+impl GuardianPause {
+    /// The rule for one of several switches that share their periods. `rests_until` is the latest
+    /// `guardian_rests_until` among them. The first pause starts the clock, later ones end together with it,
+    /// and then all of the switches rest.
+    ///
+    /// # Errors
+    /// `Resting` during the shared rest.
+    pub fn shared(self, now: u64, rests_until: u64) -> Result<Self, PauseError> {
+        if now >= rests_until {
+            return Ok(self);
+        }
+        match rests_until.saturating_sub(self.rest).saturating_sub(now) {
+            0 => Err(PauseError::Resting { until: rests_until }),
+            left => Ok(Self { lapse: left.min(self.lapse), ..self }),
+        }
+    }
 }
 
 #[cw_serde]

@@ -3,7 +3,8 @@
 use mars_client::chain::Chain;
 use mars_client::pauses;
 use mars_types::Asset;
-use mars_types::pause::{PauseEntry, PauseSwitch};
+use mars_types::oracle::{self, RedemptionPausesResponse};
+use mars_types::pause::{GUARDIAN_EXIT_PAUSE, PauseEntry, PauseSwitch};
 use serde_json::{Value, json};
 
 use crate::campaigns::campaigns;
@@ -67,7 +68,31 @@ pub async fn all(context: &Context, chain: &Chain) -> Result<Vec<Switch>, Failur
         let switch = |PauseEntry { switch, state, paused }| Switch { contract, id: switch, state, paused };
         switches.extend(entries.into_iter().map(switch));
     }
+    // An oracle from before 0.16.0 does not know this query, and its switches share nothing.
+    let oracle = &network.contract(ORACLE)?.address;
+    if let Ok(shared) = chain.smart(oracle, &oracle::QueryMsg::RedemptionPauses {}).await {
+        share_rest(&mut switches, &shared, chain.status().await?.block_time);
+    }
     Ok(switches)
+}
+
+/// While the switches that stop redemption rest, all of them do, including those that were not paused.
+fn share_rest(switches: &mut [Switch], shared: &RedemptionPausesResponse, now: u64) {
+    if GUARDIAN_EXIT_PAUSE.shared(now, shared.rests_until).is_ok() {
+        return;
+    }
+    for switch in switches {
+        let name = name(&switch.id);
+        let stops_redemption = match switch.contract {
+            TREASURY => name == "redeem" || name == "settle",
+            ORACLE => shared.assets.iter().any(|asset| asset.key() == name),
+            SWAP => shared.pools.iter().any(|pool| format!("swap:{}", pool.pool) == name),
+            _ => false,
+        };
+        if stops_redemption {
+            switch.state.guardian_rests_until = shared.rests_until;
+        }
+    }
 }
 
 /// Labels of the campaigns that can still be claimed from.
@@ -135,6 +160,37 @@ pub fn until(end: Option<u64>) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn switches_that_stop_redemption_are_skipped_during_their_shared_rest() {
+        let rests_until = 1_000_000;
+        let shared = RedemptionPausesResponse {
+            assets: vec![Asset::Native("uusdc".into())],
+            pools: vec![oracle::SwapPool { swap: cosmwasm_std::Addr::unchecked("mars1swap"), pool: 1 }],
+            rests_until,
+        };
+        let pausable = |now| {
+            let mut switches = [
+                (TREASURY, json!("settle")),
+                (ORACLE, json!({"native": "uusdc"})),
+                (SWAP, json!({"swap": 1})),
+                (TREASURY, json!({"asset": {"native": "uusdc"}})),
+                (SWAP, json!({"swap": 2})),
+            ]
+            .map(|(contract, id)| Switch {
+                contract,
+                id,
+                state: PauseSwitch::default(),
+                paused: false,
+            });
+            share_rest(&mut switches, &shared, now);
+            switches.map(|switch| switch.may_be_paused(now))
+        };
+        let rest_begins = rests_until - GUARDIAN_EXIT_PAUSE.rest;
+        assert_eq!(pausable(rest_begins - 1), [true; 5]);
+        assert_eq!(pausable(rest_begins), [false, false, false, true, true]);
+        assert_eq!(pausable(rests_until), [true; 5]);
+    }
 
     #[test]
     fn switches_are_named_as_in_events() {

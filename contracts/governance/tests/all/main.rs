@@ -37,6 +37,7 @@ pub fn succeeded(mars: &mut Mars, bill: Bill) -> u64 {
 
 mod access;
 mod cancel;
+mod chained_pauses;
 mod double_vote_by_delegation;
 mod execute;
 mod execution_replay;
@@ -44,8 +45,10 @@ mod flash_stake_vote;
 mod halted_chain;
 mod handover;
 mod lifecycle;
+mod light_pauses;
 mod lockout;
 mod malicious_migration;
+mod minimum_timelocks;
 mod out_of_gas;
 mod outcome;
 mod printing_by_vote;
@@ -56,6 +59,7 @@ mod queue;
 mod settings;
 mod smuggled_as_light;
 mod storage_cost;
+mod takeover_by_vesting;
 mod timelock_bypass;
 mod upper_case_treasury;
 mod veto;

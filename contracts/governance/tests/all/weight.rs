@@ -23,13 +23,14 @@ fn unlisted_messages_are_heavy() {
     let heavy = |role, contract| messages(contract).difference(&light(role)).cloned().collect::<Vec<_>>();
     assert_eq!(
         heavy(Role::Oracle, "mars-oracle"),
-        ["feed", "remove_source", "set_guardian", "set_source", "update_ownership"]
+        ["confirm_pause", "feed", "remove_source", "set_guardian", "set_source", "update_ownership"]
     );
     assert_eq!(
         heavy(Role::Staking, "mars-staking"),
         [
             "boost",
             "claim",
+            "confirm_pause",
             "delegate",
             "rebond",
             "receive",
@@ -60,7 +61,7 @@ fn every_light_message_exists() {
         let unknown: Vec<_> = light(role).difference(&messages(contract)).cloned().collect();
         assert!(unknown.is_empty(), "{contract}: {unknown:?}");
     }
-    for dangerous in ["update_ownership", "set_guardian", "set_source", "withdraw_reserve"] {
+    for dangerous in ["confirm_pause", "update_ownership", "set_guardian", "set_source", "withdraw_reserve"] {
         assert!(LIGHT_MESSAGES.iter().all(|(_, names)| !names.contains(&dangerous)), "{dangerous}");
     }
     let known = messages("mars-treasury");

@@ -7,7 +7,9 @@
 )]
 
 mod access;
+mod colluding_feeders;
 mod drift_attack;
+mod false_depth;
 mod feed;
 mod freshness;
 mod guarded;

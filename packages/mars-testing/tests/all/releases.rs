@@ -3,6 +3,7 @@
 //! the files are written.
 
 mod continuation;
+mod control;
 mod deployment;
 mod responses;
 

@@ -38,6 +38,12 @@ pub enum QueryMsg {
     /// The invariants of the books, recomputed.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
+    /// The part of a proposal's votes that was cast with circulating XMS.
+    #[returns(CirculatingVotesResponse)]
+    CirculatingVotes { proposal: u64 },
+    /// The timelock of a proposal with these messages, if it were queued now.
+    #[returns(TimelockResponse)]
+    Timelock { messages: Vec<CosmosMsg> },
 }
 
 #[cw_serde]
@@ -58,7 +64,8 @@ pub enum Status {
     /// Voting has not started.
     Pending,
     Active,
-    /// Voting ended without a quorum, or with more votes against than for.
+    /// Voting ended without a quorum or with more votes against than for, or the proposal is heavy and has no
+    /// majority of the circulating votes.
     Defeated,
     /// Passed; can be queued if it has messages.
     Succeeded,
@@ -187,4 +194,34 @@ pub struct WeightResponse {
     pub heavy_messages: Vec<u64>,
     /// Whether the messages only replace guardians, so that the guardian cannot veto them.
     pub beyond_veto: bool,
+}
+
+#[cw_serde]
+#[derive(Copy)]
+pub struct CirculatingVotesResponse {
+    /// Votes cast with staked XMS. The proposal passes only if more of them are for it than against it. None
+    /// if this rule does not apply: the proposal is light, or was submitted before version 0.16.0.
+    pub tally: Option<Tally>,
+}
+
+#[cw_serde]
+#[derive(Copy)]
+pub struct TimelockResponse {
+    /// Seconds from queueing to execution.
+    pub seconds: u64,
+    pub reason: TimelockReason,
+}
+
+/// The rule that determines a timelock.
+#[cw_serde]
+#[derive(Copy, Eq)]
+pub enum TimelockReason {
+    /// The DAO's `timelock` parameter.
+    Standard,
+    /// Twice the parameter, because the control ratio is low or the proposal lowers the support ratio.
+    Doubled,
+    /// At least 7 days, because the proposal can replace the code, admin or owner of a contract.
+    Handover,
+    /// 30 days, because the proposal only replaces guardians and cannot be vetoed.
+    BeyondVeto,
 }

@@ -19,14 +19,16 @@ pub enum QueryMsg {
     /// The owner and the pending owner.
     #[returns(cw_ownable::Ownership<String>)]
     Ownership {},
-    /// The price of one asset, or why there is none. A missing price is not an error.
+    /// The price of one asset, or why there is none. A missing price is not an error. After a sudden move of
+    /// the feeders' reports, the band also spans the price that the speed limit allows.
     #[returns(PriceResponse)]
     Price { asset: AssetUnchecked },
     /// Prices of several assets, in the order of the request, and optionally the market of XMS.
     #[returns(PricesResponse)]
     Prices { assets: Vec<AssetUnchecked>, market: Option<AssetUnchecked> },
     /// Everything about one price: its band and age even if it cannot be used, the sources behind it, and
-    /// what each action would get.
+    /// what each action would get. While liquidations can use the price, it is shown as reported, without the
+    /// speed limit.
     #[returns(InspectResponse)]
     Inspect { asset: AssetUnchecked },
     /// The figures about a token that the mint cap and redemption depend on.
@@ -41,6 +43,10 @@ pub enum QueryMsg {
     /// The invariants of sources and reports, recomputed.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
+    /// The prices and pools whose pause can stop redemption, and the rest period that they share with the
+    /// treasury's `redeem` and `settle`.
+    #[returns(RedemptionPausesResponse)]
+    RedemptionPauses {},
 }
 
 #[cw_serde]
@@ -194,4 +200,23 @@ pub struct AcceptedMedian {
 pub struct FeedsResponse {
     pub feeds: Vec<FeedEntry>,
     pub last_median: Option<AcceptedMedian>,
+}
+
+/// A pool of a swap contract.
+#[cw_serde]
+pub struct SwapPool {
+    pub swap: Addr,
+    pub pool: u32,
+}
+
+#[cw_serde]
+#[derive(Default)]
+pub struct RedemptionPausesResponse {
+    /// XMS, and the assets that its price depends on.
+    pub assets: Vec<Asset>,
+    /// The pools registered for these assets.
+    pub pools: Vec<SwapPool>,
+    /// Block time at which the shared rest ends. Pauses by guardians end 7 days before it, and are refused
+    /// during those 7 days.
+    pub rests_until: u64,
 }

@@ -24,7 +24,8 @@ pub struct PoolObservation {
     pub reserves: Vec<Uint128>,
     /// Total LP units, including those locked permanently.
     pub lp_supply: Uint128,
-    /// Average over half an hour. None in responses of 0.1.0.
+    /// The pool's average liquidity over half an hour (√k, or D in a stable pool), in LP units at their current
+    /// worth. None in responses of 0.1.0.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub average_lp_supply: Option<Uint128>,
     pub invariant: PoolInvariant,

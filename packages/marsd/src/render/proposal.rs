@@ -3,7 +3,7 @@
 use cosmwasm_std::{BankMsg, CosmosMsg, WasmMsg};
 use mars_client::chain::Included;
 use mars_types::events;
-use mars_types::governance::{ProposalSummary, WeightResponse};
+use mars_types::governance::{ProposalSummary, TimelockReason, TimelockResponse, WeightResponse};
 use serde_json::{Value, json};
 
 use crate::context::Context;
@@ -39,6 +39,17 @@ pub async fn rendered(
         texts.push(format!("{number}. {}{heavy}", text(context, message).await?));
     }
     Ok(texts)
+}
+
+/// The length of a timelock, and the reason if it is longer than usual.
+pub fn timelock_text(timelock: &TimelockResponse) -> String {
+    let reason = match timelock.reason {
+        TimelockReason::Standard => "",
+        TimelockReason::Doubled => ", doubled",
+        TimelockReason::Handover => ", because it can replace code, an admin or an owner",
+        TimelockReason::BeyondVeto => ", because it cannot be vetoed",
+    };
+    format!("{}{reason}", span(timelock.seconds))
 }
 
 /// Joins the texts of [`rendered`].

@@ -84,8 +84,9 @@ pub fn responses(mars: &Mars) -> String {
     }
 
     use oracle::QueryMsg as Oracle;
-    responses.add(
+    responses.add_except(
         &mars.oracle,
+        &["redemption_pauses"],
         &[
             Oracle::Config {},
             Oracle::Ownership {},
@@ -212,8 +213,9 @@ pub fn responses(mars: &Mars) -> String {
     use governance::QueryMsg as Governance;
     let update = governance::ExecuteMsg::UpdateParams { params: governance::Params::default() };
     let messages = vec![message(&mars.governance, &update, vec![])];
-    responses.add(
+    responses.add_except(
         &mars.governance,
+        &["circulating_votes", "timelock"],
         &[
             Governance::Config {},
             Governance::Proposal { proposal: 1 },

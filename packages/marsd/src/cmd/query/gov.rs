@@ -1,8 +1,8 @@
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
 use mars_types::governance::{
-    ProposalResponse, ProposalsResponse, QueryMsg, ReceiptsResponse, Tally, VoteResponse, VotesResponse,
-    WeightResponse,
+    CirculatingVotesResponse, ProposalResponse, ProposalsResponse, QueryMsg, ReceiptsResponse, Status, Tally,
+    TimelockResponse, VoteResponse, VotesResponse, WeightResponse,
 };
 use mars_types::voting::VotingPowerResponse;
 use serde_json::json;
@@ -15,7 +15,7 @@ use crate::failure::Failure;
 use crate::failure::Outcome;
 use crate::figures::utc;
 use crate::output::{Output, json_of};
-use crate::render::proposal::{in_lines, rendered, row};
+use crate::render::proposal::{in_lines, rendered, row, timelock_text};
 use crate::render::table::{fields, list};
 use crate::render::units::token;
 
@@ -76,6 +76,15 @@ async fn show_proposal(context: &Context, chain: &Chain, proposal: u64) -> Outco
     let weight: WeightResponse =
         ask(context, chain, DAO, &QueryMsg::Weight { messages: messages.clone() }).await?;
     let actions = rendered(context, &messages, &weight).await?;
+    // A DAO from before 0.16.0 knows neither of these queries.
+    let circulating: Option<CirculatingVotesResponse> =
+        ask(context, chain, DAO, &QueryMsg::CirculatingVotes { proposal }).await.ok();
+    let circulating = circulating.and_then(|response| response.tally);
+    let unqueued = matches!(answer.status, Status::Pending | Status::Active | Status::Succeeded);
+    let timelock: Option<TimelockResponse> = match unqueued && !messages.is_empty() {
+        true => ask(context, chain, DAO, &QueryMsg::Timelock { messages }).await.ok(),
+        false => None,
+    };
     let Tally { votes_for, against, abstain } = answer.tally;
     let xms = |value: Uint128| token(context, "xms", value);
     let mut rows = vec![
@@ -85,10 +94,19 @@ async fn show_proposal(context: &Context, chain: &Chain, proposal: u64) -> Outco
         ("for", format!("{}, needs {}", xms(votes_for)?, xms(answer.quorum)?)),
         ("against", xms(against)?),
         ("abstain", xms(abstain)?),
+    ];
+    if let Some(Tally { votes_for, against, .. }) = circulating {
+        rows.push(("circulating for", format!("{}, needs more than against", xms(votes_for)?)));
+        rows.push(("circulating against", xms(against)?));
+    }
+    rows.extend([
         ("weight", if answer.heavy { "heavy" } else { "light" }.into()),
         ("power as of", format!("block {}", answer.snapshot_height)),
         ("vote", format!("{} to {}", utc(answer.starts), utc(answer.ends))),
-    ];
+    ]);
+    if let Some(timelock) = &timelock {
+        rows.push(("timelock", timelock_text(timelock)));
+    }
     if let Some(eta) = answer.eta {
         rows.push(("can be executed", format!("{} to {}", utc(eta), utc(answer.expires))));
     }
@@ -98,6 +116,8 @@ async fn show_proposal(context: &Context, chain: &Chain, proposal: u64) -> Outco
     let mut json = json_of(&answer)?;
     if let Some(object) = json.as_object_mut() {
         object.insert("would_do".into(), json!(actions));
+        object.insert("circulating".into(), json!(circulating));
+        object.insert("timelock".into(), json!(timelock));
     }
     let actions = in_lines(&actions);
     // Indented, so that a description cannot imitate the lines below it.

@@ -3,7 +3,7 @@
 use cosmwasm_std::CosmosMsg;
 use mars_client::proposal::{self, Action, Proposal, Simulated};
 use mars_client::{Error, message};
-use mars_types::governance::{ExecuteMsg, MAX_DRY_RUN, QueryMsg, WeightResponse};
+use mars_types::governance::{ExecuteMsg, MAX_DRY_RUN, QueryMsg, TimelockResponse, WeightResponse};
 use serde_json::json;
 
 use crate::args::tx::gov::Propose;
@@ -12,7 +12,7 @@ use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::gifts::assert_not_lost;
 use crate::output::Output;
-use crate::render::proposal::{in_lines, proposed, rendered};
+use crate::render::proposal::{in_lines, proposed, rendered, timelock_text};
 use crate::submit::{Draft, submit};
 
 impl Propose {
@@ -43,7 +43,11 @@ impl Propose {
         }
         let weight: WeightResponse =
             ask(context, &chain, DAO, &QueryMsg::Weight { messages: messages.clone() }).await?;
-        let expected = expected(context, &messages, &weight, &dry_run.text).await?;
+        // A DAO from before 0.16.0 does not know this query.
+        let timelock =
+            ask(context, &chain, DAO, &QueryMsg::Timelock { messages: messages.clone() }).await.ok();
+        let timelock = timelock.filter(|_| !messages.is_empty());
+        let expected = expected(context, &messages, &weight, timelock, &dry_run.text).await?;
         if !self.tx.flags.dry_run {
             context.say(expected.text());
         }
@@ -61,18 +65,25 @@ impl Propose {
     }
 }
 
-/// The messages in plain text, the required quorum and the result of the simulation.
+/// The messages in plain text, the required quorum, the timelock and the result of the simulation.
 async fn expected(
     context: &Context,
     messages: &[CosmosMsg],
     weight: &WeightResponse,
+    timelock: Option<TimelockResponse>,
     dry_run: &str,
 ) -> Result<Output, Failure> {
     let actions = rendered(context, messages, weight).await?;
     let json = json!({"would_do": actions, "heavy": weight.heavy, "heavy_messages": weight.heavy_messages,
-        "beyond_veto": weight.beyond_veto, "simulation": dry_run});
-    let quorum = if weight.heavy { "heavy: needs the high quorum" } else { "light: needs the low quorum" };
-    Ok(Output::new(json, format!("{}\n{quorum}\nsimulation: {dry_run}", in_lines(&actions))))
+        "beyond_veto": weight.beyond_veto, "timelock": timelock, "simulation": dry_run});
+    let quorum = if weight.heavy {
+        "heavy: needs the high quorum and a majority of the circulating votes"
+    } else {
+        "light: needs the low quorum"
+    };
+    let timelock =
+        timelock.map(|timelock| format!("timelock: {}\n", timelock_text(&timelock))).unwrap_or_default();
+    Ok(Output::new(json, format!("{}\n{quorum}\n{timelock}simulation: {dry_run}", in_lines(&actions))))
 }
 
 /// Truncates to at most `max` bytes without splitting a character.

@@ -1,0 +1,53 @@
+//! How long a passed proposal waits.
+//!
+//! The minimum timelocks depend on the messages alone, never on their recipients. New code for the DAO, the
+//! oracle or the swap contract is as good as new code for the treasury, and a proposal that edits the registry
+//! first must gain nothing.
+
+use cosmwasm_std::{CosmosMsg, Deps, WasmMsg};
+use mars_types::governance::{
+    TimelockReason, TimelockResponse, BEYOND_VETO_DAYS, HANDOVER_DAYS, MAX_TIMELOCK,
+};
+
+use crate::control;
+use crate::error::ContractError;
+use crate::state::{PACE, PARAMS};
+use crate::weight::{message_name, Registry};
+
+/// The longest of the timelocks that apply to these messages now.
+pub fn of(
+    deps: Deps,
+    registry: &Registry,
+    messages: &[CosmosMsg],
+) -> Result<TimelockResponse, ContractError> {
+    let (standard, pace) = (PARAMS.load(deps.storage)?.timelock, PACE.load(deps.storage)?);
+    let doubled = control::doubles_timelock(deps, registry, messages);
+    let beyond_veto = !messages.is_empty() && messages.iter().all(sets_guardian);
+    let rules = [
+        (doubled, standard.saturating_mul(2).min(MAX_TIMELOCK), TimelockReason::Doubled),
+        (messages.iter().any(may_hand_over), pace.seconds(HANDOVER_DAYS), TimelockReason::Handover),
+        (beyond_veto, pace.seconds(BEYOND_VETO_DAYS), TimelockReason::BeyondVeto),
+    ];
+    let longest = rules.into_iter().filter(|(applies, seconds, _)| *applies && *seconds >= standard);
+    Ok(match longest.max_by_key(|(_, seconds, _)| *seconds) {
+        Some((_, seconds, reason)) => TimelockResponse { seconds, reason },
+        None => TimelockResponse { seconds: standard, reason: TimelockReason::Standard },
+    })
+}
+
+fn sets_guardian(message: &CosmosMsg) -> bool {
+    matches!(message, CosmosMsg::Wasm(WasmMsg::Execute { msg, .. })
+        if message_name(msg).is_some_and(|name| name == "set_guardian"))
+}
+
+/// Whether the message can replace the code, admin or owner of a contract. What cannot be read counts too: a
+/// protobuf message could be a migration, or a grant that lets somebody else send one.
+fn may_hand_over(message: &CosmosMsg) -> bool {
+    match message {
+        CosmosMsg::Bank(_) | CosmosMsg::Wasm(WasmMsg::Instantiate { .. }) => false,
+        CosmosMsg::Wasm(WasmMsg::Execute { msg, .. }) => {
+            message_name(msg).is_none_or(|name| name == "update_ownership")
+        }
+        _ => true,
+    }
+}

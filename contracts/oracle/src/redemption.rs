@@ -1,0 +1,71 @@
+//! The switches that can stop redemption. They are in three contracts, and only the oracle knows which prices
+//! and pools are among them, so the treasury and the swap contract ask here before they pause one.
+
+use cosmwasm_std::{Addr, Deps};
+use cw20::MinterResponse;
+use mars_control::{load_switch, query_switch};
+use mars_types::oracle::{RedemptionPausesResponse, SwapPool};
+use mars_types::{swap, token, treasury, Asset};
+use serde::Deserialize;
+
+use crate::error::ContractError;
+use crate::pools::{self, Registered};
+use crate::state::{SOURCES, USDM};
+
+/// The treasury, which is the minter of USDM, and XMS as configured there.
+pub struct Treasury {
+    pub address: Addr,
+    pub xms: Asset,
+}
+
+impl Treasury {
+    /// None before the treasury exists, when nothing can be minted either.
+    pub fn find(deps: Deps) -> Result<Option<Self>, ContractError> {
+        #[derive(Deserialize)]
+        struct Config {
+            xms: Addr,
+        }
+        let usdm = USDM.load(deps.storage)?;
+        let minter =
+            deps.querier.query_wasm_smart::<Option<MinterResponse>>(usdm, &token::QueryMsg::Minter {});
+        let Ok(Some(MinterResponse { minter, .. })) = minter else {
+            return Ok(None);
+        };
+        let config = deps.querier.query_wasm_smart::<Config>(&minter, &treasury::QueryMsg::Config {});
+        Ok(config.ok().map(|config| Self { address: Addr::unchecked(minter), xms: Asset::Cw20(config.xms) }))
+    }
+}
+
+/// Follows the source of XMS through its pools to their quote assets, and so on. Each asset is visited once.
+pub fn pauses(deps: Deps) -> Result<RedemptionPausesResponse, ContractError> {
+    let Some(Treasury { address, xms }) = Treasury::find(deps)? else {
+        return Ok(RedemptionPausesResponse::default());
+    };
+    let mut switches = vec![];
+    for switch in [treasury::Switch::Redeem, treasury::Switch::Settle] {
+        switches.push(query_switch(&deps.querier, &address, &switch.to_string())?);
+    }
+    let (mut assets, mut pools, mut open) = (vec![], vec![], vec![xms]);
+    while let Some(asset) = open.pop() {
+        if assets.contains(&asset) {
+            continue;
+        }
+        switches.push(load_switch(deps.storage, &asset.key())?);
+        let source = SOURCES.may_load(deps.storage, &asset.key())?;
+        for registered in source.iter().flat_map(|source| source.parts()).filter_map(Registered::of) {
+            for &pool in registered.pools {
+                // A pool or swap contract that does not exist cannot be paused either.
+                let Some(quote) = pools::assets_of(deps, registered.swap, pool).into_iter().nth(1) else {
+                    continue;
+                };
+                let name = swap::Switch::Swap(pool).to_string();
+                switches.push(query_switch(&deps.querier, registered.swap, &name)?);
+                pools.push(SwapPool { swap: registered.swap.clone(), pool });
+                open.push(quote.asset);
+            }
+        }
+        assets.push(asset);
+    }
+    let rests_until = switches.iter().map(|switch| switch.guardian_rests_until).max().unwrap_or_default();
+    Ok(RedemptionPausesResponse { assets, pools, rests_until })
+}
