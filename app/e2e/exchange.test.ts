@@ -20,8 +20,6 @@ test("an exceeded limit is explained before the wallet opens", async () => {
 test("what exceeds the budget waits in the queue and can be cancelled", async () => {
   const { chain } = stage();
   await chain.marsd("tx", "treasury", "mint", "20000USDC", "--from", "minter", "--yes");
-  // Redemption has its first budget when an epoch is closed.
-  await chain.advance(400);
   const page = await stage().open("/mint?way=redeem&pay=8000");
   await press(page, /Redeem [\d,]+ now, queue [\d,]+/);
   await sees(page, /You redeemed [\d,.]+ USDM for [\d,.]+ XMS/);
@@ -36,7 +34,7 @@ test("an exit pays a share of every asset", async () => {
   await chain.marsd("tx", "treasury", "mint", "1000USDC", "--from", "minter", "--yes");
   const page = await stage().open("/mint?way=exit&pay=1000");
   await press(page, "Exit 1,000 USDM");
-  await sees(page, /You exchanged 1,000 USDM for 99\d(\.\d+)? USDC/);
+  await sees(page, /You exchanged 1,000 USDM for 999\.\d+ USDC/);
 });
 
 test("liquidity is added with one signature, and removed again", async () => {

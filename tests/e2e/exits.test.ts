@@ -100,7 +100,7 @@ describe("the exit window", () => {
     assert.equal(claimed?.["usdm"], "100000000");
     const paid = Object.fromEntries((claimed["paid"] ?? "").split(",").map((entry) => entry.split(" ").reverse()));
     const usdc = BigInt(paid["native:uusdc"] ?? "0");
-    assert(usdc > 0n && usdc <= 99_500_000n, `${usdc} uusdc`);
+    assert(usdc > 0n && usdc <= 99_950_000n, `${usdc} uusdc`);
     assert.equal(await chain.coins(trader, "uusdc"), usdcBefore + usdc);
     const now = await protocol.solvency();
     assert.equal(BigInt(now.usdm_supply), BigInt(before.usdm_supply) - 100_000_000n);

@@ -78,7 +78,7 @@ describe("the MarsDAO", () => {
 
   test("lists all parameters of the treasury, also those at their defaults", async () => {
     const text = await output("tx", "gov", "template", "params", "treasury");
-    assert.match(text, /^exit_fee = 50$/m);
+    assert.match(text, /^exit_fee = 5$/m);
     assert.match(text, /^exit_budget = 5000$/m);
   });
 

@@ -107,7 +107,7 @@ describe("the launch", () => {
       const bonus = (BigInt(launched?.bonus ?? "") * BigInt(weight)) / BigInt(weights);
       const got = await gained(holder, () => output("tx", "genesis", "claim", "--from", role));
       const half = deposits[role] / 2n;
-      assert.deepEqual(got, { uusdc: half, usdm: half, xms: bonus / 5n, vesting: (bonus * 4n) / 5n });
+      assert.deepEqual(got, { uusdc: half, usdm: half, xms: 0n, vesting: bonus });
       assert.equal((await refused("tx", "genesis", "claim", "--from", role)).code, "claimed");
     });
   }

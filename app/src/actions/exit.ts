@@ -78,5 +78,5 @@ export const exitLimits = ({ left, budget }: ExitWindowResponse): Limit[] => [
   },
 ];
 
-/** What is left of a dollar's share after the fee, in cents: 99.5 */
+/** What is left of a dollar's share after the fee, in cents: 99.95 */
 export const cents = (fee: number) => formatExact(BigInt(10_000 - fee), 2);

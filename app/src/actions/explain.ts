@@ -108,7 +108,10 @@ const WORDS: Partial<Record<RefusalCode, Words>> = {
     problem: `The launch would create ${usdm(value)}, but needs ${usdm(limit)}.`,
     advice: "If nobody can launch in time, everyone gets their deposit back.",
   }),
-  launch_terms: fixed("The conditions of the launch are not met right now.", "Try again in a few minutes."),
+  launch_terms: ({ message }) => ({
+    problem: `The conditions of the launch are not met: ${message}.`,
+    advice: "If nobody can launch in time, everyone gets their deposit back.",
+  }),
   claimed: fixed("This has already been claimed.", "It can be claimed only once."),
   proof: fixed("The list does not match this campaign.", "Use the list that was published for it."),
   budget_short: fixed("The budget for this is used up, or not funded yet.", "Try again later."),

@@ -13,8 +13,6 @@ import { refund, share } from "./raise";
 
 /** The time before the end that counts for the bonus, seconds. */
 const FULL_WEIGHT = 86_400;
-/** The part of the bonus that is paid at once, percent. The rest is released over 360 days. */
-const AT_ONCE = 20n;
 
 /** Deposits with their weight for the bonus. */
 type Weighted = { amount: bigint; weight: bigint };
@@ -40,12 +38,10 @@ export const simulateLaunch = (network: Network, terms: Terms, { deposits }: Eve
 export function launchShare(own: Weighted, all: Weighted, receipt: LaunchReceipt, terms: Terms) {
   const [accepted, whole] = [BigInt(receipt.accepted), BigInt(terms.bonus)];
   const given = "fresh" in terms.mode ? whole : share(whole, accepted, BigInt(receipt.wanted));
-  const bonus = share(given, own.weight, all.weight);
   return {
     usdm: share(BigInt(receipt.usdm), own.amount, all.amount),
     refund: refund(own.amount, accepted, all.amount),
-    bonus: (bonus * AT_ONCE) / 100n,
-    vesting: (bonus * (100n - AT_ONCE)) / 100n,
+    bonus: share(given, own.weight, all.weight),
   };
 }
 
@@ -54,8 +50,7 @@ export function launchFacts(asset: Asset, gets: ReturnType<typeof launchShare>):
   const back = `${formatExact(gets.refund, asset.decimals)} ${asset.symbol}`;
   return [
     { name: "You would get", value: `${format(gets.usdm, 6)} USDM` },
-    { name: "Bonus at once", value: `${format(gets.bonus, 6)} XMS` },
-    { name: "Bonus over 360 days", value: `${format(gets.vesting, 6)} XMS` },
+    { name: "Bonus over 360 days", value: `${format(gets.bonus, 6)} XMS` },
     ...(gets.refund > 0n ? [{ name: "Paid back", value: back }] : []),
   ];
 }

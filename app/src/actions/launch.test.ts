@@ -56,18 +56,14 @@ test("the bonus is shared by amount and time", () => {
   ];
   const all = { amount: early.amount + late.amount, weight: early.weight + late.weight };
   const shares = [early, late].map((own) => launchShare(own, all, receipt(all.amount), terms));
-  expect(shares.map(({ bonus }) => bonus)).toEqual([800n * ONE, 600n * ONE]);
-  expect(shares.map(({ vesting }) => vesting)).toEqual([3_200n * ONE, 2_400n * ONE]);
+  expect(shares.map(({ bonus }) => bonus)).toEqual([4_000n * ONE, 3_000n * ONE]);
 });
 
 test("with an existing market, the bonus shrinks with what is accepted", () => {
   const own = { amount: 100n, weight: 1n };
-  expect(launchShare(own, own, receipt(10n, 100n), terms)).toMatchObject({
-    bonus: 140n * ONE,
-    vesting: 560n * ONE,
-  });
+  expect(launchShare(own, own, receipt(10n, 100n), terms).bonus).toBe(700n * ONE);
   const fresh = { ...terms, mode: { fresh: { max_open_price: "1" } } };
-  expect(launchShare(own, own, receipt(10n, 100n), fresh).bonus).toBe(1_400n * ONE);
+  expect(launchShare(own, own, receipt(10n, 100n), fresh).bonus).toBe(7_000n * ONE);
 });
 
 test("a deposit shows what it would get with the earlier ones, and what is still needed", () => {
@@ -77,8 +73,7 @@ test("a deposit shows what it would get with the earlier ones, and what is still
   const { outcome } = preview(exchange, 500n * ONE, { receipt: receipt(1_500n * ONE) });
   expect(outcome?.facts.map(({ name, value }) => `${name}: ${value}`)).toEqual([
     "You would get: 1,500.00 USDM",
-    "Bonus at once: 1,400.00 XMS",
-    "Bonus over 360 days: 5,600.00 XMS",
+    "Bonus over 360 days: 7,000.00 XMS",
     "If nobody launches: 1,500 USDC back",
   ]);
   expect(outcome?.warning?.text).toBe("The launch still needs deposits for 1,998,500 USDM.");
@@ -93,6 +88,14 @@ test("a deposit is possible while a launch would be refused", () => {
   const { outcome } = preview(deposit(network, terms, event, undefined, 0), ONE, { refusal });
   expect(outcome?.warning?.text).toContain("A launch would be refused right now.");
   expect(outcome?.calls(0)).toHaveLength(1);
+});
+
+test("a launch without surplus says what is missing", () => {
+  const event = { deposits: "0", weights: "0", end: 3 * DAY } as EventResponse;
+  const message = "the treasury has no surplus to open the XMS pool with";
+  const refusal = { code: "launch_terms", message, value: "0", limit: "" };
+  const { outcome } = preview(deposit(network, terms, event, undefined, 0), ONE, { refusal });
+  expect(outcome?.warning?.text).toContain(message);
 });
 
 const sale = {

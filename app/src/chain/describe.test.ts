@@ -28,6 +28,11 @@ test("a mint and a swap as sentences", () => {
   expect(describe(network, [swap])).toEqual(["The treasury swapped 0.000001 USDM for 0.0000025 BTC"]);
 });
 
+test("a gift to the treasury names its asset", () => {
+  const gift = event("mars_surplus_funded", { sender: "mars1me", asset: "native:uusdc", amount: "5000000" });
+  expect(describe(network, [gift], "mars1me")).toEqual(["You gave 5 USDC to the treasury as surplus"]);
+});
+
 test("an exit lists the amount of each asset", () => {
   const paid = "995000000 native:uusdc,421253 native:sats";
   const told = describe(network, [

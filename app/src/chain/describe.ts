@@ -58,6 +58,8 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
   mars_veto: (s) => `The guardian vetoed proposal ${s.proposal}`,
   mars_cancel: (s) => `Proposal ${s.proposal} was cancelled`,
   mars_reserve_funded: (s, { who, xms }) => `${who(s.sender)} added ${xms(s.amount)} to the reserve`,
+  mars_surplus_funded: (s, { who, sum }) =>
+    `${who(s.sender)} gave ${sum(s.asset, s.amount)} to the treasury as surplus`,
   mars_pause: (s, { who }) => `${who(s.sender)} paused ${s.switch}`,
   mars_unpause: (s, { who }) => `${who(s.sender)} unpaused ${s.switch}`,
   mars_feed: (s, { who, sum }) => `${who(s.feeder)} reported ${sum(s.asset)} at $${s.price}`,

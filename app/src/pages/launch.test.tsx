@@ -51,7 +51,7 @@ test("the launch counts down, and says what one gets and what happens if nobody 
   expect(text).toContain("2 days, 14 hours left to deposit");
   expect(text).toContain("You deposit");
   expect(text).toContain("You would get 1,000.00 USDM");
-  expect(text).toContain("Bonus over 360 days 10,000.00 XMS");
+  expect(text).toContain("Bonus over 360 days 12,500.00 XMS");
   expect(text).toContain("If nobody does, everyone gets their whole deposit back.");
 });
 

@@ -80,7 +80,7 @@ export default function Mint() {
               <section className="limits">
                 <h2>{LIMITS[way]}</h2>
                 <Rulers limits={limits} used={used} />
-                {way === "exit" && <ExitWords fee={window?.fee} />}
+                {way === "exit" && window !== undefined && <ExitWords fee={window.fee} />}
                 {way === "redeem" && <Queue />}
               </section>
             </div>
@@ -91,7 +91,11 @@ export default function Mint() {
   );
 }
 
-function ExitWords({ fee = 0 }: { fee: number | undefined }) {
+export function ExitWords({ fee }: { fee: number }) {
+  const { network } = useApp();
+  const unpriced = useAnswer(network.query("treasury", { solvency: {} })).value?.unpriced ?? [];
+  const pauses = useAnswer(network.query("treasury", { pauses: {} })).value?.pauses ?? [];
+  const missing = unpriced.map((asset) => network.assetOf(asset).symbol).join(" and ");
   return (
     <div className="stack dim">
       <p>
@@ -100,8 +104,17 @@ function ExitWords({ fee = 0 }: { fee: number | undefined }) {
       </p>
       <p>
         Exits are always open: they need no price, and nobody can pause them. Those who leave first get no
-        more than those who leave last.
+        more than those who leave last. If the assets are worth less than the USDM, XMS makes up the rest.
       </p>
+      {missing !== "" && (
+        <p className="note">
+          There is no current price for {missing}. You still get your share of every asset, but you may get no
+          XMS for a shortfall.
+        </p>
+      )}
+      {pauses.some((pause) => pause.switch === "redeem" && pause.paused) && (
+        <p className="note">While redemption is paused, exits pay no XMS for a shortfall.</p>
+      )}
     </div>
   );
 }

@@ -93,6 +93,9 @@ function Composition({ of }: { of: Record<keyof typeof LEVELS, string> }) {
 
 const KINDS = { usdm: "Liquidity for USDM", xms: "Liquidity for XMS", yield: "Yield" };
 
+/** What an open position pairs with XMS is surplus, and is not counted among the assets. */
+const isBacking = ({ kind, exit_only }: Position) => kind !== "xms" || exit_only;
+
 function Positions() {
   const { network } = useApp();
   const question = network.query("treasury", { positions: {} });
@@ -104,6 +107,7 @@ function Positions() {
         `${position.pool}: ${position.assets.map((asset) => network.assetOf(asset).symbol).join(" and ")}`,
     },
     { name: "For", text: ({ position }) => KINDS[position.kind] },
+    { name: "Backs USDM", text: ({ position }) => (isBacking(position) ? "Yes" : "No") },
     { name: "Worth", text: ({ position, fair }) => fairText(network, position, fair) },
     { name: "USDM minted", number: true, text: ({ position }) => whole(position.minted) },
     { name: "Cap", number: true, text: ({ position }) => `$${whole(position.cap)}` },

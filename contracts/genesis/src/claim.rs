@@ -1,4 +1,4 @@
-use cosmwasm_std::{Addr, CosmosMsg, Deps, DepsMut, Env, Response, Uint128};
+use cosmwasm_std::{Addr, CosmosMsg, Deps, DepsMut, Env, Response, Storage, Uint128};
 use mars_control::tokens;
 use mars_math::bps_of_floor;
 use mars_raise::{due, settle, ContractError, Deposit, Due, Portion, DEPOSITS, WINDOW};
@@ -9,7 +9,7 @@ use mars_types::vesting::{self, Grant};
 use mars_types::{checked_address, Simulation};
 
 use crate::launch::VESTING;
-use crate::state::{raise, CONFIG, LAUNCHED};
+use crate::state::{raise, BONUS_VESTS, CONFIG, LAUNCHED};
 
 /// Names of the parts in the order of their bits.
 pub const PARTS: [&str; 3] = ["usdm", "refund", "bonus"];
@@ -31,7 +31,7 @@ pub fn execute(
                 messages.push(tokens::pay(&WINDOW.load(deps.storage)?.asset, &sender, amount)?);
             }
             Part::Bonus => {
-                let (at_once, vests) = split(amount)?;
+                let (at_once, vests) = split(deps.storage, amount)?;
                 if !at_once.is_zero() {
                     messages.push(tokens::transfer(&config.xms, &sender, at_once)?);
                 }
@@ -52,7 +52,7 @@ pub fn simulate(deps: Deps, env: &Env, address: &str, part: Option<Part>) -> Sim
         let account = checked_address(deps.api, "address", address)?;
         let (_, parts) = claimable(deps, env, &account, part)?;
         let of = |part| parts.iter().find(|due| due.part == part).map_or(Uint128::zero(), |due| due.amount);
-        let (bonus, vesting) = split(of(Part::Bonus))?;
+        let (bonus, vesting) = split(deps.storage, of(Part::Bonus))?;
         Ok::<_, ContractError>(ClaimReceipt {
             usdm: of(Part::Usdm),
             refund: of(Part::Refund),
@@ -63,8 +63,12 @@ pub fn simulate(deps: Deps, env: &Env, address: &str, part: Option<Part>) -> Sim
     Simulation::of(receipt())
 }
 
-/// Both are rounded down, so the plan in vesting suffices for all grants.
-fn split(bonus: Uint128) -> Result<(Uint128, Uint128), ContractError> {
+/// What is paid of a bonus at once, and what vests.
+pub(crate) fn split(storage: &dyn Storage, bonus: Uint128) -> Result<(Uint128, Uint128), ContractError> {
+    if BONUS_VESTS.exists(storage) {
+        return Ok((Uint128::zero(), bonus));
+    }
+    // Both are rounded down, so the plan in vesting suffices for all grants.
     let part = |bps| Ok::<_, ContractError>(Uint128::new(bps_of_floor(bonus.u128(), bps)?));
     Ok((part(BONUS_AT_ONCE)?, part(VESTING)?))
 }

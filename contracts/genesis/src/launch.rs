@@ -1,6 +1,6 @@
 use cosmwasm_std::{Addr, Coin, Deps, DepsMut, Env, Response, SubMsg, Uint128};
 use mars_control::tokens;
-use mars_math::{bps_of_floor, mul_div_floor};
+use mars_math::mul_div_floor;
 use mars_raise::{release, ContractError, Raise, RAISE, WINDOW};
 use mars_types::genesis::{Launched, BEST_CREDIT, BEST_TERMS, BONUS_PLAN, BONUS_VESTING, LAUNCH_WINDOW};
 use mars_types::launch::{not_genesis, LaunchMode, LaunchReceipt, LaunchTerms, BONUS_AT_ONCE};
@@ -8,7 +8,7 @@ use mars_types::raise::Status;
 use mars_types::vesting::{self, Schedule};
 use mars_types::{events, treasury, Asset, Simulation};
 
-use crate::state::{raise, Config, CONFIG, LAUNCHED};
+use crate::state::{raise, Config, BONUS_VESTS, CONFIG, LAUNCHED};
 
 /// Id of the only submessage.
 pub const AFTER_LAUNCH: u64 = 0;
@@ -63,20 +63,20 @@ fn assert_set_in_treasury(deps: Deps, env: &Env) -> Result<(), ContractError> {
     }
 }
 
-/// After the launch by the treasury: moves the bonus, and starts the plans in vesting that wait for the
-/// launch.
+/// After the launch by the treasury: moves the bonus to vesting, and starts the plans there that wait for the
+/// launch. None of it is paid at once, or a depositor could exit and sell it into the new pool.
 pub fn give_bonus(deps: DepsMut) -> Result<Response, ContractError> {
     let config = CONFIG.load(deps.storage)?;
     let Launched { at, bonus, .. } = LAUNCHED.load(deps.storage)?;
     release(deps.storage, bonus)?;
     let mut response = Response::new();
-    let vests = Uint128::new(bps_of_floor(bonus.u128(), VESTING)?);
-    if !vests.is_zero() {
+    BONUS_VESTS.save(deps.storage, &true)?;
+    if !bonus.is_zero() {
         let plan = vesting::Cw20HookMsg::Open {
             name: BONUS_PLAN.into(),
             schedule: Schedule::linear(at, BONUS_VESTING),
         };
-        response = response.add_message(tokens::send(&config.xms, &config.vesting, vests, &plan)?);
+        response = response.add_message(tokens::send(&config.xms, &config.vesting, bonus, &plan)?);
     }
     let known: vesting::ConfigResponse =
         mars_control::query(deps.querier, &config.vesting, &vesting::QueryMsg::Config {})?;
@@ -87,7 +87,7 @@ pub fn give_bonus(deps: DepsMut) -> Result<Response, ContractError> {
     Ok(response)
 }
 
-/// Part of the bonus that vests, in bp.
+/// Part of the bonus that vests if the launch was before 0.16.0, in bp.
 pub const VESTING: u128 = mars_math::BPS - BONUS_AT_ONCE;
 
 /// What the treasury would accept now, if it meets the minimum and, while they are required, the best terms.
@@ -126,8 +126,8 @@ fn terms(config: &Config, raise: &Raise) -> LaunchTerms {
 }
 
 /// With an existing market, the bonus is reduced in proportion to the accepted deposits. Otherwise, pushing
-/// the cap down for one block would distribute the whole bonus for few deposits. In `fresh`, the room cannot
-/// be moved.
+/// the cap down for one block would distribute the whole bonus for few deposits. In `fresh`, no trade moves
+/// the room.
 fn given(config: &Config, accepted: Uint128, wanted: Uint128) -> Result<Uint128, ContractError> {
     match config.mode {
         LaunchMode::Fresh { .. } => Ok(config.bonus),

@@ -5,6 +5,7 @@ use mars_types::genesis::{ConfigResponse, EventResponse, Launched, Terms, LAUNCH
 use mars_types::raise::Status;
 use mars_types::{Asset, Invariant, InvariantsResponse};
 
+use crate::claim;
 use crate::state::{raise, Config, CONFIG, LAUNCHED};
 
 pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
@@ -58,8 +59,8 @@ pub fn invariants(
         refunds = refunds.checked_add(due(2, Portion::of(&deposit, &raise, accepted)?.refund))?;
         dollars = dollars.checked_add(due(1, Portion::share(&deposit, &raise, usdm)?))?;
         let own = Portion::share_by_weight(&deposit, &raise, bonus)?;
-        let at_once = mars_math::bps_of_floor(own, mars_types::launch::BONUS_AT_ONCE)?;
-        xms = xms.checked_add(due(4, at_once))?;
+        let (at_once, _) = claim::split(deps.storage, own.into())?;
+        xms = xms.checked_add(due(4, at_once.u128()))?;
     }
     if self::raise(deps.storage, env)?.status == Status::Open {
         // Nothing has been paid out yet, on any page.

@@ -23,6 +23,8 @@ pub struct Config {
 
 pub const CONFIG: Item<Config> = Item::new("config");
 pub const LAUNCHED: Item<Launched> = Item::new("launched");
+/// Set by the launch. Missing after a launch before 0.16.0, which kept a fifth of the bonus here to pay at once.
+pub const BONUS_VESTS: Item<bool> = Item::new("bonus_vests");
 
 /// The event as of this block: expired if nobody launched in time.
 pub fn raise(storage: &dyn Storage, env: &Env) -> StdResult<Raise> {

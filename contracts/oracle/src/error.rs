@@ -50,8 +50,12 @@ pub enum ContractError {
         twap: Option<Decimal>,
         min: Decimal,
     },
-    /// Spot is too far from the average.
+    /// The 3-minute average is too far from the 30-minute average.
     Stress {
+        asset: Asset,
+    },
+    /// Spot is too far from the 30-minute average.
+    Jumped {
         asset: Asset,
     },
     /// Too many sources depend on one another in a row.
@@ -121,7 +125,7 @@ impl ContractError {
                 twap.map_or_else(|| "none".into(), |twap| twap.to_string()),
                 min,
             ),
-            Self::Stress { asset } => Refusal::new(
+            Self::Stress { asset } | Self::Jumped { asset } => Refusal::new(
                 Code::Stress,
                 format!("{asset} is too far from its 30-minute average"),
                 "more than 5 %",
@@ -163,7 +167,8 @@ impl ContractError {
         !matches!(
             (self, action),
             (_, ActionKind::Display)
-                | (Self::Stress { .. }, ActionKind::Mint)
+                | (Self::Stress { .. }, ActionKind::Mint | ActionKind::Liquidate)
+                | (Self::Jumped { .. }, ActionKind::Mint | ActionKind::Redeem)
                 | (Self::Disagree { .. }, ActionKind::Liquidate)
         )
     }

@@ -19,7 +19,7 @@
 //! feeders report, withhold the price, but cannot move it.
 //!
 //! For `Twap`, the deepest registered pool with the asset as its base provides the price. `low` is the lowest
-//! of its averages over 3 minutes, 30 minutes and a day, and under stress also of the spot price. `high` is
+//! of its averages over 3 minutes, 30 minutes and a day, and of the spot price if it has jumped. `high` is
 //! the highest of spot and averages. Both are as of the end of the previous block, and multiplied by the band
 //! of the pool's quote asset. Pools that are too shallow or too new are not used. A pool quoted in USDM is
 //! used only if no other qualifies, with USDM at its own average between 0.95 and 1, and not at all below

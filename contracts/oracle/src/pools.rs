@@ -225,11 +225,13 @@ impl PoolPrice {
             day.high.atomics().u128(),
         )?;
         let (spot, average) = (self.spot.low.atomics().u128(), half_hour.low.atomics().u128());
-        let stress = average == 0 || mars_math::stress(spot, average)?;
+        let far_off = |price| Ok::<_, ContractError>(average == 0 || mars_math::stress(price, average)?);
+        // A single block can move spot, so it must not stop redemptions.
+        let (jumped, stress) = (far_off(spot)?, far_off(short.low.atomics().u128())?);
         let windows = short.low.min(half_hour.low).min(day.low);
         // If spot contradicts an average, the average may still include a wrong price that lasted for one
         // block.
-        let min = if stress { windows.min(self.spot.low) } else { windows };
+        let min = if jumped { windows.min(self.spot.low) } else { windows };
         let market = Market {
             mint: low(min)?,
             redeem: high(Decimal::new(Uint128::new(redeem)))?,
@@ -245,6 +247,9 @@ impl PoolPrice {
         }
         if stress {
             failures.push(ContractError::Stress { asset: asset.clone() });
+        }
+        if jumped {
+            failures.push(ContractError::Jumped { asset: asset.clone() });
         }
         failures.extend(self.failures);
         let quoted = PriceBand { low: min, high: Decimal::new(Uint128::new(redeem)) };

@@ -51,7 +51,7 @@ pub struct Supply {
 
 impl Supply {
     /// XMS in circulation: the supply less the treasury's reserve, its share of XMS in pools, and the amounts
-    /// held by registered contracts. If they hold more than the supply, it is 0.
+    /// held by the DAO and by registered contracts. If they hold more than the supply, it is 0.
     pub fn query(
         deps: Deps,
         now: u64,
@@ -61,7 +61,11 @@ impl Supply {
         let supply = token::query_supply(&deps.querier, &state.config.xms)?;
         let mut amount = supply.saturating_sub(state.books.reserve).saturating_sub(totals.xms);
         let mut incomplete = totals.swap_failed;
-        for contract in NON_CIRCULATING.load(deps.storage)? {
+        let registered = NON_CIRCULATING.load(deps.storage)?;
+        if let Some(dao) = dao(deps)?.filter(|dao| !registered.contains(dao)) {
+            amount = amount.saturating_sub(token::query_balance(&deps.querier, &state.config.xms, &dao)?);
+        }
+        for contract in registered {
             let held = match query_held(deps.querier, now, &contract)? {
                 Some(held) => Some(held),
                 None => REPORTS.may_load(deps.storage, &contract)?.and_then(|report| report.amount),
@@ -82,6 +86,14 @@ impl Supply {
             self.amount
         }
     }
+}
+
+/// The owner, if it is a contract. Unsold and unclaimed XMS returns to it, and leaves only by a vote. It keeps no
+/// ledger, so its balance counts; a gift can only lower the cap, at the giver's cost. An owner that is a plain
+/// account could move its XMS at any time.
+fn dao(deps: Deps) -> Result<Option<Addr>, ContractError> {
+    let owner = cw_ownable::get_ownership(deps.storage)?.owner;
+    Ok(owner.filter(|owner| deps.querier.query_wasm_contract_info(owner).is_ok()))
 }
 
 /// Non-circulating uxms according to the contract's record, if it keeps one.

@@ -8,9 +8,10 @@ use crate::error::ContractError;
 use crate::prices::Prices;
 use crate::state::CONFIG;
 use crate::terms::Terms;
-use crate::{assets, positions, provide, recovery, spend};
+use crate::{assets, positions, provide, recovery, spend, spend_limit};
 
-/// The owner moves idle assets into a yield position, up to its cap.
+/// The owner moves idle assets into a yield position, up to its cap. Exits cannot pay them any more, so they
+/// count against the daily spending limit.
 pub fn execute(
     deps: DepsMut,
     env: &Env,
@@ -20,7 +21,7 @@ pub fn execute(
     terms: Terms,
 ) -> Result<Response, ContractError> {
     assert_owner(deps.storage, sender)?;
-    spend::check_control_ratio(deps.as_ref(), env)?;
+    let solvency = spend::check_control_ratio(deps.as_ref(), env)?;
     recovery::assert_not_running(deps.storage)?;
     terms.assert_deadline(env)?;
     let mut position = provide::open_position(deps.as_ref(), pool)?;
@@ -30,19 +31,21 @@ pub fn execute(
     }
     let config = CONFIG.load(deps.storage)?;
     let prices = Prices::query(deps.as_ref(), &config.oracle, position.assets.clone(), None);
-    let mut worth = Uint128::zero();
+    let (mut worth, mut moved) = (Uint128::zero(), Uint128::zero());
     let paid = position.assets.iter().zip(&amounts).zip(&position.decimals);
     for (((asset, amount), decimals), cost) in paid.zip(position.cost.iter_mut()) {
         *cost = cost.checked_add(*amount)?;
         let high = prices.of(asset)?.band.high18();
         let value = mars_math::value_ceil(cost.u128(), high, *decimals)?;
         worth = worth.checked_add(Uint128::new(value))?;
+        moved = moved.checked_add(mars_math::value_ceil(amount.u128(), high, *decimals)?.into())?;
         assets::spend_held(deps.storage, asset, *amount)?;
     }
     if worth > position.cap {
         return Err(ContractError::PositionCap { worth, cap: position.cap });
     }
     let lp = provide::simulate(deps.as_ref(), &position, &amounts)?;
+    spend_limit::take_value(deps.storage, env, &solvency, moved)?;
     terms.assert_min_out(lp)?;
     position.lp = position.lp.checked_add(lp)?;
     positions::save(deps.storage, &position)?;

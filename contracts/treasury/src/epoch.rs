@@ -2,7 +2,7 @@ use cosmwasm_std::{Deps, DepsMut, Env, Event, Response, Storage, Uint128};
 use mars_math::{Ceiling, CeilingRules};
 use mars_types::oracle::Market;
 use mars_types::treasury::{Budget, CapTerm, ControlRatio, Params, Recovery, DAY};
-use mars_types::{events, Epoch, TokenBucket};
+use mars_types::{events, token, Epoch, TokenBucket};
 
 use crate::assets::External;
 use crate::error::ContractError;
@@ -10,7 +10,7 @@ use crate::prices::Prices;
 use crate::recovery::{self, Change, RecoveryInputs};
 use crate::state::{Closing, State, CLOSING, DAY_BUDGET, EPOCH_BUDGET, MINT_LIMIT};
 use crate::supplies::Supplies;
-use crate::{circulating, control_ratio, queue};
+use crate::{budget, circulating, control_ratio, queue};
 
 /// Initial state: the previous epoch counts as closed, with a cap of 0 and the minimum ceiling.
 pub fn start(storage: &mut dyn Storage, now: u64, params: &Params) -> Result<(), ContractError> {
@@ -30,8 +30,8 @@ pub fn start(storage: &mut dyn Storage, now: u64, params: &Params) -> Result<(),
     Ok(())
 }
 
-/// Closes the epoch if it is over. Otherwise buckets are not written, because each refill is rounded down and
-/// frequent calls would drain small ones. Also queries the next registered contract.
+/// Closes the epoch if it is over. Otherwise the mint limit is not written, because each refill is rounded down
+/// and frequent calls would drain a small one. Also queries the next registered contract.
 pub fn poke(deps: DepsMut, env: &Env) -> Result<Response, ContractError> {
     let control = Control::now(deps.as_ref(), env)?;
     if control.closed_now {
@@ -43,14 +43,15 @@ pub fn poke(deps: DepsMut, env: &Env) -> Result<Response, ContractError> {
         .add_submessages(circulating::next_query(deps.storage, env)?))
 }
 
-/// The limits of this epoch as of this block, with refilled buckets, and as if the epoch were closed in this
-/// block if it is due.
+/// The limits of this epoch as of this block, as if the epoch were closed in this block if it is due.
 #[derive(Clone)]
 pub struct Control {
     pub closing: Closing,
     pub mint_limit: TokenBucket,
+    /// As stored by the last redemption, until [`Control::with_budgets`] brings them up to date.
     epoch_budget: Option<TokenBucket>,
     day_budget: Option<TokenBucket>,
+    budgets_spent: bool,
     closed_now: bool,
     changed: bool,
     /// Whether the protocol is in recovery.
@@ -127,15 +128,14 @@ impl Control {
         Self { closing, closed_now: true, recovery, change, ..self }.resized(&state.params, now)
     }
 
-    /// The stored state with refilled buckets, without a closing.
+    /// The stored state with a refilled mint limit, without a closing.
     pub fn stored(storage: &dyn Storage, now: u64) -> Result<Self, ContractError> {
-        let refilled =
-            |bucket: Option<TokenBucket>, window| bucket.map(|b| b.refilled(now, window)).transpose();
         Ok(Self {
             closing: CLOSING.load(storage)?,
             mint_limit: MINT_LIMIT.load(storage)?.refilled(now, DAY)?,
-            epoch_budget: refilled(EPOCH_BUDGET.may_load(storage)?, Epoch::SECONDS)?,
-            day_budget: refilled(DAY_BUDGET.may_load(storage)?, DAY)?,
+            epoch_budget: EPOCH_BUDGET.may_load(storage)?,
+            day_budget: DAY_BUDGET.may_load(storage)?,
+            budgets_spent: false,
             closed_now: false,
             changed: false,
             recovery: recovery::running(storage)?,
@@ -143,21 +143,24 @@ impl Control {
         })
     }
 
-    /// Applies the capacities given by `params` and the closing. A bucket starts full when it first gets a
-    /// capacity.
+    /// Applies the mint limit given by `params` and the closing, from `now` on.
     pub fn resized(self, params: &Params, now: u64) -> Result<Self, ContractError> {
-        let mint = mint_capacity(params, &self.closing)?;
-        let epoch = budget_capacity(&params.epoch_budget, &self.closing)?;
-        let day = budget_capacity(&params.day_budget, &self.closing)?;
-        let resize = |bucket: Option<TokenBucket>, capacity: Uint128| match bucket {
-            Some(bucket) => Some(bucket.resized(capacity)),
-            None if capacity.is_zero() => None,
-            None => Some(TokenBucket::full(capacity, now)),
+        let capacity = mint_capacity(params, &self.closing)?;
+        Ok(Self { mint_limit: self.mint_limit.refilled(now, DAY)?.resized(capacity), ..self })
+    }
+
+    /// Brings the redemption budgets up to this block, sized by the current supply and the depth of the closing.
+    pub fn with_budgets(self, deps: Deps, env: &Env, state: &State) -> Result<Self, ContractError> {
+        let user_owned = self.user_owned(token::query_supply(&deps.querier, &state.config.usdm)?);
+        let depth = self.closing.depth.map(|depth| depth.u128());
+        let current = |stored, window, Budget { of_user_owned, of_depth }| {
+            let size =
+                |usdm| mars_math::redemption_budget(usdm, depth, of_user_owned.u128(), of_depth.u128());
+            budget::current(stored, env.block.time.seconds(), window, user_owned, &size).map(Some)
         };
         Ok(Self {
-            mint_limit: self.mint_limit.resized(mint),
-            epoch_budget: resize(self.epoch_budget, epoch),
-            day_budget: resize(self.day_budget, day),
+            epoch_budget: current(self.epoch_budget, Epoch::SECONDS, state.params.epoch_budget)?,
+            day_budget: current(self.day_budget, DAY, state.params.day_budget)?,
             ..self
         })
     }
@@ -191,8 +194,7 @@ impl Control {
         Ok(())
     }
 
-    /// Both budgets must suffice. Spending nothing works without budgets and must not create empty ones,
-    /// because a budget starts full.
+    /// Both budgets must suffice.
     pub fn spend_budgets(&mut self, usdm: Uint128) -> Result<(), ContractError> {
         if usdm.is_zero() {
             return Ok(());
@@ -202,6 +204,7 @@ impl Control {
         let day = self.day_budget().take(usdm).map_err(|left| ContractError::DayBudget { usdm, left })?;
         self.epoch_budget = Some(epoch);
         self.day_budget = Some(day);
+        self.budgets_spent = true;
         Ok(())
     }
 
@@ -217,7 +220,7 @@ impl Control {
         self.save_budgets(storage)
     }
 
-    /// After a mint. Budgets change only in a closing.
+    /// After a mint.
     pub fn save_after_mint(&self, storage: &mut dyn Storage) -> Result<(), ContractError> {
         if self.closed_now {
             self.save(storage)
@@ -239,12 +242,11 @@ impl Control {
         Ok(MINT_LIMIT.save(storage, &self.mint_limit)?)
     }
 
+    /// Only after a payment. A budget that has shrunk below what was used would forget the difference.
     fn save_budgets(&self, storage: &mut dyn Storage) -> Result<(), ContractError> {
-        if let Some(bucket) = &self.epoch_budget {
-            EPOCH_BUDGET.save(storage, bucket)?;
-        }
-        if let Some(bucket) = &self.day_budget {
-            DAY_BUDGET.save(storage, bucket)?;
+        if self.budgets_spent {
+            EPOCH_BUDGET.save(storage, &self.epoch_budget())?;
+            DAY_BUDGET.save(storage, &self.day_budget())?;
         }
         Ok(())
     }
@@ -280,8 +282,7 @@ fn close(
     let epoch = Epoch::at(now);
     let circulating = supplies.xms.at_most(last.circulating);
     // Without a market the previous depth still limits the budgets, because the price may return within the
-    // epoch. The same applies under stress, when nothing can be redeemed anyway. Otherwise moving a pool for
-    // the single block of a closing would cut the budget for a day.
+    // epoch. The same applies under stress, when nothing can be redeemed anyway.
     let last_depth = (last.depth_reported, last.depth);
     let (depth_reported, depth) = match market {
         Some(Market { stress: true, .. }) if last_depth.1.is_some() => last_depth,
@@ -343,14 +344,4 @@ fn rules(params: &Params) -> CeilingRules {
 fn mint_capacity(params: &Params, closing: &Closing) -> Result<Uint128, ContractError> {
     let by_cap = mars_math::bps_of_floor(closing.cap_user.u128(), params.mint_limit.rate.u128())?;
     Ok(params.mint_limit.floor.max(Uint128::new(by_cap)))
-}
-
-fn budget_capacity(budget: &Budget, closing: &Closing) -> Result<Uint128, ContractError> {
-    let capacity = mars_math::redemption_budget(
-        closing.user_owned.u128(),
-        closing.depth.map(|depth| depth.u128()),
-        budget.of_user_owned.u128(),
-        budget.of_depth.u128(),
-    )?;
-    Ok(Uint128::new(capacity))
 }

@@ -140,6 +140,11 @@ pub enum ContractError {
         asked: String,
         limit: String,
     },
+    /// US dollars per whole XMS.
+    ClaimPrice {
+        price: Decimal,
+        max: Decimal,
+    },
 }
 
 impl ContractError {
@@ -218,7 +223,7 @@ impl ContractError {
             ),
             Self::CoverageShort { user_owned, external } => Refusal::new(
                 Code::CoverageShort,
-                "user-owned USDM after a mint with XMS (uusdm) exceeds the external assets (µUSD)",
+                "user-owned USDM (uusdm) would exceed the external assets (µUSD)",
                 user_owned,
                 external,
             ),
@@ -314,6 +319,12 @@ impl ContractError {
                 "the XMS price is too far from its 30-minute average",
                 "more than 5 %",
                 "5 %",
+            ),
+            Self::ClaimPrice { price, max } => Refusal::new(
+                Code::Stress,
+                "queued claims wait while the XMS price (USD) is more than 10 % above its 30-minute average",
+                price,
+                max,
             ),
             Self::LimitRaise { what, asked, limit } => {
                 Refusal::new(Code::LimitRaise, format!("{what} can only be lowered"), asked, limit)

@@ -7,9 +7,9 @@
 //! fee and within a daily budget, or in recovery without either.
 //!
 //! How to stop it: the guardian or the owner pauses `mint`, `redeem`, `settle`, `allocate` or a single asset.
-//! `FundReserve`, `Poke`, `Cancel`, `ClaimBasket`, all queries and everything that is not paused still work.
-//! Assets leave the treasury only through redemptions (XMS only), claims for burned USDM, allocations to
-//! pools at the oracle's price, and the owner's `WithdrawReserve`, `Deposit`, `Spend` and `CallDao`, each
+//! `FundReserve`, `FundSurplus`, `Poke`, `Cancel`, `ClaimBasket`, all queries and everything that is not
+//! paused still work. Assets leave the treasury only through redemptions (XMS only), claims for burned USDM,
+//! allocations to pools at the oracle's price, and the owner's `WithdrawReserve`, `Deposit` and `Spend`, each
 //! within its limits.
 
 #![deny(clippy::arithmetic_side_effects)]
@@ -18,6 +18,7 @@ pub mod allocate;
 pub mod assets;
 pub mod backing;
 pub mod basket;
+mod budget;
 pub mod cancel;
 pub mod circulating;
 pub mod contract;
@@ -27,8 +28,10 @@ pub mod epoch;
 pub mod error;
 pub mod exit_window;
 pub mod first_liquidity;
+mod first_market;
 pub mod launch;
 pub mod limits;
+mod migrate;
 pub mod mint;
 pub mod pause;
 pub mod payout;
@@ -49,5 +52,6 @@ pub mod spend;
 pub mod spend_limit;
 pub mod state;
 pub mod supplies;
+mod surplus;
 pub mod swap;
 pub mod terms;

@@ -1,5 +1,6 @@
 use cosmwasm_std::{Decimal, Uint128};
 use mars_types::oracle::Market;
+use mars_types::treasury::MAX_CLAIM_PRICE;
 use mars_types::Bps;
 
 use crate::epoch::Control;
@@ -13,6 +14,8 @@ pub struct Payout {
     pub reserve: Uint128,
     pub control: Control,
     fee: Bps,
+    /// The 30-minute average, in US dollars per whole XMS.
+    average: Decimal,
 }
 
 impl Payout {
@@ -21,7 +24,18 @@ impl Payout {
         if market.stress {
             return Err(ContractError::Stress);
         }
-        Ok(Self { price: market.redeem, reserve, control, fee })
+        Ok(Self { price: market.redeem, reserve, control, fee, average: market.twap_30m })
+    }
+
+    /// Queued claims have no minimum, and anyone can settle them. So they wait while the price is far above its
+    /// average, where a trade in the previous block could have put it.
+    pub fn assert_fair_to_claims(&self) -> Result<(), ContractError> {
+        let max =
+            Decimal::raw(mars_math::bps_of_ceil(self.average.atomics().u128(), MAX_CLAIM_PRICE.u128())?);
+        if self.price > max {
+            return Err(ContractError::ClaimPrice { price: self.price, max });
+        }
+        Ok(())
     }
 
     /// uxms for `usdm` after the fee, rounded down.

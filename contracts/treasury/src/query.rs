@@ -74,8 +74,9 @@ pub fn solvency(deps: Deps, env: &Env) -> Result<SolvencyResponse, ContractError
 }
 
 pub fn epoch(deps: Deps, env: &Env) -> Result<EpochResponse, ContractError> {
-    let control = Control::now(deps, env)?;
-    let supply = token::query_supply(&deps.querier, &CONFIG.load(deps.storage)?.usdm)?;
+    let state = State::load(deps.storage)?;
+    let control = Control::now(deps, env)?.with_budgets(deps, env, &state)?;
+    let supply = token::query_supply(&deps.querier, &state.config.usdm)?;
     let user_owned = control.user_owned(supply);
     let (epoch_budget, day_budget) = (control.epoch_budget(), control.day_budget());
     let closing = control.closing;

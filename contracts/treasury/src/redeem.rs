@@ -102,7 +102,7 @@ fn quote(
     assert_nonzero(usdm)?;
     let prices = Prices::query(deps, &config.oracle, vec![], Some(&config.xms));
     let stored = Control::stored(deps.storage, env.block.time.seconds())?;
-    let control = stored.closed(deps, env, state, &prices)?;
+    let control = stored.closed(deps, env, state, &prices)?.with_budgets(deps, env, state)?;
     control.assert_not_in_recovery()?;
 
     let before = queue::load(deps.storage)?;
@@ -115,7 +115,8 @@ fn quote(
             if payout.xms(usdm)?.is_zero() {
                 return Err(ControlError::TooSmall { amount: usdm }.into());
             }
-            let limit = if settle::open(deps.storage, env) { SETTLE_BEFORE_REDEEM } else { 0 };
+            let settles = settle::open(deps.storage, env) && payout.assert_fair_to_claims().is_ok();
+            let limit = if settles { SETTLE_BEFORE_REDEEM } else { 0 };
             let plan = Plan::new(deps.storage, before, &mut payout, limit)?;
             let waiting = plan.queue.waiting;
             // The budget belongs to those who are already waiting.

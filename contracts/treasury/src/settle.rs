@@ -59,10 +59,11 @@ fn plan(deps: Deps, env: &Env, state: &State, limit: u32) -> Result<(Plan, Payou
     InvalidInput::unless_within("limit", limit, 1, MAX_SETTLE)?;
     let prices = Prices::query(deps, &config.oracle, vec![], Some(&config.xms));
     let stored = Control::stored(deps.storage, env.block.time.seconds())?;
-    let control = stored.closed(deps, env, state, &prices)?;
+    let control = stored.closed(deps, env, state, &prices)?.with_budgets(deps, env, state)?;
     control.assert_not_in_recovery()?;
     let market = prices.market_of(&config.xms_asset())?;
     let mut payout = Payout::new(market, books.reserve, control, params.redemption_fee)?;
+    payout.assert_fair_to_claims()?;
     let plan = Plan::new(deps.storage, queue::load(deps.storage)?, &mut payout, limit)?;
     Ok((plan, payout))
 }

@@ -1,15 +1,16 @@
 //! The owner's use of treasury assets outside of the protocol.
 
 use cosmwasm_std::{
-    Addr, Binary, CosmosMsg, Deps, DepsMut, Env, GovMsg, Response, Uint128, VoteOption, WasmMsg,
+    from_json, Addr, Binary, CosmosMsg, Deps, DepsMut, Env, GovMsg, Response, Uint128, VoteOption, WasmMsg,
 };
 use mars_control::{assert_nonzero, assert_owner, tokens};
 use mars_types::treasury::{ChainVote, Level, SolvencyResponse};
-use mars_types::{checked_address, events, Asset, AssetUnchecked, InvalidInput};
+use mars_types::{checked_address, events, AssetUnchecked, InvalidInput};
+use serde::Deserialize;
 
 use crate::error::ContractError;
-use crate::state::{CONFIG, REGISTRY};
-use crate::{assets, positions, query, recovery, spend_limit, terms};
+use crate::state::REGISTRY;
+use crate::{assets, query, recovery, spend_limit, terms};
 
 /// External assets can be spent only within the daily limit, while XMS is worth at least twice as much, and
 /// never in recovery, when they belong to the holders.
@@ -67,8 +68,17 @@ pub fn vote_chain(
     Ok(Response::new().add_attribute("action", "vote_chain").add_message(vote))
 }
 
-/// Calls another DAO as the treasury. This could move what the treasury owns there, so it has the same
-/// conditions as a spend. Contracts that the treasury's books depend on cannot be called.
+/// The messages that `call_dao` passes on, whatever their fields.
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Ballot {
+    Vote {},
+    CastVote {},
+}
+
+/// Votes in another DAO as the treasury. Any other message could move assets past the spending limit, for example
+/// by granting an allowance. A vote can decide on what the treasury owns there, so it has the same conditions as
+/// a spend.
 pub fn call_dao(
     deps: DepsMut,
     env: &Env,
@@ -80,17 +90,8 @@ pub fn call_dao(
     recovery::assert_not_running(deps.storage)?;
     check_control_ratio(deps.as_ref(), env)?;
     let contract = checked_address(deps.api, "contract", &contract)?;
-    let config = CONFIG.load(deps.storage)?;
-    let registry = REGISTRY.load(deps.storage)?;
-    let positions = positions::load(deps.storage)?;
-    let own = [&config.usdm, &config.xms, &config.oracle, &env.contract.address];
-    let forbidden = own.contains(&&contract)
-        || registry.iter().any(|listing| listing.asset == Asset::Cw20(contract.clone()))
-        || positions.iter().any(|position| [&position.swap, &position.lp_token].contains(&&contract));
-    if forbidden {
-        return Err(
-            InvalidInput::new("contract", contract, "none that the treasury's ledgers speak of").into()
-        );
+    if from_json::<Ballot>(&msg).is_err() {
+        return Err(InvalidInput::new("msg", "not a vote", "a message named vote or cast_vote").into());
     }
     let call = WasmMsg::Execute { contract_addr: contract.into_string(), msg, funds: vec![] };
     Ok(Response::new().add_attribute("action", "call_dao").add_message(call))

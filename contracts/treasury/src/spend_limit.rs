@@ -49,13 +49,23 @@ pub fn take(
     let prices = Prices::query(deps.as_ref(), &oracle, vec![listing.asset.clone()], None);
     let high = prices.of(&listing.asset)?.band.high18();
     let worth = mars_math::value_ceil(amount.u128(), high, listing.decimals)?;
+    take_value(deps.storage, env, solvency, worth.into())
+}
+
+/// Deducts `worth` µUSD. `solvency` is from before the assets left.
+pub fn take_value(
+    storage: &mut dyn Storage,
+    env: &Env,
+    solvency: &SolvencyResponse,
+    worth: Uint128,
+) -> Result<(), ContractError> {
     let left = solvency.spend_left;
-    if worth > left.u128() {
-        return Err(ContractError::SpendLimit { worth: worth.into(), left });
+    if worth > left {
+        return Err(ContractError::SpendLimit { worth, left });
     }
-    let share = mars_math::mul_div_ceil(worth, WHOLE, solvency.external_low.u128())?;
-    let mut limit = bucket(deps.storage, env.block.time.seconds())?;
+    let share = mars_math::mul_div_ceil(worth.u128(), WHOLE, solvency.external_low.u128())?;
+    let mut limit = bucket(storage, env.block.time.seconds())?;
     // What was left was rounded down, so the share never exceeds the level.
     limit.level = limit.level.saturating_sub(share.into());
-    Ok(SPEND_LIMIT.save(deps.storage, &limit)?)
+    Ok(SPEND_LIMIT.save(storage, &limit)?)
 }

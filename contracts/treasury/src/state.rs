@@ -158,7 +158,6 @@ pub const LAUNCHED: Item<u64> = Item::new("launched");
 pub const MINT_LIMIT: Item<TokenBucket> = Item::new("mint_limit");
 /// Share of the external assets that may be spent, with 18 decimals, refilled over a day.
 pub const SPEND_LIMIT: Item<TokenBucket> = Item::new("spend_limit");
-/// USDM that may be redeemed, refilled over an epoch and over a day. Missing until there is user-owned USDM
-/// to give them a capacity, because budgets start full.
+/// The budgets of an epoch and of a day after the last redemption, uusdm. Missing until the first one.
 pub const EPOCH_BUDGET: Item<TokenBucket> = Item::new("epoch_budget");
 pub const DAY_BUDGET: Item<TokenBucket> = Item::new("day_budget");

@@ -348,7 +348,7 @@ msg = { declare_recovery = {} }
     (
         "vote",
         r#"title = "Vote in another DAO"
-description = "The reasons. The treasury votes with the voting power that it has there or that was delegated to it."
+description = "The reasons. The treasury votes with the voting power that it has there or that was delegated to it. The message must be named vote or cast_vote."
 
 [[messages]]
 [messages.call_dao]
@@ -542,7 +542,7 @@ msg = { set_mined = { pool = 2, dollar = { native = "uusdc" } } }
         r#"title = "Genesis may launch"
 description = """
 Why. The treasury mints for this contract, once, and vesting starts the plans that wait for the launch. The last message funds
-the bonus, which anybody can do."""
+the bonus, which anybody can do. A launch that opens the market for XMS also needs surplus: marsd tx gov template surplus."""
 
 [[messages]]
 [messages.execute]
@@ -559,6 +559,20 @@ msg = { set_grantors = { add = [{ address = "${genesis}", role = "genesis" }], r
 to = "genesis"
 amount = "50000000XMS"
 msg = { fund = {} }
+"#,
+    ),
+    (
+        "surplus",
+        r#"title = "Give the proceeds of the sale to the treasury"
+description = """
+The reasons. The coins become surplus, and cannot be claimed back. Only surplus can be paired with XMS in a pool, so a launch
+that opens the market for XMS needs a tenth of the USDM that it mints."""
+
+[[messages]]
+[messages.execute]
+contract = "treasury"
+msg = { fund_surplus = {} }
+funds = "500000USDC"
 "#,
     ),
     (
@@ -661,6 +675,7 @@ mod tests {
         for (_, msg) in &incentives[3..] {
             assert!(cosmwasm_std::from_json::<mars_types::swap::ExecuteMsg>(msg).is_ok());
         }
+        assert!(cosmwasm_std::from_json::<treasury::ExecuteMsg>(&messages_of("surplus")[0].1).is_ok());
         let launch = messages_of("launch");
         assert!(cosmwasm_std::from_json::<treasury::ExecuteMsg>(&launch[0].1).is_ok());
         assert!(cosmwasm_std::from_json::<vesting::ExecuteMsg>(&launch[1].1).is_ok());

@@ -44,7 +44,7 @@ pub fn redemption_price(
     Ok(spot.max(twap_3m).max(twap_30m).max(day))
 }
 
-/// Whether spot is more than 5 % away from the 30-minute average.
+/// Whether `spot`, or any other recent price, is more than 5 % away from the 30-minute average.
 ///
 /// Errors: `DivisionByZero` when the average is 0.
 pub fn stress(spot: u128, twap_30m: u128) -> Result<bool, MathError> {

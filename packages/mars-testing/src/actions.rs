@@ -340,6 +340,33 @@ impl Mars {
         Ok(response)
     }
 
+    /// Gives units of a stablecoin to the treasury. Its ledger must grow by them, and nothing may be minted.
+    pub fn fund_surplus(
+        &mut self,
+        who: impl Who,
+        token: Token,
+        amount: u128,
+    ) -> Result<AppResponse, Refusal> {
+        let (who, asset) = (who.address(), self.asset(token));
+        let held = |mars: &Self| {
+            let entry = mars.assets().into_iter().find(|entry| entry.asset == asset);
+            entry.map_or(0, |entry| entry.held.u128())
+        };
+        let before = (held(self), self.usdm_supply());
+        let gift = match &asset {
+            Asset::Native(denom) => {
+                message(&self.treasury, &ExecuteMsg::FundSurplus {}, vec![Coin::new(amount, denom)])
+            }
+            Asset::Cw20(token) => self.send_message(token, amount, &Cw20HookMsg::FundSurplus {}),
+        };
+        let response = self.transact(who.clone(), vec![gift])?;
+        let event = event(&response, "mars_surplus_funded");
+        assert_eq!(attribute(event, "sender"), who.as_str());
+        assert_eq!(attribute(event, "amount"), amount.to_string());
+        assert_eq!((held(self), self.usdm_supply()), (before.0 + amount, before.1));
+        Ok(response)
+    }
+
     /// Closes the epoch if it is over. The query must have returned the same limits beforehand.
     pub fn poke(&mut self, who: impl Who) -> Result<AppResponse, Refusal> {
         let announced = self.epoch();

@@ -8,7 +8,8 @@ use cosmwasm_std::{Addr, Uint128};
 use mars_math::PRICE_ONE;
 use mars_types::oracle::{self, PricesResponse};
 use mars_types::treasury::{
-    AssetEntry, BasketReceipt, BasketTerms, Cw20HookMsg, EXIT_PRICE_MARGIN, ExecuteMsg, Level, QueryMsg,
+    AssetEntry, BasketReceipt, BasketTerms, Cw20HookMsg, EXIT_PRICE_MARGIN, ExecuteMsg, Level, Position,
+    PositionKind, QueryMsg,
 };
 use mars_types::{Asset, AssetAmount, Bps, Price, Refusal, Simulation};
 
@@ -37,6 +38,10 @@ impl Counted {
 
 fn price_of(prices: &PricesResponse, asset: &Asset) -> Option<Price> {
     prices.prices.iter().find(|entry| entry.asset == *asset)?.price
+}
+
+fn median18(price: Price) -> u128 {
+    price.median.atomics().u128()
 }
 
 impl Mars {
@@ -137,7 +142,8 @@ impl Mars {
             return Shared { units, usdm: solvency.user_owned };
         }
         let mut pooled = BTreeMap::<String, Uint128>::new();
-        for entry in self.positions().positions {
+        let is_backing = |position: &Position| position.kind != PositionKind::Xms || position.exit_only;
+        for entry in self.positions().positions.into_iter().filter(|entry| is_backing(&entry.position)) {
             for (asset, fair) in entry.position.assets.iter().zip(entry.fair) {
                 *pooled.entry(asset.to_string()).or_default() += fair;
             }
@@ -146,8 +152,9 @@ impl Mars {
         let of = |asset: &Asset| pooled.get(&asset.to_string()).copied().unwrap_or_default();
         let mut covered = of(&Asset::Cw20(self.usdm.clone()));
         for entry in entries.iter().filter(|entry| entry.level == Level::Stable) {
-            let low = price_of(&prices, &entry.asset).map_or(PRICE_ONE, |price| price.band.low18());
-            let value = mars_math::value_floor(of(&entry.asset).u128(), low.min(PRICE_ONE), entry.decimals);
+            let median = price_of(&prices, &entry.asset).map_or(PRICE_ONE, median18);
+            let value =
+                mars_math::value_floor(of(&entry.asset).u128(), median.min(PRICE_ONE), entry.decimals);
             covered += Uint128::new(value.unwrap());
         }
         Shared { units, usdm: solvency.usdm_supply.saturating_sub(covered) }
@@ -168,19 +175,23 @@ impl Mars {
         })
     }
 
-    /// Valued at high, plus 2 % for volatile assets whose feeders may lag. A stablecoin without a price
-    /// counts as a dollar, XMS at its redemption price.
+    /// A stablecoin counts at its median, or as a dollar without a price. A volatile asset counts at high, or at
+    /// its median plus 2 % if that is more, and without a price at the last known one. XMS counts at its
+    /// redemption price.
     fn counted(&self) -> BTreeMap<String, Counted> {
         let margin = if self.basket_open() { 0 } else { EXIT_PRICE_MARGIN.u128() };
         let entries = self.assets();
         let prices = self.prices(&entries);
         let mut counted = BTreeMap::new();
         for entry in entries.iter().filter(|entry| entry.level != Level::Xms) {
-            let high = price_of(&prices, &entry.asset).map(|price| price.band.high18());
-            let price18 = match (high, entry.level) {
-                (high, Level::Stable) => high.unwrap_or(PRICE_ONE),
-                (Some(high), _) => high + mars_math::bps_of_ceil(high, margin).unwrap(),
-                (None, _) => continue,
+            let price = price_of(&prices, &entry.asset);
+            let price18 = if entry.level == Level::Stable {
+                price.map_or(PRICE_ONE, median18)
+            } else {
+                price.or_else(|| self.last_known(&entry.asset)).map_or(0, |price| {
+                    let median = median18(price);
+                    price.band.high18().max(median + mars_math::bps_of_ceil(median, margin).unwrap())
+                })
             };
             counted.insert(entry.asset.to_string(), Counted { price18, decimals: entry.decimals });
         }
@@ -189,6 +200,11 @@ impl Mars {
             counted.insert(self.asset(Token::Xms).to_string(), Counted { price18, decimals: 6 });
         }
         counted
+    }
+
+    fn last_known(&self, asset: &Asset) -> Option<Price> {
+        let inspect = oracle::QueryMsg::Inspect { asset: asset.clone().into() };
+        self.app.wrap().query_wasm_smart::<oracle::InspectResponse>(&self.oracle, &inspect).ok()?.price
     }
 
     #[track_caller]

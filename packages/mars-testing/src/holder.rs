@@ -24,6 +24,19 @@ struct Books {
     uses_all_gas: bool,
 }
 
+/// New books, or a vote, which changes nothing.
+#[cw_serde]
+#[serde(untagged)]
+enum ExecuteMsg {
+    Set(Books),
+    Vote { vote: Ballot },
+}
+
+#[cw_serde]
+struct Ballot {
+    proposal: u64,
+}
+
 /// The queries of the treasury and the MarsDAO.
 #[cw_serde]
 enum QueryMsg {
@@ -33,9 +46,10 @@ enum QueryMsg {
 }
 
 impl Mars {
-    /// Deploys a contract that reports `amount` non-circulating uxms.
+    /// Deploys a contract that reports `amount` non-circulating uxms. It also stands for another DAO, and
+    /// accepts `{"vote":{"proposal":1}}`.
     pub fn deploy_holder(&mut self, amount: u128) -> Addr {
-        let code = self.app.store_code(Box::new(ContractWrapper::new(set, set, query)));
+        let code = self.app.store_code(Box::new(ContractWrapper::new(execute, set, query)));
         let books = Books { amount: Uint128::new(amount), answers: true, uses_all_gas: false };
         self.app.instantiate_contract(code, Owner.addr(), &books, &[], "holder", None).unwrap()
     }
@@ -61,6 +75,13 @@ impl Mars {
 
     fn tell_holder(&mut self, holder: &Addr, books: &Books) {
         self.app.execute_contract(Owner.addr(), holder.clone(), books, &[]).unwrap();
+    }
+}
+
+fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> StdResult<Response> {
+    match msg {
+        ExecuteMsg::Set(books) => set(deps, env, info, books),
+        ExecuteMsg::Vote { .. } => Ok(Response::new()),
     }
 }
 

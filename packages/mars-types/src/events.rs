@@ -234,6 +234,15 @@ events! {
         /// uxms in the reserve.
         reserve: Uint128,
     }
+    /// A stablecoin was given to the treasury as surplus.
+    "mars_surplus_funded" SurplusFunded {
+        /// Account that sent it.
+        sender: Addr,
+        /// The stablecoin.
+        asset: Asset,
+        /// Units of it.
+        amount: Uint128,
+    }
     /// The owner withdrew XMS from the redemption reserve.
     "mars_reserve_withdrawn" ReserveWithdrawn {
         /// Account that received it.

@@ -99,7 +99,7 @@ pub enum Part {
     Usdm,
     /// What was not accepted of the deposit.
     Refund,
-    /// A fifth is paid out; the rest vests over 360 days from the launch.
+    /// XMS that vests over 360 days from the launch.
     Bonus,
 }
 
@@ -234,7 +234,7 @@ pub struct ClaimReceipt {
     pub usdm: Uint128,
     /// Units of the asset.
     pub refund: Uint128,
-    /// uxms paid out.
+    /// uxms paid out. Only a launch before version 0.16.0 pays a part of the bonus at once.
     pub bonus: Uint128,
     /// uxms that vest.
     pub vesting: Uint128,

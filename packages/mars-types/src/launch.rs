@@ -7,16 +7,16 @@ use crate::{Refusal, RefusalCode};
 
 /// Market value of circulating XMS per USDM at the opening price.
 pub const OPEN_PRICE_MULTIPLE: u128 = 3;
-/// Part of the bonus that is paid out immediately, in bp; the rest vests.
+/// Part of the bonus that is paid out immediately if the launch was before 0.16.0, in bp; the rest vests.
 pub const BONUS_AT_ONCE: u128 = 2_000;
 /// Minimum circulating uxms for a launch that sets the price of XMS.
 pub const MIN_CIRCULATING: Uint128 = Uint128::new(10_000_000_000_000);
 /// Part of the accepted deposits that opens a pool with USDM, in bp.
 pub const USDM_POOL_BPS: u128 = 1_300;
-/// Minimum and maximum part of the accepted deposits that opens the XMS pool, in bp. In between, it is
-/// [`XMS_POOL_FLOOR`].
+/// Bounds of the deposits that opened the XMS pool before 0.16.0.
+#[doc(hidden)]
 pub const XMS_POOL_BPS: [u128; 2] = [300, 1_200];
-/// µUSD that open the XMS pool, within [`XMS_POOL_BPS`].
+#[doc(hidden)]
 pub const XMS_POOL_FLOOR: u128 = 500_000_000_000;
 
 /// The refusal for everyone but the contract set with `SetGenesis`.
@@ -28,7 +28,7 @@ pub fn not_genesis(sender: &Addr) -> Refusal {
 #[cw_serde]
 #[derive(Copy)]
 pub enum LaunchMode {
-    /// No: the launch opens it, at a price determined by the accepted deposits.
+    /// No: the launch opens it with the treasury's surplus, at a price determined by the accepted deposits.
     Fresh {
         /// Maximum US dollars per whole XMS, which limits the accepted deposits.
         max_open_price: Decimal,
@@ -46,7 +46,7 @@ pub struct LaunchTerms {
     pub deposits: Uint128,
     /// Maximum uusdm to mint for them.
     pub cap: Uint128,
-    /// uxms for depositors, of which a fifth circulates from the launch on.
+    /// uxms for depositors. All of it vests, so it does not affect the opening price.
     pub bonus: Uint128,
 }
 
@@ -66,7 +66,8 @@ pub struct LaunchReceipt {
     pub credited: Decimal,
     /// Deposits within the cap, in units of the asset.
     pub wanted: Uint128,
-    /// Accepted deposits in units of the asset. Less than `wanted` if the supply cap does not allow more.
+    /// Accepted deposits in units of the asset. Less than `wanted` if the supply cap, the cap of the asset or
+    /// the depth of the new XMS pool does not allow more.
     pub accepted: Uint128,
     /// uusdm minted for them.
     pub usdm: Uint128,

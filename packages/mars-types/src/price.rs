@@ -31,7 +31,7 @@ impl PriceBand {
 #[derive(Copy)]
 pub struct Price {
     pub band: PriceBand,
-    /// Median of the sources, for display and for the peg check of stablecoins only.
+    /// Median of the sources: for display, for the peg check of stablecoins, and for the value of an exit.
     pub median: Decimal,
     /// Age in seconds of the oldest source used.
     pub age: u64,

@@ -113,3 +113,9 @@ pub fn query_supply(querier: &QuerierWrapper, token: &Addr) -> StdResult<Uint128
         .ok_or_else(|| StdError::not_found(format!("token_info of {token}")))?;
     cosmwasm_std::from_json::<TokenInfo>(raw).map(|info| info.total_supply)
 }
+
+/// Balance of USDM or XMS, read directly from storage like [`query_supply`]. The key is that of cw20-base.
+pub fn query_balance(querier: &QuerierWrapper, token: &Addr, holder: &Addr) -> StdResult<Uint128> {
+    let key = [b"\x00\x07balance", holder.as_bytes()].concat();
+    querier.query_wasm_raw(token, key)?.map_or(Ok(Uint128::zero()), cosmwasm_std::from_json)
+}

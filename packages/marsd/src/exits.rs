@@ -3,7 +3,7 @@
 use cosmwasm_std::{Decimal, Uint128};
 use mars_types::oracle::{self, PricesResponse};
 use mars_types::treasury::{AssetsResponse, BasketReceipt, ExitWindowResponse, QueryMsg};
-use mars_types::{AssetAmount, Bps};
+use mars_types::{Asset, AssetAmount, Bps};
 use serde::Serialize;
 
 use crate::context::names::TREASURY;
@@ -20,6 +20,8 @@ pub struct ExpectedExit {
     pub worth: Option<Uint128>,
     /// uusdm that can still exit immediately afterwards.
     pub left: Uint128,
+    /// Assets that are paid although they have no current price.
+    pub unpriced: Vec<Asset>,
 }
 
 impl ExpectedExit {
@@ -40,7 +42,9 @@ impl ExpectedExit {
                 Decimal::checked_from_ratio(paid.amount, unit).ok()?.checked_mul(price.median).ok()?;
             Some(dollars.atomics() / Uint128::new(1_000_000_000_000))
         };
+        let unpriced = prices.prices.iter().filter(|price| price.price.is_none());
         Ok(Self {
+            unpriced: unpriced.map(|price| price.asset.clone()).collect(),
             fee: receipt.usdm.mul_ceil((Uint128::from(window.fee.0), Uint128::from(Bps::ONE.0))),
             worth: receipt.paid.iter().map(value).sum(),
             left: window.left.saturating_sub(receipt.usdm),

@@ -24,7 +24,9 @@ pub fn assert_not_lost(
             (STAKING | DAO, "xms") => "to stake it, which earns rewards and votes: marsd tx staking stake",
             (TREASURY, "xms") => "to add it to the redemption reserve: marsd tx treasury fund-reserve",
             (TREASURY, "usdm") => "to redeem it for XMS: marsd tx treasury redeem",
-            (TREASURY, _) => "to mint USDM with it: marsd tx treasury mint",
+            (TREASURY, _) => {
+                "to mint USDM with it: marsd tx treasury mint; to give it as surplus: marsd tx treasury fund-surplus"
+            }
             (SWAP, _) => "to swap it: marsd tx swap sell; to provide liquidity: marsd tx swap provide",
             _ => "the contract cannot use it",
         };

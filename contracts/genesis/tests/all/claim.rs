@@ -8,15 +8,15 @@ use mars_types::RefusalCode;
 use super::{fresh, until_end, DAY, MILLION, ONE};
 
 #[test]
-fn l13_a_fifth_of_the_bonus_at_once_and_the_rest_over_360_days() {
+fn l13_the_whole_bonus_vests_over_360_days() {
     let mut mars = fresh("10");
     mars.deposit_genesis(Minter, Token::Usdc, 10 * MILLION).unwrap();
     until_end(&mut mars);
     mars.launch(Stranger).unwrap();
     let ClaimReceipt { bonus, vesting, .. } = mars.claim_genesis(Minter, Some(Part::Bonus)).unwrap();
-    assert_eq!((bonus.u128(), vesting.u128()), (10 * MILLION, 40 * MILLION));
+    assert_eq!((bonus.u128(), vesting.u128()), (0, 50 * MILLION));
     mars.advance(90 * DAY);
-    assert_eq!(mars.claim_vested(Minter).unwrap(), 10 * MILLION);
+    assert_eq!(mars.claim_vested(Minter).unwrap(), 12_500_000 * ONE);
     assert!(mars.vesting_config().launched_at.is_some(), "all that waited for the launch vests");
     mars.assert_invariants();
 }
@@ -35,7 +35,7 @@ fn each_part_is_paid_once_alone_or_with_the_others() {
     mars.claim_genesis(Minter, Some(Part::Usdm)).unwrap();
     refused(mars.claim_genesis(Minter, Some(Part::Usdm)), RefusalCode::Claimed, "usdm", "once");
     let rest = mars.claim_genesis(Minter, None).unwrap();
-    assert!(rest.usdm.is_zero() && !rest.refund.is_zero() && !rest.bonus.is_zero());
+    assert!(rest.usdm.is_zero() && !rest.refund.is_zero() && !rest.vesting.is_zero());
     refused(mars.claim_genesis(Minter, None), RefusalCode::Claimed, "usdm, refund, bonus", "once");
     let nobody = mars.claim_genesis(Stranger, None);
     refused(nobody, RefusalCode::NotFound, Stranger.addr(), "a depositor");

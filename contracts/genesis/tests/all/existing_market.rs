@@ -37,7 +37,7 @@ fn l24_a_tenth_is_taken_and_a_tenth_of_the_bonus_given() {
     assert_eq!(mars.genesis_event().launched.unwrap().bonus.u128(), 5 * MILLION);
     let claim = mars.claim_genesis(Minter, None).unwrap();
     assert_eq!((claim.refund.u128(), claim.usdm.u128()), (4_500_000 * ONE, 500_000 * ONE));
-    assert_eq!((claim.bonus.u128(), claim.vesting.u128()), (MILLION, 4 * MILLION));
+    assert_eq!((claim.bonus.u128(), claim.vesting.u128()), (0, 5 * MILLION));
     // The rest of the bonus goes back.
     assert_eq!(mars.non_circulating(&mars.genesis), 45 * MILLION);
     let before = mars.xms_of(mars_testing::Actor::Owner);

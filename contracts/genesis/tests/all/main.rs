@@ -44,13 +44,21 @@ pub fn fresh_terms(mars: &Mars, max_open_price: &str) -> TermsUnchecked {
     mars.genesis_terms(LaunchMode::Fresh { max_open_price: decimal(max_open_price) })
 }
 
-/// XMS has no market, 36 M of it circulate, and an event of three days has begun.
+/// XMS has no market, 46 M of it circulate, and an event of three days has begun. The surplus of 10 M USDC is
+/// enough for the cap of the event.
 pub fn fresh(max_open_price: &str) -> Mars {
+    fresh_with_surplus(max_open_price, 10 * MILLION)
+}
+
+pub fn fresh_with_surplus(max_open_price: &str, usdc: u128) -> Mars {
     let mut mars = Mars::deploy();
+    if usdc > 0 {
+        mars.fund_surplus(Owner, Token::Usdc, usdc).unwrap();
+    }
     mars.remove_price(Token::Xms);
     reserve_pools(&mut mars);
     mars.new_genesis(fresh_terms(&mars, max_open_price)).unwrap();
-    let_circulate(&mut mars, 36 * MILLION);
+    let_circulate(&mut mars, 46 * MILLION);
     mars
 }
 
@@ -67,13 +75,16 @@ mod claim;
 mod clock_restarted;
 mod deposit;
 mod existing_market;
+mod first_seller;
 mod fresh_launch;
 mod last_block_whale;
+mod late_deposit;
 mod lifecycle;
 mod nobody_launches;
 mod opened_first;
 mod price_limit_refuses_nothing;
 mod properties;
+mod returned_xms;
 mod silent_holder;
 mod sticky_token;
 mod worst_price;

@@ -28,10 +28,10 @@ fn ten_million_xms_must_circulate() {
     let mut mars = Mars::deploy();
     mars.remove_price(Token::Xms);
     reserve_pools(&mut mars);
-    // A fifth of the bonus, 8 M, will circulate too.
+    // The bonus vests, so it does not count.
     let terms = TermsBase { bonus: (40 * MILLION).into(), ..fresh_terms(&mars, "10") };
     mars.new_genesis(terms).unwrap();
-    let_circulate(&mut mars, 2 * MILLION - 1);
+    let_circulate(&mut mars, 10 * MILLION - 1);
     mars.deposit_genesis(Minter, Token::Usdc, 10 * MILLION).unwrap();
     until_end(&mut mars);
     refused(mars.launch(Stranger), RefusalCode::LaunchTerms, 10 * MILLION - 1, 10 * MILLION);

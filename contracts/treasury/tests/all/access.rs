@@ -29,6 +29,8 @@ fn every_message_by_every_role() {
                     "receive: redeem: at once",
                     "receive: claim_basket",
                     "receive: fund_reserve",
+                    "fund_surplus",
+                    "receive: fund_surplus",
                     "poke",
                     "record_non_circulating",
                     "settle",
@@ -65,8 +67,8 @@ fn every_message_by_every_role() {
 }
 
 #[test]
-fn only_a_mint_and_a_launch_accept_coins() {
-    assert_coins_come_with(Contract::Treasury, &["mint", "launch"]);
+fn only_a_mint_a_launch_and_a_gift_accept_coins() {
+    assert_coins_come_with(Contract::Treasury, &["mint", "fund_surplus", "launch"]);
 }
 
 #[test]
@@ -140,6 +142,7 @@ fn a_forged_receive_counts_as_an_unknown_token() {
         (Cw20HookMsg::Mint { min_out, deadline, recipient: None }, RefusalCode::NotListed),
         (Cw20HookMsg::Redeem { min_out, deadline, recipient: None, queue: false }, RefusalCode::WrongToken),
         (Cw20HookMsg::FundReserve {}, RefusalCode::WrongToken),
+        (Cw20HookMsg::FundSurplus {}, RefusalCode::NotListed),
     ];
     for (hook, code) in &hooks {
         for role in [Owner, Guardian, Trader, Attacker] {

@@ -11,7 +11,7 @@ use mars_types::treasury::PositionKind;
 use mars_types::{Asset, Bps, RefusalCode};
 use proptest::prelude::*;
 
-use super::positions::with_pools;
+use super::positions::with_surplus;
 use super::{MILLION, ONE, THOUSAND};
 
 /// A block-old pool of USDM and USDC to which the treasury can add liquidity. Fees stay in its reserves.
@@ -181,7 +181,7 @@ fn an_inexact_price_is_rounded_away_from_the_oracles() {
 
 #[test]
 fn pools_with_xms_are_compared_with_the_price_of_xms() {
-    let mut mars = with_pools();
+    let mut mars = with_surplus();
     let fee = Fee { total: Bps(1), protocol: Bps(0) };
     mars.tell_swap(Owner, &ExecuteMsg::SetFee { pool: XMS_USDC, fee }).unwrap();
     // 2 M USDC and 8 M XMS.

@@ -215,3 +215,13 @@ fn silent(_: DepsMut, _: Env, _: MessageInfo, _: Empty) -> StdResult<Response> {
 fn silent_migrate(_: DepsMut, _: Env, _: Empty) -> StdResult<Response> {
     Ok(Response::new())
 }
+
+#[test]
+fn the_daos_xms_does_not_circulate() {
+    let mut mars = Mars::deploy();
+    let dao = mars.governance.clone();
+    mars.give(Owner, &dao, mars_testing::Token::Xms, 250 * MILLION);
+    assert_eq!(circulating_millions(&mars), 900);
+    mars.hand_over();
+    assert_eq!(circulating_millions(&mars), 650);
+}

@@ -3,7 +3,7 @@
 use cosmwasm_std::{Decimal, Uint128};
 use mars_testing::Actor::{Keeper, Minter, Owner, Trader};
 use mars_testing::Token::{Usdc, Xms};
-use mars_testing::{decimal, refused, Mars, Script};
+use mars_testing::{decimal, refused, Mars, Redeem, Script};
 use mars_types::oracle::Market;
 use mars_types::treasury::CapTerm;
 use mars_types::{PriceBand, RefusalCode};
@@ -90,6 +90,24 @@ fn depth_still_limits_the_budgets_after_a_closing_without_a_price() {
     // A gap in the prices does not remove the lower of the two depths either.
     close(&mut mars, market("0.25", Some(9 * MILLION)));
     assert_eq!(mars.epoch().depth.unwrap().u128(), 4 * MILLION);
+}
+
+#[test]
+fn a_budget_that_shrinks_and_grows_again_remembers_what_was_used() {
+    let mut mars = Mars::deploy();
+    mars.mint(Minter, Usdc, MILLION).unwrap();
+    close(&mut mars, market("0.25", Some(4 * MILLION)));
+    mars.redeem(Minter, 10 * THOUSAND).unwrap();
+    close(&mut mars, market("0.25", Some(ONE)));
+    assert_eq!(mars.epoch().day_budget.level.u128(), 0);
+    // Nothing is paid, so nothing is stored.
+    mars.redeem_with(Minter, Redeem::of(10 * ONE).or_queue()).unwrap();
+    for _ in 0..2 {
+        close(&mut mars, market("0.25", Some(4 * MILLION)));
+    }
+    // Nine minutes have freed 625 of a budget of 100,000.
+    let budget = mars.epoch().day_budget;
+    assert_eq!((budget.capacity - budget.level).u128(), 9_375 * ONE);
 }
 
 #[test]

@@ -7,8 +7,8 @@ use mars_testing::{refused, Mars, Token};
 use mars_types::treasury::ExecuteMsg;
 use mars_types::{Bps, Refusal, RefusalCode};
 
-use super::positions::with_pools;
-use super::{MILLION, THOUSAND};
+use super::positions::{deposit, with_pools, with_yield};
+use super::{MILLION, ONE, THOUSAND};
 
 const DAY: u64 = 86_400;
 
@@ -65,4 +65,18 @@ fn neither_new_assets_nor_a_higher_limit_increase_what_can_be_spent_now() {
     mars.update_params(|params| params.spend_limit = Bps(0)).unwrap();
     mars.advance_fresh(DAY);
     refused(spend(&mut mars, Busd, 1), RefusalCode::SpendLimit, 1, 0);
+}
+
+/// Exits cannot pay what is in a position.
+#[test]
+fn deposits_into_positions_count_against_the_limit() {
+    let (mut mars, pool) = with_yield();
+    mars.update_params(|params| params.spend_limit = Bps(500)).unwrap();
+    assert_eq!(left(&mars), 85 * THOUSAND);
+    // Both assets count together.
+    refused(deposit(&mut mars, pool, 50 * THOUSAND), RefusalCode::SpendLimit, 100 * THOUSAND, 85 * THOUSAND);
+    deposit(&mut mars, pool, 42_500 * ONE).unwrap();
+    refused(deposit(&mut mars, pool, 1), RefusalCode::SpendLimit, 2, 0);
+    refused(spend(&mut mars, Usdc, 1), RefusalCode::SpendLimit, 1, 0);
+    assert_eq!(mars.exit_window().left.u128(), 850 * THOUSAND);
 }

@@ -57,15 +57,15 @@ fn gain(exit_fee: u16, token: Token, bps: u128) -> i128 {
     (signed(wealth(&mars, bps)) - signed(before)) * 10_000 / signed(10 * THOUSAND)
 }
 
-/// This decides the default fee: at 0.3 %, USDM would be worth slightly more in a run (docs/protocol/stability.md).
+/// The margin of 2 % and the fee cover a lag of 2.2 %. A higher fee would cover more, but hold USDM below its peg.
 #[test]
-fn it_pays_only_after_a_rise_of_four_percent() {
-    assert!(gain(EXIT_FEE.0, Usdc, 10_390) < 0);
-    assert!(gain(30, Usdc, 10_390) > 0);
+fn it_pays_after_a_rise_of_more_than_the_margin() {
+    assert_eq!([10_200, 10_500].map(|bps| gain(EXIT_FEE.0, Usdc, bps)), [-5, 69]);
+    assert!(gain(50, Usdc, 10_390) < 0);
 }
 
 #[test]
-fn it_does_not_pay_after_a_fall_of_two_percent() {
-    assert!(gain(EXIT_FEE.0, Defi, 9_800) < 0);
-    assert!(gain(30, Defi, 9_800) < 0);
+fn it_does_not_pay_after_a_fall_of_less_than_two_percent() {
+    assert!(gain(EXIT_FEE.0, Defi, 9_820) < 0);
+    assert!(gain(EXIT_FEE.0, Defi, 9_780) > 0);
 }

@@ -12,14 +12,15 @@ use mars_treasury::positions::PositionTotals;
 use mars_types::treasury::{AssetFloor, BasketReceipt, BasketTerms, ExecuteMsg, Params, SwitchUnchecked};
 use mars_types::{Asset, AssetAmount, Bps, RefusalCode};
 
-use super::positions::with_pools;
+use super::positions::{set_exit_only, with_surplus};
 use super::{wide_classes, MILLION, ONE, THOUSAND};
 
 const HALF_A_DAY: u64 = 43_200;
 
-/// Independent of the defaults: gold with a mint fee of 0.1 %, and no limit on mints.
+/// Independent of the defaults: an exit fee of 0.5 %, gold with a mint fee of 0.1 %, and no limit on mints.
 fn fresh() -> Mars {
     let fixed = |params: &mut Params| {
+        params.exit_fee = Some(Bps(50));
         params.mint_fee.gold = Bps(10);
         params.ceiling.floor = (10 * MILLION).into();
         params.mint_limit.floor = (10 * MILLION).into();
@@ -73,7 +74,8 @@ fn vectors_of_one_asset_and_its_budget() {
     row(798_666_665_664, 798_673_332_338, 398_666_665_664, Ok(396_673_332_335));
     row(400_000_000_000, 402_000_000_003, 1_000_000, Err((budget, 0)));
     mars.advance_fresh(HALF_A_DAY);
-    refused(mars.claim_basket(Minter, 300_000_000_000), budget, 300_000_000_000u128, 199_666_666_416u128);
+    // Half of what was used is free again. The other half still counts towards the size of 300,000.
+    refused(mars.claim_basket(Minter, 300_000_000_000), budget, 300_000_000_000u128, 100_000_000_000u128);
     mars.assert_invariants();
 }
 
@@ -125,7 +127,7 @@ fn vectors_with_liquidity_in_pools() {
             totals: PositionTotals::default(),
             xms_price: None,
         };
-        let (storage, params) = (MockStorage::new(), Params::default());
+        let (storage, params) = (MockStorage::new(), Params { exit_fee: Some(Bps(50)), ..Params::default() });
         let (share, _) = exit_window::share(&storage, &mock_env(), &params, &backing, burned.into()).unwrap();
         assert_eq!(share.of(held.into()).unwrap().u128(), usdc);
     }
@@ -156,7 +158,7 @@ fn fee_and_budget_can_be_queried() {
     assert_eq!((window.budget.capacity, window.budget.level), (window.left, window.left));
     mars.claim_basket(Minter, 100 * THOUSAND).unwrap();
     let window = mars.exit_window();
-    assert_eq!((window.budget.capacity.u128(), window.left.u128()), (350 * THOUSAND, 300 * THOUSAND));
+    assert_eq!((window.budget.capacity.u128(), window.left.u128()), (400 * THOUSAND, 300 * THOUSAND));
     mars.tell_treasury(Owner, &ExecuteMsg::DeclareRecovery {}).unwrap();
     let window = mars.exit_window();
     assert_eq!((window.fee, window.left.u128()), (Bps(0), 700 * THOUSAND));
@@ -195,7 +197,7 @@ fn parameters_stored_by_0_1_0_use_the_defaults() {
     let text = cosmwasm_std::to_json_string(&Params::default()).unwrap();
     assert!(!text.contains("exit"), "{text}");
     let params: Params = cosmwasm_std::from_json(text).unwrap();
-    assert_eq!((params.exit_fee(), params.exit_budget()), (Bps(50), Bps(5_000)));
+    assert_eq!((params.exit_fee(), params.exit_budget()), (Bps(5), Bps(5_000)));
 }
 
 #[test]
@@ -230,7 +232,7 @@ fn xms_is_paid_up_to_the_whole_reserve() {
     for _ in 0..3 {
         let (reserve, supply) = (mars.solvency().reserve.u128(), mars.usdm_supply());
         let receipt = mars.claim_basket(Minter, 100 * THOUSAND).unwrap();
-        assert_eq!(paid(&receipt, &xms), reserve * 99_500 * ONE / supply);
+        assert_eq!(paid(&receipt, &xms), reserve * 99_950 * ONE / supply);
         assert_eq!(mars.solvency().reserve.u128(), reserve - paid(&receipt, &xms));
     }
     mars.assert_invariants();
@@ -278,21 +280,9 @@ fn the_fee_for_using_up_the_budget_goes_to_the_remaining_holders() {
     mars.claim_basket(Minter, 8 * THOUSAND).unwrap();
 }
 
-#[test]
-fn missing_prices_do_not_close_it() {
-    let mut mars = with_btc();
-    // No feeder reports. Stablecoins count as a dollar, and BTC stays for the others.
-    mars.advance(3_600);
-    let receipt = mars.claim_basket(Minter, 1_000 * ONE).unwrap();
-    assert_eq!(receipt.paid, amounts(&mars, &[(Usdc, 700 * THOUSAND * 995 * ONE / 939_760_000_000)]));
-    let floor = AssetFloor { asset: mars.unchecked(Btc), least: Uint128::one() };
-    let terms = BasketTerms { min_out: vec![floor], ..mars.any_basket() };
-    refused(mars.claim_basket_with(Minter, None, Some(ONE), terms), RefusalCode::MinOut, 0, 1);
-}
-
 /// Pools with liquidity of the treasury on both sides.
 fn with_liquidity() -> Mars {
-    let mut mars = with_pools();
+    let mut mars = with_surplus();
     for _ in 0..10 {
         mars.allocate(Keeper, USDM_USDC, 3_000 * ONE).unwrap();
         mars.allocate(Keeper, XMS_USDC, 3_000 * ONE).unwrap();
@@ -319,11 +309,7 @@ fn moving_a_pool_in_the_previous_block_changes_nothing() {
         mars.swap(Attacker, offer, amount, &[hop(pool, ask)]).unwrap();
         mars.advance_fresh(6);
         let pushed = mars.claim_basket(Minter, 100 * THOUSAND).unwrap();
-        // XMS makes up for the treasury's apparent loss in the pool.
-        let worth = |receipt| paid(receipt, &usdc) + paid(receipt, &xms) / 4;
-        let difference = worth(&pushed).abs_diff(worth(&fair));
-        // Of 100,000.
-        assert!(difference <= 5 * ONE, "{offer}: {difference}");
+        assert_eq!(pushed.paid, fair.paid, "{offer}");
     }
 }
 
@@ -344,6 +330,7 @@ fn allocating_or_unwinding_immediately_before_changes_nothing() {
     let begun = paid(&mars.claim_basket(Minter, 100 * THOUSAND).unwrap(), &usdc);
     mars.restore(&calm);
     mars.tell_treasury(Owner, &ExecuteMsg::DeclareRecovery {}).unwrap();
+    set_exit_only(&mut mars, XMS_USDC, true).unwrap();
     mars.tell_treasury(Keeper, &ExecuteMsg::Unwind { pool: USDM_USDC }).unwrap();
     let between = paid(&mars.claim_basket(Minter, 100 * THOUSAND).unwrap(), &usdc);
     for paid in [allocated, begun, between] {

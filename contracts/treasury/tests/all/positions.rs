@@ -29,6 +29,19 @@ pub fn with_pools() -> Mars {
     mars
 }
 
+/// Like [`with_pools`], with a surplus of 100,000 USDC that can be paired with XMS.
+pub fn with_surplus() -> Mars {
+    let mut mars = with_pools();
+    mars.fund_surplus(Owner, Usdc, 100 * THOUSAND).unwrap();
+    mars
+}
+
+/// Closes a position, or opens it again.
+pub fn set_exit_only(mars: &mut Mars, pool: u32, exit_only: bool) -> Result<(), Refusal> {
+    mars.tell_treasury(Owner, &ExecuteMsg::UpdatePosition { pool, cap: None, exit_only: Some(exit_only) })
+        .map(drop)
+}
+
 /// Spends USDC as fast as the daily limit allows, until this much is left.
 pub fn spend_down(mars: &mut Mars, rest: u128) {
     mars.update_params(|params| params.spend_limit = Bps(2_500)).unwrap();
@@ -58,7 +71,7 @@ pub fn usdm(mars: &Mars) -> Asset {
 
 #[test]
 fn t23_trades_do_not_change_fair_values() {
-    let mut mars = with_pools();
+    let mut mars = with_surplus();
     mars.allocate(Keeper, XMS_USDC, 3_750 * ONE).unwrap();
     mars.advance_fresh(1);
     let before = (mars.position(XMS_USDC).fair, mars.solvency().external_low);
@@ -93,7 +106,7 @@ fn removing_liquidity_burns_all_usdm_and_reduces_the_minted_amount_pro_rata() {
 
 #[test]
 fn liquidity_is_not_withdrawn_at_a_loss_from_a_manipulated_pool() {
-    let mut mars = with_pools();
+    let mut mars = with_surplus();
     mars.allocate(Keeper, XMS_USDC, 3_000 * ONE).unwrap();
     mars.advance_fresh(1);
     let lp = mars.position(XMS_USDC).position.lp.u128();
@@ -112,16 +125,17 @@ fn liquidity_is_not_withdrawn_at_a_loss_from_a_manipulated_pool() {
 
 #[test]
 fn positions_are_withdrawn_in_recovery_before_assets_can_be_claimed() {
-    let mut mars = with_pools();
+    let mut mars = with_surplus();
     mars.allocate(Keeper, USDM_USDC, 3_000 * ONE).unwrap();
     mars.allocate(Keeper, XMS_USDC, 3_000 * ONE).unwrap();
+    set_exit_only(&mut mars, XMS_USDC, true).unwrap();
     mars.advance_fresh(1);
     let unwind = |pool| ExecuteMsg::Unwind { pool };
     refused(mars.tell_treasury(Keeper, &unwind(USDM_USDC)), RefusalCode::NoRecovery, "none", "a recovery");
     mars.tell_treasury(Owner, &ExecuteMsg::DeclareRecovery {}).unwrap();
     // Until then the exit window applies.
     assert!(!mars.recovery().claims_open);
-    assert!(mars.claim_basket(Minter, ONE).unwrap().paid[0].amount.u128() <= 995_000);
+    assert!(mars.claim_basket(Minter, ONE).unwrap().paid[0].amount.u128() <= 999_500);
     // Anyone can call it, and it needs no price.
     mars.remove_price(Xms);
     let reserve = mars.solvency().reserve;
@@ -236,7 +250,7 @@ fn an_empty_position_can_be_removed_to_make_room() {
 }
 
 /// Registers another stablecoin, of which the owner has two million.
-fn list_dollar(mars: &mut Mars) -> Asset {
+pub fn list_dollar(mars: &mut Mars) -> Asset {
     let token = mars.deploy_cw20(Owner, "EUSD", 6, 2 * MILLION);
     let asset = AssetUnchecked::cw20(token.to_string());
     let source = SourceUnchecked::Fixed { price: Decimal::one() };
@@ -272,7 +286,8 @@ fn only_suitable_pools_can_be_positions() {
     assert_eq!(code(mars.register_position(stables, Yield)), RefusalCode::Duplicate);
 }
 
-/// A yield position in a stable pool with two million, none of which belongs to the treasury yet.
+/// A yield position in a stable pool with two million, none of which belongs to the treasury yet. A quarter of the
+/// assets can be deposited per day.
 pub fn with_yield() -> (Mars, u32) {
     let mut mars = with_pools();
     mars.mint(Minter, Busd, 200 * THOUSAND).unwrap();
@@ -280,11 +295,12 @@ pub fn with_yield() -> (Mars, u32) {
     let pool = mars.create_stable(100, &assets);
     mars.provide(Trader, pool, &[MILLION, MILLION]).unwrap();
     mars.register_position(pool, PositionKind::Yield).unwrap();
-    mars.next_epoch();
+    mars.update_params(|params| params.spend_limit = Bps(2_500)).unwrap();
+    mars.advance_fresh(86_400);
     (mars, pool)
 }
 
-fn deposit(mars: &mut Mars, pool: u32, each: u128) -> Result<(), Refusal> {
+pub fn deposit(mars: &mut Mars, pool: u32, each: u128) -> Result<(), Refusal> {
     let msg = ExecuteMsg::Deposit {
         pool,
         amounts: vec![each.into(); 2],
@@ -423,28 +439,4 @@ fn nothing_can_be_spent_below_a_control_ratio_of_two() {
     );
     mars.tell_treasury(Owner, &ExecuteMsg::DeclareRecovery {}).unwrap();
     assert_eq!(mars.tell_treasury(Owner, &spend(ONE, &to)).unwrap_err().code, RefusalCode::Recovery);
-}
-
-#[test]
-fn other_daos_can_be_called_but_not_contracts_that_the_books_depend_on() {
-    let mut mars = with_pools();
-    let forbidden = [
-        mars.usdm.clone(),
-        mars.xms.clone(),
-        mars.gold.clone(),
-        mars.oracle.clone(),
-        mars.swap.clone(),
-        mars.swap_pool(USDM_USDC).lp_token,
-        mars.treasury.clone(),
-    ];
-    let msg = cosmwasm_std::to_json_binary(&cw20::Cw20ExecuteMsg::Burn { amount: Uint128::one() }).unwrap();
-    for contract in forbidden {
-        let call = ExecuteMsg::CallDao { contract: contract.to_string(), msg: msg.clone() };
-        let refusal = mars.tell_treasury(Owner, &call).unwrap_err();
-        assert_eq!(refusal.code, RefusalCode::InvalidInput, "{contract}");
-    }
-    // The mock stands for another contract and accepts any message.
-    let other = mars.deploy_holder(1);
-    let msg = cosmwasm_std::Binary::from(br#"{"amount":"7","answers":true}"#.as_slice());
-    mars.tell_treasury(Owner, &ExecuteMsg::CallDao { contract: other.to_string(), msg }).unwrap();
 }

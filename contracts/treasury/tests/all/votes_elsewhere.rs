@@ -64,3 +64,26 @@ fn it_cannot_vote_while_the_control_ratio_is_below_two() {
     mars.tell_treasury(Owner, &call).unwrap();
     assert_eq!(mars.proposal(proposal).tally.votes_for.u128(), 20 * MILLION);
 }
+
+/// An allowance on a token that is listed later would bypass the spending limit.
+#[test]
+fn only_votes_are_passed_on() {
+    let mut mars = Mars::deploy();
+    let token = mars.deploy_cw20(Owner, "LATER", 6, MILLION);
+    let spender = Attacker.addr();
+    let allowance = format!(r#""increase_allowance":{{"spender":"{spender}","amount":"1"}}"#);
+    let mut call = |msg: &str| {
+        let call = ExecuteMsg::CallDao { contract: token.to_string(), msg: msg.as_bytes().into() };
+        mars.tell_treasury(Owner, &call)
+    };
+    for msg in [
+        format!("{{{allowance}}}"),
+        format!(r#"{{"vote":{{}},{allowance}}}"#),
+        format!(r#"{{{allowance},"vote":{{}}}}"#),
+        format!(r#"{{"vote":{{}}}}{{{allowance}}}"#),
+        "{}".into(),
+        "vote".into(),
+    ] {
+        refused(call(&msg), RefusalCode::InvalidInput, "not a vote", "a message named vote or cast_vote");
+    }
+}

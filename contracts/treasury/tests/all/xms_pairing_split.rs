@@ -1,45 +1,46 @@
-//! Attack: pair more than 15 % of the treasury's assets with XMS by spreading them over several pools. Also
-//! tests how the limit is measured.
+//! Attack: pair backing with XMS by spreading it over several pools. Also tests how the surplus is measured.
 
 use cosmwasm_std::Uint128;
 use mars_testing::Actor::{Keeper, Minter, Owner};
-use mars_testing::Token::{Busd, Xms};
+use mars_testing::Token::{Busd, Usdc, Xms};
 use mars_testing::{refused, Mint, USDM_USDC, XMS_USDC};
 use mars_types::oracle::{self, SourceUnchecked};
 use mars_types::treasury::{ExecuteMsg, Level, PositionKind};
 use mars_types::{Asset, AssetUnchecked, RefusalCode};
 
-use super::positions::{spend_down, with_pools};
+use super::positions::{set_exit_only, with_pools, with_surplus};
 use super::{MILLION, ONE, THOUSAND};
 
 #[test]
-fn the_limit_covers_all_pools_together() {
+fn all_pools_share_the_surplus_even_if_one_is_closed() {
     let mut mars = with_pools();
     let assets = [mars.asset(Xms), mars.asset(Busd)];
     let pool = mars.create_pool(&assets);
     mars.provide(Owner, pool, &[8 * MILLION, 2 * MILLION]).unwrap();
     mars.register_position(pool, PositionKind::Xms).unwrap();
-    spend_down(&mut mars, 20 * THOUSAND);
-    mars.mint(Minter, Busd, 5 * THOUSAND).unwrap();
+    mars.fund_surplus(Owner, Busd, 3_750 * ONE).unwrap();
     mars.next_epoch();
-    // 15 % of 25,000.
-    mars.allocate(Keeper, XMS_USDC, 3_000 * ONE).unwrap();
-    refused(mars.allocate(Keeper, pool, 751 * ONE), RefusalCode::PositionCap, 3_751 * ONE, 3_750 * ONE);
-    mars.allocate(Keeper, pool, 750 * ONE).unwrap();
+    let reward = mars.allocate(Keeper, XMS_USDC, 3_000 * ONE).unwrap().reward.u128();
+    let (usdm, rest) = (1_500 * THOUSAND + reward, 750 * ONE - reward);
+    for closed in [false, true] {
+        set_exit_only(&mut mars, XMS_USDC, closed).unwrap();
+        refused(mars.allocate(Keeper, pool, rest + 1), RefusalCode::CoverageShort, usdm, usdm - 1);
+    }
+    mars.allocate(Keeper, pool, rest).unwrap();
 }
 
 #[test]
-fn assets_paired_with_usdm_do_not_count() {
+fn assets_paired_with_usdm_remain_backing() {
     let mut mars = with_pools();
-    spend_down(&mut mars, 20 * THOUSAND);
     mars.allocate(Keeper, USDM_USDC, 3_000 * ONE).unwrap();
-    // One unit of the pool's share is lost to rounding.
-    mars.allocate(Keeper, XMS_USDC, 3_000 * ONE - 1).unwrap();
+    // A few units of the pool's share are lost to rounding.
+    mars.fund_surplus(Owner, Usdc, 1_000 * ONE + 2).unwrap();
+    mars.allocate(Keeper, XMS_USDC, 1_000 * ONE).unwrap();
 }
 
 #[test]
 fn assets_with_eighteen_decimals_are_converted_to_dollars() {
-    let mut mars = with_pools();
+    let mut mars = with_surplus();
     let one = 10u128.pow(18);
     let dai = mars.deploy_cw20(Owner, "DAI", 18, 1_000_000_000 * one);
     let asset = AssetUnchecked::cw20(dai.to_string());

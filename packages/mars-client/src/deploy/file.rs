@@ -185,7 +185,8 @@ pub struct TokenSpec {
     pub decimals: u32,
 }
 
-/// The source of an asset's price: either `fixed`, `feeders` or `pools`.
+/// A source of an asset's price: either `fixed`, `feeders` or `pools`. Several sources of one asset guard each
+/// other: the asset has a price only while they agree.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SourceSpec {
@@ -218,32 +219,46 @@ pub struct AssetSpec {
 const WHAT: &str = "deployment file";
 /// Names the file whose values this one replaces.
 const EXTENDS: &str = "extends";
+const SURPLUS: &str = "surplus";
 
 type Fields = Map<String, Value>;
 
-impl Deployment {
+/// A deployment file: a [`Deployment`], and the settings that it has no field for.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct DeploymentFile {
+    pub deployment: Deployment,
+    /// Given to the treasury by the deployer before any USDM exists, like `500000USDC`. A `fresh` launch opens the
+    /// XMS pool with it.
+    pub surplus: Option<String>,
+}
+
+impl DeploymentFile {
     /// Loads a deployment file and makes `artifacts` relative to its folder. A file with `extends` takes what it does
     /// not say from that file.
     pub fn load(path: &Path) -> Result<Self> {
         let text = text::read(WHAT, path)?;
-        let fields: Fields = document::parse(WHAT, path, &text)?;
-        let folder = path.parent().unwrap_or(Path::new("."));
-        let deployment: Self = match fields.get(EXTENDS).and_then(Value::as_str) {
-            // Errors name the line.
-            None => {
-                let own: Self = document::parse(WHAT, path, &text)?;
-                Self { artifacts: folder.join(&own.artifacts), ..own }
-            }
-            Some(base) => {
-                let base = folder.join(base);
-                let known: Fields = document::load(WHAT, &base)?;
-                let whole = extended(known, fields);
-                let whole: Self = serde_json::from_value(Value::Object(whole))
-                    .map_err(|error| text::file_error(WHAT, path, &error))?;
-                let folder = base.parent().unwrap_or(Path::new("."));
-                Self { artifacts: folder.join(&whole.artifacts), ..whole }
+        let mut fields: Fields = document::parse(WHAT, path, &text)?;
+        let base = fields.get(EXTENDS).and_then(Value::as_str).map(|base| folder(path).join(base));
+        if let Some(base) = &base {
+            fields = extended(document::load(WHAT, base)?, fields);
+        }
+        let surplus = match fields.remove(SURPLUS) {
+            None => None,
+            Some(Value::String(amount)) => Some(amount),
+            Some(other) => {
+                let wrong = format!("{SURPLUS} is {other}, not an amount like \"500000USDC\"");
+                return Err(text::file_error(WHAT, path, &wrong));
             }
         };
+        let mut deployment: Deployment = if base.is_none() && surplus.is_none() {
+            // Errors name the line.
+            document::parse(WHAT, path, &text)?
+        } else {
+            serde_json::from_value(Value::Object(fields))
+                .map_err(|error| text::file_error(WHAT, path, &error))?
+        };
+        deployment.artifacts = folder(base.as_deref().unwrap_or(path)).join(&deployment.artifacts);
         let mut names = BTreeSet::new();
         for contract in &deployment.contracts {
             if !names.insert(&contract.name) {
@@ -251,8 +266,28 @@ impl Deployment {
                 return Err(text::file_error(WHAT, path, &twice));
             }
         }
-        Ok(deployment)
+        Ok(Self { deployment, surplus })
     }
+}
+
+impl From<Deployment> for DeploymentFile {
+    fn from(deployment: Deployment) -> Self {
+        Self { deployment, surplus: None }
+    }
+}
+
+impl Deployment {
+    /// Like [`DeploymentFile::load`], for a file without `surplus`.
+    pub fn load(path: &Path) -> Result<Self> {
+        match DeploymentFile::load(path)? {
+            DeploymentFile { deployment, surplus: None } => Ok(deployment),
+            _ => Err(text::file_error(WHAT, path, &format!("{SURPLUS} needs DeploymentFile::load"))),
+        }
+    }
+}
+
+fn folder(file: &Path) -> &Path {
+    file.parent().unwrap_or(Path::new("."))
 }
 
 /// `base` with the values of `own`. Contracts replace those with the same name.
@@ -300,5 +335,23 @@ mod tests {
         write("wrong.toml", "extends = \"base.toml\"\nmnit = \"0USDC\"\n");
         let refused = Deployment::load(&folder.path().join("wrong.toml")).unwrap_err().to_string();
         assert!(refused.contains("wrong.toml") && refused.contains("mnit"), "{refused}");
+    }
+
+    #[test]
+    fn surplus_is_inherited_and_never_dropped_silently() {
+        let folder = tempfile::tempdir().unwrap();
+        let write = |name: &str, text: &str| {
+            fs::write(folder.path().join(name), text).unwrap();
+            folder.path().join(name)
+        };
+        let base = "deployer = 'one'\nsalt = 's'\nartifacts = 'wasm'\ncontracts = []\nsurplus = '5USDC'\n";
+        for path in [write("base.toml", base), write("own.toml", "extends = 'base.toml'\n")] {
+            assert_eq!(DeploymentFile::load(&path).unwrap().surplus.as_deref(), Some("5USDC"));
+            assert!(Deployment::load(&path).unwrap_err().to_string().contains("surplus"));
+        }
+        let number = write("number.toml", "extends = 'base.toml'\nsurplus = 5\n");
+        assert!(
+            DeploymentFile::load(&number).unwrap_err().to_string().contains("surplus is 5, not an amount")
+        );
     }
 }

@@ -35,8 +35,8 @@ use crate::network::{Asset, Network};
 use crate::{Error, Result, wasm};
 
 pub use file::{
-    AssetSpec, CodeSpec, ContractSpec, Deployment, FarmSpec, PoolSpec, PositionSpec, RewardsSpec, RouteSpec,
-    SourceSpec, TokenSpec,
+    AssetSpec, CodeSpec, ContractSpec, Deployment, DeploymentFile, FarmSpec, PoolSpec, PositionSpec,
+    RewardsSpec, RouteSpec, SourceSpec, TokenSpec,
 };
 pub use plan::{ApplyOptions, ApplyOptions as Means, Event, Plan, Step, Upload};
 pub use setup::{provide_messages, provide_messages as provision};
@@ -51,10 +51,27 @@ use setup::SetupPlanner;
 /// Resolves the name of an account.
 pub type Accounts<'a> = dyn Fn(&str) -> Result<String> + Sync + 'a;
 
+impl DeploymentFile {
+    /// Like [`Deployment::plan`], for the whole file.
+    pub async fn plan(&self, chain: &Chain, network: &Network, accounts: &Accounts<'_>) -> Result<Plan> {
+        self.deployment.compare(chain, network, accounts, false, self.surplus.as_deref()).await
+    }
+
+    /// Like [`Deployment::plan_new_contracts`], for the whole file.
+    pub async fn plan_new_contracts(
+        &self,
+        chain: &Chain,
+        network: &Network,
+        accounts: &Accounts<'_>,
+    ) -> Result<Plan> {
+        self.deployment.compare(chain, network, accounts, true, self.surplus.as_deref()).await
+    }
+}
+
 impl Deployment {
     /// Compares the file with the chain, without changing anything.
     pub async fn plan(&self, chain: &Chain, network: &Network, accounts: &Accounts<'_>) -> Result<Plan> {
-        self.compare(chain, network, accounts, false).await
+        self.compare(chain, network, accounts, false, None).await
     }
 
     /// Like [`Deployment::plan`], but plans new contracts if the file has changed since the existing ones
@@ -65,7 +82,7 @@ impl Deployment {
         network: &Network,
         accounts: &Accounts<'_>,
     ) -> Result<Plan> {
-        self.compare(chain, network, accounts, true).await
+        self.compare(chain, network, accounts, true, None).await
     }
 
     async fn compare(
@@ -74,6 +91,7 @@ impl Deployment {
         network: &Network,
         accounts: &Accounts<'_>,
         new_contracts: bool,
+        surplus: Option<&str>,
     ) -> Result<Plan> {
         let deployer = accounts(&self.deployer)?;
         let stored = chain.codes().await?;
@@ -174,7 +192,7 @@ impl Deployment {
             changes,
             spending: Vec::new(),
         };
-        let (Changes { setup, proposed, kept }, spending) = planner.plan(self, &resolve).await?;
+        let (Changes { setup, proposed, kept }, spending) = planner.plan(self, surplus, &resolve).await?;
         let mut former = BTreeMap::new();
         for contract in planned.iter().filter(|_| new_contracts) {
             let (name, address) = (&contract.name, &contract.address);

@@ -2,6 +2,7 @@
 
 mod income;
 mod launch;
+mod prices;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,14 +12,13 @@ use cosmwasm_std::{Uint128, to_json_binary};
 use cw_ownable::Action;
 use cw20::Cw20ExecuteMsg;
 use mars_types::governance::Member;
-use mars_types::oracle::{self, PoolRules, SourceUnchecked};
 use mars_types::treasury::{self, Cw20HookMsg};
 use mars_types::{AssetUnchecked, collector, governance, staking, swap};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::changes::{Authority, Changes, Owners};
-use super::file::{AssetSpec, Deployment, PoolSpec, PositionSpec, RouteSpec, SourceSpec};
+use super::file::{AssetSpec, Deployment, PoolSpec, PositionSpec, RouteSpec};
 use super::plan::Call;
 use crate::amount::{Amount, decimal_text, find_asset};
 use crate::chain::Chain;
@@ -56,31 +56,21 @@ type Resolve<'a> = dyn Fn(&str) -> Result<String> + Sync + 'a;
 
 impl SetupPlanner<'_> {
     /// All changes in order, and what the deployer spends on them.
-    pub async fn plan(mut self, file: &Deployment, resolve: &Resolve<'_>) -> Result<(Changes, Vec<Amount>)> {
-        let existing = self.sources(&file.sources).await?;
-        // Opening prices are only used in the deployer's own transaction.
-        let opens = self.owners.owner_of("oracle") == Authority::Deployer;
-        let mut postponed = vec![];
-        for spec in &file.sources {
-            let current = existing.get(&self.asset(&spec.asset)?);
-            match spec.opening {
-                Some(price) if opens && current.is_none() => {
-                    let detail = format!("opening price of {}: {price} USD", spec.asset);
-                    self.set_source(spec, "set up", detail, SourceUnchecked::Fixed { price })?;
-                    postponed.push(spec);
-                }
-                _ if spec.pools.is_some() => postponed.push(spec),
-                _ => self.source(spec, current, resolve, &Pools::new())?,
-            }
-        }
+    pub async fn plan(
+        mut self,
+        file: &Deployment,
+        surplus: Option<&str>,
+        resolve: &Resolve<'_>,
+    ) -> Result<(Changes, Vec<Amount>)> {
+        let postponed = self.first_sources(&file.sources, resolve).await?;
         self.treasury_assets(&file.assets).await?;
         self.non_circulating(&file.non_circulating).await?;
         self.reserve(file.reserve.as_deref()).await?;
+        self.surplus(surplus).await?;
         let mints = self.mint(file.mint.as_deref()).await?;
         let pools = self.pools(&file.pools).await?;
-        for spec in postponed {
-            let current = existing.get(&self.asset(&spec.asset)?);
-            self.source(spec, current, resolve, &pools)?;
+        for sources in postponed {
+            self.source(&sources, resolve, &pools)?;
         }
         self.positions(&file.pools, &pools).await?;
         self.routes(&file.routes, &file.pools, &pools).await?;
@@ -100,70 +90,6 @@ impl SetupPlanner<'_> {
         let usdm = self.addresses.get("usdm").copied().filter(|_| mints);
         self.spending.retain(|amount| usdm.is_none() || amount.asset.cw20_address() != usdm);
         Ok((self.changes, self.spending))
-    }
-
-    async fn sources(&self, specs: &[SourceSpec]) -> Result<BTreeMap<AssetUnchecked, SourceUnchecked>> {
-        if specs.is_empty() {
-            return Ok(BTreeMap::new());
-        }
-        let limit = u32::try_from(oracle::MAX_ASSETS).ok();
-        let query = oracle::QueryMsg::Sources { start_after: None, limit };
-        let answer: Option<oracle::SourcesResponse> = self.query("oracle", &query).await?;
-        let entries = answer.into_iter().flat_map(|answer| answer.sources);
-        Ok(entries.map(|entry| (entry.asset.into(), entry.source.into())).collect())
-    }
-
-    /// Sets the permanent source. `current` is the existing one.
-    fn source(
-        &mut self,
-        spec: &SourceSpec,
-        current: Option<&SourceUnchecked>,
-        resolve: &Resolve<'_>,
-        pools: &Pools,
-    ) -> Result<()> {
-        let (source, detail) = match (spec.fixed, &spec.feeders, &spec.pools) {
-            (Some(price), None, None) => (SourceUnchecked::Fixed { price }, format!("fixed at {price} USD")),
-            (None, Some(feeders), None) => {
-                let addresses = feeders.iter().map(|name| resolve(name)).collect::<Result<_>>()?;
-                let rules = spec.rules.unwrap_or_default();
-                (SourceUnchecked::Feeders { feeders: addresses, rules }, feeders.join(", "))
-            }
-            (None, None, Some(names)) => {
-                let ids: Option<Vec<u32>> =
-                    names.iter().map(|name| id_of(pools, name)).collect::<Result<_>>()?;
-                let Some(ids) = ids else {
-                    self.changes.wait("oracle", &format!("price of {}", spec.asset), "its pools exist");
-                    return Ok(());
-                };
-                let (swap, rules) = (self.address("swap")?, PoolRules::default());
-                let detail = format!("averages of {}", names.join(", "));
-                (SourceUnchecked::Twap { swap, pools: ids, rules }, detail)
-            }
-            _ => {
-                let asset = &spec.asset;
-                let wrong = format!("source of {asset}: one of fixed, feeders and pools is required");
-                return Err(Error::Config(wrong));
-            }
-        };
-        match current {
-            Some(current) if *current == source => Ok(()),
-            Some(_) => {
-                let detail = format!("price of {}: its source differs from the file, {detail}", spec.asset);
-                self.set_source(spec, "change", detail, source)
-            }
-            None => self.set_source(spec, "set up", format!("price of {}: {detail}", spec.asset), source),
-        }
-    }
-
-    fn set_source(
-        &mut self,
-        spec: &SourceSpec,
-        action: &'static str,
-        detail: String,
-        source: SourceUnchecked,
-    ) -> Result<()> {
-        let asset = self.asset(&spec.asset)?;
-        self.decide("oracle", action, detail, &oracle::ExecuteMsg::SetSource { asset, source })
     }
 
     async fn treasury_assets(&mut self, specs: &[AssetSpec]) -> Result<()> {
@@ -234,6 +160,36 @@ impl SetupPlanner<'_> {
             return Ok(());
         }
         self.send_tokens("treasury", amount, "fund the redemption reserve with", &Cw20HookMsg::FundReserve {})
+    }
+
+    /// Gives the treasury what it lacks of `amount`, as long as no USDM was ever minted.
+    async fn surplus(&mut self, amount: Option<&str>) -> Result<()> {
+        let Some(amount) = amount else {
+            return Ok(());
+        };
+        let mut amount = Amount::parse(amount, self.assets)?;
+        if self.solvency().await?.is_some_and(|solvency| !solvency.minted.is_zero()) {
+            return Ok(());
+        }
+        let listed: Option<treasury::AssetsResponse> =
+            self.query("treasury", &treasury::QueryMsg::Assets {}).await?;
+        let asset = AssetUnchecked::from(&amount.asset);
+        let mut listed = listed.into_iter().flat_map(|listed| listed.assets);
+        if let Some(entry) = listed.find(|entry| AssetUnchecked::from(entry.asset.clone()) == asset) {
+            amount.value = amount.value.saturating_sub(entry.held);
+        }
+        if amount.value.is_zero() {
+            return Ok(());
+        }
+        let detail = "fund the surplus with";
+        if amount.asset.cw20_address().is_some() {
+            return self.send_amount("treasury", amount, detail, &Cw20HookMsg::FundSurplus {});
+        }
+        let (fund, coins) = (treasury::ExecuteMsg::FundSurplus {}, vec![native(&amount)?]);
+        let message = message::execute(self.deployer, &self.address("treasury")?, &fund, coins)?;
+        self.changes.push("treasury", format!("{detail} {amount}"), message);
+        self.spending.push(amount);
+        Ok(())
     }
 
     /// Mints the first USDM. Returns whether this is still to be done.
@@ -504,7 +460,10 @@ impl SetupPlanner<'_> {
     }
 
     fn send_tokens(&mut self, name: &str, amount: &str, detail: &str, hook: &impl Serialize) -> Result<()> {
-        let amount = Amount::parse(amount, self.assets)?;
+        self.send_amount(name, Amount::parse(amount, self.assets)?, detail, hook)
+    }
+
+    fn send_amount(&mut self, name: &str, amount: Amount, detail: &str, hook: &impl Serialize) -> Result<()> {
         let token = amount
             .asset
             .cw20_address()

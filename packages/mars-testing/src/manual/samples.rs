@@ -274,8 +274,7 @@ fn treasury(mars: &Mars) -> Vec<Sample> {
     let basket = || BasketTerms { min_out: vec![], skip: vec![], deadline, recipient: None };
     let paused = || SwitchUnchecked::Asset(busd.clone());
     let lower = AssetCap { asset: btc, cap: Uint128::zero() };
-    let other = address(mars, Contract::Lp).into_string();
-    let nothing = Cw20ExecuteMsg::Transfer { recipient: to.clone(), amount: Uint128::zero() };
+    let other_dao = mars.config().non_circulating[1].to_string();
     let (swap, pool) = (mars.swap.to_string(), XMS_USDC);
     let register = Msg::RegisterPosition { swap, pool, kind: PositionKind::Xms, cap: one };
     let unregister = Msg::UnregisterPosition { pool };
@@ -289,6 +288,8 @@ fn treasury(mars: &Mars) -> Vec<Sample> {
         .variant("at once")
         .sent(&usdm, 10 * ONE, &Hook::ClaimBasket { basket: basket() })
         .sent(&xms_token, ONE, &Hook::FundReserve {})
+        .paying(Coin::new(ONE, "uusdc"), &Msg::FundSurplus {})
+        .sent(&gold, whole_gold, &Hook::FundSurplus {})
         .add(&Msg::Poke {})
         .add(&Msg::RecordNonCirculating { contract: mars.staking.to_string() })
         .add(&Msg::Settle { limit: 1 })
@@ -310,7 +311,7 @@ fn treasury(mars: &Mars) -> Vec<Sample> {
         .add(&Msg::Remove { pool: USDC_BUSD, lp: Uint128::new(1_000), deadline })
         .add(&Msg::Spend { asset: usdc, amount: one, recipient: to })
         .add(&Msg::VoteChain { proposal: 1, option: ChainVote::Yes })
-        .add(&Msg::CallDao { contract: other, msg: to_json_binary(&nothing).unwrap() })
+        .add(&Msg::CallDao { contract: other_dao, msg: br#"{"vote":{"proposal":1}}"#.into() })
         .add(&Msg::DeclareRecovery {})
         .add(&Msg::EndRecovery {})
         .add(&Msg::UpdateParams { params: mars.config().params })

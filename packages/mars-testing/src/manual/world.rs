@@ -189,9 +189,9 @@ fn proposer(mars: &Mars) -> Addr {
 pub fn prepared() -> Mars {
     let mut mars = Mars::deploy();
     let proposer = proposer(&mars);
-    // There is no budget before the first closing, so the redemption is queued.
+    // The budget of the epoch pays 1 USDM, and the rest is queued.
     mars.mint(Keeper, Token::Usdc, 100 * ONE).unwrap();
-    mars.redeem_with(Keeper, Redeem::of(20 * ONE).or_queue()).unwrap();
+    mars.redeem_with(Keeper, Redeem::of(21 * ONE).or_queue()).unwrap();
     pools_and_positions(&mut mars);
 
     for who in [Attacker, Trader] {
@@ -228,7 +228,8 @@ pub fn prepared() -> Mars {
     launch::prepare(&mut mars);
     income::prepare(&mut mars);
     bridge::prepare(&mut mars);
-    let add = vec![mars.staking.to_string()];
+    // The second also stands for another DAO.
+    let add = vec![mars.staking.to_string(), mars.deploy_holder(0).into_string()];
     mars.tell_treasury(Owner, &ExecuteMsg::UpdateNonCirculating { add, remove: vec![] }).unwrap();
     for contract in mars.owned().map(Addr::clone) {
         let offer = Action::TransferOwnership { new_owner: Trader.addr().into_string(), expiry: None };

@@ -61,13 +61,13 @@ pub struct PriceResponse {
 #[cw_serde]
 #[derive(Copy, Eq)]
 pub enum ActionKind {
-    /// Value comes in. Refused whenever the price has a problem, except under stress, when the lower of
-    /// averages and spot counts.
+    /// Value comes in. Refused whenever the price has a problem, except when it moves fast: then the lower
+    /// of averages and spot counts.
     Mint,
     /// Value goes out. Refused whenever the price has a problem, or under stress.
     Redeem,
-    /// Like `Mint`, but refused under stress, and not refused if sources disagree, because a wide band
-    /// favours the borrower.
+    /// Like `Mint`, but refused while spot is more than 5 % from the 30-minute average, and not refused if
+    /// sources disagree, because a wide band favours the borrower.
     Liquidate,
     /// Only refused if there is no price at all.
     Display,
@@ -129,14 +129,14 @@ pub struct MarketResponse {
 #[cw_serde]
 #[derive(Copy)]
 pub struct Market {
-    /// The lowest average, or spot if lower while under stress. Values the token for the mint cap.
+    /// The lowest average, or spot if it is over 5 % below the 30-minute average. Values the token for the mint cap.
     pub mint: Decimal,
     /// The highest of spot and the averages. Values the token when it is paid out.
     pub redeem: Decimal,
     /// Averages over 30 minutes and 24 hours, rounded down.
     pub twap_30m: Decimal,
     pub twap_24h: Decimal,
-    /// Whether spot is more than 5 % away from the 30-minute average.
+    /// Whether the 3-minute average is more than 5 % away from the 30-minute average.
     pub stress: bool,
     /// Fair quote side of the token's pools that are not quoted in USDM, on average over half an hour, µUSD; none
     /// while no pool is registered.

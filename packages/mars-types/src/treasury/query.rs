@@ -123,7 +123,7 @@ pub struct PositionsResponse {
     pub positions: Vec<PositionEntry>,
     /// Treasury-owned USDM for the supply cap, fixed at the last closing.
     pub treasury_owned_cap: Uint128,
-    /// Treasury-owned USDM for coverage, budgets and claims on the assets.
+    /// Treasury-owned USDM for coverage, the exit budget and claims on the assets.
     pub treasury_owned_now: Uint128,
 }
 
@@ -225,7 +225,7 @@ pub struct SolvencyResponse {
     pub user_owned: Uint128,
     /// Treasury-owned USDM for the supply cap, fixed at the last closing.
     pub treasury_owned_cap: Uint128,
-    /// Treasury-owned USDM for coverage, budgets and claims on the assets.
+    /// Treasury-owned USDM for coverage, the exit budget and claims on the assets.
     pub treasury_owned_now: Uint128,
     /// External assets at low less the USDM that they have to cover, at least 0.
     pub surplus: Uint128,

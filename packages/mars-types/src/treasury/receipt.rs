@@ -96,7 +96,7 @@ pub struct BasketReceipt {
     pub usdm: Uint128,
     /// Amounts paid, rounded down. Assets that are skipped or would pay nothing are left out.
     pub paid: Vec<AssetAmount>,
-    /// External assets before the claim, valued at high and rounded up, µUSD.
+    /// External assets before the claim, rounded up, µUSD: stablecoins at their median, others at high.
     pub external_high: Uint128,
     /// User-owned USDM before the claim, uusdm.
     pub user_owned: Uint128,

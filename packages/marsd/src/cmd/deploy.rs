@@ -3,7 +3,7 @@ use std::path::PathBuf;
 use std::thread;
 
 use mars_client::chain::Chain;
-use mars_client::deploy::{ApplyOptions, Deployment, Plan};
+use mars_client::deploy::{ApplyOptions, DeploymentFile, Plan};
 use mars_client::keyring::Backend;
 use mars_client::network::Network;
 use mars_client::{Error, atomic_file};
@@ -20,7 +20,7 @@ const PROPOSAL: &str = "deployment-proposal.toml";
 
 impl Deploy {
     pub async fn run(self, context: &Context) -> Outcome {
-        let deployment = Deployment::load(&self.file)?;
+        let deployment = DeploymentFile::load(&self.file)?;
         let chain = context.chain()?;
         let mut network = context.network()?.clone();
         let chain_id = context.checked_status(&chain).await?.chain_id;

@@ -23,9 +23,12 @@ pub fn basket_receipt(context: &Context, receipt: &BasketReceipt) -> Result<Tabl
 }
 
 pub fn expected_exit(context: &Context, exit: &ExpectedExit) -> Result<Table, Failure> {
-    let ExpectedExit { receipt, fee, worth, left } = exit;
+    let ExpectedExit { receipt, fee, worth, left, unpriced } = exit;
     let mut rows = vec![("burns", token(context, "usdm", receipt.usdm)?)];
-    rows.extend(receipt.paid.iter().map(|paid| ("pays", context.show_amount(&paid.asset, paid.amount))));
+    for paid in &receipt.paid {
+        let note = if unpriced.contains(&paid.asset) { " (no current price)" } else { "" };
+        rows.push(("pays", format!("{}{note}", context.show_amount(&paid.asset, paid.amount))));
+    }
     let per_usdm = worth.and_then(|worth| worth.checked_multiply_ratio(1_000_000u128, receipt.usdm).ok());
     rows.push(("worth", worth.map_or("unknown: a price is missing".into(), usd)));
     rows.push(("worth per USDM", per_usdm.map_or("-".into(), usd)));

@@ -2,7 +2,7 @@ use crate::render::table::Table;
 use mars_client::chain::Included;
 use mars_types::events;
 use mars_types::swap::PoolResponse;
-use mars_types::treasury::{AllocateReceipt, PositionsResponse};
+use mars_types::treasury::{AllocateReceipt, PositionKind, PositionsResponse};
 
 use crate::context::Context;
 use crate::failure::Failure;
@@ -37,7 +37,12 @@ pub fn positions(context: &Context, answer: &PositionsResponse) -> Result<Table,
             token(context, "usdm", entry.position.minted)?,
             fair.join(" + "),
             usd(entry.position.cap),
-            if entry.position.exit_only { "exit only" } else { "open" }.into(),
+            match (entry.position.exit_only, entry.position.kind) {
+                (true, _) => "exit only",
+                (false, PositionKind::Xms) => "open, not backing",
+                (false, _) => "open",
+            }
+            .into(),
         ])
     });
     let rows: Vec<[String; 7]> = rows.collect::<Result<_, Failure>>()?;

@@ -93,12 +93,15 @@ pub fn part_of_genesis(
     terms: &genesis::Terms,
     receipt: &genesis::ClaimReceipt,
 ) -> Result<Table, Failure> {
-    Ok(fields([
+    let mut rows = vec![
         ("minted for you", token(context, "usdm", receipt.usdm)?),
         ("not taken", context.show_amount(&terms.asset, receipt.refund)),
-        ("bonus paid", token(context, "xms", receipt.bonus)?),
         ("bonus to vesting", token(context, "xms", receipt.vesting)?),
-    ]))
+    ];
+    if !receipt.bonus.is_zero() {
+        rows.push(("bonus paid", token(context, "xms", receipt.bonus)?));
+    }
+    Ok(fields(rows))
 }
 
 pub fn outcome(context: &Context, terms: &sale::Terms, outcome: &sale::Outcome) -> Result<Table, Failure> {

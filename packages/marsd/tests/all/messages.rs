@@ -41,6 +41,8 @@ const COMMANDS: &[(&str, &str, By)] = &[
     ("treasury", "receive: redeem", Querying("tx treasury redeem")),
     ("treasury", "receive: claim_basket", Querying("tx treasury claim-basket")),
     ("treasury", "receive: fund_reserve", Command("tx treasury fund-reserve 1XMS")),
+    ("treasury", "fund_surplus", Command("tx treasury fund-surplus 1USDC")),
+    ("treasury", "receive: fund_surplus", Command("tx treasury fund-surplus 1XMS")),
     ("treasury", "poke", Command("tx treasury poke")),
     ("treasury", "record_non_circulating", Command("tx treasury record-non-circulating staking")),
     ("treasury", "settle", Querying("tx treasury settle")),

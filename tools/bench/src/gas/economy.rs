@@ -182,6 +182,10 @@ impl Economy {
         let add = ["staking", "collector"].map(|name| self.0.at(name).into()).into();
         self.owner("treasury", &treasury::ExecuteMsg::UpdateNonCirculating { add, remove: vec![] }).await;
         self.owner("xms", &self.to("treasury", 50 * MILLION, &treasury::Cw20HookMsg::FundReserve {})).await;
+        // Enough to open the XMS pool of a launch.
+        let surplus = [("uusdc", 2 * MILLION)];
+        let surplus = self.0.call("owner", "treasury", &treasury::ExecuteMsg::FundSurplus {}, &surplus);
+        self.0.send("owner", vec![surplus]).await;
         self.owner("xms", &self.to("staking", 461_501 * ONE, &staking::Cw20HookMsg::FundEmission {})).await;
         for role in ["owner", "minter"] {
             self.0.send(role, vec![self.mint(role, 4 * MILLION)]).await;

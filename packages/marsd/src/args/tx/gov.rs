@@ -68,6 +68,8 @@ pub enum Kind {
     Spend,
     /// Coins or tokens that the DAO holds
     Send,
+    /// Stablecoins of the DAO as surplus of the treasury
+    Surplus,
     /// New code for a contract
     Migrate,
     /// A new guardian

@@ -41,7 +41,7 @@ pub enum Treasury {
     Exit(Exit),
     /// Burn USDM, or a queued claim, for a share of the treasury's assets
     ClaimBasket(ClaimBasket),
-    /// Add treasury liquidity to a pool: a part of an asset, with newly minted USDM or XMS from the reserve
+    /// Add treasury liquidity to a pool: an asset with newly minted USDM, or surplus with XMS from the reserve
     Allocate {
         /// Number of the pool
         pool: u32,
@@ -53,7 +53,7 @@ pub enum Treasury {
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// In recovery: withdraw a position from its pool
+    /// In recovery: withdraw a position that backs USDM from its pool
     Unwind {
         /// Number of the pool
         pool: u32,
@@ -91,7 +91,7 @@ pub enum Treasury {
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: move idle assets into a yield position
+    /// Owner: move idle assets into a yield position, within the daily spending limit
     Deposit {
         /// Number of the pool
         pool: u32,
@@ -133,11 +133,11 @@ pub enum Treasury {
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: call another DAO, to vote there
+    /// Owner: vote in another DAO
     CallDao {
         /// Address of the other DAO
         contract: String,
-        /// JSON
+        /// JSON: a message named vote or cast_vote
         msg: String,
         #[command(flatten)]
         tx: TxArgs,
@@ -149,6 +149,13 @@ pub enum Treasury {
     /// Add XMS to the redemption reserve
     FundReserve {
         /// Like 1000XMS
+        amount: String,
+        #[command(flatten)]
+        tx: TxArgs,
+    },
+    /// Give a stablecoin to the treasury as surplus; you get nothing for it
+    FundSurplus {
+        /// Like 1000USDC
         amount: String,
         #[command(flatten)]
         tx: TxArgs,

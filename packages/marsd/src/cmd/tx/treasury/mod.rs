@@ -7,7 +7,8 @@ pub mod trade;
 use std::path::Path;
 
 use mars_client::amount::Amount;
-use mars_client::{json, text};
+use mars_client::proto::cosmos::base::v1beta1::Coin;
+use mars_client::{json, message, text};
 use mars_types::Bps;
 use mars_types::swap::{PoolResponse, QueryMsg as PoolQuery};
 use mars_types::treasury::{AssetCap, Cw20HookMsg, ExecuteMsg, LowerLimits, Params, SwitchUnchecked};
@@ -76,6 +77,7 @@ impl Treasury {
             Self::DeclareRecovery(tx) => (ExecuteMsg::DeclareRecovery {}, tx),
             Self::EndRecovery(tx) => (ExecuteMsg::EndRecovery {}, tx),
             Self::FundReserve { amount, tx } => return fund_reserve(context, &amount, &tx).await,
+            Self::FundSurplus { amount, tx } => return fund_surplus(context, &amount, &tx).await,
             Self::Poke(tx) => (ExecuteMsg::Poke {}, tx),
             Self::RecordNonCirculating { contract, tx } => {
                 (ExecuteMsg::RecordNonCirculating { contract: context.address(&contract)? }, tx)
@@ -127,6 +129,19 @@ async fn fund_reserve(context: &Context, amount: &str, tx: &TxArgs) -> Outcome {
     let network = context.network()?;
     let (xms, treasury) = (&network.contract("xms")?.address, &network.contract(TREASURY)?.address);
     let fund = send_token(context, tx, xms, treasury, amount.value, &Cw20HookMsg::FundReserve {})?;
+    submit(context, context.chain()?, tx, Draft::of(vec![fund])).await
+}
+
+async fn fund_surplus(context: &Context, amount: &str, tx: &TxArgs) -> Outcome {
+    let Amount { value, asset } = context.amount(amount)?;
+    let treasury = &context.network()?.contract(TREASURY)?.address;
+    let fund = match asset.cw20_address() {
+        Some(token) => send_token(context, tx, token, treasury, value, &Cw20HookMsg::FundSurplus {})?,
+        None => {
+            let coin = Coin { denom: asset.base.clone(), amount: value.to_string() };
+            message::execute(tx.sender(context)?.as_ref(), treasury, &ExecuteMsg::FundSurplus {}, vec![coin])?
+        }
+    };
     submit(context, context.chain()?, tx, Draft::of(vec![fund])).await
 }
 

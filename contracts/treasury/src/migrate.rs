@@ -1,0 +1,61 @@
+//! Changes to what earlier versions stored.
+
+use cosmwasm_std::Storage;
+use mars_types::treasury::{Position, PositionKind};
+use mars_types::Bps;
+use semver::Version;
+
+use crate::error::ContractError;
+use crate::state::PARAMS;
+use crate::{limits, positions};
+
+/// Default exit fee before 0.16.0.
+const FORMER_EXIT_FEE: Bps = Bps(50);
+
+/// Updates the state of the version `from`.
+pub fn state(storage: &mut dyn Storage, from: &str) -> Result<(), ContractError> {
+    if from == "0.1.0" {
+        limits::raise_mint_fees(storage)?;
+    }
+    if Version::parse(from).is_ok_and(|from| from < Version::new(0, 16, 0)) {
+        lower_exit_fee(storage)?;
+        close_xms_positions(storage)?;
+    }
+    Ok(())
+}
+
+/// The former default gives way to the current one. Any other fee was chosen by the owner and is kept.
+fn lower_exit_fee(storage: &mut dyn Storage) -> Result<(), ContractError> {
+    let mut params = PARAMS.load(storage)?;
+    params.exit_fee = params.exit_fee.filter(|fee| *fee != FORMER_EXIT_FEE);
+    Ok(PARAMS.save(storage, &params)?)
+}
+
+/// These versions paired backing with XMS. In a closed position it still counts, so coverage does not change.
+fn close_xms_positions(storage: &mut dyn Storage) -> Result<(), ContractError> {
+    for position in positions::load(storage)? {
+        if position.kind == PositionKind::Xms && !position.lp.is_zero() {
+            positions::save(storage, &Position { exit_only: true, ..position })?;
+        }
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use cosmwasm_std::testing::MockStorage;
+    use mars_types::treasury::Params;
+
+    use super::*;
+
+    #[test]
+    fn the_state_of_later_versions_is_left_alone() {
+        let mut storage = MockStorage::new();
+        let params = Params { exit_fee: Some(FORMER_EXIT_FEE), ..Params::default() };
+        PARAMS.save(&mut storage, &params).unwrap();
+        for from in ["0.16.0", "0.16.1", "0.100.0", "1.0.0"] {
+            state(&mut storage, from).unwrap();
+            assert_eq!(PARAMS.load(&storage).unwrap(), params, "{from}");
+        }
+    }
+}

@@ -1,0 +1,71 @@
+//! Attack: hold the XMS pool down for half an hour, then exit for the reserve at that price.
+
+use mars_testing::Actor::{Attacker, Guardian, Keeper, Minter, Owner};
+use mars_testing::Token::{Usdc, Xms};
+use mars_testing::{hop, Mars, XMS_USDC};
+use mars_types::treasury::{ExecuteMsg, SwitchUnchecked};
+
+use super::budgets_cut_for_a_block::priced_by_its_pool;
+use super::positions::spend_down;
+use super::{MILLION, ONE, THOUSAND};
+
+/// Holds XMS at a ninth of its price.
+fn push(mars: &mut Mars) {
+    let (xms, usdc) = (mars.asset(Xms), mars.asset(Usdc));
+    mars.swap(Attacker, &xms, 16 * MILLION, &[hop(XMS_USDC, &usdc)]).unwrap();
+    // The averages follow by a tenth per block with a trade.
+    for _ in 0..28 {
+        mars.advance_fresh(5);
+        mars.swap(Attacker, &xms, ONE, &[hop(XMS_USDC, &usdc)]).unwrap();
+    }
+    mars.advance_fresh(1_800);
+    mars.advance_fresh(5);
+}
+
+/// uxms that an exit of 100,000 USDM pays.
+fn xms_paid(mars: &mut Mars) -> u128 {
+    let (before, reserve) = (mars.snapshot(), mars.solvency().reserve);
+    mars.claim_basket(Minter, 100 * THOUSAND).unwrap();
+    let paid = reserve - mars.solvency().reserve;
+    mars.restore(&before);
+    paid.u128()
+}
+
+#[test]
+fn a_push_creates_no_shortfall() {
+    let mut mars = priced_by_its_pool();
+    mars.fund_surplus(Owner, Usdc, 3_000 * ONE).unwrap();
+    mars.allocate(Keeper, XMS_USDC, 3_000 * ONE).unwrap();
+    push(&mut mars);
+    assert_eq!(xms_paid(&mut mars), 0);
+}
+
+/// USDM is covered by 90 %.
+fn short() -> Mars {
+    let mut mars = priced_by_its_pool();
+    spend_down(&mut mars, 1_350 * THOUSAND);
+    mars.advance_fresh(86_400);
+    mars.advance_fresh(5);
+    mars
+}
+
+#[test]
+fn for_a_real_shortfall_a_push_gets_about_twice_the_xms_not_nine_times() {
+    let mut mars = short();
+    assert_eq!(xms_paid(&mut mars), 39_980 * ONE);
+    push(&mut mars);
+    // The daily average has fallen by 2 %.
+    let pushed = xms_paid(&mut mars);
+    assert!((80 * THOUSAND..82 * THOUSAND).contains(&pushed), "{pushed}");
+}
+
+#[test]
+fn no_xms_is_paid_while_redemption_is_paused() {
+    let mut mars = short();
+    mars.tell_treasury(Guardian, &ExecuteMsg::Pause { switch: SwitchUnchecked::Redeem }).unwrap();
+    assert_eq!(xms_paid(&mut mars), 0);
+    mars.tell_treasury(Owner, &ExecuteMsg::DeclareRecovery {}).unwrap();
+    assert_eq!(xms_paid(&mut mars), 0);
+    mars.tell_treasury(Owner, &ExecuteMsg::Unpause { switch: SwitchUnchecked::Redeem }).unwrap();
+    assert_eq!(xms_paid(&mut mars), 40 * THOUSAND);
+}
