@@ -3,7 +3,7 @@ use std::path::PathBuf;
 use std::thread;
 
 use mars_client::chain::Chain;
-use mars_client::deploy::{ApplyOptions, Deployment, Event, Plan};
+use mars_client::deploy::{ApplyOptions, DeploymentFile, Event, Plan};
 use mars_client::keyring::Backend;
 use mars_client::network::Network;
 use mars_client::{Error, atomic_file};
@@ -33,7 +33,7 @@ impl Deploy {
         context: &Context,
         report: &Report<'_>,
     ) -> Result<(Comparison, Network), Failure> {
-        let deployment = Deployment::load(&self.file)?;
+        let deployment = DeploymentFile::load(&self.file)?;
         let chain = context.chain()?;
         let mut network = context.network()?.clone();
         let chain_id = context.checked_status(&chain).await?.chain_id;

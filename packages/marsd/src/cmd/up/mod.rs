@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
-use mars_client::deploy::{Deployment, Event};
+use mars_client::deploy::{DeploymentFile, Event};
 use mars_client::keyring::Backend;
 use mars_client::tx::GAS_ADJUSTMENT;
 use mars_keeper::{Config, Job, Keeper, price_list};
@@ -92,7 +92,7 @@ impl<'a> Setup<'a> {
             built_in.join(if up.before_launch { built_in::BEFORE_LAUNCH } else { built_in::LOCAL })
         });
         // Before --reset deletes anything.
-        Deployment::load(&deployment)?;
+        DeploymentFile::load(&deployment)?;
         let prices = up.prices.clone().unwrap_or_else(|| home.join("prices"));
         if up.prices.is_none() && !prices.exists() {
             fs::write(&prices, built_in::PRICES).map_err(file_error(&prices))?;
