@@ -1,17 +1,24 @@
-//! Files written by release 0.1.0 can still be read.
+//! Files written by releases 0.1.0 and 0.15.0 can still be read.
 
 use std::fs;
 use std::path::PathBuf;
 
+use mars_client::airdrop::{Entry, Published};
 use mars_client::deploy::Deployment;
+use mars_client::drop_list::DropList;
 use mars_client::keyring::{Backend, Keyring};
 use mars_client::network::Network;
+use mars_merkle::{Leaf, root_of};
 
 /// The first of the published test accounts.
 const MINTER: &str = "mars1qpfeuun0k8fu7quw3vst0g9g9344w6phrxt99d";
 
 fn stored(name: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/stored/0.1.0").join(name)
+}
+
+fn stored_by_0_15(name: &str) -> PathBuf {
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/stored/0.15.0").join(name)
 }
 
 #[test]
@@ -49,4 +56,39 @@ fn deployment_file() {
     assert_eq!(deployment.sources[3].opening.unwrap().to_string(), "0.25");
     assert_eq!((deployment.assets.len(), deployment.pools.len(), deployment.routes.len()), (3, 3, 2));
     assert_eq!(deployment.hand_over.as_deref(), Some("governance"));
+}
+
+#[test]
+fn deployment_files_with_the_launch_and_the_bridge() {
+    let load = |name| Deployment::load(&stored_by_0_15(name)).unwrap();
+    let local = load("local.toml");
+    assert_eq!((local.contracts.len(), local.pools.len(), local.collateral.len()), (16, 4, 2));
+    assert_eq!(load("before-launch.toml").contracts.len(), 16, "it extends local.toml");
+    assert_eq!(load("bridge.toml").contracts[0].name, "bridge");
+}
+
+/// The root is on a chain, so the proofs must never change.
+#[test]
+fn published_airdrop_list() {
+    let list = Published::open(&stored_by_0_15("airdrop")).unwrap();
+    let summary = &list.summary;
+    assert_eq!(list.recount().unwrap(), (summary.root.clone(), 3, 1_250_500_001));
+    let claim = list.claim(MINTER).unwrap().unwrap();
+    assert_eq!(claim.amount, 1_000_000_000);
+    let (contract, label) = (summary.contract.as_str(), summary.label.as_str());
+    let leaf = Leaf { contract, label, index: claim.index, account: MINTER, amount: claim.amount };
+    assert_eq!(hex::encode(root_of(leaf.hash().unwrap(), claim.index, &claim.proof)), summary.root);
+}
+
+#[test]
+fn published_drop_list() {
+    let list = DropList::load(&stored_by_0_15("drop-1.json")).unwrap();
+    let entry = |(account, limit): (&String, &u32)| Entry {
+        account: account.clone(),
+        amount: u128::from(*limit) * 1_000_000,
+    };
+    let entries: Vec<Entry> = list.limits.iter().map(entry).collect();
+    assert_eq!(DropList::new(&list.chain_id, &list.contract, list.drop, &entries).unwrap(), list);
+    let (limit, proof) = list.proof(MINTER).unwrap();
+    assert_eq!((entries.len(), limit, proof.len()), (3, 2, 1));
 }

@@ -33,3 +33,4 @@ mod sender;
 mod servers;
 mod simulated_codes;
 mod stored;
+mod stored_archive;
