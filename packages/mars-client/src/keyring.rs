@@ -9,6 +9,7 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::str::FromStr;
+use std::sync::OnceLock;
 
 use bip32::{DerivationPath, XPrv};
 use bip39::{Language, Mnemonic};
@@ -76,7 +77,11 @@ fn describe_mnemonic_error(error: &bip39::Error) -> String {
 type Result<T> = std::result::Result<T, KeyringError>;
 
 /// A mnemonic of 12 to 24 English BIP-39 words. It is wiped when dropped and never printed by `Debug`.
-pub struct Words(Zeroizing<String>);
+pub struct Words {
+    text: Zeroizing<String>,
+    /// Computed with the first key and reused, because it takes 2,048 rounds of PBKDF2.
+    seed: OnceLock<Zeroizing<[u8; 64]>>,
+}
 
 impl Words {
     /// Generates 24 words from 256 bits of the system's randomness.
@@ -85,28 +90,28 @@ impl Words {
         OsRng.try_fill_bytes(entropy.as_mut()).map_err(|e| KeyringError::Randomness(e.to_string()))?;
         let mnemonic =
             Mnemonic::from_entropy_in(Language::English, entropy.as_ref()).map_err(KeyringError::Mnemonic)?;
-        Ok(Self(Zeroizing::new(mnemonic.to_string())))
+        Ok(Self { text: Zeroizing::new(mnemonic.to_string()), seed: OnceLock::new() })
     }
 
     /// Parses words separated by white space. Checks the words, their number and the checksum.
     pub fn parse(text: &str) -> Result<Self> {
         let spaced = Zeroizing::new(text.split_whitespace().collect::<Vec<_>>().join(" ").to_lowercase());
         Mnemonic::parse_in_normalized(Language::English, &spaced).map_err(KeyringError::Mnemonic)?;
-        Ok(Self(spaced))
+        Ok(Self { text: spaced, seed: OnceLock::new() })
     }
 
     /// The words, separated by spaces. Anyone who knows them owns the key.
     pub fn reveal(&self) -> &str {
-        &self.0
+        &self.text
     }
 
     /// Derives the key at `path`, with an empty BIP-39 passphrase as in Cosmos wallets.
     pub fn derive(&self, path: &HdPath) -> Result<Key> {
         let mnemonic =
-            Mnemonic::parse_in_normalized(Language::English, &self.0).map_err(KeyringError::Mnemonic)?;
-        let seed = Zeroizing::new(mnemonic.to_seed_normalized(""));
+            Mnemonic::parse_in_normalized(Language::English, &self.text).map_err(KeyringError::Mnemonic)?;
+        let seed = self.seed.get_or_init(|| Zeroizing::new(mnemonic.to_seed_normalized("")));
         let failed = |e: bip32::Error| KeyringError::HdPath { path: path.to_string(), reason: e.to_string() };
-        let extended = XPrv::derive_from_path(*seed, &path.0).map_err(failed)?;
+        let extended = XPrv::derive_from_path(seed.as_slice(), &path.0).map_err(failed)?;
         Ok(Key { secret: SecretKey::from(extended.private_key()) })
     }
 }

@@ -1,5 +1,7 @@
 //! The published test accounts, listed in `packages/marsd/assets/accounts`.
 
+use std::sync::LazyLock;
+
 use mars_client::Error;
 use mars_client::keyring::{HdPath, Key, Words};
 use mars_client::network::Network;
@@ -36,7 +38,9 @@ pub fn key(name: &str) -> Result<Key, Failure> {
     let account = all().find(|account| account.name == name);
     let account = account.ok_or_else(|| Failure::config(format!("test account {name} does not exist")))?;
     let path = HdPath::cosmos(0, account.index).map_err(Error::from)?;
-    let words = Words::parse(mnemonic()).map_err(Error::from)?;
+    // Parsed once, so that all keys share the work on the seed.
+    static WORDS: LazyLock<Option<Words>> = LazyLock::new(|| Words::parse(mnemonic()).ok());
+    let words = WORDS.as_ref().ok_or_else(|| Error::Internal("the test mnemonic is not valid".into()))?;
     Ok(words.derive(&path).map_err(Error::from)?)
 }
 

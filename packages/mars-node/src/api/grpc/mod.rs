@@ -61,25 +61,28 @@ pub fn serve(
     stop: CancellationToken,
 ) -> impl Future<Output = io::Result<()>> {
     async move {
-        let interface = Interface::recorded().map_err(io::Error::other)?;
-        let reflection = || {
-            let services =
-                SERVICES.iter().fold(tonic_reflection::server::Builder::configure(), |builder, name| {
-                    builder.with_service_name(*name)
-                });
-            services
-                .include_reflection_service(false)
-                .register_encoded_file_descriptor_set(interface.encoded())
-        };
-        let router = axum::Router::new().fallback(answer).with_state((QueryService::new(node), options));
-        let routes = Routes::from(router)
-            .add_service(reflection().build_v1().map_err(io::Error::other)?)
-            .add_service(reflection().build_v1alpha().map_err(io::Error::other)?);
+        // This takes long enough to delay the first requests of the other servers.
+        let routes = tokio::task::spawn_blocking(move || routes(node, options)).await??;
         let Options { streams, connections, read_timeout, .. } = options;
         let limits = Limits { protocol: Protocol::Http2 { streams }, connections, read_timeout };
         connections::serve(listener, routes.prepare().into_axum_router(), limits, stop).await;
         Ok(())
     }
+}
+
+fn routes(node: Node, options: Options) -> io::Result<Routes> {
+    let interface = Interface::recorded().map_err(io::Error::other)?;
+    let reflection = || {
+        let services =
+            SERVICES.iter().fold(tonic_reflection::server::Builder::configure(), |builder, name| {
+                builder.with_service_name(*name)
+            });
+        services.include_reflection_service(false).register_encoded_file_descriptor_set(interface.encoded())
+    };
+    let router = axum::Router::new().fallback(answer).with_state((QueryService::new(node), options));
+    Ok(Routes::from(router)
+        .add_service(reflection().build_v1().map_err(io::Error::other)?)
+        .add_service(reflection().build_v1alpha().map_err(io::Error::other)?))
 }
 
 async fn answer(State((service, options)): State<(QueryService, Options)>, request: Request) -> Response {

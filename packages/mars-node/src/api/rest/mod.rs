@@ -69,7 +69,8 @@ pub fn serve(
     stop: CancellationToken,
 ) -> impl Future<Output = io::Result<()>> {
     async move {
-        let router = router(node, options)?;
+        // This takes long enough to delay the first requests of the other servers.
+        let router = tokio::task::spawn_blocking(move || router(node, options)).await??;
         let Options { connections, read_timeout, .. } = options;
         let limits = Limits { protocol: Protocol::Http1, connections, read_timeout };
         connections::serve(listener, router, limits, stop).await;
