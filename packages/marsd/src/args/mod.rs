@@ -12,6 +12,7 @@ pub mod invoice;
 pub mod keeper;
 pub mod keys;
 pub mod man;
+pub mod network;
 pub mod note_date;
 pub mod percent;
 pub mod query;
@@ -167,6 +168,9 @@ pub enum Command {
     Status,
     /// Check the node, the network file and the protocol
     Doctor,
+    /// Maintain the network file
+    #[command(subcommand)]
+    Network(network::Network),
     /// Explain an error code and what to do about it
     Explain(explain::Explain),
     /// Print the completion script for a shell

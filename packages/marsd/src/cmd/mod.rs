@@ -13,6 +13,7 @@ pub mod invoice;
 pub mod keeper;
 pub mod keys;
 pub mod man;
+pub mod network;
 pub mod query;
 pub mod start;
 pub mod status;
@@ -43,6 +44,7 @@ pub async fn run(cli: Cli) -> Outcome {
         Command::Dev(dev) => dev.run(&context()?).await,
         Command::Status => status::run(&context()?).await,
         Command::Doctor => doctor::run(&context()?).await,
+        Command::Network(network) => network.run(&context()?).await,
         Command::Explain(explain) => explain.run(),
         Command::Completions(completions) => completions.run(),
         Command::Man(man) => man.run(),

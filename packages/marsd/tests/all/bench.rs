@@ -63,6 +63,16 @@ impl Home {
         home
     }
 
+    pub fn network(&self) -> Value {
+        serde_json::from_slice(&std::fs::read(self.folder.path().join("network.json")).unwrap()).unwrap()
+    }
+
+    pub fn edit_network(&self, edit: impl FnOnce(&mut Value)) {
+        let mut network = self.network();
+        edit(&mut network);
+        std::fs::write(self.folder.path().join("network.json"), network.to_string()).unwrap();
+    }
+
     /// `marsd` with these arguments and without `MARSD_` variables from the environment.
     pub fn command(&self, arguments: &[&str]) -> std::process::Command {
         let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_marsd"));

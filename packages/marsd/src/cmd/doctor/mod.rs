@@ -17,7 +17,7 @@ use crate::cmd::doctor::probe::{connect, cors, http, is_tls, not_probed};
 use crate::context::{Context, ask};
 use crate::failure::Failure;
 use crate::failure::Outcome;
-use crate::figures::{count, grouped, length, span};
+use crate::figures::{count, length, span};
 use crate::output::Output;
 use crate::render::table::list;
 use crate::reports::why_no_price;
@@ -200,7 +200,7 @@ impl Checkup {
                 Ok(contract) => match chain.contract_info(&contract.address).await {
                     Ok(info) if info.code_id == contract.code_id => Ok(contract.address.clone()),
                     Ok(info) => Err(format!(
-                        "{} runs code {}, the network file says {}",
+                        "{} runs code {}, the network file says {}; after an upgrade, run marsd network update",
                         contract.address, info.code_id, contract.code_id
                     )),
                     Err(e) if e.kind() == Kind::NotFound => {
@@ -220,9 +220,8 @@ impl Checkup {
             Ok(answer) => {
                 for entry in answer.prices {
                     let found = match (entry.price, entry.refusal) {
-                        (Some(price), _) => {
-                            Ok(format!("{} USD, {} old", grouped(&price.median.to_string()), span(price.age)))
-                        }
+                        // JSON has the same text, so the price has no thousands separators.
+                        (Some(price), _) => Ok(format!("{} USD, {} old", price.median, span(price.age))),
                         (None, Some(refusal)) => {
                             Err(why_no_price(context, chain, &entry.asset, &refusal).await)
                         }

@@ -1,5 +1,6 @@
 use cosmwasm_std::Uint128;
 use cw20::{AllAllowancesResponse, AllowanceResponse};
+use mars_client::amount::Amount;
 use mars_client::chain::Chain;
 use mars_types::token::QueryMsg;
 use serde::Deserialize;
@@ -25,7 +26,9 @@ impl Token {
                 let account = context.address(&account)?;
                 let answer: Balance = chain.smart(address, &json!({"balance": {"address": account}})).await?;
                 let text = context.show_amount(&asset.into(), answer.balance);
-                Ok(Output::new(json!({"balance": answer.balance, "display": text}), text))
+                // Programs read this number, so it has no thousands separators.
+                let display = Amount { value: answer.balance, asset: asset.clone() }.to_string();
+                Ok(Output::new(json!({"balance": answer.balance, "display": display}), text))
             }
             Self::Allowance { owner, spender, token } => {
                 let (asset, address) = token_of(context, &token)?;

@@ -1,0 +1,72 @@
+//! `marsd network`: keeps the network file in line with the chain.
+
+use mars_client::chain::Chain;
+use mars_client::network::Contract;
+use mars_client::{Error, Kind};
+use serde::Serialize;
+use serde_json::json;
+
+use crate::args::network::Network;
+use crate::context::Context;
+use crate::failure::{Failure, Outcome};
+use crate::output::Output;
+use crate::render::table::{Table, list};
+
+/// A contract that runs other code than the network file says.
+#[derive(Serialize)]
+struct Change {
+    name: String,
+    before: Contract,
+    after: Contract,
+}
+
+impl Network {
+    pub async fn run(self, context: &Context) -> Outcome {
+        match self {
+            Self::Update { dry_run } => update(context, dry_run).await,
+        }
+    }
+}
+
+/// Writes the file only after every contract was found, and never changes an address.
+async fn update(context: &Context, dry_run: bool) -> Outcome {
+    let mut network = context.network()?.clone();
+    let chain = context.chain()?;
+    context.checked_status(&chain).await?;
+    let mut changes = Vec::new();
+    for (name, listed) in &mut network.mars.contracts {
+        let after = on_chain(&chain, name, &listed.address).await?;
+        if after != *listed {
+            let before = std::mem::replace(listed, after.clone());
+            changes.push(Change { name: name.clone(), before, after });
+        }
+    }
+    let (path, written) = (context.network_path(), !dry_run && !changes.is_empty());
+    if written {
+        network.save(path)?;
+    }
+    let text = match (changes.is_empty(), written) {
+        (true, _) => format!("{} is up to date", path.display()),
+        (false, true) => format!("{}\nUpdated {}", table(&changes), path.display()),
+        (false, false) => format!("{}\nDry run: {} was not changed", table(&changes), path.display()),
+    };
+    Ok(Output::new(json!({"file": path.to_string_lossy(), "written": written, "changes": changes}), text))
+}
+
+async fn on_chain(chain: &Chain, name: &str, address: &str) -> Result<Contract, Failure> {
+    let info = chain.contract_info(address).await.map_err(|error| match error.kind() {
+        Kind::NotFound => Error::NotFound(format!(
+            "the network file lists {name} at {address}, but the chain has no contract there"
+        )),
+        _ => error,
+    })?;
+    let (code, _) = chain.code(info.code_id).await?;
+    Ok(Contract { address: address.into(), code_id: info.code_id, checksum: hex::encode(code.data_hash) })
+}
+
+fn table(changes: &[Change]) -> Table {
+    let rows = changes.iter().map(|Change { name, before, after }| {
+        [name.clone(), format!("{} → {}", before.code_id, after.code_id), after.checksum.clone()]
+    });
+    list(&["contract", "code id", "new checksum"], rows)
+}
