@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, CosmosMsg, DepsMut, Env, Response, StdResult, Storage, Uint128};
-use mars_control::{nonzero, tokens};
+use mars_control::{assert_nonzero, tokens};
 use mars_math::minus;
 use mars_types::events;
 
@@ -12,7 +12,7 @@ use crate::state::XMS;
 pub fn execute(deps: DepsMut, env: &Env, sender: Addr, restake: bool) -> Result<Response, ContractError> {
     let mut ledger = Ledger::load(deps.storage, env, sender)?;
     let amount = Uint128::new(ledger.staker.owed);
-    nonzero(amount)?;
+    assert_nonzero(amount)?;
     ledger.staker.owed = 0;
     ledger.pool.unclaimed = minus(ledger.pool.unclaimed, amount.u128())?;
     let claimed = events::Claimed { staker: ledger.account.clone(), amount, restaked: restake };

@@ -1,6 +1,6 @@
 use cosmwasm_std::{entry_point, to_json_binary, Addr, Binary, Deps, DepsMut, Env, MessageInfo, Response};
 use cw20::Cw20ReceiveMsg;
-use mars_control::{assert_token, nonpayable, sent, Sent};
+use mars_control::{assert_token, nonpayable, parse_hook, Received};
 use mars_types::checked_address;
 use mars_types::pause::GUARDIAN_PAUSE;
 use mars_types::staking::{Cw20HookMsg, ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg, Switch};
@@ -72,7 +72,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
 /// A cw20 token says that `hook.sender` sent it here. Only XMS counts.
 fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Result {
     assert_token(token, &XMS.load(deps.storage)?)?;
-    let Sent { sender, amount, message } = sent(deps.api, hook, HOOKS)?;
+    let Received { sender, amount, message } = parse_hook(deps.api, hook, HOOKS)?;
     match message {
         Cw20HookMsg::Stake {} => stake::execute(deps, env, sender, amount),
         Cw20HookMsg::BuyBack {} => stream::buy_back(deps, env, sender, amount),
@@ -96,7 +96,9 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
         }
         QueryMsg::TotalPower { height } => to_json_binary(&query::total_power(deps, height)?),
         QueryMsg::NonCirculating {} => to_json_binary(&query::non_circulating(deps, &env)?),
-        QueryMsg::Pauses {} => to_json_binary(&mars_control::pauses(deps.storage, &env, [Switch::Stake])?),
+        QueryMsg::Pauses {} => {
+            to_json_binary(&mars_control::query_pauses(deps.storage, &env, [Switch::Stake])?)
+        }
         QueryMsg::Invariants {} => to_json_binary(&query::invariants(deps, &env)?),
     }?)
 }

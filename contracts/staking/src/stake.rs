@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, DepsMut, Env, Event, Response, Storage, Uint128};
-use mars_control::{nonzero, refuse_paused};
+use mars_control::{assert_nonzero, assert_not_paused};
 use mars_types::events;
 use mars_types::staking::Switch;
 
@@ -8,7 +8,7 @@ use crate::ledger::Ledger;
 
 /// Stakes what was sent. The rewards so far are settled first, so the new stake earns from now on only.
 pub fn execute(deps: DepsMut, env: &Env, sender: Addr, amount: Uint128) -> Result<Response, ContractError> {
-    nonzero(amount)?;
+    assert_nonzero(amount)?;
     let mut ledger = Ledger::load(deps.storage, env, sender)?;
     let event = add(deps.storage, env, &mut ledger, amount)?;
     ledger.save(deps.storage)?;
@@ -22,7 +22,7 @@ pub fn add(
     ledger: &mut Ledger,
     amount: Uint128,
 ) -> Result<Event, ContractError> {
-    refuse_paused(storage, env, &Switch::Stake.to_string())?;
+    assert_not_paused(storage, env, &Switch::Stake.to_string())?;
     ledger.add_stake(storage, env, amount.u128())?;
     Ok(events::Staked {
         staker: ledger.account.clone(),

@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, DepsMut, Env, Response, Storage, Uint128};
-use mars_control::{nonzero, subtract};
+use mars_control::{assert_nonzero, subtract};
 use mars_math::{minus, plus};
 use mars_types::events;
 use mars_types::staking::MAX_UNBONDINGS;
@@ -12,7 +12,7 @@ use crate::state::{Leaving, LEAVING, PARAMS};
 
 /// Ends a stake: no rewards and no votes from here on (R59), and XMS after the unbonding time.
 pub fn unstake(deps: DepsMut, env: &Env, sender: Addr, amount: Uint128) -> Result<Response, ContractError> {
-    nonzero(amount)?;
+    assert_nonzero(amount)?;
     let mut ledger = Ledger::load(deps.storage, env, sender)?;
     subtract(ledger.staker.stake, amount, "the stake (uxms)")?;
     ledger.remove_stake(deps.storage, env, amount.u128())?;
@@ -49,7 +49,7 @@ fn leave(parts: &mut Vec<Leaving>, part: Leaving) -> Result<(), ContractError> {
 
 /// Stakes again what unbonds, beginning with what was unstaked last.
 pub fn rebond(deps: DepsMut, env: &Env, sender: Addr, amount: Uint128) -> Result<Response, ContractError> {
-    nonzero(amount)?;
+    assert_nonzero(amount)?;
     let mut ledger = Ledger::load(deps.storage, env, sender)?;
     let mut parts = parts(deps.storage, &ledger.account)?;
     let there = parts.iter().try_fold(0, |sum, part| plus(sum, part.amount))?;

@@ -13,6 +13,7 @@ const NANOS_PER_SECOND: u64 = 1_000_000_000;
 /// In 1973. Smaller numbers are probably meant as durations.
 const MIN_TIMESTAMP: u64 = 100_000_000;
 
+#[doc(hidden)]
 pub use self::{MAX_DURATION as LONGEST, MAX_TIMESTAMP as LAST};
 
 const FORMS: &str =

@@ -29,6 +29,7 @@ pub const GAS_ADJUSTMENT: Decimal = Decimal::percent(140);
 /// Factor for the gas used by a transaction that ran out of gas, when it is sent again.
 pub const OUT_OF_GAS_ADJUSTMENT: Decimal = Decimal::percent(150);
 
+#[doc(hidden)]
 pub use self::OUT_OF_GAS_ADJUSTMENT as GAS_AFTER_RUNNING_OUT;
 
 /// Length of a secp256k1 signature.

@@ -10,6 +10,7 @@
 
 mod boost;
 mod error;
+mod former;
 mod hook;
 mod owner;
 mod payment;
@@ -33,12 +34,5 @@ pub use switch::{
 pub use terms::{assert_deadline, assert_min_out, assert_nonzero, recipient, subtract};
 pub use upgrade::upgrade;
 
-// Former names, for contracts that still use them.
-pub use hook::{Received as Sent, parse_hook as sent};
-pub use owner::{PauseRole as Stopper, pause_role as stopper};
-pub use ratio::assert_control_ratio as refuse_low_control;
-pub use switch::{
-    assert_not_paused as refuse_paused, load_switch as switch, pause_with_role as pause_as,
-    query_pauses as pauses,
-};
-pub use terms::{assert_deadline as on_time, assert_min_out as accept, assert_nonzero as nonzero};
+#[doc(hidden)]
+pub use former::*;

@@ -103,6 +103,7 @@ pub fn execute(contract: &Addr, message: &impl Serialize, funds: Vec<Coin>) -> S
 }
 
 // Former names, for contracts that still use them.
+#[doc(hidden)]
 pub use {execute as call, held_invariant as is_held, increase_allowance as allow};
 
 #[cfg(test)]

@@ -22,6 +22,7 @@
 mod allowance;
 pub mod contract;
 mod error;
+mod former;
 mod ledger;
 mod messages;
 mod query;
@@ -32,4 +33,7 @@ mod transfer;
 pub use error::ContractError;
 pub use messages::{execute, issue};
 pub use query::query;
-pub use transfer::{SendToMinter, SendToMinter as SentToMinter};
+pub use transfer::SendToMinter;
+
+#[doc(hidden)]
+pub use former::SentToMinter;

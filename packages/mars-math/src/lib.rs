@@ -58,4 +58,5 @@ pub use share::{coverage_bps_floor, share_room_floor, within_share};
 pub use stable::{AMPLIFICATION_SCALE, pool_share_bps_ceil};
 pub use twap::{Average, Point, average, follow, limited_step, point_between};
 // The name in 0.1.0.
+#[doc(hidden)]
 pub use twap::limited_step as held_to_last;

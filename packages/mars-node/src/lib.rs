@@ -43,23 +43,27 @@ pub use mars_exec::{app, auth, authz, bank, context, expiry, feegrant, gas, gene
 
 /// Queries by gRPC method, for the gRPC and REST servers.
 pub mod door {
-    pub use crate::api::service::{
-        HEIGHT, QueryService, QueryService as Door, Reply, Status, Status as Refusal,
-    };
+    pub use crate::api::service::{HEIGHT, QueryService, Reply, Status};
+
+    // The names of release 0.1.0.
+    #[doc(hidden)]
+    pub use {QueryService as Door, Status as Refusal};
 }
 
 /// The developer controls, and chains for tests.
 pub mod dev {
     pub use mars_exec::overrides::Overrides;
-    pub use mars_exec::trace::{
-        Action, MAX_BYTES, MAX_BYTES as MOST_BYTES, MAX_STEPS, MAX_STEPS as MOST_STEPS, Recorder, Step, Trace,
-    };
+    pub use mars_exec::trace::{Action, MAX_BYTES, MAX_STEPS, Recorder, Step, Trace};
 
     pub use crate::node::dev::*;
-    pub use crate::node::dev::{
-        MAX_BLOCKS as MOST_BLOCKS, MAX_SNAPSHOTS as MOST_SNAPSHOTS, MIN_INTERVAL as SHORTEST_INTERVAL,
+    pub use crate::testkit::{Account, Builder, Dev, Endpoints};
+
+    // The names of release 0.1.0.
+    #[doc(hidden)]
+    pub use self::{
+        Endpoints as Doors, MAX_BLOCKS as MOST_BLOCKS, MAX_BYTES as MOST_BYTES,
+        MAX_SNAPSHOTS as MOST_SNAPSHOTS, MAX_STEPS as MOST_STEPS, MIN_INTERVAL as SHORTEST_INTERVAL,
     };
-    pub use crate::testkit::{Account, Builder, Dev, Endpoints, Endpoints as Doors};
 }
 
 /// The metrics of a node, and the server for them.
@@ -69,9 +73,9 @@ pub mod metrics {
 }
 
 pub use app::{App, TxResult};
-pub use backend::{
-    Backend, BackendError, Disk, DiskError, Memory, PendingBlock, PendingBlock as Made, Stored,
-};
+#[doc(hidden)]
+pub use backend::Made;
+pub use backend::{Backend, BackendError, Disk, DiskError, Memory, PendingBlock, Stored};
 pub use block::Block;
 pub use chain::{Chain, ChainError, Found, Included, Reader, Retention, Snapshot};
 pub use coin::Coin;

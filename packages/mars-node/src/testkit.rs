@@ -131,6 +131,7 @@ impl Builder {
 
     /// The name of [`Builder::endpoints`] in 0.1.0.
     #[must_use]
+    #[doc(hidden)]
     pub fn doors(self) -> Self {
         self.endpoints()
     }
@@ -287,6 +288,7 @@ impl Dev {
     }
 
     /// The name of [`Dev::endpoints`] in 0.1.0.
+    #[doc(hidden)]
     pub fn doors(&self) -> Option<Endpoints> {
         self.endpoints()
     }

@@ -31,6 +31,7 @@ mod contract;
 mod deploy;
 mod exits;
 mod fixed_income;
+mod former;
 mod genesis;
 mod governance;
 mod holder;

@@ -54,6 +54,7 @@ pub struct PauseEntry<S> {
 }
 
 // The name in 0.1.0.
+#[doc(hidden)]
 pub use PauseError as PauseRefused;
 
 /// Why the guardian cannot pause.

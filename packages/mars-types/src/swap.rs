@@ -36,6 +36,7 @@ pub const MIN_RAMP: u64 = 86_400;
 /// Maximum pools per `CollectFees` or `Observe`.
 pub const MAX_POOLS_PER_CALL: usize = 20;
 // The name in 0.1.0.
+#[doc(hidden)]
 pub use MAX_POOLS_PER_CALL as MAX_POOLS_A_CALL;
 /// Maximum windows per `Observe`.
 pub const MAX_WINDOWS: usize = 5;

@@ -38,10 +38,12 @@ pub use file::{
     AssetSpec, CodeSpec, ContractSpec, Deployment, FarmSpec, PoolSpec, PositionSpec, RewardsSpec, RouteSpec,
     SourceSpec, TokenSpec,
 };
-pub use plan::{ApplyOptions, ApplyOptions as Means, Event, Plan, Step, Upload};
-pub use setup::{provide_messages, provide_messages as provision};
+pub use plan::{ApplyOptions, Event, Plan, Step, Upload};
+pub use setup::provide_messages;
 
-pub use crate::list::pools as all_pools;
+// The names of release 0.1.0.
+#[doc(hidden)]
+pub use {crate::list::pools as all_pools, ApplyOptions as Means, provide_messages as provision};
 
 use changes::{Changes, Owners};
 use plan::{NewInstance, PlannedContract};

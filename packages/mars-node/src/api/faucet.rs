@@ -81,6 +81,7 @@ impl Options {
 }
 
 /// The name of [`FaucetError`] in 0.1.0.
+#[doc(hidden)]
 pub use FaucetError as Refusal;
 
 /// Why a credit was rejected. The texts are those of `@cosmjs/faucet`.

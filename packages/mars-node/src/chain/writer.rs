@@ -137,6 +137,7 @@ impl Chain {
     }
 
     /// The name of [`Chain::uncommitted`] in 0.1.0.
+    #[doc(hidden)]
     pub fn ahead(&self) -> Reader {
         self.uncommitted()
     }
@@ -270,6 +271,7 @@ impl Chain {
     ///
     /// # Errors
     /// The same errors.
+    #[doc(hidden)]
     pub fn keep_blocks(&mut self) -> Result<Vec<Arc<Block>>, ChainError> {
         self.commit_blocks()
     }

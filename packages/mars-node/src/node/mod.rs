@@ -36,6 +36,7 @@ pub use crate::chain::clock::{ClockSource, MAX_TIME};
 pub(crate) use worker::Worker;
 
 /// The name of [`MAX_TIME`] in 0.1.0.
+#[doc(hidden)]
 pub const LATEST: u64 = MAX_TIME;
 
 /// When blocks are produced.

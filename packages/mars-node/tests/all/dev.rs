@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use mars_node::dev::{Access, Account, DUMP_FORMAT, MOST_BLOCKS, Parameters, Permission, unsigned_tx};
-use mars_node::node::LATEST;
+use mars_node::dev::{Access, Account, DUMP_FORMAT, MAX_BLOCKS, Parameters, Permission, unsigned_tx};
+use mars_node::node::MAX_TIME;
 use mars_node::proto::cosmos::bank::v1beta1::MsgSend;
 use mars_node::proto::cosmos::base::v1beta1::Coin as ProtoCoin;
 use mars_node::proto::wasm::{MsgExecuteContract, MsgSudoContract};
@@ -142,7 +142,7 @@ async fn blocks_are_produced_on_request() {
     let before = dev.reader().time().0;
     assert_eq!(dev.mine(2, Some(Duration::from_secs(60))).await.unwrap(), 6);
     assert_eq!(dev.reader().time().0 - before, 61_000_000_000);
-    for blocks in [0, MOST_BLOCKS + 1, u64::MAX] {
+    for blocks in [0, MAX_BLOCKS + 1, u64::MAX] {
         let refused = dev.mine(blocks, None).await.unwrap_err();
         assert_eq!(refused.to_string(), format!("the number of blocks {blocks} is not between 1 and 100000"));
     }
@@ -183,8 +183,8 @@ async fn the_time_can_be_changed() {
     let past = NodeError::Past { last, given: last };
     assert_eq!(dev.set_time(last).await.unwrap_err(), DevError::Node(past.clone()));
     assert_eq!(dev.set_next_block_time(last).await.unwrap_err(), DevError::Node(past));
-    for given in [LATEST + 1, u64::MAX] {
-        let late = DevError::Node(NodeError::Late { latest: LATEST, given });
+    for given in [MAX_TIME + 1, u64::MAX] {
+        let late = DevError::Node(NodeError::Late { latest: MAX_TIME, given });
         assert_eq!(dev.set_time(given).await.unwrap_err(), late);
         assert_eq!(dev.set_next_block_time(given).await.unwrap_err(), late);
     }
@@ -195,7 +195,7 @@ async fn the_time_can_be_changed() {
     assert!(time() - last < 3_000_000_000, "rejected changes have no effect");
     // A chain at the maximum time produces no blocks, but can be reverted.
     let snapshot = dev.snapshot().await.unwrap();
-    dev.set_time(LATEST).await.unwrap();
+    dev.set_time(MAX_TIME).await.unwrap();
     dev.mine(1, None).await.unwrap();
     assert_eq!(kind(dev.mine(1, None).await), "late");
     dev.revert(snapshot).await.unwrap();

@@ -3,7 +3,7 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use mars_node::dev::{Action, MOST_STEPS, Trace};
+use mars_node::dev::{Action, MAX_STEPS, Trace};
 use mars_node::proto::any;
 use mars_node::proto::wasm::MsgExecuteContract;
 use mars_node::{
@@ -166,7 +166,7 @@ async fn long_traces_are_shortened() {
     let owner = &dev.accounts()[0];
     let code = dev.store_code(owner, probe()).await.unwrap();
     let contract = &dev.instantiate(owner, code, &write("begun", "yes"), &[]).await.unwrap();
-    let count = u32::try_from(MOST_STEPS).unwrap() + 5;
+    let count = u32::try_from(MAX_STEPS).unwrap() + 5;
     let remove = json!({ "remove": { "key": STANDARD.encode("none"), "count": count } });
     let message = any(&MsgExecuteContract {
         sender: owner.address().to_owned(),
@@ -176,7 +176,7 @@ async fn long_traces_are_shortened() {
     });
     let tx = dev.sign(owner, [message], 1_000_000_000, &[]).unwrap();
     let trace = dev.trace_unsent(tx).await.unwrap();
-    assert_eq!((trace.code, trace.steps.len()), (0, MOST_STEPS));
+    assert_eq!((trace.code, trace.steps.len()), (0, MAX_STEPS));
     let removed = trace.steps.iter().filter(|step| matches!(step.action, Action::Remove { .. })).count();
     assert!(trace.omitted >= u64::from(count) - u64::try_from(removed).unwrap());
     check_gas(&trace);

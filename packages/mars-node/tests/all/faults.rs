@@ -201,11 +201,11 @@ impl Machine {
         for _ in 0..6 {
             for _ in 0..random.gen_range(1..=3) {
                 let (_, tx) = following(&mut sender);
-                let time = chain.ahead().time().0 + 1;
+                let time = chain.uncommitted().time().0 + 1;
                 let block = chain.make_block(vec![tx], time).map_err(|error| error.to_string())?;
                 assert_eq!(block.results[0].code, 0, "{}", block.results[0].log);
             }
-            for block in chain.keep_blocks().map_err(|error| error.to_string())? {
+            for block in chain.commit_blocks().map_err(|error| error.to_string())? {
                 self.acknowledged.push((Tx::hash(&block.txs[0]), block.height()));
             }
         }

@@ -6,8 +6,8 @@ use std::thread::JoinHandle;
 use std::time::Duration;
 
 use mars_node::{
-    Backend, BackendError, Broadcast, Chain, ChainError, Made, Memory, Node, NodeError, Retention, Settings,
-    Stored,
+    Backend, BackendError, Broadcast, Chain, ChainError, Memory, Node, NodeError, PendingBlock, Retention,
+    Settings, Stored,
 };
 
 use crate::redb::{CHAIN, genesis};
@@ -24,7 +24,7 @@ impl Backend for Gate {
         Ok(None)
     }
 
-    fn commit(&mut self, made: &[Made], _: Retention) -> Result<(), BackendError> {
+    fn commit(&mut self, made: &[PendingBlock], _: Retention) -> Result<(), BackendError> {
         self.requests.send(made.iter().map(|made| made.block.height()).collect()).unwrap();
         self.outcomes.recv().unwrap()
     }

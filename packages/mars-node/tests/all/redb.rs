@@ -14,8 +14,8 @@ use mars_node::proto::wasm::{
 use mars_node::store::Change;
 use mars_node::tx::Tx;
 use mars_node::{
-    Attribute, Backend, Block, Chain, Coin as Amount, Disk, DiskError, Event, Genesis, Made, Memory, Node,
-    Query, Reader, Retention, Settings, Stored, TxResult, bank,
+    Attribute, Backend, Block, Chain, Coin as Amount, Disk, DiskError, Event, Genesis, Memory, Node,
+    PendingBlock, Query, Reader, Retention, Settings, Stored, TxResult, bank,
 };
 use proptest::prelude::{Just, ProptestConfig, Strategy, prop_assert, prop_assert_eq, prop_oneof, proptest};
 use prost::Message;
@@ -490,7 +490,7 @@ proptest! {
             let changes: Vec<Change> =
                 changes.into_iter().map(|(key, value)| (key.into(), value.map(Into::into))).collect();
             state.apply(&changes);
-            waiting.push(Made { block: block.clone(), changes });
+            waiting.push(PendingBlock { block: block.clone(), changes });
             // Commits may contain several blocks.
             if waiting.len() >= together {
                 disk.commit(&waiting, retention).unwrap();

@@ -8,7 +8,7 @@ use serde::de::DeserializeOwned;
 use super::Recovery;
 use crate::bps::Bps;
 
-/// The control ratio as of a closing, the input of `mars_control::refuse_low_control`.
+/// The control ratio as of a closing, the input of `mars_control::assert_control_ratio`.
 #[cw_serde]
 #[derive(Copy)]
 pub struct ControlRatio {

@@ -39,6 +39,7 @@ pub struct PendingBlock {
 }
 
 /// The name of [`PendingBlock`] in 0.1.0.
+#[doc(hidden)]
 pub use PendingBlock as Made;
 
 /// The contents of a backend.
