@@ -24,7 +24,6 @@ mod light_client;
 mod metrics;
 mod node;
 mod redb;
-mod released;
 mod rest;
 mod rpc;
 mod rpc_client;

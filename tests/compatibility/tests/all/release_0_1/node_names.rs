@@ -1,4 +1,4 @@
-//! All public items of release 0.1.0 can still be imported from the same paths.
+//! Every public item of `mars-node` 0.1.0, at its path.
 
 macro_rules! released {
     ($($($module:ident)::+ { $($name:ident),* $(,)? })*) => {

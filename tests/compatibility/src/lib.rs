@@ -1,1 +1,0 @@
-//! Programs written against each release, which must keep compiling.
