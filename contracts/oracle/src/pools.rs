@@ -238,8 +238,9 @@ impl PoolPrice {
         )?;
         let (spot, average) = (self.spot.low.atomics().u128(), half_hour.low.atomics().u128());
         let far_off = |price| Ok::<_, ContractError>(average == 0 || mars_math::stress(price, average)?);
-        // A single block can move spot, so it must not stop redemptions.
-        let (jumped, stress) = (far_off(spot)?, far_off(short.low.atomics().u128())?);
+        let jumped = far_off(spot)?;
+        // A single block can move spot, so it stops redemptions only if the averages are far too high to pay at.
+        let stress = far_off(short.low.atomics().u128())? || spot < average / 2;
         let windows = short.low.min(half_hour.low).min(day.low);
         // If spot contradicts an average, the average may still include a wrong price that lasted for one
         // block.

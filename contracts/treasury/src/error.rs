@@ -322,7 +322,7 @@ impl ContractError {
             ),
             Self::ClaimPrice { price, max } => Refusal::new(
                 Code::Stress,
-                "queued claims wait while the XMS price (USD) is more than 10 % above its 30-minute average",
+                "queued claims wait while the XMS price (USD) and its average are over 10 % apart",
                 price,
                 max,
             ),

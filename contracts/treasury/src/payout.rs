@@ -14,8 +14,7 @@ pub struct Payout {
     pub reserve: Uint128,
     pub control: Control,
     fee: Bps,
-    /// The 30-minute average, in US dollars per whole XMS.
-    average: Decimal,
+    market: Market,
 }
 
 impl Payout {
@@ -24,16 +23,19 @@ impl Payout {
         if market.stress {
             return Err(ContractError::Stress);
         }
-        Ok(Self { price: market.redeem, reserve, control, fee, average: market.twap_30m })
+        Ok(Self { price: market.redeem, reserve, control, fee, market })
     }
 
-    /// Queued claims have no minimum, and anyone can settle them. So they wait while the price is far above its
-    /// average, where a trade in the previous block could have put it.
+    /// Queued claims have no minimum, and anyone can settle them. So they wait while the price is too high: because
+    /// a trade has pushed it above its average, or because the averages have not yet followed a fall.
     pub fn assert_fair_to_claims(&self) -> Result<(), ContractError> {
-        let max =
-            Decimal::raw(mars_math::bps_of_ceil(self.average.atomics().u128(), MAX_CLAIM_PRICE.u128())?);
-        if self.price > max {
-            return Err(ContractError::ClaimPrice { price: self.price, max });
+        let Market { mint: lowest, twap_30m, twap_24h, .. } = self.market;
+        for (price, reference) in [(self.price, twap_30m), (twap_30m.min(twap_24h), lowest)] {
+            let max =
+                Decimal::raw(mars_math::bps_of_ceil(reference.atomics().u128(), MAX_CLAIM_PRICE.u128())?);
+            if price > max {
+                return Err(ContractError::ClaimPrice { price, max });
+            }
         }
         Ok(())
     }

@@ -64,7 +64,7 @@ refusal_codes! {
     ExitBudget "exit_budget" "The amount exceeds what may leave through the exit window now, given as the limit. Claim less, sell the rest in a pool, or come back later: the budget refills over a day."
     ReserveShort "reserve_short" "The XMS reserve is too small to pay this redemption."
     ReserveLocked "reserve_locked" "XMS can be withdrawn from the reserve only if nobody waits in the redemption queue, outside of recovery, and if the rest is worth at least half of the user-owned USDM."
-    Stress "stress" "The price of XMS is moving too fast. While its 3-minute average is more than 5 % from its 30-minute average, redemptions are only queued. Queued claims also wait while its price is more than 10 % above that average."
+    Stress "stress" "The price of XMS is moving too fast. While its 3-minute average is more than 5 % from its 30-minute average, redemptions are only queued. Queued claims also wait while its price and that average are more than 10 % apart."
     QueueAhead "queue_ahead" "Others are waiting in the redemption queue and are paid first. Join the queue, or wait."
     ClaimMinimum "claim_minimum" "The amount to be queued is below the minimum claim of 10 USDM. Redeem less, or more."
     Recovery "recovery" "The protocol is in recovery, so minting and redeeming for XMS are closed. USDM can still be burned for a share of the treasury's assets."

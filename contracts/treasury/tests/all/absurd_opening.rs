@@ -8,7 +8,7 @@ use mars_types::oracle::{ExecuteMsg, PoolRules, SourceUnchecked};
 use mars_types::treasury::PositionKind;
 use mars_types::RefusalCode;
 
-use super::positions::with_pools;
+use super::positions::{set_exit_only, with_pools};
 use super::{MILLION, ONE, THOUSAND};
 
 /// XMS is priced by two pools, the second of which has no liquidity yet.
@@ -120,7 +120,7 @@ fn slice_of_a_pool_opened_with(amounts: [u128; 2]) -> [(u128, u128); 2] {
     let assets = [mars.asset(Xms), mars.asset(Busd)];
     let pool = mars.create_pool(&assets);
     mars.register_position(pool, PositionKind::Xms).unwrap();
-    mars.mint(Minter, Busd, 10 * THOUSAND).unwrap();
+    mars.fund_surplus(Owner, Busd, 10 * THOUSAND).unwrap();
     mars.provide(Attacker, pool, &amounts).unwrap();
     mars.advance_fresh(5);
     lead_back(&mut mars, pool);
@@ -129,6 +129,8 @@ fn slice_of_a_pool_opened_with(amounts: [u128; 2]) -> [(u128, u128); 2] {
     let told = |mars: &Mars| (mars.solvency().external_low.u128(), mars.epoch().circulating.u128());
     let before = told(&mars);
     mars.allocate(Attacker, pool, 3_000 * ONE).unwrap();
+    // Only the assets of a closed position count.
+    set_exit_only(&mut mars, pool, true).unwrap();
     mars.next_epoch();
     mars.poke(Keeper).unwrap();
     [before, told(&mars)]

@@ -2,11 +2,11 @@
 //! curve allowed this in 2021.
 
 use mars_testing::Actor::Attacker;
-use mars_testing::Token::{Btc, Usdc, Xms};
+use mars_testing::Token::{Usdc, Xms};
 use mars_testing::{hop, Mars, USDM_USDC, XMS_USDC};
 use mars_types::{Asset, RefusalCode};
 
-use super::positions::with_pools;
+use super::positions::with_surplus;
 use super::{ONE, THOUSAND};
 
 /// Total assets of the attacker, µUSD.
@@ -16,8 +16,7 @@ fn wealth(mars: &Mars) -> u128 {
 
 /// Pools, and a surplus that pays rewards for allocations.
 fn with_reward() -> Mars {
-    let mut mars = with_pools();
-    mars.mint(mars_testing::Actor::Minter, Btc, 100_000_000).unwrap();
+    let mut mars = with_surplus();
     mars.give_usdm(mars_testing::Actor::Minter, Attacker, 400 * THOUSAND);
     mars
 }

@@ -2,12 +2,12 @@
 
 use cosmwasm_std::Uint128;
 use mars_testing::Actor::{Attacker, Keeper, Minter, Owner};
-use mars_testing::Token::{Btc, Usdc, Xms};
+use mars_testing::Token::{Usdc, Xms};
 use mars_testing::{hop, refused, Mars, Redeem, USDM_USDC, XMS_USDC};
 use mars_types::treasury::{ExecuteMsg, PositionKind, SwitchUnchecked};
 use mars_types::{Refusal, RefusalCode};
 
-use super::positions::{remove, spend_down, with_pools};
+use super::positions::{remove, with_pools, with_surplus};
 use super::{MILLION, ONE, THOUSAND};
 
 #[test]
@@ -49,7 +49,7 @@ fn minted_usdm_does_not_count_for_the_cap_within_the_epoch() {
 
 #[test]
 fn at_most_a_quarter_percent_of_user_owned_usdm_is_allocated_per_epoch() {
-    let mut mars = with_pools();
+    let mut mars = with_surplus();
     let most = 3_750 * ONE;
     refused(mars.allocate(Keeper, USDM_USDC, most + 1), RefusalCode::SliceLimit, most + 1, most);
     mars.allocate(Keeper, USDM_USDC, 3_000 * ONE).unwrap();
@@ -63,7 +63,7 @@ fn at_most_a_quarter_percent_of_user_owned_usdm_is_allocated_per_epoch() {
 
 #[test]
 fn allocated_xms_is_taken_from_the_reserve() {
-    let mut mars = with_pools();
+    let mut mars = with_surplus();
     let (reserve, circulating) = (mars.solvency().reserve, mars.epoch().circulating);
     let receipt = mars.allocate(Keeper, XMS_USDC, 3_000 * ONE).unwrap();
     assert_eq!(receipt.amounts, [12_000 * ONE, 3_000 * ONE].map(Uint128::new));
@@ -78,7 +78,7 @@ fn allocated_xms_is_taken_from_the_reserve() {
 
 #[test]
 fn the_pool_must_match_the_oracles_price_before_and_in_the_block() {
-    let mut mars = with_pools();
+    let mut mars = with_surplus();
     let (usdc, xms) = (mars.asset(Usdc), mars.asset(Xms));
     let calm = mars.snapshot();
     // In this block: 0.4 % higher.
@@ -118,19 +118,8 @@ fn at_most_a_quarter_of_user_owned_usdm_is_minted_for_pools() {
 }
 
 #[test]
-fn at_most_fifteen_percent_of_the_assets_are_paired_with_xms() {
-    let mut mars = with_pools();
-    // Most of the assets are spent, so 15 % of the rest is reached soon.
-    spend_down(&mut mars, 20 * THOUSAND);
-    mars.allocate(Keeper, XMS_USDC, 3_000 * ONE).unwrap();
-    refused(mars.allocate(Keeper, XMS_USDC, 750 * ONE), RefusalCode::PositionCap, 3_750 * ONE, 3_000 * ONE);
-}
-
-#[test]
 fn the_caller_is_rewarded_from_surplus_once_per_epoch() {
-    let mut mars = with_pools();
-    // Mint fees create surplus: 60 USDM for one BTC.
-    mars.mint(Minter, Btc, 100_000_000).unwrap();
+    let mut mars = with_surplus();
     // 0.02 % of 3,000.
     assert_eq!(mars.allocate(Keeper, USDM_USDC, 3_000 * ONE).unwrap().reward.u128(), 600_000);
     assert_eq!(mars.allocate(Keeper, XMS_USDC, 3_000 * ONE).unwrap().reward.u128(), 0);

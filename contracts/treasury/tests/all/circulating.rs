@@ -8,7 +8,7 @@ use mars_testing::{attribute, event, refused, Mars, XMS_USDC};
 use mars_types::treasury::{ExecuteMsg, MAX_NON_CIRCULATING};
 use mars_types::{Refusal, RefusalCode};
 
-use super::positions::with_pools;
+use super::positions::with_surplus;
 use super::{MILLION, ONE};
 
 fn update(mars: &mut Mars, add: &[&Addr], remove: &[&Addr]) -> Result<cw_multi_test::AppResponse, Refusal> {
@@ -117,7 +117,7 @@ fn anyone_can_query_a_registered_contract_but_not_make_it_fail() {
 /// Every call that closes an epoch works, although querying the contract would abort the whole transaction.
 #[test]
 fn a_contract_that_uses_up_all_gas_does_not_block_closings() {
-    let mut mars = with_pools();
+    let mut mars = with_surplus();
     let vesting = mars.deploy_holder(100 * MILLION);
     update(&mut mars, &[&vesting], &[]).unwrap();
     mars.next_epoch();

@@ -176,8 +176,6 @@ fn t14_without_circulating_xms_the_cap_is_zero() {
 fn t15_the_budgets_of_forty_million() {
     let mut mars = ceiling_of_100_million();
     mars.mint(Minter, Usdc, 40 * MILLION).unwrap();
-    assert_eq!(mars.epoch().epoch_budget.capacity.u128(), 0);
-    mars.next_epoch();
     let epoch = mars.epoch();
     assert_eq!(epoch.epoch_budget.capacity.u128(), 400 * THOUSAND);
     assert_eq!(epoch.epoch_budget.level.u128(), 400 * THOUSAND);
@@ -199,17 +197,20 @@ fn t16_the_daily_budget_refills_every_second() {
     mars.next_epoch();
     mars.redeem(Minter, MILLION).unwrap();
     assert_eq!(mars.epoch().day_budget.level.u128(), 0);
-    // There are 9 M of user-owned USDM now; the capacity stays as set by the closing.
+    // There are 9 M of user-owned USDM now; what was used still counts towards the capacity.
     assert_eq!(mars.epoch().day_budget.capacity.u128(), MILLION);
     let emptied = mars.snapshot();
-    for (seconds, level) in [(180, 2_083_333_333), (3_600, 41_666_666_666)] {
+    // 2,083.33 and 41,666.67 are freed, of which a tenth goes with the smaller capacity.
+    for (seconds, level) in [(180, 1_874_999_999), (3_600, 37_499_999_999)] {
         mars.restore(&emptied);
         mars.advance_fresh(seconds);
         assert_eq!(mars.epoch().day_budget.level.u128(), level);
-        assert_eq!(mars.epoch().day_budget.capacity.u128(), 900 * THOUSAND);
         mars.poke(Keeper).unwrap();
         assert_eq!(mars.epoch().day_budget.level.u128(), level);
     }
+    mars.advance_fresh(86_400);
+    let budget = mars.epoch().day_budget;
+    assert_eq!([budget.capacity.u128(), budget.level.u128()], [900 * THOUSAND; 2]);
 }
 
 #[test]

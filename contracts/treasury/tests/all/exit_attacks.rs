@@ -64,8 +64,10 @@ fn it_pays_after_a_rise_of_more_than_the_margin() {
     assert!(gain(50, Usdc, 10_390) < 0);
 }
 
+/// The mint fee of 0.8 %, and the margin on a quarter of the assets, cover a lag of 1.6 %.
 #[test]
-fn it_does_not_pay_after_a_fall_of_less_than_two_percent() {
-    assert!(gain(EXIT_FEE.0, Defi, 9_820) < 0);
-    assert!(gain(EXIT_FEE.0, Defi, 9_780) > 0);
+fn it_pays_after_a_fall_of_two_percent() {
+    assert!(gain(EXIT_FEE.0, Defi, 9_840) < 0);
+    assert!((1..20).contains(&gain(EXIT_FEE.0, Defi, 9_800)));
+    assert!(gain(50, Defi, 9_800) < 0);
 }

@@ -98,11 +98,12 @@ fn vectors_of_two_assets_and_xms() {
     assert_eq!((mars.usdm_supply(), mars.held(Usdc)), (935_760_000_000, 697_127_655_199));
     let skip = BasketTerms { skip: vec![mars.unchecked(Btc)], ..mars.any_basket() };
     let receipt = mars.claim_basket_with(Minter, None, Some(burned), skip).unwrap();
-    assert_eq!(receipt.paid, amounts(&mars, &[(Usdc, 741_260_597), (Xms, 493_042_373)]));
+    assert_eq!(receipt.paid, amounts(&mars, &[(Usdc, 741_260_597), (Xms, 496_498_765)]));
     mars.remove_price(Btc);
     let receipt = mars.claim_basket(Minter, burned).unwrap();
-    assert_eq!(receipt.paid, amounts(&mars, &[(Usdc, 741_264_562)]));
-    assert_eq!(mars.held(Btc), 398_358_662);
+    // 995 of 934,760 shares, and no XMS without the price of BTC.
+    assert_eq!(receipt.paid, amounts(&mars, &[(Usdc, 741_264_562), (Btc, 424_030)]));
+    assert_eq!(mars.held(Btc), 398_358_662 - 424_030);
     mars.assert_invariants();
 }
 

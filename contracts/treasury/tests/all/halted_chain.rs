@@ -31,7 +31,7 @@ fn priced_by_its_pool() -> (Mars, u32) {
 }
 
 #[test]
-fn nobody_can_mint_or_leave_at_last_weeks_price() {
+fn nobody_can_mint_at_last_weeks_price() {
     let (mut mars, pool) = priced_by_its_pool();
     let eth = mars.asset(Eth);
     mars.halt(7 * DAY);
@@ -43,13 +43,12 @@ fn nobody_can_mint_or_leave_at_last_weeks_price() {
     let refusal = mars.mint(Attacker, Eth, Eth.units(1)).unwrap_err();
     assert_eq!(refusal.code, RefusalCode::NoPrice, "{refusal}");
     let receipt = mars.claim_basket(Minter, THOUSAND).unwrap();
-    assert!(receipt.paid.iter().all(|paid| paid.asset != eth), "{receipt:?}");
+    // An exit gets its share of the ether all the same.
+    assert!(receipt.paid.iter().any(|paid| paid.asset == eth), "{receipt:?}");
 
     mars.advance_fresh(5);
     let receipt = mars.mint(Attacker, Eth, Eth.units(1)).unwrap();
     assert!(receipt.price < decimal("1805"), "{receipt:?}");
-    let receipt = mars.claim_basket(Minter, THOUSAND).unwrap();
-    assert!(receipt.paid.iter().any(|paid| paid.asset == eth), "{receipt:?}");
 }
 
 #[test]

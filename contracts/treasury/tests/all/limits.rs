@@ -84,11 +84,11 @@ fn budgets_can_be_lowered_to_half_of_their_default() {
     assert_eq!(mars.epoch().epoch_budget.level.u128(), 1_000 * ONE);
     mars.redeem(Minter, ONE).unwrap();
     lower(&mut mars, half.clone()).unwrap();
-    assert_eq!(mars.epoch().epoch_budget.level.u128(), 500 * ONE);
-    assert_eq!(mars.epoch().day_budget.level.u128(), 5_000 * ONE);
+    assert_eq!(mars.epoch().epoch_budget.level.u128(), 499 * ONE);
+    assert_eq!(mars.epoch().day_budget.level.u128(), 4_999 * ONE);
     // An equal value is not a raise.
     lower(&mut mars, half).unwrap();
-    mars.redeem(Minter, 500 * ONE).unwrap();
+    mars.redeem(Minter, 499 * ONE).unwrap();
 }
 
 #[test]

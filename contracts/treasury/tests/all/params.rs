@@ -37,7 +37,7 @@ const FIELDS: [Field; 21] = [
     ("day_budget.of_user_owned", |p| &mut p.day_budget.of_user_owned, 500, 10_000),
     ("day_budget.of_depth", |p| &mut p.day_budget.of_depth, 1_250, 10_000),
     ("spend_limit", |p| &mut p.spend_limit, 0, 2_500),
-    ("exit_fee", |p| p.exit_fee.get_or_insert(EXIT_FEE), 30, 200),
+    ("exit_fee", |p| p.exit_fee.get_or_insert(EXIT_FEE), 1, 200),
     ("exit_budget", |p| p.exit_budget.get_or_insert(EXIT_BUDGET), MIN_EXIT_BUDGET.0, 10_000),
 ];
 
@@ -81,9 +81,7 @@ fn a_lower_exit_budget_from_an_older_version_still_works_and_can_be_raised() {
     assert_eq!(mars.config().params.exit_budget, Some(Bps(1_000)));
     mars.update_params(|params| params.redemption_fee = Bps(20)).unwrap_err();
     mars.update_params(|params| params.exit_budget = Some(MIN_EXIT_BUDGET)).unwrap();
-    mars.claim_basket(Minter, THOUSAND).unwrap_err();
-    mars.advance(86_400);
-    mars.claim_basket(Minter, THOUSAND).unwrap();
+    assert_eq!(mars.exit_window().left.u128(), 3_500_000_000);
 }
 
 #[test]
@@ -195,7 +193,7 @@ fn the_defaults_are_those_of_the_protocol() {
     let params = Params::default();
     params.check().unwrap();
     let config = Mars::deploy().config().params;
-    assert_eq!((config.exit_fee, config.exit_budget), (Some(Bps(50)), Some(Bps(5_000))));
+    assert_eq!((config.exit_fee, config.exit_budget), (Some(Bps(5)), Some(Bps(5_000))));
     assert_eq!(config, params.clone().complete());
     assert_eq!(params.support_ratio, Bps(25_000));
     assert_eq!(params.depth_multiple, 10);

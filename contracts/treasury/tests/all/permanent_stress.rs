@@ -36,10 +36,11 @@ fn pushing_the_pool_down_in_every_block_stops_no_redemption() {
 fn pushing_it_up_stops_none_either() {
     let mut mars = priced_by_its_pool();
     for _ in 0..60 {
-        let bought = buy_xms(&mut mars, 53 * THOUSAND);
+        buy_xms(&mut mars, 53 * THOUSAND);
         mars.advance_fresh(5);
         mars.redeem(Minter, 10 * ONE).unwrap();
-        sell_xms(&mut mars, bought);
+        let [x, y] = mars.reserves(XMS_USDC)[..] else { unreachable!() };
+        sell_xms(&mut mars, (4 * x * y).isqrt() - x);
     }
 }
 
@@ -65,4 +66,15 @@ fn queued_claims_are_not_paid_at_a_price_that_was_pushed_up() {
     sell_xms(&mut mars, bought);
     mars.advance_fresh(5);
     assert!(mars.settle(Keeper, 30).unwrap().price < decimal("0.251"));
+}
+
+#[test]
+fn queued_claims_are_not_paid_at_an_average_that_lags_a_fall() {
+    let mut mars = priced_by_its_pool();
+    mars.redeem_with(Minter, Redeem::of(20 * THOUSAND).or_queue()).unwrap();
+    mars.advance_fresh(180);
+    sell_xms(&mut mars, 1_000 * THOUSAND);
+    mars.advance_fresh(5);
+    let refusal = mars.settle(Keeper, 30).unwrap_err();
+    assert_eq!((refusal.code, refusal.value.as_str() > "0.249"), (RefusalCode::Stress, true), "{refusal}");
 }

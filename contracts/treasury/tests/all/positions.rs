@@ -5,7 +5,7 @@ use mars_testing::Actor::{Attacker, Keeper, Minter, Owner, Stranger, Trader};
 use mars_testing::Token::{Btc, Busd, Usdc, Xms};
 use mars_testing::{hop, refused, Mars, Mint, USDM_USDC, XMS_USDC};
 use mars_types::oracle::{self, PoolRules, SourceUnchecked};
-use mars_types::treasury::{ExecuteMsg, Level, PositionKind, SolvencyResponse};
+use mars_types::treasury::{ExecuteMsg, Level, PositionKind};
 use mars_types::{Asset, AssetUnchecked, Bps, Refusal, RefusalCode};
 
 use super::{MILLION, ONE, THOUSAND};
@@ -40,24 +40,6 @@ pub fn with_surplus() -> Mars {
 pub fn set_exit_only(mars: &mut Mars, pool: u32, exit_only: bool) -> Result<(), Refusal> {
     mars.tell_treasury(Owner, &ExecuteMsg::UpdatePosition { pool, cap: None, exit_only: Some(exit_only) })
         .map(drop)
-}
-
-/// Spends USDC as fast as the daily limit allows, until this much is left.
-pub fn spend_down(mars: &mut Mars, rest: u128) {
-    mars.update_params(|params| params.spend_limit = Bps(2_500)).unwrap();
-    loop {
-        let SolvencyResponse { external_low, spend_left, .. } = mars.solvency();
-        let spend = ExecuteMsg::Spend {
-            asset: mars.unchecked(Usdc),
-            amount: spend_left.min(external_low - Uint128::new(rest)),
-            recipient: Stranger.addr().into_string(),
-        };
-        mars.tell_treasury(Owner, &spend).unwrap();
-        if mars.solvency().external_low.u128() == rest {
-            return;
-        }
-        mars.advance_fresh(86_400);
-    }
 }
 
 pub fn remove(mars: &mut Mars, pool: u32, lp: u128) -> Result<(), Refusal> {

@@ -4,9 +4,9 @@ use mars_testing::Actor::{Attacker, Guardian, Keeper, Minter, Owner};
 use mars_testing::Token::{Usdc, Xms};
 use mars_testing::{hop, Mars, XMS_USDC};
 use mars_types::treasury::{ExecuteMsg, SwitchUnchecked};
+use mars_types::Bps;
 
 use super::budgets_cut_for_a_block::priced_by_its_pool;
-use super::positions::spend_down;
 use super::{MILLION, ONE, THOUSAND};
 
 /// Holds XMS at a ninth of its price.
@@ -43,8 +43,12 @@ fn a_push_creates_no_shortfall() {
 /// USDM is covered by 90 %.
 fn short() -> Mars {
     let mut mars = priced_by_its_pool();
-    spend_down(&mut mars, 1_350 * THOUSAND);
+    mars.update_params(|params| params.spend_limit = Bps(2_500)).unwrap();
     mars.advance_fresh(86_400);
+    mars.next_epoch();
+    let (asset, recipient) = (mars.unchecked(Usdc), Keeper.addr().into_string());
+    mars.tell_treasury(Owner, &ExecuteMsg::Spend { asset, amount: (150 * THOUSAND).into(), recipient })
+        .unwrap();
     mars.advance_fresh(5);
     mars
 }

@@ -224,7 +224,7 @@ fn calls_are_refused_even_before_a_poke_starts_recovery() {
     assert_eq!(mars.redeem(Minter, ONE).unwrap_err().code, RefusalCode::Recovery);
     // But only a poke stores it.
     assert!(mars.recovery().running.is_some());
-    assert_eq!(mars.claim_basket(Minter, ONE).unwrap().paid[0].amount.u128(), 995_000);
+    assert_eq!(mars.claim_basket(Minter, ONE).unwrap().paid[0].amount.u128(), 999_500);
     mars.poke(Keeper).unwrap();
     assert_eq!(mars.claim_basket(Minter, ONE).unwrap().paid[0].amount.u128(), ONE);
 }

@@ -45,7 +45,7 @@ fn t20_without_full_coverage_everybody_gets_the_same_share() {
     let mut mars = t20();
     mars.give_usdm(Minter, Trader, 10 * THOUSAND);
     let expected = |mars: &Mars| {
-        [(Usdc, 7_500 * ONE), (Btc, 1_250_000)]
+        [(Usdc, 7_500 * ONE), (Btc, 1_250_000), (Gold, Gold.units(35) / 40)]
             .map(|(token, amount)| AssetAmount { asset: mars.asset(token), amount: Uint128::new(amount) })
     };
     let first = mars.claim_basket(Minter, 10 * THOUSAND).unwrap();
@@ -100,7 +100,7 @@ fn all_assets_can_be_claimed_and_everybody_gets_the_same() {
     let receipt = mars.claim_basket(Minter, usdm).unwrap();
     assert_eq!(receipt.user_owned.u128(), usdm);
     assert!(mars.held(Usdc) < 10 && mars.held(Btc) < 10, "{} {}", mars.held(Usdc), mars.held(Btc));
-    assert_eq!(mars.held(Gold), Gold.units(35));
+    assert_eq!(mars.held(Gold), 0);
     assert_eq!(mars.usdm_supply(), 0);
     mars.assert_invariants();
 }
@@ -157,7 +157,7 @@ fn the_terms_of_a_claim_are_enforced() {
         7_500 * ONE + 1,
     );
     // An asset that is not paid counts as 0.
-    let wrong = BasketTerms { min_out: vec![floor(&mars, Gold, 1)], ..terms.clone() };
+    let wrong = BasketTerms { min_out: vec![floor(&mars, Xms, 1)], ..terms.clone() };
     refused(mars.claim_basket_with(Minter, None, usdm, wrong), RefusalCode::MinOut, 0, 1);
     let now = mars.now();
     let late = BasketTerms { deadline: now - 1, ..terms.clone() };
@@ -177,7 +177,7 @@ fn skipped_assets_stay_for_the_others() {
     let mut mars = t20();
     let skip = BasketTerms { skip: vec![mars.unchecked(Btc)], ..mars.any_basket() };
     let receipt = mars.claim_basket_with(Minter, None, Some(10 * THOUSAND), skip).unwrap();
-    assert_eq!(receipt.paid.len(), 1);
+    assert!(receipt.paid.iter().all(|paid| paid.asset != mars.asset(Btc)));
     assert_eq!(receipt.paid[0].amount.u128(), 7_500 * ONE);
     assert_eq!(mars.held(Btc), 50_000_000);
     // The next claimant gets more of it: 0.5 for 390,000 shares.
@@ -193,7 +193,7 @@ fn delisted_and_paused_assets_can_still_be_claimed() {
     mars.tell_treasury(Owner, &delist).unwrap();
     let switch = mars_types::treasury::SwitchUnchecked::Asset(asset);
     mars.tell_treasury(Owner, &ExecuteMsg::Pause { switch }).unwrap();
-    assert_eq!(mars.claim_basket(Minter, 10 * THOUSAND).unwrap().paid.len(), 2);
+    assert_eq!(mars.claim_basket(Minter, 10 * THOUSAND).unwrap().paid.len(), 3);
 }
 
 #[test]
@@ -222,13 +222,14 @@ fn deposited_xms_cannot_be_claimed() {
 }
 
 #[test]
-fn without_any_price_only_stablecoins_are_paid() {
+fn without_any_price_every_asset_is_paid() {
     let mut mars = t20();
     for token in [Usdc, Btc] {
         mars.remove_price(token);
     }
     // The share is based on the USDM alone: three quarters of a USDC each, whatever it is worth.
-    let expected = [AssetAmount { asset: mars.asset(Usdc), amount: Uint128::new(3 * ONE) }];
+    let expected = [(Usdc, 3 * ONE), (Btc, 500), (Gold, Gold.units(35) / 100_000)]
+        .map(|(token, amount)| AssetAmount { asset: mars.asset(token), amount: amount.into() });
     assert_eq!(mars.claim_basket(Minter, 4 * ONE).unwrap().paid, expected);
     mars.fix_price(Usdc, "0.5");
     assert_eq!(mars.claim_basket(Minter, 4 * ONE).unwrap().paid, expected);

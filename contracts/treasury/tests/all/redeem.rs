@@ -55,14 +55,14 @@ fn the_epoch_budget_refills_within_180_seconds() {
     mars.redeem(Minter, 10_000 * ONE).unwrap();
     refused(mars.redeem(Minter, 1_000), RefusalCode::EpochBudget, 1_000, 0);
     mars.advance_fresh(18);
-    refused(mars.redeem(Minter, 1_000 * ONE + 1), RefusalCode::EpochBudget, 1_000 * ONE + 1, 1_000 * ONE);
-    mars.redeem(Minter, 1_000 * ONE).unwrap();
-    // The next closing sets 1 % of what is left: 989,000.
-    mars.next_epoch();
-    refused(mars.redeem(Minter, 9_890 * ONE + 1), RefusalCode::EpochBudget, 9_890 * ONE + 1, 9_000 * ONE);
-    mars.next_epoch();
-    refused(mars.redeem(Minter, 9_890 * ONE + 1), RefusalCode::EpochBudget, 9_890 * ONE + 1, 9_890 * ONE);
-    mars.redeem(Minter, 9_890 * ONE).unwrap();
+    // 1,000 are freed, and no longer count towards the size of 9,990.
+    refused(mars.redeem(Minter, 990 * ONE + 1), RefusalCode::EpochBudget, 990 * ONE + 1, 990 * ONE);
+    mars.redeem(Minter, 990 * ONE).unwrap();
+    // Then it is 1 % of what is left: 989,010.
+    mars.advance_fresh(180);
+    let all = 9_890_100_000;
+    refused(mars.redeem(Minter, all + 1), RefusalCode::EpochBudget, all + 1, all);
+    mars.redeem(Minter, all).unwrap();
 }
 
 #[test]
@@ -72,52 +72,21 @@ fn the_daily_budget_runs_out_before_the_epoch_budgets_do() {
     mars.next_epoch();
     mars.redeem(Minter, 100 * THOUSAND).unwrap();
     mars.next_epoch();
-    // The epoch budget is back at 90,000, the daily one has refilled for 180 s: 100,000 × 180 ÷ 86,400.
-    let left = 208_333_333;
+    // The epoch budget is back at 90,000, the daily one has refilled for 180 s: 90,000 × 180 ÷ 86,400.
+    let left = 187_499_999;
     refused(mars.redeem(Minter, 90 * THOUSAND), RefusalCode::DayBudget, 90 * THOUSAND, left);
     mars.redeem(Minter, left).unwrap();
     mars.assert_invariants();
 }
 
 #[test]
-fn there_is_no_budget_before_the_first_closing_with_usdm() {
-    let mut mars = Mars::deploy();
-    mars.mint(Minter, Usdc, 100 * ONE).unwrap();
-    refused(mars.redeem(Minter, ONE), RefusalCode::EpochBudget, ONE, 0);
-    mars.next_epoch();
-    mars.redeem(Minter, ONE).unwrap();
-    refused(mars.redeem(Minter, 1_000), RefusalCode::EpochBudget, 1_000, 0);
-}
-
-#[test]
-fn a_tiny_first_mint_wastes_the_full_start_of_the_budgets() {
-    let mut mars = Mars::deploy();
-    mars.mint(Attacker, Usdc, 1_000).unwrap();
-    mars.next_epoch();
-    mars.poke(Attacker).unwrap();
-    mars.mint(Minter, Usdc, 864 * THOUSAND).unwrap();
-    mars.next_epoch();
-    let (day, left) = (mars.epoch().day_budget.capacity.u128(), mars.epoch().day_budget.level.u128());
-    assert_eq!((day, left), (86_400 * ONE + 100, 100));
-    mars.poke(Attacker).unwrap();
-    // One dollar per second. The epoch budgets alone would allow 8,640.
-    mars.next_epoch();
-    refused(mars.redeem(Minter, 181 * ONE), RefusalCode::DayBudget, 181 * ONE, 180 * ONE + 100);
-    mars.redeem(Minter, 180 * ONE).unwrap();
-}
-
-#[test]
-fn new_usdm_only_makes_a_budget_refill_faster() {
+fn new_usdm_raises_a_budget_by_its_share() {
     let mut mars = Mars::deploy();
     mars.mint(Minter, Usdc, 100 * THOUSAND).unwrap();
-    mars.next_epoch();
     mars.redeem(Minter, 1_000 * ONE).unwrap();
-    mars.mint(Minter, Usdc, 801 * THOUSAND).unwrap();
-    mars.next_epoch();
-    // With 900,000 user-owned USDM the capacity is 9,000. The old budget refilled to its own capacity of
-    // 1,000.
+    mars.mint(Minter, Usdc, 800 * THOUSAND).unwrap();
     let budget = mars.epoch().epoch_budget;
-    assert_eq!((budget.capacity.u128(), budget.level.u128()), (9_000 * ONE, 1_000 * ONE));
+    assert_eq!((budget.capacity.u128(), budget.level.u128()), (9_000 * ONE, 8_000 * ONE));
 }
 
 #[test]

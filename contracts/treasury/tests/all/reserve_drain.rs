@@ -14,6 +14,7 @@ fn with_reserve(xms: u128) -> Mars {
     let mut mars = Mars::builder().reserve(xms).build();
     mars.open_pools();
     mars.mint(Minter, Usdc, 400 * THOUSAND).unwrap();
+    mars.fund_surplus(Owner, Usdc, 250 * ONE + 1).unwrap();
     mars.advance_fresh(1_800);
     mars.register_position(XMS_USDC, PositionKind::Xms).unwrap();
     mars.next_epoch();

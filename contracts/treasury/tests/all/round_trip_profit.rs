@@ -62,8 +62,8 @@ fn a_round_trip_costs_the_fees() {
 #[test]
 fn a_refused_redemption_reverts_the_mint() {
     let mut mars = running();
-    let mint = Mint::of(mars.asset(Usdc), 9_001 * ONE);
-    let messages = vec![mars.mint_message(&mint), mars.redeem_message(&Redeem::of(9_001 * ONE))];
+    let mint = Mint::of(mars.asset(Usdc), 10_000 * ONE);
+    let messages = vec![mars.mint_message(&mint), mars.redeem_message(&Redeem::of(10_000 * ONE))];
     let result = mars.assert_unchanged(|mars| mars.transact(Attacker, messages));
     assert_eq!(result.unwrap_err().code, RefusalCode::EpochBudget);
 }

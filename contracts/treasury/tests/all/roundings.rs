@@ -10,7 +10,7 @@ use mars_types::swap::{self, WithdrawReceipt};
 use mars_types::treasury::ExecuteMsg;
 use mars_types::{Asset, PriceBand, RefusalCode, Simulation};
 
-use super::positions::{spend_down, with_pools, with_yield};
+use super::positions::{with_pools, with_surplus, with_yield};
 use super::{wide_classes, MILLION, ONE, THOUSAND};
 
 /// Divisor that turns an amount with 6 or 8 decimals × a price into µUSD.
@@ -184,15 +184,6 @@ fn a_quarter_of_user_owned_usdm_is_rounded_down() {
 }
 
 #[test]
-fn fifteen_percent_of_the_assets_are_rounded_down() {
-    let mut mars = with_pools();
-    spend_down(&mut mars, 20 * THOUSAND + 10);
-    let most = floored(20 * THOUSAND + 10, 15, 100);
-    refused(mars.allocate(Keeper, XMS_USDC, most + 1), RefusalCode::PositionCap, most + 1, most);
-    mars.allocate(Keeper, XMS_USDC, most).unwrap();
-}
-
-#[test]
 fn a_spend_is_valued_at_high_and_rounded_up() {
     let mut mars = with_pools();
     mars.mint(Minter, Busd, 100 * THOUSAND).unwrap();
@@ -294,7 +285,7 @@ fn the_share_of_a_stable_pool_is_rounded_down_twice() {
 
 #[test]
 fn withdrawals_are_rounded_down_and_compared_with_a_fair_value_rounded_up() {
-    let mut mars = with_pools();
+    let mut mars = with_surplus();
     mars.allocate(Keeper, XMS_USDC, 3_000 * ONE).unwrap();
     mars.advance_fresh(1);
     let (usdc, xms) = (mars.asset(Usdc), mars.asset(Xms));

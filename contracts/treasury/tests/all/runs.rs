@@ -49,13 +49,13 @@ fn thirty_percent_is_redeemed_within_an_hour_while_xms_halves() {
     spread(&mut mars, 400 * THOUSAND);
     priced_by_pools(&mut mars, USDM_USDC);
     mars.register_position(XMS_USDC, PositionKind::Xms).unwrap();
+    mars.fund_surplus(Trader, Usdc, 4_000 * ONE).unwrap();
     mars.allocate(Keeper, XMS_USDC, 4_000 * ONE).unwrap();
     mars.next_epoch();
     mars.poke(Keeper).unwrap();
     let (usdc, xms) = (mars.asset(Usdc), mars.asset(Xms));
     let start = mars.solvency();
-    let beside = |mars: &Mars| mars.position(XMS_USDC).fair[1].u128();
-    let (beside_start, usdm_start) = (beside(&mars), start.user_owned.u128());
+    let usdm_start = start.user_owned.u128();
 
     let mut last_id = None;
     let mut follow = |settled: &[mars_types::treasury::Settlement]| {
@@ -91,11 +91,8 @@ fn thirty_percent_is_redeemed_within_an_hour_while_xms_halves() {
     assert!(refused > 20, "{refused}");
     let end = mars.solvency();
     assert!(end.redeemed.u128() > 100 * THOUSAND, "{}", end.redeemed);
-    // Assets per USDM fall only by the treasury's own loss in the XMS pool.
-    let loss = beside_start - beside(&mars);
-    let left = end.external_low.full_mul(start.user_owned);
-    let right = (start.external_low - cosmwasm_std::Uint128::new(loss)).full_mul(end.user_owned);
-    assert!(left >= right, "{end:?}");
+    // The fall of XMS takes none of the assets.
+    assert_eq!(end.external_low, start.external_low);
     let queue = mars.redemption_queue();
     assert_eq!(
         queue.submitted,

@@ -49,8 +49,8 @@ fn a_new_epoch_does_not_give_a_second_budget() {
     mars.advance_fresh(179);
     mars.redeem(Minter, 10_000 * ONE).unwrap();
     mars.advance_fresh(1);
-    // One second of refill, not a new budget.
-    let refill = 55_555_555;
+    // One second of refill, not a new budget: 9,900 ÷ 180.
+    let refill = 54_999_999;
     refused(mars.redeem(Minter, refill + 1), RefusalCode::EpochBudget, refill + 1, refill);
     mars.redeem(Minter, refill).unwrap();
 }
@@ -88,7 +88,8 @@ fn poking_in_every_block_does_not_drain_budgets() {
         mars.advance(5);
         mars.poke(Attacker).unwrap();
     }
-    assert_eq!(mars.epoch().day_budget.level.u128(), spent + 50_000 * 175 / 86_400);
+    // 101 are freed, and the size falls by a tenth of that, rounded up.
+    assert_eq!(mars.epoch().day_budget.level.u128(), spent + 90);
 }
 
 #[test]

@@ -6,6 +6,7 @@ mod continuation;
 mod control;
 mod deployment;
 mod responses;
+mod treasury;
 
 use std::fs;
 use std::path::PathBuf;

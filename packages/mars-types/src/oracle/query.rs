@@ -142,7 +142,8 @@ pub struct Market {
     /// Averages over 30 minutes and 24 hours, rounded down.
     pub twap_30m: Decimal,
     pub twap_24h: Decimal,
-    /// Whether the 3-minute average is more than 5 % away from the 30-minute average.
+    /// Whether the 3-minute average is more than 5 % away from the 30-minute average, or spot is below half of
+    /// it.
     pub stress: bool,
     /// Fair quote side of the token's pools that are not quoted in USDM, on average over half an hour, µUSD; none
     /// while no pool is registered.

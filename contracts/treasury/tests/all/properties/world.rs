@@ -40,6 +40,7 @@ impl World {
         mars.advance_fresh(1_800);
         mars.register_position(USDM_USDC, PositionKind::Usdm).unwrap();
         mars.register_position(XMS_USDC, PositionKind::Xms).unwrap();
+        mars.fund_surplus(Minter, Usdc, 5 * THOUSAND).unwrap();
         let receipt = mars.mint(Minter, Usdc, 400 * THOUSAND).unwrap();
         mars.next_epoch();
         Self {
