@@ -97,10 +97,11 @@ impl Votes {
 pub struct Tallies {
     pub all: Votes,
     /// The part cast with circulating XMS, if the proposal needs a majority of it.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub circulating: Option<Votes>,
 }
 
-/// The format up to 0.15.0. Its proposals are decided by the rules under which they were submitted.
+/// How light proposals are stored, and all from before 0.16.0, which keep the rules of their time.
 impl From<Votes> for Tallies {
     fn from(all: Votes) -> Self {
         Self { all, circulating: None }

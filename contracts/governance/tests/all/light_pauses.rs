@@ -6,7 +6,7 @@ use cosmwasm_std::{
 use cw_multi_test::{ContractWrapper, Executor};
 use mars_testing::Actor::{Minter, Trader};
 use mars_testing::Token::Btc;
-use mars_testing::{attribute, event, Bill, Mars};
+use mars_testing::{attribute, Bill, Mars};
 use mars_types::governance::{self, MemberUnchecked, Role};
 use mars_types::treasury::{ExecuteMsg, Switch, SwitchUnchecked};
 use mars_types::{collector, fixed_income, incentives, membership, oracle, payments, staking};
@@ -55,9 +55,11 @@ fn every_pause_of_a_light_proposal_ends() {
     ];
     let id = mars.pass(&[Minter], Bill::of(pauses.iter().map(|(pause, _)| pause.clone()).collect()));
     let response = mars.execute(id).unwrap();
-    let kind = &event(&response, "mars_pause").ty;
-    let ends =
-        response.events.iter().filter(|event| event.ty == *kind).map(|event| attribute(event, "until"));
+    let ends = response
+        .events
+        .iter()
+        .filter(|event| event.ty == "wasm-mars_pause")
+        .map(|event| attribute(event, "until"));
     assert_eq!(ends.collect::<Vec<_>>(), pauses.map(|(_, days)| (mars.now() + days * DAY).to_string()));
     mars.advance(3 * DAY);
     assert!(!redeem_is_paused(&mars));

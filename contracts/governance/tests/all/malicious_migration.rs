@@ -60,7 +60,7 @@ fn the_guardian_can_veto_it_during_the_timelock() {
 
 /// New code can do anything, so only the vote and the timelock protect against it (docs/decisions/0013).
 #[test]
-fn the_timelock_is_doubled_while_the_control_ratio_is_low() {
+fn new_code_waits_seven_days_and_can_be_queued_while_the_control_ratio_is_low() {
     let mut mars = dao();
     mars.mint(Minter, Usdc, 1_000 * ONE).unwrap();
     let code = mars.store_code(Contract::Treasury);
@@ -71,7 +71,7 @@ fn the_timelock_is_doubled_while_the_control_ratio_is_low() {
     mars.advance(200);
     mars.poke(Trader).unwrap();
     mars.queue(id).unwrap();
-    assert_eq!(mars.proposal(id).eta, Some(mars.now() + 4 * DAY));
+    assert_eq!(mars.proposal(id).eta, Some(mars.now() + 7 * DAY));
     mars.veto(Guardian, id).unwrap();
 }
 

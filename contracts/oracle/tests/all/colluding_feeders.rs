@@ -74,7 +74,9 @@ fn an_absurd_report_does_not_block_later_ones() {
 #[test]
 fn small_steps_to_ten_times_the_price_mint_hardly_more() {
     let mut mars = Mars::deploy();
-    mars.mint(Minter, Usdc, Usdc.units(2_000_000)).unwrap();
+    mars.mint(Minter, Usdc, Usdc.units(900_000)).unwrap();
+    mars.next_day();
+    mars.mint(Minter, Usdc, Usdc.units(200_000)).unwrap();
     let honest = mars.mint(Attacker, Btc, Btc.units(1) / 10).unwrap().usdm.u128();
     mars.rush_price(Btc, "600000");
     let dishonest = mars.mint(Attacker, Btc, Btc.units(1) / 10).unwrap().usdm.u128();

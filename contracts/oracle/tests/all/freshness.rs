@@ -41,7 +41,7 @@ fn a_median_limits_reports_for_600_seconds() {
         oracle.report_all(&["2", "2", "2"]);
         match fresh {
             3 => {
-                oracle.assert_band("2", "2", "2");
+                oracle.assert_band("1.05", "1.05", "2");
                 assert_eq!(oracle.last_median(), Some((price("2"), START + wait)));
             }
             _ => {
@@ -88,7 +88,8 @@ fn prices_can_move_by_the_allowed_deviation_per_step() {
     let mut oracle = Oracle::with_feeders(3);
     oracle.report_all(&["1", "1", "1"]);
     for text in ["1.02", "1.04", "1.06"] {
-        oracle.wait(10);
+        // Slowly enough for the speed limit.
+        oracle.wait(180);
         oracle.report_all(&[text, text, text]);
         oracle.assert_band(text, text, text);
     }

@@ -12,9 +12,11 @@ fn after_an_outage_only_the_first_median_is_unlimited() {
     oracle.wait(600);
     oracle.report_all(&["0.7", "0.702", "0.704"]);
     assert_eq!(oracle.last_median(), Some((price("0.702"), START + 600)));
-    oracle.assert_band("0.7", "0.702", "0.704");
+    oracle.assert_band("0.7", "0.9", "0.9");
     oracle.report(3, "0.75").unwrap();
-    oracle.assert_band("0.7", "0.702", "0.704");
+    assert_eq!(oracle.last_median(), Some((price("0.702"), START + 600)));
+    assert_eq!(oracle.feeds().feeds.iter().filter(|feed| feed.fresh).count(), 3);
+    oracle.assert_band("0.7", "0.9", "0.9");
 }
 
 #[test]
@@ -56,5 +58,5 @@ fn the_guardian_can_withhold_a_price_while_the_feeders_return() {
     oracle.report_all(&["0.2", "0.2", "0.2"]);
     oracle.assert_no_price(Code::Paused, "native:uusdc", START + 700 + 72 * 3_600);
     oracle.owner_does(ExecuteMsg::Unpause { asset: uusdc() }).unwrap();
-    oracle.assert_band("0.2", "0.2", "0.2");
+    oracle.assert_band("0.2", "0.9", "0.9");
 }

@@ -1,7 +1,7 @@
 //! Random reports over time, compared with a model that keeps the complete history.
 
 use cosmwasm_std::{Decimal, Uint128};
-use mars_types::oracle::{ExecuteMsg, FeederRules};
+use mars_types::oracle::{ExecuteMsg, FeederRules, InspectResponse, QueryMsg};
 use mars_types::{Bps, RefusalCode};
 use proptest::prelude::*;
 
@@ -148,7 +148,11 @@ proptest! {
             let counting = model.priced(oracle.now());
             let answer = oracle.price();
             if model.enough(&counting) {
-                let price = answer.price.unwrap();
+                // The speed limit can only widen the band that was reported.
+                let limited = answer.price.unwrap();
+                let price = oracle.query::<InspectResponse>(QueryMsg::Inspect { asset: uusdc() }).price.unwrap();
+                prop_assert!(limited.band.low <= price.band.low.min(limited.median));
+                prop_assert!(limited.band.high >= price.band.high.max(limited.median));
                 let (low, high) = (price.band.low18(), price.band.high18());
                 let median = price.median.atomics().u128();
                 prop_assert!(low <= median && median <= high);

@@ -233,7 +233,7 @@ fn who_wants_rewards_pays_for_their_records() {
     assert!(rewarded.iter().zip(plain).all(|(rewarded, plain)| rewarded - plain <= 12_000), "{rewarded:?}");
 }
 
-const CONSTANT_PRODUCT: [usize; 4] = [7_892, 7_892, 10_732, 13_602];
-const STABLE_OF_TWO: [usize; 4] = [7_949, 7_919, 10_756, 13_626];
-const STABLE_OF_FOUR: [usize; 4] = [10_559, 10_529, 14_026, 17_556];
-const TWO_HOPS: [usize; 4] = [15_784, 15_784, 21_464, 27_204];
+const CONSTANT_PRODUCT: [usize; 4] = [8_321, 8_321, 11_161, 14_031];
+const STABLE_OF_TWO: [usize; 4] = [8_576, 8_546, 11_383, 14_253];
+const STABLE_OF_FOUR: [usize; 4] = [11_186, 11_156, 14_653, 18_183];
+const TWO_HOPS: [usize; 4] = [16_642, 16_642, 22_322, 28_062];

@@ -22,12 +22,13 @@ fn upgraded() -> [Mars; 2] {
 
 #[test]
 fn pools_keep_their_depth_before_and_after_their_first_trade() {
-    for mut mars in upgraded() {
+    // The shares of their liquidity that the releases reported as lasting. In 0.15.0, some of the XMS pool's
+    // is eleven minutes old.
+    for (mut mars, of_xms) in upgraded().into_iter().zip([10_000, 9_996]) {
         let assert_depth = |mars: &Mars| {
-            for pool in [XMS_USDC, USDM_USDC, STABLES] {
-                let seen = mars.observe(pool, &[1_800]);
-                let share = seen.lasting_floor(10_000).unwrap();
-                assert!((9_999..=10_000).contains(&share), "pool {pool}: {share} bp");
+            for (pool, before) in [(XMS_USDC, of_xms), (USDM_USDC, 10_000), (STABLES, 10_000)] {
+                let share = mars.observe(pool, &[1_800]).lasting_floor(10_000).unwrap();
+                assert!(share.abs_diff(before) <= 1, "pool {pool}: {share} bp");
             }
         };
         assert_depth(&mars);
@@ -43,6 +44,7 @@ fn pools_keep_their_depth_before_and_after_their_first_trade() {
 fn the_speed_limit_starts_from_the_stored_median() {
     for mut mars in upgraded() {
         let before = mars.price(Btc).unwrap().median;
+        mars.advance(1);
         mars.rush_price(Btc, "120000");
         let rise = mars.price(Btc).unwrap().band.low / before;
         assert!(rise < "1.06".parse::<cosmwasm_std::Decimal>().unwrap(), "{rise}");
