@@ -62,7 +62,10 @@ pub fn execute(
     LATEST.save(deps.storage, &proposer, &id)?;
     PROPOSALS.save(deps.storage, id, &proposal)?;
     CONTENTS.save(deps.storage, id, &content)?;
-    if heavy {
+    // A DAO without a staking contract could otherwise never pass a heavy proposal again.
+    if heavy
+        && power::sources(deps.storage, &[])?.iter().any(|source| power::circulates(deps.as_ref(), source))
+    {
         TALLIES.save(
             deps.storage,
             id,

@@ -50,7 +50,7 @@ pub enum ContractError {
         twap: Option<Decimal>,
         min: Decimal,
     },
-    /// The 3-minute average is too far from the 30-minute average, or spot has collapsed.
+    /// The 3-minute average is too far below the 30-minute average, or spot has collapsed.
     Stress {
         asset: Asset,
     },

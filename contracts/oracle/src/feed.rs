@@ -60,8 +60,9 @@ fn record(
         return Err(ContractError::ReportTime { time: quote.time, earliest, latest: now });
     }
     *slot = Some(quote);
-    // Checked against the previous median, because a median cannot confirm itself.
-    let median = accepted_median(&feed.fresh(rules, now)?, rules);
+    // The same test as for a price. Otherwise a minority could move the stored median, and the anchor of the speed
+    // limit with it, while there is no price.
+    let median = accepted_median(&feed.clone().with_reference(rules, now)?.fresh(rules, now)?, rules);
     if let Some(price) = median {
         feed.accept(AcceptedMedian { price, time: now });
     }

@@ -240,7 +240,9 @@ impl PoolPrice {
         let far_off = |price| Ok::<_, ContractError>(average == 0 || mars_math::stress(price, average)?);
         let jumped = far_off(spot)?;
         // A single block can move spot, so it stops redemptions only if the averages are far too high to pay at.
-        let stress = far_off(short.low.atomics().u128())? || spot < average / 2;
+        // A rise does not stop them, or pushing the price up and down in turn would stop them all the time.
+        let recent = short.low.atomics().u128();
+        let stress = (recent <= average && far_off(recent)?) || spot < average / 2;
         let windows = short.low.min(half_hour.low).min(day.low);
         // If spot contradicts an average, the average may still include a wrong price that lasted for one
         // block.

@@ -2,7 +2,7 @@ use cosmwasm_std::{entry_point, to_json_binary, Addr, Binary, Deps, DepsMut, Env
 use cw20::Cw20ReceiveMsg;
 use mars_control::{assert_token, nonpayable, parse_hook, Received};
 use mars_types::checked_address;
-use mars_types::pause::GUARDIAN_PAUSE;
+use mars_types::pause::GUARDIAN_EXIT_PAUSE;
 use mars_types::staking::{Cw20HookMsg, ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg, Switch};
 
 use crate::error::ContractError;
@@ -52,7 +52,8 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::UpdateParams { params } => settings::update_params(deps, &info.sender, params),
         ExecuteMsg::Pause { switch } => {
             let name = switch.to_string();
-            Ok(mars_control::pause_switch(deps, &env, &info.sender, &name, GUARDIAN_PAUSE)?)
+            // With a rest, because heavy proposals need staked votes: nobody may keep new stakers out for good.
+            Ok(mars_control::pause_switch(deps, &env, &info.sender, &name, GUARDIAN_EXIT_PAUSE)?)
         }
         ExecuteMsg::ConfirmPause { switch } => {
             Ok(mars_control::confirm_pause(deps.storage, &env, &info.sender, &switch.to_string())?)

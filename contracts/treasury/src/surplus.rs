@@ -2,19 +2,20 @@
 //!
 //! Only surplus may be paired with XMS in a pool, because anyone who sells XMS takes it out of that pool.
 
-use cosmwasm_std::{Addr, Deps, DepsMut, Response, Uint128};
-use mars_control::assert_nonzero;
-use mars_types::treasury::Level;
+use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Uint128};
+use mars_control::{assert_nonzero, assert_not_paused};
+use mars_types::treasury::{Level, Switch};
 use mars_types::{events, token, InvalidInput};
 
 use crate::assets::{self, External};
 use crate::error::ContractError;
-use crate::mint::{listed, Payment};
+use crate::mint::{credited, listed, Payment};
 use crate::positions::{self, PositionTotals};
-use crate::state::{State, BOOKS, HELD, REGISTRY};
+use crate::prices::Prices;
+use crate::state::{State, HELD, REGISTRY};
 
-/// Anyone can add a stablecoin to the assets. It is a gift and cannot be claimed back.
-pub fn fund(deps: DepsMut, sender: Addr, payment: Payment) -> Result<Response, ContractError> {
+/// Anyone can add a stablecoin that the treasury would mint with. It is a gift and cannot be claimed back.
+pub fn fund(deps: DepsMut, env: &Env, sender: Addr, payment: Payment) -> Result<Response, ContractError> {
     let (asset, amount) = payment.exact()?;
     let registry = REGISTRY.load(deps.storage)?;
     let listing = listed(&registry, &asset)?;
@@ -22,7 +23,16 @@ pub fn fund(deps: DepsMut, sender: Addr, payment: Payment) -> Result<Response, C
         return Err(InvalidInput::new("asset", asset, "a level-1 asset").into());
     }
     assert_nonzero(amount)?;
-    let held = assets::held(deps.storage, &BOOKS.load(deps.storage)?, listing)?.checked_add(amount)?;
+    let State { config, params, books } = State::load(deps.storage)?;
+    // Exits pay every asset by share, so a gift of a failed coin would water them down. Before the first USDM there
+    // are no exits, and there may be no prices yet.
+    if !token::query_supply(&deps.querier, &config.usdm)?.is_zero() {
+        for switch in [Switch::Mint, Switch::Asset(asset.clone())] {
+            assert_not_paused(deps.storage, env, &switch.to_string())?;
+        }
+        credited(&Prices::query(deps.as_ref(), &config.oracle, vec![asset.clone()], None), &params, listing)?;
+    }
+    let held = assets::held(deps.storage, &books, listing)?.checked_add(amount)?;
     let whole = held.checked_add(positions::cost_of(deps.storage, &asset)?)?;
     if whole > listing.cap {
         return Err(ContractError::AssetCap { held: whole, cap: listing.cap });

@@ -95,7 +95,6 @@ contracts! {
             "set_creation_fee",
             "register_native",
             "set_fee",
-            "set_share_limits",
             "ramp_amplification",
             "stop_ramp",
             "pause",

@@ -28,7 +28,7 @@ fn every_pause_of_a_light_proposal_ends() {
         (pause_redeem(&mars), 3),
         (mars.call(&mars.oracle, &oracle::ExecuteMsg::Pause { asset: mars.unchecked(Btc) }), 3),
         (mars.call(&mars.treasury, &ExecuteMsg::Pause { switch: SwitchUnchecked::Mint }), 14),
-        (mars.call(&mars.staking, &staking::ExecuteMsg::Pause { switch: staking::Switch::Stake }), 14),
+        (mars.call(&mars.staking, &staking::ExecuteMsg::Pause { switch: staking::Switch::Stake }), 3),
         (
             mars.call(&mars.collector, &collector::ExecuteMsg::Pause { switch: collector::Switch::Convert }),
             14,

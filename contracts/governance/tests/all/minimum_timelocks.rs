@@ -52,6 +52,8 @@ fn so_does_every_other_way_to_replace_code_an_admin_or_an_owner() {
         WasmMsg::ClearAdmin { contract_addr: mars.usdm.to_string() }.into(),
         mars.call(&mars.treasury, &treasury::ExecuteMsg::UpdateOwnership(offer)),
         raw(br#"{"update_\u006fwnership":"accept_ownership"}"#).into(),
+        // A false price would make exits worthless while new code waits.
+        raw(br#"{"set_source":{}}"#).into(),
         raw(br#"{"poke":{},"update_ownership":"accept_ownership"}"#).into(),
         CosmosMsg::Stargate { type_url: "/cosmos.authz.v1beta1.MsgGrant".into(), value: Binary::default() },
     ];

@@ -82,3 +82,16 @@ fn small_steps_to_ten_times_the_price_mint_hardly_more() {
     let dishonest = mars.mint(Attacker, Btc, Btc.units(1) / 10).unwrap().usdm.u128();
     assert!((honest * 105 / 100..honest * 106 / 100).contains(&dishonest), "{dishonest} for {honest}");
 }
+
+#[test]
+fn two_of_three_cannot_move_the_anchor_while_there_is_no_price() {
+    let mut oracle = Oracle::with_feeders(3);
+    oracle.report_all(&["1"; 3]);
+    for _ in 0..12 {
+        oracle.wait(600);
+        oracle.report_all(&["0.01", "0.01", "1"]);
+    }
+    oracle.wait(600);
+    oracle.report_all(&["1"; 3]);
+    oracle.assert_band("1", "1", "1");
+}

@@ -55,3 +55,18 @@ fn an_asset_without_a_price_is_paid_at_its_last_known_one() {
     mars.tell_treasury(Owner, &treasury::ExecuteMsg::DeclareRecovery {}).unwrap();
     assert_eq!(quote(&mars), [85 * THOUSAND, 25_000_000]);
 }
+
+#[test]
+fn a_stablecoin_that_regains_its_peg_leaves_no_shortfall() {
+    let mut mars = Mars::deploy();
+    mars.mint(Minter, Usdc, 900 * THOUSAND).unwrap();
+    mars.move_price(Usdc, "0.88");
+    assert_eq!(quote(&mars).len(), 2, "XMS makes up for the loss");
+    let depegged = mars.snapshot();
+    mars.rush_price(Usdc, "1");
+    assert_eq!(quote(&mars), [99_950 * ONE]);
+    // Without a price, nobody knows whether it has recovered.
+    mars.restore(&depegged);
+    mars.tell_oracle(Guardian, &oracle::ExecuteMsg::Pause { asset: mars.unchecked(Usdc) }).unwrap();
+    assert_eq!(quote(&mars), [99_950 * ONE]);
+}

@@ -4,9 +4,10 @@ use mars_testing::Actor::{Attacker, Guardian, Keeper, Minter, Owner};
 use mars_testing::Token::{Usdc, Xms};
 use mars_testing::{hop, Mars, XMS_USDC};
 use mars_types::treasury::{ExecuteMsg, SwitchUnchecked};
-use mars_types::Bps;
+use mars_types::{oracle, Bps};
 
 use super::budgets_cut_for_a_block::priced_by_its_pool;
+use super::positions::set_exit_only;
 use super::{MILLION, ONE, THOUSAND};
 
 /// Holds XMS at a ninth of its price.
@@ -42,7 +43,11 @@ fn a_push_creates_no_shortfall() {
 
 /// USDM is covered by 90 %.
 fn short() -> Mars {
-    let mut mars = priced_by_its_pool();
+    after_a_loss(priced_by_its_pool())
+}
+
+/// Spends 150,000 USDC.
+fn after_a_loss(mut mars: Mars) -> Mars {
     mars.update_params(|params| params.spend_limit = Bps(2_500)).unwrap();
     mars.advance_fresh(86_400);
     mars.next_epoch();
@@ -72,4 +77,20 @@ fn no_xms_is_paid_while_redemption_is_paused() {
     assert_eq!(xms_paid(&mut mars), 0);
     mars.tell_treasury(Owner, &ExecuteMsg::Unpause { switch: SwitchUnchecked::Redeem }).unwrap();
     assert_eq!(xms_paid(&mut mars), 40 * THOUSAND);
+}
+
+/// An upgrade closes XMS positions, and the treasury may be the only provider of their pool.
+#[test]
+fn unwinding_an_xms_position_fixes_the_price_for_the_rest_of_the_recovery() {
+    let mut mars = priced_by_its_pool();
+    mars.fund_surplus(Owner, Usdc, 3_000 * ONE).unwrap();
+    mars.allocate(Keeper, XMS_USDC, 3_000 * ONE).unwrap();
+    set_exit_only(&mut mars, XMS_USDC, true).unwrap();
+    let mut mars = after_a_loss(mars);
+    mars.tell_treasury(Owner, &ExecuteMsg::DeclareRecovery {}).unwrap();
+    mars.tell_treasury(Keeper, &ExecuteMsg::Unwind { pool: XMS_USDC }).unwrap();
+    let with_a_market = xms_paid(&mut mars);
+    assert!(with_a_market > 39 * THOUSAND, "{with_a_market}");
+    mars.tell_oracle(Owner, &oracle::ExecuteMsg::Pause { asset: mars.unchecked(Xms) }).unwrap();
+    assert_eq!(xms_paid(&mut mars), with_a_market);
 }

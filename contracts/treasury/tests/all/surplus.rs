@@ -4,7 +4,7 @@ use cosmwasm_std::Coin;
 use mars_testing::Actor::{Attacker, Keeper, Minter, Owner, Trader};
 use mars_testing::Token::{Btc, Busd, Usdc, Xms};
 use mars_testing::{hop, message, refused, Mars, XMS_USDC};
-use mars_types::treasury::{Cw20HookMsg, ExecuteMsg};
+use mars_types::treasury::{Cw20HookMsg, ExecuteMsg, SwitchUnchecked};
 use mars_types::RefusalCode;
 
 use super::positions::{list_dollar, remove, set_exit_only, with_pools};
@@ -92,4 +92,23 @@ fn a_closed_position_is_backing_and_reopens_only_as_surplus() {
     remove(&mut mars, XMS_USDC, lp).unwrap();
     set_exit_only(&mut mars, XMS_USDC, false).unwrap();
     mars.assert_invariants();
+}
+
+#[test]
+fn a_failed_stablecoin_cannot_be_given_to_water_down_exits() {
+    let mut mars = with_pools();
+    let calm = mars.snapshot();
+    let refusal = |mars: &mut Mars| {
+        let code = mars.fund_surplus(Attacker, Busd, ONE).unwrap_err().code;
+        mars.restore(&calm);
+        code
+    };
+    mars.move_price(Busd, "0.5");
+    assert_eq!(refusal(&mut mars), RefusalCode::BelowStableGate);
+    mars.advance(3_600);
+    assert_eq!(refusal(&mut mars), RefusalCode::NoPrice);
+    for switch in [SwitchUnchecked::Mint, SwitchUnchecked::Asset(mars.unchecked(Busd))] {
+        mars.tell_treasury(Owner, &ExecuteMsg::Pause { switch }).unwrap();
+        assert_eq!(refusal(&mut mars), RefusalCode::Paused);
+    }
 }

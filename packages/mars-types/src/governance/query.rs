@@ -220,7 +220,7 @@ pub enum TimelockReason {
     Standard,
     /// Twice the parameter, because the control ratio is low or the proposal lowers the support ratio.
     Doubled,
-    /// At least 7 days, because the proposal can replace the code, admin or owner of a contract.
+    /// At least 7 days, because the proposal can replace the code, admin or owner of a contract, or a price source.
     Handover,
     /// 30 days, because the proposal only replaces guardians and cannot be vetoed.
     BeyondVeto,
