@@ -49,3 +49,18 @@ fn each_part_is_paid_once_alone_or_with_the_others() {
     assert!(mars.xms_of(&mars.genesis) <= 3 && ONE > 3);
     mars.assert_invariants();
 }
+
+/// Such a launch kept a fifth of the bonus in genesis, and left no mark.
+#[test]
+fn a_launch_before_0_16_0_still_pays_a_fifth_at_once() {
+    let mut mars = fresh("10");
+    mars.deposit_genesis(Minter, Token::Usdc, 10 * MILLION).unwrap();
+    until_end(&mut mars);
+    mars.launch(Stranger).unwrap();
+    let genesis = mars.genesis.clone();
+    mars_genesis::state::BONUS_VESTS.remove(&mut *mars.app.contract_storage_mut(&genesis));
+    mars.give(Trader, &genesis, Token::Xms, 10 * MILLION);
+    mars.assert_genesis();
+    let ClaimReceipt { bonus, vesting, .. } = mars.claim_genesis(Minter, None).unwrap();
+    assert_eq!((bonus.u128(), vesting.u128()), (10 * MILLION, 40 * MILLION));
+}

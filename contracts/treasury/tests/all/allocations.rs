@@ -8,7 +8,7 @@ use mars_types::treasury::{ExecuteMsg, PositionKind, SwitchUnchecked};
 use mars_types::{Refusal, RefusalCode};
 
 use super::positions::{remove, with_pools, with_surplus};
-use super::{MILLION, ONE, THOUSAND};
+use super::{MILLION, ONE};
 
 #[test]
 fn allocation_with_usdm() {

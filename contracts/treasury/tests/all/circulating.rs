@@ -194,7 +194,7 @@ fn entries_must_be_valid_addresses() {
 
 #[test]
 fn a_failing_swap_contract_can_only_lower_the_result() {
-    let mut mars = with_pools();
+    let mut mars = with_surplus();
     mars.allocate(Keeper, XMS_USDC, 3_000 * ONE).unwrap();
     mars.next_epoch();
     mars.poke(Keeper).unwrap();

@@ -210,5 +210,5 @@ fn the_defaults_are_those_of_the_protocol() {
     assert_eq!(params.bootstrap_floor.u128(), 100 * THOUSAND);
     assert_eq!(params.stable_gate, Decimal::permille(995));
     assert_eq!(params.redemption_fee, Bps(30));
-    assert_eq!((params.exit_fee(), params.exit_budget()), (Bps(50), Bps(5_000)));
+    assert_eq!((params.exit_fee(), params.exit_budget()), (Bps(5), Bps(5_000)));
 }

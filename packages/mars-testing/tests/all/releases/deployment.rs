@@ -200,7 +200,7 @@ fn add_positions(mars: &mut Mars) {
     mars.allocate(Keeper, USDM_USDC, 1_234_567_891).unwrap();
     mars.fund_surplus(Owner, Usdc, 2 * THOUSAND).unwrap();
     mars.allocate(Keeper, XMS_USDC, 1_234_567_891).unwrap();
-    let amounts = vec![Uint128::new(50 * THOUSAND + 1); 2];
+    let amounts = vec![Uint128::new(40 * THOUSAND + 1); 2];
     let deposit = treasury::ExecuteMsg::Deposit {
         pool: STABLES,
         amounts,

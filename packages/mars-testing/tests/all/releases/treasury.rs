@@ -1,6 +1,6 @@
-//! What an upgrade from before 0.16.0 means for queued claims, positions and the bonus of genesis.
+//! What an upgrade from before 0.16.0 means for queued claims and positions.
 
-use mars_testing::Actor::{Keeper, Minter, Owner, Trader};
+use mars_testing::Actor::{Keeper, Minter, Owner};
 use mars_testing::{Contract, Mars, USDM_USDC, XMS_USDC};
 use mars_types::treasury::{ClaimsResponse, ExecuteMsg, QueryMsg};
 use mars_types::{Bps, RefusalCode};
@@ -49,14 +49,4 @@ fn backing_that_was_paired_with_xms_counts_until_the_owner_withdraws_it() {
         assert!(mars.solvency().external_low.abs_diff(before).u128() < 5 * ONE, "{release}");
         mars.assert_invariants();
     }
-}
-
-/// That launch moved only four fifths of the bonus to vesting.
-#[test]
-fn an_earlier_launch_still_pays_a_fifth_of_the_bonus_at_once() {
-    let mut mars = upgraded("0.15.0");
-    let claim = mars.claim_genesis(Trader, None).unwrap();
-    assert!(!claim.bonus.is_zero());
-    assert_eq!(claim.vesting.u128() / 4, claim.bonus.u128());
-    mars.assert_invariants();
 }
