@@ -323,6 +323,9 @@ fn read_wasm(input: &[u8]) {
 #[cfg(test)]
 #[allow(clippy::unwrap_used, clippy::indexing_slicing)]
 mod tests {
+    use std::io::Read;
+
+    use flate2::read::GzDecoder;
     use rand::rngs::StdRng;
     use rand::seq::SliceRandom;
     use rand::{Rng, SeedableRng};
@@ -332,11 +335,19 @@ mod tests {
     /// The number of random changes to try for each input.
     const ROUNDS: &str = "MARS_NODE_FUZZ_ROUNDS";
 
+    const CORPUS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/fuzz/corpus");
+
     fn inputs(name: &str) -> Vec<Vec<u8>> {
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("fuzz/corpus").join(name);
-        let mut files: Vec<_> = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
-        files.sort();
-        files.iter().map(|path| fs::read(path).unwrap()).collect()
+        let packed = fs::File::open(format!("{CORPUS}/{name}.tar.gz")).unwrap();
+        let mut archive = tar::Archive::new(GzDecoder::new(packed));
+        let entries = archive.entries().unwrap().map(Result::unwrap);
+        let files = entries.filter(|entry| entry.header().entry_type().is_file());
+        let read = |mut file: tar::Entry<'_, _>| {
+            let mut input = Vec::new();
+            file.read_to_end(&mut input).unwrap();
+            input
+        };
+        files.map(read).collect()
     }
 
     /// Replaces, removes, duplicates or flips a few bytes of `input`, or replaces them by a part of `other`.
@@ -375,12 +386,11 @@ mod tests {
     }
 
     #[test]
-    fn every_target_has_a_folder_of_inputs() {
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("fuzz/corpus");
-        let names = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().file_name());
+    fn every_target_has_an_archive_of_inputs() {
+        let names = fs::read_dir(CORPUS).unwrap().map(|entry| entry.unwrap().file_name());
         let mut names: Vec<_> = names.map(|name| name.into_string().unwrap()).collect();
         names.sort();
-        assert_eq!(names, TARGETS.map(|(name, _)| name));
+        assert_eq!(names, TARGETS.map(|(name, _)| format!("{name}.tar.gz")));
     }
 
     /// A single test, because the targets share the chain, and creating it takes longer than using it.

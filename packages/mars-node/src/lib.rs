@@ -1,4 +1,4 @@
-//! An embedded CosmWasm chain. It executes transactions like wasmd 0.61.14 (Cosmos SDK 0.53), with the same
+//! An embedded CosmWasm chain. It executes transactions like wasmd 0.61.15 (Cosmos SDK 0.53), with the same
 //! virtual machine, gas, events and errors, but without consensus. It is independent of any particular
 //! protocol.
 //!
@@ -28,12 +28,8 @@ pub mod chain;
 pub mod node;
 
 mod api;
-#[cfg(test)]
-mod execute_ahead;
 #[cfg(any(test, feature = "fuzz"))]
 pub mod fuzz;
-#[cfg(test)]
-mod history;
 mod testkit;
 
 pub use api::{faucet, grpc, rest, rpc};

@@ -9,6 +9,8 @@ mod open_block;
 pub mod postings;
 pub mod query;
 mod reader;
+#[cfg(test)]
+mod tests;
 mod tip;
 mod writer;
 
