@@ -66,11 +66,13 @@ interface Account {
   address: string;
 }
 
-/** The mnemonic and the accounts in `packages/marsd/assets/accounts`, which has a line `INDEX ROLE ADDRESS` for each account. */
+const accountsFile = "packages/marsd/assets/accounts";
+
+/** The mnemonic and the accounts in that file, which has a line `INDEX ROLE ADDRESS` for each account. */
 export const { mnemonic, accounts } = (() => {
   const accounts: Record<string, Account> = {};
   let mnemonic = "";
-  for (const line of readFileSync(new URL("packages/marsd/assets/accounts", repository), "utf8").split("\n")) {
+  for (const line of readFileSync(new URL(accountsFile, repository), "utf8").split("\n")) {
     const [head, ...rest] = line.trim().split(/\s+/);
     if (head === "mnemonic") mnemonic = rest.join(" ");
     const [role, address] = rest;
@@ -78,13 +80,13 @@ export const { mnemonic, accounts } = (() => {
       accounts[role] = { index: Number(head), address };
     }
   }
-  if (mnemonic === "") throw new Error("packages/marsd/assets/accounts has no mnemonic");
+  if (mnemonic === "") throw new Error(`${accountsFile} has no mnemonic`);
   return { mnemonic, accounts };
 })();
 
 const account = (role: Role): Account => {
   const found = accounts[role];
-  if (found === undefined) throw new Error(`packages/marsd/assets/accounts has no ${role}`);
+  if (found === undefined) throw new Error(`${accountsFile} has no ${role}`);
   return found;
 };
 
@@ -138,6 +140,11 @@ const comet = await Comet38Client.connect(rpc);
 export async function outcome(hash: string): Promise<{ code: number; codespace: string; log: string }> {
   const { result } = await comet.tx({ hash: fromHex(hash) });
   return { code: result.code, codespace: result.codespace ?? "", log: result.log ?? "" };
+}
+
+/** Whether this is the embedded chain, and not wasmd. */
+export async function isEmbedded(): Promise<boolean> {
+  return (await comet.status()).nodeInfo.moniker === "mars-node";
 }
 
 /** Block time in seconds. */

@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 
 import * as chain from "./chain.ts";
 import { exit, failure, marsd, output, result } from "./marsd.ts";
+import { withUsdm } from "./stage.ts";
 
 const minter = chain.address("minter");
 const trader = chain.address("trader");
@@ -108,6 +109,7 @@ describe("marsd", () => {
     const allowance = async () =>
       BigInt((await result<{ allowance: string }>("query", "token", "allowance", "minter", "trader", "USDM")).allowance);
     const supply = async () => BigInt((await result<{ total_supply: string }>("query", "token", "info", "USDM")).total_supply);
+    await withUsdm("minter", 3_000_000n);
     const before = await supply();
     await output("tx", "token", "increase-allowance", "trader", "3USDM", "--expires", "1h", "--from", "minter");
     assert.equal(await allowance(), 3_000_000n);

@@ -1,10 +1,11 @@
 // Moves the time of the chain under test forward.
 
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, renameSync, writeFileSync } from "node:fs";
 
 import * as chain from "./chain.ts";
 import { output } from "./marsd.ts";
 import { oracle } from "./protocol.ts";
+import * as rules from "./rules.ts";
 
 /** With wasmd: the file that says how many seconds the chain is ahead. */
 const file = process.env["MARS_CLOCK"];
@@ -26,13 +27,30 @@ export async function pricesSince(time: number): Promise<void> {
   });
 }
 
-/** Moves the time to `target` or later, and waits until the prices are fresh again. */
+/** Whether the time can be moved. A network of several validators has no such clock. */
+export const canMove = async () => file !== undefined || (await chain.isEmbedded());
+
+/** Moves the time to `target` or later, and waits until the prices are at most a minute old. */
 export async function moveTo(target: number): Promise<void> {
   const seconds = target - (await chain.now());
   if (seconds > 0) {
     if (file === undefined) await output("dev", "time", "increase", `${seconds}s`);
-    else writeFileSync(file, String(ahead(file) + seconds));
+    else {
+      // The signer may read the file at any moment, so it must never be half written.
+      writeFileSync(`${file}.new`, String(ahead(file) + seconds));
+      renameSync(`${file}.new`, file);
+    }
   }
   await chain.eventually(`the time ${target}`, 30, async () => (await chain.now()) >= target);
-  await pricesSince(target);
+  await pricesSince(target - 60);
+}
+
+/** Calls `probe` until it returns a value, and skips to the next epoch whenever it does not. */
+export async function skipEpochsUntil<T>(what: string, probe: () => Promise<T | false>): Promise<T> {
+  for (let skipped = 0; skipped < 10; skipped++) {
+    const found = await probe();
+    if (found !== false) return found;
+    await moveTo((Math.floor((await chain.now()) / rules.epoch) + 1) * rules.epoch);
+  }
+  throw new Error(`ten epochs passed without ${what}`);
 }

@@ -179,7 +179,7 @@ for (const mode of chain.signModes) {
         refusalIn(error.message).code === "balance");
     });
 
-    test("finds transactions by tnewAdmin events", async () => {
+    test("finds transactions by their events", async () => {
       const height = await client.getHeight();
       const found = await client.searchTx([{ key: "wasm._contract_address", value: token }]);
       assert(found.length >= 3, `${found.length} transactions of ${token}`);

@@ -3,20 +3,24 @@
 import { toUtf8, toBase64 } from "@cosmjs/encoding";
 
 import * as chain from "./chain.ts";
+import * as clock from "./clock.ts";
 import * as protocol from "./protocol.ts";
 
 const voter = chain.address("voter");
 
 interface Proposal {
   status: string;
+  /** The end of the vote. */
+  ends: number;
 }
 
 export async function proposal(id: string): Promise<Proposal> {
   return chain.reader.queryContractSmart(protocol.governance, { proposal: { proposal: Number(id) } });
 }
 
-/** Waits until a proposal has a status. */
+/** Waits until a proposal has a status. It skips the rest of a vote if the chain's time can be moved. */
 export async function reached(id: string, status: string): Promise<void> {
+  if (status === "succeeded" && (await clock.canMove())) await clock.moveTo((await proposal(id)).ends);
   await chain.eventually(`proposal ${id} to be ${status}`, 60, async () => (await proposal(id)).status === status);
 }
 

@@ -8,6 +8,8 @@ import { decide } from "./dao.ts";
 import { due } from "./keeper.ts";
 import { exit, failure, output, refused, result } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
+import * as rules from "./rules.ts";
+import { withBudget, withUsdm } from "./stage.ts";
 
 const trader = chain.address("trader");
 const uusdc = { native: "uusdc" };
@@ -36,6 +38,11 @@ const eventsOf = ({ events }: Receipt, type: string) => events.filter((event) =>
 describe("the redemption queue", () => {
   let claim: Claim;
   const asked = 20_000_000_000n;
+  before(async () => {
+    await withUsdm("minter", 1_000_000n);
+    await withUsdm("trader", asked);
+    await withBudget(0n);
+  });
 
   test("marsd: queues the part of a redemption that exceeds the budget of the epoch", async () => {
     const [usdmBefore, xmsBefore] = [await chain.tokens(trader, protocol.usdm), await chain.tokens(trader, protocol.xms)];
@@ -69,7 +76,7 @@ describe("the redemption queue", () => {
     const [settled, ...more] = eventsOf(sent, "mars_claim_settled");
     assert(settled && more.length === 0);
     const [burned, paid] = [BigInt(settled["burned"] ?? ""), BigInt(settled["paid"] ?? "")];
-    assert.equal(paid, (burned * 9_970n * 10n ** 18n) / (10_000n * protocol.atomics(settled["price"] ?? "")));
+    assert.equal(paid, (burned * (10_000n - rules.redeemFee) * 10n ** 18n) / (10_000n * protocol.atomics(settled["price"] ?? "")));
     const now = await protocol.solvency();
     assert.equal(BigInt(now.queue), BigInt(before.queue) - burned);
     assert.equal(BigInt(now.usdm_supply), BigInt(before.usdm_supply) - burned);
@@ -85,7 +92,7 @@ describe("the redemption queue", () => {
     assert.deepEqual({ status, code }, { status: exit.failed, code: "unauthorized" });
     const before = { usdm: await chain.tokens(trader, protocol.usdm), supply: (await protocol.solvency()).usdm_supply };
     await output("tx", "treasury", "cancel", String(claim.id), "--from", "trader");
-    const fee = ceilDiv(waiting * 30n, 10_000n);
+    const fee = ceilDiv(waiting * rules.redeemFee, 10_000n);
     assert.equal(await chain.tokens(trader, protocol.usdm), before.usdm + waiting - fee);
     assert.equal(BigInt((await protocol.solvency()).usdm_supply), BigInt(before.supply) - fee);
     assert.deepEqual([await claims(), (await protocol.solvency()).queue], [[], "0"]);
@@ -100,7 +107,7 @@ describe("the exit window", () => {
     assert.equal(claimed?.["usdm"], "100000000");
     const paid = Object.fromEntries((claimed["paid"] ?? "").split(",").map((entry) => entry.split(" ").reverse()));
     const usdc = BigInt(paid["native:uusdc"] ?? "0");
-    assert(usdc > 0n && usdc <= 99_500_000n, `${usdc} uusdc`);
+    assert(usdc > 0n && usdc <= (100_000_000n * (10_000n - rules.exitFee)) / 10_000n, `${usdc} uusdc`);
     assert.equal(await chain.coins(trader, "uusdc"), usdcBefore + usdc);
     const now = await protocol.solvency();
     assert.equal(BigInt(now.usdm_supply), BigInt(before.usdm_supply) - 100_000_000n);

@@ -70,6 +70,10 @@ describe("CosmJS' query extensions", () => {
   });
 
   test("tx", async () => {
+    // The chain learns a public key from the first transaction that it signs.
+    const signing = await chain.connect("trader");
+    await signing.sendTokens(trader, trader, [{ denom: chain.feeDenom, amount: "1" }], 2);
+    signing.disconnect();
     const account = await chain.reader.getAccount(trader);
     assert(account?.pubkey, "the trader has already signed a transaction");
     const send = MsgSend.fromPartial({ fromAddress: trader, toAddress: stranger, amount: [{ denom: chain.feeDenom, amount: "1" }] });

@@ -2,7 +2,7 @@
 // contract by vote.
 
 import assert from "node:assert/strict";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
@@ -12,6 +12,7 @@ import { proposal, reached, withVotes } from "./dao.ts";
 import { exit, failure, output, refused, result } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
 import { nextRelease } from "./release.ts";
+import * as rules from "./rules.ts";
 
 const voter = chain.address("voter");
 const folder = mkdtempSync(join(tmpdir(), "mars-gov-"));
@@ -78,8 +79,8 @@ describe("the MarsDAO", () => {
 
   test("lists all parameters of the treasury, also those at their defaults", async () => {
     const text = await output("tx", "gov", "template", "params", "treasury");
-    assert.match(text, /^exit_fee = 50$/m);
-    assert.match(text, /^exit_budget = 5000$/m);
+    assert.match(text, new RegExp(`^exit_fee = ${rules.exitFee}$`, "m"));
+    assert.match(text, new RegExp(`^exit_budget = ${rules.exitBudget}$`, "m"));
   });
 
   test("spends from the treasury", async () => {
@@ -90,6 +91,15 @@ describe("the MarsDAO", () => {
     assert.ok(heavy);
     await pass(id);
     assert.equal(await chain.tokens(chain.address("guardian"), protocol.xms), before + 1_000_000n);
+  });
+
+  test("pays a bounty with the proposal in SECURITY.md", async () => {
+    const page = readFileSync(new URL("SECURITY.md", chain.repository), "utf8");
+    const template = /^```toml\n(.*?)^```$/ms.exec(page)?.[1] ?? assert.fail("the page has no proposal");
+    const reporter = chain.address("guardian");
+    const before = await chain.tokens(reporter, protocol.xms);
+    await pass(await propose(template.replace("AMOUNT", "1000000000").replace("ADDRESS", reporter)));
+    assert.equal(await chain.tokens(reporter, protocol.xms), before + 1_000_000_000n);
   });
 
   test("migrates a contract", async () => {
@@ -148,12 +158,14 @@ describe("the MarsDAO", () => {
     const id = await propose(text);
     await reached(id, "active");
     await output("tx", "gov", "vote", id, "abstain", "--from", "voter");
-    const again = await refused("tx", "gov", "vote", id, "for", "--from", "voter");
-    assert.equal(again.code, "voted");
-    const stranger = await refused("tx", "gov", "vote", id, "for", "--from", "trader");
-    assert.equal(stranger.code, "no_power");
     const veto = ["tx", "gov", "veto", id, "--reason", "a try", "--from"];
-    assert.equal((await refused(...veto, "voter")).code, "unauthorized");
+    // All at once, because the vote lasts only seconds.
+    const refusals = await Promise.all([
+      refused("tx", "gov", "vote", id, "for", "--from", "voter"),
+      refused("tx", "gov", "vote", id, "for", "--from", "trader"),
+      refused(...veto, "voter"),
+    ]);
+    assert.deepEqual(refusals.map(({ code }) => code), ["voted", "no_power", "unauthorized"]);
     await output(...veto, "guardian");
     assert.equal((await proposal(id)).status, "vetoed");
   });

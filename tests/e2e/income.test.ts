@@ -10,9 +10,9 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 import * as chain from "./chain.ts";
-import { decide } from "./dao.ts";
 import { exit, output, refused, result } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
+import { createDrop } from "./stage.ts";
 
 const trader = chain.address("trader");
 const usdm = (holder: string) => chain.tokens(holder, protocol.usdm);
@@ -63,11 +63,7 @@ describe("fixed income", () => {
 
 describe("membership", () => {
   test("marsd: what is worn boosts a stake and cannot be transferred", async () => {
-    const drop = {
-      class: "captain", name: "Captain", text: "", art: "<svg/>", supply: 200, price: null, list: null,
-      open: { start: 0, limit: 100 }, end: 4_000_000_000,
-    };
-    await decide("A drop of captains", { contractAddress: protocol.membership, msg: { create_drop: { drop } } });
+    await createDrop();
     const { drops } = await result<{ drops: { drop: number }[] }>("query", "membership", "drops");
     await output("tx", "membership", "mint", String(drops.at(-1)?.drop), "--from", "trader");
     const { tokens } = await result<{ tokens: string[] }>("query", "membership", "tokens", "trader");

@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { createServer, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
-import { describe, test } from "node:test";
+import { before, describe, test } from "node:test";
 
 import { toBase64, toUtf8 } from "@cosmjs/encoding";
 
@@ -15,7 +15,7 @@ import { decide } from "./dao.ts";
 import { once, settings } from "./keeper.ts";
 import { exit, home, marsd, output, result } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
-import { unfed, withTestSettings } from "./stage.ts";
+import { createDrop, unfed, withOpenLaunch, withTestSettings } from "./stage.ts";
 
 const DAY = 86_400;
 const XMS = 1_000_000n;
@@ -29,7 +29,25 @@ const sendXms = (contract: string, amount: bigint, hook: object) => ({
   msg: { send: { contract, amount: String(amount), msg: toBase64(toUtf8(JSON.stringify(hook))) } },
 });
 
+/** Sells XMS for 80,000 USDC, launches with 1,000,000 USDC, and leaves the rest to the keeper. */
+async function launch(): Promise<void> {
+  await withOpenLaunch();
+  await output("tx", "sale", "buy", "80000USDC", "--from", "trader");
+  await output("tx", "genesis", "deposit", "1000000USDC", "--from", "minter");
+  const { end } = await chain.reader.queryContractSmart(genesis.address, { event: {} });
+  await moveTo(end);
+  await output("tx", "genesis", "launch", "--from", "keeper");
+  await output("tx", "genesis", "claim", "--from", "minter");
+  await output("tx", "sale", "finish", "--from", "keeper");
+}
+
 describe("the keeper", () => {
+  before(async () => {
+    await createDrop();
+    await output("tx", "membership", "mint", "1", "--from", "trader");
+    await launch();
+  });
+
   test("sends the proceeds of the sale, and the XMS that nobody got, to the MarsDAO", async () => {
     const { amount: bonus } = await chain.reader.queryContractSmart(genesis.address, { non_circulating: {} });
     const [usdc, xms] = [await chain.coins(dao, "uusdc"), await xmsOf(dao)];
@@ -88,6 +106,8 @@ describe("the keeper", () => {
   });
 
   test("adds liquidity of the treasury for a reward", async () => {
+    // Rewards are paid from surplus, which the fee of an exit creates.
+    await output("tx", "treasury", "exit", "100000USDM", "--from", "minter");
     const keeper = chain.address("keeper");
     const before = await chain.tokens(keeper, protocol.usdm);
     const [done, ...rest] = await once("allocate");

@@ -11,6 +11,7 @@ import { moveTo } from "./clock.ts";
 import { due } from "./keeper.ts";
 import { output, refused, result } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
+import { withOpenLaunch } from "./stage.ts";
 
 const { genesis, sale, vesting } = chain.contracts;
 const million = 1_000_000_000_000n;
@@ -71,6 +72,7 @@ const deposits = { minter: million, trader: (million * 6n) / 10n, staker: (milli
 
 describe("the launch", () => {
   before(async () => {
+    await withOpenLaunch();
     await output("tx", "sale", "buy", "50000USDC", "--from", "trader");
     await output("tx", "sale", "buy", "29900USDC", "--from", "minter");
     await crowdBuys();

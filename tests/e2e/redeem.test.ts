@@ -9,14 +9,16 @@ import { refusedEverywhere } from "./attempts.ts";
 import * as chain from "./chain.ts";
 import { output } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
+import * as rules from "./rules.ts";
+import { withBudget, withUsdm } from "./stage.ts";
 
 const minter = chain.address("minter");
 const trader = chain.address("trader");
 const amount = 40_000_000n;
 
-/** The XMS paid for an amount of USDM: $1 less 0.3 % each, rounded down. */
+/** The XMS paid for an amount of USDM: $1 each less the fee, rounded down. */
 const payout = (usdm: bigint, high: string) =>
-  (usdm * 9_970n * 10n ** 18n) / (10_000n * protocol.atomics(high));
+  (usdm * (10_000n - rules.redeemFee) * 10n ** 18n) / (10_000n * protocol.atomics(high));
 
 /** Runs the redemption `act` of `holder`, checks all balances, and returns the XMS received. */
 async function paid(holder: string, act: () => Promise<unknown>): Promise<bigint> {
@@ -40,12 +42,9 @@ async function paid(holder: string, act: () => Promise<unknown>): Promise<bigint
 
 describe("redeeming USDM", () => {
   before(async () => {
-    await output("tx", "treasury", "mint", "40000USDC", "--from", "trader");
-    // The first closing of an epoch after USDM was issued sets the size of the budgets.
-    await chain.eventually("a redemption budget", 200, async () => {
-      const { epoch_budget } = await protocol.epoch();
-      return BigInt(epoch_budget.level) > 3n * amount;
-    });
+    await withUsdm("minter", amount);
+    await withUsdm("trader", 20_000_000_000n);
+    await withBudget(3n * amount);
   });
 
   test("marsd: pays XMS at the high price less 0.3 %, exactly", async () => {

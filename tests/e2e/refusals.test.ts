@@ -5,10 +5,11 @@ import { before, describe, test } from "node:test";
 
 import { refusedEverywhere } from "./attempts.ts";
 import * as chain from "./chain.ts";
+import { skipEpochsUntil } from "./clock.ts";
 import { output } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
 import { decide } from "./dao.ts";
-import { unfed, withTestSettings } from "./stage.ts";
+import { reportUnfedPrice, unfed, withTestSettings, withUsdm } from "./stage.ts";
 
 /** Accepts any result by default. With an explicit minimum, `--gas N` sends without a simulation. */
 const mint = (amount: string, ...options: string[]) =>
@@ -34,6 +35,7 @@ describe("the treasury rejects minting", () => {
   });
 
   test("above the cap of the asset", async () => {
+    await reportUnfedPrice();
     const held = await protocol.held(unfed.asset);
     const amount = unfed.cap - held + 1n;
     const expected = { code: "asset_cap", value: String(held + amount), limit: String(unfed.cap) };
@@ -48,7 +50,7 @@ describe("the treasury rejects minting", () => {
   });
 
   test("above the supply cap", async () => {
-    const { user_owned, cap_user, room } = await chain.eventually("a mint limit above the cap", 180, async () => {
+    const { user_owned, cap_user, room } = await skipEpochsUntil("a mint limit above the cap", async () => {
       const epoch = await protocol.epoch();
       return BigInt(epoch.mint_limit.level) > BigInt(epoch.room) && epoch;
     });
@@ -87,6 +89,7 @@ describe("the treasury rejects minting", () => {
   });
 
   test("for a token that is not listed: USDM itself", async () => {
+    await withUsdm("minter", 1_000_000n);
     const value = `cw20:${protocol.usdm}`;
     await refusedEverywhere("minter", mint("1USDM"), { code: "not_listed", value, limit: "listed assets" });
   });

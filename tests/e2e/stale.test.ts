@@ -1,19 +1,19 @@
-// A coin without new price reports for two minutes has no price, so it cannot be used to mint. This test runs
-// last, because by then the time has passed.
+// A coin without new price reports for two minutes has no price, so it cannot be used to mint.
 
 import assert from "node:assert/strict";
 import { before, describe, test } from "node:test";
 
 import { refusedEverywhere } from "./attempts.ts";
 import * as chain from "./chain.ts";
+import { moveTo } from "./clock.ts";
 import * as protocol from "./protocol.ts";
-import { unfed, withTestSettings } from "./stage.ts";
+import { reportUnfedPrice, unfed, withTestSettings } from "./stage.ts";
 
 describe("an expired price", () => {
   before(async () => {
     await withTestSettings();
-    await chain.eventually("the price to expire", 180, async () =>
-      (await protocol.price(unfed.asset)).price === null);
+    await reportUnfedPrice();
+    await moveTo((await chain.now()) + unfed.maxAge + 1);
   });
 
   test("prevents minting, with the oracle's reason", async () => {

@@ -9,6 +9,7 @@ import { toBase64, toUtf8 } from "@cosmjs/encoding";
 import { calculateFee } from "@cosmjs/stargate";
 
 import * as chain from "./chain.ts";
+import { withVotes } from "./dao.ts";
 import * as events from "./events.ts";
 import { exit, output, refused, result } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
@@ -40,6 +41,8 @@ describe("Mars Swap", () => {
   let client: SigningCosmWasmClient;
   before(async () => {
     client = await chain.connect("trader");
+    // Fees are distributed only while someone stakes.
+    await withVotes();
   });
   after(() => client.disconnect());
 

@@ -23,8 +23,9 @@ pub fn ours(result: &TxResult) -> Value {
 }
 
 /// Removes the stack trace and source locations such as `[cosmossdk.io/errors@v1.1.0/errors.go:165]`.
+/// Also normalizes the space after `proto:`, which Go's protobuf library varies from build to build.
 pub fn without_locations(text: &str) -> String {
-    let text = text.split("\nstack:").next().unwrap();
+    let text = text.split("\nstack:").next().unwrap().replace("proto:\u{a0}", "proto: ");
     let mut parts = text.split(" [");
     let mut result = parts.next().unwrap().to_owned();
     for part in parts {

@@ -1,5 +1,5 @@
-// The treasury votes in the chain's own governance after a decision of the MarsDAO. This is not part of the
-// suite, because only wasmd has a governance module, so the embedded chain cannot replay it.
+// The treasury votes in the chain's own governance after a decision of the MarsDAO. Only wasmd has
+// a governance module, so the embedded chain can neither run nor replay this.
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";

@@ -1,0 +1,13 @@
+// The protocol's default parameters, from which the tests calculate the results that they expect.
+
+/** The length of an epoch, in seconds. */
+export const epoch = 180;
+
+/** The fee for redeeming USDM or cancelling a claim, in basis points. */
+export const redeemFee = 30n;
+
+/** The fee of the exit window, in basis points. */
+export const exitFee = 50n;
+
+/** The part of all USDM that may leave through the exit window in a day, in basis points. */
+export const exitBudget = 5_000n;
