@@ -4,6 +4,7 @@
 
 mod action;
 mod drivers;
+mod exit;
 mod invariants;
 mod launch;
 mod profit;

@@ -10,7 +10,8 @@ use mars_types::treasury::{
 };
 use mars_types::{Asset, InvariantsResponse, oracle};
 
-use super::world::World;
+use super::exit;
+use super::world::{DAY, World};
 
 /// The parts of the state that the invariants refer to.
 #[derive(Clone)]
@@ -106,6 +107,9 @@ pub fn check(world: &World, action: &str, before: &State) {
     step.streams();
     step.proposals(mars);
     step.cover();
+    if world.seen.time - before.time >= DAY {
+        exit::assert_budget_is_full(world);
+    }
     if world.guardian_acted {
         step.guardian();
     }

@@ -24,7 +24,7 @@ use mars_types::{
 use super::action::{Action, Dice};
 use super::drivers::CATALOGUE;
 use super::invariants::{self, State};
-use super::launch;
+use super::{exit, launch};
 
 pub const ONE: u128 = 1_000_000;
 pub const THOUSAND: u128 = 1_000 * ONE;
@@ -153,6 +153,10 @@ impl World {
         for action in life {
             self.step(action);
         }
+        let end = self.mars.snapshot();
+        self.mars.advance(DAY);
+        exit::assert_budget_is_full(self);
+        self.mars.restore(&end);
         self.withdraw_everything();
     }
 

@@ -13,13 +13,14 @@ use mars_types::oracle::{self, MarketResponse};
 use mars_types::swap::{PoolKind, PoolResponse};
 
 use super::super::action::Dice;
+use super::super::exit;
 use super::super::world::{DAY, Outcome, THOUSAND, USERS, World};
 use super::Driver;
 
 /// Seconds from one block to the next.
 const BLOCK: u64 = 5;
 
-const MESSAGES: [&str; 15] = [
+const MESSAGES: [&str; 16] = [
     "seconds",
     "minutes",
     "epoch",
@@ -30,6 +31,7 @@ const MESSAGES: [&str; 15] = [
     "busy_day",
     "move",
     "push",
+    "trade_xms",
     "arbitrage",
     "lend",
     "gift",
@@ -50,6 +52,7 @@ pub const DRIVER: Driver = Driver {
         ("market/busy_day", 1),
         ("market/move", 8),
         ("market/push", 4),
+        ("market/trade_xms", 2),
         ("market/arbitrage", 24),
         ("market/lend", 4),
         ("market/gift", 2),
@@ -120,6 +123,7 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
             let amount = pool.reserves[from].u128() * share / 100;
             swap(world, pool, from, to, amount)
         }
+        "trade_xms" => trade_xms(world, dice),
         "arbitrage" => arbitrage_everywhere(world),
         "lend" => lend(world, dice),
         "gift" => {
@@ -196,6 +200,18 @@ fn swap(world: &mut World, pool: &PoolResponse, from: usize, to: usize, amount: 
         return Outcome::Idle;
     }
     world.mars.swap(Trader, offer, amount, &[hop(pool.pool, ask)]).into()
+}
+
+/// Buys or sells XMS for up to the whole reserve of a pool.
+fn trade_xms(world: &mut World, dice: &mut Dice) -> Outcome {
+    let xms = world.mars.asset(Token::Xms);
+    let mut pools = world.seen.pools.clone();
+    pools.retain(|pool| pool.assets.iter().any(|entry| entry.asset == xms));
+    let pool = dice.pick(&pools).unwrap();
+    let from = dice.below(2);
+    let (offer, ask) = (&pool.assets[from].asset, &pool.assets[1 - from].asset);
+    let amount = dice.part(pool.reserves[from].u128().min(world.mars.balance_of(Trader, offer)));
+    if amount == 0 { Outcome::Idle } else { exit::trade_xms(world, pool.pool, offer, amount, ask) }
 }
 
 /// Market price with 18 decimals. USDM is worth a dollar.

@@ -10,6 +10,7 @@ use mars_types::treasury::{
 use mars_types::{Asset, AssetUnchecked, Bps, RefusalCode};
 
 use super::super::action::Dice;
+use super::super::exit;
 use super::super::world::{MILLION, ONE, Outcome, THOUSAND, World};
 use super::{Driver, forge, hooks, offer, pick_paused, set_guardian, update_ownership, variants};
 
@@ -284,7 +285,11 @@ fn terms(world: &World, dice: &mut Dice) -> BasketTerms {
 /// would pay nothing.
 fn basket(world: &mut World, who: Addr, id: Option<u64>, usdm: Option<u128>, terms: BasketTerms) -> Outcome {
     let left = world.mars.exit_window().left.u128();
+    let skip = terms.skip.clone();
     let outcome = world.mars.claim_basket_with(&who, id, usdm, terms);
+    if let Ok(receipt) = &outcome {
+        exit::assert_nothing_is_forfeited(&world.seen.assets, &skip, receipt);
+    }
     if let Err(refusal) = &outcome {
         let asked: u128 = refusal.value.parse().unwrap_or_default();
         match refusal.code {
