@@ -21,6 +21,7 @@ import "./stale.test.ts";
 // These move the time of the chain.
 import "./launch.test.ts";
 import "./keeper.test.ts";
+import "./peg.test.ts";
 
 // wasmd has no faucet. tests/e2e/run sets this for the embedded chain.
 if (process.env["MARS_FAUCET"] !== undefined) await import("./faucet.test.ts");

@@ -6,6 +6,7 @@ use mars_types::AssetUnchecked;
 use mars_types::treasury::{ConfigResponse, QueryMsg as TreasuryQuery};
 
 use crate::feed::{self, Feed};
+use crate::jobs::peg;
 use crate::keeper::Finding;
 use crate::node::{self, clock};
 use crate::shared::Shared;
@@ -41,6 +42,16 @@ pub async fn check(shared: &Shared, feed: &Feed, accounts: &[(&str, &str)]) -> R
             .is_some_and(|known| known.address.as_str() == guardian && view.now < known.sunset);
         let text = if acts { Ok("may pause".into()) } else { Err("is not the treasury's guardian".into()) };
         found.push(finding("role of the guardian", text));
+    }
+    for (limits, payer) in shared.peg.iter().zip(of_role("key")) {
+        let pool = peg::pool(view, limits).await.map(|pool| format!("pool {pool}"));
+        found.push(finding("pool of peg", pool.map_err(|error| error.to_string())));
+        let balance = view.balance(payer, &limits.coin.asset).await?;
+        let funds = match mars_math::value_floor(balance, mars_math::PRICE_ONE, limits.coin.decimals) {
+            Ok(value) if value >= limits.min_trade => Ok("enough for peg.min_trade".into()),
+            _ => Err(format!("{payer} has too little of peg.coin for peg.min_trade")),
+        };
+        found.push(finding("funds of peg", funds));
     }
     let sources = feed::sources(view).await?;
     for feeder in of_role("feeder") {

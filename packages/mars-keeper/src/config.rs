@@ -13,6 +13,54 @@ use crate::source::Source;
 /// A file with every setting.
 pub const EXAMPLE: &str = include_str!("example.toml");
 
+/// The whole file. Later versions add their sections here, so create it with [`Settings::load`] or from a
+/// [`Config`].
+#[derive(Debug, Clone, Deserialize)]
+#[serde(from = "File")]
+#[non_exhaustive]
+pub struct Settings {
+    pub config: Config,
+    /// None: the keeper does not trade.
+    pub peg: Option<PegConfig>,
+}
+
+/// [`Settings`] as they are written. With `#[serde(flatten)]`, errors would lose their line.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct File {
+    chain: ChainConfig,
+    #[serde(default)]
+    watch: WatchConfig,
+    feed: Option<FeedConfig>,
+    guard: Option<KeyName>,
+    liquidate: Option<LiquidateConfig>,
+    #[serde(default)]
+    asset: Vec<AssetConfig>,
+    peg: Option<PegConfig>,
+}
+
+impl From<File> for Settings {
+    fn from(File { chain, watch, feed, guard, liquidate, asset, peg }: File) -> Self {
+        Self { config: Config { chain, watch, feed, guard, liquidate, assets: asset }, peg }
+    }
+}
+
+impl From<Config> for Settings {
+    fn from(config: Config) -> Self {
+        Self { config, peg: None }
+    }
+}
+
+impl Settings {
+    /// Reads and checks the file, TOML or JSON.
+    pub fn load(path: &Path) -> Result<Self> {
+        let settings: Self = document::load("keeper file", path)?;
+        settings.config.check()?;
+        Ok(settings)
+    }
+}
+
+/// Every section but `[peg]`, which is in [`Settings`].
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Config {
@@ -81,6 +129,26 @@ pub struct LiquidateConfig {
     pub max_usdm: String,
 }
 
+/// Limits of the job `peg`.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct PegConfig {
+    /// Symbol of the stablecoin to pay with, like `USDC`. It must have a stable pool with USDM.
+    pub coin: String,
+    /// Minimum and maximum size of a trade, like `5000USDM`.
+    #[serde(default = "min_trade")]
+    pub min_trade: String,
+    #[serde(default = "max_trade")]
+    pub max_trade: String,
+    /// Minimum gain of a trade, in basis points of its size.
+    #[serde(default = "margin_bp")]
+    pub margin_bp: u16,
+    /// Other assets that count as payment of an exit, each until the keeper holds this much, like `0.5BTC`.
+    #[serde(default)]
+    pub accept: Vec<String>,
+}
+
 /// Where the price of one asset is found.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -110,8 +178,11 @@ impl Config {
     fn check(&self) -> Result<()> {
         let wrong = |text: String| Err(Error::Config(format!("keeper file: {text}")));
         let has_feeders = self.feed.as_ref().is_some_and(|feed| !feed.keys.is_empty());
-        if has_feeders == self.assets.is_empty() {
-            return wrong("[feed] and [[asset]] need each other".into());
+        if has_feeders && self.assets.is_empty() {
+            return wrong("[feed] needs [[asset]]".into());
+        }
+        if !has_feeders && self.guard.is_none() && !self.assets.is_empty() {
+            return wrong("[[asset]] needs [guard], or [feed] with keys".into());
         }
         for AssetConfig { name, min_sources, sources } in &self.assets {
             if *min_sources == 0 || *min_sources > sources.len() {
@@ -128,6 +199,18 @@ impl Config {
 
 fn gas_price<'de, D: Deserializer<'de>>(file: D) -> Result<GasPrice, D::Error> {
     String::deserialize(file)?.parse().map_err(serde::de::Error::custom)
+}
+
+fn min_trade() -> String {
+    "5000USDM".into()
+}
+
+fn max_trade() -> String {
+    "100000USDM".into()
+}
+
+fn margin_bp() -> u16 {
+    2
 }
 
 fn max_block_age() -> Duration {
@@ -150,15 +233,17 @@ fn price<'de, D: Deserializer<'de>>(file: D) -> Result<Decimal, D::Error> {
 mod tests {
     use super::*;
 
-    fn read(text: &str) -> Result<Config, String> {
-        let config: Config = toml::from_str(text).map_err(|error| error.to_string())?;
-        config.check().map_err(|error| error.to_string())?;
-        Ok(config)
+    fn read(text: &str) -> Result<Settings, String> {
+        let settings: Settings = toml::from_str(text).map_err(|error| error.to_string())?;
+        settings.config.check().map_err(|error| error.to_string())?;
+        Ok(settings)
     }
 
     #[test]
     fn the_example_can_be_read_with_all_that_it_leaves_out() {
-        assert!(read(EXAMPLE).unwrap().assets.is_empty());
+        let plain = read(EXAMPLE).unwrap();
+        assert!(plain.config.assets.is_empty() && plain.peg.is_none());
+        assert!(toml::from_str::<Config>(EXAMPLE).is_ok());
         // Settings that are off begin with `# ` and have no word before their sign.
         let is_setting = |line: &str| {
             let rest = line.trim_start();
@@ -169,7 +254,10 @@ mod tests {
             Some(rest) if is_setting(rest) => rest.to_string(),
             _ => line.to_string(),
         };
-        let all = read(&EXAMPLE.lines().map(on).collect::<Vec<_>>().join("\n")).unwrap();
+        let Settings { config: all, peg } =
+            read(&EXAMPLE.lines().map(on).collect::<Vec<_>>().join("\n")).unwrap();
+        let peg = peg.unwrap();
+        assert_eq!((peg.min_trade, peg.max_trade, peg.margin_bp), (min_trade(), max_trade(), margin_bp()));
         assert_eq!((all.assets[0].sources.len(), all.assets[0].min_sources), (3, 2));
         assert!(
             all.feed.is_some()
@@ -183,10 +271,13 @@ mod tests {
     fn mistakes_are_named() {
         let chain = "[chain]\nkey = 'k'\nmax_gas_price = '0.1umars'\nmax_daily_spend = '5MARS'\n";
         assert!(read(chain).is_ok());
+        let guard =
+            "[guard]\nkey = 'g'\n[[asset]]\nname = 'BTC'\nmin_sources = 1\nsources = [{ command = ['p'] }]";
+        assert!(read(&format!("{chain}{guard}")).is_ok(), "a guard has sources without being a feeder");
         for (text, named) in [
-            ("[feed]\nkeys = ['f']", "need each other"),
-            ("[feed]\nkeys = []\n[[asset]]\nname = 'BTC'\nmin_sources = 1\nsources = []", "need each other"),
-            ("[[asset]]\nname = 'BTC'\nmin_sources = 1\nsources = []", "need each other"),
+            ("[feed]\nkeys = ['f']", "[feed] needs [[asset]]"),
+            ("[feed]\nkeys = []\n[[asset]]\nname = 'BTC'\nmin_sources = 1\nsources = []", "needs [guard]"),
+            ("[[asset]]\nname = 'BTC'\nmin_sources = 1\nsources = []", "needs [guard]"),
             (
                 "[feed]\nkeys = ['f']\n[[asset]]\nname = 'BTC'\nmin_sources = 2\nsources = [{ command = ['p'] }]",
                 "1 to 1",
@@ -196,6 +287,8 @@ mod tests {
                 "no program",
             ),
             ("[watch]\nmetric = 'x'", "metric"),
+            ("[peg]\nmax_trade = '9USDM'", "missing field `coin`"),
+            ("[peg]\ncoin = 'USDC'\nmargin = 2", "unknown field `margin`"),
         ] {
             let refused = read(&format!("{chain}{text}")).unwrap_err();
             assert!(refused.contains(named), "{refused}");

@@ -7,11 +7,11 @@ use futures_util::future::join_all;
 use mars_client::amount::find_asset;
 use mars_client::list::PAGE;
 use mars_client::{Error, Result};
-use mars_types::AssetUnchecked;
 use mars_types::oracle::{ExecuteMsg, FeedsResponse, QueryMsg, Report, SourcesResponse};
+use mars_types::{Asset, AssetUnchecked};
 
 use crate::config::AssetConfig;
-use crate::jobs::{Call, View};
+use crate::jobs::{Call, View, asset_of};
 use crate::node::clock;
 use crate::prices::{LastReport, Quote, agreed};
 use crate::shared::Shared;
@@ -42,6 +42,13 @@ impl Feed {
             quotes.push((asset.name.clone(), Quote { price, previous }));
         }
         quotes
+    }
+
+    /// Like [`Feed::read`], but by asset, and without the prices of the round before.
+    pub async fn prices(&self, shared: &Shared) -> Result<Vec<(Asset, u128)>> {
+        let prices = join_all(self.assets.iter().map(|asset| read(&self.http, asset, shared))).await;
+        let known = self.assets.iter().zip(prices).filter_map(|(asset, price)| Some((&asset.name, price?)));
+        known.map(|(name, price)| Ok((asset_of(find_asset(name, &shared.network.assets)?), price))).collect()
     }
 
     /// Reads every source, all at once.

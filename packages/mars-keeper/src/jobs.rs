@@ -5,20 +5,25 @@ mod fees;
 mod guard;
 mod launch;
 mod liquidate;
+pub mod peg;
 mod poke;
 mod settle;
 mod unwind;
 
 use std::fmt;
 
-use cosmwasm_std::{Decimal, Uint128};
+use cosmwasm_std::{Addr, Decimal, Uint128, to_json_binary};
+use cw20::{BalanceResponse, Cw20ExecuteMsg, Cw20QueryMsg};
 use mars_client::chain::Chain;
-use mars_client::network::Network;
+use mars_client::network::{self, Network};
+use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::{Any, Error, Result, message};
-use mars_types::Simulation;
+use mars_types::{Asset, AssetAmount, AssetUnchecked, Simulation};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
+
+use crate::shared::Shared;
 
 /// Jobs in order of priority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -26,7 +31,7 @@ use serde_json::Value;
 pub enum Job {
     /// Reports prices.
     Feed,
-    /// Pauses minting with coins that can no longer be sent back to their chain.
+    /// Pauses minting with assets whose price is wrong or old, or that can no longer be sent back to their chain.
     Guard,
     /// Withdraws the treasury's liquidity in recovery.
     Unwind,
@@ -42,10 +47,12 @@ pub enum Job {
     Allocate,
     /// Launches genesis, finishes the sale, and pays out what they and airdrops owe the owner and stakers.
     Launch,
+    /// Trades between the USDM pool and the treasury when the price leaves a dollar.
+    Peg,
 }
 
 impl Job {
-    pub const ALL: [Self; 9] = [
+    pub const ALL: [Self; 10] = [
         Self::Feed,
         Self::Guard,
         Self::Unwind,
@@ -55,6 +62,7 @@ impl Job {
         Self::Fees,
         Self::Allocate,
         Self::Launch,
+        Self::Peg,
     ];
 }
 
@@ -70,6 +78,7 @@ impl fmt::Display for Job {
             Self::Fees => "fees",
             Self::Allocate => "allocate",
             Self::Launch => "launch",
+            Self::Peg => "peg",
         })
     }
 }
@@ -85,12 +94,10 @@ impl std::str::FromStr for Job {
     }
 }
 
-/// A call of one of the protocol's contracts.
+/// One transaction.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Call {
-    /// Name of the contract in the network file.
-    pub contract: &'static str,
-    pub msg: Value,
+    pub messages: Vec<Message>,
     /// For people.
     pub why: String,
     /// What the caller is paid, uusdm.
@@ -98,13 +105,59 @@ pub struct Call {
 }
 
 impl Call {
+    /// A single message without a payment or a reward.
     pub fn new(contract: &'static str, msg: &impl Serialize, why: impl Into<String>) -> Result<Self> {
-        let msg = serde_json::to_value(msg).map_err(|error| Error::Internal(error.to_string()))?;
-        Ok(Self { contract, msg, why: why.into(), reward: Uint128::zero() })
+        Ok(Self { messages: vec![Message::new(contract, msg)?], why: why.into(), reward: Uint128::zero() })
     }
 
-    pub fn message(&self, network: &Network, sender: &str) -> Result<Any> {
-        message::execute(sender, &network.contract(self.contract)?.address, &self.msg, vec![])
+    pub fn encode(&self, network: &Network, sender: &str) -> Result<Vec<Any>> {
+        self.messages.iter().map(|message| message.encode(network, sender)).collect()
+    }
+}
+
+/// A message to one of the protocol's contracts.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Message {
+    /// Name of the contract in the network file.
+    contract: &'static str,
+    msg: Value,
+    payment: Option<AssetAmount>,
+}
+
+impl Message {
+    fn new(contract: &'static str, msg: &impl Serialize) -> Result<Self> {
+        let msg = serde_json::to_value(msg).map_err(|error| Error::Internal(error.to_string()))?;
+        Ok(Self { contract, msg, payment: None })
+    }
+
+    /// Attaches a native coin, or sends a cw20 token with the message as its hook. The protocol's messages that
+    /// take either have the same JSON as their hooks.
+    fn paying(self, asset: &Asset, units: u128) -> Self {
+        Self { payment: Some(AssetAmount { asset: asset.clone(), amount: units.into() }), ..self }
+    }
+
+    fn encode(&self, network: &Network, sender: &str) -> Result<Any> {
+        let contract = &network.contract(self.contract)?.address;
+        match &self.payment {
+            None => message::execute(sender, contract, &self.msg, vec![]),
+            Some(AssetAmount { asset: Asset::Native(denom), amount }) => {
+                let coin = Coin { denom: denom.clone(), amount: amount.to_string() };
+                message::execute(sender, contract, &self.msg, vec![coin])
+            }
+            Some(AssetAmount { asset: Asset::Cw20(token), amount }) => {
+                let msg = to_json_binary(&self.msg).map_err(|error| Error::Internal(error.to_string()))?;
+                let send = Cw20ExecuteMsg::Send { contract: contract.clone(), amount: *amount, msg };
+                message::execute(sender, token.as_str(), &send, vec![])
+            }
+        }
+    }
+}
+
+/// An asset of the network file as the contracts name it.
+pub fn asset_of(asset: &network::Asset) -> Asset {
+    match AssetUnchecked::from(asset) {
+        AssetUnchecked::Native(denom) => Asset::Native(denom),
+        AssetUnchecked::Cw20(token) => Asset::Cw20(Addr::unchecked(token)),
     }
 }
 
@@ -130,6 +183,26 @@ impl View<'_> {
         self.chain.smart(self.address(contract)?, query).await
     }
 
+    /// The symbol of an asset in the network file, or else its denom or address.
+    fn symbol(&self, asset: &Asset) -> String {
+        let known = self.network.assets.iter().find(|known| asset_of(known) == *asset);
+        known.map_or_else(|| asset.to_string(), |known| known.symbol.clone())
+    }
+
+    /// In base units.
+    pub async fn balance(&self, account: &str, asset: &Asset) -> Result<u128> {
+        match asset {
+            Asset::Native(denom) => {
+                let amount = self.chain.balance(account, denom).await?.amount;
+                amount.parse().map_err(|error| Error::Internal(format!("balance of {denom}: {error}")))
+            }
+            Asset::Cw20(token) => {
+                let query = Cw20QueryMsg::Balance { address: account.into() };
+                Ok(self.chain.smart::<BalanceResponse>(token.as_str(), &query).await?.balance.u128())
+            }
+        }
+    }
+
     /// Reads an item of a contract's storage.
     async fn stored<T: DeserializeOwned>(&self, contract: &str, key: &str) -> Result<T> {
         let item = self.chain.raw(self.address(contract)?, key.as_bytes()).await?;
@@ -148,19 +221,29 @@ impl View<'_> {
 }
 
 impl Job {
-    /// The calls that are due now. [`Job::Feed`] has none: it depends on prices from outside. `payer` makes them, and
-    /// spends up to `max_usdm` on each loan.
-    pub async fn due(self, view: View<'_>, payer: &str, max_usdm: Uint128) -> Result<Vec<Call>> {
+    /// The calls that `payer` can make now. [`Job::Feed`] has none, because each feeder makes its own. Some jobs
+    /// are done only if the keeper file has a section for them.
+    pub(crate) async fn due(self, shared: &Shared, view: View<'_>, payer: &str) -> Result<Vec<Call>> {
         match self {
             Self::Feed => Ok(vec![]),
-            Self::Guard => guard::due(view).await,
+            Self::Guard => match &shared.guard {
+                Some(sources) => guard::due(view, &sources.prices(shared).await?).await,
+                None => Ok(vec![]),
+            },
             Self::Unwind => unwind::due(view).await,
             Self::Settle => settle::due(view).await,
-            Self::Liquidate => liquidate::due(view, payer, max_usdm).await,
+            Self::Liquidate => match shared.max_usdm {
+                Some(max_usdm) => liquidate::due(view, payer, max_usdm).await,
+                None => Ok(vec![]),
+            },
             Self::Poke => poke::due(view).await,
             Self::Fees => fees::due(view).await,
             Self::Allocate => allocate::due(view).await,
             Self::Launch => launch::due(view).await,
+            Self::Peg => match &shared.peg {
+                Some(limits) => peg::due(view, payer, limits).await,
+                None => Ok(vec![]),
+            },
         }
     }
 }

@@ -13,9 +13,9 @@ use tokio::time::{Instant, MissedTickBehavior, interval};
 
 use crate::account::Account;
 use crate::alerts::{Alert, Alerts};
-use crate::config::Config;
+use crate::config::{Config, Settings};
 use crate::feed::{self, Feed};
-use crate::jobs::{Call, Job};
+use crate::jobs::Job;
 use crate::node;
 use crate::prices::Quote;
 pub use crate::shared::Planned;
@@ -57,8 +57,18 @@ pub struct Keeper {
 impl Keeper {
     /// Creates a keeper. `keys` must have all keys that the file names.
     pub fn new(config: Config, network: Network, keys: &Keys, log: Box<dyn Fn(&str)>) -> Result<Self> {
-        let feed = Feed::new(config.assets.clone())?;
-        let shared = Shared::new(config, network, log)?;
+        Self::with_settings(config.into(), network, keys, log)
+    }
+
+    /// Like [`Keeper::new`], with the sections of the file that [`Config`] lacks.
+    pub fn with_settings(
+        settings: Settings,
+        network: Network,
+        keys: &Keys,
+        log: Box<dyn Fn(&str)>,
+    ) -> Result<Self> {
+        let feed = Feed::new(settings.config.assets.clone())?;
+        let shared = Shared::new(settings, network, log)?;
         let account = |name: &str| {
             let found = keys.get(name).cloned();
             let (key, lock) = found.ok_or_else(|| Error::Config(format!("the key {name} was not opened")))?;
@@ -162,7 +172,8 @@ impl Keeper {
         for job in Job::ALL {
             let account = if job == Job::Guard { self.guardian.as_ref() } else { Some(&self.payer) };
             let Some(account) = account else { continue };
-            for call in due(&self.shared, &self.payer, job, &chain, status.block_time).await? {
+            let view = self.shared.view(&chain, status.block_time);
+            for call in job.due(&self.shared, view, self.payer.address.as_ref()).await? {
                 planned.extend(self.shared.plan(&chain, account, job, &call).await?);
             }
         }
@@ -204,19 +215,6 @@ async fn report(
     Ok(Some(shared.send(&chain, feeder, Job::Feed, &call, status.block_time).await?))
 }
 
-/// The calls of a job that `payer` can make. Some jobs are done only if the file has a section for them.
-async fn due(shared: &Shared, payer: &Account, job: Job, chain: &Chain, now: u64) -> Result<Vec<Call>> {
-    let is_on = match job {
-        Job::Guard => shared.config.guard.is_some(),
-        Job::Liquidate => shared.config.liquidate.is_some(),
-        _ => true,
-    };
-    if !is_on {
-        return Ok(vec![]);
-    }
-    job.due(shared.view(chain, now), payer.address.as_ref(), shared.max_usdm).await
-}
-
 /// Does a job if it is due and, with `turns`, if it is this keeper's turn. Returns the result of each call.
 async fn run_job(
     shared: &Shared,
@@ -227,7 +225,8 @@ async fn run_job(
 ) -> Vec<Result<Planned>> {
     let found = async {
         let (chain, Status { block_time, .. }) = shared.node().await?;
-        Ok((due(shared, payer, job, &chain, block_time).await?, chain, block_time))
+        let calls = job.due(shared, shared.view(&chain, block_time), payer.address.as_ref()).await?;
+        Ok((calls, chain, block_time))
     };
     let (calls, chain, now) = match found.await {
         Ok(found) => found,

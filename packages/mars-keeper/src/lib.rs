@@ -1,7 +1,7 @@
 //! The keeper: a process that makes the calls of the protocol that are open to anyone.
 //!
-//! It reports prices, closes epochs, settles the redemption queue, collects fees and adds liquidity. It stores
-//! nothing: what is due follows from the chain, so it can be restarted at any time, and several keepers can run for
+//! It reports prices, closes epochs, settles the redemption queue, collects fees, adds liquidity and holds the
+//! peg. It stores nothing: what is due follows from the chain, so it can be restarted at any time, and several keepers can run for
 //! the same protocol. Transactions expire after three blocks, so none is executed twice.
 
 mod account;
@@ -21,6 +21,6 @@ mod source;
 mod turns;
 mod watch;
 
-pub use config::Config;
+pub use config::{Config, Settings};
 pub use jobs::Job;
 pub use keeper::{Finding, Keeper, Keys, Planned};

@@ -9,9 +9,10 @@ use mars_client::network::{GasPrice, Network};
 use mars_client::{Error, Result};
 
 use crate::account::Account;
-use crate::config::Config;
+use crate::config::{Config, Settings};
+use crate::feed::Feed;
 use crate::health::Health;
-use crate::jobs::{Call, Job, View, is_worth};
+use crate::jobs::{Call, Job, View, is_worth, peg};
 use crate::metrics::Metrics;
 use crate::node::{self, BlockClock};
 
@@ -23,8 +24,12 @@ pub struct Shared {
     pub health: Health,
     /// In base units of the fee coin.
     pub max_daily_spend: Uint128,
-    /// Maximum payment for a loan, uusdm.
-    pub max_usdm: Uint128,
+    /// Maximum payment for a loan, uusdm; none: no loans are liquidated.
+    pub max_usdm: Option<Uint128>,
+    /// The sources that the guard compares with the oracle; none: nothing is paused.
+    pub guard: Option<Feed>,
+    /// None: the keeper does not trade.
+    pub peg: Option<peg::Limits>,
     fee_decimals: u32,
     clock: Mutex<BlockClock>,
     log: Box<dyn Fn(&str)>,
@@ -44,7 +49,8 @@ pub struct Planned {
 }
 
 impl Shared {
-    pub fn new(config: Config, network: Network, log: Box<dyn Fn(&str)>) -> Result<Self> {
+    pub fn new(settings: Settings, network: Network, log: Box<dyn Fn(&str)>) -> Result<Self> {
+        let Settings { config, peg } = settings;
         let nodes = match config.chain.nodes.as_slice() {
             [] => vec![Chain::new(
                 network.rpc().ok_or_else(|| Error::Config("there is no node; set chain.nodes".into()))?,
@@ -56,10 +62,10 @@ impl Shared {
             let denom = &config.chain.max_gas_price.denom;
             return Err(Error::Config(format!("max_daily_spend must be in {denom}, like max_gas_price")));
         }
-        let max_usdm = match &config.liquidate {
-            Some(liquidate) => usdm(&liquidate.max_usdm, &network)?,
-            None => Uint128::zero(),
-        };
+        let max_usdm = config.liquidate.as_ref().map(|liquidate| &liquidate.max_usdm);
+        let max_usdm = max_usdm.map(|text| usdm("liquidate.max_usdm", text, &network)).transpose()?;
+        let guard = config.guard.as_ref().map(|_| Feed::new(config.assets.clone())).transpose()?;
+        let peg = peg.map(|peg| peg::Limits::new(&peg, &network)).transpose()?;
         let (max_daily_spend, fee_decimals) = (spend.value, spend.asset.decimals());
         Ok(Self {
             config,
@@ -69,6 +75,8 @@ impl Shared {
             health: Health::default(),
             max_daily_spend,
             max_usdm,
+            guard,
+            peg,
             fee_decimals,
             clock: Mutex::new(BlockClock::new()),
             log,
@@ -112,8 +120,8 @@ impl Shared {
         job: Job,
         call: &Call,
     ) -> Result<Option<Planned>> {
-        let message = call.message(&self.network, account.address.as_ref())?;
-        let fee = match account.cost(chain, &[message]).await {
+        let messages = call.encode(&self.network, account.address.as_ref())?;
+        let fee = match account.cost(chain, &messages).await {
             Ok(fee) => fee,
             Err(Error::Rejected(refused)) => {
                 self.log(&format!("{job}: {}: the chain would reject it: {refused}", call.why));
@@ -136,11 +144,11 @@ impl Shared {
         call: &Call,
         now: u64,
     ) -> Result<Planned> {
-        let message = call.message(&self.network, account.address.as_ref())?;
+        let messages = call.encode(&self.network, account.address.as_ref())?;
         // The protocol needs prices, so reports may cost twice as much.
         let times = if job == Job::Feed { 2u128 } else { 1 };
         let limit = self.max_daily_spend.saturating_mul(times.into());
-        let sent = account.send(chain, &[message], limit, now).await;
+        let sent = account.send(chain, &messages, limit, now).await;
         self.metrics.call(job, if sent.is_ok() { "done" } else { "failed" });
         let (tx, fee) = sent?;
         self.metrics.paid(job, fee, call.reward);
@@ -149,12 +157,11 @@ impl Shared {
     }
 }
 
-fn usdm(text: &str, network: &Network) -> Result<Uint128> {
+/// Parses a setting that is an amount of USDM.
+pub fn usdm(setting: &str, text: &str, network: &Network) -> Result<Uint128> {
     let amount = Amount::parse(text, &network.assets)?;
     if amount.asset.base != format!("cw20:{}", network.contract("usdm")?.address) {
-        return Err(Error::Config(format!(
-            "liquidate.max_usdm is {text:?}, expected an amount like 5000USDM"
-        )));
+        return Err(Error::Config(format!("{setting} is {text:?}, expected an amount like 5000USDM")));
     }
     Ok(amount.value)
 }

@@ -9,6 +9,9 @@ use crate::jobs::Job;
 
 /// Maximum delay in addition to the operator's, seconds.
 const SPREAD: u64 = 60;
+/// Seconds for which a reason to pause must last. A pause takes a vote to lift, and feeders need a moment to
+/// follow the market, or to report after a halt of the chain.
+const CONFIRMATION: u64 = 60;
 
 /// When each job was first seen to be due.
 #[derive(Debug, Default)]
@@ -20,7 +23,13 @@ impl Turns {
     /// Whether it is this keeper's turn.
     pub fn is_mine(&mut self, job: Job, address: &str, wait: u64, now: u64) -> bool {
         let since = *self.since.entry(job).or_insert(now);
-        now >= since.saturating_add(wait).saturating_add(spread(job, address, Epoch::at(since)))
+        let delay = match job {
+            Job::Guard => CONFIRMATION,
+            // The price is off its peg for as long as the keeper waits.
+            Job::Peg => 0,
+            _ => spread(job, address, Epoch::at(since)),
+        };
+        now >= since.saturating_add(wait).saturating_add(delay)
     }
 
     /// Forgets a job that is done.
@@ -46,6 +55,14 @@ mod tests {
         assert!(turns.iter().all(|turn| *turn < SPREAD));
         let firsts = (0..200).filter(|epoch| of("mars1a", *epoch) < of("mars1b", *epoch)).count();
         assert!((60..140).contains(&firsts), "each is first about half of the time, not {firsts}");
+    }
+
+    #[test]
+    fn a_trade_is_made_at_once_and_a_pause_after_a_minute() {
+        let mut turns = Turns::default();
+        assert!(turns.is_mine(Job::Peg, "mars1a", 0, 1_000));
+        let pauses = [1_000, 1_059, 1_060].map(|now| turns.is_mine(Job::Guard, "mars1a", 0, now));
+        assert_eq!(pauses, [false, false, true]);
     }
 
     #[test]

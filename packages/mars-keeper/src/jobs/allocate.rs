@@ -2,8 +2,8 @@ use cosmwasm_std::Uint128;
 use mars_client::Result;
 use mars_types::oracle::{PriceResponse, QueryMsg as OracleQuery};
 use mars_types::treasury::{
-    AllocateReceipt, AssetsResponse, ExecuteMsg, Position, PositionKind, PositionsResponse, QueryMsg,
-    SLICE_BPS, SolvencyResponse,
+    AllocateReceipt, AssetsResponse, ExecuteMsg, MAX_KEEPER_REWARD, Position, PositionKind,
+    PositionsResponse, QueryMsg, SLICE_BPS, SolvencyResponse,
 };
 use mars_types::{Asset, Epoch};
 
@@ -26,7 +26,11 @@ pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
             view.ask("oracle", &OracleQuery::Price { asset: asset.clone().into() }).await?;
         let Some(price) = price.price else { continue };
         let used = position.sliced.filter(|(epoch, _)| *epoch == Epoch::at(view.now));
-        let left = slice.saturating_sub(used.map_or(0, |(_, value)| value.u128()));
+        let mut left = slice.saturating_sub(used.map_or(0, |(_, value)| value.u128()));
+        if position.kind == PositionKind::Xms {
+            // Only surplus can be paired with XMS, and the reward comes out of it too.
+            left = left.min(solvency.surplus.saturating_sub(MAX_KEEPER_REWARD).u128());
+        }
         let held =
             assets.assets.iter().find(|entry| entry.asset == asset).map_or(0, |entry| entry.held.u128());
         let amount =

@@ -1,42 +1,44 @@
+//! Pauses minting where it would take value from the holders of USDM.
+
+mod clients;
+mod prices;
+
 use mars_client::Result;
-use mars_client::ibc::Client;
 use mars_types::Asset;
 use mars_types::pause::PausesResponse;
 use mars_types::treasury::{ExecuteMsg, QueryMsg, Switch, SwitchUnchecked};
 
 use super::{Call, View, combine};
-use crate::foreign;
 
-/// A client that expires sooner counts as expired, seconds.
-const MIN_LIFE: u64 = 86_400;
+/// A reason to pause minting.
+struct Danger {
+    /// None: with any asset.
+    asset: Option<Asset>,
+    why: String,
+}
 
-/// Pauses minting with coins that cannot be sent back to their chain. They trade below their price, and would be bought
-/// to mint USDM.
-pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
+/// `own` are the keeper's own prices, in units of 10^-18 US dollars.
+pub async fn due(view: View<'_>, own: &[(Asset, u128)]) -> Result<Vec<Call>> {
     let pauses: PausesResponse<Switch> = view.ask("treasury", &QueryMsg::Pauses {}).await?;
-    let mut parts = vec![];
-    for denom in foreign::denoms(view).await? {
-        let switch = Switch::Asset(Asset::Native(denom.clone()));
-        if !pauses.pauses.iter().any(|pause| pause.switch == switch && pause.paused) {
-            parts.push(of_coin(view, denom).await);
+    let mut parts = clients::dangers(view).await?;
+    parts.extend(prices::dangers(view, own).await.unwrap_or_else(|error| vec![Err(error)]));
+    let paused = pauses.pauses.into_iter().filter(|pause| pause.paused);
+    let mut paused: Vec<Switch> = paused.map(|pause| pause.switch).collect();
+    combine(parts.into_iter().map(|dangers| pause(dangers?, &mut paused)))
+}
+
+/// One call for each switch that is not `paused` yet.
+fn pause(dangers: Vec<Danger>, paused: &mut Vec<Switch>) -> Result<Vec<Call>> {
+    let mut calls = vec![];
+    for Danger { asset, why } in dangers {
+        let switch = asset.clone().map_or(Switch::Mint, Switch::Asset);
+        if !paused.contains(&switch) {
+            paused.push(switch);
+            let switch = asset.map_or(SwitchUnchecked::Mint, |asset| SwitchUnchecked::Asset(asset.into()));
+            calls.push(Call::new("treasury", &ExecuteMsg::Pause { switch }, why)?);
         }
     }
-    combine(parts)
-}
-
-async fn of_coin(view: View<'_>, denom: String) -> Result<Vec<Call>> {
-    let (base, client) = foreign::origin(view, &denom).await?;
-    if is_alive(&client, view.now) {
-        return Ok(vec![]);
-    }
-    let pause = ExecuteMsg::Pause { switch: SwitchUnchecked::Asset(Asset::Native(denom).into()) };
-    let (id, status, expires) = (&client.id, client.status.to_lowercase(), client.expires);
-    let why = format!("{base} cannot be sent back: its client {id} is {status}, and expires at {expires}");
-    Ok(vec![Call::new("treasury", &pause, why)?])
-}
-
-fn is_alive(client: &Client, now: u64) -> bool {
-    client.is_active() && client.expires.saturating_sub(now) >= MIN_LIFE
+    Ok(calls)
 }
 
 #[cfg(test)]
@@ -44,16 +46,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_client_without_a_day_left_is_not_alive() {
-        let client = |status: &str, expires| Client {
-            id: "07-tendermint-0".into(),
-            chain_id: "orbit-1".into(),
-            status: status.into(),
-            expires,
-        };
-        let now = 1_000;
-        assert!(is_alive(&client("Active", now + MIN_LIFE), now));
-        assert!(!is_alive(&client("Active", now + MIN_LIFE - 1), now));
-        assert!(!is_alive(&client("Frozen", now + 14 * MIN_LIFE), now));
+    fn a_switch_is_paused_once() {
+        let native = |denom: &str| Asset::Native(denom.into());
+        let danger = |asset, why: &str| Danger { asset, why: why.into() };
+        let dangers = vec![
+            danger(Some(native("sats")), "paused before"),
+            danger(Some(native("wei")), "first"),
+            danger(None, "second"),
+            danger(None, "again"),
+        ];
+        let calls = pause(dangers, &mut vec![Switch::Asset(native("sats"))]).unwrap();
+        assert_eq!(calls.iter().map(|call| call.why.as_str()).collect::<Vec<_>>(), ["first", "second"]);
     }
 }

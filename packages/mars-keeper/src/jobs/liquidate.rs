@@ -1,13 +1,12 @@
-use cosmwasm_std::{Uint128, to_json_binary};
-use cw20::{BalanceResponse, Cw20ExecuteMsg, Cw20QueryMsg};
-use mars_client::{Error, Result, list};
-use mars_types::AssetUnchecked;
+use cosmwasm_std::{Addr, Uint128};
+use mars_client::{Result, list};
 use mars_types::fixed_income::{
     CollateralEntry, CollateralResponse, Cw20HookMsg, DateResponse, LiquidateReceipt, LoanResponse, QueryMsg,
 };
 use mars_types::oracle::{PriceResponse, QueryMsg as OracleQuery};
+use mars_types::{Asset, AssetUnchecked};
 
-use super::{Call, View};
+use super::{Call, Message, View};
 
 const CONTRACT: &str = "fixed-income";
 /// Time until the call expires, seconds.
@@ -18,8 +17,8 @@ pub async fn due(view: View<'_>, account: &str, max_usdm: Uint128) -> Result<Vec
     if !view.has(CONTRACT) {
         return Ok(vec![]);
     }
-    let balance = Cw20QueryMsg::Balance { address: account.into() };
-    let mut left = view.ask::<BalanceResponse>("usdm", &balance).await?.balance;
+    let token = Asset::Cw20(Addr::unchecked(view.address("usdm")?));
+    let mut left = Uint128::new(view.balance(account, &token).await?);
     let listed: CollateralResponse = view.ask(CONTRACT, &QueryMsg::Collateral {}).await?;
     let mut collateral = vec![];
     for entry in listed.collateral.into_iter().filter(|entry| !entry.debt.is_zero()) {
@@ -55,7 +54,9 @@ pub async fn due(view: View<'_>, account: &str, max_usdm: Uint128) -> Result<Vec
                 deadline: view.now.saturating_add(DEADLINE),
                 recipient: None,
             };
-            calls.push(Call { reward: gain, ..send(view, amount, &hook, &borrower)? });
+            let messages = vec![Message::new(CONTRACT, &hook)?.paying(&token, amount.u128())];
+            let why = format!("the loan of {borrower} can be liquidated for {amount} uusdm");
+            calls.push(Call { messages, why, reward: gain });
         }
     }
     Ok(calls)
@@ -68,13 +69,6 @@ fn payment(receipt: &LiquidateReceipt, max: Uint128) -> Uint128 {
         return receipt.paid;
     }
     receipt.paid.saturating_add(receipt.paid / Uint128::new(100)).min(max)
-}
-
-fn send(view: View<'_>, amount: Uint128, hook: &Cw20HookMsg, borrower: &str) -> Result<Call> {
-    let msg = to_json_binary(hook).map_err(|error| Error::Internal(error.to_string()))?;
-    let contract = view.address(CONTRACT)?.into();
-    let why = format!("the loan of {borrower} can be liquidated for {amount} uusdm");
-    Call::new("usdm", &Cw20ExecuteMsg::Send { contract, amount, msg }, why)
 }
 
 /// Loans of a date that look as if they could be liquidated. The contract decides.
@@ -130,8 +124,6 @@ impl Priced {
 
 #[cfg(test)]
 mod tests {
-    use cosmwasm_std::Addr;
-    use mars_types::Asset;
     use mars_types::fixed_income::{Loan, Params};
     use mars_types::treasury::Level;
 

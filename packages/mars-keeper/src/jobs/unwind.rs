@@ -1,17 +1,18 @@
 use mars_client::Result;
-use mars_types::treasury::{ExecuteMsg, PositionsResponse, QueryMsg, RecoveryResponse};
+use mars_types::treasury::{
+    ExecuteMsg, Position, PositionKind, PositionsResponse, QueryMsg, RecoveryResponse,
+};
 
 use super::{Call, View};
 
-/// In recovery, withdraws all liquidity of each position.
+/// In recovery, withdraws all liquidity that backs USDM.
 pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
     let recovery: RecoveryResponse = view.ask("treasury", &QueryMsg::Recovery {}).await?;
     if recovery.running.is_none() {
         return Ok(vec![]);
     }
     let positions: PositionsResponse = view.ask("treasury", &QueryMsg::Positions {}).await?;
-    let left =
-        positions.positions.iter().map(|entry| &entry.position).filter(|position| !position.lp.is_zero());
+    let left = positions.positions.iter().map(|entry| &entry.position).filter(|position| is_due(position));
     left.map(|position| {
         let pool = position.pool;
         Call::new(
@@ -21,4 +22,38 @@ pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
         )
     })
     .collect()
+}
+
+/// An open position beside XMS holds only surplus, and stays so that XMS keeps its market.
+fn is_due(position: &Position) -> bool {
+    !position.lp.is_zero() && (position.kind != PositionKind::Xms || position.exit_only)
+}
+
+#[cfg(test)]
+mod tests {
+    use cosmwasm_std::{Addr, Uint128};
+
+    use super::*;
+
+    #[test]
+    fn every_position_with_liquidity_is_unwound_except_an_open_one_beside_xms() {
+        let is_due = |kind, exit_only, lp: u128| {
+            is_due(&Position {
+                swap: Addr::unchecked("swap"),
+                pool: 1,
+                kind,
+                lp_token: Addr::unchecked("lp"),
+                assets: vec![],
+                decimals: vec![],
+                cap: Uint128::MAX,
+                exit_only,
+                lp: lp.into(),
+                minted: Uint128::zero(),
+                cost: vec![],
+                sliced: None,
+            })
+        };
+        assert!(is_due(PositionKind::Usdm, false, 1) && is_due(PositionKind::Xms, true, 1));
+        assert!(!is_due(PositionKind::Usdm, false, 0) && !is_due(PositionKind::Xms, false, 1));
+    }
 }

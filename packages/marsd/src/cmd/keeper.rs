@@ -1,7 +1,7 @@
 use std::path::Path;
 
 use mars_keeper::config::EXAMPLE;
-use mars_keeper::{Config, Finding, Keeper as Running, Keys, Planned};
+use mars_keeper::{Finding, Keeper as Running, Keys, Planned, Settings};
 use serde_json::{Value, json};
 use tokio::signal::unix::{SignalKind, signal};
 
@@ -57,16 +57,16 @@ async fn run(context: &Context, jobs: Jobs) -> Outcome {
 }
 
 fn open(context: &Context, path: &Path) -> Result<Running, Failure> {
-    let config = Config::load(path)?;
+    let settings = Settings::load(path)?;
     let network = context.network()?.clone();
     let mut keys = Keys::new();
-    for name in config.keys() {
+    for name in settings.config.keys() {
         let key = context.key(name)?;
         let address = key.public.address(context.prefix())?;
         test_accounts::require_unpublished(&network, name, address.as_ref())?;
         keys.insert(name.into(), (context.open(&key)?, context.lock(&network.chain_id, &address)));
     }
-    Ok(Running::new(config, network, &keys, Box::new(|text| say(text)))?)
+    Ok(Running::with_settings(settings, network, &keys, Box::new(|text| say(text)))?)
 }
 
 fn calls(context: &Context, calls: &[Planned]) -> Output {

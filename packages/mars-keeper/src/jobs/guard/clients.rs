@@ -1,0 +1,55 @@
+//! Coins that cannot be sent back to their chain. They trade below their price, and would be bought to mint
+//! USDM.
+
+use mars_client::Result;
+use mars_client::ibc::Client;
+use mars_types::Asset;
+
+use super::Danger;
+use crate::foreign;
+use crate::jobs::View;
+
+/// A client that expires sooner counts as expired, seconds.
+const MIN_LIFE: u64 = 86_400;
+
+/// The dangers of each foreign coin.
+pub async fn dangers(view: View<'_>) -> Result<Vec<Result<Vec<Danger>>>> {
+    let mut parts = vec![];
+    for denom in foreign::denoms(view).await? {
+        parts.push(of_coin(view, denom).await);
+    }
+    Ok(parts)
+}
+
+async fn of_coin(view: View<'_>, denom: String) -> Result<Vec<Danger>> {
+    let (base, client) = foreign::origin(view, &denom).await?;
+    if is_alive(&client, view.now) {
+        return Ok(vec![]);
+    }
+    let (id, status, expires) = (&client.id, client.status.to_lowercase(), client.expires);
+    let why = format!("{base} cannot be sent back: its client {id} is {status}, and expires at {expires}");
+    Ok(vec![Danger { asset: Some(Asset::Native(denom)), why }])
+}
+
+fn is_alive(client: &Client, now: u64) -> bool {
+    client.is_active() && client.expires.saturating_sub(now) >= MIN_LIFE
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_client_without_a_day_left_is_not_alive() {
+        let client = |status: &str, expires| Client {
+            id: "07-tendermint-0".into(),
+            chain_id: "orbit-1".into(),
+            status: status.into(),
+            expires,
+        };
+        let now = 1_000;
+        assert!(is_alive(&client("Active", now + MIN_LIFE), now));
+        assert!(!is_alive(&client("Active", now + MIN_LIFE - 1), now));
+        assert!(!is_alive(&client("Frozen", now + 14 * MIN_LIFE), now));
+    }
+}
