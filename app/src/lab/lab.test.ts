@@ -20,13 +20,13 @@ test("a table is separated from the text around it", () => {
 
 test("every scenario of the manual has its results, and each plot a scenario", () => {
   expect(scenarios.length).toBeGreaterThan(20);
-  for (const { title, runs, worst } of scenarios) {
+  for (const { title, runs, lowest: own } of scenarios) {
     expect(runs[0]?.coin, title).toBe("USDM");
     for (const { lowest, hours } of runs) {
       expect(lowest, title).toBeGreaterThan(0);
       expect(hours, title).toBeGreaterThanOrEqual(0);
     }
-    expect(worst, title).toBeLessThanOrEqual(runs[0]?.lowest ?? 0);
+    expect(own, title).toBe(runs[0]?.lowest);
   }
   expect(scenarios.filter((scenario) => scenario.plot !== undefined)).toHaveLength(3);
 });

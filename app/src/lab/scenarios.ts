@@ -1,7 +1,6 @@
-// The results of scripts/lab, from the page of the manual that it writes.
+// The results of the stability laboratory, as `scripts/lab --update` writes them.
 
-import page from "../../../docs/protocol/stability.md?raw";
-import { takeTable } from "./table";
+import results from "../../../docs/protocol/stability/results.json";
 
 const PLOTS = import.meta.glob<string>("../../../docs/protocol/stability/*.svg", {
   eager: true,
@@ -13,53 +12,33 @@ const PLOTS = import.meta.glob<string>("../../../docs/protocol/stability/*.svg",
 export type Run = { coin: string; lowest: number; hours: number };
 export type Scenario = {
   title: string;
-  /** USDM first. */
+  /** The lowest price of USDM without a keeper. */
+  lowest: number;
+  /** USDM first. Each figure is the worst of all runs. */
   runs: Run[];
-  /** The lowest price of USDM in the worst of several runs. */
-  worst: number;
-  /** Other results, by name. */
+  /** Other results of USDM without a keeper, by name. */
   facts: { name: string; value: string }[];
   /** Address of the plot. */
   plot?: string;
 };
 
-const NONE = "–";
+export const dollars = (price: number) => `$${price.toFixed(4)}`;
 
-const { table = { columns: [], rows: [] } } = takeTable(page, (columns) => columns.includes("worst run"));
-
-const titles = table.rows.map(([title = ""]) => title);
-/** Addresses of the plots by scenario. The page shortens the titles of some. */
-const plots = new Map(
-  [...page.matchAll(/!\[([^\]]+)\]\(stability\/([^)]+)\)/g)].map(([, name = "", file = ""]) => [
-    titles.includes(name) ? name : titles.find((title) => title.startsWith(name)),
-    PLOTS[`../../../docs/protocol/stability/${file}`],
-  ]),
-);
-
-export const scenarios: Scenario[] = table.rows.map((cells) => {
-  const all = new Map(table.columns.map((name, at) => [name, cells[at] ?? ""]));
-  const of = (name: string) => all.get(name) ?? "";
-  const title = of("scenario");
-  const plot = plots.get(title);
-  const others = table.columns.slice(table.columns.indexOf("reserve, M XMS") + 1);
-  const runs = others
-    .filter((coin) => of(coin) !== NONE)
-    .map((coin): Run => {
-      const [lowest, hours] = of(coin).split(" / ").map(Number);
-      return { coin, lowest: lowest ?? 0, hours: hours ?? 0 };
-    });
-  const left = of("leavers received");
+export const scenarios: Scenario[] = results.map(({ name, title, usual, keeper, rivals }) => {
+  const coins = [{ coin: "USDM", ...usual }, { coin: "USDM + keeper", ...keeper }, ...rivals];
+  const plot = PLOTS[`../../../docs/protocol/stability/${name}.svg`];
+  const got: number | null = usual.sellers_got;
   return {
     title,
-    runs: [
-      { coin: "USDM", lowest: Number(of("lowest price")), hours: Number(of("hours below 0.99")) },
-      ...runs,
-    ],
-    worst: Number(of("worst run")),
+    lowest: usual.lowest,
+    runs: coins.map(({ coin, lowest, hours_below_99 }) => ({ coin, lowest, hours: hours_below_99 })),
     facts: [
-      ...(left === NONE ? [] : [{ name: "Whoever left received", value: `$${left} per USDM` }]),
-      { name: "Assets at the end", value: `$${of("assets per coin")} per USDM` },
-      { name: "XMS left in the reserve", value: `${of("reserve, M XMS")} of 100 million` },
+      { name: "Highest price", value: dollars(usual.highest) },
+      { name: "Time within $0.998 to $1.002", value: `${Math.round(100 * usual.in_band)} %` },
+      ...(got === null ? [] : [{ name: "Sellers got", value: `${dollars(got)} per USDM` }]),
+      { name: "Minting was closed for", value: `${usual.hours_without_mint} h` },
+      { name: "Assets at the end", value: `$${usual.assets.toFixed(3)} per USDM` },
+      { name: "XMS left in the reserve", value: `${usual.reserve} million` },
     ],
     ...(plot !== undefined && { plot }),
   };

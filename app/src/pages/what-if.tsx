@@ -1,26 +1,25 @@
 import "../ui/look/what-if.css";
 
-import { type Scenario, scenarios } from "../lab/scenarios";
+import { dollars, type Scenario, scenarios } from "../lab/scenarios";
 import { useTitle } from "../ui/hooks";
 import { Row } from "../ui/row";
-
-const price = (dollars: number) => `$${dollars.toFixed(3)}`;
 
 /** What USDM does when many leave it, as simulated before. */
 export default function WhatIf() {
   useTitle("What if");
-  const worst = Math.min(...scenarios.map((scenario) => scenario.worst));
+  const worst = Math.min(...scenarios.map((scenario) => scenario.lowest));
   return (
     <>
       <div className="lead">
         <h1>
-          What if everybody sells? In {scenarios.length} simulated crises, USDM never fell below{" "}
-          {price(worst)}
+          What if everybody sells? In {scenarios.length} simulations, the lowest price of USDM was{" "}
+          {dollars(worst)}
         </h1>
       </div>
       <p className="dim what-if-words">
         Simulated holders, arbitrageurs and attackers act on the contracts of this protocol. Other designs of
-        stablecoins face the same people. They are not real people, and no simulation is a guarantee.
+        stablecoins face the same people. They are not real people, and no simulation is a guarantee. Prices are
+        read after every trade, before arbitrage reacts. A keeper is a bot that arbitrages for a smaller gain.
       </p>
       <ul className="rows what-if">
         {scenarios.map((scenario) => (
@@ -29,7 +28,7 @@ export default function WhatIf() {
               <summary>
                 <b>{scenario.title}</b>
                 <span>
-                  <span className="dim">lowest</span> {price(scenario.runs[0]?.lowest ?? 0)}
+                  <span className="dim">lowest</span> {dollars(scenario.lowest)}
                 </span>
               </summary>
               <Details scenario={scenario} />
@@ -55,12 +54,12 @@ function Details({ scenario: { title, runs, facts, plot } }: { scenario: Scenari
         <table className="bars">
           <tbody>
             {runs.map(({ coin, lowest, hours }) => (
-              <tr key={coin} className={coin === "USDM" ? "usdm" : undefined}>
+              <tr key={coin} className={coin.startsWith("USDM") ? "usdm" : undefined}>
                 <th scope="row">{coin}</th>
                 <td className="bar-cell" aria-hidden="true">
                   <i style={{ width: `${100 * Math.min(1, lowest)}%` }} />
                 </td>
-                <td>{price(lowest)}</td>
+                <td>{dollars(lowest)}</td>
                 <td className="dim">{hours === 0 ? "never below $0.99" : `${hours} h below $0.99`}</td>
               </tr>
             ))}

@@ -18,11 +18,18 @@ macro_rules! scenarios {
     };
 }
 
-/// In the order of the table in docs/protocol/stability.md.
-const SCENARIOS: [(&str, &str); 21] = scenarios![
-    "month", "halved", "usdc", "silent", "late", "slow", "sold-5", "sold-10", "sold-30", "sold-50", "both-5",
-    "both-10", "both-30", "both-50", "leave", "attack", "empty", "ust", "iron", "volatile", "winter",
+/// In the order of the tables in docs/protocol/stability.md.
+#[rustfmt::skip]
+const SCENARIOS: [(&str, &str); 27] = scenarios![
+    "month", "sold-30", "2022-05-luna", "2020-03",
+    "2021-05", "2021-05-xvs", "2021-11-bear", "2022-05", "2023-03-usdc",
+    "slow", "sold-10", "sold-50", "at-once", "margin", "nervous", "leave", "empty",
+    "halved", "both-30", "both-50", "iron", "attack", "silent", "late", "volatile-calm", "volatile", "winter",
 ];
+/// The scenarios that the README's claims rest on, and how often they and the others are run.
+const HEADLINES: [&str; 4] = ["month", "sold-30", "2022-05-luna", "2020-03"];
+const HEADLINE_RUNS: u64 = 20;
+const OTHER_RUNS: u64 = 1;
 
 impl NamedScenario {
     fn parse(path: &Path, text: &str) -> Result<Self, Error> {
@@ -50,5 +57,25 @@ impl NamedScenario {
     /// Never: a test parses them all.
     pub fn included() -> Result<Vec<Self>, Error> {
         SCENARIOS.iter().map(|(name, text)| Self::parse(Path::new(name), text)).collect()
+    }
+
+    /// The included scenarios with these names; all of them if there are no names.
+    ///
+    /// # Errors
+    /// If a name is unknown.
+    pub fn named(names: &[String]) -> Result<Vec<Self>, Error> {
+        let known = SCENARIOS.map(|(name, _)| name);
+        if let Some(name) = names.iter().find(|name| !known.contains(&name.as_str())) {
+            return Err(Error::UnknownScenario { name: name.clone(), known: known.join(", ") });
+        }
+        let mut scenarios = Self::included()?;
+        scenarios.retain(|scenario| names.is_empty() || names.contains(&scenario.name));
+        Ok(scenarios)
+    }
+
+    /// The seeds of its results in docs/protocol/stability.md.
+    pub fn published_seeds(&self) -> Vec<u64> {
+        let runs = if HEADLINES.contains(&self.name.as_str()) { HEADLINE_RUNS } else { OTHER_RUNS };
+        (1..=runs).collect()
     }
 }

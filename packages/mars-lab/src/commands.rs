@@ -5,37 +5,53 @@ use std::path::{Path, PathBuf};
 
 use crate::catalog::NamedScenario;
 use crate::error::Error;
-use crate::jobs::{Job, Record, Subject, run};
+use crate::jobs::{DAI_WITH_KEEPER, Job, Record, Subject, USDM_WITH_KEEPER, run};
 use crate::param_change::ParamChange;
 use crate::plot;
 use crate::protocol::parameters;
 use crate::report::{self, Runs};
+use crate::results::Results;
 use crate::rivals::Kind;
 
+/// Maximum trade of the keeper, dollars, unless a scenario sets it: the default of `marsd keeper`.
+const KEEPER_TRADE: f64 = 100_000.0;
+
 pub struct Lab {
+    /// Empty: those of the published results, see [`NamedScenario::published_seeds`].
     pub seeds: Vec<u64>,
     pub threads: usize,
     pub out: PathBuf,
 }
 
 impl Lab {
-    /// Runs every scenario with USDM and with the rivals that can face it.
+    /// Runs every scenario with USDM and with the rivals that can face it. USDM and DAI also run with a keeper.
     ///
     /// # Errors
     /// See [`Error`].
     pub fn records(&self, scenarios: &[NamedScenario]) -> Result<Vec<Record>, Error> {
+        let variants = scenarios.iter().map(|scenario| {
+            let [mut usual, mut kept] = [scenario.clone(), scenario.clone()];
+            usual.scenario.agents.keeper = 0.0;
+            if kept.scenario.agents.keeper <= 0.0 {
+                kept.scenario.agents.keeper = KEEPER_TRADE;
+            }
+            let seeds = if self.seeds.is_empty() { scenario.published_seeds() } else { self.seeds.clone() };
+            (usual, kept, seeds)
+        });
+        let variants: Vec<_> = variants.collect();
         let mut jobs = vec![];
-        for scenario in scenarios {
-            jobs.push(Job { scenario, subject: Subject::Usdm(None), seeds: &self.seeds });
-            if scenario.scenario.suits_rivals() {
-                let rival = |kind| Job { scenario, subject: Subject::Rival(kind), seeds: &self.seeds };
-                jobs.extend(Kind::ALL.map(rival));
+        for (usual, kept, seeds) in &variants {
+            let job = |scenario, subject| Job { scenario, subject, seeds };
+            jobs.extend([job(usual, Subject::Usdm(None)), job(kept, Subject::Usdm(None))]);
+            if usual.scenario.suits_rivals() {
+                jobs.extend(Kind::ALL.map(|kind| job(usual, Subject::Rival(kind))));
+                jobs.push(job(kept, Subject::Rival(Kind::Dai)));
             }
         }
         run(&jobs, self.threads)
     }
 
-    /// Returns the table, and writes plots and outcomes to the output folder.
+    /// Returns the tables, and writes plots and outcomes to the output folder.
     ///
     /// # Errors
     /// See [`Error`].
@@ -47,7 +63,9 @@ impl Lab {
         }
         let outcomes = serde_json::to_string_pretty(&records).unwrap_or_default();
         write(&self.out.join("outcomes.json"), &outcomes)?;
-        let table = report::table(scenarios, &records);
+        let results: Vec<Results> =
+            scenarios.iter().map(|scenario| Results::of(scenario, &records)).collect();
+        let table = report::tables(&results);
         Ok(format!("{table}\nPlots and outcomes.json are in {}.\n", self.out.display()))
     }
 
@@ -80,8 +98,9 @@ pub fn write(path: &Path, text: &str) -> Result<(), Error> {
     written.map_err(|error| Error::File { path: path.into(), error })
 }
 
-/// USDM and its rivals in one scenario, with the first seed.
+/// USDM and its rivals in one scenario, with the first seed and without a keeper.
 pub fn first_seed<'a>(records: &'a [Record], scenario: &str) -> Vec<&'a Record> {
     let seed = records.first().map(|record| record.seed);
-    records.iter().filter(|record| record.scenario == scenario && Some(record.seed) == seed).collect()
+    let first = records.iter().filter(|record| record.scenario == scenario && Some(record.seed) == seed);
+    first.filter(|record| ![USDM_WITH_KEEPER, DAI_WITH_KEEPER].contains(&record.coin)).collect()
 }

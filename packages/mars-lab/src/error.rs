@@ -6,6 +6,8 @@ pub enum Error {
     File { path: PathBuf, error: std::io::Error },
     #[error("{} is not a valid scenario: {reason}", path.display())]
     Scenario { path: PathBuf, reason: String },
+    #[error("there is no scenario {name:?}, only {known}")]
+    UnknownScenario { name: String, known: String },
     #[error("{} does not contain treasury parameters: {reason}", path.display())]
     ParamChange { path: PathBuf, reason: String },
     #[error("marsd query {query}: {reason}")]

@@ -14,6 +14,11 @@ use crate::protocol::{Protocol, parameters};
 use crate::rivals::{Kind, Rival};
 use crate::simulation::{Outcome, Point, Run, simulate};
 
+/// Names of coins in records. With a keeper, its `peg` job works beside the usual arbitrageurs.
+pub const USDM: &str = "USDM";
+pub const USDM_WITH_KEEPER: &str = "USDM + keeper";
+pub const DAI_WITH_KEEPER: &str = "DAI + keeper";
+
 #[derive(Clone, Debug)]
 pub enum Subject {
     /// The contracts, with these parameters instead of those of the scenario, if given.
@@ -46,21 +51,30 @@ impl Job<'_> {
             Subject::Usdm(params) => {
                 let params = params.clone().map_or_else(|| parameters(&[&scenario.params]), Ok)?;
                 let mut protocol = Protocol::new(&scenario.start, &params)?;
-                self.each_seed("USDM", |seed| {
+                self.each_seed(|seed| {
                     protocol.reset();
                     let run = simulate(scenario, &mut protocol, seed);
                     protocol.bench.assert_invariants();
                     run
                 })
             }
-            Subject::Rival(kind) => self.each_seed(kind.name(), |seed| {
-                simulate(scenario, &mut Rival::new(*kind, &scenario.start), seed)
-            }),
+            Subject::Rival(kind) => {
+                self.each_seed(|seed| simulate(scenario, &mut Rival::new(*kind, &scenario.start), seed))
+            }
         }
     }
 
-    fn each_seed(&self, coin: &'static str, mut run: impl FnMut(u64) -> Run) -> Result<Vec<Record>, Error> {
-        let scenario = &self.scenario.name;
+    fn coin(&self) -> &'static str {
+        match (&self.subject, self.scenario.scenario.agents.keeper > 0.0) {
+            (Subject::Usdm(_), false) => USDM,
+            (Subject::Usdm(_), true) => USDM_WITH_KEEPER,
+            (Subject::Rival(Kind::Dai), true) => DAI_WITH_KEEPER,
+            (Subject::Rival(kind), _) => kind.name(),
+        }
+    }
+
+    fn each_seed(&self, mut run: impl FnMut(u64) -> Run) -> Result<Vec<Record>, Error> {
+        let (scenario, coin) = (&self.scenario.name, self.coin());
         let record = |seed: &u64| {
             let Run { outcome, points, recorded, held } = run(*seed);
             match difference(recorded, held) {

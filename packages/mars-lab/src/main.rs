@@ -27,12 +27,15 @@ struct Cli {
     /// Write the figures of docs/protocol/stability.md
     #[arg(long)]
     update: bool,
+    /// Only these of the included scenarios, like month,sold-30 [default: all]
+    #[arg(long, value_name = "NAMES", value_delimiter = ',')]
+    only: Vec<String>,
 }
 
 #[derive(Args)]
 struct Options {
-    /// One run of each scenario per seed; tables show the median
-    #[arg(long, global = true, value_delimiter = ',', default_values_t = [1u64, 2, 3])]
+    /// One run of each scenario per seed [default: 1,2,3; without a command, those of the published results]
+    #[arg(long, global = true, value_delimiter = ',')]
     seeds: Vec<u64>,
     /// Parallel runs [default: number of processors]
     #[arg(long, global = true)]
@@ -89,6 +92,7 @@ impl Cli {
     fn run(self) -> Result<String, Error> {
         let Options { seeds, jobs, out } = self.options;
         let threads = jobs.unwrap_or_else(|| std::thread::available_parallelism().map_or(1, usize::from));
+        let seeds = if seeds.is_empty() && self.command.is_some() { vec![1, 2, 3] } else { seeds };
         let lab = Lab { seeds, threads, out };
         match self.command {
             Some(Command::Run { files }) => lab.run(&NamedScenario::load(&files)?),
@@ -103,8 +107,10 @@ impl Cli {
                 lab.compare(&change, &scenarios)
             }
             Some(Command::FromChain { node }) => LiveChain { node }.scenario(),
-            None if self.check || self.update => page::write(&lab, self.check),
-            None => lab.run(&NamedScenario::included()?),
+            None if self.check || self.update => {
+                page::write_only(&lab, &NamedScenario::named(&self.only)?, self.check)
+            }
+            None => lab.run(&NamedScenario::named(&self.only)?),
         }
     }
 }

@@ -1,4 +1,5 @@
-//! Writes or checks the figures of docs/protocol/stability.md.
+//! Writes or checks the published results: the tables of docs/protocol/stability.md, its plots, and the same
+//! figures as JSON, which the web app reads.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -6,32 +7,52 @@ use std::path::{Path, PathBuf};
 use crate::catalog::NamedScenario;
 use crate::commands::{self, Lab, first_seed};
 use crate::error::Error;
+use crate::results::Results;
 use crate::{plot, report};
 
-const FOLDER: &str = "docs/protocol";
+const PAGE: &str = "docs/protocol/stability.md";
+const FOLDER: &str = "docs/protocol/stability";
 /// Scenarios whose plots are on the page.
-const PLOTS: [&str; 3] = ["sold-30", "ust", "iron"];
+const PLOTS: [&str; 3] = ["sold-30", "2022-05-luna", "iron"];
 const BEGIN: &str = "<!-- written by scripts/lab --update -->\n";
 const END: &str = "<!-- end -->\n";
 
-/// Returns the table.
+/// Measures every scenario, and returns the tables.
 ///
 /// # Errors
 /// If `check` is set and a file differs: [`Error::Outdated`].
 pub fn write(lab: &Lab, check: bool) -> Result<String, Error> {
-    let page = Path::new(FOLDER).join("stability.md");
-    let text = read(&page)?;
+    write_only(lab, &NamedScenario::included()?, check)
+}
+
+/// Like [`write`], but measures only these scenarios. The others keep their published figures.
+///
+/// # Errors
+/// If `check` is set and a file differs: [`Error::Outdated`].
+pub fn write_only(lab: &Lab, scenarios: &[NamedScenario], check: bool) -> Result<String, Error> {
+    let text = read(Path::new(PAGE))?;
     let parts = text.split_once(BEGIN).and_then(|(before, rest)| Some((before, rest.split_once(END)?.1)));
     let Some((before, after)) = parts else {
-        return Err(Error::NoTable { path: page, begin: BEGIN.trim_end() });
+        return Err(Error::NoTable { path: PAGE.into(), begin: BEGIN.trim_end() });
     };
-    let scenarios = NamedScenario::included()?;
-    let records = lab.records(&scenarios)?;
-    let table = report::table(&scenarios, &records);
-    let mut files: Vec<(PathBuf, String)> = vec![(page, format!("{before}{BEGIN}{table}{END}{after}"))];
+    let records = lab.records(scenarios)?;
+    let measured: Vec<Results> = scenarios.iter().map(|scenario| Results::of(scenario, &records)).collect();
+
+    let json = Path::new(FOLDER).join("results.json");
+    let published: Vec<Results> = serde_json::from_str(&read(&json)?)
+        .map_err(|error| Error::File { path: json.clone(), error: error.into() })?;
+    let latest = |scenario: &NamedScenario| {
+        measured.iter().chain(&published).find(|results| results.name == scenario.name).cloned()
+    };
+    let all: Vec<Results> = NamedScenario::included()?.iter().filter_map(latest).collect();
+
+    let mut files: Vec<(PathBuf, String)> = vec![
+        (json, serde_json::to_string_pretty(&all).unwrap_or_default() + "\n"),
+        (PAGE.into(), format!("{before}{BEGIN}{}{END}{after}", report::tables(&all))),
+    ];
     for NamedScenario { name, scenario } in scenarios.iter().filter(|of| PLOTS.contains(&of.name.as_str())) {
         let plot = plot::draw(&scenario.title, &first_seed(&records, name));
-        files.push((Path::new(FOLDER).join(format!("stability/{name}.svg")), plot));
+        files.push((Path::new(FOLDER).join(format!("{name}.svg")), plot));
     }
     for (path, text) in files {
         if !check {
@@ -40,7 +61,7 @@ pub fn write(lab: &Lab, check: bool) -> Result<String, Error> {
             return Err(Error::Outdated { path });
         }
     }
-    Ok(table)
+    Ok(report::tables(&measured))
 }
 
 fn read(path: &Path) -> Result<String, Error> {

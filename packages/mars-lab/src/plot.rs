@@ -10,7 +10,7 @@ const LEFT: f64 = 60.0;
 const RIGHT: f64 = 110.0;
 const HEIGHT: f64 = 170.0;
 const GAP: f64 = 50.0;
-const COLOURS: [&str; 5] = ["#c0392b", "#2c7fb8", "#e67e22", "#27ae60", "#8e44ad"];
+const COLOURS: [&str; 6] = ["#c0392b", "#2c7fb8", "#e67e22", "#27ae60", "#8e44ad", "#555555"];
 
 type Value = fn(&Point) -> f64;
 
@@ -32,7 +32,7 @@ pub fn draw(title: &str, records: &[&Record]) -> String {
     let (owned, leaving): (Value, Value) = (|point| point.owned / 1e6, |point| point.leaving / 1e6);
     let panels = [
         Panel {
-            title: "Price for the next coin sold, $ (lines at 0.99 and 0.95)",
+            title: "Lowest price for the next coin sold, $ (lines at 0.99 and 0.95)",
             lines: each(|point| point.price),
             top: Some(1.02),
             marks: &[0.99, 0.95],

@@ -1,8 +1,8 @@
 //! Markdown tables, which are also readable in a terminal.
 
 use crate::catalog::NamedScenario;
-use crate::jobs::Record;
-use crate::rivals::Kind;
+use crate::jobs::{Record, USDM, USDM_WITH_KEEPER};
+use crate::results::{self, Figures, Results};
 
 /// Price differences and hours below which two runs count as equal.
 const SAME_PRICE: f64 = 0.002;
@@ -13,10 +13,6 @@ const NONE: &str = "–";
 pub struct Runs<'a>(Vec<&'a Record>);
 
 impl<'a> Runs<'a> {
-    fn of(records: &'a [Record], scenario: &str, coin: &str) -> Self {
-        Self(records.iter().filter(|record| record.scenario == scenario && record.coin == coin).collect())
-    }
-
     pub fn all(records: &'a [Record]) -> Self {
         Self(records.iter().collect())
     }
@@ -32,52 +28,63 @@ impl<'a> Runs<'a> {
         self.median(|record| record.outcome.lowest)
     }
 
-    fn worst(&self) -> f64 {
-        self.0.iter().map(|record| record.outcome.lowest).fold(f64::INFINITY, f64::min)
-    }
-
     fn hours_below_99(&self) -> f64 {
         self.median(|record| record.outcome.hours_below_99)
     }
 
     /// Lowest price and hours below $0.99.
     fn short(&self) -> String {
-        if self.0.is_empty() {
-            return NONE.into();
-        }
         format!("{:.3} / {:.0}", self.lowest(), self.hours_below_99())
     }
 }
 
-/// USDM in each scenario, next to its rivals.
-pub fn table(scenarios: &[NamedScenario], records: &[Record]) -> String {
-    let mut head = vec![
-        "scenario",
-        "lowest price",
-        "worst run",
-        "hours below 0.99",
-        "leavers received",
-        "assets per coin",
-        "reserve, M XMS",
-    ];
-    head.extend(Kind::ALL.map(Kind::name));
-    let rows = scenarios.iter().map(|NamedScenario { name, scenario }| {
-        let runs = Runs::of(records, name, "USDM");
-        let left = runs.median(|record| record.outcome.left);
-        let received = runs.median(|record| record.outcome.received);
-        let mut cells = vec![
-            scenario.title.clone(),
-            format!("{:.3}", runs.lowest()),
-            format!("{:.3}", runs.worst()),
-            format!("{:.0}", runs.hours_below_99()),
-            if left > 100_000.0 { format!("{received:.3}") } else { NONE.into() },
-            format!("{:.2}", runs.median(|record| record.outcome.assets)),
-            format!("{:.0}", runs.median(|record| record.outcome.reserve / 1e6)),
-        ];
-        cells.extend(Kind::ALL.map(|rival| Runs::of(records, name, rival.name()).short()));
+/// A heading, and how a figure is shown under it.
+type Column = (&'static str, fn(&Figures) -> String);
+
+const PRICES: [Column; 4] = [
+    ("lowest", |figures| format!("{:.4}", figures.lowest)),
+    ("highest", |figures| format!("{:.4}", figures.highest)),
+    ("time within 0.998–1.002", |figures| format!("{:.0} %", 100.0 * figures.in_band)),
+    ("sellers got", |figures| figures.sellers_got.map_or(NONE.into(), |got| format!("{got:.4}"))),
+];
+const BOOKS: [Column; 3] = [
+    ("hours with minting closed", |figures| format!("{:.0}", figures.hours_without_mint)),
+    ("assets per coin", |figures| format!("{:.3}", figures.assets)),
+    ("reserve, M XMS", |figures| format!("{:.0}", figures.reserve)),
+];
+
+/// The price of USDM, its books, and its rivals.
+pub fn tables(all: &[Results]) -> String {
+    let (prices, books, rivals) = (of_usdm(all, &PRICES), of_usdm(all, &BOOKS), of_rivals(all));
+    format!(
+        "### Price of USDM\n\n{prices}\n### Minting and backing\n\n{books}\n\
+         ### Lowest price / hours below $0.99, beside other stablecoins\n\n{rivals}"
+    )
+}
+
+/// Each column twice: with the usual arbitrageurs, and with the keeper.
+fn of_usdm(all: &[Results], columns: &[Column]) -> String {
+    let mut head = vec!["scenario", "runs"];
+    head.extend(columns.iter().flat_map(|(name, _)| [*name, "+ keeper"]));
+    let row = |results: &Results| {
+        let mut cells = vec![results.title.clone(), results.runs.to_string()];
+        cells.extend(columns.iter().flat_map(|(_, show)| [show(&results.usual), show(&results.keeper)]));
         cells
-    });
-    markdown(&head, rows)
+    };
+    markdown(&head, all.iter().map(row))
+}
+
+fn of_rivals(all: &[Results]) -> String {
+    let mut head = vec!["scenario", USDM_WITH_KEEPER, USDM];
+    head.extend(results::rivals());
+    let cell = |lowest: f64, hours: f64| format!("{lowest:.4} / {hours:.0}");
+    let row = |results: &Results| {
+        let mut cells = vec![results.title.clone()];
+        cells.extend([results.keeper, results.usual].map(|own| cell(own.lowest, own.hours_below_99)));
+        cells.extend(results.rivals.iter().map(|rival| cell(rival.lowest, rival.hours_below_99)));
+        cells
+    };
+    markdown(&head, all.iter().filter(|results| !results.rivals.is_empty()).map(row))
 }
 
 /// Each scenario before and after a change.

@@ -2,11 +2,13 @@
 
 use std::collections::VecDeque;
 
-use crate::coin::{Agent, Coin, Funds, Prices, Redemption, View};
+use crate::coin::{Agent, Coin, Exit, Funds, Prices, Redemption, View};
 use crate::curve::StablePool;
 use crate::scenario::Start;
 
 const SWAP_FEE: f64 = 0.003;
+/// What UST's backers could spend on its peg, as a share of all coins: about $3 bn for 18.7 bn.
+const UST_RESERVE: f64 = 0.16;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
@@ -14,14 +16,17 @@ pub enum Kind {
     Mars2021,
     /// Redeems for $0.75 in USDC and $0.25 in new share tokens at a 10-minute average.
     Iron,
-    /// Redeems for $1 in new share tokens, limited by a virtual pool in proportion to Terra's.
+    /// Redeems for $1 in new share tokens, limited by a virtual pool in proportion to Terra's. Its backers
+    /// buy coins for $1 until their reserve is spent.
     Ust,
-    /// No redemption: all assets are in the pool, and selling below the peg costs a penalty.
+    /// Redeems for $0.995 of its assets, as FEI did from September 2021.
     Fei,
+    /// A peg stability module, as DAI has: exchanges coins and USDC one for one, without a fee or a limit.
+    Dai,
 }
 
 impl Kind {
-    pub const ALL: [Self; 4] = [Self::Mars2021, Self::Iron, Self::Ust, Self::Fei];
+    pub const ALL: [Self; 5] = [Self::Mars2021, Self::Iron, Self::Ust, Self::Fei, Self::Dai];
 
     pub fn name(self) -> &'static str {
         match self {
@@ -29,6 +34,16 @@ impl Kind {
             Self::Iron => "IRON",
             Self::Ust => "UST",
             Self::Fei => "FEI",
+            Self::Dai => "DAI",
+        }
+    }
+
+    /// USDC that the vault pays for a coin, if it pays in USDC alone.
+    fn pays(self) -> Option<f64> {
+        match self {
+            Self::Dai | Self::Ust => Some(1.0),
+            Self::Fei => Some(0.995),
+            Self::Mars2021 | Self::Iron => None,
         }
     }
 }
@@ -41,8 +56,9 @@ pub struct Rival {
     shares: f64,
     /// Share tokens in their pool.
     pooled_shares: f64,
-    /// USDC held outside of pools.
+    /// USDC held outside of pools, now and at the start.
     vault: f64,
+    initial_vault: f64,
     /// Seconds since the start.
     now: f64,
     /// Prices of the share token with the time from which they applied, for averages.
@@ -57,26 +73,26 @@ pub struct Rival {
 impl Rival {
     pub fn new(kind: Kind, start: &Start) -> Self {
         let side = start.pool_users + start.pool_treasury;
-        // FEI's protocol owned the pool, which had all assets.
-        let side = if kind == Kind::Fei { start.usdm } else { side };
+        let vault = match kind {
+            Kind::Ust => UST_RESERVE * start.usdm,
+            Kind::Iron => 0.75 * start.usdm,
+            Kind::Mars2021 | Kind::Fei | Kind::Dai => start.usdm,
+        };
         let view = View {
             pool: StablePool { coins: side, usdc: side },
             share_usdc: start.xms_pool,
             reserve: if kind == Kind::Mars2021 { start.reserve } else { 0.0 },
-            pays_assets: kind == Kind::Iron,
+            pays_assets: matches!(kind, Kind::Iron | Kind::Fei | Kind::Dai),
             ..View::default()
         };
         let mut rival = Self {
             kind,
             view,
-            coins: if kind == Kind::Fei { start.usdm + side } else { start.usdm },
+            coins: start.usdm,
             shares: start.xms_circulating,
             pooled_shares: start.xms_pool / start.xms_price,
-            vault: match kind {
-                Kind::Ust | Kind::Fei => 0.0,
-                Kind::Iron => 0.75 * start.usdm,
-                Kind::Mars2021 => start.usdm,
-            },
+            vault,
+            initial_vault: vault,
             now: 0.0,
             past: VecDeque::from([(-1e9, start.xms_price)]),
             taken: 0.0,
@@ -106,12 +122,11 @@ impl Rival {
     fn refresh(&mut self) {
         let (view, kind) = (self.view, self.kind);
         let share_price = view.share_usdc / self.pooled_shares;
-        let owned = if kind == Kind::Fei { self.coins - view.pool.coins } else { self.coins };
+        let owned = self.coins;
         let assets = match kind {
             // What holders regarded as backing: share tokens worth more than the coins.
             Kind::Ust => (share_price * self.shares / owned.max(1.0) - 1.0).clamp(0.0, 1.0) * owned,
-            Kind::Fei => view.pool.usdc + self.vault,
-            Kind::Iron | Kind::Mars2021 => self.vault,
+            _ => self.vault,
         };
         let slow = self.average(1_200.0);
         let redemption = match kind {
@@ -126,23 +141,18 @@ impl Rival {
             _ => None,
         };
         self.view = View {
-            price: if kind == Kind::Fei { self.fei_price() } else { view.pool.price() },
+            price: view.pool.price(),
             share_price,
             owned,
             assets,
             redemption: redemption.map(|(usdc, shares, now)| Redemption { usdc, shares, now, daily: now }),
+            exit: kind.pays().map(|pays| Exit { pays, left: self.vault / pays }),
             room: match kind {
                 Kind::Mars2021 => (slow * self.shares / 2.5 - owned).max(0.0),
                 _ => f64::MAX,
             },
             ..view
         };
-    }
-
-    fn fei_price(&self) -> f64 {
-        let StablePool { coins, usdc } = self.view.pool;
-        let price = usdc / coins;
-        price * (1.0 - SWAP_FEE) * (1.0 - penalty(price))
     }
 
     /// Withdraws this share of the liquidity from both pools, or adds it if negative.
@@ -176,11 +186,6 @@ impl Rival {
     }
 }
 
-/// Share of a sale below the peg that FEI burned.
-fn penalty(price: f64) -> f64 {
-    (100.0 * (1.0 - price).max(0.0).powi(2)).min(1.0)
-}
-
 /// What a constant-product pool pays.
 fn product(reserve: f64, paid: f64, asked: f64) -> f64 {
     let paid = paid * (1.0 - SWAP_FEE);
@@ -197,12 +202,6 @@ impl Coin for Rival {
         }
         // The virtual pool recovers within 36 blocks of 6.5 seconds.
         self.taken *= libm::exp(-seconds / 234.0);
-        // Once a day, FEI burned the surplus of coins in its pool.
-        if self.kind == Kind::Fei && self.now % 86_400.0 < seconds {
-            let surplus = (self.view.pool.coins - self.view.pool.usdc).max(0.0);
-            self.view.pool.coins -= surplus;
-            self.coins -= surplus;
-        }
         self.refresh();
     }
 
@@ -212,22 +211,14 @@ impl Coin for Rival {
 
     fn sell(&mut self, _who: Agent, coins: f64) -> Option<Funds> {
         let pool = self.view.pool;
-        let (kept, usdc) = if self.kind == Kind::Fei {
-            let after = pool.usdc * pool.coins / (pool.coins + coins);
-            let kept = coins * (1.0 - penalty(after / (pool.coins + coins)));
-            (kept, product(pool.coins, kept, pool.usdc))
-        } else {
-            (coins, pool.sell(coins))
-        };
-        self.coins -= coins - kept;
-        self.view.pool = StablePool { coins: pool.coins + kept, usdc: pool.usdc - usdc };
+        let usdc = pool.sell(coins);
+        self.view.pool = StablePool { coins: pool.coins + coins, usdc: pool.usdc - usdc };
         self.trade(-coins, usdc)
     }
 
     fn buy(&mut self, _who: Agent, usdc: f64) -> Option<Funds> {
         let pool = self.view.pool;
-        let coins =
-            if self.kind == Kind::Fei { product(pool.usdc, usdc, pool.coins) } else { pool.buy(usdc) };
+        let coins = pool.buy(usdc);
         self.view.pool = StablePool { coins: pool.coins - coins, usdc: pool.usdc + usdc };
         self.trade(coins, -usdc)
     }
@@ -245,9 +236,10 @@ impl Coin for Rival {
     fn mint(&mut self, _who: Agent, dollars: f64) -> Option<Funds> {
         let coins = dollars.min(self.view.room);
         let usdc = match self.kind {
-            Kind::Ust => 0.0,
+            // The backers first sell the coins that they have bought.
+            Kind::Ust => coins.min(self.initial_vault - self.vault),
             Kind::Iron => 0.75 * coins,
-            Kind::Fei | Kind::Mars2021 => coins,
+            Kind::Mars2021 | Kind::Fei | Kind::Dai => coins,
         };
         let shares = (coins - usdc) / self.view.share_price;
         self.coins += coins;
@@ -269,7 +261,7 @@ impl Coin for Rival {
                 self.taken += burned;
             }
             Kind::Mars2021 => self.view.reserve -= shares,
-            Kind::Iron | Kind::Fei => {}
+            Kind::Iron | Kind::Fei | Kind::Dai => {}
         }
         self.coins -= burned;
         self.shares += shares;
@@ -282,8 +274,12 @@ impl Coin for Rival {
         Funds::default()
     }
 
-    fn exit(&mut self, _who: Agent, _coins: f64) -> Option<Funds> {
-        None
+    fn exit(&mut self, _who: Agent, coins: f64) -> Option<Funds> {
+        let exit = self.view.exit?;
+        let burned = coins.min(exit.left);
+        self.coins -= burned;
+        self.vault -= burned * exit.pays;
+        self.trade(-burned, burned * exit.pays)
     }
 
     fn exit_queue(&mut self, _who: Agent) -> Funds {
@@ -296,7 +292,7 @@ impl Coin for Rival {
 
     fn withdraw_liquidity(&mut self, part: f64) -> Funds {
         // A fifth stays unless the scenario withdraws it.
-        if self.kind == Kind::Fei || (self.liquidity <= 0.2 && part <= 0.2) {
+        if self.liquidity <= 0.2 && part <= 0.2 {
             return Funds::default();
         }
         self.scale(part)
@@ -304,7 +300,7 @@ impl Coin for Rival {
 
     fn provide_liquidity(&mut self, part: f64) -> Funds {
         let missing = 1.0 - self.liquidity;
-        if self.kind == Kind::Fei || missing < 1e-9 {
+        if missing < 1e-9 {
             return Funds::default();
         }
         self.scale(-part.min(missing) / self.liquidity.max(0.01))

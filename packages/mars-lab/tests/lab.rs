@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
 
 use mars_lab::catalog::NamedScenario;
+use mars_lab::coin::Agent;
 use mars_lab::jobs::{Job, Record, Subject, run};
 use mars_lab::rivals::Kind;
 use mars_lab::scenario::Scenario;
@@ -56,6 +57,45 @@ fn usdm_survives_two_days_without_feeders() {
     assert!(outcome.lowest >= 0.98, "{outcome:?}");
 }
 
+#[test]
+fn the_lowest_price_is_read_before_arbitrage_reacts() {
+    let scenario = scenario("days = 0.25\nstep = 600\nsell = [{ at = 3, by = 0.3 }]", 0.0);
+    let job = Job { scenario: &scenario, subject: Subject::Rival(Kind::Dai), seeds: &[1] };
+    let outcome = run(&[job], 1).unwrap().remove(0).outcome;
+    // After every step, arbitrageurs have lifted the price to $0.996.
+    assert!(outcome.lowest < 0.995 && outcome.end_price > 0.996, "{outcome:?}");
+    assert!((outcome.lowest..1.0).contains(&outcome.sellers_got.unwrap()), "{outcome:?}");
+}
+
+#[test]
+fn a_keeper_holds_the_price_closer_to_a_dollar_and_gains_by_it() {
+    let [usual, kept] = [0, 100_000].map(|keeper| {
+        let text =
+            format!("days = 0.25\nsell = [{{ at = 1, hours = 4, by = 0.2 }}]\nagents.keeper = {keeper}");
+        usdm(&scenario(&text, 0.0), &[1]).remove(0).outcome
+    });
+    assert!(usual.lowest < 0.997 && kept.lowest > 0.998, "{usual:?} {kept:?}");
+    let (_, gain) = kept.gains.iter().find(|(who, _)| *who == Agent::Keeper).unwrap();
+    assert!(*gain > 0.0, "{kept:?}");
+}
+
+#[test]
+fn minting_counts_as_closed_while_usdc_is_off_its_peg() {
+    let scenario = scenario("days = 0.5\nstep = 600\nusdc = [{ at = 6, by = -0.1 }]", 0.0);
+    let outcome = usdm(&scenario, &[1]).remove(0).outcome;
+    assert!((5.5..6.5).contains(&outcome.hours_without_mint), "{outcome:?}");
+}
+
+/// Each of the real coins kept its peg in ordinary markets.
+#[test]
+fn no_rival_collapses_in_a_calm_month() {
+    let scenario = &NamedScenario::named(&["month".into()]).unwrap()[0];
+    let jobs = Kind::ALL.map(|kind| Job { scenario, subject: Subject::Rival(kind), seeds: &[1, 2, 3] });
+    for Record { coin, seed, outcome, .. } in run(&jobs, 2).unwrap() {
+        assert!(outcome.lowest > 0.98, "{coin}, seed {seed}: {outcome:?}");
+    }
+}
+
 /// Every run also compares the agents' records with the model's balances.
 #[test]
 fn models_of_coins_that_failed_fail_as_they_did() {
@@ -68,6 +108,7 @@ fn models_of_coins_that_failed_fail_as_they_did() {
     // IRON ended between $0.60 and $0.80, UST near 0.
     assert!((0.6..0.8).contains(&end(Kind::Iron)), "{}", end(Kind::Iron));
     assert!(end(Kind::Ust) < 0.3, "{}", end(Kind::Ust));
+    assert!(end(Kind::Dai) > 0.99, "{}", end(Kind::Dai));
 }
 
 #[test]
@@ -79,7 +120,7 @@ fn invalid_scenarios_are_refused_with_a_reason() {
     refused("title = 'x'\ndays = 0", "days must be above 0 and at most 400, not 0");
     refused("title = 'x'\ndays = 1\nstep = 0", "step must be 1 to 600 seconds, not 0");
     refused("title = 'x'\ndays = 1\nselll = []", "unknown field `selll`");
-    let scenario = scenario("days = 1\nparams.exit_fee = 1", 0.0);
+    let scenario = scenario("days = 1\nparams.exit_fee = 0", 0.0);
     let job = Job { scenario: &scenario, subject: Subject::Usdm(None), seeds: &[1] };
     let error = run(&[job], 1).unwrap_err().to_string();
     assert!(error.contains("exit_fee"), "{error}");

@@ -93,9 +93,7 @@ impl Protocol {
         let _ = self.bench.tell_treasury(Keeper, &ExecuteMsg::Poke {});
         if self.view.recovery {
             if !self.view.shared_out {
-                for pool in [XMS_POOL, USDM_POOL] {
-                    let _ = self.bench.tell_treasury(Keeper, &ExecuteMsg::Unwind { pool });
-                }
+                let _ = self.bench.tell_treasury(Keeper, &ExecuteMsg::Unwind { pool: USDM_POOL });
             }
             return;
         }
@@ -108,7 +106,10 @@ impl Protocol {
             let position = entry.position;
             // The cap includes both sides.
             let missing = whole(position.cap) / 2.0 - whole(position.cost[1]);
-            let slice = (self.view.owned * SLICE).min(missing);
+            let mut slice = (self.view.owned * SLICE).min(missing);
+            if position.pool == XMS_POOL && slice > 500.0 {
+                slice = slice.min(whole(self.bench.solvency().surplus));
+            }
             if slice > 500.0 {
                 let (pool, amount, deadline) = (position.pool, uint(slice), self.bench.now());
                 let _ = self.bench.tell_treasury(Keeper, &ExecuteMsg::Allocate { pool, amount, deadline });

@@ -1,16 +1,16 @@
 //! What agents see: pools immediately, the treasury when keepers have worked.
 
 use mars_testing::Token::{Btc, Defi, Eth, Usdc, Xms};
-use mars_types::Asset;
 use mars_types::oracle::{self, Market};
-use mars_types::treasury::Level;
+use mars_types::treasury::{Level, MintReceipt, QueryMsg};
+use mars_types::{Asset, Simulation};
 
 use super::keepers::dollars_at_start;
-use super::{Funds, Protocol, USDM_POOL, XMS_POOL, units, whole};
+use super::{Funds, Protocol, USDM_POOL, XMS_POOL, uint, units, whole};
 use crate::coin::{Exit, Redemption};
 use crate::curve::StablePool;
 
-/// Amount of the simulated exit.
+/// Amount of the simulated exit and mint.
 const SAMPLE: f64 = 1_000.0;
 /// XMS paid by an exit is sold minutes later, slightly below its price.
 const XMS_DISCOUNT: f64 = 0.97;
@@ -45,7 +45,8 @@ impl Protocol {
         self.view.assets = self.assets();
         self.view.reserve = whole(solvency.reserve);
         self.view.queue = whole(solvency.queue);
-        self.view.room = whole(epoch.room).min(whole(epoch.mint_limit.level));
+        let room = whole(epoch.room).min(whole(epoch.mint_limit.level));
+        self.view.room = if room >= SAMPLE && self.can_mint() { room } else { 0.0 };
         self.view.recovery = solvency.recovery.is_some();
         self.view.shared_out = self.view.recovery && window.fee.0 == 0;
         let now = whole(epoch.epoch_budget.level).min(whole(epoch.day_budget.level));
@@ -66,6 +67,13 @@ impl Protocol {
         self.view.exit = self.exit_pays().map(|pays| Exit { pays, left: whole(window.left) });
     }
 
+    /// Minting also closes in recovery, without prices, and while USDC is off its peg.
+    fn can_mint(&self) -> bool {
+        let (asset, amount) = (self.bench.unchecked(Usdc), uint(SAMPLE));
+        let query = QueryMsg::SimulateMint { asset, amount, min_out: None, deadline: None };
+        self.bench.ask_treasury::<Simulation<MintReceipt>>(&query).receipt.is_some()
+    }
+
     /// The market of XMS if redemption can use it.
     fn market(&self) -> Option<Market> {
         let question = oracle::QueryMsg::Prices { assets: vec![], market: Some(self.bench.unchecked(Xms)) };
@@ -73,7 +81,8 @@ impl Protocol {
         answer.market.and_then(|market| market.market).filter(|market| !market.stress)
     }
 
-    /// Market value of the treasury's assets, including what its liquidity could withdraw from the pools now.
+    /// Market value of the treasury's assets, including the USDC that it could withdraw from the USDM pool now.
+    /// What it has in the XMS pool is not backing.
     fn assets(&self) -> f64 {
         let held: f64 = self
             .bench
@@ -82,14 +91,9 @@ impl Protocol {
             .filter(|entry| entry.level != Level::Xms)
             .map(|entry| self.worth(&entry.asset, entry.held.u128()))
             .sum();
-        let placed: f64 = [(XMS_POOL, self.view.share_usdc), (USDM_POOL, self.view.pool.usdc)]
-            .into_iter()
-            .map(|(pool, usdc)| {
-                let book = self.bench.swap_pool(pool);
-                let lp = self.bench.balance_of(&self.bench.treasury, &Asset::Cw20(book.lp_token));
-                usdc * lp as f64 / book.lp_supply.u128().max(1) as f64
-            })
-            .sum();
+        let book = self.bench.swap_pool(USDM_POOL);
+        let lp = self.bench.balance_of(&self.bench.treasury, &Asset::Cw20(book.lp_token));
+        let placed = self.view.pool.usdc * lp as f64 / book.lp_supply.u128().max(1) as f64;
         held + placed * self.prices.usdc
     }
 
