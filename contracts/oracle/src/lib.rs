@@ -16,10 +16,11 @@
 //!
 //! This is safe while less than half of the fresh feeders are dishonest, because the median is then within
 //! the honest reports. A single dishonest feeder can widen the band by `deviation` or, if exactly `min_fresh`
-//! feeders report, withhold the price, but cannot move it.
+//! feeders report, withhold the price, but cannot move it. A dishonest majority is slowed down by the limit
+//! in [`speed`].
 //!
 //! For `Twap`, the deepest registered pool with the asset as its base provides the price. `low` is the lowest
-//! of its averages over 3 minutes, 30 minutes and a day, and under stress also of the spot price. `high` is
+//! of its averages over 3 minutes, 30 minutes and a day, and of the spot price if it has jumped. `high` is
 //! the highest of spot and averages. Both are as of the end of the previous block, and multiplied by the band
 //! of the pool's quote asset. Pools that are too shallow or too new are not used. A pool quoted in USDM is
 //! used only if no other qualifies, with USDM at its own average between 0.95 and 1, and not at all below
@@ -40,7 +41,9 @@ pub mod pause;
 pub mod pools;
 pub mod price;
 pub mod query;
+pub mod redemption;
 pub mod source;
+pub mod speed;
 pub mod state;
 
 pub use error::ContractError;

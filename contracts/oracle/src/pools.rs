@@ -5,8 +5,9 @@ use cosmwasm_std::{Addr, Decimal, Deps, Env, StdError, Uint128};
 use mars_control::ControlError;
 use mars_types::oracle::{ActionKind, Leg, Market, Peg, PoolRules, Source};
 use mars_types::price::is_price;
-use mars_types::swap::{BasePrice, ObserveResponse, PoolObservation, QueryMsg, Switch};
+use mars_types::swap::{BasePrice, ObserveResponse, PoolAsset, PoolObservation, QueryMsg, Switch};
 use mars_types::{Asset, Price, PriceBand};
+use serde::Deserialize;
 
 use crate::assessment::Assessment;
 use crate::error::ContractError;
@@ -38,6 +39,17 @@ impl<'a> Registered<'a> {
         let failed = |error: StdError| ContractError::SwapFailed { reason: error.to_string() };
         deps.querier.query_wasm_smart(self.swap, &query).map_err(failed)
     }
+}
+
+/// The assets of a pool; empty if it does not exist.
+pub fn assets_of(deps: Deps, swap: &Addr, pool: u32) -> Vec<PoolAsset> {
+    /// Parsing the whole response would exceed the number of locals that chains allow per function.
+    #[derive(Deserialize)]
+    struct Pool {
+        assets: Vec<PoolAsset>,
+    }
+    let response = deps.querier.query_wasm_smart::<Pool>(swap, &QueryMsg::Pool { pool });
+    response.map(|response| response.assets).unwrap_or_default()
 }
 
 /// A price provided by one pool, and how reliable it is.
@@ -225,11 +237,13 @@ impl PoolPrice {
             day.high.atomics().u128(),
         )?;
         let (spot, average) = (self.spot.low.atomics().u128(), half_hour.low.atomics().u128());
-        let stress = average == 0 || mars_math::stress(spot, average)?;
+        let far_off = |price| Ok::<_, ContractError>(average == 0 || mars_math::stress(price, average)?);
+        // A single block can move spot, so it must not stop redemptions.
+        let (jumped, stress) = (far_off(spot)?, far_off(short.low.atomics().u128())?);
         let windows = short.low.min(half_hour.low).min(day.low);
         // If spot contradicts an average, the average may still include a wrong price that lasted for one
         // block.
-        let min = if stress { windows.min(self.spot.low) } else { windows };
+        let min = if jumped { windows.min(self.spot.low) } else { windows };
         let market = Market {
             mint: low(min)?,
             redeem: high(Decimal::new(Uint128::new(redeem)))?,
@@ -246,11 +260,15 @@ impl PoolPrice {
         if stress {
             failures.push(ContractError::Stress { asset: asset.clone() });
         }
+        if jumped {
+            failures.push(ContractError::Jumped { asset: asset.clone() });
+        }
         failures.extend(self.failures);
         let quoted = PriceBand { low: min, high: Decimal::new(Uint128::new(redeem)) };
         let leg = Leg { asset: asset.clone(), source: "twap".into(), pool: Some(self.pool), band: quoted };
         Ok(Assessment {
             price: Some(Price { band, median: market.twap_30m, age: self.age_of_unit }),
+            reported: None,
             failures,
             path: std::iter::once(leg).chain(self.path).collect(),
             market: Some(market),

@@ -19,14 +19,16 @@ pub enum QueryMsg {
     /// The owner and the pending owner.
     #[returns(cw_ownable::Ownership<String>)]
     Ownership {},
-    /// The price of one asset, or why there is none. A missing price is not an error.
+    /// The price of one asset, or why there is none. A missing price is not an error. After a sudden move of
+    /// the feeders' reports, the band also spans the price that the speed limit allows.
     #[returns(PriceResponse)]
     Price { asset: AssetUnchecked },
     /// Prices of several assets, in the order of the request, and optionally the market of XMS.
     #[returns(PricesResponse)]
     Prices { assets: Vec<AssetUnchecked>, market: Option<AssetUnchecked> },
     /// Everything about one price: its band and age even if it cannot be used, the sources behind it, and
-    /// what each action would get.
+    /// what each action would get. While liquidations can use the price, it is shown as reported, without the
+    /// speed limit.
     #[returns(InspectResponse)]
     Inspect { asset: AssetUnchecked },
     /// The figures about a token that the mint cap and redemption depend on.
@@ -41,6 +43,10 @@ pub enum QueryMsg {
     /// The invariants of sources and reports, recomputed.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
+    /// The prices and pools whose pause can stop redemption, and the rest period that they share with the
+    /// treasury's `redeem` and `settle`.
+    #[returns(RedemptionPausesResponse)]
+    RedemptionPauses {},
 }
 
 #[cw_serde]
@@ -61,13 +67,13 @@ pub struct PriceResponse {
 #[cw_serde]
 #[derive(Copy, Eq)]
 pub enum ActionKind {
-    /// Value comes in. Refused whenever the price has a problem, except under stress, when the lower of
-    /// averages and spot counts.
+    /// Value comes in. Refused whenever the price has a problem, except when it moves fast: then the lower
+    /// of averages and spot counts.
     Mint,
     /// Value goes out. Refused whenever the price has a problem, or under stress.
     Redeem,
-    /// Like `Mint`, but refused under stress, and not refused if sources disagree, because a wide band
-    /// favours the borrower.
+    /// Like `Mint`, but refused while spot is more than 5 % from the 30-minute average, and not refused if
+    /// sources disagree, because a wide band favours the borrower.
     Liquidate,
     /// Only refused if there is no price at all.
     Display,
@@ -129,14 +135,14 @@ pub struct MarketResponse {
 #[cw_serde]
 #[derive(Copy)]
 pub struct Market {
-    /// The lowest average, or spot if lower while under stress. Values the token for the mint cap.
+    /// The lowest average, or spot if it is over 5 % below the 30-minute average. Values the token for the mint cap.
     pub mint: Decimal,
     /// The highest of spot and the averages. Values the token when it is paid out.
     pub redeem: Decimal,
     /// Averages over 30 minutes and 24 hours, rounded down.
     pub twap_30m: Decimal,
     pub twap_24h: Decimal,
-    /// Whether spot is more than 5 % away from the 30-minute average.
+    /// Whether the 3-minute average is more than 5 % away from the 30-minute average.
     pub stress: bool,
     /// Fair quote side of the token's pools that are not quoted in USDM, on average over half an hour, µUSD; none
     /// while no pool is registered.
@@ -194,4 +200,23 @@ pub struct AcceptedMedian {
 pub struct FeedsResponse {
     pub feeds: Vec<FeedEntry>,
     pub last_median: Option<AcceptedMedian>,
+}
+
+/// A pool of a swap contract.
+#[cw_serde]
+pub struct SwapPool {
+    pub swap: Addr,
+    pub pool: u32,
+}
+
+#[cw_serde]
+#[derive(Default)]
+pub struct RedemptionPausesResponse {
+    /// XMS, and the assets that its price depends on.
+    pub assets: Vec<Asset>,
+    /// The pools registered for these assets.
+    pub pools: Vec<SwapPool>,
+    /// Block time at which the shared rest ends. Pauses by guardians end 7 days before it, and are refused
+    /// during those 7 days.
+    pub rests_until: u64,
 }

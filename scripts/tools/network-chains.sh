@@ -1,0 +1,112 @@
+# Creates and connects the chains of the test network, for scripts/network and for containers. They
+# source lib.sh first, and define:
+#
+#   home validators        the directory of the network, and the names of its validators
+#   wasmd orbitd marsd hermes   binaries
+#   has_orbit              whether there is a second chain
+#   address NODE KIND      prints HOST:PORT, on which a node serves rpc, p2p, grpc or rest
+#   peer NODE OTHER        prints HOST:PORT, on which a validator reaches another one
+#
+# shellcheck shell=bash disable=SC2154 # the variables above
+
+# shellcheck source=chain.sh
+source "$root/scripts/tools/chain.sh"
+
+# set_peers NODE PEERS: makes a new node connect to these peers only.
+set_peers() {
+    local config=$home/new/$1/config/config.toml
+    set_line "$config" '^persistent_peers = .*' "persistent_peers = \"$2\""
+    set_line "$config" '^pex = .*' 'pex = false'
+    set_line "$config" '^addr_book_strict = .*' 'addr_book_strict = false'
+    set_line "$config" '^allow_duplicate_ip = .*' 'allow_duplicate_ip = true'
+    # A transfer takes several blocks on both chains.
+    ! has_orbit || set_line "$config" '^timeout_commit = .*' 'timeout_commit = "200ms"'
+}
+
+create_chains() {
+    local from to peers index name mnemonic node new=$home/new
+    rm -rf "$new"
+    mkdir -p "$new"
+    create_chain "${validators[@]/#/$new/}" < <(awk '/^[0-9]/ { print $3 }' "$root/packages/marsd/assets/accounts")
+    for node in "${validators[@]}"; do
+        # Votes of the chain take 30 s, not two days.
+        set_line "$new/$node/config/genesis.json" '"expedited_voting_period": "[0-9]+s"' '"expedited_voting_period": "15s"'
+        set_line "$new/$node/config/genesis.json" '"voting_period": "[0-9]+s"' '"voting_period": "30s"'
+    done
+    for from in "${validators[@]}"; do
+        peers=
+        for to in "${validators[@]}"; do
+            [ "$from" = "$to" ] || peers+=,$(run comet show-node-id --home "$new/$to")@$(peer "$from" "$to")
+        done
+        set_peers "$from" "${peers#,}"
+    done
+
+    if has_orbit; then
+        # The same accounts have other addresses on orbit.
+        local wasmd=$orbitd chain_id=orbit-local-1
+        mnemonic=$(sed -n 's/^mnemonic //p' "$root/packages/marsd/assets/accounts")
+        while read -r index name _; do
+            "$orbitd" keys add "$name" --recover --index "$index" --keyring-backend test --home "$new/orbit-keys" \
+                --output json <<<"$mnemonic" 2>&1 | sed --quiet --regexp-extended 's/.*"address":"([a-z0-9]+)".*/\1/p'
+        done < <(grep '^[0-9]' "$root/packages/marsd/assets/accounts") >"$new/accounts"
+        create_chain "$new/orbit-0" "$new/orbit-1" <"$new/accounts"
+        set_peers orbit-0 "$(run comet show-node-id --home "$new/orbit-1")@$(address orbit-1 p2p)"
+        set_peers orbit-1 ""
+        mv "$new"/orbit-* "$home"
+    fi
+    mv "$new"/mars-* "$home"
+    rm -r "$new"
+}
+
+# describe_chain NODE: prints the network file of the chain to which a node belongs.
+describe_chain() {
+    local chain=${1%-*}
+    sed "s|127.0.0.1:26657|$(address "$1" rpc)|; s|127.0.0.1:1317|$(address "$1" rest)|; s|127.0.0.1:9090|$(address "$1" grpc)|
+        s/\"mars-local/\"$chain-local/; s/\"bech32_prefix\": \"mars\"/\"bech32_prefix\": \"$chain\"/" "$root/packages/marsd/assets/network.json"
+}
+
+# Deploys the protocol, and the bridge if there is another chain.
+deploy() {
+    local file chains
+    mkdir -p "$MARSD_HOME"
+    if [ ! -f "$MARSD_NETWORK" ]; then
+        # The web app can bring tokens back from the chains listed here.
+        chains=$(! has_orbit || describe_chain orbit-0 | tr --delete '\n')
+        describe_chain mars-0 | sed "s|^  \"mars\": {|&\"chains\": [$chains],|" >"$MARSD_NETWORK"
+    fi
+    MARSD=$marsd "$root/scripts/store-keys"
+    for file in local $(! has_orbit || echo bridge); do
+        "$marsd" deploy "$root/deploy/$file.toml" --yes >>"$home/logs/deploy.log" 2>&1 ||
+            die "the deployment failed: $(tail --lines 3 "$home/logs/deploy.log")"
+    done
+}
+
+run_hermes() {
+    "$hermes" --config "$home/hermes.toml" "$@" >>"$home/logs/hermes.log" 2>&1 ||
+        die "hermes $1 $2 failed, see $home/logs/hermes.log"
+}
+
+# connect_chains PORT: creates a channel for the bridge, and one for coins. Both use the same connection. The relayer will
+# serve its state on the port.
+connect_chains() {
+    local bridge chain token
+    "$root/scripts/tools/hermes-config" "$home/relayer-keys" "$1" \
+        mars-local-1 mars "$(address mars-0 rpc)" "$(address mars-0 grpc)" \
+        orbit-local-1 orbit "$(address orbit-0 rpc)" "$(address orbit-0 grpc)" >"$home/hermes.toml"
+    sed -n 's/^mnemonic //p' "$root/packages/marsd/assets/accounts" >"$home/mnemonic"
+    for chain in mars-local-1 orbit-local-1; do
+        # The faucet's account, which is not needed here.
+        run_hermes keys add --chain $chain --key-name relayer --mnemonic-file "$home/mnemonic" \
+            --hd-path "m/44'/118'/0'/0/10" --overwrite
+    done
+    rm "$home/mnemonic"
+    bridge=$(tr --delete ' \n' <"$MARSD_NETWORK" | sed --quiet 's/.*"bridge":{"address":"\([a-z0-9]*\)".*/\1/p')
+    run_hermes create channel --a-chain mars-local-1 --b-chain orbit-local-1 --a-port "wasm.$bridge" --b-port transfer \
+        --channel-version ics20-1 --new-client-connection --yes
+    run_hermes create channel --a-chain mars-local-1 --a-connection connection-0 --a-port transfer --b-port transfer
+    for token in USDM XMS; do
+        "$marsd" tx bridge set-lane channel-0 $token --from deployer --yes >>"$home/logs/deploy.log" 2>&1 ||
+            die "$token cannot be listed on the bridge, see $home/logs/deploy.log"
+    done
+    touch "$home/connected"
+}
