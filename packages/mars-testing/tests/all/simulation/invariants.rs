@@ -343,6 +343,7 @@ impl Step<'_> {
             "treasury/settle",
             "treasury/cancel",
             "treasury/receive/fund_reserve",
+            "treasury/fund_surplus",
             "swap/",
             "staking/",
             "collector/",

@@ -381,12 +381,12 @@ impl Attack {
     }
 
     /// The DAO adds a pool as a source for the price of XMS, moves idle assets and withdraws liquidity, and
-    /// somebody funds the reserve.
+    /// somebody funds the reserve or the surplus.
     fn dao(&mut self, dice: &mut Dice) -> Outcome {
         let dao = self.world.dao.clone();
         let mars = &self.world.mars;
         let (treasury, oracle) = (mars.treasury.clone(), mars.oracle.clone());
-        let call: CosmosMsg = match dice.below(4) {
+        let call: CosmosMsg = match dice.below(5) {
             0 => {
                 let pools = if dice.once_in(2) { vec![XMS_USDC] } else { vec![XMS_USDC, 7] };
                 let source =
@@ -414,6 +414,7 @@ impl Attack {
                 let (pool, lp) = (entry.position.pool, dice.part(entry.position.lp.u128()).into());
                 message(&treasury, &ExecuteMsg::Remove { pool, lp, deadline: mars.now() }, vec![])
             }
+            3 => return self.world.mars.fund_surplus(Keeper, Usdc, 5 * THOUSAND).into(),
             _ => {
                 let fund =
                     mars.send_message(&mars.xms, MILLION, &mars_types::treasury::Cw20HookMsg::FundReserve {});

@@ -22,6 +22,8 @@ pub const DRIVER: Driver = Driver {
         ("treasury/receive/redeem", 14),
         ("treasury/receive/claim_basket", 5),
         ("treasury/receive/fund_reserve", 1),
+        ("treasury/fund_surplus", 3),
+        ("treasury/receive/fund_surplus", 1),
         ("treasury/receive", 1),
         ("treasury/poke", 4),
         ("treasury/record_non_circulating", 2),
@@ -55,8 +57,8 @@ pub const DRIVER: Driver = Driver {
         ("treasury/set_guardian", 1),
         ("treasury/update_ownership", 2),
     ],
-    // Only genesis can launch.
-    never: &["receive", "launch", "receive/launch"],
+    // Only genesis can launch, and no cw20 token here is a stablecoin.
+    never: &["receive", "launch", "receive/launch", "receive/fund_surplus"],
     dao_messages: &[
         "register_asset",
         "update_asset",
@@ -107,6 +109,8 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
             }
             world.mars.fund_reserve(who, xms).into()
         }
+        "fund_surplus" => fund_surplus(world, &[Usdc, Busd, Usdc, Token::Btc], dice),
+        "receive/fund_surplus" => fund_surplus(world, &[Token::Gold, Token::Xms], dice),
         "receive" => {
             let (min_out, deadline) = (Uint128::zero(), world.mars.now());
             let hooks = [
@@ -114,6 +118,7 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
                 Cw20HookMsg::Redeem { min_out, deadline, recipient: None, queue: true },
                 Cw20HookMsg::ClaimBasket { basket: terms(world, dice) },
                 Cw20HookMsg::FundReserve {},
+                Cw20HookMsg::FundSurplus {},
             ];
             let forged = forge(Minter.addr(), dice.part(MILLION), dice.pick(&hooks).unwrap());
             world.tell(Attacker, [message(&treasury, &ExecuteMsg::Receive(forged), vec![])])
@@ -237,6 +242,18 @@ fn mint(world: &mut World, tokens: &[Token], dice: &mut Dice) -> Outcome {
         let scale = Uint128::new(10u128.pow(u32::from(token.decimals()) + 12));
         assert!(receipt.usdm.full_mul(scale) <= paid, "{receipt:?}");
     }
+    outcome.into()
+}
+
+/// Only stablecoins are accepted.
+fn fund_surplus(world: &mut World, tokens: &[Token], dice: &mut Dice) -> Outcome {
+    let (token, who) = (*dice.pick(tokens).unwrap(), world.user(dice));
+    let amount = worth(world, token, dice.part(10 * THOUSAND)).min(world.mars.balance(who, token));
+    if amount == 0 {
+        return Outcome::Idle;
+    }
+    let outcome = world.mars.fund_surplus(who, token, amount);
+    assert!(outcome.is_err() || token.level() == Level::Stable, "{token:?} became surplus");
     outcome.into()
 }
 
@@ -425,9 +442,12 @@ fn dao_message(world: &World, name: &str, dice: &mut Dice) -> Option<CosmosMsg> 
             ExecuteMsg::VoteChain { proposal: dice.between(1, 9), option: *dice.pick(&options)? }
         }
         "call_dao" => {
-            let contracts = [&world.holder, &mars.usdm, &mars.swap];
-            let contract = if dice.once_in(4) { dice.pick(&contracts)? } else { &&world.holder };
-            let msg = Binary::from(br#"{"amount":"1000000","answers":true}"#);
+            // Anything but a vote must be refused, or the treasury's ledger of USDM would be off.
+            let (contract, msg) = if dice.once_in(4) {
+                (&mars.usdm, Binary::from(br#"{"burn":{"amount":"1"}}"#))
+            } else {
+                (&world.holder, Binary::from(br#"{"vote":{"proposal":1}}"#))
+            };
             ExecuteMsg::CallDao { contract: contract.to_string(), msg }
         }
         "declare_recovery" if skip_in_this_phase(world, false, dice) => return None,
