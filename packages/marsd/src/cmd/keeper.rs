@@ -1,7 +1,7 @@
 use std::path::Path;
 
 use mars_keeper::config::EXAMPLE;
-use mars_keeper::{Config, Finding, Keeper as Running, Keys, Planned};
+use mars_keeper::{Finding, Keeper as Running, Keys, Planned, Settings};
 use serde_json::{Value, json};
 use tokio::signal::unix::SignalKind;
 
@@ -54,20 +54,24 @@ async fn run(context: &Context, jobs: Jobs) -> Outcome {
 }
 
 fn open(context: &Context, path: &Path) -> Result<Running, Failure> {
-    with_config(context, Config::load(path)?, Box::new(|text| say(text)))
+    with_settings(context, Settings::load(path)?, Box::new(|text| say(text)))
 }
 
 /// Opens the keys that the settings name, and creates the keeper.
-pub fn with_config(context: &Context, config: Config, log: Box<dyn Fn(&str)>) -> Result<Running, Failure> {
+pub fn with_settings(
+    context: &Context,
+    settings: Settings,
+    log: Box<dyn Fn(&str)>,
+) -> Result<Running, Failure> {
     let network = context.network()?.clone();
     let mut keys = Keys::new();
-    for name in config.keys() {
+    for name in settings.config.keys() {
         let key = context.key(name)?;
         let address = key.public.address(context.prefix())?;
         test_accounts::require_unpublished(&network, name, address.as_ref())?;
         keys.insert(name.into(), (context.open(&key)?, context.lock(&network.chain_id, &address)));
     }
-    Ok(Running::new(config, network, &keys, log)?)
+    Ok(Running::with_settings(settings, network, &keys, log)?)
 }
 
 fn calls(context: &Context, calls: &[Planned]) -> Output {

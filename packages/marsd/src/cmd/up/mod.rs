@@ -215,7 +215,7 @@ impl<'a> Setup<'a> {
         let log = self.create("feed.log")?;
         // A full disk must not stop the prices.
         let write = move |line: &str| drop(writeln!(&log, "{line}"));
-        keeper::with_config(context, self.feeder.clone(), Box::new(write))
+        keeper::with_settings(context, self.feeder.clone().into(), Box::new(write))
     }
 
     fn create(&self, name: &str) -> Result<File, Failure> {
