@@ -1,7 +1,7 @@
-// The keeper's jobs `peg` and `guard`, after the launch, which left the minter with USDM to sell.
+// The keeper's jobs `peg` and `guard`.
 
 import assert from "node:assert/strict";
-import { after, describe, test } from "node:test";
+import { after, before, describe, test } from "node:test";
 
 import * as chain from "./chain.ts";
 import { moveTo } from "./clock.ts";
@@ -9,6 +9,7 @@ import { decide } from "./dao.ts";
 import { type Call, once, settings } from "./keeper.ts";
 import { exit, failure, output, refused, result } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
+import { reportUnfedPrice, withTestSettings, withUsdm } from "./stage.ts";
 
 const usdmUsdc = 2;
 const keeper = chain.address("keeper");
@@ -39,6 +40,7 @@ const unpause = (...switches: unknown[]) =>
   decide("Lift the pauses", ...switches.map((one) => ({ contractAddress: protocol.treasury, msg: { unpause: { switch: one } } })));
 
 describe("the keeper's job peg", () => {
+  before(() => withUsdm("minter", 150_000_000_000n));
   after(() => tilt(50n));
 
   test("does nothing while USDM costs a dollar", async () => {
@@ -88,6 +90,11 @@ describe("the keeper's job peg", () => {
 });
 
 describe("the keeper's job guard", () => {
+  before(async () => {
+    await withTestSettings();
+    await reportUnfedPrice();
+  });
+
   const guard = (name: string, price: string) =>
     `[guard]\nkey = "guardian"\n[[asset]]\nname = "${name}"\nmin_sources = 1\nsources = [{ command = ["echo", "${price}"] }]\n`;
   const reasons = async (sections: string) => (await once("guard", sections)).map(({ why }) => why);

@@ -56,7 +56,7 @@ export async function withUsdm(role: chain.Role, amount: bigint): Promise<void> 
   if (missing > 0n) await output("tx", "treasury", "mint", `${missing}uusdc`, "--from", role);
 }
 
-/** Skips epochs until more than `amount` can be redeemed. The first epoch close after a mint sets the budgets. */
+/** Skips epochs until more than `amount` can be redeemed. */
 export async function withBudget(amount: bigint): Promise<void> {
   await skipEpochsUntil("a redemption budget", async () => BigInt((await protocol.epoch()).epoch_budget.level) > amount);
 }
