@@ -1,4 +1,4 @@
-//! The wire formats of a Cosmos chain, compatible with the Cosmos SDK 0.53 and wasmd 0.61.14: transactions
+//! The wire formats of a Cosmos chain, compatible with the Cosmos SDK 0.53 and wasmd 0.61.15: transactions
 //! and their signatures, amino, protobuf messages in JSON, addresses, coins, events and errors. Also Go's
 //! text and JSON formats, on which they depend.
 

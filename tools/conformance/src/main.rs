@@ -101,6 +101,7 @@ fn record(r: &mut Recorder, root: &str, secret: &[u8]) {
     grants::record(r, &probes, &packed, &plain);
     multisig::record(r, &probes);
     vesting::record(r, &probes);
+    vesting::record_replacement(r, &plain);
     blocks::record(r, &probes);
     authority::record(r, &probes, &packed, secret);
 }

@@ -1,11 +1,13 @@
 //! Vesting accounts.
 
 use k256::ecdsa::SigningKey;
-use mars_node::address;
 use mars_node::proto::any;
 use mars_node::proto::cosmos::vesting::v1beta1::{
     MsgCreatePeriodicVestingAccount, MsgCreatePermanentLockedAccount, MsgCreateVestingAccount, Period,
 };
+use mars_node::proto::wasm::MsgInstantiateContract2;
+use mars_node::{address, wasm};
+use sha2::{Digest, Sha256};
 
 use crate::contracts::{Probes, tell};
 use crate::recorder::{Account, Recorder, coin, gas};
@@ -116,4 +118,33 @@ pub fn record(r: &mut Recorder, p: &Probes) {
         let all = r.transfer(name, &guardian, vec![coin(900_000, "umars")]);
         r.send(&format!("after its end, all from the {name} account"), name, all, &gas(200_000));
     }
+}
+
+/// Instantiates a contract at the address of a vesting account that has received further coins. `code` is the
+/// uncompressed first code.
+pub fn record_replacement(r: &mut Recorder, code: &[u8]) {
+    let (creator, salt) = (r.address("deployer"), b"vesting");
+    let contract =
+        wasm::predictable(&Sha256::digest(code), &address::decode("mars", &creator).unwrap(), salt, &[]);
+    let contract = address::encode("mars", &contract);
+    let locked = any(&MsgCreatePermanentLockedAccount {
+        from_address: r.address("guardian"),
+        to_address: contract.clone(),
+        amount: vec![coin(700, "umars"), coin(500, "uusdc")],
+    });
+    r.send("lock coins at the address of a future contract", "guardian", locked, &gas(300_000));
+    let more = r.transfer("guardian", &contract, vec![coin(3, "sats"), coin(40, "uusdc")]);
+    r.send("more for the future contract", "guardian", more, &gas(200_000));
+    let instantiate = any(&MsgInstantiateContract2 {
+        sender: creator,
+        admin: String::new(),
+        code_id: 1,
+        label: "replaces a vesting account".into(),
+        msg: tell().to_string().into_bytes(),
+        funds: vec![coin(2, "uusdc")],
+        salt: salt.to_vec(),
+        fix_msg: false,
+    });
+    let step = r.send("instantiate2 at a vesting account", "deployer", instantiate, &gas(500_000));
+    assert_eq!(step["result"]["code"], 0, "{step}");
 }

@@ -39,13 +39,12 @@ pub enum Malformed {
 
 impl std::fmt::Display for Malformed {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        // This build of the protobuf library uses a non-breaking space after `proto:`.
         f.write_str(match self {
             Self::Truncated => "unexpected EOF",
-            Self::FieldNumber => "proto:\u{a0}invalid field number",
-            Self::Overflow => "proto:\u{a0}variable length integer overflow",
-            Self::Reserved => "proto:\u{a0}cannot parse reserved wire type",
-            Self::EndGroup => "proto:\u{a0}mismatching end group marker",
+            Self::FieldNumber => "proto: invalid field number",
+            Self::Overflow => "proto: variable length integer overflow",
+            Self::Reserved => "proto: cannot parse reserved wire type",
+            Self::EndGroup => "proto: mismatching end group marker",
         })
     }
 }

@@ -79,8 +79,7 @@ const HEIGHT_PREFIXES: [&str; 5] =
 fn normalize(value: &Value) -> Value {
     match value {
         Value::String(text) => {
-            // Google's protobuf library randomly uses normal or non-breaking spaces in errors.
-            let text = without_locations(text).replace('\u{a0}', " ");
+            let text = without_locations(text);
             let heights = HEIGHT_PREFIXES.iter().fold(text, |text, before| match text.split_once(before) {
                 Some((start, rest)) => {
                     format!("{start}{before}…{}", rest.trim_start_matches(|c: char| c.is_ascii_digit()))

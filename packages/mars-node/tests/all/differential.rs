@@ -1,4 +1,4 @@
-//! Replays transactions that were recorded from wasmd 0.61.14 at the same heights and times, and compares all
+//! Replays transactions that were recorded from wasmd 0.61.15 at the same heights and times, and compares all
 //! results that consensus or clients see, and the final state.
 
 use base64::Engine;

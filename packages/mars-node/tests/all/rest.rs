@@ -3,6 +3,7 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use mars_conformance::compare::without_locations;
 use mars_node::rest::{self, Options};
 use mars_node::{Chain, ClockSource, Genesis, GenesisMetadata, Memory, Mining, Node, Retention, Settings};
 use serde_json::{Value, json};
@@ -135,14 +136,10 @@ fn mask(path: &str, value: &mut Value) {
                 match value {
                     Value::Null => {}
                     value if environment || is_chain_specific(path, name) => *value = json!("…"),
-                    Value::String(text) if name == "message" => {
+                    Value::String(text) if name == "message" || name == "raw_log" => {
+                        *text = without_locations(text);
                         if let Some((before, _)) = text.clone().split_once("the current height ") {
                             *text = before.to_owned();
-                        }
-                        // Errors of simulations contain source locations of Go.
-                        if let Some((before, rest)) = text.clone().split_once(" [") {
-                            let after = rest.split_once(']').filter(|(place, _)| place.contains(".go:"));
-                            *text = after.map_or(text.clone(), |(_, after)| format!("{before}{after}"));
                         }
                     }
                     value => mask(path, value),

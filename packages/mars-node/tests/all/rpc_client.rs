@@ -49,7 +49,7 @@ async fn the_http_client_supports_all_methods() {
     client.block_search(query, 1, 10, Order::Descending).await.unwrap();
     assert_eq!(client.abci_info().await.unwrap().last_block_height, height);
     let query = client.abci_query(Some("/app/version".to_owned()), vec![], None, false).await.unwrap();
-    assert_eq!(query.value, b"0.61.14");
+    assert_eq!(query.value, b"0.61.15");
     client.consensus_params(height).await.unwrap();
     client.consensus_state().await.unwrap();
     client.net_info().await.unwrap();

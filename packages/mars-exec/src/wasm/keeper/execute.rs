@@ -227,6 +227,28 @@ pub struct NewContract<'a> {
     pub salt: Salt<'a>,
 }
 
+/// Gives a new contract its account. Anyone can create a vesting account at a predictable address, so such
+/// an account is replaced, and the coins that it was created with are burned.
+fn claim_account(ctx: &Ctx, contract: &[u8]) -> Result<()> {
+    let Some(existing) = auth::get(ctx, contract)? else {
+        return auth::new_account(ctx, contract).map(drop);
+    };
+    if existing.sequence() != 0 || existing.pub_key()?.is_some() {
+        return Err(kind::ACCOUNT_EXISTS.wrap("address is claimed by external account"));
+    }
+    let Some(vesting) = existing.vesting() else { return Ok(()) };
+    auth::new_account(ctx, contract)?;
+
+    let free = ctx.with_gas(GasMeter::infinite());
+    let mut coins = bank::validated(&vesting.original_vesting)?;
+    for coin in &mut coins {
+        coin.amount = coin.amount.min(bank::balance(&free, contract, &coin.denom)?);
+    }
+    coins.retain(|coin| !coin.amount.is_zero());
+    bank::send_to_module(&free, contract, "wasm", &coins)?;
+    bank::burn(&free, "wasm", &coins)
+}
+
 /// Instantiates a contract. Returns its address and the data of its response.
 pub fn instantiate(ctx: &Ctx, new: NewContract<'_>) -> Result<(Vec<u8>, Vec<u8>)> {
     let NewContract { code_id, msg, .. } = new;
@@ -249,15 +271,7 @@ pub fn instantiate(ctx: &Ctx, new: NewContract<'_>) -> Result<(Vec<u8>, Vec<u8>)
             "contract address already exists, try a different combination of creator, checksum and salt",
         ));
     }
-    match auth::get(ctx, &contract)? {
-        Some(account) if account.sequence() != 0 || account.pub_key()?.is_some() => {
-            return Err(kind::ACCOUNT_EXISTS.wrap("address is claimed by external account"));
-        }
-        Some(_) => {}
-        None => {
-            auth::new_account(ctx, &contract)?;
-        }
-    }
+    claim_account(ctx, &contract)?;
     transfer(ctx, &creator, &contract, &funds)?;
 
     let info = info(ctx, &creator, &funds)?;
