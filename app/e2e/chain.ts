@@ -48,7 +48,9 @@ export class Chain {
     const [process, endpoints] = await start<Endpoints>(args, this.env);
     this.process = process;
     this.rpc = endpoints.rpc;
-    const file = JSON.parse(await readFile(`${repository}packages/marsd/assets/network.json`, "utf8")) as NetworkFile;
+    const file = JSON.parse(
+      await readFile(`${repository}packages/marsd/assets/network.json`, "utf8"),
+    ) as NetworkFile;
     await this.writeNetwork({
       ...file,
       apis: { rpc: [{ address: endpoints.rpc }], rest: [{ address: endpoints.rest }] },
