@@ -12,11 +12,13 @@ pub mod invoice;
 pub mod keeper;
 pub mod keys;
 pub mod man;
+pub mod network;
 pub mod note_date;
 pub mod percent;
 pub mod query;
 pub mod start;
 pub mod tx;
+pub mod up;
 pub mod wasm;
 
 use std::path::PathBuf;
@@ -128,6 +130,8 @@ impl Globals {
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
+    /// Run the whole protocol locally: a chain, the contracts, prices and the web app
+    Up(up::Up),
     /// Run a local chain in this process, for development
     Start(start::Start),
     /// Serve the web app
@@ -164,6 +168,9 @@ pub enum Command {
     Status,
     /// Check the node, the network file and the protocol
     Doctor,
+    /// Maintain the network file
+    #[command(subcommand)]
+    Network(network::Network),
     /// Explain an error code and what to do about it
     Explain(explain::Explain),
     /// Print the completion script for a shell
