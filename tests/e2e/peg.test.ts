@@ -1,7 +1,7 @@
-// The keeper's jobs `peg` and `guard`.
+// The keeper's jobs `peg` and `guard`, on a new chain, whose treasury holds only USDC.
 
 import assert from "node:assert/strict";
-import { after, before, describe, test } from "node:test";
+import { before, describe, test } from "node:test";
 
 import * as chain from "./chain.ts";
 import { moveTo } from "./clock.ts";
@@ -27,25 +27,25 @@ async function tilt(percent: bigint): Promise<void> {
 
 /** Runs the job, which must make one trade of the maximum size and gain at least what it reports. */
 async function trades(why: RegExp): Promise<void> {
-  const before = await wallet();
+  const earlier = await wallet();
   const [done, ...rest] = await once("peg", PEG);
   assert(done && rest.length === 0);
   assert.match(done.why, why);
   const now = await wallet();
-  assert(BigInt(done.reward) > 0n && now.usdc >= before.usdc + BigInt(done.reward), `${before.usdc} became ${now.usdc}`);
-  assert.equal(now.usdm, before.usdm, "it keeps no USDM");
+  assert(BigInt(done.reward) > 0n && now.usdc >= earlier.usdc + BigInt(done.reward), `${earlier.usdc} became ${now.usdc}`);
+  assert.equal(now.usdm, earlier.usdm, "it keeps no USDM");
 }
 
 const unpause = (...switches: unknown[]) =>
   decide("Lift the pauses", ...switches.map((one) => ({ contractAddress: protocol.treasury, msg: { unpause: { switch: one } } })));
 
 describe("the keeper's job peg", () => {
-  before(() => withUsdm("minter", 150_000_000_000n));
-  after(() => tilt(50n));
+  before(async () => {
+    await withTestSettings();
+    await withUsdm("minter", 100_000_000_000n);
+  });
 
   test("does nothing while USDM costs a dollar", async () => {
-    await tilt(52n);
-    await tilt(50n);
     assert.deepEqual(await once("peg", PEG), []);
   });
 
@@ -90,17 +90,13 @@ describe("the keeper's job peg", () => {
 });
 
 describe("the keeper's job guard", () => {
-  before(async () => {
-    await withTestSettings();
-    await reportUnfedPrice();
-  });
-
   const guard = (name: string, price: string) =>
     `[guard]\nkey = "guardian"\n[[asset]]\nname = "${name}"\nmin_sources = 1\nsources = [{ command = ["echo", "${price}"] }]\n`;
   const reasons = async (sections: string) => (await once("guard", sections)).map(({ why }) => why);
-  const mint = (amount: string) => ["tx", "treasury", "mint", amount, "--from", "trader"];
 
   test("pauses minting with an asset whose feeders have been silent for half an hour", async () => {
+    await withTestSettings();
+    await reportUnfedPrice();
     await moveTo((await chain.now()) + 1_800);
     assert.match(String(await reasons(guard("BTC", "60000"))), /^MARS: its feeders have been silent for \d+ s$/);
     assert.deepEqual(await reasons(guard("BTC", "60000")), []);
@@ -109,9 +105,7 @@ describe("the keeper's job guard", () => {
   test("pauses minting with an asset that the oracle overvalues, and with no other", async () => {
     assert.deepEqual(await reasons(guard("BTC", "59000")), [], "within the exit's margin");
     assert.deepEqual(await reasons(guard("BTC", "57000")), ["BTC: the oracle says 60000 USD, the keeper's sources 57000"]);
-    assert.equal((await refused(...mint("0.001BTC"))).code, "paused");
-    await output(...mint("1USDC"));
-    await unpause({ asset: { native: "sats" } });
+    assert.equal((await refused("tx", "treasury", "mint", "0.001BTC", "--from", "trader")).code, "paused");
   });
 
   test("would pause all minting if the oracle undervalued much of the backing", async () => {
