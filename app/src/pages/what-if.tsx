@@ -18,8 +18,9 @@ export default function WhatIf() {
       </div>
       <p className="dim what-if-words">
         Simulated holders, arbitrageurs and attackers act on the contracts of this protocol. Other designs of
-        stablecoins face the same people. They are not real people, and no simulation is a guarantee. Prices are
-        read after every trade, before arbitrage reacts. A keeper is a bot that arbitrages for a smaller gain.
+        stablecoins face the same people. They are not real people, and no simulation is a guarantee. Prices
+        are read after every trade, before arbitrage reacts. A keeper is a bot that arbitrages for a smaller
+        gain.
       </p>
       <ul className="rows what-if">
         {scenarios.map((scenario) => (

@@ -11,7 +11,10 @@ fn imports_of(folder: &Path, found: &mut Vec<(String, String)>) {
     for entry in fs::read_dir(folder).unwrap() {
         let path = entry.unwrap().path();
         if path.is_dir() {
-            imports_of(&path, found);
+            // Tests may drive a layer through those above it.
+            if !path.ends_with("tests") {
+                imports_of(&path, found);
+            }
             continue;
         }
         let text = fs::read_to_string(&path).unwrap();

@@ -3,7 +3,7 @@
 //! If one of them does not compile, a change has broken the programs of our users. Mend the library, not the
 //! program: docs/reference/compatibility.md says how to extend an API without breaking it.
 #![allow(dead_code, unused_imports, reason = "most of this code is only compiled")]
-#![allow(clippy::all, reason = "the signatures are those of the releases")]
+#![allow(clippy::all, deprecated, reason = "the names and signatures are those of the releases")]
 
 #[macro_use]
 mod uses;
