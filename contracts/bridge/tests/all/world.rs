@@ -335,7 +335,9 @@ impl World {
         querier.update_wasm(move |query| {
             // The owner is no DAO, so it executes no light proposal.
             if let WasmQuery::Raw { contract_addr, .. } = query {
-                return SystemResult::Err(cosmwasm_std::SystemError::NoSuchContract { addr: contract_addr.clone() });
+                return SystemResult::Err(cosmwasm_std::SystemError::NoSuchContract {
+                    addr: contract_addr.clone(),
+                });
             }
             let WasmQuery::Smart { contract_addr, msg } = query else { panic!("{query:?}") };
             let Cw20QueryMsg::Balance { address } = from_json(msg).unwrap() else { panic!("{msg}") };

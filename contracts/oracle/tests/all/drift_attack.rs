@@ -72,8 +72,7 @@ fn after_an_outage_one_liar_of_three_still_does_not_control_the_median() {
             for feeder in order {
                 oracle.report(feeder, ["0.999", "1.001", lie][feeder]).unwrap();
             }
-            let (median, _) = oracle.last_median().unwrap();
-            assert!(price("0.999") <= median && median <= price("1.001"), "{median}");
+            assert_eq!(oracle.last_median(), None);
             oracle.assert_no_price(Code::NoPrice, 2, 3);
         }
     }

@@ -40,8 +40,8 @@ fn a_jump_of_the_market_withholds_the_price_for_ten_minutes() {
 fn feeders_that_disagree_after_an_outage_give_no_price_until_they_agree() {
     let mut oracle = Oracle::with_feeders(3);
     oracle.report_all(&["1", "1.1", "1.05"]);
-    // Their median was accepted, but only one of them is close to it.
-    assert_eq!(oracle.last_median(), Some((price("1.05"), START)));
+    // Only one of them is close to their median, so it is not stored.
+    assert_eq!(oracle.last_median(), None);
     oracle.assert_no_price(Code::NoPrice, 1, 3);
     oracle.wait(5);
     oracle.report(0, "1.045").unwrap();

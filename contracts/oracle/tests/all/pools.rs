@@ -168,18 +168,18 @@ fn t06_t07_the_windows_of_the_deepest_pool() {
 }
 
 #[test]
-fn t08_stress_means_the_short_average_is_more_than_five_percent_from_the_30_minute_average() {
+fn t08_stress_means_the_short_average_is_more_than_five_percent_below_the_30_minute_average() {
     for (recent, far) in [("0.2469", true), ("0.247", false), ("0.273", false), ("0.2731", true)] {
         let with = |windows| Pools::new(vec![pool(1, uatom(), uusdc(), [8 * MILLION, 2 * MILLION], windows)]);
-        let stopped = |action| Vec::from_iter(far.then_some(action));
+        let falls = far && price(recent) < price("0.26");
         // Minting uses the lowest average, while redeeming has to wait.
         let moving = with(["0.26", recent, "0.26", "0.26"]);
-        assert_eq!(moving.market().unwrap().stress, far, "{recent}");
-        assert_eq!(moving.stopped(), stopped(ActionKind::Redeem));
+        assert_eq!(moving.market().unwrap().stress, falls, "{recent}");
+        assert_eq!(moving.stopped(), Vec::from_iter(falls.then_some(ActionKind::Redeem)));
         // A single block stops only liquidations.
         let jumped = with([recent, "0.26", "0.26", "0.26"]);
         assert!(!jumped.market().unwrap().stress);
-        assert_eq!(jumped.stopped(), stopped(ActionKind::Liquidate));
+        assert_eq!(jumped.stopped(), Vec::from_iter(far.then_some(ActionKind::Liquidate)));
     }
 }
 

@@ -77,7 +77,7 @@ impl Model {
             return false;
         }
         self.said[feeder] = Some(ModelReport { price, time });
-        let counting = self.counting(now);
+        let counting = self.priced(now);
         if self.enough(&counting) {
             self.median = Some((Self::middle(&counting), now));
         }

@@ -93,7 +93,7 @@ fn a_pause_stops_every_way_to_stake() {
     mars.unstake(Minter, 50 * ONE).unwrap();
     mars.advance(1_000);
     mars.tell_staking(Guardian, &ExecuteMsg::Pause { switch: Switch::Stake }).unwrap();
-    let until = mars.now() + 14 * 86_400;
+    let until = mars.now() + 3 * 86_400;
     refused(mars.stake(Minter, ONE), RefusalCode::Paused, "stake", until);
     refused(mars.rebond(Minter, ONE), RefusalCode::Paused, "stake", until);
     refused(mars.restake(Minter), RefusalCode::Paused, "stake", until);

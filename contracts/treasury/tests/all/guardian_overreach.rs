@@ -111,7 +111,7 @@ fn it_can_stop_redemption_for_three_days_out_of_ten() {
 }
 
 #[test]
-fn pausing_the_price_of_xms_as_well_makes_it_six_days_out_of_ten() {
+fn pausing_the_price_of_xms_as_well_gains_no_further_day() {
     let mut mars = running();
     for token in Token::COLLATERAL {
         mars.silence(token);
@@ -128,7 +128,7 @@ fn pausing_the_price_of_xms_as_well_makes_it_six_days_out_of_ten() {
         }
         mars.advance_fresh(4 * 3_600);
     }
-    assert_eq!(stopped, 6 * 18);
+    assert_eq!(stopped, 3 * 18);
 }
 
 #[test]

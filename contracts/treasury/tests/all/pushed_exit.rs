@@ -92,5 +92,7 @@ fn unwinding_an_xms_position_fixes_the_price_for_the_rest_of_the_recovery() {
     let with_a_market = xms_paid(&mut mars);
     assert!(with_a_market > 39 * THOUSAND, "{with_a_market}");
     mars.tell_oracle(Owner, &oracle::ExecuteMsg::Pause { asset: mars.unchecked(Xms) }).unwrap();
-    assert_eq!(xms_paid(&mut mars), with_a_market);
+    let receipt = mars.simulate_basket(None, Some(100 * THOUSAND), mars.any_basket()).receipt.unwrap();
+    let xms = receipt.paid.iter().find(|paid| paid.asset == mars.asset(Xms));
+    assert_eq!(xms.map(|paid| paid.amount.u128()), Some(with_a_market));
 }
