@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { before, describe, test } from "node:test";
 
 import * as chain from "./chain.ts";
+import { moveTo } from "./clock.ts";
 import { decide } from "./dao.ts";
 import { due } from "./keeper.ts";
 import { exit, failure, output, refused, result } from "./marsd.ts";
@@ -123,6 +124,9 @@ describe("the exit window", () => {
 });
 
 describe("liquidity of the treasury", () => {
+  // A slice is a share of the USDM that users owned when the last epoch closed.
+  before(async () => moveTo((await chain.now()) + rules.epoch));
+
   test("marsd: anyone can allocate a slice of assets to a pool, with newly minted USDM", async () => {
     const state = async () => ({
       ...(await protocol.position(usdmUsdc)), pool: await protocol.pool(usdmUsdc), held: await protocol.held(uusdc),

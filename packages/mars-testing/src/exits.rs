@@ -152,9 +152,8 @@ impl Mars {
         let of = |asset: &Asset| pooled.get(&asset.to_string()).copied().unwrap_or_default();
         let mut covered = of(&Asset::Cw20(self.usdm.clone()));
         for entry in entries.iter().filter(|entry| entry.level == Level::Stable) {
-            let median = price_of(&prices, &entry.asset).map_or(PRICE_ONE, median18);
-            let value =
-                mars_math::value_floor(of(&entry.asset).u128(), median.min(PRICE_ONE), entry.decimals);
+            let price = self.stablecoin_price18(&prices, entry);
+            let value = mars_math::value_floor(of(&entry.asset).u128(), price.min(PRICE_ONE), entry.decimals);
             covered += Uint128::new(value.unwrap());
         }
         Shared { units, usdm: solvency.usdm_supply.saturating_sub(covered) }
@@ -175,8 +174,8 @@ impl Mars {
         })
     }
 
-    /// A stablecoin counts at its median, or as a dollar without a price. A volatile asset counts at high, or at
-    /// its median plus 2 % if that is more, and without a price at the last known one. XMS counts at its
+    /// A volatile asset counts at high, or at its median plus 2 % if that is more,
+    /// and without a price at the last known one. XMS counts at its
     /// redemption price.
     fn counted(&self) -> BTreeMap<String, Counted> {
         let margin = if self.basket_open() { 0 } else { EXIT_PRICE_MARGIN.u128() };
@@ -186,7 +185,7 @@ impl Mars {
         for entry in entries.iter().filter(|entry| entry.level != Level::Xms) {
             let price = price_of(&prices, &entry.asset);
             let price18 = if entry.level == Level::Stable {
-                price.map_or(PRICE_ONE, median18)
+                self.stablecoin_price18(&prices, entry)
             } else {
                 price.or_else(|| self.last_known(&entry.asset)).map_or(0, |price| {
                     let median = median18(price);
@@ -198,8 +197,21 @@ impl Mars {
         if let Some(market) = prices.market.and_then(|market| market.market) {
             let price18 = market.redeem.atomics().u128();
             counted.insert(self.asset(Token::Xms).to_string(), Counted { price18, decimals: 6 });
+        } else if self.recovery().running.is_some() {
+            // A recovery may pay XMS at a price from before it lost its market. No query shows that price.
+            counted.insert(self.asset(Token::Xms).to_string(), Counted { price18: 0, decimals: 6 });
         }
         counted
+    }
+
+    /// The median, or the highest report up to a dollar. Without a price, the last known one, at most a dollar.
+    fn stablecoin_price18(&self, prices: &PricesResponse, entry: &AssetEntry) -> u128 {
+        let value = |price: Price| median18(price).max(price.band.high18().min(PRICE_ONE));
+        match price_of(prices, &entry.asset) {
+            Some(price) => value(price),
+            None if entry.held.is_zero() => PRICE_ONE,
+            None => self.last_known(&entry.asset).map_or(PRICE_ONE, value).min(PRICE_ONE),
+        }
     }
 
     fn last_known(&self, asset: &Asset) -> Option<Price> {
