@@ -6,6 +6,7 @@ use mars_client::chain::Chain;
 use mars_client::deploy::{ApplyOptions, DeploymentFile, Event, Plan};
 use mars_client::keyring::Backend;
 use mars_client::network::Network;
+use mars_client::tx::Signer;
 use mars_client::{Error, atomic_file};
 
 use crate::args::deploy::Deploy;
@@ -61,21 +62,24 @@ impl Deploy {
                 network.save(context.network_path())?;
             }
         } else {
-            self.apply(context, chain, &chain_id, &mut plan, &mut network, report).await?;
+            let signer = self.signer(context, chain, &chain_id, &plan)?;
+            let options = self.flags.options(context)?;
+            let apply =
+                ApplyOptions { signer: &signer, options: &options, limit: self.flags.timeout, report };
+            plan.apply_mut(&apply, &mut network, &|network| network.save(context.network_path())).await?;
         }
         comparison.proposal = self.write_proposal(context, &plan)?;
         Ok((comparison, network))
     }
 
-    async fn apply(
+    /// Shows the plan, asks for confirmation if the key is a real one, and opens the key.
+    fn signer(
         &self,
         context: &Context,
         chain: Chain,
         chain_id: &str,
-        plan: &mut Plan,
-        network: &mut Network,
-        report: &Report<'_>,
-    ) -> Result<(), Failure> {
+        plan: &Plan,
+    ) -> Result<Signer, Failure> {
         let key = context.key(plan.deployer())?;
         let steps = table(&plan.steps());
         if !self.flags.yes && context.keyring()?.backend() == Backend::File {
@@ -84,11 +88,7 @@ impl Deploy {
         } else {
             context.say(steps);
         }
-        let signer = context.signer(chain, chain_id, &key)?;
-        let save = |network: &Network| network.save(context.network_path());
-        let options = self.flags.options(context)?;
-        let apply = ApplyOptions { signer: &signer, options: &options, limit: self.flags.timeout, report };
-        Ok(plan.apply_mut(&apply, network, &save).await?)
+        context.signer(chain, chain_id, &key)
     }
 
     /// Writes a proposal for the changes that only the MarsDAO can make. Returns its path, or none if there
