@@ -25,7 +25,7 @@ pub fn write(lab: &Lab, check: bool) -> Result<String, Error> {
     write_only(lab, &NamedScenario::included()?, check)
 }
 
-/// Like [`write`], but measures only these scenarios. The others keep their published figures.
+/// Like [`write()`], but measures only these scenarios. The others keep their published figures.
 ///
 /// # Errors
 /// If `check` is set and a file differs: [`Error::Outdated`].
