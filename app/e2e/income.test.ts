@@ -55,3 +55,29 @@ test("a shop asks for USDM and gets it, though the buyer pays with USDC", async 
   await press(till, "Next customer");
   await till.getByRole("cell", { name: "4.50", exact: true }).waitFor();
 });
+
+test("a stranger's shop with the key and name of a till does not capture it", async () => {
+  const { chain } = stage();
+  const [owner, stranger] = [await chain.addressOf("minter"), await chain.addressOf("trader")];
+  const till = await stage().open("/till");
+  await till.getByText("The shop belongs to another wallet").click();
+  const key = await till.getByText(/^0[23][0-9a-f]{64}$/).innerText();
+  const payments = (...words: string[]) => chain.marsd("tx", "payments", ...words, "--yes");
+  await payments("open", "Mars Cafe", "--till", key, "--from", "trader");
+  await payments("update", "1", "--owner", "minter", "--from", "trader");
+
+  // The page knows the stranger's shop, and still waits for a choice.
+  await type(till, "Number of the shop", "1");
+  await sees(till, `Its payments go to ${stranger}. Go on only if you know this address.`);
+  await type(till, "Name of a new shop", "Mars Cafe");
+  await press(till, "Open the shop");
+  await sees(till, `Payments to shop 2 go to ${owner}`);
+  await press(till, "Use this device for another shop");
+  await press(till, "Use it for Mars Cafe");
+  await sees(till, `Payments to shop 2 go to ${owner}`);
+
+  await payments("update", "2", "--payout", "trader", "--from", "minter");
+  await sees(till, `Its payout address was ${owner}, and is now ${stranger}`);
+  await press(till, "Accept the change");
+  await till.getByLabel("Amount in USDM").waitFor();
+});

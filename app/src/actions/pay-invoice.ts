@@ -4,10 +4,11 @@ import type { ExecuteMsg } from "../chain/schema/payments";
 import type { PoolResponse } from "../chain/schema/swap";
 import { formatExact } from "../money/amount";
 import type { Call } from "../wallet/sign";
-import { type Exchange, maxIn, pay, preview } from "./exchange";
+import { type Exchange, type Input, maxIn, type Outcome, pay, preview } from "./exchange";
 import type { SignedInvoice } from "./invoice";
 import { usdm } from "./notes";
 import { type Route, routes } from "./routes";
+import { swap } from "./swap";
 
 /** 12.50 USDM, or all digits if there are more. */
 export const invoiceAmount = ({ usdm: units }: { usdm: string }) =>
@@ -16,8 +17,8 @@ export const invoiceAmount = ({ usdm: units }: { usdm: string }) =>
 /** How much more than now the payment may cost, in basis points. What is not needed comes back. */
 const TOLERANCE = 50n;
 
-/** One way to pay, with the most that it may cost. */
-export type Cost = { route: Route; amount: bigint };
+/** One way to pay, with the most that it may cost and any warning about its price impact. */
+export type Cost = { route: Route; amount: bigint; warning?: Outcome["warning"] };
 
 /** What an invoice costs in an asset, by every route to USDM. */
 export function costs(
@@ -26,15 +27,16 @@ export function costs(
   asset: Asset,
   { invoice }: SignedInvoice,
 ): Query<Cost | undefined>[] {
-  return routes(pools, asset, network.asset("USDM")).map((route) =>
-    mapQuery(
-      network.query("swap", {
-        simulate_swap_exact_out: { offer: asset.id, amount_out: invoice.usdm, route },
-      }),
-      "cost",
-      ({ receipt }) =>
-        receipt ? { route, amount: maxIn(BigInt(receipt.offer.amount), TOLERANCE) } : undefined,
-    ),
+  const get = network.asset("USDM");
+  const typed: Input = { side: "get", amount: BigInt(invoice.usdm), pay: asset, get, tolerance: TOLERANCE };
+  // A swap has one preview for each route, in the same order.
+  const all = routes(pools, asset, get);
+  const previews = swap(network, pools, [asset], [get]).previews(typed);
+  return previews.map((query, at) =>
+    mapQuery(query, "cost", ({ outcome }) => {
+      const [route, paid] = [all[at], outcome?.pays[0]];
+      return route && paid && { route, amount: maxIn(paid.amount, TOLERANCE), warning: outcome?.warning };
+    }),
   );
 }
 

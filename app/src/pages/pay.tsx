@@ -6,6 +6,7 @@ import { explain } from "../actions/explain";
 import { parseLink, type SignedInvoice } from "../actions/invoice";
 import { type Cost, costs, invoiceAmount, payCall } from "../actions/pay-invoice";
 import { formatAmount } from "../actions/preview";
+import { settles } from "../actions/till";
 import { allPools } from "../chain/lists";
 import type { Asset } from "../chain/network";
 import type { PaymentResponse } from "../chain/schema/payments";
@@ -76,12 +77,18 @@ function Payment({ signed }: { signed: SignedInvoice }) {
             <p>
               <b>{details.name}</b> {payment ? "was paid" : "asks for"}
             </p>
-            <h1>{invoiceAmount(signed.invoice)}</h1>
+            <h1>{invoiceAmount(payment ?? signed.invoice)}</h1>
             <p className="dim">
               Invoice {id}
               {!payment && (now <= expiry ? `, valid for ${formatCountdown(expiry - now)}` : ", expired")}
             </p>
           </div>
+          {payment && !settles(payment, signed.invoice) && (
+            <p className="note bad" role="alert">
+              <b>The amount of this link, {invoiceAmount(signed.invoice)}, was not paid.</b> Ask the shop for
+              a new invoice.
+            </p>
+          )}
           {payment ? <Paid payment={payment} /> : now <= expiry && <Form signed={signed} />}
           <ActionStatus place={`pay ${merchant} ${id}`} />
           <p className="dim">
@@ -117,7 +124,8 @@ function Form({ signed }: { signed: SignedInvoice }) {
   const assets = [usdm, ...network.assets.filter((asset) => asset.key !== usdm.key && reaches(asset))];
   const asset = assets.find((each) => each.key === key) ?? usdm;
   const answers = useAnswers(asset === usdm ? [] : costs(network, pools, asset, signed));
-  const cost = asset === usdm ? { route: [], amount: BigInt(signed.invoice.usdm) } : cheapest(answers);
+  const exact: Cost = { route: [], amount: BigInt(signed.invoice.usdm) };
+  const cost = asset === usdm ? exact : cheapest(answers);
   const verdict = useAnswer(
     cost && {
       ...network.query("payments", {
@@ -131,6 +139,9 @@ function Form({ signed }: { signed: SignedInvoice }) {
       }),
     },
   );
+  const warning = cost?.warning;
+  const [agreedFor, agree] = useState<string>();
+  const agreed = agreedFor === asset.key;
   const had = useAnswer(account && balance(account.address, asset)).value;
   const refusal = verdict.value?.refusal;
   const short = had !== undefined && cost !== undefined && had < cost.amount;
@@ -163,11 +174,32 @@ function Form({ signed }: { signed: SignedInvoice }) {
             <b>{words.problem}</b> {words.advice}
           </p>
         )}
+        {warning && (
+          <div className="note bad">
+            The pools make {asset.symbol} an expensive way to pay this much. Minting USDM first may be
+            cheaper.
+            {warning.severe && (
+              <label className="tick">
+                <input
+                  type="checkbox"
+                  checked={agreed}
+                  onChange={(event) => agree(event.target.checked ? asset.key : undefined)}
+                />{" "}
+                Pay anyway
+              </label>
+            )}
+          </div>
+        )}
       </div>
       <ActionButton
         place={`pay ${signed.invoice.merchant} ${signed.invoice.id}`}
         statusElsewhere
-        disabled={cost === undefined || words !== undefined || !verdict.value?.receipt}
+        disabled={
+          cost === undefined ||
+          words !== undefined ||
+          !verdict.value?.receipt ||
+          (warning?.severe === true && !agreed)
+        }
         calls={cost ? [payCall(network, asset, signed, cost, Math.floor(now) + DEADLINE)] : []}
       >
         Pay {invoiceAmount(signed.invoice)}

@@ -1,16 +1,18 @@
 import "../ui/look/payments.css";
 
-import { type FormEvent, useCallback, useState } from "react";
+import { type FormEvent, useCallback, useEffect, useState } from "react";
 
 import { type Invoice, signedLink } from "../actions/invoice";
 import { invoiceAmount } from "../actions/pay-invoice";
+import { hasChanged, settles, type Till, tillOf } from "../actions/till";
+import type { MerchantResponse } from "../chain/schema/payments";
 import { format, parseAmount } from "../money/amount";
 import { formatCountdown } from "../money/time";
 import { Answer } from "../ui/answer";
 import { useAnswer, useApp, useNow, useTitle } from "../ui/hooks";
 import { MerchantPayments } from "../ui/merchant-payments";
 import { Qr } from "../ui/qr";
-import { storedTill, storeTill, type Till, TillSetup } from "../ui/till-setup";
+import { storedTill, storeTill, TillSetup, usePublicKey } from "../ui/till-setup";
 
 /** Time to pay an invoice, seconds. */
 const VALID_FOR = 15 * 60;
@@ -32,25 +34,44 @@ export default function Page() {
       </>
     );
   }
-  return <Open till={till} close={() => open(undefined)} />;
+  return <Open till={till} store={open} />;
 }
 
 type Asked = { invoice: Invoice; link: string };
 
-function Open({ till, close }: { till: Till; close: () => void }) {
+function Open({ till, store }: { till: Till; store: (till: Till | undefined) => void }) {
   const { network } = useApp();
   const merchant = useAnswer(network.query("payments", { merchant: { merchant: till.merchant } }));
   const [asked, ask] = useState<Asked>();
+  const publicKey = usePublicKey(till.key);
+  useEffect(() => {
+    if (till.seen === undefined && merchant.value) store(tillOf(merchant.value, till.key));
+  }, [till, merchant.value, store]);
   return (
     <Answer of={merchant} height="30rem">
       {(shop) => (
         <div className="page">
-          <div className="till">
-            {asked === undefined ? (
+          <div className="till stack">
+            {hasChanged(till, shop) ? (
+              <Changed
+                till={till}
+                shop={shop}
+                accept={() => {
+                  ask(undefined);
+                  store(tillOf(shop, till.key));
+                }}
+              />
+            ) : asked === undefined ? (
               <Charge name={shop.details.name} till={till} ask={ask} />
             ) : (
               <Waiting asked={asked} done={() => ask(undefined)} />
             )}
+            {publicKey !== "" && !shop.details.keys.includes(publicKey) && (
+              <p className="note bad">The shop has removed this till, so nobody can pay its invoices.</p>
+            )}
+            <p className="dim">
+              Payments to shop {shop.merchant} go to <span className="address">{shop.details.payout}</span>.
+            </p>
           </div>
           <section>
             <p className="dim">
@@ -58,7 +79,7 @@ function Open({ till, close }: { till: Till; close: () => void }) {
             </p>
             <MerchantPayments merchant={shop} />
             <div className="more">
-              <button type="button" className="plain" onClick={close}>
+              <button type="button" className="plain" onClick={() => store(undefined)}>
                 Use this device for another shop
               </button>
             </div>
@@ -66,6 +87,33 @@ function Open({ till, close }: { till: Till; close: () => void }) {
         </div>
       )}
     </Answer>
+  );
+}
+
+type ChangedProps = { till: Till; shop: MerchantResponse; accept: () => void };
+
+/** Stops the till until its user agrees to the new payout address or owner. */
+function Changed({ till: { seen }, shop: { details }, accept }: ChangedProps) {
+  const parts = [
+    { name: "payout address", before: seen?.payout, after: details.payout },
+    { name: "owner", before: seen?.owner, after: details.owner },
+  ];
+  return (
+    <section className="slip stack">
+      <h1>{details.name} has changed</h1>
+      {parts
+        .filter(({ before, after }) => before !== after)
+        .map(({ name, before, after }) => (
+          <p key={name} className="note bad" role="alert">
+            Its {name} was <span className="address">{before}</span>, and is now{" "}
+            <span className="address">{after}</span>.
+          </p>
+        ))}
+      <p>Ask the owner of your shop before you go on.</p>
+      <button type="button" className="button quiet" onClick={accept}>
+        Accept the change
+      </button>
+    </section>
   );
 }
 
@@ -123,12 +171,18 @@ function Waiting({ asked: { invoice, link }, done }: { asked: Asked; done: () =>
   const [copied, copy] = useState(false);
   const amount = invoiceAmount(invoice);
   const over = now > expiry;
+  const paid = payment && settles(payment, invoice);
   return (
     <section className="slip stack">
-      <h1>{payment ? `${amount} paid` : amount}</h1>
-      {payment ? (
+      <h1>{paid ? `${amount} paid` : amount}</h1>
+      {paid ? (
         <p className="note good" role="status">
-          <b>The money is at your address.</b> Invoice {id}.
+          <b>The money is at the address below.</b> Invoice {id}.
+        </p>
+      ) : payment ? (
+        <p className="note bad" role="alert">
+          <b>Not paid.</b> Invoice {id} was paid with {invoiceAmount(payment)} instead. A till key of this
+          shop signed that amount, and may be stolen.
         </p>
       ) : over ? (
         <p className="note bad">This invoice has expired.</p>

@@ -1,12 +1,10 @@
-import { useEffect, useState } from "react";
+import { useCallback, useEffect, useState } from "react";
 import { newKey, publicKey } from "../actions/invoice";
+import { opened, type Till, tillOf } from "../actions/till";
 import { allMerchants } from "../chain/lists";
 import type { MerchantResponse } from "../chain/schema/payments";
 import { ActionButton } from "./action-button";
 import { useAccount, useAnswer, useApp } from "./hooks";
-
-/** The key of this device, and the merchant that it signs for. */
-export type Till = { merchant: number; key: string };
 
 const STORED = "mars.till";
 const KEY = "mars.till-key";
@@ -26,62 +24,122 @@ function deviceKey(): string {
   return key;
 }
 
-/** Makes this device a till: its key signs invoices and can do nothing else. */
-export function TillSetup({ done }: { done: (till: Till) => void }) {
-  const { network } = useApp();
-  const account = useAccount();
-  const [key] = useState(deviceKey);
+/** The public key of a till, or "" until it is computed. */
+export function usePublicKey(key: string): string {
   const [known, setKnown] = useState("");
   useEffect(() => {
     void publicKey(key).then(setKnown);
   }, [key]);
+  return known;
+}
+
+type Choice = { publicKey: string; choose: (shop: MerchantResponse) => void };
+type Shops = Choice & { merchants: MerchantResponse[] };
+
+/** Makes this device a till of a shop that its user chooses. That a shop lists its key decides nothing. */
+export function TillSetup({ done }: { done: (till: Till) => void }) {
+  const { network } = useApp();
+  const you = useAccount()?.address;
+  const [key] = useState(deviceKey);
+  const choose = useCallback((shop: MerchantResponse) => done(tillOf(shop, key)), [done, key]);
+  const choice = { publicKey: usePublicKey(key), choose };
   const merchants = useAnswer(allMerchants(network)).value?.merchants ?? [];
-  const accepted = merchants.find(({ details }) => details.keys.includes(known));
-  useEffect(() => {
-    if (accepted !== undefined) done({ merchant: accepted.merchant, key });
-  }, [accepted, key, done]);
-  const mine = merchants.filter(({ details }) => details.owner === account?.address);
+  const mine = merchants.filter(({ details }) => details.owner === you);
   return (
     <div className="stack narrow">
       <p>
         This device gets a key that can sign invoices and nothing else. Buyers pay the address of your shop
         directly.
       </p>
-      {mine.map((merchant) => (
-        <Join key={merchant.merchant} merchant={merchant} till={known} />
+      {mine.map((shop) => (
+        <Shop key={shop.merchant} shop={shop} {...choice} />
       ))}
-      <Open till={known} />
+      <Open merchants={merchants} {...choice} />
       <details>
         <summary>The shop belongs to another wallet</summary>
-        <p>Its owner adds this key, and then the till opens here:</p>
-        <p className="address">{known}</p>
+        <ByNumber merchants={merchants} {...choice} />
       </details>
     </div>
   );
 }
 
-function Join({ merchant: { merchant, details }, till }: { merchant: MerchantResponse; till: string }) {
+/** A shop with its payout address, and the next step towards using this device for it. */
+function Shop({ shop, publicKey, choose }: Choice & { shop: MerchantResponse }) {
   const contract = useApp().network.address("payments");
-  const msg = { update_merchant: { merchant, keys: [...details.keys, till] } };
+  const you = useAccount()?.address;
+  const { merchant, details } = shop;
+  const msg = { update_merchant: { merchant, keys: [...details.keys, publicKey] } };
   return (
-    <ActionButton place={`till ${merchant}`} quiet disabled={till === ""} calls={[{ contract, msg }]}>
-      Use it for {details.name}
-    </ActionButton>
+    <section className="stack">
+      <p>
+        <b>{details.name}</b>, shop {merchant}. Its payments go to{" "}
+        <span className="address">{details.payout}</span>
+        {details.payout === you ? ", your wallet." : ". Go on only if you know this address."}
+      </p>
+      {details.keys.includes(publicKey) ? (
+        <button type="button" className="button quiet" onClick={() => choose(shop)}>
+          Use it for {details.name}
+        </button>
+      ) : details.owner === you ? (
+        <ActionButton
+          place={`till ${merchant}`}
+          quiet
+          disabled={publicKey === ""}
+          calls={[{ contract, msg }]}
+        >
+          Add this device to {details.name}
+        </ActionButton>
+      ) : (
+        <p className="dim">Its owner has not added the key of this device.</p>
+      )}
+    </section>
   );
 }
 
-function Open({ till }: { till: string }) {
+function ByNumber({ merchants, ...choice }: Shops) {
+  const [number, type] = useState("");
+  const shop = merchants.find(({ merchant }) => String(merchant) === number.trim());
+  return (
+    <div className="stack">
+      <p>Its owner adds this key, and tells you the number of the shop and its payout address:</p>
+      <p className="address">{choice.publicKey}</p>
+      <div className="input">
+        <label htmlFor="number">Number of the shop</label>
+        <input
+          id="number"
+          inputMode="numeric"
+          value={number}
+          onChange={(event) => type(event.target.value)}
+        />
+      </div>
+      {shop && <Shop shop={shop} {...choice} />}
+    </div>
+  );
+}
+
+function Open({ merchants, publicKey, choose }: Shops) {
   const contract = useApp().network.address("payments");
-  const [name, type] = useState("");
+  const you = useAccount()?.address;
+  const [{ name, after }, set] = useState({ name: "", after: 0 });
+  const type = (name: string) => set({ name, after: merchants.at(-1)?.merchant ?? 0 });
+  const shop = you === undefined ? undefined : opened(merchants, { you, name, publicKey, after });
+  useEffect(() => {
+    if (shop !== undefined) choose(shop);
+  }, [shop, choose]);
   const valid = /^[A-Za-z0-9 .,&'-]{1,40}$/.test(name) && name.trim() === name;
   return (
     <div className="input">
       <label htmlFor="shop">Name of a new shop</label>
       <input id="shop" maxLength={40} value={name} onChange={(event) => type(event.target.value)} />
+      {you !== undefined && (
+        <p className="dim">
+          Its payments will go to your wallet, <span className="address">{you}</span>.
+        </p>
+      )}
       <ActionButton
         place="open shop"
-        disabled={!valid || till === ""}
-        calls={[{ contract, msg: { open_merchant: { name, keys: [till] } } }]}
+        disabled={!valid || publicKey === ""}
+        calls={[{ contract, msg: { open_merchant: { name, keys: [publicKey] } } }]}
       >
         Open the shop
       </ActionButton>

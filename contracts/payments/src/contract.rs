@@ -10,6 +10,7 @@ use mars_types::payments::{
 use mars_types::{checked_address, Asset, AssetAmount, Bps, Simulation};
 
 use crate::error::ContractError;
+use crate::merchant::Changes;
 use crate::pay::{self, Offer};
 use crate::state::{Config, CONFIG, COUNT, FEE};
 use crate::{merchant, query, refund, settings};
@@ -49,12 +50,10 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
             merchant::open(deps, env, MerchantUnchecked { owner, payout, name, keys })
         }
         ExecuteMsg::UpdateMerchant { merchant, name, payout, keys, owner } => {
-            merchant::update(deps, env, &sender, merchant, |details| MerchantUnchecked {
-                owner: owner.unwrap_or(details.owner),
-                payout: payout.unwrap_or(details.payout),
-                name: name.unwrap_or(details.name),
-                keys: keys.unwrap_or(details.keys),
-            })
+            merchant::update(deps, env, &sender, merchant, Changes { name, payout, keys, owner })
+        }
+        ExecuteMsg::AcceptMerchant { merchant, payout } => {
+            merchant::accept(deps, env, sender, merchant, payout)
         }
         ExecuteMsg::Pay { invoice, signature, route, deadline, refund_to } => {
             let paid = attached(&info.funds)?;

@@ -1,9 +1,17 @@
-use cosmwasm_std::{Addr, DepsMut, Env, Response, Storage};
+use cosmwasm_std::{Addr, DepsMut, Env, HexBinary, Response, Storage};
 use mars_types::payments::{Merchant, MerchantUnchecked};
-use mars_types::{events, InvalidInput, ListError};
+use mars_types::{checked_address, events, InvalidInput, ListError};
 
 use crate::error::ContractError;
-use crate::state::{COUNT, MERCHANTS};
+use crate::state::{COUNT, MERCHANTS, PROPOSED_OWNERS};
+
+/// Changes of a merchant.
+pub struct Changes {
+    pub name: Option<String>,
+    pub payout: Option<String>,
+    pub keys: Option<Vec<HexBinary>>,
+    pub owner: Option<String>,
+}
 
 pub fn load(storage: &dyn Storage, merchant: u32) -> Result<Merchant, ContractError> {
     let found = MERCHANTS.may_load(storage, merchant)?;
@@ -18,21 +26,53 @@ pub fn open(deps: DepsMut, env: &Env, details: MerchantUnchecked) -> Result<Resp
     save(deps.storage, env, merchant, details, "open_merchant")
 }
 
-/// Changes what is given.
+/// Changes what is given, except that another owner is only proposed.
 pub fn update(
     deps: DepsMut,
     env: &Env,
     sender: &Addr,
     merchant: u32,
-    change: impl FnOnce(MerchantUnchecked) -> MerchantUnchecked,
+    changes: Changes,
 ) -> Result<Response, ContractError> {
     let Merchant { owner, payout, name, keys } = load(deps.storage, merchant)?;
     if *sender != owner {
         return Err(ContractError::NotMerchant { sender: sender.clone(), expected: "its owner" });
     }
-    let (owner, payout) = (owner.into_string(), payout.into_string());
-    let details = change(MerchantUnchecked { owner, payout, name, keys }).check(deps.api)?;
-    save(deps.storage, env, merchant, details, "update_merchant")
+    let details = MerchantUnchecked {
+        owner: owner.into_string(),
+        payout: changes.payout.unwrap_or_else(|| payout.into_string()),
+        name: changes.name.unwrap_or(name),
+        keys: changes.keys.unwrap_or(keys),
+    };
+    let response = save(deps.storage, env, merchant, details.check(deps.api)?, "update_merchant")?;
+    let Some(proposed) = changes.owner else { return Ok(response) };
+    let proposed = checked_address(deps.api, "owner", &proposed)?;
+    if proposed == *sender {
+        PROPOSED_OWNERS.remove(deps.storage, merchant);
+        return Ok(response);
+    }
+    PROPOSED_OWNERS.save(deps.storage, merchant, &proposed)?;
+    Ok(response.add_attribute("proposed_owner", proposed))
+}
+
+/// Makes the proposed owner the owner. The payout address is replaced too, because the former owner could
+/// change it until the last moment.
+pub fn accept(
+    deps: DepsMut,
+    env: &Env,
+    sender: Addr,
+    merchant: u32,
+    payout: Option<String>,
+) -> Result<Response, ContractError> {
+    let Merchant { name, keys, .. } = load(deps.storage, merchant)?;
+    if PROPOSED_OWNERS.may_load(deps.storage, merchant)?.as_ref() != Some(&sender) {
+        return Err(ContractError::NotMerchant { sender, expected: "its proposed owner" });
+    }
+    PROPOSED_OWNERS.remove(deps.storage, merchant);
+    let owner = sender.into_string();
+    let payout = payout.unwrap_or_else(|| owner.clone());
+    let details = MerchantUnchecked { owner, payout, name, keys }.check(deps.api)?;
+    save(deps.storage, env, merchant, details, "accept_merchant")
 }
 
 fn save(

@@ -7,7 +7,7 @@ use mars_types::{Invariant, InvariantsResponse};
 
 use crate::error::ContractError;
 use crate::merchant;
-use crate::state::{Payment, Totals, CONFIG, COUNT, FEE, PAID, PAYMENTS, TOTALS};
+use crate::state::{Payment, Totals, CONFIG, COUNT, FEE, PAID, PAYMENTS, PROPOSED_OWNERS, TOTALS};
 
 pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
     let config = CONFIG.load(deps.storage)?;
@@ -25,7 +25,8 @@ pub fn merchant(deps: Deps, merchant: u32) -> Result<MerchantResponse, ContractE
     let Totals { payments, paid, refunded, fees } =
         TOTALS.may_load(deps.storage, merchant)?.unwrap_or_default();
     let [paid, refunded, fees] = [paid, refunded, fees].map(Into::into);
-    Ok(MerchantResponse { merchant, details, payments, paid, refunded, fees })
+    let proposed_owner = PROPOSED_OWNERS.may_load(deps.storage, merchant)?;
+    Ok(MerchantResponse { merchant, details, payments, paid, refunded, fees, proposed_owner })
 }
 
 pub fn merchants(

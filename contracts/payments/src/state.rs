@@ -46,6 +46,8 @@ pub const FEE: Item<Bps> = Item::new("fee");
 /// Number of merchants; they are numbered from 1.
 pub const COUNT: Item<u32> = Item::new("count");
 pub const MERCHANTS: Map<u32, Merchant> = Map::new("merchant");
+/// Merchant → the account to which its owner has offered it.
+pub const PROPOSED_OWNERS: Map<u32, Addr> = Map::new("proposed_owner");
 pub const TOTALS: PackedMap<u32, Totals> = PackedMap::new("totals");
 /// By merchant and number of the payment, from 1.
 pub const PAYMENTS: PackedMap<(u32, u64), Payment> = PackedMap::new("payment");

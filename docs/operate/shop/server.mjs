@@ -12,11 +12,14 @@ const { values: options } = parseArgs({
     folder: { type: "string", default: "shop" }, // the till key and the books
     network: { type: "string", default: join(process.env.HOME ?? ".", ".marsd", "network.json") },
     merchant: { type: "string" },
+    payout: { type: "string" }, // accepts a new payout address of the merchant
+    webhook: { type: "string" }, // gets a POST with every order that was paid or refunded
     port: { type: "string", default: "8300" },
     page: { type: "string", default: "http://127.0.0.1:8180/" }, // shows the invoice to the customer
   },
 });
 const EXPIRES_AFTER = 900; // seconds
+const MIN_INVOICE = 10_000n; // uusdm
 const POLL_EVERY = 1_000; // milliseconds
 
 /** The key of the till. It can do nothing but sign invoices. */
@@ -52,15 +55,33 @@ async function get(path) {
   return answer.json();
 }
 
-/** Orders by id, and the number of the last payment that has been booked. */
+async function query(message) {
+  const smart = encodeURIComponent(Buffer.from(JSON.stringify(message)).toString("base64"));
+  return (await get(`/cosmwasm/wasm/v1/contract/${contract}/smart/${smart}`)).data;
+}
+
+/** Orders by id, the ids that the webhook has yet to be told of, and the payout address of each merchant. */
 const file = join(options.folder, "books.json");
-const books = existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : { last: 0, orders: {} };
+const { orders = {}, untold = [], payouts = {} } = existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : {};
+const findOrder = (id) => (Object.hasOwn(orders, id) ? orders[id] : undefined);
 function save() {
-  writeFileSync(`${file}.new`, JSON.stringify(books, null, 2));
+  writeFileSync(`${file}.new`, JSON.stringify({ orders, untold, payouts }, null, 2));
   renameSync(`${file}.new`, file); // never half a file
 }
 
-async function order(usdm) {
+/** Anybody can list this till's key in a merchant, so the shop shows the payout address once and then insists on it. */
+async function checkMerchant() {
+  const { name, payout, keys } = (await query({ merchant: { merchant } })).details;
+  if (!keys.includes(publicKey(key))) throw new Error(`merchant ${merchant} does not list the key of this till`);
+  const place = `${network.chain_id}/${contract}/${merchant}`;
+  const expected = options.payout ?? payouts[place] ?? payout;
+  if (payout !== expected) throw new Error(`payments would go to ${payout}, not to ${expected}; see --payout`);
+  if (payouts[place] !== payout) console.error(`payments to ${name} go to ${payout}`);
+  payouts[place] = payout;
+}
+
+async function order(usdm, reference) {
+  await checkMerchant();
   const { block } = await get("/cosmos/base/tendermint/v1beta1/blocks/latest");
   const expiry = Math.floor(Date.parse(block.header.time) / 1000) + EXPIRES_AFTER;
   const id = randomUUID();
@@ -68,34 +89,61 @@ async function order(usdm) {
   const signature = sign("sha256", Buffer.from(signed), { key, dsaEncoding: "ieee-p1363" }).toString("base64url");
   const fields = { pay: 1, n: network.chain_id, c: contract, m: merchant, i: id, u: usdm, x: expiry, s: signature };
   const link = `${options.page}#${Object.entries(fields).map((field) => field.join("=")).join("&")}`;
-  books.orders[id] = { usdm, paid: false };
+  orders[id] = { usdm, reference, paid: false };
   save();
   return { id, link };
 }
 
-/** Books all payments since the last one, in order. */
-async function collect() {
-  const query = { payments: { merchant, start_after: books.last, limit: 100 } };
-  const smart = encodeURIComponent(Buffer.from(JSON.stringify(query)).toString("base64"));
-  const { data } = await get(`/cosmwasm/wasm/v1/contract/${contract}/smart/${smart}`);
-  for (const { payment, invoice, payer } of data.payments) {
-    if (invoice in books.orders) Object.assign(books.orders[invoice], { paid: true, payer });
-    books.last = payment;
-    console.log(`payment ${payment}: order ${invoice} was paid by ${payer}`);
-  }
-  if (data.payments.length > 0) save();
+/** Books a payment. Any till of the merchant can sign the id of an order, so the amount has to match too. */
+function book({ invoice, payer, usdm, refunded }) {
+  const found = findOrder(invoice);
+  if (found === undefined || (found.received === usdm && found.refunded === refunded)) return;
+  Object.assign(found, { paid: usdm === found.usdm, payer, received: usdm, refunded });
+  if (options.webhook !== undefined && !untold.includes(invoice)) untold.push(invoice);
+  save();
+  console.log(`order ${invoice}: ${usdm} of ${found.usdm} uusdm paid by ${payer}, ${refunded} refunded`);
 }
 
-/** `POST /orders?usdm=12.5` makes an order, `GET /orders/ID` says whether it was paid. */
+/** How far the payments were read. Not stored, because the next start may be for another merchant or chain. */
+let read = { last: 0, refunded: "0" };
+
+/** Books new payments. After a refund, or a reset of the chain, it reads all of them again. */
+async function collect() {
+  const { payments: count, refunded } = await query({ merchant: { merchant } });
+  if (refunded !== read.refunded || count < read.last) read = { last: 0, refunded };
+  while (read.last < count) {
+    const { payments } = await query({ payments: { merchant, start_after: read.last, limit: 100 } });
+    if (payments.length === 0) return;
+    payments.forEach(book);
+    read.last = payments.at(-1).payment;
+  }
+}
+
+/** Tells the webhook of every changed order at least once. */
+async function tell() {
+  while (options.webhook !== undefined && untold.length > 0) {
+    const [id] = untold;
+    const request = { method: "POST", headers: { "content-type": "application/json" } };
+    const body = JSON.stringify({ id, ...orders[id] });
+    const answer = await fetch(options.webhook, { ...request, body, signal: AbortSignal.timeout(5_000) });
+    await answer.body?.cancel();
+    if (!answer.ok) throw new Error(`the webhook answered ${answer.status}`);
+    untold.shift();
+    save();
+  }
+}
+
+/** `POST /orders?usdm=12.5&reference=table-4` makes an order, `GET /orders/ID` says whether it was paid. */
 async function answer(request) {
   const url = new URL(request.url, "http://shop");
   if (request.method === "POST" && url.pathname === "/orders") {
     const amount = /^(\d{1,9})(?:\.(\d{1,6}))?$/.exec(url.searchParams.get("usdm") ?? "");
-    if (amount === null) return [400, { error: "usdm is an amount like 12.5" }];
-    const [, whole, fraction = ""] = amount;
-    return [201, await order(String(BigInt(whole + fraction.padEnd(6, "0"))))];
+    const [, whole, fraction = ""] = amount ?? ["", "0"];
+    const usdm = BigInt(whole + fraction.padEnd(6, "0"));
+    if (usdm < MIN_INVOICE) return [400, { error: "usdm is an amount like 12.5, and at least 0.01" }];
+    return [201, await order(String(usdm), url.searchParams.get("reference") ?? undefined)];
   }
-  const found = books.orders[url.pathname.replace("/orders/", "")];
+  const found = findOrder(url.pathname.replace("/orders/", ""));
   return found === undefined ? [404, { error: "there is no such order" }] : [200, found];
 }
 
@@ -105,6 +153,6 @@ const server = createServer(async (request, response) => {
 });
 server.listen(Number(options.port), "127.0.0.1", () => console.log(`http://127.0.0.1:${server.address().port}`));
 for (;;) {
-  await collect().catch((error) => console.error(error.message)); // the next round tries again
+  for (const step of [collect, tell]) await step().catch((error) => console.error(error.message)); // tried again
   await new Promise((resolve) => setTimeout(resolve, POLL_EVERY));
 }

@@ -107,12 +107,14 @@ pub enum ExecuteMsg {
     Receive(Cw20ReceiveMsg),
     /// Anyone: opens a merchant with the sender as its owner. Payments go to the owner unless `payout` is given.
     OpenMerchant { name: String, payout: Option<String>, keys: Vec<HexBinary> },
-    /// Owner of the merchant: changes what is given.
+    /// Owner of the merchant: changes what is given. Another `owner` is only proposed, and takes over with
+    /// `AcceptMerchant`.
     UpdateMerchant {
         merchant: u32,
         name: Option<String>,
         payout: Option<String>,
         keys: Option<Vec<HexBinary>>,
+        /// Replaces an earlier proposal. The current owner's own address withdraws it.
         owner: Option<String>,
     },
     /// Anyone: pays an invoice with the attached coin. What is not needed is returned.
@@ -140,6 +142,10 @@ pub enum ExecuteMsg {
     SetGuardian { guardian: Option<GuardianUnchecked> },
     /// Two-step transfer of ownership. Ownership cannot be renounced.
     UpdateOwnership(Action),
+
+    /// Proposed owner of the merchant: becomes its owner. From then on payments go to the sender, or to `payout`
+    /// if it is given. The till keys stay.
+    AcceptMerchant { merchant: u32, payout: Option<String> },
 }
 
 /// The message inside a cw20 `Send` to payments.
@@ -188,7 +194,8 @@ pub enum QueryMsg {
     /// Merchants in the order in which they opened. Limit 30 by default, 100 at most.
     #[returns(MerchantsResponse)]
     Merchants { start_after: Option<u32>, limit: Option<u32> },
-    /// The payment of an invoice; none while it is open.
+    /// The payment with this invoice id; none while it is open. Compare its `usdm` with the amount that you asked
+    /// for, because every till of the merchant can sign any id.
     #[returns(InvoiceResponse)]
     Invoice { merchant: u32, id: String },
     /// Payments of a merchant by their number. Limit 30 by default, 100 at most.
@@ -239,6 +246,9 @@ pub struct MerchantResponse {
     pub paid: Uint128,
     pub refunded: Uint128,
     pub fees: Uint128,
+    /// The account that can take the merchant over with `AcceptMerchant`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub proposed_owner: Option<Addr>,
 }
 
 #[cw_serde]

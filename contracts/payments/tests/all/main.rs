@@ -4,6 +4,7 @@
 mod access;
 mod exchanges;
 mod false_token;
+mod handovers;
 mod invoices;
 mod merchants;
 mod refunds;

@@ -1,9 +1,14 @@
-use mars_types::payments::{MerchantResponse, PaymentResponse};
+use cosmwasm_std::Uint128;
+use mars_client::amount::Amount;
+use mars_types::AssetUnchecked;
+use mars_types::payments::{Invoice, MerchantResponse, PaymentResponse};
+use serde_json::json;
 
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::figures::utc;
-use crate::render::table::{Table, list};
+use crate::output::Output;
+use crate::render::table::{Table, fields, list};
 use crate::render::units::token;
 
 pub fn merchants(context: &Context, merchants: &[MerchantResponse]) -> Result<Table, Failure> {
@@ -31,4 +36,27 @@ pub fn payments(context: &Context, payments: &[PaymentResponse]) -> Result<Table
         ]);
     }
     Ok(list(&[">payment", "invoice", ">paid", ">refunded", "time"], rows))
+}
+
+/// What a buyer sees before signing. `cost` is simulated, and `max` is sent, of which the rest comes back.
+pub fn payment_expected(
+    context: &Context,
+    shop: &MerchantResponse,
+    invoice: &Invoice,
+    cost: Uint128,
+    max: &Amount,
+) -> Result<Output, Failure> {
+    let (name, payout) = (&shop.details.name, &shop.details.payout);
+    let asset = AssetUnchecked::from(&max.asset);
+    let table = fields([
+        ("shop", format!("{name} (merchant {})", shop.merchant)),
+        ("payout", payout.to_string()),
+        ("invoice", invoice.id.clone()),
+        ("amount", token(context, "usdm", invoice.usdm)?),
+        ("costs", context.show_amount(&asset, cost)),
+        ("at most", context.show_amount(&asset, max.value)),
+    ]);
+    let json = json!({"merchant": shop.merchant, "name": name, "payout": payout, "invoice": invoice.id,
+        "usdm": invoice.usdm, "asset": asset, "cost": cost, "max_cost": max.value});
+    Ok(Output::new(json, table))
 }

@@ -1,23 +1,14 @@
-use clap::Subcommand;
+use clap::{Args, Subcommand};
 
+use crate::args::percent::{Percent, SLIPPAGE, slippage};
 use crate::args::tx::TxArgs;
 use crate::args::tx::roles::Roles;
+use crate::args::tx::terms::ImpactArgs;
 
 #[derive(Debug, Subcommand)]
 pub enum Payments {
     /// Pay an invoice
-    Pay {
-        /// The link of the merchant
-        link: String,
-        /// The most to pay in another asset, like 0.001BTC [default: exactly the amount in USDM]
-        #[arg(long, value_name = "AMOUNT")]
-        with: Option<String>,
-        /// Who gets refunds: an address, a key name or a contract name [default: the sender]
-        #[arg(long, value_name = "ACCOUNT")]
-        refund_to: Option<String>,
-        #[command(flatten)]
-        tx: TxArgs,
-    },
+    Pay(Pay),
     /// Merchant: refund a payment, in full or in part
     Refund {
         /// Number of the merchant
@@ -52,9 +43,19 @@ pub enum Payments {
         tills: Vec<String>,
         #[arg(long, value_name = "ACCOUNT")]
         payout: Option<String>,
-        /// Hand the merchant over to another account
+        /// Offer the merchant to another account, which has to accept it; your own account withdraws the offer
         #[arg(long, value_name = "ACCOUNT")]
         owner: Option<String>,
+        #[command(flatten)]
+        tx: TxArgs,
+    },
+    /// Take over a merchant that its owner has offered to you
+    Accept {
+        /// Number of the merchant
+        merchant: u32,
+        /// Who gets the payments from now on [default: the sender]
+        #[arg(long, value_name = "ACCOUNT")]
+        payout: Option<String>,
         #[command(flatten)]
         tx: TxArgs,
     },
@@ -72,4 +73,23 @@ pub enum Payments {
     Unpause(TxArgs),
     #[command(flatten)]
     Roles(Roles),
+}
+
+#[derive(Debug, Args)]
+pub struct Pay {
+    /// The link of the merchant
+    pub link: String,
+    /// The most to pay in another asset, like 0.001BTC [default: exactly the amount in USDM]
+    #[arg(long, value_name = "AMOUNT")]
+    pub with: Option<String>,
+    /// Who gets refunds: an address, a key name or a contract name [default: the sender]
+    #[arg(long, value_name = "ACCOUNT")]
+    pub refund_to: Option<String>,
+    /// How much more than simulated another asset may cost, in percent, before the transaction fails
+    #[arg(long, value_name = "PERCENT", value_parser = slippage, default_value_t = SLIPPAGE)]
+    pub slippage: Percent,
+    #[command(flatten)]
+    pub impact: ImpactArgs,
+    #[command(flatten)]
+    pub tx: TxArgs,
 }

@@ -6,31 +6,33 @@ use mars_client::invoice::SignedInvoice;
 use mars_client::message;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::route::Goal;
-use mars_types::payments::{Cw20HookMsg, ExecuteMsg, Switch};
-use mars_types::{AssetUnchecked, Bps, events};
+use mars_types::payments::{Cw20HookMsg, ExecuteMsg, MerchantResponse, PayReceipt, QueryMsg, Switch};
+use mars_types::{AssetUnchecked, Bps, Simulation, events};
 
-use crate::args::tx::TxArgs;
-use crate::args::tx::payments::Payments;
-use crate::context::Context;
+use crate::args::tx::payments::{Pay, Payments};
 use crate::context::assets::of_token;
 use crate::context::names::PAYMENTS;
+use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
-use crate::pools::quote;
+use crate::pools::{check_impact, quote};
 use crate::render::event::{show_event, show_income};
-use crate::submit::{Draft, Receipt, execute, send_token, submit, submit_to_contract};
+use crate::render::payments::payment_expected;
+use crate::submit::{Draft, execute, send_token, submit, submit_to_contract};
 
 impl Payments {
     pub async fn run(self, context: &Context) -> Outcome {
         let switch = Switch::Pay;
         let (msg, tx) = match self {
-            Self::Pay { link, with, refund_to, tx } => {
-                let refund_to = refund_to.map(|account| context.address(&account)).transpose()?;
-                return pay(context, &link, with.as_deref(), refund_to, &tx).await;
-            }
+            Self::Pay(args) => return pay(context, args).await,
             Self::Refund { merchant, invoice, amount, tx } => {
                 let (usdm, hook) =
                     (of_token(context, &amount, "usdm")?, Cw20HookMsg::Refund { merchant, invoice });
-                return send(context, &tx, &usdm, &hook, Box::new(show_income::<events::Refunded>)).await;
+                let token = usdm.asset.cw20_address().unwrap_or_default();
+                let contract = &context.network()?.contract(PAYMENTS)?.address;
+                let messages = vec![send_token(context, &tx, token, contract, usdm.value, &hook)?];
+                let receipt = Box::new(show_income::<events::Refunded>);
+                let draft = Draft { messages, expected: None, receipt };
+                return submit(context, context.chain()?, &tx, draft).await;
             }
             Self::Open { name, tills, payout, tx } => {
                 let payout = payout.map(|account| context.address(&account)).transpose()?;
@@ -42,7 +44,19 @@ impl Payments {
                 let keys = if tills.is_empty() { None } else { Some(keys(context, &tills)?) };
                 let payout = payout.map(|account| context.address(&account)).transpose()?;
                 let owner = owner.map(|account| context.address(&account)).transpose()?;
+                if let Some(owner) = &owner
+                    && owner != tx.sender(context)?.as_ref()
+                {
+                    context
+                        .say(format!("{owner} becomes the owner with: marsd tx payments accept {merchant}"));
+                }
                 (ExecuteMsg::UpdateMerchant { merchant, name, payout, keys, owner }, tx)
+            }
+            Self::Accept { merchant, payout, tx } => {
+                let payout = payout.map(|account| context.address(&account)).transpose()?;
+                let msg = ExecuteMsg::AcceptMerchant { merchant, payout };
+                let receipt = Box::new(show_event::<events::MerchantSet>);
+                return execute(context, &tx, PAYMENTS, &msg, receipt).await;
             }
             Self::SetFee { fee, tx } => (ExecuteMsg::SetFee { fee: Bps(fee) }, tx),
             Self::Pause(tx) => (ExecuteMsg::Pause { switch }, tx),
@@ -63,27 +77,11 @@ fn keys(context: &Context, tills: &[String]) -> Result<Vec<HexBinary>, Failure> 
     tills.iter().map(key).collect()
 }
 
-async fn send(
-    context: &Context,
-    tx: &TxArgs,
-    amount: &Amount,
-    hook: &Cw20HookMsg,
-    receipt: Receipt,
-) -> Outcome {
-    let token = amount.asset.cw20_address().unwrap_or_default();
-    let contract = &context.network()?.contract(PAYMENTS)?.address;
-    let message = send_token(context, tx, token, contract, amount.value, hook)?;
-    submit(context, context.chain()?, tx, Draft { messages: vec![message], expected: None, receipt }).await
-}
-
-async fn pay(
-    context: &Context,
-    link: &str,
-    with: Option<&str>,
-    refund_to: Option<String>,
-    tx: &TxArgs,
-) -> Outcome {
-    let signed = SignedInvoice::parse(link).map_err(|error| Failure::usage(error.to_string()))?;
+/// Pays an invoice. In another asset than USDM it sends the simulated cost plus slippage, and never more than
+/// `--with`.
+async fn pay(context: &Context, args: Pay) -> Outcome {
+    let signed = SignedInvoice::parse(&args.link).map_err(|error| Failure::usage(error.to_string()))?;
+    let refund_to = args.refund_to.map(|account| context.address(&account)).transpose()?;
     let contract = &context.network()?.contract(PAYMENTS)?.address;
     let chain = context.chain()?;
     let chain_id = context.checked_status(&chain).await?.chain_id;
@@ -91,24 +89,46 @@ async fn pay(
         return Err(Failure::usage("the link is for another network"));
     }
     let (invoice, signature) = (signed.invoice, HexBinary::from(signed.signature));
-    let deadline = invoice.expiry;
-    let usdm = context.network()?.contract("usdm")?.address.clone();
-    let receipt: Receipt = Box::new(show_income::<events::Paid>);
-    let Some(with) = with else {
-        let value = invoice.usdm;
-        let hook = Cw20HookMsg::Pay { invoice, signature, route: vec![], deadline, refund_to };
-        let message = send_token(context, tx, &usdm, contract, value, &hook)?;
-        return submit(context, chain, tx, Draft { messages: vec![message], expected: None, receipt }).await;
+    let usdm = context.asset(&format!("cw20:{}", context.network()?.contract("usdm")?.address))?;
+    let usdm = Amount { value: invoice.usdm, asset: usdm.clone() };
+    let (mut offer, swap) = match &args.with {
+        None => (usdm, None),
+        Some(with) => {
+            let offer = context.amount(with)?;
+            let (from, to) = (AssetUnchecked::from(&offer.asset), AssetUnchecked::from(&usdm.asset));
+            (offer, Some(quote(context, &chain, &from, &to, Goal::Buy(usdm.value.u128())).await?))
+        }
     };
-    let amount = context.amount(with)?;
-    let (offer, goal) = (AssetUnchecked::from(&amount.asset), Goal::Buy(invoice.usdm.u128()));
-    let route = quote(context, &chain, &offer, &AssetUnchecked::cw20(&usdm), goal).await?.route;
-    if amount.asset.cw20_address().is_some() {
-        let hook = Cw20HookMsg::Pay { invoice, signature, route, deadline, refund_to };
-        return send(context, tx, &amount, &hook, receipt).await;
+    let route = swap.as_ref().map(|swap| swap.route.clone()).unwrap_or_default();
+    let query = QueryMsg::SimulatePay {
+        invoice: invoice.clone(),
+        signature: signature.clone(),
+        asset: AssetUnchecked::from(&offer.asset),
+        amount: offer.value,
+        route: route.clone(),
+    };
+    let simulation: Simulation<PayReceipt> = ask(context, &chain, PAYMENTS, &query).await?;
+    let cost = simulation.result().map_err(Failure::would_refuse)?.cost;
+    if let Some(swap) = &swap {
+        check_impact(context, swap.price_impact, args.impact.max_impact)?;
+        offer.value = offer.value.min(args.slippage.above(cost));
     }
-    let msg = ExecuteMsg::Pay { invoice, signature, route, deadline, refund_to };
-    let coin = Coin { denom: amount.asset.base.clone(), amount: amount.value.to_string() };
-    let message = message::execute(tx.sender(context)?.as_ref(), contract, &msg, vec![coin])?;
-    submit(context, chain, tx, Draft { messages: vec![message], expected: None, receipt }).await
+    let query = QueryMsg::Merchant { merchant: invoice.merchant };
+    let shop: MerchantResponse = ask(context, &chain, PAYMENTS, &query).await?;
+    let expected = Some(payment_expected(context, &shop, &invoice, cost, &offer)?);
+
+    let (tx, deadline) = (&args.tx, invoice.expiry);
+    let message = match offer.asset.cw20_address() {
+        Some(token) => {
+            let hook = Cw20HookMsg::Pay { invoice, signature, route, deadline, refund_to };
+            send_token(context, tx, token, contract, offer.value, &hook)?
+        }
+        None => {
+            let msg = ExecuteMsg::Pay { invoice, signature, route, deadline, refund_to };
+            let coin = Coin { denom: offer.asset.base.clone(), amount: offer.value.to_string() };
+            message::execute(tx.sender(context)?.as_ref(), contract, &msg, vec![coin])?
+        }
+    };
+    let receipt = Box::new(show_income::<events::Paid>);
+    submit(context, chain, tx, Draft { messages: vec![message], expected, receipt }).await
 }

@@ -4,7 +4,7 @@ use mars_testing::Token::Usdc;
 use mars_testing::{USDM_USDC, hop, message};
 use mars_types::Bps;
 use mars_types::payments::{
-    Cw20HookMsg, ExecuteMsg, Invoice, MerchantsResponse, PaymentsResponse, QueryMsg, Switch,
+    Cw20HookMsg, ExecuteMsg, Invoice, MerchantResponse, MerchantsResponse, PaymentsResponse, QueryMsg, Switch,
 };
 
 use super::super::action::Dice;
@@ -18,7 +18,8 @@ pub const DRIVER: Driver = Driver {
         ("payments/receive/pay", 3),
         ("payments/receive/refund", 4),
         ("payments/open_merchant", 3),
-        ("payments/update_merchant", 2),
+        ("payments/update_merchant", 3),
+        ("payments/accept_merchant", 3),
         ("payments/pay", 3),
         ("payments/set_fee", 1),
         ("payments/pause", 1),
@@ -53,16 +54,19 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
         }
         "update_merchant" => {
             let Some(merchant) = merchant(world, dice) else { return Outcome::Idle };
-            let who = if dice.once_in(6) { Keeper.addr() } else { merchant.details.owner };
+            let who = if dice.once_in(6) { Keeper.addr() } else { merchant.details.owner.clone() };
             let update = ExecuteMsg::UpdateMerchant {
                 merchant: merchant.merchant,
                 name: Some(format!("Shop {}", dice.roll())),
                 payout: world.recipient(dice).map(Addr::into_string),
                 keys: None,
-                owner: None,
+                owner: (!dice.once_in(4)).then(|| world.user(dice).addr().into_string()),
             };
-            world.tell(who, [message(&contract, &update, vec![])])
+            let outcome = world.tell(who, [message(&contract, &update, vec![])]);
+            assert_eq!(owner_of(world, merchant.merchant), merchant.details.owner, "a new owner must accept");
+            outcome
         }
+        "accept_merchant" => accept_merchant(world, dice),
         "receive/pay" => {
             let (invoice, signature) = invoice(world, dice);
             let (amount, deadline) = (invoice.usdm.u128(), world.deadline(dice));
@@ -90,10 +94,30 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
     }
 }
 
-fn merchant(world: &World, dice: &mut Dice) -> Option<mars_types::payments::MerchantResponse> {
+fn merchants(world: &World) -> Vec<MerchantResponse> {
     let question = QueryMsg::Merchants { start_after: None, limit: Some(100) };
-    let merchants = world.mars.ask_payments::<MerchantsResponse>(&question).merchants;
-    dice.pick(&merchants).cloned()
+    world.mars.ask_payments::<MerchantsResponse>(&question).merchants
+}
+
+fn merchant(world: &World, dice: &mut Dice) -> Option<MerchantResponse> {
+    dice.pick(&merchants(world)).cloned()
+}
+
+fn owner_of(world: &World, merchant: u32) -> Addr {
+    world.mars.ask_payments::<MerchantResponse>(&QueryMsg::Merchant { merchant }).details.owner
+}
+
+/// The proposed owner takes a merchant over, or somebody else tries to.
+fn accept_merchant(world: &mut World, dice: &mut Dice) -> Outcome {
+    let offers: Vec<(u32, Addr)> =
+        merchants(world).into_iter().filter_map(|shop| Some((shop.merchant, shop.proposed_owner?))).collect();
+    let Some((merchant, proposed)) = dice.pick(&offers).cloned() else { return Outcome::Idle };
+    let who = if dice.once_in(4) { world.user(dice).addr() } else { proposed.clone() };
+    let expected = if who == proposed { proposed } else { owner_of(world, merchant) };
+    let call = message(&world.mars.payments, &ExecuteMsg::AcceptMerchant { merchant, payout: None }, vec![]);
+    let outcome = world.tell(who, [call]);
+    assert_eq!(owner_of(world, merchant), expected);
+    outcome
 }
 
 /// An invoice of any merchant, sometimes one that was paid, and sometimes signed for another sum.

@@ -1,0 +1,40 @@
+// What a till believes. Anybody can open a merchant with any name, and list any key in it.
+
+import type { MerchantResponse, PaymentResponse } from "../chain/schema/payments";
+import type { Invoice } from "./invoice";
+
+/** The key of this device, and the merchant that its user chose. */
+export type Till = {
+  merchant: number;
+  key: string;
+  /** What the user saw when choosing. Tills stored before 0.16.0 lack it, and adopt what they first show. */
+  seen?: { owner: string; payout: string };
+};
+
+export const tillOf = ({ merchant, details: { owner, payout } }: MerchantResponse, key: string): Till => ({
+  merchant,
+  key,
+  seen: { owner, payout },
+});
+
+/** Whether the merchant pays somebody else, or belongs to somebody else, than when the user chose it. */
+export const hasChanged = ({ seen }: Till, { details }: MerchantResponse) =>
+  seen !== undefined && (seen.payout !== details.payout || seen.owner !== details.owner);
+
+/** A shop that `you` are about to open. `after` is the number of the last merchant that existed before. */
+export type Opening = { you: string; name: string; publicKey: string; after: number };
+
+/** The shop once it exists. No stranger can make an account the owner of a new merchant. */
+export const opened = (merchants: MerchantResponse[], { you, name, publicKey, after }: Opening) =>
+  merchants.find(
+    ({ merchant, details }) =>
+      merchant > after &&
+      details.owner === you &&
+      details.payout === you &&
+      details.name === name &&
+      details.keys.includes(publicKey),
+  );
+
+/** Every till of a merchant can sign any id, so a payment counts only with the amount of the invoice. */
+export const settles = (payment: Pick<PaymentResponse, "usdm">, invoice: Pick<Invoice, "usdm">) =>
+  BigInt(payment.usdm) === BigInt(invoice.usdm);

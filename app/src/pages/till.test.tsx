@@ -1,0 +1,37 @@
+import { afterEach, expect, test, vi } from "vitest";
+
+import { textOf } from "../test/render";
+import Till from "./till";
+
+const YOU = "mars1you";
+const KEY = "11".repeat(32);
+
+function tillText(stored: object | null, owner: string, payout: string): string {
+  const items: Record<string, string> = { "mars.till": JSON.stringify(stored), "mars.till-key": KEY };
+  vi.stubGlobal("localStorage", { getItem: (name: string) => items[name], setItem: () => undefined });
+  const details = { name: "Mars Cafe", owner, payout, keys: [] };
+  const merchant = { merchant: 1, details, payments: 0, paid: "0", refunded: "0" };
+  const payments = { merchant, merchants: { merchants: [merchant] } };
+  return textOf(<Till />, { answers: { payments }, now: 0, address: YOU });
+}
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+});
+
+test("a till of an earlier release goes on, and shows where the money goes", () => {
+  const text = tillText({ merchant: 1, key: KEY }, YOU, "mars1cafe");
+  expect(text).toContain("Amount in USDM");
+  expect(text).toContain("Payments to shop 1 go to mars1cafe");
+});
+
+test("a till charges nothing after the payout address has changed", () => {
+  const text = tillText({ merchant: 1, key: KEY, seen: { owner: YOU, payout: YOU } }, YOU, "mars1stranger");
+  expect(text).toContain("Its payout address was mars1you , and is now mars1stranger");
+  expect(text).not.toContain("Amount in USDM");
+});
+
+test("setup shows the payout address of your shops, and offers no other shop", () => {
+  expect(tillText(null, YOU, "mars1stranger")).toContain("go to mars1stranger . Go on only if you know");
+  expect(tillText(null, "mars1stranger", YOU)).not.toContain("Mars Cafe");
+});

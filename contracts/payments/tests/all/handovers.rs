@@ -1,0 +1,73 @@
+//! A merchant changes its owner only when the new owner accepts.
+
+use cosmwasm_std::Addr;
+use mars_sandbox::refused;
+use mars_types::payments::{ExecuteMsg, Invoice};
+use mars_types::RefusalCode;
+
+use super::world::{code, invoice, public, till, World};
+
+const ACCEPT: ExecuteMsg = ExecuteMsg::AcceptMerchant { merchant: 1, payout: None };
+
+fn update(payout: Option<Addr>, owner: Option<Addr>) -> ExecuteMsg {
+    let [payout, owner] = [payout, owner].map(|account| account.map(Addr::into_string));
+    ExecuteMsg::UpdateMerchant { merchant: 1, name: None, payout, keys: None, owner }
+}
+
+fn propose(world: &mut World, to: &str) {
+    world.tell("shop", &update(None, Some(world.account(to)))).unwrap();
+}
+
+#[test]
+fn a_proposed_owner_has_no_rights_until_it_accepts() {
+    let mut world = World::new();
+    let [shop, ada, bo] = ["shop", "ada", "bo"].map(|name| world.account(name));
+    propose(&mut world, "ada");
+    let merchant = world.merchant();
+    assert_eq!((merchant.details.owner, merchant.proposed_owner), (shop, Some(ada.clone())));
+    assert_eq!(code(world.tell("ada", &update(None, None))), RefusalCode::Unauthorized);
+    refused(world.tell("bo", &ACCEPT), RefusalCode::Unauthorized, bo, "its proposed owner");
+
+    world.tell("ada", &ACCEPT).unwrap();
+    let merchant = world.merchant();
+    assert_eq!((merchant.details.owner, merchant.proposed_owner), (ada, None));
+    assert_eq!(code(world.tell("shop", &update(None, None))), RefusalCode::Unauthorized);
+    assert_eq!(code(world.tell("ada", &ACCEPT)), RefusalCode::Unauthorized);
+}
+
+#[test]
+fn the_owner_replaces_or_withdraws_a_proposal() {
+    let mut world = World::new();
+    propose(&mut world, "ada");
+    propose(&mut world, "bo");
+    assert_eq!(code(world.tell("ada", &ACCEPT)), RefusalCode::Unauthorized);
+    world.tell("shop", &update(None, None)).unwrap();
+    assert_eq!(world.merchant().proposed_owner, Some(world.account("bo")));
+    propose(&mut world, "shop");
+    assert_eq!(world.merchant().proposed_owner, None);
+    assert_eq!(code(world.tell("bo", &ACCEPT)), RefusalCode::Unauthorized);
+}
+
+#[test]
+fn the_former_owner_cannot_keep_the_payments() {
+    for (payout, receiver) in [(None, "ada"), (Some("bank"), "bank")] {
+        let mut world = World::new();
+        propose(&mut world, "ada");
+        world.tell("shop", &update(Some(world.account("accomplice")), None)).unwrap();
+        let payout = payout.map(|name| world.account(name).into_string());
+        world.tell("ada", &ExecuteMsg::AcceptMerchant { merchant: 1, payout }).unwrap();
+        world.pay_usdm(&invoice(), &world.signature(&invoice()), 12_500_000).unwrap();
+        assert_eq!(world.balance(receiver, &world.usdm), 12_500_000);
+    }
+}
+
+/// Anybody can list any key, so the signature has to name the merchant.
+#[test]
+fn listing_the_key_of_another_shop_redirects_none_of_its_invoices() {
+    let mut world = World::new();
+    let copy =
+        ExecuteMsg::OpenMerchant { name: "Cafe Mars".into(), payout: None, keys: vec![public(&till())] };
+    world.tell("stranger", &copy).unwrap();
+    let (redirected, signature) = (Invoice { merchant: 2, ..invoice() }, world.signature(&invoice()));
+    assert_eq!(code(world.pay_usdm(&redirected, &signature, 12_500_000)), RefusalCode::BadSignature);
+}
