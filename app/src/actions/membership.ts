@@ -60,7 +60,7 @@ export function mintCall(network: Network, { drop, details }: DropResponse, list
 }
 
 /** The picture of a drop, with the number of its next token. */
-export function artOf({ details: { art }, minted }: DropResponse): string {
+export function artOf(art: string, minted: number): string {
   const picture = art.replaceAll("{number}", String(minted + 1)).replaceAll("{level}", "1");
   return `data:image/svg+xml,${encodeURIComponent(picture)}`;
 }

@@ -58,7 +58,7 @@ test("membership shows what is worn, and what one can get", () => {
   };
   const membership = {
     worn: { tokens: [], boost: 1_300, behind: false },
-    drops: { drops: [drop] },
+    drops_without_art: { drops: [drop] },
     simulate_mint: { refusal: { code: "drop_limit", message: "", value: "", limit: "" } },
   };
   const text = textOf(<Membership />, { answers: { membership }, now: NOW, address: YOU });
@@ -77,9 +77,17 @@ test("a payment link shows shop, amount and time left, and that it was paid", ()
   const text = textOf(<Pay />, { answers: { payments: open }, ...scene });
   expect(text).toContain("Mars Cafe asks for 12.50 USDM Invoice A-1, valid for 10 minutes");
   expect(text).toContain("The money goes to mars1cafe");
-  const payment = { time: NOW, payer: YOU, asset: sats, amount: "21000", refunded: "0" };
+  const payment = { time: NOW, payer: YOU, usdm: "12500000", asset: sats, amount: "21000", refunded: "0" };
   const paid = textOf(<Pay />, { answers: { payments: { ...shop, invoice: { payment } } }, ...scene });
   expect(paid).toMatch(/Mars Cafe was paid 12\.50 USDM .* by you, with 0\.00021 BTC/);
+});
+
+test("a payment of another amount does not count as the one that the link asks for", () => {
+  const payment = { time: NOW, payer: YOU, usdm: "10000", asset: sats, amount: "17", refunded: "0" };
+  const answers = { payments: { ...shop, invoice: { payment } } };
+  const text = textOf(<Pay />, { answers, now: NOW, address: YOU, hash: link("A-1") });
+  expect(text).toContain("Mars Cafe was paid 0.01 USDM");
+  expect(text).toContain("The amount of this link, 12.50 USDM, was not paid.");
 });
 
 test("a link for another network is not paid", () => {

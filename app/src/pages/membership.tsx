@@ -23,7 +23,7 @@ export default function Membership() {
   const worn = useAnswer(
     address === undefined ? undefined : network.query("membership", { worn: { account: address } }),
   ).value;
-  const drops = network.query("membership", { drops: { limit: 100 } });
+  const drops = network.query("membership", { drops_without_art: { limit: 100 } });
   return (
     <>
       <div className="lead">

@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { useEffect, useState } from "react";
 
 import { findListed, type Listed } from "../actions/drop-list";
 import { explain } from "../actions/explain";
@@ -10,6 +10,20 @@ import { formatDate, formatTime } from "../money/time";
 import { ActionButton } from "./action-button";
 import { useAccount, useAnswer, useApp, useNow } from "./hooks";
 
+/** The art of a drop. It is large and never changes, so lists leave it out and it is read once. */
+function useArt(drop: number): string | undefined {
+  const { live, network } = useApp();
+  const [art, set] = useState<string>();
+  useEffect(() => {
+    live.query(network.query("membership", { drop: { drop } })).then(
+      ({ details }) => set(details.art),
+      // The card works without its picture.
+      () => set(undefined),
+    );
+  }, [live, network, drop]);
+  return art;
+}
+
 /** A drop, with the button to mint one of its tokens. */
 export function DropCard({ drop, place }: { drop: DropResponse; place: string }) {
   const { network } = useApp();
@@ -17,6 +31,7 @@ export function DropCard({ drop, place }: { drop: DropResponse; place: string })
   const account = useAccount()?.address;
   const { details, minted } = drop;
   const { name, text, supply, end, list, open } = details;
+  const art = useArt(drop.drop);
   const [listed, setListed] = useState<Listed>();
   const question =
     account === undefined
@@ -30,7 +45,7 @@ export function DropCard({ drop, place }: { drop: DropResponse; place: string })
   const onlyListed = !open && !listed;
   return (
     <li>
-      <img src={artOf(drop)} alt="" width="240" height="240" />
+      <img src={art && artOf(art, minted)} alt="" width="240" height="240" />
       <h3>{name}</h3>
       <p className="dim">{text}</p>
       <p>

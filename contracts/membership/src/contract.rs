@@ -14,9 +14,12 @@ use mars_types::Simulation;
 use crate::drops::Changes;
 use crate::error::ContractError;
 use crate::mint::{ListProof, Paid};
-use crate::state::{Config, BOOSTS, CONFIG, DROP_COUNT, HELD, LAST_TOKEN, LISTENERS};
+use crate::state::{
+    Config, BOOSTS, CONFIG, DROP_COUNT, HELD, LAST_TOKEN, LISTENERS, POSTPONED_UNTIL, UPDATED_AT,
+};
 use crate::{
-    approvals, drops, forge, mint, nft_query, picture, query, reward, settings, token, transfer, wear,
+    approvals, collection, drops, forge, mint, nft_query, paused_time, picture, query, reward, settings,
+    token, transfer, wear,
 };
 
 const NAME: &str = "mars:membership";
@@ -40,6 +43,8 @@ pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: Instanti
     DROP_COUNT.save(deps.storage, &0)?;
     LAST_TOKEN.save(deps.storage, &0)?;
     HELD.save(deps.storage, &Held::default())?;
+    POSTPONED_UNTIL.save(deps.storage, &env.block.time.seconds())?;
+    UPDATED_AT.save(deps.storage, &env.block.time)?;
     Ok(Response::new().add_attribute("action", "instantiate").add_attribute("owner", msg.owner))
 }
 
@@ -84,13 +89,16 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::SetBoosts { boosts } => settings::set_boosts(deps, &sender, boosts),
         ExecuteMsg::SetListeners { listeners } => settings::set_listeners(deps, &sender, &listeners),
         ExecuteMsg::Pause { switch } => {
+            paused_time::settle(deps.storage, env)?;
             let name = switch.to_string();
             Ok(mars_control::pause_switch(deps, env, &sender, &name, GUARDIAN_PAUSE)?)
         }
         ExecuteMsg::ConfirmPause { switch } => {
+            paused_time::settle(deps.storage, env)?;
             Ok(mars_control::confirm_pause(deps.storage, env, &sender, &switch.to_string())?)
         }
         ExecuteMsg::Unpause { switch } => {
+            paused_time::settle(deps.storage, env)?;
             Ok(mars_control::unpause(deps.storage, env, &sender, &switch.to_string())?)
         }
         ExecuteMsg::SetGuardian { guardian } => Ok(mars_control::set_guardian(deps, env, &sender, guardian)?),
@@ -125,9 +133,16 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
     let account = |address: &str| checked_address(api, "account", address);
     Ok(match msg {
         QueryMsg::Config {} => to_json_binary(&query::config(deps)?),
-        QueryMsg::Ownership {} => to_json_binary(&cw_ownable::get_ownership(deps.storage)?),
-        QueryMsg::Drop { drop } => to_json_binary(&query::drop(deps, drop)?),
-        QueryMsg::Drops { start_after, limit } => to_json_binary(&query::drops(deps, start_after, limit)?),
+        QueryMsg::Ownership {} | QueryMsg::GetCreatorOwnership {} | QueryMsg::GetMinterOwnership {} => {
+            to_json_binary(&cw_ownable::get_ownership(deps.storage)?)
+        }
+        QueryMsg::Drop { drop } => to_json_binary(&query::drop(deps, env, drop)?),
+        QueryMsg::Drops { start_after, limit } => {
+            to_json_binary(&query::drops(deps, env, start_after, limit)?)
+        }
+        QueryMsg::DropsWithoutArt { start_after, limit } => {
+            to_json_binary(&query::drops_without_art(deps, env, start_after, limit)?)
+        }
         QueryMsg::Worn { account: address } => to_json_binary(&query::worn(deps, &account(&address)?)?),
         QueryMsg::Reward { token_id } => to_json_binary(&query::reward(deps, env, &token_id)?),
         QueryMsg::SimulateMint { drop, account: address, proof, limit } => {
@@ -158,9 +173,10 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
             to_json_binary(&nft_query::operators(deps, env, &owner, include_expired, start_after, limit)?)
         }
         QueryMsg::NumTokens {} => to_json_binary(&nft_query::num_tokens(deps)?),
-        QueryMsg::ContractInfo {} => {
-            to_json_binary(&ContractInfoResponse { name: "Mars Membership".into(), symbol: "MARS".into() })
-        }
+        QueryMsg::ContractInfo {} => to_json_binary(&ContractInfoResponse {
+            name: collection::NAME.into(),
+            symbol: collection::SYMBOL.into(),
+        }),
         QueryMsg::NftInfo { token_id } => {
             to_json_binary(&picture::info(deps, env, &token::load(deps.storage, &token_id)?.1)?)
         }
@@ -174,10 +190,23 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
             to_json_binary(&nft_query::tokens(deps, None, start_after, limit)?)
         }
         QueryMsg::Minter {} => to_json_binary(&nft_query::minter(deps)?),
+
+        QueryMsg::GetCollectionInfoAndExtension {} => to_json_binary(&collection::info_and_extension(deps)?),
+        QueryMsg::GetCollectionExtensionAttributes {} => to_json_binary(&collection::attributes()?),
+        QueryMsg::GetAllInfo {} => to_json_binary(&collection::all_info(deps, env)?),
+        QueryMsg::GetConfig {} => to_json_binary(&collection::config(deps, env)?),
+        QueryMsg::GetWithdrawAddress {} => to_json_binary(&None::<String>),
+        QueryMsg::CollectionInfo {} => to_json_binary(&collection::sg721_info(deps)?),
     }?)
 }
 
 #[entry_point]
-pub fn migrate(deps: DepsMut, _env: Env, _msg: MigrateMsg) -> Result {
-    Ok(mars_control::upgrade(deps.storage, NAME, VERSION)?)
+pub fn migrate(deps: DepsMut, env: Env, _msg: MigrateMsg) -> Result {
+    let response = mars_control::upgrade(deps.storage, NAME, VERSION)?;
+    if !POSTPONED_UNTIL.exists(deps.storage) {
+        // Pauses before 0.16.0 do not count, so that no drop that has ended opens again.
+        POSTPONED_UNTIL.save(deps.storage, &env.block.time.seconds())?;
+    }
+    UPDATED_AT.save(deps.storage, &env.block.time)?;
+    Ok(response)
 }

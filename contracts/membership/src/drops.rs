@@ -4,6 +4,7 @@ use mars_types::membership::{Drop, List, OpenSale, MAX_DROPS};
 use mars_types::{events, InvalidInput, ListError};
 
 use crate::error::ContractError;
+use crate::paused_time;
 use crate::state::{ART, COUNTS, DROPS, DROP_COUNT};
 
 /// Changes of a drop.
@@ -14,7 +15,7 @@ pub struct Changes {
     pub open: Option<OpenSale>,
 }
 
-/// A drop without its art.
+/// A drop as it is stored: without its art, and without the time of the last pause.
 pub fn load(storage: &dyn Storage, drop: u32) -> Result<Drop, ContractError> {
     Ok(DROPS.may_load(storage, drop)?.ok_or_else(|| ListError::not_found("drop", drop))?)
 }
@@ -22,6 +23,7 @@ pub fn load(storage: &dyn Storage, drop: u32) -> Result<Drop, ContractError> {
 pub fn create(deps: DepsMut, env: &Env, sender: &Addr, mut details: Drop) -> Result<Response, ContractError> {
     assert_owner(deps.storage, sender)?;
     details.check(env.block.time.seconds())?;
+    paused_time::settle(deps.storage, env)?;
     let drop = DROP_COUNT.load(deps.storage)?.saturating_add(1);
     InvalidInput::unless_within("number of drops", drop, 1, MAX_DROPS)?;
     DROP_COUNT.save(deps.storage, &drop)?;
@@ -38,6 +40,7 @@ pub fn update(
     changes: Changes,
 ) -> Result<Response, ContractError> {
     assert_owner(deps.storage, sender)?;
+    paused_time::settle(deps.storage, env)?;
     let mut details = load(deps.storage, drop)?;
     let minted = COUNTS.may_load(deps.storage, drop)?.unwrap_or_default().minted;
     let Changes { supply, end, list, open } = changes;
@@ -54,10 +57,9 @@ pub fn update(
     }
     details.list = list.or(details.list);
     details.open = open.or(details.open);
-    let art = ART.load(deps.storage, drop)?;
     // An end in the past ends the drop now.
     let now = env.block.time.seconds().min(details.end);
-    Drop { art, ..details.clone() }.check(now)?;
+    details.check_terms(now)?;
     save(deps.storage, drop, details, "update_drop")
 }
 

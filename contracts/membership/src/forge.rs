@@ -6,6 +6,7 @@ use crate::drops;
 use crate::error::ContractError;
 use crate::state::TOKENS;
 use crate::token::{assert_not_worn, burn, load_own};
+use crate::transfer::burn_attributes;
 
 /// Burns an item, and raises another one of the same drop and level. 16 make one of level 5.
 pub fn execute(
@@ -26,11 +27,9 @@ pub fn execute(
     burn(deps.storage, env, burned, &lost)?;
     kept.level = kept.level.saturating_add(1);
     TOKENS.save(deps.storage, keep, &kept)?;
-    let (token_id, level, owner) = (keep, kept.level, sender);
-    Ok(Response::new().add_attribute("action", "forge").add_event(events::Forged {
-        token_id,
-        burned,
-        level,
-        owner,
-    }))
+    // The attributes of cw721's `burn` follow, so that indexers drop the token.
+    Ok(Response::new()
+        .add_attribute("action", "forge")
+        .add_attributes(burn_attributes(&sender, burned))
+        .add_event(events::Forged { token_id: keep, burned, level: kept.level, owner: sender }))
 }

@@ -7,6 +7,7 @@ use mars_types::{events, InvalidInput};
 
 use crate::drops;
 use crate::error::ContractError;
+use crate::paused_time::PausedTime;
 use crate::state::{Counts, Minted, Token, CONFIG, COUNTS, LAST_TOKEN, MINTED, OWNED, ROUNDS, TOKENS};
 
 /// Proof that a list contains an account with a limit.
@@ -33,11 +34,12 @@ pub struct Paid<'a> {
     pub amount: Uint128,
 }
 
-/// The books after a mint.
+/// The books after a mint, and what it costs.
 struct Mint {
     counts: Counts,
     minted: Minted,
     id: u64,
+    price: Option<Price>,
 }
 
 pub fn execute(
@@ -48,8 +50,8 @@ pub fn execute(
     proof: Option<&ListProof>,
     paid: &Paid,
 ) -> Result<Response, ContractError> {
-    let Mint { counts, minted, id } = mint(deps.as_ref(), env, &account, drop, proof)?;
-    assert_price(deps.as_ref(), drops::load(deps.storage, drop)?.price, paid)?;
+    let Mint { counts, minted, id, price } = mint(deps.as_ref(), env, &account, drop, proof)?;
+    assert_price(deps.as_ref(), price, paid)?;
     COUNTS.save(deps.storage, drop, &counts)?;
     MINTED.save(deps.storage, (drop, &account), &minted)?;
     LAST_TOKEN.save(deps.storage, &id)?;
@@ -98,7 +100,7 @@ fn mint(
     drop: u32,
     proof: Option<&ListProof>,
 ) -> Result<Mint, ContractError> {
-    let details = drops::load(deps.storage, drop)?;
+    let details = PausedTime::load(deps.storage, env)?.add_to(drops::load(deps.storage, drop)?);
     assert_not_paused(deps.storage, env, &Switch::Mint.to_string())?;
     let now = env.block.time.seconds();
     if now > details.end {
@@ -126,7 +128,7 @@ fn mint(
     }
     counts.minted = counts.minted.saturating_add(1);
     counts.alive = counts.alive.saturating_add(1);
-    Ok(Mint { counts, minted, id: LAST_TOKEN.load(deps.storage)?.saturating_add(1) })
+    Ok(Mint { counts, minted, id: LAST_TOKEN.load(deps.storage)?.saturating_add(1), price: details.price })
 }
 
 fn assert_begun(now: u64, from: u64) -> Result<(), ContractError> {

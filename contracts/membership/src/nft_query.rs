@@ -15,6 +15,11 @@ use crate::query::page;
 use crate::state::{Counts, Token, COUNTS, DROP_COUNT, OPERATORS, OWNED, TOKENS};
 use crate::token::{self, load};
 
+/// As in cw721, an empty `start_after` asks for the first page.
+fn cursor(start_after: Option<String>) -> Option<String> {
+    start_after.filter(|text| !text.is_empty())
+}
+
 fn approval(spender: &Addr, expires: Expiration) -> Approval {
     Approval { spender: spender.to_string(), expires }
 }
@@ -88,7 +93,8 @@ pub fn operators(
     limit: Option<u32>,
 ) -> Result<OperatorsResponse, ContractError> {
     let owner = checked_address(deps.api, "owner", owner)?;
-    let after = start_after.map(|address| checked_address(deps.api, "start_after", &address)).transpose()?;
+    let after =
+        cursor(start_after).map(|address| checked_address(deps.api, "start_after", &address)).transpose()?;
     let all = include_expired.unwrap_or_default();
     let entries = OPERATORS.prefix(&owner).range(
         deps.storage,
@@ -132,7 +138,7 @@ pub fn tokens(
     start_after: Option<String>,
     limit: Option<u32>,
 ) -> Result<TokensResponse, ContractError> {
-    let after = start_after.map(|id| token::number(&id)).transpose()?;
+    let after = cursor(start_after).map(|id| token::number(&id)).transpose()?;
     let ids: Vec<u64> = match owner {
         Some(owner) => {
             let owner = checked_address(deps.api, "owner", owner)?;

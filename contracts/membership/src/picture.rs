@@ -24,15 +24,23 @@ fn metadata(details: &Drop, token: &Token, reward_waits: bool) -> Metadata {
     let entry = |name: &str, value: String| Trait { trait_type: name.into(), value };
     let mut attributes =
         vec![entry("class", details.class.to_string()), entry("level", token.level.to_string())];
+    if token.worn {
+        // It cannot be transferred, which a buyer should see.
+        attributes.push(entry("worn", "yes".into()));
+    }
     if reward_waits {
         attributes.push(entry("reward", "waiting".into()));
     }
     Metadata {
         name: format!("{} #{}", details.name, token.number),
         description: details.text.clone(),
-        image: data_uri("image/svg+xml", &Binary::from(image.as_bytes())),
+        image: svg_uri(&image),
         attributes,
     }
+}
+
+pub fn svg_uri(svg: &str) -> String {
+    data_uri("image/svg+xml", &Binary::from(svg.as_bytes()))
 }
 
 fn data_uri(kind: &str, data: &Binary) -> String {

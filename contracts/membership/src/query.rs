@@ -4,12 +4,13 @@ use cosmwasm_std::{Addr, Deps, Env, Uint128};
 use mars_control::tokens;
 use mars_types::circulating::NonCirculatingResponse;
 use mars_types::membership::{
-    Class, ConfigResponse, Drop, DropResponse, DropsResponse, RewardResponse, RewardRound, WornResponse,
-    WornToken, DEFAULT_LIMIT, MAX_LIMIT,
+    Class, ConfigResponse, DropResponse, DropsResponse, RewardResponse, RewardRound, WornResponse, WornToken,
+    DEFAULT_LIMIT, MAX_LIMIT,
 };
 use mars_types::{Asset, Invariant, InvariantsResponse};
 
 use crate::error::ContractError;
+use crate::paused_time::PausedTime;
 use crate::state::{Counts, ART, BOOSTS, CONFIG, COUNTS, DROP_COUNT, HELD, LISTENERS, ROUNDS, TOKENS, WORN};
 use crate::wear::place;
 use crate::{drops, reward, token};
@@ -26,11 +27,36 @@ pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
     })
 }
 
-pub fn drop(deps: Deps, drop: u32) -> Result<DropResponse, ContractError> {
-    let details = Drop {
-        art: ART.may_load(deps.storage, drop)?.unwrap_or_default(),
-        ..drops::load(deps.storage, drop)?
-    };
+pub fn drop(deps: Deps, env: &Env, drop: u32) -> Result<DropResponse, ContractError> {
+    with_art(deps, without_art(deps, PausedTime::load(deps.storage, env)?, drop)?)
+}
+
+pub fn drops(
+    deps: Deps,
+    env: &Env,
+    start_after: Option<u32>,
+    limit: Option<u32>,
+) -> Result<DropsResponse, ContractError> {
+    let drops = drops_without_art(deps, env, start_after, limit)?.drops;
+    let drops: Result<_, _> = drops.into_iter().map(|drop| with_art(deps, drop)).collect();
+    Ok(DropsResponse { drops: drops? })
+}
+
+pub fn drops_without_art(
+    deps: Deps,
+    env: &Env,
+    start_after: Option<u32>,
+    limit: Option<u32>,
+) -> Result<DropsResponse, ContractError> {
+    let paused = PausedTime::load(deps.storage, env)?;
+    let first = start_after.unwrap_or_default().saturating_add(1);
+    let numbers = (first..=DROP_COUNT.load(deps.storage)?).take(page(limit));
+    let drops: Result<_, _> = numbers.map(|number| without_art(deps, paused, number)).collect();
+    Ok(DropsResponse { drops: drops? })
+}
+
+fn without_art(deps: Deps, paused: PausedTime, drop: u32) -> Result<DropResponse, ContractError> {
+    let details = paused.add_to(drops::load(deps.storage, drop)?);
     let Counts { minted, alive } = COUNTS.may_load(deps.storage, drop)?.unwrap_or_default();
     let reward = ROUNDS.may_load(deps.storage, drop)?.map(|round| RewardRound {
         round: round.number,
@@ -41,15 +67,9 @@ pub fn drop(deps: Deps, drop: u32) -> Result<DropResponse, ContractError> {
     Ok(DropResponse { drop, details, minted, alive, reward })
 }
 
-pub fn drops(
-    deps: Deps,
-    start_after: Option<u32>,
-    limit: Option<u32>,
-) -> Result<DropsResponse, ContractError> {
-    let first = start_after.unwrap_or_default().saturating_add(1);
-    let numbers = (first..=DROP_COUNT.load(deps.storage)?).take(page(limit));
-    let drops: Result<_, _> = numbers.map(|number| self::drop(deps, number)).collect();
-    Ok(DropsResponse { drops: drops? })
+fn with_art(deps: Deps, mut response: DropResponse) -> Result<DropResponse, ContractError> {
+    response.details.art = ART.load(deps.storage, response.drop)?;
+    Ok(response)
 }
 
 pub fn worn(deps: Deps, account: &Addr) -> Result<WornResponse, ContractError> {

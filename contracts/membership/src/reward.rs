@@ -1,7 +1,7 @@
 //! Rewards for the tokens of a drop. Each token brings its reward once, to whoever owns it then.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response, Storage, Uint128};
-use mars_control::{assert_owner, assert_token, tokens};
+use mars_control::{assert_nonzero, assert_owner, assert_token, tokens};
 use mars_math::{minus, plus, times};
 use mars_types::circulating::Held;
 use mars_types::membership::{MAX_CLAIMS, REWARD_TIME};
@@ -19,7 +19,9 @@ pub fn waiting(storage: &dyn Storage, env: &Env, token: &Token) -> Result<u128, 
     Ok(if runs && token.round < round.number { round.each } else { 0 })
 }
 
-/// Funds a reward with exactly enough for every token that exists.
+/// Funds a reward of at most `each` for every token that exists, and returns the rest of the payment.
+///
+/// Holders mint and burn between a vote and its execution, so no number of tokens may make this fail.
 pub fn fund(
     deps: DepsMut,
     env: &Env,
@@ -28,10 +30,12 @@ pub fn fund(
     drop: u32,
     (each, until): (Uint128, u64),
 ) -> Result<Response, ContractError> {
-    let (token, amount) = paid;
-    assert_token(token, &CONFIG.load(deps.storage)?.xms)?;
+    let (xms, amount) = paid;
+    assert_token(xms, &CONFIG.load(deps.storage)?.xms)?;
     assert_owner(deps.storage, sender)?;
     drops::load(deps.storage, drop)?;
+    assert_nonzero(amount)?;
+    assert_nonzero(each)?;
     let now = env.block.time.seconds();
     let [shortest, longest] = REWARD_TIME.map(|seconds| now.saturating_add(seconds));
     InvalidInput::unless_within("until", until, shortest, longest)?;
@@ -40,16 +44,23 @@ pub fn fund(
         return Err(ContractError::TooEarly { now, from: last.until.saturating_add(1) });
     }
     let alive = COUNTS.may_load(deps.storage, drop)?.unwrap_or_default().alive;
-    let expected = Uint128::new(times(each.u128(), alive.into())?);
-    if expected.is_zero() || amount != expected {
-        return Err(ContractError::WrongAmount { amount, expected });
+    let each = amount.u128().checked_div(alive.into()).unwrap_or_default().min(each.u128());
+    let needed = times(each, alive.into())?;
+    let returned = Uint128::new(minus(amount.u128(), needed)?);
+    let mut response = if last.left > 0 { finish(deps.storage, drop, last)? } else { Response::new() };
+    if needed > 0 {
+        let round = Round { number: last.number.saturating_add(1), each, until, left: needed };
+        ROUNDS.save(deps.storage, drop, &round)?;
+        change_held(deps.storage, |held| plus(held, needed))?;
+        response = response.add_event(event(drop, &round, "fund", needed.into()));
     }
-    let ended = if last.left > 0 { finish(deps.storage, drop, last)? } else { Response::new() };
-    let number = last.number.saturating_add(1);
-    let round = Round { number, each: each.u128(), until, left: amount.u128() };
-    ROUNDS.save(deps.storage, drop, &round)?;
-    change_held(deps.storage, |held| plus(held, amount.u128()))?;
-    Ok(ended.add_attribute("action", "reward").add_event(event(drop, &round, "fund", amount)))
+    if !returned.is_zero() {
+        response = response.add_message(tokens::transfer(xms, sender, returned)?);
+    }
+    Ok(response
+        .add_attribute("action", "reward")
+        .add_attribute("each", Uint128::new(each))
+        .add_attribute("returned", returned))
 }
 
 /// Claims the rewards of tokens, which may belong to different drops.

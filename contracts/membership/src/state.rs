@@ -1,5 +1,5 @@
 use cosmwasm_schema::cw_serde;
-use cosmwasm_std::Addr;
+use cosmwasm_std::{Addr, Timestamp};
 use cw20::Expiration;
 use cw_storage_plus::{Item, Map};
 use mars_storage::{PackedItem, PackedMap};
@@ -62,7 +62,7 @@ pub struct Token {
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Slot {
     pub token: u64,
-    /// Boost when it was put on.
+    /// Boost as of the time when it was put on, or of the last `tell`.
     pub bps: u16,
 }
 
@@ -81,8 +81,12 @@ pub const BOOSTS: Item<Boosts> = Item::new("boosts");
 pub const LISTENERS: Item<Vec<Addr>> = Item::new("listeners");
 /// Number of drops; they are numbered from 1.
 pub const DROP_COUNT: Item<u32> = Item::new("drop_count");
-/// Without the art, which only pictures need.
+/// Without the art, which only pictures need, and without the paused time after [`POSTPONED_UNTIL`].
 pub const DROPS: Map<u32, Drop> = Map::new("drop");
+/// Block time, seconds. Paused time before it has been added to the stored drops.
+pub const POSTPONED_UNTIL: Item<u64> = Item::new("postponed_until");
+/// When the code that describes the collection was installed.
+pub const UPDATED_AT: Item<Timestamp> = Item::new("updated_at");
 pub const ART: Map<u32, String> = Map::new("art");
 pub const COUNTS: PackedMap<u32, Counts> = PackedMap::new("counts");
 pub const ROUNDS: PackedMap<u32, Round> = PackedMap::new("round");

@@ -1,6 +1,6 @@
 //! Transfers and burning, with the attributes of cw721.
 
-use cosmwasm_std::{Addr, Binary, DepsMut, Env, Response};
+use cosmwasm_std::{attr, Addr, Attribute, Binary, DepsMut, Env, Response};
 use mars_control::tokens;
 use mars_types::checked_address;
 use mars_types::membership::{Cw721ReceiveMsg, ReceiverMsg};
@@ -71,8 +71,9 @@ pub fn burn_token(
     let (id, token) = load(deps.storage, &token_id)?;
     assert_mover(deps.storage, env, sender, id, &token)?;
     burn(deps.storage, env, id, &token)?;
-    Ok(Response::new()
-        .add_attribute("action", "burn")
-        .add_attribute("sender", sender)
-        .add_attribute("token_id", token_id))
+    Ok(Response::new().add_attributes(burn_attributes(sender, id)))
+}
+
+pub fn burn_attributes(sender: &Addr, token_id: u64) -> [Attribute; 3] {
+    [attr("action", "burn"), attr("sender", sender), attr("token_id", token_id.to_string())]
 }

@@ -89,10 +89,15 @@ pub fn reply(deps: DepsMut, reply: &Reply) -> Result<Response, ContractError> {
     Ok(Response::new().add_event(event(account, &worn)))
 }
 
-/// Tells the listeners again. If one refuses, the account stays behind.
+/// Applies the current boosts to what an account wears, and tells the listeners. If one refuses, nothing changes.
 pub fn tell(deps: DepsMut, account: &str) -> Result<Response, ContractError> {
     let account = checked_address(deps.api, "account", account)?;
-    let worn = load(deps.storage, &account)?;
+    let (mut worn, boosts) = (load(deps.storage, &account)?, BOOSTS.load(deps.storage)?);
+    for slot in worn.slots.iter_mut().flatten() {
+        let token = TOKENS.may_load(deps.storage, slot.token)?;
+        let token = token.ok_or_else(|| ListError::not_found("token", slot.token))?;
+        slot.bps = boosts.of(drops::load(deps.storage, token.drop)?.class, token.level);
+    }
     tell_all(deps, account, worn, "tell")
 }
 

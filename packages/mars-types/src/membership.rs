@@ -1,6 +1,7 @@
 //! Membership: passes, captains and items. Wearing them raises staking rewards, and some tokens bring XMS once.
 //!
-//! Messages and queries of cw721 0.18 have its names and fields, so wallets and marketplaces can use them.
+//! The messages and queries of cw721 0.18, and the collection queries of later versions, have cw721's names and
+//! fields.
 
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::{Binary, HexBinary, Uint128};
@@ -10,9 +11,12 @@ use cw20::{Cw20ReceiveMsg, Expiration};
 use crate::guardian::GuardianUnchecked;
 use crate::refusal::InvalidInput;
 
+mod art;
+mod collection;
 mod drop;
 mod query;
 
+pub use collection::*;
 pub use drop::*;
 pub use query::*;
 
@@ -103,7 +107,8 @@ pub enum ExecuteMsg {
     Wear { token_id: String },
     /// Owner of the token: takes it off. Cannot be paused, and works even if a listener fails.
     TakeOff { token_id: String },
-    /// Anyone: tells the listeners the boost of an account, if one of them failed when it took something off.
+    /// Anyone: applies the current boosts to what an account wears, and tells the listeners. Needed after
+    /// `SetBoosts`, or if a listener failed when the account took something off.
     Tell { account: String },
     /// Owner of the tokens: claims the rewards of up to 20.
     ClaimReward { token_ids: Vec<String> },
@@ -135,7 +140,7 @@ pub enum ExecuteMsg {
         list: Option<List>,
         open: Option<OpenSale>,
     },
-    /// Owner: sets the boosts of tokens worn from now on.
+    /// Owner: sets the boosts. Tokens that are already worn get them with the next `Tell` for their wearer.
     SetBoosts { boosts: Boosts },
     /// Owner: replaces the contracts that are told about boosts, at most 3.
     SetListeners { listeners: Vec<String> },
@@ -156,7 +161,8 @@ pub enum ExecuteMsg {
 pub enum Cw20HookMsg {
     /// Anyone, with exactly the price: same as [`ExecuteMsg::Mint`].
     Mint { drop: u32, proof: Option<Vec<HexBinary>>, limit: Option<u32> },
-    /// Owner, with exactly `each` XMS for every token that exists: lets their owners claim it until then.
+    /// Owner, with XMS: lets the owner of every token that exists claim `each` until then. If the XMS sent does
+    /// not cover that, the tokens share it equally. What is not needed is returned.
     Reward { drop: u32, each: Uint128, until: u64 },
 }
 

@@ -1,7 +1,9 @@
 //! What a drop may be, who mints it and for how much.
 
 use mars_sandbox::refused;
-use mars_types::membership::{Class, Cw20HookMsg, Drop, ExecuteMsg, OpenSale, Price, Switch};
+use mars_types::membership::{
+    Class, Cw20HookMsg, Drop, DropsResponse, ExecuteMsg, OpenSale, Price, QueryMsg, Switch, MAX_DROPS,
+};
 use mars_types::RefusalCode;
 
 use super::world::{code, free, priced, World, DAY, NOW, ONE};
@@ -78,4 +80,19 @@ fn supply_and_end_only_fall_and_a_mint_fixes_the_rest() {
     refused(world.tell("owner", &update(Some(1), None, None)), RefusalCode::InvalidInput, 1, "2 to 10");
     world.tell("owner", &update(Some(2), None, None)).unwrap();
     assert_eq!(code(world.mint("bo", 1)), RefusalCode::SoldOut);
+}
+
+#[test]
+fn all_drops_fit_in_one_small_response_however_large_their_art() {
+    let mut world = World::new();
+    let art = format!("<svg>{}</svg>", "x".repeat(11_989));
+    for _ in 3..MAX_DROPS {
+        world.create(Drop { art: art.clone(), ..free(Class::Item) }).unwrap();
+    }
+    let all: DropsResponse =
+        world.ask(&QueryMsg::DropsWithoutArt { start_after: None, limit: Some(MAX_DROPS) });
+    assert_eq!(all.drops.len(), 100);
+    assert!(cosmwasm_std::to_json_vec(&all).unwrap().len() < 30_000);
+    let last: DropsResponse = world.ask(&QueryMsg::Drops { start_after: Some(99), limit: None });
+    assert_eq!(last.drops[0].details, Drop { art, ..all.drops[99].details.clone() });
 }

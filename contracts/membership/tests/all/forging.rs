@@ -54,3 +54,15 @@ fn level_5_is_the_highest() {
     let [(one, _), (other, _)] = [0; 2].map(|_| item(&mut world, 5));
     refused(world.tell("ada", &forge(&one, &other)), RefusalCode::InvalidInput, 5, "1 to 4");
 }
+
+#[test]
+fn indexers_learn_of_the_burned_token_as_in_cw721() {
+    let mut world = World::new();
+    let [keep, burn] = [0; 2].map(|_| world.mint("ada", 3).unwrap());
+    let events = world.tell("ada", &forge(&keep, &burn)).unwrap().events;
+    let wasm = events.iter().find(|event| event.ty == "wasm").unwrap();
+    let found: Vec<(&str, &str)> = wasm.attributes.iter().map(|entry| (&*entry.key, &*entry.value)).collect();
+    let ada = world.account("ada");
+    let expected = [("action", "forge"), ("action", "burn"), ("sender", ada.as_str()), ("token_id", &burn)];
+    assert_eq!(found[1..], expected);
+}

@@ -4,10 +4,12 @@
 mod access;
 mod boosted_stakes;
 mod breaking_a_listener;
+mod collection;
 mod drops;
 mod forging;
 mod lists;
 mod minting_for_others;
+mod paused_time;
 mod pictures;
 mod rewards;
 mod script_in_a_picture;

@@ -35,3 +35,16 @@ fn numbers_are_put_into_the_art() {
         cosmwasm_std::Binary::from_base64(image.strip_prefix("data:image/svg+xml;base64,").unwrap()).unwrap();
     assert!(String::from_utf8(svg.to_vec()).unwrap().contains("<text>2 of level 1</text>"));
 }
+
+#[test]
+fn a_trait_shows_that_a_token_is_worn() {
+    let mut world = World::new();
+    let token = world.mint("ada", 2).unwrap();
+    let worn = |world: &World| {
+        info(world, &token).extension.attributes.iter().any(|entry| entry.trait_type == "worn")
+    };
+    world.wear("ada", &token).unwrap();
+    assert!(worn(&world));
+    world.take_off("ada", &token).unwrap();
+    assert!(!worn(&world));
+}

@@ -20,27 +20,40 @@ fn claim(tokens: &[&str]) -> ExecuteMsg {
 }
 
 #[test]
-fn m11_exactly_enough_for_every_token() {
+fn m11_enough_for_every_token() {
     let mut world = World::new();
-    assert_eq!(code(fund(&mut world, "owner", EACH, 30)), RefusalCode::WrongAmount);
     for number in 0..991 {
         world
             .tell(&format!("member{}", number / 100), &ExecuteMsg::Mint { drop: 2, proof: None, limit: None })
             .unwrap();
     }
     world.tell("member0", &ExecuteMsg::Burn { token_id: "1".into() }).unwrap();
-    refused(
-        fund(&mut world, "owner", 4_950 * ONE - 1, 30),
-        RefusalCode::WrongAmount,
-        4_950 * ONE - 1,
-        4_950 * ONE,
-    );
     assert_eq!(code(fund(&mut world, "member0", 4_950 * ONE, 30)), RefusalCode::Unauthorized);
     for days in [6, 366] {
         assert_eq!(code(fund(&mut world, "owner", 4_950 * ONE, days)), RefusalCode::InvalidInput);
     }
     fund(&mut world, "owner", 4_950 * ONE, 30).unwrap();
+    let reward = world.drop(2).reward.unwrap();
+    assert_eq!((reward.each.u128(), reward.left.u128()), (EACH, 4_950 * ONE));
     world.assert_invariants();
+}
+
+/// The vote was about three tokens, and then holders burned or minted some.
+#[test]
+fn a_voted_reward_is_paid_to_any_number_of_tokens() {
+    for (tokens, each, returned) in [(0, 0, 3 * EACH), (2, EACH, EACH), (3, EACH, 0), (7, 2_142_857, 1)] {
+        let mut world = World::new();
+        let ids: Vec<String> = (0..tokens).map(|_| world.mint("ada", 2).unwrap()).collect();
+        let before = world.balance("owner", &world.xms);
+        fund(&mut world, "owner", 3 * EACH, 30).unwrap();
+        assert_eq!(world.balance("owner", &world.xms) - before, returned, "{tokens} tokens");
+        world.assert_invariants();
+        for id in &ids {
+            world.tell("ada", &claim(&[id])).unwrap();
+        }
+        assert_eq!(world.balance("ada", &world.xms), tokens * each, "{tokens} tokens");
+        assert_eq!(world.ask::<NonCirculatingResponse>(&QueryMsg::NonCirculating {}).amount.u128(), 0);
+    }
 }
 
 #[test]

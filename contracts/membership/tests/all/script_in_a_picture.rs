@@ -1,28 +1,82 @@
 //! Attack 8: art that runs a script, or loads something from elsewhere.
 
-use mars_types::membership::{Class, Drop};
+use mars_membership::state;
+use mars_types::membership::{Class, Drop, ExecuteMsg};
 use mars_types::RefusalCode;
 
 use super::world::{code, free, World, ART};
 
+fn with(part: &str) -> String {
+    ART.replace("</svg>", &format!("{part}</svg>"))
+}
+
 #[test]
-fn art_is_a_plain_svg() {
+fn scripts_and_links_are_refused_however_they_are_written() {
     let mut world = World::new();
-    let with = |part: &str| ART.replace("</svg>", &format!("{part}</svg>"));
-    for art in [
-        String::new(),
-        "<html></html>".into(),
-        with("<script>alert(1)</script>"),
-        with("<SCRIPT>alert(1)</SCRIPT>"),
-        with("<foreignObject/>"),
-        with("<a href=\"javascript:alert(1)\"/>"),
-        with("<image href=\"https://example.com/a.png\"/>"),
-        with("<image href=\"http://www.w3.org/2000/svg/a.png\"/>"),
-        with(&" ".repeat(12_000)),
-    ] {
+    let whole = [
+        "",
+        "<html></html>",
+        "<svg>",
+        "<svgx/>",
+        "<svg/><script>alert(1)</script>",
+        "<svg></svg><svg/>",
+        "<svg onload=\"alert(1)\"/>",
+        "<svg/onload=alert(1)>",
+        "<svg\u{c}onload=\"alert(1)\"/>",
+        "<svg id=\"a\"onload=\"alert(1)\"/>",
+        "<svg id=a onload=alert(1) class=\"\"/>",
+        "<svg id=\">\" onload=\"alert(1)\"/>",
+        "<svg xmlns=\"http://www.w3.org/1999/xhtml\"/>",
+        "<svg xmlns:s=\"http://www.w3.org/2000/svg\"><s:script>alert(1)</s:script></svg>",
+    ];
+    let parts = [
+        "<script>alert(1)</script>",
+        "<SCRIPT>alert(1)</SCRIPT>",
+        "<foreignObject/>",
+        "<a href=\"javascript:alert(1)\"/>",
+        "<image href=\"https://example.com/a.png\"/>",
+        "<image href=\"http://www.w3.org/2000/svg/a.png\"/>",
+        "<use href=\"https&#58;//example.com/a.svg\"/>",
+        "<use xlink:href=\"a.svg#b\"/>",
+        "<rect fill=\"url(a.svg#b)\"/>",
+        "<rect fill=\"URL(a.svg)\"/>",
+        "<rect style=\"fill:\\75rl(a.svg)\"/>",
+        "<rect style=\"mask:image-set('a.png' 1x)\"/>",
+        "<style>@import 'a.css';</style>",
+        "<set attributeName=\"href\" to=\"javascript:alert(1)\"/>",
+        "<![CDATA[a]]>",
+        "<?xml-stylesheet href=\"a.css\"?>",
+        "<g></text>",
+        &" ".repeat(12_000),
+    ];
+    for art in whole.map(String::from).into_iter().chain(parts.map(with)) {
         let drop = Drop { art: art.clone(), ..free(Class::Captain) };
         assert_eq!(code(world.create(drop)), RefusalCode::InvalidInput, "{art}");
     }
-    let link = with("<use xmlns:xlink=\"http://www.w3.org/1999/xlink\" xlink:href=\"#a\"/>");
-    world.create(Drop { art: link, ..free(Class::Captain) }).unwrap();
+}
+
+#[test]
+fn shapes_text_gradients_and_filters_are_accepted() {
+    let mut world = World::new();
+    for part in [
+        "<use xmlns:xlink=\"http://www.w3.org/1999/xlink\" xlink:href=\"#a\"/>",
+        "<text x=\"3\" y='37' font-family=\"'Fira Sans', sans-serif\">No. {number} &amp; é > 1</text>",
+        "<defs>\n<linearGradient id=\"sky\"><stop offset=\"5%\" stop-color=\"rgb(1, 2, 3)\" /></linearGradient></defs>",
+        "<g transform=\"rotate(-45) scale ({level})\"><path style=\"fill:url(#sky);\" d=\"M0 24l9-5 8 6z\"/></g >",
+        "<filter id=\"haze\"><feGaussianBlur stdDeviation=\"0.5\"/></filter>",
+    ] {
+        let created = world.create(Drop { art: with(part), ..free(Class::Captain) });
+        assert!(created.is_ok(), "{part}: {created:?}");
+    }
+}
+
+/// Earlier releases accepted more, and the owner must be able to end such a drop.
+#[test]
+fn a_stored_drop_can_be_ended_whatever_its_art() {
+    let mut world = World::new();
+    let art = with("<g onclick=\"alert(1)\"/>");
+    world.chain.store(&world.contract.clone(), |storage| state::ART.save(storage, 1, &art).unwrap());
+    let end = ExecuteMsg::UpdateDrop { drop: 1, supply: None, end: Some(0), list: None, open: None };
+    world.tell("owner", &end).unwrap();
+    assert_eq!(code(world.mint("ada", 1)), RefusalCode::DeadlinePassed);
 }

@@ -57,3 +57,18 @@ fn worn_it_does_not_move_and_taken_off_it_does_not_count() {
     world.wear("bo", &token).unwrap();
     assert_eq!((world.told("ada"), world.told("bo")), (Some(0), Some(1_000)));
 }
+
+#[test]
+fn anyone_applies_new_boosts_to_what_is_already_worn() {
+    let mut world = World::new();
+    let [captain, item, other] = [2, 3, 3].map(|drop| world.mint("ada", drop).unwrap());
+    world.tell("ada", &ExecuteMsg::Forge { keep: item.clone(), burn: other }).unwrap();
+    for token in [&captain, &item] {
+        world.wear("ada", token).unwrap();
+    }
+    assert_eq!(world.told("ada"), Some(1_200));
+    let boosts = Boosts { boarding_pass: 300, captain: 0, item: 150 };
+    world.tell("owner", &ExecuteMsg::SetBoosts { boosts }).unwrap();
+    world.tell("bo", &ExecuteMsg::Tell { account: world.account("ada").into_string() }).unwrap();
+    assert_eq!((world.worn("ada").boost, world.told("ada")), (300, Some(300)));
+}

@@ -54,7 +54,7 @@ async fn of_drops(view: View<'_>) -> Result<Vec<Call>> {
     if !view.has("membership") {
         return Ok(vec![]);
     }
-    let query = membership::QueryMsg::Drops { start_after: None, limit: Some(MAX_DROPS) };
+    let query = membership::QueryMsg::DropsWithoutArt { start_after: None, limit: Some(MAX_DROPS) };
     let drops = view.ask::<DropsResponse>("membership", &query).await?.drops;
     let ended = drops.into_iter().filter(|drop| {
         drop.reward.as_ref().is_some_and(|reward| reward.until < view.now && !reward.left.is_zero())

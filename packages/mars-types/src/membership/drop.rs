@@ -3,7 +3,7 @@
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::{HexBinary, Uint128};
 
-use super::MAX_LIMIT_PER_ACCOUNT;
+use super::{MAX_LIMIT_PER_ACCOUNT, art};
 use crate::refusal::InvalidInput;
 
 /// Maximum length of a drop's art in bytes.
@@ -15,9 +15,6 @@ pub const MAX_TEXT: usize = 500;
 pub const MAX_SUPPLY: u32 = 100_000;
 /// Maximum price: 1,000,000 tokens.
 pub const MAX_PRICE: Uint128 = Uint128::new(1_000_000_000_000);
-
-/// The only addresses that art may contain: names of XML.
-const NAMESPACES: [&str; 2] = ["http://www.w3.org/2000/svg", "http://www.w3.org/1999/xlink"];
 
 /// Class of a token. An account wears at most one of each.
 #[cw_serde]
@@ -82,7 +79,8 @@ pub struct Drop {
     pub name: String,
     /// Description, at most 500 bytes.
     pub text: String,
-    /// One SVG of at most 12,000 bytes without scripts and links. `{number}` and `{level}` are replaced.
+    /// One SVG of at most 12,000 bytes, with nothing but shapes, text, gradients and filters. `{number}` and
+    /// `{level}` are replaced.
     pub art: String,
     /// Maximum number of tokens: 1 to 100,000.
     pub supply: u32,
@@ -90,15 +88,21 @@ pub struct Drop {
     pub price: Option<Price>,
     pub list: Option<List>,
     pub open: Option<OpenSale>,
-    /// Last block time at which tokens can be minted.
+    /// Last block time at which tokens can be minted. A pause of minting postpones it.
     pub end: u64,
 }
 
 impl Drop {
     pub fn check(&self, now: u64) -> Result<(), InvalidInput> {
+        InvalidInput::unless_within("bytes of the art", self.art.len(), 1, MAX_ART)?;
+        art::check(&self.art)?;
+        self.check_terms(now)
+    }
+
+    /// Checks everything but the art.
+    pub fn check_terms(&self, now: u64) -> Result<(), InvalidInput> {
         InvalidInput::unless_within("bytes of the name", self.name.len(), 1, MAX_NAME)?;
         InvalidInput::unless_within("bytes of the text", self.text.len(), 0, MAX_TEXT)?;
-        check_art(&self.art)?;
         InvalidInput::unless_within("supply", self.supply, 1, MAX_SUPPLY)?;
         if let Some(price) = self.price {
             InvalidInput::unless_within("price", price.amount(), Uint128::one(), MAX_PRICE)?;
@@ -110,22 +114,5 @@ impl Drop {
             InvalidInput::unless_within("limit", open.limit, 1, MAX_LIMIT_PER_ACCOUNT)?;
         }
         InvalidInput::unless_within("end", self.end, now, u64::MAX)
-    }
-}
-
-/// Pictures must show the same everywhere and run nothing.
-fn check_art(art: &str) -> Result<(), InvalidInput> {
-    InvalidInput::unless_within("bytes of the art", art.len(), 1, MAX_ART)?;
-    let refused = |what: &str| Err(InvalidInput::new("art", what, "an SVG without scripts and links"));
-    if !art.starts_with("<svg") {
-        return refused("no SVG");
-    }
-    let mut plain = art.to_lowercase();
-    for namespace in NAMESPACES {
-        plain = plain.replace(&format!("\"{namespace}\""), "");
-    }
-    match ["<script", "<foreignobject", "javascript:", "://"].into_iter().find(|what| plain.contains(what)) {
-        Some(what) => refused(what),
-        None => Ok(()),
     }
 }

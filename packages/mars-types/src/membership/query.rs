@@ -19,7 +19,8 @@ pub enum QueryMsg {
     /// One drop.
     #[returns(DropResponse)]
     Drop { drop: u32 },
-    /// Drops in order of creation. Limit 30 by default, 100 at most.
+    /// Drops in order of creation, with their art. Limit 30 by default, 100 at most; more than 30 large pictures
+    /// can exceed the gas that a node allows a query.
     #[returns(DropsResponse)]
     Drops { start_after: Option<u32>, limit: Option<u32> },
     /// What an account wears.
@@ -88,6 +89,35 @@ pub enum QueryMsg {
     /// cw721: who creates drops.
     #[returns(MinterResponse)]
     Minter {},
+
+    /// Drops in order of creation, with an empty `art`, so that all fit in one response. Limit 30 by default, 100
+    /// at most.
+    #[returns(DropsResponse)]
+    DropsWithoutArt { start_after: Option<u32>, limit: Option<u32> },
+    /// cw721: name, symbol, description and picture of the collection.
+    #[returns(CollectionInfoAndExtensionResponse)]
+    GetCollectionInfoAndExtension {},
+    /// cw721: description and picture of the collection, as a list of attributes.
+    #[returns(Vec<CollectionAttribute>)]
+    GetCollectionExtensionAttributes {},
+    /// cw721: the contract, the collection and its number of tokens.
+    #[returns(AllInfoResponse)]
+    GetAllInfo {},
+    /// cw721: the contract, the collection, its number of tokens, its minter and its creator.
+    #[returns(CollectionConfigResponse)]
+    GetConfig {},
+    /// cw721: the creator of the collection, who is the owner of the contract.
+    #[returns(cw_ownable::Ownership<String>)]
+    GetCreatorOwnership {},
+    /// cw721: who creates drops, which is the owner of the contract.
+    #[returns(cw_ownable::Ownership<String>)]
+    GetMinterOwnership {},
+    /// cw721: always none, because the contract takes no coins that could be withdrawn.
+    #[returns(Option<String>)]
+    GetWithdrawAddress {},
+    /// sg721: creator, description and picture of the collection.
+    #[returns(CollectionInfoResponse)]
+    CollectionInfo {},
 }
 
 #[cw_serde]
@@ -134,7 +164,7 @@ pub struct DropsResponse {
 pub struct WornToken {
     pub token_id: String,
     pub class: Class,
-    /// Boost in bp, from when it was put on.
+    /// Boost in bp, as of the time when it was put on or of the last `Tell`.
     pub boost: u16,
 }
 

@@ -31,7 +31,7 @@ pub enum Membership {
     Wear(Token),
     /// Take a token off, so that it can be transferred
     TakeOff(Token),
-    /// Tell staking the boost of an account, if that failed when it took something off
+    /// Apply the current boosts to what an account wears, and tell staking
     Tell {
         /// Account: an address, a key name or a contract name
         account: String,
@@ -126,7 +126,7 @@ pub enum Membership {
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: set how much tokens boost from now on, in basis points
+    /// Owner: set how much tokens boost, in basis points; tell applies it to tokens that are already worn
     SetBoosts {
         #[arg(long, value_name = "BP")]
         boarding_pass: u16,

@@ -9,15 +9,21 @@ use crate::context::names::MEMBERSHIP;
 use crate::context::{Context, ask};
 use crate::failure::Outcome;
 use crate::figures::{decimal, utc};
-use crate::output::{Output, json_of};
+use crate::output::{Output, Style, json_of};
 use crate::render::table::{fields, fields_of, list};
 
 impl Membership {
     pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
         match self {
             Self::Drops => {
-                let query = QueryMsg::Drops { start_after: None, limit: Some(MAX_DROPS) };
-                let answer: DropsResponse = ask(context, chain, MEMBERSHIP, &query).await?;
+                let query = QueryMsg::DropsWithoutArt { start_after: None, limit: Some(MAX_DROPS) };
+                let mut answer: DropsResponse = ask(context, chain, MEMBERSHIP, &query).await?;
+                // Only JSON shows the art, which can be too much for one query.
+                if context.globals.style() == Style::Json {
+                    for drop in &mut answer.drops {
+                        *drop = ask(context, chain, MEMBERSHIP, &QueryMsg::Drop { drop: drop.drop }).await?;
+                    }
+                }
                 let row = |drop: &DropResponse| {
                     let minted = format!("{} of {}", drop.minted, drop.details.supply);
                     [drop.drop.to_string(), drop.details.name.clone(), minted, utc(drop.details.end)]

@@ -79,9 +79,14 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
             let Some(drop) = dice.pick(&drops) else { return Outcome::Idle };
             let (each, until) = (ONE, world.mars.now() + dice.between(6, 40) * DAY);
             let reward = Cw20HookMsg::Reward { drop: drop.drop, each: each.into(), until };
-            let amount = each * u128::from(drop.alive) + u128::from(dice.once_in(8));
+            // The vote was about a few tokens more or fewer than exist now.
+            let tokens = (u64::from(drop.alive) + dice.between(0, 4)).saturating_sub(2).max(1);
+            let amount = each * u128::from(tokens);
             let (owner, xms) = (world.owner_of(&contract), world.mars.xms.clone());
-            world.mars.send_token(&owner, &xms, &contract, amount, &reward).into()
+            let outcome = world.mars.send_token(&owner, &xms, &contract, amount, &reward);
+            let after: DropResponse = world.mars.ask_membership(&QueryMsg::Drop { drop: drop.drop });
+            assert!(after.reward.is_none_or(|reward| reward.each.u128() <= each), "more than was voted");
+            outcome.into()
         }
         "update_ownership" => update_ownership(world, &contract, dice),
         "mint" | "tell" | "end_reward" | "approve_all" | "revoke_all" => {
@@ -108,7 +113,7 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
 }
 
 fn drops(world: &World) -> Vec<DropResponse> {
-    let question = QueryMsg::Drops { start_after: None, limit: Some(100) };
+    let question = QueryMsg::DropsWithoutArt { start_after: None, limit: Some(100) };
     world.mars.ask_membership::<mars_types::membership::DropsResponse>(&question).drops
 }
 

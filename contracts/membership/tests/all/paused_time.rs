@@ -1,0 +1,88 @@
+//! The clock of a drop stands still while minting is paused.
+
+use cosmwasm_std::testing::{mock_dependencies, mock_env};
+use cosmwasm_std::{HexBinary, Timestamp};
+use mars_membership::paused_time::PausedTime;
+use mars_membership::{contract, state};
+use mars_types::membership::{Class, Drop, ExecuteMsg, List, MigrateMsg, OpenSale, Switch};
+use mars_types::pause::{PauseSwitch, GUARDIAN_PAUSE};
+use mars_types::RefusalCode;
+
+use super::world::{code, free, World, DAY, NOW};
+
+const PAUSE: ExecuteMsg = ExecuteMsg::Pause { switch: Switch::Mint };
+const CONFIRM: ExecuteMsg = ExecuteMsg::ConfirmPause { switch: Switch::Mint };
+const UNPAUSE: ExecuteMsg = ExecuteMsg::Unpause { switch: Switch::Mint };
+
+fn tell_on_day(world: &mut World, day: u64, who: &str, msg: &ExecuteMsg) {
+    world.chain.set_time(NOW + day * DAY);
+    world.tell(who, msg).unwrap();
+}
+
+fn last_day(world: &World, drop: u32) -> u64 {
+    (world.drop(drop).details.end - NOW) / DAY
+}
+
+#[test]
+fn a_drop_gets_back_the_two_weeks_of_a_guardians_pause() {
+    let mut world = World::new();
+    tell_on_day(&mut world, 29, "guardian", &PAUSE);
+    world.chain.set_time(NOW + 44 * DAY);
+    world.mint("ada", 1).unwrap();
+    world.chain.advance(1);
+    assert_eq!(code(world.mint("ada", 1)), RefusalCode::DeadlinePassed);
+}
+
+#[test]
+fn every_pause_counts_once_and_only_while_it_lasts() {
+    let mut world = World::new();
+    tell_on_day(&mut world, 1, "guardian", &PAUSE);
+    tell_on_day(&mut world, 20, "guardian", &PAUSE);
+    tell_on_day(&mut world, 21, "owner", &CONFIRM);
+    tell_on_day(&mut world, 60, "owner", &UNPAUSE);
+    world.chain.advance(5 * DAY);
+    assert_eq!(last_day(&world, 1), 30 + 14 + 40);
+}
+
+#[test]
+fn the_list_keeps_its_head_start_and_later_drops_keep_their_times() {
+    let mut world = World::new();
+    let list = Some(List { root: HexBinary::from([0; 32]), start: NOW + 2 * DAY });
+    let open = |day| Some(OpenSale { start: NOW + day * DAY, limit: 1 });
+    world.create(Drop { list, open: open(3), ..free(Class::Captain) }).unwrap();
+    world.create(Drop { open: open(10), ..free(Class::Captain) }).unwrap();
+    tell_on_day(&mut world, 1, "owner", &PAUSE);
+    tell_on_day(&mut world, 4, "owner", &ExecuteMsg::CreateDrop { drop: free(Class::Item) });
+    tell_on_day(&mut world, 6, "owner", &UNPAUSE);
+    assert_eq!([4, 5].map(|drop| world.drop(drop).details.open), [open(7), open(10)]);
+    assert_eq!([4, 5, 6].map(|drop| last_day(&world, drop)), [34, 30, 32]);
+}
+
+#[test]
+fn a_drop_that_ended_before_the_pause_or_by_the_owner_stays_ended() {
+    let mut world = World::new();
+    let end = |drop, day| {
+        let end = Some(NOW + day * DAY);
+        ExecuteMsg::UpdateDrop { drop, supply: None, end, list: None, open: None }
+    };
+    world.tell("owner", &end(1, 1)).unwrap();
+    tell_on_day(&mut world, 2, "owner", &PAUSE);
+    tell_on_day(&mut world, 5, "owner", &end(2, 5));
+    tell_on_day(&mut world, 9, "owner", &UNPAUSE);
+    assert_eq!([1, 2, 3].map(|drop| last_day(&world, drop)), [1, 5, 37]);
+}
+
+#[test]
+fn a_pause_before_the_upgrade_reopens_nothing() {
+    let (mut deps, mut env) = (mock_dependencies(), mock_env());
+    env.block.time = Timestamp::from_seconds(NOW + 31 * DAY);
+    cw2::set_contract_version(&mut deps.storage, "mars:membership", "0.15.0").unwrap();
+    let paused = PauseSwitch::default().by_guardian(NOW + 27 * DAY, GUARDIAN_PAUSE).unwrap();
+    cw_storage_plus::Map::<&str, PauseSwitch>::new("switches")
+        .save(&mut deps.storage, "mint", &paused)
+        .unwrap();
+    contract::migrate(deps.as_mut(), env.clone(), MigrateMsg {}).unwrap();
+    let drop = free(Class::Item);
+    assert_eq!(PausedTime::load(&deps.storage, &env).unwrap().add_to(drop.clone()), drop);
+    assert_eq!(state::UPDATED_AT.load(&deps.storage).unwrap(), env.block.time);
+}
