@@ -7,7 +7,7 @@ use mars_types::{checked_address, events, InvalidInput};
 
 use crate::error::ContractError;
 use crate::packet::{Acknowledgement, Packet};
-use crate::state::{self, LANES};
+use crate::state::{self, Config, CONFIG, LANES};
 
 /// Pays what returns to its receiver.
 ///
@@ -25,8 +25,9 @@ pub fn execute(deps: DepsMut, env: &Env, packet: IbcPacket) -> Result<IbcReceive
     let amount = transfer.units()?;
     transfer.assert_plain_memo()?;
     let receiver = checked_address(deps.api, "receiver", &transfer.receiver)?;
-    if receiver == env.contract.address || receiver == token {
-        return Err(InvalidInput::new("receiver", receiver, "anyone but the bridge and the token").into());
+    let Config { usdm, xms } = CONFIG.load(deps.storage)?;
+    if [&env.contract.address, &usdm, &xms].contains(&&receiver) {
+        return Err(InvalidInput::new("receiver", receiver, "anyone but the bridge and its tokens").into());
     }
     LANES.save(deps.storage, (&channel, &token), &lane.return_home(amount)?)?;
     let pay = tokens::transfer(&token, &receiver, amount)?;

@@ -1,5 +1,8 @@
 //! The limits of one token on one channel. They bound the net change of what is held here: a transfer takes from
 //! the limit of its direction, and whatever undoes it gives that back.
+//!
+//! What is given back can lift a level above its capacity. If it were cut there, whoever undoes and repeats a
+//! transfer would wipe out the refill of everybody else, for nothing but gas. The excess drains away over time.
 
 use cosmwasm_std::Uint128;
 use mars_control::{subtract, ControlError};
@@ -34,15 +37,22 @@ impl Lane {
 
     /// The lane as of `now`.
     pub fn refilled(self, now: u64) -> Result<Self, MathError> {
-        let quarter = mars_math::mul_div_floor(self.outstanding.u128(), 1, 4)?;
-        let home = self.home.refilled(now, WINDOW)?.resized(self.home_floor.max(quarter.into()));
-        Ok(Self { out: self.out.refilled(now, WINDOW)?, home, ..self })
+        let (out, home) = (leveled(self.out, now)?, leveled(self.home, now)?);
+        let capacity = self.home_capacity()?;
+        // A smaller capacity cuts the level, but not the excess.
+        let level = home.level.min(capacity.saturating_add(excess(home)));
+        Ok(Self { out, home: TokenBucket { capacity, level, ..home }, ..self })
     }
 
-    /// Other limits, from `now` on.
+    /// Other limits, from `now` on. They leave no excess.
     pub fn with_limits(self, out: Uint128, home: Uint128, now: u64) -> Result<Self, MathError> {
-        let lane = self.refilled(now)?;
-        Self { out: lane.out.resized(out), home_floor: home, ..lane }.refilled(now)
+        let lane = Self { home_floor: home, ..self.refilled(now)? };
+        Ok(Self { out: lane.out.resized(out), home: lane.home.resized(lane.home_capacity()?), ..lane })
+    }
+
+    fn home_capacity(&self) -> Result<Uint128, MathError> {
+        let quarter = mars_math::mul_div_floor(self.outstanding.u128(), 1, 4)?;
+        Ok(self.home_floor.max(quarter.into()))
     }
 
     pub fn send(self, amount: Uint128) -> Result<Self, ContractError> {
@@ -56,14 +66,36 @@ impl Lane {
         Ok(Self { home, ..self.refund(amount)? })
     }
 
-    /// Undoes [`Lane::send`].
+    /// Undoes [`Lane::send`]. A way out that the owner has closed stays closed.
     pub fn refund(self, amount: Uint128) -> Result<Self, ControlError> {
         let left = subtract(self.outstanding.u128(), amount, "what is out over this lane")?;
-        Ok(Self { outstanding: left.into(), out: self.out.give_back(amount), ..self })
+        let ceiling = if self.out.capacity.is_zero() { Uint128::zero() } else { Uint128::MAX };
+        Ok(Self { outstanding: left.into(), out: lifted(self.out, amount, ceiling), ..self })
     }
 
     /// Only what has arrived opens the way home: a transfer that times out must not.
+    ///
+    /// The level is what a hostile chain can take at once, so it has a ceiling. Twice the floor leaves room for
+    /// a round trip of a whole day's limit on top of a full level.
     pub fn arrive(self, amount: Uint128) -> Self {
-        Self { home: self.home.give_back(amount), ..self }
+        let ceiling = self.home.capacity.max(self.home_floor.saturating_add(self.home_floor));
+        Self { home: lifted(self.home, amount, ceiling), ..self }
     }
+}
+
+fn excess(bucket: TokenBucket) -> Uint128 {
+    bucket.level.saturating_sub(bucket.capacity)
+}
+
+fn lifted(bucket: TokenBucket, amount: Uint128, ceiling: Uint128) -> TokenBucket {
+    TokenBucket { level: bucket.level.saturating_add(amount).min(ceiling), ..bucket }
+}
+
+/// The bucket as of `now`, with its level moved towards its capacity. An excess drains as fast as the bucket
+/// refills, or faster if it would otherwise outlast the window.
+fn leveled(bucket: TokenBucket, now: u64) -> Result<TokenBucket, MathError> {
+    let (excess, elapsed) = (excess(bucket), now.saturating_sub(bucket.updated));
+    let drained = mars_math::refill_floor(0, bucket.capacity.max(excess).u128(), elapsed, WINDOW)?;
+    let refilled = bucket.refilled(now, WINDOW)?;
+    Ok(lifted(refilled, excess.saturating_sub(drained.into()), Uint128::MAX))
 }

@@ -35,8 +35,9 @@ pub enum Acknowledgement {
 }
 
 impl Acknowledgement {
+    /// The byte 1, as ICS-20 specifies. cw20-ics20 writes the digit instead.
     pub fn success() -> StdResult<Binary> {
-        to_json_binary(&Self::Result(b"1".into()))
+        to_json_binary(&Self::Result([1].into()))
     }
 }
 

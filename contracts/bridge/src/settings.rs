@@ -48,12 +48,13 @@ pub fn assert_bridged(storage: &dyn Storage, token: &Addr) -> Result<(), Contrac
     Ok(assert_token(token, &config.usdm)?)
 }
 
-/// Refuses a channel that is not connected, and a second one over the same connection: tokens that took different
-/// channels are different tokens on the other chain.
+/// Refuses a channel that is not connected, and a second open one over the same connection: tokens that took
+/// different channels are different tokens on the other chain.
 fn assert_only_channel(storage: &dyn Storage, id: &str) -> Result<(), ContractError> {
     let channel = connected(storage, id)?;
     for (listed, _) in lane_keys(storage)? {
-        if listed != id && CHANNELS.load(storage, &listed)?.connection == channel.connection {
+        let other = CHANNELS.load(storage, &listed)?;
+        if listed != id && !other.closed && other.connection == channel.connection {
             return Err(ListError::duplicate("another channel of the connection", listed).into());
         }
     }

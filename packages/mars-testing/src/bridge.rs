@@ -7,7 +7,8 @@ use ::bridge::packet::Packet;
 use ::bridge::state::{CHANNELS, Channel, OWED, TOTAL_OWED};
 use cosmwasm_std::testing::{MockApi, MockQuerier, mock_env};
 use cosmwasm_std::{
-    Addr, DepsMut, Empty, Env, IbcEndpoint, IbcPacket, IbcPacketReceiveMsg, IbcPacketTimeoutMsg,
+    Addr, DepsMut, Empty, Env, IbcAcknowledgement, IbcChannel, IbcChannelCloseMsg, IbcChannelConnectMsg,
+    IbcEndpoint, IbcOrder, IbcPacket, IbcPacketAckMsg, IbcPacketReceiveMsg, IbcPacketTimeoutMsg,
     QuerierWrapper, SubMsg, Timestamp, Uint128, to_json_binary,
 };
 use cw_multi_test::AppResponse;
@@ -87,6 +88,43 @@ impl Mars {
 
     /// Tokens did not arrive in time.
     pub fn time_out(&mut self, token: &Addr, sender: &Addr, amount: u128) -> Result<AppResponse, Refusal> {
+        let packet = self.sent(token, sender, amount);
+        self.deliver(|deps, env| {
+            let msg = IbcPacketTimeoutMsg::new(packet, Actor::Keeper.addr());
+            Ok(ibc::ibc_packet_timeout(deps, env, msg)?.messages)
+        })
+    }
+
+    /// The other chain reports that tokens have arrived.
+    pub fn acknowledge(&mut self, token: &Addr, sender: &Addr, amount: u128) -> Result<AppResponse, Refusal> {
+        let packet = self.sent(token, sender, amount);
+        let success = IbcAcknowledgement::new(br#"{"result":"AQ=="}"#);
+        self.deliver(|deps, env| {
+            let msg = IbcPacketAckMsg::new(success, packet, Actor::Keeper.addr());
+            Ok(ibc::ibc_packet_ack(deps, env, msg)?.messages)
+        })
+    }
+
+    /// A relayer connects another channel over the connection of [`CHANNEL`].
+    pub fn connect_channel(&mut self, id: &str) -> Result<AppResponse, Refusal> {
+        let msg = IbcChannelConnectMsg::new_confirm(self.channel(id));
+        self.deliver(|deps, env| Ok(ibc::ibc_channel_connect(deps, env, msg)?.messages))
+    }
+
+    /// The other chain closes a channel.
+    pub fn close_channel(&mut self, id: &str) -> Result<AppResponse, Refusal> {
+        let msg = IbcChannelCloseMsg::new_confirm(self.channel(id));
+        self.deliver(|deps, env| Ok(ibc::ibc_channel_close(deps, env, msg)?.messages))
+    }
+
+    fn channel(&self, id: &str) -> IbcChannel {
+        let [here, there] = self.ends();
+        let here = IbcEndpoint { channel_id: id.into(), ..here };
+        IbcChannel::new(here, there, IbcOrder::Unordered, "ics20-1", "connection-0")
+    }
+
+    /// The packet of a transfer from here.
+    fn sent(&self, token: &Addr, sender: &Addr, amount: u128) -> IbcPacket {
         let packet = Packet {
             amount: amount.to_string(),
             denom: format!("cw20:{token}"),
@@ -95,11 +133,7 @@ impl Mars {
             memo: None,
         };
         let [here, there] = self.ends();
-        let packet = ibc_packet(&packet, here, there);
-        self.deliver(|deps, env| {
-            let msg = IbcPacketTimeoutMsg::new(packet, Actor::Keeper.addr());
-            Ok(ibc::ibc_packet_timeout(deps, env, msg)?.messages)
-        })
+        ibc_packet(&packet, here, there)
     }
 
     fn ends(&self) -> [IbcEndpoint; 2] {

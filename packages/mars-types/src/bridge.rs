@@ -59,7 +59,8 @@ pub enum ExecuteMsg {
     SetLane {
         channel: String,
         token: String,
-        /// Maximum that can leave per day, net, in units of the token: 0 to 10^15.
+        /// Maximum that can leave per day, net, in units of the token: 0 to 10^15. Keep it at or below `home`,
+        /// or large round trips can use up what others need to return.
         out: Uint128,
         /// Maximum that can return per day, net, in units of the token: 10^10 to 10^15. If a quarter of what is
         /// outstanding is more, it is the limit.
@@ -212,9 +213,9 @@ pub struct LaneResponse {
     pub token: Addr,
     /// Held here for transfers that left and did not return.
     pub outstanding: Uint128,
-    /// What can leave now, and per day.
+    /// What can leave now, and per day. Recent returns and refunds can lift the level above the capacity.
     pub out: TokenBucket,
-    /// What can return now, and per day.
+    /// What can return now, and per day. Recent arrivals can lift the level up to twice `home_floor`.
     pub home: TokenBucket,
     /// Minimum that can return per day, as set by the owner.
     pub home_floor: Uint128,

@@ -23,14 +23,15 @@ fn the_receiver_is_paid() {
     world.assert_books();
 }
 
-/// Attacks 4 and 13: receivers that no acknowledgement could name, the bridge itself, and the token.
+/// Attacks 4 and 13: receivers that no acknowledgement could name, the bridge itself, and both tokens.
 #[test]
 fn receivers_that_nobody_could_pay() {
     let mut world = abroad(10 * ONE);
     let upper = account("bob").as_str().to_uppercase();
     let bridge = account("bridge").into_string();
     let usdm = account("usdm").into_string();
-    for receiver in ["", "<x>&", "osmo1carol", &upper, &bridge, &usdm] {
+    let xms = account("xms").into_string();
+    for receiver in ["", "<x>&", "osmo1carol", &upper, &bridge, &usdm, &xms] {
         let mut transfer = home(ONE);
         transfer.receiver = receiver.into();
         assert_eq!(world.receive(transfer).unwrap_err().code, InvalidInput, "{receiver}");

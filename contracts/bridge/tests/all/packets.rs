@@ -1,4 +1,4 @@
-//! Packets and acknowledgements are, byte by byte, those of cw20-ics20.
+//! Packets are, byte by byte, those of cw20-ics20.
 
 use cosmwasm_std::{to_json_vec, Binary, Uint128};
 use cw20_ics20::ibc::{Ics20Ack, Ics20Packet};
@@ -35,7 +35,8 @@ fn the_message_inside_send_is_that_of_cw20_ics20() {
 }
 
 #[test]
-fn success_is_that_of_cw20_ics20() {
-    let theirs = to_json_vec(&Ics20Ack::Result(b"1".into())).unwrap();
-    assert_eq!(Acknowledgement::success().unwrap(), Binary::from(theirs));
+fn success_is_that_of_ics20_and_cw20_ics20_reads_it() {
+    let success = Acknowledgement::success().unwrap();
+    assert_eq!(success.as_slice(), br#"{"result":"AQ=="}"#);
+    assert_eq!(cosmwasm_std::from_json(success), Ok(Ics20Ack::Result(Binary::from([1]))));
 }

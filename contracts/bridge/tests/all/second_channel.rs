@@ -1,8 +1,10 @@
 //! Attack 11: a second channel to a chain, so that there are two kinds of USDM.
 
+use cosmwasm_std::IbcChannelCloseMsg;
+use mars_bridge::ibc::ibc_channel_close;
 use mars_types::RefusalCode::{Duplicate, NotListed};
 
-use super::world::{refused, transfer, World, CHANNEL};
+use super::world::{channel, refused, transfer, World, CHANNEL, THERE};
 use super::ONE;
 
 const LIMIT: u128 = 1_000_000 * ONE;
@@ -20,4 +22,18 @@ fn one_channel_of_a_connection_can_be_listed() {
     world.set_lane(CHANNEL, "xms", LIMIT, LIMIT).unwrap();
     world.connect("channel-2", "channel-0", "connection-1");
     world.set_lane("channel-2", "usdm", LIMIT, LIMIT).unwrap();
+}
+
+#[test]
+fn a_closed_channel_can_be_replaced_and_still_refunds() {
+    let mut world = World::new(LIMIT, LIMIT);
+    let packet = world.send(ONE).unwrap();
+    let msg = IbcChannelCloseMsg::new_confirm(channel(CHANNEL, THERE, "connection-0"));
+    world.transact(|deps, env| Ok((vec![], ibc_channel_close(deps, env, msg)?.events))).unwrap();
+    world.connect("channel-1", "channel-8", "connection-0");
+    world.set_lane("channel-1", "usdm", LIMIT, LIMIT).unwrap();
+    world.connect("channel-2", "channel-9", "connection-0");
+    refused(world.set_lane("channel-2", "usdm", LIMIT, LIMIT), Duplicate, "channel-1", "once");
+    world.time_out(&packet);
+    world.assert_books();
 }

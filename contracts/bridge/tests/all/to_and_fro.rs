@@ -30,3 +30,84 @@ fn w12_others_find_half_of_the_limit_at_any_hour() {
     assert_eq!(short, [0, 240]);
     world.assert_books();
 }
+
+fn go_out(world: &mut World, amount: u128) {
+    let packet = world.send(amount).unwrap();
+    world.arrive(&packet);
+    world.confirm(&packet);
+}
+
+/// Holders took a day's limit to the other chain on each of these days, and another day has passed.
+fn abroad_for(days: u64) -> World {
+    let mut world = World::new(LIMIT, LIMIT);
+    for _ in 0..days {
+        go_out(&mut world, LIMIT);
+        world.now += DAY;
+    }
+    world
+}
+
+/// From four days on, the quarter is the limit.
+#[test]
+fn round_trips_do_not_keep_holders_from_coming_home() {
+    for days in [2, 4, 7, 12] {
+        let mut world = abroad_for(days);
+        for _ in 0..144 {
+            go_out(&mut world, LIMIT);
+            world.go_home(LIMIT).unwrap();
+            world.now += 600;
+            world.go_home(10_000 * ONE).unwrap();
+        }
+        world.assert_books();
+    }
+}
+
+#[test]
+fn round_trips_from_the_other_chain_do_not_keep_holders_from_leaving() {
+    let mut world = abroad_for(12);
+    go_out(&mut world, LIMIT);
+    for round in 1..=12 {
+        world.now += 600;
+        world.go_home(2 * LIMIT).unwrap();
+        go_out(&mut world, 2 * LIMIT);
+        assert_eq!(world.levels()[0], round * (LIMIT / 144));
+    }
+}
+
+#[test]
+fn timeouts_do_not_keep_holders_from_leaving() {
+    let mut world = abroad_for(0);
+    let mut packet = world.send(LIMIT).unwrap();
+    for round in 1..=144 {
+        world.now += 600;
+        world.time_out(&packet);
+        packet = world.send(LIMIT).unwrap();
+        assert_eq!(world.levels()[0], round * (LIMIT / 144));
+    }
+}
+
+#[test]
+fn what_is_given_back_drains_within_a_quiet_day() {
+    let mut world = abroad_for(2);
+    go_out(&mut world, LIMIT);
+    for (hours, level) in [(0, 2 * LIMIT), (12, 3 * LIMIT / 2), (24, LIMIT), (48, LIMIT)] {
+        world.now = 2 * DAY + hours * HOUR;
+        assert_eq!(world.levels()[1], level);
+    }
+    let mut world = abroad_for(20);
+    let quarter = world.levels()[1];
+    world.go_home(quarter).unwrap();
+    assert_eq!(world.levels()[0], LIMIT + quarter);
+    world.now += DAY;
+    assert_eq!(world.levels()[0], LIMIT);
+}
+
+/// However much has just arrived, a hostile chain takes at most the quarter or twice the floor at once.
+#[test]
+fn arrivals_open_the_way_home_only_so_far() {
+    for (arrived, level) in [(4 * LIMIT, 2 * LIMIT), (20 * LIMIT, 5 * LIMIT)] {
+        let mut world = World::new(arrived, LIMIT);
+        go_out(&mut world, arrived);
+        assert_eq!(world.levels()[1], level);
+    }
+}

@@ -26,7 +26,7 @@ fn w01_to_w04_a_refund_opens_the_way_out_and_an_arrival_the_way_home() {
     world.arrive(&first);
     world.confirm(&first);
     world.go_home(500_000 * ONE).unwrap();
-    assert_eq!(world.levels(), [900_011_574_074, 500_000_000_000, 100_000_000_000]);
+    assert_eq!(world.levels(), [900_011_574_074, 1_100_000_000_000, 100_000_000_000]);
     world.abroad += 1;
     refused(world.go_home(100_000 * ONE + 1), Balance, 100_000_000_001u64, 100_000_000_000u64);
 }

@@ -202,7 +202,7 @@ impl World {
         let msg = IbcPacketReceiveMsg::new(packet, account("relayer"));
         self.transact(|deps, env| {
             let response = ibc::ibc_packet_receive(deps, env, msg)?;
-            assert_eq!(response.acknowledgement.unwrap().as_slice(), br#"{"result":"MQ=="}"#);
+            assert_eq!(response.acknowledgement.unwrap().as_slice(), br#"{"result":"AQ=="}"#);
             Ok((response.messages, response.events))
         })
     }
