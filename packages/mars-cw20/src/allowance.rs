@@ -1,4 +1,4 @@
-//! Allowances. An expired one counts as zero, like a missing one.
+//! Allowances. An expired one counts as zero.
 
 use cosmwasm_std::{Addr, BlockInfo, DepsMut, Env, MessageInfo, Response, Storage, Uint128};
 use cw20::{AllowanceResponse, Expiration};
@@ -6,10 +6,11 @@ use mars_types::{checked_address, InvalidInput};
 
 use crate::error::ContractError;
 use crate::ledger::checked_sum;
+use crate::spenders;
 use crate::state::ALLOWANCES;
 
-/// Adds to the allowance, which starts at zero if there is none in force. `expires` replaces the expiry; by
-/// default an allowance in force keeps its own, and a new one never expires.
+/// Adds to the allowance, which starts at zero if it has expired. `expires` replaces the expiry. By default a
+/// new allowance never expires, and any other keeps its expiry, even if it is used up or has expired.
 pub fn increase(
     deps: DepsMut,
     env: &Env,
@@ -19,15 +20,16 @@ pub fn increase(
     expires: Option<Expiration>,
 ) -> Result<Response, ContractError> {
     let key = checked_spender(&deps, &info, &spender)?;
-    let current = ALLOWANCES
-        .may_load(deps.storage, (&info.sender, &key))?
-        .filter(|allowance| !allowance.expires.is_expired(&env.block))
-        .unwrap_or_default();
+    let stored = ALLOWANCES.may_load(deps.storage, (&info.sender, &key))?;
+    if stored.is_none() {
+        spenders::add(deps.storage, &info.sender, &key)?;
+    }
+    let current = stored.unwrap_or_default();
     let allowance = AllowanceResponse {
-        allowance: checked_sum(current.allowance, amount)?,
+        allowance: checked_sum(spendable(&env.block, &current), amount)?,
         expires: checked_expiry(&env.block, expires)?.unwrap_or(current.expires),
     };
-    save(deps.storage, &info.sender, &key, &allowance)?;
+    ALLOWANCES.save(deps.storage, (&info.sender, &key), &allowance)?;
     Ok(changed("increase_allowance", info, spender, amount))
 }
 
@@ -43,16 +45,18 @@ pub fn decrease(
     let key = checked_spender(&deps, &info, &spender)?;
     let current = ALLOWANCES.may_load(deps.storage, (&info.sender, &key))?.ok_or_else(|| missing(amount))?;
     let expires = checked_expiry(&env.block, expires)?;
-    let rest = match current.expires.is_expired(&env.block) {
-        true => Uint128::zero(),
-        false => current.allowance.saturating_sub(amount),
-    };
-    let allowance = AllowanceResponse { allowance: rest, expires: expires.unwrap_or(current.expires) };
-    save(deps.storage, &info.sender, &key, &allowance)?;
+    let rest = spendable(&env.block, &current).saturating_sub(amount);
+    if rest.is_zero() {
+        ALLOWANCES.remove(deps.storage, (&info.sender, &key));
+        spenders::remove(deps.storage, &info.sender, &key);
+    } else {
+        let allowance = AllowanceResponse { allowance: rest, expires: expires.unwrap_or(current.expires) };
+        ALLOWANCES.save(deps.storage, (&info.sender, &key), &allowance)?;
+    }
     Ok(changed("decrease_allowance", info, spender, amount))
 }
 
-/// Deducts `amount` from the allowance.
+/// Deducts `amount` from the allowance. A used-up allowance stays, for its expiry.
 pub fn spend(
     storage: &mut dyn Storage,
     block: &BlockInfo,
@@ -66,21 +70,15 @@ pub fn spend(
         .ok_or_else(|| missing(amount))?;
     let left = allowance.allowance;
     allowance.allowance = left.checked_sub(amount).map_err(|_| ContractError::Allowance { amount, left })?;
-    save(storage, owner, spender, &allowance)
+    Ok(ALLOWANCES.save(storage, (owner, spender), &allowance)?)
 }
 
-/// Removes the allowance if nothing is left of it.
-fn save(
-    storage: &mut dyn Storage,
-    owner: &Addr,
-    spender: &Addr,
-    allowance: &AllowanceResponse,
-) -> Result<(), ContractError> {
-    if allowance.allowance.is_zero() {
-        ALLOWANCES.remove(storage, (owner, spender));
-        return Ok(());
+/// What is left of an allowance in this block.
+pub fn spendable(block: &BlockInfo, allowance: &AllowanceResponse) -> Uint128 {
+    match allowance.expires.is_expired(block) {
+        true => Uint128::zero(),
+        false => allowance.allowance,
     }
-    Ok(ALLOWANCES.save(storage, (owner, spender), allowance)?)
 }
 
 /// The spender cannot be the owner, who needs no allowance.

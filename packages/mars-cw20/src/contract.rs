@@ -77,5 +77,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
 pub fn migrate(deps: DepsMut, _env: Env, _msg: MigrateMsg) -> Result {
     let stored = cw2::get_contract_version(deps.storage)?.contract;
     let kind = [USDM, XMS, LP].into_iter().find(|kind| *kind == stored).unwrap_or(USDM);
-    Ok(mars_control::upgrade(deps.storage, kind, VERSION)?)
+    let response = mars_control::upgrade(deps.storage, kind, VERSION)?;
+    crate::spenders::migrate(deps.storage)?;
+    Ok(response)
 }

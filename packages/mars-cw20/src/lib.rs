@@ -11,8 +11,8 @@
 //! - Tokens cannot be sent or minted to the token's own contract, where they would be lost.
 //! - Minter and marketing data are permanent, and the latter are empty.
 //! - Nothing panics. Overflows are refused, and every refusal has a code, a value and a limit.
-//! - Allowances are stored once, by owner, and removed when used up. There is no index by spender, which
-//!   saves one read and one write in `TransferFrom`, `SendFrom` and `BurnFrom`.
+//! - The index by spender holds keys only, which saves one read and one write in `TransferFrom`, `SendFrom`
+//!   and `BurnFrom`.
 //!
 //! Transferring zero is allowed, but moving even zero of somebody else's tokens needs an allowance.
 //!
@@ -26,6 +26,7 @@ mod former;
 mod ledger;
 mod messages;
 mod query;
+mod spenders;
 mod state;
 mod supply;
 mod transfer;

@@ -2,15 +2,18 @@ use cosmwasm_std::{
     to_json_binary, Binary, BlockInfo, Deps, Env, Order, StdError, StdResult, Storage, Uint128,
 };
 use cw20::{
-    AllAccountsResponse, AllAllowancesResponse, AllowanceInfo, AllowanceResponse, BalanceResponse,
-    MarketingInfoResponse, MinterResponse, TokenInfoResponse,
+    AllAccountsResponse, AllAllowancesResponse, AllSpenderAllowancesResponse, AllowanceInfo,
+    AllowanceResponse, BalanceResponse, MarketingInfoResponse, MinterResponse, SpenderAllowanceInfo,
+    TokenInfoResponse,
 };
 use cw_storage_plus::Bound;
 use mars_types::token::QueryMsg;
 use mars_types::{Invariant, InvariantsResponse};
 
+use crate::allowance::spendable;
 use crate::error::ContractError;
 use crate::ledger::checked_sum;
+use crate::spenders;
 use crate::state::{ALLOWANCES, BALANCES, TOKEN_INFO};
 
 /// Same responses as cw20-base, except that an expired allowance is zero.
@@ -25,15 +28,14 @@ pub fn query(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, ContractErr
         QueryMsg::Minter {} => to_json_binary(&minter(storage)?),
         QueryMsg::Allowance { owner, spender } => {
             let key = (&api.addr_validate(&owner)?, &api.addr_validate(&spender)?);
-            let AllowanceResponse { allowance, expires } =
-                ALLOWANCES.may_load(storage, key)?.unwrap_or_default();
-            to_json_binary(&AllowanceResponse {
-                allowance: spendable(&env.block, allowance, expires),
-                expires,
-            })
+            let stored = ALLOWANCES.may_load(storage, key)?.unwrap_or_default();
+            to_json_binary(&AllowanceResponse { allowance: spendable(&env.block, &stored), ..stored })
         }
         QueryMsg::AllAllowances { owner, start_after, limit } => {
             to_json_binary(&allowances(deps, &env.block, &owner, start_after, limit)?)
+        }
+        QueryMsg::AllSpenderAllowances { spender, start_after, limit } => {
+            to_json_binary(&spender_allowances(deps, &env.block, &spender, start_after.as_deref(), limit)?)
         }
         QueryMsg::AllAccounts { start_after, limit } => {
             to_json_binary(&accounts(storage, start_after, limit)?)
@@ -74,12 +76,31 @@ fn allowances(
         .range(deps.storage, after(start_after), None, Order::Ascending)
         .take(page(limit))
         .map(|entry| {
-            let (spender, AllowanceResponse { allowance, expires }) = entry?;
-            let allowance = spendable(block, allowance, expires);
-            Ok(AllowanceInfo { spender: spender.into(), allowance, expires })
+            let (spender, stored) = entry?;
+            let allowance = spendable(block, &stored);
+            Ok(AllowanceInfo { spender: spender.into(), allowance, expires: stored.expires })
         })
         .collect::<StdResult<_>>()?;
     Ok(AllAllowancesResponse { allowances })
+}
+
+fn spender_allowances(
+    deps: Deps,
+    block: &BlockInfo,
+    spender: &str,
+    start_after: Option<&str>,
+    limit: Option<u32>,
+) -> StdResult<AllSpenderAllowancesResponse> {
+    let spender = deps.api.addr_validate(spender)?;
+    let allowances = spenders::owners(deps.storage, &spender, start_after, page(limit))?
+        .into_iter()
+        .map(|owner| {
+            let stored = ALLOWANCES.load(deps.storage, (&owner, &spender))?;
+            let allowance = spendable(block, &stored);
+            Ok(SpenderAllowanceInfo { owner: owner.into(), allowance, expires: stored.expires })
+        })
+        .collect::<StdResult<_>>()?;
+    Ok(AllSpenderAllowancesResponse { allowances })
 }
 
 fn accounts(
@@ -111,11 +132,4 @@ fn invariants(deps: Deps) -> Result<InvariantsResponse, ContractError> {
     }
     let supply = TOKEN_INFO.load(deps.storage)?.total_supply;
     Ok(vec![Invariant::equal("balances_are_the_supply", balances, supply)].into())
-}
-
-fn spendable(block: &BlockInfo, allowance: Uint128, expires: cw20::Expiration) -> Uint128 {
-    match expires.is_expired(block) {
-        true => Uint128::zero(),
-        false => allowance,
-    }
 }

@@ -1,6 +1,6 @@
-//! What a token stores, in the format of cw20-base.
+//! What a token stores, in the format of cw20-base apart from the index by spender.
 
-use cosmwasm_std::{Addr, Uint128};
+use cosmwasm_std::{Addr, Empty, Uint128};
 use cw20::AllowanceResponse;
 use cw_storage_plus::{Item, Map};
 use serde::{Deserialize, Serialize};
@@ -25,3 +25,7 @@ pub const TOKEN_INFO: Item<TokenInfo> = Item::new("token_info");
 pub const BALANCES: Map<&Addr, Uint128> = Map::new("balance");
 /// By owner and spender.
 pub const ALLOWANCES: Map<(&Addr, &Addr), AllowanceResponse> = Map::new("allowance");
+/// The keys of [`ALLOWANCES`], by spender and owner.
+pub const SPENDERS: Map<(&Addr, &Addr), Empty> = Map::new("spender");
+/// The key from which on [`ALLOWANCES`] may be missing in [`SPENDERS`]; absent: the index is complete.
+pub const UNINDEXED: Item<(Addr, Addr)> = Item::new("unindexed");

@@ -98,6 +98,9 @@ pub enum QueryMsg {
     /// the chain's query gas limit allows.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
+    /// All allowances given to the spender, ordered by owner. Limit 10 by default, 30 at most.
+    #[returns(cw20::AllSpenderAllowancesResponse)]
+    AllSpenderAllowances { spender: String, start_after: Option<String>, limit: Option<u32> },
 }
 
 /// Supply of USDM or XMS, read directly from storage, which is cheaper than a smart query.

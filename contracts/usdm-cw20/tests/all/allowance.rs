@@ -143,3 +143,14 @@ fn allowances_of_different_spenders_are_independent() {
         .map(|(owner, spender)| token.allowance(owner, spender).allowance.u128());
     assert_eq!(left, [0, 20, 30]);
 }
+
+#[test]
+fn a_used_up_allowance_keeps_its_expiry() {
+    let mut token = Token::with_holder(100);
+    let (holder, spender, expires) = (token.holder.clone(), token.spender.clone(), at(token.now() + 60));
+    token.execute(&holder, increase(&spender, 10, expires)).unwrap();
+    token.execute(&spender, Msg::BurnFrom { owner: holder.to_string(), amount: 10u128.into() }).unwrap();
+    token.execute(&holder, increase(&spender, 5, None)).unwrap();
+    let allowance = token.allowance(&holder, &spender);
+    assert_eq!((allowance.allowance.u128(), Some(allowance.expires)), (5, expires));
+}

@@ -27,7 +27,7 @@ fn spend(token: &mut Token, amount: u128) -> super::setup::Outcome {
 
 #[test]
 fn an_increase_starts_from_zero() {
-    for expires in [None, Some(Expiration::Never {})] {
+    for expires in [Expiration::AtHeight(u64::MAX), Expiration::Never {}].map(Some) {
         let mut token = with_expired_allowance();
         let spender = token.spender.to_string();
         let allow = Msg::IncreaseAllowance { spender, amount: 5u128.into(), expires };
@@ -72,4 +72,13 @@ fn an_expired_allowance_cannot_even_transfer_zero() {
     let mut token = with_expired_allowance();
     assert_refused(spend(&mut token, 0), Code::Allowance, 0, 0);
     assert_eq!(token.balance(&token.holder), 100);
+}
+
+#[test]
+fn an_increase_without_an_expiry_does_not_lift_the_old_one() {
+    let mut token = with_expired_allowance();
+    let allow =
+        Msg::IncreaseAllowance { spender: token.spender.to_string(), amount: 5u128.into(), expires: None };
+    token.execute(&token.holder.clone(), allow).unwrap();
+    assert_refused(spend(&mut token, 1), Code::Allowance, 1, 0);
 }

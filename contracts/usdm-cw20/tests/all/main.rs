@@ -12,6 +12,7 @@ mod lifecycle;
 mod properties;
 mod queries;
 mod setup;
+mod spenders;
 mod storage_cost;
 mod supply;
 mod transfer;

@@ -44,6 +44,8 @@ struct Call {
 
 #[derive(Clone, Default)]
 struct Allowance {
+    /// From an increase until a decrease to zero, even if used up or expired.
+    exists: bool,
     left: u128,
     time: Option<u64>,
     height: Option<u64>,
@@ -68,7 +70,7 @@ impl Model {
 
     fn left(&self, owner: usize, spender: usize, now: u64, height: u64) -> Option<u128> {
         let allowance = self.allowances.get(&(owner, spender))?;
-        (!Self::expired(allowance, now, height) && allowance.left > 0).then_some(allowance.left)
+        (!Self::expired(allowance, now, height) && allowance.exists).then_some(allowance.left)
     }
 
     fn spend(&mut self, owner: usize, spender: usize, amount: u128) {
@@ -100,7 +102,7 @@ impl Model {
                     _ => (None, None),
                 };
                 let raise = matches!(verb, Verb::Increase(_));
-                let known = self.allowances.get(&(sender, other)).is_some_and(|allowance| allowance.left > 0);
+                let known = self.allowances.get(&(sender, other)).is_some_and(|allowance| allowance.exists);
                 if sender == other
                     || time.is_some_and(|time| time <= now)
                     || end.is_some_and(|end| end <= height)
@@ -109,8 +111,8 @@ impl Model {
                     return false;
                 }
                 let allowance = self.allowances.entry((sender, other)).or_default();
-                if allowance.left == 0 || Self::expired(allowance, now, height) {
-                    *allowance = Allowance { left: 0, time: None, height: None, ..allowance.clone() };
+                if Self::expired(allowance, now, height) {
+                    allowance.left = 0;
                 }
                 if raise {
                     allowance.left += amount;
@@ -120,6 +122,10 @@ impl Model {
                 }
                 if !matches!(expiry, Expiry::None) {
                     (allowance.time, allowance.height) = (time, end);
+                }
+                allowance.exists = raise || allowance.left > 0;
+                if !allowance.exists {
+                    (allowance.time, allowance.height) = (None, None);
                 }
             }
             _ => {

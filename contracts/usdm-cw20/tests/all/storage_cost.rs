@@ -102,6 +102,7 @@ fn no_call_costs_more_than_in_cw20_base() {
     let send = Msg::Send { contract: to.clone(), amount: Uint128::new(9), msg: Default::default() };
     assert_eq!(costs(&holder, send), (2, 2));
     let allow = Msg::IncreaseAllowance { spender: spender.to_string(), amount, expires: None };
+    assert_eq!(costs(&holder, allow.clone()), (1, 2), "a new allowance is indexed");
     assert_eq!(costs(&holder, allow), (1, 1));
     let lower = Msg::DecreaseAllowance { spender: spender.to_string(), amount: half, expires: None };
     assert_eq!(costs(&holder, lower), (1, 1));

@@ -538,7 +538,9 @@ pub fn provide_messages(
             None => funds.push(native(amount)?),
             Some(token) => {
                 let (spender, value) = (swap.to_string(), amount.value);
-                let increase = Cw20ExecuteMsg::IncreaseAllowance { spender, amount: value, expires: None };
+                // Without an expiry, that of an earlier allowance would apply, which may have passed.
+                let expires = Some(cw20::Expiration::Never {});
+                let increase = Cw20ExecuteMsg::IncreaseAllowance { spender, amount: value, expires };
                 let message = message::execute(sender, token, &increase, vec![])?;
                 messages.push((message, format!("allow the swap contract to spend {amount}"), "swap"));
             }
