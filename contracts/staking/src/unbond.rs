@@ -8,7 +8,7 @@ use crate::claim::pay;
 use crate::error::ContractError;
 use crate::ledger::Ledger;
 use crate::stake;
-use crate::state::{Leaving, LEAVING, PARAMS};
+use crate::state::{Leaving, Pool, LEAVING, PARAMS, POOL};
 
 /// Ends a stake: no rewards and no votes from here on (R59), and XMS after the unbonding time.
 pub fn unstake(deps: DepsMut, env: &Env, sender: Addr, amount: Uint128) -> Result<Response, ContractError> {
@@ -71,25 +71,26 @@ pub fn rebond(deps: DepsMut, env: &Env, sender: Addr, amount: Uint128) -> Result
     Ok(Response::new().add_attribute("action", "rebond").add_event(event))
 }
 
-/// Pays out every part whose time has come.
+/// Pays out every part whose time has come. The stake does not change, so its record is not touched.
 pub fn withdraw(deps: DepsMut, env: &Env, sender: Addr) -> Result<Response, ContractError> {
     let now = env.block.time.seconds();
-    let mut ledger = Ledger::load(deps.storage, env, sender)?;
     let (done, waiting): (Vec<Leaving>, Vec<Leaving>) =
-        parts(deps.storage, &ledger.account)?.into_iter().partition(|part| part.release <= now);
+        parts(deps.storage, &sender)?.into_iter().partition(|part| part.release <= now);
     let amount = done.iter().try_fold(0, |sum, part| plus(sum, part.amount))?;
     if amount == 0 {
         let release = waiting.iter().map(|part| part.release).min();
         return Err(ContractError::Unreleased { now, release });
     }
-    save_parts(deps.storage, &ledger.account, &waiting)?;
-    ledger.pool.unbonding = minus(ledger.pool.unbonding, amount)?;
-    ledger.save(deps.storage)?;
+    save_parts(deps.storage, &sender, &waiting)?;
+    let mut pool = Pool::now(deps.storage, env)?;
+    pool.unbonding = minus(pool.unbonding, amount)?;
+    POOL.save(deps.storage, &pool)?;
     let amount = Uint128::new(amount);
+    let pay = pay(deps.storage, &sender, amount)?;
     Ok(Response::new()
         .add_attribute("action", "withdraw")
-        .add_event(events::Withdrawn { staker: ledger.account.clone(), amount })
-        .add_message(pay(deps.storage, &ledger.account, amount)?))
+        .add_event(events::Withdrawn { staker: sender, amount })
+        .add_message(pay))
 }
 
 pub fn parts(storage: &dyn Storage, account: &Addr) -> Result<Vec<Leaving>, ContractError> {
