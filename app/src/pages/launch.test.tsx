@@ -167,3 +167,9 @@ test("rewards show what liquidity and trades earned", () => {
   expect(text).toContain("3 Oct $1.00 of fees 3.00 XMS");
   expect(text).toContain("Claim 3.00 XMS");
 });
+
+test("rewards lead to a stake in a pool that is no longer listed", () => {
+  const incentives = { pools: { pools: [] }, staker: { stakes: [{ pool: 1, lp: "5000000", owed: "0" }] } };
+  const text = textOf(<Rewards />, { answers: { ...mining, incentives }, now: START, address: YOU });
+  expect(text).toContain("XMS and USDC no longer earns rewards. Unstake your 5.00 LP");
+});

@@ -37,6 +37,7 @@ function Page({ pool }: { pool: PoolResponse }) {
   const price = pool.prices[0]?.low;
   const [way, setWay] = useState<keyof typeof WITH_FARM>("provide");
   const found = useFarms()?.find((each) => each.pool === pool.pool);
+  const hasStake = useHasStake(pool.pool);
   return (
     <>
       <div className="lead">
@@ -51,7 +52,7 @@ function Page({ pool }: { pool: PoolResponse }) {
               : `1 ${base} is ${formatSignificant(parseDecimal(price), 18)} ${quote}`}
           </h1>
         </div>
-        {found ? (
+        {found || hasStake ? (
           <Tabs name="Direction" of={WITH_FARM} chosen={way} choose={setWay} />
         ) : (
           <Tabs name="Direction" of={WAYS} chosen={way === "farm" ? "provide" : way} choose={setWay} />
@@ -71,6 +72,15 @@ function Page({ pool }: { pool: PoolResponse }) {
       </div>
     </>
   );
+}
+
+/** Whether the account has staked LP tokens of the pool, which the DAO may have taken off the list since. */
+function useHasStake(pool: number): boolean {
+  const { network } = useApp();
+  const address = useAccount()?.address;
+  const asks = address !== undefined && network.has("incentives");
+  const mine = useAnswer(asks ? network.query("incentives", { staker: { address } }) : undefined).value;
+  return mine?.stakes.some((stake) => stake.pool === pool && stake.lp !== "0") ?? false;
 }
 
 type FormsProps = { pool: PoolResponse; way: keyof typeof WAYS; earns: boolean };

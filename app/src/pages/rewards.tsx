@@ -5,7 +5,7 @@ import type { PoolResponse as Farm, StakeResponse } from "../chain/schema/incent
 import { format } from "../money/amount";
 import { ActionButton, ActionStatus } from "../ui/action-button";
 import { Answer, together } from "../ui/answer";
-import { useAccount, useAnswer, useApp, useTitle } from "../ui/hooks";
+import { useAccount, useAnswer, useApp, useFarms, useTitle } from "../ui/hooks";
 import { Source } from "../ui/source";
 import { TradeRewards } from "../ui/trade-rewards";
 
@@ -58,6 +58,7 @@ export default function Rewards() {
               </ul>
             )}
           </Answer>
+          <Unlisted stakes={mine?.stakes ?? []} names={names} />
           <Harvest stakes={mine?.stakes ?? []} />
           <div className="more">
             <Source of={[farms]} name="the rewards" />
@@ -93,6 +94,19 @@ function FarmRow({ farm, name, mine }: Props) {
       </Link>
     </li>
   );
+}
+
+/** Stakes in pools that the DAO has taken off the list. */
+function Unlisted({ stakes, names }: { stakes: StakeResponse[]; names: (pool: number) => string }) {
+  const farms = useFarms();
+  return stakes
+    .filter(({ pool, lp }) => lp !== "0" && farms?.every((farm) => farm.pool !== pool))
+    .map(({ pool, lp }) => (
+      <p key={pool} className="dim">
+        {names(pool)} no longer earns rewards.{" "}
+        <Link href={`/pools/${pool}`}>Unstake your {format(BigInt(lp), 6)} LP</Link>
+      </p>
+    ));
 }
 
 function Harvest({ stakes }: { stakes: StakeResponse[] }) {

@@ -26,7 +26,8 @@ export function Offer({ to }: { to: string | undefined }) {
     <details>
       <summary>Hand it over to another account</summary>
       <p className="dim">
-        The other account gets all of it, now and later, with its votes. It has to accept first.
+        The other account gets all of it, released or not, with its votes. It has 30 days to accept, and
+        cannot while you have more here than you do now.
       </p>
       <AddressForm
         label="Address that gets it"

@@ -26,6 +26,7 @@ export function TradeRewards() {
   return (
     <section className="stack">
       <h2>Trades</h2>
+      <p className="dim">A trade counts if it pays out a dollar stablecoin in a rewarded pool.</p>
       {account === undefined ? (
         <p className="dim">Connect a wallet to see what your trades earned.</p>
       ) : (

@@ -14,7 +14,7 @@ use crate::{pause, query, sweep};
 const NAME: &str = "mars:airdrop";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 /// Messages accepted with cw20 tokens, for refusals.
-const HOOKS: &str = "open";
+const HOOKS: &str = "open, fund";
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
 
@@ -39,7 +39,8 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::Claim { label, index, amount, proof } => {
             claim::execute(deps, env, sender, &Entry { label, index, amount, proof })
         }
-        ExecuteMsg::Sweep { label } => sweep::execute(deps, env, label),
+        ExecuteMsg::Sweep { label } => sweep::execute(deps, env, &sender, label),
+        ExecuteMsg::Cancel { label } => sweep::cancel(deps, env, &sender, label),
         ExecuteMsg::Pause { label } => pause::pause(deps, env, &sender, &label),
         ExecuteMsg::ConfirmPause { label } => pause::confirm(deps, env, &sender, &label),
         ExecuteMsg::Unpause { label } => pause::unpause(deps, env, &sender, &label),
@@ -54,8 +55,12 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
 fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Result {
     assert_token(token, &CONFIG.load(deps.storage)?.xms)?;
     let Received { sender, amount, message } = parse_hook(deps.api, hook, HOOKS)?;
-    let Cw20HookMsg::Open { label, root, leaves, start, end, schedule } = message;
-    open::execute(deps, env, &sender, amount, Terms { label, root, leaves, start, end, schedule })
+    match message {
+        Cw20HookMsg::Open { label, root, leaves, start, end, schedule } => {
+            open::execute(deps, env, &sender, amount, Terms { label, root, leaves, start, end, schedule })
+        }
+        Cw20HookMsg::Fund { label } => open::fund(deps, env, &sender, amount, label),
+    }
 }
 
 #[entry_point]

@@ -42,12 +42,9 @@ impl ContractError {
             Self::Claimed { index } => {
                 Refusal::new(Code::Claimed, "this place of the list was claimed", index, "once")
             }
-            Self::ProofLength { hashes, expected } => Refusal::new(
-                Code::Proof,
-                "the proof has not as many hashes as the list needs",
-                hashes,
-                expected,
-            ),
+            Self::ProofLength { hashes, expected } => {
+                Refusal::new(Code::Proof, "the Merkle proof has the wrong length", hashes, expected)
+            }
             Self::Proof { found, root } => Refusal::new(
                 Code::Proof,
                 "this account and amount are not at this place of the list",

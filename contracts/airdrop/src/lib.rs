@@ -3,7 +3,7 @@
 //! A campaign pays at most what it was funded with, so a wrong list cannot affect other campaigns.
 //!
 //! How to stop it: the guardian or the owner pauses a single campaign. Others and all queries keep working. A
-//! pause postpones the end of the campaign, so nobody loses a claim.
+//! pause postpones the end of the campaign, so nobody loses a claim. The owner can cancel a campaign.
 
 #![deny(clippy::arithmetic_side_effects)]
 

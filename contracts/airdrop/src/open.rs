@@ -1,6 +1,6 @@
 use cosmwasm_std::{Addr, DepsMut, Env, HexBinary, Response, Uint128};
 use mars_control::{assert_nonzero, assert_owner, tokens};
-use mars_types::airdrop::{window, MAX_LABEL, MAX_LEAVES};
+use mars_types::airdrop::{window, AFTER_PAUSE, MAX_LABEL, MAX_LEAVES};
 use mars_types::vesting::{Cw20HookMsg, Schedule};
 use mars_types::{events, InvalidInput, ListError};
 
@@ -50,6 +50,37 @@ pub fn execute(
     CAMPAIGNS.save(deps.storage, &label, &campaign)?;
     LEFT.save(deps.storage, &label, &amount.u128())?;
     Ok(response.add_event(announced(label, &campaign, amount)))
+}
+
+/// Tops up a campaign. Those whom it could not pay get at least a week to claim.
+pub fn fund(
+    deps: DepsMut,
+    env: &Env,
+    sender: &Addr,
+    amount: Uint128,
+    label: String,
+) -> Result<Response, ContractError> {
+    assert_owner(deps.storage, sender)?;
+    let mut campaign = state::campaign(deps.storage, &label)?;
+    let now = env.block.time.seconds();
+    if campaign.is_over(deps.storage, &label, now)? {
+        let limit = format!("before {}", campaign.end);
+        return Err(ContractError::Window { what: "the campaign has ended", now, limit });
+    }
+    assert_nonzero(amount)?;
+    let mut response = Response::new().add_attribute("action", "fund");
+    if campaign.schedule.is_some() {
+        let config = CONFIG.load(deps.storage)?;
+        let plan = Cw20HookMsg::Fund { name: label.clone() };
+        response = response.add_message(tokens::send(&config.xms, &config.vesting, amount, &plan)?);
+    } else {
+        state::receive(deps.storage, amount)?;
+    }
+    campaign.end = campaign.end.max(now.saturating_add(AFTER_PAUSE));
+    CAMPAIGNS.save(deps.storage, &label, &campaign)?;
+    let left = state::left(deps.storage, &label)?.checked_add(amount)?;
+    LEFT.save(deps.storage, &label, &left.u128())?;
+    Ok(response.add_event(announced(label, &campaign, left)))
 }
 
 pub fn announced(label: String, campaign: &Campaign, left: Uint128) -> events::CampaignSet {

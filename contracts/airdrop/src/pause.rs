@@ -33,10 +33,9 @@ fn change(
 ) -> Result<Response, ContractError> {
     let mut campaign = state::campaign(deps.storage, label)?;
     let now = env.block.time.seconds();
-    let before = mars_control::load_switch(deps.storage, label)?;
-    let paused_in_time = before.paused(now) && before.pause.is_some_and(|pause| pause.since < campaign.end);
+    let is_over = campaign.is_over(deps.storage, label, now)?;
     let response = switch(deps.storage)?;
-    if now >= campaign.end && !paused_in_time {
+    if is_over {
         return Ok(response);
     }
     let after = mars_control::load_switch(deps.storage, label)?;

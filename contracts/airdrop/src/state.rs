@@ -27,6 +27,15 @@ pub struct Campaign {
     pub schedule: Option<Schedule>,
 }
 
+impl Campaign {
+    /// Whether nobody can ever claim again. A pause that began before the end keeps a campaign alive.
+    pub fn is_over(&self, storage: &dyn Storage, label: &str, now: u64) -> Result<bool, ContractError> {
+        let switch = mars_control::load_switch(storage, label)?;
+        let paused_in_time = switch.paused(now) && switch.pause.is_some_and(|pause| pause.since < self.end);
+        Ok(now >= self.end && !paused_in_time)
+    }
+}
+
 pub const CONFIG: Item<Config> = Item::new("config");
 /// By label. Campaigns are kept after their end, so that labels are never reused for another list.
 pub const CAMPAIGNS: Map<&str, Campaign> = Map::new("campaigns");

@@ -1,19 +1,48 @@
-use cosmwasm_std::{DepsMut, Env, Response};
-use mars_control::{assert_nonzero, assert_not_paused, tokens};
+//! Returns what was not claimed to the owner.
+
+use cosmwasm_std::{Addr, DepsMut, Env, Response};
+use mars_control::{assert_nonzero, assert_not_paused, assert_owner, tokens};
 use mars_types::{events, vesting, ListError};
 
 use crate::error::ContractError;
-use crate::state::{self, CONFIG, LEFT};
+use crate::open::announced;
+use crate::state::{self, Campaign, CAMPAIGNS, CONFIG, LEFT};
 
-/// Sends what was not claimed in time to the owner.
-pub fn execute(deps: DepsMut, env: &Env, label: String) -> Result<Response, ContractError> {
+/// Sweeps a campaign after its end. Lifting a pause would reopen it, so only the owner can sweep a paused one.
+pub fn execute(deps: DepsMut, env: &Env, sender: &Addr, label: String) -> Result<Response, ContractError> {
     let campaign = state::campaign(deps.storage, &label)?;
     let now = env.block.time.seconds();
     if now < campaign.end {
         let limit = format!("from {}", campaign.end);
         return Err(ContractError::Window { what: "the campaign can still be claimed", now, limit });
     }
-    assert_not_paused(deps.storage, env, &label)?;
+    match assert_not_paused(deps.storage, env, &label) {
+        Ok(()) => pay_owner(deps, "sweep", label, &campaign),
+        Err(_) if cw_ownable::is_owner(deps.storage, sender)? => cancel(deps, env, sender, label),
+        Err(paused) => Err(paused.into()),
+    }
+}
+
+/// Ends a campaign now, or at the start of its pause, so that lifting the pause does not reopen it.
+pub fn cancel(deps: DepsMut, env: &Env, sender: &Addr, label: String) -> Result<Response, ContractError> {
+    assert_owner(deps.storage, sender)?;
+    let mut campaign = state::campaign(deps.storage, &label)?;
+    let now = env.block.time.seconds();
+    let switch = mars_control::load_switch(deps.storage, &label)?;
+    let stopped = switch.pause.filter(|_| switch.paused(now)).map_or(now, |pause| pause.since);
+    campaign.end = campaign.end.min(stopped);
+    campaign.start = campaign.start.min(campaign.end);
+    CAMPAIGNS.save(deps.storage, &label, &campaign)?;
+    let ended = announced(label.clone(), &campaign, Default::default());
+    Ok(pay_owner(deps, "cancel", label, &campaign)?.add_event(ended))
+}
+
+fn pay_owner(
+    deps: DepsMut,
+    action: &str,
+    label: String,
+    campaign: &Campaign,
+) -> Result<Response, ContractError> {
     let amount = state::left(deps.storage, &label)?;
     assert_nonzero(amount)?;
     LEFT.save(deps.storage, &label, &0)?;
@@ -28,7 +57,7 @@ pub fn execute(deps: DepsMut, env: &Env, label: String) -> Result<Response, Cont
         tokens::transfer(&config.xms, &recipient, amount)?
     };
     Ok(Response::new()
-        .add_attribute("action", "sweep")
+        .add_attribute("action", action)
         .add_event(events::Swept { campaign: label, recipient, amount })
         .add_message(pay))
 }

@@ -4,9 +4,9 @@ use mars_types::events;
 
 use crate::error::ContractError;
 use crate::ledger::Ledger;
-use crate::state::{BOOSTS, LISTED, STAKES};
+use crate::state::{pools_with_stakes, BOOSTS, STAKES};
 
-/// The account's stakes earn with another boost from now on, at most one per listed pool.
+/// The account's stakes earn with another boost from now on, also in a removed pool that is listed again.
 pub fn execute(
     deps: DepsMut,
     env: &Env,
@@ -21,7 +21,7 @@ pub fn execute(
         BOOSTS.save(deps.storage, &account, &bps)?;
     }
     let mut response = Response::new().add_attribute("action", "boost");
-    for pool in LISTED.load(deps.storage)? {
+    for pool in pools_with_stakes(deps.storage)? {
         if STAKES.has(deps.storage, (pool, &account)) {
             let mut ledger = Ledger::load(deps.storage, env, pool, account.clone())?;
             ledger.set_boost(bps)?;

@@ -2,7 +2,7 @@
 //! rewards.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Event, Response, Storage, Uint128};
-use mars_control::{assert_nonzero, assert_token, ControlError};
+use mars_control::{assert_nonzero, assert_owner, assert_token, tokens, ControlError};
 use mars_math::{minus, plus};
 use mars_types::circulating::Held;
 use mars_types::incentives::{Params, Purpose, MAX_DURATION};
@@ -39,6 +39,8 @@ pub fn fund(
         Purpose::Mining => {
             budgets.spare = plus(budgets.spare, amount.u128())?;
             let pools = listed(deps.storage, env)?;
+            let duration = duration(plus(budgets.spare, streaming(&pools)?)?, &params)?;
+            InvalidInput::unless_within("seconds that the budget lasts", duration, 0, MAX_DURATION)?;
             Ok(response.add_events(plan(deps.storage, &params, pools, budgets)?))
         }
         Purpose::Trades => {
@@ -51,38 +53,80 @@ pub fn fund(
     }
 }
 
-/// A listed pool as of this block.
+/// Sends up to `max` of what a budget has not given yet to the owner. A budget shrinks while the DAO votes, so a
+/// smaller rest is no reason to refuse.
+pub fn recover(
+    deps: DepsMut,
+    env: &Env,
+    sender: Addr,
+    purpose: Purpose,
+    max: Option<Uint128>,
+) -> Result<Response, ContractError> {
+    assert_owner(deps.storage, &sender)?;
+    let mut budgets = BUDGETS.load(deps.storage)?;
+    let mut pools = listed(deps.storage, env)?;
+    budgets.spare = plus(budgets.spare, streaming(&pools)?)?;
+    for entry in &mut pools {
+        entry.pool.stream = Stream::default();
+    }
+    let budget = match purpose {
+        Purpose::Mining => &mut budgets.spare,
+        Purpose::Trades => &mut budgets.trades,
+    };
+    let amount = max.unwrap_or(Uint128::MAX).min(Uint128::new(*budget));
+    assert_nonzero(amount)?;
+    *budget = minus(*budget, amount.u128())?;
+    let params = PARAMS.load(deps.storage)?;
+    let planned = plan(deps.storage, &params, pools, budgets)?;
+    let pay = tokens::transfer(&CONFIG.load(deps.storage)?.xms, &sender, amount)?;
+    Ok(Response::new()
+        .add_attribute("action", "recover")
+        .add_event(events::BudgetRecovered { purpose: purpose.to_string(), recipient: sender, amount })
+        .add_events(planned)
+        .add_message(pay))
+}
+
+/// A pool as of this block.
 pub struct Entry {
     pub id: u32,
     pub terms: Terms,
     pub pool: Pool,
 }
 
-pub fn listed(storage: &dyn Storage, env: &Env) -> Result<Vec<Entry>, ContractError> {
-    let entry = |id: u32| {
+impl Entry {
+    pub fn load(storage: &dyn Storage, env: &Env, id: u32) -> Result<Self, ContractError> {
         let terms = TERMS.may_load(storage, id)?.ok_or_else(|| ListError::not_found("pool", id))?;
-        Ok(Entry { id, terms, pool: Pool::now(storage, env, id)? })
-    };
-    LISTED.load(storage)?.into_iter().map(entry).collect()
+        Ok(Self { id, terms, pool: Pool::now(storage, env, id)? })
+    }
 }
 
-/// Allocates the spare budget and the rest of the streams to these pools, which become the list.
+pub fn listed(storage: &dyn Storage, env: &Env) -> Result<Vec<Entry>, ContractError> {
+    LISTED.load(storage)?.into_iter().map(|id| Entry::load(storage, env, id)).collect()
+}
+
+/// uxms that the streams of these pools have not given yet.
+fn streaming(entries: &[Entry]) -> Result<u128, ContractError> {
+    entries.iter().try_fold(0, |sum, entry| Ok(plus(sum, entry.pool.stream.left()?)?))
+}
+
+/// Seconds that a budget lasts.
+fn duration(budget: u128, params: &Params) -> Result<u64, ContractError> {
+    let seconds = mars_math::mul_div_ceil(budget, DAY, params.rate.u128())?;
+    Ok(u64::try_from(seconds).unwrap_or(u64::MAX))
+}
+
+/// Allocates the spare budget and the rest of the streams to these pools, which become the list. What the rate
+/// cannot pay within the maximum duration stays spare, so that no donation keeps the owner from lowering it.
 pub fn plan(
     storage: &mut dyn Storage,
     params: &Params,
     mut entries: Vec<Entry>,
     mut budgets: Budgets,
 ) -> Result<Vec<Event>, ContractError> {
-    let mut left = budgets.spare;
-    let mut weights = 0;
-    for Entry { terms, pool, .. } in &entries {
-        left = plus(left, pool.stream.left()?)?;
-        weights = plus(weights, terms.weight.into())?;
-    }
-    let duration = mars_math::mul_div_ceil(left, DAY, params.rate.u128())?;
-    let duration = u64::try_from(duration).unwrap_or(u64::MAX);
-    InvalidInput::unless_within("seconds that the budget lasts", duration, 0, MAX_DURATION)?;
-    budgets.spare = left;
+    budgets.spare = plus(budgets.spare, streaming(&entries)?)?;
+    let left = budgets.spare.min(mars_math::mul_div_floor(params.rate.u128(), MAX_DURATION.into(), DAY)?);
+    let duration = duration(left, params)?;
+    let weights = entries.iter().try_fold(0, |sum, entry| plus(sum, entry.terms.weight.into()))?;
     let mut events = Vec::with_capacity(entries.len());
     let mut lines = Vec::with_capacity(entries.len());
     for Entry { id, terms, pool } in &mut entries {

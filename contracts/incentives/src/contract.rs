@@ -49,6 +49,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::Boost { account, bps } => boost::execute(deps, env, &sender, &account, bps),
         ExecuteMsg::SetMembership { contract } => Ok(mars_control::set_membership(deps, &sender, contract)?),
         ExecuteMsg::SetPools { pools } => settings::set_pools(deps, env, &sender, pools),
+        ExecuteMsg::Recover { purpose, amount } => budget::recover(deps, env, sender, purpose, amount),
         ExecuteMsg::UpdateParams { params } => settings::update_params(deps, env, &sender, params),
         ExecuteMsg::Pause { switch } => {
             let name = switch.to_string();

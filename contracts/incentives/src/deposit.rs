@@ -6,7 +6,7 @@ use mars_types::{checked_address, events};
 
 use crate::error::ContractError;
 use crate::ledger::Ledger;
-use crate::state::{CONFIG, POOL_OF, TERMS};
+use crate::state::{CONFIG, LISTED, POOL_OF};
 
 /// LP tokens sent to this contract.
 pub fn received(
@@ -33,7 +33,7 @@ pub fn minted(
     if CONFIG.load(deps.storage)?.swap != sender {
         return Err(ContractError::NotSwap { sender: sender.into_string() });
     }
-    if !TERMS.has(deps.storage, pool) {
+    if !LISTED.load(deps.storage)?.contains(&pool) {
         return Err(ContractError::NotMined { pool: format!("pool {pool}") });
     }
     let staker = checked_address(deps.api, "staker", staker)?;

@@ -24,6 +24,11 @@ pub enum ContractError {
     Claimed {
         day: u32,
     },
+    /// The budget for trades does not cover the rewards of a day, uxms.
+    BudgetShort {
+        grant: u128,
+        left: u128,
+    },
     /// The oracle has no price for XMS.
     NoPrice {
         reason: String,
@@ -47,6 +52,9 @@ impl ContractError {
             Self::DayRuns { day, over } => Refusal::new(Code::TooEarly, "the day is not over", day, over),
             Self::Claimed { day } => {
                 Refusal::new(Code::Claimed, "the rewards of this day were claimed", day, "once")
+            }
+            Self::BudgetShort { grant, left } => {
+                Refusal::new(Code::BudgetShort, "the budget does not cover the day (uxms)", grant, left)
             }
             Self::NoPrice { reason } => {
                 Refusal::new(Code::NoPrice, "XMS has no usable price", reason, "a fresh price")

@@ -13,7 +13,9 @@ use mars_types::{checked_address, Asset, InvariantsResponse, ListError};
 use crate::budget::{listed, Entry};
 use crate::error::ContractError;
 use crate::ledger::Ledger;
-use crate::state::{Budgets, BUDGETS, CLAIMED, CONFIG, GRANTS, HELD, LISTED, PARAMS, POOLS, STAKES};
+use crate::state::{
+    pools_with_stakes, Budgets, BUDGETS, CLAIMED, CONFIG, GRANTS, HELD, PARAMS, POOLS, STAKES,
+};
 use crate::trades;
 
 pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
@@ -52,7 +54,7 @@ pub fn pools(deps: Deps, env: &Env) -> Result<PoolsResponse, ContractError> {
 pub fn staker(deps: Deps, env: &Env, address: &str) -> Result<StakerResponse, ContractError> {
     let address = checked_address(deps.api, "address", address)?;
     let mut stakes = vec![];
-    for pool in LISTED.load(deps.storage)? {
+    for pool in pools_with_stakes(deps.storage)? {
         let stake = Ledger::load(deps.storage, env, pool, address.clone())?.stake;
         if stake.lp > 0 || stake.owed > 0 {
             stakes.push(StakeResponse { pool, lp: stake.lp.into(), owed: stake.owed.into() });
@@ -111,7 +113,8 @@ pub fn invariants(deps: Deps, env: &Env) -> Result<InvariantsResponse, ContractE
         let pool = crate::state::Pool::now(deps.storage, env, id)?;
         books = plus(books, plus(pool.unclaimed, pool.stream.left()?)?)?;
     }
-    for Entry { id, terms, pool } in listed(deps.storage, env)? {
+    for id in pools_with_stakes(deps.storage)? {
+        let Entry { terms, pool, .. } = Entry::load(deps.storage, env, id)?;
         let (token, name) = (Asset::Cw20(terms.lp_token), format!("lp_of_pool_{id}_is_held"));
         laws.push(tokens::held_invariant(deps.querier, holder, &token, name, pool.staked.into()));
     }

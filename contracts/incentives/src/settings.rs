@@ -6,7 +6,7 @@ use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Storage};
 use mars_control::assert_owner;
 use mars_types::incentives::{Farm, Params, MAX_POOLS};
 use mars_types::swap::{PoolResponse, QueryMsg};
-use mars_types::{events, InvalidInput, ListError};
+use mars_types::{events, ListError};
 
 use crate::budget::{listed, plan, Entry};
 use crate::error::ContractError;
@@ -76,13 +76,9 @@ fn new_entry(deps: Deps, env: &Env, id: u32) -> Result<Entry, ContractError> {
     Ok(Entry { id, terms: Terms { lp_token: told.lp_token, weight: 0 }, pool })
 }
 
-/// Its rewards can still be harvested. It must not have LP tokens, because they could no longer be withdrawn.
+/// The pool earns nothing more and takes no deposits. Its terms stay, so that LP tokens can be withdrawn.
 fn drop_pool(storage: &mut dyn Storage, entry: Entry) -> Result<(), ContractError> {
     let Entry { id, terms, pool } = entry;
-    if pool.staked > 0 {
-        return Err(InvalidInput::new(format!("LP units of pool {id}"), pool.staked, 0).into());
-    }
-    TERMS.remove(storage, id);
     POOL_OF.remove(storage, &terms.lp_token);
     Ok(POOLS.save(storage, id, &Pool { stream: Default::default(), ..pool })?)
 }

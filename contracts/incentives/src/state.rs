@@ -1,5 +1,5 @@
 use cosmwasm_schema::cw_serde;
-use cosmwasm_std::Addr;
+use cosmwasm_std::{Addr, StdResult, Storage};
 use cw_storage_plus::Item;
 use mars_storage::{PackedItem, PackedMap};
 use mars_types::circulating::{Held, HELD_KEY};
@@ -16,7 +16,7 @@ pub struct Config {
     pub vesting: Addr,
 }
 
-/// Terms of a listed pool, changed only by the owner.
+/// Terms of a pool, changed only by the owner.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Terms {
     pub lp_token: Addr,
@@ -91,7 +91,7 @@ impl From<FormerStake> for Stake {
 /// XMS not in a stream, uxms.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 pub struct Budgets {
-    /// For liquidity: the remainder of the last allocation, or everything while no pool has weight.
+    /// For liquidity: the remainder of the last allocation, which is everything while no pool has weight.
     pub spare: u128,
     /// For trades, not allocated to a day yet.
     pub trades: u128,
@@ -103,7 +103,7 @@ pub const CONFIG: Item<Config> = Item::new("config");
 pub const PARAMS: Item<Params> = Item::new("params");
 /// Ids of the listed pools, at most `MAX_POOLS`.
 pub const LISTED: PackedItem<Vec<u32>> = PackedItem::new("listed");
-/// Terms of the listed pools.
+/// Terms of the pools, kept when one is removed from the list.
 pub const TERMS: PackedMap<u32, Terms> = PackedMap::new("terms");
 /// LP token of a listed pool → its id.
 pub const POOL_OF: PackedMap<&Addr, u32> = PackedMap::new("pool_of");
@@ -118,3 +118,11 @@ pub const HELD: PackedItem<Held> = PackedItem::new(HELD_KEY);
 pub const GRANTS: PackedMap<u32, u128> = PackedMap::new("grant");
 /// Accounts that have claimed a day.
 pub const CLAIMED: PackedMap<(u32, &Addr), bool> = PackedMap::new("claimed");
+
+/// Ids of the pools that can have stakes: the listed ones in their order, then those that the owner removed.
+pub fn pools_with_stakes(storage: &dyn Storage) -> StdResult<Vec<u32>> {
+    let listed = LISTED.load(storage)?;
+    let mut removed = TERMS.keys_after(storage, None, usize::MAX)?;
+    removed.retain(|id| !listed.contains(id));
+    Ok([listed, removed].concat())
+}

@@ -67,7 +67,6 @@ fn claim(deps: Deps, env: &Env, account: &Addr, days: &[u32]) -> Result<Claim, C
     let params = PARAMS.load(deps.storage)?;
     let (mut amount, mut fixed, mut price) = (0, vec![], None);
     for MinedDay { day, own, all } in mined(deps, Some(account), days)? {
-        // Days without a reward are refused and can be claimed later, once the budget is funded again.
         assert_nonzero(own)?;
         let grant = match GRANTS.may_load(deps.storage, day)? {
             Some(grant) => grant,
@@ -76,7 +75,8 @@ fn claim(deps: Deps, env: &Env, account: &Addr, days: &[u32]) -> Result<Claim, C
                     Some(price) => price,
                     None => *price.insert(xms_price(deps)?),
                 };
-                let grant = earned(&params, all, known)?.min(budgets.trades);
+                let grant = earned(&params, all, known)?;
+                assert_covered(grant, &budgets)?;
                 budgets.trades = minus(budgets.trades, grant)?;
                 budgets.granted = plus(budgets.granted, grant)?;
                 fixed.push(events::TradeDay { day, fees: all, price: known, grant: grant.into() });
@@ -91,7 +91,16 @@ fn claim(deps: Deps, env: &Env, account: &Addr, days: &[u32]) -> Result<Claim, C
     Ok(Claim { amount: amount.into(), budgets, fixed })
 }
 
-/// Rewards in uxms for the fees of a day in µUSD, before the budget limits them.
+/// A day waits until the budget covers all of it. Otherwise whoever claims first would cut everybody's rewards.
+fn assert_covered(grant: u128, budgets: &Budgets) -> Result<(), ContractError> {
+    assert_nonzero(budgets.trades.into())?;
+    if grant > budgets.trades {
+        return Err(ContractError::BudgetShort { grant, left: budgets.trades });
+    }
+    Ok(())
+}
+
+/// Rewards in uxms for the fees of a day in µUSD.
 fn earned(params: &Params, fees: Uint128, price: Decimal) -> Result<u128, ContractError> {
     let share = mars_math::times(fees.u128(), params.trade_share.u128())?;
     let by_fees = mars_math::mul_div_floor(share, SHARE_SCALE, price.atomics().u128())?;

@@ -6,7 +6,7 @@ use crate::error::ContractError;
 use crate::ledger::Ledger;
 use crate::state::TERMS;
 
-/// Returns LP tokens. Pools with staked LP tokens are always listed, so the token is known.
+/// Returns LP tokens, whether their pool is still listed or not.
 pub fn execute(
     deps: DepsMut,
     env: &Env,

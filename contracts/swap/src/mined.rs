@@ -37,36 +37,18 @@ pub fn record(
     Ok(())
 }
 
-/// The protocol's part of a fee in µUSD, rounded down. An asset other than the dollar counts at the lower of
-/// two prices of the pool: at the end of the previous block, and just before the trade.
+/// The protocol's part of a fee in µUSD, rounded down. Only fees paid in dollars count, which all assets of a
+/// stable pool are. The only price here for any other asset is the pool's, and its providers can set that at will.
 fn worth(storage: &dyn Storage, market: &Market, hop: &HopReceipt) -> Result<u128, ContractError> {
     let Some(dollar) = DOLLARS.may_load(storage, market.pool)? else {
         return Ok(0);
     };
-    let (dollar, fee) = (usize::from(dollar), hop.protocol_fee.u128());
     let index = market.index_of(&hop.ask.asset)?;
-    let (index, units) = if index == dollar || matches!(market.terms.kind, Kind::Stable { .. }) {
-        (index, fee)
-    } else {
-        let before = |index: usize| market.book.before.get(index).copied().unwrap_or_default();
-        // Reserves before the trade: without the payment, but with the output and the protocol's fee.
-        let dollars = market.reserve(dollar)?.saturating_sub(hop.offer.amount.u128());
-        let own = [hop.ask.amount.u128(), fee]
-            .iter()
-            .try_fold(market.reserve(index)?, |sum, part| mars_math::plus(sum, *part))?;
-        let at_last_block = value(fee, before(dollar), before(index))?;
-        (dollar, value(fee, dollars, own)?.min(at_last_block))
-    };
-    let decimals = market.terms.decimals.get(index).copied().ok_or(MathError::NoAsset { index })?;
-    Ok(mars_math::value_floor(units, PRICE_ONE, decimals)?)
-}
-
-/// Dollar units at the price given by these reserves; 0 without liquidity.
-fn value(fee: u128, dollars: u128, own: u128) -> Result<u128, MathError> {
-    if own == 0 {
+    if index != usize::from(dollar) && !matches!(market.terms.kind, Kind::Stable { .. }) {
         return Ok(0);
     }
-    mars_math::mul_div_floor(fee, dollars, own)
+    let decimals = market.terms.decimals.get(index).copied().ok_or(MathError::NoAsset { index })?;
+    Ok(mars_math::value_floor(hop.protocol_fee.u128(), PRICE_ONE, decimals)?)
 }
 
 pub fn days(deps: Deps, days: &[u32], account: Option<String>) -> Result<MinedResponse, ContractError> {

@@ -83,6 +83,11 @@ impl Account {
         grants.chain(harvests).try_fold(0, |sum, locked| plus(sum, locked?))
     }
 
+    /// uxms released or not.
+    pub fn total(&self) -> Result<u128, MathError> {
+        plus(self.released, self.locked()?)
+    }
+
     /// Removes empty accounts.
     pub fn save(&self, storage: &mut dyn Storage, account: &Addr) -> StdResult<()> {
         if self.released == 0 && self.grants.is_empty() && self.harvests.is_empty() {

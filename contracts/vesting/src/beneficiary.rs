@@ -1,19 +1,20 @@
 //! Transfers all XMS of an account, with its votes, to another.
 
-use cosmwasm_std::{Addr, DepsMut, Env, Response, Uint128};
+use cosmwasm_std::{Addr, DepsMut, Env, Response, StdResult, Storage, Uint128};
 use mars_control::assert_nonzero;
 use mars_math::plus;
+use mars_types::vesting::OFFER_LIFETIME;
 use mars_types::{checked_address, events, ListError};
 
 use crate::account::Account;
 use crate::error::ContractError;
 use crate::plan::refuse_owner;
-use crate::state::{BOOKS, OFFERS};
+use crate::state::{OfferLimits, BOOKS, FORMER_OFFER_LIMITS, OFFERS, OFFER_LIMITS};
 
 pub fn offer(deps: DepsMut, env: &Env, sender: Addr, to: Option<String>) -> Result<Response, ContractError> {
     let response = Response::new().add_attribute("action", "offer");
     let Some(to) = to else {
-        OFFERS.remove(deps.storage, &sender);
+        remove(deps.storage, &sender);
         return Ok(response);
     };
     let to = checked_address(deps.api, "to", &to)?;
@@ -21,21 +22,23 @@ pub fn offer(deps: DepsMut, env: &Env, sender: Addr, to: Option<String>) -> Resu
     if to == sender {
         return Err(ListError::duplicate("the beneficiary", to).into());
     }
+    let max = Account::now(deps.storage, env, &BOOKS.load(deps.storage)?, &sender)?.total()?.into();
     OFFERS.save(deps.storage, &sender, &to)?;
+    OFFER_LIMITS.save(deps.storage, &sender, &OfferLimits { expires: expiry(env), max })?;
     Ok(response.add_attribute("to", to))
 }
 
 /// Votes that others delegated to the previous owner stay with it.
 pub fn accept(deps: DepsMut, env: &Env, sender: Addr, from: &str) -> Result<Response, ContractError> {
     let from = checked_address(deps.api, "from", from)?;
-    if OFFERS.may_load(deps.storage, &from)?.is_none_or(|to| to != sender) {
-        return Err(ListError::not_found("offer to the sender", from).into());
-    }
-    refuse_owner(deps.storage, env, &sender)?;
-    OFFERS.remove(deps.storage, &from);
     let mut books = BOOKS.load(deps.storage)?;
     let given = Account::now(deps.storage, env, &books, &from)?;
-    let amount = plus(given.released, given.locked()?)?;
+    if offered_to(deps.storage, &from, &given)?.is_none_or(|to| to != sender) {
+        return Err(ListError::not_found("valid offer to the sender", from).into());
+    }
+    refuse_owner(deps.storage, env, &sender)?;
+    remove(deps.storage, &from);
+    let amount = given.total()?;
     assert_nonzero(amount.into())?;
     Account::default().save(deps.storage, &from)?;
     // Strictly one after the other, because either may be the delegate of the other.
@@ -54,4 +57,37 @@ pub fn accept(deps: DepsMut, env: &Env, sender: Addr, from: &str) -> Result<Resp
     account.save(deps.storage, &sender)?;
     let event = events::BeneficiaryChanged { from, to: sender, amount: Uint128::new(amount) };
     Ok(Response::new().add_attribute("action", "accept").add_event(event))
+}
+
+/// Who can accept the account now: nobody if the offer has expired, or would hand over more than was offered.
+pub fn offered_to(
+    storage: &dyn Storage,
+    from: &Addr,
+    account: &Account,
+) -> Result<Option<Addr>, ContractError> {
+    let Some(to) = OFFERS.may_load(storage, from)? else {
+        return Ok(None);
+    };
+    let limits = match OFFER_LIMITS.may_load(storage, from)? {
+        Some(limits) => limits,
+        None => FORMER_OFFER_LIMITS.load(storage)?,
+    };
+    Ok((account.settled < limits.expires && account.total()? <= limits.max.u128()).then_some(to))
+}
+
+/// Offers made before 0.16.0 expire as if they were made at the migration. Their amounts are not known.
+pub fn limit_former_offers(storage: &mut dyn Storage, env: &Env) -> StdResult<()> {
+    if OFFERS.is_empty(storage) || FORMER_OFFER_LIMITS.exists(storage) {
+        return Ok(());
+    }
+    FORMER_OFFER_LIMITS.save(storage, &OfferLimits { expires: expiry(env), max: Uint128::MAX })
+}
+
+fn expiry(env: &Env) -> u64 {
+    env.block.time.seconds().saturating_add(OFFER_LIFETIME)
+}
+
+fn remove(storage: &mut dyn Storage, from: &Addr) {
+    OFFERS.remove(storage, from);
+    OFFER_LIMITS.remove(storage, from);
 }

@@ -4,7 +4,7 @@ use mars_control::{assert_token, nonpayable, parse_hook, Received};
 use mars_types::checked_address;
 use mars_types::circulating::Held;
 use mars_types::pause::PausesResponse;
-use mars_types::vesting::{Cw20HookMsg, ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg};
+use mars_types::vesting::{Cw20HookMsg, ExecuteMsg, InstantiateMsg, MigrateMsg, PlanKey, QueryMsg};
 
 use crate::error::ContractError;
 use crate::state::{Books, BOOKS, GRANTORS, HELD, RUNNING, VOTERS, XMS};
@@ -36,6 +36,9 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::Receive(hook) => receive(deps, env, &sender, hook),
         ExecuteMsg::Assign { name, grants } => plan::assign(deps, env, sender, name, grants),
         ExecuteMsg::Recover { name, amount, to } => plan::recover(deps, env, &sender, name, amount, to),
+        ExecuteMsg::RecoverFrom { grantor, name, amount, to } => {
+            plan::recover_from(deps, env, &sender, PlanKey { grantor, name }, amount, to)
+        }
         ExecuteMsg::Begin {} => begin::execute(deps, env, &sender),
         ExecuteMsg::Claim {} => claim::execute(deps, env, &sender),
         ExecuteMsg::Delegate { to } => Ok(VOTERS.delegate(deps, env, sender, to)?),
@@ -54,7 +57,7 @@ fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Resu
     let Received { sender, amount, message } = parse_hook(deps.api, hook, HOOKS)?;
     match message {
         Cw20HookMsg::Open { name, schedule } => plan::open(deps, env, sender, amount, name, schedule),
-        Cw20HookMsg::Fund { name } => plan::fund(deps, &sender, amount, name),
+        Cw20HookMsg::Fund { name } => plan::fund(deps, env, &sender, amount, name),
         Cw20HookMsg::Harvest { to } => harvest::execute(deps, env, sender, amount, to),
     }
 }
@@ -81,6 +84,8 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
 }
 
 #[entry_point]
-pub fn migrate(deps: DepsMut, _env: Env, _msg: MigrateMsg) -> Result {
-    Ok(mars_control::upgrade(deps.storage, NAME, VERSION)?)
+pub fn migrate(deps: DepsMut, env: Env, _msg: MigrateMsg) -> Result {
+    let response = mars_control::upgrade(deps.storage, NAME, VERSION)?;
+    beneficiary::limit_former_offers(deps.storage, &env)?;
+    Ok(response)
 }

@@ -17,5 +17,6 @@ pub mod error;
 pub mod harvest;
 pub mod plan;
 pub mod query;
+pub mod rights;
 pub mod settings;
 pub mod state;

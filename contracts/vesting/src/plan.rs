@@ -1,15 +1,15 @@
 //! Plans: XMS to assign, and its assignment.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response, Storage, Uint128};
-use mars_control::{assert_nonzero, subtract, tokens};
+use mars_control::{assert_nonzero, assert_owner, subtract, tokens};
 use mars_math::{minus, plus};
 use mars_types::circulating::{Held, Line};
-use mars_types::vesting::{Grant, GrantorRole, Schedule, MAX_GRANTS, MAX_NAME, MAX_PLANS};
+use mars_types::vesting::{Grant, PlanKey, Schedule, MAX_GRANTS, MAX_NAME, MAX_PLANS};
 use mars_types::{checked_address, events, InvalidInput, ListError};
 
 use crate::account::Account;
 use crate::error::ContractError;
-use crate::settings::assert_grantor;
+use crate::rights::{assert_assigns, assert_locks, assert_manages_plans};
 use crate::state::{Books, Plan, BOOKS, HELD, PLANS, RUNNING, XMS};
 
 /// Opens a plan of the sender with the XMS received.
@@ -21,15 +21,14 @@ pub fn open(
     name: String,
     schedule: Schedule,
 ) -> Result<Response, ContractError> {
-    if !cw_ownable::is_owner(deps.storage, &sender)? {
-        assert_grantor(deps.storage, &sender, &[GrantorRole::Plans, GrantorRole::Genesis])?;
-    }
+    assert_manages_plans(deps.storage, &sender)?;
     InvalidInput::unless_within("bytes of the name", name.len(), 1, MAX_NAME)?;
     if PLANS.has(deps.storage, (&sender, &name)) {
         return Err(ListError::duplicate("the plan", name).into());
     }
     let now = env.block.time.seconds();
     schedule.check(now)?;
+    assert_locks(deps.as_ref(), env, &sender, &schedule)?;
     assert_nonzero(amount)?;
     let launched = BOOKS.load(deps.storage)?.launched;
     let ended = |schedule: &Schedule| schedule.line(0, launched).ended(now);
@@ -45,8 +44,16 @@ pub fn open(
     save(deps.storage, "open", &sender, name, &plan)
 }
 
-pub fn fund(deps: DepsMut, sender: &Addr, amount: Uint128, name: String) -> Result<Response, ContractError> {
+pub fn fund(
+    deps: DepsMut,
+    env: &Env,
+    sender: &Addr,
+    amount: Uint128,
+    name: String,
+) -> Result<Response, ContractError> {
     let mut plan = load(deps.storage, sender, &name)?;
+    assert_manages_plans(deps.storage, sender)?;
+    assert_locks(deps.as_ref(), env, sender, &plan.schedule)?;
     assert_nonzero(amount)?;
     plan.funded = plan.funded.checked_add(amount)?;
     add_unassigned(deps.storage, amount)?;
@@ -62,6 +69,7 @@ pub fn assign(
     grants: Vec<Grant>,
 ) -> Result<Response, ContractError> {
     let mut plan = load(deps.storage, &sender, &name)?;
+    assert_assigns(deps.as_ref(), &sender)?;
     InvalidInput::unless_within("number of grants", grants.len(), 1, MAX_GRANTS)?;
     let mut checked = Vec::with_capacity(grants.len());
     let mut sum = Uint128::zero();
@@ -99,8 +107,39 @@ pub fn recover(
     amount: Uint128,
     to: String,
 ) -> Result<Response, ContractError> {
-    let mut plan = load(deps.storage, sender, &name)?;
-    let to = mars_control::recipient(deps.api, env, sender, Some(to), "vesting")?;
+    let plan = load(deps.storage, sender, &name)?;
+    assert_manages_plans(deps.storage, sender)?;
+    withdraw(deps, env, (sender, name), plan, amount, to)
+}
+
+/// The owner withdraws XMS from a plan that its grantor can no longer assign.
+pub fn recover_from(
+    deps: DepsMut,
+    env: &Env,
+    sender: &Addr,
+    key: PlanKey,
+    amount: Uint128,
+    to: String,
+) -> Result<Response, ContractError> {
+    assert_owner(deps.storage, sender)?;
+    let grantor = checked_address(deps.api, "grantor", &key.grantor)?;
+    let plan = PLANS.may_load(deps.storage, (&grantor, &key.name))?;
+    let plan = plan.ok_or_else(|| ListError::not_found("plan of the grantor", &key.name))?;
+    if assert_assigns(deps.as_ref(), &grantor).is_ok() {
+        return Err(InvalidInput::new("grantor", grantor, "one that can no longer assign").into());
+    }
+    withdraw(deps, env, (&grantor, key.name), plan, amount, to)
+}
+
+fn withdraw(
+    deps: DepsMut,
+    env: &Env,
+    (grantor, name): (&Addr, String),
+    mut plan: Plan,
+    amount: Uint128,
+    to: String,
+) -> Result<Response, ContractError> {
+    let to = mars_control::recipient(deps.api, env, grantor, Some(to), "vesting")?;
     assert_nonzero(amount)?;
     subtract(
         plan.funded.checked_sub(plan.assigned)?.u128(),
@@ -112,7 +151,7 @@ pub fn recover(
     held.fixed = minus(held.fixed, amount.u128())?;
     HELD.save(deps.storage, &held)?;
     let pay = tokens::transfer(&XMS.load(deps.storage)?, &to, amount)?;
-    Ok(save(deps.storage, "recover", sender, name, &plan)?.add_message(pay))
+    Ok(save(deps.storage, "recover", grantor, name, &plan)?.add_message(pay))
 }
 
 /// XMS of the owner must not carry votes, and this contract could never claim.

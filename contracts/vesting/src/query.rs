@@ -11,8 +11,9 @@ use mars_types::voting::VotingPowerResponse;
 use mars_types::{checked_address, Asset, InvariantsResponse};
 
 use crate::account::Account;
+use crate::beneficiary::offered_to;
 use crate::error::ContractError;
-use crate::state::{Books, BOOKS, GRANTORS, HELD, OFFERS, PLANS, VOTERS, XMS};
+use crate::state::{Books, BOOKS, GRANTORS, HELD, PLANS, VOTERS, XMS};
 
 pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
     Ok(ConfigResponse {
@@ -88,7 +89,7 @@ fn respond(deps: Deps, env: &Env, books: &Books, address: Addr) -> Result<Accoun
         harvests: account.harvests.iter().map(harvest).collect(),
         power: votes.power().into(),
         delegate: votes.delegate,
-        offered_to: OFFERS.may_load(deps.storage, &address)?,
+        offered_to: offered_to(deps.storage, &address, &account)?,
         address,
     })
 }

@@ -30,6 +30,15 @@ pub struct Plan {
     pub assigned: Uint128,
 }
 
+/// When an offer can be accepted.
+#[cw_serde]
+pub struct OfferLimits {
+    /// First block time at which it has expired.
+    pub expires: u64,
+    /// uxms that the account had when it made the offer.
+    pub max: Uint128,
+}
+
 pub const XMS: Item<Addr> = Item::new("xms");
 /// At most `MAX_GRANTORS`.
 pub const GRANTORS: Item<Vec<Grantor>> = Item::new("grantors");
@@ -44,5 +53,9 @@ pub const RUNNING: Item<Vec<Schedule>> = Item::new("running");
 pub const ACCOUNTS: PackedMap<&Addr, Account> = PackedMap::new("account");
 /// Votes of the XMS here, by account.
 pub const VOTERS: Electorate<Votes> = Electorate::new("voter", "power");
-/// Open offers: owner → account that can accept.
+/// Offers: owner → account that can accept.
 pub const OFFERS: Map<&Addr, Addr> = Map::new("offers");
+/// Limits of the offers, by owner.
+pub const OFFER_LIMITS: Map<&Addr, OfferLimits> = Map::new("offer_limits");
+/// Limits of all offers made before 0.16.0, which have none of their own.
+pub const FORMER_OFFER_LIMITS: Item<OfferLimits> = Item::new("former_offer_limits");

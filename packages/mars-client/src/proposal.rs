@@ -497,11 +497,49 @@ leaves = 1
 "#,
     ),
     (
+        "airdrop-cancel",
+        r#"title = "Cancel the airdrop for the captains"
+description = """
+The reasons. The campaign ends for good, and the DAO gets back what nobody has claimed. Ask the guardian to pause it during the
+vote."""
+
+[[messages]]
+[messages.execute]
+contract = "airdrop"
+msg = { cancel = { label = "captains-1" } }
+"#,
+    ),
+    (
+        "airdrop-fund",
+        r#"title = "Top up the airdrop for the captains"
+description = "The reasons. The campaign must not have ended. Afterwards at least 7 days are left to claim."
+
+[[messages]]
+[messages.send]
+to = "airdrop"
+amount = "1000XMS"
+msg = { fund = { label = "captains-1" } }
+"#,
+    ),
+    (
+        "incentives-recover",
+        r#"title = "Take back the budget for liquidity"
+description = """
+The reasons. What was earned stays. amount is the maximum in uxms; without it, the DAO takes back all that is left. The other
+purpose is trades."""
+
+[[messages]]
+[messages.execute]
+contract = "incentives"
+msg = { recover = { purpose = "mining", amount = "1000000000" } }
+"#,
+    ),
+    (
         "incentives",
         r#"title = "XMS for liquidity and trades"
 description = """
 Why. Both pools get the same share of the rate, but nothing while less than min_staked LP units are staked. dollar is the asset
-of each pool that is worth a US dollar, in which the fees of trades are counted."""
+of each pool that is worth a US dollar, and only fees paid in it count for trades. In a stable pool all fees count."""
 
 [[messages]]
 [messages.execute]
@@ -667,6 +705,10 @@ mod tests {
         assert!(cosmwasm_std::from_json::<vesting::Cw20HookMsg>(&vesting[0].1).is_ok());
         assert!(cosmwasm_std::from_json::<vesting::ExecuteMsg>(&vesting[1].1).is_ok());
         assert!(cosmwasm_std::from_json::<airdrop::Cw20HookMsg>(&messages_of("airdrop")[0].1).is_ok());
+        assert!(cosmwasm_std::from_json::<airdrop::Cw20HookMsg>(&messages_of("airdrop-fund")[0].1).is_ok());
+        assert!(cosmwasm_std::from_json::<airdrop::ExecuteMsg>(&messages_of("airdrop-cancel")[0].1).is_ok());
+        let recover = messages_of("incentives-recover");
+        assert!(cosmwasm_std::from_json::<incentives::ExecuteMsg>(&recover[0].1).is_ok());
         let incentives = messages_of("incentives");
         assert!(cosmwasm_std::from_json::<incentives::ExecuteMsg>(&incentives[0].1).is_ok());
         for (_, hook) in &incentives[1..3] {

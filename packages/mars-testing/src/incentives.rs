@@ -128,7 +128,7 @@ impl Mars {
         self.farms().pools.into_iter().find(|farm| farm.pool == pool).expect("a listed pool")
     }
 
-    /// What somebody has in a listed pool.
+    /// What somebody has in a pool.
     pub fn farmed(&self, who: impl Who, pool: u32) -> StakeResponse {
         let address = who.address().into_string();
         let staker: StakerResponse = self.ask_incentives(&QueryMsg::Staker { address });

@@ -18,7 +18,7 @@ pub const MAX_LABEL: usize = 32;
 pub const MAX_LEAVES: u32 = 1_048_576;
 /// Default duration of a campaign, seconds.
 pub const DEFAULT_WINDOW: u64 = 60 * DAY;
-/// Minimum time to claim after a pause, seconds.
+/// Minimum time to claim after a pause or a top-up, seconds.
 pub const AFTER_PAUSE: u64 = 7 * DAY;
 /// Maximum number of indices per `Claimed` query.
 pub const MAX_INDICES: usize = 100;
@@ -51,7 +51,8 @@ pub enum ExecuteMsg {
         /// Merkle proof: the sibling hashes from the leaf up, 32 bytes each.
         proof: Vec<HexBinary>,
     },
-    /// Anyone, after the end: sends what was not claimed to the owner.
+    /// Anyone, after the end: sends what was not claimed to the owner. Only the owner can sweep a paused
+    /// campaign, which cancels it.
     Sweep { label: String },
 
     /// Owner or guardian: pauses the claims of a campaign. Its end is postponed if necessary, so that at
@@ -65,6 +66,8 @@ pub enum ExecuteMsg {
     SetGuardian { guardian: Option<GuardianUnchecked> },
     /// Two-step transfer of ownership. Ownership cannot be renounced.
     UpdateOwnership(Action),
+    /// Owner: ends a campaign for good, even a paused one, and takes back what was not claimed.
+    Cancel { label: String },
 }
 
 /// The message inside a cw20 `Send` of XMS to the airdrop contract.
@@ -85,6 +88,9 @@ pub enum Cw20HookMsg {
         /// Vesting schedule; none: claims are paid out immediately.
         schedule: Option<Schedule>,
     },
+    /// Owner: tops up a campaign that has not ended. Its end is postponed if necessary, so that at least 7
+    /// days are left to claim.
+    Fund { label: String },
 }
 
 /// Start and end of a campaign, with defaults applied.

@@ -649,7 +649,7 @@ events! {
         /// uxms, released or not.
         amount: Uint128,
     }
-    /// An airdrop campaign was opened, or its end postponed.
+    /// An airdrop campaign was opened, topped up or cancelled, or its end postponed.
     "mars_campaign" CampaignSet {
         /// Label of the campaign.
         campaign: String,
@@ -696,6 +696,15 @@ events! {
         total: Uint128,
         /// Duration in seconds, not counting time in which too little is staked.
         duration: u64,
+    }
+    /// The owner took back XMS from a budget for rewards.
+    "mars_budget_recovered" BudgetRecovered {
+        /// `mining` or `trades`.
+        purpose: String,
+        /// Recipient.
+        recipient: Addr,
+        /// uxms.
+        amount: Uint128,
     }
     /// LP tokens were staked for rewards.
     "mars_lp_staked" LpStaked {
@@ -947,6 +956,21 @@ events! {
         debt: Uint128,
         /// Collateral of the loan afterwards, in units of the asset.
         collateral: Uint128,
+    }
+    /// The auction of overdue collateral without a price was started, or its clock was advanced.
+    "mars_auction" Auction {
+        /// Maturity of the loan.
+        date: u64,
+        /// The borrower.
+        borrower: Addr,
+        /// Account that called.
+        sender: Addr,
+        /// The collateral.
+        asset: Asset,
+        /// Seconds of the auction that have counted.
+        elapsed: u64,
+        /// uusdm for all of the collateral.
+        price: Uint128,
     }
     /// Debt was written off because its collateral did not suffice.
     "mars_loss" Lost {

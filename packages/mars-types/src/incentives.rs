@@ -19,7 +19,7 @@ pub const MAX_POOLS: usize = 20;
 pub const MAX_DAYS: usize = 31;
 /// Maximum weight of a pool.
 pub const MAX_WEIGHT: u16 = 10_000;
-/// Maximum duration of a budget, seconds.
+/// Maximum duration of a budget, seconds. What a lower rate cannot pay in this time stays spare.
 pub const MAX_DURATION: u64 = 4 * 365 * DAY;
 /// Maximum entries per page.
 pub const MAX_LIMIT: u32 = 100;
@@ -98,6 +98,15 @@ pub enum Purpose {
     Trades,
 }
 
+impl std::fmt::Display for Purpose {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(match self {
+            Self::Mining => "mining",
+            Self::Trades => "trades",
+        })
+    }
+}
+
 #[cw_serde]
 pub enum ExecuteMsg {
     /// Tokens sent to this contract with a [`Cw20HookMsg`].
@@ -112,7 +121,8 @@ pub enum ExecuteMsg {
     /// 86,400, rounded down.
     ClaimTrades { days: Vec<u32> },
 
-    /// Owner: replaces the list of pools. Pools with staked LP tokens must stay listed.
+    /// Owner: replaces the list of pools. A pool that is left out earns nothing more; its LP tokens can still
+    /// be withdrawn, and its rewards harvested.
     SetPools { pools: Vec<Farm> },
     /// Owner: replaces all parameters.
     UpdateParams { params: Params },
@@ -131,6 +141,9 @@ pub enum ExecuteMsg {
     Boost { account: String, bps: u16 },
     /// Owner: sets the membership contract.
     SetMembership { contract: Option<String> },
+    /// Owner: takes back up to `amount` uxms of a budget; none: all that is left. Rewards that liquidity has
+    /// earned stay, and so do those of days that somebody has claimed.
+    Recover { purpose: Purpose, amount: Option<Uint128> },
 }
 
 /// The message inside a cw20 `Send` to incentives.
@@ -173,7 +186,7 @@ pub enum QueryMsg {
     /// All listed pools and the budgets, as of this block.
     #[returns(PoolsResponse)]
     Pools {},
-    /// Stakes and rewards of an account in all listed pools.
+    /// Stakes and rewards of an account in all pools, listed or not.
     #[returns(StakerResponse)]
     Staker { address: String },
     /// Every account that ever staked LP tokens of a pool, by address. Limit 30 by default, 100 at most.
@@ -253,7 +266,7 @@ pub struct StakeResponse {
 #[cw_serde]
 pub struct StakerResponse {
     pub address: Addr,
-    /// Pools in which the account has LP tokens or rewards, in the order of the list.
+    /// Pools in which the account has LP tokens or rewards: listed ones in the order of the list, then others.
     pub stakes: Vec<StakeResponse>,
 }
 

@@ -18,6 +18,8 @@ pub const MAX_NAME: usize = 32;
 /// Maximum number of grants per `Assign`.
 pub const MAX_GRANTS: usize = 50;
 pub const MAX_GRANTORS: usize = 20;
+/// Seconds for which an offer can be accepted.
+pub const OFFER_LIFETIME: u64 = 30 * DAY;
 /// Maximum entries per page.
 pub const MAX_LIMIT: u32 = 100;
 pub const DEFAULT_LIMIT: u32 = 30;
@@ -130,23 +132,27 @@ pub enum ExecuteMsg {
     /// Delegates the votes of the sender's present and future XMS in this contract; none: takes them back.
     Delegate { to: Option<String> },
     /// Offers all of the sender's XMS in this contract, with its votes, to another account; none: withdraws
-    /// the offer.
+    /// the offer. It can be accepted for 30 days, and only while the sender has no more XMS here than now.
     Offer { to: Option<String> },
     /// Accepts an offer from `from`.
     Accept { from: String },
 
-    /// Owner: removes, then adds, grantors. Existing plans keep theirs.
+    /// Owner: removes, then adds, grantors. A removed grantor can no longer use its plans, except that the
+    /// sale and genesis still assign what their depositors are owed. Assigned XMS is not affected.
     SetGrantors { add: Vec<GrantorUnchecked>, remove: Vec<String> },
     /// Two-step transfer of ownership. Ownership cannot be renounced.
     UpdateOwnership(Action),
+    /// Owner: withdraws unassigned XMS from a plan of a removed grantor or of a former owner.
+    RecoverFrom { grantor: String, name: String, amount: Uint128, to: String },
 }
 
 /// The message inside a cw20 `Send` of XMS to vesting.
 #[cw_serde]
 pub enum Cw20HookMsg {
-    /// Owner or grantor: opens a plan with XMS to assign. At most 32 plans can run at a time.
+    /// Owner or grantor: opens a plan with XMS to assign. Its schedule must not have ended. At most 32 plans
+    /// can run at a time.
     Open { name: String, schedule: Schedule },
-    /// Grantor of the plan: adds XMS to assign.
+    /// Grantor of the plan: adds XMS to assign, until the schedule has ended.
     Fund { name: String },
     /// Farm: locks rewards for `to`. A sixtieth is paid out immediately, with everything else that is
     /// released. The rest is released in 59 equal parts, one every 3 days.
@@ -258,7 +264,7 @@ pub struct AccountResponse {
     pub delegate: Option<Addr>,
     /// Current voting power. A proposal counts the power at its snapshot height instead.
     pub power: Uint128,
-    /// Account that can accept all of it.
+    /// Account that can accept all of it now.
     pub offered_to: Option<Addr>,
 }
 

@@ -8,7 +8,7 @@ fn every_message_by_every_role() {
     assert_senders_of_owned(
         Contract::Airdrop,
         &[
-            (&[Role::Owner], &["receive: open"]),
+            (&[Role::Owner], &["receive: open", "receive: fund", "cancel"]),
             (&[Holder], &["claim"]),
             (&[Anyone], &["sweep"]),
             (&[Role::Owner, Role::Guardian], &["pause"]),

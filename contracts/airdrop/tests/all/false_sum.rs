@@ -1,9 +1,12 @@
 //! Attack 21: a list that gives more than its campaign holds must not empty others.
 
+use mars_testing::Actor::Owner;
 use mars_testing::{refused, Mars};
+use mars_types::airdrop::Cw20HookMsg;
+use mars_types::vesting::Schedule;
 use mars_types::RefusalCode;
 
-use super::{list, ONE};
+use super::{list, DAY, ONE};
 
 #[test]
 fn a_campaign_pays_no_more_than_it_was_given() {
@@ -19,4 +22,23 @@ fn a_campaign_pays_no_more_than_it_was_given() {
     }
     assert_eq!(mars.non_circulating(&mars.airdrop), 0);
     mars.assert_invariants();
+}
+
+#[test]
+fn a_top_up_pays_the_rest_and_leaves_a_week_to_claim() {
+    for vests in [false, true] {
+        let mut mars = Mars::deploy();
+        let (june, airdrop) = (list(&mars, "june"), mars.airdrop.clone());
+        // The campaign outlasts its schedule.
+        mars.open_drop(&june, ONE, vests.then(|| Schedule::linear(mars.now(), 7 * DAY))).unwrap();
+        mars.advance(59 * DAY);
+        refused(mars.claim_drop(&june, 1), RefusalCode::BudgetShort, 2 * ONE, ONE);
+        mars.send_xms(Owner, &airdrop, june.sum() - ONE, &Cw20HookMsg::Fund { label: "june".into() })
+            .unwrap();
+        mars.advance(7 * DAY - 1);
+        for index in 0..5 {
+            mars.claim_drop(&june, index).unwrap();
+        }
+        mars.assert_invariants();
+    }
 }

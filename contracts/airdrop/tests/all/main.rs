@@ -16,6 +16,7 @@ pub fn list(mars: &Mars, label: &str) -> DropList {
 }
 
 mod access;
+mod cancel;
 mod claim;
 mod claimed_twice;
 mod false_sum;

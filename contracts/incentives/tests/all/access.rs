@@ -12,7 +12,7 @@ fn every_message_by_every_role() {
             (&[Swap], &["minted"]),
             (&[Role::Membership], &["boost"]),
             (&[Holder], &["withdraw", "harvest", "claim_trades"]),
-            (&[Role::Owner], &["set_membership", "set_pools", "update_params"]),
+            (&[Role::Owner], &["set_membership", "set_pools", "recover", "update_params"]),
             (&[Role::Owner, Role::Guardian], &["pause"]),
         ],
     );

@@ -63,10 +63,11 @@ fn funding_has_a_least_and_a_longest_time() {
     mars.fund_rewards(Owner, Purpose::Mining, 4 * 365 * day).unwrap();
     mars.fund_rewards(Keeper, Purpose::Trades, 5_000 * ONE).unwrap();
     assert_eq!(mars.non_circulating(&mars.incentives), 4 * 365 * day + 5_000 * ONE);
-    // A lower rate would make it last longer.
-    let params = Params { rate: (day - 1).into(), ..Params::default() };
-    let slower = mars.tell_incentives(Owner, &ExecuteMsg::UpdateParams { params });
-    assert_eq!(slower.unwrap_err().code, RefusalCode::InvalidInput);
+    // A full budget does not keep the owner from lowering the rate.
+    let params = Params { rate: (day / 2).into(), ..Params::default() };
+    mars.tell_incentives(Owner, &ExecuteMsg::UpdateParams { params }).unwrap();
+    assert_eq!(streams(&mars), [(365 * day, 4 * 365 * DAY); 2]);
+    assert_eq!(mars.farms().spare.u128(), 2 * 365 * day);
     mars.assert_invariants();
 }
 
@@ -88,7 +89,7 @@ fn without_weight_all_is_spare_and_comes_back() {
 }
 
 #[test]
-fn the_list_has_bounds_and_keeps_pools_with_liquidity() {
+fn the_list_has_bounds_and_no_stake_keeps_a_pool_in_it() {
     let mut mars = funded();
     refused(mars.set_farms(&[(XMS_USDC, 10_001)]), RefusalCode::InvalidInput, 10_001, "0 to 10000");
     refused(mars.set_farms(&[(XMS_USDC, 1), (XMS_USDC, 1)]), RefusalCode::Duplicate, XMS_USDC, "once");
@@ -96,10 +97,12 @@ fn the_list_has_bounds_and_keeps_pools_with_liquidity() {
     refused(mars.set_farms(&many), RefusalCode::TooMany, 21, 20);
     assert_eq!(mars.set_farms(&[(99, 1)]).unwrap_err().code, RefusalCode::NoAnswer);
     mars.deposit_lp(Trader, USDM_USDC, ONE).unwrap();
-    refused(mars.set_farms(&[(XMS_USDC, 1)]), RefusalCode::InvalidInput, ONE, 0);
     mars.advance(DAY);
-    mars.withdraw_lp(Trader, USDM_USDC, ONE).unwrap();
     mars.set_farms(&[(XMS_USDC, 1)]).unwrap();
+    mars.advance(DAY);
+    assert_eq!((mars.farms().pools.len(), mars.farmed(Trader, USDM_USDC).lp.u128()), (1, ONE));
+    mars.assert_invariants();
+    mars.withdraw_lp(Trader, USDM_USDC, ONE).unwrap();
     // What it gave is owed, though nobody can deposit any more.
     assert_eq!(mars.harvest(Trader, &[USDM_USDC]).unwrap(), 14_400 * ONE);
     let refusal = mars.deposit_lp(Trader, USDM_USDC, ONE).unwrap_err();
@@ -125,4 +128,25 @@ fn parameters_stay_within_their_bounds() {
         assert_eq!(refusal.code, RefusalCode::InvalidInput);
     }
     assert!(mars.xms_of(Minter) > 0 && mars.farms().spare.u128() < MILLION);
+}
+
+#[test]
+fn the_owner_takes_back_what_was_not_earned() {
+    let mut mars = funded();
+    mars.deposit_lp(Trader, XMS_USDC, ONE).unwrap();
+    mars.advance(DAY);
+    let before = mars.xms_of(Owner);
+    let recover =
+        |amount: u128| ExecuteMsg::Recover { purpose: Purpose::Mining, amount: Some(amount.into()) };
+    // Ten days are left, at the same rate.
+    mars.tell_incentives(Owner, &recover((10_512_000 - 14_400 - 288_000) * ONE)).unwrap();
+    assert_eq!(streams(&mars), [(144_000 * ONE, 10 * DAY); 2]);
+    mars.advance(DAY);
+    // The budget has shrunk since the vote.
+    mars.tell_incentives(Owner, &recover(288_000 * ONE)).unwrap();
+    assert_eq!(mars.xms_of(Owner) - before, (10_512_000 - 28_800) * ONE);
+    refused(mars.tell_incentives(Owner, &recover(1)), RefusalCode::TooSmall, 0, "more");
+    mars.advance(DAY);
+    assert_eq!(mars.harvest(Trader, &[XMS_USDC]).unwrap(), 28_800 * ONE);
+    mars.assert_invariants();
 }

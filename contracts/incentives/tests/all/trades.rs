@@ -1,8 +1,8 @@
-//! Rewards of trades: L43 to L45.
+//! Rewards of trades: L44 and L45.
 
-use mars_testing::Actor::{Attacker, Keeper, Minter, Owner, Trader};
+use mars_testing::Actor::{Attacker, Minter, Owner, Trader};
 use mars_testing::{hop, refused, Actor, Mars, Token, Trade, USDM_USDC, XMS_USDC};
-use mars_types::incentives::{DayResponse, DaysResponse, Purpose, QueryMsg};
+use mars_types::incentives::{DayResponse, DaysResponse, ExecuteMsg, Purpose, QueryMsg};
 use mars_types::swap::ExecuteMsg as Swap;
 use mars_types::{Asset, RefusalCode};
 
@@ -45,42 +45,17 @@ fn mined(mars: &mut Mars) {
 }
 
 #[test]
-fn l43_the_lower_of_two_prices_values_a_fee() {
-    let mut mars = Mars::deploy();
+fn only_fees_paid_in_the_dollar_count() {
+    let mut mars = funded();
+    mined(&mut mars);
+    mars.advance(60);
     let [xms, usdc] = [Token::Xms, Token::Usdc].map(|token| mars.asset(token));
-    let pool = mars.create_pool(&[usdc.clone(), xms.clone()]);
-    let million = 1_000_000 * ONE;
-    mars.provide(Owner, pool, &[5 * million, 20 * million]).unwrap();
-    let dollar = Some(usdc.clone().into());
-    mars.tell_swap(Owner, &Swap::SetMined { pool, dollar }).unwrap();
-    mars.advance(60);
-    // USDC for XMS, of which the protocol gets 5 bp of what leaves. In the block before XMS was a quarter of a dollar.
-    let buy = |mars: &mut Mars, who: Actor, amount: u128| {
-        let trade = Trade::of(usdc.clone(), amount, vec![hop(pool, &xms)]).mined_by(who);
-        mars.swap_with(who, &trade).unwrap().hops[0].protocol_fee.u128()
-    };
-    let first = buy(&mut mars, Trader, million);
-    let second = buy(&mut mars, Minter, million / 100);
-    let paid = |mars: &Mars, who| told(mars, today(mars), who).own_fees.u128();
-    assert_eq!(paid(&mars, Trader), first / 4, "just before the trade it was a quarter too");
-    assert_eq!(paid(&mars, Minter), second / 4, "and the price that the first left is higher");
-    mars.advance(60);
-    // Now the last block says about 0.36; who sells first and buys in one block pays by the lower price of then.
-    let sell = Trade::of(xms.clone(), 15 * million, vec![hop(pool, &usdc)]);
-    mars.swap_with(Attacker, &sell).unwrap();
-    let reserves = mars.reserves(pool);
-    let third = buy(&mut mars, Keeper, 1_000 * ONE);
-    assert_eq!(paid(&mars, Keeper), third * reserves[0] / reserves[1]);
-    mars.assert_invariants();
-}
-
-/// The figures of L43 themselves: 6 M / 18 M just before, 5 M / 20 M at the last block.
-#[test]
-fn l43_exactly() {
-    let fee = 30 * ONE;
-    let worth = |dollars: u128, xms: u128| mars_math::mul_div_floor(fee, dollars, xms).unwrap();
-    assert_eq!(worth(6, 18).min(worth(5, 20)), 7_500_000);
-    assert_eq!(mars_math::value_floor(7_500_000, mars_math::PRICE_ONE, 6), Ok(7_500_000));
+    let buy = Trade::of(usdc.clone(), 1_000 * ONE, vec![hop(XMS_USDC, &xms)]).mined_by(Trader);
+    mars.swap_with(Trader, &buy).unwrap();
+    let sell = Trade::of(xms, 4_000 * ONE, vec![hop(XMS_USDC, &usdc)]).mined_by(Trader);
+    let fee = mars.swap_with(Trader, &sell).unwrap().hops[0].protocol_fee;
+    assert!(!fee.is_zero());
+    assert_eq!(told(&mars, today(&mars), Trader).own_fees, fee);
 }
 
 #[test]
@@ -90,7 +65,7 @@ fn without_a_miner_or_a_dollar_nothing_counts() {
     let usdc = mars.asset(Token::Usdc);
     let xms = mars.asset(Token::Xms);
     let trade = |mars: &mut Mars, named: bool| {
-        let trade = Trade::of(usdc.clone(), 1_000 * ONE, vec![hop(XMS_USDC, &xms)]);
+        let trade = Trade::of(xms.clone(), 4_000 * ONE, vec![hop(XMS_USDC, &usdc)]);
         let trade = if named { trade.mined_by(Minter) } else { trade };
         mars.swap_with(Trader, &trade).unwrap();
         told(mars, today(mars), Minter).fees.u128()
@@ -171,4 +146,18 @@ fn an_empty_budget_fixes_no_day() {
     // Half of two dollars, in XMS at $0.25, for both.
     assert_eq!(mars.claim_trades(Trader, &[day]).unwrap(), 2 * ONE);
     assert_eq!(mars.claim_trades(Minter, &[day]).unwrap(), 2 * ONE);
+}
+
+#[test]
+fn a_day_waits_for_a_budget_that_covers_it() {
+    let (mut mars, day) = traded(&[(Trader, ONE), (Minter, 999 * ONE)]);
+    let recover = ExecuteMsg::Recover { purpose: Purpose::Trades, amount: Some((999_999 * ONE).into()) };
+    mars.tell_incentives(Owner, &recover).unwrap();
+    refused(mars.claim_trades(Trader, &[day]), RefusalCode::BudgetShort, 2_000 * ONE, ONE);
+    mars.fund_rewards(Owner, Purpose::Trades, 5_000 * ONE).unwrap();
+    assert_eq!(mars.claim_trades(Trader, &[day]).unwrap(), 2 * ONE);
+    // What the first claim has set aside cannot be taken back.
+    mars.tell_incentives(Owner, &recover).unwrap();
+    assert_eq!(mars.claim_trades(Minter, &[day]).unwrap(), 1_998 * ONE);
+    mars.assert_invariants();
 }

@@ -35,3 +35,20 @@ fn an_owner_of_the_whole_pool_pays_more_than_they_earn() {
     let worth = earned / 4;
     assert!(lost > 3_000 * ONE && worth <= lost / 2, "{worth} for {lost}");
 }
+
+#[test]
+fn an_absurd_price_in_an_abandoned_pool_earns_nothing() {
+    let mut mars = funded();
+    mars.fund_rewards(Owner, Purpose::Trades, 1_000_000 * ONE).unwrap();
+    let [xms, busd] = [Token::Xms, Token::Busd].map(|token| mars.asset(token));
+    let pool = mars.create_pool(&[xms.clone(), busd.clone()]);
+    mars.tell_swap(Owner, &Swap::SetMined { pool, dollar: Some(busd.clone().into()) }).unwrap();
+    // 10,000 dollars for an XMS.
+    mars.provide(Attacker, pool, &[100 * ONE, 1_000_000 * ONE]).unwrap();
+    mars.next_day();
+    let day = (mars.now() / DAY).try_into().unwrap();
+    let trade = Trade::of(busd, 900_000 * ONE, vec![hop(pool, &xms)]).mined_by(Attacker);
+    mars.swap_with(Attacker, &trade).unwrap();
+    mars.next_day();
+    assert_eq!(mars.claim_trades(Attacker, &[day]).unwrap_err().code, mars_types::RefusalCode::TooSmall);
+}

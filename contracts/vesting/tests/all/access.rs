@@ -1,9 +1,29 @@
 //! Who may send what, and that nothing takes coins.
 
 use mars_testing::Actor::{Attacker, Owner};
-use mars_testing::{assert_coins_come_with, refused, Contract, Mars};
+use mars_testing::{assert_coins_come_with, assert_senders, refused, Contract, Mars, Role};
 use mars_types::vesting::{ConfigResponse, ExecuteMsg, GrantorRole, GrantorUnchecked, QueryMsg};
 use mars_types::RefusalCode;
+
+#[test]
+fn every_message_by_every_role() {
+    use Role::{Anyone, Genesis, Holder, Incentives, Owner, PendingOwner};
+    let owners = ["receive: open", "receive: fund", "assign", "recover", "recover_from", "set_grantors"];
+    assert_senders(
+        Contract::Vesting,
+        &[
+            (&[Owner], &owners),
+            (&[Owner, Genesis], &["begin"]),
+            (&[Incentives], &["receive: harvest"]),
+            (&[Holder, Role::ClaimOwner], &["claim"]),
+            (&[Holder], &["accept"]),
+            (&[Anyone], &["delegate", "offer"]),
+            (&[Owner], &["update_ownership: transfer_ownership"]),
+            (&[PendingOwner], &["update_ownership: accept_ownership"]),
+            (&[], &["update_ownership: renounce_ownership"]),
+        ],
+    );
+}
 
 #[test]
 fn no_message_takes_coins() {

@@ -1,9 +1,10 @@
 //! Who has XMS here may hand all of it over, with its votes.
 
 use mars_testing::Actor::{Attacker, Keeper, Minter, Owner, Trader};
-use mars_testing::{attribute, event, refused, Actor, Mars};
+use mars_testing::{attribute, event, refused, Actor, Contract, Mars};
 use mars_types::vesting::{ExecuteMsg, GrantorRole};
 use mars_types::{Refusal, RefusalCode};
+use mars_vesting::state::OFFERS;
 
 use super::{grant, linear, monthly, DAY, ONE};
 
@@ -96,4 +97,36 @@ fn votes_go_over_whoever_votes_with_them() {
     let before = mars.height() - 1;
     assert_eq!([Minter, Trader].map(|who| mars.vesting_power_at(who, before)), [4 * ONE, 10 * ONE]);
     mars.assert_invariants();
+}
+
+#[test]
+fn an_offer_expires_and_covers_no_later_grant() {
+    let mut mars = Mars::deploy();
+    let schedule = linear(&mars, 100);
+    grant(&mut mars, Minter, ONE, schedule);
+    let assert_void = |mars: &mut Mars| {
+        assert_eq!(mars.vesting_account(Minter).offered_to, None);
+        assert_eq!(mars.tell_vesting(Trader, &accept(Minter)).unwrap_err().code, RefusalCode::NotFound);
+    };
+    offer(&mut mars, Minter, Trader).unwrap();
+    grant(&mut mars, Minter, ONE, schedule);
+    assert_void(&mut mars);
+    offer(&mut mars, Minter, Trader).unwrap();
+    mars.advance(30 * DAY - 1);
+    assert_eq!(mars.vesting_account(Minter).offered_to, Some(Trader.addr()));
+    mars.advance(1);
+    assert_void(&mut mars);
+}
+
+#[test]
+fn an_offer_of_an_earlier_version_expires_30_days_after_the_migration() {
+    let mut mars = Mars::deploy();
+    let vesting = mars.vesting.clone();
+    OFFERS.save(&mut *mars.app.contract_storage_mut(&vesting), &Minter.addr(), &Trader.addr()).unwrap();
+    mars.set_stored_version(Contract::Vesting, Contract::Vesting.name(), "0.15.0");
+    mars.migrate(Contract::Vesting).unwrap();
+    mars.advance(30 * DAY - 1);
+    assert_eq!(mars.vesting_account(Minter).offered_to, Some(Trader.addr()));
+    mars.advance(1);
+    assert_eq!(mars.vesting_account(Minter).offered_to, None);
 }

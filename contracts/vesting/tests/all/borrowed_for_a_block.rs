@@ -2,7 +2,7 @@
 
 use mars_testing::Actor::{Attacker, Owner};
 use mars_testing::{refused, Mars};
-use mars_types::vesting::{GrantorRole, Schedule, Start};
+use mars_types::vesting::{Cw20HookMsg, GrantorRole, Schedule, Start};
 use mars_types::RefusalCode;
 
 use super::{linear, DAY, MILLION};
@@ -25,4 +25,18 @@ fn not_even_a_grantor_for_less_than_a_week() {
     let short = Schedule { start: Start::At(mars.now()), period: 1, count: week - 1 };
     let refusal = mars.open_plan(Owner, "short", MILLION, short).unwrap_err();
     assert_eq!((refusal.code, refusal.value), (RefusalCode::InvalidInput, (week - 1).to_string()));
+}
+
+#[test]
+fn nor_through_a_schedule_that_has_ended() {
+    let mut mars = Mars::deploy();
+    let (week, vesting) = (linear(&mars, 7), mars.vesting.clone());
+    mars.open_plan(Owner, "old", 1, week).unwrap();
+    mars.advance(7 * DAY);
+    let (now, fund) = (mars.now(), Cw20HookMsg::Fund { name: "old".into() });
+    for attempt in
+        [mars.send_xms(Owner, &vesting, MILLION, &fund), mars.open_plan(Owner, "new", MILLION, week)]
+    {
+        refused(attempt, RefusalCode::InvalidInput, now, format!("after {now}"));
+    }
 }

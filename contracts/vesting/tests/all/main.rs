@@ -38,4 +38,5 @@ mod plans;
 mod power;
 mod properties;
 mod released;
+mod removed_grantor;
 mod storage_cost;

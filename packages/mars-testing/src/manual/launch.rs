@@ -25,6 +25,8 @@ const DAY: u64 = 86_400;
 
 /// A plan of the owner's.
 const PLAN: &str = "people";
+/// A plan of a removed grantor.
+const ABANDONED: &str = "abandoned";
 /// An airdrop for the holder alone.
 pub const CAMPAIGN: &str = "june";
 /// A day on which the holder traded.
@@ -44,6 +46,10 @@ pub fn prepare(mars: &mut Mars) {
     let month = Schedule::linear(START, 30 * DAY);
     mars.open_plan(Owner, PLAN, 100 * ONE, month).unwrap();
     mars.assign(Owner, PLAN, &[(holder.clone(), 10 * ONE), (Keeper.addr(), 10 * ONE)]).unwrap();
+    mars.add_grantor(Keeper, vesting::GrantorRole::Plans);
+    mars.open_plan(Keeper, ABANDONED, ONE, month).unwrap();
+    let remove = vec![Keeper.addr().into_string()];
+    mars.tell_vesting(Owner, &vesting::ExecuteMsg::SetGrantors { add: vec![], remove }).unwrap();
     let offer = vesting::ExecuteMsg::Offer { to: Some(holder.to_string()) };
     mars.tell_vesting(Keeper, &offer).unwrap();
     mars.open_drop(&campaign(mars), ONE, None).unwrap();
@@ -154,6 +160,12 @@ pub(super) fn vesting(mars: &Mars) -> Vec<Sample> {
         .sent(&xms, 60 * ONE, &Hook::Harvest { to: to.clone() })
         .add(&Msg::Assign { name: plan(), grants })
         .add(&Msg::Recover { name: plan(), amount, to: to.clone() })
+        .add(&Msg::RecoverFrom {
+            grantor: Keeper.addr().into_string(),
+            name: ABANDONED.into(),
+            amount,
+            to: to.clone(),
+        })
         .add(&Msg::Begin {})
         .add(&Msg::Claim {})
         .add(&Msg::Delegate { to: Some(to.clone()) })
@@ -177,8 +189,10 @@ pub(super) fn airdrop(mars: &Mars) -> Vec<Sample> {
     };
     Samples::of(mars, Contract::Airdrop)
         .sent(&xms, ONE, &open)
+        .sent(&xms, ONE, &Hook::Fund { label: label() })
         .add(&campaign(mars).claim(0))
         .add(&Msg::Sweep { label: label() })
+        .add(&Msg::Cancel { label: label() })
         .add(&Msg::Pause { label: label() })
         .add(&Msg::ConfirmPause { label: label() })
         .add(&Msg::Unpause { label: label() })
@@ -203,6 +217,7 @@ pub(super) fn incentives(mars: &Mars) -> Vec<Sample> {
         .add(&Msg::Harvest { pools: vec![XMS_USDC] })
         .add(&Msg::ClaimTrades { days: vec![MINED] })
         .add(&Msg::SetPools { pools: vec![farm] })
+        .add(&Msg::Recover { purpose: Purpose::Mining, amount: Some(some) })
         .add(&Msg::UpdateParams { params: Params::default() })
         .add(&Msg::Pause { switch })
         .add(&Msg::ConfirmPause { switch })

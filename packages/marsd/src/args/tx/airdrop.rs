@@ -33,6 +33,17 @@ pub enum Airdrop {
     },
     /// Send what nobody claimed until the end to the owner
     Sweep(Campaign),
+    /// Owner: top up a campaign; at least 7 days to claim are left afterwards
+    Fund {
+        /// Label of the campaign
+        label: String,
+        /// Like 1000XMS
+        amount: String,
+        #[command(flatten)]
+        tx: TxArgs,
+    },
+    /// Owner: end a campaign for good, and take back what nobody has claimed
+    Cancel(Campaign),
     /// Owner or guardian: pause claims; at least 7 days to claim are left afterwards
     Pause(Campaign),
     /// Owner: extend a guardian's pause until the owner lifts it

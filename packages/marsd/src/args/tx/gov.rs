@@ -84,8 +84,14 @@ pub enum Kind {
     Vesting,
     /// An airdrop
     Airdrop,
+    /// The end of a wrong airdrop
+    AirdropCancel,
+    /// More XMS for an airdrop that is short
+    AirdropFund,
     /// Rewards for liquidity and trades
     Incentives,
+    /// Unspent rewards back to the DAO
+    IncentivesRecover,
     /// The launch of USDM by genesis
     Launch,
     /// Membership tokens

@@ -33,6 +33,14 @@ pub enum Incentives {
         #[command(flatten)]
         tx: TxArgs,
     },
+    /// Owner: take back XMS that a budget has not given yet
+    Recover {
+        purpose: PurposeArg,
+        /// Maximum to take back, like 100000XMS [default: all]
+        amount: Option<String>,
+        #[command(flatten)]
+        tx: TxArgs,
+    },
     /// Owner: replace the list of pools that earn
     SetPools {
         /// Each with its weight and the least LP tokens that earn, like 1:50:9000LP

@@ -12,7 +12,7 @@ pub enum Vesting {
     Claim(TxArgs),
     /// Delegate the votes of your XMS that vests
     Delegate(Delegate),
-    /// Offer all your XMS that vests, with its votes, to another account
+    /// Offer all your XMS that vests, with its votes, to another account for 30 days
     Offer {
         /// Account: an address, a key name or a contract name
         #[arg(required_unless_present = "back")]
@@ -53,13 +53,16 @@ pub enum Vesting {
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Grantor: withdraw XMS of a plan that is not assigned
+    /// Grantor, or the owner for a former grantor: withdraw XMS of a plan that is not assigned
     Recover {
         #[command(flatten)]
         plan: PlanAmount,
         /// Who gets it [default: the sender]
         #[arg(long, value_name = "ACCOUNT")]
         recipient: Option<String>,
+        /// Former grantor whose plan it is [default: the only one with a plan of this name, unless the sender has one]
+        #[arg(long, value_name = "ACCOUNT")]
+        grantor: Option<String>,
     },
     /// Owner or genesis: begin all plans that wait for the launch
     Begin(TxArgs),

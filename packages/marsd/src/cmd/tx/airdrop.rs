@@ -38,6 +38,11 @@ impl Airdrop {
                 let receipt = Box::new(show_event::<events::CampaignSet>);
                 return send_xms(context, &tx, AIRDROP, &amount, &hook, receipt).await;
             }
+            Self::Fund { label, amount, tx } => {
+                let receipt = Box::new(show_event::<events::CampaignSet>);
+                return send_xms(context, &tx, AIRDROP, &amount, &Cw20HookMsg::Fund { label }, receipt).await;
+            }
+            Self::Cancel(Campaign { label, tx }) => (ExecuteMsg::Cancel { label }, tx),
             Self::Sweep(Campaign { label, tx }) => (ExecuteMsg::Sweep { label }, tx),
             Self::Pause(Campaign { label, tx }) => (ExecuteMsg::Pause { label }, tx),
             Self::ConfirmPause(Campaign { label, tx }) => (ExecuteMsg::ConfirmPause { label }, tx),

@@ -34,6 +34,16 @@ impl Incentives {
                 let receipt = Box::new(show_event::<events::FarmPlanned>);
                 return send_xms(context, &tx, INCENTIVES, &amount, &hook, receipt).await;
             }
+            Self::Recover { purpose, amount, tx } => {
+                let amount = amount.map(|amount| of_token(context, &amount, "xms")).transpose()?;
+                (
+                    ExecuteMsg::Recover {
+                        purpose: purpose.into(),
+                        amount: amount.map(|amount| amount.value),
+                    },
+                    tx,
+                )
+            }
             Self::SetMembership(args) => return args.run(context, INCENTIVES).await,
             Self::SetPools { pools, tx } => {
                 let pools = pools.iter().map(|text| farm(text)).collect::<Result<_, _>>()?;

@@ -1,11 +1,14 @@
 use mars_types::events;
-use mars_types::vesting::{ClaimReceipt, Cw20HookMsg, ExecuteMsg, Grant, GrantorUnchecked, QueryMsg};
+use mars_types::vesting::{
+    ClaimReceipt, Cw20HookMsg, ExecuteMsg, Grant, GrantorUnchecked, MAX_LIMIT, PlanKey, PlansResponse,
+    QueryMsg,
+};
 
 use crate::args::tx::TxArgs;
 use crate::args::tx::vesting::{PlanAmount, Vesting};
-use crate::context::Context;
 use crate::context::assets::of_token;
 use crate::context::names::VESTING;
+use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::output::{Output, json_of};
 use crate::render::event::show_event;
@@ -36,11 +39,19 @@ impl Vesting {
                 let grants = grants.iter().map(|text| grant(context, text)).collect::<Result<_, _>>()?;
                 (ExecuteMsg::Assign { name, grants }, tx)
             }
-            Self::Recover { plan: PlanAmount { name, amount, tx }, recipient } => {
+            Self::Recover { plan: PlanAmount { name, amount, tx }, recipient, grantor } => {
                 let amount = of_token(context, &amount, "xms")?.value;
                 let to =
                     address(recipient)?.map_or_else(|| tx.sender(context).map(|own| own.to_string()), Ok)?;
-                (ExecuteMsg::Recover { name, amount, to }, tx)
+                let grantor = match address(grantor)? {
+                    Some(grantor) => Some(grantor),
+                    // Without a chain to ask, as when signing offline, the plan is the sender's.
+                    None => other_grantor(context, &tx, &name).await.unwrap_or_default(),
+                };
+                match grantor {
+                    Some(grantor) => (ExecuteMsg::RecoverFrom { grantor, name, amount, to }, tx),
+                    None => (ExecuteMsg::Recover { name, amount, to }, tx),
+                }
             }
             Self::Begin(tx) => (ExecuteMsg::Begin {}, tx),
             Self::SetGrantors { add, remove, tx } => {
@@ -56,6 +67,20 @@ impl Vesting {
         };
         submit_to_contract(context, &tx, VESTING, &msg).await
     }
+}
+
+/// The grantor of the only plan with this name, unless that is the sender.
+async fn other_grantor(context: &Context, tx: &TxArgs, name: &str) -> Result<Option<String>, Failure> {
+    let (chain, sender) = (context.chain()?, tx.sender(context)?.to_string());
+    let (mut grantors, mut start_after) = (vec![], None);
+    loop {
+        let query = QueryMsg::Plans { start_after, limit: Some(MAX_LIMIT) };
+        let PlansResponse { plans } = ask(context, &chain, VESTING, &query).await?;
+        let Some(last) = plans.last() else { break };
+        start_after = Some(PlanKey { grantor: last.grantor.to_string(), name: last.name.clone() });
+        grantors.extend(plans.iter().filter(|plan| plan.name == name).map(|plan| plan.grantor.to_string()));
+    }
+    Ok(grantors.pop().filter(|grantor| grantors.is_empty() && *grantor != sender))
 }
 
 async fn put_in(context: &Context, tx: &TxArgs, amount: &str, hook: &Cw20HookMsg) -> Outcome {

@@ -6,7 +6,7 @@ use mars_types::pause::PausesResponse;
 use mars_types::vesting::Schedule;
 
 use super::super::action::Dice;
-use super::super::world::{DAY, MILLION, Outcome, World};
+use super::super::world::{DAY, MILLION, Outcome, THOUSAND, World};
 use super::{Driver, forge, hooks, offer, set_guardian, update_ownership, variants};
 
 pub const DRIVER: Driver = Driver {
@@ -14,7 +14,9 @@ pub const DRIVER: Driver = Driver {
     actions: &[
         ("airdrop/receive", 1),
         ("airdrop/receive/open", 3),
+        ("airdrop/receive/fund", 2),
         ("airdrop/claim", 8),
+        ("airdrop/cancel", 1),
         ("airdrop/sweep", 4),
         ("airdrop/pause", 2),
         ("airdrop/confirm_pause", 3),
@@ -23,7 +25,7 @@ pub const DRIVER: Driver = Driver {
         ("airdrop/update_ownership", 1),
     ],
     never: &["receive"],
-    dao_messages: &["pause", "confirm_pause", "unpause", "set_guardian", "update_ownership"],
+    dao_messages: &["cancel", "pause", "confirm_pause", "unpause", "set_guardian", "update_ownership"],
     act,
     dao_message,
     messages: || variants::<ExecuteMsg>().chain(hooks::<Cw20HookMsg>()).collect(),
@@ -41,6 +43,14 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
             let hook = open(world, dice);
             let amount = world.drops[0].sum() - u128::from(dice.once_in(4)) * 2_000_000_000;
             world.mars.send_xms(&who, &airdrop, amount, &hook).into()
+        }
+        "receive/fund" => {
+            let owner = world.owner_of(&airdrop);
+            let who = if dice.once_in(8) { Attacker.addr() } else { owner.clone() };
+            let hook = Cw20HookMsg::Fund { label: label(world, name, dice) };
+            let funded = world.mars.send_xms(&who, &airdrop, dice.part(2 * THOUSAND), &hook);
+            assert!(funded.is_err() || who == owner);
+            funded.into()
         }
         "claim" => {
             let list = dice.pick(&world.drops).unwrap();
@@ -96,6 +106,7 @@ fn open(world: &World, dice: &mut Dice) -> Cw20HookMsg {
 fn dao_message(world: &World, name: &str, dice: &mut Dice) -> Option<CosmosMsg> {
     let airdrop = &world.mars.airdrop;
     let msg = match name {
+        "cancel" => ExecuteMsg::Cancel { label: label(world, name, dice) },
         "pause" => ExecuteMsg::Pause { label: label(world, name, dice) },
         "confirm_pause" => ExecuteMsg::ConfirmPause { label: label(world, name, dice) },
         "unpause" => ExecuteMsg::Unpause { label: label(world, name, dice) },

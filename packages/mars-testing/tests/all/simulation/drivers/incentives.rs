@@ -24,6 +24,7 @@ pub const DRIVER: Driver = Driver {
         ("incentives/harvest", 6),
         ("incentives/claim_trades", 8),
         ("incentives/set_pools", 2),
+        ("incentives/recover", 1),
         ("incentives/update_params", 1),
         ("incentives/pause", 1),
         ("incentives/confirm_pause", 3),
@@ -36,6 +37,7 @@ pub const DRIVER: Driver = Driver {
     dao_messages: &[
         "set_membership",
         "set_pools",
+        "recover",
         "update_params",
         "pause",
         "confirm_pause",
@@ -169,6 +171,10 @@ fn dao_message(world: &World, name: &str, dice: &mut Dice) -> Option<CosmosMsg> 
         "set_membership" => {
             let contract = if dice.once_in(2) { None } else { Some(world.mars.membership.to_string()) };
             ExecuteMsg::SetMembership { contract }
+        }
+        "recover" => {
+            let purpose = if dice.once_in(2) { Purpose::Trades } else { Purpose::Mining };
+            ExecuteMsg::Recover { purpose, amount: (!dice.once_in(8)).then(|| dice.part(MILLION).into()) }
         }
         "update_params" => {
             let params = Params {

@@ -18,16 +18,17 @@ pub const DRIVER: Driver = Driver {
         ("vesting/receive/harvest", 4),
         ("vesting/assign", 4),
         ("vesting/recover", 2),
+        ("vesting/recover_from", 3),
         ("vesting/begin", 1),
         ("vesting/claim", 6),
         ("vesting/delegate", 3),
         ("vesting/offer", 2),
         ("vesting/accept", 3),
-        ("vesting/set_grantors", 1),
+        ("vesting/set_grantors", 2),
         ("vesting/update_ownership", 1),
     ],
     never: &["receive"],
-    dao_messages: &["begin", "set_grantors", "update_ownership"],
+    dao_messages: &["begin", "recover_from", "set_grantors", "update_ownership"],
     act,
     dao_message,
     messages: || variants::<ExecuteMsg>().chain(hooks::<Cw20HookMsg>()).collect(),
@@ -49,7 +50,7 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
             world.tell(Attacker, [message(&vesting, &ExecuteMsg::Receive(forged), vec![])])
         }
         "receive/open" => {
-            let who = if dice.once_in(8) { Attacker } else { Owner };
+            let who = *dice.pick(&[Owner, Owner, Minter, Attacker]).unwrap();
             let (name, amount) = (format!("plan {}", dice.below(8)), dice.part(MILLION));
             let schedule = schedule(world, dice);
             world.mars.open_plan(who, &name, amount, schedule).into()
@@ -57,10 +58,9 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
         "receive/fund" => {
             let Some(plan) = plan(world, dice) else { return Outcome::Idle };
             let amount = dice.part(100 * THOUSAND);
-            world
-                .mars
-                .send_xms(&plan.grantor, &vesting, amount, &Cw20HookMsg::Fund { name: plan.name })
-                .into()
+            let hook = Cw20HookMsg::Fund { name: plan.name };
+            let outcome = world.mars.send_xms(&plan.grantor, &vesting, amount, &hook).into();
+            by_grantor(world, &plan.grantor, outcome)
         }
         "receive/harvest" => {
             let (who, to) = (if dice.once_in(8) { Attacker } else { Keeper }, world.user(dice));
@@ -72,13 +72,15 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
             let left = (plan.funded - plan.assigned).u128();
             let amount = if dice.once_in(8) { left + 1 } else { dice.part(left) };
             let grants = [(world.user(dice).addr(), amount)];
-            world.mars.assign(&plan.grantor, &plan.name, &grants).into()
+            let outcome = world.mars.assign(&plan.grantor, &plan.name, &grants).into();
+            by_grantor(world, &plan.grantor, outcome)
         }
         "recover" => {
             let Some(plan) = plan(world, dice) else { return Outcome::Idle };
             let amount = dice.part((plan.funded - plan.assigned).u128()).into();
             let recover = ExecuteMsg::Recover { name: plan.name, amount, to: Owner.addr().into_string() };
-            world.tell(&plan.grantor, [message(&vesting, &recover, vec![])])
+            let outcome = world.tell(&plan.grantor, [message(&vesting, &recover, vec![])]);
+            by_grantor(world, &plan.grantor, outcome)
         }
         "claim" => {
             let who = world.user(dice);
@@ -118,8 +120,18 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
 fn plan(world: &World, dice: &mut Dice) -> Option<PlanResponse> {
     // Those of contracts are the contracts' alone.
     let mut plans = world.mars.plans();
-    plans.retain(|plan| plan.grantor == Owner.addr());
+    plans.retain(|plan| [Owner.addr(), Minter.addr()].contains(&plan.grantor));
     dice.pick(&plans).cloned()
+}
+
+fn is_grantor(world: &World, account: &Addr) -> bool {
+    world.mars.vesting_config().grantors.iter().any(|grantor| grantor.address == *account)
+}
+
+/// A removed grantor has no rights left.
+fn by_grantor(world: &World, grantor: &Addr, outcome: Outcome) -> Outcome {
+    assert!(is_grantor(world, grantor) || !matches!(outcome, Outcome::Done), "{grantor} was removed");
+    outcome
 }
 
 fn schedule(world: &World, dice: &mut Dice) -> Schedule {
@@ -140,9 +152,15 @@ fn dao_message(world: &World, name: &str, dice: &mut Dice) -> Option<CosmosMsg> 
     let vesting = &world.mars.vesting;
     let msg = match name {
         "begin" => ExecuteMsg::Begin {},
+        "recover_from" => {
+            let PlanResponse { grantor, name, funded, assigned, .. } = plan(world, dice)?;
+            let (amount, to) = (dice.part((funded - assigned).u128()).into(), world.dao.to_string());
+            ExecuteMsg::RecoverFrom { grantor: grantor.into(), name, amount, to }
+        }
         "set_grantors" => {
-            let address = Minter.addr().into_string();
-            if dice.once_in(3) {
+            let address = dice.pick(&[Owner, Minter]).unwrap().addr().into_string();
+            // Usually the change that is possible.
+            if is_grantor(world, &Addr::unchecked(&address)) != dice.once_in(6) {
                 ExecuteMsg::SetGrantors { add: vec![], remove: vec![address] }
             } else {
                 let add = vec![GrantorUnchecked { address, role: GrantorRole::Plans }];
