@@ -40,15 +40,14 @@ fn sets_guardian(message: &CosmosMsg) -> bool {
         if message_name(msg).is_some_and(|name| name == "set_guardian"))
 }
 
-/// Whether the message can replace the code, admin or owner of a contract, or the source of a price. A false price
-/// could make exits worthless while new code waits. What cannot be read counts too: a protobuf message could be a
+/// Whether the message can replace the code, admin or owner of a contract, or a contract that exits query. A false
+/// price or a swap contract that uses up all gas could stop exits while new code waits. What cannot be read counts too: a protobuf message could be a
 /// migration, or a grant that lets somebody else send one.
 fn may_hand_over(message: &CosmosMsg) -> bool {
     match message {
         CosmosMsg::Bank(_) | CosmosMsg::Wasm(WasmMsg::Instantiate { .. }) => false,
-        CosmosMsg::Wasm(WasmMsg::Execute { msg, .. }) => {
-            message_name(msg).is_none_or(|name| matches!(&*name, "update_ownership" | "set_source"))
-        }
+        CosmosMsg::Wasm(WasmMsg::Execute { msg, .. }) => message_name(msg)
+            .is_none_or(|name| matches!(&*name, "update_ownership" | "set_source" | "register_position")),
         _ => true,
     }
 }

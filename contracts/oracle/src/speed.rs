@@ -5,10 +5,13 @@
 //! colluding feeders need hours to set a price that is far off, and a guardian has time to pause it. Silence
 //! gains them nothing, because the anchor only moves towards a median that they have published.
 //!
+//! The anchor stands still while the price is paused, because exits go on using the last known price.
+//!
 //! Liquidations use the reports as they are, so they do not wait in a crash.
 
 use cosmwasm_std::Decimal;
 use mars_math::mul_div_floor;
+use mars_types::pause::PauseSwitch;
 use mars_types::{Price, PriceBand};
 
 use crate::state::Feed;
@@ -20,6 +23,11 @@ const RISE_PER_MINUTE: u128 = 20;
 /// The same for falls. Real ones are faster than real rises, and exits pay too little while the anchor lags.
 const FALL_AT_ONCE: u128 = 1_000;
 const FALL_PER_MINUTE: u128 = 100;
+
+/// The block time up to which an anchor moves.
+pub fn moves_until(switch: &PauseSwitch, now: u64) -> u64 {
+    switch.pause.filter(|_| switch.paused(now)).map_or(now, |pause| pause.since)
+}
 
 impl Feed {
     /// The anchor at a block time; none before the first median.

@@ -1,7 +1,9 @@
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::{Addr, Decimal, StdResult, Storage, Uint128};
 use cw_storage_plus::{Item, Map};
-use mars_types::treasury::{CapTerm, Clocks, ControlRatio, Level, Params, CLOSING_KEY, PARAMS_KEY};
+use mars_types::treasury::{
+    CapTerm, Clocks, ControlRatio, Level, Params, CLOSING_KEY, PARAMS_KEY, REGISTRY_KEY,
+};
 use mars_types::{Asset, Epoch, TokenBucket};
 use serde::Serialize;
 
@@ -141,7 +143,7 @@ pub const PARAMS: Item<Params> = Item::new(PARAMS_KEY);
 pub const RATIO_RAISED: Item<u64> = Item::new("ratio_raised");
 /// Registered assets in order of registration; at most `MAX_ASSETS`. Rarely written, because amounts are in
 /// `HELD`.
-pub const REGISTRY: Item<Vec<Listing>> = Item::new("registry");
+pub const REGISTRY: Item<Vec<Listing>> = Item::new(REGISTRY_KEY);
 /// Asset key → units on the ledger. For XMS: units received by mints, which are part of the reserve.
 pub const HELD: Map<&str, Uint128> = Map::new("held");
 /// Contracts that hold non-circulating XMS; at most `MAX_NON_CIRCULATING`.

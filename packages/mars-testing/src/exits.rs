@@ -8,8 +8,8 @@ use cosmwasm_std::{Addr, Uint128};
 use mars_math::PRICE_ONE;
 use mars_types::oracle::{self, PricesResponse};
 use mars_types::treasury::{
-    AssetEntry, BasketReceipt, BasketTerms, Cw20HookMsg, EXIT_PRICE_MARGIN, ExecuteMsg, Level, Position,
-    PositionKind, QueryMsg,
+    AssetEntry, BasketReceipt, BasketTerms, Cw20HookMsg, EXIT_MAX_PREMIUM, EXIT_PRICE_MARGIN, ExecuteMsg,
+    Level, Position, PositionKind, QueryMsg,
 };
 use mars_types::{Asset, AssetAmount, Bps, Price, Refusal, Simulation};
 
@@ -174,9 +174,8 @@ impl Mars {
         })
     }
 
-    /// A volatile asset counts at high, or at its median plus 2 % if that is more,
-    /// and without a price at the last known one. XMS counts at its
-    /// redemption price.
+    /// A volatile asset counts at high, but between 2 % and 25 % above its median, and without a price at the
+    /// last known one. XMS counts at its redemption price.
     fn counted(&self) -> BTreeMap<String, Counted> {
         let margin = if self.basket_open() { 0 } else { EXIT_PRICE_MARGIN.u128() };
         let entries = self.assets();
@@ -189,7 +188,8 @@ impl Mars {
             } else {
                 price.or_else(|| self.last_known(&entry.asset)).map_or(0, |price| {
                     let median = median18(price);
-                    price.band.high18().max(median + mars_math::bps_of_ceil(median, margin).unwrap())
+                    let above = |bps| median + mars_math::bps_of_ceil(median, bps).unwrap();
+                    price.band.high18().clamp(above(margin), above(EXIT_MAX_PREMIUM.u128()))
                 })
             };
             counted.insert(entry.asset.to_string(), Counted { price18, decimals: entry.decimals });
@@ -204,9 +204,10 @@ impl Mars {
         counted
     }
 
-    /// The median, or the highest report up to a dollar. Without a price, the last known one, at most a dollar.
+    /// The median up to $1.05, or the highest report up to a dollar. Without a price, the last known one, at most a dollar.
     fn stablecoin_price18(&self, prices: &PricesResponse, entry: &AssetEntry) -> u128 {
-        let value = |price: Price| median18(price).max(price.band.high18().min(PRICE_ONE));
+        let value =
+            |price: Price| median18(price).min(PRICE_ONE / 100 * 105).max(price.band.high18().min(PRICE_ONE));
         match price_of(prices, &entry.asset) {
             Some(price) => value(price),
             None if entry.held.is_zero() => PRICE_ONE,

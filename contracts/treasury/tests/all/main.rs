@@ -38,6 +38,7 @@ mod exit_attacks;
 mod exit_prices;
 mod exit_window;
 mod fake_token_mint;
+mod false_rise;
 mod flash_sequences;
 mod grown;
 mod guardian_overreach;

@@ -118,10 +118,11 @@ fn positions_are_withdrawn_in_recovery_before_assets_can_be_claimed() {
     // Until then the exit window applies.
     assert!(!mars.recovery().claims_open);
     assert!(mars.claim_basket(Minter, ONE).unwrap().paid[0].amount.u128() <= 999_500);
-    // Anyone can call it, and it needs no price.
+    // Anyone can call it. After half a day, not even an XMS position needs a price.
     mars.remove_price(Xms);
     let reserve = mars.solvency().reserve;
     mars.tell_treasury(Stranger, &unwind(USDM_USDC)).unwrap();
+    mars.advance_fresh(12 * 3_600);
     mars.tell_treasury(Stranger, &unwind(XMS_USDC)).unwrap();
     assert!(mars.solvency().reserve > reserve);
     assert_eq!(mars.solvency().treasury_owned_now.u128(), 0);

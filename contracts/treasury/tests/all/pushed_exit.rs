@@ -4,7 +4,7 @@ use mars_testing::Actor::{Attacker, Guardian, Keeper, Minter, Owner};
 use mars_testing::Token::{Usdc, Xms};
 use mars_testing::{hop, Mars, XMS_USDC};
 use mars_types::treasury::{ExecuteMsg, SwitchUnchecked};
-use mars_types::{oracle, Bps};
+use mars_types::{oracle, Bps, RefusalCode};
 
 use super::budgets_cut_for_a_block::priced_by_its_pool;
 use super::positions::set_exit_only;
@@ -80,19 +80,52 @@ fn no_xms_is_paid_while_redemption_is_paused() {
 }
 
 /// An upgrade closes XMS positions, and the treasury may be the only provider of their pool.
-#[test]
-fn unwinding_an_xms_position_fixes_the_price_for_the_rest_of_the_recovery() {
+fn in_recovery_with_a_closed_position() -> Mars {
     let mut mars = priced_by_its_pool();
     mars.fund_surplus(Owner, Usdc, 3_000 * ONE).unwrap();
     mars.allocate(Keeper, XMS_USDC, 3_000 * ONE).unwrap();
     set_exit_only(&mut mars, XMS_USDC, true).unwrap();
     let mut mars = after_a_loss(mars);
     mars.tell_treasury(Owner, &ExecuteMsg::DeclareRecovery {}).unwrap();
-    mars.tell_treasury(Keeper, &ExecuteMsg::Unwind { pool: XMS_USDC }).unwrap();
+    mars
+}
+
+const UNWIND: ExecuteMsg = ExecuteMsg::Unwind { pool: XMS_USDC };
+
+/// uxms that an exit of 100,000 USDM would pay once XMS has lost its market.
+fn xms_without_a_market(mars: &mut Mars) -> u128 {
+    mars.remove_price(Xms);
+    xms_paid(mars)
+}
+
+#[test]
+fn unwinding_an_xms_position_fixes_the_price_for_the_rest_of_the_recovery() {
+    let mut mars = in_recovery_with_a_closed_position();
+    mars.tell_treasury(Keeper, &UNWIND).unwrap();
     let with_a_market = xms_paid(&mut mars);
     assert!(with_a_market > 39 * THOUSAND, "{with_a_market}");
     mars.tell_oracle(Owner, &oracle::ExecuteMsg::Pause { asset: mars.unchecked(Xms) }).unwrap();
-    let receipt = mars.simulate_basket(None, Some(100 * THOUSAND), mars.any_basket()).receipt.unwrap();
-    let xms = receipt.paid.iter().find(|paid| paid.asset == mars.asset(Xms));
-    assert_eq!(xms.map(|paid| paid.amount.u128()), Some(with_a_market));
+    assert_eq!(xms_paid(&mut mars), 0, "a paused price protects the reserve");
+    assert_eq!(xms_without_a_market(&mut mars), with_a_market);
+}
+
+#[test]
+fn whoever_unwinds_cannot_push_that_price_up() {
+    let mut mars = in_recovery_with_a_closed_position();
+    let (xms, usdc) = (mars.asset(Xms), mars.asset(Usdc));
+    let bought = mars.swap(Attacker, &usdc, 2 * MILLION, &[hop(XMS_USDC, &xms)]).unwrap().ask.amount;
+    mars.advance_fresh(5);
+    mars.swap(Attacker, &xms, bought.u128(), &[hop(XMS_USDC, &usdc)]).unwrap();
+    mars.tell_treasury(Attacker, &UNWIND).unwrap();
+    let paid = xms_without_a_market(&mut mars);
+    assert!(paid > 39 * THOUSAND, "{paid}");
+}
+
+#[test]
+fn whoever_unwinds_cannot_pick_a_moment_without_a_price() {
+    let mut mars = in_recovery_with_a_closed_position();
+    mars.advance(12 * 3_600 - 1);
+    assert_eq!(mars.tell_treasury(Attacker, &UNWIND).unwrap_err().code, RefusalCode::NoPrice);
+    mars.advance(1);
+    mars.tell_treasury(Keeper, &UNWIND).unwrap();
 }

@@ -6,6 +6,7 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
 use super::Recovery;
+use crate::asset::Asset;
 use crate::bps::Bps;
 
 /// The control ratio as of a closing, the input of `mars_control::assert_control_ratio`.
@@ -26,6 +27,8 @@ pub struct ControlRatio {
 pub const CLOSING_KEY: &str = "closing";
 /// Storage key of the [`Params`](super::Params), as JSON.
 pub const PARAMS_KEY: &str = "params";
+/// Storage key of the registered assets, a JSON list of objects that have the fields `asset` and `listed`.
+pub const REGISTRY_KEY: &str = "registry";
 
 /// Storage key of the running [`Recovery`], as JSON; missing outside of recovery.
 pub const RECOVERY_KEY: &str = "recovery";
@@ -52,6 +55,17 @@ pub fn query_support_ratio(querier: &QuerierWrapper, treasury: &Addr) -> StdResu
     }
     let params: Option<Params> = query_stored(querier, treasury, PARAMS_KEY)?;
     Ok(params.map(|params| params.support_ratio))
+}
+
+/// Whether the treasury accepts deposits of an asset, read directly from storage.
+pub fn query_is_listed(querier: &QuerierWrapper, treasury: &Addr, asset: &Asset) -> StdResult<bool> {
+    #[derive(Deserialize)]
+    struct Listing {
+        asset: Asset,
+        listed: bool,
+    }
+    let registry: Option<Vec<Listing>> = query_stored(querier, treasury, REGISTRY_KEY)?;
+    Ok(registry.iter().flatten().any(|listing| listing.listed && listing.asset == *asset))
 }
 
 /// The running recovery, read directly from storage.
