@@ -63,13 +63,18 @@ async function answer(page: Page, rpc: string, made: (call: Call) => unknown): P
     const body = route.request().postDataJSON() as Call | Call[];
     const replies = new Map([body].flat().map((call) => [call.id, made(call)]));
     if ([...replies.values()].every((reply) => reply === undefined)) return route.continue();
-    const response = await route.fetch();
-    const real = [await response.json()].flat() as { id: number }[];
-    const all = real.map((reply) => {
-      const result = replies.get(reply.id);
-      return result === undefined ? reply : { jsonrpc: "2.0", id: reply.id, result };
-    });
-    return route.fulfill({ response, json: Array.isArray(body) ? all : all[0] });
+    try {
+      const response = await route.fetch();
+      const real = [await response.json()].flat() as { id: number }[];
+      const all = real.map((reply) => {
+        const result = replies.get(reply.id);
+        return result === undefined ? reply : { jsonrpc: "2.0", id: reply.id, result };
+      });
+      await route.fulfill({ response, json: Array.isArray(body) ? all : all[0] });
+    } catch {
+      // The page keeps polling, so a request can be under way when the test closes it or stops the node.
+      await route.abort().catch(() => {});
+    }
   });
 }
 
