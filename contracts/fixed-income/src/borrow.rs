@@ -74,7 +74,7 @@ fn borrow(
     notes: u128,
 ) -> Result<Borrowed, ContractError> {
     let mut ledger = Ledger::load(deps.storage, &key.asset)?;
-    let mut borrower = Borrower::load(deps.storage, env, key)?;
+    let mut borrower = Borrower::load(deps, env, key)?;
     borrower.lock(&mut ledger, collateral)?;
     if notes == 0 {
         mars_control::assert_nonzero(collateral.into())?;
@@ -108,7 +108,8 @@ pub fn make_notes(
     if debt > cap {
         return Err(ContractError::DebtCap { debt: debt.into(), cap: cap.into() });
     }
-    borrower.assert_sound(ledger, prices::for_debt(deps, &ledger.asset)?)?;
+    borrower.assert_sound(deps, env, ledger)?;
+    prices::assert_all_known(deps, borrower.market.date)?;
     borrower.market.sell(&mut ledger.books, notes)
 }
 

@@ -1,14 +1,15 @@
 //! A loan, and every total that counts it. Messages change them in memory, and save them once.
 
-use cosmwasm_std::{Addr, Env, Storage};
+use cosmwasm_std::{Addr, Deps, Env, Storage};
 use mars_control::subtract;
 use mars_math::{minus, plus, within_share};
 use mars_types::fixed_income::{self, CollateralTerms};
-use mars_types::{Asset, InvalidInput, ListError, PriceBand};
+use mars_types::{Asset, InvalidInput, ListError};
 
 use crate::error::ContractError;
 use crate::market::Market;
-use crate::state::{Books, Collateral, Loan, BOOKS, COLLATERAL, LOANS};
+use crate::state::{Books, Collateral, Loan, AUCTIONS, BOOKS, COLLATERAL, LOANS, PARAMS, SECURED};
+use crate::{overdue, prices};
 
 /// The loan that a message is about.
 #[derive(Clone, Debug)]
@@ -46,19 +47,24 @@ pub struct Borrower {
     pub market: Market,
     pub account: Addr,
     pub loan: Loan,
+    pub seconds_late: u64,
+    /// The debt as it is stored.
+    debt_before: u128,
 }
 
 impl Borrower {
     /// The loan, or a new one without collateral and debt.
-    pub fn load(storage: &dyn Storage, env: &Env, key: &LoanKey) -> Result<Self, ContractError> {
-        let market = Market::load(storage, env, key.date)?;
-        let loan = LOANS.may_load(storage, (key.date, &key.asset.key(), &key.borrower))?;
-        Ok(Self { market, account: key.borrower.clone(), loan: loan.unwrap_or_default() })
+    pub fn load(deps: Deps, env: &Env, key: &LoanKey) -> Result<Self, ContractError> {
+        let market = Market::load(deps.storage, env, key.date)?;
+        let loan =
+            LOANS.may_load(deps.storage, (key.date, &key.asset.key(), &key.borrower))?.unwrap_or_default();
+        let seconds_late = overdue::seconds_late(deps, &market)?;
+        Ok(Self { market, account: key.borrower.clone(), loan, seconds_late, debt_before: loan.debt })
     }
 
     /// Refuses if there is no such loan.
-    pub fn existing(storage: &dyn Storage, env: &Env, key: &LoanKey) -> Result<Self, ContractError> {
-        let borrower = Self::load(storage, env, key)?;
+    pub fn existing(deps: Deps, env: &Env, key: &LoanKey) -> Result<Self, ContractError> {
+        let borrower = Self::load(deps, env, key)?;
         if borrower.loan == Loan::default() {
             return Err(ListError::not_found("loan", &key.borrower).into());
         }
@@ -69,11 +75,28 @@ impl Borrower {
         self.market.save(storage)?;
         let asset = asset.key();
         let key = (self.market.date, asset.as_str(), &self.account);
+        self.save_secured(storage, &asset)?;
+        if self.loan.debt == 0 && self.market.now > self.market.date {
+            AUCTIONS.remove(storage, key);
+        }
         if self.loan == Loan::default() {
             LOANS.remove(storage, key);
             return Ok(());
         }
         Ok(LOANS.save(storage, key, &self.loan)?)
+    }
+
+    fn save_secured(&self, storage: &mut dyn Storage, asset: &str) -> Result<(), ContractError> {
+        if self.loan.debt == self.debt_before {
+            return Ok(());
+        }
+        let key = (self.market.date, asset);
+        let others = minus(SECURED.may_load(storage, key)?.unwrap_or_default(), self.debt_before)?;
+        match plus(others, self.loan.debt)? {
+            0 => SECURED.remove(storage, key),
+            debt => SECURED.save(storage, key, &debt)?,
+        }
+        Ok(())
     }
 
     /// Makes notes, and owes them.
@@ -112,7 +135,7 @@ impl Borrower {
 
     /// What the whole debt costs at face value, uusdm.
     pub fn due(&self) -> Result<u128, ContractError> {
-        self.market.due(self.loan.debt)
+        self.market.due(self.loan.debt, self.seconds_late)
     }
 
     /// Terms of the date for this collateral.
@@ -122,9 +145,13 @@ impl Borrower {
         terms.ok_or_else(|| InvalidInput::new("level of the collateral", level.number(), "1 to 3").into())
     }
 
-    /// The collateral suffices for new debt.
-    pub fn assert_sound(&self, ledger: &Ledger, price: PriceBand) -> Result<(), ContractError> {
-        let (debt, factor) = (self.due()?, self.terms(ledger)?.factor.u128());
+    /// The collateral suffices for new debt, at the max LTV of the date or today's, whichever is lower. Otherwise anyone
+    /// could keep an old LTV for months by opening a date before the vote that lowers it.
+    pub fn assert_sound(&self, deps: Deps, env: &Env, ledger: &Ledger) -> Result<(), ContractError> {
+        let price = prices::for_debt(deps, env, &ledger.asset)?;
+        let today = PARAMS.load(deps.storage)?.of_level(ledger.collateral.level);
+        let factor = self.terms(ledger)?.factor.u128().min(today.map_or(0, |terms| terms.factor.u128()));
+        let debt = self.due()?;
         let value = mars_math::value_floor(self.loan.collateral, price.low18(), ledger.collateral.decimals)?;
         if within_share(debt, value, factor)? {
             return Ok(());

@@ -1,12 +1,13 @@
-//! When notes are traded, and when loans are late.
+//! When notes are traded.
 
 use cosmwasm_std::{Deps, Env};
 use mars_control::{assert_not_paused, load_switch};
 use mars_types::fixed_income::Switch;
-use mars_types::treasury::{query_recovery, query_recovery_ended};
+use mars_types::treasury::query_recovery;
 
 use crate::error::ContractError;
 use crate::market::Market;
+use crate::prices;
 use crate::state::CONFIG;
 
 /// None of the switches is paused, and no recovery is running.
@@ -28,15 +29,6 @@ pub fn is_traded(deps: Deps, market: &Market) -> Result<bool, ContractError> {
     }
     let switch = load_switch(deps.storage, &Switch::Trade.to_string())?;
     let treasury = CONFIG.load(deps.storage)?.treasury;
-    Ok(!switch.paused(market.now) && query_recovery(&deps.querier, &treasury)?.is_none())
-}
-
-/// Block time after which loans of a date are late; none while a recovery runs, because USDM cannot be minted then.
-pub fn late_after(deps: Deps, market: &Market) -> Result<Option<u64>, ContractError> {
-    let treasury = CONFIG.load(deps.storage)?.treasury;
-    if query_recovery(&deps.querier, &treasury)?.is_some() {
-        return Ok(None);
-    }
-    let ended = query_recovery_ended(&deps.querier, &treasury)?.unwrap_or_default();
-    Ok(Some(market.date.max(ended).saturating_add(market.term.params.grace)))
+    let calm = !switch.paused(market.now) && query_recovery(&deps.querier, &treasury)?.is_none();
+    Ok(calm && prices::assert_all_known(deps, market.date).is_ok())
 }

@@ -1,5 +1,4 @@
-use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Uint128};
-use mars_control::assert_nonzero;
+use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response};
 use mars_math::{minus, plus};
 use mars_types::events;
 use mars_types::fixed_income::{ClaimReceipt, WithdrawReceipt};
@@ -61,7 +60,9 @@ fn claim(deps: Deps, env: &Env, account: &Addr, date: u64) -> Result<Claimed, Co
     let (usdm, notes) = market.withdraw(units)?;
     holder.notes = plus(holder.notes, notes)?;
     let paid = market.owed(&holder)?;
-    assert_nonzero(Uint128::new(plus(usdm, paid)?))?;
+    if plus(usdm, paid)? == 0 {
+        return Err(ContractError::NothingToClaim);
+    }
     holder.received = plus(holder.received, paid)?;
     market.term.claimed = plus(market.term.claimed, paid)?;
     let share = WithdrawReceipt { usdm: usdm.into(), notes: notes.into() };

@@ -10,10 +10,10 @@ use mars_types::{checked_address, Asset, AssetUnchecked, Simulation};
 use crate::borrower::LoanKey;
 use crate::error::ContractError;
 use crate::pay::{Payment, Payout};
-use crate::state::{Books, Config, BOOKS, CONFIG, PARAMS};
+use crate::state::{Books, Config, Kept, BOOKS, CONFIG, KEPT, PARAMS};
 use crate::{
-    borrow, claim, invariants, lend, liquidate, provide, query, repay, reserve, roll, sell, settings, take,
-    transfer, withdraw,
+    auction, borrow, claim, foreclose, invariants, lend, liquidate, provide, query, repay, reserve, roll,
+    sell, settings, take, transfer, withdraw,
 };
 
 const NAME: &str = "mars:fixed-income";
@@ -37,6 +37,7 @@ pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: Instanti
     params.check()?;
     PARAMS.save(deps.storage, &params)?;
     BOOKS.save(deps.storage, &Books::default())?;
+    KEPT.save(deps.storage, &Kept::default())?;
     Ok(Response::new().add_attribute("action", "instantiate").add_attribute("owner", msg.owner))
 }
 
@@ -81,6 +82,20 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
             claim::execute(deps, env, sender, date, &recipient)
         }
         ExecuteMsg::Collect {} => reserve::collect(deps, sender),
+        ExecuteMsg::Cover { date } => reserve::cover(deps, env, sender, date),
+        ExecuteMsg::SetReserveFloor { floor } => reserve::set_floor(deps, sender, floor),
+        ExecuteMsg::Auction { date, asset, borrower } => {
+            let key = loan_of(deps.api, date, &asset, &borrower)?;
+            auction::execute(deps, env, sender, key)
+        }
+        ExecuteMsg::Foreclose { date, asset, borrower } => {
+            let key = loan_of(deps.api, date, &asset, &borrower)?;
+            foreclose::execute(deps, env, &sender, &key)
+        }
+        ExecuteMsg::ClaimCollateral { date, asset, recipient } => {
+            let (recipient, asset) = (to(deps.api, env, &sender, recipient)?, asset.check(deps.api)?);
+            foreclose::claim(deps, env, &sender, date, &asset, &recipient)
+        }
         ExecuteMsg::ListCollateral { asset, cap } => {
             let asset = asset.check(deps.api)?;
             settings::list_collateral(deps, &sender, asset, cap)
@@ -140,7 +155,7 @@ fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Resu
             repay::execute(deps, env, payment, &key, notes)
         }
         Cw20HookMsg::Liquidate { date, asset, borrower, min_taken, deadline, recipient } => {
-            let key = key(deps.api, date, &asset, checked_address(deps.api, "borrower", &borrower)?)?;
+            let key = loan_of(deps.api, date, &asset, &borrower)?;
             let recipient = terms(deps.api, env, &payment.sender, recipient, deadline)?;
             liquidate::execute(deps, env, payment, &key, min_taken, &recipient)
         }
@@ -165,6 +180,10 @@ fn key(api: &dyn Api, date: u64, asset: &AssetUnchecked, borrower: Addr) -> Resu
     Ok(LoanKey { date, asset: asset.check(api)?, borrower })
 }
 
+fn loan_of(api: &dyn Api, date: u64, asset: &AssetUnchecked, borrower: &str) -> Result<LoanKey> {
+    key(api, date, asset, checked_address(api, "borrower", borrower)?)
+}
+
 /// Collateral attached as a coin; 0 if there is none.
 fn attached(funds: &[Coin], asset: &Asset) -> Result<u128> {
     match (funds, asset) {
@@ -177,9 +196,7 @@ fn attached(funds: &[Coin], asset: &Asset) -> Result<u128> {
 #[entry_point]
 pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
     let (env, api) = (&env, deps.api);
-    let loan = |date: u64, asset: &AssetUnchecked, borrower: &str| {
-        key(api, date, asset, checked_address(api, "borrower", borrower)?)
-    };
+    let loan = |date: u64, asset: &AssetUnchecked, borrower: &str| loan_of(api, date, asset, borrower);
     let account = |address: &str| checked_address(api, "address", address);
     Ok(match msg {
         QueryMsg::Config {} => to_json_binary(&query::config(deps)?),
@@ -234,6 +251,16 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
         QueryMsg::SimulateClaim { date, address } => {
             to_json_binary(&Simulation::of(claim::simulate(deps, env, &account(&address)?, date)))
         }
+        QueryMsg::SimulateAuction { date, asset, borrower } => {
+            to_json_binary(&Simulation::of(auction::simulate(deps, env, &loan(date, &asset, &borrower)?)))
+        }
+        QueryMsg::SimulateForeclose { date, asset, borrower } => {
+            to_json_binary(&Simulation::of(foreclose::simulate(deps, env, &loan(date, &asset, &borrower)?)))
+        }
+        QueryMsg::Foreclosed { date, address } => {
+            to_json_binary(&foreclose::query(deps, env, date, &account(&address)?)?)
+        }
+        QueryMsg::Reserve {} => to_json_binary(&reserve::query(deps.storage)?),
         QueryMsg::Pauses {} => {
             to_json_binary(&mars_control::query_pauses(deps.storage, env, [Switch::Trade, Switch::Borrow])?)
         }
@@ -243,5 +270,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
 
 #[entry_point]
 pub fn migrate(deps: DepsMut, _env: Env, _msg: MigrateMsg) -> Result {
-    Ok(mars_control::upgrade(deps.storage, NAME, VERSION)?)
+    let response = mars_control::upgrade(deps.storage, NAME, VERSION)?;
+    crate::migrate::state(deps.storage)?;
+    Ok(response)
 }

@@ -72,6 +72,28 @@ pub enum ContractError {
         asset: Asset,
         reason: String,
     },
+    /// This asset secures notes of the date, and has no price.
+    Unpriced {
+        asset: Asset,
+    },
+    /// An auction is only for collateral without a price.
+    HasPrice {
+        asset: Asset,
+    },
+    PausedInTreasury {
+        asset: Asset,
+    },
+    /// Only in a recovery.
+    NoRecovery,
+    /// Possible from this block time on, if the loan is still unpaid.
+    NotOverdue {
+        now: u64,
+        from: u64,
+    },
+    /// Lenders can only buy notes that somebody has sold to the pool.
+    NothingBorrowed,
+    /// The account's notes have received all that was paid in so far.
+    NothingToClaim,
     /// A pool takes part in the price of the collateral.
     PoolPrice {
         asset: Asset,
@@ -144,6 +166,45 @@ impl ContractError {
             Self::NoPrice { asset, reason } => {
                 Refusal::new(Code::NoPrice, format!("{asset} has no usable price"), reason, "a fresh price")
             }
+            Self::Unpriced { asset } => Refusal::new(
+                Code::NoPrice,
+                "notes are not traded while collateral behind them has no price",
+                asset,
+                "a fresh price",
+            ),
+            Self::HasPrice { asset } => Refusal::new(
+                Code::WrongStatus,
+                "collateral that has a price is liquidated, not auctioned",
+                asset,
+                "an asset without a price",
+            ),
+            Self::PausedInTreasury { asset } => Refusal::new(
+                Code::Paused,
+                "an asset that is paused in the treasury secures no new debt",
+                asset,
+                "until its pause ends",
+            ),
+            Self::NoRecovery => Refusal::new(
+                Code::NoRecovery,
+                "loans are foreclosed only in a recovery",
+                "none",
+                "a recovery",
+            ),
+            Self::NotOverdue { now, from } => {
+                Refusal::new(Code::TooEarly, "the loan has not been overdue for long enough", now, from)
+            }
+            Self::NothingBorrowed => Refusal::new(
+                Code::LiquidityShort,
+                "no loans of this date are waiting for a lender; provide to its pool instead",
+                0,
+                "notes in the pool",
+            ),
+            Self::NothingToClaim => Refusal::new(
+                Code::TooSmall,
+                "the account has no notes of this date, or borrowers have paid nothing more for them yet",
+                0,
+                "more",
+            ),
             Self::PoolPrice { asset, pool } => Refusal::new(
                 Code::SourceForbidden,
                 format!("the price of {asset} depends on a pool"),

@@ -8,8 +8,8 @@ use crate::calm::assert_calm;
 use crate::error::ContractError;
 use crate::market::{Market, Trade};
 use crate::pay::{self, Payment};
-use crate::search;
 use crate::state::{Books, Holder, BOOKS};
+use crate::{prices, search};
 
 /// Buys exactly these notes, and returns what is left of the payment.
 pub fn execute(
@@ -39,6 +39,10 @@ pub fn simulate(deps: Deps, env: &Env, date: u64, size: Size) -> Result<LendRece
         Size::Notes(notes) => notes.u128(),
         Size::Usdm(usdm) => {
             let market = Market::load(deps.storage, env, date)?;
+            if market.term.notes == 0 {
+                market.assert_open()?;
+                return Err(ContractError::NothingBorrowed);
+            }
             search::most(market.term.notes, |notes| {
                 let mut market = market;
                 Ok(market.buy(&mut Books::default(), notes)?.usdm <= usdm.u128())
@@ -61,6 +65,7 @@ fn lend(deps: Deps, env: &Env, date: u64, notes: u128) -> Result<(Books, Market,
     let mut books = BOOKS.load(deps.storage)?;
     let mut market = Market::load(deps.storage, env, date)?;
     market.assert_open()?;
+    prices::assert_all_known(deps, date)?;
     let trade = market.buy(&mut books, notes)?;
     Ok((books, market, trade))
 }

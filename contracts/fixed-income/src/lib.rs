@@ -4,11 +4,12 @@
 //! lenders buy them there, and providers supply the pool. Every date is closed in itself: its losses concern no other,
 //! beyond what the reserve covers. Only ledgers count, not balances, and costs do not depend on the number of accounts.
 //!
-//! How to stop it: the guardian or the owner pauses `trade` and `borrow`. Repaying, liquidating, withdrawing, claiming
-//! and moving collateral cannot be paused, so the last date is over within 202 days.
+//! How to stop it: the guardian or the owner pauses `trade` and `borrow`. Every open loan still comes to an end: by
+//! repayment or liquidation, by an auction if its collateral has no price, or by foreclosure in a long recovery.
 
 #![deny(clippy::arithmetic_side_effects)]
 
+pub mod auction;
 pub mod borrow;
 pub mod borrower;
 pub mod calm;
@@ -16,12 +17,15 @@ pub mod claim;
 pub mod contract;
 pub mod dates;
 pub mod error;
+pub mod foreclose;
 pub mod holder;
 pub mod invariants;
 pub mod lend;
 pub mod liquidate;
 pub mod liquidation;
 pub mod market;
+pub mod migrate;
+pub mod overdue;
 pub mod pay;
 pub mod prices;
 pub mod provide;

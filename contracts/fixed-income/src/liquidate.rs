@@ -1,16 +1,16 @@
-use cosmwasm_std::{Addr, Deps, DepsMut, Env, Event, Response, Uint128};
+use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Uint128};
 use mars_control::assert_min_out;
 use mars_math::{minus, plus};
 use mars_types::events;
 use mars_types::fixed_income::LiquidateReceipt;
 
 use crate::borrower::{Borrower, Ledger, LoanKey};
-use crate::calm::late_after;
 use crate::error::ContractError;
 use crate::liquidation::{Offer, Outcome};
 use crate::market::Loss;
 use crate::pay::{self, Payment};
-use crate::prices;
+use crate::state::Auction;
+use crate::{auction, prices};
 
 /// The loan after a liquidation.
 struct Liquidated {
@@ -19,6 +19,8 @@ struct Liquidated {
     offer: Offer,
     outcome: Outcome,
     loss: Loss,
+    /// The auction, if this is a bid.
+    auction: Option<Auction>,
 }
 
 /// Pays for a loan that is late or short of collateral, takes collateral for it, and returns what is left of the payment.
@@ -30,33 +32,47 @@ pub fn execute(
     min_taken: Uint128,
     recipient: &Addr,
 ) -> Result<Response, ContractError> {
-    let Liquidated { ledger, borrower, outcome, loss, .. } =
+    let Liquidated { ledger, borrower, outcome, loss, auction, .. } =
         liquidate(deps.as_ref(), env, key, payment.usdm)?;
-    let Outcome { paid, returned, taken, .. } = outcome;
+    let Outcome { paid, taken, .. } = outcome;
     assert_min_out(taken.into(), min_taken)?;
+    if let Some(auction) = auction {
+        auction.save(deps.storage, key)?;
+    }
     ledger.save(deps.storage)?;
     borrower.save(deps.storage, &ledger.asset)?;
-    let event: Event = events::Liquidated {
-        date: key.date,
-        borrower: key.borrower.clone(),
-        sender: payment.sender.clone(),
+    let response = announce("liquidate", &payment.sender, &ledger, &borrower, &outcome, loss);
+    let response = pay::asset(response, &ledger.asset, recipient, taken)?;
+    pay::usdm(response, deps.storage, &payment.sender, minus(payment.usdm, paid)?)
+}
+
+/// The events of a loan that has lost collateral.
+pub fn announce(
+    action: &str,
+    sender: &Addr,
+    ledger: &Ledger,
+    borrower: &Borrower,
+    outcome: &Outcome,
+    loss: Loss,
+) -> Response {
+    let date = borrower.market.date;
+    let liquidated = events::Liquidated {
+        date,
+        borrower: borrower.account.clone(),
+        sender: sender.clone(),
         asset: ledger.asset.clone(),
-        usdm: paid.into(),
-        taken: taken.into(),
+        usdm: outcome.paid.into(),
+        taken: outcome.taken.into(),
         debt: borrower.loan.debt.into(),
         collateral: borrower.loan.collateral.into(),
-    }
-    .into();
+    };
     let lost = (loss.notes > 0).then(|| events::Lost {
-        date: key.date,
+        date,
         notes: loss.notes.into(),
         covered: loss.covered.into(),
         lost: borrower.market.term.lost.into(),
     });
-    let response = Response::new().add_attribute("action", "liquidate").add_event(event).add_events(lost);
-    let response = pay::asset(response, &ledger.asset, recipient, taken)?;
-    let response = pay::usdm(response, deps.storage, &key.borrower, returned)?;
-    pay::usdm(response, deps.storage, &payment.sender, minus(payment.usdm, paid)?)
+    Response::new().add_attribute("action", action).add_event(liquidated).add_events(lost)
 }
 
 /// What [`execute`] would do in this block with `usdm`.
@@ -71,7 +87,7 @@ pub fn simulate(
         most: offer.most.into(),
         paid: outcome.paid.into(),
         taken: outcome.taken.into(),
-        returned: outcome.returned.into(),
+        returned: Uint128::zero(),
         written_off: outcome.written_off.into(),
         loan: borrower.loan.into(),
     })
@@ -79,22 +95,19 @@ pub fn simulate(
 
 fn liquidate(deps: Deps, env: &Env, key: &LoanKey, sent: u128) -> Result<Liquidated, ContractError> {
     let mut ledger = Ledger::load(deps.storage, &key.asset)?;
-    let mut borrower = Borrower::existing(deps.storage, env, key)?;
-    let late_after = late_after(deps, &borrower.market)?;
-    let offer = match Offer::in_sale(&borrower, late_after)? {
-        Some(offer) => offer,
-        None => {
-            let late = late_after.is_some_and(|after| borrower.market.now > after);
-            let price = prices::for_liquidation(deps, &key.asset)?;
-            Offer::at_price(&ledger, &borrower, late, price, prices::of_usdm(deps)?)?
+    let mut borrower = Borrower::existing(deps, env, key)?;
+    let (offer, auction) = match prices::for_liquidation(deps, &key.asset) {
+        Ok(price) => (Offer::at_price(deps, &ledger, &borrower, price.high18())?, None),
+        Err(no_price) => {
+            let auction = auction::open_for_bids(deps, key, &borrower)?.ok_or(no_price)?;
+            (Offer::in_auction(&borrower, auction.price())?, Some(auction))
         }
     };
     let outcome = offer.settle(&ledger, &borrower, sent)?;
-    let paid_in = minus(outcome.paid, outcome.returned)?;
-    borrower.market.pay_in(paid_in, outcome.cleared)?;
+    borrower.market.pay_in(outcome.paid, outcome.cleared)?;
     let loss = borrower.market.write_off(&mut ledger.books, outcome.written_off)?;
     borrower.clear(&mut ledger, plus(outcome.cleared, outcome.written_off)?)?;
     borrower.unlock(&mut ledger, outcome.taken)?;
-    ledger.books.held = plus(ledger.books.held, paid_in)?;
-    Ok(Liquidated { ledger, borrower, offer, outcome, loss })
+    ledger.books.held = plus(ledger.books.held, outcome.paid)?;
+    Ok(Liquidated { ledger, borrower, offer, outcome, loss, auction })
 }

@@ -138,20 +138,25 @@ impl Market {
         Ok((fee, bps_of_floor(fee, self.term.params.to_reserve.u128())?))
     }
 
-    /// What a debt costs at face value, with the fee for the time since the date, uusdm.
-    pub fn due(&self, debt: u128) -> Result<u128, ContractError> {
-        let seconds = self.now.saturating_sub(self.date);
-        Ok(mars_math::late_debt_ceil(debt, self.term.params.late.u128(), seconds)?)
+    /// What a debt costs at face value, with the late fee, uusdm.
+    pub fn due(&self, debt: u128, seconds_late: u64) -> Result<u128, ContractError> {
+        Ok(mars_math::late_debt_ceil(debt, self.term.params.late.u128(), seconds_late)?)
     }
 
     /// Cost of ending a debt, uusdm. While notes are traded, those of the pool are bought and end with it; the rest is paid
     /// in for the date. The debt itself is cleared by [`crate::borrower::Borrower::clear`].
-    pub fn retire(&mut self, books: &mut Books, debt: u128, traded: bool) -> Result<u128, ContractError> {
+    pub fn retire(
+        &mut self,
+        books: &mut Books,
+        debt: u128,
+        traded: bool,
+        seconds_late: u64,
+    ) -> Result<u128, ContractError> {
         let ended = if traded { debt.min(self.term.notes) } else { 0 };
         let bought = self.buy(books, ended)?;
         self.term.issued = minus(self.term.issued, ended)?;
         let rest = minus(debt, ended)?;
-        let due = self.due(rest)?;
+        let due = self.due(rest, seconds_late)?;
         self.pay_in(due, rest)?;
         Ok(plus(bought.usdm, due)?)
     }

@@ -10,7 +10,7 @@ use crate::lend::{bought, change};
 use crate::market::{Market, Trade};
 use crate::pay::Payment;
 use crate::state::{Books, Holder, BOOKS};
-use crate::{dates, search};
+use crate::{dates, prices, search};
 
 /// The books after a provision.
 struct Provided {
@@ -78,9 +78,10 @@ fn provide(
     assert_calm(deps, env, &[Switch::Trade])?;
     let mut books = BOOKS.load(deps.storage)?;
     let mut market = dates::load_or_new(deps.storage, env, date)?;
+    prices::assert_all_known(deps, date)?;
     let mut holder = Holder::load(deps.storage, date, &payment.sender)?;
     let buy = match buy {
-        Some(buy) => buy.u128(),
+        Some(buy) => buy.u128().min(market.term.notes),
         None => fewest_to_buy(&market, payment.usdm, holder.notes)?,
     };
     let trade = market.buy(&mut books, buy)?;

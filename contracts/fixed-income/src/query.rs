@@ -1,5 +1,5 @@
 use cosmwasm_std::{Addr, Deps, Env, StdResult};
-use mars_math::{bps_of_floor, plus, ratio_bps_floor};
+use mars_math::{bps_of_floor, minus, plus, ratio_bps_floor};
 use mars_types::fixed_income::{
     AccountResponse, CollateralEntry, CollateralResponse, ConfigResponse, DateResponse, DatesResponse,
     LoanKeyUnchecked, LoanResponse, LoansResponse, DEFAULT_LIMIT, MAX_LIMIT,
@@ -7,10 +7,9 @@ use mars_types::fixed_income::{
 use mars_types::{checked_address, Asset, Bps};
 
 use crate::borrower::{Borrower, LoanKey};
-use crate::calm::late_after;
 use crate::error::ContractError;
-use crate::liquidation::sale_from;
 use crate::market::Market;
+use crate::overdue::Overdue;
 use crate::state::{Books, Holder, Term, BOOKS, COLLATERAL, CONFIG, LOANS, PARAMS, TERMS};
 
 pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
@@ -68,7 +67,7 @@ pub fn date(deps: Deps, env: &Env, date: u64) -> Result<DateResponse, ContractEr
     let fee = bps_of_floor(rate, params.fee.u128())?;
     let payout = match issued {
         0 => Bps::ONE.u128(),
-        issued => ratio_bps_floor(plus(debt, paid)?, issued)?,
+        issued => ratio_bps_floor(minus(plus(issued, late)?, lost)?, issued)?,
     };
     Ok(DateResponse {
         date,
@@ -97,15 +96,15 @@ pub fn account(deps: Deps, date: u64, address: Addr) -> Result<AccountResponse, 
 }
 
 pub fn loan(deps: Deps, env: &Env, key: &LoanKey) -> Result<LoanResponse, ContractError> {
-    let borrower = Borrower::existing(deps.storage, env, key)?;
-    let late_after = late_after(deps, &borrower.market)?;
+    let borrower = Borrower::existing(deps, env, key)?;
+    let overdue = Overdue::query(deps, &borrower.market)?;
     Ok(LoanResponse {
         asset: key.asset.clone(),
         due: borrower.due()?.into(),
         loan: borrower.loan.into(),
         borrower: borrower.account,
-        late_after,
-        sale_from: late_after.map(sale_from),
+        late_after: overdue.late_after(),
+        sale_from: Some(overdue.auction_from()),
     })
 }
 

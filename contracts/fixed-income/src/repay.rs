@@ -34,11 +34,11 @@ pub fn simulate(deps: Deps, env: &Env, key: &LoanKey, size: Size) -> Result<Repa
     let notes = match size {
         Size::Notes(notes) => notes.u128(),
         Size::Usdm(usdm) => {
-            let borrower = Borrower::existing(deps.storage, env, key)?;
+            let borrower = Borrower::existing(deps, env, key)?;
             let traded = is_traded(deps, &borrower.market)?;
             search::most(borrower.loan.debt, |notes| {
                 let mut market = borrower.market;
-                Ok(market.retire(&mut Books::default(), notes, traded)? <= usdm.u128())
+                Ok(market.retire(&mut Books::default(), notes, traded, borrower.seconds_late)? <= usdm.u128())
             })?
         }
     };
@@ -55,7 +55,7 @@ fn repay(
 ) -> Result<(Ledger, Borrower, u128), ContractError> {
     assert_nonzero(notes.into())?;
     let mut ledger = Ledger::load(deps.storage, &key.asset)?;
-    let mut borrower = Borrower::existing(deps.storage, env, key)?;
+    let mut borrower = Borrower::existing(deps, env, key)?;
     let rest = subtract(borrower.loan.debt, notes.into(), "the debt (10^-6 notes)")?;
     let min = borrower.market.term.params.min_debt;
     if rest > 0 && rest < min.u128() {
@@ -75,7 +75,7 @@ pub fn retire(
     notes: u128,
 ) -> Result<u128, ContractError> {
     let traded = is_traded(deps, &borrower.market)?;
-    let cost = borrower.market.retire(&mut ledger.books, notes, traded)?;
+    let cost = borrower.market.retire(&mut ledger.books, notes, traded, borrower.seconds_late)?;
     borrower.clear(ledger, notes)?;
     Ok(cost)
 }

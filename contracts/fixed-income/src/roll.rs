@@ -61,7 +61,7 @@ pub fn simulate(
         Size::Notes(notes) => notes.u128(),
         Size::Usdm(usdm) => {
             let mut ledger = Ledger::load(deps.storage, &key.asset)?;
-            let mut old = Borrower::existing(deps.storage, env, key)?;
+            let mut old = Borrower::existing(deps, env, key)?;
             let debt = old.loan.debt;
             let cost = retire(deps, &mut ledger, &mut old, debt)?;
             fewest_notes(&Market::load(deps.storage, env, to)?, plus(cost, usdm.u128())?)?
@@ -89,10 +89,10 @@ fn roll(
         return Err(InvalidInput::new("to", to, "another date").into());
     }
     let mut ledger = Ledger::load(deps.storage, &key.asset)?;
-    let mut old = Borrower::existing(deps.storage, env, key)?;
+    let mut old = Borrower::existing(deps, env, key)?;
     let debt = old.loan.debt;
     mars_control::assert_nonzero(debt.into())?;
-    let mut new = Borrower::load(deps.storage, env, &LoanKey { date: to, ..key.clone() })?;
+    let mut new = Borrower::load(deps, env, &LoanKey { date: to, ..key.clone() })?;
     // First, so that the old debt does not count towards the cap of the asset.
     let cost = retire(deps, &mut ledger, &mut old, debt)?;
     let collateral = old.loan.collateral;

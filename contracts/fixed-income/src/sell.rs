@@ -9,6 +9,7 @@ use crate::calm::assert_calm;
 use crate::error::ContractError;
 use crate::market::{Market, Trade};
 use crate::pay::{self, Payout};
+use crate::prices;
 use crate::state::{Books, Holder, BOOKS};
 
 /// The books after a sale.
@@ -71,6 +72,7 @@ fn sell(deps: Deps, env: &Env, account: &Addr, date: u64, notes: Uint128) -> Res
     let mut books = BOOKS.load(deps.storage)?;
     let mut market = Market::load(deps.storage, env, date)?;
     market.assert_open()?;
+    prices::assert_all_known(deps, date)?;
     let mut holder = Holder::load(deps.storage, date, account)?;
     holder.notes = subtract(holder.notes, notes, "the account's notes (10^-6)")?;
     let trade = market.sell(&mut books, notes.u128())?;

@@ -21,8 +21,7 @@ pub fn list_collateral(
     if COLLATERAL.has(deps.storage, &asset.key()) {
         return Err(ContractError::AlreadyListed { asset });
     }
-    let count = COLLATERAL.keys_after(deps.storage, None, usize::MAX)?.len();
-    ListError::unless_at_most("assets", count.saturating_add(1), MAX_COLLATERAL)?;
+    assert_room(deps.storage)?;
     let treasury = CONFIG.load(deps.storage)?.treasury;
     let known: AssetsResponse = mars_control::query(deps.querier, &treasury, &QueryMsg::Assets {})?;
     let entry = known.assets.into_iter().find(|entry| entry.asset == asset);
@@ -44,8 +43,26 @@ pub fn update_collateral(
     open: bool,
 ) -> Result<Response, ContractError> {
     assert_owner(deps.storage, sender)?;
-    let collateral = Collateral { cap: cap.u128(), open, ..load(deps.storage, &asset)? };
-    save(deps.storage, asset, &collateral, "update_collateral")
+    let collateral = load(deps.storage, &asset)?;
+    if open && !is_in_use(&collateral) {
+        assert_room(deps.storage)?;
+    }
+    save(deps.storage, asset, &Collateral { cap: cap.u128(), open, ..collateral }, "update_collateral")
+}
+
+/// A closed asset without debt frees its place, even if somebody leaves collateral behind.
+fn is_in_use(collateral: &Collateral) -> bool {
+    collateral.open || collateral.debt > 0
+}
+
+/// One more asset can be in use.
+fn assert_room(storage: &dyn Storage) -> Result<(), ContractError> {
+    let mut count = 1usize;
+    for key in COLLATERAL.keys_after(storage, None, usize::MAX)? {
+        let in_use = COLLATERAL.may_load(storage, &key)?.is_some_and(|collateral| is_in_use(&collateral));
+        count = count.saturating_add(in_use.into());
+    }
+    Ok(ListError::unless_at_most("assets", count, MAX_COLLATERAL)?)
 }
 
 pub fn lower_cap(

@@ -84,11 +84,42 @@ pub struct Loan {
     pub debt: u128,
 }
 
+/// The auction of a loan's collateral.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Auction {
+    /// Collateral and debt at the start. The price stays tied to them, so that splitting a bid gains nothing.
+    pub collateral: u128,
+    pub due: u128,
+    /// Seconds that had counted at the last call, and its block time.
+    pub elapsed: u64,
+    pub last_call: u64,
+}
+
+/// Foreclosed collateral of one asset at one date.
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
+pub struct Foreclosed {
+    /// Debt that it has settled, in 10^-6 notes.
+    pub notes: u128,
+    /// Units of the asset that were set aside, and that were paid out.
+    pub amount: u128,
+    pub claimed: u128,
+}
+
+/// What stays in the reserve, uusdm.
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
+pub struct Kept {
+    /// All that was ever added with `Fund`.
+    pub funded: u128,
+    /// Set by the owner.
+    pub floor: u128,
+}
+
 pub const CONFIG: Item<Config> = Item::new("config");
 /// Parameters of dates that open from now on.
 pub const PARAMS: Item<Params> = Item::new("params");
 pub const BOOKS: PackedItem<Books> = PackedItem::new("books");
-/// By key of the asset, at most `MAX_COLLATERAL`.
+pub const KEPT: PackedItem<Kept> = PackedItem::new("kept");
+/// By key of the asset.
 pub const COLLATERAL: PackedMap<&str, Collateral> = PackedMap::new("collateral");
 /// By date.
 pub const TERMS: PackedMap<u64, Term> = PackedMap::new("term");
@@ -96,3 +127,11 @@ pub const TERMS: PackedMap<u64, Term> = PackedMap::new("term");
 pub const HOLDERS: PackedMap<(u64, &Addr), Holder> = PackedMap::new("holder");
 /// By date, key of the asset and borrower.
 pub const LOANS: PackedMap<(u64, &str, &Addr), Loan> = PackedMap::new("loan");
+/// Notes that borrowers owe, by date and key of the asset. Missing while there are none.
+pub const SECURED: PackedMap<(u64, &str), u128> = PackedMap::new("secured");
+/// By date, key of the asset and borrower.
+pub const AUCTIONS: PackedMap<(u64, &str, &Addr), Auction> = PackedMap::new("auction");
+/// By date and key of the asset.
+pub const FORECLOSED: PackedMap<(u64, &str), Foreclosed> = PackedMap::new("foreclosed");
+/// Units of foreclosed collateral that were paid out, by date, key of the asset and account.
+pub const RECEIVED: PackedMap<(u64, &str, &Addr), u128> = PackedMap::new("received");

@@ -5,7 +5,7 @@ use mars_types::fixed_income::Loan;
 use crate::borrow::moved;
 use crate::borrower::{Borrower, Ledger, LoanKey};
 use crate::error::ContractError;
-use crate::{pay, prices};
+use crate::pay;
 
 /// Withdraws collateral.
 pub fn execute(
@@ -36,10 +36,10 @@ pub fn simulate(deps: Deps, env: &Env, key: &LoanKey, amount: Uint128) -> Result
 fn take(deps: Deps, env: &Env, key: &LoanKey, amount: Uint128) -> Result<(Ledger, Borrower), ContractError> {
     assert_nonzero(amount)?;
     let mut ledger = Ledger::load(deps.storage, &key.asset)?;
-    let mut borrower = Borrower::existing(deps.storage, env, key)?;
+    let mut borrower = Borrower::existing(deps, env, key)?;
     borrower.unlock(&mut ledger, amount.u128())?;
     if borrower.loan.debt > 0 {
-        borrower.assert_sound(&ledger, prices::for_debt(deps, &key.asset)?)?;
+        borrower.assert_sound(deps, env, &ledger)?;
     }
     Ok((ledger, borrower))
 }

@@ -42,7 +42,7 @@ pub use error::MathError;
 pub use exchange::{base_of_quote_floor, quote_of_base_ceil, quote_of_base_floor};
 pub use fair::FairPool;
 pub use launch::{Fill, open_price_floor, open_room_floor, units_of_value_floor};
-pub use liquidation::{payment_ceil, reward_value_floor, seized_floor};
+pub use liquidation::{AuctionPrice, payment_ceil, reward_value_floor, seized_floor};
 pub use liquidity::{Liquidity, withdraw_floor};
 pub use mint::{Minted, mint_floor, mint_required_ceil};
 pub use muldiv::{mul_div_ceil, mul_div_floor};

@@ -34,3 +34,34 @@ pub fn seized_floor(
     let numerator = [paid, crate::plus(BPS, bonus_bps)?, usdm18, pow10(decimals)?];
     ratio_floor(&numerator, &[BPS, price18, 1_000_000])
 }
+
+/// The price of collateral in an auction: `debt ÷ collateral × left ÷ elapsed` per unit.
+///
+/// It starts infinitely high, just covers the debt halfway through, and ends at 0. So however small a debt is, it
+/// buys little of the collateral at first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct AuctionPrice {
+    /// Debt at the start, µUSDM.
+    pub debt: u128,
+    /// Units of collateral at the start.
+    pub collateral: u128,
+    /// Seconds since the start, and until the end.
+    pub elapsed: u64,
+    pub left: u64,
+}
+
+impl AuctionPrice {
+    /// What `units` cost, µUSDM.
+    ///
+    /// Errors: `DivisionByZero` at the very start, `Overflow`.
+    pub fn cost_ceil(&self, units: u128) -> Result<u128, MathError> {
+        ratio_ceil(&[units, self.debt, self.left.into()], &[self.collateral, self.elapsed.into()])
+    }
+
+    /// The units that `paid` µUSDM buy.
+    ///
+    /// Errors: `DivisionByZero` at the very end, `Overflow`.
+    pub fn units_floor(&self, paid: u128) -> Result<u128, MathError> {
+        ratio_floor(&[paid, self.collateral, self.elapsed.into()], &[self.debt, self.left.into()])
+    }
+}

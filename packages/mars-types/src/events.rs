@@ -938,7 +938,7 @@ events! {
         /// Debt of the loan afterwards, in 10^-6 notes.
         debt: Uint128,
     }
-    /// A loan was repaid for its collateral.
+    /// A loan was liquidated or auctioned, or it was foreclosed without a payment.
     "mars_liquidated" Liquidated {
         /// Date of the loan.
         date: u64,
@@ -969,8 +969,21 @@ events! {
         asset: Asset,
         /// Seconds of the auction that have counted.
         elapsed: u64,
-        /// uusdm for all of the collateral.
-        price: Uint128,
+        /// Largest possible bid, uusdm.
+        max_bid: Uint128,
+        /// Units of the collateral that it would buy.
+        lot: Uint128,
+    }
+    /// Notes were paid with foreclosed collateral.
+    "mars_collateral_claimed" CollateralClaimed {
+        /// Maturity of the notes.
+        date: u64,
+        /// Account that holds them.
+        account: Addr,
+        /// The collateral.
+        asset: Asset,
+        /// In units of the asset.
+        amount: Uint128,
     }
     /// Debt was written off because its collateral did not suffice.
     "mars_loss" Lost {

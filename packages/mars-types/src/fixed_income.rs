@@ -20,7 +20,7 @@ pub use query::*;
 pub use receipt::*;
 
 pub const DAY: u64 = 86_400;
-/// Maximum number of assets that are accepted as collateral.
+/// Maximum number of assets that are open for new debt or still secure some.
 pub const MAX_COLLATERAL: usize = 10;
 /// Minimum first provision of a date, uusdm.
 pub const MIN_FIRST: Uint128 = Uint128::new(100_000_000);
@@ -32,10 +32,14 @@ pub const CLOSING_TIME: u64 = DAY;
 pub const MAX_LENT: u128 = 9_500;
 /// Part of the notes of a date that can be lost before trading ends, in bp.
 pub const MAX_LOST: u128 = 10;
-/// Seconds after a loan became late until its collateral is sold without a price.
+/// Seconds that a loan must be overdue before collateral without a price can be auctioned.
 pub const SALE_AFTER: u64 = 7 * DAY;
-/// Duration of that sale, in which the price falls from twice the debt to nothing, seconds.
+/// Duration of an auction, seconds. Halfway through, the whole debt buys all of the collateral.
 pub const SALE_TIME: u64 = 14 * DAY;
+/// Maximum seconds of an auction that count between two calls, because the chain may have been halted.
+pub const AUCTION_STEP: u64 = 3_600;
+/// Seconds of a recovery after a loan's maturity until the loan can be foreclosed.
+pub const FORECLOSE_AFTER: u64 = 30 * DAY;
 /// Maximum entries per page.
 pub const MAX_LIMIT: u32 = 30;
 pub const DEFAULT_LIMIT: u32 = 10;
@@ -98,7 +102,8 @@ pub enum ExecuteMsg {
     /// Lender or provider, from the date on: pays what the sender's notes and units get. Possible again whenever more
     /// has been paid in. Cannot be paused.
     Claim { date: u64, recipient: Option<String> },
-    /// Anyone: sends the surplus of the reserve to the fee collector. Does nothing if there is none.
+    /// Anyone: sends the surplus of the reserve to the fee collector. Does nothing if there is none, or while any
+    /// date has a loss.
     Collect {},
 
     /// Owner: accepts an asset of the treasury as collateral. No pool may take part in its price.
@@ -109,7 +114,7 @@ pub enum ExecuteMsg {
     },
     /// Owner: changes the cap, and whether new debt is possible.
     UpdateCollateral { asset: AssetUnchecked, cap: Uint128, open: bool },
-    /// Owner: replaces the parameters of dates that open from now on.
+    /// Owner: replaces the parameters of dates that open from now on. A lower max LTV applies to all new debt.
     UpdateParams { params: Params },
     /// Owner or guardian: lowers the cap of an asset.
     LowerCap { asset: AssetUnchecked, cap: Uint128 },
@@ -123,6 +128,19 @@ pub enum ExecuteMsg {
     SetGuardian { guardian: Option<GuardianUnchecked> },
     /// Two-step transfer of ownership. Ownership cannot be renounced.
     UpdateOwnership(Action),
+    /// Anyone: starts the auction of a loan that is a week overdue and whose collateral has no price, or keeps its
+    /// clock running. At most an hour counts between two calls. Bids are [`Cw20HookMsg::Liquidate`].
+    Auction { date: u64, asset: AssetUnchecked, borrower: String },
+    /// Anyone, once a loan has been due for 30 days of a recovery: ends the debt, and sets collateral of equal value
+    /// aside for the notes of its date.
+    Foreclose { date: u64, asset: AssetUnchecked, borrower: String },
+    /// Lender: pays the sender's share of one asset that foreclosures set aside. Providers send `Claim` first, which
+    /// turns their units into notes. Cannot be paused.
+    ClaimCollateral { date: u64, asset: AssetUnchecked, recipient: Option<String> },
+    /// Anyone: pays the loss of a date from the reserve, as far as that suffices.
+    Cover { date: u64 },
+    /// Owner: sets the uusdm that stay in the reserve however little debt there is.
+    SetReserveFloor { floor: Uint128 },
 }
 
 /// The message inside a cw20 `Send` to fixed income. All but `Borrow` come with USDM, and return what is not needed.
@@ -134,7 +152,7 @@ pub enum Cw20HookMsg {
     /// provision opens the date.
     Provide {
         date: u64,
-        /// Notes to buy first, in addition to those that the sender has.
+        /// Notes to buy first, in addition to those that the sender has; all of the pool's if it has fewer.
         buy: Uint128,
         min_units: Uint128,
         deadline: u64,
@@ -148,7 +166,8 @@ pub enum Cw20HookMsg {
         notes: Uint128,
         deadline: u64,
     },
-    /// Anyone: repays a loan that is late or short of collateral, for collateral that is worth more. Cannot be paused.
+    /// Anyone: repays a loan that is late or short of collateral, for collateral that is worth more. While the
+    /// collateral has no price, this is a bid in the loan's auction.
     Liquidate {
         date: u64,
         asset: AssetUnchecked,
@@ -158,13 +177,14 @@ pub enum Cw20HookMsg {
         deadline: u64,
         recipient: Option<String>,
     },
-    /// Anyone: adds to the reserve, or with a date makes good its losses.
+    /// Anyone: adds to the reserve, where it stays for losses, or with a date makes good its losses.
     Fund { date: Option<u64> },
     /// With a collateral token: same as [`ExecuteMsg::Borrow`].
     Borrow { date: u64, notes: Uint128, min_out: Uint128, deadline: u64, recipient: Option<String> },
 }
 
-/// Can be paused independently of each other. Repaying, liquidating, claiming, withdrawing and moving collateral cannot.
+/// Can be paused independently of each other. Repaying, claiming, withdrawing and adding collateral cannot.
+/// Liquidating has no switch, but stops while the price of the collateral is paused.
 #[cw_serde]
 #[derive(Copy)]
 pub enum Switch {

@@ -14,6 +14,7 @@ fn settings_need_the_owner_and_pauses_the_guardian() {
         ExecuteMsg::ListCollateral { asset: asset(), cap: ONE.into() },
         ExecuteMsg::UpdateCollateral { asset: asset(), cap: ONE.into(), open: true },
         ExecuteMsg::UpdateParams { params: Params::default() },
+        ExecuteMsg::SetReserveFloor { floor: ONE.into() },
         ExecuteMsg::ConfirmPause { switch: Switch::Trade },
         ExecuteMsg::Unpause { switch: Switch::Trade },
         ExecuteMsg::SetGuardian { guardian: None },

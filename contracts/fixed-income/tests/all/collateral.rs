@@ -32,6 +32,12 @@ fn level_and_decimals_come_from_the_treasury() {
     let told: CollateralResponse = world.ask(&QueryMsg::Collateral {});
     let entry = told.collateral.iter().find(|entry| entry.asset == btc()).unwrap();
     assert_eq!((entry.level, entry.decimals, told.collateral.len()), (Level::Gold, 8, 10));
+
+    // Closing an asset without debt makes room for another.
+    let update = |open| ExecuteMsg::UpdateCollateral { asset: btc().into(), cap: ONE.into(), open };
+    world.tell("owner", &update(false)).unwrap();
+    world.tell("owner", &list(&coin(8))).unwrap();
+    refused(world.tell("owner", &update(true)), RefusalCode::TooMany, 11, 10);
 }
 
 #[test]

@@ -1,8 +1,8 @@
 //! What a liquidator pays and gets: L04 to L15, and B04 to B06.
 
 use mars_sandbox::refused;
-use mars_types::fixed_income::LiquidateReceipt;
-use mars_types::{Refusal, RefusalCode};
+use mars_types::fixed_income::{LiquidateReceipt, QueryMsg};
+use mars_types::{Refusal, RefusalCode, Simulation};
 
 use super::world::{btc, World, BTC, DATE, DAY, ONE};
 
@@ -108,58 +108,43 @@ fn b04_a_loan_is_late_after_a_day() {
     let mut world = owing();
     world.set_price(&btc(), "90000");
     world.chain.set_time(DATE + DAY);
-    let due = 42_042 * ONE;
-    refused(world.liquidate("ada", &btc(), 100_000 * ONE), RefusalCode::Healthy, due, 72_000 * ONE);
+    refused(world.liquidate("ada", &btc(), 100_000 * ONE), RefusalCode::Healthy, DEBT, 72_000 * ONE);
     world.chain.set_time(DATE + DAY + 1);
     let receipt = world.liquidate("ada", &btc(), 100_000 * ONE).unwrap();
-    assert_eq!((receipt.most.u128(), receipt.loan.debt.u128()), (42_042_000_487, 0));
-    assert_eq!(world.date(DATE).late.u128(), 42_000_487);
+    assert_eq!((receipt.most.u128(), receipt.loan.debt.u128()), (DEBT + 487, 0));
+    assert_eq!(world.date(DATE).late.u128(), 487);
     world.assert_invariants();
 }
 
 #[test]
-fn b05_nobody_is_late_during_a_recovery_or_a_day_after_it() {
+fn b05_nobody_is_late_or_pays_a_late_fee_during_a_recovery_or_a_day_after_it() {
     let mut world = owing();
-    world.set_price(&btc(), "90000");
-    world.chain.set_time(DATE + 5 * DAY);
+    // The debt is at 79 % of the collateral, so two weeks of late fees would take it over the threshold.
+    world.set_price(&btc(), "53000");
     world.start_recovery();
-    let refusal = world.liquidate("ada", &btc(), 100_000 * ONE).unwrap_err();
-    assert_eq!((refusal.code, world.loan("ada", DATE, &btc()).late_after), (RefusalCode::Healthy, None));
-    world.end_recovery(DATE + 4 * DAY);
-    assert_eq!(world.liquidate("ada", &btc(), 100_000 * ONE).unwrap_err().code, RefusalCode::Healthy);
-    world.end_recovery(DATE + 3 * DAY);
-    assert_eq!(world.liquidate("ada", &btc(), 100_000 * ONE).unwrap().most.u128(), 42_210 * ONE);
-}
-
-/// A second before the sale begins, the price of the collateral still counts.
-#[test]
-fn b06_the_sale_without_a_price() {
-    let at = |seconds: u64| {
-        let mut world = owing();
-        world.remove_price(&btc());
-        world.chain.set_time(DATE + seconds);
-        let receipt = world.liquidate("ada", &btc(), 100_000 * ONE);
-        world.assert_invariants();
-        (world, receipt)
-    };
-    assert_eq!(at(8 * DAY - 1).1.unwrap_err().code, RefusalCode::NoPrice);
-    for (days, price, due) in [(8, 84_672, 42_336), (15, 42_630, 42_630), (22, 0, 42_924)] {
-        let (world, receipt) = at(days * DAY);
-        let receipt = receipt.unwrap();
-        assert_eq!((receipt.most.u128(), receipt.taken.u128()), (price * ONE, BTC), "after {days} days");
-        assert_eq!(receipt.returned.u128(), price.saturating_sub(due) * ONE);
-        assert_eq!(world.usdm_of("ada"), receipt.returned.u128());
-        assert_eq!(receipt.written_off.u128(), if price == 0 { DEBT } else { 0 });
-    }
+    world.chain.set_time(DATE + 70 * DAY);
+    refused(world.liquidate("ada", &btc(), 100_000 * ONE), RefusalCode::Healthy, DEBT, 42_400 * ONE);
+    assert_eq!(world.loan("ada", DATE, &btc()).late_after, None);
+    world.end_recovery(DATE + 69 * DAY);
+    refused(world.liquidate("ada", &btc(), 100_000 * ONE), RefusalCode::Healthy, DEBT, 42_400 * ONE);
+    world.chain.advance(DAY);
+    assert_eq!(world.liquidate("ada", &btc(), 100_000 * ONE).unwrap().most.u128(), 42_042 * ONE);
 }
 
 #[test]
-fn a_sale_has_no_parts() {
+fn while_there_is_a_price_the_rest_of_a_late_loan_costs_only_its_bonus() {
     let mut world = owing();
-    world.chain.set_time(DATE + 15 * DAY);
-    let less = 42_630 * ONE - 1;
-    refused(world.liquidate("ada", &btc(), less), RefusalCode::MaxIn, 42_630 * ONE, less);
-    assert_eq!(world.loan("ada", DATE, &btc()).sale_from, Some(DATE + 8 * DAY));
+    world.chain.set_time(DATE + 2 * DAY);
+    world.liquidate("ada", &btc(), (42_042 - 101) * ONE).unwrap();
+    for days in [8, 22, 400] {
+        world.chain.set_time(DATE + days * DAY);
+        let borrower = world.account("ada").into_string();
+        let query =
+            QueryMsg::SimulateLiquidate { date: DATE, asset: btc().into(), borrower, usdm: DEBT.into() };
+        let receipt = world.ask::<Simulation<LiquidateReceipt>>(&query).result().unwrap();
+        // A satoshi is worth 600 µUSD.
+        assert_eq!(receipt.taken.u128(), receipt.paid.u128() * 105 / 100 / 600, "after {days} days");
+    }
 }
 
 #[test]

@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
 
 mod access;
+mod auctions;
 mod borrowing_at_a_pushed_price;
 mod claiming_first;
 mod collateral;
@@ -10,12 +11,12 @@ mod dear_units;
 mod dear_usdm;
 mod falling_collateral;
 mod filling_the_pool;
+mod foreclosures;
 mod lifecycle;
 mod liquidating_oneself;
 mod liquidations;
 mod loans;
 mod losses;
-mod never_paying;
 mod payouts;
 mod properties;
 mod provisions;
@@ -25,4 +26,5 @@ mod reserve;
 mod sandwich;
 mod trades;
 mod trades_within_a_block;
+mod unsafe_collateral;
 mod world;

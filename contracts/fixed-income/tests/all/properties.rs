@@ -88,7 +88,7 @@ fn end(world: &mut World, date: u64) {
     world.chain.set_time(world.chain.now().max(date + 22 * DAY));
     for who in PEOPLE {
         for asset in [btc(), usdc()] {
-            let _ = world.liquidate_at(date, who, &asset, 0);
+            let _ = world.liquidate_at(date, who, &asset, 10_000_000 * ONE);
         }
     }
     for who in PEOPLE.into_iter().chain(["provider"]) {

@@ -51,3 +51,13 @@ fn c19_withdrawing() {
     world.withdraw("provider", DATE, left).unwrap();
     world.assert_invariants();
 }
+
+/// Clients ask for a few more notes than their simulation needed, which can be more than a small pool has.
+#[test]
+fn a_provider_can_join_a_date_that_the_others_have_left() {
+    let mut world = World::state_a();
+    world.withdraw("provider", DATE, 100_000 * ONE - 1_000).unwrap();
+    let notes = world.date(DATE).notes;
+    assert_eq!(world.provide("ada", DATE, 10_000 * ONE, notes.u128() + 5).unwrap().bought, notes);
+    world.assert_invariants();
+}

@@ -28,7 +28,7 @@ fn b01_b02_early_repayment_gives_the_rest_of_the_interest_back() {
 
 #[test]
 fn b03_a_day_late_costs_a_thousandth() {
-    for (seconds, due) in [(1, 10_000_000_116), (DAY, 10_010 * ONE), (DAY + DAY / 2, 10_015 * ONE)] {
+    for (seconds, due) in [(DAY, 10_000 * ONE), (DAY + 1, 10_000_000_116), (2 * DAY, 10_010 * ONE)] {
         let mut world = owing(10_000);
         world.chain.set_time(DATE + seconds);
         assert_eq!(world.repay("ada", &btc(), 10_000 * ONE).unwrap().cost.u128(), due);

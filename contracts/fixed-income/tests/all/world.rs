@@ -4,23 +4,25 @@ use std::collections::BTreeMap;
 
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::{
-    to_json_binary, Addr, Binary, Coin, Deps, DepsMut, Empty, Env, MessageInfo, Order, Response, StdError,
+    to_json_binary, Addr, Binary, Coin, Deps, DepsMut, Empty, Env, MessageInfo, Response, StdError,
     StdResult, Uint128,
 };
 use cw_multi_test::{AppResponse, ContractWrapper};
 use cw_storage_plus::{Item, Map};
 use mars_fixed_income::contract;
 use mars_fixed_income::market::Market;
-use mars_fixed_income::state::{Holder, Loan, Term, BOOKS, COLLATERAL, HOLDERS, LOANS, TERMS};
+use mars_fixed_income::state::{Holder, Loan, Term, BOOKS, COLLATERAL, HOLDERS, LOANS, SECURED, TERMS};
 use mars_sandbox::{decimal, Sandbox};
 use mars_types::fixed_income::{
-    self, AccountResponse, BorrowReceipt, ClaimReceipt, ConfigResponse, Cw20HookMsg, DateResponse,
-    ExecuteMsg, InstantiateMsg, LendReceipt, LiquidateReceipt, LoanResponse, Params, ProvideReceipt,
-    QueryMsg, RepayReceipt, RollReceipt, SellReceipt, Size, WithdrawReceipt, LOCKED_UNITS,
+    self, AccountResponse, AuctionReceipt, BorrowReceipt, ClaimReceipt, ConfigResponse, Cw20HookMsg,
+    DateResponse, ExecuteMsg, ForecloseReceipt, InstantiateMsg, LendReceipt, LiquidateReceipt, LoanResponse,
+    Params, ProvideReceipt, QueryMsg, RepayReceipt, RollReceipt, SellReceipt, Size, WithdrawReceipt,
+    AUCTION_STEP, LOCKED_UNITS,
 };
-use mars_types::oracle::{self, ActionKind, InspectResponse, Leg, PriceResponse, Verdict};
+use mars_types::oracle::{self, ActionKind, InspectResponse, Leg, PriceResponse, PricesResponse, Verdict};
 use mars_types::treasury::{
-    self, AssetEntry, AssetsResponse, Level, Recovery, RecoveryCause, RECOVERY_ENDED_KEY, RECOVERY_KEY,
+    self, AssetEntry, AssetsResponse, Level, MintReceipt, MintRequirement, Recovery, RecoveryCause,
+    RECOVERY_ENDED_KEY, RECOVERY_KEY, REGISTRY_KEY,
 };
 use mars_types::{
     Asset, AssetUnchecked, GuardianUnchecked, InvariantsResponse, Price, PriceBand, Refusal, RefusalCode,
@@ -46,7 +48,9 @@ pub struct Quote {
 }
 
 const QUOTES: Map<&str, Quote> = Map::new("quotes");
-const ASSETS: Map<&str, AssetEntry> = Map::new("assets");
+const ASSETS: Item<Vec<AssetEntry>> = Item::new(REGISTRY_KEY);
+/// uusdm that the treasury can mint.
+const MINT_ROOM: Item<Uint128> = Item::new("mint_room");
 
 pub struct World {
     pub chain: Sandbox,
@@ -81,12 +85,17 @@ fn execute(_: DepsMut, _: Env, _: MessageInfo, _: Empty) -> StdResult<Response> 
 fn ask_oracle(deps: Deps, _: Env, msg: oracle::QueryMsg) -> StdResult<Binary> {
     let quote = |asset: &AssetUnchecked| QUOTES.may_load(deps.storage, &asset.to_string());
     let refusal = || Refusal::new(RefusalCode::NoPrice, "too few fresh reports", 0, 3);
+    let price = |asset: AssetUnchecked| {
+        let price = quote(&asset).unwrap().map(|quote| quote.price);
+        PriceResponse { asset: asset.check(deps.api).unwrap(), price, refusal: price.is_none().then(refusal) }
+    };
     match msg {
-        oracle::QueryMsg::Price { asset } => {
-            let price = quote(&asset)?.map(|quote| quote.price);
-            let refusal = price.is_none().then(refusal);
-            to_json_binary(&PriceResponse { asset: asset.check(deps.api).unwrap(), price, refusal })
-        }
+        oracle::QueryMsg::Price { asset } => to_json_binary(&price(asset)),
+        oracle::QueryMsg::Prices { assets, .. } => to_json_binary(&PricesResponse {
+            prices: assets.into_iter().map(price).collect(),
+            market: None,
+            peg: None,
+        }),
         oracle::QueryMsg::Inspect { asset } => {
             let (quote, asset) = (quote(&asset)?, asset.check(deps.api).unwrap());
             let refused = quote.is_none();
@@ -111,11 +120,17 @@ fn ask_oracle(deps: Deps, _: Env, msg: oracle::QueryMsg) -> StdResult<Binary> {
 fn ask_treasury(deps: Deps, _: Env, msg: treasury::QueryMsg) -> StdResult<Binary> {
     match msg {
         treasury::QueryMsg::Assets {} => {
-            let assets = ASSETS.range(deps.storage, None, None, Order::Ascending);
-            let assets = assets.map(|entry| Ok(entry?.1)).collect::<StdResult<_>>()?;
-            to_json_binary(&AssetsResponse { assets })
+            to_json_binary(&AssetsResponse { assets: ASSETS.load(deps.storage)? })
         }
-        _ => Err(StdError::generic_err("only assets")),
+        treasury::QueryMsg::RequiredForMint { asset, usdm } => {
+            let room = MINT_ROOM.may_load(deps.storage)?.unwrap_or_default();
+            let (asset, price, fee) = (asset.check(deps.api).unwrap(), decimal("1"), Uint128::zero());
+            let receipt = MintReceipt { asset, amount: usdm, price, value: usdm, fee, usdm, room };
+            let refusal = Refusal::new(RefusalCode::SupplyCap, "above the cap", usdm, room);
+            let simulation = Simulation::of(if usdm <= room { Ok(receipt) } else { Err(refusal) });
+            to_json_binary(&MintRequirement { amount: usdm, simulation })
+        }
+        _ => Err(StdError::generic_err("only assets and mints")),
     }
 }
 
@@ -210,6 +225,10 @@ impl World {
         self.chain.mint(&owner, asset, &contract, collateral);
         self.chain.store(&contract, |storage| {
             LOANS.save(storage, (date, &key, &who), &Loan { collateral, debt }).unwrap();
+            if debt > 0 {
+                let others = SECURED.may_load(storage, (date, &key)).unwrap().unwrap_or_default();
+                SECURED.save(storage, (date, &key), &(others + debt)).unwrap();
+            }
             let mut entry = COLLATERAL.may_load(storage, &key).unwrap().unwrap();
             entry.debt += debt;
             entry.locked += collateral;
@@ -274,9 +293,20 @@ impl World {
     pub fn register(&mut self, asset: &Asset, level: Level, decimals: u8) {
         let (cap, held) = (Uint128::MAX, Uint128::zero());
         let entry = AssetEntry { asset: asset.clone(), level, decimals, cap, listed: true, held };
+        self.change_assets(|assets| assets.push(entry));
+    }
+
+    pub fn change_assets(&mut self, change: impl FnOnce(&mut Vec<AssetEntry>)) {
         self.chain.store(&self.treasury.clone(), |storage| {
-            ASSETS.save(storage, &asset.key(), &entry).unwrap();
+            let mut assets = ASSETS.may_load(storage).unwrap().unwrap_or_default();
+            change(&mut assets);
+            ASSETS.save(storage, &assets).unwrap();
         });
+    }
+
+    /// The treasury can mint nothing until this is called.
+    pub fn set_mint_room(&mut self, usdm: u128) {
+        self.chain.store(&self.treasury.clone(), |storage| MINT_ROOM.save(storage, &usdm.into()).unwrap());
     }
 
     /// The same for `low`, `high` and the median.
@@ -486,6 +516,39 @@ impl World {
         let (min_taken, deadline, recipient) = (Uint128::zero(), EVER, None);
         let hook = Cw20HookMsg::Liquidate { date, asset, borrower, min_taken, deadline, recipient };
         self.agree(&simulation, |world| world.send("liquidator", usdm, &hook))
+    }
+
+    /// Starts an auction, or advances its clock.
+    pub fn auction(&mut self, date: u64, borrower: &str, asset: &Asset) -> Result<AuctionReceipt, Refusal> {
+        let (borrower, asset): (_, AssetUnchecked) =
+            (self.account(borrower).into_string(), asset.clone().into());
+        let simulation = QueryMsg::SimulateAuction { date, asset: asset.clone(), borrower: borrower.clone() };
+        self.agree(&simulation, |world| world.tell("keeper", &ExecuteMsg::Auction { date, asset, borrower }))
+    }
+
+    /// Keeps the auction of a BTC loan running for this many hours.
+    pub fn run_auction(&mut self, borrower: &str, hours: u64) -> AuctionReceipt {
+        let mut receipt = self.auction(DATE, borrower, &btc()).unwrap();
+        for _ in 0..hours {
+            self.chain.advance(AUCTION_STEP);
+            receipt = self.auction(DATE, borrower, &btc()).unwrap();
+        }
+        receipt
+    }
+
+    pub fn foreclose(
+        &mut self,
+        date: u64,
+        borrower: &str,
+        asset: &Asset,
+    ) -> Result<ForecloseReceipt, Refusal> {
+        let (borrower, asset): (_, AssetUnchecked) =
+            (self.account(borrower).into_string(), asset.clone().into());
+        let simulation =
+            QueryMsg::SimulateForeclose { date, asset: asset.clone(), borrower: borrower.clone() };
+        self.agree(&simulation, |world| {
+            world.tell("keeper", &ExecuteMsg::Foreclose { date, asset, borrower })
+        })
     }
 
     pub fn take(&mut self, who: &str, asset: &Asset, amount: u128) -> Result<fixed_income::Loan, Refusal> {

@@ -46,13 +46,13 @@ pub struct Params {
     pub bonus: Bps,
     /// The same where the collateral does not suffice for that: from 100 bp to the bonus.
     pub least: Bps,
-    /// Daily fee of a debt after its date: 0 to 50 bp.
+    /// Daily fee of a debt while it is late: 0 to 50 bp.
     pub late: Bps,
     /// Seconds after the date in which a loan is not late yet: 24 to 72 hours.
     pub grace: u64,
     /// Minimum debt of a loan in 10^-6 notes: 10 to 10,000 USDM.
     pub min_debt: Uint128,
-    /// Reserve as a part of all debt, above which it is paid out: 100 to 2,000 bp. Applies to all dates.
+    /// Reserve as a part of all debt, above which earned fees are paid out: 100 to 2,000 bp. Applies to all dates.
     pub goal: Bps,
 }
 

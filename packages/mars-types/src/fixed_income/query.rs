@@ -82,6 +82,18 @@ pub enum QueryMsg {
     /// The invariants of the books, recomputed. Reads every date.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
+    /// What `Auction` would do in this block.
+    #[returns(crate::refusal::Simulation<AuctionReceipt>)]
+    SimulateAuction { date: u64, asset: AssetUnchecked, borrower: String },
+    /// What `Foreclose` would do in this block.
+    #[returns(crate::refusal::Simulation<ForecloseReceipt>)]
+    SimulateForeclose { date: u64, asset: AssetUnchecked, borrower: String },
+    /// The collateral that foreclosures set aside at a date, and what an account's notes can claim of it.
+    #[returns(ForeclosedResponse)]
+    Foreclosed { date: u64, address: String },
+    /// The reserve, what must stay in it, and its surplus. Reads every date.
+    #[returns(ReserveResponse)]
+    Reserve {},
 }
 
 #[cw_serde]
@@ -185,11 +197,44 @@ pub struct LoanResponse {
     pub due: Uint128,
     /// Block time after which the loan is late; none while a recovery runs.
     pub late_after: Option<u64>,
-    /// Block time at which the sale without a price begins.
+    /// Block time from which the collateral can be auctioned while it has no price.
     pub sale_from: Option<u64>,
 }
 
 #[cw_serde]
 pub struct LoansResponse {
     pub loans: Vec<LoanResponse>,
+}
+
+/// Foreclosed collateral of one asset at one date.
+#[cw_serde]
+pub struct ForeclosedEntry {
+    pub asset: Asset,
+    /// Debt that it has settled, in 10^-6 notes.
+    pub notes: Uint128,
+    /// All that was set aside, in units of the asset.
+    pub amount: Uint128,
+    /// What the account can claim now, in units of the asset.
+    pub claimable: Uint128,
+}
+
+#[cw_serde]
+pub struct ForeclosedResponse {
+    pub foreclosed: Vec<ForeclosedEntry>,
+}
+
+/// All amounts are in uusdm.
+#[cw_serde]
+pub struct ReserveResponse {
+    pub reserve: Uint128,
+    /// All that was ever added with `Fund`.
+    pub funded: Uint128,
+    /// Set by the owner.
+    pub floor: Uint128,
+    /// What stays: the highest of `funded`, `floor`, and the parameter `goal` applied to all debt.
+    pub target: Uint128,
+    /// Losses of all dates that nobody has made good.
+    pub lost: Uint128,
+    /// What `Collect` would pay out.
+    pub surplus: Uint128,
 }

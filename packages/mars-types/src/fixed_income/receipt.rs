@@ -102,9 +102,31 @@ pub struct LiquidateReceipt {
     pub paid: Uint128,
     /// Units of the collateral for it.
     pub taken: Uint128,
-    /// Returned to the borrower, in a sale above the debt.
+    /// Always 0, because nobody pays more than the debt.
     pub returned: Uint128,
     /// Debt that nobody pays, in 10^-6 notes.
+    pub written_off: Uint128,
+    pub loan: Loan,
+}
+
+#[cw_serde]
+#[derive(Copy)]
+pub struct AuctionReceipt {
+    /// Block time of the previous call or bid; none if the auction only starts.
+    pub last_call: Option<u64>,
+    /// Seconds of the auction that have counted.
+    pub elapsed: u64,
+    /// The largest possible bid now, and the units of the collateral that it would buy.
+    pub max_bid: Uint128,
+    pub lot: Uint128,
+}
+
+#[cw_serde]
+#[derive(Copy)]
+pub struct ForecloseReceipt {
+    /// Units of the collateral that are set aside for the notes.
+    pub taken: Uint128,
+    /// Debt that the collateral did not cover, in 10^-6 notes.
     pub written_off: Uint128,
     pub loan: Loan,
 }
