@@ -125,9 +125,9 @@ describe("the keeper", () => {
     assert.equal((await protocol.solvency()).queue, "0");
   });
 
-  test("repays a late loan for collateral that is worth more", async () => {
+  test("repays a late loan in parts, and sells the collateral for more USDM than it paid", async () => {
     const keeper = chain.address("keeper");
-    const liquidate = () => once("liquidate", '[liquidate]\nmax_usdm = "2000USDM"');
+    const liquidate = () => once("liquidate", '[liquidate]\nmax_usdm = "500USDM"');
 
     const { can_open } = await result<{ can_open: number[] }>("query", "notes", "dates");
     const date = can_open[0] ?? assert.fail("no date can be opened");
@@ -136,14 +136,14 @@ describe("the keeper", () => {
     await output("tx", "notes", "borrow", String(date), "1000USDM", "--collateral", "0.05BTC", "--from", "trader");
     assert.deepEqual(await liquidate(), [], "the loan is covered");
 
-    const before = await chain.coins(keeper, "sats");
+    const before = await chain.tokens(keeper, protocol.usdm);
     await moveTo(date + 4 * DAY);
-    const [done, ...rest] = await liquidate();
-    assert.deepEqual([done?.job, rest.length], ["liquidate", 0]);
-    assert(BigInt(done?.reward ?? 0) > 45_000_000n, `a reward of ${done?.reward} uusdm`);
-    // $1,000 of BTC at $60,000, and a bonus of 5 %.
-    const taken = (await chain.coins(keeper, "sats")) - before;
-    assert(taken > 1_750_000n && taken < 1_800_000n, `${taken} sats`);
+    // The debt is a little above 1,000 USDM, so a second payment of 500 would leave dust.
+    assert.deepEqual((await liquidate()).map(({ job }) => job), ["liquidate", "liquidate", "liquidate"]);
+    assert.equal((await result<{ debt: string }>("query", "notes", "date", String(date))).debt, "0");
+    // A bonus of 5 %, less the fees of selling.
+    const gain = (await chain.tokens(keeper, protocol.usdm)) - before;
+    assert(gain > 30_000_000n && gain < 51_000_000n, `${gain} uusdm`);
     assert.deepEqual(await liquidate(), []);
   });
 

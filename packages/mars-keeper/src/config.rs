@@ -125,7 +125,7 @@ pub struct KeyName {
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LiquidateConfig {
-    /// Maximum payment for a loan, like `5000USDM`.
+    /// Maximum size of one payment, like `5000USDM`.
     pub max_usdm: String,
 }
 

@@ -5,6 +5,7 @@ mod fees;
 mod guard;
 mod launch;
 mod liquidate;
+mod overdue;
 pub mod peg;
 mod poke;
 mod settle;
@@ -37,7 +38,7 @@ pub enum Job {
     Unwind,
     /// Pays the redemption queue.
     Settle,
-    /// Repays loans that are late or short of collateral.
+    /// Repays loans that are late or short of collateral, and brings overdue ones to an end.
     Liquidate,
     /// Closes epochs.
     Poke,
@@ -64,6 +65,11 @@ impl Job {
         Self::Launch,
         Self::Peg,
     ];
+
+    /// How often in a row the job is done while its calls succeed. A large loan takes many payments.
+    pub(crate) fn max_rounds(self) -> usize {
+        if self == Self::Liquidate { 20 } else { 1 }
+    }
 }
 
 impl fmt::Display for Job {
@@ -184,7 +190,7 @@ impl View<'_> {
     }
 
     /// The symbol of an asset in the network file, or else its denom or address.
-    fn symbol(&self, asset: &Asset) -> String {
+    pub fn symbol(&self, asset: &Asset) -> String {
         let known = self.network.assets.iter().find(|known| asset_of(known) == *asset);
         known.map_or_else(|| asset.to_string(), |known| known.symbol.clone())
     }
@@ -233,8 +239,10 @@ impl Job {
             Self::Unwind => unwind::due(view).await,
             Self::Settle => settle::due(view).await,
             Self::Liquidate => match shared.max_usdm {
-                Some(max_usdm) => liquidate::due(view, payer, max_usdm).await,
-                None => Ok(vec![]),
+                Some(max_usdm) => {
+                    combine([liquidate::due(view, payer, max_usdm).await, overdue::due(view).await])
+                }
+                None => overdue::due(view).await,
             },
             Self::Poke => poke::due(view).await,
             Self::Fees => fees::due(view).await,

@@ -219,6 +219,25 @@ async fn report(
 async fn run_job(
     shared: &Shared,
     payer: &mut Account,
+    mut guardian: Option<&mut Account>,
+    mut turns: Option<&mut Turns>,
+    job: Job,
+) -> Vec<Result<Planned>> {
+    let mut results = vec![];
+    for _ in 0..job.max_rounds() {
+        let round = run_round(shared, payer, guardian.as_deref_mut(), turns.take(), job).await;
+        let goes_on = round.iter().any(Result::is_ok);
+        results.extend(round);
+        if !goes_on {
+            break;
+        }
+    }
+    results
+}
+
+async fn run_round(
+    shared: &Shared,
+    payer: &mut Account,
     guardian: Option<&mut Account>,
     turns: Option<&mut Turns>,
     job: Job,

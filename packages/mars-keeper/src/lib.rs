@@ -13,6 +13,7 @@ mod foreign;
 mod health;
 mod jobs;
 mod keeper;
+mod loans;
 mod metrics;
 mod node;
 pub mod price_list;

@@ -24,7 +24,7 @@ pub struct Shared {
     pub health: Health,
     /// In base units of the fee coin.
     pub max_daily_spend: Uint128,
-    /// Maximum payment for a loan, uusdm; none: no loans are liquidated.
+    /// Maximum size of one payment for a loan, uusdm; none: no loans are liquidated.
     pub max_usdm: Option<Uint128>,
     /// The sources that the guard compares with the oracle; none: nothing is paused.
     pub guard: Option<Feed>,

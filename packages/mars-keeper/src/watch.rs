@@ -10,34 +10,68 @@ use mars_types::bridge::{LanesResponse, PortResponse, QueryMsg as BridgeQuery};
 use mars_types::treasury::{QueryMsg as TreasuryQuery, RecoveryResponse};
 
 use crate::alerts::Alert;
-use crate::foreign;
 use crate::jobs::View;
 use crate::metrics::{Metrics, signed};
+use crate::{foreign, loans};
 
 /// A client that expires sooner needs a relayer, seconds.
 const MIN_CLIENT_LIFE: u64 = 7 * 86_400;
 /// A transfer that takes longer needs a relayer, seconds.
 const MAX_TRANSIT: u64 = 900;
+/// A loan that can be liquidated for longer needs a liquidator, seconds.
+const MAX_TROUBLE: u64 = 300;
 
-/// The oldest pending transfer of each channel, with the time when it was first seen.
+/// What must not last, with the time when it was first seen.
 #[derive(Debug, Default)]
 pub struct Watch {
+    /// Loans that are late or short of collateral, by the subject of their alert and the borrower.
+    troubled: BTreeMap<(String, String), u64>,
+    /// The oldest pending transfer of each channel.
     oldest: BTreeMap<String, (u64, u64)>,
 }
 
 impl Watch {
-    /// Returns the alerts about pauses, recovery and other chains.
+    /// Returns the alerts about pauses, recovery, loans and other chains.
     pub async fn alerts(&mut self, view: View<'_>, metrics: &Metrics) -> Vec<Alert> {
         let mut alerts = vec![];
         for contract in contracts(view) {
             alerts.extend(or_unanswered(&format!("pauses of {contract}"), paused(view, contract).await));
         }
         alerts.extend(or_unanswered("recovery", recovery(view).await));
+        alerts.extend(or_unanswered("loans", self.loans(view).await));
         alerts.extend(or_unanswered("foreign coins", foreign_coins(view, metrics).await));
         if view.has("bridge") {
             alerts.extend(or_unanswered("bridge", self.bridge(view, metrics).await));
         }
         alerts
+    }
+
+    async fn loans(&mut self, view: View<'_>) -> Result<Vec<Alert>> {
+        let found = loans::troubled(view).await?.into_iter().map(|loans::Troubled { date, loan, .. }| {
+            (format!("{} due at {date}", view.symbol(&loan.asset)), loan.borrower.into_string())
+        });
+        Ok(self.lasting(found.collect(), view.now))
+    }
+
+    /// One alert for all loans of an asset and a date, because a crash hits many at once.
+    fn lasting(&mut self, troubled: Vec<(String, String)>, now: u64) -> Vec<Alert> {
+        let since = |loan: (String, String)| {
+            let since = self.troubled.get(&loan).copied().unwrap_or(now);
+            (loan, since)
+        };
+        self.troubled = troubled.into_iter().map(since).collect();
+        let mut counts = BTreeMap::<&str, usize>::new();
+        for ((about, _), _) in
+            self.troubled.iter().filter(|(_, since)| now.saturating_sub(**since) >= MAX_TROUBLE)
+        {
+            *counts.entry(about).or_default() += 1;
+        }
+        let text = |count| {
+            format!(
+                "nobody has liquidated {count} of these loans for {MAX_TROUBLE} s; is there a price, and enough USDM?"
+            )
+        };
+        counts.into_iter().map(|(about, count)| Alert::new("loan", about, text(count))).collect()
     }
 
     /// Checks the channels that have a lane. Anyone can open others.
@@ -178,6 +212,20 @@ mod tests {
         assert_eq!(transit(Some(8), 1_200), Some(0), "another one is the oldest");
         assert_eq!(transit(None, 1_300), None);
         assert_eq!(transit(Some(8), 1_400), Some(0));
+    }
+
+    #[test]
+    fn a_loan_that_stays_liquidatable_for_five_minutes_is_an_alert() {
+        let mut watch = Watch::default();
+        let mut alerts = |borrowers: &[&str], now| {
+            let troubled = borrowers.iter().map(|borrower| ("BTC".to_string(), borrower.to_string()));
+            watch.lasting(troubled.collect(), now).into_iter().map(|alert| alert.text).collect::<Vec<_>>()
+        };
+        assert!(alerts(&["ada", "bo"], 100).is_empty());
+        assert!(alerts(&["ada"], 399).is_empty());
+        let [text] = &alerts(&["ada", "bo"], 400)[..] else { panic!("one alert") };
+        assert!(text.starts_with("nobody has liquidated 1 of"), "{text}");
+        assert!(alerts(&[], 500).is_empty());
     }
 
     #[test]

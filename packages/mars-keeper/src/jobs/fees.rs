@@ -42,8 +42,9 @@ async fn of_loans(view: View<'_>) -> Result<Vec<Call>> {
     if !view.has("fixed-income") {
         return Ok(vec![]);
     }
-    let books = view.ask("fixed-income", &fixed_income::QueryMsg::Config {}).await?;
-    if surplus(&books) < MIN_OWED {
+    let reserve: fixed_income::ReserveResponse =
+        view.ask("fixed-income", &fixed_income::QueryMsg::Reserve {}).await?;
+    if reserve.surplus.u128() < MIN_OWED {
         return Ok(vec![]);
     }
     let collect = fixed_income::ExecuteMsg::Collect {};
@@ -97,12 +98,6 @@ async fn distribution(view: View<'_>) -> Result<Vec<Call>> {
         &collector::ExecuteMsg::Distribute {},
         "XMS can be distributed to stakers",
     )?])
-}
-
-/// What the reserve of fixed income has above its goal, uusdm.
-fn surplus(books: &fixed_income::ConfigResponse) -> u128 {
-    let goal = mars_math::bps_of_floor(books.debt.u128(), books.params.goal.u128()).unwrap_or(u128::MAX);
-    books.reserve.u128().saturating_sub(goal)
 }
 
 /// Pools whose fees are worth collecting.

@@ -1,0 +1,83 @@
+//! Calls that bring overdue loans to an end and need no USDM: auctions, foreclosures, and payments of the reserve.
+
+use cosmwasm_std::Uint128;
+use mars_client::{Result, list};
+use mars_types::fixed_income::{
+    AUCTION_STEP, AuctionReceipt, ConfigResponse, ExecuteMsg, ForecloseReceipt, LoanResponse, QueryMsg,
+    SALE_AFTER, SALE_TIME,
+};
+
+use super::{Call, View};
+use crate::loans::CONTRACT;
+
+/// Minimum payment of the reserve that does not cover a whole loss, uusdm.
+const MIN_COVER: Uint128 = Uint128::new(50_000_000);
+
+pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
+    if !view.has(CONTRACT) {
+        return Ok(vec![]);
+    }
+    let (contract, mut calls) = (view.address(CONTRACT)?, vec![]);
+    let dates = list::dates(view.chain, contract).await?.dates;
+    if let Some(short) = dates.iter().find(|date| !date.lost.is_zero()) {
+        let config: ConfigResponse = view.ask(CONTRACT, &QueryMsg::Config {}).await?;
+        if config.reserve >= short.lost.min(MIN_COVER) {
+            let why = format!("the reserve can pay for the loss of date {}", short.date);
+            calls.push(Call::new(CONTRACT, &ExecuteMsg::Cover { date: short.date }, why)?);
+        }
+    }
+    for date in
+        dates.iter().filter(|date| !date.debt.is_zero() && view.now >= date.date.saturating_add(SALE_AFTER))
+    {
+        for loan in list::loans(view.chain, contract, date.date, None).await? {
+            if !loan.loan.debt.is_zero() {
+                calls.extend(end(view, date.date, &loan).await?);
+            }
+        }
+    }
+    Ok(calls)
+}
+
+async fn end(view: View<'_>, date: u64, loan: &LoanResponse) -> Result<Option<Call>> {
+    let (asset, borrower) = (|| loan.asset.clone().into(), || loan.borrower.to_string());
+    let query = QueryMsg::SimulateForeclose { date, asset: asset(), borrower: borrower() };
+    if view.simulate::<ForecloseReceipt>(CONTRACT, &query).await?.is_some() {
+        let why = format!("the loan of {} has been due for 30 days of recovery", loan.borrower);
+        return Call::new(
+            CONTRACT,
+            &ExecuteMsg::Foreclose { date, asset: asset(), borrower: borrower() },
+            why,
+        )
+        .map(Some);
+    }
+    let query = QueryMsg::SimulateAuction { date, asset: asset(), borrower: borrower() };
+    let auction = view.simulate::<AuctionReceipt>(CONTRACT, &query).await?;
+    if !auction.is_some_and(|auction| needs_a_call(&auction, view.now)) {
+        return Ok(None);
+    }
+    let why = format!("the loan of {} is overdue, and its collateral has no price", loan.borrower);
+    Call::new(CONTRACT, &ExecuteMsg::Auction { date, asset: asset(), borrower: borrower() }, why).map(Some)
+}
+
+/// Early enough for the clock to lose no time.
+fn needs_a_call(auction: &AuctionReceipt, now: u64) -> bool {
+    auction.elapsed < SALE_TIME
+        && auction.last_call.is_none_or(|last| now.saturating_sub(last) >= AUCTION_STEP * 3 / 4)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_auction_is_started_and_then_called_every_45_minutes_until_it_ends() {
+        let due = |last_call, elapsed| {
+            needs_a_call(
+                &AuctionReceipt { last_call, elapsed, max_bid: Uint128::one(), lot: Uint128::one() },
+                10_000,
+            )
+        };
+        assert_eq!([due(None, 0), due(Some(7_301), 5), due(Some(7_300), 5)], [true, false, true]);
+        assert!(!due(Some(0), SALE_TIME));
+    }
+}

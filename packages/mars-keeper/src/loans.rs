@@ -1,0 +1,126 @@
+//! Finds the loans that are late or short of collateral.
+
+use cosmwasm_std::Uint128;
+use mars_client::{Result, list};
+use mars_types::fixed_income::{CollateralEntry, CollateralResponse, LoanResponse, Params, QueryMsg};
+use mars_types::oracle::{ActionKind, InspectResponse, QueryMsg as OracleQuery};
+
+use crate::jobs::View;
+
+pub const CONTRACT: &str = "fixed-income";
+
+/// A loan that looks as if it could be liquidated. The contract decides.
+pub struct Troubled {
+    pub date: u64,
+    pub loan: LoanResponse,
+    pub collateral: Priced,
+    /// Minimum payment for a part of it, uusdm.
+    pub min_part: Uint128,
+}
+
+/// The largest debt comes first.
+pub async fn troubled(view: View<'_>) -> Result<Vec<Troubled>> {
+    if !view.has(CONTRACT) {
+        return Ok(vec![]);
+    }
+    let listed: CollateralResponse = view.ask(CONTRACT, &QueryMsg::Collateral {}).await?;
+    let mut assets = vec![];
+    for entry in listed.collateral.into_iter().filter(|entry| !entry.debt.is_zero()) {
+        assets.push(Priced::query(view, entry).await?);
+    }
+    if assets.is_empty() {
+        return Ok(vec![]);
+    }
+    let (contract, mut found) = (view.address(CONTRACT)?, vec![]);
+    for date in list::dates(view.chain, contract).await?.dates.into_iter().filter(|date| !date.debt.is_zero())
+    {
+        for loan in list::loans(view.chain, contract, date.date, None).await? {
+            let priced = assets.iter().find(|priced| priced.entry.asset == loan.asset);
+            if let Some(priced) = priced.filter(|priced| priced.is_troubled(&loan, &date.terms, view.now)) {
+                let (collateral, min_part) = (priced.clone(), date.terms.min_debt);
+                found.push(Troubled { date: date.date, loan, collateral, min_part });
+            }
+        }
+    }
+    found.sort_by_key(|troubled| std::cmp::Reverse(troubled.loan.due));
+    Ok(found)
+}
+
+/// An asset, and its price for liquidations.
+#[derive(Clone)]
+pub struct Priced {
+    entry: CollateralEntry,
+    high18: Option<u128>,
+}
+
+impl Priced {
+    /// Not from the query `price`, whose speed limit would hide a crash.
+    async fn query(view: View<'_>, entry: CollateralEntry) -> Result<Self> {
+        let query = OracleQuery::Inspect { asset: entry.asset.clone().into() };
+        let InspectResponse { price, verdicts, .. } = view.ask("oracle", &query).await?;
+        let usable = verdicts
+            .iter()
+            .any(|verdict| verdict.action == ActionKind::Liquidate && verdict.refusal.is_none());
+        Ok(Self { entry, high18: price.filter(|_| usable).map(|price| price.band.high18()) })
+    }
+
+    /// µUSD; none without a price.
+    pub fn value(&self, units: Uint128) -> Option<u128> {
+        mars_math::value_floor(units.u128(), self.high18?, self.entry.decimals).ok()
+    }
+
+    fn is_troubled(&self, loan: &LoanResponse, params: &Params, now: u64) -> bool {
+        let is_late = loan.late_after.is_some_and(|late| now > late);
+        let is_short = self.value(loan.loan.collateral).zip(params.of_level(self.entry.level)).is_some_and(
+            |(value, terms)| {
+                !mars_math::within_share(loan.due.u128(), value, terms.line.u128()).unwrap_or(true)
+            },
+        );
+        !loan.loan.debt.is_zero() && (is_late || is_short)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use cosmwasm_std::Addr;
+    use mars_types::Asset;
+    use mars_types::fixed_income::Loan;
+    use mars_types::treasury::Level;
+
+    use super::*;
+
+    fn btc(usd: Option<u128>) -> Priced {
+        let entry = CollateralEntry {
+            asset: Asset::Native("sats".into()),
+            level: Level::Gold,
+            decimals: 8,
+            cap: Uint128::MAX,
+            debt: Uint128::one(),
+            locked: Uint128::one(),
+            open: true,
+        };
+        Priced { entry, high18: usd.map(|usd| usd * 10u128.pow(18)) }
+    }
+
+    /// A loan of `usdm` against 0.1 BTC, late from second 1,000 on.
+    fn loan(usdm: u128) -> LoanResponse {
+        let debt = Uint128::new(usdm * 1_000_000);
+        LoanResponse {
+            asset: Asset::Native("sats".into()),
+            borrower: Addr::unchecked("mars1b"),
+            loan: Loan { collateral: Uint128::new(10_000_000), debt },
+            due: debt,
+            late_after: Some(1_000),
+            sale_from: None,
+        }
+    }
+
+    #[test]
+    fn a_loan_is_troubled_above_its_threshold_or_when_it_is_late() {
+        // 0.1 BTC is worth 6,000 USD, and supports 80 % of that.
+        let priced = |usdm, now| btc(Some(60_000)).is_troubled(&loan(usdm), &Params::default(), now);
+        assert_eq!([priced(4_800, 1_000), priced(4_801, 1_000), priced(100, 1_001)], [false, true, true]);
+        let unpriced = |now| btc(None).is_troubled(&loan(6_000), &Params::default(), now);
+        assert_eq!([unpriced(1_000), unpriced(1_001)], [false, true]);
+    }
+}
