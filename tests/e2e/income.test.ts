@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 import * as chain from "./chain.ts";
-import { exit, output, refused, result } from "./marsd.ts";
+import { exit, marsd, output, refused, result } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
 import { createDrop } from "./stage.ts";
 
@@ -37,6 +37,9 @@ describe("fixed income", () => {
     await output("tx", "swap", "buy", "6000USDM", "USDC", "--from", "minter");
     await output("tx", "notes", "provide", date, "5000USDM", "--from", "minter");
 
+    const tooEarly = await marsd(["tx", "notes", "lend", date, "500USDM", "--from", "minter"]);
+    assert.match(tooEarly.stderr, /marsd tx notes provide \d{4}-\d\d-\d\d 500USDM/);
+
     const before = await usdm(trader);
     await output("tx", "notes", "borrow", date, "1000USDM", "--collateral", "0.05BTC", "--from", "trader");
     const borrowed = (await usdm(trader)) - before;
@@ -55,8 +58,7 @@ describe("fixed income", () => {
   test("marsd: repaying early returns the collateral and the rest of the interest", async () => {
     const before = await chain.coins(trader, "sats");
     await output("tx", "swap", "buy", "100USDM", "USDC", "--from", "trader");
-    await output("tx", "notes", "repay", date, "BTC", "--from", "trader");
-    await output("tx", "notes", "take", date, "0.05BTC", "--from", "trader");
+    await output("tx", "notes", "repay", date, "BTC", "--take", "--from", "trader");
     assert.equal(await chain.coins(trader, "sats"), before + 5_000_000n);
   });
 });
@@ -112,13 +114,14 @@ describe("payments", () => {
 
   const order = async (shop: string, amount: string): Promise<{ id: string; link: string }> =>
     (await fetch(`${shop}/orders?usdm=${amount}`, { method: "POST" })).json() as Promise<{ id: string; link: string }>;
-  const isPaid = (shop: string, id: string) => chain.eventually(`order ${id} to be paid`, 30, async () =>
-    ((await (await fetch(`${shop}/orders/${id}`)).json()) as { paid: boolean }).paid);
+  const booked = async (shop: string, id: string) =>
+    (await (await fetch(`${shop}/orders/${id}`)).json()) as { paid: boolean; received?: string; refunded?: string };
+  const isPaid = (shop: string, id: string) => chain.eventually(`order ${id} to be paid`, 30, async () => (await booked(shop, id)).paid);
 
   test("a shop is paid in USDM for BTC, and knows it after a restart", async () => {
     const till = /--till (\w+)/.exec(await start())?.[1] ?? "";
     await stop();
-    const { receipt } = await result<Receipt>("tx", "payments", "open", "Mars Cafe", "--till", till, "--from", "minter");
+    const { receipt } = await result<Receipt>("tx", "payments", "open", "Mars Cafe", "--till", till, "--till", "staker", "--from", "minter");
     const merchant = receipt["merchant"] ?? "";
 
     let address = await start("--merchant", merchant);
@@ -138,6 +141,14 @@ describe("payments", () => {
     const refunded = await usdm(trader);
     await output("tx", "payments", "refund", merchant, coffee.id, "4.5USDM", "--from", "minter");
     assert.equal(await usdm(trader), refunded + 4_500_000n);
+    await chain.eventually("the shop to book the refund", 30, async () => (await booked(address, coffee.id)).refunded === "4500000");
+
+    // The merchant's other till signs the id of an order for a cent.
+    const dinner = await order(address, "5000");
+    const cheap = await output("invoice", "0.01USDM", "--merchant", merchant, "--id", dinner.id, "--till", "staker", "--quiet");
+    await output("tx", "payments", "pay", cheap.trim(), "--with", "0.001BTC", "--from", "trader");
+    await chain.eventually("the shop to see the cent", 30, async () => (await booked(address, dinner.id)).received === "10000");
+    assert.equal((await booked(address, dinner.id)).paid, false);
     assert.equal((await refused("tx", "payments", "pay", coffee.link, "--with", "0.001BTC", "--from", "trader")).code, "duplicate");
   });
 

@@ -69,7 +69,7 @@ test("collateral is sold when the debt exceeds its part of the value", () => {
   expect(salePrice(gold, { collateral: "0", debt: "0" })).toBe(0n);
 });
 
-test("whoever repays everything sends a little more, in case the price rises", () => {
+test("whoever repays everything risks a hundredth of the saved interest, and gets the collateral back", () => {
   const loan = {
     asset: btc.id,
     borrower: "mars1me",
@@ -79,9 +79,10 @@ test("whoever repays everything sends a little more, in case the price rises", (
   const whole = outcome(repay(network, loan, DATE), { amount: 2_000n * ONE }, all);
   expect(whole.label).toBe("Repay all for 1,178.00 USDM");
   expect(hookOf(whole.calls(5)[0])).toMatchObject({
-    amount: "1201200000",
+    amount: "1178220000",
     msg: { repay: { notes: "1200000000" } },
   });
+  expect(whole.calls(5)[1]?.msg).toEqual({ take: { date: DATE, asset: btc.id, amount: "5" } });
   const some = { notes: "102000000", cost: "100000000", loan: { collateral: "5", debt: "1098000000" } };
   const part = outcome(repay(network, loan, DATE), { amount: 100n * ONE }, some);
   expect(hookOf(part.calls(5)[0])).toMatchObject({

@@ -10,13 +10,15 @@ import type {
   LoanResponse,
   Params,
 } from "../chain/schema/fixed-income";
-import { format, formatExact, formatPrice, max, min, percent } from "../money/amount";
+import { format, formatExact, formatPrice, percent } from "../money/amount";
 import { formatTime } from "../money/time";
-import { type Exchange, type Fact, pay, preview } from "./exchange";
+import { type AssetAmount, type Exchange, type Fact, pay, preview } from "./exchange";
 import { tolerated, usdm } from "./notes";
 
 const ONE = 10n ** 18n;
 const BPS = 10_000n;
+/** The highest daily late fee that the contract allows, in bp. */
+const MAX_LATE_FEE = 50n;
 
 /** Collateral with its price in units of 10^-18 dollars. */
 export type Priced = { asset: Asset; terms: CollateralTerms; price: bigint; open: boolean };
@@ -94,7 +96,7 @@ export function borrow(network: Network, all: Priced[], { date, now, borrower, s
               { name: `You owe on ${formatTime(date, now)}`, value: usdm(loan.debt) },
               { name: "Interest", value: `${usdm(interest)}, ${percent(BigInt(yearly))} a year` },
               saleFact(priced, loan),
-              { name: "If you repay earlier", value: "Interest of the time left is yours" },
+              { name: "If you repay earlier", value: "You save interest, as far as the pool has notes left" },
             ],
             calls: (deadline) => [
               pay(
@@ -113,7 +115,10 @@ export function borrow(network: Network, all: Priced[], { date, now, borrower, s
 
 type Key = { date: number; borrower: string };
 
-/** Repays a loan, or a part of it. */
+/** Like `0.05 BTC`. */
+export const amountOf = ({ asset, amount }: AssetAmount) => `${formatExact(amount, asset.decimals)} ${asset.symbol}`;
+
+/** Repays a part of a loan, or all of it and then withdraws the collateral. */
 export function repay(network: Network, { asset, borrower, loan }: LoanResponse, date: number): Exchange {
   const get = network.asset("USDM");
   return {
@@ -130,15 +135,22 @@ export function repay(network: Network, { asset, borrower, loan }: LoanResponse,
         (receipt) => {
           const [notes, cost] = [BigInt(receipt.notes), BigInt(receipt.cost)];
           const whole = receipt.loan.debt === "0";
-          // The price of a note rises until it is executed, up to its face value. What is not needed comes back.
-          const repaid = whole ? notes : notes - tolerated(notes - cost) - 1n;
-          const sent = whole ? min(max(notes, cost) + notes / 1_000n, max(amount, cost)) : amount;
+          // Until it is executed, a hundredth of the saved interest may be lost, or a late fee may grow by an hour's
+          // worth at most. What is not needed comes back.
+          const margin = cost < notes ? tolerated(notes - cost) : (notes * MAX_LATE_FEE) / BPS / 24n;
+          const repaid = whole ? notes : notes - margin - 1n;
+          const sent = whole ? cost + margin : amount;
+          const collateral = { asset: network.assetOf(asset), amount: BigInt(receipt.loan.collateral) };
+          const take = { date, asset, amount: receipt.loan.collateral };
+          const takes = whole && collateral.amount > 0n;
           return {
             pays: [{ asset: get, amount: whole ? cost : amount }],
             gets: [],
             facts: [
               { name: "Ends a debt of", value: usdm(repaid) },
-              { name: "You still owe", value: usdm(receipt.loan.debt) },
+              { name: "You still owe", value: usdm(BigInt(receipt.loan.debt) + notes - repaid) },
+              ...(whole ? [{ name: "Maximum cost", value: usdm(sent) }] : []),
+              ...(takes ? [{ name: "You get back", value: amountOf(collateral) }] : []),
             ],
             label: whole ? `Repay all for ${usdm(cost)}` : `Repay ${usdm(amount)}`,
             calls: (deadline) => [
@@ -149,6 +161,7 @@ export function repay(network: Network, { asset, borrower, loan }: LoanResponse,
                   repay: { date, asset, borrower, notes: repaid.toString(), deadline },
                 },
               ),
+              ...(takes ? [{ contract: network.address("fixed-income"), msg: { take } satisfies ExecuteMsg }] : []),
             ],
           };
         },

@@ -33,18 +33,25 @@ export function lend(network: Network, date: number, now: number): Exchange {
         ({ notes, cost, yearly }) => {
           const interest = BigInt(notes) - BigInt(cost);
           const least = BigInt(notes) - tolerated(interest);
+          // The pool may have fewer notes than the amount would buy.
+          const partly = BigInt(cost) + 1n < amount;
+          const paid = { asset, amount: partly ? BigInt(cost) : amount };
           return {
-            pays: [{ asset, amount }],
+            pays: [paid],
+            ...(partly && {
+              label: `Lend ${usdm(cost)}`,
+              warning: { text: `Borrowers need only ${usdm(cost)} now. You can provide the rest.`, severe: false },
+            }),
             gets: [],
             facts: [
               { name: `You get on ${formatTime(date, now)}`, value: usdm(notes) },
               { name: "Interest", value: `${usdm(interest)}, ${percent(BigInt(yearly))} a year` },
-              { name: "If you need it earlier", value: "Sell at the rate of that day" },
+              { name: "If you need it earlier", value: "Sell at that day's rate, if providers have USDM left" },
             ],
             calls: (deadline) => [
               pay(
                 contract,
-                { asset, amount },
+                paid,
                 {
                   lend: { date, notes: least.toString(), deadline },
                 },

@@ -4,6 +4,7 @@ import type { Network } from "./network";
 import type { Query } from "./query";
 import type { CampaignsResponse } from "./schema/airdrop";
 import type { OwedResponse } from "./schema/bridge";
+import type { DatesResponse } from "./schema/fixed-income";
 import type { TokensResponse } from "./schema/membership";
 import type { MerchantsResponse } from "./schema/payments";
 import type { PoolsResponse } from "./schema/swap";
@@ -44,6 +45,12 @@ export const allCampaigns = (network: Network): Query<CampaignsResponse> =>
 export const allMerchants = (network: Network): Query<MerchantsResponse> =>
   paged<"merchants", MerchantsResponse>("merchants", 100, (limit, last) =>
     network.query("payments", { merchants: { limit, ...from(last?.merchant) } }),
+  );
+
+/** Every date of fixed income, however old: notes can be claimed for ever. */
+export const allDates = (network: Network): Query<DatesResponse> =>
+  paged<"dates", DatesResponse>("dates", 30, (limit, last) =>
+    network.query("fixed-income", { dates: { limit, ...from(last?.date) } }),
   );
 
 /** The membership tokens of an account. */

@@ -2,6 +2,7 @@ import { useMemo, useState } from "react";
 
 import { borrow } from "../actions/loan";
 import { lend, provideTerm } from "../actions/notes";
+import { allDates } from "../chain/lists";
 import type { DateResponse, DatesResponse } from "../chain/schema/fixed-income";
 import { percent } from "../money/amount";
 import { formatDate, formatDuration } from "../money/time";
@@ -17,15 +18,10 @@ import { usePriced } from "../ui/use-priced";
 const WAYS = { lend: "Lend", borrow: "Borrow", provide: "Provide" };
 type Way = keyof typeof WAYS;
 
-/** Dates are over at most this long after them, seconds. */
-const PAST = 202 * 86_400;
-
 export default function Notes() {
   useTitle("Lend and borrow");
   const { network } = useApp();
-  // To the day, so that the question stays the same.
-  const since = Math.floor((useNow() - PAST) / 86_400) * 86_400;
-  const question = network.query("fixed-income", { dates: { start_after: Math.max(0, since), limit: 30 } });
+  const question = allDates(network);
   return (
     <Answer of={useAnswer(question)} height="30rem">
       {(dates) => (
@@ -75,7 +71,14 @@ function Page({ dates: { dates, can_open } }: { dates: DatesResponse }) {
       )}
       <div className="desk">
         {date === undefined ? (
-          <p className="slip">Nobody has provided USDM yet. The first provider opens a date.</p>
+          <ProvideInstead provide={() => setWay("provide")}>
+            Nobody has provided USDM yet. The first provider opens a date.
+          </ProvideInstead>
+        ) : way === "lend" && terms?.notes === "0" ? (
+          <ProvideInstead provide={() => setWay("provide")}>
+            No loans of this date are waiting for a lender. As a provider you earn from the next loan on, at a
+            rate that varies.
+          </ProvideInstead>
         ) : (
           <Form key={`${way} ${date}`} way={way} date={date} terms={terms} />
         )}
@@ -88,12 +91,21 @@ function Page({ dates: { dates, can_open } }: { dates: DatesResponse }) {
   );
 }
 
+const ProvideInstead = ({ provide, children }: { provide: () => void; children: string }) => (
+  <section className="slip stack">
+    <p>{children}</p>
+    <button type="button" className="button main" onClick={provide}>
+      Become a provider
+    </button>
+  </section>
+);
+
 const WORDS: Record<Way, string> = {
   lend: "The rate is fixed when you lend. At the date borrowers have repaid, or their collateral was sold. If that is not enough, a reserve pays, and after it all lenders of that date lose the same part.",
   borrow:
     "The interest is fixed when you borrow. Repay until a day after the date, or move the loan to a later one. If the price of your collateral falls too far, a part of it is sold, with 5 % for the buyer.",
   provide:
-    "Providers pay out loans and buy notes back. They earn the rates and fees of these trades, which change, and can withdraw at any time.",
+    "Providers pay out loans and buy notes back. They earn the rates and fees of these trades, which change. They can withdraw at any time, but get what is lent out as notes.",
 };
 
 function title(way: Way, terms: DateResponse | undefined, now: number): string {

@@ -1,4 +1,4 @@
-import { addCollateral, dollars, repay, salePrice, takeCollateral } from "../actions/loan";
+import { addCollateral, amountOf, dollars, repay, salePrice, takeCollateral } from "../actions/loan";
 import { sellNotes, tolerated, usdm, withdrawTerm } from "../actions/notes";
 import type { DateResponse, LoanResponse } from "../chain/schema/fixed-income";
 import { formatExact, formatShare, ratio } from "../money/amount";
@@ -95,9 +95,32 @@ function Lent({ date: { date, units: all, payout }, notes, units, address }: Len
             Collect {usdm(pays)}
           </ActionButton>
         )}
+        {now >= date + FORECLOSE_AFTER && <Foreclosed date={date} address={address} />}
       </div>
     </div>
   );
+}
+
+/** Seconds of a recovery after a date until its unpaid loans can be foreclosed. */
+const FORECLOSE_AFTER = 30 * 86_400;
+
+/** The collateral that the account's notes get instead of USDM after a long recovery. */
+function Foreclosed({ date, address }: { date: number; address: string }) {
+  const { network } = useApp();
+  const shares = useAnswer(network.query("fixed-income", { foreclosed: { date, address } })).value?.foreclosed;
+  return shares
+    ?.filter(({ claimable }) => claimable !== "0")
+    .map(({ asset, claimable }) => (
+      <ActionButton
+        key={network.assetOf(asset).key}
+        place="notes"
+        statusElsewhere
+        quiet
+        calls={[{ contract: network.address("fixed-income"), msg: { claim_collateral: { date, asset } } }]}
+      >
+        Collect {amountOf({ asset: network.assetOf(asset), amount: BigInt(claimable) })}
+      </ActionButton>
+    ));
 }
 
 type LoanProps = { date: DateResponse; of: LoanResponse; all: DateResponse[] };

@@ -1,9 +1,10 @@
 //! Loans and notes in words, by date.
 
 use cosmwasm_std::Uint128;
+use mars_types::Asset;
 use mars_types::fixed_income::{
-    AccountResponse, BorrowReceipt, CollateralResponse, DateResponse, DatesResponse, LendReceipt,
-    LoansResponse,
+    AccountResponse, AuctionReceipt, BorrowReceipt, CollateralResponse, DateResponse, DatesResponse,
+    LendReceipt, LoansResponse, RepayReceipt, ReserveResponse, SALE_TIME,
 };
 
 use crate::context::Context;
@@ -107,5 +108,34 @@ pub fn borrow_receipt(context: &Context, receipt: &BorrowReceipt) -> Result<Tabl
         ("you get now", token(context, "usdm", receipt.usdm)?),
         ("cost", yearly(receipt.yearly)),
         ("your debt at the date", token(context, "usdm", receipt.loan.debt)?),
+    ]))
+}
+
+pub fn repay_receipt(context: &Context, receipt: &RepayReceipt, max: Uint128) -> Result<Table, Failure> {
+    Ok(fields([
+        ("you pay now", token(context, "usdm", receipt.cost)?),
+        ("at most", token(context, "usdm", max)?),
+        ("remaining debt", token(context, "usdm", receipt.loan.debt)?),
+    ]))
+}
+
+pub fn reserve(context: &Context, answer: &ReserveResponse) -> Result<Table, Failure> {
+    let usdm = |value| token(context, "usdm", value);
+    Ok(fields([
+        ("reserve", usdm(answer.reserve)?),
+        ("funded", usdm(answer.funded)?),
+        ("floor", usdm(answer.floor)?),
+        ("target", usdm(answer.target)?),
+        ("uncovered losses", usdm(answer.lost)?),
+        ("surplus", usdm(answer.surplus)?),
+    ]))
+}
+
+pub fn auction(context: &Context, collateral: &Asset, receipt: &AuctionReceipt) -> Result<Table, Failure> {
+    Ok(fields([
+        ("last call", receipt.last_call.map_or("none, so it has not started".into(), utc)),
+        ("hours counted", format!("{} of {}", receipt.elapsed / 3_600, SALE_TIME / 3_600)),
+        ("max bid", token(context, "usdm", receipt.max_bid)?),
+        ("buys", context.show_amount(collateral, receipt.lot)),
     ]))
 }

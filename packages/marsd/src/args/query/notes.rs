@@ -42,6 +42,16 @@ pub enum Notes {
     },
     /// List the assets that are accepted as collateral
     Collateral,
+    /// Show the reserve for losses, and what must stay in it
+    Reserve,
+    /// Show what a bid would buy in the auction of an overdue loan whose collateral has no price
+    Auction {
+        date: NoteDate,
+        /// The collateral, like BTC
+        asset: String,
+        /// Account that owes: an address, a key name or a contract name
+        borrower: String,
+    },
     #[command(flatten)]
     Contract(ContractQuery),
 }

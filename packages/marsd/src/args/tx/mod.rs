@@ -98,6 +98,9 @@ pub struct PauseAll {
     /// Do not pause prices: if XMS has no price for a day while redemptions are queued, recovery starts
     #[arg(long)]
     pub keep_prices: bool,
+    /// Also pause the prices of assets that secure loans, which nobody can liquidate then
+    #[arg(long, conflicts_with = "keep_prices")]
+    pub stop_liquidations: bool,
     #[command(flatten)]
     pub tx: TxArgs,
 }

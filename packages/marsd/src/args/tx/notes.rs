@@ -17,7 +17,7 @@ pub enum Notes {
         #[command(flatten)]
         call: Call,
     },
-    /// Leave early: sell notes for at least this much USDM
+    /// Leave early, if providers have USDM in the pool: sell notes for at least this much USDM
     Sell {
         date: NoteDate,
         /// Like 1000USDM
@@ -52,13 +52,16 @@ pub enum Notes {
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Repay a loan; early you get the interest of the time that is left
+    /// Repay a loan; early it costs less, as far as the pool has notes to buy back
     Repay {
         #[command(flatten)]
         loan: Loan,
         /// The most to pay, like 500USDM [default: the whole debt]
         #[arg(long, value_name = "AMOUNT")]
         amount: Option<String>,
+        /// Withdraw all collateral in the same transaction
+        #[arg(long, conflicts_with_all = ["amount", "borrower"])]
+        take: bool,
         #[command(flatten)]
         call: Call,
     },
@@ -81,6 +84,20 @@ pub enum Notes {
         amount: String,
         #[command(flatten)]
         call: Call,
+    },
+    /// Start the auction of an overdue loan whose collateral has no price, or keep it running; bid with liquidate
+    Auction {
+        #[command(flatten)]
+        loan: Loan,
+        #[command(flatten)]
+        tx: TxArgs,
+    },
+    /// After 30 days of recovery: end an overdue loan, and set collateral worth its debt aside for the lenders
+    Foreclose {
+        #[command(flatten)]
+        loan: Loan,
+        #[command(flatten)]
+        tx: TxArgs,
     },
     /// Supply the pool of a date, which earns fees and the rate of the day
     Provide {
@@ -106,9 +123,12 @@ pub enum Notes {
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// After the date: collect what your notes and your part of the pool get
+    /// After the date: collect what your notes and your part of the pool get, foreclosed collateral included
     Claim {
         date: NoteDate,
+        /// Collect nothing but this foreclosed collateral, like BTC; USDM collects nothing but USDM
+        #[arg(long, value_name = "ASSET")]
+        only: Option<String>,
         #[command(flatten)]
         tx: TxArgs,
     },
@@ -123,6 +143,19 @@ pub enum Notes {
     },
     /// Send the surplus of the reserve to the fee collector
     Collect(TxArgs),
+    /// Pay the loss of a date from the reserve
+    Cover {
+        date: NoteDate,
+        #[command(flatten)]
+        tx: TxArgs,
+    },
+    /// Owner: set what stays in the reserve however little debt there is
+    SetReserveFloor {
+        /// Like 50000USDM
+        amount: String,
+        #[command(flatten)]
+        tx: TxArgs,
+    },
     /// Owner: accept an asset of the treasury as collateral
     ListCollateral(Cap),
     /// Owner: set the cap of an asset, and whether it is accepted for new debt

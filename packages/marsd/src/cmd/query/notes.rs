@@ -1,10 +1,10 @@
 use mars_client::chain::Chain;
 use mars_client::list;
-use mars_types::Simulation;
 use mars_types::fixed_income::{
-    AccountResponse, BorrowReceipt, CollateralResponse, DateResponse, LendReceipt, LoansResponse, QueryMsg,
-    Size,
+    AccountResponse, AuctionReceipt, BorrowReceipt, CollateralResponse, DateResponse, LendReceipt,
+    LoansResponse, QueryMsg, ReserveResponse, Size,
 };
+use mars_types::{Asset, Simulation};
 
 use crate::args::note_date::NoteDate;
 use crate::args::query::notes::Notes;
@@ -14,7 +14,7 @@ use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::output::{Output, json_of};
 use crate::render::notes::{
-    account, borrow_receipt, collateral, date as one_date, dates, lend_receipt, loans,
+    account, auction, borrow_receipt, collateral, date as one_date, dates, lend_receipt, loans, reserve,
 };
 
 impl Notes {
@@ -63,6 +63,19 @@ impl Notes {
                 let query = QueryMsg::Collateral {};
                 let answer: CollateralResponse = ask(context, chain, FIXED_INCOME, &query).await?;
                 Ok(Output::new(json_of(&answer)?, collateral(context, &answer)?))
+            }
+            Self::Reserve => {
+                let answer: ReserveResponse =
+                    ask(context, chain, FIXED_INCOME, &QueryMsg::Reserve {}).await?;
+                Ok(Output::new(json_of(&answer)?, reserve(context, &answer)?))
+            }
+            Self::Auction { date: NoteDate(date), asset, borrower } => {
+                let (asset, borrower) = (context.asset_id(&asset)?, context.address(&borrower)?);
+                let collateral = Asset::from_key(&asset.to_string()).map_err(Failure::internal)?;
+                let query = QueryMsg::SimulateAuction { date, asset, borrower };
+                let answer: Simulation<AuctionReceipt> = ask(context, chain, FIXED_INCOME, &query).await?;
+                let receipt = answer.result().map_err(Failure::would_refuse)?;
+                Ok(Output::new(json_of(&receipt)?, auction(context, &collateral, &receipt)?))
             }
             Self::Contract(query) => query.run(context, chain, FIXED_INCOME).await,
         }

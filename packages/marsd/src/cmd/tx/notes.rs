@@ -1,14 +1,16 @@
 //! Lending, borrowing and providing until a date. Each command asks the contract first what would come of it.
 
+mod claim;
+mod repay;
+
 use cosmwasm_std::Uint128;
 use mars_client::message;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
-use mars_types::Simulation;
-use mars_types::events;
 use mars_types::fixed_income::{
     AccountResponse, BorrowReceipt, Cw20HookMsg, ExecuteMsg, LendReceipt, LiquidateReceipt, ProvideReceipt,
-    QueryMsg, RepayReceipt, RollReceipt, SellReceipt, Size,
+    QueryMsg, RollReceipt, SellReceipt, Size,
 };
+use mars_types::{RefusalCode, Simulation, events};
 use serde::de::DeserializeOwned;
 
 use crate::args::note_date::NoteDate;
@@ -20,7 +22,7 @@ use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::output::{Output, json_of};
 use crate::render::event::show_income;
-use crate::render::notes::{borrow_receipt, lend_receipt};
+use crate::render::notes::{borrow_receipt, day, lend_receipt};
 use crate::submit::{Draft, Receipt, send_token, submit, submit_to_contract};
 
 /// How much worse than simulated the interest may be: a hundredth.
@@ -35,8 +37,11 @@ impl Notes {
                 return borrow(context, date, Some(&amount), &collateral, &call).await;
             }
             Self::Add { date, amount, call } => return borrow(context, date, None, &amount, &call).await,
-            Self::Repay { loan, amount, call } => {
-                return repay(context, &loan, amount.as_deref(), &call).await;
+            Self::Repay { loan, amount, take, call } => {
+                return repay::run(context, &loan, amount.as_deref(), take, &call).await;
+            }
+            Self::Claim { date: NoteDate(date), only, tx } => {
+                return claim::run(context, date, only.as_deref(), &tx).await;
             }
             Self::Roll { date, to, asset, call } => return roll(context, [date, to], &asset, &call).await,
             Self::Liquidate { loan, amount, call } => return liquidate(context, &loan, &amount, &call).await,
@@ -69,7 +74,18 @@ impl Notes {
                 let (notes, to) = (of_token(context, &notes, "usdm")?.value, context.address(&to)?);
                 (ExecuteMsg::Transfer { date, notes, to }, tx)
             }
-            Self::Claim { date: NoteDate(date), tx } => (ExecuteMsg::Claim { date, recipient: None }, tx),
+            Self::Auction { loan, tx } => {
+                let (asset, borrower) = (context.asset_id(&loan.asset)?, loan.borrower(context, &tx)?);
+                (ExecuteMsg::Auction { date: loan.date.0, asset, borrower }, tx)
+            }
+            Self::Foreclose { loan, tx } => {
+                let (asset, borrower) = (context.asset_id(&loan.asset)?, loan.borrower(context, &tx)?);
+                (ExecuteMsg::Foreclose { date: loan.date.0, asset, borrower }, tx)
+            }
+            Self::Cover { date: NoteDate(date), tx } => (ExecuteMsg::Cover { date }, tx),
+            Self::SetReserveFloor { amount, tx } => {
+                (ExecuteMsg::SetReserveFloor { floor: of_token(context, &amount, "usdm")?.value }, tx)
+            }
             Self::Collect(tx) => (ExecuteMsg::Collect {}, tx),
             Self::ListCollateral(Cap { asset, cap, tx }) => {
                 let (asset, cap) = (context.asset_id(&asset)?, of_token(context, &cap, "usdm")?.value);
@@ -136,8 +152,18 @@ fn tolerated(interest: Uint128) -> Uint128 {
 
 async fn lend(context: &Context, NoteDate(date): NoteDate, amount: &str, call: &Call) -> Outcome {
     let usdm = of_token(context, amount, "usdm")?.value;
-    let receipt: LendReceipt =
-        simulate(context, &QueryMsg::SimulateLend { date, size: Size::Usdm(usdm) }).await?;
+    let query = QueryMsg::SimulateLend { date, size: Size::Usdm(usdm) };
+    let simulated: Simulation<LendReceipt> = ask(context, &context.chain()?, FIXED_INCOME, &query).await?;
+    let receipt = simulated.result().map_err(|refusal| {
+        let no_loans = matches!(refusal.code, RefusalCode::LiquidityShort | RefusalCode::NotFound);
+        let advice = no_loans.then(|| {
+            format!(
+                "to earn from the first loan on, at a rate that varies: marsd tx notes provide {} {amount}",
+                day(date)
+            )
+        });
+        Failure::WouldRefuse { refusal: Box::new(refusal), advice }
+    })?;
     let interest = receipt.notes.saturating_sub(receipt.cost);
     let notes = receipt.notes.saturating_sub(tolerated(interest));
     let hook = Cw20HookMsg::Lend { date, notes, deadline: call.deadline(context).await?, recipient: None };
@@ -200,27 +226,6 @@ async fn borrow(
         None => Box::new(show_income::<events::CollateralMoved>),
     };
     submit(context, context.chain()?, tx, Draft { messages: vec![message], expected, receipt }).await
-}
-
-async fn repay(context: &Context, loan: &Loan, amount: Option<&str>, call: &Call) -> Outcome {
-    let (NoteDate(date), asset) = (loan.date, context.asset_id(&loan.asset)?);
-    let borrower = loan.borrower(context, &call.tx)?;
-    // More than anybody owes pays the whole debt.
-    let most = amount
-        .map_or(Ok(Uint128::MAX), |amount| Ok::<_, Failure>(of_token(context, amount, "usdm")?.value))?;
-    let (query_asset, query_borrower) = (asset.clone(), borrower.clone());
-    let query = QueryMsg::SimulateRepay {
-        date,
-        asset: query_asset,
-        borrower: query_borrower,
-        size: Size::Usdm(most),
-    };
-    let RepayReceipt { notes, cost, .. } = simulate(context, &query).await?;
-    // Until it is executed, the price may rise up to the face value, and a late fee may grow.
-    let usdm = most.min(notes.max(cost).saturating_add(tolerated(notes)));
-    let deadline = call.deadline(context).await?;
-    let hook = Cw20HookMsg::Repay { date, asset, borrower: Some(borrower), notes, deadline };
-    send_usdm(context, &call.tx, usdm, &hook, None, Box::new(show_income::<events::Repaid>)).await
 }
 
 async fn roll(

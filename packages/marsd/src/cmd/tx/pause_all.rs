@@ -1,13 +1,14 @@
 //! Pauses everything at once.
 
-use mars_client::chain::Included;
+use mars_client::chain::{Chain, Included};
 use mars_client::{Any, message};
 use mars_types::events::Paused;
+use mars_types::fixed_income::{CollateralResponse, QueryMsg};
 use serde_json::json;
 
 use crate::args::tx::PauseAll;
-use crate::context::Context;
-use crate::context::names::ORACLE;
+use crate::context::names::{FIXED_INCOME, ORACLE};
+use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 use crate::render::event;
@@ -22,9 +23,18 @@ impl PauseAll {
         let chain = context.chain()?;
         let now = chain.status().await?.block_time;
         let all = switches::all(context, &chain).await?;
+        let spared = if self.stop_liquidations { vec![] } else { securing_loans(context, &chain).await? };
         let wanted = all.into_iter().filter(|switch| !(self.keep_prices && switch.contract == ORACLE));
+        let (spared, wanted): (Vec<Switch>, Vec<Switch>) = wanted
+            .partition(|switch| switch.contract == ORACLE && spared.contains(&switches::name(&switch.id)));
+        for switch in spared.iter().filter(|switch| !switch.paused) {
+            let stops = switch.stops(context);
+            context.say(format!(
+                "{stops}: not paused, because liquidations need it; --stop-liquidations pauses it too"
+            ));
+        }
         let (pausable, skipped): (Vec<Switch>, Vec<Switch>) =
-            wanted.partition(|switch| switch.may_be_paused(now));
+            wanted.into_iter().partition(|switch| switch.may_be_paused(now));
         for switch in skipped {
             let why = match switch.paused {
                 true => format!("already paused until {}", switch.until()),
@@ -58,4 +68,18 @@ impl PauseAll {
         });
         submit(context, chain, &self.tx, Draft { messages, expected: None, receipt }).await
     }
+}
+
+/// Keys of the assets that secure any debt.
+async fn securing_loans(context: &Context, chain: &Chain) -> Result<Vec<String>, Failure> {
+    if context.network()?.contract(FIXED_INCOME).is_err() {
+        return Ok(vec![]);
+    }
+    let listed: CollateralResponse = ask(context, chain, FIXED_INCOME, &QueryMsg::Collateral {}).await?;
+    Ok(listed
+        .collateral
+        .iter()
+        .filter(|entry| !entry.debt.is_zero())
+        .map(|entry| entry.asset.key())
+        .collect())
 }

@@ -1,0 +1,88 @@
+//! Collects all that notes get at their date: USDM, and in a long recovery the collateral of unpaid loans.
+
+use mars_client::chain::{Chain, Included};
+use mars_client::{list, message};
+use mars_types::events::CollateralClaimed;
+use mars_types::fixed_income::{
+    AccountResponse, ClaimReceipt, ExecuteMsg, FORECLOSE_AFTER, ForecloseReceipt, ForeclosedResponse,
+    QueryMsg,
+};
+use mars_types::{Asset, AssetUnchecked, Simulation};
+
+use crate::args::tx::TxArgs;
+use crate::context::names::FIXED_INCOME;
+use crate::context::{Context, ask};
+use crate::failure::{Failure, Outcome};
+use crate::render::event;
+use crate::submit::{Draft, submit, submit_to_contract};
+
+/// Loans to foreclose in one transaction. The next claim goes on with the others.
+const MAX_FORECLOSURES: usize = 10;
+
+pub async fn run(context: &Context, date: u64, only: Option<&str>, tx: &TxArgs) -> Outcome {
+    let claim = ExecuteMsg::Claim { date, recipient: None };
+    let network = context.network()?;
+    if let Some(asset) = only {
+        let asset = context.asset_id(asset)?;
+        let is_usdm = asset == AssetUnchecked::Cw20(network.contract("usdm")?.address.clone());
+        let msg = if is_usdm { claim } else { ExecuteMsg::ClaimCollateral { date, asset, recipient: None } };
+        return submit_to_contract(context, tx, FIXED_INCOME, &msg).await;
+    }
+    let (chain, sender) = (context.chain()?, tx.sender(context)?);
+    let (mut msgs, assets) = in_kind(context, &chain, date, sender.as_ref()).await?;
+    if assets.is_empty() {
+        return submit_to_contract(context, tx, FIXED_INCOME, &claim).await;
+    }
+    let query = QueryMsg::SimulateClaim { date, address: sender.to_string() };
+    let usdm: Simulation<ClaimReceipt> = ask(context, &chain, FIXED_INCOME, &query).await?;
+    msgs.extend(usdm.receipt.map(|_| claim));
+    let collect = |asset: Asset| ExecuteMsg::ClaimCollateral { date, asset: asset.into(), recipient: None };
+    msgs.extend(assets.into_iter().map(collect));
+    let contract = &network.contract(FIXED_INCOME)?.address;
+    let messages = msgs.iter().map(|msg| message::execute(sender.as_ref(), contract, msg, vec![]));
+    let messages = messages.collect::<Result<_, _>>()?;
+    let receipt = Box::new(|context: &Context, tx: &Included| {
+        event::listed(event::all::<CollateralClaimed>(tx), ["collateral received"], |claimed| {
+            [claimed.amount(context, "amount", "asset")]
+        })
+    });
+    submit(context, chain, tx, Draft { messages, expected: None, receipt }).await
+}
+
+/// The foreclosures that are possible now, and the assets of which the account then has a share to claim.
+async fn in_kind(
+    context: &Context,
+    chain: &Chain,
+    date: u64,
+    account: &str,
+) -> Result<(Vec<ExecuteMsg>, Vec<Asset>), Failure> {
+    if chain.status().await?.block_time < date.saturating_add(FORECLOSE_AFTER) {
+        return Ok((vec![], vec![]));
+    }
+    let held: AccountResponse =
+        ask(context, chain, FIXED_INCOME, &QueryMsg::Account { date, address: account.into() }).await?;
+    let contract = &context.network()?.contract(FIXED_INCOME)?.address;
+    // A contract from before 0.16.0 does not know this query, and forecloses nothing.
+    let query = QueryMsg::Foreclosed { date, address: account.into() };
+    let Ok(ForeclosedResponse { foreclosed }) = chain.smart(contract, &query).await else {
+        return Ok((vec![], vec![]));
+    };
+    // Units become notes with the claim of USDM.
+    let owed = foreclosed.into_iter().filter(|entry| !entry.claimable.is_zero() || !held.units.is_zero());
+    let (mut foreclosures, mut assets) = (vec![], owed.map(|entry| entry.asset).collect::<Vec<_>>());
+    for loan in list::loans(chain, contract, date, None).await? {
+        let (asset, borrower) = (|| loan.asset.clone().into(), || loan.borrower.to_string());
+        let query = QueryMsg::SimulateForeclose { date, asset: asset(), borrower: borrower() };
+        if ask::<Simulation<ForecloseReceipt>>(context, chain, FIXED_INCOME, &query).await?.receipt.is_some()
+        {
+            foreclosures.push(ExecuteMsg::Foreclose { date, asset: asset(), borrower: borrower() });
+            if !assets.contains(&loan.asset) {
+                assets.push(loan.asset);
+            }
+        }
+        if foreclosures.len() == MAX_FORECLOSURES {
+            break;
+        }
+    }
+    Ok((foreclosures, assets))
+}
