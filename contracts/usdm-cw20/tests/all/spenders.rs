@@ -46,7 +46,8 @@ fn allowances_of_earlier_versions_and_new_ones_are_listed() {
         let api = MockApi::default();
         let spenders = ["first", "second"].map(|name| api.addr_make(name));
         // Accounts and contracts, whose addresses differ in length.
-        let address = |n: u8| api.addr_humanize(&vec![n; if n % 3 == 0 { 32 } else { 20 }].into()).unwrap();
+        let address =
+            |n: u8| api.addr_humanize(&vec![n; if n.is_multiple_of(3) { 32 } else { 20 }].into()).unwrap();
         let owners: Vec<Addr> = (0..owners).map(address).collect();
         let mut pair = Pair { ours: mock_dependencies(), theirs: mock_dependencies() };
         let stored = AllowanceResponse { allowance: 7u128.into(), expires: Expiration::AtHeight(1 << 40) };

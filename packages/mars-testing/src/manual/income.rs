@@ -3,7 +3,7 @@
 use cosmwasm_std::{Binary, Coin, Uint128};
 use mars_types::membership::{Class, Drop, OwnerOfResponse, Price};
 use mars_types::payments::Invoice;
-use mars_types::{Asset, Bps, fixed_income, membership, payments};
+use mars_types::{Asset, Bps, fixed_income, membership, payments, treasury};
 
 use super::samples::{Sample, Samples, guardian};
 use super::world::Role;
@@ -59,6 +59,10 @@ pub fn prepare(mars: &mut Mars) {
     let keys = vec![mars.till_key()];
     let open = payments::ExecuteMsg::OpenMerchant { name: "Mars Cafe".into(), payout: None, keys };
     mars.tell_payments(&holder, &open).unwrap();
+    let owner = Some(mars.who(Role::PendingOwner).into_string());
+    let offer =
+        payments::ExecuteMsg::UpdateMerchant { merchant: 1, name: None, payout: None, keys: None, owner };
+    mars.tell_payments(&holder, &offer).unwrap();
     let (usdm, contract) = (mars.usdm.clone(), mars.payments.clone());
     mars.send_token(Attacker, &usdm, &contract, ONE, &pay(mars, "paid")).unwrap();
 }
@@ -90,10 +94,34 @@ pub fn paused(mars: &mut Mars) {
     mars.tell_payments(Guardian, &payments::ExecuteMsg::Pause { switch }).unwrap();
 }
 
-/// Both dates are over, and the collateral of the loan costs nothing any more.
+/// Both dates are over, and the loan has been late for weeks.
 pub fn notes_are_due(mars: &mut Mars) {
     let [_, far] = dates(mars);
     mars.advance_fresh(far + 23 * DAY - mars.now());
+}
+
+pub fn collateral_has_no_price(mars: &mut Mars) {
+    notes_are_due(mars);
+    mars.remove_price(Token::Usdc);
+}
+
+/// A recovery has lasted since before the loan was due, and its collateral covers half of it.
+pub fn loan_can_be_foreclosed(mars: &mut Mars) {
+    let [_, far] = dates(mars);
+    mars.tell_treasury(Owner, &treasury::ExecuteMsg::DeclareRecovery {}).unwrap();
+    mars.advance(far + fixed_income::FORECLOSE_AFTER - mars.now());
+    mars.jump_price(Token::Usdc, "0.1");
+}
+
+/// The reserve has been funded since.
+pub fn loan_is_foreclosed(mars: &mut Mars) {
+    loan_can_be_foreclosed(mars);
+    let ([_, date], asset) = (dates(mars), mars.unchecked(Token::Usdc));
+    let borrower = mars.who(Role::Holder).into_string();
+    mars.tell_fixed_income(Stranger, &fixed_income::ExecuteMsg::Foreclose { date, asset, borrower }).unwrap();
+    let (usdm, contract) = (mars.usdm.clone(), mars.fixed_income.clone());
+    mars.send_token(Attacker, &usdm, &contract, ONE, &fixed_income::Cw20HookMsg::Fund { date: None })
+        .unwrap();
 }
 
 pub(super) fn fixed_income(mars: &Mars) -> Vec<Sample> {
@@ -155,6 +183,11 @@ pub(super) fn fixed_income(mars: &Mars) -> Vec<Sample> {
         .add(&Msg::Unpause { switch })
         .add(&Msg::SetGuardian { guardian: guardian(mars) })
         .ownership()
+        .add(&Msg::Auction { date: far, asset: asset(), borrower: borrower() })
+        .add(&Msg::Foreclose { date: far, asset: asset(), borrower: borrower() })
+        .add(&Msg::ClaimCollateral { date: far, asset: asset(), recipient: None })
+        .add(&Msg::Cover { date: far })
+        .add(&Msg::SetReserveFloor { floor: notes })
         .all
 }
 
@@ -207,6 +240,7 @@ pub(super) fn payments(mars: &Mars) -> Vec<Sample> {
         .sent(&usdm, ONE, &Hook::Refund { merchant: 1, invoice: "paid".into() })
         .add(&Msg::OpenMerchant { name: "Another".into(), payout: None, keys: vec![] })
         .add(&update)
+        .add(&Msg::AcceptMerchant { merchant: 1, payout: None })
         .paying(Coin::new(2 * ONE, "uusdc"), &pay_coin)
         .add(&Msg::SetFee { fee: Bps(1) })
         .add(&Msg::Pause { switch })

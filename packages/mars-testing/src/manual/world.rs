@@ -112,7 +112,7 @@ impl World {
     pub fn new() -> Self {
         let mut world = Self { mars: prepared(), states: vec![] };
         world.remember();
-        let changes: [fn(&mut Mars); 20] = [
+        let changes: [fn(&mut Mars); 23] = [
             paused,
             epoch_is_due,
             queue_is_empty,
@@ -133,6 +133,9 @@ impl World {
             launch::events_are_cancelled,
             launch::airdrop_is_over,
             income::notes_are_due,
+            income::collateral_has_no_price,
+            income::loan_can_be_foreclosed,
+            income::loan_is_foreclosed,
         ];
         for change in changes {
             world.mars.restore(&world.states[0]);

@@ -3,10 +3,12 @@
 //! code and change nothing. docs/contribute/testing.md explains long runs and what to do with failures.
 
 mod action;
+mod blocking;
 mod drivers;
 mod exit;
 mod invariants;
 mod launch;
+mod loans;
 mod profit;
 mod world;
 

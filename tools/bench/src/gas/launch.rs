@@ -189,16 +189,17 @@ impl Economy {
         vec![self.0.call("owner", "lp 1", &deposit, &[])]
     }
 
-    /// A swap whose fee counts for the rewards of the trader.
+    /// A sale of XMS, whose fee is paid in dollars and so counts for the rewards of the trader.
     fn mine(&self) -> Vec<Any> {
-        let miner = Some(self.0.at("trader").into());
-        let swap::ExecuteMsg::Swap { route, min_out, deadline, recipient, .. } =
-            self.swap(vec![hop(XMS_USDC, self.xms())])
-        else {
-            unreachable!()
+        let (route, miner) = (vec![hop(XMS_USDC, usdc())], Some(self.0.at("trader").into()));
+        let hook = swap::Cw20HookMsg::Swap {
+            route,
+            min_out: Uint128::one(),
+            deadline: LATER,
+            recipient: None,
+            miner,
         };
-        let msg = swap::ExecuteMsg::Swap { route, min_out, deadline, recipient, miner };
-        vec![self.0.call("trader", "swap", &msg, &[("uusdc", THOUSAND)])]
+        self.call("trader", "xms", &self.to("swap", 4 * THOUSAND, &hook))
     }
 
     pub fn launch_actions(&self) -> Vec<Action> {

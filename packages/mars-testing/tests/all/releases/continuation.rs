@@ -73,6 +73,8 @@ pub fn continue_using(mars: &mut Mars) {
 
 /// Everybody claims and withdraws what is due.
 fn continue_launch(mars: &mut Mars) {
+    let accept = vesting::ExecuteMsg::Accept { from: Trader.addr().into_string() };
+    mars.tell_vesting(Stranger, &accept).unwrap();
     assert_eq!(mars.claim_genesis(Trader, None).unwrap().refund.u128(), 100 * THOUSAND + 7);
     mars.claim_sale(Trader, None).unwrap();
     mars.tell_sale(Stranger, &sale::ExecuteMsg::Collect {}).unwrap();
@@ -87,8 +89,6 @@ fn continue_launch(mars: &mut Mars) {
     assert!(mars.claim_trades(Trader, &[traded]).unwrap() > 0);
     assert!(mars.harvest(Trader, &[XMS_USDC]).unwrap() > 0);
     mars.withdraw_lp(Trader, XMS_USDC, mars.farmed(Trader, XMS_USDC).lp.u128()).unwrap();
-    let accept = vesting::ExecuteMsg::Accept { from: Trader.addr().into_string() };
-    mars.tell_vesting(Stranger, &accept).unwrap();
 }
 
 /// A loan is repaid, notes are paid, and tokens are taken off.

@@ -80,8 +80,6 @@ fn reward(mars: &mut Mars) {
     }
     let delegate = vesting::ExecuteMsg::Delegate { to: Some(Keeper.addr().into_string()) };
     mars.tell_vesting(Minter, &delegate).unwrap();
-    let offer = vesting::ExecuteMsg::Offer { to: Some(Stranger.addr().into_string()) };
-    mars.tell_vesting(Trader, &offer).unwrap();
     let list = airdrop_list(mars);
     mars.open_drop(&list, list.sum(), None).unwrap();
     mars.claim_drop(&list, 0).unwrap();
@@ -95,10 +93,12 @@ fn reward(mars: &mut Mars) {
     mars.deposit_lp(Trader, XMS_USDC, mars.lp_of(Trader, XMS_USDC) / 3).unwrap();
     let dollar = Some(mars.unchecked(Usdc));
     mars.tell_swap(Owner, &swap::ExecuteMsg::SetMined { pool: XMS_USDC, dollar }).unwrap();
-    let trade = Trade::of(mars.asset(Usdc), 1_000 * ONE + 1, vec![hop(XMS_USDC, &mars.asset(Xms))]);
+    let trade = Trade::of(mars.asset(Xms), 4_000 * ONE + 1, vec![hop(XMS_USDC, &mars.asset(Usdc))]);
     mars.swap_with(Trader, &trade.mined_by(Trader)).unwrap();
     mars.advance_fresh(600);
     mars.harvest(Trader, &[XMS_USDC]).unwrap();
+    let offer = vesting::ExecuteMsg::Offer { to: Some(Stranger.addr().into_string()) };
+    mars.tell_vesting(Trader, &offer).unwrap();
 
     let add = [&mars.vesting, &mars.airdrop, &mars.incentives, &mars.genesis, &mars.sale];
     let add = add.map(ToString::to_string).into();

@@ -75,6 +75,7 @@ pub fn responses(mars: &Mars) -> String {
                 Token::Minter {},
                 Token::Allowance { owner: minter.clone(), spender: keeper.clone() },
                 Token::AllAllowances { owner: minter.clone(), start_after: None, limit: None },
+                Token::AllSpenderAllowances { spender: keeper.clone(), start_after: None, limit: None },
                 Token::AllAccounts { start_after: None, limit: Some(30) },
                 Token::MarketingInfo {},
                 Token::DownloadLogo {},
@@ -370,6 +371,10 @@ fn add_income(responses: &mut Responses) {
             Notes::SimulateClaim { date, address: trader.clone() },
             Notes::Pauses {},
             Notes::Invariants {},
+            Notes::SimulateAuction { date, asset: asset(), borrower: minter.clone() },
+            Notes::SimulateForeclose { date, asset: asset(), borrower: minter.clone() },
+            Notes::Foreclosed { date, address: trader.clone() },
+            Notes::Reserve {},
         ],
     );
     use membership::QueryMsg as Member;
@@ -404,6 +409,15 @@ fn add_income(responses: &mut Responses) {
             Member::Tokens { owner: trader.clone(), start_after: None, limit: None },
             Member::AllTokens { start_after: None, limit: None },
             Member::Minter {},
+            Member::DropsWithoutArt { start_after: None, limit: None },
+            Member::GetCollectionInfoAndExtension {},
+            Member::GetCollectionExtensionAttributes {},
+            Member::GetAllInfo {},
+            Member::GetConfig {},
+            Member::GetCreatorOwnership {},
+            Member::GetMinterOwnership {},
+            Member::GetWithdrawAddress {},
+            Member::CollectionInfo {},
         ],
     );
     use payments::QueryMsg as Pay;

@@ -10,6 +10,7 @@ use cw20_base::state::{ALLOWANCES, BALANCES};
 use mars_testing::Actor::{self, Attacker, Feeder, Guardian, Keeper, Minter, Owner, Stranger, Trader};
 use mars_testing::Token::{self, Busd, Gold, Usdc, Xms};
 use mars_testing::{Bill, Contract, DropList, Mars, Snapshot, USDM_USDC, Who, XMS_USDC, decimal};
+use mars_types::fixed_income::{self, AccountResponse, LoanResponse};
 use mars_types::governance::Choice;
 use mars_types::oracle::{
     self, FeederRules, FeedsResponse, PoolRules, Report, SourceEntry, SourceUnchecked, SourcesResponse,
@@ -95,6 +96,8 @@ pub struct World {
     /// Lists of airdrops.
     pub drops: Vec<DropList>,
     market: Market,
+    /// Seconds that the auction of a loan may have counted, by date, key of the asset and borrower.
+    pub auctioned: BTreeMap<(u64, String, Addr), u64>,
     /// The state after the last action.
     pub seen: State,
     /// Whether the last action was by the guardian and not by the owner.
@@ -136,7 +139,21 @@ impl World {
         let (dao, seen) = (mars.governance.clone(), State::at(&mars));
         let beginning = (mars.snapshot(), market.clone(), seen.clone());
         let (guardian_acted, tallies, log) = (false, BTreeMap::new(), None);
-        Self { mars, dao, annex, holder, drops, market, seen, guardian_acted, beginning, tallies, log }
+        let auctioned = BTreeMap::new();
+        Self {
+            mars,
+            dao,
+            annex,
+            holder,
+            drops,
+            market,
+            auctioned,
+            seen,
+            guardian_acted,
+            beginning,
+            tallies,
+            log,
+        }
     }
 
     /// Resets everything except the tallies.
@@ -145,6 +162,12 @@ impl World {
         self.mars.restore(snapshot);
         self.market = market.clone();
         self.seen = state.clone();
+        self.auctioned.clear();
+    }
+
+    /// A call or a bid adds at most an hour to an auction.
+    pub fn count_auction_call(&mut self, date: u64, loan: &LoanResponse) {
+        *self.auctioned.entry((date, loan.asset.key(), loan.borrower.clone())).or_default() += 3_600;
     }
 
     /// Runs a scenario, after which everybody withdraws everything.
@@ -172,6 +195,7 @@ impl World {
         for claim in self.claims() {
             self.mars.cancel_claim(&claim.owner, claim.id).unwrap();
         }
+        self.withdraw_from_dates();
         launch::withdraw_liquidity(&mut self.mars);
         for who in USERS {
             for pool in self.pools() {
@@ -196,6 +220,19 @@ impl World {
         }
         launch::claim_all(&mut self.mars);
         self.mars.assert_invariants();
+    }
+
+    fn withdraw_from_dates(&mut self) {
+        for date in self.mars.dates().dates.into_iter().map(|date| date.date) {
+            for who in USERS {
+                let query = fixed_income::QueryMsg::Account { date, address: who.addr().into_string() };
+                let AccountResponse { units, .. } = self.mars.ask_fixed_income(&query);
+                if units.u128() >= 1_000 {
+                    let withdraw = fixed_income::ExecuteMsg::Withdraw { date, units, recipient: None };
+                    self.mars.tell_fixed_income(who, &withdraw).unwrap();
+                }
+            }
+        }
     }
 
     /// Executes an action and checks all invariants.

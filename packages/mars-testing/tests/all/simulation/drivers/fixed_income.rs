@@ -4,11 +4,13 @@ use mars_testing::Token::{self, Btc, Busd, Eth, Usdc};
 use mars_testing::message;
 use mars_types::Bps;
 use mars_types::fixed_income::{
-    AccountResponse, Cw20HookMsg, ExecuteMsg, LoanResponse, Params, QueryMsg, Switch,
+    AccountResponse, Cw20HookMsg, ExecuteMsg, FORECLOSE_AFTER, ForeclosedResponse, LoanResponse, Params,
+    QueryMsg, Switch,
 };
 use mars_types::pause::PausesResponse;
 
 use super::super::action::Dice;
+use super::super::loans;
 use super::super::world::{MILLION, ONE, Outcome, THOUSAND, USERS, World};
 use super::{Driver, forge, hooks, offer, set_guardian, update_ownership, variants};
 
@@ -29,7 +31,12 @@ pub const DRIVER: Driver = Driver {
         ("fixed_income/withdraw", 4),
         ("fixed_income/transfer", 3),
         ("fixed_income/claim", 4),
+        ("fixed_income/auction", 2),
+        ("fixed_income/foreclose", 2),
+        ("fixed_income/claim_collateral", 2),
         ("fixed_income/collect", 2),
+        ("fixed_income/cover", 2),
+        ("fixed_income/set_reserve_floor", 1),
         ("fixed_income/list_collateral", 2),
         ("fixed_income/update_collateral", 2),
         ("fixed_income/update_params", 1),
@@ -45,6 +52,7 @@ pub const DRIVER: Driver = Driver {
         "update_collateral",
         "update_params",
         "lower_cap",
+        "set_reserve_floor",
         "pause",
         "confirm_pause",
         "unpause",
@@ -99,6 +107,33 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
             let Some(date) = date(world, dice) else { return Outcome::Idle };
             let who = world.user(dice);
             world.mars.claim_notes(who, date).into()
+        }
+        "auction" => auction(world, dice),
+        "foreclose" => foreclose(world, dice),
+        "claim_collateral" => {
+            let (who, dates) = (world.user(dice), world.mars.dates().dates);
+            let shares = |date: u64| {
+                let query = QueryMsg::Foreclosed { date, address: who.addr().into_string() };
+                let response: ForeclosedResponse = world.mars.ask_fixed_income(&query);
+                response.foreclosed.into_iter().map(move |entry| (date, entry))
+            };
+            let shares: Vec<_> = dates.iter().flat_map(|date| shares(date.date)).collect();
+            let Some((date, entry)) = dice.pick(&shares) else { return Outcome::Idle };
+            let before = world.mars.balance_of(who, &entry.asset);
+            let msg = ExecuteMsg::ClaimCollateral {
+                date: *date,
+                asset: entry.asset.clone().into(),
+                recipient: None,
+            };
+            let claimed = world.mars.tell_fixed_income(who, &msg);
+            assert_eq!(world.mars.balance_of(who, &entry.asset) - before, entry.claimable.u128());
+            claimed.into()
+        }
+        "cover" => {
+            let Some(short) = world.mars.dates().dates.into_iter().find(|date| !date.lost.is_zero()) else {
+                return Outcome::Idle;
+            };
+            world.mars.tell_fixed_income(Keeper, &ExecuteMsg::Cover { date: short.date }).into()
         }
         "collect" => world.mars.tell_fixed_income(Keeper, &ExecuteMsg::Collect {}).into(),
         "update_ownership" => update_ownership(world, &contract, dice),
@@ -167,7 +202,45 @@ fn liquidate(world: &mut World, dice: &mut Dice) -> Outcome {
     let Some((date, loan)) = loan(world, dice) else { return Outcome::Idle };
     let Some((who, usdm)) = lender(world, dice) else { return Outcome::Idle };
     let usdm = if dice.once_in(3) { dice.part(usdm) } else { usdm };
-    world.mars.liquidate(who, &loan, date, usdm).into()
+    loans::liquidate(world, who, date, &loan, usdm).into()
+}
+
+/// The feeders fall silent, and the keeper calls the auction of the oldest loan every hour: usually a few times, and
+/// sometimes for days. Somebody may then bid.
+fn auction(world: &mut World, dice: &mut Dice) -> Outcome {
+    let Some((date, loan)) = loans::open(world).into_iter().next() else { return Outcome::Idle };
+    let msg =
+        ExecuteMsg::Auction { date, asset: loan.asset.clone().into(), borrower: loan.borrower.to_string() };
+    let start = world.mars.snapshot();
+    for _ in 0..if dice.once_in(8) { dice.between(150, 340) } else { dice.between(1, 4) } {
+        world.mars.advance(3_600);
+        if let Err(refusal) = world.mars.tell_fixed_income(Keeper, &msg) {
+            world.mars.restore(&start);
+            return Outcome::Refused(refusal);
+        }
+        world.count_auction_call(date, &loan);
+    }
+    if let Some((who, usdm)) = lender(world, dice).filter(|_| dice.once_in(2)) {
+        drop(loans::liquidate(world, who, date, &loan, dice.part(usdm)));
+    }
+    Outcome::Done
+}
+
+/// In a recovery, waits until the oldest loan can be foreclosed.
+fn foreclose(world: &mut World, dice: &mut Dice) -> Outcome {
+    let Some((date, loan)) = loans::open(world).into_iter().next() else { return Outcome::Idle };
+    let start = world.mars.snapshot();
+    if let Some(recovery) = world.seen.solvency.recovery.filter(|_| !dice.once_in(4)) {
+        let from = date.max(recovery.since) + FORECLOSE_AFTER;
+        world.mars.advance(from.saturating_sub(world.mars.now()).max(1));
+        world.feed();
+    }
+    let msg = ExecuteMsg::Foreclose { date, asset: loan.asset.into(), borrower: loan.borrower.into_string() };
+    let foreclosed = world.mars.tell_fixed_income(Keeper, &msg);
+    if foreclosed.is_err() {
+        world.mars.restore(&start);
+    }
+    foreclosed.into()
 }
 
 fn change_loan(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
@@ -230,6 +303,7 @@ fn dao_message(world: &World, name: &str, dice: &mut Dice) -> Option<CosmosMsg> 
             };
             ExecuteMsg::UpdateParams { params }
         }
+        "set_reserve_floor" => ExecuteMsg::SetReserveFloor { floor: dice.part(THOUSAND).into() },
         "pause" => ExecuteMsg::Pause { switch },
         "confirm_pause" => ExecuteMsg::ConfirmPause { switch },
         "unpause" => ExecuteMsg::Unpause { switch },

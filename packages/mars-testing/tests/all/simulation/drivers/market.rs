@@ -13,14 +13,14 @@ use mars_types::oracle::{self, MarketResponse};
 use mars_types::swap::{PoolKind, PoolResponse};
 
 use super::super::action::Dice;
-use super::super::exit;
 use super::super::world::{DAY, Outcome, THOUSAND, USERS, World};
+use super::super::{exit, loans};
 use super::Driver;
 
 /// Seconds from one block to the next.
 const BLOCK: u64 = 5;
 
-const MESSAGES: [&str; 16] = [
+const MESSAGES: [&str; 20] = [
     "seconds",
     "minutes",
     "epoch",
@@ -37,6 +37,10 @@ const MESSAGES: [&str; 16] = [
     "gift",
     "holder",
     "round_trip",
+    "hold",
+    "crash",
+    "maturity",
+    "keep_what_pays",
 ];
 
 pub const DRIVER: Driver = Driver {
@@ -58,6 +62,10 @@ pub const DRIVER: Driver = Driver {
         ("market/gift", 2),
         ("market/holder", 1),
         ("market/round_trip", 10),
+        ("market/hold", 2),
+        ("market/crash", 3),
+        ("market/maturity", 1),
+        ("market/keep_what_pays", 3),
     ],
     never: &[],
     dao_messages: &[],
@@ -146,6 +154,20 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
             Outcome::Done
         }
         "round_trip" => round_trip(world, dice),
+        "hold" => loans::hold_usdm_up(world, dice.between(10, 95), dice.between(600, 7_200)),
+        "crash" => {
+            let mut open = loans::open(world);
+            open.retain(|(_, loan)| loan.asset != world.mars.asset(Usdc));
+            let Some((_, loan)) = dice.pick(&open) else { return Outcome::Idle };
+            loans::crash(world, loan, dice.between(90, 130))
+        }
+        "maturity" => {
+            // Into the grace period of a loan, or up to six weeks beyond it.
+            let Some((date, _)) = loans::open(world).into_iter().next() else { return Outcome::Idle };
+            let time = date + dice.between(0, 42) * DAY + 1;
+            if time > world.mars.now() { pass(world, time - world.mars.now(), dice) } else { Outcome::Idle }
+        }
+        "keep_what_pays" => loans::keep_what_pays(world, dice),
         other => unreachable!("unknown action {other}"),
     }
 }
