@@ -102,7 +102,8 @@ pub fn notes_are_due(mars: &mut Mars) {
 
 pub fn collateral_has_no_price(mars: &mut Mars) {
     notes_are_due(mars);
-    mars.remove_price(Token::Usdc);
+    mars.silence(Token::Usdc);
+    mars.advance_fresh(DAY);
 }
 
 /// A recovery has lasted since before the loan was due, and its collateral covers half of it.
