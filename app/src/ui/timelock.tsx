@@ -5,7 +5,7 @@ import { useAnswer, useApp } from "./hooks";
 const REASONS: Record<TimelockReason, string> = {
   standard: "",
   doubled: ", twice as long as usual",
-  handover: ", because it can replace code, an admin, an owner or a price source",
+  handover: ", because it can replace code, an admin or an owner, or change how assets are valued",
   beyond_veto: ", because it cannot be vetoed",
 };
 

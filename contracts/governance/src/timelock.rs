@@ -14,6 +14,9 @@ use crate::error::ContractError;
 use crate::state::{PACE, PARAMS};
 use crate::weight::{message_name, Registry};
 
+const HANDOVERS: [&str; 5] =
+    ["update_ownership", "set_source", "remove_source", "register_asset", "register_position"];
+
 /// The longest of the timelocks that apply to these messages now.
 pub fn of(
     deps: Deps,
@@ -40,14 +43,16 @@ fn sets_guardian(message: &CosmosMsg) -> bool {
         if message_name(msg).is_some_and(|name| name == "set_guardian"))
 }
 
-/// Whether the message can replace the code, admin or owner of a contract, or a contract that exits query. A false
-/// price or a swap contract that uses up all gas could stop exits while new code waits. What cannot be read counts too: a protobuf message could be a
+/// Whether the message can replace the code, admin or owner of a contract, or change how exits value the
+/// assets. A false price, false decimals or a swap contract that uses up all gas could stop exits while new code
+/// waits. What cannot be read counts too: a protobuf message could be a
 /// migration, or a grant that lets somebody else send one.
 fn may_hand_over(message: &CosmosMsg) -> bool {
     match message {
         CosmosMsg::Bank(_) | CosmosMsg::Wasm(WasmMsg::Instantiate { .. }) => false,
-        CosmosMsg::Wasm(WasmMsg::Execute { msg, .. }) => message_name(msg)
-            .is_none_or(|name| matches!(&*name, "update_ownership" | "set_source" | "register_position")),
+        CosmosMsg::Wasm(WasmMsg::Execute { msg, .. }) => {
+            message_name(msg).is_none_or(|name| HANDOVERS.contains(&&*name))
+        }
         _ => true,
     }
 }

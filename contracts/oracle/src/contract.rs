@@ -33,17 +33,11 @@ pub fn execute(
     let sender = &info.sender;
     match msg {
         ExecuteMsg::Feed { reports } => feed::feed(deps, &env, sender, reports),
-        ExecuteMsg::SetSource { asset, source } => source::set(deps, sender, asset, source),
+        ExecuteMsg::SetSource { asset, source } => source::set(deps, &env, sender, asset, source),
         ExecuteMsg::RemoveSource { asset } => source::remove(deps, sender, asset),
         ExecuteMsg::Pause { asset } => pause::pause(deps, &env, sender, asset),
-        ExecuteMsg::ConfirmPause { asset } => {
-            let name = pause::name(deps.as_ref(), asset)?;
-            Ok(mars_control::confirm_pause(deps.storage, &env, sender, &name)?)
-        }
-        ExecuteMsg::Unpause { asset } => {
-            let name = pause::name(deps.as_ref(), asset)?;
-            Ok(mars_control::unpause(deps.storage, &env, sender, &name)?)
-        }
+        ExecuteMsg::ConfirmPause { asset } => pause::confirm(deps, &env, sender, asset),
+        ExecuteMsg::Unpause { asset } => pause::lift(deps, &env, sender, asset),
         ExecuteMsg::SetGuardian { guardian } => Ok(mars_control::set_guardian(deps, &env, sender, guardian)?),
         ExecuteMsg::UpdateOwnership(action) => {
             Ok(mars_control::update_ownership(deps, &env, sender, action)?)

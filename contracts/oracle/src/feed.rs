@@ -64,7 +64,7 @@ fn record(
     // limit with it, while there is no price.
     let median = accepted_median(&feed.clone().with_reference(rules, now)?.fresh(rules, now)?, rules);
     if let Some(price) = median {
-        feed.accept(AcceptedMedian { price, time: now }, &mars_control::load_switch(storage, &key)?);
+        feed.accept(AcceptedMedian { price, time: now });
     }
     FEEDS.save(storage, &key, &feed)?;
     Ok(events::Feed {

@@ -2,7 +2,6 @@
 
 use cosmwasm_std::{Decimal, Storage, Uint128};
 use mars_types::oracle::{AcceptedMedian, FeederRules};
-use mars_types::pause::PauseSwitch;
 use mars_types::{Asset, Price, PriceBand};
 
 use crate::assessment::Assessment;
@@ -19,12 +18,11 @@ pub fn assess(
     storage: &dyn Storage,
     now: u64,
     asset: &Asset,
-    switch: &PauseSwitch,
     rules: &FeederRules,
 ) -> Result<Assessment, ContractError> {
     let feed = FEEDS.may_load(storage, &asset.key())?.unwrap_or_default();
     let (last, resumed) = (feed.median, feed.resumed == Some(now));
-    let anchor = feed.anchor_at(speed::moves_until(switch, now));
+    let anchor = feed.anchor_at(now);
     let fresh = feed.with_reference(rules, now)?.fresh(rules, now)?;
     if let Some(median) = accepted_median(&fresh, rules) {
         let reported = summary(&fresh, now, median);
@@ -53,15 +51,20 @@ pub fn accepted_median(fresh: &[Quote], rules: &FeederRules) -> Option<Decimal> 
 
 impl Feed {
     /// Stores an accepted median.
-    pub fn accept(&mut self, median: AcceptedMedian, switch: &PauseSwitch) {
+    pub fn accept(&mut self, median: AcceptedMedian) {
         let now = median.time;
-        self.anchor =
-            self.anchor_at(speed::moves_until(switch, now)).filter(|anchor| *anchor != median.price);
+        self.anchor = self.anchor_at(now).filter(|anchor| *anchor != median.price);
+        self.held_until = self.held_until.filter(|until| *until > now);
         let last = self.median.replace(median).map(|last| last.time);
         if last != Some(now) {
             let gap = last.is_none_or(|last| now.saturating_sub(last) > GAP);
             self.resumed = gap.then_some(now);
         }
+    }
+
+    #[deprecated(since = "0.10.0", note = "renamed to `accept`")]
+    pub fn assert_min_out(&mut self, median: AcceptedMedian) {
+        self.accept(median);
     }
 
     /// The state that reports are checked against. Without a median in force, that of the reports themselves

@@ -5,8 +5,8 @@ use mars_types::pause::GUARDIAN_EXIT_PAUSE;
 use mars_types::AssetUnchecked;
 
 use crate::error::ContractError;
-use crate::redemption;
 use crate::state::SOURCES;
+use crate::{redemption, speed};
 
 /// Pauses without an end as the owner. The guardian can pause for 72 hours and then not again for 7 days. The
 /// prices that redemption needs share these periods with its other switches.
@@ -19,11 +19,37 @@ pub fn pause(
     let name = name(deps.as_ref(), asset)?;
     let role = mars_control::acting_role(deps.as_ref(), env, sender)?;
     let shared = redemption::pauses(deps.as_ref())?;
-    Ok(if shared.assets.iter().any(|asset| asset.key() == name) {
+    let response = if shared.assets.iter().any(|asset| asset.key() == name) {
         mars_control::pause_redemption(deps.storage, env, sender, role, &name, shared.rests_until)?
     } else {
         mars_control::pause_with_role(deps.storage, env, sender, role, &name, GUARDIAN_EXIT_PAUSE)?
-    })
+    };
+    speed::follow_switch(deps.storage, env.block.time.seconds(), &name)?;
+    Ok(response)
+}
+
+pub fn confirm(
+    deps: DepsMut,
+    env: &Env,
+    sender: &Addr,
+    asset: AssetUnchecked,
+) -> Result<Response, ContractError> {
+    let name = name(deps.as_ref(), asset)?;
+    let response = mars_control::confirm_pause(deps.storage, env, sender, &name)?;
+    speed::follow_switch(deps.storage, env.block.time.seconds(), &name)?;
+    Ok(response)
+}
+
+pub fn lift(
+    deps: DepsMut,
+    env: &Env,
+    sender: &Addr,
+    asset: AssetUnchecked,
+) -> Result<Response, ContractError> {
+    let name = name(deps.as_ref(), asset)?;
+    let response = mars_control::unpause(deps.storage, env, sender, &name)?;
+    speed::follow_switch(deps.storage, env.block.time.seconds(), &name)?;
+    Ok(response)
 }
 
 /// Only assets with a source have a switch.

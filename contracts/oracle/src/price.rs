@@ -2,7 +2,6 @@
 
 use cosmwasm_std::{Deps, Env, Uint128};
 use mars_types::oracle::{ActionKind, Market, Source, MAX_CHAIN};
-use mars_types::pause::PauseSwitch;
 use mars_types::{Asset, Bps, Price, PriceBand};
 
 use crate::assessment::Assessment;
@@ -22,11 +21,9 @@ pub fn assess(deps: Deps, env: &Env, asset: &Asset, chain: usize) -> Result<Asse
     let Some(source) = SOURCES.may_load(deps.storage, &key)? else {
         return Ok(Assessment::failed(ContractError::NotListed { asset: asset.clone() }));
     };
-    let switch = mars_control::load_switch(deps.storage, &key)?;
-    let mut assessment = assess_source(deps, env, asset, &switch, &source, chain)?;
-    if switch.paused(env.block.time.seconds()) {
-        let paused = mars_control::assert_not_paused(deps.storage, env, &key).err();
-        assessment.failures.splice(..0, paused.map(Into::into));
+    let mut assessment = assess_source(deps, env, asset, &source, chain)?;
+    if let Err(paused) = mars_control::assert_not_paused(deps.storage, env, &key) {
+        assessment.failures.insert(0, paused.into());
     }
     Ok(assessment)
 }
@@ -35,7 +32,6 @@ fn assess_source(
     deps: Deps,
     env: &Env,
     asset: &Asset,
-    switch: &PauseSwitch,
     source: &Source,
     chain: usize,
 ) -> Result<Assessment, ContractError> {
@@ -49,7 +45,7 @@ fn assess_source(
         }
         Source::Feeders { rules, .. } => {
             let now = env.block.time.seconds();
-            Ok(feeders::assess(deps.storage, now, asset, switch, rules)?.leg(asset, "feeders"))
+            Ok(feeders::assess(deps.storage, now, asset, rules)?.leg(asset, "feeders"))
         }
         Source::Twap { swap, pools, rules } => {
             pools::assess(deps, env, asset, &Registered { swap, pools, rules }, chain)
@@ -57,7 +53,7 @@ fn assess_source(
         Source::Guarded { sources, bound } => {
             let parts = sources.iter().map(|source| {
                 // These are alternatives, so they do not extend the chain.
-                assess_source(deps, env, asset, switch, source, chain.saturating_add(1))
+                assess_source(deps, env, asset, source, chain.saturating_add(1))
             });
             let parts = parts.collect::<Result<Vec<_>, _>>()?;
             let disagreement = disagreement(asset, &parts, *bound)?;

@@ -47,8 +47,9 @@ pub fn inspect(deps: Deps, env: &Env, asset: AssetUnchecked) -> Result<InspectRe
         Verdict { action, refusal: failure.or_else(missing).map(ContractError::refusal) }
     };
     let verdicts = ActionKind::ALL.map(verdict).into();
-    let liquidates = verdict(ActionKind::Liquidate).refusal.is_none();
-    let price = if liquidates { assessment.unlimited() } else { assessment.price };
+    // Where `price` has none, exits take the last known price from here, and they need the speed limit.
+    let usable = [ActionKind::Liquidate, ActionKind::Mint].map(verdict).iter().all(|it| it.refusal.is_none());
+    let price = if usable { assessment.unlimited() } else { assessment.price };
     Ok(InspectResponse { price, path: assessment.path, verdicts, asset })
 }
 

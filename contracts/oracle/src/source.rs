@@ -1,19 +1,21 @@
 //! Setting and removing price sources.
 
-use cosmwasm_std::{to_json_string, Addr, Deps, DepsMut, Order, Response};
+use cosmwasm_std::{to_json_string, Addr, Deps, DepsMut, Env, Order, Response};
 use mars_control::assert_owner;
-use mars_types::oracle::{Source, SourceUnchecked, MAX_ASSETS};
+use mars_types::oracle::{AcceptedMedian, Source, SourceUnchecked, MAX_ASSETS, MAX_CHAIN};
 use mars_types::{events, Asset, AssetUnchecked, ListError};
 
 use crate::error::ContractError;
 use crate::pools::{self, Registered};
+use crate::price;
 use crate::redemption::Treasury;
-use crate::state::{FEEDS, POOLED, SOURCES, USDM};
+use crate::state::{Feed, FEEDS, POOLED, SOURCES, USDM};
 
 /// Sets the source of an asset. Reports are kept only if feeders and their rules do not change, so that an
-/// asset can get an additional source without losing its price. Pauses are kept.
+/// asset can get an additional source without losing its price. Pauses and the last known price are kept.
 pub fn set(
     deps: DepsMut,
+    env: &Env,
     sender: &Addr,
     asset: AssetUnchecked,
     source: SourceUnchecked,
@@ -32,13 +34,32 @@ pub fn set(
         ListError::unless_at_most("assets", listed.saturating_add(1), MAX_ASSETS)?;
     }
     if before.as_ref().and_then(Source::feeders) != source.feeders() {
-        FEEDS.remove(deps.storage, &key);
+        match feed_for(deps.as_ref(), env, &asset, &source)? {
+            Some(feed) => FEEDS.save(deps.storage, &key, &feed)?,
+            None => FEEDS.remove(deps.storage, &key),
+        }
     }
     if source.is_pooled() {
         POOLED.save(deps.storage, &key, &true)?;
     }
     SOURCES.save(deps.storage, &key, &source)?;
     Ok(announced("set_source", asset, to_json_string(&source)?))
+}
+
+/// What new feeders start from: no reports, and the last known price. Without that price, an exit in the same
+/// transaction would count the asset as worthless, and the new feeders would have no speed limit.
+fn feed_for(deps: Deps, env: &Env, asset: &Asset, source: &Source) -> Result<Option<Feed>, ContractError> {
+    let (Some((feeders, rules)), now) = (source.feeders(), env.block.time.seconds()) else {
+        return Ok(None);
+    };
+    let Some(last) = price::assess(deps, env, asset, MAX_CHAIN)?.price else {
+        return Ok(None);
+    };
+    // Old enough that the first reports need not be close to it.
+    let time = now.saturating_sub(last.age.max(rules.memory));
+    let held_until = FEEDS.may_load(deps.storage, &asset.key())?.and_then(|feed| feed.held_until);
+    let median = Some(AcceptedMedian { price: last.median, time });
+    Ok(Some(Feed { quotes: vec![None; feeders.len()], median, held_until, ..Feed::default() }))
 }
 
 /// Once a pool for XMS was registered, the depth of its pools counts permanently. Without any pool, the

@@ -9,12 +9,12 @@
 //!
 //! Liquidations use the reports as they are, so they do not wait in a crash.
 
-use cosmwasm_std::Decimal;
+use cosmwasm_std::{Decimal, Storage};
 use mars_math::mul_div_floor;
-use mars_types::pause::PauseSwitch;
 use mars_types::{Price, PriceBand};
 
-use crate::state::Feed;
+use crate::error::ContractError;
+use crate::state::{Feed, FEEDS};
 
 const BPS: u128 = 10_000;
 /// How far a price can be above the anchor, and how fast the anchor rises per minute, in basis points.
@@ -24,23 +24,29 @@ const RISE_PER_MINUTE: u128 = 20;
 const FALL_AT_ONCE: u128 = 1_000;
 const FALL_PER_MINUTE: u128 = 100;
 
-/// The block time up to which an anchor moves.
-pub fn moves_until(switch: &PauseSwitch, now: u64) -> u64 {
-    switch.pause.filter(|_| switch.paused(now)).map_or(now, |pause| pause.since)
-}
-
 impl Feed {
     /// The anchor at a block time; none before the first median.
     pub fn anchor_at(&self, now: u64) -> Option<Decimal> {
         let median = self.median?;
         let anchor = self.anchor.unwrap_or(median.price);
-        let elapsed = u128::from(now.saturating_sub(median.time));
+        let elapsed = u128::from(now.saturating_sub(median.time.max(self.held_until.unwrap_or(0))));
         let minute = BPS * 60;
         let grown = |per_minute: u128| minute.saturating_add(per_minute.saturating_mul(elapsed));
         let highest = scaled(anchor, grown(RISE_PER_MINUTE), minute);
         let lowest = scaled(anchor, minute, grown(FALL_PER_MINUTE));
         Some(median.price.min(highest).max(lowest))
     }
+}
+
+/// Call after the switch of an asset has changed. Holds its anchor where it is now until the pause ends.
+pub fn follow_switch(storage: &mut dyn Storage, now: u64, key: &str) -> Result<(), ContractError> {
+    let Some(mut feed) = FEEDS.may_load(storage, key)? else {
+        return Ok(());
+    };
+    let pause = mars_control::load_switch(storage, key)?.pause;
+    feed.anchor = feed.anchor_at(now);
+    feed.held_until = Some(pause.map_or(now, |pause| pause.until.unwrap_or(u64::MAX)));
+    Ok(FEEDS.save(storage, key, &feed)?)
 }
 
 /// Widens the band, and holds back the median, as far as the reports are ahead of the limit.

@@ -26,6 +26,9 @@ pub struct Feed {
     /// The anchor of the speed limit at the time of the median; none if it equals the median.
     #[serde(rename = "a", default, skip_serializing_if = "Option::is_none")]
     pub anchor: Option<Decimal>,
+    /// Block time until which the anchor stands still, because the price is paused.
+    #[serde(rename = "h", default, skip_serializing_if = "Option::is_none")]
+    pub held_until: Option<u64>,
 }
 
 /// One report. Field names are short because every stored byte costs gas in each report.

@@ -2,7 +2,7 @@ use cosmwasm_std::{Deps, DepsMut, Env, Event, Response, Storage, Uint128};
 use mars_math::{Ceiling, CeilingRules};
 use mars_types::oracle::Market;
 use mars_types::treasury::{Budget, CapTerm, ControlRatio, Params, Recovery, DAY};
-use mars_types::{events, token, Epoch, TokenBucket};
+use mars_types::{events, token, Epoch, RefusalCode, TokenBucket};
 
 use crate::assets::External;
 use crate::error::ContractError;
@@ -118,7 +118,7 @@ impl Control {
             reserve: state.books.reserve,
             user_owned: closing.user_owned,
             market: prices.market(),
-            paused: prices.market_paused(),
+            paused: prices.market_refused(RefusalCode::Paused),
             peg,
             external,
         };

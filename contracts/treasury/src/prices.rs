@@ -46,11 +46,11 @@ impl Prices {
         self.0.as_ref().ok()?.market.as_ref()?.market
     }
 
-    /// Whether the market is missing because of a pause.
-    pub fn market_paused(&self) -> bool {
+    /// Whether the market is missing for this reason.
+    pub fn market_refused(&self, code: RefusalCode) -> bool {
         let market = self.0.as_ref().ok().and_then(|response| response.market.as_ref());
         let refusal = market.and_then(|market| market.refusal.as_ref());
-        refusal.is_some_and(|refusal| refusal.code == RefusalCode::Paused)
+        refusal.is_some_and(|refusal| refusal.code == code)
     }
 
     /// The price of USDM in its pools, if the market was queried and a pool provides it.

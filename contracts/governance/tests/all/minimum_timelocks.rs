@@ -54,7 +54,9 @@ fn so_does_every_other_way_to_replace_code_an_admin_or_an_owner() {
         raw(br#"{"update_\u006fwnership":"accept_ownership"}"#).into(),
         // A false price would make exits worthless while new code waits.
         raw(br#"{"set_source":{}}"#).into(),
-        // So would a swap contract that uses up all gas.
+        raw(br#"{"remove_source":{}}"#).into(),
+        // So would false decimals, or a swap contract that uses up all gas.
+        raw(br#"{"register_asset":{}}"#).into(),
         raw(br#"{"register_position":{}}"#).into(),
         raw(br#"{"poke":{},"update_ownership":"accept_ownership"}"#).into(),
         CosmosMsg::Stargate { type_url: "/cosmos.authz.v1beta1.MsgGrant".into(), value: Binary::default() },

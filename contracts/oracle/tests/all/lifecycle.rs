@@ -89,6 +89,7 @@ fn every_invariant_detects_its_violation() {
     let now = env.block.time.seconds();
     let feed = |price: Decimal, time, median_time| Feed {
         anchor: None,
+        held_until: None,
         quotes: vec![Some(Quote { price, time })],
         median: Some(AcceptedMedian { price: Decimal::one(), time: median_time }),
         resumed: None,

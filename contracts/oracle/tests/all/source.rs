@@ -44,13 +44,13 @@ fn usdm_can_have_feeders_but_no_fixed_price() {
 }
 
 #[test]
-fn a_new_source_removes_reports_and_keeps_pauses() {
+fn a_new_source_removes_reports_and_keeps_pauses_and_the_last_price() {
     let mut oracle = Oracle::with_feeders(3);
     oracle.report_all(&["1", "1", "1"]);
     let source = oracle.source(4, FeederRules::default());
     oracle.owner_does(set(uusdc(), source.clone())).unwrap();
     assert!(oracle.feeds().feeds.is_empty());
-    assert_eq!(oracle.last_median(), None);
+    assert_eq!(oracle.last_median(), Some((cosmwasm_std::Decimal::one(), START - 600)));
     oracle.assert_no_price(Code::NoPrice, 0, 3);
     // Report times start anew too, and the old median does not limit them.
     oracle.report_seen(0, "3", START - 50).unwrap();

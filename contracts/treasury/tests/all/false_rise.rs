@@ -1,9 +1,10 @@
 //! Attack: colluding feeders report an absurd price, so that an exit seems to be worth its dollars with next to nothing.
 
-use mars_testing::Actor::{Guardian, Minter};
+use mars_testing::Actor::{Guardian, Minter, Owner};
 use mars_testing::Token::{self, Btc, Usdc};
 use mars_testing::{decimal, Actor, Mars};
-use mars_types::oracle::{ExecuteMsg, Report};
+use mars_types::oracle::{ExecuteMsg, FeederRules, Report, SourceUnchecked};
+use mars_types::Bps;
 
 use super::{ONE, THOUSAND};
 
@@ -42,6 +43,49 @@ fn a_volatile_asset_counts_near_the_speed_limit_which_stands_still_during_a_paus
         lie(&mut mars, 7 * 3_600, Btc, "600000000");
         assert_eq!(usdc_paid(&mars), 850);
     }
+}
+
+#[test]
+fn the_time_of_a_pause_does_not_count_once_it_is_confirmed_or_over() {
+    for confirmed in [true, false] {
+        let mut mars = backed();
+        mars.silence(Btc);
+        lie(&mut mars, 600, Btc, "600000000");
+        let asset = mars.unchecked(Btc);
+        mars.tell_oracle(Guardian, &ExecuteMsg::Pause { asset: asset.clone() }).unwrap();
+        mars.advance_fresh(71 * 3_600);
+        if confirmed {
+            mars.tell_oracle(Owner, &ExecuteMsg::ConfirmPause { asset }).unwrap();
+        }
+        lie(&mut mars, 3_600, Btc, "600000000");
+        assert_eq!(usdc_paid(&mars), 850);
+    }
+}
+
+fn feeders(count: usize) -> SourceUnchecked {
+    let feeders = (0..count).map(|number| Actor::Feeder(number).addr().into_string()).collect();
+    SourceUnchecked::Feeders { feeders, rules: FeederRules::default() }
+}
+
+#[test]
+fn the_speed_limit_also_holds_while_sources_disagree() {
+    let mut mars = backed();
+    let sources = vec![SourceUnchecked::Fixed { price: decimal("60000") }, feeders(3)];
+    let source = SourceUnchecked::Guarded { sources, bound: Bps(500) };
+    mars.tell_oracle(Owner, &ExecuteMsg::SetSource { asset: mars.unchecked(Btc), source }).unwrap();
+    mars.silence(Btc);
+    lie(&mut mars, 600, Btc, "600000000");
+    assert_eq!(usdc_paid(&mars), 853);
+}
+
+#[test]
+fn new_feeders_start_from_the_last_price() {
+    let mut mars = backed();
+    mars.jump_price(Btc, "120000");
+    let before = usdc_paid(&mars);
+    mars.tell_oracle(Owner, &ExecuteMsg::SetSource { asset: mars.unchecked(Btc), source: feeders(4) })
+        .unwrap();
+    assert_eq!(usdc_paid(&mars), before);
 }
 
 #[test]

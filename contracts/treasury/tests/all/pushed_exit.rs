@@ -1,7 +1,7 @@
 //! Attack: hold the XMS pool down for half an hour, then exit for the reserve at that price.
 
 use mars_testing::Actor::{Attacker, Guardian, Keeper, Minter, Owner};
-use mars_testing::Token::{Usdc, Xms};
+use mars_testing::Token::{Btc, Usdc, Xms};
 use mars_testing::{hop, Mars, XMS_USDC};
 use mars_types::treasury::{ExecuteMsg, SwitchUnchecked};
 use mars_types::{oracle, Bps, RefusalCode};
@@ -79,6 +79,18 @@ fn no_xms_is_paid_while_redemption_is_paused() {
     assert_eq!(xms_paid(&mut mars), 40 * THOUSAND);
 }
 
+#[test]
+fn dust_without_a_price_does_not_cancel_the_xms_for_a_shortfall() {
+    for (sats, pays) in [(1, true), (1_000_000, false)] {
+        let mut mars = priced_by_its_pool();
+        mars.mint(Minter, Btc, sats).unwrap();
+        let mut mars = after_a_loss(mars);
+        mars.silence(Btc);
+        mars.advance_fresh(600);
+        assert_eq!(xms_paid(&mut mars) > 39 * THOUSAND, pays, "{sats} sats");
+    }
+}
+
 /// An upgrade closes XMS positions, and the treasury may be the only provider of their pool.
 fn in_recovery_with_a_closed_position() -> Mars {
     let mut mars = priced_by_its_pool();
@@ -92,9 +104,11 @@ fn in_recovery_with_a_closed_position() -> Mars {
 
 const UNWIND: ExecuteMsg = ExecuteMsg::Unwind { pool: XMS_USDC };
 
-/// uxms that an exit of 100,000 USDM would pay once XMS has lost its market.
+/// uxms that an exit of 100,000 USDM would pay once the pool of XMS is empty.
 fn xms_without_a_market(mars: &mut Mars) -> u128 {
-    mars.remove_price(Xms);
+    mars.withdraw(Owner, XMS_USDC, mars.lp_of(Owner, XMS_USDC)).unwrap();
+    mars.advance_fresh(5);
+    assert_eq!(mars.price(Xms).unwrap_err().code, RefusalCode::PoolShallow);
     xms_paid(mars)
 }
 
@@ -104,9 +118,9 @@ fn unwinding_an_xms_position_fixes_the_price_for_the_rest_of_the_recovery() {
     mars.tell_treasury(Keeper, &UNWIND).unwrap();
     let with_a_market = xms_paid(&mut mars);
     assert!(with_a_market > 39 * THOUSAND, "{with_a_market}");
+    assert_eq!(xms_without_a_market(&mut mars), with_a_market);
     mars.tell_oracle(Owner, &oracle::ExecuteMsg::Pause { asset: mars.unchecked(Xms) }).unwrap();
     assert_eq!(xms_paid(&mut mars), 0, "a paused price protects the reserve");
-    assert_eq!(xms_without_a_market(&mut mars), with_a_market);
 }
 
 #[test]

@@ -46,7 +46,9 @@ pub fn timelock_text(timelock: &TimelockResponse) -> String {
     let reason = match timelock.reason {
         TimelockReason::Standard => "",
         TimelockReason::Doubled => ", doubled",
-        TimelockReason::Handover => ", because it can replace code, an admin, an owner or a price source",
+        TimelockReason::Handover => {
+            ", because it can replace code, an admin or an owner, or change how assets are valued"
+        }
         TimelockReason::BeyondVeto => ", because it cannot be vetoed",
     };
     format!("{}{reason}", span(timelock.seconds))
