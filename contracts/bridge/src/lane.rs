@@ -1,7 +1,7 @@
 //! The limits of one token on one channel. They bound the net change of what is held here: a transfer takes from
 //! the limit of its direction, and whatever undoes it gives that back.
 //!
-//! What is given back can lift a level above its capacity. If it were cut there, whoever undoes and repeats a
+//! What is given back can lift a level above its capacity. If it were cut anywhere, whoever undoes and repeats a
 //! transfer would wipe out the refill of everybody else, for nothing but gas. The excess drains away over time.
 
 use cosmwasm_std::Uint128;
@@ -69,17 +69,13 @@ impl Lane {
     /// Undoes [`Lane::send`]. A way out that the owner has closed stays closed.
     pub fn refund(self, amount: Uint128) -> Result<Self, ControlError> {
         let left = subtract(self.outstanding.u128(), amount, "what is out over this lane")?;
-        let ceiling = if self.out.capacity.is_zero() { Uint128::zero() } else { Uint128::MAX };
-        Ok(Self { outstanding: left.into(), out: lifted(self.out, amount, ceiling), ..self })
+        let out = if self.out.capacity.is_zero() { self.out } else { lifted(self.out, amount) };
+        Ok(Self { outstanding: left.into(), out, ..self })
     }
 
     /// Only what has arrived opens the way home: a transfer that times out must not.
-    ///
-    /// The level is what a hostile chain can take at once, so it has a ceiling. Twice the floor leaves room for
-    /// a round trip of a whole day's limit on top of a full level.
     pub fn arrive(self, amount: Uint128) -> Self {
-        let ceiling = self.home.capacity.max(self.home_floor.saturating_add(self.home_floor));
-        Self { home: lifted(self.home, amount, ceiling), ..self }
+        Self { home: lifted(self.home, amount), ..self }
     }
 }
 
@@ -87,8 +83,8 @@ fn excess(bucket: TokenBucket) -> Uint128 {
     bucket.level.saturating_sub(bucket.capacity)
 }
 
-fn lifted(bucket: TokenBucket, amount: Uint128, ceiling: Uint128) -> TokenBucket {
-    TokenBucket { level: bucket.level.saturating_add(amount).min(ceiling), ..bucket }
+fn lifted(bucket: TokenBucket, amount: Uint128) -> TokenBucket {
+    TokenBucket { level: bucket.level.saturating_add(amount), ..bucket }
 }
 
 /// The bucket as of `now`, with its level moved towards its capacity. An excess drains as fast as the bucket
@@ -97,5 +93,5 @@ fn leveled(bucket: TokenBucket, now: u64) -> Result<TokenBucket, MathError> {
     let (excess, elapsed) = (excess(bucket), now.saturating_sub(bucket.updated));
     let drained = mars_math::refill_floor(0, bucket.capacity.max(excess).u128(), elapsed, WINDOW)?;
     let refilled = bucket.refilled(now, WINDOW)?;
-    Ok(lifted(refilled, excess.saturating_sub(drained.into()), Uint128::MAX))
+    Ok(lifted(refilled, excess.saturating_sub(drained.into())))
 }

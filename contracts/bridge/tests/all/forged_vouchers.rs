@@ -3,7 +3,7 @@
 use mars_types::bridge::{ExecuteMsg, Switch};
 use mars_types::RefusalCode::{Balance, BridgeLimit, Paused};
 
-use super::windows::fifty_million_abroad;
+use super::windows::{fifty_million_abroad, SETTLED};
 use super::world::{home, refused, World, CHANNEL, START};
 use super::{DAY, HOUR, ONE};
 
@@ -13,7 +13,7 @@ fn w10_it_takes_a_quarter_at_once_and_little_more_in_an_hour() {
     let total = 50_000_000 * ONE;
     let mut per_mille = vec![];
     for minute in 0..=24 * 60 {
-        world.now = 60 + minute * 60;
+        world.now = SETTLED + minute * 60;
         let level = world.levels()[1];
         if level > 0 {
             world.receive(home(level)).unwrap();
@@ -41,7 +41,7 @@ fn the_guardian_stops_it() {
     let mut world = fifty_million_abroad();
     let switch = Switch::Home(CHANNEL.into());
     world.execute("guardian", ExecuteMsg::Pause { switch }).unwrap();
-    refused(world.receive(home(1)), Paused, "home:channel-0", START + 60 + 14 * DAY);
+    refused(world.receive(home(1)), Paused, "home:channel-0", START + SETTLED + 14 * DAY);
     // The other way stays open.
     world.send(ONE).unwrap();
 }

@@ -40,7 +40,7 @@ proptest! {
         let mut arrived = vec![];
         // What has returned less what is known to have arrived.
         let mut net_home = 0i128;
-        let mut past = vec![(0, 0, 0, OUT)];
+        let mut past = vec![(0, 0, 0, [OUT, HOME])];
         for step in steps {
             match step {
                 Step::Send(amount) => drop(world.send(amount)),
@@ -69,21 +69,20 @@ proptest! {
             }
             world.assert_books();
             let lane = world.lane();
-            prop_assert!(lane.home.level.u128() <= lane.home.capacity.u128().max(2 * HOME));
             prop_assert!(lane.home.capacity.u128() >= HOME);
 
             let out = i128::try_from(lane.outstanding.u128()).unwrap();
-            past.push((world.now, out, net_home, lane.out.level.u128()));
+            past.push((world.now, out, net_home, [lane.out.level.u128(), lane.home.level.u128()]));
             // A quarter of what is out can exceed the floor, so the larger capacity bounds the way home.
             let most_out = past.iter().map(|(_, out, ..)| *out).max().unwrap();
             let home_capacity = i128::try_from(HOME).unwrap().max(most_out / 4);
-            for (since, out_then, home_then, level_then) in &past {
+            for (since, out_then, home_then, [out_level, home_level]) in &past {
                 let within = |change: i128, at_once: i128, capacity: i128| {
                     (change - at_once) * i128::from(DAY) <= capacity * i128::from(world.now - since)
                 };
-                let [level_then, per_day, twice] = [*level_then, OUT, 2 * HOME].map(|n| i128::try_from(n).unwrap());
-                prop_assert!(within(out - out_then, level_then, per_day));
-                prop_assert!(within(net_home - home_then, home_capacity.max(twice), home_capacity));
+                let [out_level, per_day, home_level] = [*out_level, OUT, *home_level].map(|n| i128::try_from(n).unwrap());
+                prop_assert!(within(out - out_then, out_level, per_day));
+                prop_assert!(within(net_home - home_then, home_level.max(home_capacity), home_capacity));
             }
         }
         let everywhere = world.balance("usdm", "alice") + world.balance("usdm", "bob") + world.balance("usdm", "bridge");

@@ -20,5 +20,5 @@ fn only_what_arrived_opens_the_way_home() {
     }
     world.arrive(&packet);
     world.confirm(&packet);
-    assert_eq!(world.levels()[1], 2 * floor);
+    assert_eq!(world.levels()[1], 30_000 * ONE);
 }

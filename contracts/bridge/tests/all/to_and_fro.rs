@@ -102,12 +102,17 @@ fn what_is_given_back_drains_within_a_quiet_day() {
     assert_eq!(world.levels()[0], LIMIT);
 }
 
-/// However much has just arrived, a hostile chain takes at most the quarter or twice the floor at once.
+/// Returning first lifts `out` above its limit, so the next trips can be larger than a day's limit.
 #[test]
-fn arrivals_open_the_way_home_only_so_far() {
-    for (arrived, level) in [(4 * LIMIT, 2 * LIMIT), (20 * LIMIT, 5 * LIMIT)] {
-        let mut world = World::new(arrived, LIMIT);
-        go_out(&mut world, arrived);
-        assert_eq!(world.levels()[1], level);
+fn round_trips_of_any_size_leave_the_refill_to_the_others() {
+    for limits in [2, 3] {
+        let mut world = abroad_for(12);
+        world.go_home(world.levels()[1]).unwrap();
+        for round in 1..=12 {
+            go_out(&mut world, limits * LIMIT);
+            world.go_home(limits * LIMIT).unwrap();
+            world.now += 600;
+            assert!(world.levels()[1] >= round * (LIMIT / 144));
+        }
     }
 }

@@ -59,7 +59,10 @@ fn w06_each_change_rounds_down() {
     assert_eq!(untouched.levels()[0], 2);
 }
 
-/// 50 million went out at the start and arrived after a minute.
+/// A day after the arrival of [`fifty_million_abroad`].
+pub const SETTLED: u64 = 60 + DAY;
+
+/// 50 million went out at the start, and the room that their arrival made has drained away.
 pub fn fifty_million_abroad() -> World {
     let mut world = World::new(OPEN, MILLION);
     let packet = world.send(50 * MILLION).unwrap();
@@ -67,6 +70,8 @@ pub fn fifty_million_abroad() -> World {
     world.now = 60;
     assert_eq!(world.levels()[1], 1_000_000_000_000);
     world.confirm(&packet);
+    assert_eq!(world.levels()[1], 51 * MILLION);
+    world.now = SETTLED;
     world
 }
 
@@ -101,6 +106,6 @@ fn w11_everybody_is_home_on_day_13() {
         let returning = world.levels()[1].min(world.abroad);
         world.go_home(returning).unwrap();
     }
-    assert_eq!(world.now.div_ceil(DAY), 13);
+    assert_eq!((world.now - SETTLED).div_ceil(DAY), 13);
     world.assert_books();
 }
