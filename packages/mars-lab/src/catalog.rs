@@ -28,7 +28,7 @@ const SCENARIOS: [(&str, &str); 27] = scenarios![
 ];
 /// The scenarios that the README's claims rest on, and how often they and the others are run.
 const HEADLINES: [&str; 4] = ["month", "sold-30", "2022-05-luna", "2020-03"];
-const HEADLINE_RUNS: u64 = 3;
+const HEADLINE_RUNS: u64 = 20;
 const OTHER_RUNS: u64 = 1;
 
 impl NamedScenario {

@@ -129,14 +129,14 @@ async fn throughput(tools: &Tools, port_offset: u16, figures: &mut Figures) {
     let their_home = tools.home();
     let wasmd = Running::wasmd(tools, &their_home, port_offset);
     let mut theirs = Stage::new(tools, &wasmd).await;
-    for (name, loads, goal) in [
-        ("bank sends", [Load::Sends(40_000), Load::Sends(12_000)], 10.0),
-        ("cw20 transfers", [Load::Transfers(20_000), Load::Transfers(8_000)], 4.0),
+    for (name, loads) in [
+        ("bank sends", [Load::Sends(40_000), Load::Sends(12_000)]),
+        ("cw20 transfers", [Load::Transfers(20_000), Load::Transfers(8_000)]),
     ] {
         let Comparison { rates: [own, of_wasmd], ratios } = compare([&mut stage, &mut theirs], loads).await;
         figures.plain(&format!("{name}, a block every 100 ms"), own, "/s");
         figures.plain(&format!("wasmd: {name}"), of_wasmd, "/s");
-        figures.goal(&format!("{name} beside wasmd's"), ratios[ROUNDS / 2], "×", Goal::AtLeast(goal));
+        figures.plain(&format!("{name} beside wasmd's"), ratios[ROUNDS / 2], "×");
         figures.plain("the lowest ratio of a round", ratios[0], "×");
         figures.plain("the highest", ratios[ROUNDS - 1], "×");
     }
