@@ -2,13 +2,13 @@
 //! collateral, and later a shrinking part of the debt for all of it.
 //!
 //! A contract cannot tell a halt of the chain from a quiet week, so the clock runs only while somebody keeps calling.
-//! It stands still whenever the oracle has a price, because calls are then refused.
+//! Short gaps in a price must not add up to a sale, so any new price ends the auction, and the next one starts anew.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Storage};
 use mars_control::assert_nonzero;
 use mars_math::AuctionPrice;
 use mars_types::events;
-use mars_types::fixed_income::{AuctionReceipt, AUCTION_STEP, SALE_TIME};
+use mars_types::fixed_income::{AuctionReceipt, AUCTION_STEP, DAY, SALE_TIME};
 
 use crate::borrower::{Borrower, Ledger, LoanKey};
 use crate::error::ContractError;
@@ -17,11 +17,10 @@ use crate::overdue::Overdue;
 use crate::prices;
 use crate::state::{Auction, AUCTIONS};
 
-impl Auction {
-    fn load(storage: &dyn Storage, key: &LoanKey) -> Result<Option<Self>, ContractError> {
-        Ok(AUCTIONS.may_load(storage, (key.date, &key.asset.key(), &key.borrower))?)
-    }
+/// Seconds that the oracle must have had no new price.
+const MIN_SILENCE: u64 = DAY;
 
+impl Auction {
     pub fn save(&self, storage: &mut dyn Storage, key: &LoanKey) -> Result<(), ContractError> {
         Ok(AUCTIONS.save(storage, (key.date, &key.asset.key(), &key.borrower), self)?)
     }
@@ -37,18 +36,24 @@ impl Auction {
     }
 }
 
-/// The auction of a loan as of this block, if it accepts bids. The caller has found that there is no price.
-pub fn open_for_bids(
-    deps: Deps,
-    key: &LoanKey,
-    borrower: &Borrower,
-) -> Result<Option<Auction>, ContractError> {
-    let now = borrower.market.now;
-    if now < Overdue::query(deps, &borrower.market)?.auction_from() {
-        return Ok(None);
+/// The auction of a loan as its last call left it; none if it has yet to start. Refuses if there can be none now.
+fn running(deps: Deps, key: &LoanKey, borrower: &Borrower) -> Result<Option<Auction>, ContractError> {
+    let (now, from) = (borrower.market.now, Overdue::query(deps, &borrower.market)?.auction_from());
+    if now < from {
+        return Err(ContractError::NotOverdue { now, from });
     }
-    let auction = Auction::load(deps.storage, key)?.map(|auction| auction.advanced(now));
-    Ok(auction.filter(|auction| auction.elapsed > 0))
+    let silence = prices::silence(deps, &key.asset);
+    if silence < MIN_SILENCE {
+        return Err(ContractError::HasPrice { silence, min: MIN_SILENCE });
+    }
+    let stored = AUCTIONS.may_load(deps.storage, (key.date, &key.asset.key(), &key.borrower))?;
+    Ok(stored.filter(|auction| now.saturating_sub(auction.last_call) <= silence))
+}
+
+/// The auction of a loan as of this block, if it accepts bids.
+pub fn open_for_bids(deps: Deps, key: &LoanKey, borrower: &Borrower) -> Option<Auction> {
+    let auction = running(deps, key, borrower).ok()??.advanced(borrower.market.now);
+    (auction.elapsed > 0).then_some(auction)
 }
 
 /// Starts an auction, or advances its clock.
@@ -70,14 +75,7 @@ fn call(deps: Deps, env: &Env, key: &LoanKey) -> Result<(Auction, AuctionReceipt
     let borrower = Borrower::existing(deps, env, key)?;
     let (now, due) = (borrower.market.now, borrower.due()?);
     assert_nonzero(due.into())?;
-    let from = Overdue::query(deps, &borrower.market)?.auction_from();
-    if now < from {
-        return Err(ContractError::NotOverdue { now, from });
-    }
-    if prices::for_liquidation(deps, &key.asset).is_ok() {
-        return Err(ContractError::HasPrice { asset: key.asset.clone() });
-    }
-    let stored = Auction::load(deps.storage, key)?;
+    let stored = running(deps, key, &borrower)?;
     let new = Auction { collateral: borrower.loan.collateral, due, elapsed: 0, last_call: now };
     let auction = stored.map_or(new, |auction| auction.advanced(now));
     let (max_bid, lot) = if auction.elapsed == 0 {

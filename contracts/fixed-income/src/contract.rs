@@ -12,8 +12,8 @@ use crate::error::ContractError;
 use crate::pay::{Payment, Payout};
 use crate::state::{Books, Config, Kept, BOOKS, CONFIG, KEPT, PARAMS};
 use crate::{
-    auction, borrow, claim, foreclose, invariants, lend, liquidate, provide, query, repay, reserve, roll,
-    sell, settings, take, transfer, withdraw,
+    auction, borrow, claim, foreclose, invariants, lend, liquidate, overdue, provide, query, repay, reserve,
+    roll, sell, settings, take, transfer, withdraw,
 };
 
 const NAME: &str = "mars:fixed-income";
@@ -117,6 +117,9 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
             Ok(mars_control::confirm_pause(deps.storage, env, &sender, &switch.to_string())?)
         }
         ExecuteMsg::Unpause { switch } => {
+            if switch == Switch::Trade {
+                overdue::record_unpause(deps.storage, env.block.time.seconds())?;
+            }
             Ok(mars_control::unpause(deps.storage, env, &sender, &switch.to_string())?)
         }
         ExecuteMsg::SetGuardian { guardian } => Ok(mars_control::set_guardian(deps, env, &sender, guardian)?),

@@ -76,9 +76,10 @@ pub enum ContractError {
     Unpriced {
         asset: Asset,
     },
-    /// An auction is only for collateral without a price.
+    /// An auction is only for collateral that has had no price for `min` seconds.
     HasPrice {
-        asset: Asset,
+        silence: u64,
+        min: u64,
     },
     PausedInTreasury {
         asset: Asset,
@@ -172,17 +173,17 @@ impl ContractError {
                 asset,
                 "a fresh price",
             ),
-            Self::HasPrice { asset } => Refusal::new(
+            Self::HasPrice { silence, min } => Refusal::new(
                 Code::WrongStatus,
-                "collateral that has a price is liquidated, not auctioned",
-                asset,
-                "an asset without a price",
+                "the last price of the collateral is too recent (seconds) for an auction",
+                silence,
+                min,
             ),
             Self::PausedInTreasury { asset } => Refusal::new(
                 Code::Paused,
                 "an asset that is paused in the treasury secures no new debt",
                 asset,
-                "until its pause ends",
+                "its pause ends",
             ),
             Self::NoRecovery => Refusal::new(
                 Code::NoRecovery,

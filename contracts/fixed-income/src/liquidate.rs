@@ -99,7 +99,7 @@ fn liquidate(deps: Deps, env: &Env, key: &LoanKey, sent: u128) -> Result<Liquida
     let (offer, auction) = match prices::for_liquidation(deps, &key.asset) {
         Ok(price) => (Offer::at_price(deps, &ledger, &borrower, price.high18())?, None),
         Err(no_price) => {
-            let auction = auction::open_for_bids(deps, key, &borrower)?.ok_or(no_price)?;
+            let auction = auction::open_for_bids(deps, key, &borrower).ok_or(no_price)?;
             (Offer::in_auction(&borrower, auction.price())?, Some(auction))
         }
     };

@@ -93,7 +93,8 @@ impl Offer {
             Rule::Share => mul_div_floor(loan.collateral, paid, self.most)?,
             Rule::Auction(price) => price.units_floor(paid)?,
         };
-        let cleared = mul_div_floor(paid, loan.debt, due)?;
+        // Late fees are paid in proportion, but not at the expense of the debt itself.
+        let cleared = if takes_all { paid.min(loan.debt) } else { mul_div_floor(paid, loan.debt, due)? };
         let written_off = if takes_all { minus(loan.debt, cleared)? } else { 0 };
         Ok(Outcome { paid, taken: taken.min(loan.collateral), cleared, written_off })
     }

@@ -39,6 +39,16 @@ pub fn for_liquidation(deps: Deps, asset: &Asset) -> Result<PriceBand, ContractE
     usable(&inspect(deps, asset)?, ActionKind::Liquidate)
 }
 
+/// Age of the oracle's last price of an asset, in seconds: 0 while liquidations can use it, and the maximum if the
+/// oracle knows none.
+pub fn silence(deps: Deps, asset: &Asset) -> u64 {
+    match inspect(deps, asset) {
+        Ok(answer) if usable(&answer, ActionKind::Liquidate).is_ok() => 0,
+        Ok(InspectResponse { price: Some(last), .. }) => last.age,
+        _ => u64::MAX,
+    }
+}
+
 /// All collateral behind the notes of a date has a price. Without one nobody can liquidate, and whoever sold notes
 /// at par in the meantime would leave the coming loss to others.
 pub fn assert_all_known(deps: Deps, date: u64) -> Result<(), ContractError> {

@@ -119,6 +119,8 @@ pub const CONFIG: Item<Config> = Item::new("config");
 pub const PARAMS: Item<Params> = Item::new("params");
 pub const BOOKS: PackedItem<Books> = PackedItem::new("books");
 pub const KEPT: PackedItem<Kept> = PackedItem::new("kept");
+/// Block time at which the owner last lifted a pause of trading.
+pub const TRADE_RESUMED: Item<u64> = Item::new("trade_resumed");
 /// By key of the asset.
 pub const COLLATERAL: PackedMap<&str, Collateral> = PackedMap::new("collateral");
 /// By date.

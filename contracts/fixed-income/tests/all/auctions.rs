@@ -12,7 +12,7 @@ const DUE: u128 = 42_294 * ONE;
 fn overdue() -> World {
     let mut world = World::state_a();
     world.set_loan("ada", &btc(), BTC, 42_000 * ONE);
-    world.remove_price(&btc());
+    world.silence(&btc());
     world.chain.set_time(DATE + 8 * DAY);
     world
 }
@@ -53,18 +53,29 @@ fn a_halt_counts_for_an_hour() {
 }
 
 #[test]
-fn a_price_or_a_recovery_stops_the_clock_and_the_bids() {
+fn a_price_ends_it_and_the_next_one_starts_anew_after_a_day_without() {
     let mut world = overdue();
     assert_eq!(world.run_auction("ada", 300).elapsed, 300 * 3_600);
+    world.chain.advance(1);
     world.set_price(&btc(), "60000");
-    assert_eq!(world.auction(DATE, "ada", &btc()).unwrap_err().code, RefusalCode::WrongStatus);
+    refused(world.auction(DATE, "ada", &btc()), RefusalCode::WrongStatus, 0, DAY);
     assert_eq!(world.liquidate("ada", &btc(), 6_000 * ONE).unwrap().taken.u128(), BTC * 105 / 1_000);
-    world.remove_price(&btc());
+    world.silence(&btc());
+    world.chain.advance(DAY - 1);
+    refused(world.auction(DATE, "ada", &btc()), RefusalCode::WrongStatus, DAY - 1, DAY);
+    world.chain.advance(1);
+    assert_eq!(world.liquidate("ada", &btc(), 6_000 * ONE).unwrap_err().code, RefusalCode::NoPrice);
+    assert_eq!(world.auction(DATE, "ada", &btc()).unwrap().elapsed, 0);
+}
+
+#[test]
+fn a_recovery_stops_it_until_a_week_after_foreclosure_would_be_possible() {
+    let mut world = overdue();
+    world.run_auction("ada", 300);
     world.start_recovery();
     world.chain.advance(36 * DAY);
     assert_eq!(world.auction(DATE, "ada", &btc()).unwrap_err().code, RefusalCode::TooEarly);
     assert_eq!(world.liquidate("ada", &btc(), 6_000 * ONE).unwrap_err().code, RefusalCode::NoPrice);
-    // Even in a recovery, every date ends.
     world.chain.advance(DAY);
     assert_eq!(world.auction(DATE, "ada", &btc()).unwrap().elapsed, 301 * 3_600);
 }

@@ -1,7 +1,7 @@
 //! What a liquidator pays and gets: L04 to L15, and B04 to B06.
 
 use mars_sandbox::refused;
-use mars_types::fixed_income::{LiquidateReceipt, QueryMsg};
+use mars_types::fixed_income::{ExecuteMsg, LiquidateReceipt, QueryMsg, Switch};
 use mars_types::{Refusal, RefusalCode, Simulation};
 
 use super::world::{btc, World, BTC, DATE, DAY, ONE};
@@ -129,6 +129,32 @@ fn b05_nobody_is_late_or_pays_a_late_fee_during_a_recovery_or_a_day_after_it() {
     refused(world.liquidate("ada", &btc(), 100_000 * ONE), RefusalCode::Healthy, DEBT, 42_400 * ONE);
     world.chain.advance(DAY);
     assert_eq!(world.liquidate("ada", &btc(), 100_000 * ONE).unwrap().most.u128(), 42_042 * ONE);
+}
+
+#[test]
+fn a_pause_of_trading_postpones_the_grace_period_by_up_to_two_weeks() {
+    let mut world = owing();
+    let late_after = |world: &World| world.loan("ada", DATE, &btc()).late_after.unwrap();
+    let switch = Switch::Trade;
+    world.chain.set_time(DATE - DAY);
+    world.tell("guardian", &ExecuteMsg::Pause { switch }).unwrap();
+    assert_eq!(late_after(&world), DATE + 14 * DAY);
+    world.chain.set_time(DATE + 5 * DAY);
+    world.tell("owner", &ExecuteMsg::Unpause { switch }).unwrap();
+    assert_eq!(late_after(&world), DATE + 6 * DAY);
+    refused(world.liquidate("ada", &btc(), 100_000 * ONE), RefusalCode::Healthy, DEBT, 48_000 * ONE);
+    world.tell("owner", &ExecuteMsg::Pause { switch }).unwrap();
+    assert_eq!(late_after(&world), DATE + 15 * DAY);
+}
+
+#[test]
+fn late_fees_that_the_collateral_cannot_pay_are_no_loss() {
+    let mut world = owing();
+    world.set_price(&btc(), "43100");
+    world.chain.set_time(DATE + 11 * DAY);
+    let receipt = world.liquidate("ada", &btc(), 100_000 * ONE).unwrap();
+    assert_eq!(numbers(&receipt), [42_048_780_488, BTC, 0, 0, 0]);
+    world.assert_invariants();
 }
 
 #[test]

@@ -45,6 +45,8 @@ const EVER: u64 = u64::MAX;
 pub struct Quote {
     price: Price,
     pool: Option<u32>,
+    /// Block time since which the feeders have been silent.
+    silent_since: Option<u64>,
 }
 
 const QUOTES: Map<&str, Quote> = Map::new("quotes");
@@ -82,11 +84,12 @@ fn execute(_: DepsMut, _: Env, _: MessageInfo, _: Empty) -> StdResult<Response> 
     Err(StdError::generic_err("only queries"))
 }
 
-fn ask_oracle(deps: Deps, _: Env, msg: oracle::QueryMsg) -> StdResult<Binary> {
+fn ask_oracle(deps: Deps, env: Env, msg: oracle::QueryMsg) -> StdResult<Binary> {
     let quote = |asset: &AssetUnchecked| QUOTES.may_load(deps.storage, &asset.to_string());
     let refusal = || Refusal::new(RefusalCode::NoPrice, "too few fresh reports", 0, 3);
     let price = |asset: AssetUnchecked| {
-        let price = quote(&asset).unwrap().map(|quote| quote.price);
+        let fresh = quote(&asset).unwrap().filter(|quote| quote.silent_since.is_none());
+        let price = fresh.map(|quote| quote.price);
         PriceResponse { asset: asset.check(deps.api).unwrap(), price, refusal: price.is_none().then(refusal) }
     };
     match msg {
@@ -98,7 +101,8 @@ fn ask_oracle(deps: Deps, _: Env, msg: oracle::QueryMsg) -> StdResult<Binary> {
         }),
         oracle::QueryMsg::Inspect { asset } => {
             let (quote, asset) = (quote(&asset)?, asset.check(deps.api).unwrap());
-            let refused = quote.is_none();
+            let refused = quote.as_ref().is_none_or(|quote| quote.silent_since.is_some());
+            let age = |quote: &Quote| quote.silent_since.map_or(0, |since| env.block.time.seconds() - since);
             let verdict = |action| Verdict { action, refusal: refused.then(refusal) };
             let leg = |quote: &Quote| Leg {
                 asset: asset.clone(),
@@ -108,7 +112,7 @@ fn ask_oracle(deps: Deps, _: Env, msg: oracle::QueryMsg) -> StdResult<Binary> {
             };
             to_json_binary(&InspectResponse {
                 path: quote.iter().map(leg).collect(),
-                price: quote.map(|quote| quote.price),
+                price: quote.map(|quote| Price { age: age(&quote), ..quote.price }),
                 verdicts: ActionKind::ALL.map(verdict).into(),
                 asset,
             })
@@ -318,7 +322,16 @@ impl World {
         let band = PriceBand { low: decimal(low), high: decimal(high) };
         let price = Price { band, median: band.low, age: 0 };
         self.chain.store(&self.oracle.clone(), |storage| {
-            QUOTES.save(storage, &asset.key(), &Quote { price, pool }).unwrap();
+            QUOTES.save(storage, &asset.key(), &Quote { price, pool, silent_since: None }).unwrap();
+        });
+    }
+
+    /// The price can no longer be used, and ages from now on.
+    pub fn silence(&mut self, asset: &Asset) {
+        let silent_since = Some(self.chain.now());
+        self.chain.store(&self.oracle.clone(), |storage| {
+            let quote = QUOTES.load(storage, &asset.key()).unwrap();
+            QUOTES.save(storage, &asset.key(), &Quote { silent_since, ..quote }).unwrap();
         });
     }
 

@@ -5,8 +5,9 @@ use cosmwasm_std::{Addr, Uint128};
 use mars_client::route::{self, Goal};
 use mars_client::{Result, list};
 use mars_types::fixed_income::{Cw20HookMsg, LiquidateReceipt, QueryMsg};
+use mars_types::pause::PausesResponse;
 use mars_types::swap::{self, SwapReceipt};
-use mars_types::treasury::{self, MintReceipt};
+use mars_types::treasury::{self, AssetsResponse, MintReceipt, Switch};
 use mars_types::{Asset, RefusalCode, Simulation};
 
 use super::{Call, Message, View};
@@ -45,6 +46,9 @@ pub async fn due(view: View<'_>, account: &str, max_usdm: Uint128) -> Result<Vec
         let mut messages = vec![Message::new(CONTRACT, &hook)?.paying(&usdm, amount.u128())];
         let sale =
             best_sale(view, asset, min_taken, &usdm).await?.filter(|sale| sale.min_out >= receipt.paid);
+        if sale.is_none() && !is_trusted(view, asset).await? {
+            continue;
+        }
         let worth = sale.as_ref().map_or(value.into(), |sale| sale.min_out);
         let then = if sale.is_some() { "sold" } else { "kept, because nobody pays enough for it" };
         messages.extend(sale.map(|sale| sale.message));
@@ -55,6 +59,16 @@ pub async fn due(view: View<'_>, account: &str, max_usdm: Uint128) -> Result<Vec
         served.push(asset);
     }
     Ok(calls)
+}
+
+/// Whether the asset can be kept at the oracle's price. One that the treasury has paused or unlisted, such as a
+/// stranded IBC coin, may be worth far less.
+async fn is_trusted(view: View<'_>, asset: &Asset) -> Result<bool> {
+    let known: AssetsResponse = view.ask("treasury", &treasury::QueryMsg::Assets {}).await?;
+    let pauses: PausesResponse<Switch> = view.ask("treasury", &treasury::QueryMsg::Pauses {}).await?;
+    let is_paused =
+        pauses.pauses.iter().any(|entry| entry.paused && entry.switch == Switch::Asset(asset.clone()));
+    Ok(!is_paused && known.assets.iter().any(|entry| entry.listed && entry.asset == *asset))
 }
 
 /// The largest payment up to `max` that the contract accepts.

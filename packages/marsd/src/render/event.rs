@@ -68,11 +68,10 @@ pub fn show_income<E: TypedEvent>(context: &Context, tx: &Included) -> Option<Ou
     show_first::<E>(tx, |receipt, name| match name {
         "date" => receipt.moment(name),
         "asset" => receipt.symbol(context, name),
-        "paid" | "taken" | "collateral" => receipt.amount(context, name, "asset"),
+        "paid" | "taken" | "collateral" | "lot" => receipt.amount(context, name, "asset"),
         "amount" if E::ATTRIBUTES.contains(&"asset") => receipt.amount(context, name, "asset"),
-        "notes" | "usdm" | "fee" | "net" | "debt" | "amount" | "reserve" | "refunded" | "left" => {
-            receipt.token(context, name, "usdm")
-        }
+        "notes" | "usdm" | "fee" | "net" | "debt" | "amount" | "reserve" | "refunded" | "left"
+        | "max_bid" => receipt.token(context, name, "usdm"),
         "units" | "held" => {
             let number = receipt.text(name).parse::<u128>();
             number.map_or_else(|_| receipt.text(name).into(), |units| decimal(units.into(), 6))

@@ -4,7 +4,7 @@ use cosmwasm_std::Uint128;
 use mars_types::Asset;
 use mars_types::fixed_income::{
     AccountResponse, AuctionReceipt, BorrowReceipt, CollateralResponse, DateResponse, DatesResponse,
-    LendReceipt, LoansResponse, RepayReceipt, ReserveResponse, SALE_TIME,
+    LendReceipt, LiquidateReceipt, LoansResponse, RepayReceipt, ReserveResponse, SALE_TIME,
 };
 
 use crate::context::Context;
@@ -137,5 +137,17 @@ pub fn auction(context: &Context, collateral: &Asset, receipt: &AuctionReceipt) 
         ("hours counted", format!("{} of {}", receipt.elapsed / 3_600, SALE_TIME / 3_600)),
         ("max bid", token(context, "usdm", receipt.max_bid)?),
         ("buys", context.show_amount(collateral, receipt.lot)),
+    ]))
+}
+
+pub fn liquidate_receipt(
+    context: &Context,
+    collateral: &Asset,
+    receipt: &LiquidateReceipt,
+) -> Result<Table, Failure> {
+    Ok(fields([
+        ("you pay", token(context, "usdm", receipt.paid)?),
+        ("you get", context.show_amount(collateral, receipt.taken)),
+        ("remaining debt", token(context, "usdm", receipt.loan.debt)?),
     ]))
 }

@@ -76,12 +76,15 @@ pub enum Notes {
         #[command(flatten)]
         call: Call,
     },
-    /// Pay a loan that is late or short of collateral, for collateral that is worth more
+    /// Pay a loan that is late or short of collateral, for collateral that is worth more; or bid in its auction
     Liquidate {
         #[command(flatten)]
         loan: Loan,
         /// The most to pay, like 500USDM
         amount: String,
+        /// Minimum collateral to receive, like 0.01BTC; required for a bid in an auction [default: 1 % less than shown]
+        #[arg(long, value_name = "AMOUNT")]
+        min_taken: Option<String>,
         #[command(flatten)]
         call: Call,
     },

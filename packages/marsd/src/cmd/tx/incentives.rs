@@ -6,7 +6,7 @@ use mars_types::incentives::{
     StakerResponse,
 };
 use mars_types::swap::{PoolResponse, QueryMsg as SwapQuery};
-use mars_types::{Bps, events};
+use mars_types::{Bps, Simulation, events};
 
 use crate::args::tx::TxArgs;
 use crate::args::tx::incentives::{Incentives, Liquidity, Stop};
@@ -148,7 +148,16 @@ async fn unclaimed(context: &Context, account: &str) -> Result<Vec<u32>, Failure
         ))
         .into());
     }
-    Ok(days)
+    // A day that the budget does not cover must not hold up the others.
+    let mut payable = vec![];
+    for day in &days {
+        let query =
+            QueryMsg::SimulateClaimTrades { address: account.into(), days: [&payable[..], &[*day]].concat() };
+        if ask::<Simulation<HarvestReceipt>>(context, &chain, INCENTIVES, &query).await?.receipt.is_some() {
+            payable.push(*day);
+        }
+    }
+    Ok(if payable.is_empty() { days } else { payable })
 }
 
 async fn reward(context: &Context, tx: &TxArgs, asked: &Asked<QueryMsg, ExecuteMsg>) -> Outcome {

@@ -1,14 +1,15 @@
 //! Lending, borrowing and providing until a date. Each command asks the contract first what would come of it.
 
 mod claim;
+mod liquidate;
 mod repay;
 
 use cosmwasm_std::Uint128;
 use mars_client::message;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_types::fixed_income::{
-    AccountResponse, BorrowReceipt, Cw20HookMsg, ExecuteMsg, LendReceipt, LiquidateReceipt, ProvideReceipt,
-    QueryMsg, RollReceipt, SellReceipt, Size,
+    AccountResponse, BorrowReceipt, Cw20HookMsg, ExecuteMsg, LendReceipt, ProvideReceipt, QueryMsg,
+    RollReceipt, SellReceipt, Size,
 };
 use mars_types::{RefusalCode, Simulation, events};
 use serde::de::DeserializeOwned;
@@ -23,7 +24,7 @@ use crate::failure::{Failure, Outcome};
 use crate::output::{Output, json_of};
 use crate::render::event::show_income;
 use crate::render::notes::{borrow_receipt, day, lend_receipt};
-use crate::submit::{Draft, Receipt, send_token, submit, submit_to_contract};
+use crate::submit::{Draft, Receipt, execute, send_token, submit, submit_to_contract};
 
 /// How much worse than simulated the interest may be: a hundredth.
 const TOLERANCE: u128 = 100;
@@ -44,7 +45,9 @@ impl Notes {
                 return claim::run(context, date, only.as_deref(), &tx).await;
             }
             Self::Roll { date, to, asset, call } => return roll(context, [date, to], &asset, &call).await,
-            Self::Liquidate { loan, amount, call } => return liquidate(context, &loan, &amount, &call).await,
+            Self::Liquidate { loan, amount, min_taken, call } => {
+                return liquidate::run(context, &loan, &amount, min_taken.as_deref(), &call).await;
+            }
             Self::Provide { date, amount, call } => return provide(context, date, &amount, &call).await,
             Self::Fund { amount, date, tx } => {
                 let usdm = of_token(context, &amount, "usdm")?.value;
@@ -76,13 +79,26 @@ impl Notes {
             }
             Self::Auction { loan, tx } => {
                 let (asset, borrower) = (context.asset_id(&loan.asset)?, loan.borrower(context, &tx)?);
-                (ExecuteMsg::Auction { date: loan.date.0, asset, borrower }, tx)
+                let msg = ExecuteMsg::Auction { date: loan.date.0, asset, borrower };
+                return execute(context, &tx, FIXED_INCOME, &msg, Box::new(show_income::<events::Auction>))
+                    .await;
             }
             Self::Foreclose { loan, tx } => {
                 let (asset, borrower) = (context.asset_id(&loan.asset)?, loan.borrower(context, &tx)?);
-                (ExecuteMsg::Foreclose { date: loan.date.0, asset, borrower }, tx)
+                let msg = ExecuteMsg::Foreclose { date: loan.date.0, asset, borrower };
+                return execute(
+                    context,
+                    &tx,
+                    FIXED_INCOME,
+                    &msg,
+                    Box::new(show_income::<events::Liquidated>),
+                )
+                .await;
             }
-            Self::Cover { date: NoteDate(date), tx } => (ExecuteMsg::Cover { date }, tx),
+            Self::Cover { date: NoteDate(date), tx } => {
+                let receipt = Box::new(show_income::<events::TermReserve>);
+                return execute(context, &tx, FIXED_INCOME, &ExecuteMsg::Cover { date }, receipt).await;
+            }
             Self::SetReserveFloor { amount, tx } => {
                 (ExecuteMsg::SetReserveFloor { floor: of_token(context, &amount, "usdm")?.value }, tx)
             }
@@ -243,17 +259,6 @@ async fn roll(
     let deadline = call.deadline(context).await?;
     let msg = ExecuteMsg::Roll { from, to, asset, notes, min_out: Uint128::zero(), deadline };
     submit_to_contract(context, &call.tx, FIXED_INCOME, &msg).await
-}
-
-async fn liquidate(context: &Context, loan: &Loan, amount: &str, call: &Call) -> Outcome {
-    let (usdm, NoteDate(date)) = (of_token(context, amount, "usdm")?.value, loan.date);
-    let (asset, borrower) = (context.asset_id(&loan.asset)?, loan.borrower(context, &call.tx)?);
-    let query = QueryMsg::SimulateLiquidate { date, asset: asset.clone(), borrower: borrower.clone(), usdm };
-    let receipt: LiquidateReceipt = simulate(context, &query).await?;
-    let min_taken = receipt.taken.saturating_sub(tolerated(receipt.taken));
-    let deadline = call.deadline(context).await?;
-    let hook = Cw20HookMsg::Liquidate { date, asset, borrower, min_taken, deadline, recipient: None };
-    send_usdm(context, &call.tx, usdm, &hook, None, Box::new(show_income::<events::Liquidated>)).await
 }
 
 async fn provide(context: &Context, NoteDate(date): NoteDate, amount: &str, call: &Call) -> Outcome {

@@ -11,7 +11,7 @@ use mars_types::pause::PausesResponse;
 
 use super::super::action::Dice;
 use super::super::loans;
-use super::super::world::{MILLION, ONE, Outcome, THOUSAND, USERS, World};
+use super::super::world::{DAY, MILLION, ONE, Outcome, THOUSAND, USERS, World};
 use super::{Driver, forge, hooks, offer, set_guardian, update_ownership, variants};
 
 pub const DRIVER: Driver = Driver {
@@ -205,13 +205,14 @@ fn liquidate(world: &mut World, dice: &mut Dice) -> Outcome {
     loans::liquidate(world, who, date, &loan, usdm).into()
 }
 
-/// The feeders fall silent, and the keeper calls the auction of the oldest loan every hour: usually a few times, and
+/// The feeders fall silent for a day, and the keeper calls the auction of the oldest loan every hour: usually a few times, and
 /// sometimes for days. Somebody may then bid.
 fn auction(world: &mut World, dice: &mut Dice) -> Outcome {
     let Some((date, loan)) = loans::open(world).into_iter().next() else { return Outcome::Idle };
     let msg =
         ExecuteMsg::Auction { date, asset: loan.asset.clone().into(), borrower: loan.borrower.to_string() };
     let start = world.mars.snapshot();
+    world.mars.advance(DAY);
     for _ in 0..if dice.once_in(8) { dice.between(150, 340) } else { dice.between(1, 4) } {
         world.mars.advance(3_600);
         if let Err(refusal) = world.mars.tell_fixed_income(Keeper, &msg) {

@@ -1,11 +1,12 @@
 //! Collects all that notes get at their date: USDM, and in a long recovery the collateral of unpaid loans.
 
+use cosmwasm_std::Uint128;
 use mars_client::chain::{Chain, Included};
 use mars_client::{list, message};
-use mars_types::events::CollateralClaimed;
+use mars_types::events::{CollateralClaimed, NotesPaid};
 use mars_types::fixed_income::{
-    AccountResponse, ClaimReceipt, ExecuteMsg, FORECLOSE_AFTER, ForecloseReceipt, ForeclosedResponse,
-    QueryMsg,
+    AccountResponse, ClaimReceipt, DateResponse, ExecuteMsg, FORECLOSE_AFTER, ForecloseReceipt,
+    ForeclosedResponse, QueryMsg,
 };
 use mars_types::{Asset, AssetUnchecked, Simulation};
 
@@ -42,8 +43,10 @@ pub async fn run(context: &Context, date: u64, only: Option<&str>, tx: &TxArgs) 
     let messages = msgs.iter().map(|msg| message::execute(sender.as_ref(), contract, msg, vec![]));
     let messages = messages.collect::<Result<_, _>>()?;
     let receipt = Box::new(|context: &Context, tx: &Included| {
-        event::listed(event::all::<CollateralClaimed>(tx), ["collateral received"], |claimed| {
-            [claimed.amount(context, "amount", "asset")]
+        let received = event::all::<NotesPaid>(tx).into_iter().chain(event::all::<CollateralClaimed>(tx));
+        event::listed(received.collect(), ["received for notes"], |event| match event.text("asset") {
+            "" => [event.token(context, "usdm", "usdm")],
+            _ => [event.amount(context, "amount", "asset")],
         })
     });
     submit(context, chain, tx, Draft { messages, expected: None, receipt }).await
@@ -67,14 +70,20 @@ async fn in_kind(
     let Ok(ForeclosedResponse { foreclosed }) = chain.smart(contract, &query).await else {
         return Ok((vec![], vec![]));
     };
-    // Units become notes with the claim of USDM.
-    let owed = foreclosed.into_iter().filter(|entry| !entry.claimable.is_zero() || !held.units.is_zero());
+    // The claim of USDM turns units into notes, which have received no collateral yet.
+    let pool: DateResponse = ask(context, chain, FIXED_INCOME, &QueryMsg::Date { date }).await?;
+    let share = |amount: Uint128, part, whole| amount.checked_multiply_ratio(part, whole).unwrap_or_default();
+    let pooled = share(pool.notes, held.units, pool.units);
+    let owed = foreclosed
+        .into_iter()
+        .filter(|entry| !entry.claimable.is_zero() || !share(entry.amount, pooled, pool.issued).is_zero());
     let (mut foreclosures, mut assets) = (vec![], owed.map(|entry| entry.asset).collect::<Vec<_>>());
     for loan in list::loans(chain, contract, date, None).await? {
         let (asset, borrower) = (|| loan.asset.clone().into(), || loan.borrower.to_string());
         let query = QueryMsg::SimulateForeclose { date, asset: asset(), borrower: borrower() };
-        if ask::<Simulation<ForecloseReceipt>>(context, chain, FIXED_INCOME, &query).await?.receipt.is_some()
-        {
+        let simulated: Simulation<ForecloseReceipt> = ask(context, chain, FIXED_INCOME, &query).await?;
+        let taken = simulated.receipt.map_or(Uint128::zero(), |receipt| receipt.taken);
+        if !share(taken, held.notes.saturating_add(pooled), pool.issued).is_zero() {
             foreclosures.push(ExecuteMsg::Foreclose { date, asset: asset(), borrower: borrower() });
             if !assets.contains(&loan.asset) {
                 assets.push(loan.asset);
