@@ -116,7 +116,8 @@ export function borrow(network: Network, all: Priced[], { date, now, borrower, s
 type Key = { date: number; borrower: string };
 
 /** Like `0.05 BTC`. */
-export const amountOf = ({ asset, amount }: AssetAmount) => `${formatExact(amount, asset.decimals)} ${asset.symbol}`;
+export const amountOf = ({ asset, amount }: AssetAmount) =>
+  `${formatExact(amount, asset.decimals)} ${asset.symbol}`;
 
 /** Repays a part of a loan, or all of it and then withdraws the collateral. */
 export function repay(network: Network, { asset, borrower, loan }: LoanResponse, date: number): Exchange {
@@ -161,7 +162,9 @@ export function repay(network: Network, { asset, borrower, loan }: LoanResponse,
                   repay: { date, asset, borrower, notes: repaid.toString(), deadline },
                 },
               ),
-              ...(takes ? [{ contract: network.address("fixed-income"), msg: { take } satisfies ExecuteMsg }] : []),
+              ...(takes
+                ? [{ contract: network.address("fixed-income"), msg: { take } satisfies ExecuteMsg }]
+                : []),
             ],
           };
         },

@@ -40,22 +40,24 @@ export function lend(network: Network, date: number, now: number): Exchange {
             pays: [paid],
             ...(partly && {
               label: `Lend ${usdm(cost)}`,
-              warning: { text: `Borrowers need only ${usdm(cost)} now. You can provide the rest.`, severe: false },
+              warning: {
+                text: `Borrowers need only ${usdm(cost)} now. You can provide the rest.`,
+                severe: false,
+              },
             }),
             gets: [],
             facts: [
               { name: `You get on ${formatTime(date, now)}`, value: usdm(notes) },
               { name: "Interest", value: `${usdm(interest)}, ${percent(BigInt(yearly))} a year` },
-              { name: "If you need it earlier", value: "Sell at that day's rate, if providers have USDM left" },
+              {
+                name: "If you need it earlier",
+                value: "Sell at that day's rate, if providers have USDM left",
+              },
             ],
             calls: (deadline) => [
-              pay(
-                contract,
-                paid,
-                {
-                  lend: { date, notes: least.toString(), deadline },
-                },
-              ),
+              pay(contract, paid, {
+                lend: { date, notes: least.toString(), deadline },
+              }),
             ],
           };
         },

@@ -107,7 +107,8 @@ const FORECLOSE_AFTER = 30 * 86_400;
 /** The collateral that the account's notes get instead of USDM after a long recovery. */
 function Foreclosed({ date, address }: { date: number; address: string }) {
   const { network } = useApp();
-  const shares = useAnswer(network.query("fixed-income", { foreclosed: { date, address } })).value?.foreclosed;
+  const shares = useAnswer(network.query("fixed-income", { foreclosed: { date, address } })).value
+    ?.foreclosed;
   return shares
     ?.filter(({ claimable }) => claimable !== "0")
     .map(({ asset, claimable }) => (
