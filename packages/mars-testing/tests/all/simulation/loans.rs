@@ -6,7 +6,7 @@ use mars_math::{value_ceil, value_floor};
 use mars_testing::Actor::{self, Attacker, Keeper, Minter, Trader};
 use mars_testing::Token::{self, Btc, Busd, Usdc};
 use mars_testing::{USDM_USDC, hop};
-use mars_types::fixed_income::{LiquidateReceipt, LoanResponse, SALE_TIME};
+use mars_types::fixed_income::{LiquidateReceipt, LoanResponse, QueryMsg, SALE_TIME};
 use mars_types::oracle::{ActionKind, InspectResponse, QueryMsg as OracleQuery};
 use mars_types::treasury::{MintRequirement, QueryMsg as TreasuryQuery};
 use mars_types::{Asset, Refusal};
@@ -32,8 +32,11 @@ pub fn liquidate(
     usdm: u128,
 ) -> Result<LiquidateReceipt, Refusal> {
     let (params, decimals) = (world.mars.date(date).terms, decimals(world, &loan.asset));
-    let (price, can_mint) = (liquidation_price(world, &loan.asset), can_mint(world, loan.due));
     let auctioned = world.auctioned.get(&(date, loan.asset.key(), loan.borrower.clone())).copied();
+    // Time may have passed since the caller read it.
+    let (asset, borrower) = (loan.asset.clone().into(), loan.borrower.to_string());
+    let loan: &LoanResponse = &world.mars.ask_fixed_income(&QueryMsg::Loan { date, asset, borrower });
+    let (price, can_mint) = (liquidation_price(world, &loan.asset), can_mint(world, loan.due));
     let receipt = world.mars.liquidate(who, loan, date, usdm)?;
     let Some(high18) = price else {
         // Each call vouches for an hour in which bids were possible, and so does this one.

@@ -8,7 +8,7 @@ use cw_ownable::Ownership;
 use cw20::AllowanceResponse;
 use cw20_base::state::{ALLOWANCES, BALANCES};
 use mars_testing::Actor::{self, Attacker, Feeder, Guardian, Keeper, Minter, Owner, Stranger, Trader};
-use mars_testing::Token::{self, Busd, Gold, Usdc, Xms};
+use mars_testing::Token::{self, Btc, Busd, Gold, Usdc, Xms};
 use mars_testing::{Bill, Contract, DropList, Mars, Snapshot, USDM_USDC, Who, XMS_USDC, decimal};
 use mars_types::fixed_income::{self, AccountResponse, LoanResponse};
 use mars_types::governance::Choice;
@@ -522,6 +522,7 @@ fn begin_income(mars: &mut Mars) {
     for date in mars.dates().can_open {
         mars.provide_term(Minter, date, 5 * THOUSAND).unwrap();
         mars.borrow(Trader, date, Coin::new(5 * THOUSAND, "uusdc"), 2 * THOUSAND).unwrap();
+        mars.borrow(Minter, date, Coin::new(Btc.units(1) / 40, "sats"), THOUSAND).unwrap();
         for who in [Minter, Trader] {
             mars.lend(who, date, 200 * ONE).unwrap();
         }

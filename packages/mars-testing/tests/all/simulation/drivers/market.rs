@@ -158,8 +158,15 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
         "crash" => {
             let mut open = loans::open(world);
             open.retain(|(_, loan)| loan.asset != world.mars.asset(Usdc));
-            let Some((_, loan)) = dice.pick(&open) else { return Outcome::Idle };
-            loans::crash(world, loan, dice.between(90, 130))
+            let Some((date, loan)) = dice.pick(&open) else { return Outcome::Idle };
+            let crashed = loans::crash(world, loan, dice.between(80, 120));
+            // Usually a liquidator is there when the price returns.
+            if matches!(crashed, Outcome::Done) && !dice.once_in(3) {
+                world.mars.advance(600);
+                world.feed();
+                drop(loans::liquidate(world, Keeper, *date, loan, world.mars.usdm_of(Keeper)));
+            }
+            crashed
         }
         "maturity" => {
             // Into the grace period of a loan, or up to six weeks beyond it.

@@ -24,7 +24,7 @@ macro_rules! driver {
                 (concat!($contract, "/increase_allowance"), 5),
                 (concat!($contract, "/decrease_allowance"), 2),
                 (concat!($contract, "/transfer_from"), 3),
-                (concat!($contract, "/send_from"), 5),
+                (concat!($contract, "/send_from"), 8),
                 (concat!($contract, "/burn_from"), 2),
                 (concat!($contract, "/mint"), 1),
                 (concat!($contract, "/update_minter"), 1),
@@ -153,7 +153,9 @@ fn act(world: &mut World, token: &Token, name: &str, dice: &mut Dice) -> Outcome
             tell(world, owner, &Cw20ExecuteMsg::DecreaseAllowance { spender, amount, expires: None })
         }
         "transfer_from" | "send_from" | "burn_from" => {
-            let allowances = world.allowances(&address);
+            let mut allowances = world.allowances(&address);
+            // Used-up allowances stay stored.
+            allowances.retain(|(_, allowed)| !allowed.allowance.is_zero());
             let Some(((owner, spender), allowed)) = dice.pick(&allowances) else {
                 return Outcome::Idle;
             };
