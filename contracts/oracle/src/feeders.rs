@@ -62,11 +62,6 @@ impl Feed {
         }
     }
 
-    #[deprecated(since = "0.10.0", note = "renamed to `accept`")]
-    pub fn assert_min_out(&mut self, median: AcceptedMedian) {
-        self.accept(median);
-    }
-
     /// The state that reports are checked against. Without a median in force, that of the reports themselves
     /// is used, so that they limit one another.
     pub fn with_reference(self, rules: &FeederRules, now: u64) -> Result<Self, ContractError> {

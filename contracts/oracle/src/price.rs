@@ -57,6 +57,10 @@ fn assess_source(
             });
             let parts = parts.collect::<Result<Vec<_>, _>>()?;
             let disagreement = disagreement(asset, &parts, *bound)?;
+            // Anyone can push a pool, and the median with it. Exits rely on the median, so it is the feeders'.
+            let of_feeders = sources.iter().zip(&parts).find(|(part, _)| part.feeders().is_some());
+            let fed =
+                of_feeders.filter(|_| source.is_pooled()).map(|(_, part)| (part.price, part.unlimited()));
             let mut whole = Assessment::default();
             for part in parts {
                 whole.price = joined(whole.price, part.price);
@@ -65,6 +69,10 @@ fn assess_source(
                 whole.path.extend(part.path);
                 whole.market = whole.market.or(part.market);
                 whole.resumed |= part.resumed;
+            }
+            if let Some((Some(limited), Some(reported))) = fed {
+                whole.price = whole.price.map(|price| Price { median: limited.median, ..price });
+                whole.reported = whole.reported.map(|price| Price { median: reported.median, ..price });
             }
             whole.failures.extend(disagreement);
             Ok(whole.leg(asset, "guarded"))

@@ -5,7 +5,7 @@ use mars_types::oracle::{ActionKind, ExecuteMsg, InspectResponse, PoolRules, Que
 use mars_types::{Bps, RefusalCode};
 
 use super::pools::{band, code, flat, pool, Pools, MILLION};
-use super::setup::{assert_refused, fixed, price, uatom, uusdc, Oracle};
+use super::setup::{assert_refused, fixed, price, report, uatom, uusdc, Oracle};
 
 #[test]
 fn a_guarded_price_spans_its_sources_and_fails_if_they_disagree() {
@@ -138,4 +138,19 @@ fn the_bounds_of_sources() {
     let hidden = SourceUnchecked::Guarded { sources: vec![pools.twap(vec![1]), fixed("1")], bound: Bps(100) };
     let outcome = pools.oracle.owner_does(ExecuteMsg::SetSource { asset: usdm.clone(), source: hidden });
     assert_refused(outcome, RefusalCode::SourceForbidden, format!("cw20:{}", pools.oracle.usdm), "feeders");
+}
+
+#[test]
+fn a_pushed_pool_does_not_move_the_median_of_its_feeders() {
+    let mut pools = Pools::new(vec![flat(1, uatom(), uusdc(), "4.5", 100_000)]);
+    let sources = vec![pools.twap(vec![1]), pools.oracle.source(3, Default::default())];
+    let source = SourceUnchecked::Guarded { sources, bound: Bps(200) };
+    pools.oracle.owner_does(ExecuteMsg::SetSource { asset: uatom(), source }).unwrap();
+    pools.oracle.wait(86_400);
+    for feeder in pools.oracle.feeders.clone().into_iter().take(3) {
+        let reports = vec![report(uatom(), "4.6", pools.oracle.now())];
+        pools.oracle.execute(&feeder, ExecuteMsg::Feed { reports }).unwrap();
+    }
+    pools.change(|pools| pools[0] = flat(1, uatom(), uusdc(), "0.5", 100_000));
+    assert_eq!(pools.inspect().price.unwrap().median, price("4.6"));
 }

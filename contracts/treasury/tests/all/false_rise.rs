@@ -89,6 +89,16 @@ fn new_feeders_start_from_the_last_price() {
 }
 
 #[test]
+fn the_dao_can_start_new_feeders_from_the_true_price() {
+    let mut mars = backed();
+    mars.jump_price(Btc, "0.000001");
+    for source in [SourceUnchecked::Fixed { price: decimal("60000") }, feeders(4)] {
+        mars.tell_oracle(Owner, &ExecuteMsg::SetSource { asset: mars.unchecked(Btc), source }).unwrap();
+    }
+    assert_eq!(usdc_paid(&mars), 879);
+}
+
+#[test]
 fn a_stablecoin_never_counts_for_much_more_than_a_dollar() {
     let mut mars = backed();
     mars.silence(Usdc);

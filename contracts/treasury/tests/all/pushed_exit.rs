@@ -1,7 +1,7 @@
 //! Attack: hold the XMS pool down for half an hour, then exit for the reserve at that price.
 
 use mars_testing::Actor::{Attacker, Guardian, Keeper, Minter, Owner};
-use mars_testing::Token::{Btc, Usdc, Xms};
+use mars_testing::Token::{Btc, Busd, Usdc, Xms};
 use mars_testing::{hop, Mars, XMS_USDC};
 use mars_types::treasury::{ExecuteMsg, SwitchUnchecked};
 use mars_types::{oracle, Bps, RefusalCode};
@@ -81,13 +81,16 @@ fn no_xms_is_paid_while_redemption_is_paused() {
 
 #[test]
 fn dust_without_a_price_does_not_cancel_the_xms_for_a_shortfall() {
-    for (sats, pays) in [(1, true), (1_000_000, false)] {
+    for (token, units, pays) in
+        [(Btc, 1, true), (Btc, 1_000_000, false), (Busd, 10, true), (Busd, THOUSAND, false)]
+    {
         let mut mars = priced_by_its_pool();
-        mars.mint(Minter, Btc, sats).unwrap();
+        mars.mint(Minter, token, units).unwrap();
         let mut mars = after_a_loss(mars);
-        mars.silence(Btc);
+        mars.set_price(Busd, "0.9999");
+        mars.silence(token);
         mars.advance_fresh(600);
-        assert_eq!(xms_paid(&mut mars) > 39 * THOUSAND, pays, "{sats} sats");
+        assert_eq!(xms_paid(&mut mars) > 39 * THOUSAND, pays, "{units} {token:?}");
     }
 }
 
