@@ -27,6 +27,23 @@ fn w10_it_takes_a_quarter_at_once_and_little_more_in_an_hour() {
 }
 
 #[test]
+fn withheld_acknowledgements_add_only_what_left_since_yesterday() {
+    let limit = 1_000_000 * ONE;
+    let mut world = World::new(limit, limit);
+    let mut packets = vec![];
+    for day in 0..20 {
+        world.now = day * DAY;
+        packets.push(world.send(limit).unwrap());
+    }
+    for packet in &packets {
+        world.arrive(packet);
+        world.confirm(packet);
+    }
+    let (quarter, level) = (5 * limit, world.levels()[1]);
+    assert!((quarter..=quarter + 2 * limit).contains(&level), "{level}");
+}
+
+#[test]
 fn never_more_than_is_out_over_its_lane() {
     let mut world = World::new(1_000_000 * ONE, 1_000_000 * ONE);
     world.send(100 * ONE).unwrap();
