@@ -137,9 +137,14 @@ fn table(tallies: &Tallies) -> String {
     text
 }
 
-/// Messages that need more luck than a short run has. Gold, the only cw20 token that can be collateral, must have lost its
-/// price by a pool before it is listed.
-const RARE: [&str; 1] = ["fixed_income/receive/borrow"];
+/// Messages that need more luck than a short run has: gold, the only cw20 token that can be collateral, must have lost its
+/// price by a pool before it is listed, and the others need a foreclosure, a pause or a recovery just before.
+const RARE: [&str; 4] = [
+    "fixed_income/receive/borrow",
+    "fixed_income/claim_collateral",
+    "payments/confirm_pause",
+    "treasury/unwind",
+];
 
 /// Messages of the catalogue that can succeed.
 fn possible() -> BTreeSet<&'static str> {
