@@ -30,9 +30,11 @@ test("one account provides, borrows against BTC, lends, and repays", async () =>
 
   await press(page, "Repay");
   await type(page, "You repay with", "2000");
+  await sees(page, "You get back");
   await press(page, /^Repay all for [\d,.]+ USDM$/);
   await sees(page, /You repaid [\d,.]+ USDM/);
-  await sees(page, "You owe nothing.");
+  // The collateral came back in the same transaction, so the loan is gone.
+  await page.getByRole("button", { name: "Withdraw collateral" }).waitFor({ state: "detached" });
 });
 
 test("a shop asks for USDM and gets it, though the buyer pays with USDC", async () => {

@@ -120,12 +120,11 @@ impl Lane {
 
     /// Only what has arrived opens the way home: a transfer that times out must not.
     ///
-    /// Only recent transfers lift it above its capacity. A hostile chain could otherwise withhold its acknowledgements
+    /// Only recent transfers count. A hostile chain could otherwise withhold its acknowledgements
     /// for weeks, and then take everything at once.
     pub fn arrive(self, amount: Uint128) -> Self {
         let (recent, fresh) = self.recent.settle(amount);
-        let refilled = self.home.give_back(amount.saturating_sub(fresh)).level.max(self.home.level);
-        Self { home: lifted(TokenBucket { level: refilled, ..self.home }, fresh), recent, ..self }
+        Self { home: lifted(self.home, fresh), recent, ..self }
     }
 }
 

@@ -38,9 +38,14 @@ fn withheld_acknowledgements_add_only_what_left_since_yesterday() {
     for packet in &packets {
         world.arrive(packet);
         world.confirm(packet);
+        // It takes what it can after each one.
+        let level = world.levels()[1];
+        if level > 0 {
+            world.receive(home(level)).unwrap();
+        }
     }
-    let (quarter, level) = (5 * limit, world.levels()[1]);
-    assert!((quarter..=quarter + 2 * limit).contains(&level), "{level}");
+    let (quarter, taken) = (5 * limit, 20 * limit - world.levels()[2]);
+    assert!((quarter..=quarter + 2 * limit).contains(&taken), "{taken}");
 }
 
 #[test]

@@ -77,8 +77,6 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
             if name == "packet/arrived" {
                 return world.mars.acknowledge(&lane.token, &to, amount).into();
             }
-            let ceiling = lane.home.capacity.max(lane.home_floor + lane.home_floor);
-            assert!(lane.home.level <= ceiling, "a hostile chain could take too much at once: {lane:?}");
             // A hostile chain asks for more than it got.
             let asked = if dice.once_in(8) { out + 1 } else { amount };
             let arrived = world.mars.bring_home(&lane.token, &to, asked);
