@@ -8,7 +8,7 @@ use mars_types::governance::{ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg};
 use crate::error::ContractError;
 use crate::state::{Content, CONTRACTS, LAST, PACE, PARAMS, SOURCES, XMS};
 use crate::weight::Registry;
-use crate::{execute as execution, propose, query, queue, settings, stop, timelock, vote};
+use crate::{execute as execution, patch, propose, query, queue, settings, stop, timelock, vote};
 
 const NAME: &str = "mars:governance";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -68,6 +68,9 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
             settings::accept_ownership(&registry(deps.storage)?, contract)
         }
         ExecuteMsg::UpdateParams { params } => settings::update_params(deps, &info.sender, params),
+        ExecuteMsg::PatchParams { contract, params } => {
+            patch::execute(deps.as_ref(), &info.sender, contract, params)
+        }
         ExecuteMsg::UpdateSources { add, remove } => {
             settings::update_sources(deps, &env, &info.sender, add, remove)
         }

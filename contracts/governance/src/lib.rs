@@ -12,6 +12,7 @@ pub mod contract;
 pub mod control;
 pub mod error;
 pub mod execute;
+pub mod patch;
 pub mod power;
 pub mod propose;
 pub mod query;

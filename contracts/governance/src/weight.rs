@@ -1,13 +1,16 @@
 //! Determines from its messages whether a proposal is heavy. A message is light only if it is listed as such,
 //! goes to a registered contract and has no coins attached. One that could be parsed in two ways is heavy.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use cosmwasm_std::{from_json, Addr, Binary, CosmosMsg, WasmMsg};
-use mars_types::governance::{Member, Role, TREASURY_KEEPS_ASSETS};
+use mars_types::governance::{ExecuteMsg, Member, Role, TREASURY_KEEPS_ASSETS};
 use mars_types::{Bps, Contract};
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde::Deserialize;
+
+use crate::patch;
 
 /// Contracts by which messages are judged.
 pub struct Registry {
@@ -17,7 +20,7 @@ pub struct Registry {
 
 impl Registry {
     pub fn is_heavy(&self, message: &CosmosMsg) -> bool {
-        let Some((role, name)) = self.plain_call(message) else {
+        let Some((role, name)) = self.plain_call(&self.effect(message)) else {
             return true;
         };
         !Contract::is_light(role, &name)
@@ -31,6 +34,7 @@ impl Registry {
     /// Whether the message can move external assets out of the treasury or out of its control. Migrations are
     /// not included (docs/decisions/0013).
     pub fn moves_assets(&self, message: &CosmosMsg) -> bool {
+        let message = &*self.effect(message);
         let CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, .. }) = message else {
             return false;
         };
@@ -47,7 +51,7 @@ impl Registry {
             support_ratio: Bps,
         }
         let of_treasury = |address: &str| self.role(address) == Some(Role::Treasury);
-        updated_params(message, of_treasury).map(|params: Params| params.support_ratio)
+        updated_params(&self.effect(message), of_treasury).map(|params: Params| params.support_ratio)
     }
 
     /// The heavy quorum that the message would set.
@@ -57,11 +61,30 @@ impl Registry {
             heavy_quorum: Bps,
         }
         let of_dao = |address: &str| is_same_address(&self.dao, address);
-        updated_params(message, of_dao).map(|params: Params| params.heavy_quorum)
+        updated_params(&self.effect(message), of_dao).map(|params: Params| params.heavy_quorum)
     }
 
     pub fn address_of(&self, role: Role) -> Option<&Addr> {
         self.contracts.iter().find(|member| member.role == role).map(|member| &member.address)
+    }
+
+    /// What a message is judged as: `patch_params` as an `update_params` with the values that it names, and any
+    /// other as itself.
+    fn effect<'a>(&self, message: &'a CosmosMsg) -> Cow<'a, CosmosMsg> {
+        let update = match message {
+            CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, msg, funds })
+                if funds.is_empty() && is_same_address(&self.dao, contract_addr) =>
+            {
+                match from_json(msg) {
+                    Ok(ExecuteMsg::PatchParams { contract, params }) => {
+                        patch::update_params(contract, params).ok()
+                    }
+                    _ => None,
+                }
+            }
+            _ => None,
+        };
+        update.map_or(Cow::Borrowed(message), Cow::Owned)
     }
 
     /// Role of the contract and name of the message, if it is a call of a registered contract without coins.

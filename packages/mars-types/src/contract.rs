@@ -178,7 +178,7 @@ contracts! {
         role: Some(Role::Bridge),
         light: &["pause", "unpause"],
     }
-    /// The MarsDAO. No message to itself is light.
+    /// The MarsDAO. No change of its own settings is light.
     Governance {
         key: "governance",
         name: "mars:governance",

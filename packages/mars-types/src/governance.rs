@@ -10,8 +10,10 @@ use crate::contract::Contract;
 use crate::guardian::GuardianUnchecked;
 use crate::refusal::InvalidInput;
 
+mod patch;
 mod query;
 
+pub use patch::ParamValue;
 pub use query::*;
 
 const HOUR: u64 = 3_600;
@@ -278,4 +280,11 @@ pub enum ExecuteMsg {
     UpdateContracts { add: Vec<MemberUnchecked>, remove: Vec<String> },
     /// The DAO: replaces or removes its guardian. The sunset can only be moved earlier.
     SetGuardian { guardian: Option<GuardianUnchecked> },
+    /// The DAO: changes the named parameters of a contract, and leaves the others as they are when the proposal
+    /// is executed. It has the same weight and timelock as `update_params` of that contract.
+    PatchParams {
+        contract: String,
+        /// Some of the contract's parameters, like `{"mint_fee": {"gold": 70}}`. A list is replaced whole.
+        params: ParamValue,
+    },
 }

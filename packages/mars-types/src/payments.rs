@@ -13,7 +13,7 @@ use crate::swap::Hop;
 
 const USDM: u128 = 1_000_000;
 
-/// Maximum length of a merchant's name.
+/// Maximum characters of a merchant's name.
 pub const MAX_NAME: usize = 40;
 /// Maximum length of an invoice id.
 pub const MAX_ID: usize = 48;
@@ -74,7 +74,7 @@ pub struct MerchantBase<T> {
     pub owner: T,
     /// Receives the payments.
     pub payout: T,
-    /// 1 to 40 letters of A to Z, digits, spaces and `.,&'-`. Names are not unique.
+    /// 1 to 40 characters of any script, including digits, spaces and `.,&'-`. Names are not unique.
     pub name: String,
     /// At most 5 compressed secp256k1 keys, 33 bytes each. They can sign invoices and nothing else.
     pub keys: Vec<HexBinary>,
@@ -83,11 +83,27 @@ pub struct MerchantBase<T> {
 pub type Merchant = MerchantBase<Addr>;
 pub type MerchantUnchecked = MerchantBase<String>;
 
+/// Whether a merchant's name may contain a character. Those that are invisible, change the direction of text or
+/// have no agreed shape would let a name look like something that it is not.
+fn is_name_character(character: char) -> bool {
+    if character.is_ascii() {
+        return character.is_ascii_alphanumeric() || " .,&'-".contains(character);
+    }
+    // Unicode's default ignorable code points, the blank Braille pattern, and the private use areas.
+    let is_hidden = matches!(
+        u32::from(character),
+        0xad | 0x34f | 0x61c | 0x115f..=0x1160 | 0x17b4..=0x17b5 | 0x180b..=0x180f | 0x200b..=0x200f
+            | 0x202a..=0x202e | 0x2060..=0x206f | 0x2800 | 0x3164 | 0xe000..=0xf8ff | 0xfe00..=0xfe0f | 0xfeff
+            | 0xffa0 | 0xfff0..=0xffff | 0x1bca0..=0x1bca3 | 0x1d173..=0x1d17a | 0xe0000..
+    );
+    !(is_hidden || character.is_control() || character.is_whitespace())
+}
+
 impl MerchantUnchecked {
     pub fn check(self, api: &dyn Api) -> Result<Merchant, InvalidInput> {
         let Self { owner, payout, name, keys } = self;
-        let known = |byte: u8| byte.is_ascii_alphanumeric() || b" .,&'-".contains(&byte);
-        if !(1..=MAX_NAME).contains(&name.len()) || !name.bytes().all(known) || name.trim() != name {
+        let length = name.chars().count();
+        if !(1..=MAX_NAME).contains(&length) || !name.chars().all(is_name_character) || name.trim() != name {
             return Err(InvalidInput::new("name", name, "1 to 40 letters, digits, spaces and .,&'-"));
         }
         InvalidInput::unless_within("number of keys", keys.len(), 0, MAX_KEYS)?;

@@ -17,7 +17,10 @@ fn every_message_by_every_role() {
             (&[Staker], &["propose", "propose_without", "vote", "vote_without"]),
             (&[Proposer], &["cancel"]),
             (&[Role::Guardian], &["veto"]),
-            (&[Dao], &["update_params", "update_sources", "update_contracts", "set_guardian"]),
+            (
+                &[Dao],
+                &["update_params", "update_sources", "update_contracts", "set_guardian", "patch_params"],
+            ),
         ],
     );
 }

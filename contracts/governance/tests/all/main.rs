@@ -51,6 +51,7 @@ mod malicious_migration;
 mod minimum_timelocks;
 mod out_of_gas;
 mod outcome;
+mod patch;
 mod printing_by_vote;
 mod properties;
 mod proposal_spam;

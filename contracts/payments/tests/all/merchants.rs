@@ -12,11 +12,32 @@ fn update(name: Option<&str>, payout: Option<String>, keys: Option<Vec<HexBinary
 }
 
 #[test]
+fn names_can_be_in_any_script() {
+    let mut world = World::new();
+    for name in ["Café Müller", "Пекарня", "مقهى", "नमस्ते", &"茶".repeat(40)] {
+        let outcome = world.tell("shop", &update(Some(name), None, None));
+        assert!(outcome.is_ok(), "{name}");
+    }
+}
+
+#[test]
 fn a_merchant_has_a_readable_name_and_readable_keys() {
     let mut world = World::new();
     let open = |name: &str, keys| ExecuteMsg::OpenMerchant { name: name.into(), payout: None, keys };
     let long = "a".repeat(41);
-    for name in ["", " ", " a", "a<b", "https://a", &long] {
+    for name in [
+        "",
+        " ",
+        " a",
+        "a<b",
+        "https://a",
+        &long,
+        "a\u{200b}b",
+        "\u{202e}ab",
+        "a\u{a0}b",
+        "a\u{9b}",
+        "\u{3164}",
+    ] {
         assert_eq!(code(world.tell("ada", &open(name, vec![]))), RefusalCode::InvalidInput, "{name}");
     }
     let mut uncompressed = public(&till()).to_vec();

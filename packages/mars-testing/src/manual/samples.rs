@@ -466,5 +466,9 @@ fn governance(mars: &Mars) -> Vec<Sample> {
         .add(&Msg::UpdateSources { add: vec![], remove: vec![] })
         .add(&Msg::UpdateContracts { add: vec![], remove: vec![] })
         .add(&Msg::SetGuardian { guardian: guardian(mars) })
+        .add(&Msg::PatchParams {
+            contract: mars.governance.to_string(),
+            params: governance::ParamValue::Group([].into()),
+        })
         .all
 }

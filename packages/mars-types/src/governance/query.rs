@@ -220,8 +220,8 @@ pub enum TimelockReason {
     Standard,
     /// Twice the parameter, because the control ratio is low or the proposal lowers the support ratio.
     Doubled,
-    /// At least 7 days, because the proposal can replace the code, admin or owner of a contract or a price source,
-    /// or registers a position of the treasury.
+    /// At least 7 days, because the proposal can replace the code, admin or owner of a contract, set or remove a
+    /// price source, or register an asset or a position of the treasury.
     Handover,
     /// 30 days, because the proposal only replaces guardians and cannot be vetoed.
     BeyondVeto,

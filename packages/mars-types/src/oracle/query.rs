@@ -27,8 +27,8 @@ pub enum QueryMsg {
     #[returns(PricesResponse)]
     Prices { assets: Vec<AssetUnchecked>, market: Option<AssetUnchecked> },
     /// Everything about one price: its band and age even if it cannot be used, the sources behind it, and
-    /// what each action would get. While liquidations can use the price, it is shown as reported, without the
-    /// speed limit.
+    /// what each action would get. While both mints and liquidations can use the price, it is shown as reported,
+    /// without the speed limit.
     #[returns(InspectResponse)]
     Inspect { asset: AssetUnchecked },
     /// The figures about a token that the mint cap and redemption depend on.

@@ -2,7 +2,8 @@ use cosmwasm_std::{Addr, CosmosMsg};
 use mars_testing::Actor::{Attacker, Guardian, Keeper, Stranger};
 use mars_testing::{Bill, message};
 use mars_types::governance::{
-    Choice, ConfigResponse, ExecuteMsg, MemberUnchecked, Params, QueryMsg, Role, Status, VoteResponse,
+    Choice, ConfigResponse, ExecuteMsg, MemberUnchecked, ParamValue, Params, QueryMsg, Role, Status,
+    VoteResponse,
 };
 use mars_types::{Bps, RefusalCode};
 
@@ -26,9 +27,10 @@ pub const DRIVER: Driver = Driver {
         ("governance/update_sources", 1),
         ("governance/update_contracts", 1),
         ("governance/set_guardian", 1),
+        ("governance/patch_params", 1),
     ],
     never: &["propose_without", "vote_without"],
-    dao_messages: &["update_params", "update_sources", "update_contracts", "set_guardian"],
+    dao_messages: &["update_params", "update_sources", "update_contracts", "set_guardian", "patch_params"],
     act,
     dao_message,
     messages: || variants::<ExecuteMsg>().collect(),
@@ -172,6 +174,13 @@ fn dao_message(world: &World, name: &str, dice: &mut Dice) -> Option<CosmosMsg> 
                 params.grace = dice.between(3, 20) * DAY;
             }
             ExecuteMsg::UpdateParams { params }
+        }
+        "patch_params" => {
+            let voting = ("voting".into(), ParamValue::Number(dice.between(2, 7) * DAY));
+            ExecuteMsg::PatchParams {
+                contract: world.dao.to_string(),
+                params: ParamValue::Group([voting].into()),
+            }
         }
         "update_sources" => {
             let there = config.sources.contains(&annex);
