@@ -23,44 +23,6 @@ pub struct Lane {
     pub out: TokenBucket,
     /// What can return. Its capacity is a quarter of `outstanding`, but at least `home_floor`.
     pub home: TokenBucket,
-    pub recent: Recent,
-}
-
-/// A lane as versions before 0.16.0 stored it.
-#[derive(Deserialize)]
-pub struct FormerLane(Uint128, Uint128, TokenBucket, TokenBucket);
-
-impl From<FormerLane> for Lane {
-    fn from(FormerLane(outstanding, home_floor, out, home): FormerLane) -> Self {
-        Self { outstanding, home_floor, out, home, recent: Recent::default() }
-    }
-}
-
-/// What was sent today and yesterday (UTC), and is still in flight.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Recent {
-    day: u64,
-    today: u128,
-    yesterday: u128,
-}
-
-impl Recent {
-    fn at(self, now: u64) -> Self {
-        let day = now / WINDOW;
-        match day.saturating_sub(self.day) {
-            0 => self,
-            1 => Self { day, today: 0, yesterday: self.today },
-            _ => Self { day, today: 0, yesterday: 0 },
-        }
-    }
-
-    /// Removes up to `amount`, the oldest first, and returns how much that was.
-    fn settle(self, amount: Uint128) -> (Self, Uint128) {
-        let old = self.yesterday.min(amount.u128());
-        let new = self.today.min(amount.u128().saturating_sub(old));
-        let (yesterday, today) = (self.yesterday.saturating_sub(old), self.today.saturating_sub(new));
-        (Self { today, yesterday, ..self }, old.saturating_add(new).into())
-    }
 }
 
 impl Lane {
@@ -70,17 +32,15 @@ impl Lane {
             home_floor: home,
             out: TokenBucket::full(out, now),
             home: TokenBucket::full(home, now),
-            recent: Recent::default().at(now),
         }
     }
 
     /// The lane as of `now`.
     pub fn refilled(self, now: u64) -> Result<Self, MathError> {
         let (out, home) = (leveled(self.out, now)?, leveled(self.home, now)?);
+        // A smaller capacity does not cut the level: anybody can raise and lower it with a round trip.
         let capacity = self.home_capacity()?;
-        // A smaller capacity cuts the level, but not the excess.
-        let level = home.level.min(capacity.saturating_add(excess(home)));
-        Ok(Self { out, home: TokenBucket { capacity, level, ..home }, recent: self.recent.at(now), ..self })
+        Ok(Self { out, home: TokenBucket { capacity, ..home }, ..self })
     }
 
     /// Other limits, from `now` on. They leave no excess.
@@ -97,34 +57,24 @@ impl Lane {
     pub fn send(self, amount: Uint128) -> Result<Self, ContractError> {
         let out = self.out.take(amount).map_err(|left| ContractError::BridgeLimit { amount, left })?;
         let outstanding = self.outstanding.checked_add(amount)?;
-        let recent = Recent { today: self.recent.today.saturating_add(amount.u128()), ..self.recent };
-        Ok(Self { outstanding, out, recent, ..self })
+        Ok(Self { outstanding, out, ..self })
     }
 
     pub fn return_home(self, amount: Uint128) -> Result<Self, ContractError> {
         let home = self.home.take(amount).map_err(|left| ContractError::BridgeLimit { amount, left })?;
-        Ok(Self { home, ..self.release(amount)? })
+        Ok(Self { home, ..self.refund(amount)? })
     }
 
-    /// Undoes [`Lane::send`].
+    /// Undoes [`Lane::send`]. A way out that the owner has closed stays closed.
     pub fn refund(self, amount: Uint128) -> Result<Self, ControlError> {
-        Ok(Self { recent: self.recent.settle(amount).0, ..self.release(amount)? })
-    }
-
-    /// Tokens leave the escrow. A way out that the owner has closed stays closed.
-    fn release(self, amount: Uint128) -> Result<Self, ControlError> {
         let left = subtract(self.outstanding.u128(), amount, "what is out over this lane")?;
         let out = if self.out.capacity.is_zero() { self.out } else { lifted(self.out, amount) };
         Ok(Self { outstanding: left.into(), out, ..self })
     }
 
     /// Only what has arrived opens the way home: a transfer that times out must not.
-    ///
-    /// Only recent transfers count. A hostile chain could otherwise withhold its acknowledgements
-    /// for weeks, and then take everything at once.
     pub fn arrive(self, amount: Uint128) -> Self {
-        let (recent, fresh) = self.recent.settle(amount);
-        Self { home: lifted(self.home, fresh), recent, ..self }
+        Self { home: lifted(self.home, amount), ..self }
     }
 }
 

@@ -5,6 +5,7 @@ use cosmwasm_std::{
     SubMsg, Uint128,
 };
 use mars_control::tokens;
+use mars_types::bridge::WINDOW;
 use mars_types::{events, InvalidInput};
 
 use crate::error::ContractError;
@@ -51,12 +52,22 @@ pub fn acknowledge(
     match from_json(acknowledgement).map_err(unreadable)? {
         Acknowledgement::Error(_) => refund(deps, env, packet),
         Acknowledgement::Result(_) => {
+            let timely = is_timely(env, &packet);
             let Sent { sender, channel, token, amount, lane } = Sent::load(deps.as_ref(), env, packet)?;
-            LANES.save(deps.storage, (&channel, &token), &lane.arrive(amount))?;
+            if timely {
+                LANES.save(deps.storage, (&channel, &token), &lane.arrive(amount))?;
+            }
             let event = events::BridgeArrived { sender, channel, token, amount };
             Ok(IbcBasicResponse::new().add_event(event.into()))
         }
     }
+}
+
+/// An arrival opens the way home only until a day after the transfer's timeout. A hostile chain could otherwise
+/// withhold its acknowledgements for weeks, and then take everything at once.
+fn is_timely(env: &Env, packet: &IbcPacket) -> bool {
+    let now = env.block.time.seconds();
+    packet.timeout.timestamp().is_some_and(|timeout| now.saturating_sub(timeout.seconds()) < WINDOW)
 }
 
 /// Returns a transfer that failed or timed out to its sender.

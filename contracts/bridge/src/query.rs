@@ -9,7 +9,7 @@ use mars_types::pause::PausesResponse;
 use mars_types::{checked_address, Asset, InvariantsResponse};
 
 use crate::error::ContractError;
-use crate::lane::{FormerLane, Lane};
+use crate::lane::Lane;
 use crate::state::{self, lane_keys, total_owed, Channel, Config, CHANNELS, CONFIG, LANES, OWED};
 
 pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
@@ -48,7 +48,7 @@ pub fn lane(deps: Deps, env: &Env, channel: String, token: &str) -> Result<LaneR
 
 fn respond(deps: Deps, env: &Env, channel: String, token: Addr) -> Result<LaneResponse, ContractError> {
     let lane = state::lane(deps.storage, env.block.time.seconds(), &channel, &token)?;
-    let Lane { outstanding, home_floor, out, home, .. } = lane;
+    let Lane { outstanding, home_floor, out, home } = lane;
     Ok(LaneResponse { channel, token, outstanding, out, home, home_floor })
 }
 
@@ -83,7 +83,7 @@ pub fn invariants(deps: Deps, env: &Env) -> Result<InvariantsResponse, ContractE
     for (name, token) in [("usdm_out_and_owed_is_held", usdm), ("xms_out_and_owed_is_held", xms)] {
         let mut books = total_owed(deps.storage, &token)?;
         for key in lanes.iter().filter(|(_, listed)| *listed == token) {
-            let lane = LANES.may_load_since::<FormerLane>(deps.storage, (&key.0, &key.1))?;
+            let lane = LANES.may_load(deps.storage, (&key.0, &key.1))?;
             books = books.checked_add(lane.map_or(Uint128::zero(), |lane| lane.outstanding))?;
         }
         let asset = Asset::Cw20(token);

@@ -7,7 +7,7 @@ use mars_types::pause::{GUARDIAN_BRIDGE_PAUSE, GUARDIAN_PAUSE};
 use mars_types::{checked_address, events, InvalidInput, ListError};
 
 use crate::error::ContractError;
-use crate::lane::{FormerLane, Lane};
+use crate::lane::Lane;
 use crate::state::{lane_keys, Channel, CHANNELS, CONFIG, LANES};
 
 /// Lists a token on a channel, or changes its limits.
@@ -24,7 +24,7 @@ pub fn set_lane(
     assert_bridged(deps.storage, &token)?;
     assert_only_channel(deps.storage, &channel)?;
     let now = env.block.time.seconds();
-    let known = LANES.may_load_since::<FormerLane>(deps.storage, (&channel, &token))?;
+    let known = LANES.may_load(deps.storage, (&channel, &token))?;
     if known.is_none() {
         ListError::unless_at_most("lanes", lane_keys(deps.storage)?.len().saturating_add(1), MAX_LANES)?;
     }

@@ -5,7 +5,7 @@ use mars_storage::PackedMap;
 use mars_types::bridge::MAX_LANES;
 
 use crate::error::ContractError;
-use crate::lane::{FormerLane, Lane};
+use crate::lane::Lane;
 
 /// The tokens. They never change.
 #[cw_serde]
@@ -36,7 +36,7 @@ pub const TOTAL_OWED: Map<&Addr, Uint128> = Map::new("total_owed");
 
 /// The lane as of this block.
 pub fn lane(storage: &dyn Storage, now: u64, channel: &str, token: &Addr) -> Result<Lane, ContractError> {
-    let lane = LANES.may_load_since::<FormerLane>(storage, (channel, token))?;
+    let lane = LANES.may_load(storage, (channel, token))?;
     let missing = || ContractError::NotListed { token: token.to_string(), channel: channel.into() };
     Ok(lane.ok_or_else(missing)?.refilled(now)?)
 }

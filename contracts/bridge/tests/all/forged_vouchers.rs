@@ -67,3 +67,38 @@ fn the_guardian_stops_it() {
     // The other way stays open.
     world.send(ONE).unwrap();
 }
+
+#[test]
+fn refunded_transfers_do_not_make_withheld_acknowledgements_recent() {
+    let limit = 1_000_000 * ONE;
+    let mut world = World::new(limit, limit);
+    let mut withheld = vec![];
+    for _ in 0..20 {
+        withheld.push(world.send(limit).unwrap());
+        world.now += DAY;
+    }
+    world.now += 7 * DAY;
+    for packet in &withheld {
+        let own = world.send(limit).unwrap();
+        world.arrive(packet);
+        world.confirm(packet);
+        world.fail(&own);
+    }
+    let [_, level, outstanding] = world.levels();
+    world.receive(home(level.min(outstanding))).unwrap();
+    let taken = world.balance("usdm", "bob");
+    assert!(taken <= outstanding / 4, "{taken} of {outstanding}");
+}
+
+/// A limit that the manual states.
+#[test]
+fn its_own_pending_transfers_count_towards_the_quarter() {
+    let limit = 1_000_000 * ONE;
+    let mut world = fifty_million_abroad();
+    let own = world.send(10 * limit).unwrap();
+    world.send(4).unwrap();
+    world.now += DAY;
+    world.receive(home(world.levels()[1])).unwrap();
+    world.fail(&own);
+    assert_eq!(world.balance("usdm", "bob"), 15 * limit);
+}

@@ -116,3 +116,32 @@ fn round_trips_of_any_size_leave_the_refill_to_the_others() {
         }
     }
 }
+
+/// Each part lowers the quarter while the level is above it.
+#[test]
+fn returning_in_parts_leaves_the_refill_to_the_others() {
+    let mut world = abroad_for(12);
+    world.go_home(world.levels()[1]).unwrap();
+    world.now += 6 * HOUR;
+    let refilled = world.levels()[1];
+    for _ in 0..20 {
+        go_out(&mut world, 3 * LIMIT);
+        for _ in 0..30 {
+            world.go_home(LIMIT / 10).unwrap();
+        }
+    }
+    assert_eq!(world.levels()[1], refilled);
+}
+
+#[test]
+fn an_old_timeout_takes_nothing_from_a_new_arrival() {
+    let mut world = abroad_for(2);
+    let old = world.send(LIMIT).unwrap();
+    world.now += 2 * DAY;
+    let new = world.send(LIMIT).unwrap();
+    world.time_out(&old);
+    world.arrive(&new);
+    world.confirm(&new);
+    world.go_home(LIMIT).unwrap();
+    assert_eq!(world.levels()[1], LIMIT);
+}
