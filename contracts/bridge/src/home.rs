@@ -7,7 +7,7 @@ use mars_types::{checked_address, events, InvalidInput};
 
 use crate::error::ContractError;
 use crate::packet::{Acknowledgement, Packet};
-use crate::state::{self, Config, CONFIG, LANES};
+use crate::state::{self, save_lane, Config, CONFIG};
 
 /// Pays what returns to its receiver.
 ///
@@ -29,7 +29,7 @@ pub fn execute(deps: DepsMut, env: &Env, packet: IbcPacket) -> Result<IbcReceive
     if [&env.contract.address, &usdm, &xms].contains(&&receiver) {
         return Err(InvalidInput::new("receiver", receiver, "anyone but the bridge and its tokens").into());
     }
-    LANES.save(deps.storage, (&channel, &token), &lane.return_home(amount)?)?;
+    save_lane(deps.storage, &channel, &token, &lane.return_home(amount)?)?;
     let pay = tokens::transfer(&token, &receiver, amount)?;
     let event = events::BridgedHome { sender: transfer.sender, channel, receiver, token, amount };
     Ok(IbcReceiveResponse::new(Acknowledgement::success()?).add_event(event.into()).add_message(pay))

@@ -21,8 +21,12 @@ pub struct Lane {
     pub home_floor: Uint128,
     /// What can leave.
     pub out: TokenBucket,
-    /// What can return. Its capacity is a quarter of `outstanding`, but at least `home_floor`.
+    /// What can return. Its capacity is a quarter of what is outstanding and no longer pending, but at least
+    /// `home_floor`.
     pub home: TokenBucket,
+    /// The part of `outstanding` that can still be refunded. Stored in [`crate::state::PENDING`].
+    #[serde(skip)]
+    pub pending: Uint128,
 }
 
 impl Lane {
@@ -32,6 +36,7 @@ impl Lane {
             home_floor: home,
             out: TokenBucket::full(out, now),
             home: TokenBucket::full(home, now),
+            pending: Uint128::zero(),
         }
     }
 
@@ -49,15 +54,21 @@ impl Lane {
         Ok(Self { out: lane.out.resized(out), home: lane.home.resized(lane.home_capacity()?), ..lane })
     }
 
+    /// Pending transfers do not count: a hostile chain could raise the capacity with its own, and then refund them.
     fn home_capacity(&self) -> Result<Uint128, MathError> {
-        let quarter = mars_math::mul_div_floor(self.outstanding.u128(), 1, 4)?;
+        let quarter = mars_math::mul_div_floor(self.outstanding.saturating_sub(self.pending).u128(), 1, 4)?;
         Ok(self.home_floor.max(quarter.into()))
     }
 
     pub fn send(self, amount: Uint128) -> Result<Self, ContractError> {
         let out = self.out.take(amount).map_err(|left| ContractError::BridgeLimit { amount, left })?;
         let outstanding = self.outstanding.checked_add(amount)?;
-        Ok(Self { outstanding, out, ..self })
+        Ok(Self { outstanding, out, pending: self.pending.checked_add(amount)?, ..self })
+    }
+
+    /// A transfer is no longer pending. Those that were sent before version 0.16.0 were never counted.
+    pub fn resolve(self, amount: Uint128) -> Self {
+        Self { pending: self.pending.saturating_sub(amount), ..self }
     }
 
     pub fn return_home(self, amount: Uint128) -> Result<Self, ContractError> {

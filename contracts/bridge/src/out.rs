@@ -9,7 +9,7 @@ use crate::error::ContractError;
 use crate::lane::Lane;
 use crate::packet::{denom, Packet};
 use crate::settings::assert_bridged;
-use crate::state::{self, LANES};
+use crate::state::{self, save_lane};
 
 /// Sends what was received to the other chain. The tokens stay here.
 pub fn execute(
@@ -21,7 +21,7 @@ pub fn execute(
     transfer: TransferMsg,
 ) -> Result<Response, ContractError> {
     let lane = checked(deps.as_ref(), env, &token, amount, &transfer)?;
-    LANES.save(deps.storage, (&transfer.channel, &token), &lane)?;
+    save_lane(deps.storage, &transfer.channel, &token, &lane)?;
     let timeout = env.block.time.plus_seconds(transfer.seconds());
     let TransferMsg { channel, remote_address: receiver, memo, .. } = transfer;
     let packet = Packet {

@@ -11,12 +11,12 @@ use mars_types::{events, InvalidInput};
 use crate::error::ContractError;
 use crate::lane::Lane;
 use crate::packet::{Acknowledgement, Packet};
-use crate::state::{self, total_owed, LANES, OWED, TOTAL_OWED};
+use crate::state::{self, save_lane, total_owed, OWED, TOTAL_OWED};
 
 /// Id of the only submessage: the payment of a refund.
 const REFUND: u64 = 1;
 
-/// A transfer from here, and its lane as of this block.
+/// A transfer from here, and its lane as of this block, in which it is no longer pending.
 struct Sent {
     sender: Addr,
     channel: String,
@@ -34,7 +34,13 @@ impl Sent {
         let channel = packet.src.channel_id;
         let lane = state::lane(deps.storage, env.block.time.seconds(), &channel, &token)?;
         let amount = transfer.units()?;
-        Ok(Self { sender: Addr::unchecked(transfer.sender), channel, token, amount, lane })
+        Ok(Self {
+            sender: Addr::unchecked(transfer.sender),
+            channel,
+            token,
+            amount,
+            lane: lane.resolve(amount),
+        })
     }
 }
 
@@ -54,9 +60,8 @@ pub fn acknowledge(
         Acknowledgement::Result(_) => {
             let timely = is_timely(env, &packet);
             let Sent { sender, channel, token, amount, lane } = Sent::load(deps.as_ref(), env, packet)?;
-            if timely {
-                LANES.save(deps.storage, (&channel, &token), &lane.arrive(amount))?;
-            }
+            let lane = if timely { lane.arrive(amount) } else { lane };
+            save_lane(deps.storage, &channel, &token, &lane)?;
             let event = events::BridgeArrived { sender, channel, token, amount };
             Ok(IbcBasicResponse::new().add_event(event.into()))
         }
@@ -76,7 +81,7 @@ fn is_timely(env: &Env, packet: &IbcPacket) -> bool {
 /// turn a payment into a claim.
 pub fn refund(deps: DepsMut, env: &Env, packet: IbcPacket) -> Result<IbcBasicResponse, ContractError> {
     let Sent { sender, channel, token, amount, lane } = Sent::load(deps.as_ref(), env, packet)?;
-    LANES.save(deps.storage, (&channel, &token), &lane.refund(amount)?)?;
+    save_lane(deps.storage, &channel, &token, &lane.refund(amount)?)?;
     let debt = to_json_binary(&(&token, &sender, amount))?;
     let pay = SubMsg::reply_on_error(tokens::transfer(&token, &sender, amount)?, REFUND).with_payload(debt);
     let event = events::BridgeRefunded { sender, channel, token, amount };

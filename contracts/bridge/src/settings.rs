@@ -8,7 +8,7 @@ use mars_types::{checked_address, events, InvalidInput, ListError};
 
 use crate::error::ContractError;
 use crate::lane::Lane;
-use crate::state::{lane_keys, Channel, CHANNELS, CONFIG, LANES};
+use crate::state::{lane_keys, save_lane, stored_lane, Channel, CHANNELS, CONFIG};
 
 /// Lists a token on a channel, or changes its limits.
 pub fn set_lane(
@@ -24,7 +24,7 @@ pub fn set_lane(
     assert_bridged(deps.storage, &token)?;
     assert_only_channel(deps.storage, &channel)?;
     let now = env.block.time.seconds();
-    let known = LANES.may_load(deps.storage, (&channel, &token))?;
+    let known = stored_lane(deps.storage, &channel, &token)?;
     if known.is_none() {
         ListError::unless_at_most("lanes", lane_keys(deps.storage)?.len().saturating_add(1), MAX_LANES)?;
     }
@@ -34,7 +34,7 @@ pub fn set_lane(
         Some(lane) => lane.with_limits(out, home, now)?,
         None => Lane::new(out, home, now),
     };
-    LANES.save(deps.storage, (&channel, &token), &lane)?;
+    save_lane(deps.storage, &channel, &token, &lane)?;
     let event = events::LaneSet { channel, token, out, home };
     Ok(Response::new().add_attribute("action", "set_lane").add_event(event))
 }

@@ -29,6 +29,8 @@ pub const CONFIG: Item<Config> = Item::new("config");
 pub const CHANNELS: Map<&str, Channel> = Map::new("channels");
 /// Listed tokens by channel, at most `MAX_LANES`. They are never removed, so the way home stays open.
 pub const LANES: PackedMap<(&str, &Addr), Lane> = PackedMap::new("lanes");
+/// The sum of a lane's transfers that have neither an acknowledgement nor a timeout yet.
+pub const PENDING: Map<(&str, &Addr), Uint128> = Map::new("pending");
 /// Refunds that could not be paid, by token and owner.
 pub const OWED: Map<(&Addr, &Addr), Uint128> = Map::new("owed");
 /// Sums of [`OWED`] by token.
@@ -36,9 +38,20 @@ pub const TOTAL_OWED: Map<&Addr, Uint128> = Map::new("total_owed");
 
 /// The lane as of this block.
 pub fn lane(storage: &dyn Storage, now: u64, channel: &str, token: &Addr) -> Result<Lane, ContractError> {
-    let lane = LANES.may_load(storage, (channel, token))?;
+    let lane = stored_lane(storage, channel, token)?;
     let missing = || ContractError::NotListed { token: token.to_string(), channel: channel.into() };
     Ok(lane.ok_or_else(missing)?.refilled(now)?)
+}
+
+/// The lane as of its last change, if it is listed.
+pub fn stored_lane(storage: &dyn Storage, channel: &str, token: &Addr) -> StdResult<Option<Lane>> {
+    let pending = PENDING.may_load(storage, (channel, token))?.unwrap_or_default();
+    Ok(LANES.may_load(storage, (channel, token))?.map(|lane| Lane { pending, ..lane }))
+}
+
+pub fn save_lane(storage: &mut dyn Storage, channel: &str, token: &Addr, lane: &Lane) -> StdResult<()> {
+    PENDING.save(storage, (channel, token), &lane.pending)?;
+    LANES.save(storage, (channel, token), lane)
 }
 
 /// Channel and token of every lane.

@@ -90,9 +90,8 @@ fn refunded_transfers_do_not_make_withheld_acknowledgements_recent() {
     assert!(taken <= outstanding / 4, "{taken} of {outstanding}");
 }
 
-/// A limit that the manual states.
 #[test]
-fn its_own_pending_transfers_count_towards_the_quarter() {
+fn its_own_pending_transfers_do_not_raise_the_quarter() {
     let limit = 1_000_000 * ONE;
     let mut world = fifty_million_abroad();
     let own = world.send(10 * limit).unwrap();
@@ -100,5 +99,5 @@ fn its_own_pending_transfers_count_towards_the_quarter() {
     world.now += DAY;
     world.receive(home(world.levels()[1])).unwrap();
     world.fail(&own);
-    assert_eq!(world.balance("usdm", "bob"), 15 * limit);
+    assert_eq!(world.balance("usdm", "bob"), 50 * limit / 4);
 }
