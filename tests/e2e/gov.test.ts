@@ -68,13 +68,36 @@ describe("the MarsDAO", () => {
     assert.match(dryRun, /the message succeeds, with gas \d+/);
     const id = await propose(text);
     const shown = await output("query", "gov", "proposal", id);
-    assert.match(shown, /1\. staking: update_params: unbonding: 7 days → 8 days/);
+    assert.match(shown, /1\. governance: patch_params of staking: unbonding: 7 days → 8 days/);
     assert.match(shown, /the message succeeds/);
     await pass(id);
     const { params } = await chain.reader.queryContractSmart(protocol.staking, { config: {} });
     assert.equal(params.unbonding, 691_200);
+    assert.match(await output("query", "gov", "proposal", id), /patch_params of staking: unbonding 8 days$/m);
     const again = await refused("tx", "gov", "execute", id, "--from", "keeper");
     assert.deepEqual([again.code, again.value, again.limit], ["wrong_status", "executed", "ready"]);
+  });
+
+  test("proposes only what was edited, and warns of a proposal that would undo it", async () => {
+    const template = await output("tx", "gov", "template", "params", "staking");
+    const id = await propose(template.replace(/^buy_back_window = .*/m, "buy_back_window = 172800"));
+    await reached(id, "active");
+    await output("tx", "gov", "vote", id, "for", "--from", "voter");
+    await reached(id, "succeeded");
+    assert.match(await output("query", "gov", "proposal", id), /of staking: buy_back_window: [^,]* → 2 days$/m);
+
+    const msg = { update_params: { params: { unbonding: 777_600, buy_back_window: 86_400 } } };
+    const all = JSON.stringify({ title: "t", description: "d", messages: [{ execute: { contract: "staking", msg } }] });
+    const shown = await output("tx", "gov", "propose", file(all), "--from", "voter", "--dry-run");
+    assert.match(shown, new RegExp(`warning: proposal ${id} is open too, and sets buy_back_window to 2 days;`));
+    await output("tx", "gov", "veto", id, "--reason", "only a test", "--from", "guardian");
+  });
+
+  test("refuses a field that the contract would ignore", async () => {
+    const text = (await output("tx", "gov", "template", "guardian")).replace("{ guardian =", "{ new_guardian =");
+    const { status, message } = await failure("tx", "gov", "propose", file(text), "--from", "voter", "--allow-failing");
+    assert.equal(status, exit.usage);
+    assert.match(message, /no field "set_guardian.new_guardian"; the nearest valid name is "guardian"/);
   });
 
   test("lists all parameters of the treasury, also those at their defaults", async () => {

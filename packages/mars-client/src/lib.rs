@@ -8,6 +8,7 @@ pub mod amount;
 pub mod atomic_file;
 pub mod chain;
 pub mod decimal;
+pub mod decode;
 pub mod deploy;
 pub mod document;
 pub mod drop_list;

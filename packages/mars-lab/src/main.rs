@@ -55,7 +55,7 @@ enum Command {
     },
     /// Compare the treasury's parameters with a change of them
     Try {
-        /// TOML or JSON: the parameters to change, or a message or proposal with `update_params`
+        /// TOML or JSON: the parameters to change, or a message or proposal with `update_params` or `patch_params`
         #[arg(required_unless_present = "proposal")]
         change: Option<PathBuf>,
         /// A proposal on a live chain, compared with the parameters in force there

@@ -47,10 +47,10 @@ impl ParamChange {
     }
 }
 
-/// The parameters of the first `update_params` in a document.
+/// The parameters of the first `update_params` or `patch_params` in a document.
 fn updated_params(document: &Value) -> Option<&Value> {
     match document {
-        Value::Object(fields) => match fields.get("update_params") {
+        Value::Object(fields) => match fields.get("update_params").or(fields.get("patch_params")) {
             Some(update) => update.get("params"),
             None => fields.values().find_map(updated_params),
         },

@@ -63,7 +63,7 @@ pub enum ExecuteMsg {
         /// or large round trips can use up what others need to return.
         out: Uint128,
         /// Maximum that can return per day, net, in units of the token: 10^10 to 10^15. If a quarter of what is
-        /// outstanding is more, it is the limit.
+        /// on the other chain is more, it is the limit.
         home: Uint128,
     },
     /// Owner or guardian: pauses one direction of a channel.

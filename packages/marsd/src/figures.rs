@@ -35,21 +35,26 @@ pub fn utc(seconds: u64) -> String {
 
 /// Formats a duration in its two largest units: `2 days`, `1 hour 30 minutes`.
 pub fn span(seconds: u64) -> String {
-    let mut left = seconds;
-    let mut parts = Vec::new();
-    for (length, name) in SPANS {
-        let whole = left.checked_div(length).unwrap_or(0);
-        left = left.saturating_sub(whole.saturating_mul(length));
-        match whole {
-            // Skip leading zeros. After the first unit, a zero ends the text.
-            0 if parts.is_empty() => {}
-            0 => break,
-            _ => parts.push(count(whole, name)),
-        }
-        if parts.len() == 2 {
-            break;
-        }
-    }
+    let parts = span_parts(seconds).skip_while(|(whole, _)| *whole == 0);
+    span_text(parts.take(2))
+}
+
+/// Formats a duration without rounding: `1 day 1 second`.
+pub fn exact_span(seconds: u64) -> String {
+    span_text(span_parts(seconds))
+}
+
+fn span_parts(mut seconds: u64) -> impl Iterator<Item = (u64, &'static str)> {
+    SPANS.into_iter().map(move |(length, name)| {
+        let whole = seconds / length;
+        seconds %= length;
+        (whole, name)
+    })
+}
+
+fn span_text(parts: impl Iterator<Item = (u64, &'static str)>) -> String {
+    let parts: Vec<String> =
+        parts.filter(|(whole, _)| *whole > 0).map(|(whole, name)| count(whole, name)).collect();
     if parts.is_empty() { "0 seconds".into() } else { parts.join(" ") }
 }
 

@@ -6,6 +6,7 @@ mod campaigns;
 mod cmd;
 mod context;
 mod controls;
+mod describe;
 mod exits;
 mod explain;
 mod failure;

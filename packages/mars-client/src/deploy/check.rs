@@ -1,5 +1,6 @@
 //! Checks new contracts before anything is sent.
 
+use cosmwasm_schema::schemars::JsonSchema;
 use mars_types::{
     airdrop, bridge, collector, fixed_income, genesis, governance, incentives, membership, oracle, payments,
     sale, staking, swap, token, treasury, vesting,
@@ -9,7 +10,7 @@ use serde_json::Value;
 
 use super::file::ContractSpec;
 use super::placeholder;
-use crate::{Error, Result};
+use crate::{Error, Result, decode};
 
 /// Checks the instantiate message of a contract of the protocol, which is identified by its wasm file. Other
 /// contracts are not checked.
@@ -51,8 +52,8 @@ pub(super) fn instantiation(spec: &ContractSpec, msg: &Value) -> Result<()> {
     result.map_err(|error| invalid(&error))?.map_err(|error| invalid(&error))
 }
 
-fn read<T: DeserializeOwned>(msg: &Value) -> serde_json::Result<T> {
-    serde_json::from_value(msg.clone())
+fn read<T: DeserializeOwned + JsonSchema>(msg: &Value) -> serde_json::Result<T> {
+    decode::strictly(msg)
 }
 
 #[cfg(test)]
@@ -62,7 +63,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn refuses_parameters_out_of_bounds() {
+    fn refuses_unknown_fields_and_parameters_out_of_bounds() {
         let check = |wasm: &str, init: Value| {
             let spec = ContractSpec {
                 name: "dao".into(),
@@ -84,6 +85,11 @@ mod tests {
         assert!(check("mars_governance.wasm", dao(json!("12"), "test")).unwrap_err().contains("string"));
         let swap = json!({"owner": "o", "fee_collector": "c", "lp_code_id": "${code lp}"});
         assert_eq!(check("mars_swap.wasm", swap), Ok(()));
+        let refused = check("mars_oracle.wasm", json!({"owner": "o", "gaurdian": {}})).unwrap_err();
+        assert!(
+            refused.ends_with(r#"no field "gaurdian"; the nearest valid name is "guardian""#),
+            "{refused}"
+        );
         assert_eq!(check("else.wasm", json!({"any": "thing"})), Ok(()));
     }
 }

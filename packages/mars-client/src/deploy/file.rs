@@ -198,6 +198,7 @@ pub struct SourceSpec {
     /// Accounts.
     pub feeders: Option<Vec<String>>,
     /// Rules for the feeders, by default those of the oracle.
+    #[serde(default, deserialize_with = "crate::decode::strictly")]
     pub rules: Option<FeederRules>,
     /// Pools in this file whose average prices are used.
     pub pools: Option<Vec<String>>,

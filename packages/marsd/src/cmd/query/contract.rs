@@ -8,8 +8,8 @@ use crate::context::{Context, ask};
 use crate::failure::Outcome;
 use crate::output::json_of;
 use crate::render::answers::{invariants, pauses};
+use crate::render::config::config;
 use crate::render::table::fields_of;
-use crate::render::values::config;
 
 impl ContractQuery {
     pub async fn run(self, context: &Context, chain: &Chain, contract: &str) -> Outcome {

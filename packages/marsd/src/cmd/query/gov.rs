@@ -11,11 +11,13 @@ use crate::args::query::contract::ContractQuery;
 use crate::args::query::gov::Gov;
 use crate::context::names::DAO;
 use crate::context::{Context, ask};
+use crate::describe;
+use crate::describe::text::{block_quote, one_line};
 use crate::failure::Failure;
 use crate::failure::Outcome;
 use crate::figures::utc;
 use crate::output::{Output, json_of};
-use crate::render::proposal::{in_lines, rendered, row, timelock_text};
+use crate::render::proposal::{in_lines, numbered, row, timelock_text};
 use crate::render::table::{fields, list};
 use crate::render::units::token;
 
@@ -75,7 +77,7 @@ async fn show_proposal(context: &Context, chain: &Chain, proposal: u64) -> Outco
     let messages = answer.messages.clone();
     let weight: WeightResponse =
         ask(context, chain, DAO, &QueryMsg::Weight { messages: messages.clone() }).await?;
-    let actions = rendered(context, &messages, &weight).await?;
+    let actions = numbered(describe::proposal(context, &answer).await?, &weight);
     // A DAO from before 0.16.0 knows neither of these queries.
     let circulating: Option<CirculatingVotesResponse> =
         ask(context, chain, DAO, &QueryMsg::CirculatingVotes { proposal }).await.ok();
@@ -88,7 +90,7 @@ async fn show_proposal(context: &Context, chain: &Chain, proposal: u64) -> Outco
     let Tally { votes_for, against, abstain } = answer.tally;
     let xms = |value: Uint128| token(context, "xms", value);
     let mut rows = vec![
-        ("proposal", format!("{} {}", answer.proposal, answer.title)),
+        ("proposal", format!("{} {}", answer.proposal, one_line(&answer.title))),
         ("state", answer.status.to_string()),
         ("proposer", context.name(answer.proposer.as_str())),
         ("for", format!("{}, needs {}", xms(votes_for)?, xms(answer.quorum)?)),
@@ -111,7 +113,7 @@ async fn show_proposal(context: &Context, chain: &Chain, proposal: u64) -> Outco
         rows.push(("can be executed", format!("{} to {}", utc(eta), utc(answer.expires))));
     }
     if let Some(dry_run) = &answer.dry_run {
-        rows.push(("simulation result", dry_run.clone()));
+        rows.push(("proposer's simulation", one_line(dry_run)));
     }
     let mut json = json_of(&answer)?;
     if let Some(object) = json.as_object_mut() {
@@ -120,8 +122,7 @@ async fn show_proposal(context: &Context, chain: &Chain, proposal: u64) -> Outco
         object.insert("timelock".into(), json!(timelock));
     }
     let actions = in_lines(&actions);
-    // Indented, so that a description cannot imitate the lines below it.
-    let description = answer.description.trim().replace('\n', "\n  ");
-    let text = format!("{}\n\n  {description}\n\nmessages\n{actions}", fields(rows));
+    let description = block_quote(&answer.description);
+    let text = format!("{}\n\n{description}\n\nmessages\n{actions}", fields(rows));
     Ok(Output::new(json, text))
 }

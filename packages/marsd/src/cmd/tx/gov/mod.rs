@@ -4,13 +4,14 @@ pub mod template;
 
 use mars_client::chain::Included;
 use mars_types::events;
-use mars_types::governance::ExecuteMsg;
+use mars_types::governance::{ExecuteMsg, QueryMsg};
 
 use crate::args::tx::TxArgs;
 use crate::args::tx::gov::{Gov, ProposalArgs, SourceArgs, StepArgs, VoteArgs};
 use crate::cmd::tx::gov::schedule::Step;
-use crate::context::Context;
 use crate::context::names::DAO;
+use crate::context::{Context, ask};
+use crate::describe;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 use crate::render::event::show_event;
@@ -25,6 +26,7 @@ impl Gov {
             Self::Propose(args) => args.run(context).await,
             Self::Vote(VoteArgs { proposal, choice, wait, sources, tx }) => {
                 Step::Vote.when_possible(context, proposal, wait, &tx).await?;
+                warn(context, proposal, &tx).await?;
                 let (sources, choice) = (sources.excluded(context)?, choice.into());
                 let vote = match sources.is_empty() {
                     true => ExecuteMsg::Vote { proposal, choice },
@@ -38,6 +40,7 @@ impl Gov {
             }
             Self::Execute(StepArgs { proposal, wait, tx }) => {
                 Step::Execute.when_possible(context, proposal, wait, &tx).await?;
+                warn(context, proposal, &tx).await?;
                 send(context, &tx, &ExecuteMsg::Execute { proposal }, show_event::<events::Executed>).await
             }
             Self::Veto { proposal, reason, tx } => {
@@ -60,6 +63,20 @@ impl SourceArgs {
     pub fn excluded(&self, context: &Context) -> Result<Vec<String>, Failure> {
         self.without.iter().map(|source| context.address(source)).collect()
     }
+}
+
+/// Repeats the warnings of `query gov proposal`, which may be newer than the sender's last look at it.
+async fn warn(context: &Context, proposal: u64, tx: &TxArgs) -> Result<(), Failure> {
+    if !tx.flags.simulates() {
+        return Ok(());
+    }
+    let found = ask(context, &context.chain()?, DAO, &QueryMsg::Proposal { proposal }).await?;
+    for (number, description) in (1u64..).zip(describe::proposal(context, &found).await?) {
+        for warning in description.warnings {
+            context.say_before_asking(format_args!("warning: message {number}: {warning}"));
+        }
+    }
+    Ok(())
 }
 
 /// Sends one message to the DAO.

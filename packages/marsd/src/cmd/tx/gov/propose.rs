@@ -1,6 +1,5 @@
 //! Simulates a proposal's messages as the DAO, and submits it.
 
-use cosmwasm_std::CosmosMsg;
 use mars_client::proposal::{self, Action, Proposal, Simulated};
 use mars_client::{Error, message};
 use mars_types::governance::{ExecuteMsg, MAX_DRY_RUN, QueryMsg, TimelockResponse, WeightResponse};
@@ -9,10 +8,11 @@ use serde_json::json;
 use crate::args::tx::gov::Propose;
 use crate::context::names::DAO;
 use crate::context::{Context, ask};
+use crate::describe::{self, Description, Timing, conflicts};
 use crate::failure::{Failure, Outcome};
 use crate::gifts::assert_not_lost;
 use crate::output::Output;
-use crate::render::proposal::{in_lines, proposed, rendered, timelock_text};
+use crate::render::proposal::{in_lines, numbered, proposed, timelock_text};
 use crate::submit::{Draft, submit};
 
 impl Propose {
@@ -23,6 +23,8 @@ impl Propose {
             Err(Failure::Client(error)) => Err(*error),
             Err(_) => Err(Error::Usage(format!("{name:?} is not an account"))),
         };
+        let chain = context.chain()?;
+        let file = file.with_changes_only(&chain, &names).await?;
         let messages = file.messages(&names, context.assets())?;
         for action in &file.messages {
             if let Action::Send { to, amount, msg: None } = action {
@@ -35,7 +37,9 @@ impl Propose {
                 )?;
             }
         }
-        let chain = context.chain()?;
+        let mut descriptions = describe::messages(context, &messages, Timing::Upcoming).await?;
+        self.refuse_unknown_fields(&descriptions)?;
+        conflicts::warn(context, None, &mut descriptions).await?;
         let dao = context.network()?.contract(DAO)?.address.clone();
         let dry_run = proposal::dry_run(&chain, &dao, &messages).await?;
         if dry_run.outcome != Simulated::Succeeds && !self.allow_failing {
@@ -47,7 +51,7 @@ impl Propose {
         let timelock =
             ask(context, &chain, DAO, &QueryMsg::Timelock { messages: messages.clone() }).await.ok();
         let timelock = timelock.filter(|_| !messages.is_empty());
-        let expected = expected(context, &messages, &weight, timelock, &dry_run.text).await?;
+        let expected = expected(descriptions, &weight, timelock, &dry_run.text);
         if !self.tx.flags.dry_run {
             context.say(expected.text());
         }
@@ -63,17 +67,27 @@ impl Propose {
         let draft = Draft { messages: vec![message], expected: Some(expected), receipt: Box::new(proposed) };
         submit(context, chain, &self.tx, draft).await
     }
+
+    /// `--allow-failing` admits a message that the contract refuses today, but never a field that it would drop.
+    fn refuse_unknown_fields(&self, descriptions: &[Description]) -> Result<(), Failure> {
+        for (number, description) in (1u64..).zip(descriptions) {
+            let refused = description.refused.first().filter(|_| !self.allow_failing);
+            if let Some(field) = description.ignored.first().or(refused) {
+                return Err(Failure::usage(format!("message {number} of {}: {field}", self.file.display())));
+            }
+        }
+        Ok(())
+    }
 }
 
 /// The messages in plain text, the required quorum, the timelock and the result of the simulation.
-async fn expected(
-    context: &Context,
-    messages: &[CosmosMsg],
+fn expected(
+    descriptions: Vec<Description>,
     weight: &WeightResponse,
     timelock: Option<TimelockResponse>,
     dry_run: &str,
-) -> Result<Output, Failure> {
-    let actions = rendered(context, messages, weight).await?;
+) -> Output {
+    let actions = numbered(descriptions, weight);
     let json = json!({"would_do": actions, "heavy": weight.heavy, "heavy_messages": weight.heavy_messages,
         "beyond_veto": weight.beyond_veto, "timelock": timelock, "simulation": dry_run});
     let quorum = if weight.heavy {
@@ -83,7 +97,7 @@ async fn expected(
     };
     let timelock =
         timelock.map(|timelock| format!("timelock: {}\n", timelock_text(&timelock))).unwrap_or_default();
-    Ok(Output::new(json, format!("{}\n{quorum}\n{timelock}simulation: {dry_run}", in_lines(&actions))))
+    Output::new(json, format!("{}\n{quorum}\n{timelock}simulation: {dry_run}", in_lines(&actions)))
 }
 
 /// Truncates to at most `max` bytes without splitting a character.

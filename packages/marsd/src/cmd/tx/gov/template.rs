@@ -2,16 +2,16 @@
 
 use clap::ValueEnum;
 use mars_client::Error;
-use mars_client::proposal::TEMPLATES;
-use serde_json::{Value, json};
+use mars_client::proposal::{TEMPLATES, current_params};
+use serde_json::json;
 
 use crate::args::tx::gov::Kind;
-use crate::context::{Context, ask};
+use crate::context::Context;
+use crate::describe::values::leaves;
 use crate::failure::{Failure, Outcome};
 use crate::origin::direct_origin;
 use crate::output::Output;
 use crate::render::bridge::client;
-use crate::render::values::leaves;
 
 /// Prints a template. The one for parameters can be filled with the current parameters of a contract, the one for
 /// a foreign asset with a coin of another chain.
@@ -42,17 +42,18 @@ fn blank(kind: Kind) -> Outcome {
 }
 
 async fn with_params(context: &Context, contract: &str) -> Outcome {
-    let config: Value = ask(context, &context.chain()?, contract, &json!({"config": {}})).await?;
-    let params =
-        config.get("params").ok_or_else(|| Failure::usage(format!("{contract} has no parameters")))?;
-    let mut text = format!("# Current parameters of {contract}:\n");
+    let params = &current_params(&context.chain()?, &context.network()?.contract(contract)?.address).await?;
+    let mut text = format!(
+        "# Edit the parameters that should change. Only values that differ from the chain's are proposed.\n\
+         # Current parameters of {contract}:\n"
+    );
     for (name, value) in leaves(context, contract, params) {
         text.push_str(&format!("#   {name}: {value}\n"));
     }
     let proposal = json!({
         "title": format!("Change the parameters of {contract}"),
-        "description": "Why. All parameters are replaced, so all of them are listed below. Edit those that should change.",
-        "messages": [{"execute": {"contract": contract, "msg": {"update_params": {"params": params}}}}],
+        "description": "The reasons.",
+        "messages": [{"patch_params": {"contract": contract, "params": params}}],
     });
     let proposal = toml::to_string(&proposal).map_err(|error| Error::Internal(error.to_string()))?;
     Ok(Output::plain(format!("{text}\n{proposal}")))

@@ -157,9 +157,11 @@ fn switch_id(context: &Context, text: &str) -> Result<SwitchUnchecked, Failure> 
 
 fn params(file: &Path) -> Result<Params, Failure> {
     let text = text::read("parameter file", file)?;
-    let params: Params =
-        json::parse(&text).map_err(|e| Failure::usage(format!("parameter file {}: {e}", file.display())))?;
-    params.check().map_err(|e| Failure::usage(format!("parameter file {}: {e}", file.display())))?;
+    let invalid =
+        |why: &dyn std::fmt::Display| Failure::usage(format!("parameter file {}: {why}", file.display()));
+    let written: serde_json::Value = json::parse(&text).map_err(|error| invalid(&error))?;
+    let params: Params = mars_client::decode::strictly(written).map_err(|error| invalid(&error))?;
+    params.check().map_err(|error| invalid(&error))?;
     Ok(params)
 }
 

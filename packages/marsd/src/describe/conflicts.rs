@@ -1,0 +1,65 @@
+//! Warns when two open proposals give a parameter different values, so that one would undo the other.
+
+use mars_types::governance::{ProposalResponse, ProposalsResponse, QueryMsg, Status};
+
+use super::messages::describe_all;
+use super::{Description, Facts, Settings};
+use crate::context::names::DAO;
+use crate::context::{Context, ask};
+use crate::failure::Failure;
+
+/// Whether a proposal can still be executed.
+pub fn is_open(status: Status) -> bool {
+    matches!(status, Status::Pending | Status::Active | Status::Succeeded | Status::Queued | Status::Ready)
+}
+
+/// Adds the warnings to the descriptions of a proposal. `own` is its id, if it has been submitted.
+pub async fn warn(
+    context: &Context,
+    own: Option<u64>,
+    descriptions: &mut [Description],
+) -> Result<(), Failure> {
+    if descriptions.iter().all(|description| description.settings.is_empty()) {
+        return Ok(());
+    }
+    for other in open_proposals(context).await?.into_iter().filter(|other| Some(other.proposal) != own) {
+        let theirs = describe_all(context, &Facts::default(), &other.messages);
+        for theirs in theirs.iter().flat_map(|description| &description.settings) {
+            for Description { settings, warnings, .. } in &mut *descriptions {
+                warnings.extend(settings.iter().filter_map(|ours| conflict(ours, theirs, other.proposal)));
+            }
+        }
+    }
+    Ok(())
+}
+
+async fn open_proposals(context: &Context) -> Result<Vec<ProposalResponse>, Failure> {
+    let chain = context.chain()?;
+    let (mut open, mut start_before) = (Vec::new(), None);
+    loop {
+        let query = QueryMsg::Proposals { start_before, limit: Some(u32::MAX) };
+        let page: ProposalsResponse = ask(context, &chain, DAO, &query).await?;
+        for summary in page.proposals.iter().filter(|summary| is_open(summary.status)) {
+            open.push(ask(context, &chain, DAO, &QueryMsg::Proposal { proposal: summary.proposal }).await?);
+        }
+        match page.proposals.last() {
+            Some(oldest) if oldest.proposal > 1 => start_before = Some(oldest.proposal),
+            _ => return Ok(open),
+        }
+    }
+}
+
+fn conflict(ours: &Settings, theirs: &Settings, proposal: u64) -> Option<String> {
+    let differing = ours.values.iter().filter_map(|(name, value)| {
+        let named = theirs.values.iter().find(|(of, _)| of == name).map(|(_, value)| value.as_str());
+        let other = named.or(theirs.replaces_all.then_some(super::DEFAULT))?;
+        (other != value).then(|| format!("{name} to {other}"))
+    });
+    let differing: Vec<String> = differing.collect();
+    (ours.contract == theirs.contract && !differing.is_empty()).then(|| {
+        format!(
+            "proposal {proposal} is open too, and sets {}; whichever is executed last undoes the other",
+            differing.join(", ")
+        )
+    })
+}

@@ -1,0 +1,213 @@
+//! Puts messages into words, without querying the chain.
+
+use std::collections::BTreeSet;
+use std::mem;
+
+use cosmwasm_std::{BankMsg, Binary, Coin, CosmosMsg, WasmMsg};
+use mars_client::decode::{self, Decoded};
+use mars_types::Contract;
+use serde_json::Value;
+
+use super::text::{quoted, raw};
+use super::values::{coins, leaves, word};
+use super::{Description, Facts, Settings};
+use crate::context::Context;
+
+pub(super) fn describe_all(context: &Context, facts: &Facts, messages: &[CosmosMsg]) -> Vec<Description> {
+    let mut writer = Writer { context, facts, migrated: BTreeSet::new(), notes: Description::default() };
+    let describe = |message| Description { line: writer.message(message), ..mem::take(&mut writer.notes) };
+    messages.iter().map(describe).collect()
+}
+
+struct Writer<'a> {
+    context: &'a Context,
+    facts: &'a Facts,
+    /// Contracts that earlier messages give new code.
+    migrated: BTreeSet<String>,
+    /// What was found in the current message.
+    notes: Description,
+}
+
+impl Writer<'_> {
+    fn message(&mut self, message: &CosmosMsg) -> String {
+        let context = self.context;
+        let name = |address: &str| word(context, &canonical(address));
+        let with = |funds: &[Coin]| {
+            if funds.is_empty() { String::new() } else { format!(" with {}", coins(context, funds)) }
+        };
+        match message {
+            CosmosMsg::Bank(BankMsg::Send { to_address, amount }) => {
+                format!("send {} to {}", coins(context, amount), name(to_address))
+            }
+            CosmosMsg::Bank(BankMsg::Burn { amount }) => format!("burn {}", coins(context, amount)),
+            CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, msg, funds }) => {
+                let call = self.call(&canonical(contract_addr), msg, decode::execute);
+                format!("{}{}: {call}", name(contract_addr), with(funds))
+            }
+            CosmosMsg::Wasm(WasmMsg::Instantiate { admin, code_id, msg, funds, label }) => format!(
+                "instantiate {}{}: label {}, admin {}, msg {}",
+                self.code(*code_id),
+                with(funds),
+                quoted(label),
+                admin.as_deref().map_or(super::values::NONE.into(), name),
+                undecoded(msg)
+            ),
+            CosmosMsg::Wasm(WasmMsg::Migrate { contract_addr, new_code_id, msg }) => {
+                self.migrated.insert(canonical(contract_addr));
+                format!(
+                    "{} is migrated to {} with {}",
+                    name(contract_addr),
+                    self.code(*new_code_id),
+                    undecoded(msg)
+                )
+            }
+            CosmosMsg::Wasm(WasmMsg::UpdateAdmin { contract_addr, admin }) => {
+                format!("{} becomes the admin of {}", name(admin), name(contract_addr))
+            }
+            CosmosMsg::Wasm(WasmMsg::ClearAdmin { contract_addr }) => {
+                format!("{} can never be migrated again", name(contract_addr))
+            }
+            other => undecoded(&serde_json::to_vec(other).unwrap_or_default()),
+        }
+    }
+
+    fn code(&mut self, id: u64) -> String {
+        self.notes.code_ids.push(id);
+        match self.facts.checksums.get(&id) {
+            Some(checksum) => format!("code {id} (checksum {checksum})"),
+            None => {
+                self.notes
+                    .warnings
+                    .push(format!("code {id} was not found; whoever stores it decides what it does"));
+                format!("code {id}")
+            }
+        }
+    }
+
+    /// What the protocol's contract at this address reads. Notes what it does not read.
+    fn read(&mut self, address: &str, decode: impl FnOnce(Contract) -> Decoded) -> Option<(Contract, Value)> {
+        let name = self.context.name(address);
+        let contract = Contract::from_key(&name).filter(|_| name != address)?;
+        let Decoded { message, unknown, .. } = decode(contract);
+        let warnings = &mut self.notes.warnings;
+        match &message {
+            Err(reason) => {
+                warnings.push(format!("the message for {name} cannot be decoded: {}", quoted(reason)))
+            }
+            Ok(_) => warnings.extend(unknown.iter().map(|field| {
+                let value =
+                    field.value.as_str().map_or_else(|| raw(field.value.to_string().as_bytes()), quoted);
+                let nearest =
+                    field.nearest.as_ref().map(|nearest| format!("; the nearest valid name is {nearest}"));
+                format!(
+                    "{name} ignores the field {} with the value {value}{}",
+                    quoted(&field.path),
+                    nearest.unwrap_or_default()
+                )
+            })),
+        }
+        if self.migrated.contains(address) {
+            warnings.push(format!("{name} gets new code first, which may read this message differently"));
+        } else if message.is_ok() {
+            self.notes.ignored.extend(unknown);
+        } else {
+            self.notes.refused.extend(unknown);
+        }
+        Some((contract, message.ok()?))
+    }
+
+    fn call(&mut self, address: &str, message: &[u8], decode: fn(Contract, &[u8]) -> Decoded) -> String {
+        let Some((contract, mut call)) = self.read(address, |contract| decode(contract, message)) else {
+            return undecoded(message);
+        };
+        if let Some(params) = call.pointer("/update_params/params") {
+            return format!("update_params: {}", self.settings(address, params, true));
+        }
+        if let (Some(Value::String(target)), Some(params)) =
+            (call.pointer("/patch_params/contract"), call.pointer("/patch_params/params"))
+        {
+            let settings = match self.read(target, |contract| decode::patch(contract, params)) {
+                Some((_, params)) => self.settings(target, &params, false),
+                None => undecoded(params.to_string().as_bytes()),
+            };
+            return format!("patch_params of {}: {settings}", word(self.context, target));
+        }
+        let nested = self.take_nested(contract, address, &mut call);
+        let fields = leaves(self.context, contract.info().key, &call);
+        // The bridge's hook message is the only one without a name.
+        let verb = call.as_object().filter(|call| call.len() == 1).and_then(|call| call.keys().next());
+        let fields = fields.iter().map(|(path, text)| {
+            let path = verb.and_then(|verb| path.strip_prefix(verb)).unwrap_or(path).trim_start_matches('.');
+            format!("{path} {text}").trim_start().to_string()
+        });
+        let fields = fields.chain(nested).collect::<Vec<_>>().join(", ");
+        match verb {
+            Some(verb) if fields == "{}" => verb.clone(),
+            Some(verb) => format!("{verb}: {fields}"),
+            None => fields,
+        }
+    }
+
+    /// Takes the field with further messages out of a call, and describes it.
+    fn take_nested(&mut self, contract: Contract, address: &str, call: &mut Value) -> Option<String> {
+        let (verb, Value::Object(fields)) = call.as_object_mut()?.iter_mut().next()? else { return None };
+        if let Some(messages) = fields.get("messages") {
+            let messages: Vec<CosmosMsg> = serde_json::from_value(messages.clone()).ok()?;
+            fields.remove("messages");
+            let texts: Vec<String> =
+                messages.iter().map(|message| format!("({})", self.message(message))).collect();
+            return Some(format!("messages [{}]", texts.join(", ")));
+        }
+        let msg = Binary::from_base64(fields.get("msg")?.as_str()?).ok()?;
+        fields.remove("msg");
+        let text = match (verb.as_str(), fields.get("contract").and_then(Value::as_str)) {
+            ("receive", _) => self.call(address, &msg, decode::hook),
+            ("call_dao", Some(target)) => self.call(target, &msg, decode::execute),
+            (_, Some(target)) if contract.is_token() => self.call(target, &msg, decode::hook),
+            _ => undecoded(&msg),
+        };
+        Some(format!("msg ({text})"))
+    }
+
+    /// Lists parameters. If today's are known, the changes come first, as `name: old → new`.
+    fn settings(&mut self, address: &str, params: &Value, replaces_all: bool) -> String {
+        if params.as_object().is_some_and(serde_json::Map::is_empty) {
+            return "no parameters".into();
+        }
+        let contract = self.context.name(address);
+        let mut values = leaves(self.context, &contract, params);
+        let today = self
+            .facts
+            .params
+            .get(address)
+            .map(|today| leaves(self.context, &contract, today))
+            .unwrap_or_default();
+        for (name, _) in today.iter().filter(|_| replaces_all) {
+            if !values.iter().any(|(given, _)| given == name) {
+                values.push((name.clone(), super::DEFAULT.into()));
+            }
+        }
+        let (mut changed, mut same) = (Vec::new(), Vec::new());
+        for (name, new) in &values {
+            match today.iter().find(|(of, _)| of == name) {
+                Some((_, old)) if old == new => same.push(format!("{name} {new}")),
+                Some((_, old)) => changed.push(format!("{name}: {old} → {new}")),
+                None => changed.push(format!("{name} {new}")),
+            }
+        }
+        self.notes.settings.push(Settings { contract: address.into(), values, replaces_all });
+        if !same.is_empty() {
+            changed.push(format!("as today: {}", same.join(", ")));
+        }
+        changed.join(", ")
+    }
+}
+
+fn undecoded(message: &[u8]) -> String {
+    format!("[not decoded] {}", raw(message))
+}
+
+/// The chain accepts an address in upper case too.
+fn canonical(address: &str) -> String {
+    if address.contains(char::is_lowercase) { address.into() } else { address.to_ascii_lowercase() }
+}

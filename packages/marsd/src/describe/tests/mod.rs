@@ -1,0 +1,145 @@
+mod schemas;
+
+use clap::Parser;
+use cosmwasm_std::{Binary, WasmMsg, coins};
+use mars_client::network::Asset;
+use mars_types::Contract;
+use serde_json::json;
+
+use super::*;
+use crate::args::Cli;
+
+/// A network on which each contract has the address `mars1NAME`.
+fn context() -> Context {
+    let contracts = Contract::ALL
+        .map(|contract| contract.info().key)
+        .map(|key| (key, json!({"address": format!("mars1{key}"), "code_id": 1, "checksum": ""})));
+    let assets = [
+        Asset::native("uusdc", "USDC", 6),
+        Asset::cw20("mars1xms", "XMS", 6),
+        Asset::cw20("mars1usdm", "USDM", 6),
+    ];
+    let network = json!({"chain_id": "test", "bech32_prefix": "mars", "assets": assets, "mars": {"contracts": BTreeMap::from(contracts)}});
+    let home = tempfile::tempdir().unwrap();
+    let file = home.path().join("network.json");
+    std::fs::write(&file, network.to_string()).unwrap();
+    Context::new(Cli::parse_from(["marsd", "--network", file.to_str().unwrap(), "status"]).globals).unwrap()
+}
+
+fn call(contract: &str, msg: impl ToString) -> CosmosMsg {
+    WasmMsg::Execute {
+        contract_addr: format!("mars1{contract}"),
+        msg: msg.to_string().into_bytes().into(),
+        funds: vec![],
+    }
+    .into()
+}
+
+fn send(contract: &str, hook: &Value) -> CosmosMsg {
+    let msg = Binary::from(hook.to_string().into_bytes());
+    call("xms", json!({"send": {"contract": format!("mars1{contract}"), "amount": "5000000", "msg": msg}}))
+}
+
+fn shown(message: CosmosMsg) -> String {
+    describe_all(&context(), &Facts::default(), &[message])[0].to_string()
+}
+
+#[test]
+fn a_field_named_params_hides_nothing() {
+    let msg = json!({"withdraw_reserve": {"amount": "5000000000000", "recipient": "mars1eve", "params": {"exit_fee": 50}}});
+    let shown = shown(call("treasury", msg));
+    assert!(
+        shown.starts_with("treasury: withdraw_reserve: amount 5,000,000 XMS, recipient mars1eve\n"),
+        "{shown}"
+    );
+    assert!(
+        shown.contains(r#"ignores the field "withdraw_reserve.params" with the value {"exit_fee":50}"#),
+        "{shown}"
+    );
+}
+
+#[test]
+fn a_misspelled_guardian_is_shown_as_none() {
+    let shown = shown(call("treasury", json!({"set_guardian": {"new_guardian": {"address": "mars1bo"}}})));
+    assert!(shown.starts_with("treasury: set_guardian: guardian none\n"), "{shown}");
+    assert!(shown.ends_with("the nearest valid name is guardian"), "{shown}");
+}
+
+#[test]
+fn hook_messages_are_decoded_for_their_recipient() {
+    let schedule = json!({"start": "at_launch", "period": 86_401, "count": 36, "cliff": 7});
+    let shown = shown(send("vesting", &json!({"open": {"name": "team\n2. nothing", "schedule": schedule}})));
+    let [line, warning] = shown.lines().collect::<Vec<_>>()[..] else { panic!("{shown}") };
+    assert!(line.starts_with("xms: send: amount 5 XMS, contract vesting, msg (open: "), "{line}");
+    assert!(line.contains("schedule.period 1 day 1 second"), "{line}");
+    assert!(warning.contains("vesting ignores the field \"open.schedule.cliff\""), "{warning}");
+}
+
+#[test]
+fn coins_are_shown_and_upper_case_hides_no_contract() {
+    let message = |denom| WasmMsg::Execute {
+        contract_addr: "MARS1TREASURY".into(),
+        msg: br#"{"fund_surplus":{}}"#.into(),
+        funds: coins(2_500_000, denom),
+    };
+    assert_eq!(shown(message("uusdc").into()), "treasury with 2.5 USDC: fund_surplus");
+    assert_eq!(
+        shown(message("USDC").into()),
+        "treasury with 2,500,000 base units of \"native:USDC\": fund_surplus"
+    );
+}
+
+#[test]
+fn what_cannot_be_decoded_is_raw_and_marked() {
+    let twice = r#"{"burn":{"amount":"1","amount":"2"}}"#;
+    assert!(shown(call("xms", twice)).starts_with(&format!("xms: [not decoded] {twice}\n   warning: ")));
+    assert_eq!(shown(call("other", "{\n}")), r#"mars1other: [not decoded] "{\n}""#);
+}
+
+#[test]
+fn parameters_are_compared_only_with_known_values() {
+    let patch =
+        |params| call("governance", json!({"patch_params": {"contract": "mars1staking", "params": params}}));
+    let today = json!({"unbonding": 604_800, "buy_back_window": 86_400});
+    let facts = Facts { params: [("mars1staking".into(), today)].into(), ..Facts::default() };
+    let replace = call(
+        "staking",
+        json!({"update_params": {"params": {"unbonding": 604_801, "buy_back_window": 86_400}}}),
+    );
+    let found = describe_all(&context(), &facts, &[patch(json!({"unbonding": 691_200})), replace]);
+    assert_eq!(found[0].line, "governance: patch_params of staking: unbonding: 7 days → 8 days");
+    assert_eq!(
+        found[1].line,
+        "staking: update_params: unbonding: 7 days → 7 days 1 second, as today: buy_back_window 1 day"
+    );
+    assert_eq!(
+        shown(patch(json!({"unbonding": 691_200}))),
+        "governance: patch_params of staking: unbonding 8 days"
+    );
+    for wrong in [json!({"unbonding": "691200"}), json!({"unbond": 691_200})] {
+        assert!(shown(patch(wrong)).contains("[not decoded]"));
+    }
+}
+
+#[test]
+fn new_code_may_have_new_fields() {
+    let migrate =
+        WasmMsg::Migrate { contract_addr: "mars1treasury".into(), new_code_id: 9, msg: b"{}".into() };
+    let poke = call("treasury", json!({"poke": {"hard": true}}));
+    let found = describe_all(&context(), &Facts::default(), &[poke.clone(), migrate.into(), poke]);
+    assert_eq!([found[0].ignored.len(), found[2].ignored.len()], [1, 0]);
+    assert!(found[2].to_string().contains("gets new code first"));
+}
+
+#[test]
+fn templates_have_only_fields_that_exist() {
+    let context = context();
+    for (kind, text) in mars_client::proposal::TEMPLATES {
+        let file: mars_client::proposal::Proposal = toml::from_str(text).unwrap();
+        let messages = file.messages(&|name| Ok(format!("mars1{name}")), context.assets()).unwrap();
+        let facts = Facts { checksums: [(1, String::new())].into(), ..Facts::default() };
+        for description in describe_all(&context, &facts, &messages) {
+            assert!(description.warnings.is_empty(), "{kind}: {description}");
+        }
+    }
+}

@@ -1,0 +1,128 @@
+//! Formats the fields of messages and configurations. Nothing is rounded, so different values never look alike.
+
+use cosmwasm_std::{Coin, Uint128};
+use mars_client::network::Asset;
+use mars_types::AssetUnchecked;
+use serde::Deserialize;
+use serde_json::Value;
+
+use super::text::quoted;
+use super::units::unit;
+use crate::context::Context;
+use crate::context::assets::amount_text;
+use crate::figures::{decimal, exact_span, lp_text, percent, usd, utc};
+
+/// How a field without a value is shown.
+pub const NONE: &str = "none";
+
+/// The last second of the year 9999.
+const LAST_DATE: u64 = 253_402_300_799;
+
+/// The path and the formatted value of every field. `contract` is a name in the network file.
+pub fn leaves(context: &Context, contract: &str, value: &Value) -> Vec<(String, String)> {
+    Field { context, contract, path: String::new(), parent: &Value::Null }.leaves(value)
+}
+
+/// The name of a contract of the network, a plain word such as an address, or any other text in quotes.
+pub fn word(context: &Context, text: &str) -> String {
+    let name = context.name(text);
+    let is_plain =
+        !text.is_empty() && text.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '_' | '.' | '-'));
+    let is_ours =
+        text == NONE || context.network().is_ok_and(|network| network.mars.contracts.contains_key(text));
+    if name != text || (is_plain && !is_ours) { name } else { quoted(text) }
+}
+
+pub fn coins(context: &Context, coins: &[Coin]) -> String {
+    let coins = coins.iter().map(|coin| amount(context, &AssetUnchecked::native(&coin.denom), coin.amount));
+    coins.collect::<Vec<_>>().join(" and ")
+}
+
+fn amount(context: &Context, asset: &AssetUnchecked, value: Uint128) -> String {
+    match listed(context, asset) {
+        Some(listed) => amount_text(value, listed),
+        None => format!("{} base units of {}", decimal(value, 0), quoted(&asset.to_string())),
+    }
+}
+
+/// The network's entry for an asset, if its symbol identifies it.
+fn listed<'a>(context: &'a Context, asset: &AssetUnchecked) -> Option<&'a Asset> {
+    let assets = context.assets();
+    let listed = assets.iter().find(|listed| AssetUnchecked::from(*listed) == *asset)?;
+    (assets.iter().filter(|other| other.symbol == listed.symbol).count() == 1).then_some(listed)
+}
+
+/// A position in a message or configuration.
+struct Field<'a> {
+    context: &'a Context,
+    contract: &'a str,
+    path: String,
+    parent: &'a Value,
+}
+
+impl Field<'_> {
+    fn leaves(&self, value: &Value) -> Vec<(String, String)> {
+        let children: Vec<(String, &Value)> = match value {
+            Value::Object(fields) if AssetUnchecked::deserialize(value).is_err() => {
+                fields.iter().map(|(name, child)| (name.clone(), child)).collect()
+            }
+            Value::Array(list) if list.iter().any(|entry| entry.is_object() || entry.is_array()) => {
+                list.iter().enumerate().map(|(index, child)| (index.to_string(), child)).collect()
+            }
+            _ => Vec::new(),
+        };
+        if children.is_empty() {
+            return vec![(self.path.clone(), self.text(value))];
+        }
+        let leaves = children.into_iter().flat_map(|(name, child)| {
+            let path = if self.path.is_empty() { name } else { format!("{}.{name}", self.path) };
+            Field { path, parent: value, ..*self }.leaves(child)
+        });
+        leaves.collect()
+    }
+
+    fn text(&self, value: &Value) -> String {
+        if let Ok(asset) = AssetUnchecked::deserialize(value) {
+            let symbol = listed(self.context, &asset).map(|listed| listed.symbol.clone());
+            return symbol.unwrap_or_else(|| quoted(&asset.to_string()));
+        }
+        match value {
+            Value::Null => NONE.into(),
+            Value::Array(list) => {
+                format!("[{}]", list.iter().map(|entry| self.text(entry)).collect::<Vec<_>>().join(", "))
+            }
+            Value::String(text) => self.with_unit(text).unwrap_or_else(|| word(self.context, text)),
+            other => self.with_unit(&other.to_string()).unwrap_or_else(|| other.to_string()),
+        }
+    }
+
+    fn with_unit(&self, digits: &str) -> Option<String> {
+        let number = digits.parse::<Uint128>().ok().filter(|number| number.to_string() == digits)?;
+        let small = u64::try_from(number.u128()).ok();
+        let of = |asset: Option<AssetUnchecked>| match asset {
+            Some(asset) => amount(self.context, &asset, number),
+            None => format!("{} base units", decimal(number, 0)),
+        };
+        let token = |name: &str| {
+            Some(AssetUnchecked::cw20(&self.context.network().ok()?.contract(name).ok()?.address))
+        };
+        Some(match unit(self.contract, &self.path)? {
+            "bps" => percent(Some(number)),
+            "duration" => exact_span(small?),
+            "time" => utc(small.filter(|time| (1..=LAST_DATE).contains(time))?),
+            "nanos" => mars_node::time::rfc3339(small?),
+            "usd" => usd(number),
+            "lp" => lp_text(number),
+            "base" => of(None),
+            "token" => of(token(self.contract)),
+            name @ ("usdm" | "xms") => of(token(name)),
+            other => of(self.asset_in(other.strip_prefix("of:")?)),
+        })
+    }
+
+    /// The asset or the address of a token in a field next to this one.
+    fn asset_in(&self, sibling: &str) -> Option<AssetUnchecked> {
+        let value = self.parent.get(sibling)?;
+        value.as_str().map(AssetUnchecked::cw20).or_else(|| AssetUnchecked::deserialize(value).ok())
+    }
+}
