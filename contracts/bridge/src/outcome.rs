@@ -60,6 +60,8 @@ pub fn acknowledge(
         Acknowledgement::Result(_) => {
             let timely = is_timely(env, &packet);
             let Sent { sender, channel, token, amount, lane } = Sent::load(deps.as_ref(), env, packet)?;
+            // Again, because the transfer now counts towards the capacity.
+            let lane = lane.refilled(env.block.time.seconds())?;
             let lane = if timely { lane.arrive(amount) } else { lane };
             save_lane(deps.storage, &channel, &token, &lane)?;
             let event = events::BridgeArrived { sender, channel, token, amount };

@@ -48,7 +48,7 @@ pub fn lane(deps: Deps, env: &Env, channel: String, token: &str) -> Result<LaneR
 
 fn respond(deps: Deps, env: &Env, channel: String, token: Addr) -> Result<LaneResponse, ContractError> {
     let lane = state::lane(deps.storage, env.block.time.seconds(), &channel, &token)?;
-    let Lane { outstanding, home_floor, out, home } = lane;
+    let Lane { outstanding, home_floor, out, home, .. } = lane;
     Ok(LaneResponse { channel, token, outstanding, out, home, home_floor })
 }
 

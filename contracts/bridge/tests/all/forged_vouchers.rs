@@ -44,8 +44,8 @@ fn withheld_acknowledgements_add_only_what_left_since_yesterday() {
             world.receive(home(level)).unwrap();
         }
     }
-    let (quarter, taken) = (5 * limit, 20 * limit - world.levels()[2]);
-    assert!((quarter..=quarter + 2 * limit).contains(&taken), "{taken}");
+    // The daily limit, and the transfers of yesterday and today. Nothing counted towards the quarter.
+    assert_eq!(20 * limit - world.levels()[2], 3 * limit);
 }
 
 #[test]
