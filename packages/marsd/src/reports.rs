@@ -38,7 +38,7 @@ pub async fn reports(context: &Context, chain: &Chain, asset: &AssetUnchecked) -
     let sources = sources(context, chain).await?.sources;
     let source = sources.iter().find(|entry| AssetUnchecked::from(entry.asset.clone()) == *asset);
     let rules = source.and_then(|entry| entry.source.feeders()).map(|(_, rules)| *rules);
-    Ok(Reports { feeds, rules, now: chain.status().await?.block_time })
+    Ok(Reports { feeds, rules, now: context.now().await? })
 }
 
 impl Reports {

@@ -71,7 +71,7 @@ pub async fn all(context: &Context, chain: &Chain) -> Result<Vec<Switch>, Failur
     // An oracle from before 0.16.0 does not know this query, and its switches share nothing.
     let oracle = &network.contract(ORACLE)?.address;
     if let Ok(shared) = chain.smart(oracle, &oracle::QueryMsg::RedemptionPauses {}).await {
-        share_rest(&mut switches, &shared, chain.status().await?.block_time);
+        share_rest(&mut switches, &shared, context.now().await?);
     }
     Ok(switches)
 }
@@ -97,7 +97,7 @@ fn share_rest(switches: &mut [Switch], shared: &RedemptionPausesResponse, now: u
 
 /// Labels of the campaigns that can still be claimed from.
 async fn open_campaigns(context: &Context, chain: &Chain) -> Result<Vec<Value>, Failure> {
-    let now = chain.status().await?.block_time;
+    let now = context.now().await?;
     let open = campaigns(context, chain).await?.into_iter().filter(|campaign| campaign.end > now);
     Ok(open.map(|campaign| campaign.label.into()).collect())
 }

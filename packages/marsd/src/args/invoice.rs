@@ -16,7 +16,7 @@ pub struct Invoice {
     /// Key of the till: a name in the keyring
     #[arg(long, value_name = "KEY")]
     pub till: String,
-    /// When it expires: a duration from the latest block, or seconds since 1970
+    /// When it expires: a duration from now, or seconds since 1970
     #[arg(long, value_name = "MOMENT", default_value = "15m")]
     pub expires: Moment,
     /// Page that the link opens

@@ -1,6 +1,7 @@
 //! What commands have in common: home directory, network, node and keys.
 
 pub mod assets;
+mod clock;
 pub mod names;
 
 use std::io;

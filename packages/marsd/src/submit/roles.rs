@@ -22,8 +22,8 @@ impl SetGuardian {
         let (Some(guardian), Some(sunset)) = (&self.guardian, self.sunset) else {
             return Ok(None);
         };
-        let block_time = context.chain()?.status().await?.block_time;
-        Ok(Some(GuardianUnchecked { address: context.address(guardian)?, sunset: sunset.after(block_time) }))
+        let now = context.now().await?;
+        Ok(Some(GuardianUnchecked { address: context.address(guardian)?, sunset: sunset.after(now) }))
     }
 }
 

@@ -20,8 +20,8 @@ impl ScheduleArgs {
         let start = match (self.at_launch, self.release_from) {
             (true, _) => Start::AtLaunch,
             (false, from) => {
-                let block_time = context.chain()?.status().await?.block_time;
-                Start::At(from.map_or(block_time, |from| from.after(block_time)))
+                let now = context.now().await?;
+                Start::At(from.map_or(now, |from| from.after(now)))
             }
         };
         Ok(Some(Schedule { start, period, count }))

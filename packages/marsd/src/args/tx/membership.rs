@@ -102,7 +102,7 @@ pub enum Membership {
         /// Fewer tokens than before
         #[arg(long, value_name = "N")]
         supply: Option<u32>,
-        /// An earlier end: a duration from the latest block, or seconds since 1970
+        /// An earlier end: a duration from now, or seconds since 1970
         #[arg(long, value_name = "MOMENT")]
         end: Option<Moment>,
         /// File of marsd drop build
@@ -120,7 +120,7 @@ pub enum Membership {
         drop: u32,
         /// For each token, like 5XMS
         each: String,
-        /// Until when it can be claimed: a duration from the latest block, or seconds since 1970
+        /// Until when it can be claimed: a duration from now, or seconds since 1970
         #[arg(long, value_name = "MOMENT", default_value = "90d")]
         until: Moment,
         #[command(flatten)]
@@ -159,7 +159,7 @@ pub enum Membership {
 pub struct Spender {
     /// Account: an address, a key name or a contract name
     pub spender: String,
-    /// When this expires: a duration from the latest block, or seconds since 1970 [default: never]
+    /// When this expires: a duration from now, or seconds since 1970 [default: never]
     #[arg(long, value_name = "MOMENT")]
     pub expires: Option<Moment>,
     #[command(flatten)]

@@ -184,7 +184,7 @@ pub enum Notes {
 /// What calls have in common whose result moves with the pool.
 #[derive(Debug, Args)]
 pub struct Call {
-    /// When the transaction expires: a duration from the latest block, or seconds since 1970
+    /// When the transaction expires: a duration from now, or seconds since 1970
     #[arg(long, value_name = "MOMENT", default_value = "120s")]
     pub deadline: Moment,
     #[command(flatten)]

@@ -63,7 +63,7 @@ pub enum Event {
     Cancel(TxArgs),
     /// Owner: move the start, before the first deposit
     Reschedule {
-        /// A duration from the latest block, or seconds since 1970
+        /// A duration from now, or seconds since 1970
         start: Moment,
         #[command(flatten)]
         tx: TxArgs,

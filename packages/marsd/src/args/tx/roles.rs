@@ -16,7 +16,7 @@ pub struct SetGuardian {
     /// Account: an address, a key name or a contract name
     #[arg(required_unless_present = "none", requires = "sunset")]
     pub guardian: Option<String>,
-    /// When its powers end: a duration from the latest block, or seconds since 1970
+    /// When its powers end: a duration from now, or seconds since 1970
     #[arg(long, value_name = "MOMENT")]
     pub sunset: Option<Moment>,
     /// Remove the guardian

@@ -13,7 +13,7 @@ pub struct ScheduleArgs {
     /// Length of a step: the XMS is released in equal steps, like one every 30d
     #[arg(long, value_name = "DURATION", value_parser = seconds, default_value = "1s", requires = "over")]
     pub step: Duration,
-    /// When the first step begins: a duration from the latest block, or seconds since 1970 [default: now]
+    /// When the first step begins: a duration from now, or seconds since 1970 [default: now]
     #[arg(long, value_name = "MOMENT", requires = "over")]
     pub release_from: Option<Moment>,
     /// Begin with the launch

@@ -95,7 +95,7 @@ pub enum Swap {
     Ramp {
         pool: u32,
         target: u32,
-        /// When the target is reached: a duration from the latest block, or seconds since 1970
+        /// When the target is reached: a duration from now, or seconds since 1970
         #[arg(long, value_name = "MOMENT", default_value = "25h")]
         end: Moment,
         #[command(flatten)]

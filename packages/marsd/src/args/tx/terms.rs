@@ -10,7 +10,7 @@ pub struct Limits {
     /// How much worse than simulated the result may be, in percent, before the transaction fails
     #[arg(long, value_name = "PERCENT", value_parser = slippage, default_value_t = SLIPPAGE)]
     pub slippage: Percent,
-    /// When the transaction expires: a duration from the latest block, or seconds since 1970
+    /// When the transaction expires: a duration from now, or seconds since 1970
     #[arg(long, value_name = "MOMENT", default_value = "120s")]
     pub deadline: Moment,
 }

@@ -43,7 +43,7 @@ pub struct Allowance {
     pub spender: String,
     /// An amount of one token, like 1.5USDM
     pub amount: String,
-    /// When the whole allowance expires: a duration from the latest block, or seconds since 1970 [default: unchanged, even if it has passed; a new allowance never expires]
+    /// When the whole allowance expires: a duration from now, or seconds since 1970 [default: unchanged, even if it has passed; a new allowance never expires]
     #[arg(long, value_name = "MOMENT")]
     pub expires: Option<Moment>,
     #[command(flatten)]

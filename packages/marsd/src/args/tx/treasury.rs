@@ -47,7 +47,7 @@ pub enum Treasury {
         pool: u32,
         /// Like 1000USDC
         amount: String,
-        /// When the transaction expires: a duration from the latest block, or seconds since 1970
+        /// When the transaction expires: a duration from now, or seconds since 1970
         #[arg(long, value_name = "MOMENT", default_value = "120s")]
         deadline: Moment,
         #[command(flatten)]

@@ -65,7 +65,7 @@ impl Oracle {
             }
             Self::Sources => {
                 let answer = sources(context, chain).await?;
-                let now = chain.status().await?.block_time;
+                let now = context.now().await?;
                 let rows = answer.sources.iter().map(|entry| {
                     let kind = match &entry.source {
                         Source::Fixed { price } => format!("fixed at {} USD", grouped(&price.to_string())),

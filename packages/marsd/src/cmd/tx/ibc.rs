@@ -61,7 +61,7 @@ impl Transfer {
     async fn coin(self, context: &Context, coin: Coin) -> Outcome {
         let chain = context.chain()?;
         let client = chain.ibc_client(TRANSFER_PORT, &self.channel).await?;
-        let timeout = chain.status().await?.block_time.saturating_add(self.expires.as_secs());
+        let timeout = context.now().await?.saturating_add(self.expires.as_secs());
         let expected = Output::new(
             json!({"chain_id": client.chain_id, "timeout": timeout}),
             fields([("to the chain", client.chain_id), ("refunded unless it arrives by", utc(timeout))]),

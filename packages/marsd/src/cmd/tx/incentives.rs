@@ -136,7 +136,7 @@ async fn claim_trades(context: &Context, days: Vec<u32>, tx: &TxArgs) -> Outcome
 /// Of the last days that are over, those on which the account earned something.
 async fn unclaimed(context: &Context, account: &str) -> Result<Vec<u32>, Failure> {
     let chain = context.chain()?;
-    let today = u32::try_from(chain.status().await?.block_time / 86_400).unwrap_or(u32::MAX);
+    let today = u32::try_from(context.now().await? / 86_400).unwrap_or(u32::MAX);
     let days = (0..today).rev().take(MAX_DAYS).collect();
     let query = QueryMsg::Days { days, account: Some(account.into()) };
     let answer: DaysResponse = ask(context, &chain, INCENTIVES, &query).await?;

@@ -56,7 +56,7 @@ impl Membership {
             Self::ClaimReward { tokens, tx } => (ExecuteMsg::ClaimReward { token_ids: tokens }, tx),
             Self::EndReward { drop, tx } => (ExecuteMsg::EndReward { drop }, tx),
             Self::UpdateDrop { drop, supply, end, list, start, tx } => {
-                let now = context.chain()?.status().await?.block_time;
+                let now = context.now().await?;
                 let root = list.map(|list| root(drop, &list)).transpose()?;
                 let list = root.zip(start).map(|(root, start)| List { root, start: start.after(now) });
                 let end = end.map(|end| end.after(now));
@@ -84,7 +84,7 @@ impl Membership {
 
 async fn expiration(context: &Context, moment: Option<Moment>) -> Result<Option<Expiration>, Failure> {
     let Some(moment) = moment else { return Ok(None) };
-    let seconds = moment.after(context.chain()?.status().await?.block_time);
+    let seconds = moment.after(context.now().await?);
     Ok(Some(Expiration::AtTime(Timestamp::from_seconds(seconds))))
 }
 
@@ -140,7 +140,7 @@ async fn mint(context: &Context, drop: u32, list: Option<&Path>, tx: &TxArgs) ->
 /// Sends exactly what all tokens get together.
 async fn reward(context: &Context, drop: u32, each: &str, until: Moment, tx: &TxArgs) -> Outcome {
     let (each, alive) = (of_token(context, each, "xms")?.value, drop_of(context, drop).await?.alive);
-    let until = until.after(context.chain()?.status().await?.block_time);
+    let until = until.after(context.now().await?);
     let amount = format!("{}uxms", each.saturating_mul(Uint128::from(alive)));
     let receipt = Box::new(show_event::<events::TokenReward>);
     send_xms(context, tx, MEMBERSHIP, &amount, &Cw20HookMsg::Reward { drop, each, until }, receipt).await

@@ -128,7 +128,7 @@ impl Notes {
 
 impl Call {
     async fn deadline(&self, context: &Context) -> Result<u64, Failure> {
-        Ok(self.deadline.after(context.chain()?.status().await?.block_time))
+        Ok(self.deadline.after(context.now().await?))
     }
 }
 

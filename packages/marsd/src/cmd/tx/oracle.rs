@@ -144,7 +144,7 @@ impl Feed {
         quotes: &[Quote],
     ) -> Outcome {
         let options = self.flags.options(context)?;
-        let time = chain.status().await?.block_time;
+        let time = report_time(context, chain).await?;
         let report = |progress| report_progress(context, progress);
         let mut sent = Vec::new();
         for (name, signer) in signers {
@@ -187,7 +187,7 @@ impl Feed {
 
     /// Shows the transaction of every key without sending it.
     async fn preview(&self, context: &Context, chain: &Chain, oracle: &str, quotes: &[Quote]) -> Outcome {
-        let time = chain.status().await?.block_time;
+        let time = context.now().await?;
         let mut json = Vec::new();
         let mut texts = Vec::new();
         for from in &self.from {
@@ -201,6 +201,17 @@ impl Feed {
         }
         Ok(Output::new(json.into(), texts.join("\n")))
     }
+}
+
+/// The time to put on reports. The oracle takes one report a second from a feeder, so if the latest block is of this
+/// second, it may hold that report already, and this waits for the next.
+async fn report_time(context: &Context, chain: &Chain) -> Result<u64, Failure> {
+    let now = context.now().await?;
+    if now > chain.status().await?.block_time || !chain.waits_for_txs().await.unwrap_or(false) {
+        return Ok(now);
+    }
+    tokio::time::sleep(std::time::Duration::from_secs(1)).await;
+    context.now().await
 }
 
 fn quote(context: &Context, text: &str) -> Result<Quote, Failure> {

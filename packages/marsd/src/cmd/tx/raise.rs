@@ -122,7 +122,7 @@ impl Event {
             Self::Recover(tx) => (json!({"recover": {}}), tx),
             Self::Cancel(tx) => (json!({"cancel": {}}), tx),
             Self::Reschedule { start, tx } => {
-                let start = start.after(context.chain()?.status().await?.block_time);
+                let start = start.after(context.now().await?);
                 (json!({"reschedule": {"start": start}}), tx)
             }
             Self::Roles(roles) => return roles.run(context, contract).await,

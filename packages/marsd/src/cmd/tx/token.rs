@@ -72,7 +72,7 @@ impl Allowance {
         let spender = context.address(&self.spender)?;
         let expires = match self.expires {
             Some(moment) => {
-                let seconds = moment.after(context.chain()?.status().await?.block_time);
+                let seconds = moment.after(context.now().await?);
                 Some(Expiration::AtTime(Timestamp::from_seconds(seconds)))
             }
             None => None,

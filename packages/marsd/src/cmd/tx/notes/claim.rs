@@ -59,7 +59,7 @@ async fn in_kind(
     date: u64,
     account: &str,
 ) -> Result<(Vec<ExecuteMsg>, Vec<Asset>), Failure> {
-    if chain.status().await?.block_time < date.saturating_add(FORECLOSE_AFTER) {
+    if context.now().await? < date.saturating_add(FORECLOSE_AFTER) {
         return Ok((vec![], vec![]));
     }
     let held: AccountResponse =

@@ -34,7 +34,7 @@ pub async fn run(context: &Context, loan: &Loan, amount: Option<&str>, take: boo
     };
     let mut receipt = simulated(max).await?;
 
-    let now = chain.status().await?.block_time;
+    let now = context.now().await?;
     let deadline = call.deadline.after(now);
     let terms = ask::<DateResponse>(context, &chain, FIXED_INCOME, &QueryMsg::Date { date }).await?.terms;
     let late_from = date.saturating_add(terms.grace).max(now);

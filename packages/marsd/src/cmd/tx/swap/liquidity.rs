@@ -34,7 +34,7 @@ pub async fn provide(context: &Context, args: Provide) -> Outcome {
     let receipt: ProvideReceipt = receipt_or_refusal(ask(context, &chain, SWAP, &query).await?)?;
     check_impact(context, provide_impact(&pool, &values, receipt.lp), args.impact.max_impact)?;
     let min_lp = asked.unwrap_or_else(|| args.limits.slippage.below(receipt.lp));
-    let deadline = args.limits.deadline.after(chain.status().await?.block_time);
+    let deadline = args.limits.deadline.after(context.now().await?);
     let sender = args.tx.sender(context)?;
     let swap = &context.network()?.contract(SWAP)?.address;
     let messages = provide_messages(sender.as_ref(), swap, args.pool, &amounts, min_lp, deadline)?;
@@ -65,7 +65,7 @@ pub async fn withdraw(context: &Context, args: Withdraw) -> Outcome {
     if one.is_some() {
         check_impact(context, withdraw_impact(&pool, lp, &receipt.amounts), args.impact.max_impact)?;
     }
-    let deadline = terms.limits.deadline.after(chain.status().await?.block_time);
+    let deadline = terms.limits.deadline.after(context.now().await?);
     let recipient = terms.recipient(context)?;
     let min_outs: Vec<Uint128> =
         receipt.amounts.iter().map(|out| terms.limits.slippage.below(*out)).collect();

@@ -59,7 +59,7 @@ impl Swap {
                 (ExecuteMsg::SetShareLimits { pool, limits }, tx)
             }
             Self::Ramp { pool, target, end, tx } => {
-                let end = end.after(context.chain()?.status().await?.block_time);
+                let end = end.after(context.now().await?);
                 (ExecuteMsg::RampAmplification { pool, target, end }, tx)
             }
             Self::StopRamp { pool, tx } => (ExecuteMsg::StopRamp { pool }, tx),

@@ -28,7 +28,7 @@ pub async fn sell(context: &Context, args: Sell) -> Outcome {
     check_impact(context, quote.price_impact, args.impact.max_impact)?;
     let terms = &args.terms;
     let min_out = asked.unwrap_or_else(|| terms.limits.slippage.below(receipt.ask.amount));
-    let deadline = terms.limits.deadline.after(chain.status().await?.block_time);
+    let deadline = terms.limits.deadline.after(context.now().await?);
     let (route, recipient) = (quote.route, terms.recipient(context)?);
     let miner = args.miner.map(|miner| context.address(&miner)).transpose()?;
     let message = match amount.asset.cw20_address() {
@@ -58,7 +58,7 @@ pub async fn buy(context: &Context, args: Buy) -> Outcome {
     check_impact(context, quote.price_impact, args.impact.max_impact)?;
     let terms = &args.terms;
     let value = asked.unwrap_or_else(|| terms.limits.slippage.above(receipt.offer.amount));
-    let deadline = terms.limits.deadline.after(chain.status().await?.block_time);
+    let deadline = terms.limits.deadline.after(context.now().await?);
     let (route, recipient, amount_out) = (quote.route, terms.recipient(context)?, target.value);
     let miner = args.miner.map(|miner| context.address(&miner)).transpose()?;
     let message = match asset.cw20_address() {

@@ -69,7 +69,7 @@ impl BasketArgs {
         id: Option<u64>,
         amount: Option<Uint128>,
     ) -> Result<(BasketTerms, Option<BasketReceipt>), Failure> {
-        let deadline = self.terms.limits.deadline.after(context.chain()?.status().await?.block_time);
+        let deadline = self.terms.limits.deadline.after(context.now().await?);
         let mut min_out = Vec::new();
         for text in &self.min_out {
             let least = context.amount(text)?;

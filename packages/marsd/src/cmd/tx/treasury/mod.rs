@@ -52,14 +52,14 @@ impl Treasury {
                 let held: PoolResponse = ask(context, &chain, SWAP, &PoolQuery::Pool { pool }).await?;
                 let (min_lp, amounts) = (lp_amount(&held, &min_lp)?, in_order(context, &held, given)?);
                 let amounts = amounts.into_iter().map(|amount| amount.value).collect();
-                let deadline = deadline.after(chain.status().await?.block_time);
+                let deadline = deadline.after(context.now().await?);
                 (ExecuteMsg::Deposit { pool, amounts, min_lp, deadline }, tx)
             }
             Self::Remove { pool, lp, deadline, tx } => {
                 let chain = context.chain()?;
                 let held: PoolResponse = ask(context, &chain, SWAP, &PoolQuery::Pool { pool }).await?;
                 let lp = lp_amount(&held, &lp)?;
-                let deadline = deadline.after(chain.status().await?.block_time);
+                let deadline = deadline.after(context.now().await?);
                 (ExecuteMsg::Remove { pool, lp, deadline }, tx)
             }
             Self::Spend { amount, recipient, tx } => {

@@ -18,7 +18,7 @@ use mars_client::moment::Moment;
 
 pub async fn allocate(context: &Context, pool: u32, amount: &str, deadline: Moment, tx: &TxArgs) -> Outcome {
     let (amount, held) = external_amount(context, pool, context.amount(amount)?).await?;
-    let deadline = deadline.after(context.chain()?.status().await?.block_time);
+    let deadline = deadline.after(context.now().await?);
     let query = QueryMsg::SimulateAllocate { pool, amount, deadline: Some(deadline) };
     let receipt: Option<AllocateReceipt> = simulate(context, tx, &query).await?;
     let expected = expected(receipt.as_ref(), |receipt| allocate_receipt(context, &held, receipt))?;

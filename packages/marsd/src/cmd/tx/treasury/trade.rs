@@ -21,7 +21,7 @@ use crate::submit::{Draft, send_token, submit};
 pub async fn mint(context: &Context, trade: Trade) -> Outcome {
     let chain = context.chain()?;
     let amount = context.amount(&trade.amount)?;
-    let deadline = trade.terms.limits.deadline.after(chain.status().await?.block_time);
+    let deadline = trade.terms.limits.deadline.after(context.now().await?);
     let requested = trade.requested_min(context, "usdm")?;
     let query = QueryMsg::SimulateMint {
         asset: (&amount.asset).into(),
@@ -64,7 +64,7 @@ pub async fn mint(context: &Context, trade: Trade) -> Outcome {
 pub async fn redeem(context: &Context, trade: Trade, queue: bool) -> Outcome {
     let chain = context.chain()?;
     let amount = of_token(context, &trade.amount, "usdm")?;
-    let deadline = trade.terms.limits.deadline.after(chain.status().await?.block_time);
+    let deadline = trade.terms.limits.deadline.after(context.now().await?);
     let requested = trade.requested_min(context, "xms")?;
     let query =
         QueryMsg::SimulateRedeem { usdm: amount.value, queue, min_out: requested, deadline: Some(deadline) };
