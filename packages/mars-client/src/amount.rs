@@ -143,9 +143,9 @@ fn base_units(
         .map_err(|_| AmountError::Overflow { text: text.into() })
 }
 
-/// Finds an asset by symbol, denom or alias.
+/// Finds an asset by symbol, denom, alias or `native:DENOM`.
 pub fn find_asset<'a>(name: &str, assets: &'a [Asset]) -> Result<&'a Asset, AmountError> {
-    let mut found = assets.iter().filter(|asset| asset.units().any(|(unit, _)| unit == name));
+    let mut found = assets.iter().filter(|asset| exponents(asset, name).next().is_some());
     match (found.next(), found.next()) {
         (Some(asset), None) => Ok(asset),
         (None, _) => Err(unknown(name, assets)),
@@ -159,7 +159,7 @@ pub fn find_asset<'a>(name: &str, assets: &'a [Asset]) -> Result<&'a Asset, Amou
 
 pub(crate) fn find_unit<'a>(unit: &str, assets: &'a [Asset]) -> Result<(&'a Asset, u32), AmountError> {
     let asset = find_asset(unit, assets)?;
-    let mut exponents: Vec<u32> = asset.units().filter(|(name, _)| *name == unit).map(|(_, e)| e).collect();
+    let mut exponents: Vec<u32> = exponents(asset, unit).collect();
     exponents.sort_unstable();
     exponents.dedup();
     match exponents.as_slice() {
@@ -171,6 +171,13 @@ pub(crate) fn find_unit<'a>(unit: &str, assets: &'a [Asset]) -> Result<(&'a Asse
             second: format!("{} x 10^{second}", asset.base),
         }),
     }
+}
+
+/// The exponents of the asset's units with this name.
+fn exponents(asset: &Asset, name: &str) -> impl Iterator<Item = u32> {
+    let is_id = asset.cw20_address().is_none() && name.strip_prefix("native:") == Some(asset.base.as_str());
+    let named = asset.units().filter(move |(unit, _)| *unit == name).map(|(_, exponent)| exponent);
+    named.chain(is_id.then_some(0))
 }
 
 fn unknown(unit: &str, assets: &[Asset]) -> AmountError {
@@ -211,6 +218,7 @@ mod tests {
         assert_eq!(parse("100USDC"), Ok((100_000_000, "uusdc".into())));
         assert_eq!(parse("0.000001usdc"), Ok((1, "uusdc".into())));
         assert_eq!(parse("0.000000000000000001ETH"), Ok((1, "wei".into())));
+        assert_eq!(parse("7native:uusdc"), Ok((7, "uusdc".into())));
         assert_eq!(parse("7BRICK"), Ok((7, "brick".into())));
         assert_eq!(parse("0USDM"), Ok((0, "cw20:mars1usdm".into())));
     }

@@ -18,6 +18,7 @@ pub mod invoice;
 pub mod json;
 pub mod keyring;
 pub mod list;
+pub mod listed_assets;
 pub mod message;
 pub mod moment;
 pub mod network;

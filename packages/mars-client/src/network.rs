@@ -265,6 +265,17 @@ impl Asset {
         Self::new(format!("cw20:{address}"), vec![alias], symbol, decimals, Some(address.into()))
     }
 
+    /// An asset that has no symbol but its id, and is counted in base units.
+    pub fn unnamed(id: &mars_types::AssetUnchecked) -> Self {
+        let symbol = id.to_string();
+        match id {
+            mars_types::AssetUnchecked::Native(denom) => Self::native(denom, &symbol, 0),
+            mars_types::AssetUnchecked::Cw20(address) => {
+                Self::new(symbol.clone(), vec![], &symbol, 0, Some(address.clone()))
+            }
+        }
+    }
+
     fn new(base: String, aliases: Vec<String>, symbol: &str, decimals: u32, address: Option<String>) -> Self {
         let display = if decimals == 0 { base.clone() } else { symbol.to_lowercase() };
         let mut denom_units = vec![DenomUnit { denom: base.clone(), exponent: 0, aliases }];

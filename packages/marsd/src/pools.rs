@@ -150,7 +150,7 @@ pub fn check_impact(context: &Context, impact: Option<Decimal>, max: Percent) ->
     Ok(())
 }
 
-/// Parses an amount of LP tokens: `5LP`, or in base units `5000000ulp` or `5000000cw20:ADDRESS`.
+/// Parses an amount of LP tokens: `5LP` or `5MLP-1`, or in base units `5000000ulp` or `5000000cw20:ADDRESS`.
 pub fn lp_amount(pool: &PoolResponse, text: &str) -> Result<Uint128, Failure> {
     if text == "0" {
         return Ok(Uint128::zero());
@@ -160,7 +160,8 @@ pub fn lp_amount(pool: &PoolResponse, text: &str) -> Result<Uint128, Failure> {
             "{text} has no unit; write {text}LP for whole LP tokens, or {text}ulp for base units"
         )));
     }
-    let token = Asset::cw20(pool.lp_token.as_str(), "LP", 6);
+    let symbol = format!("MLP-{}", pool.pool);
+    let token = Asset::cw20(pool.lp_token.as_str(), if text.ends_with(&symbol) { &symbol } else { "LP" }, 6);
     Ok(Amount::parse(text, &[token])?.value)
 }
 
@@ -169,16 +170,7 @@ pub fn in_order(context: &Context, pool: &PoolResponse, given: Vec<Amount>) -> R
     let mut ordered: Vec<Amount> = pool
         .assets
         .iter()
-        .map(|entry| {
-            let symbol = context.symbol(&entry.asset);
-            let asset = context.asset(&symbol).map_err(|_| {
-                Failure::config(format!(
-                    "the network file does not list {symbol}, which is in pool {}",
-                    pool.pool
-                ))
-            })?;
-            Ok(Amount { value: Uint128::zero(), asset: asset.clone() })
-        })
+        .map(|entry| Ok(Amount { value: Uint128::zero(), asset: context.asset(&entry.asset.to_string())? }))
         .collect::<Result<_, Failure>>()?;
     for amount in given {
         let place = ordered.iter_mut().find(|entry| entry.asset == amount.asset);
@@ -255,14 +247,19 @@ mod tests {
     #[test]
     fn lp_tokens_need_a_unit() {
         let amount = |text: &str| lp_amount(&pool(), text).map(|units| units.u128());
-        for (text, units) in
-            [("5000LP", 5_000_000_000), ("0.5LP", 500_000), ("7ulp", 7), ("7cw20:mars1lp", 7), ("0LP", 0)]
-        {
+        for (text, units) in [
+            ("5000LP", 5_000_000_000),
+            ("0.5LP", 500_000),
+            ("7ulp", 7),
+            ("7cw20:mars1lp", 7),
+            ("0LP", 0),
+            ("2MLP-1", 2_000_000),
+        ] {
             assert_eq!(amount(text).unwrap(), units, "{text}");
         }
         let error = amount("5000").unwrap_err().message();
         assert!(error.contains("5000LP for whole") && error.contains("5000ulp for base units"), "{error}");
-        for wrong in ["", "LP", "5USDC", "5cw20:mars1other", "1.5ulp"] {
+        for wrong in ["", "LP", "5USDC", "5cw20:mars1other", "1.5ulp", "2MLP-2"] {
             assert!(amount(wrong).is_err(), "{wrong}");
         }
     }

@@ -1,11 +1,12 @@
-//! Looks up assets by their names in the network file, and formats amounts.
+//! Looks up assets by their names, and formats amounts. The chain is asked only if the network file lacks one.
 
 use std::fmt;
+use std::time::Duration;
 
 use cosmwasm_std::Uint128;
-use mars_client::Error;
 use mars_client::amount::{Amount, AmountError, find_asset};
 use mars_client::network::Asset;
+use mars_client::{Error, listed_assets};
 use mars_types::AssetUnchecked;
 use mars_types::asset::AssetBase;
 
@@ -15,57 +16,115 @@ use crate::figures::{decimal, grouped};
 
 type Result<T, E = Failure> = std::result::Result<T, E>;
 
+/// A slow node must not hold up a command that only wants a symbol.
+const LISTING_TIMEOUT: Duration = Duration::from_secs(15);
+
 impl Context {
-    /// The assets of the network, or none without a network file.
+    /// The assets of the network file, followed by the others that the protocol lists. The first call queries the
+    /// node; if that fails, there are only those of the file.
     pub fn assets(&self) -> &[Asset] {
+        self.all_assets.get_or_init(|| self.query_assets()).as_deref().unwrap_or(self.file_assets())
+    }
+
+    /// The assets of the network file, or none without one.
+    pub fn file_assets(&self) -> &[Asset] {
         self.network.as_ref().map_or(&[], |network| &network.assets)
     }
 
-    pub fn amount(&self, text: &str) -> Result<Amount> {
+    /// Blocks, on a thread of its own, because amounts are parsed and formatted in synchronous code.
+    fn query_assets(&self) -> Result<Vec<Asset>, String> {
+        let Some(network) = &self.network else { return Ok(vec![]) };
+        let chain = self.chain().map_err(|failure| failure.message())?;
+        let query = || {
+            let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
+            runtime.map_err(|error| error.to_string())?.block_on(async {
+                let missing = tokio::time::timeout(LISTING_TIMEOUT, listed_assets::missing(&chain, network));
+                missing.await.map_err(|_| "the node is too slow")?.map_err(|error| error.to_string())
+            })
+        };
+        let missing =
+            std::thread::scope(|scope| scope.spawn(query).join()).map_err(|_| "the query failed")??;
+        Ok([network.assets.clone(), missing].concat())
+    }
+
+    /// Parses with the assets of the file, then with those of the chain too, and last with any that is named by its id.
+    fn resolve<T>(&self, parse: impl Fn(&[Asset]) -> Result<T, AmountError>) -> Result<T, AmountError> {
+        let mut assets = match parse(self.file_assets()) {
+            Err(AmountError::Unknown { .. }) => self.assets().to_vec(),
+            parsed => return parsed,
+        };
+        loop {
+            let parsed = parse(&assets);
+            let Err(AmountError::Unknown { unit, .. }) = &parsed else { return parsed };
+            let Some(id) = parse_id(unit) else { return parsed };
+            assets.push(Asset::unnamed(&id));
+        }
+    }
+
+    /// Like [`Context::resolve`], for what the user has typed.
+    fn typed<T>(&self, parse: impl Fn(&[Asset]) -> Result<T, AmountError>) -> Result<T> {
         self.network()?;
-        Ok(Amount::parse(text, self.assets())?)
+        self.resolve(parse).map_err(|error| match (&error, self.all_assets.get()) {
+            (AmountError::Unknown { unit, suggestion: None }, Some(Err(reason))) => Failure::usage(format!(
+                "asset {unit:?} is not in the network file, and the chain's assets cannot be read: {reason}"
+            )),
+            _ => error.into(),
+        })
+    }
+
+    pub fn amount(&self, text: &str) -> Result<Amount> {
+        self.typed(|assets| Amount::parse(text, assets))
     }
 
     pub fn amounts(&self, text: &str) -> Result<Vec<Amount>> {
-        self.network()?;
-        Ok(Amount::parse_list(text, self.assets())?)
+        self.typed(|assets| Amount::parse_list(text, assets))
     }
 
     /// Converts coins to base units for the node, which does not know the network file: `1.5MARS,7ufoo`
     /// becomes `1500000umars,7ufoo`. Unlisted coins are left as they are.
     pub fn in_base_units(&self, coins: &str) -> Result<String> {
-        let parts = coins.split(',').map(|part| match Amount::parse(part.trim(), self.assets()) {
-            Ok(amount) if amount.asset.cw20_address().is_some() => {
-                Err(Failure::usage(format!("{amount} is a cw20 token, not a coin of the bank module")))
-            }
-            Ok(amount) => Ok(format!("{}{}", amount.value, amount.asset.base)),
-            Err(error @ (AmountError::Decimals { .. } | AmountError::Ambiguous { .. })) => Err(error.into()),
-            Err(_) => Ok(part.into()),
-        });
+        let parts =
+            coins.split(',').map(|part| match self.resolve(|assets| Amount::parse(part.trim(), assets)) {
+                Ok(amount) if amount.asset.cw20_address().is_some() => {
+                    Err(Failure::usage(format!("{amount} is a cw20 token, not a coin of the bank module")))
+                }
+                Ok(amount) => Ok(format!("{}{}", amount.value, amount.asset.base)),
+                Err(error @ (AmountError::Decimals { .. } | AmountError::Ambiguous { .. })) => {
+                    Err(error.into())
+                }
+                Err(_) => Ok(part.into()),
+            });
         Ok(parts.collect::<Result<Vec<_>>>()?.join(","))
     }
 
-    /// Finds a listed asset by symbol, denom or `cw20:ADDRESS`.
-    pub fn asset(&self, name: &str) -> Result<&Asset> {
-        self.network()?;
-        Ok(find_asset(name, self.assets())?)
+    /// Finds an asset by symbol, denom, `native:DENOM` or `cw20:ADDRESS`.
+    pub fn asset(&self, name: &str) -> Result<Asset> {
+        self.typed(|assets| find_asset(name, assets).cloned())
     }
 
-    /// The asset as used in contract messages. `native:DENOM` and `cw20:ADDRESS` do not have to be listed.
+    /// The asset as used in contract messages.
     pub fn asset_id(&self, name: &str) -> Result<AssetUnchecked> {
-        if let Some(denom) = name.strip_prefix("native:") {
-            return Ok(AssetUnchecked::native(denom));
+        parse_id(name).map_or_else(|| Ok((&self.asset(name)?).into()), Ok)
+    }
+
+    /// The denom of a coin of the bank module. The chain may have coins that nobody has listed.
+    pub fn denom(&self, name: &str) -> Result<String> {
+        match self.resolve(|assets| find_asset(name, assets).cloned()) {
+            Ok(asset) if asset.cw20_address().is_some() => Err(Failure::usage(format!(
+                "{name} is a cw20 token, not a coin of the bank module; see marsd query token"
+            ))),
+            Ok(asset) => Ok(asset.base),
+            Err(AmountError::Unknown { suggestion: None, .. }) => Ok(name.into()),
+            Err(error) => Err(error.into()),
         }
-        if let Some(address) = name.strip_prefix("cw20:") {
-            return Ok(AssetUnchecked::cw20(address));
-        }
-        Ok(self.asset(name)?.into())
     }
 
     /// Formats a coin of the bank module: `1.5 USDC`, or `7 ufoo` if the denom is not listed.
     pub fn show_coin(&self, denom: &str, amount: &str) -> String {
-        match (self.assets().iter().find(|asset| asset.base == denom), amount.parse()) {
+        let id = AssetUnchecked::native(denom);
+        match (self.listed(&id), amount.parse()) {
             (Some(asset), Ok(value)) => amount_text(value, asset),
+            _ if listed_assets::resembles(denom, self.assets()) => format!("{} {id}", grouped(amount)),
             _ => format!("{} {denom}", grouped(amount)),
         }
     }
@@ -84,14 +143,12 @@ impl Context {
 
     /// Replaces asset ids (`native:DENOM`, `cw20:ADDRESS`) in a text from a contract by their symbols.
     pub fn with_symbols(&self, text: &str) -> String {
-        let mut assets: Vec<(String, &str)> = self
-            .assets()
-            .iter()
-            .map(|asset| (AssetUnchecked::from(asset).to_string(), asset.symbol.as_str()))
-            .collect();
-        // Longest first, because one id can be a prefix of another.
-        assets.sort_by_key(|(id, _)| std::cmp::Reverse(id.len()));
-        assets.iter().fold(text.to_string(), |text, (id, symbol)| text.replace(id, symbol))
+        let is_separator = |c: char| !c.is_ascii_alphanumeric() && !"/:._-".contains(c);
+        let replaced = text.split_inclusive(is_separator).map(|word| {
+            let id = word.trim_end_matches(|c: char| !c.is_ascii_alphanumeric());
+            self.listed(&id).map_or_else(|| word.into(), |asset| word.replacen(id, &asset.symbol, 1))
+        });
+        replaced.collect()
     }
 
     /// Formats an amount of an asset.
@@ -102,15 +159,20 @@ impl Context {
         }
     }
 
-    fn listed<T: fmt::Display>(&self, asset: &AssetBase<T>) -> Option<&Asset> {
-        let (native, cw20) = match asset {
-            AssetBase::Native(denom) => (Some(denom.as_str()), None),
-            AssetBase::Cw20(address) => (None, Some(address.to_string())),
-        };
-        self.assets().iter().find(|listed| match (native, &cw20) {
-            (Some(denom), _) => listed.base == denom,
-            (None, address) => listed.cw20_address() == address.as_deref(),
-        })
+    /// Finds a listed asset by its id, `native:DENOM` or `cw20:ADDRESS`.
+    pub fn listed(&self, id: &impl fmt::Display) -> Option<&Asset> {
+        let id = parse_id(&id.to_string())?;
+        let has_id = |asset: &&Asset| AssetUnchecked::from(*asset) == id;
+        self.file_assets().iter().find(has_id).or_else(|| self.assets().iter().find(has_id))
+    }
+}
+
+fn parse_id(text: &str) -> Option<AssetUnchecked> {
+    match text.split_once(':')? {
+        (_, "") => None,
+        ("native", denom) => Some(AssetUnchecked::native(denom)),
+        ("cw20", address) => Some(AssetUnchecked::cw20(address)),
+        _ => None,
     }
 }
 
@@ -120,9 +182,9 @@ pub fn amount_text(value: Uint128, asset: &Asset) -> String {
 }
 
 /// Finds a cw20 token by name. Returns its address too.
-pub fn token_of<'a>(context: &'a Context, name: &str) -> Result<(&'a Asset, &'a str)> {
+pub fn token_of(context: &Context, name: &str) -> Result<(Asset, String)> {
     let asset = context.asset(name)?;
-    let address = asset.cw20_address().ok_or_else(|| {
+    let address = asset.cw20_address().map(String::from).ok_or_else(|| {
         Error::Usage(format!("{name} is a coin of the bank module, not a cw20 token; see marsd query bank"))
     })?;
     Ok((asset, address))

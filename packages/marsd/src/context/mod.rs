@@ -7,10 +7,11 @@ pub mod names;
 use std::io;
 use std::io::{IsTerminal, Write};
 use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
 
 use mars_client::chain::{Chain, Status};
 use mars_client::keyring::{Backend, Key, KeyInfo, Keyring};
-use mars_client::network::Network;
+use mars_client::network::{Asset, Network};
 use mars_client::tx::Signer;
 use mars_client::{AccountId, Error};
 use serde::Serialize;
@@ -35,6 +36,8 @@ pub struct Context {
     home: PathBuf,
     network: Option<Network>,
     network_path: PathBuf,
+    /// The assets of the file and the chain, once the file has lacked one; or why the chain did not tell them.
+    all_assets: OnceLock<Result<Vec<Asset>, String>>,
     pub globals: Globals,
 }
 
@@ -60,7 +63,7 @@ impl Context {
         let is_explicit = globals.network.is_some();
         let network =
             if is_explicit || network_path.exists() { Some(Network::load(&network_path)?) } else { None };
-        Ok(Self { home, network, network_path, globals })
+        Ok(Self { home, network, network_path, all_assets: OnceLock::new(), globals })
     }
 
     pub fn network_path(&self) -> &Path {

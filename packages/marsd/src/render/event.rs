@@ -110,7 +110,7 @@ impl EventReceipt {
     pub fn token(&self, context: &Context, name: &str, contract: &str) -> String {
         let address = context.network().ok().and_then(|network| network.contract(contract).ok());
         let asset = address.and_then(|contract| {
-            context.assets().iter().find(|asset| asset.cw20_address() == Some(&contract.address))
+            context.file_assets().iter().find(|asset| asset.cw20_address() == Some(&contract.address))
         });
         match asset {
             Some(asset) => amount_of(self.text(name), asset),
@@ -139,8 +139,7 @@ impl EventReceipt {
 
     /// The symbol of the asset in an attribute, or the attribute itself if the asset is not listed.
     pub fn symbol(&self, context: &Context, name: &str) -> String {
-        listed_asset(context, self.text(name))
-            .map_or_else(|| self.text(name).into(), |asset| asset.symbol.clone())
+        context.listed(&self.text(name)).map_or_else(|| self.text(name).into(), |asset| asset.symbol.clone())
     }
 
     /// The output with the event as JSON and `table` as text.
@@ -151,15 +150,10 @@ impl EventReceipt {
 
 /// Formats an amount of an asset given as `native:DENOM` or `cw20:ADDRESS`.
 pub fn amount(context: &Context, value: &str, asset: &str) -> String {
-    match listed_asset(context, asset) {
+    match context.listed(&asset) {
         Some(listed) => amount_of(value, listed),
         None => format!("{} {asset}", grouped(value)),
     }
-}
-
-pub fn listed_asset<'a>(context: &'a Context, asset: &str) -> Option<&'a Asset> {
-    let base = asset.strip_prefix("native:").unwrap_or(asset);
-    context.assets().iter().find(|asset| asset.base == base)
 }
 
 pub fn amount_of(value: &str, asset: &Asset) -> String {

@@ -21,17 +21,16 @@ pub async fn run(context: &Context, chain: &Chain, account: &str) -> Outcome {
     let address = context.address(account)?;
     // The protocol may not be deployed yet.
     let deployed = |contract| context.network().is_ok_and(|network| network.contract(contract).is_ok());
+    let pools = if deployed(SWAP) { pools(context, chain).await? } else { vec![] };
     let mut found = Account {
         coins: message::coins(&chain.balances(&address).await?),
-        tokens: tokens(context, chain, &address).await?,
+        tokens: tokens(context, chain, &address, &pools).await?,
         ..Account::new(address.clone())
     };
-    if deployed(SWAP) {
-        for pool in pools(context, chain).await? {
-            let lp = balance(chain, pool.lp_token.as_str(), &address).await?;
-            if !lp.is_zero() {
-                found.liquidity.push(liquidity(&pool, lp));
-            }
+    for pool in &pools {
+        let lp = balance(chain, pool.lp_token.as_str(), &address).await?;
+        if !lp.is_zero() {
+            found.liquidity.push(liquidity(pool, lp));
         }
     }
     if deployed(STAKING) {
@@ -70,10 +69,18 @@ fn liquidity(pool: &PoolResponse, lp: Uint128) -> Liquidity {
     Liquidity { pool: pool.pool, lp, assets: assets.collect() }
 }
 
-async fn tokens(context: &Context, chain: &Chain, account: &str) -> Result<Vec<Token>, Failure> {
+/// The cw20 tokens of the account, except the LP tokens of these pools.
+async fn tokens(
+    context: &Context,
+    chain: &Chain,
+    account: &str,
+    pools: &[PoolResponse],
+) -> Result<Vec<Token>, Failure> {
     let mut tokens = Vec::new();
     for asset in context.assets() {
-        if let Some(contract) = asset.cw20_address() {
+        if let Some(contract) = asset.cw20_address()
+            && pools.iter().all(|pool| pool.lp_token.as_str() != contract)
+        {
             let balance = balance(chain, contract, account).await?;
             if !balance.is_zero() {
                 tokens.push(Token { contract: contract.into(), symbol: asset.symbol.clone(), balance });

@@ -24,19 +24,20 @@ impl Token {
                 }
                 let (asset, address) = token_of(context, &token)?;
                 let account = context.address(&account)?;
-                let answer: Balance = chain.smart(address, &json!({"balance": {"address": account}})).await?;
-                let text = context.show_amount(&asset.into(), answer.balance);
+                let answer: Balance =
+                    chain.smart(&address, &json!({"balance": {"address": account}})).await?;
+                let text = context.show_amount(&(&asset).into(), answer.balance);
                 // Programs read this number, so it has no thousands separators.
-                let display = Amount { value: answer.balance, asset: asset.clone() }.to_string();
+                let display = Amount { value: answer.balance, asset }.to_string();
                 Ok(Output::new(json!({"balance": answer.balance, "display": display}), text))
             }
             Self::Allowance { owner, spender, token } => {
                 let (asset, address) = token_of(context, &token)?;
                 let (owner, spender) = (context.address(&owner)?, context.address(&spender)?);
                 let query = QueryMsg::Allowance { owner, spender };
-                let answer: AllowanceResponse = chain.smart(address, &query).await?;
+                let answer: AllowanceResponse = chain.smart(&address, &query).await?;
                 let rows = [
-                    ("allowance", context.show_amount(&asset.into(), answer.allowance)),
+                    ("allowance", context.show_amount(&(&asset).into(), answer.allowance)),
                     ("expires", expiration(answer.expires)),
                 ];
                 Ok(Output::new(json_of(&answer)?, fields(rows)))
@@ -46,9 +47,9 @@ impl Token {
                 let owner = context.address(&owner)?;
                 let start_after = start_after.map(|spender| context.address(&spender)).transpose()?;
                 let query = QueryMsg::AllAllowances { owner, start_after, limit };
-                let answer: AllAllowancesResponse = chain.smart(address, &query).await?;
+                let answer: AllAllowancesResponse = chain.smart(&address, &query).await?;
                 let rows = answer.allowances.iter().map(|entry| {
-                    let amount = context.show_amount(&asset.into(), entry.allowance);
+                    let amount = context.show_amount(&(&asset).into(), entry.allowance);
                     [entry.spender.clone(), amount, expiration(entry.expires)]
                 });
                 Ok(Output::new(json_of(&answer)?, list(&["spender", ">allowance", "expires"], rows)))
@@ -62,13 +63,13 @@ impl Token {
                     total_supply: Uint128,
                 }
                 let (asset, address) = token_of(context, &token)?;
-                let info: Info = chain.smart(address, &json!({"token_info": {}})).await?;
+                let info: Info = chain.smart(&address, &json!({"token_info": {}})).await?;
                 let rows = [
                     ("name", info.name.clone()),
                     ("symbol", info.symbol.clone()),
                     ("decimals", info.decimals.to_string()),
-                    ("supply", context.show_amount(&asset.into(), info.total_supply)),
-                    ("contract", address.to_string()),
+                    ("supply", context.show_amount(&(&asset).into(), info.total_supply)),
+                    ("contract", address),
                 ];
                 Ok(Output::new(json_of(&info)?, fields(rows)))
             }

@@ -91,6 +91,6 @@ async fn execute(
     let amount = context.amount(amount)?;
     let (_, token) = token_of(context, &amount.asset.symbol)?;
     let sender = tx.sender(context)?;
-    let execute = message::execute(sender.as_ref(), token, &msg(amount.value), vec![])?;
+    let execute = message::execute(sender.as_ref(), &token, &msg(amount.value), vec![])?;
     submit(context, context.chain()?, tx, Draft::of(vec![execute])).await
 }

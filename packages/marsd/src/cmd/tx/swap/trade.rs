@@ -48,7 +48,7 @@ pub async fn sell(context: &Context, args: Sell) -> Outcome {
 
 pub async fn buy(context: &Context, args: Buy) -> Outcome {
     let target = context.amount(&args.amount)?;
-    let asset = context.asset(&args.asset)?.clone();
+    let asset = context.asset(&args.asset)?;
     let offer = AssetUnchecked::from(&asset);
     let asked = args.max_in.as_deref().map(|text| amount_of_asset(context, text, &offer)).transpose()?;
     let chain = context.chain()?;
