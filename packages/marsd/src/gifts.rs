@@ -1,8 +1,57 @@
-//! Guards against plain transfers to contracts of the protocol, which would not credit anyone.
+//! Guards against paying contracts of the protocol and tokens, which would not credit anyone.
 
+use mars_client::AccountId;
+use mars_types::AssetUnchecked;
+
+use crate::args::tx::terms::Gift;
 use crate::context::Context;
 use crate::context::names::{COLLECTOR, DAO, STAKING, SWAP, TREASURY};
 use crate::failure::Failure;
+
+/// The addresses of keys are shorter.
+const CONTRACT_ADDRESS_BYTES: usize = 32;
+
+/// The name of the contract at this address, if it is one that never collects what it is given. The DAO does, by
+/// proposal.
+fn passive_contract(context: &Context, address: &str) -> Option<String> {
+    let name = context.name(address);
+    if name != address {
+        return (name != DAO).then_some(name);
+    }
+    address.parse::<AccountId>().ok().filter(|id| id.to_bytes().len() == CONTRACT_ADDRESS_BYTES)?;
+    context.listed(&AssetUnchecked::cw20(address)).map(|token| format!("the contract of {}", token.symbol))
+}
+
+/// The name of the contract at this address, if coins and tokens are lost in it. The collector distributes them.
+pub fn lost_in(context: &Context, address: &str) -> Option<String> {
+    passive_contract(context, address).filter(|name| name != COLLECTOR)
+}
+
+impl Gift {
+    /// Resolves an account that will receive coins or tokens.
+    pub fn payee(self, context: &Context, account: &str) -> Result<String, Failure> {
+        let address = context.address(account)?;
+        self.check(lost_in(context, &address)).map(|()| address)
+    }
+
+    /// Resolves an account that will hold what it has to claim or use itself: notes, grants, rewards, NFTs.
+    pub fn holder(self, context: &Context, account: &str) -> Result<String, Failure> {
+        let address = context.address(account)?;
+        self.check(passive_contract(context, &address)).map(|()| address)
+    }
+
+    fn check(self, contract: Option<String>) -> Result<(), Failure> {
+        match contract {
+            Some(contract) if !self.gift => Err(Failure::Guarded {
+                message: format!(
+                    "what goes to {contract} would be lost: that contract credits nobody for it"
+                ),
+                hint: "another account should receive it; to go on anyway, add --gift".into(),
+            }),
+            _ => Ok(()),
+        }
+    }
+}
 
 /// Fails if the amounts would be lost, and suggests the command that was probably intended. `allowed` is set
 /// if the caller used `flag` to send them anyway.
@@ -13,15 +62,19 @@ pub fn assert_not_lost(
     allowed: bool,
     flag: &str,
 ) -> Result<(), Failure> {
-    let contract = context.name(recipient);
-    // The collector distributes everything it holds to stakers.
-    if allowed || contract == recipient || contract == COLLECTOR {
+    if allowed {
         return Ok(());
     }
+    if context.name(recipient) == DAO {
+        context.say(format!(
+            "{amounts} will belong to the MarsDAO; for rewards and votes, use marsd tx staking stake"
+        ));
+    }
+    let Some(contract) = lost_in(context, recipient) else { return Ok(()) };
     if let Some(amount) = context.amounts(amounts)?.first() {
         let token = amount.asset.cw20_address().map(|address| context.name(address)).unwrap_or_default();
         let suggestion = match (contract.as_str(), token.as_str()) {
-            (STAKING | DAO, "xms") => "to stake it, which earns rewards and votes: marsd tx staking stake",
+            (STAKING, "xms") => "to stake it, which earns rewards and votes: marsd tx staking stake",
             (TREASURY, "xms") => "to add it to the redemption reserve: marsd tx treasury fund-reserve",
             (TREASURY, "usdm") => "to redeem it for XMS: marsd tx treasury redeem",
             (TREASURY, _) => {

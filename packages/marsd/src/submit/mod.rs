@@ -63,7 +63,7 @@ impl TxFlags {
 
 impl Terms {
     pub fn recipient(&self, context: &Context) -> Result<Option<String>, Failure> {
-        self.recipient.as_deref().map(|recipient| context.address(recipient)).transpose()
+        self.recipient.as_deref().map(|recipient| self.gift.payee(context, recipient)).transpose()
     }
 }
 

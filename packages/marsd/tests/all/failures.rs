@@ -134,13 +134,22 @@ fn refuses_transfers_that_would_be_lost() {
     let cases = [
         (&["token", "send", "staking", "100XMS"][..], "marsd tx staking stake"),
         (&["token", "send", MINTER, "100XMS", "--owner", "trader"], "marsd tx staking stake"),
-        (&["token", "send", "governance", "100XMS"], "marsd tx staking stake"),
         (&["token", "send", "treasury", "100XMS"], "marsd tx treasury fund-reserve"),
         (&["token", "send", "treasury", "100USDM"], "marsd tx treasury redeem"),
         (&["token", "send", "swap", "100USDM"], "marsd tx swap sell"),
         (&["token", "send", "oracle", "100USDM"], "--gift"),
         (&["bank", "send", "treasury", "100USDC"], "marsd tx treasury mint"),
         (&["bank", "send", "swap", "1MARS,100USDC"], "marsd tx swap provide"),
+        (&["payments", "open", "Cafe", "--payout", "staking"], "--gift"),
+        (&["payments", "update", "1", "--payout", "usdm"], "--gift"),
+        (&["payments", "accept", "1", "--payout", "swap"], "--gift"),
+        (&["treasury", "spend", "1USDC", "oracle"], "--gift"),
+        (&["treasury", "withdraw-reserve", "1XMS", "vesting"], "--gift"),
+        (&["collector", "withdraw", "1USDC", "swap"], "--gift"),
+        (&["vesting", "assign", "team", "collector=1XMS"], "--gift"),
+        (&["vesting", "recover", "team", "1XMS", "--recipient", "staking"], "--gift"),
+        (&["notes", "transfer", "2027-06-01", "1USDM", "collector"], "--gift"),
+        (&["membership", "transfer", "1", "staking"], "--gift"),
     ];
     for (command, suggestion) in cases {
         let arguments = [&["tx"][..], command, &["--from", "minter"]].concat();
@@ -151,7 +160,8 @@ fn refuses_transfers_that_would_be_lost() {
         home.error(4, &[&arguments[..], &["--gift"]].concat());
     }
     // These are allowed: the collector distributes what it holds, a message says what the tokens are for, and
-    // accounts are credited.
+    // accounts and the DAO are credited.
+    home.error(4, &["tx", "token", "send", "governance", "1XMS", "--from", "minter"]);
     home.error(4, &["tx", "token", "send", "collector", "1XMS", "--from", "minter"]);
     home.error(4, &["tx", "token", "send", "staking", "1XMS", "--msg", "{\"stake\":{}}", "--from", "minter"]);
     home.error(4, &["tx", "token", "send", "trader", "1XMS", "--from", "minter"]);

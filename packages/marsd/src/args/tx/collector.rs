@@ -3,6 +3,7 @@ use mars_types::collector::Switch;
 
 use crate::args::tx::TxArgs;
 use crate::args::tx::roles::Roles;
+use crate::args::tx::terms::Gift;
 use mars_client::moment::seconds;
 
 #[derive(Debug, Subcommand)]
@@ -34,6 +35,8 @@ pub enum Collector {
         amount: String,
         /// Account: an address, a key name or a contract name
         recipient: String,
+        #[command(flatten)]
+        gift: Gift,
         #[command(flatten)]
         tx: TxArgs,
     },

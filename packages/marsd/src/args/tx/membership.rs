@@ -5,6 +5,7 @@ use mars_client::moment::Moment;
 
 use crate::args::tx::TxArgs;
 use crate::args::tx::roles::Roles;
+use crate::args::tx::terms::Gift;
 
 #[derive(Debug, Subcommand)]
 pub enum Membership {
@@ -43,6 +44,8 @@ pub enum Membership {
         token: String,
         /// Account: an address, a key name or a contract name
         to: String,
+        #[command(flatten)]
+        gift: Gift,
         #[command(flatten)]
         tx: TxArgs,
     },

@@ -5,6 +5,7 @@ use mars_types::fixed_income::Switch;
 use crate::args::note_date::NoteDate;
 use crate::args::tx::TxArgs;
 use crate::args::tx::roles::Roles;
+use crate::args::tx::terms::Gift;
 
 #[derive(Debug, Subcommand)]
 pub enum Notes {
@@ -123,6 +124,8 @@ pub enum Notes {
         notes: String,
         /// Account: an address, a key name or a contract name
         to: String,
+        #[command(flatten)]
+        gift: Gift,
         #[command(flatten)]
         tx: TxArgs,
     },

@@ -3,7 +3,7 @@ use clap::{Args, Subcommand};
 use crate::args::percent::{Percent, SLIPPAGE, slippage};
 use crate::args::tx::TxArgs;
 use crate::args::tx::roles::Roles;
-use crate::args::tx::terms::ImpactArgs;
+use crate::args::tx::terms::{Gift, ImpactArgs};
 
 #[derive(Debug, Subcommand)]
 pub enum Payments {
@@ -31,6 +31,8 @@ pub enum Payments {
         #[arg(long, value_name = "ACCOUNT")]
         payout: Option<String>,
         #[command(flatten)]
+        gift: Gift,
+        #[command(flatten)]
         tx: TxArgs,
     },
     /// Merchant: change what is given
@@ -43,6 +45,8 @@ pub enum Payments {
         tills: Vec<String>,
         #[arg(long, value_name = "ACCOUNT")]
         payout: Option<String>,
+        #[command(flatten)]
+        gift: Gift,
         /// Offer the merchant to another account, which has to accept it; your own account withdraws the offer
         #[arg(long, value_name = "ACCOUNT")]
         owner: Option<String>,
@@ -56,6 +60,8 @@ pub enum Payments {
         /// Who gets the payments from now on [default: the sender]
         #[arg(long, value_name = "ACCOUNT")]
         payout: Option<String>,
+        #[command(flatten)]
+        gift: Gift,
         #[command(flatten)]
         tx: TxArgs,
     },
@@ -85,6 +91,8 @@ pub struct Pay {
     /// Who gets refunds: an address, a key name or a contract name [default: the sender]
     #[arg(long, value_name = "ACCOUNT")]
     pub refund_to: Option<String>,
+    #[command(flatten)]
+    pub gift: Gift,
     /// How much more than simulated another asset may cost, in percent, before the transaction fails
     #[arg(long, value_name = "PERCENT", value_parser = slippage, default_value_t = SLIPPAGE)]
     pub slippage: Percent,

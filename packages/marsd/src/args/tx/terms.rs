@@ -24,6 +24,8 @@ pub struct Terms {
     #[arg(long, value_name = "ACCOUNT")]
     pub recipient: Option<String>,
     #[command(flatten)]
+    pub gift: Gift,
+    #[command(flatten)]
     pub tx: TxArgs,
 }
 
@@ -33,4 +35,12 @@ pub struct ImpactArgs {
     /// Maximum price impact to accept, in percent
     #[arg(long, value_name = "PERCENT", default_value_t = MAX_IMPACT)]
     pub max_impact: Percent,
+}
+
+/// Turns off the guard against recipients with whom money is lost.
+#[derive(Debug, Clone, Copy, Args)]
+pub struct Gift {
+    /// Accept a contract as the recipient even if it would not credit anyone
+    #[arg(long)]
+    pub gift: bool,
 }

@@ -7,7 +7,7 @@ use mars_types::treasury::{Budget, ChainVote, Level, MAX_SETTLE, PositionKind};
 
 use crate::args::tx::TxArgs;
 use crate::args::tx::roles::Roles;
-use crate::args::tx::terms::Terms;
+use crate::args::tx::terms::{Gift, Terms};
 use mars_client::moment::Moment;
 
 #[derive(Debug, Subcommand)]
@@ -124,6 +124,8 @@ pub enum Treasury {
         /// Account: an address, a key name or a contract name
         recipient: String,
         #[command(flatten)]
+        gift: Gift,
+        #[command(flatten)]
         tx: TxArgs,
     },
     /// Owner: vote in the chain's own governance
@@ -220,6 +222,8 @@ pub enum Treasury {
         amount: String,
         /// Account: an address, a key name or a contract name
         recipient: String,
+        #[command(flatten)]
+        gift: Gift,
         #[command(flatten)]
         tx: TxArgs,
     },

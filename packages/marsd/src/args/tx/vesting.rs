@@ -5,6 +5,7 @@ use crate::args::tx::TxArgs;
 use crate::args::tx::roles::Ownership;
 use crate::args::tx::schedule::ScheduleArgs;
 use crate::args::tx::staking::Delegate;
+use crate::args::tx::terms::Gift;
 
 #[derive(Debug, Subcommand)]
 pub enum Vesting {
@@ -51,6 +52,8 @@ pub enum Vesting {
         #[arg(required = true, value_name = "ACCOUNT=AMOUNT")]
         grants: Vec<String>,
         #[command(flatten)]
+        gift: Gift,
+        #[command(flatten)]
         tx: TxArgs,
     },
     /// Grantor, or the owner for a former grantor: withdraw XMS of a plan that is not assigned
@@ -60,6 +63,8 @@ pub enum Vesting {
         /// Who gets it [default: the sender]
         #[arg(long, value_name = "ACCOUNT")]
         recipient: Option<String>,
+        #[command(flatten)]
+        gift: Gift,
         /// Former grantor whose plan it is [default: the only one with a plan of this name, unless the sender has one]
         #[arg(long, value_name = "ACCOUNT")]
         grantor: Option<String>,

@@ -48,9 +48,9 @@ impl Collector {
                 params.check().map_err(|error| Failure::usage(error.to_string()))?;
                 (ExecuteMsg::UpdateParams { params }, args.tx)
             }
-            Self::Withdraw { amount, recipient, tx } => {
+            Self::Withdraw { amount, recipient, gift, tx } => {
                 let Amount { value: amount, asset } = context.amount(&amount)?;
-                let (asset, recipient) = ((&asset).into(), context.address(&recipient)?);
+                let (asset, recipient) = ((&asset).into(), gift.payee(context, &recipient)?);
                 (ExecuteMsg::Withdraw { asset, amount, recipient }, tx)
             }
             Self::Pause(SwitchArgs { switch, tx }) => (ExecuteMsg::Pause { switch: switch.into() }, tx),

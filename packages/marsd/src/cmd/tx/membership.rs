@@ -30,8 +30,8 @@ impl Membership {
             Self::Wear(Token { token, tx }) => (ExecuteMsg::Wear { token_id: token }, tx),
             Self::TakeOff(Token { token, tx }) => (ExecuteMsg::TakeOff { token_id: token }, tx),
             Self::Tell { account, tx } => (ExecuteMsg::Tell { account: context.address(&account)? }, tx),
-            Self::Transfer { token, to, tx } => {
-                (ExecuteMsg::TransferNft { recipient: context.address(&to)?, token_id: token }, tx)
+            Self::Transfer { token, to, gift, tx } => {
+                (ExecuteMsg::TransferNft { recipient: gift.holder(context, &to)?, token_id: token }, tx)
             }
             Self::Send { token, contract, msg, tx } => {
                 let (contract, msg) = (context.address(&contract)?, json_message(&msg)?);

@@ -73,8 +73,8 @@ impl Notes {
                 let has: AccountResponse = ask(context, &context.chain()?, FIXED_INCOME, &query).await?;
                 (ExecuteMsg::Withdraw { date, units: has.units, recipient: None }, tx)
             }
-            Self::Transfer { date: NoteDate(date), notes, to, tx } => {
-                let (notes, to) = (of_token(context, &notes, "usdm")?.value, context.address(&to)?);
+            Self::Transfer { date: NoteDate(date), notes, to, gift, tx } => {
+                let (notes, to) = (of_token(context, &notes, "usdm")?.value, gift.holder(context, &to)?);
                 (ExecuteMsg::Transfer { date, notes, to }, tx)
             }
             Self::Auction { loan, tx } => {

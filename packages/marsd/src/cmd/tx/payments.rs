@@ -34,15 +34,15 @@ impl Payments {
                 let draft = Draft { messages, expected: None, receipt };
                 return submit(context, context.chain()?, &tx, draft).await;
             }
-            Self::Open { name, tills, payout, tx } => {
-                let payout = payout.map(|account| context.address(&account)).transpose()?;
+            Self::Open { name, tills, payout, gift, tx } => {
+                let payout = payout.map(|account| gift.payee(context, &account)).transpose()?;
                 let msg = ExecuteMsg::OpenMerchant { name, payout, keys: keys(context, &tills)? };
                 let receipt = Box::new(show_event::<events::MerchantSet>);
                 return execute(context, &tx, PAYMENTS, &msg, receipt).await;
             }
-            Self::Update { merchant, name, tills, payout, owner, tx } => {
+            Self::Update { merchant, name, tills, payout, gift, owner, tx } => {
                 let keys = if tills.is_empty() { None } else { Some(keys(context, &tills)?) };
-                let payout = payout.map(|account| context.address(&account)).transpose()?;
+                let payout = payout.map(|account| gift.payee(context, &account)).transpose()?;
                 let owner = owner.map(|account| context.address(&account)).transpose()?;
                 if let Some(owner) = &owner
                     && owner != tx.sender(context)?.as_ref()
@@ -52,8 +52,8 @@ impl Payments {
                 }
                 (ExecuteMsg::UpdateMerchant { merchant, name, payout, keys, owner }, tx)
             }
-            Self::Accept { merchant, payout, tx } => {
-                let payout = payout.map(|account| context.address(&account)).transpose()?;
+            Self::Accept { merchant, payout, gift, tx } => {
+                let payout = payout.map(|account| gift.payee(context, &account)).transpose()?;
                 let msg = ExecuteMsg::AcceptMerchant { merchant, payout };
                 let receipt = Box::new(show_event::<events::MerchantSet>);
                 return execute(context, &tx, PAYMENTS, &msg, receipt).await;
@@ -81,7 +81,7 @@ fn keys(context: &Context, tills: &[String]) -> Result<Vec<HexBinary>, Failure> 
 /// `--with`.
 async fn pay(context: &Context, args: Pay) -> Outcome {
     let signed = SignedInvoice::parse(&args.link).map_err(|error| Failure::usage(error.to_string()))?;
-    let refund_to = args.refund_to.map(|account| context.address(&account)).transpose()?;
+    let refund_to = args.refund_to.map(|account| args.gift.payee(context, &account)).transpose()?;
     let contract = &context.network()?.contract(PAYMENTS)?.address;
     let chain = context.chain()?;
     let chain_id = context.checked_status(&chain).await?.chain_id;

@@ -5,6 +5,7 @@ use mars_types::vesting::{
 };
 
 use crate::args::tx::TxArgs;
+use crate::args::tx::terms::Gift;
 use crate::args::tx::vesting::{PlanAmount, Vesting};
 use crate::context::assets::of_token;
 use crate::context::names::VESTING;
@@ -35,14 +36,17 @@ impl Vesting {
             Self::Fund(PlanAmount { name, amount, tx }) => {
                 return put_in(context, &tx, &amount, &Cw20HookMsg::Fund { name }).await;
             }
-            Self::Assign { name, grants, tx } => {
-                let grants = grants.iter().map(|text| grant(context, text)).collect::<Result<_, _>>()?;
+            Self::Assign { name, grants, gift, tx } => {
+                let grants =
+                    grants.iter().map(|text| grant(context, text, gift)).collect::<Result<_, _>>()?;
                 (ExecuteMsg::Assign { name, grants }, tx)
             }
-            Self::Recover { plan: PlanAmount { name, amount, tx }, recipient, grantor } => {
+            Self::Recover { plan: PlanAmount { name, amount, tx }, recipient, gift, grantor } => {
                 let amount = of_token(context, &amount, "xms")?.value;
-                let to =
-                    address(recipient)?.map_or_else(|| tx.sender(context).map(|own| own.to_string()), Ok)?;
+                let to = match recipient {
+                    Some(recipient) => gift.payee(context, &recipient)?,
+                    None => tx.sender(context)?.to_string(),
+                };
                 let grantor = match address(grantor)? {
                     Some(grantor) => Some(grantor),
                     // Without a chain to ask, as when signing offline, the plan is the sender's.
@@ -87,10 +91,10 @@ async fn put_in(context: &Context, tx: &TxArgs, amount: &str, hook: &Cw20HookMsg
     send_xms(context, tx, VESTING, amount, hook, Box::new(show_event::<events::PlanSet>)).await
 }
 
-fn grant(context: &Context, text: &str) -> Result<Grant, Failure> {
+fn grant(context: &Context, text: &str, gift: Gift) -> Result<Grant, Failure> {
     let (account, amount) =
         text.split_once('=').ok_or_else(|| Failure::usage(format!("{text:?} is not ACCOUNT=AMOUNT")))?;
-    Ok(Grant { account: context.address(account)?, amount: of_token(context, amount, "xms")?.value })
+    Ok(Grant { account: gift.holder(context, account)?, amount: of_token(context, amount, "xms")?.value })
 }
 
 async fn claim(context: &Context, tx: &TxArgs) -> Outcome {

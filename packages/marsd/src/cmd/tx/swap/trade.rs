@@ -30,7 +30,7 @@ pub async fn sell(context: &Context, args: Sell) -> Outcome {
     let min_out = asked.unwrap_or_else(|| terms.limits.slippage.below(receipt.ask.amount));
     let deadline = terms.limits.deadline.after(context.now().await?);
     let (route, recipient) = (quote.route, terms.recipient(context)?);
-    let miner = args.miner.map(|miner| context.address(&miner)).transpose()?;
+    let miner = args.miner.map(|miner| terms.gift.holder(context, &miner)).transpose()?;
     let message = match amount.asset.cw20_address() {
         None => {
             let msg = ExecuteMsg::Swap { route, min_out, deadline, recipient, miner };
@@ -60,7 +60,7 @@ pub async fn buy(context: &Context, args: Buy) -> Outcome {
     let value = asked.unwrap_or_else(|| terms.limits.slippage.above(receipt.offer.amount));
     let deadline = terms.limits.deadline.after(context.now().await?);
     let (route, recipient, amount_out) = (quote.route, terms.recipient(context)?, target.value);
-    let miner = args.miner.map(|miner| context.address(&miner)).transpose()?;
+    let miner = args.miner.map(|miner| terms.gift.holder(context, &miner)).transpose()?;
     let message = match asset.cw20_address() {
         None => {
             let msg = ExecuteMsg::SwapExactOut { route, amount_out, deadline, recipient, miner };

@@ -62,9 +62,9 @@ impl Treasury {
                 let deadline = deadline.after(context.now().await?);
                 (ExecuteMsg::Remove { pool, lp, deadline }, tx)
             }
-            Self::Spend { amount, recipient, tx } => {
+            Self::Spend { amount, recipient, gift, tx } => {
                 let Amount { value: amount, asset } = context.amount(&amount)?;
-                let recipient = context.address(&recipient)?;
+                let recipient = gift.payee(context, &recipient)?;
                 (ExecuteMsg::Spend { asset: (&asset).into(), amount, recipient }, tx)
             }
             Self::VoteChain { proposal, option, tx } => {
@@ -103,9 +103,9 @@ impl Treasury {
                 let (add, remove): (Result<_, _>, Result<_, _>) = (addresses(add), addresses(remove));
                 (ExecuteMsg::UpdateNonCirculating { add: add?, remove: remove? }, tx)
             }
-            Self::WithdrawReserve { amount, recipient, tx } => {
+            Self::WithdrawReserve { amount, recipient, gift, tx } => {
                 let amount = of_token(context, &amount, "xms")?.value;
-                (ExecuteMsg::WithdrawReserve { amount, recipient: context.address(&recipient)? }, tx)
+                (ExecuteMsg::WithdrawReserve { amount, recipient: gift.payee(context, &recipient)? }, tx)
             }
             Self::UpdateParams { file, tx } => (ExecuteMsg::UpdateParams { params: params(&file)? }, tx),
             Self::LowerLimits(args) => (ExecuteMsg::LowerLimits { limits: args.limits(context)? }, args.tx),
