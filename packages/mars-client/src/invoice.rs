@@ -35,9 +35,9 @@ impl SignedInvoice {
         )
     }
 
-    /// Reads a link. The chain decides whether the signature is right.
+    /// Reads a link, which may have white space around it. The chain decides whether the signature is right.
     pub fn parse(link: &str) -> Result<Self, LinkError> {
-        let (_, fields) = link.split_once("#pay=1&").ok_or(LinkError::Kind)?;
+        let (_, fields) = link.trim().split_once("#pay=1&").ok_or(LinkError::Kind)?;
         let field = |name: &'static str, key: &str| {
             let found =
                 fields.split('&').filter_map(|field| field.split_once('=')).find(|(found, _)| *found == key);
@@ -80,6 +80,7 @@ mod tests {
                 "https://pay.example/#pay=1&n=mars-1&c=mars1payments&m=1&i=A-1001&u=12500000&x="
             )
         );
+        assert_eq!(SignedInvoice::parse(&format!(" {link}\u{a0}\r\n")), Ok(signed.clone()));
         assert_eq!(SignedInvoice::parse(&link), Ok(signed));
         assert_eq!(SignedInvoice::parse("https://pay.example/"), Err(LinkError::Kind));
         assert_eq!(SignedInvoice::parse(&link.replace("&u=", "&v=")), Err(LinkError::Field("amount")));

@@ -2,6 +2,7 @@
 
 mod app;
 mod args;
+mod balance;
 mod campaigns;
 mod cmd;
 mod context;
@@ -19,6 +20,7 @@ mod ports;
 mod refusal;
 mod render;
 mod reports;
+mod shop_name;
 mod signal;
 mod submit;
 mod switches;

@@ -4,7 +4,8 @@ use cosmwasm_std::Uint128;
 use mars_types::Asset;
 use mars_types::fixed_income::{
     AccountResponse, AuctionReceipt, BorrowReceipt, CollateralResponse, DateResponse, DatesResponse,
-    LendReceipt, LiquidateReceipt, LoansResponse, RepayReceipt, ReserveResponse, SALE_TIME,
+    LendReceipt, LiquidateReceipt, LoansResponse, ProvideReceipt, RepayReceipt, ReserveResponse, RollReceipt,
+    SALE_TIME, SellReceipt,
 };
 
 use crate::context::Context;
@@ -100,6 +101,37 @@ pub fn lend_receipt(context: &Context, date: u64, receipt: &LendReceipt) -> Resu
         ("you pay now", token(context, "usdm", receipt.cost)?),
         ("you get", format!("{} on {}", token(context, "usdm", receipt.notes)?, day(date))),
         ("yield", yearly(receipt.yearly)),
+    ]))
+}
+
+pub fn sell_receipt(context: &Context, receipt: &SellReceipt, min: Uint128) -> Result<Table, Failure> {
+    Ok(fields([
+        ("you sell notes of", token(context, "usdm", receipt.notes)?),
+        ("you get now", token(context, "usdm", receipt.usdm)?),
+        ("at least", token(context, "usdm", min)?),
+        ("cost", yearly(receipt.yearly)),
+    ]))
+}
+
+/// `notes` is the new debt with its margin, whose proceeds the borrower gets.
+pub fn roll_receipt(
+    context: &Context,
+    date: u64,
+    receipt: &RollReceipt,
+    notes: Uint128,
+) -> Result<Table, Failure> {
+    Ok(fields([
+        ("the old debt costs", token(context, "usdm", receipt.cost)?),
+        ("new debt", format!("{} on {}", token(context, "usdm", notes)?, day(date))),
+    ]))
+}
+
+pub fn provide_receipt(context: &Context, receipt: &ProvideReceipt) -> Result<Table, Failure> {
+    let usdm = |value| token(context, "usdm", value);
+    Ok(fields([
+        ("you buy notes of", format!("{} for {}", usdm(receipt.bought)?, usdm(receipt.cost)?)),
+        ("you supply", format!("{} and notes of {}", usdm(receipt.usdm)?, usdm(receipt.notes)?)),
+        ("units of the pool", decimal(receipt.units, 6)),
     ]))
 }
 

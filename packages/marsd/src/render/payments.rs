@@ -1,27 +1,37 @@
 use cosmwasm_std::Uint128;
 use mars_client::amount::Amount;
-use mars_types::AssetUnchecked;
+use mars_client::chain::Included;
 use mars_types::payments::{Invoice, MerchantResponse, PaymentResponse};
+use mars_types::{AssetUnchecked, events};
 use serde_json::json;
 
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::figures::utc;
 use crate::output::Output;
+use crate::render::event;
 use crate::render::table::{Table, fields, list};
 use crate::render::units::token;
+use crate::shop_name;
 
 pub fn merchants(context: &Context, merchants: &[MerchantResponse]) -> Result<Table, Failure> {
     let mut rows = Vec::new();
     for merchant in merchants {
         rows.push([
             merchant.merchant.to_string(),
-            merchant.details.name.clone(),
             merchant.details.payout.to_string(),
             token(context, "usdm", merchant.paid)?,
+            shop_name::shown(&merchant.details.name),
         ]);
     }
-    Ok(list(&[">merchant", "name", "payout", ">paid"], rows))
+    Ok(list(&[">merchant", "payout", ">paid", "name"], rows))
+}
+
+pub fn merchant_set(_: &Context, tx: &Included) -> Option<Output> {
+    let receipt = event::first::<events::MerchantSet>(tx)?;
+    let rows = ["merchant", "owner", "payout"].map(|name| (name, receipt.text(name).to_string()));
+    let name = ("name", shop_name::shown(receipt.text("name")));
+    Some(receipt.with(fields(rows.into_iter().chain([name]))))
 }
 
 pub fn payments(context: &Context, payments: &[PaymentResponse]) -> Result<Table, Failure> {
@@ -49,7 +59,8 @@ pub fn payment_expected(
     let (name, payout) = (&shop.details.name, &shop.details.payout);
     let asset = AssetUnchecked::from(&max.asset);
     let table = fields([
-        ("shop", format!("{name} (merchant {})", shop.merchant)),
+        ("shop", shop_name::shown(name)),
+        ("merchant", shop.merchant.to_string()),
         ("payout", payout.to_string()),
         ("invoice", invoice.id.clone()),
         ("amount", token(context, "usdm", invoice.usdm)?),

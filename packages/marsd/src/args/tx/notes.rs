@@ -3,9 +3,10 @@ use mars_client::moment::Moment;
 use mars_types::fixed_income::Switch;
 
 use crate::args::note_date::NoteDate;
+use crate::args::percent::{Percent, slippage};
 use crate::args::tx::TxArgs;
 use crate::args::tx::roles::Roles;
-use crate::args::tx::terms::Gift;
+use crate::args::tx::terms::{Gift, ImpactArgs};
 
 #[derive(Debug, Subcommand)]
 pub enum Notes {
@@ -16,6 +17,8 @@ pub enum Notes {
         /// Like 1000USDM
         amount: String,
         #[command(flatten)]
+        limits: PoolLimits,
+        #[command(flatten)]
         call: Call,
     },
     /// Leave early, if providers have USDM in the pool: sell notes for at least this much USDM
@@ -23,6 +26,8 @@ pub enum Notes {
         date: NoteDate,
         /// Like 1000USDM
         amount: String,
+        #[command(flatten)]
+        limits: PoolLimits,
         #[command(flatten)]
         call: Call,
     },
@@ -34,6 +39,8 @@ pub enum Notes {
         /// Collateral to add, like 0.05BTC, or 0BTC to borrow against what is there
         #[arg(long, value_name = "AMOUNT")]
         collateral: String,
+        #[command(flatten)]
+        limits: PoolLimits,
         #[command(flatten)]
         call: Call,
     },
@@ -64,6 +71,8 @@ pub enum Notes {
         #[arg(long, conflicts_with_all = ["amount", "borrower"])]
         take: bool,
         #[command(flatten)]
+        limits: PoolLimits,
+        #[command(flatten)]
         call: Call,
     },
     /// Move your loan to another date
@@ -74,6 +83,8 @@ pub enum Notes {
         to: NoteDate,
         /// The collateral, like BTC
         asset: String,
+        #[command(flatten)]
+        limits: PoolLimits,
         #[command(flatten)]
         call: Call,
     },
@@ -108,6 +119,8 @@ pub enum Notes {
         date: NoteDate,
         /// Like 1000USDM
         amount: String,
+        #[command(flatten)]
+        limits: PoolLimits,
         #[command(flatten)]
         call: Call,
     },
@@ -192,6 +205,16 @@ pub struct Call {
     pub deadline: Moment,
     #[command(flatten)]
     pub tx: TxArgs,
+}
+
+/// The limits of a trade with the pool of a date.
+#[derive(Debug, Args)]
+pub struct PoolLimits {
+    /// How much worse than simulated the result may be, in percent of the amount [default: a hundredth of the interest; for provide, 2 % of the units]
+    #[arg(long, value_name = "PERCENT", value_parser = slippage)]
+    pub slippage: Option<Percent>,
+    #[command(flatten)]
+    pub impact: ImpactArgs,
 }
 
 /// A loan of somebody.

@@ -22,7 +22,7 @@ pub enum Payments {
     },
     /// Become a merchant
     Open {
-        /// Letters, digits, spaces and .,&'-
+        /// Up to 40 characters: letters of any script, digits, spaces and .,&'-
         name: String,
         /// Keys of tills: names in the keyring, or public keys in hexadecimal
         #[arg(long = "till", value_name = "KEY")]

@@ -1,7 +1,6 @@
 //! Everything that an account has, in one view.
 
 use cosmwasm_std::Uint128;
-use cw20::{BalanceResponse, Cw20QueryMsg};
 use mars_client::chain::Chain;
 use mars_client::list::PAGE;
 use mars_client::message;
@@ -9,8 +8,9 @@ use mars_types::governance::{self, ProposalsResponse, Status, VoteResponse};
 use mars_types::staking::{self, StakerResponse};
 use mars_types::swap::PoolResponse;
 use mars_types::treasury::{self, ClaimEntry, ClaimsResponse};
-use mars_types::{AssetAmount, incentives, vesting};
+use mars_types::{AssetAmount, AssetUnchecked, incentives, vesting};
 
+use crate::balance::balance;
 use crate::context::names::{DAO, INCENTIVES, STAKING, SWAP, TREASURY, VESTING};
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
@@ -28,7 +28,7 @@ pub async fn run(context: &Context, chain: &Chain, account: &str) -> Outcome {
         ..Account::new(address.clone())
     };
     for pool in &pools {
-        let lp = balance(chain, pool.lp_token.as_str(), &address).await?;
+        let lp = balance(chain, &AssetUnchecked::cw20(pool.lp_token.as_str()), &address).await?;
         if !lp.is_zero() {
             found.liquidity.push(liquidity(pool, lp));
         }
@@ -81,18 +81,13 @@ async fn tokens(
         if let Some(contract) = asset.cw20_address()
             && pools.iter().all(|pool| pool.lp_token.as_str() != contract)
         {
-            let balance = balance(chain, contract, account).await?;
+            let balance = balance(chain, &asset.into(), account).await?;
             if !balance.is_zero() {
                 tokens.push(Token { contract: contract.into(), symbol: asset.symbol.clone(), balance });
             }
         }
     }
     Ok(tokens)
-}
-
-async fn balance(chain: &Chain, token: &str, account: &str) -> Result<Uint128, Failure> {
-    let query = Cw20QueryMsg::Balance { address: account.into() };
-    Ok(chain.smart::<BalanceResponse>(token, &query).await?.balance)
 }
 
 /// The account's votes on active proposals, including those on which it can still vote.

@@ -1,6 +1,7 @@
 //! Lending, borrowing and providing until a date. Each command asks the contract first what would come of it.
 
 mod claim;
+mod limits;
 mod liquidate;
 mod repay;
 
@@ -9,21 +10,22 @@ use mars_client::message;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_types::fixed_income::{
     AccountResponse, BorrowReceipt, Cw20HookMsg, ExecuteMsg, LendReceipt, ProvideReceipt, QueryMsg,
-    RollReceipt, SellReceipt, Size,
+    RepayReceipt, RollReceipt, SellReceipt, Size,
 };
 use mars_types::{RefusalCode, Simulation, events};
 use serde::de::DeserializeOwned;
 
+use self::limits::{Side, Trade};
 use crate::args::note_date::NoteDate;
 use crate::args::tx::TxArgs;
-use crate::args::tx::notes::{Call, Cap, Loan, Notes, Stop};
+use crate::args::tx::notes::{Call, Cap, Loan, Notes, PoolLimits, Stop};
 use crate::context::assets::of_token;
 use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::output::{Output, json_of};
 use crate::render::event::show_income;
-use crate::render::notes::{borrow_receipt, day, lend_receipt};
+use crate::render::notes::{borrow_receipt, day, lend_receipt, provide_receipt, roll_receipt, sell_receipt};
 use crate::submit::{Draft, Receipt, execute, send_token, submit, submit_to_contract};
 
 /// How much worse than simulated the interest may be: a hundredth.
@@ -32,23 +34,31 @@ const TOLERANCE: u128 = 100;
 impl Notes {
     pub async fn run(self, context: &Context) -> Outcome {
         let (msg, tx) = match self {
-            Self::Lend { date, amount, call } => return lend(context, date, &amount, &call).await,
-            Self::Sell { date, amount, call } => return sell(context, date, &amount, &call).await,
-            Self::Borrow { date, amount, collateral, call } => {
-                return borrow(context, date, Some(&amount), &collateral, &call).await;
+            Self::Lend { date, amount, limits, call } => {
+                return lend(context, date, &amount, &limits, &call).await;
+            }
+            Self::Sell { date, amount, limits, call } => {
+                return sell(context, date, &amount, &limits, &call).await;
+            }
+            Self::Borrow { date, amount, collateral, limits, call } => {
+                return borrow(context, date, Some((&amount, &limits)), &collateral, &call).await;
             }
             Self::Add { date, amount, call } => return borrow(context, date, None, &amount, &call).await,
-            Self::Repay { loan, amount, take, call } => {
-                return repay::run(context, &loan, amount.as_deref(), take, &call).await;
+            Self::Repay { loan, amount, take, limits, call } => {
+                return repay::run(context, &loan, amount.as_deref(), take, &limits, &call).await;
             }
             Self::Claim { date: NoteDate(date), only, tx } => {
                 return claim::run(context, date, only.as_deref(), &tx).await;
             }
-            Self::Roll { date, to, asset, call } => return roll(context, [date, to], &asset, &call).await,
+            Self::Roll { date, to, asset, limits, call } => {
+                return roll(context, [date, to], &asset, &limits, &call).await;
+            }
             Self::Liquidate { loan, amount, min_taken, call } => {
                 return liquidate::run(context, &loan, &amount, min_taken.as_deref(), &call).await;
             }
-            Self::Provide { date, amount, call } => return provide(context, date, &amount, &call).await,
+            Self::Provide { date, amount, limits, call } => {
+                return provide(context, date, &amount, &limits, &call).await;
+            }
             Self::Fund { amount, date, tx } => {
                 let usdm = of_token(context, &amount, "usdm")?.value;
                 let hook = Cw20HookMsg::Fund { date: date.map(|date| date.0) };
@@ -147,6 +157,18 @@ async fn simulate<T: DeserializeOwned>(context: &Context, query: &QueryMsg) -> R
     answer.result().map_err(Failure::would_refuse)
 }
 
+async fn send(
+    context: &Context,
+    tx: &TxArgs,
+    msg: &ExecuteMsg,
+    expected: Output,
+    receipt: Receipt,
+) -> Outcome {
+    let contract = &context.network()?.contract(FIXED_INCOME)?.address;
+    let messages = vec![message::execute(tx.sender(context)?.as_ref(), contract, msg, vec![])?];
+    submit(context, context.chain()?, tx, Draft { messages, expected: Some(expected), receipt }).await
+}
+
 async fn send_usdm(
     context: &Context,
     tx: &TxArgs,
@@ -166,7 +188,13 @@ fn tolerated(interest: Uint128) -> Uint128 {
     interest.multiply_ratio(1u128, TOLERANCE)
 }
 
-async fn lend(context: &Context, NoteDate(date): NoteDate, amount: &str, call: &Call) -> Outcome {
+async fn lend(
+    context: &Context,
+    NoteDate(date): NoteDate,
+    amount: &str,
+    limits: &PoolLimits,
+    call: &Call,
+) -> Outcome {
     let usdm = of_token(context, amount, "usdm")?.value;
     let query = QueryMsg::SimulateLend { date, size: Size::Usdm(usdm) };
     let simulated: Simulation<LendReceipt> = ask(context, &context.chain()?, FIXED_INCOME, &query).await?;
@@ -180,36 +208,47 @@ async fn lend(context: &Context, NoteDate(date): NoteDate, amount: &str, call: &
         });
         Failure::WouldRefuse { refusal: Box::new(refusal), advice }
     })?;
-    let interest = receipt.notes.saturating_sub(receipt.cost);
-    let notes = receipt.notes.saturating_sub(tolerated(interest));
+    limits
+        .check(context, &[Trade { date, side: Side::Buy, notes: receipt.notes, usdm: receipt.cost }])
+        .await?;
+    let notes = receipt.notes.saturating_sub(limits.margin(receipt.notes, receipt.cost));
     let hook = Cw20HookMsg::Lend { date, notes, deadline: call.deadline(context).await?, recipient: None };
     let expected = Output::new(json_of(&receipt)?, lend_receipt(context, date, &receipt)?);
     send_usdm(context, &call.tx, usdm, &hook, Some(expected), Box::new(show_income::<events::NotesBought>))
         .await
 }
 
-async fn sell(context: &Context, NoteDate(date): NoteDate, amount: &str, call: &Call) -> Outcome {
+async fn sell(
+    context: &Context,
+    NoteDate(date): NoteDate,
+    amount: &str,
+    limits: &PoolLimits,
+    call: &Call,
+) -> Outcome {
     let (usdm, address) = (of_token(context, amount, "usdm")?.value, call.tx.sender(context)?.to_string());
     let query = QueryMsg::SimulateSell { date, address, size: Size::Usdm(usdm) };
-    let SellReceipt { notes, usdm, .. } = simulate(context, &query).await?;
-    let min_out = usdm.saturating_sub(tolerated(notes.saturating_sub(usdm)));
+    let receipt: SellReceipt = simulate(context, &query).await?;
+    let SellReceipt { notes, usdm, .. } = receipt;
+    limits.check(context, &[Trade { date, side: Side::Sell, notes, usdm }]).await?;
+    let min_out = usdm.saturating_sub(limits.margin(notes, usdm));
     let deadline = call.deadline(context).await?;
     let msg = ExecuteMsg::Sell { date, notes, min_out, deadline, recipient: None };
-    submit_to_contract(context, &call.tx, FIXED_INCOME, &msg).await
+    let expected = Output::new(json_of(&receipt)?, sell_receipt(context, &receipt, min_out)?);
+    send(context, &call.tx, &msg, expected, Box::new(show_income::<events::NotesSold>)).await
 }
 
 /// Without an amount it only adds collateral.
 async fn borrow(
     context: &Context,
     NoteDate(date): NoteDate,
-    amount: Option<&str>,
+    amount: Option<(&str, &PoolLimits)>,
     collateral: &str,
     call: &Call,
 ) -> Outcome {
     let (collateral, tx) = (context.amount(collateral)?, &call.tx);
     let sender = tx.sender(context)?;
     let (mut notes, mut min_out, mut expected) = (Uint128::zero(), Uint128::zero(), None);
-    if let Some(amount) = amount {
+    if let Some((amount, limits)) = amount {
         let query = QueryMsg::SimulateBorrow {
             date,
             asset: (&collateral.asset).into(),
@@ -219,7 +258,8 @@ async fn borrow(
         };
         let receipt: BorrowReceipt = simulate(context, &query).await?;
         notes = receipt.notes;
-        min_out = receipt.usdm.saturating_sub(tolerated(notes.saturating_sub(receipt.usdm)));
+        limits.check(context, &[Trade { date, side: Side::Sell, notes, usdm: receipt.usdm }]).await?;
+        min_out = receipt.usdm.saturating_sub(limits.margin(notes, receipt.usdm));
         expected = Some(Output::new(json_of(&receipt)?, borrow_receipt(context, &receipt)?));
     }
     let (deadline, contract) =
@@ -248,26 +288,53 @@ async fn roll(
     context: &Context,
     [NoteDate(from), NoteDate(to)]: [NoteDate; 2],
     asset: &str,
+    limits: &PoolLimits,
     call: &Call,
 ) -> Outcome {
     let (asset, borrower) = (context.asset_id(asset)?, call.tx.sender(context)?.to_string());
     let size = Size::Usdm(Uint128::zero());
-    let query = QueryMsg::SimulateRoll { from, to, asset: asset.clone(), borrower, size };
+    let query = QueryMsg::SimulateRoll { from, to, asset: asset.clone(), borrower: borrower.clone(), size };
     let receipt: RollReceipt = simulate(context, &query).await?;
-    let interest = receipt.notes.saturating_sub(receipt.usdm);
-    let notes = receipt.notes.saturating_add(tolerated(interest));
+    let query = QueryMsg::SimulateRepay {
+        date: from,
+        asset: asset.clone(),
+        borrower,
+        size: Size::Usdm(Uint128::MAX),
+    };
+    let old: RepayReceipt = simulate(context, &query).await?;
+    let trades = [
+        Trade { date: from, side: Side::Buy, notes: old.notes, usdm: receipt.cost },
+        Trade { date: to, side: Side::Sell, notes: receipt.notes, usdm: receipt.usdm },
+    ];
+    limits.check(context, &trades).await?;
+    let notes = receipt.notes.saturating_add(limits.margin(receipt.notes, receipt.usdm));
     let deadline = call.deadline(context).await?;
     let msg = ExecuteMsg::Roll { from, to, asset, notes, min_out: Uint128::zero(), deadline };
-    submit_to_contract(context, &call.tx, FIXED_INCOME, &msg).await
+    let expected = Output::new(json_of(&receipt)?, roll_receipt(context, to, &receipt, notes)?);
+    send(context, &call.tx, &msg, expected, Box::new(show_income::<events::Borrowed>)).await
 }
 
-async fn provide(context: &Context, NoteDate(date): NoteDate, amount: &str, call: &Call) -> Outcome {
+async fn provide(
+    context: &Context,
+    NoteDate(date): NoteDate,
+    amount: &str,
+    limits: &PoolLimits,
+    call: &Call,
+) -> Outcome {
     let (usdm, address) = (of_token(context, amount, "usdm")?.value, call.tx.sender(context)?.to_string());
     let query = QueryMsg::SimulateProvide { date, address, usdm, buy: None };
     let receipt: ProvideReceipt = simulate(context, &query).await?;
+    limits
+        .check(context, &[Trade { date, side: Side::Buy, notes: receipt.bought, usdm: receipt.cost }])
+        .await?;
     // A few notes more than needed now, because others may sell some before.
     let buy = receipt.bought.saturating_add(tolerated(receipt.bought));
-    let min_units = receipt.units.saturating_sub(tolerated(receipt.units).saturating_mul(Uint128::new(2)));
+    let min_units = match limits.slippage {
+        Some(slippage) => slippage.below(receipt.units),
+        None => receipt.units.saturating_sub(tolerated(receipt.units).saturating_mul(Uint128::new(2))),
+    };
     let hook = Cw20HookMsg::Provide { date, buy, min_units, deadline: call.deadline(context).await? };
-    send_usdm(context, &call.tx, usdm, &hook, None, Box::new(show_income::<events::TermProvided>)).await
+    let expected = Output::new(json_of(&receipt)?, provide_receipt(context, &receipt)?);
+    send_usdm(context, &call.tx, usdm, &hook, Some(expected), Box::new(show_income::<events::TermProvided>))
+        .await
 }

@@ -3,6 +3,7 @@
 use cosmwasm_std::HexBinary;
 use mars_client::amount::Amount;
 use mars_client::invoice::SignedInvoice;
+use mars_client::keyring::Backend;
 use mars_client::message;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::route::Goal;
@@ -10,13 +11,15 @@ use mars_types::payments::{Cw20HookMsg, ExecuteMsg, MerchantResponse, PayReceipt
 use mars_types::{AssetUnchecked, Bps, Simulation, events};
 
 use crate::args::tx::payments::{Pay, Payments};
+use crate::balance::{affordable, balance};
 use crate::context::assets::of_token;
 use crate::context::names::PAYMENTS;
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::pools::{check_impact, quote};
-use crate::render::event::{show_event, show_income};
-use crate::render::payments::payment_expected;
+use crate::render::event::show_income;
+use crate::render::payments::{merchant_set, payment_expected};
+use crate::shop_name::normalized;
 use crate::submit::{Draft, execute, send_token, submit, submit_to_contract};
 
 impl Payments {
@@ -36,8 +39,12 @@ impl Payments {
             }
             Self::Open { name, tills, payout, gift, tx } => {
                 let payout = payout.map(|account| gift.payee(context, &account)).transpose()?;
-                let msg = ExecuteMsg::OpenMerchant { name, payout, keys: keys(context, &tills)? };
-                let receipt = Box::new(show_event::<events::MerchantSet>);
+                let msg = ExecuteMsg::OpenMerchant {
+                    name: normalized(&name),
+                    payout,
+                    keys: keys(context, &tills)?,
+                };
+                let receipt = Box::new(merchant_set);
                 return execute(context, &tx, PAYMENTS, &msg, receipt).await;
             }
             Self::Update { merchant, name, tills, payout, gift, owner, tx } => {
@@ -50,12 +57,14 @@ impl Payments {
                     context
                         .say(format!("{owner} becomes the owner with: marsd tx payments accept {merchant}"));
                 }
-                (ExecuteMsg::UpdateMerchant { merchant, name, payout, keys, owner }, tx)
+                let name = name.as_deref().map(normalized);
+                let msg = ExecuteMsg::UpdateMerchant { merchant, name, payout, keys, owner };
+                return execute(context, &tx, PAYMENTS, &msg, Box::new(merchant_set)).await;
             }
             Self::Accept { merchant, payout, gift, tx } => {
                 let payout = payout.map(|account| gift.payee(context, &account)).transpose()?;
                 let msg = ExecuteMsg::AcceptMerchant { merchant, payout };
-                let receipt = Box::new(show_event::<events::MerchantSet>);
+                let receipt = Box::new(merchant_set);
                 return execute(context, &tx, PAYMENTS, &msg, receipt).await;
             }
             Self::SetFee { fee, tx } => (ExecuteMsg::SetFee { fee: Bps(fee) }, tx),
@@ -90,7 +99,7 @@ async fn pay(context: &Context, args: Pay) -> Outcome {
     }
     let (invoice, signature) = (signed.invoice, HexBinary::from(signed.signature));
     let usdm = context.asset(&format!("cw20:{}", context.network()?.contract("usdm")?.address))?;
-    let usdm = Amount { value: invoice.usdm, asset: usdm.clone() };
+    let usdm = Amount { value: invoice.usdm, asset: usdm };
     let (mut offer, swap) = match &args.with {
         None => (usdm, None),
         Some(with) => {
@@ -111,11 +120,17 @@ async fn pay(context: &Context, args: Pay) -> Outcome {
     let cost = simulation.result().map_err(Failure::would_refuse)?.cost;
     if let Some(swap) = &swap {
         check_impact(context, swap.price_impact, args.impact.max_impact)?;
-        offer.value = offer.value.min(args.slippage.above(cost));
+        let held = balance(&chain, &(&offer.asset).into(), args.tx.sender(context)?.as_ref()).await?;
+        offer.value = affordable(cost, offer.value.min(args.slippage.above(cost)), held);
     }
     let query = QueryMsg::Merchant { merchant: invoice.merchant };
     let shop: MerchantResponse = ask(context, &chain, PAYMENTS, &query).await?;
-    let expected = Some(payment_expected(context, &shop, &invoice, cost, &offer)?);
+    args.gift.payee(context, shop.details.payout.as_str())?;
+    let expected = payment_expected(context, &shop, &invoice, cost, &offer)?;
+    // A dry run and the request for confirmation show it anyway.
+    if !args.tx.flags.dry_run && (args.tx.flags.yes || context.keyring()?.backend() == Backend::Test) {
+        context.say(expected.text());
+    }
 
     let (tx, deadline) = (&args.tx, invoice.expiry);
     let message = match offer.asset.cw20_address() {
@@ -130,5 +145,5 @@ async fn pay(context: &Context, args: Pay) -> Outcome {
         }
     };
     let receipt = Box::new(show_income::<events::Paid>);
-    submit(context, chain, tx, Draft { messages: vec![message], expected, receipt }).await
+    submit(context, chain, tx, Draft { messages: vec![message], expected: Some(expected), receipt }).await
 }

@@ -3,20 +3,30 @@
 use cosmwasm_std::Uint128;
 use mars_client::message;
 use mars_types::fixed_income::{Cw20HookMsg, DAY, DateResponse, ExecuteMsg, QueryMsg, RepayReceipt, Size};
-use mars_types::{Bps, events};
+use mars_types::{AssetUnchecked, Bps, Refusal, RefusalCode, events};
 
-use super::{simulate, tolerated};
-use crate::args::tx::notes::{Call, Loan};
+use super::limits::{Side, Trade};
+use super::simulate;
+use crate::args::tx::GasFlag;
+use crate::args::tx::notes::{Call, Loan, PoolLimits};
+use crate::balance::{affordable, balance};
 use crate::context::assets::of_token;
 use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
-use crate::failure::Outcome;
+use crate::failure::{Failure, Outcome};
 use crate::output::{Output, json_of};
 use crate::render::event::show_income;
 use crate::render::notes::repay_receipt;
 use crate::submit::{Draft, send_token, submit};
 
-pub async fn run(context: &Context, loan: &Loan, amount: Option<&str>, take: bool, call: &Call) -> Outcome {
+pub async fn run(
+    context: &Context,
+    loan: &Loan,
+    amount: Option<&str>,
+    take: bool,
+    limits: &PoolLimits,
+    call: &Call,
+) -> Outcome {
     let (date, asset, tx) = (loan.date.0, context.asset_id(&loan.asset)?, &call.tx);
     let (borrower, chain) = (loan.borrower(context, tx)?, context.chain()?);
     // More than anybody owes pays the whole debt.
@@ -38,14 +48,24 @@ pub async fn run(context: &Context, loan: &Loan, amount: Option<&str>, take: boo
     let deadline = call.deadline.after(now);
     let terms = ask::<DateResponse>(context, &chain, FIXED_INCOME, &QueryMsg::Date { date }).await?.terms;
     let late_from = date.saturating_add(terms.grace).max(now);
-    let margin = margin(&receipt, terms.late, deadline.saturating_sub(late_from));
+    let late_fee = late_fee(receipt.notes, terms.late, deadline.saturating_sub(late_from));
+    let margin = limits.margin(receipt.notes, receipt.cost).saturating_add(late_fee);
     if !receipt.loan.debt.is_zero() {
         receipt = simulated(max.saturating_sub(margin)).await?;
     }
-    let usdm = receipt.cost.saturating_add(margin).min(max);
+    limits
+        .check(context, &[Trade { date, side: Side::Buy, notes: receipt.notes, usdm: receipt.cost }])
+        .await?;
 
     let network = context.network()?;
     let (token, contract) = (&network.contract("usdm")?.address, &network.contract(FIXED_INCOME)?.address);
+    let held = balance(&chain, &AssetUnchecked::cw20(token), tx.sender(context)?.as_ref()).await?;
+    if held < receipt.cost && matches!(tx.flags.gas, GasFlag::Auto) {
+        let message = "the repayment costs more than the balance (uusdm)";
+        let refusal = Box::new(Refusal::new(RefusalCode::Balance, message, receipt.cost, held));
+        return Err(Failure::WouldRefuse { refusal, advice: Some("--amount repays a part".into()) });
+    }
+    let usdm = affordable(receipt.cost, receipt.cost.saturating_add(margin).min(max), held);
     let hook = Cw20HookMsg::Repay {
         date,
         asset: asset.clone(),
@@ -63,13 +83,10 @@ pub async fn run(context: &Context, loan: &Loan, amount: Option<&str>, take: boo
         .await
 }
 
-/// By how much the cost may rise until the deadline, uusdm: a hundredth of the interest that early repayment saves, or
-/// the late fee of that time.
-fn margin(receipt: &RepayReceipt, daily_fee: Bps, seconds_late: u64) -> Uint128 {
-    let share =
-        (daily_fee.u128().saturating_mul(seconds_late.into()), Bps::ONE.u128().saturating_mul(DAY.into()));
-    let fee = receipt.notes.checked_mul_ceil(share).unwrap_or(Uint128::MAX);
-    tolerated(receipt.notes.saturating_sub(receipt.cost)).saturating_add(fee)
+/// The late fee of a debt for this time, uusdm.
+fn late_fee(notes: Uint128, daily_fee: Bps, seconds: u64) -> Uint128 {
+    let share = (daily_fee.u128().saturating_mul(seconds.into()), Bps::ONE.u128().saturating_mul(DAY.into()));
+    notes.checked_mul_ceil(share).unwrap_or(Uint128::MAX)
 }
 
 #[cfg(test)]
@@ -77,14 +94,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_margin_is_a_hundredth_of_the_saved_interest_or_the_coming_late_fee() {
-        let margin = |cost: u128, seconds_late| {
-            let receipt =
-                RepayReceipt { notes: 20_000_000u128.into(), cost: cost.into(), loan: Default::default() };
-            margin(&receipt, Bps(10), seconds_late).u128()
-        };
-        assert_eq!(margin(19_300_000, 0), 7_000);
-        assert_eq!(margin(20_000_000, 0), 0);
-        assert_eq!(margin(20_100_000, 864), 200);
+    fn the_late_fee_grows_by_the_second() {
+        let fees = [0, 1, 864].map(|seconds| late_fee(Uint128::new(20_000_000), Bps(10), seconds).u128());
+        assert_eq!(fees, [0, 1, 200]);
     }
 }

@@ -10,6 +10,7 @@ use mars_types::swap::{Cw20HookMsg, ExecuteMsg};
 
 use crate::args::tx::TxArgs;
 use crate::args::tx::swap::{Buy, Sell};
+use crate::balance::{affordable, balance};
 use crate::cmd::tx::swap::{receipt_or_refusal, send};
 use crate::context::Context;
 use crate::context::names::SWAP;
@@ -57,7 +58,9 @@ pub async fn buy(context: &Context, args: Buy) -> Outcome {
     let receipt = receipt_or_refusal(quote.simulation)?;
     check_impact(context, quote.price_impact, args.impact.max_impact)?;
     let terms = &args.terms;
-    let value = asked.unwrap_or_else(|| terms.limits.slippage.above(receipt.offer.amount));
+    let cost = receipt.offer.amount;
+    let max = asked.unwrap_or_else(|| terms.limits.slippage.above(cost));
+    let value = affordable(cost, max, balance(&chain, &offer, terms.tx.sender(context)?.as_ref()).await?);
     let deadline = terms.limits.deadline.after(context.now().await?);
     let (route, recipient, amount_out) = (quote.route, terms.recipient(context)?, target.value);
     let miner = args.miner.map(|miner| terms.gift.holder(context, &miner)).transpose()?;

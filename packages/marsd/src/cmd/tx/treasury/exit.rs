@@ -1,15 +1,15 @@
 //! Burns USDM for a share of the treasury's assets.
 
 use cosmwasm_std::Uint128;
-use mars_types::AssetAmount;
 use mars_types::treasury::{AssetFloor, BasketReceipt, BasketTerms, Cw20HookMsg, ExecuteMsg, QueryMsg};
+use mars_types::{AssetAmount, Simulation};
 
 use crate::args::tx::TxArgs;
 use crate::args::tx::treasury::{BasketArgs, ClaimBasket, Exit};
 use crate::cmd::tx::treasury::call::{expected, send, simulate, submit_expecting};
-use crate::context::Context;
 use crate::context::assets::of_token;
 use crate::context::names::TREASURY;
+use crate::context::{Context, ask};
 use crate::exits::ExpectedExit;
 use crate::failure::{Failure, Outcome};
 use crate::output::{Output, json_of};
@@ -78,7 +78,13 @@ impl BasketArgs {
         let skip = self.skip.iter().map(|asset| context.asset_id(asset)).collect::<Result<_, _>>()?;
         let mut basket = BasketTerms { min_out, skip, deadline, recipient: self.terms.recipient(context)? };
         let query = QueryMsg::SimulateClaimBasket { id, amount, basket: basket.clone() };
-        let receipt: Option<BasketReceipt> = simulate(context, &self.terms.tx, &query).await?;
+        let receipt: Option<BasketReceipt> = if basket.min_out.is_empty() {
+            // Even with a fixed gas limit, or nothing would limit the slippage.
+            let simulation: Simulation<_> = ask(context, &context.chain()?, TREASURY, &query).await?;
+            Some(simulation.result().map_err(Failure::would_refuse)?)
+        } else {
+            simulate(context, &self.terms.tx, &query).await?
+        };
         if let Some(receipt) = receipt.as_ref().filter(|_| basket.min_out.is_empty()) {
             let floor = |paid: &AssetAmount| AssetFloor {
                 asset: paid.asset.clone().into(),
