@@ -98,6 +98,9 @@ impl Refused {
 impl fmt::Display for Refused {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.refusal() {
+            Some(refusal) if refusal.value.is_empty() && refusal.limit.is_empty() => {
+                write!(f, "{}: {}", refusal.code, refusal.message)
+            }
             Some(refusal) => write!(f, "{refusal}"),
             None => write!(f, "{} (codespace {}, code {})", self.short_message(), self.codespace, self.code),
         }

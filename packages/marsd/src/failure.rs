@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use crate::explain;
 use crate::output::{Output, Style, say};
-use crate::refusal::{hint_text, refusal_text};
+use crate::refusal::{hint_text, refusal_hint, refusal_message, refusal_text};
 use crate::wasm_check::WasmCheckError;
 
 /// The result of every command.
@@ -136,8 +136,11 @@ impl Failure {
     /// The message for programs, with a refusal's value and limit in brackets.
     pub fn message(&self) -> String {
         match self {
-            Self::Client(error) => error.to_string(),
-            Self::WouldRefuse { refusal, .. } => refusal.to_string(),
+            Self::Client(error) => match error.refused().and_then(Refused::refusal) {
+                Some(refusal) => error.to_string().replace(&refusal.to_string(), &refusal_message(&refusal)),
+                None => error.to_string(),
+            },
+            Self::WouldRefuse { refusal, .. } => refusal_message(refusal),
             Self::Proposal(dry_run) => format!(
                 "{}\nNothing was proposed. If it is meant for a later state of the chain, propose it with --allow-failing",
                 dry_run.text
@@ -169,7 +172,7 @@ impl Failure {
         }
         if let Some(refused) = self.refused() {
             return match refused.refusal() {
-                Some(refusal) => Some(describe(refusal.code).into()),
+                Some(refusal) => Some(refusal_hint(&refusal, describe).into()),
                 // Simulations return this code for every error, so only the text is useful.
                 None if refused.codespace == "sdk" && refused.code == 6 => None,
                 None => explain::chain_code(&refused.codespace, refused.code).map(Into::into),
@@ -177,7 +180,7 @@ impl Failure {
         }
         let error = match self {
             Self::Client(error) => error,
-            Self::WouldRefuse { refusal, .. } => return Some(describe(refusal.code).into()),
+            Self::WouldRefuse { refusal, .. } => return Some(refusal_hint(refusal, describe).into()),
             Self::Wasm { error, .. } => return Some(error.fix().into()),
             Self::Guarded { hint, .. } => return Some(hint.clone()),
             _ => return None,

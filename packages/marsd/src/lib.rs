@@ -30,8 +30,8 @@ mod wasm_check;
 
 use std::process::ExitCode;
 
-use clap::Parser;
-use clap::error::ErrorKind;
+use clap::error::{ContextKind, ContextValue, ErrorKind};
+use clap::{CommandFactory, Parser};
 
 use crate::args::Cli;
 use crate::context::Context;
@@ -44,7 +44,7 @@ pub async fn run() -> ExitCode {
     cmd::completions::complete_shell_request();
     let cli = match Cli::try_parse() {
         Ok(cli) => cli,
-        Err(e) => return print_clap_error(&e),
+        Err(e) => return print_clap_error(&without_globals(e)),
     };
     let (style, globals) = (cli.globals.style(), cli.globals.clone());
     let failure = match cmd::run(cli).await {
@@ -63,6 +63,21 @@ pub async fn run() -> ExitCode {
         Err(_) => text.into(),
     });
     ExitCode::from(failure.exit_code())
+}
+
+/// Removes the global options from the usage line, where clap shows all that are set as if they were required.
+fn without_globals(mut error: clap::Error) -> clap::Error {
+    let Some(mut usage) = error.get(ContextKind::Usage).map(ToString::to_string) else { return error };
+    for option in Cli::command().get_arguments() {
+        let name = format!(" --{}", option.get_long().unwrap_or_default());
+        let shown = match option.get_value_names() {
+            Some([value]) if option.get_action().takes_values() => format!("{name} <{value}>"),
+            _ => name,
+        };
+        usage = usage.replace(&shown, "");
+    }
+    error.insert(ContextKind::Usage, ContextValue::StyledStr(usage.into()));
+    error
 }
 
 /// Prints an error of clap, or the help text that was requested.

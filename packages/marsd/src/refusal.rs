@@ -1,5 +1,5 @@
-//! Formats refusals of the protocol's contracts for people. Programs get the original text, with value and
-//! limit in brackets.
+//! Formats refusals of the protocol's contracts for people, and for programs, which get value and limit in
+//! brackets.
 
 use std::ops::RangeInclusive;
 
@@ -15,7 +15,55 @@ const UNITS: [(&str, &str); 3] = [(" (uusdm)", "USDM"), (" (uxms)", "XMS"), (" (
 const TIMESTAMPS: RangeInclusive<u64> = 1_000_000_000..=MAX_TIMESTAMP;
 
 /// The fields of messages that are times.
-const TIME_FIELDS: [&str; 6] = ["end", "expires", "guardian sunset", "schedule.start", "start", "until"];
+const TIME_FIELDS: [&str; 8] =
+    ["end", "end of the schedule", "to", "expires", "guardian sunset", "schedule.start", "start", "until"];
+
+/// Refusals that contracts word in general terms: their message, ours, and our hint. `{value}` and `{limit}` are
+/// filled in.
+const REWORDED: [(&str, &str, &str); 10] = [
+    (
+        "the payment of the invoice is already listed",
+        "invoice {value} is already paid",
+        "An invoice can be paid only once.",
+    ),
+    ("the invoice has expired", "the invoice expired at {limit}", "Ask the shop for a new one."),
+    (
+        "the proposer already has an undecided proposal",
+        "the proposer already has an undecided proposal, number {value}",
+        "Wait until it is decided, or cancel it.",
+    ),
+    (
+        "there is no such date",
+        "there is no pool for {value}",
+        "marsd query notes dates lists the dates; the first provider opens a pool.",
+    ),
+    (
+        "nobody has provided to this date",
+        "nobody has provided to the pool for {value}",
+        "marsd tx notes provide supplies it.",
+    ),
+    (
+        "the reward of the token is already listed",
+        "the reward of token {value} is already claimed",
+        "Each token gets a reward once.",
+    ),
+    (
+        "a token of this class is already listed",
+        "the account already wears a token of class {value}",
+        "Take that one off first.",
+    ),
+    (
+        "a pool of these assets is already listed",
+        "pool {value} already has these assets",
+        "Provide to that pool instead.",
+    ),
+    (
+        "the plan is already listed",
+        "there already is a plan called {value}",
+        "Fund that plan, or choose another name.",
+    ),
+    ("the campaign is already listed", "there already is a campaign called {value}", "Choose another label."),
+];
 
 /// What the numbers in a refusal are.
 #[derive(Clone, Copy)]
@@ -25,6 +73,10 @@ enum Unit {
     /// Base units of an asset that the refusal does not name.
     Base,
     Time,
+    /// The date of notes.
+    Day,
+    /// A name or a number that identifies something.
+    Id,
     Other,
 }
 
@@ -33,6 +85,9 @@ pub fn refusal_text(refusal: &Refusal) -> String {
     let message = UNITS.iter().fold(refusal.message.clone(), |text, (mark, _)| text.replace(mark, ""));
     let (value_unit, limit_unit) = units(refusal);
     let (value, limit) = (figure(&refusal.value, value_unit), figure(&refusal.limit, limit_unit));
+    if let Some((text, _)) = reworded(refusal) {
+        return text.replace("{limit}", &limit).replace("{value}", &value);
+    }
     let limit = match refusal.code {
         Code::PauseResting | Code::TooEarly | Code::Unreleased | Code::Window => {
             let Some(last) = refusal.limit.rsplit(' ').find_map(timestamp) else { return message };
@@ -55,6 +110,27 @@ pub fn refusal_text(refusal: &Refusal) -> String {
     }
 }
 
+/// The message for programs, with value and limit in brackets if it has them.
+pub fn refusal_message(refusal: &Refusal) -> String {
+    match reworded(refusal) {
+        // `Refusal::find` reads this again, so it keeps the form.
+        Some(_) => Refusal { message: refusal_text(refusal), ..refusal.clone() }.to_string(),
+        None if refusal.value.is_empty() && refusal.limit.is_empty() => {
+            format!("{}: {}", refusal.code, refusal.message)
+        }
+        None => refusal.to_string(),
+    }
+}
+
+/// Advice for this refusal, or else what `describe` says about its code.
+pub fn refusal_hint(refusal: &Refusal, describe: fn(Code) -> &'static str) -> &'static str {
+    reworded(refusal).map_or_else(|| describe(refusal.code), |(_, hint)| hint)
+}
+
+fn reworded(refusal: &Refusal) -> Option<(&'static str, &'static str)> {
+    REWORDED.iter().find(|(message, ..)| *message == refusal.message).map(|(_, text, hint)| (*text, *hint))
+}
+
 /// The sentences of `hint` that add something for people who have read `error`.
 pub fn hint_text(hint: &str, error: &str) -> String {
     let error = error.to_lowercase();
@@ -75,6 +151,8 @@ fn units(refusal: &Refusal) -> (Unit, Unit) {
     }
     let field = refusal.message.strip_suffix(" is out of bounds").unwrap_or_default();
     let unit = match refusal.code {
+        Code::NotFound | Code::EmptyPool if refusal.message.ends_with(" date") => Unit::Day,
+        Code::NotFound | Code::Duplicate => Unit::Id,
         Code::InvalidInput if TIME_FIELDS.contains(&field) => Unit::Time,
         Code::AlreadyPaused
         | Code::DateClosed
@@ -114,6 +192,10 @@ fn figure(text: &str, unit: Unit) -> String {
     }
     let word = |word: &str| match (unit, word.parse::<u128>()) {
         (Unit::Time, _) => timestamp(word).map_or_else(|| word.into(), utc),
+        (Unit::Day, _) => {
+            timestamp(word).map_or_else(|| word.into(), |date| utc(date).replace(" 00:00:00 UTC", ""))
+        }
+        (Unit::Id, _) => word.into(),
         (Unit::Base, Ok(1)) => "1 base unit".into(),
         (Unit::Base, Ok(_)) => format!("{} base units", grouped(word)),
         (_, Ok(_)) => grouped(word),
@@ -244,5 +326,18 @@ mod tests {
             Code::RefundLimit.explain(),
             "Refunds cannot exceed what was paid. Both numbers are in uusdm."
         );
+    }
+
+    #[test]
+    fn general_wording_is_replaced() {
+        let paid = Refusal::from(&mars_types::ListError::duplicate("the payment of the invoice", "1001"));
+        assert_eq!(refusal_text(&paid), "invoice 1001 is already paid");
+        assert_eq!(
+            refusal_message(&paid),
+            "duplicate: invoice 1001 is already paid (value 1001, limit once)"
+        );
+        let date = Refusal::from(&mars_types::ListError::not_found("date", 1_811_808_000));
+        assert_eq!(refusal_text(&date), "there is no pool for 2027-06-01");
+        assert_eq!(refusal_message(&Refusal::new(Code::Chain, "no logo", "", "")), "chain: no logo");
     }
 }

@@ -66,13 +66,13 @@ pub fn harvest_receipt(context: &Context, receipt: &HarvestReceipt) -> Result<Ta
     Ok(fields([("rewards", token(context, "xms", receipt.amount)?)]))
 }
 
-/// Rewards, and what vesting paid of them at once.
+/// Rewards, and what vesting paid. That includes whatever else it had released to the account.
 pub fn harvested(context: &Context, tx: &Included) -> Option<Output> {
     let receipt = event::first::<events::Harvested>(tx)?;
     let mut rows = vec![("rewards", receipt.token(context, "amount", "xms"))];
     if let Some(vested) = event::first::<events::Vested>(tx) {
-        rows.push(("paid at once", vested.token(context, "amount", "xms")));
-        rows.push(("still to be released", vested.token(context, "locked", "xms")));
+        rows.push(("paid now, of all your vesting", vested.token(context, "amount", "xms")));
+        rows.push(("left in all your vesting", vested.token(context, "locked", "xms")));
     }
     Some(receipt.with(fields(rows)))
 }

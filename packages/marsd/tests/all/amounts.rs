@@ -23,3 +23,16 @@ fn refuses_inexact_amounts() {
         assert_eq!(error["kind"], "usage", "{amount}");
     }
 }
+
+#[test]
+fn any_asset_can_be_named_by_its_id_in_base_units() {
+    let home = Home::with_network();
+    home.error(
+        4,
+        &["tx", "bank", "send", "trader", "5native:ufoo,7native:ibc/00,1native:uusdc", "--from", "minter"],
+    );
+    home.error(4, &["tx", "token", "send", "trader", "5cw20:mars1other", "--from", "minter"]);
+    for wrong in ["1.5native:ufoo", "5native:", "5ufoo", "1USDC,1native:uusdc"] {
+        home.error(2, &["tx", "bank", "send", "trader", wrong, "--from", "minter"]);
+    }
+}

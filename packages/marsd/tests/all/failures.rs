@@ -89,6 +89,7 @@ fn wrong_usage_exits_with_2() {
     ] {
         let plain = home.exits(2, arguments);
         assert!(text(&plain.get_output().stderr).starts_with("error: "), "{arguments:?}");
+        assert!(!text(&plain.get_output().stderr).contains("--home"), "{arguments:?}");
         if !arguments.contains(&"yaml") {
             let error = home.error(2, arguments);
             assert_eq!((keys(&error), &error["kind"]), (SHAPE.to_vec(), &json!("usage")), "{arguments:?}");
