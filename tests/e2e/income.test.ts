@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 import * as chain from "./chain.ts";
-import { exit, marsd, output, refused, result } from "./marsd.ts";
+import { exit, failure, marsd, output, refused, result } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
 import { createDrop } from "./stage.ts";
 
@@ -55,10 +55,17 @@ describe("fixed income", () => {
     assert.deepEqual([status, code], [exit.rejected, "healthy"]);
   });
 
+  test("marsd: trades in notes have a limit on their price impact", async () => {
+    for (const trade of [["borrow", date, "3000USDM", "--collateral", "0.2BTC"], ["lend", date, "400USDM"], ["repay", date, "BTC"]]) {
+      assert.match((await failure("tx", "notes", ...trade, "--max-impact", "0.02", "--from", "trader")).message, /price impact/);
+    }
+  });
+
   test("marsd: repaying early returns the collateral and the rest of the interest", async () => {
     const before = await chain.coins(trader, "sats");
     await output("tx", "swap", "buy", "100USDM", "USDC", "--from", "trader");
-    await output("tx", "notes", "repay", date, "BTC", "--take", "--from", "trader");
+    // The margin for slippage may exceed the balance.
+    await output("tx", "notes", "repay", date, "BTC", "--take", "--slippage", "20", "--from", "trader");
     assert.equal(await chain.coins(trader, "sats"), before + 5_000_000n);
   });
 });
@@ -150,6 +157,14 @@ describe("payments", () => {
     await chain.eventually("the shop to see the cent", 30, async () => (await booked(address, dinner.id)).received === "10000");
     assert.equal((await booked(address, dinner.id)).paid, false);
     assert.equal((await refused("tx", "payments", "pay", coffee.link, "--with", "0.001BTC", "--from", "trader")).code, "duplicate");
+
+    // The till hears of an invoice that nobody could pay.
+    const unpayable = async (number: string, id: string, key: string, expires = "15m") =>
+      (await refused("invoice", "5USDM", "--merchant", number, "--id", id, "--till", key, "--expires", expires)).code;
+    assert.equal(await unpayable("9999", "new", "staker"), "not_found");
+    assert.equal(await unpayable(merchant, "new", "trader"), "bad_signature");
+    assert.equal(await unpayable(merchant, coffee.id, "staker"), "duplicate");
+    assert.equal(await unpayable(merchant, "new", "staker", "2020-01-01T00:00Z"), "deadline_passed");
   });
 
   test("marsd: lists and checks more merchants than one query returns", async () => {

@@ -4,13 +4,15 @@
 import { createPrivateKey, createPublicKey, generateKeyPairSync, randomUUID, sign } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
+import { homedir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 
+const home = process.env.MARSD_HOME ?? join(homedir(), ".marsd");
 const { values: options } = parseArgs({
   options: {
     folder: { type: "string", default: "shop" }, // the till key and the books
-    network: { type: "string", default: join(process.env.HOME ?? ".", ".marsd", "network.json") },
+    network: { type: "string", default: join(home, "network.json") },
     merchant: { type: "string" },
     payout: { type: "string" }, // accepts a new payout address of the merchant
     webhook: { type: "string" }, // gets a POST with every order that was paid or refunded
@@ -45,6 +47,10 @@ if (options.merchant === undefined) {
   process.exit();
 }
 const merchant = Number(options.merchant);
+if (!existsSync(options.network)) {
+  console.error(`there is no network file ${options.network}; set MARSD_HOME or --network`);
+  process.exit(3);
+}
 const network = JSON.parse(readFileSync(options.network, "utf8"));
 const rest = network.apis.rest[0].address;
 const contract = network.mars.contracts.payments.address;
@@ -55,9 +61,9 @@ async function get(path) {
   return answer.json();
 }
 
-async function query(message) {
+async function query(message, address = contract) {
   const smart = encodeURIComponent(Buffer.from(JSON.stringify(message)).toString("base64"));
-  return (await get(`/cosmwasm/wasm/v1/contract/${contract}/smart/${smart}`)).data;
+  return (await get(`/cosmwasm/wasm/v1/contract/${address}/smart/${smart}`)).data;
 }
 
 /** Orders by id, the ids that the webhook has yet to be told of, and the payout address of each merchant. */
@@ -76,14 +82,15 @@ async function checkMerchant() {
   const place = `${network.chain_id}/${contract}/${merchant}`;
   const expected = options.payout ?? payouts[place] ?? payout;
   if (payout !== expected) throw new Error(`payments would go to ${payout}, not to ${expected}; see --payout`);
-  if (payouts[place] !== payout) console.error(`payments to ${name} go to ${payout}`);
+  if (payouts[place] !== payout) console.error(`payments go to ${payout}, for merchant ${merchant}, called ${JSON.stringify(name)}`);
   payouts[place] = payout;
 }
 
 async function order(usdm, reference) {
   await checkMerchant();
-  const { block } = await get("/cosmos/base/tendermint/v1beta1/blocks/latest");
-  const expiry = Math.floor(Date.parse(block.header.time) / 1000) + EXPIRES_AFTER;
+  // The time that contracts see now. The latest block of an idle chain can be much older.
+  const { time } = await query({ observe: { pools: [], windows: [] } }, network.mars.contracts.swap.address);
+  const expiry = time + EXPIRES_AFTER;
   const id = randomUUID();
   const signed = ["mars-invoice-1", network.chain_id, contract, merchant, id, usdm, expiry].join("\n");
   const signature = sign("sha256", Buffer.from(signed), { key, dsaEncoding: "ieee-p1363" }).toString("base64url");
