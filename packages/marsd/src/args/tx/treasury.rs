@@ -7,7 +7,7 @@ use mars_types::treasury::{Budget, ChainVote, Level, MAX_SETTLE, PositionKind};
 
 use crate::args::tx::TxArgs;
 use crate::args::tx::roles::Roles;
-use crate::args::tx::terms::Terms;
+use crate::args::tx::terms::{Gift, Terms};
 use mars_client::moment::Moment;
 
 #[derive(Debug, Subcommand)]
@@ -47,7 +47,7 @@ pub enum Treasury {
         pool: u32,
         /// Like 1000USDC
         amount: String,
-        /// When the transaction expires: a duration from the latest block, or seconds since 1970
+        /// When the transaction expires: a duration from now, or seconds since 1970
         #[arg(long, value_name = "MOMENT", default_value = "120s")]
         deadline: Moment,
         #[command(flatten)]
@@ -123,6 +123,8 @@ pub enum Treasury {
         amount: String,
         /// Account: an address, a key name or a contract name
         recipient: String,
+        #[command(flatten)]
+        gift: Gift,
         #[command(flatten)]
         tx: TxArgs,
     },
@@ -220,6 +222,8 @@ pub enum Treasury {
         amount: String,
         /// Account: an address, a key name or a contract name
         recipient: String,
+        #[command(flatten)]
+        gift: Gift,
         #[command(flatten)]
         tx: TxArgs,
     },

@@ -52,19 +52,19 @@ impl Treasury {
                 let held: PoolResponse = ask(context, &chain, SWAP, &PoolQuery::Pool { pool }).await?;
                 let (min_lp, amounts) = (lp_amount(&held, &min_lp)?, in_order(context, &held, given)?);
                 let amounts = amounts.into_iter().map(|amount| amount.value).collect();
-                let deadline = deadline.after(chain.status().await?.block_time);
+                let deadline = deadline.after(context.now().await?);
                 (ExecuteMsg::Deposit { pool, amounts, min_lp, deadline }, tx)
             }
             Self::Remove { pool, lp, deadline, tx } => {
                 let chain = context.chain()?;
                 let held: PoolResponse = ask(context, &chain, SWAP, &PoolQuery::Pool { pool }).await?;
                 let lp = lp_amount(&held, &lp)?;
-                let deadline = deadline.after(chain.status().await?.block_time);
+                let deadline = deadline.after(context.now().await?);
                 (ExecuteMsg::Remove { pool, lp, deadline }, tx)
             }
-            Self::Spend { amount, recipient, tx } => {
+            Self::Spend { amount, recipient, gift, tx } => {
                 let Amount { value: amount, asset } = context.amount(&amount)?;
-                let recipient = context.address(&recipient)?;
+                let recipient = gift.payee(context, &recipient)?;
                 (ExecuteMsg::Spend { asset: (&asset).into(), amount, recipient }, tx)
             }
             Self::VoteChain { proposal, option, tx } => {
@@ -103,9 +103,9 @@ impl Treasury {
                 let (add, remove): (Result<_, _>, Result<_, _>) = (addresses(add), addresses(remove));
                 (ExecuteMsg::UpdateNonCirculating { add: add?, remove: remove? }, tx)
             }
-            Self::WithdrawReserve { amount, recipient, tx } => {
+            Self::WithdrawReserve { amount, recipient, gift, tx } => {
                 let amount = of_token(context, &amount, "xms")?.value;
-                (ExecuteMsg::WithdrawReserve { amount, recipient: context.address(&recipient)? }, tx)
+                (ExecuteMsg::WithdrawReserve { amount, recipient: gift.payee(context, &recipient)? }, tx)
             }
             Self::UpdateParams { file, tx } => (ExecuteMsg::UpdateParams { params: params(&file)? }, tx),
             Self::LowerLimits(args) => (ExecuteMsg::LowerLimits { limits: args.limits(context)? }, args.tx),
