@@ -73,7 +73,9 @@ impl Lane {
 
     pub fn return_home(self, amount: Uint128) -> Result<Self, ContractError> {
         let home = self.home.take(amount).map_err(|left| ContractError::BridgeLimit { amount, left })?;
-        Ok(Self { home, ..self.refund(amount)? })
+        let lane = self.refund(amount)?;
+        // The bucket refills to this capacity until the next transfer, however late that is.
+        Ok(Self { home: TokenBucket { capacity: lane.home_capacity()?, ..home }, ..lane })
     }
 
     /// Undoes [`Lane::send`]. A way out that the owner has closed stays closed.

@@ -101,3 +101,24 @@ fn its_own_pending_transfers_do_not_raise_the_quarter() {
     world.fail(&own);
     assert_eq!(world.balance("usdm", "bob"), 50 * limit / 4);
 }
+
+#[test]
+fn tokens_that_have_returned_do_not_count_towards_the_quarter() {
+    let mut world = fifty_million_abroad();
+    let own = world.send(10_000_000 * ONE).unwrap();
+    world.arrive(&own);
+    world.confirm(&own);
+    world.go_home(22_000_000 * ONE).unwrap();
+    world.now += 30 * DAY;
+    let quarter = 38_000_000 * ONE / 4;
+    assert_eq!(world.levels()[1..], [quarter, 4 * quarter]);
+    refused(world.receive(home(quarter + 1)), BridgeLimit, quarter + 1, quarter);
+}
+
+#[test]
+fn a_quiet_hour_refills_from_the_quarter_of_what_is_left() {
+    let mut world = fifty_million_abroad();
+    world.receive(home(12_500_000 * ONE)).unwrap();
+    world.now += HOUR;
+    assert_eq!(world.levels()[1], 390_625 * ONE);
+}

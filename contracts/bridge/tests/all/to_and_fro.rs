@@ -145,3 +145,16 @@ fn an_old_timeout_takes_nothing_from_a_new_arrival() {
     world.go_home(LIMIT).unwrap();
     assert_eq!(world.levels()[1], LIMIT);
 }
+
+#[test]
+fn a_large_excess_drains_more_slowly_on_a_busy_lane() {
+    let mut world = abroad_for(41);
+    world.go_home(10 * LIMIT).unwrap();
+    let mut hours = 0;
+    while world.levels()[0] > LIMIT {
+        world.now += HOUR;
+        world.send(1).unwrap();
+        hours += 1;
+    }
+    assert_eq!(hours / 24, 3);
+}
