@@ -12,6 +12,7 @@ use super::text::{quoted, raw};
 use super::values::{coins, leaves, word};
 use super::{Description, Facts, Settings};
 use crate::context::Context;
+use crate::gifts::lost_in;
 
 pub(super) fn describe_all(context: &Context, facts: &Facts, messages: &[CosmosMsg]) -> Vec<Description> {
     let mut writer = Writer { context, facts, migrated: BTreeSet::new(), notes: Description::default() };
@@ -37,6 +38,7 @@ impl Writer<'_> {
         };
         match message {
             CosmosMsg::Bank(BankMsg::Send { to_address, amount }) => {
+                self.check_payee(&canonical(to_address));
                 format!("send {} to {}", coins(context, amount), name(to_address))
             }
             CosmosMsg::Bank(BankMsg::Burn { amount }) => format!("burn {}", coins(context, amount)),
@@ -69,6 +71,12 @@ impl Writer<'_> {
             }
             other => undecoded(&serde_json::to_vec(other).unwrap_or_default()),
         }
+    }
+
+    fn check_payee(&mut self, address: &str) {
+        let warning =
+            |contract| format!("what goes to {contract} is lost: it credits nobody for a plain transfer");
+        self.notes.warnings.extend(lost_in(self.context, address).map(warning));
     }
 
     fn code(&mut self, id: u64) -> String {
@@ -131,6 +139,11 @@ impl Writer<'_> {
                 None => undecoded(params.to_string().as_bytes()),
             };
             return format!("patch_params of {}: {settings}", word(self.context, target));
+        }
+        if let Some(Value::String(payee)) =
+            call.as_object().and_then(|call| call.values().next()?.get("recipient"))
+        {
+            self.check_payee(payee);
         }
         let nested = self.take_nested(contract, address, &mut call);
         let fields = leaves(self.context, contract.info().key, &call);

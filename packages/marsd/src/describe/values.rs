@@ -47,9 +47,10 @@ fn amount(context: &Context, asset: &AssetUnchecked, value: Uint128) -> String {
 
 /// The network's entry for an asset, if its symbol identifies it.
 fn listed<'a>(context: &'a Context, asset: &AssetUnchecked) -> Option<&'a Asset> {
-    let assets = context.assets();
-    let listed = assets.iter().find(|listed| AssetUnchecked::from(*listed) == *asset)?;
-    (assets.iter().filter(|other| other.symbol == listed.symbol).count() == 1).then_some(listed)
+    let listed = context.listed(asset)?;
+    let has_twin =
+        context.file_assets().iter().any(|other| other.symbol == listed.symbol && other.base != listed.base);
+    (!has_twin).then_some(listed)
 }
 
 /// A position in a message or configuration.

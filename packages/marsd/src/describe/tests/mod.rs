@@ -23,7 +23,11 @@ fn context() -> Context {
     let home = tempfile::tempdir().unwrap();
     let file = home.path().join("network.json");
     std::fs::write(&file, network.to_string()).unwrap();
-    Context::new(Cli::parse_from(["marsd", "--network", file.to_str().unwrap(), "status"]).globals).unwrap()
+    Context::new(
+        Cli::parse_from(["marsd", "--node", "no node", "--network", file.to_str().unwrap(), "status"])
+            .globals,
+    )
+    .unwrap()
 }
 
 fn call(contract: &str, msg: impl ToString) -> CosmosMsg {
@@ -56,6 +60,13 @@ fn a_field_named_params_hides_nothing() {
         shown.contains(r#"ignores the field "withdraw_reserve.params" with the value {"exit_fee":50}"#),
         "{shown}"
     );
+}
+
+#[test]
+fn voters_are_warned_of_a_payment_that_would_be_lost() {
+    let pay = |to| shown(call("treasury", json!({"withdraw_reserve": {"amount": "1", "recipient": to}})));
+    assert!(pay("mars1staking").contains("warning: what goes to staking is lost"));
+    assert!(!pay("mars1governance").contains("warning"));
 }
 
 #[test]
