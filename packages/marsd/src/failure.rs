@@ -9,7 +9,7 @@ use mars_types::{Refusal, RefusalCode};
 use serde_json::{Value, json};
 
 use crate::explain;
-use crate::output::{Output, Style, say};
+use crate::output::{Output, Style, say, say_json};
 use crate::refusal::{hint_text, refusal_text};
 use crate::wasm_check::WasmCheckError;
 
@@ -231,7 +231,7 @@ impl Failure {
                 };
                 let error = json!({"error": {"kind": self.kind(), "code": code, "codespace": codespace,
                     "message": self.message(), "hint": self.hint(RefusalCode::explain), "txhash": txhash}});
-                say(error);
+                say_json(&error);
             }
             Style::Text | Style::Brief => {
                 let text = self.text();

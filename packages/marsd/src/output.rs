@@ -82,7 +82,7 @@ impl Output {
         let mut stdout = io::stdout().lock();
         let text = match (style, &self.brief) {
             (Style::Json, _) if self.json.is_null() => return Ok(()),
-            (Style::Json, _) => return writeln!(stdout, "{:#}", self.json),
+            (Style::Json, _) => return writeln!(stdout, "{}", escape_json(&format!("{:#}", self.json))),
             (Style::Brief, Some(brief)) => brief,
             _ => &self.text,
         };
@@ -92,7 +92,7 @@ impl Output {
     /// Prints one line of a stream. Returns false if the reader has closed the pipe.
     pub fn print_line(&self, style: Style) -> io::Result<bool> {
         let printed = match style {
-            Style::Json => writeln!(io::stdout().lock(), "{}", self.json),
+            Style::Json => writeln!(io::stdout().lock(), "{}", escape_json(&self.json.to_string())),
             _ => self.print(style),
         };
         match printed {
@@ -108,16 +108,30 @@ pub fn say(line: impl fmt::Display) {
     let _ = writeln!(io::stderr().lock(), "{}", escape_control(&line.to_string()));
 }
 
+/// Like [`say`], for a line that has to remain valid JSON.
+pub fn say_json(line: &Value) {
+    say(escape_json(&line.to_string()));
+}
+
 /// Escapes control characters and text direction marks. Proposals and labels of contracts are written by
 /// others and must not be able to manipulate the terminal.
 pub fn escape_control(text: &str) -> String {
-    let is_direction_mark =
-        |c: char| matches!(c, '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    escape(text, |c| c.escape_unicode().to_string())
+}
+
+/// Escapes the same characters in serialized JSON, whose value does not change by that.
+fn escape_json(json: &str) -> String {
+    escape(json, |c| format!("\\u{:04x}", u32::from(c)))
+}
+
+fn escape(text: &str, notation: fn(char) -> String) -> String {
+    // Direction marks, and the separators of lines and paragraphs.
+    let moves_text = |c: char| matches!(c, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     let mut escaped = String::with_capacity(text.len());
     for c in text.chars() {
         match c {
             '\n' | '\t' => escaped.push(c),
-            c if c.is_control() || is_direction_mark(c) => escaped.extend(c.escape_unicode()),
+            c if c.is_control() || moves_text(c) => escaped.push_str(&notation(c)),
             c => escaped.push(c),
         }
     }

@@ -17,7 +17,7 @@ use serde::de::DeserializeOwned;
 
 use crate::args::Globals;
 use crate::failure::Failure;
-use crate::output::{OutputFormat, Style, say};
+use crate::output::{OutputFormat, Style, escape_control, say};
 
 type Result<T, E = Failure> = std::result::Result<T, E>;
 
@@ -210,7 +210,7 @@ impl Context {
             )));
         }
         let mut terminal = io::stderr().lock();
-        let asked = write!(terminal, "{question} [y/N] ").and_then(|()| terminal.flush());
+        let asked = write!(terminal, "{} [y/N] ", escape_control(question)).and_then(|()| terminal.flush());
         asked.map_err(|e| Failure::config(format!("the question {question:?} cannot be shown: {e}")))?;
         let mut answer = String::new();
         io::stdin().read_line(&mut answer).map_err(|e| Failure::config(format!("standard input: {e}")))?;

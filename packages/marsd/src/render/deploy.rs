@@ -6,7 +6,7 @@ use serde_json::json;
 
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
-use crate::output::{Output, OutputFormat, say};
+use crate::output::{Output, OutputFormat, say, say_json};
 use crate::render::table::{Table, list};
 use crate::render::tx::report_progress;
 
@@ -14,7 +14,7 @@ pub fn report_event(context: &Context, event: Event) {
     match event {
         Event::Tx(progress) => report_progress(context, progress),
         Event::Done { steps, txhash, height } if context.globals.output == OutputFormat::Json => {
-            say(json!({"progress": "done", "steps": steps, "txhash": txhash, "height": height}));
+            say_json(&json!({"progress": "done", "steps": steps, "txhash": txhash, "height": height}));
         }
         Event::Done { steps, height, .. } => {
             for step in steps {
