@@ -8,11 +8,8 @@ use mars_merkle::list::{Entry as Leaf, ListTree};
 use mars_types::membership::MAX_LIMIT_PER_ACCOUNT;
 use serde::{Deserialize, Serialize};
 
-use crate::airdrop::{Entry, write_json};
-use crate::{Error, Result, json};
-
-/// Amounts of the table reader have 6 decimals.
-const WHOLE: u128 = 1_000_000;
+use crate::airdrop::{Entry, WHOLE, write_json};
+use crate::{Error, Result, json, text};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DropList {
@@ -56,9 +53,18 @@ impl DropList {
     }
 
     /// # Errors
-    /// `Config`: this is not such a file.
+    /// `Config`: this is not such a file, or its accounts do not give its root.
     pub fn load(file: &Path) -> Result<Self> {
-        json::load("list file", file)
+        let list: Self = json::load("list file", file)?;
+        let root = list.tree().and_then(|tree| tree.root());
+        if !root.is_some_and(|root| hex::encode(root).eq_ignore_ascii_case(&list.root)) {
+            return Err(text::file_error(
+                "list file",
+                file,
+                &"its accounts do not give its root; build it again",
+            ));
+        }
+        Ok(list)
     }
 
     /// Limit and proof of an account; none if it is not on the list.
@@ -102,6 +108,15 @@ mod tests {
             assert_eq!(hex::encode(root_of(list.leaf(account, limit), &proof)), list.root);
         }
         assert_eq!(list.proof("mars13"), None);
+    }
+
+    #[test]
+    fn an_edited_file_is_refused() {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        let mut list = list(&[WHOLE]).unwrap();
+        list.limits.insert("mars1late".into(), 1);
+        list.write(file.path()).unwrap();
+        assert!(DropList::load(file.path()).unwrap_err().to_string().contains("its root"));
     }
 
     #[test]

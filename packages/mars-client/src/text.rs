@@ -79,6 +79,20 @@ pub fn unix_lines(text: &str) -> String {
     text.replace("\r\n", "\n").replace('\r', "\n")
 }
 
+/// The start of a text that may be too long for an error message.
+pub(crate) fn shortened(text: &str) -> String {
+    const MAX_SHOWN: usize = 120;
+    let mut rest = text.chars();
+    let mut start: String = rest.by_ref().take(MAX_SHOWN).collect();
+    start.extend(rest.next().map(|_| '…'));
+    start
+}
+
+/// A value from a file as an error message shows it: in quotes, on one line, and cut off if it is long.
+pub fn quoted(text: &str) -> String {
+    format!("{:?}", shortened(text))
+}
+
 /// Finds a special character that an editor may have inserted instead of a plain one, in the lines from
 /// `first` to `last` (from 1). This often explains syntax errors.
 pub(crate) fn find_special_character(text: &str, first: usize, last: usize) -> Option<String> {

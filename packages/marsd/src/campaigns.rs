@@ -2,9 +2,10 @@
 
 use std::path::Path;
 
-use mars_client::airdrop::{Published, Summary};
+use mars_client::airdrop::{Entry, Published, Summary};
 use mars_client::chain::Chain;
-use mars_client::{Error, list};
+use mars_client::list;
+use mars_client::text::quoted;
 use mars_types::airdrop::CampaignResponse;
 
 use crate::context::Context;
@@ -15,24 +16,14 @@ pub async fn campaigns(context: &Context, chain: &Chain) -> Result<Vec<CampaignR
     Ok(list::campaigns(chain, &context.network()?.contract(AIRDROP)?.address).await?)
 }
 
-pub async fn campaign(context: &Context, chain: &Chain, label: &str) -> Result<CampaignResponse, Failure> {
-    let found = campaigns(context, chain).await?.into_iter().find(|campaign| campaign.label == label);
-    found.ok_or_else(|| Error::NotFound(format!("there is no campaign {label}")).into())
-}
-
-/// A published list for this network whose parts give what its summary says.
-pub fn published(context: &Context, list: &Path) -> Result<Published, Failure> {
+/// A published list for this network, all of whose proofs are valid.
+pub fn published(context: &Context, list: &Path) -> Result<(Summary, Vec<Entry>), Failure> {
     let published = Published::open(list)?;
-    let Summary { contract, root, leaves, total, .. } = &published.summary;
     let own = &context.network()?.contract(AIRDROP)?.address;
-    if contract != own {
-        return Err(Failure::config(format!("the list is for {contract}, the airdrop contract is {own}")));
+    if published.summary.contract != *own {
+        let other = quoted(&published.summary.contract);
+        return Err(Failure::config(format!("the list is for {other}, the airdrop contract is {own}")));
     }
-    let (found, count, sum) = published.recount()?;
-    if (found.as_str(), count, sum.to_string().as_str()) != (root, *leaves, total) {
-        return Err(Failure::config(format!(
-            "the parts of the list give root {found} of {count} accounts with {sum} uxms, its summary {root} of {leaves} with {total}"
-        )));
-    }
-    Ok(published)
+    let entries = published.verify()?;
+    Ok((published.summary, entries))
 }

@@ -1,9 +1,11 @@
-//! Reads contract code and messages given by the user.
+//! Reads contract code, messages and tables given by the user.
 
 use std::path::Path;
 
+use mars_client::airdrop::{Layout, Table};
 use serde_json::value::RawValue;
 
+use crate::args::table::TableArgs;
 use crate::failure::Failure;
 
 /// Reads a wasm file, which can be compressed with gzip.
@@ -14,6 +16,14 @@ pub fn wasm(file: &Path) -> Result<Vec<u8>, Failure> {
         true => mars_client::wasm::decompress(&bytes).map_err(|e| wrong(&e)),
         false => Ok(bytes),
     }
+}
+
+/// Reads the table of an airdrop or a drop, from the columns that `args` names.
+pub fn table(args: TableArgs, prefix: &str, layout: Layout) -> Result<Table, Failure> {
+    let TableArgs { table, address_column, amount_column } = args;
+    let text = mars_client::text::read("table", &table)?;
+    Table::parse(&text, prefix, &Layout { address_column, amount_column, ..layout })
+        .map_err(|problems| Failure::usage(problems.to_string()))
 }
 
 /// Parses a contract message and keeps its exact text.

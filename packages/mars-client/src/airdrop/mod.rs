@@ -6,7 +6,7 @@ mod table;
 
 pub use numbers::Mark;
 pub use published::{Claim, PART, Published, Summary};
-pub use table::{ListProblems, parse};
+pub use table::{Column, Layout, ListProblems, Table, Unit, WHOLE, parse};
 
 pub(crate) use published::write as write_json;
 
@@ -33,7 +33,7 @@ mod tests {
         times.split_whitespace().next().unwrap().parse().unwrap()
     }
 
-    /// The time to build and recount a list of so many accounts.
+    /// The time to build and verify a list of so many accounts.
     fn cost(accounts: u32) -> u64 {
         let mut table = String::new();
         for number in 0..accounts {
@@ -41,11 +41,13 @@ mod tests {
             let bytes = [&number.wrapping_mul(2_654_435_761).to_be_bytes()[..], &[7; 16]].concat();
             writeln!(table, "{},{}.5", AccountId::new("mars", &bytes).unwrap(), number % 100).unwrap();
         }
+        let item = |line: &str| format!("{{\"address\": \"{}}}", line.replace(',', "\", \"amount\": "));
+        let json = format!("[{}]", table.lines().map(item).collect::<Vec<_>>().join(",\n"));
         let folder = tempfile::tempdir().unwrap();
         let start = computed();
         let entries = parse(&table, "mars", None).unwrap();
         let list = Published::write(folder.path(), "mars1airdrop", "june", &entries).unwrap();
-        assert_eq!(list.recount().unwrap().1, accounts);
+        assert_eq!(list.verify().unwrap(), parse(&json, "mars", None).unwrap());
         computed() - start
     }
 

@@ -2,8 +2,8 @@
 
 use std::str::FromStr;
 
-/// Of XMS.
-const DECIMALS: usize = 6;
+/// What can separate thousands, besides a point or a comma.
+const SPACERS: [char; 6] = [' ', '\u{a0}', '\u{2009}', '\u{202f}', '\'', '’'];
 
 /// What stands before the decimals.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -50,10 +50,12 @@ pub enum Hint {
     Either,
 }
 
-/// A number without what only sets it apart: spaces, apostrophes and the name of the token.
-pub fn plain(text: &str) -> String {
-    let text = text.trim().trim_end_matches("XMS").trim_end_matches("xms");
-    text.chars().filter(|sign| !sign.is_whitespace() && !matches!(sign, '\'' | '’' | '\u{202f}')).collect()
+/// Splits a cell into its number and the rest, such as a unit. Spreadsheets put an apostrophe before a number
+/// that they keep as text.
+pub fn split(cell: &str) -> (&str, &str) {
+    let rest =
+        cell.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.' || c == ',' || SPACERS.contains(&c));
+    (cell.strip_suffix(rest).unwrap_or(cell).trim_matches(SPACERS), rest)
 }
 
 pub fn hint(number: &str) -> Hint {
@@ -73,27 +75,29 @@ pub fn hint(number: &str) -> Hint {
     }
 }
 
-/// uxms, exactly.
+/// The number × 10^`decimals`, exactly.
 ///
 /// # Errors
-/// Why the text is not such an amount.
-pub fn uxms(number: &str, mark: Mark) -> Result<u128, String> {
+/// What is wrong with it, as the end of a sentence.
+pub fn base_units(number: &str, mark: Mark, decimals: usize) -> Result<u128, String> {
     let (whole, fraction) = number.split_once(mark.sign()).unwrap_or((number, "0"));
-    let groups: Vec<&str> = whole.split(mark.other().sign()).collect();
+    let groups: Vec<&str> = whole.split(|c| c == mark.other().sign() || SPACERS.contains(&c)).collect();
     let digits = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-    let grouped = groups.iter().skip(1).all(|group| group.len() == 3);
+    let grouped = match groups.as_slice() {
+        [] | [_] => true,
+        [first, rest @ ..] => {
+            first.len() <= 3 && !first.starts_with('0') && rest.iter().all(|group| group.len() == 3)
+        }
+    };
     if !grouped || !groups.iter().all(|group| digits(group)) || !digits(fraction) {
-        return Err(format!("{number:?} is not an amount"));
+        return Err("is not an amount".into());
     }
-    let fraction = fraction.trim_end_matches('0');
-    if fraction.len() > DECIMALS {
-        return Err(format!("{number:?} has more than {DECIMALS} decimals"));
-    }
-    let amount = format!("{}{fraction:0<DECIMALS$}", groups.concat()).parse::<u128>();
-    match amount {
-        Ok(0) => Err("the amount is 0".into()),
-        Ok(amount) => Ok(amount),
-        Err(_) => Err(format!("{number:?} is too large")),
+    match fraction.trim_end_matches('0') {
+        fraction if fraction.len() <= decimals => {
+            format!("{}{fraction:0<decimals$}", groups.concat()).parse().map_err(|_| "is too large".into())
+        }
+        _ if decimals == 0 => Err("is not a whole number".into()),
+        _ => Err(format!("has more than {decimals} decimals")),
     }
 }
 
@@ -113,10 +117,12 @@ mod tests {
             ("1234567", Mark::Point, 1_234_567_000_000),
             ("1.000000000", Mark::Point, 1_000_000),
         ] {
-            assert_eq!(uxms(&plain(text), mark), Ok(amount), "{text}");
+            assert_eq!(base_units(split(text).0, mark, 6), Ok(amount), "{text}");
         }
-        for text in ["", "-5", "1.2.3", "1,23.5", "0", "0.0000001", "five", "1e6", "."] {
-            assert!(uxms(&plain(text), Mark::Point).is_err(), "{text}");
+        for text in
+            ["", "-5", "1.2.3", "1,23.5", "5 10", "0,500", "1234,567", "0.0000001", "five", "1e6", "."]
+        {
+            assert!(base_units(text, Mark::Point, 6).is_err(), "{text}");
         }
     }
 

@@ -4,9 +4,11 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use mars_merkle::{EMPTY, Hash, Leaf, Tree};
+use mars_types::airdrop::MAX_LEAVES;
 use serde::{Deserialize, Serialize};
 
 use crate::airdrop::Entry;
+use crate::text::{quoted, shortened};
 use crate::{Error, Result, json};
 
 /// Accounts of a part: a whole subtree.
@@ -25,6 +27,24 @@ pub struct Summary {
     pub total: String,
     /// The first account of each part, in order.
     pub first: Vec<String>,
+}
+
+impl Summary {
+    /// The summary of a list that is in the order of its addresses.
+    ///
+    /// # Errors
+    /// `Usage`: the list is empty or too long.
+    pub fn of(contract: &str, label: &str, entries: &[Entry]) -> Result<Self> {
+        Ok(build(contract, label, entries)?.0)
+    }
+
+    /// The total as a number.
+    ///
+    /// # Errors
+    /// `Config`: it is not one.
+    pub fn uxms(&self) -> Result<u128> {
+        uxms(&self.total)
+    }
 }
 
 /// Accounts in the order of their addresses, and the hashes that stand beside them all on the way to the root.
@@ -50,34 +70,27 @@ pub struct Published {
 }
 
 impl Published {
-    /// Writes a list that is in the order of its addresses.
+    /// Whether the folder holds a list, even a damaged one.
+    pub fn exists(folder: &Path) -> bool {
+        folder.join("summary.json").exists() || folder.join("parts").exists()
+    }
+
+    /// Writes a list that is in the order of its addresses. It replaces any list in the folder.
     ///
     /// # Errors
     /// `Config`: the folder cannot be written. `Usage`: the list is empty or too long.
     pub fn write(folder: &Path, contract: &str, label: &str, entries: &[Entry]) -> Result<Self> {
-        let leaves = u32::try_from(entries.len()).unwrap_or(u32::MAX);
-        let tree = Tree::new(hashes(contract, label, 0, entries.iter().map(pair))?)
-            .ok_or_else(|| Error::Usage("there is no account in the list".into()))?;
-        let total: u128 = entries.iter().fold(0, |sum, entry| sum.saturating_add(entry.amount));
-        let parts = entries.chunks(PART);
-        let first = parts.clone().filter_map(|part| part.first()).map(|entry| entry.account.clone());
-        let summary = Summary {
-            contract: contract.into(),
-            label: label.into(),
-            root: hex::encode(tree.root()),
-            leaves,
-            total: total.to_string(),
-            first: first.collect(),
-        };
+        let (summary, tree) = build(contract, label, entries)?;
         let failed = |error: std::io::Error| Error::Config(format!("{}: {error}", folder.display()));
         fs::create_dir_all(folder.join("parts")).map_err(failed)?;
-        for (number, part) in parts.enumerate() {
-            let proof = tree.proof(number.saturating_mul(PART)).unwrap_or_default();
-            let beside = proof.iter().skip(levels_of_a_part(entries.len())).map(hex::encode).collect();
+        for (number, part) in entries.chunks(PART).enumerate() {
+            let beside = beside(&tree, number, entries.len());
             let entries =
                 part.iter().map(|entry| (entry.account.clone(), entry.amount.to_string())).collect();
             write(&folder.join(part_name(number)), &Part { entries, beside })?;
         }
+        let stale = (summary.first.len()..usize::MAX).map(|number| folder.join(part_name(number)));
+        stale.take_while(|path| path.exists()).try_for_each(fs::remove_file).map_err(failed)?;
         write(&folder.join("summary.json"), &summary)?;
         Ok(Self { folder: folder.into(), summary })
     }
@@ -132,19 +145,84 @@ impl Published {
     /// # Errors
     /// `Config`: a part cannot be read.
     pub fn recount(&self) -> Result<(String, u32, u128)> {
-        let Summary { contract, label, first, .. } = &self.summary;
-        let (mut all, mut total) = (vec![], 0u128);
-        for number in 0..first.len() {
-            let Part { entries, .. } = self.part(number)?;
-            let entries = entries.iter().map(units).collect::<Result<Vec<_>>>()?;
-            total = entries.iter().fold(total, |sum, (_, amount)| sum.saturating_add(*amount));
-            let start = u32::try_from(all.len()).unwrap_or(u32::MAX);
-            all.extend(hashes(contract, label, start, entries)?);
-        }
-        let leaves = u32::try_from(all.len()).unwrap_or(u32::MAX);
-        let root = Tree::new(all).map(|tree| hex::encode(tree.root())).unwrap_or_default();
-        Ok((root, leaves, total))
+        let found = Summary::of(&self.summary.contract, &self.summary.label, &entries_of(&self.parts()?)?)?;
+        let total = found.uxms()?;
+        Ok((found.root, found.leaves, total))
     }
+
+    /// Checks that every account finds its entry and a valid proof of it. Returns all entries.
+    ///
+    /// # Errors
+    /// `Config`: a file is missing or damaged.
+    pub fn verify(&self) -> Result<Vec<Entry>> {
+        let damaged =
+            |why: String| Error::Config(format!("the list in {} is damaged: {why}", self.folder.display()));
+        let Summary { contract, label, root, leaves, total, first } = &self.summary;
+        let parts = self.parts()?;
+        let entries = entries_of(&parts)?;
+        let (found, tree) = build(contract, label, &entries).map_err(|error| damaged(error.to_string()))?;
+        if (&found.root, &found.leaves, &found.total) != (root, leaves, total) {
+            return Err(damaged(format!(
+                "its parts give root {} of {} accounts with {} uxms, its summary {} of {leaves} with {}",
+                found.root,
+                found.leaves,
+                found.total,
+                shortened(root),
+                shortened(total)
+            )));
+        }
+        let mut neighbors = entries.iter().zip(entries.iter().skip(1));
+        if let Some((_, entry)) = neighbors.find(|(before, entry)| before.account >= entry.account) {
+            return Err(damaged(format!("{} is repeated or out of order", quoted(&entry.account))));
+        }
+        if found.first != *first {
+            return Err(damaged("its summary does not name the first account of each part".into()));
+        }
+        // A proof consists of hashes that follow from the entries of its part, and of those beside the part.
+        for (number, (part, expected)) in parts.iter().zip(entries.chunks(PART)).enumerate() {
+            if part.entries.len() != expected.len() || part.beside != beside(&tree, number, entries.len()) {
+                return Err(damaged(format!("the proofs in {} do not lead to the root", part_name(number))));
+            }
+        }
+        Ok(entries)
+    }
+
+    fn parts(&self) -> Result<Vec<Part>> {
+        (0..self.summary.first.len()).map(|number| self.part(number)).collect()
+    }
+}
+
+fn build(contract: &str, label: &str, entries: &[Entry]) -> Result<(Summary, Tree)> {
+    let leaves =
+        u32::try_from(entries.len()).ok().filter(|leaves| *leaves <= MAX_LEAVES).ok_or_else(|| {
+            Error::Usage(format!(
+                "the list has {} accounts; a campaign takes at most {MAX_LEAVES}",
+                entries.len()
+            ))
+        })?;
+    let tree = Tree::new(hashes(contract, label, 0, entries.iter().map(pair))?)
+        .ok_or_else(|| Error::Usage("there is no account in the list".into()))?;
+    let total: u128 = entries.iter().fold(0, |sum, entry| sum.saturating_add(entry.amount));
+    let summary = Summary {
+        contract: contract.into(),
+        label: label.into(),
+        root: hex::encode(tree.root()),
+        leaves,
+        total: total.to_string(),
+        first: entries.iter().step_by(PART).map(|entry| entry.account.clone()).collect(),
+    };
+    Ok((summary, tree))
+}
+
+fn entries_of(parts: &[Part]) -> Result<Vec<Entry>> {
+    let all = parts.iter().flat_map(|part| &part.entries);
+    all.map(|(account, amount)| Ok(Entry { account: account.clone(), amount: uxms(amount)? })).collect()
+}
+
+/// The hashes that all proofs of a part end with.
+fn beside(tree: &Tree, part: usize, entries: usize) -> Vec<String> {
+    let proof = tree.proof(part.saturating_mul(PART)).unwrap_or_default();
+    proof.iter().skip(levels_of_a_part(entries)).map(hex::encode).collect()
 }
 
 /// Hashes within a part: the others stand beside all of it.
@@ -158,8 +236,11 @@ fn pair(entry: &Entry) -> (&str, u128) {
 }
 
 fn units((account, amount): &(String, String)) -> Result<(&str, u128)> {
-    let amount = amount.parse().map_err(|_| Error::Config(format!("{amount:?} is not a number of uxms")))?;
-    Ok((account, amount))
+    Ok((account, uxms(amount)?))
+}
+
+fn uxms(text: &str) -> Result<u128> {
+    text.parse().map_err(|_| Error::Config(format!("{} is not a number of uxms", quoted(text))))
 }
 
 fn hashes<'a>(
@@ -170,7 +251,8 @@ fn hashes<'a>(
 ) -> Result<Vec<Hash>> {
     let leaf = |(index, (account, amount)): (u32, (&str, u128))| {
         let leaf = Leaf { contract, label, index, account, amount };
-        leaf.hash().ok_or_else(|| Error::Usage(format!("{account:?} is too long for an address")))
+        leaf.hash()
+            .ok_or_else(|| Error::Usage(format!("the label or the address {} is too long", quoted(account))))
     };
     (first..).zip(entries).map(leaf).collect()
 }
@@ -221,6 +303,7 @@ mod tests {
             }
             assert_eq!(opened.claim("mars1zz").unwrap(), None);
             assert_eq!(opened.claim("a").unwrap(), None);
+            assert_eq!(opened.verify().unwrap(), list);
             let (recounted, leaves, total) = opened.recount().unwrap();
             assert_eq!((recounted, usize::try_from(leaves)), (opened.summary.root.clone(), Ok(count)));
             assert_eq!(total.to_string(), opened.summary.total);
@@ -236,6 +319,48 @@ mod tests {
         }
         let claim = Published::open(folder.path()).unwrap().claim("mars10000004").unwrap();
         assert_eq!(claim.unwrap().amount, 5);
+    }
+
+    #[test]
+    fn damage_that_keeps_the_root_is_found() {
+        let refusal = |list: &[Entry], damage: fn(&mut Summary, &mut [Part])| {
+            let folder = tempfile::tempdir().unwrap();
+            let mut published = Published::write(folder.path(), "mars1airdrop", "june", list).unwrap();
+            let mut parts = published.parts().unwrap();
+            damage(&mut published.summary, &mut parts);
+            for (number, part) in parts.iter().enumerate() {
+                write(&folder.path().join(part_name(number)), part).unwrap();
+            }
+            assert_eq!(published.recount().unwrap().0, published.summary.root);
+            published.verify().unwrap_err().to_string()
+        };
+        let mut list = entries(PART + 2);
+        assert!(refusal(&list, |_, parts| parts[1].beside[0] = "00".repeat(32)).contains("0001.json"));
+        assert!(refusal(&list, |summary, _| summary.first[1].push('z')).contains("first account"));
+        let moved = refusal(&list, |_, parts| {
+            let entry = parts[1].entries.remove(0);
+            parts[0].entries.push(entry);
+        });
+        assert!(moved.contains("0000.json"));
+        list[1] = list[0].clone();
+        assert!(refusal(&list, |_, _| {}).contains("repeated"));
+    }
+
+    #[test]
+    fn a_shorter_list_leaves_no_part_of_the_one_before() {
+        let folder = tempfile::tempdir().unwrap();
+        for count in [PART + 1, 1] {
+            Published::write(folder.path(), "mars1airdrop", "june", &entries(count)).unwrap();
+        }
+        assert_eq!(fs::read_dir(folder.path().join("parts")).unwrap().count(), 1);
+    }
+
+    #[test]
+    fn a_list_that_no_campaign_takes_is_refused() {
+        let list = vec![Entry { account: String::new(), amount: 1 }; 1_048_577];
+        assert!(
+            Summary::of("mars1airdrop", "june", &list).unwrap_err().to_string().contains("at most 1048576")
+        );
     }
 
     #[test]

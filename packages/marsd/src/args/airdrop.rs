@@ -1,30 +1,50 @@
 use std::path::PathBuf;
 
-use clap::Subcommand;
-use mars_client::airdrop::Mark;
+use clap::{Args, Subcommand};
+use mars_client::airdrop::{Mark, Unit};
+
+use crate::args::table::TableArgs;
 
 #[derive(Debug, Subcommand)]
 pub enum Airdrop {
-    /// Turn a table of addresses and amounts into a list to publish, from which everybody can claim
-    Build {
-        /// CSV file with an address and an amount of XMS on each line, or - for standard input
-        table: PathBuf,
-        /// Label of the campaign, at most 32 bytes
-        #[arg(long)]
-        label: String,
-        /// Folder to write [default: the label]
-        #[arg(long, value_name = "DIR")]
-        folder: Option<PathBuf>,
-        /// What stands before the decimals of amounts [default: as the amounts tell]
-        #[arg(long, value_name = "point|comma")]
-        decimal: Option<Mark>,
-    },
-    /// Recompute a published list, and compare it with its campaign on the chain
-    Verify {
-        /// Folder that marsd airdrop build made
-        list: PathBuf,
-        /// Do not ask the chain
-        #[arg(long)]
-        offline: bool,
-    },
+    /// Turn a table of addresses and amounts into a list to publish, and the proposal that pays it
+    Build(Build),
+    /// Check every proof of a published list, and that its campaign or proposal pays all of it
+    Verify(Verify),
+}
+
+#[derive(Debug, Args)]
+pub struct Build {
+    /// Label of the campaign, at most 32 bytes
+    #[arg(long)]
+    pub label: String,
+    /// Folder to write [default: the label]
+    #[arg(long, value_name = "DIR")]
+    pub folder: Option<PathBuf>,
+    #[command(flatten)]
+    pub table: TableArgs,
+    /// Unit of the amounts [default: XMS, if the table names no other]
+    #[arg(long, value_name = "XMS|uxms")]
+    pub unit: Option<Unit>,
+    /// Decimal mark of the amounts [default: the one that they show]
+    #[arg(long, value_name = "point|comma")]
+    pub decimal: Option<Mark>,
+    /// Read only the addresses, and give each this amount, like 50XMS
+    #[arg(long, value_name = "AMOUNT", conflicts_with_all = ["amount_column", "unit", "decimal"])]
+    pub each: Option<String>,
+    /// Overwrite the list and the proposal in the folder
+    #[arg(long)]
+    pub replace: bool,
+}
+
+#[derive(Debug, Args)]
+pub struct Verify {
+    /// Folder that marsd airdrop build made
+    pub list: PathBuf,
+    /// Do not ask the chain
+    #[arg(long)]
+    pub offline: bool,
+    /// Check the campaign as this proposal would leave it [default: all that would open it, until it exists]
+    #[arg(long, value_name = "ID", conflicts_with = "offline")]
+    pub proposal: Option<u64>,
 }

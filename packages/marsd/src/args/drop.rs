@@ -2,17 +2,25 @@ use std::path::PathBuf;
 
 use clap::Subcommand;
 
+use crate::args::table::TableArgs;
+
 #[derive(Debug, Subcommand)]
 pub enum Drop {
     /// Turn a table of addresses and limits into the list of a drop, whose accounts can mint before others
     Build {
-        /// CSV file with an address and a number of tokens on each line, or - for standard input
-        table: PathBuf,
         /// Number of the drop
         #[arg(long, value_name = "N")]
         drop: u32,
         /// File to write [default: drop-N.json]
         #[arg(long, value_name = "FILE")]
         file: Option<PathBuf>,
+        #[command(flatten)]
+        table: TableArgs,
+        /// Read only the addresses, and let each mint so many tokens [default: 1, if there are only addresses]
+        #[arg(long, value_name = "N", conflicts_with = "amount_column")]
+        each: Option<u32>,
+        /// Overwrite the file
+        #[arg(long)]
+        replace: bool,
     },
 }

@@ -17,6 +17,7 @@ pub mod note_date;
 pub mod percent;
 pub mod query;
 pub mod start;
+pub mod table;
 pub mod tx;
 pub mod up;
 pub mod wasm;

@@ -2,9 +2,8 @@
 
 use std::path::PathBuf;
 
-use mars_client::airdrop::{Mark, parse};
+use mars_client::airdrop::{Layout, Mark, Unit, WHOLE};
 use mars_client::drop_list::DropList;
-use mars_client::text;
 use serde_json::json;
 
 use crate::args::drop::Drop;
@@ -12,25 +11,40 @@ use crate::context::Context;
 use crate::context::names::MEMBERSHIP;
 use crate::failure::{Failure, Outcome};
 use crate::figures::{count, length};
+use crate::input;
 use crate::output::Output;
+use crate::render::columns;
 use crate::render::table::fields;
 
 impl Drop {
     pub fn run(self, context: &Context) -> Outcome {
-        let Self::Build { table, drop, file } = self;
-        let entries = parse(&text::read("table", &table)?, context.prefix(), Some(Mark::Point))
-            .map_err(|problems| Failure::usage(problems.to_string()))?;
+        let Self::Build { table, drop, file, each, replace } = self;
+        let each = each.map(|each| WHOLE.saturating_mul(each.into()));
+        let layout = Layout { each, unit: Some(Unit::Tokens), mark: Some(Mark::Point), ..Layout::default() };
+        let table = input::table(table, context.prefix(), layout)?;
         let network = context.network()?;
         let chain_id = context.chain_id().unwrap_or(&network.chain_id);
-        let list = DropList::new(chain_id, &network.contract(MEMBERSHIP)?.address, drop, &entries)?;
+        let list = DropList::new(chain_id, &network.contract(MEMBERSHIP)?.address, drop, &table.entries)?;
         let file = file.unwrap_or_else(|| PathBuf::from(format!("drop-{drop}.json")));
+        let is_taken = file.metadata().is_ok_and(|file| file.len() > 0);
+        if !replace && is_taken && !DropList::load(&file).is_ok_and(|old| old == list) {
+            return Err(Failure::config(format!(
+                "{} exists and is not this list; choose another --file, or add --replace",
+                file.display()
+            )));
+        }
         list.write(&file)?;
-        let table = fields([
+        let (file, accounts) = (file.display().to_string(), length(list.limits.len()));
+        let json =
+            json!({"root": list.root, "accounts": accounts, "file": file, "columns": columns::json(&table)});
+        let [addresses, amounts] = columns::rows(&table, |amount| (amount / WHOLE).to_string());
+        let rows = [
             ("root", list.root.clone()),
-            ("accounts", count(length(list.limits.len()), "account")),
-            ("written to", file.display().to_string()),
-        ]);
-        Ok(Output::new(json!({"root": list.root, "accounts": list.limits.len(), "file": file}), table)
-            .with_brief(list.root))
+            ("accounts", count(accounts, "account")),
+            addresses,
+            amounts,
+            ("written to", file),
+        ];
+        Ok(Output::new(json, fields(rows)).with_brief(list.root))
     }
 }

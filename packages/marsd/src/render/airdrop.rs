@@ -2,11 +2,12 @@ use mars_client::airdrop::Summary;
 use mars_client::chain::Included;
 use mars_types::airdrop::{CampaignResponse, ClaimReceipt};
 use mars_types::events;
+use serde_json::Value;
 
 use crate::context::Context;
-use crate::failure::Failure;
+use crate::failure::{Failure, Outcome};
 use crate::figures::{decimal, utc};
-use crate::output::Output;
+use crate::output::{Output, json_of};
 use crate::render::event;
 use crate::render::table::{Table, fields, list};
 use crate::render::units::token;
@@ -16,7 +17,7 @@ pub fn campaigns(context: &Context, campaigns: &[CampaignResponse]) -> Result<Ta
     let mut rows = Vec::new();
     for campaign in campaigns {
         rows.push([
-            campaign.label.clone(),
+            one_line(&campaign.label),
             decimal(campaign.leaves.into(), 0),
             token(context, "xms", campaign.left)?,
             utc(campaign.start),
@@ -27,17 +28,33 @@ pub fn campaigns(context: &Context, campaigns: &[CampaignResponse]) -> Result<Ta
     Ok(list(&["campaign", ">accounts", ">left", "from", "until", "paid"], rows))
 }
 
-/// A published list.
-pub fn summary(context: &Context, list: &Summary) -> Result<Table, Failure> {
-    let total =
-        list.total.parse::<u128>().map_err(|error| Failure::config(format!("total of the list: {error}")))?;
-    Ok(fields([
-        ("campaign", list.label.clone()),
+/// A published list, with further rows for people and further fields for programs.
+pub fn summary(
+    list: &Summary,
+    more_rows: impl IntoIterator<Item = (&'static str, String)>,
+    more_fields: impl IntoIterator<Item = (&'static str, Value)>,
+) -> Outcome {
+    let rows = [
+        ("campaign", one_line(&list.label)),
         ("contract", list.contract.clone()),
         ("accounts", decimal(list.leaves.into(), 0)),
-        ("total", token(context, "xms", total.into())?),
+        ("total", xms(list.uxms()?)),
         ("root", list.root.clone()),
-    ]))
+    ];
+    let mut json = json_of(list)?;
+    if let Some(json) = json.as_object_mut() {
+        json.extend(more_fields.into_iter().map(|(name, value)| (name.to_string(), value)));
+    }
+    Ok(Output::new(json, fields(rows.into_iter().chain(more_rows))))
+}
+
+pub fn xms(uxms: u128) -> String {
+    format!("{} XMS", decimal(uxms.into(), 6))
+}
+
+/// Keeps a label from posing as a row of the table.
+fn one_line(label: &str) -> String {
+    label.replace('\n', "\\n")
 }
 
 pub fn claim_receipt(context: &Context, receipt: &ClaimReceipt) -> Result<Table, Failure> {

@@ -6,6 +6,7 @@ pub mod answers;
 pub mod bank;
 pub mod bridge;
 pub mod collector;
+pub mod columns;
 pub mod deploy;
 pub mod event;
 pub mod exit;

@@ -22,9 +22,8 @@ impl Airdrop {
         let (msg, tx) = match self {
             Self::Claim { list, tx } => return claim(context, &list, &tx).await,
             Self::Open { list, start, end, schedule, tx } => {
-                let list = published(context, &list)?;
+                let (summary, _) = published(context, &list)?;
                 let block_time = context.chain()?.status().await?.block_time;
-                let summary = list.summary;
                 let amount = format!("{}uxms", summary.total);
                 let hook = Cw20HookMsg::Open {
                     label: summary.label,
