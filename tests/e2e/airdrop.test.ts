@@ -27,7 +27,7 @@ test("verify passes only while everyone on the list can be paid", async () => {
     assert.match(message, cause);
     assert.equal(status, exit.config);
   };
-  const cancel = (id: string) => output("tx", "gov", "cancel", id, "--from", "voter");
+  const veto = (id: string) => output("tx", "gov", "veto", id, "--reason", "Only a trial", "--from", "guardian");
 
   await withVotes();
   await output("tx", "token", "send", "governance", "17XMS", "--gift", "--from", "trader");
@@ -37,16 +37,16 @@ test("verify passes only while everyone on the list can be paid", async () => {
 
   const right = await propose(built);
   assert.match(await output(...verify), /sends 17 XMS, enough/);
-  await cancel(right);
+  await veto(right);
   assert.equal((await failure(...verify)).status, exit.notFound);
 
   const forged = await propose(built.replace(root, "11".repeat(32)));
   await refuses(/has root 1111/);
-  await cancel(forged);
+  await veto(forged);
 
   const unaffordable = await propose(built.replace("17XMS", "999999999XMS"), "--allow-failing");
   await refuses(/would fail now/);
-  await cancel(unaffordable);
+  await veto(unaffordable);
 
   const short = await propose(built.replace("17XMS", "10XMS"));
   await refuses(/would have 10 XMS for open claims of 17 XMS/);
