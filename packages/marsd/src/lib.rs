@@ -18,6 +18,7 @@ mod origin;
 mod output;
 mod pools;
 mod ports;
+mod proposals;
 mod refusal;
 mod render;
 mod reports;

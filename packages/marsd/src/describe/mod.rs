@@ -25,6 +25,7 @@ pub use text::quoted;
 
 use crate::context::Context;
 use crate::failure::Failure;
+use crate::proposals::is_open;
 use messages::describe_all;
 
 /// What a message does.
@@ -76,7 +77,7 @@ pub enum Timing {
 
 /// Describes the messages of a submitted proposal.
 pub async fn proposal(context: &Context, proposal: &ProposalResponse) -> Result<Vec<Description>, Failure> {
-    if !conflicts::is_open(proposal.status) {
+    if !is_open(proposal.status) {
         return messages(context, &proposal.messages, Timing::Past).await;
     }
     let mut descriptions = messages(context, &proposal.messages, Timing::Upcoming).await?;

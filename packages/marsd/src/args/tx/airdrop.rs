@@ -20,7 +20,7 @@ pub enum Airdrop {
     Open {
         /// Folder that marsd airdrop build made
         list: PathBuf,
-        /// When it can be claimed: a duration from the latest block, or seconds since 1970 [default: now]
+        /// When it can be claimed: a duration from now, or seconds since 1970 [default: now]
         #[arg(long, value_name = "MOMENT")]
         start: Option<Moment>,
         /// When it ends [default: 60 days after the start]

@@ -51,7 +51,7 @@ impl Step {
             let Some(too_early) = self.too_early(&found) else {
                 return Ok(());
             };
-            let now = chain.status().await?.block_time;
+            let now = context.now().await?;
             let reject = |advice: String| {
                 let refusal = Refusal::new(
                     RefusalCode::WrongStatus,
