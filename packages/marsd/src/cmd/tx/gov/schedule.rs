@@ -68,7 +68,7 @@ impl Step {
                 TooEarly::Until(what, time) => (what, time),
             };
             let left = time.saturating_sub(now);
-            let when = format!("{what} at {}, {} after the latest block", utc(time), span(left));
+            let when = format!("{what} at {}, in {}", utc(time), span(left));
             if !wait {
                 return reject(format!("{when}; use --wait to wait for it"));
             }
