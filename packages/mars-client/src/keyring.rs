@@ -79,6 +79,7 @@ type Result<T> = std::result::Result<T, KeyringError>;
 /// A mnemonic of 12 to 24 English BIP-39 words. It is wiped when dropped and never printed by `Debug`.
 pub struct Words {
     text: Zeroizing<String>,
+    passphrase: Zeroizing<String>,
     /// Computed with the first key and reused, because it takes 2,048 rounds of PBKDF2.
     seed: OnceLock<Zeroizing<[u8; 64]>>,
 }
@@ -90,14 +91,24 @@ impl Words {
         OsRng.try_fill_bytes(entropy.as_mut()).map_err(|e| KeyringError::Randomness(e.to_string()))?;
         let mnemonic =
             Mnemonic::from_entropy_in(Language::English, entropy.as_ref()).map_err(KeyringError::Mnemonic)?;
-        Ok(Self { text: Zeroizing::new(mnemonic.to_string()), seed: OnceLock::new() })
+        Ok(Self {
+            text: Zeroizing::new(mnemonic.to_string()),
+            passphrase: Zeroizing::default(),
+            seed: OnceLock::new(),
+        })
     }
 
     /// Parses words separated by white space. Checks the words, their number and the checksum.
     pub fn parse(text: &str) -> Result<Self> {
         let spaced = Zeroizing::new(text.split_whitespace().collect::<Vec<_>>().join(" ").to_lowercase());
         Mnemonic::parse_in_normalized(Language::English, &spaced).map_err(KeyringError::Mnemonic)?;
-        Ok(Self { text: spaced, seed: OnceLock::new() })
+        Ok(Self { text: spaced, passphrase: Zeroizing::default(), seed: OnceLock::new() })
+    }
+
+    /// Sets the BIP-39 passphrase, which is empty otherwise. Every passphrase gives other keys.
+    #[must_use]
+    pub fn with_passphrase(self, passphrase: String) -> Self {
+        Self { text: self.text, passphrase: Zeroizing::new(passphrase), seed: OnceLock::new() }
     }
 
     /// The words, separated by spaces. Anyone who knows them owns the key.
@@ -105,11 +116,11 @@ impl Words {
         &self.text
     }
 
-    /// Derives the key at `path`, with an empty BIP-39 passphrase as in Cosmos wallets.
+    /// Derives the key at `path`.
     pub fn derive(&self, path: &HdPath) -> Result<Key> {
         let mnemonic =
             Mnemonic::parse_in_normalized(Language::English, &self.text).map_err(KeyringError::Mnemonic)?;
-        let seed = self.seed.get_or_init(|| Zeroizing::new(mnemonic.to_seed_normalized("")));
+        let seed = self.seed.get_or_init(|| Zeroizing::new(mnemonic.to_seed(self.passphrase.as_str())));
         let failed = |e: bip32::Error| KeyringError::HdPath { path: path.to_string(), reason: e.to_string() };
         let extended = XPrv::derive_from_path(seed.as_slice(), &path.0).map_err(failed)?;
         Ok(Key { secret: SecretKey::from(extended.private_key()) })
@@ -305,9 +316,7 @@ impl Keyring {
                 .map_err(|e| KeyringError::Import(format!("the key cannot be encoded: {e}")))?,
             Backend::File => {
                 let passphrase = passphrase.ok_or(KeyringError::PassphraseNeeded)?;
-                if let Some(other) = self.list()?.first() {
-                    self.open(&other.name, Some(passphrase))?;
-                }
+                self.require_own_passphrase(passphrase)?;
                 key.to_encrypted_pem(passphrase)?
             }
         };
@@ -327,22 +336,42 @@ impl Keyring {
         }
     }
 
-    /// All keys, sorted by name.
+    /// One key that opens is enough, because damage can look like a wrong passphrase.
+    fn require_own_passphrase(&self, passphrase: &str) -> Result<()> {
+        let mut outcome = Ok(());
+        for key in self.list()? {
+            match self.open(&key.name, Some(passphrase)) {
+                Ok(_) => return Ok(()),
+                Err(KeyringError::Damaged { .. }) => {}
+                Err(error) => outcome = outcome.and(Err(error)),
+            }
+        }
+        outcome
+    }
+
+    /// All keys that can be read, sorted by name. [`Keyring::unreadable`] has the others.
     pub fn list(&self) -> Result<Vec<KeyInfo>> {
+        Ok(self.names()?.iter().filter_map(|name| self.show(name).ok()).collect())
+    }
+
+    /// What is wrong with each key file that [`Keyring::list`] leaves out.
+    pub fn unreadable(&self) -> Result<Vec<KeyringError>> {
+        Ok(self.names()?.iter().filter_map(|name| self.show(name).err()).collect())
+    }
+
+    fn names(&self) -> Result<Vec<String>> {
         let entries = match fs::read_dir(&self.folder) {
             Err(e) if e.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
             other => other.map_err(|e| self.io(&self.folder, e))?,
         };
-        let mut keys = Vec::new();
+        let mut names = Vec::new();
         for entry in entries {
             let file_name = entry.map_err(|e| self.io(&self.folder, e))?.file_name();
             let name = file_name.to_str().and_then(|f| f.strip_suffix(".pem"));
-            if let Some(name) = name.filter(|n| is_name(n)) {
-                keys.push(self.show(name)?);
-            }
+            names.extend(name.filter(|name| is_name(name)).map(String::from));
         }
-        keys.sort_by(|a, b| a.name.cmp(&b.name));
-        Ok(keys)
+        names.sort();
+        Ok(names)
     }
 
     /// Finds a key by name, without opening it.
@@ -374,6 +403,8 @@ impl Keyring {
                 .map_err(|e| KeyringError::Damaged { path: path.clone(), reason: e.to_string() })?,
             Backend::File => {
                 let passphrase = passphrase.ok_or(KeyringError::PassphraseNeeded)?;
+                pkcs8::SecretDocument::from_pem(&private)
+                    .map_err(|e| KeyringError::Damaged { path: path.clone(), reason: e.to_string() })?;
                 SecretKey::from_pkcs8_encrypted_pem(&private, passphrase)
                     .map_err(|_| KeyringError::WrongPassphrase { name: name.into() })?
             }
@@ -473,6 +504,33 @@ mod tests {
         assert_eq!(address(faucet, 0, "cosmos"), "cosmos1pkptre7fdkl6gfrzlesjjvhxhlc3r4gmmk8rs6");
         assert_ne!(address(faucet, 1, "cosmos"), address(faucet, 0, "cosmos"));
         assert!(address(ABANDON, 0, "mars").starts_with("mars19rl4cm2hmr8afy4kldpxz3fka4jguq0a"));
+    }
+
+    #[test]
+    fn passphrases_follow_bip39() {
+        let seed = |passphrase: &str| {
+            let words = Words::parse(ABANDON).unwrap().with_passphrase(passphrase.into());
+            words.derive(&HdPath::cosmos(0, 0).unwrap()).unwrap();
+            hex::encode(words.seed.get().unwrap().as_slice())
+        };
+        // The first test vector of the standard.
+        assert!(
+            seed("TREZOR").starts_with("c55257c360c07c72029aebc1b53c05ed0362ada38ead3e3e9efa3708e5349553")
+        );
+        assert_eq!(seed("caf\u{e9}"), seed("cafe\u{301}"));
+    }
+
+    #[test]
+    fn a_truncated_key_is_not_taken_for_a_wrong_passphrase() {
+        let home = tempfile::tempdir().unwrap();
+        let ring = Keyring::new(home.path(), Backend::File);
+        let (key, passphrase) = (Key::from_hex(&"11".repeat(32)).unwrap(), Some("correct horse"));
+        ring.add("first", &key, passphrase).unwrap();
+        let path = ring.path("first").unwrap();
+        let whole = fs::read(&path).unwrap();
+        fs::write(&path, &whole[..whole.len() - 60]).unwrap();
+        assert!(matches!(ring.open("first", passphrase), Err(KeyringError::Damaged { .. })));
+        ring.add("second", &key, passphrase).unwrap();
     }
 
     #[test]

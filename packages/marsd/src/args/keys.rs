@@ -34,6 +34,9 @@ pub struct Add {
     /// The whole derivation path
     #[arg(long, value_name = "PATH", conflicts_with_all = ["account", "index"])]
     pub hd_path: Option<HdPath>,
+    /// Combine the mnemonic with a BIP-39 passphrase, which is asked for or read from MARSD_BIP39_PASSPHRASE
+    #[arg(long)]
+    pub bip39_passphrase: bool,
     /// Do not show the mnemonic; the key file is then the only copy
     #[arg(long, conflicts_with = "recover")]
     pub no_backup: bool,

@@ -2,7 +2,7 @@ use std::io;
 use std::io::{IsTerminal, Write};
 use std::path::Path;
 
-use mars_client::keyring::{HdPath, Key, Words};
+use mars_client::keyring::{HdPath, Key, KeyringError, Words};
 use mars_client::text;
 use serde_json::json;
 
@@ -10,7 +10,7 @@ use crate::args::keys::{Add, Delete, Export, Import, Keys, Show};
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::failure::Outcome;
-use crate::output::Output;
+use crate::output::{Output, OutputFormat, say};
 use crate::render::keys::{key_json, public_json, shown};
 use crate::render::table::list;
 
@@ -36,13 +36,19 @@ impl Add {
         let keyring = context.keyring()?;
         keyring.require_free(&self.name)?;
         let words = if self.recover { read_mnemonic()? } else { Words::generate()? };
+        let (words, needed) = match self.bip39_passphrase {
+            true => {
+                (words.with_passphrase(context.bip39_passphrase()?), "24 words and your BIP-39 passphrase")
+            }
+            false => (words, "24 words"),
+        };
         let key = words.derive(&path)?;
         let info = keyring.add(&self.name, &key, context.new_passphrase(&keyring)?.as_deref())?;
         if !self.recover && !self.no_backup {
             // Not on standard output, which may be redirected to a file or log.
             let shown = writeln!(
                 io::stderr(),
-                "Write these 24 words down. Anyone who has them owns the key, and they cannot be recovered.\n\n{}\n",
+                "Write these {needed} down. Anyone who has them owns the key, and they cannot be recovered.\n\n{}\n",
                 words.reveal()
             );
             shown.map_err(|e| {
@@ -67,7 +73,14 @@ fn read_mnemonic() -> Result<Words, Failure> {
 }
 
 fn show_list(context: &Context) -> Outcome {
-    let keys = context.keyring()?.list()?;
+    let keyring = context.keyring()?;
+    for error in keyring.unreadable()? {
+        match context.globals.output {
+            OutputFormat::Text => say(format_args!("warning: {error}")),
+            OutputFormat::Json => say(json!({"warning": error.to_string()})),
+        }
+    }
+    let keys = keyring.list()?;
     let mut json = Vec::new();
     let mut rows = Vec::new();
     for key in &keys {
@@ -75,7 +88,7 @@ fn show_list(context: &Context) -> Outcome {
         rows.push([key.name.clone(), key.public.address(context.prefix())?.to_string()]);
     }
     if rows.is_empty() {
-        context.say(format!("no keys in the {} keyring", context.keyring()?.backend()));
+        context.say(format!("no keys in the {} keyring", keyring.backend()));
         return Ok(Output::new(json.into(), ""));
     }
     Ok(Output::new(json.into(), list(&["name", "address"], rows)))
@@ -123,11 +136,14 @@ impl Export {
 impl Delete {
     fn run(self, context: &Context) -> Outcome {
         let keyring = context.keyring()?;
-        let key = keyring.show(&self.name)?;
-        let address = key.public.address(context.prefix())?;
+        let address = match keyring.show(&self.name) {
+            Err(KeyringError::Damaged { .. }) => None,
+            key => Some(key?.public.address(context.prefix())?.to_string()),
+        };
+        let json = json!({"deleted": self.name, "address": address});
+        let address = address.as_deref().unwrap_or("damaged");
         context.confirm(&format!("Delete key {} ({address}) permanently?", self.name), self.yes)?;
         keyring.delete(&self.name)?;
-        let json = json!({"deleted": self.name, "address": address.to_string()});
         Ok(Output::new(json, format!("deleted {} ({address})", self.name)))
     }
 }

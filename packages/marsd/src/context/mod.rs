@@ -8,7 +8,7 @@ use std::io::{IsTerminal, Write};
 use std::path::{Path, PathBuf};
 
 use mars_client::chain::{Chain, Status};
-use mars_client::keyring::{Backend, Key, KeyInfo, Keyring};
+use mars_client::keyring::{Backend, Key, KeyInfo, Keyring, KeyringError};
 use mars_client::network::Network;
 use mars_client::tx::Signer;
 use mars_client::{AccountId, Error};
@@ -27,6 +27,8 @@ const DEFAULT_NODE: &str = "http://127.0.0.1:26657";
 const DEFAULT_PREFIX: &str = "mars";
 
 const PASSPHRASE: &str = "MARSD_KEYRING_PASSPHRASE";
+
+const BIP39_PASSPHRASE: &str = "MARSD_BIP39_PASSPHRASE";
 
 const EXPORT_PASSPHRASE: &str = "MARSD_EXPORT_PASSPHRASE";
 
@@ -165,6 +167,18 @@ impl Context {
         Ok(passphrase)
     }
 
+    /// The passphrase of a mnemonic. It is asked for twice, because a mistyped one gives a valid key too.
+    pub fn bip39_passphrase(&self) -> Result<String> {
+        let passphrase = secret(BIP39_PASSPHRASE, "BIP-39 passphrase: ")?;
+        if passphrase.is_empty() {
+            return Err(Failure::usage("the BIP-39 passphrase is empty; nothing was stored"));
+        }
+        if std::env::var_os(BIP39_PASSPHRASE).is_none() && ask_hidden("Repeat it: ")? != passphrase {
+            return Err(Failure::usage("the two passphrases differ; nothing was stored"));
+        }
+        Ok(passphrase)
+    }
+
     /// The passphrase of an exported key.
     pub fn export_passphrase(&self) -> Result<String> {
         secret(EXPORT_PASSPHRASE, "Passphrase of the exported key: ")
@@ -185,6 +199,7 @@ impl Context {
                 let contract = self.network.as_ref().and_then(|network| network.mars.contracts.get(who));
                 match (self.keyring()?.show(who), contract) {
                     (Ok(key), None) => Ok(key.public.address(self.prefix())?.to_string()),
+                    (Err(damaged @ KeyringError::Damaged { .. }), _) => Err(damaged.into()),
                     (Err(_), Some(contract)) => Ok(contract.address.clone()),
                     (Ok(key), Some(contract)) => Err(Failure::usage(format!(
                         "{who:?} is both a key ({}) and a contract ({}); use the address instead",

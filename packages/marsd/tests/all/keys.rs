@@ -157,3 +157,28 @@ fn refuses_invalid_names_mnemonics_and_backends() {
     home.run(&recover).write_stdin(WORDS).assert().success();
     home.run(&recover).write_stdin(WORDS).assert().code(3);
 }
+
+#[test]
+fn a_damaged_key_is_reported_and_hides_no_other() {
+    let home = Home::with_network();
+    fs::write(home.folder.path().join("keyring-test/empty.pem"), "").unwrap();
+    fs::create_dir(home.folder.path().join("keyring-test/folder.pem")).unwrap();
+    let listed = home.exits(0, &["keys", "list"]);
+    assert!(text(&listed.get_output().stdout).contains(TRADER));
+    let warnings = text(&listed.get_output().stderr);
+    assert!(warnings.contains("empty.pem is damaged") && warnings.contains("folder.pem"), "{warnings}");
+    assert_eq!(home.result(&["keys", "show", TRADER])["name"], "trader");
+    let send = home.error(3, &["tx", "bank", "send", "empty", "1MARS", "--from", "minter"]);
+    assert!(send["message"].as_str().unwrap().contains("is damaged"), "{send}");
+    assert_eq!(home.result(&["keys", "delete", "empty", "--yes"])["deleted"], "empty");
+}
+
+#[test]
+fn a_bip39_passphrase_gives_another_key() {
+    let home = Home::with_network();
+    let add = || home.run(&["keys", "add", "hidden", "--recover", "--bip39-passphrase"]);
+    add().write_stdin(WORDS).assert().code(3);
+    add().env("MARSD_BIP39_PASSPHRASE", "").write_stdin(WORDS).assert().code(2);
+    add().env("MARSD_BIP39_PASSPHRASE", "olympus").write_stdin(WORDS).assert().success();
+    assert_ne!(home.result(&["keys", "show", "hidden", "--address"]), MINTER);
+}
