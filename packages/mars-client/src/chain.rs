@@ -199,8 +199,13 @@ impl Chain {
         }
     }
 
-    /// Queries an account. Fails with `NotFound` if it has never received anything.
+    /// Queries an account. Fails with `NotFound` if it has never had a coin of the bank module.
     pub async fn account(&self, address: &str) -> Result<Account> {
+        Ok(self.account_with_key(address).await?.0)
+    }
+
+    /// Also returns the public key, which the chain learns from the account's first transaction.
+    pub(crate) async fn account_with_key(&self, address: &str) -> Result<(Account, Option<cosmrs::Any>)> {
         let request = QueryAccountRequest { address: address.into() };
         let response: QueryAccountResponse =
             self.query("/cosmos.auth.v1beta1.Query/Account", &request).await?;
@@ -208,12 +213,13 @@ impl Chain {
             .account
             .ok_or_else(|| self.protocol("the account is missing from the response".into()))?;
         let base = base_account(&any).map_err(|reason| self.protocol(reason))?;
-        Ok(Account {
+        let account = Account {
             address: base.address,
             account_number: base.account_number,
             sequence: base.sequence,
             kind: any.type_url.rsplit('.').next().unwrap_or_default().to_string(),
-        })
+        };
+        Ok((account, base.pub_key))
     }
 
     /// Queries the balance of a coin, which is 0 if the account has none.

@@ -6,6 +6,7 @@
 pub mod airdrop;
 pub mod amount;
 pub mod atomic_file;
+pub mod authz;
 pub mod chain;
 pub mod decimal;
 pub mod deploy;

@@ -5,6 +5,7 @@ use std::fmt::Display;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use cosmrs::Any;
+use cosmrs::proto::cosmos::authz::v1beta1::{MsgExec, MsgGrant, MsgRevoke};
 use cosmrs::proto::cosmos::bank::v1beta1::MsgSend;
 use cosmrs::proto::cosmos::base::v1beta1::Coin;
 use cosmrs::proto::cosmwasm::wasm::v1::{
@@ -16,7 +17,10 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::ibc::{MSG_TRANSFER, MsgTransfer};
-use crate::{Error, Result, json, wasm};
+use crate::{Error, Result, authz, json, wasm};
+
+/// How deep messages within messages are decoded.
+const MAX_NESTING: u8 = 8;
 
 /// Sends coins of the bank module.
 pub fn bank_send(from: &str, to: &str, coins: Vec<Coin>) -> Any {
@@ -99,6 +103,10 @@ pub fn set_admin(sender: &str, contract: &str, admin: Option<&str>) -> Any {
 
 /// Describes a message as JSON: with contract messages decoded, and with size and checksum instead of wasm.
 pub fn describe(message: &Any) -> Value {
+    describe_nested(message, 0)
+}
+
+fn describe_nested(message: &Any, depth: u8) -> Value {
     let described = match message.type_url.as_str() {
         "/cosmos.bank.v1beta1.MsgSend" => {
             read::<MsgSend>(message).map(|m| json!({"from_address": m.from_address, "to_address": m.to_address, "amount": coins(&m.amount)}))
@@ -132,6 +140,17 @@ pub fn describe(message: &Any) -> Value {
                    "sender": m.sender, "receiver": m.receiver, "timeout_timestamp": m.timeout_timestamp.to_string(),
                    "memo": m.memo})
         }),
+        "/cosmos.authz.v1beta1.MsgExec" if depth < MAX_NESTING => read::<MsgExec>(message).map(|m| {
+            let msgs: Value = m.msgs.iter().map(|inner| describe_nested(inner, depth + 1)).collect();
+            json!({"grantee": m.grantee, "msgs": msgs})
+        }),
+        "/cosmos.authz.v1beta1.MsgGrant" => read::<MsgGrant>(message).and_then(|m| {
+            let grant = m.grant?;
+            Some(json!({"granter": m.granter, "grantee": m.grantee, "expiration": grant.expiration.map(|time| time.seconds),
+                        "permissions": authz::permissions(&grant.authorization?)?}))
+        }),
+        "/cosmos.authz.v1beta1.MsgRevoke" => read::<MsgRevoke>(message)
+            .map(|m| json!({"granter": m.granter, "grantee": m.grantee, "msg_type_url": m.msg_type_url})),
         _ => None,
     };
     let mut fields = match described {
@@ -149,7 +168,12 @@ pub fn coins(coins: &[Coin]) -> Value {
     coins.iter().map(|coin| json!({"denom": coin.denom, "amount": coin.amount})).collect()
 }
 
-fn any<M: Message + Name>(message: &M) -> Any {
+/// Decodes a message, if it is an `M`.
+pub fn unpack<M: Message + Name + Default>(message: &Any) -> Option<M> {
+    if message.type_url == M::type_url() { read(message) } else { None }
+}
+
+pub(crate) fn any<M: Message + Name>(message: &M) -> Any {
     Any { type_url: M::type_url(), value: message.encode_to_vec() }
 }
 

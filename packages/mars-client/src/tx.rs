@@ -8,9 +8,11 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use cosmrs::proto::cosmos::base::v1beta1::Coin;
+use cosmrs::proto::cosmos::crypto::multisig::LegacyAminoPubKey;
+use cosmrs::proto::cosmos::crypto::multisig::v1beta1::CompactBitArray;
 use cosmrs::proto::cosmos::crypto::secp256k1::PubKey;
 use cosmrs::proto::cosmos::tx::signing::v1beta1::SignMode;
-use cosmrs::proto::cosmos::tx::v1beta1::mode_info::{Single, Sum};
+use cosmrs::proto::cosmos::tx::v1beta1::mode_info::{Multi, Single, Sum};
 use cosmrs::proto::cosmos::tx::v1beta1::{AuthInfo, Fee, ModeInfo, SignDoc, SignerInfo, TxBody, TxRaw};
 use cosmrs::{AccountId, Any};
 use cosmwasm_std::{Decimal, Uint128};
@@ -34,6 +36,10 @@ pub use self::OUT_OF_GAS_ADJUSTMENT as GAS_AFTER_RUNNING_OUT;
 
 /// Length of a secp256k1 signature.
 const SIGNATURE_BYTES: usize = 64;
+
+/// Added to the gas of a transaction that is signed elsewhere. Before its first transaction, a multisig is
+/// simulated like a single key. This pays for storing and verifying seven, the SDK's default maximum.
+const MULTISIG_GAS: u64 = 80_000;
 
 const LOCK_POLL_INTERVAL: Duration = Duration::from_millis(20);
 
@@ -88,6 +94,8 @@ pub struct Estimate {
 struct AccountState {
     account_number: u64,
     sequence: u64,
+    /// The number of keys, if the chain knows the account as a multisig.
+    members: Option<usize>,
 }
 
 /// The credentials of a signer.
@@ -95,6 +103,8 @@ enum Credentials {
     Key(Key),
     /// Without the private key, a signer can only estimate.
     Public(PublicKey),
+    /// The transaction is signed elsewhere, perhaps by several keys.
+    Elsewhere,
     /// Unsigned transactions, for accounts that the node impersonates.
     None,
 }
@@ -112,6 +122,7 @@ pub struct Signer {
     lock_file: Option<PathBuf>,
     /// Number of blocks after which a transaction that has not been included expires.
     valid_blocks: Option<u64>,
+    fee_granter: Option<AccountId>,
 }
 
 impl Signer {
@@ -125,6 +136,12 @@ impl Signer {
     pub fn watch_only(chain: Chain, chain_id: &str, prefix: &str, public: PublicKey) -> Result<Self> {
         let address = public.address(prefix)?;
         Ok(Self::with(chain, chain_id, address, Credentials::Public(public)))
+    }
+
+    /// Creates a signer that estimates for any account, with enough gas for the signatures of a multisig. It
+    /// cannot sign.
+    pub fn for_address(chain: Chain, chain_id: &str, address: AccountId) -> Self {
+        Self::with(chain, chain_id, address, Credentials::Elsewhere)
     }
 
     /// Creates a signer that sends unsigned transactions of an account that the node impersonates.
@@ -141,6 +158,7 @@ impl Signer {
             account: Mutex::new(None),
             lock_file: None,
             valid_blocks: None,
+            fee_granter: None,
         }
     }
 
@@ -160,6 +178,21 @@ impl Signer {
     /// sent again safely.
     pub fn valid_for(self, blocks: u64) -> Self {
         Self { valid_blocks: Some(blocks), ..self }
+    }
+
+    /// Pays fees from an allowance that `fee_granter` has given to the sender.
+    pub fn with_fee_granter(self, fee_granter: Option<AccountId>) -> Self {
+        Self { fee_granter, ..self }
+    }
+
+    /// The fee of a transaction with this estimate.
+    pub fn fee(&self, estimate: &Estimate) -> Fee {
+        Fee { gas_limit: estimate.gas_limit, ..self.paying(estimate.fee.clone()) }
+    }
+
+    fn paying(&self, amount: Vec<Coin>) -> Fee {
+        let granter = self.fee_granter.as_ref().map(AccountId::to_string).unwrap_or_default();
+        Fee { amount, granter, ..Default::default() }
     }
 
     /// Former name of [`Signer::watch_only`].
@@ -248,10 +281,12 @@ impl Signer {
             Gas::Exactly(limit) => (None, limit),
             Gas::Auto { adjustment } => {
                 // Deducting the fee uses gas too, more for several coins.
-                let fee = Fee { amount: fixed_fee.clone(), ..Default::default() };
+                let fee = self.paying(fixed_fee.clone());
                 let body = body(messages, &options.note, 0);
                 let used = self.simulate_at(account, body, fee, report).await?;
-                (Some(used), multiply(used, adjustment)?)
+                let signatures =
+                    if matches!(self.credentials, Credentials::Elsewhere) { MULTISIG_GAS } else { 0 };
+                (Some(used), multiply(used, adjustment)?.saturating_add(signatures))
             }
         };
         let fee = match &options.fee {
@@ -275,10 +310,10 @@ impl Signer {
         report: &(dyn Fn(Progress) + Sync),
     ) -> Result<u64> {
         for correction_left in [true, false] {
-            let sequence = self.account(account).await?.sequence;
+            let at = self.account(account).await?;
             let unsigned = TxRaw {
                 body_bytes: body.clone(),
-                auth_info_bytes: self.auth_info(sequence, fee.clone()),
+                auth_info_bytes: self.auth_info(at, fee.clone()),
                 signatures: vec![Vec::new()],
             };
             match self.chain.simulate(unsigned.encode_to_vec()).await {
@@ -297,7 +332,7 @@ impl Signer {
         estimate: &Estimate,
         report: &(dyn Fn(Progress) + Sync),
     ) -> Result<String> {
-        let fee = Fee { amount: estimate.fee.clone(), gas_limit: estimate.gas_limit, ..Default::default() };
+        let fee = self.fee(estimate);
         let timeout_height = match self.valid_blocks {
             Some(blocks) => self.chain.status().await?.height.saturating_add(blocks),
             None => 0,
@@ -331,20 +366,23 @@ impl Signer {
         if let Some(known) = **cached {
             return Ok(known);
         }
-        let account = self.chain.account(self.address.as_ref()).await.map_err(|e| match e {
+        let (account, key) = self.chain.account_with_key(self.address.as_ref()).await.map_err(|e| match e {
             Error::NotFound(_) => Error::NotFound(format!(
-                "account {} does not exist on {}: it has never received anything and cannot pay a fee",
+                "account {} does not exist on {} yet: send it coins for fees first; USDM and XMS cannot pay them",
                 self.address, self.chain_id
             )),
             other => other,
         })?;
-        let found = AccountState { account_number: account.account_number, sequence: account.sequence };
+        let multisig = key.as_ref().and_then(message::unpack::<LegacyAminoPubKey>);
+        let members = multisig.map(|multisig| multisig.public_keys.len());
+        let found =
+            AccountState { account_number: account.account_number, sequence: account.sequence, members };
         **cached = Some(found);
         Ok(found)
     }
 
     fn sign(&self, body_bytes: Vec<u8>, fee: Fee, at: AccountState) -> Result<Vec<u8>> {
-        let auth_info_bytes = self.auth_info(at.sequence, fee);
+        let auth_info_bytes = self.auth_info(at, fee);
         let document = SignDoc {
             body_bytes: body_bytes.clone(),
             auth_info_bytes: auth_info_bytes.clone(),
@@ -353,9 +391,10 @@ impl Signer {
         };
         let signature = match &self.credentials {
             Credentials::Key(key) => key.sign(&document.encode_to_vec()),
-            Credentials::Public(_) => {
+            Credentials::Public(_) | Credentials::Elsewhere => {
                 return Err(Error::Config(format!("the key of {} is not unlocked", self.address)));
             }
+            Credentials::None if at.members.is_some() => Vec::new(),
             // The length of a signature, so that the transaction uses the same gas as a signed one.
             Credentials::None => vec![0; SIGNATURE_BYTES],
         };
@@ -367,16 +406,16 @@ impl Signer {
         match &self.credentials {
             Credentials::Key(key) => Some(key.public()),
             Credentials::Public(public) => Some(public.clone()),
-            Credentials::None => None,
+            Credentials::Elsewhere | Credentials::None => None,
         }
     }
 
-    fn auth_info(&self, sequence: u64, fee: Fee) -> Vec<u8> {
+    fn auth_info(&self, at: AccountState, fee: Fee) -> Vec<u8> {
         let public_key = self.public().map(|public| Any {
             type_url: PubKey::type_url(),
             value: PubKey { key: public.to_bytes() }.encode_to_vec(),
         });
-        auth_info(public_key, sequence, fee)
+        auth_info(public_key, at.members, at.sequence, fee)
     }
 }
 
@@ -386,7 +425,7 @@ pub async fn simulate_for_contract(chain: &Chain, messages: &[Any]) -> Result<u6
     let simulate = |sequence| {
         let unsigned = TxRaw {
             body_bytes: body(messages, "", 0),
-            auth_info_bytes: auth_info(None, sequence, Fee::default()),
+            auth_info_bytes: auth_info(None, None, sequence, Fee::default()),
             signatures: vec![Vec::new()],
         };
         chain.simulate(unsigned.encode_to_vec())
@@ -403,8 +442,17 @@ pub async fn simulate_for_contract(chain: &Chain, messages: &[Any]) -> Result<u6
     }
 }
 
-fn auth_info(public_key: Option<Any>, sequence: u64, fee: Fee) -> Vec<u8> {
-    let mode_info = ModeInfo { sum: Some(Sum::Single(Single { mode: SignMode::Direct.into() })) };
+fn auth_info(public_key: Option<Any>, members: Option<usize>, sequence: u64, fee: Fee) -> Vec<u8> {
+    let mode = match members {
+        None => Sum::Single(Single { mode: SignMode::Direct.into() }),
+        // Even a simulation refuses a single signature for a multisig. This one says that nobody has signed yet.
+        Some(members) => {
+            let extra_bits_stored = u32::try_from(members % 8).unwrap_or_default();
+            let signed = CompactBitArray { extra_bits_stored, elems: vec![0; members.div_ceil(8)] };
+            Sum::Multi(Multi { bitarray: Some(signed), mode_infos: vec![] })
+        }
+    };
+    let mode_info = ModeInfo { sum: Some(mode) };
     let signer = SignerInfo { public_key, mode_info: Some(mode_info), sequence };
     AuthInfo { signer_infos: vec![signer], fee: Some(fee), ..Default::default() }.encode_to_vec()
 }
@@ -484,7 +532,7 @@ mod tests {
             vec![coin("ucosm", "1234567")],
         );
         let fee = Fee { amount: vec![coin("ucosm", "2000")], gas_limit: 200_000, ..Default::default() };
-        let at = AccountState { account_number: 1, sequence: 0 };
+        let at = AccountState { account_number: 1, sequence: 0, members: None };
         signer().sign(body(&[send], "", 0), fee, at).unwrap()
     }
 
@@ -542,7 +590,7 @@ mod tests {
     #[tokio::test]
     async fn only_a_sequence_mismatch_is_corrected() {
         let signer = signer();
-        *signer.account.lock().await = Some(AccountState { account_number: 1, sequence: 4 });
+        *signer.account.lock().await = Some(AccountState { account_number: 1, sequence: 4, members: None });
         let refused = |log: &str| Refused { codespace: "sdk".into(), code: 32, log: log.into() };
         let mut account = signer.account.lock().await;
         let mismatch = refused("account sequence mismatch, expected 9, got 4: incorrect account sequence");

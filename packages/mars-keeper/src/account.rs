@@ -6,9 +6,11 @@ use std::time::Duration;
 use cosmwasm_std::{Decimal, Uint128};
 use mars_client::chain::{Chain, Included};
 use mars_client::keyring::Key;
-use mars_client::network::GasPrice;
+use mars_client::network::{GasPrice, Network};
 use mars_client::tx::{FeeChoice, GAS_ADJUSTMENT, Gas, Signer, TxOptions};
-use mars_client::{AccountId, Any, Error, Result};
+use mars_client::{AccountId, Any, Error, Result, authz};
+
+use crate::jobs::Call;
 
 /// Number of blocks for which a transaction is valid.
 const VALID_BLOCKS: u64 = 3;
@@ -25,6 +27,8 @@ pub struct Account {
     /// Locked while a transaction is signed and sent.
     lock: PathBuf,
     pub address: AccountId,
+    /// The account that it acts for, through an authz grant.
+    granter: Option<AccountId>,
     chain_id: String,
     bid: Bid,
     spent: Spent,
@@ -92,7 +96,30 @@ impl Account {
         }
         let address = key.public().address(prefix)?;
         let bid = Bid::new(price, max_price.amount);
-        Ok(Self { key, lock, address, chain_id: chain_id.into(), bid, spent: Spent::default() })
+        Ok(Self {
+            key,
+            lock,
+            address,
+            granter: None,
+            chain_id: chain_id.into(),
+            bid,
+            spent: Spent::default(),
+        })
+    }
+
+    pub fn on_behalf_of(self, granter: Option<AccountId>) -> Self {
+        Self { granter, ..self }
+    }
+
+    /// The sender that contracts see.
+    pub fn sender(&self) -> &str {
+        self.granter.as_ref().unwrap_or(&self.address).as_ref()
+    }
+
+    /// The messages with which this account makes a call.
+    pub fn messages(&self, network: &Network, call: &Call) -> Result<Vec<Any>> {
+        let messages = call.encode(network, self.sender())?;
+        Ok(if self.granter.is_some() { vec![authz::exec(self.address.as_ref(), messages)] } else { messages })
     }
 
     /// Simulates messages, and returns their fee in base units of the fee coin.

@@ -1,12 +1,13 @@
 //! Checks of a keeper's nodes, sources, roles and balances.
 
-use mars_client::Result;
 use mars_client::amount::find_asset;
+use mars_client::{Error, Result};
 use mars_types::AssetUnchecked;
-use mars_types::treasury::{ConfigResponse, QueryMsg as TreasuryQuery};
+use mars_types::treasury::{ConfigResponse, ExecuteMsg, QueryMsg as TreasuryQuery, SwitchUnchecked};
 
+use crate::account::Account;
 use crate::feed::{self, Feed};
-use crate::jobs::peg;
+use crate::jobs::{Call, View, peg};
 use crate::keeper::Finding;
 use crate::node::{self, clock};
 use crate::shared::Shared;
@@ -18,7 +19,12 @@ fn finding(about: impl Into<String>, found: Result<String, String>) -> Finding {
 }
 
 /// `accounts` are roles with their addresses.
-pub async fn check(shared: &Shared, feed: &Feed, accounts: &[(&str, &str)]) -> Result<Vec<Finding>> {
+pub async fn check(
+    shared: &Shared,
+    feed: &Feed,
+    accounts: &[(&str, &str)],
+    guard: Option<&Account>,
+) -> Result<Vec<Finding>> {
     let mut found = nodes(shared).await;
     for (source, price) in feed.read_all().await {
         found.push(finding(source, price.map(|price| format!("{price} USD"))));
@@ -35,13 +41,8 @@ pub async fn check(shared: &Shared, feed: &Feed, accounts: &[(&str, &str)]) -> R
     let of_role = |wanted: &'static str| {
         accounts.iter().filter(move |(role, _)| *role == wanted).map(|(_, address)| *address)
     };
-    for guardian in of_role("guardian") {
-        let config: ConfigResponse = view.ask("treasury", &TreasuryQuery::Config {}).await?;
-        let acts = config
-            .guardian
-            .is_some_and(|known| known.address.as_str() == guardian && view.now < known.sunset);
-        let text = if acts { Ok("may pause".into()) } else { Err("is not the treasury's guardian".into()) };
-        found.push(finding("role of the guardian", text));
+    if let Some(guard) = guard {
+        found.push(finding("role of the guardian", may_pause(view, guard).await?));
     }
     for (limits, payer) in shared.peg.iter().zip(of_role("key")) {
         let pool = peg::pool(view, limits).await.map(|pool| format!("pool {pool}"));
@@ -64,6 +65,22 @@ pub async fn check(shared: &Shared, feed: &Feed, accounts: &[(&str, &str)]) -> R
         }
     }
     Ok(found)
+}
+
+/// Whether the account is the treasury's guardian, or has its grant.
+async fn may_pause(view: View<'_>, guard: &Account) -> Result<Result<String, String>> {
+    let config: ConfigResponse = view.ask("treasury", &TreasuryQuery::Config {}).await?;
+    let sender = guard.sender();
+    if !config.guardian.is_some_and(|known| known.address.as_str() == sender && view.now < known.sunset) {
+        return Ok(Err(format!("{sender} is not the treasury's guardian")));
+    }
+    let pause = Call::new("treasury", &ExecuteMsg::Pause { switch: SwitchUnchecked::Mint }, "")?;
+    Ok(match guard.cost(view.chain, &guard.messages(view.network, &pause)?).await {
+        Ok(_) => Ok("may pause".into()),
+        // The call has reached the treasury, where minting is paused already.
+        Err(Error::Rejected(refused)) if refused.refusal().is_some() => Ok("may pause".into()),
+        Err(error) => Err(format!("cannot pause for {sender}: {error}")),
+    })
 }
 
 /// Checks each node, and that all of them have the same block.

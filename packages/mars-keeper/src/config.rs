@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use cosmwasm_std::Decimal;
 use mars_client::network::GasPrice;
-use mars_client::{Error, Result, decimal, document, moment};
+use mars_client::{AccountId, Error, Result, decimal, document, moment};
 use serde::{Deserialize, Deserializer};
 
 use crate::source::Source;
@@ -22,6 +22,8 @@ pub struct Settings {
     pub config: Config,
     /// None: the keeper does not trade.
     pub peg: Option<PegConfig>,
+    /// The guardian, if the key of `[guard]` only has its grant to pause.
+    pub guard_on_behalf_of: Option<AccountId>,
 }
 
 /// [`Settings`] as they are written. With `#[serde(flatten)]`, errors would lose their line.
@@ -32,22 +34,35 @@ struct File {
     #[serde(default)]
     watch: WatchConfig,
     feed: Option<FeedConfig>,
-    guard: Option<KeyName>,
+    guard: Option<GuardSection>,
     liquidate: Option<LiquidateConfig>,
     #[serde(default)]
     asset: Vec<AssetConfig>,
     peg: Option<PegConfig>,
 }
 
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct GuardSection {
+    key: String,
+    on_behalf_of: Option<AccountId>,
+}
+
 impl From<File> for Settings {
     fn from(File { chain, watch, feed, guard, liquidate, asset, peg }: File) -> Self {
-        Self { config: Config { chain, watch, feed, guard, liquidate, assets: asset }, peg }
+        let guard_on_behalf_of = guard.as_ref().and_then(|guard| guard.on_behalf_of.clone());
+        let guard = guard.map(|guard| KeyName { key: guard.key });
+        Self {
+            config: Config { chain, watch, feed, guard, liquidate, assets: asset },
+            peg,
+            guard_on_behalf_of,
+        }
     }
 }
 
 impl From<Config> for Settings {
     fn from(config: Config) -> Self {
-        Self { config, peg: None }
+        Self { config, peg: None, guard_on_behalf_of: None }
     }
 }
 
@@ -60,7 +75,7 @@ impl Settings {
     }
 }
 
-/// Every section but `[peg]`, which is in [`Settings`].
+/// Everything but `[peg]` and `guard.on_behalf_of`, which are in [`Settings`].
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Config {
@@ -254,8 +269,9 @@ mod tests {
             Some(rest) if is_setting(rest) => rest.to_string(),
             _ => line.to_string(),
         };
-        let Settings { config: all, peg } =
+        let Settings { config: all, peg, guard_on_behalf_of } =
             read(&EXAMPLE.lines().map(on).collect::<Vec<_>>().join("\n")).unwrap();
+        assert!(guard_on_behalf_of.is_some());
         let peg = peg.unwrap();
         assert_eq!((peg.min_trade, peg.max_trade, peg.margin_bp), (min_trade(), max_trade(), margin_bp()));
         assert_eq!((all.assets[0].sources.len(), all.assets[0].min_sources), (3, 2));
@@ -286,6 +302,7 @@ mod tests {
                 "[feed]\nkeys = ['f']\n[[asset]]\nname = 'BTC'\nmin_sources = 1\nsources = [{ command = [] }]",
                 "no program",
             ),
+            ("[guard]\nkey = 'k'\non_behalf_of = 'council'", "council"),
             ("[watch]\nmetric = 'x'", "metric"),
             ("[peg]\nmax_trade = '9USDM'", "missing field `coin`"),
             ("[peg]\ncoin = 'USDC'\nmargin = 2", "unknown field `margin`"),

@@ -68,6 +68,7 @@ impl Keeper {
         log: Box<dyn Fn(&str)>,
     ) -> Result<Self> {
         let feed = Feed::new(settings.config.assets.clone())?;
+        let granter = settings.guard_on_behalf_of.clone();
         let shared = Shared::new(settings, network, log)?;
         let account = |name: &str| {
             let found = keys.get(name).cloned();
@@ -79,6 +80,7 @@ impl Keeper {
         let feeders = shared.config.feed.iter().flat_map(|feed| &feed.keys);
         let feeders = feeders.map(|key| account(key)).collect::<Result<_>>()?;
         let guardian = shared.config.guard.as_ref().map(|guard| account(&guard.key)).transpose()?;
+        let guardian = guardian.map(|account| account.on_behalf_of(granter));
         let (turns, watch) = (Turns::default(), Watch::default());
         Ok(Self { shared, payer, feeders, feed, guardian, turns, watch })
     }
@@ -185,7 +187,7 @@ impl Keeper {
         let mut accounts: Vec<(&str, &str)> = vec![("key", self.payer.address.as_ref())];
         accounts.extend(self.feeders.iter().map(|feeder| ("feeder", feeder.address.as_ref())));
         accounts.extend(self.guardian.iter().map(|guardian| ("guardian", guardian.address.as_ref())));
-        crate::check::check(&self.shared, &self.feed, &accounts).await
+        crate::check::check(&self.shared, &self.feed, &accounts, self.guardian.as_ref()).await
     }
 }
 

@@ -50,7 +50,7 @@ pub struct Planned {
 
 impl Shared {
     pub fn new(settings: Settings, network: Network, log: Box<dyn Fn(&str)>) -> Result<Self> {
-        let Settings { config, peg } = settings;
+        let Settings { config, peg, .. } = settings;
         let nodes = match config.chain.nodes.as_slice() {
             [] => vec![Chain::new(
                 network.rpc().ok_or_else(|| Error::Config("there is no node; set chain.nodes".into()))?,
@@ -120,7 +120,7 @@ impl Shared {
         job: Job,
         call: &Call,
     ) -> Result<Option<Planned>> {
-        let messages = call.encode(&self.network, account.address.as_ref())?;
+        let messages = account.messages(&self.network, call)?;
         let fee = match account.cost(chain, &messages).await {
             Ok(fee) => fee,
             Err(Error::Rejected(refused)) => {
@@ -144,7 +144,7 @@ impl Shared {
         call: &Call,
         now: u64,
     ) -> Result<Planned> {
-        let messages = call.encode(&self.network, account.address.as_ref())?;
+        let messages = account.messages(&self.network, call)?;
         // The protocol needs prices, so reports may cost twice as much.
         let times = if job == Job::Feed { 2u128 } else { 1 };
         let limit = self.max_daily_spend.saturating_mul(times.into());

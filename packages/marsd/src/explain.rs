@@ -17,7 +17,11 @@ const CHAIN_CODES: &[(&str, u32, &str)] = &[
     ("sdk", 6, "The node does not know this request, or a simulation failed; its text says why."),
     ("sdk", 7, "An address is not valid: wrong prefix, length or checksum."),
     ("sdk", 8, "The public key is not valid or does not belong to the address."),
-    ("sdk", 9, "The account does not exist on the chain: it has never received anything."),
+    (
+        "sdk",
+        9,
+        "The account does not exist on the chain: it has never had a coin for fees. USDM and XMS do not count.",
+    ),
     ("sdk", 10, "The coins are not valid: denoms in order, each once, no zero amounts."),
     ("sdk", 11, "Out of gas: the limit was too low. Use --gas auto, or a higher --gas or --gas-adjustment."),
     ("sdk", 12, "The note is longer than the chain allows (256 characters)."),

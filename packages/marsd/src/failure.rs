@@ -190,7 +190,10 @@ impl Failure {
             Error::TimedOut { .. } => {
                 "marsd query tx HASH shows whether it was included; sending it again could do it twice"
             }
-            Error::Keyring(KeyringError::NotFound { .. } | KeyringError::NoKeyOf { .. }) => {
+            Error::Keyring(KeyringError::NoKeyOf { .. }) => {
+                "marsd keys list shows all keys; --generate-only prints a transaction for a key that is elsewhere"
+            }
+            Error::Keyring(KeyringError::NotFound { .. }) => {
                 "marsd keys list shows all keys; --keyring-backend and --home set where to look for them"
             }
             Error::Keyring(KeyringError::PassphraseNeeded) => {

@@ -6,6 +6,7 @@ mod campaigns;
 mod cmd;
 mod context;
 mod controls;
+mod describe;
 mod exits;
 mod explain;
 mod failure;
@@ -24,6 +25,7 @@ mod submit;
 mod switches;
 mod terms;
 mod test_accounts;
+mod tx_file;
 mod wasm_check;
 
 use std::process::ExitCode;

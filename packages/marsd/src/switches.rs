@@ -1,6 +1,7 @@
 //! All pause switches of the protocol and their state.
 
 use mars_client::chain::Chain;
+use mars_client::network::Network;
 use mars_client::pauses;
 use mars_types::Asset;
 use mars_types::oracle::{self, RedemptionPausesResponse};
@@ -53,13 +54,18 @@ impl Switch {
     }
 }
 
-pub async fn all(context: &Context, chain: &Chain) -> Result<Vec<Switch>, Failure> {
-    let network = context.network()?;
+/// Names of the contracts that have switches.
+pub fn contracts(network: &Network) -> Vec<&'static str> {
     // Not every network has these.
     let optional = [INCENTIVES, FIXED_INCOME, MEMBERSHIP, PAYMENTS, BRIDGE, AIRDROP];
     let optional = optional.into_iter().filter(|contract| network.contract(contract).is_ok());
+    [TREASURY, STAKING, COLLECTOR].into_iter().chain(optional).chain([SWAP, ORACLE]).collect()
+}
+
+pub async fn all(context: &Context, chain: &Chain) -> Result<Vec<Switch>, Failure> {
+    let network = context.network()?;
     let mut switches = Vec::new();
-    for contract in [TREASURY, STAKING, COLLECTOR].into_iter().chain(optional).chain([SWAP, ORACLE]) {
+    for contract in contracts(network) {
         let mut entries = pauses::query(chain, network, contract).await?;
         if contract == AIRDROP {
             let open = open_campaigns(context, chain).await?;

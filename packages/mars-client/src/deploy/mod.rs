@@ -38,7 +38,7 @@ pub use file::{
     AssetSpec, CodeSpec, ContractSpec, Deployment, DeploymentFile, FarmSpec, PoolSpec, PositionSpec,
     RewardsSpec, RouteSpec, SourceSpec, TokenSpec,
 };
-pub use plan::{ApplyOptions, Event, Plan, Step, Upload};
+pub use plan::{ApplyOptions, Event, Plan, Step, Transaction, Upload};
 pub use setup::provide_messages;
 
 // The names of release 0.1.0.

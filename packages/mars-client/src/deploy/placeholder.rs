@@ -49,6 +49,18 @@ pub(super) fn is_time(value: &Value) -> bool {
     matches!(Placeholder::parse(text), Ok(Some(Placeholder::Time(_))))
 }
 
+/// The earliest time that a placeholder in `value` stands for.
+pub(super) fn earliest_time(value: &Value, now: u64) -> Option<u64> {
+    match value {
+        Value::Array(items) => items.iter().filter_map(|item| earliest_time(item, now)).min(),
+        Value::Object(fields) => fields.values().filter_map(|field| earliest_time(field, now)).min(),
+        _ => match Placeholder::parse(value.as_str()?) {
+            Ok(Some(Placeholder::Time(moment))) => Some(moment.after(now)),
+            _ => None,
+        },
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use serde_json::json;
@@ -64,6 +76,7 @@ mod tests {
         let message = json!({"code_id": "${code lp}", "terms": {"start": "${in 1m}", "name": "in 1m"}});
         let expected = json!({"code_id": 7, "terms": {"start": 1_060, "name": "in 1m"}});
         assert_eq!(replace_all(&message, &number).unwrap(), expected);
+        assert_eq!(earliest_time(&json!(["${in 1h}", message]), 1_000), Some(1_060));
         let refused = replace_all(&json!(["${in a minute}"]), &number).unwrap_err().to_string();
         assert!(refused.contains("${in a minute}"), "{refused}");
     }

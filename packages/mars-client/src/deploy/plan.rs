@@ -107,6 +107,16 @@ pub struct Step {
     pub detail: String,
 }
 
+/// A transaction of a plan.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Transaction {
+    pub messages: Vec<Any>,
+    pub steps: Vec<Step>,
+    /// The earliest time that the file gives as `${in …}`. Contracts refuse to start in the past.
+    pub send_by: Option<u64>,
+}
+
 /// Progress while a plan is applied.
 #[derive(Debug)]
 pub enum Event {
@@ -176,6 +186,25 @@ impl Plan {
         &self.uploads
     }
 
+    /// Whether all contracts exist, so that [`Plan::record`] can be called.
+    pub fn is_instantiated(&self) -> bool {
+        self.instances.is_empty()
+    }
+
+    /// The first transaction that [`Plan::apply`] would send at the block time `now`, for signing it elsewhere.
+    /// Later ones depend on its result, so make a new plan once it is in a block.
+    pub fn next_transaction(&self, now: u64) -> Result<Option<Transaction>> {
+        if let Some(batch) = batches(&self.deployer, &self.uploads)?.into_iter().next() {
+            let (messages, steps) =
+                batch.into_iter().map(|(message, upload)| (message, upload.step())).unzip();
+            return Ok(Some(Transaction { messages, steps, send_by: None }));
+        }
+        if !self.instances.is_empty() {
+            return self.instantiation(now).map(Some);
+        }
+        (!self.setup.is_empty()).then(|| self.configuration()).transpose()
+    }
+
     /// Applies the plan: stores the codes in as few transactions as possible, instantiates all contracts in
     /// one transaction and configures them in another. Updates contracts and tokens in `network`, and calls
     /// `save` once the contracts exist.
@@ -212,17 +241,14 @@ impl Plan {
         }
         if !self.instances.is_empty() {
             let now = options.signer.chain().status().await?.block_time;
-            let messages: Result<Vec<Any>> =
-                self.instances.iter().map(|new| self.instantiate(new, now)).collect();
-            let steps = self.instances.iter().map(|new| self.instance_step(new)).collect();
-            options.send(&messages?, steps).await?;
+            let Transaction { messages, steps, .. } = self.instantiation(now)?;
+            options.send(&messages, steps).await?;
         }
         self.record(network)?;
         save(network)?;
         if !self.setup.is_empty() {
-            let messages: Vec<Any> =
-                self.setup.iter().map(|setup| self.message(setup)).collect::<Result<_>>()?;
-            options.send(&messages, self.setup.iter().map(|setup| setup.step.clone()).collect()).await?;
+            let Transaction { messages, steps, .. } = self.configuration()?;
+            options.send(&messages, steps).await?;
         }
         Ok(())
     }
@@ -258,6 +284,22 @@ impl Plan {
             }
         }
         Ok(())
+    }
+
+    fn instantiation(&self, now: u64) -> Result<Transaction> {
+        Ok(Transaction {
+            messages: self.instances.iter().map(|new| self.instantiate(new, now)).collect::<Result<_>>()?,
+            steps: self.instances.iter().map(|new| self.instance_step(new)).collect(),
+            send_by: self.instances.iter().filter_map(|new| placeholder::earliest_time(&new.msg, now)).min(),
+        })
+    }
+
+    fn configuration(&self) -> Result<Transaction> {
+        Ok(Transaction {
+            messages: self.setup.iter().map(|setup| self.message(setup)).collect::<Result<_>>()?,
+            steps: self.setup.iter().map(|setup| setup.step.clone()).collect(),
+            send_by: None,
+        })
     }
 
     fn message(&self, setup: &SetupStep) -> Result<Any> {

@@ -13,11 +13,14 @@ use crate::output::Output;
 const VARIABLE: &str = "MARSD_COMPLETE";
 
 /// Arguments that take an account: an address, or the name of a key or contract.
-const ACCOUNTS: [&str; 12] = [
+const ACCOUNTS: [&str; 15] = [
     "account",
     "admin",
     "creator",
+    "fee_granter",
+    "grantee",
     "guardian",
+    "on_behalf_of",
     "new_owner",
     "owner",
     "pauser",

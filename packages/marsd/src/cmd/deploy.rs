@@ -2,19 +2,21 @@ use std::panic::resume_unwind;
 use std::path::PathBuf;
 use std::thread;
 
-use mars_client::chain::Chain;
+use mars_client::chain::{Chain, Status};
 use mars_client::deploy::{ApplyOptions, DeploymentFile, Event, Plan};
 use mars_client::keyring::Backend;
 use mars_client::network::Network;
-use mars_client::tx::Signer;
-use mars_client::{Error, atomic_file};
+use mars_client::tx::{FeeChoice, Signer};
+use mars_client::{AccountId, Error, atomic_file};
 
 use crate::args::deploy::Deploy;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
-use crate::output::json_of;
+use crate::figures::utc;
+use crate::output::{Output, json_of};
 use crate::render::deploy::{Comparison, report_event, table};
-use crate::{test_accounts, wasm_check};
+use crate::submit::account;
+use crate::{test_accounts, tx_file, wasm_check};
 
 /// Default file name of the proposal, next to the network file.
 const PROPOSAL: &str = "deployment-proposal.toml";
@@ -24,6 +26,9 @@ type Report<'a> = dyn Fn(Event) + Sync + 'a;
 
 impl Deploy {
     pub async fn run(self, context: &Context) -> Outcome {
+        if self.flags.generate_only {
+            return self.generate(context).await;
+        }
         let (comparison, network) = self.deploy(context, &|event| report_event(context, event)).await?;
         if self.flags.dry_run { comparison.planned(&network) } else { comparison.applied(&network) }
     }
@@ -34,35 +39,17 @@ impl Deploy {
         context: &Context,
         report: &Report<'_>,
     ) -> Result<(Comparison, Network), Failure> {
-        let deployment = DeploymentFile::load(&self.file)?;
         let chain = context.chain()?;
+        let (mut plan, mut comparison, status) = self.plan(context, &chain).await?;
         let mut network = context.network()?.clone();
-        let chain_id = context.checked_status(&chain).await?.chain_id;
-        let accounts = |name: &str| match context.address(name) {
-            Ok(address) => test_accounts::require_unpublished(&network, name, &address).map(|()| address),
-            Err(Failure::Client(error)) => Err(*error),
-            Err(_) => Err(Error::Config(format!("{name:?} is not an account"))),
-        };
-        let mut plan = match self.new_contracts {
-            true => deployment.plan_new_contracts(&chain, &network, &accounts).await?,
-            false => deployment.plan(&chain, &network, &accounts).await?,
-        };
-        let missing_funds =
-            plan.missing_funds(&chain, &network.assets, &self.flags.options(context)?.fee).await?;
-        let mut comparison =
-            Comparison { steps: plan.steps(), left: plan.left(), missing_funds, proposal: None };
         if self.flags.dry_run {
             return Ok((comparison, network));
         }
         preflight(&plan, &comparison)?;
         if plan.is_empty() {
-            // The deployment can be complete although the local network file is not up to date.
-            plan.record(&mut network)?;
-            if json_of(&network)? != json_of(context.network()?)? {
-                network.save(context.network_path())?;
-            }
+            network = record(context, &plan)?;
         } else {
-            let signer = self.signer(context, chain, &chain_id, &plan)?;
+            let signer = self.signer(context, chain, &status.chain_id, &plan)?;
             let options = self.flags.options(context)?;
             let apply =
                 ApplyOptions { signer: &signer, options: &options, limit: self.flags.timeout, report };
@@ -70,6 +57,63 @@ impl Deploy {
         }
         comparison.proposal = self.write_proposal(context, &plan)?;
         Ok((comparison, network))
+    }
+
+    /// Prints the next transaction, or nothing if the deployer is done.
+    async fn generate(&self, context: &Context) -> Outcome {
+        let chain = context.chain()?;
+        let (plan, mut comparison, status) = self.plan(context, &chain).await?;
+        preflight(&plan, &comparison)?;
+        let network =
+            if plan.is_instantiated() { record(context, &plan)? } else { context.network()?.clone() };
+        let Some(next) = plan.next_transaction(status.block_time)? else {
+            comparison.proposal = self.write_proposal(context, &plan)?;
+            context.say(format!("{}\nThere is nothing left to sign.", comparison.applied(&network)?.text()));
+            return Ok(Output::nothing());
+        };
+        let deployer = account(context, plan.deployer())?;
+        tx_file::print(&self.flags.unsigned(context, chain, deployer, &next.messages).await?)?;
+        context.say(table(&next.steps));
+        let (steps, all) = (next.steps.len(), comparison.steps.len());
+        context.say(format!(
+            "This is {steps} of {all} remaining steps. Sign and broadcast it, then run this command again."
+        ));
+        if let Some(time) = next.send_by {
+            context.say(format!(
+                "warning: broadcast it before {}, which the file sets with ${{in …}}",
+                utc(time)
+            ));
+        }
+        Ok(Output::nothing())
+    }
+
+    /// Compares the file with the chain.
+    async fn plan(&self, context: &Context, chain: &Chain) -> Result<(Plan, Comparison, Status), Failure> {
+        let file = DeploymentFile::load(&self.file)?;
+        let network = context.network()?;
+        let deployer = file.deployment.deployer.as_str();
+        let from = self.from.as_deref().map(|from| context.address(from)).transpose()?;
+        let from = from.as_deref().unwrap_or(deployer);
+        if deployer.parse::<AccountId>().is_ok() && !deployer.eq_ignore_ascii_case(from) {
+            return Err(Failure::usage(format!("--from is {from}, but the file's deployer is {deployer}")));
+        }
+        let status = context.checked_status(chain).await?;
+        let accounts = |name: &str| match context.address(if name == deployer { from } else { name }) {
+            Ok(address) => test_accounts::require_unpublished(network, name, &address).map(|()| address),
+            Err(Failure::Client(error)) => Err(*error),
+            Err(_) => Err(Error::Config(format!("{name:?} is not an account"))),
+        };
+        let plan = match self.new_contracts {
+            true => file.plan_new_contracts(chain, network, &accounts).await?,
+            false => file.plan(chain, network, &accounts).await?,
+        };
+        let own_fee = match self.flags.fee_granter {
+            Some(_) => FeeChoice::Coins(vec![]),
+            None => self.flags.options(context)?.fee,
+        };
+        let missing_funds = plan.missing_funds(chain, &network.assets, &own_fee).await?;
+        let comparison = Comparison { steps: plan.steps(), left: plan.left(), missing_funds, proposal: None };
+        Ok((plan, comparison, status))
     }
 
     /// Shows the plan, asks for confirmation if the key is a real one, and opens the key.
@@ -88,7 +132,7 @@ impl Deploy {
         } else {
             context.say(steps);
         }
-        context.signer(chain, chain_id, &key)
+        Ok(context.signer(chain, chain_id, &key)?.with_fee_granter(self.flags.fee_granter(context)?))
     }
 
     /// Writes a proposal for the changes that only the MarsDAO can make. Returns its path, or none if there
@@ -103,6 +147,16 @@ impl Deploy {
             .map_err(|error| Failure::config(format!("proposal {}: {error}", path.display())))?;
         Ok(Some(path))
     }
+}
+
+/// Brings the network file up to date with contracts that exist already.
+fn record(context: &Context, plan: &Plan) -> Result<Network, Failure> {
+    let mut network = context.network()?.clone();
+    plan.record(&mut network)?;
+    if json_of(&network)? != json_of(context.network()?)? {
+        network.save(context.network_path())?;
+    }
+    Ok(network)
 }
 
 /// Runs the chain's checks before the first transaction, so that the deployment does not fail halfway.

@@ -25,6 +25,7 @@ pub mod switches;
 pub mod table;
 pub mod treasury;
 pub mod tx;
+pub mod tx_file;
 pub mod units;
 pub mod up;
 pub mod values;

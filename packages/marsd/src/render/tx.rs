@@ -3,7 +3,7 @@
 use mars_client::chain::Included;
 use mars_client::proto::cosmos::tx::v1beta1::{TxBody, TxRaw};
 use mars_client::tx::{Estimate, Progress};
-use mars_client::{Refused, message};
+use mars_client::{AccountId, Refused, message};
 use prost::Message;
 use serde_json::{Value, json};
 
@@ -41,12 +41,13 @@ pub fn preview(
     messages: &[Value],
     expected: Option<&Output>,
     estimate: &Estimate,
+    fee_granter: Option<&AccountId>,
     note: &str,
 ) -> Output {
     let fee: Vec<String> = estimate.fee.iter().map(|c| context.show_coin(&c.denom, &c.amount)).collect();
     let json = json!({"dry_run": true, "messages": messages, "expected": expected.map(Output::json),
         "gas_used": estimate.gas_used.map(|gas| gas.to_string()), "gas_limit": estimate.gas_limit.to_string(),
-        "fee": message::coins(&estimate.fee), "note": note});
+        "fee": message::coins(&estimate.fee), "fee_granter": fee_granter, "note": note});
     let mut text = String::new();
     for message in messages {
         text.push_str(&format!("{message:#}\n"));
@@ -55,6 +56,7 @@ pub fn preview(
         text.push_str(&format!("{}\n", expected.text().trim_end()));
     }
     let mut rows = vec![("gas limit", grouped(&estimate.gas_limit.to_string())), ("fee", fee.join(", "))];
+    rows.extend(fee_granter.map(|granter| ("fee granter", granter.to_string())));
     if !note.is_empty() {
         rows.push(("note", note.into()));
     }
@@ -64,6 +66,11 @@ pub fn preview(
 /// Gas used and gas limit.
 pub fn gas(tx: &Included) -> String {
     format!("{} of {}", grouped(&tx.gas_used.to_string()), grouped(&tx.gas_wanted.to_string()))
+}
+
+/// A transaction that the node has accepted, and that may not be in a block yet.
+pub fn accepted(txhash: String) -> Output {
+    Output::new(json!({"txhash": txhash, "height": "0", "code": 0}), txhash)
 }
 
 pub fn with_receipt(tx: &Included, receipt: Option<Output>) -> Output {

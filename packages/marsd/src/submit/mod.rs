@@ -8,12 +8,12 @@ pub mod simulated;
 use cosmwasm_std::{Uint128, to_json_binary};
 use cw20::Cw20ExecuteMsg;
 use mars_client::chain::{Chain, Included};
-use mars_client::keyring::Backend;
+use mars_client::keyring::{Backend, KeyInfo};
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::tx::{FeeChoice, Gas, Signer, TxOptions};
-use mars_client::{AccountId, Any, Error, message};
+use mars_client::{AccountId, Any, Error, authz, message};
 use serde::Serialize;
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use crate::args::tx::terms::Terms;
 use crate::args::tx::{GasFlag, TxArgs, TxFlags};
@@ -21,22 +21,71 @@ use crate::context::Context;
 use crate::controls::impersonated;
 use crate::failure::Failure;
 use crate::failure::Outcome;
-use crate::output::Output;
+use crate::output::{Output, Style};
 use crate::render::switches::switched;
-use crate::render::tx::{preview, report_progress, with_receipt};
+use crate::render::tx::{accepted, preview, report_progress, with_receipt};
+use crate::render::tx_file::explained;
+use crate::tx_file::{self, TxFile};
 
 impl TxArgs {
-    /// The sender of the transaction.
+    /// The sender that contracts see.
     pub fn sender(&self, context: &Context) -> Result<AccountId, Failure> {
-        if self.impersonate {
-            let address = context.address(&self.from)?;
-            return address.parse().map_err(|_| Failure::usage(format!("{address} is not a valid address")));
+        match &self.on_behalf_of {
+            Some(granter) => account(context, granter),
+            None => self.signer(context),
         }
-        Ok(context.key(&self.from)?.public.address(context.prefix())?)
+    }
+
+    /// The account that signs.
+    fn signer(&self, context: &Context) -> Result<AccountId, Failure> {
+        match self.key(context)? {
+            Some(key) => Ok(key.public.address(context.prefix())?),
+            None => account(context, &self.from),
+        }
+    }
+
+    /// The key of `--from`. An address needs none if nothing is signed here.
+    fn key(&self, context: &Context) -> Result<Option<KeyInfo>, Failure> {
+        if self.impersonate {
+            return Ok(None);
+        }
+        let signs = !self.flags.dry_run && !self.flags.generate_only;
+        match context.key(&self.from) {
+            Err(_) if !signs && self.from.trim().parse::<AccountId>().is_ok() => Ok(None),
+            key => key.map(Some),
+        }
     }
 }
 
+/// Resolves an address, or the name of a key or a contract.
+pub fn account(context: &Context, who: &str) -> Result<AccountId, Failure> {
+    let address = context.address(who)?;
+    address.parse().map_err(|_| Failure::usage(format!("{address} is not a valid address")))
+}
+
 impl TxFlags {
+    pub fn fee_granter(&self, context: &Context) -> Result<Option<AccountId>, Failure> {
+        self.fee_granter.as_deref().map(|granter| account(context, granter)).transpose()
+    }
+
+    /// The unsigned transaction of any account, as JSON. With a fixed gas limit this needs no node.
+    pub async fn unsigned(
+        &self,
+        context: &Context,
+        chain: Chain,
+        signer: AccountId,
+        messages: &[Any],
+    ) -> Result<String, Failure> {
+        let chain_id = match self.simulates() {
+            true => context.checked_status(&chain).await?.chain_id,
+            false => context.chain_id().unwrap_or_default().into(),
+        };
+        let signer =
+            Signer::for_address(chain, &chain_id, signer).with_fee_granter(self.fee_granter(context)?);
+        let estimate = signer.estimate(messages, &self.options(context)?).await?;
+        tx_file::unsigned(messages, &self.note, &signer.fee(&estimate))
+    }
+
     /// Whether the transaction is simulated before signing.
     pub fn simulates(&self) -> bool {
         self.dry_run || matches!(self.gas, GasFlag::Auto)
@@ -85,21 +134,37 @@ impl Draft {
     }
 }
 
-/// Signs and sends a transaction, or only shows it with `--dry-run`.
-pub async fn submit(context: &Context, chain: Chain, args: &TxArgs, draft: Draft) -> Outcome {
+/// Signs and sends a transaction, or only shows it with `--dry-run`, or prints it with `--generate-only`.
+pub async fn submit(context: &Context, chain: Chain, args: &TxArgs, mut draft: Draft) -> Outcome {
     let flags = &args.flags;
+    if args.on_behalf_of.is_some() {
+        draft.messages = vec![authz::exec(args.signer(context)?.as_ref(), draft.messages)];
+    }
+    if flags.generate_only {
+        return generate(context, chain, args, &draft).await;
+    }
     let options = flags.options(context)?;
+    let fee_granter = flags.fee_granter(context)?;
     let chain_id = context.checked_status(&chain).await?.chain_id;
     let messages: Vec<Value> = draft.messages.iter().map(message::describe).collect();
-    let key = if args.impersonate { None } else { Some(context.key(&args.from)?) };
+    let key = args.key(context)?;
     let estimator = match &key {
         Some(key) => Signer::watch_only(chain.clone(), &chain_id, context.prefix(), key.public.clone())?,
-        None => Signer::unsigned(chain.clone(), &chain_id, args.sender(context)?),
+        None if args.impersonate => Signer::unsigned(chain.clone(), &chain_id, args.signer(context)?),
+        None => Signer::for_address(chain.clone(), &chain_id, args.signer(context)?),
     };
+    let estimator = estimator.with_fee_granter(fee_granter.clone());
     let needs_confirmation = key.is_some() && !flags.yes && context.keyring()?.backend() == Backend::File;
     if flags.dry_run || needs_confirmation {
         let estimate = estimator.estimate(&draft.messages, &options).await?;
-        let preview = preview(context, &messages, draft.expected.as_ref(), &estimate, &options.note);
+        let preview = preview(
+            context,
+            &messages,
+            draft.expected.as_ref(),
+            &estimate,
+            fee_granter.as_ref(),
+            &options.note,
+        );
         if flags.dry_run {
             return Ok(preview);
         }
@@ -112,14 +177,25 @@ pub async fn submit(context: &Context, chain: Chain, args: &TxArgs, draft: Draft
         let tx = impersonated(context, estimator.address(), sending).await?;
         return Ok(with_receipt(&tx, (draft.receipt)(context, &tx)));
     };
-    let signer = context.signer(chain, &chain_id, &key)?;
+    let signer = context.signer(chain, &chain_id, &key)?.with_fee_granter(fee_granter);
     if args.no_wait {
-        let txhash = signer.broadcast(&draft.messages, &options, &report).await?;
-        let json = json!({"txhash": txhash, "height": "0", "code": 0});
-        return Ok(Output::new(json, txhash));
+        return Ok(accepted(signer.broadcast(&draft.messages, &options, &report).await?));
     }
     let tx = signer.send(&draft.messages, &options, flags.timeout, &report).await?;
     Ok(with_receipt(&tx, (draft.receipt)(context, &tx)))
+}
+
+/// Prints the unsigned transaction, and explains it on standard error as its signers will see it.
+async fn generate(context: &Context, chain: Chain, args: &TxArgs, draft: &Draft) -> Outcome {
+    let json = args.flags.unsigned(context, chain, args.signer(context)?, &draft.messages).await?;
+    if context.globals.style() == Style::Text {
+        if let Some(expected) = &draft.expected {
+            context.say(expected.text().trim_end());
+        }
+        context.say(explained(context, &TxFile::parse(&json).map_err(Failure::internal)?).await.text());
+    }
+    tx_file::print(&json)?;
+    Ok(Output::nothing())
 }
 
 /// Sends a message to a contract of the protocol. If it pauses or unpauses something, the receipt says so.

@@ -14,5 +14,6 @@ mod network;
 mod start;
 mod stub;
 mod terminal;
+mod tx_file;
 mod up;
 mod wasm;

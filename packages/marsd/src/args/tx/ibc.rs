@@ -22,6 +22,7 @@ pub struct Transfer {
     pub channel: String,
     /// If it has not arrived by then, it is refunded
     #[arg(long, value_name = "DURATION", value_parser = seconds, default_value = "30m")]
+    #[arg(default_value_if("generate_only", "true", "1d30m"))]
     pub expires: Duration,
     /// Public note for the other chain, which may act on it
     #[arg(long, value_name = "TEXT")]

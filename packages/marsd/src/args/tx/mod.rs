@@ -1,7 +1,9 @@
 pub mod airdrop;
+pub mod authz;
 pub mod bank;
 pub mod bridge;
 pub mod collector;
+pub mod file;
 pub mod gov;
 pub mod ibc;
 pub mod incentives;
@@ -91,6 +93,13 @@ pub enum Tx {
     Bridge(bridge::Bridge),
     /// Guardian: pause everything that can be paused, in one transaction
     PauseAll(PauseAll),
+    /// Guardian: let another key pause
+    #[command(subcommand)]
+    Authz(authz::Authz),
+    /// Explain a transaction file before you sign it
+    Show(file::Show),
+    /// Send a transaction file that was signed elsewhere
+    Broadcast(file::Broadcast),
 }
 
 #[derive(Debug, Args)]
@@ -107,7 +116,7 @@ pub struct PauseAll {
 
 #[derive(Debug, Args)]
 pub struct TxArgs {
-    /// Key to sign with, by name or address
+    /// Key to sign with, by name or address; any address with --generate-only or --dry-run
     #[arg(
         long,
         env = "MARSD_FROM",
@@ -116,13 +125,16 @@ pub struct TxArgs {
         help_heading = "Transaction"
     )]
     pub from: String,
+    /// Act for this account, which has given --from an authz grant
+    #[arg(long, value_name = "ACCOUNT", help_heading = "Transaction")]
+    pub on_behalf_of: Option<String>,
     /// Send unsigned, as any account or contract that --from names; only works with marsd start
-    #[arg(long, conflicts_with = "no_wait", help_heading = "Transaction")]
+    #[arg(long, conflicts_with_all = ["no_wait", "generate_only"], help_heading = "Transaction")]
     pub impersonate: bool,
     #[command(flatten)]
     pub flags: TxFlags,
     /// Return once the node has accepted the transaction, before it is in a block
-    #[arg(long, conflicts_with = "dry_run", help_heading = "Transaction")]
+    #[arg(long, conflicts_with_all = ["dry_run", "generate_only"], help_heading = "Transaction")]
     pub no_wait: bool,
 }
 
@@ -141,6 +153,9 @@ pub struct TxFlags {
     /// Fixed fee, like 5000umars
     #[arg(long, value_name = "AMOUNT")]
     pub fees: Option<String>,
+    /// Pay the fee from an allowance of this account
+    #[arg(long, value_name = "ACCOUNT")]
+    pub fee_granter: Option<String>,
     /// Public note to add to the transaction
     #[arg(long, default_value = "", hide_default_value = true, value_name = "TEXT")]
     pub note: String,
@@ -150,6 +165,9 @@ pub struct TxFlags {
     /// Show messages, expected result, gas and fee without signing or sending
     #[arg(long)]
     pub dry_run: bool,
+    /// Print the unsigned transaction as JSON for wasmd tx sign; default deadlines leave a day to sign it
+    #[arg(long, conflicts_with = "dry_run")]
+    pub generate_only: bool,
     /// How long to wait for the transaction to be in a block
     #[arg(long, default_value = "60s", value_name = "DURATION", value_parser = duration)]
     pub timeout: Duration,

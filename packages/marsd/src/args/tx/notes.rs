@@ -186,6 +186,7 @@ pub enum Notes {
 pub struct Call {
     /// When the transaction expires: a duration from the latest block, or seconds since 1970
     #[arg(long, value_name = "MOMENT", default_value = "120s")]
+    #[arg(default_value_if("generate_only", "true", "1d"))]
     pub deadline: Moment,
     #[command(flatten)]
     pub tx: TxArgs,

@@ -35,7 +35,7 @@ pub struct Feed {
     #[arg(long, required = true, value_name = "KEY")]
     pub from: Vec<String>,
     /// Keep reporting at this interval until SIGTERM or Ctrl-C
-    #[arg(long, value_name = "DURATION", value_parser = interval, conflicts_with = "dry_run")]
+    #[arg(long, value_name = "DURATION", value_parser = interval, conflicts_with_all = ["dry_run", "generate_only"])]
     pub every: Option<Duration>,
     #[command(flatten)]
     pub flags: TxFlags,

@@ -97,6 +97,7 @@ pub enum Swap {
         target: u32,
         /// When the target is reached: a duration from the latest block, or seconds since 1970
         #[arg(long, value_name = "MOMENT", default_value = "25h")]
+        #[arg(default_value_if("generate_only", "true", "49h"))]
         end: Moment,
         #[command(flatten)]
         tx: TxArgs,

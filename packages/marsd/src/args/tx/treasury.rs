@@ -49,6 +49,7 @@ pub enum Treasury {
         amount: String,
         /// When the transaction expires: a duration from the latest block, or seconds since 1970
         #[arg(long, value_name = "MOMENT", default_value = "120s")]
+        #[arg(default_value_if("generate_only", "true", "1d"))]
         deadline: Moment,
         #[command(flatten)]
         tx: TxArgs,
@@ -102,6 +103,7 @@ pub enum Treasury {
         #[arg(long, value_name = "AMOUNT", default_value = "0")]
         min_lp: String,
         #[arg(long, value_name = "MOMENT", default_value = "120s")]
+        #[arg(default_value_if("generate_only", "true", "1d"))]
         deadline: Moment,
         #[command(flatten)]
         tx: TxArgs,
@@ -113,6 +115,7 @@ pub enum Treasury {
         /// LP tokens, like 500LP, or base units, like 500000000ulp
         lp: String,
         #[arg(long, value_name = "MOMENT", default_value = "120s")]
+        #[arg(default_value_if("generate_only", "true", "1d"))]
         deadline: Moment,
         #[command(flatten)]
         tx: TxArgs,

@@ -1,7 +1,9 @@
 pub mod airdrop;
+pub mod authz;
 pub mod bank;
 pub mod bridge;
 pub mod collector;
+pub mod file;
 pub mod gov;
 pub mod ibc;
 pub mod incentives;
@@ -45,6 +47,9 @@ impl Tx {
             Self::Ibc(ibc) => ibc.run(context).await,
             Self::Bridge(bridge) => bridge.run(context).await,
             Self::PauseAll(args) => args.run(context).await,
+            Self::Authz(authz) => authz.run(context).await,
+            Self::Show(show) => show.run(context).await,
+            Self::Broadcast(broadcast) => broadcast.run(context).await,
         }
     }
 }

@@ -91,13 +91,20 @@ impl Feed {
             self.prices.iter().map(|text| quote(context, text)).collect::<Result<_, _>>()?;
         let chain = context.chain()?;
         let oracle = context.network()?.contract(ORACLE)?.address.clone();
+        if self.flags.generate_only {
+            let [from] = self.from.as_slice() else {
+                return Err(Failure::usage("--generate-only prints one transaction, so it takes one --from"));
+            };
+            return self.submit_for(context, &chain, &oracle, &quotes, from).await;
+        }
         if self.flags.dry_run {
             return self.preview(context, &chain, &oracle, &quotes).await;
         }
         let chain_id = context.checked_status(&chain).await?.chain_id;
         let mut signers = Vec::new();
         for from in &self.from {
-            signers.push((from.clone(), context.signer(chain.clone(), &chain_id, &context.key(from)?)?));
+            let signer = context.signer(chain.clone(), &chain_id, &context.key(from)?)?;
+            signers.push((from.clone(), signer.with_fee_granter(self.flags.fee_granter(context)?)));
         }
         let Some(every) = self.every else {
             return self.report_once(context, &chain, &oracle, &signers, &quotes).await;
@@ -187,19 +194,30 @@ impl Feed {
 
     /// Shows the transaction of every key without sending it.
     async fn preview(&self, context: &Context, chain: &Chain, oracle: &str, quotes: &[Quote]) -> Outcome {
-        let time = chain.status().await?.block_time;
         let mut json = Vec::new();
         let mut texts = Vec::new();
         for from in &self.from {
-            let flags = self.flags.clone();
-            let args = TxArgs { from: from.clone(), impersonate: false, flags, no_wait: false };
-            let sender = args.sender(context)?;
-            let draft = Draft::of(vec![feed_message(sender.as_ref(), oracle, quotes, time)?]);
-            let shown = submit(context, chain.clone(), &args, draft).await?;
+            let shown = self.submit_for(context, chain, oracle, quotes, from).await?;
             json.push(shown.json().clone());
             texts.push(shown.text().to_string());
         }
         Ok(Output::new(json.into(), texts.join("\n")))
+    }
+
+    async fn submit_for(
+        &self,
+        context: &Context,
+        chain: &Chain,
+        oracle: &str,
+        quotes: &[Quote],
+        from: &str,
+    ) -> Outcome {
+        let time = chain.status().await?.block_time;
+        let flags = self.flags.clone();
+        let args =
+            TxArgs { from: from.into(), on_behalf_of: None, impersonate: false, flags, no_wait: false };
+        let draft = Draft::of(vec![feed_message(args.sender(context)?.as_ref(), oracle, quotes, time)?]);
+        submit(context, chain.clone(), &args, draft).await
     }
 }
 

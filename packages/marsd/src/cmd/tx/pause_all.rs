@@ -48,6 +48,10 @@ impl PauseAll {
             context.say(format!("{}: {why}", switch.stops(context)));
         }
         if pausable.is_empty() {
+            if self.tx.flags.generate_only {
+                context.say("nothing to pause");
+                return Ok(Output::nothing());
+            }
             return Ok(Output::new(json!({"paused": []}), "nothing to pause"));
         }
         let sender = self.tx.sender(context)?;

@@ -185,12 +185,15 @@ impl<'a> Setup<'a> {
             gas_adjustment: GAS_ADJUSTMENT,
             gas_prices: None,
             fees: None,
+            fee_granter: None,
             note: String::new(),
             yes: true,
             dry_run: false,
+            generate_only: false,
             timeout: TX_TIMEOUT,
         };
-        let deploy = Deploy { file: self.deployment.clone(), new_contracts: false, proposal: None, flags };
+        let deploy =
+            Deploy { file: self.deployment.clone(), from: None, new_contracts: false, proposal: None, flags };
         // A deployment has about a hundred steps, of which one per second is shown.
         let shown_at = AtomicU64::new(self.started.elapsed().as_secs());
         let report = |event: Event| {

@@ -1,0 +1,31 @@
+use clap::{Args, Subcommand};
+use mars_client::moment::Moment;
+
+use crate::args::tx::TxArgs;
+
+#[derive(Debug, Subcommand)]
+pub enum Authz {
+    /// Let an account pause on your behalf and nothing else; replaces its earlier grant to execute contracts
+    GrantPause(GrantPause),
+    /// End an account's grant to execute contracts on your behalf, such as the one to pause
+    Revoke {
+        /// Account that has the grant
+        grantee: String,
+        #[command(flatten)]
+        tx: TxArgs,
+    },
+}
+
+#[derive(Debug, Args)]
+pub struct GrantPause {
+    /// Account that may pause
+    pub grantee: String,
+    /// Only in this contract, like treasury; can be repeated [default: all that can be paused]
+    #[arg(long, value_name = "NAME")]
+    pub contract: Vec<String>,
+    /// When the grant ends: a duration like 90d, or a date [default: when it is revoked]
+    #[arg(long, value_name = "MOMENT")]
+    pub expires: Option<Moment>,
+    #[command(flatten)]
+    pub tx: TxArgs,
+}
