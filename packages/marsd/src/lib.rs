@@ -28,6 +28,7 @@ mod submit;
 mod switches;
 mod terms;
 mod test_accounts;
+mod tx_file;
 mod wasm_check;
 
 use std::process::ExitCode;

@@ -86,7 +86,7 @@ impl Writer<'_> {
             None => {
                 self.notes
                     .warnings
-                    .push(format!("code {id} was not found; whoever stores it decides what it does"));
+                    .push(format!("the checksum of code {id} is unknown, so it could be any code"));
                 format!("code {id}")
             }
         }

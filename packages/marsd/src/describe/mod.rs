@@ -75,6 +75,14 @@ pub enum Timing {
     Past,
 }
 
+/// Describes a message of a transaction. A cosigner may be offline, and then sees no checksums or current values.
+pub async fn message(context: &Context, message: CosmosMsg) -> String {
+    let message = [message];
+    let online = messages(context, &message, Timing::Upcoming).await;
+    let described = online.unwrap_or_else(|_| describe_all(context, &Facts::default(), &message));
+    described.iter().map(ToString::to_string).collect()
+}
+
 /// Describes the messages of a submitted proposal.
 pub async fn proposal(context: &Context, proposal: &ProposalResponse) -> Result<Vec<Description>, Failure> {
     if !is_open(proposal.status) {

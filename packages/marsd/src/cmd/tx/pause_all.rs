@@ -21,7 +21,7 @@ impl PauseAll {
     /// cannot be paused again yet, because it would make the transaction fail.
     pub async fn run(self, context: &Context) -> Outcome {
         let chain = context.chain()?;
-        let now = chain.status().await?.block_time;
+        let now = context.now().await?;
         let all = switches::all(context, &chain).await?;
         let spared = if self.stop_liquidations { vec![] } else { securing_loans(context, &chain).await? };
         let wanted = all.into_iter().filter(|switch| !(self.keep_prices && switch.contract == ORACLE));
@@ -48,6 +48,10 @@ impl PauseAll {
             context.say(format!("{}: {why}", switch.stops(context)));
         }
         if pausable.is_empty() {
+            if self.tx.flags.generate_only {
+                context.say("nothing to pause");
+                return Ok(Output::nothing());
+            }
             return Ok(Output::new(json!({"paused": []}), "nothing to pause"));
         }
         let sender = self.tx.sender(context)?;
