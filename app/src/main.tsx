@@ -8,6 +8,7 @@ import type { NetworkFile } from "./chain/network";
 import { PAGES } from "./navigation";
 import { openApp } from "./open-app";
 import { AppContext } from "./ui/hooks";
+import { ListedAssets } from "./ui/listed-assets";
 import { Shell } from "./ui/shell";
 
 const root = document.getElementById("app");
@@ -28,7 +29,9 @@ app.link.restore();
 createRoot(root).render(
   <StrictMode>
     <AppContext value={app}>
-      <Shell pages={PAGES.filter((entry) => entry.needs === undefined || app.network.has(entry.needs))} />
+      <ListedAssets>
+        <Shell pages={PAGES.filter((entry) => entry.needs === undefined || app.network.has(entry.needs))} />
+      </ListedAssets>
     </AppContext>
   </StrictMode>,
 );

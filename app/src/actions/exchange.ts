@@ -34,7 +34,7 @@ export type Outcome = {
   gets: AssetAmount[];
   facts: Fact[];
   /** Shown above the button; a severe one must be confirmed first. */
-  warning?: { text: string; severe: boolean };
+  warning?: { text: string; severe: boolean } | undefined;
   /** Text of the button, where it says more than the verb and the amount. */
   label?: string;
   calls(deadline: number): Message[];
@@ -62,8 +62,8 @@ export type Exchange = {
 };
 
 /** A contract's simulation as a preview. */
-export const preview = <R>(question: Query<Simulation<R>>, name: string, read: (receipt: R) => Outcome) =>
-  mapQuery(question, name, ({ receipt, refusal }): Preview => {
+export const preview = <R>(question: Query<Simulation<R>>, read: (receipt: R) => Outcome) =>
+  mapQuery(question, ({ receipt, refusal }): Preview => {
     if (receipt) return { outcome: read(receipt) };
     return refusal ? { refusal } : {};
   });
@@ -74,9 +74,9 @@ export const minOut = (amount: bigint, tolerance: bigint) => amount - (amount * 
 export const maxIn = (amount: bigint, tolerance: bigint) => amount + (amount * tolerance + 9_999n) / 10_000n;
 
 export function balance(address: string, { id }: Asset): Query<bigint> {
-  if ("native" in id) return mapQuery(bankBalances(address), id.native, (all) => all.get(id.native) ?? 0n);
+  if ("native" in id) return mapQuery(bankBalances(address), (all) => all.get(id.native) ?? 0n);
   const question = contractQuery<{ balance: string }>(id.cw20, { balance: { address } });
-  return mapQuery(question, "balance", (answer) => BigInt(answer.balance));
+  return mapQuery(question, (answer) => BigInt(answer.balance));
 }
 
 /** Pays a contract: coins are sent along with `native`, cw20 tokens carry `hook`, often the same message. */

@@ -35,7 +35,7 @@ export function exit(network: Network): Exchange {
     previews({ amount, tolerance }) {
       const message = { simulate_claim_basket: { amount: amount.toString(), basket: SIMULATED } };
       return [
-        preview(network.query("treasury", message), `exit ${tolerance}`, (receipt) => {
+        preview(network.query("treasury", message), (receipt) => {
           const paid = paidAmounts(network, receipt);
           const minimums = paid.map((each) => ({ ...each, amount: minOut(each.amount, tolerance) }));
           return {
@@ -55,19 +55,15 @@ export function exit(network: Network): Exchange {
 
 /** Exits with USDM that waits in the queue: what it would pay, and the call; undefined where it is refused. */
 export const exitClaim = (network: Network, id: number) =>
-  mapQuery(
-    network.query("treasury", { simulate_claim_basket: { id, basket: SIMULATED } }),
-    "exit",
-    ({ receipt }) => {
-      if (!receipt) return undefined;
-      const paid = paidAmounts(network, receipt);
-      const call = (deadline: number): Call => ({
-        contract: network.address("treasury"),
-        msg: { claim_basket: { id, basket: withMinimums(paid, CLAIM_TOLERANCE, deadline) } },
-      });
-      return { paid, call };
-    },
-  );
+  mapQuery(network.query("treasury", { simulate_claim_basket: { id, basket: SIMULATED } }), ({ receipt }) => {
+    if (!receipt) return undefined;
+    const paid = paidAmounts(network, receipt);
+    const call = (deadline: number): Call => ({
+      contract: network.address("treasury"),
+      msg: { claim_basket: { id, basket: withMinimums(paid, CLAIM_TOLERANCE, deadline) } },
+    });
+    return { paid, call };
+  });
 
 export const exitLimits = ({ left, budget }: ExitWindowResponse): Limit[] => [
   {

@@ -49,14 +49,13 @@ export function farm(network: Network, pool: PoolResponse, way: "stake" | "unsta
     gets: [],
     ...(!staking && {
       available: (address: string) =>
-        mapQuery(network.query("incentives", { staker: { address } }), `lp ${pool.pool}`, ({ stakes }) =>
+        mapQuery(network.query("incentives", { staker: { address } }), ({ stakes }) =>
           BigInt(stakes.find((stake) => stake.pool === pool.pool)?.lp ?? 0),
         ),
     }),
     previews: ({ amount }) => [
       mapQuery(
         network.query("incentives", { pools: {} }),
-        `${way} ${pool.pool} ${amount}`,
         ({ pools }): Preview => ({
           outcome: outcome(
             amount,

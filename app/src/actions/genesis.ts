@@ -84,9 +84,8 @@ export function deposit(
       const added = weightOf(amount, event.end, now);
       const own = { amount: before + amount, weight: weight + added };
       const all = { amount: BigInt(event.deposits) + amount, weight: BigInt(event.weights) + added };
-      const name = `deposit ${own.amount} ${own.weight} ${all.weight}`;
       return [
-        mapQuery(simulateLaunch(network, terms, event, amount), name, ({ receipt, refusal }): Preview => {
+        mapQuery(simulateLaunch(network, terms, event, amount), ({ receipt, refusal }): Preview => {
           const back = {
             name: "If nobody launches",
             value: `${formatExact(own.amount, asset.decimals)} ${asset.symbol} back`,

@@ -29,7 +29,9 @@ export const isPaymentLink = (link: string) => link.includes("#pay=1&");
 /** Reads a link; undefined if something is missing or malformed. The chain decides whether the signature is right. */
 export function parseLink(link: string): SignedInvoice | undefined {
   if (!isPaymentLink(link)) return undefined;
-  const fields = new URLSearchParams(link.slice(link.indexOf("#") + 1));
+  const fields = new URLSearchParams(
+    link.slice(link.indexOf("#") + 1).replace(/(\s|%20|%0A|%0D|%09)+$/i, ""),
+  );
   const of = (key: string) => fields.get(key) ?? "";
   if (!/^\d{1,9}$/.test(of("m")) || !/^\d{4,16}$/.test(of("u")) || !/^\d{1,12}$/.test(of("x")))
     return undefined;

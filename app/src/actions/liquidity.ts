@@ -86,7 +86,7 @@ export function provide(network: Network, pool: PoolResponse, alone: boolean, st
     previews(typed) {
       const wanted = amounts(typed).map((amount) => amount.toString());
       const question = network.query("swap", { simulate_provide: { pool: pool.pool, amounts: wanted } });
-      return [preview(question, `provide ${typed.tolerance}`, (receipt) => outcome(typed, receipt))];
+      return [preview(question, (receipt) => outcome(typed, receipt))];
     },
   };
 }
@@ -151,7 +151,7 @@ export function withdraw(network: Network, pool: PoolResponse, alone: boolean): 
       const question = alone
         ? network.query("swap", { simulate_withdraw_one: { ...asked, asset: typed.get.id } })
         : network.query("swap", { simulate_withdraw: asked });
-      return [preview(question, `withdraw ${typed.tolerance}`, (receipt) => outcome(typed, receipt))];
+      return [preview(question, (receipt) => outcome(typed, receipt))];
     },
   };
 }
@@ -164,7 +164,7 @@ const list = (all: AssetAmount[]) =>
 /** An account's share of a pool. */
 export function owned(pool: PoolResponse, address: string): Query<{ lp: bigint; amounts: bigint[] }> {
   const supply = BigInt(pool.lp_supply);
-  return mapQuery(balance(address, shares(pool)), `${pool.lp_supply} owned`, (lp) => ({
+  return mapQuery(balance(address, shares(pool)), (lp) => ({
     lp,
     amounts: pool.reserves.map((reserve) =>
       supply === 0n ? 0n : (BigInt(reserve) * min(lp, supply)) / supply,

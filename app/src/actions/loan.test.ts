@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 
-import type { LoanResponse } from "../chain/schema/fixed-income";
+import type { DateResponse, LoanResponse } from "../chain/schema/fixed-income";
 import { decodeMessage } from "../chain/wire";
 import { answered, network } from "../test/network";
 import type { Call } from "../wallet/sign";
@@ -13,6 +13,8 @@ import { lend } from "./notes";
 const ONE = 1_000_000n;
 const DATE = 1_800_000_000;
 const [usdm, btc] = [network.asset("USDM"), network.asset("BTC")];
+const NOW = DATE - 90 * 86_400;
+const market = { date: DATE, lend_rate: "800" } as DateResponse;
 const gold: Priced = {
   asset: btc,
   terms: { factor: 7_000, line: 8_000 },
@@ -76,7 +78,7 @@ test("whoever repays everything risks a hundredth of the saved interest, and get
     loan: { debt: "1200000000" },
   } as unknown as LoanResponse;
   const all = { notes: "1200000000", cost: "1178000000", loan: { collateral: "5", debt: "0" } };
-  const whole = outcome(repay(network, loan, DATE), { amount: 2_000n * ONE }, all);
+  const whole = outcome(repay(network, loan, market, NOW), { amount: 2_000n * ONE }, all);
   expect(whole.label).toBe("Repay all for 1,178.00 USDM");
   expect(hookOf(whole.calls(5)[0])).toMatchObject({
     amount: "1178220000",
@@ -84,9 +86,22 @@ test("whoever repays everything risks a hundredth of the saved interest, and get
   });
   expect(whole.calls(5)[1]?.msg).toEqual({ take: { date: DATE, asset: btc.id, amount: "5" } });
   const some = { notes: "102000000", cost: "100000000", loan: { collateral: "5", debt: "1098000000" } };
-  const part = outcome(repay(network, loan, DATE), { amount: 100n * ONE }, some);
+  const part = outcome(repay(network, loan, market, NOW), { amount: 100n * ONE }, some);
   expect(hookOf(part.calls(5)[0])).toMatchObject({
     amount: "100000000",
     msg: { repay: { notes: "101979999" } },
   });
+});
+
+test("early repayment warns of its price impact, and sends no more than was entered", () => {
+  const loan = { asset: btc.id, borrower: "mars1me" } as LoanResponse;
+  const exchange = repay(network, loan, { ...market, lend_rate: "1000" }, DATE - 365 * 86_400);
+  const at = (cost: bigint) =>
+    outcome(
+      exchange,
+      { amount: cost * ONE },
+      { notes: "1100000000", cost: `${cost * ONE}`, loan: { collateral: "0", debt: "0" } },
+    );
+  expect([1_005n, 1_020n, 1_060n].map((cost) => at(cost).warning?.severe)).toEqual([undefined, false, true]);
+  expect(hookOf(at(1_005n).calls(5)[0]).amount).toBe("1005000000");
 });

@@ -5,15 +5,17 @@ import { mapQuery } from "../chain/query";
 import type {
   CollateralEntry,
   CollateralTerms,
+  DateResponse,
   ExecuteMsg,
   Loan,
   LoanResponse,
   Params,
 } from "../chain/schema/fixed-income";
-import { format, formatExact, formatPrice, percent } from "../money/amount";
+import { format, formatExact, formatPrice, min, percent } from "../money/amount";
 import { formatTime } from "../money/time";
 import { type AssetAmount, type Exchange, type Fact, pay, preview } from "./exchange";
-import { tolerated, usdm } from "./notes";
+import { discounted, tolerated, usdm } from "./notes";
+import { impactWarning } from "./price-limits";
 
 const ONE = 10n ** 18n;
 const BPS = 10_000n;
@@ -85,7 +87,7 @@ export function borrow(network: Network, all: Priced[], { date, now, borrower, s
         },
       });
       return [
-        preview(question, `borrow ${share}`, ({ notes, usdm: out, yearly, loan }) => {
+        preview(question, ({ notes, usdm: out, yearly, loan }) => {
           const interest = BigInt(notes) - BigInt(out);
           const least = BigInt(out) - tolerated(interest);
           const terms = { date, notes, min_out: least.toString() };
@@ -120,7 +122,15 @@ export const amountOf = ({ asset, amount }: AssetAmount) =>
   `${formatExact(amount, asset.decimals)} ${asset.symbol}`;
 
 /** Repays a part of a loan, or all of it and then withdraws the collateral. */
-export function repay(network: Network, { asset, borrower, loan }: LoanResponse, date: number): Exchange {
+export function repay(
+  network: Network,
+  { asset, borrower }: LoanResponse,
+  market: DateResponse,
+  now: number,
+): Exchange {
+  const { date, closed, lend_rate } = market;
+  // Early repayment buys notes from the pool.
+  const trades = now < date && !closed;
   const get = network.asset("USDM");
   return {
     verb: "Repay",
@@ -132,7 +142,6 @@ export function repay(network: Network, { asset, borrower, loan }: LoanResponse,
         network.query("fixed-income", {
           simulate_repay: { date, asset, borrower, size: { usdm: amount.toString() } },
         }),
-        `repay ${loan.debt}`,
         (receipt) => {
           const [notes, cost] = [BigInt(receipt.notes), BigInt(receipt.cost)];
           const whole = receipt.loan.debt === "0";
@@ -140,7 +149,7 @@ export function repay(network: Network, { asset, borrower, loan }: LoanResponse,
           // worth at most. What is not needed comes back.
           const margin = cost < notes ? tolerated(notes - cost) : (notes * MAX_LATE_FEE) / BPS / 24n;
           const repaid = whole ? notes : notes - margin - 1n;
-          const sent = whole ? cost + margin : amount;
+          const sent = whole ? min(cost + margin, amount) : amount;
           const collateral = { asset: network.assetOf(asset), amount: BigInt(receipt.loan.collateral) };
           const take = { date, asset, amount: receipt.loan.collateral };
           const takes = whole && collateral.amount > 0n;
@@ -149,10 +158,12 @@ export function repay(network: Network, { asset, borrower, loan }: LoanResponse,
             gets: [],
             facts: [
               { name: "Ends a debt of", value: usdm(repaid) },
+              ...(cost < repaid ? [{ name: "Interest saved", value: usdm(repaid - cost) }] : []),
               { name: "You still owe", value: usdm(BigInt(receipt.loan.debt) + notes - repaid) },
               ...(whole ? [{ name: "Maximum cost", value: usdm(sent) }] : []),
               ...(takes ? [{ name: "You get back", value: amountOf(collateral) }] : []),
             ],
+            warning: trades ? impactWarning(cost, discounted(notes, lend_rate, date - now)) : undefined,
             label: whole ? `Repay all for ${usdm(cost)}` : `Repay ${usdm(amount)}`,
             calls: (deadline) => [
               pay(
@@ -193,7 +204,6 @@ export function addCollateral(network: Network, priced: Priced, { date, borrower
             size: { notes: "0" },
           },
         }),
-        "add",
         ({ loan }) => ({
           pays: [{ asset, amount }],
           gets: [],
@@ -221,17 +231,14 @@ export function takeCollateral(network: Network, priced: Priced, { date, borrowe
     pays: [asset],
     gets: [],
     available: () =>
-      mapQuery(
-        network.query("fixed-income", { loan: { date, asset: asset.id, borrower } }),
-        "collateral",
-        ({ loan }) => BigInt(loan.collateral),
+      mapQuery(network.query("fixed-income", { loan: { date, asset: asset.id, borrower } }), ({ loan }) =>
+        BigInt(loan.collateral),
       ),
     previews: ({ amount }) => [
       preview(
         network.query("fixed-income", {
           simulate_take: { date, asset: asset.id, borrower, amount: amount.toString() },
         }),
-        "take",
         (left) => ({
           pays: [{ asset, amount }],
           gets: [],

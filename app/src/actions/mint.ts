@@ -43,14 +43,13 @@ export function mint(network: Network, assets: Asset[]): Exchange {
     previews(typed) {
       const asset = typed.pay.id;
       const units = typed.amount.toString();
-      const name = `mint ${typed.tolerance}`;
       if (typed.side === "pay") {
         const question = network.query("treasury", { simulate_mint: { asset, amount: units } });
-        return [preview(question, name, (receipt) => outcome(typed, receipt))];
+        return [preview(question, (receipt) => outcome(typed, receipt))];
       }
       const question = network.query("treasury", { required_for_mint: { asset, usdm: units } });
       return [
-        mapQuery(question, name, ({ simulation: { receipt, refusal } }): Preview => {
+        mapQuery(question, ({ simulation: { receipt, refusal } }): Preview => {
           if (receipt) return { outcome: outcome(typed, receipt) };
           return refusal ? { refusal } : {};
         }),

@@ -2,14 +2,22 @@
 
 import type { Asset, Network } from "../chain/network";
 import { mapQuery } from "../chain/query";
+import type { DateResponse } from "../chain/schema/fixed-income";
 import { format, formatExact, formatShare, percent } from "../money/amount";
 import { formatTime } from "../money/time";
 import { type Exchange, pay, preview } from "./exchange";
+import { impactWarning } from "./price-limits";
 
 /** How much worse than shown the interest may be: a hundredth. */
 export const tolerated = (interest: bigint) => (interest > 0n ? interest / 100n : 0n);
 
 export const usdm = (amount: bigint | string) => `${format(BigInt(amount), 6)} USDM`;
+
+const YEAR = 365n * 86_400n;
+
+/** What notes are worth `seconds` before their date, at a yearly rate in bp. */
+export const discounted = (notes: bigint, rate: string, seconds: number) =>
+  (notes * YEAR * 10_000n) / (YEAR * 10_000n + BigInt(rate) * BigInt(Math.max(0, Math.floor(seconds))));
 
 /** What is counted in a date, beside USDM. */
 const counted = (network: Network, date: number, symbol: string): Asset => ({
@@ -29,7 +37,6 @@ export function lend(network: Network, date: number, now: number): Exchange {
     previews: ({ amount }) => [
       preview(
         network.query("fixed-income", { simulate_lend: { date, size: { usdm: amount.toString() } } }),
-        "lend",
         ({ notes, cost, yearly }) => {
           const interest = BigInt(notes) - BigInt(cost);
           const least = BigInt(notes) - tolerated(interest);
@@ -67,7 +74,12 @@ export function lend(network: Network, date: number, now: number): Exchange {
 }
 
 /** Sells notes before their date. */
-export function sellNotes(network: Network, date: number, address: string): Exchange {
+export function sellNotes(
+  network: Network,
+  { date, borrow_rate }: DateResponse,
+  address: string,
+  now: number,
+): Exchange {
   const notes = counted(network, date, "notes");
   return {
     verb: "Sell",
@@ -76,15 +88,12 @@ export function sellNotes(network: Network, date: number, address: string): Exch
     pays: [notes],
     gets: [network.asset("USDM")],
     available: () =>
-      mapQuery(network.query("fixed-income", { account: { date, address } }), "notes", (had) =>
-        BigInt(had.notes),
-      ),
+      mapQuery(network.query("fixed-income", { account: { date, address } }), (had) => BigInt(had.notes)),
     previews: ({ amount }) => [
       preview(
         network.query("fixed-income", {
           simulate_sell: { date, address, size: { notes: amount.toString() } },
         }),
-        "sell",
         (receipt) => {
           const out = BigInt(receipt.usdm);
           const least = out - tolerated(amount - out);
@@ -96,6 +105,7 @@ export function sellNotes(network: Network, date: number, address: string): Exch
               { name: "Less than at the date", value: usdm(amount - out) },
               { name: "Minimum received", value: usdm(least) },
             ],
+            warning: impactWarning(discounted(amount, borrow_rate, date - now), out),
             label: `Sell for ${usdm(out)}`,
             calls: (deadline) => [
               { contract: network.address("fixed-income"), msg: { sell: { ...sell, deadline } } },
@@ -120,7 +130,6 @@ export function provideTerm(network: Network, date: number, address: string, uni
         network.query("fixed-income", {
           simulate_provide: { date, address, usdm: amount.toString(), buy: null },
         }),
-        `provide ${units}`,
         (receipt) => {
           const [got, bought] = [BigInt(receipt.units), BigInt(receipt.bought)];
           const buy = (bought + tolerated(bought)).toString();
@@ -158,13 +167,10 @@ export function withdrawTerm(network: Network, date: number, address: string): E
     pays: [units],
     gets: [],
     available: () =>
-      mapQuery(network.query("fixed-income", { account: { date, address } }), "units", (had) =>
-        BigInt(had.units),
-      ),
+      mapQuery(network.query("fixed-income", { account: { date, address } }), (had) => BigInt(had.units)),
     previews: ({ amount }) => [
       preview(
         network.query("fixed-income", { simulate_withdraw: { date, address, units: amount.toString() } }),
-        "withdraw",
         (receipt) => ({
           pays: [{ asset: units, amount }],
           gets: [],

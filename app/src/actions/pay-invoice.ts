@@ -14,11 +14,8 @@ import { swap } from "./swap";
 export const invoiceAmount = ({ usdm: units }: { usdm: string }) =>
   BigInt(units) % 10_000n === 0n ? usdm(units) : `${formatExact(BigInt(units), 6)} USDM`;
 
-/** How much more than now the payment may cost, in basis points. What is not needed comes back. */
-const TOLERANCE = 50n;
-
-/** One way to pay, with the most that it may cost and any warning about its price impact. */
-export type Cost = { route: Route; amount: bigint; warning?: Outcome["warning"] };
+/** One way to pay, with the most that it may cost and the swap that it takes. What is not needed comes back. */
+export type Cost = { route: Route; amount: bigint; swap?: Outcome };
 
 /** What an invoice costs in an asset, by every route to USDM. */
 export function costs(
@@ -26,16 +23,17 @@ export function costs(
   pools: PoolResponse[],
   asset: Asset,
   { invoice }: SignedInvoice,
+  tolerance: bigint,
 ): Query<Cost | undefined>[] {
   const get = network.asset("USDM");
-  const typed: Input = { side: "get", amount: BigInt(invoice.usdm), pay: asset, get, tolerance: TOLERANCE };
+  const typed: Input = { side: "get", amount: BigInt(invoice.usdm), pay: asset, get, tolerance };
   // A swap has one preview for each route, in the same order.
   const all = routes(pools, asset, get);
   const previews = swap(network, pools, [asset], [get]).previews(typed);
   return previews.map((query, at) =>
-    mapQuery(query, "cost", ({ outcome }) => {
+    mapQuery(query, ({ outcome }) => {
       const [route, paid] = [all[at], outcome?.pays[0]];
-      return route && paid && { route, amount: maxIn(paid.amount, TOLERANCE), warning: outcome?.warning };
+      return outcome && route && paid && { route, amount: maxIn(paid.amount, tolerance), swap: outcome };
     }),
   );
 }
@@ -65,7 +63,6 @@ export function refund(network: Network, merchant: number, invoice: string, send
         network.query("payments", {
           simulate_refund: { merchant, invoice, sender, usdm: amount.toString() },
         }),
-        "refund",
         (receipt) => ({
           pays: [{ asset, amount }],
           gets: [],

@@ -44,8 +44,7 @@ export function redeem(network: Network): Exchange {
     previews: (typed) =>
       [false, true].map((queue) => {
         const message = { simulate_redeem: { usdm: typed.amount.toString(), queue } };
-        const name = `redeem ${typed.tolerance}`;
-        return preview(network.query("treasury", message), name, (receipt) => outcome(typed, receipt, queue));
+        return preview(network.query("treasury", message), (receipt) => outcome(typed, receipt, queue));
       }),
   };
 }

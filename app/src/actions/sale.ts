@@ -35,7 +35,7 @@ export function buy(network: Network, terms: Terms, had: DepositResponse | undef
     pays: [asset],
     gets: [],
     previews: ({ amount }) => [
-      mapQuery(network.query("sale", { event: {} }), `buy ${before} ${amount}`, ({ deposits }): Preview => {
+      mapQuery(network.query("sale", { event: {} }), ({ deposits }): Preview => {
         const own = before + amount;
         if (cap > 0n && own > cap) {
           const [value, limit] = [own.toString(), terms.account_cap];

@@ -15,7 +15,7 @@ export function stake(network: Network): Exchange {
     pays: [xms],
     gets: [],
     previews: ({ amount }) => [
-      mapQuery(network.query("staking", { config: {} }), `stake ${amount}`, ({ params }): Preview => {
+      mapQuery(network.query("staking", { config: {} }), ({ params }): Preview => {
         const paid = { asset: xms, amount };
         return {
           outcome: {
@@ -43,9 +43,9 @@ export function unstake(network: Network, now: number): Exchange {
     pays: [xms],
     gets: [],
     available: (address) =>
-      mapQuery(network.query("staking", { staker: { address } }), "stake", (staker) => BigInt(staker.stake)),
+      mapQuery(network.query("staking", { staker: { address } }), (staker) => BigInt(staker.stake)),
     previews: ({ amount }) => [
-      mapQuery(network.query("staking", { config: {} }), `unstake ${amount}`, ({ params }): Preview => {
+      mapQuery(network.query("staking", { config: {} }), ({ params }): Preview => {
         const facts = [
           { name: "Rewards and votes end", value: "Now" },
           { name: "Released on", value: formatTime(now + params.unbonding, now) },

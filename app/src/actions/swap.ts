@@ -3,12 +3,11 @@ import { assetKey } from "../chain/network";
 import type { PoolResponse, ReceiveMsg, SwapReceipt } from "../chain/schema/swap";
 import { formatExact, formatSignificant, parseDecimal, percent } from "../money/amount";
 import { type Exchange, type Input, maxIn, minOut, type Outcome, pay, preview } from "./exchange";
+import { formatAmount } from "./preview";
+import { impactWarning } from "./price-limits";
 import { type Route, routes } from "./routes";
 
 const ONE = 10n ** 18n;
-/** Price impact in basis points from which there is a warning, and from which it must be confirmed. */
-const WARNING = 100n;
-const CONFIRM = 500n;
 
 /** Swaps any asset for any other, by the best route through the pools. `miner` earns rewards for the trade. */
 export function swap(
@@ -26,12 +25,7 @@ export function swap(
     const fixedOut = typed.side === "get";
     const bound = fixedOut ? maxIn(paid.amount, typed.tolerance) : minOut(got.amount, typed.tolerance);
     const bounded = fixedOut ? paid.asset : got.asset;
-    const impact = impactOf(network, route, receipt);
     const through = route.slice(0, -1).map(({ ask }) => network.assetOf(ask).symbol);
-    const warning = {
-      text: `Price impact ${percent(impact)}. A smaller swap gets a better price.`,
-      severe: impact >= CONFIRM,
-    };
     return {
       pays: [paid],
       gets: [got],
@@ -44,7 +38,8 @@ export function swap(
           value: `${formatExact(bound, bounded.decimals)} ${bounded.symbol}`,
         },
       ],
-      ...(impact >= WARNING && { warning }),
+      warning: impactWarning(fairOut(route, receipt), got.amount * ONE),
+      label: `Swap ${formatAmount(paid)}`,
       calls: (deadline) => {
         const terms = { route, deadline, ...(miner !== undefined && { miner }) };
         const msg: ReceiveMsg = fixedOut
@@ -68,7 +63,7 @@ export function swap(
           typed.side === "pay"
             ? network.query("swap", { simulate_swap: { offer, amount: units, route } })
             : network.query("swap", { simulate_swap_exact_out: { offer, amount_out: units, route } });
-        return preview(question, `swap ${typed.tolerance}`, (receipt) => outcome(typed, route, receipt));
+        return preview(question, (receipt) => outcome(typed, route, receipt));
       }),
     best: (outcomes, { side }) =>
       outcomes.reduce<Outcome | undefined>((best, each) => {
@@ -78,21 +73,22 @@ export function swap(
       }, undefined),
   };
 
-  /** How much worse than the prices of the pools the receipt is, fees left out, in basis points. */
-  function impactOf(network: Network, route: Route, receipt: SwapReceipt): bigint {
+  /** What the offer would yield at the prices of the pools, less fees, in 10^-18 base units. */
+  function fairOut(route: Route, receipt: SwapReceipt): bigint {
     let fair = BigInt(receipt.offer.amount) * ONE;
     let from = assetKey(receipt.offer.asset);
     for (const hop of route) {
       const pool = pools.find((each) => each.pool === hop.pool);
       if (pool === undefined) return 0n;
       const rate = spot(pool, from, assetKey(hop.ask));
-      const shift = 10n ** BigInt(network.assetOf(hop.ask).decimals);
-      fair = (fair * rate * shift) / ONE / 10n ** BigInt(network.assetOf(from).decimals);
+      // The pool knows the decimals of assets that the network file lacks.
+      const whole = (key: string) =>
+        10n ** BigInt(pool.assets.find(({ asset }) => assetKey(asset) === key)?.decimals ?? 0);
+      fair = (fair * rate * whole(assetKey(hop.ask))) / ONE / whole(from);
       fair -= (fair * BigInt(pool.fee.total)) / 10_000n;
       from = assetKey(hop.ask);
     }
-    const got = BigInt(receipt.ask.amount) * ONE;
-    return fair > got ? ((fair - got) * 10_000n) / fair : 0n;
+    return fair;
   }
 }
 

@@ -145,7 +145,7 @@ export function transfer(
         const msg: TransferMsg = { channel: here.channel, remote_address: receiver };
         const question = { token: asset.id.cw20, amount: amount.toString(), transfer: msg };
         return [
-          preview(network.query("bridge", { simulate_transfer: question }), "transfer", ({ timeout }) =>
+          preview(network.query("bridge", { simulate_transfer: question }), ({ timeout }) =>
             outcome(paid, timeout, () => [pay(network.address("bridge"), paid, msg)]),
           ),
         ];
@@ -158,8 +158,7 @@ export function transfer(
         ? { refusal: { code: "bridge_limit", message: "", value: coin.amount, limit: left.toString() } }
         : { outcome: outcome(paid, timeout, () => [{ ...here, coin, receiver, timeout }]) };
       // There is no simulation to ask for. The chain checks the whole transaction before the wallet opens.
-      const name = `transfer ${coin.amount}${coin.denom} ${receiver} ${timeout} ${left}`;
-      return [mapQuery(bankBalances(sender), name, () => result)];
+      return [mapQuery(bankBalances(sender), () => result)];
     },
   };
 }

@@ -92,7 +92,7 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
   mars_repaid: (s, { who, usdm }) => `${who(s.sender)} repaid ${usdm(s.usdm)}`,
   mars_liquidated: (s, { who, usdm, sum }) =>
     `${who(s.sender)} paid ${usdm(s.usdm)} of a loan for ${sum(s.asset, s.taken)}`,
-  mars_merchant: (s) => `The shop ${s.name} was set up`,
+  mars_merchant: (s) => `Shop ${s.merchant}, "\u2068${s.name}\u2069", was set up`,
   mars_payment: (s, { who, usdm }) => `${who(s.payer)} paid ${usdm(s.usdm)} to shop ${s.merchant}`,
   mars_refund: (s, { usdm }) => `Shop ${s.merchant} refunded ${usdm(s.usdm)}`,
   mars_minted: (s, { who }) => `${who(s.owner)} got membership token ${s.token_id}`,

@@ -5,8 +5,9 @@ import type { Query } from "./query";
 import type { CampaignsResponse } from "./schema/airdrop";
 import type { OwedResponse } from "./schema/bridge";
 import type { DatesResponse } from "./schema/fixed-income";
+import type { ProposalsResponse } from "./schema/governance";
 import type { TokensResponse } from "./schema/membership";
-import type { MerchantsResponse } from "./schema/payments";
+import type { MerchantsResponse, PaymentsResponse } from "./schema/payments";
 import type { PoolsResponse } from "./schema/swap";
 import type { ClaimsResponse } from "./schema/treasury";
 
@@ -45,6 +46,17 @@ export const allCampaigns = (network: Network): Query<CampaignsResponse> =>
 export const allMerchants = (network: Network): Query<MerchantsResponse> =>
   paged<"merchants", MerchantsResponse>("merchants", 100, (limit, last) =>
     network.query("payments", { merchants: { limit, ...from(last?.merchant) } }),
+  );
+
+export const paymentsTo = (network: Network, merchant: number): Query<PaymentsResponse> =>
+  paged<"payments", PaymentsResponse>("payments", 100, (limit, last) =>
+    network.query("payments", { payments: { merchant, limit, ...from(last?.payment) } }),
+  );
+
+/** The newest first. */
+export const allProposals = (network: Network): Query<ProposalsResponse> =>
+  paged<"proposals", ProposalsResponse>("proposals", 100, (limit, last) =>
+    network.query("governance", { proposals: { limit, ...(last && { start_before: last.proposal }) } }),
   );
 
 /** Every date of fixed income, however old: notes can be claimed for ever. */

@@ -94,6 +94,15 @@ export class Live {
     return this.controls;
   }
 
+  /** The time of a block made now, in whole seconds. The newest block of an idle chain can be much older. */
+  async nextTime(kind: string | undefined): Promise<number> {
+    // A chain with developer controls has a clock of its own.
+    const info = (await this.hasControls(kind))
+      ? await this.rpc.call<{ next_time: string }>("dev_nodeInfo").catch(() => undefined)
+      : undefined;
+    return Math.floor(info ? toSeconds(info.next_time) : Math.max(this.block?.time ?? 0, Date.now() / 1000));
+  }
+
   /** Whether tokens can be sent to other chains. Channels are opened rarely, so this is asked once. */
   hasChannels(): Promise<boolean> {
     this.connected ??= this.query(openChannels).then(

@@ -39,6 +39,17 @@ export type Asset = { id: AssetId; key: string; symbol: string; name: string; de
 /** An asset as contracts write it in events. */
 export const assetKey = (id: AssetId) => ("native" in id ? `native:${id.native}` : `cw20:${id.cw20}`);
 
+/** An asset that the DAO listed. `symbol` is what a cw20 token calls itself. */
+export type Listed = { id: AssetId; decimals: number; symbol?: string | undefined };
+
+/** Names for whole tokens, the best first. A denom will not do, because it names the base unit. */
+function symbolsFor({ id, decimals, symbol }: Listed): string[] {
+  const micro = "native" in id && decimals === 6 ? /^u([a-z]+)$/.exec(id.native)?.[1] : undefined;
+  const own = symbol ?? micro ?? "";
+  const end = `Token-${("native" in id ? id.native : id.cw20).slice(-6)}`;
+  return /^[A-Za-z]{2,12}$/.test(own) ? [own.toUpperCase(), end] : [end];
+}
+
 export type ContractName = keyof Contracts;
 
 /** The chain that this app shows, with its assets and contracts. */
@@ -46,13 +57,21 @@ export class Network {
   readonly file: NetworkFile;
   readonly assets: Asset[];
 
-  constructor(file: NetworkFile) {
+  /** `listed` are assets that the chain knows and the file does not. */
+  constructor(file: NetworkFile, listed: Listed[] = []) {
     this.file = file;
     this.assets = file.assets.map((asset) => {
       const id = asset.address === undefined ? { native: asset.base } : { cw20: asset.address };
       const decimals = Math.max(...asset.denom_units.map((unit) => unit.exponent));
       return { id, key: assetKey(id), symbol: asset.symbol, name: asset.name, decimals };
     });
+    for (const asset of listed) {
+      const key = assetKey(asset.id);
+      const free = (name: string) =>
+        this.assets.every(({ symbol }) => symbol.toUpperCase() !== name.toUpperCase());
+      const symbol = symbolsFor(asset).find(free) ?? key;
+      this.assets.push({ id: asset.id, key, symbol, name: key, decimals: asset.decimals });
+    }
   }
 
   get rpc(): string {
@@ -71,7 +90,8 @@ export class Network {
 
   /** Name of a contract of the protocol, by its address. */
   contractAt(address: string): string | undefined {
-    return Object.entries(this.file.mars.contracts).find(([, each]) => each.address === address)?.[0];
+    // The files of other chains have no such section.
+    return Object.entries(this.file.mars?.contracts ?? {}).find(([, each]) => each.address === address)?.[0];
   }
 
   /** A typed query of one of the protocol's contracts. */
@@ -93,7 +113,11 @@ export class Network {
     return found;
   }
 
-  /** Finds an asset by its id. One that is not in the network file gets its denom or address as symbol. */
+  knownAsset(id: AssetId): Asset | undefined {
+    return this.assets.find((asset) => asset.key === assetKey(id));
+  }
+
+  /** Finds an asset by its id. An unknown one is counted in base units, with its denom or address as symbol. */
   assetOf(id: AssetId | string): Asset {
     const key = typeof id === "string" ? id : assetKey(id);
     const found = this.assets.find((asset) => asset.key === key);

@@ -8,14 +8,26 @@ export type Query<T> = {
   read: (bytes: Uint8Array) => T;
   /** If the answer is a page of a list: the query that adds the next page to `value`, unless this was the last. */
   more?(value: T, bytes: Uint8Array): Query<T> | undefined;
+  /** Set by `mapQuery`: the query that the chain answers, and what to make of its answer. */
+  derived?: { from: Query<unknown>; turn: (answer: unknown) => T };
   /** The query as people can read it, for the source of a number. */
   shownAs: { contract?: string; message: unknown };
 };
 
-/** The same query with its answer converted, which must not come in pages. `name` distinguishes the two. */
-export function mapQuery<T, U>(query: Query<T>, name: string, turn: (answer: T) => U): Query<U> {
-  const { path, data, shownAs } = query;
-  return { key: `${name} ${query.key}`, path, data, shownAs, read: (bytes) => turn(query.read(bytes)) };
+/** The same query with its answer converted. Only the chain's answer is cached, so `turn` may depend on anything. */
+export function mapQuery<T, U>(query: Query<T>, turn: (answer: T) => U): Query<U> {
+  const { key, path, data, shownAs, derived } = query;
+  return {
+    key,
+    path,
+    data,
+    shownAs,
+    read: (bytes) => turn(query.read(bytes)),
+    derived: {
+      from: derived?.from ?? query,
+      turn: (answer) => turn(derived ? derived.turn(answer) : (answer as T)),
+    },
+  };
 }
 
 /** A query of a contract. */
@@ -29,6 +41,15 @@ export function contractQuery<T>(contract: string, message: object): Query<T> {
     shownAs: { contract, message },
   };
 }
+
+/** The version that a contract stores under the cw2 standard. */
+export const contractVersion = (contract: string): Query<string> => ({
+  key: `version ${contract}`,
+  path: "/cosmwasm.wasm.v1.Query/RawContractState",
+  data: encodeFields(contract, "contract_info"),
+  read: (bytes) => JSON.parse(toText(decodeFields(bytes).get(1)?.[0])).version,
+  shownAs: { contract, message: { raw: "contract_info" } },
+});
 
 /** All coins of an account, by denom. */
 export function bankBalances(address: string): Query<Map<string, bigint>> {

@@ -7,6 +7,7 @@ import {
   formatSignificant,
   parseAmount,
   parseDecimal,
+  parseTyped,
   percent,
   ratio,
 } from "./amount";
@@ -63,4 +64,19 @@ test("prices and percents", () => {
   expect(parseDecimal("0.25")).toBe(25n * 10n ** 16n);
   expect(ratio(1n, 0n)).toBe(0);
   expect(ratio(3n, 2n)).toBe(1);
+});
+
+test("a comma groups thousands exactly, or is the decimal point", () => {
+  const read = {
+    "4,50": 4_500n,
+    "0,500": 500n,
+    "1,000.50": 1_000_500n,
+    " 1 000,5 ": 1_000_500n,
+    "1234,567": 1_234_567n,
+  };
+  for (const [text, units] of Object.entries(read)) expect(parseAmount(text, 3)).toBe(units);
+  for (const text of ["1.000,50", "1,2,3", "4 50", "1,00.5", "1,000,5", ","])
+    expect(parseAmount(text, 6)).toBeTypeOf("string");
+  expect(parseTyped("4,500", 0, "en-US")).toBe(4_500n);
+  expect(parseTyped("4,500", 6, "de-DE")).toBe("Write 4500 or 4.500.");
 });

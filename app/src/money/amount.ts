@@ -1,14 +1,27 @@
 // Amounts are whole numbers of base units, never floats. They are rounded down, and formatted only here.
 
-/** An amount as entered, in base units; or a sentence about what is wrong with it. */
+/** Thousands that are set apart by commas, or by spaces. */
+const GROUPED = /^[1-9]\d{0,2}(?:(?:,\d{3})+(?=\.|$)|(?:\s\d{3})+(?=[.,]|$))/;
+
+/** An amount in base units, or what is wrong with it. A comma that does not group thousands is the decimal point. */
 export function parseAmount(typed: string, decimals: number): bigint | string {
-  const clean = typed.replace(/[\s,\u202f]/g, "");
+  const clean = typed
+    .trim()
+    .replace(GROUPED, (whole) => whole.replace(/\D/g, ""))
+    .replace(",", ".");
   if (clean === "") return "Enter an amount.";
   const match = /^(\d*)(?:\.(\d*))?$/.exec(clean);
   if (match === null || clean === ".") return "Use digits and one decimal point only.";
   const [, whole = "", part = ""] = match;
   if (part.length > decimals) return `This asset has ${decimals} decimals at most.`;
   return BigInt((whole || "0") + part.padEnd(decimals, "0"));
+}
+
+/** An amount that the user entered. Where decimals are written with a comma, 4,500 has two readings and is refused. */
+export function parseTyped(typed: string, decimals: number, locale?: string): bigint | string {
+  const [, whole, part] = /^([1-9]\d{0,2}),(\d{3})$/.exec(typed.trim()) ?? [];
+  const ambiguous = whole !== undefined && (0.5).toLocaleString(locale).includes(",");
+  return ambiguous ? `Write ${whole}${part} or ${whole}.${part}.` : parseAmount(typed, decimals);
 }
 
 const grouped = (digits: string) => digits.replace(/\B(?=(\d{3})+$)/g, ",");

@@ -69,28 +69,47 @@ test("membership shows what is worn, and what one can get", () => {
 
 const link = (id: string) =>
   `#pay=1&n=mars-test-1&c=mars1payments&m=1&i=${id}&u=12500000&x=${NOW + 600}&s=${"A".repeat(86)}`;
-const shop = { merchant: { details: { name: "Mars Cafe", payout: "mars1cafe" } } };
+const shop = { merchant: { merchant: 1, details: { name: "Mars Cafe", payout: "mars1cafe" } } };
 
 test("a payment link shows shop, amount and time left, and that it was paid", () => {
   const open = { ...shop, invoice: { payment: null }, simulate_pay: { receipt: {} } };
   const scene = { now: NOW, address: YOU, hash: link("A-1") };
   const text = textOf(<Pay />, { answers: { payments: open }, ...scene });
-  expect(text).toContain("Mars Cafe asks for 12.50 USDM Invoice A-1, valid for 10 minutes");
+  expect(text).toContain("Mars Cafe (shop 1) asks for 12.50 USDM Invoice A-1, valid for 10 minutes");
   expect(text).toContain("The money goes to mars1cafe");
   const payment = { time: NOW, payer: YOU, usdm: "12500000", asset: sats, amount: "21000", refunded: "0" };
   const paid = textOf(<Pay />, { answers: { payments: { ...shop, invoice: { payment } } }, ...scene });
-  expect(paid).toMatch(/Mars Cafe was paid 12\.50 USDM .* by you, with 0\.00021 BTC/);
+  expect(paid).toMatch(/Mars Cafe \(shop 1\) was paid 12\.50 USDM .* by you, with 0\.00021 BTC/);
 });
 
 test("a payment of another amount does not count as the one that the link asks for", () => {
   const payment = { time: NOW, payer: YOU, usdm: "10000", asset: sats, amount: "17", refunded: "0" };
   const answers = { payments: { ...shop, invoice: { payment } } };
   const text = textOf(<Pay />, { answers, now: NOW, address: YOU, hash: link("A-1") });
-  expect(text).toContain("Mars Cafe was paid 0.01 USDM");
+  expect(text).toContain("Mars Cafe (shop 1) was paid 0.01 USDM");
   expect(text).toContain("The amount of this link, 12.50 USDM, was not paid.");
 });
 
 test("a link for another network is not paid", () => {
   const hash = link("A-1").replace("mars-test-1", "mars-1");
   expect(textOf(<Pay />, { answers: {}, now: NOW, hash })).toContain("This payment is for another network");
+});
+
+test("a link may end in white space", () => {
+  const answers = { payments: { ...shop, invoice: { payment: null } } };
+  for (const end of [" \n", "%20"])
+    expect(textOf(<Pay />, { answers, now: NOW, hash: link("A-1") + end })).toContain("asks for");
+});
+
+test("nobody pays a shop whose payout address would lose the money", () => {
+  const page = (payout: string) => {
+    const payments = {
+      merchant: { merchant: 1, details: { name: "A", payout } },
+      invoice: { payment: null },
+    };
+    return textOf(<Pay />, { answers: { payments }, now: NOW, address: YOU, hash: link("A-1") });
+  };
+  expect(page("mars1staking")).toContain("is lost");
+  expect(page("mars1staking")).not.toContain("You pay");
+  expect(page("mars1governance")).toContain("You pay");
 });

@@ -6,17 +6,21 @@ import { explain } from "../actions/explain";
 import { parseLink, type SignedInvoice } from "../actions/invoice";
 import { type Cost, costs, invoiceAmount, payCall } from "../actions/pay-invoice";
 import { formatAmount } from "../actions/preview";
+import { DEFAULT_TOLERANCE, readTolerance } from "../actions/price-limits";
+import { lossAt } from "../actions/recipient";
+import { routes } from "../actions/routes";
 import { settles } from "../actions/till";
 import { allPools } from "../chain/lists";
-import type { Asset } from "../chain/network";
 import type { PaymentResponse } from "../chain/schema/payments";
 import { formatExact } from "../money/amount";
 import { formatCountdown, formatTime } from "../money/time";
 import { ActionButton, ActionStatus } from "../ui/action-button";
 import { AmountField, BalanceAfter } from "../ui/amount-field";
 import { Answer, together } from "../ui/answer";
-import { DEADLINE } from "../ui/exchange";
-import { useAccount, useAnswer, useAnswers, useApp, useNow, useTitle } from "../ui/hooks";
+import { Facts } from "../ui/facts";
+import { useAccount, useAnswer, useAnswers, useApp, useNextTime, useNow, useTitle } from "../ui/hooks";
+import { ShopName, ShopWarnings } from "../ui/shop";
+import { Warning } from "../ui/warning";
 
 /** What a payment link opens. */
 export default function Pay() {
@@ -65,17 +69,17 @@ function Paste({ open }: { open: (link: string) => void }) {
 
 function Payment({ signed }: { signed: SignedInvoice }) {
   const { network } = useApp();
-  const now = useNow();
+  const now = useNextTime();
   const { merchant, id, expiry } = signed.invoice;
-  const shop = useAnswer(network.query("payments", { merchant: { merchant } }));
+  const seller = useAnswer(network.query("payments", { merchant: { merchant } }));
   const invoice = useAnswer(network.query("payments", { invoice: { merchant, id } }));
   return (
-    <Answer of={together(shop, invoice)} height="30rem">
-      {([{ details }, { payment }]) => (
+    <Answer of={together(seller, invoice)} height="30rem">
+      {([shop, { payment }]) => (
         <article className="payment stack">
           <div>
             <p>
-              <b>{details.name}</b> {payment ? "was paid" : "asks for"}
+              <ShopName shop={shop} /> {payment ? "was paid" : "asks for"}
             </p>
             <h1>{invoiceAmount(payment ?? signed.invoice)}</h1>
             <p className="dim">
@@ -83,18 +87,23 @@ function Payment({ signed }: { signed: SignedInvoice }) {
               {!payment && (now <= expiry ? `, valid for ${formatCountdown(expiry - now)}` : ", expired")}
             </p>
           </div>
+          <p className="dim">
+            The money goes to <span className="address">{shop.details.payout}</span>. Names of shops are not
+            unique: compare the address if you do not know the shop.
+          </p>
+          <ShopWarnings shop={shop} />
           {payment && !settles(payment, signed.invoice) && (
             <p className="note bad" role="alert">
               <b>The amount of this link, {invoiceAmount(signed.invoice)}, was not paid.</b> Ask the shop for
               a new invoice.
             </p>
           )}
-          {payment ? <Paid payment={payment} /> : now <= expiry && <Form signed={signed} />}
+          {payment ? (
+            <Paid payment={payment} />
+          ) : (
+            now <= expiry && !lossAt(network, shop.details.payout) && <Form signed={signed} />
+          )}
           <ActionStatus place={`pay ${merchant} ${id}`} />
-          <p className="dim">
-            The money goes to <span className="address">{details.payout}</span>. Names of shops are not
-            unique: compare the address if you do not know the shop.
-          </p>
         </article>
       )}
     </Answer>
@@ -121,11 +130,16 @@ function Form({ signed }: { signed: SignedInvoice }) {
   const usdm = network.asset("USDM");
   const [key, choose] = useState(usdm.key);
   const pools = useAnswer(allPools(network)).value?.pools ?? [];
-  const assets = [usdm, ...network.assets.filter((asset) => asset.key !== usdm.key && reaches(asset))];
+  const assets = [
+    usdm,
+    ...network.assets.filter((asset) => asset.key !== usdm.key && routes(pools, asset, usdm).length > 0),
+  ];
   const asset = assets.find((each) => each.key === key) ?? usdm;
-  const answers = useAnswers(asset === usdm ? [] : costs(network, pools, asset, signed));
+  const [tolerance, setTolerance] = useState(DEFAULT_TOLERANCE);
+  const slippage = readTolerance(tolerance);
+  const answers = useAnswers(asset === usdm ? [] : costs(network, pools, asset, signed, slippage.points));
   const exact: Cost = { route: [], amount: BigInt(signed.invoice.usdm) };
-  const cost = asset === usdm ? exact : cheapest(answers);
+  const cost = asset === usdm ? exact : cheapest(answers.filter((answer) => !answer.stale));
   const verdict = useAnswer(
     cost && {
       ...network.query("payments", {
@@ -139,7 +153,10 @@ function Form({ signed }: { signed: SignedInvoice }) {
       }),
     },
   );
-  const warning = cost?.warning;
+  const swap = cost?.swap;
+  const expected = swap?.pays[0]?.amount ?? cost?.amount;
+  const stale = verdict.stale === true || answers.some((answer) => answer.stale);
+  const unpayable = cost === undefined && !stale && answers.length > 0;
   const [agreedFor, agree] = useState<string>();
   const agreed = agreedFor === asset.key;
   const had = useAnswer(account && balance(account.address, asset)).value;
@@ -151,22 +168,17 @@ function Form({ signed }: { signed: SignedInvoice }) {
       ? explain(refusal, now)
       : undefined;
 
-  function reaches(asset: Asset): boolean {
-    return costs(network, pools, asset, signed).length > 0;
-  }
-
   return (
     <section className="slip">
       <AmountField
         label="You pay"
-        value={cost ? formatExact(cost.amount, asset.decimals) : ""}
+        value={expected === undefined ? "" : formatExact(expected, asset.decimals)}
         assets={assets}
         asset={asset}
         choose={choose}
-        stale={verdict.stale === true || answers.some((answer) => answer.stale)}
+        stale={stale}
       >
-        <BalanceAfter asset={asset} now={had} change={cost && -cost.amount} />
-        {asset !== usdm && <span>At most. What is not needed comes back.</span>}
+        <BalanceAfter asset={asset} now={had} change={expected && -expected} />
       </AmountField>
       <div className="says">
         {words && (
@@ -174,21 +186,21 @@ function Form({ signed }: { signed: SignedInvoice }) {
             <b>{words.problem}</b> {words.advice}
           </p>
         )}
-        {warning && (
-          <div className="note bad">
-            The pools make {asset.symbol} an expensive way to pay this much. Minting USDM first may be
-            cheaper.
-            {warning.severe && (
-              <label className="tick">
-                <input
-                  type="checkbox"
-                  checked={agreed}
-                  onChange={(event) => agree(event.target.checked ? asset.key : undefined)}
-                />{" "}
-                Pay anyway
-              </label>
-            )}
-          </div>
+        {unpayable && (
+          <p className="note bad">
+            The pools cannot swap this much {asset.symbol} now. Pay with another asset.
+          </p>
+        )}
+        {swap && (
+          <>
+            <Facts of={swap} tolerance={tolerance} set={setTolerance} />
+            <Warning
+              of={swap}
+              verb="Pay"
+              agreed={agreed}
+              agree={(yes) => agree(yes ? asset.key : undefined)}
+            />
+          </>
         )}
       </div>
       <ActionButton
@@ -198,9 +210,11 @@ function Form({ signed }: { signed: SignedInvoice }) {
           cost === undefined ||
           words !== undefined ||
           !verdict.value?.receipt ||
-          (warning?.severe === true && !agreed)
+          stale ||
+          (swap !== undefined && slippage.problem !== undefined) ||
+          (swap?.warning?.severe === true && !agreed)
         }
-        calls={cost ? [payCall(network, asset, signed, cost, Math.floor(now) + DEADLINE)] : []}
+        calls={(deadline) => (cost ? [payCall(network, asset, signed, cost, deadline)] : [])}
       >
         Pay {invoiceAmount(signed.invoice)}
       </ActionButton>

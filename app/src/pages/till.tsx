@@ -1,17 +1,18 @@
 import "../ui/look/payments.css";
 
 import { type FormEvent, useCallback, useEffect, useState } from "react";
-
 import { type Invoice, signedLink } from "../actions/invoice";
 import { invoiceAmount } from "../actions/pay-invoice";
+import { lossAt } from "../actions/recipient";
 import { hasChanged, settles, type Till, tillOf } from "../actions/till";
 import type { MerchantResponse } from "../chain/schema/payments";
-import { format, parseAmount } from "../money/amount";
+import { format, parseTyped } from "../money/amount";
 import { formatCountdown } from "../money/time";
 import { Answer } from "../ui/answer";
-import { useAnswer, useApp, useNow, useTitle } from "../ui/hooks";
+import { useAnswer, useApp, useNextTime, useTitle } from "../ui/hooks";
 import { MerchantPayments } from "../ui/merchant-payments";
 import { Qr } from "../ui/qr";
+import { ShopWarnings } from "../ui/shop";
 import { storedTill, storeTill, TillSetup, usePublicKey } from "../ui/till-setup";
 
 /** Time to pay an invoice, seconds. */
@@ -62,10 +63,13 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
                 }}
               />
             ) : asked === undefined ? (
-              <Charge name={shop.details.name} till={till} ask={ask} />
+              !lossAt(network, shop.details.payout) && (
+                <Charge name={shop.details.name} till={till} ask={ask} />
+              )
             ) : (
               <Waiting asked={asked} done={() => ask(undefined)} />
             )}
+            <ShopWarnings shop={shop} />
             {publicKey !== "" && !shop.details.keys.includes(publicKey) && (
               <p className="note bad">The shop has removed this till, so nobody can pay its invoices.</p>
             )}
@@ -100,7 +104,9 @@ function Changed({ till: { seen }, shop: { details }, accept }: ChangedProps) {
   ];
   return (
     <section className="slip stack">
-      <h1>{details.name} has changed</h1>
+      <h1>
+        <bdi>{details.name}</bdi> has changed
+      </h1>
       {parts
         .filter(({ before, after }) => before !== after)
         .map(({ name, before, after }) => (
@@ -120,14 +126,14 @@ function Changed({ till: { seen }, shop: { details }, accept }: ChangedProps) {
 type ChargeProps = { name: string; till: Till; ask: (asked: Asked) => void };
 
 function Charge({ name, till, ask }: ChargeProps) {
-  const { network } = useApp();
-  const now = Math.floor(useNow());
+  const { live, network } = useApp();
   const [text, type] = useState("");
-  const amount = parseAmount(text, 6);
+  const amount = parseTyped(text, 6);
   const valid = typeof amount === "bigint" && amount >= 10_000n;
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     if (!valid) return;
+    const now = await live.nextTime(network.file.network_type);
     const part = crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
     const id = `${now.toString(36)}-${part.toString(36)}`.toUpperCase();
     const invoice = { merchant: till.merchant, id, usdm: amount.toString(), expiry: now + VALID_FOR };
@@ -137,7 +143,9 @@ function Charge({ name, till, ask }: ChargeProps) {
   };
   return (
     <form className="slip stack" onSubmit={(event) => void submit(event)}>
-      <h1>{name}</h1>
+      <h1>
+        <bdi>{name}</bdi>
+      </h1>
       <div className="field">
         <label className="label" htmlFor="charge">
           Amount in USDM
@@ -165,7 +173,7 @@ function Charge({ name, till, ask }: ChargeProps) {
 
 function Waiting({ asked: { invoice, link }, done }: { asked: Asked; done: () => void }) {
   const { network } = useApp();
-  const now = useNow();
+  const now = useNextTime();
   const { merchant, id, expiry } = invoice;
   const payment = useAnswer(network.query("payments", { invoice: { merchant, id } })).value?.payment;
   const [copied, copy] = useState(false);

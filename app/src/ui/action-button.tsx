@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 
-import type { Call } from "../wallet/sign";
+import type { Calls } from "../wallet/transactions";
 import { AccountGate } from "./account-gate";
 import { useAccount, useApp, useProgress } from "./hooks";
 import { busy, TransactionStatus } from "./transaction-status";
@@ -8,7 +8,7 @@ import { busy, TransactionStatus } from "./transaction-status";
 type Props = {
   /** Identifies the transaction, so that it is found again after a reload. */
   place: string;
-  calls: Call[];
+  calls: Calls;
   disabled?: boolean;
   quiet?: boolean;
   /** The page shows `ActionStatus` itself, because this button may be gone by then. */

@@ -1,4 +1,5 @@
 import { type ReactNode, useId, useState } from "react";
+import { lossAt } from "../actions/recipient";
 
 import type { Call } from "../wallet/sign";
 import { ActionButton } from "./action-button";
@@ -18,11 +19,18 @@ export function AddressForm({ label, place, calls, children }: Props) {
   const { network } = useApp();
   const id = useId();
   const [typed, type] = useState("");
+  const loss = lossAt(network, typed);
   return (
     <div className="input">
       <label htmlFor={id}>{label}</label>
       <input id={id} value={typed} onChange={(event) => type(event.target.value.trim())} />
-      <ActionButton place={place} quiet disabled={!network.isAddress(typed)} calls={calls(typed)}>
+      {loss && <p className="note bad">{loss}</p>}
+      <ActionButton
+        place={place}
+        quiet
+        disabled={!network.isAddress(typed) || loss !== undefined}
+        calls={calls(typed)}
+      >
         {children}
       </ActionButton>
     </div>

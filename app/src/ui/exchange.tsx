@@ -1,19 +1,17 @@
 import { type FormEvent, type ReactNode, useEffect, useState } from "react";
-
-import { type AssetAmount, balance, type Exchange, type Outcome } from "../actions/exchange";
+import { type AssetAmount, balance, type Exchange } from "../actions/exchange";
 import type { Limit, Used } from "../actions/limit";
 import { amountOf, buttonLabel, formatAmount, maxPayable, usedOfLimits } from "../actions/preview";
+import { readTolerance } from "../actions/price-limits";
 import type { Asset } from "../chain/network";
 import { formatExact } from "../money/amount";
 import { AccountGate } from "./account-gate";
 import { AmountField, BalanceAfter } from "./amount-field";
 import { Facts } from "./facts";
-import { useAccount, useAnswer, useApp, useNow, useProgress } from "./hooks";
+import { useAccount, useAnswer, useApp, useProgress } from "./hooks";
 import { busy, TransactionStatus } from "./transaction-status";
 import { useExchange } from "./use-exchange";
-
-/** Time to sign the transaction and get it into a block, seconds. */
-export const DEADLINE = 120;
+import { Warning } from "./warning";
 
 type Props = {
   exchange: Exchange;
@@ -32,7 +30,6 @@ type Props = {
 export function ExchangeForm({ exchange, place, limits = [], using, secondary = false, children }: Props) {
   const { network, transactions } = useApp();
   const account = useAccount();
-  const now = useNow();
   const step = useProgress(place);
   const [agreed, agree] = useState(false);
   const it = useExchange(exchange, secondary);
@@ -50,15 +47,21 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
     agree(false);
     transactions.clear(place);
   };
+  const choose = (side: "pay" | "get") => (key: string) => {
+    it.choose(side, key);
+    agree(false);
+  };
   const closed =
     outcome === undefined ||
+    stale ||
+    readTolerance(it.tolerance).problem !== undefined ||
     problem !== undefined ||
     exchange.missing !== undefined ||
     (outcome.warning?.severe === true && !agreed);
   const send = async (event: FormEvent) => {
     event.preventDefault();
     if (closed || account === undefined) return;
-    await transactions.send(place, account.address, outcome.calls(Math.floor(now) + DEADLINE));
+    await transactions.send(place, account.address, outcome.calls);
     if (transactions.progress(place)?.stage === "done") it.type("pay", "");
   };
   const maximum = had !== undefined && pay && maxPayable(had, pay, network.feeAsset, exchange, limits);
@@ -73,10 +76,12 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
         change={type("pay")}
         assets={exchange.pays}
         asset={pay}
-        choose={(key) => it.choose("pay", key)}
+        choose={choose("pay")}
         stale={stale}
         invalid={problem !== undefined}
-        {...(maximum && { useMaximum: () => type("pay")(formatExact(maximum, pay.decimals)) })}
+        {...(maximum && {
+          useMaximum: () => type("pay")(formatExact(maximum, pay.decimals).replaceAll(",", "")),
+        })}
       >
         {pay && <BalanceAfter asset={pay} now={had} change={paid === undefined ? undefined : -paid} />}
         {beside.map((sum) => (
@@ -90,7 +95,7 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
           {...(exchange.exactOut && { change: type("get") })}
           assets={exchange.gets}
           asset={get}
-          choose={(key) => it.choose("get", key)}
+          choose={choose("get")}
           stale={stale}
         >
           {get && <HadOf asset={get} change={amountOf(outcome?.gets, get)} />}
@@ -113,13 +118,13 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
               tolerance={exchange.fixedTolerance ? undefined : it.tolerance}
               set={it.setTolerance}
             />
-            <Warning of={outcome} agreed={agreed} agree={agree} />
+            <Warning of={outcome} verb={exchange.verb} agreed={agreed} agree={agree} />
           </>
         )}
         {step !== undefined && <TransactionStatus step={step} />}
       </div>
       <AccountGate>
-        <button type="submit" className="button main" disabled={closed || stale || busy(step)}>
+        <button type="submit" className="button main" disabled={closed || busy(step)}>
           {it.amount === 0n ? "Enter an amount" : (exchange.missing ?? buttonLabel(exchange, outcome))}
         </button>
       </AccountGate>
@@ -145,23 +150,6 @@ function Several({ sums }: { sums: AssetAmount[] }) {
           <li key={sum.asset.key}>{formatAmount(sum)}</li>
         ))}
       </ul>
-    </div>
-  );
-}
-
-type WarningProps = { of: Outcome; agreed: boolean; agree: (agreed: boolean) => void };
-
-function Warning({ of: { warning }, agreed, agree }: WarningProps) {
-  if (warning === undefined) return null;
-  return (
-    <div className="note bad">
-      {warning.text}
-      {warning.severe && (
-        <label className="tick">
-          <input type="checkbox" checked={agreed} onChange={(event) => agree(event.target.checked)} /> Swap
-          anyway
-        </label>
-      )}
     </div>
   );
 }

@@ -1,6 +1,6 @@
 import { useId, useState } from "react";
-
 import type { Fact, Outcome } from "../actions/exchange";
+import { readTolerance } from "../actions/price-limits";
 import { Source } from "./source";
 
 const TOLERANCES = ["0.1", "0.5", "1"];
@@ -15,40 +15,45 @@ type Props = {
 /** Price, fees and guarantees of an exchange, and the slippage that it tolerates. */
 export function Facts({ of: { facts, gets }, tolerance, set }: Props) {
   const id = useId();
+  const read = tolerance === undefined ? undefined : readTolerance(tolerance);
+  const note = read?.problem ?? read?.warning;
   return (
-    <dl className="facts-list">
-      {facts.map((fact) => (
-        <div key={fact.name}>
-          <dt>{fact.name}</dt>
-          <dd>
-            <Value of={fact} />
-          </dd>
-        </div>
-      ))}
-      {gets.length > 0 && tolerance !== undefined && (
-        <div>
-          <dt>
-            <label htmlFor={id}>Slippage tolerance</label>
-          </dt>
-          <dd>
-            <input
-              id={id}
-              className="tolerance"
-              inputMode="decimal"
-              list={`${id}usual`}
-              value={tolerance}
-              onChange={(event) => set(event.target.value)}
-            />
-            {"\u00a0%"}
-            <datalist id={`${id}usual`}>
-              {TOLERANCES.map((each) => (
-                <option key={each} value={each} />
-              ))}
-            </datalist>
-          </dd>
-        </div>
-      )}
-    </dl>
+    <>
+      <dl className="facts-list">
+        {facts.map((fact) => (
+          <div key={fact.name}>
+            <dt>{fact.name}</dt>
+            <dd>
+              <Value of={fact} />
+            </dd>
+          </div>
+        ))}
+        {gets.length > 0 && tolerance !== undefined && (
+          <div>
+            <dt>
+              <label htmlFor={id}>Slippage tolerance</label>
+            </dt>
+            <dd>
+              <input
+                id={id}
+                className="tolerance"
+                inputMode="decimal"
+                list={`${id}usual`}
+                value={tolerance}
+                onChange={(event) => set(event.target.value)}
+              />
+              {"\u00a0%"}
+              <datalist id={`${id}usual`}>
+                {TOLERANCES.map((each) => (
+                  <option key={each} value={each} />
+                ))}
+              </datalist>
+            </dd>
+          </div>
+        )}
+      </dl>
+      {note && <p className="note bad">{note}</p>}
+    </>
   );
 }
 

@@ -34,7 +34,7 @@ export function readAddress(search: string, pays: Asset[], gets: Asset[]) {
 export function writeAddress(side: "pay" | "get", text: string, pay?: Asset, get?: Asset): void {
   const search = new URLSearchParams(location.search);
   const put = (name: "pay" | "get", asset?: Asset) => {
-    const value = `${side === name ? text.replaceAll(",", "") : ""}${asset?.symbol ?? ""}`;
+    const value = `${side === name ? text.trim() : ""}${asset?.symbol ?? ""}`;
     if (value === "") search.delete(name);
     else search.set(name, value);
   };

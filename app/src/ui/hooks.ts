@@ -49,6 +49,22 @@ export type Answered<T> = Answer<T> & {
 
 /** Answers as of the newest block. While changed queries load, the last answers stay and are marked as stale. */
 export function useAnswers<T>(questions: Query<T>[]): Answered<T>[] {
+  const answers = useChainAnswers(questions.map((question) => question.derived?.from ?? question));
+  // A stale answer is converted by the query that it belongs to.
+  const answered = useRef(questions);
+  if (!answers.some((answer) => answer.stale)) answered.current = questions;
+  return answers.map((answer, at) => {
+    const turn = answered.current[at]?.derived?.turn;
+    if (turn === undefined || answer.value === undefined) return answer as Answered<T>;
+    try {
+      return { ...answer, value: turn(answer.value) };
+    } catch (error) {
+      return { error: (error as Error).message };
+    }
+  });
+}
+
+function useChainAnswers<T>(questions: Query<T>[]): Answered<T>[] {
   const { live } = useApp();
   const asked = useKept(questions.map((question) => question.key).join("\n"), questions);
   const last = useRef<Answered<T>[]>([]);
@@ -94,6 +110,16 @@ export function useLive(): Live {
 
 /** Time of the newest block, seconds. */
 export const useNow = () => useLive().block?.time ?? 0;
+
+/** Like `useNow`, but also right if the chain was idle before the component appeared. */
+export function useNextTime(): number {
+  const { live, network } = useApp();
+  const [next, set] = useState(0);
+  useEffect(() => {
+    void live.nextTime(network.file.network_type).then(set);
+  }, [live, network]);
+  return Math.max(next, useNow());
+}
 
 export function useWallet() {
   const { link } = useApp();

@@ -1,7 +1,7 @@
 import { useState } from "react";
-
 import { refund } from "../actions/pay-invoice";
 import { formatAmount } from "../actions/preview";
+import { paymentsTo } from "../chain/lists";
 import type { MerchantResponse, PaymentResponse } from "../chain/schema/payments";
 import { format, formatExact } from "../money/amount";
 import { formatTime } from "../money/time";
@@ -18,7 +18,7 @@ export function MerchantPayments({
 }: {
   merchant: MerchantResponse;
 }) {
-  const { network } = useApp();
+  const { live, network } = useApp();
   const now = useNow();
   const you = useAccount()?.address;
   const [pages, setPages] = useState(1);
@@ -76,7 +76,13 @@ export function MerchantPayments({
   if (payments === 0) return <p className="dim">Payments appear here, and can be saved as a table.</p>;
   return (
     <>
-      <Table name="Payments" columns={columns} rows={rows} id={({ payment }) => String(payment)} />
+      <Table
+        name="Payments"
+        columns={columns}
+        rows={rows}
+        all={async () => (await live.query(paymentsTo(network, merchant))).payments.toReversed()}
+        id={({ payment }) => String(payment)}
+      />
       {payments > pages * PAGE && (
         <button type="button" className="button quiet" onClick={() => setPages(pages + 1)}>
           Show older

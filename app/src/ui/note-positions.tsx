@@ -4,7 +4,7 @@ import type { DateResponse, LoanResponse } from "../chain/schema/fixed-income";
 import { formatExact, formatShare, ratio } from "../money/amount";
 import { formatDate, formatTime } from "../money/time";
 import { ActionButton, ActionStatus } from "./action-button";
-import { DEADLINE, ExchangeForm } from "./exchange";
+import { ExchangeForm } from "./exchange";
 import { useAccount, useAnswer, useAnswers, useApp, useNow } from "./hooks";
 import { Meter } from "./meter";
 import { SheetButton } from "./sheet-button";
@@ -52,7 +52,8 @@ export function Positions({ dates }: { dates: DateResponse[] }) {
 
 type LentProps = { date: DateResponse; notes: bigint; units: bigint; address: string };
 
-function Lent({ date: { date, units: all, payout }, notes, units, address }: LentProps) {
+function Lent({ date: market, notes, units, address }: LentProps) {
+  const { date, units: all, payout } = market;
   const { network } = useApp();
   const now = useNow();
   const due = now >= date;
@@ -77,7 +78,7 @@ function Lent({ date: { date, units: all, payout }, notes, units, address }: Len
       <div className="row">
         {!due && notes > 0n && (
           <SheetButton name="Sell" title="Sell before the date">
-            <ExchangeForm exchange={sellNotes(network, date, address)} place="notes" secondary />
+            <ExchangeForm exchange={sellNotes(network, market, address, now)} place="notes" secondary />
           </SheetButton>
         )}
         {!due && units > 0n && (
@@ -126,7 +127,8 @@ function Foreclosed({ date, address }: { date: number; address: string }) {
 
 type LoanProps = { date: DateResponse; of: LoanResponse; all: DateResponse[] };
 
-function Loan({ date: { date, terms }, of, all }: LoanProps) {
+function Loan({ date: market, of, all }: LoanProps) {
+  const { date, terms } = market;
   const { network } = useApp();
   const now = useNow();
   const priced = usePriced(terms)?.find(({ asset }) => asset.key === network.assetOf(of.asset).key);
@@ -160,7 +162,7 @@ function Loan({ date: { date, terms }, of, all }: LoanProps) {
       <div className="row">
         {loan.debt !== "0" && (
           <SheetButton name="Repay">
-            <ExchangeForm exchange={repay(network, of, date)} place="notes" secondary />
+            <ExchangeForm exchange={repay(network, of, market, now)} place="notes" secondary />
           </SheetButton>
         )}
         <SheetButton name="Add collateral">
@@ -203,14 +205,15 @@ function Later({
     asset,
     notes: notes.toString(),
     min_out: "0",
-    deadline: Math.floor(now) + DEADLINE,
   };
   return (
     <ActionButton
       place="notes"
       statusElsewhere
       quiet
-      calls={[{ contract: network.address("fixed-income"), msg: { roll } }]}
+      calls={(deadline) => [
+        { contract: network.address("fixed-income"), msg: { roll: { ...roll, deadline } } },
+      ]}
     >
       Owe {usdm(notes)} on {formatDate(to, now)} instead
     </ActionButton>

@@ -5,7 +5,6 @@ import type { ClaimEntry } from "../chain/schema/treasury";
 import { format, formatExact } from "../money/amount";
 import { formatTime } from "../money/time";
 import { ActionButton, ActionStatus } from "./action-button";
-import { DEADLINE } from "./exchange";
 import { useAccount, useAnswer, useApp, useNow } from "./hooks";
 
 /** The number of claims that one settlement may pay. */
@@ -73,7 +72,7 @@ function Claim({ claim, head }: { claim: ClaimEntry; head: number }) {
         Cancel
       </ActionButton>
       {exit && (
-        <ActionButton place="queue" statusElsewhere quiet calls={[exit.call(Math.floor(now) + DEADLINE)]}>
+        <ActionButton place="queue" statusElsewhere quiet calls={(deadline) => [exit.call(deadline)]}>
           Exit with {exit.paid.map(formatAmount).join(" and ")}
         </ActionButton>
       )}

@@ -1,4 +1,4 @@
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
 
 export type Column<T> = {
   name: string;
@@ -9,16 +9,26 @@ export type Column<T> = {
   number?: boolean;
 };
 
-type Props<T> = { name: string; columns: Column<T>[]; rows: T[]; id: (row: T) => string };
+type Props<T> = {
+  name: string;
+  columns: Column<T>[];
+  rows: T[];
+  id: (row: T) => string;
+  /** Loads the rows to save, where the page shows only some. */
+  all?: () => Promise<T[]>;
+};
 
 const quoted = (cell: string) => (/[",\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell);
 
 /** A table that can be saved as CSV. */
-export function Table<T>({ name, columns, rows, id }: Props<T>) {
-  const save = () => {
+export function Table<T>({ name, columns, rows, id, all }: Props<T>) {
+  const [error, setError] = useState<string>();
+  const save = async () => {
+    setError(undefined);
+    const saved = (await all?.()) ?? rows;
     const lines = [
       columns.map((column) => column.name),
-      ...rows.map((row) => columns.map(({ text }) => text(row))),
+      ...saved.map((row) => columns.map(({ text }) => text(row))),
     ];
     const csv = lines.map((cells) => cells.map(quoted).join(",")).join("\n");
     const link = document.createElement("a");
@@ -31,10 +41,20 @@ export function Table<T>({ name, columns, rows, id }: Props<T>) {
     <div className="table">
       <div className="table-head">
         <h2>{name}</h2>
-        <button type="button" className="plain" onClick={save} aria-label={`Save ${name} as CSV`}>
+        <button
+          type="button"
+          className="plain"
+          onClick={() => void save().catch(({ message }) => setError(message))}
+          aria-label={`Save ${name} as CSV`}
+        >
           CSV
         </button>
       </div>
+      {error !== undefined && (
+        <p className="note bad" role="alert">
+          Nothing was saved. {error}
+        </p>
+      )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: makes a wide table scrollable by keyboard */}
       <section className="scroll" tabIndex={0} aria-label={name}>
         <table>

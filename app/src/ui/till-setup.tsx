@@ -1,10 +1,12 @@
 import { useCallback, useEffect, useState } from "react";
 import { newKey, publicKey } from "../actions/invoice";
+import { nameProblem, nameWarning, normalName } from "../actions/shop-name";
 import { opened, type Till, tillOf } from "../actions/till";
 import { allMerchants } from "../chain/lists";
 import type { MerchantResponse } from "../chain/schema/payments";
 import { ActionButton } from "./action-button";
 import { useAccount, useAnswer, useApp } from "./hooks";
+import { ShopName, ShopWarnings } from "./shop";
 
 const STORED = "mars.till";
 const KEY = "mars.till-key";
@@ -72,13 +74,15 @@ function Shop({ shop, publicKey, choose }: Choice & { shop: MerchantResponse }) 
   return (
     <section className="stack">
       <p>
-        <b>{details.name}</b>, shop {merchant}. Its payments go to{" "}
-        <span className="address">{details.payout}</span>
+        <ShopName shop={shop} />. Its payments go to <span className="address">{details.payout}</span>
         {details.payout === you ? ", your wallet." : ". Go on only if you know this address."}
       </p>
+      <ShopWarnings shop={shop} />
       {details.keys.includes(publicKey) ? (
         <button type="button" className="button quiet" onClick={() => choose(shop)}>
-          Use it for {details.name}
+          <span>
+            Use it for <bdi>{details.name}</bdi>
+          </span>
         </button>
       ) : details.owner === you ? (
         <ActionButton
@@ -87,7 +91,9 @@ function Shop({ shop, publicKey, choose }: Choice & { shop: MerchantResponse }) 
           disabled={publicKey === ""}
           calls={[{ contract, msg }]}
         >
-          Add this device to {details.name}
+          <span>
+            Add this device to <bdi>{details.name}</bdi>
+          </span>
         </ActionButton>
       ) : (
         <p className="dim">Its owner has not added the key of this device.</p>
@@ -120,17 +126,20 @@ function ByNumber({ merchants, ...choice }: Shops) {
 function Open({ merchants, publicKey, choose }: Shops) {
   const contract = useApp().network.address("payments");
   const you = useAccount()?.address;
-  const [{ name, after }, set] = useState({ name: "", after: 0 });
-  const type = (name: string) => set({ name, after: merchants.at(-1)?.merchant ?? 0 });
+  const [{ typed, after }, set] = useState({ typed: "", after: 0 });
+  const name = normalName(typed);
+  const type = (typed: string) => set({ typed, after: merchants.at(-1)?.merchant ?? 0 });
   const shop = you === undefined ? undefined : opened(merchants, { you, name, publicKey, after });
   useEffect(() => {
     if (shop !== undefined) choose(shop);
   }, [shop, choose]);
-  const valid = /^[A-Za-z0-9 .,&'-]{1,40}$/.test(name) && name.trim() === name;
+  const problem = nameProblem(name);
+  const note = problem ?? nameWarning(name);
   return (
     <div className="input">
       <label htmlFor="shop">Name of a new shop</label>
-      <input id="shop" maxLength={40} value={name} onChange={(event) => type(event.target.value)} />
+      <input id="shop" dir="auto" value={typed} onChange={(event) => type(event.target.value)} />
+      {typed !== "" && note && <p className="note bad">{note}</p>}
       {you !== undefined && (
         <p className="dim">
           Its payments will go to your wallet, <span className="address">{you}</span>.
@@ -138,7 +147,7 @@ function Open({ merchants, publicKey, choose }: Shops) {
       )}
       <ActionButton
         place="open shop"
-        disabled={!valid || publicKey === ""}
+        disabled={problem !== undefined || publicKey === ""}
         calls={[{ contract, msg: { open_merchant: { name, keys: [publicKey] } } }]}
       >
         Open the shop

@@ -1,6 +1,6 @@
 import { type ReactNode, useId, useState } from "react";
-
 import type { Limit, Used } from "../actions/limit";
+import { lossAt } from "../actions/recipient";
 import { addressOn, isAddressOf, type Sendable, transfer } from "../actions/transfer";
 import type { Network } from "../chain/network";
 import { ExchangeForm } from "./exchange";
@@ -34,7 +34,8 @@ export function TransferForm({ assets, to, there, limits, children }: Props) {
       ? addressOn(prefix, account)
       : undefined;
   const receiver = typed ?? own ?? "";
-  const valid = isAddressOf(receiver, prefix);
+  const loss = there && lossAt(there, receiver);
+  const valid = isAddressOf(receiver, prefix) && loss === undefined;
   const exchange = transfer(network, assets, {
     to,
     sender: account ?? "",
@@ -66,7 +67,7 @@ export function TransferForm({ assets, to, there, limits, children }: Props) {
           />
           <div className="under">
             {receiver !== "" && !valid
-              ? `This is not an address on ${to}.`
+              ? (loss ?? `This is not an address on ${to}.`)
               : receiver === own && receiver !== ""
                 ? "Your own address there"
                 : "\u00a0"}

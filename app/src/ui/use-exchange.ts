@@ -1,18 +1,14 @@
 import { useEffect, useState } from "react";
-
 import { balance, type Exchange, type Input } from "../actions/exchange";
 import { type Explanation, explain } from "../actions/explain";
 import { amountOf, choosePreview, insufficientBalance } from "../actions/preview";
+import { DEFAULT_TOLERANCE, readTolerance } from "../actions/price-limits";
 import type { Asset } from "../chain/network";
-import { formatExact, min, parseAmount } from "../money/amount";
+import { formatExact, parseTyped } from "../money/amount";
 import { readAddress, writeAddress } from "./form-address";
 import { useAccount, useAnswer, useAnswers, useNow } from "./hooks";
 
 export type Side = "pay" | "get";
-
-/** The highest slippage tolerance in basis points. */
-const MAX_TOLERANCE = 5_000n;
-const DEFAULT_TOLERANCE = 50n;
 
 /** The input of an exchange form, and its preview by the chain. The address keeps it unless it is `secondary`. */
 export function useExchange(exchange: Exchange, secondary: boolean) {
@@ -24,20 +20,19 @@ export function useExchange(exchange: Exchange, secondary: boolean) {
   const [side, setSide] = useState<Side>(exchange.exactOut ? before.side : "pay");
   const [text, setText] = useState(before.text);
   const [keys, setKeys] = useState({ pay: before.pay?.key, get: before.get?.key });
-  const [tolerance, setTolerance] = useState("0.5");
+  const [tolerance, setTolerance] = useState(DEFAULT_TOLERANCE);
 
   const pay = chosen(exchange.pays, keys.pay);
   const get = chosen(exchange.gets, keys.get);
   const field = side === "pay" ? pay : get;
-  const parsed = parseAmount(text, field?.decimals ?? 0);
+  const parsed = parseTyped(text, field?.decimals ?? 0);
   const amount = typeof parsed === "bigint" ? parsed : 0n;
-  const bound = parseAmount(tolerance, 2);
   const typed: Input | undefined = pay && {
     side,
     amount,
     pay,
     get: get ?? pay,
-    tolerance: typeof bound === "bigint" ? min(bound, MAX_TOLERANCE) : DEFAULT_TOLERANCE,
+    tolerance: readTolerance(tolerance).points,
   };
   const asked = typed !== undefined && amount > 0n;
   const answers = useAnswers(asked ? exchange.previews(typed) : []);

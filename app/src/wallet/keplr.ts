@@ -2,7 +2,7 @@ import type { OfflineSigner } from "@cosmjs/proto-signing";
 
 import type { NetworkFile } from "../chain/network";
 
-/** The part of Keplr's interface that the app uses. Leap, Cosmostation and the test accounts offer the same. */
+/** The part of Keplr's interface that the app uses. Cosmostation and the test accounts offer the same. */
 export type Keplr = {
   experimentalSuggestChain(info: object): Promise<void>;
   enable(chainId: string): Promise<void>;
@@ -14,17 +14,15 @@ export type Keplr = {
 declare global {
   interface Window {
     keplr?: Keplr;
-    leap?: Keplr;
     cosmostation?: { providers?: { keplr?: Keplr } };
   }
 }
 
-export type WalletName = "Keplr" | "Leap" | "Cosmostation" | "Test account";
+export type WalletName = "Keplr" | "Cosmostation" | "Test account";
 
 /** How to find each wallet, and its event for a change of account. */
 export const EXTENSIONS: { name: WalletName; find: () => Keplr | undefined; changed: string }[] = [
   { name: "Keplr", find: () => window.keplr, changed: "keplr_keystorechange" },
-  { name: "Leap", find: () => window.leap, changed: "leap_keystorechange" },
   {
     name: "Cosmostation",
     find: () => window.cosmostation?.providers?.keplr,

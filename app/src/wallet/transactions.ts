@@ -13,6 +13,11 @@ export type Progress =
   | { stage: "done"; hash: string; height: number; events: Event[] }
   | { stage: "failed"; why: Failure; hash?: string };
 
+/** The messages of a transaction, or how to make them once their deadline is known. */
+export type Calls = Message[] | ((deadline: number) => Message[]);
+
+/** Time to sign a transaction and get it into a block, seconds. */
+const DEADLINE = 120;
 const PENDING = "mars.pending";
 /** Time after which a transaction counts as late, in milliseconds. The app goes on looking for it. */
 const LATE = 60_000;
@@ -61,12 +66,15 @@ export class Transactions {
   }
 
   /** Simulates the messages on the chain, has the wallet sign them, broadcasts them and waits for the block. */
-  async send(place: string, sender: string, messages: Message[]): Promise<void> {
+  async send(place: string, sender: string, calls: Calls): Promise<void> {
     this.set(place, { stage: "checking" });
     try {
       const { Signer } = await import("./sign");
       const signer = await Signer.of(this.network, sender, await this.link.signer());
       for (let last = false; ; last = true) {
+        const messages = Array.isArray(calls)
+          ? calls
+          : calls((await this.live.nextTime(this.network.file.network_type)) + DEADLINE);
         const gas = await signer.simulate(messages);
         this.set(place, { stage: "signing" });
         const { bytes, hash } = await signer.sign(messages, gas);

@@ -1,0 +1,38 @@
+// The limits on price impact and slippage, for everything that trades with a pool.
+
+import { parseAmount, percent } from "../money/amount";
+import type { Outcome } from "./exchange";
+
+/** A loss in basis points from which there is a warning, and from which it must be confirmed. */
+const WARNING = 100n;
+const CONFIRM = 500n;
+const MAX_TOLERANCE = 5_000n;
+
+/** Slippage tolerance in percent, as its field starts. */
+export const DEFAULT_TOLERANCE = "0.5";
+
+/** The warning for a trade that yields `got`, where the price of a small trade would yield `fair`. */
+export function impactWarning(fair: bigint, got: bigint): Outcome["warning"] {
+  const impact = fair > got ? ((fair - got) * 10_000n) / fair : 0n;
+  if (impact < WARNING) return undefined;
+  return {
+    text: `Price impact ${percent(impact)}. The pool is small for this amount.`,
+    severe: impact >= CONFIRM,
+  };
+}
+
+/** A tolerance in percent as basis points. With a `problem`, nothing may be signed. */
+export function readTolerance(text: string): { points: bigint; problem?: string; warning?: string } {
+  const points = parseAmount(text, 2);
+  if (typeof points === "string" || points > MAX_TOLERANCE) {
+    return {
+      points: 0n,
+      problem: `Enter a tolerance from 0 to ${percent(MAX_TOLERANCE)}, with two decimals at most.`,
+    };
+  }
+  if (points < CONFIRM) return { points };
+  return {
+    points,
+    warning: `With this tolerance, whoever trades just before you can take up to ${percent(points)}.`,
+  };
+}

@@ -1,0 +1,29 @@
+import { type ReactNode, useMemo } from "react";
+
+import { type Listed, Network } from "../chain/network";
+import { contractQuery } from "../chain/query";
+import { AppContext, useAnswer, useAnswers, useApp } from "./hooks";
+
+/** Adds the assets that the DAO listed to those of the network file. */
+export function ListedAssets({ children }: { children: ReactNode }) {
+  const app = useApp();
+  const { network } = app;
+  const entries = useAnswer(network.has("treasury") ? network.query("treasury", { assets: {} }) : undefined);
+  const missing = entries.value?.assets.filter(({ asset }) => !network.knownAsset(asset)) ?? [];
+  const tokens = missing.flatMap(({ asset }) => ("cw20" in asset ? asset.cw20 : []));
+  const infos = useAnswers(
+    tokens.map((token) => contractQuery<{ symbol: string }>(token, { token_info: {} })),
+  );
+  // As text, because answers are new objects with every block.
+  const listed = JSON.stringify(
+    missing.map(({ asset: id, decimals }): Listed => {
+      const info = "cw20" in id ? infos[tokens.indexOf(id.cw20)] : undefined;
+      return { id, decimals, symbol: info?.stale ? undefined : info?.value?.symbol };
+    }),
+  );
+  const extended = useMemo(
+    () => ({ ...app, network: new Network(app.network.file, JSON.parse(listed)) }),
+    [app, listed],
+  );
+  return <AppContext value={extended}>{children}</AppContext>;
+}

@@ -1,0 +1,29 @@
+import { lossAt } from "../actions/recipient";
+import { nameWarning } from "../actions/shop-name";
+import type { MerchantResponse } from "../chain/schema/payments";
+import { useApp } from "./hooks";
+
+type Props = { shop: MerchantResponse };
+
+/** The name of a shop, with the number that only this shop has. */
+export const ShopName = ({ shop }: Props) => (
+  <>
+    <bdi className="shop-name">{shop.details.name}</bdi> (shop {shop.merchant})
+  </>
+);
+
+/** What is suspect about the name or the payout address. */
+export function ShopWarnings({ shop: { details } }: Props) {
+  const name = nameWarning(details.name);
+  const loss = lossAt(useApp().network, details.payout);
+  return (
+    <>
+      {name && <p className="note bad">{name} Check the shop's number and payout address.</p>}
+      {loss && (
+        <p className="note bad">
+          <b>The shop must change its payout address.</b> {loss}
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,19 @@
+import type { Outcome } from "../actions/exchange";
+
+type Props = { of: Outcome; verb: string; agreed: boolean; agree: (agreed: boolean) => void };
+
+/** The warning of an outcome, with a box to confirm a severe one. */
+export function Warning({ of: { warning }, verb, agreed, agree }: Props) {
+  if (warning === undefined) return null;
+  return (
+    <div className="note bad">
+      {warning.text}
+      {warning.severe && (
+        <label className="tick">
+          <input type="checkbox" checked={agreed} onChange={(event) => agree(event.target.checked)} /> {verb}{" "}
+          anyway
+        </label>
+      )}
+    </div>
+  );
+}
