@@ -48,6 +48,7 @@ const SHOTS: Shot[] = [
     ready: "Without messages",
     open: async (page) => {
       await press(page, "Pause");
+      await page.getByLabel("switch").selectOption({ label: "mint" });
       await sees(page, "1. Pause");
     },
   },

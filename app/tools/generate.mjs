@@ -1,9 +1,9 @@
 // Writes what the app knows of the contracts into src/chain/schema/, from ../schema: TypeScript types of every
-// message and answer, what each message and field means, the codes of refusals, and the events.
+// message and answer, the shape of each message, the codes of refusals, and the events.
 
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 
-import { meanings } from "./meanings.mjs";
+import { shapes } from "./shapes.mjs";
 import { contracts, types } from "./types.mjs";
 
 const from = new URL("../../schema/", import.meta.url);
@@ -23,11 +23,11 @@ const { refusals, bounds, events, receive } = read("protocol.json");
 writeJson("refusals", refusals);
 writeJson("bounds", bounds);
 writeJson("events", Object.fromEntries(Object.entries(events).map(([name, { meaning }]) => [name, meaning])));
-const words = {};
+const messages = {};
 for (const file of files) {
   const schema = { ...read(file), receive: receive[file.replace(".json", "")] };
   write(`${role(file)}.ts`, types(file, schema));
-  words[role(file)] = meanings(schema);
+  messages[role(file)] = shapes(schema);
 }
-writeJson("meanings", words);
+writeJson("shapes", messages);
 write("contracts.ts", contracts(files.map(role)));

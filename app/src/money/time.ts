@@ -34,13 +34,29 @@ export function formatCountdown(seconds: number): string {
     0,
     units.findIndex(([size]) => whole >= size),
   );
-  let rest = whole;
-  const parts = units.slice(at, at + 2).flatMap(([size, name]) => {
-    const number = Math.floor(rest / size);
+  return inUnits(whole, units.slice(at, at + 2));
+}
+
+/** A duration to the second: 7 days, 1 second. */
+export function formatExactDuration(seconds: number): string {
+  return inUnits(seconds, units);
+}
+
+function inUnits(seconds: number, sizes: readonly (typeof units)[number][]): string {
+  let rest = seconds;
+  const parts = sizes.flatMap(([size, name]) => {
+    const number = (rest - (rest % size)) / size;
     rest %= size;
     return number === 0 ? [] : [`${number} ${name}${number === 1 ? "" : "s"}`];
   });
   return parts.join(", ") || "0 seconds";
+}
+
+/** A time to the second: 2027-06-01 00:00:00 UTC. */
+export function formatExactTime(seconds: number): string {
+  const date = new Date(seconds * 1000);
+  if (Number.isNaN(date.getTime())) return `${seconds} seconds after 1970`;
+  return date.toISOString().replace("T", " ").replace(".000Z", " UTC");
 }
 
 /** A duration in the largest unit that fits at least twice: 36 hours, 5 days, 90 seconds. */

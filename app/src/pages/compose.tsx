@@ -1,18 +1,22 @@
 import { useEffect, useState } from "react";
 
-import type { ContractName, Network } from "../chain/network";
-import { type ChainMessage, MEANINGS } from "../chain/readable";
-import { encodeMessage } from "../chain/wire";
+import type { ContractName } from "../chain/network";
+import { contractVersion } from "../chain/query";
 import { humanize } from "../chain/words";
 import { percent } from "../money/amount";
+import { canPatch, type Draft, messageOf } from "../proposal/draft";
+import { isObject } from "../proposal/json";
+import type { ChainMessage } from "../proposal/proposal";
+import { isFaulty, type Reading } from "../proposal/read";
+import { messagesOf, SHAPES } from "../proposal/shapes";
 import { ActionButton } from "../ui/action-button";
+import { Conflicts } from "../ui/conflicts";
 import { useAnswer, useApp, useTitle } from "../ui/hooks";
 import { Message } from "../ui/message";
-import { SchemaForm, type Values } from "../ui/schema-form";
+import { SchemaForm } from "../ui/schema-form";
 import { Timelock } from "../ui/timelock";
 import { TrialResult, useTrial } from "../ui/trial";
-
-type Draft = { id: number; contract: ContractName; message: string; values: Values };
+import { useConfig, useReader } from "../ui/use-reading";
 
 /** The most common proposals. For anything else, any message can be chosen. */
 const COMMON: { name: string; contract: ContractName; message: string }[] = [
@@ -25,15 +29,9 @@ const COMMON: { name: string; contract: ContractName; message: string }[] = [
   { name: "Send assets", contract: "treasury", message: "spend" },
 ];
 
-const built = (network: Network, { contract, message, values }: Draft): ChainMessage => ({
-  wasm: {
-    execute: {
-      contract_addr: network.address(contract),
-      msg: encodeMessage({ [message]: values }),
-      funds: [],
-    },
-  },
-});
+/** A patch is made with the form of `update_params`. */
+const offered = (contract: string) =>
+  Object.keys(messagesOf(contract)).filter((name) => name !== "patch_params");
 
 export default function Compose() {
   useTitle("New proposal");
@@ -41,9 +39,10 @@ export default function Compose() {
   const [title, setTitle] = useState("");
   const [description, setDescription] = useState("");
   const [drafts, setDrafts] = useState<Draft[]>([]);
-  const messages = drafts.map((draft) => built(network, draft));
-  const add = (draft: Omit<Draft, "id" | "values">) =>
-    setDrafts([...drafts, { ...draft, id: (drafts.at(-1)?.id ?? 0) + 1, values: {} }]);
+  const messages = drafts.map((draft) => messageOf(network, draft));
+  const readings = messages.map(useReader());
+  const add = (draft: Omit<Draft, "id">) =>
+    setDrafts([...drafts, { ...draft, id: (drafts.at(-1)?.id ?? 0) + 1 }]);
   const change = (id: number, next?: Draft) =>
     setDrafts(drafts.flatMap((draft) => (draft.id === id ? (next ?? []) : draft)));
 
@@ -71,7 +70,12 @@ export default function Compose() {
         </div>
         <h2>Messages</h2>
         {drafts.map((draft, at) => (
-          <Edit key={draft.id} draft={draft} number={at + 1} change={(next) => change(draft.id, next)} />
+          <Edit
+            key={draft.id}
+            draft={draft}
+            earlier={readings.slice(0, at)}
+            change={(next) => change(draft.id, next)}
+          />
         ))}
         <div className="chips">
           {COMMON.map(({ name, contract, message }) => (
@@ -92,24 +96,34 @@ export default function Compose() {
       <aside className="stack">
         <Weight messages={messages} />
         <Timelock messages={messages} />
-        <Propose title={title} description={description} messages={messages} />
+        <Conflicts readings={readings} />
+        <Propose
+          faulty={readings.findIndex(isFaulty)}
+          title={title}
+          description={description}
+          messages={messages}
+        />
       </aside>
     </article>
   );
 }
 
-function Edit({ draft, number, change }: { draft: Draft; number: number; change: (next?: Draft) => void }) {
+type EditProps = { draft: Draft; earlier: Reading[]; change: (next?: Draft) => void };
+
+function Edit({ draft, earlier, change }: EditProps) {
   const { network } = useApp();
-  const { contract, message, values } = draft;
-  const meaning = MEANINGS[contract]?.[message];
-  const replaces = message === "update_params";
-  const config = useAnswer(replaces ? network.query(contract, { config: {} } as never) : undefined).value;
-  const params = (config as Values | undefined)?.params;
+  const { id, contract, message, body } = draft;
+  const number = earlier.length + 1;
+  const shape = messagesOf(contract)[message];
+  const reading = useReader()(messageOf(network, draft));
+  // The form for parameters starts with the current ones.
+  const loading = message === "update_params" && body === undefined;
+  const params = useConfig(loading ? contract : undefined)?.params;
+  const version = useAnswer(loading ? contractVersion(network.address("governance")) : undefined).value;
   useEffect(() => {
-    // The message replaces all parameters, so the form starts with the current ones.
-    if (params !== undefined && values.params === undefined) change({ ...draft, values: { params } });
-  }, [params, values, draft, change]);
-  const messages = Object.keys(MEANINGS[contract] ?? {});
+    if (!isObject(params) || version === undefined) return;
+    change({ ...draft, body: { params }, ...(canPatch(version) && { base: params }) });
+  }, [params, version, draft, change]);
   return (
     <section className="draft">
       <div className="row">
@@ -118,15 +132,11 @@ function Edit({ draft, number, change }: { draft: Draft; number: number; change:
           value={contract}
           onChange={(event) => {
             const next = event.target.value as ContractName;
-            change({
-              ...draft,
-              contract: next,
-              message: Object.keys(MEANINGS[next] ?? {})[0] ?? "",
-              values: {},
-            });
+            const names = offered(next);
+            change({ id, contract: next, message: names.includes(message) ? message : (names[0] ?? "") });
           }}
         >
-          {Object.keys(MEANINGS)
+          {Object.keys(SHAPES)
             .filter((name) => network.has(name))
             .map((each) => (
               <option key={each}>{each}</option>
@@ -135,9 +145,9 @@ function Edit({ draft, number, change }: { draft: Draft; number: number; change:
         <select
           aria-label={`Message ${number}`}
           value={message}
-          onChange={(event) => change({ ...draft, message: event.target.value, values: {} })}
+          onChange={(event) => change({ id, contract, message: event.target.value })}
         >
-          {messages.map((each) => (
+          {offered(contract).map((each) => (
             <option key={each} value={each}>
               {humanize(each)}
             </option>
@@ -147,19 +157,23 @@ function Edit({ draft, number, change }: { draft: Draft; number: number; change:
           Remove
         </button>
       </div>
-      {replaces && values.params === undefined ? (
+      {loading || shape === undefined ? (
         <div className="wait page-wait" role="status" aria-label="Loading" />
       ) : (
         <>
           <SchemaForm
-            contract={contract}
-            fields={meaning?.fields ?? {}}
-            values={values}
-            change={(next) => change({ ...draft, values: next })}
+            shape={shape}
+            place={{ network, contract, path: [message], beside: {} }}
+            value={body}
+            put={(next) => change({ ...draft, body: next })}
           />
-          <ol>
-            <Message message={built(network, draft)} number={number} />
-          </ol>
+          {reading.undecoded ? (
+            <p className="note">{reading.undecoded.reason}</p>
+          ) : (
+            <ol>
+              <Message reading={reading} earlier={earlier} open />
+            </ol>
+          )}
         </>
       )}
     </section>
@@ -184,10 +198,16 @@ function Weight({ messages }: { messages: ChainMessage[] }) {
   );
 }
 
-type ProposeProps = { title: string; description: string; messages: ChainMessage[] };
+type ProposeProps = {
+  title: string;
+  description: string;
+  messages: ChainMessage[];
+  /** Index of the first message that its contract would not read as written, or -1. */
+  faulty: number;
+};
 
 /** The messages must be simulated first. Those that fail now can still be proposed, for a later state of the chain. */
-function Propose({ title, description, messages }: ProposeProps) {
+function Propose({ title, description, messages, faulty }: ProposeProps) {
   const { network } = useApp();
   const [tried, run] = useTrial();
   const [last, setLast] = useState("");
@@ -199,6 +219,12 @@ function Propose({ title, description, messages }: ProposeProps) {
     void run(messages);
   };
   const propose = { title, description, messages, dry_run: text };
+  if (faulty >= 0)
+    return (
+      <button type="button" className="button main" disabled>
+        Correct message {faulty + 1} first
+      </button>
+    );
   return (
     <>
       {messages.length > 0 && last !== key && (

@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
+import { Route } from "wouter";
 
+import { execute } from "../test/messages";
 import { textOf } from "../test/render";
 import Dao from "./dao";
 import Proposal from "./proposal";
@@ -44,4 +46,41 @@ test("circulating votes are left out where they do not decide", () => {
   const text = textOf(<Proposal />, { answers: answers(null), now });
   expect(text).toContain("Passing");
   expect(text).not.toContain("Circulating");
+});
+
+const params = { unbonding: 604_800, buy_back_window: 86_400 };
+const patch = execute("governance", {
+  patch_params: { contract: "mars1staking", params: { unbonding: 691_200 } },
+});
+const replace = execute("staking", { update_params: { params: { ...params, buy_back_window: 172_800 } } });
+
+/** The page of proposal `id`, among these. */
+function pageOf(id: number, ...all: object[]): string {
+  const proposals = all.map((each, at) => ({ ...proposal, proposal: at + 1, ...each }));
+  const governance = {
+    proposals: { proposals },
+    proposal: (query: { proposal: number }) => proposals[query.proposal - 1],
+  };
+  return textOf(<Route path="/:id" component={Proposal} />, {
+    answers: { governance, staking: { config: { params } } },
+    now,
+    path: `/${id}`,
+  });
+}
+
+test("only an open proposal is compared with today's parameters, as its earlier messages leave them", () => {
+  expect(pageOf(1, { messages: [patch, replace] })).toMatch(/7 days → 8 days .* 8 days → 7 days/);
+  for (const status of ["executed", "defeated", "expired"]) {
+    const text = pageOf(1, { messages: [patch, replace], status });
+    expect(text).toContain("8 days");
+    expect(text).not.toContain("→");
+  }
+});
+
+test("both pages warn when one proposal would undo another", () => {
+  const [first, second] = [{ messages: [patch] }, { messages: [replace] }];
+  expect(pageOf(1, first, second)).toMatch(/would be undone by proposal 2 .* including unbonding\./);
+  expect(pageOf(2, first, second)).toContain("would undo proposal 1");
+  expect(pageOf(2, first, second)).not.toContain("undone");
+  expect(pageOf(2, { ...first, status: "defeated" }, second)).not.toContain("would undo");
 });

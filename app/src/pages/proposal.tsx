@@ -1,12 +1,14 @@
 import { useParams } from "wouter";
 
 import type { Choice, ProposalResponse } from "../chain/schema/governance";
-import { capitalize } from "../chain/words";
 import { format } from "../money/amount";
 import { formatTime } from "../money/time";
+import { isOpen, proposalQuery } from "../proposal/proposal";
+import { quote } from "../proposal/text";
 import { AccountGate } from "../ui/account-gate";
 import { ActionButton, ActionStatus } from "../ui/action-button";
 import { Answer } from "../ui/answer";
+import { Conflicts } from "../ui/conflicts";
 import { useAccount, useAnswer, useApp, useNow, useTitle } from "../ui/hooks";
 import { Message } from "../ui/message";
 import { statusText } from "../ui/status";
@@ -14,14 +16,15 @@ import { Study, takeStudy } from "../ui/study";
 import { standing, Tally, useCirculating } from "../ui/tally";
 import { Timelock } from "../ui/timelock";
 import { Trial } from "../ui/trial";
+import { useReader } from "../ui/use-reading";
 
 export default function Proposal() {
   const proposal = Number(useParams<{ id: string }>().id);
   const { network } = useApp();
-  const answer = useAnswer(network.query("governance", { proposal: { proposal } }));
+  const answer = useAnswer(proposalQuery(network, proposal));
   return (
     <Answer of={answer} height="30rem">
-      {(found) => <Page proposal={found} />}
+      {(found) => <Page key={found.proposal} proposal={found} />}
     </Answer>
   );
 }
@@ -32,6 +35,8 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
   useTitle(title);
   const { table, rest } = takeStudy(description);
   const circulating = useCirculating(proposal.proposal);
+  const readings = messages.map(useReader());
+  const open = isOpen(proposal);
   const unqueued = ["pending", "active", "succeeded"].includes(proposal.status);
   return (
     <article className="beside proposal">
@@ -63,19 +68,18 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
       </aside>
       <section className="proposal-body">
         <h2>{messages.length > 0 ? "What it does" : "A vote on the text alone"}</h2>
+        {open && <Conflicts readings={readings} proposal={proposal.proposal} />}
         <ol>
-          {messages.map((message, at) => (
+          {readings.map((reading, at) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: the order of a proposal's messages never changes
-            <Message key={at} message={message} number={at + 1} />
+            <Message key={at} reading={reading} earlier={readings.slice(0, at)} open={open} />
           ))}
         </ol>
         {dry_run && (
-          <p className="note good">
-            <b>Simulated before it was proposed.</b> {capitalize(dry_run)}
-          </p>
+          <p className="dim claimed">The proposer's report of a simulation, unverified: {quote(dry_run)}</p>
         )}
         {proposal.status === "executed" && <Receipts proposal={proposal.proposal} />}
-        {messages.length > 0 && proposal.closed_at == null && <Trial messages={messages} />}
+        {messages.length > 0 && open && <Trial messages={messages} />}
       </section>
     </article>
   );

@@ -5,15 +5,17 @@ import { Router } from "wouter";
 import { type App, AppContext } from "../ui/hooks";
 import { network } from "./network";
 
-/** Answers by contract and query. */
+/** Answers by contract and query. A function gets the fields of the query. */
 export type Answers = Record<string, Record<string, unknown>>;
-type Scene = { answers: Answers; now: number; address?: string; hash?: string };
+type Scene = { answers: Answers; now: number; address?: string; hash?: string; path?: string };
 
 /** The text of a page, where the contracts answer like this at the time `now`. */
-export function textOf(page: ReactNode, { answers, now, address, hash = "" }: Scene): string {
+export function textOf(page: ReactNode, { answers, now, address, hash = "", path = "/" }: Scene): string {
   const answer = (key: string) => {
     const [, contract = "", json = "{}"] = /^mars1([\w-]+)({.*})$/.exec(key) ?? [];
-    const value = answers[contract]?.[Object.keys(JSON.parse(json))[0] ?? ""];
+    const [name = "", fields] = Object.entries(JSON.parse(json))[0] ?? [];
+    const found = answers[contract]?.[name];
+    const value = typeof found === "function" ? found(fields) : found;
     return value === undefined ? undefined : { value, height: 1 };
   };
   const account = { name: "reader", address, wallet: "Keplr" };
@@ -25,13 +27,14 @@ export function textOf(page: ReactNode, { answers, now, address, hash = "" }: Sc
   } as unknown as App;
   Object.assign(globalThis, { location: { search: "", pathname: "/", href: `http://app.test/${hash}` } });
   const html = renderToStaticMarkup(
-    <Router ssrPath="/">
+    <Router ssrPath={path}>
       <AppContext value={app}>{page}</AppContext>
     </Router>,
   );
   return html
     .replace(/<[^>]+>/g, " ")
     .replaceAll("&#x27;", "'")
+    .replaceAll("&quot;", '"')
     .replaceAll("&amp;", "&")
     .replace(/\s+/g, " ");
 }

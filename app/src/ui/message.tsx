@@ -1,63 +1,113 @@
 import { useState } from "react";
 
-import { contractQuery } from "../chain/query";
-import { type ChainMessage, readMessage, replacedParams } from "../chain/readable";
-import { capitalize, humanize } from "../chain/words";
-import { useAnswer, useApp } from "./hooks";
-import { Json } from "./source";
+import { capitalize } from "../chain/words";
+import { after, type Params } from "../proposal/params";
+import { changesOf, type Reading, type Row } from "../proposal/read";
+import { useCurrentParams } from "./use-reading";
 
 /** Descriptions in the schema start with who may send the message; here that is always the DAO. */
 const withoutSender = (text: string) =>
   capitalize(text.replace(/^(Owner|The DAO|Owner or guardian|Guardian)(: |\.$)/, ""));
 
-/** What one message of a proposal would do; of parameters, only the changes. */
-export function Message({ message, number }: { message: ChainMessage; number: number }) {
-  const { network } = useApp();
+type Props = {
+  reading: Reading;
+  /** The messages of the same proposal that come first. */
+  earlier: Reading[];
+  /** Whether it may still be executed. Only then do today's parameters say what it changes. */
+  open: boolean;
+};
+
+/** What one message of a proposal does. */
+export function Message({ reading, earlier, open }: Props) {
   const [raw, show] = useState(false);
-  const contract = replacedParams(message);
-  const now = useAnswer(contract === undefined ? undefined : contractQuery(contract, { config: {} })).value;
-  const told = readMessage(network, message, now);
-  // All parameters are in one group, whose name adds nothing.
-  const name = (path: string[]) =>
-    capitalize(humanize((contract === undefined ? path : path.slice(1)).join(", ")));
+  const contract = reading.change?.contract;
+  const now = useCurrentParams(open ? contract : undefined);
   return (
     <li className="message">
       <h3>
-        {number}. {capitalize(humanize(told.message))}{" "}
-        {told.contract !== undefined && (
-          <span className="dim">
-            in {told.known && "the "}
-            {told.contract}
-          </span>
-        )}
+        {earlier.length + 1}. <Title of={reading} />
       </h3>
-      {!told.known && (
-        <p className="dim">This contract or message is unknown to the app. These are its fields.</p>
+      <Body of={reading} before={now && after(now, changesOf(earlier, contract))} />
+      {!reading.undecoded && (
+        <>
+          <button type="button" className="plain" aria-expanded={raw} onClick={() => show(!raw)}>
+            {raw ? "Hide" : "Show"} the raw message
+          </button>
+          {raw && <code className="raw">{reading.raw}</code>}
+        </>
       )}
-      {told.doc !== undefined && <p className="dim">{withoutSender(told.doc)}</p>}
-      <dl className="changes">
-        {told.rows.map(({ path, doc, from, to }) => (
-          <div key={path.join(".")}>
-            <dt>
-              <b>{name(path)}</b>
-              {doc !== undefined && <span>{doc}</span>}
-            </dt>
-            <dd>
-              {from !== undefined && <span className="dim">{from} → </span>}
-              <b>{to}</b>
-            </dd>
-          </div>
-        ))}
-      </dl>
-      {now !== undefined && (
-        <p className="dim">
-          {told.rows.length === 0 ? "This changes nothing." : "All other parameters stay as they are."}
-        </p>
-      )}
-      <button type="button" className="plain" aria-expanded={raw} onClick={() => show(!raw)}>
-        {raw ? "Hide" : "Show"} the raw message
-      </button>
-      {raw && <Json of={told.raw} name="Raw message" />}
     </li>
+  );
+}
+
+const Title = ({ of: { title, target } }: { of: Reading }) => (
+  <>
+    {title} {target !== undefined && <span className="dim">in {target}</span>}
+  </>
+);
+
+type Compared = { before?: Params | undefined };
+
+function Body({ of: { doc, rows, undecoded, raw, change }, before }: Compared & { of: Reading }) {
+  const kept = rows.filter(
+    ({ param, text }) => change?.whole && param !== undefined && before?.get(param) === text,
+  );
+  return (
+    <>
+      {doc !== undefined && <p className="dim">{withoutSender(doc)}</p>}
+      {undecoded && (
+        <>
+          <p className="note bad">
+            <b>This cannot be decoded.</b> {undecoded.reason}
+          </p>
+          <code className="raw">{raw}</code>
+        </>
+      )}
+      <Rows rows={rows.filter((row) => !kept.includes(row))} before={before} />
+      {kept.length > 0 && (
+        <details>
+          <summary>It replaces all parameters, {kept.length} of them with the same value</summary>
+          <Rows rows={kept} />
+        </details>
+      )}
+      {change?.whole === false && <p className="dim">All other parameters stay as they are.</p>}
+    </>
+  );
+}
+
+function Rows({ rows, before }: Compared & { rows: Row[] }) {
+  if (rows.length === 0) return null;
+  return (
+    <dl className="changes">
+      {rows.map(({ label, doc, text, param, ignored, warning, inner }) => (
+        <div key={label}>
+          <dt>
+            <b>{label}</b>
+            {doc !== undefined && <span>{doc}</span>}
+          </dt>
+          {inner ? (
+            <dd className="inner">
+              <h4>
+                <Title of={inner} />
+              </h4>
+              <Body of={inner} />
+            </dd>
+          ) : (
+            <dd>
+              {param !== undefined && before?.has(param) && (
+                <span className="dim">{before.get(param)} → </span>
+              )}
+              {ignored || text.startsWith('"') ? <code>{text}</code> : <b>{text}</b>}
+            </dd>
+          )}
+          {ignored && (
+            <dd className="note bad">
+              Ignored: there is no such field.{ignored.nearest && ` The nearest name is ${ignored.nearest}.`}
+            </dd>
+          )}
+          {warning && <dd className="note bad">{warning}</dd>}
+        </div>
+      ))}
+    </dl>
   );
 }

@@ -1,14 +1,14 @@
 import type { AssetId, Network } from "../chain/network";
-import { MEANINGS } from "../chain/readable";
 import { humanize } from "../chain/words";
 import { formatTime } from "../money/time";
+import { messagesOf, SHAPES } from "../proposal/shapes";
 import { useAnswer, useAnswers, useApp, useNow } from "./hooks";
 import type { Pausing } from "./schema-form";
 
 type Paused = { contract: string; what: string; until: number | null | undefined };
 /** Contracts with pause switches. Those of the oracle are listed with its sources. */
-const PAUSING = Object.keys(MEANINGS).filter(
-  (name): name is Pausing => name !== "oracle" && MEANINGS[name]?.pause !== undefined,
+const PAUSING = Object.keys(SHAPES).filter(
+  (name): name is Pausing => name !== "oracle" && messagesOf(name).pause !== undefined,
 );
 
 /** What a pause switch stops. */

@@ -1,120 +1,94 @@
 // A form for any message of any contract, made from its schema.
 
+import { useId } from "react";
+
 import type { AssetId } from "../chain/network";
-import { boundsOf, type Field, formatValue } from "../chain/readable";
 import { humanize } from "../chain/words";
+import { isObject, type Json, parseExact } from "../proposal/json";
+import { boundsOf, type Shape } from "../proposal/shapes";
+import { formatValue, type Place } from "../proposal/values";
 import { useAnswer, useApp } from "./hooks";
 
-export type Values = Record<string, unknown>;
-type Props = {
-  contract: string;
-  fields: Record<string, Field>;
-  values: Values;
-  change: (values: Values) => void;
-  path?: string[];
-};
+type Props = { shape: Shape; place: Place; value: unknown; put: (value: unknown) => void };
 
-export function SchemaForm({ contract, fields, values, change, path = [] }: Props) {
-  return Object.entries(fields).map(([name, field]) => {
-    const put = (value: unknown) => {
-      const { [name]: _, ...others } = values;
-      change(value === undefined ? others : { ...others, [name]: value });
-    };
-    const at = [...path, name];
-    if (field.fields !== undefined) {
-      return (
-        <fieldset key={name} className="group">
-          <legend>{humanize(name)}</legend>
-          <SchemaForm
-            contract={contract}
-            fields={field.fields}
-            values={(values[name] ?? {}) as Values}
-            change={put}
-            path={at}
-          />
-        </fieldset>
-      );
-    }
-    return (
-      <Input
-        key={name}
-        contract={contract}
-        name={name}
-        field={field}
-        value={values[name]}
-        put={put}
-        path={at}
-        beside={values}
-      />
-    );
-  });
+export function SchemaForm(props: Props) {
+  const { shape, place, value, put } = props;
+  if (shape.kind !== "object") return <Input {...props} />;
+  const values = isObject(value) ? value : {};
+  const inputs = Object.entries(shape.fields ?? {}).map(([name, field]) => (
+    <SchemaForm
+      key={name}
+      shape={field}
+      place={{ ...place, path: [...place.path, name], beside: values }}
+      value={values[name]}
+      put={(inner) => {
+        const next = { ...values, [name]: inner };
+        put(shape.optional && Object.values(next).every((each) => each === undefined) ? undefined : next);
+      }}
+    />
+  ));
+  if (place.path.length === 1) return inputs;
+  return (
+    <fieldset className="group">
+      <legend>{humanize(String(place.path.at(-1)))}</legend>
+      {inputs}
+    </fieldset>
+  );
 }
 
-type InputProps = {
-  contract: string;
-  name: string;
-  field: Field;
-  value: unknown;
-  put: (value: unknown) => void;
-  path: string[];
-  beside: Values;
-};
-
-function Input({ contract, name, field, value, put, path, beside }: InputProps) {
-  const { network } = useApp();
+function Input(props: Props) {
+  const { shape, place, value } = props;
+  const id = useId();
+  const path = place.path.map(String);
   // In the message, parameters are below `params`; their bounds are not.
-  const bounds = boundsOf(contract, path[0] === "params" ? path.slice(1) : path);
-  const means = value === undefined || value === "" ? "" : formatValue(network, value, field, beside);
-  const id = `field-${path.join("-")}`;
+  const bounds = boundsOf(place.contract, path.slice(path[1] === "params" ? 2 : 1));
+  const means = formatValue(value, shape, place);
   return (
     <div className="input">
       <label htmlFor={id}>
-        {humanize(name)}
-        {field.optional && <span className="dim"> (optional)</span>}
+        {humanize(path.at(-1) ?? "")}
+        {shape.optional && <span className="dim"> (optional)</span>}
       </label>
-      <Control id={id} contract={contract} name={name} field={field} value={value} put={put} />
+      <Control id={id} {...props} />
       <p className="dim">
-        {[field.doc, bounds && `${bounds.min} to ${bounds.max}.`].filter(Boolean).join(" ")}{" "}
-        {means !== "" && means !== String(value) && <b>{means}</b>}
+        {[shape.doc, bounds && `${bounds.min} to ${bounds.max}.`].filter(Boolean).join(" ")}{" "}
+        {means !== String(value) && !means?.startsWith('"') && <b>{means}</b>}
       </p>
     </div>
   );
 }
 
-type ControlProps = Pick<InputProps, "contract" | "name" | "field" | "value" | "put"> & { id: string };
-
-function Control({ id, contract, name, field, value, put }: ControlProps) {
-  const { network } = useApp();
-  if (field.type?.startsWith("AssetBase")) {
-    const options = network.assets.map((asset) => ({ name: asset.symbol, value: asset.id as AssetId }));
+function Control({ id, shape, place: { network, contract, path }, value, put }: Props & { id: string }) {
+  if (shape.type === "AssetBase") {
+    const options = network.assets.map((asset) => ({ name: asset.symbol, value: asset.id }));
     return <Choice id={id} options={options} value={value} put={put} />;
   }
-  if (name === "switch") return <SwitchChoice id={id} contract={contract} value={value} put={put} />;
-  if (Array.isArray(field.kind)) {
+  if (path.at(-1) === "switch") return <SwitchChoice id={id} contract={contract} value={value} put={put} />;
+  if (shape.words && Object.keys(shape.fields ?? {}).length === 0) {
     return (
       <Choice
         id={id}
-        options={field.kind.map((each) => ({ name: humanize(each), value: each }))}
+        options={shape.words.map((each) => ({ name: humanize(each), value: each }))}
         value={value}
         put={put}
       />
     );
   }
-  if (field.kind === "boolean") {
+  if (shape.kind === "boolean") {
     const options = [
       { name: "yes", value: true },
       { name: "no", value: false },
     ];
     return <Choice id={id} options={options} value={value} put={put} />;
   }
-  const number = field.kind === "integer" || field.kind === "number";
+  const number = shape.kind === "integer";
   const text = typeof value === "string" ? value : value === undefined ? "" : JSON.stringify(value);
   const read = (typed: string): unknown => {
     if (typed === "") return undefined;
-    if (number) return /^\d+$/.test(typed) ? Number(typed) : typed;
-    if (field.kind !== "json") return typed;
+    if (number) return /^\d{1,15}$/.test(typed) ? Number(typed) : typed;
+    if (shape.kind === "string") return typed;
     try {
-      return JSON.parse(typed);
+      return parseExact(typed);
     } catch {
       return typed;
     }
@@ -123,7 +97,7 @@ function Control({ id, contract, name, field, value, put }: ControlProps) {
     <input
       id={id}
       value={text}
-      inputMode={number || field.type?.startsWith("Uint") ? "numeric" : "text"}
+      inputMode={number || shape.type?.startsWith("Uint") ? "numeric" : "text"}
       autoComplete="off"
       onChange={(event) => put(read(event.target.value))}
     />
@@ -156,7 +130,7 @@ function SwitchChoice({ id, contract, value, put }: Omit<ChoiceProps, "options">
   const pauses = useAnswer(network.query(contract as Pausing, { pauses: {} })).value?.pauses ?? [];
   const label = (of: unknown) => {
     if (typeof of === "string") return of;
-    const [kind = "", what] = Object.entries(of as Values)[0] ?? [];
+    const [kind = "", what] = Object.entries(of as Json)[0] ?? [];
     return `${kind} ${kind === "asset" ? network.assetOf(what as AssetId).symbol : String(what)}`;
   };
   const options = pauses.map((pause) => ({ name: label(pause.switch), value: pause.switch }));

@@ -1,8 +1,8 @@
 import { useState } from "react";
 
 import { explain } from "../actions/explain";
-import type { ChainMessage } from "../chain/readable";
 import { findRefusal } from "../chain/refusal";
+import type { ChainMessage } from "../proposal/proposal";
 import type { DryRun } from "../wallet/dry-run";
 import { useApp, useNow } from "./hooks";
 
@@ -11,6 +11,7 @@ export function useTrial(): [DryRun | undefined, (messages: ChainMessage[]) => P
   const { live, network } = useApp();
   const [tried, set] = useState<DryRun>();
   const run = async (messages: ChainMessage[]) => {
+    set(undefined);
     const { dryRun } = await import("../wallet/dry-run");
     set(await dryRun(live, network.address("governance"), messages));
   };

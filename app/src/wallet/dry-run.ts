@@ -11,8 +11,8 @@ import type { Any } from "cosmjs-types/google/protobuf/any";
 
 import type { Live } from "../chain/live";
 import type { Query } from "../chain/query";
-import type { ChainMessage } from "../chain/readable";
 import { encodeFields, fromBase64, toHex } from "../chain/wire";
+import type { ChainMessage } from "../proposal/proposal";
 
 export type DryRun = { succeeds: boolean | undefined; text: string };
 

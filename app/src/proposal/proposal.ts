@@ -1,0 +1,17 @@
+import type { Network } from "../chain/network";
+import type { Query } from "../chain/query";
+import type { CosmosMsgOfEmpty, ProposalResponse, Status } from "../chain/schema/governance";
+import { decodeFields, toText } from "../chain/wire";
+import { quoteLargeIntegers } from "./json";
+
+export type ChainMessage = CosmosMsgOfEmpty;
+
+/** Whether a proposal may still be executed. */
+export const isOpen = ({ status }: { status: Status }) =>
+  ["pending", "active", "succeeded", "queued", "ready"].includes(status);
+
+/** A proposal, with every digit of the numbers in its messages. */
+export const proposalQuery = (network: Network, proposal: number): Query<ProposalResponse> => ({
+  ...network.query("governance", { proposal: { proposal } }),
+  read: (bytes) => JSON.parse(quoteLargeIntegers(toText(decodeFields(bytes).get(1)?.[0]))),
+});

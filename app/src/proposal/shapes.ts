@@ -1,0 +1,36 @@
+// The types that contracts read their messages into, from their schemas.
+
+import bounds from "../chain/schema/bounds.json";
+import shapes from "../chain/schema/shapes.json";
+
+export type Shape = {
+  kind: "object" | "choice" | "list" | "integer" | "string" | "boolean" | "unknown";
+  /** Name of the Rust type. */
+  type?: string;
+  doc?: string;
+  /** The fields of an object, or the variants of a choice that have content. */
+  fields?: Record<string, Shape>;
+  /** The variants of a choice that are a bare word. */
+  words?: string[];
+  item?: Shape;
+  /** Of a list whose length is fixed. */
+  length?: number;
+  bits?: number;
+  optional?: boolean;
+  nullable?: boolean;
+  default?: unknown;
+};
+
+/** By contract. `receive` is the message that comes with cw20 tokens. */
+export const SHAPES = shapes as unknown as Record<string, { execute: Shape; receive?: Shape }>;
+
+export const messagesOf = (contract: string) => SHAPES[contract]?.execute.fields ?? {};
+export const paramsOf = (contract: string) => messagesOf(contract).update_params?.fields?.params;
+
+/** A message of a proposal. */
+export const CHAIN_MESSAGE: Shape = messagesOf("governance").propose?.fields?.messages?.item ?? {
+  kind: "unknown",
+};
+
+const BOUNDS: Record<string, Record<string, { min: string; max: string }>> = bounds;
+export const boundsOf = (contract: string, path: string[]) => BOUNDS[`mars-${contract}`]?.[path.join(".")];

@@ -1,0 +1,113 @@
+// Single values of a message, exactly and with their units.
+
+import table from "../../../packages/marsd/assets/units.json";
+import type { AssetId, Network } from "../chain/network";
+import { formatCount, formatExact, percent } from "../money/amount";
+import { formatExactDuration, formatExactTime } from "../money/time";
+import { isObject, type Json } from "./json";
+import type { Shape } from "./shapes";
+import { quote } from "./text";
+
+/** Names of fields and variants, and positions in lists from 1. */
+export type Path = (string | number)[];
+
+/** Where a value stands, which decides its unit. */
+export type Place = {
+  network: Network;
+  /** Name of the contract that reads it; empty for the chain itself. */
+  contract: string;
+  /** Starts with the name of the message. */
+  path: Path;
+  /** The object that it is a field of. */
+  beside: Json;
+};
+
+const UNITS: Record<string, Record<string, string[]>> = table;
+
+/** The longest suffix of the path decides; on a tie, the contract's own. */
+function unitAt({ contract, path }: Place): string | undefined {
+  const names = path.filter((part) => typeof part === "string");
+  const units = [contract, "*"].flatMap((key) => Object.entries(UNITS[key] ?? {}));
+  for (const from of names.keys()) {
+    const suffix = names.slice(from).join(".");
+    const found = units.find(([, suffixes]) => suffixes.includes(suffix));
+    if (found) return found[0];
+  }
+  return undefined;
+}
+
+export const formatAsset = (network: Network, id: AssetId) =>
+  network.knownAsset(id)?.symbol ??
+  ("native" in id ? `the coin ${quote(id.native)}` : `the token ${quote(id.cw20)}`);
+
+export function formatCoin(network: Network, amount: bigint, id: AssetId): string {
+  const asset = network.knownAsset(id);
+  return asset
+    ? `${formatExact(amount, asset.decimals)} ${asset.symbol}`
+    : `${formatCount(amount)} base units of ${formatAsset(network, id)}`;
+}
+
+/** The asset that a field names, directly or by the address of a token. */
+function assetIn(value: unknown): AssetId | undefined {
+  const { native, cw20 }: Json = isObject(value) ? value : { cw20: value };
+  if (typeof native === "string") return { native };
+  return typeof cw20 === "string" ? { cw20 } : undefined;
+}
+
+const UNIT_OF_TYPE: Record<string, string> = { Bps: "bps", Timestamp: "nanos", Uint128: "base" };
+const NANOS = 1_000_000_000n;
+
+function formatNumber(value: bigint, { type = "" }: Shape, place: Place): string {
+  const unit = unitAt(place) ?? UNIT_OF_TYPE[type] ?? "number";
+  switch (unit) {
+    case "number":
+      return value.toString();
+    case "bps":
+      return percent(value);
+    case "duration":
+      return formatExactDuration(Number(value));
+    case "time":
+      return formatExactTime(Number(value));
+    case "nanos":
+      return formatExactTime(Number(value / NANOS)) + (value % NANOS ? ` and ${value % NANOS} ns` : "");
+    case "usd":
+      return `$${formatExact(value, 6)}`;
+    case "usdm":
+    case "xms":
+    case "lp":
+    case "token":
+      return `${formatExact(value, 6)} ${(unit === "token" ? place.contract : unit).toUpperCase()}`;
+  }
+  const asset = unit.startsWith("of:") ? assetIn(place.beside[unit.slice(3)]) : undefined;
+  return asset ? formatCoin(place.network, value, asset) : `${formatCount(value)} base units`;
+}
+
+function formatText(network: Network, text: string): string {
+  const contract = network.contractAt(text.toLowerCase());
+  if (contract !== undefined && text === text.toLowerCase()) return `the ${contract} contract`;
+  if (contract !== undefined && text === text.toUpperCase()) return `the ${contract} contract, in upper case`;
+  return quote(text);
+}
+
+/** Integers that are written as strings. */
+const BITS: Record<string, number> = { Uint128: 128, Uint64: 64, Timestamp: 64 };
+const PATTERNS: Record<string, RegExp> = {
+  Decimal: /^\d{1,20}(\.\d{1,18})?$/,
+  HexBinary: /^([\da-fA-F]{2})*$/,
+  Binary: /^([A-Za-z\d+/]{4})*([A-Za-z\d+/][AQgw](==)?|[A-Za-z\d+/]{2}[AEIMQUYcgkosw048]=?)?$/,
+};
+
+/** A number, text or boolean; undefined if it does not have the shape. */
+export function formatValue(value: unknown, shape: Shape, place: Place): string | undefined {
+  const { kind, type = "", bits = BITS[type] } = shape;
+  if (kind === "boolean" && typeof value === "boolean") return value ? "yes" : "no";
+  if (kind === "integer" ? !Number.isSafeInteger(value) : kind !== "string" || typeof value !== "string")
+    return undefined;
+  const text = String(value);
+  if (bits !== undefined) {
+    const fits = /^\d+$/.test(text) && BigInt(text) < 2n ** BigInt(bits);
+    return fits ? formatNumber(BigInt(text), shape, place) : undefined;
+  }
+  if (PATTERNS[type]?.test(text) === false) return undefined;
+  return type === "Decimal" ? text : formatText(place.network, text);
+}

@@ -1,0 +1,52 @@
+import { Fragment } from "react";
+import { Link } from "wouter";
+
+import { allProposals } from "../chain/lists";
+import { humanize } from "../chain/words";
+import { undone } from "../proposal/params";
+import { isOpen, proposalQuery } from "../proposal/proposal";
+import { changesOf, type Reading } from "../proposal/read";
+import { useAnswer, useAnswers, useApp } from "./hooks";
+import { useCurrentParams, useReader } from "./use-reading";
+
+/** A draft has no number. */
+type Props = { readings: Reading[]; proposal?: number };
+
+/** Warns where this proposal would undo another open one, or be undone by it. */
+export function Conflicts(props: Props) {
+  const contracts = new Set(props.readings.flatMap(({ change }) => change?.contract ?? []));
+  return [...contracts].map((contract) => <InContract key={contract} contract={contract} {...props} />);
+}
+
+const list = (names: string[]) => names.map((name) => humanize(name).replaceAll(".", " ")).join(", ");
+
+function InContract({ contract, readings, proposal }: Props & { contract: string }) {
+  const { network } = useApp();
+  const read = useReader();
+  const now = useCurrentParams(contract);
+  const open = useAnswer(allProposals(network)).value?.proposals.filter(isOpen) ?? [];
+  const others = useAnswers(open.map((each) => proposalQuery(network, each.proposal)));
+  const ours = changesOf(readings, contract);
+  return others.map(({ value: other }) => {
+    if (now === undefined || other === undefined || other.proposal === proposal) return null;
+    const theirs = changesOf(other.messages.map(read), contract);
+    const [undoes, loses] = [undone(now, theirs, ours), undone(now, ours, theirs)];
+    const link = <Link href={`/dao/${other.proposal}`}>proposal {other.proposal}</Link>;
+    return (
+      <Fragment key={other.proposal}>
+        {undoes.length > 0 && (
+          <p className="note bad">
+            <b>This would undo {link}</b> if executed after it: it replaces all parameters of the {contract}{" "}
+            contract, including {list(undoes)}.
+          </p>
+        )}
+        {loses.length > 0 && (
+          <p className="note bad">
+            <b>This would be undone by {link}</b> if that is executed later: it replaces all parameters of the{" "}
+            {contract} contract, including {list(loses)}.
+          </p>
+        )}
+      </Fragment>
+    );
+  });
+}

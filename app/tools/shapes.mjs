@@ -1,0 +1,54 @@
+// The messages of a contract as trees without references: the `Shape` of src/proposal/shapes.ts.
+
+const doc = ({ description }) => description && { doc: description.replace(/\s*\n\s*/g, " ") };
+
+/** How often a type is unfolded within itself. Anything deeper is shown raw. */
+const RECURSION = 2;
+
+function shape(schema, definitions, above) {
+  const inner = (part) => shape(part, definitions, above);
+  if (schema.$ref) {
+    const type = schema.$ref.split("/").pop();
+    if (above.filter((each) => each === type).length >= RECURSION) return { kind: "unknown" };
+    return { ...shape(definitions[type], definitions, [...above, type]), type: type.split("_for_")[0] };
+  }
+  if (schema.allOf?.length === 1) return inner(schema.allOf[0]);
+  if (schema.anyOf?.length === 2 && schema.anyOf[1].type === "null") {
+    return { ...inner(schema.anyOf[0]), nullable: true };
+  }
+  if (Array.isArray(schema.type)) return { ...inner({ ...schema, type: schema.type[0] }), nullable: true };
+  if (schema.oneOf || schema.enum) {
+    const choices = schema.oneOf ?? [schema];
+    const variants = choices.flatMap((choice) =>
+      Object.entries(choice.properties ?? {}).map(([name, body]) => [
+        name,
+        { ...inner(body), ...doc(choice) },
+      ]),
+    );
+    return {
+      kind: "choice",
+      words: choices.flatMap((choice) => choice.enum ?? []),
+      fields: Object.fromEntries(variants),
+    };
+  }
+  if (schema.type === "object" && !schema.additionalProperties) {
+    const fields = Object.entries(schema.properties ?? {}).map(([name, field]) => [
+      name,
+      {
+        ...inner(field),
+        ...doc(field),
+        default: field.default,
+        ...(!schema.required?.includes(name) && { optional: true }),
+      },
+    ]);
+    return { kind: "object", fields: Object.fromEntries(fields) };
+  }
+  if (schema.type === "array") return { kind: "list", item: inner(schema.items), length: schema.maxItems };
+  if (schema.format?.startsWith("uint")) return { kind: "integer", bits: Number(schema.format.slice(4)) };
+  return { kind: ["string", "boolean"].includes(schema.type) ? schema.type : "unknown" };
+}
+
+export function shapes({ execute, receive }) {
+  const of = (schema) => schema && shape(schema, schema.definitions, []);
+  return { execute: of(execute), receive: of(receive) };
+}
