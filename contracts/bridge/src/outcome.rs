@@ -5,17 +5,18 @@ use cosmwasm_std::{
     SubMsg, Uint128,
 };
 use mars_control::tokens;
+use mars_types::bridge::WINDOW;
 use mars_types::{events, InvalidInput};
 
 use crate::error::ContractError;
 use crate::lane::Lane;
 use crate::packet::{Acknowledgement, Packet};
-use crate::state::{self, total_owed, LANES, OWED, TOTAL_OWED};
+use crate::state::{self, save_lane, total_owed, OWED, TOTAL_OWED};
 
 /// Id of the only submessage: the payment of a refund.
 const REFUND: u64 = 1;
 
-/// A transfer from here, and its lane as of this block.
+/// A transfer from here, and its lane as of this block, in which it is no longer pending.
 struct Sent {
     sender: Addr,
     channel: String,
@@ -33,7 +34,13 @@ impl Sent {
         let channel = packet.src.channel_id;
         let lane = state::lane(deps.storage, env.block.time.seconds(), &channel, &token)?;
         let amount = transfer.units()?;
-        Ok(Self { sender: Addr::unchecked(transfer.sender), channel, token, amount, lane })
+        Ok(Self {
+            sender: Addr::unchecked(transfer.sender),
+            channel,
+            token,
+            amount,
+            lane: lane.resolve(amount),
+        })
     }
 }
 
@@ -51,12 +58,23 @@ pub fn acknowledge(
     match from_json(acknowledgement).map_err(unreadable)? {
         Acknowledgement::Error(_) => refund(deps, env, packet),
         Acknowledgement::Result(_) => {
+            let timely = is_timely(env, &packet);
             let Sent { sender, channel, token, amount, lane } = Sent::load(deps.as_ref(), env, packet)?;
-            LANES.save(deps.storage, (&channel, &token), &lane.arrive(amount))?;
+            // Again, because the transfer now counts towards the capacity.
+            let lane = lane.refilled(env.block.time.seconds())?;
+            let lane = if timely { lane.arrive(amount) } else { lane };
+            save_lane(deps.storage, &channel, &token, &lane)?;
             let event = events::BridgeArrived { sender, channel, token, amount };
             Ok(IbcBasicResponse::new().add_event(event.into()))
         }
     }
+}
+
+/// An arrival opens the way home only until a day after the transfer's timeout. A hostile chain could otherwise
+/// withhold its acknowledgements for weeks, and then take everything at once.
+fn is_timely(env: &Env, packet: &IbcPacket) -> bool {
+    let now = env.block.time.seconds();
+    packet.timeout.timestamp().is_some_and(|timeout| now.saturating_sub(timeout.seconds()) < WINDOW)
 }
 
 /// Returns a transfer that failed or timed out to its sender.
@@ -65,7 +83,7 @@ pub fn acknowledge(
 /// turn a payment into a claim.
 pub fn refund(deps: DepsMut, env: &Env, packet: IbcPacket) -> Result<IbcBasicResponse, ContractError> {
     let Sent { sender, channel, token, amount, lane } = Sent::load(deps.as_ref(), env, packet)?;
-    LANES.save(deps.storage, (&channel, &token), &lane.refund(amount)?)?;
+    save_lane(deps.storage, &channel, &token, &lane.refund(amount)?)?;
     let debt = to_json_binary(&(&token, &sender, amount))?;
     let pay = SubMsg::reply_on_error(tokens::transfer(&token, &sender, amount)?, REFUND).with_payload(debt);
     let event = events::BridgeRefunded { sender, channel, token, amount };
