@@ -36,7 +36,7 @@ function noSuch(place: Place, name: string, names: string[]): never {
 
 /**
  * All fields of a value, those that it omits included; throws `Undecodable` if it does not have the shape.
- * A `patch` has only the fields that it names, and they must exist.
+ * A `patch` has only the fields that it names, which must exist and have a value.
  */
 export function fieldsOf(value: unknown, shape: Shape, place: Place, patch = false): Field[] {
   const { network, path, beside } = place;
@@ -48,7 +48,7 @@ export function fieldsOf(value: unknown, shape: Shape, place: Place, patch = fal
       ? one(kind === "list" && !shape.nullable ? EMPTY_LIST : "none")
       : mismatch(place, "is missing");
   }
-  if (value === null && shape.nullable) return one("none");
+  if (value === null && shape.nullable && !patch) return one("none");
   // A message within a message is read on its own.
   if (type === "CosmosMsg" && path.length > 0) return one("");
   if (item && Array.isArray(value)) {

@@ -32,8 +32,9 @@ export function Positions({ dates }: { dates: DateResponse[] }) {
     return value && (value.notes !== "0" || value.units !== "0") ? [{ date, ...value }] : [];
   });
   const owed = keys.flatMap(({ date }, at) => {
-    const value = loans[at]?.value;
-    return value ? [{ date, value }] : [];
+    // The query fails once a loan has ended, and its last answer stays.
+    const { value, error, stale } = loans[at] ?? {};
+    return value && error === undefined && !stale ? [{ date, value }] : [];
   });
   if (lent.length + owed.length === 0) return <ActionStatus place="notes" />;
   return (
