@@ -36,13 +36,13 @@ function InContract({ contract, readings, proposal }: Props & { contract: string
       <Fragment key={other.proposal}>
         {undoes.length > 0 && (
           <p className="note bad">
-            <b>This would undo {link}</b> if executed after it: it replaces all parameters of the {contract}{" "}
+            <b>This would undo {link} if executed after it.</b> It replaces all parameters of the {contract}{" "}
             contract, including {list(undoes)}.
           </p>
         )}
         {loses.length > 0 && (
           <p className="note bad">
-            <b>This would be undone by {link}</b> if that is executed later: it replaces all parameters of the{" "}
+            <b>This would be undone by {link} if that is executed later.</b> It replaces all parameters of the{" "}
             {contract} contract, including {list(loses)}.
           </p>
         )}

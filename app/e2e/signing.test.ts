@@ -1,0 +1,86 @@
+// What a page shows is what gets signed.
+
+import { readFile } from "node:fs/promises";
+
+import type { Page } from "playwright-core";
+import { expect, test } from "vitest";
+
+import { press, sees, type } from "./act";
+import { staged } from "./stage";
+
+const stage = staged();
+const disabled = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).isDisabled();
+
+test("a choice that is made after the amount counts", async () => {
+  const page = await stage().open("/pools/1", { wallet: { account: "trader" } });
+  await type(page, "You pay", "40000");
+  await sees(page, "Provide and stake");
+  await page.getByLabel("Stake it as well").uncheck();
+  await press(page, /^Provide 40,000 XMS/);
+  await sees(page, "You added liquidity");
+  expect(await page.getByText("You staked").count()).toBe(0);
+});
+
+test("a swap works on a chain that was idle for longer than a deadline", async () => {
+  const { chain } = stage();
+  await chain.dev("setAutomine", { on: true });
+  try {
+    await chain.dev("increaseTime", { seconds: 600 });
+    const page = await stage().open("/swap?pay=4,50USDC&get=USDM");
+    await press(page, "Swap 4.5 USDC");
+    await sees(page, "You swapped 4.5 USDC");
+  } finally {
+    await chain.dev("setInterval", { milliseconds: 300 });
+  }
+});
+
+test("an asset that only the chain knows can be minted with", async () => {
+  const { chain } = stage();
+  const dao = (words: string) =>
+    chain.marsd("tx", ...words.split(" "), "--from", "governance", "--impersonate", "--yes");
+  await chain.marsd("dev", "set-balance", "governance", "100MARS");
+  await chain.marsd("dev", "set-balance", "minter", "1000000000uusdt");
+  await dao("oracle set-source native:uusdt --fixed 1");
+  await dao("treasury register-asset native:uusdt --level stable --decimals 6 --cap 1000000000000");
+  const page = await stage().open("/mint?pay=100USDT");
+  await press(page, "Mint 100 USDM");
+  await sees(page, "You minted 100 USDM for 100 USDT.");
+});
+
+test("a payment that moves the price must be confirmed", async () => {
+  const till = await stage().open("/till");
+  await till.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await type(till, "Name of a new shop", "Cafe\u0301 Müller");
+  await press(till, "Open the shop");
+  await type(till, "Amount in USDM", "100000");
+  await press(till, "Charge");
+  await press(till, "Copy the link");
+  await sees(till, "Copied");
+  const link = await till.evaluate(() => navigator.clipboard.readText());
+
+  const buyer = await stage().open("/pay", { wallet: { account: "trader" } });
+  await type(buyer, "Payment link", ` ${link} `);
+  await press(buyer, "Open");
+  await sees(buyer, "Café Müller (shop 1) asks for");
+  await buyer.getByLabel("You pay: asset").selectOption({ label: "BTC" });
+  await sees(buyer, /Price impact \d\d/);
+  await buyer.locator("[data-stale]").waitFor({ state: "detached" });
+  const pay = "Pay 100,000.00 USDM";
+  expect(await disabled(buyer, pay)).toBe(true);
+  await buyer.getByLabel("Pay anyway").check();
+  await press(buyer, pay);
+  await sees(till, "100,000.00 USDM paid");
+
+  const [download] = await Promise.all([till.waitForEvent("download"), press(till, "Save Payments as CSV")]);
+  expect(await readFile(await download.path(), "utf8")).toMatch(/,100000,.* BTC,/);
+});
+
+test("the composer refuses a field that the contract would ignore", async () => {
+  const page = await stage().open("/dao/new");
+  await press(page, "Other message");
+  await page.getByLabel("Contract of message 1").selectOption("incentives");
+  await page.getByLabel("Message 1", { exact: true }).selectOption("set_pools");
+  await type(page, "pools", '[{"pool":1,"min_staked":"1","weight":1,"wieght":9}]');
+  await sees(page, "The nearest name is weight.");
+  expect(await disabled(page, "Correct message 1 first")).toBe(true);
+});
