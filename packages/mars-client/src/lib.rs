@@ -6,6 +6,7 @@
 pub mod airdrop;
 pub mod amount;
 pub mod atomic_file;
+pub mod authz;
 pub mod chain;
 pub mod decimal;
 pub mod decode;
@@ -19,6 +20,7 @@ pub mod invoice;
 pub mod json;
 pub mod keyring;
 pub mod list;
+pub mod listed_assets;
 pub mod message;
 pub mod moment;
 pub mod network;

@@ -1,6 +1,7 @@
 //! All pause switches of the protocol and their state.
 
 use mars_client::chain::Chain;
+use mars_client::network::Network;
 use mars_client::pauses;
 use mars_types::Asset;
 use mars_types::oracle::{self, RedemptionPausesResponse};
@@ -53,13 +54,18 @@ impl Switch {
     }
 }
 
-pub async fn all(context: &Context, chain: &Chain) -> Result<Vec<Switch>, Failure> {
-    let network = context.network()?;
+/// Names of the contracts that have switches.
+pub fn contracts(network: &Network) -> Vec<&'static str> {
     // Not every network has these.
     let optional = [INCENTIVES, FIXED_INCOME, MEMBERSHIP, PAYMENTS, BRIDGE, AIRDROP];
     let optional = optional.into_iter().filter(|contract| network.contract(contract).is_ok());
+    [TREASURY, STAKING, COLLECTOR].into_iter().chain(optional).chain([SWAP, ORACLE]).collect()
+}
+
+pub async fn all(context: &Context, chain: &Chain) -> Result<Vec<Switch>, Failure> {
+    let network = context.network()?;
     let mut switches = Vec::new();
-    for contract in [TREASURY, STAKING, COLLECTOR].into_iter().chain(optional).chain([SWAP, ORACLE]) {
+    for contract in contracts(network) {
         let mut entries = pauses::query(chain, network, contract).await?;
         if contract == AIRDROP {
             let open = open_campaigns(context, chain).await?;
@@ -71,7 +77,7 @@ pub async fn all(context: &Context, chain: &Chain) -> Result<Vec<Switch>, Failur
     // An oracle from before 0.16.0 does not know this query, and its switches share nothing.
     let oracle = &network.contract(ORACLE)?.address;
     if let Ok(shared) = chain.smart(oracle, &oracle::QueryMsg::RedemptionPauses {}).await {
-        share_rest(&mut switches, &shared, chain.status().await?.block_time);
+        share_rest(&mut switches, &shared, context.now().await?);
     }
     Ok(switches)
 }
@@ -97,7 +103,7 @@ fn share_rest(switches: &mut [Switch], shared: &RedemptionPausesResponse, now: u
 
 /// Labels of the campaigns that can still be claimed from.
 async fn open_campaigns(context: &Context, chain: &Chain) -> Result<Vec<Value>, Failure> {
-    let now = chain.status().await?.block_time;
+    let now = context.now().await?;
     let open = campaigns(context, chain).await?.into_iter().filter(|campaign| campaign.end > now);
     Ok(open.map(|campaign| campaign.label.into()).collect())
 }

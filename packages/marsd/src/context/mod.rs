@@ -1,15 +1,17 @@
 //! What commands have in common: home directory, network, node and keys.
 
 pub mod assets;
+mod clock;
 pub mod names;
 
 use std::io;
 use std::io::{IsTerminal, Write};
 use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
 
 use mars_client::chain::{Chain, Status};
-use mars_client::keyring::{Backend, Key, KeyInfo, Keyring};
-use mars_client::network::Network;
+use mars_client::keyring::{Backend, Key, KeyInfo, Keyring, KeyringError};
+use mars_client::network::{Asset, Network};
 use mars_client::tx::Signer;
 use mars_client::{AccountId, Error};
 use serde::Serialize;
@@ -17,7 +19,7 @@ use serde::de::DeserializeOwned;
 
 use crate::args::Globals;
 use crate::failure::Failure;
-use crate::output::{OutputFormat, Style, say};
+use crate::output::{OutputFormat, Style, escape_control, say};
 
 type Result<T, E = Failure> = std::result::Result<T, E>;
 
@@ -28,12 +30,16 @@ const DEFAULT_PREFIX: &str = "mars";
 
 const PASSPHRASE: &str = "MARSD_KEYRING_PASSPHRASE";
 
+const BIP39_PASSPHRASE: &str = "MARSD_BIP39_PASSPHRASE";
+
 const EXPORT_PASSPHRASE: &str = "MARSD_EXPORT_PASSPHRASE";
 
 pub struct Context {
     home: PathBuf,
     network: Option<Network>,
     network_path: PathBuf,
+    /// The assets of the file and the chain, once the file has lacked one; or why the chain did not tell them.
+    all_assets: OnceLock<Result<Vec<Asset>, String>>,
     pub globals: Globals,
 }
 
@@ -59,7 +65,7 @@ impl Context {
         let is_explicit = globals.network.is_some();
         let network =
             if is_explicit || network_path.exists() { Some(Network::load(&network_path)?) } else { None };
-        Ok(Self { home, network, network_path, globals })
+        Ok(Self { home, network, network_path, all_assets: OnceLock::new(), globals })
     }
 
     pub fn network_path(&self) -> &Path {
@@ -165,6 +171,18 @@ impl Context {
         Ok(passphrase)
     }
 
+    /// The passphrase of a mnemonic. It is asked for twice, because a mistyped one gives a valid key too.
+    pub fn bip39_passphrase(&self) -> Result<String> {
+        let passphrase = secret(BIP39_PASSPHRASE, "BIP-39 passphrase: ")?;
+        if passphrase.is_empty() {
+            return Err(Failure::usage("the BIP-39 passphrase is empty; nothing was stored"));
+        }
+        if std::env::var_os(BIP39_PASSPHRASE).is_none() && ask_hidden("Repeat it: ")? != passphrase {
+            return Err(Failure::usage("the two passphrases differ; nothing was stored"));
+        }
+        Ok(passphrase)
+    }
+
     /// The passphrase of an exported key.
     pub fn export_passphrase(&self) -> Result<String> {
         secret(EXPORT_PASSPHRASE, "Passphrase of the exported key: ")
@@ -185,6 +203,7 @@ impl Context {
                 let contract = self.network.as_ref().and_then(|network| network.mars.contracts.get(who));
                 match (self.keyring()?.show(who), contract) {
                     (Ok(key), None) => Ok(key.public.address(self.prefix())?.to_string()),
+                    (Err(damaged @ KeyringError::Damaged { .. }), _) => Err(damaged.into()),
                     (Err(_), Some(contract)) => Ok(contract.address.clone()),
                     (Ok(key), Some(contract)) => Err(Failure::usage(format!(
                         "{who:?} is both a key ({}) and a contract ({}); use the address instead",
@@ -210,7 +229,7 @@ impl Context {
             )));
         }
         let mut terminal = io::stderr().lock();
-        let asked = write!(terminal, "{question} [y/N] ").and_then(|()| terminal.flush());
+        let asked = write!(terminal, "{} [y/N] ", escape_control(question)).and_then(|()| terminal.flush());
         asked.map_err(|e| Failure::config(format!("the question {question:?} cannot be shown: {e}")))?;
         let mut answer = String::new();
         io::stdin().read_line(&mut answer).map_err(|e| Failure::config(format!("standard input: {e}")))?;

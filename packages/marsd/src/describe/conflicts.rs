@@ -1,17 +1,10 @@
 //! Warns when two open proposals give a parameter different values, so that one would undo the other.
 
-use mars_types::governance::{ProposalResponse, ProposalsResponse, QueryMsg, Status};
-
 use super::messages::describe_all;
 use super::{Description, Facts, Settings};
-use crate::context::names::DAO;
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::failure::Failure;
-
-/// Whether a proposal can still be executed.
-pub fn is_open(status: Status) -> bool {
-    matches!(status, Status::Pending | Status::Active | Status::Succeeded | Status::Queued | Status::Ready)
-}
+use crate::proposals::open_proposals;
 
 /// Adds the warnings to the descriptions of a proposal. `own` is its id, if it has been submitted.
 pub async fn warn(
@@ -31,22 +24,6 @@ pub async fn warn(
         }
     }
     Ok(())
-}
-
-async fn open_proposals(context: &Context) -> Result<Vec<ProposalResponse>, Failure> {
-    let chain = context.chain()?;
-    let (mut open, mut start_before) = (Vec::new(), None);
-    loop {
-        let query = QueryMsg::Proposals { start_before, limit: Some(u32::MAX) };
-        let page: ProposalsResponse = ask(context, &chain, DAO, &query).await?;
-        for summary in page.proposals.iter().filter(|summary| is_open(summary.status)) {
-            open.push(ask(context, &chain, DAO, &QueryMsg::Proposal { proposal: summary.proposal }).await?);
-        }
-        match page.proposals.last() {
-            Some(oldest) if oldest.proposal > 1 => start_before = Some(oldest.proposal),
-            _ => return Ok(open),
-        }
-    }
 }
 
 fn conflict(ours: &Settings, theirs: &Settings, proposal: u64) -> Option<String> {

@@ -25,6 +25,7 @@ pub use text::quoted;
 
 use crate::context::Context;
 use crate::failure::Failure;
+use crate::proposals::is_open;
 use messages::describe_all;
 
 /// What a message does.
@@ -74,9 +75,17 @@ pub enum Timing {
     Past,
 }
 
+/// Describes a message of a transaction. A cosigner may be offline, and then sees no checksums or current values.
+pub async fn message(context: &Context, message: CosmosMsg) -> String {
+    let message = [message];
+    let online = messages(context, &message, Timing::Upcoming).await;
+    let described = online.unwrap_or_else(|_| describe_all(context, &Facts::default(), &message));
+    described.iter().map(ToString::to_string).collect()
+}
+
 /// Describes the messages of a submitted proposal.
 pub async fn proposal(context: &Context, proposal: &ProposalResponse) -> Result<Vec<Description>, Failure> {
-    if !conflicts::is_open(proposal.status) {
+    if !is_open(proposal.status) {
         return messages(context, &proposal.messages, Timing::Past).await;
     }
     let mut descriptions = messages(context, &proposal.messages, Timing::Upcoming).await?;

@@ -4,6 +4,7 @@
 mod airdrop;
 mod amounts;
 mod bench;
+mod deadlines;
 mod dev;
 mod failures;
 mod help;
@@ -14,5 +15,6 @@ mod network;
 mod start;
 mod stub;
 mod terminal;
+mod tx_file;
 mod up;
 mod wasm;

@@ -7,7 +7,7 @@ use mars_types::treasury::{Budget, ChainVote, Level, MAX_SETTLE, PositionKind};
 
 use crate::args::tx::TxArgs;
 use crate::args::tx::roles::Roles;
-use crate::args::tx::terms::Terms;
+use crate::args::tx::terms::{Gift, Terms};
 use mars_client::moment::Moment;
 
 #[derive(Debug, Subcommand)]
@@ -47,8 +47,9 @@ pub enum Treasury {
         pool: u32,
         /// Like 1000USDC
         amount: String,
-        /// When the transaction expires: a duration from the latest block, or seconds since 1970
+        /// When the transaction expires: a duration from now, or seconds since 1970
         #[arg(long, value_name = "MOMENT", default_value = "120s")]
+        #[arg(default_value_if("generate_only", "true", "1d"))]
         deadline: Moment,
         #[command(flatten)]
         tx: TxArgs,
@@ -102,6 +103,7 @@ pub enum Treasury {
         #[arg(long, value_name = "AMOUNT", default_value = "0")]
         min_lp: String,
         #[arg(long, value_name = "MOMENT", default_value = "120s")]
+        #[arg(default_value_if("generate_only", "true", "1d"))]
         deadline: Moment,
         #[command(flatten)]
         tx: TxArgs,
@@ -113,6 +115,7 @@ pub enum Treasury {
         /// LP tokens, like 500LP, or base units, like 500000000ulp
         lp: String,
         #[arg(long, value_name = "MOMENT", default_value = "120s")]
+        #[arg(default_value_if("generate_only", "true", "1d"))]
         deadline: Moment,
         #[command(flatten)]
         tx: TxArgs,
@@ -123,6 +126,8 @@ pub enum Treasury {
         amount: String,
         /// Account: an address, a key name or a contract name
         recipient: String,
+        #[command(flatten)]
+        gift: Gift,
         #[command(flatten)]
         tx: TxArgs,
     },
@@ -220,6 +225,8 @@ pub enum Treasury {
         amount: String,
         /// Account: an address, a key name or a contract name
         recipient: String,
+        #[command(flatten)]
+        gift: Gift,
         #[command(flatten)]
         tx: TxArgs,
     },

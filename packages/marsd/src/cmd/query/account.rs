@@ -1,7 +1,6 @@
 //! Everything that an account has, in one view.
 
 use cosmwasm_std::Uint128;
-use cw20::{BalanceResponse, Cw20QueryMsg};
 use mars_client::chain::Chain;
 use mars_client::list::PAGE;
 use mars_client::message;
@@ -9,8 +8,9 @@ use mars_types::governance::{self, ProposalsResponse, Status, VoteResponse};
 use mars_types::staking::{self, StakerResponse};
 use mars_types::swap::PoolResponse;
 use mars_types::treasury::{self, ClaimEntry, ClaimsResponse};
-use mars_types::{AssetAmount, incentives, vesting};
+use mars_types::{AssetAmount, AssetUnchecked, incentives, vesting};
 
+use crate::balance::balance;
 use crate::context::names::{DAO, INCENTIVES, STAKING, SWAP, TREASURY, VESTING};
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
@@ -21,17 +21,16 @@ pub async fn run(context: &Context, chain: &Chain, account: &str) -> Outcome {
     let address = context.address(account)?;
     // The protocol may not be deployed yet.
     let deployed = |contract| context.network().is_ok_and(|network| network.contract(contract).is_ok());
+    let pools = if deployed(SWAP) { pools(context, chain).await? } else { vec![] };
     let mut found = Account {
         coins: message::coins(&chain.balances(&address).await?),
-        tokens: tokens(context, chain, &address).await?,
+        tokens: tokens(context, chain, &address, &pools).await?,
         ..Account::new(address.clone())
     };
-    if deployed(SWAP) {
-        for pool in pools(context, chain).await? {
-            let lp = balance(chain, pool.lp_token.as_str(), &address).await?;
-            if !lp.is_zero() {
-                found.liquidity.push(liquidity(&pool, lp));
-            }
+    for pool in &pools {
+        let lp = balance(chain, &AssetUnchecked::cw20(pool.lp_token.as_str()), &address).await?;
+        if !lp.is_zero() {
+            found.liquidity.push(liquidity(pool, lp));
         }
     }
     if deployed(STAKING) {
@@ -70,22 +69,25 @@ fn liquidity(pool: &PoolResponse, lp: Uint128) -> Liquidity {
     Liquidity { pool: pool.pool, lp, assets: assets.collect() }
 }
 
-async fn tokens(context: &Context, chain: &Chain, account: &str) -> Result<Vec<Token>, Failure> {
+/// The cw20 tokens of the account, except the LP tokens of these pools.
+async fn tokens(
+    context: &Context,
+    chain: &Chain,
+    account: &str,
+    pools: &[PoolResponse],
+) -> Result<Vec<Token>, Failure> {
     let mut tokens = Vec::new();
     for asset in context.assets() {
-        if let Some(contract) = asset.cw20_address() {
-            let balance = balance(chain, contract, account).await?;
+        if let Some(contract) = asset.cw20_address()
+            && pools.iter().all(|pool| pool.lp_token.as_str() != contract)
+        {
+            let balance = balance(chain, &asset.into(), account).await?;
             if !balance.is_zero() {
                 tokens.push(Token { contract: contract.into(), symbol: asset.symbol.clone(), balance });
             }
         }
     }
     Ok(tokens)
-}
-
-async fn balance(chain: &Chain, token: &str, account: &str) -> Result<Uint128, Failure> {
-    let query = Cw20QueryMsg::Balance { address: account.into() };
-    Ok(chain.smart::<BalanceResponse>(token, &query).await?.balance)
 }
 
 /// The account's votes on active proposals, including those on which it can still vote.

@@ -22,17 +22,16 @@ impl Airdrop {
         let (msg, tx) = match self {
             Self::Claim { list, tx } => return claim(context, &list, &tx).await,
             Self::Open { list, start, end, schedule, tx } => {
-                let list = published(context, &list)?;
-                let block_time = context.chain()?.status().await?.block_time;
-                let summary = list.summary;
+                let (summary, _) = published(context, &list)?;
+                let now = context.now().await?;
                 let amount = format!("{}uxms", summary.total);
                 let hook = Cw20HookMsg::Open {
                     label: summary.label,
                     root: cosmwasm_std::HexBinary::from_hex(&summary.root)
                         .map_err(|error| Failure::config(format!("root of the list: {error}")))?,
                     leaves: summary.leaves,
-                    start: start.map(|start| start.after(block_time)),
-                    end: end.map(|end| end.after(block_time)),
+                    start: start.map(|start| start.after(now)),
+                    end: end.map(|end| end.after(now)),
                     schedule: schedule.schedule(context).await?,
                 };
                 let receipt = Box::new(show_event::<events::CampaignSet>);

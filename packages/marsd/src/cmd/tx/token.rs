@@ -72,7 +72,7 @@ impl Allowance {
         let spender = context.address(&self.spender)?;
         let expires = match self.expires {
             Some(moment) => {
-                let seconds = moment.after(context.chain()?.status().await?.block_time);
+                let seconds = moment.after(context.now().await?);
                 Some(Expiration::AtTime(Timestamp::from_seconds(seconds)))
             }
             None => None,
@@ -91,6 +91,6 @@ async fn execute(
     let amount = context.amount(amount)?;
     let (_, token) = token_of(context, &amount.asset.symbol)?;
     let sender = tx.sender(context)?;
-    let execute = message::execute(sender.as_ref(), token, &msg(amount.value), vec![])?;
+    let execute = message::execute(sender.as_ref(), &token, &msg(amount.value), vec![])?;
     submit(context, context.chain()?, tx, Draft::of(vec![execute])).await
 }

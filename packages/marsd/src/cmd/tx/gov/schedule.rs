@@ -51,7 +51,7 @@ impl Step {
             let Some(too_early) = self.too_early(&found) else {
                 return Ok(());
             };
-            let now = chain.status().await?.block_time;
+            let now = context.now().await?;
             let reject = |advice: String| {
                 let refusal = Refusal::new(
                     RefusalCode::WrongStatus,
@@ -68,7 +68,7 @@ impl Step {
                 TooEarly::Until(what, time) => (what, time),
             };
             let left = time.saturating_sub(now);
-            let when = format!("{what} at {}, {} after the latest block", utc(time), span(left));
+            let when = format!("{what} at {}, in {}", utc(time), span(left));
             if !wait {
                 return reject(format!("{when}; use --wait to wait for it"));
             }

@@ -10,6 +10,7 @@ use mars_types::swap::{Cw20HookMsg, ExecuteMsg};
 
 use crate::args::tx::TxArgs;
 use crate::args::tx::swap::{Buy, Sell};
+use crate::balance::{affordable, balance};
 use crate::cmd::tx::swap::{receipt_or_refusal, send};
 use crate::context::Context;
 use crate::context::names::SWAP;
@@ -28,9 +29,9 @@ pub async fn sell(context: &Context, args: Sell) -> Outcome {
     check_impact(context, quote.price_impact, args.impact.max_impact)?;
     let terms = &args.terms;
     let min_out = asked.unwrap_or_else(|| terms.limits.slippage.below(receipt.ask.amount));
-    let deadline = terms.limits.deadline.after(chain.status().await?.block_time);
+    let deadline = terms.limits.deadline.after(context.now().await?);
     let (route, recipient) = (quote.route, terms.recipient(context)?);
-    let miner = args.miner.map(|miner| context.address(&miner)).transpose()?;
+    let miner = args.miner.map(|miner| terms.gift.holder(context, &miner)).transpose()?;
     let message = match amount.asset.cw20_address() {
         None => {
             let msg = ExecuteMsg::Swap { route, min_out, deadline, recipient, miner };
@@ -48,7 +49,7 @@ pub async fn sell(context: &Context, args: Sell) -> Outcome {
 
 pub async fn buy(context: &Context, args: Buy) -> Outcome {
     let target = context.amount(&args.amount)?;
-    let asset = context.asset(&args.asset)?.clone();
+    let asset = context.asset(&args.asset)?;
     let offer = AssetUnchecked::from(&asset);
     let asked = args.max_in.as_deref().map(|text| amount_of_asset(context, text, &offer)).transpose()?;
     let chain = context.chain()?;
@@ -57,10 +58,12 @@ pub async fn buy(context: &Context, args: Buy) -> Outcome {
     let receipt = receipt_or_refusal(quote.simulation)?;
     check_impact(context, quote.price_impact, args.impact.max_impact)?;
     let terms = &args.terms;
-    let value = asked.unwrap_or_else(|| terms.limits.slippage.above(receipt.offer.amount));
-    let deadline = terms.limits.deadline.after(chain.status().await?.block_time);
+    let cost = receipt.offer.amount;
+    let max = asked.unwrap_or_else(|| terms.limits.slippage.above(cost));
+    let value = affordable(cost, max, balance(&chain, &offer, terms.tx.sender(context)?.as_ref()).await?);
+    let deadline = terms.limits.deadline.after(context.now().await?);
     let (route, recipient, amount_out) = (quote.route, terms.recipient(context)?, target.value);
-    let miner = args.miner.map(|miner| context.address(&miner)).transpose()?;
+    let miner = args.miner.map(|miner| terms.gift.holder(context, &miner)).transpose()?;
     let message = match asset.cw20_address() {
         None => {
             let msg = ExecuteMsg::SwapExactOut { route, amount_out, deadline, recipient, miner };
