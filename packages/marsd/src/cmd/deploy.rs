@@ -66,7 +66,7 @@ impl Deploy {
         preflight(&plan, &comparison)?;
         let network =
             if plan.is_instantiated() { record(context, &plan)? } else { context.network()?.clone() };
-        let Some(next) = plan.next_transaction(status.block_time)? else {
+        let Some(next) = plan.next_transaction(context.now().await?)? else {
             comparison.proposal = self.write_proposal(context, &plan)?;
             context.say(format!("{}\nThere is nothing left to sign.", comparison.applied(&network)?.text()));
             return Ok(Output::nothing());

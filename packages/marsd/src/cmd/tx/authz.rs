@@ -33,7 +33,7 @@ impl GrantPause {
             }
         }
         let expires = match self.expires {
-            Some(moment) => Some(moment.after(context.chain()?.status().await?.block_time)),
+            Some(moment) => Some(moment.after(context.now().await?)),
             None => None,
         };
         let (granter, grantee) = (self.tx.sender(context)?, context.address(&self.grantee)?);
