@@ -24,11 +24,14 @@ pub struct Decoded {
     /// What the contract reads, or why the message cannot be decoded.
     pub message: Result<Value, String>,
     pub unknown: Vec<UnknownField>,
+    /// What is irregular about the JSON, such as a duplicate field. Contracts accept that in what they ignore,
+    /// and `unknown` may then be incomplete.
+    pub irregular: Option<json::JsonError>,
 }
 
 impl Decoded {
     fn failed(reason: impl ToString) -> Self {
-        Self { message: Err(reason.to_string()), unknown: Vec::new() }
+        Self { message: Err(reason.to_string()), unknown: Vec::new(), irregular: None }
     }
 }
 
@@ -112,24 +115,31 @@ pub(crate) fn patched(params: &impl Serialize, patch: &Value) -> serde_json::Res
 }
 
 fn decode<T: DeserializeOwned + Serialize + JsonSchema>(message: &[u8]) -> Decoded {
-    let written: Value = match json::parse(&String::from_utf8_lossy(message)) {
-        Ok(written) => written,
-        Err(error) => return Decoded::failed(error),
-    };
+    // Only the contract's parser decides. Were ours stricter, a proposer could switch decoding off.
+    let irregular = json::parse::<Value>(&String::from_utf8_lossy(message)).err();
+    let written: Value = serde_json::from_slice(message).unwrap_or_default();
     let read = cosmwasm_std::from_json::<T>(message).map_err(|error| match error {
         cosmwasm_std::StdError::ParseErr { msg, .. } => msg,
         other => other.to_string(),
     });
     let message = read.and_then(|read| serde_json::to_value(read).map_err(|error| error.to_string()));
     let is_read_whole = message.as_ref() == Ok(&written);
-    Decoded { message, unknown: if is_read_whole { Vec::new() } else { unknown_fields::<T>(&written) } }
+    Decoded {
+        message,
+        unknown: if is_read_whole { Vec::new() } else { unknown_fields::<T>(&written) },
+        irregular,
+    }
 }
 
 /// The contract reads only complete parameters, so `defaults` stands in for those that the patch does not name.
 fn decode_patch<T: DeserializeOwned + Serialize + JsonSchema>(defaults: T, patch: &Value) -> Decoded {
     let all = patched(&defaults, patch).map_err(|error| error.to_string());
     let all = all.and_then(|all| decode::<T>(all.to_string().as_bytes()).message);
-    Decoded { message: all.map(|all| named_by(patch, all)), unknown: unknown_fields::<T>(patch) }
+    Decoded {
+        message: all.map(|all| named_by(patch, all)),
+        unknown: unknown_fields::<T>(patch),
+        irregular: None,
+    }
 }
 
 fn named_by(patch: &Value, params: Value) -> Value {

@@ -57,7 +57,13 @@ pub enum Action {
     /// Sets who can migrate a contract.
     SetAdmin { contract: String, admin: String },
     /// Changes the named parameters of a contract, and no others.
-    PatchParams { contract: String, params: Value },
+    PatchParams {
+        contract: String,
+        params: Value,
+        /// The parameters that a template listed, as JSON. Those of `params` that were not edited are left out.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        baseline: Option<String>,
+    },
 }
 
 /// Resolves the name of an account or contract.
@@ -129,7 +135,8 @@ impl Action {
                 WasmMsg::Migrate { contract_addr: names(contract)?, new_code_id: *code_id, msg: json(msg)? }
                     .into()
             }
-            Self::PatchParams { contract, params } => {
+            Self::PatchParams { contract, params, baseline } => {
+                let params = params::edited(contract, params, baseline.as_deref())?;
                 let params = governance::ParamValue::deserialize(params)
                     .map_err(|error| Error::Usage(format!("the parameters of {contract}: {error}")))?;
                 let patch = governance::ExecuteMsg::PatchParams { contract: names(contract)?, params };

@@ -1,4 +1,6 @@
-//! Fits the parameter changes of a proposal file to the chain.
+//! The parameter changes of a proposal file.
+
+use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
@@ -12,21 +14,37 @@ pub async fn current_params(chain: &Chain, contract: &str) -> Result<Value> {
     config.get("params").cloned().ok_or_else(|| Error::Usage(format!("{contract} has no parameters")))
 }
 
+/// The parameters that differ from the baseline, or all of them if there is none.
+pub(super) fn edited(contract: &str, params: &Value, baseline: Option<&str>) -> Result<Value> {
+    let Some(baseline) = baseline else { return Ok(params.clone()) };
+    let baseline = crate::json::parse(baseline)
+        .map_err(|error| Error::Usage(format!("the baseline of {contract}: {error}")))?;
+    changes(params, &baseline).ok_or_else(|| {
+        Error::Usage(format!(
+            "no parameter of {contract} has been edited, so the proposal would change nothing"
+        ))
+    })
+}
+
 impl Proposal {
-    /// Reduces each `patch_params` to the values that differ from today's, so that a file can list them all.
-    /// For a DAO from before 0.16.0, which lacks that message, it becomes an `update_params`.
-    pub async fn with_changes_only(mut self, chain: &Chain, names: &Names<'_>) -> Result<Self> {
+    /// Turns each `patch_params` into an `update_params` if the DAO is from before 0.16.0, and so lacks it.
+    pub async fn fitted_to_dao(mut self, chain: &Chain, names: &Names<'_>) -> Result<Self> {
+        let mut earlier = BTreeMap::new();
         for action in &mut self.messages {
-            let Action::PatchParams { contract, params } = action else { continue };
-            let current = current_params(chain, &names(contract)?).await?;
+            let Action::PatchParams { contract, params, baseline } = action else { continue };
             if can_patch(chain, &names("governance")?).await? {
-                *params = changes(params, &current).unwrap_or_else(|| json!({}));
-            } else {
-                let all = decode::patched(&current, params)
-                    .map_err(|error| Error::Usage(format!("the parameters of {contract}: {error}")))?;
-                let msg = json!({"update_params": {"params": all}});
-                *action = Action::Execute { contract: contract.clone(), msg, funds: None };
+                break;
             }
+            let address = names(contract)?;
+            let before = match earlier.remove(&address) {
+                Some(params) => params,
+                None => current_params(chain, &address).await?,
+            };
+            let after = decode::patched(&before, &edited(contract, params, baseline.as_deref())?)
+                .map_err(|error| Error::Usage(format!("the parameters of {contract}: {error}")))?;
+            let msg = json!({"update_params": {"params": after}});
+            *action = Action::Execute { contract: contract.clone(), msg, funds: None };
+            earlier.insert(address, after);
         }
         Ok(self)
     }
@@ -61,6 +79,14 @@ mod tests {
         let current = json!({"a": 1, "fee": {"x": 1, "y": 2}, "limit": {"x": 1}, "levels": [1, 2]});
         let wanted = json!({"a": 1, "b": 1, "fee": {"x": 1, "y": 3}, "limit": {"x": 1}, "levels": [1, 3]});
         assert_eq!(changes(&wanted, &current), Some(json!({"b": 1, "fee": {"y": 3}, "levels": [1, 3]})));
-        assert_eq!(changes(&current, &current), None);
+    }
+
+    #[test]
+    fn only_a_baseline_leaves_values_out() {
+        let params = json!({"a": 1, "b": 2});
+        assert_eq!(edited("c", &params, None).unwrap(), params);
+        assert_eq!(edited("c", &params, Some(r#"{"a":1,"b":1}"#)).unwrap(), json!({"b": 2}));
+        let unedited = edited("c", &params, Some(&params.to_string())).unwrap_err();
+        assert!(unedited.to_string().contains("would change nothing"));
     }
 }

@@ -4,6 +4,7 @@ use clap::{Args, Subcommand};
 use mars_client::airdrop::{Mark, Unit};
 
 use crate::args::table::TableArgs;
+use crate::args::tx::terms::Gift;
 
 #[derive(Debug, Subcommand)]
 pub enum Airdrop {
@@ -35,6 +36,8 @@ pub struct Build {
     /// Overwrite the list and the proposal in the folder
     #[arg(long)]
     pub replace: bool,
+    #[command(flatten)]
+    pub gift: Gift,
 }
 
 #[derive(Debug, Args)]

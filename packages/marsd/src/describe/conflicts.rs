@@ -16,7 +16,7 @@ pub async fn warn(
         return Ok(());
     }
     for other in open_proposals(context).await?.into_iter().filter(|other| Some(other.proposal) != own) {
-        let theirs = describe_all(context, &Facts::default(), &other.messages);
+        let theirs = describe_all(context, &mut Facts::default(), &other.messages);
         for theirs in theirs.iter().flat_map(|description| &description.settings) {
             for Description { settings, warnings, .. } in &mut *descriptions {
                 warnings.extend(settings.iter().filter_map(|ours| conflict(ours, theirs, other.proposal)));

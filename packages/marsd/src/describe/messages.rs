@@ -1,6 +1,5 @@
 //! Puts messages into words, without querying the chain.
 
-use std::collections::BTreeSet;
 use std::mem;
 
 use cosmwasm_std::{BankMsg, Binary, Coin, CosmosMsg, WasmMsg};
@@ -14,17 +13,15 @@ use super::{Description, Facts, Settings};
 use crate::context::Context;
 use crate::gifts::lost_in;
 
-pub(super) fn describe_all(context: &Context, facts: &Facts, messages: &[CosmosMsg]) -> Vec<Description> {
-    let mut writer = Writer { context, facts, migrated: BTreeSet::new(), notes: Description::default() };
+pub(super) fn describe_all(context: &Context, facts: &mut Facts, messages: &[CosmosMsg]) -> Vec<Description> {
+    let mut writer = Writer { context, facts, notes: Description::default() };
     let describe = |message| Description { line: writer.message(message), ..mem::take(&mut writer.notes) };
     messages.iter().map(describe).collect()
 }
 
 struct Writer<'a> {
     context: &'a Context,
-    facts: &'a Facts,
-    /// Contracts that earlier messages give new code.
-    migrated: BTreeSet<String>,
+    facts: &'a mut Facts,
     /// What was found in the current message.
     notes: Description,
 }
@@ -55,7 +52,7 @@ impl Writer<'_> {
                 undecoded(msg)
             ),
             CosmosMsg::Wasm(WasmMsg::Migrate { contract_addr, new_code_id, msg }) => {
-                self.migrated.insert(canonical(contract_addr));
+                self.facts.migrated.insert(canonical(contract_addr));
                 format!(
                     "{} is migrated to {} with {}",
                     name(contract_addr),
@@ -79,6 +76,16 @@ impl Writer<'_> {
         self.notes.warnings.extend(lost_in(self.context, address).map(warning));
     }
 
+    fn shop(&mut self, merchant: u64) -> String {
+        self.notes.merchants.push(merchant);
+        match self.facts.merchants.get(&merchant) {
+            Some(shop) => {
+                format!("to the shop {} with the payout address {}", quoted(&shop.name), shop.payout)
+            }
+            None => "to a shop whose name and payout address are unknown".into(),
+        }
+    }
+
     fn code(&mut self, id: u64) -> String {
         self.notes.code_ids.push(id);
         match self.facts.checksums.get(&id) {
@@ -96,7 +103,7 @@ impl Writer<'_> {
     fn read(&mut self, address: &str, decode: impl FnOnce(Contract) -> Decoded) -> Option<(Contract, Value)> {
         let name = self.context.name(address);
         let contract = Contract::from_key(&name).filter(|_| name != address)?;
-        let Decoded { message, unknown, .. } = decode(contract);
+        let Decoded { message, unknown, irregular, .. } = decode(contract);
         let warnings = &mut self.notes.warnings;
         match &message {
             Err(reason) => {
@@ -114,7 +121,13 @@ impl Writer<'_> {
                 )
             })),
         }
-        if self.migrated.contains(address) {
+        if let Some(reason) = irregular.filter(|_| message.is_ok()) {
+            warnings.push(format!(
+                "{name} ignores a part that is irregular JSON: {}",
+                quoted(&reason.to_string())
+            ));
+        }
+        if self.facts.migrated.contains(address) {
             warnings.push(format!("{name} gets new code first, which may read this message differently"));
         } else if message.is_ok() {
             self.notes.ignored.extend(unknown);
@@ -140,11 +153,14 @@ impl Writer<'_> {
             };
             return format!("patch_params of {}: {settings}", word(self.context, target));
         }
-        if let Some(Value::String(payee)) =
-            call.as_object().and_then(|call| call.values().next()?.get("recipient"))
+        let body = call.as_object().and_then(|call| call.values().next()).unwrap_or(&Value::Null);
+        for payee in
+            ["recipient", "payout", "refund_to"].into_iter().filter_map(|name| body.get(name)?.as_str())
         {
             self.check_payee(payee);
         }
+        let shop =
+            body.pointer("/invoice/merchant").and_then(Value::as_u64).map(|merchant| self.shop(merchant));
         let nested = self.take_nested(contract, address, &mut call);
         let fields = leaves(self.context, contract.info().key, &call);
         // The bridge's hook message is the only one without a name.
@@ -153,7 +169,7 @@ impl Writer<'_> {
             let path = verb.and_then(|verb| path.strip_prefix(verb)).unwrap_or(path).trim_start_matches('.');
             format!("{path} {text}").trim_start().to_string()
         });
-        let fields = fields.chain(nested).collect::<Vec<_>>().join(", ");
+        let fields = fields.chain(shop).chain(nested).collect::<Vec<_>>().join(", ");
         match verb {
             Some(verb) if fields == "{}" => verb.clone(),
             Some(verb) => format!("{verb}: {fields}"),
@@ -167,8 +183,11 @@ impl Writer<'_> {
         if let Some(messages) = fields.get("messages") {
             let messages: Vec<CosmosMsg> = serde_json::from_value(messages.clone()).ok()?;
             fields.remove("messages");
+            // They are only proposed, so they change nothing for the messages after this one.
+            let before = self.facts.clone();
             let texts: Vec<String> =
                 messages.iter().map(|message| format!("({})", self.message(message))).collect();
+            *self.facts = before;
             return Some(format!("messages [{}]", texts.join(", ")));
         }
         let msg = Binary::from_base64(fields.get("msg")?.as_str()?).ok()?;
@@ -182,35 +201,30 @@ impl Writer<'_> {
         Some(format!("msg ({text})"))
     }
 
-    /// Lists parameters. If today's are known, the changes come first, as `name: old → new`.
+    /// Lists parameters. If those in force are known, the changes come first, as `name: old → new`.
     fn settings(&mut self, address: &str, params: &Value, replaces_all: bool) -> String {
         if params.as_object().is_some_and(serde_json::Map::is_empty) {
             return "no parameters".into();
         }
         let contract = self.context.name(address);
         let mut values = leaves(self.context, &contract, params);
-        let today = self
-            .facts
-            .params
-            .get(address)
-            .map(|today| leaves(self.context, &contract, today))
-            .unwrap_or_default();
-        for (name, _) in today.iter().filter(|_| replaces_all) {
+        let in_force = self.facts.params.entry(address.into()).or_default();
+        for name in in_force.keys().filter(|_| replaces_all) {
             if !values.iter().any(|(given, _)| given == name) {
                 values.push((name.clone(), super::DEFAULT.into()));
             }
         }
         let (mut changed, mut same) = (Vec::new(), Vec::new());
         for (name, new) in &values {
-            match today.iter().find(|(of, _)| of == name) {
-                Some((_, old)) if old == new => same.push(format!("{name} {new}")),
-                Some((_, old)) => changed.push(format!("{name}: {old} → {new}")),
+            match in_force.insert(name.clone(), new.clone()) {
+                Some(old) if old == *new => same.push(format!("{name} {new}")),
+                Some(old) => changed.push(format!("{name}: {old} → {new}")),
                 None => changed.push(format!("{name} {new}")),
             }
         }
         self.notes.settings.push(Settings { contract: address.into(), values, replaces_all });
         if !same.is_empty() {
-            changed.push(format!("as today: {}", same.join(", ")));
+            changed.push(format!("unchanged: {}", same.join(", ")));
         }
         changed.join(", ")
     }

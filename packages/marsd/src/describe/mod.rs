@@ -11,7 +11,7 @@ pub mod text;
 mod units;
 pub mod values;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use cosmwasm_std::CosmosMsg;
@@ -19,11 +19,12 @@ use mars_client::Kind;
 use mars_client::decode::UnknownField;
 use mars_client::proposal::current_params;
 use mars_types::governance::ProposalResponse;
-use serde_json::Value;
+use mars_types::payments::{Merchant, MerchantResponse, QueryMsg};
 
 pub use text::quoted;
 
 use crate::context::Context;
+use crate::context::names::PAYMENTS;
 use crate::failure::Failure;
 use crate::proposals::is_open;
 use messages::describe_all;
@@ -39,6 +40,7 @@ pub struct Description {
     pub refused: Vec<UnknownField>,
     settings: Vec<Settings>,
     code_ids: Vec<u64>,
+    merchants: Vec<u64>,
 }
 
 impl fmt::Display for Description {
@@ -60,12 +62,58 @@ struct Settings {
     replaces_all: bool,
 }
 
-/// What descriptions need from the chain.
-#[derive(Debug, Default)]
-struct Facts {
-    /// Today's parameters, by the contract's address.
-    params: BTreeMap<String, Value>,
+/// What is known about the chain when a message executes. Each message updates it for the next.
+#[derive(Debug, Default, Clone)]
+pub struct Facts {
+    /// Formatted parameters, by the contract's address and their path.
+    params: BTreeMap<String, BTreeMap<String, String>>,
     checksums: BTreeMap<u64, String>,
+    merchants: BTreeMap<u64, Merchant>,
+    /// Contracts that earlier messages give new code.
+    migrated: BTreeSet<String>,
+}
+
+impl Facts {
+    /// Queries what these messages refer to.
+    async fn load(
+        &mut self,
+        context: &Context,
+        messages: &[CosmosMsg],
+        timing: Timing,
+    ) -> Result<(), Failure> {
+        let chain = context.chain()?;
+        for draft in describe_all(context, &mut Self::default(), messages) {
+            for id in draft.code_ids {
+                let code = existing(chain.code(id).await)?;
+                self.checksums.extend(code.map(|(code, _)| (id, hex::encode(code.data_hash))));
+            }
+            if timing == Timing::Past {
+                continue;
+            }
+            for Settings { contract, .. } in draft.settings {
+                let today = values::leaves(
+                    context,
+                    &context.name(&contract),
+                    &current_params(&chain, &contract).await?,
+                );
+                self.params.entry(contract).or_insert_with(|| today.into_iter().collect());
+            }
+            for merchant in draft.merchants {
+                let payments = &context.network()?.contract(PAYMENTS)?.address;
+                let shop: Option<MerchantResponse> =
+                    existing(chain.smart(payments, &QueryMsg::Merchant { merchant }).await)?;
+                self.merchants.extend(shop.map(|shop| (merchant, shop.details)));
+            }
+        }
+        Ok(())
+    }
+}
+
+fn existing<T>(response: mars_client::Result<T>) -> mars_client::Result<Option<T>> {
+    match response {
+        Err(error) if matches!(error.kind(), Kind::NotFound | Kind::Rejected) => Ok(None),
+        response => response.map(Some),
+    }
 }
 
 /// Whether messages can still be executed. Only then are parameters compared with today's.
@@ -75,12 +123,12 @@ pub enum Timing {
     Past,
 }
 
-/// Describes a message of a transaction. A cosigner may be offline, and then sees no checksums or current values.
-pub async fn message(context: &Context, message: CosmosMsg) -> String {
+/// Describes the next message of a transaction.
+pub async fn message(context: &Context, facts: &mut Facts, message: CosmosMsg) -> String {
     let message = [message];
-    let online = messages(context, &message, Timing::Upcoming).await;
-    let described = online.unwrap_or_else(|_| describe_all(context, &Facts::default(), &message));
-    described.iter().map(ToString::to_string).collect()
+    // A cosigner may be offline. The description then says what is unknown.
+    let _ = facts.load(context, &message, Timing::Upcoming).await;
+    describe_all(context, facts, &message).iter().map(ToString::to_string).collect()
 }
 
 /// Describes the messages of a submitted proposal.
@@ -99,20 +147,7 @@ pub async fn messages(
     messages: &[CosmosMsg],
     timing: Timing,
 ) -> Result<Vec<Description>, Failure> {
-    let chain = context.chain()?;
     let mut facts = Facts::default();
-    for draft in describe_all(context, &Facts::default(), messages) {
-        for Settings { contract, .. } in draft.settings.into_iter().filter(|_| timing == Timing::Upcoming) {
-            let params = current_params(&chain, &contract).await?;
-            facts.params.insert(contract, params);
-        }
-        for id in draft.code_ids {
-            match chain.code(id).await {
-                Ok((code, _)) => drop(facts.checksums.insert(id, hex::encode(code.data_hash))),
-                Err(error) if matches!(error.kind(), Kind::NotFound | Kind::Rejected) => {}
-                Err(error) => return Err(error.into()),
-            }
-        }
-    }
-    Ok(describe_all(context, &facts, messages))
+    facts.load(context, messages, timing).await?;
+    Ok(describe_all(context, &mut facts, messages))
 }

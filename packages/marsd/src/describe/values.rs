@@ -114,11 +114,16 @@ impl Field<'_> {
             "nanos" => mars_node::time::rfc3339(small?),
             "usd" => usd(number),
             "lp" => lp_text(number),
-            "base" => of(None),
+            "base" => of(self.end_of_route()),
             "token" => of(token(self.contract)),
             name @ ("usdm" | "xms") => of(token(name)),
             other => of(self.asset_in(other.strip_prefix("of:")?)),
         })
+    }
+
+    /// The amounts next to a swap's route are of its last asset.
+    fn end_of_route(&self) -> Option<AssetUnchecked> {
+        AssetUnchecked::deserialize(self.parent.get("route")?.as_array()?.last()?.get("ask")?).ok()
     }
 
     /// The asset or the address of a token in a field next to this one.

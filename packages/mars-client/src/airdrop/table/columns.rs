@@ -15,7 +15,7 @@ const AMOUNT_WORDS: &str =
 /// Words that do not change the meaning of those.
 const FILLERS: &str = "in of to token coin coins claim mint send total";
 /// Words for numbers that describe an account.
-const OTHER_WORDS: &str = "# no nr id index row rank place date time timestamp year height block score points weight share shares stake staked";
+const OTHER_WORDS: &str = "# no nr id index row rank place date time timestamp year height block score points weight share shares stake staked held holdings owned";
 const NOTE_WORDS: &str = "note notes comment comments memo remark remarks reason description name";
 /// Most columns that an error names.
 const MAX_NAMED: usize = 12;
@@ -111,7 +111,7 @@ impl<'a> Columns<'a> {
             ([], _) => {
                 return Err(self.problem("no column has amounts; --each gives every address the same".into()));
             }
-            ([only], _) if is_doubtful(&only.name, &address.name) => {
+            ([only], _) if is_doubtful(&only.name) || (self.grid.header.is_some() && is_row_number(only)) => {
                 let problem = format!(
                     "{only} may not be what each account gets; if it is, say so with --amount-column"
                 );
@@ -126,14 +126,13 @@ impl<'a> Columns<'a> {
     }
 
     /// Whether neither the name of a column nor its cells rule it out as the amount.
-    fn could_be_paid(&self, Column { index, name }: &Column) -> bool {
+    fn could_be_paid(&self, column: &Column) -> bool {
+        let Column { index, name } = column;
         let is_amount = |row: &Row| {
             let (number, suffix) = numbers::split(row.cell(*index));
             !number.is_empty() && (suffix.is_empty() || units::is_unit(suffix))
         };
-        // Exports of data frames number their rows in a first column without a name.
-        let describes =
-            (*index == 0 && name.is_empty()) || mentions(name, OTHER_WORDS) || mentions(name, NOTE_WORDS);
+        let describes = is_row_number(column) || mentions(name, OTHER_WORDS) || mentions(name, NOTE_WORDS);
         mentions(name, AMOUNT_WORDS) || (!describes && self.grid.rows.iter().any(is_amount))
     }
 
@@ -156,7 +155,7 @@ impl<'a> Columns<'a> {
         Ok(())
     }
 
-    /// Under `amount,note`, the unquoted `1,500` fits the header.
+    /// Under `amount,note`, the unquoted `1,500` fits the header, and so does `25,000` under `amount,rank`.
     fn check_spill(&self, amount: &Column) -> Result<(), Problem> {
         let Some(Content { column: next, .. }) = self.all.get(amount.index.saturating_add(1)) else {
             return Ok(());
@@ -168,7 +167,10 @@ impl<'a> Columns<'a> {
             || self.grid.rows.iter().any(|row| row.cell(next.index).starts_with(char::is_alphabetic));
         let is_digits =
             |cell: &str| resembles_number(cell) && cell.chars().all(|c| c.is_ascii_digit() || c == '.');
-        match self.grid.rows.iter().find(|row| is_text && is_digits(row.cell(next.index))) {
+        let is_spilled = |cell: &str| {
+            is_digits(cell) && (is_text || (cell.len() == 3 && cell.starts_with('0') && !cell.contains('.')))
+        };
+        match self.grid.rows.iter().find(|row| is_spilled(row.cell(next.index))) {
             Some(row) => {
                 let both = quoted(&format!("{},{}", row.cell(amount.index), row.cell(next.index)));
                 let problem = format!(
@@ -207,6 +209,11 @@ impl<'a> Columns<'a> {
     }
 }
 
+/// Exports of data frames number their rows in a first column without a name.
+fn is_row_number(column: &Column) -> bool {
+    column.index == 0 && column.name.is_empty()
+}
+
 /// Whether a name means the amount and nothing else: `Amount (XMS)`, but not `amount staked`.
 fn names_the_amount(name: &str) -> bool {
     let is_plain = |word: &String| is_in(word, AMOUNT_WORDS) || is_in(word, FILLERS) || units::is_unit(word);
@@ -215,10 +222,10 @@ fn names_the_amount(name: &str) -> bool {
 
 /// Whether the name of the only column of numbers suggests something else. An unknown word does not, because
 /// it may be "amount" in another language.
-fn is_doubtful(name: &str, address_name: &str) -> bool {
-    let is_capitals = |name: &str| name.contains(char::is_uppercase) && !name.contains(char::is_lowercase);
+fn is_doubtful(name: &str) -> bool {
+    let is_capitals = name.contains(char::is_uppercase) && !name.contains(char::is_lowercase);
     // Like STARS or ustars.
-    let is_ticker = (is_capitals(name) && !is_capitals(address_name)) || name.starts_with('u');
+    let is_ticker = is_capitals || name.starts_with('u');
     let has_known_unit = words(name).iter().any(|word| units::is_unit(word));
     let is_qualified = is_ticker || name.contains(['(', '[']) || mentions(name, AMOUNT_WORDS);
     mentions(name, OTHER_WORDS) || (is_qualified && !has_known_unit && !names_the_amount(name))

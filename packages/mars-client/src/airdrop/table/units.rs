@@ -124,7 +124,7 @@ fn check_column(grid: &Grid, index: usize, unit: Option<Unit>) -> Result<(), Pro
         || grid.rows.iter().map(|row| (row.line, row.cell(index))).filter(|(_, cell)| !cell.is_empty());
     let has_units = words(&column.name).last().is_some_and(|word| is_in(word, LABELS))
         || cells().any(|(_, cell)| cell.eq_ignore_ascii_case("uxms"))
-        || (column.name.is_empty() && cells().any(|(_, cell)| cell.eq_ignore_ascii_case("xms")))
+        || (column.name.is_empty() && cells().any(|(_, cell)| is_asset(cell)))
         || cells().all(|(_, cell)| is_asset(cell));
     let Some((line, first)) = cells().next().filter(|_| has_units) else { return Ok(()) };
     if let Some((line, other)) = cells().find(|(_, cell)| !cell.eq_ignore_ascii_case(first)) {

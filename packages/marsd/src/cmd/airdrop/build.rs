@@ -22,13 +22,18 @@ use crate::render::columns;
 
 impl Build {
     pub fn run(self, context: &Context) -> Outcome {
-        let Self { label, folder, table, unit, decimal, each, replace } = self;
+        let Self { label, folder, table, unit, decimal, each, replace, gift } = self;
         check_label(&label)?;
         let folder = folder.map_or_else(|| folder_of(&label), Ok)?;
         let each =
             each.map(|each| of_token(context, &each, "xms")).transpose()?.map(|each| each.value.u128());
         let table =
             input::table(table, context.prefix(), Layout { each, unit, mark: decimal, ..Layout::default() })?;
+        for deployed in context.network()?.mars.contracts.values() {
+            if table.entries.iter().any(|entry| entry.account == deployed.address) {
+                gift.holder(context, &deployed.address)?;
+            }
+        }
         let contract = &context.network()?.contract(AIRDROP)?.address;
         let file = folder.join("proposal.toml");
         if !replace && (Published::exists(&folder) || file.exists()) {

@@ -18,6 +18,7 @@ use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::figures::utc;
 use crate::proposals::{is_open, open_proposals};
+use crate::refusal::refusal_text;
 use crate::render::airdrop::{summary, xms};
 
 type Result<T> = std::result::Result<T, Failure>;
@@ -128,7 +129,10 @@ impl Check<'_> {
         // For example, the DAO may not have the XMS.
         let dao = &self.context.network()?.contract(DAO)?.address;
         let caveat = match dry_run(&self.context.chain()?, dao, &proposal.messages).await?.outcome {
-            Simulated::Fails(why) => return refused(format!("matches the list, but would fail now: {why}")),
+            Simulated::Fails(why) => {
+                let why = why.refusal().map_or_else(|| why.to_string(), |refusal| refusal_text(&refusal));
+                return refused(format!("matches the list, but would fail now: {why}"));
+            }
             Simulated::Unknown => ", but cannot be simulated",
             Simulated::Succeeds => "",
         };

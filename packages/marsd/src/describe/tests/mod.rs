@@ -4,7 +4,7 @@ use clap::Parser;
 use cosmwasm_std::{Binary, WasmMsg, coins};
 use mars_client::network::Asset;
 use mars_types::Contract;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::*;
 use crate::args::Cli;
@@ -45,7 +45,7 @@ fn send(contract: &str, hook: &Value) -> CosmosMsg {
 }
 
 fn shown(message: CosmosMsg) -> String {
-    describe_all(&context(), &Facts::default(), &[message])[0].to_string()
+    describe_all(&context(), &mut Facts::default(), &[message])[0].to_string()
 }
 
 #[test]
@@ -74,6 +74,32 @@ fn a_misspelled_guardian_is_shown_as_none() {
     let shown = shown(call("treasury", json!({"set_guardian": {"new_guardian": {"address": "mars1bo"}}})));
     assert!(shown.starts_with("treasury: set_guardian: guardian none\n"), "{shown}");
     assert!(shown.ends_with("the nearest valid name is guardian"), "{shown}");
+}
+
+#[test]
+fn irregular_json_does_not_switch_decoding_off() {
+    for irregular in [r#""x":1,"x":1"#, r#""x":1e999"#, r#""x":99999999999999999999999"#] {
+        let shown = shown(call(
+            "treasury",
+            format!(r#"{{"set_guardian":{{"new_guardian":"mars1bo",{irregular}}}}}"#),
+        ));
+        assert!(shown.starts_with("treasury: set_guardian: guardian none\n"), "{shown}");
+        assert!(shown.contains("irregular JSON"), "{shown}");
+    }
+}
+
+#[test]
+fn a_payment_names_its_shop_and_a_swap_what_it_buys() {
+    let account = cosmwasm_std::Addr::unchecked("mars1ada");
+    let shop = Merchant { owner: account.clone(), payout: account, name: "Café".into(), keys: vec![] };
+    let mut facts = Facts { merchants: [(2, shop)].into(), ..Facts::default() };
+    let invoice = json!({"merchant": 2, "id": "a", "usdm": "5000000", "expiry": 9});
+    let pay = send("payments", &json!({"pay": {"invoice": invoice, "route": [], "deadline": 9}}));
+    let line = describe_all(&context(), &mut facts, &[pay]).remove(0).to_string();
+    assert!(line.contains("to the shop \"Café\" with the payout address mars1ada"), "{line}");
+    let route = json!([{"pool": 1, "ask": {"native": "uusdc"}}, {"pool": 2, "ask": {"cw20": "mars1usdm"}}]);
+    let line = shown(send("swap", &json!({"swap": {"route": route, "min_out": "1500000", "deadline": 9}})));
+    assert!(line.contains("min_out 1.5 USDM"), "{line}");
 }
 
 #[test]
@@ -108,20 +134,20 @@ fn what_cannot_be_decoded_is_raw_and_marked() {
 }
 
 #[test]
-fn parameters_are_compared_only_with_known_values() {
+fn parameters_are_compared_with_those_in_force() {
     let patch =
         |params| call("governance", json!({"patch_params": {"contract": "mars1staking", "params": params}}));
-    let today = json!({"unbonding": 604_800, "buy_back_window": 86_400});
-    let facts = Facts { params: [("mars1staking".into(), today)].into(), ..Facts::default() };
+    let today = [("unbonding".into(), "7 days".into()), ("buy_back_window".into(), "1 day".into())].into();
+    let mut facts = Facts { params: [("mars1staking".into(), today)].into(), ..Facts::default() };
     let replace = call(
         "staking",
         json!({"update_params": {"params": {"unbonding": 604_801, "buy_back_window": 86_400}}}),
     );
-    let found = describe_all(&context(), &facts, &[patch(json!({"unbonding": 691_200})), replace]);
+    let found = describe_all(&context(), &mut facts, &[patch(json!({"unbonding": 691_200})), replace]);
     assert_eq!(found[0].line, "governance: patch_params of staking: unbonding: 7 days → 8 days");
     assert_eq!(
         found[1].line,
-        "staking: update_params: unbonding: 7 days → 7 days 1 second, as today: buy_back_window 1 day"
+        "staking: update_params: unbonding: 8 days → 7 days 1 second, unchanged: buy_back_window 1 day"
     );
     assert_eq!(
         shown(patch(json!({"unbonding": 691_200}))),
@@ -137,7 +163,7 @@ fn new_code_may_have_new_fields() {
     let migrate =
         WasmMsg::Migrate { contract_addr: "mars1treasury".into(), new_code_id: 9, msg: b"{}".into() };
     let poke = call("treasury", json!({"poke": {"hard": true}}));
-    let found = describe_all(&context(), &Facts::default(), &[poke.clone(), migrate.into(), poke]);
+    let found = describe_all(&context(), &mut Facts::default(), &[poke.clone(), migrate.into(), poke]);
     assert_eq!([found[0].ignored.len(), found[2].ignored.len()], [1, 0]);
     assert!(found[2].to_string().contains("gets new code first"));
 }
@@ -148,8 +174,8 @@ fn templates_have_only_fields_that_exist() {
     for (kind, text) in mars_client::proposal::TEMPLATES {
         let file: mars_client::proposal::Proposal = toml::from_str(text).unwrap();
         let messages = file.messages(&|name| Ok(format!("mars1{name}")), context.assets()).unwrap();
-        let facts = Facts { checksums: [(1, String::new())].into(), ..Facts::default() };
-        for description in describe_all(&context, &facts, &messages) {
+        let mut facts = Facts { checksums: [(1, String::new())].into(), ..Facts::default() };
+        for description in describe_all(&context, &mut facts, &messages) {
             assert!(description.warnings.is_empty(), "{kind}: {description}");
         }
     }

@@ -158,7 +158,7 @@ fn every_number_has_a_unit_and_different_messages_never_look_alike() {
                 };
                 assert_eq!(decoded.unknown, [], "{key} {message}");
                 let message = if is_hook { send(key, &message) } else { call(key, message) };
-                let line = describe_all(&context, &Facts::default(), &[message]).remove(0).line;
+                let line = describe_all(&context, &mut Facts::default(), &[message]).remove(0).line;
                 assert!(!line.contains('\n'), "{line}");
                 assert_eq!(*seen.entry(line.clone()).or_insert(read.clone()), read, "{line}");
             }

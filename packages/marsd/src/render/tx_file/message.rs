@@ -16,15 +16,15 @@ use prost::Message;
 
 use super::{account, coins, date, numbered};
 use crate::context::Context;
-use crate::describe::{self, quoted};
+use crate::describe::{self, Facts, quoted};
 use crate::figures::{grouped, utc};
 use crate::tx_file::message_json;
 
 /// The sender of a message, and what it does.
 type Action = (String, String);
 
-pub async fn explained(context: &Context, message: &Any) -> String {
-    match action(context, message).await {
+pub async fn explained(context: &Context, facts: &mut Facts, message: &Any) -> String {
+    match action(context, facts, message).await {
         Some((sender, text)) => format!("from {}: {text}", account(context, &sender)),
         None => raw(message),
     }
@@ -41,9 +41,9 @@ pub fn marked(json: &str) -> String {
     format!("warning: marsd cannot explain this: {}", quoted(json))
 }
 
-async fn action(context: &Context, message: &Any) -> Option<Action> {
+async fn action(context: &Context, facts: &mut Facts, message: &Any) -> Option<Action> {
     if let Some((sender, call)) = as_in_proposal(message) {
-        let mut text = describe::message(context, call).await;
+        let mut text = describe::message(context, facts, call).await;
         if let Some(MsgInstantiateContract2 { salt, fix_msg, .. }) = unpack(message) {
             let also = if fix_msg { " and the message" } else { "" };
             text.push_str(&format!("\nits address follows from the salt {}{also}", hex::encode(salt)));
@@ -53,7 +53,7 @@ async fn action(context: &Context, message: &Any) -> Option<Action> {
     if let Some(MsgExec { grantee, msgs }) = unpack(message) {
         let mut inner = Vec::new();
         for message in &msgs {
-            inner.push(Box::pin(explained(context, message)).await);
+            inner.push(Box::pin(explained(context, facts, message)).await);
         }
         return Some((grantee, format!("use grants to send:\n{}", numbered(&inner))));
     }

@@ -12,17 +12,17 @@ use mars_codec::{address, time};
 use serde_json::{Map, Value};
 
 use crate::context::Context;
-use crate::describe::quoted;
+use crate::describe::{Facts, quoted};
 use crate::figures::{count, grouped, length, utc};
 use crate::output::Output;
 use crate::render::table::fields;
 use crate::tx_file::TxFile;
 
 pub async fn explained(context: &Context, file: &TxFile) -> Output {
-    let mut messages = Vec::new();
+    let (mut messages, mut facts) = (Vec::new(), Facts::default());
     for entry in &file.messages {
         messages.push(match entry {
-            Ok(entry) => message::explained(context, entry).await,
+            Ok(entry) => message::explained(context, &mut facts, entry).await,
             Err(undecoded) => message::marked(&undecoded.json),
         });
     }

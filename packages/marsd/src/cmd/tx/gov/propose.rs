@@ -24,7 +24,7 @@ impl Propose {
             Err(_) => Err(Error::Usage(format!("{name:?} is not an account"))),
         };
         let chain = context.chain()?;
-        let file = file.with_changes_only(&chain, &names).await?;
+        let file = file.fitted_to_dao(&chain, &names).await?;
         let messages = file.messages(&names, context.assets())?;
         for action in &file.messages {
             if let Action::Send { to, amount, msg: None } = action {

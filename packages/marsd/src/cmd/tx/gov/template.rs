@@ -44,7 +44,7 @@ fn blank(kind: Kind) -> Outcome {
 async fn with_params(context: &Context, contract: &str) -> Outcome {
     let params = &current_params(&context.chain()?, &context.network()?.contract(contract)?.address).await?;
     let mut text = format!(
-        "# Edit the parameters that should change. Only values that differ from the chain's are proposed.\n\
+        "# Edit the parameters that should change. Only values that differ from the baseline are proposed.\n\
          # Current parameters of {contract}:\n"
     );
     for (name, value) in leaves(context, contract, params) {
@@ -53,7 +53,7 @@ async fn with_params(context: &Context, contract: &str) -> Outcome {
     let proposal = json!({
         "title": format!("Change the parameters of {contract}"),
         "description": "The reasons.",
-        "messages": [{"patch_params": {"contract": contract, "params": params}}],
+        "messages": [{"patch_params": {"contract": contract, "baseline": params.to_string(), "params": params}}],
     });
     let proposal = toml::to_string(&proposal).map_err(|error| Error::Internal(error.to_string()))?;
     Ok(Output::plain(format!("{text}\n{proposal}")))
