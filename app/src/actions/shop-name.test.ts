@@ -1,3 +1,5 @@
+import { readFileSync } from "node:fs";
+
 import { expect, test } from "vitest";
 
 import { nameProblem, nameWarning, normalName } from "./shop-name";
@@ -31,3 +33,8 @@ test.each(["M\u0430rs", "\u0421\u041e\u041e\u0420", "\uff2dars", "M\u0251rs", "A
     expect(nameWarning(name)).toBeDefined();
   },
 );
+
+test("the element that holds a name clips stacked accents, with or without a class", () => {
+  const css = readFileSync(new URL("../ui/look/payments.css", import.meta.url), "utf8");
+  expect(css).toMatch(/^bdi {[^}]*display: inline-block;[^}]*overflow: clip;/m);
+});

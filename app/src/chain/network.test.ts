@@ -15,3 +15,14 @@ test("a listed asset never takes the symbol of another", () => {
     "native:ibc/00ABCDEF",
   ]);
 });
+
+test.each(["USDrn", "XrnS", "uusdc", "SATS", "usd", "LP", "IP", "DAI DAL"])(
+  "%s is reserved or looks like another unit",
+  (claims) => {
+    const listed = claims
+      .split(" ")
+      .map((symbol, at) => ({ id: { cw20: `mars1token${at}` }, decimals: 6, symbol }));
+    const added = new Network(file, listed).assets.slice(file.assets.length);
+    expect(added.map(({ symbol }) => symbol)).toEqual(listed.map((_, at) => `Token-token${at}`));
+  },
+);

@@ -23,7 +23,7 @@ export type NetworkFile = {
     symbol: string;
     name: string;
     address?: string;
-    denom_units: { denom: string; exponent: number }[];
+    denom_units: { denom: string; exponent: number; aliases?: string[] }[];
   }[];
   mars: {
     contracts: Record<string, { address: string }>;
@@ -42,12 +42,39 @@ export const assetKey = (id: AssetId) => ("native" in id ? `native:${id.native}`
 /** An asset that the DAO listed. `symbol` is what a cw20 token calls itself. */
 export type Listed = { id: AssetId; decimals: number; symbol?: string | undefined };
 
-/** Names for whole tokens, the best first. A denom will not do, because it names the base unit. */
-function symbolsFor({ id, decimals, symbol }: Listed): string[] {
+/** Units that clients print, but that are not assets. */
+const RESERVED = ["LP", "USD"];
+const LOOK_ALIKES: Record<string, string> = { 0: "o", 1: "l", i: "l", 5: "s", 8: "b" };
+
+/** A unit without case, punctuation and characters that look alike, as marsd compares it. */
+const shape = (unit: string) =>
+  unit
+    .replace(/[^A-Za-z\d]/g, "")
+    .toLowerCase()
+    .replace(/./g, (each) => LOOK_ALIKES[each] ?? each)
+    .replaceAll("rn", "m");
+
+/** The name that an asset claims for whole tokens. A denom will not do, because it names the base unit. */
+function claimedSymbol({ id, decimals, symbol }: Listed): string | undefined {
   const micro = "native" in id && decimals === 6 ? /^u([a-z]+)$/.exec(id.native)?.[1] : undefined;
   const own = symbol ?? micro ?? "";
+  return /^[A-Za-z]{2,12}$/.test(own) ? own.toUpperCase() : undefined;
+}
+
+function unitsOf(asset: Listed): string[] {
+  const symbol = claimedSymbol(asset);
+  const base = "native" in asset.id ? asset.id.native : symbol && `u${symbol}`;
+  return [symbol, base].filter((unit) => unit !== undefined);
+}
+
+/** The claimed symbol or else the end of the id, unless it could be mistaken for a unit that is `taken`. */
+function symbolOf(asset: Listed, taken: string[]): string {
+  const { id } = asset;
+  const free = (unit: string) => taken.every((other) => shape(other) !== shape(unit));
+  const claimed = claimedSymbol(asset);
+  if (claimed !== undefined && unitsOf(asset).every(free)) return claimed;
   const end = `Token-${("native" in id ? id.native : id.cw20).slice(-6)}`;
-  return /^[A-Za-z]{2,12}$/.test(own) ? [own.toUpperCase(), end] : [end];
+  return free(end) ? end : assetKey(id);
 }
 
 export type ContractName = keyof Contracts;
@@ -65,11 +92,15 @@ export class Network {
       const decimals = Math.max(...asset.denom_units.map((unit) => unit.exponent));
       return { id, key: assetKey(id), symbol: asset.symbol, name: asset.name, decimals };
     });
+    const units = file.assets.flatMap((asset) => asset.denom_units);
     for (const asset of listed) {
       const key = assetKey(asset.id);
-      const free = (name: string) =>
-        this.assets.every(({ symbol }) => symbol.toUpperCase() !== name.toUpperCase());
-      const symbol = symbolsFor(asset).find(free) ?? key;
+      const symbol = symbolOf(asset, [
+        ...RESERVED,
+        ...units.flatMap(({ denom, aliases = [] }) => [denom, ...aliases]),
+        ...this.assets.map((other) => other.symbol),
+        ...listed.filter((other) => other !== asset).flatMap(unitsOf),
+      ]);
       this.assets.push({ id: asset.id, key, symbol, name: key, decimals: asset.decimals });
     }
   }

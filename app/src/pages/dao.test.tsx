@@ -84,3 +84,11 @@ test("both pages warn when one proposal would undo another", () => {
   expect(pageOf(2, first, second)).not.toContain("undone");
   expect(pageOf(2, { ...first, status: "defeated" }, second)).not.toContain("would undo");
 });
+
+test("today's values are a change after a patch", () => {
+  const messages = [
+    execute("governance", { patch_params: { contract: "mars1staking", params: { unbonding: 1_209_600 } } }),
+    execute("staking", { update_params: { params } }),
+  ];
+  expect(pageOf(1, { messages })).toMatch(/7 days → 14 days .* 14 days → 7 days .* 1 of them with the same/);
+});

@@ -4,7 +4,7 @@ import { closest } from "fastest-levenshtein";
 
 import type { AssetId } from "../chain/network";
 import { humanize } from "../chain/words";
-import { isObject, type Json, Undecodable } from "./json";
+import { Irregular, isObject, type Json, Undecodable } from "./json";
 import type { Shape } from "./shapes";
 import { quote } from "./text";
 import { formatAsset, formatCoin, formatValue, type Path, type Place } from "./values";
@@ -42,6 +42,7 @@ export function fieldsOf(value: unknown, shape: Shape, place: Place, patch = fal
   const { network, path, beside } = place;
   const { kind, type, doc, item, length } = shape;
   const one = (text: string): Field[] => [{ path, text, value, beside, type, doc }];
+  if (value instanceof Irregular) mismatch(place, value.problem);
   if (value === undefined) {
     if (shape.default !== undefined) return fieldsOf(shape.default, shape, place);
     return shape.optional

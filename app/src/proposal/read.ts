@@ -2,10 +2,9 @@
 
 import { lossAt } from "../actions/recipient";
 import type { Network } from "../chain/network";
-import { fromBase64 } from "../chain/wire";
 import { capitalize, humanize } from "../chain/words";
 import { EMPTY_LIST, type Field, fieldsOf } from "./fields";
-import { isObject, parseExact, Undecodable } from "./json";
+import { isObject, parseBytes, Undecodable } from "./json";
 import { type Change, paramFields, paramName, paramsIn } from "./params";
 import { CHAIN_MESSAGE, SHAPES, type Shape } from "./shapes";
 import { quote, rawText } from "./text";
@@ -33,6 +32,10 @@ export type Reading = {
   undecoded?: { reason: string; invalid: boolean };
   raw: string;
   change?: Change | undefined;
+  /** Addresses of the contracts whose types it was decoded with. */
+  readers?: string[];
+  /** Address of the contract whose code it replaces. */
+  migrates?: string | undefined;
 };
 
 type Entry = "execute" | "receive";
@@ -73,7 +76,9 @@ export function readMessage(known: Known, message: unknown): Reading {
     if (call === undefined) {
       const path = fields[0]?.path ?? [];
       const depth = CHAIN_MESSAGE.fields?.[String(path[0])]?.kind === "choice" ? 2 : 1;
+      const migrated = fields.find((field) => field.path.join(".") === "wasm.migrate.contract_addr");
       return {
+        migrates: migrated && normal(String(migrated.value)),
         title: labelOf(path.slice(0, depth)).replace(",", ":"),
         rows: fields.map((field) => rowOf(known, field, depth)),
       };
@@ -103,17 +108,9 @@ function readCall(known: Known, address: string, entry: Entry, encoded: string):
   if (shape === undefined)
     return { ...undecoded(raw, "The app knows no such message of this contract."), target };
   return {
-    ...orRaw(raw, () => readBody(known, { contract, address, shape }, parseExact(toUtf8(encoded)))),
+    ...orRaw(raw, () => readBody(known, { contract, address, shape }, parseBytes(atob(encoded)))),
     target,
   };
-}
-
-function toUtf8(encoded: string): string {
-  try {
-    return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(fromBase64(encoded));
-  } catch {
-    throw new Undecodable("It is not text.");
-  }
 }
 
 type Callee = { contract: string; address: string; shape: Shape };
@@ -125,9 +122,11 @@ function readBody(known: Known, callee: Callee, body: unknown): Omit<Reading, "r
   const name = shape.kind === "choice" ? String(fields[0]?.path[0]) : undefined;
   const variant = name === undefined ? undefined : shape.fields?.[name];
   const values = paramsIn(fields);
+  const patched = fields.filter(({ path }) => path.join(".") === "patch_params.contract");
   return {
     title: labelOf([name ?? "transfer"]),
     doc: variant?.doc,
+    readers: [address, ...patched.map(({ value }) => String(value))].map(normal),
     rows: fields
       .filter(({ path }) => path.length > 1 || variant?.kind !== "object")
       .map((field) => rowOf(known, field, name === undefined ? 0 : 1, address)),
@@ -198,6 +197,11 @@ function innerOf(known: Known, { type, path, value, beside }: Field, address: st
 /** Whether a message, or one within it, does not fit its type or has a field that would be ignored. */
 export const isFaulty = ({ undecoded, rows }: Reading): boolean =>
   undecoded?.invalid === true || rows.some(({ ignored, inner }) => ignored || (inner && isFaulty(inner)));
+
+/** Whether a message, or one within it, goes to a contract that an earlier one migrates. */
+export const followsMigration = ({ readers = [], rows }: Reading, earlier: Reading[]): boolean =>
+  earlier.some(({ migrates }) => migrates !== undefined && readers.includes(migrates)) ||
+  rows.some(({ inner }) => inner && followsMigration(inner, earlier));
 
 /** What messages do to the parameters of one contract, in order. */
 export const changesOf = (readings: Reading[], contract: string | undefined): Change[] =>

@@ -53,10 +53,16 @@ test.each([
   '{"settle":{"limit":4294967296}}',
   '{"set_genesis":{"contract":"\\ud800"}}',
   '{"call_dao":{"contract":"a","msg":"!"}}',
+  '{"set_guardian":{"guardian":null,"guardian":null}}',
+  '{"poke":{},"poke":{}}',
+  '{"poke":1.5}',
+  '{"poke":{}}x',
+  '{"poke":{"x":[',
   "poke",
 ])("%s is shown raw and marked", (raw) => {
   const text = shown(execute("treasury", raw, [{ denom: "uusdc", amount: "1000000" }]));
-  for (const part of ["cannot be decoded", raw, "1 USDC"]) expect(text).toContain(part);
+  for (const part of ["cannot be decoded", "may still execute, and not as it reads", raw, "1 USDC"])
+    expect(text).toContain(part);
 });
 
 test("a large number outside of a contract's message keeps its digits", () => {
@@ -76,4 +82,41 @@ test("text is quoted and escaped", () => {
   expect(texts(execute("treasury", { set_genesis: { contract: 'a"\n\u202e  b' } }))).toEqual([
     '"a\\"\\n\\u202e \\u0020b"',
   ]);
+});
+
+test.each([
+  '"x":1,"x":1',
+  '"x":{"a":1,"a":2}',
+  '"x":[1e999,-0,1.5,99999999999999999999]',
+  '"x":"\\ud800\\q"',
+  '"\n":"\n"',
+  '"x":no "JSON {[\xff',
+  '"x":[,1]',
+  '"__proto__":{"guardian":1}',
+  `"x":${"[".repeat(120)}${"]".repeat(120)}`,
+])("ignored fields do not stop decoding: %j", (extra) => {
+  const text = shown(execute("treasury", `{"set_guardian":{"new_guardian":"mars1a",${extra}}}`));
+  expect(text).toMatch(/Set guardian .* none "new_guardian" "mars1a" Ignored.* Ignored/);
+});
+
+test("a quote in a skipped value hides no field", () => {
+  expect(texts(execute("treasury", '{"cancel":{"x":a",  "id" : 7 ,"y":b"}}'))[0]).toBe("7");
+});
+
+test("a call after a migration of its contract has a warning", () => {
+  const earlier = [
+    read({ wasm: { migrate: { contract_addr: "MARS1STAKING", msg: "e30=", new_code_id: 9 } } }),
+  ];
+  const warns = (message: unknown) =>
+    textOf(<Message reading={read(message)} earlier={earlier} open />, { answers: {}, now: 0 }).includes(
+      "new code may read",
+    );
+  expect(
+    [
+      execute("staking", { update_params: { params: { unbonding: 1, buy_back_window: 1 } } }),
+      execute("xms", { send: { contract: "mars1staking", amount: "1", msg: encodeMessage({ stake: {} }) } }),
+      execute("governance", { patch_params: { contract: "mars1staking", params: { unbonding: 1 } } }),
+      execute("treasury", { poke: {} }),
+    ].map(warns),
+  ).toEqual([true, true, true, false]);
 });

@@ -2,7 +2,7 @@ import { useState } from "react";
 
 import { capitalize } from "../chain/words";
 import { after, type Params } from "../proposal/params";
-import { changesOf, type Reading, type Row } from "../proposal/read";
+import { changesOf, followsMigration, type Reading, type Row } from "../proposal/read";
 import { useCurrentParams } from "./use-reading";
 
 /** Descriptions in the schema start with who may send the message; here that is always the DAO. */
@@ -27,6 +27,12 @@ export function Message({ reading, earlier, open }: Props) {
       <h3>
         {earlier.length + 1}. <Title of={reading} />
       </h3>
+      {followsMigration(reading, earlier) && (
+        <p className="note bad">
+          <b>The new code may read this differently.</b> An earlier message migrates a contract that this one
+          calls.
+        </p>
+      )}
       <Body of={reading} before={now && after(now, changesOf(earlier, contract))} />
       {!reading.undecoded && (
         <>
@@ -58,7 +64,7 @@ function Body({ of: { doc, rows, undecoded, raw, change }, before }: Compared & 
       {undecoded && (
         <>
           <p className="note bad">
-            <b>This cannot be decoded.</b> {undecoded.reason}
+            <b>This cannot be decoded.</b> {undecoded.reason} It may still execute, and not as it reads.
           </p>
           <code className="raw">{raw}</code>
         </>
