@@ -62,7 +62,7 @@ impl Deploy {
     /// Prints the next transaction, or nothing if the deployer is done.
     async fn generate(&self, context: &Context) -> Outcome {
         let chain = context.chain()?;
-        let (plan, mut comparison, status) = self.plan(context, &chain).await?;
+        let (plan, mut comparison, _) = self.plan(context, &chain).await?;
         preflight(&plan, &comparison)?;
         let network =
             if plan.is_instantiated() { record(context, &plan)? } else { context.network()?.clone() };

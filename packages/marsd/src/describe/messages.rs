@@ -76,7 +76,7 @@ impl Writer<'_> {
         self.notes.warnings.extend(lost_in(self.context, address).map(warning));
     }
 
-    fn shop(&mut self, merchant: u64) -> String {
+    fn shop(&mut self, merchant: u32) -> String {
         self.notes.merchants.push(merchant);
         match self.facts.merchants.get(&merchant) {
             Some(shop) => {
@@ -159,8 +159,10 @@ impl Writer<'_> {
         {
             self.check_payee(payee);
         }
-        let shop =
-            body.pointer("/invoice/merchant").and_then(Value::as_u64).map(|merchant| self.shop(merchant));
+        let shop = body
+            .pointer("/invoice/merchant")
+            .and_then(|id| id.as_u64()?.try_into().ok())
+            .map(|merchant| self.shop(merchant));
         let nested = self.take_nested(contract, address, &mut call);
         let fields = leaves(self.context, contract.info().key, &call);
         // The bridge's hook message is the only one without a name.

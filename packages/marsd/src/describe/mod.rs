@@ -40,7 +40,7 @@ pub struct Description {
     pub refused: Vec<UnknownField>,
     settings: Vec<Settings>,
     code_ids: Vec<u64>,
-    merchants: Vec<u64>,
+    merchants: Vec<u32>,
 }
 
 impl fmt::Display for Description {
@@ -68,7 +68,7 @@ pub struct Facts {
     /// Formatted parameters, by the contract's address and their path.
     params: BTreeMap<String, BTreeMap<String, String>>,
     checksums: BTreeMap<u64, String>,
-    merchants: BTreeMap<u64, Merchant>,
+    merchants: BTreeMap<u32, Merchant>,
     /// Contracts that earlier messages give new code.
     migrated: BTreeSet<String>,
 }

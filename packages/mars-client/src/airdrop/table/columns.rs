@@ -170,7 +170,12 @@ impl<'a> Columns<'a> {
         let is_spilled = |cell: &str| {
             is_digits(cell) && (is_text || (cell.len() == 3 && cell.starts_with('0') && !cell.contains('.')))
         };
-        match self.grid.rows.iter().find(|row| is_spilled(row.cell(next.index))) {
+        match self
+            .grid
+            .rows
+            .iter()
+            .find(|row| is_spilled(row.cell(next.index)) && self.check_fit(row).is_ok())
+        {
             Some(row) => {
                 let both = quoted(&format!("{},{}", row.cell(amount.index), row.cell(next.index)));
                 let problem = format!(

@@ -94,7 +94,10 @@ fn a_payment_names_its_shop_and_a_swap_what_it_buys() {
     let shop = Merchant { owner: account.clone(), payout: account, name: "Café".into(), keys: vec![] };
     let mut facts = Facts { merchants: [(2, shop)].into(), ..Facts::default() };
     let invoice = json!({"merchant": 2, "id": "a", "usdm": "5000000", "expiry": 9});
-    let pay = send("payments", &json!({"pay": {"invoice": invoice, "route": [], "deadline": 9}}));
+    let pay = send(
+        "payments",
+        &json!({"pay": {"invoice": invoice, "signature": "00", "route": [], "deadline": 9}}),
+    );
     let line = describe_all(&context(), &mut facts, &[pay]).remove(0).to_string();
     assert!(line.contains("to the shop \"Café\" with the payout address mars1ada"), "{line}");
     let route = json!([{"pool": 1, "ask": {"native": "uusdc"}}, {"pool": 2, "ask": {"cw20": "mars1usdm"}}]);
