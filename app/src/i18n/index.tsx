@@ -1,0 +1,49 @@
+// Texts in the reader's language. A text is an ICU message in English, which is also its key in the catalogs.
+
+import { IntlMessageFormat } from "intl-messageformat";
+import { cloneElement, createElement, Fragment, isValidElement, type ReactNode } from "react";
+
+import { dateLocale, language } from "./language";
+
+const CATALOGS = import.meta.glob<Record<string, string>>("./catalogs/*.json", { import: "default" });
+
+// If the catalog cannot be loaded, English is better than an empty page.
+const catalog = await CATALOGS[`./catalogs/${language}.json`]?.().catch(() => undefined);
+const compiled = new Map<string, IntlMessageFormat>();
+
+function compile(text: string): IntlMessageFormat {
+  const message = compiled.get(text) ?? new IntlMessageFormat(catalog?.[text] || text, language);
+  compiled.set(text, message);
+  return message;
+}
+
+/** `t("Mint {amount}", { amount })`. The text must be a literal, so that `npm run texts` finds it. */
+export function t(text: string, values?: Record<string, string | number | undefined>): string {
+  return values === undefined ? catalog?.[text] || text : String(compile(text).format(values));
+}
+
+const TAGS = {
+  b: <b />,
+  bdi: <bdi />,
+  code: <code />,
+  dim: <span className="dim" />,
+  address: <span className="address" />,
+};
+
+/** A text with markup: `rich("See <link>{name}</link>", { name, link: <Link href="/" /> })`. Values stay text. */
+export function rich(text: string, values: Record<string, ReactNode> = {}): ReactNode {
+  const entries = Object.entries({ ...TAGS, ...values }).map(([name, value]) => [
+    name,
+    isValidElement(value) && text.includes(`<${name}>`)
+      ? (children: ReactNode[]) => cloneElement(value, undefined, ...children)
+      : value,
+  ]);
+  return createElement(
+    Fragment,
+    null,
+    ...[compile(text).format<ReactNode>(Object.fromEntries(entries))].flat(),
+  );
+}
+
+/** "USDM and USDC". */
+export const listOf = (items: string[]) => new Intl.ListFormat(dateLocale).format(items);

@@ -1,0 +1,36 @@
+// The reader's language and locale. They are fixed while a page is open, so constants may hold texts.
+
+export const LANGUAGES = { en: "English", es: "Español", zh: "中文" };
+export type Language = keyof typeof LANGUAGES;
+
+const STORED = "mars.language";
+const inBrowser = typeof window !== "undefined";
+
+function isLocale(tag: string): boolean {
+  try {
+    return Intl.NumberFormat.supportedLocalesOf(tag).length > 0;
+  } catch {
+    // Some systems report tags such as `en-US@posix`.
+    return false;
+  }
+}
+
+const preferred = inBrowser ? navigator.languages.filter(isLocale) : [];
+
+/** The language that the reader chose, or else the first of the browser's that the app speaks. */
+export const language: Language =
+  [(inBrowser && localStorage.getItem(STORED)) || "", ...preferred]
+    .map((tag) => tag.split("-")[0] ?? "")
+    .find((each): each is Language => Object.hasOwn(LANGUAGES, each)) ?? "en";
+
+/** Numbers follow the browser in every language, as its keyboard does. */
+export const numberLocale = preferred[0] ?? "en";
+
+/** Dates contain words, so they follow the language, in the reader's regional form if there is one. */
+export const dateLocale =
+  preferred.find((tag) => tag.startsWith(`${language}-`)) ?? (language === "en" ? "en-GB" : language);
+
+export function chooseLanguage(next: string): void {
+  localStorage.setItem(STORED, next);
+  location.reload();
+}

@@ -1,0 +1,42 @@
+// Finds the texts of the app in its source.
+
+import { readdirSync, readFileSync } from "node:fs";
+
+import { type ESTree, parseSync, Visitor } from "vite";
+
+const SOURCE = new URL("../src/", import.meta.url);
+/** Attributes that people read or hear. */
+const SPOKEN = ["alt", "aria-label", "empty", "label", "placeholder", "title"];
+const isWords = (text: string) => /[a-z]{2}/.test(text) && text.trim() !== "Mars";
+
+/** A call of `t` or `rich`, with the names of the values that it passes. */
+export type Use = { text: string; markup: boolean; values: string[] };
+
+const keysOf = (node: ESTree.Argument | undefined) =>
+  node?.type === "ObjectExpression"
+    ? node.properties.flatMap((each) => (each.type === "Property" && "name" in each.key ? each.key.name : []))
+    : [];
+
+/** Every text, and the `strays` that no catalog can reach. */
+export function findTexts(): { uses: Use[]; strays: string[] } {
+  const uses: Use[] = [];
+  const strays: string[] = [];
+  for (const file of readdirSync(SOURCE, { recursive: true, encoding: "utf8" }).sort()) {
+    if (!/(?<!\.test)\.tsx?$/.test(file) || file.startsWith("chain/schema")) continue;
+    new Visitor({
+      CallExpression({ callee, arguments: [text, values] }) {
+        if (callee.type !== "Identifier" || !["t", "rich"].includes(callee.name)) return;
+        if (text?.type !== "Literal") strays.push(`${file}: a text that is not a literal`);
+        else uses.push({ text: String(text.value), markup: callee.name === "rich", values: keysOf(values) });
+      },
+      JSXText({ value }) {
+        if (isWords(value)) strays.push(`${file}: ${value.trim()}`);
+      },
+      JSXAttribute({ name, value }) {
+        if (SPOKEN.includes(String(name.name)) && value?.type === "Literal" && isWords(value.value))
+          strays.push(`${file}: ${value.value}`);
+      },
+    }).visit(parseSync(file, readFileSync(new URL(file, SOURCE), "utf8")).program);
+  }
+  return { uses, strays };
+}
