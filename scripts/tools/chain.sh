@@ -4,12 +4,15 @@
 # shellcheck shell=bash disable=SC2154 # wasmd
 
 chain_id="mars-local-1"
-gas_price=0.025umars
+gas_price=0.025umars,0.02uusdm
 # The initial balances of each test account, in base units: 1,000,000 MARS, 1,000 BTC and 10,000,000 of each
 # dollar.
 mars='{"denom":"umars","amount":"1000000000000"}'
 coins='{"denom":"sats","amount":"100000000000"},{"denom":"ubusd","amount":"10000000000000"},'$mars',
     {"denom":"uusdc","amount":"10000000000000"}'
+# wasmd creates coins only in the genesis, so the deployer holds all USDM and XMS coins until the deployment
+# hands them to their token contracts.
+unissued_coins='{"denom":"uusdm","amount":"1000000000000000000"},{"denom":"uxms","amount":"1000000000000000"}'
 
 # set_line FILE PATTERN TEXT: replaces the only match of PATTERN, like the `s` command of sed.
 set_line() {
@@ -34,10 +37,14 @@ run() {
 }
 
 # create_chain HOME...: creates a chain with a validator in each of these directories. Standard input lists the
-# addresses with initial balances.
+# addresses with initial balances. The chain has USDM and XMS coins if one of them is the test account `deployer`.
 create_chain() {
     # Not `home`, which the traps of callers use.
     local first=$1 genesis=$1/config/genesis.json node name=validator validator address denoms key accounts=
+    local deployer balance
+    deployer=$(awk '$2 == "deployer" { print $3 }' "$root/packages/marsd/assets/accounts")
+    denoms=$(metadata umars MARS 6 "Mars fee coin"), denoms+=$(metadata uusdc USDC 6 "Test USDC"),
+    denoms+=$(metadata ubusd BUSD 6 "Test BUSD"), denoms+=$(metadata sats BTC 8 "Test bitcoin")
     for node in "$@"; do
         [ $# = 1 ] || name=${node##*/}
         run init "$name" --chain-id "$chain_id" --default-denom umars --home "$node" >/dev/null
@@ -46,14 +53,17 @@ create_chain() {
         accounts+=",{\"address\":\"$validator\",\"coins\":[$mars]}"
     done
     while read -r address; do
-        accounts+=",{\"address\":\"$address\",\"coins\":[$coins]}"
+        balance=$coins
+        if [ "$address" = "$deployer" ]; then
+            balance+=,$unissued_coins
+            denoms+=,$(metadata uusdm USDM 6 "USD-Mars"),$(metadata uxms XMS 6 "Mars Ecosystem Token")
+        fi
+        accounts+=",{\"address\":\"$address\",\"coins\":[$balance]}"
     done
     echo "[${accounts#,}]" >"$first/accounts.json"
     run genesis bulk-add-genesis-account "$first/accounts.json" --home "$first" >/dev/null
     rm "$first/accounts.json"
 
-    denoms=$(metadata umars MARS 6 "Mars fee coin"), denoms+=$(metadata uusdc USDC 6 "Test USDC"),
-    denoms+=$(metadata ubusd BUSD 6 "Test BUSD"), denoms+=$(metadata sats BTC 8 "Test bitcoin")
     set_line "$genesis" '"denom_metadata": \[\]' "\"denom_metadata\": [${denoms//$'\n'/}]"
     # No inflation, so that the supply of umars is constant and balances can be checked exactly.
     for key in inflation inflation_rate_change inflation_max inflation_min; do
@@ -83,10 +93,6 @@ configure() {
     set_line "$config" '^timeout_broadcast_tx_commit = .*' 'timeout_broadcast_tx_commit = "60s"'
     set_line "$config" '^cors_allowed_origins = .*' 'cors_allowed_origins = ["*"]'
     set_line "$config" '^pprof_laddr = .*' 'pprof_laddr = ""'
-    # A contract at wasmd's limit of 800 KiB is 1.1 MB in base64, more than the default of 1 MB.
-    set_line "$config" '^max_body_bytes = .*' 'max_body_bytes = 16777216'
-    set_line "$config" '^max_tx_bytes = .*' 'max_tx_bytes = 2097152'
-    set_line "$app" '^rpc-max-body-bytes = .*' 'rpc-max-body-bytes = 16777216'
     set_line "$app" '^minimum-gas-prices = .*' "minimum-gas-prices = \"$gas_price\""
     set_line "$app" '^enabled-unsafe-cors = .*' 'enabled-unsafe-cors = true'
 }

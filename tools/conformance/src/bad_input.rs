@@ -14,7 +14,7 @@ use crate::contracts::tell;
 use crate::recorder::{AMINO, Options, Recorder, coin, gas};
 use mars_conformance::ask::frame;
 
-/// One byte more than the maximum body size in scripts/localnet.
+/// One byte more than the maximum body size of the embedded chain, and of the wasmd that is recorded.
 const TOO_LONG: u64 = 16 * 1_024 * 1_024 + 1;
 
 /// Requests by name.

@@ -534,7 +534,7 @@ impl Recorder {
     pub fn our_genesis(&self) -> Genesis {
         let state = &self.genesis["app_state"];
         let mut ours = Genesis::new(self.chain_id.as_str(), "mars", "umars");
-        ours.min_gas_prices = "0.025umars".into();
+        ours.min_gas_prices = "0.025umars,0.02uusdm".into();
         for account in state["auth"]["accounts"].as_array().unwrap() {
             let address = account["address"].as_str().unwrap();
             let balances = state["bank"]["balances"].as_array().unwrap();

@@ -67,7 +67,7 @@ pub fn queries(r: &Recorder) -> Vec<(&'static str, Vec<u8>)> {
         let granter = QueryAllowancesByGranterRequest { granter: address, pagination: page() };
         queries.push(("/cosmos.feegrant.v1beta1.Query/AllowancesByGranter", granter.encode_to_vec()));
     }
-    for denom in ["umars", "uusdc", "ubusd", "sats"] {
+    for denom in ["umars", "uusdc", "ubusd", "sats", "uusdm", "uxms"] {
         let supply = QuerySupplyOfRequest { denom: denom.into() };
         queries.push(("/cosmos.bank.v1beta1.Query/SupplyOf", supply.encode_to_vec()));
     }
