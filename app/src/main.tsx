@@ -15,23 +15,35 @@ const root = document.getElementById("app");
 if (root === null) throw new Error("index.html has no element #app");
 // Payment links lead to the first page, so that they are short and valid for every page that knows them.
 if (location.hash.startsWith("#pay=")) history.replaceState(null, "", `/pay${location.hash}`);
-void PAGES.find((entry) => entry.path === location.pathname)?.load();
-const response = await fetch("/network.json");
-if (!response.ok) {
-  root.textContent = await response.text();
-  throw new Error("The network file cannot be read.");
-}
+document.documentElement.lang = language;
+// Loads the page beside the network file. If that fails, the error boundary reports it.
+PAGES.find((entry) => entry.path === location.pathname)
+  ?.load()
+  .catch(() => {});
 // Links lead to the top of a page. When going back, the browser itself restores the position.
 addEventListener("pushState", () => scrollTo(0, 0));
-const app = openApp((await response.json()) as NetworkFile);
-app.link.restore();
 
-createRoot(root).render(
-  <StrictMode>
+async function start(): Promise<ReactNode> {
+  const response = await fetch("/network.json");
+  if (!response.ok) throw new Error(await response.text());
+  const app = openApp((await response.json()) as NetworkFile);
+  app.link.restore();
+  return (
     <AppContext value={app}>
       <ListedAssets>
         <Shell pages={PAGES.filter((entry) => entry.needs === undefined || app.network.has(entry.needs))} />
       </ListedAssets>
     </AppContext>
+  );
+}
+
+const content = await start().catch((error) => (
+  <main>
+    <Broken error={String(error)} />
+  </main>
+));
+createRoot(root).render(
+  <StrictMode>
+    <Boundary>{content}</Boundary>
   </StrictMode>,
 );

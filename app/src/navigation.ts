@@ -12,15 +12,15 @@ export type PageEntry = {
   page: LazyExoticComponent<ComponentType>;
   /** Loads the page before it is shown. */
   load: Load;
-  /** Added to the name where the navigation has space for it. */
-  subtitle?: string;
+  /** Replaces the name where the navigation has space for it. */
+  longName?: string;
   /** Puts the page into the main navigation. */
   icon?: IconName;
   /** The page exists only on networks with this contract. */
   needs?: string;
   /** It is linked only where the chain is connected with others. */
   connected?: true;
-  /** What it offers, for the list of pages on the overview. */
+  /** What it offers, for the list of pages in the navigation and on the overview. */
   about?: string;
   /** Whether the footer links to it, always or on test chains only. */
   footer?: true | "test chain";
@@ -42,12 +42,17 @@ export const PAGES: PageEntry[] = [
   entry("/", "Overview", () => import("./pages/overview"), { icon: "overview", needs: "treasury" }),
   entry("/mint", "Mint", () => import("./pages/mint"), {
     icon: "mint",
-    subtitle: "redeem",
+    longName: "Mint & redeem",
     needs: "treasury",
   }),
   entry("/swap", "Swap", () => import("./pages/swap"), { icon: "swap", needs: "swap" }),
   entry("/stake", "Stake", () => import("./pages/stake"), { icon: "stake", needs: "staking" }),
   entry("/dao", "DAO", () => import("./pages/dao"), { icon: "dao", needs: "governance" }),
+  entry("/portfolio", "Portfolio", () => import("./pages/portfolio"), {
+    icon: "portfolio",
+    needs: "treasury",
+  }),
+  entry("/send", "Send", () => import("./pages/send"), { about: "Tokens to an address on this chain" }),
   entry("/dao/new", "New proposal", () => import("./pages/compose"), { needs: "governance" }),
   entry("/dao/:id", "Proposal", () => import("./pages/proposal"), { needs: "governance" }),
   entry("/pools", "Pools", () => import("./pages/pools"), {
@@ -71,7 +76,10 @@ export const PAGES: PageEntry[] = [
     about: "Passes and items that raise your rewards",
     footer: true,
   }),
-  entry("/pay", "Payment", () => import("./pages/pay"), { needs: "payments" }),
+  entry("/pay", "Payment", () => import("./pages/pay"), {
+    needs: "payments",
+    about: "Open the link of an invoice",
+  }),
   entry("/till", "Till", () => import("./pages/till"), {
     needs: "payments",
     about: "Get paid in USDM, whatever people pay with",
@@ -112,7 +120,15 @@ export const PAGES: PageEntry[] = [
     about: "USDM in simulated crises",
     footer: true,
   }),
-  entry("/activity", "Activity", () => import("./pages/activity"), { footer: true }),
+  entry("/activity", "Activity", () => import("./pages/activity"), {
+    about: "What happened on the chain",
+    footer: true,
+  }),
+  entry("/manual", "Manual", () => import("./pages/manual"), {
+    about: "How the app and the protocol work",
+    footer: true,
+  }),
+  entry("/manual/:folder/:page", "Manual", () => import("./pages/manual")),
   entry("/tx/:hash", "Transaction", () => import("./pages/transaction")),
   entry("/node", "Node", () => import("./pages/node"), { footer: "test chain" }),
 ];

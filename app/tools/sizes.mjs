@@ -15,10 +15,10 @@ function files(key, found = new Set()) {
   return found;
 }
 
-const LIMIT = 120_000;
+const LIMIT = 140_000;
 const PAGES = {
   "/mint": ["index.html", "src/pages/mint.tsx"],
-  "/": ["index.html", "src/pages/overview.tsx", "src/ui/plot.tsx"],
+  "/": ["index.html", "src/pages/overview.tsx", "src/ui/usdm-history.tsx", "src/ui/plot.tsx"],
 };
 
 let failed = false;

@@ -4,6 +4,8 @@ import { readdirSync, readFileSync } from "node:fs";
 
 import { type ESTree, parseSync, Visitor } from "vite";
 
+import scenarios from "../../docs/protocol/stability/results.json";
+
 const SOURCE = new URL("../src/", import.meta.url);
 /** Attributes that people read or hear. */
 const SPOKEN = ["alt", "aria-label", "empty", "label", "placeholder", "title"];
@@ -19,7 +21,7 @@ const keysOf = (node: ESTree.Argument | undefined) =>
 
 /** Every text, and the `strays` that no catalog can reach. */
 export function findTexts(): { uses: Use[]; strays: string[] } {
-  const uses: Use[] = [];
+  const uses: Use[] = scenarios.map(({ title }) => ({ text: title, markup: false, values: [] }));
   const strays: string[] = [];
   for (const file of readdirSync(SOURCE, { recursive: true, encoding: "utf8" }).sort()) {
     if (!/(?<!\.test)\.tsx?$/.test(file) || file.startsWith("chain/schema")) continue;

@@ -59,13 +59,16 @@ const WORDS: Partial<Record<RefusalCode, Words>> = {
   ),
   below_stable_gate: fixed(
     "This stablecoin is trading below its peg.",
-    "It is accepted again from $0.995. Pay with another asset.",
+    t("It is accepted again from {price}. Pay with another asset.", { price: formatDollars(995_000n, 3) }),
   ),
   bootstrap_level_one: fixed(
     "Only stablecoins are accepted for now.",
     "Other assets open once the treasury holds more.",
   ),
-  class_limit: fixed("The treasury holds enough assets of this kind.", "Pay less, or pay with a stablecoin."),
+  class_limit: ({ limit }) => ({
+    problem: `The treasury has room for only ${formatDollars(units(limit))} more in assets of this kind.`,
+    advice: "Pay less, or pay with a stablecoin.",
+  }),
   asset_cap: fixed("The treasury's cap for this asset is reached.", "Pay less, or pay with another asset."),
   min_out: fixed("The price has moved.", "Check the new amount and try again."),
   max_in: fixed("The price has moved.", "Check the new amount and try again."),
@@ -97,10 +100,13 @@ const WORDS: Partial<Record<RefusalCode, Words>> = {
   }),
   window: ({ limit }, now) => {
     const [from, to] = (limit.match(/\d+/g) ?? []).map((seconds) => time(seconds, now));
-    const until = to === undefined ? "" : ` to ${to}`;
+    const advice =
+      to === undefined
+        ? t("It is possible from {time}.", { time: from })
+        : `It is possible from ${from} to ${to}.`;
     return {
       problem: "This is not possible now.",
-      advice: from ? `It is possible from ${from}${until}.` : "",
+      advice: from ? advice : "",
     };
   },
   account_cap: fixed("One address cannot pay that much into this sale.", "Enter a smaller amount."),
@@ -158,6 +164,6 @@ export function explain(refusal: Refusal, now: number): Explanation {
   const numbers = refusal.limit === "" ? "" : ` Value ${refusal.value}, limit ${refusal.limit}.`;
   return {
     problem: explainCode(refusal.code) ?? refusal.message,
-    advice: `The contract says: ${refusal.message}.${numbers}`,
+    advice: t("The contract says: {message}.", { message: refusal.message }) + numbers,
   };
 }

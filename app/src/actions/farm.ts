@@ -34,7 +34,7 @@ export function farm(network: Network, pool: PoolResponse, way: "stake" | "unsta
       pays: [{ asset: lp, amount }],
       gets: [],
       facts: staking ? stakes : [{ name: "Rewards end", value: "Now; what you earned stays yours" }],
-      label: `${staking ? "Stake" : "Unstake"} ${formatExact(amount, lp.decimals)} LP`,
+
       calls: () =>
         staking
           ? [pay(contract, { asset: lp, amount }, { deposit: {} })]

@@ -71,7 +71,13 @@ export function provide(network: Network, pool: PoolResponse, alone: boolean, st
         { name: "Fee for an unbalanced amount", value: list(fees) },
         { name: "Minimum received", value: `${formatExact(floor, 6)} LP` },
       ],
-      label: `Provide ${staked ? "and stake " : ""}${list(paid)}`,
+      warning: alone
+        ? impactWarning(
+            atPoolPrices(pool, receipt.amounts.map(BigInt)),
+            atPoolPrices(pool, partOf(pool, out)),
+          )
+        : undefined,
+      label: staked ? `Provide and stake ${list(paid)}` : `Provide ${list(paid)}`,
       calls: (deadline) => {
         const terms = { pool: pool.pool, amounts: receipt.amounts, min_lp: floor.toString(), deadline };
         return provided(contract, paid, { ...terms, ...(recipient !== undefined && { recipient }) });
@@ -109,8 +115,13 @@ function provided(contract: string, paid: AssetAmount[], terms: Provide): Call[]
   return [...allow, { contract, msg: { provide: terms }, funds }];
 }
 
-/** Removes liquidity: a share of every asset, or all of it in one. */
-export function withdraw(network: Network, pool: PoolResponse, alone: boolean): Exchange {
+/** Removes liquidity: a share of every asset, or all of it in one. Unstakes what the wallet lacks of it. */
+export function withdraw(
+  network: Network,
+  pool: PoolResponse,
+  alone: boolean,
+  { held, staked }: Liquidity,
+): Exchange {
   const contract = network.address("swap");
   const assets = pool.assets.map((each) => network.assetOf(each.asset));
   const lp = shares(pool);
@@ -119,6 +130,16 @@ export function withdraw(network: Network, pool: PoolResponse, alone: boolean): 
     const outs = receipt.amounts.map(BigInt);
     const floors = outs.map((amount) => minOut(amount, typed.tolerance));
     const paid = { asset: lp, amount: typed.amount };
+    const unstaked = min(typed.amount - held, staked);
+    const unstake: Call[] =
+      unstaked > 0n
+        ? [
+            {
+              contract: network.address("incentives"),
+              msg: { withdraw: { pool: pool.pool, lp: unstaked.toString() } },
+            },
+          ]
+        : [];
     const terms = (deadline: number): ReceiveMsg =>
       alone
         ? {
@@ -136,9 +157,15 @@ export function withdraw(network: Network, pool: PoolResponse, alone: boolean): 
       facts: [
         { name: "Fee for an unbalanced amount", value: list(sums(assets, receipt.fees.map(BigInt))) },
         { name: "Minimum received", value: list(sums(assets, floors)) },
+        ...(unstaked > 0n
+          ? [{ name: "Unstaked first", value: formatAmount({ asset: lp, amount: unstaked }) }]
+          : []),
       ],
+      warning: alone
+        ? impactWarning(atPoolPrices(pool, partOf(pool, typed.amount)), atPoolPrices(pool, outs))
+        : undefined,
       label: `Withdraw ${formatExact(typed.amount, lp.decimals)} LP`,
-      calls: (deadline) => [pay(contract, paid, terms(deadline))],
+      calls: (deadline) => [...unstake, pay(contract, paid, terms(deadline))],
     };
   };
 
@@ -146,6 +173,7 @@ export function withdraw(network: Network, pool: PoolResponse, alone: boolean): 
     verb: "Withdraw",
     pays: [lp],
     gets: alone ? assets : [],
+    available: (address) => mapQuery(balance(address, lp), (inWallet) => inWallet + staked),
     previews(typed) {
       const asked = { pool: pool.pool, lp: typed.amount.toString() };
       const question = alone
@@ -156,18 +184,26 @@ export function withdraw(network: Network, pool: PoolResponse, alone: boolean): 
   };
 }
 
-const list = (all: AssetAmount[]) =>
-  all.length === 0
-    ? "None"
-    : all.map(({ asset, amount }) => `${formatExact(amount, asset.decimals)} ${asset.symbol}`).join(" + ");
+const list = (all: AssetAmount[]) => (all.length === 0 ? "None" : all.map(formatAmount).join(" + "));
 
-/** An account's share of a pool. */
-export function owned(pool: PoolResponse, address: string): Query<{ lp: bigint; amounts: bigint[] }> {
-  const supply = BigInt(pool.lp_supply);
-  return mapQuery(balance(address, shares(pool)), (lp) => ({
-    lp,
-    amounts: pool.reserves.map((reserve) =>
-      supply === 0n ? 0n : (BigInt(reserve) * min(lp, supply)) / supply,
-    ),
-  }));
+/** An account's LP tokens of a pool: in its wallet, and staked for rewards. */
+export type Liquidity = { held: bigint; staked: bigint };
+
+/** The part of each reserve that belongs to LP tokens. */
+const partOf = ({ reserves, lp_supply }: PoolResponse, lp: bigint) =>
+  reserves.map((reserve) => share(BigInt(reserve), lp, BigInt(lp_supply)));
+
+/** The assets behind LP tokens, by default behind all of them. */
+export const underlying = (network: Network, pool: PoolResponse, lp = BigInt(pool.lp_supply)) =>
+  sums(
+    pool.assets.map(({ asset }) => network.assetOf(asset)),
+    partOf(pool, lp),
+  );
+
+/** Amounts of the pool's assets, valued in its first asset at its current prices, in units of 10^-18. */
+function atPoolPrices({ assets, prices }: PoolResponse, amounts: bigint[]): bigint {
+  return assets.reduce((sum, { decimals }, at) => {
+    const price = parseDecimal(at === 0 ? "1" : (prices[at - 1]?.low ?? "0"));
+    return sum + share(amounts[at] ?? 0n, 10n ** BigInt(36 - decimals), price);
+  }, 0n);
 }

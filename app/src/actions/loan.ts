@@ -40,20 +40,25 @@ export function salePrice({ asset, terms }: Priced, { collateral, debt }: Loan):
 }
 
 /** A price in units of 10^-18 dollars. */
-export const dollars = (price: bigint) =>
-  `$${price < 10n * ONE ? formatPrice(formatExact(price, 18)) : format(price, 18)}`;
+export const dollars = (price: bigint) => `$${price < 10n * ONE ? formatPrice(price) : format(price, 18)}`;
 
 /** When the collateral would be sold, in words. */
 export function saleFact(priced: Priced, loan: Loan): Fact {
   const value =
     loan.debt === "0"
       ? "Never, without a debt"
-      : `${priced.asset.symbol} below ${dollars(salePrice(priced, loan))}, now ${dollars(priced.price)}`;
+      : t("{symbol} below {price}, now {current}", {
+          symbol: priced.asset.symbol,
+          price: dollars(salePrice(priced, loan)),
+          current: priced.price > 0n ? dollars(priced.price) : UNKNOWN,
+        });
   return { name: "Your collateral can be sold", value };
 }
 
 type Terms = {
   date: number;
+  /** The yearly rate of a small loan, in bp. */
+  rate: string;
   now: number;
   borrower: string;
   /** Part of the maximum debt to borrow, in bp. Links the two amounts. */
@@ -61,7 +66,11 @@ type Terms = {
 };
 
 /** Borrows USDM. */
-export function borrow(network: Network, all: Priced[], { date, now, borrower, share }: Terms): Exchange {
+export function borrow(
+  network: Network,
+  all: Priced[],
+  { date, rate, now, borrower, share }: Terms,
+): Exchange {
   const get = network.asset("USDM");
   const part = ({ terms }: Priced) => (BigInt(terms.factor) * share) / BPS;
   return {
@@ -100,6 +109,9 @@ export function borrow(network: Network, all: Priced[], { date, now, borrower, s
               saleFact(priced, loan),
               { name: "If you repay earlier", value: "You save interest, as far as the pool has notes left" },
             ],
+            warning:
+              impactWarning(discounted(BigInt(notes), rate, date - now), BigInt(out)) ??
+              rateWarning(BigInt(rate), BigInt(yearly)),
             calls: (deadline) => [
               pay(
                 network.address("fixed-income"),
@@ -116,10 +128,6 @@ export function borrow(network: Network, all: Priced[], { date, now, borrower, s
 }
 
 type Key = { date: number; borrower: string };
-
-/** Like `0.05 BTC`. */
-export const amountOf = ({ asset, amount }: AssetAmount) =>
-  `${formatExact(amount, asset.decimals)} ${asset.symbol}`;
 
 /** Repays a part of a loan, or all of it and then withdraws the collateral. */
 export function repay(
@@ -161,7 +169,7 @@ export function repay(
               ...(cost < repaid ? [{ name: "Interest saved", value: usdm(repaid - cost) }] : []),
               { name: "You still owe", value: usdm(BigInt(receipt.loan.debt) + notes - repaid) },
               ...(whole ? [{ name: "Maximum cost", value: usdm(sent) }] : []),
-              ...(takes ? [{ name: "You get back", value: amountOf(collateral) }] : []),
+              ...(takes ? [{ name: "You get back", value: formatAmount(collateral) }] : []),
             ],
             warning: trades ? impactWarning(cost, discounted(notes, lend_rate, date - now)) : undefined,
             label: whole ? `Repay all for ${usdm(cost)}` : `Repay ${usdm(amount)}`,
@@ -182,6 +190,19 @@ export function repay(
       ),
     ],
   };
+}
+
+/** Moving a loan trades with the pools of both dates: compares the new debt of `notes` with the old one, today. */
+export function rollWarning(
+  { loan, due }: LoanResponse,
+  from: DateResponse,
+  to: DateResponse,
+  notes: bigint,
+  now: number,
+) {
+  const trades = now < from.date && !from.closed;
+  const before = trades ? discounted(BigInt(loan.debt), from.lend_rate, from.date - now) : BigInt(due);
+  return impactWarning(discounted(notes, to.borrow_rate, to.date - now), before);
 }
 
 /** Adds collateral to a loan. */

@@ -40,6 +40,7 @@ export function mint(network: Network, assets: Asset[]): Exchange {
     pays: assets,
     gets: [usdm],
     exactOut: true,
+    capped: true,
     previews(typed) {
       const asset = typed.pay.id;
       const units = typed.amount.toString();
@@ -80,5 +81,5 @@ const assetLimit = (asset: Asset, { cap, held }: AssetEntry): Limit => ({
   asset,
   total: BigInt(cap),
   left: max(BigInt(cap) - BigInt(held), 0n),
-  note: "The treasury holds no more of it.",
+  note: "The most that the treasury accepts of this asset.",
 });

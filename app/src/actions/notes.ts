@@ -26,7 +26,7 @@ const counted = (network: Network, date: number, symbol: string): Asset => ({
   symbol,
 });
 
-export function lend(network: Network, date: number, now: number): Exchange {
+export function lend(network: Network, { date, lend_rate }: DateResponse, now: number): Exchange {
   const asset = network.asset("USDM");
   const contract = network.address("fixed-income");
   return {
@@ -43,15 +43,16 @@ export function lend(network: Network, date: number, now: number): Exchange {
           // The pool may have fewer notes than the amount would buy.
           const partly = BigInt(cost) + 1n < amount;
           const paid = { asset, amount: partly ? BigInt(cost) : amount };
+          const impact =
+            impactWarning(BigInt(cost), discounted(BigInt(notes), lend_rate, date - now)) ??
+            rateWarning(BigInt(lend_rate), BigInt(yearly));
+          const rest = `Borrowers need only ${usdm(cost)} now. You can provide the rest.`;
           return {
             pays: [paid],
-            ...(partly && {
-              label: `Lend ${usdm(cost)}`,
-              warning: {
-                text: `Borrowers need only ${usdm(cost)} now. You can provide the rest.`,
-                severe: false,
-              },
-            }),
+            warning: partly
+              ? { text: impact ? `${rest} ${impact.text}` : rest, severe: impact?.severe ?? false }
+              : impact,
+            ...(partly && { label: `Lend ${usdm(cost)}` }),
             gets: [],
             facts: [
               { name: `You get on ${formatTime(date, now)}`, value: usdm(notes) },
@@ -80,7 +81,7 @@ export function sellNotes(
   address: string,
   now: number,
 ): Exchange {
-  const notes = counted(network, date, "notes");
+  const notes = counted(network, date, t("notes"));
   return {
     verb: "Sell",
     fixedTolerance: true,
@@ -160,7 +161,7 @@ export function provideTerm(network: Network, date: number, address: string, uni
 
 /** Takes a share of the pool back. */
 export function withdrawTerm(network: Network, date: number, address: string): Exchange {
-  const units = counted(network, date, "units");
+  const units = counted(network, date, t("units"));
   return {
     verb: "Withdraw",
     payLabel: "You return",

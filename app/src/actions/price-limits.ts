@@ -1,15 +1,16 @@
 // The limits on price impact and slippage, for everything that trades with a pool.
 
-import { parseAmount, percent } from "../money/amount";
+import { percent } from "../money/amount";
 import type { Outcome } from "./exchange";
 
 /** A loss in basis points from which there is a warning, and from which it must be confirmed. */
 const WARNING = 100n;
 const CONFIRM = 500n;
+const HIGH_TOLERANCE = 300n;
 const MAX_TOLERANCE = 5_000n;
 
 /** Slippage tolerance in percent, as its field starts. */
-export const DEFAULT_TOLERANCE = "0.5";
+export const DEFAULT_TOLERANCE = formatTyped(50n, 2);
 
 /** The warning for a trade that yields `got`, where the price of a small trade would yield `fair`. */
 export function impactWarning(fair: bigint, got: bigint): Outcome["warning"] {
@@ -21,16 +22,31 @@ export function impactWarning(fair: bigint, got: bigint): Outcome["warning"] {
   };
 }
 
+/**
+ * The warning for lending or borrowing at the yearly rate `got`, where a small trade would get `quoted`. Over a few
+ * weeks a much worse rate hardly shows in the price, so `impactWarning` alone would miss it.
+ */
+export function rateWarning(quoted: bigint, got: bigint): Outcome["warning"] {
+  if (max(quoted, got) - min(quoted, got) < WARNING) return undefined;
+  return {
+    text: t("Price impact: this amount moves your rate from {quoted} to {got} a year.", {
+      quoted: percent(quoted),
+      got: percent(got),
+    }),
+    severe: false,
+  };
+}
+
 /** A tolerance in percent as basis points. With a `problem`, nothing may be signed. */
 export function readTolerance(text: string): { points: bigint; problem?: string; warning?: string } {
-  const points = parseAmount(text, 2);
+  const points = parseTyped(text, 2);
   if (typeof points === "string" || points > MAX_TOLERANCE) {
     return {
       points: 0n,
       problem: `Enter a tolerance from 0 to ${percent(MAX_TOLERANCE)}, with two decimals at most.`,
     };
   }
-  if (points < CONFIRM) return { points };
+  if (points < HIGH_TOLERANCE) return { points };
   return {
     points,
     warning: `With this tolerance, whoever trades just before you can take up to ${percent(points)}.`,

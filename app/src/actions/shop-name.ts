@@ -15,7 +15,10 @@ export function nameProblem(name: string): string | undefined {
   }
   const refused = characters.find((each) => !ASCII.test(each) && REFUSED.test(each));
   if (refused === undefined) return undefined;
-  return `A name cannot contain ${/[!-~]/.test(refused) ? refused : "invisible characters"}. Use letters, digits, spaces and .,&'-`;
+  const allowed = ".,&'-";
+  return /[!-~]/.test(refused)
+    ? `A name cannot contain ${refused}. Use letters, digits, spaces and ${allowed}`
+    : `A name cannot contain invisible characters. Use letters, digits, spaces and ${allowed}`;
 }
 
 /** Scripts that share the shapes of many letters. */

@@ -15,7 +15,7 @@ export async function searchTransactions(
 ): Promise<Transaction[]> {
   const params = { query, page: String(page), per_page: String(size), order_by: "desc", prove: false };
   try {
-    return (await live.rpc.call<Found>("tx_search", params)).txs;
+    return (await live.rpc.batched<Found>("tx_search", params)).txs;
   } catch (error) {
     // CometBFT treats a page after the last one as an error.
     if (page > 1 && /page should be within/.test((error as Error).message)) return [];
@@ -31,20 +31,19 @@ export async function sampleEvents(
   count: number,
 ): Promise<Record<string, string>[]> {
   const query = `wasm-${name}._contract_address='${contract}'`;
-  const one = (page: number) => ({
-    method: "tx_search",
-    params: { query, page: String(page), per_page: "1", order_by: "desc", prove: false },
+  const newest = await live.rpc.call<Found>("tx_search", {
+    query,
+    page: "1",
+    per_page: "1",
+    order_by: "desc",
+    prove: false,
   });
-  const { method, params } = one(1);
-  const newest = await live.rpc.call<Found>(method, params);
-  const pages = spread(Number(newest.total_count), count).slice(1);
-  const found = [newest];
-  for (let at = 0; at < pages.length; at += BATCH) {
-    const results = await live.rpc.send(pages.slice(at, at + BATCH).map(one));
-    found.push(...results.filter((result): result is Found => !(result instanceof NodeError)));
-  }
-  return found
-    .flatMap(({ txs }) => txs)
+  const older = await Promise.all(
+    spread(Number(newest.total_count), count)
+      .slice(1)
+      .map((page) => searchTransactions(live, query, page, 1)),
+  );
+  return [...newest.txs, ...older.flat()]
     .reverse()
     .flatMap((transaction) => protocolEvents(transaction.tx_result.events))
     .filter((event) => event.name === name && event.attributes._contract_address === contract)

@@ -11,18 +11,22 @@ const CATALOGS = import.meta.glob<Record<string, string>>("./catalogs/*.json", {
 const catalog = await CATALOGS[`./catalogs/${language}.json`]?.().catch(() => undefined);
 const compiled = new Map<string, IntlMessageFormat>();
 
+/** Translates a text that comes from data, which tools/texts.ts has to list. */
+export const translate = (text: string) => catalog?.[text] || text;
+
 function compile(text: string): IntlMessageFormat {
-  const message = compiled.get(text) ?? new IntlMessageFormat(catalog?.[text] || text, language);
+  const message = compiled.get(text) ?? new IntlMessageFormat(translate(text), language);
   compiled.set(text, message);
   return message;
 }
 
 /** `t("Mint {amount}", { amount })`. The text must be a literal, so that `npm run texts` finds it. */
 export function t(text: string, values?: Record<string, string | number | undefined>): string {
-  return values === undefined ? catalog?.[text] || text : String(compile(text).format(values));
+  return values === undefined ? translate(text) : String(compile(text).format(values));
 }
 
-const TAGS = {
+/** The tags that every text can use. */
+export const TAGS = {
   b: <b />,
   bdi: <bdi />,
   code: <code />,

@@ -26,9 +26,8 @@ export const language: Language =
 /** Numbers follow the browser in every language, as its keyboard does. */
 export const numberLocale = preferred[0] ?? "en";
 
-/** Dates contain words, so they follow the language, in the reader's regional form if there is one. */
-export const dateLocale =
-  preferred.find((tag) => tag.startsWith(`${language}-`)) ?? (language === "en" ? "en-GB" : language);
+/** Dates contain words, so they follow the language. English puts the day first: 18 Dec, 15:30. */
+export const dateLocale = language === "en" ? "en-GB" : language;
 
 export function chooseLanguage(next: string): void {
   localStorage.setItem(STORED, next);

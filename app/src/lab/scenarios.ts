@@ -22,22 +22,28 @@ export type Scenario = {
   plot?: string;
 };
 
-export const dollars = (price: number) => `$${price.toFixed(4)}`;
+export const dollars = (price: number) => `$${formatFloat(price, 4)}`;
 
 export const scenarios: Scenario[] = results.map(({ name, title, usual, keeper, rivals }) => {
   const coins = [{ coin: "USDM", ...usual }, { coin: "USDM + keeper", ...keeper }, ...rivals];
   const plot = PLOTS[`../../../docs/protocol/stability/${name}.svg`];
   const got: number | null = usual.sellers_got;
   return {
-    title,
+    title: translate(title),
     lowest: usual.lowest,
     runs: coins.map(({ coin, lowest, hours_below_99 }) => ({ coin, lowest, hours: hours_below_99 })),
     facts: [
       { name: "Highest price", value: dollars(usual.highest) },
-      { name: "Time within $0.998 to $1.002", value: `${Math.round(100 * usual.in_band)} %` },
+      {
+        name: t("Time within {from} to {to}", {
+          from: formatDollars(998_000n, 3),
+          to: formatDollars(1_002_000n, 3),
+        }),
+        value: `${Math.round(100 * usual.in_band)} %`,
+      },
       ...(got === null ? [] : [{ name: "Sellers got", value: `${dollars(got)} per USDM` }]),
       { name: "Minting was closed for", value: `${usual.hours_without_mint} h` },
-      { name: "Assets at the end", value: `$${usual.assets.toFixed(3)} per USDM` },
+      { name: "Assets at the end", value: `$${formatFloat(usual.assets, 3)} per USDM` },
       { name: "XMS left in the reserve", value: `${usual.reserve} million` },
     ],
     ...(plot !== undefined && { plot }),

@@ -1,16 +1,6 @@
 import { expect, test } from "vitest";
 
-import {
-  format,
-  formatExact,
-  formatPrice,
-  formatSignificant,
-  parseAmount,
-  parseDecimal,
-  parseTyped,
-  percent,
-  ratio,
-} from "./amount";
+import { format, formatExact, formatPrice, formatSignificant, parseDecimal, percent, ratio } from "./amount";
 
 /** The same numbers in every run. */
 function* numbers(seed: bigint, count: number): Generator<bigint> {
@@ -24,14 +14,14 @@ function* numbers(seed: bigint, count: number): Generator<bigint> {
 test("formatting and parsing are inverse", () => {
   for (const units of [0n, 1n, 10n ** 30n, ...numbers(7n, 2_000)]) {
     for (const decimals of [0, 6, 8, 18])
-      expect(parseAmount(formatExact(units, decimals), decimals)).toBe(units);
+      expect(parseTyped(formatExact(units, decimals), decimals)).toBe(units);
   }
 });
 
 test("formatted amounts are never more than the exact ones", () => {
   for (const units of numbers(11n, 2_000)) {
     for (const text of [format(units, 6), format(units, 6, 0), formatSignificant(units, 6)]) {
-      if (!text.startsWith("<")) expect(parseAmount(text, 6)).toBeLessThanOrEqual(units);
+      if (!text.startsWith("<")) expect(parseTyped(text, 6)).toBeLessThanOrEqual(units);
     }
   }
 });
@@ -46,15 +36,6 @@ test("amounts are rounded down", () => {
   expect(formatSignificant(1_234_567_890_123n, 6)).toBe("1,234,567.89");
 });
 
-test("invalid input is explained", () => {
-  expect(parseAmount("", 6)).toBe("Enter an amount.");
-  expect(parseAmount("1.0000001", 6)).toBe("This asset has 6 decimals at most.");
-  expect(parseAmount("1e9", 6)).toBe("Use digits and one decimal point only.");
-  expect(parseAmount("-1", 6)).toBe("Use digits and one decimal point only.");
-  expect(parseAmount(".", 6)).toBe("Use digits and one decimal point only.");
-  expect(parseAmount("1,234.5", 6)).toBe(1_234_500_000n);
-});
-
 test("prices and percents", () => {
   expect(formatPrice("1")).toBe("1.00");
   expect(formatPrice("0.9987654")).toBe("0.9987");
@@ -64,19 +45,4 @@ test("prices and percents", () => {
   expect(parseDecimal("0.25")).toBe(25n * 10n ** 16n);
   expect(ratio(1n, 0n)).toBe(0);
   expect(ratio(3n, 2n)).toBe(1);
-});
-
-test("a comma groups thousands exactly, or is the decimal point", () => {
-  const read = {
-    "4,50": 4_500n,
-    "0,500": 500n,
-    "1,000.50": 1_000_500n,
-    " 1 000,5 ": 1_000_500n,
-    "1234,567": 1_234_567n,
-  };
-  for (const [text, units] of Object.entries(read)) expect(parseAmount(text, 3)).toBe(units);
-  for (const text of ["1.000,50", "1,2,3", "4 50", "1,00.5", "1,000,5", ","])
-    expect(parseAmount(text, 6)).toBeTypeOf("string");
-  expect(parseTyped("4,500", 0, "en-US")).toBe(4_500n);
-  expect(parseTyped("4,500", 6, "de-DE")).toBe("Write 4500 or 4.500.");
 });

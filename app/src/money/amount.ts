@@ -1,48 +1,47 @@
 // Amounts are whole numbers of base units, never floats. They are rounded down, and formatted only here.
 
-/** Thousands that are set apart by commas, or by spaces. */
-const GROUPED = /^[1-9]\d{0,2}(?:(?:,\d{3})+(?=\.|$)|(?:\s\d{3})+(?=[.,]|$))/;
+import { numberLocale } from "../i18n/language";
 
-/** An amount in base units, or what is wrong with it. A comma that does not group thousands is the decimal point. */
-export function parseAmount(typed: string, decimals: number): bigint | string {
-  const clean = typed
-    .trim()
-    .replace(GROUPED, (whole) => whole.replace(/\D/g, ""))
-    .replace(",", ".");
-  if (clean === "") return "Enter an amount.";
-  const match = /^(\d*)(?:\.(\d*))?$/.exec(clean);
-  if (match === null || clean === ".") return "Use digits and one decimal point only.";
-  const [, whole = "", part = ""] = match;
-  if (part.length > decimals) return `This asset has ${decimals} decimals at most.`;
-  return BigInt((whole || "0") + part.padEnd(decimals, "0"));
+export const decimalMark = (locale: string) =>
+  (0.5).toLocaleString(locale, { numberingSystem: "latn" }).charAt(1);
+
+const MARK = decimalMark(numberLocale);
+const integers = new Intl.NumberFormat(numberLocale, { numberingSystem: "latn" });
+
+/** All digits, the same in every locale, for links and files: 1234.5 */
+export function formatPlain(units: bigint, decimals: number): string {
+  if (units < 0n) return `-${formatPlain(-units, decimals)}`;
+  const unit = 10n ** BigInt(decimals);
+  const part = (units % unit).toString().padStart(decimals, "0").replace(/0+$/, "");
+  return part === "" ? `${units / unit}` : `${units / unit}.${part}`;
 }
 
-/** An amount that the user entered. Where decimals are written with a comma, 4,500 has two readings and is refused. */
-export function parseTyped(typed: string, decimals: number, locale?: string): bigint | string {
-  const [, whole, part] = /^([1-9]\d{0,2}),(\d{3})$/.exec(typed.trim()) ?? [];
-  const ambiguous = whole !== undefined && (0.5).toLocaleString(locale).includes(",");
-  return ambiguous ? `Write ${whole}${part} or ${whole}.${part}.` : parseAmount(typed, decimals);
-}
-
-const grouped = (digits: string) => digits.replace(/\B(?=(\d{3})+$)/g, ",");
-
-/** All digits: 1,234.5 */
-export function formatExact(units: bigint, decimals: number): string {
-  const digits = units.toString().padStart(decimals + 1, "0");
-  const whole = grouped(digits.slice(0, digits.length - decimals));
-  const part = decimals === 0 ? "" : digits.slice(-decimals).replace(/0+$/, "");
-  return part === "" ? whole : `${whole}.${part}`;
+/** All digits, and at least `places` decimals: 1,234.5 */
+export function formatExact(units: bigint, decimals: number, places = 0): string {
+  if (units < 0n) return `-${formatExact(-units, decimals, places)}`;
+  const [whole = "", part = ""] = formatPlain(units, decimals).split(".");
+  const padded = part.padEnd(places, "0");
+  return formatCount(BigInt(whole)) + (padded && MARK + padded);
 }
 
 /** Rounded down to `places`, so that the amount shown can always be paid: 1,234.50, or `<0.01`. */
 export function format(units: bigint, decimals: number, places = 2): string {
   const kept = Math.min(places, decimals);
   const cut = units / 10n ** BigInt(decimals - kept);
-  if (cut === 0n && units > 0n) return `<${kept === 0 ? "1" : `0.${"1".padStart(kept, "0")}`}`;
-  const digits = cut.toString().padStart(kept + 1, "0");
-  if (kept === 0) return grouped(digits);
-  return `${grouped(digits.slice(0, -kept))}.${digits.slice(-kept)}`;
+  return cut === 0n && units > 0n ? `<${formatExact(1n, kept)}` : formatExact(cut, kept, kept);
 }
+
+/** Stands for a figure that is not known, which must never look like 0. */
+export const UNKNOWN = "–";
+
+/** Millionths of a dollar: $1,234.50 */
+export function formatDollars(value: bigint | undefined, places = 2): string {
+  return value === undefined ? UNKNOWN : format(value, 6, places).replace(/\d/, (digit) => `$${digit}`);
+}
+
+/** A float of a chart or a simulation, rounded to the nearest. */
+export const formatFloat = (value: number, places: number) =>
+  formatExact(BigInt(Math.round(value * 10 ** places)), places, places);
 
 /** Rounded down to six significant digits, but not to less than two decimals. */
 export function formatSignificant(units: bigint, decimals: number): string {
@@ -63,15 +62,15 @@ export const max = (first: bigint, ...others: bigint[]) => others.reduce((a, b) 
 const ONE = 10n ** 18n;
 /** A decimal of the chain (`"0.25"`) in units of 10^-18; 0 if it is invalid. */
 export function parseDecimal(text: string): bigint {
-  const units = parseAmount(text, 18);
-  return typeof units === "bigint" ? units : 0n;
+  const [, whole = "", part = ""] = /^(\d+)(?:\.(\d{1,18}))?$/.exec(text) ?? [];
+  return BigInt(whole + part.padEnd(18, "0"));
 }
 
 /** A price in dollars with two to four decimals; below a cent, six significant digits. */
-export function formatPrice(price: string): string {
-  const units = parseDecimal(price);
+export function formatPrice(price: string | bigint): string {
+  const units = typeof price === "string" ? parseDecimal(price) : price;
   if (units < ONE / 100n) return formatSignificant(units, 18);
-  return format(units, 18, 4).replace(/(\.\d\d)00$/, "$1");
+  return format(units, 18, 4).replace(/00$/, "");
 }
 
 /** Basis points as percent: 12.5 % */
@@ -84,5 +83,5 @@ export function formatShare(of: bigint, whole: bigint): string {
   return whole === 0n ? "0\u00a0%" : `${format((of * 10n ** 10n) / whole, 8)}\u00a0%`;
 }
 
-/** A whole number with commas. */
-export const formatCount = (number: number | bigint) => grouped(number.toString());
+/** A whole number with its thousands separated. */
+export const formatCount = (number: number | bigint) => integers.format(number);

@@ -4,13 +4,13 @@ const MINUTE = 60;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 
-const day = new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "short" });
-const year = new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "short", year: "numeric" });
-const clock = new Intl.DateTimeFormat("en-GB", { hour: "2-digit", minute: "2-digit" });
+const day = new Intl.DateTimeFormat(dateLocale, { day: "numeric", month: "short" });
+const year = new Intl.DateTimeFormat(dateLocale, { day: "numeric", month: "short", year: "numeric" });
+const clock = new Intl.DateTimeFormat(dateLocale, { hour: "2-digit", minute: "2-digit" });
 
 /** 18 Dec, 15:30; with the year if it differs from that of `now`. */
 export function formatTime(seconds: number, now: number): string {
-  return `${formatDate(seconds, now)}, ${clock.format(seconds * 1000)}`;
+  return t("{date}, {time}", { date: formatDate(seconds, now), time: clock.format(seconds * 1000) });
 }
 
 /** 18 Dec; with the year if it differs from that of `now`. */
@@ -21,11 +21,12 @@ export function formatDate(seconds: number, now: number): string {
 }
 
 const units = [
-  [DAY, "day"],
-  [HOUR, "hour"],
-  [MINUTE, "minute"],
-  [1, "second"],
+  [DAY, (count: number) => t("{count, plural, one {{count} day} other {{count} days}}", { count })],
+  [HOUR, (count: number) => t("{count, plural, one {# hour} other {# hours}}", { count })],
+  [MINUTE, (count: number) => t("{count, plural, one {# minute} other {# minutes}}", { count })],
+  [1, (count: number) => t("{count, plural, one {# second} other {# seconds}}", { count })],
 ] as const;
+const SECONDS = units[3];
 
 /** The time left in its two largest units: 2 days, 14 hours. */
 export function formatCountdown(seconds: number): string {
@@ -47,9 +48,9 @@ function inUnits(seconds: number, sizes: readonly (typeof units)[number][]): str
   const parts = sizes.flatMap(([size, name]) => {
     const number = (rest - (rest % size)) / size;
     rest %= size;
-    return number === 0 ? [] : [`${number} ${name}${number === 1 ? "" : "s"}`];
+    return number === 0 ? [] : [name(number)];
   });
-  return parts.join(", ") || "0 seconds";
+  return parts.join(language === "zh" ? " " : ", ") || formatDuration(0);
 }
 
 /** A time to the second: 2027-06-01 00:00:00 UTC. */
@@ -62,7 +63,6 @@ export function formatExactTime(seconds: number): string {
 /** A duration in the largest unit that fits at least twice: 36 hours, 5 days, 90 seconds. */
 export function formatDuration(seconds: number): string {
   const whole = Math.max(0, Math.floor(seconds));
-  const [size, name] = units.find(([size]) => whole >= 2 * size || whole === size) ?? [1, "second"];
-  const number = Math.floor(whole / size);
-  return `${number} ${name}${number === 1 ? "" : "s"}`;
+  const [size, name] = units.find(([size]) => whole >= 2 * size || whole === size) ?? SECONDS;
+  return name(Math.floor(whole / size));
 }

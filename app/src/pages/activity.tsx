@@ -9,7 +9,9 @@ import { Answer } from "../ui/answer";
 import { type Answered, useAccount, useApp, useLive, useTitle } from "../ui/hooks";
 import { Tabs } from "../ui/tabs";
 
-const PAGE = 30;
+const PAGE = 20;
+/** How often to look for new transactions, milliseconds. */
+const EVERY = 15_000;
 
 /** Price reports and token transfers would hide everything else. */
 const LEFT_OUT = ["oracle", "usdm", "xms"];
@@ -43,14 +45,16 @@ export default function Activity() {
             <option value="">All contracts</option>
             {names.map((name) => (
               <option key={name} value={name}>
-                {capitalize(name)}
+                {name === "usdm" || name === "xms"
+                  ? name.toUpperCase()
+                  : capitalize(name.replaceAll("-", " "))}
               </option>
             ))}
           </select>
           {account && <Tabs name="Whose" of={WHOSE} chosen={whose} choose={choose} />}
         </div>
       </div>
-      <Feed
+      <List
         key={queries.join() + contract}
         queries={queries}
         contract={network.file.mars.contracts[contract]?.address}
@@ -59,58 +63,64 @@ export default function Activity() {
   );
 }
 
-/** Each transaction once, the newest first. */
-function merged(found: Transaction[]): Transaction[] {
-  const all = new Map(found.map((transaction) => [transaction.hash, transaction]));
-  return [...all.values()].sort((a, b) => Number(b.height) - Number(a.height));
-}
-
 /** The node's index cannot combine several events, so the contract is looked for here. */
 const involves = (contract: string | undefined, { tx_result }: Transaction) =>
   contract === undefined ||
   tx_result.events.some((event) => attributesOf(event)._contract_address === contract);
 
-function Feed({ queries, contract }: { queries: string[]; contract: string | undefined }) {
-  const { live, network } = useApp();
-  const you = useAccount()?.address;
-  const height = useLive().block?.height;
-  const [pages, setPages] = useState(1);
-  const [answer, set] = useState<Answered<Transaction[]>>({});
-  const asked = queries.join("\n");
-  useEffect(() => {
-    if (height === undefined) return;
-    const size = Math.min(100, pages * PAGE);
-    Promise.all(asked.split("\n").map((query) => searchTransactions(live, query, 1, size))).then(
-      (found) => {
-        const all = found.flat().filter((transaction) => involves(contract, transaction));
-        set({ value: merged(all).slice(0, pages * PAGE) });
-      },
-      (error: Error) => set((last) => ({ ...last, error: error.message })),
-    );
-  }, [live, asked, contract, pages, height]);
+function List({ queries, contract }: { queries: string[]; contract: string | undefined }) {
+  const { live } = useApp();
+  const [feed] = useState(() => new Feed(live, queries));
+  const [{ count, before }, set] = useState<{ count: number; before?: Transaction[] }>({ count: PAGE });
+  const answer = useLoad(["feed", queries, count], () => feed.read(count), { every: EVERY });
   return (
-    <Answer of={answer} height="30rem" empty="No transactions yet." hasContent={(found) => found.length > 0}>
-      {(found) => (
+    <Answer
+      of={{ ...(before && { value: { transactions: before, more: false } }), ...answer }}
+      height="30rem"
+      empty="No transactions yet."
+      hasContent={({ transactions }) => transactions.length > 0}
+    >
+      {({ transactions, more }) => (
         <>
           <ul className="feed">
-            {found.map(({ hash, height, tx_result: { code, events } }) => {
-              const told = describe(network, events, you);
-              return (
-                <li key={hash}>
-                  <Link href={`/tx/${hash}`}>{code ? "Failed transaction" : (told[0] ?? "Transaction")}</Link>
-                  {told.length > 1 && <span className="dim"> and {told.length - 1} more</span>}
-                  <span className="dim">Block {formatCount(Number(height))}</span>
-                </li>
-              );
-            })}
+            {transactions
+              .filter((each) => involves(contract, each))
+              .map((each) => (
+                <Entry key={each.hash} of={each} />
+              ))}
           </ul>
-          {found.length === pages * PAGE && found.length < 90 && (
-            <button type="button" className="button quiet" onClick={() => setPages(pages + 1)}>
+          {more && (
+            <button
+              type="button"
+              className="button quiet"
+              onClick={() => set({ count: count + PAGE, before: transactions })}
+            >
               Show older
             </button>
           )}
         </>
       )}
     </Answer>
+  );
+}
+
+function Entry({
+  of: {
+    hash,
+    height,
+    tx_result: { code, events },
+  },
+}: {
+  of: Transaction;
+}) {
+  const [first, ...others] = describe(useApp().network, events, useAccount()?.address);
+  return (
+    <li>
+      <Link href={`/tx/${hash}`}>{code ? "Failed transaction" : (first ?? "Transaction")}</Link>
+      {others.length > 0 && <span className="dim">and {others.length} more</span>}
+      <span className="dim">
+        <BlockTime height={Number(height)} />
+      </span>
+    </li>
   );
 }

@@ -81,16 +81,17 @@ function Campaign({ campaign, address }: Props) {
   };
   const dates =
     now < start
-      ? `opens on ${formatTime(start, now)}`
+      ? `Opens on ${formatTime(start, now)}`
       : now < end
-        ? `until ${formatTime(end, now)}`
-        : "ended";
+        ? `Until ${formatTime(end, now)}`
+        : "Ended";
   return (
     <section className="stack">
       <h2>{label}</h2>
       <p className="dim">
-        {format(BigInt(left), 6)} XMS left, {dates}
-        {schedule ? "; released over time" : ""}
+        {[`${format(BigInt(left), 6)} XMS left`, dates, ...(schedule ? ["Released over time"] : [])].join(
+          " · ",
+        )}
       </p>
       <form className="input" onSubmit={submit}>
         <label htmlFor={`${id}list`}>Published list, on this site</label>

@@ -33,12 +33,31 @@ const COMMON: { name: string; contract: ContractName; message: string }[] = [
 const offered = (contract: string) =>
   Object.keys(messagesOf(contract)).filter((name) => name !== "patch_params");
 
+/** A proposal that is being written. */
+type Written = { title: string; description: string; drafts: Draft[] };
+const BLANK: Written = { title: "", description: "", drafts: [] };
+
 export default function Compose() {
   useTitle("New proposal");
-  const { network } = useApp();
-  const [title, setTitle] = useState("");
-  const [description, setDescription] = useState("");
-  const [drafts, setDrafts] = useState<Draft[]>([]);
+  const { network, transactions } = useApp();
+  const [stored, store] = useStored<Written>(
+    localStorage,
+    "draft",
+    ({ title, description, drafts }) =>
+      typeof title === "string" &&
+      typeof description === "string" &&
+      drafts.every(({ contract, message }) => network.has(contract) && offered(contract).includes(message)),
+  );
+  const { title, description, drafts } = stored ?? BLANK;
+  const step = useProgress("propose");
+  useEffect(() => {
+    if (step?.stage === "done") store(undefined);
+  }, [step, store]);
+  const write = (part: Partial<Written>) => {
+    transactions.clear("propose");
+    store((last) => ({ ...(last ?? BLANK), ...part }));
+  };
+  const setDrafts = (drafts: Draft[]) => write({ drafts });
   const messages = drafts.map((draft) => messageOf(network, draft));
   const readings = messages.map(useReader());
   const add = (draft: Omit<Draft, "id">) =>
@@ -56,7 +75,7 @@ export default function Compose() {
             id="title"
             maxLength={100}
             value={title}
-            onChange={(event) => setTitle(event.target.value)}
+            onChange={(event) => write({ title: event.target.value })}
           />
         </div>
         <div className="input">
@@ -65,9 +84,16 @@ export default function Compose() {
             id="why"
             rows={5}
             value={description}
-            onChange={(event) => setDescription(event.target.value)}
+            onChange={(event) => write({ description: event.target.value })}
           />
+          <p className="dim">You can use Markdown. This browser keeps your draft.</p>
         </div>
+        {description !== "" && (
+          <details>
+            <summary>Preview</summary>
+            <Markdown text={description} level={2} />
+          </details>
+        )}
         <h2>Messages</h2>
         {drafts.map((draft, at) => (
           <Edit
@@ -103,6 +129,11 @@ export default function Compose() {
           description={description}
           messages={messages}
         />
+        {stored && (
+          <button type="button" className="plain" onClick={() => store(undefined)}>
+            Discard the draft
+          </button>
+        )}
       </aside>
     </article>
   );
@@ -187,13 +218,19 @@ function Weight({ messages }: { messages: ChainMessage[] }) {
   const weight = useAnswer(network.query("governance", { weight: { messages } })).value;
   if (params === undefined || weight === undefined) return null;
   const needs = percent(weight.heavy ? params.heavy_quorum : params.quorum);
-  const because =
-    weight.heavy_messages.length > 0 ? `, because of message ${weight.heavy_messages.join(" and ")}` : "";
+  const numbers = listOf(weight.heavy_messages.map(String));
   return (
     <p>
-      <b>Needs {needs} of all XMS</b>
-      {weight.heavy && " and a majority of the circulating votes"}
-      {because}.
+      {weight.heavy ? (
+        rich("<b>Needs {needs} of all XMS</b> and a majority of the circulating votes.", { needs })
+      ) : (
+        <b>Needs {needs} of all XMS.</b>
+      )}{" "}
+      {numbers !== "" &&
+        t("{count, plural, one {Message {numbers} raises} other {Messages {numbers} raise}} the quorum.", {
+          count: weight.heavy_messages.length,
+          numbers,
+        })}
     </p>
   );
 }

@@ -15,7 +15,7 @@ const GROUPS: { name: string; has: Status[] }[] = [
 export default function Dao() {
   useTitle("MarsDAO");
   const { network } = useApp();
-  const answer = useAnswer(network.query("governance", { proposals: { limit: 100 } }));
+  const answer = useAnswer(allProposals(network));
   return (
     <>
       <div className="lead">

@@ -68,37 +68,31 @@ export default function Membership() {
 }
 
 /** The tokens of an account. Pictures are large and hardly change, so they are read once per transaction. */
-function useMembers(address: string): Member[] | undefined {
+function useMembers(address: string): Answered<Member[]> {
   const { live, network } = useApp();
-  const [members, set] = useState<Member[]>();
+  const owned = useAnswer(tokensOf(network, address));
+  const tokens = owned.value?.tokens;
   const step = useProgress(PLACE);
-  const last = step?.stage === "done" ? step.hash : "";
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a transaction changes the tokens
-  useEffect(() => {
-    let current = true;
-    const read = async () => {
-      const { tokens } = await live.query(tokensOf(network, address));
-      const found = await Promise.all(
-        tokens.map(async (id) =>
-          memberOf(id, await live.query(network.query("membership", { nft_info: { token_id: id } }))),
-        ),
-      );
-      if (current) set(found);
-    };
-    void read();
-    return () => {
-      current = false;
-    };
-  }, [live, network, address, last]);
-  return members;
+  const [last, setLast] = useState("");
+  if (step?.stage === "done" && step.hash !== last) setLast(step.hash);
+  const read = async (id: string) =>
+    memberOf(id, await live.query(network.query("membership", { nft_info: { token_id: id } })));
+  const members = useLoad(["members", tokens, last], tokens && (() => Promise.all(tokens.map(read))));
+  return mapAnswer(together(members, owned), ([all]) => all);
 }
 
 function Gallery({ address, worn }: { address: string; worn: WornResponse }) {
   const { network } = useApp();
-  const members = useMembers(address);
+  const answer = useMembers(address);
+  const members = answer.value;
   const contract = network.address("membership");
   const wearing = new Set(worn.tokens.map((token) => token.token_id));
-  if (members === undefined) return <div className="wait page-wait" role="status" aria-label="Loading" />;
+  if (members === undefined)
+    return (
+      <Answer of={answer} height="24rem">
+        {() => null}
+      </Answer>
+    );
   const rewarded = members.filter((member) => member.rewarded).slice(0, 20);
   return (
     <section className="stack">
@@ -120,7 +114,9 @@ function Gallery({ address, worn }: { address: string; worn: WornResponse }) {
           quiet
           calls={[{ contract, msg: { claim_reward: { token_ids: rewarded.map((member) => member.id) } } }]}
         >
-          Collect the rewards of {rewarded.length === 1 ? "one token" : `${rewarded.length} tokens`}
+          {t("Collect the rewards of {count, plural, one {one token} other {# tokens}}", {
+            count: rewarded.length,
+          })}
         </ActionButton>
       )}
       {members.length === 0 && <p className="dim">You have none yet.</p>}
@@ -152,8 +148,7 @@ function Card({ member: { id, name, image, kind, level }, boost, other }: CardPr
       <img src={image} alt="" width="240" height="240" />
       <h3>{name}</h3>
       <p className="dim">
-        {kind}
-        {kind === "Item" && `, level ${level}`}
+        {kind === "Item" ? `Item, level ${level}` : kind}
         {boost !== undefined && <b> · worn, {percent(boost)} more</b>}
       </p>
       <div className="row">

@@ -46,18 +46,11 @@ export default function Mint() {
   const reserve = useAnswer(way === "redeem" ? network.query("treasury", { solvency: {} }) : undefined).value
     ?.reserve;
   const choose = (next: Way) => navigate(next === "mint" ? "/mint" : `/mint?way=${next}`, { replace: true });
-  const taken = JSON.stringify(assets.value?.assets.map((entry) => [entry.asset, entry.listed]));
-  const exchange = useMemo(() => {
-    const entries = (JSON.parse(taken ?? "[]") as [{ native: string }, boolean][]).map(([asset, listed]) => ({
-      asset,
-      listed,
-    }));
-    return {
-      mint: mint(network, acceptedAssets(network, entries)),
-      redeem: redeem(network),
-      exit: exit(network),
-    }[way];
-  }, [network, way, taken]);
+  const exchange = {
+    mint: mint(network, acceptedAssets(network, assets.value?.assets ?? [])),
+    redeem: redeem(network),
+    exit: exit(network),
+  }[way];
 
   return (
     <>
@@ -95,7 +88,7 @@ export function ExitWords({ fee }: { fee: number }) {
   const { network } = useApp();
   const unpriced = useAnswer(network.query("treasury", { solvency: {} })).value?.unpriced ?? [];
   const pauses = useAnswer(network.query("treasury", { pauses: {} })).value?.pauses ?? [];
-  const missing = unpriced.map((asset) => network.assetOf(asset).symbol).join(" and ");
+  const missing = listOf(unpriced.map((asset) => network.assetOf(asset).symbol));
   return (
     <div className="stack dim">
       <p>

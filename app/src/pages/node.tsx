@@ -21,16 +21,9 @@ export default function Node() {
   const { live } = useApp();
   const { block } = useLive();
   const account = useAccount();
-  const [info, setInfo] = useState<Answered<unknown>>({});
+  const info = useLoad(["node"], () => live.rpc.call("dev_nodeInfo"), { every: 3_000 });
   const [said, say] = useState("");
   const [snapshots, setSnapshots] = useState<number[]>([]);
-  const look = useCallback(() => {
-    live.rpc.call("dev_nodeInfo").then(
-      (value) => setInfo({ value }),
-      (error: Error) => setInfo({ error: error.message }),
-    );
-  }, [live]);
-  useEffect(look, [look]);
 
   const run = async (method: string, params: object, done: (answer: unknown) => string) => {
     try {
@@ -38,7 +31,7 @@ export default function Node() {
     } catch (error) {
       say((error as Error).message);
     }
-    look();
+
     live.refresh(true);
   };
   const forward = (seconds: number) => async () => {
@@ -88,7 +81,11 @@ export default function Node() {
                   key={blocks}
                   type="button"
                   className="button quiet"
-                  onClick={() => void run("dev_mine", { blocks }, () => `${blocks} blocks were produced.`)}
+                  onClick={() =>
+                    void run("dev_mine", { blocks }, () =>
+                      t("{blocks, plural, one {# block was} other {# blocks were}} produced.", { blocks }),
+                    )
+                  }
                 >
                   {blocks}
                 </button>

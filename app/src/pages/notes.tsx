@@ -38,6 +38,7 @@ export default function Notes() {
 
 function Page({ dates: { dates, can_open } }: { dates: DatesResponse }) {
   const now = useNow();
+  const address = useAccount()?.address;
   const [way, setWay] = useState<Way>("lend");
   const [chosen, choose] = useState<number>();
   const open = dates.filter((each) => each.date > now && !each.closed);
@@ -83,7 +84,7 @@ function Page({ dates: { dates, can_open } }: { dates: DatesResponse }) {
           <Form key={`${way} ${date}`} way={way} date={date} terms={terms} />
         )}
         <section className="limits">
-          <Positions dates={dates} />
+          {address !== undefined && <Positions dates={dates} address={address} />}
           <p className="dim">{WORDS[way]}</p>
         </section>
       </div>
@@ -111,10 +112,10 @@ const WORDS: Record<Way, string> = {
 function title(way: Way, terms: DateResponse | undefined, now: number): string {
   if (terms === undefined)
     return way === "provide" ? "Open a date for others" : "Lend and borrow at fixed rates";
-  const until = `until ${formatDate(terms.date, now)}`;
-  if (way === "lend") return `Lend USDM for ${percent(BigInt(terms.lend_rate))} a year, ${until}`;
-  if (way === "borrow") return `Borrow USDM for ${percent(BigInt(terms.borrow_rate))} a year, ${until}`;
-  return `Provide USDM for loans ${until}`;
+  const date = formatDate(terms.date, now);
+  if (way === "lend") return `Lend USDM for ${percent(BigInt(terms.lend_rate))} a year, until ${date}`;
+  if (way === "borrow") return `Borrow USDM for ${percent(BigInt(terms.borrow_rate))} a year, until ${date}`;
+  return `Provide USDM for loans until ${date}`;
 }
 
 function rate(way: Way, terms: DateResponse | undefined): string {
@@ -130,15 +131,12 @@ function Form({ way, date, terms }: FormProps) {
   const address = useAccount()?.address;
   const minute = Math.floor(useNow() / 60) * 60;
   const units = BigInt(terms?.units ?? 0);
-  const exchange = useMemo(
-    () =>
-      way === "lend"
-        ? lend(network, date, minute)
-        : address === undefined
-          ? undefined
-          : provideTerm(network, date, address, units),
-    [network, way, date, minute, address, units],
-  );
+  const exchange =
+    way === "lend"
+      ? terms && lend(network, terms, minute)
+      : address === undefined
+        ? undefined
+        : provideTerm(network, date, address, units);
   if (way === "borrow" && terms !== undefined) return <Borrow terms={terms} />;
   if (exchange === undefined) return <ConnectFirst />;
   return <ExchangeForm exchange={exchange} place={`${way} ${date}`} />;
@@ -160,18 +158,14 @@ function Borrow({ terms }: { terms: DateResponse }) {
   const minute = Math.floor(useNow() / 60) * 60;
   const priced = usePriced(terms.terms);
   const [share, setShare] = useState<keyof typeof SHARES>("6000");
-  const exchange = useMemo(() => {
-    if (address === undefined || priced === undefined) return undefined;
-    const accepted = priced.filter((each) => each.open);
-    return borrow(network, accepted, {
-      date: terms.date,
-      now: minute,
-      borrower: address,
-      share: BigInt(share),
-    });
-  }, [network, priced, terms.date, minute, address, share]);
+
   if (address === undefined) return <ConnectFirst />;
-  if (exchange === undefined) return <div className="wait page-wait" role="status" aria-label="Loading" />;
+  if (priced === undefined) return <div className="wait page-wait" role="status" aria-label="Loading" />;
+  const exchange = borrow(
+    network,
+    priced.filter((each) => each.open),
+    { date: terms.date, rate: terms.borrow_rate, now: minute, borrower: address, share: BigInt(share) },
+  );
   if (exchange.pays.length === 0) return <p className="slip">No asset is accepted as collateral yet.</p>;
   return (
     <div className="stack">

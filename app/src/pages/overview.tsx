@@ -6,12 +6,14 @@ import { assetKey } from "../chain/network";
 import type { PoolResponse } from "../chain/schema/swap";
 import { format, formatPrice, min, percent } from "../money/amount";
 import { Answer, together } from "../ui/answer";
-import { Growth } from "../ui/growth";
+
 import { useAnswer, useApp, useTitle } from "../ui/hooks";
 import { Peg } from "../ui/peg";
 import { Recovery } from "../ui/recovery";
 import { Rooms } from "../ui/rooms";
 import { Source } from "../ui/source";
+
+const UsdmHistory = lazy(() => import("../ui/usdm-history"));
 
 const whole = (amount: string | bigint) => format(BigInt(amount), 6, 0);
 
@@ -23,90 +25,97 @@ export default function Overview() {
   const epoch = network.query("treasury", { epoch: {} });
   const pools = allPools(network);
   const earned = network.query("collector", { simulate_distribute: {} });
-  const usdm = network.asset("USDM").key;
-  const answer = together(useAnswer(solvency), useAnswer(epoch), useAnswer(pools));
+  const traded = useAnswer(pools);
+  const market = traded.value && usdmMarket(network, traded.value.pools);
+  const quote = useAnswers(market ? [oraclePrice(network, market.quote.id)] : []);
+  const answer = together(useAnswer(solvency), useAnswer(epoch), traded, ...quote);
   const distribution = useAnswer(earned).value?.receipt;
 
   return (
-    <Answer of={answer} height="36rem">
-      {([books, control, { pools: all }]) => {
-        const price = priceOf(all, usdm);
-        const now = min(BigInt(control.epoch_budget.level), BigInt(control.day_budget.level));
-        const room = min(BigInt(control.mint_limit.level), BigInt(control.room));
-        return (
-          <div className="page">
-            <section className="now">
-              <Recovery />
-              {price === undefined ? (
-                <h1>USDM is not traded yet</h1>
-              ) : (
-                <>
-                  <h1>1 USDM trades at ${formatPrice(price)}</h1>
-                  <Peg price={price} />
-                </>
-              )}
-            </section>
-            <div className="facts">
-              <Fact
-                ask="What backs it?"
-                more={
-                  <>
-                    <Link href="/treasury">All assets</Link>
-                    <Source of={[solvency]} name="the assets behind USDM" />
-                  </>
-                }
-              >
-                <b>${whole(books.external_low)}</b> of assets for <b>{whole(books.user_owned)}</b> USDM
-                {books.coverage && `: ${percent(BigInt(books.coverage))}`}.
-              </Fact>
-              <WayOut now={now} today={BigInt(control.day_budget.level)} />
-              <Fact
-                ask="Can I mint?"
-                more={
-                  <>
-                    <Link href="/mint">Mint</Link>
-                    <Source of={[epoch]} name="what can be minted" />
-                  </>
-                }
-              >
-                <b>{whole(room)}</b> USDM can be minted now, at $1 each.
-              </Fact>
-            </div>
-            <section>
-              <h2>Supply</h2>
-              <Growth />
-            </section>
-            <section>
-              <h2>Fees</h2>
-              <p className="dim">
-                The treasury has kept <b>{format(BigInt(books.fees_captured), 6)}</b> USDM in minting fees.
-                {distribution && (
-                  <>
-                    {" "}
-                    Fees of the pools are worth <b>{format(BigInt(distribution.to_stakers), 6)}</b> XMS to
-                    stakers at the next payment.
-                  </>
+    <>
+      <p className="intro">
+        <b>USDM</b> is a stablecoin that aims to be worth one dollar, backed by the assets in a public
+        treasury. <b>XMS</b> governs the protocol, earns its fees and bears its losses first.{" "}
+        <Link href="/manual">Read the manual</Link>
+      </p>
+      <Answer of={answer} height="36rem">
+        {([books, control, , quoted]) => {
+          const now = min(BigInt(control.epoch_budget.level), BigInt(control.day_budget.level));
+          const room = min(BigInt(control.mint_limit.level), BigInt(control.room));
+          return (
+            <div className="page">
+              <section className="now">
+                <Recovery />
+                {market ? (
+                  <Peg price={market.price} symbol={market.quote.symbol} dollars={quoted?.dollars} />
+                ) : (
+                  <h1>USDM is not traded yet</h1>
                 )}
-              </p>
-              <p className="more">
-                <Link href="/stake">Staking rewards</Link>
-                <Source of={[solvency, earned]} name="these fees" />
-              </p>
-            </section>
-            <Rooms />
-          </div>
-        );
-      }}
-    </Answer>
+              </section>
+              <div className="facts">
+                <Fact
+                  ask="What backs it?"
+                  more={
+                    <>
+                      <Link href="/treasury">All assets</Link>
+                      <Source of={[solvency]} name="the assets behind USDM" />
+                    </>
+                  }
+                >
+                  {rich("<b>{assets}</b> of assets for <b>{supply}</b> USDM: {coverage}.", {
+                    assets: formatDollars(BigInt(books.external_low), 0),
+                    supply: whole(books.user_owned),
+                    coverage: books.coverage ? percent(BigInt(books.coverage)) : UNKNOWN,
+                  })}{" "}
+                  <Unpriced assets={books.unpriced} />
+                </Fact>
+                <WayOut now={now} today={BigInt(control.day_budget.level)} />
+                <Fact
+                  ask="Can I mint?"
+                  more={
+                    <>
+                      <Link href="/mint">Mint</Link>
+                      <Source of={[epoch]} name="what can be minted" />
+                    </>
+                  }
+                >
+                  <b>{whole(room)}</b> USDM can be minted now, at $1 each.
+                </Fact>
+              </div>
+              <section className="history">
+                <Boundary>
+                  <Suspense>
+                    <UsdmHistory pool={market?.pool} />
+                  </Suspense>
+                </Boundary>
+              </section>
+              <section>
+                <h2>Fees</h2>
+                <p className="dim">
+                  The treasury has kept <b>{format(BigInt(books.fees_captured), 6)}</b> USDM in minting fees.
+                  {distribution && (
+                    <>
+                      {" "}
+                      Fees of the pools are worth <b>{format(BigInt(distribution.to_stakers), 6)}</b> XMS to
+                      stakers at the next payment.
+                    </>
+                  )}
+                </p>
+                <p className="more">
+                  <Link href="/stake">Staking rewards</Link>
+                  <Source of={[solvency, earned]} name="these fees" />
+                </p>
+              </section>
+              <section>
+                <h2>More</h2>
+                <Rooms />
+              </section>
+            </div>
+          );
+        }}
+      </Answer>
+    </>
   );
-}
-
-/** What the stable pool of USDM gives for one. */
-function priceOf(pools: PoolResponse[], usdm: string): string | undefined {
-  const pool = pools.find(
-    ({ kind, assets: [base] }) => "stable" in kind && base && assetKey(base.asset) === usdm,
-  );
-  return pool?.prices[0]?.low;
 }
 
 function Fact({ ask, more, children }: { ask: string; more: ReactNode; children: ReactNode }) {

@@ -2,7 +2,7 @@ import { useMemo, useState } from "react";
 import { Link, useParams } from "wouter";
 
 import { farm, fundedPerDay, waits } from "../actions/farm";
-import { owned, provide, withdraw } from "../actions/liquidity";
+import { provide, withdraw } from "../actions/liquidity";
 import type { PoolResponse as Farm } from "../chain/schema/incentives";
 import type { PoolResponse } from "../chain/schema/swap";
 import { format, formatSignificant, parseDecimal, percent } from "../money/amount";
@@ -21,30 +21,45 @@ const FARM = { stake: "Stake", unstake: "Unstake" };
 const FORMS = { both: "Both assets", one: "One asset" };
 
 export default function Pool() {
-  const pool = Number(useParams<{ id: string }>().id);
+  const pool = usePageNumber();
   const { network } = useApp();
   const question = network.query("swap", { pool: { pool } });
-  return <Answer of={useAnswer(question)}>{(found) => <Page pool={found} />}</Answer>;
+  return (
+    <Answer
+      of={useAnswer(question)}
+      missing={
+        <Missing title="There is no such pool" href="/pools">
+          See all pools
+        </Missing>
+      }
+    >
+      {(found) => <Page pool={found} />}
+    </Answer>
+  );
 }
 
 function Page({ pool }: { pool: PoolResponse }) {
   const { network } = useApp();
   const now = useNow();
   const symbols = pool.assets.map(({ asset }) => network.assetOf(asset).symbol);
-  const name = symbols.join(" and ");
+  const name = listOf(symbols);
   useTitle(name);
   const [base, quote] = symbols;
   const price = pool.prices[0]?.low;
   const [way, setWay] = useState<keyof typeof WITH_FARM>("provide");
   const found = useFarms()?.find((each) => each.pool === pool.pool);
-  const hasStake = useHasStake(pool.pool);
+  const liquidity = useLiquidity([pool]);
+  const mine = liquidity.value?.[0];
+  // The DAO may have taken the pool off the list since.
+  const hasStake = mine !== undefined && mine.staked > 0n;
   return (
     <>
       <div className="lead">
         <div>
           <p className="dim">
             Pool {pool.pool} · {percent(pool.fee.total)} fee
-            {pool.opened != null && ` · open for ${formatDuration(now - pool.opened)}`}
+            {pool.opened != null &&
+              ` · ${t("open for {duration}", { duration: formatDuration(now - pool.opened) })}`}
           </p>
           <h1>
             {price === undefined
@@ -62,9 +77,25 @@ function Page({ pool }: { pool: PoolResponse }) {
         {way === "farm" ? (
           <FarmForms pool={pool} />
         ) : (
-          <Forms pool={pool} way={way} earns={found !== undefined && fundedPerDay(found) > 0n} />
+          <Answer of={liquidity} height="24rem">
+            {([mine]) =>
+              mine && (
+                <Forms
+                  pool={pool}
+                  mine={mine}
+                  way={way}
+                  earns={found !== undefined && fundedPerDay(found) > 0n}
+                />
+              )
+            }
+          </Answer>
         )}
         <section className="limits">
+          {mine && mine.held + mine.staked > 0n && <Yours pool={pool} mine={mine} />}
+          <div>
+            <PoolFigures pool={pool} />
+            <PoolMethods />
+          </div>
           <Holdings pool={pool} />
           {found && <Rewards farm={found} />}
           <PoolPrices pool={pool} />
@@ -74,28 +105,16 @@ function Page({ pool }: { pool: PoolResponse }) {
   );
 }
 
-/** Whether the account has staked LP tokens of the pool, which the DAO may have taken off the list since. */
-function useHasStake(pool: number): boolean {
-  const { network } = useApp();
-  const address = useAccount()?.address;
-  const asks = address !== undefined && network.has("incentives");
-  const mine = useAnswer(asks ? network.query("incentives", { staker: { address } }) : undefined).value;
-  return mine?.stakes.some((stake) => stake.pool === pool && stake.lp !== "0") ?? false;
-}
+type FormsProps = { mine: Liquidity; pool: PoolResponse; way: keyof typeof WAYS; earns: boolean };
 
-type FormsProps = { pool: PoolResponse; way: keyof typeof WAYS; earns: boolean };
-
-function Forms({ pool, way, earns }: FormsProps) {
+function Forms({ pool, mine, way, earns }: FormsProps) {
   const { network } = useApp();
   const [stake, setStake] = useState(true);
   const [form, setForm] = useState<keyof typeof FORMS>("both");
-  const exchange = useMemo(
-    () =>
-      way === "provide"
-        ? provide(network, pool, form === "one", earns && stake)
-        : withdraw(network, pool, form === "one"),
-    [network, pool, way, form, earns, stake],
-  );
+  const exchange =
+    way === "provide"
+      ? provide(network, pool, form === "one", earns && stake)
+      : withdraw(network, pool, form === "one", mine);
   return (
     <div className="stack">
       <Tabs name="Assets" of={FORMS} chosen={form} choose={setForm} />
@@ -113,7 +132,7 @@ function Forms({ pool, way, earns }: FormsProps) {
 function FarmForms({ pool }: { pool: PoolResponse }) {
   const { network } = useApp();
   const [way, setWay] = useState<keyof typeof FARM>("stake");
-  const exchange = useMemo(() => farm(network, pool, way), [network, pool, way]);
+  const exchange = farm(network, pool, way);
   return (
     <div className="stack">
       <Tabs name="Stake or unstake" of={FARM} chosen={way} choose={setWay} />
@@ -141,10 +160,27 @@ function Rewards({ farm }: { farm: Farm }) {
   );
 }
 
+function Yours({ pool, mine: { held, staked } }: { pool: PoolResponse; mine: Liquidity }) {
+  const amounts = underlying(useApp().network, pool, held + staked);
+  const prices = usePrices().value;
+  return (
+    <section>
+      <h2>Your liquidity</h2>
+      <dl className="facts-list">
+        <Row name="Worth" value={formatDollars(prices && dollarValue(amounts, prices))} />
+        {amounts.map(({ asset, amount }) => (
+          <Row key={asset.key} name={asset.symbol} value={formatSignificant(amount, asset.decimals)} />
+        ))}
+        <Row name="In your wallet" value={`${format(held, 6)} LP`} />
+        <Row name="Staked" value={`${format(staked, 6)} LP`} />
+      </dl>
+    </section>
+  );
+}
+
 function Holdings({ pool }: { pool: PoolResponse }) {
   const { network } = useApp();
-  const account = useAccount();
-  const mine = useAnswer(account && owned(pool, account.address)).value;
+
   return (
     <section>
       <h2>Reserves</h2>
@@ -152,12 +188,7 @@ function Holdings({ pool }: { pool: PoolResponse }) {
         {pool.assets.map(({ asset, decimals }, at) => (
           <div key={network.assetOf(asset).key}>
             <dt>{network.assetOf(asset).symbol}</dt>
-            <dd>
-              {format(BigInt(pool.reserves[at] ?? 0), decimals)}
-              {mine && mine.lp > 0n && (
-                <span className="dim"> · yours: {format(mine.amounts[at] ?? 0n, decimals)}</span>
-              )}
-            </dd>
+            <dd>{format(BigInt(pool.reserves[at] ?? 0), decimals)}</dd>
           </div>
         ))}
       </dl>

@@ -13,12 +13,7 @@ export default function Pools() {
   const question = allPools(network);
   const answer = useAnswer(question);
   const farms = useFarms();
-  const earns = (pool: number) => {
-    const farm = farms?.find((each) => each.pool === pool);
-    const rewards = farm ? fundedPerDay(farm) : 0n;
-    const verb = farm && waits(farm) ? "Will earn" : "Earns";
-    return rewards > 0n ? { earns: `${verb} ${format(rewards, 6, 0)} XMS a day` } : {};
-  };
+
   return (
     <>
       <div className="lead">
@@ -36,11 +31,14 @@ export default function Pools() {
       <Answer of={answer} empty="There is no pool yet." hasContent={({ pools }) => pools.length > 0}>
         {({ pools }) => (
           <>
-            <ul className="rows">
+            <ul className="rows pools">
               {pools.map((pool) => (
-                <PoolRow key={pool.pool} pool={pool} {...earns(pool.pool)} />
+                <PoolRow key={pool.pool} pool={pool}>
+                  {pool.opened != null && <PoolFigures pool={pool} />}
+                </PoolRow>
               ))}
             </ul>
+            <PoolMethods />
             <div className="more">
               <Source of={[question]} name="the pools" />
             </div>

@@ -19,11 +19,19 @@ import { Trial } from "../ui/trial";
 import { useReader } from "../ui/use-reading";
 
 export default function Proposal() {
-  const proposal = Number(useParams<{ id: string }>().id);
+  const proposal = usePageNumber();
   const { network } = useApp();
   const answer = useAnswer(proposalQuery(network, proposal));
   return (
-    <Answer of={answer} height="30rem">
+    <Answer
+      of={answer}
+      height="30rem"
+      missing={
+        <Missing title="There is no such proposal" href="/dao">
+          See proposals
+        </Missing>
+      }
+    >
       {(found) => <Page key={found.proposal} proposal={found} />}
     </Answer>
   );
@@ -45,7 +53,7 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
           Proposal {proposal.proposal} · {statusText(proposal, now)}
         </p>
         <h1>{title}</h1>
-        <p className="prose">{rest}</p>
+        {rest !== "" && <Markdown text={rest} level={2} />}
       </div>
       <aside className="stack">
         <section>
@@ -123,12 +131,16 @@ function Vote({ proposal: { proposal, status, snapshot_height } }: { proposal: P
   if (given) {
     return (
       <p>
-        You voted <b>{given.choice}</b> with {format(BigInt(given.power), 6, 0)} XMS.
+        {rich(
+          "{choice, select, for {You voted <b>for</b>} against {You voted <b>against</b>} other {You <b>abstained</b>}} with {votes} XMS.",
+          { choice: given.choice, votes: format(BigInt(given.power), 6, 0) },
+        )}
       </p>
     );
   }
   if (status !== "active") return null;
   if (address === undefined) return <AccountGate>{null}</AccountGate>;
+  const votes = power === undefined ? UNKNOWN : format(BigInt(power), 6, 0);
   if (power === "0")
     return (
       <p>You had no votes when this was proposed. XMS that you stake now counts for the next proposal.</p>
@@ -136,7 +148,7 @@ function Vote({ proposal: { proposal, status, snapshot_height } }: { proposal: P
   return (
     <section className="stack">
       <p>
-        You have <b>{format(BigInt(power ?? 0), 6, 0)}</b> votes. A vote cannot be changed.
+        You have <b>{votes}</b> votes. A vote cannot be changed.
       </p>
       <div className="votes">
         {CHOICES.map(({ choice, name }) => (
@@ -189,7 +201,7 @@ function Next({ proposal }: { proposal: ProposalResponse }) {
   }
   return closed_at == null ? null : (
     <p className="dim">
-      {statusText(proposal, now)} on {formatTime(closed_at, now)}.
+      {statusText(proposal, now)} · {formatTime(closed_at, now)}
     </p>
   );
 }

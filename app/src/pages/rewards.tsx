@@ -15,14 +15,14 @@ export default function Rewards() {
   const account = useAccount();
   const farms = network.query("incentives", { pools: {} });
   const pools = useAnswer(allPools(network));
-  const mine = useAnswer(
-    account && network.query("incentives", { staker: { address: account.address } }),
-  ).value;
-  const names = (pool: number) =>
-    pools.value?.pools
-      .find((each) => each.pool === pool)
-      ?.assets.map(({ asset }) => network.assetOf(asset).symbol)
-      .join(" and ") ?? `Pool ${pool}`;
+  const staker = useAnswers(
+    account ? [network.query("incentives", { staker: { address: account.address } })] : [],
+  );
+  const mine = staker[0]?.value;
+  const names = (pool: number) => {
+    const assets = pools.value?.pools.find((each) => each.pool === pool)?.assets;
+    return assets ? listOf(assets.map(({ asset }) => network.assetOf(asset).symbol)) : `Pool ${pool}`;
+  };
   return (
     <>
       <div className="lead">
@@ -41,7 +41,7 @@ export default function Rewards() {
         <section className="stack">
           <h2>Liquidity</h2>
           <Answer
-            of={together(useAnswer(farms), pools)}
+            of={together(useAnswer(farms), pools, ...staker)}
             empty="No pool earns rewards yet."
             hasContent={([{ pools }]) => pools.length > 0}
           >

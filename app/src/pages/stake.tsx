@@ -144,8 +144,15 @@ function Unbondings({ parts }: { parts: Unbonding[] }) {
         {parts.map(({ amount, release }) => (
           <li key={release}>
             <span>
-              <b>{format(BigInt(amount), 6)} XMS</b>{" "}
-              {release <= now ? "can be withdrawn" : `is released on ${formatTime(release, now)}`}
+              {release <= now ? (
+                <>
+                  <b>{format(BigInt(amount), 6)} XMS</b> can be withdrawn
+                </>
+              ) : (
+                <>
+                  <b>{format(BigInt(amount), 6)} XMS</b> is released on {formatTime(release, now)}
+                </>
+              )}
             </span>
             <ActionButton
               place="unbonding"

@@ -6,7 +6,7 @@ import { invoiceAmount } from "../actions/pay-invoice";
 import { lossAt } from "../actions/recipient";
 import { hasChanged, settles, type Till, tillOf } from "../actions/till";
 import type { MerchantResponse } from "../chain/schema/payments";
-import { format, parseTyped } from "../money/amount";
+import { format } from "../money/amount";
 import { formatCountdown } from "../money/time";
 import { Answer } from "../ui/answer";
 import { useAnswer, useApp, useNextTime, useTitle } from "../ui/hooks";
@@ -17,6 +17,8 @@ import { storedTill, storeTill, TillSetup, usePublicKey } from "../ui/till-setup
 
 /** Time to pay an invoice, seconds. */
 const VALID_FOR = 15 * 60;
+/** The smallest invoice, uusdm. */
+const MINIMUM = 10_000n;
 
 export default function Page() {
   useTitle("Till");
@@ -43,7 +45,11 @@ type Asked = { invoice: Invoice; link: string };
 function Open({ till, store }: { till: Till; store: (till: Till | undefined) => void }) {
   const { network } = useApp();
   const merchant = useAnswer(network.query("payments", { merchant: { merchant: till.merchant } }));
-  const [asked, ask] = useState<Asked>();
+  const [asked, ask] = useStored<Asked>(
+    sessionStorage,
+    "invoice",
+    ({ link }) => parseLink(link)?.invoice.merchant === till.merchant,
+  );
   const publicKey = usePublicKey(till.key);
   useEffect(() => {
     if (till.seen === undefined && merchant.value) store(tillOf(merchant.value, till.key));
@@ -98,23 +104,27 @@ type ChangedProps = { till: Till; shop: MerchantResponse; accept: () => void };
 
 /** Stops the till until its user agrees to the new payout address or owner. */
 function Changed({ till: { seen }, shop: { details }, accept }: ChangedProps) {
-  const parts = [
-    { name: "payout address", before: seen?.payout, after: details.payout },
-    { name: "owner", before: seen?.owner, after: details.owner },
-  ];
   return (
     <section className="slip stack">
       <h1>
         <bdi>{details.name}</bdi> has changed
       </h1>
-      {parts
-        .filter(({ before, after }) => before !== after)
-        .map(({ name, before, after }) => (
-          <p key={name} className="note bad" role="alert">
-            Its {name} was <span className="address">{before}</span>, and is now{" "}
-            <span className="address">{after}</span>.
-          </p>
-        ))}
+      {seen?.payout !== details.payout && (
+        <p className="note bad" role="alert">
+          {rich(
+            "Its payout address was <address>{before}</address>, and is now <address>{after}</address>.",
+            { before: seen?.payout, after: details.payout },
+          )}
+        </p>
+      )}
+      {seen?.owner !== details.owner && (
+        <p className="note bad" role="alert">
+          {rich("Its owner was <address>{before}</address>, and is now <address>{after}</address>.", {
+            before: seen?.owner,
+            after: details.owner,
+          })}
+        </p>
+      )}
       <p>Ask the owner of your shop before you go on.</p>
       <button type="button" className="button quiet" onClick={accept}>
         Accept the change
@@ -128,12 +138,13 @@ type ChargeProps = { name: string; till: Till; ask: (asked: Asked) => void };
 function Charge({ name, till, ask }: ChargeProps) {
   const { live, network } = useApp();
   const [text, type] = useState("");
+  const [error, setError] = useState<string>();
   const amount = parseTyped(text, 6);
-  const valid = typeof amount === "bigint" && amount >= 10_000n;
+  const valid = typeof amount === "bigint" && amount >= MINIMUM;
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     if (!valid) return;
-    const now = await live.nextTime(network.file.network_type);
+    const now = await nextTime(live.rpc, network);
     const part = crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
     const id = `${now.toString(36)}-${part.toString(36)}`.toUpperCase();
     const invoice = { merchant: till.merchant, id, usdm: amount.toString(), expiry: now + VALID_FOR };
@@ -142,7 +153,10 @@ function Charge({ name, till, ask }: ChargeProps) {
     ask({ invoice, link: await signedLink(page, till.key, network.file.chain_id, contract, invoice) });
   };
   return (
-    <form className="slip stack" onSubmit={(event) => void submit(event)}>
+    <form
+      className="slip stack"
+      onSubmit={(event) => void submit(event).catch(({ message }) => setError(message))}
+    >
       <h1>
         <bdi>{name}</bdi>
       </h1>
@@ -155,14 +169,21 @@ function Charge({ name, till, ask }: ChargeProps) {
             id="charge"
             inputMode="decimal"
             autoComplete="off"
-            placeholder="0.00"
+            placeholder={format(0n, 6)}
             value={text}
             onChange={(event) => type(event.target.value)}
           />
         </div>
       </div>
       {text !== "" && !valid && (
-        <p className="note bad">{typeof amount === "string" ? amount : "An invoice is 0.01 USDM or more."}</p>
+        <p className="note bad">
+          {typeof amount === "string" ? amount : `An invoice is ${format(MINIMUM, 6)} USDM or more.`}
+        </p>
+      )}
+      {error !== undefined && (
+        <p className="note bad" role="alert">
+          <b>No invoice was made.</b> {error}
+        </p>
       )}
       <button type="submit" className="button main" disabled={!valid}>
         Charge
@@ -175,7 +196,8 @@ function Waiting({ asked: { invoice, link }, done }: { asked: Asked; done: () =>
   const { network } = useApp();
   const now = useNextTime();
   const { merchant, id, expiry } = invoice;
-  const payment = useAnswer(network.query("payments", { invoice: { merchant, id } })).value?.payment;
+  const answer = useAnswer(network.query("payments", { invoice: { merchant, id } }));
+  const payment = answer.value?.payment;
   const [copied, copy] = useState(false);
   const amount = invoiceAmount(invoice);
   const over = now > expiry;
@@ -192,6 +214,10 @@ function Waiting({ asked: { invoice, link }, done }: { asked: Asked; done: () =>
           <b>Not paid.</b> Invoice {id} was paid with {invoiceAmount(payment)} instead. A till key of this
           shop signed that amount, and may be stolen.
         </p>
+      ) : answer.value === undefined ? (
+        <Answer of={answer} height="20rem">
+          {() => null}
+        </Answer>
       ) : over ? (
         <p className="note bad">This invoice has expired.</p>
       ) : (

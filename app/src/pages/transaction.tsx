@@ -12,29 +12,26 @@ import { Answer } from "../ui/answer";
 import { type Answered, useAccount, useApp, useLive, useNow, useTestChain, useTitle } from "../ui/hooks";
 import { Json } from "../ui/source";
 
-type Found = Transaction & { time: number };
+type Found = Transaction & { time: number | null };
 
 export default function Page() {
   const hash = useParams<{ hash: string }>().hash.toUpperCase();
   useTitle("Transaction");
   const { live } = useApp();
-  const height = useLive().block?.height;
-  const [answer, set] = useState<Answered<Found>>({});
-  const missing = answer.value === undefined;
-  useEffect(() => {
-    if (!missing || height === undefined) return;
-    const read = async () => {
-      const bytes = Uint8Array.from(hash.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
-      const found = await live.rpc.call<Transaction>("tx", { hash: toBase64(bytes), prove: false });
-      const { block } = await live.rpc.call<{ block: { header: { time: string } } }>("block", {
-        height: found.height,
-      });
-      set({ value: { ...found, time: Date.parse(block.header.time) / 1000 } });
-    };
-    read().catch((error: Error) => set({ error: error.message }));
-  }, [live, hash, missing, height]);
+  const valid = /^[\dA-F]{64}$/.test(hash);
+  const read = async (): Promise<Found> => {
+    const found = await live.rpc.call<Transaction>("tx", { hash: toBase64(fromHex(hash)), prove: false });
+    return { ...found, time: await blockTime(live, Number(found.height)) };
+  };
+  const answer = useLoad(["transaction", hash], valid ? read : undefined);
+  const missing = (
+    <Missing title="This node does not know the transaction" href="/activity">
+      Activity
+    </Missing>
+  );
+  if (!valid) return missing;
   return (
-    <Answer of={answer} height="24rem">
+    <Answer of={answer} missing={missing} height="24rem">
       {(found) => <Told found={found} />}
     </Answer>
   );
@@ -52,8 +49,9 @@ function Told({ found }: { found: Found }) {
     <article className="page">
       <section>
         <p className="dim">
-          Block {formatCount(Number(height))}, {formatTime(time, now)} ·{" "}
-          {formatCount(Number(result.gas_used ?? 0))} gas
+          {time === null ? "This node no longer has the date" : formatTime(time, now)} ·{" "}
+          {`Block ${formatCount(Number(height))}`}
+          {result.gas_used && ` · ${t("{count} gas", { count: formatCount(Number(result.gas_used)) })}`}
         </p>
         <h1>{result.code ? "Failed: nothing was changed" : (told[0] ?? "Done")}</h1>
         {told.slice(1).map((sentence) => (

@@ -28,6 +28,7 @@ export default function Treasury() {
             <h1>
               ${whole(books.external_low)} of assets back {whole(books.user_owned)} USDM
             </h1>
+            <Unpriced assets={books.unpriced} />
             <Composition of={books.external} />
             <dl className="facts-list narrow">
               <Row name="Surplus" value={`$${whole(books.surplus)}`} />
@@ -104,9 +105,9 @@ function Positions() {
     {
       name: "Pool",
       text: ({ position }) =>
-        `${position.pool}: ${position.assets.map((asset) => network.assetOf(asset).symbol).join(" and ")}`,
+        `${position.pool}: ${listOf(position.assets.map((asset) => network.assetOf(asset).symbol))}`,
     },
-    { name: "For", text: ({ position }) => KINDS[position.kind] },
+    { name: "Purpose", text: ({ position }) => KINDS[position.kind] },
     { name: "Backs USDM", text: ({ position }) => (isBacking(position) ? "Yes" : "No") },
     { name: "Worth", text: ({ position, fair }) => fairText(network, position, fair) },
     { name: "USDM minted", number: true, text: ({ position }) => whole(position.minted) },
@@ -129,7 +130,7 @@ const fairText = (network: Network, position: Position, fair: string[]) =>
       (asset, at) =>
         `${format(BigInt(fair[at] ?? 0), position.decimals[at] ?? 0)} ${network.assetOf(asset).symbol}`,
     )
-    .join(" and ");
+    .join(" + ");
 
 /** `ledger_of_native:uusdc_is_held` in words. */
 const invariantName = (network: Network, name: string) =>
@@ -150,7 +151,11 @@ function Invariants() {
             <>
               {broken.length > 0 ? (
                 <p className="note bad">
-                  <b>{broken.length} invariants are broken.</b>{" "}
+                  <b>
+                    {t("{count, plural, one {# invariant is} other {# invariants are}} broken.", {
+                      count: broken.length,
+                    })}
+                  </b>{" "}
                   {broken.map((law) => invariantName(network, law.name)).join(", ")}
                 </p>
               ) : (

@@ -113,8 +113,10 @@ function Yours({ account, launchedAt }: Props) {
                 {harvests.map(({ next_release, part, parts_left }) => (
                   <li key={parts_left}>
                     <span>
-                      <b>{xms(part)}</b> on {formatTime(next_release, now)}
-                      {parts_left > 1 && `, then ${parts_left - 1} times more, every three days`}
+                      {rich(
+                        "<b>{amount}</b> on {time}{more, plural, =0 {} one {, then once more after three days} other {, then # times more, every three days}}",
+                        { amount: xms(part), time: formatTime(next_release, now), more: parts_left - 1 },
+                      )}
                     </span>
                   </li>
                 ))}
@@ -132,10 +134,11 @@ function Grant({ grant, launchedAt }: { grant: GrantResponse; launchedAt: number
   const now = useNow();
   const { released, total, schedule } = grant;
   const dates = releases(schedule, launchedAt, now);
-  const next = dates?.next === undefined ? "" : `, next part on ${formatTime(dates.next, now)}`;
+  const name =
+    dates?.next === undefined ? xms(total) : `${xms(total)}, next part on ${formatTime(dates.next, now)}`;
   return (
     <Meter
-      name={xms(total) + next}
+      name={name}
       says={`${xms(released)} released`}
       done={ratio(BigInt(released), BigInt(total))}
       from={dates === undefined ? "Begins with the launch" : formatTime(dates.from, now)}

@@ -61,7 +61,12 @@ function Details({ scenario: { title, runs, facts, plot } }: { scenario: Scenari
                   <i style={{ width: `${100 * Math.min(1, lowest)}%` }} />
                 </td>
                 <td>{dollars(lowest)}</td>
-                <td className="dim">{hours === 0 ? "never below $0.99" : `${hours} h below $0.99`}</td>
+                <td className="dim">
+                  {t("{hours, plural, =0 {never} other {{hours} h}} below {price}", {
+                    hours,
+                    price: formatDollars(990_000n),
+                  })}
+                </td>
               </tr>
             ))}
           </tbody>

@@ -46,10 +46,10 @@ export function fieldsOf(value: unknown, shape: Shape, place: Place, patch = fal
   if (value === undefined) {
     if (shape.default !== undefined) return fieldsOf(shape.default, shape, place);
     return shape.optional
-      ? one(kind === "list" && !shape.nullable ? EMPTY_LIST : "none")
+      ? one(kind === "list" && !shape.nullable ? EMPTY_LIST : t("none"))
       : mismatch(place, "is missing");
   }
-  if (value === null && shape.nullable && !patch) return one("none");
+  if (value === null && shape.nullable && !patch) return one(t("none"));
   // A message within a message is read on its own.
   if (type === "CosmosMsg" && path.length > 0) return one("");
   if (item && Array.isArray(value)) {

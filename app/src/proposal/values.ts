@@ -57,6 +57,23 @@ function assetIn(value: unknown): AssetId | undefined {
 const UNIT_OF_TYPE: Record<string, string> = { Bps: "bps", Timestamp: "nanos", Uint128: "base" };
 const NANOS = 1_000_000_000n;
 
+/** The unit in which people enter an amount that the message has in base units. */
+export function wholeUnit({ type }: Shape, place: Place): { symbol: string; decimals: number } | undefined {
+  const unit = (type === "Uint128" && unitAt(place)) || "";
+  if (["usd", "usdm", "xms", "lp", "token"].includes(unit))
+    return { symbol: (unit === "token" ? place.contract : unit).toUpperCase(), decimals: 6 };
+  const asset = unit.startsWith("of:") ? assetIn(place.beside[unit.slice(3)]) : undefined;
+  return asset && place.network.knownAsset(asset);
+}
+
+/** The unit of a number that is entered as the message has it. */
+export function rawUnit({ type = "" }: Shape, place: Place): string | undefined {
+  const names: Record<string, string> = { bps: t("basis points"), duration: t("seconds") };
+  return (
+    names[unitAt(place) ?? UNIT_OF_TYPE[type] ?? ""] ?? (type === "Uint128" ? t("base units") : undefined)
+  );
+}
+
 function formatNumber(value: bigint, { type = "" }: Shape, place: Place): string {
   const unit = unitAt(place) ?? UNIT_OF_TYPE[type] ?? "number";
   switch (unit) {
@@ -100,7 +117,7 @@ const PATTERNS: Record<string, RegExp> = {
 /** A number, text or boolean; undefined if it does not have the shape. */
 export function formatValue(value: unknown, shape: Shape, place: Place): string | undefined {
   const { kind, type = "", bits = BITS[type] } = shape;
-  if (kind === "boolean" && typeof value === "boolean") return value ? "yes" : "no";
+  if (kind === "boolean" && typeof value === "boolean") return value ? t("yes") : t("no");
   if (kind === "integer" ? !Number.isSafeInteger(value) : kind !== "string" || typeof value !== "string")
     return undefined;
   const text = String(value);

@@ -1,3 +1,4 @@
+import { QueryClient } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { Router } from "wouter";
@@ -5,7 +6,7 @@ import { Router } from "wouter";
 import { type App, AppContext } from "../ui/hooks";
 import { network } from "./network";
 
-/** Answers by contract and query. A function gets the fields of the query. */
+/** Answers by contract and query. A function gets the fields of the query; an error makes it fail. */
 export type Answers = Record<string, Record<string, unknown>>;
 type Scene = { answers: Answers; now: number; address?: string; hash?: string; path?: string };
 
@@ -16,16 +17,26 @@ export function textOf(page: ReactNode, { answers, now, address, hash = "", path
     const [name = "", fields] = Object.entries(JSON.parse(json))[0] ?? [];
     const found = answers[contract]?.[name];
     const value = typeof found === "function" ? found(fields) : found;
+    if (value instanceof Error) return { error: value.message };
     return value === undefined ? undefined : { value, height: 1 };
   };
   const account = { name: "reader", address, wallet: "Keplr" };
   const app = {
     network,
-    live: { answer, block: { height: 1, time: now }, connection: "live" },
+    live: {
+      cache: new QueryClient(),
+      watched: ({ key }: { key: string }) => ({ queryKey: [key], initialData: answer(key) }),
+      loaded: (queryKey: unknown[]) => ({ queryKey }),
+      block: { height: 1, time: now },
+      connection: "live",
+    },
     link: { wallet: address === undefined ? { state: "idle" } : { state: "connected", account } },
     transactions: { progress: () => undefined },
   } as unknown as App;
-  Object.assign(globalThis, { location: { search: "", pathname: "/", href: `http://app.test/${hash}` } });
+  Object.assign(globalThis, {
+    sessionStorage: { getItem: () => null },
+    location: { search: "", pathname: "/", href: `http://app.test/${hash}` },
+  });
   const html = renderToStaticMarkup(
     <Router ssrPath={path}>
       <AppContext value={app}>{page}</AppContext>

@@ -19,26 +19,34 @@ export function together<T extends Answered<unknown>[]>(...answers: T): Answered
   };
 }
 
+/** The same answer with its value converted. */
+export const mapAnswer = <T, U>({ value, ...rest }: Answered<T>, convert: (value: T) => U): Answered<U> =>
+  value === undefined ? rest : { ...rest, value: convert(value) };
+
 type Props<T> = {
   of: Answered<T>;
   /** Height of the content, so that nothing moves when it arrives. */
   height?: string;
   /** Shown instead of an answer without content. */
   empty?: ReactNode;
+  /** Shown if the chain says that there is no such thing. */
+  missing?: ReactNode;
   hasContent?: (value: T) => boolean;
   children: (value: T) => ReactNode;
 };
 
 /** Shows an answer of the chain, or its state: loading, empty, failed, or outdated with the reason. */
-export function Answer<T>({ of, height = "8rem", empty, hasContent, children }: Props<T>) {
+export function Answer<T>({ of, height = "8rem", empty, missing, hasContent, children }: Props<T>) {
   const { value, error } = of;
   if (value === undefined && error === undefined) {
     return <div className="wait" style={{ height }} role="status" aria-label="Loading" />;
   }
   if (value === undefined) {
+    if (of.lasting) return <p className="empty">{error}</p>;
+    if (missing !== undefined && /not_found|tx .*not found/.test(error ?? "")) return missing;
     return (
       <p className="note bad">
-        <b>This could not be loaded.</b> {error} It is tried again with the next block.
+        <b>This could not be loaded.</b> The app keeps trying. <span className="address">{error}</span>
       </p>
     );
   }
@@ -46,7 +54,10 @@ export function Answer<T>({ of, height = "8rem", empty, hasContent, children }: 
     <>
       {error !== undefined && (
         <p className="note bad">
-          <b>As of block {formatCount(of.height ?? 0)}.</b> {error}
+          <b>
+            {of.height === undefined ? "This may be out of date." : `As of block ${formatCount(of.height)}.`}
+          </b>{" "}
+          <span className="address">{error}</span>
         </p>
       )}
       {hasContent?.(value) === false ? <div className="empty">{empty}</div> : children(value)}

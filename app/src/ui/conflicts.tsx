@@ -31,19 +31,24 @@ function InContract({ contract, readings, proposal }: Props & { contract: string
     if (now === undefined || other === undefined || other.proposal === proposal) return null;
     const theirs = changesOf(other.messages.map(read), contract);
     const [undoes, loses] = [undone(now, theirs, ours), undone(now, ours, theirs)];
-    const link = <Link href={`/dao/${other.proposal}`}>proposal {other.proposal}</Link>;
+    const href = `/dao/${other.proposal}`;
     return (
       <Fragment key={other.proposal}>
         {undoes.length > 0 && (
           <p className="note bad">
-            <b>This would undo {link} if executed after it.</b> It replaces all parameters of the {contract}{" "}
-            contract, including {list(undoes)}.
+            <b>
+              This would undo <Link href={href}>proposal {other.proposal}</Link> if executed after it.
+            </b>{" "}
+            It replaces all parameters of the {contract} contract, including {list(undoes)}.
           </p>
         )}
         {loses.length > 0 && (
           <p className="note bad">
-            <b>This would be undone by {link} if that is executed later.</b> It replaces all parameters of the{" "}
-            {contract} contract, including {list(loses)}.
+            <b>
+              This would be undone by <Link href={href}>proposal {other.proposal}</Link> if that is executed
+              later.
+            </b>{" "}
+            It replaces all parameters of the {contract} contract, including {list(loses)}.
           </p>
         )}
       </Fragment>

@@ -25,7 +25,7 @@ export function Connect({ className = "button quiet" }: { className?: string }) 
       </button>
       {open === "account" && connected && (
         <Sheet title="Your account" close={() => set(undefined)}>
-          <Balances />
+          <Balances close={() => set(undefined)} />
         </Sheet>
       )}
       {open === "choice" && !connected && (
@@ -63,7 +63,13 @@ function Choice() {
           {name}
         </button>
       ))}
-      {found.length === 0 && (
+      {found.length === 0 && isHandheld() && (
+        <>
+          <KeplrLink />
+          <p className="dim">With another wallet, open this page in the browser of its app.</p>
+        </>
+      )}
+      {found.length === 0 && !isHandheld() && (
         <p>
           No wallet was found in this browser.{" "}
           <a href="https://www.keplr.app/get" rel="noreferrer" target="_blank">
@@ -82,7 +88,7 @@ function Choice() {
   );
 }
 
-function Balances() {
+function Balances({ close }: { close: () => void }) {
   const { network, link } = useApp();
   const account = useAccount();
   const [copied, copy] = useState(false);
@@ -98,12 +104,18 @@ function Balances() {
             <AssetMark symbol={asset.symbol} />
             <span>{asset.symbol}</span>
             {"cw20" in asset.id && <ShowToken token={asset.id.cw20} />}
-            <b>{format(balances[at]?.value ?? 0n, asset.decimals)}</b>
+            <b>{balances[at]?.value === undefined ? UNKNOWN : format(balances[at].value, asset.decimals)}</b>
           </li>
         ))}
       </ul>
+      {balances.some(({ error }) => error !== undefined) && (
+        <p className="note bad">The balances could not be updated.</p>
+      )}
       <p className="address">{address}</p>
       <div className="row">
+        <Link href="/send" className="button quiet" onClick={close}>
+          Send
+        </Link>
         <button type="button" className="button quiet" onClick={() => void save()}>
           {copied ? "Copied" : "Copy address"}
         </button>

@@ -13,15 +13,8 @@ import { useAccount, useAnswer, useApp, useNow } from "./hooks";
 /** The art of a drop. It is large and never changes, so lists leave it out and it is read once. */
 function useArt(drop: number): string | undefined {
   const { live, network } = useApp();
-  const [art, set] = useState<string>();
-  useEffect(() => {
-    live.query(network.query("membership", { drop: { drop } })).then(
-      ({ details }) => set(details.art),
-      // The card works without its picture.
-      () => set(undefined),
-    );
-  }, [live, network, drop]);
-  return art;
+  return useLoad(["art", drop], () => live.query(network.query("membership", { drop: { drop } }))).value
+    ?.details.art;
 }
 
 /** A drop, with the button to mint one of its tokens. */

@@ -3,7 +3,7 @@ import type { Fact, Outcome } from "../actions/exchange";
 import { readTolerance } from "../actions/price-limits";
 import { Source } from "./source";
 
-const TOLERANCES = ["0.1", "0.5", "1"];
+const TOLERANCES = [10n, 50n, 100n].map((points) => formatTyped(points, 2));
 
 type Props = {
   of: Outcome;

@@ -23,18 +23,24 @@ const among = (assets: Asset[], symbol: string | undefined) =>
 export function readAddress(search: string, pays: Asset[], gets: Asset[]) {
   const pay = known(read(search, "pay"), pays);
   const get = known(read(search, "get"), gets);
+  const others = (assets: Asset[], symbol: string | undefined) =>
+    assets.length > 1 ? assets.filter((asset) => asset.symbol !== symbol) : assets;
+  const paid = among(pay?.asset ? pays : others(pays, get?.asset), pay?.asset);
+  const text = pay?.text || get?.text || "";
   return {
     side: get?.text && !pay?.text ? ("get" as const) : ("pay" as const),
-    text: pay?.text || get?.text || "",
-    pay: among(pays, pay?.asset),
-    get: among(gets, get?.asset),
+    // Links have a decimal point in every locale.
+    text: /^\d*\.\d*$/.test(text) ? text.replace(".", decimalMark(numberLocale)) : text,
+    pay: paid,
+    get: among(others(gets, paid?.symbol), get?.asset),
   };
 }
 
-export function writeAddress(side: "pay" | "get", text: string, pay?: Asset, get?: Asset): void {
+/** `pay` and `get` are symbols. */
+export function writeAddress(side: "pay" | "get", amount: string, pay = "", get = ""): void {
   const search = new URLSearchParams(location.search);
-  const put = (name: "pay" | "get", asset?: Asset) => {
-    const value = `${side === name ? text.trim() : ""}${asset?.symbol ?? ""}`;
+  const put = (name: "pay" | "get", symbol: string) => {
+    const value = (side === name ? amount : "") + symbol;
     if (value === "") search.delete(name);
     else search.set(name, value);
   };

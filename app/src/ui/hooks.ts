@@ -8,6 +8,9 @@ import {
   useSyncExternalStore,
 } from "react";
 
+import { nextTime } from "mars-sdk";
+import { useQueries } from "@tanstack/react-query";
+
 import type { Answer, Live } from "../chain/live";
 import type { Network } from "../chain/network";
 import type { Query } from "../chain/query";
@@ -30,16 +33,8 @@ export function useApp(): App {
 }
 
 /** A value from outside of React. Tests render pages without a browser, which needs the last argument. */
-const useStore = <T>(watch: (changed: () => void) => () => void, read: () => T): T =>
+export const useStore = <T>(watch: (changed: () => void) => () => void, read: () => T): T =>
   useSyncExternalStore(watch, read, read);
-
-/** The value as it was when `key` last changed. */
-function useKept<T>(key: string, value: T): T {
-  const [kept, keep] = useState({ key, value });
-  if (kept.key === key) return kept.value;
-  keep({ key, value });
-  return value;
-}
 
 const NOTHING: Answer<never> = {};
 export type Answered<T> = Answer<T> & {
@@ -47,14 +42,12 @@ export type Answered<T> = Answer<T> & {
   stale?: boolean;
 };
 
-/** Answers as of the newest block. While changed queries load, the last answers stay and are marked as stale. */
+/** Answers as of the newest block. Only the chain's responses are cached: each render converts them anew. */
 export function useAnswers<T>(questions: Query<T>[]): Answered<T>[] {
-  const answers = useChainAnswers(questions.map((question) => question.derived?.from ?? question));
-  // A stale answer is converted by the query that it belongs to.
-  const answered = useRef(questions);
-  if (!answers.some((answer) => answer.stale)) answered.current = questions;
-  return answers.map((answer, at) => {
-    const turn = answered.current[at]?.derived?.turn;
+  const { live } = useApp();
+  const queries = questions.map((question) => live.watched(question.derived?.from ?? question));
+  return useQueries({ queries }, live.cache).map(({ data: answer = NOTHING }, at) => {
+    const turn = questions[at]?.derived?.turn;
     if (turn === undefined || answer.value === undefined) return answer as Answered<T>;
     try {
       return { ...answer, value: turn(answer.value) };
@@ -64,29 +57,28 @@ export function useAnswers<T>(questions: Query<T>[]): Answered<T>[] {
   });
 }
 
-function useChainAnswers<T>(questions: Query<T>[]): Answered<T>[] {
-  const { live } = useApp();
-  const asked = useKept(questions.map((question) => question.key).join("\n"), questions);
+/** For queries that change as people type: until all are answered, the last answers stay, marked as stale. */
+export function useSteadyAnswers<T>(questions: Query<T>[]): Answered<T>[] {
+  const answers = useAnswers(questions);
   const last = useRef<Answered<T>[]>([]);
-  const subscribe = useCallback(
-    (changed: () => void) => {
-      const ends = asked.map((question) => live.watch(question, changed));
-      return () => {
-        for (const end of ends) end();
-      };
-    },
-    [asked, live],
-  );
-  return useStore(subscribe, () => {
-    const now = asked.map((question) => (live.answer(question.key) ?? NOTHING) as Answer<T>);
-    const waits = now.some((answer) => answer.value === undefined && answer.error === undefined);
-    const next = waits
-      ? last.current.map((answer) => (answer.stale ? answer : { ...answer, stale: true }))
-      : now;
-    const same = next.length === last.current.length && next.every((each, at) => each === last.current[at]);
-    if (!same) last.current = next;
-    return last.current;
-  });
+  if (answers.some(({ height, error }) => height === undefined && error === undefined))
+    return last.current.map((answer) => ({ ...answer, stale: true }));
+  last.current = answers;
+  return answers;
+}
+
+/**
+ * What takes more than one query, such as history. It is loaded once, or `every` so many milliseconds, and again
+ * after a failure. `key` must name everything that `load` depends on; without `load`, nothing is loaded.
+ */
+export function useLoad<T>(
+  key: unknown[],
+  load: (() => Promise<T>) | undefined,
+  { every }: { every?: number } = {},
+): Answered<T> {
+  const { live } = useApp();
+  const queries = (load ? [load] : []).map((each) => live.loaded(key, each, every));
+  return useQueries({ queries }, live.cache)[0]?.data ?? NOTHING;
 }
 
 export function useAnswer<T>(question: Query<T> | undefined): Answered<T> {
@@ -116,7 +108,8 @@ export function useNextTime(): number {
   const { live, network } = useApp();
   const [next, set] = useState(0);
   useEffect(() => {
-    void live.nextTime(network.file.network_type).then(set);
+    // Without an answer, the time of the newest block stands in.
+    nextTime(live.rpc, network).then(set, () => {});
   }, [live, network]);
   return Math.max(next, useNow());
 }
@@ -134,7 +127,9 @@ export function useAccount(): Account | undefined {
 /** Progress of the last transaction that was sent from a place in the app. */
 export function useProgress(place: string): Progress | undefined {
   const { transactions } = useApp();
-  return useStore(transactions.watch, () => transactions.progress(place));
+  const progress = useStore(transactions.watch, () => transactions.progress(place));
+  useEffect(() => progress && seen.showing(progress), [progress]);
+  return progress;
 }
 
 export function useTitle(title: string): void {
@@ -146,19 +141,11 @@ export function useTitle(title: string): void {
 /** The pages that make sense here: those for other chains need a bridge or a channel to one. */
 export function useOpenPages<P extends { connected?: true }>(pages: P[]): P[] {
   const { live, network } = useApp();
-  const [connected, set] = useState(network.has("bridge"));
-  useEffect(() => {
-    if (!network.has("bridge")) void live.hasChannels().then(set);
-  }, [live, network]);
+  const bridged = network.has("bridge");
+  const channels = useLoad(["channels"], bridged ? undefined : () => live.query(openChannels)).value ?? [];
+  const connected = bridged || channels.length > 0;
   return pages.filter((page) => connected || !page.connected);
 }
 
 /** Whether this is a test chain, where anybody can create coins and move time. */
-export function useTestChain(): boolean {
-  const { live, network } = useApp();
-  const [test, set] = useState(false);
-  useEffect(() => {
-    void live.hasControls(network.file.network_type).then(set);
-  }, [live, network]);
-  return test;
-}
+export const useTestChain = () => useLive().hasControls;

@@ -14,11 +14,11 @@ export function ListedAssets({ children }: { children: ReactNode }) {
   const infos = useAnswers(
     tokens.map((token) => contractQuery<{ symbol: string }>(token, { token_info: {} })),
   );
-  // As text, because answers are new objects with every block.
+  // As text, so that the network changes only when the list does.
   const listed = JSON.stringify(
     missing.map(({ asset: id, decimals }): Listed => {
       const info = "cw20" in id ? infos[tokens.indexOf(id.cw20)] : undefined;
-      return { id, decimals, symbol: info?.stale ? undefined : info?.value?.symbol };
+      return { id, decimals, symbol: info?.value?.symbol };
     }),
   );
   const extended = useMemo(

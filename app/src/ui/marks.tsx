@@ -23,6 +23,8 @@ const PATHS = {
   swap: "M7 4v15l-3-3M17 20V5l3 3",
   stake: "M4 18h16M6 14h12M8 10h8M10 6h4",
   dao: "M5 12l4 4L19 6M4 20h16",
+  portfolio: "M4 8h16v11H4zM9 8V5h6v3M4 13h16",
+  more: "M4 7h16M4 12h16M4 17h16",
   close: "M6 6l12 12M18 6L6 18",
 } as const;
 export type IconName = keyof typeof PATHS;

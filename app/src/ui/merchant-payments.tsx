@@ -25,7 +25,7 @@ export function MerchantPayments({
   const starts = Array.from({ length: pages }, (_, page) => payments - (page + 1) * PAGE).filter(
     (start) => start > -PAGE,
   );
-  const answers = useAnswers(
+  const answers = useSteadyAnswers(
     starts.map((start) =>
       network.query("payments", {
         payments: { merchant, start_after: Math.max(0, start), limit: Math.min(PAGE, PAGE + start) },
@@ -34,7 +34,11 @@ export function MerchantPayments({
   );
   const rows = answers.flatMap(({ value }) => [...(value?.payments ?? [])].reverse());
   const mayRefund = you !== undefined && (you === details.owner || you === details.payout);
-  const usdm = (units: string) => formatExact(BigInt(units), 6).replaceAll(",", "");
+  const usdm = (units: string) => formatPlain(BigInt(units), 6);
+  const paidWith = ({ asset, amount }: PaymentResponse) => ({
+    asset: network.assetOf(asset),
+    amount: BigInt(amount),
+  });
   const columns: Column<PaymentResponse>[] = [
     {
       name: "Time",
@@ -48,11 +52,25 @@ export function MerchantPayments({
       text: ({ usdm: units }) => usdm(units),
       show: (row) => format(BigInt(row.usdm), 6),
     },
-    { name: "Fee", number: true, text: ({ fee }) => usdm(fee) },
-    { name: "Refunded", number: true, text: ({ refunded }) => usdm(refunded) },
+    {
+      name: "Fee",
+      number: true,
+      text: ({ fee }) => usdm(fee),
+      show: ({ fee }) => formatExact(BigInt(fee), 6),
+    },
+    {
+      name: "Refunded",
+      number: true,
+      text: ({ refunded }) => usdm(refunded),
+      show: ({ refunded }) => formatExact(BigInt(refunded), 6),
+    },
     {
       name: "Paid with",
-      text: ({ asset, amount }) => formatAmount({ asset: network.assetOf(asset), amount: BigInt(amount) }),
+      text: (row) => {
+        const { asset, amount } = paidWith(row);
+        return `${formatPlain(amount, asset.decimals)} ${asset.symbol}`;
+      },
+      show: (row) => formatAmount(paidWith(row)),
     },
     {
       name: "Payer",
@@ -72,6 +90,13 @@ export function MerchantPayments({
         </>
       ),
     },
+    { name: "Number", savedOnly: true, text: ({ payment }) => String(payment) },
+    {
+      name: "Received after the fee",
+      savedOnly: true,
+      text: (row) => formatPlain(BigInt(row.usdm) - BigInt(row.fee), 6),
+    },
+    { name: "Refund address", savedOnly: true, text: ({ refund_to }) => refund_to },
   ];
   if (payments === 0) return <p className="dim">Payments appear here, and can be saved as a table.</p>;
   return (
@@ -83,6 +108,7 @@ export function MerchantPayments({
         all={async () => (await live.query(paymentsTo(network, merchant))).payments.toReversed()}
         id={({ payment }) => String(payment)}
       />
+      <Answer of={together(...answers)}>{() => null}</Answer>
       {payments > pages * PAGE && (
         <button type="button" className="button quiet" onClick={() => setPages(pages + 1)}>
           Show older

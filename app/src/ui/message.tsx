@@ -37,7 +37,7 @@ export function Message({ reading, earlier, open }: Props) {
       {!reading.undecoded && (
         <>
           <button type="button" className="plain" aria-expanded={raw} onClick={() => show(!raw)}>
-            {raw ? "Hide" : "Show"} the raw message
+            {raw ? "Hide the raw message" : "Show the raw message"}
           </button>
           {raw && <code className="raw">{reading.raw}</code>}
         </>

@@ -1,4 +1,4 @@
-import { addCollateral, amountOf, dollars, repay, salePrice, takeCollateral } from "../actions/loan";
+import { addCollateral, dollars, repay, salePrice, takeCollateral } from "../actions/loan";
 import { sellNotes, tolerated, usdm, withdrawTerm } from "../actions/notes";
 import type { DateResponse, LoanResponse } from "../chain/schema/fixed-income";
 import { formatExact, formatShare, ratio } from "../money/amount";
@@ -11,41 +11,21 @@ import { SheetButton } from "./sheet-button";
 import { usePriced } from "./use-priced";
 
 /** What the account lent, provided and owes, by date, and what it can do about it. */
-export function Positions({ dates }: { dates: DateResponse[] }) {
+export function Positions({ dates, address }: { dates: DateResponse[]; address: string }) {
   const { network } = useApp();
-  const address = useAccount()?.address;
-  const collateral = useAnswer(network.query("fixed-income", { collateral: {} })).value?.collateral ?? [];
-  const asked =
-    address === undefined ? [] : dates.filter((each) => each.units !== "0" || each.issued !== "0");
-  const held = useAnswers(
-    asked.map(({ date }) => network.query("fixed-income", { account: { date, address: address ?? "" } })),
-  );
-  const keys = asked.flatMap((date) => collateral.map(({ asset }) => ({ date, asset })));
-  const loans = useAnswers(
-    keys.map(({ date: { date }, asset }) =>
-      network.query("fixed-income", { loan: { date, asset, borrower: address ?? "" } }),
-    ),
-  );
-  if (address === undefined) return null;
-  const lent = asked.flatMap((date, at) => {
-    const value = held[at]?.value;
-    return value && (value.notes !== "0" || value.units !== "0") ? [{ date, ...value }] : [];
-  });
-  const owed = keys.flatMap(({ date }, at) => {
-    // The query fails once a loan has ended, and its last answer stays.
-    const { value, error, stale } = loans[at] ?? {};
-    return value && error === undefined && !stale ? [{ date, value }] : [];
-  });
+  const answer = useNotes(dates, address);
+  if (answer.value === undefined) return <Answer of={answer}>{() => null}</Answer>;
+  const { lent, owed } = answer.value;
   if (lent.length + owed.length === 0) return <ActionStatus place="notes" />;
   return (
     <section className="stack">
       <h2>Yours</h2>
       <ActionStatus place="notes" />
-      {owed.map(({ date, value }) => (
-        <Loan key={`${date.date} ${network.assetOf(value.asset).key}`} date={date} of={value} all={dates} />
+      {owed.map(({ date, loan }) => (
+        <Loan key={`${date.date} ${network.assetOf(loan.asset).key}`} date={date} of={loan} all={dates} />
       ))}
       {lent.map(({ date, notes, units }) => (
-        <Lent key={date.date} date={date} notes={BigInt(notes)} units={BigInt(units)} address={address} />
+        <Lent key={date.date} date={date} notes={notes} units={units} address={address} />
       ))}
     </section>
   );
@@ -62,15 +42,14 @@ function Lent({ date: market, notes, units, address }: LentProps) {
     due ? network.query("fixed-income", { simulate_claim: { date, address } }) : undefined,
   ).value?.receipt;
   const pays = BigInt(claim?.paid ?? 0) + BigInt(claim?.withdrawn ?? 0);
-  const less =
-    BigInt(payout) < 10_000n ? `, of which ${formatShare(BigInt(payout), 10_000n)} is covered` : "";
+  const short = BigInt(payout) < 10_000n;
   return (
     <div className="claim stack">
       <p>
         {notes > 0n && (
           <>
-            <b>You get {usdm(notes)}</b> on {formatTime(date, now)}
-            {less}.{" "}
+            <b>You get {usdm(notes)}</b> on {formatTime(date, now)}.{" "}
+            {short && `Only ${formatShare(BigInt(payout), 10_000n)} of it is covered. `}
           </>
         )}
         {units > 0n &&
@@ -121,7 +100,7 @@ function Foreclosed({ date, address }: { date: number; address: string }) {
         quiet
         calls={[{ contract: network.address("fixed-income"), msg: { claim_collateral: { date, asset } } }]}
       >
-        Collect {amountOf({ asset: network.assetOf(asset), amount: BigInt(claimable) })}
+        Collect {formatAmount({ asset: network.assetOf(asset), amount: BigInt(claimable) })}
       </ActionButton>
     ));
 }
@@ -173,24 +152,20 @@ function Loan({ date: market, of, all }: LoanProps) {
           <ExchangeForm exchange={takeCollateral(network, priced, key)} place="notes" secondary />
         </SheetButton>
       </div>
-      {loan.debt !== "0" && <Later of={of} date={date} all={all} />}
+      {loan.debt !== "0" && <Later of={of} from={market} all={all} />}
     </div>
   );
 }
 
 /** Moves a loan to a later date, which repays the old debt with a new one. */
-function Later({
-  of: { asset, borrower },
-  date,
-  all,
-}: {
-  of: LoanResponse;
-  date: number;
-  all: DateResponse[];
-}) {
+function Later({ of, from, all }: { of: LoanResponse; from: DateResponse; all: DateResponse[] }) {
   const { network } = useApp();
   const now = useNow();
-  const to = all.find((each) => each.date > date && !each.closed)?.date;
+  const [agreed, agree] = useState(false);
+  const { asset, borrower } = of;
+  const { date } = from;
+  const next = all.find((each) => each.date > date && !each.closed);
+  const to = next?.date;
   const question =
     to === undefined
       ? undefined
@@ -198,7 +173,10 @@ function Later({
           simulate_roll: { from: date, to, asset, borrower, size: { usdm: "0" } },
         });
   const receipt = useAnswer(question).value?.receipt;
-  if (to === undefined || !receipt) return null;
+  if (next === undefined || !receipt) return null;
+  const warning =
+    rollWarning(of, from, next, BigInt(receipt.notes), now) ??
+    rateWarning(BigInt(next.borrow_rate), BigInt(receipt.yearly));
   const notes = BigInt(receipt.notes) + tolerated(BigInt(receipt.notes) - BigInt(receipt.usdm));
   const roll = {
     from: date,
@@ -208,15 +186,19 @@ function Later({
     min_out: "0",
   };
   return (
-    <ActionButton
-      place="notes"
-      statusElsewhere
-      quiet
-      calls={(deadline) => [
-        { contract: network.address("fixed-income"), msg: { roll: { ...roll, deadline } } },
-      ]}
-    >
-      Owe {usdm(notes)} on {formatDate(to, now)} instead
-    </ActionButton>
+    <>
+      <ActionButton
+        disabled={warning?.severe === true && !agreed}
+        place="notes"
+        statusElsewhere
+        quiet
+        calls={(deadline) => [
+          { contract: network.address("fixed-income"), msg: { roll: { ...roll, deadline } } },
+        ]}
+      >
+        Owe {usdm(notes)} on {formatDate(next.date, now)} instead
+      </ActionButton>
+      <Warning of={{ warning }} verb="Move the loan" agreed={agreed} agree={agree} />
+    </>
   );
 }

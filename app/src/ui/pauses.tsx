@@ -15,7 +15,7 @@ const PAUSING = Object.keys(SHAPES).filter(
 function switched(network: Network, of: unknown): string {
   if (typeof of === "string") return humanize(of);
   const [kind = "", what] = Object.entries(of as object)[0] ?? [];
-  return `${kind} ${typeof what === "object" ? network.assetOf(what as AssetId).symbol : `in pool ${what}`}`;
+  return `${kind} ${typeof what === "object" ? network.assetOf(what as AssetId).symbol : typeof what === "number" ? `in pool ${what}` : what}`;
 }
 
 /** Everything that is paused in any contract. */
@@ -24,7 +24,8 @@ export function Pauses() {
   const now = useNow();
   const contracts = PAUSING.filter((name) => network.has(name));
   const answers = useAnswers(contracts.map((name) => network.query(name, { pauses: {} })));
-  const prices = useAnswer(network.query("oracle", { sources: { limit: 40 } })).value?.sources ?? [];
+  const sources = useAnswer(network.query("oracle", { sources: { limit: 40 } }));
+  const prices = sources.value?.sources ?? [];
   const paused: Paused[] = contracts.flatMap((contract, at) =>
     (answers[at]?.value?.pauses ?? [])
       .filter((entry) => entry.paused)
@@ -39,13 +40,22 @@ export function Pauses() {
     <section>
       <h2>Pauses</h2>
       {paused.length === 0 ? (
-        <p className="dim">Nothing is paused.</p>
+        <Answer of={together(sources, ...answers)} height="2rem">
+          {() => <p className="dim">Nothing is paused.</p>}
+        </Answer>
       ) : (
         <ul>
           {paused.map(({ contract, what, until }) => (
             <li key={contract + what}>
-              <b>{what}</b> in the {contract},{" "}
-              {until ? `by the guardian until ${formatTime(until, now)}` : "until the MarsDAO unpauses it"}
+              {until ? (
+                <>
+                  <b>{what}</b> in the {contract}, by the guardian until {formatTime(until, now)}
+                </>
+              ) : (
+                <>
+                  <b>{what}</b> in the {contract}, until the MarsDAO unpauses it
+                </>
+              )}
             </li>
           ))}
         </ul>

@@ -2,36 +2,35 @@
 
 import "uplot/dist/uPlot.min.css";
 
-import { useEffect, useRef, useState } from "react";
+import { useEffect, useEffectEvent, useRef, useState } from "react";
 import uPlot from "uplot";
 
 import { formatCount } from "../money/amount";
 import { formatTime } from "../money/time";
 
-export type Series = { name: string; colour: "usdm" | "xms"; values: number[] };
-type Props = {
+export type PlotProps = {
   name: string;
-  /** Times in seconds, or heights of blocks. */
-  at: number[];
-  unit?: "time" | "block";
-  series: Series[];
+  points: Point[];
+  /** What the values of each point are. */
+  series: { name: string; colour: "usdm" | "xms" }[];
   label: (value: number) => string;
-  from0?: boolean;
+  /** Values that the scale always includes. */
+  includes?: number[];
 };
-
-type Unit = "time" | "block";
 
 const HEIGHT = 240;
 
 /** USDM is filled and XMS dashed, so that colour is not needed to tell them apart. The data is available as a table. */
-export default function Plot({ name, at, unit = "time", series, label, from0 = false }: Props) {
+export default function Plot(props: PlotProps) {
+  const { name, points, series } = props;
   const box = useRef<HTMLDivElement>(null);
   const [table, show] = useState(false);
+  const optionsFor = useEffectEvent((element: HTMLElement) => options(element, props));
   useEffect(() => {
     const element = box.current;
     if (element === null || table) return;
-    const draw = () =>
-      new uPlot(options(element, unit, series, label, from0), [at, ...series.map((s) => s.values)], element);
+    const columns = points[0]?.values.map((_, at) => points.map(({ values }) => values[at])) ?? [];
+    const draw = () => new uPlot(optionsFor(element), [points.map(({ time }) => time), ...columns], element);
     let plot = draw();
     const sized = new ResizeObserver(() => plot.setSize({ width: element.clientWidth, height: HEIGHT }));
     sized.observe(element);
@@ -50,7 +49,7 @@ export default function Plot({ name, at, unit = "time", series, label, from0 = f
       dark.removeEventListener("change", again);
       plot.destroy();
     };
-  }, [at, unit, series, label, from0, table]);
+  }, [points, table]);
 
   return (
     <figure>
@@ -64,22 +63,12 @@ export default function Plot({ name, at, unit = "time", series, label, from0 = f
           {table ? "Show as a chart" : "Show as a table"}
         </button>
       </figcaption>
-      {table ? (
-        <Rows at={at} unit={unit} series={series} label={label} />
-      ) : (
-        <div ref={box} className="plot" role="img" aria-label={name} />
-      )}
+      {table ? <Rows {...props} /> : <div ref={box} className="plot" role="img" aria-label={name} />}
     </figure>
   );
 }
 
-function options(
-  element: HTMLElement,
-  unit: Unit,
-  series: Series[],
-  label: Props["label"],
-  from0: boolean,
-): uPlot.Options {
+function options(element: HTMLElement, { series, label, includes = [] }: PlotProps): uPlot.Options {
   const colour = (name: string) => getComputedStyle(element).getPropertyValue(`--${name}`).trim();
   // A canvas does not understand light-dark(), so the browser resolves it.
   const resolved = (name: string) => {
@@ -97,12 +86,18 @@ function options(
   return {
     width: element.clientWidth,
     height: HEIGHT,
-    padding: [8, 40, 0, 0],
+    padding: [8, 56, 0, 0],
     legend: { show: false },
     cursor: { y: false },
-    scales: { x: { time: unit === "time" }, y: { range: (_, low, high) => range(from0 ? 0 : low, high) } },
+    scales: {
+      y: { range: (_, low, high) => range(Math.min(low, ...includes), Math.max(high, ...includes)) },
+    },
     axes: [
-      { ...axis, space: 120, values: (_, places) => places.map((place) => placed(unit, place, places)) },
+      {
+        ...axis,
+        space: 130,
+        values: (_, times) => times.map((time) => formatTime(time, times.at(-1) ?? time)),
+      },
       { ...axis, size: 72, values: (_, values) => values.map(label) },
     ],
     series: [
@@ -110,29 +105,27 @@ function options(
       ...series.map((each) => ({
         stroke: resolved(each.colour),
         width: 2,
-        points: { show: false },
+        // A sample between two gaps has no line.
+        points: { size: 4 },
         ...(each.colour === "xms" ? { dash: [5, 4] } : { fill: resolved("usdm-wash") }),
       })),
     ],
   };
 }
 
-const placed = (unit: Unit, place: number, all: number[]) =>
-  unit === "time" ? formatTime(place, all.at(-1) ?? place) : formatCount(place);
-
 const range = (low: number, high: number): [number, number] => {
   const room = (high - low || high || 1) * 0.1;
   return [low === 0 ? 0 : low - room, high + room];
 };
 
-function Rows({ at, unit, series, label }: Pick<Props, "at" | "series" | "label"> & { unit: Unit }) {
+function Rows({ points, series, label }: PlotProps) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: makes a long table scrollable by keyboard
     <div className="table scroll plot-table" tabIndex={0}>
       <table>
         <thead>
           <tr>
-            <th scope="col">{unit === "time" ? "Time" : "Block"}</th>
+            <th scope="col">Time</th>
             {series.map((each) => (
               <th key={each.name} scope="col" className="number">
                 {each.name}
@@ -141,12 +134,12 @@ function Rows({ at, unit, series, label }: Pick<Props, "at" | "series" | "label"
           </tr>
         </thead>
         <tbody>
-          {at.map((place, row) => (
-            <tr key={place}>
-              <td>{placed(unit, place, at)}</td>
-              {series.map((each) => (
+          {points.map(({ time, values }) => (
+            <tr key={time}>
+              <td>{formatTime(time, points.at(-1)?.time ?? time)}</td>
+              {series.map((each, at) => (
                 <td key={each.name} className="number">
-                  {label(each.values[row] ?? 0)}
+                  {values[at] == null ? UNKNOWN : label(values[at])}
                 </td>
               ))}
             </tr>

@@ -1,21 +1,14 @@
-import { Link } from "wouter";
-
-import { owned } from "../actions/liquidity";
 import type { PoolResponse } from "../chain/schema/swap";
-import { format, formatShare, percent } from "../money/amount";
-import { useAccount, useAnswer, useApp } from "./hooks";
-import { AssetMark } from "./marks";
 
-/** One pool in a list: its assets, reserves, fee and rewards, and this account's share. */
-export function PoolRow({ pool, earns }: { pool: PoolResponse; earns?: string }) {
+/** One pool in a list: its assets, reserves and fee, and this account's share. */
+export function PoolRow({ pool, children }: { pool: PoolResponse; children?: ReactNode }) {
   const { network } = useApp();
-  const account = useAccount();
-  const mine = useAnswer(account && owned(pool, account.address)).value;
+  const mine = useLiquidity([pool]).value?.[0];
+  const lp = mine && mine.held + mine.staked;
   const assets = pool.assets.map(({ asset }) => network.assetOf(asset));
-  const holds = assets.map(
-    (asset, at) => `${format(BigInt(pool.reserves[at] ?? 0), asset.decimals, 0)} ${asset.symbol}`,
+  const holds = underlying(network, pool).map(
+    ({ asset, amount }) => `${format(amount, asset.decimals, 0)} ${asset.symbol}`,
   );
-  const supply = BigInt(pool.lp_supply);
   return (
     <li>
       <Link href={`/pools/${pool.pool}`} className="row-link">
@@ -25,17 +18,15 @@ export function PoolRow({ pool, earns }: { pool: PoolResponse; earns?: string })
           ))}
         </span>
         <span className="row-text">
-          <b>{assets.map((asset) => asset.symbol).join(" and ")}</b>
-          <span className="dim">{pool.opened == null ? "Empty" : holds.join(" and ")}</span>
+          <b>{listOf(assets.map((asset) => asset.symbol))}</b>
+          <span className="dim">{pool.opened == null ? "Empty" : holds.join(" + ")}</span>
         </span>
         <span className="row-end">
           <b>{percent(pool.fee.total)} fee</b>
-          {earns && <span className="dim">{earns}</span>}
-          {mine && mine.lp > 0n && supply > 0n && (
-            <span className="dim">Yours: {formatShare(mine.lp, supply)}</span>
-          )}
+          {lp ? <span className="dim">Yours: {formatShare(lp, BigInt(pool.lp_supply))}</span> : null}
         </span>
       </Link>
+      {children}
     </li>
   );
 }

@@ -51,21 +51,26 @@ function Claim({ claim, head }: { claim: ClaimEntry; head: number }) {
   const { network } = useApp();
   const now = useNow();
   const { value } = useAnswer(network.query("treasury", { simulate_cancel: { id: claim.id } }));
-  const fee = BigInt(value?.receipt?.fee ?? 0);
+  const fee = value?.receipt ? BigInt(value.receipt.fee) : undefined;
   const exit = useAnswer(exitClaim(network, claim.id)).value;
-  const ahead = claim.id - head;
+  const ahead = Math.max(0, claim.id - head);
   return (
     <div className="claim">
       <p>
-        <b>Your {formatExact(BigInt(claim.usdm), 6)} USDM</b>{" "}
-        {ahead > 0 ? (ahead === 1 ? "are second in line." : `have ${ahead} claims ahead.`) : "are next."}{" "}
-        {fee === 0n
-          ? "Cancelling is free."
-          : `Cancelling costs ${formatExact(fee, 6)} USDM, and is free from ${formatTime(claim.free_from, now)}.`}
+        {rich(
+          "<b>Your {amount} USDM</b> {ahead, plural, =0 {are next} =1 {are second in line} other {have # claims ahead}}.",
+          { amount: formatExact(BigInt(claim.usdm), 6), ahead },
+        )}{" "}
+        {fee === undefined
+          ? null
+          : fee === 0n
+            ? "Cancelling is free."
+            : `Cancelling costs ${formatExact(fee, 6)} USDM, and is free from ${formatTime(claim.free_from, now)}.`}
       </p>
       <ActionButton
         place="queue"
         statusElsewhere
+        disabled={fee === undefined}
         quiet
         calls={[{ contract: network.address("treasury"), msg: { cancel: { id: claim.id } } }]}
       >
@@ -73,7 +78,7 @@ function Claim({ claim, head }: { claim: ClaimEntry; head: number }) {
       </ActionButton>
       {exit && (
         <ActionButton place="queue" statusElsewhere quiet calls={(deadline) => [exit.call(deadline)]}>
-          Exit with {exit.paid.map(formatAmount).join(" and ")}
+          Exit with {listOf(exit.paid.map(formatAmount))}
         </ActionButton>
       )}
     </div>

@@ -4,24 +4,21 @@ import { PAGES } from "../navigation";
 import { useApp, useOpenPages } from "./hooks";
 
 /** The pages that are not in the main navigation, with what each of them offers. */
-export function Rooms() {
+export function Rooms({ chosen }: { chosen?: () => void }) {
   const { network } = useApp();
   const pages = useOpenPages(PAGES).filter(
     ({ about, needs }) => about !== undefined && (needs === undefined || network.has(needs)),
   );
   return (
-    <section>
-      <h2>More</h2>
-      <ul className="rooms">
-        {pages.map(({ path, name, about }) => (
-          <li key={path}>
-            <Link href={path}>
-              <b>{name}</b>
-            </Link>
-            <p className="dim">{about}</p>
-          </li>
-        ))}
-      </ul>
-    </section>
+    <ul className="rooms">
+      {pages.map(({ path, name, about }) => (
+        <li key={path}>
+          <Link href={path} onClick={() => chosen?.()}>
+            <b>{name}</b>
+          </Link>
+          <p className="dim">{about}</p>
+        </li>
+      ))}
+    </ul>
   );
 }

@@ -9,8 +9,8 @@ export function Ruler({ limit, takes, binds }: { limit: Limit; takes: bigint; bi
   const used = 100 * ratio(total - left, total);
   const more = Math.min(100 - used, 100 * ratio(takes, total));
   const over = takes > left;
-  const beyond = queues ? "will wait" : "over the limit";
-  const says = over ? `${whole(takes - left)} ${symbol} ${beyond}` : `${whole(left - takes)} ${symbol} left`;
+  const amount = `${whole(over ? takes - left : left - takes)} ${symbol}`;
+  const says = !over ? `${amount} left` : queues ? `${amount} will wait` : `${amount} over the limit`;
   return (
     <div className={`ruler ${over ? (queues ? "queues" : "over") : ""}`}>
       <div className="ruler-head">

@@ -43,18 +43,54 @@ function Input(props: Props) {
   // In the message, parameters are below `params`; their bounds are not.
   const bounds = boundsOf(place.contract, path.slice(path[1] === "params" ? 2 : 1));
   const means = formatValue(value, shape, place);
+  const whole = wholeUnit(shape, place);
+  const [from, to] = [bounds?.min, bounds?.max].map(
+    (end) => formatValue(shape.kind === "integer" ? Number(end) : end, shape, place) ?? end,
+  );
+  // Many descriptions state their range themselves.
+  const range = bounds && !/\d.{0,12} (to|and) \d/.test(shape.doc ?? "") && `From ${from} to ${to}.`;
   return (
     <div className="input">
       <label htmlFor={id}>
         {humanize(path.at(-1) ?? "")}
         {shape.optional && <span className="dim"> (optional)</span>}
       </label>
-      <Control id={id} {...props} />
+      <div className="with-unit">
+        {whole ? (
+          <WholeAmount key={whole.decimals} id={id} decimals={whole.decimals} {...props} />
+        ) : (
+          <Control id={id} {...props} />
+        )}
+        <span>{whole?.symbol ?? rawUnit(shape, place)}</span>
+      </div>
       <p className="dim">
-        {[shape.doc, bounds && `${bounds.min} to ${bounds.max}.`].filter(Boolean).join(" ")}{" "}
+        {[shape.doc, range].filter(Boolean).join(" ")}{" "}
         {means !== String(value) && !means?.startsWith('"') && <b>{means}</b>}
       </p>
     </div>
+  );
+}
+
+/** An amount in whole tokens. What cannot be read goes into the message as typed, which marks it as faulty. */
+function WholeAmount({ id, decimals, value, put }: Props & { id: string; decimals: number }) {
+  const [typed, type] = useState<string>();
+  const read = (text: string) => {
+    const units = parseTyped(text, decimals);
+    return typeof units === "bigint" ? units.toString() : text || undefined;
+  };
+  const stored = String(value ?? "");
+  const shown = /^\d+$/.test(stored) ? formatTyped(BigInt(stored), decimals) : stored;
+  return (
+    <input
+      id={id}
+      inputMode="decimal"
+      autoComplete="off"
+      value={typed !== undefined && read(typed) === value ? typed : shown}
+      onChange={({ target }) => {
+        type(target.value);
+        put(read(target.value));
+      }}
+    />
   );
 }
 
@@ -76,8 +112,8 @@ function Control({ id, shape, place: { network, contract, path }, value, put }: 
   }
   if (shape.kind === "boolean") {
     const options = [
-      { name: "yes", value: true },
-      { name: "no", value: false },
+      { name: t("yes"), value: true },
+      { name: t("no"), value: false },
     ];
     return <Choice id={id} options={options} value={value} put={put} />;
   }

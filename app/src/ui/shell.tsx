@@ -8,7 +8,12 @@ import { Connect } from "./connect";
 import { useApp, useLive, useOpenPages, useTestChain } from "./hooks";
 import { Icon } from "./marks";
 
+const Notices = lazy(() => import("./notices"));
+
 export function Shell({ pages }: { pages: PageEntry[] }) {
+  const { transactions } = useApp();
+  const [at] = useLocation();
+  const sent = useStore(transactions.watch, () => transactions.all().size > 0);
   return (
     <>
       <a className="skip" href="#main">
@@ -21,25 +26,32 @@ export function Shell({ pages }: { pages: PageEntry[] }) {
         </Link>
         <nav aria-label="Main">
           {pages.map((entry) => entry.icon && <NavLink key={entry.path} entry={entry} icon={entry.icon} />)}
+          <More />
         </nav>
         <NodeStatus />
         <Connect />
       </header>
       <main id="main">
-        <Suspense fallback={<div className="wait page-wait" role="status" aria-label="Loading" />}>
-          <Switch>
-            {pages.map(({ path, page: Page }) => (
-              <Route key={path} path={path}>
-                <Page />
+        <NodeTrouble />
+        <Boundary key={at}>
+          <Suspense fallback={<div className="wait page-wait" role="status" aria-label="Loading" />}>
+            <Switch>
+              {pages.map(({ path, page: Page }) => (
+                <Route key={path} path={path}>
+                  <Page />
+                </Route>
+              ))}
+              <Route>
+                <NotFound />
               </Route>
-            ))}
-            <Route>
-              <NotFound />
-            </Route>
-          </Switch>
-        </Suspense>
+            </Switch>
+          </Suspense>
+        </Boundary>
       </main>
       <Footer pages={pages} />
+      <Boundary>
+        <Suspense>{sent && <Notices />}</Suspense>
+      </Boundary>
     </>
   );
 }
@@ -57,12 +69,9 @@ function NotFound() {
     );
   }
   return (
-    <>
-      <h1>Page not found</h1>
-      <p className="more">
-        <Link href="/">Go to the overview</Link>
-      </p>
-    </>
+    <Missing title="Page not found" href="/">
+      Go to the overview
+    </Missing>
   );
 }
 
@@ -72,63 +81,26 @@ function NavLink({ entry, icon }: { entry: PageEntry; icon: NonNullable<PageEntr
   return (
     <Link href={entry.path} aria-current={here ? "page" : undefined}>
       <Icon name={icon} />
-      <span>
-        {entry.name}
-        {entry.subtitle && <i> &amp; {entry.subtitle}</i>}
-      </span>
+      <span className={entry.longName && "short"}>{entry.name}</span>
+      {entry.longName && <span className="long">{entry.longName}</span>}
     </Link>
   );
 }
 
-const WORDS: Partial<Record<Connection, string>> = {
-  connecting: "Connecting",
-  lost: "Node unreachable",
-  "wrong chain": "Wrong chain",
-};
-
-/** The connection to the node, and its newest block. */
-function NodeStatus() {
-  const { connection, block, chainId, rpc } = useLive();
-  const says = WORDS[connection] ?? `Block ${formatCount(block?.height ?? 0)}`;
+/** Opens the list of all other pages. */
+function More() {
+  const [open, set] = useState(false);
   return (
-    <span className="pulse" data-line={connection} title={`${chainId} at ${rpc.address}`}>
-      <i key={block?.height} />
-      <span className="pulse-word">{says}</span>
-    </span>
-  );
-}
-
-function Footer({ pages }: { pages: PageEntry[] }) {
-  const { chainId } = useLive();
-  const test = useTestChain();
-  const linked = useOpenPages(pages).filter(
-    (entry) => entry.footer === true || (entry.footer === "test chain" && test),
-  );
-  return (
-    <footer>
-      <span>{chainId}</span>
-      <span>Not audited</span>
-      {linked.map((entry) => (
-        <Link key={entry.path} href={entry.path}>
-          {entry.name}
-        </Link>
-      ))}
-      <Theme />
-    </footer>
-  );
-}
-
-const THEMES: Record<string, string> = { auto: "dark", dark: "light", light: "auto" };
-
-function Theme() {
-  const [theme, set] = useState(() => localStorage.getItem("mars.theme") ?? "auto");
-  useEffect(() => {
-    document.documentElement.dataset.theme = theme;
-    localStorage.setItem("mars.theme", theme);
-  }, [theme]);
-  return (
-    <button type="button" className="plain" onClick={() => set(THEMES[theme] ?? "auto")}>
-      Theme: {theme}
-    </button>
+    <>
+      <button type="button" aria-haspopup="dialog" onClick={() => set(true)}>
+        <Icon name="more" />
+        <span>More</span>
+      </button>
+      {open && (
+        <Sheet title="More" close={() => set(false)}>
+          <Rooms chosen={() => set(false)} />
+        </Sheet>
+      )}
+    </>
   );
 }

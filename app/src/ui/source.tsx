@@ -7,6 +7,7 @@ import { Sheet } from "./sheet";
 
 type Props = {
   of: Query<unknown>[];
+
   name: string;
   /** The figure itself, where clicking it opens the source. */
   children?: string;
@@ -15,18 +16,19 @@ type Props = {
 /** Opens the query behind a figure, with its block and the raw answer. */
 export function Source({ of, name, children }: Props) {
   const [open, set] = useState(false);
+  const title = `Source of ${name}`;
   return (
     <>
       <button
         type="button"
         className={children === undefined ? "plain source" : "figure"}
         onClick={() => set(true)}
-        aria-label={children === undefined ? `Source of ${name}` : `${children}, source of ${name}`}
+        aria-label={children === undefined ? title : `${children}, ${title}`}
       >
         {children ?? "Source"}
       </button>
       {open && (
-        <Sheet title={`Source of ${name}`} close={() => set(false)}>
+        <Sheet title={title} close={() => set(false)}>
           {of.map((question) => (
             <Raw key={question.key} of={question} />
           ))}
@@ -40,8 +42,11 @@ function Raw({ of }: { of: Query<unknown> }) {
   const { value, height } = useAnswer(of);
   return (
     <>
-      <p className="dim">
-        {of.shownAs.contract ?? "The chain"} at block {formatCount(height ?? 0)}
+      <p className="address">
+        {t("{contract} at block {height}", {
+          contract: of.shownAs.contract ?? t("The chain"),
+          height: height === undefined ? UNKNOWN : formatCount(height),
+        })}
       </p>
       <Json of={of.shownAs.message} name="Query" />
       <Json of={value} name="Answer" />

@@ -14,9 +14,12 @@ export function Study({ table, proposal }: { table: Table; proposal: number }) {
   return (
     <section>
       <h2>
-        Simulated: {count("better")} scenarios better, {count("worse")} worse
+        {t("Simulated: {better, plural, one {# scenario} other {# scenarios}} better, {worse} worse", {
+          better: count("better"),
+          worse: count("worse"),
+        })}
       </h2>
-      <p className="dim">Lowest price of USDM, and hours below $0.99.</p>
+      <p className="dim">Lowest price of USDM, and hours below {formatDollars(990_000n)}.</p>
       <ul className="parts">
         {changed.map(([scenario, before, after, verdict]) => (
           <li key={scenario}>
@@ -28,7 +31,11 @@ export function Study({ table, proposal }: { table: Table; proposal: number }) {
           </li>
         ))}
       </ul>
-      {same > 0 && <p className="dim">{same} others stay the same.</p>}
+      {same > 0 && (
+        <p className="dim">
+          {t("{same, plural, one {# other stays} other {# others stay}} the same.", { same })}
+        </p>
+      )}
       <p className="dim">
         Published by the proposer. <code>scripts/lab try --proposal {proposal}</code> repeats it.{" "}
         <Link href="/what-if">All scenarios</Link>

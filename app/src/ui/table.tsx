@@ -7,6 +7,8 @@ export type Column<T> = {
   show?: (row: T) => ReactNode;
   /** Numbers are aligned right. */
   number?: boolean;
+  /** The column is in the CSV file, but not on the page. */
+  savedOnly?: boolean;
 };
 
 type Props<T> = {
@@ -18,11 +20,16 @@ type Props<T> = {
   all?: () => Promise<T[]>;
 };
 
-const quoted = (cell: string) => (/[",\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell);
+/** A cell of a CSV file. The apostrophe keeps spreadsheets from running it as a formula. */
+export function csvCell(text: string): string {
+  const cell = text.replace(/^[=+\-@\t\r]/, "'$&");
+  return /[",;\n\r]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
+}
 
 /** A table that can be saved as CSV. */
 export function Table<T>({ name, columns, rows, id, all }: Props<T>) {
   const [error, setError] = useState<string>();
+  const shown = columns.filter((column) => !column.savedOnly);
   const save = async () => {
     setError(undefined);
     const saved = (await all?.()) ?? rows;
@@ -30,7 +37,7 @@ export function Table<T>({ name, columns, rows, id, all }: Props<T>) {
       columns.map((column) => column.name),
       ...saved.map((row) => columns.map(({ text }) => text(row))),
     ];
-    const csv = lines.map((cells) => cells.map(quoted).join(",")).join("\n");
+    const csv = lines.map((cells) => cells.map(csvCell).join(",")).join("\n");
     const link = document.createElement("a");
     link.href = URL.createObjectURL(new Blob([`${csv}\n`], { type: "text/csv" }));
     link.download = `${name.toLowerCase().replaceAll(" ", "-")}.csv`;
@@ -60,7 +67,7 @@ export function Table<T>({ name, columns, rows, id, all }: Props<T>) {
         <table>
           <thead>
             <tr>
-              {columns.map((column) => (
+              {shown.map((column) => (
                 <th key={column.name} scope="col" className={column.number ? "number" : undefined}>
                   {column.name}
                 </th>
@@ -70,7 +77,7 @@ export function Table<T>({ name, columns, rows, id, all }: Props<T>) {
           <tbody>
             {rows.map((row) => (
               <tr key={id(row)}>
-                {columns.map(({ name, text, show, number }) => (
+                {shown.map(({ name, text, show, number }) => (
                   <td key={name} className={number ? "number" : undefined}>
                     {show === undefined ? text(row) : show(row)}
                   </td>

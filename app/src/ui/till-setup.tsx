@@ -74,8 +74,17 @@ function Shop({ shop, publicKey, choose }: Choice & { shop: MerchantResponse }) 
   return (
     <section className="stack">
       <p>
-        <ShopName shop={shop} />. Its payments go to <span className="address">{details.payout}</span>
-        {details.payout === you ? ", your wallet." : ". Go on only if you know this address."}
+        <ShopName shop={shop} />.{" "}
+        {details.payout === you ? (
+          <>
+            Its payments go to <span className="address">{details.payout}</span>, your wallet.
+          </>
+        ) : (
+          <>
+            Its payments go to <span className="address">{details.payout}</span>. Go on only if you know this
+            address.
+          </>
+        )}
       </p>
       <ShopWarnings shop={shop} />
       {details.keys.includes(publicKey) ? (

@@ -2,11 +2,17 @@ import type { ProposalResponse, TimelockReason } from "../chain/schema/governanc
 import { formatDuration } from "../money/time";
 import { useAnswer, useApp } from "./hooks";
 
-const REASONS: Record<TimelockReason, string> = {
-  standard: "",
-  doubled: ", twice as long as usual",
-  handover: ", because it can replace code, an admin or an owner, or change how assets are valued",
-  beyond_veto: ", because it cannot be vetoed",
+const WAITS: Record<TimelockReason, (duration: string) => ReactNode> = {
+  standard: (duration) => rich("Once queued, it waits <b>{duration}</b>.", { duration }),
+  doubled: (duration) =>
+    rich("Once queued, it waits <b>{duration}</b>, twice as long as usual.", { duration }),
+  handover: (duration) =>
+    rich(
+      "Once queued, it waits <b>{duration}</b>, because it can replace code, an admin or an owner, or change how assets are valued.",
+      { duration },
+    ),
+  beyond_veto: (duration) =>
+    rich("Once queued, it waits <b>{duration}</b>, because it cannot be vetoed.", { duration }),
 };
 
 /** How long a proposal with these messages would wait if it were queued now. */
@@ -15,10 +21,5 @@ export function Timelock({ messages }: { messages: ProposalResponse["messages"] 
   const query = messages.length > 0 ? network.query("governance", { timelock: { messages } }) : undefined;
   const timelock = useAnswer(query).value;
   if (timelock === undefined) return null;
-  return (
-    <p>
-      Once queued, it waits <b>{formatDuration(timelock.seconds)}</b>
-      {REASONS[timelock.reason]}.
-    </p>
-  );
+  return <p>{WAITS[timelock.reason](formatDuration(timelock.seconds))}</p>;
 }

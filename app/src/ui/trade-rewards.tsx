@@ -9,7 +9,7 @@ const DAY = 86_400;
 /** Days that one claim collects. */
 const MAX_DAYS = 31;
 
-const date = new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "short", timeZone: "UTC" });
+const date = new Intl.DateTimeFormat(dateLocale, { day: "numeric", month: "short", timeZone: "UTC" });
 const dollars = (amount: string) => `$${format(BigInt(amount), 6)}`;
 
 /** What the trades of this account earned, day by day. */

@@ -10,9 +10,12 @@ import { type Column, Table } from "./table";
 /** Where a price comes from. */
 function sourceText(source: PriceSource): string {
   if ("fixed" in source) return "Fixed";
-  if ("feeders" in source) return `${source.feeders.feeders.length} feeders`;
-  if ("twap" in source) return `Average of pool ${source.twap.pools.join(" and ")}`;
-  return source.guarded.sources.map(sourceText).join(", checked by: ");
+  if ("feeders" in source)
+    return t("{count, plural, one {# feeder} other {# feeders}}", { count: source.feeders.feeders.length });
+  if ("twap" in source) return `Average of pool ${listOf(source.twap.pools.map(String))}`;
+  return source.guarded.sources
+    .map(sourceText)
+    .reduce((first, next) => t("{first}, checked by: {next}", { first, next }));
 }
 
 /** Every asset that the treasury holds or accepts, with its price. */

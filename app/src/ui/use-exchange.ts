@@ -4,14 +4,15 @@ import { type Explanation, explain } from "../actions/explain";
 import { amountOf, choosePreview, insufficientBalance } from "../actions/preview";
 import { DEFAULT_TOLERANCE, readTolerance } from "../actions/price-limits";
 import type { Asset } from "../chain/network";
-import { formatExact, parseTyped } from "../money/amount";
+import { formatExact } from "../money/amount";
 import { readAddress, writeAddress } from "./form-address";
 import { useAccount, useAnswer, useAnswers, useNow } from "./hooks";
 
 export type Side = "pay" | "get";
 
-/** The input of an exchange form, and its preview by the chain. The address keeps it unless it is `secondary`. */
-export function useExchange(exchange: Exchange, secondary: boolean) {
+/** The input of an exchange form, and its preview by the chain. The address keeps it unless it is `secondary`, or being `sent`. */
+export function useExchange(exchange: Exchange, secondary: boolean, sent: boolean) {
+  const { live } = useApp();
   const account = useAccount();
   const now = useNow();
   const [before] = useState(() =>
@@ -35,25 +36,41 @@ export function useExchange(exchange: Exchange, secondary: boolean) {
     tolerance: readTolerance(tolerance).points,
   };
   const asked = typed !== undefined && amount > 0n;
-  const answers = useAnswers(asked ? exchange.previews(typed) : []);
+  const previews = asked ? exchange.previews(typed) : [];
+  const answers = useSteadyAnswers(previews);
   const settled = asked
     ? choosePreview(
         exchange,
         typed,
-        answers.map((answer) => answer.value),
+        answers.map((answer) => (answer.error === undefined ? answer.value : undefined)),
       )
     : {};
   const had = useAnswer(
     account && pay && (exchange.available?.(account.address) ?? balance(account.address, pay)),
   ).value;
 
+  // A reload must not offer an amount again that is on its way.
+  const linked = amount > 0n && !sent ? formatPlain(amount, field?.decimals ?? 0) : "";
   useEffect(() => {
-    if (!secondary && (text !== "" || location.search !== "")) writeAddress(side, text, pay, get);
-  }, [side, text, pay, get, secondary]);
+    if (!secondary && (linked !== "" || location.search !== ""))
+      writeAddress(side, linked, pay?.symbol, get?.symbol);
+  }, [side, linked, pay?.symbol, get?.symbol, secondary]);
+  /** Counts what the user does, so that a slow maximum overwrites nothing. */
+  const edits = useRef(0);
+  const type = (where: Side, value: string) => {
+    edits.current++;
+    setSide(where);
+    setText(value);
+  };
 
   const wrong: Explanation | undefined =
     typeof parsed === "string" ? { problem: parsed, advice: "" } : undefined;
   const refused = settled.refusal && explain(settled.refusal, now);
+  const failure = answers.find((answer) => answer.error !== undefined)?.error;
+  const unquoted =
+    asked && !settled.outcome && (failure !== undefined || (previews.length === 0 && get !== undefined))
+      ? { problem: "There is no quote for this.", advice: failure ?? "Choose another asset." }
+      : undefined;
   return {
     ...settled,
     pay,
@@ -64,7 +81,10 @@ export function useExchange(exchange: Exchange, secondary: boolean) {
     setTolerance,
     stale: answers.some((answer) => answer.stale),
     /** Why the exchange is impossible; nothing before something is entered. */
-    problem: text === "" ? undefined : (wrong ?? insufficientBalance(settled.outcome, had, pay) ?? refused),
+    problem:
+      text === ""
+        ? undefined
+        : (wrong ?? insufficientBalance(settled.outcome, had, pay) ?? refused ?? unquoted),
     /** The text of a field: the input, or the amount that the chain gives. */
     shown(where: Side): string {
       if (side === where) return text;
@@ -72,12 +92,27 @@ export function useExchange(exchange: Exchange, secondary: boolean) {
       const told = amountOf(sums, asset);
       return told === undefined || asset === undefined ? "" : formatExact(told, asset.decimals);
     },
-    type(where: Side, value: string): void {
-      setSide(where);
-      setText(value);
+    type,
+    /** Enters `most` as the amount to pay, and then lowers it if the contract would refuse that much. */
+    async fill(most: bigint): Promise<void> {
+      if (typed === undefined) return;
+      const enter = (units: bigint) => type("pay", formatTyped(units, typed.pay.decimals));
+      enter(most);
+      if (!exchange.capped) return;
+      const edit = edits.current;
+      const accepts = async (amount: bigint) => {
+        const found = await Promise.all(
+          exchange.previews({ ...typed, side: "pay", amount }).map((each) => live.query(each)),
+        );
+        return found.some(({ outcome }) => outcome !== undefined);
+      };
+      // If the node fails, the preview of `most` says so.
+      const accepted = await largestAccepted(most, accepts).catch(() => 0n);
+      if (accepted > 0n && edit === edits.current) enter(accepted);
     },
     /** Choosing the asset of the other field swaps the two. */
     choose(where: Side, key: string): void {
+      edits.current++;
       const other = where === "pay" ? "get" : "pay";
       setKeys({ ...keys, [other]: keys[other] === key ? keys[where] : keys[other], [where]: key });
     },

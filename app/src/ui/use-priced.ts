@@ -16,9 +16,5 @@ export function usePriced(params: Params): Priced[] | undefined {
     const price = parseDecimal(prices?.[at]?.price?.band.low ?? "0");
     return terms ? [{ asset: network.assetOf(entry.asset), terms, price, open: entry.open }] : [];
   });
-  // Answers are new objects with every block, and forms must not change with each of them.
-  const key =
-    prices && JSON.stringify(found?.map(({ price, open, terms }) => [String(price), open, terms.line]));
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` stands for `found`
-  return useMemo(() => (key === undefined ? undefined : found), [key]);
+  return prices && found;
 }

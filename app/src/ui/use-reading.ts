@@ -15,15 +15,14 @@ export function useReader(): (message: ChainMessage) => Reading {
   return (message) => readMessage({ network, pools }, message);
 }
 
-/** The configuration of a contract, and never that of the one asked for before. */
+/** The configuration of a contract. */
 export function useConfig(contract: string | undefined): Json | undefined {
   const { network } = useApp();
-  const { value, stale } = useAnswer(
+  return useAnswer(
     contract === undefined
       ? undefined
       : contractQuery<Json>(network.address(contract as ContractName), { config: {} }),
-  );
-  return stale ? undefined : value;
+  ).value;
 }
 
 export function useCurrentParams(contract: string | undefined): Params | undefined {

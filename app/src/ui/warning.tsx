@@ -1,6 +1,11 @@
 import type { Outcome } from "../actions/exchange";
 
-type Props = { of: Outcome; verb: string; agreed: boolean; agree: (agreed: boolean) => void };
+type Props = {
+  of: Pick<Outcome, "warning">;
+  verb: string;
+  agreed: boolean;
+  agree: (agreed: boolean) => void;
+};
 
 /** The warning of an outcome, with a box to confirm a severe one. */
 export function Warning({ of: { warning }, verb, agreed, agree }: Props) {

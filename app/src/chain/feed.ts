@@ -1,0 +1,69 @@
+// Several searches of the node's index as one list. The index has no OR, and transactions are large.
+
+const PAGE = 10;
+
+type Search = {
+  query: string;
+  pages: number;
+  newest: number;
+  /** The search has been read down to this height; 0 once it is exhausted. */
+  oldest: number;
+};
+
+/** Downloads older transactions only as they are needed, and from then on only new ones. */
+export class Feed {
+  private readonly live: Live;
+  private readonly searches: Search[];
+  private readonly found = new Map<string, Transaction>();
+  private checkedAt: number | undefined;
+
+  constructor(live: Live, queries: string[]) {
+    this.live = live;
+    this.searches = queries.map((query) => ({
+      query,
+      pages: 0,
+      newest: 0,
+      oldest: Number.POSITIVE_INFINITY,
+    }));
+  }
+
+  /** The newest `count` transactions without gaps, and whether there may be more. */
+  async read(count: number): Promise<{ transactions: Transaction[]; more: boolean }> {
+    const height = this.live.block?.height;
+    if (height !== this.checkedAt)
+      await Promise.all(this.searches.filter(({ pages }) => pages > 0).map((search) => this.newer(search)));
+    this.checkedAt = height;
+    for (;;) {
+      const horizon = Math.max(0, ...this.searches.map(({ oldest }) => oldest));
+      const sure = [...this.found.values()]
+        .filter((each) => Number(each.height) >= horizon)
+        .sort((a, b) => Number(b.height) - Number(a.height));
+      if (horizon === 0 || sure.length >= count)
+        return { transactions: sure.slice(0, count), more: horizon > 0 || sure.length > count };
+      await Promise.all(
+        this.searches.filter(({ oldest }) => oldest === horizon).map((search) => this.older(search)),
+      );
+    }
+  }
+
+  private async older(search: Search): Promise<void> {
+    const page = search.pages + 1;
+    const heights = await this.fetch(search.query, page);
+    search.pages = page;
+    if (page === 1) search.newest = Math.max(0, ...heights);
+    search.oldest = heights.length < PAGE ? 0 : Math.min(...heights);
+  }
+
+  private async newer(search: Search): Promise<void> {
+    const heights = await this.fetch(`${search.query} AND tx.height>${search.newest}`, 1);
+    search.newest = Math.max(search.newest, ...heights);
+    // A full page may leave a gap below it, so the search continues from there.
+    if (heights.length === PAGE) Object.assign(search, { pages: 1, oldest: Math.min(...heights) });
+  }
+
+  private async fetch(query: string, page: number): Promise<number[]> {
+    const transactions = await searchTransactions(this.live, query, page, PAGE);
+    for (const transaction of transactions) this.found.set(transaction.hash, transaction);
+    return transactions.map(({ height }) => Number(height));
+  }
+}

@@ -1,0 +1,116 @@
+export default function Portfolio() {
+  useTitle("Portfolio");
+  const address = useAccount()?.address;
+  if (address !== undefined) return <Yours address={address} />;
+  return (
+    <div className="stack narrow">
+      <h1>Portfolio</h1>
+      <p>Connect a wallet to see what you hold, stake, lend and owe.</p>
+      <Connect className="button main" />
+    </div>
+  );
+}
+
+function Yours({ address }: { address: string }) {
+  const { network } = useApp();
+  const priced = usePrices();
+  const prices = priced.value;
+  const sections = usePortfolio(address, prices);
+  const all = sections.flatMap(({ holdings }) => holdings.value ?? []);
+  const amounts = all.flatMap((holding) => holding.amounts);
+  const unpriced = amounts.filter(({ asset }) => prices?.has(asset.key) === false);
+  const counted = amounts.filter((each) => !unpriced.includes(each));
+  const complete = sections.every(({ holdings }) => holdings.value !== undefined);
+  // A sum that leaves out a section or a debt, or that counts nothing, would mislead.
+  const telling = complete && counted.length > 0 && unpriced.every(({ amount }) => amount > 0n);
+  const total = prices && telling ? dollarValue(counted, prices) : undefined;
+  return (
+    <>
+      <Recovery />
+      <div className="lead">
+        <h1>{total === undefined ? "Portfolio" : `Your portfolio is worth ${formatDollars(total)}`}</h1>
+        <div className="row">
+          <Link href="/send" className="button quiet">
+            Send
+          </Link>
+          {network.has("gateway") && (
+            <Link href="/gateway" className="button quiet">
+              Add funds
+            </Link>
+          )}
+        </div>
+      </div>
+      <div className="beside portfolio">
+        <Attention holdings={all} complete={complete && prices !== undefined} />
+        <div className="limits">
+          {complete && all.length === 0 && <p>This account holds nothing yet.</p>}
+          {sections.map(
+            ({ name, holdings }) =>
+              (holdings.value?.length !== 0 || holdings.error !== undefined) && (
+                <section key={name}>
+                  <h2>{name}</h2>
+                  <Answer of={holdings} height="4rem">
+                    {(rows) => (
+                      <ul className="rows">
+                        {rows.map((row) => (
+                          <Line key={row.name + row.amounts[0]?.amount} of={row} prices={prices} />
+                        ))}
+                      </ul>
+                    )}
+                  </Answer>
+                </section>
+              ),
+          )}
+          <Answer of={priced} height="3rem">
+            {() => (
+              <p className="dim small">
+                <Unpriced assets={unpriced.map(({ asset }) => asset.id)} /> Values use the oracle's prices,
+                and the market price of USDM. Notes and debts count as what is paid at their date. Membership
+                tokens, unclaimed airdrops, trade rewards and funds on other chains are not included.
+              </p>
+            )}
+          </Answer>
+        </div>
+      </div>
+    </>
+  );
+}
+
+function Attention({ holdings, complete }: { holdings: Holding[]; complete: boolean }) {
+  const urgentFirst = holdings.toSorted((a, b) => Number(b.urgent ?? false) - Number(a.urgent ?? false));
+  const notes = [
+    ...new Map(urgentFirst.flatMap((each) => (each.attention ? [[each.attention, each] as const] : []))),
+  ];
+  return (
+    <section className="slip stack">
+      <h2>Needs attention</h2>
+      {notes.map(([text, { href, urgent }]) => (
+        <p key={text} className={urgent ? "note bad" : "note"}>
+          <Link href={href}>{text}</Link>
+        </p>
+      ))}
+      {notes.length === 0 && <p className="dim">{complete ? "Nothing at the moment." : UNKNOWN}</p>}
+    </section>
+  );
+}
+
+const Line = ({ of: { name, href, amounts }, prices }: { of: Holding; prices: Prices | undefined }) => (
+  <li>
+    <Link href={href} className="row-link">
+      <span className="marks">
+        {amounts.map(({ asset }) => (
+          <AssetMark key={asset.key} symbol={asset.symbol} />
+        ))}
+      </span>
+      <span className="row-text">
+        <b>{name}</b>
+        <span className="dim">
+          {amounts
+            .map(({ asset, amount }) => `${formatSignificant(amount, asset.decimals)} ${asset.symbol}`)
+            .join(" + ")}
+        </span>
+      </span>
+      <b>{formatDollars(prices && dollarValue(amounts, prices))}</b>
+    </Link>
+  </li>
+);

@@ -1,0 +1,77 @@
+import { send } from "mars-sdk";
+import { isAddressOf } from "../actions/transfer";
+
+/** Sends an asset to an address on this chain. */
+export default function Send() {
+  useTitle("Send");
+  const { network } = useApp();
+  const you = useAccount()?.address;
+  const [typed, type] = useState("");
+  const { chain_id: to, bech32_prefix: prefix } = network.file;
+  const recipient = typed.toLowerCase();
+  const problem = !isAddressOf(typed, prefix)
+    ? `This is not an address on ${to}.`
+    : recipient === you
+      ? "This is your own address."
+      : lossAt(network, recipient);
+  const exchange: Exchange = {
+    verb: "Send",
+    payLabel: "You send",
+    pays: network.assets.toSorted((a, b) => Number(b.symbol === "USDM") - Number(a.symbol === "USDM")),
+    gets: [],
+    ...(problem !== undefined && { missing: `Enter an address on ${to}` }),
+    previews: ({ pay: asset, amount }) =>
+      you === undefined || problem !== undefined
+        ? []
+        : [
+            mapQuery(balance(you, asset), () => ({
+              outcome: {
+                pays: [{ asset, amount }],
+                gets: [],
+                facts: [{ name: "Goes to", value: recipient }],
+                calls: () => [send(recipient, { asset, amount })],
+              },
+            })),
+          ],
+  };
+  return (
+    <>
+      <div className="lead">
+        <h1>Send to an address</h1>
+      </div>
+      <div className="desk">
+        <ExchangeForm exchange={exchange} place="send">
+          <div className="field">
+            <label className="label" htmlFor="recipient">
+              To an address on {to}
+            </label>
+            <input
+              id="recipient"
+              className="receiver"
+              autoComplete="off"
+              autoCapitalize="none"
+              spellCheck={false}
+              placeholder={`${prefix}1…`}
+              value={typed}
+              aria-invalid={typed !== "" && problem !== undefined}
+              onChange={(event) => type(event.target.value.trim())}
+            />
+            <div className="under">{typed !== "" && problem}</div>
+          </div>
+        </ExchangeForm>
+        <section className="limits">
+          <p className="dim">
+            A transfer cannot be undone. You cannot enter a memo here, so use your wallet for an exchange that
+            asks for one.
+          </p>
+          {you !== undefined && (
+            <section>
+              <h2>Your address, to receive</h2>
+              <p className="address">{you}</p>
+            </section>
+          )}
+        </section>
+      </div>
+    </>
+  );
+}

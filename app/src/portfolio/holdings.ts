@@ -1,0 +1,99 @@
+// What an account has in each contract, and what needs its attention.
+
+import type { DateResponse, LoanResponse } from "../chain/schema/fixed-income";
+import type { StakerResponse } from "../chain/schema/staking";
+import type { AccountResponse as Vesting } from "../chain/schema/vesting";
+
+export type Holding = {
+  name: string;
+  /** The page where it can be used. */
+  href: string;
+  /** Negative for a debt. */
+  amounts: AssetAmount[];
+  /** What the account could do now. If it is `urgent`, waiting can cost money. */
+  attention?: string | false;
+  urgent?: boolean;
+};
+
+/** A loan needs attention this many seconds before its date, or this many percent above its liquidation price. */
+const DUE_SOON = 7 * 86_400;
+const MARGIN = 20n;
+
+export const some = (asset: Asset, amount: bigint | string): AssetAmount[] =>
+  BigInt(amount) === 0n ? [] : [{ asset, amount: BigInt(amount) }];
+
+export function staked(xms: Asset, { stake, owed, unbonding }: StakerResponse, now: number): Holding[] {
+  const href = "/stake";
+  return [
+    { name: "Staked", href, amounts: some(xms, stake) },
+    { name: "Staking rewards", href, amounts: some(xms, owed) },
+    ...unbonding.map(({ amount, release }) => ({
+      name: `Unstaking until ${formatTime(release, now)}`,
+      href,
+      amounts: some(xms, amount),
+      attention: release <= now && "Unstaked XMS is ready to withdraw.",
+    })),
+  ];
+}
+
+export const vesting = (xms: Asset, { claimable, locked }: Vesting): Holding[] => [
+  {
+    name: "Released",
+    href: "/vesting",
+    amounts: some(xms, claimable),
+    attention: "Released XMS is ready to claim.",
+  },
+  { name: "Not released yet", href: "/vesting", amounts: some(xms, locked) },
+];
+
+type Lent = { date: DateResponse; notes: bigint; units: bigint; received: bigint };
+
+/** Notes count as what they still pay at their date, after the losses so far. */
+export function lent(usdm: Asset, { date: market, notes, units, received }: Lent, now: number): Holding[] {
+  const paid = (face: bigint) => share(face, BigInt(market.payout), 10_000n);
+  const pool = BigInt(market.cash) + paid(BigInt(market.notes));
+  const date = formatDate(market.date, now);
+  const common = {
+    href: "/notes",
+    attention: now >= market.date && `What you lent until ${date} has matured.`,
+  };
+  return [
+    { ...common, name: `Lent until ${date}`, amounts: some(usdm, max(0n, paid(notes) - received)) },
+    {
+      ...common,
+      name: `Provided for loans until ${date}`,
+      amounts: some(usdm, share(pool, units, BigInt(market.units))),
+    },
+  ];
+}
+
+/** `priced` is undefined if the collateral has no current price. */
+export function borrowed(
+  network: Network,
+  maturity: number,
+  { asset, loan, due }: LoanResponse,
+  priced: Priced | undefined,
+  now: number,
+): Holding[] {
+  const collateral = network.assetOf(asset);
+  const { symbol } = collateral;
+  const date = formatDate(maturity, now);
+  const sale = priced ? salePrice(priced, loan) : 0n;
+  const close = priced !== undefined && priced.price * 100n < sale * (100n + MARGIN);
+  const common = { href: "/notes", urgent: true };
+  return [
+    {
+      ...common,
+      name: `${symbol} locked for ${date}`,
+      amounts: some(collateral, loan.collateral),
+      attention: close && `Your ${symbol} can be sold below ${dollars(sale)}. Add collateral, or repay.`,
+    },
+    {
+      ...common,
+      name: `Owed on ${date} against ${symbol}`,
+      amounts: some(network.asset("USDM"), -BigInt(now < maturity ? loan.debt : due)),
+      attention:
+        now > maturity - DUE_SOON && `Your loan is due on ${date}. Repay it, or move it to a later date.`,
+    },
+  ];
+}

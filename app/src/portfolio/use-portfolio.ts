@@ -1,0 +1,123 @@
+import { borrowed, type Holding, lent, some, staked, vesting } from "./holdings";
+
+export type Section = { name: string; holdings: Answered<Holding[]> };
+
+const joined = (answers: Answered<Holding[]>[]) =>
+  mapAnswer(together(...answers), (all) => all.flat().filter(({ amounts }) => amounts.length > 0));
+
+/** Everything that belongs to the connected account, in sections that load and fail separately. */
+export function usePortfolio(address: string, prices: Prices | undefined): Section[] {
+  const { network } = useApp();
+  const now = useNow();
+  const [usdm, xms] = [network.asset("USDM"), network.asset("XMS")];
+  const wallet = useAnswers(
+    network.assets.map((asset) =>
+      mapQuery(balance(address, asset), (amount) => [
+        {
+          name: asset.symbol,
+          href: `/send?pay=${encodeURIComponent(asset.symbol)}`,
+          amounts: some(asset, amount),
+        },
+      ]),
+    ),
+  );
+  const queued = useAnswer(
+    mapQuery(claimsOf(network, address), ({ claims }) =>
+      claims.map((claim) => ({
+        name: `Claim ${claim.id} in the queue`,
+        href: "/mint?way=redeem",
+        amounts: some(usdm, claim.usdm),
+      })),
+    ),
+  );
+  const stakes = useAnswers(
+    network.has("staking")
+      ? [mapQuery(network.query("staking", { staker: { address } }), (found) => staked(xms, found, now))]
+      : [],
+  );
+  const grants = useAnswers(
+    network.has("vesting")
+      ? [mapQuery(network.query("vesting", { account: { address } }), (found) => vesting(xms, found))]
+      : [],
+  );
+  return [
+    { name: "In your wallet", holdings: joined(wallet) },
+    { name: "Staking", holdings: joined(stakes) },
+    { name: "Liquidity", holdings: joined([usePools()]) },
+    { name: "Lending and loans", holdings: joined([useLending(address, prices)]) },
+    { name: "Vesting", holdings: joined(grants) },
+    { name: "Redemptions", holdings: joined([queued]) },
+    { name: "Deposits", holdings: joined([useDeposit("genesis", address), useDeposit("sale", address)]) },
+  ];
+}
+
+function usePools(): Answered<Holding[]> {
+  const { network } = useApp();
+  const pools = useAnswer(allPools(network));
+  return mapAnswer(together(useLiquidity(pools.value?.pools ?? []), pools), ([all]) => [
+    ...all.map(({ pool, held, staked }) => ({
+      name: `Pool ${pool.pool}`,
+      href: `/pools/${pool.pool}`,
+      amounts: underlying(network, pool, held + staked),
+    })),
+    {
+      name: "Rewards for liquidity",
+      href: "/rewards",
+      amounts: some(
+        network.asset("XMS"),
+        all.reduce((sum, { earned }) => sum + earned, 0n),
+      ),
+    },
+  ]);
+}
+
+function useLending(address: string, prices: Prices | undefined): Answered<Holding[]> {
+  const { network } = useApp();
+  const now = useNow();
+  const deployed = network.has("fixed-income");
+  const dates = useAnswer(deployed ? allDates(network) : undefined);
+  const accepted = useAnswer(deployed ? network.query("fixed-income", { collateral: {} }) : undefined);
+  const notes = useNotes(dates.value?.dates ?? [], address);
+  if (!deployed) return { value: [] };
+  return mapAnswer(together(notes, accepted, dates), ([mine, { collateral }]) => [
+    ...mine.lent.flatMap((each) => lent(network.asset("USDM"), each, now)),
+    ...mine.owed.flatMap(({ date, loan }) => {
+      const asset = network.assetOf(loan.asset);
+      const entry = collateral.find((each) => assetKey(each.asset) === asset.key);
+      const [terms, price] = [entry && termsOf(date.terms, entry), prices?.get(asset.key)];
+      return borrowed(
+        network,
+        date.date,
+        loan,
+        entry && terms && price ? { asset, terms, price, open: entry.open } : undefined,
+        now,
+      );
+    }),
+  ]);
+}
+
+/** A deposit into the launch or the sale, and once that has ended, what can be claimed for it. */
+function useDeposit(contract: "genesis" | "sale", address: string): Answered<Holding[]> {
+  const { network } = useApp();
+  const deployed = network.has(contract);
+  const had = useAnswer(deployed ? network.query(contract, { account: { address } }) : undefined);
+  const amount = BigInt(had.value?.amount ?? 0);
+  const config = useAnswer(amount > 0n ? network.query(contract, { config: {} }) : undefined);
+  const event = useAnswer(amount > 0n ? network.query(contract, { event: {} }) : undefined);
+  const claim = useAnswer(amount > 0n ? network.query(contract, { simulate_claim: { address } }) : undefined);
+  if (!deployed) return { value: [] };
+  if (amount === 0n) return mapAnswer(had, () => []);
+  const place =
+    contract === "genesis" ? { name: "Launch", href: "/launch" } : { name: "Sale", href: "/sale" };
+  return mapAnswer(together(config, event, claim), ([{ terms }, { status }, { receipt }]) => {
+    const asset = network.assetOf(terms.asset);
+    if (!receipt) return status === "open" ? [{ ...place, amounts: some(asset, amount) }] : [];
+    const [usdm, bonus] = "usdm" in receipt ? [receipt.usdm, receipt.bonus] : ["0", "0"];
+    const amounts = [
+      ...some(network.asset("USDM"), usdm),
+      ...some(network.asset("XMS"), BigInt(bonus) + BigInt(receipt.vesting)),
+      ...some(asset, receipt.refund),
+    ];
+    return [{ ...place, amounts, attention: "You can claim what your deposit has brought." }];
+  });
+}

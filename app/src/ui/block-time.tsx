@@ -1,0 +1,8 @@
+/** When a block was made, or its number if the node cannot say. */
+export function BlockTime({ height }: { height: number }) {
+  const { live } = useApp();
+  const now = useNow();
+  const { value, error } = useLoad(["time", height], () => blockTime(live, height));
+  if (value != null) return formatTime(value, now);
+  return value === null || error !== undefined ? `Block ${formatCount(height)}` : null;
+}

@@ -1,0 +1,20 @@
+import type { PlotProps } from "./plot";
+
+const Plot = lazy(() => import("./plot"));
+
+/** A chart of history, or the reason why there is none. */
+export function Chart({
+  of,
+  empty,
+  ...plot
+}: Omit<PlotProps, "points"> & { of: Answered<Point[]>; empty: string }) {
+  return (
+    <Answer of={of} height="17.5rem" empty={empty} hasContent={(points) => points.length > 1}>
+      {(points) => (
+        <Suspense fallback={<div className="wait plot" />}>
+          <Plot points={points} {...plot} />
+        </Suspense>
+      )}
+    </Answer>
+  );
+}

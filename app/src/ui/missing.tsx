@@ -1,0 +1,15 @@
+/** The number in the address of a page. Anything else is 0, which no pool or proposal has. */
+export function usePageNumber(): number {
+  const { id } = useParams<{ id: string }>();
+  return /^\d{1,9}$/.test(id) ? Number(id) : 0;
+}
+
+/** A page about something that does not exist, with a way on. */
+export const Missing = ({ title, href, children }: { title: string; href: string; children: string }) => (
+  <>
+    <h1>{title}</h1>
+    <p className="more">
+      <Link href={href}>{children}</Link>
+    </p>
+  </>
+);

@@ -1,0 +1,51 @@
+const WORDS: Partial<Record<Connection, string>> = {
+  connecting: "Connecting",
+  lost: "Node unreachable",
+  "wrong chain": "Wrong chain",
+};
+
+/** The age of the newest block in words, counting up. */
+function useAge(): string {
+  const live = useLive();
+  const [, tick] = useState(0);
+  useEffect(() => {
+    const timer = setInterval(() => tick(Date.now()), 1_000);
+    return () => clearInterval(timer);
+  }, []);
+  return formatDuration(live.age());
+}
+
+/** The connection to the node, and its newest block. */
+export function NodeStatus() {
+  const { connection, block, chainId } = useLive();
+  const age = useAge();
+  return (
+    <div className="node-status" title={chainId}>
+      <span className="pulse" data-line={connection}>
+        <i key={block?.height} />
+        <span className="pulse-word">
+          {WORDS[connection] ?? (block && `Block ${formatCount(block.height)}`)}
+        </span>
+      </span>
+      {block && <span>{age} ago</span>}
+    </div>
+  );
+}
+
+/** Says above every page why its figures may be missing or out of date. */
+export function NodeTrouble() {
+  const { connection, block, chainId } = useLive();
+  if (connection === "live" || connection === "connecting") return null;
+  const words = {
+    lost: rich("<b>No node answers.</b> The app keeps trying."),
+    stalled: rich(
+      "<b>The newest block is old.</b> The node is behind, the chain has halted, or this device's clock is wrong.",
+    ),
+    "wrong chain": rich("<b>The node does not run {chainId}.</b> Nothing can be sent.", { chainId }),
+  };
+  return (
+    <p className="band" role="alert">
+      {words[connection]} {block && `The figures are from ${formatTime(block.time, Date.now() / 1000)}.`}
+    </p>
+  );
+}

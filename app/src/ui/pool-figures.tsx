@@ -1,0 +1,73 @@
+import type { PoolResponse } from "../chain/schema/swap";
+
+const DAY = 86_400;
+
+/** What `earned` in `seconds` makes in a year as a part of `capital`, without compounding. */
+export function yearlyYield(
+  earned: bigint | undefined,
+  seconds: number,
+  capital: bigint | undefined,
+): string {
+  if (earned === undefined || !capital || seconds <= 0) return UNKNOWN;
+  return formatShare(earned * BigInt(365 * DAY), capital * BigInt(seconds));
+}
+
+/** Size, volume and yield of a pool. */
+export function PoolFigures({ pool }: { pool: PoolResponse }) {
+  const { live, network } = useApp();
+  const prices = usePrices().value;
+  const worth = (amounts: AssetAmount[] | undefined) => prices && amounts && dollarValue(amounts, prices);
+  const size = worth(underlying(network, pool));
+  // Anybody can create pools of tokens without a price. Their trades would give no figure.
+  const trades = useLoad(
+    ["trades", pool.pool],
+    size === undefined ? undefined : () => tradesOf(live, network, pool),
+  );
+  const { recent, seconds = DAY } = trades.value ?? {};
+  const farms = useFarms();
+  const farm = farms?.find((each) => each.pool === pool.pool);
+  const rewards = () => {
+    if (farms === undefined && network.has("incentives")) return UNKNOWN;
+    if (farm === undefined || fundedPerDay(farm) === 0n) return "None";
+    if (waits(farm)) return "Not started";
+    const daily = worth([{ asset: network.asset("XMS"), amount: fundedPerDay(farm) }]);
+    return yearlyYield(daily, DAY, worth(underlying(network, pool, BigInt(farm.staked))));
+  };
+  return (
+    <>
+      <dl className="figures">
+        <Row name="Size" value={formatDollars(size, 0)} />
+        <Row
+          name={`Volume in ${formatDuration(seconds)}`}
+          value={formatDollars(worth(recent?.map(({ paid }) => paid)), 0)}
+        />
+        <Row name="Fee APR" value={yearlyYield(worth(recent?.map(({ kept }) => kept)), seconds, size)} />
+        <Row name="Reward APR" value={rewards()} />
+      </dl>
+      {trades.error !== undefined && <p className="dim">{trades.error}</p>}
+      {prices && size === undefined && <p className="dim">An asset of this pool has no current price.</p>}
+    </>
+  );
+}
+
+export const PoolMethods = () => (
+  <details className="methods">
+    <summary>How these figures are calculated</summary>
+    <p>
+      <b>Size</b> is both reserves at the oracle's prices. USDM counts at its market price.
+    </p>
+    <p>
+      <b>Volume</b> is what traders paid in during the last day, at today's prices. The period is shorter if
+      the last 100 trades or the node's history cover less.
+    </p>
+    <p>
+      <b>Fee APR</b> is the providers' part of the fees of that period, scaled to a year and divided by the
+      size.
+    </p>
+    <p>
+      <b>Reward APR</b> is today's XMS rewards times 365, divided by the value of the staked liquidity.
+      Rewards are released over six months.
+    </p>
+    <p>Neither rate is a promise. Both leave out compounding, and what providers lose when prices move.</p>
+  </details>
+);

@@ -1,0 +1,6 @@
+/** Says which assets a sum in dollars leaves out. */
+export function Unpriced({ assets }: { assets: AssetId[] }) {
+  const { network } = useApp();
+  const symbols = listOf([...new Set(assets.map((asset) => network.assetOf(asset).symbol))]);
+  return assets.length > 0 && <b>Not counted, for lack of a current price: {symbols}.</b>;
+}

@@ -1,0 +1,94 @@
+const VIEWS = { price: "Price", backing: "Backing", supply: "Supply" };
+const POINTS = 20;
+/** Length of an epoch in seconds. Epoch n starts at n times this. */
+const EPOCH = 180;
+const NO_PAST = "This node keeps too little of the past for a chart.";
+
+const compact = new Intl.NumberFormat(numberLocale, { notation: "compact", maximumFractionDigits: 2 });
+
+/** The peg, the backing and the supply over time. `pool` is where USDM trades. */
+export default function UsdmHistory({ pool }: { pool: number | undefined }) {
+  const [view, choose] = useState<keyof typeof VIEWS>(pool === undefined ? "backing" : "price");
+  return (
+    <>
+      <div className="lead">
+        <h2>History</h2>
+        <Tabs name="History" of={VIEWS} chosen={view} choose={choose} />
+      </div>
+      {view === "price" &&
+        (pool === undefined ? <p className="empty">USDM is not traded yet</p> : <Price pool={pool} />)}
+      {view === "backing" && <Backing />}
+      {view === "supply" && <Supply />}
+      <p className="dim small">
+        Up to {POINTS} samples, as far back as the node remembers. Moves between them are not shown.
+      </p>
+    </>
+  );
+}
+
+function Price({ pool }: { pool: number }) {
+  const { live, network } = useApp();
+  const points = useLoad(["peg", pool], () =>
+    sampleState(live, network.query("swap", { pool: { pool } }), POINTS, async (state, height) => {
+      const market = usdmMarket(network, [state]);
+      const quote = market && (await queryPast(live, oraclePrice(network, market.quote.id), height));
+      const price = market && inDollars(market.price, quote?.dollars);
+      return price === undefined ? null : Number(price) / 1e18;
+    }),
+  );
+  const name = "Price of USDM in dollars";
+  return (
+    <Chart
+      of={points}
+      empty={NO_PAST}
+      name={name}
+      series={[{ name, colour: "usdm" }]}
+      label={(price) => `$${formatFloat(price, 3)}`}
+      includes={[0.99, 1.01]}
+    />
+  );
+}
+
+function Backing() {
+  const { live, network } = useApp();
+  const points = useLoad(["backing"], () =>
+    // The treasury counts an asset without a price as 0, which would look like a loss.
+    sampleState(live, network.query("treasury", { solvency: {} }), POINTS, async ({ coverage, unpriced }) =>
+      coverage == null || unpriced.length > 0 ? null : Number(coverage),
+    ),
+  );
+  const name = "Assets as a share of the USDM in circulation";
+  return (
+    <Chart
+      of={points}
+      empty={NO_PAST}
+      name={name}
+      series={[{ name, colour: "usdm" }]}
+      label={(bps) => percent(Math.round(bps))}
+      includes={[9_500, 10_500]}
+    />
+  );
+}
+
+function Supply() {
+  const { live, network } = useApp();
+  const points = useLoad(["supply"], async () =>
+    (await sampleEvents(live, network.address("treasury"), "mars_epoch", POINTS)).map((row) => ({
+      time: Number(row.epoch) * EPOCH,
+      values: [Number(row.cap_user) / 1e6, Number(row.user_owned) / 1e6],
+    })),
+  );
+  return (
+    <Chart
+      of={points}
+      empty="The chart starts once USDM is minted or redeemed in two epochs."
+      name="USDM in circulation, and the supply that XMS supports"
+      series={[
+        { name: "Supported by XMS", colour: "xms" },
+        { name: "USDM in circulation", colour: "usdm" },
+      ]}
+      label={compact.format}
+      includes={[0]}
+    />
+  );
+}

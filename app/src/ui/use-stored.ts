@@ -1,0 +1,17 @@
+/** State that survives a reload, kept apart for each chain. What `isValid` rejects counts as absent. */
+export function useStored<T>(storage: Storage, name: string, isValid: (stored: T) => boolean) {
+  const key = `mars.${name}.${useApp().network.file.chain_id}`;
+  const [value, set] = useState<T | undefined>(() => {
+    try {
+      const stored = JSON.parse(storage.getItem(key) ?? "") as T;
+      return isValid(stored) ? stored : undefined;
+    } catch {
+      return undefined;
+    }
+  });
+  useEffect(() => {
+    if (value === undefined) storage.removeItem(key);
+    else storage.setItem(key, JSON.stringify(value));
+  }, [storage, key, value]);
+  return [value, set] as const;
+}
