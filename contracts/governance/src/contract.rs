@@ -96,7 +96,9 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
         QueryMsg::Proposals { start_before, limit } => {
             to_json_binary(&query::proposals(deps, &env, start_before, limit)?)
         }
-        QueryMsg::Vote { proposal, voter } => to_json_binary(&query::vote(deps, proposal, &voter)?),
+        QueryMsg::Vote { proposal, voter } | QueryMsg::VoteOf { proposal, voter } => {
+            to_json_binary(&query::vote(deps, proposal, &voter)?)
+        }
         QueryMsg::Votes { proposal, start_after, limit } => {
             to_json_binary(&query::votes(deps, proposal, start_after, limit)?)
         }

@@ -12,11 +12,19 @@ use crate::network::Network;
 use crate::{Error, Result};
 
 /// Queries all switches of the contract `name` in the network file, each as it appears in the contract's
-/// messages. Those of the oracle are its assets. Tokens and the MarsDAO have none.
+/// messages. Those of the oracle are its assets. Some contracts have none.
 pub async fn query(chain: &Chain, network: &Network, name: &str) -> Result<Vec<PauseEntry<Value>>> {
     let address = &network.contract(name)?.address;
     match Contract::from_key(name) {
-        Some(Contract::Usdm | Contract::Xms | Contract::Lp | Contract::Governance) => Ok(vec![]),
+        Some(
+            Contract::Usdm
+            | Contract::Xms
+            | Contract::Lp
+            | Contract::Governance
+            | Contract::Gateway
+            | Contract::Outbox
+            | Contract::Delegator,
+        ) => Ok(vec![]),
         Some(Contract::Oracle) => {
             let now = chain.status().await?.block_time;
             let query = oracle::QueryMsg::Sources { start_after: None, limit: PAGE };

@@ -1,5 +1,5 @@
 //! Prints as JSON what clients need and the contracts' schemas do not contain: the messages inside a cw20
-//! `Send`, the bounds of parameters, the events, and an explanation of each refusal.
+//! `Send`, the gateway's memo, the bounds of parameters, the events, and an explanation of each refusal.
 
 use std::collections::BTreeMap;
 use std::error::Error;
@@ -8,8 +8,8 @@ use cosmwasm_schema::schema_for;
 use mars_types::events::EVENTS;
 use mars_types::refusal::{InvalidInput, RefusalCode};
 use mars_types::{
-    airdrop, bridge, collector, fixed_income, genesis, governance, incentives, membership, payments, sale,
-    staking, swap, treasury, vesting,
+    airdrop, bridge, collector, fixed_income, gateway, genesis, governance, incentives, membership, payments,
+    sale, staking, swap, treasury, vesting,
 };
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -92,6 +92,7 @@ fn main() -> Result<(), Box<dyn Error>> {
             "mars-membership": schema_for!(membership::Cw20HookMsg),
             "mars-payments": schema_for!(payments::Cw20HookMsg),
         },
+        "memo": { "mars-gateway": schema_for!(gateway::Memo) },
         "bounds": {
             "mars-treasury": bounds(&treasury::Params::default(), treasury::Params::check)?,
             "mars-swap": bounds(&swap::Params::default(), swap::Params::check)?,

@@ -1,5 +1,6 @@
 //! The catalogue of the protocol's contracts. The MarsDAO, tests, the client and the scripts read it.
 
+use crate::delegator;
 use crate::governance::Role;
 
 /// Properties of a contract.
@@ -186,11 +187,37 @@ contracts! {
         role: None,
         light: &[],
     }
+    Gateway {
+        key: "gateway",
+        name: "mars:gateway",
+        wasm: "mars_gateway.wasm",
+        role: Some(Role::Other),
+        light: &[],
+    }
+    /// Each user of the gateway has their own, which is never migrated.
+    Outbox {
+        key: "outbox",
+        name: "mars:outbox",
+        wasm: "mars_outbox.wasm",
+        role: None,
+        light: &[],
+    }
+    /// Each venue has its own, named `bond` or `delegator-NAME` in network files.
+    Delegator {
+        key: "delegator",
+        name: "mars:delegator",
+        wasm: "mars_delegator.wasm",
+        role: Some(Role::Other),
+        light: &[],
+    }
 }
 
 impl Contract {
     /// The contract with this key in a network file.
     pub fn from_key(key: &str) -> Option<Self> {
+        if key == delegator::BOND || key.starts_with(delegator::NAME_PREFIX) {
+            return Some(Self::Delegator);
+        }
         Self::ALL.into_iter().find(|contract| contract.info().key == key)
     }
 
@@ -217,6 +244,7 @@ impl Contract {
     pub const fn is_optional(self) -> bool {
         self.is_of_launch()
             || matches!(self, Self::FixedIncome | Self::Membership | Self::Payments | Self::Bridge)
+            || matches!(self, Self::Gateway | Self::Outbox | Self::Delegator)
     }
 
     /// Whether a message to a contract registered as `role` leaves a proposal light.

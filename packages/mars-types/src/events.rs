@@ -1223,4 +1223,138 @@ events! {
         /// Whether it is closed.
         closed: bool,
     }
+    /// Conversion between a token and its bank coin was opened.
+    "mars_coins_opened" CoinsOpened {
+        /// Account whose tokens were locked and burned.
+        sender: Addr,
+        /// Denom of the coin.
+        denom: String,
+        /// Units of the token locked for coins that were already outside.
+        locked: Uint128,
+        /// Units of the token burned because their coins no longer exist.
+        burned: Uint128,
+    }
+    /// Tokens were converted to coins.
+    "mars_to_coins" ToCoins {
+        /// Account whose tokens were locked.
+        owner: Addr,
+        /// Account that received the coins.
+        recipient: Addr,
+        /// Denom of the coin.
+        denom: String,
+        /// In units of the coin.
+        amount: Uint128,
+    }
+    /// Coins were converted to tokens.
+    "mars_from_coins" FromCoins {
+        /// Account that received the tokens.
+        owner: Addr,
+        /// Denom of the coin.
+        denom: String,
+        /// In units of the coin.
+        amount: Uint128,
+    }
+    /// Locked tokens were burned because their coins are lost.
+    "mars_lost_burned" LostBurned {
+        /// Denom of the coin.
+        denom: String,
+        /// In units of the coin.
+        amount: Uint128,
+    }
+    /// The gateway carried out an order from another chain.
+    "mars_gateway_order" GatewayOrder {
+        /// Account on this chain that owns the result.
+        owner: Addr,
+        /// Channel on this chain on which the order arrived.
+        channel: String,
+        /// Sequence of its packet.
+        sequence: u64,
+        /// Denom of the result.
+        denom: String,
+        /// In units of the coin.
+        amount: Uint128,
+        /// The owner, or the owner's outbox if the result is forwarded.
+        recipient: Addr,
+    }
+    /// Coins that had arrived without an order were taken out of the gateway.
+    "mars_gateway_swept" GatewaySwept {
+        /// Account that received them.
+        recipient: Addr,
+        /// Denom of the coin.
+        denom: String,
+        /// In units of the coin.
+        amount: Uint128,
+    }
+    /// An outbox sent coins to another chain.
+    "mars_outbox_sent" OutboxSent {
+        /// Account that owns a refund.
+        owner: Addr,
+        /// Channel on this chain.
+        channel: String,
+        /// Recipient on the other chain.
+        receiver: String,
+        /// Denom of the coin.
+        denom: String,
+        /// In units of the coin.
+        amount: Uint128,
+    }
+    /// An outbox paid a refund to its owner.
+    "mars_outbox_withdrawn" OutboxWithdrawn {
+        /// Account that was paid.
+        owner: Addr,
+        /// Denom of the coin.
+        denom: String,
+        /// In units of the coin.
+        amount: Uint128,
+    }
+    /// A delegator staked assets.
+    "mars_venue_staked" VenueStaked {
+        /// The staked asset.
+        asset: Asset,
+        /// In units of the asset.
+        amount: Uint128,
+        /// The validator, or the staking contract of the other DAO.
+        validator: String,
+    }
+    /// A delegator unstaked assets.
+    "mars_venue_unstaked" VenueUnstaked {
+        /// The staked asset.
+        asset: Asset,
+        /// In units of the asset.
+        amount: Uint128,
+        /// The validator, or the staking contract of the other DAO.
+        validator: String,
+    }
+    /// The owner of a delegator decided how it votes.
+    "mars_venue_decided" VenueDecided {
+        /// Number of the proposal at the venue.
+        proposal: u64,
+        /// `yes`, `no`, `abstain` or `no_with_veto`.
+        option: String,
+    }
+    /// A delegator voted.
+    "mars_venue_voted" VenueVoted {
+        /// Number of the proposal at the venue.
+        proposal: u64,
+        /// `yes`, `no`, `abstain` or `no_with_veto`.
+        option: String,
+    }
+    /// A delegator sent assets home.
+    "mars_given_back" GivenBack {
+        /// Asset that was sent.
+        asset: Asset,
+        /// In units of the asset.
+        amount: Uint128,
+        /// The treasury or the DAO.
+        recipient: Addr,
+    }
+    /// The treasury booked assets that had been staked elsewhere.
+    "mars_taken_back" TakenBack {
+        /// Contract that returned them.
+        sender: Addr,
+        /// Asset that was returned.
+        asset: Asset,
+        /// In units of the asset.
+        amount: Uint128,
+    }
 }

@@ -75,7 +75,7 @@ pub enum ExecuteMsg {
         notes: Uint128,
         /// Minimum uusdm to receive.
         min_out: Uint128,
-        /// Last block time at which this may be executed, seconds.
+        /// Last block time at which this may be executed, Unix seconds.
         deadline: u64,
         /// Receives the USDM. Default: the sender.
         recipient: Option<String>,
@@ -91,10 +91,18 @@ pub enum ExecuteMsg {
         notes: Uint128,
         /// Minimum uusdm to receive after the old debt is repaid.
         min_out: Uint128,
+        /// Last block time at which this may be executed, Unix seconds.
         deadline: u64,
     },
     /// Lender: sells notes to the pool before their date.
-    Sell { date: u64, notes: Uint128, min_out: Uint128, deadline: u64, recipient: Option<String> },
+    Sell {
+        date: u64,
+        notes: Uint128,
+        min_out: Uint128,
+        /// Last block time at which this may be executed, Unix seconds.
+        deadline: u64,
+        recipient: Option<String>,
+    },
     /// Provider: withdraws a share of the pool, USDM and notes. Cannot be paused.
     Withdraw { date: u64, units: Uint128, recipient: Option<String> },
     /// Lender: transfers notes before their date.
@@ -147,7 +155,13 @@ pub enum ExecuteMsg {
 #[cw_serde]
 pub enum Cw20HookMsg {
     /// Anyone: buys exactly this many notes.
-    Lend { date: u64, notes: Uint128, deadline: u64, recipient: Option<String> },
+    Lend {
+        date: u64,
+        notes: Uint128,
+        /// Last block time at which this may be executed, Unix seconds.
+        deadline: u64,
+        recipient: Option<String>,
+    },
     /// Anyone: buys notes, then provides the rest of the USDM together with notes in proportion to the pool. The first
     /// provision opens the date.
     Provide {
@@ -155,6 +169,7 @@ pub enum Cw20HookMsg {
         /// Notes to buy first, in addition to those that the sender has; all of the pool's if it has fewer.
         buy: Uint128,
         min_units: Uint128,
+        /// Last block time at which this may be executed, Unix seconds.
         deadline: u64,
     },
     /// Anyone: repays a part of a loan, or all of it. Cannot be paused.
@@ -164,6 +179,7 @@ pub enum Cw20HookMsg {
         /// Default: the sender.
         borrower: Option<String>,
         notes: Uint128,
+        /// Last block time at which this may be executed, Unix seconds.
         deadline: u64,
     },
     /// Anyone: repays a loan that is late or short of collateral, for collateral that is worth more. While the
@@ -174,13 +190,21 @@ pub enum Cw20HookMsg {
         borrower: String,
         /// Minimum units of the collateral to receive.
         min_taken: Uint128,
+        /// Last block time at which this may be executed, Unix seconds.
         deadline: u64,
         recipient: Option<String>,
     },
     /// Anyone: adds to the reserve, where it stays for losses, or with a date makes good its losses.
     Fund { date: Option<u64> },
     /// With a collateral token: same as [`ExecuteMsg::Borrow`].
-    Borrow { date: u64, notes: Uint128, min_out: Uint128, deadline: u64, recipient: Option<String> },
+    Borrow {
+        date: u64,
+        notes: Uint128,
+        min_out: Uint128,
+        /// Last block time at which this may be executed, Unix seconds.
+        deadline: u64,
+        recipient: Option<String>,
+    },
 }
 
 /// Can be paused independently of each other. Repaying, claiming, withdrawing and adding collateral cannot.

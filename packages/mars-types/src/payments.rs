@@ -140,7 +140,7 @@ pub enum ExecuteMsg {
         signature: HexBinary,
         /// From the asset paid to USDM.
         route: Vec<Hop>,
-        /// Last block time at which this may be executed, seconds.
+        /// Last block time at which this may be executed, Unix seconds.
         deadline: u64,
         /// Receives refunds. Default: the sender.
         refund_to: Option<String>,
@@ -173,6 +173,7 @@ pub enum Cw20HookMsg {
         signature: HexBinary,
         #[serde(default)]
         route: Vec<Hop>,
+        /// Last block time at which this may be executed, Unix seconds.
         deadline: u64,
         refund_to: Option<String>,
     },

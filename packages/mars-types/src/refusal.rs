@@ -55,7 +55,7 @@ refusal_codes! {
     AssetCap "asset_cap" "The deposit would raise the treasury's holding above the cap of this asset." "Both numbers are in units of the asset."
     MintLimit "mint_limit" "The mint exceeds what is left of the daily limit, which refills steadily over a day."
     SupplyCap "supply_cap" "After the mint, user-owned USDM would exceed `cap_user`, the amount that XMS supports in this epoch."
-    CoverageShort "coverage_short" "User-owned USDM would exceed the external assets. Only surplus can pay for a mint with XMS, or be paired with XMS in a pool; `fund_surplus` adds to it."
+    CoverageShort "coverage_short" "User-owned USDM would exceed the external assets. Only surplus can pay for a mint with XMS, be staked elsewhere, or be paired with XMS in a pool; `fund_surplus` adds to it."
     SpendLimit "spend_limit" "The value exceeds what is left of the daily spending limit, a share of the external assets that refills over a day." "Both numbers are in 10^-6 US dollars."
     MinOut "min_out" "The result would be less than the minimum that the caller accepts."
     TooSmall "too_small" "The amount is too small to yield anything."
@@ -134,6 +134,12 @@ refusal_codes! {
     NoAnswer "no_answer" "Another contract, given as the value, did not answer a query, or answered in an unknown format. Nothing was changed. Query it directly to see its error."
     Overflow "overflow" "A number is too large. Nothing was changed."
     Chain "chain" "The chain or another contract returned an error."
+    NoCoins "no_coins" "This token has no bank coin on this chain, or its coins have not been opened yet."
+    CoinsOpen "coins_open" "The coins of this token are already open, and their denom is permanent."
+    CoinSupply "coin_supply" "Too few coins exist, or backing those outside the token contract would take more tokens than the caller allows. Attach all unissued coins."
+    BadOrder "bad_order" "The gateway cannot read this transfer or its memo, or is not its receiver. The transfer is refunded on the chain that sent it."
+    Undecided "undecided" "The MarsDAO has not decided how this delegator votes on the proposal."
+    WrongVenue "wrong_venue" "This is not possible where this delegator stakes. Only the chain has validators and vetoes, and each venue has its own kind of proposal."
 }
 
 impl fmt::Display for RefusalCode {

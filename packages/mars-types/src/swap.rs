@@ -148,7 +148,7 @@ pub enum ExecuteMsg {
         amounts: Vec<Uint128>,
         /// Minimum LP units to receive.
         min_lp: Uint128,
-        /// Last block time at which this may be executed, seconds.
+        /// Last block time at which this may be executed, Unix seconds.
         deadline: u64,
         /// Receives the LP tokens. Default: the sender.
         recipient: Option<String>,
@@ -158,6 +158,7 @@ pub enum ExecuteMsg {
         route: Vec<Hop>,
         /// Minimum to receive of the route's last asset.
         min_out: Uint128,
+        /// Last block time at which this may be executed, Unix seconds.
         deadline: u64,
         recipient: Option<String>,
         /// Whose rewards for trades the fees count for; none: nobody's.
@@ -169,6 +170,7 @@ pub enum ExecuteMsg {
     SwapExactOut {
         route: Vec<Hop>,
         amount_out: Uint128,
+        /// Last block time at which this may be executed, Unix seconds.
         deadline: u64,
         recipient: Option<String>,
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -226,6 +228,7 @@ pub enum Cw20HookMsg {
     Swap {
         route: Vec<Hop>,
         min_out: Uint128,
+        /// Last block time at which this may be executed, Unix seconds.
         deadline: u64,
         recipient: Option<String>,
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -235,21 +238,35 @@ pub enum Cw20HookMsg {
     SwapExactOut {
         route: Vec<Hop>,
         amount_out: Uint128,
+        /// Last block time at which this may be executed, Unix seconds.
         deadline: u64,
         recipient: Option<String>,
         #[serde(default, skip_serializing_if = "Option::is_none")]
         miner: Option<String>,
     },
     /// Adds liquidity of this token alone, without an allowance.
-    Provide { pool: u32, min_lp: Uint128, deadline: u64, recipient: Option<String> },
+    Provide {
+        pool: u32,
+        min_lp: Uint128,
+        /// Last block time at which this may be executed, Unix seconds.
+        deadline: u64,
+        recipient: Option<String>,
+    },
     /// With LP tokens: withdraws a share of every asset. Cannot be paused.
-    Withdraw { pool: u32, min_outs: Vec<Uint128>, deadline: u64, recipient: Option<String> },
+    Withdraw {
+        pool: u32,
+        min_outs: Vec<Uint128>,
+        /// Last block time at which this may be executed, Unix seconds.
+        deadline: u64,
+        recipient: Option<String>,
+    },
     /// With LP tokens: withdraws a single asset. This counts as a trade, so it pays the fee for the imbalance
     /// and is paused together with swaps.
     WithdrawOne {
         pool: u32,
         asset: AssetUnchecked,
         min_out: Uint128,
+        /// Last block time at which this may be executed, Unix seconds.
         deadline: u64,
         recipient: Option<String>,
     },

@@ -1,10 +1,16 @@
-//! The cw20 tokens: USDM, XMS and one per pool. All accept `cw20::Cw20ExecuteMsg` and answer cw20's queries,
-//! for which the cw20 crate has no schema.
+//! The cw20 tokens: USDM, XMS and one per pool. All accept `cw20::Cw20ExecuteMsg` and answer cw20's queries.
+//! USDM and XMS can also be bank coins.
 
 use cosmwasm_schema::{QueryResponses, cw_serde};
 use cosmwasm_std::{Addr, QuerierWrapper, StdError, StdResult, Uint128};
 use cw20::Cw20Coin;
 use serde::Deserialize;
+
+mod coins;
+mod execute;
+
+pub use coins::*;
+pub use execute::ExecuteMsg;
 
 /// Decimals of every token of the protocol.
 pub const DECIMALS: u8 = 6;
@@ -94,13 +100,16 @@ pub enum QueryMsg {
     /// Always an error; there is no logo.
     #[returns(cw20::DownloadLogoResponse)]
     DownloadLogo {},
-    /// Whether the balances add up to the supply. Reads every account, so it fails once there are more than
-    /// the chain's query gas limit allows.
+    /// Whether the balances add up to the supply, and all coins are backed. Reads every account, so it fails
+    /// once there are more than the chain's query gas limit allows.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
     /// All allowances given to the spender, ordered by owner. Limit 10 by default, 30 at most.
     #[returns(cw20::AllSpenderAllowancesResponse)]
     AllSpenderAllowances { spender: String, start_after: Option<String>, limit: Option<u32> },
+    /// The token's bank coin, and what backs it.
+    #[returns(CoinsResponse)]
+    Coins {},
 }
 
 /// Supply of USDM or XMS, read directly from storage, which is cheaper than a smart query.

@@ -3,10 +3,9 @@
 mod unknown;
 
 use cosmwasm_schema::schemars::JsonSchema;
-use cw20::Cw20ExecuteMsg;
 use mars_types::{
-    Contract, airdrop, bridge, collector, fixed_income, genesis, governance, incentives, membership, oracle,
-    payments, sale, staking, swap, treasury, vesting,
+    Contract, airdrop, bridge, collector, delegator, fixed_income, gateway, genesis, governance, incentives,
+    membership, oracle, outbox, payments, sale, staking, swap, token, treasury, vesting,
 };
 use serde::de::{DeserializeOwned, Error as _};
 use serde::{Deserialize, Deserializer, Serialize};
@@ -38,7 +37,7 @@ impl Decoded {
 /// Decodes a message that executes a contract.
 pub fn execute(contract: Contract, message: &[u8]) -> Decoded {
     match contract {
-        Contract::Usdm | Contract::Xms | Contract::Lp => decode::<Cw20ExecuteMsg>(message),
+        Contract::Usdm | Contract::Xms | Contract::Lp => decode::<token::ExecuteMsg>(message),
         Contract::Oracle => decode::<oracle::ExecuteMsg>(message),
         Contract::Treasury => decode::<treasury::ExecuteMsg>(message),
         Contract::Swap => decode::<swap::ExecuteMsg>(message),
@@ -54,6 +53,9 @@ pub fn execute(contract: Contract, message: &[u8]) -> Decoded {
         Contract::Payments => decode::<payments::ExecuteMsg>(message),
         Contract::Bridge => decode::<bridge::ExecuteMsg>(message),
         Contract::Governance => decode::<governance::ExecuteMsg>(message),
+        Contract::Gateway => decode::<gateway::ExecuteMsg>(message),
+        Contract::Outbox => decode::<outbox::ExecuteMsg>(message),
+        Contract::Delegator => decode::<delegator::ExecuteMsg>(message),
     }
 }
 
@@ -77,7 +79,10 @@ pub fn hook(contract: Contract, message: &[u8]) -> Decoded {
         | Contract::Lp
         | Contract::Oracle
         | Contract::Collector
-        | Contract::Governance => Decoded::failed("the contract takes no tokens with a message"),
+        | Contract::Governance
+        | Contract::Gateway
+        | Contract::Outbox
+        | Contract::Delegator => Decoded::failed("the contract takes no tokens with a message"),
     }
 }
 

@@ -20,8 +20,10 @@ pub enum QueryMsg {
     /// Proposals before `start_before`, newest first. Limit 30 by default, 100 at most.
     #[returns(ProposalsResponse)]
     Proposals { start_before: Option<u64>, limit: Option<u32> },
-    /// An account's vote on a proposal, if any.
+    /// The same as [`Self::VoteOf`], and answered by every release. It is not in the schema, because generated
+    /// clients cannot have a query and a message of the same name.
     #[returns(VoteResponse)]
+    #[schemars(skip)]
     Vote { proposal: u64, voter: String },
     /// Votes on a proposal, by address. Limit 30 by default, 100 at most.
     #[returns(VotesResponse)]
@@ -44,6 +46,9 @@ pub enum QueryMsg {
     /// The timelock of a proposal with these messages, if it were queued now.
     #[returns(TimelockResponse)]
     Timelock { messages: Vec<CosmosMsg> },
+    /// An account's vote on a proposal, if any. Also answered under the name `vote`.
+    #[returns(VoteResponse)]
+    VoteOf { proposal: u64, voter: String },
 }
 
 #[cw_serde]

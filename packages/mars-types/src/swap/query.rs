@@ -38,6 +38,7 @@ pub enum QueryMsg {
         amount: Uint128,
         route: Vec<Hop>,
         min_out: Option<Uint128>,
+        /// Last block time at which this may be executed, Unix seconds.
         deadline: Option<u64>,
     },
     /// What buying exactly `amount_out` would do in this block. `max_in` and `deadline` are checked if given.
@@ -47,6 +48,7 @@ pub enum QueryMsg {
         amount_out: Uint128,
         route: Vec<Hop>,
         max_in: Option<Uint128>,
+        /// Last block time at which this may be executed, Unix seconds.
         deadline: Option<u64>,
     },
     /// What adding these amounts would do in this block. The first liquidity of a reserved pool requires the
@@ -56,13 +58,20 @@ pub enum QueryMsg {
         pool: u32,
         amounts: Vec<Uint128>,
         min_lp: Option<Uint128>,
+        /// Last block time at which this may be executed, Unix seconds.
         deadline: Option<u64>,
         #[serde(default, skip_serializing_if = "Option::is_none")]
         sender: Option<String>,
     },
     /// What withdrawing a share of every asset would do in this block.
     #[returns(crate::refusal::Simulation<super::WithdrawReceipt>)]
-    SimulateWithdraw { pool: u32, lp: Uint128, min_outs: Option<Vec<Uint128>>, deadline: Option<u64> },
+    SimulateWithdraw {
+        pool: u32,
+        lp: Uint128,
+        min_outs: Option<Vec<Uint128>>,
+        /// Last block time at which this may be executed, Unix seconds.
+        deadline: Option<u64>,
+    },
     /// What withdrawing a single asset would do in this block.
     #[returns(crate::refusal::Simulation<super::WithdrawReceipt>)]
     SimulateWithdrawOne {
@@ -70,6 +79,7 @@ pub enum QueryMsg {
         lp: Uint128,
         asset: AssetUnchecked,
         min_out: Option<Uint128>,
+        /// Last block time at which this may be executed, Unix seconds.
         deadline: Option<u64>,
     },
     /// Consistent figures for each pool as of the end of the previous block, so nothing in this block can

@@ -22,7 +22,13 @@ pub enum QueryMsg {
     Ownership {},
     /// What a mint of `amount` would do in this block. `min_out` and `deadline` are checked if given.
     #[returns(crate::refusal::Simulation<super::MintReceipt>)]
-    SimulateMint { asset: AssetUnchecked, amount: Uint128, min_out: Option<Uint128>, deadline: Option<u64> },
+    SimulateMint {
+        asset: AssetUnchecked,
+        amount: Uint128,
+        min_out: Option<Uint128>,
+        /// Last block time at which this may be executed, Unix seconds.
+        deadline: Option<u64>,
+    },
     /// The minimum amount of the asset that mints at least `usdm`, and what minting with it would do.
     #[returns(super::MintRequirement)]
     RequiredForMint { asset: AssetUnchecked, usdm: Uint128 },
@@ -33,6 +39,7 @@ pub enum QueryMsg {
         #[serde(default)]
         queue: bool,
         min_out: Option<Uint128>,
+        /// Last block time at which this may be executed, Unix seconds.
         deadline: Option<u64>,
     },
     /// What settling up to `limit` places would do in this block.
@@ -56,7 +63,12 @@ pub enum QueryMsg {
     Claims { owner: Option<String>, start_after: Option<u64>, limit: Option<u32> },
     /// What `Allocate` would do in this block.
     #[returns(crate::refusal::Simulation<super::AllocateReceipt>)]
-    SimulateAllocate { pool: u32, amount: Uint128, deadline: Option<u64> },
+    SimulateAllocate {
+        pool: u32,
+        amount: Uint128,
+        /// Last block time at which this may be executed, Unix seconds.
+        deadline: Option<u64>,
+    },
     /// What a launch by the genesis contract would do in this block, including how much of the asset it has to send.
     #[returns(crate::refusal::Simulation<crate::launch::LaunchReceipt>)]
     SimulateLaunch { asset: AssetUnchecked, terms: LaunchTerms },
