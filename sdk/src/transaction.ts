@@ -1,6 +1,8 @@
 // Transactions as CometBFT returns them.
 
-export type Event = { type: string; attributes: { key: string; value: string }[] };
+import type { Events } from "./schema/events.js";
+
+export type Event = { type: string; attributes: readonly { key: string; value: string }[] };
 export type TxResult = { code: number; codespace?: string; log: string; events: Event[]; gas_used?: string };
 export type Transaction = { hash: string; height: string; tx_result: TxResult };
 
@@ -13,3 +15,10 @@ export const protocolEvents = (events: Event[]) =>
   events
     .filter((event) => event.type.startsWith("wasm-mars_"))
     .map((event) => ({ name: event.type.slice("wasm-".length), attributes: attributesOf(event) }));
+
+/** The events of one kind that a contract emitted. Its address matters, because any contract can use any name. */
+export const findEvents = <N extends keyof Events>(events: readonly Event[], contract: string, name: N): Events[N][] =>
+  events
+    .filter(({ type }) => type === `wasm-${name}`)
+    .map(attributesOf)
+    .filter((attributes) => attributes._contract_address === contract) as Events[N][];

@@ -1,5 +1,7 @@
-import { contractQuery, type Query } from "./query";
-import type { Contracts } from "./schema/contracts";
+import { type AssetAmount, parseUnits } from "./amount.js";
+import type { Call } from "./message.js";
+import { contractQuery, type Query } from "./query.js";
+import type { Contracts } from "./schema/contracts.js";
 
 /** The network file: what `marsd deploy` writes and every client reads. */
 export type NetworkFile = {
@@ -17,16 +19,22 @@ export type NetworkFile = {
       high_gas_price?: number;
     }[];
   };
+  staking?: { staking_tokens: { denom: string }[] };
   apis: { rpc: { address: string }[]; rest: { address: string }[] };
   assets: {
     base: string;
     symbol: string;
     name: string;
+    type_asset?: string;
     address?: string;
     denom_units: { denom: string; exponent: number; aliases?: string[] }[];
   }[];
   mars: {
     contracts: Record<string, { address: string }>;
+    /** The denoms of the tokens that are also bank coins, by the names of their contracts. */
+    coins?: Record<string, string>;
+    /** Whether clients convert between those tokens and their coins. */
+    convert?: boolean;
     /** Connected chains from which tokens can be brought back in the app. */
     chains?: NetworkFile[];
   };
@@ -34,7 +42,13 @@ export type NetworkFile = {
 
 /** A coin of the bank module or a cw20 token, as contracts name it. */
 export type AssetId = { native: string } | { cw20: string };
-export type Asset = { id: AssetId; key: string; symbol: string; name: string; decimals: number };
+export type Asset = { id: AssetId; key: string; symbol: string; name: string; decimals: number;
+  /** The denom of a cw20 token's bank coin, where clients treat both as one asset. */
+  coin?: string;
+};
+
+/** A coin that pays fees, with the prices of a unit of gas in base units. */
+export type FeeCoin = { denom: string; minimum: number; low: number; average: number; high: number };
 
 /** An asset as contracts write it in events. */
 export const assetKey = (id: AssetId) => ("native" in id ? `native:${id.native}` : `cw20:${id.cw20}`);
@@ -79,7 +93,7 @@ function symbolOf(asset: Listed, taken: string[]): string {
 
 export type ContractName = keyof Contracts;
 
-/** The chain that this app shows, with its assets and contracts. */
+/** A chain with its assets and contracts. */
 export class Network {
   readonly file: NetworkFile;
   readonly assets: Asset[];
@@ -88,9 +102,12 @@ export class Network {
   constructor(file: NetworkFile, listed: Listed[] = []) {
     this.file = file;
     this.assets = file.assets.map((asset) => {
-      const id = asset.address === undefined ? { native: asset.base } : { cw20: asset.address };
+      // In the chain registry, coins that were bridged or made by a contract have an address too.
+      const cw20 = (asset.type_asset ?? "cw20") === "cw20" ? asset.address : undefined;
+      const id = cw20 === undefined ? { native: asset.base } : { cw20 };
+      const coin = cw20 !== undefined && file.mars?.convert && this.coinOf(cw20);
       const decimals = Math.max(...asset.denom_units.map((unit) => unit.exponent));
-      return { id, key: assetKey(id), symbol: asset.symbol, name: asset.name, decimals };
+      return { id, key: assetKey(id), symbol: asset.symbol, name: asset.name, decimals, ...(coin && { coin }) };
     });
     const units = file.assets.flatMap((asset) => asset.denom_units);
     for (const asset of listed) {
@@ -109,8 +126,12 @@ export class Network {
     return this.file.apis.rpc[0]?.address ?? "";
   }
 
+  get rpcs(): string[] {
+    return this.file.apis.rpc.map(({ address }) => address);
+  }
+
   has(contract: string): boolean {
-    return this.file.mars.contracts[contract] !== undefined;
+    return this.file.mars?.contracts?.[contract] !== undefined;
   }
 
   address(contract: ContractName): string {
@@ -131,6 +152,20 @@ export class Network {
     message: M,
   ): Query<Contracts[C]["answers"][keyof M & keyof Contracts[C]["answers"]]> {
     return contractQuery(this.address(contract), message);
+  }
+
+  /** A typed message to one of the protocol's contracts. */
+  call<C extends ContractName>(contract: C, msg: Contracts[C]["execute"] & object): Call {
+    return { contract: this.address(contract), msg };
+  }
+
+  /** Reads `"12.5 USDM"`. Refuses a symbol that several assets share. */
+  amount(text: string): AssetAmount {
+    const [, number = "", symbol] = /^([\d.]+) ?([A-Za-z]\S*)$/.exec(text) ?? [];
+    const [asset, other] = this.assets.filter((each) => each.symbol === symbol);
+    if (asset === undefined) throw new RangeError(`"${text}" is not an amount of a known asset, like "12.5 USDM"`);
+    if (other !== undefined) throw new RangeError(`${symbol} can mean ${asset.key} or ${other.key}`);
+    return { asset, amount: parseUnits(number, asset.decimals) };
   }
 
   /** Whether a text looks like an address. The chain checks it exactly. */
@@ -163,14 +198,27 @@ export class Network {
     };
   }
 
-  /** The coin that fees are paid in. */
-  get feeAsset(): Asset {
-    const denom = this.file.fees.fee_tokens[0]?.denom ?? "";
-    return this.assetOf({ native: denom });
+  /** The denom of a token's bank coin, whether or not clients convert. */
+  coinOf(token: string): string | undefined {
+    return this.file.mars?.coins?.[this.contractAt(token) ?? ""];
   }
 
-  get gasPrice(): number {
-    const fee = this.file.fees.fee_tokens[0];
-    return fee?.average_gas_price ?? fee?.fixed_min_gas_price ?? 0;
+  /** The asset that a bank coin is shown as: USDM for `uusdm`. */
+  assetOfCoin(denom: string): Asset {
+    const token = this.assets.find(({ id }) => "cw20" in id && this.coinOf(id.cw20) === denom);
+    return token ?? this.assetOf({ native: denom });
+  }
+
+  /** The coins that pay fees, USDM first. After the file's first, those without a price or an asset are left out. */
+  get feeCoins(): FeeCoin[] {
+    const all = this.file.fees.fee_tokens.flatMap(({ denom, ...fee }, at) => {
+      const price = fee.average_gas_price ?? fee.low_gas_price ?? fee.fixed_min_gas_price;
+      if (at > 0 && (price === undefined || !this.assets.includes(this.assetOfCoin(denom)))) return [];
+      const average = price ?? 0;
+      const { fixed_min_gas_price: minimum = 0, low_gas_price: low = average, high_gas_price: high = average } = fee;
+      return { denom, minimum, low, average, high };
+    });
+    const rank = ({ denom }: FeeCoin) => (denom === this.file.mars?.coins?.usdm ? 0 : 1);
+    return all.sort((a, b) => rank(a) - rank(b));
   }
 }

@@ -1,4 +1,4 @@
-import type { Network } from "../chain/network";
+import type { Network } from "./network.js";
 
 /** The DAO can spend what it holds, and the collector passes it on to stakers. */
 const CAN_HOLD = ["governance", "collector"];

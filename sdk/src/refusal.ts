@@ -1,12 +1,12 @@
-import refusals from "./schema/refusals.json";
-import type { Refusal, RefusalCode } from "./schema/treasury";
+import { ERRORS } from "./schema/errors.js";
+import type { Refusal, RefusalCode } from "./schema/treasury.js";
 
 export type { Refusal, RefusalCode };
 
 /** A contract's own simulation of a call: a receipt, or the refusal that the call would get. */
 export type Simulation<R> = { receipt?: R | null; refusal?: Refusal | null };
 
-const MEANINGS: Record<string, string> = refusals;
+const MEANINGS: Record<string, string> = ERRORS;
 
 /** The contracts' explanation of a code. */
 export const explainCode = (code: string): string | undefined => MEANINGS[code];
@@ -24,9 +24,26 @@ export function findRefusal(text: string): Refusal | undefined {
   const parts = text.slice(0, begin).split(": ");
   for (let at = parts.length - 1; at > 0; at--) {
     const code = parts[at - 1];
-    if (code !== undefined && code in MEANINGS) {
+    if (code !== undefined && Object.hasOwn(MEANINGS, code)) {
       return { code: code as RefusalCode, message: parts.slice(at).join(": "), value, limit };
     }
   }
   return undefined;
+}
+
+/** A contract refused a quote or a simulation. Nothing was sent. */
+export class Refused extends Error {
+  override name = "Refused";
+  readonly refusal: Refusal;
+
+  constructor(refusal: Refusal) {
+    super(`${refusal.code}: ${refusal.message} (value ${refusal.value}, limit ${refusal.limit})`);
+    this.refusal = refusal;
+  }
+}
+
+/** The receipt of a simulation. Throws `Refused` if the contract would refuse. */
+export function receiptOf<R>({ receipt, refusal }: Simulation<R>): R {
+  if (receipt) return receipt;
+  throw refusal ? new Refused(refusal) : new Error("The simulation has neither a receipt nor a refusal.");
 }

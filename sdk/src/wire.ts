@@ -1,4 +1,4 @@
-// The part of protobuf that queries need. Signing uses a library, which is loaded when a wallet is connected.
+// The part of protobuf that queries need. It spares pages that only read the weight of CosmJS.
 
 const utf8 = new TextEncoder();
 const text = new TextDecoder();
@@ -13,10 +13,11 @@ function varint(value: number): number[] {
 export const toHex = (bytes: Iterable<number>) =>
   Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
 
-/** A message of strings or bytes: field 1, field 2 and so on; in hexadecimal digits. */
-export function encodeFields(...fields: (string | Uint8Array)[]): string {
+/** A message of strings, bytes or numbers: field 1, field 2 and so on; in hexadecimal digits. */
+export function encodeFields(...fields: (string | Uint8Array | number)[]): string {
   return toHex(
     fields.flatMap((field, index) => {
+      if (typeof field === "number") return [(index + 1) << 3, ...varint(field)];
       const value = typeof field === "string" ? utf8.encode(field) : field;
       return [((index + 1) << 3) | 2, ...varint(value.length), ...value];
     }),

@@ -23,8 +23,8 @@ function type(schema) {
   if (schema.$ref) return identifier(schema.$ref.split("/").pop());
   if (schema.allOf?.length === 1) return type(schema.allOf[0]);
   const choices = schema.oneOf ?? schema.anyOf;
-  if (choices) return choices.map(type).join(" | ");
-  if (schema.enum) return schema.enum.map((value) => JSON.stringify(value)).join(" | ");
+  if (choices) return choices.map(type).join(" | ") || "never";
+  if (schema.enum) return schema.enum.map((value) => JSON.stringify(value)).join(" | ") || "never";
   if (Array.isArray(schema.type)) return schema.type.map((one) => type({ ...schema, type: one })).join(" | ");
   if (schema.type === "object") return object(schema);
   if (schema.type === "array") return array(schema);
@@ -42,10 +42,11 @@ export function types(file, contract) {
     }
     found.set(identifier(name), schema);
   };
+  add("InstantiateMsg", contract.instantiate);
   add("ExecuteMsg", contract.execute);
-  add("QueryMsg", contract.query);
+  add("QueryMsg", contract.query ?? { type: "never" });
   add("ReceiveMsg", contract.receive);
-  const answers = Object.entries(contract.responses).map(([query, schema]) => {
+  const answers = Object.entries(contract.responses ?? {}).map(([query, schema]) => {
     const own =
       /^[A-Z]/.test(schema.title ?? "") && schema.type === "object" && !found.has(identifier(schema.title));
     const name = own ? schema.title : `Answer_${query}`;
@@ -65,10 +66,31 @@ export function contracts(names) {
   const modules = names.map((name) => ({ name, as: name.replaceAll("-", "_") }));
   return [
     "// Written by tools/generate.mjs.",
-    modules.map(({ name, as }) => `import type * as ${as} from "./${name}";`).join("\n"),
-    "type Contract<Q, A> = { query: Q; answers: A };",
+    modules.map(({ name, as }) => `import type * as ${as} from "./${name}.js";`).join("\n"),
+    "type Contract<E, Q, A> = { execute: E; query: Q; answers: A };",
     `export type Contracts = {\n${modules
-      .map(({ name, as }) => `  "${name}": Contract<${as}.QueryMsg, ${as}.Answers>;`)
+      .map(({ name, as }) => `  "${name}": Contract<${as}.ExecuteMsg, ${as}.QueryMsg, ${as}.Answers>;`)
       .join("\n")}\n};\n`,
   ].join("\n\n");
+}
+
+/** `mars-treasury.json` and `usdm-cw20.json` are the treasury and USDM. */
+export const role = (file) => file.replace(/^mars-|-cw20|\.json$/g, "");
+
+export const errors = (meanings) => `// Written by tools/generate.mjs.
+
+/** Every error code of the contracts, with its meaning. */
+export const ERRORS = ${JSON.stringify(meanings, null, 2)};
+`;
+
+export function events(all) {
+  const entries = Object.entries(all).map(([name, { meaning, attributes }]) => {
+    const fields = attributes.map((each) => `${comment({ description: each.meaning })}${each.name}: string;`);
+    return `${comment({ description: meaning })}${name}: {\n${fields.join("\n")}\n};`;
+  });
+  return `// Written by tools/generate.mjs.
+
+/** The attributes of every event of the contracts. */
+export type Events = {\n${entries.join("\n")}\n};
+`;
 }

@@ -1,6 +1,6 @@
-import type { Asset, AssetId } from "../chain/network";
-import { assetKey } from "../chain/network";
-import type { PoolResponse } from "../chain/schema/swap";
+import type { Asset, AssetId } from "./network.js";
+import { assetKey } from "./network.js";
+import type { PoolResponse } from "./schema/swap.js";
 
 /** The pools of a swap in order, each with the asset that it pays out. */
 export type Route = { pool: number; ask: AssetId }[];

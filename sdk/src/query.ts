@@ -1,4 +1,4 @@
-import { decodeFields, encodeFields, fromHex, toText } from "./wire";
+import { decodeFields, encodeFields, fromHex, toText } from "./wire.js";
 
 /** A query to the chain. Queries with the same key are sent once, whoever uses them. */
 export type Query<T> = {

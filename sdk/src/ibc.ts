@@ -1,8 +1,8 @@
 // Where the channels of a chain lead.
 
-import type { Live } from "./live";
-import type { Query } from "./query";
-import { decodeFields, decodeNumber, encodeFields, toText } from "./wire";
+import { type Querier, unlessRefused } from "./node.js";
+import type { Query } from "./query.js";
+import { decodeFields, decodeNumber, encodeFields, fromHex, toText } from "./wire.js";
 
 /** Port of a chain's own transfer module. */
 export const TRANSFER_PORT = "transfer";
@@ -24,12 +24,14 @@ const first = (fields: Map<number, Uint8Array[]>, field: number) =>
   fields.get(field)?.[0] ?? new Uint8Array();
 const text = (fields: Map<number, Uint8Array[]>, field: number) => toText(fields.get(field)?.[0]);
 
-export const openChannels: Query<Channel[]> = {
+const PAGE = 1_000;
+
+const channelsAfter = (before: Channel[], key: Uint8Array): Query<Channel[]> => ({
   key: "ibc channels",
   path: "/ibc.core.channel.v1.Query/Channels",
-  data: "",
+  data: encodeFields(fromHex(encodeFields(key, 0, PAGE))),
   read: (bytes) =>
-    (decodeFields(bytes).get(1) ?? []).flatMap((each) => {
+    before.concat((decodeFields(bytes).get(1) ?? []).flatMap((each) => {
       if (decodeNumber(each, 1) !== OPEN) return [];
       const channel = decodeFields(each);
       const there = decodeFields(first(channel, 3));
@@ -37,8 +39,23 @@ export const openChannels: Query<Channel[]> = {
         here: { port: text(channel, 6), channel: text(channel, 7) },
         there: { port: text(there, 1), channel: text(there, 2) },
       };
-    }),
+    })),
+  more(value, bytes) {
+    const next = first(decodeFields(first(decodeFields(bytes), 2)), 1);
+    return next.length > 0 ? channelsAfter(value, next) : undefined;
+  },
   shownAs: { message: { ibc: { channels: {} } } },
+});
+
+export const openChannels: Query<Channel[]> = /* @__PURE__ */ channelsAfter([], new Uint8Array());
+
+/** Whether the chain has any channel. Large chains have too many to list them just for this. */
+export const hasChannels: Query<boolean> = {
+  key: "ibc any channel",
+  path: "/ibc.core.channel.v1.Query/Channels",
+  data: encodeFields(fromHex(encodeFields("", 0, 1))),
+  read: (bytes) => decodeFields(bytes).has(1),
+  shownAs: { message: { ibc: { channels: { limit: 1 } } } },
 };
 
 /** The client that verifies the chain at the other end of a channel. */
@@ -63,14 +80,18 @@ const statusOf = (client: string): Query<string> => ({
   shownAs: { message: { ibc: { client_status: { client } } } },
 });
 
-/** Every chain that a channel leads to. */
-export async function connectedChains(live: Live): Promise<ConnectedChain[]> {
+/** Every chain to which a channel for tokens leads. */
+export async function connectedChains(chain: Querier): Promise<ConnectedChain[]> {
+  const channels = (await chain.query(openChannels)).filter(({ here }) => here.port === TRANSFER_PORT || here.port.startsWith("wasm."));
+  const ends = await Promise.all(
+    channels.map(async (channel) => {
+      const { client, chainId } = await chain.query(clientOf(channel.here));
+      return { channel, chainId, active: chainId !== "" && (await chain.query(statusOf(client))) === "Active" };
+    }),
+  );
   const found = new Map<string, ConnectedChain>();
-  for (const channel of await live.query(openChannels)) {
-    // Only chains with CometBFT have a chain id.
-    const { client, chainId } = await live.query(clientOf(channel.here));
-    if (chainId === "") continue;
-    const active = (await live.query(statusOf(client))) === "Active";
+  // Only chains with CometBFT have a chain id.
+  for (const { channel, chainId, active } of ends.filter((end) => end.chainId !== "")) {
     const known = found.get(chainId) ?? { chainId, active: false, channels: [] };
     known.active ||= active;
     if (active) known.channels.push(channel);
@@ -80,7 +101,13 @@ export async function connectedChains(live: Live): Promise<ConnectedChain[]> {
 }
 
 /** The origin of a coin `ibc/HASH`: its name there, and the channels that it took, the last one first. */
-export const originOf = (denom: string): Query<{ base: string; channels: End[] }> => ({
+export type Origin = { base: string; channels: End[] };
+
+/** Asks in the way of ibc-go 10, and then in that of ibc-go 8. */
+export const originOf = async (chain: Querier, denom: string): Promise<Origin> =>
+  (await unlessRefused(chain.query(denomQuery(denom)))) ?? chain.query(traceQuery(denom));
+
+const denomQuery = (denom: string): Query<Origin> => ({
   key: `ibc origin of ${denom}`,
   path: "/ibc.applications.transfer.v1.Query/Denom",
   data: encodeFields(denom),
@@ -93,4 +120,16 @@ export const originOf = (denom: string): Query<{ base: string; channels: End[] }
     return { base: text(origin, 1), channels };
   },
   shownAs: { message: { ibc: { denom } } },
+});
+
+const traceQuery = (denom: string): Query<Origin> => ({
+  key: `ibc trace of ${denom}`,
+  path: "/ibc.applications.transfer.v1.Query/DenomTrace",
+  data: encodeFields(denom.replace("ibc/", "")),
+  read: (bytes) => {
+    const trace = decodeFields(first(decodeFields(bytes), 1));
+    const hops = [...text(trace, 1).matchAll(/([^/]+)\/([^/]+)/g)];
+    return { base: text(trace, 2), channels: hops.map(([, port = "", channel = ""]) => ({ port, channel })) };
+  },
+  shownAs: { message: { ibc: { denom_trace: denom } } },
 });

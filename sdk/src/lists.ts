@@ -1,15 +1,15 @@
 // Lists that contracts return in pages, read to their end.
 
-import type { Network } from "./network";
-import type { Query } from "./query";
-import type { CampaignsResponse } from "./schema/airdrop";
-import type { OwedResponse } from "./schema/bridge";
-import type { DatesResponse } from "./schema/fixed-income";
-import type { ProposalsResponse } from "./schema/governance";
-import type { TokensResponse } from "./schema/membership";
-import type { MerchantsResponse, PaymentsResponse } from "./schema/payments";
-import type { PoolsResponse } from "./schema/swap";
-import type { ClaimsResponse } from "./schema/treasury";
+import type { Network } from "./network.js";
+import type { Query } from "./query.js";
+import type { CampaignsResponse } from "./schema/airdrop.js";
+import type { OwedResponse } from "./schema/bridge.js";
+import type { DatesResponse } from "./schema/fixed-income.js";
+import type { ProposalsResponse } from "./schema/governance.js";
+import type { TokensResponse } from "./schema/membership.js";
+import type { MerchantsResponse, PaymentsResponse } from "./schema/payments.js";
+import type { PoolsResponse } from "./schema/swap.js";
+import type { ClaimsResponse } from "./schema/treasury.js";
 
 /** All pages of the list in `field`. `page` asks for `limit` entries after the last one, or for the first ones. */
 function paged<F extends string, T extends Record<F, unknown[]>>(

@@ -1,0 +1,69 @@
+// What gas costs, and in which coin an account pays for it.
+
+import { parseUnits } from "./amount.js";
+import type { Network } from "./network.js";
+import { type Querier, unlessRefused } from "./node.js";
+import type { Query } from "./query.js";
+import { decodeFields, encodeFields, toText } from "./wire.js";
+
+/** `price` is in 10^-18 base units of the coin for one unit of gas. */
+export type GasPrice = { denom: string; price: bigint };
+
+const ONE = 10n ** 18n;
+/** Allows for a market price that rises before the block, in percent. */
+const MARKET_MARGIN = 125n;
+/** A node is not believed if it asks for more than this multiple of the network file's price. */
+const MAX_SURGE = 100n;
+/** Gas that "Max" leaves money for: more than a swap through four pools or an exit to twenty assets asks for. */
+const RESERVED_GAS = 2_000_000;
+
+/** A decimal that is nested in these fields of the response. */
+const marketQuery = (path: string, data: string, fields: number[]): Query<bigint> => ({
+  key: path + data,
+  path,
+  data,
+  read(bytes) {
+    const text = toText(fields.reduce((outer, at) => decodeFields(outer).get(at)?.[0] ?? new Uint8Array(), bytes));
+    return /^\d+$/.test(text) ? BigInt(text) : 0n;
+  },
+  shownAs: { message: path },
+});
+
+/** 0 without a fee market. Those of Osmosis and Injective quote only the chain's own coin. */
+async function marketPrice(chain: Querier, denom: string, own: boolean): Promise<bigint> {
+  const queries = [marketQuery("/feemarket.feemarket.v1.Query/GasPrice", encodeFields(denom), [1, 2])];
+  if (own) {
+    queries.push(
+      marketQuery("/osmosis.txfees.v1beta1.Query/GetEipBaseFee", "", [1]),
+      marketQuery("/injective.txfees.v1beta1.Query/GetEipBaseFee", "", [1, 1]),
+    );
+  }
+  const prices = await Promise.all(queries.map((query) => unlessRefused(chain.query(query))));
+  return prices.find(Boolean) ?? 0n;
+}
+
+/** The price of gas in each accepted coin, USDM first: the fee market's if there is one, else the network file's. */
+export const gasPrices = (chain: Querier, network: Network): Promise<GasPrice[]> =>
+  Promise.all(
+    network.feeCoins.map(async ({ denom, average, minimum }) => {
+      const [listed, floor] = [atomics(average), atomics(minimum)];
+      const own = denom === network.file.fees.fee_tokens[0]?.denom;
+      const market = ((await marketPrice(chain, denom, own)) * MARKET_MARGIN) / 100n;
+      if (market === 0n) return { denom, price: listed };
+      const ceiling = listed * MAX_SURGE;
+      return { denom, price: market < floor ? floor : market > ceiling ? ceiling : market };
+    }),
+  );
+
+const atomics = (price: number): bigint =>
+  parseUnits(price.toLocaleString("en-US", { useGrouping: false, maximumFractionDigits: 18 }), 18);
+
+/** In base units, rounded up. */
+export const feeFor = (gas: number, { price }: GasPrice): bigint => (BigInt(gas) * price + ONE - 1n) / ONE;
+
+/** What an account must keep of a coin when it spends all of it: nothing if another coin can pay the fee. */
+export function feeReserve(prices: GasPrice[], coins: Map<string, bigint>, denom: string): bigint {
+  const own = prices.find((each) => each.denom === denom);
+  const other = prices.some((each) => each !== own && (coins.get(each.denom) ?? 0n) >= feeFor(RESERVED_GAS, each));
+  return own === undefined || other ? 0n : feeFor(RESERVED_GAS, own);
+}

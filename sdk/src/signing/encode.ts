@@ -1,0 +1,30 @@
+import { type EncodeObject, Registry } from "@cosmjs/proto-signing";
+import { MsgSend } from "cosmjs-types/cosmos/bank/v1beta1/tx";
+import { MsgExecuteContract } from "cosmjs-types/cosmwasm/wasm/v1/tx";
+import type { Any } from "cosmjs-types/google/protobuf/any";
+import { MsgTransfer } from "cosmjs-types/ibc/applications/transfer/v1/tx";
+
+import type { Message } from "../message.js";
+
+/** A message in the form that CosmJS signs. */
+export function encode(sender: string, message: Message): EncodeObject {
+  if ("coins" in message) {
+    const value: MsgSend = { fromAddress: sender, toAddress: message.to, amount: message.coins };
+    return { typeUrl: MsgSend.typeUrl, value };
+  }
+  if ("coin" in message) {
+    const { port: sourcePort, channel: sourceChannel, coin: token, receiver, timeout, memo = "" } = message;
+    const timeoutTimestamp = BigInt(timeout) * 1_000_000_000n;
+    const value = { sourcePort, sourceChannel, token, sender, receiver, timeoutTimestamp, memo };
+    return { typeUrl: MsgTransfer.typeUrl, value: MsgTransfer.fromPartial(value) };
+  }
+  const { contract, funds = [] } = message;
+  const msg = new TextEncoder().encode(JSON.stringify(message.msg));
+  return { typeUrl: MsgExecuteContract.typeUrl, value: { sender, contract, msg, funds } };
+}
+
+const registry = new Registry([MsgSend, MsgTransfer, MsgExecuteContract].map((type) => [type.typeUrl, type]));
+
+/** Messages as they stand in a transaction. */
+export const pack = (sender: string, messages: Message[]): Any[] =>
+  messages.map((message) => registry.encodeAsAny(encode(sender, message)));

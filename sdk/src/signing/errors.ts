@@ -1,0 +1,38 @@
+import { findRefusal, type Refusal } from "../refusal.js";
+import type { Pending } from "./follow.js";
+
+/** The transaction is in no block and never will be. It cost nothing, and it is safe to try again. */
+export class NotSent extends Error {
+  override name = "NotSent";
+  readonly reason: "no fee" | "expired" | "rejected" | "replaced" | "busy" | "wrong chain";
+
+  constructor(reason: NotSent["reason"], message: string) {
+    super(message);
+    this.reason = reason;
+  }
+}
+
+/** The transaction failed in a block. It cost its fee and changed nothing else. */
+export class TransactionFailed extends Error {
+  override name = "TransactionFailed";
+  readonly hash: string;
+  /** The contract's reason, if a contract refused. */
+  readonly refusal: Refusal | undefined;
+
+  constructor(hash: string, log: string) {
+    super(log);
+    this.hash = hash;
+    this.refusal = findRefusal(log);
+  }
+}
+
+/** The transaction may have gone through. Do not send it anew: pass `pending` to `follow`. */
+export class OutcomeUnknown extends Error {
+  override name = "OutcomeUnknown";
+  readonly pending: Pending;
+
+  constructor(pending: Pending) {
+    super(`Transaction ${pending.hash} was not found, but it may have gone through.`);
+    this.pending = pending;
+  }
+}

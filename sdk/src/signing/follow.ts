@@ -1,0 +1,115 @@
+// Finds out what became of a signed transaction. No error of a node counts as its failure.
+
+import { runQuery, unlessRefused } from "../node.js";
+import type { Rpc } from "../rpc.js";
+import { sleep } from "../sleep.js";
+import type { Event, Transaction, TxResult } from "../transaction.js";
+import { fromHex, toBase64 } from "../wire.js";
+import { NotSent, OutcomeUnknown, TransactionFailed } from "./errors.js";
+import { accountOf } from "./simulate.js";
+
+/** A signed transaction. It is plain JSON: store it, and `follow` can continue after a restart. */
+export type Pending = {
+  hash: string;
+  /** The signed bytes, in base64. */
+  tx: string;
+  sender: string;
+  sequence: number;
+  /** A block that is older than the transaction. */
+  after: number;
+  /** It is broadcast again only until this time of the local clock, in milliseconds. */
+  until: number;
+};
+
+export type Included = { hash: string; height: number; events: Event[] };
+type Found = Pick<Transaction, "height" | "tx_result">;
+type Checked = { code?: number; codespace?: string; log?: string };
+
+/** In milliseconds: the longest wait between two looks, that after the deadline, and that between broadcasts. */
+const POLL = 1_000;
+const LATE_POLL = 15_000;
+const RESEND = 5_000;
+/** "Already in the mempool" and "wrong sequence", which the transaction itself causes if a proxy sends it twice. */
+const INCONCLUSIVE = [19, 32];
+
+const broadcast = (rpc: Rpc, { tx }: Pending): Promise<Checked | undefined> =>
+  rpc.call<Checked>("broadcast_tx_sync", { tx }).catch(() => undefined);
+
+/** The first broadcast, the only one whose rejection is final. False if it is unclear whether the node took it. */
+export async function submit(rpc: Rpc, pending: Pending): Promise<boolean> {
+  const { code, codespace, log } = (await broadcast(rpc, pending)) ?? {};
+  if (!code || (codespace === "sdk" && INCONCLUSIVE.includes(code))) return code === 0;
+  throw new NotSent("rejected", log || `The node rejected the transaction with code ${code}.`);
+}
+
+/**
+ * Waits for a transaction's block, and broadcasts the same bytes again meanwhile, which cannot pay twice. Fails with
+ * `TransactionFailed`, with `NotSent` if another transaction took its place, or with `OutcomeUnknown` on `signal`.
+ */
+export async function follow(rpc: Rpc, pending: Pending, signal?: AbortSignal): Promise<Included> {
+  const { hash } = pending;
+  const search = new Search(rpc, pending);
+  let resendAt = Date.now() + RESEND;
+  for (let wait = 50; ; wait *= 1.5) {
+    const found = await search.look().catch(() => undefined);
+    if (found === "replaced") throw new NotSent(found, "Another transaction of this account took its place.");
+    if (found?.tx_result.code) throw new TransactionFailed(hash, found.tx_result.log);
+    if (found) return { hash, height: Number(found.height), events: found.tx_result.events ?? [] };
+    if (signal?.aborted) throw new OutcomeUnknown(pending);
+    const late = Date.now() > pending.until;
+    if (!late && Date.now() >= resendAt) {
+      await broadcast(rpc, pending);
+      resendAt = Date.now() + RESEND;
+    }
+    await sleep(Math.min(wait, late ? LATE_POLL : POLL));
+  }
+}
+
+/** Blocks that one look reads at most. */
+const BLOCKS = 20;
+
+/** Asks the index, and reads blocks if the sequence is used up although the index knows nothing. */
+class Search {
+  private readonly rpc: Rpc;
+  private readonly pending: Pending;
+  /** The transaction is in no block up to this one. */
+  private cleared: number;
+  /** Nor is it in any block after this one. */
+  private last: number | undefined;
+
+  constructor(rpc: Rpc, pending: Pending) {
+    this.rpc = rpc;
+    this.pending = pending;
+    this.cleared = pending.after;
+  }
+
+  async look(): Promise<Found | "replaced" | undefined> {
+    const { hash, sender, sequence } = this.pending;
+    const params = { hash: toBase64(fromHex(hash)), prove: false };
+    // Some proxies block the method, so even without a response the blocks are worth a try.
+    const indexed = await this.rpc.call<Found>("tx", params).catch(() => undefined);
+    if (indexed?.tx_result) return indexed;
+    if (this.last !== undefined) return this.readBlocks(this.last);
+    const { value, height } = await runQuery(this.rpc, accountOf(sender));
+    if (value.sequence > sequence && height > 0) this.last = height;
+    // A node can report a height that is one ahead of the state that it has read.
+    else this.cleared = Math.max(this.cleared, height - 1);
+    return undefined;
+  }
+
+  private async readBlocks(last: number): Promise<Found | "replaced" | undefined> {
+    // Or one behind, so the next block counts too if it exists.
+    for (let read = 0; this.cleared <= last; read++, this.cleared++) {
+      if (read === BLOCKS) return undefined;
+      const height = String(this.cleared + 1);
+      const asked = this.rpc.call<{ block: { data: { txs: string[] | null } } }>("block", { height });
+      const found = await (this.cleared === last ? unlessRefused(asked) : asked);
+      const index = found?.block.data.txs?.indexOf(this.pending.tx) ?? -1;
+      if (index < 0) continue;
+      const { txs_results } = await this.rpc.call<{ txs_results: TxResult[] }>("block_results", { height });
+      const tx_result = txs_results[index];
+      return tx_result && { height, tx_result };
+    }
+    return "replaced";
+  }
+}

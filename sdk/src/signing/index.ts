@@ -1,0 +1,7 @@
+// Signs and sends transactions, with CosmJS.
+
+export { NotSent, OutcomeUnknown, TransactionFailed } from "./errors.js";
+export { follow, type Included, type Pending } from "./follow.js";
+export { type Chain, type Plan, plan } from "./plan.js";
+export { Sender, type SendOptions } from "./sender.js";
+export { accountOf, simulate } from "./simulate.js";

@@ -1,0 +1,93 @@
+// Turns messages into a transaction that is ready to sign: conversions, gas and fee.
+
+import type { Account } from "@cosmjs/stargate";
+
+import { type AssetAmount, showAmount } from "../amount.js";
+import { tokenBalance } from "../balance.js";
+import { coinsNeeded, type Holding, withConversions } from "../convert.js";
+import { feeFor, gasPrices } from "../fees.js";
+import type { Calls, Message } from "../message.js";
+import type { Network } from "../network.js";
+import { nextTime, type Querier, runQuery } from "../node.js";
+import { bankBalances } from "../query.js";
+import { findRefusal, Refused } from "../refusal.js";
+import { NodeError, type Rpc } from "../rpc.js";
+import { pack } from "./encode.js";
+import { NotSent } from "./errors.js";
+import { accountOf, simulate } from "./simulate.js";
+
+/** A chain and the way to it. A `Mars` is one. */
+export type Chain = { network: Network; rpc: Rpc };
+
+export type Plan = {
+  messages: Message[];
+  account: Account;
+  gas: number;
+  fee: AssetAmount & { denom: string };
+  /** In Unix seconds. The transaction is not broadcast after it. */
+  deadline: number;
+  /** A block that is older than the transaction. */
+  height: number;
+};
+
+/** Time to read a transaction on a hardware wallet, sign it and get it into a block, in seconds. */
+export const VALID_FOR = 600;
+/** Gas for paying the fee, which simulations leave out. */
+const FEE_GAS = 20_000;
+/** Allows for changes of state between the simulation and the block. */
+const GAS_MARGIN = 1.4;
+/** A node is not believed if a simulation takes more gas than this, which is half a block. */
+const MAX_GAS = 25_000_000;
+
+/**
+ * Simulates the calls and chooses the fee, on a state no older than the block `since`. Needs no key, so it also serves
+ * to show the fee in advance.
+ */
+export async function plan({ network, rpc }: Chain, sender: string, calls: Calls, { memo = "", since = 0 }: { memo?: string | undefined; since?: number } = {}): Promise<Plan> {
+  const [newest, now] = await Promise.all([
+    runQuery(rpc, accountOf(sender)).catch((error) => {
+      if (!(error instanceof NodeError && /account .*not found/.test(error.message))) throw error;
+      throw new NotSent("no fee", `${sender} has never received a coin, so it cannot pay a fee.`);
+    }),
+    nextTime(rpc, network),
+  ]);
+  const { value: account, height } = newest.height < since ? await runQuery(rpc, accountOf(sender), since) : newest;
+  const state: Querier = { query: async (query) => (await runQuery(rpc, query, height)).value };
+  const [coins, holdings, prices] = await Promise.all([
+    state.query(bankBalances(sender)),
+    holdingsOf(state, network, sender),
+    gasPrices(state, network),
+  ]);
+  const deadline = now + VALID_FOR;
+  const wanted = Array.isArray(calls) ? calls : calls(deadline);
+
+  const funded = withConversions(wanted, holdings, sender);
+  const first = await rehearse(rpc, account, funded, memo);
+  const messages = withConversions(wanted, holdings, sender, first.events);
+  const used = (messages.length === funded.length ? first : await rehearse(rpc, account, messages, memo)).gas;
+  if (used > MAX_GAS) throw new NotSent("rejected", `The node asks for ${used} gas; the limit is ${MAX_GAS}.`);
+  const gas = Math.ceil((used + FEE_GAS) * GAS_MARGIN);
+
+  const fees = prices.map((price) => ({ denom: price.denom, asset: network.assetOfCoin(price.denom), amount: feeFor(gas, price) }));
+  const fee = fees.find(({ denom, amount }) => amount + coinsNeeded(wanted, holdings, denom) <= (coins.get(denom) ?? 0n));
+  if (fee === undefined) {
+    throw new NotSent("no fee", `Too little is left for the fee of ${fees.map(showAmount).join(" or ")}.`);
+  }
+  return { messages, account, gas, fee, deadline, height };
+}
+
+/** A simulation that fails with `Refused` if a contract refuses. */
+export const rehearse = (rpc: Rpc, { address, sequence }: Account, messages: Message[], memo: string) =>
+  simulate(rpc, pack(address, messages), sequence, memo).catch((error: Error) => {
+    const refusal = findRefusal(error.message);
+    throw refusal === undefined ? error : new Refused(refusal);
+  });
+
+const holdingsOf = (state: Querier, network: Network, sender: string): Promise<Holding[]> =>
+  Promise.all(
+    network.assets.flatMap(({ id, coin: denom }) => {
+      if (denom === undefined || !("cw20" in id)) return [];
+      const paysFees = network.feeCoins.some((fee) => fee.denom === denom);
+      return state.query(tokenBalance(sender, id.cw20)).then((tokens) => ({ token: id.cw20, denom, tokens, paysFees }));
+    }),
+  );

@@ -1,0 +1,134 @@
+import { SigningCosmWasmClient } from "@cosmjs/cosmwasm";
+import { sha256 } from "@cosmjs/crypto";
+import type { OfflineSigner } from "@cosmjs/proto-signing";
+import { AuthInfo, TxRaw } from "cosmjs-types/cosmos/tx/v1beta1/tx";
+
+import type { Calls } from "../message.js";
+import { latestBlock, nextTime } from "../node.js";
+import { Refused } from "../refusal.js";
+import { NodeError } from "../rpc.js";
+import { sleep } from "../sleep.js";
+import { toBase64, toHex } from "../wire.js";
+import { encode } from "./encode.js";
+import { NotSent } from "./errors.js";
+import { follow, type Included, type Pending, submit } from "./follow.js";
+import { type Chain, type Plan, plan, rehearse, VALID_FOR } from "./plan.js";
+
+export type SendOptions = {
+  /** A public note in the transaction. */
+  memo?: string;
+  /** Ends the search for a signed transaction with `OutcomeUnknown`. Default: after ten minutes. */
+  signal?: AbortSignal;
+  /** Called while an earlier transaction of the account is in the way. */
+  onQueued?(): void;
+  /** Called before the signer is asked. Throw to send nothing, for example if the fee is too high. */
+  onPlanned?(plan: Plan): void | Promise<void>;
+  /** Called before the broadcast. Store `pending` here to survive a crash. */
+  onSigned?(pending: Pending): void | Promise<void>;
+  /** Called if the node did not confirm that it took the transaction. The search goes on. */
+  onUnclear?(): void;
+};
+
+/** Time that a transaction needs to reach a block, in seconds. */
+const INCLUSION = 10;
+/** How often, a second apart, to try again while the node is behind or holds another transaction of the account. */
+const PATIENCE = 120;
+/** A signature that took longer than this many milliseconds is followed by another simulation. */
+const FRESH_FOR = 3_000;
+
+/** Sends the transactions of one account, one after the other. */
+export class Sender {
+  readonly address: string;
+  private readonly chain: Chain;
+  private readonly signer: OfflineSigner;
+  private queue: Promise<unknown> = Promise.resolve();
+  /** The block of the last transaction, and when it was seen. */
+  private last = { height: 0, seen: 0 };
+
+  constructor(chain: Chain, signer: OfflineSigner, address: string) {
+    this.chain = chain;
+    this.signer = signer;
+    this.address = address;
+  }
+
+  /** A sender for the signer's first account. */
+  static async of(chain: Chain, signer: OfflineSigner): Promise<Sender> {
+    const [account] = await signer.getAccounts();
+    if (account === undefined) throw new RangeError("The signer has no account.");
+    return new Sender(chain, signer, account.address);
+  }
+
+  /**
+   * Simulates, signs once, broadcasts, and waits for the block. After `OutcomeUnknown` the transaction may have gone
+   * through. After any other error it certainly has not.
+   */
+  send(what: Calls | { calls: Calls }, options: SendOptions = {}): Promise<Included> {
+    const sent = this.queue.then(() => this.sendNow("calls" in what ? what.calls : what, options));
+    this.queue = sent.catch(() => {});
+    return sent;
+  }
+
+  private async sendNow(calls: Calls, options: SendOptions): Promise<Included> {
+    const { rpc, network } = this.chain;
+    const { chainId } = await latestBlock(rpc);
+    if (chainId !== network.file.chain_id) {
+      rpc.next();
+      throw new NotSent("wrong chain", `The node runs ${chainId}, not ${network.file.chain_id}.`);
+    }
+    const planned = await this.planInTurn(calls, options);
+    await options.onPlanned?.(planned);
+    const pending = await this.sign(planned, options.memo ?? "");
+    await options.onSigned?.(pending);
+    if (!(await submit(rpc, pending))) options.onUnclear?.();
+    const included = await follow(rpc, pending, options.signal ?? AbortSignal.timeout(VALID_FOR * 1000));
+    this.last = { height: included.height, seen: Date.now() };
+    return included;
+  }
+
+  private async planInTurn(calls: Calls, { memo, onQueued }: SendOptions): Promise<Plan> {
+    for (let tries = 0; tries < PATIENCE; tries++) {
+      // Only for a while, because a test chain can be reset to an earlier block.
+      const since = Date.now() - this.last.seen < 30_000 ? this.last.height : 0;
+      try {
+        return await plan(this.chain, this.address, calls, { memo, since });
+      } catch (error) {
+        if (!(error instanceof NodeError && /sequence mismatch|height in the future/.test(error.message))) throw error;
+      }
+      onQueued?.();
+      await sleep(1_000);
+    }
+    throw new NotSent("busy", "An earlier transaction of this account is still waiting for its block.");
+  }
+
+  private async sign({ messages, account, gas, fee, deadline, height }: Plan, memo: string): Promise<Pending> {
+    const { rpc, network } = this.chain;
+    const began = Date.now();
+    const client = await SigningCosmWasmClient.offline(this.signer);
+    const amount = fee.amount === 0n ? [] : [{ denom: fee.denom, amount: fee.amount.toString() }];
+    const signed = await client.sign(
+      this.address,
+      messages.map((message) => encode(this.address, message)),
+      { gas: gas.toString(), amount },
+      memo,
+      { ...account, chainId: network.file.chain_id },
+    );
+    if (Date.now() - began > FRESH_FOR) {
+      // The price may have moved or an invoice expired, and failing in a block would cost the fee.
+      await rehearse(rpc, account, messages, memo).catch((error) => {
+        if (error instanceof Refused) throw error;
+      });
+    }
+    const left = deadline - INCLUSION - (await nextTime(rpc, network));
+    if (left < 0) throw new NotSent("expired", `The signature took more than ${VALID_FOR - INCLUSION} seconds.`);
+    // From here on only the signed bytes count, because a wallet may change what it was given.
+    const bytes = TxRaw.encode(signed).finish();
+    return {
+      hash: toHex(sha256(bytes)).toUpperCase(),
+      tx: toBase64(bytes),
+      sender: this.address,
+      sequence: Number(AuthInfo.decode(signed.authInfoBytes).signerInfos[0]?.sequence),
+      after: height,
+      until: Date.now() + left * 1000,
+    };
+  }
+}

@@ -1,0 +1,22 @@
+// Writes src/schema/ from ../schema: the types of every message, response and event, and the error codes.
+
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+
+import { contracts, errors, events, role, types } from "./types.mjs";
+
+const from = new URL("../../schema/", import.meta.url);
+const to = new URL("../src/schema/", import.meta.url);
+
+const files = readdirSync(from).filter((name) => name !== "protocol.json");
+const read = (name) => JSON.parse(readFileSync(new URL(name, from), "utf8"));
+const write = (name, text) => writeFileSync(new URL(`${name}.ts`, to), text);
+
+rmSync(to, { recursive: true, force: true });
+mkdirSync(to, { recursive: true });
+const protocol = read("protocol.json");
+for (const file of files) {
+  write(role(file), types(file, { ...read(file), receive: protocol.receive[file.replace(".json", "")] }));
+}
+write("contracts", contracts(files.map(role)));
+write("errors", errors(protocol.refusals));
+write("events", events(protocol.events));
