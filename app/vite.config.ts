@@ -28,7 +28,7 @@ const packed = (): Plugin => ({
   },
 });
 
-const SOURCES = /app\/src\//;
+const SOURCES = /app\/src\/|sdk\/dist\/(?!signing)/;
 /** Pages that most people open first. Their common code is one file, and other pages add nothing to it. */
 const FIRST_PAGES = /app\/src\/(main|pages\/overview|ui\/plot)\.tsx$/;
 
@@ -42,6 +42,16 @@ function firstPagesUse(id: string, graph: Rolldown.ChunkingContext, seen = new S
 
 export default defineConfig({
   plugins: [react(), network(), packed()],
+  // The package ../sdk has its own copies.
+  resolve: {
+    dedupe: [
+      "@cosmjs/cosmwasm",
+      "@cosmjs/crypto",
+      "@cosmjs/proto-signing",
+      "@cosmjs/stargate",
+      "cosmjs-types",
+    ],
+  },
   server: { fs: { allow: [".."] } },
   build: {
     target: "es2023",

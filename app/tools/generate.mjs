@@ -1,16 +1,12 @@
-// Writes what the app knows of the contracts into src/chain/schema/, from ../schema: TypeScript types of every
-// message and answer, the shape of each message, the codes of refusals, and the events.
+// Writes what the app needs of ../schema at run time into src/chain/schema/: the shape of each message, the bounds of
+// parameters, and the meanings of events. The types are in the package ../sdk.
 
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-
+import { role } from "../../sdk/tools/types.mjs";
 import { shapes } from "./shapes.mjs";
-import { contracts, types } from "./types.mjs";
 
 const from = new URL("../../schema/", import.meta.url);
 const to = new URL("../src/chain/schema/", import.meta.url);
-
-/** `mars-treasury.json` and `usdm-cw20.json` are the treasury and USDM. */
-const role = (file) => file.replace(/^mars-|-cw20|\.json$/g, "").replace(/\.json$/, "");
 
 const files = readdirSync(from).filter((name) => name !== "protocol.json");
 const read = (name) => JSON.parse(readFileSync(new URL(name, from), "utf8"));
@@ -19,15 +15,14 @@ const writeJson = (name, value) => write(`${name}.json`, `${JSON.stringify(value
 
 rmSync(to, { recursive: true, force: true });
 mkdirSync(to, { recursive: true });
-const { refusals, bounds, events, receive } = read("protocol.json");
-writeJson("refusals", refusals);
+const { bounds, events, receive } = read("protocol.json");
 writeJson("bounds", bounds);
 writeJson("events", Object.fromEntries(Object.entries(events).map(([name, { meaning }]) => [name, meaning])));
 const messages = {};
 for (const file of files) {
   const schema = { ...read(file), receive: receive[file.replace(".json", "")] };
-  write(`${role(file)}.ts`, types(file, schema));
+  write(`${role(file)}.ts`, `export type * from "mars-sdk/schema/${role(file)}";`);
   messages[role(file)] = shapes(schema);
 }
 writeJson("shapes", messages);
-write("contracts.ts", contracts(files.map(role)));
+write("contracts.ts", 'export type * from "mars-sdk/schema/contracts";');

@@ -6,7 +6,7 @@ import { decodeFields, encodeFields, toText } from "./wire.js";
 export const tokenBalance = (address: string, token: string): Query<bigint> =>
   mapQuery(contractQuery<{ balance: string }>(token, { balance: { address } }), (it) => BigInt(it.balance));
 
-/** What an account can spend of an asset: tokens and coins together, where clients convert between them. */
+/** What an account can spend of an asset: tokens and coins together, where it has both. */
 export function balance(address: string, { id, coin }: Asset): Query<bigint> {
   if ("native" in id) return mapQuery(bankBalances(address), (all) => all.get(id.native) ?? 0n);
   const tokens = tokenBalance(address, id.cw20);

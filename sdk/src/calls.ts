@@ -9,7 +9,13 @@ import type { Choice } from "./schema/governance.js";
 import type { ReceiveMsg as PaymentsHook } from "./schema/payments.js";
 import type { ReceiveMsg as StakingHook } from "./schema/staking.js";
 import type { ReceiveMsg as SwapHook } from "./schema/swap.js";
-import type { BasketReceipt, BasketTerms, MintReceipt, RedeemReceipt, ReceiveMsg as TreasuryHook } from "./schema/treasury.js";
+import type {
+  BasketReceipt,
+  BasketTerms,
+  MintReceipt,
+  RedeemReceipt,
+  ReceiveMsg as TreasuryHook,
+} from "./schema/treasury.js";
 
 export type Terms = {
   /** How much worse than the simulation the result may be, in basis points. */
@@ -27,13 +33,23 @@ export const readAmount = (network: Network, of: { asset: AssetId; amount: strin
 const payTreasury = (network: Network, paid: AssetAmount, msg: TreasuryHook): Call =>
   pay(network.address("treasury"), paid, msg);
 
-export function mintCall(network: Network, paid: AssetAmount, receipt: MintReceipt, { tolerance, deadline }: Terms): Call {
+export function mintCall(
+  network: Network,
+  paid: AssetAmount,
+  receipt: MintReceipt,
+  { tolerance, deadline }: Terms,
+): Call {
   const min_out = minOut(BigInt(receipt.usdm), tolerance).toString();
   return payTreasury(network, paid, { mint: { min_out, deadline } });
 }
 
 /** With `queue`, what exceeds the budgets waits in the queue. */
-export function redeemCall(network: Network, usdm: bigint, receipt: RedeemReceipt, { tolerance, deadline, queue }: Terms & { queue: boolean }): Call {
+export function redeemCall(
+  network: Network,
+  usdm: bigint,
+  receipt: RedeemReceipt,
+  { tolerance, deadline, queue }: Terms & { queue: boolean },
+): Call {
   const now = usdm - BigInt(receipt.queued);
   // The contract scales `min_out` to the part that is paid at once, so it must be given for the whole.
   const whole = now === 0n ? 0n : (minOut(BigInt(receipt.xms), tolerance) * usdm) / now;
@@ -66,7 +82,11 @@ export type Trade = {
   miner?: string | undefined;
 };
 
-export function swapCall(network: Network, { route, pays, gets, exact, miner }: Trade, { tolerance, deadline }: Terms): Call {
+export function swapCall(
+  network: Network,
+  { route, pays, gets, exact, miner }: Trade,
+  { tolerance, deadline }: Terms,
+): Call {
   const shared = { route, deadline, ...(miner !== undefined && { miner }) };
   const msg: SwapHook =
     exact === "get"
@@ -77,7 +97,9 @@ export function swapCall(network: Network, { route, pays, gets, exact, miner }: 
 }
 
 export const stakeCall = (network: Network, xms: bigint): Call =>
-  pay(network.address("staking"), { asset: network.asset("XMS"), amount: xms }, { stake: {} } satisfies StakingHook);
+  pay(network.address("staking"), { asset: network.asset("XMS"), amount: xms }, {
+    stake: {},
+  } satisfies StakingHook);
 
 export const unstakeCall = (network: Network, xms: bigint): Call =>
   network.call("staking", { unstake: { amount: xms.toString() } });
@@ -93,6 +115,8 @@ export function payCall(
   { route, amount }: { route: Route; amount: bigint },
   deadline: number,
 ): Call {
-  const msg: PaymentsHook = { pay: { invoice, signature, route, deadline: Math.min(deadline, invoice.expiry) } };
+  const msg: PaymentsHook = {
+    pay: { invoice, signature, route, deadline: Math.min(deadline, invoice.expiry) },
+  };
   return pay(network.address("payments"), { asset, amount }, msg);
 }

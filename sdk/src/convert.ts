@@ -1,7 +1,8 @@
 // USDM and XMS exist as cw20 tokens, which contracts take and pay, and as bank coins, which wallets know and
 // which pay fees. This is the only place that converts between them.
 
-import { type Call, coinsSpent, isKeyAddress, type Message } from "./message.js";
+import { type Call, coinsSpent, type Message } from "./message.js";
+import type { Network } from "./network.js";
 import { attributesOf, type Event } from "./transaction.js";
 
 /** A token that has a coin, and how much of it the sender has in the cw20 ledger. */
@@ -10,64 +11,104 @@ export type Holding = { token: string; denom: string; tokens: bigint; paysFees: 
 /** The sender pays the gas of each `top_up`. Keepers look after any further recipients. */
 const MAX_TOP_UPS = 3;
 
-type Spending = Partial<Record<"send" | "transfer" | "burn" | "increase_allowance", { amount: string }>>;
+type Spending = Partial<
+  Record<"send" | "transfer" | "burn" | "increase_allowance", { amount: string; recipient?: string }>
+>;
+
+/** Whether an address has the 20 bytes of a key. Those of contracts have 32. */
+const isKeyAddress = (address: string): boolean => /1[^1]{38}$/.test(address);
+
+const spending = (message: Message, token: string): Spending =>
+  "contract" in message && message.contract === token ? message.msg : {};
 
 function tokensSpent(message: Message, token: string): bigint {
-  if (!("contract" in message) || message.contract !== token) return 0n;
-  const { send, transfer, burn, increase_allowance } = message.msg as Spending;
+  const { send, transfer, burn, increase_allowance } = spending(message, token);
   return BigInt((send ?? transfer ?? burn ?? increase_allowance)?.amount ?? 0);
 }
 
-/** The cw20 transfers and mints of a token. */
-const movesOf = (events: Event[], token: string) =>
-  events
-    .filter(({ type }) => type === "wasm")
-    .map(attributesOf)
-    .filter((move) => move._contract_address === token && move.to !== undefined);
-
-function convertOne(messages: Message[], holding: Holding, sender: string, events: Event[]): Message[] {
-  const { token, denom } = holding;
-  const toCoins: Call = { contract: token, msg: { to_coins: {} } };
-  let { tokens } = holding;
-  let allowed = false;
-  const converted: Message[] = [];
-  if (tokens > 0n && coinsSpent(messages, denom) > 0n) {
-    converted.push(toCoins);
-    tokens = 0n;
-  }
-  for (const message of messages) {
-    const spent = tokensSpent(message, token);
-    const lacking = spent - tokens;
-    tokens = lacking > 0n ? 0n : -lacking;
-    if (spent === 0n || !("contract" in message)) {
-      converted.push(message);
-      continue;
-    }
-    allowed ||= "increase_allowance" in message.msg;
-    const funds = [{ denom, amount: lacking.toString() }];
-    if (lacking <= 0n || message.funds?.length) converted.push(message);
-    else if ("send" in message.msg || "transfer" in message.msg) converted.push({ ...message, funds });
-    else converted.push({ contract: token, msg: { from_coins: {} }, funds }, message);
-  }
-  const recipients = new Set(movesOf(events, token).flatMap(({ to }) => to ?? []));
-  // An allowance may be used only in part.
-  if (recipients.delete(sender) || tokens > 0n || allowed) converted.push(toCoins);
-  const paid = holding.paysFees ? [...recipients].filter(isKeyAddress).slice(0, MAX_TOP_UPS) : [];
-  return [...converted, ...paid.map((account) => ({ contract: token, msg: { top_up: { account } } }))];
+/** Whether an account with these bank balances keeps coins, and pays people in coins. */
+export function prefersCoins({ file, feeCoins }: Network, balances: Map<string, bigint>): boolean {
+  const { convert, coins = {} } = file.mars ?? {};
+  if (convert !== "as_needed") return convert === true;
+  return feeCoins.every(({ denom }) => Object.values(coins).includes(denom) || !balances.get(denom));
 }
 
+/** Gives each message the form that it spends. `left`: the tokens that the sender has afterwards. */
+function fundOne(
+  messages: Message[],
+  { token, denom, tokens }: Holding,
+): { funded: Message[]; left: bigint } {
+  const coins = coinsSpent(messages, denom);
+  const amount = coins < tokens ? coins : tokens;
+  const funded: Message[] =
+    amount > 0n ? [{ contract: token, msg: { to_coins: { amount: `${amount}` } } }] : [];
+  let left = tokens - amount;
+  for (const message of messages) {
+    const lacking = tokensSpent(message, token) - left;
+    left = lacking > 0n ? 0n : -lacking;
+    const funds = [{ denom, amount: `${lacking}` }];
+    const { send, transfer } = spending(message, token);
+    if (lacking <= 0n || coinsSpent([message], denom) > 0n) funded.push(message);
+    else if (send ?? transfer) funded.push({ ...message, funds });
+    else funded.push({ contract: token, msg: { from_coins: {} }, funds }, message);
+  }
+  return { funded, left };
+}
+
+/** Adds only the conversions without which the sender could not spend both forms. */
+export const funded = (messages: Message[], holdings: Holding[]): Message[] =>
+  holdings.reduce((all, holding) => fundOne(all, holding).funded, messages);
+
 /**
- * Adds the conversions that messages need, so that the sender can spend both forms and ends up with coins.
- * `events`, from a simulation, tell who is paid in tokens: those people get enough coins for their own fees.
+ * Like `funded`, but transfers to people become bank sends, and the sender ends up with coins. `events`, from a
+ * simulation, tell who is paid in tokens: those people get enough coins for their own fees.
  */
-export const withConversions = (messages: Message[], holdings: Holding[], sender: string, events: Event[] = []): Message[] =>
-  holdings.reduce((all, holding) => convertOne(all, holding, sender, events), messages);
+export const inCoins = (
+  messages: Message[],
+  holdings: Holding[],
+  sender: string,
+  events: Event[],
+): Message[] =>
+  holdings.reduce((all, holding) => {
+    const { token, paysFees } = holding;
+    const { funded, left } = fundOne(
+      all.map((message) => asBankSend(message, holding)),
+      holding,
+    );
+    const paid = recipientsOf(events, token);
+    // An allowance may be used only in part.
+    const remains =
+      paid.delete(sender) || left > 0n || all.some((each) => spending(each, token).increase_allowance);
+    const people = paysFees ? [...paid].filter(isKeyAddress).slice(0, MAX_TOP_UPS) : [];
+    const after = [
+      ...(remains ? [{ to_coins: {} }] : []),
+      ...people.map((account) => ({ top_up: { account } })),
+    ];
+    return [...funded, ...after.map((msg): Call => ({ contract: token, msg }))];
+  }, messages);
+
+function asBankSend(message: Message, { token, denom }: Holding): Message {
+  const { recipient = "", amount = "" } = spending(message, token).transfer ?? {};
+  return isKeyAddress(recipient) ? { to: recipient, coins: [{ denom, amount }] } : message;
+}
+
+/** Who received a token by a transfer or a mint. */
+const recipientsOf = (events: Event[], token: string): Set<string> =>
+  new Set(
+    events
+      .filter(({ type }) => type === "wasm")
+      .map(attributesOf)
+      .flatMap(({ _contract_address, to }) => (_contract_address === token && to) || []),
+  );
 
 /** How many of the sender's coins the messages need, after all tokens are used up. */
 export function coinsNeeded(messages: Message[], holdings: Holding[], denom: string): bigint {
   const holding = holdings.find((each) => each.denom === denom);
   const coins = coinsSpent(messages, denom);
   if (holding === undefined) return coins;
-  const needed = messages.reduce((sum, each) => sum + tokensSpent(each, holding.token), coins - holding.tokens);
+  const needed = messages.reduce(
+    (sum, each) => sum + tokensSpent(each, holding.token),
+    coins - holding.tokens,
+  );
   return needed > 0n ? needed : 0n;
 }

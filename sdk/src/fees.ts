@@ -23,7 +23,9 @@ const marketQuery = (path: string, data: string, fields: number[]): Query<bigint
   path,
   data,
   read(bytes) {
-    const text = toText(fields.reduce((outer, at) => decodeFields(outer).get(at)?.[0] ?? new Uint8Array(), bytes));
+    const text = toText(
+      fields.reduce((outer, at) => decodeFields(outer).get(at)?.[0] ?? new Uint8Array(), bytes),
+    );
     return /^\d+$/.test(text) ? BigInt(text) : 0n;
   },
   shownAs: { message: path },
@@ -42,7 +44,7 @@ async function marketPrice(chain: Querier, denom: string, own: boolean): Promise
   return prices.find(Boolean) ?? 0n;
 }
 
-/** The price of gas in each accepted coin, USDM first: the fee market's if there is one, else the network file's. */
+/** The price of gas in each accepted coin: the fee market's if there is one, else the network file's. */
 export const gasPrices = (chain: Querier, network: Network): Promise<GasPrice[]> =>
   Promise.all(
     network.feeCoins.map(async ({ denom, average, minimum }) => {
@@ -64,6 +66,8 @@ export const feeFor = (gas: number, { price }: GasPrice): bigint => (BigInt(gas)
 /** What an account must keep of a coin when it spends all of it: nothing if another coin can pay the fee. */
 export function feeReserve(prices: GasPrice[], coins: Map<string, bigint>, denom: string): bigint {
   const own = prices.find((each) => each.denom === denom);
-  const other = prices.some((each) => each !== own && (coins.get(each.denom) ?? 0n) >= feeFor(RESERVED_GAS, each));
+  const other = prices.some(
+    (each) => each !== own && (coins.get(each.denom) ?? 0n) >= feeFor(RESERVED_GAS, each),
+  );
   return own === undefined || other ? 0n : feeFor(RESERVED_GAS, own);
 }

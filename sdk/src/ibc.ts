@@ -31,15 +31,17 @@ const channelsAfter = (before: Channel[], key: Uint8Array): Query<Channel[]> => 
   path: "/ibc.core.channel.v1.Query/Channels",
   data: encodeFields(fromHex(encodeFields(key, 0, PAGE))),
   read: (bytes) =>
-    before.concat((decodeFields(bytes).get(1) ?? []).flatMap((each) => {
-      if (decodeNumber(each, 1) !== OPEN) return [];
-      const channel = decodeFields(each);
-      const there = decodeFields(first(channel, 3));
-      return {
-        here: { port: text(channel, 6), channel: text(channel, 7) },
-        there: { port: text(there, 1), channel: text(there, 2) },
-      };
-    })),
+    before.concat(
+      (decodeFields(bytes).get(1) ?? []).flatMap((each) => {
+        if (decodeNumber(each, 1) !== OPEN) return [];
+        const channel = decodeFields(each);
+        const there = decodeFields(first(channel, 3));
+        return {
+          here: { port: text(channel, 6), channel: text(channel, 7) },
+          there: { port: text(there, 1), channel: text(there, 2) },
+        };
+      }),
+    ),
   more(value, bytes) {
     const next = first(decodeFields(first(decodeFields(bytes), 2)), 1);
     return next.length > 0 ? channelsAfter(value, next) : undefined;
@@ -82,11 +84,17 @@ const statusOf = (client: string): Query<string> => ({
 
 /** Every chain to which a channel for tokens leads. */
 export async function connectedChains(chain: Querier): Promise<ConnectedChain[]> {
-  const channels = (await chain.query(openChannels)).filter(({ here }) => here.port === TRANSFER_PORT || here.port.startsWith("wasm."));
+  const channels = (await chain.query(openChannels)).filter(
+    ({ here }) => here.port === TRANSFER_PORT || here.port.startsWith("wasm."),
+  );
   const ends = await Promise.all(
     channels.map(async (channel) => {
       const { client, chainId } = await chain.query(clientOf(channel.here));
-      return { channel, chainId, active: chainId !== "" && (await chain.query(statusOf(client))) === "Active" };
+      return {
+        channel,
+        chainId,
+        active: chainId !== "" && (await chain.query(statusOf(client))) === "Active",
+      };
     }),
   );
   const found = new Map<string, ConnectedChain>();

@@ -57,20 +57,32 @@ export async function publicKey(key: string): Promise<string> {
 
 /** What a till signs: ECDSA on secp256k1 over the SHA-256 of this text. */
 export const invoiceText = ({ chainId, contract, invoice }: Omit<SignedInvoice, "signature">): string =>
-  ["mars-invoice-1", chainId, contract, invoice.merchant, invoice.id, invoice.usdm, invoice.expiry].join("\n");
+  ["mars-invoice-1", chainId, contract, invoice.merchant, invoice.id, invoice.usdm, invoice.expiry].join(
+    "\n",
+  );
 
 /** The link that shows an invoice on `page`. Refuses an invoice that a link cannot carry. */
 export function paymentLink(page: string, { chainId, contract, invoice, signature }: SignedInvoice): string {
   const { merchant, id, usdm, expiry } = invoice;
   const link = `${page}#pay=1&n=${chainId}&c=${contract}&m=${merchant}&i=${id}&u=${usdm}&x=${expiry}&s=${toBase64Url(fromHex(signature))}`;
-  if (parseLink(link)?.invoice.id !== id) throw new RangeError(`Not a valid invoice: ${JSON.stringify(invoice)}`);
+  if (parseLink(link)?.invoice.id !== id)
+    throw new RangeError(`Not a valid invoice: ${JSON.stringify(invoice)}`);
   return link;
 }
 
 /** A link on `page` with the invoice, signed for one chain and one contract. */
-export async function signedLink(page: string, key: string, chainId: string, contract: string, invoice: Invoice): Promise<string> {
+export async function signedLink(
+  page: string,
+  key: string,
+  chainId: string,
+  contract: string,
+  invoice: Invoice,
+): Promise<string> {
   const { Secp256k1, sha256 } = await library();
   const unsigned = { chainId, contract, invoice };
-  const made = Secp256k1.createSignature(sha256(new TextEncoder().encode(invoiceText(unsigned))), fromHex(key));
+  const made = Secp256k1.createSignature(
+    sha256(new TextEncoder().encode(invoiceText(unsigned))),
+    fromHex(key),
+  );
   return paymentLink(page, { ...unsigned, signature: toHex([...made.r(32), ...made.s(32)]) });
 }

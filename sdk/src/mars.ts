@@ -1,6 +1,19 @@
 import { type AssetAmount, maxIn, showAmount } from "./amount.js";
 import { balance } from "./balance.js";
-import { ANY_BASKET, exitCall, mintCall, payCall, readAmount, redeemCall, stakeCall, swapCall, type Terms, type Trade, unstakeCall, voteCall } from "./calls.js";
+import {
+  ANY_BASKET,
+  exitCall,
+  mintCall,
+  payCall,
+  readAmount,
+  redeemCall,
+  stakeCall,
+  swapCall,
+  type Terms,
+  type Trade,
+  unstakeCall,
+  voteCall,
+} from "./calls.js";
 import { parseLink } from "./invoice.js";
 import { allPools } from "./lists.js";
 import { type Calls, type Message, send } from "./message.js";
@@ -80,7 +93,11 @@ export class Mars {
   }
 
   /** Sells an exact amount for the asset `symbol`, by the best route. */
-  async swap(amount: Amount, symbol: string, options: QuoteOptions = {}): Promise<Quote & Pick<Trade, "route">> {
+  async swap(
+    amount: Amount,
+    symbol: string,
+    options: QuoteOptions = {},
+  ): Promise<Quote & Pick<Trade, "route">> {
     const trade = await this.bestTrade("pay", this.read(amount), this.network.asset(symbol));
     const calls = limited(options, (terms) => swapCall(this.network, trade, terms));
     return { pays: trade.pays, gets: [trade.gets], route: trade.route, calls };
@@ -95,7 +112,8 @@ export class Mars {
     }
     const owed = { asset: network.asset("USDM"), amount: BigInt(signed.invoice.usdm) };
     const asset = network.asset(options.with ?? "USDM");
-    const { pays, route } = asset === owed.asset ? { pays: owed, route: [] } : await this.bestTrade("get", owed, asset);
+    const { pays, route } =
+      asset === owed.asset ? { pays: owed, route: [] } : await this.bestTrade("get", owed, asset);
     const calls = limited(options, ({ tolerance, deadline }) => {
       const amount = route.length === 0 ? pays.amount : maxIn(pays.amount, tolerance);
       return payCall(network, asset, signed, { route, amount }, deadline);
@@ -144,7 +162,11 @@ export class Mars {
             : network.query("swap", { simulate_swap_exact_out: { offer, amount_out: amount, route } }),
         );
         const { receipt } = simulation;
-        const merit = receipt ? (sells ? BigInt(receipt.ask.amount) : -BigInt(receipt.offer.amount)) : -Infinity;
+        const merit = receipt
+          ? sells
+            ? BigInt(receipt.ask.amount)
+            : -BigInt(receipt.offer.amount)
+          : -Infinity;
         return { route, simulation, merit };
       }),
     );

@@ -28,7 +28,12 @@ export type Message = Call | BankSend | CoinTransfer;
 export type Calls = Message[] | ((deadline: number) => Message[]);
 
 /** Pays a contract: coins are sent along with `native`, cw20 tokens carry `hook`, often the same message. */
-export function pay(contract: string, { asset, amount }: AssetAmount, native: object, hook: object = native): Call {
+export function pay(
+  contract: string,
+  { asset, amount }: AssetAmount,
+  native: object,
+  hook: object = native,
+): Call {
   const units = amount.toString();
   if ("native" in asset.id) {
     return { contract, msg: native, funds: [{ denom: asset.id.native, amount: units }] };
@@ -36,15 +41,10 @@ export function pay(contract: string, { asset, amount }: AssetAmount, native: ob
   return { contract: asset.id.cw20, msg: { send: { contract, amount: units, msg: encodeMessage(hook) } } };
 }
 
-/** Whether an address has the 20 bytes of a key. Those of contracts have 32. */
-export const isKeyAddress = (address: string): boolean => /1[^1]{38}$/.test(address);
-
-/** Sends an asset to an address. People get coins where the asset has them, and contracts get tokens. */
-export function send(recipient: string, { asset: { id, coin }, amount }: AssetAmount): Message {
+/** Sends an asset to an address on this chain. */
+export function send(recipient: string, { asset: { id }, amount }: AssetAmount): Message {
   const units = amount.toString();
-  const coins = (denom: string): BankSend => ({ to: recipient, coins: [{ denom, amount: units }] });
-  if ("native" in id) return coins(id.native);
-  if (coin !== undefined && isKeyAddress(recipient)) return coins(coin);
+  if ("native" in id) return { to: recipient, coins: [{ denom: id.native, amount: units }] };
   return { contract: id.cw20, msg: { transfer: { recipient, amount: units } } };
 }
 

@@ -33,8 +33,8 @@ export type NetworkFile = {
     contracts: Record<string, { address: string }>;
     /** The denoms of the tokens that are also bank coins, by the names of their contracts. */
     coins?: Record<string, string>;
-    /** Whether clients convert between those tokens and their coins. */
-    convert?: boolean;
+    /** Whether people keep and are paid in coins; "as_needed": only those who have no other coin for fees. */
+    convert?: boolean | "as_needed";
     /** Connected chains from which tokens can be brought back in the app. */
     chains?: NetworkFile[];
   };
@@ -42,8 +42,13 @@ export type NetworkFile = {
 
 /** A coin of the bank module or a cw20 token, as contracts name it. */
 export type AssetId = { native: string } | { cw20: string };
-export type Asset = { id: AssetId; key: string; symbol: string; name: string; decimals: number;
-  /** The denom of a cw20 token's bank coin, where clients treat both as one asset. */
+export type Asset = {
+  id: AssetId;
+  key: string;
+  symbol: string;
+  name: string;
+  decimals: number;
+  /** The denom of a cw20 token's bank coin, if it has one. Both forms count as one asset. */
   coin?: string;
 };
 
@@ -105,9 +110,16 @@ export class Network {
       // In the chain registry, coins that were bridged or made by a contract have an address too.
       const cw20 = (asset.type_asset ?? "cw20") === "cw20" ? asset.address : undefined;
       const id = cw20 === undefined ? { native: asset.base } : { cw20 };
-      const coin = cw20 !== undefined && file.mars?.convert && this.coinOf(cw20);
+      const coin = cw20 !== undefined && file.mars?.coins?.[this.contractAt(cw20) ?? ""];
       const decimals = Math.max(...asset.denom_units.map((unit) => unit.exponent));
-      return { id, key: assetKey(id), symbol: asset.symbol, name: asset.name, decimals, ...(coin && { coin }) };
+      return {
+        id,
+        key: assetKey(id),
+        symbol: asset.symbol,
+        name: asset.name,
+        decimals,
+        ...(coin && { coin }),
+      };
     });
     const units = file.assets.flatMap((asset) => asset.denom_units);
     for (const asset of listed) {
@@ -134,7 +146,7 @@ export class Network {
     return this.file.mars?.contracts?.[contract] !== undefined;
   }
 
-  address(contract: ContractName): string {
+  address(contract: ContractName | "gateway"): string {
     const found = this.file.mars.contracts[contract];
     if (found === undefined) throw new Error(`network.json names no contract ${contract}`);
     return found.address;
@@ -163,7 +175,8 @@ export class Network {
   amount(text: string): AssetAmount {
     const [, number = "", symbol] = /^([\d.]+) ?([A-Za-z]\S*)$/.exec(text) ?? [];
     const [asset, other] = this.assets.filter((each) => each.symbol === symbol);
-    if (asset === undefined) throw new RangeError(`"${text}" is not an amount of a known asset, like "12.5 USDM"`);
+    if (asset === undefined)
+      throw new RangeError(`"${text}" is not an amount of a known asset, like "12.5 USDM"`);
     if (other !== undefined) throw new RangeError(`${symbol} can mean ${asset.key} or ${other.key}`);
     return { asset, amount: parseUnits(number, asset.decimals) };
   }
@@ -198,26 +211,25 @@ export class Network {
     };
   }
 
-  /** The denom of a token's bank coin, whether or not clients convert. */
-  coinOf(token: string): string | undefined {
-    return this.file.mars?.coins?.[this.contractAt(token) ?? ""];
-  }
-
   /** The asset that a bank coin is shown as: USDM for `uusdm`. */
   assetOfCoin(denom: string): Asset {
-    const token = this.assets.find(({ id }) => "cw20" in id && this.coinOf(id.cw20) === denom);
-    return token ?? this.assetOf({ native: denom });
+    return this.assets.find(({ coin }) => coin === denom) ?? this.assetOf({ native: denom });
   }
 
-  /** The coins that pay fees, USDM first. After the file's first, those without a price or an asset are left out. */
+  /** The coins that pay fees, in order of preference. Further ones without a price or an asset are left out. */
   get feeCoins(): FeeCoin[] {
     const all = this.file.fees.fee_tokens.flatMap(({ denom, ...fee }, at) => {
       const price = fee.average_gas_price ?? fee.low_gas_price ?? fee.fixed_min_gas_price;
       if (at > 0 && (price === undefined || !this.assets.includes(this.assetOfCoin(denom)))) return [];
       const average = price ?? 0;
-      const { fixed_min_gas_price: minimum = 0, low_gas_price: low = average, high_gas_price: high = average } = fee;
+      const {
+        fixed_min_gas_price: minimum = 0,
+        low_gas_price: low = average,
+        high_gas_price: high = average,
+      } = fee;
       return { denom, minimum, low, average, high };
     });
+    if (this.file.mars?.convert !== true) return all;
     const rank = ({ denom }: FeeCoin) => (denom === this.file.mars?.coins?.usdm ? 0 : 1);
     return all.sort((a, b) => rank(a) - rank(b));
   }

@@ -31,7 +31,11 @@ async function ask(rpc: Rpc, { path, data }: Query<unknown>, height: number): Pr
 }
 
 /** Sends a query, by default for the newest block. All of its pages are read from the same block. */
-export async function runQuery<T>(rpc: Rpc, query: Query<T>, height = 0): Promise<{ value: T; height: number }> {
+export async function runQuery<T>(
+  rpc: Rpc,
+  query: Query<T>,
+  height = 0,
+): Promise<{ value: T; height: number }> {
   if (query.derived !== undefined) {
     const found = await runQuery(rpc, query.derived.from, height);
     return { ...found, value: query.derived.turn(found.value) };

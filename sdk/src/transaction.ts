@@ -17,7 +17,11 @@ export const protocolEvents = (events: Event[]) =>
     .map((event) => ({ name: event.type.slice("wasm-".length), attributes: attributesOf(event) }));
 
 /** The events of one kind that a contract emitted. Its address matters, because any contract can use any name. */
-export const findEvents = <N extends keyof Events>(events: readonly Event[], contract: string, name: N): Events[N][] =>
+export const findEvents = <N extends keyof Events>(
+  events: readonly Event[],
+  contract: string,
+  name: N,
+): Events[N][] =>
   events
     .filter(({ type }) => type === `wasm-${name}`)
     .map(attributesOf)

@@ -1,13 +1,11 @@
 // An exchange as data: its preview by the contracts, and the messages to sign. One form shows them all.
 
+import type { AssetAmount, Message } from "mars-sdk";
 import type { Asset, Network } from "../chain/network";
-import { bankBalances, contractQuery, mapQuery, type Query } from "../chain/query";
+import { mapQuery, type Query } from "../chain/query";
 import type { Refusal, Simulation } from "../chain/refusal";
-import { encodeMessage } from "../chain/wire";
-import type { Call, Message } from "../wallet/sign";
 
-/** An amount of an asset, in base units. */
-export type AssetAmount = { asset: Asset; amount: bigint };
+export { type AssetAmount, balance, maxIn, minOut, pay, send } from "mars-sdk";
 
 /** What was entered, and into which field. */
 export type Input = {
@@ -67,31 +65,6 @@ export const preview = <R>(question: Query<Simulation<R>>, read: (receipt: R) =>
     if (receipt) return { outcome: read(receipt) };
     return refusal ? { refusal } : {};
   });
-
-/** The minimum to accept, rounded down. */
-export const minOut = (amount: bigint, tolerance: bigint) => amount - (amount * tolerance) / 10_000n;
-/** The maximum to pay, rounded up. */
-export const maxIn = (amount: bigint, tolerance: bigint) => amount + (amount * tolerance + 9_999n) / 10_000n;
-
-export function balance(address: string, { id }: Asset): Query<bigint> {
-  if ("native" in id) return mapQuery(bankBalances(address), (all) => all.get(id.native) ?? 0n);
-  const question = contractQuery<{ balance: string }>(id.cw20, { balance: { address } });
-  return mapQuery(question, (answer) => BigInt(answer.balance));
-}
-
-/** Pays a contract: coins are sent along with `native`, cw20 tokens carry `hook`, often the same message. */
-export function pay(
-  contract: string,
-  { asset, amount }: AssetAmount,
-  native: object,
-  hook: object = native,
-): Call {
-  const units = amount.toString();
-  if ("native" in asset.id) {
-    return { contract, msg: native, funds: [{ denom: asset.id.native, amount: units }] };
-  }
-  return { contract: asset.id.cw20, msg: { send: { contract, amount: units, msg: encodeMessage(hook) } } };
-}
 
 /** The assets that the treasury accepts. */
 export function acceptedAssets(network: Network, assets: { asset: Asset["id"]; listed: boolean }[]): Asset[] {

@@ -1,39 +1,28 @@
+import { ANY_BASKET, basketTerms, exitCall, readAmount } from "mars-sdk";
 import type { Network } from "../chain/network";
 import { mapQuery } from "../chain/query";
-import type { BasketReceipt, BasketTerms, ExitWindowResponse, ReceiveMsg } from "../chain/schema/treasury";
+import type { BasketReceipt, ExitWindowResponse } from "../chain/schema/treasury";
 import { formatExact } from "../money/amount";
 import type { Call } from "../wallet/sign";
-import { type AssetAmount, type Exchange, minOut, pay, preview } from "./exchange";
+import { type AssetAmount, type Exchange, minOut, preview } from "./exchange";
 import type { Limit } from "./limit";
 import { formatAmount } from "./preview";
 
-/** Simulations need a deadline too; this one never passes. */
-const SIMULATED: BasketTerms = { min_out: [], skip: [], deadline: 253_402_300_799 };
 /** Slippage tolerance of a queued claim that exits, in basis points. */
 const CLAIM_TOLERANCE = 50n;
 
 const paidAmounts = (network: Network, { paid }: BasketReceipt): AssetAmount[] =>
-  paid.map(({ asset, amount }) => ({ asset: network.assetOf(asset), amount: BigInt(amount) }));
-
-const withMinimums = (paid: AssetAmount[], tolerance: bigint, deadline: number): BasketTerms => ({
-  min_out: paid.map(({ asset, amount }) => ({
-    asset: asset.id,
-    least: minOut(amount, tolerance).toString(),
-  })),
-  skip: [],
-  deadline,
-});
+  paid.map((each) => readAmount(network, each));
 
 /** Leaves with a share of every asset in the treasury: the exit window, which is always open. */
 export function exit(network: Network): Exchange {
-  const treasury = network.address("treasury");
   const usdm = network.asset("USDM");
   return {
     verb: "Exit",
     pays: [usdm],
     gets: [],
     previews({ amount, tolerance }) {
-      const message = { simulate_claim_basket: { amount: amount.toString(), basket: SIMULATED } };
+      const message = { simulate_claim_basket: { amount: amount.toString(), basket: ANY_BASKET } };
       return [
         preview(network.query("treasury", message), (receipt) => {
           const paid = paidAmounts(network, receipt);
@@ -42,10 +31,7 @@ export function exit(network: Network): Exchange {
             pays: [{ asset: usdm, amount }],
             gets: paid,
             facts: [{ name: "Minimum received", value: minimums.map(formatAmount).join(" + ") }],
-            calls: (deadline) => {
-              const msg: ReceiveMsg = { claim_basket: { basket: withMinimums(paid, tolerance, deadline) } };
-              return [pay(treasury, { asset: usdm, amount }, msg)];
-            },
+            calls: (deadline) => [exitCall(network, amount, receipt, { tolerance, deadline })],
           };
         }),
       ];
@@ -55,15 +41,18 @@ export function exit(network: Network): Exchange {
 
 /** Exits with USDM that waits in the queue: what it would pay, and the call; undefined where it is refused. */
 export const exitClaim = (network: Network, id: number) =>
-  mapQuery(network.query("treasury", { simulate_claim_basket: { id, basket: SIMULATED } }), ({ receipt }) => {
-    if (!receipt) return undefined;
-    const paid = paidAmounts(network, receipt);
-    const call = (deadline: number): Call => ({
-      contract: network.address("treasury"),
-      msg: { claim_basket: { id, basket: withMinimums(paid, CLAIM_TOLERANCE, deadline) } },
-    });
-    return { paid, call };
-  });
+  mapQuery(
+    network.query("treasury", { simulate_claim_basket: { id, basket: ANY_BASKET } }),
+    ({ receipt }) => {
+      if (!receipt) return undefined;
+      const paid = paidAmounts(network, receipt);
+      const call = (deadline: number): Call => ({
+        contract: network.address("treasury"),
+        msg: { claim_basket: { id, basket: basketTerms(receipt, { tolerance: CLAIM_TOLERANCE, deadline }) } },
+      });
+      return { paid, call };
+    },
+  );
 
 export const exitLimits = ({ left, budget }: ExitWindowResponse): Limit[] => [
   {

@@ -1,13 +1,13 @@
+import { mintCall } from "mars-sdk";
 import type { Asset, Network } from "../chain/network";
 import { mapQuery } from "../chain/query";
-import type { AssetEntry, EpochResponse, MintReceipt, ReceiveMsg } from "../chain/schema/treasury";
+import type { AssetEntry, EpochResponse, MintReceipt } from "../chain/schema/treasury";
 import { formatExact, formatPrice, max } from "../money/amount";
-import { type Exchange, type Input, minOut, type Outcome, type Preview, pay, preview } from "./exchange";
+import { type Exchange, type Input, minOut, type Outcome, type Preview, preview } from "./exchange";
 import type { Limit } from "./limit";
 
 /** Issues USDM against $1 of an asset each. */
 export function mint(network: Network, assets: Asset[]): Exchange {
-  const treasury = network.address("treasury");
   const usdm = network.asset("USDM");
 
   const outcome = (typed: Input, receipt: MintReceipt): Outcome => {
@@ -28,10 +28,7 @@ export function mint(network: Network, assets: Asset[]): Exchange {
         { name: "Fee", value: fee === 0n ? "None" : `${formatExact(fee, usdm.decimals)} USDM` },
         { name: "Minimum received", value: `${formatExact(floor, usdm.decimals)} USDM` },
       ],
-      calls: (deadline) => {
-        const msg: ReceiveMsg = { mint: { min_out: floor.toString(), deadline } };
-        return [pay(treasury, { asset, amount }, msg)];
-      },
+      calls: (deadline) => [mintCall(network, { asset, amount }, receipt, { ...typed, deadline })],
     };
   };
 

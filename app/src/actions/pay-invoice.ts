@@ -1,9 +1,7 @@
 import type { Asset, Network } from "../chain/network";
 import { mapQuery, type Query } from "../chain/query";
-import type { ExecuteMsg } from "../chain/schema/payments";
 import type { PoolResponse } from "../chain/schema/swap";
 import { formatExact } from "../money/amount";
-import type { Call } from "../wallet/sign";
 import { type Exchange, type Input, maxIn, type Outcome, pay, preview } from "./exchange";
 import type { SignedInvoice } from "./invoice";
 import { usdm } from "./notes";
@@ -38,17 +36,7 @@ export function costs(
   );
 }
 
-export function payCall(
-  network: Network,
-  asset: Asset,
-  { invoice, signature }: SignedInvoice,
-  { route, amount }: Cost,
-  deadline: number,
-): Call {
-  const until = Math.min(deadline, invoice.expiry);
-  const msg: ExecuteMsg = { pay: { invoice, signature, route, deadline: until } };
-  return pay(network.address("payments"), { asset, amount }, msg);
-}
+export { payCall } from "mars-sdk";
 
 /** Refunds a payment, in USDM whatever it was made with. */
 export function refund(network: Network, merchant: number, invoice: string, sender: string): Exchange {

@@ -1,12 +1,12 @@
+import { redeemCall } from "mars-sdk";
 import type { Network } from "../chain/network";
-import type { EpochResponse, ReceiveMsg, RedeemReceipt } from "../chain/schema/treasury";
+import type { EpochResponse, RedeemReceipt } from "../chain/schema/treasury";
 import { format, formatExact, formatPrice, parseDecimal } from "../money/amount";
-import { type Exchange, type Input, minOut, type Outcome, pay, preview } from "./exchange";
+import { type Exchange, type Input, minOut, type Outcome, preview } from "./exchange";
 import type { Limit } from "./limit";
 
 /** Redeems USDM for $1 of XMS each. What exceeds the budgets can wait in the queue. */
 export function redeem(network: Network): Exchange {
-  const treasury = network.address("treasury");
   const usdm = network.asset("USDM");
   const xms = network.asset("XMS");
 
@@ -14,8 +14,6 @@ export function redeem(network: Network): Exchange {
     const out = BigInt(receipt.xms);
     const waits = BigInt(receipt.queued);
     const now = typed.amount - waits;
-    // The contract scales `min_out` to the part that is paid at once, so it must be given for the whole.
-    const whole = now === 0n ? 0n : (minOut(out, typed.tolerance) * typed.amount) / now;
     const facts = [
       { name: "Price of XMS", value: receipt.price ? `$${formatPrice(receipt.price)}` : "Unavailable" },
       { name: "Fee", value: `${formatExact(BigInt(receipt.fee), xms.decimals)} XMS` },
@@ -30,10 +28,7 @@ export function redeem(network: Network): Exchange {
       gets: [{ asset: xms, amount: out }],
       facts,
       ...(waits > 0n && { label: waiting(now, waits) }),
-      calls: (deadline) => {
-        const msg: ReceiveMsg = { redeem: { min_out: whole.toString(), deadline, queue } };
-        return [pay(treasury, { asset: usdm, amount: typed.amount }, msg)];
-      },
+      calls: (deadline) => [redeemCall(network, typed.amount, receipt, { ...typed, deadline, queue })],
     };
   };
 

@@ -1,14 +1,13 @@
+import { stakeCall, unstakeCall } from "mars-sdk";
 import type { Network } from "../chain/network";
 import { mapQuery } from "../chain/query";
-import type { ReceiveMsg } from "../chain/schema/staking";
 import { format } from "../money/amount";
 import { formatDuration, formatTime } from "../money/time";
-import { type Exchange, type Preview, pay } from "./exchange";
+import type { Exchange, Preview } from "./exchange";
 
 /** Locks XMS to earn rewards and to vote. */
 export function stake(network: Network): Exchange {
   const xms = network.asset("XMS");
-  const staking = network.address("staking");
   return {
     verb: "Stake",
     payLabel: "You stake",
@@ -25,7 +24,7 @@ export function stake(network: Network): Exchange {
               { name: "Takes effect", value: "With the next block" },
               { name: "Unstaking takes", value: formatDuration(params.unbonding) },
             ],
-            calls: () => [pay(staking, paid, { stake: {} } satisfies ReceiveMsg)],
+            calls: () => [stakeCall(network, amount)],
           },
         };
       }),
@@ -36,7 +35,6 @@ export function stake(network: Network): Exchange {
 /** Begins to release staked XMS. `now` is the time of the newest block. */
 export function unstake(network: Network, now: number): Exchange {
   const xms = network.asset("XMS");
-  const staking = network.address("staking");
   return {
     verb: "Unstake",
     payLabel: "You unstake",
@@ -56,7 +54,7 @@ export function unstake(network: Network, now: number): Exchange {
             gets: [],
             facts,
             label: `Unstake ${format(amount, xms.decimals)} XMS`,
-            calls: () => [{ contract: staking, msg: { unstake: { amount: amount.toString() } } }],
+            calls: () => [unstakeCall(network, amount)],
           },
         };
       }),

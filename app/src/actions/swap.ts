@@ -1,8 +1,9 @@
+import { swapCall } from "mars-sdk";
 import type { Asset, Network } from "../chain/network";
 import { assetKey } from "../chain/network";
-import type { PoolResponse, ReceiveMsg, SwapReceipt } from "../chain/schema/swap";
+import type { PoolResponse, SwapReceipt } from "../chain/schema/swap";
 import { formatExact, formatSignificant, parseDecimal, percent } from "../money/amount";
-import { type Exchange, type Input, maxIn, minOut, type Outcome, pay, preview } from "./exchange";
+import { type Exchange, type Input, maxIn, minOut, type Outcome, preview } from "./exchange";
 import { formatAmount } from "./preview";
 import { impactWarning } from "./price-limits";
 import { type Route, routes } from "./routes";
@@ -17,8 +18,6 @@ export function swap(
   asks: Asset[],
   miner?: string,
 ): Exchange {
-  const contract = network.address("swap");
-
   const outcome = (typed: Input, route: Route, receipt: SwapReceipt): Outcome => {
     const paid = { asset: typed.pay, amount: BigInt(receipt.offer.amount) };
     const got = { asset: typed.get, amount: BigInt(receipt.ask.amount) };
@@ -40,13 +39,9 @@ export function swap(
       ],
       warning: impactWarning(fairOut(route, receipt), got.amount * ONE),
       label: `Swap ${formatAmount(paid)}`,
-      calls: (deadline) => {
-        const terms = { route, deadline, ...(miner !== undefined && { miner }) };
-        const msg: ReceiveMsg = fixedOut
-          ? { swap_exact_out: { ...terms, amount_out: got.amount.toString() } }
-          : { swap: { ...terms, min_out: bound.toString() } };
-        return [pay(contract, fixedOut ? { asset: paid.asset, amount: bound } : paid, msg)];
-      },
+      calls: (deadline) => [
+        swapCall(network, { route, pays: paid, gets: got, exact: typed.side, miner }, { ...typed, deadline }),
+      ],
     };
   };
 

@@ -44,7 +44,7 @@ test("channels are grouped by the chain that they lead to, and only open ones co
 test("the origin of a coin has its name and its way", async () => {
   const hop = message([1, "transfer"], [2, "channel-1"]);
   const Denom = message([1, message([1, "uorbit"], [3, hop])]);
-  expect(await live({ Denom }).query(originOf("ibc/00"))).toEqual({
+  expect(await originOf(live({ Denom }), "ibc/00")).toEqual({
     base: "uorbit",
     channels: [{ port: "transfer", channel: "channel-1" }],
   });

@@ -1,8 +1,7 @@
+import { ERRORS } from "mars-sdk/schema/errors";
 import { expect, test } from "vitest";
-
 import { explain } from "../actions/explain";
 import { findRefusal, type RefusalCode } from "./refusal";
-import refusals from "./schema/refusals.json";
 
 const chain = (inner: string) =>
   `rpc error: code = Unknown desc = failed to execute message; message index: 0: ${inner}: execute wasm contract failed [CosmWasm/wasmd@v0.61.14/x/wasm/keeper/keeper.go:461] with gas used: '173723'`;
@@ -26,7 +25,7 @@ test("the innermost refusal counts where contracts call each other", () => {
 });
 
 test("every code has an explanation with its numbers", () => {
-  for (const code of Object.keys(refusals) as RefusalCode[]) {
+  for (const code of Object.keys(ERRORS) as RefusalCode[]) {
     const { problem, advice } = explain(
       { code, message: "m", value: "1000000", limit: "2000000" },
       1_790_000_000,

@@ -31,7 +31,7 @@ export default function Transfer() {
       const came = new Map<string, string>();
       for (const { id, key } of network.assets) {
         if (!("native" in id) || !id.native.startsWith("ibc/")) continue;
-        const { channels } = await live.query(originOf(id.native));
+        const { channels } = await originOf(live, id.native);
         // Coins that came over several chains have to go back the same way.
         if (channels.length === 1) came.set(key, channels[0]?.channel ?? "");
       }

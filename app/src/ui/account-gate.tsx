@@ -1,6 +1,8 @@
+import { bankBalances } from "mars-sdk";
 import type { ReactNode } from "react";
+import { Link } from "wouter";
 
-import { balance } from "../actions/exchange";
+import { rich, t } from "../i18n";
 import { Connect } from "./connect";
 import { useAccount, useAnswer, useApp, useLive, useTestChain } from "./hooks";
 import { TestCoins } from "./test-coins";
@@ -10,28 +12,48 @@ export function AccountGate({ children }: { children: ReactNode }) {
   const { network } = useApp();
   const live = useLive();
   const account = useAccount();
-  const fee = useAnswer(account && balance(account.address, network.feeAsset));
-  if (live.connection === "wrong chain") return <Closed>Wrong chain</Closed>;
+  const { value: coins, stale } = useAnswer(account && bankBalances(account.address));
+  if (live.connection === "wrong chain") {
+    return (
+      <button type="button" className="button main" disabled>
+        {t("Wrong chain")}
+      </button>
+    );
+  }
   if (account === undefined) return <Connect className="button main" />;
-  if (fee.value === 0n) return <Unfunded address={account.address} />;
-  return children;
+  const unfunded =
+    coins && !stale && network.feeCoins.every(({ denom, average }) => average > 0 && !coins.get(denom));
+  return unfunded ? <Unfunded address={account.address} /> : children;
 }
 
-const Closed = ({ children }: { children: ReactNode }) => (
-  <button type="button" className="button main" disabled>
-    {children}
-  </button>
-);
-
+/** The ways to get a first coin for fees. */
 function Unfunded({ address }: { address: string }) {
   const test = useTestChain();
-  const fee = useApp().network.feeAsset.symbol;
+  const { network } = useApp();
+  const symbols = network.feeCoins.map(({ denom }) => network.assetOfCoin(denom).symbol);
+  const values = { coins: symbols.join(", "), chain: network.file.chain_name };
   return (
-    <div>
+    <div className="stack">
       <p className="note">
-        <b>This address has no {fee} yet.</b> Transactions need a little for fees.
+        {rich(
+          "<b>You need a coin for network fees.</b> {chain} accepts {coins}. Send a little to your address from an exchange or another wallet:",
+          values,
+        )}{" "}
+        <span className="address">{address}</span>
       </p>
-      {test ? <TestCoins address={address} className="button main" /> : <Closed>Get {fee} for fees</Closed>}
+      {test ? (
+        <TestCoins address={address} className="button main" />
+      ) : network.has("gateway") && symbols.includes("USDM") ? (
+        <Link href="/gateway" className="button main">
+          {t("Get USDM from another chain")}
+        </Link>
+      ) : (
+        network.has("usdm") && (
+          <Link href="/transfer?way=back" className="button main">
+            {t("Deposit from another chain")}
+          </Link>
+        )
+      )}
     </div>
   );
 }

@@ -64,7 +64,7 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
     await transactions.send(place, account.address, outcome.calls);
     if (transactions.progress(place)?.stage === "done") it.type("pay", "");
   };
-  const maximum = had !== undefined && pay && maxPayable(had, pay, network.feeAsset, exchange, limits);
+  const maximum = had !== undefined && pay && maxPayable(had, pay, network.asset("MARS"), exchange, limits);
   const paid = amountOf(outcome?.pays, pay);
   const beside = outcome?.pays.filter((sum) => sum.asset.key !== pay?.key) ?? [];
 

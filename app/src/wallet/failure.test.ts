@@ -1,14 +1,22 @@
+import { NodeError, Unreachable } from "mars-sdk";
+import { NotSent, TransactionFailed } from "mars-sdk/signing";
 import { expect, test } from "vitest";
 
 import { failure } from "./failure";
 
-test("errors of wallets and of the chain are classified", () => {
-  expect(failure("Request rejected")).toEqual({ kind: "declined" });
-  expect(failure("User denied transaction")).toEqual({ kind: "declined" });
-  expect(failure("Account 'mars1x' does not exist on chain. Send some tokens there before.")).toEqual({
-    kind: "no fee",
-  });
-  const refused = "failed to execute message: queue_ahead: others wait (value 5, limit 0): execute wasm";
-  expect(failure(refused)).toMatchObject({ kind: "refused", refusal: { code: "queue_ahead" } });
-  expect(failure("Ledger is not open")).toEqual({ kind: "other", text: "Ledger is not open" });
+test.each([
+  [new Error("Request rejected"), "declined"],
+  [{ message: "User denied transaction" }, "declined"],
+  [new Error("Ledger is not open"), "other"],
+  [new TransactionFailed("00", "the proposal was cancelled"), "other"],
+  [
+    new NodeError("failed to execute message: queue_ahead: others wait (value 5, limit 0): execute wasm"),
+    "refused",
+  ],
+  [new NodeError("spendable balance 1uusdc is smaller than 2uusdc: insufficient funds"), "no funds"],
+  [new NotSent("rejected", "spendable balance 0umars is smaller than 9umars: insufficient funds"), "no fee"],
+  [new NotSent("expired", ""), "expired"],
+  [new Unreachable("HTTP status 429"), "unreachable"],
+])("%s is classified", (error, kind) => {
+  expect(failure(error).kind).toBe(kind);
 });

@@ -1,18 +1,33 @@
-import { findRefusal, type Refusal } from "../chain/refusal";
+import { findRefusal, NodeError, type Refusal, Unreachable } from "mars-sdk";
+import { NotSent, TransactionFailed } from "mars-sdk/signing";
+
+import { AccountChanged } from "./link";
 
 /** Why a transaction did not happen. */
 export type Failure =
   | { kind: "refused"; refusal: Refusal }
-  | { kind: "declined" }
-  | { kind: "no fee" }
+  | {
+      kind:
+        | "declined"
+        | "unreachable"
+        | "account changed"
+        | "no funds"
+        | Exclude<NotSent["reason"], "rejected">;
+    }
   | { kind: "other"; text: string };
 
 /** Classifies an error of the chain or of a wallet. */
-export function failure(text: string): Failure {
+export function failure(error: unknown): Failure {
+  if (error instanceof NotSent && error.reason !== "rejected") return { kind: error.reason };
+  if (error instanceof Unreachable) return { kind: "unreachable" };
+  if (error instanceof AccountChanged) return { kind: "account changed" };
+  // Not every wallet throws an `Error`.
+  const text = (error as Partial<Error> | undefined)?.message ?? String(error);
   const refusal = findRefusal(text);
   if (refusal !== undefined) return { kind: "refused", refusal };
-  if (/reject|denied|declined|cancell?ed/i.test(text)) return { kind: "declined" };
-  if (/insufficient funds|does not exist on chain|account .* not found/i.test(text))
-    return { kind: "no fee" };
-  return { kind: "other", text };
+  if (/insufficient funds/.test(text)) return { kind: error instanceof NotSent ? "no fee" : "no funds" };
+  const ofChain = [NodeError, NotSent, TransactionFailed].some((type) => error instanceof type);
+  return !ofChain && /reject|denied|declined|cancell?ed/i.test(text)
+    ? { kind: "declined" }
+    : { kind: "other", text };
 }

@@ -1,5 +1,6 @@
 import type { Network } from "../chain/network";
-import { chainInfo, EXTENSIONS, type Keplr, type WalletName } from "./keplr";
+import { t } from "../i18n";
+import { EXTENSIONS, type Keplr, type WalletName } from "./keplr";
 
 export type Account = { name: string; address: string; wallet: WalletName };
 export type Wallet =
@@ -8,10 +9,15 @@ export type Wallet =
   | { state: "refused"; wallet: WalletName; reason: string }
   | { state: "connected"; account: Account };
 
+/** The wallet now has another account than the one that the page showed. */
+export class AccountChanged extends Error {}
+
 const REMEMBERED = "mars.wallet";
 /** Extensions add themselves to the page some time after it loads: how often to look, and every how many milliseconds. */
 const RETRY_AFTER = 100;
 const MAX_RETRIES = 20;
+
+const extension = (name: WalletName) => EXTENSIONS.find((each) => each.name === name)?.find();
 
 /** The connected wallet, if any. */
 export class WalletLink {
@@ -29,7 +35,7 @@ export class WalletLink {
     }
   }
 
-  /** Connects the wallet of the last visit. */
+  /** Shows the account of the last visit. The wallet, which may be locked, is not asked until it is needed. */
   restore(): void {
     const remembered = localStorage.getItem(REMEMBERED) as WalletName | null;
     if (remembered !== null) void this.reconnect(remembered, MAX_RETRIES);
@@ -50,16 +56,7 @@ export class WalletLink {
   async connect(name: WalletName): Promise<void> {
     this.set({ state: "asking", wallet: name });
     try {
-      const wallet = await this.open(name);
-      const { chain_id } = this.network.file;
-      await wallet.experimentalSuggestChain(chainInfo(this.network.file));
-      await wallet.enable(chain_id);
-      const key = await wallet.getKey(chain_id);
-      this.connected = wallet;
-      localStorage.setItem(REMEMBERED, name);
-      this.set({ state: "connected", account: { name: key.name, address: key.bech32Address, wallet: name } });
-      // Loads the signing library before it is needed.
-      void import("./sign");
+      await this.enable(name);
     } catch (error) {
       this.set({ state: "refused", wallet: name, reason: (error as Error).message });
     }
@@ -67,34 +64,81 @@ export class WalletLink {
 
   disconnect(): void {
     localStorage.removeItem(REMEMBERED);
+    localStorage.removeItem(this.accountKey);
     this.connected = undefined;
     this.set({ state: "idle" });
   }
 
-  async signer() {
-    if (this.connected === undefined) throw new Error("No wallet is connected.");
-    return this.connected.getOfflineSignerAuto(this.network.file.chain_id);
+  /** Unlocks the wallet if necessary. Fails with `AccountChanged` unless its account is still `address`. */
+  async confirm(address: string): Promise<Keplr> {
+    if (this.wallet.state !== "connected") throw new Error(t("No wallet is connected."));
+    const wallet = this.connected ?? (await this.enable(this.wallet.account.wallet));
+    if (this.wallet.account.address !== address) throw new AccountChanged();
+    return wallet;
+  }
+
+  async signer(address: string) {
+    // The fee that the page shows, in the coin that the messages leave enough of.
+    return (await this.confirm(address)).getOfflineSignerAuto(this.network.file.chain_id, {
+      preferNoSetFee: true,
+    });
   }
 
   /** Whether the wallet has a list of tokens that the app can add to. */
   get listsTokens(): boolean {
-    return this.connected?.suggestToken !== undefined;
+    return this.inUse?.suggestToken !== undefined;
   }
 
   /** Adds a token to the wallet's list. */
   async show(token: string): Promise<void> {
-    await this.connected?.suggestToken?.(this.network.file.chain_id, token);
+    await this.inUse?.suggestToken?.(this.network.file.chain_id, token);
+  }
+
+  private get inUse(): Keplr | undefined {
+    return this.wallet.state === "connected" ? extension(this.wallet.account.wallet) : undefined;
+  }
+
+  private get accountKey(): string {
+    return `mars.account.${this.network.file.chain_id}`;
+  }
+
+  private async enable(name: WalletName): Promise<Keplr> {
+    const wallet = await this.open(name);
+    const { chain_id } = this.network.file;
+    const { chainInfo } = await import("./chain-info");
+    let info: object | undefined;
+    try {
+      info = chainInfo(this.network);
+    } catch (flaw) {
+      // A wallet that knows the chain needs no description.
+      await wallet.enable(chain_id).catch(() => Promise.reject(flaw));
+    }
+    if (info !== undefined) await wallet.experimentalSuggestChain(info);
+    await wallet.enable(chain_id);
+    const key = await wallet.getKey(chain_id);
+    const account = { name: key.name, address: key.bech32Address, wallet: name };
+    this.connected = wallet;
+    localStorage.setItem(REMEMBERED, name);
+    localStorage.setItem(this.accountKey, JSON.stringify(account));
+    this.set({ state: "connected", account });
+    // Loads the signing library before it is needed.
+    import("./sign").catch(() => {});
+    return wallet;
   }
 
   private async open(name: WalletName): Promise<Keplr> {
     if (name === "Test account") return (await import("./test-account")).testWallet(this.network);
-    const wallet = EXTENSIONS.find((each) => each.name === name)?.find();
-    if (wallet === undefined) throw new Error(`This browser has no ${name}.`);
+    const wallet = extension(name);
+    if (wallet === undefined) throw new Error(t("This browser has no {wallet}.", { wallet: name }));
     return wallet;
   }
 
   private async reconnect(name: WalletName, retries: number): Promise<void> {
-    if (name === "Test account" || this.found().includes(name)) return this.connect(name);
+    if (name === "Test account") return this.connect(name);
+    if (extension(name) !== undefined) {
+      const account = JSON.parse(localStorage.getItem(this.accountKey) ?? "null") as Account | null;
+      return account?.wallet === name ? this.set({ state: "connected", account }) : this.connect(name);
+    }
     if (retries > 0) setTimeout(() => void this.reconnect(name, retries - 1), RETRY_AFTER);
   }
 

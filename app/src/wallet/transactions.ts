@@ -1,54 +1,50 @@
+import type { AssetAmount, Calls, Event, Network } from "mars-sdk";
+import type { Included, Pending, Sender } from "mars-sdk/signing";
+
 import type { Live } from "../chain/live";
-import type { Network } from "../chain/network";
-import type { Event, TxResult } from "../chain/transaction";
-import { toBase64 } from "../chain/wire";
 import type { Failure } from "./failure";
 import type { WalletLink } from "./link";
-import type { Message } from "./sign";
+
+export type { Calls };
 
 /** The progress of a transaction. */
 export type Progress =
-  | { stage: "checking" | "signing" }
-  | { stage: "waiting"; hash: string; late: boolean }
+  | { stage: "queued" | "checking" }
+  | { stage: "signing"; fee: AssetAmount }
+  /** `unclear`: no node confirmed that it has the transaction. `late`: its deadline has passed. */
+  | { stage: "waiting"; hash: string; unclear: boolean; late: boolean }
   | { stage: "done"; hash: string; height: number; events: Event[] }
   | { stage: "failed"; why: Failure; hash?: string };
 
-/** The messages of a transaction, or how to make them once their deadline is known. */
-export type Calls = Message[] | ((deadline: number) => Message[]);
+/** Whether the transaction is in progress. One that is late no longer blocks the next. */
+export const busy = (progress: Progress | undefined) =>
+  progress !== undefined &&
+  (progress.stage === "waiting" ? !progress.late : progress.stage !== "done" && progress.stage !== "failed");
 
-/** Time to sign a transaction and get it into a block, seconds. */
-const DEADLINE = 120;
-const PENDING = "mars.pending";
-/** Time after which a transaction counts as late, in milliseconds. The app goes on looking for it. */
-const LATE = 60_000;
-/** SDK codes that go away with a new simulation and signature: out of gas, insufficient fee, wrong sequence. */
-const RETRYABLE = [11, 13, 32];
+type Stored = Pending & { place: string };
+type Library = typeof import("./sign");
 
-type Pending = { place: string; hash: string };
-type Broadcast = { code: number; codespace: string; log: string };
+/** Earlier versions stored only the place and the hash, which is enough to ask the index. */
+const HASH_ONLY = { tx: "", sender: "", sequence: 0, after: 0, until: 0 };
 
-/** Sends transactions and follows them. Each place in the app that sends has its own progress, which survives a reload. */
+/** Sends transactions in turn. Each place in the app that sends has its own progress, which survives a reload. */
 export class Transactions {
   private readonly network: Network;
   private readonly live: Live;
   private readonly link: WalletLink;
-  /** Where the browser keeps the transaction that is on its way. */
-  private readonly stored: string;
-  /** The last transaction of each place, by its hash. */
-  private latest = new Map<string, string>();
-  private all = new Map<string, Progress>();
+  /** Where the browser keeps the transactions that are on their way. */
+  private readonly key: string;
+  private readonly senders = new Map<string, Sender>();
+  private turn: Promise<unknown>;
+  private places: ReadonlyMap<string, Progress> = new Map();
   private watchers = new Set<() => void>();
 
   constructor(network: Network, live: Live, link: WalletLink) {
     this.network = network;
     this.live = live;
     this.link = link;
-    this.stored = `${PENDING}.${live.chainId}`;
-    const pending = sessionStorage.getItem(this.stored);
-    if (pending !== null) {
-      const { place, hash } = JSON.parse(pending) as Pending;
-      void this.waitForBlock(place, hash);
-    }
+    this.key = `mars.pending.${network.file.chain_id}`;
+    this.turn = Promise.allSettled(this.stored().map((pending) => this.resume(pending)));
   }
 
   watch = (changed: () => void) => {
@@ -58,72 +54,98 @@ export class Transactions {
     };
   };
 
-  progress = (place: string): Progress | undefined => this.all.get(place);
+  progress = (place: string): Progress | undefined => this.places.get(place);
+
+  /** The progress of every place; a new map after each change. */
+  all = (): ReadonlyMap<string, Progress> => this.places;
 
   clear(place: string): void {
-    const progress = this.all.get(place);
-    if (progress?.stage === "done" || progress?.stage === "failed") this.set(place, undefined);
+    const stage = this.progress(place)?.stage;
+    if (stage === "done" || stage === "failed") this.set(place, undefined);
   }
 
-  /** Simulates the messages on the chain, has the wallet sign them, broadcasts them and waits for the block. */
-  async send(place: string, sender: string, calls: Calls): Promise<void> {
+  /** Waits for earlier transactions, has the wallet sign this one, and follows it until it ends or is late. */
+  async send(place: string, address: string, calls: Calls): Promise<void> {
+    if (busy(this.progress(place))) return;
+    this.set(place, { stage: [...this.places.values()].some(busy) ? "queued" : "checking" });
+    this.turn = this.turn
+      .then(() => import("./sign"))
+      .then(
+        (library) => this.settle(library, place, this.sign(library, place, address, calls)),
+        () => this.set(place, { stage: "failed", why: { kind: "unreachable" } }),
+      );
+    await this.turn;
+  }
+
+  private async sign({ Sender }: Library, place: string, address: string, calls: Calls): Promise<Included> {
     this.set(place, { stage: "checking" });
+    const signer = await this.link.signer(address);
+    const sender =
+      this.senders.get(address) ?? new Sender({ network: this.network, rpc: this.live.rpc }, signer, address);
+    sender.signer = signer;
+    this.senders.set(address, sender);
+    return sender.send(calls, {
+      onQueued: () => this.set(place, { stage: "queued" }),
+      onPlanned: ({ fee }) => this.set(place, { stage: "signing", fee }),
+      onSigned: (pending) => {
+        this.store([...this.stored(), { ...pending, place }]);
+        this.set(place, { stage: "waiting", hash: pending.hash, unclear: false, late: false });
+      },
+      onUnclear: ({ hash }) => this.set(place, { stage: "waiting", hash, unclear: true, late: false }),
+    });
+  }
+
+  private async resume(pending: Stored): Promise<void> {
+    this.set(pending.place, { stage: "waiting", hash: pending.hash, unclear: false, late: false });
+    const library = await import("./sign");
+    const signal = AbortSignal.timeout(Math.max(0, pending.until - Date.now()));
+    await this.settle(library, pending.place, library.follow(this.live.rpc, pending, signal), pending.hash);
+  }
+
+  /** Shows an outcome. `earlier` is the hash of a transaction whose place may have gone on to another one. */
+  private async settle(
+    library: Library,
+    place: string,
+    outcome: Promise<Included>,
+    earlier?: string,
+  ): Promise<void> {
+    let next: Progress;
     try {
-      const { Signer } = await import("./sign");
-      const signer = await Signer.of(this.network, sender, await this.link.signer());
-      for (let last = false; ; last = true) {
-        const messages = Array.isArray(calls)
-          ? calls
-          : calls((await this.live.nextTime(this.network.file.network_type)) + DEADLINE);
-        const gas = await signer.simulate(messages);
-        this.set(place, { stage: "signing" });
-        const { bytes, hash } = await signer.sign(messages, gas);
-        // Stored before it is sent, so that the page finds it again after a reload at any moment.
-        sessionStorage.setItem(this.stored, JSON.stringify({ place, hash } satisfies Pending));
-        const sent = await this.live.rpc.call<Broadcast>("broadcast_tx_sync", { tx: toBase64(bytes) });
-        if (sent.code === 0) return await this.waitForBlock(place, hash);
-        sessionStorage.removeItem(this.stored);
-        if (last || sent.codespace !== "sdk" || !RETRYABLE.includes(sent.code)) throw new Error(sent.log);
-      }
+      next = { stage: "done", ...(await outcome) };
     } catch (error) {
-      await this.fail(place, (error as Error).message);
-    }
-  }
-
-  /** Looks for a transaction until it is in a block, or another one is sent from the same place. */
-  private async waitForBlock(place: string, hash: string): Promise<void> {
-    const began = Date.now();
-    this.latest.set(place, hash);
-    const bytes = Uint8Array.from(hash.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
-    for (let wait = 50; ; wait = Math.min(1_000, wait * 1.5)) {
-      const late = Date.now() - began > LATE;
-      if (this.latest.get(place) !== hash) return;
-      const progress = this.all.get(place);
-      if (progress?.stage !== "waiting" || progress.late !== late)
-        this.set(place, { stage: "waiting", hash, late });
-      const found = await this.live.rpc
-        .call<{ height: string; tx_result: TxResult }>("tx", { hash: toBase64(bytes), prove: false })
-        .catch(() => undefined);
-      if (found !== undefined) {
-        sessionStorage.removeItem(this.stored);
-        const { code, log, events } = found.tx_result;
-        if (code) await this.fail(place, log, hash);
-        else this.set(place, { stage: "done", hash, height: Number(found.height), events });
-        return this.live.refresh(true);
+      if (error instanceof library.OutcomeUnknown) {
+        const { pending } = error;
+        next = { stage: "waiting", hash: pending.hash, unclear: true, late: true };
+        void this.settle(library, place, library.follow(this.live.rpc, pending), pending.hash);
+      } else {
+        const inBlock = error instanceof library.TransactionFailed && { hash: error.hash };
+        next = { stage: "failed", why: library.failure(error), ...inBlock };
       }
-      await new Promise((resolve) => setTimeout(resolve, wait));
     }
+    const shown = this.progress(place);
+    const awaited = shown?.stage === "waiting" ? shown.hash : undefined;
+    this.set(earlier === undefined || earlier === awaited ? place : earlier, next);
+    if (next.stage === "waiting") return;
+    this.store(this.stored().filter(({ hash }) => hash !== (earlier ?? awaited)));
+    this.live.refresh(true);
   }
 
-  private async fail(place: string, text: string, hash?: string): Promise<void> {
-    // The meanings of all refusals are not needed before.
-    const { failure } = await import("./failure");
-    this.set(place, { stage: "failed", why: failure(text), ...(hash !== undefined && { hash }) });
+  private stored(): Stored[] {
+    return [JSON.parse(sessionStorage.getItem(this.key) ?? "[]")]
+      .flat()
+      .map((each) => ({ ...HASH_ONLY, ...each }));
+  }
+
+  private store(all: Stored[]): void {
+    if (all.length === 0) sessionStorage.removeItem(this.key);
+    else sessionStorage.setItem(this.key, JSON.stringify(all));
   }
 
   private set(place: string, progress: Progress | undefined): void {
-    if (progress === undefined) this.all.delete(place);
-    else this.all.set(place, progress);
+    const places = new Map(this.places);
+    if (progress === undefined) places.delete(place);
+    else places.set(place, progress);
+    this.places = places;
     for (const changed of this.watchers) changed();
   }
 }

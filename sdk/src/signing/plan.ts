@@ -4,7 +4,7 @@ import type { Account } from "@cosmjs/stargate";
 
 import { type AssetAmount, showAmount } from "../amount.js";
 import { tokenBalance } from "../balance.js";
-import { coinsNeeded, type Holding, withConversions } from "../convert.js";
+import { coinsNeeded, funded, type Holding, inCoins, prefersCoins } from "../convert.js";
 import { feeFor, gasPrices } from "../fees.js";
 import type { Calls, Message } from "../message.js";
 import type { Network } from "../network.js";
@@ -12,6 +12,7 @@ import { nextTime, type Querier, runQuery } from "../node.js";
 import { bankBalances } from "../query.js";
 import { findRefusal, Refused } from "../refusal.js";
 import { NodeError, type Rpc } from "../rpc.js";
+import type { Event } from "../transaction.js";
 import { pack } from "./encode.js";
 import { NotSent } from "./errors.js";
 import { accountOf, simulate } from "./simulate.js";
@@ -43,7 +44,12 @@ const MAX_GAS = 25_000_000;
  * Simulates the calls and chooses the fee, on a state no older than the block `since`. Needs no key, so it also serves
  * to show the fee in advance.
  */
-export async function plan({ network, rpc }: Chain, sender: string, calls: Calls, { memo = "", since = 0 }: { memo?: string | undefined; since?: number } = {}): Promise<Plan> {
+export async function plan(
+  { network, rpc }: Chain,
+  sender: string,
+  calls: Calls,
+  { memo = "", since = 0 }: { memo?: string | undefined; since?: number } = {},
+): Promise<Plan> {
   const [newest, now] = await Promise.all([
     runQuery(rpc, accountOf(sender)).catch((error) => {
       if (!(error instanceof NodeError && /account .*not found/.test(error.message))) throw error;
@@ -51,7 +57,8 @@ export async function plan({ network, rpc }: Chain, sender: string, calls: Calls
     }),
     nextTime(rpc, network),
   ]);
-  const { value: account, height } = newest.height < since ? await runQuery(rpc, accountOf(sender), since) : newest;
+  const { value: account, height } =
+    newest.height < since ? await runQuery(rpc, accountOf(sender), since) : newest;
   const state: Querier = { query: async (query) => (await runQuery(rpc, query, height)).value };
   const [coins, holdings, prices] = await Promise.all([
     state.query(bankBalances(sender)),
@@ -61,15 +68,24 @@ export async function plan({ network, rpc }: Chain, sender: string, calls: Calls
   const deadline = now + VALID_FOR;
   const wanted = Array.isArray(calls) ? calls : calls(deadline);
 
-  const funded = withConversions(wanted, holdings, sender);
-  const first = await rehearse(rpc, account, funded, memo);
-  const messages = withConversions(wanted, holdings, sender, first.events);
-  const used = (messages.length === funded.length ? first : await rehearse(rpc, account, messages, memo)).gas;
-  if (used > MAX_GAS) throw new NotSent("rejected", `The node asks for ${used} gas; the limit is ${MAX_GAS}.`);
+  const convert = (events: Event[]) =>
+    prefersCoins(network, coins) ? inCoins(wanted, holdings, sender, events) : funded(wanted, holdings);
+  const draft = convert([]);
+  const first = await rehearse(rpc, account, draft, memo);
+  const messages = convert(first.events);
+  const used = (messages.length === draft.length ? first : await rehearse(rpc, account, messages, memo)).gas;
+  if (used > MAX_GAS)
+    throw new NotSent("rejected", `The node asks for ${used} gas; the limit is ${MAX_GAS}.`);
   const gas = Math.ceil((used + FEE_GAS) * GAS_MARGIN);
 
-  const fees = prices.map((price) => ({ denom: price.denom, asset: network.assetOfCoin(price.denom), amount: feeFor(gas, price) }));
-  const fee = fees.find(({ denom, amount }) => amount + coinsNeeded(wanted, holdings, denom) <= (coins.get(denom) ?? 0n));
+  const fees = prices.map((price) => ({
+    denom: price.denom,
+    asset: network.assetOfCoin(price.denom),
+    amount: feeFor(gas, price),
+  }));
+  const fee = fees.find(
+    ({ denom, amount }) => amount + coinsNeeded(wanted, holdings, denom) <= (coins.get(denom) ?? 0n),
+  );
   if (fee === undefined) {
     throw new NotSent("no fee", `Too little is left for the fee of ${fees.map(showAmount).join(" or ")}.`);
   }
@@ -88,6 +104,8 @@ const holdingsOf = (state: Querier, network: Network, sender: string): Promise<H
     network.assets.flatMap(({ id, coin: denom }) => {
       if (denom === undefined || !("cw20" in id)) return [];
       const paysFees = network.feeCoins.some((fee) => fee.denom === denom);
-      return state.query(tokenBalance(sender, id.cw20)).then((tokens) => ({ token: id.cw20, denom, tokens, paysFees }));
+      return state
+        .query(tokenBalance(sender, id.cw20))
+        .then((tokens) => ({ token: id.cw20, denom, tokens, paysFees }));
     }),
   );

@@ -26,7 +26,7 @@ export type SendOptions = {
   /** Called before the broadcast. Store `pending` here to survive a crash. */
   onSigned?(pending: Pending): void | Promise<void>;
   /** Called if the node did not confirm that it took the transaction. The search goes on. */
-  onUnclear?(): void;
+  onUnclear?(pending: Pending): void;
 };
 
 /** Time that a transaction needs to reach a block, in seconds. */
@@ -39,8 +39,9 @@ const FRESH_FOR = 3_000;
 /** Sends the transactions of one account, one after the other. */
 export class Sender {
   readonly address: string;
+  /** Can be replaced, for example when the same key is connected through another wallet. */
+  signer: OfflineSigner;
   private readonly chain: Chain;
-  private readonly signer: OfflineSigner;
   private queue: Promise<unknown> = Promise.resolve();
   /** The block of the last transaction, and when it was seen. */
   private last = { height: 0, seen: 0 };
@@ -79,7 +80,7 @@ export class Sender {
     await options.onPlanned?.(planned);
     const pending = await this.sign(planned, options.memo ?? "");
     await options.onSigned?.(pending);
-    if (!(await submit(rpc, pending))) options.onUnclear?.();
+    if (!(await submit(rpc, pending))) options.onUnclear?.(pending);
     const included = await follow(rpc, pending, options.signal ?? AbortSignal.timeout(VALID_FOR * 1000));
     this.last = { height: included.height, seen: Date.now() };
     return included;
@@ -92,7 +93,8 @@ export class Sender {
       try {
         return await plan(this.chain, this.address, calls, { memo, since });
       } catch (error) {
-        if (!(error instanceof NodeError && /sequence mismatch|height in the future/.test(error.message))) throw error;
+        if (!(error instanceof NodeError && /sequence mismatch|height in the future/.test(error.message)))
+          throw error;
       }
       onQueued?.();
       await sleep(1_000);
@@ -100,7 +102,10 @@ export class Sender {
     throw new NotSent("busy", "An earlier transaction of this account is still waiting for its block.");
   }
 
-  private async sign({ messages, account, gas, fee, deadline, height }: Plan, memo: string): Promise<Pending> {
+  private async sign(
+    { messages, account, gas, fee, deadline, height }: Plan,
+    memo: string,
+  ): Promise<Pending> {
     const { rpc, network } = this.chain;
     const began = Date.now();
     const client = await SigningCosmWasmClient.offline(this.signer);
@@ -119,7 +124,8 @@ export class Sender {
       });
     }
     const left = deadline - INCLUSION - (await nextTime(rpc, network));
-    if (left < 0) throw new NotSent("expired", `The signature took more than ${VALID_FOR - INCLUSION} seconds.`);
+    if (left < 0)
+      throw new NotSent("expired", `The signature took more than ${VALID_FOR - INCLUSION} seconds.`);
     // From here on only the signed bytes count, because a wallet may change what it was given.
     const bytes = TxRaw.encode(signed).finish();
     return {

@@ -27,7 +27,12 @@ export const accountOf = (address: string): Query<Account> => ({
 });
 
 /** Runs messages on the newest state, without a fee. Fails with the chain's error as a `NodeError`. */
-export async function simulate(rpc: Rpc, messages: Any[], sequence: number, memo = ""): Promise<{ gas: number; events: Event[] }> {
+export async function simulate(
+  rpc: Rpc,
+  messages: Any[],
+  sequence: number,
+  memo = "",
+): Promise<{ gas: number; events: Event[] }> {
   const signer = { modeInfo: { single: { mode: SignMode.SIGN_MODE_DIRECT } }, sequence: BigInt(sequence) };
   const tx = Tx.fromPartial({
     body: { messages, memo },
