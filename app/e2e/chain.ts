@@ -2,8 +2,8 @@ import type { ChildProcess } from "node:child_process";
 import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { NetworkFile } from "mars-sdk";
 
-import type { NetworkFile } from "../src/chain/network";
 import { call, type Environment, repository, start, stop } from "./processes";
 
 const KEYS = "keyring-test";

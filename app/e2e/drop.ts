@@ -1,4 +1,5 @@
-import type { Drop } from "../src/chain/schema/membership";
+import type { Drop } from "mars-sdk/schema/membership";
+
 import type { Chain } from "./chain";
 
 /** Some time after the end of the tests. */

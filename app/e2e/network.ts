@@ -2,11 +2,11 @@
 
 import { readFile } from "node:fs/promises";
 import { dirname } from "node:path";
+import type { NetworkFile } from "mars-sdk";
 
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 
-import type { NetworkFile } from "../src/chain/network";
 import { press, sees, type } from "./act";
 import { start } from "./processes";
 import { Stage } from "./stage";

@@ -1,11 +1,11 @@
 // The embedded chain has no IBC. Here its node seems to have a channel from the bridge to the chain orbit-1, while the
 // bridge contract and its limits are real.
 
+import type { Event } from "mars-sdk";
+import { toBase64, toHex } from "mars-sdk/wire";
 import type { Page } from "playwright-core";
 
 import type { Stage } from "../src/chain/packets";
-import type { Event } from "../src/chain/transaction";
-import { toBase64, toHex } from "../src/chain/wire";
 import { channel, clientOf, message } from "../src/test/protobuf";
 import type { Chain } from "./chain";
 

@@ -1,12 +1,13 @@
 import "@fontsource-variable/instrument-sans/wght.css";
 import "./ui/look/look.css";
 
-import { StrictMode } from "react";
+import type { NetworkFile } from "mars-sdk";
+import { type ReactNode, StrictMode } from "react";
 import { createRoot } from "react-dom/client";
-
-import type { NetworkFile } from "./chain/network";
+import { language } from "./i18n/language";
 import { PAGES } from "./navigation";
 import { openApp } from "./open-app";
+import { Boundary, Broken } from "./ui/boundary";
 import { AppContext } from "./ui/hooks";
 import { ListedAssets } from "./ui/listed-assets";
 import { Shell } from "./ui/shell";

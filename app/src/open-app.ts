@@ -1,5 +1,6 @@
+import { Network, type NetworkFile } from "mars-sdk";
+
 import { Live } from "./chain/live";
-import { Network, type NetworkFile } from "./chain/network";
 import type { App } from "./ui/hooks";
 import { WalletLink } from "./wallet/link";
 import { Transactions } from "./wallet/transactions";
@@ -7,7 +8,7 @@ import { Transactions } from "./wallet/transactions";
 /** Everything that the components need to read a chain and to send transactions to it. */
 export function openApp(file: NetworkFile): App {
   const network = new Network(file);
-  const live = new Live(network.rpc, file.chain_id);
+  const live = new Live(network);
   const link = new WalletLink(network);
   return { network, live, link, transactions: new Transactions(network, live, link) };
 }

@@ -21,8 +21,6 @@ writeJson("events", Object.fromEntries(Object.entries(events).map(([name, { mean
 const messages = {};
 for (const file of files) {
   const schema = { ...read(file), receive: receive[file.replace(".json", "")] };
-  write(`${role(file)}.ts`, `export type * from "mars-sdk/schema/${role(file)}";`);
   messages[role(file)] = shapes(schema);
 }
 writeJson("shapes", messages);
-write("contracts.ts", 'export type * from "mars-sdk/schema/contracts";');

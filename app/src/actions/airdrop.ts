@@ -1,7 +1,7 @@
 // Finds an account in a published list, as `marsd airdrop build` writes it, and proves its place.
 
-import type { CampaignResponse } from "../chain/schema/airdrop";
-import { fromHex, toHex } from "../chain/wire";
+import type { CampaignResponse } from "mars-sdk/schema/airdrop";
+import { fromHex, toHex } from "mars-sdk/wire";
 
 /** Reads a JSON file of the list by its path, such as `summary.json`. */
 export type ReadFile = (path: string) => Promise<unknown>;

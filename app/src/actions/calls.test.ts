@@ -1,11 +1,11 @@
 // The messages that each exchange signs, given what the contracts answer to its simulation.
 
+import type { Call } from "mars-sdk";
+import type { PoolResponse } from "mars-sdk/schema/swap";
+import { decodeMessage } from "mars-sdk/wire";
 import { expect, test } from "vitest";
 
-import type { PoolResponse } from "../chain/schema/swap";
-import { decodeMessage } from "../chain/wire";
 import { answered, network } from "../test/network";
-import type { Call } from "../wallet/sign";
 import type { Exchange, Input, Preview } from "./exchange";
 import { exit, exitClaim } from "./exit";
 import { farm } from "./farm";

@@ -1,6 +1,6 @@
 // Proves that an account is on the list of a drop, as `marsd drop build` writes it.
 
-import { toHex } from "../chain/wire";
+import { toHex } from "mars-sdk/wire";
 
 type DropList = {
   chain_id: string;

@@ -1,11 +1,15 @@
 // An exchange as data: its preview by the contracts, and the messages to sign. One form shows them all.
 
-import type { AssetAmount, Message } from "mars-sdk";
-import type { Asset, Network } from "../chain/network";
-import { mapQuery, type Query } from "../chain/query";
-import type { Refusal, Simulation } from "../chain/refusal";
-
-export { type AssetAmount, balance, maxIn, minOut, pay, send } from "mars-sdk";
+import {
+  type Asset,
+  type AssetAmount,
+  type Message,
+  mapQuery,
+  type Network,
+  type Query,
+  type Refusal,
+  type Simulation,
+} from "mars-sdk";
 
 /** What was entered, and into which field. */
 export type Input = {
@@ -50,6 +54,8 @@ export type Exchange = {
   gets: Asset[];
   /** Whether the amount to receive can be entered as well. */
   exactOut?: boolean;
+  /** It has limits in dollars, so Max asks the contract how much of an asset fits. */
+  capped?: boolean;
   /** The slippage tolerance cannot be chosen. */
   fixedTolerance?: boolean;
   /** What the account can pay, where that is not its balance. */

@@ -1,10 +1,18 @@
-import { ANY_BASKET, basketTerms, exitCall, readAmount } from "mars-sdk";
-import type { Network } from "../chain/network";
-import { mapQuery } from "../chain/query";
-import type { BasketReceipt, ExitWindowResponse } from "../chain/schema/treasury";
+import {
+  ANY_BASKET,
+  type AssetAmount,
+  basketTerms,
+  type Call,
+  exitCall,
+  mapQuery,
+  minOut,
+  type Network,
+  readAmount,
+} from "mars-sdk";
+import type { BasketReceipt, ExitWindowResponse } from "mars-sdk/schema/treasury";
+
 import { formatExact } from "../money/amount";
-import type { Call } from "../wallet/sign";
-import { type AssetAmount, type Exchange, minOut, preview } from "./exchange";
+import { type Exchange, preview } from "./exchange";
 import type { Limit } from "./limit";
 import { formatAmount } from "./preview";
 

@@ -1,7 +1,8 @@
 // Each refusal in two short sentences: the problem with its number, and what can be done.
 
-import { explainCode, type Refusal, type RefusalCode } from "../chain/refusal";
-import { format } from "../money/amount";
+import { explainCode, type Refusal, type RefusalCode } from "mars-sdk";
+import { t } from "../i18n";
+import { format, formatDollars } from "../money/amount";
 import { formatTime } from "../money/time";
 
 export type Explanation = { problem: string; advice: string };

@@ -1,9 +1,9 @@
-import type { Network } from "../chain/network";
-import { mapQuery } from "../chain/query";
-import type { PoolResponse as Farm } from "../chain/schema/incentives";
-import type { PoolResponse } from "../chain/schema/swap";
-import { format, formatExact, formatShare } from "../money/amount";
-import { type Exchange, type Outcome, type Preview, pay } from "./exchange";
+import { mapQuery, type Network, pay } from "mars-sdk";
+import type { PoolResponse as Farm } from "mars-sdk/schema/incentives";
+import type { PoolResponse } from "mars-sdk/schema/swap";
+
+import { format, formatShare } from "../money/amount";
+import type { Exchange, Outcome, Preview } from "./exchange";
 import { shares } from "./liquidity";
 
 const DAY = 86_400n;

@@ -1,13 +1,13 @@
-import type { Asset, Network } from "../chain/network";
-import { mapQuery } from "../chain/query";
+import { type Asset, mapQuery, type Network, pay } from "mars-sdk";
 import type {
   DepositResponse,
   EventResponse,
   LaunchReceipt,
   TermsBaseOfAssetBaseOfAddr as Terms,
-} from "../chain/schema/genesis";
+} from "mars-sdk/schema/genesis";
+
 import { format, formatExact, min } from "../money/amount";
-import { type Exchange, type Fact, type Outcome, type Preview, pay } from "./exchange";
+import type { Exchange, Fact, Outcome, Preview } from "./exchange";
 import { explain } from "./explain";
 import { refund, share } from "./raise";
 

@@ -1,8 +1,8 @@
 // Shares in genesis and the sale, with the figures that the contracts are tested with.
 
+import type { DepositResponse, EventResponse, LaunchReceipt } from "mars-sdk/schema/genesis";
 import { expect, test } from "vitest";
 
-import type { DepositResponse, EventResponse, LaunchReceipt } from "../chain/schema/genesis";
 import { answered, network } from "../test/network";
 import type { Exchange, Input, Preview } from "./exchange";
 import { deposit, launchShare, weightOf } from "./genesis";

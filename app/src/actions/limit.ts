@@ -1,4 +1,4 @@
-import type { Asset } from "../chain/network";
+import type { Asset } from "mars-sdk";
 
 export type Limit = {
   name: string;

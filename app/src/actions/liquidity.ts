@@ -1,24 +1,25 @@
-import type { Asset, Network } from "../chain/network";
-import { mapQuery, type Query } from "../chain/query";
+import {
+  type Asset,
+  type AssetAmount,
+  balance,
+  type Call,
+  mapQuery,
+  minOut,
+  type Network,
+  pay,
+} from "mars-sdk";
 import type {
   ExecuteMsg,
   PoolResponse,
   ProvideReceipt,
   ReceiveMsg,
   WithdrawReceipt,
-} from "../chain/schema/swap";
-import { formatExact, formatShare, min } from "../money/amount";
-import type { Call } from "../wallet/sign";
-import {
-  type AssetAmount,
-  balance,
-  type Exchange,
-  type Input,
-  minOut,
-  type Outcome,
-  pay,
-  preview,
-} from "./exchange";
+} from "mars-sdk/schema/swap";
+import { formatExact, formatShare, min, parseDecimal } from "../money/amount";
+import { type Exchange, type Input, type Outcome, preview } from "./exchange";
+import { formatAmount } from "./preview";
+import { impactWarning } from "./price-limits";
+import { share } from "./raise";
 
 /** Lifetime of the allowance, seconds; the same transaction uses it. */
 const ALLOWANCE_LIFETIME = 120;

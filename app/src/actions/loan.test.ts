@@ -1,11 +1,11 @@
 // The messages of lenders and borrowers, given what the contract answers to its simulation.
 
+import type { Call } from "mars-sdk";
+import type { DateResponse, LoanResponse } from "mars-sdk/schema/fixed-income";
+import { decodeMessage } from "mars-sdk/wire";
 import { expect, test } from "vitest";
 
-import type { DateResponse, LoanResponse } from "../chain/schema/fixed-income";
-import { decodeMessage } from "../chain/wire";
 import { answered, network } from "../test/network";
-import type { Call } from "../wallet/sign";
 import type { Exchange, Input, Preview } from "./exchange";
 import { borrow, type Priced, repay, salePrice } from "./loan";
 import { lend } from "./notes";

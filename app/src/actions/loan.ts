@@ -1,7 +1,6 @@
 // Loans in USDM against collateral.
 
-import type { Asset, Network } from "../chain/network";
-import { mapQuery } from "../chain/query";
+import { type Asset, mapQuery, type Network, pay } from "mars-sdk";
 import type {
   CollateralEntry,
   CollateralTerms,
@@ -10,12 +9,14 @@ import type {
   Loan,
   LoanResponse,
   Params,
-} from "../chain/schema/fixed-income";
-import { format, formatExact, formatPrice, min, percent } from "../money/amount";
+} from "mars-sdk/schema/fixed-income";
+import { t } from "../i18n";
+import { format, formatPrice, min, percent, UNKNOWN } from "../money/amount";
 import { formatTime } from "../money/time";
-import { type AssetAmount, type Exchange, type Fact, pay, preview } from "./exchange";
+import { type Exchange, type Fact, preview } from "./exchange";
 import { discounted, tolerated, usdm } from "./notes";
-import { impactWarning } from "./price-limits";
+import { formatAmount } from "./preview";
+import { impactWarning, rateWarning } from "./price-limits";
 
 const ONE = 10n ** 18n;
 const BPS = 10_000n;

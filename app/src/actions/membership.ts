@@ -1,8 +1,7 @@
-import type { Network } from "../chain/network";
-import type { DropResponse, ExecuteMsg, NftInfoResponse, Price } from "../chain/schema/membership";
-import type { Call } from "../wallet/sign";
+import { type AssetAmount, type Call, type Network, pay } from "mars-sdk";
+import type { DropResponse, ExecuteMsg, NftInfoResponse, Price } from "mars-sdk/schema/membership";
+
 import type { Listed } from "./drop-list";
-import { type AssetAmount, pay } from "./exchange";
 
 /** A token as wallets show it. */
 export type Member = {

@@ -1,9 +1,8 @@
-import { mintCall } from "mars-sdk";
-import type { Asset, Network } from "../chain/network";
-import { mapQuery } from "../chain/query";
-import type { AssetEntry, EpochResponse, MintReceipt } from "../chain/schema/treasury";
+import { type Asset, mapQuery, minOut, mintCall, type Network } from "mars-sdk";
+import type { AssetEntry, EpochResponse, MintReceipt } from "mars-sdk/schema/treasury";
+
 import { formatExact, formatPrice, max } from "../money/amount";
-import { type Exchange, type Input, minOut, type Outcome, type Preview, preview } from "./exchange";
+import { type Exchange, type Input, type Outcome, type Preview, preview } from "./exchange";
 import type { Limit } from "./limit";
 
 /** Issues USDM against $1 of an asset each. */

@@ -1,12 +1,12 @@
 // Notes of a date: each pays 1 USDM then. Lenders buy them below that, and can sell them before.
 
-import type { Asset, Network } from "../chain/network";
-import { mapQuery } from "../chain/query";
-import type { DateResponse } from "../chain/schema/fixed-income";
+import { type Asset, mapQuery, type Network, pay } from "mars-sdk";
+import type { DateResponse } from "mars-sdk/schema/fixed-income";
+import { t } from "../i18n";
 import { format, formatExact, formatShare, percent } from "../money/amount";
 import { formatTime } from "../money/time";
-import { type Exchange, pay, preview } from "./exchange";
-import { impactWarning } from "./price-limits";
+import { type Exchange, preview } from "./exchange";
+import { impactWarning, rateWarning } from "./price-limits";
 
 /** How much worse than shown the interest may be: a hundredth. */
 export const tolerated = (interest: bigint) => (interest > 0n ? interest / 100n : 0n);

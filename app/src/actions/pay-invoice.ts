@@ -1,11 +1,19 @@
-import type { Asset, Network } from "../chain/network";
-import { mapQuery, type Query } from "../chain/query";
-import type { PoolResponse } from "../chain/schema/swap";
+import {
+  type Asset,
+  mapQuery,
+  maxIn,
+  type Network,
+  pay,
+  type Query,
+  type Route,
+  routes,
+  type SignedInvoice,
+} from "mars-sdk";
+import type { PoolResponse } from "mars-sdk/schema/swap";
+
 import { formatExact } from "../money/amount";
-import { type Exchange, type Input, maxIn, type Outcome, pay, preview } from "./exchange";
-import type { SignedInvoice } from "./invoice";
+import { type Exchange, type Input, type Outcome, preview } from "./exchange";
 import { usdm } from "./notes";
-import { type Route, routes } from "./routes";
 import { swap } from "./swap";
 
 /** 12.50 USDM, or all digits if there are more. */
@@ -35,8 +43,6 @@ export function costs(
     }),
   );
 }
-
-export { payCall } from "mars-sdk";
 
 /** Refunds a payment, in USDM whatever it was made with. */
 export function refund(network: Network, merchant: number, invoice: string, sender: string): Exchange {

@@ -1,8 +1,9 @@
 // What the form shows of an exchange, from the previews that the chain answered.
 
-import type { Asset } from "../chain/network";
+import type { Asset, AssetAmount } from "mars-sdk";
+import { t } from "../i18n";
 import { formatExact, min } from "../money/amount";
-import type { AssetAmount, Exchange, Input, Outcome, Preview } from "./exchange";
+import type { Exchange, Input, Outcome, Preview } from "./exchange";
 import type { Explanation } from "./explain";
 import { bindingLimit, type Limit, type Used } from "./limit";
 
@@ -37,8 +38,9 @@ export function insufficientBalance(
 ): Explanation | undefined {
   const paid = amountOf(outcome?.pays, pay);
   if (pay === undefined || had === undefined || paid === undefined || paid <= had) return undefined;
+  if (had === 0n) return { problem: `You have no ${pay.symbol}.`, advice: "" };
   return {
-    problem: `You have ${formatExact(had, pay.decimals)} ${pay.symbol}.`,
+    problem: `You have ${formatAmount({ asset: pay, amount: had })}.`,
     advice: "Enter a smaller amount.",
   };
 }
@@ -58,9 +60,9 @@ export function usedOfLimits({ outcome, refusal }: Preview, pay: Asset | undefin
 }
 
 /** The most that can be paid: the balance less fees, and within the limits where these are in the same unit. */
-export function maxPayable(had: bigint, pay: Asset, fee: Asset, exchange: Exchange, limits: Limit[]): bigint {
+export function maxPayable(had: bigint, pay: Asset, fee: Asset, limits: Limit[]): bigint {
   const free = pay.key === fee.key ? had - KEPT_FOR_FEES : had;
-  const dollars = (pay.symbol === "USDM" || exchange.verb === "Mint") && pay.decimals === 6;
+  const dollars = pay.symbol === "USDM";
   const own = limits.find((limit) => limit.asset?.symbol === pay.symbol);
   const left = [dollars ? bindingLimit(limits) : undefined, own].flatMap((limit) => limit?.left ?? []);
   const maximum = min(free, ...left);
@@ -71,5 +73,7 @@ export function maxPayable(had: bigint, pay: Asset, fee: Asset, exchange: Exchan
 export function buttonLabel({ verb }: Exchange, outcome: Outcome | undefined): string {
   if (outcome === undefined) return verb;
   const sum = usdm([...outcome.gets, ...outcome.pays]) ?? outcome.pays[0];
-  return outcome.label ?? (sum === undefined ? verb : `${verb} ${formatAmount(sum)}`);
+  return (
+    outcome.label ?? (sum === undefined ? verb : t("{verb} {amount}", { verb, amount: formatAmount(sum) }))
+  );
 }

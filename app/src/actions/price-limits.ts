@@ -1,6 +1,8 @@
 // The limits on price impact and slippage, for everything that trades with a pool.
 
-import { percent } from "../money/amount";
+import { t } from "../i18n";
+import { max, min, percent } from "../money/amount";
+import { formatTyped, parseTyped } from "../money/typed";
 import type { Outcome } from "./exchange";
 
 /** A loss in basis points from which there is a warning, and from which it must be confirmed. */

@@ -1,8 +1,8 @@
-import { redeemCall } from "mars-sdk";
-import type { Network } from "../chain/network";
-import type { EpochResponse, RedeemReceipt } from "../chain/schema/treasury";
+import { minOut, type Network, redeemCall } from "mars-sdk";
+import type { EpochResponse, RedeemReceipt } from "mars-sdk/schema/treasury";
+
 import { format, formatExact, formatPrice, parseDecimal } from "../money/amount";
-import { type Exchange, type Input, minOut, type Outcome, preview } from "./exchange";
+import { type Exchange, type Input, type Outcome, preview } from "./exchange";
 import type { Limit } from "./limit";
 
 /** Redeems USDM for $1 of XMS each. What exceeds the budgets can wait in the queue. */

@@ -1,8 +1,8 @@
+import { routes } from "mars-sdk";
+import type { PoolResponse } from "mars-sdk/schema/swap";
 import { expect, test } from "vitest";
 
-import type { PoolResponse } from "../chain/schema/swap";
 import { network } from "../test/network";
-import { routes } from "./routes";
 
 const pool = (id: number, symbols: string[], opened: number | null = 1) =>
   ({

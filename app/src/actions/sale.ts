@@ -1,9 +1,9 @@
-import type { Network } from "../chain/network";
-import { mapQuery } from "../chain/query";
-import type { DepositResponse, TermsBaseOfAssetBaseOfAddr as Terms } from "../chain/schema/sale";
+import { mapQuery, type Network, pay } from "mars-sdk";
+import type { DepositResponse, TermsBaseOfAssetBaseOfAddr as Terms } from "mars-sdk/schema/sale";
+
 import { format, formatExact, min, parseDecimal } from "../money/amount";
 import { formatDuration } from "../money/time";
-import { type Exchange, type Preview, pay } from "./exchange";
+import type { Exchange, Preview } from "./exchange";
 import { refund, share } from "./raise";
 
 /** Units of XMS times those of a price. */

@@ -1,6 +1,5 @@
-import { stakeCall, unstakeCall } from "mars-sdk";
-import type { Network } from "../chain/network";
-import { mapQuery } from "../chain/query";
+import { mapQuery, type Network, stakeCall, unstakeCall } from "mars-sdk";
+
 import { format } from "../money/amount";
 import { formatDuration, formatTime } from "../money/time";
 import type { Exchange, Preview } from "./exchange";

@@ -1,12 +1,10 @@
-import { swapCall } from "mars-sdk";
-import type { Asset, Network } from "../chain/network";
-import { assetKey } from "../chain/network";
-import type { PoolResponse, SwapReceipt } from "../chain/schema/swap";
+import { type Asset, assetKey, maxIn, minOut, type Network, type Route, routes, swapCall } from "mars-sdk";
+import type { PoolResponse, SwapReceipt } from "mars-sdk/schema/swap";
+
 import { formatExact, formatSignificant, parseDecimal, percent } from "../money/amount";
-import { type Exchange, type Input, maxIn, minOut, type Outcome, preview } from "./exchange";
+import { type Exchange, type Input, type Outcome, preview } from "./exchange";
 import { formatAmount } from "./preview";
 import { impactWarning } from "./price-limits";
-import { type Route, routes } from "./routes";
 
 const ONE = 10n ** 18n;
 

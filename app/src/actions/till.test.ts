@@ -1,6 +1,6 @@
+import type { MerchantResponse } from "mars-sdk/schema/payments";
 import { expect, test } from "vitest";
 
-import type { MerchantResponse } from "../chain/schema/payments";
 import { hasChanged, opened, tillOf } from "./till";
 
 const YOU = "mars1you";

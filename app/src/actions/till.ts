@@ -1,7 +1,7 @@
 // What a till believes. Anybody can open a merchant with any name, and list any key in it.
 
-import type { MerchantResponse, PaymentResponse } from "../chain/schema/payments";
-import type { Invoice } from "./invoice";
+import type { Invoice } from "mars-sdk";
+import type { MerchantResponse, PaymentResponse } from "mars-sdk/schema/payments";
 
 /** The key of this device, and the merchant that its user chose. */
 export type Till = {

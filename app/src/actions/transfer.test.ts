@@ -1,9 +1,8 @@
+import { type ConnectedChain, Network } from "mars-sdk";
+import type { LaneResponse } from "mars-sdk/schema/bridge";
+import { decodeMessage } from "mars-sdk/wire";
 import { expect, test } from "vitest";
 
-import type { ConnectedChain } from "../chain/ibc";
-import { Network } from "../chain/network";
-import type { LaneResponse } from "../chain/schema/bridge";
-import { decodeMessage } from "../chain/wire";
 import { answered, file, network } from "../test/network";
 import type { Preview } from "./exchange";
 import { addressOn, isAddressOf, laneLimit, returnable, sendable, transfer, voucher } from "./transfer";

@@ -2,14 +2,23 @@
 
 import { sha256 } from "@cosmjs/crypto";
 import { fromBech32, toBech32 } from "@cosmjs/encoding";
+import {
+  type Asset,
+  type AssetAmount,
+  bankBalances,
+  type Channel,
+  type ConnectedChain,
+  type End,
+  mapQuery,
+  type Network,
+  pay,
+  TRANSFER_PORT,
+} from "mars-sdk";
+import type { LaneResponse, PauseEntry, TransferMsg } from "mars-sdk/schema/bridge";
+import { toHex } from "mars-sdk/wire";
 
-import { type Channel, type ConnectedChain, type End, TRANSFER_PORT } from "../chain/ibc";
-import type { Asset, Network } from "../chain/network";
-import { bankBalances, mapQuery } from "../chain/query";
-import type { LaneResponse, PauseEntry, TransferMsg } from "../chain/schema/bridge";
-import { toHex } from "../chain/wire";
 import { formatTime } from "../money/time";
-import { type AssetAmount, type Exchange, type Outcome, type Preview, pay, preview } from "./exchange";
+import { type Exchange, type Outcome, type Preview, preview } from "./exchange";
 import type { Limit } from "./limit";
 import { formatAmount } from "./preview";
 

@@ -1,6 +1,6 @@
+import type { AccountResponse } from "mars-sdk/schema/vesting";
 import { expect, test } from "vitest";
 
-import type { AccountResponse } from "../chain/schema/vesting";
 import { allReleased, releases } from "./vesting";
 
 const MONTH = 30 * 86_400;

@@ -1,4 +1,4 @@
-import type { AccountResponse, Schedule } from "../chain/schema/vesting";
+import type { AccountResponse, Schedule } from "mars-sdk/schema/vesting";
 
 /** Seconds between two parts of a harvest. */
 const HARVEST_PERIOD = 259_200;

@@ -1,9 +1,9 @@
+import { attributesOf as attributes } from "mars-sdk";
 import { expect, test } from "vitest";
 
 import protocol from "../../../schema/protocol.json";
 import { network } from "../test/network";
 import { describe } from "./describe";
-import { attributesOf as attributes } from "./transaction";
 
 const event = (name: string, said: Record<string, string>) => ({
   type: `wasm-${name}`,

@@ -1,10 +1,11 @@
 // What a transaction did, as sentences made from the events of the contracts.
 
+import { type Asset, attributesOf, type Event, type Network, protocolEvents } from "mars-sdk";
+import { listOf, t } from "../i18n";
 import { formatSignificant, percent } from "../money/amount";
 import { formatDate } from "../money/time";
-import type { Asset, Network } from "./network";
 import meanings from "./schema/events.json";
-import { attributesOf, type Event, protocolEvents } from "./transaction";
+import { capitalize } from "./words";
 
 type Attributes = Record<string, string>;
 type Formatters = {

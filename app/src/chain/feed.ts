@@ -1,5 +1,9 @@
 // Several searches of the node's index as one list. The index has no OR, and transactions are large.
 
+import type { Transaction } from "mars-sdk";
+import { searchTransactions } from "./history";
+import type { Live } from "./live";
+
 const PAGE = 10;
 
 type Search = {

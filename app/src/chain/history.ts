@@ -1,8 +1,8 @@
 // Past transactions, from the node's own index of events.
 
+import { protocolEvents, type Transaction } from "mars-sdk";
+
 import type { Live } from "./live";
-import { BATCH, NodeError } from "./rpc";
-import { protocolEvents, type Transaction } from "./transaction";
 
 type Found = { txs: Transaction[]; total_count: string };
 

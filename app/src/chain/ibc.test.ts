@@ -1,9 +1,8 @@
+import { connectedChains, originOf, type Query } from "mars-sdk";
 import { expect, test } from "vitest";
 
 import { channel, clientOf, message } from "../test/protobuf";
-import { connectedChains, originOf } from "./ibc";
 import type { Live } from "./live";
-import type { Query } from "./query";
 
 const INIT = 1;
 

@@ -1,10 +1,9 @@
+import { allPools, bankBalances } from "mars-sdk";
+import { decodeFields, encodeFields, fromHex, toBase64, toText } from "mars-sdk/wire";
 import { afterEach, expect, test, vi } from "vitest";
 
 import { network } from "../test/network";
-import { allPools } from "./lists";
 import { Live } from "./live";
-import { bankBalances } from "./query";
-import { decodeFields, encodeFields, fromHex, toBase64, toText } from "./wire";
 
 type Call = { id: number; method: string; params: { data: string; height?: string } };
 

@@ -1,5 +1,6 @@
 import { QueryClient, QueryObserver, queryOptions } from "@tanstack/react-query";
-import { lacksIndex, latestBlock, Rpc, runQuery, unlessRefused } from "mars-sdk";
+import { lacksIndex, latestBlock, type Network, type Query, Rpc, runQuery, unlessRefused } from "mars-sdk";
+import { t } from "../i18n";
 
 export type Answer<T> = {
   value?: T;
@@ -42,7 +43,7 @@ export class Live {
     this.rpc = rpc;
     this.chainId = network.file.chain_id;
     this.askControls = network.file.network_type === "devnet";
-    this.status = new QueryObserver(this.cache, {
+    this.status = new QueryObserver<null>(this.cache, {
       queryKey: ["status"],
       queryFn: () => this.poll(),
       refetchInterval: POLL,

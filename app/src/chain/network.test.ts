@@ -1,7 +1,7 @@
+import { Network } from "mars-sdk";
 import { expect, test } from "vitest";
 
 import { file } from "../test/network";
-import { Network } from "./network";
 
 test("a listed asset never takes the symbol of another", () => {
   const { assets } = new Network(file, [

@@ -1,9 +1,9 @@
+import type { Event, Transaction } from "mars-sdk";
+import { toHex } from "mars-sdk/wire";
 import { expect, test } from "vitest";
 
 import type { Live } from "./live";
 import { type Packet, sentPackets, stageOf } from "./packets";
-import type { Event, Transaction } from "./transaction";
-import { toHex } from "./wire";
 
 const channel = {
   here: { port: "wasm.mars1bridge", channel: "channel-0" },

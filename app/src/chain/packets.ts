@@ -1,10 +1,10 @@
 // Transfers to other chains, and what became of them, from the events of IBC.
 
+import { attributesOf, type Channel, type Event, TRANSFER_PORT, type Transaction } from "mars-sdk";
+import { fromHex, toText } from "mars-sdk/wire";
+
 import { searchTransactions } from "./history";
-import { type Channel, TRANSFER_PORT } from "./ibc";
 import type { Live } from "./live";
-import { attributesOf, type Event, type Transaction } from "./transaction";
-import { fromHex, toText } from "./wire";
 
 /** A transfer that left a chain. */
 export type Packet = {

@@ -1,5 +1,9 @@
 // Past blocks and past state, as far as the node has not pruned them.
 
+import { type Query, unlessRefused } from "mars-sdk";
+import { spread } from "./history";
+import type { Block, Live } from "./live";
+
 /** Values at a time in seconds; null where one is unknown. */
 export type Point = { time: number; values: (number | null)[] };
 

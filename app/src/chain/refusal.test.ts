@@ -1,7 +1,7 @@
+import { findRefusal, type RefusalCode } from "mars-sdk";
 import { ERRORS } from "mars-sdk/schema/errors";
 import { expect, test } from "vitest";
 import { explain } from "../actions/explain";
-import { findRefusal, type RefusalCode } from "./refusal";
 
 const chain = (inner: string) =>
   `rpc error: code = Unknown desc = failed to execute message; message index: 0: ${inner}: execute wasm contract failed [CosmWasm/wasmd@v0.61.14/x/wasm/keeper/keeper.go:461] with gas used: '173723'`;

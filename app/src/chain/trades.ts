@@ -1,6 +1,10 @@
 // The recent trades of a pool, from the events of the swap contract.
 
-import type { PoolResponse } from "./schema/swap";
+import { type AssetAmount, type Network, protocolEvents } from "mars-sdk";
+import type { PoolResponse } from "mars-sdk/schema/swap";
+import { searchTransactions } from "./history";
+import type { Live } from "./live";
+import { blockTime, keptBlocks } from "./past";
 
 const DAY = 86_400;
 /** The most that a node returns at once. */

@@ -1,6 +1,5 @@
+import { decodeFields, decodeMessage, encodeFields, encodeMessage, toText } from "mars-sdk/wire";
 import { expect, test } from "vitest";
-
-import { decodeFields, decodeMessage, encodeFields, encodeMessage, toText } from "./wire";
 
 const bytes = (hex: string) => Uint8Array.from(hex.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
 

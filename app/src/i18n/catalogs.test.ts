@@ -1,9 +1,11 @@
 // `npm run texts` runs this with --update, which adds new texts to the catalogs and removes unused ones.
 
 import { IntlMessageFormat } from "intl-messageformat";
+import { renderToStaticMarkup } from "react-dom/server";
 import { describe, expect, test } from "vitest";
-
 import { findTexts } from "../../tools/texts";
+import { rich, TAGS } from ".";
+import { LANGUAGES } from "./language";
 
 const { uses, strays } = findTexts();
 const texts = [...new Set(uses.map(({ text }) => text))].sort();

@@ -1,6 +1,8 @@
 // The results of the stability laboratory, as `scripts/lab --update` writes them.
 
 import results from "../../../docs/protocol/stability/results.json";
+import { t, translate } from "../i18n";
+import { formatDollars, formatFloat } from "../money/amount";
 
 const PLOTS = import.meta.glob<string>("../../../docs/protocol/stability/*.svg", {
   eager: true,

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 
 import { format, formatExact, formatPrice, formatSignificant, parseDecimal, percent, ratio } from "./amount";
+import { parseTyped } from "./typed";
 
 /** The same numbers in every run. */
 function* numbers(seed: bigint, count: number): Generator<bigint> {

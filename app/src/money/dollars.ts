@@ -1,6 +1,8 @@
 // What assets are worth. Prices are dollars per whole token in units of 10^-18; values are millionths of a dollar.
 
-import type { PoolResponse } from "../chain/schema/swap";
+import { type AssetAmount, type AssetId, assetKey, mapQuery, type Network } from "mars-sdk";
+import type { PoolResponse } from "mars-sdk/schema/swap";
+import { parseDecimal } from "./amount";
 
 /** By the key of the asset. An asset without a current price is absent. */
 export type Prices = Map<string, bigint>;

@@ -1,5 +1,8 @@
 // Times are Unix seconds by the chain's clock. Test chains can be moved in time, so the computer's clock is not used.
 
+import { t } from "../i18n";
+import { dateLocale, language } from "../i18n/language";
+
 const MINUTE = 60;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;

@@ -1,6 +1,8 @@
 // Numbers as people type them.
 
+import { t } from "../i18n";
 import { numberLocale } from "../i18n/language";
+import { decimalMark, formatPlain } from "./amount";
 
 /** One mark before three digits: the decimal mark to some, a thousands separator to others. */
 const TWO_READINGS = /^([1-9]\d{0,2})([.,])(\d{3})$/;

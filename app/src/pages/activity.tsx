@@ -1,12 +1,12 @@
-import { useEffect, useState } from "react";
+import { attributesOf, type Transaction } from "mars-sdk";
+import { useState } from "react";
 import { Link } from "wouter";
 import { describe } from "../chain/describe";
-import { searchTransactions } from "../chain/history";
-import { attributesOf, type Transaction } from "../chain/transaction";
+import { Feed } from "../chain/feed";
 import { capitalize } from "../chain/words";
-import { formatCount } from "../money/amount";
 import { Answer } from "../ui/answer";
-import { type Answered, useAccount, useApp, useLive, useTitle } from "../ui/hooks";
+import { BlockTime } from "../ui/block-time";
+import { useAccount, useApp, useLoad, useTitle } from "../ui/hooks";
 import { Tabs } from "../ui/tabs";
 
 const PAGE = 20;

@@ -1,8 +1,8 @@
+import { allCampaigns } from "mars-sdk";
+import type { CampaignResponse } from "mars-sdk/schema/airdrop";
 import { type FormEvent, useId, useState } from "react";
 import { type Entitlement, findEntitlement, type ReadFile, readFolder, readSite } from "../actions/airdrop";
 import { explain } from "../actions/explain";
-import { allCampaigns } from "../chain/lists";
-import type { CampaignResponse } from "../chain/schema/airdrop";
 import { format, formatExact } from "../money/amount";
 import { formatTime } from "../money/time";
 import { ActionButton, ActionStatus } from "../ui/action-button";

@@ -1,8 +1,8 @@
+import { type ContractName, contractVersion } from "mars-sdk";
 import { useEffect, useState } from "react";
 
-import type { ContractName } from "../chain/network";
-import { contractVersion } from "../chain/query";
 import { humanize } from "../chain/words";
+import { listOf, rich, t } from "../i18n";
 import { percent } from "../money/amount";
 import { canPatch, type Draft, messageOf } from "../proposal/draft";
 import { isObject } from "../proposal/json";
@@ -11,12 +11,14 @@ import { isFaulty, type Reading } from "../proposal/read";
 import { messagesOf, SHAPES } from "../proposal/shapes";
 import { ActionButton } from "../ui/action-button";
 import { Conflicts } from "../ui/conflicts";
-import { useAnswer, useApp, useTitle } from "../ui/hooks";
+import { useAnswer, useApp, useProgress, useTitle } from "../ui/hooks";
+import { Markdown } from "../ui/markdown";
 import { Message } from "../ui/message";
 import { SchemaForm } from "../ui/schema-form";
 import { Timelock } from "../ui/timelock";
 import { TrialResult, useTrial } from "../ui/trial";
 import { useConfig, useReader } from "../ui/use-reading";
+import { useStored } from "../ui/use-stored";
 
 /** The most common proposals. For anything else, any message can be chosen. */
 const COMMON: { name: string; contract: ContractName; message: string }[] = [

@@ -1,6 +1,6 @@
+import { allProposals } from "mars-sdk";
+import type { ProposalSummary, Status } from "mars-sdk/schema/governance";
 import { Link } from "wouter";
-
-import type { ProposalSummary, Status } from "../chain/schema/governance";
 import { Answer } from "../ui/answer";
 import { useAnswer, useApp, useNow, useTitle } from "../ui/hooks";
 import { statusText } from "../ui/status";

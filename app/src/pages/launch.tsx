@@ -1,6 +1,7 @@
+import type { LaunchReceipt } from "mars-sdk/schema/genesis";
+
 import { explain } from "../actions/explain";
 import { deposit, launchFacts, launchShare, simulateLaunch } from "../actions/genesis";
-import type { LaunchReceipt } from "../chain/schema/genesis";
 import { format, ratio } from "../money/amount";
 import { formatCountdown, formatTime } from "../money/time";
 import { Answer } from "../ui/answer";

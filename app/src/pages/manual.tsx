@@ -1,3 +1,10 @@
+import { useParams } from "wouter";
+import { language } from "../i18n/language";
+import { Answer } from "../ui/answer";
+import { useLoad, useTitle } from "../ui/hooks";
+import { Markdown } from "../ui/markdown";
+import { Missing } from "../ui/missing";
+
 const PAGES = import.meta.glob<string>(["../../../docs/operate/web-app.md", "../../../docs/protocol/*.md"], {
   import: "default",
   query: "?raw",

@@ -1,16 +1,17 @@
 import "../ui/look/membership.css";
 
-import { useEffect, useState } from "react";
+import { tokensOf } from "mars-sdk";
+import type { WornResponse } from "mars-sdk/schema/membership";
+import { useState } from "react";
 import { type Member, memberOf, partner } from "../actions/membership";
-import { tokensOf } from "../chain/lists";
-import type { WornResponse } from "../chain/schema/membership";
+import { t } from "../i18n";
 import { percent } from "../money/amount";
 import { ActionButton, ActionStatus } from "../ui/action-button";
 import { AddressForm } from "../ui/address-form";
-import { Answer } from "../ui/answer";
+import { Answer, mapAnswer, together } from "../ui/answer";
 import { Connect } from "../ui/connect";
 import { DropCard } from "../ui/drop-card";
-import { useAccount, useAnswer, useApp, useProgress, useTitle } from "../ui/hooks";
+import { type Answered, useAccount, useAnswer, useApp, useLoad, useProgress, useTitle } from "../ui/hooks";
 import { SheetButton } from "../ui/sheet-button";
 import { Source } from "../ui/source";
 

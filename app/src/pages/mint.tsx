@@ -1,4 +1,4 @@
-import { useMemo, useState } from "react";
+import { useState } from "react";
 import { useLocation, useSearch } from "wouter";
 
 import { acceptedAssets } from "../actions/exchange";
@@ -6,6 +6,7 @@ import { cents, exit, exitLimits } from "../actions/exit";
 import type { Limit, Used } from "../actions/limit";
 import { mint, mintLimits } from "../actions/mint";
 import { redeem, redeemLimits } from "../actions/redeem";
+import { listOf } from "../i18n";
 import { percent } from "../money/amount";
 import { Answer, together } from "../ui/answer";
 import { ExchangeForm } from "../ui/exchange";

@@ -1,9 +1,9 @@
-import { type ReactNode, useCallback, useEffect, useState } from "react";
-
+import { type ReactNode, useState } from "react";
+import { t } from "../i18n";
 import { formatCount } from "../money/amount";
 import { formatTime } from "../money/time";
 import { Answer } from "../ui/answer";
-import { type Answered, useAccount, useApp, useLive, useTitle } from "../ui/hooks";
+import { useAccount, useApp, useLive, useLoad, useTitle } from "../ui/hooks";
 import { Json } from "../ui/source";
 import { TestCoins } from "../ui/test-coins";
 
@@ -32,7 +32,7 @@ export default function Node() {
       say((error as Error).message);
     }
 
-    live.refresh(true);
+    live.refresh();
   };
   const forward = (seconds: number) => async () => {
     await run("dev_increaseTime", { seconds }, () => "");
@@ -109,7 +109,7 @@ export default function Node() {
           </div>
           <section>
             <h2>Node information</h2>
-            <Json of={value} name="The node" />
+            <Json of={value} name="Node information" />
           </section>
         </div>
       )}

@@ -1,9 +1,9 @@
-import { useMemo, useState } from "react";
+import { allDates } from "mars-sdk";
+import type { DateResponse, DatesResponse } from "mars-sdk/schema/fixed-income";
+import { useState } from "react";
 
 import { borrow } from "../actions/loan";
 import { lend, provideTerm } from "../actions/notes";
-import { allDates } from "../chain/lists";
-import type { DateResponse, DatesResponse } from "../chain/schema/fixed-income";
 import { percent } from "../money/amount";
 import { formatDate, formatDuration } from "../money/time";
 import { Answer } from "../ui/answer";

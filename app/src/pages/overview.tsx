@@ -1,17 +1,18 @@
+import { allPools } from "mars-sdk";
 import type { ReactNode } from "react";
+import { lazy, Suspense } from "react";
 import { Link } from "wouter";
-
-import { allPools } from "../chain/lists";
-import { assetKey } from "../chain/network";
-import type { PoolResponse } from "../chain/schema/swap";
-import { format, formatPrice, min, percent } from "../money/amount";
+import { rich } from "../i18n";
+import { format, formatDollars, min, percent, UNKNOWN } from "../money/amount";
+import { oraclePrice, usdmMarket } from "../money/dollars";
 import { Answer, together } from "../ui/answer";
-
-import { useAnswer, useApp, useTitle } from "../ui/hooks";
+import { Boundary } from "../ui/boundary";
+import { useAnswer, useAnswers, useApp, useTitle } from "../ui/hooks";
 import { Peg } from "../ui/peg";
 import { Recovery } from "../ui/recovery";
 import { Rooms } from "../ui/rooms";
 import { Source } from "../ui/source";
+import { Unpriced } from "../ui/unpriced";
 
 const UsdmHistory = lazy(() => import("../ui/usdm-history"));
 

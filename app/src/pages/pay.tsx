@@ -1,24 +1,24 @@
 import "../ui/look/payments.css";
 
+import { allPools, balance, lossAt, parseLink, payCall, routes, type SignedInvoice } from "mars-sdk";
+import type { PaymentResponse } from "mars-sdk/schema/payments";
 import { type FormEvent, useEffect, useState } from "react";
-import { balance } from "../actions/exchange";
 import { explain } from "../actions/explain";
-import { parseLink, type SignedInvoice } from "../actions/invoice";
-import { type Cost, costs, invoiceAmount, payCall } from "../actions/pay-invoice";
+import { type Cost, costs, invoiceAmount } from "../actions/pay-invoice";
 import { formatAmount } from "../actions/preview";
 import { DEFAULT_TOLERANCE, readTolerance } from "../actions/price-limits";
-import { lossAt } from "../actions/recipient";
-import { routes } from "../actions/routes";
 import { settles } from "../actions/till";
-import { allPools } from "../chain/lists";
-import type { PaymentResponse } from "../chain/schema/payments";
+import { rich, t } from "../i18n";
 import { formatExact } from "../money/amount";
 import { formatCountdown, formatTime } from "../money/time";
 import { ActionButton, ActionStatus } from "../ui/action-button";
 import { AmountField, BalanceAfter } from "../ui/amount-field";
 import { Answer, together } from "../ui/answer";
+import { Connect } from "../ui/connect";
 import { Facts } from "../ui/facts";
-import { useAccount, useAnswer, useAnswers, useApp, useNextTime, useNow, useTitle } from "../ui/hooks";
+import { GetAsset } from "../ui/get-asset";
+import { useAccount, useAnswer, useApp, useNextTime, useNow, useSteadyAnswers, useTitle } from "../ui/hooks";
+import { isHandheld, KeplrLink } from "../ui/keplr-link";
 import { ShopName, ShopWarnings } from "../ui/shop";
 import { Warning } from "../ui/warning";
 
@@ -74,17 +74,26 @@ function Payment({ signed }: { signed: SignedInvoice }) {
   const seller = useAnswer(network.query("payments", { merchant: { merchant } }));
   const invoice = useAnswer(network.query("payments", { invoice: { merchant, id } }));
   return (
-    <Answer of={together(seller, invoice)} height="30rem">
+    <Answer
+      of={together(seller, invoice)}
+      height="30rem"
+      missing={<h1>The shop of this link does not exist</h1>}
+    >
       {([shop, { payment }]) => (
         <article className="payment stack">
           <div>
             <p>
-              <ShopName shop={shop} /> {payment ? "was paid" : "asks for"}
+              {payment
+                ? rich("{shop} was paid", { shop: <ShopName shop={shop} /> })
+                : rich("{shop} asks for", { shop: <ShopName shop={shop} /> })}
             </p>
             <h1>{invoiceAmount(payment ?? signed.invoice)}</h1>
             <p className="dim">
-              Invoice {id}
-              {!payment && (now <= expiry ? `, valid for ${formatCountdown(expiry - now)}` : ", expired")}
+              {payment
+                ? `Invoice ${id}`
+                : now <= expiry
+                  ? `Invoice ${id}, valid for ${formatCountdown(expiry - now)}`
+                  : `Invoice ${id}, expired`}
             </p>
           </div>
           <p className="dim">
@@ -117,14 +126,18 @@ function Paid({ payment: { time, payer, asset, amount, refunded } }: { payment: 
   const paid = formatAmount({ asset: network.assetOf(asset), amount: BigInt(amount) });
   return (
     <p className="note good" role="status">
-      <b>Paid on {formatTime(time, now)}</b> by {payer === you ? "you" : `…${payer.slice(-5)}`}, with {paid}
-      {refunded !== "0" && `. ${formatExact(BigInt(refunded), 6)} USDM were refunded`}.
+      {rich("<b>Paid on {time}</b> by {payer}, with {paid}.", {
+        time: formatTime(time, now),
+        payer: payer === you ? t("you") : `…${payer.slice(-5)}`,
+        paid,
+      })}{" "}
+      {refunded !== "0" && `${formatExact(BigInt(refunded), 6)} USDM were refunded.`}
     </p>
   );
 }
 
 function Form({ signed }: { signed: SignedInvoice }) {
-  const { network } = useApp();
+  const { link, network } = useApp();
   const account = useAccount();
   const now = useNow();
   const usdm = network.asset("USDM");
@@ -137,7 +150,9 @@ function Form({ signed }: { signed: SignedInvoice }) {
   const asset = assets.find((each) => each.key === key) ?? usdm;
   const [tolerance, setTolerance] = useState(DEFAULT_TOLERANCE);
   const slippage = readTolerance(tolerance);
-  const answers = useAnswers(asset === usdm ? [] : costs(network, pools, asset, signed, slippage.points));
+  const answers = useSteadyAnswers(
+    asset === usdm ? [] : costs(network, pools, asset, signed, slippage.points),
+  );
   const exact: Cost = { route: [], amount: BigInt(signed.invoice.usdm) };
   const cost = asset === usdm ? exact : cheapest(answers.filter((answer) => !answer.stale));
   const verdict = useAnswer(
@@ -155,8 +170,9 @@ function Form({ signed }: { signed: SignedInvoice }) {
   );
   const swap = cost?.swap;
   const expected = swap?.pays[0]?.amount ?? cost?.amount;
-  const stale = verdict.stale === true || answers.some((answer) => answer.stale);
-  const unpayable = cost === undefined && !stale && answers.length > 0;
+  const stale = (cost !== undefined && verdict.value === undefined) || answers.some((answer) => answer.stale);
+  const failure = [verdict, ...answers].find(({ error }) => error !== undefined)?.error;
+  const unpayable = failure === undefined && cost === undefined && !stale && answers.length > 0;
   const [agreedFor, agree] = useState<string>();
   const agreed = agreedFor === asset.key;
   const had = useAnswer(account && balance(account.address, asset)).value;
@@ -166,7 +182,9 @@ function Form({ signed }: { signed: SignedInvoice }) {
     ? { problem: `You have ${formatAmount({ asset, amount: had })}.`, advice: "Pay with another asset." }
     : refusal
       ? explain(refusal, now)
-      : undefined;
+      : failure !== undefined
+        ? { problem: "There is no quote for this.", advice: failure }
+        : undefined;
 
   return (
     <section className="slip">
@@ -184,6 +202,7 @@ function Form({ signed }: { signed: SignedInvoice }) {
         {words && (
           <p className="note bad">
             <b>{words.problem}</b> {words.advice}
+            {short && <GetAsset asset={asset} />}
           </p>
         )}
         {unpayable && (
@@ -203,21 +222,28 @@ function Form({ signed }: { signed: SignedInvoice }) {
           </>
         )}
       </div>
-      <ActionButton
-        place={`pay ${signed.invoice.merchant} ${signed.invoice.id}`}
-        statusElsewhere
-        disabled={
-          cost === undefined ||
-          words !== undefined ||
-          !verdict.value?.receipt ||
-          stale ||
-          (swap !== undefined && slippage.problem !== undefined) ||
-          (swap?.warning?.severe === true && !agreed)
-        }
-        calls={(deadline) => (cost ? [payCall(network, asset, signed, cost, deadline)] : [])}
-      >
-        Pay {invoiceAmount(signed.invoice)}
-      </ActionButton>
+      {account === undefined && isHandheld() && link.found().length === 0 ? (
+        <div className="stack">
+          <KeplrLink />
+          <Connect />
+        </div>
+      ) : (
+        <ActionButton
+          place={`pay ${signed.invoice.merchant} ${signed.invoice.id}`}
+          statusElsewhere
+          disabled={
+            cost === undefined ||
+            words !== undefined ||
+            !verdict.value?.receipt ||
+            stale ||
+            (swap !== undefined && slippage.problem !== undefined) ||
+            (swap?.warning?.severe === true && !agreed)
+          }
+          calls={(deadline) => (cost ? [payCall(network, asset, signed, cost, deadline)] : [])}
+        >
+          Pay {invoiceAmount(signed.invoice)}
+        </ActionButton>
+      )}
     </section>
   );
 }

@@ -1,19 +1,25 @@
-import { useMemo, useState } from "react";
-import { Link, useParams } from "wouter";
+import type { PoolResponse as Farm } from "mars-sdk/schema/incentives";
+import type { PoolResponse } from "mars-sdk/schema/swap";
+import { useState } from "react";
+import { Link } from "wouter";
 
 import { farm, fundedPerDay, waits } from "../actions/farm";
-import { provide, withdraw } from "../actions/liquidity";
-import type { PoolResponse as Farm } from "../chain/schema/incentives";
-import type { PoolResponse } from "../chain/schema/swap";
-import { format, formatSignificant, parseDecimal, percent } from "../money/amount";
+import { type Liquidity, provide, underlying, withdraw } from "../actions/liquidity";
+import { listOf, t } from "../i18n";
+import { format, formatDollars, formatSignificant, parseDecimal, percent } from "../money/amount";
+import { dollarValue } from "../money/dollars";
 import { formatDuration } from "../money/time";
 import { Answer } from "../ui/answer";
 import { ExchangeForm } from "../ui/exchange";
-import { useAccount, useAnswer, useApp, useFarms, useNow, useTitle } from "../ui/hooks";
+import { useAnswer, useApp, useFarms, useNow, useTitle } from "../ui/hooks";
+import { Missing, usePageNumber } from "../ui/missing";
+import { PoolFigures, PoolMethods } from "../ui/pool-figures";
 import { PoolPrices } from "../ui/pool-prices";
 import { Row } from "../ui/row";
 import { Source } from "../ui/source";
 import { Tabs } from "../ui/tabs";
+import { useLiquidity } from "../ui/use-liquidity";
+import { usePrices } from "../ui/use-prices";
 
 const WAYS = { provide: "Provide", withdraw: "Withdraw" };
 const WITH_FARM = { ...WAYS, farm: "Earn XMS" };

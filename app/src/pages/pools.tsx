@@ -1,9 +1,8 @@
+import { allPools } from "mars-sdk";
 import { Link } from "wouter";
-import { fundedPerDay, waits } from "../actions/farm";
-import { allPools } from "../chain/lists";
-import { format } from "../money/amount";
 import { Answer } from "../ui/answer";
 import { useAnswer, useApp, useFarms, useTitle } from "../ui/hooks";
+import { PoolFigures, PoolMethods } from "../ui/pool-figures";
 import { PoolRow } from "../ui/pool-row";
 import { Source } from "../ui/source";
 

@@ -1,3 +1,16 @@
+import { Link } from "wouter";
+import { formatDollars, formatSignificant, UNKNOWN } from "../money/amount";
+import { dollarValue, type Prices } from "../money/dollars";
+import type { Holding } from "../portfolio/holdings";
+import { usePortfolio } from "../portfolio/use-portfolio";
+import { Answer } from "../ui/answer";
+import { Connect } from "../ui/connect";
+import { useAccount, useApp, useTitle } from "../ui/hooks";
+import { AssetMark } from "../ui/marks";
+import { Recovery } from "../ui/recovery";
+import { Unpriced } from "../ui/unpriced";
+import { usePrices } from "../ui/use-prices";
+
 export default function Portfolio() {
   useTitle("Portfolio");
   const address = useAccount()?.address;

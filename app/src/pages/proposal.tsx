@@ -1,7 +1,6 @@
-import { useParams } from "wouter";
-
-import type { Choice, ProposalResponse } from "../chain/schema/governance";
-import { format } from "../money/amount";
+import type { Choice, ProposalResponse } from "mars-sdk/schema/governance";
+import { rich } from "../i18n";
+import { format, UNKNOWN } from "../money/amount";
 import { formatTime } from "../money/time";
 import { isOpen, proposalQuery } from "../proposal/proposal";
 import { quote } from "../proposal/text";
@@ -10,7 +9,9 @@ import { ActionButton, ActionStatus } from "../ui/action-button";
 import { Answer } from "../ui/answer";
 import { Conflicts } from "../ui/conflicts";
 import { useAccount, useAnswer, useApp, useNow, useTitle } from "../ui/hooks";
+import { Markdown } from "../ui/markdown";
 import { Message } from "../ui/message";
+import { Missing, usePageNumber } from "../ui/missing";
 import { statusText } from "../ui/status";
 import { Study, takeStudy } from "../ui/study";
 import { standing, Tally, useCirculating } from "../ui/tally";

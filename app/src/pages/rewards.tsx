@@ -1,11 +1,12 @@
+import { allPools } from "mars-sdk";
+import type { PoolResponse as Farm, StakeResponse } from "mars-sdk/schema/incentives";
 import { Link } from "wouter";
 import { fundedPerDay, waits } from "../actions/farm";
-import { allPools } from "../chain/lists";
-import type { PoolResponse as Farm, StakeResponse } from "../chain/schema/incentives";
+import { listOf } from "../i18n";
 import { format } from "../money/amount";
 import { ActionButton, ActionStatus } from "../ui/action-button";
 import { Answer, together } from "../ui/answer";
-import { useAccount, useAnswer, useApp, useFarms, useTitle } from "../ui/hooks";
+import { useAccount, useAnswer, useAnswers, useApp, useFarms, useTitle } from "../ui/hooks";
 import { Source } from "../ui/source";
 import { TradeRewards } from "../ui/trade-rewards";
 

@@ -1,5 +1,9 @@
-import { send } from "mars-sdk";
+import { balance, lossAt, mapQuery, send } from "mars-sdk";
+import { useState } from "react";
+import type { Exchange } from "../actions/exchange";
 import { isAddressOf } from "../actions/transfer";
+import { ExchangeForm } from "../ui/exchange";
+import { useAccount, useApp, useTitle } from "../ui/hooks";
 
 /** Sends an asset to an address on this chain. */
 export default function Send() {

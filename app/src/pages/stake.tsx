@@ -1,8 +1,8 @@
+import type { StreamResponse, Unbonding } from "mars-sdk/schema/staking";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
 
 import { stake, unstake } from "../actions/stake";
-import type { StreamResponse, Unbonding } from "../chain/schema/staking";
 import { format, formatExact, percent } from "../money/amount";
 import { formatTime } from "../money/time";
 import { ActionButton, ActionStatus } from "../ui/action-button";

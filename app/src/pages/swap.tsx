@@ -1,10 +1,8 @@
+import { type Asset, allPools, assetKey, type Network } from "mars-sdk";
+import type { PoolResponse } from "mars-sdk/schema/swap";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import { swap } from "../actions/swap";
-import { allPools } from "../chain/lists";
-import type { Asset, Network } from "../chain/network";
-import { assetKey } from "../chain/network";
-import type { PoolResponse } from "../chain/schema/swap";
 import { Answer } from "../ui/answer";
 import { ExchangeForm } from "../ui/exchange";
 import { useAccount, useAnswer, useApp, useTitle } from "../ui/hooks";

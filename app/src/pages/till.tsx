@@ -1,19 +1,21 @@
 import "../ui/look/payments.css";
 
+import { type Invoice, lossAt, nextTime, parseLink, signedLink } from "mars-sdk";
+import type { MerchantResponse } from "mars-sdk/schema/payments";
 import { type FormEvent, useCallback, useEffect, useState } from "react";
-import { type Invoice, signedLink } from "../actions/invoice";
 import { invoiceAmount } from "../actions/pay-invoice";
-import { lossAt } from "../actions/recipient";
 import { hasChanged, settles, type Till, tillOf } from "../actions/till";
-import type { MerchantResponse } from "../chain/schema/payments";
+import { rich } from "../i18n";
 import { format } from "../money/amount";
 import { formatCountdown } from "../money/time";
+import { parseTyped } from "../money/typed";
 import { Answer } from "../ui/answer";
 import { useAnswer, useApp, useNextTime, useTitle } from "../ui/hooks";
 import { MerchantPayments } from "../ui/merchant-payments";
 import { Qr } from "../ui/qr";
 import { ShopWarnings } from "../ui/shop";
 import { storedTill, storeTill, TillSetup, usePublicKey } from "../ui/till-setup";
+import { useStored } from "../ui/use-stored";
 
 /** Time to pay an invoice, seconds. */
 const VALID_FOR = 15 * 60;

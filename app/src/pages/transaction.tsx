@@ -1,15 +1,16 @@
-import { useEffect, useState } from "react";
+import { findRefusal, protocolEvents, type Transaction } from "mars-sdk";
+import { fromHex, toBase64 } from "mars-sdk/wire";
+import { useState } from "react";
 import { useParams } from "wouter";
-
 import { explain } from "../actions/explain";
 import { describe } from "../chain/describe";
-import { findRefusal } from "../chain/refusal";
-import { protocolEvents, type Transaction } from "../chain/transaction";
-import { toBase64 } from "../chain/wire";
+import { blockTime } from "../chain/past";
+import { t } from "../i18n";
 import { formatCount } from "../money/amount";
 import { formatTime } from "../money/time";
 import { Answer } from "../ui/answer";
-import { type Answered, useAccount, useApp, useLive, useNow, useTestChain, useTitle } from "../ui/hooks";
+import { useAccount, useApp, useLoad, useNow, useTestChain, useTitle } from "../ui/hooks";
+import { Missing } from "../ui/missing";
 import { Json } from "../ui/source";
 
 type Found = Transaction & { time: number | null };

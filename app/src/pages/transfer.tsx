@@ -1,9 +1,8 @@
+import { type ConnectedChain, connectedChains, Network, type NetworkFile, originOf } from "mars-sdk";
 import { useEffect, useMemo, useState } from "react";
 import { Link, useLocation, useSearch } from "wouter";
 
 import { laneChannel, laneLimit, returnable, sendable } from "../actions/transfer";
-import { type ConnectedChain, connectedChains, originOf } from "../chain/ibc";
-import { Network, type NetworkFile } from "../chain/network";
 import { openApp } from "../open-app";
 import { AccountGate } from "../ui/account-gate";
 import { Answer } from "../ui/answer";

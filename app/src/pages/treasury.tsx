@@ -1,5 +1,6 @@
-import type { Network } from "../chain/network";
-import type { Position } from "../chain/schema/treasury";
+import type { Network } from "mars-sdk";
+import type { Position } from "mars-sdk/schema/treasury";
+import { listOf, t } from "../i18n";
 import { format, percent, ratio } from "../money/amount";
 import { Answer, together } from "../ui/answer";
 import { useAnswer, useApp, useTitle } from "../ui/hooks";
@@ -9,6 +10,7 @@ import { Row } from "../ui/row";
 import { Source } from "../ui/source";
 import { type Column, Table } from "../ui/table";
 import { TreasuryAssets } from "../ui/treasury-assets";
+import { Unpriced } from "../ui/unpriced";
 
 const whole = (amount: string | bigint) => format(BigInt(amount), 6, 0);
 

@@ -1,5 +1,7 @@
+import type { AccountResponse, GrantResponse } from "mars-sdk/schema/vesting";
+
 import { allReleased, releases } from "../actions/vesting";
-import type { AccountResponse, GrantResponse } from "../chain/schema/vesting";
+import { rich } from "../i18n";
 import { format, ratio } from "../money/amount";
 import { formatTime } from "../money/time";
 import { ActionButton, ActionStatus } from "../ui/action-button";

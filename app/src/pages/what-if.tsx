@@ -1,6 +1,8 @@
 import "../ui/look/what-if.css";
 
+import { t } from "../i18n";
 import { dollars, type Scenario, scenarios } from "../lab/scenarios";
+import { formatDollars } from "../money/amount";
 import { useTitle } from "../ui/hooks";
 import { Row } from "../ui/row";
 

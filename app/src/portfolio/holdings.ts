@@ -1,8 +1,13 @@
 // What an account has in each contract, and what needs its attention.
 
-import type { DateResponse, LoanResponse } from "../chain/schema/fixed-income";
-import type { StakerResponse } from "../chain/schema/staking";
-import type { AccountResponse as Vesting } from "../chain/schema/vesting";
+import type { Asset, AssetAmount, Network } from "mars-sdk";
+import type { DateResponse, LoanResponse } from "mars-sdk/schema/fixed-income";
+import type { StakerResponse } from "mars-sdk/schema/staking";
+import type { AccountResponse as Vesting } from "mars-sdk/schema/vesting";
+import { dollars, type Priced, salePrice } from "../actions/loan";
+import { share } from "../actions/raise";
+import { max } from "../money/amount";
+import { formatDate, formatTime } from "../money/time";
 
 export type Holding = {
   name: string;

@@ -1,5 +1,6 @@
-import type { ContractName, Network } from "../chain/network";
-import { encodeMessage } from "../chain/wire";
+import type { ContractName, Network } from "mars-sdk";
+import { encodeMessage } from "mars-sdk/wire";
+
 import { isObject, type Json } from "./json";
 import { difference } from "./params";
 import type { ChainMessage } from "./proposal";

@@ -1,9 +1,10 @@
 // Takes a value apart the way that a contract does when it reads it into a type.
 
 import { closest } from "fastest-levenshtein";
+import type { AssetId } from "mars-sdk";
 
-import type { AssetId } from "../chain/network";
 import { humanize } from "../chain/words";
+import { t } from "../i18n";
 import { Irregular, isObject, type Json, Undecodable } from "./json";
 import type { Shape } from "./shapes";
 import { quote } from "./text";

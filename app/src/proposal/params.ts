@@ -1,6 +1,7 @@
 // What messages do to the parameters of a contract.
 
-import type { Network } from "../chain/network";
+import type { Network } from "mars-sdk";
+
 import { type Field, fieldsOf } from "./fields";
 import { isObject, type Json, Undecodable } from "./json";
 import { paramsOf } from "./shapes";

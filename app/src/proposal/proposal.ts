@@ -1,7 +1,7 @@
-import type { Network } from "../chain/network";
-import type { Query } from "../chain/query";
-import type { CosmosMsgOfEmpty, ProposalResponse, Status } from "../chain/schema/governance";
-import { decodeFields, toText } from "../chain/wire";
+import type { Network, Query } from "mars-sdk";
+import type { CosmosMsgOfEmpty, ProposalResponse, Status } from "mars-sdk/schema/governance";
+import { decodeFields, toText } from "mars-sdk/wire";
+
 import { quoteLargeIntegers } from "./json";
 
 export type ChainMessage = CosmosMsgOfEmpty;

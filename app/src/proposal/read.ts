@@ -1,7 +1,7 @@
 // A message of a proposal as it will execute, with the messages that it carries.
 
-import { lossAt } from "../actions/recipient";
-import type { Network } from "../chain/network";
+import { lossAt, type Network } from "mars-sdk";
+
 import { capitalize, humanize } from "../chain/words";
 import { EMPTY_LIST, type Field, fieldsOf } from "./fields";
 import { isObject, parseBytes, Undecodable } from "./json";

@@ -1,7 +1,9 @@
 // Single values of a message, exactly and with their units.
 
+import type { AssetId, Network } from "mars-sdk";
+
 import table from "../../../packages/marsd/assets/units.json";
-import type { AssetId, Network } from "../chain/network";
+import { t } from "../i18n";
 import { formatCount, formatExact, percent } from "../money/amount";
 import { formatExactDuration, formatExactTime } from "../money/time";
 import { isObject, type Json } from "./json";

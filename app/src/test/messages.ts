@@ -1,4 +1,4 @@
-import { encodeMessage } from "../chain/wire";
+import { encodeMessage } from "mars-sdk/wire";
 
 /** A call of a contract of the test network. A string is taken as the bytes of the message. */
 export const execute = (contract: string, message: object | string, funds: object[] = []) => ({

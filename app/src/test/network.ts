@@ -1,6 +1,5 @@
-import { Network, type NetworkFile } from "../chain/network";
-import type { Query } from "../chain/query";
-import { encodeFields } from "../chain/wire";
+import { Network, type NetworkFile, type Query } from "mars-sdk";
+import { encodeFields } from "mars-sdk/wire";
 
 const coin = (base: string, symbol: string, exponent = 6) => ({
   base,

@@ -34,6 +34,7 @@ export function textOf(page: ReactNode, { answers, now, address, hash = "", path
     transactions: { progress: () => undefined },
   } as unknown as App;
   Object.assign(globalThis, {
+    matchMedia: () => ({ matches: false }),
     sessionStorage: { getItem: () => null },
     location: { search: "", pathname: "/", href: `http://app.test/${hash}` },
   });

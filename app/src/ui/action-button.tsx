@@ -1,6 +1,6 @@
+import type { Calls } from "mars-sdk";
 import type { ReactNode } from "react";
 
-import type { Calls } from "../wallet/transactions";
 import { AccountGate } from "./account-gate";
 import { useAccount, useApp, useProgress } from "./hooks";
 import { busy, TransactionStatus } from "./transaction-status";

@@ -1,7 +1,6 @@
+import { type Call, lossAt } from "mars-sdk";
 import { type ReactNode, useId, useState } from "react";
-import { lossAt } from "../actions/recipient";
 
-import type { Call } from "../wallet/sign";
 import { ActionButton } from "./action-button";
 import { useApp } from "./hooks";
 

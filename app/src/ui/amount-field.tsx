@@ -1,6 +1,6 @@
+import type { Asset } from "mars-sdk";
 import { type CSSProperties, type ReactNode, useId } from "react";
 
-import type { Asset } from "../chain/network";
 import { format } from "../money/amount";
 import { AssetMark } from "./marks";
 

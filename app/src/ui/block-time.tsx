@@ -1,3 +1,8 @@
+import { blockTime } from "../chain/past";
+import { formatCount } from "../money/amount";
+import { formatTime } from "../money/time";
+import { useApp, useLoad, useNow } from "./hooks";
+
 /** When a block was made, or its number if the node cannot say. */
 export function BlockTime({ height }: { height: number }) {
   const { live } = useApp();

@@ -1,3 +1,7 @@
+import { lazy, Suspense } from "react";
+import type { Point } from "../chain/past";
+import { Answer } from "./answer";
+import type { Answered } from "./hooks";
 import type { PlotProps } from "./plot";
 
 const Plot = lazy(() => import("./plot"));

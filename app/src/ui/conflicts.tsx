@@ -1,7 +1,7 @@
+import { allProposals } from "mars-sdk";
 import { Fragment } from "react";
 import { Link } from "wouter";
 
-import { allProposals } from "../chain/lists";
 import { humanize } from "../chain/words";
 import { undone } from "../proposal/params";
 import { isOpen, proposalQuery } from "../proposal/proposal";

@@ -1,8 +1,9 @@
+import { balance } from "mars-sdk";
 import { useState } from "react";
-
-import { balance } from "../actions/exchange";
-import { format } from "../money/amount";
+import { Link } from "wouter";
+import { format, UNKNOWN } from "../money/amount";
 import { useAccount, useAnswers, useApp, useWallet } from "./hooks";
+import { isHandheld, KeplrLink } from "./keplr-link";
 import { AssetMark } from "./marks";
 import { Sheet } from "./sheet";
 import { ShowToken } from "./show-token";

@@ -1,14 +1,14 @@
-import { useEffect, useState } from "react";
+import type { DropResponse } from "mars-sdk/schema/membership";
+import { useState } from "react";
 
 import { findListed, type Listed } from "../actions/drop-list";
 import { explain } from "../actions/explain";
 import { artOf, mintCall, priceOf } from "../actions/membership";
 import { formatAmount } from "../actions/preview";
-import type { DropResponse } from "../chain/schema/membership";
 import { formatCount } from "../money/amount";
 import { formatDate, formatTime } from "../money/time";
 import { ActionButton } from "./action-button";
-import { useAccount, useAnswer, useApp, useNow } from "./hooks";
+import { useAccount, useAnswer, useApp, useLoad, useNow } from "./hooks";
 
 /** The art of a drop. It is large and never changes, so lists leave it out and it is read once. */
 function useArt(drop: number): string | undefined {

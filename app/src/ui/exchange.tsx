@@ -1,14 +1,15 @@
+import { type Asset, type AssetAmount, balance } from "mars-sdk";
 import { type FormEvent, type ReactNode, useEffect, useState } from "react";
-import { type AssetAmount, balance, type Exchange } from "../actions/exchange";
+import type { Exchange } from "../actions/exchange";
 import type { Limit, Used } from "../actions/limit";
 import { amountOf, buttonLabel, formatAmount, maxPayable, usedOfLimits } from "../actions/preview";
 import { readTolerance } from "../actions/price-limits";
-import type { Asset } from "../chain/network";
-import { formatExact } from "../money/amount";
 import { AccountGate } from "./account-gate";
 import { AmountField, BalanceAfter } from "./amount-field";
 import { Facts } from "./facts";
+import { GetAsset } from "./get-asset";
 import { useAccount, useAnswer, useApp, useProgress } from "./hooks";
+import { Icon } from "./marks";
 import { busy, TransactionStatus } from "./transaction-status";
 import { useExchange } from "./use-exchange";
 import { Warning } from "./warning";
@@ -32,7 +33,7 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
   const account = useAccount();
   const step = useProgress(place);
   const [agreed, agree] = useState(false);
-  const it = useExchange(exchange, secondary);
+  const it = useExchange(exchange, secondary, step !== undefined && step.stage !== "failed");
   const { outcome, problem, pay, get, had, stale } = it;
 
   const used = usedOfLimits(it, pay);
@@ -64,7 +65,7 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
     await transactions.send(place, account.address, outcome.calls);
     if (transactions.progress(place)?.stage === "done") it.type("pay", "");
   };
-  const maximum = had !== undefined && pay && maxPayable(had, pay, network.asset("MARS"), exchange, limits);
+  const maximum = had !== undefined && pay && maxPayable(had, pay, network.asset("MARS"), limits);
   const paid = amountOf(outcome?.pays, pay);
   const beside = outcome?.pays.filter((sum) => sum.asset.key !== pay?.key) ?? [];
 
@@ -80,7 +81,10 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
         stale={stale}
         invalid={problem !== undefined}
         {...(maximum && {
-          useMaximum: () => type("pay")(formatExact(maximum, pay.decimals).replaceAll(",", "")),
+          useMaximum: () => {
+            type("pay")("");
+            void it.fill(maximum);
+          },
         })}
       >
         {pay && <BalanceAfter asset={pay} now={had} change={paid === undefined ? undefined : -paid} />}
@@ -88,6 +92,16 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
           <b key={sum.asset.key}>and {formatAmount(sum)}</b>
         ))}
       </AmountField>
+      {get && exchange.pays.some(({ key }) => key === get.key) && exchange.gets.length > 1 && (
+        <button
+          type="button"
+          className="round turn"
+          aria-label="Reverse the direction"
+          onClick={() => choose("pay")(get.key)}
+        >
+          <Icon name="swap" />
+        </button>
+      )}
       {exchange.gets.length > 0 ? (
         <AmountField
           label="You get"
@@ -109,6 +123,7 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
         {problem !== undefined && (
           <p className="note bad">
             <b>{problem.problem}</b> {problem.advice}
+            {had === 0n && pay && !exchange.available && <GetAsset asset={pay} />}
           </p>
         )}
         {problem === undefined && outcome !== undefined && (

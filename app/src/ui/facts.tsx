@@ -1,6 +1,7 @@
 import { useId, useState } from "react";
 import type { Fact, Outcome } from "../actions/exchange";
 import { readTolerance } from "../actions/price-limits";
+import { formatTyped } from "../money/typed";
 import { Source } from "./source";
 
 const TOLERANCES = [10n, 50n, 100n].map((points) => formatTyped(points, 2));

@@ -1,3 +1,9 @@
+import { useEffect, useState } from "react";
+import { Link } from "wouter";
+import { chooseLanguage, LANGUAGES, language } from "../i18n/language";
+import type { PageEntry } from "../navigation";
+import { useLive, useOpenPages, useTestChain } from "./hooks";
+
 export function Footer({ pages }: { pages: PageEntry[] }) {
   const { chainId } = useLive();
   const test = useTestChain();

@@ -1,6 +1,8 @@
 // The input of a form is kept in the page's address, so that it can be shared: /mint?pay=100USDC
 
-import type { Asset } from "../chain/network";
+import type { Asset } from "mars-sdk";
+import { numberLocale } from "../i18n/language";
+import { decimalMark } from "../money/amount";
 
 export type Field = { text: string; asset: string };
 

@@ -1,22 +1,11 @@
-import {
-  createContext,
-  useCallback,
-  useContext,
-  useEffect,
-  useRef,
-  useState,
-  useSyncExternalStore,
-} from "react";
-
-import { nextTime } from "mars-sdk";
 import { useQueries } from "@tanstack/react-query";
-
+import { hasChannels, type Network, nextTime, type Query, unlessRefused } from "mars-sdk";
+import type { PoolResponse as Farm } from "mars-sdk/schema/incentives";
+import { createContext, useContext, useEffect, useRef, useState, useSyncExternalStore } from "react";
 import type { Answer, Live } from "../chain/live";
-import type { Network } from "../chain/network";
-import type { Query } from "../chain/query";
-import type { PoolResponse as Farm } from "../chain/schema/incentives";
 import type { Account, WalletLink } from "../wallet/link";
 import type { Progress, Transactions } from "../wallet/transactions";
+import { seen } from "./seen";
 
 export type App = {
   network: Network;
@@ -142,8 +131,11 @@ export function useTitle(title: string): void {
 export function useOpenPages<P extends { connected?: true }>(pages: P[]): P[] {
   const { live, network } = useApp();
   const bridged = network.has("bridge");
-  const channels = useLoad(["channels"], bridged ? undefined : () => live.query(openChannels)).value ?? [];
-  const connected = bridged || channels.length > 0;
+  const channels = useLoad(
+    ["any channel"],
+    bridged ? undefined : async () => (await unlessRefused(live.query(hasChannels))) ?? false,
+  );
+  const connected = bridged || channels.value;
   return pages.filter((page) => connected || !page.connected);
 }
 

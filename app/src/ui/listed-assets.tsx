@@ -1,7 +1,6 @@
+import { contractQuery, type Listed, Network } from "mars-sdk";
 import { type ReactNode, useMemo } from "react";
 
-import { type Listed, Network } from "../chain/network";
-import { contractQuery } from "../chain/query";
 import { AppContext, useAnswer, useAnswers, useApp } from "./hooks";
 
 /** Adds the assets that the DAO listed to those of the network file. */

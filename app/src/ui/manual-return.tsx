@@ -1,5 +1,6 @@
+import type { ConnectedChain } from "mars-sdk";
+
 import type { Limit } from "../actions/limit";
-import type { ConnectedChain } from "../chain/ibc";
 import { useAccount, useApp } from "./hooks";
 import { Rulers } from "./ruler";
 

@@ -1,3 +1,7 @@
+import { renderToStaticMarkup } from "react-dom/server";
+import { expect, test } from "vitest";
+import { Markdown } from "./markdown";
+
 const html = (text: string) => renderToStaticMarkup(<Markdown text={text} level={2} />);
 
 test("headings stay below the title, and lists, tables and code are rendered", () => {

@@ -4,6 +4,7 @@ import "./look/markdown.css";
 
 import { Lexer, type MarkedToken, type Token } from "marked";
 import { createElement, Fragment, type ReactNode, useMemo } from "react";
+import { Link } from "wouter";
 
 type Options = {
   /** The level of the first heading. */

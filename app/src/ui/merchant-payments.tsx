@@ -1,12 +1,13 @@
+import { paymentsTo } from "mars-sdk";
+import type { MerchantResponse, PaymentResponse } from "mars-sdk/schema/payments";
 import { useState } from "react";
 import { refund } from "../actions/pay-invoice";
 import { formatAmount } from "../actions/preview";
-import { paymentsTo } from "../chain/lists";
-import type { MerchantResponse, PaymentResponse } from "../chain/schema/payments";
-import { format, formatExact } from "../money/amount";
+import { format, formatExact, formatPlain } from "../money/amount";
 import { formatTime } from "../money/time";
+import { Answer, together } from "./answer";
 import { ExchangeForm } from "./exchange";
-import { useAccount, useAnswers, useApp, useNow } from "./hooks";
+import { useAccount, useApp, useNow, useSteadyAnswers } from "./hooks";
 import { SheetButton } from "./sheet-button";
 import { type Column, Table } from "./table";
 

@@ -2,10 +2,10 @@
 // schemas, not from the app's digest of them, and each has one spelling: if two differ as JSON, they differ in meaning.
 
 import { readdirSync, readFileSync } from "node:fs";
+import { encodeMessage } from "mars-sdk/wire";
 
 import { expect, test } from "vitest";
 
-import { encodeMessage } from "../chain/wire";
 import { isFaulty, readMessage } from "../proposal/read";
 import { execute } from "../test/messages";
 import { network } from "../test/network";

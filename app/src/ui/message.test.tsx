@@ -1,5 +1,5 @@
+import { encodeFields, encodeMessage, fromHex } from "mars-sdk/wire";
 import { expect, test } from "vitest";
-import { encodeFields, encodeMessage, fromHex } from "../chain/wire";
 import { proposalQuery } from "../proposal/proposal";
 import { isFaulty, readMessage } from "../proposal/read";
 import { execute } from "../test/messages";

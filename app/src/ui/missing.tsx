@@ -1,3 +1,5 @@
+import { Link, useParams } from "wouter";
+
 /** The number in the address of a page. Anything else is 0, which no pool or proposal has. */
 export function usePageNumber(): number {
   const { id } = useParams<{ id: string }>();

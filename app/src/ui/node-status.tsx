@@ -1,3 +1,10 @@
+import { useEffect, useState } from "react";
+import type { Connection } from "../chain/live";
+import { rich } from "../i18n";
+import { formatCount } from "../money/amount";
+import { formatDuration, formatTime } from "../money/time";
+import { useLive } from "./hooks";
+
 const WORDS: Partial<Record<Connection, string>> = {
   connecting: "Connecting",
   lost: "Node unreachable",

@@ -1,14 +1,20 @@
-import { addCollateral, dollars, repay, salePrice, takeCollateral } from "../actions/loan";
+import type { DateResponse, LoanResponse } from "mars-sdk/schema/fixed-income";
+import { useState } from "react";
+import { addCollateral, dollars, repay, rollWarning, salePrice, takeCollateral } from "../actions/loan";
 import { sellNotes, tolerated, usdm, withdrawTerm } from "../actions/notes";
-import type { DateResponse, LoanResponse } from "../chain/schema/fixed-income";
+import { formatAmount } from "../actions/preview";
+import { rateWarning } from "../actions/price-limits";
 import { formatExact, formatShare, ratio } from "../money/amount";
 import { formatDate, formatTime } from "../money/time";
 import { ActionButton, ActionStatus } from "./action-button";
+import { Answer } from "./answer";
 import { ExchangeForm } from "./exchange";
-import { useAccount, useAnswer, useAnswers, useApp, useNow } from "./hooks";
+import { useAnswer, useApp, useNow } from "./hooks";
 import { Meter } from "./meter";
 import { SheetButton } from "./sheet-button";
+import { useNotes } from "./use-notes";
 import { usePriced } from "./use-priced";
+import { Warning } from "./warning";
 
 /** What the account lent, provided and owes, by date, and what it can do about it. */
 export function Positions({ dates, address }: { dates: DateResponse[]; address: string }) {
@@ -175,8 +181,7 @@ function Later({ of, from, all }: { of: LoanResponse; from: DateResponse; all: D
   const receipt = useAnswer(question).value?.receipt;
   if (next === undefined || !receipt) return null;
   const warning =
-    rollWarning(of, from, next, BigInt(receipt.notes), now) ??
-    rateWarning(BigInt(next.borrow_rate), BigInt(receipt.yearly));
+    rollWarning(of, from, next, BigInt(receipt.notes), now) ;
   const notes = BigInt(receipt.notes) + tolerated(BigInt(receipt.notes) - BigInt(receipt.usdm));
   const roll = {
     from: date,

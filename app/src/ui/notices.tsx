@@ -1,4 +1,9 @@
 import { useDeferredValue } from "react";
+import type { Progress } from "../wallet/transactions";
+import { useApp, useStore } from "./hooks";
+import { Icon } from "./marks";
+import { seen } from "./seen";
+import { TransactionStatus } from "./transaction-status";
 
 /** Transactions whose form is no longer on screen, with their progress and results. */
 export default function Notices() {

@@ -1,8 +1,7 @@
+import { allOwed, type Network } from "mars-sdk";
 import { useEffect, useState } from "react";
 
-import { allOwed } from "../chain/lists";
 import type { Live } from "../chain/live";
-import type { Network } from "../chain/network";
 import { formatExact } from "../money/amount";
 import { ActionButton, ActionStatus } from "./action-button";
 import { useAccount, useApp, useLive } from "./hooks";

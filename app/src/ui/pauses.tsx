@@ -1,7 +1,9 @@
-import type { AssetId, Network } from "../chain/network";
+import type { AssetId, Network } from "mars-sdk";
+
 import { humanize } from "../chain/words";
 import { formatTime } from "../money/time";
 import { messagesOf, SHAPES } from "../proposal/shapes";
+import { Answer, together } from "./answer";
 import { useAnswer, useAnswers, useApp, useNow } from "./hooks";
 import type { Pausing } from "./schema-form";
 

@@ -1,4 +1,6 @@
-import { formatPrice, parseDecimal } from "../money/amount";
+import { t } from "../i18n";
+import { formatPrice } from "../money/amount";
+import { inDollars } from "../money/dollars";
 
 const ONE = 10n ** 18n;
 const LOW = (ONE * 95n) / 100n;

@@ -4,8 +4,8 @@ import "uplot/dist/uPlot.min.css";
 
 import { useEffect, useEffectEvent, useRef, useState } from "react";
 import uPlot from "uplot";
-
-import { formatCount } from "../money/amount";
+import type { Point } from "../chain/past";
+import { UNKNOWN } from "../money/amount";
 import { formatTime } from "../money/time";
 
 export type PlotProps = {

@@ -1,4 +1,14 @@
-import type { PoolResponse } from "../chain/schema/swap";
+import type { AssetAmount } from "mars-sdk";
+import type { PoolResponse } from "mars-sdk/schema/swap";
+import { fundedPerDay, waits } from "../actions/farm";
+import { underlying } from "../actions/liquidity";
+import { tradesOf } from "../chain/trades";
+import { formatDollars, formatShare, UNKNOWN } from "../money/amount";
+import { dollarValue } from "../money/dollars";
+import { formatDuration } from "../money/time";
+import { useApp, useFarms, useLoad } from "./hooks";
+import { Row } from "./row";
+import { usePrices } from "./use-prices";
 
 const DAY = 86_400;
 

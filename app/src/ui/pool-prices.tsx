@@ -1,4 +1,13 @@
-import type { PoolResponse } from "../chain/schema/swap";
+import type { AssetAmount } from "mars-sdk";
+import type { PoolResponse } from "mars-sdk/schema/swap";
+import { spread } from "../chain/history";
+import { dated } from "../chain/past";
+import { tradesOf } from "../chain/trades";
+import { t } from "../i18n";
+import { formatSignificant } from "../money/amount";
+import { mapAnswer } from "./answer";
+import { Chart } from "./chart";
+import { useApp, useLoad } from "./hooks";
 
 const POINTS = 30;
 const label = (value: number) => formatSignificant(BigInt(Math.round(value * 1e9)), 9);

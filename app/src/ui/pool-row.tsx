@@ -1,4 +1,12 @@
-import type { PoolResponse } from "../chain/schema/swap";
+import type { PoolResponse } from "mars-sdk/schema/swap";
+import type { ReactNode } from "react";
+import { Link } from "wouter";
+import { underlying } from "../actions/liquidity";
+import { listOf } from "../i18n";
+import { format, formatShare, percent } from "../money/amount";
+import { useApp } from "./hooks";
+import { AssetMark } from "./marks";
+import { useLiquidity } from "./use-liquidity";
 
 /** One pool in a list: its assets, reserves and fee, and this account's share. */
 export function PoolRow({ pool, children }: { pool: PoolResponse; children?: ReactNode }) {

@@ -1,7 +1,9 @@
+import { claimsOf } from "mars-sdk";
+import type { ClaimEntry } from "mars-sdk/schema/treasury";
+
 import { exitClaim } from "../actions/exit";
 import { formatAmount } from "../actions/preview";
-import { claimsOf } from "../chain/lists";
-import type { ClaimEntry } from "../chain/schema/treasury";
+import { listOf, rich } from "../i18n";
 import { format, formatExact } from "../money/amount";
 import { formatTime } from "../money/time";
 import { ActionButton, ActionStatus } from "./action-button";

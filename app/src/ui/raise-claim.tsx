@@ -1,6 +1,7 @@
+import type { Asset } from "mars-sdk";
+
 import { explain } from "../actions/explain";
 import { formatAmount } from "../actions/preview";
-import type { Asset } from "../chain/network";
 import { ActionButton, ActionStatus } from "./action-button";
 import { Answer } from "./answer";
 import { Connect } from "./connect";

@@ -1,12 +1,11 @@
 // Common to the pages of genesis and the sale, which both collect deposits until a date.
 
+import { contractQuery, type Simulation } from "mars-sdk";
+import type { Contracts } from "mars-sdk/schema/contracts";
 import type { ReactNode } from "react";
 
 import { explain } from "../actions/explain";
 import { type Stage, stageOf } from "../actions/raise";
-import { contractQuery } from "../chain/query";
-import type { Simulation } from "../chain/refusal";
-import type { Contracts } from "../chain/schema/contracts";
 import { ActionButton, ActionStatus } from "./action-button";
 import { Answer, together } from "./answer";
 import { useAccount, useAnswer, useApp, useNow } from "./hooks";

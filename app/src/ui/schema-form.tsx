@@ -1,12 +1,13 @@
 // A form for any message of any contract, made from its schema.
 
-import { useId } from "react";
-
-import type { AssetId } from "../chain/network";
+import type { AssetId } from "mars-sdk";
+import { useId, useState } from "react";
 import { humanize } from "../chain/words";
+import { t } from "../i18n";
+import { formatTyped, parseTyped } from "../money/typed";
 import { isObject, type Json, parseExact } from "../proposal/json";
 import { boundsOf, type Shape } from "../proposal/shapes";
-import { formatValue, type Place } from "../proposal/values";
+import { formatValue, type Place, rawUnit, wholeUnit } from "../proposal/values";
 import { useAnswer, useApp } from "./hooks";
 
 type Props = { shape: Shape; place: Place; value: unknown; put: (value: unknown) => void };

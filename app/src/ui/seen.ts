@@ -1,5 +1,7 @@
 // Which steps of transactions the user sees or has seen, so that only the others need a notice.
 
+import type { Progress } from "../wallet/transactions";
+
 const onScreen: Progress[] = [];
 const dismissed = new WeakSet<Progress>();
 const watchers = new Set<() => void>();

@@ -1,12 +1,15 @@
-import { Suspense, useEffect, useState } from "react";
+import { lazy, Suspense, useState } from "react";
 import { Link, Route, Switch, useLocation } from "wouter";
-
-import type { Connection } from "../chain/live";
-import { formatCount } from "../money/amount";
 import type { PageEntry } from "../navigation";
+import { Boundary } from "./boundary";
 import { Connect } from "./connect";
-import { useApp, useLive, useOpenPages, useTestChain } from "./hooks";
+import { Footer } from "./footer";
+import { useApp, useStore } from "./hooks";
 import { Icon } from "./marks";
+import { Missing } from "./missing";
+import { NodeStatus, NodeTrouble } from "./node-status";
+import { Rooms } from "./rooms";
+import { Sheet } from "./sheet";
 
 const Notices = lazy(() => import("./notices"));
 

@@ -1,6 +1,7 @@
-import { lossAt } from "../actions/recipient";
+import { lossAt } from "mars-sdk";
+import type { MerchantResponse } from "mars-sdk/schema/payments";
+
 import { nameWarning } from "../actions/shop-name";
-import type { MerchantResponse } from "../chain/schema/payments";
 import { useApp } from "./hooks";
 
 type Props = { shop: MerchantResponse };
@@ -18,7 +19,7 @@ export function ShopWarnings({ shop: { details } }: Props) {
   const loss = lossAt(useApp().network, details.payout);
   return (
     <>
-      {name && <p className="note bad">{name} Check the shop's number and payout address.</p>}
+      {name && <p className="note bad">{name} {t("Check the shop's number and payout address.")}</p>}
       {loss && (
         <p className="note bad">
           <b>The shop must change its payout address.</b> {loss}

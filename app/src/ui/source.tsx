@@ -1,7 +1,7 @@
+import type { Query } from "mars-sdk";
 import { useState } from "react";
-
-import type { Query } from "../chain/query";
-import { formatCount } from "../money/amount";
+import { t } from "../i18n";
+import { formatCount, UNKNOWN } from "../money/amount";
 import { useAnswer } from "./hooks";
 import { Sheet } from "./sheet";
 

@@ -1,4 +1,5 @@
-import type { Status } from "../chain/schema/governance";
+import type { Status } from "mars-sdk/schema/governance";
+
 import { formatDuration } from "../money/time";
 
 type Dated = { status: Status; starts: number; ends: number; eta?: number | null };

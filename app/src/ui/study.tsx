@@ -1,6 +1,7 @@
 import { Link } from "wouter";
-
+import { t } from "../i18n";
 import { type Table, takeTable } from "../lab/table";
+import { formatDollars } from "../money/amount";
 
 /** Separates the results of `scripts/lab try` from the description of a proposal. */
 export const takeStudy = (description: string) =>

@@ -1,4 +1,5 @@
-import type { Tally as Votes } from "../chain/schema/governance";
+import type { Tally as Votes } from "mars-sdk/schema/governance";
+
 import { format, max, ratio } from "../money/amount";
 import { useAnswer, useApp } from "./hooks";
 

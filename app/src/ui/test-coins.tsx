@@ -1,6 +1,6 @@
+import { bankBalances } from "mars-sdk";
 import { useState } from "react";
 
-import { bankBalances } from "../chain/query";
 import { useApp } from "./hooks";
 
 /** Coins for an account on a test chain: for fees, and to mint with. */
@@ -19,7 +19,7 @@ export function TestCoins({ address, className }: { address: string; className: 
         return `${(had.get(denom) ?? 0n) + amount}${denom}`;
       });
       await live.rpc.call("dev_setBalance", { address, coins: given.join(",") });
-      live.refresh(true);
+      live.refresh();
     } finally {
       ask(false);
     }

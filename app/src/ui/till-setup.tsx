@@ -1,9 +1,8 @@
+import { allMerchants, newKey, publicKey } from "mars-sdk";
+import type { MerchantResponse } from "mars-sdk/schema/payments";
 import { useCallback, useEffect, useState } from "react";
-import { newKey, publicKey } from "../actions/invoice";
 import { nameProblem, nameWarning, normalName } from "../actions/shop-name";
 import { opened, type Till, tillOf } from "../actions/till";
-import { allMerchants } from "../chain/lists";
-import type { MerchantResponse } from "../chain/schema/payments";
 import { ActionButton } from "./action-button";
 import { useAccount, useAnswer, useApp } from "./hooks";
 import { ShopName, ShopWarnings } from "./shop";

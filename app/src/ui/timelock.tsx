@@ -1,4 +1,6 @@
-import type { ProposalResponse, TimelockReason } from "../chain/schema/governance";
+import type { ProposalResponse, TimelockReason } from "mars-sdk/schema/governance";
+import type { ReactNode } from "react";
+import { rich } from "../i18n";
 import { formatDuration } from "../money/time";
 import { useAnswer, useApp } from "./hooks";
 

@@ -1,5 +1,7 @@
+import type { DayResponse } from "mars-sdk/schema/incentives";
+
 import { explain } from "../actions/explain";
-import type { DayResponse } from "../chain/schema/incentives";
+import { dateLocale } from "../i18n/language";
 import { format } from "../money/amount";
 import { ActionButton, ActionStatus } from "./action-button";
 import { Answer, together } from "./answer";

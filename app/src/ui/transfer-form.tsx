@@ -1,8 +1,7 @@
+import { lossAt, type Network } from "mars-sdk";
 import { type ReactNode, useId, useState } from "react";
 import type { Limit, Used } from "../actions/limit";
-import { lossAt } from "../actions/recipient";
 import { addressOn, isAddressOf, type Sendable, transfer } from "../actions/transfer";
-import type { Network } from "../chain/network";
 import { ExchangeForm } from "./exchange";
 import { useAccount, useApp, useNow } from "./hooks";
 import { Rulers } from "./ruler";

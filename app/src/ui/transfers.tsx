@@ -1,7 +1,6 @@
+import type { Asset, Channel, Network } from "mars-sdk";
 import { useEffect, useRef, useState } from "react";
 
-import type { Channel } from "../chain/ibc";
-import type { Asset, Network } from "../chain/network";
 import { type Packet, type Stage, sentPackets, stageOf } from "../chain/packets";
 import { formatSignificant } from "../money/amount";
 import { formatTime } from "../money/time";

@@ -1,6 +1,7 @@
-import { assetKey } from "../chain/network";
-import type { SourceBaseOfAddr as PriceSource } from "../chain/schema/oracle";
-import type { AssetEntry } from "../chain/schema/treasury";
+import { assetKey } from "mars-sdk";
+import type { SourceBaseOfAddr as PriceSource } from "mars-sdk/schema/oracle";
+import type { AssetEntry } from "mars-sdk/schema/treasury";
+import { listOf, t } from "../i18n";
 import { format, formatExact, formatPrice, parseDecimal } from "../money/amount";
 import { formatDuration } from "../money/time";
 import { useAnswer, useApp } from "./hooks";

@@ -1,7 +1,7 @@
+import { findRefusal } from "mars-sdk";
 import { useState } from "react";
 
 import { explain } from "../actions/explain";
-import { findRefusal } from "../chain/refusal";
 import type { ChainMessage } from "../proposal/proposal";
 import type { DryRun } from "../wallet/dry-run";
 import { useApp, useNow } from "./hooks";

@@ -1,3 +1,7 @@
+import type { AssetId } from "mars-sdk";
+import { listOf } from "../i18n";
+import { useApp } from "./hooks";
+
 /** Says which assets a sum in dollars leaves out. */
 export function Unpriced({ assets }: { assets: AssetId[] }) {
   const { network } = useApp();

@@ -1,3 +1,13 @@
+import { useState } from "react";
+import { sampleEvents } from "../chain/history";
+import { queryPast, sampleState } from "../chain/past";
+import { numberLocale } from "../i18n/language";
+import { formatFloat, percent } from "../money/amount";
+import { inDollars, oraclePrice, usdmMarket } from "../money/dollars";
+import { Chart } from "./chart";
+import { useApp, useLoad } from "./hooks";
+import { Tabs } from "./tabs";
+
 const VIEWS = { price: "Price", backing: "Backing", supply: "Supply" };
 const POINTS = 20;
 /** Length of an epoch in seconds. Epoch n starts at n times this. */

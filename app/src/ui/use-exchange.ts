@@ -1,12 +1,14 @@
-import { useEffect, useState } from "react";
-import { balance, type Exchange, type Input } from "../actions/exchange";
+import { type Asset, balance } from "mars-sdk";
+import { useEffect, useRef, useState } from "react";
+import type { Exchange, Input } from "../actions/exchange";
 import { type Explanation, explain } from "../actions/explain";
+import { largestAccepted } from "../actions/largest";
 import { amountOf, choosePreview, insufficientBalance } from "../actions/preview";
 import { DEFAULT_TOLERANCE, readTolerance } from "../actions/price-limits";
-import type { Asset } from "../chain/network";
-import { formatExact } from "../money/amount";
+import { formatExact, formatPlain } from "../money/amount";
+import { formatTyped, parseTyped } from "../money/typed";
 import { readAddress, writeAddress } from "./form-address";
-import { useAccount, useAnswer, useAnswers, useNow } from "./hooks";
+import { useAccount, useAnswer, useApp, useNow, useSteadyAnswers } from "./hooks";
 
 export type Side = "pay" | "get";
 

@@ -1,4 +1,8 @@
-import type { PoolResponse } from "../chain/schema/swap";
+import { balance } from "mars-sdk";
+import type { PoolResponse } from "mars-sdk/schema/swap";
+import { shares } from "../actions/liquidity";
+import { mapAnswer, together } from "./answer";
+import { useAccount, useAnswers, useApp } from "./hooks";
 
 /** The account's liquidity in each of these pools, with the rewards that it has earned. None without an account. */
 export function useLiquidity(pools: PoolResponse[]) {

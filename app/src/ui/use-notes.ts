@@ -1,3 +1,8 @@
+import { mapQuery } from "mars-sdk";
+import type { DateResponse } from "mars-sdk/schema/fixed-income";
+import { mapAnswer, together } from "./answer";
+import { useAnswers, useApp } from "./hooks";
+
 /** What the account lent, provided and owes on these dates. */
 export function useNotes(dates: DateResponse[], address: string) {
   const { network } = useApp();

@@ -1,7 +1,6 @@
-import { useMemo } from "react";
+import type { Params } from "mars-sdk/schema/fixed-income";
 
 import { type Priced, termsOf } from "../actions/loan";
-import type { Params } from "../chain/schema/fixed-income";
 import { parseDecimal } from "../money/amount";
 import { useAnswer, useApp } from "./hooks";
 

@@ -1,3 +1,8 @@
+import { allPools } from "mars-sdk";
+import { inDollars, oraclePrice, type Prices, usdmMarket } from "../money/dollars";
+import { mapAnswer, together } from "./answer";
+import { type Answered, useAnswer, useAnswers, useApp } from "./hooks";
+
 /** The oracle's prices, and that of USDM in its pool. */
 export function usePrices(): Answered<Prices> {
   const { network } = useApp();

@@ -1,6 +1,5 @@
-import { allPools } from "../chain/lists";
-import type { ContractName } from "../chain/network";
-import { contractQuery } from "../chain/query";
+import { allPools, type ContractName, contractQuery } from "mars-sdk";
+
 import type { Json } from "../proposal/json";
 import { currentParams, type Params } from "../proposal/params";
 import type { ChainMessage } from "../proposal/proposal";

@@ -1,3 +1,6 @@
+import { useEffect, useState } from "react";
+import { useApp } from "./hooks";
+
 /** State that survives a reload, kept apart for each chain. What `isValid` rejects counts as absent. */
 export function useStored<T>(storage: Storage, name: string, isValid: (stored: T) => boolean) {
   const key = `mars.${name}.${useApp().network.file.chain_id}`;

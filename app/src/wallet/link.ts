@@ -1,4 +1,5 @@
-import type { Network } from "../chain/network";
+import type { Network } from "mars-sdk";
+
 import { t } from "../i18n";
 import { EXTENSIONS, type Keplr, type WalletName } from "./keplr";
 

@@ -1,5 +1,4 @@
 // Everything that needs CosmJS. It is loaded when a wallet is connected.
 
-export type { Call, Message } from "mars-sdk";
 export { follow, OutcomeUnknown, plan, Sender, TransactionFailed } from "mars-sdk/signing";
 export { failure } from "./failure";

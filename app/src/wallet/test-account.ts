@@ -2,9 +2,9 @@
 
 import { stringToPath } from "@cosmjs/crypto";
 import { DirectSecp256k1HdWallet } from "@cosmjs/proto-signing";
+import type { Network } from "mars-sdk";
 
 import published from "../../../packages/marsd/assets/accounts?raw";
-import type { Network } from "../chain/network";
 import type { Keplr } from "./keplr";
 
 const CHOSEN = "mars.test-account";

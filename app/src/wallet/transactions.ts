@@ -5,8 +5,6 @@ import type { Live } from "../chain/live";
 import type { Failure } from "./failure";
 import type { WalletLink } from "./link";
 
-export type { Calls };
-
 /** The progress of a transaction. */
 export type Progress =
   | { stage: "queued" | "checking" }
@@ -127,7 +125,7 @@ export class Transactions {
     this.set(earlier === undefined || earlier === awaited ? place : earlier, next);
     if (next.stage === "waiting") return;
     this.store(this.stored().filter(({ hash }) => hash !== (earlier ?? awaited)));
-    this.live.refresh(true);
+    this.live.refresh();
   }
 
   private stored(): Stored[] {
