@@ -1,7 +1,7 @@
 // The pages of the app. A new page is a file in pages/ and a line here.
 
 import { type ComponentType, type LazyExoticComponent, lazy } from "react";
-
+import { t } from "./i18n";
 import type { IconName } from "./ui/marks";
 
 type Load = () => Promise<{ default: ComponentType }>;
@@ -39,96 +39,96 @@ const entry = (
 });
 
 export const PAGES: PageEntry[] = [
-  entry("/", "Overview", () => import("./pages/overview"), { icon: "overview", needs: "treasury" }),
-  entry("/mint", "Mint", () => import("./pages/mint"), {
+  entry("/", t("Overview"), () => import("./pages/overview"), { icon: "overview", needs: "treasury" }),
+  entry("/mint", t("Mint"), () => import("./pages/mint"), {
     icon: "mint",
-    longName: "Mint & redeem",
+    longName: t("Mint & redeem"),
     needs: "treasury",
   }),
-  entry("/swap", "Swap", () => import("./pages/swap"), { icon: "swap", needs: "swap" }),
-  entry("/stake", "Stake", () => import("./pages/stake"), { icon: "stake", needs: "staking" }),
+  entry("/swap", t("Swap"), () => import("./pages/swap"), { icon: "swap", needs: "swap" }),
+  entry("/stake", t("Stake"), () => import("./pages/stake"), { icon: "stake", needs: "staking" }),
   entry("/dao", "DAO", () => import("./pages/dao"), { icon: "dao", needs: "governance" }),
-  entry("/portfolio", "Portfolio", () => import("./pages/portfolio"), {
+  entry("/portfolio", t("Portfolio"), () => import("./pages/portfolio"), {
     icon: "portfolio",
     needs: "treasury",
   }),
-  entry("/send", "Send", () => import("./pages/send"), { about: "Tokens to an address on this chain" }),
-  entry("/dao/new", "New proposal", () => import("./pages/compose"), { needs: "governance" }),
-  entry("/dao/:id", "Proposal", () => import("./pages/proposal"), { needs: "governance" }),
-  entry("/pools", "Pools", () => import("./pages/pools"), {
+  entry("/send", t("Send"), () => import("./pages/send"), { about: t("Tokens to an address on this chain") }),
+  entry("/dao/new", t("New proposal"), () => import("./pages/compose"), { needs: "governance" }),
+  entry("/dao/:id", t("Proposal"), () => import("./pages/proposal"), { needs: "governance" }),
+  entry("/pools", t("Pools"), () => import("./pages/pools"), {
     needs: "swap",
-    about: "Provide liquidity, and earn fees",
+    about: t("Provide liquidity, and earn fees"),
     footer: true,
   }),
-  entry("/pools/:id", "Pool", () => import("./pages/pool"), { needs: "swap" }),
-  entry("/treasury", "Treasury", () => import("./pages/treasury"), {
+  entry("/pools/:id", t("Pool"), () => import("./pages/pool"), { needs: "swap" }),
+  entry("/treasury", t("Treasury"), () => import("./pages/treasury"), {
     needs: "treasury",
-    about: "Every asset behind USDM",
+    about: t("Every asset behind USDM"),
     footer: true,
   }),
-  entry("/notes", "Lend and borrow", () => import("./pages/notes"), {
+  entry("/notes", t("Lend and borrow"), () => import("./pages/notes"), {
     needs: "fixed-income",
-    about: "At a rate that is fixed until a date",
+    about: t("At a rate that is fixed until a date"),
     footer: true,
   }),
-  entry("/membership", "Membership", () => import("./pages/membership"), {
+  entry("/membership", t("Membership"), () => import("./pages/membership"), {
     needs: "membership",
-    about: "Passes and items that raise your rewards",
+    about: t("Passes and items that raise your rewards"),
     footer: true,
   }),
-  entry("/pay", "Payment", () => import("./pages/pay"), {
+  entry("/pay", t("Payment"), () => import("./pages/pay"), {
     needs: "payments",
-    about: "Open the link of an invoice",
+    about: t("Open the link of an invoice"),
   }),
-  entry("/till", "Till", () => import("./pages/till"), {
+  entry("/till", t("Till"), () => import("./pages/till"), {
     needs: "payments",
-    about: "Get paid in USDM, whatever people pay with",
+    about: t("Get paid in USDM, whatever people pay with"),
     footer: true,
   }),
-  entry("/launch", "Launch", () => import("./pages/launch"), {
+  entry("/launch", t("Launch"), () => import("./pages/launch"), {
     needs: "genesis",
-    about: "Deposit for the first USDM",
+    about: t("Deposit for the first USDM"),
     footer: true,
   }),
-  entry("/sale", "Sale", () => import("./pages/sale"), {
+  entry("/sale", t("Sale"), () => import("./pages/sale"), {
     needs: "sale",
-    about: "XMS at one price for everyone",
+    about: t("XMS at one price for everyone"),
     footer: true,
   }),
-  entry("/airdrops", "Airdrops", () => import("./pages/airdrops"), {
+  entry("/airdrops", t("Airdrops"), () => import("./pages/airdrops"), {
     needs: "airdrop",
-    about: "XMS for the accounts on a list",
+    about: t("XMS for the accounts on a list"),
     footer: true,
   }),
-  entry("/vesting", "Vesting", () => import("./pages/vesting"), {
+  entry("/vesting", t("Vesting"), () => import("./pages/vesting"), {
     needs: "vesting",
-    about: "XMS that is released over time",
+    about: t("XMS that is released over time"),
     footer: true,
   }),
-  entry("/rewards", "Rewards", () => import("./pages/rewards"), {
+  entry("/rewards", t("Rewards"), () => import("./pages/rewards"), {
     needs: "incentives",
-    about: "XMS for liquidity and trades",
+    about: t("XMS for liquidity and trades"),
     footer: true,
   }),
-  entry("/transfer", "Other chains", () => import("./pages/transfer"), {
+  entry("/transfer", t("Other chains"), () => import("./pages/transfer"), {
     connected: true,
-    about: "Send tokens there, and bring them back",
+    about: t("Send tokens there, and bring them back"),
     footer: true,
   }),
-  entry("/what-if", "What if", () => import("./pages/what-if"), {
+  entry("/what-if", t("What if"), () => import("./pages/what-if"), {
     needs: "treasury",
-    about: "USDM in simulated crises",
+    about: t("USDM in simulated crises"),
     footer: true,
   }),
-  entry("/activity", "Activity", () => import("./pages/activity"), {
-    about: "What happened on the chain",
+  entry("/activity", t("Activity"), () => import("./pages/activity"), {
+    about: t("What happened on the chain"),
     footer: true,
   }),
-  entry("/manual", "Manual", () => import("./pages/manual"), {
-    about: "How the app and the protocol work",
+  entry("/manual", t("Manual"), () => import("./pages/manual"), {
+    about: t("How the app and the protocol work"),
     footer: true,
   }),
-  entry("/manual/:folder/:page", "Manual", () => import("./pages/manual")),
-  entry("/tx/:hash", "Transaction", () => import("./pages/transaction")),
-  entry("/node", "Node", () => import("./pages/node"), { footer: "test chain" }),
+  entry("/manual/:folder/:page", t("Manual"), () => import("./pages/manual")),
+  entry("/tx/:hash", t("Transaction"), () => import("./pages/transaction")),
+  entry("/node", t("Node"), () => import("./pages/node"), { footer: "test chain" }),
 ];

@@ -16,7 +16,9 @@ export type Use = { text: string; markup: boolean; values: string[] };
 
 const keysOf = (node: ESTree.Argument | undefined) =>
   node?.type === "ObjectExpression"
-    ? node.properties.flatMap((each) => (each.type === "Property" && "name" in each.key ? String(each.key.name) : []))
+    ? node.properties.flatMap((each) =>
+        each.type === "Property" && "name" in each.key ? String(each.key.name) : [],
+      )
     : [];
 
 /** Every text, and the `strays` that no catalog can reach. */

@@ -180,12 +180,39 @@ test("liquidity is staked in the same transaction by naming the rewards contract
 });
 
 test("liquidity can be withdrawn in one asset", () => {
-  const exchange = withdraw(network, pool, true);
+  const exchange = withdraw(network, pool, true, { held: 900_000n, staked: 5n });
   const receipt = { amounts: ["0", "1000000"], fees: ["0", "10"] };
   const typed = { ...input(exchange.pays[0] ?? usdm, usdc, 900_000n) };
   const { calls } = outcome(exchange, typed, { receipt });
   const msg = { withdraw_one: { pool: 2, asset: usdc.id, min_out: "995000", deadline: DEADLINE } };
   expect(clear(calls(DEADLINE))).toEqual([{ contract: "mars1lp", to: "mars1swap", amount: "900000", msg }]);
+});
+
+test("a withdrawal unstakes only what the wallet lacks", () => {
+  const exchange = withdraw(network, pool, false, { held: 300n, staked: 1_000n });
+  const receipt = { amounts: ["5", "5"], fees: ["0", "0"] };
+  expect(clear(outcome(exchange, input(usdm, usdc, 900n), { receipt }).calls(DEADLINE))).toMatchObject([
+    { contract: "mars1incentives", msg: { withdraw: { pool: 2, lp: "600" } } },
+    { contract: "mars1lp", amount: "900" },
+  ]);
+});
+
+test("liquidity in one asset warns of what the swap within it loses", () => {
+  const small = {
+    ...pool,
+    reserves: ["4000", "1000"],
+    lp_supply: "2000",
+    prices: [{ low: "0.25", high: "0.25" }],
+  };
+  const warning = (exchange: Exchange, amount: bigint, receipt: object) =>
+    outcome(exchange, input(usdc, usdc, amount), { receipt: { fees: [], lp_supply: "1", ...receipt } })
+      .warning?.text;
+  const providing = provide(network, small, true);
+  expect(warning(providing, 2n, { amounts: ["0", "2"], lp: "2" })).toBeUndefined();
+  // Four times one reserve makes twice the LP tokens.
+  expect(warning(providing, 3_000n, { amounts: ["0", "3000"], lp: "2000" })).toMatch(/33\.33\s%/);
+  const withdrawing = withdraw(network, small, true, { held: 1_000n, staked: 0n });
+  expect(warning(withdrawing, 1_000n, { amounts: ["0", "750"] })).toMatch(/ 25\s%/);
 });
 
 test("a swap names the account that earns rewards for it", () => {

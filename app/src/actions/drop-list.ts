@@ -1,6 +1,7 @@
 // Proves that an account is on the list of a drop, as `marsd drop build` writes it.
 
 import { toHex } from "mars-sdk/wire";
+import { t } from "../i18n";
 
 type DropList = {
   chain_id: string;
@@ -26,7 +27,7 @@ export async function findListed(
 ): Promise<Listed | undefined> {
   const list = file as DropList;
   if (list.contract !== contract || list.drop !== drop || list.root !== root) {
-    throw new Error("This is not the list of this drop.");
+    throw new Error(t("This is not the list of this drop."));
   }
   const limit = list.limits[account];
   if (limit === undefined) return undefined;

@@ -10,7 +10,7 @@ import {
   readAmount,
 } from "mars-sdk";
 import type { BasketReceipt, ExitWindowResponse } from "mars-sdk/schema/treasury";
-
+import { t } from "../i18n";
 import { formatExact } from "../money/amount";
 import { type Exchange, preview } from "./exchange";
 import type { Limit } from "./limit";
@@ -26,7 +26,7 @@ const paidAmounts = (network: Network, { paid }: BasketReceipt): AssetAmount[] =
 export function exit(network: Network): Exchange {
   const usdm = network.asset("USDM");
   return {
-    verb: "Exit",
+    verb: t("Exit"),
     pays: [usdm],
     gets: [],
     previews({ amount, tolerance }) {
@@ -38,7 +38,7 @@ export function exit(network: Network): Exchange {
           return {
             pays: [{ asset: usdm, amount }],
             gets: paid,
-            facts: [{ name: "Minimum received", value: minimums.map(formatAmount).join(" + ") }],
+            facts: [{ name: t("Minimum received"), value: minimums.map(formatAmount).join(" + ") }],
             calls: (deadline) => [exitCall(network, amount, receipt, { tolerance, deadline })],
           };
         }),
@@ -64,10 +64,10 @@ export const exitClaim = (network: Network, id: number) =>
 
 export const exitLimits = ({ left, budget }: ExitWindowResponse): Limit[] => [
   {
-    name: "Today",
+    name: t("Today"),
     total: BigInt(budget.capacity),
     left: BigInt(left),
-    note: "Refills continuously, over a day.",
+    note: t("Refills continuously, over a day."),
   },
 ];
 

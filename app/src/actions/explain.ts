@@ -21,148 +21,166 @@ const fixed =
 /** What `value` and `limit` mean depends on the code. */
 const WORDS: Partial<Record<RefusalCode, Words>> = {
   mint_limit: ({ limit }) => ({
-    problem: `Only ${usdm(limit)} more can be minted today.`,
-    advice: "The limit refills continuously. Mint less, or come back later.",
+    problem: t("Only {amount} more can be minted today.", { amount: usdm(limit) }),
+    advice: t("The limit refills continuously. Mint less, or come back later."),
   }),
   supply_cap: ({ limit }) => ({
-    problem: `XMS can support ${usdm(limit)} in total.`,
-    advice: "The cap is updated every three minutes. Mint less, or buy USDM in a pool.",
+    problem: t("XMS can support {amount} in total.", { amount: usdm(limit) }),
+    advice: t("The cap is updated every three minutes. Mint less, or buy USDM in a pool."),
   }),
   epoch_budget: ({ limit }) => ({
-    problem: `Only ${usdm(limit)} can be redeemed right now.`,
-    advice: "The budget refills within three minutes. Redeem less, or let the rest wait in the queue.",
+    problem: t("Only {amount} can be redeemed right now.", { amount: usdm(limit) }),
+    advice: t("The budget refills within three minutes. Redeem less, or let the rest wait in the queue."),
   }),
   day_budget: ({ limit }) => ({
-    problem: `Only ${usdm(limit)} can be redeemed today.`,
-    advice: "The budget refills continuously. Redeem less, or let the rest wait in the queue.",
+    problem: t("Only {amount} can be redeemed today.", { amount: usdm(limit) }),
+    advice: t("The budget refills continuously. Redeem less, or let the rest wait in the queue."),
   }),
   exit_budget: ({ limit }) => ({
-    problem: `Only ${usdm(limit)} can exit right now.`,
-    advice: "The budget refills over a day. Exit with less, or sell USDM in a pool.",
+    problem: t("Only {amount} can exit right now.", { amount: usdm(limit) }),
+    advice: t("The budget refills over a day. Exit with less, or sell USDM in a pool."),
   }),
   bridge_limit: ({ limit }) => ({
-    problem: `Only ${format(units(limit), 6)} can pass right now.`,
-    advice: "The limit refills over a day. Send less, or the rest later.",
+    problem: t("Only {amount} can pass right now.", { amount: format(units(limit), 6) }),
+    advice: t("The limit refills over a day. Send less, or the rest later."),
   }),
   queue_ahead: fixed(
-    "Other redemptions are waiting and come first.",
-    "Join the queue, or sell USDM in a pool.",
+    t("Other redemptions are waiting and come first."),
+    t("Join the queue, or sell USDM in a pool."),
   ),
-  reserve_short: fixed("The reserve does not hold enough XMS.", "Redeem less, or exit to the assets."),
-  claim_minimum: fixed("The queue takes 10 USDM or more.", "Redeem less, or more."),
+  reserve_short: fixed(t("The reserve does not hold enough XMS."), t("Redeem less, or exit to the assets.")),
+  claim_minimum: fixed(t("The queue takes 10 USDM or more."), t("Redeem less, or more.")),
   stress: fixed(
-    "The price of XMS is moving too fast.",
-    "Redemption resumes when the price has settled. You can join the queue now.",
+    t("The price of XMS is moving too fast."),
+    t("Redemption resumes when the price has settled. You can join the queue now."),
   ),
   no_price: fixed(
-    "This asset has no current price.",
-    "Its price feeds are late. Try again in a few minutes.",
+    t("This asset has no current price."),
+    t("Its price feeds are late. Try again in a few minutes."),
   ),
   below_stable_gate: fixed(
-    "This stablecoin is trading below its peg.",
+    t("This stablecoin is trading below its peg."),
     t("It is accepted again from {price}. Pay with another asset.", { price: formatDollars(995_000n, 3) }),
   ),
   bootstrap_level_one: fixed(
-    "Only stablecoins are accepted for now.",
-    "Other assets open once the treasury holds more.",
+    t("Only stablecoins are accepted for now."),
+    t("Other assets open once the treasury holds more."),
   ),
   class_limit: ({ limit }) => ({
-    problem: `The treasury has room for only ${formatDollars(units(limit))} more in assets of this kind.`,
-    advice: "Pay less, or pay with a stablecoin.",
+    problem: t("The treasury has room for only {amount} more in assets of this kind.", {
+      amount: formatDollars(units(limit)),
+    }),
+    advice: t("Pay less, or pay with a stablecoin."),
   }),
-  asset_cap: fixed("The treasury's cap for this asset is reached.", "Pay less, or pay with another asset."),
-  min_out: fixed("The price has moved.", "Check the new amount and try again."),
-  max_in: fixed("The price has moved.", "Check the new amount and try again."),
-  deadline_passed: fixed("The transaction was signed too late.", "Nothing happened. Try again."),
-  too_small: fixed("The amount is too small to give anything.", "Enter a larger amount."),
+  asset_cap: fixed(
+    t("The treasury's cap for this asset is reached."),
+    t("Pay less, or pay with another asset."),
+  ),
+  min_out: fixed(t("The price has moved."), t("Check the new amount and try again.")),
+  max_in: fixed(t("The price has moved."), t("Check the new amount and try again.")),
+  deadline_passed: fixed(t("The transaction was signed too late."), t("Nothing happened. Try again.")),
+  too_small: fixed(t("The amount is too small to give anything."), t("Enter a larger amount.")),
   recovery: fixed(
-    "The treasury is in recovery, and USDM is exchanged for its assets.",
-    "Exit to a share of the assets instead.",
+    t("The treasury is in recovery, and USDM is exchanged for its assets."),
+    t("Exit to a share of the assets instead."),
   ),
   paused: ({ limit }, now) => ({
-    problem: "This is paused.",
+    problem: t("This is paused."),
     advice:
-      limit === "owner" ? "The MarsDAO can unpause it." : `It unpauses by itself on ${time(limit, now)}.`,
+      limit === "owner"
+        ? t("The MarsDAO can unpause it.")
+        : t("It unpauses by itself on {time}.", { time: time(limit, now) }),
   }),
-  liquidity_short: fixed("The pool does not hold that much.", "Enter a smaller amount."),
-  empty_pool: fixed("The pool is empty.", "Swaps open once somebody provides liquidity."),
+  liquidity_short: fixed(t("The pool does not hold that much."), t("Enter a smaller amount.")),
+  empty_pool: fixed(t("The pool is empty."), t("Swaps open once somebody provides liquidity.")),
   share_limit: fixed(
-    "The pool accepts no more of this asset.",
-    "Enter a smaller amount, or swap the other way.",
+    t("The pool accepts no more of this asset."),
+    t("Enter a smaller amount, or swap the other way."),
   ),
   no_power: fixed(
-    "You had no votes when this was proposed.",
-    "What you stake now counts for the next proposal.",
+    t("You had no votes when this was proposed."),
+    t("What you stake now counts for the next proposal."),
   ),
-  voted: fixed("You have already voted on this proposal.", "A vote cannot be changed."),
+  voted: fixed(t("You have already voted on this proposal."), t("A vote cannot be changed.")),
   power_short: ({ limit }) => ({
-    problem: `A proposal needs ${format(units(limit), 6, 0)} votes from its proposer.`,
-    advice: "Stake more XMS, or have votes delegated to you. They count from the next block.",
+    problem: t("A proposal needs {amount} votes from its proposer.", { amount: format(units(limit), 6, 0) }),
+    advice: t("Stake more XMS, or have votes delegated to you. They count from the next block."),
   }),
   window: ({ limit }, now) => {
     const [from, to] = (limit.match(/\d+/g) ?? []).map((seconds) => time(seconds, now));
     const advice =
       to === undefined
         ? t("It is possible from {time}.", { time: from })
-        : `It is possible from ${from} to ${to}.`;
+        : t("It is possible from {from} to {to}.", { from, to });
     return {
-      problem: "This is not possible now.",
+      problem: t("This is not possible now."),
       advice: from ? advice : "",
     };
   },
-  account_cap: fixed("One address cannot pay that much into this sale.", "Enter a smaller amount."),
+  account_cap: fixed(t("One address cannot pay that much into this sale."), t("Enter a smaller amount.")),
   raise_short: ({ value, limit }) => ({
-    problem: `The launch would create ${usdm(value)}, but needs ${usdm(limit)}.`,
-    advice: "If nobody can launch in time, everyone gets their deposit back.",
+    problem: t("The launch would create {value}, but needs {limit}.", {
+      value: usdm(value),
+      limit: usdm(limit),
+    }),
+    advice: t("If nobody can launch in time, everyone gets their deposit back."),
   }),
   launch_terms: ({ message }) => ({
-    problem: `The conditions of the launch are not met: ${message}.`,
-    advice: "If nobody can launch in time, everyone gets their deposit back.",
+    problem: t("The conditions of the launch are not met: {message}.", { message }),
+    advice: t("If nobody can launch in time, everyone gets their deposit back."),
   }),
-  claimed: fixed("This has already been claimed.", "It can be claimed only once."),
-  proof: fixed("The list does not match this campaign.", "Use the list that was published for it."),
-  budget_short: fixed("The budget for this is used up, or not funded yet.", "Try again later."),
+  claimed: fixed(t("This has already been claimed."), t("It can be claimed only once.")),
+  proof: fixed(t("The list does not match this campaign."), t("Use the list that was published for it.")),
+  budget_short: fixed(t("The budget for this is used up, or not funded yet."), t("Try again later.")),
   wrong_status: fixed(
-    "This is not possible at the current stage.",
-    "Somebody else may have been faster. Check its status.",
+    t("This is not possible at the current stage."),
+    t("Somebody else may have been faster. Check its status."),
   ),
   too_early: ({ limit }, now) => ({
-    problem: "It is too early for this.",
-    advice: isDate(limit) ? `It is possible from ${time(limit, now)}.` : "",
+    problem: t("It is too early for this."),
+    advice: isDate(limit) ? t("It is possible from {time}.", { time: time(limit, now) }) : "",
   }),
   unreleased: ({ limit }, now) => ({
-    problem: "Nothing can be withdrawn yet.",
-    advice: isDate(limit) ? `The first part is released on ${time(limit, now)}.` : "Nothing is unbonding.",
+    problem: t("Nothing can be withdrawn yet."),
+    advice: isDate(limit)
+      ? t("The first part is released on {time}.", { time: time(limit, now) })
+      : t("Nothing is unbonding."),
   }),
-  date_closed: fixed("Trading for this date has ended.", "Choose a later date."),
-  bad_debt: fixed("Loans of this date were lost.", "Its notes are no longer traded. Choose another date."),
-  collateral_short: fixed(
-    "The collateral does not suffice for this debt.",
-    "Add collateral, or borrow less.",
+  date_closed: fixed(t("Trading for this date has ended."), t("Choose a later date.")),
+  bad_debt: fixed(
+    t("Loans of this date were lost."),
+    t("Its notes are no longer traded. Choose another date."),
   ),
-  debt_cap: fixed("No more can be borrowed against this asset.", "Use another asset, or borrow less."),
-  worn: fixed("This is being worn.", "Take it off first."),
-  behind: fixed("Your last change has not reached staking yet.", "Update your boost first."),
-  sold_out: fixed("All of these are taken.", "Its owners may sell one."),
-  not_on_list: fixed("You are not on the list with this number.", "Wait for the open sale."),
-  drop_limit: fixed("You already have as many as one account can get.", "This cannot be changed."),
+  collateral_short: fixed(
+    t("The collateral does not suffice for this debt."),
+    t("Add collateral, or borrow less."),
+  ),
+  debt_cap: fixed(t("No more can be borrowed against this asset."), t("Use another asset, or borrow less.")),
+  worn: fixed(t("This is being worn."), t("Take it off first.")),
+  behind: fixed(t("Your last change has not reached staking yet."), t("Update your boost first.")),
+  sold_out: fixed(t("All of these are taken."), t("Its owners may sell one.")),
+  not_on_list: fixed(t("You are not on the list with this number."), t("Wait for the open sale.")),
+  drop_limit: fixed(t("You already have as many as one account can get."), t("This cannot be changed.")),
   bad_signature: fixed(
-    "No till of this shop signed this invoice.",
-    "Do not pay it. Ask the shop for a new one.",
+    t("No till of this shop signed this invoice."),
+    t("Do not pay it. Ask the shop for a new one."),
   ),
   refund_limit: ({ limit }) => ({
-    problem: `Only ${usdm(limit)} can still be refunded.`,
-    advice: "Enter a smaller amount.",
+    problem: t("Only {amount} can still be refunded.", { amount: usdm(limit) }),
+    advice: t("Enter a smaller amount."),
   }),
-  wrong_amount: fixed("The amount is not exactly the price.", "Reload the page and try again."),
-  balance: fixed("The balance is too small for that.", "Enter a smaller amount."),
+  wrong_amount: fixed(t("The amount is not exactly the price."), t("Reload the page and try again.")),
+  balance: fixed(t("The balance is too small for that."), t("Enter a smaller amount.")),
 };
 
 /** Codes without words of their own show the contracts' explanation, with value and limit. */
 export function explain(refusal: Refusal, now: number): Explanation {
   const known = WORDS[refusal.code];
   if (known !== undefined) return known(refusal, now);
-  const numbers = refusal.limit === "" ? "" : ` Value ${refusal.value}, limit ${refusal.limit}.`;
+  const numbers =
+    refusal.limit === ""
+      ? ""
+      : ` ${t("Value {value}, limit {limit}.", { value: refusal.value, limit: refusal.limit })}`;
   return {
     problem: explainCode(refusal.code) ?? refusal.message,
     advice: t("The contract says: {message}.", { message: refusal.message }) + numbers,

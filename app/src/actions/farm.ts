@@ -1,7 +1,7 @@
 import { mapQuery, type Network, pay } from "mars-sdk";
 import type { PoolResponse as Farm } from "mars-sdk/schema/incentives";
 import type { PoolResponse } from "mars-sdk/schema/swap";
-
+import { t } from "../i18n";
 import { format, formatShare } from "../money/amount";
 import type { Exchange, Outcome, Preview } from "./exchange";
 import { shares } from "./liquidity";
@@ -26,14 +26,17 @@ export function farm(network: Network, pool: PoolResponse, way: "stake" | "unsta
   const outcome = (amount: bigint, found: Farm | undefined): Outcome => {
     const all = BigInt(found?.staked ?? 0) + amount;
     const stakes = [
-      { name: "Share of the pool's rewards", value: formatShare(amount, all) },
-      { name: "Rewards of the pool", value: `${format(found ? fundedPerDay(found) : 0n, 6)} XMS a day` },
-      { name: "Can be withdrawn", value: "At any time" },
+      { name: t("Share of the pool's rewards"), value: formatShare(amount, all) },
+      {
+        name: t("Rewards of the pool"),
+        value: t("{amount} XMS a day", { amount: format(found ? fundedPerDay(found) : 0n, 6) }),
+      },
+      { name: t("Can be withdrawn"), value: t("At any time") },
     ];
     return {
       pays: [{ asset: lp, amount }],
       gets: [],
-      facts: staking ? stakes : [{ name: "Rewards end", value: "Now; what you earned stays yours" }],
+      facts: staking ? stakes : [{ name: t("Rewards end"), value: t("Now; what you earned stays yours") }],
 
       calls: () =>
         staking
@@ -43,8 +46,8 @@ export function farm(network: Network, pool: PoolResponse, way: "stake" | "unsta
   };
 
   return {
-    verb: staking ? "Stake" : "Unstake",
-    payLabel: staking ? "You stake" : "You unstake",
+    verb: staking ? t("Stake") : t("Unstake"),
+    payLabel: staking ? t("You stake") : t("You unstake"),
     pays: [lp],
     gets: [],
     ...(!staking && {

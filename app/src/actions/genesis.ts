@@ -5,7 +5,7 @@ import type {
   LaunchReceipt,
   TermsBaseOfAssetBaseOfAddr as Terms,
 } from "mars-sdk/schema/genesis";
-
+import { t } from "../i18n";
 import { format, formatExact, min } from "../money/amount";
 import type { Exchange, Fact, Outcome, Preview } from "./exchange";
 import { explain } from "./explain";
@@ -49,9 +49,9 @@ export function launchShare(own: Weighted, all: Weighted, receipt: LaunchReceipt
 export function launchFacts(asset: Asset, gets: ReturnType<typeof launchShare>): Fact[] {
   const back = `${formatExact(gets.refund, asset.decimals)} ${asset.symbol}`;
   return [
-    { name: "You would get", value: `${format(gets.usdm, 6)} USDM` },
-    { name: "Bonus over 360 days", value: `${format(gets.bonus, 6)} XMS` },
-    ...(gets.refund > 0n ? [{ name: "Paid back", value: back }] : []),
+    { name: t("You would get"), value: `${format(gets.usdm, 6)} USDM` },
+    { name: t("Bonus over 360 days"), value: `${format(gets.bonus, 6)} XMS` },
+    ...(gets.refund > 0n ? [{ name: t("Paid back"), value: back }] : []),
   ];
 }
 
@@ -70,14 +70,17 @@ export function deposit(
     pays: [{ asset, amount }],
     gets: [],
     facts,
-    label: `Deposit ${formatExact(amount, asset.decimals)} ${asset.symbol}`,
+    label: t("Deposit {amount} {symbol}", {
+      amount: formatExact(amount, asset.decimals),
+      symbol: asset.symbol,
+    }),
     ...(warning !== undefined && { warning: { text: warning, severe: false } }),
     calls: () => [pay(network.address("genesis"), { asset, amount }, { deposit: {} })],
   });
 
   return {
-    verb: "Deposit",
-    payLabel: "You deposit",
+    verb: t("Deposit"),
+    payLabel: t("You deposit"),
     pays: [asset],
     gets: [],
     previews: ({ amount }) => {
@@ -87,18 +90,23 @@ export function deposit(
       return [
         mapQuery(simulateLaunch(network, terms, event, amount), ({ receipt, refusal }): Preview => {
           const back = {
-            name: "If nobody launches",
-            value: `${formatExact(own.amount, asset.decimals)} ${asset.symbol} back`,
+            name: t("If nobody launches"),
+            value: t("{amount} {symbol} back", {
+              amount: formatExact(own.amount, asset.decimals),
+              symbol: asset.symbol,
+            }),
           };
           if (!receipt) {
             const why = refusal ? explain(refusal, now).problem : "";
-            const warning = `A launch would be refused right now. ${why}`.trim();
+            const warning = t("A launch would be refused right now. {why}", { why }).trim();
             return { outcome: outcome(amount, [back], warning) };
           }
           const facts = [...launchFacts(asset, launchShare(own, all, receipt, terms)), back];
           const short = BigInt(terms.minimum) - BigInt(receipt.usdm);
           const warning =
-            short > 0n ? `The launch still needs deposits for ${format(short, 6, 0)} USDM.` : undefined;
+            short > 0n
+              ? t("The launch still needs deposits for {amount} USDM.", { amount: format(short, 6, 0) })
+              : undefined;
           return { outcome: outcome(amount, facts, warning) };
         }),
       ];

@@ -15,6 +15,7 @@ import type {
   ReceiveMsg,
   WithdrawReceipt,
 } from "mars-sdk/schema/swap";
+import { t } from "../i18n";
 import { formatExact, formatShare, min, parseDecimal } from "../money/amount";
 import { type Exchange, type Input, type Outcome, preview } from "./exchange";
 import { formatAmount } from "./preview";
@@ -32,7 +33,7 @@ export const shares = (pool: PoolResponse): Asset => ({
   id: { cw20: pool.lp_token },
   key: `cw20:${pool.lp_token}`,
   symbol: "LP",
-  name: `LP token of pool ${pool.pool}`,
+  name: t("LP token of pool {pool}", { pool: pool.pool }),
   decimals: 6,
 });
 
@@ -66,11 +67,11 @@ export function provide(network: Network, pool: PoolResponse, alone: boolean, st
       gets: [{ asset: lp, amount: out }],
       facts: [
         {
-          name: "Share of the pool",
+          name: t("Share of the pool"),
           value: formatShare(out, BigInt(receipt.lp_supply)),
         },
-        { name: "Fee for an unbalanced amount", value: list(fees) },
-        { name: "Minimum received", value: `${formatExact(floor, 6)} LP` },
+        { name: t("Fee for an unbalanced amount"), value: list(fees) },
+        { name: t("Minimum received"), value: `${formatExact(floor, 6)} LP` },
       ],
       warning: alone
         ? impactWarning(
@@ -78,7 +79,9 @@ export function provide(network: Network, pool: PoolResponse, alone: boolean, st
             atPoolPrices(pool, partOf(pool, out)),
           )
         : undefined,
-      label: staked ? `Provide and stake ${list(paid)}` : `Provide ${list(paid)}`,
+      label: staked
+        ? t("Provide and stake {amount}", { amount: list(paid) })
+        : t("Provide {amount}", { amount: list(paid) }),
       calls: (deadline) => {
         const terms = { pool: pool.pool, amounts: receipt.amounts, min_lp: floor.toString(), deadline };
         return provided(contract, paid, { ...terms, ...(recipient !== undefined && { recipient }) });
@@ -87,7 +90,7 @@ export function provide(network: Network, pool: PoolResponse, alone: boolean, st
   };
 
   return {
-    verb: "Provide",
+    verb: t("Provide"),
     pays: assets,
     gets: [lp],
     previews(typed) {
@@ -156,22 +159,22 @@ export function withdraw(
       pays: [paid],
       gets: sums(assets, outs),
       facts: [
-        { name: "Fee for an unbalanced amount", value: list(sums(assets, receipt.fees.map(BigInt))) },
-        { name: "Minimum received", value: list(sums(assets, floors)) },
+        { name: t("Fee for an unbalanced amount"), value: list(sums(assets, receipt.fees.map(BigInt))) },
+        { name: t("Minimum received"), value: list(sums(assets, floors)) },
         ...(unstaked > 0n
-          ? [{ name: "Unstaked first", value: formatAmount({ asset: lp, amount: unstaked }) }]
+          ? [{ name: t("Unstaked first"), value: formatAmount({ asset: lp, amount: unstaked }) }]
           : []),
       ],
       warning: alone
         ? impactWarning(atPoolPrices(pool, partOf(pool, typed.amount)), atPoolPrices(pool, outs))
         : undefined,
-      label: `Withdraw ${formatExact(typed.amount, lp.decimals)} LP`,
+      label: t("Withdraw {amount} LP", { amount: formatExact(typed.amount, lp.decimals) }),
       calls: (deadline) => [...unstake, pay(contract, paid, terms(deadline))],
     };
   };
 
   return {
-    verb: "Withdraw",
+    verb: t("Withdraw"),
     pays: [lp],
     gets: alone ? assets : [],
     available: (address) => mapQuery(balance(address, lp), (inWallet) => inWallet + staked),
@@ -185,7 +188,7 @@ export function withdraw(
   };
 }
 
-const list = (all: AssetAmount[]) => (all.length === 0 ? "None" : all.map(formatAmount).join(" + "));
+const list = (all: AssetAmount[]) => (all.length === 0 ? t("None") : all.map(formatAmount).join(" + "));
 
 /** An account's LP tokens of a pool: in its wallet, and staked for rewards. */
 export type Liquidity = { held: bigint; staked: bigint };

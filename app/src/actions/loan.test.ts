@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 
 import { answered, network } from "../test/network";
 import type { Exchange, Input, Preview } from "./exchange";
-import { borrow, type Priced, repay, salePrice } from "./loan";
+import { borrow, type Priced, repay, rollWarning, salePrice } from "./loan";
 import { lend } from "./notes";
 
 const ONE = 1_000_000n;
@@ -38,7 +38,7 @@ const hookOf = ({ msg }: { msg: object } = { msg: {} }) => {
 
 test("a lender accepts a hundredth less interest", () => {
   const receipt = { notes: "1019000000", cost: "1000000000", fee: "0", yearly: "770" };
-  const { calls } = outcome(lend(network, DATE, 0), { amount: 1_000n * ONE }, receipt);
+  const { calls } = outcome(lend(network, market, NOW), { amount: 1_000n * ONE }, receipt);
   expect(hookOf(calls(5)[0])).toEqual({
     amount: "1000000000",
     msg: { lend: { date: DATE, notes: "1018810000", deadline: 5 } },
@@ -46,7 +46,13 @@ test("a lender accepts a hundredth less interest", () => {
 });
 
 test("collateral and loan determine each other", () => {
-  const exchange = borrow(network, [gold], { date: DATE, now: 0, borrower: "mars1me", share: 5_000n });
+  const exchange = borrow(network, [gold], {
+    date: DATE,
+    rate: "800",
+    now: NOW,
+    borrower: "mars1me",
+    share: 5_000n,
+  });
   const receipt = {
     notes: "1020000000",
     usdm: "1000000000",
@@ -104,4 +110,34 @@ test("early repayment warns of its price impact, and sends no more than was ente
     );
   expect([1_005n, 1_020n, 1_060n].map((cost) => at(cost).warning?.severe)).toEqual([undefined, false, true]);
   expect(hookOf(at(1_005n).calls(5)[0]).amount).toBe("1005000000");
+});
+
+test("a lender is warned when the amount lowers the rate", () => {
+  const warning = (notes: string, yearly: string) =>
+    outcome(lend(network, market, NOW), { amount: 1_000n * ONE }, { notes, cost: "1000000000", yearly })
+      .warning;
+  expect(warning("1019000000", "770")).toBeUndefined();
+  expect(warning("1012300000", "500")?.text).toMatch(/from 8\s% to 5\s%/);
+});
+
+test("a borrower is warned when the amount raises the rate, also when moving a loan", () => {
+  const exchange = borrow(network, [gold], {
+    date: DATE,
+    rate: "800",
+    now: NOW,
+    borrower: "mars1me",
+    share: 5_000n,
+  });
+  const loan = { collateral: "4761905", debt: "1000000000" };
+  const old = { loan, due: loan.debt } as LoanResponse;
+  const severity = (notes: string, yearly: string) => {
+    const receipt = { notes, yearly, loan, usdm: loan.debt, cost: loan.debt, left: "0" };
+    return [
+      outcome(exchange, { side: "get", amount: 1_000n * ONE, pay: btc }, receipt).warning?.severe,
+      rollWarning(old, { ...market, date: NOW }, { ...market, borrow_rate: "800" }, receipt, NOW)?.severe,
+    ];
+  };
+  expect(severity("1020000000", "811")).toEqual([undefined, undefined]);
+  expect(severity("1025000000", "1014")).toEqual([false, false]);
+  expect(severity("1080000000", "3244")).toEqual([true, true]);
 });

@@ -9,14 +9,16 @@ import type {
   Loan,
   LoanResponse,
   Params,
+  RollReceipt,
 } from "mars-sdk/schema/fixed-income";
 import { t } from "../i18n";
 import { format, formatPrice, min, percent, UNKNOWN } from "../money/amount";
 import { formatTime } from "../money/time";
 import { type Exchange, type Fact, preview } from "./exchange";
-import { discounted, tolerated, usdm } from "./notes";
+import { discounted, tolerated, usdm, YEAR } from "./notes";
 import { formatAmount } from "./preview";
 import { impactWarning, rateWarning } from "./price-limits";
+import { share } from "./raise";
 
 const ONE = 10n ** 18n;
 const BPS = 10_000n;
@@ -47,13 +49,13 @@ export const dollars = (price: bigint) => `$${price < 10n * ONE ? formatPrice(pr
 export function saleFact(priced: Priced, loan: Loan): Fact {
   const value =
     loan.debt === "0"
-      ? "Never, without a debt"
+      ? t("Never, without a debt")
       : t("{symbol} below {price}, now {current}", {
           symbol: priced.asset.symbol,
           price: dollars(salePrice(priced, loan)),
           current: priced.price > 0n ? dollars(priced.price) : UNKNOWN,
         });
-  return { name: "Your collateral can be sold", value };
+  return { name: t("Your collateral can be sold"), value };
 }
 
 type Terms = {
@@ -75,9 +77,9 @@ export function borrow(
   const get = network.asset("USDM");
   const part = ({ terms }: Priced) => (BigInt(terms.factor) * share) / BPS;
   return {
-    verb: "Borrow",
+    verb: t("Borrow"),
     fixedTolerance: true,
-    payLabel: "You lock",
+    payLabel: t("You lock"),
     pays: all.map(({ asset }) => asset),
     gets: [get],
     exactOut: true,
@@ -105,10 +107,19 @@ export function borrow(
             pays: [{ asset, amount: collateral }],
             gets: [{ asset: get, amount: BigInt(out) }],
             facts: [
-              { name: `You owe on ${formatTime(date, now)}`, value: usdm(loan.debt) },
-              { name: "Interest", value: `${usdm(interest)}, ${percent(BigInt(yearly))} a year` },
+              { name: t("You owe on {time}", { time: formatTime(date, now) }), value: usdm(loan.debt) },
+              {
+                name: t("Interest"),
+                value: t("{amount}, {percent} a year", {
+                  amount: usdm(interest),
+                  percent: percent(BigInt(yearly)),
+                }),
+              },
               saleFact(priced, loan),
-              { name: "If you repay earlier", value: "You save interest, as far as the pool has notes left" },
+              {
+                name: t("If you repay earlier"),
+                value: t("You save interest, as far as the pool has notes left"),
+              },
             ],
             warning:
               impactWarning(discounted(BigInt(notes), rate, date - now), BigInt(out)) ??
@@ -142,8 +153,8 @@ export function repay(
   const trades = now < date && !closed;
   const get = network.asset("USDM");
   return {
-    verb: "Repay",
-    payLabel: "You repay with",
+    verb: t("Repay"),
+    payLabel: t("You repay with"),
     pays: [get],
     gets: [],
     previews: ({ amount }) => [
@@ -166,14 +177,16 @@ export function repay(
             pays: [{ asset: get, amount: whole ? cost : amount }],
             gets: [],
             facts: [
-              { name: "Ends a debt of", value: usdm(repaid) },
-              ...(cost < repaid ? [{ name: "Interest saved", value: usdm(repaid - cost) }] : []),
-              { name: "You still owe", value: usdm(BigInt(receipt.loan.debt) + notes - repaid) },
-              ...(whole ? [{ name: "Maximum cost", value: usdm(sent) }] : []),
-              ...(takes ? [{ name: "You get back", value: formatAmount(collateral) }] : []),
+              { name: t("Ends a debt of"), value: usdm(repaid) },
+              ...(cost < repaid ? [{ name: t("Interest saved"), value: usdm(repaid - cost) }] : []),
+              { name: t("You still owe"), value: usdm(BigInt(receipt.loan.debt) + notes - repaid) },
+              ...(whole ? [{ name: t("Maximum cost"), value: usdm(sent) }] : []),
+              ...(takes ? [{ name: t("You get back"), value: formatAmount(collateral) }] : []),
             ],
             warning: trades ? impactWarning(cost, discounted(notes, lend_rate, date - now)) : undefined,
-            label: whole ? `Repay all for ${usdm(cost)}` : `Repay ${usdm(amount)}`,
+            label: whole
+              ? t("Repay all for {amount}", { amount: usdm(cost) })
+              : t("Repay {amount}", { amount: usdm(amount) }),
             calls: (deadline) => [
               pay(
                 network.address("fixed-income"),
@@ -193,17 +206,22 @@ export function repay(
   };
 }
 
-/** Moving a loan trades with the pools of both dates: compares the new debt of `notes` with the old one, today. */
+/** Moving a loan trades with the pools of both dates: compares the new debt with the old one, today. */
 export function rollWarning(
   { loan, due }: LoanResponse,
   from: DateResponse,
   to: DateResponse,
-  notes: bigint,
+  receipt: RollReceipt,
   now: number,
 ) {
+  const [notes, yields] = [BigInt(receipt.notes), BigInt(receipt.usdm)];
+  const yearly = share(BPS * YEAR, notes - yields, yields * BigInt(Math.floor(to.date - now)));
   const trades = now < from.date && !from.closed;
   const before = trades ? discounted(BigInt(loan.debt), from.lend_rate, from.date - now) : BigInt(due);
-  return impactWarning(discounted(notes, to.borrow_rate, to.date - now), before);
+  return (
+    impactWarning(discounted(notes, to.borrow_rate, to.date - now), before) ??
+    rateWarning(BigInt(to.borrow_rate), yearly)
+  );
 }
 
 /** Adds collateral to a loan. */
@@ -211,8 +229,8 @@ export function addCollateral(network: Network, priced: Priced, { date, borrower
   const { asset } = priced;
   const terms = { date, notes: "0", min_out: "0" };
   return {
-    verb: "Add",
-    payLabel: "You add",
+    verb: t("Add"),
+    payLabel: t("You add"),
     pays: [asset],
     gets: [],
     previews: ({ amount }) => [
@@ -248,8 +266,8 @@ export function addCollateral(network: Network, priced: Priced, { date, borrower
 export function takeCollateral(network: Network, priced: Priced, { date, borrower }: Key): Exchange {
   const { asset } = priced;
   return {
-    verb: "Withdraw",
-    payLabel: "You withdraw",
+    verb: t("Withdraw"),
+    payLabel: t("You withdraw"),
     pays: [asset],
     gets: [],
     available: () =>

@@ -1,6 +1,6 @@
 import { type Asset, mapQuery, minOut, mintCall, type Network } from "mars-sdk";
 import type { AssetEntry, EpochResponse, MintReceipt } from "mars-sdk/schema/treasury";
-
+import { t } from "../i18n";
 import { formatExact, formatPrice, max } from "../money/amount";
 import { type Exchange, type Input, type Outcome, type Preview, preview } from "./exchange";
 import type { Limit } from "./limit";
@@ -20,19 +20,19 @@ export function mint(network: Network, assets: Asset[]): Exchange {
       gets: [{ asset: usdm, amount: out }],
       facts: [
         {
-          name: `Price of ${asset.symbol}`,
+          name: t("Price of {symbol}", { symbol: asset.symbol }),
           value: `$${formatPrice(receipt.price)}`,
           source: network.query("oracle", { inspect: { asset: asset.id } }),
         },
-        { name: "Fee", value: fee === 0n ? "None" : `${formatExact(fee, usdm.decimals)} USDM` },
-        { name: "Minimum received", value: `${formatExact(floor, usdm.decimals)} USDM` },
+        { name: t("Fee"), value: fee === 0n ? t("None") : `${formatExact(fee, usdm.decimals)} USDM` },
+        { name: t("Minimum received"), value: `${formatExact(floor, usdm.decimals)} USDM` },
       ],
       calls: (deadline) => [mintCall(network, { asset, amount }, receipt, { ...typed, deadline })],
     };
   };
 
   return {
-    verb: "Mint",
+    verb: t("Mint"),
     pays: assets,
     gets: [usdm],
     exactOut: true,
@@ -58,24 +58,24 @@ export function mint(network: Network, assets: Asset[]): Exchange {
 /** `paid`: the asset to mint with. */
 export const mintLimits = (network: Network, epoch: EpochResponse, paid: AssetEntry | undefined): Limit[] => [
   {
-    name: "Daily limit",
+    name: t("Daily limit"),
     total: BigInt(epoch.mint_limit.capacity),
     left: BigInt(epoch.mint_limit.level),
-    note: "Refills continuously, over a day.",
+    note: t("Refills continuously, over a day."),
   },
   {
-    name: "Supported by XMS",
+    name: t("Supported by XMS"),
     total: BigInt(epoch.cap_user),
     left: BigInt(epoch.room),
-    note: "Updated every three minutes from the price of XMS.",
+    note: t("Updated every three minutes from the price of XMS."),
   },
   ...(paid === undefined ? [] : [assetLimit(network.assetOf(paid.asset), paid)]),
 ];
 
 const assetLimit = (asset: Asset, { cap, held }: AssetEntry): Limit => ({
-  name: `Cap for ${asset.symbol}`,
+  name: t("Cap for {symbol}", { symbol: asset.symbol }),
   asset,
   total: BigInt(cap),
   left: max(BigInt(cap) - BigInt(held), 0n),
-  note: "The most that the treasury accepts of this asset.",
+  note: t("The most that the treasury accepts of this asset."),
 });

@@ -13,7 +13,7 @@ export const tolerated = (interest: bigint) => (interest > 0n ? interest / 100n 
 
 export const usdm = (amount: bigint | string) => `${format(BigInt(amount), 6)} USDM`;
 
-const YEAR = 365n * 86_400n;
+export const YEAR = 365n * 86_400n;
 
 /** What notes are worth `seconds` before their date, at a yearly rate in bp. */
 export const discounted = (notes: bigint, rate: string, seconds: number) =>
@@ -30,8 +30,8 @@ export function lend(network: Network, { date, lend_rate }: DateResponse, now: n
   const asset = network.asset("USDM");
   const contract = network.address("fixed-income");
   return {
-    verb: "Lend",
-    payLabel: "You lend",
+    verb: t("Lend"),
+    payLabel: t("You lend"),
     pays: [asset],
     gets: [],
     previews: ({ amount }) => [
@@ -46,20 +46,28 @@ export function lend(network: Network, { date, lend_rate }: DateResponse, now: n
           const impact =
             impactWarning(BigInt(cost), discounted(BigInt(notes), lend_rate, date - now)) ??
             rateWarning(BigInt(lend_rate), BigInt(yearly));
-          const rest = `Borrowers need only ${usdm(cost)} now. You can provide the rest.`;
+          const rest = t("Borrowers need only {amount} now. You can provide the rest.", {
+            amount: usdm(cost),
+          });
           return {
             pays: [paid],
             warning: partly
               ? { text: impact ? `${rest} ${impact.text}` : rest, severe: impact?.severe ?? false }
               : impact,
-            ...(partly && { label: `Lend ${usdm(cost)}` }),
+            ...(partly && { label: t("Lend {amount}", { amount: usdm(cost) }) }),
             gets: [],
             facts: [
-              { name: `You get on ${formatTime(date, now)}`, value: usdm(notes) },
-              { name: "Interest", value: `${usdm(interest)}, ${percent(BigInt(yearly))} a year` },
+              { name: t("You get on {time}", { time: formatTime(date, now) }), value: usdm(notes) },
               {
-                name: "If you need it earlier",
-                value: "Sell at that day's rate, if providers have USDM left",
+                name: t("Interest"),
+                value: t("{amount}, {percent} a year", {
+                  amount: usdm(interest),
+                  percent: percent(BigInt(yearly)),
+                }),
+              },
+              {
+                name: t("If you need it earlier"),
+                value: t("Sell at that day's rate, if providers have USDM left"),
               },
             ],
             calls: (deadline) => [
@@ -83,9 +91,9 @@ export function sellNotes(
 ): Exchange {
   const notes = counted(network, date, t("notes"));
   return {
-    verb: "Sell",
+    verb: t("Sell"),
     fixedTolerance: true,
-    payLabel: "You sell",
+    payLabel: t("You sell"),
     pays: [notes],
     gets: [network.asset("USDM")],
     available: () =>
@@ -103,11 +111,11 @@ export function sellNotes(
             pays: [{ asset: notes, amount }],
             gets: [{ asset: network.asset("USDM"), amount: out }],
             facts: [
-              { name: "Less than at the date", value: usdm(amount - out) },
-              { name: "Minimum received", value: usdm(least) },
+              { name: t("Less than at the date"), value: usdm(amount - out) },
+              { name: t("Minimum received"), value: usdm(least) },
             ],
             warning: impactWarning(discounted(amount, borrow_rate, date - now), out),
-            label: `Sell for ${usdm(out)}`,
+            label: t("Sell for {amount}", { amount: usdm(out) }),
             calls: (deadline) => [
               { contract: network.address("fixed-income"), msg: { sell: { ...sell, deadline } } },
             ],
@@ -122,8 +130,8 @@ export function sellNotes(
 export function provideTerm(network: Network, date: number, address: string, units: bigint): Exchange {
   const asset = network.asset("USDM");
   return {
-    verb: "Provide",
-    payLabel: "You provide",
+    verb: t("Provide"),
+    payLabel: t("You provide"),
     pays: [asset],
     gets: [],
     previews: ({ amount }) => [
@@ -139,9 +147,9 @@ export function provideTerm(network: Network, date: number, address: string, uni
             pays: [{ asset, amount }],
             gets: [],
             facts: [
-              { name: "Your share of the pool", value: formatShare(got, units + got) },
-              { name: "Until the date", value: "You earn the interest and fees of the pool" },
-              { name: "Can be withdrawn", value: "At any time, partly as notes" },
+              { name: t("Your share of the pool"), value: formatShare(got, units + got) },
+              { name: t("Until the date"), value: t("You earn the interest and fees of the pool") },
+              { name: t("Can be withdrawn"), value: t("At any time, partly as notes") },
             ],
             calls: (deadline) => [
               pay(
@@ -163,8 +171,8 @@ export function provideTerm(network: Network, date: number, address: string, uni
 export function withdrawTerm(network: Network, date: number, address: string): Exchange {
   const units = counted(network, date, t("units"));
   return {
-    verb: "Withdraw",
-    payLabel: "You return",
+    verb: t("Withdraw"),
+    payLabel: t("You return"),
     pays: [units],
     gets: [],
     available: () =>
@@ -176,10 +184,10 @@ export function withdrawTerm(network: Network, date: number, address: string): E
           pays: [{ asset: units, amount }],
           gets: [],
           facts: [
-            { name: "You get", value: usdm(receipt.usdm) },
-            { name: "And notes, paid at the date", value: usdm(receipt.notes) },
+            { name: t("You get"), value: usdm(receipt.usdm) },
+            { name: t("And notes, paid at the date"), value: usdm(receipt.notes) },
           ],
-          label: `Withdraw ${formatExact(amount, 6)} units`,
+          label: t("Withdraw {amount} units", { amount: formatExact(amount, 6) }),
           calls: () => [
             {
               contract: network.address("fixed-income"),

@@ -10,7 +10,7 @@ import {
   type SignedInvoice,
 } from "mars-sdk";
 import type { PoolResponse } from "mars-sdk/schema/swap";
-
+import { t } from "../i18n";
 import { formatExact } from "../money/amount";
 import { type Exchange, type Input, type Outcome, preview } from "./exchange";
 import { usdm } from "./notes";
@@ -48,8 +48,8 @@ export function costs(
 export function refund(network: Network, merchant: number, invoice: string, sender: string): Exchange {
   const asset = network.asset("USDM");
   return {
-    verb: "Refund",
-    payLabel: "You refund",
+    verb: t("Refund"),
+    payLabel: t("You refund"),
     pays: [asset],
     gets: [],
     previews: ({ amount }) => [
@@ -61,8 +61,8 @@ export function refund(network: Network, merchant: number, invoice: string, send
           pays: [{ asset, amount }],
           gets: [],
           facts: [
-            { name: "Goes to", value: `…${receipt.refund_to.slice(-8)}` },
-            { name: "Left to refund", value: usdm(receipt.left) },
+            { name: t("Goes to"), value: `…${receipt.refund_to.slice(-8)}` },
+            { name: t("Left to refund"), value: usdm(receipt.left) },
           ],
           calls: () => [
             pay(

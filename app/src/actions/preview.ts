@@ -38,10 +38,10 @@ export function insufficientBalance(
 ): Explanation | undefined {
   const paid = amountOf(outcome?.pays, pay);
   if (pay === undefined || had === undefined || paid === undefined || paid <= had) return undefined;
-  if (had === 0n) return { problem: `You have no ${pay.symbol}.`, advice: "" };
+  if (had === 0n) return { problem: t("You have no {symbol}.", { symbol: pay.symbol }), advice: "" };
   return {
-    problem: `You have ${formatAmount({ asset: pay, amount: had })}.`,
-    advice: "Enter a smaller amount.",
+    problem: t("You have {amount}.", { amount: formatAmount({ asset: pay, amount: had }) }),
+    advice: t("Enter a smaller amount."),
   };
 }
 

@@ -19,7 +19,7 @@ export function impactWarning(fair: bigint, got: bigint): Outcome["warning"] {
   const impact = fair > got ? ((fair - got) * 10_000n) / fair : 0n;
   if (impact < WARNING) return undefined;
   return {
-    text: `Price impact ${percent(impact)}. The pool is small for this amount.`,
+    text: t("Price impact {percent}. The pool is small for this amount.", { percent: percent(impact) }),
     severe: impact >= CONFIRM,
   };
 }
@@ -45,12 +45,16 @@ export function readTolerance(text: string): { points: bigint; problem?: string;
   if (typeof points === "string" || points > MAX_TOLERANCE) {
     return {
       points: 0n,
-      problem: `Enter a tolerance from 0 to ${percent(MAX_TOLERANCE)}, with two decimals at most.`,
+      problem: t("Enter a tolerance from 0 to {percent}, with two decimals at most.", {
+        percent: percent(MAX_TOLERANCE),
+      }),
     };
   }
   if (points < HIGH_TOLERANCE) return { points };
   return {
     points,
-    warning: `With this tolerance, whoever trades just before you can take up to ${percent(points)}.`,
+    warning: t("With this tolerance, whoever trades just before you can take up to {percent}.", {
+      percent: percent(points),
+    }),
   };
 }

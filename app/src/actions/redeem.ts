@@ -1,6 +1,6 @@
 import { minOut, type Network, redeemCall } from "mars-sdk";
 import type { EpochResponse, RedeemReceipt } from "mars-sdk/schema/treasury";
-
+import { t } from "../i18n";
 import { format, formatExact, formatPrice, parseDecimal } from "../money/amount";
 import { type Exchange, type Input, type Outcome, preview } from "./exchange";
 import type { Limit } from "./limit";
@@ -15,14 +15,14 @@ export function redeem(network: Network): Exchange {
     const waits = BigInt(receipt.queued);
     const now = typed.amount - waits;
     const facts = [
-      { name: "Price of XMS", value: receipt.price ? `$${formatPrice(receipt.price)}` : "Unavailable" },
-      { name: "Fee", value: `${formatExact(BigInt(receipt.fee), xms.decimals)} XMS` },
+      { name: t("Price of XMS"), value: receipt.price ? `$${formatPrice(receipt.price)}` : t("Unavailable") },
+      { name: t("Fee"), value: `${formatExact(BigInt(receipt.fee), xms.decimals)} XMS` },
       {
-        name: "Minimum received",
+        name: t("Minimum received"),
         value: `${formatExact(minOut(out, typed.tolerance), xms.decimals)} XMS`,
       },
     ];
-    if (waits > 0n) facts.push({ name: "Waits in the queue", value: `${formatExact(waits, 6)} USDM` });
+    if (waits > 0n) facts.push({ name: t("Waits in the queue"), value: `${formatExact(waits, 6)} USDM` });
     return {
       pays: [{ asset: usdm, amount: typed.amount }],
       gets: [{ asset: xms, amount: out }],
@@ -33,7 +33,7 @@ export function redeem(network: Network): Exchange {
   };
 
   return {
-    verb: "Redeem",
+    verb: t("Redeem"),
     pays: [usdm],
     gets: [xms],
     previews: (typed) =>
@@ -46,35 +46,35 @@ export function redeem(network: Network): Exchange {
 
 const waiting = (now: bigint, waits: bigint) =>
   now === 0n
-    ? `Queue ${format(waits, 6, 0)} USDM`
-    : `Redeem ${format(now, 6, 0)} now, queue ${format(waits, 6, 0)}`;
+    ? t("Queue {amount} USDM", { amount: format(waits, 6, 0) })
+    : t("Redeem {now} now, queue {waits}", { now: format(now, 6, 0), waits: format(waits, 6, 0) });
 
 /** `reserve`: the XMS that redemptions are paid from, in uxms. */
 export function redeemLimits(epoch: EpochResponse, reserve: string | undefined): Limit[] {
   const covered = (BigInt(reserve ?? 0) * parseDecimal(epoch.xms_price ?? "0")) / 10n ** 18n;
   return [
     {
-      name: "Right now",
+      name: t("Right now"),
       total: BigInt(epoch.epoch_budget.capacity),
       left: BigInt(epoch.epoch_budget.level),
-      note: "Refills within three minutes. More can wait in the queue.",
+      note: t("Refills within three minutes. More can wait in the queue."),
       queues: true,
     },
     {
-      name: "Today",
+      name: t("Today"),
       total: BigInt(epoch.day_budget.capacity),
       left: BigInt(epoch.day_budget.level),
-      note: "Refills continuously, over a day.",
+      note: t("Refills continuously, over a day."),
       queues: true,
     },
     ...(covered === 0n
       ? []
       : [
           {
-            name: "XMS reserve",
+            name: t("XMS reserve"),
             total: covered,
             left: covered,
-            note: "What the XMS set aside for redemptions can pay.",
+            note: t("What the XMS set aside for redemptions can pay."),
             queues: true,
           },
         ]),

@@ -1,6 +1,6 @@
 import { mapQuery, type Network, pay } from "mars-sdk";
 import type { DepositResponse, TermsBaseOfAssetBaseOfAddr as Terms } from "mars-sdk/schema/sale";
-
+import { t } from "../i18n";
 import { format, formatExact, min, parseDecimal } from "../money/amount";
 import { formatDuration } from "../money/time";
 import type { Exchange, Preview } from "./exchange";
@@ -31,7 +31,7 @@ export function buy(network: Network, terms: Terms, had: DepositResponse | undef
   const before = BigInt(had?.amount ?? 0);
   const cap = BigInt(terms.account_cap);
   return {
-    verb: "Buy",
+    verb: t("Buy"),
     pays: [asset],
     gets: [],
     previews: ({ amount }) => [
@@ -48,11 +48,14 @@ export function buy(network: Network, terms: Terms, had: DepositResponse | undef
             pays: [{ asset, amount }],
             gets: [],
             facts: [
-              { name: "If it ended now", value: `${format(xms, 6)} XMS` },
-              { name: "Paid back", value: `${formatExact(refund, asset.decimals)} ${asset.symbol}` },
-              { name: "Released over", value: `${formatDuration(terms.release)} from the end` },
+              { name: t("If it ended now"), value: `${format(xms, 6)} XMS` },
+              { name: t("Paid back"), value: `${formatExact(refund, asset.decimals)} ${asset.symbol}` },
+              {
+                name: t("Released over"),
+                value: t("{duration} from the end", { duration: formatDuration(terms.release) }),
+              },
             ],
-            label: `Pay ${paid}`,
+            label: t("Pay {paid}", { paid }),
             calls: () => [pay(network.address("sale"), { asset, amount }, { buy: {} })],
           },
         };

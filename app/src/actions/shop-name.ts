@@ -1,5 +1,7 @@
 // Names of shops. Anybody can choose any, so one may be made to look like another.
 
+import { t } from "../i18n";
+
 const MAX_LENGTH = 40;
 const ASCII = /^[A-Za-z0-9 .,&'-]+$/;
 const REFUSED = /[\p{ASCII}\p{Cc}\p{Cf}\p{Co}\p{Cs}\p{White_Space}\p{Default_Ignorable_Code_Point}\u2800]/u;
@@ -11,14 +13,17 @@ export const normalName = (typed: string) => typed.normalize("NFC").trim();
 export function nameProblem(name: string): string | undefined {
   const characters = [...name];
   if (characters.length < 1 || characters.length > MAX_LENGTH) {
-    return `A name has 1 to ${MAX_LENGTH} characters, not ${characters.length}.`;
+    return t("A name has 1 to {maxLength} characters, not {count}.", {
+      maxLength: MAX_LENGTH,
+      count: characters.length,
+    });
   }
   const refused = characters.find((each) => !ASCII.test(each) && REFUSED.test(each));
   if (refused === undefined) return undefined;
   const allowed = ".,&'-";
   return /[!-~]/.test(refused)
-    ? `A name cannot contain ${refused}. Use letters, digits, spaces and ${allowed}`
-    : `A name cannot contain invisible characters. Use letters, digits, spaces and ${allowed}`;
+    ? t("A name cannot contain {refused}. Use letters, digits, spaces and {allowed}", { refused, allowed })
+    : t("A name cannot contain invisible characters. Use letters, digits, spaces and {allowed}", { allowed });
 }
 
 /** Scripts that share the shapes of many letters. */
@@ -36,10 +41,10 @@ export function nameWarning(name: string): string | undefined {
   const scripts = new Set(
     letters.map((letter) => SIMILAR_SCRIPTS.findIndex((script) => script.test(letter))),
   );
-  if (scripts.size > 1) return "This name mixes alphabets, and may imitate another.";
+  if (scripts.size > 1) return t("This name mixes alphabets, and may imitate another.");
   const imitates =
     name !== name.normalize("NFKC") ||
     TWIN.test(name) ||
     (letters.length > 0 && letters.every((letter) => FOREIGN_TWIN.test(letter)));
-  return imitates ? "This name has characters that look like others, and may imitate another." : undefined;
+  return imitates ? t("This name has characters that look like others, and may imitate another.") : undefined;
 }

@@ -1,5 +1,5 @@
 import { mapQuery, type Network, stakeCall, unstakeCall } from "mars-sdk";
-
+import { t } from "../i18n";
 import { format } from "../money/amount";
 import { formatDuration, formatTime } from "../money/time";
 import type { Exchange, Preview } from "./exchange";
@@ -8,8 +8,8 @@ import type { Exchange, Preview } from "./exchange";
 export function stake(network: Network): Exchange {
   const xms = network.asset("XMS");
   return {
-    verb: "Stake",
-    payLabel: "You stake",
+    verb: t("Stake"),
+    payLabel: t("You stake"),
     pays: [xms],
     gets: [],
     previews: ({ amount }) => [
@@ -20,8 +20,8 @@ export function stake(network: Network): Exchange {
             pays: [paid],
             gets: [],
             facts: [
-              { name: "Takes effect", value: "With the next block" },
-              { name: "Unstaking takes", value: formatDuration(params.unbonding) },
+              { name: t("Takes effect"), value: t("With the next block") },
+              { name: t("Unstaking takes"), value: formatDuration(params.unbonding) },
             ],
             calls: () => [stakeCall(network, amount)],
           },
@@ -35,8 +35,8 @@ export function stake(network: Network): Exchange {
 export function unstake(network: Network, now: number): Exchange {
   const xms = network.asset("XMS");
   return {
-    verb: "Unstake",
-    payLabel: "You unstake",
+    verb: t("Unstake"),
+    payLabel: t("You unstake"),
     pays: [xms],
     gets: [],
     available: (address) =>
@@ -44,15 +44,15 @@ export function unstake(network: Network, now: number): Exchange {
     previews: ({ amount }) => [
       mapQuery(network.query("staking", { config: {} }), ({ params }): Preview => {
         const facts = [
-          { name: "Rewards and votes end", value: "Now" },
-          { name: "Released on", value: formatTime(now + params.unbonding, now) },
+          { name: t("Rewards and votes end"), value: t("Now") },
+          { name: t("Released on"), value: formatTime(now + params.unbonding, now) },
         ];
         return {
           outcome: {
             pays: [{ asset: xms, amount }],
             gets: [],
             facts,
-            label: `Unstake ${format(amount, xms.decimals)} XMS`,
+            label: t("Unstake {amount} XMS", { amount: format(amount, xms.decimals) }),
             calls: () => [unstakeCall(network, amount)],
           },
         };

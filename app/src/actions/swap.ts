@@ -1,6 +1,6 @@
 import { type Asset, assetKey, maxIn, minOut, type Network, type Route, routes, swapCall } from "mars-sdk";
 import type { PoolResponse, SwapReceipt } from "mars-sdk/schema/swap";
-
+import { t } from "../i18n";
 import { formatExact, formatSignificant, parseDecimal, percent } from "../money/amount";
 import { type Exchange, type Input, type Outcome, preview } from "./exchange";
 import { formatAmount } from "./preview";
@@ -27,16 +27,16 @@ export function swap(
       pays: [paid],
       gets: [got],
       facts: [
-        { name: "Price", value: price(paid, got), inverted: price(got, paid) },
-        { name: "Route", value: [typed.pay.symbol, ...through, typed.get.symbol].join(" → ") },
-        { name: "Pool fees", value: feeOf(route, pools) },
+        { name: t("Price"), value: price(paid, got), inverted: price(got, paid) },
+        { name: t("Route"), value: [typed.pay.symbol, ...through, typed.get.symbol].join(" → ") },
+        { name: t("Pool fees"), value: feeOf(route, pools) },
         {
-          name: fixedOut ? "Maximum paid" : "Minimum received",
+          name: fixedOut ? t("Maximum paid") : t("Minimum received"),
           value: `${formatExact(bound, bounded.decimals)} ${bounded.symbol}`,
         },
       ],
       warning: impactWarning(fairOut(route, receipt), got.amount * ONE),
-      label: `Swap ${formatAmount(paid)}`,
+      label: t("Swap {amount}", { amount: formatAmount(paid) }),
       calls: (deadline) => [
         swapCall(network, { route, pays: paid, gets: got, exact: typed.side, miner }, { ...typed, deadline }),
       ],
@@ -44,7 +44,7 @@ export function swap(
   };
 
   return {
-    verb: "Swap",
+    verb: t("Swap"),
     pays: offers,
     gets: asks,
     exactOut: true,

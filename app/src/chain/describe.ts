@@ -24,70 +24,114 @@ const day = (date = "0") => formatDate(Number(date), Number(date));
 
 const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => string> = {
   mars_mint: (s, { who, usdm, sum }) =>
-    `${who(s.sender)} minted ${usdm(s.usdm)} for ${sum(s.asset, s.amount)}`,
-  mars_redeem: (s, { who, usdm, xms }) => `${who(s.sender)} redeemed ${usdm(s.usdm)} for ${xms(s.xms)}`,
-  mars_claim_queued: (s, { usdm }) => `${usdm(s.usdm)} joined the queue as claim ${s.id}`,
+    t("{who} minted {usdm} for {amount}", {
+      who: who(s.sender),
+      usdm: usdm(s.usdm),
+      amount: sum(s.asset, s.amount),
+    }),
+  mars_redeem: (s, { who, usdm, xms }) =>
+    t("{who} redeemed {usdm} for {xms}", { who: who(s.sender), usdm: usdm(s.usdm), xms: xms(s.xms) }),
+  mars_claim_queued: (s, { usdm }) =>
+    t("{amount} joined the queue as claim {id}", { amount: usdm(s.usdm), id: s.id }),
   mars_claim_settled: (s, { who, usdm, xms }) =>
-    `${who(s.owner)} got ${xms(s.paid)} for ${usdm(s.burned)} from the queue`,
-  mars_claim_cancelled: (s, { who, usdm }) => `${who(s.owner)} took back ${usdm(s.returned)} from the queue`,
+    t("{who} got {paid} for {burned} from the queue", {
+      who: who(s.owner),
+      paid: xms(s.paid),
+      burned: usdm(s.burned),
+    }),
+  mars_claim_cancelled: (s, { who, usdm }) =>
+    t("{who} took back {amount} from the queue", { who: who(s.owner), amount: usdm(s.returned) }),
   mars_basket_claimed: (s, { who, usdm, sum }) => {
     const paid = (s.paid ?? "").split(",").flatMap((part) => {
       const [, amount, asset] = /^(\d+)(.+)$/.exec(part.trim()) ?? [];
       return amount === undefined ? [] : [sum(asset?.trim(), amount)];
     });
-    const assets = paid.length === 0 ? "assets of the treasury" : listOf(paid);
-    return `${who(s.owner)} exchanged ${usdm(s.usdm)} for ${assets}`;
+    const assets = paid.length === 0 ? t("assets of the treasury") : listOf(paid);
+    return t("{who} exchanged {amount} for {assets}", { who: who(s.owner), amount: usdm(s.usdm), assets });
   },
   mars_swap: (s, { who, sum }) =>
-    `${who(s.sender)} swapped ${sum(s.offer, s.offered)} for ${sum(s.ask, s.received)}`,
-  mars_liquidity_added: (s, { who }) => `${who(s.sender)} added liquidity to pool ${s.pool}`,
-  mars_liquidity_removed: (s, { who }) => `${who(s.sender)} removed liquidity from pool ${s.pool}`,
-  mars_pool: (s, { who }) => `${who(s.creator)} created pool ${s.pool}`,
-  mars_fees: (s, { sum }) => `Fees of ${sum(s.asset, s.amount)} went to the collector`,
+    t("{who} swapped {offered} for {received}", {
+      who: who(s.sender),
+      offered: sum(s.offer, s.offered),
+      received: sum(s.ask, s.received),
+    }),
+  mars_liquidity_added: (s, { who }) =>
+    t("{who} added liquidity to pool {pool}", { who: who(s.sender), pool: s.pool }),
+  mars_liquidity_removed: (s, { who }) =>
+    t("{who} removed liquidity from pool {pool}", { who: who(s.sender), pool: s.pool }),
+  mars_pool: (s, { who }) => t("{who} created pool {pool}", { who: who(s.creator), pool: s.pool }),
+  mars_fees: (s, { sum }) => t("Fees of {amount} went to the collector", { amount: sum(s.asset, s.amount) }),
   mars_fees_converted: (s, { sum, xms }) =>
-    `Fees of ${sum(s.asset, s.amount)} were converted to ${xms(s.xms)}`,
-  mars_fees_distributed: (s, { xms }) => `${xms(s.to_stakers)} of fees are being paid to stakers`,
-  mars_stake: (s, { who, xms }) => `${who(s.staker)} staked ${xms(s.amount)}`,
-  mars_unstake: (s, { who, xms }) => `${who(s.staker)} unstaked ${xms(s.amount)}`,
-  mars_withdraw: (s, { who, xms }) => `${who(s.staker)} withdrew ${xms(s.amount)}`,
+    t("Fees of {amount} were converted to {xms}", { amount: sum(s.asset, s.amount), xms: xms(s.xms) }),
+  mars_fees_distributed: (s, { xms }) =>
+    t("{amount} of fees are being paid to stakers", { amount: xms(s.to_stakers) }),
+  mars_stake: (s, { who, xms }) => t("{who} staked {amount}", { who: who(s.staker), amount: xms(s.amount) }),
+  mars_unstake: (s, { who, xms }) =>
+    t("{who} unstaked {amount}", { who: who(s.staker), amount: xms(s.amount) }),
+  mars_withdraw: (s, { who, xms }) =>
+    t("{who} withdrew {amount}", { who: who(s.staker), amount: xms(s.amount) }),
   mars_claim: (s, { who, xms }) =>
     s.restaked === "true"
-      ? `${who(s.staker)} staked ${xms(s.amount)} of rewards`
-      : `${who(s.staker)} claimed ${xms(s.amount)} of rewards`,
+      ? t("{who} staked {amount} of rewards", { who: who(s.staker), amount: xms(s.amount) })
+      : t("{who} claimed {amount} of rewards", { who: who(s.staker), amount: xms(s.amount) }),
   mars_delegate: (s, { who, whom, xms }) =>
-    `${who(s.staker)} delegated the votes of ${xms(s.amount)} to ${whom(s.to)}`,
-  mars_stream: (s, { xms }) => `${xms(s.amount)} are being paid to stakers`,
-  mars_proposal: (s, { who }) => `${who(s.proposer)} created proposal ${s.proposal}`,
+    t("{who} delegated the votes of {amount} to {whom}", {
+      who: who(s.staker),
+      amount: xms(s.amount),
+      whom: whom(s.to),
+    }),
+  mars_stream: (s, { xms }) => t("{amount} are being paid to stakers", { amount: xms(s.amount) }),
+  mars_proposal: (s, { who }) =>
+    t("{who} created proposal {proposal}", { who: who(s.proposer), proposal: s.proposal }),
   mars_vote: (s, { who, xms }) =>
     t(
       "{who} {choice, select, for {voted for} against {voted against} other {abstained on}} proposal {proposal} with {amount}",
       { who: who(s.voter), choice: s.choice, proposal: s.proposal, amount: xms(s.power) },
     ),
-  mars_queue: (s) => `Proposal ${s.proposal} was queued`,
-  mars_execute: (s, { who }) => `${who(s.sender)} executed proposal ${s.proposal}`,
-  mars_veto: (s) => `The guardian vetoed proposal ${s.proposal}`,
-  mars_cancel: (s) => `Proposal ${s.proposal} was cancelled`,
-  mars_reserve_funded: (s, { who, xms }) => `${who(s.sender)} added ${xms(s.amount)} to the reserve`,
+  mars_queue: (s) => t("Proposal {proposal} was queued", { proposal: s.proposal }),
+  mars_execute: (s, { who }) =>
+    t("{who} executed proposal {proposal}", { who: who(s.sender), proposal: s.proposal }),
+  mars_veto: (s) => t("The guardian vetoed proposal {proposal}", { proposal: s.proposal }),
+  mars_cancel: (s) => t("Proposal {proposal} was cancelled", { proposal: s.proposal }),
+  mars_reserve_funded: (s, { who, xms }) =>
+    t("{who} added {amount} to the reserve", { who: who(s.sender), amount: xms(s.amount) }),
   mars_surplus_funded: (s, { who, sum }) =>
-    `${who(s.sender)} gave ${sum(s.asset, s.amount)} to the treasury as surplus`,
-  mars_pause: (s, { who }) => `${who(s.sender)} paused ${s.switch}`,
-  mars_unpause: (s, { who }) => `${who(s.sender)} unpaused ${s.switch}`,
-  mars_feed: (s, { who, sum }) => `${who(s.feeder)} reported ${sum(s.asset)} at $${s.price}`,
-  mars_raise_deposit: (s, { who }) => `${who(s.account)} made a deposit`,
+    t("{who} gave {amount} to the treasury as surplus", {
+      who: who(s.sender),
+      amount: sum(s.asset, s.amount),
+    }),
+  mars_pause: (s, { who }) => t("{who} paused {switch}", { who: who(s.sender), switch: s.switch }),
+  mars_unpause: (s, { who }) => t("{who} unpaused {switch}", { who: who(s.sender), switch: s.switch }),
+  mars_feed: (s, { who, sum }) =>
+    t("{who} reported {amount} at {price}", {
+      who: who(s.feeder),
+      amount: sum(s.asset),
+      price: `$${s.price}`,
+    }),
+  mars_raise_deposit: (s, { who }) => t("{who} made a deposit", { who: who(s.account) }),
   mars_raise_claim: (s, { who, usdm, xms }) => {
     const amounts: Attributes = { usdm: usdm(s.amount), bonus: xms(s.amount), xms: xms(s.amount) };
     const amount = amounts[s.part ?? ""];
     return amount === undefined
-      ? `${who(s.account)} claimed a refund`
-      : `${who(s.account)} claimed ${amount}`;
+      ? t("{who} claimed a refund", { who: who(s.account) })
+      : t("{who} claimed {amount}", { who: who(s.account), amount });
   },
-  mars_grant: (s, { who, xms }) => `${who(s.account)} received ${xms(s.amount)} in vesting`,
-  mars_vested: (s, { who, xms }) => `${who(s.account)} received ${xms(s.amount)} from vesting`,
+  mars_grant: (s, { who, xms }) =>
+    t("{who} received {amount} in vesting", { who: who(s.account), amount: xms(s.amount) }),
+  mars_vested: (s, { who, xms }) =>
+    t("{who} received {amount} from vesting", { who: who(s.account), amount: xms(s.amount) }),
   mars_airdrop: (s, { who, xms }) =>
-    `${who(s.account)} claimed ${xms(s.amount)} from the airdrop ${s.campaign}`,
-  mars_lp_staked: (s, { who }) => `${who(s.staker)} staked LP tokens of pool ${s.pool}`,
-  mars_lp_unstaked: (s, { who }) => `${who(s.staker)} unstaked LP tokens of pool ${s.pool}`,
-  mars_harvest: (s, { who, xms }) => `${who(s.staker)} collected rewards of ${xms(s.amount)}`,
+    t("{who} claimed {amount} from the airdrop {campaign}", {
+      who: who(s.account),
+      amount: xms(s.amount),
+      campaign: s.campaign,
+    }),
+  mars_lp_staked: (s, { who }) =>
+    t("{who} staked LP tokens of pool {pool}", { who: who(s.staker), pool: s.pool }),
+  mars_lp_unstaked: (s, { who }) =>
+    t("{who} unstaked LP tokens of pool {pool}", { who: who(s.staker), pool: s.pool }),
+  mars_harvest: (s, { who, xms }) =>
+    t("{who} collected rewards of {amount}", { who: who(s.staker), amount: xms(s.amount) }),
   mars_notes_bought: (s, { who, person, usdm }) =>
     t("{who} lent {amount}, and {person, select, you {get} other {gets}} {notes} on {date}", {
       who: who(s.account),
@@ -96,18 +140,33 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
       notes: usdm(s.notes),
       date: day(s.date),
     }),
-  mars_notes_sold: (s, { who, usdm }) => `${who(s.account)} sold notes of ${day(s.date)} for ${usdm(s.usdm)}`,
+  mars_notes_sold: (s, { who, usdm }) =>
+    t("{who} sold notes of {date} for {amount}", {
+      who: who(s.account),
+      date: day(s.date),
+      amount: usdm(s.usdm),
+    }),
   mars_notes_moved: (s, { who, whom, usdm }) =>
-    `${who(s.from)} transferred ${usdm(s.notes)} of ${day(s.date)} to ${whom(s.to)}`,
-  mars_notes_paid: (s, { who, usdm }) => `${who(s.account)} got ${usdm(s.usdm)} back from lending`,
+    t("{who} transferred {amount} of {date} to {whom}", {
+      who: who(s.from),
+      amount: usdm(s.notes),
+      date: day(s.date),
+      whom: whom(s.to),
+    }),
+  mars_notes_paid: (s, { who, usdm }) =>
+    t("{who} got {amount} back from lending", { who: who(s.account), amount: usdm(s.usdm) }),
   mars_term_provided: (s, { who, usdm }) =>
-    `${who(s.account)} provided ${usdm(s.usdm)} for loans until ${day(s.date)}`,
+    t("{who} provided {amount} for loans until {date}", {
+      who: who(s.account),
+      amount: usdm(s.usdm),
+      date: day(s.date),
+    }),
   mars_term_withdrawn: (s, { who, usdm }) =>
-    `${who(s.account)} withdrew ${usdm(s.usdm)} from a pool for loans`,
+    t("{who} withdrew {amount} from a pool for loans", { who: who(s.account), amount: usdm(s.usdm) }),
   mars_collateral_moved: (s, { who, sum }) =>
     s.direction === "in"
-      ? `${who(s.borrower)} locked ${sum(s.asset, s.amount)} as collateral`
-      : `${who(s.borrower)} withdrew ${sum(s.asset, s.amount)} of collateral`,
+      ? t("{who} locked {amount} as collateral", { who: who(s.borrower), amount: sum(s.asset, s.amount) })
+      : t("{who} withdrew {amount} of collateral", { who: who(s.borrower), amount: sum(s.asset, s.amount) }),
   mars_borrowed: (s, { who, person, usdm }) =>
     t("{who} borrowed {amount}, and {person, select, you {owe} other {owes}} {debt} on {date}", {
       who: who(s.borrower),
@@ -116,16 +175,32 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
       debt: usdm(s.debt),
       date: day(s.date),
     }),
-  mars_repaid: (s, { who, usdm }) => `${who(s.sender)} repaid ${usdm(s.usdm)}`,
+  mars_repaid: (s, { who, usdm }) => t("{who} repaid {amount}", { who: who(s.sender), amount: usdm(s.usdm) }),
   mars_liquidated: (s, { who, usdm, sum }) =>
-    `${who(s.sender)} paid ${usdm(s.usdm)} of a loan for ${sum(s.asset, s.taken)}`,
+    t("{who} paid {usdm} of a loan for {taken}", {
+      who: who(s.sender),
+      usdm: usdm(s.usdm),
+      taken: sum(s.asset, s.taken),
+    }),
   mars_merchant: (s) =>
     t('Shop {merchant}, "{name}", was set up', { merchant: s.merchant, name: `\u2068${s.name}\u2069` }),
   mars_payment: (s, { who, usdm }) =>
-    `${who(s.payer)} paid ${usdm(s.usdm)} for invoice ${s.invoice} of shop no. ${s.merchant}`,
-  mars_refund: (s, { usdm }) => `Shop ${s.merchant} refunded ${usdm(s.usdm)}`,
-  mars_minted: (s, { who }) => `${who(s.owner)} got membership token ${s.token_id}`,
-  mars_forged: (s, { who }) => `${who(s.owner)} raised token ${s.token_id} to level ${s.level}`,
+    t("{who} paid {amount} for invoice {invoice} of shop no. {merchant}", {
+      who: who(s.payer),
+      amount: usdm(s.usdm),
+      invoice: s.invoice,
+      merchant: s.merchant,
+    }),
+  mars_refund: (s, { usdm }) =>
+    t("Shop {merchant} refunded {amount}", { merchant: s.merchant, amount: usdm(s.usdm) }),
+  mars_minted: (s, { who }) =>
+    t("{who} got membership token {tokenId}", { who: who(s.owner), tokenId: s.token_id }),
+  mars_forged: (s, { who }) =>
+    t("{who} raised token {tokenId} to level {level}", {
+      who: who(s.owner),
+      tokenId: s.token_id,
+      level: s.level,
+    }),
   mars_worn: (s, { who, person }) =>
     t("{who} now {person, select, you {earn} other {earns}} {percent} more", {
       who: who(s.account),
@@ -133,18 +208,32 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
       percent: percent(Number(s.boost)),
     }),
   mars_bridge_out: (s, { who, sum }) =>
-    `${who(s.sender)} sent ${sum(`cw20:${s.token}`, s.amount)} to …${s.receiver?.slice(-5)} on another chain`,
+    t("{who} sent {amount} to …{receiver} on another chain", {
+      who: who(s.sender),
+      amount: sum(`cw20:${s.token}`, s.amount),
+      receiver: s.receiver?.slice(-5),
+    }),
   mars_bridge_home: (s, { who, sum }) =>
-    `${who(s.receiver)} got ${sum(`cw20:${s.token}`, s.amount)} from another chain`,
-  mars_bridge_arrived: (s, { sum }) => `${sum(`cw20:${s.token}`, s.amount)} arrived on another chain`,
+    t("{who} got {amount} from another chain", {
+      who: who(s.receiver),
+      amount: sum(`cw20:${s.token}`, s.amount),
+    }),
+  mars_bridge_arrived: (s, { sum }) =>
+    t("{amount} arrived on another chain", { amount: sum(`cw20:${s.token}`, s.amount) }),
   mars_bridge_refunded: (s, { who, sum }) =>
-    `${who(s.sender)} got ${sum(`cw20:${s.token}`, s.amount)} back, which did not arrive on another chain`,
+    t("{who} got {amount} back, which did not arrive on another chain", {
+      who: who(s.sender),
+      amount: sum(`cw20:${s.token}`, s.amount),
+    }),
   mars_bridge_owed: (s, { who, whom, sum }) =>
     s.amount === "0"
-      ? `${who(s.owner)} got what the bridge owed`
-      : `The bridge owes ${sum(`cw20:${s.token}`, s.amount)} to ${whom(s.owner)}`,
-  mars_recovery_started: () => "The treasury went into recovery",
-  mars_recovery_ended: () => "The treasury left recovery",
+      ? t("{who} got what the bridge owed", { who: who(s.owner) })
+      : t("The bridge owes {amount} to {whom}", {
+          amount: sum(`cw20:${s.token}`, s.amount),
+          whom: whom(s.owner),
+        }),
+  mars_recovery_started: () => t("The treasury went into recovery"),
+  mars_recovery_ended: () => t("The treasury left recovery"),
 };
 /** Details of other events of the same transaction. */
 const DETAILS = new Set([
@@ -161,7 +250,7 @@ export function describe(network: Network, events: Event[], you?: string): strin
       ? asset.symbol
       : `${formatSignificant(BigInt(units), asset.decimals)} ${asset.symbol}`;
   const formatters: Formatters = {
-    who: (address = "") => (address === you ? "You" : capitalize(nameOf(network, address))),
+    who: (address = "") => (address === you ? t("You") : capitalize(nameOf(network, address))),
     whom: (address = "") => (address === you ? t("you") : nameOf(network, address)),
     person: (address) => (address === you ? "you" : "other"),
     sum: (asset = "", units) => amount(network.assetOf(asset), units),
@@ -185,11 +274,16 @@ export function describe(network: Network, events: Event[], you?: string): strin
 /** Plain transfers of tokens and coins. Everything else moves tokens too, but says what for. */
 function transfers(events: Event[], { who, whom, sum }: Formatters): string[] {
   const say = (from: string | undefined, amount: string, to: string | undefined) =>
-    `${who(from)} sent ${amount} to ${whom(to)}`;
+    t("{who} sent {amount} to {whom}", { who: who(from), amount, whom: whom(to) });
   const away = events.find((event) => event.type === "ibc_transfer");
   if (away !== undefined) {
     const { sender, receiver } = attributesOf(away);
-    return [`${who(sender)} sent coins to …${receiver?.slice(-5)} on another chain`];
+    return [
+      t("{who} sent coins to …{receiver} on another chain", {
+        who: who(sender),
+        receiver: receiver?.slice(-5),
+      }),
+    ];
   }
   return events.flatMap((event) => {
     const s = attributesOf(event);
@@ -209,5 +303,5 @@ function transfers(events: Event[], { who, whom, sum }: Formatters): string[] {
 /** "the treasury contract", or the end of an unknown address. */
 export function nameOf(network: Network, address: string): string {
   const contract = network.contractAt(address);
-  return contract === undefined ? `…${address.slice(-5)}` : `the ${contract} contract`;
+  return contract === undefined ? `…${address.slice(-5)}` : t("the {contract} contract", { contract });
 }

@@ -17,15 +17,14 @@ function connect(answer: (request: Map<number, Uint8Array[]>) => string) {
     }
     heights.push(params.height);
     const value = toBase64(fromHex(answer(decodeFields(fromHex(params.data)))));
-    return { id, result: { response: { value } } };
+    return { id, result: { response: { value, height: "7" } } };
   };
-  vi.stubGlobal("document", { addEventListener() {} });
-  vi.stubGlobal("WebSocket", class {});
+
   vi.stubGlobal("fetch", async (_: string, { body }: { body: string }) => {
     const calls: Call | Call[] = JSON.parse(body);
     return Response.json(Array.isArray(calls) ? calls.map(reply) : reply(calls));
   });
-  return { live: new Live(network.rpc, "mars-test-1"), heights };
+  return { live: new Live(network), heights };
 }
 
 afterEach(() => {
@@ -43,9 +42,8 @@ test.each([
     return encodeFields(JSON.stringify({ pools: pools.slice(start_after, start_after + limit) }));
   });
   const question = allPools(network);
-  await new Promise<void>((resolve) => live.watch(question, resolve));
-  expect(live.answer(question.key)).toEqual({ value: { pools }, height: 7 });
-  expect(heights).toEqual(Array(queries).fill("7"));
+  expect(await live.cache.fetchQuery(live.watched(question))).toEqual({ value: { pools }, height: 7 });
+  expect(heights).toEqual([undefined, ...Array(queries - 1).fill("7")]);
 });
 
 test("coins on a later page are not hidden by those that others sent", async () => {

@@ -27,7 +27,7 @@ export type Scenario = {
 export const dollars = (price: number) => `$${formatFloat(price, 4)}`;
 
 export const scenarios: Scenario[] = results.map(({ name, title, usual, keeper, rivals }) => {
-  const coins = [{ coin: "USDM", ...usual }, { coin: "USDM + keeper", ...keeper }, ...rivals];
+  const coins = [{ coin: "USDM", ...usual }, { coin: t("USDM + keeper"), ...keeper }, ...rivals];
   const plot = PLOTS[`../../../docs/protocol/stability/${name}.svg`];
   const got: number | null = usual.sellers_got;
   return {
@@ -35,7 +35,7 @@ export const scenarios: Scenario[] = results.map(({ name, title, usual, keeper, 
     lowest: usual.lowest,
     runs: coins.map(({ coin, lowest, hours_below_99 }) => ({ coin, lowest, hours: hours_below_99 })),
     facts: [
-      { name: "Highest price", value: dollars(usual.highest) },
+      { name: t("Highest price"), value: dollars(usual.highest) },
       {
         name: t("Time within {from} to {to}", {
           from: formatDollars(998_000n, 3),
@@ -43,10 +43,15 @@ export const scenarios: Scenario[] = results.map(({ name, title, usual, keeper, 
         }),
         value: `${Math.round(100 * usual.in_band)} %`,
       },
-      ...(got === null ? [] : [{ name: "Sellers got", value: `${dollars(got)} per USDM` }]),
-      { name: "Minting was closed for", value: `${usual.hours_without_mint} h` },
-      { name: "Assets at the end", value: `$${formatFloat(usual.assets, 3)} per USDM` },
-      { name: "XMS left in the reserve", value: `${usual.reserve} million` },
+      ...(got === null
+        ? []
+        : [{ name: t("Sellers got"), value: t("{price} per USDM", { price: dollars(got) }) }]),
+      { name: t("Minting was closed for"), value: `${usual.hours_without_mint} h` },
+      {
+        name: t("Assets at the end"),
+        value: t("{amount} per USDM", { amount: `$${formatFloat(usual.assets, 3)}` }),
+      },
+      { name: t("XMS left in the reserve"), value: t("{reserve} million", { reserve: usual.reserve }) },
     ],
     ...(plot !== undefined && { plot }),
   };

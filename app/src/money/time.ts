@@ -59,7 +59,7 @@ function inUnits(seconds: number, sizes: readonly (typeof units)[number][]): str
 /** A time to the second: 2027-06-01 00:00:00 UTC. */
 export function formatExactTime(seconds: number): string {
   const date = new Date(seconds * 1000);
-  if (Number.isNaN(date.getTime())) return `${seconds} seconds after 1970`;
+  if (Number.isNaN(date.getTime())) return t("{seconds} seconds after 1970", { seconds });
   return date.toISOString().replace("T", " ").replace(".000Z", " UTC");
 }
 

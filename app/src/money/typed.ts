@@ -22,7 +22,7 @@ const toAscii = (text: string) =>
  */
 export function parseTyped(typed: string, decimals: number, locale = numberLocale): bigint | string {
   const text = toAscii(typed).trim();
-  if (text === "") return "Enter an amount.";
+  if (text === "") return t("Enter an amount.");
   const mark = decimalMark(locale);
   const [head = ""] = text.split(mark);
   const digits = head.replace(/\D/g, "");
@@ -42,7 +42,7 @@ export function parseTyped(typed: string, decimals: number, locale = numberLocal
   const [, whole = "", part = ""] = /^(\d*)(?:[.,](\d*))?$/.exec(plain) ?? [];
   if (whole + part === "")
     return t("Use digits and one decimal point only, as in {example}.", { example: `1234${mark}5` });
-  if (part.length > decimals) return `This asset has ${decimals} decimals at most.`;
+  if (part.length > decimals) return t("This asset has {decimals} decimals at most.", { decimals });
   return BigInt(whole + part.padEnd(decimals, "0"));
 }
 

@@ -4,6 +4,7 @@ import { Link } from "wouter";
 import { describe } from "../chain/describe";
 import { Feed } from "../chain/feed";
 import { capitalize } from "../chain/words";
+import { t } from "../i18n";
 import { Answer } from "../ui/answer";
 import { BlockTime } from "../ui/block-time";
 import { useAccount, useApp, useLoad, useTitle } from "../ui/hooks";
@@ -16,10 +17,10 @@ const EVERY = 15_000;
 /** Price reports and token transfers would hide everything else. */
 const LEFT_OUT = ["oracle", "usdm", "xms"];
 
-const WHOSE = { all: "Everybody", mine: "You" };
+const WHOSE = { all: t("Everybody"), mine: t("You") };
 
 export default function Activity() {
-  useTitle("Activity");
+  useTitle(t("Activity"));
   const { network } = useApp();
   const account = useAccount();
   const [whose, choose] = useState<keyof typeof WHOSE>("all");
@@ -34,15 +35,15 @@ export default function Activity() {
   return (
     <>
       <div className="lead">
-        <h1>Activity</h1>
+        <h1>{t("Activity")}</h1>
         <div className="row">
           <select
             className="button quiet"
-            aria-label="Contract"
+            aria-label={t("Contract")}
             value={contract}
             onChange={(event) => pick(event.target.value)}
           >
-            <option value="">All contracts</option>
+            <option value="">{t("All contracts")}</option>
             {names.map((name) => (
               <option key={name} value={name}>
                 {name === "usdm" || name === "xms"
@@ -51,7 +52,7 @@ export default function Activity() {
               </option>
             ))}
           </select>
-          {account && <Tabs name="Whose" of={WHOSE} chosen={whose} choose={choose} />}
+          {account && <Tabs name={t("Whose")} of={WHOSE} chosen={whose} choose={choose} />}
         </div>
       </div>
       <List
@@ -77,7 +78,7 @@ function List({ queries, contract }: { queries: string[]; contract: string | und
     <Answer
       of={{ ...(before && { value: { transactions: before, more: false } }), ...answer }}
       height="30rem"
-      empty="No transactions yet."
+      empty={t("No transactions yet.")}
       hasContent={({ transactions }) => transactions.length > 0}
     >
       {({ transactions, more }) => (
@@ -95,7 +96,7 @@ function List({ queries, contract }: { queries: string[]; contract: string | und
               className="button quiet"
               onClick={() => set({ count: count + PAGE, before: transactions })}
             >
-              Show older
+              {t("Show older")}
             </button>
           )}
         </>
@@ -116,8 +117,8 @@ function Entry({
   const [first, ...others] = describe(useApp().network, events, useAccount()?.address);
   return (
     <li>
-      <Link href={`/tx/${hash}`}>{code ? "Failed transaction" : (first ?? "Transaction")}</Link>
-      {others.length > 0 && <span className="dim">and {others.length} more</span>}
+      <Link href={`/tx/${hash}`}>{code ? t("Failed transaction") : (first ?? t("Transaction"))}</Link>
+      {others.length > 0 && <span className="dim">{t("and {count} more", { count: others.length })}</span>}
       <span className="dim">
         <BlockTime height={Number(height)} />
       </span>

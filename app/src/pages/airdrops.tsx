@@ -3,6 +3,7 @@ import type { CampaignResponse } from "mars-sdk/schema/airdrop";
 import { type FormEvent, useId, useState } from "react";
 import { type Entitlement, findEntitlement, type ReadFile, readFolder, readSite } from "../actions/airdrop";
 import { explain } from "../actions/explain";
+import { t } from "../i18n";
 import { format, formatExact } from "../money/amount";
 import { formatTime } from "../money/time";
 import { ActionButton, ActionStatus } from "../ui/action-button";
@@ -11,7 +12,7 @@ import { useAccount, useAnswer, useApp, useNow, useTitle } from "../ui/hooks";
 import { Source } from "../ui/source";
 
 export default function Airdrops() {
-  useTitle("Airdrops");
+  useTitle(t("Airdrops"));
   const { network } = useApp();
   const account = useAccount()?.address ?? "";
   const [typed, type] = useState<string>();
@@ -20,17 +21,17 @@ export default function Airdrops() {
   return (
     <>
       <div className="lead">
-        <h1>Airdrops</h1>
-        <p className="dim">XMS for the accounts on a published list.</p>
+        <h1>{t("Airdrops")}</h1>
+        <p className="dim">{t("XMS for the accounts on a published list.")}</p>
       </div>
       <div className="limits">
         <div className="input narrow">
-          <label htmlFor="account">Address</label>
+          <label htmlFor="account">{t("Address")}</label>
           <input id="account" value={address} onChange={(event) => type(event.target.value.trim())} />
         </div>
         <Answer
           of={useAnswer(question)}
-          empty="There is no airdrop yet."
+          empty={t("There is no airdrop yet.")}
           hasContent={({ campaigns }) => campaigns.length > 0}
         >
           {({ campaigns }) => (
@@ -41,7 +42,7 @@ export default function Airdrops() {
                 ))}
               </div>
               <div className="more">
-                <Source of={[question]} name="the airdrops" />
+                <Source of={[question]} name={t("the airdrops")} />
               </div>
             </>
           )}
@@ -69,7 +70,7 @@ function Campaign({ campaign, address }: Props) {
       const claim = await findEntitlement(open(), network.address("airdrop"), campaign, address);
       set({
         address,
-        ...(claim === undefined ? { problem: "This address is not on the list." } : { claim }),
+        ...(claim === undefined ? { problem: t("This address is not on the list.") } : { claim }),
       });
     } catch (error) {
       set({ address, problem: (error as Error).message });
@@ -81,27 +82,29 @@ function Campaign({ campaign, address }: Props) {
   };
   const dates =
     now < start
-      ? `Opens on ${formatTime(start, now)}`
+      ? t("Opens on {time}", { time: formatTime(start, now) })
       : now < end
-        ? `Until ${formatTime(end, now)}`
-        : "Ended";
+        ? t("Until {time}", { time: formatTime(end, now) })
+        : t("Ended");
   return (
     <section className="stack">
       <h2>{label}</h2>
       <p className="dim">
-        {[`${format(BigInt(left), 6)} XMS left`, dates, ...(schedule ? ["Released over time"] : [])].join(
-          " · ",
-        )}
+        {[
+          t("{amount} XMS left", { amount: format(BigInt(left), 6) }),
+          dates,
+          ...(schedule ? [t("Released over time")] : []),
+        ].join(" · ")}
       </p>
       <form className="input" onSubmit={submit}>
-        <label htmlFor={`${id}list`}>Published list, on this site</label>
+        <label htmlFor={`${id}list`}>{t("Published list, on this site")}</label>
         <input id={`${id}list`} value={place} onChange={(event) => setPlace(event.target.value)} />
         <button type="submit" className="button quiet" disabled={address === ""}>
-          Find my claim
+          {t("Find my claim")}
         </button>
       </form>
       <div className="input">
-        <label htmlFor={`${id}folder`}>Or its folder, on this computer</label>
+        <label htmlFor={`${id}folder`}>{t("Or its folder, on this computer")}</label>
         <input
           id={`${id}folder`}
           type="file"
@@ -145,7 +148,11 @@ function Claim({ label, address, claim }: { label: string; address: string; clai
           );
         }
         if (account !== undefined && account.address !== address) {
-          return <p className="note">{amount} can be claimed with the wallet of this address.</p>;
+          return (
+            <p className="note">
+              {t("{amount} can be claimed with the wallet of this address.", { amount })}
+            </p>
+          );
         }
         return (
           <ActionButton
@@ -153,7 +160,7 @@ function Claim({ label, address, claim }: { label: string; address: string; clai
             statusElsewhere
             calls={[{ contract, msg: { claim: { label, ...claim } } }]}
           >
-            Claim {amount}
+            {t("Claim {amount}", { amount })}
           </ActionButton>
         );
       }}

@@ -22,13 +22,13 @@ import { useStored } from "../ui/use-stored";
 
 /** The most common proposals. For anything else, any message can be chosen. */
 const COMMON: { name: string; contract: ContractName; message: string }[] = [
-  { name: "Change parameters", contract: "treasury", message: "update_params" },
-  { name: "Lower limits", contract: "treasury", message: "lower_limits" },
-  { name: "Pause", contract: "treasury", message: "pause" },
-  { name: "Unpause", contract: "treasury", message: "unpause" },
-  { name: "List an asset", contract: "treasury", message: "register_asset" },
-  { name: "Change an asset", contract: "treasury", message: "update_asset" },
-  { name: "Send assets", contract: "treasury", message: "spend" },
+  { name: t("Change parameters"), contract: "treasury", message: "update_params" },
+  { name: t("Lower limits"), contract: "treasury", message: "lower_limits" },
+  { name: t("Pause"), contract: "treasury", message: "pause" },
+  { name: t("Unpause"), contract: "treasury", message: "unpause" },
+  { name: t("List an asset"), contract: "treasury", message: "register_asset" },
+  { name: t("Change an asset"), contract: "treasury", message: "update_asset" },
+  { name: t("Send assets"), contract: "treasury", message: "spend" },
 ];
 
 /** A patch is made with the form of `update_params`. */
@@ -40,7 +40,7 @@ type Written = { title: string; description: string; drafts: Draft[] };
 const BLANK: Written = { title: "", description: "", drafts: [] };
 
 export default function Compose() {
-  useTitle("New proposal");
+  useTitle(t("New proposal"));
   const { network, transactions } = useApp();
   const [stored, store] = useStored<Written>(
     localStorage,
@@ -70,9 +70,9 @@ export default function Compose() {
   return (
     <article className="beside">
       <div className="stack">
-        <h1>New proposal</h1>
+        <h1>{t("New proposal")}</h1>
         <div className="input">
-          <label htmlFor="title">Title</label>
+          <label htmlFor="title">{t("Title")}</label>
           <input
             id="title"
             maxLength={100}
@@ -81,22 +81,22 @@ export default function Compose() {
           />
         </div>
         <div className="input">
-          <label htmlFor="why">Description</label>
+          <label htmlFor="why">{t("Description")}</label>
           <textarea
             id="why"
             rows={5}
             value={description}
             onChange={(event) => write({ description: event.target.value })}
           />
-          <p className="dim">You can use Markdown. This browser keeps your draft.</p>
+          <p className="dim">{t("You can use Markdown. This browser keeps your draft.")}</p>
         </div>
         {description !== "" && (
           <details>
-            <summary>Preview</summary>
+            <summary>{t("Preview")}</summary>
             <Markdown text={description} level={2} />
           </details>
         )}
-        <h2>Messages</h2>
+        <h2>{t("Messages")}</h2>
         {drafts.map((draft, at) => (
           <Edit
             key={draft.id}
@@ -116,10 +116,12 @@ export default function Compose() {
             className="chip"
             onClick={() => add({ contract: "swap", message: "set_fee" })}
           >
-            Other message
+            {t("Other message")}
           </button>
         </div>
-        {drafts.length === 0 && <p className="dim">Without messages, the vote is on the text alone.</p>}
+        {drafts.length === 0 && (
+          <p className="dim">{t("Without messages, the vote is on the text alone.")}</p>
+        )}
       </div>
       <aside className="stack">
         <Weight messages={messages} />
@@ -133,7 +135,7 @@ export default function Compose() {
         />
         {stored && (
           <button type="button" className="plain" onClick={() => store(undefined)}>
-            Discard the draft
+            {t("Discard the draft")}
           </button>
         )}
       </aside>
@@ -161,7 +163,7 @@ function Edit({ draft, earlier, change }: EditProps) {
     <section className="draft">
       <div className="row">
         <select
-          aria-label={`Contract of message ${number}`}
+          aria-label={t("Contract of message {number}", { number })}
           value={contract}
           onChange={(event) => {
             const next = event.target.value as ContractName;
@@ -176,7 +178,7 @@ function Edit({ draft, earlier, change }: EditProps) {
             ))}
         </select>
         <select
-          aria-label={`Message ${number}`}
+          aria-label={t("Message {number}", { number })}
           value={message}
           onChange={(event) => change({ id, contract, message: event.target.value })}
         >
@@ -187,11 +189,11 @@ function Edit({ draft, earlier, change }: EditProps) {
           ))}
         </select>
         <button type="button" className="plain" onClick={() => change()}>
-          Remove
+          {t("Remove")}
         </button>
       </div>
       {loading || shape === undefined ? (
-        <div className="wait page-wait" role="status" aria-label="Loading" />
+        <div className="wait page-wait" role="status" aria-label={t("Loading")} />
       ) : (
         <>
           <SchemaForm
@@ -226,7 +228,7 @@ function Weight({ messages }: { messages: ChainMessage[] }) {
       {weight.heavy ? (
         rich("<b>Needs {needs} of all XMS</b> and a majority of the circulating votes.", { needs })
       ) : (
-        <b>Needs {needs} of all XMS.</b>
+        <b>{t("Needs {needs} of all XMS.", { needs })}</b>
       )}{" "}
       {numbers !== "" &&
         t("{count, plural, one {Message {numbers} raises} other {Messages {numbers} raise}} the quorum.", {
@@ -261,14 +263,14 @@ function Propose({ title, description, messages, faulty }: ProposeProps) {
   if (faulty >= 0)
     return (
       <button type="button" className="button main" disabled>
-        Correct message {faulty + 1} first
+        {t("Correct message {faulty} first", { faulty: faulty + 1 })}
       </button>
     );
   return (
     <>
       {messages.length > 0 && last !== key && (
         <button type="button" className="button quiet" onClick={tryIt}>
-          Simulate
+          {t("Simulate")}
         </button>
       )}
       {tried && last === key && <TrialResult tried={tried} />}
@@ -277,7 +279,7 @@ function Propose({ title, description, messages, faulty }: ProposeProps) {
         disabled={!ready}
         calls={[{ contract: network.address("governance"), msg: { propose } }]}
       >
-        {title === "" ? "Enter a title" : ready ? "Propose" : "Simulate it first"}
+        {title === "" ? t("Enter a title") : ready ? t("Propose") : t("Simulate it first")}
       </ActionButton>
     </>
   );

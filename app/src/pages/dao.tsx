@@ -1,15 +1,16 @@
 import { allProposals } from "mars-sdk";
 import type { ProposalSummary, Status } from "mars-sdk/schema/governance";
 import { Link } from "wouter";
+import { t } from "../i18n";
 import { Answer } from "../ui/answer";
 import { useAnswer, useApp, useNow, useTitle } from "../ui/hooks";
 import { statusText } from "../ui/status";
 import { standing, Tally, useCirculating } from "../ui/tally";
 
 const GROUPS: { name: string; has: Status[] }[] = [
-  { name: "Open for voting", has: ["active", "pending"] },
-  { name: "Passed", has: ["succeeded", "queued", "ready"] },
-  { name: "Closed", has: ["executed", "defeated", "expired", "vetoed", "cancelled"] },
+  { name: t("Open for voting"), has: ["active", "pending"] },
+  { name: t("Passed"), has: ["succeeded", "queued", "ready"] },
+  { name: t("Closed"), has: ["executed", "defeated", "expired", "vetoed", "cancelled"] },
 ];
 
 export default function Dao() {
@@ -19,16 +20,16 @@ export default function Dao() {
   return (
     <>
       <div className="lead">
-        <h1>MarsDAO proposals</h1>
+        <h1>{t("MarsDAO proposals")}</h1>
         <Link href="/dao/new" className="button quiet">
-          New proposal
+          {t("New proposal")}
         </Link>
       </div>
       <Answer
         of={answer}
         height="20rem"
         hasContent={({ proposals }) => proposals.length > 0}
-        empty="There are no proposals yet. Anybody with enough staked XMS can make the first one."
+        empty={t("There are no proposals yet. Anybody with enough staked XMS can make the first one.")}
       >
         {({ proposals }) => (
           <div className="page">
@@ -56,7 +57,10 @@ function Group({ name, proposals }: { name: string; proposals: ProposalSummary[]
                 <b>{proposal.title}</b>
               </Link>
               <p className="dim">
-                Proposal {proposal.proposal} · {statusText(proposal, now)}
+                {t("Proposal {proposal} · {amount}", {
+                  proposal: proposal.proposal,
+                  amount: statusText(proposal, now),
+                })}
                 {proposal.status === "active" && <Standing proposal={proposal} />}
               </p>
             </div>

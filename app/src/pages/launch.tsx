@@ -2,6 +2,7 @@ import type { LaunchReceipt } from "mars-sdk/schema/genesis";
 
 import { explain } from "../actions/explain";
 import { deposit, launchFacts, launchShare, simulateLaunch } from "../actions/genesis";
+import { t } from "../i18n";
 import { format, ratio } from "../money/amount";
 import { formatCountdown, formatTime } from "../money/time";
 import { Answer } from "../ui/answer";
@@ -14,14 +15,16 @@ import { Row } from "../ui/row";
 type Props = Raise<"genesis">;
 
 export default function Launch() {
-  useTitle("Launch");
+  useTitle(t("Launch"));
   const { network } = useApp();
   return (
     <RaisePage
       contract="genesis"
       title={title}
       intro={({ terms }) =>
-        `Deposit ${network.assetOf(terms.asset).symbol}, and get USDM with a bonus of XMS. The terms are the same for everyone.`
+        t("Deposit {symbol}, and get USDM with a bonus of XMS. The terms are the same for everyone.", {
+          symbol: network.assetOf(terms.asset).symbol,
+        })
       }
       form={(raise) => <Form {...raise} />}
     >
@@ -39,19 +42,19 @@ export default function Launch() {
 function title({ terms, event, stage, now }: Props): string {
   switch (stage) {
     case "before":
-      return `Deposits open in ${formatCountdown(terms.start - now)}`;
+      return t("Deposits open in {duration}", { duration: formatCountdown(terms.start - now) });
     case "unfunded":
-      return "Deposits open once the bonus is funded";
+      return t("Deposits open once the bonus is funded");
     case "open":
-      return `${formatCountdown(event.end - now)} left to deposit`;
+      return t("{duration} left to deposit", { duration: formatCountdown(event.end - now) });
     case "over":
-      return `${formatCountdown(event.launch_until - now)} left to launch`;
+      return t("{duration} left to launch", { duration: formatCountdown(event.launch_until - now) });
     case "closed":
-      return `Launched with ${format(BigInt(event.launched?.usdm ?? 0), 6, 0)} USDM`;
+      return t("Launched with {amount} USDM", { amount: format(BigInt(event.launched?.usdm ?? 0), 6, 0) });
     case "cancelled":
-      return "The launch was cancelled";
+      return t("The launch was cancelled");
     case "expired":
-      return "Nobody launched in time";
+      return t("Nobody launched in time");
   }
 }
 
@@ -62,15 +65,22 @@ function Form({ terms, event, stage, had, now }: Props) {
       <CloseRaise<LaunchReceipt>
         contract="genesis"
         message="launch"
-        about="Anyone can launch now. After that, depositors can claim."
-        button={(receipt) => (receipt ? `Launch with ${format(BigInt(receipt.usdm), 6, 0)} USDM` : "Launch")}
+        about={t("Anyone can launch now. After that, depositors can claim.")}
+        button={(receipt) =>
+          receipt
+            ? t("Launch with {amount} USDM", { amount: format(BigInt(receipt.usdm), 6, 0) })
+            : t("Launch")
+        }
       />
     );
   }
   if (stage !== "open") {
     return (
       <p className="slip">
-        Deposits are possible from {formatTime(terms.start, now)} to {formatTime(event.end, now)}.
+        {t("Deposits are possible from {start} to {end}.", {
+          start: formatTime(terms.start, now),
+          end: formatTime(event.end, now),
+        })}
       </p>
     );
   }
@@ -85,29 +95,32 @@ function Outlook(raise: Props) {
   const [opens, closes] = [formatTime(event.end, now), formatTime(event.launch_until, now)];
   const timeLeft =
     now < terms.start
-      ? "Not open yet"
+      ? t("Not open yet")
       : now < event.end
-        ? `${formatCountdown(event.end - now)} left`
-        : "Closed";
+        ? t("{duration} left", { duration: formatCountdown(event.end - now) })
+        : t("Closed");
   return (
     <>
       <Meter
-        name="Deposits"
+        name={t("Deposits")}
         says={timeLeft}
         done={(now - terms.start) / terms.duration}
         from={formatTime(terms.start, now)}
         to={opens}
       />
       <p className="dim">
-        The bonus is shared by amount and time. On the last day a deposit counts for less, down to nothing at
-        the end.
+        {t(
+          "The bonus is shared by amount and time. On the last day a deposit counts for less, down to nothing at the end.",
+        )}
       </p>
       <IfLaunchedNow {...raise} />
       <section>
-        <h2>If nobody launches</h2>
+        <h2>{t("If nobody launches")}</h2>
         <p className="dim">
-          Anyone can launch from {opens} to {closes}. If nobody does, everyone gets their whole deposit back.
-          Until then, deposits cannot be withdrawn.
+          {t(
+            "Anyone can launch from {opens} to {closes}. If nobody does, everyone gets their whole deposit back. Until then, deposits cannot be withdrawn.",
+            { opens, closes },
+          )}
         </p>
       </section>
     </>
@@ -121,10 +134,10 @@ function IfLaunchedNow({ terms, event, had, now }: Props) {
   const own = { amount: BigInt(had?.amount ?? 0), weight: BigInt(had?.weight ?? 0) };
   const all = { amount: BigInt(event.deposits), weight: BigInt(event.weights) };
   const asset = network.assetOf(terms.asset);
-  if (all.amount === 0n) return <p>Nobody has deposited yet.</p>;
+  if (all.amount === 0n) return <p>{t("Nobody has deposited yet.")}</p>;
   return (
     <section className="stack">
-      <h2>If it launched now</h2>
+      <h2>{t("If it launched now")}</h2>
       <Answer of={answer}>
         {({ receipt, refusal }) => {
           if (!receipt) return <p className="dim">{refusal && explain(refusal, now).problem}</p>;
@@ -133,14 +146,17 @@ function IfLaunchedNow({ terms, event, had, now }: Props) {
           return (
             <>
               <Meter
-                name={short ? "Needed for a launch" : "Up to the cap"}
+                name={short ? t("Needed for a launch") : t("Up to the cap")}
                 says={`${format(usdm, 6, 0)} USDM`}
                 done={ratio(usdm, short ? minimum : BigInt(terms.cap))}
                 from="0"
                 to={format(short ? minimum : BigInt(terms.cap), 6, 0)}
               />
               <dl className="facts-list">
-                <Row name="All deposits" value={`${format(all.amount, asset.decimals, 0)} ${asset.symbol}`} />
+                <Row
+                  name={t("All deposits")}
+                  value={`${format(all.amount, asset.decimals, 0)} ${asset.symbol}`}
+                />
                 {own.amount > 0n &&
                   launchFacts(asset, launchShare(own, all, receipt, terms)).map((fact) => (
                     <Row key={fact.name} {...fact} />
@@ -160,11 +176,11 @@ function Result({ terms, event: { deposits, launched } }: Props) {
   const units = (amount: string) => `${format(BigInt(amount), asset.decimals, 0)} ${asset.symbol}`;
   return (
     <section>
-      <h2>Result</h2>
+      <h2>{t("Result")}</h2>
       <dl className="facts-list">
-        <Row name="Deposits" value={units(deposits)} />
-        <Row name="Accepted" value={units(launched?.accepted ?? "0")} />
-        <Row name="Bonus" value={`${format(BigInt(launched?.bonus ?? 0), 6, 0)} XMS`} />
+        <Row name={t("Deposits")} value={units(deposits)} />
+        <Row name={t("Accepted")} value={units(launched?.accepted ?? "0")} />
+        <Row name={t("Bonus")} value={`${format(BigInt(launched?.bonus ?? 0), 6, 0)} XMS`} />
       </dl>
     </section>
   );

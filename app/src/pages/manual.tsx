@@ -1,4 +1,5 @@
 import { useParams } from "wouter";
+import { t } from "../i18n";
 import { language } from "../i18n/language";
 import { Answer } from "../ui/answer";
 import { useLoad, useTitle } from "../ui/hooks";
@@ -16,14 +17,14 @@ const LEFT_OUT = /^!\[.*$|<!--[\s\S]*?-->/gm;
 
 /** The manual of the app and of the protocol, which the app carries with it. */
 export default function Manual() {
-  useTitle("Manual");
+  useTitle(t("Manual"));
   const { folder = "operate", page = "web-app" } = useParams<{ folder?: string; page?: string }>();
   const path = `/${folder}/${page}.md`;
   const answer = useLoad(["manual", path], loaderOf(path));
   if (!loaderOf(path))
     return (
-      <Missing title="Page not found" href="/manual">
-        Read the manual
+      <Missing title={t("Page not found")} href="/manual">
+        {t("Read the manual")}
       </Missing>
     );
   const resolve = (href: string) => {
@@ -32,7 +33,7 @@ export default function Manual() {
   };
   return (
     <div className="stack">
-      {language !== "en" && <p className="note">The manual is in English only.</p>}
+      {language !== "en" && <p className="note">{t("The manual is in English only.")}</p>}
       <Answer of={answer} height="36rem">
         {(text) => (
           <article lang="en">

@@ -18,7 +18,7 @@ import { Source } from "../ui/source";
 const PLACE = "membership";
 
 export default function Membership() {
-  useTitle("Membership");
+  useTitle(t("Membership"));
   const { network } = useApp();
   const address = useAccount()?.address;
   const worn = useAnswer(
@@ -30,25 +30,25 @@ export default function Membership() {
       <div className="lead">
         <h1>
           {worn && worn.boost > 0
-            ? `What you wear earns you ${percent(worn.boost)} more`
-            : "Wear a pass, and earn more on your stake"}
+            ? t("What you wear earns you {percent} more", { percent: percent(worn.boost) })
+            : t("Wear a pass, and earn more on your stake")}
         </h1>
       </div>
       <ActionStatus place={PLACE} />
       <div className="page">
         {address === undefined ? (
           <section className="stack narrow">
-            <p>Connect a wallet to see your passes, captains and items.</p>
+            <p>{t("Connect a wallet to see your passes, captains and items.")}</p>
             <Connect className="button main" />
           </section>
         ) : (
           worn && <Gallery address={address} worn={worn} />
         )}
         <section>
-          <h2>To get</h2>
+          <h2>{t("To get")}</h2>
           <Answer
             of={useAnswer(drops)}
-            empty="There is nothing to get yet."
+            empty={t("There is nothing to get yet.")}
             hasContent={({ drops }) => drops.length > 0}
           >
             {({ drops }) => (
@@ -60,7 +60,7 @@ export default function Membership() {
             )}
           </Answer>
           <div className="more">
-            <Source of={[drops]} name="the drops" />
+            <Source of={[drops]} name={t("the drops")} />
           </div>
         </section>
       </div>
@@ -97,7 +97,7 @@ function Gallery({ address, worn }: { address: string; worn: WornResponse }) {
   const rewarded = members.filter((member) => member.rewarded).slice(0, 20);
   return (
     <section className="stack">
-      <h2>Yours</h2>
+      <h2>{t("Yours")}</h2>
       {worn.behind && (
         <ActionButton
           place={PLACE}
@@ -105,7 +105,7 @@ function Gallery({ address, worn }: { address: string; worn: WornResponse }) {
           quiet
           calls={[{ contract, msg: { tell: { account: address } } }]}
         >
-          Update your boost, which failed before
+          {t("Update your boost, which failed before")}
         </ActionButton>
       )}
       {rewarded.length > 0 && (
@@ -120,7 +120,7 @@ function Gallery({ address, worn }: { address: string; worn: WornResponse }) {
           })}
         </ActionButton>
       )}
-      {members.length === 0 && <p className="dim">You have none yet.</p>}
+      {members.length === 0 && <p className="dim">{t("You have none yet.")}</p>}
       <ul className="gallery">
         {members.map((member) => (
           <Card
@@ -149,27 +149,30 @@ function Card({ member: { id, name, image, kind, level }, boost, other }: CardPr
       <img src={image} alt="" width="240" height="240" />
       <h3>{name}</h3>
       <p className="dim">
-        {kind === "Item" ? `Item, level ${level}` : kind}
-        {boost !== undefined && <b> · worn, {percent(boost)} more</b>}
+        {kind === "Item" ? t("Item, level {level}", { level }) : kind}
+        {boost !== undefined && <b> · {t("worn, {percent} more", { percent: percent(boost) })}</b>}
       </p>
       <div className="row">
         {boost === undefined
-          ? act("Wear", { wear: { token_id: id } })
-          : act("Take off", { take_off: { token_id: id } })}
+          ? act(t("Wear"), { wear: { token_id: id } })
+          : act(t("Take off"), { take_off: { token_id: id } })}
         {other && (
-          <SheetButton name="Forge" title={`Raise ${name} to level ${level + 1}`}>
-            <p>{other.name} is burned for it.</p>
-            {act(`Burn ${other.name}`, { forge: { keep: id, burn: other.id } })}
+          <SheetButton
+            name={t("Forge")}
+            title={t("Raise {name} to level {level}", { name, level: level + 1 })}
+          >
+            <p>{t("{name} is burned for it.", { name: other.name })}</p>
+            {act(t("Burn {name}", { name: other.name }), { forge: { keep: id, burn: other.id } })}
           </SheetButton>
         )}
         {boost === undefined && (
-          <SheetButton name="Give away" title={`Give ${name} away`}>
+          <SheetButton name={t("Give away")} title={t("Give {name} away", { name })}>
             <AddressForm
-              label="Address of the new owner"
+              label={t("Address of the new owner")}
               place={PLACE}
               calls={(recipient) => [{ contract, msg: { transfer_nft: { recipient, token_id: id } } }]}
             >
-              Send
+              {t("Send")}
             </AddressForm>
           </SheetButton>
         )}

@@ -6,7 +6,7 @@ import { cents, exit, exitLimits } from "../actions/exit";
 import type { Limit, Used } from "../actions/limit";
 import { mint, mintLimits } from "../actions/mint";
 import { redeem, redeemLimits } from "../actions/redeem";
-import { listOf } from "../i18n";
+import { listOf, t } from "../i18n";
 import { percent } from "../money/amount";
 import { Answer, together } from "../ui/answer";
 import { ExchangeForm } from "../ui/exchange";
@@ -16,18 +16,18 @@ import { Recovery } from "../ui/recovery";
 import { Rulers } from "../ui/ruler";
 import { Tabs } from "../ui/tabs";
 
-const WAYS = { mint: "Mint", redeem: "Redeem", exit: "Exit" };
+const WAYS = { mint: t("Mint"), redeem: t("Redeem"), exit: t("Exit") };
 type Way = keyof typeof WAYS;
 
 const TITLES: Record<Way, string> = {
-  mint: "Mint USDM at $1 each",
-  redeem: "Redeem USDM for $1 of XMS each",
-  exit: "Exit to a share of the assets",
+  mint: t("Mint USDM at $1 each"),
+  redeem: t("Redeem USDM for $1 of XMS each"),
+  exit: t("Exit to a share of the assets"),
 };
 const LIMITS: Record<Way, string> = {
-  mint: "How much can be minted",
-  redeem: "How much can be redeemed",
-  exit: "How much can exit",
+  mint: t("How much can be minted"),
+  redeem: t("How much can be redeemed"),
+  exit: t("How much can exit"),
 };
 
 const wayOf = (search: string): Way => {
@@ -58,7 +58,7 @@ export default function Mint() {
       <Recovery />
       <div className="lead">
         <h1>{TITLES[way]}</h1>
-        <Tabs name="Direction" of={WAYS} chosen={way} choose={choose} />
+        <Tabs name={t("Direction")} of={WAYS} chosen={way} choose={choose} />
       </div>
       <Answer of={together(assets, epoch)} height="30rem">
         {([held, control]) => {
@@ -93,21 +93,26 @@ export function ExitWords({ fee }: { fee: number }) {
   return (
     <div className="stack dim">
       <p>
-        You get your share of every asset in the treasury, less {percent(fee)}. Where the assets are worth a
-        dollar for each USDM, that is {cents(fee)} cents.
+        {t(
+          "You get your share of every asset in the treasury, less {percent}. Where the assets are worth a dollar for each USDM, that is {amount} cents.",
+          { percent: percent(fee), amount: cents(fee) },
+        )}
       </p>
       <p>
-        Exits are always open: they need no price, and nobody can pause them. Those who leave first get no
-        more than those who leave last. If the assets are worth less than the USDM, XMS makes up the rest.
+        {t(
+          "Exits are always open: they need no price, and nobody can pause them. Those who leave first get no more than those who leave last. If the assets are worth less than the USDM, XMS makes up the rest.",
+        )}
       </p>
       {missing !== "" && (
         <p className="note">
-          There is no current price for {missing}. You still get your share of every asset, but you may get no
-          XMS for a shortfall.
+          {t(
+            "There is no current price for {missing}. You still get your share of every asset, but you may get no XMS for a shortfall.",
+            { missing },
+          )}
         </p>
       )}
       {pauses.some((pause) => pause.switch === "redeem" && pause.paused) && (
-        <p className="note">While redemption is paused, exits pay no XMS for a shortfall.</p>
+        <p className="note">{t("While redemption is paused, exits pay no XMS for a shortfall.")}</p>
       )}
     </div>
   );

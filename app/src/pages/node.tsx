@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from "react";
-import { t } from "../i18n";
+import { rich, t } from "../i18n";
 import { formatCount } from "../money/amount";
 import { formatTime } from "../money/time";
 import { Answer } from "../ui/answer";
@@ -9,15 +9,15 @@ import { TestCoins } from "../ui/test-coins";
 
 const HOUR = 3_600;
 const JUMPS = [
-  { name: "A minute", seconds: 60 },
-  { name: "An hour", seconds: HOUR },
-  { name: "A day", seconds: 24 * HOUR },
-  { name: "A week", seconds: 7 * 24 * HOUR },
+  { name: t("A minute"), seconds: 60 },
+  { name: t("An hour"), seconds: HOUR },
+  { name: t("A day"), seconds: 24 * HOUR },
+  { name: t("A week"), seconds: 7 * 24 * HOUR },
 ];
 
 /** Developer controls of a test chain. */
 export default function Node() {
-  useTitle("Node");
+  useTitle(t("Node"));
   const { live } = useApp();
   const { block } = useLive();
   const account = useAccount();
@@ -36,18 +36,18 @@ export default function Node() {
   };
   const forward = (seconds: number) => async () => {
     await run("dev_increaseTime", { seconds }, () => "");
-    await run("dev_mine", { blocks: 1 }, () => "Time moved forward. New prices arrive within a minute.");
+    await run("dev_mine", { blocks: 1 }, () => t("Time moved forward. New prices arrive within a minute."));
   };
   const snapshot = () =>
     run("dev_snapshot", {}, (answer) => {
       const { id } = answer as { id: number };
       setSnapshots((all) => [...all, id]);
-      return `Snapshot ${id} was taken.`;
+      return t("Snapshot {id} was taken.", { id });
     });
   const revert = (id: number) =>
     run("dev_revert", { id }, () => {
       setSnapshots((all) => all.filter((each) => each < id));
-      return `The chain is back at snapshot ${id}.`;
+      return t("The chain is back at snapshot {id}.", { id });
     });
 
   return (
@@ -56,14 +56,21 @@ export default function Node() {
         <div className="page">
           <section>
             <p className="band">
-              <b>This is a test chain: its coins are worth nothing.</b> Changes made here affect everybody who
-              uses the chain.
+              {rich(
+                "<b>This is a test chain: its coins are worth nothing.</b> Changes made here affect everybody who uses the chain.",
+              )}
             </p>
-            <h1>{block && `Block ${formatCount(block.height)}, ${formatTime(block.time, block.time)}`}</h1>
+            <h1>
+              {block &&
+                t("Block {count}, {time}", {
+                  count: formatCount(block.height),
+                  time: formatTime(block.time, block.time),
+                })}
+            </h1>
             <p role="status">{said}</p>
           </section>
           <div className="controls">
-            <Controls name="Move time forward">
+            <Controls name={t("Move time forward")}>
               {JUMPS.map(({ name, seconds }) => (
                 <button
                   key={name}
@@ -75,7 +82,7 @@ export default function Node() {
                 </button>
               ))}
             </Controls>
-            <Controls name="Produce blocks">
+            <Controls name={t("Produce blocks")}>
               {[1, 10, 100].map((blocks) => (
                 <button
                   key={blocks}
@@ -91,25 +98,25 @@ export default function Node() {
                 </button>
               ))}
             </Controls>
-            <Controls name="Snapshots">
+            <Controls name={t("Snapshots")}>
               <button type="button" className="button quiet" onClick={() => void snapshot()}>
-                Take a snapshot
+                {t("Take a snapshot")}
               </button>
               {snapshots.map((id) => (
                 <button key={id} type="button" className="button quiet" onClick={() => void revert(id)}>
-                  Back to snapshot {id}
+                  {t("Back to snapshot {id}", { id })}
                 </button>
               ))}
             </Controls>
             {account && (
-              <Controls name={`Coins for ${account.name}`}>
+              <Controls name={t("Coins for {name}", { name: account.name })}>
                 <TestCoins address={account.address} className="button quiet" />
               </Controls>
             )}
           </div>
           <section>
-            <h2>Node information</h2>
-            <Json of={value} name="Node information" />
+            <h2>{t("Node information")}</h2>
+            <Json of={value} name={t("Node information")} />
           </section>
         </div>
       )}

@@ -4,6 +4,7 @@ import { useState } from "react";
 
 import { borrow } from "../actions/loan";
 import { lend, provideTerm } from "../actions/notes";
+import { t } from "../i18n";
 import { percent } from "../money/amount";
 import { formatDate, formatDuration } from "../money/time";
 import { Answer } from "../ui/answer";
@@ -15,11 +16,11 @@ import { Source } from "../ui/source";
 import { Tabs } from "../ui/tabs";
 import { usePriced } from "../ui/use-priced";
 
-const WAYS = { lend: "Lend", borrow: "Borrow", provide: "Provide" };
+const WAYS = { lend: t("Lend"), borrow: t("Borrow"), provide: t("Provide") };
 type Way = keyof typeof WAYS;
 
 export default function Notes() {
-  useTitle("Lend and borrow");
+  useTitle(t("Lend and borrow"));
   const { network } = useApp();
   const question = allDates(network);
   return (
@@ -28,7 +29,7 @@ export default function Notes() {
         <>
           <Page dates={dates} />
           <div className="more">
-            <Source of={[question]} name="the rates" />
+            <Source of={[question]} name={t("the rates")} />
           </div>
         </>
       )}
@@ -52,14 +53,14 @@ function Page({ dates: { dates, can_open } }: { dates: DatesResponse }) {
     <>
       <div className="lead">
         <h1>{title(way, terms, now)}</h1>
-        <Tabs name="Direction" of={WAYS} chosen={way} choose={setWay} />
+        <Tabs name={t("Direction")} of={WAYS} chosen={way} choose={setWay} />
       </div>
       {offered.length > 0 && (
-        <fieldset className="dates" aria-label="Until">
+        <fieldset className="dates" aria-label={t("Until")}>
           {offered.map((each) => (
             <button key={each} type="button" aria-pressed={each === date} onClick={() => choose(each)}>
               <b>{formatDate(each, now)}</b>
-              <span>in {formatDuration(each - now)}</span>
+              <span>{t("in {duration}", { duration: formatDuration(each - now) })}</span>
               <span>
                 {rate(
                   way,
@@ -73,12 +74,13 @@ function Page({ dates: { dates, can_open } }: { dates: DatesResponse }) {
       <div className="desk">
         {date === undefined ? (
           <ProvideInstead provide={() => setWay("provide")}>
-            Nobody has provided USDM yet. The first provider opens a date.
+            {t("Nobody has provided USDM yet. The first provider opens a date.")}
           </ProvideInstead>
         ) : way === "lend" && terms?.notes === "0" ? (
           <ProvideInstead provide={() => setWay("provide")}>
-            No loans of this date are waiting for a lender. As a provider you earn from the next loan on, at a
-            rate that varies.
+            {t(
+              "No loans of this date are waiting for a lender. As a provider you earn from the next loan on, at a rate that varies.",
+            )}
           </ProvideInstead>
         ) : (
           <Form key={`${way} ${date}`} way={way} date={date} terms={terms} />
@@ -96,32 +98,44 @@ const ProvideInstead = ({ provide, children }: { provide: () => void; children: 
   <section className="slip stack">
     <p>{children}</p>
     <button type="button" className="button main" onClick={provide}>
-      Become a provider
+      {t("Become a provider")}
     </button>
   </section>
 );
 
 const WORDS: Record<Way, string> = {
-  lend: "The rate is fixed when you lend. At the date borrowers have repaid, or their collateral was sold. If that is not enough, a reserve pays, and after it all lenders of that date lose the same part.",
-  borrow:
+  lend: t(
+    "The rate is fixed when you lend. At the date borrowers have repaid, or their collateral was sold. If that is not enough, a reserve pays, and after it all lenders of that date lose the same part.",
+  ),
+  borrow: t(
     "The interest is fixed when you borrow. Repay until a day after the date, or move the loan to a later one. If the price of your collateral falls too far, a part of it is sold, with 5 % for the buyer.",
-  provide:
+  ),
+  provide: t(
     "Providers pay out loans and buy notes back. They earn the rates and fees of these trades, which change. They can withdraw at any time, but get what is lent out as notes.",
+  ),
 };
 
 function title(way: Way, terms: DateResponse | undefined, now: number): string {
   if (terms === undefined)
-    return way === "provide" ? "Open a date for others" : "Lend and borrow at fixed rates";
+    return way === "provide" ? t("Open a date for others") : t("Lend and borrow at fixed rates");
   const date = formatDate(terms.date, now);
-  if (way === "lend") return `Lend USDM for ${percent(BigInt(terms.lend_rate))} a year, until ${date}`;
-  if (way === "borrow") return `Borrow USDM for ${percent(BigInt(terms.borrow_rate))} a year, until ${date}`;
-  return `Provide USDM for loans until ${date}`;
+  if (way === "lend")
+    return t("Lend USDM for {percent} a year, until {date}", {
+      percent: percent(BigInt(terms.lend_rate)),
+      date,
+    });
+  if (way === "borrow")
+    return t("Borrow USDM for {percent} a year, until {date}", {
+      percent: percent(BigInt(terms.borrow_rate)),
+      date,
+    });
+  return t("Provide USDM for loans until {date}", { date });
 }
 
 function rate(way: Way, terms: DateResponse | undefined): string {
-  if (terms === undefined) return "Not open yet";
+  if (terms === undefined) return t("Not open yet");
   const bps = { lend: terms.lend_rate, borrow: terms.borrow_rate, provide: terms.rate }[way];
-  return `${percent(BigInt(bps))} a year`;
+  return t("{percent} a year", { percent: percent(BigInt(bps)) });
 }
 
 type FormProps = { way: Way; date: number; terms: DateResponse | undefined };
@@ -144,7 +158,7 @@ function Form({ way, date, terms }: FormProps) {
 
 const ConnectFirst = () => (
   <section className="slip stack">
-    <p>Connect a wallet to see what you would get.</p>
+    <p>{t("Connect a wallet to see what you would get.")}</p>
     <Connect className="button main" />
   </section>
 );
@@ -160,18 +174,19 @@ function Borrow({ terms }: { terms: DateResponse }) {
   const [share, setShare] = useState<keyof typeof SHARES>("6000");
 
   if (address === undefined) return <ConnectFirst />;
-  if (priced === undefined) return <div className="wait page-wait" role="status" aria-label="Loading" />;
+  if (priced === undefined) return <div className="wait page-wait" role="status" aria-label={t("Loading")} />;
   const exchange = borrow(
     network,
     priced.filter((each) => each.open),
     { date: terms.date, rate: terms.borrow_rate, now: minute, borrower: address, share: BigInt(share) },
   );
-  if (exchange.pays.length === 0) return <p className="slip">No asset is accepted as collateral yet.</p>;
+  if (exchange.pays.length === 0)
+    return <p className="slip">{t("No asset is accepted as collateral yet.")}</p>;
   return (
     <div className="stack">
       <div className="row">
-        <span>Use of the limit</span>
-        <Tabs name="Use of the limit" of={SHARES} chosen={share} choose={setShare} />
+        <span>{t("Use of the limit")}</span>
+        <Tabs name={t("Use of the limit")} of={SHARES} chosen={share} choose={setShare} />
       </div>
       <ExchangeForm exchange={exchange} place={`borrow ${terms.date}`} />
     </div>

@@ -2,7 +2,7 @@ import { allPools } from "mars-sdk";
 import type { ReactNode } from "react";
 import { lazy, Suspense } from "react";
 import { Link } from "wouter";
-import { rich } from "../i18n";
+import { rich, t } from "../i18n";
 import { format, formatDollars, min, percent, UNKNOWN } from "../money/amount";
 import { oraclePrice, usdmMarket } from "../money/dollars";
 import { Answer, together } from "../ui/answer";
@@ -20,7 +20,7 @@ const whole = (amount: string | bigint) => format(BigInt(amount), 6, 0);
 
 /** Answers within five seconds whether a USDM is worth a dollar. */
 export default function Overview() {
-  useTitle("Overview");
+  useTitle(t("Overview"));
   const { network } = useApp();
   const solvency = network.query("treasury", { solvency: {} });
   const epoch = network.query("treasury", { epoch: {} });
@@ -35,9 +35,10 @@ export default function Overview() {
   return (
     <>
       <p className="intro">
-        <b>USDM</b> is a stablecoin that aims to be worth one dollar, backed by the assets in a public
-        treasury. <b>XMS</b> governs the protocol, earns its fees and bears its losses first.{" "}
-        <Link href="/manual">Read the manual</Link>
+        {rich(
+          "<b>USDM</b> is a stablecoin that aims to be worth one dollar, backed by the assets in a public treasury. <b>XMS</b> governs the protocol, earns its fees and bears its losses first. <link>Read the manual</link>",
+          { link: <Link href="/manual" /> },
+        )}
       </p>
       <Answer of={answer} height="36rem">
         {([books, control, , quoted]) => {
@@ -50,16 +51,16 @@ export default function Overview() {
                 {market ? (
                   <Peg price={market.price} symbol={market.quote.symbol} dollars={quoted?.dollars} />
                 ) : (
-                  <h1>USDM is not traded yet</h1>
+                  <h1>{t("USDM is not traded yet")}</h1>
                 )}
               </section>
               <div className="facts">
                 <Fact
-                  ask="What backs it?"
+                  ask={t("What backs it?")}
                   more={
                     <>
-                      <Link href="/treasury">All assets</Link>
-                      <Source of={[solvency]} name="the assets behind USDM" />
+                      <Link href="/treasury">{t("All assets")}</Link>
+                      <Source of={[solvency]} name={t("the assets behind USDM")} />
                     </>
                   }
                 >
@@ -72,15 +73,15 @@ export default function Overview() {
                 </Fact>
                 <WayOut now={now} today={BigInt(control.day_budget.level)} />
                 <Fact
-                  ask="Can I mint?"
+                  ask={t("Can I mint?")}
                   more={
                     <>
-                      <Link href="/mint">Mint</Link>
-                      <Source of={[epoch]} name="what can be minted" />
+                      <Link href="/mint">{t("Mint")}</Link>
+                      <Source of={[epoch]} name={t("what can be minted")} />
                     </>
                   }
                 >
-                  <b>{whole(room)}</b> USDM can be minted now, at $1 each.
+                  {rich("<b>{amount}</b> USDM can be minted now, at $1 each.", { amount: whole(room) })}
                 </Fact>
               </div>
               <section className="history">
@@ -91,24 +92,28 @@ export default function Overview() {
                 </Boundary>
               </section>
               <section>
-                <h2>Fees</h2>
+                <h2>{t("Fees")}</h2>
                 <p className="dim">
-                  The treasury has kept <b>{format(BigInt(books.fees_captured), 6)}</b> USDM in minting fees.
+                  {rich("The treasury has kept <b>{amount}</b> USDM in minting fees.", {
+                    amount: format(BigInt(books.fees_captured), 6),
+                  })}
                   {distribution && (
                     <>
                       {" "}
-                      Fees of the pools are worth <b>{format(BigInt(distribution.to_stakers), 6)}</b> XMS to
-                      stakers at the next payment.
+                      {rich(
+                        "Fees of the pools are worth <b>{amount}</b> XMS to stakers at the next payment.",
+                        { amount: format(BigInt(distribution.to_stakers), 6) },
+                      )}
                     </>
                   )}
                 </p>
                 <p className="more">
-                  <Link href="/stake">Staking rewards</Link>
-                  <Source of={[solvency, earned]} name="these fees" />
+                  <Link href="/stake">{t("Staking rewards")}</Link>
+                  <Source of={[solvency, earned]} name={t("these fees")} />
                 </p>
               </section>
               <section>
-                <h2>More</h2>
+                <h2>{t("More")}</h2>
                 <Rooms />
               </section>
             </div>
@@ -138,28 +143,29 @@ function WayOut({ now, today }: { now: bigint; today: bigint }) {
   const waiting = BigInt(useAnswer(network.query("treasury", { queue: {} })).value?.waiting ?? 0);
   return (
     <Fact
-      ask="Can I get out?"
+      ask={t("Can I get out?")}
       more={
         <>
-          <Link href="/mint?way=redeem">Redeem</Link>
-          {open && <Link href="/mint?way=exit">Exit</Link>}
-          <Source of={open ? [epoch, window] : [epoch]} name="these limits" />
+          <Link href="/mint?way=redeem">{t("Redeem")}</Link>
+          {open && <Link href="/mint?way=exit">{t("Exit")}</Link>}
+          <Source of={open ? [epoch, window] : [epoch]} name={t("these limits")} />
         </>
       }
     >
-      {now > 0n ? (
-        <>
-          Redeem <b>{whole(now)}</b> USDM now and <b>{whole(today)}</b> today, for $1 of XMS each.
-        </>
-      ) : (
-        "Redeem for $1 of XMS each when the next budget opens, within three minutes."
-      )}
-      {waiting > 0n && ` ${whole(waiting)} USDM wait in the queue and come first.`}
+      {now > 0n
+        ? rich("Redeem <b>{now}</b> USDM now and <b>{today}</b> today, for $1 of XMS each.", {
+            now: whole(now),
+            today: whole(today),
+          })
+        : t("Redeem for $1 of XMS each when the next budget opens, within three minutes.")}
+      {waiting > 0n && ` ${t("{amount} USDM wait in the queue and come first.", { amount: whole(waiting) })}`}
       {open && (
         <>
           {" "}
-          Or exit with <b>{whole(open.left)}</b> at any time, for a share of the assets less{" "}
-          {percent(open.fee)}.
+          {rich("Or exit with <b>{amount}</b> at any time, for a share of the assets less {percent}.", {
+            amount: whole(open.left),
+            percent: percent(open.fee),
+          })}
         </>
       )}
     </Fact>

@@ -24,7 +24,7 @@ import { Warning } from "../ui/warning";
 
 /** What a payment link opens. */
 export default function Pay() {
-  useTitle("Payment");
+  useTitle(t("Payment"));
   const { network } = useApp();
   const [link, set] = useState(location.href);
   useEffect(() => {
@@ -37,7 +37,7 @@ export default function Pay() {
   if (signed.chainId !== network.file.chain_id || signed.contract !== network.address("payments")) {
     return (
       <div className="lead">
-        <h1>This payment is for another network</h1>
+        <h1>{t("This payment is for another network")}</h1>
       </div>
     );
   }
@@ -53,15 +53,15 @@ function Paste({ open }: { open: (link: string) => void }) {
   return (
     <>
       <div className="lead">
-        <h1>Pay a shop</h1>
+        <h1>{t("Pay a shop")}</h1>
       </div>
       <form className="input narrow" onSubmit={submit}>
-        <label htmlFor="link">Payment link</label>
+        <label htmlFor="link">{t("Payment link")}</label>
         <input id="link" value={typed} onChange={(event) => type(event.target.value.trim())} />
         <button type="submit" className="button quiet" disabled={parseLink(typed) === undefined}>
-          Open
+          {t("Open")}
         </button>
-        <p className="dim">Or scan the code that the shop shows with the camera of your phone.</p>
+        <p className="dim">{t("Or scan the code that the shop shows with the camera of your phone.")}</p>
       </form>
     </>
   );
@@ -77,7 +77,7 @@ function Payment({ signed }: { signed: SignedInvoice }) {
     <Answer
       of={together(seller, invoice)}
       height="30rem"
-      missing={<h1>The shop of this link does not exist</h1>}
+      missing={<h1>{t("The shop of this link does not exist")}</h1>}
     >
       {([shop, { payment }]) => (
         <article className="payment stack">
@@ -90,21 +90,25 @@ function Payment({ signed }: { signed: SignedInvoice }) {
             <h1>{invoiceAmount(payment ?? signed.invoice)}</h1>
             <p className="dim">
               {payment
-                ? `Invoice ${id}`
+                ? t("Invoice {id}", { id })
                 : now <= expiry
-                  ? `Invoice ${id}, valid for ${formatCountdown(expiry - now)}`
-                  : `Invoice ${id}, expired`}
+                  ? t("Invoice {id}, valid for {duration}", { id, duration: formatCountdown(expiry - now) })
+                  : t("Invoice {id}, expired", { id })}
             </p>
           </div>
           <p className="dim">
-            The money goes to <span className="address">{shop.details.payout}</span>. Names of shops are not
-            unique: compare the address if you do not know the shop.
+            {rich(
+              "The money goes to <address>{payout}</address>. Names of shops are not unique: compare the address if you do not know the shop.",
+              { payout: shop.details.payout },
+            )}
           </p>
           <ShopWarnings shop={shop} />
           {payment && !settles(payment, signed.invoice) && (
             <p className="note bad" role="alert">
-              <b>The amount of this link, {invoiceAmount(signed.invoice)}, was not paid.</b> Ask the shop for
-              a new invoice.
+              {rich(
+                "<b>The amount of this link, {amount}, was not paid.</b> Ask the shop for a new invoice.",
+                { amount: invoiceAmount(signed.invoice) },
+              )}
             </p>
           )}
           {payment ? (
@@ -131,7 +135,7 @@ function Paid({ payment: { time, payer, asset, amount, refunded } }: { payment: 
         payer: payer === you ? t("you") : `…${payer.slice(-5)}`,
         paid,
       })}{" "}
-      {refunded !== "0" && `${formatExact(BigInt(refunded), 6)} USDM were refunded.`}
+      {refunded !== "0" && t("{amount} USDM were refunded.", { amount: formatExact(BigInt(refunded), 6) })}
     </p>
   );
 }
@@ -179,17 +183,20 @@ function Form({ signed }: { signed: SignedInvoice }) {
   const refusal = verdict.value?.refusal;
   const short = had !== undefined && cost !== undefined && had < cost.amount;
   const words = short
-    ? { problem: `You have ${formatAmount({ asset, amount: had })}.`, advice: "Pay with another asset." }
+    ? {
+        problem: t("You have {amount}.", { amount: formatAmount({ asset, amount: had }) }),
+        advice: t("Pay with another asset."),
+      }
     : refusal
       ? explain(refusal, now)
       : failure !== undefined
-        ? { problem: "There is no quote for this.", advice: failure }
+        ? { problem: t("There is no quote for this."), advice: failure }
         : undefined;
 
   return (
     <section className="slip">
       <AmountField
-        label="You pay"
+        label={t("You pay")}
         value={expected === undefined ? "" : formatExact(expected, asset.decimals)}
         assets={assets}
         asset={asset}
@@ -207,7 +214,9 @@ function Form({ signed }: { signed: SignedInvoice }) {
         )}
         {unpayable && (
           <p className="note bad">
-            The pools cannot swap this much {asset.symbol} now. Pay with another asset.
+            {t("The pools cannot swap this much {symbol} now. Pay with another asset.", {
+              symbol: asset.symbol,
+            })}
           </p>
         )}
         {swap && (
@@ -215,7 +224,7 @@ function Form({ signed }: { signed: SignedInvoice }) {
             <Facts of={swap} tolerance={tolerance} set={setTolerance} />
             <Warning
               of={swap}
-              verb="Pay"
+              verb={t("Pay")}
               agreed={agreed}
               agree={(yes) => agree(yes ? asset.key : undefined)}
             />
@@ -241,7 +250,7 @@ function Form({ signed }: { signed: SignedInvoice }) {
           }
           calls={(deadline) => (cost ? [payCall(network, asset, signed, cost, deadline)] : [])}
         >
-          Pay {invoiceAmount(signed.invoice)}
+          {t("Pay {amount}", { amount: invoiceAmount(signed.invoice) })}
         </ActionButton>
       )}
     </section>

@@ -21,10 +21,10 @@ import { Tabs } from "../ui/tabs";
 import { useLiquidity } from "../ui/use-liquidity";
 import { usePrices } from "../ui/use-prices";
 
-const WAYS = { provide: "Provide", withdraw: "Withdraw" };
-const WITH_FARM = { ...WAYS, farm: "Earn XMS" };
-const FARM = { stake: "Stake", unstake: "Unstake" };
-const FORMS = { both: "Both assets", one: "One asset" };
+const WAYS = { provide: t("Provide"), withdraw: t("Withdraw") };
+const WITH_FARM = { ...WAYS, farm: t("Earn XMS") };
+const FARM = { stake: t("Stake"), unstake: t("Unstake") };
+const FORMS = { both: t("Both assets"), one: t("One asset") };
 
 export default function Pool() {
   const pool = usePageNumber();
@@ -34,8 +34,8 @@ export default function Pool() {
     <Answer
       of={useAnswer(question)}
       missing={
-        <Missing title="There is no such pool" href="/pools">
-          See all pools
+        <Missing title={t("There is no such pool")} href="/pools">
+          {t("See all pools")}
         </Missing>
       }
     >
@@ -63,20 +63,24 @@ function Page({ pool }: { pool: PoolResponse }) {
       <div className="lead">
         <div>
           <p className="dim">
-            Pool {pool.pool} · {percent(pool.fee.total)} fee
+            {t("Pool {pool} · {percent} fee", { pool: pool.pool, percent: percent(pool.fee.total) })}
             {pool.opened != null &&
               ` · ${t("open for {duration}", { duration: formatDuration(now - pool.opened) })}`}
           </p>
           <h1>
             {price === undefined
-              ? `${name}: empty`
-              : `1 ${base} is ${formatSignificant(parseDecimal(price), 18)} ${quote}`}
+              ? t("{name}: empty", { name })
+              : t("1 {base} is {amount} {quote}", {
+                  base,
+                  amount: formatSignificant(parseDecimal(price), 18),
+                  quote,
+                })}
           </h1>
         </div>
         {found || hasStake ? (
-          <Tabs name="Direction" of={WITH_FARM} chosen={way} choose={setWay} />
+          <Tabs name={t("Direction")} of={WITH_FARM} chosen={way} choose={setWay} />
         ) : (
-          <Tabs name="Direction" of={WAYS} chosen={way === "farm" ? "provide" : way} choose={setWay} />
+          <Tabs name={t("Direction")} of={WAYS} chosen={way === "farm" ? "provide" : way} choose={setWay} />
         )}
       </div>
       <div className="desk">
@@ -123,11 +127,11 @@ function Forms({ pool, mine, way, earns }: FormsProps) {
       : withdraw(network, pool, form === "one", mine);
   return (
     <div className="stack">
-      <Tabs name="Assets" of={FORMS} chosen={form} choose={setForm} />
+      <Tabs name={t("Assets")} of={FORMS} chosen={form} choose={setForm} />
       {way === "provide" && earns && (
         <label>
-          <input type="checkbox" checked={stake} onChange={(event) => setStake(event.target.checked)} /> Stake
-          it as well, to earn XMS
+          <input type="checkbox" checked={stake} onChange={(event) => setStake(event.target.checked)} />{" "}
+          {t("Stake it as well, to earn XMS")}
         </label>
       )}
       <ExchangeForm key={way + form} exchange={exchange} place={`${way} ${pool.pool}`} />
@@ -141,7 +145,7 @@ function FarmForms({ pool }: { pool: PoolResponse }) {
   const exchange = farm(network, pool, way);
   return (
     <div className="stack">
-      <Tabs name="Stake or unstake" of={FARM} chosen={way} choose={setWay} />
+      <Tabs name={t("Stake or unstake")} of={FARM} chosen={way} choose={setWay} />
       <ExchangeForm key={way} exchange={exchange} place={`${way} ${pool.pool}`} />
     </div>
   );
@@ -151,16 +155,21 @@ function FarmForms({ pool }: { pool: PoolResponse }) {
 function Rewards({ farm }: { farm: Farm }) {
   return (
     <section>
-      <h2>Rewards</h2>
+      <h2>{t("Rewards")}</h2>
       <dl className="facts-list">
-        <Row name="For all who stake" value={`${format(fundedPerDay(farm), 6)} XMS a day`} />
-        <Row name="Staked" value={`${format(BigInt(farm.staked), 6)} LP`} />
+        <Row
+          name={t("For all who stake")}
+          value={t("{amount} XMS a day", { amount: format(fundedPerDay(farm), 6) })}
+        />
+        <Row name={t("Staked")} value={`${format(BigInt(farm.staked), 6)} LP`} />
       </dl>
       {waits(farm) && (
-        <p className="dim">Rewards begin once {format(BigInt(farm.min_staked), 6)} LP are staked.</p>
+        <p className="dim">
+          {t("Rewards begin once {amount} LP are staked.", { amount: format(BigInt(farm.min_staked), 6) })}
+        </p>
       )}
       <div className="more">
-        <Link href="/rewards">See your rewards</Link>
+        <Link href="/rewards">{t("See your rewards")}</Link>
       </div>
     </section>
   );
@@ -171,14 +180,14 @@ function Yours({ pool, mine: { held, staked } }: { pool: PoolResponse; mine: Liq
   const prices = usePrices().value;
   return (
     <section>
-      <h2>Your liquidity</h2>
+      <h2>{t("Your liquidity")}</h2>
       <dl className="facts-list">
-        <Row name="Worth" value={formatDollars(prices && dollarValue(amounts, prices))} />
+        <Row name={t("Worth")} value={formatDollars(prices && dollarValue(amounts, prices))} />
         {amounts.map(({ asset, amount }) => (
           <Row key={asset.key} name={asset.symbol} value={formatSignificant(amount, asset.decimals)} />
         ))}
-        <Row name="In your wallet" value={`${format(held, 6)} LP`} />
-        <Row name="Staked" value={`${format(staked, 6)} LP`} />
+        <Row name={t("In your wallet")} value={`${format(held, 6)} LP`} />
+        <Row name={t("Staked")} value={`${format(staked, 6)} LP`} />
       </dl>
     </section>
   );
@@ -189,7 +198,7 @@ function Holdings({ pool }: { pool: PoolResponse }) {
 
   return (
     <section>
-      <h2>Reserves</h2>
+      <h2>{t("Reserves")}</h2>
       <dl className="facts-list">
         {pool.assets.map(({ asset, decimals }, at) => (
           <div key={network.assetOf(asset).key}>
@@ -199,7 +208,7 @@ function Holdings({ pool }: { pool: PoolResponse }) {
         ))}
       </dl>
       <div className="more">
-        <Source of={[network.query("swap", { pool: { pool: pool.pool } })]} name="the reserves" />
+        <Source of={[network.query("swap", { pool: { pool: pool.pool } })]} name={t("the reserves")} />
       </div>
     </section>
   );

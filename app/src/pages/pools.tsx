@@ -1,5 +1,6 @@
 import { allPools } from "mars-sdk";
 import { Link } from "wouter";
+import { rich, t } from "../i18n";
 import { Answer } from "../ui/answer";
 import { useAnswer, useApp, useFarms, useTitle } from "../ui/hooks";
 import { PoolFigures, PoolMethods } from "../ui/pool-figures";
@@ -7,7 +8,7 @@ import { PoolRow } from "../ui/pool-row";
 import { Source } from "../ui/source";
 
 export default function Pools() {
-  useTitle("Pools");
+  useTitle(t("Pools"));
   const { network } = useApp();
   const question = allPools(network);
   const answer = useAnswer(question);
@@ -16,18 +17,20 @@ export default function Pools() {
   return (
     <>
       <div className="lead">
-        <h1>Pools</h1>
+        <h1>{t("Pools")}</h1>
         <p className="dim">
-          Liquidity providers earn the fees of their pool.
+          {t("Liquidity providers earn the fees of their pool.")}
           {farms && farms.length > 0 && (
             <>
               {" "}
-              Some pools earn XMS too. <Link href="/rewards">See your rewards</Link>
+              {rich("Some pools earn XMS too. <link>See your rewards</link>", {
+                link: <Link href="/rewards" />,
+              })}
             </>
           )}
         </p>
       </div>
-      <Answer of={answer} empty="There is no pool yet." hasContent={({ pools }) => pools.length > 0}>
+      <Answer of={answer} empty={t("There is no pool yet.")} hasContent={({ pools }) => pools.length > 0}>
         {({ pools }) => (
           <>
             <ul className="rows pools">
@@ -39,7 +42,7 @@ export default function Pools() {
             </ul>
             <PoolMethods />
             <div className="more">
-              <Source of={[question]} name="the pools" />
+              <Source of={[question]} name={t("the pools")} />
             </div>
           </>
         )}

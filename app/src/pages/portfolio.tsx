@@ -1,4 +1,5 @@
 import { Link } from "wouter";
+import { t } from "../i18n";
 import { formatDollars, formatSignificant, UNKNOWN } from "../money/amount";
 import { dollarValue, type Prices } from "../money/dollars";
 import type { Holding } from "../portfolio/holdings";
@@ -12,13 +13,13 @@ import { Unpriced } from "../ui/unpriced";
 import { usePrices } from "../ui/use-prices";
 
 export default function Portfolio() {
-  useTitle("Portfolio");
+  useTitle(t("Portfolio"));
   const address = useAccount()?.address;
   if (address !== undefined) return <Yours address={address} />;
   return (
     <div className="stack narrow">
-      <h1>Portfolio</h1>
-      <p>Connect a wallet to see what you hold, stake, lend and owe.</p>
+      <h1>{t("Portfolio")}</h1>
+      <p>{t("Connect a wallet to see what you hold, stake, lend and owe.")}</p>
       <Connect className="button main" />
     </div>
   );
@@ -41,14 +42,18 @@ function Yours({ address }: { address: string }) {
     <>
       <Recovery />
       <div className="lead">
-        <h1>{total === undefined ? "Portfolio" : `Your portfolio is worth ${formatDollars(total)}`}</h1>
+        <h1>
+          {total === undefined
+            ? t("Portfolio")
+            : t("Your portfolio is worth {amount}", { amount: formatDollars(total) })}
+        </h1>
         <div className="row">
           <Link href="/send" className="button quiet">
-            Send
+            {t("Send")}
           </Link>
           {network.has("gateway") && (
             <Link href="/gateway" className="button quiet">
-              Add funds
+              {t("Add funds")}
             </Link>
           )}
         </div>
@@ -56,7 +61,7 @@ function Yours({ address }: { address: string }) {
       <div className="beside portfolio">
         <Attention holdings={all} complete={complete && prices !== undefined} />
         <div className="limits">
-          {complete && all.length === 0 && <p>This account holds nothing yet.</p>}
+          {complete && all.length === 0 && <p>{t("This account holds nothing yet.")}</p>}
           {sections.map(
             ({ name, holdings }) =>
               (holdings.value?.length !== 0 || holdings.error !== undefined) && (
@@ -77,9 +82,10 @@ function Yours({ address }: { address: string }) {
           <Answer of={priced} height="3rem">
             {() => (
               <p className="dim small">
-                <Unpriced assets={unpriced.map(({ asset }) => asset.id)} /> Values use the oracle's prices,
-                and the market price of USDM. Notes and debts count as what is paid at their date. Membership
-                tokens, unclaimed airdrops, trade rewards and funds on other chains are not included.
+                <Unpriced assets={unpriced.map(({ asset }) => asset.id)} />{" "}
+                {t(
+                  "Values use the oracle's prices, and the market price of USDM. Notes and debts count as what is paid at their date. Membership tokens, unclaimed airdrops, trade rewards and funds on other chains are not included.",
+                )}
               </p>
             )}
           </Answer>
@@ -96,13 +102,13 @@ function Attention({ holdings, complete }: { holdings: Holding[]; complete: bool
   ];
   return (
     <section className="slip stack">
-      <h2>Needs attention</h2>
+      <h2>{t("Needs attention")}</h2>
       {notes.map(([text, { href, urgent }]) => (
         <p key={text} className={urgent ? "note bad" : "note"}>
           <Link href={href}>{text}</Link>
         </p>
       ))}
-      {notes.length === 0 && <p className="dim">{complete ? "Nothing at the moment." : UNKNOWN}</p>}
+      {notes.length === 0 && <p className="dim">{complete ? t("Nothing at the moment.") : UNKNOWN}</p>}
     </section>
   );
 }

@@ -1,5 +1,5 @@
 import type { Choice, ProposalResponse } from "mars-sdk/schema/governance";
-import { rich } from "../i18n";
+import { rich, t } from "../i18n";
 import { format, UNKNOWN } from "../money/amount";
 import { formatTime } from "../money/time";
 import { isOpen, proposalQuery } from "../proposal/proposal";
@@ -28,8 +28,8 @@ export default function Proposal() {
       of={answer}
       height="30rem"
       missing={
-        <Missing title="There is no such proposal" href="/dao">
-          See proposals
+        <Missing title={t("There is no such proposal")} href="/dao">
+          {t("See proposals")}
         </Missing>
       }
     >
@@ -51,7 +51,10 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
     <article className="beside proposal">
       <div className="proposal-head">
         <p className="dim">
-          Proposal {proposal.proposal} · {statusText(proposal, now)}
+          {t("Proposal {proposal} · {amount}", {
+            proposal: proposal.proposal,
+            amount: statusText(proposal, now),
+          })}
         </p>
         <h1>{title}</h1>
         {rest !== "" && <Markdown text={rest} level={2} />}
@@ -64,9 +67,13 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
         </section>
         {circulating && (
           <p>
-            Circulating XMS: <b>{format(BigInt(circulating.votes_for), 6, 0)}</b> for,{" "}
-            <b>{format(BigInt(circulating.against), 6, 0)}</b> against. This proposal needs a majority of
-            these votes too. XMS in vesting does not count here.
+            {rich(
+              "Circulating XMS: <b>{votesFor}</b> for, <b>{against}</b> against. This proposal needs a majority of these votes too. XMS in vesting does not count here.",
+              {
+                votesFor: format(BigInt(circulating.votes_for), 6, 0),
+                against: format(BigInt(circulating.against), 6, 0),
+              },
+            )}
           </p>
         )}
         {unqueued && <Timelock messages={messages} />}
@@ -76,7 +83,7 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
         {table && <Study table={table} proposal={proposal.proposal} />}
       </aside>
       <section className="proposal-body">
-        <h2>{messages.length > 0 ? "What it does" : "A vote on the text alone"}</h2>
+        <h2>{messages.length > 0 ? t("What it does") : t("A vote on the text alone")}</h2>
         {open && <Conflicts readings={readings} proposal={proposal.proposal} />}
         <ol>
           {readings.map((reading, at) => (
@@ -85,7 +92,9 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
           ))}
         </ol>
         {dry_run && (
-          <p className="dim claimed">The proposer's report of a simulation, unverified: {quote(dry_run)}</p>
+          <p className="dim claimed">
+            {t("The proposer's report of a simulation, unverified: {text}", { text: quote(dry_run) })}
+          </p>
         )}
         {proposal.status === "executed" && <Receipts proposal={proposal.proposal} />}
         {messages.length > 0 && open && <Trial messages={messages} />}
@@ -95,9 +104,9 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
 }
 
 const SIDES: { name: string; key: keyof ProposalResponse["tally"] }[] = [
-  { name: "For", key: "votes_for" },
-  { name: "Against", key: "against" },
-  { name: "Abstained", key: "abstain" },
+  { name: t("For"), key: "votes_for" },
+  { name: t("Against"), key: "against" },
+  { name: t("Abstained"), key: "abstain" },
 ];
 
 const Sides = ({ proposal }: { proposal: ProposalResponse }) => (
@@ -112,9 +121,9 @@ const Sides = ({ proposal }: { proposal: ProposalResponse }) => (
 );
 
 const CHOICES: { choice: Choice; name: string }[] = [
-  { choice: "for", name: "For" },
-  { choice: "against", name: "Against" },
-  { choice: "abstain", name: "Abstain" },
+  { choice: "for", name: t("For") },
+  { choice: "against", name: t("Against") },
+  { choice: "abstain", name: t("Abstain") },
 ];
 
 /** This account's vote, or the buttons to cast it. */
@@ -144,13 +153,13 @@ function Vote({ proposal: { proposal, status, snapshot_height } }: { proposal: P
   const votes = power === undefined ? UNKNOWN : format(BigInt(power), 6, 0);
   if (power === "0")
     return (
-      <p>You had no votes when this was proposed. XMS that you stake now counts for the next proposal.</p>
+      <p>
+        {t("You had no votes when this was proposed. XMS that you stake now counts for the next proposal.")}
+      </p>
     );
   return (
     <section className="stack">
-      <p>
-        You have <b>{votes}</b> votes. A vote cannot be changed.
-      </p>
+      <p>{rich("You have <b>{votes}</b> votes. A vote cannot be changed.", { votes })}</p>
       <div className="votes">
         {CHOICES.map(({ choice, name }) => (
           <ActionButton
@@ -186,17 +195,18 @@ function Next({ proposal }: { proposal: ProposalResponse }) {
   if (status === "succeeded" && messages.length > 0) {
     return (
       <section className="stack">
-        <p>Anybody can queue it for execution until {formatTime(expires, now)}.</p>
-        {act("queue", "Queue")}
+        <p>{t("Anybody can queue it for execution until {time}.", { time: formatTime(expires, now) })}</p>
+        {act("queue", t("Queue"))}
       </section>
     );
   }
-  if (status === "queued" && eta != null) return <p>Anybody can execute it from {formatTime(eta, now)}.</p>;
+  if (status === "queued" && eta != null)
+    return <p>{t("Anybody can execute it from {time}.", { time: formatTime(eta, now) })}</p>;
   if (status === "ready") {
     return (
       <section className="stack">
-        <p>Anybody can execute it until {formatTime(expires, now)}.</p>
-        {act("execute", "Execute")}
+        <p>{t("Anybody can execute it until {time}.", { time: formatTime(expires, now) })}</p>
+        {act("execute", t("Execute"))}
       </section>
     );
   }
@@ -214,8 +224,10 @@ function Receipts({ proposal }: { proposal: number }) {
   const told = given.filter((receipt) => receipt.data != null);
   return (
     <p className="note good">
-      <b>All messages were executed.</b>
-      {told.map(({ message, data }) => ` Message ${message} returned ${data}.`)}
+      <b>{t("All messages were executed.")}</b>
+      {told.map(
+        ({ message, data }) => ` ${t("Message {message} returned {data}.", { message, data: String(data) })}`,
+      )}
     </p>
   );
 }

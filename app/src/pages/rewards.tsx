@@ -2,7 +2,7 @@ import { allPools } from "mars-sdk";
 import type { PoolResponse as Farm, StakeResponse } from "mars-sdk/schema/incentives";
 import { Link } from "wouter";
 import { fundedPerDay, waits } from "../actions/farm";
-import { listOf } from "../i18n";
+import { listOf, rich, t } from "../i18n";
 import { format } from "../money/amount";
 import { ActionButton, ActionStatus } from "../ui/action-button";
 import { Answer, together } from "../ui/answer";
@@ -11,7 +11,7 @@ import { Source } from "../ui/source";
 import { TradeRewards } from "../ui/trade-rewards";
 
 export default function Rewards() {
-  useTitle("Rewards");
+  useTitle(t("Rewards"));
   const { network } = useApp();
   const account = useAccount();
   const farms = network.query("incentives", { pools: {} });
@@ -22,28 +22,30 @@ export default function Rewards() {
   const mine = staker[0]?.value;
   const names = (pool: number) => {
     const assets = pools.value?.pools.find((each) => each.pool === pool)?.assets;
-    return assets ? listOf(assets.map(({ asset }) => network.assetOf(asset).symbol)) : `Pool ${pool}`;
+    return assets
+      ? listOf(assets.map(({ asset }) => network.assetOf(asset).symbol))
+      : t("Pool {pool}", { pool });
   };
   return (
     <>
       <div className="lead">
-        <h1>Earn XMS for liquidity and trades</h1>
+        <h1>{t("Earn XMS for liquidity and trades")}</h1>
         <p className="dim">
-          A sixtieth of a reward is paid at once, the rest in parts every three days.
+          {t("A sixtieth of a reward is paid at once, the rest in parts every three days.")}
           {network.has("vesting") && (
             <>
               {" "}
-              <Link href="/vesting">See what was released</Link>
+              <Link href="/vesting">{t("See what was released")}</Link>
             </>
           )}
         </p>
       </div>
       <div className="limits">
         <section className="stack">
-          <h2>Liquidity</h2>
+          <h2>{t("Liquidity")}</h2>
           <Answer
             of={together(useAnswer(farms), pools, ...staker)}
-            empty="No pool earns rewards yet."
+            empty={t("No pool earns rewards yet.")}
             hasContent={([{ pools }]) => pools.length > 0}
           >
             {([{ pools }]) => (
@@ -62,7 +64,7 @@ export default function Rewards() {
           <Unlisted stakes={mine?.stakes ?? []} names={names} />
           <Harvest stakes={mine?.stakes ?? []} />
           <div className="more">
-            <Source of={[farms]} name="the rewards" />
+            <Source of={[farms]} name={t("the rewards")} />
           </div>
         </section>
         <TradeRewards />
@@ -81,16 +83,22 @@ function FarmRow({ farm, name, mine }: Props) {
           <b>{name}</b>
           <span className="dim">
             {mine && mine.lp !== "0"
-              ? `You stake ${format(BigInt(mine.lp), 6)} LP`
-              : "You stake nothing here"}
+              ? t("You stake {amount} LP", { amount: format(BigInt(mine.lp), 6) })
+              : t("You stake nothing here")}
           </span>
         </span>
         <span className="row-end">
-          <b>{format(fundedPerDay(farm), 6, 0)} XMS a day</b>
+          <b>{t("{amount} XMS a day", { amount: format(fundedPerDay(farm), 6, 0) })}</b>
           {waits(farm) && (
-            <span className="dim">once {format(BigInt(farm.min_staked), 6, 0)} LP are staked</span>
+            <span className="dim">
+              {t("once {amount} LP are staked", { amount: format(BigInt(farm.min_staked), 6, 0) })}
+            </span>
           )}
-          {mine && <span className="dim">You earned {format(BigInt(mine.owed), 6)} XMS</span>}
+          {mine && (
+            <span className="dim">
+              {t("You earned {amount} XMS", { amount: format(BigInt(mine.owed), 6) })}
+            </span>
+          )}
         </span>
       </Link>
     </li>
@@ -104,8 +112,11 @@ function Unlisted({ stakes, names }: { stakes: StakeResponse[]; names: (pool: nu
     .filter(({ pool, lp }) => lp !== "0" && farms?.every((farm) => farm.pool !== pool))
     .map(({ pool, lp }) => (
       <p key={pool} className="dim">
-        {names(pool)} no longer earns rewards.{" "}
-        <Link href={`/pools/${pool}`}>Unstake your {format(BigInt(lp), 6)} LP</Link>
+        {rich("{name} no longer earns rewards. <link>Unstake your {amount} LP</link>", {
+          name: names(pool),
+          link: <Link href={`/pools/${pool}`} />,
+          amount: format(BigInt(lp), 6),
+        })}
       </p>
     ));
 }
@@ -124,7 +135,7 @@ function Harvest({ stakes }: { stakes: StakeResponse[] }) {
           quiet
           calls={[{ contract: network.address("incentives"), msg }]}
         >
-          Collect {format(owed, 6)} XMS
+          {t("Collect {amount} XMS", { amount: format(owed, 6) })}
         </ActionButton>
       )}
       <ActionStatus place="harvest" />

@@ -1,4 +1,5 @@
 import { buy, saleOutcome, saleShare } from "../actions/sale";
+import { t } from "../i18n";
 import { format, formatPrice, ratio } from "../money/amount";
 import { formatCountdown, formatDuration, formatTime } from "../money/time";
 import { ExchangeForm } from "../ui/exchange";
@@ -10,14 +11,17 @@ import { Row } from "../ui/row";
 type Props = Raise<"sale">;
 
 export default function Sale() {
-  useTitle("Sale");
+  useTitle(t("Sale"));
   const { network } = useApp();
   return (
     <RaisePage
       contract="sale"
       title={title}
       intro={({ terms }) =>
-        `1 XMS costs ${formatPrice(terms.price)} ${network.assetOf(terms.asset).symbol} for everyone.`
+        t("1 XMS costs {price} {symbol} for everyone.", {
+          price: formatPrice(terms.price),
+          symbol: network.assetOf(terms.asset).symbol,
+        })
       }
       form={(raise) => <Form {...raise} />}
     >
@@ -29,18 +33,18 @@ export default function Sale() {
 function title({ terms, event, stage, now }: Props): string {
   switch (stage) {
     case "before":
-      return `The sale opens in ${formatCountdown(terms.start - now)}`;
+      return t("The sale opens in {duration}", { duration: formatCountdown(terms.start - now) });
     case "unfunded":
-      return "The sale opens once its XMS is funded";
+      return t("The sale opens once its XMS is funded");
     case "open":
-      return `${formatCountdown(event.end - now)} left to buy`;
+      return t("{duration} left to buy", { duration: formatCountdown(event.end - now) });
     case "over":
-      return "The sale has ended";
+      return t("The sale has ended");
     case "closed":
-      return `${format(BigInt(event.outcome?.sold ?? 0), 6, 0)} XMS were sold`;
+      return t("{amount} XMS were sold", { amount: format(BigInt(event.outcome?.sold ?? 0), 6, 0) });
     case "cancelled":
     case "expired":
-      return "The sale was cancelled";
+      return t("The sale was cancelled");
   }
 }
 
@@ -52,14 +56,17 @@ function Form({ terms, event, stage, had, now }: Props) {
       <CloseRaise
         contract="sale"
         message="finish"
-        about="Anyone can finish the sale now. After that, buyers can claim."
-        button={() => "Finish the sale"}
+        about={t("Anyone can finish the sale now. After that, buyers can claim.")}
+        button={() => t("Finish the sale")}
       />
     );
   }
   return (
     <p className="slip">
-      The sale is open from {formatTime(terms.start, now)} to {formatTime(event.end, now)}.
+      {t("The sale is open from {start} to {end}.", {
+        start: formatTime(terms.start, now),
+        end: formatTime(event.end, now),
+      })}
     </p>
   );
 }
@@ -79,31 +86,36 @@ function Sold({ terms, event, stage, had }: Props) {
     <>
       {(running || stage === "closed") && (
         <Meter
-          name="Sold"
+          name={t("Sold")}
           says={`${format(outcome.sold, 6, 0)} XMS`}
           done={ratio(outcome.sold, BigInt(terms.supply))}
-          from={`${units(paid)} paid`}
+          from={t("{amount} paid", { amount: units(paid) })}
           to={format(BigInt(terms.supply), 6, 0)}
         />
       )}
       {running && own > 0n && (
         <section>
-          <h2>Yours</h2>
+          <h2>{t("Yours")}</h2>
           <dl className="facts-list">
-            <Row name="Paid" value={units(own)} />
-            <Row name="If it ended now" value={`${format(mine.xms, 6)} XMS`} />
-            <Row name="Paid back" value={units(mine.refund)} />
+            <Row name={t("Paid")} value={units(own)} />
+            <Row name={t("If it ended now")} value={`${format(mine.xms, 6)} XMS`} />
+            <Row name={t("Paid back")} value={units(mine.refund)} />
           </dl>
         </section>
       )}
       <div className="stack dim">
         <p>
-          If more is paid than there is XMS, everyone gets the same part, and the rest of the payment back.
-          The XMS is released over {formatDuration(terms.release)} from the end of the sale.
+          {t(
+            "If more is paid than there is XMS, everyone gets the same part, and the rest of the payment back. The XMS is released over {duration} from the end of the sale.",
+            { duration: formatDuration(terms.release) },
+          )}
         </p>
         {cap > 0n && (
           <p>
-            One address can pay {units(cap)} at most. This does not stop anyone from using several addresses.
+            {t(
+              "One address can pay {amount} at most. This does not stop anyone from using several addresses.",
+              { amount: units(cap) },
+            )}
           </p>
         )}
       </div>

@@ -2,28 +2,29 @@ import { balance, lossAt, mapQuery, send } from "mars-sdk";
 import { useState } from "react";
 import type { Exchange } from "../actions/exchange";
 import { isAddressOf } from "../actions/transfer";
+import { t } from "../i18n";
 import { ExchangeForm } from "../ui/exchange";
 import { useAccount, useApp, useTitle } from "../ui/hooks";
 
 /** Sends an asset to an address on this chain. */
 export default function Send() {
-  useTitle("Send");
+  useTitle(t("Send"));
   const { network } = useApp();
   const you = useAccount()?.address;
   const [typed, type] = useState("");
   const { chain_id: to, bech32_prefix: prefix } = network.file;
   const recipient = typed.toLowerCase();
   const problem = !isAddressOf(typed, prefix)
-    ? `This is not an address on ${to}.`
+    ? t("This is not an address on {to}.", { to })
     : recipient === you
-      ? "This is your own address."
+      ? t("This is your own address.")
       : lossAt(network, recipient);
   const exchange: Exchange = {
-    verb: "Send",
-    payLabel: "You send",
+    verb: t("Send"),
+    payLabel: t("You send"),
     pays: network.assets.toSorted((a, b) => Number(b.symbol === "USDM") - Number(a.symbol === "USDM")),
     gets: [],
-    ...(problem !== undefined && { missing: `Enter an address on ${to}` }),
+    ...(problem !== undefined && { missing: t("Enter an address on {to}", { to }) }),
     previews: ({ pay: asset, amount }) =>
       you === undefined || problem !== undefined
         ? []
@@ -32,7 +33,7 @@ export default function Send() {
               outcome: {
                 pays: [{ asset, amount }],
                 gets: [],
-                facts: [{ name: "Goes to", value: recipient }],
+                facts: [{ name: t("Goes to"), value: recipient }],
                 calls: () => [send(recipient, { asset, amount })],
               },
             })),
@@ -41,13 +42,13 @@ export default function Send() {
   return (
     <>
       <div className="lead">
-        <h1>Send to an address</h1>
+        <h1>{t("Send to an address")}</h1>
       </div>
       <div className="desk">
         <ExchangeForm exchange={exchange} place="send">
           <div className="field">
             <label className="label" htmlFor="recipient">
-              To an address on {to}
+              {t("To an address on {to}", { to })}
             </label>
             <input
               id="recipient"
@@ -65,12 +66,13 @@ export default function Send() {
         </ExchangeForm>
         <section className="limits">
           <p className="dim">
-            A transfer cannot be undone. You cannot enter a memo here, so use your wallet for an exchange that
-            asks for one.
+            {t(
+              "A transfer cannot be undone. You cannot enter a memo here, so use your wallet for an exchange that asks for one.",
+            )}
           </p>
           {you !== undefined && (
             <section>
-              <h2>Your address, to receive</h2>
+              <h2>{t("Your address, to receive")}</h2>
               <p className="address">{you}</p>
             </section>
           )}

@@ -3,6 +3,7 @@ import { useMemo, useState } from "react";
 import { Link } from "wouter";
 
 import { stake, unstake } from "../actions/stake";
+import { rich, t } from "../i18n";
 import { format, formatExact, percent } from "../money/amount";
 import { formatTime } from "../money/time";
 import { ActionButton, ActionStatus } from "../ui/action-button";
@@ -14,11 +15,11 @@ import { Row } from "../ui/row";
 import { Source } from "../ui/source";
 import { Tabs } from "../ui/tabs";
 
-const WAYS = { stake: "Stake", unstake: "Unstake" };
+const WAYS = { stake: t("Stake"), unstake: t("Unstake") };
 const DAY = 86_400n;
 
 export default function Stake() {
-  useTitle("Stake");
+  useTitle(t("Stake"));
   const { network } = useApp();
   const [way, choose] = useState<keyof typeof WAYS>("stake");
   const apr = network.query("staking", { apr: {} });
@@ -28,8 +29,12 @@ export default function Stake() {
   return (
     <>
       <div className="lead">
-        <h1>{rate ? `Staked XMS earns ${percent(BigInt(rate))} a year` : "Stake XMS to earn and to vote"}</h1>
-        <Tabs name="Direction" of={WAYS} chosen={way} choose={choose} />
+        <h1>
+          {rate
+            ? t("Staked XMS earns {percent} a year", { percent: percent(BigInt(rate)) })
+            : t("Stake XMS to earn and to vote")}
+        </h1>
+        <Tabs name={t("Direction")} of={WAYS} chosen={way} choose={choose} />
       </div>
       <div className="desk">
         <Form way={way} />
@@ -38,19 +43,22 @@ export default function Stake() {
           <Answer of={answer}>
             {([, { staked, emission, buy_back }]) => (
               <section>
-                <h2>Rewards</h2>
+                <h2>{t("Rewards")}</h2>
                 <dl className="facts-list">
-                  <Row name="Emission" value={`${aDay(emission)} XMS a day`} />
-                  <Row name="Buy-backs from fees" value={`${aDay(buy_back)} XMS a day`} />
-                  <Row name="Total staked" value={`${format(BigInt(staked), 6, 0)} XMS`} />
+                  <Row name={t("Emission")} value={t("{amount} XMS a day", { amount: aDay(emission) })} />
+                  <Row
+                    name={t("Buy-backs from fees")}
+                    value={t("{amount} XMS a day", { amount: aDay(buy_back) })}
+                  />
+                  <Row name={t("Total staked")} value={`${format(BigInt(staked), 6, 0)} XMS`} />
                 </dl>
                 {rate && (
                   <p className="dim">
-                    The yearly rate is the emission over 360 days, without compounding or buy-backs.
+                    {t("The yearly rate is the emission over 360 days, without compounding or buy-backs.")}
                   </p>
                 )}
                 <div className="more">
-                  <Source of={[apr, pool]} name="the rate" />
+                  <Source of={[apr, pool]} name={t("the rate")} />
                 </div>
               </section>
             )}
@@ -83,10 +91,10 @@ function Yours() {
   const answer = useAnswer(question);
   const staking = network.address("staking");
   if (account === undefined) return null;
-  const empty = "You have nothing staked.";
+  const empty = t("You have nothing staked.");
   return (
     <section className="stack">
-      <h2>Your stake</h2>
+      <h2>{t("Your stake")}</h2>
       <Answer
         of={answer}
         empty={empty}
@@ -95,13 +103,22 @@ function Yours() {
         {({ stake, owed, boost, power, delegate, unbonding }) => (
           <div className="stack">
             <dl className="facts-list">
-              <Row name="Staked" value={`${format(BigInt(stake), 6)} XMS`} />
+              <Row name={t("Staked")} value={`${format(BigInt(stake), 6)} XMS`} />
               <Row
-                name="Votes"
-                value={delegate ? `Delegated to …${delegate.slice(-5)}` : format(BigInt(power), 6, 0)}
+                name={t("Votes")}
+                value={
+                  delegate
+                    ? t("Delegated to …{delegate}", { delegate: delegate.slice(-5) })
+                    : format(BigInt(power), 6, 0)
+                }
               />
-              <Row name="Rewards" value={`${formatExact(BigInt(owed), 6)} XMS`} />
-              {boost ? <Row name="Boost" value={`${percent(boost)} more, from what you wear`} /> : null}
+              <Row name={t("Rewards")} value={`${formatExact(BigInt(owed), 6)} XMS`} />
+              {boost ? (
+                <Row
+                  name={t("Boost")}
+                  value={t("{percent} more, from what you wear", { percent: percent(boost) })}
+                />
+              ) : null}
             </dl>
             {BigInt(owed) > 0n && (
               <div className="row">
@@ -110,21 +127,21 @@ function Yours() {
                   quiet
                   calls={[{ contract: staking, msg: { claim: { restake: false } } }]}
                 >
-                  Claim rewards
+                  {t("Claim rewards")}
                 </ActionButton>
                 <ActionButton
                   place="restake"
                   quiet
                   calls={[{ contract: staking, msg: { claim: { restake: true } } }]}
                 >
-                  Stake rewards
+                  {t("Stake rewards")}
                 </ActionButton>
               </div>
             )}
             {unbonding.length > 0 && <Unbondings parts={unbonding} />}
             <ActionStatus place="unbonding" />
             <Delegate contract="staking" to={delegate ?? undefined} />
-            <Link href="/dao">See proposals</Link>
+            <Link href="/dao">{t("See proposals")}</Link>
           </div>
         )}
       </Answer>
@@ -144,15 +161,12 @@ function Unbondings({ parts }: { parts: Unbonding[] }) {
         {parts.map(({ amount, release }) => (
           <li key={release}>
             <span>
-              {release <= now ? (
-                <>
-                  <b>{format(BigInt(amount), 6)} XMS</b> can be withdrawn
-                </>
-              ) : (
-                <>
-                  <b>{format(BigInt(amount), 6)} XMS</b> is released on {formatTime(release, now)}
-                </>
-              )}
+              {release <= now
+                ? rich("<b>{amount} XMS</b> can be withdrawn", { amount: format(BigInt(amount), 6) })
+                : rich("<b>{amount} XMS</b> is released on {time}", {
+                    amount: format(BigInt(amount), 6),
+                    time: formatTime(release, now),
+                  })}
             </span>
             <ActionButton
               place="unbonding"
@@ -160,7 +174,7 @@ function Unbondings({ parts }: { parts: Unbonding[] }) {
               quiet
               calls={[{ contract: staking, msg: { rebond: { amount } } }]}
             >
-              Stake again
+              {t("Stake again")}
             </ActionButton>
           </li>
         ))}
@@ -172,7 +186,7 @@ function Unbondings({ parts }: { parts: Unbonding[] }) {
           quiet
           calls={[{ contract: staking, msg: { withdraw: {} } }]}
         >
-          Withdraw
+          {t("Withdraw")}
         </ActionButton>
       )}
     </>

@@ -3,24 +3,27 @@ import type { PoolResponse } from "mars-sdk/schema/swap";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import { swap } from "../actions/swap";
+import { rich, t } from "../i18n";
 import { Answer } from "../ui/answer";
 import { ExchangeForm } from "../ui/exchange";
 import { useAccount, useAnswer, useApp, useTitle } from "../ui/hooks";
 import { PoolRow } from "../ui/pool-row";
 
 export default function Swap() {
-  useTitle("Swap");
+  useTitle(t("Swap"));
   const { network } = useApp();
   const answer = useAnswer(allPools(network));
   const empty = (
     <p>
-      There is no pool with liquidity yet. <Link href="/pools">See all pools</Link>
+      {rich("There is no pool with liquidity yet. <link>See all pools</link>", {
+        link: <Link href="/pools" />,
+      })}
     </p>
   );
   return (
     <>
       <div className="lead">
-        <h1>Swap</h1>
+        <h1>{t("Swap")}</h1>
       </div>
       <Answer
         of={answer}
@@ -52,17 +55,19 @@ function Desk({ pools }: { pools: PoolResponse[] }) {
       <ExchangeForm exchange={exchange} place="swap" />
       <section className="limits">
         <div>
-          <h2>Pools</h2>
+          <h2>{t("Pools")}</h2>
           <ul className="rows">
             {pools.map((pool) => (
               <PoolRow key={pool.pool} pool={pool} />
             ))}
           </ul>
         </div>
-        <p className="dim">The app compares every route through these pools and uses the best one.</p>
+        <p className="dim">{t("The app compares every route through these pools and uses the best one.")}</p>
         {miner !== undefined && (
           <p className="dim">
-            Your trades can earn XMS. <Link href="/rewards">See your rewards</Link>
+            {rich("Your trades can earn XMS. <link>See your rewards</link>", {
+              link: <Link href="/rewards" />,
+            })}
           </p>
         )}
       </section>

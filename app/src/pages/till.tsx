@@ -5,7 +5,7 @@ import type { MerchantResponse } from "mars-sdk/schema/payments";
 import { type FormEvent, useCallback, useEffect, useState } from "react";
 import { invoiceAmount } from "../actions/pay-invoice";
 import { hasChanged, settles, type Till, tillOf } from "../actions/till";
-import { rich } from "../i18n";
+import { rich, t } from "../i18n";
 import { format } from "../money/amount";
 import { formatCountdown } from "../money/time";
 import { parseTyped } from "../money/typed";
@@ -23,7 +23,7 @@ const VALID_FOR = 15 * 60;
 const MINIMUM = 10_000n;
 
 export default function Page() {
-  useTitle("Till");
+  useTitle(t("Till"));
   const [till, set] = useState(storedTill);
   const open = useCallback((next: Till | undefined) => {
     storeTill(next);
@@ -33,7 +33,7 @@ export default function Page() {
     return (
       <>
         <div className="lead">
-          <h1>Get paid in USDM, whatever people pay with</h1>
+          <h1>{t("Get paid in USDM, whatever people pay with")}</h1>
         </div>
         <TillSetup done={open} />
       </>
@@ -79,20 +79,28 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
             )}
             <ShopWarnings shop={shop} />
             {publicKey !== "" && !shop.details.keys.includes(publicKey) && (
-              <p className="note bad">The shop has removed this till, so nobody can pay its invoices.</p>
+              <p className="note bad">
+                {t("The shop has removed this till, so nobody can pay its invoices.")}
+              </p>
             )}
             <p className="dim">
-              Payments to shop {shop.merchant} go to <span className="address">{shop.details.payout}</span>.
+              {rich("Payments to shop {merchant} go to <address>{payout}</address>.", {
+                merchant: shop.merchant,
+                payout: shop.details.payout,
+              })}
             </p>
           </div>
           <section>
             <p className="dim">
-              {format(BigInt(shop.paid), 6)} USDM were paid, and {format(BigInt(shop.refunded), 6)} refunded.
+              {t("{paid} USDM were paid, and {refunded} refunded.", {
+                paid: format(BigInt(shop.paid), 6),
+                refunded: format(BigInt(shop.refunded), 6),
+              })}
             </p>
             <MerchantPayments merchant={shop} />
             <div className="more">
               <button type="button" className="plain" onClick={() => store(undefined)}>
-                Use this device for another shop
+                {t("Use this device for another shop")}
               </button>
             </div>
           </section>
@@ -108,9 +116,7 @@ type ChangedProps = { till: Till; shop: MerchantResponse; accept: () => void };
 function Changed({ till: { seen }, shop: { details }, accept }: ChangedProps) {
   return (
     <section className="slip stack">
-      <h1>
-        <bdi>{details.name}</bdi> has changed
-      </h1>
+      <h1>{rich("<bdi>{name}</bdi> has changed", { name: details.name })}</h1>
       {seen?.payout !== details.payout && (
         <p className="note bad" role="alert">
           {rich(
@@ -127,9 +133,9 @@ function Changed({ till: { seen }, shop: { details }, accept }: ChangedProps) {
           })}
         </p>
       )}
-      <p>Ask the owner of your shop before you go on.</p>
+      <p>{t("Ask the owner of your shop before you go on.")}</p>
       <button type="button" className="button quiet" onClick={accept}>
-        Accept the change
+        {t("Accept the change")}
       </button>
     </section>
   );
@@ -164,7 +170,7 @@ function Charge({ name, till, ask }: ChargeProps) {
       </h1>
       <div className="field">
         <label className="label" htmlFor="charge">
-          Amount in USDM
+          {t("Amount in USDM")}
         </label>
         <div className="amount">
           <input
@@ -179,16 +185,18 @@ function Charge({ name, till, ask }: ChargeProps) {
       </div>
       {text !== "" && !valid && (
         <p className="note bad">
-          {typeof amount === "string" ? amount : `An invoice is ${format(MINIMUM, 6)} USDM or more.`}
+          {typeof amount === "string"
+            ? amount
+            : t("An invoice is {amount} USDM or more.", { amount: format(MINIMUM, 6) })}
         </p>
       )}
       {error !== undefined && (
         <p className="note bad" role="alert">
-          <b>No invoice was made.</b> {error}
+          <b>{t("No invoice was made.")}</b> {error}
         </p>
       )}
       <button type="submit" className="button main" disabled={!valid}>
-        Charge
+        {t("Charge")}
       </button>
     </form>
   );
@@ -206,37 +214,41 @@ function Waiting({ asked: { invoice, link }, done }: { asked: Asked; done: () =>
   const paid = payment && settles(payment, invoice);
   return (
     <section className="slip stack">
-      <h1>{paid ? `${amount} paid` : amount}</h1>
+      <h1>{paid ? t("{amount} paid", { amount }) : amount}</h1>
       {paid ? (
         <p className="note good" role="status">
-          <b>The money is at the address below.</b> Invoice {id}.
+          {rich("<b>The money is at the address below.</b> Invoice {id}.", { id })}
         </p>
       ) : payment ? (
         <p className="note bad" role="alert">
-          <b>Not paid.</b> Invoice {id} was paid with {invoiceAmount(payment)} instead. A till key of this
-          shop signed that amount, and may be stolen.
+          {rich(
+            "<b>Not paid.</b> Invoice {id} was paid with {amount} instead. A till key of this shop signed that amount, and may be stolen.",
+            { id, amount: invoiceAmount(payment) },
+          )}
         </p>
       ) : answer.value === undefined ? (
         <Answer of={answer} height="20rem">
           {() => null}
         </Answer>
       ) : over ? (
-        <p className="note bad">This invoice has expired.</p>
+        <p className="note bad">{t("This invoice has expired.")}</p>
       ) : (
         <>
-          <Qr text={link} name={`Payment link for ${amount}`} />
-          <p className="dim">Scan it with a phone. Valid for {formatCountdown(expiry - now)}.</p>
+          <Qr text={link} name={t("Payment link for {amount}", { amount })} />
+          <p className="dim">
+            {t("Scan it with a phone. Valid for {duration}.", { duration: formatCountdown(expiry - now) })}
+          </p>
           <button
             type="button"
             className="button quiet"
             onClick={() => void navigator.clipboard.writeText(link).then(() => copy(true))}
           >
-            {copied ? "Copied" : "Copy the link"}
+            {copied ? t("Copied") : t("Copy the link")}
           </button>
         </>
       )}
       <button type="button" className={payment || over ? "button main" : "button quiet"} onClick={done}>
-        {payment || over ? "Next customer" : "Cancel"}
+        {payment || over ? t("Next customer") : t("Cancel")}
       </button>
     </section>
   );

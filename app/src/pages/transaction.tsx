@@ -17,7 +17,7 @@ type Found = Transaction & { time: number | null };
 
 export default function Page() {
   const hash = useParams<{ hash: string }>().hash.toUpperCase();
-  useTitle("Transaction");
+  useTitle(t("Transaction"));
   const { live } = useApp();
   const valid = /^[\dA-F]{64}$/.test(hash);
   const read = async (): Promise<Found> => {
@@ -26,8 +26,8 @@ export default function Page() {
   };
   const answer = useLoad(["transaction", hash], valid ? read : undefined);
   const missing = (
-    <Missing title="This node does not know the transaction" href="/activity">
-      Activity
+    <Missing title={t("This node does not know the transaction")} href="/activity">
+      {t("Activity")}
     </Missing>
   );
   if (!valid) return missing;
@@ -50,11 +50,11 @@ function Told({ found }: { found: Found }) {
     <article className="page">
       <section>
         <p className="dim">
-          {time === null ? "This node no longer has the date" : formatTime(time, now)} ·{" "}
-          {`Block ${formatCount(Number(height))}`}
+          {time === null ? t("This node no longer has the date") : formatTime(time, now)} ·{" "}
+          {t("Block {count}", { count: formatCount(Number(height)) })}
           {result.gas_used && ` · ${t("{count} gas", { count: formatCount(Number(result.gas_used)) })}`}
         </p>
-        <h1>{result.code ? "Failed: nothing was changed" : (told[0] ?? "Done")}</h1>
+        <h1>{result.code ? t("Failed: nothing was changed") : (told[0] ?? t("Done"))}</h1>
         {told.slice(1).map((sentence) => (
           <p key={sentence}>{sentence}.</p>
         ))}
@@ -73,8 +73,8 @@ function Told({ found }: { found: Found }) {
       </section>
       <Trace hash={hash} />
       <section>
-        <h2>Events</h2>
-        <Json of={protocolEvents(result.events)} name="Raw events" />
+        <h2>{t("Events")}</h2>
+        <Json of={protocolEvents(result.events)} name={t("Raw events")} />
       </section>
     </article>
   );
@@ -91,9 +91,9 @@ function Trace({ hash }: { hash: string }) {
   return (
     <section>
       <button type="button" className="button quiet" onClick={() => void read()}>
-        Show the trace
+        {t("Show the trace")}
       </button>
-      {steps !== undefined && <Json of={steps} name="Trace" />}
+      {steps !== undefined && <Json of={steps} name={t("Trace")} />}
     </section>
   );
 }

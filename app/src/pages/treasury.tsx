@@ -16,7 +16,7 @@ const whole = (amount: string | bigint) => format(BigInt(amount), 6, 0);
 
 /** The balance sheet of the treasury. */
 export default function Treasury() {
-  useTitle("Treasury");
+  useTitle(t("Treasury"));
   const { network } = useApp();
   const solvency = network.query("treasury", { solvency: {} });
   const assets = network.query("treasury", { assets: {} });
@@ -28,25 +28,28 @@ export default function Treasury() {
           <section>
             <Recovery />
             <h1>
-              ${whole(books.external_low)} of assets back {whole(books.user_owned)} USDM
+              {t("{externalLow} of assets back {userOwned} USDM", {
+                externalLow: `$${whole(books.external_low)}`,
+                userOwned: whole(books.user_owned),
+              })}
             </h1>
             <Unpriced assets={books.unpriced} />
             <Composition of={books.external} />
             <dl className="facts-list narrow">
-              <Row name="Surplus" value={`$${whole(books.surplus)}`} />
-              <Row name="XMS reserve" value={`${whole(books.reserve)} XMS`} />
+              <Row name={t("Surplus")} value={`$${whole(books.surplus)}`} />
+              <Row name={t("XMS reserve")} value={`${whole(books.reserve)} XMS`} />
               <Row
-                name="Market value of XMS"
+                name={t("Market value of XMS")}
                 value={
                   books.control_ratio
-                    ? `${format(BigInt(books.control_ratio), 4, 1)} times the assets`
-                    : "Unknown"
+                    ? t("{amount} times the assets", { amount: format(BigInt(books.control_ratio), 4, 1) })
+                    : t("Unknown")
                 }
               />
-              <Row name="Spending limit left today" value={`$${whole(books.spend_left)}`} />
+              <Row name={t("Spending limit left today")} value={`$${whole(books.spend_left)}`} />
             </dl>
             <div className="more">
-              <Source of={[solvency]} name="this balance" />
+              <Source of={[solvency]} name={t("this balance")} />
             </div>
           </section>
           <TreasuryAssets held={held} />
@@ -60,10 +63,10 @@ export default function Treasury() {
 }
 
 const LEVELS = {
-  stable: "Stablecoins",
-  gold: "Digital gold",
-  layer_one: "Layer-1 coins",
-  defi: "DeFi tokens",
+  stable: t("Stablecoins"),
+  gold: t("Digital gold"),
+  layer_one: t("Layer-1 coins"),
+  defi: t("DeFi tokens"),
 };
 
 /** The assets by risk class, on one bar. */
@@ -94,7 +97,7 @@ function Composition({ of }: { of: Record<keyof typeof LEVELS, string> }) {
   );
 }
 
-const KINDS = { usdm: "Liquidity for USDM", xms: "Liquidity for XMS", yield: "Yield" };
+const KINDS = { usdm: t("Liquidity for USDM"), xms: t("Liquidity for XMS"), yield: t("Yield") };
 
 /** What an open position pairs with XMS is surplus, and is not counted among the assets. */
 const isBacking = ({ kind, exit_only }: Position) => kind !== "xms" || exit_only;
@@ -105,20 +108,20 @@ function Positions() {
   const positions = useAnswer(question).value?.positions ?? [];
   const columns: Column<(typeof positions)[number]>[] = [
     {
-      name: "Pool",
+      name: t("Pool"),
       text: ({ position }) =>
         `${position.pool}: ${listOf(position.assets.map((asset) => network.assetOf(asset).symbol))}`,
     },
-    { name: "Purpose", text: ({ position }) => KINDS[position.kind] },
-    { name: "Backs USDM", text: ({ position }) => (isBacking(position) ? "Yes" : "No") },
-    { name: "Worth", text: ({ position, fair }) => fairText(network, position, fair) },
-    { name: "USDM minted", number: true, text: ({ position }) => whole(position.minted) },
-    { name: "Cap", number: true, text: ({ position }) => `$${whole(position.cap)}` },
+    { name: t("Purpose"), text: ({ position }) => KINDS[position.kind] },
+    { name: t("Backs USDM"), text: ({ position }) => (isBacking(position) ? t("Yes") : t("No")) },
+    { name: t("Worth"), text: ({ position, fair }) => fairText(network, position, fair) },
+    { name: t("USDM minted"), number: true, text: ({ position }) => whole(position.minted) },
+    { name: t("Cap"), number: true, text: ({ position }) => `$${whole(position.cap)}` },
   ];
   if (positions.length === 0) return null;
   return (
     <Table
-      name="Liquidity positions"
+      name={t("Liquidity positions")}
       columns={columns}
       rows={positions}
       id={({ position }) => String(position.pool)}
@@ -145,7 +148,7 @@ function Invariants() {
   const answer = useAnswer(question);
   return (
     <section>
-      <h2>Invariants</h2>
+      <h2>{t("Invariants")}</h2>
       <Answer of={answer}>
         {({ invariants }) => {
           const broken = invariants.filter((law) => !law.holds);
@@ -161,10 +164,12 @@ function Invariants() {
                   {broken.map((law) => invariantName(network, law.name)).join(", ")}
                 </p>
               ) : (
-                <p className="note good">All {invariants.length} invariants of the balance sheet hold.</p>
+                <p className="note good">
+                  {t("All {count} invariants of the balance sheet hold.", { count: invariants.length })}
+                </p>
               )}
               <details>
-                <summary>Show all</summary>
+                <summary>{t("Show all")}</summary>
                 <ul className="invariants">
                   {invariants.map(({ name, left, relation, right }) => (
                     <li key={name}>
@@ -181,7 +186,7 @@ function Invariants() {
         }}
       </Answer>
       <div className="more">
-        <Source of={[question]} name="the invariants" />
+        <Source of={[question]} name={t("the invariants")} />
       </div>
     </section>
   );

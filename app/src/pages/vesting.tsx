@@ -1,7 +1,7 @@
 import type { AccountResponse, GrantResponse } from "mars-sdk/schema/vesting";
 
 import { allReleased, releases } from "../actions/vesting";
-import { rich } from "../i18n";
+import { rich, t } from "../i18n";
 import { format, ratio } from "../money/amount";
 import { formatTime } from "../money/time";
 import { ActionButton, ActionStatus } from "../ui/action-button";
@@ -17,7 +17,7 @@ import { Source } from "../ui/source";
 const xms = (amount: bigint | string) => `${format(BigInt(amount), 6)} XMS`;
 
 export default function Vesting() {
-  useTitle("Vesting");
+  useTitle(t("Vesting"));
   const { network } = useApp();
   const account = useAccount();
   const config = useAnswer(network.query("vesting", { config: {} }));
@@ -27,10 +27,10 @@ export default function Vesting() {
     return (
       <>
         <div className="lead">
-          <h1>XMS that is released over time</h1>
+          <h1>{t("XMS that is released over time")}</h1>
         </div>
         <div className="stack">
-          <p>Connect a wallet to see what is yours now, and when the rest will be.</p>
+          <p>{t("Connect a wallet to see what is yours now, and when the rest will be.")}</p>
           <Connect className="button main" />
         </div>
       </>
@@ -44,7 +44,7 @@ export default function Vesting() {
           <Accept you={found.address} />
           <ActionStatus place="accept" />
           <div className="more">
-            <Source of={[question]} name="your vesting XMS" />
+            <Source of={[question]} name={t("your vesting XMS")} />
           </div>
         </>
       )}
@@ -64,26 +64,28 @@ function Yours({ account, launchedAt }: Props) {
     return (
       <>
         <div className="lead">
-          <h1>You have no vesting XMS</h1>
+          <h1>{t("You have no vesting XMS")}</h1>
         </div>
         <ActionStatus place="vesting" />
-        <p>The bonus of the launch, XMS from the sale, and rewards for liquidity and trades appear here.</p>
+        <p>
+          {t("The bonus of the launch, XMS from the sale, and rewards for liquidity and trades appear here.")}
+        </p>
       </>
     );
   }
   return (
     <>
       <div className="lead">
-        <h1>{xms(ready)} can be claimed now</h1>
+        <h1>{t("{amount} can be claimed now", { amount: xms(ready) })}</h1>
       </div>
       <div className="desk">
         <section className="slip stack">
           <Meter
-            name="Still here"
-            says={`${xms(ready)} now`}
+            name={t("Still here")}
+            says={t("{amount} now", { amount: xms(ready) })}
             done={ratio(ready, ready + later)}
-            from={`${xms(later)} later`}
-            to={end === undefined ? "" : `All by ${formatTime(end, now)}`}
+            from={t("{amount} later", { amount: xms(later) })}
+            to={end === undefined ? "" : t("All by {time}", { time: formatTime(end, now) })}
           />
           <ActionButton
             place="vesting"
@@ -91,13 +93,17 @@ function Yours({ account, launchedAt }: Props) {
             disabled={ready === 0n}
             calls={[{ contract: network.address("vesting"), msg: { claim: {} } }]}
           >
-            Claim {xms(ready)}
+            {t("Claim {amount}", { amount: xms(ready) })}
           </ActionButton>
           <ActionStatus place="vesting" />
           <dl className="facts-list">
             <Row
-              name="Votes"
-              value={delegate ? `Delegated to …${delegate.slice(-5)}` : format(BigInt(power), 6, 0)}
+              name={t("Votes")}
+              value={
+                delegate
+                  ? t("Delegated to …{delegate}", { delegate: delegate.slice(-5) })
+                  : format(BigInt(power), 6, 0)
+              }
             />
           </dl>
           <Delegate contract="vesting" to={delegate ?? undefined} />
@@ -110,7 +116,7 @@ function Yours({ account, launchedAt }: Props) {
           ))}
           {harvests.length > 0 && (
             <section>
-              <h2>Rewards</h2>
+              <h2>{t("Rewards")}</h2>
               <ul className="parts">
                 {harvests.map(({ next_release, part, parts_left }) => (
                   <li key={parts_left}>
@@ -137,13 +143,15 @@ function Grant({ grant, launchedAt }: { grant: GrantResponse; launchedAt: number
   const { released, total, schedule } = grant;
   const dates = releases(schedule, launchedAt, now);
   const name =
-    dates?.next === undefined ? xms(total) : `${xms(total)}, next part on ${formatTime(dates.next, now)}`;
+    dates?.next === undefined
+      ? xms(total)
+      : t("{amount}, next part on {time}", { amount: xms(total), time: formatTime(dates.next, now) });
   return (
     <Meter
       name={name}
-      says={`${xms(released)} released`}
+      says={t("{amount} released", { amount: xms(released) })}
       done={ratio(BigInt(released), BigInt(total))}
-      from={dates === undefined ? "Begins with the launch" : formatTime(dates.from, now)}
+      from={dates === undefined ? t("Begins with the launch") : formatTime(dates.from, now)}
       to={dates === undefined ? "" : formatTime(dates.end, now)}
     />
   );

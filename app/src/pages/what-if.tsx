@@ -1,6 +1,6 @@
 import "../ui/look/what-if.css";
 
-import { t } from "../i18n";
+import { rich, t } from "../i18n";
 import { dollars, type Scenario, scenarios } from "../lab/scenarios";
 import { formatDollars } from "../money/amount";
 import { useTitle } from "../ui/hooks";
@@ -8,21 +8,22 @@ import { Row } from "../ui/row";
 
 /** What USDM does when many leave it, as simulated before. */
 export default function WhatIf() {
-  useTitle("What if");
+  useTitle(t("What if"));
   const worst = Math.min(...scenarios.map((scenario) => scenario.lowest));
   return (
     <>
       <div className="lead">
         <h1>
-          What if everybody sells? In {scenarios.length} simulations, the lowest price of USDM was{" "}
-          {dollars(worst)}
+          {t("What if everybody sells? In {count} simulations, the lowest price of USDM was {price}", {
+            count: scenarios.length,
+            price: dollars(worst),
+          })}
         </h1>
       </div>
       <p className="dim what-if-words">
-        Simulated holders, arbitrageurs and attackers act on the contracts of this protocol. Other designs of
-        stablecoins face the same people. They are not real people, and no simulation is a guarantee. Prices
-        are read after every trade, before arbitrage reacts. A keeper is a bot that arbitrages for a smaller
-        gain.
+        {t(
+          "Simulated holders, arbitrageurs and attackers act on the contracts of this protocol. Other designs of stablecoins face the same people. They are not real people, and no simulation is a guarantee. Prices are read after every trade, before arbitrage reacts. A keeper is a bot that arbitrages for a smaller gain.",
+        )}
       </p>
       <ul className="rows what-if">
         {scenarios.map((scenario) => (
@@ -31,7 +32,7 @@ export default function WhatIf() {
               <summary>
                 <b>{scenario.title}</b>
                 <span>
-                  <span className="dim">lowest</span> {dollars(scenario.lowest)}
+                  <span className="dim">{t("lowest")}</span> {dollars(scenario.lowest)}
                 </span>
               </summary>
               <Details scenario={scenario} />
@@ -40,8 +41,9 @@ export default function WhatIf() {
         ))}
       </ul>
       <p className="dim">
-        <code>scripts/lab</code> runs these scenarios and your own, and shows what a change of the treasury's
-        parameters would do.
+        {rich(
+          "<code>scripts/lab</code> runs these scenarios and your own, and shows what a change of the treasury's parameters would do.",
+        )}
       </p>
     </>
   );
@@ -53,7 +55,7 @@ function Details({ scenario: { title, runs, facts, plot } }: { scenario: Scenari
   return (
     <div className="what-if-details">
       <section>
-        <h2>Lowest price</h2>
+        <h2>{t("Lowest price")}</h2>
         <table className="bars">
           <tbody>
             {runs.map(({ coin, lowest, hours }) => (
@@ -81,8 +83,14 @@ function Details({ scenario: { title, runs, facts, plot } }: { scenario: Scenari
       </dl>
       {plot !== undefined && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: makes a wide plot scrollable by keyboard
-        <section className="scroll" tabIndex={0} aria-label={`Plot: ${title}`}>
-          <img src={plot} width="900" height="690" loading="lazy" alt={`Prices over time: ${title}`} />
+        <section className="scroll" tabIndex={0} aria-label={t("Plot: {title}", { title })}>
+          <img
+            src={plot}
+            width="900"
+            height="690"
+            loading="lazy"
+            alt={t("Prices over time: {title}", { title })}
+          />
         </section>
       )}
     </div>

@@ -6,6 +6,7 @@ import type { StakerResponse } from "mars-sdk/schema/staking";
 import type { AccountResponse as Vesting } from "mars-sdk/schema/vesting";
 import { dollars, type Priced, salePrice } from "../actions/loan";
 import { share } from "../actions/raise";
+import { t } from "../i18n";
 import { max } from "../money/amount";
 import { formatDate, formatTime } from "../money/time";
 
@@ -30,25 +31,25 @@ export const some = (asset: Asset, amount: bigint | string): AssetAmount[] =>
 export function staked(xms: Asset, { stake, owed, unbonding }: StakerResponse, now: number): Holding[] {
   const href = "/stake";
   return [
-    { name: "Staked", href, amounts: some(xms, stake) },
-    { name: "Staking rewards", href, amounts: some(xms, owed) },
+    { name: t("Staked"), href, amounts: some(xms, stake) },
+    { name: t("Staking rewards"), href, amounts: some(xms, owed) },
     ...unbonding.map(({ amount, release }) => ({
-      name: `Unstaking until ${formatTime(release, now)}`,
+      name: t("Unstaking until {time}", { time: formatTime(release, now) }),
       href,
       amounts: some(xms, amount),
-      attention: release <= now && "Unstaked XMS is ready to withdraw.",
+      attention: release <= now && t("Unstaked XMS is ready to withdraw."),
     })),
   ];
 }
 
 export const vesting = (xms: Asset, { claimable, locked }: Vesting): Holding[] => [
   {
-    name: "Released",
+    name: t("Released"),
     href: "/vesting",
     amounts: some(xms, claimable),
-    attention: "Released XMS is ready to claim.",
+    attention: t("Released XMS is ready to claim."),
   },
-  { name: "Not released yet", href: "/vesting", amounts: some(xms, locked) },
+  { name: t("Not released yet"), href: "/vesting", amounts: some(xms, locked) },
 ];
 
 type Lent = { date: DateResponse; notes: bigint; units: bigint; received: bigint };
@@ -60,13 +61,17 @@ export function lent(usdm: Asset, { date: market, notes, units, received }: Lent
   const date = formatDate(market.date, now);
   const common = {
     href: "/notes",
-    attention: now >= market.date && `What you lent until ${date} has matured.`,
+    attention: now >= market.date && t("What you lent until {date} has matured.", { date }),
   };
   return [
-    { ...common, name: `Lent until ${date}`, amounts: some(usdm, max(0n, paid(notes) - received)) },
     {
       ...common,
-      name: `Provided for loans until ${date}`,
+      name: t("Lent until {date}", { date }),
+      amounts: some(usdm, max(0n, paid(notes) - received)),
+    },
+    {
+      ...common,
+      name: t("Provided for loans until {date}", { date }),
       amounts: some(usdm, share(pool, units, BigInt(market.units))),
     },
   ];
@@ -89,16 +94,22 @@ export function borrowed(
   return [
     {
       ...common,
-      name: `${symbol} locked for ${date}`,
+      name: t("{symbol} locked for {date}", { symbol, date }),
       amounts: some(collateral, loan.collateral),
-      attention: close && `Your ${symbol} can be sold below ${dollars(sale)}. Add collateral, or repay.`,
+      attention:
+        close &&
+        t("Your {symbol} can be sold below {price}. Add collateral, or repay.", {
+          symbol,
+          price: dollars(sale),
+        }),
     },
     {
       ...common,
-      name: `Owed on ${date} against ${symbol}`,
+      name: t("Owed on {date} against {symbol}", { date, symbol }),
       amounts: some(network.asset("USDM"), -BigInt(now < maturity ? loan.debt : due)),
       attention:
-        now > maturity - DUE_SOON && `Your loan is due on ${date}. Repay it, or move it to a later date.`,
+        now > maturity - DUE_SOON &&
+        t("Your loan is due on {date}. Repay it, or move it to a later date.", { date }),
     },
   ];
 }

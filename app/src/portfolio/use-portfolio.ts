@@ -1,6 +1,7 @@
 import { allDates, allPools, assetKey, balance, claimsOf, mapQuery } from "mars-sdk";
 import { underlying } from "../actions/liquidity";
 import { termsOf } from "../actions/loan";
+import { t } from "../i18n";
 import type { Prices } from "../money/dollars";
 import { mapAnswer, together } from "../ui/answer";
 import { type Answered, useAnswer, useAnswers, useApp, useNow } from "../ui/hooks";
@@ -32,7 +33,7 @@ export function usePortfolio(address: string, prices: Prices | undefined): Secti
   const queued = useAnswer(
     mapQuery(claimsOf(network, address), ({ claims }) =>
       claims.map((claim) => ({
-        name: `Claim ${claim.id} in the queue`,
+        name: t("Claim {id} in the queue", { id: claim.id }),
         href: "/mint?way=redeem",
         amounts: some(usdm, claim.usdm),
       })),
@@ -49,13 +50,13 @@ export function usePortfolio(address: string, prices: Prices | undefined): Secti
       : [],
   );
   return [
-    { name: "In your wallet", holdings: joined(wallet) },
-    { name: "Staking", holdings: joined(stakes) },
-    { name: "Liquidity", holdings: joined([usePools()]) },
-    { name: "Lending and loans", holdings: joined([useLending(address, prices)]) },
-    { name: "Vesting", holdings: joined(grants) },
-    { name: "Redemptions", holdings: joined([queued]) },
-    { name: "Deposits", holdings: joined([useDeposit("genesis", address), useDeposit("sale", address)]) },
+    { name: t("In your wallet"), holdings: joined(wallet) },
+    { name: t("Staking"), holdings: joined(stakes) },
+    { name: t("Liquidity"), holdings: joined([usePools()]) },
+    { name: t("Lending and loans"), holdings: joined([useLending(address, prices)]) },
+    { name: t("Vesting"), holdings: joined(grants) },
+    { name: t("Redemptions"), holdings: joined([queued]) },
+    { name: t("Deposits"), holdings: joined([useDeposit("genesis", address), useDeposit("sale", address)]) },
   ];
 }
 
@@ -64,12 +65,12 @@ function usePools(): Answered<Holding[]> {
   const pools = useAnswer(allPools(network));
   return mapAnswer(together(useLiquidity(pools.value?.pools ?? []), pools), ([all]) => [
     ...all.map(({ pool, held, staked }) => ({
-      name: `Pool ${pool.pool}`,
+      name: t("Pool {pool}", { pool: pool.pool }),
       href: `/pools/${pool.pool}`,
       amounts: underlying(network, pool, held + staked),
     })),
     {
-      name: "Rewards for liquidity",
+      name: t("Rewards for liquidity"),
       href: "/rewards",
       amounts: some(
         network.asset("XMS"),
@@ -126,6 +127,6 @@ function useDeposit(contract: "genesis" | "sale", address: string): Answered<Hol
       ...some(network.asset("XMS"), BigInt(bonus) + BigInt(receipt.vesting)),
       ...some(asset, receipt.refund),
     ];
-    return [{ ...place, amounts, attention: "You can claim what your deposit has brought." }];
+    return [{ ...place, amounts, attention: t("You can claim what your deposit has brought.") }];
   });
 }

@@ -1,7 +1,7 @@
 // What messages do to the parameters of a contract.
 
 import type { Network } from "mars-sdk";
-
+import { t } from "../i18n";
 import { type Field, fieldsOf } from "./fields";
 import { isObject, type Json, Undecodable } from "./json";
 import { paramsOf } from "./shapes";
@@ -14,7 +14,7 @@ export type Change = { contract: string; whole: boolean; values: Params };
 /** Parameters as `update_params` would carry them. */
 export function paramFields(network: Network, contract: string, params: unknown, patch = false): Field[] {
   const shape = paramsOf(contract);
-  if (shape === undefined) throw new Undecodable("The app knows no parameters of that contract.");
+  if (shape === undefined) throw new Undecodable(t("The app knows no parameters of that contract."));
   return fieldsOf(params, shape, { network, contract, path: ["update_params", "params"], beside: {} }, patch);
 }
 

@@ -3,6 +3,7 @@
 import { lossAt, type Network } from "mars-sdk";
 
 import { capitalize, humanize } from "../chain/words";
+import { t } from "../i18n";
 import { EMPTY_LIST, type Field, fieldsOf } from "./fields";
 import { isObject, parseBytes, Undecodable } from "./json";
 import { type Change, paramFields, paramName, paramsIn } from "./params";
@@ -41,7 +42,7 @@ export type Reading = {
 type Entry = "execute" | "receive";
 
 const undecoded = (raw: string, reason: string, invalid = false): Reading => ({
-  title: "Raw message",
+  title: t("Raw message"),
   rows: [],
   undecoded: { reason, invalid },
   raw,
@@ -62,7 +63,7 @@ export const labelOf = (path: Path) =>
       .map(String)
       .map((part) => (part.startsWith('"') ? part : humanize(part)))
       .join(", "),
-  ) || "Value";
+  ) || t("Value");
 
 export function readMessage(known: Known, message: unknown): Reading {
   return orRaw(quote(message), () => {
@@ -87,7 +88,9 @@ export function readMessage(known: Known, message: unknown): Reading {
     const envelope = fields
       .filter(({ path, text, ignored }) => ignored || (path[2] === "funds" && text !== EMPTY_LIST))
       .map((field): Row => {
-        const label = field.ignored ? labelOf(field.path) : `Attached coin ${field.path[3]}`;
+        const label = field.ignored
+          ? labelOf(field.path)
+          : t("Attached coin {path}", { path: field.path[3] });
         return { ...rowOf(known, field, 0), label };
       });
     return { ...reading, rows: [...envelope, ...reading.rows] };
@@ -102,11 +105,14 @@ function readCall(known: Known, address: string, entry: Entry, encoded: string):
   const contract = pool === undefined ? known.network.contractAt(normal(address)) : "lp";
   const raw = rawText(encoded);
   if (contract === undefined)
-    return { ...undecoded(raw, "The app does not know this contract."), target: quote(address) };
-  const target = pool === undefined ? `the ${contract} contract` : `the LP token of pool ${pool}`;
+    return { ...undecoded(raw, t("The app does not know this contract.")), target: quote(address) };
+  const target =
+    pool === undefined
+      ? t("the {contract} contract", { contract })
+      : t("the LP token of pool {pool}", { pool });
   const shape = SHAPES[contract]?.[entry];
   if (shape === undefined)
-    return { ...undecoded(raw, "The app knows no such message of this contract."), target };
+    return { ...undecoded(raw, t("The app knows no such message of this contract.")), target };
   return {
     ...orRaw(raw, () => readBody(known, { contract, address, shape }, parseBytes(atob(encoded)))),
     target,
@@ -190,8 +196,8 @@ function innerOf(known: Known, { type, path, value, beside }: Field, address: st
   }
   const raw = rawText(value);
   return raw === "{}"
-    ? { title: "Empty message", rows: [], raw }
-    : undecoded(raw, "The app does not know the code that reads it.");
+    ? { title: t("Empty message"), rows: [], raw }
+    : undecoded(raw, t("The app does not know the code that reads it."));
 }
 
 /** Whether a message, or one within it, does not fit its type or has a field that would be ignored. */

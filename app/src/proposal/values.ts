@@ -40,13 +40,15 @@ function unitAt({ contract, path }: Place): string | undefined {
 
 export const formatAsset = (network: Network, id: AssetId) =>
   network.knownAsset(id)?.symbol ??
-  ("native" in id ? `the coin ${quote(id.native)}` : `the token ${quote(id.cw20)}`);
+  ("native" in id
+    ? t("the coin {text}", { text: quote(id.native) })
+    : t("the token {text}", { text: quote(id.cw20) }));
 
 export function formatCoin(network: Network, amount: bigint, id: AssetId): string {
   const asset = network.knownAsset(id);
   return asset
     ? `${formatExact(amount, asset.decimals)} ${asset.symbol}`
-    : `${formatCount(amount)} base units of ${formatAsset(network, id)}`;
+    : t("{count} base units of {asset}", { count: formatCount(amount), asset: formatAsset(network, id) });
 }
 
 /** The asset that a field names, directly or by the address of a token. */
@@ -88,7 +90,10 @@ function formatNumber(value: bigint, { type = "" }: Shape, place: Place): string
     case "time":
       return formatExactTime(Number(value));
     case "nanos":
-      return formatExactTime(Number(value / NANOS)) + (value % NANOS ? ` and ${value % NANOS} ns` : "");
+      return (
+        formatExactTime(Number(value / NANOS)) +
+        (value % NANOS ? ` ${t("and {value} ns", { value: Number(value % NANOS) })}` : "")
+      );
     case "usd":
       return `$${formatExact(value, 6)}`;
     case "usdm":
@@ -98,13 +103,17 @@ function formatNumber(value: bigint, { type = "" }: Shape, place: Place): string
       return `${formatExact(value, 6)} ${(unit === "token" ? place.contract : unit).toUpperCase()}`;
   }
   const asset = unit.startsWith("of:") ? assetIn(place.beside[unit.slice(3)]) : undefined;
-  return asset ? formatCoin(place.network, value, asset) : `${formatCount(value)} base units`;
+  return asset
+    ? formatCoin(place.network, value, asset)
+    : t("{count} base units", { count: formatCount(value) });
 }
 
 function formatText(network: Network, text: string): string {
   const contract = network.contractAt(text.toLowerCase());
-  if (contract !== undefined && text === text.toLowerCase()) return `the ${contract} contract`;
-  if (contract !== undefined && text === text.toUpperCase()) return `the ${contract} contract, in upper case`;
+  if (contract !== undefined && text === text.toLowerCase())
+    return t("the {contract} contract", { contract });
+  if (contract !== undefined && text === text.toUpperCase())
+    return t("the {contract} contract, in upper case", { contract });
   return quote(text);
 }
 

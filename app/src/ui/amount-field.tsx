@@ -1,6 +1,6 @@
 import type { Asset } from "mars-sdk";
 import { type CSSProperties, type ReactNode, useId } from "react";
-
+import { t } from "../i18n";
 import { format } from "../money/amount";
 import { AssetMark } from "./marks";
 
@@ -41,7 +41,7 @@ export function AmountField(props: Props) {
         <label htmlFor={id}>{label}</label>
         {useMaximum !== undefined && (
           <button type="button" className="plain" onClick={useMaximum}>
-            Max
+            {t("Max")}
           </button>
         )}
       </div>
@@ -84,7 +84,7 @@ function AssetPick({ label, assets, asset, choose }: Pick<Props, "label" | "asse
     <span className="pick">
       {mark}
       <select
-        aria-label={`${label}: asset`}
+        aria-label={t("{label}: asset", { label })}
         value={asset.key}
         onChange={(event) => choose(event.target.value)}
       >
@@ -106,7 +106,7 @@ export function BalanceAfter({ asset, now, change }: HadProps) {
   const then = change === undefined ? undefined : now + change;
   return (
     <span>
-      Balance {format(now, asset.decimals)}
+      {t("Balance {amount}", { amount: format(now, asset.decimals) })}
       {then !== undefined && then >= 0n && (
         <>
           {" → "}

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-
+import { rich, t } from "../i18n";
 import { formatCount } from "../money/amount";
 import type { Answered } from "./hooks";
 
@@ -39,14 +39,14 @@ type Props<T> = {
 export function Answer<T>({ of, height = "8rem", empty, missing, hasContent, children }: Props<T>) {
   const { value, error } = of;
   if (value === undefined && error === undefined) {
-    return <div className="wait" style={{ height }} role="status" aria-label="Loading" />;
+    return <div className="wait" style={{ height }} role="status" aria-label={t("Loading")} />;
   }
   if (value === undefined) {
     if (of.lasting) return <p className="empty">{error}</p>;
     if (missing !== undefined && /not_found|tx .*not found/.test(error ?? "")) return missing;
     return (
       <p className="note bad">
-        <b>This could not be loaded.</b> The app keeps trying. <span className="address">{error}</span>
+        {rich("<b>This could not be loaded.</b> The app keeps trying. <address>{error}</address>", { error })}
       </p>
     );
   }
@@ -55,7 +55,9 @@ export function Answer<T>({ of, height = "8rem", empty, missing, hasContent, chi
       {error !== undefined && (
         <p className="note bad">
           <b>
-            {of.height === undefined ? "This may be out of date." : `As of block ${formatCount(of.height)}.`}
+            {of.height === undefined
+              ? t("This may be out of date.")
+              : t("As of block {count}.", { count: formatCount(of.height) })}
           </b>{" "}
           <span className="address">{error}</span>
         </p>

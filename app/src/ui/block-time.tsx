@@ -1,4 +1,5 @@
 import { blockTime } from "../chain/past";
+import { t } from "../i18n";
 import { formatCount } from "../money/amount";
 import { formatTime } from "../money/time";
 import { useApp, useLoad, useNow } from "./hooks";
@@ -9,5 +10,5 @@ export function BlockTime({ height }: { height: number }) {
   const now = useNow();
   const { value, error } = useLoad(["time", height], () => blockTime(live, height));
   if (value != null) return formatTime(value, now);
-  return value === null || error !== undefined ? `Block ${formatCount(height)}` : null;
+  return value === null || error !== undefined ? t("Block {count}", { count: formatCount(height) }) : null;
 }

@@ -1,4 +1,5 @@
 import { Component, type ReactNode } from "react";
+import { t } from "../i18n";
 
 type State = { error?: string };
 
@@ -16,12 +17,14 @@ export class Boundary extends Component<{ children: ReactNode }, State> {
 /** Browsers remember that a script failed to load, so only a reload helps. */
 export const Broken = ({ error }: { error: string }) => (
   <section className="stack narrow" role="alert">
-    <h1>This could not be shown</h1>
+    <h1>{t("This could not be shown")}</h1>
     <p>
-      The connection may have dropped, or the app was updated. Transactions that you sent are not affected.
+      {t(
+        "The connection may have dropped, or the app was updated. Transactions that you sent are not affected.",
+      )}
     </p>
     <button type="button" className="button main" onClick={() => location.reload()}>
-      Reload the page
+      {t("Reload the page")}
     </button>
     <p className="address">{error}</p>
   </section>

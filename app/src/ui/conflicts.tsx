@@ -3,6 +3,7 @@ import { Fragment } from "react";
 import { Link } from "wouter";
 
 import { humanize } from "../chain/words";
+import { rich } from "../i18n";
 import { undone } from "../proposal/params";
 import { isOpen, proposalQuery } from "../proposal/proposal";
 import { changesOf, type Reading } from "../proposal/read";
@@ -36,19 +37,18 @@ function InContract({ contract, readings, proposal }: Props & { contract: string
       <Fragment key={other.proposal}>
         {undoes.length > 0 && (
           <p className="note bad">
-            <b>
-              This would undo <Link href={href}>proposal {other.proposal}</Link> if executed after it.
-            </b>{" "}
-            It replaces all parameters of the {contract} contract, including {list(undoes)}.
+            {rich(
+              "<b>This would undo <link>proposal {proposal}</link> if executed after it.</b> It replaces all parameters of the {contract} contract, including {amount}.",
+              { link: <Link href={href} />, proposal: other.proposal, contract, amount: list(undoes) },
+            )}
           </p>
         )}
         {loses.length > 0 && (
           <p className="note bad">
-            <b>
-              This would be undone by <Link href={href}>proposal {other.proposal}</Link> if that is executed
-              later.
-            </b>{" "}
-            It replaces all parameters of the {contract} contract, including {list(loses)}.
+            {rich(
+              "<b>This would be undone by <link>proposal {proposal}</link> if that is executed later.</b> It replaces all parameters of the {contract} contract, including {amount}.",
+              { link: <Link href={href} />, proposal: other.proposal, contract, amount: list(loses) },
+            )}
           </p>
         )}
       </Fragment>

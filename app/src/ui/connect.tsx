@@ -1,6 +1,7 @@
 import { balance } from "mars-sdk";
 import { useState } from "react";
 import { Link } from "wouter";
+import { rich, t } from "../i18n";
 import { format, UNKNOWN } from "../money/amount";
 import { useAccount, useAnswers, useApp, useWallet } from "./hooks";
 import { isHandheld, KeplrLink } from "./keplr-link";
@@ -22,15 +23,21 @@ export function Connect({ className = "button quiet" }: { className?: string }) 
         disabled={wallet.state === "asking"}
         onClick={() => set(connected ? "account" : "choice")}
       >
-        {connected ? <Name /> : wallet.state === "asking" ? `Open ${wallet.wallet}` : "Connect wallet"}
+        {connected ? (
+          <Name />
+        ) : wallet.state === "asking" ? (
+          t("Open {wallet}", { wallet: wallet.wallet })
+        ) : (
+          t("Connect wallet")
+        )}
       </button>
       {open === "account" && connected && (
-        <Sheet title="Your account" close={() => set(undefined)}>
+        <Sheet title={t("Your account")} close={() => set(undefined)}>
           <Balances close={() => set(undefined)} />
         </Sheet>
       )}
       {open === "choice" && !connected && (
-        <Sheet title="Connect a wallet" close={() => set(undefined)}>
+        <Sheet title={t("Connect a wallet")} close={() => set(undefined)}>
           <Choice />
         </Sheet>
       )}
@@ -67,22 +74,21 @@ function Choice() {
       {found.length === 0 && isHandheld() && (
         <>
           <KeplrLink />
-          <p className="dim">With another wallet, open this page in the browser of its app.</p>
+          <p className="dim">{t("With another wallet, open this page in the browser of its app.")}</p>
         </>
       )}
       {found.length === 0 && !isHandheld() && (
         <p>
-          No wallet was found in this browser.{" "}
-          <a href="https://www.keplr.app/get" rel="noreferrer" target="_blank">
-            Get Keplr
-          </a>
-          , then reload this page.
+          {rich("No wallet was found in this browser. <link>Get Keplr</link>, then reload this page.", {
+            // biome-ignore lint/a11y/useAnchorContent: the text supplies it
+            link: <a href="https://www.keplr.app/get" rel="noreferrer" target="_blank" />,
+          })}
         </p>
       )}
       {network.file.network_type === "devnet" && <TestAccounts />}
       {wallet.state === "refused" && (
         <p className="note bad" role="alert">
-          <b>{wallet.wallet} could not be connected.</b> {wallet.reason}
+          <b>{t("{wallet} could not be connected.", { wallet: wallet.wallet })}</b> {wallet.reason}
         </p>
       )}
     </div>
@@ -110,18 +116,18 @@ function Balances({ close }: { close: () => void }) {
         ))}
       </ul>
       {balances.some(({ error }) => error !== undefined) && (
-        <p className="note bad">The balances could not be updated.</p>
+        <p className="note bad">{t("The balances could not be updated.")}</p>
       )}
       <p className="address">{address}</p>
       <div className="row">
         <Link href="/send" className="button quiet" onClick={close}>
-          Send
+          {t("Send")}
         </Link>
         <button type="button" className="button quiet" onClick={() => void save()}>
-          {copied ? "Copied" : "Copy address"}
+          {copied ? t("Copied") : t("Copy address")}
         </button>
         <button type="button" className="button quiet" onClick={() => link.disconnect()}>
-          Disconnect
+          {t("Disconnect")}
         </button>
       </div>
       {test && <TestAccounts />}

@@ -1,3 +1,4 @@
+import { t } from "../i18n";
 import { ActionButton } from "./action-button";
 import { AddressForm } from "./address-form";
 import { useApp } from "./hooks";
@@ -8,19 +9,19 @@ export function Delegate({ contract, to }: { contract: "staking" | "vesting"; to
   if (to !== undefined) {
     return (
       <ActionButton place="delegate" quiet calls={[{ contract: address, msg: { delegate: {} } }]}>
-        Take back your votes
+        {t("Take back your votes")}
       </ActionButton>
     );
   }
   return (
     <details>
-      <summary>Delegate your votes</summary>
+      <summary>{t("Delegate your votes")}</summary>
       <AddressForm
-        label="Address that votes for you"
+        label={t("Address that votes for you")}
         place="delegate"
         calls={(to) => [{ contract: address, msg: { delegate: { to } } }]}
       >
-        Delegate
+        {t("Delegate")}
       </AddressForm>
     </details>
   );

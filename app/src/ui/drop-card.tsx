@@ -5,6 +5,7 @@ import { findListed, type Listed } from "../actions/drop-list";
 import { explain } from "../actions/explain";
 import { artOf, mintCall, priceOf } from "../actions/membership";
 import { formatAmount } from "../actions/preview";
+import { t } from "../i18n";
 import { formatCount } from "../money/amount";
 import { formatDate, formatTime } from "../money/time";
 import { ActionButton } from "./action-button";
@@ -42,14 +43,14 @@ export function DropCard({ drop, place }: { drop: DropResponse; place: string })
       <h3>{name}</h3>
       <p className="dim">{text}</p>
       <p>
-        {price ? formatAmount(price) : "Free"} ·{" "}
+        {price ? formatAmount(price) : t("Free")} ·{" "}
         {running
-          ? `${formatCount(left)} left until ${formatDate(end, now)}`
+          ? t("{count} left until {date}", { count: formatCount(left), date: formatDate(end, now) })
           : left > 0
-            ? "Ended"
-            : "Sold out"}
+            ? t("Ended")
+            : t("Sold out")}
       </p>
-      {running && onlyListed && <p className="dim">Only for the accounts on a list.</p>}
+      {running && onlyListed && <p className="dim">{t("Only for the accounts on a list.")}</p>}
       {running && !onlyListed && refusal && <p className="dim">{explain(refusal, now).problem}</p>}
       {running && !onlyListed && (
         <ActionButton
@@ -59,7 +60,7 @@ export function DropCard({ drop, place }: { drop: DropResponse; place: string })
           disabled={!receipt}
           calls={[mintCall(network, drop, listed)]}
         >
-          {opens === undefined || listed ? "Mint" : `From ${formatTime(opens, now)}`}
+          {opens === undefined || listed ? t("Mint") : t("From {time}", { time: formatTime(opens, now) })}
         </ActionButton>
       )}
       {running && list && account && !listed && now >= list.start && (
@@ -83,16 +84,16 @@ function OnList({ root, drop, account, found }: Props) {
         account,
       );
       if (listed) found(listed);
-      else say("You are not on this list.");
+      else say(t("You are not on this list."));
     } catch (error) {
-      say(error instanceof SyntaxError ? "This is not a list." : (error as Error).message);
+      say(error instanceof SyntaxError ? t("This is not a list.") : (error as Error).message);
     }
   };
   return (
     <details>
-      <summary>I am on the list</summary>
+      <summary>{t("I am on the list")}</summary>
       <div className="input">
-        <label htmlFor={`list-${drop}`}>The published list</label>
+        <label htmlFor={`list-${drop}`}>{t("The published list")}</label>
         <input
           id={`list-${drop}`}
           type="file"

@@ -4,6 +4,7 @@ import type { Exchange } from "../actions/exchange";
 import type { Limit, Used } from "../actions/limit";
 import { amountOf, buttonLabel, formatAmount, maxPayable, usedOfLimits } from "../actions/preview";
 import { readTolerance } from "../actions/price-limits";
+import { t } from "../i18n";
 import { AccountGate } from "./account-gate";
 import { AmountField, BalanceAfter } from "./amount-field";
 import { Facts } from "./facts";
@@ -72,7 +73,7 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
   return (
     <form className="slip" onSubmit={(event) => void send(event)}>
       <AmountField
-        label={exchange.payLabel ?? "You pay"}
+        label={exchange.payLabel ?? t("You pay")}
         value={it.shown("pay")}
         change={type("pay")}
         assets={exchange.pays}
@@ -89,14 +90,14 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
       >
         {pay && <BalanceAfter asset={pay} now={had} change={paid === undefined ? undefined : -paid} />}
         {beside.map((sum) => (
-          <b key={sum.asset.key}>and {formatAmount(sum)}</b>
+          <b key={sum.asset.key}>{t("and {amount}", { amount: formatAmount(sum) })}</b>
         ))}
       </AmountField>
       {get && exchange.pays.some(({ key }) => key === get.key) && exchange.gets.length > 1 && (
         <button
           type="button"
           className="round turn"
-          aria-label="Reverse the direction"
+          aria-label={t("Reverse the direction")}
           onClick={() => choose("pay")(get.key)}
         >
           <Icon name="swap" />
@@ -104,7 +105,7 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
       )}
       {exchange.gets.length > 0 ? (
         <AmountField
-          label="You get"
+          label={t("You get")}
           value={it.shown("get")}
           {...(exchange.exactOut && { change: type("get") })}
           assets={exchange.gets}
@@ -140,7 +141,7 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
       </div>
       <AccountGate>
         <button type="submit" className="button main" disabled={closed || busy(step)}>
-          {it.amount === 0n ? "Enter an amount" : (exchange.missing ?? buttonLabel(exchange, outcome))}
+          {it.amount === 0n ? t("Enter an amount") : (exchange.missing ?? buttonLabel(exchange, outcome))}
         </button>
       </AccountGate>
     </form>
@@ -159,7 +160,7 @@ function Several({ sums }: { sums: AssetAmount[] }) {
   if (sums.length === 0) return null;
   return (
     <div className="field">
-      <div className="label">You get</div>
+      <div className="label">{t("You get")}</div>
       <ul className="several">
         {sums.map((sum) => (
           <li key={sum.asset.key}>{formatAmount(sum)}</li>

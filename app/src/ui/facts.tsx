@@ -1,6 +1,7 @@
 import { useId, useState } from "react";
 import type { Fact, Outcome } from "../actions/exchange";
 import { readTolerance } from "../actions/price-limits";
+import { t } from "../i18n";
 import { formatTyped } from "../money/typed";
 import { Source } from "./source";
 
@@ -32,7 +33,7 @@ export function Facts({ of: { facts, gets }, tolerance, set }: Props) {
         {gets.length > 0 && tolerance !== undefined && (
           <div>
             <dt>
-              <label htmlFor={id}>Slippage tolerance</label>
+              <label htmlFor={id}>{t("Slippage tolerance")}</label>
             </dt>
             <dd>
               <input
@@ -62,14 +63,14 @@ function Value({ of: { value, inverted, source } }: { of: Fact }) {
   const [turned, turn] = useState(false);
   if (source !== undefined) {
     return (
-      <Source of={[source]} name="this price">
+      <Source of={[source]} name={t("this price")}>
         {value}
       </Source>
     );
   }
   if (inverted === undefined) return value;
   return (
-    <button type="button" className="figure" title="Turn the price round" onClick={() => turn(!turned)}>
+    <button type="button" className="figure" title={t("Turn the price round")} onClick={() => turn(!turned)}>
       {turned ? inverted : value}
     </button>
   );

@@ -1,5 +1,6 @@
 import { useEffect, useState } from "react";
 import { Link } from "wouter";
+import { t } from "../i18n";
 import { chooseLanguage, LANGUAGES, language } from "../i18n/language";
 import type { PageEntry } from "../navigation";
 import { useLive, useOpenPages, useTestChain } from "./hooks";
@@ -21,10 +22,12 @@ export function Footer({ pages }: { pages: PageEntry[] }) {
       </div>
       <div>
         <span>{chainId}</span>
-        <span>Not audited</span>
-        {language !== "en" && <span>Translated by a machine. If in doubt, read the English text.</span>}
+        <span>{t("Not audited")}</span>
+        {language !== "en" && (
+          <span>{t("Translated by a machine. If in doubt, read the English text.")}</span>
+        )}
         <select
-          aria-label="Language"
+          aria-label={t("Language")}
           value={language}
           onChange={(event) => chooseLanguage(event.target.value)}
         >
@@ -41,9 +44,9 @@ export function Footer({ pages }: { pages: PageEntry[] }) {
 }
 
 const THEMES: Record<string, { name: string; next: string }> = {
-  auto: { name: "Theme: auto", next: "dark" },
-  dark: { name: "Theme: dark", next: "light" },
-  light: { name: "Theme: light", next: "auto" },
+  auto: { name: t("Theme: auto"), next: "dark" },
+  dark: { name: t("Theme: dark"), next: "light" },
+  light: { name: t("Theme: light"), next: "auto" },
 };
 
 function Theme() {

@@ -1,5 +1,6 @@
 import type { Asset } from "mars-sdk";
 import { Link } from "wouter";
+import { t } from "../i18n";
 import { useApp } from "./hooks";
 
 /** Where an account that lacks an asset can get it. */
@@ -8,11 +9,11 @@ export function GetAsset({ asset: { id, symbol } }: { asset: Asset }) {
   if (!network.has("treasury") || network.knownAsset(id)?.symbol !== symbol) return null;
   return (
     <span className="more">
-      {symbol === "USDM" && <Link href="/mint">Get USDM by minting</Link>}
-      {symbol === "XMS" && <a href="/swap?pay=USDC&get=XMS">Buy XMS in a pool</a>}
+      {symbol === "USDM" && <Link href="/mint">{t("Get USDM by minting")}</Link>}
+      {symbol === "XMS" && <a href="/swap?pay=USDC&get=XMS">{t("Buy XMS in a pool")}</a>}
       {symbol !== "XMS" && (
         <Link href={network.has("gateway") ? "/gateway" : "/transfer?way=back"}>
-          Bring funds from another chain
+          {t("Bring funds from another chain")}
         </Link>
       )}
     </span>

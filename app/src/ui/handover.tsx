@@ -1,7 +1,7 @@
 // Hands all vesting XMS of an account to another one, which has to accept it.
 
 import { useId, useState } from "react";
-
+import { rich, t } from "../i18n";
 import { format } from "../money/amount";
 import { ActionButton } from "./action-button";
 import { AddressForm } from "./address-form";
@@ -14,27 +14,30 @@ export function Offer({ to }: { to: string | undefined }) {
     return (
       <section className="stack">
         <p>
-          You offered all of it to <span className="address">{to}</span>, which can accept it on this page.
+          {rich("You offered all of it to <address>{to}</address>, which can accept it on this page.", {
+            to,
+          })}
         </p>
         <ActionButton place="offer" quiet calls={[{ contract, msg: { offer: {} } }]}>
-          Withdraw the offer
+          {t("Withdraw the offer")}
         </ActionButton>
       </section>
     );
   }
   return (
     <details>
-      <summary>Hand it over to another account</summary>
+      <summary>{t("Hand it over to another account")}</summary>
       <p className="dim">
-        The other account gets all of it, released or not, with its votes. It has 30 days to accept, and
-        cannot while you have more here than you do now.
+        {t(
+          "The other account gets all of it, released or not, with its votes. It has 30 days to accept, and cannot while you have more here than you do now.",
+        )}
       </p>
       <AddressForm
-        label="Address that gets it"
+        label={t("Address that gets it")}
         place="offer"
         calls={(to) => [{ contract, msg: { offer: { to } } }]}
       >
-        Offer
+        {t("Offer")}
       </AddressForm>
     </details>
   );
@@ -49,9 +52,9 @@ export function Accept({ you }: { you: string }) {
   const offer = useAnswer(named ? network.query("vesting", { account: { address: from } }) : undefined);
   return (
     <details>
-      <summary>Accept the vesting XMS of another account</summary>
+      <summary>{t("Accept the vesting XMS of another account")}</summary>
       <div className="input">
-        <label htmlFor={id}>Address of the other account</label>
+        <label htmlFor={id}>{t("Address of the other account")}</label>
         <input id={id} value={from} onChange={(event) => type(event.target.value.trim())} />
       </div>
       {named && (
@@ -64,10 +67,10 @@ export function Accept({ you }: { you: string }) {
                 quiet
                 calls={[{ contract: network.address("vesting"), msg: { accept: { from } } }]}
               >
-                Accept {format(BigInt(claimable) + BigInt(locked), 6)} XMS
+                {t("Accept {amount} XMS", { amount: format(BigInt(claimable) + BigInt(locked), 6) })}
               </ActionButton>
             ) : (
-              <p className="dim">This account has not offered you anything.</p>
+              <p className="dim">{t("This account has not offered you anything.")}</p>
             )
           }
         </Answer>

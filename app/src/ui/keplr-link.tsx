@@ -1,3 +1,5 @@
+import { t } from "../i18n";
+
 /** Whether this is a phone or a tablet, whose browser cannot have a wallet extension. */
 export const isHandheld = () => matchMedia("(pointer: coarse), (max-width: 40rem)").matches;
 
@@ -8,6 +10,6 @@ export const KeplrLink = () => (
     rel="noreferrer"
     href={`https://deeplink.keplr.app/web-browser?url=${encodeURIComponent(location.href)}`}
   >
-    Open in the Keplr app
+    {t("Open in the Keplr app")}
   </a>
 );

@@ -3,6 +3,7 @@ import type { MerchantResponse, PaymentResponse } from "mars-sdk/schema/payments
 import { useState } from "react";
 import { refund } from "../actions/pay-invoice";
 import { formatAmount } from "../actions/preview";
+import { t } from "../i18n";
 import { format, formatExact, formatPlain } from "../money/amount";
 import { formatTime } from "../money/time";
 import { Answer, together } from "./answer";
@@ -42,11 +43,11 @@ export function MerchantPayments({
   });
   const columns: Column<PaymentResponse>[] = [
     {
-      name: "Time",
+      name: t("Time"),
       text: ({ time }) => new Date(time * 1000).toISOString(),
       show: ({ time }) => formatTime(time, now),
     },
-    { name: "Invoice", text: ({ invoice }) => invoice },
+    { name: t("Invoice"), text: ({ invoice }) => invoice },
     {
       name: "USDM",
       number: true,
@@ -54,19 +55,19 @@ export function MerchantPayments({
       show: (row) => format(BigInt(row.usdm), 6),
     },
     {
-      name: "Fee",
+      name: t("Fee"),
       number: true,
       text: ({ fee }) => usdm(fee),
       show: ({ fee }) => formatExact(BigInt(fee), 6),
     },
     {
-      name: "Refunded",
+      name: t("Refunded"),
       number: true,
       text: ({ refunded }) => usdm(refunded),
       show: ({ refunded }) => formatExact(BigInt(refunded), 6),
     },
     {
-      name: "Paid with",
+      name: t("Paid with"),
       text: (row) => {
         const { asset, amount } = paidWith(row);
         return `${formatPlain(amount, asset.decimals)} ${asset.symbol}`;
@@ -74,13 +75,13 @@ export function MerchantPayments({
       show: (row) => formatAmount(paidWith(row)),
     },
     {
-      name: "Payer",
+      name: t("Payer"),
       text: ({ payer }) => payer,
       show: ({ payer, invoice, refunded, usdm: units }) => (
         <>
           …{payer.slice(-5)}{" "}
           {mayRefund && refunded !== units && (
-            <SheetButton name="Refund" title={`Refund ${invoice}`}>
+            <SheetButton name={t("Refund")} title={t("Refund {invoice}", { invoice })}>
               <ExchangeForm
                 exchange={refund(network, merchant, invoice, you)}
                 place={`refund ${merchant} ${invoice}`}
@@ -91,19 +92,19 @@ export function MerchantPayments({
         </>
       ),
     },
-    { name: "Number", savedOnly: true, text: ({ payment }) => String(payment) },
+    { name: t("Number"), savedOnly: true, text: ({ payment }) => String(payment) },
     {
-      name: "Received after the fee",
+      name: t("Received after the fee"),
       savedOnly: true,
       text: (row) => formatPlain(BigInt(row.usdm) - BigInt(row.fee), 6),
     },
-    { name: "Refund address", savedOnly: true, text: ({ refund_to }) => refund_to },
+    { name: t("Refund address"), savedOnly: true, text: ({ refund_to }) => refund_to },
   ];
-  if (payments === 0) return <p className="dim">Payments appear here, and can be saved as a table.</p>;
+  if (payments === 0) return <p className="dim">{t("Payments appear here, and can be saved as a table.")}</p>;
   return (
     <>
       <Table
-        name="Payments"
+        name={t("Payments")}
         columns={columns}
         rows={rows}
         all={async () => (await live.query(paymentsTo(network, merchant))).payments.toReversed()}
@@ -112,7 +113,7 @@ export function MerchantPayments({
       <Answer of={together(...answers)}>{() => null}</Answer>
       {payments > pages * PAGE && (
         <button type="button" className="button quiet" onClick={() => setPages(pages + 1)}>
-          Show older
+          {t("Show older")}
         </button>
       )}
     </>

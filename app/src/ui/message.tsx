@@ -1,6 +1,7 @@
 import { useState } from "react";
 
 import { capitalize } from "../chain/words";
+import { rich, t } from "../i18n";
 import { after, type Params } from "../proposal/params";
 import { changesOf, followsMigration, type Reading, type Row } from "../proposal/read";
 import { useCurrentParams } from "./use-reading";
@@ -29,15 +30,16 @@ export function Message({ reading, earlier, open }: Props) {
       </h3>
       {followsMigration(reading, earlier) && (
         <p className="note bad">
-          <b>The new code may read this differently.</b> An earlier message migrates a contract that this one
-          calls.
+          {rich(
+            "<b>The new code may read this differently.</b> An earlier message migrates a contract that this one calls.",
+          )}
         </p>
       )}
       <Body of={reading} before={now && after(now, changesOf(earlier, contract))} />
       {!reading.undecoded && (
         <>
           <button type="button" className="plain" aria-expanded={raw} onClick={() => show(!raw)}>
-            {raw ? "Hide the raw message" : "Show the raw message"}
+            {raw ? t("Hide the raw message") : t("Show the raw message")}
           </button>
           {raw && <code className="raw">{reading.raw}</code>}
         </>
@@ -48,7 +50,7 @@ export function Message({ reading, earlier, open }: Props) {
 
 const Title = ({ of: { title, target } }: { of: Reading }) => (
   <>
-    {title} {target !== undefined && <span className="dim">in {target}</span>}
+    {title} {target !== undefined && <span className="dim">{t("in {target}", { target })}</span>}
   </>
 );
 
@@ -64,7 +66,9 @@ function Body({ of: { doc, rows, undecoded, raw, change }, before }: Compared & 
       {undecoded && (
         <>
           <p className="note bad">
-            <b>This cannot be decoded.</b> {undecoded.reason} It may still execute, and not as it reads.
+            {rich("<b>This cannot be decoded.</b> {reason} It may still execute, and not as it reads.", {
+              reason: undecoded.reason,
+            })}
           </p>
           <code className="raw">{raw}</code>
         </>
@@ -72,11 +76,13 @@ function Body({ of: { doc, rows, undecoded, raw, change }, before }: Compared & 
       <Rows rows={rows.filter((row) => !kept.includes(row))} before={before} />
       {kept.length > 0 && (
         <details>
-          <summary>It replaces all parameters, {kept.length} of them with the same value</summary>
+          <summary>
+            {t("It replaces all parameters, {count} of them with the same value", { count: kept.length })}
+          </summary>
           <Rows rows={kept} />
         </details>
       )}
-      {change?.whole === false && <p className="dim">All other parameters stay as they are.</p>}
+      {change?.whole === false && <p className="dim">{t("All other parameters stay as they are.")}</p>}
     </>
   );
 }
@@ -108,7 +114,8 @@ function Rows({ rows, before }: Compared & { rows: Row[] }) {
           )}
           {ignored && (
             <dd className="note bad">
-              Ignored: there is no such field.{ignored.nearest && ` The nearest name is ${ignored.nearest}.`}
+              {t("Ignored: there is no such field.")}
+              {ignored.nearest && ` ${t("The nearest name is {nearest}.", { nearest: ignored.nearest })}`}
             </dd>
           )}
           {warning && <dd className="note bad">{warning}</dd>}

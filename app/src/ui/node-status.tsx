@@ -1,14 +1,14 @@
 import { useEffect, useState } from "react";
 import type { Connection } from "../chain/live";
-import { rich } from "../i18n";
+import { rich, t } from "../i18n";
 import { formatCount } from "../money/amount";
 import { formatDuration, formatTime } from "../money/time";
 import { useLive } from "./hooks";
 
 const WORDS: Partial<Record<Connection, string>> = {
-  connecting: "Connecting",
-  lost: "Node unreachable",
-  "wrong chain": "Wrong chain",
+  connecting: t("Connecting"),
+  lost: t("Node unreachable"),
+  "wrong chain": t("Wrong chain"),
 };
 
 /** The age of the newest block in words, counting up. */
@@ -31,10 +31,10 @@ export function NodeStatus() {
       <span className="pulse" data-line={connection}>
         <i key={block?.height} />
         <span className="pulse-word">
-          {WORDS[connection] ?? (block && `Block ${formatCount(block.height)}`)}
+          {WORDS[connection] ?? (block && t("Block {count}", { count: formatCount(block.height) }))}
         </span>
       </span>
-      {block && <span>{age} ago</span>}
+      {block && <span>{t("{age} ago", { age })}</span>}
     </div>
   );
 }
@@ -52,7 +52,8 @@ export function NodeTrouble() {
   };
   return (
     <p className="band" role="alert">
-      {words[connection]} {block && `The figures are from ${formatTime(block.time, Date.now() / 1000)}.`}
+      {words[connection]}{" "}
+      {block && t("The figures are from {time}.", { time: formatTime(block.time, Date.now() / 1000) })}
     </p>
   );
 }

@@ -3,7 +3,7 @@ import { useState } from "react";
 import { addCollateral, dollars, repay, rollWarning, salePrice, takeCollateral } from "../actions/loan";
 import { sellNotes, tolerated, usdm, withdrawTerm } from "../actions/notes";
 import { formatAmount } from "../actions/preview";
-import { rateWarning } from "../actions/price-limits";
+import { rich, t } from "../i18n";
 import { formatExact, formatShare, ratio } from "../money/amount";
 import { formatDate, formatTime } from "../money/time";
 import { ActionButton, ActionStatus } from "./action-button";
@@ -25,7 +25,7 @@ export function Positions({ dates, address }: { dates: DateResponse[]; address: 
   if (lent.length + owed.length === 0) return <ActionStatus place="notes" />;
   return (
     <section className="stack">
-      <h2>Yours</h2>
+      <h2>{t("Yours")}</h2>
       <ActionStatus place="notes" />
       {owed.map(({ date, loan }) => (
         <Loan key={`${date.date} ${network.assetOf(loan.asset).key}`} date={date} of={loan} all={dates} />
@@ -54,21 +54,25 @@ function Lent({ date: market, notes, units, address }: LentProps) {
       <p>
         {notes > 0n && (
           <>
-            <b>You get {usdm(notes)}</b> on {formatTime(date, now)}.{" "}
-            {short && `Only ${formatShare(BigInt(payout), 10_000n)} of it is covered. `}
+            {rich("<b>You get {amount}</b> on {time}.", { amount: usdm(notes), time: formatTime(date, now) })}{" "}
+            {short &&
+              `${t("Only {percent} of it is covered.", { percent: formatShare(BigInt(payout), 10_000n) })} `}
           </>
         )}
         {units > 0n &&
-          `You provide ${formatShare(units, BigInt(all))} of the pool until ${formatDate(date, now)}.`}
+          t("You provide {percent} of the pool until {date}.", {
+            percent: formatShare(units, BigInt(all)),
+            date: formatDate(date, now),
+          })}
       </p>
       <div className="row">
         {!due && notes > 0n && (
-          <SheetButton name="Sell" title="Sell before the date">
+          <SheetButton name={t("Sell")} title={t("Sell before the date")}>
             <ExchangeForm exchange={sellNotes(network, market, address, now)} place="notes" secondary />
           </SheetButton>
         )}
         {!due && units > 0n && (
-          <SheetButton name="Withdraw" title="Withdraw from the pool">
+          <SheetButton name={t("Withdraw")} title={t("Withdraw from the pool")}>
             <ExchangeForm exchange={withdrawTerm(network, date, address)} place="notes" secondary />
           </SheetButton>
         )}
@@ -79,7 +83,7 @@ function Lent({ date: market, notes, units, address }: LentProps) {
             quiet
             calls={[{ contract: network.address("fixed-income"), msg: { claim: { date } } }]}
           >
-            Collect {usdm(pays)}
+            {t("Collect {amount}", { amount: usdm(pays) })}
           </ActionButton>
         )}
         {now >= date + FORECLOSE_AFTER && <Foreclosed date={date} address={address} />}
@@ -106,7 +110,9 @@ function Foreclosed({ date, address }: { date: number; address: string }) {
         quiet
         calls={[{ contract: network.address("fixed-income"), msg: { claim_collateral: { date, asset } } }]}
       >
-        Collect {formatAmount({ asset: network.assetOf(asset), amount: BigInt(claimable) })}
+        {t("Collect {amount}", {
+          amount: formatAmount({ asset: network.assetOf(asset), amount: BigInt(claimable) }),
+        })}
       </ActionButton>
     ));
 }
@@ -127,34 +133,41 @@ function Loan({ date: market, of, all }: LoanProps) {
     <div className="claim stack">
       <p>
         {loan.debt === "0" ? (
-          <b>You owe nothing.</b>
+          <b>{t("You owe nothing.")}</b>
         ) : (
           <>
-            <b>You owe {usdm(now < date ? loan.debt : of.due)}</b> on {formatTime(date, now)}.
-            {late_after != null && ` From ${formatTime(late_after, now)} on, your collateral is sold.`}
+            {rich("<b>You owe {amount}</b> on {time}.", {
+              amount: usdm(now < date ? loan.debt : of.due),
+              time: formatTime(date, now),
+            })}
+            {late_after != null &&
+              ` ${t("From {time} on, your collateral is sold.", { time: formatTime(late_after, now) })}`}
           </>
         )}{" "}
-        {formatExact(BigInt(loan.collateral), asset.decimals)} {asset.symbol} are locked.
+        {t("{amount} {symbol} are locked.", {
+          amount: formatExact(BigInt(loan.collateral), asset.decimals),
+          symbol: asset.symbol,
+        })}
       </p>
       {sale > 0n && price > 0n && (
         <Meter
-          name={`Sold when ${asset.symbol} falls below`}
+          name={t("Sold when {symbol} falls below", { symbol: asset.symbol })}
           says={dollars(sale)}
           done={ratio(sale, price)}
           from="$0"
-          to={`${dollars(price)} now`}
+          to={t("{price} now", { price: dollars(price) })}
         />
       )}
       <div className="row">
         {loan.debt !== "0" && (
-          <SheetButton name="Repay">
+          <SheetButton name={t("Repay")}>
             <ExchangeForm exchange={repay(network, of, market, now)} place="notes" secondary />
           </SheetButton>
         )}
-        <SheetButton name="Add collateral">
+        <SheetButton name={t("Add collateral")}>
           <ExchangeForm exchange={addCollateral(network, priced, key)} place="notes" secondary />
         </SheetButton>
-        <SheetButton name="Withdraw collateral">
+        <SheetButton name={t("Withdraw collateral")}>
           <ExchangeForm exchange={takeCollateral(network, priced, key)} place="notes" secondary />
         </SheetButton>
       </div>
@@ -180,8 +193,7 @@ function Later({ of, from, all }: { of: LoanResponse; from: DateResponse; all: D
         });
   const receipt = useAnswer(question).value?.receipt;
   if (next === undefined || !receipt) return null;
-  const warning =
-    rollWarning(of, from, next, BigInt(receipt.notes), now) ;
+  const warning = rollWarning(of, from, next, receipt, now);
   const notes = BigInt(receipt.notes) + tolerated(BigInt(receipt.notes) - BigInt(receipt.usdm));
   const roll = {
     from: date,
@@ -201,9 +213,9 @@ function Later({ of, from, all }: { of: LoanResponse; from: DateResponse; all: D
           { contract: network.address("fixed-income"), msg: { roll: { ...roll, deadline } } },
         ]}
       >
-        Owe {usdm(notes)} on {formatDate(next.date, now)} instead
+        {t("Owe {amount} on {date} instead", { amount: usdm(notes), date: formatDate(next.date, now) })}
       </ActionButton>
-      <Warning of={{ warning }} verb="Move the loan" agreed={agreed} agree={agree} />
+      <Warning of={{ warning }} verb={t("Move the loan")} agreed={agreed} agree={agree} />
     </>
   );
 }

@@ -1,4 +1,5 @@
 import { useDeferredValue } from "react";
+import { t } from "../i18n";
 import type { Progress } from "../wallet/transactions";
 import { useApp, useStore } from "./hooks";
 import { Icon } from "./marks";
@@ -12,7 +13,7 @@ export default function Notices() {
   // Deferred, so that a form which shows a step itself can say so first.
   const steps = [...useDeferredValue(all)].filter(([place, step]) => all.get(place) === step);
   return (
-    <aside className="notices" aria-label="Your transactions">
+    <aside className="notices" aria-label={t("Your transactions")}>
       {steps.map(([place, step]) => (
         <Notice key={place} step={step} />
       ))}
@@ -25,7 +26,7 @@ function Notice({ step }: { step: Progress }) {
   return (
     <div className="notice">
       <TransactionStatus step={step} />
-      <button type="button" className="round" aria-label="Dismiss" onClick={() => seen.dismiss(step)}>
+      <button type="button" className="round" aria-label={t("Dismiss")} onClick={() => seen.dismiss(step)}>
         <Icon name="close" />
       </button>
     </div>

@@ -1,6 +1,7 @@
 import type { AssetId, Network } from "mars-sdk";
 
 import { humanize } from "../chain/words";
+import { rich, t } from "../i18n";
 import { formatTime } from "../money/time";
 import { messagesOf, SHAPES } from "../proposal/shapes";
 import { Answer, together } from "./answer";
@@ -17,7 +18,7 @@ const PAUSING = Object.keys(SHAPES).filter(
 function switched(network: Network, of: unknown): string {
   if (typeof of === "string") return humanize(of);
   const [kind = "", what] = Object.entries(of as object)[0] ?? [];
-  return `${kind} ${typeof what === "object" ? network.assetOf(what as AssetId).symbol : typeof what === "number" ? `in pool ${what}` : what}`;
+  return `${kind} ${typeof what === "object" ? network.assetOf(what as AssetId).symbol : typeof what === "number" ? t("in pool {what}", { what }) : what}`;
 }
 
 /** Everything that is paused in any contract. */
@@ -36,28 +37,30 @@ export function Pauses() {
   for (const { asset, switch: state } of prices) {
     const until = state.pause?.until;
     if (!state.pause || (until != null && until <= now)) continue;
-    paused.push({ contract: "oracle", what: `the price of ${network.assetOf(asset).symbol}`, until });
+    paused.push({
+      contract: "oracle",
+      what: t("the price of {symbol}", { symbol: network.assetOf(asset).symbol }),
+      until,
+    });
   }
   return (
     <section>
-      <h2>Pauses</h2>
+      <h2>{t("Pauses")}</h2>
       {paused.length === 0 ? (
         <Answer of={together(sources, ...answers)} height="2rem">
-          {() => <p className="dim">Nothing is paused.</p>}
+          {() => <p className="dim">{t("Nothing is paused.")}</p>}
         </Answer>
       ) : (
         <ul>
           {paused.map(({ contract, what, until }) => (
             <li key={contract + what}>
-              {until ? (
-                <>
-                  <b>{what}</b> in the {contract}, by the guardian until {formatTime(until, now)}
-                </>
-              ) : (
-                <>
-                  <b>{what}</b> in the {contract}, until the MarsDAO unpauses it
-                </>
-              )}
+              {until
+                ? rich("<b>{what}</b> in the {contract}, by the guardian until {time}", {
+                    what,
+                    contract,
+                    time: formatTime(until, now),
+                  })
+                : rich("<b>{what}</b> in the {contract}, until the MarsDAO unpauses it", { what, contract })}
             </li>
           ))}
         </ul>

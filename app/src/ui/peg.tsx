@@ -24,7 +24,7 @@ export function Peg({ price, symbol, dollars }: Props) {
       <>
         {headline}
         <p className="dim">
-          The oracle has no current price for {symbol}, so the price in dollars is unknown.
+          {t("The oracle has no current price for {symbol}, so the price in dollars is unknown.", { symbol })}
         </p>
       </>
     );
@@ -34,7 +34,11 @@ export function Peg({ price, symbol, dollars }: Props) {
     <>
       {headline}
       <p className="dim">
-        Its pool pays {inPool}, and the oracle prices {symbol} at ${formatPrice(dollars)}.
+        {t("Its pool pays {inPool}, and the oracle prices {symbol} at {price}.", {
+          inPool,
+          symbol,
+          price: `$${formatPrice(dollars)}`,
+        })}
       </p>
       <div className="peg" aria-hidden="true">
         <div className="peg-scale">

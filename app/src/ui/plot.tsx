@@ -5,6 +5,7 @@ import "uplot/dist/uPlot.min.css";
 import { useEffect, useEffectEvent, useRef, useState } from "react";
 import uPlot from "uplot";
 import type { Point } from "../chain/past";
+import { t } from "../i18n";
 import { UNKNOWN } from "../money/amount";
 import { formatTime } from "../money/time";
 
@@ -60,7 +61,7 @@ export default function Plot(props: PlotProps) {
           </span>
         ))}
         <button type="button" className="plain" onClick={() => show(!table)}>
-          {table ? "Show as a chart" : "Show as a table"}
+          {table ? t("Show as a chart") : t("Show as a table")}
         </button>
       </figcaption>
       {table ? <Rows {...props} /> : <div ref={box} className="plot" role="img" aria-label={name} />}
@@ -125,7 +126,7 @@ function Rows({ points, series, label }: PlotProps) {
       <table>
         <thead>
           <tr>
-            <th scope="col">Time</th>
+            <th scope="col">{t("Time")}</th>
             {series.map((each) => (
               <th key={each.name} scope="col" className="number">
                 {each.name}

@@ -3,6 +3,7 @@ import type { PoolResponse } from "mars-sdk/schema/swap";
 import { fundedPerDay, waits } from "../actions/farm";
 import { underlying } from "../actions/liquidity";
 import { tradesOf } from "../chain/trades";
+import { rich, t } from "../i18n";
 import { formatDollars, formatShare, UNKNOWN } from "../money/amount";
 import { dollarValue } from "../money/dollars";
 import { formatDuration } from "../money/time";
@@ -38,46 +39,51 @@ export function PoolFigures({ pool }: { pool: PoolResponse }) {
   const farm = farms?.find((each) => each.pool === pool.pool);
   const rewards = () => {
     if (farms === undefined && network.has("incentives")) return UNKNOWN;
-    if (farm === undefined || fundedPerDay(farm) === 0n) return "None";
-    if (waits(farm)) return "Not started";
+    if (farm === undefined || fundedPerDay(farm) === 0n) return t("None");
+    if (waits(farm)) return t("Not started");
     const daily = worth([{ asset: network.asset("XMS"), amount: fundedPerDay(farm) }]);
     return yearlyYield(daily, DAY, worth(underlying(network, pool, BigInt(farm.staked))));
   };
   return (
     <>
       <dl className="figures">
-        <Row name="Size" value={formatDollars(size, 0)} />
+        <Row name={t("Size")} value={formatDollars(size, 0)} />
         <Row
-          name={`Volume in ${formatDuration(seconds)}`}
+          name={t("Volume in {duration}", { duration: formatDuration(seconds) })}
           value={formatDollars(worth(recent?.map(({ paid }) => paid)), 0)}
         />
-        <Row name="Fee APR" value={yearlyYield(worth(recent?.map(({ kept }) => kept)), seconds, size)} />
-        <Row name="Reward APR" value={rewards()} />
+        <Row name={t("Fee APR")} value={yearlyYield(worth(recent?.map(({ kept }) => kept)), seconds, size)} />
+        <Row name={t("Reward APR")} value={rewards()} />
       </dl>
       {trades.error !== undefined && <p className="dim">{trades.error}</p>}
-      {prices && size === undefined && <p className="dim">An asset of this pool has no current price.</p>}
+      {prices && size === undefined && (
+        <p className="dim">{t("An asset of this pool has no current price.")}</p>
+      )}
     </>
   );
 }
 
 export const PoolMethods = () => (
   <details className="methods">
-    <summary>How these figures are calculated</summary>
+    <summary>{t("How these figures are calculated")}</summary>
+    <p>{rich("<b>Size</b> is both reserves at the oracle's prices. USDM counts at its market price.")}</p>
     <p>
-      <b>Size</b> is both reserves at the oracle's prices. USDM counts at its market price.
+      {rich(
+        "<b>Volume</b> is what traders paid in during the last day, at today's prices. The period is shorter if the last 100 trades or the node's history cover less.",
+      )}
     </p>
     <p>
-      <b>Volume</b> is what traders paid in during the last day, at today's prices. The period is shorter if
-      the last 100 trades or the node's history cover less.
+      {rich(
+        "<b>Fee APR</b> is the providers' part of the fees of that period, scaled to a year and divided by the size.",
+      )}
     </p>
     <p>
-      <b>Fee APR</b> is the providers' part of the fees of that period, scaled to a year and divided by the
-      size.
+      {rich(
+        "<b>Reward APR</b> is today's XMS rewards times 365, divided by the value of the staked liquidity. Rewards are released over six months.",
+      )}
     </p>
     <p>
-      <b>Reward APR</b> is today's XMS rewards times 365, divided by the value of the staked liquidity.
-      Rewards are released over six months.
+      {t("Neither rate is a promise. Both leave out compounding, and what providers lose when prices move.")}
     </p>
-    <p>Neither rate is a promise. Both leave out compounding, and what providers lose when prices move.</p>
   </details>
 );

@@ -39,7 +39,7 @@ export function PoolPrices({ pool }: { pool: PoolResponse }) {
   const name = t("{quote} for 1 {base}", { quote: quote?.symbol, base: base?.symbol });
   return (
     <section>
-      <h2>Trades</h2>
+      <h2>{t("Trades")}</h2>
       <Chart
         of={trades.value ? points : mapAnswer(trades, () => [])}
         name={name}
@@ -47,8 +47,8 @@ export function PoolPrices({ pool }: { pool: PoolResponse }) {
         label={label}
         empty={
           prices.length < 2
-            ? "The chart starts after the second trade."
-            : "This node no longer has the blocks of these trades."
+            ? t("The chart starts after the second trade.")
+            : t("This node no longer has the blocks of these trades.")
         }
       />
     </section>

@@ -2,7 +2,7 @@ import type { PoolResponse } from "mars-sdk/schema/swap";
 import type { ReactNode } from "react";
 import { Link } from "wouter";
 import { underlying } from "../actions/liquidity";
-import { listOf } from "../i18n";
+import { listOf, t } from "../i18n";
 import { format, formatShare, percent } from "../money/amount";
 import { useApp } from "./hooks";
 import { AssetMark } from "./marks";
@@ -27,11 +27,15 @@ export function PoolRow({ pool, children }: { pool: PoolResponse; children?: Rea
         </span>
         <span className="row-text">
           <b>{listOf(assets.map((asset) => asset.symbol))}</b>
-          <span className="dim">{pool.opened == null ? "Empty" : holds.join(" + ")}</span>
+          <span className="dim">{pool.opened == null ? t("Empty") : holds.join(" + ")}</span>
         </span>
         <span className="row-end">
-          <b>{percent(pool.fee.total)} fee</b>
-          {lp ? <span className="dim">Yours: {formatShare(lp, BigInt(pool.lp_supply))}</span> : null}
+          <b>{t("{percent} fee", { percent: percent(pool.fee.total) })}</b>
+          {lp ? (
+            <span className="dim">
+              {t("Yours: {percent}", { percent: formatShare(lp, BigInt(pool.lp_supply)) })}
+            </span>
+          ) : null}
         </span>
       </Link>
       {children}

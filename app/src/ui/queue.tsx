@@ -3,7 +3,7 @@ import type { ClaimEntry } from "mars-sdk/schema/treasury";
 
 import { exitClaim } from "../actions/exit";
 import { formatAmount } from "../actions/preview";
-import { listOf, rich } from "../i18n";
+import { listOf, rich, t } from "../i18n";
 import { format, formatExact } from "../money/amount";
 import { formatTime } from "../money/time";
 import { ActionButton, ActionStatus } from "./action-button";
@@ -28,8 +28,8 @@ export function Queue() {
     <section className="stack">
       <h2>
         {queue.waiting === "0"
-          ? "The queue is empty"
-          : `${format(BigInt(queue.waiting), 6)} USDM in the queue`}
+          ? t("The queue is empty")
+          : t("{amount} USDM in the queue", { amount: format(BigInt(queue.waiting), 6) })}
       </h2>
       <ActionStatus place="queue" />
       {mine?.map((claim) => (
@@ -42,7 +42,7 @@ export function Queue() {
           quiet
           calls={[{ contract: treasury, msg: { settle: { limit: MAX_SETTLED } } }]}
         >
-          Pay out {format(pays, 6)} USDM
+          {t("Pay out {amount} USDM", { amount: format(pays, 6) })}
         </ActionButton>
       )}
     </section>
@@ -66,8 +66,11 @@ function Claim({ claim, head }: { claim: ClaimEntry; head: number }) {
         {fee === undefined
           ? null
           : fee === 0n
-            ? "Cancelling is free."
-            : `Cancelling costs ${formatExact(fee, 6)} USDM, and is free from ${formatTime(claim.free_from, now)}.`}
+            ? t("Cancelling is free.")
+            : t("Cancelling costs {amount} USDM, and is free from {time}.", {
+                amount: formatExact(fee, 6),
+                time: formatTime(claim.free_from, now),
+              })}
       </p>
       <ActionButton
         place="queue"
@@ -76,11 +79,11 @@ function Claim({ claim, head }: { claim: ClaimEntry; head: number }) {
         quiet
         calls={[{ contract: network.address("treasury"), msg: { cancel: { id: claim.id } } }]}
       >
-        Cancel
+        {t("Cancel")}
       </ActionButton>
       {exit && (
         <ActionButton place="queue" statusElsewhere quiet calls={(deadline) => [exit.call(deadline)]}>
-          Exit with {listOf(exit.paid.map(formatAmount))}
+          {t("Exit with {list}", { list: listOf(exit.paid.map(formatAmount)) })}
         </ActionButton>
       )}
     </div>

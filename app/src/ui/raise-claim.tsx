@@ -2,6 +2,7 @@ import type { Asset } from "mars-sdk";
 
 import { explain } from "../actions/explain";
 import { formatAmount } from "../actions/preview";
+import { t } from "../i18n";
 import { ActionButton, ActionStatus } from "./action-button";
 import { Answer } from "./answer";
 import { Connect } from "./connect";
@@ -19,7 +20,7 @@ export function RaiseClaim({ contract, asset }: Props) {
   if (account === undefined) {
     return (
       <section className="slip stack">
-        <p>Connect the wallet that you deposited with.</p>
+        <p>{t("Connect the wallet that you deposited with.")}</p>
         <Connect className="button main" />
       </section>
     );
@@ -27,11 +28,11 @@ export function RaiseClaim({ contract, asset }: Props) {
   const xms = network.asset("XMS");
   return (
     <section className="slip stack">
-      <h2>Your claim</h2>
+      <h2>{t("Your claim")}</h2>
       <Answer of={answer}>
         {({ receipt, refusal }) => {
           if (!receipt) {
-            if (refusal?.code === "not_found") return <p>This account has no deposit.</p>;
+            if (refusal?.code === "not_found") return <p>{t("This account has no deposit.")}</p>;
             const words = refusal && explain(refusal, now);
             return <p>{words && `${words.problem} ${words.advice}`}</p>;
           }
@@ -48,14 +49,20 @@ export function RaiseClaim({ contract, asset }: Props) {
                 {paid.map((each) => (
                   <li key={each.asset.key}>{formatAmount(each)}</li>
                 ))}
-                {vesting > 0n && <li>{formatAmount({ asset: xms, amount: vesting })}, released over time</li>}
+                {vesting > 0n && (
+                  <li>
+                    {t("{amount}, released over time", {
+                      amount: formatAmount({ asset: xms, amount: vesting }),
+                    })}
+                  </li>
+                )}
               </ul>
               <ActionButton
                 place={`claim ${contract}`}
                 statusElsewhere
                 calls={[{ contract: network.address(contract), msg: { claim: {} } }]}
               >
-                Claim
+                {t("Claim")}
               </ActionButton>
             </>
           );

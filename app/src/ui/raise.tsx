@@ -6,6 +6,7 @@ import type { ReactNode } from "react";
 
 import { explain } from "../actions/explain";
 import { type Stage, stageOf } from "../actions/raise";
+import { t } from "../i18n";
 import { ActionButton, ActionStatus } from "./action-button";
 import { Answer, together } from "./answer";
 import { useAccount, useAnswer, useApp, useNow } from "./hooks";
@@ -62,7 +63,7 @@ export function RaisePage<C extends RaiseContract>({ contract, intro, title, for
               <section className="limits">
                 {children(raise)}
                 <div className="more">
-                  <Source of={[config, state]} name="these terms" />
+                  <Source of={[config, state]} name={t("these terms")} />
                 </div>
               </section>
             </div>

@@ -1,5 +1,5 @@
 import { Link } from "wouter";
-
+import { rich } from "../i18n";
 import { useAnswer, useApp } from "./hooks";
 
 /** Shown above everything else while the treasury is in recovery. */
@@ -9,8 +9,10 @@ export function Recovery() {
   if (!value?.running) return null;
   return (
     <p className="band" role="alert">
-      <b>The treasury is in recovery.</b> USDM can be exchanged for a share of its assets. Minting and
-      redeeming resume when XMS supports USDM again. <Link href="/mint?way=exit">Exit to the assets</Link>
+      {rich(
+        "<b>The treasury is in recovery.</b> USDM can be exchanged for a share of its assets. Minting and redeeming resume when XMS supports USDM again. <link>Exit to the assets</link>",
+        { link: <Link href="/mint?way=exit" /> },
+      )}
     </p>
   );
 }

@@ -1,4 +1,5 @@
 import { bindingLimit, type Limit, type Used } from "../actions/limit";
+import { t } from "../i18n";
 import { format, ratio } from "../money/amount";
 
 /** A limit as a ruler: what is used, what this action would add, and what is left. */
@@ -10,20 +11,28 @@ export function Ruler({ limit, takes, binds }: { limit: Limit; takes: bigint; bi
   const more = Math.min(100 - used, 100 * ratio(takes, total));
   const over = takes > left;
   const amount = `${whole(over ? takes - left : left - takes)} ${symbol}`;
-  const says = !over ? `${amount} left` : queues ? `${amount} will wait` : `${amount} over the limit`;
+  const says = !over
+    ? t("{amount} left", { amount })
+    : queues
+      ? t("{amount} will wait", { amount })
+      : t("{amount} over the limit", { amount });
   return (
     <div className={`ruler ${over ? (queues ? "queues" : "over") : ""}`}>
       <div className="ruler-head">
         <span>{name}</span>
         <b>{says}</b>
       </div>
-      <div className="scale" role="img" aria-label={`${name}: ${says}, of ${whole(total)}`}>
+      <div
+        className="scale"
+        role="img"
+        aria-label={t("{name}: {says}, of {amount}", { name, says, amount: whole(total) })}
+      >
         <i className="used" style={{ width: `${used}%` }} />
         {takes > 0n && <i className="takes" style={{ left: `${used}%`, width: `max(3px, ${more}%)` }} />}
       </div>
       <div className="ruler-foot">
         <span>
-          {binds && <b>Reached first. </b>}
+          {binds && <b>{t("Reached first.")} </b>}
           {note}
         </span>
         <span>{whole(total)}</span>

@@ -49,12 +49,13 @@ function Input(props: Props) {
     (end) => formatValue(shape.kind === "integer" ? Number(end) : end, shape, place) ?? end,
   );
   // Many descriptions state their range themselves.
-  const range = bounds && !/\d.{0,12} (to|and) \d/.test(shape.doc ?? "") && `From ${from} to ${to}.`;
+  const range =
+    bounds && !/\d.{0,12} (to|and) \d/.test(shape.doc ?? "") && t("From {from} to {to}.", { from, to });
   return (
     <div className="input">
       <label htmlFor={id}>
         {humanize(path.at(-1) ?? "")}
-        {shape.optional && <span className="dim"> (optional)</span>}
+        {shape.optional && <span className="dim"> {t("(optional)")}</span>}
       </label>
       <div className="with-unit">
         {whole ? (

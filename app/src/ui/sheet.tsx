@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useRef } from "react";
-
+import { t } from "../i18n";
 import { Icon } from "./marks";
 
 /** A dialog over the page, closed by Escape or a click outside. */
@@ -19,7 +19,12 @@ export function Sheet({ title, close, children }: { title: string; close: () => 
       <div className="sheet-in">
         <div className="sheet-head">
           <h2>{title}</h2>
-          <button type="button" className="round" aria-label="Close" onClick={() => dialog.current?.close()}>
+          <button
+            type="button"
+            className="round"
+            aria-label={t("Close")}
+            onClick={() => dialog.current?.close()}
+          >
             <Icon name="close" />
           </button>
         </div>

@@ -1,5 +1,6 @@
 import { lazy, Suspense, useState } from "react";
 import { Link, Route, Switch, useLocation } from "wouter";
+import { rich, t } from "../i18n";
 import type { PageEntry } from "../navigation";
 import { Boundary } from "./boundary";
 import { Connect } from "./connect";
@@ -20,14 +21,14 @@ export function Shell({ pages }: { pages: PageEntry[] }) {
   return (
     <>
       <a className="skip" href="#main">
-        Skip to content
+        {t("Skip to content")}
       </a>
       <header>
-        <Link href="/" className="word" aria-label="Mars, overview">
+        <Link href="/" className="word" aria-label={t("Mars, overview")}>
           <img src="/icon.svg" alt="" width="26" height="26" />
           Mars
         </Link>
-        <nav aria-label="Main">
+        <nav aria-label={t("Main")}>
           {pages.map((entry) => entry.icon && <NavLink key={entry.path} entry={entry} icon={entry.icon} />)}
           <More />
         </nav>
@@ -37,7 +38,7 @@ export function Shell({ pages }: { pages: PageEntry[] }) {
       <main id="main">
         <NodeTrouble />
         <Boundary key={at}>
-          <Suspense fallback={<div className="wait page-wait" role="status" aria-label="Loading" />}>
+          <Suspense fallback={<div className="wait page-wait" role="status" aria-label={t("Loading")} />}>
             <Switch>
               {pages.map(({ path, page: Page }) => (
                 <Route key={path} path={path}>
@@ -64,16 +65,14 @@ function NotFound() {
   if (!network.has("treasury")) {
     return (
       <>
-        <h1>The Mars protocol is not deployed on this network yet</h1>
-        <p className="more">
-          Deploy it with <code>marsd deploy</code>, then reload this page.
-        </p>
+        <h1>{t("The Mars protocol is not deployed on this network yet")}</h1>
+        <p className="more">{rich("Deploy it with <code>marsd deploy</code>, then reload this page.")}</p>
       </>
     );
   }
   return (
-    <Missing title="Page not found" href="/">
-      Go to the overview
+    <Missing title={t("Page not found")} href="/">
+      {t("Go to the overview")}
     </Missing>
   );
 }
@@ -97,10 +96,10 @@ function More() {
     <>
       <button type="button" aria-haspopup="dialog" onClick={() => set(true)}>
         <Icon name="more" />
-        <span>More</span>
+        <span>{t("More")}</span>
       </button>
       {open && (
-        <Sheet title="More" close={() => set(false)}>
+        <Sheet title={t("More")} close={() => set(false)}>
           <Rooms chosen={() => set(false)} />
         </Sheet>
       )}

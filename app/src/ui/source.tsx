@@ -16,7 +16,7 @@ type Props = {
 /** Opens the query behind a figure, with its block and the raw answer. */
 export function Source({ of, name, children }: Props) {
   const [open, set] = useState(false);
-  const title = `Source of ${name}`;
+  const title = t("Source of {name}", { name });
   return (
     <>
       <button
@@ -25,7 +25,7 @@ export function Source({ of, name, children }: Props) {
         onClick={() => set(true)}
         aria-label={children === undefined ? title : `${children}, ${title}`}
       >
-        {children ?? "Source"}
+        {children ?? t("Source")}
       </button>
       {open && (
         <Sheet title={title} close={() => set(false)}>
@@ -48,8 +48,8 @@ function Raw({ of }: { of: Query<unknown> }) {
           height: height === undefined ? UNKNOWN : formatCount(height),
         })}
       </p>
-      <Json of={of.shownAs.message} name="Query" />
-      <Json of={value} name="Answer" />
+      <Json of={of.shownAs.message} name={t("Query")} />
+      <Json of={value} name={t("Answer")} />
     </>
   );
 }

@@ -1,5 +1,5 @@
 import type { Status } from "mars-sdk/schema/governance";
-
+import { t } from "../i18n";
 import { formatDuration } from "../money/time";
 
 type Dated = { status: Status; starts: number; ends: number; eta?: number | null };
@@ -8,24 +8,24 @@ type Dated = { status: Status; starts: number; ends: number; eta?: number | null
 export function statusText({ status, starts, ends, eta }: Dated, now: number): string {
   switch (status) {
     case "pending":
-      return `Voting starts in ${formatDuration(starts - now)}`;
+      return t("Voting starts in {duration}", { duration: formatDuration(starts - now) });
     case "active":
-      return `${formatDuration(ends - now)} left to vote`;
+      return t("{duration} left to vote", { duration: formatDuration(ends - now) });
     case "succeeded":
-      return "Passed";
+      return t("Passed");
     case "queued":
-      return `Can be executed in ${formatDuration((eta ?? now) - now)}`;
+      return t("Can be executed in {duration}", { duration: formatDuration((eta ?? now) - now) });
     case "ready":
-      return "Ready to execute";
+      return t("Ready to execute");
     case "executed":
-      return "Executed";
+      return t("Executed");
     case "defeated":
-      return "Rejected";
+      return t("Rejected");
     case "expired":
-      return "Expired: not executed in time";
+      return t("Expired: not executed in time");
     case "vetoed":
-      return "Vetoed by the guardian";
+      return t("Vetoed by the guardian");
     case "cancelled":
-      return "Cancelled";
+      return t("Cancelled");
   }
 }

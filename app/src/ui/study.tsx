@@ -1,5 +1,5 @@
 import { Link } from "wouter";
-import { t } from "../i18n";
+import { rich, t } from "../i18n";
 import { type Table, takeTable } from "../lab/table";
 import { formatDollars } from "../money/amount";
 
@@ -20,7 +20,9 @@ export function Study({ table, proposal }: { table: Table; proposal: number }) {
           worse: count("worse"),
         })}
       </h2>
-      <p className="dim">Lowest price of USDM, and hours below {formatDollars(990_000n)}.</p>
+      <p className="dim">
+        {t("Lowest price of USDM, and hours below {amount}.", { amount: formatDollars(990_000n) })}
+      </p>
       <ul className="parts">
         {changed.map(([scenario, before, after, verdict]) => (
           <li key={scenario}>
@@ -38,8 +40,10 @@ export function Study({ table, proposal }: { table: Table; proposal: number }) {
         </p>
       )}
       <p className="dim">
-        Published by the proposer. <code>scripts/lab try --proposal {proposal}</code> repeats it.{" "}
-        <Link href="/what-if">All scenarios</Link>
+        {rich(
+          "Published by the proposer. <code>scripts/lab try --proposal {proposal}</code> repeats it. <link>All scenarios</link>",
+          { proposal, link: <Link href="/what-if" /> },
+        )}
       </p>
     </section>
   );

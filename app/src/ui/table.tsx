@@ -1,4 +1,5 @@
 import { type ReactNode, useState } from "react";
+import { t } from "../i18n";
 
 export type Column<T> = {
   name: string;
@@ -52,14 +53,14 @@ export function Table<T>({ name, columns, rows, id, all }: Props<T>) {
           type="button"
           className="plain"
           onClick={() => void save().catch(({ message }) => setError(message))}
-          aria-label={`Save ${name} as CSV`}
+          aria-label={t("Save {name} as CSV", { name })}
         >
           CSV
         </button>
       </div>
       {error !== undefined && (
         <p className="note bad" role="alert">
-          Nothing was saved. {error}
+          {t("Nothing was saved. {error}", { error })}
         </p>
       )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: makes a wide table scrollable by keyboard */}

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react";
-
+import { t } from "../i18n";
 import { useAccount, useApp } from "./hooks";
 
 type Module = typeof import("../wallet/test-account");
@@ -18,9 +18,9 @@ export function TestAccounts() {
   };
   return (
     <section className="test-accounts">
-      <h3>Use a test account</h3>
+      <h3>{t("Use a test account")}</h3>
       <p className="dim">
-        No wallet needed. The keys of these accounts are public: use them for testing only.
+        {t("No wallet needed. The keys of these accounts are public: use them for testing only.")}
       </p>
       <div className="chips">
         {accounts?.testAccounts.map(({ name }) => (

@@ -3,6 +3,7 @@ import type { MerchantResponse } from "mars-sdk/schema/payments";
 import { useCallback, useEffect, useState } from "react";
 import { nameProblem, nameWarning, normalName } from "../actions/shop-name";
 import { opened, type Till, tillOf } from "../actions/till";
+import { rich, t } from "../i18n";
 import { ActionButton } from "./action-button";
 import { useAccount, useAnswer, useApp } from "./hooks";
 import { ShopName, ShopWarnings } from "./shop";
@@ -49,15 +50,16 @@ export function TillSetup({ done }: { done: (till: Till) => void }) {
   return (
     <div className="stack narrow">
       <p>
-        This device gets a key that can sign invoices and nothing else. Buyers pay the address of your shop
-        directly.
+        {t(
+          "This device gets a key that can sign invoices and nothing else. Buyers pay the address of your shop directly.",
+        )}
       </p>
       {mine.map((shop) => (
         <Shop key={shop.merchant} shop={shop} {...choice} />
       ))}
       <Open merchants={merchants} {...choice} />
       <details>
-        <summary>The shop belongs to another wallet</summary>
+        <summary>{t("The shop belongs to another wallet")}</summary>
         <ByNumber merchants={merchants} {...choice} />
       </details>
     </div>
@@ -74,23 +76,16 @@ function Shop({ shop, publicKey, choose }: Choice & { shop: MerchantResponse }) 
     <section className="stack">
       <p>
         <ShopName shop={shop} />.{" "}
-        {details.payout === you ? (
-          <>
-            Its payments go to <span className="address">{details.payout}</span>, your wallet.
-          </>
-        ) : (
-          <>
-            Its payments go to <span className="address">{details.payout}</span>. Go on only if you know this
-            address.
-          </>
-        )}
+        {details.payout === you
+          ? rich("Its payments go to <address>{payout}</address>, your wallet.", { payout: details.payout })
+          : rich("Its payments go to <address>{payout}</address>. Go on only if you know this address.", {
+              payout: details.payout,
+            })}
       </p>
       <ShopWarnings shop={shop} />
       {details.keys.includes(publicKey) ? (
         <button type="button" className="button quiet" onClick={() => choose(shop)}>
-          <span>
-            Use it for <bdi>{details.name}</bdi>
-          </span>
+          <span>{rich("Use it for <bdi>{name}</bdi>", { name: details.name })}</span>
         </button>
       ) : details.owner === you ? (
         <ActionButton
@@ -99,12 +94,10 @@ function Shop({ shop, publicKey, choose }: Choice & { shop: MerchantResponse }) 
           disabled={publicKey === ""}
           calls={[{ contract, msg }]}
         >
-          <span>
-            Add this device to <bdi>{details.name}</bdi>
-          </span>
+          <span>{rich("Add this device to <bdi>{name}</bdi>", { name: details.name })}</span>
         </ActionButton>
       ) : (
-        <p className="dim">Its owner has not added the key of this device.</p>
+        <p className="dim">{t("Its owner has not added the key of this device.")}</p>
       )}
     </section>
   );
@@ -115,10 +108,10 @@ function ByNumber({ merchants, ...choice }: Shops) {
   const shop = merchants.find(({ merchant }) => String(merchant) === number.trim());
   return (
     <div className="stack">
-      <p>Its owner adds this key, and tells you the number of the shop and its payout address:</p>
+      <p>{t("Its owner adds this key, and tells you the number of the shop and its payout address:")}</p>
       <p className="address">{choice.publicKey}</p>
       <div className="input">
-        <label htmlFor="number">Number of the shop</label>
+        <label htmlFor="number">{t("Number of the shop")}</label>
         <input
           id="number"
           inputMode="numeric"
@@ -145,12 +138,12 @@ function Open({ merchants, publicKey, choose }: Shops) {
   const note = problem ?? nameWarning(name);
   return (
     <div className="input">
-      <label htmlFor="shop">Name of a new shop</label>
+      <label htmlFor="shop">{t("Name of a new shop")}</label>
       <input id="shop" dir="auto" value={typed} onChange={(event) => type(event.target.value)} />
       {typed !== "" && note && <p className="note bad">{note}</p>}
       {you !== undefined && (
         <p className="dim">
-          Its payments will go to your wallet, <span className="address">{you}</span>.
+          {rich("Its payments will go to your wallet, <address>{you}</address>.", { you })}
         </p>
       )}
       <ActionButton
@@ -158,7 +151,7 @@ function Open({ merchants, publicKey, choose }: Shops) {
         disabled={problem !== undefined || publicKey === ""}
         calls={[{ contract, msg: { open_merchant: { name, keys: [publicKey] } } }]}
       >
-        Open the shop
+        {t("Open the shop")}
       </ActionButton>
     </div>
   );

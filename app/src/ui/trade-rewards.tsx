@@ -1,6 +1,7 @@
 import type { DayResponse } from "mars-sdk/schema/incentives";
 
 import { explain } from "../actions/explain";
+import { rich, t } from "../i18n";
 import { dateLocale } from "../i18n/language";
 import { format } from "../money/amount";
 import { ActionButton, ActionStatus } from "./action-button";
@@ -27,16 +28,18 @@ export function TradeRewards() {
   const answer = together(useAnswer(ask([today])), useAnswer(ask(past)));
   return (
     <section className="stack">
-      <h2>Trades</h2>
-      <p className="dim">A trade counts if it pays out a dollar stablecoin in a rewarded pool.</p>
+      <h2>{t("Trades")}</h2>
+      <p className="dim">{t("A trade counts if it pays out a dollar stablecoin in a rewarded pool.")}</p>
       {account === undefined ? (
-        <p className="dim">Connect a wallet to see what your trades earned.</p>
+        <p className="dim">{t("Connect a wallet to see what your trades earned.")}</p>
       ) : (
         <Answer of={answer}>
           {([{ days: now }, { days }]) => (
             <>
               <p className="dim">
-                Fees of today that count: {dollars(now[0]?.own_fees ?? "0")}. They can be claimed tomorrow.
+                {t("Fees of today that count: {price}. They can be claimed tomorrow.", {
+                  price: dollars(now[0]?.own_fees ?? "0"),
+                })}
               </p>
               <Days account={account} days={days.filter((day) => day.own_fees !== "0")} />
             </>
@@ -58,13 +61,16 @@ function Days({ account, days }: { account: string; days: DayResponse[] }) {
       network.query("incentives", { simulate_claim_trades: { address: account, days: [day] } }),
     ),
   );
-  if (days.length === 0) return <div className="empty">No trades that earn rewards in the last 31 days.</div>;
+  if (days.length === 0)
+    return <div className="empty">{t("No trades that earn rewards in the last 31 days.")}</div>;
 
   const rewards = new Map(open.map(({ day }, at) => [day, claims[at]?.value]));
   const earned = (day: DayResponse) => {
     if (day.claimed) {
       const grant = BigInt(day.grant ?? 0);
-      return `${format((grant * BigInt(day.own_fees)) / BigInt(day.fees), 6)} XMS, claimed`;
+      return t("{amount} XMS, claimed", {
+        amount: format((grant * BigInt(day.own_fees)) / BigInt(day.fees), 6),
+      });
     }
     const { receipt, refusal } = rewards.get(day.day) ?? {};
     if (receipt) return `${format(BigInt(receipt.amount), 6)} XMS`;
@@ -78,7 +84,10 @@ function Days({ account, days }: { account: string; days: DayResponse[] }) {
         {days.map((day) => (
           <li key={day.day}>
             <span>
-              <b>{date.format(day.day * DAY * 1000)}</b> {dollars(day.own_fees)} of fees
+              {rich("<b>{date}</b> {price} of fees", {
+                date: date.format(day.day * DAY * 1000),
+                price: dollars(day.own_fees),
+              })}
             </span>
             <span>{earned(day)}</span>
           </li>
@@ -91,7 +100,7 @@ function Days({ account, days }: { account: string; days: DayResponse[] }) {
           quiet
           calls={[{ contract: network.address("incentives"), msg: { claim_trades: { days: ready } } }]}
         >
-          Claim {format(sum, 6)} XMS
+          {t("Claim {amount} XMS", { amount: format(sum, 6) })}
         </ActionButton>
       )}
     </>

@@ -10,10 +10,10 @@ import { type Column, Table } from "./table";
 
 /** Where a price comes from. */
 function sourceText(source: PriceSource): string {
-  if ("fixed" in source) return "Fixed";
+  if ("fixed" in source) return t("Fixed");
   if ("feeders" in source)
     return t("{count, plural, one {# feeder} other {# feeders}}", { count: source.feeders.feeders.length });
-  if ("twap" in source) return `Average of pool ${listOf(source.twap.pools.map(String))}`;
+  if ("twap" in source) return t("Average of pool {list}", { list: listOf(source.twap.pools.map(String)) });
   return source.guarded.sources
     .map(sourceText)
     .reduce((first, next) => t("{first}, checked by: {next}", { first, next }));
@@ -25,22 +25,26 @@ export function TreasuryAssets({ held }: { held: AssetEntry[] }) {
   const question = network.query("oracle", { prices: { assets: held.map((entry) => entry.asset) } });
   const prices = useAnswer(question).value?.prices;
   const sources = useAnswer(network.query("oracle", { sources: { limit: 40 } })).value?.sources ?? [];
-  const missing = prices === undefined ? "" : "None";
+  const missing = prices === undefined ? "" : t("None");
   const rows = held.map((entry, at) => ({ ...entry, price: prices?.[at]?.price }));
   type Line = (typeof rows)[number];
   const worth = ({ held, decimals, price }: Line) =>
     price ? (BigInt(held) * parseDecimal(price.band.low)) / 10n ** BigInt(decimals + 12) : undefined;
   const columns: Column<Line>[] = [
-    { name: "Asset", text: ({ asset }) => network.assetOf(asset).symbol },
-    { name: "Held", number: true, text: ({ held, decimals }) => formatExact(BigInt(held), decimals) },
-    { name: "Price", number: true, text: ({ price }) => (price ? `$${formatPrice(price.median)}` : missing) },
+    { name: t("Asset"), text: ({ asset }) => network.assetOf(asset).symbol },
+    { name: t("Held"), number: true, text: ({ held, decimals }) => formatExact(BigInt(held), decimals) },
     {
-      name: "Price age",
+      name: t("Price"),
+      number: true,
+      text: ({ price }) => (price ? `$${formatPrice(price.median)}` : missing),
+    },
+    {
+      name: t("Price age"),
       number: true,
       text: ({ price }) => (price ? formatDuration(price.age) : ""),
     },
     {
-      name: "Worth",
+      name: t("Worth"),
       number: true,
       text: (line) => {
         const value = worth(line);
@@ -48,20 +52,25 @@ export function TreasuryAssets({ held }: { held: AssetEntry[] }) {
       },
     },
     {
-      name: "Price from",
+      name: t("Price from"),
       text: ({ asset }) => {
         const found = sources.find((each) => assetKey(each.asset) === assetKey(asset));
         return found === undefined ? "" : sourceText(found.source);
       },
     },
-    { name: "Cap", number: true, text: ({ cap, decimals }) => format(BigInt(cap), decimals, 0) },
-    { name: "Accepted", text: ({ listed }) => (listed ? "Yes" : "No") },
+    { name: t("Cap"), number: true, text: ({ cap, decimals }) => format(BigInt(cap), decimals, 0) },
+    { name: t("Accepted"), text: ({ listed }) => (listed ? t("Yes") : t("No")) },
   ];
   return (
     <section>
-      <Table name="Assets" columns={columns} rows={rows} id={({ asset }) => network.assetOf(asset).key} />
+      <Table
+        name={t("Assets")}
+        columns={columns}
+        rows={rows}
+        id={({ asset }) => network.assetOf(asset).key}
+      />
       <div className="more">
-        <Source of={[network.query("treasury", { assets: {} }), question]} name="these assets" />
+        <Source of={[network.query("treasury", { assets: {} }), question]} name={t("these assets")} />
       </div>
     </section>
   );

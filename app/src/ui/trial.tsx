@@ -2,6 +2,7 @@ import { findRefusal } from "mars-sdk";
 import { useState } from "react";
 
 import { explain } from "../actions/explain";
+import { t } from "../i18n";
 import type { ChainMessage } from "../proposal/proposal";
 import type { DryRun } from "../wallet/dry-run";
 import { useApp, useNow } from "./hooks";
@@ -27,10 +28,10 @@ export function TrialResult({ tried: { succeeds, text } }: { tried: DryRun }) {
     <p className={succeeds ? "note good" : "note bad"} role="status">
       <b>
         {succeeds
-          ? "This would succeed now."
+          ? t("This would succeed now.")
           : succeeds === false
-            ? "This would fail now."
-            : "This cannot be simulated."}
+            ? t("This would fail now.")
+            : t("This cannot be simulated.")}
       </b>{" "}
       {why ? `${why.problem} ${why.advice}` : text}
     </p>
@@ -42,7 +43,7 @@ export function Trial({ messages }: { messages: ChainMessage[] }) {
   return (
     <div className="act">
       <button type="button" className="button quiet" onClick={() => void run(messages)}>
-        Simulate it now
+        {t("Simulate it now")}
       </button>
       {tried && <TrialResult tried={tried} />}
     </div>

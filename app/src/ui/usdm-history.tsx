@@ -1,6 +1,7 @@
 import { useState } from "react";
 import { sampleEvents } from "../chain/history";
 import { queryPast, sampleState } from "../chain/past";
+import { t } from "../i18n";
 import { numberLocale } from "../i18n/language";
 import { formatFloat, percent } from "../money/amount";
 import { inDollars, oraclePrice, usdmMarket } from "../money/dollars";
@@ -8,11 +9,11 @@ import { Chart } from "./chart";
 import { useApp, useLoad } from "./hooks";
 import { Tabs } from "./tabs";
 
-const VIEWS = { price: "Price", backing: "Backing", supply: "Supply" };
+const VIEWS = { price: t("Price"), backing: t("Backing"), supply: t("Supply") };
 const POINTS = 20;
 /** Length of an epoch in seconds. Epoch n starts at n times this. */
 const EPOCH = 180;
-const NO_PAST = "This node keeps too little of the past for a chart.";
+const NO_PAST = t("This node keeps too little of the past for a chart.");
 
 const compact = new Intl.NumberFormat(numberLocale, { notation: "compact", maximumFractionDigits: 2 });
 
@@ -22,15 +23,17 @@ export default function UsdmHistory({ pool }: { pool: number | undefined }) {
   return (
     <>
       <div className="lead">
-        <h2>History</h2>
-        <Tabs name="History" of={VIEWS} chosen={view} choose={choose} />
+        <h2>{t("History")}</h2>
+        <Tabs name={t("History")} of={VIEWS} chosen={view} choose={choose} />
       </div>
       {view === "price" &&
-        (pool === undefined ? <p className="empty">USDM is not traded yet</p> : <Price pool={pool} />)}
+        (pool === undefined ? <p className="empty">{t("USDM is not traded yet")}</p> : <Price pool={pool} />)}
       {view === "backing" && <Backing />}
       {view === "supply" && <Supply />}
       <p className="dim small">
-        Up to {POINTS} samples, as far back as the node remembers. Moves between them are not shown.
+        {t("Up to {points} samples, as far back as the node remembers. Moves between them are not shown.", {
+          points: POINTS,
+        })}
       </p>
     </>
   );
@@ -46,7 +49,7 @@ function Price({ pool }: { pool: number }) {
       return price === undefined ? null : Number(price) / 1e18;
     }),
   );
-  const name = "Price of USDM in dollars";
+  const name = t("Price of USDM in dollars");
   return (
     <Chart
       of={points}
@@ -67,7 +70,7 @@ function Backing() {
       coverage == null || unpriced.length > 0 ? null : Number(coverage),
     ),
   );
-  const name = "Assets as a share of the USDM in circulation";
+  const name = t("Assets as a share of the USDM in circulation");
   return (
     <Chart
       of={points}
@@ -91,11 +94,11 @@ function Supply() {
   return (
     <Chart
       of={points}
-      empty="The chart starts once USDM is minted or redeemed in two epochs."
-      name="USDM in circulation, and the supply that XMS supports"
+      empty={t("The chart starts once USDM is minted or redeemed in two epochs.")}
+      name={t("USDM in circulation, and the supply that XMS supports")}
       series={[
-        { name: "Supported by XMS", colour: "xms" },
-        { name: "USDM in circulation", colour: "usdm" },
+        { name: t("Supported by XMS"), colour: "xms" },
+        { name: t("USDM in circulation"), colour: "usdm" },
       ]}
       label={compact.format}
       includes={[0]}

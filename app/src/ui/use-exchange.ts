@@ -5,6 +5,7 @@ import { type Explanation, explain } from "../actions/explain";
 import { largestAccepted } from "../actions/largest";
 import { amountOf, choosePreview, insufficientBalance } from "../actions/preview";
 import { DEFAULT_TOLERANCE, readTolerance } from "../actions/price-limits";
+import { t } from "../i18n";
 import { formatExact, formatPlain } from "../money/amount";
 import { formatTyped, parseTyped } from "../money/typed";
 import { readAddress, writeAddress } from "./form-address";
@@ -71,7 +72,7 @@ export function useExchange(exchange: Exchange, secondary: boolean, sent: boolea
   const failure = answers.find((answer) => answer.error !== undefined)?.error;
   const unquoted =
     asked && !settled.outcome && (failure !== undefined || (previews.length === 0 && get !== undefined))
-      ? { problem: "There is no quote for this.", advice: failure ?? "Choose another asset." }
+      ? { problem: t("There is no quote for this."), advice: failure ?? t("Choose another asset.") }
       : undefined;
   return {
     ...settled,

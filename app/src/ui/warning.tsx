@@ -1,4 +1,5 @@
 import type { Outcome } from "../actions/exchange";
+import { t } from "../i18n";
 
 type Props = {
   of: Pick<Outcome, "warning">;
@@ -15,8 +16,8 @@ export function Warning({ of: { warning }, verb, agreed, agree }: Props) {
       {warning.text}
       {warning.severe && (
         <label className="tick">
-          <input type="checkbox" checked={agreed} onChange={(event) => agree(event.target.checked)} /> {verb}{" "}
-          anyway
+          <input type="checkbox" checked={agreed} onChange={(event) => agree(event.target.checked)} />{" "}
+          {t("{verb} anyway", { verb })}
         </label>
       )}
     </div>
