@@ -1,10 +1,15 @@
 //! Queries a chain and broadcasts transactions, all through CometBFT's RPC. Like CosmJS, it sends gRPC
 //! queries with `abci_query`.
 
+mod delivery;
+mod fee_market;
+mod lookup;
+mod pace;
+
+use std::collections::VecDeque;
+use std::sync::{Arc, Mutex, OnceLock};
 use std::time::Duration;
 
-use base64::Engine;
-use base64::prelude::BASE64_STANDARD;
 use cosmrs::proto::cosmos::auth::v1beta1::{
     BaseAccount, ModuleAccount, QueryAccountRequest, QueryAccountResponse,
 };
@@ -21,33 +26,37 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 
+use self::delivery::Pending;
+pub(crate) use self::delivery::Validity;
+use self::fee_market::FeeMarket;
 use crate::error::Refused;
-use crate::response::{AbciInfo, AbciQuery, Broadcast, ConsensusState, NodeStatus, TxResponse};
+use crate::response::{AbciInfo, AbciQuery, AbciResponse, ConsensusState, NodeStatus};
 pub use crate::response::{Attribute, BlockResponse, BlockResults, Event};
-use crate::rpc::{RpcClient, RpcError};
-use crate::{Error, Result};
+use crate::transport::{Call, Transport, Verdict};
+use crate::{Error, Result, http};
 
-/// A node that produces a block per transaction responds only when the block is done, which can take long if
-/// the transaction stores code.
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
+const SIMULATE: &str = "/cosmos.tx.v1beta1.Service/Simulate";
+/// A simulation can take long if the transaction stores code.
+const SIMULATION_BUDGET: Duration = Duration::from_secs(130);
 /// Blocks of a local chain take half a second.
 const POLL_INTERVAL: Duration = Duration::from_millis(150);
 const FIRST_BLOCK_TIMEOUT: Duration = Duration::from_secs(20);
 const PAGE_SIZE: u64 = 100;
-/// Messages of CometBFT for unknown transactions and blocks.
-const NOT_FOUND: [&str; 4] = [
-    "not found",
-    "must be less than or equal",
-    "must be greater than 0",
-    "is not available, lowest height is",
-];
 
-/// A client for a node. Clones share its connections.
+/// A client for a chain. It repeats requests that fail for a temporary reason, and waits for a node that is behind
+/// a block that it has seen. Clones share the connections and that knowledge.
 #[derive(Debug, Clone)]
 pub struct Chain {
-    rpc: RpcClient,
-    node: String,
+    shared: Arc<Shared>,
     height: Option<u64>,
+}
+
+#[derive(Debug)]
+struct Shared {
+    transport: Transport,
+    /// The latest broadcasts.
+    sent: Mutex<VecDeque<Pending>>,
+    fee_market: OnceLock<Option<FeeMarket>>,
 }
 
 /// The status of a node.
@@ -114,8 +123,15 @@ impl Included {
 impl Chain {
     /// Creates a client for the RPC at `node` (`http://…`, `https://…` or `tcp://…`) without connecting.
     pub fn new(node: &str) -> Result<Self> {
-        let rpc = RpcClient::new(node, REQUEST_TIMEOUT)?;
-        Ok(Self { rpc, node: node.into(), height: None })
+        Self::with_nodes(&[node], None)
+    }
+
+    /// Creates a client that uses the node that is furthest ahead, and another if that fails. Of several nodes,
+    /// those with an invalid address or another chain than `chain_id` are not used.
+    pub fn with_nodes(nodes: &[&str], chain_id: Option<&str>) -> Result<Self> {
+        let transport = Transport::new(nodes, chain_id)?;
+        let shared = Shared { transport, sent: Mutex::default(), fee_market: OnceLock::new() };
+        Ok(Self { shared: Arc::new(shared), height: None })
     }
 
     /// Queries the state after block `height` from now on.
@@ -129,19 +145,33 @@ impl Chain {
         if self.height.is_some() {
             return Ok(self.clone());
         }
-        // The status can name a block that is stored, but not executed yet.
-        let AbciInfo { response } = self.call("abci_info", json!({})).await?;
-        Ok(self.clone().at(Some(response.last_block_height).filter(|height| *height > 0)))
+        Ok(self.clone().at(Some(self.executed_height().await?).filter(|height| *height > 0)))
     }
 
-    /// The address of the node, as given.
+    /// The latest block whose state can be queried. The status can name one that is stored, but not executed yet.
+    async fn executed_height(&self) -> Result<u64> {
+        match self.abci_query("/app/version", &[], None).await?.height {
+            0 => Ok(self.call::<AbciInfo>("abci_info", json!({})).await?.response.last_block_height),
+            height => Ok(height),
+        }
+    }
+
+    /// The address of the node in use, as given. It may contain an API key; see [`http::redact`].
     pub fn node(&self) -> &str {
-        &self.node
+        self.shared.transport.address()
     }
 
     /// Queries the status of the node. Fails with `Unreachable`, or with `Protocol` if it is not CometBFT.
     pub async fn status(&self) -> Result<Status> {
-        let NodeStatus { node_info, sync_info } = self.call("status", json!({})).await?;
+        let transport = &self.shared.transport;
+        let seen = transport.height();
+        let judge = |status: &Result<NodeStatus>| match status {
+            Ok(status) if status.sync_info.latest_block_height >= seen => Verdict::Accept,
+            _ => Verdict::Elsewhere,
+        };
+        let NodeStatus { node_info, sync_info } =
+            transport.call(&Call::new("status", json!({})), judge).await??;
+        transport.saw_height(sync_info.latest_block_height.saturating_sub(1));
         let time = Time::parse_from_rfc3339(&sync_info.latest_block_time);
         let block_time = time.map_err(|e| self.protocol(format!("invalid latest block time: {e}")))?;
         Ok(Status {
@@ -178,12 +208,10 @@ impl Chain {
         path: &str,
         request: &Req,
     ) -> Result<Result<Res, Refused>> {
-        let height = self.height.map_or(Ok(0), check_height)?.to_string();
-        let data = hex::encode(request.encode_to_vec());
-        let params = json!({ "path": path, "data": data, "height": height, "prove": false });
+        let data = request.encode_to_vec();
         let start = Instant::now();
         let answer = loop {
-            let AbciQuery { response: answer } = self.call("abci_query", params.clone()).await?;
+            let answer = self.abci_query(path, &data, self.height).await?;
             // A new chain can only respond after its first block.
             if !answer.log.contains("please wait for first block") || start.elapsed() > FIRST_BLOCK_TIMEOUT {
                 break answer;
@@ -197,6 +225,40 @@ impl Chain {
             Ok(response) => Ok(Ok(response)),
             Err(e) => Err(self.protocol(format!("{path}: {e}"))),
         }
+    }
+
+    async fn abci_query(&self, path: &str, data: &[u8], at: Option<u64>) -> Result<AbciResponse> {
+        let at = at.map_or(Ok(0), check_height)?;
+        let params =
+            json!({ "path": path, "data": hex::encode(data), "height": at.to_string(), "prove": false });
+        let mut call = Call::new("abci_query", params);
+        if path == SIMULATE {
+            call.budget = SIMULATION_BUDGET;
+        }
+        let transport = &self.shared.transport;
+        let seen = transport.height();
+        // Some errors come without a height.
+        let is_stale = |response: &AbciResponse| at == 0 && (1..seen).contains(&response.height);
+        let judge = |query: &Result<AbciQuery>| match query {
+            Ok(AbciQuery { response }) if is_stale(response) => Verdict::Behind,
+            Ok(AbciQuery { response }) if response.log.contains("height in the future") => {
+                self.if_missing(at)
+            }
+            Ok(AbciQuery { response }) if !response.log.contains("failed to load state") => Verdict::Accept,
+            _ => Verdict::Elsewhere,
+        };
+        let AbciQuery { response } = transport.call(&call, judge).await??;
+        if is_stale(&response) {
+            transport.rewind(response.height);
+        } else if at == 0 {
+            transport.saw_height(response.height);
+        }
+        Ok(response)
+    }
+
+    /// What to do if a node has not reached `height`. It is only worth waiting for a block that exists.
+    fn if_missing(&self, height: u64) -> Verdict {
+        if height <= self.shared.transport.height() { Verdict::Behind } else { Verdict::Elsewhere }
     }
 
     /// Queries an account. Fails with `NotFound` if it has never had a coin of the bank module.
@@ -373,106 +435,43 @@ impl Chain {
     pub async fn simulate(&self, tx_bytes: Vec<u8>) -> Result<u64> {
         #[allow(deprecated)] // the field `tx` is part of the generated struct
         let request = SimulateRequest { tx: None, tx_bytes };
-        let answer: Result<SimulateResponse, Refused> =
-            self.try_query("/cosmos.tx.v1beta1.Service/Simulate", &request).await?;
+        let answer: Result<SimulateResponse, Refused> = self.try_query(SIMULATE, &request).await?;
         // Every error is one of the simulated transaction, even if its code means "not found".
         let response = answer.map_err(Error::Rejected)?;
         Ok(response.gas_info.unwrap_or_default().gas_used)
     }
 
-    /// Broadcasts a transaction and returns once the node has accepted it into its mempool. Sending it twice
-    /// is harmless, because it can only be included once.
-    pub async fn broadcast(&self, tx_bytes: Vec<u8>) -> Result<()> {
-        let params = json!({ "tx": BASE64_STANDARD.encode(tx_bytes) });
-        let answer: Broadcast = match self.rpc.call("broadcast_tx_sync", params).await {
-            Err(e) if e.to_string().contains("tx already exists in cache") => return Ok(()),
-            other => other.map_err(|e| self.failure(e))?,
-        };
-        let refused = Refused { codespace: answer.codespace, code: answer.code, log: answer.log };
-        let known_already = refused.codespace == "sdk" && refused.code == 19;
-        if refused.code != 0 && !known_already {
-            return Err(Error::Rejected(refused));
-        }
-        Ok(())
-    }
-
-    /// Queries a transaction. None if it is not in a block.
-    pub async fn tx(&self, txhash: &str) -> Result<Option<Included>> {
-        let hash = BASE64_STANDARD.encode(parse_hash(txhash)?);
-        match self.call::<TxResponse>("tx", json!({ "hash": hash, "prove": false })).await {
-            Ok(TxResponse { hash: txhash, height, tx_result, tx }) => Ok(Some(Included {
-                txhash,
-                height,
-                codespace: tx_result.codespace,
-                code: tx_result.code,
-                log: tx_result.log,
-                gas_used: tx_result.gas_used,
-                gas_wanted: tx_result.gas_wanted,
-                events: tx_result.events,
-                tx,
-            })),
-            Err(Error::NotFound(_)) => Ok(None),
-            Err(error) => Err(error),
-        }
-    }
-
-    /// Waits until the transaction is in a block, whether it succeeds or fails. Temporary errors of the node
-    /// are retried. Fails with `TimedOut` after `limit`.
-    pub async fn wait(&self, txhash: &str, limit: Duration) -> Result<Included> {
-        let start = Instant::now();
-        loop {
-            let last_error = match self.tx(txhash).await {
-                Ok(Some(found)) => return Ok(found),
-                Ok(None) => None,
-                Err(e) => Some(e),
-            };
-            if start.elapsed() >= limit {
-                let height = self.status().await.map(|status| status.height).unwrap_or(0);
-                return Err(last_error.filter(|_| height == 0).unwrap_or(Error::TimedOut {
-                    txhash: txhash.into(),
-                    waited_seconds: limit.as_secs(),
-                    height,
-                }));
-            }
-            sleep(POLL_INTERVAL).await;
-        }
-    }
-
     /// Queries a block, by default the latest.
     pub async fn block(&self, height: Option<u64>) -> Result<BlockResponse> {
-        self.call("block", at_height(height)?).await
+        self.call_at("block", height).await
     }
 
     /// Queries the results of a block's transactions.
     pub async fn block_results(&self, height: u64) -> Result<BlockResults> {
-        self.call("block_results", at_height(Some(height))?).await
+        self.call_at("block_results", Some(height)).await
     }
 
     async fn call<T: DeserializeOwned>(&self, method: &str, params: Value) -> Result<T> {
-        self.rpc.call(method, params).await.map_err(|e| self.failure(e))
+        let judge =
+            |response: &Result<T>| if response.is_ok() { Verdict::Accept } else { Verdict::Elsewhere };
+        self.shared.transport.call(&Call::new(method, params), judge).await?
     }
 
-    fn failure(&self, error: RpcError) -> Error {
-        let reason = match error {
-            RpcError::Unreachable(reason) => {
-                return Error::Unreachable { node: self.node.clone(), reason };
+    /// Calls a method about a block, which one node may not have yet and another no longer.
+    async fn call_at<T: DeserializeOwned>(&self, method: &str, height: Option<u64>) -> Result<T> {
+        let judge = |response: &Result<T>| match (response, height) {
+            (Ok(_), _) => Verdict::Accept,
+            (Err(Error::NotFound(why)), Some(height)) if why.contains("less than or equal") => {
+                self.if_missing(height)
             }
-            RpcError::Protocol(reason) => return self.protocol(reason),
-            // CometBFT uses this message for most errors, so only `data` is useful.
-            RpcError::Refused { message, data, .. } if message == "Internal error" && !data.is_empty() => {
-                data
-            }
-            RpcError::Refused { message, data, .. } if data.is_empty() => message,
-            refused => refused.to_string(),
+            _ => Verdict::Elsewhere,
         };
-        match NOT_FOUND.iter().any(|words| reason.contains(words)) {
-            true => Error::NotFound(reason),
-            false => self.protocol(reason),
-        }
+        self.shared.transport.call(&Call::new(method, at_height(height)?), judge).await?
     }
 
-    fn protocol(&self, reason: String) -> Error {
-        Error::Protocol { node: self.node.clone(), reason }
+    /// The error for a response that makes no sense.
+    pub(crate) fn protocol(&self, reason: String) -> Error {
+        Error::Protocol { node: http::redact(self.node()), reason }
     }
 }
 
@@ -487,14 +486,6 @@ fn query_error(refused: Refused) -> Error {
     } else {
         Error::Rejected(refused)
     }
-}
-
-/// Parses a transaction hash in upper or lower case.
-fn parse_hash(txhash: &str) -> Result<[u8; 32]> {
-    let mut hash = [0; 32];
-    hex::decode_to_slice(txhash, &mut hash)
-        .map_err(|_| Error::Usage(format!("{txhash:?} is not a transaction hash: 64 hexadecimal digits")))?;
-    Ok(hash)
 }
 
 /// Checks that CometBFT can parse the height.
@@ -587,15 +578,6 @@ mod tests {
         let own =
             "not_found: there is no feed (value native:uatom, limit registered): query wasm contract failed";
         assert_eq!(refused("wasm", 9, own), Rejected);
-    }
-
-    #[test]
-    fn hashes_are_case_insensitive() {
-        let digits = "0123456789abcdef".repeat(4);
-        assert_eq!(parse_hash(&digits).unwrap(), parse_hash(&digits.to_uppercase()).unwrap());
-        for wrong in ["", "0", &digits[1..], &"g".repeat(64), &"é".repeat(32)] {
-            assert!(matches!(parse_hash(wrong), Err(Error::Usage(_))), "{wrong:?}");
-        }
     }
 
     #[tokio::test]

@@ -25,7 +25,7 @@ pub enum Kind {
     Rejected,
     /// Included in a block, but failed: the fee was charged and nothing else happened.
     Failed,
-    /// Sent, but not included in a block in time: it may still be.
+    /// Sent, with an unknown outcome: it may be in a block, now or later.
     TimedOut,
 }
 
@@ -56,6 +56,27 @@ pub struct Refused {
 }
 
 impl Refused {
+    /// Codes of the codespace `sdk`.
+    pub const INSUFFICIENT_FEE: u32 = 13;
+    pub(crate) const IN_MEMPOOL: u32 = 19;
+    pub(crate) const MEMPOOL_FULL: u32 = 20;
+    pub(crate) const EXPIRED: u32 = 30;
+
+    /// Whether this is the Cosmos SDK's error with this code.
+    pub fn is_sdk(&self, code: u32) -> bool {
+        self.codespace == "sdk" && self.code == code
+    }
+
+    /// Whether the chain does not have the query at all.
+    pub fn is_unknown_query(&self) -> bool {
+        self.log.contains("unknown query path")
+    }
+
+    /// Whether a message failed, and not the checks of fee and signatures that come first.
+    pub(crate) fn is_of_a_message(&self) -> bool {
+        self.log.contains("failed to execute message")
+    }
+
     /// The refusal of one of the protocol's contracts, if the message contains one.
     pub fn refusal(&self) -> Option<Refusal> {
         Refusal::find(&self.log)
@@ -128,7 +149,7 @@ pub enum Error {
     /// The node does not respond.
     #[error("no response from {node}: {reason}")]
     Unreachable { node: String, reason: String },
-    /// The response is not from CometBFT 0.38, or from another chain.
+    /// The response is not from CometBFT, or from another chain.
     #[error("unexpected response from {node}: {reason}")]
     Protocol { node: String, reason: String },
     /// The requested object does not exist on the chain.
@@ -140,11 +161,20 @@ pub enum Error {
     /// Included in a block, but failed.
     #[error("transaction {txhash} failed in block {height}: {refused}")]
     Failed { txhash: String, height: u64, gas_used: u64, gas_wanted: u64, refused: Refused },
-    /// Not included in a block in time. It may still be.
+    /// Not seen in a block in time. It may still be included.
     #[error(
-        "transaction {txhash} was not included in a block within {waited_seconds} s (last block seen: {height}); it may still be included"
+        "transaction {txhash} was not seen in a block within {waited_seconds} s (last block seen: {height}); it may still be included"
     )]
     TimedOut { txhash: String, waited_seconds: u64, height: u64 },
+    /// Like `TimedOut`, where there is more to say: a node failed, or the transaction expires after `last_block`.
+    #[error(
+        "the outcome of transaction {txhash} is unknown: {reason}; it may have been included, or may still be{}",
+        .last_block.map(|last| format!(" until block {last}")).unwrap_or_default()
+    )]
+    Unconfirmed { txhash: String, reason: String, last_block: Option<u64> },
+    /// Sent, but it was not executed and never can be.
+    #[error("transaction {txhash} was not included, and never can be: {reason}")]
+    NotIncluded { txhash: String, reason: String },
 }
 
 impl Error {
@@ -156,9 +186,9 @@ impl Error {
             Self::Config(_) | Self::Keyring(_) => Kind::Config,
             Self::Unreachable { .. } | Self::Protocol { .. } => Kind::Unreachable,
             Self::NotFound(_) => Kind::NotFound,
-            Self::Rejected(_) => Kind::Rejected,
+            Self::Rejected(_) | Self::NotIncluded { .. } => Kind::Rejected,
             Self::Failed { .. } => Kind::Failed,
-            Self::TimedOut { .. } => Kind::TimedOut,
+            Self::TimedOut { .. } | Self::Unconfirmed { .. } => Kind::TimedOut,
         }
     }
 
@@ -173,8 +203,19 @@ impl Error {
     /// The hash of the transaction that this error is about.
     pub fn txhash(&self) -> Option<&str> {
         match self {
-            Self::Failed { txhash, .. } | Self::TimedOut { txhash, .. } => Some(txhash),
+            Self::Failed { txhash, .. }
+            | Self::TimedOut { txhash, .. }
+            | Self::Unconfirmed { txhash, .. }
+            | Self::NotIncluded { txhash, .. } => Some(txhash),
             _ => None,
+        }
+    }
+
+    /// The hash to wait for, if this is a broadcast whose outcome is unknown.
+    pub fn into_pending(self) -> Result<String> {
+        match self {
+            Self::TimedOut { txhash, .. } | Self::Unconfirmed { txhash, .. } => Ok(txhash),
+            other => Err(other),
         }
     }
 }

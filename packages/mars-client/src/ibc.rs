@@ -120,6 +120,30 @@ struct DenomResponse {
     denom: Option<Denom>,
 }
 
+/// A [`Denom`] as ibc-go 8 has it.
+#[derive(Clone, PartialEq, Message)]
+struct DenomTrace {
+    /// Ports and channels, like `transfer/channel-0`.
+    #[prost(string, tag = "1")]
+    path: String,
+    #[prost(string, tag = "2")]
+    base_denom: String,
+}
+
+impl From<DenomTrace> for Denom {
+    fn from(DenomTrace { path, base_denom }: DenomTrace) -> Self {
+        let mut parts = path.split('/').map(String::from);
+        let hops = std::iter::from_fn(|| Some(Hop { port_id: parts.next()?, channel_id: parts.next()? }));
+        Self { base: base_denom, trace: hops.collect() }
+    }
+}
+
+#[derive(Clone, PartialEq, Message)]
+struct DenomTraceResponse {
+    #[prost(message, optional, tag = "1")]
+    denom_trace: Option<DenomTrace>,
+}
+
 #[derive(Clone, PartialEq, Message)]
 struct ChannelsRequest {
     #[prost(message, optional, tag = "1")]
@@ -220,12 +244,19 @@ struct ConsensusState {
 }
 
 impl Chain {
-    /// Finds the origin of the coin `ibc/HASH`.
+    /// Finds the origin of the coin `ibc/HASH`, with ibc-go 8 or 10.
     pub async fn ibc_denom(&self, denom: &str) -> Result<Denom> {
         let request = DenomRequest { hash: denom.into() };
-        let response: DenomResponse =
-            self.query("/ibc.applications.transfer.v1.Query/Denom", &request).await?;
-        response.denom.ok_or_else(|| Error::NotFound(format!("there is no coin {denom} on this chain")))
+        let found = match self.query("/ibc.applications.transfer.v1.Query/Denom", &request).await {
+            Ok(DenomResponse { denom }) => denom,
+            Err(Error::Rejected(refused)) if refused.is_unknown_query() => {
+                let response: DenomTraceResponse =
+                    self.query("/ibc.applications.transfer.v1.Query/DenomTrace", &request).await?;
+                response.denom_trace.map(Denom::from)
+            }
+            Err(error) => return Err(error),
+        };
+        found.ok_or_else(|| Error::NotFound(format!("there is no coin {denom} on this chain")))
     }
 
     /// Lists the channels of all ports.
@@ -260,10 +291,8 @@ impl Chain {
 
     /// Finds the client of a channel.
     pub async fn ibc_client(&self, port: &str, channel: &str) -> Result<Client> {
-        let missing = |what: &str| Error::Protocol {
-            node: self.node().into(),
-            reason: format!("{port}/{channel} has no {what} of a chain with CometBFT"),
-        };
+        let missing =
+            |what: &str| self.protocol(format!("{port}/{channel} has no {what} of a chain with CometBFT"));
         let request = Hop { port_id: port.into(), channel_id: channel.into() };
         let response: ChannelClientResponse =
             self.query("/ibc.core.channel.v1.Query/ChannelClientState", &request).await?;

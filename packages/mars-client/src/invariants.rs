@@ -7,10 +7,10 @@ use mars_types::raise::{DepositResponse, DepositsResponse};
 use mars_types::{Contract, Invariant, InvariantsResponse};
 use serde_json::{Value, json};
 
+use crate::Result;
 use crate::chain::Chain;
 use crate::list::{self, PAGE};
 use crate::network::Network;
-use crate::{Error, Result};
 
 /// Records per query, the maximum of the contracts.
 const RECORDS: usize = 100;
@@ -36,10 +36,8 @@ pub async fn query(chain: &Chain, network: &Network, name: &str) -> Result<Invar
     for last in keys.chunks_exact(RECORDS).filter_map(<[Value]>::last) {
         pages.push(page(Some(last), RECORDS).await?);
     }
-    add_up(page(None, 0).await?, pages).ok_or_else(|| Error::Protocol {
-        node: chain.node().into(),
-        reason: format!("the pages of the invariants of {name} do not fit together"),
-    })
+    add_up(page(None, 0).await?, pages)
+        .ok_or_else(|| chain.protocol(format!("the pages of the invariants of {name} do not fit together")))
 }
 
 /// What a contract checks in pages.

@@ -14,6 +14,7 @@ pub mod deploy;
 pub mod document;
 pub mod drop_list;
 mod error;
+pub mod http;
 pub mod ibc;
 pub mod invariants;
 pub mod invoice;
@@ -30,6 +31,7 @@ mod response;
 pub mod route;
 pub mod rpc;
 pub mod text;
+mod transport;
 pub mod tx;
 pub mod wasm;
 

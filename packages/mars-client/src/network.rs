@@ -147,6 +147,11 @@ impl Network {
         self.apis.rpc.first().map(|api| api.address.as_str())
     }
 
+    /// Addresses of all RPC servers.
+    pub fn rpcs(&self) -> Vec<&str> {
+        self.apis.rpc.iter().map(|api| api.address.as_str()).collect()
+    }
+
     /// Finds a contract of the protocol by name.
     pub fn contract(&self, name: &str) -> Result<&Contract> {
         self.mars.contracts.get(name).ok_or_else(|| {
@@ -387,6 +392,17 @@ mod tests {
         }
         assert_eq!(in_base_units("0.025umars").unwrap(), price(Decimal::permille(25), "umars"), "not listed");
         assert!(in_base_units("340282366920938463463USDC").is_err());
+    }
+
+    #[test]
+    fn an_address_does_not_make_an_asset_a_cw20_token() {
+        let coin =
+            Asset { address: Some("osmo1pool".into()), ..Asset::native("factory/osmo1pool/btc", "BTC", 8) };
+        for kind in ["sdk.coin", "ics20", "erc20"] {
+            let asset = Asset { type_asset: kind.into(), ..coin.clone() };
+            assert_eq!(mars_types::AssetUnchecked::from(&asset).to_string(), "native:factory/osmo1pool/btc");
+        }
+        assert_eq!(Asset { type_asset: "cw20".into(), ..coin }.cw20_address(), Some("osmo1pool"));
     }
 
     #[test]

@@ -2,9 +2,11 @@
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use cosmrs::tendermint::{Block, abci, block};
+use cosmrs::tendermint::{Block, Time, abci, block};
 use serde::de::{Deserializer, Error as _};
 use serde::{Deserialize, Serialize};
+
+use crate::Refused;
 
 #[derive(Deserialize)]
 pub(crate) struct NodeStatus {
@@ -63,6 +65,9 @@ pub(crate) struct AbciResponse {
     pub log: String,
     #[serde(deserialize_with = "bytes")]
     pub value: Vec<u8>,
+    /// The block whose state was read.
+    #[serde(deserialize_with = "number")]
+    pub height: u64,
 }
 
 #[derive(Deserialize)]
@@ -70,12 +75,63 @@ pub(crate) struct Broadcast {
     pub code: u32,
     #[serde(default)]
     pub codespace: String,
+    #[serde(default)]
     pub log: String,
+}
+
+impl Broadcast {
+    pub fn refused(&self) -> Option<Refused> {
+        let Self { code, codespace, log } = self;
+        (*code != 0).then(|| Refused { codespace: codespace.clone(), code: *code, log: log.clone() })
+    }
+}
+
+#[derive(Deserialize)]
+pub(crate) struct Blockchain {
+    /// Newest first.
+    pub block_metas: Vec<BlockMeta>,
+}
+
+#[derive(Deserialize)]
+pub(crate) struct BlockMeta {
+    pub header: Header,
+}
+
+#[derive(Deserialize)]
+pub(crate) struct Header {
+    #[serde(deserialize_with = "number")]
+    pub height: u64,
+    pub time: Time,
+}
+
+/// The transactions of a block. Unlike [`BlockResponse`], it does not depend on the chain's kinds of signatures.
+#[derive(Deserialize)]
+pub(crate) struct BlockTxs {
+    pub block: BlockBody,
+}
+
+#[derive(Deserialize)]
+pub(crate) struct BlockBody {
+    pub header: Header,
+    pub data: BlockData,
+}
+
+#[derive(Deserialize)]
+pub(crate) struct BlockData {
+    #[serde(deserialize_with = "nullable")]
+    pub txs: Vec<TxBytes>,
+}
+
+#[derive(Deserialize)]
+pub(crate) struct TxBytes(#[serde(deserialize_with = "bytes")] pub Vec<u8>);
+
+#[derive(Deserialize)]
+pub(crate) struct TxResults {
+    pub txs_results: Vec<TxResult>,
 }
 
 #[derive(Deserialize)]
 pub(crate) struct TxResponse {
-    pub hash: String,
     #[serde(deserialize_with = "number")]
     pub height: u64,
     pub tx_result: TxResult,
@@ -94,7 +150,7 @@ pub(crate) struct TxResult {
     pub gas_used: u64,
     #[serde(deserialize_with = "number")]
     pub gas_wanted: u64,
-    #[serde(default)]
+    #[serde(default, deserialize_with = "nullable")]
     pub events: Vec<Event>,
 }
 
@@ -103,7 +159,7 @@ pub(crate) struct TxResult {
 pub struct Event {
     #[serde(rename = "type")]
     pub kind: String,
-    #[serde(default)]
+    #[serde(default, deserialize_with = "nullable")]
     pub attributes: Vec<Attribute>,
 }
 
@@ -111,7 +167,7 @@ pub struct Event {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Attribute {
     pub key: String,
-    #[serde(default)]
+    #[serde(default, deserialize_with = "nullable")]
     pub value: String,
 }
 
@@ -142,6 +198,11 @@ fn number<'de, D: Deserializer<'de>>(json: D) -> Result<u64, D::Error> {
     let text = String::deserialize(json)?;
     let number: i64 = text.parse().map_err(|error| D::Error::custom(format_args!("{text:?}: {error}")))?;
     Ok(u64::try_from(number).unwrap_or(0))
+}
+
+/// Go encodes empty lists as null.
+fn nullable<'de, D: Deserializer<'de>, T: Deserialize<'de> + Default>(json: D) -> Result<T, D::Error> {
+    Ok(Option::deserialize(json)?.unwrap_or_default())
 }
 
 /// Base64. Go encodes empty bytes as null.

@@ -7,16 +7,21 @@ use reqwest::{Client, RequestBuilder, StatusCode, Url};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-use crate::{Error, Result};
+use crate::{Error, Result, http};
 
 /// JSON-RPC's error code for unknown methods.
 pub const METHOD_NOT_FOUND: i64 = -32_601;
+/// Error codes with which providers throttle inside a response.
+const RATE_LIMITED: [i64; 2] = [-32_005, 429];
+/// Enough for the largest block of CometBFT.
+const MAX_RESPONSE_BYTES: usize = 160 << 20;
 
-/// A client for a node's RPC. Clones share its connections.
+/// A client for a node's RPC that sends each request once. Clones share its connections.
 #[derive(Debug, Clone)]
 pub struct RpcClient {
     http: Client,
     url: Url,
+    timeout: Duration,
 }
 
 /// Errors of RPC calls.
@@ -33,12 +38,49 @@ pub enum RpcError {
     Refused { code: i64, message: String, data: String },
 }
 
+/// A request that got no response from the node itself.
+#[derive(Debug)]
+pub(crate) struct Fault {
+    pub kind: FaultKind,
+    pub error: RpcError,
+    pub retry_after: Option<Duration>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum FaultKind {
+    /// There was no connection, so nothing was sent.
+    Offline,
+    /// The server takes no requests for now.
+    Throttled,
+    /// The server does not take this request.
+    Denied,
+    /// The request or its response was lost on the way.
+    Lost,
+    /// The response cannot be read.
+    Garbled,
+}
+
+impl Fault {
+    pub fn new(kind: FaultKind, error: RpcError) -> Self {
+        Self { kind, error, retry_after: None }
+    }
+}
+
 impl RpcClient {
     /// Creates a client for the RPC at `node` (`http://…`, `https://…` or `tcp://…`) without connecting.
     ///
     /// # Errors
     /// `Usage` if `node` is not such an address.
     pub fn new(node: &str, timeout: Duration) -> Result<Self> {
+        Self::sharing(node, timeout, std::iter::empty())
+    }
+
+    /// Like [`RpcClient::new`], but reuses the certificates that one of `others` has loaded.
+    pub(crate) fn sharing<'a>(
+        node: &str,
+        timeout: Duration,
+        mut others: impl Iterator<Item = &'a Self>,
+    ) -> Result<Self> {
         let wrong = |reason: &dyn std::fmt::Display| {
             Error::Usage(format!(
                 "node address {node:?} is not valid; expected one like http://127.0.0.1:26657: {reason}"
@@ -50,22 +92,52 @@ impl RpcClient {
         if !matches!(url.scheme(), "http" | "https") || !url.has_host() {
             return Err(wrong(&"there is no http:// or https://"));
         }
-        let secure = url.scheme() == "https";
+        let route = |url: &Url| (url.scheme() == "https", is_local(url));
+        if let Some(other) = others.find(|other| route(&other.url) == route(&url)) {
+            return Ok(Self { http: other.http.clone(), url, timeout });
+        }
+        let (secure, local) = route(&url);
         // Loading the system's certificates takes longer than a query.
-        let http = Client::builder().timeout(timeout).tls_built_in_root_certs(secure);
+        let http =
+            Client::builder().user_agent(http::USER_AGENT).timeout(timeout).tls_built_in_root_certs(secure);
         // A proxy cannot reach servers on this machine.
-        let http = if is_local(&url) { http.no_proxy() } else { http };
-        Ok(Self { http: http.build().map_err(|e| Error::Internal(e.to_string()))?, url })
+        let http = if local { http.no_proxy() } else { http };
+        Ok(Self { http: http.build().map_err(|e| Error::Internal(e.to_string()))?, url, timeout })
     }
 
     /// Calls a method with named or listed parameters.
     pub async fn call<T: DeserializeOwned>(&self, method: &str, params: Value) -> Result<T, RpcError> {
+        self.attempt(method, &params, self.timeout).await.map_err(|fault| fault.error)?
+    }
+
+    /// Like [`RpcClient::call`], but tells faults on the way from the node's response, which is the inner result.
+    pub(crate) async fn attempt<T: DeserializeOwned>(
+        &self,
+        method: &str,
+        params: &Value,
+        timeout: Duration,
+    ) -> Result<Result<T, RpcError>, Fault> {
         let body = json!({ "jsonrpc": "2.0", "id": 1, "method": method, "params": params });
         let request = self.http.post(self.url.clone()).header("content-type", "application/json");
-        let (status, bytes) = exchange(request.body(body.to_string())).await?;
-        let result = parse_response(status, &bytes)?;
-        T::deserialize(result)
-            .map_err(|error| RpcError::Protocol(format!("invalid response to {method}: {error}")))
+        let response = request.timeout(timeout).body(body.to_string()).send().await.map_err(|error| {
+            Fault::new(
+                if error.is_connect() { FaultKind::Offline } else { FaultKind::Lost },
+                unreachable(error),
+            )
+        })?;
+        let (status, retry_after) = (response.status(), http::retry_after(response.headers()));
+        let bytes = http::body(response, MAX_RESPONSE_BYTES).await;
+        let bytes = bytes.map_err(|reason| Fault::new(FaultKind::Lost, RpcError::Unreachable(reason)))?;
+        let invalid = |error| RpcError::Protocol(format!("invalid response to {method}: {error}"));
+        let error =
+            match parse_response(status, &bytes).and_then(|result| T::deserialize(result).map_err(invalid)) {
+                Ok(result) => return Ok(Ok(result)),
+                Err(error) => error,
+            };
+        match fault_kind(status, &error) {
+            Some(kind) => Err(Fault { kind, error, retry_after }),
+            None => Ok(Err(error)),
+        }
     }
 
     /// Downloads a file from a path next to the RPC.
@@ -98,9 +170,9 @@ impl RpcClient {
 }
 
 async fn exchange(request: RequestBuilder) -> Result<(StatusCode, Vec<u8>), RpcError> {
-    let response = request.send().await.map_err(|error| unreachable(&error))?;
+    let response = request.send().await.map_err(unreachable)?;
     let status = response.status();
-    let bytes = response.bytes().await.map_err(|error| unreachable(&error))?;
+    let bytes = response.bytes().await.map_err(unreachable)?;
     Ok((status, bytes.into()))
 }
 
@@ -112,7 +184,7 @@ fn parse_response(status: StatusCode, bytes: &[u8]) -> Result<Value, RpcError> {
         Err(_) if !status.is_success() => return Err(unexpected(status)),
         Err(error) => return Err(RpcError::Protocol(format!("the response is not JSON: {error}"))),
     };
-    if let Some(error) = response.get("error").filter(|error| !error.is_null()) {
+    if let Some(error) = response.get("error").filter(|error| error.is_object()) {
         let text = |name: &str| match error.get(name) {
             Some(Value::String(text)) => text.clone(),
             None | Some(Value::Null) => String::new(),
@@ -122,8 +194,11 @@ fn parse_response(status: StatusCode, bytes: &[u8]) -> Result<Value, RpcError> {
         return Err(RpcError::Refused { code, message: text("message"), data: text("data") });
     }
     let result = response.get_mut("result").map(Value::take);
-    result.ok_or_else(|| {
-        RpcError::Protocol("the response has neither a result nor an error; is this the RPC port?".into())
+    result.ok_or_else(|| match status.as_u16() {
+        401 | 403 | 429 | 502.. => unexpected(status),
+        _ => {
+            RpcError::Protocol("the response has neither a result nor an error; is this the RPC port?".into())
+        }
     })
 }
 
@@ -131,15 +206,22 @@ fn unexpected(status: StatusCode) -> RpcError {
     RpcError::Protocol(format!("HTTP status {status}"))
 }
 
-/// The underlying causes are more useful than the error itself, which only repeats the address.
-fn unreachable(error: &reqwest::Error) -> RpcError {
-    let first = std::error::Error::source(error);
-    let causes: Vec<String> =
-        std::iter::successors(first, |cause| cause.source()).map(ToString::to_string).collect();
-    RpcError::Unreachable(match causes.is_empty() {
-        true => error.to_string(),
-        false => causes.join(": "),
-    })
+fn unreachable(error: reqwest::Error) -> RpcError {
+    RpcError::Unreachable(http::cause(error))
+}
+
+/// None if the error is the node's own response.
+fn fault_kind(status: StatusCode, error: &RpcError) -> Option<FaultKind> {
+    match (status.as_u16(), error) {
+        (429, _) => Some(FaultKind::Throttled),
+        (408 | 499 | 502.., _) => Some(FaultKind::Lost),
+        (401 | 403, _) => Some(FaultKind::Denied),
+        (_, RpcError::Refused { code, .. }) if RATE_LIMITED.contains(code) => Some(FaultKind::Throttled),
+        (_, RpcError::Refused { .. }) => None,
+        (500, _) => Some(FaultKind::Lost),
+        (400.., _) => Some(FaultKind::Denied),
+        _ => Some(FaultKind::Garbled),
+    }
 }
 
 pub fn is_local(url: &Url) -> bool {
@@ -171,6 +253,26 @@ mod tests {
             ("https://localhost.example.org", false),
         ] {
             assert_eq!(is_local(&node.parse().unwrap()), local, "{node}");
+        }
+    }
+
+    #[test]
+    fn errors_of_gateways_are_told_from_those_of_the_node() {
+        use FaultKind::*;
+        let own = r#"{"error": {"code": -32603, "message": "Internal error"}}"#;
+        for (status, body, kind) in [
+            (200, own, None),
+            (500, own, None),
+            (504, own, Some(Lost)),
+            (500, r#"{"error": "upstream"}"#, Some(Lost)),
+            (429, own, Some(Throttled)),
+            (200, r#"{"error": {"code": -32005}}"#, Some(Throttled)),
+            (413, "<html>", Some(Denied)),
+            (200, r#"{"result": {"co"#, Some(Garbled)),
+        ] {
+            let status = StatusCode::from_u16(status).unwrap();
+            let error = parse_response(status, body.as_bytes()).unwrap_err();
+            assert_eq!(fault_kind(status, &error), kind, "{status} {body}");
         }
     }
 

@@ -1,7 +1,7 @@
 //! Builds, signs and sends transactions.
 //!
-//! A [`Signer`] sends the transactions of one key in sequence. It handles common errors by retrying once and
-//! reporting it: a sequence that was used by another program, and too little gas.
+//! A [`Signer`] sends the transactions of one key in sequence. It signs the same messages again only
+//! when the first transaction can no longer succeed: it has expired, lost its sequence, or run out of gas.
 
 use std::fs::{File, TryLockError};
 use std::path::{Path, PathBuf};
@@ -20,7 +20,7 @@ use prost::{Message, Name};
 use sha2::{Digest, Sha256};
 use tokio::sync::{Mutex, MutexGuard};
 
-use crate::chain::{Chain, Included};
+use crate::chain::{Chain, Included, Validity};
 use crate::error::Refused;
 use crate::keyring::{Key, PublicKey};
 use crate::network::GasPrice;
@@ -41,6 +41,9 @@ const SIGNATURE_BYTES: usize = 64;
 /// simulated like a single key. This pays for storing and verifying seven, the SDK's default maximum.
 const MULTISIG_GAS: u64 = 80_000;
 
+/// How often a transaction adopts another sequence, in simulation or after signing.
+const MAX_CORRECTIONS: usize = 3;
+
 const LOCK_POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 /// The gas limit of a transaction.
@@ -48,7 +51,7 @@ const LOCK_POLL_INTERVAL: Duration = Duration::from_millis(20);
 pub enum Gas {
     /// The simulated gas times a factor.
     Auto { adjustment: Decimal },
-    /// A fixed limit, without simulation.
+    /// A fixed limit. The messages are not simulated.
     Exactly(u64),
 }
 
@@ -59,6 +62,21 @@ pub enum FeeChoice {
     AtPrice(GasPrice),
     /// A fixed fee.
     Coins(Vec<Coin>),
+}
+
+impl FeeChoice {
+    fn for_gas(&self, gas: u64) -> Result<Vec<Coin>> {
+        match self {
+            Self::Coins(coins) => Ok(message::sorted(coins.clone())),
+            Self::AtPrice(price) if price.amount.is_zero() => Ok(Vec::new()),
+            Self::AtPrice(price) => {
+                let amount = Uint128::from(gas).checked_mul_ceil(price.amount);
+                let amount =
+                    amount.map_err(|e| Error::Usage(format!("gas {gas} at {}: {e}", price.amount)))?;
+                Ok(vec![Coin { denom: price.denom.clone(), amount: amount.to_string() }])
+            }
+        }
+    }
 }
 
 /// Gas limit, fee and note of a transaction.
@@ -98,6 +116,14 @@ struct AccountState {
     members: Option<usize>,
 }
 
+/// When a transaction that has not been included expires.
+#[derive(Clone, Copy)]
+enum Expiry {
+    Never,
+    Blocks(u64),
+    After(Duration),
+}
+
 /// The credentials of a signer.
 enum Credentials {
     Key(Key),
@@ -120,8 +146,7 @@ pub struct Signer {
     account: Mutex<Option<AccountState>>,
     /// File to lock while a sequence is in use.
     lock_file: Option<PathBuf>,
-    /// Number of blocks after which a transaction that has not been included expires.
-    valid_blocks: Option<u64>,
+    expiry: Expiry,
     fee_granter: Option<AccountId>,
 }
 
@@ -157,7 +182,7 @@ impl Signer {
             address,
             account: Mutex::new(None),
             lock_file: None,
-            valid_blocks: None,
+            expiry: Expiry::Never,
             fee_granter: None,
         }
     }
@@ -177,7 +202,12 @@ impl Signer {
     /// Makes transactions expire unless they are included within the next `blocks` blocks. After that they can be
     /// sent again safely.
     pub fn valid_for(self, blocks: u64) -> Self {
-        Self { valid_blocks: Some(blocks), ..self }
+        Self { expiry: Expiry::Blocks(blocks), ..self }
+    }
+
+    /// Like [`Signer::valid_for`], with as many blocks as the chain produces in `time`, and at least five.
+    pub fn expiring_after(self, time: Duration) -> Self {
+        Self { expiry: Expiry::After(time), ..self }
     }
 
     /// Pays fees from an allowance that `fee_granter` has given to the sender.
@@ -235,11 +265,24 @@ impl Signer {
             Some(file) => Some(lock(file).await?),
             None => None,
         };
-        let estimate = self.estimate_at(&mut account, messages, options, report).await?;
-        self.broadcast_at(&mut account, messages, &options.note, &estimate, report).await
+        let mut corrections = 0..MAX_CORRECTIONS;
+        loop {
+            let estimate = self.estimate_at(&mut account, messages, options, report).await?;
+            if estimate.gas_used.is_none() {
+                self.learn_sequence(&mut account, report).await?;
+            }
+            let sent = self.broadcast_at(&mut account, messages, &options.note, &estimate, report).await;
+            if !matches!(sent, Err(Error::NotIncluded { .. })) || corrections.next().is_none() {
+                return sent;
+            }
+        }
     }
 
     /// Sends `messages` and waits until they have succeeded in a block.
+    ///
+    /// # Errors
+    /// After an error of the kind `TimedOut` the outcome is unknown, and sending the messages again could execute
+    /// them twice. After any other, they were not executed.
     pub async fn send(
         &self,
         messages: &[Any],
@@ -247,7 +290,7 @@ impl Signer {
         limit: Duration,
         report: &(dyn Fn(Progress) + Sync),
     ) -> Result<Included> {
-        let txhash = self.broadcast(messages, options, report).await?;
+        let txhash = self.broadcast(messages, options, report).await.or_else(Error::into_pending)?;
         let (gas_used, price) = match (self.chain.wait(&txhash, limit).await?.success(), options) {
             (
                 Err(Error::Failed { refused, gas_used, .. }),
@@ -262,7 +305,7 @@ impl Signer {
             fee: FeeChoice::AtPrice(price.clone()),
             note: options.note.clone(),
         };
-        let txhash = self.broadcast(messages, &again, report).await?;
+        let txhash = self.broadcast(messages, &again, report).await.or_else(Error::into_pending)?;
         self.chain.wait(&txhash, limit).await?.success()
     }
 
@@ -273,33 +316,50 @@ impl Signer {
         options: &TxOptions,
         report: &(dyn Fn(Progress) + Sync),
     ) -> Result<Estimate> {
-        let fixed_fee = match &options.fee {
-            FeeChoice::Coins(coins) => message::sorted(coins.clone()),
-            FeeChoice::AtPrice(_) => Vec::new(),
-        };
-        let (gas_used, gas_limit) = match options.gas {
-            Gas::Exactly(limit) => (None, limit),
-            Gas::Auto { adjustment } => {
-                // Deducting the fee uses gas too, more for several coins.
-                let fee = self.paying(fixed_fee.clone());
-                let body = body(messages, &options.note, 0);
-                let used = self.simulate_at(account, body, fee, report).await?;
-                let signatures =
-                    if matches!(self.credentials, Credentials::Elsewhere) { MULTISIG_GAS } else { 0 };
-                (Some(used), multiply(used, adjustment)?.saturating_add(signatures))
+        let adjustment = match options.gas {
+            Gas::Auto { adjustment } => adjustment,
+            Gas::Exactly(gas_limit) => {
+                return Ok(Estimate { gas_used: None, gas_limit, fee: options.fee.for_gas(gas_limit)? });
             }
         };
-        let fee = match &options.fee {
-            FeeChoice::Coins(_) => fixed_fee,
-            FeeChoice::AtPrice(price) if price.amount.is_zero() => Vec::new(),
-            FeeChoice::AtPrice(price) => {
-                let amount = Uint128::from(gas_limit).checked_mul_ceil(price.amount);
-                let amount =
-                    amount.map_err(|e| Error::Usage(format!("gas {gas_limit} at {}: {e}", price.amount)))?;
-                vec![Coin { denom: price.denom.clone(), amount: amount.to_string() }]
-            }
-        };
-        Ok(Estimate { gas_used, gas_limit, fee })
+        let body = body(messages, &options.note, 0);
+        let is_priced = matches!(options.fee, FeeChoice::AtPrice(_));
+        // Deducting the fee uses gas too, whatever its amount.
+        let used =
+            match self.simulate_at(account, body.clone(), self.paying(options.fee.for_gas(1)?), report).await
+            {
+                // An account can learn the cost before it has the coins.
+                Err(Error::Rejected(refused)) if is_priced && !refused.is_of_a_message() => {
+                    self.simulate_at(account, body.clone(), self.paying(vec![]), report).await?
+                }
+                used => used?,
+            };
+        let signatures = if matches!(self.credentials, Credentials::Elsewhere) { MULTISIG_GAS } else { 0 };
+        let gas_limit = multiply(used, adjustment)?.saturating_add(signatures);
+        let estimate = Estimate { gas_used: Some(used), gas_limit, fee: options.fee.for_gas(gas_limit)? };
+        // Messages that need the coins of the fee would fail in a block, and cost it.
+        if is_priced
+            && estimate.fee.iter().any(|coin| String::from_utf8_lossy(&body).contains(&coin.denom))
+            && let Err(Error::Rejected(refused)) =
+                self.simulate_at(account, body, self.fee(&estimate), report).await
+            && refused.is_of_a_message()
+        {
+            return Err(Error::Rejected(refused));
+        }
+        Ok(estimate)
+    }
+
+    /// Only a simulation shows the sequence after the transactions in the mempool. It need not succeed for that.
+    async fn learn_sequence(
+        &self,
+        account: &mut MutexGuard<'_, Option<AccountState>>,
+        report: &(dyn Fn(Progress) + Sync),
+    ) -> Result<()> {
+        self.account(account).await?;
+        let (own, coin) = (self.address.as_ref(), Coin { denom: "nothing".into(), amount: "1".into() });
+        let probe = body(&[message::bank_send(own, own, vec![coin])], "", 0);
+        let _ = self.simulate_at(account, probe, Fee::default(), report).await;
+        Ok(())
     }
 
     async fn simulate_at(
@@ -309,7 +369,8 @@ impl Signer {
         fee: Fee,
         report: &(dyn Fn(Progress) + Sync),
     ) -> Result<u64> {
-        for correction_left in [true, false] {
+        let mut corrections = 0..MAX_CORRECTIONS;
+        loop {
             let at = self.account(account).await?;
             let unsigned = TxRaw {
                 body_bytes: body.clone(),
@@ -317,11 +378,12 @@ impl Signer {
                 signatures: vec![Vec::new()],
             };
             match self.chain.simulate(unsigned.encode_to_vec()).await {
-                Err(Error::Rejected(refused)) if correction_left => correct(account, refused, report)?,
+                Err(Error::Rejected(refused)) if corrections.next().is_some() => {
+                    correct(account, refused, report)?
+                }
                 other => return other,
             }
         }
-        Err(Error::Internal("the sequence was corrected twice".into()))
     }
 
     async fn broadcast_at(
@@ -332,34 +394,24 @@ impl Signer {
         estimate: &Estimate,
         report: &(dyn Fn(Progress) + Sync),
     ) -> Result<String> {
-        let fee = self.fee(estimate);
-        let timeout_height = match self.valid_blocks {
-            Some(blocks) => self.chain.status().await?.height.saturating_add(blocks),
-            None => 0,
+        let at = self.account(account).await?;
+        let status = self.chain.status().await?;
+        let blocks = match self.expiry {
+            Expiry::Never => None,
+            Expiry::Blocks(blocks) => Some(blocks),
+            Expiry::After(time) => Some(self.chain.blocks_within(&status, time).await),
         };
-        let body = body(messages, note, timeout_height);
-        for correction_left in [true, false] {
-            let at = self.account(account).await?;
-            let bytes = self.sign(body.clone(), fee.clone(), at)?;
-            let txhash = hash(&bytes);
-            match self.chain.broadcast(bytes).await {
-                Ok(()) => {
-                    let sequence = at.sequence.saturating_add(1);
-                    **account = Some(AccountState { sequence, ..at });
-                    report(Progress::Broadcast { txhash: txhash.clone() });
-                    return Ok(txhash);
-                }
-                Err(Error::Rejected(refused)) if correction_left => correct(account, refused, report)?,
-                Err(Error::Unreachable { node, reason }) => {
-                    // The node may have received it, so the sequence is unknown now.
-                    **account = None;
-                    let reason = format!("{reason}, while sending transaction {txhash}");
-                    return Err(Error::Unreachable { node, reason });
-                }
-                Err(other) => return Err(other),
-            }
-        }
-        Err(Error::Internal("the sequence was corrected twice".into()))
+        let last_block = blocks.map(|blocks| status.height.saturating_add(blocks).max(1));
+        let bytes = self.sign(body(messages, note, last_block.unwrap_or(0)), self.fee(estimate), at)?;
+        let txhash = hash(&bytes);
+        let sender = self.address.to_string();
+        let validity = Validity { sender, sequence: at.sequence, signed_after: status.height, last_block };
+        // Unless a node accepts the transaction, the next sequence is unknown.
+        **account = None;
+        self.chain.deliver(bytes, Some(validity)).await?;
+        **account = Some(AccountState { sequence: at.sequence.saturating_add(1), ..at });
+        report(Progress::Broadcast { txhash: txhash.clone() });
+        Ok(txhash)
     }
 
     async fn account(&self, cached: &mut MutexGuard<'_, Option<AccountState>>) -> Result<AccountState> {

@@ -190,9 +190,12 @@ impl Failure {
                 "is the chain running? marsd start runs a local one, marsd up one with the whole protocol; --node selects another"
             }
             Error::Protocol { .. } => "marsd doctor checks the node in detail",
-            Error::TimedOut { .. } => {
-                "marsd query tx HASH shows whether it was included; sending it again could do it twice"
+            Error::TimedOut { txhash, .. } | Error::Unconfirmed { txhash, .. } => {
+                return Some(format!(
+                    "marsd query tx {txhash} shows whether it was included; sending it again could do it twice"
+                ));
             }
+            Error::NotIncluded { .. } => "nothing happened and no fee was paid; it is safe to send it again",
             Error::Keyring(KeyringError::NoKeyOf { .. }) => {
                 "marsd keys list shows all keys; --generate-only prints a transaction for a key that is elsewhere"
             }

@@ -61,7 +61,7 @@ Exit codes:
     5  not found
     6  rejected before it was included in a block (by a check or simulation): nothing happened
     7  included in a block, but failed: the fee was charged, nothing else happened
-    8  not included in a block in time: it may still be, check the hash
+    8  sent, but the outcome is unknown: check the hash
     9  you declined
    10  a check or marsd doctor found problems
   130  interrupted
@@ -88,7 +88,7 @@ pub struct Globals {
     /// Network file, or NAME for HOME/networks/NAME.json [default: HOME/network.json]
     #[arg(long, global = true, env = "MARSD_NETWORK", hide_env_values = true, value_name = "FILE|NAME")]
     pub network: Option<String>,
-    /// RPC address of the node [default: from the network file]
+    /// RPC address of the node [default: the best of the network file]
     #[arg(long, global = true, env = "MARSD_NODE", hide_env_values = true, value_name = "URL")]
     pub node: Option<String>,
     /// Chain id to sign for [default: from the network file]

@@ -13,7 +13,7 @@ use mars_client::chain::{Chain, Status};
 use mars_client::keyring::{Backend, Key, KeyInfo, Keyring, KeyringError};
 use mars_client::network::{Asset, Network};
 use mars_client::tx::Signer;
-use mars_client::{AccountId, Error};
+use mars_client::{AccountId, Error, http};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -24,6 +24,9 @@ use crate::output::{OutputFormat, Style, escape_control, say};
 type Result<T, E = Failure> = std::result::Result<T, E>;
 
 const DEFAULT_NODE: &str = "http://127.0.0.1:26657";
+
+/// A transaction expires after this many blocks and up to half as many more, so that its outcome becomes certain.
+const VALID_BLOCKS: u32 = 200;
 
 /// Address prefix without a network file.
 const DEFAULT_PREFIX: &str = "mars";
@@ -40,6 +43,7 @@ pub struct Context {
     network_path: PathBuf,
     /// The assets of the file and the chain, once the file has lacked one; or why the chain did not tell them.
     all_assets: OnceLock<Result<Vec<Asset>, String>>,
+    chain: OnceLock<Chain>,
     pub globals: Globals,
 }
 
@@ -65,7 +69,7 @@ impl Context {
         let is_explicit = globals.network.is_some();
         let network =
             if is_explicit || network_path.exists() { Some(Network::load(&network_path)?) } else { None };
-        Ok(Self { home, network, network_path, all_assets: OnceLock::new(), globals })
+        Ok(Self { home, network, network_path, all_assets: OnceLock::new(), chain: OnceLock::new(), globals })
     }
 
     pub fn network_path(&self) -> &Path {
@@ -85,10 +89,17 @@ impl Context {
         self.network.as_ref().map_or(DEFAULT_PREFIX, |network| &network.bech32_prefix)
     }
 
-    /// A client for the node. Does not connect yet.
+    /// The client for `--node`, or else for all nodes of the network file. Does not connect yet.
     pub fn chain(&self) -> Result<Chain> {
-        let of_network = self.network.as_ref().and_then(Network::rpc);
-        Ok(Chain::new(self.globals.node.as_deref().or(of_network).unwrap_or(DEFAULT_NODE))?)
+        if let Some(chain) = self.chain.get() {
+            return Ok(chain.clone());
+        }
+        let listed = self.network.as_ref().map(Network::rpcs).unwrap_or_default();
+        let chain = match self.globals.node.as_deref() {
+            None if !listed.is_empty() => Chain::with_nodes(&listed, self.chain_id())?,
+            node => Chain::new(node.unwrap_or(DEFAULT_NODE))?,
+        };
+        Ok(self.chain.get_or_init(|| chain).clone())
     }
 
     /// The chain id to sign for, if one is configured.
@@ -101,7 +112,7 @@ impl Context {
         let status = chain.status().await?;
         match self.chain_id() {
             Some(expected) if expected != status.chain_id => Err(Error::Protocol {
-                node: chain.node().into(),
+                node: http::redact(chain.node()),
                 reason: format!("it runs chain {:?}, not {expected:?}", status.chain_id),
             }
             .into()),
@@ -129,7 +140,10 @@ impl Context {
     pub fn signer(&self, chain: Chain, chain_id: &str, key: &KeyInfo) -> Result<Signer> {
         let signer = Signer::new(chain, chain_id, self.prefix(), self.open(key)?)?;
         let lock = self.lock(chain_id, signer.address());
-        Ok(signer.with_lock_file(lock))
+        // Through a node that lags, a repeated command would otherwise sign the same bytes, and take the first
+        // payment for its own.
+        let blocks = VALID_BLOCKS + std::process::id() % (VALID_BLOCKS / 2);
+        Ok(signer.with_lock_file(lock).valid_for(blocks.into()))
     }
 
     /// The file that is locked while an account sends on a chain.

@@ -26,8 +26,11 @@ impl Broadcast {
         context.checked_status(&chain).await?;
         require_success(&chain, &bytes, file.fee().gas_limit).await?;
         let txhash = hash(&bytes);
-        chain.broadcast(bytes).await?;
-        report_progress(context, Progress::Broadcast { txhash: txhash.clone() });
+        match chain.broadcast(bytes).await {
+            Ok(()) => report_progress(context, Progress::Broadcast { txhash: txhash.clone() }),
+            Err(Error::Unconfirmed { .. }) if !self.no_wait => {}
+            Err(error) => return Err(error.into()),
+        }
         if self.no_wait {
             return Ok(accepted(txhash));
         }

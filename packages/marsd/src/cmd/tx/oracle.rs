@@ -162,7 +162,7 @@ impl Feed {
         let mut json: Vec<Value> = Vec::new();
         let mut failures = Vec::new();
         for (name, txhash) in sent {
-            let included = match txhash {
+            let included = match txhash.or_else(mars_client::Error::into_pending) {
                 Ok(txhash) => chain.wait(&txhash, self.flags.timeout).await.and_then(Included::success),
                 Err(error) => Err(error),
             };

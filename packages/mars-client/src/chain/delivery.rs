@@ -1,0 +1,232 @@
+//! Takes a signed transaction to one of three outcomes: included, certainly not included, or unknown.
+//!
+//! Only the same bytes are ever sent again, and a chain executes them at most once. That a node does not find a
+//! transaction proves nothing, because the node may lag. The proof comes from the sender's sequence at a known height.
+
+use std::time::Duration;
+
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+use serde_json::json;
+use tokio::time::{Instant, sleep, timeout};
+
+use super::lookup::parse_hash;
+use super::{Chain, Included, POLL_INTERVAL};
+use crate::response::Broadcast;
+use crate::transport::{Call, Unanswered, Verdict, locked};
+use crate::{Error, Refused, Result, tx};
+
+const MAX_POLL_INTERVAL: Duration = Duration::from_secs(1);
+/// How long a broadcast without a clear response is followed up.
+const DOUBT_LIMIT: Duration = Duration::from_secs(10);
+/// How often a transaction that does not show up is sent again, and checked against its sender's account.
+const RECHECK_PERIOD: Duration = Duration::from_secs(3);
+/// How long the last look for a transaction may go on after the time for waiting has ended.
+const GRACE: Duration = Duration::from_secs(5);
+/// The number of broadcasts that are kept for [`Chain::wait`].
+const REMEMBERED: usize = 64;
+/// Errors of CometBFT's RPC which mean that a transaction did not get into the mempool.
+const TURNED_AWAY: [&str; 4] = ["mempool is full", "too large", "Method not found", "catching up"];
+
+/// The conditions under which a transaction that has just been signed can be included.
+#[derive(Debug, Clone)]
+pub(crate) struct Validity {
+    pub sender: String,
+    pub sequence: u64,
+    /// A block from before it was signed.
+    pub signed_after: u64,
+    pub last_block: Option<u64>,
+}
+
+/// A transaction whose outcome is not known yet.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Pending {
+    txhash: String,
+    /// None if another client sent it.
+    bytes: Option<Vec<u8>>,
+    /// None if it was signed elsewhere.
+    validity: Option<Validity>,
+    /// It is in no block up to this one.
+    searched: Option<u64>,
+    /// What last went wrong with a node.
+    trouble: Option<String>,
+}
+
+impl Chain {
+    /// Broadcasts a transaction and returns once a node has accepted it into its mempool. Sending it twice
+    /// is harmless, because it can only be included once.
+    ///
+    /// # Errors
+    /// One of the kind `TimedOut` if it is unknown whether a node has it; [`Chain::wait`] can still find out.
+    pub async fn broadcast(&self, tx_bytes: Vec<u8>) -> Result<()> {
+        self.deliver(tx_bytes, None).await
+    }
+
+    pub(crate) async fn deliver(&self, bytes: Vec<u8>, validity: Option<Validity>) -> Result<()> {
+        let call = broadcast_call(&bytes);
+        let sequence = validity.as_ref().map(|validity| validity.sequence);
+        let sequences = |refused: &Refused| refused.expected_sequence().zip(sequence);
+        let judge = |response: &Result<Broadcast>| match response.as_ref().map(Broadcast::refused) {
+            Ok(Some(refused)) if sequences(&refused).is_some_and(|(its, ours)| its < ours) => Verdict::Behind,
+            Ok(Some(refused)) if refused.is_sdk(Refused::MEMPOOL_FULL) => Verdict::Behind,
+            Err(error) if is_turned_away(error) => Verdict::Elsewhere,
+            _ => Verdict::Accept,
+        };
+        // If a gateway repeated the request, the first copy may have been in time.
+        let is_too_late = |refused: &Refused| {
+            sequences(refused).is_some_and(|(its, ours)| its > ours)
+                || (validity.is_some() && refused.is_sdk(Refused::EXPIRED))
+        };
+        let doubt = match self.shared.transport.call(&call, judge).await.map(accepted) {
+            Ok(Ok(())) => None,
+            Ok(Err(Error::Rejected(refused))) if is_too_late(&refused) => Some(refused.to_string()),
+            Ok(Err(error)) if error.refused().is_some() || is_turned_away(&error) => return Err(error),
+            Err(Unanswered { error, maybe_received: false }) => return Err(error),
+            Ok(Err(error)) | Err(Unanswered { error, .. }) => Some(error.to_string()),
+        };
+        let searched = validity.as_ref().map(|validity| validity.signed_after);
+        let mut pending =
+            Pending { txhash: tx::hash(&bytes), bytes: Some(bytes), validity, searched, trouble: doubt };
+        self.remember(pending.clone());
+        if pending.trouble.is_none() {
+            return Ok(());
+        }
+        // From here on a refusal proves nothing, because the first copy may be its cause.
+        let clarify = async {
+            while !self.resend(&pending).await && self.look(&mut pending, true).await?.is_none() {
+                sleep(MAX_POLL_INTERVAL).await;
+            }
+            Ok(())
+        };
+        let clarified = timeout(DOUBT_LIMIT, clarify).await;
+        clarified.unwrap_or_else(|_| Err(self.unknown(pending, DOUBT_LIMIT)))
+    }
+
+    /// Waits until the transaction is in a block, whether it succeeds or fails. If this client has broadcast it, it
+    /// is sent again meanwhile, to several nodes.
+    ///
+    /// # Errors
+    /// `NotIncluded` as soon as it never can be. After `limit`, an error of the kind `TimedOut`: it may be in a
+    /// block, now or later.
+    pub async fn wait(&self, txhash: &str, limit: Duration) -> Result<Included> {
+        parse_hash(txhash)?;
+        let sent = locked(&self.shared.sent).iter().rfind(|sent| sent.txhash == txhash).cloned();
+        let mut pending = sent.unwrap_or_else(|| Pending { txhash: txhash.into(), ..Pending::default() });
+        let start = Instant::now();
+        let follow = async {
+            let mut rechecked = start;
+            loop {
+                let recheck = rechecked.elapsed() >= RECHECK_PERIOD;
+                let found = self.look(&mut pending, recheck).await?;
+                if found.is_some() || start.elapsed() >= limit {
+                    return Ok::<_, Error>(found);
+                }
+                if recheck {
+                    self.resend(&pending).await;
+                    rechecked = Instant::now();
+                }
+                sleep((start.elapsed() / 8).clamp(POLL_INTERVAL, MAX_POLL_INTERVAL)).await;
+            }
+        };
+        let found = timeout(limit.saturating_add(GRACE), follow).await.unwrap_or(Ok(None))?;
+        found.ok_or_else(|| self.unknown(pending, limit))
+    }
+
+    fn remember(&self, pending: Pending) {
+        let mut sent = locked(&self.shared.sent);
+        if sent.len() >= REMEMBERED {
+            sent.pop_front();
+        }
+        sent.push_back(pending);
+    }
+
+    /// Returns whether a node has the transaction now.
+    async fn resend(&self, pending: &Pending) -> bool {
+        let Some(bytes) = &pending.bytes else { return false };
+        let responses = self.shared.transport.spread(&broadcast_call(bytes)).await;
+        responses.into_iter().any(|response| accepted(response).is_ok())
+    }
+
+    /// Looks in the index and, if that fails or with `thorough`, at the chain itself. The only error is
+    /// `NotIncluded`.
+    async fn look(&self, pending: &mut Pending, thorough: bool) -> Result<Option<Included>> {
+        let found = match self.indexed(&pending.txhash, Verdict::Accept).await {
+            Ok(found) if found.is_some() || !thorough || pending.validity.is_none() => Ok(found),
+            _ => self.trace(pending).await,
+        };
+        match found {
+            Ok(_) | Err(Error::NotIncluded { .. }) => found,
+            Err(error) => {
+                pending.trouble = Some(error.to_string());
+                Ok(None)
+            }
+        }
+    }
+
+    /// Finds the outcome without an index.
+    async fn trace(&self, pending: &mut Pending) -> Result<Option<Included>> {
+        let height = self.executed_height().await?;
+        let Some(Validity { sender, sequence, signed_after, last_block }) = pending.validity.clone() else {
+            return self.search(pending, height).await;
+        };
+        if height < signed_after.max(1) {
+            return Ok(None);
+        }
+        let reason = if self.clone().at(Some(height)).account(&sender).await?.sequence > sequence {
+            if let Some(found) = self.search(pending, height).await? {
+                return Ok(Some(found));
+            }
+            format!("another transaction of {sender} has used its sequence {sequence}")
+        } else if let Some(last) = last_block.filter(|last| height >= *last) {
+            format!("it expired after block {last}")
+        } else {
+            return Ok(None);
+        };
+        Err(Error::NotIncluded { txhash: pending.txhash.clone(), reason })
+    }
+
+    /// Reads the blocks up to `latest` that have not been read yet.
+    async fn search(&self, pending: &mut Pending, latest: u64) -> Result<Option<Included>> {
+        let Some(searched) = pending.searched else {
+            let found = self.in_recent_blocks(&pending.txhash, latest).await?;
+            pending.searched = Some(latest);
+            return Ok(found.ok());
+        };
+        for height in searched.saturating_add(1)..=latest {
+            if let Some(found) = self.in_block(&pending.txhash, height).await? {
+                return Ok(Some(found));
+            }
+            pending.searched = Some(height);
+        }
+        Ok(None)
+    }
+
+    fn unknown(&self, Pending { txhash, validity, trouble, .. }: Pending, waited: Duration) -> Error {
+        let (waited_seconds, height) = (waited.as_secs(), self.shared.transport.height());
+        let last_block = validity.and_then(|validity| validity.last_block);
+        if last_block.is_none() && trouble.is_none() {
+            return Error::TimedOut { txhash, waited_seconds, height };
+        }
+        let unseen = || format!("it was not seen within {waited_seconds} s, up to block {height}");
+        Error::Unconfirmed { txhash, reason: trouble.unwrap_or_else(unseen), last_block }
+    }
+}
+
+fn broadcast_call(bytes: &[u8]) -> Call<'static> {
+    let params = json!({ "tx": BASE64_STANDARD.encode(bytes) });
+    Call { repeat_if_lost: false, ..Call::new("broadcast_tx_sync", params) }
+}
+
+/// Succeeds if the node has the transaction, from this request or an earlier one.
+fn accepted(response: Result<Broadcast>) -> Result<()> {
+    match response.map(|response| response.refused()) {
+        Ok(Some(refused)) if !refused.is_sdk(Refused::IN_MEMPOOL) => Err(Error::Rejected(refused)),
+        Err(error) if !error.to_string().contains("tx already exists in cache") => Err(error),
+        _ => Ok(()),
+    }
+}
+
+fn is_turned_away(error: &Error) -> bool {
+    let text = error.to_string();
+    TURNED_AWAY.iter().any(|words| text.contains(words))
+}

@@ -1,0 +1,117 @@
+//! Finds a transaction, in a node's index or in the blocks.
+
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+use serde_json::json;
+
+use super::{Chain, Included};
+use crate::response::{BlockTxs, TxResponse, TxResults};
+use crate::transport::{Call, Verdict};
+use crate::{Error, Result, tx};
+
+/// How far back a transaction is looked for without an index.
+const RECENT_BLOCKS: u64 = 500;
+
+impl Chain {
+    /// Queries a transaction. None if it is not in a block.
+    ///
+    /// # Errors
+    /// `Protocol` if no node has an index, and it is not in the last 500 blocks. It may be in an older one.
+    pub async fn tx(&self, txhash: &str) -> Result<Option<Included>> {
+        let no_index = match self.indexed(txhash, Verdict::Elsewhere).await {
+            Err(Error::Protocol { reason, .. }) => reason,
+            found => return found,
+        };
+        let latest = self.executed_height().await?;
+        match self.in_recent_blocks(txhash, latest).await? {
+            Ok(found) => Ok(Some(found)),
+            Err(read) if read == latest => Ok(None),
+            Err(read) => Err(self.protocol(format!(
+                "{no_index}; {txhash} is not in the {read} blocks up to {latest}, but may be in an older one"
+            ))),
+        }
+    }
+
+    /// Looks a transaction up in the index. `if_missing` says whether to try other nodes then.
+    pub(super) async fn indexed(&self, txhash: &str, if_missing: Verdict) -> Result<Option<Included>> {
+        let call =
+            Call::new("tx", json!({ "hash": BASE64_STANDARD.encode(parse_hash(txhash)?), "prove": false }));
+        let judge = |found: &Result<TxResponse>| if found.is_ok() { Verdict::Accept } else { if_missing };
+        match self.shared.transport.call(&call, judge).await? {
+            Ok(found) if tx::hash(&found.tx).eq_ignore_ascii_case(txhash) => Ok(Some(self.included(found))),
+            Ok(_) => Err(self.protocol(format!("it returned another transaction than {txhash}"))),
+            Err(Error::NotFound(_)) => Ok(None),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Searches the blocks backwards from `latest`. Without success, returns how many it has read.
+    pub(super) async fn in_recent_blocks(&self, txhash: &str, latest: u64) -> Result<Result<Included, u64>> {
+        let count = latest.min(RECENT_BLOCKS);
+        for read in 0..count {
+            match self.in_block(txhash, latest - read).await {
+                Ok(Some(found)) => return Ok(Ok(found)),
+                Ok(None) => {}
+                // The rest is pruned.
+                Err(Error::NotFound(_)) => return Ok(Err(read)),
+                Err(error) => return Err(error),
+            }
+        }
+        Ok(Err(count))
+    }
+
+    pub(super) async fn in_block(&self, txhash: &str, height: u64) -> Result<Option<Included>> {
+        let BlockTxs { block } = self.call_at("block", Some(height)).await?;
+        if block.header.height != height {
+            return Err(self.protocol(format!("it returned block {}, not {height}", block.header.height)));
+        }
+        let mut txs = block.data.txs.into_iter().map(|tx| tx.0).enumerate();
+        let Some((index, tx)) = txs.find(|(_, tx)| tx::hash(tx).eq_ignore_ascii_case(txhash)) else {
+            return Ok(None);
+        };
+        let results = self.call_at::<TxResults>("block_results", Some(height)).await;
+        let tx_result = results.ok().and_then(|results| results.txs_results.into_iter().nth(index));
+        let tx_result = tx_result.ok_or_else(|| {
+            self.protocol(format!("the transaction is in block {height}, but its result is not available"))
+        })?;
+        Ok(Some(self.included(TxResponse { height, tx_result, tx })))
+    }
+
+    /// Later queries wait for the state after this transaction.
+    fn included(&self, TxResponse { height, tx_result, tx }: TxResponse) -> Included {
+        self.shared.transport.saw_height(height);
+        Included {
+            txhash: tx::hash(&tx),
+            height,
+            codespace: tx_result.codespace,
+            code: tx_result.code,
+            log: tx_result.log,
+            gas_used: tx_result.gas_used,
+            gas_wanted: tx_result.gas_wanted,
+            events: tx_result.events,
+            tx,
+        }
+    }
+}
+
+/// Parses a transaction hash in upper or lower case.
+pub(super) fn parse_hash(txhash: &str) -> Result<[u8; 32]> {
+    let mut hash = [0; 32];
+    hex::decode_to_slice(txhash, &mut hash)
+        .map_err(|_| Error::Usage(format!("{txhash:?} is not a transaction hash: 64 hexadecimal digits")))?;
+    Ok(hash)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn hashes_are_case_insensitive() {
+        let digits = "0123456789abcdef".repeat(4);
+        assert_eq!(parse_hash(&digits).unwrap(), parse_hash(&digits.to_uppercase()).unwrap());
+        for wrong in ["", "0", &digits[1..], &"g".repeat(64), &"é".repeat(32)] {
+            assert!(matches!(parse_hash(wrong), Err(Error::Usage(_))), "{wrong:?}");
+        }
+    }
+}

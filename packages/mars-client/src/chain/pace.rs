@@ -1,0 +1,54 @@
+//! Converts a time to a number of blocks.
+
+use std::time::{Duration, SystemTime, UNIX_EPOCH};
+
+use cosmrs::tendermint::Time;
+use serde_json::json;
+
+use super::{Chain, Status};
+use crate::response::Blockchain;
+
+/// Assumed if the node does not tell.
+const DEFAULT_INTERVAL: Duration = Duration::from_secs(1);
+/// Limits for slow chains, and for local ones that produce a block per transaction.
+const MIN_BLOCKS: u64 = 5;
+const MAX_BLOCKS: u64 = 1_000;
+
+impl Chain {
+    /// How many blocks will follow that of `status` until `time` from now. Includes those by which the node lags.
+    pub(crate) async fn blocks_within(&self, status: &Status, time: Duration) -> u64 {
+        let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_secs();
+        let lag = Duration::from_secs(now.saturating_sub(status.block_time));
+        let recent = self.call::<Blockchain>("blockchain", json!({})).await;
+        let metas = recent.map(|recent| recent.block_metas).unwrap_or_default();
+        let times: Vec<Time> = metas.iter().map(|meta| meta.header.time).collect();
+        blocks(&times, time.saturating_add(lag))
+    }
+}
+
+/// `times` are those of the latest blocks, newest first. The median of their intervals ignores a halt.
+fn blocks(times: &[Time], time: Duration) -> u64 {
+    let pairs = times.iter().zip(times.iter().skip(1));
+    let mut intervals: Vec<Duration> = pairs.filter_map(|(new, old)| new.duration_since(*old).ok()).collect();
+    intervals.sort_unstable();
+    let interval = intervals.get(intervals.len() / 2).unwrap_or(&DEFAULT_INTERVAL);
+    let count = time.as_millis().div_ceil(interval.as_millis().max(1));
+    u64::try_from(count).unwrap_or(MAX_BLOCKS).clamp(MIN_BLOCKS, MAX_BLOCKS)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_same_time_is_more_blocks_on_a_faster_chain() {
+        let count = |millis: &[u64]| {
+            let at = |millis: &u64| Time::unix_epoch().checked_add(Duration::from_millis(*millis)).unwrap();
+            blocks(&millis.iter().map(at).collect::<Vec<_>>(), Duration::from_secs(15))
+        };
+        assert_eq!(count(&[1_500, 1_000, 500, 0]), 30);
+        assert_eq!(count(&[9_000_000, 1_000, 500, 0]), 30, "after a halt");
+        assert_eq!(count(&[4_000, 2_000, 0]), 8);
+        assert_eq!([count(&[60_000, 0]), count(&[7, 7]), count(&[])], [MIN_BLOCKS, MAX_BLOCKS, 15]);
+    }
+}
