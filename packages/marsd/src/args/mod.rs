@@ -61,7 +61,7 @@ Exit codes:
     5  not found
     6  rejected before it was included in a block (by a check or simulation): nothing happened
     7  included in a block, but failed: the fee was charged, nothing else happened
-    8  sent, but the outcome is unknown: check the hash
+    8  not included in a block in time: it may still be, check the hash
     9  you declined
    10  a check or marsd doctor found problems
   130  interrupted
