@@ -30,7 +30,7 @@ const packed = (): Plugin => ({
 
 const SOURCES = /app\/src\/|sdk\/dist\/(?!signing)/;
 /** Pages that most people open first. Their common code is one file, and other pages add nothing to it. */
-const FIRST_PAGES = /app\/src\/(main|pages\/overview|ui\/plot)\.tsx$/;
+const FIRST_PAGES = /app\/src\/(main|pages\/overview)\.tsx$/;
 
 /** Whether one of the first pages imports the module, by way of others too. */
 function firstPagesUse(id: string, graph: Rolldown.ChunkingContext, seen = new Set<string>()): boolean {

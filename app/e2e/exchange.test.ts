@@ -37,15 +37,16 @@ test("an exit pays a share of every asset", async () => {
   await sees(page, /You exchanged 1,000 USDM for 999\.\d+ USDC/);
 });
 
-test("liquidity is added with one signature, and removed again", async () => {
+test("liquidity is added and staked with one signature, and removed with another", async () => {
   const { chain } = stage();
   await chain.marsd("tx", "treasury", "mint", "1000USDC", "--from", "minter", "--yes");
   const page = await stage().open("/pools/2");
-  await page.getByLabel("Stake it as well, to earn XMS").uncheck();
+  
   await type(page, "You pay", "500", "USDM");
-  await press(page, /^Provide 500 USDM/);
+  await press(page, /^Provide and stake 500 USDM/);
   await sees(page, "You added liquidity to pool 2");
-  await press(page, "Withdraw");
+  await sees(page, "Your liquidity");
+await press(page, "Withdraw");
   await press(page, "Max");
   await press(page, /^Withdraw [\d,.]+ LP/);
   await sees(page, "You removed liquidity from pool 2");
@@ -62,5 +63,24 @@ test("a pending transaction is followed after a reload", async () => {
   await sees(page, "Wait for a block");
   await chain.dev("mine", { blocks: 1 });
   await sees(page, "You minted 100 USDM for 100 USDC.");
+expect(await page.getByLabel("You pay", { exact: true }).inputValue()).toBe("");
   await chain.dev("setInterval", { milliseconds: 300 });
+});
+
+test("a result reaches the page that one has gone to", async () => {
+  const { chain } = stage();
+  await chain.dev("setAutomine", { on: false });
+  const page = await stage().open("/mint?pay=100USDC");
+  await press(page, "Mint 100 USDM");
+  await page.getByRole("link", { name: "DAO" }).click();
+  await sees(page, "There are no proposals yet");
+  await chain.dev("setInterval", { milliseconds: 300 });
+  await sees(page, "You minted 100 USDM for 100 USDC.");
+});
+
+test("Max fills in an amount of BTC that the treasury accepts", async () => {
+  const page = await stage().open("/mint?pay=BTC");
+  await press(page, "Max");
+  await press(page, /^Mint [\d,.]+ USDM/);
+  await sees(page, /You minted [\d,.]+ USDM for [\d.]+ BTC/);
 });

@@ -2,7 +2,7 @@ import AxeBuilder from "axe-core";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 
-import { sees } from "./act";
+import { press, sees } from "./act";
 import { staged, type Visitor } from "./stage";
 
 const stage = staged();
@@ -29,7 +29,13 @@ const PAGES = {
   "/vesting": "You have no vesting XMS",
   "/rewards": "Earn XMS for liquidity and trades",
   "/what-if": "What if everybody sells?",
-  "/activity": "Activity",
+  "/portfolio": "Your portfolio is worth",
+"/send": "A transfer cannot be undone.",
+"/manual": "If something fails",
+"/dao/99": "There is no such proposal",
+"/pools/x": "There is no such pool",
+"/pools/1?pay=40000.123456XMS": "Provide and stake 40,000.123456 XMS",
+"/activity": "Activity",
   "/node": "Move time forward",
 };
 
@@ -76,4 +82,24 @@ test("links lead to the top of a page, and the way back to where one was", async
   expect(await position()).toBe(0);
   await page.goBack();
   await expect.poll(position).toBe(before);
+});
+
+test("the browser's language is used, and can be changed", async () => {
+  const page = await stage().open("/mint?pay=4.5USDC", { locale: "es-ES" });
+  await sees(page, "Emitir 4,5 USDM");
+  await sees(page, "Traducción automática");
+  await page.getByLabel("Idioma").selectOption("中文");
+  await sees(page, "机器翻译");
+  expect(await page.locator("html").getAttribute("lang")).toBe("zh");
+});
+
+test("a page whose script cannot be loaded says so, and the others still work", async () => {
+  const page = await stage().open("/mint", { wallet: null });
+  await page.route(/assets\/stake-/, (route) => route.abort());
+  await page.getByRole("link", { name: "Stake", exact: true }).click();
+  await sees(page, "Reload the page");
+  await press(page, "More");
+  await page.getByRole("dialog").getByRole("link", { name: "Treasury" }).click();
+  await sees(page, PAGES["/treasury"]);
+  stage().faults.length = 0;
 });

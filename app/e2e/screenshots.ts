@@ -52,7 +52,10 @@ const SHOTS: Shot[] = [
       await sees(page, "1. Pause");
     },
   },
-  { name: "pools", path: "/pools", ready: "XMS and USDC" },
+  { name: "portfolio", path: "/portfolio", ready: "Your portfolio is worth" },
+{ name: "send", path: "/send", ready: "Your address, to receive" },
+{ name: "manual", path: "/manual", ready: "If something fails" },
+{ name: "pools", path: "/pools", ready: "XMS and USDC" },
   { name: "pool", path: "/pools/1", ready: "Show as a table" },
   { name: "treasury", path: "/treasury", ready: "$60,000.00" },
   { name: "launch", path: "/launch?pay=200000USDC", ready: "Deposit 200,000 USDC" },

@@ -84,3 +84,16 @@ test("the composer refuses a field that the contract would ignore", async () => 
   await sees(page, "The nearest name is weight.");
   expect(await disabled(page, "Correct message 1 first")).toBe(true);
 });
+
+test("a draft survives a reload, and takes amounts in whole tokens", async () => {
+  const page = await stage().open("/dao/new");
+  await type(page, "Title", "A grant");
+  await press(page, "Other message");
+  await page.getByLabel("Contract of message 1").selectOption("xms");
+  await page.getByLabel("Message 1", { exact: true }).selectOption("burn");
+  await type(page, "amount", "1,500.5");
+  await page.reload();
+  await press(page, "Show the raw message");
+  await sees(page, '{"burn":{"amount":"1500500000"}}');
+  expect(await page.getByLabel("Title").inputValue()).toBe("A grant");
+});

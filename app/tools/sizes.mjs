@@ -18,7 +18,7 @@ function files(key, found = new Set()) {
 const LIMIT = 140_000;
 const PAGES = {
   "/mint": ["index.html", "src/pages/mint.tsx"],
-  "/": ["index.html", "src/pages/overview.tsx", "src/ui/usdm-history.tsx", "src/ui/plot.tsx"],
+  "/": ["index.html", "src/pages/overview.tsx"],
 };
 
 let failed = false;

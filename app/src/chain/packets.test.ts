@@ -25,7 +25,7 @@ const transaction = (...events: Event[]): Transaction => ({
 const indexed = (found: Record<string, Transaction>) =>
   ({
     rpc: {
-      call: async (_: string, { query }: { query: string }) => {
+      batched: async (_: string, { query }: { query: string }) => {
         const key = Object.keys(found).find((each) => query.includes(`${each}.`));
         return { txs: key === undefined ? [] : [found[key]], total_count: "1" };
       },

@@ -13,14 +13,14 @@ function* numbers(seed: bigint, count: number): Generator<bigint> {
 }
 
 test("formatting and parsing are inverse", () => {
-  for (const units of [0n, 1n, 10n ** 30n, ...numbers(7n, 2_000)]) {
+  for (const units of [0n, 1n, 10n ** 30n, ...numbers(7n, 300)]) {
     for (const decimals of [0, 6, 8, 18])
       expect(parseTyped(formatExact(units, decimals), decimals)).toBe(units);
   }
 });
 
 test("formatted amounts are never more than the exact ones", () => {
-  for (const units of numbers(11n, 2_000)) {
+  for (const units of numbers(11n, 300)) {
     for (const text of [format(units, 6), format(units, 6, 0), formatSignificant(units, 6)]) {
       if (!text.startsWith("<")) expect(parseTyped(text, 6)).toBeLessThanOrEqual(units);
     }

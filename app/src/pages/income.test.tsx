@@ -25,7 +25,7 @@ const date = (days: number, rate: number) => ({
 const income = {
   dates: { dates: [date(30, 580), date(90, 800)], can_open: [] },
   collateral: { collateral: [{ asset: sats, level: "gold", open: true }] },
-  account: { notes: "1015000000", units: "0" },
+  account: { notes: "1015000000", units: "0", received: "0" },
   loan: {
     asset: sats,
     borrower: YOU,

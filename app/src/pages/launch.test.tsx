@@ -104,7 +104,7 @@ test("airdrops are listed with what is left, and ask for the published list", ()
   const campaign = { label: "june", root: "", leaves: 3, left: "5000000", start: 0, end: START };
   const answers = { airdrop: { campaigns: { campaigns: [campaign] } } };
   const text = textOf(<Airdrops />, { answers, now: START });
-  expect(text).toContain("june 5.00 XMS left, ended");
+  expect(text).toContain("june 5.00 XMS left · Ended");
   expect(text).toContain("Find my claim");
 });
 
@@ -146,11 +146,16 @@ const farm = {
 };
 const mining = { swap: { pools: { pools: [pool] } }, incentives: { pools: { pools: [farm] } } };
 
-test("pools say which of them earn XMS", () => {
-  expect(textOf(<Pools />, { answers: mining, now: START })).toContain("Earns 28,800 XMS a day");
-  const short = { ...farm, min_staked: "10000001" };
-  const answers = { ...mining, incentives: { pools: { pools: [short] } } };
-  expect(textOf(<Pools />, { answers, now: START })).not.toContain("Earns");
+test("pools show their size and the yield of their rewards, and no volume that they do not know", () => {
+  const filled = { ...pool, kind: {}, prices: [], opened: 1, reserves: ["1000000000000", "1000000000000"], lp_supply: "20000000" };
+  const shown = (min_staked: string) => textOf(<Pools />, { now: START, answers: {
+    swap: { pools: { pools: [filled] } },
+    incentives: { pools: { pools: [{ ...farm, min_staked }] } },
+    oracle: { prices: { prices: [{ price: { median: "0.5" } }] } },
+  } });
+  // $14,400 a day for the staked half of the pool.
+  expect(shown("1")).toContain("Size $1,000,000 Volume in 1 day – Fee APR – Reward APR 1,051.20 %");
+  expect(shown("10000001")).toContain("Reward APR Not started");
 });
 
 test("rewards show what liquidity and trades earned", () => {

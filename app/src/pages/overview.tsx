@@ -14,7 +14,7 @@ import { Rooms } from "../ui/rooms";
 import { Source } from "../ui/source";
 import { Unpriced } from "../ui/unpriced";
 
-const UsdmHistory = lazy(() => import("../ui/usdm-history"));
+
 
 const whole = (amount: string | bigint) => format(BigInt(amount), 6, 0);
 
@@ -85,11 +85,9 @@ export default function Overview() {
                 </Fact>
               </div>
               <section className="history">
-                <Boundary>
-                  <Suspense>
+                
                     <UsdmHistory pool={market?.pool} />
-                  </Suspense>
-                </Boundary>
+                  
               </section>
               <section>
                 <h2>{t("Fees")}</h2>

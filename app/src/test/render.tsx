@@ -6,14 +6,15 @@ import { Router } from "wouter";
 import { type App, AppContext } from "../ui/hooks";
 import { network } from "./network";
 
-/** Answers by contract and query. A function gets the fields of the query; an error makes it fail. */
+/** Answers by contract and query. A function gets the fields of the query; an error makes it fail. `bank` has coins by denom. */
 export type Answers = Record<string, Record<string, unknown>>;
 type Scene = { answers: Answers; now: number; address?: string; hash?: string; path?: string };
 
 /** The text of a page, where the contracts answer like this at the time `now`. */
 export function textOf(page: ReactNode, { answers, now, address, hash = "", path = "/" }: Scene): string {
   const answer = (key: string) => {
-    const [, contract = "", json = "{}"] = /^mars1([\w-]+)({.*})$/.exec(key) ?? [];
+    if (key.startsWith("coins ")) return answers.bank && { value: new Map(Object.entries(answers.bank)), height: 1 };
+const [, contract = "", json = "{}"] = /^mars1([\w-]+)({.*})$/.exec(key) ?? [];
     const [name = "", fields] = Object.entries(JSON.parse(json))[0] ?? [];
     const found = answers[contract]?.[name];
     const value = typeof found === "function" ? found(fields) : found;

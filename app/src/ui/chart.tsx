@@ -2,9 +2,7 @@ import { lazy, Suspense } from "react";
 import type { Point } from "../chain/past";
 import { Answer } from "./answer";
 import type { Answered } from "./hooks";
-import type { PlotProps } from "./plot";
-
-const Plot = lazy(() => import("./plot"));
+import { Plot, type PlotProps } from "./plot";
 
 /** A chart of history, or the reason why there is none. */
 export function Chart({
@@ -15,9 +13,7 @@ export function Chart({
   return (
     <Answer of={of} height="17.5rem" empty={empty} hasContent={(points) => points.length > 1}>
       {(points) => (
-        <Suspense fallback={<div className="wait plot" />}>
-          <Plot points={points} {...plot} />
-        </Suspense>
+        <Plot points={points} {...plot} />
       )}
     </Answer>
   );

@@ -1,13 +1,4 @@
-// Charts over time. Loaded with its library only where one is shown.
-
-import "uplot/dist/uPlot.min.css";
-
-import { useEffect, useEffectEvent, useRef, useState } from "react";
-import uPlot from "uplot";
-import type { Point } from "../chain/past";
-import { t } from "../i18n";
-import { UNKNOWN } from "../money/amount";
-import { formatTime } from "../money/time";
+// A line chart of a few dozen points, as SVG.
 
 export type PlotProps = {
   name: string;
@@ -19,41 +10,13 @@ export type PlotProps = {
   includes?: number[];
 };
 
-const HEIGHT = 240;
 
-/** USDM is filled and XMS dashed, so that colour is not needed to tell them apart. The data is available as a table. */
-export default function Plot(props: PlotProps) {
-  const { name, points, series } = props;
-  const box = useRef<HTMLDivElement>(null);
-  const [table, show] = useState(false);
-  const optionsFor = useEffectEvent((element: HTMLElement) => options(element, props));
-  useEffect(() => {
-    const element = box.current;
-    if (element === null || table) return;
-    const columns = points[0]?.values.map((_, at) => points.map(({ values }) => values[at])) ?? [];
-    const draw = () => new uPlot(optionsFor(element), [points.map(({ time }) => time), ...columns], element);
-    let plot = draw();
-    const sized = new ResizeObserver(() => plot.setSize({ width: element.clientWidth, height: HEIGHT }));
-    sized.observe(element);
-    // Colours are read when the chart is drawn, so a change of theme draws it again.
-    const again = () => {
-      plot.destroy();
-      plot = draw();
-    };
-    const dark = matchMedia("(prefers-color-scheme: dark)");
-    const theme = new MutationObserver(again);
-    theme.observe(document.documentElement, { attributeFilter: ["data-theme"] });
-    dark.addEventListener("change", again);
-    return () => {
-      sized.disconnect();
-      theme.disconnect();
-      dark.removeEventListener("change", again);
-      plot.destroy();
-    };
-  }, [points, table]);
 
-  return (
-    <figure>
+/** XMS is dashed, so that colour is not needed to tell it from USDM. The data is available as a table. */
+export function Plot(props: PlotProps) {
+const { series } = props;
+const [table, show] = useState(false);
+return (<figure>
       <figcaption className="key">
         {series.map((each) => (
           <span key={each.name} className={each.colour}>
@@ -64,60 +27,51 @@ export default function Plot(props: PlotProps) {
           {table ? t("Show as a chart") : t("Show as a table")}
         </button>
       </figcaption>
-      {table ? <Rows {...props} /> : <div ref={box} className="plot" role="img" aria-label={name} />}
+      {table ? <Rows {...props} /> : <Lines {...props} />}
     </figure>
   );
 }
 
-function options(element: HTMLElement, { series, label, includes = [] }: PlotProps): uPlot.Options {
-  const colour = (name: string) => getComputedStyle(element).getPropertyValue(`--${name}`).trim();
-  // A canvas does not understand light-dark(), so the browser resolves it.
-  const resolved = (name: string) => {
-    element.style.color = colour(name);
-    const { color } = getComputedStyle(element);
-    element.style.color = "";
-    return color;
-  };
-  const axis: uPlot.Axis = {
-    stroke: resolved("ink-2"),
-    grid: { stroke: resolved("line"), width: 1 },
-    ticks: { show: false },
-    font: "13px 'Instrument Sans Variable'",
-  };
-  return {
-    width: element.clientWidth,
-    height: HEIGHT,
-    padding: [8, 56, 0, 0],
-    legend: { show: false },
-    cursor: { y: false },
-    scales: {
-      y: { range: (_, low, high) => range(Math.min(low, ...includes), Math.max(high, ...includes)) },
-    },
-    axes: [
-      {
-        ...axis,
-        space: 130,
-        values: (_, times) => times.map((time) => formatTime(time, times.at(-1) ?? time)),
-      },
-      { ...axis, size: 72, values: (_, values) => values.map(label) },
-    ],
-    series: [
-      {},
-      ...series.map((each) => ({
-        stroke: resolved(each.colour),
-        width: 2,
-        // A sample between two gaps has no line.
-        points: { size: 4 },
-        ...(each.colour === "xms" ? { dash: [5, 4] } : { fill: resolved("usdm-wash") }),
-      })),
-    ],
-  };
+/** A few round numbers that enclose the values, the highest first. */
+function ticksOf(values: number[]): number[] {
+  const [low, high] = [Math.min(...values), Math.max(...values)];
+  const rough = (high - low || high || 1) / 5;
+  const power = 10 ** Math.floor(Math.log10(rough));
+  const step = power * ([1, 2, 5].find((factor) => factor * power >= rough) ?? 10);
+  const first = Math.floor(low / step);
+  const last = Math.max(first + 1, Math.ceil(high / step));
+  return Array.from({ length: last - first + 1 }, (_, at) => (last - at) * step);
 }
 
-const range = (low: number, high: number): [number, number] => {
-  const room = (high - low || high || 1) * 0.1;
-  return [low === 0 ? 0 : low - room, high + room];
-};
+function Lines({ name, points, series, label, includes = [] }: PlotProps) {
+  const ticks = ticksOf([...includes, ...points.flatMap(({ values }) => values.filter((each) => each !== null))]);
+  const [top = 1, bottom = 0, start = 0, end = 0] = [ticks[0], ticks.at(-1), points[0]?.time, points.at(-1)?.time];
+  const x = (time: number) => `${(100 * (time - start)) / (end - start || 1)}%`;
+  const y = (value: number) => `${(100 * (top - value)) / (top - bottom)}%`;
+  return (
+    <div className="plot" role="img" aria-label={name}>
+      <div className="plot-values">{ticks.map((tick) => <span key={tick}>{label(tick)}</span>)}</div>
+      <svg aria-hidden="true">
+        {ticks.map((tick) => <line key={tick} x2="100%" y1={y(tick)} y2={y(tick)} />)}
+        {series.map(({ colour }, column) =>
+          points.map(({ time, values }, at) => {
+            const next = points[at + 1];
+            const [value, nextValue] = [values[column], next?.values[column]];
+            return value != null && (
+              <g key={time} className={colour}>
+                {next && nextValue != null && <line x1={x(time)} y1={y(value)} x2={x(next.time)} y2={y(nextValue)} />}
+                <circle cx={x(time)} cy={y(value)} r="2.5"><title>{`${formatTime(time, end)}: ${label(value)}`}</title></circle>
+              </g>
+            );
+          }))}
+      </svg>
+      <div className="plot-times">
+        <span>{formatTime(start, end)}</span>
+        <span>{formatTime(end, end)}</span>
+      </div>
+    </div>
+  );
+}
 
 function Rows({ points, series, label }: PlotProps) {
   return (

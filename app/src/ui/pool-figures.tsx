@@ -14,7 +14,7 @@ import { usePrices } from "./use-prices";
 const DAY = 86_400;
 
 /** What `earned` in `seconds` makes in a year as a part of `capital`, without compounding. */
-export function yearlyYield(
+function yearlyYield(
   earned: bigint | undefined,
   seconds: number,
   capital: bigint | undefined,

@@ -18,7 +18,7 @@ const NO_PAST = t("This node keeps too little of the past for a chart.");
 const compact = new Intl.NumberFormat(numberLocale, { notation: "compact", maximumFractionDigits: 2 });
 
 /** The peg, the backing and the supply over time. `pool` is where USDM trades. */
-export default function UsdmHistory({ pool }: { pool: number | undefined }) {
+export function UsdmHistory({ pool }: { pool: number | undefined }) {
   const [view, choose] = useState<keyof typeof VIEWS>(pool === undefined ? "backing" : "price");
   return (
     <>

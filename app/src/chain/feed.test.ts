@@ -1,0 +1,26 @@
+test("searches merge without gaps, and nothing is downloaded twice while the page is idle", async () => {
+  let [tip, downloaded] = [200, 0];
+  const down = (count: number) => Array.from({ length: count }, (_, at) => tip - at);
+  const live = connectTo({
+    tx_search({ query = "", page, per_page }) {
+      const [name, after = 0] = query.split(" AND tx.height>");
+      const all = down(tip).filter((height) => (height % 7 === 0) === (name === "rare") && height > Number(after));
+      const txs = all.splice((Number(page) - 1) * Number(per_page), Number(per_page));
+      downloaded += txs.length;
+      return { txs: txs.map((height) => ({ height, hash: height })) };
+    },
+  });
+  const feed = new Feed(live, ["rare", "common"]);
+  const read = async (count: number) => {
+    live.block = { height: tip, time: 0 };
+    downloaded = 0;
+    expect((await feed.read(count)).transactions.map(({ height }) => height)).toEqual(down(count));
+    return downloaded;
+  };
+  expect(await read(20)).toBe(30);
+  tip += 2;
+  expect(await read(20)).toBe(2);
+  tip += 35;
+  await read(60);
+  await read(tip);
+});
