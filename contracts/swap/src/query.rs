@@ -81,7 +81,7 @@ pub fn pool_of(
     let checked: Vec<Asset> = assets.iter().map(|asset| asset.check(deps.api)).collect::<Result<_, _>>()?;
     let key = key(stable, &checked);
     let id = POOL_OF.may_load(deps.storage, &key)?;
-    pool(deps, env, id.ok_or(ListError::not_found("pool", key))?)
+    pool(deps, env, id.ok_or(ListError::not_found("pool with the assets in this order", key))?)
 }
 
 pub fn pools(

@@ -64,6 +64,9 @@ impl Supply {
         let registered = NON_CIRCULATING.load(deps.storage)?;
         if let Some(dao) = dao(deps)?.filter(|dao| !registered.contains(dao)) {
             amount = amount.saturating_sub(token::query_balance(&deps.querier, &state.config.xms, &dao)?);
+            if let Some(denom) = token::query_coin(&deps.querier, &state.config.xms)? {
+                amount = amount.saturating_sub(deps.querier.query_balance(&dao, denom)?.amount);
+            }
         }
         for contract in registered {
             let held = match query_held(deps.querier, now, &contract)? {

@@ -3,7 +3,7 @@
 //! Only surplus may be paired with XMS in a pool, because anyone who sells XMS takes it out of that pool.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Uint128};
-use mars_control::{assert_nonzero, assert_not_paused};
+use mars_control::{assert_nonzero, assert_not_paused, ControlError};
 use mars_types::treasury::{Level, Switch};
 use mars_types::{events, token, InvalidInput};
 
@@ -40,6 +40,32 @@ pub fn fund(deps: DepsMut, env: &Env, sender: Addr, payment: Payment) -> Result<
     HELD.save(deps.storage, &asset.key(), &held)?;
     let event = events::SurplusFunded { sender, asset, amount };
     Ok(Response::new().add_attribute("action", "fund_surplus").add_event(event))
+}
+
+/// Books surplus that was staked elsewhere. Nothing may keep it from the holders, so no cap or pause applies.
+pub fn take_back(deps: DepsMut, sender: Addr, payment: Payment) -> Result<Response, ContractError> {
+    // Anyone can make the DAO the owner or admin of a contract, but not its creator.
+    let is_trusted = match deps.querier.query_wasm_contract_info(&sender) {
+        Ok(contract) => cw_ownable::is_owner(deps.storage, &contract.creator)?,
+        Err(_) => false,
+    };
+    if !is_trusted {
+        let role = "contracts that the owner created";
+        return Err(ControlError::Unauthorized { sender: sender.into(), role }.into());
+    }
+    let (asset, amount) = payment.exact()?;
+    let level = assets::registered(&mut REGISTRY.load(deps.storage)?, &asset)?.level;
+    if !matches!(level, Level::LayerOne | Level::DeFi) {
+        return Err(InvalidInput::new("asset", asset, "an asset of class 3 or 4").into());
+    }
+    assert_nonzero(amount)?;
+    let held = HELD.may_load(deps.storage, &asset.key())?.unwrap_or_default();
+    HELD.save(deps.storage, &asset.key(), &held.checked_add(amount)?)?;
+    Ok(Response::new().add_attribute("action", "take_back").add_event(events::TakenBack {
+        sender,
+        asset,
+        amount,
+    }))
 }
 
 /// Value of the external assets that are not paired with XMS, at low, µUSD. Closed XMS positions are left out

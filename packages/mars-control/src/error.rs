@@ -89,6 +89,10 @@ pub enum ControlError {
     NoAnswer {
         contract: String,
     },
+    /// The token has no bank coin, or its coins are not open.
+    NoCoins {
+        token: String,
+    },
     /// A refusal by another contract.
     Passed(Refusal),
     Invalid(#[from] InvalidInput),
@@ -174,6 +178,12 @@ impl From<&ControlError> for Refusal {
             ControlError::NoAnswer { contract } => {
                 Self::new(Code::NoAnswer, "another contract did not answer a query", contract, "an answer")
             }
+            ControlError::NoCoins { token } => Self::new(
+                Code::NoCoins,
+                "the token cannot be converted to coins",
+                token,
+                "a token with open coins",
+            ),
             ControlError::Passed(refusal) => refusal.clone(),
             ControlError::Invalid(error) => error.clone().into(),
             ControlError::List(error) => error.into(),
@@ -229,7 +239,8 @@ mod tests {
         let (one, two) = (Uint128::new(1), Uint128::new(2));
         let text = || "mars1account".to_string();
         let formula = || "1 / 0".to_string();
-        let cases: [(ControlError, RefusalCode); 25] = [
+        let cases: [(ControlError, RefusalCode); 26] = [
+            (ControlError::NoCoins { token: text() }, RefusalCode::NoCoins),
             (ControlError::unauthorized("mars1account", "owner"), RefusalCode::Unauthorized),
             (ControlError::Paused { switch: "mint".into(), until: "owner".into() }, RefusalCode::Paused),
             (

@@ -28,7 +28,7 @@ pub use owner::{
     PauseRole, acting_role, assert_owner, guardian, initialize, pause_role, set_guardian, update_ownership,
 };
 pub use payment::nonpayable;
-pub use query::query;
+pub use query::{query, query_chain};
 pub use ratio::assert_control_ratio;
 #[allow(deprecated)]
 pub use switch::pause;

@@ -1,6 +1,6 @@
 use cosmwasm_std::{
-    Addr, Binary, ContractResult, QuerierWrapper, QueryRequest, SystemResult, WasmQuery, from_json,
-    to_json_binary, to_json_vec,
+    Addr, Binary, ContractResult, QuerierWrapper, QueryRequest, StdError, StdResult, SystemResult, WasmQuery,
+    from_json, to_json_binary, to_json_vec,
 };
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -19,6 +19,16 @@ pub fn query<T: DeserializeOwned>(
 ) -> Result<T, ControlError> {
     let answer = raw_answer(querier, contract, to_json_binary(message)?)?;
     from_json(answer).map_err(|_| no_answer(contract))
+}
+
+/// Queries a module of the chain with a request in CosmWasm's format. Unlike the types of cosmwasm-std, this adds no
+/// required capability, so the code can still be stored on chains that lack the query.
+pub fn query_chain<T: DeserializeOwned>(querier: QuerierWrapper, request: &impl Serialize) -> StdResult<T> {
+    match querier.raw_query(&to_json_vec(request)?) {
+        SystemResult::Ok(ContractResult::Ok(answer)) => from_json(answer),
+        SystemResult::Ok(ContractResult::Err(error)) => Err(StdError::generic_err(error)),
+        SystemResult::Err(error) => Err(StdError::generic_err(error.to_string())),
+    }
 }
 
 fn raw_answer(querier: QuerierWrapper, contract: &Addr, msg: Binary) -> Result<Binary, ControlError> {

@@ -4,6 +4,7 @@ use cosmwasm_std::{
     Addr, BankMsg, Binary, Coin, CosmosMsg, QuerierWrapper, StdResult, Uint128, WasmMsg, to_json_binary,
 };
 use cw20::BalanceResponse;
+use mars_types::token::query_coin;
 use mars_types::{Asset, Invariant};
 use serde::Serialize;
 
@@ -20,6 +21,7 @@ enum TokenMsg<'a> {
     IncreaseAllowance { spender: &'a Addr, amount: Uint128, expires: () },
     Mint { recipient: &'a Addr, amount: Uint128 },
     Burn { amount: Uint128 },
+    ToCoins { amount: Uint128, recipient: &'a Addr },
 }
 
 #[derive(Serialize)]
@@ -94,6 +96,19 @@ pub fn mint(token: &Addr, recipient: &Addr, amount: Uint128) -> StdResult<Cosmos
 /// Burns tokens of this contract.
 pub fn burn(token: &Addr, amount: Uint128) -> StdResult<CosmosMsg> {
     execute(token, &TokenMsg::Burn { amount }, vec![])
+}
+
+/// Pays USDM or XMS of this contract as bank coins.
+pub fn to_coins(token: &Addr, recipient: &Addr, amount: Uint128) -> StdResult<CosmosMsg> {
+    execute(token, &TokenMsg::ToCoins { amount, recipient }, vec![])
+}
+
+/// Denom of the bank coin of USDM or XMS.
+///
+/// # Errors
+/// If its coins are not open.
+pub fn coin_of(querier: QuerierWrapper, token: &Addr) -> Result<String, ControlError> {
+    query_coin(&querier, token)?.ok_or_else(|| ControlError::NoCoins { token: token.to_string() })
 }
 
 /// Executes a message of another contract.

@@ -1,23 +1,22 @@
-//! Entry points of every token.
+//! Every token as a plain cw20 contract. [`crate::entry`] adds bank coins.
 
-use cosmwasm_std::{entry_point, Binary, Deps, DepsMut, Env, MessageInfo, Response, StdResult, Storage};
+use cosmwasm_std::{Binary, Deps, DepsMut, Env, MessageInfo, Response, StdResult, Storage};
 use cw20::Cw20ExecuteMsg;
 use mars_types::token::{InstantiateMsg, MigrateMsg, QueryMsg, XMS_SUPPLY};
 use mars_types::InvalidInput;
 
 use crate::{ContractError, SendToMinter};
 
-const VERSION: &str = env!("CARGO_PKG_VERSION");
+pub(crate) const VERSION: &str = env!("CARGO_PKG_VERSION");
 /// Names in the version record (cw2), by which the kinds of tokens are distinguished.
-const USDM: &str = "mars:usdm-cw20";
-const XMS: &str = "mars:xms-cw20";
+pub(crate) const USDM: &str = "mars:usdm-cw20";
+pub(crate) const XMS: &str = "mars:xms-cw20";
 const LP: &str = "mars:lp-cw20";
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
 
 /// USDM and LP tokens start without a supply and have a permanent minter. XMS starts with its whole supply
 /// and has no minter.
-#[entry_point]
 pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: InstantiateMsg) -> Result {
     mars_control::nonpayable(&info)?;
     let response = Response::new().add_attribute("action", "instantiate");
@@ -50,7 +49,6 @@ pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: Instanti
     Ok(response.add_attribute("minter", minter))
 }
 
-#[entry_point]
 pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: Cw20ExecuteMsg) -> Result {
     let to_minter = match msg {
         Cw20ExecuteMsg::Send { .. } | Cw20ExecuteMsg::SendFrom { .. } => sent_to_minter(deps.storage)?,
@@ -67,13 +65,11 @@ fn sent_to_minter(storage: &dyn Storage) -> StdResult<SendToMinter> {
     })
 }
 
-#[entry_point]
 pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
     crate::query(deps, &env, msg)
 }
 
 /// A token keeps its kind. Migrating any other contract to this code is refused, as for USDM.
-#[entry_point]
 pub fn migrate(deps: DepsMut, _env: Env, _msg: MigrateMsg) -> Result {
     let stored = cw2::get_contract_version(deps.storage)?.contract;
     let kind = [USDM, XMS, LP].into_iter().find(|kind| *kind == stored).unwrap_or(USDM);

@@ -1,5 +1,6 @@
 use cosmwasm_std::{Addr, Uint128};
 use mars_control::ControlError;
+use mars_types::token::MIN_COIN_SUPPLY;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
 
@@ -40,6 +41,18 @@ pub enum ContractError {
         left: Uint128,
         right: Uint128,
     },
+    CoinsOpen {
+        denom: String,
+    },
+    /// The bank's supply of the coin is too small.
+    CoinSupply {
+        supply: Uint128,
+    },
+    /// Opening the coins takes more tokens than the caller allows.
+    MaxLocked {
+        needed: Uint128,
+        max: Uint128,
+    },
 }
 
 impl ContractError {
@@ -72,6 +85,18 @@ impl ContractError {
                 let message = "tokens sent to the token's own contract would be lost";
                 Refusal::new(Code::TokenItself, message, recipient, "another address")
             }
+            Self::CoinsOpen { denom } => {
+                Refusal::new(Code::CoinsOpen, "the coins are already open", denom, "once")
+            }
+            Self::CoinSupply { supply } => {
+                Refusal::new(Code::CoinSupply, "too few coins exist", supply, MIN_COIN_SUPPLY)
+            }
+            Self::MaxLocked { needed, max } => Refusal::new(
+                Code::CoinSupply,
+                "opening the coins takes more tokens than allowed",
+                needed,
+                max,
+            ),
             Self::Overflow { left, right } => {
                 Refusal::new(Code::Overflow, "the sum is too large", format!("{left} + {right}"), u128::MAX)
             }

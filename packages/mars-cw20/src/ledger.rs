@@ -7,6 +7,10 @@ use mars_types::checked_address;
 use crate::error::ContractError;
 use crate::state::BALANCES;
 
+pub fn balance(storage: &dyn Storage, account: &Addr) -> Result<Uint128, ContractError> {
+    Ok(BALANCES.may_load(storage, account)?.unwrap_or_default())
+}
+
 pub fn debit(storage: &mut dyn Storage, account: &Addr, amount: Uint128) -> Result<(), ContractError> {
     BALANCES.update(storage, account, |balance| {
         let balance = balance.unwrap_or_default();

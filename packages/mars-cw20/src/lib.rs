@@ -1,6 +1,6 @@
 //! The code of USDM, XMS and LP tokens.
 //!
-//! All tokens are instances of the same code ([`contract`]). Chains charge for loading each code once per
+//! All tokens are instances of the same code ([`entry`]). Chains charge for loading each code once per
 //! transaction, and most transactions move two tokens. `usdm-cw20`, `xms-cw20` and `lp-cw20` are this code
 //! with the instantiation message of each token.
 //!
@@ -16,11 +16,15 @@
 //!
 //! Transferring zero is allowed, but moving even zero of somebody else's tokens needs an allowance.
 //!
-//! The query `invariants` checks that all balances add up to the supply.
+//! USDM and XMS can also be bank coins, each backed by a token in the contract's own balance.
+//!
+//! The query `invariants` checks that all balances add up to the supply, and that all coins are backed.
 #![deny(clippy::arithmetic_side_effects)]
 
 mod allowance;
+mod coins;
 pub mod contract;
+pub mod entry;
 mod error;
 mod former;
 mod ledger;

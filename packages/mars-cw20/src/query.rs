@@ -1,6 +1,4 @@
-use cosmwasm_std::{
-    to_json_binary, Binary, BlockInfo, Deps, Env, Order, StdError, StdResult, Storage, Uint128,
-};
+use cosmwasm_std::{to_json_binary, Binary, BlockInfo, Deps, Env, Order, StdResult, Storage, Uint128};
 use cw20::{
     AllAccountsResponse, AllAllowancesResponse, AllSpenderAllowancesResponse, AllowanceInfo,
     AllowanceResponse, BalanceResponse, MarketingInfoResponse, MinterResponse, SpenderAllowanceInfo,
@@ -8,13 +6,13 @@ use cw20::{
 };
 use cw_storage_plus::Bound;
 use mars_types::token::QueryMsg;
-use mars_types::{Invariant, InvariantsResponse};
+use mars_types::{Invariant, InvariantsResponse, Refusal, RefusalCode};
 
 use crate::allowance::spendable;
 use crate::error::ContractError;
 use crate::ledger::checked_sum;
-use crate::spenders;
 use crate::state::{ALLOWANCES, BALANCES, TOKEN_INFO};
+use crate::{coins, spenders};
 
 /// Same responses as cw20-base, except that an expired allowance is zero.
 pub fn query(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, ContractError> {
@@ -43,9 +41,11 @@ pub fn query(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, ContractErr
         QueryMsg::MarketingInfo {} => to_json_binary(&MarketingInfoResponse::default()),
         // The text is that of cw20-base.
         QueryMsg::DownloadLogo {} => {
-            Err(StdError::not_found("type: cw20::logo::Logo; key: [6C, 6F, 67, 6F]"))
+            let text = "type: cw20::logo::Logo; key: [6C, 6F, 67, 6F] not found";
+            return Err(Refusal::new(RefusalCode::Chain, text, "no logo", "a token with a logo").into());
         }
-        QueryMsg::Invariants {} => to_json_binary(&invariants(deps)?),
+        QueryMsg::Invariants {} => to_json_binary(&invariants(deps, env)?),
+        QueryMsg::Coins {} => to_json_binary(&coins::query(deps, env)?),
     }?)
 }
 
@@ -125,11 +125,16 @@ fn after<'a, K: cw_storage_plus::PrimaryKey<'a>>(account: Option<String>) -> Opt
     account.map(|account| Bound::ExclusiveRaw(account.into_bytes()))
 }
 
-fn invariants(deps: Deps) -> Result<InvariantsResponse, ContractError> {
+fn invariants(deps: Deps, env: &Env) -> Result<InvariantsResponse, ContractError> {
     let mut balances = Uint128::zero();
     for balance in BALANCES.range(deps.storage, None, None, Order::Ascending) {
         balances = checked_sum(balances, balance?.1)?;
     }
     let supply = TOKEN_INFO.load(deps.storage)?.total_supply;
-    Ok(vec![Invariant::equal("balances_are_the_supply", balances, supply)].into())
+    let mut invariants = vec![Invariant::equal("balances_are_the_supply", balances, supply)];
+    let coins = coins::query(deps, env)?;
+    if coins.open {
+        invariants.push(Invariant::at_most("coins_are_backed", coins.outside, coins.locked));
+    }
+    Ok(invariants.into())
 }

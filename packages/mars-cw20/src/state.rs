@@ -3,6 +3,7 @@
 use cosmwasm_std::{Addr, Empty, Uint128};
 use cw20::AllowanceResponse;
 use cw_storage_plus::{Item, Map};
+use mars_types::token::COIN_KEY;
 use serde::{Deserialize, Serialize};
 
 #[derive(Serialize, Deserialize)]
@@ -29,3 +30,7 @@ pub const ALLOWANCES: Map<(&Addr, &Addr), AllowanceResponse> = Map::new("allowan
 pub const SPENDERS: Map<(&Addr, &Addr), Empty> = Map::new("spender");
 /// The key from which on [`ALLOWANCES`] may be missing in [`SPENDERS`]; absent: the index is complete.
 pub const UNINDEXED: Item<(Addr, Addr)> = Item::new("unindexed");
+/// Denom of the bank coin from when the admin names it until it is opened.
+pub const NAMED_COIN: Item<String> = Item::new("named_coin");
+/// Denom of the bank coin once it is open.
+pub const COIN: Item<String> = Item::new(COIN_KEY);

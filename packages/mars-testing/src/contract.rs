@@ -39,6 +39,9 @@ impl OnBench for Contract {
             Self::Membership => &mars.membership,
             Self::Payments => &mars.payments,
             Self::Bridge => &mars.bridge,
+            Self::Gateway => &mars.gateway,
+            Self::Outbox => &mars.outbox,
+            Self::Delegator => &mars.delegator,
         }
     }
 
@@ -51,7 +54,10 @@ impl OnBench for Contract {
             }};
         }
         match self {
-            Self::Usdm | Self::Xms | Self::Lp => code!(mars_cw20, with_migrate(migrate)),
+            Self::Usdm | Self::Xms | Self::Lp => {
+                use mars_cw20::entry::{execute, instantiate, migrate, query};
+                Box::new(ContractWrapper::new(execute, instantiate, query).with_migrate(migrate))
+            }
             Self::Oracle => code!(oracle, with_migrate(migrate)),
             Self::Treasury => code!(treasury, with_migrate(migrate), with_reply(reply)),
             Self::Swap => code!(swap, with_migrate(migrate)),
@@ -67,6 +73,9 @@ impl OnBench for Contract {
             Self::Membership => code!(membership, with_migrate(migrate), with_reply(reply)),
             Self::Payments => code!(payments, with_migrate(migrate)),
             Self::Bridge => code!(bridge, with_migrate(migrate), with_reply(reply)),
+            Self::Gateway => crate::gateway::gateway_code(),
+            Self::Outbox => crate::gateway::outbox_code(),
+            Self::Delegator => crate::delegator::delegator_code(),
         }
     }
 }
@@ -77,7 +86,7 @@ impl Mars {
         self.app.store_code_with_creator(Owner.addr(), contract.code())
     }
 
-    /// Whether the contract is deployed: chains of earlier releases lack some.
+    /// Whether the contract is deployed. Chains of earlier releases lack some, and so do chains without coins.
     pub fn has(&self, contract: Contract) -> bool {
         !contract.address(self).as_str().is_empty()
     }

@@ -65,6 +65,12 @@ pub struct Mars {
     pub payments: Addr,
     /// Without channels. [`Mars::open_bridge`] lists one.
     pub bridge: Addr,
+    /// Empty until [`Mars::open_gateway`].
+    pub gateway: Addr,
+    /// Empty until [`Mars::open_outbox`].
+    pub outbox: Addr,
+    /// Empty until [`Mars::open_bond`].
+    pub delegator: Addr,
     /// Initially without pools. [`Mars::open_pools`] creates two.
     pub swap: Addr,
     /// The cw20 token of [`Token::Gold`].
@@ -240,6 +246,9 @@ impl Mars {
             membership: Addr::unchecked(""),
             payments: Addr::unchecked(""),
             bridge: Addr::unchecked(""),
+            gateway: Addr::unchecked(""),
+            outbox: Addr::unchecked(""),
+            delegator: Addr::unchecked(""),
             swap,
             gold: Addr::unchecked(""),
             feeds: BTreeMap::new(),

@@ -26,12 +26,15 @@ mod actors;
 mod airdrop;
 mod asserts;
 mod bridge;
+mod coins;
 mod collector;
 mod contract;
+mod delegator;
 mod deploy;
 mod exits;
 mod fixed_income;
 mod former;
+mod gateway;
 mod genesis;
 mod governance;
 mod holder;
@@ -59,6 +62,7 @@ pub use asserts::{Snapshot, assert_every_variant, refused};
 pub use bridge::CHANNEL;
 pub use contract::{Contract, OnBench};
 pub use deploy::{Chain, Mars, MarsBuilder, START};
+pub use gateway::{IBC_USDC, escrow};
 pub use governance::Bill;
 pub use manual::{
     Entry, Manual, Role, Stop, Switch, assert_coins_come_with, assert_senders, assert_senders_of_owned,

@@ -11,6 +11,7 @@ use mars_types::{Refusal, RefusalCode};
 use crate::actors::Actor::Owner;
 use crate::asserts::refused;
 use crate::contract::{Code, Contract, OnBench};
+use crate::delegator::{VALIDATORS, validators_code};
 use crate::deploy::{Feed, Mars, chain, cw20_code};
 use crate::tokens::Token;
 
@@ -150,6 +151,9 @@ impl Mars {
             membership: at(Contract::Membership),
             payments: at(Contract::Payments),
             bridge: at(Contract::Bridge),
+            gateway: at(Contract::Gateway),
+            outbox: at(Contract::Outbox),
+            delegator: at(Contract::Delegator),
             swap: at(Contract::Swap),
             gold: named[CW20_BASE].clone(),
             feeds: BTreeMap::new(),
@@ -167,6 +171,9 @@ impl Mars {
 
 /// The code of the contract with this name.
 fn code_of(name: &str) -> Code {
+    if name == VALIDATORS {
+        return validators_code();
+    }
     let own = Contract::ALL.into_iter().find(|contract| contract.name() == name);
     own.map_or_else(
         || {

@@ -1,13 +1,12 @@
 //! Writes the contract's JSON schema into the folder `schema`.
 
 use cosmwasm_schema::write_api;
-use cw20::Cw20ExecuteMsg;
-use mars_types::token::{LpInstantiateMsg, MigrateMsg, QueryMsg};
+use mars_types::token::{ExecuteMsg, LpInstantiateMsg, MigrateMsg, QueryMsg};
 
 fn main() {
     write_api! {
         instantiate: LpInstantiateMsg,
-        execute: Cw20ExecuteMsg,
+        execute: ExecuteMsg,
         query: QueryMsg,
         migrate: MigrateMsg,
     }

@@ -39,6 +39,7 @@ fn every_message_by_every_role() {
                 ],
             ),
             (&[ClaimOwner], &["cancel", "claim_basket"]),
+            (&[Role::Delegator], &["take_back", "receive: take_back"]),
             (&[Genesis], &["launch", "receive: launch"]),
             (&[Role::Owner, Role::Guardian], &["pause", "lower_limits"]),
             (
@@ -67,8 +68,8 @@ fn every_message_by_every_role() {
 }
 
 #[test]
-fn only_a_mint_a_launch_and_a_gift_accept_coins() {
-    assert_coins_come_with(Contract::Treasury, &["mint", "fund_surplus", "launch"]);
+fn only_messages_that_add_assets_accept_coins() {
+    assert_coins_come_with(Contract::Treasury, &["mint", "fund_surplus", "launch", "take_back"]);
 }
 
 #[test]

@@ -1,14 +1,13 @@
 //! Writes the contract's JSON schema into the folder `schema`.
 
 use cosmwasm_schema::write_api;
-use cw20::Cw20ExecuteMsg;
-use mars_types::token::{MigrateMsg, QueryMsg, UsdmInstantiateMsg};
+use mars_types::token::{ExecuteMsg, MigrateMsg, QueryMsg, UsdmInstantiateMsg, WithCoin};
 
 fn main() {
     write_api! {
-        instantiate: UsdmInstantiateMsg,
-        execute: Cw20ExecuteMsg,
+        instantiate: WithCoin<UsdmInstantiateMsg>,
+        execute: ExecuteMsg,
         query: QueryMsg,
-        migrate: MigrateMsg,
+        migrate: WithCoin<MigrateMsg>,
     }
 }

@@ -1,14 +1,13 @@
 //! Writes the contract's JSON schema into the folder `schema`.
 
 use cosmwasm_schema::write_api;
-use cw20::Cw20ExecuteMsg;
-use mars_types::token::{MigrateMsg, QueryMsg, XmsInstantiateMsg};
+use mars_types::token::{ExecuteMsg, MigrateMsg, QueryMsg, WithCoin, XmsInstantiateMsg};
 
 fn main() {
     write_api! {
-        instantiate: XmsInstantiateMsg,
-        execute: Cw20ExecuteMsg,
+        instantiate: WithCoin<XmsInstantiateMsg>,
+        execute: ExecuteMsg,
         query: QueryMsg,
-        migrate: MigrateMsg,
+        migrate: WithCoin<MigrateMsg>,
     }
 }

@@ -4,6 +4,7 @@
 //! docs/reference/messages.md is generated from this.
 
 mod access;
+mod appchain;
 mod bridge;
 mod income;
 mod launch;
@@ -73,8 +74,8 @@ impl Manual {
         for call in Contract::ALL.into_iter().flat_map(|contract| world.calls(contract)).collect::<Vec<_>>() {
             let senders = world.senders(&call);
             let mut events = BTreeSet::new();
-            // Tokens have no switches. The effect of a `Send` is described for the contract that receives it.
-            if call.contract.is_token() {
+            // The messages of cw20 have no switches or events. A `Send` is described for the contract that receives it.
+            if call.contract.is_token() && !appchain::COIN_MESSAGES.contains(&call.message.as_str()) {
                 let Call { contract, message } = call;
                 manual.entries.push(Entry { contract, message, senders, pauses: BTreeMap::new(), events });
                 continue;
@@ -158,6 +159,11 @@ impl World {
             let (contract, message) = (call.contract.title(), &call.message);
             let unsupported = call.contract.is_token() && call.is_always_refused();
             assert!(is_for_role || unsupported, "{contract} {message} by {role:?}: {refusal}");
+        }
+        if senders.contains(&Role::Delegator) {
+            senders.retain(|role| {
+                *role == Role::Delegator || self.mars.app.contract_data(&self.mars.who(*role)).is_err()
+            });
         }
         if senders.contains(&Role::Staker) {
             senders.remove(&Role::Proposer);
@@ -250,6 +256,7 @@ impl Call {
         let message = self.message.as_str();
         match self.contract {
             Contract::Xms if message == "mint" => true,
+            Contract::Lp if appchain::COIN_MESSAGES.contains(&message) => true,
             contract if contract.is_token() => {
                 ["update_minter", "update_marketing", "upload_logo"].contains(&message)
             }

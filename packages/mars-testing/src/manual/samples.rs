@@ -18,7 +18,7 @@ use mars_types::{
 use serde::Serialize;
 
 use super::world::{USDC_BUSD, address};
-use super::{bridge, income, launch};
+use super::{appchain, bridge, income, launch};
 use crate::actions::message;
 use crate::actors::Actor::{Keeper, Stranger, Trader};
 use crate::bridge::CHANNEL;
@@ -44,7 +44,9 @@ pub(super) type Sample = (String, Vec<CosmosMsg>);
 
 pub(super) fn samples(mars: &Mars, contract: Contract) -> Vec<Sample> {
     match contract {
-        Contract::Usdm | Contract::Xms | Contract::Lp => token(mars, contract),
+        Contract::Usdm | Contract::Xms | Contract::Lp => {
+            [token(mars, contract), appchain::coins(mars, contract)].concat()
+        }
         Contract::Oracle => oracle(mars),
         Contract::Treasury => treasury(mars),
         Contract::Swap => swap(mars),
@@ -60,6 +62,9 @@ pub(super) fn samples(mars: &Mars, contract: Contract) -> Vec<Sample> {
         Contract::Membership => income::membership(mars),
         Contract::Payments => income::payments(mars),
         Contract::Bridge => bridge::samples(mars),
+        Contract::Gateway => appchain::gateway(mars),
+        Contract::Outbox => appchain::outbox(mars),
+        Contract::Delegator => appchain::delegator(mars),
     }
 }
 
@@ -274,7 +279,7 @@ fn treasury(mars: &Mars) -> Vec<Sample> {
     let basket = || BasketTerms { min_out: vec![], skip: vec![], deadline, recipient: None };
     let paused = || SwitchUnchecked::Asset(busd.clone());
     let lower = AssetCap { asset: btc, cap: Uint128::zero() };
-    let other_dao = mars.config().non_circulating[1].to_string();
+    let other_dao = mars.config().non_circulating.pop().unwrap().into_string();
     let (swap, pool) = (mars.swap.to_string(), XMS_USDC);
     let register = Msg::RegisterPosition { swap, pool, kind: PositionKind::Xms, cap: one };
     let unregister = Msg::UnregisterPosition { pool };
@@ -290,6 +295,8 @@ fn treasury(mars: &Mars) -> Vec<Sample> {
         .sent(&xms_token, ONE, &Hook::FundReserve {})
         .paying(Coin::new(ONE, "uusdc"), &Msg::FundSurplus {})
         .sent(&gold, whole_gold, &Hook::FundSurplus {})
+        .paying(Coin::new(ONE, "udefi"), &Msg::TakeBack {})
+        .sent(&mars.assets().pop().unwrap().asset, ONE, &Hook::TakeBack {})
         .add(&Msg::Poke {})
         .add(&Msg::RecordNonCirculating { contract: mars.staking.to_string() })
         .add(&Msg::Settle { limit: 1 })

@@ -8,7 +8,7 @@ use mars_types::oracle::{Market, Peg};
 use mars_types::treasury::{ExecuteMsg, PositionKind, SwitchUnchecked};
 use mars_types::{PriceBand, collector, oracle, staking, swap};
 
-use super::{bridge, income, launch};
+use super::{appchain, bridge, income, launch};
 use crate::actions::{Redeem, message};
 use crate::actors::Actor::{Attacker, Feeder, Guardian, Keeper, Minter, Owner, Trader};
 use crate::asserts::Snapshot;
@@ -55,10 +55,13 @@ pub enum Role {
     Incentives,
     Genesis,
     Membership,
+    Gateway,
+    /// Stands for every contract that the owner has instantiated.
+    Delegator,
 }
 
 impl Role {
-    pub const ALL: [Self; 17] = [
+    pub const ALL: [Self; 19] = [
         Self::Anyone,
         Self::Staker,
         Self::Proposer,
@@ -76,6 +79,8 @@ impl Role {
         Self::Incentives,
         Self::Genesis,
         Self::Membership,
+        Self::Gateway,
+        Self::Delegator,
     ];
 
     pub fn name(self) -> &'static str {
@@ -97,6 +102,8 @@ impl Role {
             Self::Incentives => "incentives",
             Self::Genesis => "genesis",
             Self::Membership => "membership",
+            Self::Gateway => "gateway",
+            Self::Delegator => "a contract that the owner created",
         }
     }
 }
@@ -112,7 +119,7 @@ impl World {
     pub fn new() -> Self {
         let mut world = Self { mars: prepared(), states: vec![] };
         world.remember();
-        let changes: [fn(&mut Mars); 23] = [
+        let changes: [fn(&mut Mars); 26] = [
             paused,
             epoch_is_due,
             queue_is_empty,
@@ -136,6 +143,9 @@ impl World {
             income::collateral_has_no_price,
             income::loan_can_be_foreclosed,
             income::loan_is_foreclosed,
+            appchain::coins_are_only_named,
+            appchain::order_is_under_way,
+            appchain::venue_is_another_dao,
         ];
         for change in changes {
             world.mars.restore(&world.states[0]);
@@ -180,6 +190,8 @@ impl Mars {
             Role::Incentives => self.incentives.clone(),
             Role::Genesis => self.genesis.clone(),
             Role::Membership => self.membership.clone(),
+            Role::Gateway => self.gateway.clone(),
+            Role::Delegator => self.delegator.clone(),
         }
     }
 }
@@ -228,13 +240,15 @@ pub fn prepared() -> Mars {
         mars.give(Trader, &collector, token, 100 * ONE);
     }
 
+    appchain::prepare(&mut mars);
     launch::prepare(&mut mars);
     income::prepare(&mut mars);
     bridge::prepare(&mut mars);
     // The second also stands for another DAO.
     let add = vec![mars.staking.to_string(), mars.deploy_holder(0).into_string()];
     mars.tell_treasury(Owner, &ExecuteMsg::UpdateNonCirculating { add, remove: vec![] }).unwrap();
-    for contract in mars.owned().map(Addr::clone) {
+    let owned = mars.owned().into_iter().chain([&mars.gateway, &mars.delegator]);
+    for contract in owned.cloned().collect::<Vec<_>>() {
         let offer = Action::TransferOwnership { new_owner: Trader.addr().into_string(), expiry: None };
         let offer = message(&contract, &ExecuteMsg::UpdateOwnership(offer), vec![]);
         mars.transact(Owner, vec![offer]).unwrap();

@@ -15,6 +15,7 @@ pub fn broken(invariants: &InvariantsResponse) -> Vec<(String, String, String)> 
 }
 
 mod audit;
+mod coins;
 mod messages;
 mod quirky_assets;
 mod quirky_pools;

@@ -12,8 +12,8 @@ use cosmwasm_schema::schemars::{JsonSchema, schema_for};
 use mars_testing::{Contract, Entry, Manual, Role, Stop, Switch};
 use mars_types::events::EVENTS;
 use mars_types::{
-    RefusalCode, airdrop, bridge, collector, fixed_income, genesis, governance, incentives, membership,
-    oracle, payments, sale, staking, swap, token, treasury, vesting,
+    RefusalCode, airdrop, bridge, collector, delegator, fixed_income, gateway, genesis, governance,
+    incentives, membership, oracle, outbox, payments, sale, staking, swap, token, treasury, vesting,
 };
 
 use super::audit::root;
@@ -42,8 +42,8 @@ struct Chapter {
 
 fn chapters() -> Vec<Chapter> {
     use Contract::{
-        Airdrop, Bridge, Collector, FixedIncome, Genesis, Governance, Incentives, Lp, Membership, Oracle,
-        Payments, Sale, Staking, Swap, Treasury, Usdm, Vesting, Xms,
+        Airdrop, Bridge, Collector, Delegator, FixedIncome, Gateway, Genesis, Governance, Incentives, Lp,
+        Membership, Oracle, Outbox, Payments, Sale, Staking, Swap, Treasury, Usdm, Vesting, Xms,
     };
     let chapter =
         |contracts, about, messages, hooks, queries| Chapter { contracts, about, messages, hooks, queries };
@@ -155,9 +155,30 @@ fn chapters() -> Vec<Chapter> {
             descriptions::<bridge::QueryMsg>(),
         ),
         chapter(
+            &[Gateway],
+            "Mints or sells USDM as the memo of a transfer from another chain orders.",
+            descriptions::<gateway::ExecuteMsg>(),
+            Descriptions::new(),
+            descriptions::<gateway::QueryMsg>(),
+        ),
+        chapter(
+            &[Outbox],
+            "Sends the gateway's results to other chains for one account, and keeps its refunds.",
+            descriptions::<outbox::ExecuteMsg>(),
+            Descriptions::new(),
+            descriptions::<outbox::QueryMsg>(),
+        ),
+        chapter(
+            &[Delegator],
+            "Stakes and votes with validators or in another DAO. The senders are those of the bond.",
+            descriptions::<delegator::ExecuteMsg>(),
+            Descriptions::new(),
+            descriptions::<delegator::QueryMsg>(),
+        ),
+        chapter(
             &[Usdm, Xms, Lp],
-            "The tokens. Messages and attributes are those of cw20; there are no events beside the plain `wasm` one.",
-            descriptions::<cw20::Cw20ExecuteMsg>(),
+            "The tokens. They have the messages and attributes of cw20, and five messages for bank coins.",
+            descriptions::<token::ExecuteMsg>(),
             Descriptions::new(),
             descriptions::<token::QueryMsg>(),
         ),

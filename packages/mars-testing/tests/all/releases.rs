@@ -100,7 +100,7 @@ fn assert_migrates(release: &str, state: &str, current: &str) {
     let mut mars = Mars::import_state(state);
     assert_eq!(mars.export_state(), state);
     let mut contracts = Contract::ALL.to_vec();
-    contracts.retain(|contract| *contract != Contract::Lp && mars.has(*contract));
+    contracts.retain(|contract| ![Contract::Lp, Contract::Outbox].contains(contract) && mars.has(*contract));
     for contract in contracts {
         assert_eq!(mars.version(contract).version, release);
         if release == current {

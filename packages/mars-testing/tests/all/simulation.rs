@@ -22,18 +22,19 @@ use proptest::strategy::ValueTree;
 use proptest::test_runner::{Config, RngAlgorithm, TestError, TestRng, TestRunner};
 
 use action::Action;
-use drivers::CATALOGUE;
+use drivers::{CATALOGUE, Driver, WITH_COINS};
 use world::{Tally, World};
 
 /// Default number of steps.
 const STEPS: u64 = 17_000;
+const STEPS_WITH_COINS: u64 = 2_000;
 
 /// Actions grouped in days, so that shrinking can remove whole days at once.
 type Scenario = Vec<Vec<Action>>;
 type Tallies = BTreeMap<&'static str, Tally>;
 
-fn scenario() -> impl Strategy<Value = Scenario> {
-    let day = prop::collection::vec(Action::any(), 1..=20);
+fn scenario(action: impl Strategy<Value = Action>) -> impl Strategy<Value = Scenario> {
+    let day = prop::collection::vec(action, 1..=20);
     prop::collection::vec(day, 1..=40)
 }
 
@@ -75,9 +76,9 @@ fn simulate(default: u64, run_scenarios: fn(u64, u64) -> Tallies) -> (u64, Talli
 
 /// Runs scenarios from one seed until the number of steps is reached. Panics with the shortest failing
 /// scenario if an invariant is violated.
-fn run_scenarios(seed: u64, steps: u64) -> Tallies {
+fn run_scenarios(seed: u64, steps: u64, action: impl Strategy<Value = Action>) -> Tallies {
     let mut runner = runner(seed, 200);
-    let (strategy, world) = (scenario(), RefCell::new(World::new()));
+    let (strategy, world) = (scenario(action), RefCell::new(World::new()));
     let mut taken = 0;
     while taken < steps {
         let tree = strategy.new_tree(&mut runner).unwrap();
@@ -146,23 +147,35 @@ const RARE: [&str; 4] = [
     "treasury/unwind",
 ];
 
-/// Messages of the catalogue that can succeed.
-fn possible() -> BTreeSet<&'static str> {
-    let possible = |driver: &'static drivers::Driver| {
+/// Messages of these drivers that can succeed.
+fn possible(drivers: &'static [Driver]) -> BTreeSet<&'static str> {
+    let possible = |driver: &'static Driver| {
         let never = |name: &str| driver.never.contains(&name.split_once('/').unwrap().1);
         driver.actions.iter().map(|(name, _)| *name).filter(move |name| !never(name))
     };
-    CATALOGUE.iter().flat_map(possible).collect()
+    drivers.iter().flat_map(possible).collect()
 }
 
 #[test]
 fn invariants_always_hold_and_every_message_succeeds_at_least_once() {
-    let (_, tallies) = simulate(STEPS, run_scenarios);
+    let (_, tallies) = simulate(STEPS, |seed, steps| run_scenarios(seed, steps, Action::any(CATALOGUE)));
+    assert_all_succeeded(CATALOGUE, &tallies);
+}
+
+#[test]
+fn invariants_also_hold_with_coins_the_gateway_and_delegators() {
+    let (_, tallies) = simulate(STEPS_WITH_COINS, |seed, steps| {
+        run_scenarios(seed, steps, prop_oneof![Action::any(CATALOGUE), Action::any(WITH_COINS)])
+    });
+    assert_all_succeeded(WITH_COINS, &tallies);
+}
+
+fn assert_all_succeeded(drivers: &'static [Driver], tallies: &Tallies) {
     let done: BTreeSet<&str> =
         tallies.iter().filter(|(_, tally)| tally.done > 0).map(|(name, _)| *name).collect();
-    let possible = possible();
+    let possible = possible(drivers);
     let missing: Vec<&&str> = possible.difference(&done).filter(|name| !RARE.contains(name)).collect();
-    assert!(missing.is_empty(), "never succeeded: {missing:?}\n{}", table(&tallies));
+    assert!(missing.is_empty(), "never succeeded: {missing:?}\n{}", table(tallies));
 }
 
 #[test]
@@ -177,7 +190,7 @@ fn regressions_stay_fixed() {
 
 #[test]
 fn every_message_of_every_contract_is_simulated() {
-    for driver in CATALOGUE {
+    for driver in drivers::all() {
         let known: BTreeSet<String> =
             driver.actions.iter().map(|(name, _)| name.split_once('/').unwrap().1.to_string()).collect();
         assert_eq!(known, (driver.messages)(), "{}", driver.contract);

@@ -12,7 +12,8 @@ use mars_types::oracle::{PoolRules, SourceUnchecked};
 use mars_types::treasury::{LowerLimits, PositionKind, SwitchUnchecked};
 use mars_types::vesting::{GrantorRole, Schedule};
 use mars_types::{
-    Asset, Bps, genesis, governance, membership, oracle, payments, sale, staking, swap, treasury, vesting,
+    Asset, Bps, delegator, genesis, governance, membership, oracle, payments, sale, staking, swap, treasury,
+    vesting,
 };
 
 use crate::{MILLION, ONE, THOUSAND};
@@ -48,9 +49,29 @@ pub fn used_deployment() -> Mars {
     collect_fees(&mut mars);
     reward(&mut mars);
     borrow_wear_and_pay(&mut mars);
+    use_coins(&mut mars);
     leave_open(&mut mars);
     mars.assert_invariants();
     mars
+}
+
+/// Coins, an outbox with a refund, and a bond that has staked, unstaked and decided.
+fn use_coins(mars: &mut Mars) {
+    use delegator::{ChainVote, ExecuteMsg as Msg};
+    mars.open_coins();
+    mars.open_gateway();
+    mars.open_outbox(Trader, 7 * ONE);
+    mars.refund(mars.outbox.clone(), Coin::new(7 * ONE, "uusdm"));
+    mars.open_bond();
+    let (bond, validator) = (mars.delegator.clone(), || Some("marsvaloper1first".into()));
+    mars.give(Owner, &bond, Xms, 7 * ONE);
+    for msg in [
+        Msg::Stake { amount: (7 * ONE).into(), validator: validator() },
+        Msg::Unstake { amount: ONE.into(), validator: validator() },
+        Msg::Decide { proposal: 1, option: ChainVote::Yes },
+    ] {
+        mars.tell_delegator(Owner, &bond, &msg).unwrap();
+    }
 }
 
 /// Deposits into genesis, where nobody will launch, and payments into the sale.

@@ -11,8 +11,8 @@ use mars_testing::{Contract, Mars, USDM_USDC, XMS_USDC, assert_every_variant, me
 use mars_types::launch::{LaunchMode, LaunchTerms};
 use mars_types::swap::Hop;
 use mars_types::{
-    Asset, airdrop, collector, fixed_income, genesis, governance, incentives, membership, oracle, payments,
-    sale, staking, swap, token, treasury, vesting,
+    Asset, airdrop, collector, delegator, fixed_income, gateway, genesis, governance, incentives, membership,
+    oracle, outbox, payments, sale, staking, swap, token, treasury, vesting,
 };
 use serde::Serialize;
 
@@ -80,6 +80,7 @@ pub fn responses(mars: &Mars) -> String {
                 Token::MarketingInfo {},
                 Token::DownloadLogo {},
                 Token::Invariants {},
+                Token::Coins {},
             ],
         );
     }
@@ -221,7 +222,7 @@ pub fn responses(mars: &Mars) -> String {
             Governance::Config {},
             Governance::Proposal { proposal: 1 },
             Governance::Proposals { start_before: None, limit: None },
-            Governance::Vote { proposal: 4, voter: keeper },
+            Governance::VoteOf { proposal: 4, voter: keeper.clone() },
             Governance::Votes { proposal: 1, start_after: None, limit: None },
             Governance::Receipts { proposal: 1 },
             Governance::Power { address: trader, height: None },
@@ -229,11 +230,15 @@ pub fn responses(mars: &Mars) -> String {
             Governance::Invariants {},
         ],
     );
+    responses.ask(&mars.governance, &[Governance::Vote { proposal: 4, voter: keeper }]);
     if mars.has(Contract::Vesting) {
         add_launch(&mut responses);
     }
     if mars.has(Contract::FixedIncome) {
         add_income(&mut responses);
+    }
+    if mars.has(Contract::Gateway) {
+        add_appchain(&mut responses);
     }
     responses.text
 }
@@ -437,6 +442,35 @@ fn add_income(responses: &mut Responses) {
             Pay::SimulateRefund { merchant: 1, invoice: "A-1".into(), sender: minter, usdm: units(ONE) },
             Pay::Pauses {},
             Pay::Invariants { start_after: None, limit: None },
+        ],
+    );
+}
+
+fn add_appchain(responses: &mut Responses) {
+    let mars = responses.mars;
+    use gateway::QueryMsg as Gateway;
+    responses.add(
+        &mars.gateway,
+        &[
+            Gateway::Config {},
+            Gateway::Ownership {},
+            Gateway::Outbox { owner: Trader.addr().into() },
+            Gateway::Outboxes { start_after: None, limit: None },
+            Gateway::Invariants {},
+        ],
+    );
+    responses.add(&mars.outbox, &[outbox::QueryMsg::Config {}]);
+    use delegator::QueryMsg as Delegator;
+    responses.add(
+        &mars.delegator,
+        &[
+            Delegator::Config {},
+            Delegator::Ownership {},
+            Delegator::Holdings {},
+            Delegator::Decision { proposal: 2 },
+            Delegator::Decisions { start_before: None, limit: None },
+            Delegator::NonCirculating {},
+            Delegator::Invariants {},
         ],
     );
 }

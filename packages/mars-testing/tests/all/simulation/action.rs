@@ -9,7 +9,7 @@ use std::fmt;
 use cosmwasm_std::Uint128;
 use proptest::prelude::*;
 
-use super::drivers::CATALOGUE;
+use super::drivers::{self, Driver};
 
 /// Number of dice per action.
 const DICE: usize = 12;
@@ -30,8 +30,7 @@ impl Action {
     pub fn parse(line: &str) -> Option<Self> {
         let mut words = line.split_whitespace();
         let name = words.next()?;
-        let (name, _) =
-            CATALOGUE.iter().flat_map(|driver| driver.actions).find(|(known, _)| *known == name)?;
+        let (name, _) = drivers::all().flat_map(|driver| driver.actions).find(|(known, _)| *known == name)?;
         let mut dice = [0; DICE];
         for (roll, word) in dice.iter_mut().zip(&mut words) {
             *roll = word.parse().ok()?;
@@ -39,9 +38,9 @@ impl Action {
         words.next().is_none().then_some(Self { name, dice })
     }
 
-    /// Any action, according to the weights.
-    pub fn any() -> impl Strategy<Value = Self> {
-        let names: Vec<&'static str> = CATALOGUE
+    /// Any action of these drivers, according to the weights.
+    pub fn any(drivers: &'static [Driver]) -> impl Strategy<Value = Self> {
+        let names: Vec<&'static str> = drivers
             .iter()
             .flat_map(|driver| driver.actions)
             .flat_map(|(name, weight)| std::iter::repeat_n(*name, *weight))

@@ -3,8 +3,11 @@
 
 mod airdrop;
 mod bridge;
+mod coins;
 mod collector;
+mod delegator;
 mod fixed_income;
+mod gateway;
 mod governance;
 mod incentives;
 mod market;
@@ -70,6 +73,13 @@ pub const CATALOGUE: &[Driver] = &[
     payments::DRIVER,
     bridge::DRIVER,
 ];
+
+/// What can also happen on a chain with coins. A scenario runs on such a chain if it has one of these actions.
+pub const WITH_COINS: &[Driver] = &[coins::DRIVER, gateway::GATEWAY, gateway::OUTBOX, delegator::DRIVER];
+
+pub fn all() -> impl Iterator<Item = &'static Driver> {
+    CATALOGUE.iter().chain(WITH_COINS)
+}
 
 /// Names of a message's variants.
 fn variants<M: JsonSchema>() -> impl Iterator<Item = String> {

@@ -97,6 +97,7 @@ impl State {
 pub fn check(world: &World, action: &str, before: &State) {
     let mars = &world.mars;
     books(mars);
+    mars.assert_coins();
     let step = Step { action, before, after: &world.seen };
     step.tokens(world);
     step.gifts();
@@ -175,7 +176,8 @@ impl Step<'_> {
                 mars.app.wrap().query_wasm_smart(token, &cw20::Cw20QueryMsg::TokenInfo {}).unwrap();
             assert_eq!(sum, info.total_supply, "Σ balances = supply of {token}");
         }
-        let burns = ["xms/burn", "xms/burn_from", "collector/distribute"];
+        let burns =
+            ["xms/burn", "xms/burn_from", "collector/distribute", "coins/burn_lost", "delegator/claim"];
         assert!(self.after.xms <= self.before.xms, "XMS was minted");
         assert!(self.after.xms == self.before.xms || self.is(&burns), "XMS was burned");
     }
@@ -203,7 +205,13 @@ impl Step<'_> {
             assert!(self.after.solvency.usdm_supply <= self.before.solvency.usdm_supply, "unaccounted USDM");
             return;
         }
-        let makers = ["treasury/mint", "treasury/receive/mint", "treasury/allocate", "genesis/launch"];
+        let makers = [
+            "treasury/mint",
+            "treasury/receive/mint",
+            "treasury/allocate",
+            "genesis/launch",
+            "gateway/order/mint",
+        ];
         assert!(makers.contains(&self.action), "USDM was minted unexpectedly");
         // USDM minted for pools is not user-owned.
         if after.0 - before.0 > after.1.saturating_sub(before.1) {
@@ -219,7 +227,14 @@ impl Step<'_> {
         let made = after.minted - before.minted;
         let burned = (after.redeemed - before.redeemed) + (after.claimed - before.claimed);
         let expected = before.usdm_supply + made - burned;
-        let burns = ["usdm/burn", "usdm/burn_from", "treasury/cancel", "treasury/remove", "treasury/unwind"];
+        let burns = [
+            "coins/burn_lost",
+            "usdm/burn",
+            "usdm/burn_from",
+            "treasury/cancel",
+            "treasury/remove",
+            "treasury/unwind",
+        ];
         assert!(after.usdm_supply <= expected, "supply {} of {expected}", after.usdm_supply);
         assert!(
             after.usdm_supply == expected || self.is(&burns),
@@ -245,6 +260,7 @@ impl Step<'_> {
             "treasury/allocate",
             "treasury/deposit",
             "treasury/spend",
+            "delegator/stake",
         ];
         for (before, after) in self.before.assets.iter().zip(&self.after.assets) {
             assert!(after.held >= before.held || self.is(&takes), "{} left", after.asset);
@@ -359,6 +375,10 @@ impl Step<'_> {
             "membership/",
             "payments/",
             "bridge/",
+            "coins/",
+            "gateway/",
+            "outbox/",
+            "delegator/give_back",
             "market/round_trip",
         ];
         // The guardian and the owner can pause a pool, which takes away the prices that it provides.

@@ -23,7 +23,7 @@ use mars_types::{
 };
 
 use super::action::{Action, Dice};
-use super::drivers::CATALOGUE;
+use super::drivers::{self, WITH_COINS};
 use super::invariants::{self, State};
 use super::{exit, launch};
 
@@ -93,6 +93,8 @@ pub struct World {
     pub annex: Addr,
     /// A mock of a contract that holds non-circulating XMS.
     pub holder: Addr,
+    /// On a chain with coins: the bond, and a delegator of the treasury in another DAO.
+    pub delegators: Vec<Addr>,
     /// Lists of airdrops.
     pub drops: Vec<DropList>,
     market: Market,
@@ -145,6 +147,7 @@ impl World {
             dao,
             annex,
             holder,
+            delegators: vec![],
             drops,
             market,
             auctioned,
@@ -165,6 +168,20 @@ impl World {
         self.auctioned.clear();
     }
 
+    /// Adds coins, the gateway, delegators, and a surplus for them to stake.
+    fn open_coins(&mut self) {
+        let mars = &mut self.mars;
+        mars.open_coins();
+        mars.open_gateway();
+        mars.open_outbox(Trader, 5 * THOUSAND);
+        mars.open_bond();
+        mars.mint(Minter, Token::Defi, THOUSAND).unwrap();
+        mars.fund_surplus(Owner, Usdc, 10 * THOUSAND).unwrap();
+        let (venue, treasury) = (mars.deploy_other_dao(), mars.treasury.clone());
+        self.delegators = vec![mars.delegator.clone(), mars.deploy_delegator(Token::Defi, &treasury, venue)];
+        self.seen = State::at(mars);
+    }
+
     /// A call or a bid adds at most an hour to an auction.
     pub fn count_auction_call(&mut self, date: u64, loan: &LoanResponse) {
         *self.auctioned.entry((date, loan.asset.key(), loan.borrower.clone())).or_default() += 3_600;
@@ -173,6 +190,10 @@ impl World {
     /// Runs a scenario, after which everybody withdraws everything.
     pub fn run(&mut self, life: &[Action]) {
         self.reset();
+        let mut with_coins = WITH_COINS.iter().flat_map(|driver| driver.actions);
+        if with_coins.any(|(name, _)| life.iter().any(|action| action.name == *name)) {
+            self.open_coins();
+        }
         for action in life {
             self.step(action);
         }
@@ -238,7 +259,7 @@ impl World {
     /// Executes an action and checks all invariants.
     pub fn step(&mut self, action: &Action) {
         let (contract, message) = action.name.split_once('/').unwrap();
-        let driver = CATALOGUE.iter().find(|driver| driver.contract == contract).unwrap();
+        let driver = drivers::all().find(|driver| driver.contract == contract).unwrap();
         self.guardian_acted = false;
         let outcome = (driver.act)(self, message, &mut action.dice());
         if let Some(log) = &mut self.log {

@@ -1,0 +1,194 @@
+//! Moves assets to the venue and back into this contract.
+
+use cosmwasm_std::{Addr, Coin, CosmosMsg, Deps, DepsMut, Env, Response, Uint128};
+use mars_control::{assert_nonzero, assert_owner, subtract, tokens};
+use mars_types::delegator::{Venue, MAX_VALIDATORS};
+use mars_types::treasury::query_recovery;
+use mars_types::{events, token, Asset, InvalidInput, ListError};
+
+use crate::error::ContractError;
+use crate::state::{Books, Config, CONFIG};
+use crate::{chain, dao_dao, home};
+
+type Result<T = Response> = std::result::Result<T, ContractError>;
+
+/// What is staked according to the venue: by validator, or with the one staking contract.
+pub struct Stakes(pub Vec<(String, Uint128)>);
+
+impl Stakes {
+    pub fn query(deps: Deps, env: &Env, config: &Config) -> Result<Self> {
+        Ok(Self(match &config.venue {
+            Venue::Chain {} => {
+                let delegations = chain::delegations(deps.querier, &env.contract.address)?;
+                delegations.into_iter().map(|entry| (entry.validator, entry.amount.amount)).collect()
+            }
+            Venue::Contract { staking, .. } => {
+                vec![(staking.into(), dao_dao::staked(deps.querier, env, staking, &config.asset)?)]
+            }
+        }))
+    }
+
+    pub fn total(&self) -> Result<Uint128> {
+        Ok(self.0.iter().try_fold(Uint128::zero(), |sum, (_, amount)| sum.checked_add(*amount))?)
+    }
+
+    fn with(&self, validator: &str) -> Uint128 {
+        self.0.iter().find(|(name, _)| name == validator).map_or(Uint128::zero(), |(_, amount)| *amount)
+    }
+
+    /// `claim` has to reach all validators in one transaction.
+    fn assert_room_for(&self, validator: &str) -> Result<()> {
+        let others = self.0.iter().filter(|(name, _)| name != validator).count();
+        Ok(ListError::unless_at_most("validators", others.saturating_add(1), MAX_VALIDATORS)?)
+    }
+}
+
+pub fn stake(deps: DepsMut, env: &Env, sender: &Addr, amount: Uint128, validator: Option<String>) -> Result {
+    assert_owner(deps.storage, sender)?;
+    let config = CONFIG.load(deps.storage)?;
+    let validator = staked_with(&config.venue, validator)?;
+    let convert = prepare_payment(deps.as_ref(), env, &config, amount)?;
+    let stakes = Stakes::query(deps.as_ref(), env, &config)?;
+    stakes.assert_room_for(&validator)?;
+    let stake = match &config.venue {
+        Venue::Chain {} => {
+            chain::delegate(&env.contract.address, &validator, staking_coin(deps.as_ref(), &config, amount)?)
+        }
+        Venue::Contract { staking, .. } => dao_dao::stake(staking, &config.asset, amount)?,
+    };
+    let books = Books { staked: stakes.total()?.checked_add(amount)?, ..Books::load(deps.storage)? };
+    books.save(deps.storage, &config)?;
+    Ok(Response::new()
+        .add_attribute("action", "stake")
+        .add_messages(convert)
+        .add_message(stake)
+        .add_event(events::VenueStaked { asset: config.asset, amount, validator }))
+}
+
+pub fn redelegate(deps: Deps, env: &Env, sender: &Addr, amount: Uint128, from: String, to: String) -> Result {
+    assert_owner(deps.storage, sender)?;
+    let config = CONFIG.load(deps.storage)?;
+    assert_chain(&config.venue, "redelegate")?;
+    assert_nonzero(amount)?;
+    let mut stakes = Stakes::query(deps, env, &config)?;
+    if subtract(stakes.with(&from).u128(), amount, "the stake")? == 0 {
+        stakes.0.retain(|(validator, _)| *validator != from);
+    }
+    stakes.assert_room_for(&to)?;
+    let coin = staking_coin(deps, &config, amount)?;
+    Ok(Response::new()
+        .add_attribute("action", "redelegate")
+        .add_message(chain::redelegate(&env.contract.address, from.clone(), to.clone(), coin))
+        .add_event(events::VenueUnstaked { asset: config.asset.clone(), amount, validator: from })
+        .add_event(events::VenueStaked { asset: config.asset, amount, validator: to }))
+}
+
+pub fn unstake(
+    deps: DepsMut,
+    env: &Env,
+    sender: &Addr,
+    amount: Uint128,
+    validator: Option<String>,
+) -> Result {
+    let config = CONFIG.load(deps.storage)?;
+    // The bond guards the treasury against the chain's governance, in recovery too.
+    if config.is_bond() || query_recovery(&deps.querier, &config.treasury)?.is_none() {
+        assert_owner(deps.storage, sender)?;
+    }
+    let validator = staked_with(&config.venue, validator)?;
+    assert_nonzero(amount)?;
+    let stakes = Stakes::query(deps.as_ref(), env, &config)?;
+    let staked = stakes.with(&validator);
+    // Venues allow only a few unbondings at a time, which a stranger could use up with dust.
+    if subtract(staked.u128(), amount, "the stake")? > 0 && !cw_ownable::is_owner(deps.storage, sender)? {
+        return Err(ContractError::PartialUnstake { amount, staked });
+    }
+    let unstake = match &config.venue {
+        Venue::Chain {} => chain::undelegate(
+            &env.contract.address,
+            &validator,
+            staking_coin(deps.as_ref(), &config, amount)?,
+        ),
+        Venue::Contract { staking, .. } => dao_dao::unstake(staking, amount)?,
+    };
+    let returning = Books::load(deps.storage)?.returning.checked_add(amount)?;
+    Books { staked: stakes.total()?.checked_sub(amount)?, returning }.save(deps.storage, &config)?;
+    Ok(Response::new()
+        .add_attribute("action", "unstake")
+        .add_message(unstake)
+        .add_event(events::VenueUnstaked { asset: config.asset, amount, validator }))
+}
+
+/// Succeeds if there is nothing to collect, so that it can precede every `give_back`. Also books slashes.
+pub fn claim(deps: DepsMut, env: &Env) -> Result {
+    let config = CONFIG.load(deps.storage)?;
+    let stakes = Stakes::query(deps.as_ref(), env, &config)?;
+    let (books, staked) = (Books::load(deps.storage)?, stakes.total()?);
+    let mut messages = match &config.venue {
+        Venue::Chain {} => {
+            let withdraw = |(validator, _)| chain::withdraw_rewards(&env.contract.address, validator);
+            stakes.0.into_iter().map(withdraw).collect()
+        }
+        Venue::Contract { staking, .. } if dao_dao::claimable(deps.querier, env, staking)?.is_zero() => {
+            vec![]
+        }
+        Venue::Contract { staking, .. } => vec![dao_dao::claim(staking)?],
+    };
+    // Slashed XMS leaves these books now, and would count as circulating until its tokens are burned.
+    if config.bonds_xms() && staked < books.staked {
+        messages.push(tokens::execute(&config.xms, &token::ExecuteMsg::BurnLost {}, vec![])?);
+    }
+    Books { staked, ..books }.save(deps.storage, &config)?;
+    Ok(Response::new().add_attribute("action", "claim").add_messages(messages))
+}
+
+/// Checks that `amount` may go to the venue, and converts it to coins if it is XMS for the chain.
+///
+/// XMS comes from home as tokens and from the chain as coins. Only tokens are spent, so nothing is booked as both
+/// staked and returning.
+pub fn prepare_payment(deps: Deps, env: &Env, config: &Config, amount: Uint128) -> Result<Option<CosmosMsg>> {
+    assert_nonzero(amount)?;
+    if config.belongs_to_treasury() {
+        home::assert_surplus(deps, env, config)?;
+    }
+    let balance = tokens::balance(deps.querier, &env.contract.address, &config.asset)?;
+    subtract(balance.u128(), amount, "what was transferred to the delegator")?;
+    Ok(config
+        .bonds_xms()
+        .then(|| tokens::to_coins(&config.xms, &env.contract.address, amount))
+        .transpose()?)
+}
+
+/// An amount of the asset as the chain's staking coin.
+pub fn staking_coin(deps: Deps, config: &Config, amount: Uint128) -> Result<Coin> {
+    let denom = match &config.asset {
+        Asset::Cw20(token) => tokens::coin_of(deps.querier, token)?,
+        Asset::Native(denom) if token::query_coin(&deps.querier, &config.xms)?.as_ref() == Some(denom) => {
+            return Err(InvalidInput::new("asset", denom, "the XMS token instead of its coin").into());
+        }
+        Asset::Native(denom) => denom.clone(),
+    };
+    let bonded = chain::bonded_denom(deps.querier)?;
+    if denom != bonded {
+        return Err(InvalidInput::new("staking coin", denom, bonded).into());
+    }
+    Ok(Coin { denom, amount })
+}
+
+pub fn assert_chain(venue: &Venue, what: &'static str) -> Result<()> {
+    match venue {
+        Venue::Chain {} => Ok(()),
+        Venue::Contract { .. } => Err(ContractError::WrongVenue { what, needs: "chain" }),
+    }
+}
+
+/// The validator, or the staking contract of the other DAO.
+fn staked_with(venue: &Venue, validator: Option<String>) -> Result<String> {
+    match (venue, validator) {
+        (_, Some(validator)) => assert_chain(venue, "a validator").map(|()| validator),
+        (Venue::Contract { staking, .. }, None) => Ok(staking.into()),
+        (Venue::Chain {}, None) => {
+            Err(InvalidInput::new("validator", "none", "a validator's address").into())
+        }
+    }
+}

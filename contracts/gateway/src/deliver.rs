@@ -1,0 +1,62 @@
+//! The two ways in which coins leave the gateway.
+
+use cosmwasm_std::{Addr, Coin, DepsMut, Env, Response};
+use mars_control::{assert_nonzero, assert_owner, tokens, ControlError};
+use mars_types::gateway::{Forward, DEFAULT_TIMEOUT};
+use mars_types::{events, outbox, Asset, AssetUnchecked};
+
+use crate::error::ContractError;
+use crate::outboxes;
+use crate::state::{Delivery, DELIVERY};
+
+/// Pays out what the action of the current order has added to the balance.
+pub fn deliver(deps: DepsMut, env: &Env, sender: Addr) -> Result<Response, ContractError> {
+    if sender != env.contract.address {
+        return Err(ControlError::Unauthorized { sender: sender.into(), role: "gateway" }.into());
+    }
+    let Delivery { asset, denom, before, owner, channel, sequence, forward } = DELIVERY.load(deps.storage)?;
+    DELIVERY.remove(deps.storage);
+    let amount = tokens::balance(deps.querier, &env.contract.address, &asset)?.checked_sub(before)?;
+    assert_nonzero(amount)?;
+
+    let (recipient, create) = match forward {
+        Some(_) => outboxes::get_or_create(deps, env, &owner)?,
+        None => (owner.clone(), None),
+    };
+    let pay = match &asset {
+        Asset::Cw20(token) => tokens::to_coins(token, &recipient, amount)?,
+        Asset::Native(_) => tokens::pay(&asset, &recipient, amount)?,
+    };
+    let mut response =
+        Response::new().add_attribute("action", "deliver").add_messages(create).add_message(pay);
+    if let Some(Forward { receiver, channel: onward, timeout, memo }) = forward {
+        let send = outbox::ExecuteMsg::Send {
+            coin: Coin::new(amount, &denom),
+            channel: onward.unwrap_or_else(|| channel.clone()),
+            receiver,
+            timeout: timeout.unwrap_or(DEFAULT_TIMEOUT),
+            memo,
+        };
+        response = response.add_message(tokens::execute(&recipient, &send, vec![])?);
+    }
+    Ok(response.add_event(events::GatewayOrder { owner, channel, sequence, denom, amount, recipient }))
+}
+
+/// A transfer whose memo names no callback leaves its coins here, and the gateway never learns whose they are.
+pub fn sweep(
+    deps: DepsMut,
+    env: &Env,
+    sender: &Addr,
+    denom: String,
+    recipient: String,
+) -> Result<Response, ContractError> {
+    assert_owner(deps.storage, sender)?;
+    let recipient = mars_control::recipient(deps.api, env, sender, Some(recipient), "the gateway")?;
+    let asset = AssetUnchecked::native(&denom).check(deps.api)?;
+    let amount = tokens::balance(deps.querier, &env.contract.address, &asset)?;
+    assert_nonzero(amount)?;
+    Ok(Response::new()
+        .add_attribute("action", "sweep")
+        .add_message(tokens::pay(&asset, &recipient, amount)?)
+        .add_event(events::GatewaySwept { recipient, denom, amount }))
+}

@@ -1,0 +1,27 @@
+use cosmwasm_schema::cw_serde;
+use cosmwasm_std::{Addr, Uint128};
+use cw_storage_plus::{Item, Map};
+use mars_types::gateway::{ConfigResponse, Forward};
+use mars_types::Asset;
+
+/// An order between its action and the payment of its result.
+#[cw_serde]
+pub struct Delivery {
+    /// What the action pays to the gateway.
+    pub asset: Asset,
+    /// The same asset as a bank coin.
+    pub denom: String,
+    /// The gateway's balance of `asset` before the action.
+    pub before: Uint128,
+    pub owner: Addr,
+    /// Channel and sequence of the packet.
+    pub channel: String,
+    pub sequence: u64,
+    pub forward: Option<Forward>,
+}
+
+pub const CONFIG: Item<ConfigResponse> = Item::new("config");
+/// Exists only within a transaction.
+pub const DELIVERY: Item<Delivery> = Item::new("delivery");
+/// Owner → outbox.
+pub const OUTBOXES: Map<&Addr, Addr> = Map::new("outboxes");

@@ -1,0 +1,212 @@
+//! Bank coins beside the cw20 ledger.
+//!
+//! The contract holds all unissued coins. It locks a token for each coin that it pays out, so
+//! **coins outside ≤ tokens locked**. Locked tokens are its own balance, which nobody else can credit.
+
+use cosmwasm_std::{Addr, Coin, Deps, DepsMut, Env, MessageInfo, Response, Storage, Uint128};
+use mars_control::{nonpayable, tokens, ControlError};
+use mars_types::token::{CoinsResponse, MIN_COIN_SUPPLY, TOP_UP};
+use mars_types::{checked_address, events, Asset, AssetUnchecked, InvalidInput};
+use serde::{Deserialize, Serialize};
+
+use crate::contract::{USDM, XMS};
+use crate::error::ContractError;
+use crate::ledger::{balance, checked_recipient, checked_sum, credit, debit};
+use crate::state::{COIN, NAMED_COIN, TOKEN_INFO};
+use crate::supply::reduce_supply;
+
+type Result<T = Response> = std::result::Result<T, ContractError>;
+
+/// Bytes in the address of an account with a key.
+const KEY_ADDRESS_LENGTH: usize = 20;
+
+/// Only instantiation and migration name the coin. A caller would name one that they can mint.
+pub fn name(deps: DepsMut, denom: String) -> Result<()> {
+    let kind = cw2::get_contract_version(deps.storage)?.contract;
+    if kind != USDM && kind != XMS {
+        return Err(InvalidInput::new("token with a coin", kind, "USDM or XMS").into());
+    }
+    if denom.starts_with("ibc/") {
+        return Err(InvalidInput::new("coin", denom, "a coin of this chain").into());
+    }
+    AssetUnchecked::native(&denom).check(deps.api)?;
+    match COIN.may_load(deps.storage)? {
+        None => Ok(NAMED_COIN.save(deps.storage, &denom)?),
+        Some(open) if open == denom => Ok(()),
+        Some(denom) => Err(ContractError::CoinsOpen { denom }),
+    }
+}
+
+/// The caller hands in the unissued coins, and backs all others with tokens.
+pub fn open(deps: DepsMut, env: &Env, info: MessageInfo, max_locked: Uint128) -> Result {
+    if let Some(denom) = COIN.may_load(deps.storage)? {
+        return Err(ContractError::CoinsOpen { denom });
+    }
+    let denom = NAMED_COIN.may_load(deps.storage)?.ok_or_else(|| no_coins(env))?;
+    attached(&info.funds, &denom)?;
+    let Bank { supply, outside: locked } = Bank::query(deps.as_ref(), env, &denom)?;
+    if supply < MIN_COIN_SUPPLY {
+        return Err(ContractError::CoinSupply { supply });
+    }
+    // Coins that were slashed before now never had locked tokens that `burn_lost` could burn.
+    let burned = TOKEN_INFO.load(deps.storage)?.total_supply.saturating_sub(supply);
+    let needed = checked_sum(locked, burned)?;
+    if needed > max_locked {
+        return Err(ContractError::MaxLocked { needed, max: max_locked });
+    }
+    debit(deps.storage, &info.sender, needed)?;
+    credit(deps.storage, &env.contract.address, locked)?;
+    reduce_supply(deps.storage, burned)?;
+    NAMED_COIN.remove(deps.storage);
+    COIN.save(deps.storage, &denom)?;
+    Ok(action("open_coins").add_event(events::CoinsOpened { sender: info.sender, denom, locked, burned }))
+}
+
+pub fn to_coins(
+    deps: DepsMut,
+    env: &Env,
+    info: MessageInfo,
+    amount: Option<Uint128>,
+    recipient: Option<String>,
+) -> Result {
+    nonpayable(&info)?;
+    let (owner, denom) = (info.sender, open_denom(deps.storage, env)?);
+    let recipient = match recipient {
+        Some(recipient) => checked_recipient(deps.api, env, "recipient", &recipient)?,
+        None => owner.clone(),
+    };
+    let amount = amount.map_or_else(|| balance(deps.storage, &owner), Ok)?;
+    issue(deps.storage, env, action("to_coins"), events::ToCoins { owner, recipient, denom, amount })
+}
+
+/// Lets somebody who was paid in tokens pay a first fee. Contracts are left alone, because their books count tokens.
+pub fn top_up(deps: DepsMut, env: &Env, info: &MessageInfo, account: &str) -> Result {
+    nonpayable(info)?;
+    let denom = open_denom(deps.storage, env)?;
+    let owner = checked_address(deps.api, "account", account)?;
+    if !has_key(deps.as_ref(), &owner)? {
+        return Ok(action("top_up"));
+    }
+    let missing = TOP_UP.saturating_sub(deps.querier.query_balance(&owner, &denom)?.amount);
+    let amount = missing.min(balance(deps.storage, &owner)?);
+    issue(
+        deps.storage,
+        env,
+        action("top_up"),
+        events::ToCoins { recipient: owner.clone(), owner, denom, amount },
+    )
+}
+
+/// The length rules out contracts that do not exist yet. Some chains give contracts short addresses too.
+fn has_key(deps: Deps, account: &Addr) -> Result<bool> {
+    Ok(deps.api.addr_canonicalize(account.as_str())?.len() == KEY_ADDRESS_LENGTH
+        && deps.querier.query_wasm_contract_info(account).is_err())
+}
+
+/// Locks tokens and pays as many coins.
+fn issue(storage: &mut dyn Storage, env: &Env, response: Response, event: events::ToCoins) -> Result {
+    if event.amount.is_zero() {
+        return Ok(response);
+    }
+    debit(storage, &event.owner, event.amount)?;
+    credit(storage, &env.contract.address, event.amount)?;
+    let pay = tokens::pay(&Asset::Native(event.denom.clone()), &event.recipient, event.amount)?;
+    Ok(response.add_message(pay).add_event(event))
+}
+
+pub fn from_coins(storage: &mut dyn Storage, env: &Env, mut info: MessageInfo) -> Result {
+    open_denom(storage, env)?;
+    Ok(action("from_coins").add_events(take_attached(storage, env, &mut info)?))
+}
+
+/// Unlocks a token for each attached coin, and removes the coins from `info`.
+pub fn take_attached(
+    storage: &mut dyn Storage,
+    env: &Env,
+    info: &mut MessageInfo,
+) -> Result<Option<events::FromCoins>> {
+    if info.funds.is_empty() {
+        return Ok(None);
+    }
+    let funds = std::mem::take(&mut info.funds);
+    let denom = COIN.may_load(storage)?.ok_or_else(|| ControlError::wrong_funds(&funds, "no coins"))?;
+    let amount = attached(&funds, &denom)?;
+    debit(storage, &env.contract.address, amount)?;
+    credit(storage, &info.sender, amount)?;
+    Ok(Some(events::FromCoins { owner: info.sender.clone(), denom, amount }))
+}
+
+/// Tokens whose coins are gone would otherwise count as circulating for ever.
+pub fn burn_lost(deps: DepsMut, env: &Env, info: &MessageInfo) -> Result {
+    nonpayable(info)?;
+    let denom = open_denom(deps.storage, env)?;
+    let outside = Bank::query(deps.as_ref(), env, &denom)?.outside;
+    let amount = balance(deps.storage, &env.contract.address)?.saturating_sub(outside);
+    if amount.is_zero() {
+        return Ok(action("burn_lost"));
+    }
+    debit(deps.storage, &env.contract.address, amount)?;
+    reduce_supply(deps.storage, amount)?;
+    Ok(action("burn_lost").add_event(events::LostBurned { denom, amount }))
+}
+
+pub fn query(deps: Deps, env: &Env) -> Result<CoinsResponse> {
+    let (open, denom) = match COIN.may_load(deps.storage)? {
+        None => (false, NAMED_COIN.may_load(deps.storage)?),
+        denom => (true, denom),
+    };
+    let outside = match &denom {
+        Some(denom) => Bank::query(deps, env, denom)?.outside,
+        None => Uint128::zero(),
+    };
+    Ok(CoinsResponse { denom, open, locked: balance(deps.storage, &env.contract.address)?, outside })
+}
+
+/// The coins according to the bank module.
+struct Bank {
+    supply: Uint128,
+    /// Coins that this contract does not hold.
+    outside: Uint128,
+}
+
+impl Bank {
+    fn query(deps: Deps, env: &Env, denom: &str) -> Result<Self> {
+        #[derive(Serialize)]
+        struct Request<'a> {
+            bank: BankQuery<'a>,
+        }
+        #[derive(Serialize)]
+        #[serde(rename_all = "snake_case")]
+        enum BankQuery<'a> {
+            Supply { denom: &'a str },
+        }
+        #[derive(Deserialize)]
+        struct Supply {
+            amount: Coin,
+        }
+        let request = Request { bank: BankQuery::Supply { denom } };
+        let supply = mars_control::query_chain::<Supply>(deps.querier, &request)?.amount.amount;
+        let unissued = deps.querier.query_balance(&env.contract.address, denom)?.amount;
+        Ok(Self { supply, outside: supply.checked_sub(unissued)? })
+    }
+}
+
+fn attached(funds: &[Coin], denom: &str) -> Result<Uint128> {
+    match funds {
+        [] => Ok(Uint128::zero()),
+        [coin] if coin.denom == denom => Ok(coin.amount),
+        _ => Err(ControlError::wrong_funds(funds, "the token's own coin").into()),
+    }
+}
+
+fn open_denom(storage: &dyn Storage, env: &Env) -> Result<String> {
+    COIN.may_load(storage)?.ok_or_else(|| no_coins(env))
+}
+
+fn no_coins(env: &Env) -> ContractError {
+    ControlError::NoCoins { token: env.contract.address.to_string() }.into()
+}
+
+fn action(name: &str) -> Response {
+    Response::new().add_attribute("action", name)
+}

@@ -1,0 +1,97 @@
+//! Orders from another chain, and refunds of what was sent there.
+
+use cosmwasm_std::{Coin, Uint128};
+use mars_testing::Actor::{Attacker, Trader};
+use mars_testing::Token::Usdc;
+use mars_testing::{IBC_USDC, USDM_USDC, escrow, hop, message};
+use mars_types::gateway::{Action, ExecuteMsg, Order};
+use mars_types::outbox;
+
+use super::super::action::Dice;
+use super::super::world::{Outcome, THOUSAND, World};
+use super::{Driver, update_ownership, variants};
+
+pub const GATEWAY: Driver = Driver {
+    contract: "gateway",
+    actions: &[
+        ("gateway/order/mint", 5),
+        ("gateway/order/sell", 4),
+        ("gateway/no_order", 2),
+        ("gateway/deliver", 1),
+        ("gateway/sweep", 2),
+        ("gateway/update_ownership", 1),
+    ],
+    never: &["deliver"],
+    dao_messages: &[],
+    act,
+    dao_message: |_, _, _| None,
+    messages: || {
+        variants::<ExecuteMsg>().chain(["order/mint", "order/sell", "no_order"].map(String::from)).collect()
+    },
+};
+
+pub const OUTBOX: Driver = Driver {
+    contract: "outbox",
+    actions: &[("outbox/send", 1), ("outbox/refund", 2), ("outbox/withdraw", 2)],
+    never: &["send"],
+    dao_messages: &[],
+    act,
+    dao_message: |_, _, _| None,
+    messages: || variants::<outbox::ExecuteMsg>().chain(["refund".into()]).collect(),
+};
+
+fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
+    let (gateway, outbox) = (world.mars.gateway.clone(), world.mars.outbox.clone());
+    let usdm = Coin::new(dice.part(world.mars.coins_of(escrow(), "uusdm") / 2), "uusdm");
+    let min_out = Uint128::one();
+    match name {
+        "order/mint" => {
+            order(world, Coin::new(dice.part(20 * THOUSAND), IBC_USDC), Action::Mint { min_out }, dice)
+        }
+        "deliver" => world.tell(Attacker, [message(&gateway, &ExecuteMsg::Deliver {}, vec![])]),
+        "sweep" => {
+            let sweep = ExecuteMsg::Sweep { denom: usdm.denom, recipient: world.user(dice).addr().into() };
+            world.rule(&gateway, &[], Some(message(&gateway, &sweep, vec![])), dice)
+        }
+        "update_ownership" => update_ownership(world, &gateway, dice),
+        "send" => {
+            let (channel, receiver) = ("channel-1".into(), "osmo1mallory".into());
+            let send = outbox::ExecuteMsg::Send { coin: usdm, channel, receiver, timeout: 600, memo: None };
+            world.tell(world.user(dice), [message(&outbox, &send, vec![])])
+        }
+        "withdraw" => {
+            let owned = world.mars.coins_of(Trader, "uusdm") + world.mars.coins_of(&outbox, "uusdm");
+            let withdraw = outbox::ExecuteMsg::Withdraw { denom: usdm.denom };
+            let outcome = world.tell(Attacker, [message(&outbox, &withdraw, vec![])]);
+            assert_eq!(world.mars.coins_of(Trader, "uusdm"), owned);
+            outcome
+        }
+        _ if usdm.amount.is_zero() => Outcome::Idle,
+        "order/sell" => {
+            let route = vec![hop(USDM_USDC, &world.mars.asset(Usdc))];
+            order(world, usdm, Action::Sell { route, min_out }, dice)
+        }
+        "no_order" | "refund" => {
+            world.mars.refund(if name == "refund" { outbox } else { gateway }, usdm);
+            Outcome::Done
+        }
+        other => unreachable!("not a message of the gateway or an outbox: {other}"),
+    }
+}
+
+/// An order leaves nothing in the gateway or the outbox, and takes nothing that was there.
+fn order(world: &mut World, coin: Coin, action: Action, dice: &mut Dice) -> Outcome {
+    let (owner, deadline, mars) = (world.user(dice), world.deadline(dice), &mut world.mars);
+    let order =
+        if dice.once_in(2) { mars.order_and_return(owner, action) } else { mars.order(owner, action) };
+    let holders = [mars.gateway.clone(), mars.outbox_of(owner).address];
+    let held = |mars: &mars_testing::Mars| {
+        holders.each_ref().map(|who| {
+            (mars.usdm_of(who), ["uusdm", "uusdc", IBC_USDC].map(|denom| mars.coins_of(who, denom)))
+        })
+    };
+    let before = held(mars);
+    let outcome = mars.send_order(coin, Order { deadline, ..order });
+    assert_eq!(held(mars), before);
+    outcome.into()
+}
