@@ -12,6 +12,7 @@ import { DirectSecp256k1HdWallet, type OfflineSigner } from "@cosmjs/proto-signi
 import { assertIsDeliverTxSuccess, type Coin, GasPrice } from "@cosmjs/stargate";
 import { Comet38Client } from "@cosmjs/tendermint-rpc";
 import { MsgMultiSend } from "cosmjs-types/cosmos/bank/v1beta1/tx";
+import { Mars, tokenBalance } from "mars-sdk";
 
 export const repository = new URL("../../../", import.meta.url);
 
@@ -43,6 +44,8 @@ export const networkFile = (() => {
 })();
 
 export const network: Network = JSON.parse(readFileSync(networkFile, "utf8"));
+/** Queries and messages of the TypeScript package. */
+export const mars = new Mars(JSON.parse(readFileSync(networkFile, "utf8")));
 export const contracts = network.mars.contracts;
 
 const first = <T>(items: readonly T[], what: string): T => {
@@ -175,8 +178,7 @@ export async function coins(holder: string, denom: string): Promise<bigint> {
 
 /** Amount of a cw20 token in base units. */
 export async function tokens(holder: string, token: string): Promise<bigint> {
-  const { balance } = await reader.queryContractSmart(token, { balance: { address: holder } });
-  return BigInt(balance);
+  return mars.query(tokenBalance(holder, token));
 }
 
 export function disconnect(): void {

@@ -1,6 +1,7 @@
 // Decisions of the MarsDAO, which owns all contracts after the deployment.
 
-import { toUtf8, toBase64 } from "@cosmjs/encoding";
+import { stakeCall, voteCall } from "mars-sdk";
+import { encodeMessage } from "mars-sdk/wire";
 
 import * as chain from "./chain.ts";
 import * as clock from "./clock.ts";
@@ -34,9 +35,8 @@ async function stake(): Promise<void> {
   const balance = await chain.tokens(voter, protocol.xms);
   if (balance > 0n) {
     const client = await chain.connect("voter");
-    const msg = toBase64(toUtf8(JSON.stringify({ stake: {} })));
-    const send = { send: { contract: protocol.staking, amount: String(balance), msg } };
-    const { height } = await client.execute(voter, protocol.xms, send, "auto");
+    const { contract, msg } = stakeCall(chain.mars.network, balance);
+    const { height } = await client.execute(voter, contract, msg, "auto");
     client.disconnect();
     // A proposal counts the voting power at the previous height.
     await chain.eventually("the block after the stake", 30, async () => (await chain.reader.getHeight()) > height);
@@ -48,7 +48,7 @@ export async function decide(title: string, ...calls: { contractAddress: string;
   await withVotes();
   const client = await chain.connect("voter");
   const messages = calls.map(({ contractAddress, msg }) => ({
-    wasm: { execute: { contract_addr: contractAddress, msg: toBase64(toUtf8(JSON.stringify(msg))), funds: [] } },
+    wasm: { execute: { contract_addr: contractAddress, msg: encodeMessage(msg), funds: [] } },
   }));
   const propose = { propose: { title, description: title, messages, dry_run: null } };
   const { events } = await client.execute(voter, protocol.governance, propose, "auto");
@@ -65,7 +65,7 @@ export async function enact(id: string): Promise<void> {
   const execute = (msg: object) => client.execute(voter, protocol.governance, msg, "auto");
   const at = { proposal: Number(id) };
   await reached(id, "active");
-  await execute({ vote: { ...at, choice: "for" } });
+  await execute(voteCall(chain.mars.network, at.proposal, "for").msg);
   await reached(id, "succeeded");
   await execute({ queue: at });
   await reached(id, "ready");

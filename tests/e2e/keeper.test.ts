@@ -7,7 +7,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { before, describe, test } from "node:test";
 
-import { toBase64, toUtf8 } from "@cosmjs/encoding";
+import { encodeMessage } from "mars-sdk/wire";
 
 import * as chain from "./chain.ts";
 import { moveTo } from "./clock.ts";
@@ -26,7 +26,7 @@ const reasons = async (job: string) => (await once(job)).map(({ why }) => why);
 const xmsOf = (holder: string) => chain.tokens(holder, protocol.xms);
 const sendXms = (contract: string, amount: bigint, hook: object) => ({
   contractAddress: protocol.xms,
-  msg: { send: { contract, amount: String(amount), msg: toBase64(toUtf8(JSON.stringify(hook))) } },
+  msg: { send: { contract, amount: String(amount), msg: encodeMessage(hook) } },
 });
 
 /** Sells XMS for 80,000 USDC, launches with 1,000,000 USDC, and leaves the rest to the keeper. */

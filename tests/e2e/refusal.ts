@@ -1,19 +1,8 @@
-// Parses the errors of the contracts: `code: message (value V, limit L)`, with other text of the chain around
-// them.
-
 import assert from "node:assert/strict";
 
-export interface Refusal {
-  code: string;
-  message: string;
-  value: string;
-  limit: string;
-}
+import { findRefusal, type Refusal } from "mars-sdk";
 
-export function refusalIn(text: string): Refusal {
-  const found =
-    /(?<code>[a-z_]+): (?<message>(?:(?!: ).)*?) \(value (?<value>.*), limit (?<limit>[^()]*)\)/s.exec(text);
-  assert(found?.groups, `no refusal in: ${text}`);
-  const { code = "", message = "", value = "", limit = "" } = found.groups;
-  return { code, message, value, limit };
-}
+export type { Refusal };
+
+/** The contract's refusal in an error text, which must have one. */
+export const refusalIn = (text: string): Refusal => findRefusal(text) ?? assert.fail(`no refusal in: ${text}`);

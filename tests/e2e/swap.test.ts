@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 
 import type { SigningCosmWasmClient } from "@cosmjs/cosmwasm";
-import { toBase64, toUtf8 } from "@cosmjs/encoding";
+import { encodeMessage } from "mars-sdk/wire";
 import { calculateFee } from "@cosmjs/stargate";
 
 import * as chain from "./chain.ts";
@@ -35,7 +35,6 @@ function sold(amount: bigint, into: bigint, outOf: bigint): { out: bigint; fee: 
   return { out: gross - fee, fee, owed: (fee * 5n) / 30n };
 }
 const deadline = async () => (await chain.now()) + 300;
-const hook = (msg: object) => toBase64(toUtf8(JSON.stringify(msg)));
 
 describe("Mars Swap", () => {
   let client: SigningCosmWasmClient;
@@ -88,7 +87,7 @@ describe("Mars Swap", () => {
       const { base, quote } = await reserves(xmsUsdc);
       const first = sold(amount, base, quote);
       const before = await chain.tokens(trader, protocol.usdm);
-      const msg = hook({ swap: { route, min_out: receipt.ask.amount, deadline: await deadline(), recipient: null } });
+      const msg = encodeMessage({ swap: { route, min_out: receipt.ask.amount, deadline: await deadline(), recipient: null } });
       const send = { send: { contract: protocol.swap, amount: String(amount), msg } };
       const done = await signing.execute(trader, protocol.xms, send, "auto");
       signing.disconnect();
@@ -183,7 +182,7 @@ describe("Mars Swap", () => {
     await output("tx", "swap", "provide", String(xmsUsdm), "4XMS,1USDM", "--from", "trader");
     await output("tx", "swap", "pause", `swap:${xmsUsdm}`, "--from", "guardian");
     const order = { route: [{ pool: xmsUsdm, ask: usdm }], min_out: "1", deadline: await deadline(), recipient: null };
-    const send = { send: { contract: protocol.swap, amount: "4000000", msg: hook({ swap: order }) } };
+    const send = { send: { contract: protocol.swap, amount: "4000000", msg: encodeMessage({ swap: order }) } };
     await assert.rejects(client.execute(trader, protocol.xms, send, "auto"), (error: Error) =>
       refusalIn(error.message).code === "paused");
     await output("tx", "swap", "withdraw", String(xmsUsdm), "--from", "trader");

@@ -8,6 +8,9 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 
+// In your own project, import from "mars-sdk". Here, scripts/start or sdk/build has compiled it.
+import { invoiceText, Mars, parseUnits, paymentLink } from "../../../sdk/dist/index.js";
+
 const home = process.env.MARSD_HOME ?? join(homedir(), ".marsd");
 const { values: options } = parseArgs({
   options: {
@@ -51,20 +54,10 @@ if (!existsSync(options.network)) {
   console.error(`there is no network file ${options.network}; set MARSD_HOME or --network`);
   process.exit(3);
 }
-const network = JSON.parse(readFileSync(options.network, "utf8"));
-const rest = network.apis.rest[0].address;
-const contract = network.mars.contracts.payments.address;
-
-async function get(path) {
-  const answer = await fetch(rest + path);
-  if (!answer.ok) throw new Error(`${path}: ${answer.status} ${await answer.text()}`);
-  return answer.json();
-}
-
-async function query(message, address = contract) {
-  const smart = encodeURIComponent(Buffer.from(JSON.stringify(message)).toString("base64"));
-  return (await get(`/cosmwasm/wasm/v1/contract/${address}/smart/${smart}`)).data;
-}
+const mars = new Mars(JSON.parse(readFileSync(options.network, "utf8")));
+const chainId = mars.network.file.chain_id;
+const contract = mars.network.address("payments");
+const query = (message) => mars.query(mars.network.query("payments", message));
 
 /** Orders by id, the ids that the webhook has yet to be told of, and the payout address of each merchant. */
 const file = join(options.folder, "books.json");
@@ -79,7 +72,7 @@ function save() {
 async function checkMerchant() {
   const { name, payout, keys } = (await query({ merchant: { merchant } })).details;
   if (!keys.includes(publicKey(key))) throw new Error(`merchant ${merchant} does not list the key of this till`);
-  const place = `${network.chain_id}/${contract}/${merchant}`;
+  const place = `${chainId}/${contract}/${merchant}`;
   const expected = options.payout ?? payouts[place] ?? payout;
   if (payout !== expected) throw new Error(`payments would go to ${payout}, not to ${expected}; see --payout`);
   if (payouts[place] !== payout) console.error(`payments go to ${payout}, for merchant ${merchant}, called ${JSON.stringify(name)}`);
@@ -88,14 +81,10 @@ async function checkMerchant() {
 
 async function order(usdm, reference) {
   await checkMerchant();
-  // The time that contracts see now. The latest block of an idle chain can be much older.
-  const { time } = await query({ observe: { pools: [], windows: [] } }, network.mars.contracts.swap.address);
-  const expiry = time + EXPIRES_AFTER;
   const id = randomUUID();
-  const signed = ["mars-invoice-1", network.chain_id, contract, merchant, id, usdm, expiry].join("\n");
-  const signature = sign("sha256", Buffer.from(signed), { key, dsaEncoding: "ieee-p1363" }).toString("base64url");
-  const fields = { pay: 1, n: network.chain_id, c: contract, m: merchant, i: id, u: usdm, x: expiry, s: signature };
-  const link = `${options.page}#${Object.entries(fields).map((field) => field.join("=")).join("&")}`;
+  const unsigned = { chainId, contract, invoice: { merchant, id, usdm, expiry: (await mars.now()) + EXPIRES_AFTER } };
+  const signature = sign("sha256", Buffer.from(invoiceText(unsigned)), { key, dsaEncoding: "ieee-p1363" }).toString("hex");
+  const link = paymentLink(options.page, { ...unsigned, signature });
   orders[id] = { usdm, reference, paid: false };
   save();
   return { id, link };
@@ -144,9 +133,8 @@ async function tell() {
 async function answer(request) {
   const url = new URL(request.url, "http://shop");
   if (request.method === "POST" && url.pathname === "/orders") {
-    const amount = /^(\d{1,9})(?:\.(\d{1,6}))?$/.exec(url.searchParams.get("usdm") ?? "");
-    const [, whole, fraction = ""] = amount ?? ["", "0"];
-    const usdm = BigInt(whole + fraction.padEnd(6, "0"));
+    const amount = url.searchParams.get("usdm") ?? "";
+    const usdm = /^\d{1,9}(\.\d{1,6})?$/.test(amount) ? parseUnits(amount, 6) : 0n;
     if (usdm < MIN_INVOICE) return [400, { error: "usdm is an amount like 12.5, and at least 0.01" }];
     return [201, await order(String(usdm), url.searchParams.get("reference") ?? undefined)];
   }
