@@ -6,7 +6,7 @@ import type { Page } from "playwright-core";
 import type { Stage } from "../src/chain/packets";
 import type { Event } from "../src/chain/transaction";
 import { toBase64, toHex } from "../src/chain/wire";
-import { channel, clientOf, message } from "../src/test/protobuf";
+import { channel, clientOf, message } from "../../sdk/test/protobuf";
 import type { Chain } from "./chain";
 
 const utf8 = (text: string) => new TextEncoder().encode(text);

@@ -38,7 +38,7 @@ describe("the treasury rejects minting", () => {
     await reportUnfedPrice();
     const held = await protocol.held(unfed.asset);
     const amount = unfed.cap - held + 1n;
-    const expected = { code: "asset_cap", value: String(held + amount), limit: String(unfed.cap) };
+    const expected = { code: "asset_cap", value: String(held + amount), limit: String(unfed.cap) } as const;
     await refusedEverywhere("minter", mint(`${amount}${unfed.denom}`), expected);
   });
 

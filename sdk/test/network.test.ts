@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 
-import { file } from "../test/network";
-import { Network } from "./network";
+import { file } from "./network.js";
+import { Network } from "../src/network.js";
 
 test("a listed asset never takes the symbol of another", () => {
   const { assets } = new Network(file, [

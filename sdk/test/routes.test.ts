@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 
-import type { PoolResponse } from "../chain/schema/swap";
-import { network } from "../test/network";
-import { routes } from "./routes";
+import type { PoolResponse } from "../src/schema/swap.js";
+import { network } from "./network.js";
+import { routes } from "../src/routes.js";
 
 const pool = (id: number, symbols: string[], opened: number | null = 1) =>
   ({

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 
-import { decodeFields, decodeMessage, encodeFields, encodeMessage, toText } from "./wire";
+import { decodeFields, decodeMessage, encodeFields, encodeMessage, toText } from "../src/wire.js";
 
 const bytes = (hex: string) => Uint8Array.from(hex.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
 

@@ -1,0 +1,50 @@
+// USDM as a coin: one balance, which also pays the fees.
+
+import { Mars } from "mars-sdk";
+import { expect, test } from "vitest";
+
+import { press, sees, type } from "./act";
+import { scan } from "./camera";
+import { staged } from "./stage";
+
+const stage = staged();
+
+test("a phone with only USDM pays a shop from its QR code, swaps, and sends the rest", async () => {
+  const { chain } = stage();
+  const file = await chain.network();
+  await chain.writeNetwork({ ...file, mars: { ...file.mars, convert: true } });
+  const mars = new Mars(await chain.network());
+  const usdm = async (address: string) => (await mars.balance(address, "USDM")).amount;
+  const visitor = { wallet: { account: "newcomer" }, width: 360 };
+
+  const phone = await stage().open("/send", visitor);
+  await sees(phone, "You need a coin for network fees.");
+  const newcomer = await phone.locator("main .note .address").innerText();
+  const shop = await stage().open("/mint?pay=100USDC");
+  await press(shop, "Mint 100 USDM");
+  await sees(shop, "You minted 100 USDM");
+  await chain.marsd("tx", "bank", "send", "minter", newcomer, "50000000uusdm", "--yes");
+
+  await shop.goto(`${stage().url}/till`);
+  await type(shop, "Name of a new shop", "Bakery");
+  await press(shop, "Open the shop");
+  await type(shop, "Amount in USDM", "4.50");
+  await press(shop, "Charge");
+  await phone.goto(await scan(shop.locator("svg.qr")));
+  await sees(phone, /^Network fee0\.0\d+ USDM$/);
+  await press(phone, "Pay 4.50 USDM");
+  await sees(shop, "4.50 USDM paid");
+
+  await phone.goto(`${stage().url}/swap?pay=10USDM&get=XMS`);
+  await press(phone, "Swap 10 USDM");
+  await sees(phone, "You swapped 10 USDM");
+
+  const friend = await chain.addressOf("guardian");
+  await phone.goto(`${stage().url}/send`);
+  await phone.getByLabel(/^To\b/).fill(friend);
+  await press(phone, "Max");
+  await press(phone, /^Send 35\.4\d* USDM$/);
+  await phone.locator(".note.good").waitFor();
+  expect(await usdm(friend)).toBeGreaterThan(35_400_000n);
+  expect(await usdm(newcomer)).toBeLessThan(40_000n);
+});

@@ -1,0 +1,58 @@
+// What happens between the click and the block, when nodes and wallets take their time.
+
+import type { Page } from "playwright-core";
+import { expect, test } from "vitest";
+
+import { press, sees, type } from "./act";
+import { staged } from "./stage";
+
+const stage = staged();
+const at = (page: Page, step: string) => page.locator("[aria-current=step]").filter({ hasText: step }).waitFor();
+
+test("a transaction whose response is lost is looked for, also after a reload, and the next one waits", async () => {
+  const { chain } = stage();
+  const page = await stage().open("/mint?pay=10USDC");
+  const sent = new Set<string>();
+  await page.route(`${chain.rpc}/`, async (route) => {
+    const { method, params } = route.request().postDataJSON();
+    if (method !== "broadcast_tx_sync" || sent.add(params.tx).size > 1) return route.continue();
+    await route.fulfill({ response: await route.fetch(), body: "<html>Gateway Time-out</html>" });
+  });
+  await chain.dev("setInterval", { milliseconds: 600_000 });
+  try {
+    await press(page, "Mint 10 USDM");
+    await sees(page, "Looking for it.");
+    await page.goto(`${stage().url}/stake`);
+    await type(page, "You stake", "5");
+    await press(page, "Stake 5 XMS");
+    await sees(page, "Waiting for your previous transaction.");
+  } finally {
+    await chain.dev("setInterval", { milliseconds: 300 });
+  }
+  await sees(page, "You minted 10 USDM");
+  await sees(page, "You staked 5 XMS");
+  expect(sent.size).toBe(2);
+});
+
+test("what expires in the wallet is not broadcast", async () => {
+  const page = await stage().open("/stake", { wallet: { ledger: true, reading: true } });
+  await type(page, "You stake", "5");
+  await press(page, "Stake 5 XMS");
+  await at(page, "Confirm in your wallet");
+  await stage().chain.dev("increaseTime", { seconds: 600 });
+  await page.evaluate("window.script.reading = false");
+  await sees(page, "The transaction expired while it was in your wallet.");
+});
+
+test("a visit leaves a locked wallet alone, and no other account signs unseen", async () => {
+  const page = await stage().open("/mint?pay=10USDC");
+  const account = (name: string) => page.getByRole("button", { name: new RegExp(`^${name}`) }).waitFor();
+  await account("minter");
+  await page.addInitScript("window.script = { locked: true }");
+  await page.reload();
+  await account("minter");
+  await page.evaluate('window.script = { account: "trader" }');
+  await press(page, "Mint 10 USDM");
+  await sees(page, "Your wallet has switched to another account.");
+  await account("trader");
+});

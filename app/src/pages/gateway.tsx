@@ -1,0 +1,92 @@
+import { allPools } from "mars-sdk";
+import type { PoolResponse } from "mars-sdk/schema/swap";
+import { useState } from "react";
+import { Link } from "wouter";
+
+import { acceptedAssets } from "../actions/exchange";
+import { type Entrance, entrances, type Order, throughGateway } from "../actions/gateway";
+import { turned } from "../actions/transfer";
+import { rich, t } from "../i18n";
+import { Answer, together } from "../ui/answer";
+import { ExchangeForm } from "../ui/exchange";
+import { type App, useAccount, useAnswer, useApp, useTitle } from "../ui/hooks";
+import { ChainChoice, Elsewhere, useReach } from "../ui/other-chains";
+import { Outbox } from "../ui/outbox";
+import { Tabs } from "../ui/tabs";
+import { Transfers } from "../ui/transfers";
+
+const WAYS = { mint: t("Mint"), sell: t("Sell") };
+
+export default function Gateway() {
+  useTitle(t("USDM from another chain"));
+  const { network } = useApp();
+  const answer = together(useReach(), useAnswer(network.query("treasury", { assets: {} })), useAnswer(allPools(network)));
+  return (
+    <>
+      <Answer of={answer} height="30rem">
+        {([{ chains }, { assets }, { pools }]) => <Desk all={entrances(network, chains, acceptedAssets(network, assets))} pools={pools} />}
+      </Answer>
+      <Outbox />
+    </>
+  );
+}
+
+function Desk({ all, pools }: { all: Entrance[]; pools: PoolResponse[] }) {
+  const home = useApp();
+  const owner = useAccount()?.address;
+  const [way, setWay] = useState<Order["way"]>("mint");
+  const [chosen, choose] = useState("");
+  const ids = all.map(({ other }) => other.file.chain_id);
+  const entrance = all[ids.indexOf(chosen)] ?? all[0];
+  if (entrance === undefined) {
+    return (
+      <div className="empty">
+        <h1>{t("USDM from another chain")}</h1>
+        <p>{rich("This app knows no chain to mint from yet. <link>Deposit with your wallet</link>, and mint here.", { link: <Link href="/transfer?way=back" /> })}</p>
+      </div>
+    );
+  }
+  const { file } = entrance.other;
+  const chain = file.chain_id;
+  return (
+    <>
+      <div className="lead">
+        <h1>{way === "mint" ? t("Mint USDM from {chain}", { chain }) : t("Sell USDM from {chain}", { chain })}</h1>
+        <div className="row">
+          <ChainChoice ids={ids} chosen={chain} choose={choose} />
+          <Tabs name={t("Direction")} of={WAYS} chosen={way} choose={setWay} />
+        </div>
+      </div>
+      <Elsewhere file={file}>
+        {owner && <Form key={chain + way} home={home} entrance={entrance} pools={pools} way={way} owner={owner} />}
+      </Elsewhere>
+    </>
+  );
+}
+
+type Props = Omit<Order, "receiver"> & { home: App; entrance: Entrance; pools: PoolResponse[] };
+
+/** Runs on the other chain. */
+function Form({ home, entrance, pools, way, owner }: Props) {
+  const sender = useAccount()?.address;
+  const [back, setBack] = useState(way === "sell");
+  const chains = { here: home.network.file.chain_id, there: entrance.other.file.chain_id };
+  const exchange = throughGateway(home.network, entrance, pools, { way, owner, receiver: back ? sender : undefined });
+  return (
+    <div className="desk">
+      <ExchangeForm exchange={{ ...exchange, quotedBy: home.live }} place="gateway" secondary>
+        <div className="field">
+          <label className="tick">
+            <input type="checkbox" checked={back} onChange={(event) => setBack(event.target.checked)} />{" "}
+            {t("Receive it on {there} instead of {here}", chains)}
+          </label>
+          <div className="under address">{back ? sender : owner}</div>
+        </div>
+      </ExchangeForm>
+      <section className="limits">
+        <p>{t("You sign one transfer on {there}, and need no coins on {here}. If the order cannot be carried out, you get everything back on {there}.", chains)}</p>
+        <Transfers channels={[turned(entrance.channel)]} to={chains.here} other={home} names={home.network} />
+      </section>
+    </div>
+  );
+}

@@ -1,0 +1,92 @@
+import { DirectSecp256k1Wallet } from "@cosmjs/proto-signing";
+import { expect, test, vi } from "vitest";
+
+import { Mars } from "../src/index.js";
+import { follow, OutcomeUnknown, Sender, TransactionFailed } from "../src/signing/index.js";
+import { file } from "./network.js";
+import { abci, node, type Request, serve } from "./node.js";
+import { message } from "./protobuf.js";
+
+const wallet = await DirectSecp256k1Wallet.fromKey(new Uint8Array(32).fill(1), "mars");
+const payment = [{ to: "mars1you", coins: [{ denom: "umars", amount: "1" }] }];
+
+/** A chain without an index. `broadcast` gives the response, and puts the account's transactions into blocks. */
+async function chain(broadcast: (tx: string, blocks: string[], count: number) => unknown, override: (request: Request) => unknown = () => undefined) {
+  const mars = new Mars(file);
+  const sender = await Sender.of(mars, wallet);
+  const blocks = ["first"];
+  const sent: string[] = [];
+  const queries = (): Record<string, Uint8Array> => ({
+    Account: message([1, message([1, "/cosmos.auth.v1beta1.BaseAccount"], [2, message([1, sender.address], [4, blocks.length])])]),
+    AllBalances: message([1, message([1, "umars"], [2, "1000000"])]),
+    Simulate: message([1, message([2, 50_000])]),
+  });
+  const methods: Record<string, (params: Request["params"]) => unknown> = {
+    status: () => ({ node_info: { network: file.chain_id }, sync_info: { latest_block_time: new Date().toISOString() } }),
+    abci_query: ({ path = "" }) => abci(queries()[path.split("/")[2] ?? ""] ?? "unknown", blocks.length),
+    broadcast_tx_sync: ({ tx = "" }) => broadcast(tx, blocks, sent.push(tx)),
+    tx: () => new Error("transaction indexing is disabled"),
+    block: ({ height }) => (Number(height) > blocks.length ? new Error("too high") : { block: { data: { txs: [blocks[Number(height) - 1]] } } }),
+    block_results: () => ({ txs_results: [{ code: 0, events: [] }] }),
+  };
+  serve(node((request) => override(request) ?? methods[request.method]?.(request.params)));
+  return { mars, sender, blocks, sent };
+}
+
+const includes = (response: unknown) => (tx: string, blocks: string[]) => blocks.push(tx) && response;
+
+test.each([undefined, new Error("tx already exists in cache"), { code: 32, codespace: "sdk" }])("the response %o does not hide a success", async (response) => {
+  const { sender, sent } = await chain(includes(response));
+  const onUnclear = vi.fn();
+  expect(await sender.send(payment, { onUnclear })).toMatchObject({ height: 2 });
+  expect([sent.length, onUnclear.mock.calls.length]).toEqual([1, 1]);
+});
+
+test("a dropped transaction is broadcast again, byte for byte, before the next is signed", async () => {
+  const { sender, sent } = await chain((tx, blocks, count) => (count === 1 || blocks.push(tx)) && { code: 0 });
+  expect(await Promise.all([sender.send(payment), sender.send(payment)])).toMatchObject([{ height: 2 }, { height: 3 }]);
+  expect(sent.map((tx) => tx === sent[0])).toEqual([true, true, false]);
+});
+
+test("a transaction from another device is waited for", async () => {
+  const onQueued = vi.fn();
+  const { sender } = await chain(includes({ code: 0 }), ({ params }) =>
+    params.path?.endsWith("Simulate") && onQueued.mock.calls.length < 3 ? abci("account sequence mismatch, expected 2, got 1") : undefined);
+  await sender.send(payment, { onQueued });
+  expect(onQueued).toHaveBeenCalledTimes(3);
+});
+
+test("a rejection of the first broadcast is final", async () => {
+  const { sender } = await chain(() => ({ code: 13, codespace: "sdk", log: "insufficient fee" }));
+  await expect(sender.send(payment)).rejects.toMatchObject({ reason: "rejected" });
+});
+
+test("a transaction whose sequence another one took is certainly not sent", async () => {
+  const { sender } = await chain((_, blocks) => blocks.push("other") && { code: 0 });
+  await expect(sender.send(payment)).rejects.toMatchObject({ reason: "replaced" });
+});
+
+test("a failure in a block is reported as such", async () => {
+  const { sender } = await chain(includes({ code: 0 }), ({ method }) => (method === "block_results" ? { txs_results: [{ code: 11, log: "out of gas" }] } : undefined));
+  await expect(sender.send(payment)).rejects.toThrow(TransactionFailed);
+});
+
+test("without its block the outcome is unknown, and can be found out later", async () => {
+  const patience = new AbortController();
+  const { mars, sender } = await chain(includes({ code: 0 }), ({ method }) => {
+    if (method !== "block" || patience.signal.aborted) return undefined;
+    patience.abort();
+    return new Error("height 2 is not available");
+  });
+  const error = await sender.send(payment, { signal: patience.signal }).catch((thrown) => thrown);
+  expect(error).toBeInstanceOf(OutcomeUnknown);
+  expect(await follow(mars.rpc, JSON.parse(JSON.stringify(error.pending)))).toMatchObject({ height: 2 });
+});
+
+test("a signer has nine minutes, and what has expired is not broadcast", async () => {
+  const { sender, sent } = await chain(includes({ code: 0 }));
+  const taking = (minutes: number) => ({ onPlanned: () => void vi.setSystemTime(Date.now() + minutes * 60_000) });
+  await sender.send(payment, taking(9));
+  await expect(sender.send(payment, taking(10))).rejects.toMatchObject({ reason: "expired" });
+  expect(sent).toHaveLength(1);
+});
