@@ -1,19 +1,19 @@
 // Notes of a date: each pays 1 USDM then. Lenders buy them below that, and can sell them before.
 
-import type { Asset, Network } from "../chain/network";
-import { mapQuery } from "../chain/query";
-import type { DateResponse } from "../chain/schema/fixed-income";
+import { type Asset, mapQuery, type Network, pay } from "mars-sdk";
+import type { DateResponse } from "mars-sdk/schema/fixed-income";
+import { t } from "../i18n";
 import { format, formatExact, formatShare, percent } from "../money/amount";
 import { formatTime } from "../money/time";
-import { type Exchange, pay, preview } from "./exchange";
-import { impactWarning } from "./price-limits";
+import { type Exchange, preview } from "./exchange";
+import { impactWarning, rateWarning } from "./price-limits";
 
 /** How much worse than shown the interest may be: a hundredth. */
 export const tolerated = (interest: bigint) => (interest > 0n ? interest / 100n : 0n);
 
 export const usdm = (amount: bigint | string) => `${format(BigInt(amount), 6)} USDM`;
 
-const YEAR = 365n * 86_400n;
+export const YEAR = 365n * 86_400n;
 
 /** What notes are worth `seconds` before their date, at a yearly rate in bp. */
 export const discounted = (notes: bigint, rate: string, seconds: number) =>
@@ -26,12 +26,12 @@ const counted = (network: Network, date: number, symbol: string): Asset => ({
   symbol,
 });
 
-export function lend(network: Network, date: number, now: number): Exchange {
+export function lend(network: Network, { date, lend_rate }: DateResponse, now: number): Exchange {
   const asset = network.asset("USDM");
   const contract = network.address("fixed-income");
   return {
-    verb: "Lend",
-    payLabel: "You lend",
+    verb: t("Lend"),
+    payLabel: t("You lend"),
     pays: [asset],
     gets: [],
     previews: ({ amount }) => [
@@ -43,22 +43,31 @@ export function lend(network: Network, date: number, now: number): Exchange {
           // The pool may have fewer notes than the amount would buy.
           const partly = BigInt(cost) + 1n < amount;
           const paid = { asset, amount: partly ? BigInt(cost) : amount };
+          const impact =
+            impactWarning(BigInt(cost), discounted(BigInt(notes), lend_rate, date - now)) ??
+            rateWarning(BigInt(lend_rate), BigInt(yearly));
+          const rest = t("Borrowers need only {amount} now. You can provide the rest.", {
+            amount: usdm(cost),
+          });
           return {
             pays: [paid],
-            ...(partly && {
-              label: `Lend ${usdm(cost)}`,
-              warning: {
-                text: `Borrowers need only ${usdm(cost)} now. You can provide the rest.`,
-                severe: false,
-              },
-            }),
+            warning: partly
+              ? { text: impact ? `${rest} ${impact.text}` : rest, severe: impact?.severe ?? false }
+              : impact,
+            ...(partly && { label: t("Lend {amount}", { amount: usdm(cost) }) }),
             gets: [],
             facts: [
-              { name: `You get on ${formatTime(date, now)}`, value: usdm(notes) },
-              { name: "Interest", value: `${usdm(interest)}, ${percent(BigInt(yearly))} a year` },
+              { name: t("You get on {time}", { time: formatTime(date, now) }), value: usdm(notes) },
               {
-                name: "If you need it earlier",
-                value: "Sell at that day's rate, if providers have USDM left",
+                name: t("Interest"),
+                value: t("{amount}, {percent} a year", {
+                  amount: usdm(interest),
+                  percent: percent(BigInt(yearly)),
+                }),
+              },
+              {
+                name: t("If you need it earlier"),
+                value: t("Sell at that day's rate, if providers have USDM left"),
               },
             ],
             calls: (deadline) => [
@@ -80,11 +89,11 @@ export function sellNotes(
   address: string,
   now: number,
 ): Exchange {
-  const notes = counted(network, date, "notes");
+  const notes = counted(network, date, t("notes"));
   return {
-    verb: "Sell",
+    verb: t("Sell"),
     fixedTolerance: true,
-    payLabel: "You sell",
+    payLabel: t("You sell"),
     pays: [notes],
     gets: [network.asset("USDM")],
     available: () =>
@@ -102,11 +111,11 @@ export function sellNotes(
             pays: [{ asset: notes, amount }],
             gets: [{ asset: network.asset("USDM"), amount: out }],
             facts: [
-              { name: "Less than at the date", value: usdm(amount - out) },
-              { name: "Minimum received", value: usdm(least) },
+              { name: t("Less than at the date"), value: usdm(amount - out) },
+              { name: t("Minimum received"), value: usdm(least) },
             ],
             warning: impactWarning(discounted(amount, borrow_rate, date - now), out),
-            label: `Sell for ${usdm(out)}`,
+            label: t("Sell for {amount}", { amount: usdm(out) }),
             calls: (deadline) => [
               { contract: network.address("fixed-income"), msg: { sell: { ...sell, deadline } } },
             ],
@@ -121,8 +130,8 @@ export function sellNotes(
 export function provideTerm(network: Network, date: number, address: string, units: bigint): Exchange {
   const asset = network.asset("USDM");
   return {
-    verb: "Provide",
-    payLabel: "You provide",
+    verb: t("Provide"),
+    payLabel: t("You provide"),
     pays: [asset],
     gets: [],
     previews: ({ amount }) => [
@@ -138,9 +147,9 @@ export function provideTerm(network: Network, date: number, address: string, uni
             pays: [{ asset, amount }],
             gets: [],
             facts: [
-              { name: "Your share of the pool", value: formatShare(got, units + got) },
-              { name: "Until the date", value: "You earn the interest and fees of the pool" },
-              { name: "Can be withdrawn", value: "At any time, partly as notes" },
+              { name: t("Your share of the pool"), value: formatShare(got, units + got) },
+              { name: t("Until the date"), value: t("You earn the interest and fees of the pool") },
+              { name: t("Can be withdrawn"), value: t("At any time, partly as notes") },
             ],
             calls: (deadline) => [
               pay(
@@ -160,10 +169,10 @@ export function provideTerm(network: Network, date: number, address: string, uni
 
 /** Takes a share of the pool back. */
 export function withdrawTerm(network: Network, date: number, address: string): Exchange {
-  const units = counted(network, date, "units");
+  const units = counted(network, date, t("units"));
   return {
-    verb: "Withdraw",
-    payLabel: "You return",
+    verb: t("Withdraw"),
+    payLabel: t("You return"),
     pays: [units],
     gets: [],
     available: () =>
@@ -175,10 +184,10 @@ export function withdrawTerm(network: Network, date: number, address: string): E
           pays: [{ asset: units, amount }],
           gets: [],
           facts: [
-            { name: "You get", value: usdm(receipt.usdm) },
-            { name: "And notes, paid at the date", value: usdm(receipt.notes) },
+            { name: t("You get"), value: usdm(receipt.usdm) },
+            { name: t("And notes, paid at the date"), value: usdm(receipt.notes) },
           ],
-          label: `Withdraw ${formatExact(amount, 6)} units`,
+          label: t("Withdraw {amount} units", { amount: formatExact(amount, 6) }),
           calls: () => [
             {
               contract: network.address("fixed-income"),

@@ -1,30 +1,30 @@
 import "../ui/look/payments.css";
 
+import { allPools, balance, lossAt, parseLink, payCall, routes, type SignedInvoice } from "mars-sdk";
+import type { PaymentResponse } from "mars-sdk/schema/payments";
 import { type FormEvent, useEffect, useState } from "react";
-import { balance } from "../actions/exchange";
 import { explain } from "../actions/explain";
-import { parseLink, type SignedInvoice } from "../actions/invoice";
-import { type Cost, costs, invoiceAmount, payCall } from "../actions/pay-invoice";
+import { type Cost, costs, invoiceAmount } from "../actions/pay-invoice";
 import { formatAmount } from "../actions/preview";
 import { DEFAULT_TOLERANCE, readTolerance } from "../actions/price-limits";
-import { lossAt } from "../actions/recipient";
-import { routes } from "../actions/routes";
 import { settles } from "../actions/till";
-import { allPools } from "../chain/lists";
-import type { PaymentResponse } from "../chain/schema/payments";
+import { rich, t } from "../i18n";
 import { formatExact } from "../money/amount";
 import { formatCountdown, formatTime } from "../money/time";
 import { ActionButton, ActionStatus } from "../ui/action-button";
 import { AmountField, BalanceAfter } from "../ui/amount-field";
 import { Answer, together } from "../ui/answer";
+import { Connect } from "../ui/connect";
 import { Facts } from "../ui/facts";
-import { useAccount, useAnswer, useAnswers, useApp, useNextTime, useNow, useTitle } from "../ui/hooks";
+import { GetAsset } from "../ui/get-asset";
+import { useAccount, useAnswer, useApp, useNextTime, useNow, useSteadyAnswers, useTitle } from "../ui/hooks";
+import { isHandheld, KeplrLink } from "../ui/keplr-link";
 import { ShopName, ShopWarnings } from "../ui/shop";
 import { Warning } from "../ui/warning";
 
 /** What a payment link opens. */
 export default function Pay() {
-  useTitle("Payment");
+  useTitle(t("Payment"));
   const { network } = useApp();
   const [link, set] = useState(location.href);
   useEffect(() => {
@@ -37,7 +37,7 @@ export default function Pay() {
   if (signed.chainId !== network.file.chain_id || signed.contract !== network.address("payments")) {
     return (
       <div className="lead">
-        <h1>This payment is for another network</h1>
+        <h1>{t("This payment is for another network")}</h1>
       </div>
     );
   }
@@ -53,15 +53,15 @@ function Paste({ open }: { open: (link: string) => void }) {
   return (
     <>
       <div className="lead">
-        <h1>Pay a shop</h1>
+        <h1>{t("Pay a shop")}</h1>
       </div>
       <form className="input narrow" onSubmit={submit}>
-        <label htmlFor="link">Payment link</label>
+        <label htmlFor="link">{t("Payment link")}</label>
         <input id="link" value={typed} onChange={(event) => type(event.target.value.trim())} />
         <button type="submit" className="button quiet" disabled={parseLink(typed) === undefined}>
-          Open
+          {t("Open")}
         </button>
-        <p className="dim">Or scan the code that the shop shows with the camera of your phone.</p>
+        <p className="dim">{t("Or scan the code that the shop shows with the camera of your phone.")}</p>
       </form>
     </>
   );
@@ -74,28 +74,41 @@ function Payment({ signed }: { signed: SignedInvoice }) {
   const seller = useAnswer(network.query("payments", { merchant: { merchant } }));
   const invoice = useAnswer(network.query("payments", { invoice: { merchant, id } }));
   return (
-    <Answer of={together(seller, invoice)} height="30rem">
+    <Answer
+      of={together(seller, invoice)}
+      height="30rem"
+      missing={<h1>{t("The shop of this link does not exist")}</h1>}
+    >
       {([shop, { payment }]) => (
         <article className="payment stack">
           <div>
             <p>
-              <ShopName shop={shop} /> {payment ? "was paid" : "asks for"}
+              {payment
+                ? rich("{shop} was paid", { shop: <ShopName shop={shop} /> })
+                : rich("{shop} asks for", { shop: <ShopName shop={shop} /> })}
             </p>
             <h1>{invoiceAmount(payment ?? signed.invoice)}</h1>
             <p className="dim">
-              Invoice {id}
-              {!payment && (now <= expiry ? `, valid for ${formatCountdown(expiry - now)}` : ", expired")}
+              {payment
+                ? t("Invoice {id}", { id })
+                : now <= expiry
+                  ? t("Invoice {id}, valid for {duration}", { id, duration: formatCountdown(expiry - now) })
+                  : t("Invoice {id}, expired", { id })}
             </p>
           </div>
           <p className="dim">
-            The money goes to <span className="address">{shop.details.payout}</span>. Names of shops are not
-            unique: compare the address if you do not know the shop.
+            {rich(
+              "The money goes to <address>{payout}</address>. Names of shops are not unique: compare the address if you do not know the shop.",
+              { payout: shop.details.payout },
+            )}
           </p>
           <ShopWarnings shop={shop} />
           {payment && !settles(payment, signed.invoice) && (
             <p className="note bad" role="alert">
-              <b>The amount of this link, {invoiceAmount(signed.invoice)}, was not paid.</b> Ask the shop for
-              a new invoice.
+              {rich(
+                "<b>The amount of this link, {amount}, was not paid.</b> Ask the shop for a new invoice.",
+                { amount: invoiceAmount(signed.invoice) },
+              )}
             </p>
           )}
           {payment ? (
@@ -117,14 +130,18 @@ function Paid({ payment: { time, payer, asset, amount, refunded } }: { payment: 
   const paid = formatAmount({ asset: network.assetOf(asset), amount: BigInt(amount) });
   return (
     <p className="note good" role="status">
-      <b>Paid on {formatTime(time, now)}</b> by {payer === you ? "you" : `…${payer.slice(-5)}`}, with {paid}
-      {refunded !== "0" && `. ${formatExact(BigInt(refunded), 6)} USDM were refunded`}.
+      {rich("<b>Paid on {time}</b> by {payer}, with {paid}.", {
+        time: formatTime(time, now),
+        payer: payer === you ? t("you") : `…${payer.slice(-5)}`,
+        paid,
+      })}{" "}
+      {refunded !== "0" && t("{amount} USDM were refunded.", { amount: formatExact(BigInt(refunded), 6) })}
     </p>
   );
 }
 
 function Form({ signed }: { signed: SignedInvoice }) {
-  const { network } = useApp();
+  const { link, network } = useApp();
   const account = useAccount();
   const now = useNow();
   const usdm = network.asset("USDM");
@@ -137,7 +154,9 @@ function Form({ signed }: { signed: SignedInvoice }) {
   const asset = assets.find((each) => each.key === key) ?? usdm;
   const [tolerance, setTolerance] = useState(DEFAULT_TOLERANCE);
   const slippage = readTolerance(tolerance);
-  const answers = useAnswers(asset === usdm ? [] : costs(network, pools, asset, signed, slippage.points));
+  const answers = useSteadyAnswers(
+    asset === usdm ? [] : costs(network, pools, asset, signed, slippage.points),
+  );
   const exact: Cost = { route: [], amount: BigInt(signed.invoice.usdm) };
   const cost = asset === usdm ? exact : cheapest(answers.filter((answer) => !answer.stale));
   const verdict = useAnswer(
@@ -155,23 +174,29 @@ function Form({ signed }: { signed: SignedInvoice }) {
   );
   const swap = cost?.swap;
   const expected = swap?.pays[0]?.amount ?? cost?.amount;
-  const stale = verdict.stale === true || answers.some((answer) => answer.stale);
-  const unpayable = cost === undefined && !stale && answers.length > 0;
+  const stale = (cost !== undefined && verdict.value === undefined) || answers.some((answer) => answer.stale);
+  const failure = [verdict, ...answers].find(({ error }) => error !== undefined)?.error;
+  const unpayable = failure === undefined && cost === undefined && !stale && answers.length > 0;
   const [agreedFor, agree] = useState<string>();
   const agreed = agreedFor === asset.key;
   const had = useAnswer(account && balance(account.address, asset)).value;
   const refusal = verdict.value?.refusal;
   const short = had !== undefined && cost !== undefined && had < cost.amount;
   const words = short
-    ? { problem: `You have ${formatAmount({ asset, amount: had })}.`, advice: "Pay with another asset." }
+    ? {
+        problem: t("You have {amount}.", { amount: formatAmount({ asset, amount: had }) }),
+        advice: t("Pay with another asset."),
+      }
     : refusal
       ? explain(refusal, now)
-      : undefined;
+      : failure !== undefined
+        ? { problem: t("There is no quote for this."), advice: failure }
+        : undefined;
 
   return (
     <section className="slip">
       <AmountField
-        label="You pay"
+        label={t("You pay")}
         value={expected === undefined ? "" : formatExact(expected, asset.decimals)}
         assets={assets}
         asset={asset}
@@ -184,11 +209,14 @@ function Form({ signed }: { signed: SignedInvoice }) {
         {words && (
           <p className="note bad">
             <b>{words.problem}</b> {words.advice}
+            {short && <GetAsset asset={asset} />}
           </p>
         )}
         {unpayable && (
           <p className="note bad">
-            The pools cannot swap this much {asset.symbol} now. Pay with another asset.
+            {t("The pools cannot swap this much {symbol} now. Pay with another asset.", {
+              symbol: asset.symbol,
+            })}
           </p>
         )}
         {swap && (
@@ -196,28 +224,35 @@ function Form({ signed }: { signed: SignedInvoice }) {
             <Facts of={swap} tolerance={tolerance} set={setTolerance} />
             <Warning
               of={swap}
-              verb="Pay"
+              verb={t("Pay")}
               agreed={agreed}
               agree={(yes) => agree(yes ? asset.key : undefined)}
             />
           </>
         )}
       </div>
-      <ActionButton
-        place={`pay ${signed.invoice.merchant} ${signed.invoice.id}`}
-        statusElsewhere
-        disabled={
-          cost === undefined ||
-          words !== undefined ||
-          !verdict.value?.receipt ||
-          stale ||
-          (swap !== undefined && slippage.problem !== undefined) ||
-          (swap?.warning?.severe === true && !agreed)
-        }
-        calls={(deadline) => (cost ? [payCall(network, asset, signed, cost, deadline)] : [])}
-      >
-        Pay {invoiceAmount(signed.invoice)}
-      </ActionButton>
+      {account === undefined && isHandheld() && link.found().length === 0 ? (
+        <div className="stack">
+          <KeplrLink />
+          <Connect />
+        </div>
+      ) : (
+        <ActionButton
+          place={`pay ${signed.invoice.merchant} ${signed.invoice.id}`}
+          statusElsewhere
+          disabled={
+            cost === undefined ||
+            words !== undefined ||
+            !verdict.value?.receipt ||
+            stale ||
+            (swap !== undefined && slippage.problem !== undefined) ||
+            (swap?.warning?.severe === true && !agreed)
+          }
+          calls={(deadline) => (cost ? [payCall(network, asset, signed, cost, deadline)] : [])}
+        >
+          {t("Pay {amount}", { amount: invoiceAmount(signed.invoice) })}
+        </ActionButton>
+      )}
     </section>
   );
 }

@@ -1,7 +1,10 @@
-import type { AssetId, Network } from "../chain/network";
+import type { AssetId, Network } from "mars-sdk";
+
 import { humanize } from "../chain/words";
+import { rich, t } from "../i18n";
 import { formatTime } from "../money/time";
 import { messagesOf, SHAPES } from "../proposal/shapes";
+import { Answer, together } from "./answer";
 import { useAnswer, useAnswers, useApp, useNow } from "./hooks";
 import type { Pausing } from "./schema-form";
 
@@ -15,7 +18,7 @@ const PAUSING = Object.keys(SHAPES).filter(
 function switched(network: Network, of: unknown): string {
   if (typeof of === "string") return humanize(of);
   const [kind = "", what] = Object.entries(of as object)[0] ?? [];
-  return `${kind} ${typeof what === "object" ? network.assetOf(what as AssetId).symbol : `in pool ${what}`}`;
+  return `${kind} ${typeof what === "object" ? network.assetOf(what as AssetId).symbol : typeof what === "number" ? t("in pool {what}", { what }) : what}`;
 }
 
 /** Everything that is paused in any contract. */
@@ -24,7 +27,8 @@ export function Pauses() {
   const now = useNow();
   const contracts = PAUSING.filter((name) => network.has(name));
   const answers = useAnswers(contracts.map((name) => network.query(name, { pauses: {} })));
-  const prices = useAnswer(network.query("oracle", { sources: { limit: 40 } })).value?.sources ?? [];
+  const sources = useAnswer(network.query("oracle", { sources: { limit: 40 } }));
+  const prices = sources.value?.sources ?? [];
   const paused: Paused[] = contracts.flatMap((contract, at) =>
     (answers[at]?.value?.pauses ?? [])
       .filter((entry) => entry.paused)
@@ -33,19 +37,30 @@ export function Pauses() {
   for (const { asset, switch: state } of prices) {
     const until = state.pause?.until;
     if (!state.pause || (until != null && until <= now)) continue;
-    paused.push({ contract: "oracle", what: `the price of ${network.assetOf(asset).symbol}`, until });
+    paused.push({
+      contract: "oracle",
+      what: t("the price of {symbol}", { symbol: network.assetOf(asset).symbol }),
+      until,
+    });
   }
   return (
     <section>
-      <h2>Pauses</h2>
+      <h2>{t("Pauses")}</h2>
       {paused.length === 0 ? (
-        <p className="dim">Nothing is paused.</p>
+        <Answer of={together(sources, ...answers)} height="2rem">
+          {() => <p className="dim">{t("Nothing is paused.")}</p>}
+        </Answer>
       ) : (
         <ul>
           {paused.map(({ contract, what, until }) => (
             <li key={contract + what}>
-              <b>{what}</b> in the {contract},{" "}
-              {until ? `by the guardian until ${formatTime(until, now)}` : "until the MarsDAO unpauses it"}
+              {until
+                ? rich("<b>{what}</b> in the {contract}, by the guardian until {time}", {
+                    what,
+                    contract,
+                    time: formatTime(until, now),
+                  })
+                : rich("<b>{what}</b> in the {contract}, until the MarsDAO unpauses it", { what, contract })}
             </li>
           ))}
         </ul>

@@ -1,7 +1,9 @@
+import { claimsOf } from "mars-sdk";
+import type { ClaimEntry } from "mars-sdk/schema/treasury";
+
 import { exitClaim } from "../actions/exit";
 import { formatAmount } from "../actions/preview";
-import { claimsOf } from "../chain/lists";
-import type { ClaimEntry } from "../chain/schema/treasury";
+import { listOf, rich, t } from "../i18n";
 import { format, formatExact } from "../money/amount";
 import { formatTime } from "../money/time";
 import { ActionButton, ActionStatus } from "./action-button";
@@ -26,8 +28,8 @@ export function Queue() {
     <section className="stack">
       <h2>
         {queue.waiting === "0"
-          ? "The queue is empty"
-          : `${format(BigInt(queue.waiting), 6)} USDM in the queue`}
+          ? t("The queue is empty")
+          : t("{amount} USDM in the queue", { amount: format(BigInt(queue.waiting), 6) })}
       </h2>
       <ActionStatus place="queue" />
       {mine?.map((claim) => (
@@ -40,7 +42,7 @@ export function Queue() {
           quiet
           calls={[{ contract: treasury, msg: { settle: { limit: MAX_SETTLED } } }]}
         >
-          Pay out {format(pays, 6)} USDM
+          {t("Pay out {amount} USDM", { amount: format(pays, 6) })}
         </ActionButton>
       )}
     </section>
@@ -51,29 +53,37 @@ function Claim({ claim, head }: { claim: ClaimEntry; head: number }) {
   const { network } = useApp();
   const now = useNow();
   const { value } = useAnswer(network.query("treasury", { simulate_cancel: { id: claim.id } }));
-  const fee = BigInt(value?.receipt?.fee ?? 0);
+  const fee = value?.receipt ? BigInt(value.receipt.fee) : undefined;
   const exit = useAnswer(exitClaim(network, claim.id)).value;
-  const ahead = claim.id - head;
+  const ahead = Math.max(0, claim.id - head);
   return (
     <div className="claim">
       <p>
-        <b>Your {formatExact(BigInt(claim.usdm), 6)} USDM</b>{" "}
-        {ahead > 0 ? (ahead === 1 ? "are second in line." : `have ${ahead} claims ahead.`) : "are next."}{" "}
-        {fee === 0n
-          ? "Cancelling is free."
-          : `Cancelling costs ${formatExact(fee, 6)} USDM, and is free from ${formatTime(claim.free_from, now)}.`}
+        {rich(
+          "<b>Your {amount} USDM</b> {ahead, plural, =0 {are next} =1 {are second in line} other {have # claims ahead}}.",
+          { amount: formatExact(BigInt(claim.usdm), 6), ahead },
+        )}{" "}
+        {fee === undefined
+          ? null
+          : fee === 0n
+            ? t("Cancelling is free.")
+            : t("Cancelling costs {amount} USDM, and is free from {time}.", {
+                amount: formatExact(fee, 6),
+                time: formatTime(claim.free_from, now),
+              })}
       </p>
       <ActionButton
         place="queue"
         statusElsewhere
+        disabled={fee === undefined}
         quiet
         calls={[{ contract: network.address("treasury"), msg: { cancel: { id: claim.id } } }]}
       >
-        Cancel
+        {t("Cancel")}
       </ActionButton>
       {exit && (
         <ActionButton place="queue" statusElsewhere quiet calls={(deadline) => [exit.call(deadline)]}>
-          Exit with {exit.paid.map(formatAmount).join(" and ")}
+          {t("Exit with {list}", { list: listOf(exit.paid.map(formatAmount)) })}
         </ActionButton>
       )}
     </div>

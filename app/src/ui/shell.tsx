@@ -1,45 +1,61 @@
-import { Suspense, useEffect, useState } from "react";
+import { lazy, Suspense, useState } from "react";
 import { Link, Route, Switch, useLocation } from "wouter";
-
-import type { Connection } from "../chain/live";
-import { formatCount } from "../money/amount";
+import { rich, t } from "../i18n";
 import type { PageEntry } from "../navigation";
+import { Boundary } from "./boundary";
 import { Connect } from "./connect";
-import { useApp, useLive, useOpenPages, useTestChain } from "./hooks";
+import { Footer } from "./footer";
+import { useApp, useStore } from "./hooks";
 import { Icon } from "./marks";
+import { Missing } from "./missing";
+import { NodeStatus, NodeTrouble } from "./node-status";
+import { Rooms } from "./rooms";
+import { Sheet } from "./sheet";
+
+const Notices = lazy(() => import("./notices"));
 
 export function Shell({ pages }: { pages: PageEntry[] }) {
+  const { transactions } = useApp();
+  const [at] = useLocation();
+  const sent = useStore(transactions.watch, () => transactions.all().size > 0);
   return (
     <>
       <a className="skip" href="#main">
-        Skip to content
+        {t("Skip to content")}
       </a>
       <header>
-        <Link href="/" className="word" aria-label="Mars, overview">
+        <Link href="/" className="word" aria-label={t("Mars, overview")}>
           <img src="/icon.svg" alt="" width="26" height="26" />
           Mars
         </Link>
-        <nav aria-label="Main">
+        <nav aria-label={t("Main")}>
           {pages.map((entry) => entry.icon && <NavLink key={entry.path} entry={entry} icon={entry.icon} />)}
+          <More />
         </nav>
         <NodeStatus />
         <Connect />
       </header>
       <main id="main">
-        <Suspense fallback={<div className="wait page-wait" role="status" aria-label="Loading" />}>
-          <Switch>
-            {pages.map(({ path, page: Page }) => (
-              <Route key={path} path={path}>
-                <Page />
+        <NodeTrouble />
+        <Boundary key={at}>
+          <Suspense fallback={<div className="wait page-wait" role="status" aria-label={t("Loading")} />}>
+            <Switch>
+              {pages.map(({ path, page: Page }) => (
+                <Route key={path} path={path}>
+                  <Page />
+                </Route>
+              ))}
+              <Route>
+                <NotFound />
               </Route>
-            ))}
-            <Route>
-              <NotFound />
-            </Route>
-          </Switch>
-        </Suspense>
+            </Switch>
+          </Suspense>
+        </Boundary>
       </main>
       <Footer pages={pages} />
+      <Boundary>
+        <Suspense>{sent && <Notices />}</Suspense>
+      </Boundary>
     </>
   );
 }
@@ -49,20 +65,15 @@ function NotFound() {
   if (!network.has("treasury")) {
     return (
       <>
-        <h1>The Mars protocol is not deployed on this network yet</h1>
-        <p className="more">
-          Deploy it with <code>marsd deploy</code>, then reload this page.
-        </p>
+        <h1>{t("The Mars protocol is not deployed on this network yet")}</h1>
+        <p className="more">{rich("Deploy it with <code>marsd deploy</code>, then reload this page.")}</p>
       </>
     );
   }
   return (
-    <>
-      <h1>Page not found</h1>
-      <p className="more">
-        <Link href="/">Go to the overview</Link>
-      </p>
-    </>
+    <Missing title={t("Page not found")} href="/">
+      {t("Go to the overview")}
+    </Missing>
   );
 }
 
@@ -72,63 +83,26 @@ function NavLink({ entry, icon }: { entry: PageEntry; icon: NonNullable<PageEntr
   return (
     <Link href={entry.path} aria-current={here ? "page" : undefined}>
       <Icon name={icon} />
-      <span>
-        {entry.name}
-        {entry.subtitle && <i> &amp; {entry.subtitle}</i>}
-      </span>
+      <span className={entry.longName && "short"}>{entry.name}</span>
+      {entry.longName && <span className="long">{entry.longName}</span>}
     </Link>
   );
 }
 
-const WORDS: Partial<Record<Connection, string>> = {
-  connecting: "Connecting",
-  lost: "Node unreachable",
-  "wrong chain": "Wrong chain",
-};
-
-/** The connection to the node, and its newest block. */
-function NodeStatus() {
-  const { connection, block, chainId, rpc } = useLive();
-  const says = WORDS[connection] ?? `Block ${formatCount(block?.height ?? 0)}`;
+/** Opens the list of all other pages. */
+function More() {
+  const [open, set] = useState(false);
   return (
-    <span className="pulse" data-line={connection} title={`${chainId} at ${rpc.address}`}>
-      <i key={block?.height} />
-      <span className="pulse-word">{says}</span>
-    </span>
-  );
-}
-
-function Footer({ pages }: { pages: PageEntry[] }) {
-  const { chainId } = useLive();
-  const test = useTestChain();
-  const linked = useOpenPages(pages).filter(
-    (entry) => entry.footer === true || (entry.footer === "test chain" && test),
-  );
-  return (
-    <footer>
-      <span>{chainId}</span>
-      <span>Not audited</span>
-      {linked.map((entry) => (
-        <Link key={entry.path} href={entry.path}>
-          {entry.name}
-        </Link>
-      ))}
-      <Theme />
-    </footer>
-  );
-}
-
-const THEMES: Record<string, string> = { auto: "dark", dark: "light", light: "auto" };
-
-function Theme() {
-  const [theme, set] = useState(() => localStorage.getItem("mars.theme") ?? "auto");
-  useEffect(() => {
-    document.documentElement.dataset.theme = theme;
-    localStorage.setItem("mars.theme", theme);
-  }, [theme]);
-  return (
-    <button type="button" className="plain" onClick={() => set(THEMES[theme] ?? "auto")}>
-      Theme: {theme}
-    </button>
+    <>
+      <button type="button" aria-haspopup="dialog" onClick={() => set(true)}>
+        <Icon name="more" />
+        <span>{t("More")}</span>
+      </button>
+      {open && (
+        <Sheet title={t("More")} close={() => set(false)}>
+          <Rooms chosen={() => set(false)} />
+        </Sheet>
+      )}
+    </>
   );
 }

@@ -1,6 +1,7 @@
 import { Link } from "wouter";
-
+import { rich, t } from "../i18n";
 import { type Table, takeTable } from "../lab/table";
+import { formatDollars } from "../money/amount";
 
 /** Separates the results of `scripts/lab try` from the description of a proposal. */
 export const takeStudy = (description: string) =>
@@ -14,9 +15,14 @@ export function Study({ table, proposal }: { table: Table; proposal: number }) {
   return (
     <section>
       <h2>
-        Simulated: {count("better")} scenarios better, {count("worse")} worse
+        {t("Simulated: {better, plural, one {# scenario} other {# scenarios}} better, {worse} worse", {
+          better: count("better"),
+          worse: count("worse"),
+        })}
       </h2>
-      <p className="dim">Lowest price of USDM, and hours below $0.99.</p>
+      <p className="dim">
+        {t("Lowest price of USDM, and hours below {amount}.", { amount: formatDollars(990_000n) })}
+      </p>
       <ul className="parts">
         {changed.map(([scenario, before, after, verdict]) => (
           <li key={scenario}>
@@ -28,10 +34,16 @@ export function Study({ table, proposal }: { table: Table; proposal: number }) {
           </li>
         ))}
       </ul>
-      {same > 0 && <p className="dim">{same} others stay the same.</p>}
+      {same > 0 && (
+        <p className="dim">
+          {t("{same, plural, one {# other stays} other {# others stay}} the same.", { same })}
+        </p>
+      )}
       <p className="dim">
-        Published by the proposer. <code>scripts/lab try --proposal {proposal}</code> repeats it.{" "}
-        <Link href="/what-if">All scenarios</Link>
+        {rich(
+          "Published by the proposer. <code>scripts/lab try --proposal {proposal}</code> repeats it. <link>All scenarios</link>",
+          { proposal, link: <Link href="/what-if" /> },
+        )}
       </p>
     </section>
   );
