@@ -34,8 +34,8 @@ test("tokens and coins are sent to another chain and brought back", { timeout: 6
     const page = await stage.open("/transfer", { wallet: { account: "trader" } });
     await sees(page, "Send to orbit-local-1");
     for (const asset of ["USDM", "XMS", "USDC"]) await send(page, "7", asset, "orbit-local-1");
-    await press(page, "Bring back");
-    await sees(page, "Bring back from orbit-local-1");
+    await press(page, "Deposit");
+    await sees(page, "Deposit from orbit-local-1");
     for (const asset of ["USDM", "XMS"]) await send(page, "7", asset, "mars-local-1");
     expect(stage.faults).toEqual([]);
   } finally {

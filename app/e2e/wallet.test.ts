@@ -86,5 +86,5 @@ test("a new address gets coins on a test chain", async () => {
   await press(page, "Get test coins");
   await press(page, "Mint 1 USDM");
   await sees(page, "You minted 1 USDM for 1 USDC.");
-  expect(await page.getByText("This address has no MARS yet.").count()).toBe(0);
+  expect(await page.getByText("You need a coin for network fees.").count()).toBe(0);
 });

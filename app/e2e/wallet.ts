@@ -8,10 +8,13 @@ import published from "../../packages/marsd/assets/accounts?raw";
 import type { Keplr } from "../src/wallet/keplr";
 
 export type Script = {
+  /** A test account. Any other name is a key without funds. */
   account: string;
   /** The call that it declines. */
   reject: "" | "suggest" | "enable" | "token" | "sign";
   locked: boolean;
+  /** Its user is still reading the transaction. */
+  reading?: boolean;
   /** Signs amino JSON, like hardware wallets. */
   ledger: boolean;
   /** Milliseconds that each call takes. */
@@ -43,7 +46,7 @@ const script = (): Script => {
 const chains = new Map<string, string>();
 
 const options = (chain: string) => {
-  const index = lines.find(([, name]) => name === script().account)?.[0];
+  const index = lines.find(([, name]) => name === script().account)?.[0] ?? 1_000;
   return { prefix: chains.get(chain) ?? "mars", hdPaths: [stringToPath(`m/44'/118'/0'/0/${index}`)] };
 };
 
@@ -51,6 +54,7 @@ const options = (chain: string) => {
 async function gate(call: Script["reject"]): Promise<void> {
   const { slow, locked, reject } = script();
   await new Promise((resolve) => setTimeout(resolve, slow));
+  while (call === "sign" && script().reading) await new Promise((resolve) => setTimeout(resolve, 50));
   if (locked) throw new Error("Key store locked");
   if (reject === call) throw new Error("Request rejected");
 }

@@ -110,6 +110,12 @@ export const PAGES: PageEntry[] = [
     about: t("XMS for liquidity and trades"),
     footer: true,
   }),
+  entry("/gateway", t("USDM from another chain"), () => import("./pages/gateway"), {
+    needs: "gateway",
+    connected: true,
+    about: t("Mint or sell with one transfer"),
+    footer: true,
+  }),
   entry("/transfer", t("Other chains"), () => import("./pages/transfer"), {
     connected: true,
     about: t("Send tokens there, and bring them back"),

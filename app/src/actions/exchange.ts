@@ -11,6 +11,8 @@ import {
   type Simulation,
 } from "mars-sdk";
 
+import type { Live } from "../chain/live";
+
 /** What was entered, and into which field. */
 export type Input = {
   side: "pay" | "get";
@@ -60,6 +62,10 @@ export type Exchange = {
   fixedTolerance?: boolean;
   /** What the account can pay, where that is not its balance. */
   available?: (address: string) => Query<bigint>;
+  /** The chain that answers the previews, where it is not the one on which the transaction is signed. */
+  quotedBy?: Live;
+  /** The result goes to another chain, so the balance here does not grow. */
+  getsElsewhere?: boolean;
   /** Simulations by the contracts. `best` chooses among those that succeed; without it the first one is used. */
   previews(typed: Input): Query<Preview>[];
   best?: (outcomes: Outcome[], typed: Input) => Outcome | undefined;

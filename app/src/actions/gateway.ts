@@ -7,7 +7,7 @@ import { t } from "../i18n";
 import type { Exchange, Outcome } from "./exchange";
 import { mint } from "./mint";
 import { swap } from "./swap";
-import { RELAY_TIME, voucherOf } from "./transfer";
+import { RELAY_TIME, turned, voucherOf } from "./transfer";
 
 /** A way to the gateway from another chain, with the accepted assets that come from there. */
 export type Entrance = { other: Network; channel: Channel; assets: Asset[] };
@@ -24,8 +24,8 @@ export function entrances(network: Network, chains: ConnectedChain[], accepted: 
   });
 }
 
-const original = (other: Network, { here }: Channel, asset: Asset) =>
-  other.assets.find((each) => "native" in each.id && voucherOf(each, here).key === asset.key);
+const original = (other: Network, channel: Channel, asset: Asset) =>
+  other.assets.find((each) => "native" in each.id && voucherOf(each, channel).key === asset.key);
 
 export type Order = {
   way: "mint" | "sell";
@@ -39,7 +39,7 @@ export type Order = {
 export function throughGateway(network: Network, { other, channel, assets }: Entrance, pools: PoolResponse[], { way, owner, receiver }: Order): Exchange {
   const usdm = network.asset("USDM");
   const local = way === "mint" ? mint(network, assets) : swap(network, pools, [usdm], assets);
-  const abroad = (asset: Asset): Asset => original(other, channel, asset) ?? voucherOf(asset, channel.there, channel.here);
+  const abroad = (asset: Asset): Asset => original(other, channel, asset) ?? voucherOf(asset, turned(channel));
   const atHome = ({ key }: Asset): Asset => assets.find((each) => abroad(each).key === key) ?? usdm;
   return {
     ...local,

@@ -41,12 +41,12 @@ test("an account cannot pay more than it has", () => {
 
 test("Max leaves the fee, and stays within limits of the same unit", () => {
   const limits = [{ name: "Today", total: 10n, left: 7n, note: "" }];
-  expect(maxPayable(1_000_000n, mars, mars, [])).toBe(900_000n);
-  expect(maxPayable(50_000n, mars, mars, [])).toBe(0n);
-  expect(maxPayable(100n, usdm, mars, limits)).toBe(7n);
-  expect(maxPayable(100n, btc, mars, limits)).toBe(100n);
+  expect(maxPayable(900_000n, mars, [])).toBe(900_000n);
+  expect(maxPayable(-50_000n, mars, [])).toBe(0n);
+  expect(maxPayable(100n, usdm, limits)).toBe(7n);
+  expect(maxPayable(100n, btc, limits)).toBe(100n);
   const cap = { name: "Cap", asset: btc, total: 50n, left: 20n, note: "" };
-  expect(maxPayable(100n, btc, mars, [...limits, cap])).toBe(20n);
+  expect(maxPayable(100n, btc, [...limits, cap])).toBe(20n);
 });
 
 test("the button says what happens", () => {

@@ -7,9 +7,6 @@ import type { Exchange, Input, Outcome, Preview } from "./exchange";
 import type { Explanation } from "./explain";
 import { bindingLimit, type Limit, type Used } from "./limit";
 
-/** Left in the account for fees by Max, in base units: 0.1 MARS. */
-const KEPT_FOR_FEES = 100_000n;
-
 export const formatAmount = ({ asset, amount }: AssetAmount) =>
   `${formatExact(amount, asset.decimals)} ${asset.symbol}`;
 export const amountOf = (sums: AssetAmount[] | undefined, asset: Asset | undefined) =>
@@ -60,8 +57,7 @@ export function usedOfLimits({ outcome, refusal }: Preview, pay: Asset | undefin
 }
 
 /** The most that can be paid: the balance less fees, and within the limits where these are in the same unit. */
-export function maxPayable(had: bigint, pay: Asset, fee: Asset, limits: Limit[]): bigint {
-  const free = pay.key === fee.key ? had - KEPT_FOR_FEES : had;
+export function maxPayable(free: bigint, pay: Asset, limits: Limit[]): bigint {
   const dollars = pay.symbol === "USDM";
   const own = limits.find((limit) => limit.asset?.symbol === pay.symbol);
   const left = [dollars ? bindingLimit(limits) : undefined, own].flatMap((limit) => limit?.left ?? []);

@@ -3,7 +3,7 @@ import type { LaneResponse } from "mars-sdk/schema/bridge";
 import { decodeMessage } from "mars-sdk/wire";
 import { expect, test } from "vitest";
 
-import { answered, file, network } from "../test/network";
+import { answered, file, network, withCoins } from "../test/network";
 import type { Preview } from "./exchange";
 import { addressOn, isAddressOf, laneLimit, returnable, sendable, transfer, voucher } from "./transfer";
 
@@ -157,4 +157,16 @@ test("an address is checked, and the same key has one on each chain", () => {
   expect(isAddressOf(here, "orbit")).toBe(false);
   expect(isAddressOf(here, undefined)).toBe(true);
   expect(isAddressOf(`${there.slice(0, -1)}q`, "orbit")).toBe(false);
+});
+
+test("a token that the bridge does not carry travels as its coin", () => {
+  const home = withCoins();
+  const xms = home.asset("XMS");
+  const exchange = transfer(home, sendable(home, chain, [lane], orbit), terms);
+  const [query] = exchange.previews({ side: "pay", amount: 5n, pay: xms, get: xms, tolerance: 0n });
+  expect(query?.read(new Uint8Array()).outcome?.calls(0)).toMatchObject([{ channel: "channel-1", coin: { denom: "uxms", amount: "5" } }]);
+  expect(returnable(home, chain, [lane], orbit).slice(0, 2).map(({ asset }) => asset.id)).toEqual([
+    { native: voucher({ port: "transfer", channel: "channel-7" }, "cw20:mars1usdm") },
+    { native: voucher({ port: "transfer", channel: "channel-8" }, "uxms") },
+  ]);
 });

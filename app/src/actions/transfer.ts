@@ -1,4 +1,4 @@
-// Sends assets to another chain: USDM and XMS over the bridge, coins with the transfer module of the chain.
+// Sends assets to another chain: tokens over the bridge where it lists them, coins with the transfer module.
 
 import { sha256 } from "@cosmjs/crypto";
 import { fromBech32, toBech32 } from "@cosmjs/encoding";
@@ -17,13 +17,14 @@ import {
 import type { LaneResponse, PauseEntry, TransferMsg } from "mars-sdk/schema/bridge";
 import { toHex } from "mars-sdk/wire";
 
+import { t } from "../i18n";
 import { formatTime } from "../money/time";
 import { type Exchange, type Outcome, type Preview, preview } from "./exchange";
 import type { Limit } from "./limit";
 import { formatAmount } from "./preview";
 
 /** Time for a transfer to arrive, seconds. After that it is refunded. */
-const TIMEOUT = 1_800;
+export const RELAY_TIME = 1_800;
 
 /** An asset with the channel that it takes. */
 export type Sendable = { asset: Asset; channel: Channel };
@@ -34,17 +35,22 @@ export function voucher({ port, channel }: End, base: string): string {
   return `ibc/${toHex(sha256(path)).toUpperCase()}`;
 }
 
-const voucherOf = (asset: Asset, here: End): Asset => {
-  const base = "native" in asset.id ? asset.id.native : `cw20:${asset.id.cw20}`;
-  const id = { native: voucher(here, base) };
-  return { ...asset, id, key: `native:${id.native}` };
-};
+/** The coin in which an asset leaves through a port; undefined if it leaves as a token, over the bridge. */
+const coinAt = ({ id, coin }: Asset, port: string) => ("native" in id ? id.native : port === TRANSFER_PORT ? coin : undefined);
+
+/** An asset of the chain at the other end of a channel, as it is on this end. */
+export function voucherOf(asset: Asset, { here, there }: Channel): Asset {
+  const native = voucher(here, coinAt(asset, there.port) ?? asset.key);
+  const { symbol, name, decimals } = asset;
+  return { id: { native }, key: `native:${native}`, symbol, name, decimals };
+}
+
 /** Both chains may have a USDC. The one from the other chain is then called `USDC.orbit`, after the chain id. */
 const distinct = (asset: Asset, own: Asset[], chainId: string): Asset =>
   own.some(({ symbol }) => symbol === asset.symbol)
     ? { ...asset, symbol: `${asset.symbol}.${chainId.split("-")[0]}` }
     : asset;
-const turned = ({ here, there }: Channel): Channel => ({ here: there, there: here });
+export const turned = ({ here, there }: Channel): Channel => ({ here: there, there: here });
 const isForeign = ({ id }: Asset) => "native" in id && id.native.startsWith("ibc/");
 
 /** The channel that coins take. */
@@ -77,10 +83,11 @@ export function sendable(
   const coins = network.assets.filter(
     (asset) => "native" in asset.id && (!isForeign(asset) || came.get(asset.key) === channel.here.channel),
   );
+  const unbridged = network.assets.filter(({ coin, key }) => coin !== undefined && tokens.every(({ asset }) => asset.key !== key));
   const returning = (other?.assets ?? [])
-    .map((asset) => distinct(voucherOf(asset, channel.here), network.assets, chain.chainId))
+    .map((asset) => distinct(voucherOf(asset, channel), network.assets, chain.chainId))
     .filter((asset) => coins.every((coin) => coin.key !== asset.key));
-  return [...tokens, ...[...coins, ...returning].map((asset) => ({ asset, channel }))];
+  return [...tokens, ...[...unbridged, ...coins, ...returning].map((asset) => ({ asset, channel }))];
 }
 
 /** The same from the other chain to here: what went there, and its own coins. */
@@ -91,8 +98,8 @@ export function returnable(
   other: Network,
 ): Sendable[] {
   return sendable(network, chain, lanes, other).map(({ asset, channel }) => {
-    const own = other.assets.find((each) => voucherOf(each, channel.here).key === asset.key);
-    const there = own ?? distinct(voucherOf(asset, channel.there), other.assets, network.file.chain_id);
+    const own = other.assets.find((each) => voucherOf(each, channel).key === asset.key);
+    const there = own ?? distinct(voucherOf(asset, turned(channel)), other.assets, network.file.chain_id);
     return { asset: there, channel: turned(channel) };
   });
 }
@@ -134,33 +141,34 @@ export function transfer(
     pays: [paid],
     gets: [],
     facts: [
-      { name: "Arrives", value: "Usually within a minute" },
-      { name: "Otherwise refunded after", value: formatTime(timeout, now) },
+      { name: t("Arrives"), value: t("Usually within a minute") },
+      { name: t("Otherwise refunded after"), value: formatTime(timeout, now) },
     ],
-    label: `Send ${formatAmount(paid)}`,
+    label: t("Send {amount}", { amount: formatAmount(paid) }),
     calls,
   });
   return {
-    verb: "Send",
-    payLabel: "You send",
+    verb: t("Send"),
+    payLabel: t("You send"),
     pays: all.map(({ asset }) => asset),
     gets: [],
-    ...(receiver === undefined && { missing: `Enter an address on ${to}` }),
+    ...(receiver === undefined && { missing: t("Enter an address on {to}", { to }) }),
     previews({ pay: asset, amount }) {
       const here = all.find((each) => each.asset.key === asset.key)?.channel.here;
       if (here === undefined || receiver === undefined) return [];
       const paid = { asset, amount };
-      if ("cw20" in asset.id) {
+      const denom = coinAt(asset, here.port);
+      if (denom === undefined) {
         const msg: TransferMsg = { channel: here.channel, remote_address: receiver };
-        const question = { token: asset.id.cw20, amount: amount.toString(), transfer: msg };
+        const question = { token: asset.key.replace("cw20:", ""), amount: amount.toString(), transfer: msg };
         return [
           preview(network.query("bridge", { simulate_transfer: question }), ({ timeout }) =>
             outcome(paid, timeout, () => [pay(network.address("bridge"), paid, msg)]),
           ),
         ];
       }
-      const coin = { denom: asset.id.native, amount: amount.toString() };
-      const timeout = now + TIMEOUT;
+      const coin = { denom, amount: amount.toString() };
+      const timeout = now + RELAY_TIME;
       const left = limits.find((limit) => limit.asset?.symbol === asset.symbol)?.left;
       const tooMuch = left !== undefined && amount > left;
       const result: Preview = tooMuch
@@ -185,10 +193,10 @@ export function laneLimit(
     (entry) => entry.paused && (entry.switch as Record<string, string>)[way] === channel,
   );
   return {
-    name: way === "out" ? `${asset.symbol} that can leave` : `${asset.symbol} that can return`,
+    name: way === "out" ? t("{symbol} that can leave", { symbol: asset.symbol }) : t("{symbol} that can return", { symbol: asset.symbol }),
     asset,
     total: BigInt(capacity),
     left: paused ? 0n : BigInt(level),
-    note: paused ? "Paused at the moment." : "Refills over a day, and when tokens go the other way.",
+    note: paused ? t("Paused at the moment.") : t("Refills over a day, and when tokens go the other way."),
   };
 }

@@ -3,6 +3,7 @@ import "../ui/look/payments.css";
 import { allPools, balance, lossAt, parseLink, payCall, routes, type SignedInvoice } from "mars-sdk";
 import type { PaymentResponse } from "mars-sdk/schema/payments";
 import { type FormEvent, useEffect, useState } from "react";
+import { NetworkFee } from "../ui/network-fee";
 import { explain } from "../actions/explain";
 import { type Cost, costs, invoiceAmount } from "../actions/pay-invoice";
 import { formatAmount } from "../actions/preview";
@@ -180,6 +181,7 @@ function Form({ signed }: { signed: SignedInvoice }) {
   const [agreedFor, agree] = useState<string>();
   const agreed = agreedFor === asset.key;
   const had = useAnswer(account && balance(account.address, asset)).value;
+  const calls = (deadline: number) => (cost ? [payCall(network, asset, signed, cost, deadline)] : []);
   const refusal = verdict.value?.refusal;
   const short = had !== undefined && cost !== undefined && had < cost.amount;
   const words = short
@@ -248,7 +250,7 @@ function Form({ signed }: { signed: SignedInvoice }) {
             (swap !== undefined && slippage.problem !== undefined) ||
             (swap?.warning?.severe === true && !agreed)
           }
-          calls={(deadline) => (cost ? [payCall(network, asset, signed, cost, deadline)] : [])}
+          calls={calls}
         >
           {t("Pay {amount}", { amount: invoiceAmount(signed.invoice) })}
         </ActionButton>

@@ -1,12 +1,12 @@
-import { type ConnectedChain, connectedChains, Network, type NetworkFile, originOf } from "mars-sdk";
-import { useEffect, useMemo, useState } from "react";
+import { type ConnectedChain, Network, type NetworkFile, } from "mars-sdk";
+import { useMemo, useState } from "react";
 import { Link, useLocation, useSearch } from "wouter";
 
-import { laneChannel, laneLimit, returnable, sendable } from "../actions/transfer";
-import { openApp } from "../open-app";
-import { AccountGate } from "../ui/account-gate";
+import { rich, t } from "../i18n";
+import { appOf, ChainChoice, Elsewhere, type Reach, useReach } from "../ui/other-chains";
+import { laneChannel, laneLimit, returnable, sendable, turned } from "../actions/transfer";
 import { Answer } from "../ui/answer";
-import { type Answered, type App, AppContext, useAccount, useAnswer, useApp, useTitle } from "../ui/hooks";
+import { useAccount, useAnswer, useApp, useTitle } from "../ui/hooks";
 import { ManualReturn } from "../ui/manual-return";
 import { OwedRefunds } from "../ui/owed-refunds";
 import { Source } from "../ui/source";
@@ -14,30 +14,12 @@ import { Tabs } from "../ui/tabs";
 import { TransferForm } from "../ui/transfer-form";
 import { Transfers } from "../ui/transfers";
 
-const WAYS = { out: "Send", back: "Bring back" };
+const WAYS = { out: t("Send"), back: t("Deposit") };
 type Way = keyof typeof WAYS;
 
-/** The other chains, and the channels over which the coins of the network file came from them. */
-type Reach = { chains: ConnectedChain[]; came: Map<string, string> };
-
 export default function Transfer() {
-  useTitle("Other chains");
-  const { live, network } = useApp();
-  const [reach, set] = useState<Answered<Reach>>({});
-  useEffect(() => {
-    const read = async () => {
-      const chains = await connectedChains(live);
-      const came = new Map<string, string>();
-      for (const { id, key } of network.assets) {
-        if (!("native" in id) || !id.native.startsWith("ibc/")) continue;
-        const { channels } = await originOf(live, id.native);
-        // Coins that came over several chains have to go back the same way.
-        if (channels.length === 1) came.set(key, channels[0]?.channel ?? "");
-      }
-      set({ value: { chains, came } });
-    };
-    read().catch((error: Error) => set({ error: error.message }));
-  }, [live, network]);
+  useTitle(t("Other chains"));
+  const reach = useReach();
   return (
     <Answer
       of={reach}
@@ -45,23 +27,14 @@ export default function Transfer() {
       hasContent={({ chains }) => chains.length > 0}
       empty={
         <>
-          <h1>No other chain is connected yet</h1>
-          <p>Anyone can connect one by running a relayer.</p>
+          <h1>{t("No other chain is connected yet")}</h1>
+          <p>{t("Anyone can connect one by running a relayer.")}</p>
         </>
       }
     >
       {(found) => <Desk {...found} />}
     </Answer>
   );
-}
-
-/** The apps of other chains. They stay open, so that coming back to the page is instant. */
-const opened = new Map<string, App>();
-
-function appOf(file: NetworkFile): App {
-  const app = opened.get(file.chain_id) ?? openApp(file);
-  opened.set(file.chain_id, app);
-  return app;
 }
 
 function Desk({ chains, came }: Reach) {
@@ -75,22 +48,11 @@ function Desk({ chains, came }: Reach) {
   return (
     <>
       <div className="lead">
-        <h1>{way === "out" ? `Send to ${chain.chainId}` : `Bring back from ${chain.chainId}`}</h1>
+        <h1>{way === "out" ? t("Send to {chain}", { chain: chain.chainId }) : t("Deposit from {chain}", { chain: chain.chainId })}</h1>
         <div className="row">
-          {chains.length > 1 && (
-            <select
-              className="button quiet"
-              aria-label="Other chain"
-              value={chain.chainId}
-              onChange={(event) => choose(event.target.value)}
-            >
-              {chains.map(({ chainId }) => (
-                <option key={chainId}>{chainId}</option>
-              ))}
-            </select>
-          )}
+<ChainChoice ids={chains.map(({ chainId }) => chainId)} chosen={chain.chainId} choose={choose} />
           <Tabs
-            name="Direction"
+            name={t("Direction")}
             of={WAYS}
             chosen={way}
             choose={(next) =>
@@ -103,9 +65,7 @@ function Desk({ chains, came }: Reach) {
         <Open key={chain.chainId + way} chain={chain} came={came} way={way} file={file} />
       ) : (
         <p className="note bad">
-          <b>Nothing can pass at the moment.</b> No relayer has reported the blocks of {chain.chainId} for
-          weeks, so this chain can no longer verify them. The validators can repair it by a vote.
-        </p>
+          {rich("<b>Nothing can pass at the moment.</b> No relayer has reported the blocks of {chain} for weeks, so this chain can no longer verify them. The validators can repair it by a vote.", { chain: chain.chainId })}</p>
       )}
     </>
   );
@@ -141,7 +101,7 @@ function Open({ chain, came, way, file }: Props) {
         />
         {question && (
           <div className="more">
-            <Source of={[question]} name="these limits" />
+            <Source of={[question]} name={t("these limits")} />
           </div>
         )}
       </TransferForm>
@@ -150,12 +110,9 @@ function Open({ chain, came, way, file }: Props) {
   return (
     <>
       <InRecovery />
+      {file !== undefined && network.has("gateway") && <p className="note">{rich("Want USDM? <link>Mint it with one transfer</link>, without any coin for fees here.", { link: <Link href="/gateway" /> })}</p>}
       {other === undefined || file === undefined ? (
         <ManualReturn chain={chain} limits={limits} />
-      ) : account === undefined ? (
-        <div className="narrow">
-          <AccountGate>{null}</AccountGate>
-        </div>
       ) : (
         <Elsewhere file={file}>
           <TransferForm
@@ -165,7 +122,7 @@ function Open({ chain, came, way, file }: Props) {
             limits={limits}
           >
             <Transfers
-              channels={chain.channels.map(({ here, there }) => ({ here: there, there: here }))}
+              channels={chain.channels.map(turned)}
               to={network.file.chain_id}
               other={home}
               names={network}
@@ -177,17 +134,6 @@ function Open({ chain, came, way, file }: Props) {
   );
 }
 
-/** Shows its children with the other chain in place of this one, and the same wallet. */
-function Elsewhere({ file, children }: { file: NetworkFile; children: React.ReactNode }) {
-  const { wallet, address } = useAccount() ?? {};
-  const app = appOf(file);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another account here is another one there
-  useEffect(() => {
-    if (wallet !== undefined) void app.link.connect(wallet);
-  }, [app, wallet, address]);
-  return <AppContext value={app}>{children}</AppContext>;
-}
-
 /** In recovery, USDM is worth its share of the assets, but only on this chain. */
 function InRecovery() {
   const { network } = useApp();
@@ -196,9 +142,6 @@ function InRecovery() {
   if (!running) return null;
   return (
     <p className="band" role="alert">
-      <b>The treasury is in recovery.</b> Bring your USDM here first, then{" "}
-      <Link href="/mint?way=exit">exit to the assets</Link>. There is enough for everyone, whoever comes
-      first.
-    </p>
+      {rich("<b>The treasury is in recovery.</b> Bring your USDM here first, then <link>exit to the assets</link>. There is enough for everyone, whoever comes first.", { link: <Link href="/mint?way=exit" /> })}</p>
   );
 }

@@ -12,7 +12,7 @@ export function AccountGate({ children }: { children: ReactNode }) {
   const { network } = useApp();
   const live = useLive();
   const account = useAccount();
-  const { value: coins, stale } = useAnswer(account && bankBalances(account.address));
+  const coins = useAnswer(account && bankBalances(account.address)).value;
   if (live.connection === "wrong chain") {
     return (
       <button type="button" className="button main" disabled>
@@ -22,7 +22,7 @@ export function AccountGate({ children }: { children: ReactNode }) {
   }
   if (account === undefined) return <Connect className="button main" />;
   const unfunded =
-    coins && !stale && network.feeCoins.every(({ denom, average }) => average > 0 && !coins.get(denom));
+    coins && network.feeCoins.every(({ denom, average }) => average > 0 && !coins.get(denom));
   return unfunded ? <Unfunded address={account.address} /> : children;
 }
 

@@ -1,5 +1,6 @@
 import { type Asset, type AssetAmount, balance } from "mars-sdk";
 import { type FormEvent, type ReactNode, useEffect, useState } from "react";
+import { NetworkFee, useFeeReserve } from "./network-fee";
 import type { Exchange } from "../actions/exchange";
 import type { Limit, Used } from "../actions/limit";
 import { amountOf, buttonLabel, formatAmount, maxPayable, usedOfLimits } from "../actions/preview";
@@ -30,7 +31,7 @@ type Props = {
 
 /** The form of every exchange: what is paid, what comes back, what it costs, and the button. */
 export function ExchangeForm({ exchange, place, limits = [], using, secondary = false, children }: Props) {
-  const { network, transactions } = useApp();
+  const { transactions } = useApp();
   const account = useAccount();
   const step = useProgress(place);
   const [agreed, agree] = useState(false);
@@ -66,7 +67,8 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
     await transactions.send(place, account.address, outcome.calls);
     if (transactions.progress(place)?.stage === "done") it.type("pay", "");
   };
-  const maximum = had !== undefined && pay && maxPayable(had, pay, network.asset("MARS"), limits);
+  const reserve = useFeeReserve(exchange.available ? undefined : pay);
+  const maximum = had !== undefined && reserve !== undefined && pay && maxPayable(had - reserve, pay, limits);
   const paid = amountOf(outcome?.pays, pay);
   const beside = outcome?.pays.filter((sum) => sum.asset.key !== pay?.key) ?? [];
 
@@ -113,7 +115,7 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
           choose={choose("get")}
           stale={stale}
         >
-          {get && <HadOf asset={get} change={amountOf(outcome?.gets, get)} />}
+          {get && !exchange.getsElsewhere && <HadOf asset={get} change={amountOf(outcome?.gets, get)} />}
         </AmountField>
       ) : (
         <Several sums={outcome?.gets ?? []} />
@@ -134,6 +136,7 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
               tolerance={exchange.fixedTolerance ? undefined : it.tolerance}
               set={it.setTolerance}
             />
+{!busy(step) && <NetworkFee calls={outcome.calls} />}
             <Warning of={outcome} verb={exchange.verb} agreed={agreed} agree={agree} />
           </>
         )}

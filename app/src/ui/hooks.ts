@@ -32,8 +32,9 @@ export type Answered<T> = Answer<T> & {
 };
 
 /** Answers as of the newest block. Only the chain's responses are cached: each render converts them anew. */
-export function useAnswers<T>(questions: Query<T>[]): Answered<T>[] {
-  const { live } = useApp();
+export function useAnswers<T>(questions: Query<T>[], chain?: Live): Answered<T>[] {
+  const app = useApp();
+  const live = chain ?? app.live;
   const queries = questions.map((question) => live.watched(question.derived?.from ?? question));
   return useQueries({ queries }, live.cache).map(({ data: answer = NOTHING }, at) => {
     const turn = questions[at]?.derived?.turn;
@@ -47,8 +48,8 @@ export function useAnswers<T>(questions: Query<T>[]): Answered<T>[] {
 }
 
 /** For queries that change as people type: until all are answered, the last answers stay, marked as stale. */
-export function useSteadyAnswers<T>(questions: Query<T>[]): Answered<T>[] {
-  const answers = useAnswers(questions);
+export function useSteadyAnswers<T>(questions: Query<T>[], chain?: Live): Answered<T>[] {
+  const answers = useAnswers(questions, chain);
   const last = useRef<Answered<T>[]>([]);
   if (answers.some(({ height, error }) => height === undefined && error === undefined))
     return last.current.map((answer) => ({ ...answer, stale: true }));

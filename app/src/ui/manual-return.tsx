@@ -1,5 +1,6 @@
 import type { ConnectedChain } from "mars-sdk";
 
+import { t } from "../i18n";
 import type { Limit } from "../actions/limit";
 import { useAccount, useApp } from "./hooks";
 import { Rulers } from "./ruler";
@@ -12,20 +13,18 @@ export function ManualReturn({ chain, limits }: { chain: ConnectedChain; limits:
     <div className="desk">
       <section className="slip stack">
         <p>
-          Use a wallet that shows {chain.chainId}, such as Keplr. Choose its IBC transfer, and send the tokens
-          over the channel that they came through:
-        </p>
+          {t("Use a wallet that shows {chain}, such as Keplr, and choose its IBC transfer. Tokens that came from here must take the same channel back.", { chain: chain.chainId })}</p>
         <dl className="facts-list">
           <div>
-            <dt>Channel on {chain.chainId}</dt>
-            <dd>{[...new Set(chain.channels.map(({ there }) => there.channel))].join(" or ")}</dd>
+            <dt>{t("Channel on {chain}", { chain: chain.chainId })}</dt>
+            <dd>{[...new Set(chain.channels.map(({ there }) => there.channel))].join(", ")}</dd>
           </div>
           <div>
-            <dt>Receiver</dt>
-            <dd className="address">{address ?? `your address on ${network.file.chain_id}`}</dd>
+            <dt>{t("Receiver")}</dt>
+            <dd className="address">{address ?? t("your address on {chain}", { chain: network.file.chain_id })}</dd>
           </div>
         </dl>
-        <p className="dim">Leave the memo empty. What cannot be paid out here is refunded there.</p>
+        <p className="dim">{t("Leave the memo empty. What cannot be paid out here is refunded there.")}</p>
       </section>
       <section className="limits">
         <Rulers limits={limits} used={{}} />

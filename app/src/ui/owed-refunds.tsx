@@ -1,52 +1,34 @@
-import { allOwed, type Network } from "mars-sdk";
-import { useEffect, useState } from "react";
+import { allOwed, } from "mars-sdk";
 
-import type { Live } from "../chain/live";
-import { formatExact } from "../money/amount";
+import { rich, t } from "../i18n";
+import { formatAmount } from "../actions/preview";
 import { ActionButton, ActionStatus } from "./action-button";
-import { useAccount, useApp, useLive } from "./hooks";
-
-/** What the bridge owes an account in a token. The contract lists debts by owner. */
-async function owedTo(live: Live, network: Network, token: string, owner: string): Promise<bigint> {
-  const { owed } = await live.query(allOwed(network, token));
-  return BigInt(owed.find((entry) => entry.owner === owner)?.amount ?? 0);
-}
+import { useAccount, useApp, useAnswers } from "./hooks";
 
 /** Refunds of this account that could not be paid. */
 export function OwedRefunds({ tokens }: { tokens: string[] }) {
-  const { live, network } = useApp();
+  const { network } = useApp();
   const owner = useAccount()?.address;
-  const height = useLive().block?.height;
-  const [owed, set] = useState<{ token: string; amount: bigint }[]>([]);
-  const asked = tokens.join();
-  useEffect(() => {
-    if (owner === undefined || height === undefined || asked === "") return;
-    Promise.all(
-      asked.split(",").map(async (token) => ({ token, amount: await owedTo(live, network, token, owner) })),
-    ).then(
-      (all) => set(all.filter(({ amount }) => amount > 0n)),
-      () => {},
-    );
-  }, [live, network, owner, height, asked]);
+  const lists = useAnswers(owner === undefined ? [] : tokens.map((token) => allOwed(network, token)));
+  const owed = tokens.flatMap((token, at) => {
+    const units = BigInt(lists[at]?.value?.owed.find((entry) => entry.owner === owner)?.amount ?? 0);
+    return units > 0n ? { token, units } : [];
+  });
   return (
     <>
-      {owed.map(({ token, amount }) => {
-        const { symbol, decimals } = network.assetOf({ cw20: token });
+      {owed.map(({ token, units }) => {
+        const amount = formatAmount({ asset: network.assetOf({ cw20: token }), amount: units });
         return (
           <section key={token} className="stack">
             <p className="note">
-              <b>
-                {formatExact(amount, decimals)} {symbol} are owed to you.
-              </b>{" "}
-              A transfer did not arrive, and its refund could not be paid at once.
-            </p>
+              {rich("<b>{amount} are owed to you.</b> A transfer did not arrive, and its refund could not be paid at once.", { amount })}</p>
             <ActionButton
               place="claim refund"
               statusElsewhere
               quiet
               calls={[{ contract: network.address("bridge"), msg: { claim: { token } } }]}
             >
-              Claim {formatExact(amount, decimals)} {symbol}
+              {t("Claim {amount}", { amount })}
             </ActionButton>
           </section>
         );

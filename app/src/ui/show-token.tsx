@@ -1,5 +1,6 @@
 import { useState } from "react";
 
+import { t } from "../i18n";
 import { useAccount, useApp } from "./hooks";
 
 const SHOWN = "mars.shown";
@@ -14,10 +15,12 @@ type Props = {
 
 /** Wallets list only the tokens that were added to them. Offers that until it was done in this browser. */
 export function ShowToken({ token, name }: Props) {
-  const { link } = useApp();
-  const wallet = useAccount()?.wallet;
+  const { link, network } = useApp();
+  const wallet = useAccount()?.wallet ?? "";
   const [shown, set] = useState(() => shownTokens().includes(token));
-  if (!link.listsTokens || (shown && name !== undefined)) return null;
+  // Wallets list coins by themselves.
+  const asCoin = network.file.mars?.convert === true && network.assetOf({ cw20: token }).coin !== undefined;
+  if (asCoin || !link.listsTokens || (shown && name !== undefined)) return null;
   const show = async () => {
     await link.show(token);
     localStorage.setItem(SHOWN, JSON.stringify([...new Set([...shownTokens(), token])]));
@@ -25,7 +28,7 @@ export function ShowToken({ token, name }: Props) {
   };
   return (
     <button type="button" className="plain" onClick={() => void show().catch(() => {})}>
-      Show {name} in {wallet}
+      {name === undefined ? t("Show in {wallet}", { wallet }) : t("Show {name} in {wallet}", { name, wallet })}
     </button>
   );
 }

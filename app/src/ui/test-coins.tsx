@@ -1,6 +1,7 @@
 import { bankBalances } from "mars-sdk";
 import { useState } from "react";
 
+import { t } from "../i18n";
 import { useApp } from "./hooks";
 
 /** Coins for an account on a test chain: for fees, and to mint with. */
@@ -26,7 +27,7 @@ export function TestCoins({ address, className }: { address: string; className: 
   };
   return (
     <button type="button" className={className} disabled={asked} onClick={() => void give()}>
-      Get test coins
+      {t("Get test coins")}
     </button>
   );
 }

@@ -1,9 +1,10 @@
 import { lossAt, type Network } from "mars-sdk";
 import { type ReactNode, useId, useState } from "react";
+import { t } from "../i18n";
 import type { Limit, Used } from "../actions/limit";
 import { addressOn, isAddressOf, type Sendable, transfer } from "../actions/transfer";
 import { ExchangeForm } from "./exchange";
-import { useAccount, useApp, useNow } from "./hooks";
+import { useAccount, useApp, useNextTime } from "./hooks";
 import { Rulers } from "./ruler";
 
 type Props = {
@@ -22,7 +23,7 @@ export function TransferForm({ assets, to, there, limits, children }: Props) {
   const { network } = useApp();
   const account = useAccount()?.address;
   // The form must not change with every block.
-  const minute = Math.ceil(useNow() / 60) * 60;
+  const minute = Math.ceil(useNextTime() / 60) * 60;
   const id = useId();
   const [typed, type] = useState<string>();
   const [used, setUsed] = useState<Used>({});
@@ -47,10 +48,10 @@ export function TransferForm({ assets, to, there, limits, children }: Props) {
       <ExchangeForm exchange={exchange} place="transfer" limits={limits} using={setUsed} secondary>
         <div className="field">
           <div className="label">
-            <label htmlFor={id}>To an address on {to}</label>
+            <label htmlFor={id}>{t("To an address on {to}", { to })}</label>
             {own !== undefined && receiver !== own && (
               <button type="button" className="plain" onClick={() => type(undefined)}>
-                Mine
+               {t("Mine")}
               </button>
             )}
           </div>
@@ -66,9 +67,9 @@ export function TransferForm({ assets, to, there, limits, children }: Props) {
           />
           <div className="under">
             {receiver !== "" && !valid
-              ? (loss ?? `This is not an address on ${to}.`)
+              ? (loss ?? t("This is not an address on {to}.", { to }))
               : receiver === own && receiver !== ""
-                ? "Your own address there"
+                ? t("Your own address there")
                 : "\u00a0"}
           </div>
         </div>

@@ -1,15 +1,18 @@
 import type { Asset, Channel, Network } from "mars-sdk";
-import { useEffect, useRef, useState } from "react";
+import { useRef, } from "react";
 
+import { rich, t } from "../i18n";
 import { type Packet, type Stage, sentPackets, stageOf } from "../chain/packets";
 import { formatSignificant } from "../money/amount";
 import { formatTime } from "../money/time";
 import { Answer } from "./answer";
-import { type Answered, type App, useAccount, useApp, useLive, useNow } from "./hooks";
+import { type Answered, type App, useAccount, useApp, useLoad, useNow, useStore } from "./hooks";
 import { Steps } from "./steps";
 
 /** Transfers shown, the newest ones. */
 const SHOWN = 5;
+/** How often transfers that are on their way are looked up, in milliseconds. */
+const EVERY = 5_000;
 
 type Sent = { packet: Packet; stage: Stage };
 type Props = {
@@ -29,17 +32,17 @@ export function Transfers({ channels, to, other, names }: Props) {
   if (account === undefined) return null;
   return (
     <section>
-      <h2>Your transfers</h2>
+      <h2>{t("Your transfers")}</h2>
       <Answer
         of={answer}
         height="4rem"
         hasContent={(all) => all.length > 0}
-        empty={`You have not sent anything to ${to} yet.`}
+        empty={t("You have not sent anything to {to} yet.", { to })}
       >
         {(all) => (
           <ul className="parts">
             {all.map((sent) => (
-              <Row key={`${sent.packet.channel} ${sent.packet.sequence}`} sent={sent} to={to} names={names} />
+              <Row key={keyOf(sent.packet)} sent={sent} to={to} names={names} />
             ))}
           </ul>
         )}
@@ -49,43 +52,38 @@ export function Transfers({ channels, to, other, names }: Props) {
 }
 
 function useTransfers(channels: Channel[], other: App | undefined): Answered<Sent[]> {
-  const { live } = useApp();
+  const { live, transactions } = useApp();
   const address = useAccount()?.address;
-  const height = useLive().block?.height;
-  const [answer, set] = useState<Answered<Sent[]>>({});
-  const ended = useRef(new Map<string, Stage>());
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the channels of a chain do not change while it is shown
-  useEffect(() => {
-    if (address === undefined || height === undefined) return;
-    const follow = async (packet: Packet, channel: Channel): Promise<Sent> => {
-      const key = `${packet.channel} ${packet.sequence}`;
-      const stage = ended.current.get(key) ?? (await stageOf(packet, channel, live, other?.live));
-      if (stage === "arrived" || stage === "refunded") ended.current.set(key, stage);
-      return { packet, stage };
-    };
-    const read = async () => {
-      const found = await Promise.all(
-        channels.map(async (channel) =>
-          (await sentPackets(live, address, channel)).map((packet) => ({ packet, channel })),
-        ),
-      );
-      const newest = found.flat().sort((a, b) => b.packet.height - a.packet.height);
-      return Promise.all(newest.slice(0, SHOWN).map(({ packet, channel }) => follow(packet, channel)));
-    };
-    read().then(
-      (value) => set({ value }),
-      (error: Error) => set((last) => ({ ...last, error: error.message })),
+  const steps = [...useStore(transactions.watch, transactions.all).values()];
+  const newest = useRef(0);
+  newest.current = Math.max(newest.current, ...steps.map((step) => (step.stage === "done" ? step.height : 0)));
+  const list = async () => {
+    const found = await Promise.all(
+      channels.map(async (channel) => (await sentPackets(live, address ?? "", channel)).map((packet) => ({ packet, channel }))),
     );
-  }, [live, other, address, height]);
-  return answer;
+    return found.flat().sort((a, b) => b.packet.height - a.packet.height).slice(0, SHOWN);
+  };
+  // The list is large, so it is read after each transaction from this browser, and otherwise rarely.
+  const { value: sent, ...listed } = useLoad(["packets", address, channels, newest.current], address ? list : undefined, { every: 60_000 });
+  const ended = useRef(new Map<string, Stage>());
+  const follow = async ({ packet, channel }: { packet: Packet; channel: Channel }): Promise<Sent> => {
+    const stage = ended.current.get(keyOf(packet)) ?? (await stageOf(packet, channel, live, other?.live));
+    if (stage === "arrived" || stage === "refunded") ended.current.set(keyOf(packet), stage);
+    return { packet, stage };
+  };
+  const keys = sent?.map(({ packet }) => keyOf(packet));
+  const stages = useLoad(["stages", keys], sent && (() => Promise.all(sent.map(follow))), { every: EVERY });
+  return sent === undefined ? listed : stages;
 }
+
+const keyOf = ({ channel, sequence }: Packet) => `${channel} ${sequence}`;
 
 /** The asset of a packet: one of the sending chain, or what came from the other one and returns. */
 function assetOf(network: Network, names: Network | undefined, denom: string): Asset {
   const [, , returning] = /^transfer\/(channel-\d+)\/(.+)$/.exec(denom) ?? [];
   const base = returning ?? denom;
-  const key = base.startsWith("cw20:") ? base : `native:${base}`;
-  return (returning === undefined ? network : (names ?? network)).assetOf(key);
+  const origin = returning === undefined ? network : (names ?? network);
+  return base.startsWith("cw20:") ? origin.assetOf(base) : origin.assetOfCoin(base);
 }
 
 function Row({ sent, to, names }: { sent: Sent; to: string; names: Network | undefined }) {
@@ -96,17 +94,13 @@ function Row({ sent, to, names }: { sent: Sent; to: string; names: Network | und
   return (
     <li>
       <span>
-        <b>
-          {formatSignificant(packet.amount, asset.decimals)} {asset.symbol}
-        </b>{" "}
-        to …{packet.receiver.slice(-5)}
-      </span>
-      {stage === "arrived" && <span>Arrived on {to}</span>}
-      {stage === "refunded" && <span>Refunded</span>}
+{rich("<b>{amount}</b> to …{receiver}", { amount: `${formatSignificant(packet.amount, asset.decimals)} ${asset.symbol}`, receiver: packet.receiver.slice(-5) })}      </span>
+      {stage === "arrived" && <span>{t("Arrived on {to}", { to })}</span>}
+      {stage === "refunded" && <span>{t("Refunded")}</span>}
       {(stage === "sent" || stage === "delivered") && (
         <>
-          <span className="dim">Refunded unless it arrives by {formatTime(packet.timeout, now)}</span>
-          <Steps names={["Sent", `Delivered to ${to}`, "Confirmed"]} at={stage === "sent" ? 0 : 1} />
+          <span className="dim">{t("Refunded unless it arrives by {time}", { time: formatTime(packet.timeout, now) })}</span>
+          <Steps names={[t("Sent"), t("Delivered to {to}", { to }), t("Confirmed")]} at={stage === "sent" ? 0 : 1} />
         </>
       )}
     </li>

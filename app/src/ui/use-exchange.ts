@@ -40,7 +40,7 @@ export function useExchange(exchange: Exchange, secondary: boolean, sent: boolea
   };
   const asked = typed !== undefined && amount > 0n;
   const previews = asked ? exchange.previews(typed) : [];
-  const answers = useSteadyAnswers(previews);
+  const answers = useSteadyAnswers(previews, exchange.quotedBy);
   const settled = asked
     ? choosePreview(
         exchange,

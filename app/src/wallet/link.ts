@@ -70,8 +70,13 @@ export class WalletLink {
     this.set({ state: "idle" });
   }
 
+  /** False while the account is only remembered from the last visit. */
+  get enabled(): boolean {
+    return this.connected !== undefined;
+  }
+
   /** Unlocks the wallet if necessary. Fails with `AccountChanged` unless its account is still `address`. */
-  async confirm(address: string): Promise<Keplr> {
+  private async confirm(address: string): Promise<Keplr> {
     if (this.wallet.state !== "connected") throw new Error(t("No wallet is connected."));
     const wallet = this.connected ?? (await this.enable(this.wallet.account.wallet));
     if (this.wallet.account.address !== address) throw new AccountChanged();
