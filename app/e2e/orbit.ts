@@ -4,9 +4,8 @@
 import type { Event } from "mars-sdk";
 import { toBase64, toHex } from "mars-sdk/wire";
 import type { Page } from "playwright-core";
-
-import type { Stage } from "../src/chain/packets";
 import { channel, clientOf, message } from "../../sdk/test/protobuf";
+import type { Stage } from "../src/chain/packets";
 import type { Chain } from "./chain";
 
 const utf8 = (text: string) => new TextEncoder().encode(text);

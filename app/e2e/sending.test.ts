@@ -7,7 +7,8 @@ import { press, sees, type } from "./act";
 import { staged } from "./stage";
 
 const stage = staged();
-const at = (page: Page, step: string) => page.locator("[aria-current=step]").filter({ hasText: step }).waitFor();
+const at = (page: Page, step: string) =>
+  page.locator("[aria-current=step]").filter({ hasText: step }).waitFor();
 
 test("a transaction whose response is lost is looked for, also after a reload, and the next one waits", async () => {
   const { chain } = stage();

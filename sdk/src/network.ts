@@ -134,10 +134,6 @@ export class Network {
     }
   }
 
-  get rpc(): string {
-    return this.file.apis.rpc[0]?.address ?? "";
-  }
-
   get rpcs(): string[] {
     return this.file.apis.rpc.map(({ address }) => address);
   }

@@ -1,9 +1,8 @@
 import { expect, test } from "vitest";
-
-import { channel, clientOf, message } from "./protobuf.js";
 import { connectedChains, originOf } from "../src/ibc.js";
 import type { Querier } from "../src/node.js";
 import type { Query } from "../src/query.js";
+import { channel, clientOf, message } from "./protobuf.js";
 
 const INIT = 1;
 

@@ -1,8 +1,7 @@
 import { Secp256k1, Secp256k1Signature, sha256 } from "@cosmjs/crypto";
 import { expect, test } from "vitest";
-
-import { fromHex } from "../src/wire.js";
 import { newKey, parseLink, publicKey, signedLink } from "../src/invoice.js";
+import { fromHex } from "../src/wire.js";
 
 const invoice = { merchant: 1, id: "A-1001", usdm: "12500000", expiry: 1_800_000_900 };
 const sign = (key: string) => signedLink("https://pay.test/", key, "mars-1", "mars1payments", invoice);

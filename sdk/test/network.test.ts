@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
-
-import { file } from "./network.js";
 import { Network } from "../src/network.js";
+import { file } from "./network.js";
 
 test("a listed asset never takes the symbol of another", () => {
   const { assets } = new Network(file, [

@@ -1,5 +1,5 @@
-import { Network, type NetworkFile } from "mars-sdk";
 import type { Query } from "mars-sdk";
+import { Network, type NetworkFile } from "mars-sdk";
 import { encodeFields } from "mars-sdk/wire";
 
 const coin = (base: string, symbol: string, exponent = 6) => ({

@@ -1,8 +1,7 @@
 import { expect, test } from "vitest";
-
+import { routes } from "../src/routes.js";
 import type { PoolResponse } from "../src/schema/swap.js";
 import { network } from "./network.js";
-import { routes } from "../src/routes.js";
 
 const pool = (id: number, symbols: string[], opened: number | null = 1) =>
   ({

@@ -11,22 +11,34 @@ const wallet = await DirectSecp256k1Wallet.fromKey(new Uint8Array(32).fill(1), "
 const payment = [{ to: "mars1you", coins: [{ denom: "umars", amount: "1" }] }];
 
 /** A chain without an index. `broadcast` gives the response, and puts the account's transactions into blocks. */
-async function chain(broadcast: (tx: string, blocks: string[], count: number) => unknown, override: (request: Request) => unknown = () => undefined) {
+async function chain(
+  broadcast: (tx: string, blocks: string[], count: number) => unknown,
+  override: (request: Request) => unknown = () => undefined,
+) {
   const mars = new Mars(file);
   const sender = await Sender.of(mars, wallet);
   const blocks = ["first"];
   const sent: string[] = [];
   const queries = (): Record<string, Uint8Array> => ({
-    Account: message([1, message([1, "/cosmos.auth.v1beta1.BaseAccount"], [2, message([1, sender.address], [4, blocks.length])])]),
+    Account: message([
+      1,
+      message([1, "/cosmos.auth.v1beta1.BaseAccount"], [2, message([1, sender.address], [4, blocks.length])]),
+    ]),
     AllBalances: message([1, message([1, "umars"], [2, "1000000"])]),
     Simulate: message([1, message([2, 50_000])]),
   });
   const methods: Record<string, (params: Request["params"]) => unknown> = {
-    status: () => ({ node_info: { network: file.chain_id }, sync_info: { latest_block_time: new Date().toISOString() } }),
+    status: () => ({
+      node_info: { network: file.chain_id },
+      sync_info: { latest_block_time: new Date().toISOString() },
+    }),
     abci_query: ({ path = "" }) => abci(queries()[path.split("/")[2] ?? ""] ?? "unknown", blocks.length),
     broadcast_tx_sync: ({ tx = "" }) => broadcast(tx, blocks, sent.push(tx)),
     tx: () => new Error("transaction indexing is disabled"),
-    block: ({ height }) => (Number(height) > blocks.length ? new Error("too high") : { block: { data: { txs: [blocks[Number(height) - 1]] } } }),
+    block: ({ height }) =>
+      Number(height) > blocks.length
+        ? new Error("too high")
+        : { block: { data: { txs: [blocks[Number(height) - 1]] } } },
     block_results: () => ({ txs_results: [{ code: 0, events: [] }] }),
   };
   serve(node((request) => override(request) ?? methods[request.method]?.(request.params)));
@@ -35,23 +47,34 @@ async function chain(broadcast: (tx: string, blocks: string[], count: number) =>
 
 const includes = (response: unknown) => (tx: string, blocks: string[]) => blocks.push(tx) && response;
 
-test.each([undefined, new Error("tx already exists in cache"), { code: 32, codespace: "sdk" }])("the response %o does not hide a success", async (response) => {
-  const { sender, sent } = await chain(includes(response));
-  const onUnclear = vi.fn();
-  expect(await sender.send(payment, { onUnclear })).toMatchObject({ height: 2 });
-  expect([sent.length, onUnclear.mock.calls.length]).toEqual([1, 1]);
-});
+test.each([undefined, new Error("tx already exists in cache"), { code: 32, codespace: "sdk" }])(
+  "the response %o does not hide a success",
+  async (response) => {
+    const { sender, sent } = await chain(includes(response));
+    const onUnclear = vi.fn();
+    expect(await sender.send(payment, { onUnclear })).toMatchObject({ height: 2 });
+    expect([sent.length, onUnclear.mock.calls.length]).toEqual([1, 1]);
+  },
+);
 
 test("a dropped transaction is broadcast again, byte for byte, before the next is signed", async () => {
-  const { sender, sent } = await chain((tx, blocks, count) => (count === 1 || blocks.push(tx)) && { code: 0 });
-  expect(await Promise.all([sender.send(payment), sender.send(payment)])).toMatchObject([{ height: 2 }, { height: 3 }]);
+  const { sender, sent } = await chain(
+    (tx, blocks, count) => (count === 1 || blocks.push(tx)) && { code: 0 },
+  );
+  expect(await Promise.all([sender.send(payment), sender.send(payment)])).toMatchObject([
+    { height: 2 },
+    { height: 3 },
+  ]);
   expect(sent.map((tx) => tx === sent[0])).toEqual([true, true, false]);
 });
 
 test("a transaction from another device is waited for", async () => {
   const onQueued = vi.fn();
   const { sender } = await chain(includes({ code: 0 }), ({ params }) =>
-    params.path?.endsWith("Simulate") && onQueued.mock.calls.length < 3 ? abci("account sequence mismatch, expected 2, got 1") : undefined);
+    params.path?.endsWith("Simulate") && onQueued.mock.calls.length < 3
+      ? abci("account sequence mismatch, expected 2, got 1")
+      : undefined,
+  );
   await sender.send(payment, { onQueued });
   expect(onQueued).toHaveBeenCalledTimes(3);
 });
@@ -67,7 +90,9 @@ test("a transaction whose sequence another one took is certainly not sent", asyn
 });
 
 test("a failure in a block is reported as such", async () => {
-  const { sender } = await chain(includes({ code: 0 }), ({ method }) => (method === "block_results" ? { txs_results: [{ code: 11, log: "out of gas" }] } : undefined));
+  const { sender } = await chain(includes({ code: 0 }), ({ method }) =>
+    method === "block_results" ? { txs_results: [{ code: 11, log: "out of gas" }] } : undefined,
+  );
   await expect(sender.send(payment)).rejects.toThrow(TransactionFailed);
 });
 
@@ -85,7 +110,9 @@ test("without its block the outcome is unknown, and can be found out later", asy
 
 test("a signer has nine minutes, and what has expired is not broadcast", async () => {
   const { sender, sent } = await chain(includes({ code: 0 }));
-  const taking = (minutes: number) => ({ onPlanned: () => void vi.setSystemTime(Date.now() + minutes * 60_000) });
+  const taking = (minutes: number) => ({
+    onPlanned: () => void vi.setSystemTime(Date.now() + minutes * 60_000),
+  });
   await sender.send(payment, taking(9));
   await expect(sender.send(payment, taking(10))).rejects.toMatchObject({ reason: "expired" });
   expect(sent).toHaveLength(1);

@@ -1,6 +1,16 @@
 // Mints and sells USDM from another chain. The quote comes from this chain, and the transfer is signed on that one.
 
-import { type Asset, type Channel, type ConnectedChain, gatewayOrder, mapQuery, minOut, Network, routes, TRANSFER_PORT } from "mars-sdk";
+import {
+  type Asset,
+  type Channel,
+  type ConnectedChain,
+  gatewayOrder,
+  mapQuery,
+  minOut,
+  Network,
+  routes,
+  TRANSFER_PORT,
+} from "mars-sdk";
 import type { PoolResponse } from "mars-sdk/schema/swap";
 
 import { t } from "../i18n";
@@ -19,7 +29,11 @@ export function entrances(network: Network, chains: ConnectedChain[], accepted: 
     const channels = chains.find(({ chainId }) => chainId === file.chain_id)?.channels ?? [];
     const all = channels
       .filter(({ here, there }) => here.port === TRANSFER_PORT && there.port === TRANSFER_PORT)
-      .map((channel) => ({ other, channel, assets: accepted.filter((asset) => original(other, channel, asset)) }));
+      .map((channel) => ({
+        other,
+        channel,
+        assets: accepted.filter((asset) => original(other, channel, asset)),
+      }));
     return all.find(({ assets }) => assets.length > 0) ?? [];
   });
 }
@@ -36,10 +50,16 @@ export type Order = {
 };
 
 /** The mint or the swap of this chain, in the assets of the other one. */
-export function throughGateway(network: Network, { other, channel, assets }: Entrance, pools: PoolResponse[], { way, owner, receiver }: Order): Exchange {
+export function throughGateway(
+  network: Network,
+  { other, channel, assets }: Entrance,
+  pools: PoolResponse[],
+  { way, owner, receiver }: Order,
+): Exchange {
   const usdm = network.asset("USDM");
   const local = way === "mint" ? mint(network, assets) : swap(network, pools, [usdm], assets);
-  const abroad = (asset: Asset): Asset => original(other, channel, asset) ?? voucherOf(asset, turned(channel));
+  const abroad = (asset: Asset): Asset =>
+    original(other, channel, asset) ?? voucherOf(asset, turned(channel));
   const atHome = ({ key }: Asset): Asset => assets.find((each) => abroad(each).key === key) ?? usdm;
   return {
     ...local,
@@ -65,16 +85,25 @@ export function throughGateway(network: Network, { other, channel, assets }: Ent
           pays: [{ asset: typed.pay, amount: typed.amount }],
           gets: [{ asset: typed.get, amount }],
           // The form would ask the other chain for the sources.
-          facts: [...outcome.facts.map(({ source, ...fact }) => fact), { name: t("Arrives"), value: t("Usually within a minute") }],
+          facts: [
+            ...outcome.facts.map(({ source, ...fact }) => fact),
+            { name: t("Arrives"), value: t("Usually within a minute") },
+          ],
           calls(signedBy) {
             const deadline = signedBy + RELAY_TIME;
-            return [{ ...channel.there, coin, timeout: deadline, ...gatewayOrder(network, { ...order, deadline }) }];
+            return [
+              { ...channel.there, coin, timeout: deadline, ...gatewayOrder(network, { ...order, deadline }) },
+            ];
           },
         };
       };
-      return local.previews(input).map((query, at) =>
-        mapQuery(query, (preview) => (preview.outcome ? { outcome: ordered(preview.outcome, at) } : preview)),
-      );
+      return local
+        .previews(input)
+        .map((query, at) =>
+          mapQuery(query, (preview) =>
+            preview.outcome ? { outcome: ordered(preview.outcome, at) } : preview,
+          ),
+        );
     },
   };
 }

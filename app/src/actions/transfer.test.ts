@@ -164,8 +164,14 @@ test("a token that the bridge does not carry travels as its coin", () => {
   const xms = home.asset("XMS");
   const exchange = transfer(home, sendable(home, chain, [lane], orbit), terms);
   const [query] = exchange.previews({ side: "pay", amount: 5n, pay: xms, get: xms, tolerance: 0n });
-  expect(query?.read(new Uint8Array()).outcome?.calls(0)).toMatchObject([{ channel: "channel-1", coin: { denom: "uxms", amount: "5" } }]);
-  expect(returnable(home, chain, [lane], orbit).slice(0, 2).map(({ asset }) => asset.id)).toEqual([
+  expect(query?.read(new Uint8Array()).outcome?.calls(0)).toMatchObject([
+    { channel: "channel-1", coin: { denom: "uxms", amount: "5" } },
+  ]);
+  expect(
+    returnable(home, chain, [lane], orbit)
+      .slice(0, 2)
+      .map(({ asset }) => asset.id),
+  ).toEqual([
     { native: voucher({ port: "transfer", channel: "channel-7" }, "cw20:mars1usdm") },
     { native: voucher({ port: "transfer", channel: "channel-8" }, "uxms") },
   ]);

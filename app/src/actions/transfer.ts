@@ -36,7 +36,8 @@ export function voucher({ port, channel }: End, base: string): string {
 }
 
 /** The coin in which an asset leaves through a port; undefined if it leaves as a token, over the bridge. */
-const coinAt = ({ id, coin }: Asset, port: string) => ("native" in id ? id.native : port === TRANSFER_PORT ? coin : undefined);
+const coinAt = ({ id, coin }: Asset, port: string) =>
+  "native" in id ? id.native : port === TRANSFER_PORT ? coin : undefined;
 
 /** An asset of the chain at the other end of a channel, as it is on this end. */
 export function voucherOf(asset: Asset, { here, there }: Channel): Asset {
@@ -83,7 +84,9 @@ export function sendable(
   const coins = network.assets.filter(
     (asset) => "native" in asset.id && (!isForeign(asset) || came.get(asset.key) === channel.here.channel),
   );
-  const unbridged = network.assets.filter(({ coin, key }) => coin !== undefined && tokens.every(({ asset }) => asset.key !== key));
+  const unbridged = network.assets.filter(
+    ({ coin, key }) => coin !== undefined && tokens.every(({ asset }) => asset.key !== key),
+  );
   const returning = (other?.assets ?? [])
     .map((asset) => distinct(voucherOf(asset, channel), network.assets, chain.chainId))
     .filter((asset) => coins.every((coin) => coin.key !== asset.key));
@@ -193,7 +196,10 @@ export function laneLimit(
     (entry) => entry.paused && (entry.switch as Record<string, string>)[way] === channel,
   );
   return {
-    name: way === "out" ? t("{symbol} that can leave", { symbol: asset.symbol }) : t("{symbol} that can return", { symbol: asset.symbol }),
+    name:
+      way === "out"
+        ? t("{symbol} that can leave", { symbol: asset.symbol })
+        : t("{symbol} that can return", { symbol: asset.symbol }),
     asset,
     total: BigInt(capacity),
     left: paused ? 0n : BigInt(level),

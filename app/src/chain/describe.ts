@@ -23,6 +23,10 @@ type Formatters = {
 const day = (date = "0") => formatDate(Number(date), Number(date));
 
 const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => string> = {
+  mars_gateway_order: (s, { who, sum }) =>
+    t("{who} got {amount} through the gateway", { who: who(s.owner), amount: sum(`native:${s.denom}`, s.amount) }),
+  mars_outbox_withdrawn: (s, { who, sum }) =>
+    t("{who} got back {amount} that had not reached another chain", { who: who(s.owner), amount: sum(`native:${s.denom}`, s.amount) }),
   mars_mint: (s, { who, usdm, sum }) =>
     t("{who} minted {usdm} for {amount}", {
       who: who(s.sender),
@@ -239,6 +243,7 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
 const DETAILS = new Set([
   ...["mars_hop", "mars_epoch", "mars_message"],
   ...["mars_boost", "mars_lp_boost", "mars_term_reserve", "mars_token_reward"],
+  ...["mars_to_coins", "mars_from_coins"],
 ]);
 
 const MEANINGS: Record<string, string> = meanings;
@@ -253,7 +258,7 @@ export function describe(network: Network, events: Event[], you?: string): strin
     who: (address = "") => (address === you ? t("You") : capitalize(nameOf(network, address))),
     whom: (address = "") => (address === you ? t("you") : nameOf(network, address)),
     person: (address) => (address === you ? "you" : "other"),
-    sum: (asset = "", units) => amount(network.assetOf(asset), units),
+    sum: (asset = "", units) => amount(asset.startsWith("native:") ? network.assetOfCoin(asset.slice("native:".length)) : network.assetOf(asset), units),
     usdm: (units) => amount(network.asset("USDM"), units),
     xms: (units) => amount(network.asset("XMS"), units),
   };
@@ -268,7 +273,12 @@ export function describe(network: Network, events: Event[], you?: string): strin
       if (sentence !== undefined) return sentence(attributes, formatters);
       return (MEANINGS[name] ?? name).replace(/\.$/, "");
     });
-  return told.length > 0 ? told : transfers(events, formatters);
+  // Coins that go to or come from their own token only change their form.
+  const converts = (event: Event) => {
+    const { sender = "", recipient = "" } = event.type === "transfer" ? attributesOf(event) : {};
+    return [sender, recipient].some((cw20) => network.knownAsset({ cw20 })?.coin !== undefined);
+  };
+  return told.length > 0 ? told : transfers(events.filter((event) => !converts(event)), formatters);
 }
 
 /** Plain transfers of tokens and coins. Everything else moves tokens too, but says what for. */

@@ -20,11 +20,17 @@ const WAYS = { mint: t("Mint"), sell: t("Sell") };
 export default function Gateway() {
   useTitle(t("USDM from another chain"));
   const { network } = useApp();
-  const answer = together(useReach(), useAnswer(network.query("treasury", { assets: {} })), useAnswer(allPools(network)));
+  const answer = together(
+    useReach(),
+    useAnswer(network.query("treasury", { assets: {} })),
+    useAnswer(allPools(network)),
+  );
   return (
     <>
       <Answer of={answer} height="30rem">
-        {([{ chains }, { assets }, { pools }]) => <Desk all={entrances(network, chains, acceptedAssets(network, assets))} pools={pools} />}
+        {([{ chains }, { assets }, { pools }]) => (
+          <Desk all={entrances(network, chains, acceptedAssets(network, assets))} pools={pools} />
+        )}
       </Answer>
       <Outbox />
     </>
@@ -42,7 +48,12 @@ function Desk({ all, pools }: { all: Entrance[]; pools: PoolResponse[] }) {
     return (
       <div className="empty">
         <h1>{t("USDM from another chain")}</h1>
-        <p>{rich("This app knows no chain to mint from yet. <link>Deposit with your wallet</link>, and mint here.", { link: <Link href="/transfer?way=back" /> })}</p>
+        <p>
+          {rich(
+            "This app knows no chain to mint from yet. <link>Deposit with your wallet</link>, and mint here.",
+            { link: <Link href="/transfer?way=back" /> },
+          )}
+        </p>
       </div>
     );
   }
@@ -51,14 +62,18 @@ function Desk({ all, pools }: { all: Entrance[]; pools: PoolResponse[] }) {
   return (
     <>
       <div className="lead">
-        <h1>{way === "mint" ? t("Mint USDM from {chain}", { chain }) : t("Sell USDM from {chain}", { chain })}</h1>
+        <h1>
+          {way === "mint" ? t("Mint USDM from {chain}", { chain }) : t("Sell USDM from {chain}", { chain })}
+        </h1>
         <div className="row">
           <ChainChoice ids={ids} chosen={chain} choose={choose} />
           <Tabs name={t("Direction")} of={WAYS} chosen={way} choose={setWay} />
         </div>
       </div>
       <Elsewhere file={file}>
-        {owner && <Form key={chain + way} home={home} entrance={entrance} pools={pools} way={way} owner={owner} />}
+        {owner && (
+          <Form key={chain + way} home={home} entrance={entrance} pools={pools} way={way} owner={owner} />
+        )}
       </Elsewhere>
     </>
   );
@@ -71,7 +86,11 @@ function Form({ home, entrance, pools, way, owner }: Props) {
   const sender = useAccount()?.address;
   const [back, setBack] = useState(way === "sell");
   const chains = { here: home.network.file.chain_id, there: entrance.other.file.chain_id };
-  const exchange = throughGateway(home.network, entrance, pools, { way, owner, receiver: back ? sender : undefined });
+  const exchange = throughGateway(home.network, entrance, pools, {
+    way,
+    owner,
+    receiver: back ? sender : undefined,
+  });
   return (
     <div className="desk">
       <ExchangeForm exchange={{ ...exchange, quotedBy: home.live }} place="gateway" secondary>
@@ -84,7 +103,12 @@ function Form({ home, entrance, pools, way, owner }: Props) {
         </div>
       </ExchangeForm>
       <section className="limits">
-        <p>{t("You sign one transfer on {there}, and need no coins on {here}. If the order cannot be carried out, you get everything back on {there}.", chains)}</p>
+        <p>
+          {t(
+            "You sign one transfer on {there}, and need no coins on {here}. If the order cannot be carried out, you get everything back on {there}.",
+            chains,
+          )}
+        </p>
         <Transfers channels={[turned(entrance.channel)]} to={chains.here} other={home} names={home.network} />
       </section>
     </div>

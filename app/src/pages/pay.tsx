@@ -3,7 +3,6 @@ import "../ui/look/payments.css";
 import { allPools, balance, lossAt, parseLink, payCall, routes, type SignedInvoice } from "mars-sdk";
 import type { PaymentResponse } from "mars-sdk/schema/payments";
 import { type FormEvent, useEffect, useState } from "react";
-import { NetworkFee } from "../ui/network-fee";
 import { explain } from "../actions/explain";
 import { type Cost, costs, invoiceAmount } from "../actions/pay-invoice";
 import { formatAmount } from "../actions/preview";
@@ -20,6 +19,7 @@ import { Facts } from "../ui/facts";
 import { GetAsset } from "../ui/get-asset";
 import { useAccount, useAnswer, useApp, useNextTime, useNow, useSteadyAnswers, useTitle } from "../ui/hooks";
 import { isHandheld, KeplrLink } from "../ui/keplr-link";
+import { NetworkFee } from "../ui/network-fee";
 import { ShopName, ShopWarnings } from "../ui/shop";
 import { Warning } from "../ui/warning";
 
@@ -232,6 +232,7 @@ function Form({ signed }: { signed: SignedInvoice }) {
             />
           </>
         )}
+{cost && words === undefined && <NetworkFee calls={calls} />}
       </div>
       {account === undefined && isHandheld() && link.found().length === 0 ? (
         <div className="stack">

@@ -1,13 +1,12 @@
-import { type ConnectedChain, Network, type NetworkFile, } from "mars-sdk";
+import { type ConnectedChain, Network, type NetworkFile } from "mars-sdk";
 import { useMemo, useState } from "react";
 import { Link, useLocation, useSearch } from "wouter";
-
-import { rich, t } from "../i18n";
-import { appOf, ChainChoice, Elsewhere, type Reach, useReach } from "../ui/other-chains";
 import { laneChannel, laneLimit, returnable, sendable, turned } from "../actions/transfer";
+import { rich, t } from "../i18n";
 import { Answer } from "../ui/answer";
 import { useAccount, useAnswer, useApp, useTitle } from "../ui/hooks";
 import { ManualReturn } from "../ui/manual-return";
+import { appOf, ChainChoice, Elsewhere, type Reach, useReach } from "../ui/other-chains";
 import { OwedRefunds } from "../ui/owed-refunds";
 import { Source } from "../ui/source";
 import { Tabs } from "../ui/tabs";
@@ -48,9 +47,13 @@ function Desk({ chains, came }: Reach) {
   return (
     <>
       <div className="lead">
-        <h1>{way === "out" ? t("Send to {chain}", { chain: chain.chainId }) : t("Deposit from {chain}", { chain: chain.chainId })}</h1>
+        <h1>
+          {way === "out"
+            ? t("Send to {chain}", { chain: chain.chainId })
+            : t("Deposit from {chain}", { chain: chain.chainId })}
+        </h1>
         <div className="row">
-<ChainChoice ids={chains.map(({ chainId }) => chainId)} chosen={chain.chainId} choose={choose} />
+          <ChainChoice ids={chains.map(({ chainId }) => chainId)} chosen={chain.chainId} choose={choose} />
           <Tabs
             name={t("Direction")}
             of={WAYS}
@@ -65,7 +68,11 @@ function Desk({ chains, came }: Reach) {
         <Open key={chain.chainId + way} chain={chain} came={came} way={way} file={file} />
       ) : (
         <p className="note bad">
-          {rich("<b>Nothing can pass at the moment.</b> No relayer has reported the blocks of {chain} for weeks, so this chain can no longer verify them. The validators can repair it by a vote.", { chain: chain.chainId })}</p>
+          {rich(
+            "<b>Nothing can pass at the moment.</b> No relayer has reported the blocks of {chain} for weeks, so this chain can no longer verify them. The validators can repair it by a vote.",
+            { chain: chain.chainId },
+          )}
+        </p>
       )}
     </>
   );
@@ -110,7 +117,13 @@ function Open({ chain, came, way, file }: Props) {
   return (
     <>
       <InRecovery />
-      {file !== undefined && network.has("gateway") && <p className="note">{rich("Want USDM? <link>Mint it with one transfer</link>, without any coin for fees here.", { link: <Link href="/gateway" /> })}</p>}
+      {file !== undefined && network.has("gateway") && (
+        <p className="note">
+          {rich("Want USDM? <link>Mint it with one transfer</link>, without any coin for fees here.", {
+            link: <Link href="/gateway" />,
+          })}
+        </p>
+      )}
       {other === undefined || file === undefined ? (
         <ManualReturn chain={chain} limits={limits} />
       ) : (
@@ -142,6 +155,10 @@ function InRecovery() {
   if (!running) return null;
   return (
     <p className="band" role="alert">
-      {rich("<b>The treasury is in recovery.</b> Bring your USDM here first, then <link>exit to the assets</link>. There is enough for everyone, whoever comes first.", { link: <Link href="/mint?way=exit" /> })}</p>
+      {rich(
+        "<b>The treasury is in recovery.</b> Bring your USDM here first, then <link>exit to the assets</link>. There is enough for everyone, whoever comes first.",
+        { link: <Link href="/mint?way=exit" /> },
+      )}
+    </p>
   );
 }

@@ -21,8 +21,7 @@ export function AccountGate({ children }: { children: ReactNode }) {
     );
   }
   if (account === undefined) return <Connect className="button main" />;
-  const unfunded =
-    coins && network.feeCoins.every(({ denom, average }) => average > 0 && !coins.get(denom));
+  const unfunded = coins && network.feeCoins.every(({ denom, average }) => average > 0 && !coins.get(denom));
   return unfunded ? <Unfunded address={account.address} /> : children;
 }
 

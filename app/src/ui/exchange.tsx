@@ -1,6 +1,5 @@
 import { type Asset, type AssetAmount, balance } from "mars-sdk";
 import { type FormEvent, type ReactNode, useEffect, useState } from "react";
-import { NetworkFee, useFeeReserve } from "./network-fee";
 import type { Exchange } from "../actions/exchange";
 import type { Limit, Used } from "../actions/limit";
 import { amountOf, buttonLabel, formatAmount, maxPayable, usedOfLimits } from "../actions/preview";
@@ -12,6 +11,7 @@ import { Facts } from "./facts";
 import { GetAsset } from "./get-asset";
 import { useAccount, useAnswer, useApp, useProgress } from "./hooks";
 import { Icon } from "./marks";
+import { NetworkFee, useFeeReserve } from "./network-fee";
 import { busy, TransactionStatus } from "./transaction-status";
 import { useExchange } from "./use-exchange";
 import { Warning } from "./warning";
@@ -136,7 +136,7 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
               tolerance={exchange.fixedTolerance ? undefined : it.tolerance}
               set={it.setTolerance}
             />
-{!busy(step) && <NetworkFee calls={outcome.calls} />}
+            {!busy(step) && <NetworkFee calls={outcome.calls} />}
             <Warning of={outcome} verb={exchange.verb} agreed={agreed} agree={agree} />
           </>
         )}

@@ -1,7 +1,6 @@
 import type { ConnectedChain } from "mars-sdk";
-
-import { t } from "../i18n";
 import type { Limit } from "../actions/limit";
+import { t } from "../i18n";
 import { useAccount, useApp } from "./hooks";
 import { Rulers } from "./ruler";
 
@@ -13,7 +12,11 @@ export function ManualReturn({ chain, limits }: { chain: ConnectedChain; limits:
     <div className="desk">
       <section className="slip stack">
         <p>
-          {t("Use a wallet that shows {chain}, such as Keplr, and choose its IBC transfer. Tokens that came from here must take the same channel back.", { chain: chain.chainId })}</p>
+          {t(
+            "Use a wallet that shows {chain}, such as Keplr, and choose its IBC transfer. Tokens that came from here must take the same channel back.",
+            { chain: chain.chainId },
+          )}
+        </p>
         <dl className="facts-list">
           <div>
             <dt>{t("Channel on {chain}", { chain: chain.chainId })}</dt>
@@ -21,7 +24,9 @@ export function ManualReturn({ chain, limits }: { chain: ConnectedChain; limits:
           </div>
           <div>
             <dt>{t("Receiver")}</dt>
-            <dd className="address">{address ?? t("your address on {chain}", { chain: network.file.chain_id })}</dd>
+            <dd className="address">
+              {address ?? t("your address on {chain}", { chain: network.file.chain_id })}
+            </dd>
           </div>
         </dl>
         <p className="dim">{t("Leave the memo empty. What cannot be paid out here is refunded there.")}</p>

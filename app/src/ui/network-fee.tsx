@@ -23,7 +23,9 @@ export function NetworkFee({ calls }: { calls: Calls }) {
     const { plan } = await import("../wallet/sign");
     return (await plan({ network, rpc: live.rpc }, address ?? "", calls)).fee;
   };
-  const { value, error } = useLoad(["fee", address, key], address && settled === key ? estimate : undefined, { every: CURRENT });
+  const { value, error } = useLoad(["fee", address, key], address && settled === key ? estimate : undefined, {
+    every: CURRENT,
+  });
   if (address === undefined) return null;
   return (
     <dl className="facts-list">
@@ -42,6 +44,8 @@ export function useFeeReserve(asset: Asset | undefined): bigint | undefined {
   const denom = network.feeCoins.find((fee) => network.assetOfCoin(fee.denom).key === asset?.key)?.denom;
   const asked = account !== undefined && denom !== undefined;
   const coins = useAnswer(asked ? bankBalances(account.address) : undefined).value;
-  const prices = useLoad(["gas prices"], asked ? () => gasPrices(live, network) : undefined, { every: CURRENT }).value;
+  const prices = useLoad(["gas prices"], asked ? () => gasPrices(live, network) : undefined, {
+    every: CURRENT,
+  }).value;
   return denom === undefined ? 0n : coins && prices && feeReserve(prices, coins, denom);
 }

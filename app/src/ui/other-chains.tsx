@@ -13,7 +13,9 @@ export type Reach = { chains: ConnectedChain[]; came: Map<string, string> };
 
 export function useReach(): Answered<Reach> {
   const { live, network } = useApp();
-  const vouchers = network.assets.flatMap(({ id }) => ("native" in id && id.native.startsWith("ibc/") ? id.native : []));
+  const vouchers = network.assets.flatMap(({ id }) =>
+    "native" in id && id.native.startsWith("ibc/") ? id.native : [],
+  );
   return useLoad(["reach", vouchers], async () => {
     const [chains, origins] = await Promise.all([
       connectedChains(live),
@@ -67,10 +69,23 @@ export function Elsewhere({ file, children }: { file: NetworkFile; children: Rea
   );
 }
 
-export function ChainChoice({ ids, chosen, choose }: { ids: string[]; chosen: string; choose: (id: string) => void }) {
+export function ChainChoice({
+  ids,
+  chosen,
+  choose,
+}: {
+  ids: string[];
+  chosen: string;
+  choose: (id: string) => void;
+}) {
   if (ids.length < 2) return null;
   return (
-    <select className="button quiet" aria-label={t("Other chain")} value={chosen} onChange={(event) => choose(event.target.value)}>
+    <select
+      className="button quiet"
+      aria-label={t("Other chain")}
+      value={chosen}
+      onChange={(event) => choose(event.target.value)}
+    >
       {ids.map((id) => (
         <option key={id}>{id}</option>
       ))}

@@ -1,5 +1,4 @@
-import { bankBalances } from "mars-sdk";
-import type { ExecuteMsg } from "mars-sdk/schema/outbox";
+import { bankBalances, contractQuery } from "mars-sdk";
 
 import { formatAmount } from "../actions/preview";
 import { rich, t } from "../i18n";
@@ -10,7 +9,7 @@ import { useAccount, useAnswer, useApp } from "./hooks";
 export function Outbox() {
   const { network } = useApp();
   const account = useAccount();
-  const outbox = useAnswer(account && network.query("gateway", { outbox: { owner: account.address } })).value;
+  const outbox = useAnswer(account && contractQuery<{ address: string; exists: boolean }>(network.address("gateway"), { outbox: { owner: account.address } })).value;
   const coins = useAnswer(outbox?.exists ? bankBalances(outbox.address) : undefined).value ?? [];
   const refunds = [...coins]
     .map(([denom, amount]) => ({ denom, amount, asset: network.assetOfCoin(denom) }))
@@ -22,13 +21,19 @@ export function Outbox() {
       {outbox && refunds.length > 0 && (
         <section className="stack narrow">
           <p className="note">
-            {rich("<b>{amount} came back from another chain.</b> Withdraw it to your address here, or wait for a keeper to do that for free.", { amount })}
+            {rich(
+              "<b>{amount} came back from another chain.</b> Withdraw it to your address here, or wait for a keeper to do that for free.",
+              { amount },
+            )}
           </p>
           <ActionButton
             place="outbox"
             statusElsewhere
             quiet
-            calls={refunds.map(({ denom }) => ({ contract: outbox.address, msg: { withdraw: { denom } } satisfies ExecuteMsg }))}
+            calls={refunds.map(({ denom }) => ({
+              contract: outbox.address,
+              msg: { withdraw: { denom } },
+            }))}
           >
             {t("Withdraw {amount}", { amount })}
           </ActionButton>

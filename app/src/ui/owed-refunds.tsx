@@ -1,9 +1,8 @@
-import { allOwed, } from "mars-sdk";
-
-import { rich, t } from "../i18n";
+import { allOwed } from "mars-sdk";
 import { formatAmount } from "../actions/preview";
+import { rich, t } from "../i18n";
 import { ActionButton, ActionStatus } from "./action-button";
-import { useAccount, useApp, useAnswers } from "./hooks";
+import { useAccount, useAnswers, useApp } from "./hooks";
 
 /** Refunds of this account that could not be paid. */
 export function OwedRefunds({ tokens }: { tokens: string[] }) {
@@ -21,7 +20,11 @@ export function OwedRefunds({ tokens }: { tokens: string[] }) {
         return (
           <section key={token} className="stack">
             <p className="note">
-              {rich("<b>{amount} are owed to you.</b> A transfer did not arrive, and its refund could not be paid at once.", { amount })}</p>
+              {rich(
+                "<b>{amount} are owed to you.</b> A transfer did not arrive, and its refund could not be paid at once.",
+                { amount },
+              )}
+            </p>
             <ActionButton
               place="claim refund"
               statusElsewhere

@@ -28,7 +28,9 @@ export function ShowToken({ token, name }: Props) {
   };
   return (
     <button type="button" className="plain" onClick={() => void show().catch(() => {})}>
-      {name === undefined ? t("Show in {wallet}", { wallet }) : t("Show {name} in {wallet}", { name, wallet })}
+      {name === undefined
+        ? t("Show in {wallet}", { wallet })
+        : t("Show {name} in {wallet}", { name, wallet })}
     </button>
   );
 }

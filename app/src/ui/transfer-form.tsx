@@ -1,8 +1,8 @@
 import { lossAt, type Network } from "mars-sdk";
 import { type ReactNode, useId, useState } from "react";
-import { t } from "../i18n";
 import type { Limit, Used } from "../actions/limit";
 import { addressOn, isAddressOf, type Sendable, transfer } from "../actions/transfer";
+import { t } from "../i18n";
 import { ExchangeForm } from "./exchange";
 import { useAccount, useApp, useNextTime } from "./hooks";
 import { Rulers } from "./ruler";
@@ -51,7 +51,7 @@ export function TransferForm({ assets, to, there, limits, children }: Props) {
             <label htmlFor={id}>{t("To an address on {to}", { to })}</label>
             {own !== undefined && receiver !== own && (
               <button type="button" className="plain" onClick={() => type(undefined)}>
-               {t("Mine")}
+                {t("Mine")}
               </button>
             )}
           </div>

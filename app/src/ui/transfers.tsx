@@ -1,8 +1,7 @@
 import type { Asset, Channel, Network } from "mars-sdk";
-import { useRef, } from "react";
-
-import { rich, t } from "../i18n";
+import { useRef } from "react";
 import { type Packet, type Stage, sentPackets, stageOf } from "../chain/packets";
+import { rich, t } from "../i18n";
 import { formatSignificant } from "../money/amount";
 import { formatTime } from "../money/time";
 import { Answer } from "./answer";
@@ -56,15 +55,27 @@ function useTransfers(channels: Channel[], other: App | undefined): Answered<Sen
   const address = useAccount()?.address;
   const steps = [...useStore(transactions.watch, transactions.all).values()];
   const newest = useRef(0);
-  newest.current = Math.max(newest.current, ...steps.map((step) => (step.stage === "done" ? step.height : 0)));
+  newest.current = Math.max(
+    newest.current,
+    ...steps.map((step) => (step.stage === "done" ? step.height : 0)),
+  );
   const list = async () => {
     const found = await Promise.all(
-      channels.map(async (channel) => (await sentPackets(live, address ?? "", channel)).map((packet) => ({ packet, channel }))),
+      channels.map(async (channel) =>
+        (await sentPackets(live, address ?? "", channel)).map((packet) => ({ packet, channel })),
+      ),
     );
-    return found.flat().sort((a, b) => b.packet.height - a.packet.height).slice(0, SHOWN);
+    return found
+      .flat()
+      .sort((a, b) => b.packet.height - a.packet.height)
+      .slice(0, SHOWN);
   };
   // The list is large, so it is read after each transaction from this browser, and otherwise rarely.
-  const { value: sent, ...listed } = useLoad(["packets", address, channels, newest.current], address ? list : undefined, { every: 60_000 });
+  const { value: sent, ...listed } = useLoad(
+    ["packets", address, channels, newest.current],
+    address ? list : undefined,
+    { every: 60_000 },
+  );
   const ended = useRef(new Map<string, Stage>());
   const follow = async ({ packet, channel }: { packet: Packet; channel: Channel }): Promise<Sent> => {
     const stage = ended.current.get(keyOf(packet)) ?? (await stageOf(packet, channel, live, other?.live));
@@ -94,13 +105,22 @@ function Row({ sent, to, names }: { sent: Sent; to: string; names: Network | und
   return (
     <li>
       <span>
-{rich("<b>{amount}</b> to …{receiver}", { amount: `${formatSignificant(packet.amount, asset.decimals)} ${asset.symbol}`, receiver: packet.receiver.slice(-5) })}      </span>
+        {rich("<b>{amount}</b> to …{receiver}", {
+          amount: `${formatSignificant(packet.amount, asset.decimals)} ${asset.symbol}`,
+          receiver: packet.receiver.slice(-5),
+        })}{" "}
+      </span>
       {stage === "arrived" && <span>{t("Arrived on {to}", { to })}</span>}
       {stage === "refunded" && <span>{t("Refunded")}</span>}
       {(stage === "sent" || stage === "delivered") && (
         <>
-          <span className="dim">{t("Refunded unless it arrives by {time}", { time: formatTime(packet.timeout, now) })}</span>
-          <Steps names={[t("Sent"), t("Delivered to {to}", { to }), t("Confirmed")]} at={stage === "sent" ? 0 : 1} />
+          <span className="dim">
+            {t("Refunded unless it arrives by {time}", { time: formatTime(packet.timeout, now) })}
+          </span>
+          <Steps
+            names={[t("Sent"), t("Delivered to {to}", { to }), t("Confirmed")]}
+            at={stage === "sent" ? 0 : 1}
+          />
         </>
       )}
     </li>
