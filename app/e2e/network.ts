@@ -15,30 +15,60 @@ import { Stage } from "./stage";
 async function send(page: Page, amount: string, asset: string, to: string): Promise<void> {
   await type(page, "You send", amount, asset);
   await press(page, `Send ${amount} ${asset}`);
+  await arrival(page, `${amount} ${asset}`, to);
+}
+
+async function arrival(page: Page, amount: string, to: string): Promise<void> {
   const sent = page
     .getByRole("listitem")
-    .filter({ hasText: `${amount} ${asset} to` })
+    .filter({ hasText: `${amount} to` })
     .first();
   await sent.getByText(`Arrived on ${to}`).waitFor({ timeout: 90_000 });
 }
 
-test("tokens and coins are sent to another chain and brought back", { timeout: 600_000 }, async () => {
-  const file = process.env.MARS_NETWORK ?? expect.unreachable("MARS_NETWORK is not set");
-  const network = JSON.parse(await readFile(file, "utf8")) as NetworkFile;
+const file = process.env.MARS_NETWORK ?? expect.unreachable("MARS_NETWORK is not set");
+const network = JSON.parse(await readFile(file, "utf8")) as NetworkFile;
+
+/** Runs a story in a browser, with an app of the network. */
+const onStage = (path: string, account: string, story: (page: Page) => Promise<void>) => async () => {
   const nodes = [network, ...(network.mars.chains ?? [])].map(({ apis }) => apis.rpc[0]?.address ?? "");
   const env = { MARSD_HOME: dirname(file), MARSD_NETWORK: file };
   const [app, { app: url }] = await start<{ app: string }>(["app", "--port", "0"], env);
   const [rpc = "", ...others] = nodes;
   const stage = await Stage.of({ rpc, others, stop: async () => {} }, url, app);
   try {
-    const page = await stage.open("/transfer", { wallet: { account: "trader" } });
+    await story(await stage.open(path, { wallet: { account } }));
+    expect(stage.faults).toEqual([]);
+  } finally {
+    await stage.end();
+  }
+};
+
+test(
+  "tokens and coins are sent to another chain and brought back",
+  { timeout: 600_000 },
+  onStage("/transfer", "trader", async (page) => {
     await sees(page, "Send to orbit-local-1");
     for (const asset of ["USDM", "XMS", "USDC"]) await send(page, "7", asset, "orbit-local-1");
     await press(page, "Deposit");
     await sees(page, "Deposit from orbit-local-1");
     for (const asset of ["USDM", "XMS"]) await send(page, "7", asset, "mars-local-1");
-    expect(stage.faults).toEqual([]);
-  } finally {
-    await stage.end();
-  }
-});
+  }),
+);
+
+test(
+  "the gateway mints and sells for an account on another chain",
+  { timeout: 600_000 },
+  onStage("/gateway", "staker", async (page) => {
+    await sees(page, "Mint USDM from orbit-local-1");
+    await page.getByLabel("Receive it on orbit-local-1").check();
+    await type(page, "You pay", "37");
+    await press(page, "Mint 37 USDM");
+    await arrival(page, "37 USDC", "mars-local-1");
+    await page.getByText("Balance 37.00").waitFor({ timeout: 90_000 });
+    await press(page, "Sell");
+    await type(page, "You pay", "37");
+    await press(page, "Swap 37 USDM");
+    await arrival(page, "37 USDM", "mars-local-1");
+  }),
+);

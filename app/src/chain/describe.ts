@@ -24,9 +24,15 @@ const day = (date = "0") => formatDate(Number(date), Number(date));
 
 const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => string> = {
   mars_gateway_order: (s, { who, sum }) =>
-    t("{who} got {amount} through the gateway", { who: who(s.owner), amount: sum(`native:${s.denom}`, s.amount) }),
+    t("{who} got {amount} through the gateway", {
+      who: who(s.owner),
+      amount: sum(`native:${s.denom}`, s.amount),
+    }),
   mars_outbox_withdrawn: (s, { who, sum }) =>
-    t("{who} got back {amount} that had not reached another chain", { who: who(s.owner), amount: sum(`native:${s.denom}`, s.amount) }),
+    t("{who} got back {amount} that had not reached another chain", {
+      who: who(s.owner),
+      amount: sum(`native:${s.denom}`, s.amount),
+    }),
   mars_mint: (s, { who, usdm, sum }) =>
     t("{who} minted {usdm} for {amount}", {
       who: who(s.sender),
@@ -258,7 +264,13 @@ export function describe(network: Network, events: Event[], you?: string): strin
     who: (address = "") => (address === you ? t("You") : capitalize(nameOf(network, address))),
     whom: (address = "") => (address === you ? t("you") : nameOf(network, address)),
     person: (address) => (address === you ? "you" : "other"),
-    sum: (asset = "", units) => amount(asset.startsWith("native:") ? network.assetOfCoin(asset.slice("native:".length)) : network.assetOf(asset), units),
+    sum: (asset = "", units) =>
+      amount(
+        asset.startsWith("native:")
+          ? network.assetOfCoin(asset.slice("native:".length))
+          : network.assetOf(asset),
+        units,
+      ),
     usdm: (units) => amount(network.asset("USDM"), units),
     xms: (units) => amount(network.asset("XMS"), units),
   };
@@ -278,7 +290,12 @@ export function describe(network: Network, events: Event[], you?: string): strin
     const { sender = "", recipient = "" } = event.type === "transfer" ? attributesOf(event) : {};
     return [sender, recipient].some((cw20) => network.knownAsset({ cw20 })?.coin !== undefined);
   };
-  return told.length > 0 ? told : transfers(events.filter((event) => !converts(event)), formatters);
+  return told.length > 0
+    ? told
+    : transfers(
+        events.filter((event) => !converts(event)),
+        formatters,
+      );
 }
 
 /** Plain transfers of tokens and coins. Everything else moves tokens too, but says what for. */

@@ -232,7 +232,7 @@ function Form({ signed }: { signed: SignedInvoice }) {
             />
           </>
         )}
-{cost && words === undefined && <NetworkFee calls={calls} />}
+        {cost && words === undefined && <NetworkFee calls={calls} />}
       </div>
       {account === undefined && isHandheld() && link.found().length === 0 ? (
         <div className="stack">

@@ -9,7 +9,12 @@ import { useAccount, useAnswer, useApp } from "./hooks";
 export function Outbox() {
   const { network } = useApp();
   const account = useAccount();
-  const outbox = useAnswer(account && contractQuery<{ address: string; exists: boolean }>(network.address("gateway"), { outbox: { owner: account.address } })).value;
+  const outbox = useAnswer(
+    account &&
+      contractQuery<{ address: string; exists: boolean }>(network.address("gateway"), {
+        outbox: { owner: account.address },
+      }),
+  ).value;
   const coins = useAnswer(outbox?.exists ? bankBalances(outbox.address) : undefined).value ?? [];
   const refunds = [...coins]
     .map(([denom, amount]) => ({ denom, amount, asset: network.assetOfCoin(denom) }))

@@ -105,7 +105,9 @@ export function useExchange(exchange: Exchange, secondary: boolean, sent: boolea
       const edit = edits.current;
       const accepts = async (amount: bigint) => {
         const found = await Promise.all(
-          exchange.previews({ ...typed, side: "pay", amount }).map((each) => (exchange.quotedBy ?? live).query(each)),
+          exchange
+            .previews({ ...typed, side: "pay", amount })
+            .map((each) => (exchange.quotedBy ?? live).query(each)),
         );
         return found.some(({ outcome }) => outcome !== undefined);
       };
