@@ -1,7 +1,6 @@
 // Loans in USDM against collateral.
 
-import type { Asset, Network } from "../chain/network";
-import { mapQuery } from "../chain/query";
+import { type Asset, mapQuery, type Network, pay } from "mars-sdk";
 import type {
   CollateralEntry,
   CollateralTerms,
@@ -10,12 +9,16 @@ import type {
   Loan,
   LoanResponse,
   Params,
-} from "../chain/schema/fixed-income";
-import { format, formatExact, formatPrice, min, percent } from "../money/amount";
+  RollReceipt,
+} from "mars-sdk/schema/fixed-income";
+import { t } from "../i18n";
+import { format, formatPrice, min, percent, UNKNOWN } from "../money/amount";
 import { formatTime } from "../money/time";
-import { type AssetAmount, type Exchange, type Fact, pay, preview } from "./exchange";
-import { discounted, tolerated, usdm } from "./notes";
-import { impactWarning } from "./price-limits";
+import { type Exchange, type Fact, preview } from "./exchange";
+import { discounted, tolerated, usdm, YEAR } from "./notes";
+import { formatAmount } from "./preview";
+import { impactWarning, rateWarning } from "./price-limits";
+import { share } from "./raise";
 
 const ONE = 10n ** 18n;
 const BPS = 10_000n;
@@ -40,20 +43,25 @@ export function salePrice({ asset, terms }: Priced, { collateral, debt }: Loan):
 }
 
 /** A price in units of 10^-18 dollars. */
-export const dollars = (price: bigint) =>
-  `$${price < 10n * ONE ? formatPrice(formatExact(price, 18)) : format(price, 18)}`;
+export const dollars = (price: bigint) => `$${price < 10n * ONE ? formatPrice(price) : format(price, 18)}`;
 
 /** When the collateral would be sold, in words. */
 export function saleFact(priced: Priced, loan: Loan): Fact {
   const value =
     loan.debt === "0"
-      ? "Never, without a debt"
-      : `${priced.asset.symbol} below ${dollars(salePrice(priced, loan))}, now ${dollars(priced.price)}`;
-  return { name: "Your collateral can be sold", value };
+      ? t("Never, without a debt")
+      : t("{symbol} below {price}, now {current}", {
+          symbol: priced.asset.symbol,
+          price: dollars(salePrice(priced, loan)),
+          current: priced.price > 0n ? dollars(priced.price) : UNKNOWN,
+        });
+  return { name: t("Your collateral can be sold"), value };
 }
 
 type Terms = {
   date: number;
+  /** The yearly rate of a small loan, in bp. */
+  rate: string;
   now: number;
   borrower: string;
   /** Part of the maximum debt to borrow, in bp. Links the two amounts. */
@@ -61,13 +69,17 @@ type Terms = {
 };
 
 /** Borrows USDM. */
-export function borrow(network: Network, all: Priced[], { date, now, borrower, share }: Terms): Exchange {
+export function borrow(
+  network: Network,
+  all: Priced[],
+  { date, rate, now, borrower, share }: Terms,
+): Exchange {
   const get = network.asset("USDM");
   const part = ({ terms }: Priced) => (BigInt(terms.factor) * share) / BPS;
   return {
-    verb: "Borrow",
+    verb: t("Borrow"),
     fixedTolerance: true,
-    payLabel: "You lock",
+    payLabel: t("You lock"),
     pays: all.map(({ asset }) => asset),
     gets: [get],
     exactOut: true,
@@ -95,11 +107,23 @@ export function borrow(network: Network, all: Priced[], { date, now, borrower, s
             pays: [{ asset, amount: collateral }],
             gets: [{ asset: get, amount: BigInt(out) }],
             facts: [
-              { name: `You owe on ${formatTime(date, now)}`, value: usdm(loan.debt) },
-              { name: "Interest", value: `${usdm(interest)}, ${percent(BigInt(yearly))} a year` },
+              { name: t("You owe on {time}", { time: formatTime(date, now) }), value: usdm(loan.debt) },
+              {
+                name: t("Interest"),
+                value: t("{amount}, {percent} a year", {
+                  amount: usdm(interest),
+                  percent: percent(BigInt(yearly)),
+                }),
+              },
               saleFact(priced, loan),
-              { name: "If you repay earlier", value: "You save interest, as far as the pool has notes left" },
+              {
+                name: t("If you repay earlier"),
+                value: t("You save interest, as far as the pool has notes left"),
+              },
             ],
+            warning:
+              impactWarning(discounted(BigInt(notes), rate, date - now), BigInt(out)) ??
+              rateWarning(BigInt(rate), BigInt(yearly)),
             calls: (deadline) => [
               pay(
                 network.address("fixed-income"),
@@ -117,10 +141,6 @@ export function borrow(network: Network, all: Priced[], { date, now, borrower, s
 
 type Key = { date: number; borrower: string };
 
-/** Like `0.05 BTC`. */
-export const amountOf = ({ asset, amount }: AssetAmount) =>
-  `${formatExact(amount, asset.decimals)} ${asset.symbol}`;
-
 /** Repays a part of a loan, or all of it and then withdraws the collateral. */
 export function repay(
   network: Network,
@@ -133,8 +153,8 @@ export function repay(
   const trades = now < date && !closed;
   const get = network.asset("USDM");
   return {
-    verb: "Repay",
-    payLabel: "You repay with",
+    verb: t("Repay"),
+    payLabel: t("You repay with"),
     pays: [get],
     gets: [],
     previews: ({ amount }) => [
@@ -157,14 +177,16 @@ export function repay(
             pays: [{ asset: get, amount: whole ? cost : amount }],
             gets: [],
             facts: [
-              { name: "Ends a debt of", value: usdm(repaid) },
-              ...(cost < repaid ? [{ name: "Interest saved", value: usdm(repaid - cost) }] : []),
-              { name: "You still owe", value: usdm(BigInt(receipt.loan.debt) + notes - repaid) },
-              ...(whole ? [{ name: "Maximum cost", value: usdm(sent) }] : []),
-              ...(takes ? [{ name: "You get back", value: amountOf(collateral) }] : []),
+              { name: t("Ends a debt of"), value: usdm(repaid) },
+              ...(cost < repaid ? [{ name: t("Interest saved"), value: usdm(repaid - cost) }] : []),
+              { name: t("You still owe"), value: usdm(BigInt(receipt.loan.debt) + notes - repaid) },
+              ...(whole ? [{ name: t("Maximum cost"), value: usdm(sent) }] : []),
+              ...(takes ? [{ name: t("You get back"), value: formatAmount(collateral) }] : []),
             ],
             warning: trades ? impactWarning(cost, discounted(notes, lend_rate, date - now)) : undefined,
-            label: whole ? `Repay all for ${usdm(cost)}` : `Repay ${usdm(amount)}`,
+            label: whole
+              ? t("Repay all for {amount}", { amount: usdm(cost) })
+              : t("Repay {amount}", { amount: usdm(amount) }),
             calls: (deadline) => [
               pay(
                 network.address("fixed-income"),
@@ -184,13 +206,31 @@ export function repay(
   };
 }
 
+/** Moving a loan trades with the pools of both dates: compares the new debt with the old one, today. */
+export function rollWarning(
+  { loan, due }: LoanResponse,
+  from: DateResponse,
+  to: DateResponse,
+  receipt: RollReceipt,
+  now: number,
+) {
+  const [notes, yields] = [BigInt(receipt.notes), BigInt(receipt.usdm)];
+  const yearly = share(BPS * YEAR, notes - yields, yields * BigInt(Math.floor(to.date - now)));
+  const trades = now < from.date && !from.closed;
+  const before = trades ? discounted(BigInt(loan.debt), from.lend_rate, from.date - now) : BigInt(due);
+  return (
+    impactWarning(discounted(notes, to.borrow_rate, to.date - now), before) ??
+    rateWarning(BigInt(to.borrow_rate), yearly)
+  );
+}
+
 /** Adds collateral to a loan. */
 export function addCollateral(network: Network, priced: Priced, { date, borrower }: Key): Exchange {
   const { asset } = priced;
   const terms = { date, notes: "0", min_out: "0" };
   return {
-    verb: "Add",
-    payLabel: "You add",
+    verb: t("Add"),
+    payLabel: t("You add"),
     pays: [asset],
     gets: [],
     previews: ({ amount }) => [
@@ -226,8 +266,8 @@ export function addCollateral(network: Network, priced: Priced, { date, borrower
 export function takeCollateral(network: Network, priced: Priced, { date, borrower }: Key): Exchange {
   const { asset } = priced;
   return {
-    verb: "Withdraw",
-    payLabel: "You withdraw",
+    verb: t("Withdraw"),
+    payLabel: t("You withdraw"),
     pays: [asset],
     gets: [],
     available: () =>

@@ -1,13 +1,12 @@
-import type { Asset, Network } from "../chain/network";
-import { mapQuery } from "../chain/query";
-import type { AssetEntry, EpochResponse, MintReceipt, ReceiveMsg } from "../chain/schema/treasury";
+import { type Asset, mapQuery, minOut, mintCall, type Network } from "mars-sdk";
+import type { AssetEntry, EpochResponse, MintReceipt } from "mars-sdk/schema/treasury";
+import { t } from "../i18n";
 import { formatExact, formatPrice, max } from "../money/amount";
-import { type Exchange, type Input, minOut, type Outcome, type Preview, pay, preview } from "./exchange";
+import { type Exchange, type Input, type Outcome, type Preview, preview } from "./exchange";
 import type { Limit } from "./limit";
 
 /** Issues USDM against $1 of an asset each. */
 export function mint(network: Network, assets: Asset[]): Exchange {
-  const treasury = network.address("treasury");
   const usdm = network.asset("USDM");
 
   const outcome = (typed: Input, receipt: MintReceipt): Outcome => {
@@ -21,25 +20,23 @@ export function mint(network: Network, assets: Asset[]): Exchange {
       gets: [{ asset: usdm, amount: out }],
       facts: [
         {
-          name: `Price of ${asset.symbol}`,
+          name: t("Price of {symbol}", { symbol: asset.symbol }),
           value: `$${formatPrice(receipt.price)}`,
           source: network.query("oracle", { inspect: { asset: asset.id } }),
         },
-        { name: "Fee", value: fee === 0n ? "None" : `${formatExact(fee, usdm.decimals)} USDM` },
-        { name: "Minimum received", value: `${formatExact(floor, usdm.decimals)} USDM` },
+        { name: t("Fee"), value: fee === 0n ? t("None") : `${formatExact(fee, usdm.decimals)} USDM` },
+        { name: t("Minimum received"), value: `${formatExact(floor, usdm.decimals)} USDM` },
       ],
-      calls: (deadline) => {
-        const msg: ReceiveMsg = { mint: { min_out: floor.toString(), deadline } };
-        return [pay(treasury, { asset, amount }, msg)];
-      },
+      calls: (deadline) => [mintCall(network, { asset, amount }, receipt, { ...typed, deadline })],
     };
   };
 
   return {
-    verb: "Mint",
+    verb: t("Mint"),
     pays: assets,
     gets: [usdm],
     exactOut: true,
+    capped: true,
     previews(typed) {
       const asset = typed.pay.id;
       const units = typed.amount.toString();
@@ -61,24 +58,24 @@ export function mint(network: Network, assets: Asset[]): Exchange {
 /** `paid`: the asset to mint with. */
 export const mintLimits = (network: Network, epoch: EpochResponse, paid: AssetEntry | undefined): Limit[] => [
   {
-    name: "Daily limit",
+    name: t("Daily limit"),
     total: BigInt(epoch.mint_limit.capacity),
     left: BigInt(epoch.mint_limit.level),
-    note: "Refills continuously, over a day.",
+    note: t("Refills continuously, over a day."),
   },
   {
-    name: "Supported by XMS",
+    name: t("Supported by XMS"),
     total: BigInt(epoch.cap_user),
     left: BigInt(epoch.room),
-    note: "Updated every three minutes from the price of XMS.",
+    note: t("Updated every three minutes from the price of XMS."),
   },
   ...(paid === undefined ? [] : [assetLimit(network.assetOf(paid.asset), paid)]),
 ];
 
 const assetLimit = (asset: Asset, { cap, held }: AssetEntry): Limit => ({
-  name: `Cap for ${asset.symbol}`,
+  name: t("Cap for {symbol}", { symbol: asset.symbol }),
   asset,
   total: BigInt(cap),
   left: max(BigInt(cap) - BigInt(held), 0n),
-  note: "The treasury holds no more of it.",
+  note: t("The most that the treasury accepts of this asset."),
 });

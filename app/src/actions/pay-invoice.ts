@@ -1,13 +1,19 @@
-import type { Asset, Network } from "../chain/network";
-import { mapQuery, type Query } from "../chain/query";
-import type { ExecuteMsg } from "../chain/schema/payments";
-import type { PoolResponse } from "../chain/schema/swap";
+import {
+  type Asset,
+  mapQuery,
+  maxIn,
+  type Network,
+  pay,
+  type Query,
+  type Route,
+  routes,
+  type SignedInvoice,
+} from "mars-sdk";
+import type { PoolResponse } from "mars-sdk/schema/swap";
+import { t } from "../i18n";
 import { formatExact } from "../money/amount";
-import type { Call } from "../wallet/sign";
-import { type Exchange, type Input, maxIn, type Outcome, pay, preview } from "./exchange";
-import type { SignedInvoice } from "./invoice";
+import { type Exchange, type Input, type Outcome, preview } from "./exchange";
 import { usdm } from "./notes";
-import { type Route, routes } from "./routes";
 import { swap } from "./swap";
 
 /** 12.50 USDM, or all digits if there are more. */
@@ -38,24 +44,12 @@ export function costs(
   );
 }
 
-export function payCall(
-  network: Network,
-  asset: Asset,
-  { invoice, signature }: SignedInvoice,
-  { route, amount }: Cost,
-  deadline: number,
-): Call {
-  const until = Math.min(deadline, invoice.expiry);
-  const msg: ExecuteMsg = { pay: { invoice, signature, route, deadline: until } };
-  return pay(network.address("payments"), { asset, amount }, msg);
-}
-
 /** Refunds a payment, in USDM whatever it was made with. */
 export function refund(network: Network, merchant: number, invoice: string, sender: string): Exchange {
   const asset = network.asset("USDM");
   return {
-    verb: "Refund",
-    payLabel: "You refund",
+    verb: t("Refund"),
+    payLabel: t("You refund"),
     pays: [asset],
     gets: [],
     previews: ({ amount }) => [
@@ -67,8 +61,8 @@ export function refund(network: Network, merchant: number, invoice: string, send
           pays: [{ asset, amount }],
           gets: [],
           facts: [
-            { name: "Goes to", value: `…${receipt.refund_to.slice(-8)}` },
-            { name: "Left to refund", value: usdm(receipt.left) },
+            { name: t("Goes to"), value: `…${receipt.refund_to.slice(-8)}` },
+            { name: t("Left to refund"), value: usdm(receipt.left) },
           ],
           calls: () => [
             pay(

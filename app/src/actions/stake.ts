@@ -1,17 +1,15 @@
-import type { Network } from "../chain/network";
-import { mapQuery } from "../chain/query";
-import type { ReceiveMsg } from "../chain/schema/staking";
+import { mapQuery, type Network, stakeCall, unstakeCall } from "mars-sdk";
+import { t } from "../i18n";
 import { format } from "../money/amount";
 import { formatDuration, formatTime } from "../money/time";
-import { type Exchange, type Preview, pay } from "./exchange";
+import type { Exchange, Preview } from "./exchange";
 
 /** Locks XMS to earn rewards and to vote. */
 export function stake(network: Network): Exchange {
   const xms = network.asset("XMS");
-  const staking = network.address("staking");
   return {
-    verb: "Stake",
-    payLabel: "You stake",
+    verb: t("Stake"),
+    payLabel: t("You stake"),
     pays: [xms],
     gets: [],
     previews: ({ amount }) => [
@@ -22,10 +20,10 @@ export function stake(network: Network): Exchange {
             pays: [paid],
             gets: [],
             facts: [
-              { name: "Takes effect", value: "With the next block" },
-              { name: "Unstaking takes", value: formatDuration(params.unbonding) },
+              { name: t("Takes effect"), value: t("With the next block") },
+              { name: t("Unstaking takes"), value: formatDuration(params.unbonding) },
             ],
-            calls: () => [pay(staking, paid, { stake: {} } satisfies ReceiveMsg)],
+            calls: () => [stakeCall(network, amount)],
           },
         };
       }),
@@ -36,10 +34,9 @@ export function stake(network: Network): Exchange {
 /** Begins to release staked XMS. `now` is the time of the newest block. */
 export function unstake(network: Network, now: number): Exchange {
   const xms = network.asset("XMS");
-  const staking = network.address("staking");
   return {
-    verb: "Unstake",
-    payLabel: "You unstake",
+    verb: t("Unstake"),
+    payLabel: t("You unstake"),
     pays: [xms],
     gets: [],
     available: (address) =>
@@ -47,16 +44,16 @@ export function unstake(network: Network, now: number): Exchange {
     previews: ({ amount }) => [
       mapQuery(network.query("staking", { config: {} }), ({ params }): Preview => {
         const facts = [
-          { name: "Rewards and votes end", value: "Now" },
-          { name: "Released on", value: formatTime(now + params.unbonding, now) },
+          { name: t("Rewards and votes end"), value: t("Now") },
+          { name: t("Released on"), value: formatTime(now + params.unbonding, now) },
         ];
         return {
           outcome: {
             pays: [{ asset: xms, amount }],
             gets: [],
             facts,
-            label: `Unstake ${format(amount, xms.decimals)} XMS`,
-            calls: () => [{ contract: staking, msg: { unstake: { amount: amount.toString() } } }],
+            label: t("Unstake {amount} XMS", { amount: format(amount, xms.decimals) }),
+            calls: () => [unstakeCall(network, amount)],
           },
         };
       }),

@@ -1,6 +1,8 @@
 // The results of the stability laboratory, as `scripts/lab --update` writes them.
 
 import results from "../../../docs/protocol/stability/results.json";
+import { t, translate } from "../i18n";
+import { formatDollars, formatFloat } from "../money/amount";
 
 const PLOTS = import.meta.glob<string>("../../../docs/protocol/stability/*.svg", {
   eager: true,
@@ -22,23 +24,34 @@ export type Scenario = {
   plot?: string;
 };
 
-export const dollars = (price: number) => `$${price.toFixed(4)}`;
+export const dollars = (price: number) => `$${formatFloat(price, 4)}`;
 
 export const scenarios: Scenario[] = results.map(({ name, title, usual, keeper, rivals }) => {
-  const coins = [{ coin: "USDM", ...usual }, { coin: "USDM + keeper", ...keeper }, ...rivals];
+  const coins = [{ coin: "USDM", ...usual }, { coin: t("USDM + keeper"), ...keeper }, ...rivals];
   const plot = PLOTS[`../../../docs/protocol/stability/${name}.svg`];
   const got: number | null = usual.sellers_got;
   return {
-    title,
+    title: translate(title),
     lowest: usual.lowest,
     runs: coins.map(({ coin, lowest, hours_below_99 }) => ({ coin, lowest, hours: hours_below_99 })),
     facts: [
-      { name: "Highest price", value: dollars(usual.highest) },
-      { name: "Time within $0.998 to $1.002", value: `${Math.round(100 * usual.in_band)} %` },
-      ...(got === null ? [] : [{ name: "Sellers got", value: `${dollars(got)} per USDM` }]),
-      { name: "Minting was closed for", value: `${usual.hours_without_mint} h` },
-      { name: "Assets at the end", value: `$${usual.assets.toFixed(3)} per USDM` },
-      { name: "XMS left in the reserve", value: `${usual.reserve} million` },
+      { name: t("Highest price"), value: dollars(usual.highest) },
+      {
+        name: t("Time within {from} to {to}", {
+          from: formatDollars(998_000n, 3),
+          to: formatDollars(1_002_000n, 3),
+        }),
+        value: `${Math.round(100 * usual.in_band)} %`,
+      },
+      ...(got === null
+        ? []
+        : [{ name: t("Sellers got"), value: t("{price} per USDM", { price: dollars(got) }) }]),
+      { name: t("Minting was closed for"), value: `${usual.hours_without_mint} h` },
+      {
+        name: t("Assets at the end"),
+        value: t("{amount} per USDM", { amount: `$${formatFloat(usual.assets, 3)}` }),
+      },
+      { name: t("XMS left in the reserve"), value: t("{reserve} million", { reserve: usual.reserve }) },
     ],
     ...(plot !== undefined && { plot }),
   };

@@ -1,23 +1,24 @@
 import "../ui/look/membership.css";
 
-import { useEffect, useState } from "react";
+import { tokensOf } from "mars-sdk";
+import type { WornResponse } from "mars-sdk/schema/membership";
+import { useState } from "react";
 import { type Member, memberOf, partner } from "../actions/membership";
-import { tokensOf } from "../chain/lists";
-import type { WornResponse } from "../chain/schema/membership";
+import { t } from "../i18n";
 import { percent } from "../money/amount";
 import { ActionButton, ActionStatus } from "../ui/action-button";
 import { AddressForm } from "../ui/address-form";
-import { Answer } from "../ui/answer";
+import { Answer, mapAnswer, together } from "../ui/answer";
 import { Connect } from "../ui/connect";
 import { DropCard } from "../ui/drop-card";
-import { useAccount, useAnswer, useApp, useProgress, useTitle } from "../ui/hooks";
+import { type Answered, useAccount, useAnswer, useApp, useLoad, useProgress, useTitle } from "../ui/hooks";
 import { SheetButton } from "../ui/sheet-button";
 import { Source } from "../ui/source";
 
 const PLACE = "membership";
 
 export default function Membership() {
-  useTitle("Membership");
+  useTitle(t("Membership"));
   const { network } = useApp();
   const address = useAccount()?.address;
   const worn = useAnswer(
@@ -29,25 +30,25 @@ export default function Membership() {
       <div className="lead">
         <h1>
           {worn && worn.boost > 0
-            ? `What you wear earns you ${percent(worn.boost)} more`
-            : "Wear a pass, and earn more on your stake"}
+            ? t("What you wear earns you {percent} more", { percent: percent(worn.boost) })
+            : t("Wear a pass, and earn more on your stake")}
         </h1>
       </div>
       <ActionStatus place={PLACE} />
       <div className="page">
         {address === undefined ? (
           <section className="stack narrow">
-            <p>Connect a wallet to see your passes, captains and items.</p>
+            <p>{t("Connect a wallet to see your passes, captains and items.")}</p>
             <Connect className="button main" />
           </section>
         ) : (
           worn && <Gallery address={address} worn={worn} />
         )}
         <section>
-          <h2>To get</h2>
+          <h2>{t("To get")}</h2>
           <Answer
             of={useAnswer(drops)}
-            empty="There is nothing to get yet."
+            empty={t("There is nothing to get yet.")}
             hasContent={({ drops }) => drops.length > 0}
           >
             {({ drops }) => (
@@ -59,7 +60,7 @@ export default function Membership() {
             )}
           </Answer>
           <div className="more">
-            <Source of={[drops]} name="the drops" />
+            <Source of={[drops]} name={t("the drops")} />
           </div>
         </section>
       </div>
@@ -68,41 +69,35 @@ export default function Membership() {
 }
 
 /** The tokens of an account. Pictures are large and hardly change, so they are read once per transaction. */
-function useMembers(address: string): Member[] | undefined {
+function useMembers(address: string): Answered<Member[]> {
   const { live, network } = useApp();
-  const [members, set] = useState<Member[]>();
+  const owned = useAnswer(tokensOf(network, address));
+  const tokens = owned.value?.tokens;
   const step = useProgress(PLACE);
-  const last = step?.stage === "done" ? step.hash : "";
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a transaction changes the tokens
-  useEffect(() => {
-    let current = true;
-    const read = async () => {
-      const { tokens } = await live.query(tokensOf(network, address));
-      const found = await Promise.all(
-        tokens.map(async (id) =>
-          memberOf(id, await live.query(network.query("membership", { nft_info: { token_id: id } }))),
-        ),
-      );
-      if (current) set(found);
-    };
-    void read();
-    return () => {
-      current = false;
-    };
-  }, [live, network, address, last]);
-  return members;
+  const [last, setLast] = useState("");
+  if (step?.stage === "done" && step.hash !== last) setLast(step.hash);
+  const read = async (id: string) =>
+    memberOf(id, await live.query(network.query("membership", { nft_info: { token_id: id } })));
+  const members = useLoad(["members", tokens, last], tokens && (() => Promise.all(tokens.map(read))));
+  return mapAnswer(together(members, owned), ([all]) => all);
 }
 
 function Gallery({ address, worn }: { address: string; worn: WornResponse }) {
   const { network } = useApp();
-  const members = useMembers(address);
+  const answer = useMembers(address);
+  const members = answer.value;
   const contract = network.address("membership");
   const wearing = new Set(worn.tokens.map((token) => token.token_id));
-  if (members === undefined) return <div className="wait page-wait" role="status" aria-label="Loading" />;
+  if (members === undefined)
+    return (
+      <Answer of={answer} height="24rem">
+        {() => null}
+      </Answer>
+    );
   const rewarded = members.filter((member) => member.rewarded).slice(0, 20);
   return (
     <section className="stack">
-      <h2>Yours</h2>
+      <h2>{t("Yours")}</h2>
       {worn.behind && (
         <ActionButton
           place={PLACE}
@@ -110,7 +105,7 @@ function Gallery({ address, worn }: { address: string; worn: WornResponse }) {
           quiet
           calls={[{ contract, msg: { tell: { account: address } } }]}
         >
-          Update your boost, which failed before
+          {t("Update your boost, which failed before")}
         </ActionButton>
       )}
       {rewarded.length > 0 && (
@@ -120,10 +115,12 @@ function Gallery({ address, worn }: { address: string; worn: WornResponse }) {
           quiet
           calls={[{ contract, msg: { claim_reward: { token_ids: rewarded.map((member) => member.id) } } }]}
         >
-          Collect the rewards of {rewarded.length === 1 ? "one token" : `${rewarded.length} tokens`}
+          {t("Collect the rewards of {count, plural, one {one token} other {# tokens}}", {
+            count: rewarded.length,
+          })}
         </ActionButton>
       )}
-      {members.length === 0 && <p className="dim">You have none yet.</p>}
+      {members.length === 0 && <p className="dim">{t("You have none yet.")}</p>}
       <ul className="gallery">
         {members.map((member) => (
           <Card
@@ -152,28 +149,30 @@ function Card({ member: { id, name, image, kind, level }, boost, other }: CardPr
       <img src={image} alt="" width="240" height="240" />
       <h3>{name}</h3>
       <p className="dim">
-        {kind}
-        {kind === "Item" && `, level ${level}`}
-        {boost !== undefined && <b> · worn, {percent(boost)} more</b>}
+        {kind === "Item" ? t("Item, level {level}", { level }) : kind}
+        {boost !== undefined && <b> · {t("worn, {percent} more", { percent: percent(boost) })}</b>}
       </p>
       <div className="row">
         {boost === undefined
-          ? act("Wear", { wear: { token_id: id } })
-          : act("Take off", { take_off: { token_id: id } })}
+          ? act(t("Wear"), { wear: { token_id: id } })
+          : act(t("Take off"), { take_off: { token_id: id } })}
         {other && (
-          <SheetButton name="Forge" title={`Raise ${name} to level ${level + 1}`}>
-            <p>{other.name} is burned for it.</p>
-            {act(`Burn ${other.name}`, { forge: { keep: id, burn: other.id } })}
+          <SheetButton
+            name={t("Forge")}
+            title={t("Raise {name} to level {level}", { name, level: level + 1 })}
+          >
+            <p>{t("{name} is burned for it.", { name: other.name })}</p>
+            {act(t("Burn {name}", { name: other.name }), { forge: { keep: id, burn: other.id } })}
           </SheetButton>
         )}
         {boost === undefined && (
-          <SheetButton name="Give away" title={`Give ${name} away`}>
+          <SheetButton name={t("Give away")} title={t("Give {name} away", { name })}>
             <AddressForm
-              label="Address of the new owner"
+              label={t("Address of the new owner")}
               place={PLACE}
               calls={(recipient) => [{ contract, msg: { transfer_nft: { recipient, token_id: id } } }]}
             >
-              Send
+              {t("Send")}
             </AddressForm>
           </SheetButton>
         )}

@@ -88,7 +88,7 @@ pub struct Globals {
     /// Network file, or NAME for HOME/networks/NAME.json [default: HOME/network.json]
     #[arg(long, global = true, env = "MARSD_NETWORK", hide_env_values = true, value_name = "FILE|NAME")]
     pub network: Option<String>,
-    /// RPC address of the node [default: from the network file]
+    /// RPC address of the node [default: the best of the network file]
     #[arg(long, global = true, env = "MARSD_NODE", hide_env_values = true, value_name = "URL")]
     pub node: Option<String>,
     /// Chain id to sign for [default: from the network file]

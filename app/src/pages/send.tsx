@@ -1,0 +1,83 @@
+import { balance, lossAt, mapQuery, send } from "mars-sdk";
+import { useState } from "react";
+import type { Exchange } from "../actions/exchange";
+import { isAddressOf } from "../actions/transfer";
+import { t } from "../i18n";
+import { ExchangeForm } from "../ui/exchange";
+import { useAccount, useApp, useTitle } from "../ui/hooks";
+
+/** Sends an asset to an address on this chain. */
+export default function Send() {
+  useTitle(t("Send"));
+  const { network } = useApp();
+  const you = useAccount()?.address;
+  const [typed, type] = useState("");
+  const { chain_id: to, bech32_prefix: prefix } = network.file;
+  const recipient = typed.toLowerCase();
+  const problem = !isAddressOf(typed, prefix)
+    ? t("This is not an address on {to}.", { to })
+    : recipient === you
+      ? t("This is your own address.")
+      : lossAt(network, recipient);
+  const exchange: Exchange = {
+    verb: t("Send"),
+    payLabel: t("You send"),
+    pays: network.assets.toSorted((a, b) => Number(b.symbol === "USDM") - Number(a.symbol === "USDM")),
+    gets: [],
+    ...(problem !== undefined && { missing: t("Enter an address on {to}", { to }) }),
+    previews: ({ pay: asset, amount }) =>
+      you === undefined || problem !== undefined
+        ? []
+        : [
+            mapQuery(balance(you, asset), () => ({
+              outcome: {
+                pays: [{ asset, amount }],
+                gets: [],
+                facts: [{ name: t("Goes to"), value: recipient }],
+                calls: () => [send(recipient, { asset, amount })],
+              },
+            })),
+          ],
+  };
+  return (
+    <>
+      <div className="lead">
+        <h1>{t("Send to an address")}</h1>
+      </div>
+      <div className="desk">
+        <ExchangeForm exchange={exchange} place="send">
+          <div className="field">
+            <label className="label" htmlFor="recipient">
+              {t("To an address on {to}", { to })}
+            </label>
+            <input
+              id="recipient"
+              className="receiver"
+              autoComplete="off"
+              autoCapitalize="none"
+              spellCheck={false}
+              placeholder={`${prefix}1…`}
+              value={typed}
+              aria-invalid={typed !== "" && problem !== undefined}
+              onChange={(event) => type(event.target.value.trim())}
+            />
+            <div className="under">{typed !== "" && problem}</div>
+          </div>
+        </ExchangeForm>
+        <section className="limits">
+          <p className="dim">
+            {t(
+              "A transfer cannot be undone. You cannot enter a memo here, so use your wallet for an exchange that asks for one.",
+            )}
+          </p>
+          {you !== undefined && (
+            <section>
+              <h2>{t("Your address, to receive")}</h2>
+              <p className="address">{you}</p>
+            </section>
+          )}
+        </section>
+      </div>
+    </>
+  );
+}
