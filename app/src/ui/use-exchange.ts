@@ -40,7 +40,7 @@ export function useExchange(exchange: Exchange, secondary: boolean, sent: boolea
   };
   const asked = typed !== undefined && amount > 0n;
   const previews = asked ? exchange.previews(typed) : [];
-  const answers = useSteadyAnswers(previews);
+  const answers = useSteadyAnswers(previews, exchange.quotedBy);
   const settled = asked
     ? choosePreview(
         exchange,
@@ -105,7 +105,9 @@ export function useExchange(exchange: Exchange, secondary: boolean, sent: boolea
       const edit = edits.current;
       const accepts = async (amount: bigint) => {
         const found = await Promise.all(
-          exchange.previews({ ...typed, side: "pay", amount }).map((each) => live.query(each)),
+          exchange
+            .previews({ ...typed, side: "pay", amount })
+            .map((each) => (exchange.quotedBy ?? live).query(each)),
         );
         return found.some(({ outcome }) => outcome !== undefined);
       };
