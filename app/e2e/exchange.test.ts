@@ -41,12 +41,12 @@ test("liquidity is added and staked with one signature, and removed with another
   const { chain } = stage();
   await chain.marsd("tx", "treasury", "mint", "1000USDC", "--from", "minter", "--yes");
   const page = await stage().open("/pools/2");
-  
+
   await type(page, "You pay", "500", "USDM");
   await press(page, /^Provide and stake 500 USDM/);
   await sees(page, "You added liquidity to pool 2");
   await sees(page, "Your liquidity");
-await press(page, "Withdraw");
+  await press(page, "Withdraw");
   await press(page, "Max");
   await press(page, /^Withdraw [\d,.]+ LP/);
   await sees(page, "You removed liquidity from pool 2");
@@ -63,7 +63,7 @@ test("a pending transaction is followed after a reload", async () => {
   await sees(page, "Wait for a block");
   await chain.dev("mine", { blocks: 1 });
   await sees(page, "You minted 100 USDM for 100 USDC.");
-expect(await page.getByLabel("You pay", { exact: true }).inputValue()).toBe("");
+  expect(await page.getByLabel("You pay", { exact: true }).inputValue()).toBe("");
   await chain.dev("setInterval", { milliseconds: 300 });
 });
 

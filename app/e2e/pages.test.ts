@@ -30,12 +30,12 @@ const PAGES = {
   "/rewards": "Earn XMS for liquidity and trades",
   "/what-if": "What if everybody sells?",
   "/portfolio": "Your portfolio is worth",
-"/send": "A transfer cannot be undone.",
-"/manual": "If something fails",
-"/dao/99": "There is no such proposal",
-"/pools/x": "There is no such pool",
-"/pools/1?pay=40000.123456XMS": "Provide and stake 40,000.123456 XMS",
-"/activity": "Activity",
+  "/send": "A transfer cannot be undone.",
+  "/manual": "If something fails",
+  "/dao/99": "There is no such proposal",
+  "/pools/x": "There is no such pool",
+  "/pools/1?pay=40000.123456XMS": "Provide and stake 40,000.123456 XMS",
+  "/activity": "Activity",
   "/node": "Move time forward",
 };
 

@@ -86,7 +86,9 @@ test("a German till keeps its invoice over a reload, and a phone is led to Keplr
   const link = await till.evaluate(() => navigator.clipboard.readText());
 
   const camera = await stage.open(link.slice(stage.url.length), { wallet: null, width: 360 });
-  const deep = new URL((await camera.getByRole("link", { name: "Open in the Keplr app" }).getAttribute("href")) ?? "");
+  const deep = new URL(
+    (await camera.getByRole("link", { name: "Open in the Keplr app" }).getAttribute("href")) ?? "",
+  );
   expect(deep.origin + deep.pathname).toBe("https://deeplink.keplr.app/web-browser");
   const buyer = await stage.open(deep.searchParams.get("url")?.slice(stage.url.length) ?? "", { width: 360 });
   await buyer.getByLabel("You pay: asset").selectOption({ label: "USDC" });
@@ -115,5 +117,9 @@ test("without a node nothing is shown as 0, and the second address takes over", 
   await press(page, /^minter/);
   expect(await page.locator(".balances").innerText()).not.toMatch(/\d/);
   spare.faults = {};
-  await page.locator(".balances").getByText(/\d,\d{3}/).first().waitFor();
+  await page
+    .locator(".balances")
+    .getByText(/\d,\d{3}/)
+    .first()
+    .waitFor();
 });

@@ -13,8 +13,8 @@ export type Visitor = {
   /** Behaviour of the wallet; `null` for a browser without one. */
   wallet?: Partial<Script> | null;
   width?: number;
-/** The browser's language and region. */
-locale?: string;
+  /** The browser's language and region. */
+  locale?: string;
   theme?: "light" | "dark";
 };
 
@@ -80,9 +80,17 @@ export class Stage<C extends AnyChain = Chain> {
   }
 
   /** Opens a page as a new visitor, whose wallet is already connected. */
-  async open(path: string, { wallet = {}, width = 1280, theme = "light", locale = "en-US" }: Visitor = {}): Promise<Page> {
+  async open(
+    path: string,
+    { wallet = {}, width = 1280, theme = "light", locale = "en-US" }: Visitor = {},
+  ): Promise<Page> {
     const viewport = { width, height: width < 600 ? 740 : 800 };
-    const context = await this.browser.newContext({ viewport, locale, colorScheme: theme, reducedMotion: "reduce" });
+    const context = await this.browser.newContext({
+      viewport,
+      locale,
+      colorScheme: theme,
+      reducedMotion: "reduce",
+    });
     this.contexts.push(context);
     const page = await context.newPage();
     // A busy machine takes its time.

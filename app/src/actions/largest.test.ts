@@ -1,3 +1,6 @@
+import { expect, test } from "vitest";
+import { largestAccepted } from "./largest";
+
 test.each([
   [123_456_789n, 200_000_000n, 123_456_789n],
   [100_000_000_000n, 41_666_666n, 41_660_000n],

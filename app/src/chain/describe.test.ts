@@ -7,7 +7,10 @@ import { describe } from "./describe";
 
 const event = (name: string, said: Record<string, string>) => ({
   type: `wasm-${name}`,
-  attributes: Object.entries({ _contract_address: "mars1treasury", ...said }).map(([key, value]) => ({ key, value })),
+  attributes: Object.entries({ _contract_address: "mars1treasury", ...said }).map(([key, value]) => ({
+    key,
+    value,
+  })),
 });
 
 test("a mint and a swap as sentences", () => {
@@ -25,7 +28,9 @@ test("a mint and a swap as sentences", () => {
     ask: "native:sats",
     received: "250",
   });
-  expect(describe(network, [swap])).toEqual(["The treasury contract swapped 0.000001 USDM for 0.0000025 BTC"]);
+  expect(describe(network, [swap])).toEqual([
+    "The treasury contract swapped 0.000001 USDM for 0.0000025 BTC",
+  ]);
 });
 
 test("a gift to the treasury names its asset", () => {
@@ -73,7 +78,9 @@ test("every event of the protocol has a sentence", () => {
 });
 
 test("a stranger's contract cannot tell of a payment", () => {
-  expect(describe(network, [event("mars_payment", { _contract_address: "mars1stranger", usdm: "5" })])).toEqual([]);
+  expect(
+    describe(network, [event("mars_payment", { _contract_address: "mars1stranger", usdm: "5" })]),
+  ).toEqual([]);
 });
 
 test("verbs agree with the reader", () => {

@@ -1,10 +1,16 @@
+import { expect, test } from "vitest";
+import { connectTo } from "../test/node";
+import { Feed } from "./feed";
+
 test("searches merge without gaps, and nothing is downloaded twice while the page is idle", async () => {
   let [tip, downloaded] = [200, 0];
   const down = (count: number) => Array.from({ length: count }, (_, at) => tip - at);
   const live = connectTo({
     tx_search({ query = "", page, per_page }) {
       const [name, after = 0] = query.split(" AND tx.height>");
-      const all = down(tip).filter((height) => (height % 7 === 0) === (name === "rare") && height > Number(after));
+      const all = down(tip).filter(
+        (height) => (height % 7 === 0) === (name === "rare") && height > Number(after),
+      );
       const txs = all.splice((Number(page) - 1) * Number(per_page), Number(per_page));
       downloaded += txs.length;
       return { txs: txs.map((height) => ({ height, hash: height })) };

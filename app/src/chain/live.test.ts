@@ -1,3 +1,8 @@
+import { expect, test } from "vitest";
+import { network } from "../test/network";
+import { connectTo, responseAt, statusAt } from "../test/node";
+import type { Live } from "./live";
+
 const question = network.query("staking", { pool: {} });
 const ask = (live: Live) => live.cache.fetchQuery({ ...live.watched(question), staleTime: 0 });
 
@@ -15,12 +20,18 @@ test.each([
   ["live", 5, "first"],
   ["stalled", 90, "second"],
 ])("the connection is %s if the newest block is %i seconds old", async (connection, age, address) => {
-  const live = connectTo({ status: () => statusAt(9, { time: Date.now() / 1000 - age }), abci_query: () => responseAt(9, 1) });
+  const live = connectTo({
+    status: () => statusAt(9, { time: Date.now() / 1000 - age }),
+    abci_query: () => responseAt(9, 1),
+  });
   await ask(live);
   expect([live.connection, live.rpc.address]).toEqual([connection, address]);
 });
 
 test("nothing is shown from a node of another chain", async () => {
-  const live = connectTo({ status: () => statusAt(9, { chainId: "other-1" }), abci_query: () => responseAt(9, 1) });
+  const live = connectTo({
+    status: () => statusAt(9, { chainId: "other-1" }),
+    abci_query: () => responseAt(9, 1),
+  });
   expect(await ask(live)).toEqual({ error: "Wrong chain" });
 });

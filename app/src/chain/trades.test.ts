@@ -1,8 +1,14 @@
 import type { PoolResponse } from "mars-sdk/schema/swap";
+import { expect, test } from "vitest";
+import { network } from "../test/network";
+import { connectTo, statusAt } from "../test/node";
+import { tradesOf } from "./trades";
 
 const hop = (_contract_address: string) => ({
   type: "wasm-mars_hop",
-  attributes: Object.entries({ _contract_address, pool: "1", fee: "30", protocol_fee: "5" }).map(([key, value]) => ({ key, value })),
+  attributes: Object.entries({ _contract_address, pool: "1", fee: "30", protocol_fee: "5" }).map(
+    ([key, value]) => ({ key, value }),
+  ),
 });
 
 test.each([
@@ -10,7 +16,10 @@ test.each([
   ["what a pruned node has", [2_000, 1_950], 1_900, 2, 10_000],
   ["what one response holds", Array.from({ length: 100 }, (_, at) => 2_000 - at), 1, 99, 9_900],
 ])("recent trades cover %s", async (_, heights, earliest, count, period) => {
-  const txs = heights.map((height) => ({ height, tx_result: { events: [hop("mars1swap"), hop("mars1stranger")] } }));
+  const txs = heights.map((height) => ({
+    height,
+    tx_result: { events: [hop("mars1swap"), hop("mars1stranger")] },
+  }));
   const live = connectTo({ status: () => statusAt(2_000, { earliest }), tx_search: () => ({ txs }) });
   const { recent, seconds } = await tradesOf(live, network, { pool: 1, opened: 500 } as PoolResponse);
   expect([recent.length, seconds, recent[0]?.kept.amount]).toEqual([count, period, 25n]);

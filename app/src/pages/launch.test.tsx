@@ -147,12 +147,23 @@ const farm = {
 const mining = { swap: { pools: { pools: [pool] } }, incentives: { pools: { pools: [farm] } } };
 
 test("pools show their size and the yield of their rewards, and no volume that they do not know", () => {
-  const filled = { ...pool, kind: {}, prices: [], opened: 1, reserves: ["1000000000000", "1000000000000"], lp_supply: "20000000" };
-  const shown = (min_staked: string) => textOf(<Pools />, { now: START, answers: {
-    swap: { pools: { pools: [filled] } },
-    incentives: { pools: { pools: [{ ...farm, min_staked }] } },
-    oracle: { prices: { prices: [{ price: { median: "0.5" } }] } },
-  } });
+  const filled = {
+    ...pool,
+    kind: {},
+    prices: [],
+    opened: 1,
+    reserves: ["1000000000000", "1000000000000"],
+    lp_supply: "20000000",
+  };
+  const shown = (min_staked: string) =>
+    textOf(<Pools />, {
+      now: START,
+      answers: {
+        swap: { pools: { pools: [filled] } },
+        incentives: { pools: { pools: [{ ...farm, min_staked }] } },
+        oracle: { prices: { prices: [{ price: { median: "0.5" } }] } },
+      },
+    });
   // $14,400 a day for the staked half of the pool.
   expect(shown("1")).toContain("Size $1,000,000 Volume in 1 day – Fee APR – Reward APR 1,051.20 %");
   expect(shown("10000001")).toContain("Reward APR Not started");

@@ -1,20 +1,17 @@
 import { allPools } from "mars-sdk";
 import type { ReactNode } from "react";
-import { lazy, Suspense } from "react";
 import { Link } from "wouter";
 import { rich, t } from "../i18n";
 import { format, formatDollars, min, percent, UNKNOWN } from "../money/amount";
 import { oraclePrice, usdmMarket } from "../money/dollars";
 import { Answer, together } from "../ui/answer";
-import { Boundary } from "../ui/boundary";
 import { useAnswer, useAnswers, useApp, useTitle } from "../ui/hooks";
 import { Peg } from "../ui/peg";
 import { Recovery } from "../ui/recovery";
 import { Rooms } from "../ui/rooms";
 import { Source } from "../ui/source";
 import { Unpriced } from "../ui/unpriced";
-
-
+import { UsdmHistory } from "../ui/usdm-history";
 
 const whole = (amount: string | bigint) => format(BigInt(amount), 6, 0);
 
@@ -85,9 +82,7 @@ export default function Overview() {
                 </Fact>
               </div>
               <section className="history">
-                
-                    <UsdmHistory pool={market?.pool} />
-                  
+                <UsdmHistory pool={market?.pool} />
               </section>
               <section>
                 <h2>{t("Fees")}</h2>

@@ -1,20 +1,44 @@
 import type { AssetId } from "mars-sdk";
-
+import { expect, test } from "vitest";
+import { network } from "../test/network";
+import { type Answers, textOf } from "../test/render";
 import Portfolio from "./portfolio";
 
 const NOW = 1_800_000_000;
 const [usdm, usdc, btc] = ["USDM", "USDC", "BTC"].map((symbol) => network.asset(symbol).id);
-const pool = { pool: 2, kind: { stable: {} }, assets: [{ asset: usdm }, { asset: usdc }], prices: [{ low: "1" }], reserves: ["1000000000", "1000000000"], lp_token: "mars1lp", lp_supply: "100" };
+const pool = {
+  pool: 2,
+  kind: { stable: {} },
+  assets: [{ asset: usdm }, { asset: usdc }],
+  prices: [{ low: "1" }],
+  reserves: ["1000000000", "1000000000"],
+  lp_token: "mars1lp",
+  lp_supply: "100",
+};
 const levels = [{}, { factor: 7_000, line: 8_000 }];
 const income = {
-  dates: { dates: [{ date: NOW + 86_400, units: "1", issued: "1", cash: "0", notes: "0", payout: "10000", terms: { levels } }] },
+  dates: {
+    dates: [
+      {
+        date: NOW + 86_400,
+        units: "1",
+        issued: "1",
+        cash: "0",
+        notes: "0",
+        payout: "10000",
+        terms: { levels },
+      },
+    ],
+  },
   collateral: { collateral: [{ asset: btc, level: "gold", open: true }] },
   account: { notes: "50000000", units: "0", received: "0" },
   loan: { asset: btc, loan: { collateral: "1000000", debt: "450000000" } },
 };
 const oracle = (prices: Record<string, string>) => ({
   prices: ({ assets }: { assets: AssetId[] }) => ({
-    prices: assets.map((id) => prices[network.assetOf(id).symbol]).map((median) => ({ price: median && { median } })),
+    prices: assets
+      .map((id) => prices[network.assetOf(id).symbol])
+      .map((median) => ({ price: median && { median } })),
   }),
 });
 const answers: Answers = {
@@ -32,7 +56,8 @@ const answers: Answers = {
   sale: { account: { amount: "0" } },
   "fixed-income": income,
 };
-const shown = (changed: Answers = {}) => textOf(<Portfolio />, { answers: { ...answers, ...changed }, now: NOW, address: "mars1you" });
+const shown = (changed: Answers = {}) =>
+  textOf(<Portfolio />, { answers: { ...answers, ...changed }, now: NOW, address: "mars1you" });
 
 test("the total counts every position at its price in dollars, less debts", () => {
   // Wallet 88, staking 12, liquidity 161, notes 40, collateral 600, debt -360, vesting 3, queue 16.

@@ -1,9 +1,15 @@
 import { Rpc } from "mars-sdk";
+import { encodeFields, fromHex, toBase64 } from "mars-sdk/wire";
+import { Live } from "../chain/live";
+import { network } from "./network";
 
 type Methods = Record<string, (params: Record<string, string>) => unknown>;
 
 /** A node's status, with a block every 100 seconds from 1970 on, unless `time` says otherwise. */
-export const statusAt = (height: number, { earliest = 1, time = height * 100, chainId = network.file.chain_id } = {}) => ({
+export const statusAt = (
+  height: number,
+  { earliest = 1, time = height * 100, chainId = network.file.chain_id } = {},
+) => ({
   node_info: { network: chainId },
   sync_info: {
     earliest_block_height: earliest,
@@ -14,11 +20,16 @@ export const statusAt = (height: number, { earliest = 1, time = height * 100, ch
 });
 
 /** A contract's response to a query. */
-export const responseAt = (height: number, value: unknown) => ({ response: { height, value: toBase64(fromHex(encodeFields(JSON.stringify(value)))) } });
+export const responseAt = (height: number, value: unknown) => ({
+  response: { height, value: toBase64(fromHex(encodeFields(JSON.stringify(value)))) },
+});
 
 /** Connects to a node that has these methods. */
 export function connectTo(methods: Methods): Live {
-  const all: Methods = { header: ({ height }) => ({ header: { time: new Date(Number(height) * 100_000).toISOString() } }), ...methods };
+  const all: Methods = {
+    header: ({ height }) => ({ header: { time: new Date(Number(height) * 100_000).toISOString() } }),
+    ...methods,
+  };
   const call = async (method: string, params = {}) => all[method]?.(params);
   return new Live(network, Object.assign(new Rpc(["first", "second"]), { call, batched: call }));
 }

@@ -13,8 +13,9 @@ type Scene = { answers: Answers; now: number; address?: string; hash?: string; p
 /** The text of a page, where the contracts answer like this at the time `now`. */
 export function textOf(page: ReactNode, { answers, now, address, hash = "", path = "/" }: Scene): string {
   const answer = (key: string) => {
-    if (key.startsWith("coins ")) return answers.bank && { value: new Map(Object.entries(answers.bank)), height: 1 };
-const [, contract = "", json = "{}"] = /^mars1([\w-]+)({.*})$/.exec(key) ?? [];
+    if (key.startsWith("coins "))
+      return answers.bank && { value: new Map(Object.entries(answers.bank)), height: 1 };
+    const [, contract = "", json = "{}"] = /^mars1([\w-]+)({.*})$/.exec(key) ?? [];
     const [name = "", fields] = Object.entries(JSON.parse(json))[0] ?? [];
     const found = answers[contract]?.[name];
     const value = typeof found === "function" ? found(fields) : found;

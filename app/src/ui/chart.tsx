@@ -1,4 +1,3 @@
-import { lazy, Suspense } from "react";
 import type { Point } from "../chain/past";
 import { Answer } from "./answer";
 import type { Answered } from "./hooks";
@@ -12,9 +11,7 @@ export function Chart({
 }: Omit<PlotProps, "points"> & { of: Answered<Point[]>; empty: string }) {
   return (
     <Answer of={of} height="17.5rem" empty={empty} hasContent={(points) => points.length > 1}>
-      {(points) => (
-        <Plot points={points} {...plot} />
-      )}
+      {(points) => <Plot points={points} {...plot} />}
     </Answer>
   );
 }

@@ -1,3 +1,7 @@
+import { expect, test } from "vitest";
+import { network } from "../test/network";
+import { readAddress } from "./form-address";
+
 test.each([
   ["?pay=XMS", "XMS USDM"],
   ["?get=USDM", "XMS USDM"],

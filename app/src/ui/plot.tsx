@@ -1,5 +1,11 @@
 // A line chart of a few dozen points, as SVG.
 
+import { useState } from "react";
+import type { Point } from "../chain/past";
+import { t } from "../i18n";
+import { UNKNOWN } from "../money/amount";
+import { formatTime } from "../money/time";
+
 export type PlotProps = {
   name: string;
   points: Point[];
@@ -10,13 +16,12 @@ export type PlotProps = {
   includes?: number[];
 };
 
-
-
 /** XMS is dashed, so that colour is not needed to tell it from USDM. The data is available as a table. */
 export function Plot(props: PlotProps) {
-const { series } = props;
-const [table, show] = useState(false);
-return (<figure>
+  const { series } = props;
+  const [table, show] = useState(false);
+  return (
+    <figure>
       <figcaption className="key">
         {series.map((each) => (
           <span key={each.name} className={each.colour}>
@@ -44,26 +49,47 @@ function ticksOf(values: number[]): number[] {
 }
 
 function Lines({ name, points, series, label, includes = [] }: PlotProps) {
-  const ticks = ticksOf([...includes, ...points.flatMap(({ values }) => values.filter((each) => each !== null))]);
-  const [top = 1, bottom = 0, start = 0, end = 0] = [ticks[0], ticks.at(-1), points[0]?.time, points.at(-1)?.time];
+  const ticks = ticksOf([
+    ...includes,
+    ...points.flatMap(({ values }) => values.filter((each) => each !== null)),
+  ]);
+  const [top = 1, bottom = 0, start = 0, end = 0] = [
+    ticks[0],
+    ticks.at(-1),
+    points[0]?.time,
+    points.at(-1)?.time,
+  ];
   const x = (time: number) => `${(100 * (time - start)) / (end - start || 1)}%`;
   const y = (value: number) => `${(100 * (top - value)) / (top - bottom)}%`;
   return (
     <div className="plot" role="img" aria-label={name}>
-      <div className="plot-values">{ticks.map((tick) => <span key={tick}>{label(tick)}</span>)}</div>
+      <div className="plot-values">
+        {ticks.map((tick) => (
+          <span key={tick}>{label(tick)}</span>
+        ))}
+      </div>
       <svg aria-hidden="true">
-        {ticks.map((tick) => <line key={tick} x2="100%" y1={y(tick)} y2={y(tick)} />)}
+        {ticks.map((tick) => (
+          <line key={tick} x2="100%" y1={y(tick)} y2={y(tick)} />
+        ))}
         {series.map(({ colour }, column) =>
           points.map(({ time, values }, at) => {
             const next = points[at + 1];
             const [value, nextValue] = [values[column], next?.values[column]];
-            return value != null && (
-              <g key={time} className={colour}>
-                {next && nextValue != null && <line x1={x(time)} y1={y(value)} x2={x(next.time)} y2={y(nextValue)} />}
-                <circle cx={x(time)} cy={y(value)} r="2.5"><title>{`${formatTime(time, end)}: ${label(value)}`}</title></circle>
-              </g>
+            return (
+              value != null && (
+                <g key={time} className={colour}>
+                  {next && nextValue != null && (
+                    <line x1={x(time)} y1={y(value)} x2={x(next.time)} y2={y(nextValue)} />
+                  )}
+                  <circle cx={x(time)} cy={y(value)} r="2.5">
+                    <title>{`${formatTime(time, end)}: ${label(value)}`}</title>
+                  </circle>
+                </g>
+              )
             );
-          }))}
+          }),
+        )}
       </svg>
       <div className="plot-times">
         <span>{formatTime(start, end)}</span>

@@ -14,11 +14,7 @@ import { usePrices } from "./use-prices";
 const DAY = 86_400;
 
 /** What `earned` in `seconds` makes in a year as a part of `capital`, without compounding. */
-function yearlyYield(
-  earned: bigint | undefined,
-  seconds: number,
-  capital: bigint | undefined,
-): string {
+function yearlyYield(earned: bigint | undefined, seconds: number, capital: bigint | undefined): string {
   if (earned === undefined || !capital || seconds <= 0) return UNKNOWN;
   return formatShare(earned * BigInt(365 * DAY), capital * BigInt(seconds));
 }
