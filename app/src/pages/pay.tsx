@@ -1,9 +1,10 @@
 import "../ui/look/payments.css";
 
-import { allPools, balance, lossAt, parseLink, payCall, routes, type SignedInvoice } from "mars-sdk";
+import { allPools, balance, parseLink, payCall, routes, type SignedInvoice } from "mars-sdk";
 import type { PaymentResponse } from "mars-sdk/schema/payments";
 import { type FormEvent, useEffect, useState } from "react";
 import { explain } from "../actions/explain";
+import { lossWarning } from "../actions/loss";
 import { type Cost, costs, invoiceAmount } from "../actions/pay-invoice";
 import { formatAmount } from "../actions/preview";
 import { DEFAULT_TOLERANCE, readTolerance } from "../actions/price-limits";
@@ -115,7 +116,7 @@ function Payment({ signed }: { signed: SignedInvoice }) {
           {payment ? (
             <Paid payment={payment} />
           ) : (
-            now <= expiry && !lossAt(network, shop.details.payout) && <Form signed={signed} />
+            now <= expiry && !lossWarning(network, shop.details.payout) && <Form signed={signed} />
           )}
           <ActionStatus place={`pay ${merchant} ${id}`} />
         </article>

@@ -1,6 +1,7 @@
-import { balance, lossAt, mapQuery, send } from "mars-sdk";
+import { balance, mapQuery, send } from "mars-sdk";
 import { useState } from "react";
 import type { Exchange } from "../actions/exchange";
+import { lossWarning } from "../actions/loss";
 import { isAddressOf } from "../actions/transfer";
 import { t } from "../i18n";
 import { ExchangeForm } from "../ui/exchange";
@@ -18,7 +19,7 @@ export default function Send() {
     ? t("This is not an address on {to}.", { to })
     : recipient === you
       ? t("This is your own address.")
-      : lossAt(network, recipient);
+      : lossWarning(network, recipient);
   const exchange: Exchange = {
     verb: t("Send"),
     payLabel: t("You send"),

@@ -1,8 +1,9 @@
 import "../ui/look/payments.css";
 
-import { type Invoice, lossAt, nextTime, parseLink, signedLink } from "mars-sdk";
+import { type Invoice, nextTime, parseLink, signedLink } from "mars-sdk";
 import type { MerchantResponse } from "mars-sdk/schema/payments";
 import { type FormEvent, useCallback, useEffect, useState } from "react";
+import { lossWarning } from "../actions/loss";
 import { invoiceAmount } from "../actions/pay-invoice";
 import { hasChanged, settles, type Till, tillOf } from "../actions/till";
 import { rich, t } from "../i18n";
@@ -71,7 +72,7 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
                 }}
               />
             ) : asked === undefined ? (
-              !lossAt(network, shop.details.payout) && (
+              !lossWarning(network, shop.details.payout) && (
                 <Charge name={shop.details.name} till={till} ask={ask} />
               )
             ) : (

@@ -1,7 +1,7 @@
 // A message of a proposal as it will execute, with the messages that it carries.
 
-import { lossAt, type Network } from "mars-sdk";
-
+import type { Network } from "mars-sdk";
+import { lossWarning } from "../actions/loss";
 import { capitalize, humanize } from "../chain/words";
 import { t } from "../i18n";
 import { EMPTY_LIST, type Field, fieldsOf } from "./fields";
@@ -170,7 +170,9 @@ function rowOf(known: Known, field: Field, depth: number, address = ""): Row {
   // Providing liquidity for the incentives contract stakes it.
   const stakes = path[0] === "provide" && known.network.contractAt(String(value)) === "incentives";
   const warning =
-    RECIPIENTS.includes(String(path.at(-1))) && !stakes ? lossAt(known.network, String(value)) : undefined;
+    RECIPIENTS.includes(String(path.at(-1))) && !stakes
+      ? lossWarning(known.network, String(value))
+      : undefined;
   // The descriptions of the chain's own messages are written for programmers.
   return {
     label,

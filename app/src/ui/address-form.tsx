@@ -1,6 +1,6 @@
-import { type Call, lossAt } from "mars-sdk";
+import type { Call } from "mars-sdk";
 import { type ReactNode, useId, useState } from "react";
-
+import { lossWarning } from "../actions/loss";
 import { ActionButton } from "./action-button";
 import { useApp } from "./hooks";
 
@@ -18,7 +18,7 @@ export function AddressForm({ label, place, calls, children }: Props) {
   const { network } = useApp();
   const id = useId();
   const [typed, type] = useState("");
-  const loss = lossAt(network, typed);
+  const loss = lossWarning(network, typed);
   return (
     <div className="input">
       <label htmlFor={id}>{label}</label>

@@ -1,6 +1,5 @@
-import { lossAt } from "mars-sdk";
 import type { MerchantResponse } from "mars-sdk/schema/payments";
-
+import { lossWarning } from "../actions/loss";
 import { nameWarning } from "../actions/shop-name";
 import { rich, t } from "../i18n";
 import { useApp } from "./hooks";
@@ -18,7 +17,7 @@ export const ShopName = ({ shop }: Props) =>
 /** What is suspect about the name or the payout address. */
 export function ShopWarnings({ shop: { details } }: Props) {
   const name = nameWarning(details.name);
-  const loss = lossAt(useApp().network, details.payout);
+  const loss = lossWarning(useApp().network, details.payout);
   return (
     <>
       {name && (

@@ -1,6 +1,7 @@
-import { lossAt, type Network } from "mars-sdk";
+import type { Network } from "mars-sdk";
 import { type ReactNode, useId, useState } from "react";
 import type { Limit, Used } from "../actions/limit";
+import { lossWarning } from "../actions/loss";
 import { addressOn, isAddressOf, type Sendable, transfer } from "../actions/transfer";
 import { t } from "../i18n";
 import { ExchangeForm } from "./exchange";
@@ -34,7 +35,7 @@ export function TransferForm({ assets, to, there, limits, children }: Props) {
       ? addressOn(prefix, account)
       : undefined;
   const receiver = typed ?? own ?? "";
-  const loss = there && lossAt(there, receiver);
+  const loss = there && lossWarning(there, receiver);
   const valid = isAddressOf(receiver, prefix) && loss === undefined;
   const exchange = transfer(network, assets, {
     to,
