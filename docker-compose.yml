@@ -3,9 +3,10 @@
 #
 # The test network of scripts/network, with a container per process: `scripts/network image`, then
 # `docker compose --profile network up --wait`, or `--profile app` for the web app too.
+# `--profile mars-chain` in place of `network` creates it with the Mars chain.
 name: mars
 x-network: &network
-  profiles: [network, app]
+  profiles: [network, mars-chain, app]
   image: mars-network
   pull_policy: never # `chains` builds it
   volumes:
@@ -29,6 +30,10 @@ services:
     volumes:
       - chain:/home/mars/.marsd
 
+  mars-chain:
+    <<: *network
+    profiles: [mars-chain]
+    command: [mars-chain]
   chains:
     <<: *network
     pull_policy: build
@@ -37,6 +42,8 @@ services:
       dockerfile: engine/Dockerfile.network
       network: none
     command: [chains]
+    depends_on:
+      mars-chain: { condition: service_completed_successfully, required: false }
   mars-0: { <<: *node, command: [node, mars-0], ports: *ports }
   mars-1: { <<: *node, command: [node, mars-1] }
   mars-2: { <<: *node, command: [node, mars-2] }

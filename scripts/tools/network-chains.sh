@@ -11,6 +11,13 @@
 
 # shellcheck source=chain.sh
 source "$root/scripts/tools/chain.sh"
+# shellcheck source=mars-chain.sh
+source "$root/scripts/tools/mars-chain.sh"
+
+is_mars_chain() { [ -f "$home/is-mars-chain" ]; }
+
+# Makes a new network run the Mars chain. Fails if the network exists with the other one.
+choose_mars_chain() { is_mars_chain || { [ ! -d "$home/mars-0" ] && touch "$home/is-mars-chain"; }; }
 
 # set_peers NODE PEERS: makes a new node connect to these peers only.
 set_peers() {
@@ -23,16 +30,22 @@ set_peers() {
     ! has_orbit || set_line "$config" '^timeout_commit = .*' 'timeout_commit = "200ms"'
 }
 
+# create_host_chain HOME...: creates a chain on which MARS is staked and the protocol is a guest.
+create_host_chain() {
+    local node
+    create_chain "$@" < <(test_addresses '.*')
+    for node in "$@"; do
+        # Votes of the chain take 30 s, not two days.
+        set_line "$node/config/genesis.json" '"expedited_voting_period": "[0-9]+s"' '"expedited_voting_period": "15s"'
+        set_line "$node/config/genesis.json" '"voting_period": "[0-9]+s"' '"voting_period": "30s"'
+    done
+}
+
 create_chains() {
-    local from to peers index name mnemonic node new=$home/new
+    local from to peers index name mnemonic new=$home/new
     rm -rf "$new"
     mkdir -p "$new"
-    create_chain "${validators[@]/#/$new/}" < <(awk '/^[0-9]/ { print $3 }' "$root/packages/marsd/assets/accounts")
-    for node in "${validators[@]}"; do
-        # Votes of the chain take 30 s, not two days.
-        set_line "$new/$node/config/genesis.json" '"expedited_voting_period": "[0-9]+s"' '"expedited_voting_period": "15s"'
-        set_line "$new/$node/config/genesis.json" '"voting_period": "[0-9]+s"' '"voting_period": "30s"'
-    done
+    if is_mars_chain; then create_mars_chain "${validators[@]/#/$new/}"; else create_host_chain "${validators[@]/#/$new/}"; fi
     for from in "${validators[@]}"; do
         peers=
         for to in "${validators[@]}"; do
@@ -65,20 +78,45 @@ describe_chain() {
         s/\"mars-local/\"$chain-local/; s/\"bech32_prefix\": \"mars\"/\"bech32_prefix\": \"$chain\"/" "$root/packages/marsd/assets/network.json"
 }
 
-# Deploys the protocol, and the bridge if there is another chain.
-deploy() {
-    local file chains
+# Writes the network file and the keys of the command line.
+configure_client() {
+    local chains
     mkdir -p "$MARSD_HOME"
     if [ ! -f "$MARSD_NETWORK" ]; then
         # The web app can bring tokens back from the chains listed here.
         chains=$(! has_orbit || describe_chain orbit-0 | tr --delete '\n')
-        describe_chain mars-0 | sed "s|^  \"mars\": {|&\"chains\": [$chains],|" >"$MARSD_NETWORK"
+        if is_mars_chain; then cat "$home/launch/network.json"; else describe_chain mars-0; fi |
+            sed "s|^  \"mars\": {|&\"chains\": [$chains],|" >"$MARSD_NETWORK"
     fi
     MARSD=$marsd "$root/scripts/store-keys"
-    for file in local $(! has_orbit || echo bridge); do
-        "$marsd" deploy "$root/deploy/$file.toml" --yes >>"$home/logs/deploy.log" 2>&1 ||
-            die "the deployment failed: $(tail --lines 3 "$home/logs/deploy.log")"
-    done
+}
+
+# keeper_config NODE...: prints the settings of a keeper that uses the nodes at these URLs.
+keeper_config() {
+    local fees=()
+    ! is_mars_chain || fees=(--fees 0.1uxms 10000XMS)
+    "$root/scripts/tools/keeper-config" "${fees[@]}" "$root/deploy/prices" "$@"
+}
+
+# deploy NAME: deploys deploy/NAME.toml.
+deploy() {
+    say "deploying $1.toml"
+    "$marsd" deploy "$root/deploy/$1.toml" --yes >>"$home/logs/deploy.log" 2>&1 ||
+        die "the deployment failed: $(tail --lines 3 "$home/logs/deploy.log")"
+}
+
+# set_up PORT: deploys the protocol and connects the chains. The relayer will serve its state on the port.
+set_up() {
+    needs_channel() { has_orbit && [ ! -f "$home/connected" ] && say "connecting the chains"; }
+    configure_client
+    if is_mars_chain; then
+        ! needs_channel || bring_usdc "$1"
+        deploy local-mars-chain
+    else
+        deploy local
+        ! has_orbit || deploy bridge
+        ! needs_channel || connect_bridge "$1"
+    fi
 }
 
 run_hermes() {
@@ -86,11 +124,10 @@ run_hermes() {
         die "hermes $1 $2 failed, see $home/logs/hermes.log"
 }
 
-# connect_chains PORT: creates a channel for the bridge, and one for coins. Both use the same connection. The relayer will
-# serve its state on the port.
-connect_chains() {
-    local bridge chain token
-    "$root/scripts/tools/hermes-config" "$home/relayer-keys" "$1" \
+# configure_hermes PORT [OPTION...]: writes the settings and keys of the relayer, with these options of hermes-config.
+configure_hermes() {
+    local chain
+    "$root/scripts/tools/hermes-config" "${@:2}" "$home/relayer-keys" "$1" \
         mars-local-1 mars "$(address mars-0 rpc)" "$(address mars-0 grpc)" \
         orbit-local-1 orbit "$(address orbit-0 rpc)" "$(address orbit-0 grpc)" >"$home/hermes.toml"
     sed -n 's/^mnemonic //p' "$root/packages/marsd/assets/accounts" >"$home/mnemonic"
@@ -100,6 +137,12 @@ connect_chains() {
             --hd-path "m/44'/118'/0'/0/10" --overwrite
     done
     rm "$home/mnemonic"
+}
+
+# connect_bridge PORT: creates a channel for the bridge, and one for coins. Both use the same connection.
+connect_bridge() {
+    local bridge token
+    configure_hermes "$1"
     bridge=$(tr --delete ' \n' <"$MARSD_NETWORK" | sed --quiet 's/.*"bridge":{"address":"\([a-z0-9]*\)".*/\1/p')
     run_hermes create channel --a-chain mars-local-1 --b-chain orbit-local-1 --a-port "wasm.$bridge" --b-port transfer \
         --channel-version ics20-1 --new-client-connection --yes

@@ -14,6 +14,7 @@ mod failure;
 mod figures;
 mod gifts;
 mod input;
+mod mars_chain;
 mod origin;
 mod output;
 mod pools;

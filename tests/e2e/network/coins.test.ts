@@ -24,7 +24,7 @@ const hermes = (config: string, ...args: string[]) =>
 /** Opens another channel, over a client that expires without updates for `LIFE` seconds. */
 async function connect(): Promise<orbit.Channel> {
   const [first = "", mars = "", second = ""] = readFileSync(join(home, "hermes.toml"), "utf8").split("[[chains]]");
-  const short = second.replace(/^trusting_period = .*$/m, `trusting_period = '${LIFE}s'`);
+  const short = second.replace(/^# trusting_period .*$/m, `trusting_period = '${LIFE}s'`);
   assert.notEqual(short, second);
   writeFileSync(join(home, "hermes-short.toml"), [first, mars, short].join("[[chains]]"));
   // Both would sign with the same key.

@@ -3,6 +3,7 @@
 pub mod airdrop;
 pub mod app;
 pub mod bytes;
+pub mod chain;
 pub mod completions;
 pub mod deploy;
 pub mod dev;
@@ -157,6 +158,9 @@ pub enum Command {
     /// Build lists of accounts that can mint membership tokens before others
     #[command(subcommand)]
     Drop(drop::Drop),
+    /// Launch the Mars chain: its genesis, its coins from other chains, its registry files
+    #[command(subcommand)]
+    Chain(chain::Chain),
     /// Deploy the protocol as a file describes it
     Deploy(deploy::Deploy),
     /// Report prices, and make the calls that are due: close epochs, pay the queue, collect fees

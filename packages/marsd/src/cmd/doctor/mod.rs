@@ -1,5 +1,6 @@
 //! `marsd doctor`: checks the node, the network file and the protocol.
 
+mod doors;
 pub mod probe;
 
 use std::fmt;
@@ -84,6 +85,9 @@ pub async fn run(context: &Context) -> Outcome {
             checkup.prices(context, &chain).await;
             checkup.pauses(context, &chain).await;
             checkup.invariants(&chain, network).await;
+            for (name, found) in doors::check(context, &chain).await {
+                checkup.record(name, found);
+            }
         }
     }
     checkup.outcome()

@@ -1,0 +1,131 @@
+//! Builds the genesis. The same chain file, contracts and gentxs always give the same bytes, so every
+//! operator can check the published hash.
+
+use std::collections::BTreeMap;
+
+use cosmwasm_std::{Binary, Coin, Uint128};
+use mars_client::network::Asset;
+use mars_client::wasm::checksum;
+use mars_types::Contract;
+use serde_json::{Value, json};
+
+use crate::failure::Failure;
+use crate::input;
+use crate::mars_chain::file::{ChainFile, NetworkType, TestCoin};
+use crate::mars_chain::gentx::Gentx;
+use crate::mars_chain::rules::{MAX_BLOCK_GAS, Rules};
+use crate::mars_chain::{USDM, XMS};
+
+/// The state of wasmd's modules, as far as it depends on neither the chain file nor the [`Rules`].
+const BASE: &str = include_str!("../../assets/mars-chain.json");
+
+pub fn build(file: &ChainFile, gentxs: &[Gentx]) -> Result<Value, Failure> {
+    let mut genesis = serde_json::from_str(BASE).map_err(Failure::internal)?;
+    let gentxs: Vec<&Value> = gentxs.iter().map(|gentx| &gentx.json).collect();
+    let state = json!({
+        "auth": {"accounts": accounts(file)},
+        "bank": bank(file),
+        "genutil": {"gen_txs": gentxs},
+        "wasm": wasm(file)?,
+    });
+    merge(&mut genesis, parameters(&file.rules()));
+    merge(&mut genesis, json!({"chain_id": file.chain_id, "genesis_time": file.genesis_time, "app_state": state}));
+    if file.network_type == NetworkType::Devnet {
+        let params = json!({"signed_blocks_window": "30", "downtime_jail_duration": "10s"});
+        merge(&mut genesis, json!({"app_state": {"slashing": {"params": params}}}));
+    }
+    genesis.sort_all_objects();
+    Ok(genesis)
+}
+
+fn merge(base: &mut Value, changes: Value) {
+    match (base, changes) {
+        (Value::Object(base), Value::Object(changes)) => {
+            for (name, value) in changes {
+                merge(base.entry(name).or_insert(Value::Null), value);
+            }
+        }
+        (base, value) => *base = value,
+    }
+}
+
+fn parameters(rules: &Rules) -> Value {
+    json!({
+        "app_state": {
+            "gov": {"params": {
+                "quorum": rules.quorum,
+                "threshold": rules.threshold,
+                "expedited_threshold": rules.expedited_threshold,
+                "voting_period": format!("{}s", rules.voting),
+                "expedited_voting_period": format!("{}s", rules.expedited_voting),
+                "min_deposit": [Coin::new(rules.deposit, XMS.denom)],
+                "expedited_min_deposit": [Coin::new(rules.expedited_deposit, XMS.denom)],
+                "min_initial_deposit_ratio": rules.initial_deposit_ratio,
+            }},
+            "staking": {"params": {"unbonding_time": format!("{}s", rules.unbonding)}},
+        },
+        "consensus": {"params": {
+            "block": {"max_gas": MAX_BLOCK_GAS.to_string()},
+            // In nanoseconds. Double signing can be punished for as long as the stake is there.
+            "evidence": {"max_age_duration": format!("{}000000000", rules.unbonding)},
+        }},
+    })
+}
+
+fn accounts(file: &ChainFile) -> Value {
+    let account = |(number, address): (usize, &String)| {
+        json!({"@type": "/cosmos.auth.v1beta1.BaseAccount", "address": address, "account_number": number.to_string()})
+    };
+    file.addresses().enumerate().map(account).collect()
+}
+
+/// Nothing backs USDM yet, so only the deployer has any, until it moves into the token's contract.
+fn bank(file: &ChainFile) -> Value {
+    let balance = |address: &String| {
+        let mut coins = BTreeMap::from([(XMS.denom, file.xms_of(address))]);
+        coins.extend((*address == file.deployer).then_some((USDM.denom, Uint128::new(USDM.supply))));
+        coins.extend(file.test_coins.iter().map(|coin| (coin.denom.as_str(), Uint128::from(coin.each.get()))));
+        let coins: Vec<Coin> = coins.into_iter().map(|(denom, amount)| Coin::new(amount, denom)).collect();
+        json!({"address": address, "coins": coins})
+    };
+    let metadata = |Asset { denom_units, base, display, name, symbol, .. }| {
+        json!({"denom_units": denom_units, "base": base, "display": display, "name": name, "symbol": symbol})
+    };
+    let assets = [USDM.asset(), XMS.asset()].into_iter().chain(file.test_coins.iter().map(TestCoin::asset));
+    json!({
+        "balances": file.addresses().map(balance).collect::<Value>(),
+        "denom_metadata": assets.map(metadata).collect::<Value>(),
+    })
+}
+
+/// Stores and pins every code. After the genesis, pinning takes a vote.
+fn wasm(file: &ChainFile) -> Result<Value, Failure> {
+    let mut codes: Vec<Vec<u8>> = Vec::new();
+    for contract in Contract::ALL {
+        let path = file.artifacts.join(contract.info().wasm);
+        let code = input::wasm(&path)?;
+        if !code.starts_with(b"\0asm") {
+            return Err(Failure::config(format!("{} is not a wasm file", path.display())));
+        }
+        // The tokens share one code.
+        if !codes.contains(&code) {
+            codes.push(code);
+        }
+    }
+    let sequence = |key: &[u8], next: usize| json!({"id_key": Binary::from(key), "value": next.to_string()});
+    let sequences = [sequence(b"\x04lastCodeId", codes.len() + 1), sequence(b"\x04lastContractId", 1)];
+    let stored = |(id, code): (u64, Vec<u8>)| {
+        let info = json!({
+            "code_hash": Binary::from(checksum(&code)),
+            "creator": file.deployer,
+            "instantiate_config": {"permission": "Everybody"},
+        });
+        json!({"code_id": id.to_string(), "code_info": info, "code_bytes": Binary::new(code), "pinned": true})
+    };
+    let uploaders: Vec<&String> = std::iter::once(&file.deployer).chain(&file.uploaders).collect();
+    Ok(json!({
+        "params": {"code_upload_access": {"permission": "AnyOfAddresses", "addresses": uploaders}},
+        "codes": (1..).zip(codes).map(stored).collect::<Value>(),
+        "sequences": sequences,
+    }))
+}
