@@ -26,8 +26,10 @@ set_peers() {
     set_line "$config" '^pex = .*' 'pex = false'
     set_line "$config" '^addr_book_strict = .*' 'addr_book_strict = false'
     set_line "$config" '^allow_duplicate_ip = .*' 'allow_duplicate_ip = true'
-    # A transfer takes several blocks on both chains.
-    ! has_orbit || set_line "$config" '^timeout_commit = .*' 'timeout_commit = "200ms"'
+    # A transfer takes several blocks on both chains. The Mars chain runs at the pace of a public one.
+    local pause=200ms
+    ! is_mars_chain || pause=1s
+    ! has_orbit || set_line "$config" '^timeout_commit = .*' "timeout_commit = \"$pause\""
 }
 
 # create_host_chain HOME...: creates a chain on which MARS is staked and the protocol is a guest.

@@ -33,6 +33,7 @@ async function issued(rest: string): Promise<Map<string, bigint>> {
 async function held(rest: string, denom: string): Promise<bigint> {
   const token = /^cw20:(.*)/.exec(denom)?.[1];
   if (token !== undefined) {
+    const bridge = chain.contracts.bridge.address;
     const { lanes } = await chain.reader.queryContractSmart(bridge, { lanes: {} });
     const left = (lanes as { token: string; outstanding: string }[]).filter((lane) => lane.token === token);
     const sum = left.reduce((sum, { outstanding }) => sum + BigInt(outstanding), 0n);
@@ -42,8 +43,6 @@ async function held(rest: string, denom: string): Promise<bigint> {
   const { amount } = await get<{ amount: { amount: string } }>(`${rest}/ibc/apps/transfer/v1/total_escrow/${denom}`);
   return BigInt(amount.amount);
 }
-
-const bridge = chain.contracts.bridge.address;
 
 /** The number of transfers from a chain that are pending. */
 async function pending(rest: string): Promise<number> {

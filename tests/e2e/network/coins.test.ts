@@ -10,16 +10,13 @@ import { enact, withVotes } from "../dao.ts";
 import { exit, failure, output, refused, result } from "../marsd.ts";
 import { alerted } from "./alerts.ts";
 import { booksHold, voucher } from "./books.ts";
-import { file, home, network, run, timed, until, validatorRpc } from "./control.ts";
+import { home, network, timed, until } from "./control.ts";
 import * as orbit from "./orbit.ts";
+import { asOperator, attribute, hermes } from "./tools.ts";
 import { balance } from "./transfer.ts";
 
 const LIFE = 100;
 const trader = chain.address("trader");
-
-const target = process.env["CARGO_TARGET_DIR"] ?? file("target");
-const hermes = (config: string, ...args: string[]) =>
-  run(join(target, "relayer/bin/hermes"), ["--config", join(home, config), ...args]);
 
 /** Opens another channel, over a client that expires without updates for `LIFE` seconds. */
 async function connect(): Promise<orbit.Channel> {
@@ -39,19 +36,10 @@ async function connect(): Promise<orbit.Channel> {
 
 /** A vote of the validators of mars. */
 async function recoverClient(expired: string, active: string): Promise<void> {
-  const validator = async (node: number, ...args: string[]) => {
-    const { stdout } = await run(file("engine/bin/wasmd"), ["tx", ...args, "--from", "validator", "--keyring-backend", "test",
-      "--home", join(home, `mars-${node}`), "--node", validatorRpc(0), "--chain-id", "mars-local-1", "--gas", "400000",
-      "--fees", "10000umars", "--yes", "--output", "json"]);
-    const { txhash } = JSON.parse(stdout);
-    await until("the transaction", 30, async () => (await chain.outcome(txhash)).code === 0);
-    return txhash as string;
-  };
-  const hash = await validator(0, "ibc", "client", "recover-client", expired, active, "--title", "Recover a client",
+  const validator = (node: number, ...args: string[]) => asOperator(node, "0.025umars", ...args);
+  const submitted = await validator(0, "ibc", "client", "recover-client", expired, active, "--title", "Recover a client",
     "--summary", "It expired", "--deposit", "10000000umars");
-  const submitted = await chain.reader.getTx(hash);
-  const event = submitted?.events.find(({ type }) => type === "submit_proposal");
-  const id = event?.attributes.find(({ key }) => key === "proposal_id")?.value ?? assert.fail("no proposal");
+  const id = attribute(submitted, "submit_proposal", "proposal_id");
   await Promise.all([0, 1, 2].map((node) => validator(node, "gov", "vote", id, "yes")));
 }
 

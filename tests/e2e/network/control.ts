@@ -16,7 +16,8 @@ const offset = process.env["NETWORK_OFFSET"] ?? "0";
 const port = (number: number) => `127.0.0.1:${27000 + Number(offset) + number}`;
 
 export const validatorRpc = (node: number) => `http://${port(node)}`;
-export const marsRest = `http://${port(30)}`;
+export const validatorRest = (node: number) => `http://${port(30 + node)}`;
+export const marsRest = validatorRest(0);
 export const orbitRpc = `http://${port(50)}`;
 export const orbitRest = `http://${port(80)}`;
 

@@ -3,14 +3,10 @@
 import assert from "node:assert/strict";
 
 import { fromBech32, toBech32 } from "@cosmjs/encoding";
-import { stringToPath } from "@cosmjs/crypto";
-import { DirectSecp256k1HdWallet } from "@cosmjs/proto-signing";
-import { type DeliverTxResponse, SigningStargateClient } from "@cosmjs/stargate";
-import { MsgTransfer } from "cosmjs-types/ibc/applications/transfer/v1/tx";
 
 import * as chain from "../chain.ts";
 import { result } from "../marsd.ts";
-import { orbitRpc } from "./control.ts";
+import { orbitAccount } from "./orbit-account.ts";
 import { voucher } from "./books.ts";
 import * as protocol from "../protocol.ts";
 
@@ -40,19 +36,9 @@ export const coins = first(/^transfer$/);
 export const usdm = voucher(bridge.counterparty, `cw20:${protocol.usdm}`);
 
 export const address = (role: chain.Role) => toBech32("orbit", fromBech32(chain.address(role)).data);
-const trader = address("trader");
-
-const wallet = await DirectSecp256k1HdWallet.fromMnemonic(chain.mnemonic, {
-  prefix: "orbit",
-  hdPaths: [stringToPath(`m/44'/118'/0'/0/${chain.accounts["trader"]?.index}`)],
-});
-export const client = await SigningStargateClient.connectWithSigner(orbitRpc, wallet, {
-  gasPrice: chain.gasPrice,
-  broadcastPollIntervalMs: 250,
-});
-
-/** The trader's balance on orbit. */
-export const balance = async (denom: string) => BigInt((await client.getBalance(trader, denom)).amount);
+const trader = await orbitAccount("trader");
+/** The trader's client and balances on orbit. */
+export const { client, balance } = trader;
 
 interface Transfer {
   channel?: Channel;
@@ -64,16 +50,5 @@ interface Transfer {
 
 /** Sends USDM, or another coin, from the trader on orbit to mars. */
 export async function send({ channel = bridge, amount, denom = usdm, to = chain.address("trader"), memo = "" }: Transfer) {
-  const value = MsgTransfer.fromPartial({
-    sourcePort: channel.counterparty.port_id,
-    sourceChannel: channel.counterparty.channel_id,
-    token: { denom, amount: String(amount) },
-    sender: trader,
-    receiver: to,
-    timeoutTimestamp: BigInt(Date.now() + 600_000) * 1_000_000n,
-    memo,
-  });
-  const message = { typeUrl: MsgTransfer.typeUrl, value };
-  const sent: DeliverTxResponse = await client.signAndBroadcast(trader, [message], 1.5);
-  assert.equal(sent.code, 0, sent.rawLog);
+  await trader.transfer({ channel: channel.counterparty.channel_id, amount, denom, to, memo });
 }

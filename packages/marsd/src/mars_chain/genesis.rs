@@ -29,7 +29,10 @@ pub fn build(file: &ChainFile, gentxs: &[Gentx]) -> Result<Value, Failure> {
         "wasm": wasm(file)?,
     });
     merge(&mut genesis, parameters(&file.rules()));
-    merge(&mut genesis, json!({"chain_id": file.chain_id, "genesis_time": file.genesis_time, "app_state": state}));
+    merge(
+        &mut genesis,
+        json!({"chain_id": file.chain_id, "genesis_time": file.genesis_time, "app_state": state}),
+    );
     if file.network_type == NetworkType::Devnet {
         let params = json!({"signed_blocks_window": "30", "downtime_jail_duration": "10s"});
         merge(&mut genesis, json!({"app_state": {"slashing": {"params": params}}}));
@@ -73,9 +76,7 @@ fn parameters(rules: &Rules) -> Value {
 }
 
 fn accounts(file: &ChainFile) -> Value {
-    let account = |(number, address): (usize, &String)| {
-        json!({"@type": "/cosmos.auth.v1beta1.BaseAccount", "address": address, "account_number": number.to_string()})
-    };
+    let account = |(number, address): (usize, &String)| json!({"@type": "/cosmos.auth.v1beta1.BaseAccount", "address": address, "account_number": number.to_string()});
     file.addresses().enumerate().map(account).collect()
 }
 
@@ -84,13 +85,12 @@ fn bank(file: &ChainFile) -> Value {
     let balance = |address: &String| {
         let mut coins = BTreeMap::from([(XMS.denom, file.xms_of(address))]);
         coins.extend((*address == file.deployer).then_some((USDM.denom, Uint128::new(USDM.supply))));
-        coins.extend(file.test_coins.iter().map(|coin| (coin.denom.as_str(), Uint128::from(coin.each.get()))));
+        coins
+            .extend(file.test_coins.iter().map(|coin| (coin.denom.as_str(), Uint128::from(coin.each.get()))));
         let coins: Vec<Coin> = coins.into_iter().map(|(denom, amount)| Coin::new(amount, denom)).collect();
         json!({"address": address, "coins": coins})
     };
-    let metadata = |Asset { denom_units, base, display, name, symbol, .. }| {
-        json!({"denom_units": denom_units, "base": base, "display": display, "name": name, "symbol": symbol})
-    };
+    let metadata = |Asset { denom_units, base, display, name, symbol, .. }| json!({"denom_units": denom_units, "base": base, "display": display, "name": name, "symbol": symbol});
     let assets = [USDM.asset(), XMS.asset()].into_iter().chain(file.test_coins.iter().map(TestCoin::asset));
     json!({
         "balances": file.addresses().map(balance).collect::<Value>(),

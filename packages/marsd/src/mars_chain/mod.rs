@@ -21,8 +21,13 @@ pub struct OwnCoin {
 
 pub const USDM: OwnCoin =
     OwnCoin { denom: "uusdm", symbol: "USDM", name: "USD Mars", supply: 10u128.pow(18), gas_price: 2 };
-pub const XMS: OwnCoin =
-    OwnCoin { denom: "uxms", symbol: "XMS", name: "Mars Ecosystem Token", supply: 10u128.pow(15), gas_price: 8 };
+pub const XMS: OwnCoin = OwnCoin {
+    denom: "uxms",
+    symbol: "XMS",
+    name: "Mars Ecosystem Token",
+    supply: 10u128.pow(15),
+    gas_price: 8,
+};
 
 impl OwnCoin {
     pub fn asset(&self) -> Asset {

@@ -37,5 +37,5 @@ impl Rules {
         unbonding: 21 * DAY,
     };
 
-    pub const DEVNET: Self = Self { voting: 90, expedited_voting: 45, ..Self::PUBLIC };
+    pub const DEVNET: Self = Self { voting: 120, expedited_voting: 45, ..Self::PUBLIC };
 }

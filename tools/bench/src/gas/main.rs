@@ -11,6 +11,7 @@
 )]
 
 mod actions;
+mod coins;
 mod cost;
 mod economy;
 mod endless;
@@ -120,6 +121,10 @@ async fn main() -> ExitCode {
         ours.extend(measure(&economy.0, economy.income_actions()).await);
     }
     if has(Part::Actions) {
+        // On a chain of their own, so that growth is measured without coins.
+        let mut with_coins = Economy::deploy(&artifacts).await;
+        with_coins.add_coins(&artifacts).await;
+        ours.extend(measure(&with_coins.0, with_coins.coin_actions()).await);
         pages.push(("actions", table::actions(&ours)));
         all.insert("actions".into(), json_of(&ours));
     }

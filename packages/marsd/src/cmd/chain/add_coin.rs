@@ -80,10 +80,16 @@ impl AddCoin {
             .ok_or_else(|| Error::NotFound(format!("the chain has no open transfer channel {id}")))?;
         let client = chain.ibc_client(TRANSFER_PORT, id).await?;
         if client.chain_id != self.origin_id {
-            return Err(Failure::usage(format!("{id} leads to {:?}, not {}", client.chain_id, self.origin_id)));
+            return Err(Failure::usage(format!(
+                "{id} leads to {:?}, not {}",
+                client.chain_id, self.origin_id
+            )));
         }
         if other_end.port_id != TRANSFER_PORT {
-            return Err(Failure::usage(format!("{id} ends at the port {}, not {TRANSFER_PORT}", other_end.port_id)));
+            return Err(Failure::usage(format!(
+                "{id} ends at the port {}, not {TRANSFER_PORT}",
+                other_end.port_id
+            )));
         }
         if !client.is_active() {
             return Err(Failure::usage(format!("the client of {id} is {}", client.status)));

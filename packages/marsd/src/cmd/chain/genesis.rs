@@ -19,7 +19,9 @@ use crate::test_accounts::require_unpublished;
 fn load(path: &Path) -> Result<(ChainFile, Network), Failure> {
     let file = ChainFile::load(path)?;
     let network = network::describe(&file)?;
-    if let Some(address) = file.addresses().find(|address| require_unpublished(&network, "", address).is_err()) {
+    if let Some(address) =
+        file.addresses().find(|address| require_unpublished(&network, "", address).is_err())
+    {
         return Err(Failure::config(format!(
             "{address} is a published test account, so anyone can use it; only a devnet accepts it"
         )));

@@ -18,7 +18,9 @@ pub async fn check(context: &Context, chain: &Chain, token: &str) -> Result<Opti
         return Ok(None);
     };
     if !open {
-        return Ok(Some(Err(format!("{denom} is not open, so nothing backs it; see marsd tx token open-coins"))));
+        return Ok(Some(Err(format!(
+            "{denom} is not open, so nothing backs it; see marsd tx token open-coins"
+        ))));
     }
     let (modules, mut problems) = (Modules(chain), Vec::new());
     let amounts = format!("{} coins circulate for {} locked tokens", decimal(outside, 6), decimal(locked, 6));
@@ -53,7 +55,8 @@ mod tests {
 
     #[test]
     fn only_inflation_of_the_coin_itself_counts() {
-        let mint = |max: &str| Params { mint_denom: "uxms".into(), inflation_max: max.into(), ..Params::default() };
+        let mint =
+            |max: &str| Params { mint_denom: "uxms".into(), inflation_max: max.into(), ..Params::default() };
         assert!(inflates(&mint("1"), "uxms"));
         assert!(!inflates(&mint("200000000000000000"), "uusdm"));
         assert!(!inflates(&mint("0"), "uxms"));

@@ -43,11 +43,17 @@ impl Stakes {
     }
 
     fn judge(&self, pace: Pace) -> Verdict {
-        let found = format!("{} of {} can sign any block", self.fewest_above(2, 3), count(length(self.0.len()), "validator"));
+        let found = format!(
+            "{} of {} can sign any block",
+            self.fewest_above(2, 3),
+            count(length(self.0.len()), "validator")
+        );
         match (self.largest(3).full_mul(2u8) >= self.total().into(), pace) {
             (false, _) => Ok(found),
             (true, Pace::Test) => Ok(format!("{found}, which is enough only for tests")),
-            (true, _) => Err(format!("three validators hold half of the power, and {found}; spread the bond")),
+            (true, _) => {
+                Err(format!("three validators hold half of the power, and {found}; spread the bond"))
+            }
         }
     }
 }
@@ -69,7 +75,8 @@ pub async fn bond(context: &Context, chain: &Chain, dao: &ConfigResponse) -> Fin
     let token: TokenInfoResponse = chain.smart(dao.xms.as_str(), &Cw20QueryMsg::TokenInfo {}).await?;
     let quorum = token.total_supply.checked_mul_ceil(Decimal::bps(dao.params.heavy_quorum.0.into()));
     let solvency: SolvencyResponse = ask(context, chain, TREASURY, &treasury::QueryMsg::Solvency {}).await?;
-    let question = oracle::QueryMsg::Prices { assets: vec![AssetUnchecked::cw20(dao.xms.as_str())], market: None };
+    let question =
+        oracle::QueryMsg::Prices { assets: vec![AssetUnchecked::cw20(dao.xms.as_str())], market: None };
     let response: PricesResponse = ask(context, chain, ORACLE, &question).await?;
     let price = response.prices.into_iter().find_map(|entry| entry.price).map(|price| price.band.low);
     let assets = solvency.unpriced.is_empty().then_some(solvency.external_high);
@@ -77,7 +84,12 @@ pub async fn bond(context: &Context, chain: &Chain, dao: &ConfigResponse) -> Fin
 }
 
 /// `assets` are in µUSD.
-fn judge_bond(bonded: Uint128, heavy_quorum: Uint128, price: Option<Decimal>, assets: Option<Uint128>) -> Verdict {
+fn judge_bond(
+    bonded: Uint128,
+    heavy_quorum: Uint128,
+    price: Option<Decimal>,
+    assets: Option<Uint128>,
+) -> Verdict {
     let attack = bonded.saturating_add(bonded);
     let found = format!("outvoting its {} with active validators takes {}", xms(bonded), xms(attack));
     let mut problems = Vec::new();
@@ -99,7 +111,9 @@ mod tests {
     use super::*;
 
     fn stakes(amounts: &[u128]) -> Stakes {
-        Stakes::new(&amounts.iter().enumerate().map(|(at, amount)| (at.to_string(), Uint128::new(*amount))).collect())
+        Stakes::new(
+            &amounts.iter().enumerate().map(|(at, amount)| (at.to_string(), Uint128::new(*amount))).collect(),
+        )
     }
 
     #[test]
@@ -115,7 +129,8 @@ mod tests {
     fn twice_the_bond_must_reach_the_heavy_quorum_and_the_treasury() {
         let million = |whole: u128| Uint128::new(whole * 10u128.pow(12));
         let price = Some(Decimal::percent(25));
-        let judge = |bonded, price, assets| judge_bond(million(bonded), million(100), price, Some(million(assets)));
+        let judge =
+            |bonded, price, assets| judge_bond(million(bonded), million(100), price, Some(million(assets)));
         assert!(judge(150, price, 75).is_ok());
         assert!(judge(150, price, 76).unwrap_err().contains("worth 75,000,000 USD"));
         assert!(judge(50, price, 1).is_ok());

@@ -31,10 +31,16 @@ pub async fn parameters(chain: &Chain, dao: &ConfigResponse) -> Finding {
     let mut problems = weaknesses(&rules, &minimum, &dao.params);
     match modules.max_block_gas().await? {
         None => problems.push("blocks have no gas limit".into()),
-        Some(gas) if gas < MAX_BLOCK_GAS => problems.push(format!("blocks hold {gas} gas, less than {MAX_BLOCK_GAS}")),
+        Some(gas) if gas < MAX_BLOCK_GAS => {
+            problems.push(format!("blocks hold {gas} gas, less than {MAX_BLOCK_GAS}"))
+        }
         Some(_) => (),
     }
-    let found = format!("a proposal needs {} of the stake to vote, and at least {}", rules.quorum, span(rules.expedited_voting));
+    let found = format!(
+        "a proposal needs {} of the stake to vote, and at least {}",
+        rules.quorum,
+        span(rules.expedited_voting)
+    );
     Ok(verdict(problems, found))
 }
 
@@ -87,12 +93,14 @@ pub async fn proposals(context: &Context, chain: &Chain) -> Finding {
     let (modules, mut problems) = (Modules(chain), Vec::new());
     let open = modules.open_proposals().await?;
     for id in open.iter().map(|proposal| proposal.id) {
-        let decision: DecisionResponse = ask(context, chain, BOND, &QueryMsg::Decision { proposal: id }).await?;
+        let decision: DecisionResponse =
+            ask(context, chain, BOND, &QueryMsg::Decision { proposal: id }).await?;
         let remedy = format!("run marsd tx delegator vote {BOND} {id}");
         match modules.vote(id, &context.network()?.contract(BOND)?.address).await? {
             None => problems.push(format!("validators vote with the bond on proposal {id}: {remedy}")),
             cast if cast != decision.option.map(vote_option) => {
-                problems.push(format!("the bond's vote on proposal {id} is not the DAO's decision: {remedy}"));
+                problems
+                    .push(format!("the bond's vote on proposal {id} is not the DAO's decision: {remedy}"));
             }
             Some(_) => (),
         }
@@ -117,7 +125,10 @@ pub async fn upgrades(chain: &Chain) -> Finding {
     let (modules, mut problems) = (Modules(chain), Vec::new());
     for proposal in modules.open_proposals().await? {
         if has_fatal_plan(proposal.messages) {
-            problems.push(format!("proposal {} would halt the chain: its plan is named {FATAL_PLAN}", proposal.id));
+            problems.push(format!(
+                "proposal {} would halt the chain: its plan is named {FATAL_PLAN}",
+                proposal.id
+            ));
         }
     }
     let plan = modules.upgrade_plan().await?;
@@ -171,7 +182,10 @@ mod tests {
         let check = |rules| weaknesses(&rules, &Rules::PUBLIC, &Params::default());
         assert!(check(Rules::PUBLIC).is_empty());
         assert!(check(Rules { voting: 20 * DAY, ..Rules::PUBLIC }).is_empty());
-        assert_eq!(check(Rules { quorum: Decimal::permille(334), ..Rules::PUBLIC }), ["quorum is 0.334, less than 0.667"]);
+        assert_eq!(
+            check(Rules { quorum: Decimal::permille(334), ..Rules::PUBLIC }),
+            ["quorum is 0.334, less than 0.667"]
+        );
         assert_eq!(
             check(Rules { expedited_voting: 13 * DAY, ..Rules::PUBLIC }),
             ["the rest of voting_period is 1 day, less than 3 days"]

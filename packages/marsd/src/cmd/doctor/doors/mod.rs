@@ -84,9 +84,12 @@ async fn host(context: &Context, chain: &Chain) -> Result<String, Error> {
 
 /// None if the chain or the contract does not know the query.
 fn if_supported<T>(response: Result<T, Error>) -> Result<Option<T>, Error> {
-    let is_unknown = |log: &str| ["unknown query path", "unknown variant"].iter().any(|text| log.contains(text));
+    let is_unknown =
+        |log: &str| ["unknown query path", "unknown variant"].iter().any(|text| log.contains(text));
     match response {
-        Err(error) if error.kind() == Kind::Rejected && error.refused().is_some_and(|why| is_unknown(&why.log)) => {
+        Err(error)
+            if error.kind() == Kind::Rejected && error.refused().is_some_and(|why| is_unknown(&why.log)) =>
+        {
             Ok(None)
         }
         other => other.map(Some),

@@ -88,7 +88,8 @@ impl Modules<'_> {
     pub async fn rules(&self) -> Result<Rules> {
         let staking = self.staking().await?;
         let request = gov::QueryParamsRequest { params_type: "tallying".into() };
-        let response: gov::QueryParamsResponse = self.0.query("/cosmos.gov.v1.Query/Params", &request).await?;
+        let response: gov::QueryParamsResponse =
+            self.0.query("/cosmos.gov.v1.Query/Params", &request).await?;
         let gov = response.params.unwrap_or_default();
         let deposit = |coins: &[Coin]| {
             let coin = coins.iter().find(|coin| coin.denom == staking.bond_denom);
@@ -112,7 +113,10 @@ impl Modules<'_> {
 
     /// The stake of each validator in the active set.
     pub async fn validators(&self) -> Result<BTreeMap<String, Uint128>> {
-        let request = |page| staking::QueryValidatorsRequest { status: "BOND_STATUS_BONDED".into(), pagination: Some(page) };
+        let request = |page| staking::QueryValidatorsRequest {
+            status: "BOND_STATUS_BONDED".into(),
+            pagination: Some(page),
+        };
         let split = |page: staking::QueryValidatorsResponse| (page.validators, page.pagination);
         let validators = self.all("/cosmos.staking.v1beta1.Query/Validators", request, split).await?;
         validators.into_iter().map(|one| Ok((one.operator_address, number(&one.tokens)?))).collect()
@@ -152,7 +156,8 @@ impl Modules<'_> {
 
     /// Accounts that may send messages in the name of `granter`.
     pub async fn grantees(&self, granter: &str) -> Result<Vec<String>> {
-        let request = |page| authz::QueryGranterGrantsRequest { granter: granter.into(), pagination: Some(page) };
+        let request =
+            |page| authz::QueryGranterGrantsRequest { granter: granter.into(), pagination: Some(page) };
         let split = |page: authz::QueryGranterGrantsResponse| (page.grants, page.pagination);
         let grants = self.all("/cosmos.authz.v1beta1.Query/GranterGrants", request, split).await?;
         Ok(grants.into_iter().map(|grant| grant.grantee).collect())

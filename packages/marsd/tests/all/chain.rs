@@ -1,0 +1,163 @@
+//! `marsd chain`. `ci/network --mars-chain` runs what it writes on wasmd.
+
+use std::fs;
+
+use mars_types::Contract;
+use serde_json::{Value, json};
+
+use crate::bench::{Home, MINTER, TRADER};
+
+const DEPLOYER: &str = "mars1q6e7c2lzc5fc6xp9fc98lws9gjaxrdkanftlfe";
+/// Written by `wasmd genesis gentx` for the chain file below. The trader signed as a Ledger does.
+const GENTXS: [&str; 2] = [include_str!("gentxs/minter.json"), include_str!("gentxs/trader.json")];
+
+/// A folder with a chain file, contracts and gentxs.
+struct Launch(Home);
+
+impl Launch {
+    fn with(changes: Value) -> Self {
+        let launch = Self(Home::empty());
+        let mut file = json!({
+            "chain_id": "marsusd-1", "chain_name": "marsusd", "bech32_prefix": "mars", "network_type": "devnet",
+            "genesis_time": "2027-03-01T15:00:00Z", "artifacts": ".", "deployer": DEPLOYER,
+            "operators": [MINTER, TRADER], "stake": "100000XMS", "fee_money": "10XMS",
+        });
+        file.as_object_mut().unwrap().extend(changes.as_object().unwrap().clone());
+        fs::write(launch.path("chain"), file.to_string()).unwrap();
+        for file in Contract::ALL.map(|contract| contract.info().wasm) {
+            let code = if file.contains("cw20") { "token" } else { file };
+            fs::write(launch.path(file), format!("\0asm{code}")).unwrap();
+        }
+        launch
+    }
+
+    fn path(&self, name: &str) -> String {
+        self.0.folder.path().join(name).display().to_string()
+    }
+
+    fn read(&self, name: &str) -> Value {
+        serde_json::from_slice(&fs::read(self.path(name)).unwrap()).unwrap()
+    }
+
+    fn collect(&self, gentxs: &[&str], run: impl Fn(&Home, &[&str]) -> Value) -> Value {
+        let mut arguments =
+            vec!["chain".into(), "collect".into(), "--out".into(), self.path(""), self.path("chain")];
+        for (number, gentx) in gentxs.iter().enumerate() {
+            let path = self.path(&format!("gentx-{number}"));
+            fs::write(&path, gentx).unwrap();
+            arguments.push(path);
+        }
+        run(&self.0, &arguments.iter().map(String::as_str).collect::<Vec<_>>())
+    }
+
+    fn refuses(&self, gentxs: &[&str], reason: &str) {
+        let error = self.collect(gentxs, |home, arguments| home.error(3, arguments));
+        assert!(error["message"].as_str().unwrap().contains(reason), "{reason}: {error}");
+    }
+}
+
+#[test]
+fn a_mainnet_has_fixed_supplies_slow_votes_and_pinned_codes() {
+    let address = |byte: u8| mars_codec::address::encode("usdm", &[byte; 20]);
+    let operators: Vec<String> = (1..=10).map(address).collect();
+    let launch = Launch::with(
+        json!({"network_type": "mainnet", "bech32_prefix": "usdm", "deployer": address(0), "operators": operators}),
+    );
+    launch.0.result(&["chain", "genesis", &launch.path("chain"), "--out", &launch.path("")]);
+    let state = &launch.read("draft-genesis.json")["app_state"];
+
+    let coin = |amount: u64, denom| json!({"amount": amount.to_string(), "denom": denom});
+    let balances = state["bank"]["balances"].as_array().unwrap();
+    assert_eq!(balances.len(), 11);
+    assert_eq!(
+        balances[0]["coins"],
+        json!([coin(10u64.pow(18), "uusdm"), coin(998_999_900_000_000, "uxms")])
+    );
+    assert!(balances[1..].iter().all(|one| one["coins"] == json!([coin(100_010_000_000, "uxms")])));
+    assert_eq!(state["gov"]["params"]["expedited_voting_period"], "950400s");
+    assert_eq!(state["slashing"]["params"]["signed_blocks_window"], "20000");
+    assert_eq!(state["wasm"]["params"]["code_upload_access"]["addresses"], json!([address(0)]));
+    let codes = state["wasm"]["codes"].as_array().unwrap();
+    assert_eq!(codes.len(), Contract::ALL.len() - 2, "the three tokens share a code");
+    assert!(codes.iter().all(|code| code["pinned"] == true));
+}
+
+#[test]
+fn everybody_collects_the_same_genesis() {
+    let first = Launch::with(json!({})).collect(&GENTXS, Home::result);
+    let second = Launch::with(json!({})).collect(&[GENTXS[1], GENTXS[0]], Home::result);
+    assert_eq!(first["sha256"], second["sha256"]);
+    assert_eq!([0, 1].map(|at| first["validators"][at]["verified"].clone()), [true, false]);
+}
+
+#[test]
+fn gentxs_that_would_stop_the_launch_are_refused() {
+    let [minter, trader] = GENTXS;
+    let launch = Launch::with(json!({}));
+    launch.refuses(&[minter], &format!("no gentx: {TRADER}"));
+    launch.refuses(&[minter, trader, minter], "the second one");
+    launch.refuses(&[&minter.replace("\"minter\"", "\"other\""), trader], "changed afterwards");
+    let [first, mut second] = GENTXS.map(|gentx| serde_json::from_str::<Value>(gentx).unwrap());
+    second["body"]["messages"][0]["pubkey"] = first["body"]["messages"][0]["pubkey"].clone();
+    launch.refuses(&[minter, &second.to_string()], "same consensus key");
+
+    Launch::with(json!({"chain_id": "marsusd-2"})).refuses(&GENTXS, "not signed for marsusd-2");
+    Launch::with(json!({"stake": "5XMS"})).refuses(&GENTXS, "stakes 100000000000uxms, not 5000000uxms");
+    Launch::with(json!({"operators": [MINTER]})).refuses(&GENTXS, "not among the operators");
+}
+
+#[test]
+fn mistakes_in_the_chain_file_are_refused() {
+    for (changes, reason) in [
+        (json!({"network_type": "mainnet"}), "10 to 100 operators, not 2"),
+        (json!({"network_type": "testnet"}), "published test account"),
+        (json!({"bech32_prefix": "usdm"}), "like usdm1…"),
+        (json!({"accounts": [DEPLOYER]}), "listed twice"),
+        (json!({"stake": "1249990XMS"}), "add up to 2,500,000 XMS"),
+        (json!({"stake": "100uxms"}), "needs 1 XMS"),
+        (json!({"genesis_time": "tomorrow"}), "not a time"),
+        (json!({"test_coins": [{"denom": "uusdm", "symbol": "FREE", "decimals": 6, "each": 1}]}), "is taken"),
+    ] {
+        Launch::with(changes).refuses(&GENTXS, reason);
+    }
+    let example = concat!(env!("CARGO_MANIFEST_DIR"), "/../../deploy/mars-chain/chain.toml");
+    let error = Home::empty().error(3, &["chain", "genesis", example, "--out", "unused"]);
+    assert!(error["message"].as_str().unwrap().contains("genesis_time \"FILL IN"), "{error}");
+}
+
+#[test]
+fn the_registry_lists_each_token_once_as_a_coin() {
+    let launch = Launch::with(json!({}));
+    launch.collect(&GENTXS, Home::result);
+    launch.0.edit_network(|network| {
+        network["assets"] = json!([mars_client::network::Asset::cw20(MINTER, "USDM", 6)]);
+        network["assets"][0]["description"] = json!("A dollar");
+    });
+    launch.refuses(&GENTXS, "network.json exists with other content");
+
+    let registry = ["chain", "registry", "--out", &launch.path("registry")];
+    launch.0.result(&registry);
+    let (chain, list) = (launch.read("registry/chain.json"), launch.read("registry/assetlist.json"));
+    assert_eq!((chain.get("mars"), chain.get("assets")), (None, None));
+    assert_eq!(chain["fees"]["fee_tokens"][0]["denom"], "uusdm");
+    let bases: Vec<&Value> = list["assets"].as_array().unwrap().iter().map(|asset| &asset["base"]).collect();
+    assert_eq!(bases, ["uxms", "uusdm"]);
+    assert_eq!(list["assets"][1]["description"], "A dollar");
+
+    launch.0.edit_network(|network| network["staking"] = json!({}));
+    launch.0.error(3, &registry);
+}
+
+#[test]
+fn a_foreign_coin_needs_a_free_symbol_and_its_real_denom() {
+    let home = Home::with_network();
+    for (symbol, denom, reason) in
+        [("USDM", "uusdm", "already stands for"), ("EURC", "ibc/27394F", "voucher's path")]
+    {
+        let command = format!(
+            "chain add-coin {symbol} --denom {denom} --channel channel-0 --decimals 6 --origin a --origin-id a-1"
+        );
+        let error = home.error(2, &command.split(' ').collect::<Vec<_>>());
+        assert!(error["message"].as_str().unwrap().contains(reason), "{error}");
+    }
+}

@@ -1,0 +1,18 @@
+// All tests of the Mars chain. ci/network --mars-chain runs them.
+
+import { after, before } from "node:test";
+
+import { disconnect } from "../chain.ts";
+import { fundAccounts } from "./mars-chain/accounts.ts";
+
+before(fundAccounts);
+
+await import("./mars-chain/gateway.test.ts");
+
+if (process.env["NETWORK_SHORT"] !== "yes") {
+  await import("./mars-chain/governance.test.ts");
+  await import("./mars-chain/validators.test.ts");
+  await import("./mars-chain/worst-mint.test.ts");
+}
+
+after(disconnect);

@@ -1,0 +1,118 @@
+// An account that exists only on orbit mints and sells USDM with single transfers, and loses nothing when they fail.
+
+import assert from "node:assert/strict";
+import { afterEach, before, describe, test } from "node:test";
+
+import { fromHex, fromUtf8 } from "@cosmjs/encoding";
+import type { Coin, IndexedTx } from "@cosmjs/stargate";
+
+import * as chain from "../../chain.ts";
+import { result } from "../../marsd.ts";
+import * as protocol from "../../protocol.ts";
+import { get, marsRest, network, until } from "../control.ts";
+import { attribute, hermes } from "../tools.ts";
+import { CHANNEL, execute, gateway, ONE, usdcHere, usdmAbroad } from "./accounts.ts";
+import { callbackError, newcomer, relayed, supplyAddsUp, visitor, type Visitor } from "./orders.ts";
+
+const packetIn = (tx: IndexedTx, event: string): { amount: string; memo: string } =>
+  JSON.parse(fromUtf8(fromHex(attribute(tx, event, "packet_data_hex"))));
+
+async function usdmFor(usdc: bigint): Promise<bigint> {
+  const { receipt, refusal } = await protocol.simulateMint({ native: usdcHere }, usdc);
+  return BigInt(receipt?.usdm ?? assert.fail(JSON.stringify(refusal)));
+}
+
+describe("the gateway", () => {
+  let user: Visitor;
+  before(async () => (user = await newcomer()));
+  afterEach(supplyAddsUp);
+
+  const quote = (...args: string[]) =>
+    result<{ memo: string }>("query", "gateway", ...args, "--owner", user.owner, "--forward", user.address);
+
+  async function isRefunded(sender: Visitor, reason: RegExp, ...order: Parameters<Visitor["order"]>): Promise<void> {
+    const before = await sender.holdings();
+    assert.match(callbackError(await relayed(await sender.order(...order))), reason);
+    assert.deepEqual(await sender.holdings(), before);
+  }
+
+  /** Checks that the USDM for 10 USDC reaches its owner here when `order` cannot send it home. */
+  async function staysWithOwner(order: (amount: bigint) => Promise<string>): Promise<void> {
+    const [abroad, here] = [await user.holdings(), await chain.coins(user.owner, "uusdm")];
+    const minted = await usdmFor(10n * ONE);
+    await relayed(await order(10n * ONE));
+    assert.deepEqual(await user.holdings(), { ...abroad, usdc: abroad.usdc - 10n * ONE });
+    const { address } = await chain.reader.queryContractSmart(gateway, { outbox: { owner: user.owner } });
+    // The keeper may have been faster.
+    const failure = await execute("trader", address, { withdraw: { denom: "uusdm" } }).then(() => undefined, String);
+    assert.equal(await chain.coins(user.owner, "uusdm"), here + minted, failure);
+  }
+
+  test("the chain has no MARS", async () => {
+    const { supply } = await get<{ supply: Coin[] }>(`${marsRest}/cosmos/bank/v1beta1/supply`);
+    assert.deepEqual(supply.map(({ denom }) => denom), [usdcHere, "sats", "ubusd", "uusdm", "uxms"]);
+  });
+
+  test("an account that exists only abroad mints USDM, holds it at home, and sells it back", async (t) => {
+    const minted = await usdmFor(100n * ONE);
+    const mint = await relayed(await user.order(100n * ONE, "uusdc", (await quote("mint-memo", "100USDC")).memo));
+    assert.deepEqual(await user.holdings(), { usdc: 900n * ONE, usdm: minted }, callbackError(mint));
+    await supplyAddsUp();
+
+    const sale = await relayed(await user.order(minted, usdmAbroad, (await quote("sell-memo", `${minted}uusdm`, "USDC")).memo));
+    assert.equal(callbackError(sale), "");
+    const paid = BigInt(packetIn(sale, "send_packet").amount);
+    assert.ok(paid > 99n * ONE, `${paid}`);
+    assert.deepEqual(await user.holdings(), { usdc: 900n * ONE + paid, usdm: 0n });
+    assert.equal(await chain.reader.getAccount(user.owner), null);
+    t.diagnostic(`gas of the relay: ${mint.gasUsed} to mint, ${sale.gasUsed} to sell`);
+  });
+
+  test("a forwarding memo arrives byte for byte, and the coins come back into the gateway", async () => {
+    const memo = '{ "forward":{"receiver":"0xAbC", "next":"{\\"n\\":18446744073709551617}"},\n\t"z":1.50,"a":"<é\\u00e9&🚀>" }';
+    const out = await relayed(await user.order(10n * ONE, "uusdc", user.memo({ forward: { receiver: user.address, memo } })));
+    const value = attribute(out, "send_packet", "packet_sequence");
+    const [arrival] = await user.client.searchTx([{ key: "write_acknowledgement.packet_sequence", value }]);
+    const packet = packetIn(arrival ?? assert.fail("nothing arrived"), "recv_packet");
+    assert.equal(packet.memo, memo);
+
+    const action = { sell: { route: [{ pool: 2, ask: { native: usdcHere } }], min_out: "1" } };
+    const back = await relayed(await user.order(BigInt(packet.amount), usdmAbroad, user.memo({ action, forward: undefined })));
+    assert.ok((await chain.coins(user.owner, usdcHere)) > 9_900_000n, callbackError(back));
+  });
+
+  test("a mint above the cap is refunded", async () => {
+    const whale = await visitor("trader");
+    const amount = 9_000_000n * ONE;
+    const { refusal } = await protocol.simulateMint({ native: usdcHere }, amount);
+    assert.match(refusal?.code ?? "", /cap|limit/);
+    await isRefunded(whale, new RegExp(`${refusal?.code}`), amount, "uusdc", whale.memo());
+  });
+
+  test("an order after its deadline is refunded", async () => {
+    await isRefunded(user, /deadline/, ONE, "uusdc", user.memo({ deadline: (await chain.now()) - 1 }));
+  });
+
+  test("an order whose coins go to another receiver is refunded", async () => {
+    await isRefunded(user, /receiver/, ONE, "uusdc", user.memo(), chain.address("trader"));
+  });
+
+  test("a return that the other chain refuses stays with its owner", () =>
+    staysWithOwner((amount) => user.order(amount, "uusdc", user.memo({ forward: { receiver: "nobody" } }))));
+
+  test("a return that times out stays with its owner", () =>
+    staysWithOwner(async (amount) => {
+      const timeout = 15;
+      await network("kill", "relayer");
+      try {
+        const sequence = await user.order(amount, "uusdc", user.memo({ forward: { receiver: user.address, timeout } }));
+        await hermes("hermes.toml", "tx", "packet-recv", "--src-chain", "orbit-local-1", "--dst-chain", chain.network.chain_id,
+          "--src-port", "transfer", "--src-channel", CHANNEL);
+        const expiry = ((await chain.now()) + timeout + 1) * 1000;
+        await until("the timeout", 90, async () => Date.parse((await user.client.getBlock()).header.time) > expiry);
+        return sequence;
+      } finally {
+        await network("start", "relayer");
+      }
+    }));
+});

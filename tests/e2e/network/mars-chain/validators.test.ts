@@ -1,0 +1,84 @@
+// What docs/operate/validator.md tells an operator to do after an outage.
+
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, test } from "node:test";
+
+import { CosmWasmClient } from "@cosmjs/cosmwasm";
+
+import * as chain from "../../chain.ts";
+import * as protocol from "../../protocol.ts";
+import { get, height, home, marsRest, network, until, validatorRest, validatorRpc } from "../control.ts";
+import { asOperator, wasmd } from "../tools.ts";
+import { backing, execute } from "./accounts.ts";
+import { doctor } from "./doctor.ts";
+import { XMS_GAS_PRICE } from "./proposals.ts";
+
+const SNAPSHOT_INTERVAL = 100;
+const folder = join(home, "mars-3");
+const address = await wasmd(3, "keys", "show", "validator", "--address", "--bech", "val");
+const validator = async () =>
+  (await get<{ validator: { jailed: boolean; tokens: string } }>(`${marsRest}/cosmos/staking/v1beta1/validators/${address}`)).validator;
+
+/** Deletes the chain's data, but not the record of what the validator has signed. */
+function eraseData(): void {
+  const data = readdirSync(join(folder, "data")).filter((name) => name !== "priv_validator_state.json");
+  for (const path of ["wasm", ...data.map((name) => join("data", name))]) rmSync(join(folder, path), { recursive: true });
+}
+
+async function enableStateSync(): Promise<void> {
+  const { id, header } = await chain.reader.getBlock();
+  const file = join(folder, "config/config.toml");
+  writeFileSync(file, readFileSync(file, "utf8")
+    .replace(/(\[statesync\][^]*?^enable = )\w+/m, "$1true")
+    .replace(/^rpc_servers = .*/m, `rpc_servers = "${validatorRpc(0)},${validatorRpc(1)}"`)
+    .replace(/^trust_height = .*/m, `trust_height = ${header.height}`)
+    .replace(/^trust_hash = .*/m, `trust_hash = "${id}"`));
+}
+
+/** Leaves the jail as soon as its time is over. */
+const rejoin = () => until("the release from jail", 120, async () => {
+  if ((await validator()).jailed) await asOperator(3, XMS_GAS_PRICE, "slashing", "unjail");
+  return true;
+});
+
+describe("a validator", () => {
+  test("is slashed for downtime, and burn_lost takes as much out of the supply of XMS", async (t) => {
+    const [before, stake] = [await backing(protocol.xms), BigInt((await validator()).tokens)];
+    await network("kill", "mars-3");
+    t.after(async () => {
+      await network("start", "mars-3");
+      await rejoin();
+    });
+    await until("the jail", 300, async () => (await validator()).jailed);
+    const slashed = stake - BigInt((await validator()).tokens);
+    assert.ok(slashed > 0n);
+
+    // The keeper may have been faster.
+    const failure = await execute("trader", protocol.xms, { burn_lost: {} }).then(() => undefined, String);
+    const after = await backing(protocol.xms);
+    assert.equal(after.supply, before.supply - slashed, failure);
+    assert.equal(after.locked, after.outside);
+    assert.deepEqual(await protocol.brokenInvariants(), []);
+    assert.match(await doctor("bond"), /its 112,500,000 XMS/, "stake with a jailed validator does not count");
+    t.diagnostic(`${slashed} uxms were slashed and burned`);
+  });
+
+  test("joins by state sync, with all codes and pins", async () => {
+    await until("a snapshot", 300, async () => (await height()) > SNAPSHOT_INTERVAL + 5);
+    await network("kill", "mars-3");
+    eraseData();
+    await enableStateSync();
+    // This waits until its state is that of another node.
+    await network("start", "mars-3");
+
+    const { result } = await get<{ result: { sync_info: { earliest_block_height: string } } }>(`${validatorRpc(3)}/status`);
+    assert.ok(Number(result.sync_info.earliest_block_height) > SNAPSHOT_INTERVAL);
+    const client = await CosmWasmClient.connect(validatorRpc(3));
+    assert.deepEqual(await client.queryContractSmart(protocol.treasury, { config: {} }), await protocol.config());
+    const pins = (node: number) => get(`${validatorRest(node)}/cosmwasm/wasm/v1/codes/pinned`);
+    assert.deepEqual(await pins(3), await pins(0));
+    await rejoin();
+  });
+});
