@@ -40,7 +40,7 @@ pub async fn run(cli: Cli) -> Outcome {
         Command::Wasm(wasm) => wasm.run(),
         Command::Airdrop(airdrop) => airdrop.run(&context()?).await,
         Command::Drop(drop) => drop.run(&context()?),
-        Command::Chain(chain) => chain.run(&context()?).await,
+        Command::Chain(chain) => chain.run(&cli.globals).await,
         Command::Deploy(deploy) => deploy.run(&context()?).await,
         Command::Keeper(keeper) => keeper.run(&context()?).await,
         Command::Dev(dev) => dev.run(&context()?).await,

@@ -34,7 +34,7 @@ pub fn build(file: &ChainFile, gentxs: &[Gentx]) -> Result<Value, Failure> {
         json!({"chain_id": file.chain_id, "genesis_time": file.genesis_time, "app_state": state}),
     );
     if file.network_type == NetworkType::Devnet {
-        let params = json!({"signed_blocks_window": "30", "downtime_jail_duration": "10s"});
+        let params = json!({"signed_blocks_window": "30", "downtime_jail_duration": "60s"});
         merge(&mut genesis, json!({"app_state": {"slashing": {"params": params}}}));
     }
     genesis.sort_all_objects();

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, test } from "node:test";
+import { after, describe, test } from "node:test";
 
 import { CosmWasmClient } from "@cosmjs/cosmwasm";
 
@@ -38,19 +38,22 @@ async function enableStateSync(): Promise<void> {
 }
 
 /** Leaves the jail as soon as its time is over. */
-const rejoin = () => until("the release from jail", 120, async () => {
-  if ((await validator()).jailed) await asOperator(3, XMS_GAS_PRICE, "slashing", "unjail");
-  return true;
-});
+async function rejoin(): Promise<void> {
+  await network("start", "mars-3");
+  if (!(await validator()).jailed) return;
+  const { info } = await get<{ info: { jailed_until: string }[] }>(`${marsRest}/cosmos/slashing/v1beta1/signing_infos`);
+  const release = Math.max(...info.map(({ jailed_until }) => Date.parse(jailed_until))) / 1000;
+  await until("the release from jail", 120, async () => (await chain.now()) > release);
+  await asOperator(3, XMS_GAS_PRICE, "slashing", "unjail");
+}
 
 describe("a validator", () => {
+  after(rejoin);
+
   test("is slashed for downtime, and burn_lost takes as much out of the supply of XMS", async (t) => {
     const [before, stake] = [await backing(protocol.xms), BigInt((await validator()).tokens)];
     await network("kill", "mars-3");
-    t.after(async () => {
-      await network("start", "mars-3");
-      await rejoin();
-    });
+    t.after(() => network("start", "mars-3"));
     await until("the jail", 300, async () => (await validator()).jailed);
     const slashed = stake - BigInt((await validator()).tokens);
     assert.ok(slashed > 0n);
@@ -79,6 +82,5 @@ describe("a validator", () => {
     assert.deepEqual(await client.queryContractSmart(protocol.treasury, { config: {} }), await protocol.config());
     const pins = (node: number) => get(`${validatorRest(node)}/cosmwasm/wasm/v1/codes/pinned`);
     assert.deepEqual(await pins(3), await pins(0));
-    await rejoin();
   });
 });

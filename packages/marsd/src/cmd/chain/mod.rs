@@ -10,17 +10,20 @@ use std::path::Path;
 use mars_client::atomic_file;
 use serde::Serialize;
 
+use crate::args::Globals;
 use crate::args::chain::Chain;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 
 impl Chain {
-    pub async fn run(self, context: &Context) -> Outcome {
+    pub async fn run(self, globals: &Globals) -> Outcome {
+        // Before the genesis, there is no network file.
+        let context = || Context::new(globals.clone());
         match self {
             Self::Genesis { file, out } => genesis::draft(&file, &out),
             Self::Collect { file, gentxs, out } => genesis::collect(&file, &gentxs, &out),
-            Self::AddCoin(coin) => coin.run(context).await,
-            Self::Registry { out } => registry::run(context.network()?, &out),
+            Self::AddCoin(coin) => coin.run(&context()?).await,
+            Self::Registry { out } => registry::run(context()?.network()?, &out),
         }
     }
 }
