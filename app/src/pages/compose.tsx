@@ -1,8 +1,8 @@
+import { type ContractName, contractVersion } from "mars-sdk";
 import { useEffect, useState } from "react";
 
-import type { ContractName } from "../chain/network";
-import { contractVersion } from "../chain/query";
 import { humanize } from "../chain/words";
+import { listOf, rich, t } from "../i18n";
 import { percent } from "../money/amount";
 import { canPatch, type Draft, messageOf } from "../proposal/draft";
 import { isObject } from "../proposal/json";
@@ -11,34 +11,55 @@ import { isFaulty, type Reading } from "../proposal/read";
 import { messagesOf, SHAPES } from "../proposal/shapes";
 import { ActionButton } from "../ui/action-button";
 import { Conflicts } from "../ui/conflicts";
-import { useAnswer, useApp, useTitle } from "../ui/hooks";
+import { useAnswer, useApp, useProgress, useTitle } from "../ui/hooks";
+import { Markdown } from "../ui/markdown";
 import { Message } from "../ui/message";
 import { SchemaForm } from "../ui/schema-form";
 import { Timelock } from "../ui/timelock";
 import { TrialResult, useTrial } from "../ui/trial";
 import { useConfig, useReader } from "../ui/use-reading";
+import { useStored } from "../ui/use-stored";
 
 /** The most common proposals. For anything else, any message can be chosen. */
 const COMMON: { name: string; contract: ContractName; message: string }[] = [
-  { name: "Change parameters", contract: "treasury", message: "update_params" },
-  { name: "Lower limits", contract: "treasury", message: "lower_limits" },
-  { name: "Pause", contract: "treasury", message: "pause" },
-  { name: "Unpause", contract: "treasury", message: "unpause" },
-  { name: "List an asset", contract: "treasury", message: "register_asset" },
-  { name: "Change an asset", contract: "treasury", message: "update_asset" },
-  { name: "Send assets", contract: "treasury", message: "spend" },
+  { name: t("Change parameters"), contract: "treasury", message: "update_params" },
+  { name: t("Lower limits"), contract: "treasury", message: "lower_limits" },
+  { name: t("Pause"), contract: "treasury", message: "pause" },
+  { name: t("Unpause"), contract: "treasury", message: "unpause" },
+  { name: t("List an asset"), contract: "treasury", message: "register_asset" },
+  { name: t("Change an asset"), contract: "treasury", message: "update_asset" },
+  { name: t("Send assets"), contract: "treasury", message: "spend" },
 ];
 
 /** A patch is made with the form of `update_params`. */
 const offered = (contract: string) =>
   Object.keys(messagesOf(contract)).filter((name) => name !== "patch_params");
 
+/** A proposal that is being written. */
+type Written = { title: string; description: string; drafts: Draft[] };
+const BLANK: Written = { title: "", description: "", drafts: [] };
+
 export default function Compose() {
-  useTitle("New proposal");
-  const { network } = useApp();
-  const [title, setTitle] = useState("");
-  const [description, setDescription] = useState("");
-  const [drafts, setDrafts] = useState<Draft[]>([]);
+  useTitle(t("New proposal"));
+  const { network, transactions } = useApp();
+  const [stored, store] = useStored<Written>(
+    localStorage,
+    "draft",
+    ({ title, description, drafts }) =>
+      typeof title === "string" &&
+      typeof description === "string" &&
+      drafts.every(({ contract, message }) => network.has(contract) && offered(contract).includes(message)),
+  );
+  const { title, description, drafts } = stored ?? BLANK;
+  const step = useProgress("propose");
+  useEffect(() => {
+    if (step?.stage === "done") store(undefined);
+  }, [step, store]);
+  const write = (part: Partial<Written>) => {
+    transactions.clear("propose");
+    store((last) => ({ ...(last ?? BLANK), ...part }));
+  };
+  const setDrafts = (drafts: Draft[]) => write({ drafts });
   const messages = drafts.map((draft) => messageOf(network, draft));
   const readings = messages.map(useReader());
   const add = (draft: Omit<Draft, "id">) =>
@@ -49,26 +70,33 @@ export default function Compose() {
   return (
     <article className="beside">
       <div className="stack">
-        <h1>New proposal</h1>
+        <h1>{t("New proposal")}</h1>
         <div className="input">
-          <label htmlFor="title">Title</label>
+          <label htmlFor="title">{t("Title")}</label>
           <input
             id="title"
             maxLength={100}
             value={title}
-            onChange={(event) => setTitle(event.target.value)}
+            onChange={(event) => write({ title: event.target.value })}
           />
         </div>
         <div className="input">
-          <label htmlFor="why">Description</label>
+          <label htmlFor="why">{t("Description")}</label>
           <textarea
             id="why"
             rows={5}
             value={description}
-            onChange={(event) => setDescription(event.target.value)}
+            onChange={(event) => write({ description: event.target.value })}
           />
+          <p className="dim">{t("You can use Markdown. This browser keeps your draft.")}</p>
         </div>
-        <h2>Messages</h2>
+        {description !== "" && (
+          <details>
+            <summary>{t("Preview")}</summary>
+            <Markdown text={description} level={2} />
+          </details>
+        )}
+        <h2>{t("Messages")}</h2>
         {drafts.map((draft, at) => (
           <Edit
             key={draft.id}
@@ -88,10 +116,12 @@ export default function Compose() {
             className="chip"
             onClick={() => add({ contract: "swap", message: "set_fee" })}
           >
-            Other message
+            {t("Other message")}
           </button>
         </div>
-        {drafts.length === 0 && <p className="dim">Without messages, the vote is on the text alone.</p>}
+        {drafts.length === 0 && (
+          <p className="dim">{t("Without messages, the vote is on the text alone.")}</p>
+        )}
       </div>
       <aside className="stack">
         <Weight messages={messages} />
@@ -103,6 +133,11 @@ export default function Compose() {
           description={description}
           messages={messages}
         />
+        {stored && (
+          <button type="button" className="plain" onClick={() => store(undefined)}>
+            {t("Discard the draft")}
+          </button>
+        )}
       </aside>
     </article>
   );
@@ -128,7 +163,7 @@ function Edit({ draft, earlier, change }: EditProps) {
     <section className="draft">
       <div className="row">
         <select
-          aria-label={`Contract of message ${number}`}
+          aria-label={t("Contract of message {number}", { number })}
           value={contract}
           onChange={(event) => {
             const next = event.target.value as ContractName;
@@ -143,7 +178,7 @@ function Edit({ draft, earlier, change }: EditProps) {
             ))}
         </select>
         <select
-          aria-label={`Message ${number}`}
+          aria-label={t("Message {number}", { number })}
           value={message}
           onChange={(event) => change({ id, contract, message: event.target.value })}
         >
@@ -154,11 +189,11 @@ function Edit({ draft, earlier, change }: EditProps) {
           ))}
         </select>
         <button type="button" className="plain" onClick={() => change()}>
-          Remove
+          {t("Remove")}
         </button>
       </div>
       {loading || shape === undefined ? (
-        <div className="wait page-wait" role="status" aria-label="Loading" />
+        <div className="wait page-wait" role="status" aria-label={t("Loading")} />
       ) : (
         <>
           <SchemaForm
@@ -187,13 +222,19 @@ function Weight({ messages }: { messages: ChainMessage[] }) {
   const weight = useAnswer(network.query("governance", { weight: { messages } })).value;
   if (params === undefined || weight === undefined) return null;
   const needs = percent(weight.heavy ? params.heavy_quorum : params.quorum);
-  const because =
-    weight.heavy_messages.length > 0 ? `, because of message ${weight.heavy_messages.join(" and ")}` : "";
+  const numbers = listOf(weight.heavy_messages.map(String));
   return (
     <p>
-      <b>Needs {needs} of all XMS</b>
-      {weight.heavy && " and a majority of the circulating votes"}
-      {because}.
+      {weight.heavy ? (
+        rich("<b>Needs {needs} of all XMS</b> and a majority of the circulating votes.", { needs })
+      ) : (
+        <b>{t("Needs {needs} of all XMS.", { needs })}</b>
+      )}{" "}
+      {numbers !== "" &&
+        t("{count, plural, one {Message {numbers} raises} other {Messages {numbers} raise}} the quorum.", {
+          count: weight.heavy_messages.length,
+          numbers,
+        })}
     </p>
   );
 }
@@ -222,14 +263,14 @@ function Propose({ title, description, messages, faulty }: ProposeProps) {
   if (faulty >= 0)
     return (
       <button type="button" className="button main" disabled>
-        Correct message {faulty + 1} first
+        {t("Correct message {faulty} first", { faulty: faulty + 1 })}
       </button>
     );
   return (
     <>
       {messages.length > 0 && last !== key && (
         <button type="button" className="button quiet" onClick={tryIt}>
-          Simulate
+          {t("Simulate")}
         </button>
       )}
       {tried && last === key && <TrialResult tried={tried} />}
@@ -238,7 +279,7 @@ function Propose({ title, description, messages, faulty }: ProposeProps) {
         disabled={!ready}
         calls={[{ contract: network.address("governance"), msg: { propose } }]}
       >
-        {title === "" ? "Enter a title" : ready ? "Propose" : "Simulate it first"}
+        {title === "" ? t("Enter a title") : ready ? t("Propose") : t("Simulate it first")}
       </ActionButton>
     </>
   );

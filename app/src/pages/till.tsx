@@ -1,25 +1,29 @@
 import "../ui/look/payments.css";
 
+import { type Invoice, lossAt, nextTime, parseLink, signedLink } from "mars-sdk";
+import type { MerchantResponse } from "mars-sdk/schema/payments";
 import { type FormEvent, useCallback, useEffect, useState } from "react";
-import { type Invoice, signedLink } from "../actions/invoice";
 import { invoiceAmount } from "../actions/pay-invoice";
-import { lossAt } from "../actions/recipient";
 import { hasChanged, settles, type Till, tillOf } from "../actions/till";
-import type { MerchantResponse } from "../chain/schema/payments";
-import { format, parseTyped } from "../money/amount";
+import { rich, t } from "../i18n";
+import { format } from "../money/amount";
 import { formatCountdown } from "../money/time";
+import { parseTyped } from "../money/typed";
 import { Answer } from "../ui/answer";
 import { useAnswer, useApp, useNextTime, useTitle } from "../ui/hooks";
 import { MerchantPayments } from "../ui/merchant-payments";
 import { Qr } from "../ui/qr";
 import { ShopWarnings } from "../ui/shop";
 import { storedTill, storeTill, TillSetup, usePublicKey } from "../ui/till-setup";
+import { useStored } from "../ui/use-stored";
 
 /** Time to pay an invoice, seconds. */
 const VALID_FOR = 15 * 60;
+/** The smallest invoice, uusdm. */
+const MINIMUM = 10_000n;
 
 export default function Page() {
-  useTitle("Till");
+  useTitle(t("Till"));
   const [till, set] = useState(storedTill);
   const open = useCallback((next: Till | undefined) => {
     storeTill(next);
@@ -29,7 +33,7 @@ export default function Page() {
     return (
       <>
         <div className="lead">
-          <h1>Get paid in USDM, whatever people pay with</h1>
+          <h1>{t("Get paid in USDM, whatever people pay with")}</h1>
         </div>
         <TillSetup done={open} />
       </>
@@ -43,7 +47,11 @@ type Asked = { invoice: Invoice; link: string };
 function Open({ till, store }: { till: Till; store: (till: Till | undefined) => void }) {
   const { network } = useApp();
   const merchant = useAnswer(network.query("payments", { merchant: { merchant: till.merchant } }));
-  const [asked, ask] = useState<Asked>();
+  const [asked, ask] = useStored<Asked>(
+    sessionStorage,
+    "invoice",
+    ({ link }) => parseLink(link)?.invoice.merchant === till.merchant,
+  );
   const publicKey = usePublicKey(till.key);
   useEffect(() => {
     if (till.seen === undefined && merchant.value) store(tillOf(merchant.value, till.key));
@@ -71,20 +79,28 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
             )}
             <ShopWarnings shop={shop} />
             {publicKey !== "" && !shop.details.keys.includes(publicKey) && (
-              <p className="note bad">The shop has removed this till, so nobody can pay its invoices.</p>
+              <p className="note bad">
+                {t("The shop has removed this till, so nobody can pay its invoices.")}
+              </p>
             )}
             <p className="dim">
-              Payments to shop {shop.merchant} go to <span className="address">{shop.details.payout}</span>.
+              {rich("Payments to shop {merchant} go to <address>{payout}</address>.", {
+                merchant: shop.merchant,
+                payout: shop.details.payout,
+              })}
             </p>
           </div>
           <section>
             <p className="dim">
-              {format(BigInt(shop.paid), 6)} USDM were paid, and {format(BigInt(shop.refunded), 6)} refunded.
+              {t("{paid} USDM were paid, and {refunded} refunded.", {
+                paid: format(BigInt(shop.paid), 6),
+                refunded: format(BigInt(shop.refunded), 6),
+              })}
             </p>
             <MerchantPayments merchant={shop} />
             <div className="more">
               <button type="button" className="plain" onClick={() => store(undefined)}>
-                Use this device for another shop
+                {t("Use this device for another shop")}
               </button>
             </div>
           </section>
@@ -98,26 +114,28 @@ type ChangedProps = { till: Till; shop: MerchantResponse; accept: () => void };
 
 /** Stops the till until its user agrees to the new payout address or owner. */
 function Changed({ till: { seen }, shop: { details }, accept }: ChangedProps) {
-  const parts = [
-    { name: "payout address", before: seen?.payout, after: details.payout },
-    { name: "owner", before: seen?.owner, after: details.owner },
-  ];
   return (
     <section className="slip stack">
-      <h1>
-        <bdi>{details.name}</bdi> has changed
-      </h1>
-      {parts
-        .filter(({ before, after }) => before !== after)
-        .map(({ name, before, after }) => (
-          <p key={name} className="note bad" role="alert">
-            Its {name} was <span className="address">{before}</span>, and is now{" "}
-            <span className="address">{after}</span>.
-          </p>
-        ))}
-      <p>Ask the owner of your shop before you go on.</p>
+      <h1>{rich("<bdi>{name}</bdi> has changed", { name: details.name })}</h1>
+      {seen?.payout !== details.payout && (
+        <p className="note bad" role="alert">
+          {rich(
+            "Its payout address was <address>{before}</address>, and is now <address>{after}</address>.",
+            { before: seen?.payout, after: details.payout },
+          )}
+        </p>
+      )}
+      {seen?.owner !== details.owner && (
+        <p className="note bad" role="alert">
+          {rich("Its owner was <address>{before}</address>, and is now <address>{after}</address>.", {
+            before: seen?.owner,
+            after: details.owner,
+          })}
+        </p>
+      )}
+      <p>{t("Ask the owner of your shop before you go on.")}</p>
       <button type="button" className="button quiet" onClick={accept}>
-        Accept the change
+        {t("Accept the change")}
       </button>
     </section>
   );
@@ -128,12 +146,13 @@ type ChargeProps = { name: string; till: Till; ask: (asked: Asked) => void };
 function Charge({ name, till, ask }: ChargeProps) {
   const { live, network } = useApp();
   const [text, type] = useState("");
+  const [error, setError] = useState<string>();
   const amount = parseTyped(text, 6);
-  const valid = typeof amount === "bigint" && amount >= 10_000n;
+  const valid = typeof amount === "bigint" && amount >= MINIMUM;
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     if (!valid) return;
-    const now = await live.nextTime(network.file.network_type);
+    const now = await nextTime(live.rpc, network);
     const part = crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
     const id = `${now.toString(36)}-${part.toString(36)}`.toUpperCase();
     const invoice = { merchant: till.merchant, id, usdm: amount.toString(), expiry: now + VALID_FOR };
@@ -142,30 +161,42 @@ function Charge({ name, till, ask }: ChargeProps) {
     ask({ invoice, link: await signedLink(page, till.key, network.file.chain_id, contract, invoice) });
   };
   return (
-    <form className="slip stack" onSubmit={(event) => void submit(event)}>
+    <form
+      className="slip stack"
+      onSubmit={(event) => void submit(event).catch(({ message }) => setError(message))}
+    >
       <h1>
         <bdi>{name}</bdi>
       </h1>
       <div className="field">
         <label className="label" htmlFor="charge">
-          Amount in USDM
+          {t("Amount in USDM")}
         </label>
         <div className="amount">
           <input
             id="charge"
             inputMode="decimal"
             autoComplete="off"
-            placeholder="0.00"
+            placeholder={format(0n, 6)}
             value={text}
             onChange={(event) => type(event.target.value)}
           />
         </div>
       </div>
       {text !== "" && !valid && (
-        <p className="note bad">{typeof amount === "string" ? amount : "An invoice is 0.01 USDM or more."}</p>
+        <p className="note bad">
+          {typeof amount === "string"
+            ? amount
+            : t("An invoice is {amount} USDM or more.", { amount: format(MINIMUM, 6) })}
+        </p>
+      )}
+      {error !== undefined && (
+        <p className="note bad" role="alert">
+          <b>{t("No invoice was made.")}</b> {error}
+        </p>
       )}
       <button type="submit" className="button main" disabled={!valid}>
-        Charge
+        {t("Charge")}
       </button>
     </form>
   );
@@ -175,40 +206,49 @@ function Waiting({ asked: { invoice, link }, done }: { asked: Asked; done: () =>
   const { network } = useApp();
   const now = useNextTime();
   const { merchant, id, expiry } = invoice;
-  const payment = useAnswer(network.query("payments", { invoice: { merchant, id } })).value?.payment;
+  const answer = useAnswer(network.query("payments", { invoice: { merchant, id } }));
+  const payment = answer.value?.payment;
   const [copied, copy] = useState(false);
   const amount = invoiceAmount(invoice);
   const over = now > expiry;
   const paid = payment && settles(payment, invoice);
   return (
     <section className="slip stack">
-      <h1>{paid ? `${amount} paid` : amount}</h1>
+      <h1>{paid ? t("{amount} paid", { amount }) : amount}</h1>
       {paid ? (
         <p className="note good" role="status">
-          <b>The money is at the address below.</b> Invoice {id}.
+          {rich("<b>The money is at the address below.</b> Invoice {id}.", { id })}
         </p>
       ) : payment ? (
         <p className="note bad" role="alert">
-          <b>Not paid.</b> Invoice {id} was paid with {invoiceAmount(payment)} instead. A till key of this
-          shop signed that amount, and may be stolen.
+          {rich(
+            "<b>Not paid.</b> Invoice {id} was paid with {amount} instead. A till key of this shop signed that amount, and may be stolen.",
+            { id, amount: invoiceAmount(payment) },
+          )}
         </p>
+      ) : answer.value === undefined ? (
+        <Answer of={answer} height="20rem">
+          {() => null}
+        </Answer>
       ) : over ? (
-        <p className="note bad">This invoice has expired.</p>
+        <p className="note bad">{t("This invoice has expired.")}</p>
       ) : (
         <>
-          <Qr text={link} name={`Payment link for ${amount}`} />
-          <p className="dim">Scan it with a phone. Valid for {formatCountdown(expiry - now)}.</p>
+          <Qr text={link} name={t("Payment link for {amount}", { amount })} />
+          <p className="dim">
+            {t("Scan it with a phone. Valid for {duration}.", { duration: formatCountdown(expiry - now) })}
+          </p>
           <button
             type="button"
             className="button quiet"
             onClick={() => void navigator.clipboard.writeText(link).then(() => copy(true))}
           >
-            {copied ? "Copied" : "Copy the link"}
+            {copied ? t("Copied") : t("Copy the link")}
           </button>
         </>
       )}
       <button type="button" className={payment || over ? "button main" : "button quiet"} onClick={done}>
-        {payment || over ? "Next customer" : "Cancel"}
+        {payment || over ? t("Next customer") : t("Cancel")}
       </button>
     </section>
   );

@@ -1,8 +1,9 @@
+import { allProposals } from "mars-sdk";
 import { Fragment } from "react";
 import { Link } from "wouter";
 
-import { allProposals } from "../chain/lists";
 import { humanize } from "../chain/words";
+import { rich } from "../i18n";
 import { undone } from "../proposal/params";
 import { isOpen, proposalQuery } from "../proposal/proposal";
 import { changesOf, type Reading } from "../proposal/read";
@@ -31,19 +32,23 @@ function InContract({ contract, readings, proposal }: Props & { contract: string
     if (now === undefined || other === undefined || other.proposal === proposal) return null;
     const theirs = changesOf(other.messages.map(read), contract);
     const [undoes, loses] = [undone(now, theirs, ours), undone(now, ours, theirs)];
-    const link = <Link href={`/dao/${other.proposal}`}>proposal {other.proposal}</Link>;
+    const href = `/dao/${other.proposal}`;
     return (
       <Fragment key={other.proposal}>
         {undoes.length > 0 && (
           <p className="note bad">
-            <b>This would undo {link} if executed after it.</b> It replaces all parameters of the {contract}{" "}
-            contract, including {list(undoes)}.
+            {rich(
+              "<b>This would undo <link>proposal {proposal}</link> if executed after it.</b> It replaces all parameters of the {contract} contract, including {amount}.",
+              { link: <Link href={href} />, proposal: other.proposal, contract, amount: list(undoes) },
+            )}
           </p>
         )}
         {loses.length > 0 && (
           <p className="note bad">
-            <b>This would be undone by {link} if that is executed later.</b> It replaces all parameters of the{" "}
-            {contract} contract, including {list(loses)}.
+            {rich(
+              "<b>This would be undone by <link>proposal {proposal}</link> if that is executed later.</b> It replaces all parameters of the {contract} contract, including {amount}.",
+              { link: <Link href={href} />, proposal: other.proposal, contract, amount: list(loses) },
+            )}
           </p>
         )}
       </Fragment>

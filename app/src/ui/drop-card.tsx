@@ -1,27 +1,21 @@
-import { useEffect, useState } from "react";
+import type { DropResponse } from "mars-sdk/schema/membership";
+import { useState } from "react";
 
 import { findListed, type Listed } from "../actions/drop-list";
 import { explain } from "../actions/explain";
 import { artOf, mintCall, priceOf } from "../actions/membership";
 import { formatAmount } from "../actions/preview";
-import type { DropResponse } from "../chain/schema/membership";
+import { t } from "../i18n";
 import { formatCount } from "../money/amount";
 import { formatDate, formatTime } from "../money/time";
 import { ActionButton } from "./action-button";
-import { useAccount, useAnswer, useApp, useNow } from "./hooks";
+import { useAccount, useAnswer, useApp, useLoad, useNow } from "./hooks";
 
 /** The art of a drop. It is large and never changes, so lists leave it out and it is read once. */
 function useArt(drop: number): string | undefined {
   const { live, network } = useApp();
-  const [art, set] = useState<string>();
-  useEffect(() => {
-    live.query(network.query("membership", { drop: { drop } })).then(
-      ({ details }) => set(details.art),
-      // The card works without its picture.
-      () => set(undefined),
-    );
-  }, [live, network, drop]);
-  return art;
+  return useLoad(["art", drop], () => live.query(network.query("membership", { drop: { drop } }))).value
+    ?.details.art;
 }
 
 /** A drop, with the button to mint one of its tokens. */
@@ -49,14 +43,14 @@ export function DropCard({ drop, place }: { drop: DropResponse; place: string })
       <h3>{name}</h3>
       <p className="dim">{text}</p>
       <p>
-        {price ? formatAmount(price) : "Free"} ·{" "}
+        {price ? formatAmount(price) : t("Free")} ·{" "}
         {running
-          ? `${formatCount(left)} left until ${formatDate(end, now)}`
+          ? t("{count} left until {date}", { count: formatCount(left), date: formatDate(end, now) })
           : left > 0
-            ? "Ended"
-            : "Sold out"}
+            ? t("Ended")
+            : t("Sold out")}
       </p>
-      {running && onlyListed && <p className="dim">Only for the accounts on a list.</p>}
+      {running && onlyListed && <p className="dim">{t("Only for the accounts on a list.")}</p>}
       {running && !onlyListed && refusal && <p className="dim">{explain(refusal, now).problem}</p>}
       {running && !onlyListed && (
         <ActionButton
@@ -66,7 +60,7 @@ export function DropCard({ drop, place }: { drop: DropResponse; place: string })
           disabled={!receipt}
           calls={[mintCall(network, drop, listed)]}
         >
-          {opens === undefined || listed ? "Mint" : `From ${formatTime(opens, now)}`}
+          {opens === undefined || listed ? t("Mint") : t("From {time}", { time: formatTime(opens, now) })}
         </ActionButton>
       )}
       {running && list && account && !listed && now >= list.start && (
@@ -90,16 +84,16 @@ function OnList({ root, drop, account, found }: Props) {
         account,
       );
       if (listed) found(listed);
-      else say("You are not on this list.");
+      else say(t("You are not on this list."));
     } catch (error) {
-      say(error instanceof SyntaxError ? "This is not a list." : (error as Error).message);
+      say(error instanceof SyntaxError ? t("This is not a list.") : (error as Error).message);
     }
   };
   return (
     <details>
-      <summary>I am on the list</summary>
+      <summary>{t("I am on the list")}</summary>
       <div className="input">
-        <label htmlFor={`list-${drop}`}>The published list</label>
+        <label htmlFor={`list-${drop}`}>{t("The published list")}</label>
         <input
           id={`list-${drop}`}
           type="file"
