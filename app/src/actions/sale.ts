@@ -55,7 +55,7 @@ export function buy(network: Network, terms: Terms, had: DepositResponse | undef
                 value: t("{duration} from the end", { duration: formatDuration(terms.release) }),
               },
             ],
-            label: t("Pay {paid}", { paid }),
+            label: t("Pay {amount}", { amount: paid }),
             calls: () => [pay(network.address("sale"), { asset, amount }, { buy: {} })],
           },
         };

@@ -113,9 +113,9 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
   mars_pause: (s, { who }) => t("{who} paused {switch}", { who: who(s.sender), switch: s.switch }),
   mars_unpause: (s, { who }) => t("{who} unpaused {switch}", { who: who(s.sender), switch: s.switch }),
   mars_feed: (s, { who, sum }) =>
-    t("{who} reported {amount} at {price}", {
+    t("{who} reported {asset} at {price}", {
       who: who(s.feeder),
-      amount: sum(s.asset),
+      asset: sum(s.asset),
       price: `$${s.price}`,
     }),
   mars_raise_deposit: (s, { who }) => t("{who} made a deposit", { who: who(s.account) }),

@@ -49,7 +49,7 @@ export const scenarios: Scenario[] = results.map(({ name, title, usual, keeper, 
       { name: t("Minting was closed for"), value: `${usual.hours_without_mint} h` },
       {
         name: t("Assets at the end"),
-        value: t("{amount} per USDM", { amount: `$${formatFloat(usual.assets, 3)}` }),
+        value: t("{price} per USDM", { price: `$${formatFloat(usual.assets, 3)}` }),
       },
       { name: t("XMS left in the reserve"), value: t("{reserve} million", { reserve: usual.reserve }) },
     ],

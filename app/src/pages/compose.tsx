@@ -263,7 +263,7 @@ function Propose({ title, description, messages, faulty }: ProposeProps) {
   if (faulty >= 0)
     return (
       <button type="button" className="button main" disabled>
-        {t("Correct message {faulty} first", { faulty: faulty + 1 })}
+        {t("Correct message {number} first", { number: faulty + 1 })}
       </button>
     );
   return (

@@ -57,9 +57,9 @@ function Group({ name, proposals }: { name: string; proposals: ProposalSummary[]
                 <b>{proposal.title}</b>
               </Link>
               <p className="dim">
-                {t("Proposal {proposal} · {amount}", {
+                {t("Proposal {proposal} · {status}", {
                   proposal: proposal.proposal,
-                  amount: statusText(proposal, now),
+                  status: statusText(proposal, now),
                 })}
                 {proposal.status === "active" && <Standing proposal={proposal} />}
               </p>

@@ -62,8 +62,8 @@ export default function Node() {
             </p>
             <h1>
               {block &&
-                t("Block {count}, {time}", {
-                  count: formatCount(block.height),
+                t("Block {height}, {time}", {
+                  height: formatCount(block.height),
                   time: formatTime(block.time, block.time),
                 })}
             </h1>

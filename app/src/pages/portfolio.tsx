@@ -8,6 +8,7 @@ import { Answer } from "../ui/answer";
 import { Connect } from "../ui/connect";
 import { useAccount, useApp, useTitle } from "../ui/hooks";
 import { AssetMark } from "../ui/marks";
+import { Outbox } from "../ui/outbox";
 import { Recovery } from "../ui/recovery";
 import { Unpriced } from "../ui/unpriced";
 import { usePrices } from "../ui/use-prices";
@@ -61,6 +62,7 @@ function Yours({ address }: { address: string }) {
       <div className="beside portfolio">
         <Attention holdings={all} complete={complete && prices !== undefined} />
         <div className="limits">
+          {network.has("gateway") && <Outbox />}
           {complete && all.length === 0 && <p>{t("This account holds nothing yet.")}</p>}
           {sections.map(
             ({ name, holdings }) =>

@@ -1,3 +1,5 @@
+import { contractQuery } from "mars-sdk";
+import type { Contracts } from "mars-sdk/schema/contracts";
 import type { Choice, ProposalResponse } from "mars-sdk/schema/governance";
 import { rich, t } from "../i18n";
 import { format, UNKNOWN } from "../money/amount";
@@ -51,9 +53,9 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
     <article className="beside proposal">
       <div className="proposal-head">
         <p className="dim">
-          {t("Proposal {proposal} · {amount}", {
+          {t("Proposal {proposal} · {status}", {
             proposal: proposal.proposal,
-            amount: statusText(proposal, now),
+            status: statusText(proposal, now),
           })}
         </p>
         <h1>{title}</h1>
@@ -131,8 +133,13 @@ function Vote({ proposal: { proposal, status, snapshot_height } }: { proposal: P
   const { network } = useApp();
   const address = useAccount()?.address;
   const governance = network.address("governance");
+  // Every version of the DAO answers `vote`, though the schema now calls it `vote_of`.
   const vote = useAnswer(
-    address ? network.query("governance", { vote: { proposal, voter: address } }) : undefined,
+    address
+      ? contractQuery<Contracts["governance"]["answers"]["vote_of"]>(governance, {
+          vote: { proposal, voter: address },
+        })
+      : undefined,
   );
   const power = useAnswer(
     address ? network.query("governance", { power: { address, height: snapshot_height } }) : undefined,

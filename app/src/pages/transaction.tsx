@@ -51,7 +51,7 @@ function Told({ found }: { found: Found }) {
       <section>
         <p className="dim">
           {time === null ? t("This node no longer has the date") : formatTime(time, now)} ·{" "}
-          {t("Block {count}", { count: formatCount(Number(height)) })}
+          {t("Block {height}", { height: formatCount(Number(height)) })}
           {result.gas_used && ` · ${t("{count} gas", { count: formatCount(Number(result.gas_used)) })}`}
         </p>
         <h1>{result.code ? t("Failed: nothing was changed") : (told[0] ?? t("Done"))}</h1>

@@ -28,9 +28,9 @@ export default function Treasury() {
           <section>
             <Recovery />
             <h1>
-              {t("{externalLow} of assets back {userOwned} USDM", {
-                externalLow: `$${whole(books.external_low)}`,
-                userOwned: whole(books.user_owned),
+              {t("{assets} of assets back {supply} USDM", {
+                assets: `$${whole(books.external_low)}`,
+                supply: whole(books.user_owned),
               })}
             </h1>
             <Unpriced assets={books.unpriced} />

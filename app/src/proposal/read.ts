@@ -90,7 +90,7 @@ export function readMessage(known: Known, message: unknown): Reading {
       .map((field): Row => {
         const label = field.ignored
           ? labelOf(field.path)
-          : t("Attached coin {path}", { path: field.path[3] });
+          : t("Attached coin {number}", { number: field.path[3] });
         return { ...rowOf(known, field, 0), label };
       });
     return { ...reading, rows: [...envelope, ...reading.rows] };

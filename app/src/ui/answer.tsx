@@ -57,7 +57,7 @@ export function Answer<T>({ of, height = "8rem", empty, missing, hasContent, chi
           <b>
             {of.height === undefined
               ? t("This may be out of date.")
-              : t("As of block {count}.", { count: formatCount(of.height) })}
+              : t("As of block {height}.", { height: formatCount(of.height) })}
           </b>{" "}
           <span className="address">{error}</span>
         </p>

@@ -10,5 +10,5 @@ export function BlockTime({ height }: { height: number }) {
   const now = useNow();
   const { value, error } = useLoad(["time", height], () => blockTime(live, height));
   if (value != null) return formatTime(value, now);
-  return value === null || error !== undefined ? t("Block {count}", { count: formatCount(height) }) : null;
+  return value === null || error !== undefined ? t("Block {height}", { height: formatCount(height) }) : null;
 }

@@ -38,16 +38,16 @@ function InContract({ contract, readings, proposal }: Props & { contract: string
         {undoes.length > 0 && (
           <p className="note bad">
             {rich(
-              "<b>This would undo <link>proposal {proposal}</link> if executed after it.</b> It replaces all parameters of the {contract} contract, including {amount}.",
-              { link: <Link href={href} />, proposal: other.proposal, contract, amount: list(undoes) },
+              "<b>This would undo <link>proposal {proposal}</link> if executed after it.</b> It replaces all parameters of the {contract} contract, including {parameters}.",
+              { link: <Link href={href} />, proposal: other.proposal, contract, parameters: list(undoes) },
             )}
           </p>
         )}
         {loses.length > 0 && (
           <p className="note bad">
             {rich(
-              "<b>This would be undone by <link>proposal {proposal}</link> if that is executed later.</b> It replaces all parameters of the {contract} contract, including {amount}.",
-              { link: <Link href={href} />, proposal: other.proposal, contract, amount: list(loses) },
+              "<b>This would be undone by <link>proposal {proposal}</link> if that is executed later.</b> It replaces all parameters of the {contract} contract, including {parameters}.",
+              { link: <Link href={href} />, proposal: other.proposal, contract, parameters: list(loses) },
             )}
           </p>
         )}

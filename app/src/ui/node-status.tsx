@@ -31,7 +31,7 @@ export function NodeStatus() {
       <span className="pulse" data-line={connection}>
         <i key={block?.height} />
         <span className="pulse-word">
-          {WORDS[connection] ?? (block && t("Block {count}", { count: formatCount(block.height) }))}
+          {WORDS[connection] ?? (block && t("Block {height}", { height: formatCount(block.height) }))}
         </span>
       </span>
       {block && <span>{t("{age} ago", { age })}</span>}

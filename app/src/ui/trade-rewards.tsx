@@ -37,8 +37,8 @@ export function TradeRewards() {
           {([{ days: now }, { days }]) => (
             <>
               <p className="dim">
-                {t("Fees of today that count: {price}. They can be claimed tomorrow.", {
-                  price: dollars(now[0]?.own_fees ?? "0"),
+                {t("Fees of today that count: {amount}. They can be claimed tomorrow.", {
+                  amount: dollars(now[0]?.own_fees ?? "0"),
                 })}
               </p>
               <Days account={account} days={days.filter((day) => day.own_fees !== "0")} />
@@ -84,9 +84,9 @@ function Days({ account, days }: { account: string; days: DayResponse[] }) {
         {days.map((day) => (
           <li key={day.day}>
             <span>
-              {rich("<b>{date}</b> {price} of fees", {
+              {rich("<b>{date}</b> {amount} of fees", {
                 date: date.format(day.day * DAY * 1000),
-                price: dollars(day.own_fees),
+                amount: dollars(day.own_fees),
               })}
             </span>
             <span>{earned(day)}</span>
