@@ -1,9 +1,9 @@
-// Takes screenshots of every page, in both themes and at two widths. Run by scripts/screenshots.
+// Takes screenshots of every page, in both themes, at two widths and in each language. Run by scripts/screenshots.
 
 import { mkdirSync, writeFileSync } from "node:fs";
 
 import type { Page } from "playwright-core";
-import { beforeAll, test } from "vitest";
+import { beforeAll, expect, test } from "vitest";
 
 import { addressOn } from "../src/actions/transfer";
 import { press, sees, type } from "./act";
@@ -161,7 +161,7 @@ async function createActivity({ chain }: Stage): Promise<void> {
   await page.getByLabel("Title").fill("Let more out in a day");
   await page
     .getByLabel("Description")
-    .fill("Holders may redeem half as much again in a day. The reserve carries it.");
+    .fill("Holders may redeem **half as much again** in a day.\n\n- The queue gets shorter.\n- The reserve carries it.");
   await press(page, "Change parameters");
   await page.getByLabel("of user owned").first().fill("1500");
   await press(page, "Simulate");
@@ -180,31 +180,57 @@ async function saveSmall(page: Page, path: string): Promise<void> {
 }
 
 const SIZES = [
-  { width: 1280, suffix: "" },
-  { width: 360, suffix: "-phone" },
+{ width: 360, height: 740, suffix: "-phone" },
+{ width: 1280, height: 800, suffix: "" },
 ];
 
-for (const theme of ["light", "dark"] as const) {
-  for (const { width, suffix } of SIZES) {
-    test(`${theme}, ${width} pixels wide`, { timeout: 600_000 }, async () => {
-      const connected = await stage.open("/", { theme, width });
-      for (const { name, path, ready, anonymous, open } of SHOTS) {
-        const page = anonymous ? await stage.open(path, { theme, width, wallet: null }) : connected;
-        if (!anonymous) {
-          await page.goto(stage.url + path);
-          await page.getByRole("button", { name: /^minter/ }).waitFor();
-        }
-        await sees(page, ready);
-        await open?.(page);
-        const file = `${folder}/${name}${suffix}${theme === "dark" ? "-dark" : ""}`;
-        await page.screenshot({ path: `${file}.png`, animations: "disabled" });
-        await saveSmall(page, `${file}.webp`);
-        await page.unrouteAll({ behavior: "ignoreErrors" });
-        // Otherwise the voting period would end, and prices would expire.
-        await stage.chain.dev("revert", complete);
-        complete = await stage.chain.dev("snapshot");
-      }
-      await stage.closePages();
-    });
+/** Saves the page in both themes and at both widths. */
+async function capture(page: Page, name: string, small: boolean): Promise<void> {
+  await page.locator(".wait").first().waitFor({ state: "detached" });
+  for (const { suffix, ...size } of SIZES) {
+    await page.setViewportSize(size);
+    expect.soft(await page.evaluate(() => document.documentElement.scrollWidth), name).toBe(size.width);
+    for (const colorScheme of ["dark", "light"] as const) {
+      await page.emulateMedia({ colorScheme });
+      await page.screenshot({ path: `${folder}/${name}${suffix}${colorScheme === "dark" ? "-dark" : ""}.png` });
+    }
   }
+  if (small) await saveSmall(page, `${folder}/${name}.webp`);
 }
+
+/** Otherwise the voting period would end, and prices would expire. */
+async function rewind(): Promise<void> {
+  await stage.chain.dev("revert", complete);
+  complete = await stage.chain.dev("snapshot");
+}
+
+test("en", { timeout: 900_000 }, async () => {
+  const connected = await stage.open("/");
+  for (const { name, path, ready, anonymous, open } of SHOTS) {
+    const page = anonymous ? await stage.open(path, { wallet: null }) : connected;
+    if (!anonymous) {
+      await page.goto(stage.url + path);
+      await page.getByRole("button", { name: /^minter/ }).waitFor();
+    }
+    await sees(page, ready);
+    await open?.(page);
+    await capture(page, name, true);
+    await page.unrouteAll({ behavior: "ignoreErrors" });
+    if (anonymous) await page.close();
+    await rewind();
+  }
+  await stage.closePages();
+});
+
+// The steps above go by English labels, so other languages show each page as it opens.
+test.each(["es-ES", "zh-CN"])("%s", { timeout: 900_000 }, async (locale) => {
+  const page = await stage.open("/", { locale });
+  await page.getByRole("button", { name: /^minter/ }).waitFor();
+  for (const { name, path } of SHOTS.filter(({ path }, at) => SHOTS[at - 1]?.path !== path)) {
+    for (const next of ["/nowhere", path]) await page.evaluate((to) => history.pushState(null, "", to), next);
+    if (path.includes("pay=")) await page.locator(".says :is(dl, p)").first().waitFor();
+    await capture(page, `${locale}/${name}`, false);
+    await rewind();
+  }
+  await stage.closePages();
+});

@@ -14,7 +14,7 @@ export type Answer<T> = {
 export type Block = { height: number; time: number };
 export type Connection = "connecting" | "live" | "stalled" | "lost" | "wrong chain";
 
-/** How often the node is asked for its newest block, and for history that failed to load; milliseconds. */
+/** How often the node is asked for its newest block, and again for what it did not have; milliseconds. */
 const POLL = 3_000;
 const RETRY = 10_000;
 /** The age at which the newest block counts as old, seconds. */
@@ -123,20 +123,20 @@ export class Live {
     this.connection = await this.readStatus().catch(() => "lost" as const);
     if (this.connection === "stalled" || this.connection === "wrong chain") this.rpc.next();
     if (this.connection === "live" || this.connection === "stalled") {
-      const outdated = ({ error, height }: Answer<unknown> = {}) =>
-        error !== undefined || height !== this.block?.height;
       void this.cache.invalidateQueries(
-        {
-          queryKey: ["state"],
-          predicate: ({ state }) => outdated(state.data as Answer<unknown> | undefined),
-        },
-        { cancelRefetch: false },
-      );
+{ queryKey: ["state"], predicate: ({ state }) => this.isOutdated(state.data ?? {}, state.dataUpdatedAt) },
+{ cancelRefetch: false });
     }
     return null;
   }
 
-  private async readStatus(): Promise<Connection> {
+  private isOutdated({ error, height }: Answer<unknown>, loadedAt: number): boolean {
+if (error === undefined) return height !== this.block?.height;
+// Finding an account's loans takes many queries for loans that do not exist.
+return !error.includes("not_found") || Date.now() - loadedAt > RETRY;
+}
+
+private async readStatus(): Promise<Connection> {
     const [{ chainId, ...block }] = await Promise.all([latestBlock(this.rpc), this.findControls()]);
     if (chainId !== this.chainId) return "wrong chain";
     if (block.height !== this.block?.height) this.seenAt = Date.now() / 1000;

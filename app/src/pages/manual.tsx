@@ -6,7 +6,7 @@ import { useLoad, useTitle } from "../ui/hooks";
 import { Markdown } from "../ui/markdown";
 import { Missing } from "../ui/missing";
 
-const PAGES = import.meta.glob<string>(["../../../docs/operate/web-app.md", "../../../docs/protocol/*.md"], {
+const PAGES = import.meta.glob<string>(["../../../docs/operate/{web-app,transactions}.md", "../../../docs/protocol/*.md"], {
   import: "default",
   query: "?raw",
 });

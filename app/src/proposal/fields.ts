@@ -22,7 +22,7 @@ export type Field = {
   ignored?: { nearest: string | undefined };
 };
 
-export const EMPTY_LIST = "empty list";
+export const EMPTY_LIST = t("empty list");
 
 const nearest = (name: string, names: string[]) => (names.length > 0 ? closest(name, names) : undefined);
 
@@ -68,7 +68,7 @@ export function fieldsOf(value: unknown, shape: Shape, place: Place, patch = fal
   }
   if (kind === "object" && isObject(value)) {
     const fields = ofObject(value, shape, place, patch);
-    if (type !== "Coin") return fields.length > 0 || patch ? fields : one("no fields");
+    if (type !== "Coin") return fields.length > 0 || patch ? fields : one(t("no fields"));
     const coin = formatCoin(network, BigInt(String(value.amount)), { native: String(value.denom) });
     return [...one(coin), ...fields.filter(({ ignored }) => ignored)];
   }

@@ -41,7 +41,7 @@ function stringOf(source: string): string | undefined {
 }
 
 function notJson(): never {
-  throw new Undecodable("It is not JSON.");
+  throw new Undecodable(t("It is not JSON."));
 }
 
 /** Parses bytes, one per character, as `atob` gives them. */
@@ -90,7 +90,7 @@ export function parseBytes(
   }
 
   function value(depth: number): unknown {
-    if (depth > MAX_DEPTH) throw new Undecodable("It is nested too deeply.");
+    if (depth > MAX_DEPTH) throw new Undecodable(t("It is nested too deeply."));
     if (take(/{/y)) return object(depth + 1);
     if (take(/\[/y)) return list(depth + 1);
     const string = take(STRING);
