@@ -28,7 +28,7 @@ const packed = (): Plugin => ({
   },
 });
 
-const SOURCES = /app\/src\/|sdk\/dist\/(?!signing)/;
+const SOURCES = /app\/src\//;
 /** Pages that most people open first. Their common code is one file, and other pages add nothing to it. */
 const FIRST_PAGES = /app\/src\/(main|pages\/overview|ui\/plot)\.tsx$/;
 
@@ -75,6 +75,6 @@ export default defineConfig({
         },
       },
     },
-    chunkSizeWarningLimit: 1100,
+    chunkSizeWarningLimit: 1200,
   },
 });

@@ -34,6 +34,7 @@ fn find_app(root: &Path, out: &Path) -> Result<PathBuf> {
         return Ok(dist);
     }
     println!("cargo:rerun-if-changed={}", root.join("app/src").display());
+    println!("cargo:rerun-if-changed={}", root.join("sdk/src").display());
     let folder = empty_folder(out.join("app"))?;
     // Cargo reads the standard output of this program.
     let built = Command::new(root.join("app/build")).arg("--out").arg(&folder).stdout(Stdio::null()).status();

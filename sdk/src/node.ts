@@ -62,10 +62,10 @@ export async function latestBlock(rpc: Rpc): Promise<{ chainId: string; height: 
 
 /** The time of a block made now, in whole seconds. The newest block of an idle chain can be much older. */
 export async function nextTime(rpc: Rpc, network: Network): Promise<number> {
-  // A chain with developer controls has a clock of its own.
+  // A chain with developer controls has a clock of its own. A proxy may block the method in any way.
   const info =
     network.file.network_type === "devnet" &&
-    (await unlessRefused(rpc.call<{ next_time: string }>("dev_nodeInfo")));
+    (await rpc.call<{ next_time: string }>("dev_nodeInfo").catch(() => undefined));
   if (info) return Math.floor(Date.parse(info.next_time) / 1000);
   return Math.floor(Math.max((await latestBlock(rpc)).time, Date.now() / 1000));
 }
