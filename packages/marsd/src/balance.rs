@@ -1,26 +1,54 @@
 //! What an account can pay.
 
 use cosmwasm_std::Uint128;
-use cw20::{BalanceResponse, Cw20QueryMsg};
-use mars_client::chain::Chain;
 use mars_types::AssetUnchecked;
 
+use crate::args::tx::TxArgs;
+use crate::context::Context;
 use crate::failure::Failure;
 
-pub async fn balance(chain: &Chain, asset: &AssetUnchecked, account: &str) -> Result<Uint128, Failure> {
-    match asset {
-        AssetUnchecked::Native(denom) => {
-            chain.balance(account, denom).await?.amount.parse().map_err(Failure::internal)
-        }
-        AssetUnchecked::Cw20(token) => {
-            let query = Cw20QueryMsg::Balance { address: account.into() };
-            Ok(chain.smart::<BalanceResponse>(token, &query).await?.balance)
-        }
+/// More than the gas limit of any trade.
+const TRADE_GAS: u64 = 2_500_000;
+
+/// What the sender has of an asset.
+pub struct Funds {
+    pub balance: Uint128,
+    /// What a fee in this asset may take of it.
+    fee: Uint128,
+}
+
+impl Funds {
+    pub async fn query(context: &Context, tx: &TxArgs, asset: &AssetUnchecked) -> Result<Self, Failure> {
+        let (coins, chain, sender) = (context.coins()?, context.chain()?, tx.sender(context)?);
+        let balance = coins.balance(&chain, sender.as_ref(), asset).await?;
+        let denom = coins.denom(asset);
+        let accepted = context.network()?.fees.fee_tokens.iter().find(|fee| Some(&fee.denom) == denom.as_ref());
+        let fee = match accepted {
+            Some(fee) if chain.balance(sender.as_ref(), &fee.denom).await?.amount != "0" => {
+                fee.gas_price()?.times(TRADE_GAS)?
+            }
+            _ => Uint128::zero(),
+        };
+        Ok(Self { balance, fee })
+    }
+
+    /// What to send for something that costs `cost` now and may cost up to `max`. An account that has enough for
+    /// the cost must not fail for lack of the margin, or because the margin takes its fee.
+    pub fn affordable(&self, cost: Uint128, max: Uint128) -> Uint128 {
+        if self.balance >= cost { max.min(self.balance.saturating_sub(self.fee).max(cost)) } else { max }
     }
 }
 
-/// What to send for something that costs `cost` now and may cost up to `max`. An account that has enough for the
-/// cost must not fail for lack of the margin.
-pub fn affordable(cost: Uint128, max: Uint128, balance: Uint128) -> Uint128 {
-    if balance >= cost { max.min(balance) } else { max }
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_margin_gives_way_to_the_fee() {
+        let sent = |balance: u128| {
+            let funds = Funds { balance: balance.into(), fee: Uint128::new(3) };
+            funds.affordable(Uint128::new(100), Uint128::new(110)).u128()
+        };
+        assert_eq!([200, 110, 102, 99].map(sent), [110, 107, 100, 110]);
+    }
 }

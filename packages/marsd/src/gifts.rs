@@ -1,11 +1,11 @@
 //! Guards against paying contracts of the protocol and tokens, which would not credit anyone.
 
 use mars_client::AccountId;
-use mars_types::AssetUnchecked;
+use mars_types::{AssetUnchecked, Contract};
 
 use crate::args::tx::terms::Gift;
 use crate::context::Context;
-use crate::context::names::{COLLECTOR, DAO, STAKING, SWAP, TREASURY};
+use crate::context::names::{COLLECTOR, DAO, GATEWAY, STAKING, SWAP, TREASURY};
 use crate::failure::Failure;
 
 /// The addresses of keys are shorter.
@@ -22,9 +22,14 @@ fn passive_contract(context: &Context, address: &str) -> Option<String> {
     context.listed(&AssetUnchecked::cw20(address)).map(|token| format!("the contract of {}", token.symbol))
 }
 
-/// The name of the contract at this address, if coins and tokens are lost in it. The collector distributes them.
+/// The name of the contract at this address, if coins and tokens are lost in it. The collector distributes them,
+/// and a delegator sends them home.
 pub fn lost_in(context: &Context, address: &str) -> Option<String> {
-    passive_contract(context, address).filter(|name| name != COLLECTOR)
+    passive_contract(context, address).filter(|name| name != COLLECTOR && !is_delegator(name))
+}
+
+fn is_delegator(name: &str) -> bool {
+Contract::from_key(name) == Some(Contract::Delegator)
 }
 
 impl Gift {
@@ -65,7 +70,8 @@ pub fn assert_not_lost(
     if allowed {
         return Ok(());
     }
-    if context.name(recipient) == DAO {
+let name = context.name(recipient);
+    if name == DAO || is_delegator(&name) {
         context.say(format!(
             "{amounts} will belong to the MarsDAO; for rewards and votes, use marsd tx staking stake"
         ));
@@ -81,6 +87,7 @@ pub fn assert_not_lost(
                 "to mint USDM with it: marsd tx treasury mint; to give it as surplus: marsd tx treasury fund-surplus"
             }
             (SWAP, _) => "to swap it: marsd tx swap sell; to provide liquidity: marsd tx swap provide",
+            (GATEWAY, _) => "it takes only transfers from other chains: marsd query gateway --help",
             _ => "the contract cannot use it",
         };
         return Err(Failure::Guarded {

@@ -120,7 +120,7 @@ pub fn escape_control(text: &str) -> String {
 }
 
 /// Escapes the same characters in serialized JSON, whose value does not change by that.
-fn escape_json(json: &str) -> String {
+pub fn escape_json(json: &str) -> String {
     escape(json, |c| format!("\\u{:04x}", u32::from(c)))
 }
 

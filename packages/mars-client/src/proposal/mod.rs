@@ -64,6 +64,8 @@ pub enum Action {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         baseline: Option<String>,
     },
+    /// Creates a contract, whose admin is the DAO.
+    Instantiate { code_id: u64, label: String, msg: Value },
 }
 
 /// Resolves the name of an account or contract.
@@ -143,6 +145,8 @@ impl Action {
                 WasmMsg::Execute { contract_addr: names("governance")?, msg: binary(&patch)?, funds: vec![] }
                     .into()
             }
+Self::Instantiate { code_id, label, msg } => WasmMsg::Instantiate {
+admin: Some(names("governance")?), code_id: *code_id, msg: json(msg)?, funds: vec![], label: label.clone() }.into(),
             Self::SetAdmin { contract, admin } => {
                 WasmMsg::UpdateAdmin { contract_addr: names(contract)?, admin: names(admin)? }.into()
             }
@@ -205,7 +209,15 @@ pub const TEMPLATES: &[(&str, &str)] = templates![
     "incentives",
     "launch",
     "surplus",
-    "drop"
+    "drop",
+    "delegator",
+    "delegator-stake",
+    "delegator-unstake",
+    "delegator-vote",
+    "delegator-propose",
+    "bond",
+    "bond-propose",
+    "gateway-sweep",
 ];
 
 #[cfg(test)]
@@ -300,6 +312,16 @@ mod tests {
             panic!("a drop");
         };
         assert_eq!(drop.check(1_800_000_000), Ok(()));
+    }
+
+    #[test]
+    fn the_dao_creates_and_owns_a_delegator() {
+        let (_, text) = TEMPLATES.iter().find(|(kind, _)| *kind == "delegator").unwrap();
+        let CosmosMsg::Wasm(WasmMsg::Instantiate { admin, msg, .. }) = &messages(text).unwrap()[0] else {
+            panic!("a new contract");
+        };
+        let msg: mars_types::delegator::InstantiateMsg = cosmwasm_std::from_json(msg).unwrap();
+        assert_eq!((admin.as_deref(), msg.owner.as_str()), (Some("mars1governance"), "mars1governance"));
     }
 
     #[test]

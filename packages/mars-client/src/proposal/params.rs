@@ -2,11 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use cosmwasm_std::CosmosMsg;
+use mars_types::governance::{QueryMsg, TimelockResponse};
 use serde_json::{Value, json};
 
 use super::{Action, Names, Proposal};
 use crate::chain::Chain;
-use crate::{Error, Kind, Result, decode};
+use crate::network::Asset;
+use crate::{Error, Result, decode};
 
 /// The parameters that a contract has now.
 pub async fn current_params(chain: &Chain, contract: &str) -> Result<Value> {
@@ -27,14 +30,25 @@ pub(super) fn edited(contract: &str, params: &Value, baseline: Option<&str>) -> 
 }
 
 impl Proposal {
-    /// Turns each `patch_params` into an `update_params` if the DAO is from before 0.16.0, and so lacks it.
-    pub async fn fitted_to_dao(mut self, chain: &Chain, names: &Names<'_>) -> Result<Self> {
+    /// The messages for the DAO on a chain, and their timelock. A DAO from before 0.16.0 knows neither that query
+    /// nor `patch_params`, so it gets `update_params`.
+    pub async fn for_dao(&self, chain: &Chain, names: &Names<'_>, assets: &[Asset]) -> Result<(Vec<CosmosMsg>, Option<TimelockResponse>)> {
+        let messages = self.messages(names, assets)?;
+        match chain.smart(&names("governance")?, &QueryMsg::Timelock { messages: messages.clone() }).await {
+            Ok(timelock) => Ok((messages, Some(timelock))),
+            Err(Error::Rejected(refused)) if refused.log.contains("unknown variant `timelock`") => {
+                Ok((self.clone().without_patches(chain, names).await?.messages(names, assets)?, None))
+            }
+            // The simulation of the messages says more.
+            Err(Error::Rejected(_)) => Ok((messages, None)),
+            Err(error) => Err(error),
+        }
+    }
+
+    async fn without_patches(mut self, chain: &Chain, names: &Names<'_>) -> Result<Self> {
         let mut earlier = BTreeMap::new();
         for action in &mut self.messages {
             let Action::PatchParams { contract, params, baseline } = action else { continue };
-            if can_patch(chain, &names("governance")?).await? {
-                break;
-            }
             let address = names(contract)?;
             let before = match earlier.remove(&address) {
                 Some(params) => params,
@@ -47,14 +61,6 @@ impl Proposal {
             earlier.insert(address, after);
         }
         Ok(self)
-    }
-}
-
-/// The query `timelock` was added in the same release as `patch_params`.
-async fn can_patch(chain: &Chain, dao: &str) -> Result<bool> {
-    match chain.smart::<Value>(dao, &json!({"timelock": {"messages": []}})).await {
-        Err(error) if error.kind() == Kind::Rejected => Ok(false),
-        response => response.map(|_| true),
     }
 }
 

@@ -30,7 +30,7 @@ pub struct Build {
     /// Decimal mark of the amounts [default: the one that they show]
     #[arg(long, value_name = "point|comma")]
     pub decimal: Option<Mark>,
-    /// Read only the addresses, and give each this amount, like 50XMS
+    /// Give each address this amount, like 50XMS; to ignore amounts in the table, add --address-column
     #[arg(long, value_name = "AMOUNT", conflicts_with_all = ["amount_column", "unit", "decimal"])]
     pub each: Option<String>,
     /// Overwrite the list and the proposal in the folder

@@ -16,7 +16,7 @@ pub enum Drop {
         file: Option<PathBuf>,
         #[command(flatten)]
         table: TableArgs,
-        /// Read only the addresses, and let each mint so many tokens [default: 1, if there are only addresses]
+        /// Let each address mint so many tokens; to ignore amounts in the table, add --address-column [default: 1, if there are only addresses]
         #[arg(long, value_name = "N", conflicts_with = "amount_column")]
         each: Option<u32>,
         /// Overwrite the file

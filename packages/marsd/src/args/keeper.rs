@@ -19,7 +19,7 @@ pub enum Keeper {
 
 #[derive(Debug, Args)]
 pub struct Jobs {
-    /// Only these jobs: feed, guard, unwind, settle, liquidate, poke, fees, allocate, launch, peg [default: all]
+    /// Only these jobs: feed, guard, unwind, settle, liquidate, poke, fees, allocate, launch, peg, vote, reclaim, refund, burn [default: all]
     #[arg(value_name = "JOB")]
     pub jobs: Vec<Job>,
     #[command(flatten)]

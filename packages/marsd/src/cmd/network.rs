@@ -1,8 +1,10 @@
 //! `marsd network`: keeps the network file in line with the chain.
 
+use std::collections::BTreeMap;
+
 use mars_client::chain::Chain;
-use mars_client::network::Contract;
-use mars_client::{Error, Kind};
+use mars_client::network::{self, Contract};
+use mars_client::{Error, Kind, delegator};
 use serde::Serialize;
 use serde_json::json;
 
@@ -41,16 +43,30 @@ async fn update(context: &Context, dry_run: bool) -> Outcome {
             changes.push(Change { name: name.clone(), before, after });
         }
     }
-    let (path, written) = (context.network_path(), !dry_run && !changes.is_empty());
+    let added = add_delegators(&chain, &mut network).await?;
+    let is_current = changes.is_empty() && added.is_empty();
+    let (path, written) = (context.network_path(), !dry_run && !is_current);
     if written {
         network.save(path)?;
     }
-    let text = match (changes.is_empty(), written) {
+    let text = match (is_current, written) {
         (true, _) => format!("{} is up to date", path.display()),
-        (false, true) => format!("{}\nUpdated {}", table(&changes), path.display()),
-        (false, false) => format!("{}\nDry run: {} was not changed", table(&changes), path.display()),
+        (false, true) => format!("{}\nUpdated {}", table(&changes, &added), path.display()),
+        (false, false) => format!("{}\nDry run: {} was not changed", table(&changes, &added), path.display()),
     };
-    Ok(Output::new(json!({"file": path.to_string_lossy(), "written": written, "changes": changes}), text))
+    Ok(Output::new(json!({"file": path.to_string_lossy(), "written": written, "changes": changes, "added": added}), text))
+}
+
+/// Lists the delegators that the MarsDAO has created, and returns the new entries.
+async fn add_delegators(chain: &Chain, network: &mut network::Network) -> Result<BTreeMap<String, Contract>, Failure> {
+let mut added = BTreeMap::new();
+for found in delegator::all(chain, network).await? {
+if !network.mars.contracts.contains_key(&found.name) {
+added.insert(found.name.clone(), on_chain(chain, &found.name, &found.address).await?);
+}
+}
+network.mars.contracts.extend(added.clone());
+Ok(added)
 }
 
 async fn on_chain(chain: &Chain, name: &str, address: &str) -> Result<Contract, Failure> {
@@ -64,9 +80,10 @@ async fn on_chain(chain: &Chain, name: &str, address: &str) -> Result<Contract, 
     Ok(Contract { address: address.into(), code_id: info.code_id, checksum: hex::encode(code.data_hash) })
 }
 
-fn table(changes: &[Change]) -> Table {
+fn table(changes: &[Change], added: &BTreeMap<String, Contract>) -> Table {
     let rows = changes.iter().map(|Change { name, before, after }| {
         [name.clone(), format!("{} → {}", before.code_id, after.code_id), after.checksum.clone()]
     });
-    list(&["contract", "code id", "new checksum"], rows)
+let added = added.iter().map(|(name, new)| [name.clone(), format!("new: {}", new.code_id), new.checksum.clone()]);
+    list(&["contract", "code id", "new checksum"], rows.chain(added))
 }

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use cosmwasm_std::Uint128;
 use mars_client::amount::{Amount, AmountError, find_asset};
+use mars_client::coins::Coins;
 use mars_client::network::Asset;
 use mars_client::{Error, listed_assets};
 use mars_types::AssetUnchecked;
@@ -29,6 +30,20 @@ impl Context {
     /// The assets of the network file, or none without one.
     pub fn file_assets(&self) -> &[Asset] {
         self.network.as_ref().map_or(&[], |network| &network.assets)
+    }
+
+    pub fn coins(&self) -> Result<Coins<'_>> {
+        self.network().map(Coins::of)
+    }
+
+    /// USDM or XMS, if this is the denom of its coin.
+    pub fn token_behind(&self, denom: &str) -> Option<&Asset> {
+        self.coins().ok()?.asset(denom).filter(|asset| asset.cw20_address().is_some())
+    }
+
+    /// The listed asset that a coin stands for.
+    pub fn listed_coin(&self, denom: &str) -> Option<&Asset> {
+        self.token_behind(denom).or_else(|| self.listed(&AssetUnchecked::native(denom)))
     }
 
     /// Blocks, on a thread of its own, because amounts are parsed and formatted in synchronous code.
@@ -110,10 +125,10 @@ impl Context {
     /// The denom of a coin of the bank module. The chain may have coins that nobody has listed.
     pub fn denom(&self, name: &str) -> Result<String> {
         match self.resolve(|assets| find_asset(name, assets).cloned()) {
-            Ok(asset) if asset.cw20_address().is_some() => Err(Failure::usage(format!(
-                "{name} is a cw20 token, not a coin of the bank module; see marsd query token"
-            ))),
-            Ok(asset) => Ok(asset.base),
+            Ok(asset) if asset.cw20_address().is_none() => Ok(asset.base),
+            Ok(token) => self.coins()?.denom(&(&token).into()).ok_or_else(|| {
+                Failure::usage(format!("{name} is a cw20 token, not a coin of the bank module; see marsd query token"))
+            }),
             Err(AmountError::Unknown { suggestion: None, .. }) => Ok(name.into()),
             Err(error) => Err(error.into()),
         }
@@ -122,7 +137,7 @@ impl Context {
     /// Formats a coin of the bank module: `1.5 USDC`, or `7 ufoo` if the denom is not listed.
     pub fn show_coin(&self, denom: &str, amount: &str) -> String {
         let id = AssetUnchecked::native(denom);
-        match (self.listed(&id), amount.parse()) {
+        match (self.listed_coin(denom), amount.parse()) {
             (Some(asset), Ok(value)) => amount_text(value, asset),
             _ if listed_assets::resembles(denom, self.assets()) => format!("{} {id}", grouped(amount)),
             _ => format!("{} {denom}", grouped(amount)),
@@ -213,3 +228,14 @@ pub fn of_token(context: &Context, text: &str, contract: &str) -> Result<Amount>
     }
     Ok(amount)
 }
+
+/// Parses an amount, which must be of the given asset.
+pub fn amount_of_asset(context: &Context, text: &str, asset: &AssetUnchecked) -> Result<Uint128> {
+    let amount = context.amount(text)?;
+    if AssetUnchecked::from(&amount.asset) != *asset {
+        let (got, expected) = (&amount.asset.symbol, context.symbol(asset));
+        return Err(Error::Usage(format!("{text} is {got}, expected {expected}")).into());
+    }
+    Ok(amount.value)
+}
+

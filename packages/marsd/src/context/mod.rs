@@ -2,6 +2,7 @@
 
 pub mod assets;
 mod clock;
+mod delegators;
 pub mod names;
 
 use std::io;

@@ -16,3 +16,4 @@ pub const FIXED_INCOME: &str = "fixed-income";
 pub const MEMBERSHIP: &str = "membership";
 pub const PAYMENTS: &str = "payments";
 pub const BRIDGE: &str = "bridge";
+pub const GATEWAY: &str = "gateway";

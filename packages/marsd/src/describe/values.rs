@@ -15,12 +15,20 @@ use crate::figures::{decimal, exact_span, lp_text, percent, usd, utc};
 /// How a field without a value is shown.
 pub const NONE: &str = "none";
 
+/// Fields for which [`NONE`] would mislead. A given text with a space is quoted, so it cannot look like these.
+const DEFAULTS: [(&str, &str); 3] = [("to_coins.amount", "all tokens"), ("to_coins.recipient", "the sender"), ("give_back.asset", "the staked one")];
+
 /// The last second of the year 9999.
 const LAST_DATE: u64 = 253_402_300_799;
 
 /// The path and the formatted value of every field. `contract` is a name in the network file.
 pub fn leaves(context: &Context, contract: &str, value: &Value) -> Vec<(String, String)> {
-    Field { context, contract, path: String::new(), parent: &Value::Null }.leaves(value)
+leaves_in(context, contract, None, value)
+}
+
+/// Like [`leaves`], for a contract whose amounts are all of the asset `base`.
+pub fn leaves_in(context: &Context, contract: &str, base: Option<&AssetUnchecked>, value: &Value) -> Vec<(String, String)> {
+    Field { context, contract, base, path: String::new(), parent: &Value::Null }.leaves(value)
 }
 
 /// The name of a contract of the network, a plain word such as an address, or any other text in quotes.
@@ -39,6 +47,9 @@ pub fn coins(context: &Context, coins: &[Coin]) -> String {
 }
 
 fn amount(context: &Context, asset: &AssetUnchecked, value: Uint128) -> String {
+if let AssetUnchecked::Native(denom) = asset && let Some(token) = context.token_behind(denom) {
+return format!("{} in coins", amount_text(value, token));
+}
     match listed(context, asset) {
         Some(listed) => amount_text(value, listed),
         None => format!("{} base units of {}", decimal(value, 0), quoted(&asset.to_string())),
@@ -57,6 +68,7 @@ fn listed<'a>(context: &'a Context, asset: &AssetUnchecked) -> Option<&'a Asset>
 struct Field<'a> {
     context: &'a Context,
     contract: &'a str,
+    base: Option<&'a AssetUnchecked>,
     path: String,
     parent: &'a Value,
 }
@@ -88,7 +100,7 @@ impl Field<'_> {
             return symbol.unwrap_or_else(|| quoted(&asset.to_string()));
         }
         match value {
-            Value::Null => NONE.into(),
+            Value::Null => DEFAULTS.iter().find(|(path, _)| *path == self.path).map_or(NONE, |(_, text)| text).into(),
             Value::Array(list) => {
                 format!("[{}]", list.iter().map(|entry| self.text(entry)).collect::<Vec<_>>().join(", "))
             }
@@ -114,7 +126,7 @@ impl Field<'_> {
             "nanos" => mars_node::time::rfc3339(small?),
             "usd" => usd(number),
             "lp" => lp_text(number),
-            "base" => of(self.end_of_route()),
+            "base" => of(self.end_of_route().or_else(|| self.base.cloned())),
             "token" => of(token(self.contract)),
             name @ ("usdm" | "xms") => of(token(name)),
             other => of(self.asset_in(other.strip_prefix("of:")?)),

@@ -80,6 +80,16 @@ pub fn show_income<E: TypedEvent>(context: &Context, tx: &Included) -> Option<Ou
     })
 }
 
+/// Shows the first event of a type, whose amounts are of the `denom` or `asset` that it names.
+pub fn show_moved<E: TypedEvent>(context: &Context, tx: &Included) -> Option<Output> {
+    show_first::<E>(tx, |receipt, name| match (name, receipt.text("denom")) {
+        ("amount", "") => receipt.amount(context, name, "asset"),
+        ("amount" | "locked" | "burned", denom) => context.show_coin(denom, receipt.text(name)),
+        ("asset", _) => receipt.symbol(context, name),
+        _ => context.name(receipt.text(name)),
+    })
+}
+
 /// Shows several events as a list. None if there are no events.
 pub fn listed<const N: usize>(
     all: Vec<EventReceipt>,

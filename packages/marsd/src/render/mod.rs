@@ -6,6 +6,8 @@ pub mod answers;
 pub mod bank;
 pub mod bridge;
 pub mod collector;
+pub mod delegator;
+pub mod gateway;
 pub mod columns;
 pub mod config;
 pub mod deploy;

@@ -1,20 +1,26 @@
 //! Submits transactions: simulation, confirmation, signing and receipt.
 
+mod fee;
+pub mod max;
 pub mod payment;
+mod plan;
 pub mod roles;
 pub mod schedule;
 pub mod simulated;
 
 use cosmwasm_std::{Uint128, to_json_binary};
 use cw20::Cw20ExecuteMsg;
+use mars_client::amount::Amount;
 use mars_client::chain::{Chain, Included};
+use mars_client::coins::Lookup;
 use mars_client::keyring::{Backend, KeyInfo};
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::tx::{FeeChoice, Gas, Signer, TxOptions};
-use mars_client::{AccountId, Any, Error, authz, message};
+use mars_client::{AccountId, Any, Error, message};
 use serde::Serialize;
 use serde_json::Value;
 
+use self::plan::Plan;
 use crate::args::tx::terms::Terms;
 use crate::args::tx::{GasFlag, TxArgs, TxFlags};
 use crate::context::Context;
@@ -30,11 +36,22 @@ use crate::tx_file::{self, TxFile};
 impl TxArgs {
     /// The sender that contracts see.
     pub fn sender(&self, context: &Context) -> Result<AccountId, Failure> {
-        match &self.on_behalf_of {
-            Some(granter) => account(context, granter),
-            None => self.signer(context),
-        }
+        self.granter(context)?.map_or_else(|| self.signer(context), Ok)
     }
+
+fn granter(&self, context: &Context) -> Result<Option<AccountId>, Failure> {
+self.on_behalf_of.as_deref().map(|granter| account(context, granter)).transpose()
+}
+
+/// Simulates as the account that signs, without opening its key.
+fn estimator(&self, context: &Context, chain: &Chain, chain_id: &str) -> Result<Signer, Failure> {
+    let estimator = match self.key(context)?.filter(|_| !self.flags.generate_only) {
+        Some(key) => Signer::watch_only(chain.clone(), chain_id, context.prefix(), key.public)?,
+        None if self.impersonate => Signer::unsigned(chain.clone(), chain_id, self.signer(context)?),
+        None => Signer::for_address(chain.clone(), chain_id, self.signer(context)?),
+    };
+    Ok(estimator.with_fee_granter(self.flags.fee_granter(context)?))
+}
 
     /// The account that signs.
     fn signer(&self, context: &Context) -> Result<AccountId, Failure> {
@@ -76,15 +93,18 @@ impl TxFlags {
         signer: AccountId,
         messages: &[Any],
     ) -> Result<String, Failure> {
-        let chain_id = match self.simulates() {
-            true => context.checked_status(&chain).await?.chain_id,
-            false => context.chain_id().unwrap_or_default().into(),
-        };
+        let chain_id = self.chain_id(context, &chain).await?;
         let signer =
             Signer::for_address(chain, &chain_id, signer).with_fee_granter(self.fee_granter(context)?);
-        let estimate = signer.estimate(messages, &self.options(context)?).await?;
-        tx_file::unsigned(messages, &self.note, &signer.fee(&estimate))
+        unsigned(&signer, messages, &self.options(context)?).await
     }
+
+async fn chain_id(&self, context: &Context, chain: &Chain) -> Result<String, Failure> {
+Ok(match self.lookup() {
+Lookup::Nothing => context.chain_id().unwrap_or_default().into(),
+_ => context.checked_status(chain).await?.chain_id,
+})
+}
 
     /// Whether the transaction is simulated before signing.
     pub fn simulates(&self) -> bool {
@@ -94,7 +114,10 @@ impl TxFlags {
     pub fn options(&self, context: &Context) -> Result<TxOptions, Failure> {
         let fee = match (&self.fees, &self.gas_prices) {
             (Some(fees), _) => FeeChoice::Coins(coins(context, fees)?),
-            (None, Some(price)) => FeeChoice::AtPrice(price.clone().in_base_units(context.assets())?),
+            (None, Some(price)) => FeeChoice::AtPrice(match context.coins() {
+Ok(coins) => coins.in_base_units(price.clone())?,
+Err(_) => price.clone(),
+}),
             (None, None) => {
                 let token = context.network()?.fees.fee_tokens.first().ok_or_else(|| {
                     Failure::config("the network file has no fees.fee_tokens; set --gas-prices or --fees")
@@ -135,31 +158,24 @@ impl Draft {
 }
 
 /// Signs and sends a transaction, or only shows it with `--dry-run`, or prints it with `--generate-only`.
-pub async fn submit(context: &Context, chain: Chain, args: &TxArgs, mut draft: Draft) -> Outcome {
+pub async fn submit(context: &Context, chain: Chain, args: &TxArgs, draft: Draft) -> Outcome {
     let flags = &args.flags;
-    if args.on_behalf_of.is_some() {
-        draft.messages = vec![authz::exec(args.signer(context)?.as_ref(), draft.messages)];
-    }
-    if flags.generate_only {
-        return generate(context, chain, args, &draft).await;
-    }
-    let options = flags.options(context)?;
+    // Mistakes in the flags are reported even without a node.
+    flags.options(context)?;
     let fee_granter = flags.fee_granter(context)?;
-    let chain_id = context.checked_status(&chain).await?.chain_id;
-    let messages: Vec<Value> = draft.messages.iter().map(message::describe).collect();
-    let key = args.key(context)?;
-    let estimator = match &key {
-        Some(key) => Signer::watch_only(chain.clone(), &chain_id, context.prefix(), key.public.clone())?,
-        None if args.impersonate => Signer::unsigned(chain.clone(), &chain_id, args.signer(context)?),
-        None => Signer::for_address(chain.clone(), &chain_id, args.signer(context)?),
-    };
-    let estimator = estimator.with_fee_granter(fee_granter.clone());
+    let chain_id = flags.chain_id(context, &chain).await?;
+    let (key, estimator) = (args.key(context)?, args.estimator(context, &chain, &chain_id)?);
+    let Plan { messages, options } = flags.plan(context, &chain, &estimator, args.granter(context)?.as_ref(), draft.messages).await?;
+    if flags.generate_only {
+        return generate(context, &unsigned(&estimator, &messages, &options).await?, draft.expected).await;
+    }
     let needs_confirmation = key.is_some() && !flags.yes && context.keyring()?.backend() == Backend::File;
     if flags.dry_run || needs_confirmation {
-        let estimate = estimator.estimate(&draft.messages, &options).await?;
+        let estimate = estimator.estimate(&messages, &options).await?;
+let described: Vec<Value> = messages.iter().map(message::describe).collect();
         let preview = preview(
             context,
-            &messages,
+&described,
             draft.expected.as_ref(),
             &estimate,
             fee_granter.as_ref(),
@@ -173,28 +189,32 @@ pub async fn submit(context: &Context, chain: Chain, args: &TxArgs, mut draft: D
     }
     let report = |progress| report_progress(context, progress);
     let Some(key) = key else {
-        let sending = estimator.send(&draft.messages, &options, flags.timeout, &report);
+        let sending = estimator.send(&messages, &options, flags.timeout, &report);
         let tx = impersonated(context, estimator.address(), sending).await?;
         return Ok(with_receipt(&tx, (draft.receipt)(context, &tx)));
     };
     let signer = context.signer(chain, &chain_id, &key)?.with_fee_granter(fee_granter);
     if args.no_wait {
-        return Ok(accepted(signer.broadcast(&draft.messages, &options, &report).await?));
+        return Ok(accepted(signer.broadcast(&messages, &options, &report).await?));
     }
-    let tx = signer.send(&draft.messages, &options, flags.timeout, &report).await?;
+    let tx = signer.send(&messages, &options, flags.timeout, &report).await?;
     Ok(with_receipt(&tx, (draft.receipt)(context, &tx)))
 }
 
+async fn unsigned(signer: &Signer, messages: &[Any], options: &TxOptions) -> Result<String, Failure> {
+    let estimate = signer.estimate(messages, options).await?;
+    tx_file::unsigned(messages, &options.note, &signer.fee(&estimate))
+}
+
 /// Prints the unsigned transaction, and explains it on standard error as its signers will see it.
-async fn generate(context: &Context, chain: Chain, args: &TxArgs, draft: &Draft) -> Outcome {
-    let json = args.flags.unsigned(context, chain, args.signer(context)?, &draft.messages).await?;
+async fn generate(context: &Context, json: &str, expected: Option<Output>) -> Outcome {
     if context.globals.style() == Style::Text {
-        if let Some(expected) = &draft.expected {
+        if let Some(expected) = expected {
             context.say(expected.text().trim_end());
         }
-        context.say(explained(context, &TxFile::parse(&json).map_err(Failure::internal)?).await.text());
+        context.say(explained(context, &TxFile::parse(json).map_err(Failure::internal)?).await.text());
     }
-    tx_file::print(&json)?;
+    tx_file::print(json)?;
     Ok(Output::nothing())
 }
 
@@ -226,17 +246,15 @@ pub async fn execute(
 
 /// Parses coins of the bank module, separated by commas.
 pub fn coins(context: &Context, text: &str) -> Result<Vec<Coin>, Failure> {
-    let mut coins: Vec<Coin> = Vec::new();
-    for amount in context.amounts(text)? {
-        if amount.asset.cw20_address().is_some() {
-            return Err(Error::Usage(format!(
-                "{amount} is a cw20 token, not a coin of the bank module; see marsd tx token send"
-            ))
-            .into());
-        }
-        coins.push(Coin { denom: amount.asset.base, amount: amount.value.to_string() });
-    }
-    Ok(coins)
+context.amounts(text)?.iter().map(|amount| coin(context, amount)).collect()
+}
+
+/// An amount as the bank module knows it.
+pub fn coin(context: &Context, amount: &Amount) -> Result<Coin, Failure> {
+let denom = context.coins()?.denom(&(&amount.asset).into()).ok_or_else(|| {
+Failure::usage(format!("{amount} is a cw20 token, not a coin of the bank module; see marsd tx token send"))
+})?;
+Ok(Coin { denom, amount: amount.value.to_string() })
 }
 
 /// A message that sends cw20 tokens to a contract together with `hook`.

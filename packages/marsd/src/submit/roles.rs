@@ -12,7 +12,7 @@ use crate::failure::{Failure, Outcome};
 use crate::submit::submit_to_contract;
 
 impl TransferOwnership {
-    fn action(&self, context: &Context) -> Result<Action, Failure> {
+    pub fn action(&self, context: &Context) -> Result<Action, Failure> {
         Ok(Action::TransferOwnership { new_owner: context.address(&self.new_owner)?, expiry: None })
     }
 }

@@ -91,10 +91,7 @@ impl<'a> Columns<'a> {
 
     /// None if all accounts get the same.
     pub fn amount(&self, layout: &Layout, address: &Column) -> Result<Option<Column>, Problem> {
-        if layout.each.is_some() {
-            return Ok(None);
-        }
-        if let Some(choice) = &layout.amount_column {
+        if let Some(choice) = layout.amount_column.as_ref().filter(|_| layout.each.is_none()) {
             return self.chosen(choice).map(Some);
         }
         let found = self.select(|Content { column, numbers, .. }| {
@@ -102,6 +99,14 @@ impl<'a> Columns<'a> {
         });
         let likely: Vec<&Column> =
             found.iter().copied().filter(|column| self.could_be_paid(column)).collect();
+        if layout.each.is_some() {
+            if likely.is_empty() || layout.address_column.is_some() {
+                return Ok(None);
+            }
+            return Err(self.problem(format!(
+                "--each would replace the amounts in {}; leave it out, or read only {address} with --address-column", listed(&likely)
+            )));
+        }
         let column = match (found.as_slice(), likely.as_slice()) {
             ([], _)
                 if layout.unit == Some(Unit::Tokens) && self.grid.rows.iter().all(|row| row.width() == 1) =>

@@ -33,7 +33,7 @@ pub struct Layout {
     pub address_column: Option<String>,
     /// A name in the header, or a number from 1.
     pub amount_column: Option<String>,
-    /// The amount of every entry. If it is set, only addresses are read.
+    /// The amount of every entry. A table that has amounts too is refused, unless `address_column` is set.
     pub each: Option<u128>,
     /// None: XMS, if the table names no other unit.
     pub unit: Option<Unit>,

@@ -159,6 +159,16 @@ fn settings_cannot_contradict_the_table() {
 }
 
 #[test]
+fn amounts_in_the_table_are_ignored_only_on_request() {
+    let each = Layout { each: Some(5), ..Layout::default() };
+    for text in ["address,amount\n@1,7\n@2,8", "@1,7\n@2,8"] {
+        assert_refused(text, &each, "--each would replace the amounts in column 2");
+        assert_eq!(read(text, &Layout { address_column: Some("1".into()), ..each.clone() }), Ok(list(5, 5)));
+    }
+    assert_eq!(read("address,rank\n@1,1\n@2,2", &each), Ok(list(5, 5)));
+}
+
+#[test]
 fn bare_addresses_all_get_the_same() {
     for text in ["@1\n@2", "Wallet\n@1,\n@2\n", r#"["@1", "@2"]"#] {
         assert_refused(text, &Layout::default(), "--each");

@@ -4,6 +4,8 @@ pub mod bank;
 pub mod block;
 pub mod bridge;
 pub mod collector;
+pub mod delegator;
+pub mod gateway;
 pub mod contract;
 pub mod gov;
 pub mod ibc;
@@ -107,4 +109,10 @@ pub enum Noun {
     /// USDM and XMS on other chains
     #[command(subcommand)]
     Bridge(bridge::Bridge),
+    /// Mint and sell USDM from other chains
+    #[command(subcommand)]
+    Gateway(gateway::Gateway),
+    /// Stakes and votes of the MarsDAO on the chain and in other DAOs
+    #[command(subcommand)]
+    Delegator(delegator::Delegator),
 }

@@ -30,6 +30,11 @@ pub enum Token {
         #[arg(long, value_name = "N")]
         limit: Option<u32>,
     },
+    /// Show the bank coin of a token, and what backs it
+    Coins {
+        /// USDM or XMS
+        token: String,
+    },
     /// Show name, decimals and supply of a token
     Info {
         /// Symbol of the token

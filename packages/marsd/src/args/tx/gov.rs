@@ -96,6 +96,22 @@ pub enum Kind {
     Launch,
     /// Membership tokens
     Drop,
+    /// A new delegator, which stakes and votes on the chain or in another DAO
+    Delegator,
+    /// Surplus of the treasury, staked by a delegator
+    DelegatorStake,
+    /// The end of a delegator's stake
+    DelegatorUnstake,
+    /// The vote of the bond or of another delegator
+    DelegatorVote,
+    /// A delegator's proposal in another DAO
+    DelegatorPropose,
+    /// More XMS of the DAO with the chain's validators, or with other ones
+    Bond,
+    /// The bond's proposal in the chain's governance
+    BondPropose,
+    /// Coins that reached the gateway without an order
+    GatewaySweep,
 }
 
 #[derive(Debug, Clone, Copy, ValueEnum)]

@@ -15,7 +15,7 @@ pub enum Ibc {
 pub struct Transfer {
     /// Account on the other chain
     pub to: String,
-    /// An amount of one coin or token, like 100USDM
+    /// An amount of one coin or token, like 100USDM; maxUSDM is all that the fee leaves
     pub amount: String,
     /// Channel on this chain, like channel-0; marsd query ibc channels lists them
     #[arg(long, value_name = "CHANNEL")]

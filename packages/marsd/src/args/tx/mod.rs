@@ -3,6 +3,8 @@ pub mod authz;
 pub mod bank;
 pub mod bridge;
 pub mod collector;
+pub mod delegator;
+pub mod gateway;
 pub mod file;
 pub mod gov;
 pub mod ibc;
@@ -91,6 +93,12 @@ pub enum Tx {
     /// Manage the bridge that USDM and XMS cross to other chains
     #[command(subcommand)]
     Bridge(bridge::Bridge),
+    /// Withdraw refunds of orders from other chains, and manage the gateway
+    #[command(subcommand)]
+    Gateway(gateway::Gateway),
+    /// Stake and vote for the MarsDAO on the chain and in other DAOs
+    #[command(subcommand)]
+    Delegator(delegator::Delegator),
     /// Guardian: pause everything that can be paused, in one transaction
     PauseAll(PauseAll),
     /// Guardian: let another key pause
@@ -114,7 +122,7 @@ pub struct PauseAll {
     pub tx: TxArgs,
 }
 
-#[derive(Debug, Args)]
+#[derive(Debug, Clone, Args)]
 pub struct TxArgs {
     /// Key to sign with, by name or address; any address with --generate-only or --dry-run
     #[arg(
@@ -147,7 +155,7 @@ pub struct TxFlags {
     /// Factor to multiply simulated gas by
     #[arg(long, default_value_t = GAS_ADJUSTMENT, value_name = "FACTOR")]
     pub gas_adjustment: Decimal,
-    /// Gas price, like 0.025umars or 0.000000025MARS [default: from the network file]
+    /// Gas price, like 0.025umars or 0.000000025MARS [default: from the network file, in a coin that the payer has]
     #[arg(long, value_name = "PRICE", conflicts_with = "fees")]
     pub gas_prices: Option<GasPrice>,
     /// Fixed fee, like 5000umars

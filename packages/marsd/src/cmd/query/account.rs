@@ -10,7 +10,6 @@ use mars_types::swap::PoolResponse;
 use mars_types::treasury::{self, ClaimEntry, ClaimsResponse};
 use mars_types::{AssetAmount, AssetUnchecked, incentives, vesting};
 
-use crate::balance::balance;
 use crate::context::names::{DAO, INCENTIVES, STAKING, SWAP, TREASURY, VESTING};
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
@@ -22,13 +21,16 @@ pub async fn run(context: &Context, chain: &Chain, account: &str) -> Outcome {
     // The protocol may not be deployed yet.
     let deployed = |contract| context.network().is_ok_and(|network| network.contract(contract).is_ok());
     let pools = if deployed(SWAP) { pools(context, chain).await? } else { vec![] };
+    let mut coins = chain.balances(&address).await?;
+    // The coins of USDM and XMS count with their tokens.
+    coins.retain(|coin| context.token_behind(&coin.denom).is_none());
     let mut found = Account {
-        coins: message::coins(&chain.balances(&address).await?),
+        coins: message::coins(&coins),
         tokens: tokens(context, chain, &address, &pools).await?,
         ..Account::new(address.clone())
     };
     for pool in &pools {
-        let lp = balance(chain, &AssetUnchecked::cw20(pool.lp_token.as_str()), &address).await?;
+        let lp = context.coins()?.balance(chain, &address, &AssetUnchecked::cw20(pool.lp_token.as_str())).await?;
         if !lp.is_zero() {
             found.liquidity.push(liquidity(pool, lp));
         }
@@ -81,7 +83,7 @@ async fn tokens(
         if let Some(contract) = asset.cw20_address()
             && pools.iter().all(|pool| pool.lp_token.as_str() != contract)
         {
-            let balance = balance(chain, &asset.into(), account).await?;
+            let balance = context.coins()?.balance(chain, account, &asset.into()).await?;
             if !balance.is_zero() {
                 tokens.push(Token { contract: contract.into(), symbol: asset.symbol.clone(), balance });
             }

@@ -5,6 +5,8 @@ pub mod bank;
 pub mod block;
 pub mod bridge;
 pub mod collector;
+pub mod delegator;
+pub mod gateway;
 pub mod contract;
 pub mod gov;
 pub mod ibc;
@@ -56,6 +58,8 @@ impl Query {
             Noun::Genesis(genesis) => genesis.run(context, &chain).await,
             Noun::Sale(sale) => sale.run(context, &chain).await,
             Noun::Ibc(ibc) => ibc.run(&chain).await,
+Noun::Gateway(gateway) => gateway.run(context, &chain).await,
+Noun::Delegator(delegator) => delegator.run(context, &chain).await,
             Noun::Bridge(bridge) => bridge.run(context, &chain).await,
         }
     }

@@ -2,7 +2,7 @@ use cosmwasm_std::Uint128;
 use cw20::{AllAllowancesResponse, AllowanceResponse};
 use mars_client::amount::Amount;
 use mars_client::chain::Chain;
-use mars_types::token::QueryMsg;
+use mars_types::token::{CoinsResponse, QueryMsg};
 use serde::Deserialize;
 use serde_json::json;
 
@@ -18,18 +18,12 @@ impl Token {
     pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
         match self {
             Self::Balance { account, token } => {
-                #[derive(Deserialize)]
-                struct Balance {
-                    balance: Uint128,
-                }
-                let (asset, address) = token_of(context, &token)?;
-                let account = context.address(&account)?;
-                let answer: Balance =
-                    chain.smart(&address, &json!({"balance": {"address": account}})).await?;
-                let text = context.show_amount(&(&asset).into(), answer.balance);
+let (asset, _) = token_of(context, &token)?;
+let balance = context.coins()?.balance(chain, &context.address(&account)?, &(&asset).into()).await?;
+                let text = context.show_amount(&(&asset).into(), balance);
                 // Programs read this number, so it has no thousands separators.
-                let display = Amount { value: answer.balance, asset }.to_string();
-                Ok(Output::new(json!({"balance": answer.balance, "display": display}), text))
+                let display = Amount { value: balance, asset }.to_string();
+                Ok(Output::new(json!({"balance": balance, "display": display}), text))
             }
             Self::Allowance { owner, spender, token } => {
                 let (asset, address) = token_of(context, &token)?;
@@ -54,6 +48,17 @@ impl Token {
                 });
                 Ok(Output::new(json_of(&answer)?, list(&["spender", ">allowance", "expires"], rows)))
             }
+Self::Coins { token } => {
+let (asset, address) = token_of(context, &token)?;
+let answer: CoinsResponse = chain.smart(&address, &QueryMsg::Coins {}).await?;
+let rows = [
+("denom", answer.denom.clone().unwrap_or("none".into())),
+("conversion", if answer.open { "open" } else { "not open" }.into()),
+("coins outside", context.show_amount(&(&asset).into(), answer.outside)),
+("tokens locked", context.show_amount(&(&asset).into(), answer.locked)),
+];
+Ok(Output::new(json_of(&answer)?, fields(rows)))
+}
             Self::Info { token } => {
                 #[derive(Deserialize, serde::Serialize)]
                 struct Info {

@@ -52,13 +52,20 @@ fn write_network(home: &Path, chain: &Announcement, new: bool) -> Result<Option<
     let mut network = match known {
         Some(known) if !points_here(&known) && !replaceable(&known) => return Ok(None),
         Some(known) if !new => known,
-        _ => serde_json::from_str(NETWORK)
-            .map_err(|error| mars_client::Error::Internal(format!("the local network file: {error}")))?,
+        _ => new_network()?,
     };
     let api = |address: &str| vec![Api { address: address.into(), other: Map::new() }];
     network.apis = Apis { rpc: api(&chain.rpc), rest: api(&chain.rest), grpc: api(&chain.grpc) };
     network.save(&path)?;
     Ok(Some(path))
+}
+
+/// Converts nothing, because programs written for `marsd start` read cw20 balances.
+fn new_network() -> Result<Network, Failure> {
+    let mut network: Network = serde_json::from_str(NETWORK)
+        .map_err(|error| Failure::internal(format!("the local network file: {error}")))?;
+    network.mars.other.remove("convert");
+    Ok(network)
 }
 
 /// Whether the address is on this machine and nothing listens there any more.

@@ -1,18 +1,39 @@
 use mars_client::message;
+use mars_types::token::ExecuteMsg;
 
 use crate::args::tx::bank::{Bank, Send};
 use crate::context::Context;
-use crate::failure::Outcome;
+use crate::failure::{Failure, Outcome};
 use crate::gifts::assert_not_lost;
-use crate::submit::{Draft, coins, submit};
+use crate::submit::max::submit_spending;
+use crate::submit::{Draft, coin};
 
 impl Bank {
     pub async fn run(self, context: &Context) -> Outcome {
-        let Self::Send(Send { to, amount, gift, tx }) = self;
-        let from = tx.sender(context)?;
-        let to = context.address(&to)?;
-        assert_not_lost(context, &to, &amount, gift, "--gift")?;
-        let send = message::bank_send(from.as_ref(), &to, coins(context, &amount)?);
-        submit(context, context.chain()?, &tx, Draft::of(vec![send])).await
+        let Self::Send(send) = self;
+        submit_spending(context, &send.tx, &send.amount, async |amounts| send.draft(context, amounts)).await
+    }
+}
+
+impl Send {
+    fn draft(&self, context: &Context, amounts: &str) -> Result<Draft, Failure> {
+        let (from, to) = (self.tx.sender(context)?, context.address(&self.to)?);
+        assert_not_lost(context, &to, amounts, self.gift, "--gift")?;
+        let (mut coins, mut messages) = (Vec::new(), Vec::new());
+        for amount in context.amounts(amounts)? {
+            let coin = coin(context, &amount)?;
+            match amount.asset.cw20_address() {
+                // The protocol's contracts count only their tokens.
+                Some(token) if context.name(&to) != to => {
+                    let transfer = ExecuteMsg::Transfer { recipient: to.clone(), amount: amount.value };
+                    messages.push(message::execute(from.as_ref(), token, &transfer, vec![])?);
+                }
+                _ => coins.push(coin),
+            }
+        }
+        if !coins.is_empty() {
+            messages.push(message::bank_send(from.as_ref(), &to, coins));
+        }
+        Ok(Draft::of(messages))
     }
 }

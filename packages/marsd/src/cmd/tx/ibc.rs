@@ -1,7 +1,8 @@
+use cosmwasm_std::Uint128;
 use mars_client::ibc::{MsgTransfer, TRANSFER_PORT};
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_types::bridge::{PortResponse, QueryMsg, TransferMsg, TransferReceipt};
-use mars_types::{Simulation, events};
+use mars_types::{AssetUnchecked, Simulation, events};
 use serde_json::json;
 
 use crate::args::tx::ibc::{Ibc, Transfer};
@@ -13,36 +14,43 @@ use crate::output::{Output, json_of};
 use crate::render::bridge::transfer;
 use crate::render::event::show_event;
 use crate::render::table::fields;
-use crate::submit::{Draft, send_token, submit};
+use crate::submit::max::submit_spending;
+use crate::submit::{Draft, coin, send_token};
 
 impl Ibc {
     pub async fn run(self, context: &Context) -> Outcome {
-        match self {
-            Self::Transfer(transfer) => transfer.run(context).await,
-        }
+        let Self::Transfer(transfer) = self;
+let draft = async |amount: &str| transfer.draft(context, amount).await;
+submit_spending(context, &transfer.tx, &transfer.amount, draft).await
     }
 }
 
 impl Transfer {
-    async fn run(self, context: &Context) -> Outcome {
-        let amount = context.amount(&self.amount)?;
+    async fn draft(&self, context: &Context, amount: &str) -> Result<Draft, Failure> {
+        let amount = context.amount(amount)?;
         match amount.asset.cw20_address() {
-            Some(token) => self.token(context, token, amount.value).await,
-            None => {
-                let coin = Coin { denom: amount.asset.base.clone(), amount: amount.value.to_string() };
-                self.coin(context, coin).await
-            }
+            Some(token) if !self.leaves_as_coin(context, token).await? => self.token(context, token, amount.value).await,
+            _ => self.coin(context, coin(context, &amount)?).await,
         }
     }
 
+    /// A token that has a coin takes the bridge only on the bridge's own channels.
+    async fn leaves_as_coin(&self, context: &Context, token: &str) -> Result<bool, Failure> {
+        if context.coins()?.pair(&AssetUnchecked::cw20(token)).is_none() {
+            return Ok(false);
+        }
+        let channels = context.chain()?.ibc_channels().await?;
+        Ok(channels.iter().all(|found| found.channel_id != self.channel || found.port_id == TRANSFER_PORT))
+    }
+
     /// Sends USDM or XMS over the bridge.
-    async fn token(self, context: &Context, token: &str, amount: cosmwasm_std::Uint128) -> Outcome {
+    async fn token(&self, context: &Context, token: &str, amount: Uint128) -> Result<Draft, Failure> {
         let chain = context.chain()?;
         let msg = TransferMsg {
-            channel: self.channel,
-            remote_address: self.to,
+            channel: self.channel.clone(),
+            remote_address: self.to.clone(),
             timeout: Some(self.expires.as_secs()),
-            memo: self.memo,
+            memo: self.memo.clone(),
         };
         let question = QueryMsg::SimulateTransfer { token: token.into(), amount, transfer: msg.clone() };
         let simulated: Simulation<TransferReceipt> = ask(context, &chain, BRIDGE, &question).await?;
@@ -52,13 +60,11 @@ impl Transfer {
         let expected = Output::new(json_of(&receipt)?, transfer(context, token, &client, &receipt));
         let bridge = &context.network()?.contract(BRIDGE)?.address;
         let messages = vec![send_token(context, &self.tx, token, bridge, amount, &msg)?];
-        let draft =
-            Draft { messages, expected: Some(expected), receipt: Box::new(show_event::<events::BridgedOut>) };
-        submit(context, chain, &self.tx, draft).await
+        Ok(Draft { messages, expected: Some(expected), receipt: Box::new(show_event::<events::BridgedOut>) })
     }
 
-    /// Sends any other coin with the transfer module of the chain.
-    async fn coin(self, context: &Context, coin: Coin) -> Outcome {
+    /// Sends a coin with the transfer module of the chain.
+    async fn coin(&self, context: &Context, coin: Coin) -> Result<Draft, Failure> {
         let chain = context.chain()?;
         let client = chain.ibc_client(TRANSFER_PORT, &self.channel).await?;
         let timeout = context.now().await?.saturating_add(self.expires.as_secs());
@@ -68,14 +74,13 @@ impl Transfer {
         );
         let transfer = MsgTransfer {
             source_port: TRANSFER_PORT.into(),
-            source_channel: self.channel,
+            source_channel: self.channel.clone(),
             token: Some(coin),
             sender: self.tx.sender(context)?.to_string(),
-            receiver: self.to,
+            receiver: self.to.clone(),
             timeout_timestamp: timeout.saturating_mul(1_000_000_000),
-            memo: self.memo.unwrap_or_default(),
+            memo: self.memo.clone().unwrap_or_default(),
         };
-        let draft = Draft { expected: Some(expected), ..Draft::of(vec![transfer.any()]) };
-        submit(context, chain, &self.tx, draft).await
+        Ok(Draft { expected: Some(expected), ..Draft::of(vec![transfer.any()]) })
     }
 }

@@ -150,13 +150,17 @@ impl Feed {
         signers: &[(String, Signer)],
         quotes: &[Quote],
     ) -> Outcome {
-        let options = self.flags.options(context)?;
         let time = report_time(context, chain).await?;
         let report = |progress| report_progress(context, progress);
         let mut sent = Vec::new();
         for (name, signer) in signers {
-            let messages = [feed_message(signer.address().as_ref(), oracle, quotes, time)?];
-            sent.push((name, signer.broadcast(&messages, &options, &report).await));
+            let messages = vec![feed_message(signer.address().as_ref(), oracle, quotes, time)?];
+let txhash = match self.flags.plan(context, chain, signer, None, messages).await {
+Ok(plan) => signer.broadcast(&plan.messages, &plan.options, &report).await,
+Err(Failure::Client(error)) => Err(*error),
+Err(failure) => return Err(failure),
+};
+sent.push((name, txhash));
         }
         let mut rows = Vec::new();
         let mut json: Vec<Value> = Vec::new();

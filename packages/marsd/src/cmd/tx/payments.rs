@@ -11,7 +11,7 @@ use mars_types::payments::{Cw20HookMsg, ExecuteMsg, MerchantResponse, PayReceipt
 use mars_types::{AssetUnchecked, Bps, Simulation, events};
 
 use crate::args::tx::payments::{Pay, Payments};
-use crate::balance::{affordable, balance};
+use crate::balance::Funds;
 use crate::context::assets::of_token;
 use crate::context::names::PAYMENTS;
 use crate::context::{Context, ask};
@@ -120,8 +120,8 @@ async fn pay(context: &Context, args: Pay) -> Outcome {
     let cost = simulation.result().map_err(Failure::would_refuse)?.cost;
     if let Some(swap) = &swap {
         check_impact(context, swap.price_impact, args.impact.max_impact)?;
-        let held = balance(&chain, &(&offer.asset).into(), args.tx.sender(context)?.as_ref()).await?;
-        offer.value = affordable(cost, offer.value.min(args.slippage.above(cost)), held);
+        let funds = Funds::query(context, &args.tx, &(&offer.asset).into()).await?;
+        offer.value = funds.affordable(cost, offer.value.min(args.slippage.above(cost)));
     }
     let query = QueryMsg::Merchant { merchant: invoice.merchant };
     let shop: MerchantResponse = ask(context, &chain, PAYMENTS, &query).await?;

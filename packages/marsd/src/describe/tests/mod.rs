@@ -11,15 +11,14 @@ use crate::args::Cli;
 
 /// A network on which each contract has the address `mars1NAME`.
 fn context() -> Context {
-    let contracts = Contract::ALL
-        .map(|contract| contract.info().key)
-        .map(|key| (key, json!({"address": format!("mars1{key}"), "code_id": 1, "checksum": ""})));
+    let contracts = Contract::ALL.map(|contract| contract.info().key).into_iter().chain(["bond", "delegator-name"]);
+let contracts: Value = contracts.map(|key| (key, json!({"address": format!("mars1{key}"), "code_id": 1, "checksum": ""}))).collect();
     let assets = [
         Asset::native("uusdc", "USDC", 6),
         Asset::cw20("mars1xms", "XMS", 6),
         Asset::cw20("mars1usdm", "USDM", 6),
     ];
-    let network = json!({"chain_id": "test", "bech32_prefix": "mars", "assets": assets, "mars": {"contracts": BTreeMap::from(contracts)}});
+    let network = json!({"chain_id": "test", "bech32_prefix": "mars", "assets": assets, "mars": {"contracts": contracts, "coins": {"usdm": "uusdm"}}});
     let home = tempfile::tempdir().unwrap();
     let file = home.path().join("network.json");
     std::fs::write(&file, network.to_string()).unwrap();
@@ -127,6 +126,22 @@ fn coins_are_shown_and_upper_case_hides_no_contract() {
         shown(message("USDC").into()),
         "treasury with 2,500,000 base units of \"native:USDC\": fund_surplus"
     );
+}
+
+#[test]
+fn conversions_say_how_much_and_in_which_form() {
+    assert_eq!(shown(call("usdm", json!({"to_coins": {}}))), "usdm: to_coins: amount all tokens, recipient the sender");
+    let pay = cosmwasm_std::BankMsg::Send { to_address: "mars1bo".into(), amount: coins(4_500_000, "uusdm") };
+    assert_eq!(shown(pay.into()), "send 4.5 USDM in coins to mars1bo");
+}
+
+#[test]
+fn a_delegators_amounts_are_of_what_it_stakes() {
+    let unstake = call("bond", json!({"unstake": {"amount": "5000000", "validator": "marsvaloper1a"}}));
+    assert!(shown(unstake.clone()).contains("amount 5,000,000 base units"));
+    let staked = [("mars1bond".into(), Some(AssetUnchecked::cw20("mars1xms")))].into();
+    let found = describe_all(&context(), &mut Facts { staked, ..Facts::default() }, &[unstake]);
+    assert_eq!(found[0].to_string(), "bond: unstake: amount 5 XMS, validator marsvaloper1a");
 }
 
 #[test]

@@ -107,9 +107,7 @@ fn account(context: &Context, address: &str) -> String {
 fn coins(context: &Context, coins: &[Coin]) -> String {
     let coin = |Coin { denom, amount }: &Coin| {
         // An unlisted denom may be spelled like a symbol.
-        let is_listed =
-            context.assets().iter().any(|asset| asset.base == *denom && asset.cw20_address().is_none());
-        if is_listed {
+if context.listed_coin(denom).is_some() {
             context.show_coin(denom, amount)
         } else {
             format!("{} {}", grouped(amount), quoted(denom))

@@ -24,8 +24,8 @@ impl Propose {
             Err(_) => Err(Error::Usage(format!("{name:?} is not an account"))),
         };
         let chain = context.chain()?;
-        let file = file.fitted_to_dao(&chain, &names).await?;
-        let messages = file.messages(&names, context.assets())?;
+        let dao = context.network()?.contract(DAO)?.address.clone();
+        let (messages, timelock) = file.for_dao(&chain, &names, context.assets()).await?;
         for action in &file.messages {
             if let Action::Send { to, amount, msg: None } = action {
                 assert_not_lost(
@@ -40,16 +40,12 @@ impl Propose {
         let mut descriptions = describe::messages(context, &messages, Timing::Upcoming).await?;
         self.refuse_unknown_fields(&descriptions)?;
         conflicts::warn(context, None, &mut descriptions).await?;
-        let dao = context.network()?.contract(DAO)?.address.clone();
         let dry_run = proposal::dry_run(&chain, &dao, &messages).await?;
         if dry_run.outcome != Simulated::Succeeds && !self.allow_failing {
             return Err(Failure::Proposal(Box::new(dry_run)));
         }
         let weight: WeightResponse =
             ask(context, &chain, DAO, &QueryMsg::Weight { messages: messages.clone() }).await?;
-        // A DAO from before 0.16.0 does not know this query.
-        let timelock =
-            ask(context, &chain, DAO, &QueryMsg::Timelock { messages: messages.clone() }).await.ok();
         let timelock = timelock.filter(|_| !messages.is_empty());
         let expected = expected(descriptions, &weight, timelock, &dry_run.text);
         if !self.tx.flags.dry_run {

@@ -9,7 +9,7 @@ use super::limits::{Side, Trade};
 use super::simulate;
 use crate::args::tx::GasFlag;
 use crate::args::tx::notes::{Call, Loan, PoolLimits};
-use crate::balance::{affordable, balance};
+use crate::balance::Funds;
 use crate::context::assets::of_token;
 use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
@@ -59,13 +59,13 @@ pub async fn run(
 
     let network = context.network()?;
     let (token, contract) = (&network.contract("usdm")?.address, &network.contract(FIXED_INCOME)?.address);
-    let held = balance(&chain, &AssetUnchecked::cw20(token), tx.sender(context)?.as_ref()).await?;
-    if held < receipt.cost && matches!(tx.flags.gas, GasFlag::Auto) {
+    let funds = Funds::query(context, tx, &AssetUnchecked::cw20(token)).await?;
+    if funds.balance < receipt.cost && matches!(tx.flags.gas, GasFlag::Auto) {
         let message = "the repayment costs more than the balance (uusdm)";
-        let refusal = Box::new(Refusal::new(RefusalCode::Balance, message, receipt.cost, held));
+        let refusal = Box::new(Refusal::new(RefusalCode::Balance, message, receipt.cost, funds.balance));
         return Err(Failure::WouldRefuse { refusal, advice: Some("--amount repays a part".into()) });
     }
-    let usdm = affordable(receipt.cost, receipt.cost.saturating_add(margin).min(max), held);
+    let usdm = funds.affordable(receipt.cost, receipt.cost.saturating_add(margin).min(max));
     let hook = Cw20HookMsg::Repay {
         date,
         asset: asset.clone(),

@@ -1,18 +1,19 @@
 //! Sells and buys assets.
 
-use cosmwasm_std::Uint128;
 use mars_client::amount::Amount;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::route::Goal;
-use mars_client::{Any, Error, message};
+use mars_client::{Any, message};
 use mars_types::AssetUnchecked;
 use mars_types::swap::{Cw20HookMsg, ExecuteMsg};
 
 use crate::args::tx::TxArgs;
 use crate::args::tx::swap::{Buy, Sell};
-use crate::balance::{affordable, balance};
+use crate::balance::Funds;
 use crate::cmd::tx::swap::{receipt_or_refusal, send};
 use crate::context::Context;
+use crate::context::assets::amount_of_asset;
+use crate::submit::max::submit_spending;
 use crate::context::names::SWAP;
 use crate::failure::{Failure, Outcome};
 use crate::pools::{check_impact, quote};
@@ -20,7 +21,11 @@ use crate::render::swap::{swap_expected, swapped};
 use crate::submit::{Draft, submit};
 
 pub async fn sell(context: &Context, args: Sell) -> Outcome {
-    let amount = context.amount(&args.amount)?;
+submit_spending(context, &args.terms.tx, &args.amount, async |amount| sale(context, &args, amount).await).await
+}
+
+async fn sale(context: &Context, args: &Sell, amount: &str) -> Result<Draft, Failure> {
+    let amount = context.amount(amount)?;
     let ask_for = context.asset_id(&args.asset)?;
     let asked = args.min_out.as_deref().map(|text| amount_of_asset(context, text, &ask_for)).transpose()?;
     let (offer, chain) = (AssetUnchecked::from(&amount.asset), context.chain()?);
@@ -31,7 +36,7 @@ pub async fn sell(context: &Context, args: Sell) -> Outcome {
     let min_out = asked.unwrap_or_else(|| terms.limits.slippage.below(receipt.ask.amount));
     let deadline = terms.limits.deadline.after(context.now().await?);
     let (route, recipient) = (quote.route, terms.recipient(context)?);
-    let miner = args.miner.map(|miner| terms.gift.holder(context, &miner)).transpose()?;
+    let miner = args.miner.as_deref().map(|miner| terms.gift.holder(context, miner)).transpose()?;
     let message = match amount.asset.cw20_address() {
         None => {
             let msg = ExecuteMsg::Swap { route, min_out, deadline, recipient, miner };
@@ -43,8 +48,7 @@ pub async fn sell(context: &Context, args: Sell) -> Outcome {
         }
     };
     let expected = swap_expected(context, &receipt, quote.price_impact)?;
-    let draft = Draft { messages: vec![message], expected: Some(expected), receipt: Box::new(swapped) };
-    submit(context, chain, &terms.tx, draft).await
+    Ok(Draft { messages: vec![message], expected: Some(expected), receipt: Box::new(swapped) })
 }
 
 pub async fn buy(context: &Context, args: Buy) -> Outcome {
@@ -60,7 +64,7 @@ pub async fn buy(context: &Context, args: Buy) -> Outcome {
     let terms = &args.terms;
     let cost = receipt.offer.amount;
     let max = asked.unwrap_or_else(|| terms.limits.slippage.above(cost));
-    let value = affordable(cost, max, balance(&chain, &offer, terms.tx.sender(context)?.as_ref()).await?);
+    let value = Funds::query(context, &terms.tx, &offer).await?.affordable(cost, max);
     let deadline = terms.limits.deadline.after(context.now().await?);
     let (route, recipient, amount_out) = (quote.route, terms.recipient(context)?, target.value);
     let miner = args.miner.map(|miner| terms.gift.holder(context, &miner)).transpose()?;
@@ -77,16 +81,6 @@ pub async fn buy(context: &Context, args: Buy) -> Outcome {
     let expected = swap_expected(context, &receipt, quote.price_impact)?;
     let draft = Draft { messages: vec![message], expected: Some(expected), receipt: Box::new(swapped) };
     submit(context, chain, &terms.tx, draft).await
-}
-
-/// Parses an amount, which must be of the given asset.
-fn amount_of_asset(context: &Context, text: &str, asset: &AssetUnchecked) -> Result<Uint128, Failure> {
-    let amount = context.amount(text)?;
-    if AssetUnchecked::from(&amount.asset) != *asset {
-        let (got, expected) = (&amount.asset.symbol, context.symbol(asset));
-        return Err(Error::Usage(format!("{text} is {got}, expected {expected}")).into());
-    }
-    Ok(amount.value)
 }
 
 fn execute_with_coins(

@@ -6,7 +6,7 @@ use mars_types::{AssetAmount, Simulation};
 
 use crate::args::tx::TxArgs;
 use crate::args::tx::treasury::{BasketArgs, ClaimBasket, Exit};
-use crate::cmd::tx::treasury::call::{expected, send, simulate, submit_expecting};
+use crate::cmd::tx::treasury::call::{expected, send, simulate};
 use crate::context::assets::of_token;
 use crate::context::names::TREASURY;
 use crate::context::{Context, ask};
@@ -14,10 +14,16 @@ use crate::exits::ExpectedExit;
 use crate::failure::{Failure, Outcome};
 use crate::output::{Output, json_of};
 use crate::render::exit::{basket_receipt, claimed, expected_exit};
-use crate::submit::send_token;
+use crate::submit::max::submit_spending;
+use crate::submit::{Draft, send_token, submit};
 
 pub async fn exit(context: &Context, args: Exit) -> Outcome {
-    let usdm = of_token(context, &args.amount, "usdm")?.value;
+let draft = async |amount: &str| draft_exit(context, &args, amount).await;
+submit_spending(context, &args.basket.terms.tx, &args.amount, draft).await
+}
+
+async fn draft_exit(context: &Context, args: &Exit, amount: &str) -> Result<Draft, Failure> {
+    let usdm = of_token(context, amount, "usdm")?.value;
     let (basket, receipt) = args.basket.simulate(context, None, Some(usdm)).await?;
     let expected = match receipt {
         Some(receipt) => {
@@ -26,7 +32,7 @@ pub async fn exit(context: &Context, args: Exit) -> Outcome {
         }
         None => None,
     };
-    send_claim(context, &args.basket.terms.tx, usdm, basket, expected).await
+    draft_claim(context, &args.basket.terms.tx, usdm, basket, expected)
 }
 
 pub async fn claim_basket(context: &Context, args: ClaimBasket) -> Outcome {
@@ -42,22 +48,23 @@ pub async fn claim_basket(context: &Context, args: ClaimBasket) -> Outcome {
             let claim = ExecuteMsg::ClaimBasket { id, amount, basket };
             send(context, tx, &claim, expected, Box::new(claimed)).await
         }
-        None => send_claim(context, tx, amount.unwrap_or_default(), basket, expected).await,
+        None => {let draft = draft_claim(context, tx, amount.unwrap_or_default(), basket, expected)?;
+submit(context, context.chain()?, tx, draft).await}
     }
 }
 
 /// Sends USDM to the treasury to claim the basket.
-async fn send_claim(
+fn draft_claim(
     context: &Context,
     tx: &TxArgs,
     amount: Uint128,
     basket: BasketTerms,
     expected: Option<Output>,
-) -> Outcome {
+) -> Result<Draft, Failure> {
     let network = context.network()?;
     let (usdm, treasury) = (&network.contract("usdm")?.address, &network.contract(TREASURY)?.address);
     let message = send_token(context, tx, usdm, treasury, amount, &Cw20HookMsg::ClaimBasket { basket })?;
-    submit_expecting(context, tx, message, expected, Box::new(claimed)).await
+    Ok(Draft { messages: vec![message], expected, receipt: Box::new(claimed) })
 }
 
 impl BasketArgs {

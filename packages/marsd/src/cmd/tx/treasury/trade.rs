@@ -16,11 +16,16 @@ use crate::failure::Outcome;
 use crate::output::{Output, json_of};
 use crate::render::treasury::{mint_receipt, minted, redeem_receipt, redeemed};
 use crate::render::units::token;
-use crate::submit::{Draft, send_token, submit};
+use crate::submit::max::submit_spending;
+use crate::submit::{Draft, send_token};
 
 pub async fn mint(context: &Context, trade: Trade) -> Outcome {
-    let chain = context.chain()?;
-    let amount = context.amount(&trade.amount)?;
+let draft = async |amount: &str| draft_mint(context, &trade, amount).await;
+submit_spending(context, &trade.terms.tx, &trade.amount, draft).await
+}
+
+async fn draft_mint(context: &Context, trade: &Trade, amount: &str) -> Result<Draft, Failure> {
+    let amount = context.amount(amount)?;
     let deadline = trade.terms.limits.deadline.after(context.now().await?);
     let requested = trade.requested_min(context, "usdm")?;
     let query = QueryMsg::SimulateMint {
@@ -57,13 +62,16 @@ pub async fn mint(context: &Context, trade: Trade) -> Outcome {
         Some(receipt) => Some(Output::new(json_of(receipt)?, mint_receipt(context, receipt)?)),
         None => None,
     };
-    let draft = Draft { messages: vec![mint], expected, receipt: Box::new(minted) };
-    submit(context, chain, &trade.terms.tx, draft).await
+    Ok(Draft { messages: vec![mint], expected, receipt: Box::new(minted) })
 }
 
 pub async fn redeem(context: &Context, trade: Trade, queue: bool) -> Outcome {
-    let chain = context.chain()?;
-    let amount = of_token(context, &trade.amount, "usdm")?;
+let draft = async |amount: &str| draft_redemption(context, &trade, amount, queue).await;
+submit_spending(context, &trade.terms.tx, &trade.amount, draft).await
+}
+
+async fn draft_redemption(context: &Context, trade: &Trade, amount: &str, queue: bool) -> Result<Draft, Failure> {
+    let amount = of_token(context, amount, "usdm")?;
     let deadline = trade.terms.limits.deadline.after(context.now().await?);
     let requested = trade.requested_min(context, "xms")?;
     let query =
@@ -88,8 +96,7 @@ pub async fn redeem(context: &Context, trade: Trade, queue: bool) -> Outcome {
         Some(receipt) => Some(Output::new(json_of(receipt)?, redeem_receipt(context, receipt)?)),
         None => None,
     };
-    let draft = Draft { messages: vec![redeem], expected, receipt: Box::new(redeemed) };
-    submit(context, chain, &trade.terms.tx, draft).await
+    Ok(Draft { messages: vec![redeem], expected, receipt: Box::new(redeemed) })
 }
 
 impl Trade {

@@ -1,0 +1,218 @@
+//! USDM and XMS as one balance, although each can be a cw20 token and a bank coin.
+//!
+//! Write messages in the form that their recipient takes, and pass them through [`Coins::prepare`]. On a network
+//! without coins, that changes nothing and sends no query.
+
+mod fee;
+mod funding;
+mod payouts;
+
+use std::collections::BTreeMap;
+
+use cosmrs::proto::cosmos::base::v1beta1::Coin;
+use cosmrs::{AccountId, Any};
+use cosmwasm_std::Uint128;
+use cw20::BalanceResponse;
+use mars_types::AssetUnchecked;
+use mars_types::token::{ExecuteMsg, QueryMsg};
+use serde_json::Value;
+
+pub use self::fee::Affordable;
+use crate::chain::Chain;
+use crate::network::{Asset, Network};
+use crate::tx::Signer;
+use crate::{Error, Result, authz, message};
+
+/// Addresses of contracts are longer.
+const KEY_ADDRESS_BYTES: usize = 20;
+
+/// Whose USDM and XMS clients keep as coins: `mars.convert` in the network file.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Convert {
+    Never,
+    /// Accounts that have no other coin for fees.
+    AsNeeded,
+    Always,
+}
+
+/// What may be asked of the node while a transaction is prepared.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Lookup {
+    Nothing,
+    Balances,
+    /// Also whom the transaction pays, which takes a simulation.
+    Payouts,
+}
+
+/// A token and its coin.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Pair<'a> {
+    /// Address of the contract.
+    pub token: &'a str,
+    pub denom: &'a str,
+}
+
+impl Pair<'_> {
+    pub fn coin(self, amount: Uint128) -> Coin {
+        Coin { denom: self.denom.into(), amount: amount.to_string() }
+    }
+
+    /// The message that turns tokens of `owner` into coins, by default all.
+    fn lock(self, owner: &str, amount: Option<Uint128>) -> Result<Any> {
+        message::execute(owner, self.token, &ExecuteMsg::ToCoins { amount, recipient: None }, vec![])
+    }
+
+    async fn holding(self, chain: &Chain, account: &str) -> Result<Holding> {
+        let tokens = token_balance(chain, account, self.token).await?;
+        Ok(Holding { tokens, coins: coin_balance(chain, account, self.denom).await? })
+    }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+struct Holding {
+    tokens: Uint128,
+    coins: Uint128,
+}
+
+/// The messages of a transaction, ready to be signed.
+#[derive(Debug, Clone)]
+pub struct Prepared {
+    pub messages: Vec<Any>,
+    /// What they take from the signer in either form, by denom.
+    spending: BTreeMap<String, Uint128>,
+}
+
+/// The tokens of a network that are coins too.
+#[derive(Debug, Clone, Copy)]
+pub struct Coins<'a> {
+    network: &'a Network,
+}
+
+impl<'a> Coins<'a> {
+    pub fn of(network: &'a Network) -> Self {
+        Self { network }
+    }
+
+    /// The tokens whose coins are open, USDM first.
+    pub fn pairs(self) -> impl Iterator<Item = Pair<'a>> {
+        ["usdm", "xms"].into_iter().filter_map(move |name| {
+            let denom = self.network.mars.other.get("coins")?.get(name)?.as_str()?;
+            Some(Pair { token: &self.network.mars.contracts.get(name)?.address, denom })
+        })
+    }
+
+    /// Finds a pair by its token or by its coin.
+    pub fn pair(self, asset: &AssetUnchecked) -> Option<Pair<'a>> {
+        self.pairs().find(|pair| match asset {
+            AssetUnchecked::Native(denom) => pair.denom == denom,
+            AssetUnchecked::Cw20(token) => pair.token == token,
+        })
+    }
+
+    /// The denom under which the bank module knows an asset. None for a token without a coin.
+    pub fn denom(self, asset: &AssetUnchecked) -> Option<String> {
+        match asset {
+            AssetUnchecked::Native(denom) => Some(denom.clone()),
+            token => self.pair(token).map(|pair| pair.denom.into()),
+        }
+    }
+
+    /// The network file's entry for a coin, or for the token behind it.
+    pub fn asset(self, denom: &str) -> Option<&'a Asset> {
+        match self.pair(&AssetUnchecked::native(denom)) {
+            Some(pair) => self.network.cw20_asset(pair.token),
+            None => self.network.native_asset(denom),
+        }
+    }
+
+    /// What an account has of any asset, tokens and coins together.
+    pub async fn balance(self, chain: &Chain, account: &str, asset: &AssetUnchecked) -> Result<Uint128> {
+        match (self.pair(asset), asset) {
+            (Some(pair), _) if pair.token != account => {
+                // A conversion between the two queries would count twice, or not at all.
+                let Holding { tokens, coins } = pair.holding(&chain.pinned().await?, account).await?;
+                Ok(tokens.saturating_add(coins))
+            }
+            (_, AssetUnchecked::Native(denom)) => coin_balance(chain, account, denom).await,
+            (_, AssetUnchecked::Cw20(token)) => token_balance(chain, account, token).await,
+        }
+    }
+
+    /// Whether an account's USDM and XMS are kept as coins. Those of a contract never are.
+    pub async fn converts_for(self, chain: &Chain, account: &str, lookup: Lookup) -> Result<bool> {
+        if !account.parse::<AccountId>().is_ok_and(|id| id.to_bytes().len() == KEY_ADDRESS_BYTES) {
+            return Ok(false);
+        }
+        let convert = self.convert()?;
+        if convert != Convert::AsNeeded || lookup == Lookup::Nothing {
+            return Ok(convert == Convert::Always);
+        }
+        for fee in &self.network.fees.fee_tokens {
+            let is_other = self.pair(&AssetUnchecked::native(&fee.denom)).is_none();
+            if is_other && !coin_balance(chain, account, &fee.denom).await?.is_zero() {
+                return Ok(false);
+            }
+        }
+        Ok(true)
+    }
+
+    /// Adds the conversions that `messages` need, and those that let their payees spend what they receive.
+    ///
+    /// With a `granter`, the messages are the granter's and are sent through its authz grant. Only what they lack
+    /// is converted then, because a grant may not cover more.
+    pub async fn prepare(
+        self,
+        signer: &Signer,
+        granter: Option<&AccountId>,
+        mut messages: Vec<Any>,
+        lookup: Lookup,
+    ) -> Result<Prepared> {
+        let (chain, sender) = (signer.chain(), granter.unwrap_or(signer.address()).as_ref());
+        let mut spending = funding::spending(self, &messages);
+        let converts_itself = messages.iter().any(|message| funding::is_conversion(self, message));
+        for pair in self.pairs().filter(|pair| !converts_itself && spending.contains_key(pair.denom)) {
+            let holding = match lookup {
+                Lookup::Nothing => None,
+                _ => Some(pair.holding(chain, sender).await?),
+            };
+            if granter.is_none() && self.converts_for(chain, sender, lookup).await? {
+                let has_tokens = holding.is_none_or(|holding| !holding.tokens.is_zero());
+                messages = funding::with_coins(pair, sender, has_tokens, &messages)?;
+            } else if let Some(holding) = holding {
+                messages = funding::with_tokens(pair, sender, holding, &messages)?;
+            }
+        }
+        if granter.is_some() {
+            messages = vec![authz::exec(signer.address().as_ref(), messages)];
+            spending.clear();
+        }
+        if lookup == Lookup::Payouts && !converts_itself && self.convert()? != Convert::Never {
+            payouts::follow_up(self, signer, &mut messages).await?;
+        }
+        Ok(Prepared { messages, spending })
+    }
+
+    fn convert(self) -> Result<Convert> {
+        match self.pairs().next().and(self.network.mars.other.get("convert")) {
+            None | Some(Value::Bool(false)) => Ok(Convert::Never),
+            Some(Value::Bool(true)) => Ok(Convert::Always),
+            Some(value) if value == "as_needed" => Ok(Convert::AsNeeded),
+            Some(value) => Err(Error::Config(format!(
+                "mars.convert in the network file is {value}, expected true, false or \"as_needed\""
+            ))),
+        }
+    }
+}
+
+async fn coin_balance(chain: &Chain, account: &str, denom: &str) -> Result<Uint128> {
+    chain.balance(account, denom).await?.amount.parse().map_err(|error| Error::Protocol {
+        node: chain.node().into(),
+        reason: format!("the balance of {denom}: {error}"),
+    })
+}
+
+async fn token_balance(chain: &Chain, account: &str, token: &str) -> Result<Uint128> {
+    let query = QueryMsg::Balance { address: account.into() };
+    Ok(chain.smart::<BalanceResponse>(token, &query).await?.balance)
+}

@@ -1,0 +1,133 @@
+//! The protocol's delegators, and the proposals on which they vote.
+
+use cosmrs::proto::cosmos::gov::v1 as gov;
+use mars_types::Contract;
+use mars_types::delegator::{ChainVote, DecisionResponse, DecisionsResponse, NAME_PREFIX, QueryMsg, Venue};
+use serde::Serialize;
+use serde_json::{Value, json};
+
+use crate::chain::{Chain, first_page, next_page};
+use crate::list::PAGE;
+use crate::network::Network;
+use crate::{Kind, Result};
+
+/// Where cw2 stores the name and version of a contract.
+const CONTRACT_INFO: &[u8] = b"contract_info";
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Delegator {
+    /// Its name in the network file, or the one that it would get there.
+    pub name: String,
+    pub address: String,
+}
+
+/// An open proposal of a delegator's venue.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Ballot {
+    pub proposal: u64,
+    /// What the delegator casts; none: it waits for a decision.
+    pub option: Option<ChainVote>,
+    /// Whether the venue has this vote now.
+    pub counted: bool,
+}
+
+/// The delegators of the network file, followed by those that the MarsDAO has created since.
+pub async fn all(chain: &Chain, network: &Network) -> Result<Vec<Delegator>> {
+    let contracts = &network.mars.contracts;
+    let listed = contracts.iter().filter(|(name, _)| Contract::from_key(name) == Some(Contract::Delegator));
+    let mut all: Vec<Delegator> =
+        listed.map(|(name, contract)| Delegator { name: name.clone(), address: contract.address.clone() }).collect();
+    let Some(dao) = contracts.get(Contract::Governance.info().key) else { return Ok(all) };
+    for address in chain.contracts_by_creator(&dao.address).await? {
+        if contracts.values().any(|known| known.address == address) {
+            continue;
+        }
+        let info: Value = serde_json::from_slice(&chain.raw(&address, CONTRACT_INFO).await?).unwrap_or_default();
+        if info.get("contract").is_some_and(|name| name == Contract::Delegator.info().name) {
+            let name = name(&chain.contract_info(&address).await?.label, &address, &all);
+            all.push(Delegator { name, address });
+        }
+    }
+    Ok(all)
+}
+
+/// A label is any text, so it becomes a name only if it is a plain one that is still free.
+fn name(label: &str, address: &str, taken: &[Delegator]) -> String {
+    let is_plain = label.starts_with(NAME_PREFIX) && label.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '-'));
+    if is_plain && taken.iter().all(|other| other.name != label) { label.into() } else { format!("{NAME_PREFIX}{address}") }
+}
+
+/// The chain's proposals that are being voted on, or the open ones of another DAO on which the owner has decided.
+pub async fn ballots(chain: &Chain, delegator: &str, venue: &Venue) -> Result<Vec<Ballot>> {
+    let mut ballots = Vec::new();
+    match venue {
+        Venue::Chain {} => {
+            for proposal in voting(chain).await? {
+                let DecisionResponse { option, .. } = chain.smart(delegator, &QueryMsg::Decision { proposal }).await?;
+                // Only the chain knows: it erases all votes when an expedited proposal becomes a regular one.
+                let counted = option.is_some() && option == chain_vote(chain, proposal, delegator).await?;
+                ballots.push(Ballot { proposal, option, counted });
+            }
+        }
+        Venue::Contract { proposals, .. } => {
+            let newest = QueryMsg::Decisions { start_before: None, limit: PAGE };
+            let DecisionsResponse { decisions } = chain.smart(delegator, &newest).await?;
+            for DecisionResponse { proposal, option, cast, .. } in decisions {
+                let query = json!({"proposal": {"proposal_id": proposal}});
+                let found: Value = existing(chain.smart(proposals.as_str(), &query).await)?.unwrap_or_default();
+                if found.pointer("/proposal/status").is_some_and(|status| status == "open") {
+                    ballots.push(Ballot { proposal, option, counted: cast });
+                }
+            }
+        }
+    }
+    Ok(ballots)
+}
+
+async fn voting(chain: &Chain) -> Result<Vec<u64>> {
+    let (mut proposals, mut pagination) = (Vec::new(), first_page());
+    while pagination.is_some() {
+        let proposal_status = gov::ProposalStatus::VotingPeriod.into();
+        let request = gov::QueryProposalsRequest { proposal_status, pagination, ..Default::default() };
+        let page: gov::QueryProposalsResponse = chain.query("/cosmos.gov.v1.Query/Proposals", &request).await?;
+        proposals.extend(page.proposals.iter().map(|proposal| proposal.id));
+        pagination = next_page(page.pagination);
+    }
+    Ok(proposals)
+}
+
+async fn chain_vote(chain: &Chain, proposal_id: u64, voter: &str) -> Result<Option<ChainVote>> {
+    let request = gov::QueryVoteRequest { proposal_id, voter: voter.into() };
+    let response: Option<gov::QueryVoteResponse> = existing(chain.query("/cosmos.gov.v1.Query/Vote", &request).await)?;
+    Ok(response.and_then(|response| match response.vote?.options.first()?.option() {
+        gov::VoteOption::Yes => Some(ChainVote::Yes),
+        gov::VoteOption::No => Some(ChainVote::No),
+        gov::VoteOption::Abstain => Some(ChainVote::Abstain),
+        gov::VoteOption::NoWithVeto => Some(ChainVote::NoWithVeto),
+        gov::VoteOption::Unspecified => None,
+    }))
+}
+
+/// Both venues refuse a query for what does not exist.
+fn existing<T>(response: Result<T>) -> Result<Option<T>> {
+    match response {
+        Err(error) if matches!(error.kind(), Kind::NotFound | Kind::Rejected) => Ok(None),
+        response => response.map(Some),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_label_cannot_take_the_name_of_another_contract() {
+        let taken = [Delegator { name: "delegator-atom".into(), address: "mars1a".into() }];
+        assert_eq!(name("delegator-osmo", "mars1b", &taken), "delegator-osmo");
+        for label in ["delegator-atom", "treasury", "bond", "delegator-a\n2. b"] {
+            assert_eq!(name(label, "mars1b", &taken), "delegator-mars1b");
+        }
+    }
+}

@@ -1,0 +1,32 @@
+use clap::Subcommand;
+
+use crate::args::tx::TxArgs;
+use crate::args::tx::roles::Ownership;
+use crate::args::tx::terms::Gift;
+
+#[derive(Debug, Subcommand)]
+pub enum Gateway {
+    /// Pay an account the refunds that are in its outbox
+    Withdraw {
+        /// Account: an address or a key name [default: the sender]
+        owner: Option<String>,
+        /// Only this coin, by symbol or denom [default: all that the network lists]
+        #[arg(long, value_name = "COIN")]
+        only: Option<String>,
+        #[command(flatten)]
+        tx: TxArgs,
+    },
+    /// Owner: send on all coins of one kind that arrived without an order
+    Sweep {
+        /// Symbol or denom
+        coin: String,
+        /// Account: an address, a key name or a contract name
+        recipient: String,
+        #[command(flatten)]
+        gift: Gift,
+        #[command(flatten)]
+        tx: TxArgs,
+    },
+    #[command(flatten)]
+    Ownership(Ownership),
+}

@@ -1,0 +1,107 @@
+//! Quotes orders for the gateway and writes their memos.
+
+use cosmwasm_std::Uint128;
+use mars_client::amount::Amount;
+use mars_client::chain::Chain;
+use mars_client::ibc::TRANSFER_PORT;
+use mars_client::network::Asset;
+use mars_client::route::Goal;
+use mars_types::gateway::{Action, Forward, Memo, Order, OutboxResponse, QueryMsg};
+use mars_types::treasury::{self, MintReceipt};
+use mars_types::{AssetUnchecked, Simulation};
+
+use crate::args::percent::Percent;
+use crate::args::query::contract::ContractQuery;
+use crate::args::query::gateway::{Gateway, OrderArgs};
+use crate::context::assets::{amount_of_asset, of_token};
+use crate::context::names::{GATEWAY, TREASURY};
+use crate::context::{Context, ask};
+use crate::failure::{Failure, Outcome};
+use crate::figures::utc;
+use crate::pools::{check_impact, quote};
+use crate::render::gateway::{memo, outbox};
+
+impl Gateway {
+    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+        match self {
+            Self::MintMemo { amount, order } => order.mint(context, chain, &context.amount(&amount)?).await,
+            Self::SellMemo { amount, asset, impact, order } => {
+                let (usdm, asset) = (of_token(context, &amount, "usdm")?, context.asset(&asset)?);
+                order.sell(context, chain, &usdm, asset, impact.max_impact).await
+            }
+            Self::Outbox { owner } => {
+                let query = QueryMsg::Outbox { owner: context.address(&owner)? };
+                let found: OutboxResponse = ask(context, chain, GATEWAY, &query).await?;
+                Ok(outbox(context, &found, &chain.balances(found.address.as_str()).await?))
+            }
+            Self::Config => ContractQuery::Config.run(context, chain, GATEWAY).await,
+            Self::Ownership => ContractQuery::Ownership.run(context, chain, GATEWAY).await,
+            Self::Invariants => ContractQuery::Invariants.run(context, chain, GATEWAY).await,
+        }
+    }
+}
+
+impl OrderArgs {
+    async fn mint(self, context: &Context, chain: &Chain, offer: &Amount) -> Outcome {
+        if offer.asset.cw20_address().is_some() {
+            return Err(Failure::usage(format!("the gateway mints with coins of other chains, not with {offer}")));
+        }
+        let (asset, amount) = ((&offer.asset).into(), offer.value);
+        let query = treasury::QueryMsg::SimulateMint { asset, amount, min_out: None, deadline: None };
+        let simulation: Simulation<MintReceipt> = ask(context, chain, TREASURY, &query).await?;
+        let value = simulation.result().map_err(Failure::would_refuse)?.usdm;
+        let usdm = AssetUnchecked::cw20(&context.network()?.contract("usdm")?.address);
+        let expected = Amount { value, asset: context.asset(&usdm.to_string())? };
+        self.write(context, chain, offer, &expected, |min_out| Action::Mint { min_out }).await
+    }
+
+    async fn sell(self, context: &Context, chain: &Chain, usdm: &Amount, asset: Asset, max_impact: Percent) -> Outcome {
+        let goal = Goal::Sell(usdm.value.u128());
+        let quote = quote(context, chain, &(&usdm.asset).into(), &(&asset).into(), goal).await?;
+        let value = quote.simulation.result().map_err(Failure::would_refuse)?.ask.amount;
+        check_impact(context, quote.price_impact, max_impact)?;
+        let action = |min_out| Action::Sell { route: quote.route, min_out };
+        self.write(context, chain, usdm, &Amount { value, asset }, action).await
+    }
+
+    async fn write(
+        self,
+        context: &Context,
+        chain: &Chain,
+        offer: &Amount,
+        expected: &Amount,
+        action: impl FnOnce(Uint128) -> Action,
+    ) -> Outcome {
+        let result = AssetUnchecked::from(&expected.asset);
+        if context.coins()?.denom(&result).is_none() {
+            return Err(Failure::usage(format!("the gateway pays coins, and {} is only a token", expected.asset.symbol)));
+        }
+        let min_out = match &self.min_out {
+            Some(text) => amount_of_asset(context, text, &result)?,
+            None => self.slippage.below(expected.value),
+        };
+        let now = context.now().await?;
+        let deadline = self.deadline.after(now);
+        if min_out > expected.value {
+            context.say_before_asking("warning: the minimum is above the quote, so the transfer would be refunded");
+        }
+        if deadline < now {
+            context.say_before_asking(format_args!("warning: the deadline, {}, has passed", utc(deadline)));
+        }
+        let owner = self.gift.holder(context, &self.owner)?;
+        let order = Order { action: action(min_out), deadline, owner, forward: self.forward(chain).await? };
+        memo(&Memo::new(&context.network()?.contract(GATEWAY)?.address, order), offer, expected)
+    }
+
+    async fn forward(self, chain: &Chain) -> Result<Option<Forward>, Failure> {
+        let Some(receiver) = self.forward else { return Ok(None) };
+        let timeout = self.forward_timeout.map(|timeout| timeout.as_secs());
+        let forward = Forward { receiver, channel: self.channel, timeout, memo: self.forward_memo };
+        forward.check().map_err(|error| Failure::usage(error.to_string()))?;
+        if let Some(channel) = &forward.channel {
+            // Fails if the transfer module has no such channel.
+            chain.ibc_client(TRANSFER_PORT, channel).await?;
+        }
+        Ok(Some(forward))
+    }
+}

@@ -1,0 +1,45 @@
+use mars_client::{Error, message};
+use mars_types::gateway::{ExecuteMsg, OutboxResponse, QueryMsg};
+use mars_types::{events, outbox};
+
+use crate::args::tx::TxArgs;
+use crate::args::tx::gateway::Gateway;
+use crate::context::names::GATEWAY;
+use crate::context::{Context, ask};
+use crate::failure::Outcome;
+use crate::render::event::show_moved;
+use crate::render::gateway::withdrawn;
+use crate::submit::{Draft, execute, submit};
+
+impl Gateway {
+    pub async fn run(self, context: &Context) -> Outcome {
+        match self {
+            Self::Withdraw { owner, only, tx } => withdraw(context, &tx, owner, only).await,
+            Self::Sweep { coin, recipient, gift, tx } => {
+                let (denom, recipient) = (context.denom(&coin)?, gift.payee(context, &recipient)?);
+                let receipt = Box::new(show_moved::<events::GatewaySwept>);
+                execute(context, &tx, GATEWAY, &ExecuteMsg::Sweep { denom, recipient }, receipt).await
+            }
+            Self::Ownership(ownership) => ownership.run(context, GATEWAY).await,
+        }
+    }
+}
+
+async fn withdraw(context: &Context, tx: &TxArgs, owner: Option<String>, only: Option<String>) -> Outcome {
+    let (sender, chain) = (tx.sender(context)?, context.chain()?);
+    let owner = context.address(owner.as_deref().unwrap_or(sender.as_ref()))?;
+    let only = only.map(|coin| context.denom(&coin)).transpose()?;
+    let OutboxResponse { owner, address, exists } = ask(context, &chain, GATEWAY, &QueryMsg::Outbox { owner }).await?;
+    let mut messages = Vec::new();
+    for coin in chain.balances(address.as_str()).await? {
+        // Anyone can fill an outbox with worthless coins.
+        if only.as_ref().map_or_else(|| context.listed_coin(&coin.denom).is_some(), |only| *only == coin.denom) {
+            let msg = outbox::ExecuteMsg::Withdraw { denom: coin.denom };
+            messages.push(message::execute(sender.as_ref(), address.as_str(), &msg, vec![])?);
+        }
+    }
+    if messages.is_empty() || !exists {
+        return Err(Error::NotFound(format!("there is no refund for {owner}; see marsd query gateway outbox")).into());
+    }
+    submit(context, chain, tx, Draft { messages, expected: None, receipt: Box::new(withdrawn) }).await
+}

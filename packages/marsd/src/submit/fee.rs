@@ -1,0 +1,135 @@
+//! Chooses the coin in which a transaction pays its fee.
+
+use cosmwasm_std::Uint128;
+use mars_client::Kind;
+use mars_client::chain::Chain;
+use mars_client::coins::{Affordable, Lookup, Prepared};
+use mars_client::network::GasPrice;
+use mars_client::proto::cosmos::base::v1beta1::Coin;
+use mars_client::tx::{FeeChoice, Gas, Signer, TxOptions};
+
+use crate::args::tx::TxFlags;
+use crate::context::Context;
+use crate::failure::Failure;
+
+/// More than any transaction of the protocol uses. Who can pay for this needs no estimate to choose a coin.
+const AMPLE_GAS: u64 = 25_000_000;
+/// What paying a fee adds to a simulation without one, at most.
+const FEE_GAS: Uint128 = Uint128::new(30_000);
+
+pub struct Choice {
+    pub options: TxOptions,
+    pub shortage: Option<Shortage>,
+}
+
+/// The messages leave too little for the only fee that the account can pay.
+pub struct Shortage {
+    pub fee: Coin,
+    /// What they may spend of that coin.
+    pub spendable: Uint128,
+}
+
+impl Shortage {
+    pub fn failure(&self, context: &Context) -> Failure {
+        let Coin { denom, amount } = &self.fee;
+        let spendable = context.show_coin(denom, &self.spendable.to_string());
+        Failure::Guarded {
+            message: format!("this leaves too little for the fee of {}", context.show_coin(denom, amount)),
+            hint: format!("at most {spendable} can be spent"),
+        }
+    }
+}
+
+pub struct Fees<'a> {
+    pub context: &'a Context,
+    pub chain: &'a Chain,
+    pub flags: &'a TxFlags,
+    pub signer: &'a Signer,
+    pub tx: &'a Prepared,
+}
+
+impl Fees<'_> {
+    /// Takes the first coin that pays. If none does, the chain says what is missing.
+    pub async fn choose(&self) -> Result<Choice, Failure> {
+        let (given, coins) = (self.flags.options(self.context)?, self.context.coins()?);
+        let is_offline = self.flags.lookup() == Lookup::Nothing;
+        let prices = match &given.fee {
+            FeeChoice::Coins(_) if is_offline || self.flags.fee_granter.is_some() => vec![],
+            FeeChoice::Coins(fees) => return Ok(Choice { shortage: self.shortage(fees).await?, options: given }),
+            FeeChoice::AtPrice(price) if self.flags.gas_prices.is_some() => vec![price.clone()],
+            FeeChoice::AtPrice(_) => coins.gas_prices()?,
+        };
+        let at = |price: &GasPrice, shortage| Choice {
+            options: TxOptions { fee: FeeChoice::AtPrice(price.clone()), ..given.clone() },
+            shortage,
+        };
+        let mut short = None;
+        for price in prices.iter().filter(|_| !is_offline) {
+            match self.try_price(price, &given).await? {
+                (Affordable::Yes, _) => return Ok(at(price, None)),
+                (Affordable::NotBoth { spendable }, fee) => {
+                    short.get_or_insert_with(|| at(price, Some(Shortage { fee: coin(price, fee), spendable })));
+                }
+                (Affordable::No, _) => {}
+            }
+        }
+        let first = prices.first().map(|price| at(price, None));
+        Ok(short.or(first).unwrap_or(Choice { options: given, shortage: None }))
+    }
+
+    async fn shortage(&self, fees: &[Coin]) -> Result<Option<Shortage>, Failure> {
+        for fee in fees {
+            let amount = fee.amount.parse().map_err(Failure::internal)?;
+            if let Affordable::NotBoth { spendable } = self.affords(&fee.denom, amount).await? {
+                return Ok(Some(Shortage { fee: fee.clone(), spendable }));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Returns the verdict and the fee on which it rests.
+    async fn try_price(&self, price: &GasPrice, options: &TxOptions) -> Result<(Affordable, Uint128), Failure> {
+        if self.flags.fee_granter.is_some() {
+            let fee = price.times(self.gas_limit(options).await?)?;
+            return Ok((self.is_granted(coin(price, fee), options).await?, fee));
+        }
+        for (gas, decisive) in [(AMPLE_GAS, Affordable::Yes), (1, Affordable::No)] {
+            let fee = price.times(gas)?;
+            if self.affords(&price.denom, fee).await? == decisive {
+                return Ok((decisive, fee));
+            }
+        }
+        let fee = price.times(self.gas_limit(options).await?)?;
+        Ok((self.affords(&price.denom, fee).await?, fee))
+    }
+
+    async fn affords(&self, denom: &str, fee: Uint128) -> Result<Affordable, Failure> {
+        Ok(self.context.coins()?.affords(self.chain, self.signer.address().as_ref(), self.tx, denom, fee).await?)
+    }
+
+    /// An allowance may be limited to some coins, so the chain is asked.
+    async fn is_granted(&self, fee: Coin, options: &TxOptions) -> Result<Affordable, Failure> {
+        let gas = Gas::Auto { adjustment: self.flags.gas_adjustment };
+        let paying = TxOptions { fee: FeeChoice::Coins(vec![fee]), gas, note: options.note.clone() };
+        match self.signer.estimate(&self.tx.messages, &paying).await {
+            Ok(_) => Ok(Affordable::Yes),
+            Err(error) if error.kind() == Kind::Rejected => Ok(Affordable::No),
+            Err(error) => Err(error.into()),
+        }
+    }
+
+    async fn gas_limit(&self, options: &TxOptions) -> Result<u64, Failure> {
+        let adjustment = match options.gas {
+            Gas::Exactly(limit) => return Ok(limit),
+            Gas::Auto { adjustment } => adjustment,
+        };
+        let free = TxOptions { fee: FeeChoice::Coins(vec![]), ..options.clone() };
+        let estimate = self.signer.estimate(&self.tx.messages, &free).await?;
+        let margin = FEE_GAS.checked_mul_ceil(adjustment).ok().and_then(|gas| gas.u128().try_into().ok());
+        Ok(estimate.gas_limit.saturating_add(margin.unwrap_or(u64::MAX)))
+    }
+}
+
+fn coin(price: &GasPrice, fee: Uint128) -> Coin {
+    Coin { denom: price.denom.clone(), amount: fee.to_string() }
+}

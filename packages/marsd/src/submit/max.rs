@@ -1,0 +1,46 @@
+//! Amounts like `maxUSDM`: all that the sender has, less the fee if nothing else pays it.
+
+use cosmwasm_std::Uint128;
+use mars_client::amount::Amount;
+use mars_client::coins::Lookup;
+use mars_types::AssetUnchecked;
+
+use super::fee::{Fees, Shortage};
+use super::{Draft, submit};
+use crate::args::tx::{TxArgs, TxFlags};
+use crate::context::Context;
+use crate::failure::{Failure, Outcome};
+
+/// Submits a transaction that spends `amount`. `draft` gets the amount as it was typed, or what `max` stands for.
+pub async fn submit_spending(
+    context: &Context,
+    args: &TxArgs,
+    amount: &str,
+    draft: impl AsyncFn(&str) -> Result<Draft, Failure>,
+) -> Outcome {
+    let Some(asset) = amount.trim().strip_prefix("max") else {
+        let draft = draft(amount).await?;
+        return submit(context, context.chain()?, args, draft).await;
+    };
+    let (asset, flags) = (asset.trim(), &args.flags);
+    if asset.is_empty() || flags.lookup() == Lookup::Nothing {
+        return Err(Failure::usage("max needs an asset, like maxUSDM, and with --generate-only also --gas auto"));
+    }
+    let (asset, coins, chain) = (context.asset(asset)?, context.coins()?, context.chain()?);
+    let text = |value: Uint128| match value.is_zero() {
+        true => Err(Failure::usage(format!("the sender has no {} to spend", asset.symbol))),
+        false => Ok(Amount { value, asset: asset.clone() }.to_string()),
+    };
+    let balance = coins.balance(&chain, args.sender(context)?.as_ref(), &(&asset).into()).await?;
+    let whole = draft(&text(balance)?).await?;
+    let signer = &args.estimator(context, &chain, &flags.chain_id(context, &chain).await?)?;
+    let tx = &coins.prepare(signer, args.granter(context)?.as_ref(), whole.messages.clone(), flags.lookup()).await?;
+    let choice = Fees { context, chain: &chain, flags, signer, tx }.choose().await?;
+    let Some(Shortage { fee, spendable }) = choice.shortage else {
+        return submit(context, chain, args, whole).await;
+    };
+    // With the fee fixed, nothing is left over.
+    let fees = flags.fees.clone().unwrap_or(format!("{} {}", fee.amount, AssetUnchecked::native(&fee.denom)));
+    let args = TxArgs { flags: TxFlags { fees: Some(fees), ..flags.clone() }, ..args.clone() };
+    submit(context, chain, &args, draft(&text(spendable)?).await?).await
+}

@@ -1,0 +1,55 @@
+//! Turns the messages of a command into those that are signed. Every conversion between tokens and coins is added
+//! here.
+
+use mars_client::chain::Chain;
+use mars_client::coins::Lookup;
+use mars_client::tx::{Signer, TxOptions};
+use mars_client::{AccountId, Any};
+use mars_types::AssetUnchecked;
+
+use super::fee::{Choice, Fees};
+use crate::args::tx::{GasFlag, TxFlags};
+use crate::context::Context;
+use crate::failure::Failure;
+
+/// What is signed.
+pub struct Plan {
+    pub messages: Vec<Any>,
+    pub options: TxOptions,
+}
+
+impl TxFlags {
+    /// A fixed gas limit turns simulation off, and an unsigned transaction then needs no node.
+    pub fn lookup(&self) -> Lookup {
+        match self.gas {
+            GasFlag::Auto => Lookup::Payouts,
+            GasFlag::Exactly(_) if self.generate_only => Lookup::Nothing,
+            GasFlag::Exactly(_) => Lookup::Balances,
+        }
+    }
+
+    /// Plans a transaction of `signer`, or one that it sends for an authz `granter`.
+    pub async fn plan(
+        &self,
+        context: &Context,
+        chain: &Chain,
+        signer: &Signer,
+        granter: Option<&AccountId>,
+        messages: Vec<Any>,
+    ) -> Result<Plan, Failure> {
+        let Some(coins) = context.coins().ok().filter(|coins| coins.pairs().next().is_some()) else {
+            let messages = match granter {
+                Some(_) => vec![mars_client::authz::exec(signer.address().as_ref(), messages)],
+                None => messages,
+            };
+            return Ok(Plan { messages, options: self.options(context)? });
+        };
+        let tx = coins.prepare(signer, granter, messages, self.lookup()).await?;
+        let Choice { options, shortage } = Fees { context, chain, flags: self, signer, tx: &tx }.choose().await?;
+        // For other coins, the exit code of a transaction that fails in its block is released behavior.
+        match shortage.filter(|short| coins.pair(&AssetUnchecked::native(&short.fee.denom)).is_some()) {
+            Some(shortage) => Err(shortage.failure(context)),
+            None => Ok(Plan { messages: tx.messages, options }),
+        }
+    }
+}
