@@ -37,14 +37,16 @@ pub struct Ballot {
 pub async fn all(chain: &Chain, network: &Network) -> Result<Vec<Delegator>> {
     let contracts = &network.mars.contracts;
     let listed = contracts.iter().filter(|(name, _)| Contract::from_key(name) == Some(Contract::Delegator));
-    let mut all: Vec<Delegator> =
-        listed.map(|(name, contract)| Delegator { name: name.clone(), address: contract.address.clone() }).collect();
+    let mut all: Vec<Delegator> = listed
+        .map(|(name, contract)| Delegator { name: name.clone(), address: contract.address.clone() })
+        .collect();
     let Some(dao) = contracts.get(Contract::Governance.info().key) else { return Ok(all) };
     for address in chain.contracts_by_creator(&dao.address).await? {
         if contracts.values().any(|known| known.address == address) {
             continue;
         }
-        let info: Value = serde_json::from_slice(&chain.raw(&address, CONTRACT_INFO).await?).unwrap_or_default();
+        let info: Value =
+            serde_json::from_slice(&chain.raw(&address, CONTRACT_INFO).await?).unwrap_or_default();
         if info.get("contract").is_some_and(|name| name == Contract::Delegator.info().name) {
             let name = name(&chain.contract_info(&address).await?.label, &address, &all);
             all.push(Delegator { name, address });
@@ -55,8 +57,13 @@ pub async fn all(chain: &Chain, network: &Network) -> Result<Vec<Delegator>> {
 
 /// A label is any text, so it becomes a name only if it is a plain one that is still free.
 fn name(label: &str, address: &str, taken: &[Delegator]) -> String {
-    let is_plain = label.starts_with(NAME_PREFIX) && label.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '-'));
-    if is_plain && taken.iter().all(|other| other.name != label) { label.into() } else { format!("{NAME_PREFIX}{address}") }
+    let is_plain =
+        label.starts_with(NAME_PREFIX) && label.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '-'));
+    if is_plain && taken.iter().all(|other| other.name != label) {
+        label.into()
+    } else {
+        format!("{NAME_PREFIX}{address}")
+    }
 }
 
 /// The chain's proposals that are being voted on, or the open ones of another DAO on which the owner has decided.
@@ -65,7 +72,8 @@ pub async fn ballots(chain: &Chain, delegator: &str, venue: &Venue) -> Result<Ve
     match venue {
         Venue::Chain {} => {
             for proposal in voting(chain).await? {
-                let DecisionResponse { option, .. } = chain.smart(delegator, &QueryMsg::Decision { proposal }).await?;
+                let DecisionResponse { option, .. } =
+                    chain.smart(delegator, &QueryMsg::Decision { proposal }).await?;
                 // Only the chain knows: it erases all votes when an expedited proposal becomes a regular one.
                 let counted = option.is_some() && option == chain_vote(chain, proposal, delegator).await?;
                 ballots.push(Ballot { proposal, option, counted });
@@ -76,7 +84,8 @@ pub async fn ballots(chain: &Chain, delegator: &str, venue: &Venue) -> Result<Ve
             let DecisionsResponse { decisions } = chain.smart(delegator, &newest).await?;
             for DecisionResponse { proposal, option, cast, .. } in decisions {
                 let query = json!({"proposal": {"proposal_id": proposal}});
-                let found: Value = existing(chain.smart(proposals.as_str(), &query).await)?.unwrap_or_default();
+                let found: Value =
+                    existing(chain.smart(proposals.as_str(), &query).await)?.unwrap_or_default();
                 if found.pointer("/proposal/status").is_some_and(|status| status == "open") {
                     ballots.push(Ballot { proposal, option, counted: cast });
                 }
@@ -91,7 +100,8 @@ async fn voting(chain: &Chain) -> Result<Vec<u64>> {
     while pagination.is_some() {
         let proposal_status = gov::ProposalStatus::VotingPeriod.into();
         let request = gov::QueryProposalsRequest { proposal_status, pagination, ..Default::default() };
-        let page: gov::QueryProposalsResponse = chain.query("/cosmos.gov.v1.Query/Proposals", &request).await?;
+        let page: gov::QueryProposalsResponse =
+            chain.query("/cosmos.gov.v1.Query/Proposals", &request).await?;
         proposals.extend(page.proposals.iter().map(|proposal| proposal.id));
         pagination = next_page(page.pagination);
     }
@@ -100,7 +110,8 @@ async fn voting(chain: &Chain) -> Result<Vec<u64>> {
 
 async fn chain_vote(chain: &Chain, proposal_id: u64, voter: &str) -> Result<Option<ChainVote>> {
     let request = gov::QueryVoteRequest { proposal_id, voter: voter.into() };
-    let response: Option<gov::QueryVoteResponse> = existing(chain.query("/cosmos.gov.v1.Query/Vote", &request).await)?;
+    let response: Option<gov::QueryVoteResponse> =
+        existing(chain.query("/cosmos.gov.v1.Query/Vote", &request).await)?;
     Ok(response.and_then(|response| match response.vote?.options.first()?.option() {
         gov::VoteOption::Yes => Some(ChainVote::Yes),
         gov::VoteOption::No => Some(ChainVote::No),

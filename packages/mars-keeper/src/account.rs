@@ -5,10 +5,11 @@ use std::time::Duration;
 
 use cosmwasm_std::{Decimal, Uint128};
 use mars_client::chain::{Chain, Included};
+use mars_client::coins::Coins;
 use mars_client::keyring::Key;
 use mars_client::network::{GasPrice, Network};
 use mars_client::tx::{FeeChoice, GAS_ADJUSTMENT, Gas, Signer, TxOptions};
-use mars_client::{AccountId, Any, Error, Result, authz};
+use mars_client::{AccountId, Any, Error, Result};
 
 use crate::jobs::Call;
 
@@ -116,10 +117,13 @@ impl Account {
         self.granter.as_ref().unwrap_or(&self.address).as_ref()
     }
 
-    /// The messages with which this account makes a call.
-    pub fn messages(&self, network: &Network, call: &Call) -> Result<Vec<Any>> {
-        let messages = call.encode(network, self.sender())?;
-        Ok(if self.granter.is_some() { vec![authz::exec(self.address.as_ref(), messages)] } else { messages })
+    /// The messages with which this account makes a call, with conversions between tokens and coins.
+    pub async fn messages(&self, chain: &Chain, network: &Network, call: &Call) -> Result<Vec<Any>> {
+        let (signer, messages) = (self.signer(chain)?, call.encode(network, self.sender())?);
+        Ok(Coins::of(network)
+            .prepare(&signer, self.granter.as_ref(), messages, call.lookup())
+            .await?
+            .messages)
     }
 
     /// Simulates messages, and returns their fee in base units of the fee coin.

@@ -1,6 +1,7 @@
 //! The jobs. Each queries the chain and returns the calls that are due.
 
 mod allocate;
+mod burn;
 mod fees;
 mod guard;
 mod launch;
@@ -8,14 +9,18 @@ mod liquidate;
 mod overdue;
 pub mod peg;
 mod poke;
+mod reclaim;
+mod refund;
 mod settle;
 mod unwind;
+mod vote;
 
 use std::fmt;
 
 use cosmwasm_std::{Addr, Decimal, Uint128, to_json_binary};
-use cw20::{BalanceResponse, Cw20ExecuteMsg, Cw20QueryMsg};
+use cw20::Cw20ExecuteMsg;
 use mars_client::chain::Chain;
+use mars_client::coins::{Coins, Lookup};
 use mars_client::network::{self, Network};
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::{Any, Error, Result, message};
@@ -50,10 +55,18 @@ pub enum Job {
     Launch,
     /// Trades between the USDM pool and the treasury when the price leaves a dollar.
     Peg,
+    /// Casts the votes of the bond and other delegators, and again if the chain has erased them.
+    Vote,
+    /// Sends home what delegators have earned or unbonded.
+    Reclaim,
+    /// Pays refunds from the gateway's outboxes to their owners.
+    Refund,
+    /// Burns the tokens behind lost coins.
+    Burn,
 }
 
 impl Job {
-    pub const ALL: [Self; 10] = [
+    pub const ALL: [Self; 14] = [
         Self::Feed,
         Self::Guard,
         Self::Unwind,
@@ -64,11 +77,31 @@ impl Job {
         Self::Allocate,
         Self::Launch,
         Self::Peg,
+        Self::Vote,
+        Self::Reclaim,
+        Self::Refund,
+        Self::Burn,
     ];
 
     /// How often in a row the job is done while its calls succeed. A large loan takes many payments.
     pub(crate) fn max_rounds(self) -> usize {
-        if self == Self::Liquidate { 20 } else { 1 }
+        match self {
+            Self::Liquidate => 20,
+            // What is claimed is then given back.
+            Self::Reclaim => 2,
+            _ => 1,
+        }
+    }
+
+    /// The job stops once the day's fees have reached this.
+    pub(crate) fn spending_limit(self, max_daily_spend: Uint128) -> Uint128 {
+        match self {
+            // The protocol is not safe without these.
+            Self::Feed | Self::Vote => max_daily_spend.saturating_add(max_daily_spend),
+            // Anyone can cause these, and must not use up what the other jobs need.
+            Self::Reclaim | Self::Refund | Self::Burn => max_daily_spend / Uint128::new(2),
+            _ => max_daily_spend,
+        }
     }
 }
 
@@ -85,6 +118,10 @@ impl fmt::Display for Job {
             Self::Allocate => "allocate",
             Self::Launch => "launch",
             Self::Peg => "peg",
+            Self::Vote => "vote",
+            Self::Reclaim => "reclaim",
+            Self::Refund => "refund",
+            Self::Burn => "burn",
         })
     }
 }
@@ -116,6 +153,18 @@ impl Call {
         Ok(Self { messages: vec![Message::new(contract, msg)?], why: why.into(), reward: Uint128::zero() })
     }
 
+    /// Like [`Call::new`], for the contract at an address.
+    pub fn at(address: &str, msg: &impl Serialize, why: String) -> Result<Self> {
+        let messages = vec![Message::to(Target::Address(address.into()), msg)?];
+        Ok(Self { messages, why, reward: Uint128::zero() })
+    }
+
+    /// The oracle pays nobody, and reports should not wait for a simulation to show that.
+    pub fn lookup(&self) -> Lookup {
+        let is_for_oracle = self.messages.iter().all(|message| message.contract == Target::Name("oracle"));
+        if is_for_oracle { Lookup::Balances } else { Lookup::Payouts }
+    }
+
     pub fn encode(&self, network: &Network, sender: &str) -> Result<Vec<Any>> {
         self.messages.iter().map(|message| message.encode(network, sender)).collect()
     }
@@ -124,14 +173,24 @@ impl Call {
 /// A message to one of the protocol's contracts.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Message {
-    /// Name of the contract in the network file.
-    contract: &'static str,
+    contract: Target,
     msg: Value,
     payment: Option<AssetAmount>,
 }
 
+#[derive(Clone, Debug, PartialEq)]
+enum Target {
+    /// As in the network file.
+    Name(&'static str),
+    Address(String),
+}
+
 impl Message {
     fn new(contract: &'static str, msg: &impl Serialize) -> Result<Self> {
+        Self::to(Target::Name(contract), msg)
+    }
+
+    fn to(contract: Target, msg: &impl Serialize) -> Result<Self> {
         let msg = serde_json::to_value(msg).map_err(|error| Error::Internal(error.to_string()))?;
         Ok(Self { contract, msg, payment: None })
     }
@@ -143,7 +202,10 @@ impl Message {
     }
 
     fn encode(&self, network: &Network, sender: &str) -> Result<Any> {
-        let contract = &network.contract(self.contract)?.address;
+        let contract = match &self.contract {
+            Target::Name(name) => &network.contract(name)?.address,
+            Target::Address(address) => address,
+        };
         match &self.payment {
             None => message::execute(sender, contract, &self.msg, vec![]),
             Some(AssetAmount { asset: Asset::Native(denom), amount }) => {
@@ -195,18 +257,9 @@ impl View<'_> {
         known.map_or_else(|| asset.to_string(), |known| known.symbol.clone())
     }
 
-    /// In base units.
+    /// In base units, tokens and coins together.
     pub async fn balance(&self, account: &str, asset: &Asset) -> Result<u128> {
-        match asset {
-            Asset::Native(denom) => {
-                let amount = self.chain.balance(account, denom).await?.amount;
-                amount.parse().map_err(|error| Error::Internal(format!("balance of {denom}: {error}")))
-            }
-            Asset::Cw20(token) => {
-                let query = Cw20QueryMsg::Balance { address: account.into() };
-                Ok(self.chain.smart::<BalanceResponse>(token.as_str(), &query).await?.balance.u128())
-            }
-        }
+        Ok(Coins::of(self.network).balance(self.chain, account, &asset.clone().into()).await?.u128())
     }
 
     /// Reads an item of a contract's storage.
@@ -240,13 +293,21 @@ impl Job {
             Self::Settle => settle::due(view).await,
             Self::Liquidate => match shared.max_usdm {
                 Some(max_usdm) => {
-                    combine([liquidate::due(view, payer, max_usdm).await, overdue::due(view).await])
+                    let fee_denom = &shared.config.chain.max_gas_price.denom;
+                    combine([
+                        liquidate::due(view, payer, max_usdm, fee_denom).await,
+                        overdue::due(view).await,
+                    ])
                 }
                 None => overdue::due(view).await,
             },
             Self::Poke => poke::due(view).await,
             Self::Fees => fees::due(view).await,
             Self::Allocate => allocate::due(view).await,
+            Self::Vote => vote::due(view).await,
+            Self::Reclaim => reclaim::due(view).await,
+            Self::Refund => refund::due(view).await,
+            Self::Burn => burn::due(view).await,
             Self::Launch => launch::due(view).await,
             Self::Peg => match &shared.peg {
                 Some(limits) => peg::due(view, payer, limits).await,

@@ -120,7 +120,7 @@ impl Shared {
         job: Job,
         call: &Call,
     ) -> Result<Option<Planned>> {
-        let messages = account.messages(&self.network, call)?;
+        let messages = account.messages(chain, &self.network, call).await?;
         let fee = match account.cost(chain, &messages).await {
             Ok(fee) => fee,
             Err(Error::Rejected(refused)) => {
@@ -144,10 +144,8 @@ impl Shared {
         call: &Call,
         now: u64,
     ) -> Result<Planned> {
-        let messages = account.messages(&self.network, call)?;
-        // The protocol needs prices, so reports may cost twice as much.
-        let times = if job == Job::Feed { 2u128 } else { 1 };
-        let limit = self.max_daily_spend.saturating_mul(times.into());
+        let messages = account.messages(chain, &self.network, call).await?;
+        let limit = job.spending_limit(self.max_daily_spend);
         let sent = account.send(chain, &messages, limit, now).await;
         self.metrics.call(job, if sent.is_ok() { "done" } else { "failed" });
         let (tx, fee) = sent?;

@@ -27,6 +27,8 @@ impl Turns {
             Job::Guard => CONFIRMATION,
             // The price is off its peg for as long as the keeper waits.
             Job::Peg => 0,
+            // The next round may look into other outboxes.
+            Job::Refund => 0,
             _ => spread(job, address, Epoch::at(since)),
         };
         now >= since.saturating_add(wait).saturating_add(delay)

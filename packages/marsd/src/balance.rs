@@ -22,7 +22,8 @@ impl Funds {
         let (coins, chain, sender) = (context.coins()?, context.chain()?, tx.sender(context)?);
         let balance = coins.balance(&chain, sender.as_ref(), asset).await?;
         let denom = coins.denom(asset);
-        let accepted = context.network()?.fees.fee_tokens.iter().find(|fee| Some(&fee.denom) == denom.as_ref());
+        let accepted =
+            context.network()?.fees.fee_tokens.iter().find(|fee| Some(&fee.denom) == denom.as_ref());
         let fee = match accepted {
             Some(fee) if chain.balance(sender.as_ref(), &fee.denom).await?.amount != "0" => {
                 fee.gas_price()?.times(TRADE_GAS)?

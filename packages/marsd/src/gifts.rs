@@ -29,7 +29,7 @@ pub fn lost_in(context: &Context, address: &str) -> Option<String> {
 }
 
 fn is_delegator(name: &str) -> bool {
-Contract::from_key(name) == Some(Contract::Delegator)
+    Contract::from_key(name) == Some(Contract::Delegator)
 }
 
 impl Gift {
@@ -70,7 +70,7 @@ pub fn assert_not_lost(
     if allowed {
         return Ok(());
     }
-let name = context.name(recipient);
+    let name = context.name(recipient);
     if name == DAO || is_delegator(&name) {
         context.say(format!(
             "{amounts} will belong to the MarsDAO; for rewards and votes, use marsd tx staking stake"

@@ -30,7 +30,9 @@ impl Coins<'_> {
         let mut accepted: Vec<_> = self.network.fees.fee_tokens.iter().collect();
         match self.pairs().next() {
             None => accepted.truncate(1),
-            Some(usdm) if self.convert()? == Convert::Always => accepted.sort_by_key(|fee| fee.denom != usdm.denom),
+            Some(usdm) if self.convert()? == Convert::Always => {
+                accepted.sort_by_key(|fee| fee.denom != usdm.denom)
+            }
             Some(_) => {}
         }
         accepted.into_iter().map(|fee| fee.gas_price()).collect()
@@ -65,7 +67,11 @@ impl Coins<'_> {
         };
         let balance = self.balance(chain, signer, &AssetUnchecked::native(denom)).await?;
         let spendable = balance.saturating_sub(fee);
-        Ok(if spendable < spent && spent <= balance { Affordable::NotBoth { spendable } } else { Affordable::Yes })
+        Ok(if spendable < spent && spent <= balance {
+            Affordable::NotBoth { spendable }
+        } else {
+            Affordable::Yes
+        })
     }
 }
 

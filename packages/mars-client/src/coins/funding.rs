@@ -5,7 +5,9 @@ use std::collections::BTreeMap;
 use cosmrs::Any;
 use cosmrs::proto::cosmos::bank::v1beta1::MsgSend;
 use cosmrs::proto::cosmos::base::v1beta1::Coin;
-use cosmrs::proto::cosmwasm::wasm::v1::{MsgExecuteContract, MsgInstantiateContract, MsgInstantiateContract2};
+use cosmrs::proto::cosmwasm::wasm::v1::{
+    MsgExecuteContract, MsgInstantiateContract, MsgInstantiateContract2,
+};
 use cosmwasm_std::{Uint128, from_json};
 use mars_types::token::{ExecuteMsg, TOP_UP};
 use prost::Message;
@@ -93,15 +95,22 @@ pub fn is_conversion(coins: Coins<'_>, message: &Any) -> bool {
 }
 
 /// Each message with what it spends of a pair.
-fn spends<'a>(pair: Pair<'_>, messages: &'a [Any]) -> impl Iterator<Item = (&'a Any, Option<(Form, Uint128)>)> {
+fn spends<'a>(
+    pair: Pair<'_>,
+    messages: &'a [Any],
+) -> impl Iterator<Item = (&'a Any, Option<(Form, Uint128)>)> {
     (1..).zip(messages).map(move |(number, message)| {
         if let Some(coin) = attached(message).iter().find(|coin| coin.denom == pair.denom) {
             return (message, coin.amount.parse().ok().map(|amount| (Form::Coins, amount)));
         }
         let spent = token_call(pair, message).and_then(|call| match call {
-            ExecuteMsg::Transfer { amount, .. } | ExecuteMsg::Send { amount, .. } => Some((Form::Either, amount)),
+            ExecuteMsg::Transfer { amount, .. } | ExecuteMsg::Send { amount, .. } => {
+                Some((Form::Either, amount))
+            }
             ExecuteMsg::Burn { amount } => Some((Form::Tokens, amount)),
-            ExecuteMsg::IncreaseAllowance { amount, .. } if number < messages.len() => Some((Form::Allowance, amount)),
+            ExecuteMsg::IncreaseAllowance { amount, .. } if number < messages.len() => {
+                Some((Form::Allowance, amount))
+            }
             _ => None,
         });
         (message, spent)
@@ -109,11 +118,19 @@ fn spends<'a>(pair: Pair<'_>, messages: &'a [Any]) -> impl Iterator<Item = (&'a 
 }
 
 /// What replaces a message so that `amount` of what it spends comes from coins.
-fn paid_with_coins(pair: Pair<'_>, sender: &str, message: &Any, form: Form, amount: Uint128) -> Result<Vec<Any>> {
+fn paid_with_coins(
+    pair: Pair<'_>,
+    sender: &str,
+    message: &Any,
+    form: Form,
+    amount: Uint128,
+) -> Result<Vec<Any>> {
     let funds = vec![pair.coin(amount)];
     Ok(match unpack::<MsgExecuteContract>(message) {
         _ if form == Form::Coins || amount.is_zero() => vec![message.clone()],
-        Some(call) if form == Form::Either && call.funds.is_empty() => vec![any(&MsgExecuteContract { funds, ..call })],
+        Some(call) if form == Form::Either && call.funds.is_empty() => {
+            vec![any(&MsgExecuteContract { funds, ..call })]
+        }
         _ => vec![execute(sender, pair.token, &ExecuteMsg::FromCoins {}, funds)?, message.clone()],
     })
 }
@@ -126,7 +143,10 @@ fn token_call(pair: Pair<'_>, message: &Any) -> Option<ExecuteMsg> {
 /// The coins that leave the sender with a message.
 fn attached(message: &Any) -> Vec<Coin> {
     if message.type_url == MSG_TRANSFER {
-        return MsgTransfer::decode(message.value.as_slice()).into_iter().filter_map(|sent| sent.token).collect();
+        return MsgTransfer::decode(message.value.as_slice())
+            .into_iter()
+            .filter_map(|sent| sent.token)
+            .collect();
     }
     unpack::<MsgSend>(message)
         .map(|send| send.amount)
@@ -174,7 +194,9 @@ mod tests {
                 Some(FromCoins {}) => tokens += funds,
                 Some(Transfer { amount, .. }) => tokens = (tokens + funds).checked_sub(amount.u128())?,
                 Some(_) if funds > 0 => return None,
-                Some(Burn { amount } | BurnFrom { amount, .. }) => tokens = tokens.checked_sub(amount.u128())?,
+                Some(Burn { amount } | BurnFrom { amount, .. }) => {
+                    tokens = tokens.checked_sub(amount.u128())?
+                }
                 Some(Mint { amount, .. }) => tokens += amount.u128(),
                 Some(ToCoins { amount, .. }) => {
                     let amount = amount.map_or(tokens, u128::from);

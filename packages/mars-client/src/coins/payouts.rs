@@ -33,7 +33,10 @@ pub async fn follow_up(coins: Coins<'_>, signer: &Signer, messages: &mut Vec<Any
         if coins.network.fees.fee_tokens.iter().all(|fee| fee.denom != pair.denom) {
             continue;
         }
-        if converts_own && !messages.contains(&lock) && !token_balance(chain, own, pair.token).await?.is_zero() {
+        if converts_own
+            && !messages.contains(&lock)
+            && !token_balance(chain, own, pair.token).await?.is_zero()
+        {
             payees.insert(own);
         }
         for account in payees.into_iter().take(MAX_PAYEES) {
@@ -73,6 +76,7 @@ async fn simulate(signer: &Signer, messages: &[Any]) -> Result<Option<Vec<Event>
 
 /// The accounts to which the token contract has minted or moved tokens.
 fn payees<'a>(pair: Pair<'_>, events: &'a [Event]) -> BTreeSet<&'a str> {
-    let of_token = |event: &&Event| event.kind == "wasm" && event.attribute("_contract_address") == Some(pair.token);
+    let of_token =
+        |event: &&Event| event.kind == "wasm" && event.attribute("_contract_address") == Some(pair.token);
     events.iter().filter(of_token).filter_map(|event| event.attribute("to")).collect()
 }

@@ -145,8 +145,14 @@ impl Action {
                 WasmMsg::Execute { contract_addr: names("governance")?, msg: binary(&patch)?, funds: vec![] }
                     .into()
             }
-Self::Instantiate { code_id, label, msg } => WasmMsg::Instantiate {
-admin: Some(names("governance")?), code_id: *code_id, msg: json(msg)?, funds: vec![], label: label.clone() }.into(),
+            Self::Instantiate { code_id, label, msg } => WasmMsg::Instantiate {
+                admin: Some(names("governance")?),
+                code_id: *code_id,
+                msg: json(msg)?,
+                funds: vec![],
+                label: label.clone(),
+            }
+            .into(),
             Self::SetAdmin { contract, admin } => {
                 WasmMsg::UpdateAdmin { contract_addr: names(contract)?, admin: names(admin)? }.into()
             }

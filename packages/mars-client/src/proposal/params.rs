@@ -32,7 +32,12 @@ pub(super) fn edited(contract: &str, params: &Value, baseline: Option<&str>) -> 
 impl Proposal {
     /// The messages for the DAO on a chain, and their timelock. A DAO from before 0.16.0 knows neither that query
     /// nor `patch_params`, so it gets `update_params`.
-    pub async fn for_dao(&self, chain: &Chain, names: &Names<'_>, assets: &[Asset]) -> Result<(Vec<CosmosMsg>, Option<TimelockResponse>)> {
+    pub async fn for_dao(
+        &self,
+        chain: &Chain,
+        names: &Names<'_>,
+        assets: &[Asset],
+    ) -> Result<(Vec<CosmosMsg>, Option<TimelockResponse>)> {
         let messages = self.messages(names, assets)?;
         match chain.smart(&names("governance")?, &QueryMsg::Timelock { messages: messages.clone() }).await {
             Ok(timelock) => Ok((messages, Some(timelock))),

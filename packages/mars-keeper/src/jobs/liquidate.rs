@@ -2,6 +2,7 @@
 //! the same transaction, so that its balance lasts through a crash.
 
 use cosmwasm_std::{Addr, Uint128};
+use mars_client::coins::Coins;
 use mars_client::route::{self, Goal};
 use mars_client::{Result, list};
 use mars_types::fixed_income::{Cw20HookMsg, LiquidateReceipt, QueryMsg};
@@ -15,13 +16,18 @@ use crate::loans::{self, CONTRACT, Troubled};
 
 /// Time until the call expires, seconds.
 const DEADLINE: u64 = 60;
+/// What a keeper that pays its fees in USDM keeps for them, uusdm.
+const FEE_RESERVE: Uint128 = Uint128::new(10_000_000);
 
 /// One payment of at most `max_usdm` for each kind of collateral. A second one would have to be planned at the prices
 /// that the first sale leaves behind.
-pub async fn due(view: View<'_>, account: &str, max_usdm: Uint128) -> Result<Vec<Call>> {
+pub async fn due(view: View<'_>, account: &str, max_usdm: Uint128, fee_denom: &str) -> Result<Vec<Call>> {
     let troubled = loans::troubled(view).await?;
     let usdm = Asset::Cw20(Addr::unchecked(view.address("usdm")?));
     let mut left = Uint128::new(view.balance(account, &usdm).await?);
+    if Coins::of(view.network).denom(&usdm.clone().into()).as_deref() == Some(fee_denom) {
+        left = left.saturating_sub(FEE_RESERVE);
+    }
     let (mut calls, mut served) = (vec![], vec![]);
     for troubled in &troubled {
         let (asset, max) = (&troubled.loan.asset, left.min(max_usdm));

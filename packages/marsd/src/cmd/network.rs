@@ -54,19 +54,25 @@ async fn update(context: &Context, dry_run: bool) -> Outcome {
         (false, true) => format!("{}\nUpdated {}", table(&changes, &added), path.display()),
         (false, false) => format!("{}\nDry run: {} was not changed", table(&changes, &added), path.display()),
     };
-    Ok(Output::new(json!({"file": path.to_string_lossy(), "written": written, "changes": changes, "added": added}), text))
+    Ok(Output::new(
+        json!({"file": path.to_string_lossy(), "written": written, "changes": changes, "added": added}),
+        text,
+    ))
 }
 
 /// Lists the delegators that the MarsDAO has created, and returns the new entries.
-async fn add_delegators(chain: &Chain, network: &mut network::Network) -> Result<BTreeMap<String, Contract>, Failure> {
-let mut added = BTreeMap::new();
-for found in delegator::all(chain, network).await? {
-if !network.mars.contracts.contains_key(&found.name) {
-added.insert(found.name.clone(), on_chain(chain, &found.name, &found.address).await?);
-}
-}
-network.mars.contracts.extend(added.clone());
-Ok(added)
+async fn add_delegators(
+    chain: &Chain,
+    network: &mut network::Network,
+) -> Result<BTreeMap<String, Contract>, Failure> {
+    let mut added = BTreeMap::new();
+    for found in delegator::all(chain, network).await? {
+        if !network.mars.contracts.contains_key(&found.name) {
+            added.insert(found.name.clone(), on_chain(chain, &found.name, &found.address).await?);
+        }
+    }
+    network.mars.contracts.extend(added.clone());
+    Ok(added)
 }
 
 async fn on_chain(chain: &Chain, name: &str, address: &str) -> Result<Contract, Failure> {
@@ -84,6 +90,7 @@ fn table(changes: &[Change], added: &BTreeMap<String, Contract>) -> Table {
     let rows = changes.iter().map(|Change { name, before, after }| {
         [name.clone(), format!("{} → {}", before.code_id, after.code_id), after.checksum.clone()]
     });
-let added = added.iter().map(|(name, new)| [name.clone(), format!("new: {}", new.code_id), new.checksum.clone()]);
+    let added =
+        added.iter().map(|(name, new)| [name.clone(), format!("new: {}", new.code_id), new.checksum.clone()]);
     list(&["contract", "code id", "new checksum"], rows.chain(added))
 }

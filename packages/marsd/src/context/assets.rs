@@ -127,7 +127,9 @@ impl Context {
         match self.resolve(|assets| find_asset(name, assets).cloned()) {
             Ok(asset) if asset.cw20_address().is_none() => Ok(asset.base),
             Ok(token) => self.coins()?.denom(&(&token).into()).ok_or_else(|| {
-                Failure::usage(format!("{name} is a cw20 token, not a coin of the bank module; see marsd query token"))
+                Failure::usage(format!(
+                    "{name} is a cw20 token, not a coin of the bank module; see marsd query token"
+                ))
             }),
             Err(AmountError::Unknown { suggestion: None, .. }) => Ok(name.into()),
             Err(error) => Err(error.into()),
@@ -238,4 +240,3 @@ pub fn amount_of_asset(context: &Context, text: &str, asset: &AssetUnchecked) ->
     }
     Ok(amount.value)
 }
-

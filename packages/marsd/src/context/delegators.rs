@@ -10,12 +10,16 @@ impl Context {
     /// Resolves the name or the address of a delegator.
     pub async fn delegator(&self, name: &str) -> Result<String, Failure> {
         let network = self.network()?;
-        let unknown = || Failure::usage(format!("{name:?} is not a delegator; see marsd query delegator list"));
+        let unknown =
+            || Failure::usage(format!("{name:?} is not a delegator; see marsd query delegator list"));
         match (Contract::from_key(name), network.mars.contracts.get(name)) {
             (Some(Contract::Delegator), Some(listed)) => Ok(listed.address.clone()),
             (Some(Contract::Delegator), None) => {
                 let all = delegator::all(&self.chain()?, network).await?;
-                all.into_iter().find(|found| found.name == name).map(|found| found.address).ok_or_else(unknown)
+                all.into_iter()
+                    .find(|found| found.name == name)
+                    .map(|found| found.address)
+                    .ok_or_else(unknown)
             }
             (Some(_), _) => Err(unknown()),
             (None, _) => self.address(name),

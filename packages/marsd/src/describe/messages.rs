@@ -164,11 +164,11 @@ impl Writer<'_> {
             .and_then(|id| id.as_u64()?.try_into().ok())
             .map(|merchant| self.shop(merchant));
         let nested = self.take_nested(contract, address, &mut call);
-if contract == Contract::Delegator {
-self.notes.delegators.push(address.into());
-}
-let staked = self.facts.staked.get(address).and_then(Option::as_ref);
-let fields = leaves_in(self.context, contract.info().key, staked, &call);
+        if contract == Contract::Delegator {
+            self.notes.delegators.push(address.into());
+        }
+        let staked = self.facts.staked.get(address).and_then(Option::as_ref);
+        let fields = leaves_in(self.context, contract.info().key, staked, &call);
         // The bridge's hook message is the only one without a name.
         let verb = call.as_object().filter(|call| call.len() == 1).and_then(|call| call.keys().next());
         let fields = fields.iter().map(|(path, text)| {

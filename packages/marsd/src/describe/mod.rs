@@ -16,12 +16,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use cosmwasm_std::CosmosMsg;
-use mars_client::{Error, Kind};
-use mars_types::{AssetUnchecked, delegator};
 use mars_client::decode::UnknownField;
 use mars_client::proposal::current_params;
+use mars_client::{Error, Kind};
 use mars_types::governance::ProposalResponse;
 use mars_types::payments::{Merchant, MerchantResponse, QueryMsg};
+use mars_types::{AssetUnchecked, delegator};
 
 pub use text::quoted;
 
@@ -89,34 +89,35 @@ impl Facts {
         let chain = context.chain()?;
         for draft in describe_all(context, &mut Self::default(), messages) {
             for id in draft.code_ids {
-if self.checksums.contains_key(&id) {
-continue;
-}
+                if self.checksums.contains_key(&id) {
+                    continue;
+                }
                 let code = existing(chain.code(id).await)?;
                 self.checksums.extend(code.map(|(code, _)| (id, hex::encode(code.data_hash))));
             }
-for address in draft.delegators {
-if let Entry::Vacant(entry) = self.staked.entry(address) {
-let config: Option<delegator::ConfigResponse> = existing(chain.smart(entry.key(), &delegator::QueryMsg::Config {}).await)?;
-entry.insert(config.map(|config| config.asset.into()));
-}
-}
+            for address in draft.delegators {
+                if let Entry::Vacant(entry) = self.staked.entry(address) {
+                    let config: Option<delegator::ConfigResponse> =
+                        existing(chain.smart(entry.key(), &delegator::QueryMsg::Config {}).await)?;
+                    entry.insert(config.map(|config| config.asset.into()));
+                }
+            }
             if timing == Timing::Past {
                 continue;
             }
             for Settings { contract, .. } in draft.settings {
-if self.params.contains_key(&contract) {
-continue;
-}
-// A contract that does not tell its parameters may be the very one that a proposal repairs.
-let params = match current_params(&chain, &contract).await {
-Err(error @ Error::Unreachable { .. }) => return Err(error.into()),
-params => params.ok(),
-};
-let name = context.name(&contract);
-let today = params.iter().flat_map(|params| values::leaves(context, &name, params));
-self.params.insert(contract, today.collect());
-}
+                if self.params.contains_key(&contract) {
+                    continue;
+                }
+                // A contract that does not tell its parameters may be the very one that a proposal repairs.
+                let params = match current_params(&chain, &contract).await {
+                    Err(error @ Error::Unreachable { .. }) => return Err(error.into()),
+                    params => params.ok(),
+                };
+                let name = context.name(&contract);
+                let today = params.iter().flat_map(|params| values::leaves(context, &name, params));
+                self.params.insert(contract, today.collect());
+            }
             for merchant in draft.merchants {
                 let payments = &context.network()?.contract(PAYMENTS)?.address;
                 let shop: Option<MerchantResponse> =

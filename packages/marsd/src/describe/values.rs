@@ -16,18 +16,27 @@ use crate::figures::{decimal, exact_span, lp_text, percent, usd, utc};
 pub const NONE: &str = "none";
 
 /// Fields for which [`NONE`] would mislead. A given text with a space is quoted, so it cannot look like these.
-const DEFAULTS: [(&str, &str); 3] = [("to_coins.amount", "all tokens"), ("to_coins.recipient", "the sender"), ("give_back.asset", "the staked one")];
+const DEFAULTS: [(&str, &str); 3] = [
+    ("to_coins.amount", "all tokens"),
+    ("to_coins.recipient", "the sender"),
+    ("give_back.asset", "the staked one"),
+];
 
 /// The last second of the year 9999.
 const LAST_DATE: u64 = 253_402_300_799;
 
 /// The path and the formatted value of every field. `contract` is a name in the network file.
 pub fn leaves(context: &Context, contract: &str, value: &Value) -> Vec<(String, String)> {
-leaves_in(context, contract, None, value)
+    leaves_in(context, contract, None, value)
 }
 
 /// Like [`leaves`], for a contract whose amounts are all of the asset `base`.
-pub fn leaves_in(context: &Context, contract: &str, base: Option<&AssetUnchecked>, value: &Value) -> Vec<(String, String)> {
+pub fn leaves_in(
+    context: &Context,
+    contract: &str,
+    base: Option<&AssetUnchecked>,
+    value: &Value,
+) -> Vec<(String, String)> {
     Field { context, contract, base, path: String::new(), parent: &Value::Null }.leaves(value)
 }
 
@@ -47,9 +56,11 @@ pub fn coins(context: &Context, coins: &[Coin]) -> String {
 }
 
 fn amount(context: &Context, asset: &AssetUnchecked, value: Uint128) -> String {
-if let AssetUnchecked::Native(denom) = asset && let Some(token) = context.token_behind(denom) {
-return format!("{} in coins", amount_text(value, token));
-}
+    if let AssetUnchecked::Native(denom) = asset
+        && let Some(token) = context.token_behind(denom)
+    {
+        return format!("{} in coins", amount_text(value, token));
+    }
     match listed(context, asset) {
         Some(listed) => amount_text(value, listed),
         None => format!("{} base units of {}", decimal(value, 0), quoted(&asset.to_string())),
@@ -100,7 +111,9 @@ impl Field<'_> {
             return symbol.unwrap_or_else(|| quoted(&asset.to_string()));
         }
         match value {
-            Value::Null => DEFAULTS.iter().find(|(path, _)| *path == self.path).map_or(NONE, |(_, text)| text).into(),
+            Value::Null => {
+                DEFAULTS.iter().find(|(path, _)| *path == self.path).map_or(NONE, |(_, text)| text).into()
+            }
             Value::Array(list) => {
                 format!("[{}]", list.iter().map(|entry| self.text(entry)).collect::<Vec<_>>().join(", "))
             }

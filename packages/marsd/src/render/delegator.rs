@@ -1,7 +1,9 @@
 //! Shows what delegators have staked, and how they vote.
 
 use mars_client::delegator::Ballot;
-use mars_types::delegator::{ChainVote, ConfigResponse, DecisionsResponse, Delegation, HoldingsResponse, Venue};
+use mars_types::delegator::{
+    ChainVote, ConfigResponse, DecisionsResponse, Delegation, HoldingsResponse, Venue,
+};
 use serde::Serialize;
 use serde_json::json;
 
@@ -43,7 +45,9 @@ pub fn details(context: &Context, state: &State) -> Outcome {
     ];
     for Delegation { validator, amount: staked, rewards } in &holdings.delegations {
         rows.push(("delegation", format!("{} with {validator}", amount(*staked))));
-        rows.extend(rewards.iter().map(|coin| ("reward", context.show_coin(&coin.denom, &coin.amount.to_string()))));
+        rows.extend(
+            rewards.iter().map(|coin| ("reward", context.show_coin(&coin.denom, &coin.amount.to_string()))),
+        );
     }
     rows.extend(ballots.iter().map(|ballot| {
         ("open proposal", format!("{}: {}, {}", ballot.proposal, option(ballot.option), cast(ballot.counted)))
@@ -53,7 +57,8 @@ pub fn details(context: &Context, state: &State) -> Outcome {
 
 pub fn decisions(response: &DecisionsResponse) -> Outcome {
     let rows = response.decisions.iter();
-    let rows = rows.map(|entry| [entry.proposal.to_string(), option(entry.option).into(), cast(entry.cast).into()]);
+    let rows =
+        rows.map(|entry| [entry.proposal.to_string(), option(entry.option).into(), cast(entry.cast).into()]);
     Ok(Output::new(json_of(response)?, list(&[">proposal", "decision", "vote"], rows)))
 }
 

@@ -19,7 +19,8 @@ use crate::render::table::fields;
 
 /// The receiver and the memo are outside the table, which would break their lines.
 pub fn memo(memo: &Memo, offer: &Amount, expected: &Amount) -> Outcome {
-    let Order { action: Action::Mint { min_out } | Action::Sell { min_out, .. }, deadline, owner, forward } = &memo.mars;
+    let Order { action: Action::Mint { min_out } | Action::Sell { min_out, .. }, deadline, owner, forward } =
+        &memo.mars;
     let mut rows = vec![
         ("transfer", amount_text(offer.value, &offer.asset)),
         ("expected", amount_text(expected.value, &expected.asset)),
@@ -27,7 +28,9 @@ pub fn memo(memo: &Memo, offer: &Amount, expected: &Amount) -> Outcome {
         ("deadline", utc(*deadline)),
     ];
     match forward {
-        Some(forward) => rows.extend([("forwarded to", quoted(&forward.receiver)), ("if that fails, to", owner.clone())]),
+        Some(forward) => {
+            rows.extend([("forwarded to", quoted(&forward.receiver)), ("if that fails, to", owner.clone())])
+        }
         None => rows.push(("paid to", owner.clone())),
     }
     let receiver = &memo.dest_callback.address;
@@ -43,7 +46,8 @@ pub fn outbox(context: &Context, outbox: &OutboxResponse, refunds: &[Coin]) -> O
     let mut rows = vec![("owner", owner.to_string()), ("outbox", address.to_string())];
     rows.extend((!exists).then(|| ("state", "not created yet".into())));
     rows.extend(refunds.iter().map(|coin| ("refund", context.show_coin(&coin.denom, &coin.amount))));
-    let json = json!({"owner": owner, "address": address, "exists": exists, "refunds": message::coins(refunds)});
+    let json =
+        json!({"owner": owner, "address": address, "exists": exists, "refunds": message::coins(refunds)});
     Output::new(json, fields(rows)).with_brief(address)
 }
 

@@ -55,7 +55,9 @@ impl Fees<'_> {
         let is_offline = self.flags.lookup() == Lookup::Nothing;
         let prices = match &given.fee {
             FeeChoice::Coins(_) if is_offline || self.flags.fee_granter.is_some() => vec![],
-            FeeChoice::Coins(fees) => return Ok(Choice { shortage: self.shortage(fees).await?, options: given }),
+            FeeChoice::Coins(fees) => {
+                return Ok(Choice { shortage: self.shortage(fees).await?, options: given });
+            }
             FeeChoice::AtPrice(price) if self.flags.gas_prices.is_some() => vec![price.clone()],
             FeeChoice::AtPrice(_) => coins.gas_prices()?,
         };
@@ -68,7 +70,9 @@ impl Fees<'_> {
             match self.try_price(price, &given).await? {
                 (Affordable::Yes, _) => return Ok(at(price, None)),
                 (Affordable::NotBoth { spendable }, fee) => {
-                    short.get_or_insert_with(|| at(price, Some(Shortage { fee: coin(price, fee), spendable })));
+                    short.get_or_insert_with(|| {
+                        at(price, Some(Shortage { fee: coin(price, fee), spendable }))
+                    });
                 }
                 (Affordable::No, _) => {}
             }
@@ -88,7 +92,11 @@ impl Fees<'_> {
     }
 
     /// Returns the verdict and the fee on which it rests.
-    async fn try_price(&self, price: &GasPrice, options: &TxOptions) -> Result<(Affordable, Uint128), Failure> {
+    async fn try_price(
+        &self,
+        price: &GasPrice,
+        options: &TxOptions,
+    ) -> Result<(Affordable, Uint128), Failure> {
         if self.flags.fee_granter.is_some() {
             let fee = price.times(self.gas_limit(options).await?)?;
             return Ok((self.is_granted(coin(price, fee), options).await?, fee));
@@ -104,7 +112,11 @@ impl Fees<'_> {
     }
 
     async fn affords(&self, denom: &str, fee: Uint128) -> Result<Affordable, Failure> {
-        Ok(self.context.coins()?.affords(self.chain, self.signer.address().as_ref(), self.tx, denom, fee).await?)
+        Ok(self
+            .context
+            .coins()?
+            .affords(self.chain, self.signer.address().as_ref(), self.tx, denom, fee)
+            .await?)
     }
 
     /// An allowance may be limited to some coins, so the chain is asked.

@@ -24,7 +24,9 @@ pub async fn submit_spending(
     };
     let (asset, flags) = (asset.trim(), &args.flags);
     if asset.is_empty() || flags.lookup() == Lookup::Nothing {
-        return Err(Failure::usage("max needs an asset, like maxUSDM, and with --generate-only also --gas auto"));
+        return Err(Failure::usage(
+            "max needs an asset, like maxUSDM, and with --generate-only also --gas auto",
+        ));
     }
     let (asset, coins, chain) = (context.asset(asset)?, context.coins()?, context.chain()?);
     let text = |value: Uint128| match value.is_zero() {
@@ -34,7 +36,9 @@ pub async fn submit_spending(
     let balance = coins.balance(&chain, args.sender(context)?.as_ref(), &(&asset).into()).await?;
     let whole = draft(&text(balance)?).await?;
     let signer = &args.estimator(context, &chain, &flags.chain_id(context, &chain).await?)?;
-    let tx = &coins.prepare(signer, args.granter(context)?.as_ref(), whole.messages.clone(), flags.lookup()).await?;
+    let tx = &coins
+        .prepare(signer, args.granter(context)?.as_ref(), whole.messages.clone(), flags.lookup())
+        .await?;
     let choice = Fees { context, chain: &chain, flags, signer, tx }.choose().await?;
     let Some(Shortage { fee, spendable }) = choice.shortage else {
         return submit(context, chain, args, whole).await;

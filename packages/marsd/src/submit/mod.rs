@@ -39,19 +39,19 @@ impl TxArgs {
         self.granter(context)?.map_or_else(|| self.signer(context), Ok)
     }
 
-fn granter(&self, context: &Context) -> Result<Option<AccountId>, Failure> {
-self.on_behalf_of.as_deref().map(|granter| account(context, granter)).transpose()
-}
+    fn granter(&self, context: &Context) -> Result<Option<AccountId>, Failure> {
+        self.on_behalf_of.as_deref().map(|granter| account(context, granter)).transpose()
+    }
 
-/// Simulates as the account that signs, without opening its key.
-fn estimator(&self, context: &Context, chain: &Chain, chain_id: &str) -> Result<Signer, Failure> {
-    let estimator = match self.key(context)?.filter(|_| !self.flags.generate_only) {
-        Some(key) => Signer::watch_only(chain.clone(), chain_id, context.prefix(), key.public)?,
-        None if self.impersonate => Signer::unsigned(chain.clone(), chain_id, self.signer(context)?),
-        None => Signer::for_address(chain.clone(), chain_id, self.signer(context)?),
-    };
-    Ok(estimator.with_fee_granter(self.flags.fee_granter(context)?))
-}
+    /// Simulates as the account that signs, without opening its key.
+    fn estimator(&self, context: &Context, chain: &Chain, chain_id: &str) -> Result<Signer, Failure> {
+        let estimator = match self.key(context)?.filter(|_| !self.flags.generate_only) {
+            Some(key) => Signer::watch_only(chain.clone(), chain_id, context.prefix(), key.public)?,
+            None if self.impersonate => Signer::unsigned(chain.clone(), chain_id, self.signer(context)?),
+            None => Signer::for_address(chain.clone(), chain_id, self.signer(context)?),
+        };
+        Ok(estimator.with_fee_granter(self.flags.fee_granter(context)?))
+    }
 
     /// The account that signs.
     fn signer(&self, context: &Context) -> Result<AccountId, Failure> {
@@ -99,12 +99,12 @@ impl TxFlags {
         unsigned(&signer, messages, &self.options(context)?).await
     }
 
-async fn chain_id(&self, context: &Context, chain: &Chain) -> Result<String, Failure> {
-Ok(match self.lookup() {
-Lookup::Nothing => context.chain_id().unwrap_or_default().into(),
-_ => context.checked_status(chain).await?.chain_id,
-})
-}
+    async fn chain_id(&self, context: &Context, chain: &Chain) -> Result<String, Failure> {
+        Ok(match self.lookup() {
+            Lookup::Nothing => context.chain_id().unwrap_or_default().into(),
+            _ => context.checked_status(chain).await?.chain_id,
+        })
+    }
 
     /// Whether the transaction is simulated before signing.
     pub fn simulates(&self) -> bool {
@@ -115,9 +115,9 @@ _ => context.checked_status(chain).await?.chain_id,
         let fee = match (&self.fees, &self.gas_prices) {
             (Some(fees), _) => FeeChoice::Coins(coins(context, fees)?),
             (None, Some(price)) => FeeChoice::AtPrice(match context.coins() {
-Ok(coins) => coins.in_base_units(price.clone())?,
-Err(_) => price.clone(),
-}),
+                Ok(coins) => coins.in_base_units(price.clone())?,
+                Err(_) => price.clone(),
+            }),
             (None, None) => {
                 let token = context.network()?.fees.fee_tokens.first().ok_or_else(|| {
                     Failure::config("the network file has no fees.fee_tokens; set --gas-prices or --fees")
@@ -165,17 +165,18 @@ pub async fn submit(context: &Context, chain: Chain, args: &TxArgs, draft: Draft
     let fee_granter = flags.fee_granter(context)?;
     let chain_id = flags.chain_id(context, &chain).await?;
     let (key, estimator) = (args.key(context)?, args.estimator(context, &chain, &chain_id)?);
-    let Plan { messages, options } = flags.plan(context, &chain, &estimator, args.granter(context)?.as_ref(), draft.messages).await?;
+    let Plan { messages, options } =
+        flags.plan(context, &chain, &estimator, args.granter(context)?.as_ref(), draft.messages).await?;
     if flags.generate_only {
         return generate(context, &unsigned(&estimator, &messages, &options).await?, draft.expected).await;
     }
     let needs_confirmation = key.is_some() && !flags.yes && context.keyring()?.backend() == Backend::File;
     if flags.dry_run || needs_confirmation {
         let estimate = estimator.estimate(&messages, &options).await?;
-let described: Vec<Value> = messages.iter().map(message::describe).collect();
+        let described: Vec<Value> = messages.iter().map(message::describe).collect();
         let preview = preview(
             context,
-&described,
+            &described,
             draft.expected.as_ref(),
             &estimate,
             fee_granter.as_ref(),
@@ -246,15 +247,17 @@ pub async fn execute(
 
 /// Parses coins of the bank module, separated by commas.
 pub fn coins(context: &Context, text: &str) -> Result<Vec<Coin>, Failure> {
-context.amounts(text)?.iter().map(|amount| coin(context, amount)).collect()
+    context.amounts(text)?.iter().map(|amount| coin(context, amount)).collect()
 }
 
 /// An amount as the bank module knows it.
 pub fn coin(context: &Context, amount: &Amount) -> Result<Coin, Failure> {
-let denom = context.coins()?.denom(&(&amount.asset).into()).ok_or_else(|| {
-Failure::usage(format!("{amount} is a cw20 token, not a coin of the bank module; see marsd tx token send"))
-})?;
-Ok(Coin { denom, amount: amount.value.to_string() })
+    let denom = context.coins()?.denom(&(&amount.asset).into()).ok_or_else(|| {
+        Failure::usage(format!(
+            "{amount} is a cw20 token, not a coin of the bank module; see marsd tx token send"
+        ))
+    })?;
+    Ok(Coin { denom, amount: amount.value.to_string() })
 }
 
 /// A message that sends cw20 tokens to a contract together with `hook`.

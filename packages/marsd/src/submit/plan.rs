@@ -45,7 +45,8 @@ impl TxFlags {
             return Ok(Plan { messages, options: self.options(context)? });
         };
         let tx = coins.prepare(signer, granter, messages, self.lookup()).await?;
-        let Choice { options, shortage } = Fees { context, chain, flags: self, signer, tx: &tx }.choose().await?;
+        let Choice { options, shortage } =
+            Fees { context, chain, flags: self, signer, tx: &tx }.choose().await?;
         // For other coins, the exit code of a transaction that fails in its block is released behavior.
         match shortage.filter(|short| coins.pair(&AssetUnchecked::native(&short.fee.denom)).is_some()) {
             Some(shortage) => Err(shortage.failure(context)),

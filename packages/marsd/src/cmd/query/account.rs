@@ -30,7 +30,8 @@ pub async fn run(context: &Context, chain: &Chain, account: &str) -> Outcome {
         ..Account::new(address.clone())
     };
     for pool in &pools {
-        let lp = context.coins()?.balance(chain, &address, &AssetUnchecked::cw20(pool.lp_token.as_str())).await?;
+        let lp =
+            context.coins()?.balance(chain, &address, &AssetUnchecked::cw20(pool.lp_token.as_str())).await?;
         if !lp.is_zero() {
             found.liquidity.push(liquidity(pool, lp));
         }

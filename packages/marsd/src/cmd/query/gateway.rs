@@ -44,7 +44,9 @@ impl Gateway {
 impl OrderArgs {
     async fn mint(self, context: &Context, chain: &Chain, offer: &Amount) -> Outcome {
         if offer.asset.cw20_address().is_some() {
-            return Err(Failure::usage(format!("the gateway mints with coins of other chains, not with {offer}")));
+            return Err(Failure::usage(format!(
+                "the gateway mints with coins of other chains, not with {offer}"
+            )));
         }
         let (asset, amount) = ((&offer.asset).into(), offer.value);
         let query = treasury::QueryMsg::SimulateMint { asset, amount, min_out: None, deadline: None };
@@ -55,7 +57,14 @@ impl OrderArgs {
         self.write(context, chain, offer, &expected, |min_out| Action::Mint { min_out }).await
     }
 
-    async fn sell(self, context: &Context, chain: &Chain, usdm: &Amount, asset: Asset, max_impact: Percent) -> Outcome {
+    async fn sell(
+        self,
+        context: &Context,
+        chain: &Chain,
+        usdm: &Amount,
+        asset: Asset,
+        max_impact: Percent,
+    ) -> Outcome {
         let goal = Goal::Sell(usdm.value.u128());
         let quote = quote(context, chain, &(&usdm.asset).into(), &(&asset).into(), goal).await?;
         let value = quote.simulation.result().map_err(Failure::would_refuse)?.ask.amount;
@@ -74,7 +83,10 @@ impl OrderArgs {
     ) -> Outcome {
         let result = AssetUnchecked::from(&expected.asset);
         if context.coins()?.denom(&result).is_none() {
-            return Err(Failure::usage(format!("the gateway pays coins, and {} is only a token", expected.asset.symbol)));
+            return Err(Failure::usage(format!(
+                "the gateway pays coins, and {} is only a token",
+                expected.asset.symbol
+            )));
         }
         let min_out = match &self.min_out {
             Some(text) => amount_of_asset(context, text, &result)?,
@@ -83,7 +95,9 @@ impl OrderArgs {
         let now = context.now().await?;
         let deadline = self.deadline.after(now);
         if min_out > expected.value {
-            context.say_before_asking("warning: the minimum is above the quote, so the transfer would be refunded");
+            context.say_before_asking(
+                "warning: the minimum is above the quote, so the transfer would be refunded",
+            );
         }
         if deadline < now {
             context.say_before_asking(format_args!("warning: the deadline, {}, has passed", utc(deadline)));

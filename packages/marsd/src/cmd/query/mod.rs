@@ -5,9 +5,9 @@ pub mod bank;
 pub mod block;
 pub mod bridge;
 pub mod collector;
+pub mod contract;
 pub mod delegator;
 pub mod gateway;
-pub mod contract;
 pub mod gov;
 pub mod ibc;
 pub mod incentives;
@@ -58,8 +58,8 @@ impl Query {
             Noun::Genesis(genesis) => genesis.run(context, &chain).await,
             Noun::Sale(sale) => sale.run(context, &chain).await,
             Noun::Ibc(ibc) => ibc.run(&chain).await,
-Noun::Gateway(gateway) => gateway.run(context, &chain).await,
-Noun::Delegator(delegator) => delegator.run(context, &chain).await,
+            Noun::Gateway(gateway) => gateway.run(context, &chain).await,
+            Noun::Delegator(delegator) => delegator.run(context, &chain).await,
             Noun::Bridge(bridge) => bridge.run(context, &chain).await,
         }
     }

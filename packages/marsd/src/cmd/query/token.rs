@@ -18,8 +18,9 @@ impl Token {
     pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
         match self {
             Self::Balance { account, token } => {
-let (asset, _) = token_of(context, &token)?;
-let balance = context.coins()?.balance(chain, &context.address(&account)?, &(&asset).into()).await?;
+                let (asset, _) = token_of(context, &token)?;
+                let balance =
+                    context.coins()?.balance(chain, &context.address(&account)?, &(&asset).into()).await?;
                 let text = context.show_amount(&(&asset).into(), balance);
                 // Programs read this number, so it has no thousands separators.
                 let display = Amount { value: balance, asset }.to_string();
@@ -48,17 +49,17 @@ let balance = context.coins()?.balance(chain, &context.address(&account)?, &(&as
                 });
                 Ok(Output::new(json_of(&answer)?, list(&["spender", ">allowance", "expires"], rows)))
             }
-Self::Coins { token } => {
-let (asset, address) = token_of(context, &token)?;
-let answer: CoinsResponse = chain.smart(&address, &QueryMsg::Coins {}).await?;
-let rows = [
-("denom", answer.denom.clone().unwrap_or("none".into())),
-("conversion", if answer.open { "open" } else { "not open" }.into()),
-("coins outside", context.show_amount(&(&asset).into(), answer.outside)),
-("tokens locked", context.show_amount(&(&asset).into(), answer.locked)),
-];
-Ok(Output::new(json_of(&answer)?, fields(rows)))
-}
+            Self::Coins { token } => {
+                let (asset, address) = token_of(context, &token)?;
+                let answer: CoinsResponse = chain.smart(&address, &QueryMsg::Coins {}).await?;
+                let rows = [
+                    ("denom", answer.denom.clone().unwrap_or("none".into())),
+                    ("conversion", if answer.open { "open" } else { "not open" }.into()),
+                    ("coins outside", context.show_amount(&(&asset).into(), answer.outside)),
+                    ("tokens locked", context.show_amount(&(&asset).into(), answer.locked)),
+                ];
+                Ok(Output::new(json_of(&answer)?, fields(rows)))
+            }
             Self::Info { token } => {
                 #[derive(Deserialize, serde::Serialize)]
                 struct Info {

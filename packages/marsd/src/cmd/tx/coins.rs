@@ -29,8 +29,17 @@ impl Coins {
             }
             Self::Unlock { amount, tx } => {
                 let amount = context.amount(&amount)?;
-                let (pair, receipt) = (pair(context, &amount.asset)?, Box::new(show_moved::<events::FromCoins>));
-                call(context, &tx, pair.token, &ExecuteMsg::FromCoins {}, vec![pair.coin(amount.value)], receipt).await
+                let (pair, receipt) =
+                    (pair(context, &amount.asset)?, Box::new(show_moved::<events::FromCoins>));
+                call(
+                    context,
+                    &tx,
+                    pair.token,
+                    &ExecuteMsg::FromCoins {},
+                    vec![pair.coin(amount.value)],
+                    receipt,
+                )
+                .await
             }
             Self::TopUp { account, token, tx } => {
                 let token = pair(context, &context.asset(&token)?)?.token;
@@ -67,7 +76,14 @@ fn pair<'a>(context: &'a Context, asset: &Asset) -> Result<Pair<'a>, Failure> {
     })
 }
 
-async fn call(context: &Context, tx: &TxArgs, token: &str, msg: &ExecuteMsg, funds: Vec<Coin>, receipt: Receipt) -> Outcome {
+async fn call(
+    context: &Context,
+    tx: &TxArgs,
+    token: &str,
+    msg: &ExecuteMsg,
+    funds: Vec<Coin>,
+    receipt: Receipt,
+) -> Outcome {
     let messages = vec![message::execute(tx.sender(context)?.as_ref(), token, msg, funds)?];
     submit(context, context.chain()?, tx, Draft { messages, expected: None, receipt }).await
 }

@@ -32,15 +32,20 @@ impl Delegator {
                 let amount = name.units(context, &amount).await?;
                 (ExecuteMsg::Redelegate { amount, from: source, to: destination }, name, tx)
             }
-            Self::Decide { name, proposal, option, tx } => (ExecuteMsg::Decide { proposal, option: option.into() }, name, tx),
+            Self::Decide { name, proposal, option, tx } => {
+                (ExecuteMsg::Decide { proposal, option: option.into() }, name, tx)
+            }
             Self::TransferOwnership { name, transfer } => {
                 (ExecuteMsg::UpdateOwnership(transfer.action(context)?), name, transfer.tx)
             }
-            Self::AcceptOwnership(Call { name, tx }) => (ExecuteMsg::UpdateOwnership(Action::AcceptOwnership), name, tx),
+            Self::AcceptOwnership(Call { name, tx }) => {
+                (ExecuteMsg::UpdateOwnership(Action::AcceptOwnership), name, tx)
+            }
         };
         let address = context.delegator(&name.delegator).await?;
         let messages = vec![message::execute(tx.sender(context)?.as_ref(), &address, &msg, vec![])?];
-        submit(context, context.chain()?, &tx, Draft { messages, expected: None, receipt: Box::new(receipt) }).await
+        submit(context, context.chain()?, &tx, Draft { messages, expected: None, receipt: Box::new(receipt) })
+            .await
     }
 }
 

@@ -29,17 +29,24 @@ async fn withdraw(context: &Context, tx: &TxArgs, owner: Option<String>, only: O
     let (sender, chain) = (tx.sender(context)?, context.chain()?);
     let owner = context.address(owner.as_deref().unwrap_or(sender.as_ref()))?;
     let only = only.map(|coin| context.denom(&coin)).transpose()?;
-    let OutboxResponse { owner, address, exists } = ask(context, &chain, GATEWAY, &QueryMsg::Outbox { owner }).await?;
+    let OutboxResponse { owner, address, exists } =
+        ask(context, &chain, GATEWAY, &QueryMsg::Outbox { owner }).await?;
     let mut messages = Vec::new();
     for coin in chain.balances(address.as_str()).await? {
         // Anyone can fill an outbox with worthless coins.
-        if only.as_ref().map_or_else(|| context.listed_coin(&coin.denom).is_some(), |only| *only == coin.denom) {
+        if only
+            .as_ref()
+            .map_or_else(|| context.listed_coin(&coin.denom).is_some(), |only| *only == coin.denom)
+        {
             let msg = outbox::ExecuteMsg::Withdraw { denom: coin.denom };
             messages.push(message::execute(sender.as_ref(), address.as_str(), &msg, vec![])?);
         }
     }
     if messages.is_empty() || !exists {
-        return Err(Error::NotFound(format!("there is no refund for {owner}; see marsd query gateway outbox")).into());
+        return Err(Error::NotFound(format!(
+            "there is no refund for {owner}; see marsd query gateway outbox"
+        ))
+        .into());
     }
     submit(context, chain, tx, Draft { messages, expected: None, receipt: Box::new(withdrawn) }).await
 }

@@ -20,8 +20,8 @@ use crate::submit::{Draft, coin, send_token};
 impl Ibc {
     pub async fn run(self, context: &Context) -> Outcome {
         let Self::Transfer(transfer) = self;
-let draft = async |amount: &str| transfer.draft(context, amount).await;
-submit_spending(context, &transfer.tx, &transfer.amount, draft).await
+        let draft = async |amount: &str| transfer.draft(context, amount).await;
+        submit_spending(context, &transfer.tx, &transfer.amount, draft).await
     }
 }
 
@@ -29,7 +29,9 @@ impl Transfer {
     async fn draft(&self, context: &Context, amount: &str) -> Result<Draft, Failure> {
         let amount = context.amount(amount)?;
         match amount.asset.cw20_address() {
-            Some(token) if !self.leaves_as_coin(context, token).await? => self.token(context, token, amount.value).await,
+            Some(token) if !self.leaves_as_coin(context, token).await? => {
+                self.token(context, token, amount.value).await
+            }
             _ => self.coin(context, coin(context, &amount)?).await,
         }
     }

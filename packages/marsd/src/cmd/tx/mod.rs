@@ -2,11 +2,11 @@ pub mod airdrop;
 pub mod authz;
 pub mod bank;
 pub mod bridge;
+pub mod coins;
 pub mod collector;
 pub mod delegator;
-pub mod gateway;
-pub mod coins;
 pub mod file;
+pub mod gateway;
 pub mod gov;
 pub mod ibc;
 pub mod incentives;
@@ -49,8 +49,8 @@ impl Tx {
             Self::Sale(sale) => sale.run(context).await,
             Self::Ibc(ibc) => ibc.run(context).await,
             Self::Bridge(bridge) => bridge.run(context).await,
-Self::Gateway(gateway) => gateway.run(context).await,
-Self::Delegator(delegator) => delegator.run(context).await,
+            Self::Gateway(gateway) => gateway.run(context).await,
+            Self::Delegator(delegator) => delegator.run(context).await,
             Self::PauseAll(args) => args.run(context).await,
             Self::Authz(authz) => authz.run(context).await,
             Self::Show(show) => show.run(context).await,

@@ -155,12 +155,12 @@ impl Feed {
         let mut sent = Vec::new();
         for (name, signer) in signers {
             let messages = vec![feed_message(signer.address().as_ref(), oracle, quotes, time)?];
-let txhash = match self.flags.plan(context, chain, signer, None, messages).await {
-Ok(plan) => signer.broadcast(&plan.messages, &plan.options, &report).await,
-Err(Failure::Client(error)) => Err(*error),
-Err(failure) => return Err(failure),
-};
-sent.push((name, txhash));
+            let txhash = match self.flags.plan(context, chain, signer, None, messages).await {
+                Ok(plan) => signer.broadcast(&plan.messages, &plan.options, &report).await,
+                Err(Failure::Client(error)) => Err(*error),
+                Err(failure) => return Err(failure),
+            };
+            sent.push((name, txhash));
         }
         let mut rows = Vec::new();
         let mut json: Vec<Value> = Vec::new();

@@ -8,9 +8,9 @@ use crate::args::tx::token::{Allowance, Token, Tokens};
 use crate::context::Context;
 use crate::context::assets::token_of;
 use crate::failure::{Failure, Outcome};
-use crate::submit::max::submit_spending;
 use crate::gifts::assert_not_lost;
 use crate::input::json_message;
+use crate::submit::max::submit_spending;
 use crate::submit::{Draft, submit};
 
 impl Token {
@@ -18,14 +18,14 @@ impl Token {
         match self {
             Self::Send { to, msg, gift, tokens } => {
                 let to = context.address(&to)?;
-let draft = async |amount: &str| {
-assert_not_lost(context, &to, amount, gift || msg.is_some(), "--gift")?;
-tokens.send(context, to.clone(), amount, msg.as_deref()).await
-};
-tokens.submit(context, draft).await
-}
-Self::Burn(tokens) => tokens.submit(context, async |amount| tokens.burn(context, amount)).await,
-Self::Coins(coins) => coins.run(context).await,
+                let draft = async |amount: &str| {
+                    assert_not_lost(context, &to, amount, gift || msg.is_some(), "--gift")?;
+                    tokens.send(context, to.clone(), amount, msg.as_deref()).await
+                };
+                tokens.submit(context, draft).await
+            }
+            Self::Burn(tokens) => tokens.submit(context, async |amount| tokens.burn(context, amount)).await,
+            Self::Coins(coins) => coins.run(context).await,
             Self::IncreaseAllowance(allowance) => {
                 let increase =
                     |spender, amount, expires| Cw20ExecuteMsg::IncreaseAllowance { spender, amount, expires };
@@ -41,43 +41,54 @@ Self::Coins(coins) => coins.run(context).await,
 }
 
 impl Tokens {
-async fn submit(&self, context: &Context, draft: impl AsyncFn(&str) -> Result<Draft, Failure>) -> Outcome {
-match self.owner {
-None => submit_spending(context, &self.tx, &self.amount, draft).await,
-Some(_) => submit(context, context.chain()?, &self.tx, draft(&self.amount).await?).await,
-}
-}
+    async fn submit(
+        &self,
+        context: &Context,
+        draft: impl AsyncFn(&str) -> Result<Draft, Failure>,
+    ) -> Outcome {
+        match self.owner {
+            None => submit_spending(context, &self.tx, &self.amount, draft).await,
+            Some(_) => submit(context, context.chain()?, &self.tx, draft(&self.amount).await?).await,
+        }
+    }
 
-fn owner(&self, context: &Context) -> Result<Option<String>, Failure> {
-self.owner.as_deref().map(|owner| context.address(owner)).transpose()
-}
+    fn owner(&self, context: &Context) -> Result<Option<String>, Failure> {
+        self.owner.as_deref().map(|owner| context.address(owner)).transpose()
+    }
 
-async fn send(&self, context: &Context, to: String, amount: &str, msg: Option<&str>) -> Result<Draft, Failure> {
-let msg = msg.map(json_message).transpose()?.map(|msg| msg.to_string().into_bytes().into());
-let (owner, amount, coins) = (self.owner(context)?, context.amount(amount)?, context.coins()?);
-// A grant to execute the token does not cover a bank send.
-let is_payment = owner.is_none() && msg.is_none() && self.tx.on_behalf_of.is_none();
-if let Some(pair) = coins.pair(&(&amount.asset).into()).filter(|_| is_payment)
-&& coins.converts_for(&context.chain()?, &to, self.tx.flags.lookup()).await?
-{
-let send = message::bank_send(self.tx.sender(context)?.as_ref(), &to, vec![pair.coin(amount.value)]);
-return Ok(Draft::of(vec![send]));
-}
-call(context, &self.tx, &amount, |amount| match (owner, msg) {
-(None, None) => Cw20ExecuteMsg::Transfer { recipient: to, amount },
-(None, Some(msg)) => Cw20ExecuteMsg::Send { contract: to, amount, msg },
-(Some(owner), None) => Cw20ExecuteMsg::TransferFrom { owner, recipient: to, amount },
-(Some(owner), Some(msg)) => Cw20ExecuteMsg::SendFrom { owner, contract: to, amount, msg },
-})
-}
+    async fn send(
+        &self,
+        context: &Context,
+        to: String,
+        amount: &str,
+        msg: Option<&str>,
+    ) -> Result<Draft, Failure> {
+        let msg = msg.map(json_message).transpose()?.map(|msg| msg.to_string().into_bytes().into());
+        let (owner, amount, coins) = (self.owner(context)?, context.amount(amount)?, context.coins()?);
+        // A grant to execute the token does not cover a bank send.
+        let is_payment = owner.is_none() && msg.is_none() && self.tx.on_behalf_of.is_none();
+        if let Some(pair) = coins.pair(&(&amount.asset).into()).filter(|_| is_payment)
+            && coins.converts_for(&context.chain()?, &to, self.tx.flags.lookup()).await?
+        {
+            let send =
+                message::bank_send(self.tx.sender(context)?.as_ref(), &to, vec![pair.coin(amount.value)]);
+            return Ok(Draft::of(vec![send]));
+        }
+        call(context, &self.tx, &amount, |amount| match (owner, msg) {
+            (None, None) => Cw20ExecuteMsg::Transfer { recipient: to, amount },
+            (None, Some(msg)) => Cw20ExecuteMsg::Send { contract: to, amount, msg },
+            (Some(owner), None) => Cw20ExecuteMsg::TransferFrom { owner, recipient: to, amount },
+            (Some(owner), Some(msg)) => Cw20ExecuteMsg::SendFrom { owner, contract: to, amount, msg },
+        })
+    }
 
-fn burn(&self, context: &Context, amount: &str) -> Result<Draft, Failure> {
-let owner = self.owner(context)?;
-call(context, &self.tx, &context.amount(amount)?, |amount| match owner {
-None => Cw20ExecuteMsg::Burn { amount },
-Some(owner) => Cw20ExecuteMsg::BurnFrom { owner, amount },
-})
-}
+    fn burn(&self, context: &Context, amount: &str) -> Result<Draft, Failure> {
+        let owner = self.owner(context)?;
+        call(context, &self.tx, &context.amount(amount)?, |amount| match owner {
+            None => Cw20ExecuteMsg::Burn { amount },
+            Some(owner) => Cw20ExecuteMsg::BurnFrom { owner, amount },
+        })
+    }
 }
 
 impl Allowance {
@@ -94,19 +105,24 @@ impl Allowance {
             }
             None => None,
         };
-let (amount, coins, chain) = (context.amount(&self.amount)?, context.coins()?, context.chain()?);
-let draft = call(context, &self.tx, &amount, |amount| msg(spender, amount, expires))?;
-if coins.pair(&(&amount.asset).into()).is_some()
-&& coins.converts_for(&chain, self.tx.sender(context)?.as_ref(), self.tx.flags.lookup()).await?
-{
-context.say("an allowance reaches only tokens, and this account keeps coins; see marsd tx token from-coins");
-}
-submit(context, chain, &self.tx, draft).await
-}
+        let (amount, coins, chain) = (context.amount(&self.amount)?, context.coins()?, context.chain()?);
+        let draft = call(context, &self.tx, &amount, |amount| msg(spender, amount, expires))?;
+        if coins.pair(&(&amount.asset).into()).is_some()
+            && coins.converts_for(&chain, self.tx.sender(context)?.as_ref(), self.tx.flags.lookup()).await?
+        {
+            context.say("an allowance reaches only tokens, and this account keeps coins; see marsd tx token from-coins");
+        }
+        submit(context, chain, &self.tx, draft).await
+    }
 }
 
 /// A message for the token contract of `amount`.
-fn call(context: &Context, tx: &TxArgs, amount: &Amount, msg: impl FnOnce(Uint128) -> Cw20ExecuteMsg) -> Result<Draft, Failure> {
+fn call(
+    context: &Context,
+    tx: &TxArgs,
+    amount: &Amount,
+    msg: impl FnOnce(Uint128) -> Cw20ExecuteMsg,
+) -> Result<Draft, Failure> {
     let (_, token) = token_of(context, &amount.asset.symbol)?;
     Ok(Draft::of(vec![message::execute(tx.sender(context)?.as_ref(), &token, &msg(amount.value), vec![])?]))
 }

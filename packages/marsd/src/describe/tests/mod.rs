@@ -11,8 +11,11 @@ use crate::args::Cli;
 
 /// A network on which each contract has the address `mars1NAME`.
 fn context() -> Context {
-    let contracts = Contract::ALL.map(|contract| contract.info().key).into_iter().chain(["bond", "delegator-name"]);
-let contracts: Value = contracts.map(|key| (key, json!({"address": format!("mars1{key}"), "code_id": 1, "checksum": ""}))).collect();
+    let contracts =
+        Contract::ALL.map(|contract| contract.info().key).into_iter().chain(["bond", "delegator-name"]);
+    let contracts: Value = contracts
+        .map(|key| (key, json!({"address": format!("mars1{key}"), "code_id": 1, "checksum": ""})))
+        .collect();
     let assets = [
         Asset::native("uusdc", "USDC", 6),
         Asset::cw20("mars1xms", "XMS", 6),
@@ -130,7 +133,10 @@ fn coins_are_shown_and_upper_case_hides_no_contract() {
 
 #[test]
 fn conversions_say_how_much_and_in_which_form() {
-    assert_eq!(shown(call("usdm", json!({"to_coins": {}}))), "usdm: to_coins: amount all tokens, recipient the sender");
+    assert_eq!(
+        shown(call("usdm", json!({"to_coins": {}}))),
+        "usdm: to_coins: amount all tokens, recipient the sender"
+    );
     let pay = cosmwasm_std::BankMsg::Send { to_address: "mars1bo".into(), amount: coins(4_500_000, "uusdm") };
     assert_eq!(shown(pay.into()), "send 4.5 USDM in coins to mars1bo");
 }

@@ -107,7 +107,7 @@ fn account(context: &Context, address: &str) -> String {
 fn coins(context: &Context, coins: &[Coin]) -> String {
     let coin = |Coin { denom, amount }: &Coin| {
         // An unlisted denom may be spelled like a symbol.
-if context.listed_coin(denom).is_some() {
+        if context.listed_coin(denom).is_some() {
             context.show_coin(denom, amount)
         } else {
             format!("{} {}", grouped(amount), quoted(denom))

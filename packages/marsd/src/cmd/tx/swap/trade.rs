@@ -13,15 +13,16 @@ use crate::balance::Funds;
 use crate::cmd::tx::swap::{receipt_or_refusal, send};
 use crate::context::Context;
 use crate::context::assets::amount_of_asset;
-use crate::submit::max::submit_spending;
 use crate::context::names::SWAP;
 use crate::failure::{Failure, Outcome};
 use crate::pools::{check_impact, quote};
 use crate::render::swap::{swap_expected, swapped};
+use crate::submit::max::submit_spending;
 use crate::submit::{Draft, submit};
 
 pub async fn sell(context: &Context, args: Sell) -> Outcome {
-submit_spending(context, &args.terms.tx, &args.amount, async |amount| sale(context, &args, amount).await).await
+    submit_spending(context, &args.terms.tx, &args.amount, async |amount| sale(context, &args, amount).await)
+        .await
 }
 
 async fn sale(context: &Context, args: &Sell, amount: &str) -> Result<Draft, Failure> {

@@ -1,6 +1,6 @@
 //! Calls of the treasury, simulated first.
 
-use mars_client::{Any, message};
+use mars_client::message;
 use mars_types::Simulation;
 use mars_types::treasury::{ExecuteMsg, QueryMsg};
 use serde::Serialize;
@@ -52,16 +52,6 @@ pub async fn send(
     let sender = tx.sender(context)?;
     let address = &context.network()?.contract(TREASURY)?.address;
     let execute = message::execute(sender.as_ref(), address, msg, vec![])?;
-    submit_expecting(context, tx, execute, expected, receipt).await
-}
-
-pub async fn submit_expecting(
-    context: &Context,
-    tx: &TxArgs,
-    message: Any,
-    expected: Option<Output>,
-    receipt: Receipt,
-) -> Outcome {
-    let draft = Draft { messages: vec![message], expected, receipt };
+    let draft = Draft { messages: vec![execute], expected, receipt };
     submit(context, context.chain()?, tx, draft).await
 }

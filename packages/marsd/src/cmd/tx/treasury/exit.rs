@@ -18,8 +18,8 @@ use crate::submit::max::submit_spending;
 use crate::submit::{Draft, send_token, submit};
 
 pub async fn exit(context: &Context, args: Exit) -> Outcome {
-let draft = async |amount: &str| draft_exit(context, &args, amount).await;
-submit_spending(context, &args.basket.terms.tx, &args.amount, draft).await
+    let draft = async |amount: &str| draft_exit(context, &args, amount).await;
+    submit_spending(context, &args.basket.terms.tx, &args.amount, draft).await
 }
 
 async fn draft_exit(context: &Context, args: &Exit, amount: &str) -> Result<Draft, Failure> {
@@ -48,8 +48,10 @@ pub async fn claim_basket(context: &Context, args: ClaimBasket) -> Outcome {
             let claim = ExecuteMsg::ClaimBasket { id, amount, basket };
             send(context, tx, &claim, expected, Box::new(claimed)).await
         }
-        None => {let draft = draft_claim(context, tx, amount.unwrap_or_default(), basket, expected)?;
-submit(context, context.chain()?, tx, draft).await}
+        None => {
+            let draft = draft_claim(context, tx, amount.unwrap_or_default(), basket, expected)?;
+            submit(context, context.chain()?, tx, draft).await
+        }
     }
 }
 

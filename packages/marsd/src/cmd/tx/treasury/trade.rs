@@ -20,8 +20,8 @@ use crate::submit::max::submit_spending;
 use crate::submit::{Draft, send_token};
 
 pub async fn mint(context: &Context, trade: Trade) -> Outcome {
-let draft = async |amount: &str| draft_mint(context, &trade, amount).await;
-submit_spending(context, &trade.terms.tx, &trade.amount, draft).await
+    let draft = async |amount: &str| draft_mint(context, &trade, amount).await;
+    submit_spending(context, &trade.terms.tx, &trade.amount, draft).await
 }
 
 async fn draft_mint(context: &Context, trade: &Trade, amount: &str) -> Result<Draft, Failure> {
@@ -66,11 +66,16 @@ async fn draft_mint(context: &Context, trade: &Trade, amount: &str) -> Result<Dr
 }
 
 pub async fn redeem(context: &Context, trade: Trade, queue: bool) -> Outcome {
-let draft = async |amount: &str| draft_redemption(context, &trade, amount, queue).await;
-submit_spending(context, &trade.terms.tx, &trade.amount, draft).await
+    let draft = async |amount: &str| draft_redemption(context, &trade, amount, queue).await;
+    submit_spending(context, &trade.terms.tx, &trade.amount, draft).await
 }
 
-async fn draft_redemption(context: &Context, trade: &Trade, amount: &str, queue: bool) -> Result<Draft, Failure> {
+async fn draft_redemption(
+    context: &Context,
+    trade: &Trade,
+    amount: &str,
+    queue: bool,
+) -> Result<Draft, Failure> {
     let amount = of_token(context, amount, "usdm")?;
     let deadline = trade.terms.limits.deadline.after(context.now().await?);
     let requested = trade.requested_min(context, "xms")?;

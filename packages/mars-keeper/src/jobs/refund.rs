@@ -1,0 +1,48 @@
+//! Pays out refunds from the gateway's outboxes. Their owners may have nothing here to pay a fee with.
+
+use mars_client::coins::Coins;
+use mars_client::{AccountId, Error, Result};
+use mars_types::gateway::{OutboxResponse, OutboxesResponse, QueryMsg};
+use mars_types::outbox::ExecuteMsg;
+use sha2::{Digest, Sha256};
+
+use super::{Call, View};
+
+const CONTRACT: &str = "gateway";
+/// Outboxes that one round looks into. Anyone can create more, and they must not hold up the other jobs.
+const SAMPLE: u8 = 30;
+/// Minimum refund in base units, which is a dime of a stablecoin.
+const MIN_REFUND: u128 = 100_000;
+
+pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
+    if !view.has(CONTRACT) {
+        return Ok(vec![]);
+    }
+    let mut calls = vec![];
+    for OutboxResponse { owner, address, .. } in sample(view).await? {
+        for coin in view.chain.balances(address.as_str()).await? {
+            let is_listed = Coins::of(view.network).asset(&coin.denom).is_some();
+            if is_listed && coin.amount.parse().is_ok_and(|amount: u128| amount >= MIN_REFUND) {
+                let why = format!("{} {} are in the outbox of {owner}", coin.amount, coin.denom);
+                calls.push(Call::at(address.as_str(), &ExecuteMsg::Withdraw { denom: coin.denom }, why)?);
+            }
+        }
+    }
+    Ok(calls)
+}
+
+/// The outboxes after an address that changes with every block, continued from the first. So each has its turn,
+/// although the keeper stores nothing.
+async fn sample(view: View<'_>) -> Result<Vec<OutboxResponse>> {
+    let start = AccountId::new(&view.network.bech32_prefix, &Sha256::digest(view.now.to_be_bytes()))
+        .map_err(|error| Error::Config(format!("bech32_prefix in the network file: {error}")))?;
+    let mut sample = vec![];
+    for start_after in [Some(start.to_string()), None] {
+        let query = QueryMsg::Outboxes { start_after, limit: Some(SAMPLE.into()) };
+        let OutboxesResponse { mut outboxes } = view.ask(CONTRACT, &query).await?;
+        outboxes.retain(|outbox| !sample.contains(outbox));
+        sample.extend(outboxes);
+    }
+    sample.truncate(SAMPLE.into());
+    Ok(sample)
+}

@@ -1,0 +1,28 @@
+//! Casts the votes of delegators. Where the bond has not voted, validators vote with its stake.
+
+use mars_client::Result;
+use mars_client::delegator::{self, Ballot, Delegator};
+use mars_types::delegator::{ConfigResponse, ExecuteMsg, QueryMsg};
+
+use super::{Call, View, combine};
+
+pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
+    let mut parts = vec![];
+    for delegator in delegator::all(view.chain, view.network).await? {
+        parts.push(missing(view, &delegator).await);
+    }
+    combine(parts)
+}
+
+async fn missing(view: View<'_>, Delegator { name, address, .. }: &Delegator) -> Result<Vec<Call>> {
+    let config: ConfigResponse = view.chain.smart(address, &QueryMsg::Config {}).await?;
+    let ballots = delegator::ballots(view.chain, address, &config.venue).await?;
+    let vote = |Ballot { proposal, .. }| {
+        Call::at(
+            address,
+            &ExecuteMsg::Vote { proposal },
+            format!("proposal {proposal} lacks the vote of {name}"),
+        )
+    };
+    ballots.into_iter().filter(|ballot| ballot.option.is_some() && !ballot.counted).map(vote).collect()
+}
