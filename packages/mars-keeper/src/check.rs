@@ -75,7 +75,7 @@ async fn may_pause(view: View<'_>, guard: &Account) -> Result<Result<String, Str
         return Ok(Err(format!("{sender} is not the treasury's guardian")));
     }
     let pause = Call::new("treasury", &ExecuteMsg::Pause { switch: SwitchUnchecked::Mint }, "")?;
-    Ok(match guard.cost(view.chain, &guard.messages(view.network, &pause)?).await {
+    Ok(match guard.cost(view.chain, &guard.messages(view.chain, view.network, &pause).await?).await {
         Ok(_) => Ok("may pause".into()),
         // The call has reached the treasury, where minting is paused already.
         Err(Error::Rejected(refused)) if refused.refusal().is_some() => Ok("may pause".into()),

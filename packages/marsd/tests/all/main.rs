@@ -4,6 +4,7 @@
 mod airdrop;
 mod amounts;
 mod bench;
+mod coins;
 mod deadlines;
 mod dev;
 mod failures;

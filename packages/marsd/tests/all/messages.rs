@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::bench::{Home, TRADER, text};
 use crate::start::Running;
@@ -14,6 +14,8 @@ const PAGE: &str = include_str!("../../../../docs/reference/messages.md");
 enum By {
     /// By this command. `--dry-run` shows the message.
     Command(&'static str),
+    /// The same, on a network whose coins are open.
+    WithCoins(&'static str),
     /// By this command, which queries the contract first, so the test only checks that it exists. tests/e2e
     /// covers the message.
     Querying(&'static str),
@@ -23,7 +25,7 @@ enum By {
     Contract,
 }
 
-use By::{Command, Contract, Proposal, Querying};
+use By::{Command, Contract, Proposal, Querying, WithCoins};
 
 /// By the contract's heading on the page and the name of the message.
 const COMMANDS: &[(&str, &str, By)] = &[
@@ -36,6 +38,34 @@ const COMMANDS: &[(&str, &str, By)] = &[
     ("token", "send_from", Command(r#"tx token send treasury 1USDM --owner deployer --msg {"mint":{}}"#)),
     ("token", "burn_from", Command("tx token burn 1USDM --owner deployer")),
     ("token", "mint", Contract),
+    ("token", "open_coins", Querying("tx token open-coins")),
+    ("token", "to_coins", WithCoins("tx token to-coins USDM")),
+    ("token", "from_coins", WithCoins("tx token from-coins 1USDM")),
+    ("token", "top_up", WithCoins("tx token top-up trader")),
+    ("token", "burn_lost", WithCoins("tx token burn-lost USDM")),
+    ("gateway", "deliver", Contract),
+    ("gateway", "sweep", Command("tx gateway sweep USDC trader")),
+    ("gateway", "update_ownership: transfer_ownership", Command("tx gateway transfer-ownership trader")),
+    ("gateway", "update_ownership: accept_ownership", Command("tx gateway accept-ownership")),
+    ("outbox", "send", Contract),
+    ("outbox", "withdraw", Querying("tx gateway withdraw")),
+    ("delegator", "stake", Querying("tx delegator stake")),
+    ("delegator", "unstake", Querying("tx delegator unstake")),
+    ("delegator", "redelegate", Querying("tx delegator redelegate")),
+    ("delegator", "decide", Command("tx delegator decide bond 1 yes")),
+    ("delegator", "vote", Command("tx delegator vote bond 1")),
+    ("delegator", "propose", Proposal("delegator-propose")),
+    ("delegator", "propose_chain", Proposal("bond-propose")),
+    ("delegator", "claim", Command("tx delegator claim bond")),
+    ("delegator", "give_back", Command("tx delegator give-back bond USDC")),
+    (
+        "delegator",
+        "update_ownership: transfer_ownership",
+        Command("tx delegator transfer-ownership bond trader"),
+    ),
+    ("delegator", "update_ownership: accept_ownership", Command("tx delegator accept-ownership bond")),
+    ("treasury", "take_back", Contract),
+    ("treasury", "receive: take_back", Contract),
     ("treasury", "mint", Querying("tx treasury mint")),
     ("treasury", "receive: mint", Querying("tx treasury mint")),
     ("treasury", "receive: redeem", Querying("tx treasury redeem")),
@@ -381,6 +411,11 @@ fn every_message_has_a_command() {
 
     let home = Home::with_network();
     let chain = Running::with(&home, &["--memory"]);
+    home.edit_network(|network| {
+        for (name, address) in [("gateway", "mars1gateway"), ("bond", "mars1delegator")] {
+            network["mars"]["contracts"][name] = json!({"address": address, "code_id": 1, "checksum": ""});
+        }
+    });
     let params = home.folder.path().join("params.json");
     let defaults = serde_json::to_string(&mars_types::treasury::Params::default()).unwrap();
     std::fs::write(&params, defaults).unwrap();
@@ -391,7 +426,9 @@ fn every_message_has_a_command() {
     home.exits(0, &["airdrop", "build", table.to_str().unwrap(), "--label", "june", "--folder", list]);
     for (contract, message, by) in COMMANDS {
         match by {
-            Command(line) => {
+            Command(line) | WithCoins(line) => {
+                let coins = if matches!(by, WithCoins(_)) { json!({"usdm": "uusdm"}) } else { json!({}) };
+                home.edit_network(|network| network["mars"]["coins"] = coins);
                 let line = line.replace("PARAMS", params.to_str().unwrap()).replace("LIST", list);
                 let end = ["--from", "minter", "--gas", "500000", "--dry-run", "--node", &chain.rpc];
                 let arguments: Vec<&str> = line.split(' ').chain(end).collect();
