@@ -1,4 +1,4 @@
-import { useMemo, useState } from "react";
+import { useState } from "react";
 import { useLocation, useSearch } from "wouter";
 
 import { acceptedAssets } from "../actions/exchange";
@@ -6,6 +6,7 @@ import { cents, exit, exitLimits } from "../actions/exit";
 import type { Limit, Used } from "../actions/limit";
 import { mint, mintLimits } from "../actions/mint";
 import { redeem, redeemLimits } from "../actions/redeem";
+import { listOf, t } from "../i18n";
 import { percent } from "../money/amount";
 import { Answer, together } from "../ui/answer";
 import { ExchangeForm } from "../ui/exchange";
@@ -15,18 +16,18 @@ import { Recovery } from "../ui/recovery";
 import { Rulers } from "../ui/ruler";
 import { Tabs } from "../ui/tabs";
 
-const WAYS = { mint: "Mint", redeem: "Redeem", exit: "Exit" };
+const WAYS = { mint: t("Mint"), redeem: t("Redeem"), exit: t("Exit") };
 type Way = keyof typeof WAYS;
 
 const TITLES: Record<Way, string> = {
-  mint: "Mint USDM at $1 each",
-  redeem: "Redeem USDM for $1 of XMS each",
-  exit: "Exit to a share of the assets",
+  mint: t("Mint USDM at $1 each"),
+  redeem: t("Redeem USDM for $1 of XMS each"),
+  exit: t("Exit to a share of the assets"),
 };
 const LIMITS: Record<Way, string> = {
-  mint: "How much can be minted",
-  redeem: "How much can be redeemed",
-  exit: "How much can exit",
+  mint: t("How much can be minted"),
+  redeem: t("How much can be redeemed"),
+  exit: t("How much can exit"),
 };
 
 const wayOf = (search: string): Way => {
@@ -46,25 +47,18 @@ export default function Mint() {
   const reserve = useAnswer(way === "redeem" ? network.query("treasury", { solvency: {} }) : undefined).value
     ?.reserve;
   const choose = (next: Way) => navigate(next === "mint" ? "/mint" : `/mint?way=${next}`, { replace: true });
-  const taken = JSON.stringify(assets.value?.assets.map((entry) => [entry.asset, entry.listed]));
-  const exchange = useMemo(() => {
-    const entries = (JSON.parse(taken ?? "[]") as [{ native: string }, boolean][]).map(([asset, listed]) => ({
-      asset,
-      listed,
-    }));
-    return {
-      mint: mint(network, acceptedAssets(network, entries)),
-      redeem: redeem(network),
-      exit: exit(network),
-    }[way];
-  }, [network, way, taken]);
+  const exchange = {
+    mint: mint(network, acceptedAssets(network, assets.value?.assets ?? [])),
+    redeem: redeem(network),
+    exit: exit(network),
+  }[way];
 
   return (
     <>
       <Recovery />
       <div className="lead">
         <h1>{TITLES[way]}</h1>
-        <Tabs name="Direction" of={WAYS} chosen={way} choose={choose} />
+        <Tabs name={t("Direction")} of={WAYS} chosen={way} choose={choose} />
       </div>
       <Answer of={together(assets, epoch)} height="30rem">
         {([held, control]) => {
@@ -95,25 +89,30 @@ export function ExitWords({ fee }: { fee: number }) {
   const { network } = useApp();
   const unpriced = useAnswer(network.query("treasury", { solvency: {} })).value?.unpriced ?? [];
   const pauses = useAnswer(network.query("treasury", { pauses: {} })).value?.pauses ?? [];
-  const missing = unpriced.map((asset) => network.assetOf(asset).symbol).join(" and ");
+  const missing = listOf(unpriced.map((asset) => network.assetOf(asset).symbol));
   return (
     <div className="stack dim">
       <p>
-        You get your share of every asset in the treasury, less {percent(fee)}. Where the assets are worth a
-        dollar for each USDM, that is {cents(fee)} cents.
+        {t(
+          "You get your share of every asset in the treasury, less {percent}. Where the assets are worth a dollar for each USDM, that is {amount} cents.",
+          { percent: percent(fee), amount: cents(fee) },
+        )}
       </p>
       <p>
-        Exits are always open: they need no price, and nobody can pause them. Those who leave first get no
-        more than those who leave last. If the assets are worth less than the USDM, XMS makes up the rest.
+        {t(
+          "Exits are always open: they need no price, and nobody can pause them. Those who leave first get no more than those who leave last. If the assets are worth less than the USDM, XMS makes up the rest.",
+        )}
       </p>
       {missing !== "" && (
         <p className="note">
-          There is no current price for {missing}. You still get your share of every asset, but you may get no
-          XMS for a shortfall.
+          {t(
+            "There is no current price for {missing}. You still get your share of every asset, but you may get no XMS for a shortfall.",
+            { missing },
+          )}
         </p>
       )}
       {pauses.some((pause) => pause.switch === "redeem" && pause.paused) && (
-        <p className="note">While redemption is paused, exits pay no XMS for a shortfall.</p>
+        <p className="note">{t("While redemption is paused, exits pay no XMS for a shortfall.")}</p>
       )}
     </div>
   );

@@ -1,112 +1,127 @@
+import { allPools } from "mars-sdk";
 import type { ReactNode } from "react";
+import { lazy, Suspense } from "react";
 import { Link } from "wouter";
-
-import { allPools } from "../chain/lists";
-import { assetKey } from "../chain/network";
-import type { PoolResponse } from "../chain/schema/swap";
-import { format, formatPrice, min, percent } from "../money/amount";
+import { rich, t } from "../i18n";
+import { format, formatDollars, min, percent, UNKNOWN } from "../money/amount";
+import { oraclePrice, usdmMarket } from "../money/dollars";
 import { Answer, together } from "../ui/answer";
-import { Growth } from "../ui/growth";
-import { useAnswer, useApp, useTitle } from "../ui/hooks";
+import { Boundary } from "../ui/boundary";
+import { useAnswer, useAnswers, useApp, useTitle } from "../ui/hooks";
 import { Peg } from "../ui/peg";
 import { Recovery } from "../ui/recovery";
 import { Rooms } from "../ui/rooms";
 import { Source } from "../ui/source";
+import { Unpriced } from "../ui/unpriced";
+
+const UsdmHistory = lazy(() => import("../ui/usdm-history"));
 
 const whole = (amount: string | bigint) => format(BigInt(amount), 6, 0);
 
 /** Answers within five seconds whether a USDM is worth a dollar. */
 export default function Overview() {
-  useTitle("Overview");
+  useTitle(t("Overview"));
   const { network } = useApp();
   const solvency = network.query("treasury", { solvency: {} });
   const epoch = network.query("treasury", { epoch: {} });
   const pools = allPools(network);
   const earned = network.query("collector", { simulate_distribute: {} });
-  const usdm = network.asset("USDM").key;
-  const answer = together(useAnswer(solvency), useAnswer(epoch), useAnswer(pools));
+  const traded = useAnswer(pools);
+  const market = traded.value && usdmMarket(network, traded.value.pools);
+  const quote = useAnswers(market ? [oraclePrice(network, market.quote.id)] : []);
+  const answer = together(useAnswer(solvency), useAnswer(epoch), traded, ...quote);
   const distribution = useAnswer(earned).value?.receipt;
 
   return (
-    <Answer of={answer} height="36rem">
-      {([books, control, { pools: all }]) => {
-        const price = priceOf(all, usdm);
-        const now = min(BigInt(control.epoch_budget.level), BigInt(control.day_budget.level));
-        const room = min(BigInt(control.mint_limit.level), BigInt(control.room));
-        return (
-          <div className="page">
-            <section className="now">
-              <Recovery />
-              {price === undefined ? (
-                <h1>USDM is not traded yet</h1>
-              ) : (
-                <>
-                  <h1>1 USDM trades at ${formatPrice(price)}</h1>
-                  <Peg price={price} />
-                </>
-              )}
-            </section>
-            <div className="facts">
-              <Fact
-                ask="What backs it?"
-                more={
-                  <>
-                    <Link href="/treasury">All assets</Link>
-                    <Source of={[solvency]} name="the assets behind USDM" />
-                  </>
-                }
-              >
-                <b>${whole(books.external_low)}</b> of assets for <b>{whole(books.user_owned)}</b> USDM
-                {books.coverage && `: ${percent(BigInt(books.coverage))}`}.
-              </Fact>
-              <WayOut now={now} today={BigInt(control.day_budget.level)} />
-              <Fact
-                ask="Can I mint?"
-                more={
-                  <>
-                    <Link href="/mint">Mint</Link>
-                    <Source of={[epoch]} name="what can be minted" />
-                  </>
-                }
-              >
-                <b>{whole(room)}</b> USDM can be minted now, at $1 each.
-              </Fact>
-            </div>
-            <section>
-              <h2>Supply</h2>
-              <Growth />
-            </section>
-            <section>
-              <h2>Fees</h2>
-              <p className="dim">
-                The treasury has kept <b>{format(BigInt(books.fees_captured), 6)}</b> USDM in minting fees.
-                {distribution && (
-                  <>
-                    {" "}
-                    Fees of the pools are worth <b>{format(BigInt(distribution.to_stakers), 6)}</b> XMS to
-                    stakers at the next payment.
-                  </>
+    <>
+      <p className="intro">
+        {rich(
+          "<b>USDM</b> is a stablecoin that aims to be worth one dollar, backed by the assets in a public treasury. <b>XMS</b> governs the protocol, earns its fees and bears its losses first. <link>Read the manual</link>",
+          { link: <Link href="/manual" /> },
+        )}
+      </p>
+      <Answer of={answer} height="36rem">
+        {([books, control, , quoted]) => {
+          const now = min(BigInt(control.epoch_budget.level), BigInt(control.day_budget.level));
+          const room = min(BigInt(control.mint_limit.level), BigInt(control.room));
+          return (
+            <div className="page">
+              <section className="now">
+                <Recovery />
+                {market ? (
+                  <Peg price={market.price} symbol={market.quote.symbol} dollars={quoted?.dollars} />
+                ) : (
+                  <h1>{t("USDM is not traded yet")}</h1>
                 )}
-              </p>
-              <p className="more">
-                <Link href="/stake">Staking rewards</Link>
-                <Source of={[solvency, earned]} name="these fees" />
-              </p>
-            </section>
-            <Rooms />
-          </div>
-        );
-      }}
-    </Answer>
+              </section>
+              <div className="facts">
+                <Fact
+                  ask={t("What backs it?")}
+                  more={
+                    <>
+                      <Link href="/treasury">{t("All assets")}</Link>
+                      <Source of={[solvency]} name={t("the assets behind USDM")} />
+                    </>
+                  }
+                >
+                  {rich("<b>{assets}</b> of assets for <b>{supply}</b> USDM: {coverage}.", {
+                    assets: formatDollars(BigInt(books.external_low), 0),
+                    supply: whole(books.user_owned),
+                    coverage: books.coverage ? percent(BigInt(books.coverage)) : UNKNOWN,
+                  })}{" "}
+                  <Unpriced assets={books.unpriced} />
+                </Fact>
+                <WayOut now={now} today={BigInt(control.day_budget.level)} />
+                <Fact
+                  ask={t("Can I mint?")}
+                  more={
+                    <>
+                      <Link href="/mint">{t("Mint")}</Link>
+                      <Source of={[epoch]} name={t("what can be minted")} />
+                    </>
+                  }
+                >
+                  {rich("<b>{amount}</b> USDM can be minted now, at $1 each.", { amount: whole(room) })}
+                </Fact>
+              </div>
+              <section className="history">
+                <Boundary>
+                  <Suspense>
+                    <UsdmHistory pool={market?.pool} />
+                  </Suspense>
+                </Boundary>
+              </section>
+              <section>
+                <h2>{t("Fees")}</h2>
+                <p className="dim">
+                  {rich("The treasury has kept <b>{amount}</b> USDM in minting fees.", {
+                    amount: format(BigInt(books.fees_captured), 6),
+                  })}
+                  {distribution && (
+                    <>
+                      {" "}
+                      {rich(
+                        "Fees of the pools are worth <b>{amount}</b> XMS to stakers at the next payment.",
+                        { amount: format(BigInt(distribution.to_stakers), 6) },
+                      )}
+                    </>
+                  )}
+                </p>
+                <p className="more">
+                  <Link href="/stake">{t("Staking rewards")}</Link>
+                  <Source of={[solvency, earned]} name={t("these fees")} />
+                </p>
+              </section>
+              <section>
+                <h2>{t("More")}</h2>
+                <Rooms />
+              </section>
+            </div>
+          );
+        }}
+      </Answer>
+    </>
   );
-}
-
-/** What the stable pool of USDM gives for one. */
-function priceOf(pools: PoolResponse[], usdm: string): string | undefined {
-  const pool = pools.find(
-    ({ kind, assets: [base] }) => "stable" in kind && base && assetKey(base.asset) === usdm,
-  );
-  return pool?.prices[0]?.low;
 }
 
 function Fact({ ask, more, children }: { ask: string; more: ReactNode; children: ReactNode }) {
@@ -128,28 +143,29 @@ function WayOut({ now, today }: { now: bigint; today: bigint }) {
   const waiting = BigInt(useAnswer(network.query("treasury", { queue: {} })).value?.waiting ?? 0);
   return (
     <Fact
-      ask="Can I get out?"
+      ask={t("Can I get out?")}
       more={
         <>
-          <Link href="/mint?way=redeem">Redeem</Link>
-          {open && <Link href="/mint?way=exit">Exit</Link>}
-          <Source of={open ? [epoch, window] : [epoch]} name="these limits" />
+          <Link href="/mint?way=redeem">{t("Redeem")}</Link>
+          {open && <Link href="/mint?way=exit">{t("Exit")}</Link>}
+          <Source of={open ? [epoch, window] : [epoch]} name={t("these limits")} />
         </>
       }
     >
-      {now > 0n ? (
-        <>
-          Redeem <b>{whole(now)}</b> USDM now and <b>{whole(today)}</b> today, for $1 of XMS each.
-        </>
-      ) : (
-        "Redeem for $1 of XMS each when the next budget opens, within three minutes."
-      )}
-      {waiting > 0n && ` ${whole(waiting)} USDM wait in the queue and come first.`}
+      {now > 0n
+        ? rich("Redeem <b>{now}</b> USDM now and <b>{today}</b> today, for $1 of XMS each.", {
+            now: whole(now),
+            today: whole(today),
+          })
+        : t("Redeem for $1 of XMS each when the next budget opens, within three minutes.")}
+      {waiting > 0n && ` ${t("{amount} USDM wait in the queue and come first.", { amount: whole(waiting) })}`}
       {open && (
         <>
           {" "}
-          Or exit with <b>{whole(open.left)}</b> at any time, for a share of the assets less{" "}
-          {percent(open.fee)}.
+          {rich("Or exit with <b>{amount}</b> at any time, for a share of the assets less {percent}.", {
+            amount: whole(open.left),
+            percent: percent(open.fee),
+          })}
         </>
       )}
     </Fact>

@@ -1,51 +1,37 @@
-import { addCollateral, amountOf, dollars, repay, salePrice, takeCollateral } from "../actions/loan";
+import type { DateResponse, LoanResponse } from "mars-sdk/schema/fixed-income";
+import { useState } from "react";
+import { addCollateral, dollars, repay, rollWarning, salePrice, takeCollateral } from "../actions/loan";
 import { sellNotes, tolerated, usdm, withdrawTerm } from "../actions/notes";
-import type { DateResponse, LoanResponse } from "../chain/schema/fixed-income";
+import { formatAmount } from "../actions/preview";
+import { rich, t } from "../i18n";
 import { formatExact, formatShare, ratio } from "../money/amount";
 import { formatDate, formatTime } from "../money/time";
 import { ActionButton, ActionStatus } from "./action-button";
+import { Answer } from "./answer";
 import { ExchangeForm } from "./exchange";
-import { useAccount, useAnswer, useAnswers, useApp, useNow } from "./hooks";
+import { useAnswer, useApp, useNow } from "./hooks";
 import { Meter } from "./meter";
 import { SheetButton } from "./sheet-button";
+import { useNotes } from "./use-notes";
 import { usePriced } from "./use-priced";
+import { Warning } from "./warning";
 
 /** What the account lent, provided and owes, by date, and what it can do about it. */
-export function Positions({ dates }: { dates: DateResponse[] }) {
+export function Positions({ dates, address }: { dates: DateResponse[]; address: string }) {
   const { network } = useApp();
-  const address = useAccount()?.address;
-  const collateral = useAnswer(network.query("fixed-income", { collateral: {} })).value?.collateral ?? [];
-  const asked =
-    address === undefined ? [] : dates.filter((each) => each.units !== "0" || each.issued !== "0");
-  const held = useAnswers(
-    asked.map(({ date }) => network.query("fixed-income", { account: { date, address: address ?? "" } })),
-  );
-  const keys = asked.flatMap((date) => collateral.map(({ asset }) => ({ date, asset })));
-  const loans = useAnswers(
-    keys.map(({ date: { date }, asset }) =>
-      network.query("fixed-income", { loan: { date, asset, borrower: address ?? "" } }),
-    ),
-  );
-  if (address === undefined) return null;
-  const lent = asked.flatMap((date, at) => {
-    const value = held[at]?.value;
-    return value && (value.notes !== "0" || value.units !== "0") ? [{ date, ...value }] : [];
-  });
-  const owed = keys.flatMap(({ date }, at) => {
-    // The query fails once a loan has ended, and its last answer stays.
-    const { value, error, stale } = loans[at] ?? {};
-    return value && error === undefined && !stale ? [{ date, value }] : [];
-  });
+  const answer = useNotes(dates, address);
+  if (answer.value === undefined) return <Answer of={answer}>{() => null}</Answer>;
+  const { lent, owed } = answer.value;
   if (lent.length + owed.length === 0) return <ActionStatus place="notes" />;
   return (
     <section className="stack">
-      <h2>Yours</h2>
+      <h2>{t("Yours")}</h2>
       <ActionStatus place="notes" />
-      {owed.map(({ date, value }) => (
-        <Loan key={`${date.date} ${network.assetOf(value.asset).key}`} date={date} of={value} all={dates} />
+      {owed.map(({ date, loan }) => (
+        <Loan key={`${date.date} ${network.assetOf(loan.asset).key}`} date={date} of={loan} all={dates} />
       ))}
       {lent.map(({ date, notes, units }) => (
-        <Lent key={date.date} date={date} notes={BigInt(notes)} units={BigInt(units)} address={address} />
+        <Lent key={date.date} date={date} notes={notes} units={units} address={address} />
       ))}
     </section>
   );
@@ -62,28 +48,31 @@ function Lent({ date: market, notes, units, address }: LentProps) {
     due ? network.query("fixed-income", { simulate_claim: { date, address } }) : undefined,
   ).value?.receipt;
   const pays = BigInt(claim?.paid ?? 0) + BigInt(claim?.withdrawn ?? 0);
-  const less =
-    BigInt(payout) < 10_000n ? `, of which ${formatShare(BigInt(payout), 10_000n)} is covered` : "";
+  const short = BigInt(payout) < 10_000n;
   return (
     <div className="claim stack">
       <p>
         {notes > 0n && (
           <>
-            <b>You get {usdm(notes)}</b> on {formatTime(date, now)}
-            {less}.{" "}
+            {rich("<b>You get {amount}</b> on {time}.", { amount: usdm(notes), time: formatTime(date, now) })}{" "}
+            {short &&
+              `${t("Only {percent} of it is covered.", { percent: formatShare(BigInt(payout), 10_000n) })} `}
           </>
         )}
         {units > 0n &&
-          `You provide ${formatShare(units, BigInt(all))} of the pool until ${formatDate(date, now)}.`}
+          t("You provide {percent} of the pool until {date}.", {
+            percent: formatShare(units, BigInt(all)),
+            date: formatDate(date, now),
+          })}
       </p>
       <div className="row">
         {!due && notes > 0n && (
-          <SheetButton name="Sell" title="Sell before the date">
+          <SheetButton name={t("Sell")} title={t("Sell before the date")}>
             <ExchangeForm exchange={sellNotes(network, market, address, now)} place="notes" secondary />
           </SheetButton>
         )}
         {!due && units > 0n && (
-          <SheetButton name="Withdraw" title="Withdraw from the pool">
+          <SheetButton name={t("Withdraw")} title={t("Withdraw from the pool")}>
             <ExchangeForm exchange={withdrawTerm(network, date, address)} place="notes" secondary />
           </SheetButton>
         )}
@@ -94,7 +83,7 @@ function Lent({ date: market, notes, units, address }: LentProps) {
             quiet
             calls={[{ contract: network.address("fixed-income"), msg: { claim: { date } } }]}
           >
-            Collect {usdm(pays)}
+            {t("Collect {amount}", { amount: usdm(pays) })}
           </ActionButton>
         )}
         {now >= date + FORECLOSE_AFTER && <Foreclosed date={date} address={address} />}
@@ -121,7 +110,9 @@ function Foreclosed({ date, address }: { date: number; address: string }) {
         quiet
         calls={[{ contract: network.address("fixed-income"), msg: { claim_collateral: { date, asset } } }]}
       >
-        Collect {amountOf({ asset: network.assetOf(asset), amount: BigInt(claimable) })}
+        {t("Collect {amount}", {
+          amount: formatAmount({ asset: network.assetOf(asset), amount: BigInt(claimable) }),
+        })}
       </ActionButton>
     ));
 }
@@ -142,55 +133,58 @@ function Loan({ date: market, of, all }: LoanProps) {
     <div className="claim stack">
       <p>
         {loan.debt === "0" ? (
-          <b>You owe nothing.</b>
+          <b>{t("You owe nothing.")}</b>
         ) : (
           <>
-            <b>You owe {usdm(now < date ? loan.debt : of.due)}</b> on {formatTime(date, now)}.
-            {late_after != null && ` From ${formatTime(late_after, now)} on, your collateral is sold.`}
+            {rich("<b>You owe {amount}</b> on {time}.", {
+              amount: usdm(now < date ? loan.debt : of.due),
+              time: formatTime(date, now),
+            })}
+            {late_after != null &&
+              ` ${t("From {time} on, your collateral is sold.", { time: formatTime(late_after, now) })}`}
           </>
         )}{" "}
-        {formatExact(BigInt(loan.collateral), asset.decimals)} {asset.symbol} are locked.
+        {t("{amount} {symbol} are locked.", {
+          amount: formatExact(BigInt(loan.collateral), asset.decimals),
+          symbol: asset.symbol,
+        })}
       </p>
       {sale > 0n && price > 0n && (
         <Meter
-          name={`Sold when ${asset.symbol} falls below`}
+          name={t("Sold when {symbol} falls below", { symbol: asset.symbol })}
           says={dollars(sale)}
           done={ratio(sale, price)}
           from="$0"
-          to={`${dollars(price)} now`}
+          to={t("{price} now", { price: dollars(price) })}
         />
       )}
       <div className="row">
         {loan.debt !== "0" && (
-          <SheetButton name="Repay">
+          <SheetButton name={t("Repay")}>
             <ExchangeForm exchange={repay(network, of, market, now)} place="notes" secondary />
           </SheetButton>
         )}
-        <SheetButton name="Add collateral">
+        <SheetButton name={t("Add collateral")}>
           <ExchangeForm exchange={addCollateral(network, priced, key)} place="notes" secondary />
         </SheetButton>
-        <SheetButton name="Withdraw collateral">
+        <SheetButton name={t("Withdraw collateral")}>
           <ExchangeForm exchange={takeCollateral(network, priced, key)} place="notes" secondary />
         </SheetButton>
       </div>
-      {loan.debt !== "0" && <Later of={of} date={date} all={all} />}
+      {loan.debt !== "0" && <Later of={of} from={market} all={all} />}
     </div>
   );
 }
 
 /** Moves a loan to a later date, which repays the old debt with a new one. */
-function Later({
-  of: { asset, borrower },
-  date,
-  all,
-}: {
-  of: LoanResponse;
-  date: number;
-  all: DateResponse[];
-}) {
+function Later({ of, from, all }: { of: LoanResponse; from: DateResponse; all: DateResponse[] }) {
   const { network } = useApp();
   const now = useNow();
-  const to = all.find((each) => each.date > date && !each.closed)?.date;
+  const [agreed, agree] = useState(false);
+  const { asset, borrower } = of;
+  const { date } = from;
+  const next = all.find((each) => each.date > date && !each.closed);
+  const to = next?.date;
   const question =
     to === undefined
       ? undefined
@@ -198,7 +192,8 @@ function Later({
           simulate_roll: { from: date, to, asset, borrower, size: { usdm: "0" } },
         });
   const receipt = useAnswer(question).value?.receipt;
-  if (to === undefined || !receipt) return null;
+  if (next === undefined || !receipt) return null;
+  const warning = rollWarning(of, from, next, receipt, now);
   const notes = BigInt(receipt.notes) + tolerated(BigInt(receipt.notes) - BigInt(receipt.usdm));
   const roll = {
     from: date,
@@ -208,15 +203,19 @@ function Later({
     min_out: "0",
   };
   return (
-    <ActionButton
-      place="notes"
-      statusElsewhere
-      quiet
-      calls={(deadline) => [
-        { contract: network.address("fixed-income"), msg: { roll: { ...roll, deadline } } },
-      ]}
-    >
-      Owe {usdm(notes)} on {formatDate(to, now)} instead
-    </ActionButton>
+    <>
+      <ActionButton
+        disabled={warning?.severe === true && !agreed}
+        place="notes"
+        statusElsewhere
+        quiet
+        calls={(deadline) => [
+          { contract: network.address("fixed-income"), msg: { roll: { ...roll, deadline } } },
+        ]}
+      >
+        {t("Owe {amount} on {date} instead", { amount: usdm(notes), date: formatDate(next.date, now) })}
+      </ActionButton>
+      <Warning of={{ warning }} verb={t("Move the loan")} agreed={agreed} agree={agree} />
+    </>
   );
 }

@@ -16,6 +16,7 @@ pub mod deploy;
 pub mod document;
 pub mod drop_list;
 mod error;
+pub mod http;
 pub mod ibc;
 pub mod invariants;
 pub mod invoice;
@@ -32,6 +33,7 @@ mod response;
 pub mod route;
 pub mod rpc;
 pub mod text;
+mod transport;
 pub mod tx;
 pub mod wasm;
 
