@@ -83,6 +83,12 @@ pub struct Account {
     pub kind: String,
 }
 
+/// What a transaction would do.
+pub(crate) struct Simulation {
+    pub gas_used: u64,
+    pub events: Vec<Event>,
+}
+
 /// A transaction in a block.
 #[derive(Debug, Clone)]
 pub struct Included {
@@ -433,12 +439,21 @@ impl Chain {
 
     /// Simulates a transaction without checking its signature, and returns the gas used.
     pub async fn simulate(&self, tx_bytes: Vec<u8>) -> Result<u64> {
+        Ok(self.simulation(tx_bytes).await?.gas_used)
+    }
+
+    pub(crate) async fn simulation(&self, tx_bytes: Vec<u8>) -> Result<Simulation> {
         #[allow(deprecated)] // the field `tx` is part of the generated struct
         let request = SimulateRequest { tx: None, tx_bytes };
         let answer: Result<SimulateResponse, Refused> = self.try_query(SIMULATE, &request).await?;
         // Every error is one of the simulated transaction, even if its code means "not found".
         let response = answer.map_err(Error::Rejected)?;
-        Ok(response.gas_info.unwrap_or_default().gas_used)
+        let events = response.result.unwrap_or_default().events.into_iter().map(|event| {
+            let attributes =
+                event.attributes.into_iter().map(|pair| Attribute { key: pair.key, value: pair.value });
+            Event { kind: event.r#type, attributes: attributes.collect() }
+        });
+        Ok(Simulation { gas_used: response.gas_info.unwrap_or_default().gas_used, events: events.collect() })
     }
 
     /// Queries a block, by default the latest.

@@ -20,7 +20,7 @@ use prost::{Message, Name};
 use sha2::{Digest, Sha256};
 use tokio::sync::{Mutex, MutexGuard};
 
-use crate::chain::{Chain, Included, Validity};
+use crate::chain::{Chain, Event, Included, Simulation, Validity};
 use crate::error::Refused;
 use crate::keyring::{Key, PublicKey};
 use crate::network::GasPrice;
@@ -253,6 +253,12 @@ impl Signer {
         self.simulate_at(&mut account, body, Fee::default(), &|_| {}).await
     }
 
+    /// Simulates `messages` without a fee and returns their events.
+    pub(crate) async fn simulate_events(&self, messages: &[Any]) -> Result<Vec<Event>> {
+        let mut account = self.account.lock().await;
+        Ok(self.simulation_at(&mut account, body(messages, "", 0), Fee::default(), &|_| {}).await?.events)
+    }
+
     /// Sends `messages` and returns the transaction's hash once the node has accepted it.
     pub async fn broadcast(
         &self,
@@ -369,6 +375,16 @@ impl Signer {
         fee: Fee,
         report: &(dyn Fn(Progress) + Sync),
     ) -> Result<u64> {
+        Ok(self.simulation_at(account, body, fee, report).await?.gas_used)
+    }
+
+    async fn simulation_at(
+        &self,
+        account: &mut MutexGuard<'_, Option<AccountState>>,
+        body: Vec<u8>,
+        fee: Fee,
+        report: &(dyn Fn(Progress) + Sync),
+    ) -> Result<Simulation> {
         let mut corrections = 0..MAX_CORRECTIONS;
         loop {
             let at = self.account(account).await?;
@@ -377,7 +393,7 @@ impl Signer {
                 auth_info_bytes: self.auth_info(at, fee.clone()),
                 signatures: vec![Vec::new()],
             };
-            match self.chain.simulate(unsigned.encode_to_vec()).await {
+            match self.chain.simulation(unsigned.encode_to_vec()).await {
                 Err(Error::Rejected(refused)) if corrections.next().is_some() => {
                     correct(account, refused, report)?
                 }
@@ -420,7 +436,8 @@ impl Signer {
         }
         let (account, key) = self.chain.account_with_key(self.address.as_ref()).await.map_err(|e| match e {
             Error::NotFound(_) => Error::NotFound(format!(
-                "account {} does not exist on {} yet: send it coins for fees first; USDM and XMS cannot pay them",
+                "account {} does not exist on {} yet: it needs a coin for fees; where USDM is one, anyone can \
+                 convert some of its tokens with marsd tx token top-up",
                 self.address, self.chain_id
             )),
             other => other,

@@ -1,7 +1,6 @@
 //! Chooses the coin for a transaction's fee.
 //!
-//! The chain takes the fee before it runs the messages. One that spends the fee's coins too passes simulation, then
-//! fails and costs the fee.
+//! The chain takes the fee before it runs the messages, and only from coins.
 
 use cosmwasm_std::Uint128;
 use mars_types::AssetUnchecked;

@@ -40,6 +40,23 @@ impl Shortage {
     }
 }
 
+impl TxFlags {
+    /// The options for the network's first fee coin, unless the flags name another.
+    pub async fn current_options(&self, context: &Context, chain: &Chain) -> Result<TxOptions, Failure> {
+        let mut options = self.options(context)?;
+        if let FeeChoice::AtPrice(price) = &mut options.fee {
+            *price = self.current_price(chain, price).await?;
+        }
+        Ok(options)
+    }
+
+    /// A price from the network file gives way to the chain's fee market.
+    async fn current_price(&self, chain: &Chain, price: &GasPrice) -> Result<GasPrice, Failure> {
+        let is_fixed = self.gas_prices.is_some() || self.lookup() == Lookup::Nothing;
+        Ok(if is_fixed { price.clone() } else { chain.gas_price(price.clone()).await? })
+    }
+}
+
 pub struct Fees<'a> {
     pub context: &'a Context,
     pub chain: &'a Chain,
@@ -67,6 +84,7 @@ impl Fees<'_> {
         };
         let mut short = None;
         for price in prices.iter().filter(|_| !is_offline) {
+            let price = &self.flags.current_price(self.chain, price).await?;
             match self.try_price(price, &given).await? {
                 (Affordable::Yes, _) => return Ok(at(price, None)),
                 (Affordable::NotBoth { spendable }, fee) => {

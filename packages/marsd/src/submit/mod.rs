@@ -94,9 +94,10 @@ impl TxFlags {
         messages: &[Any],
     ) -> Result<String, Failure> {
         let chain_id = self.chain_id(context, &chain).await?;
+        let options = self.current_options(context, &chain).await?;
         let signer =
             Signer::for_address(chain, &chain_id, signer).with_fee_granter(self.fee_granter(context)?);
-        unsigned(&signer, messages, &self.options(context)?).await
+        unsigned(&signer, messages, &options).await
     }
 
     async fn chain_id(&self, context: &Context, chain: &Chain) -> Result<String, Failure> {

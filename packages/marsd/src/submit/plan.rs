@@ -4,7 +4,7 @@
 use mars_client::chain::Chain;
 use mars_client::coins::Lookup;
 use mars_client::tx::{Signer, TxOptions};
-use mars_client::{AccountId, Any};
+use mars_client::{AccountId, Any, authz};
 use mars_types::AssetUnchecked;
 
 use super::fee::{Choice, Fees};
@@ -39,10 +39,10 @@ impl TxFlags {
     ) -> Result<Plan, Failure> {
         let Some(coins) = context.coins().ok().filter(|coins| coins.pairs().next().is_some()) else {
             let messages = match granter {
-                Some(_) => vec![mars_client::authz::exec(signer.address().as_ref(), messages)],
+                Some(_) => vec![authz::exec(signer.address().as_ref(), messages)],
                 None => messages,
             };
-            return Ok(Plan { messages, options: self.options(context)? });
+            return Ok(Plan { messages, options: self.current_options(context, chain).await? });
         };
         let tx = coins.prepare(signer, granter, messages, self.lookup()).await?;
         let Choice { options, shortage } =
