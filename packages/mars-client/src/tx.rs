@@ -70,10 +70,7 @@ impl FeeChoice {
             Self::Coins(coins) => Ok(message::sorted(coins.clone())),
             Self::AtPrice(price) if price.amount.is_zero() => Ok(Vec::new()),
             Self::AtPrice(price) => {
-                let amount = Uint128::from(gas).checked_mul_ceil(price.amount);
-                let amount =
-                    amount.map_err(|e| Error::Usage(format!("gas {gas} at {}: {e}", price.amount)))?;
-                Ok(vec![Coin { denom: price.denom.clone(), amount: amount.to_string() }])
+                Ok(vec![Coin { denom: price.denom.clone(), amount: price.times(gas)?.to_string() }])
             }
         }
     }
