@@ -1,8 +1,7 @@
-import { routes } from "mars-sdk";
-import type { PoolResponse } from "mars-sdk/schema/swap";
 import { expect, test } from "vitest";
-
-import { network } from "../test/network";
+import { routes } from "../src/routes.js";
+import type { PoolResponse } from "../src/schema/swap.js";
+import { network } from "./network.js";
 
 const pool = (id: number, symbols: string[], opened: number | null = 1) =>
   ({
