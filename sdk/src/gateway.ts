@@ -3,6 +3,7 @@
 import type { Network } from "./network.js";
 import { lossAt } from "./recipient.js";
 import type { Route } from "./routes.js";
+import type { Forward, Memo } from "./schema/memo.js";
 
 export type GatewayOrder = {
   /** Sells USDM through these pools. Without a route, the gateway mints USDM with what it receives. */
@@ -14,7 +15,7 @@ export type GatewayOrder = {
   /** An address on the gateway's chain. It gets the result, or its refund if forwarding fails. */
   owner: string;
   /** Sends the result on, by default over the channel of arrival. `timeout` is a duration in seconds. */
-  forward?: { receiver: string; timeout: number; channel?: string; memo?: string };
+  forward?: Forward;
 };
 
 /** The receiver and the memo of the transfer. Never send to this receiver without the memo. */
@@ -26,6 +27,6 @@ export function gatewayOrder(network: Network, order: GatewayOrder): { receiver:
   const receiver = network.address("gateway");
   const min_out = order.minOut.toString();
   const action = route === undefined ? { mint: { min_out } } : { sell: { route, min_out } };
-  const mars = { action, deadline, owner, forward };
-  return { receiver, memo: JSON.stringify({ dest_callback: { address: receiver }, mars }) };
+  const mars = { action, deadline, owner, ...(forward && { forward }) };
+  return { receiver, memo: JSON.stringify({ dest_callback: { address: receiver }, mars } satisfies Memo) };
 }

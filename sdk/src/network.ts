@@ -142,7 +142,7 @@ export class Network {
     return this.file.mars?.contracts?.[contract] !== undefined;
   }
 
-  address(contract: ContractName | "gateway"): string {
+  address(contract: ContractName): string {
     const found = this.file.mars.contracts[contract];
     if (found === undefined) throw new Error(`network.json names no contract ${contract}`);
     return found.address;

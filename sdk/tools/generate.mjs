@@ -2,7 +2,7 @@
 
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 
-import { contracts, errors, events, role, types } from "./types.mjs";
+import { contracts, errors, events, role, standalone, types } from "./types.mjs";
 
 const from = new URL("../../schema/", import.meta.url);
 const to = new URL("../src/schema/", import.meta.url);
@@ -15,8 +15,10 @@ rmSync(to, { recursive: true, force: true });
 mkdirSync(to, { recursive: true });
 const protocol = read("protocol.json");
 for (const file of files) {
-  write(role(file), types(file, { ...read(file), receive: protocol.receive[file.replace(".json", "")] }));
+  const name = file.replace(".json", "");
+  write(role(file), types(file, { ...read(file), receive: protocol.receive[name] }));
 }
 write("contracts", contracts(files.map(role)));
 write("errors", errors(protocol.refusals));
 write("events", events(protocol.events));
+write("memo", standalone("Memo", protocol.memo["mars-gateway"]));

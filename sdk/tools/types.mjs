@@ -32,6 +32,12 @@ function type(schema) {
   return schema.type ?? "unknown";
 }
 
+/** The module of a single type, with those that it refers to. */
+export const standalone = (name, schema) =>
+  ["// Written by tools/generate.mjs.", ...Object.entries({ ...schema.definitions, [name]: schema }).map(declaration)].join("\n\n");
+
+const declaration = ([name, schema]) => `${comment(schema)}export type ${identifier(name)} = ${type(schema)};`;
+
 /** The module of one contract: its messages, and `Answers`, what each query gives. */
 export function types(file, contract) {
   const found = new Map();
@@ -56,7 +62,7 @@ export function types(file, contract) {
   const named = [...found].sort(([a], [b]) => (a < b ? -1 : 1));
   return [
     `// Written by tools/generate.mjs from schema/${file}.`,
-    ...named.map(([name, schema]) => `${comment(schema)}export type ${name} = ${type(schema)};`),
+    ...named.map(declaration),
     `/** What each query answers. */\nexport type Answers = {\n${answers.join("\n")}\n};\n`,
   ].join("\n\n");
 }

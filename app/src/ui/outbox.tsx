@@ -1,4 +1,4 @@
-import { bankBalances, contractQuery } from "mars-sdk";
+import { bankBalances } from "mars-sdk";
 
 import { formatAmount } from "../actions/preview";
 import { rich, t } from "../i18n";
@@ -11,7 +11,7 @@ export function Outbox() {
   const account = useAccount();
   const outbox = useAnswer(
     account &&
-      contractQuery<{ address: string; exists: boolean }>(network.address("gateway"), {
+      network.query("gateway", {
         outbox: { owner: account.address },
       }),
   ).value;
