@@ -8,14 +8,14 @@ use mars_client::chain::{Chain, Included};
 use mars_client::keyring::Key;
 use mars_client::network::{GasPrice, Network};
 use mars_client::tx::{FeeChoice, GAS_ADJUSTMENT, Gas, Signer, TxOptions};
-use mars_client::{AccountId, Any, Error, Result, authz};
+use mars_client::{AccountId, Any, Error, Kind, Refused, Result, authz};
 
 use crate::jobs::Call;
 
-/// Number of blocks for which a transaction is valid.
-const VALID_BLOCKS: u64 = 3;
-/// How long to wait for these blocks.
-const WAIT: Duration = Duration::from_secs(60);
+/// How long a transaction is valid. A report that expires can be repeated before the oracle misses it.
+const LIFETIME: Duration = Duration::from_secs(15);
+/// How long to wait if the chain neither includes a transaction nor reaches its last block.
+const WAIT: Duration = Duration::from_secs(45);
 const DAY: u64 = 86_400;
 /// Factor for the next try after the chain refused a gas price.
 const RAISE: Decimal = Decimal::percent(150);
@@ -36,32 +36,33 @@ pub struct Account {
 
 /// The gas price to offer.
 struct Bid {
-    price: GasPrice,
-    usual: Decimal,
+    /// That of the network file.
+    listed: GasPrice,
     max: Decimal,
-    raised_until: u64,
+    /// The minimum after a refusal, and until when it holds.
+    raised: Option<(Decimal, u64)>,
 }
 
 impl Bid {
-    fn new(price: GasPrice, max: Decimal) -> Self {
-        Self { usual: price.amount, price, max, raised_until: 0 }
+    fn new(listed: GasPrice, max: Decimal) -> Self {
+        Self { listed, max, raised: None }
     }
 
-    /// Returns false if the price cannot rise any further.
-    fn raise(&mut self, now: u64) -> bool {
-        let raised = self.price.amount.saturating_mul(RAISE).min(self.max);
-        if raised <= self.price.amount {
-            return false;
-        }
-        self.price.amount = raised;
-        self.raised_until = now.saturating_add(RAISED_FOR);
-        true
+    /// `market` is the price of the chain's fee market, if it has one.
+    fn price(&self, market: Option<Decimal>) -> Decimal {
+        let usual = market.map_or(self.listed.amount, |market| market.min(self.max));
+        self.raised.map_or(usual, |(raised, _)| raised.max(usual))
+    }
+
+    /// Returns false if the price cannot rise above the `refused` one.
+    fn raise(&mut self, refused: Decimal, now: u64) -> bool {
+        let raised = refused.saturating_mul(RAISE).min(self.max);
+        self.raised = Some((raised, now.saturating_add(RAISED_FOR)));
+        raised > refused
     }
 
     fn expire(&mut self, now: u64) {
-        if now >= self.raised_until {
-            self.price.amount = self.usual;
-        }
+        self.raised.take_if(|(_, until)| now >= *until);
     }
 }
 
@@ -88,12 +89,6 @@ impl Account {
         chain_id: &str,
         [price, max_price]: [GasPrice; 2],
     ) -> Result<Self> {
-        if price.denom != max_price.denom {
-            return Err(Error::Config(format!(
-                "max_gas_price is in {}, but fees are paid in {}",
-                max_price.denom, price.denom
-            )));
-        }
         let address = key.public().address(prefix)?;
         let bid = Bid::new(price, max_price.amount);
         Ok(Self {
@@ -124,10 +119,15 @@ impl Account {
 
     /// Simulates messages, and returns their fee in base units of the fee coin.
     pub async fn cost(&self, chain: &Chain, messages: &[Any]) -> Result<Uint128> {
-        let estimate = self
-            .signer(chain)?
-            .estimate(messages, &self.options(Gas::Auto { adjustment: GAS_ADJUSTMENT }))
-            .await?;
+        self.cost_at(chain, messages, self.gas_price(chain).await?).await
+    }
+
+    async fn gas_price(&self, chain: &Chain) -> Result<Decimal> {
+        Ok(self.bid.price(chain.market_gas_price(&self.bid.listed.denom).await?))
+    }
+
+    async fn cost_at(&self, chain: &Chain, messages: &[Any], price: Decimal) -> Result<Uint128> {
+        let estimate = self.signer(chain)?.estimate(messages, &self.options(price)).await?;
         let fee = estimate.fee.first().and_then(|coin| coin.amount.parse::<u128>().ok());
         Ok(Uint128::new(fee.unwrap_or(0)))
     }
@@ -142,23 +142,27 @@ impl Account {
     ) -> Result<(Included, Uint128)> {
         self.bid.expire(now);
         loop {
-            let cost = self.cost(chain, messages).await?;
+            let price = self.gas_price(chain).await?;
+            let cost = self.cost_at(chain, messages, price).await?;
             let spent = self.spent.at(now);
             let after = spent.amount.saturating_add(cost);
             if after > max_daily_spend {
-                let denom = &self.bid.price.denom;
+                let denom = &self.bid.listed.denom;
                 return Err(Error::Usage(format!("the fee of {cost}{denom} exceeds what is left for today")));
             }
-            let options = self.options(Gas::Auto { adjustment: GAS_ADJUSTMENT });
+            let options = self.options(price);
             match self.signer(chain)?.send(messages, &options, WAIT, &|_| {}).await {
-                Err(Error::Rejected(refused)) if refused.codespace == "sdk" && refused.code == 13 => {
-                    if !self.bid.raise(now) {
+                Err(Error::Rejected(refused)) if refused.is_sdk(Refused::INSUFFICIENT_FEE) => {
+                    if !self.bid.raise(price, now) {
                         return Err(Error::Rejected(refused));
                     }
                 }
                 outcome => {
                     // Transactions that fail in a block cost their fee too.
-                    if matches!(outcome, Ok(_) | Err(Error::Failed { .. } | Error::TimedOut { .. })) {
+                    if matches!(
+                        outcome.as_ref().map_err(Error::kind),
+                        Ok(_) | Err(Kind::Failed | Kind::TimedOut)
+                    ) {
                         self.spent = Spent { amount: after, ..spent };
                     }
                     return Ok((outcome?, cost));
@@ -171,11 +175,12 @@ impl Account {
     fn signer(&self, chain: &Chain) -> Result<Signer> {
         let prefix = self.address.prefix();
         let signer = Signer::new(chain.clone(), &self.chain_id, prefix, self.key.clone())?;
-        Ok(signer.with_lock_file(self.lock.clone()).valid_for(VALID_BLOCKS))
+        Ok(signer.with_lock_file(self.lock.clone()).expiring_after(LIFETIME))
     }
 
-    fn options(&self, gas: Gas) -> TxOptions {
-        TxOptions { gas, fee: FeeChoice::AtPrice(self.bid.price.clone()), note: String::new() }
+    fn options(&self, price: Decimal) -> TxOptions {
+        let fee = FeeChoice::AtPrice(GasPrice { amount: price, denom: self.bid.listed.denom.clone() });
+        TxOptions { gas: Gas::Auto { adjustment: GAS_ADJUSTMENT }, fee, note: String::new() }
     }
 }
 
@@ -186,11 +191,18 @@ mod tests {
     #[test]
     fn a_gas_price_rises_to_its_limit_and_comes_down_after_ten_minutes() {
         let mut bid = Bid::new("0.04umars".parse().unwrap(), Decimal::percent(8));
-        assert_eq!([bid.raise(100), bid.raise(101), bid.raise(102)], [true, true, false]);
+        assert_eq!([99, 100, 101].map(|now| bid.raise(bid.price(None), now)), [true, true, false]);
         bid.expire(700);
-        assert_eq!(bid.price.amount, Decimal::percent(8));
+        assert_eq!(bid.price(None), Decimal::percent(8));
         bid.expire(701);
-        assert_eq!(bid.price.amount, Decimal::percent(4));
+        assert_eq!(bid.price(None), Decimal::percent(4));
+    }
+
+    #[test]
+    fn a_fee_market_sets_the_price_up_to_the_limit() {
+        let bid = Bid::new("0.04umars".parse().unwrap(), Decimal::percent(8));
+        let offered = [1, 6, 900].map(|market| bid.price(Some(Decimal::percent(market))));
+        assert_eq!(offered, [1, 6, 8].map(Decimal::percent));
     }
 
     #[test]

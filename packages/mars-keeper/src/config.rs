@@ -6,9 +6,10 @@ use std::time::Duration;
 use cosmwasm_std::Decimal;
 use mars_client::network::GasPrice;
 use mars_client::{AccountId, Error, Result, decimal, document, moment};
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer};
 
-use crate::source::Source;
+use crate::source::{Endpoints, Reader, Source};
 
 /// A file with every setting.
 pub const EXAMPLE: &str = include_str!("example.toml");
@@ -24,6 +25,9 @@ pub struct Settings {
     pub peg: Option<PegConfig>,
     /// The guardian, if the key of `[guard]` only has its grant to pause.
     pub guard_on_behalf_of: Option<AccountId>,
+    /// Currencies that sources quote in. Their prices are not reported.
+    pub(crate) quotes: Vec<AssetConfig>,
+    pub(crate) endpoints: Endpoints,
 }
 
 /// [`Settings`] as they are written. With `#[serde(flatten)]`, errors would lose their line.
@@ -38,6 +42,10 @@ struct File {
     liquidate: Option<LiquidateConfig>,
     #[serde(default)]
     asset: Vec<AssetConfig>,
+    #[serde(default)]
+    quote: Vec<AssetConfig>,
+    #[serde(default)]
+    endpoints: Endpoints,
     peg: Option<PegConfig>,
 }
 
@@ -49,33 +57,68 @@ struct GuardSection {
 }
 
 impl From<File> for Settings {
-    fn from(File { chain, watch, feed, guard, liquidate, asset, peg }: File) -> Self {
+    fn from(File { chain, watch, feed, guard, liquidate, asset, quote, endpoints, peg }: File) -> Self {
         let guard_on_behalf_of = guard.as_ref().and_then(|guard| guard.on_behalf_of.clone());
         let guard = guard.map(|guard| KeyName { key: guard.key });
         Self {
             config: Config { chain, watch, feed, guard, liquidate, assets: asset },
             peg,
             guard_on_behalf_of,
+            quotes: quote,
+            endpoints,
         }
     }
 }
 
 impl From<Config> for Settings {
     fn from(config: Config) -> Self {
-        Self { config, peg: None, guard_on_behalf_of: None }
+        Self { config, peg: None, guard_on_behalf_of: None, quotes: vec![], endpoints: Endpoints::new() }
     }
 }
 
 impl Settings {
     /// Reads and checks the file, TOML or JSON.
     pub fn load(path: &Path) -> Result<Self> {
-        let settings: Self = document::load("keeper file", path)?;
-        settings.config.check()?;
+        let settings: Self = load(path)?;
+        settings.check()?;
         Ok(settings)
+    }
+
+    fn check(&self) -> Result<()> {
+        let Config { feed, guard, assets, .. } = &self.config;
+        let has_feeders = feed.as_ref().is_some_and(|feed| !feed.keys.is_empty());
+        if has_feeders && assets.is_empty() {
+            return wrong("[feed] needs [[asset]]".into());
+        }
+        if !has_feeders && guard.is_none() && !assets.is_empty() {
+            return wrong("[[asset]] needs [guard], or [feed] with keys".into());
+        }
+        for asset in assets {
+            for Reader { name, quote, .. } in asset.readers(&self.endpoints)? {
+                if let Some(quote) =
+                    quote.filter(|quote| self.quotes.iter().all(|known| known.name != *quote))
+                {
+                    return wrong(format!(
+                        "{}: {name} quotes in {quote}; add a [[quote]] with that name",
+                        asset.name
+                    ));
+                }
+            }
+        }
+        for quote in &self.quotes {
+            if let Some(reader) = quote.readers(&self.endpoints)?.iter().find(|reader| reader.quote.is_some())
+            {
+                return wrong(format!(
+                    "[[quote]] {}: {} does not quote in US dollars",
+                    quote.name, reader.name
+                ));
+            }
+        }
+        Ok(())
     }
 }
 
-/// Everything but `[peg]` and `guard.on_behalf_of`, which are in [`Settings`].
+/// The basic sections of the file. [`Settings`] has all.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Config {
@@ -95,7 +138,7 @@ pub struct Config {
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ChainConfig {
-    /// In order of preference; empty: the node of the network file.
+    /// The one that is furthest ahead is used; empty: the nodes of the network file.
     #[serde(default)]
     pub nodes: Vec<String>,
     /// Name of the key that pays the fees.
@@ -178,8 +221,8 @@ pub struct AssetConfig {
 impl Config {
     /// Reads and checks the file, TOML or JSON.
     pub fn load(path: &Path) -> Result<Self> {
-        let config: Self = document::load("keeper file", path)?;
-        config.check()?;
+        let config: Self = load(path)?;
+        Settings::from(config.clone()).check()?;
         Ok(config)
     }
 
@@ -189,27 +232,36 @@ impl Config {
         let guardian = self.guard.iter().map(|guard| &guard.key);
         std::iter::once(&self.chain.key).chain(feeders).chain(guardian).map(String::as_str)
     }
+}
 
-    fn check(&self) -> Result<()> {
-        let wrong = |text: String| Err(Error::Config(format!("keeper file: {text}")));
-        let has_feeders = self.feed.as_ref().is_some_and(|feed| !feed.keys.is_empty());
-        if has_feeders && self.assets.is_empty() {
-            return wrong("[feed] needs [[asset]]".into());
+impl AssetConfig {
+    /// Checks the sources, and returns their readers.
+    pub(crate) fn readers(&self, endpoints: &Endpoints) -> Result<Vec<Reader>> {
+        let Self { name, min_sources, sources } = self;
+        if !(1..=sources.len()).contains(min_sources) {
+            return wrong(format!("{name}: min_sources is {min_sources}, expected 1 to {}", sources.len()));
         }
-        if !has_feeders && self.guard.is_none() && !self.assets.is_empty() {
-            return wrong("[[asset]] needs [guard], or [feed] with keys".into());
-        }
-        for AssetConfig { name, min_sources, sources } in &self.assets {
-            if *min_sources == 0 || *min_sources > sources.len() {
-                let found = sources.len();
-                return wrong(format!("{name}: min_sources is {min_sources}, expected 1 to {found}"));
-            }
-            for source in sources {
-                source.check().or_else(|why| wrong(format!("{name}: {source}: {why}")))?;
-            }
-        }
-        Ok(())
+        let reader = |source: &Source| {
+            source.reader(name, endpoints).or_else(|why| wrong(format!("{name}: {source}: {why}")))
+        };
+        sources.iter().map(reader).collect()
     }
+}
+
+fn wrong<T>(text: String) -> Result<T> {
+    Err(Error::Config(format!("keeper file: {text}")))
+}
+
+/// Errors name their line, but do not quote it, because it may have a key.
+fn load<T: DeserializeOwned>(path: &Path) -> Result<T> {
+    let is_quoted =
+        |line: &str| line.trim_start_matches(|c: char| c == ' ' || c.is_ascii_digit()).starts_with('|');
+    document::load("keeper file", path).map_err(|error| match error {
+        Error::Config(text) => {
+            Error::Config(text.lines().filter(|line| !is_quoted(line)).collect::<Vec<_>>().join(": "))
+        }
+        other => other,
+    })
 }
 
 fn gas_price<'de, D: Deserializer<'de>>(file: D) -> Result<GasPrice, D::Error> {
@@ -250,14 +302,16 @@ mod tests {
 
     fn read(text: &str) -> Result<Settings, String> {
         let settings: Settings = toml::from_str(text).map_err(|error| error.to_string())?;
-        settings.config.check().map_err(|error| error.to_string())?;
+        settings.check().map_err(|error| error.to_string())?;
         Ok(settings)
     }
 
     #[test]
     fn the_example_can_be_read_with_all_that_it_leaves_out() {
         let plain = read(EXAMPLE).unwrap();
-        assert!(plain.config.assets.is_empty() && plain.peg.is_none());
+        assert!(
+            plain.config.assets.iter().map(|asset| &asset.name).eq(["BTC", "USDC"]) && plain.peg.is_none()
+        );
         assert!(toml::from_str::<Config>(EXAMPLE).is_ok());
         // Settings that are off begin with `# ` and have no word before their sign.
         let is_setting = |line: &str| {
@@ -269,7 +323,7 @@ mod tests {
             Some(rest) if is_setting(rest) => rest.to_string(),
             _ => line.to_string(),
         };
-        let Settings { config: all, peg, guard_on_behalf_of } =
+        let Settings { config: all, peg, guard_on_behalf_of, .. } =
             read(&EXAMPLE.lines().map(on).collect::<Vec<_>>().join("\n")).unwrap();
         assert!(guard_on_behalf_of.is_some());
         let peg = peg.unwrap();
@@ -280,6 +334,17 @@ mod tests {
                 && all.guard.is_some()
                 && all.liquidate.is_some()
                 && !all.watch.alert.is_empty()
+        );
+    }
+
+    #[test]
+    fn an_error_does_not_quote_its_line() {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        std::fs::write(&file, "[[asset]]\nsources = [{ uri = 'http://127.0.0.1:1/?key=secret' }]").unwrap();
+        let refused = Settings::load(file.path()).unwrap_err().to_string();
+        assert!(
+            refused.contains("line 2") && refused.contains("`uri`") && !refused.contains("secret"),
+            "{refused}"
         );
     }
 
@@ -303,6 +368,12 @@ mod tests {
                 "no program",
             ),
             ("[guard]\nkey = 'k'\non_behalf_of = 'council'", "council"),
+            (
+                "[guard]\nkey = 'g'\n[[asset]]\nname = 'BTC'\nmin_sources = 1\nsources = ['okx']",
+                "add a [[quote]]",
+            ),
+            ("[[quote]]\nname = 'USDT'\nmin_sources = 1\nsources = ['okx']", "not quote in US dollars"),
+            ("[endpoints]\nkrakn = 'http://127.0.0.1:1'", "unknown variant `krakn`"),
             ("[watch]\nmetric = 'x'", "metric"),
             ("[peg]\nmax_trade = '9USDM'", "missing field `coin`"),
             ("[peg]\ncoin = 'USDC'\nmargin = 2", "unknown field `margin`"),

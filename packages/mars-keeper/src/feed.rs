@@ -1,65 +1,23 @@
 //! Reporting prices as feeders of the oracle.
 
-use std::collections::BTreeMap;
+use std::time::Duration;
 
 use cosmwasm_std::Decimal;
 use futures_util::future::join_all;
 use mars_client::amount::find_asset;
 use mars_client::list::PAGE;
 use mars_client::{Error, Result};
+use mars_types::AssetUnchecked;
 use mars_types::oracle::{ExecuteMsg, FeedsResponse, QueryMsg, Report, SourcesResponse};
-use mars_types::{Asset, AssetUnchecked};
+use tokio::time::sleep;
 
-use crate::config::AssetConfig;
-use crate::jobs::{Call, View, asset_of};
+use crate::account::Account;
+use crate::jobs::{Call, Job, View};
 use crate::node::clock;
-use crate::prices::{LastReport, Quote, agreed};
-use crate::shared::Shared;
-use crate::source::{Http, Source};
+use crate::prices::{LastReport, Quote};
+use crate::shared::{Planned, Shared};
 
-/// The price sources of all assets.
-pub struct Feed {
-    http: Http,
-    assets: Vec<AssetConfig>,
-    /// The last price by name of the asset.
-    previous: BTreeMap<String, u128>,
-}
-
-impl Feed {
-    pub fn new(assets: Vec<AssetConfig>) -> Result<Self> {
-        let http = Http::new().map_err(|error| Error::Internal(error.to_string()))?;
-        Ok(Self { http, assets, previous: BTreeMap::new() })
-    }
-
-    /// Reads the prices of all assets whose sources agree, by name.
-    pub async fn read(&mut self, shared: &Shared) -> Vec<(String, Quote)> {
-        // All at once, so that sources that hang delay a round only by one timeout.
-        let prices = join_all(self.assets.iter().map(|asset| read(&self.http, asset, shared))).await;
-        let mut quotes = vec![];
-        for (asset, price) in self.assets.iter().zip(prices) {
-            let Some(price) = price else { continue };
-            let previous = self.previous.insert(asset.name.clone(), price);
-            quotes.push((asset.name.clone(), Quote { price, previous }));
-        }
-        quotes
-    }
-
-    /// Like [`Feed::read`], but by asset, and without the prices of the round before.
-    pub async fn prices(&self, shared: &Shared) -> Result<Vec<(Asset, u128)>> {
-        let prices = join_all(self.assets.iter().map(|asset| read(&self.http, asset, shared))).await;
-        let known = self.assets.iter().zip(prices).filter_map(|(asset, price)| Some((&asset.name, price?)));
-        known.map(|(name, price)| Ok((asset_of(find_asset(name, &shared.network.assets)?), price))).collect()
-    }
-
-    /// Reads every source, all at once.
-    pub async fn read_all(&self) -> Vec<(String, Result<Decimal, String>)> {
-        let read = async |asset: &AssetConfig, source: &Source| {
-            (format!("{} from {source}", asset.name), source.read(&self.http, clock()).await)
-        };
-        let sources = self.assets.iter().flat_map(|asset| asset.sources.iter().map(move |one| (asset, one)));
-        join_all(sources.map(|(asset, source)| read(asset, source))).await
-    }
-}
+const CONFIRMATION_DELAY: Duration = Duration::from_secs(3);
 
 /// Whether the oracle accepts prices of an asset from a feeder.
 pub fn may_report(sources: &SourcesResponse, asset: &AssetUnchecked, feeder: &str) -> bool {
@@ -72,60 +30,133 @@ pub async fn sources(view: View<'_>) -> Result<SourcesResponse> {
     view.ask("oracle", &QueryMsg::Sources { start_after: None, limit: PAGE }).await
 }
 
-/// One message with all prices, as soon as one of them is due. The oracle takes all reports of a message or none, so
-/// assets for which it does not list the feeder are left out. If that is all of them, it is left to refuse them.
-pub async fn due(
-    shared: &Shared,
-    view: View<'_>,
-    feeder: &str,
-    quotes: &[(String, Quote)],
-) -> Result<Option<Call>> {
-    let sources = sources(view).await?;
-    let mut assets = vec![];
-    for (name, quote) in quotes {
-        let id = AssetUnchecked::from(find_asset(name, &view.network.assets)?);
-        let is_listed = may_report(&sources, &id, feeder);
-        shared.health.role(format!("{name} by {feeder}"), is_listed);
-        assets.push((name, quote, id, is_listed));
-    }
-    if assets.iter().any(|(.., is_listed)| *is_listed) {
-        assets.retain(|(.., is_listed)| *is_listed);
-    }
-    let mut reports = vec![];
-    let mut is_due = false;
-    for (name, quote, id, _) in assets {
-        let feeds: FeedsResponse = view.ask("oracle", &QueryMsg::Feeds { asset: id.clone() }).await?;
-        let own = feeds.feeds.iter().find(|entry| entry.feeder.as_str() == feeder);
-        let last = own.map(|entry| LastReport { price: entry.price.atomics().u128(), time: entry.time });
-        if let Some(last) = last {
-            shared.metrics.report_age(name, feeder, view.now.saturating_sub(last.time));
-            shared.health.report(format!("{name} by {feeder}"), last.time);
-        }
-        if !quote.is_confirmed(last) {
-            continue;
-        }
-        is_due |= last.is_none_or(|last| last.is_due(quote.price, shared.chain_time()));
-        // A report must be later than the last one.
-        if last.is_none_or(|last| last.time < view.now) {
-            reports.push(Report { asset: id, price: Decimal::new(quote.price.into()), time: view.now });
-        }
-    }
-    if !is_due || reports.is_empty() {
-        return Ok(None);
-    }
-    let why = if reports.len() == 1 { "1 price".into() } else { format!("{} prices", reports.len()) };
-    Ok(Some(Call::new("oracle", &ExecuteMsg::Feed { reports }, why)?))
+/// The keeper's prices beside the reports that the oracle has. All feeders share its queries.
+pub struct Round {
+    sources: SourcesResponse,
+    assets: Vec<Entry>,
+    /// Time of the block.
+    now: u64,
 }
 
-/// The price of an asset on which enough sources agree, in units of 10^-18 US dollars.
-async fn read(http: &Http, asset: &AssetConfig, shared: &Shared) -> Option<u128> {
-    let answers = join_all(asset.sources.iter().map(|source| source.read(http, clock()))).await;
-    let mut prices = vec![];
-    for (source, answer) in asset.sources.iter().zip(answers) {
-        let read = answer.ok();
-        shared.metrics.source(&asset.name, &source.to_string(), read);
-        shared.health.source(format!("{} from {source}", asset.name), read.is_some(), clock());
-        prices.extend(read.map(|price| price.atomics().u128()));
+struct Entry {
+    name: String,
+    id: AssetUnchecked,
+    /// None if the sources give no price.
+    quote: Option<Quote>,
+    /// None if the asset has no feeders.
+    feeds: Option<FeedsResponse>,
+}
+
+impl Entry {
+    fn last_report(&self, feeder: &str) -> Option<LastReport> {
+        let own = self.feeds.as_ref()?.feeds.iter().find(|entry| entry.feeder.as_str() == feeder)?;
+        Some(LastReport { price: own.price.atomics().u128(), time: own.time })
     }
-    agreed(&prices, asset.min_sources)
+
+    /// The price that the feeder can report.
+    fn price(&self, feeder: &str) -> Option<u128> {
+        self.quote.filter(|quote| quote.is_confirmed(self.last_report(feeder))).map(|quote| quote.price)
+    }
+}
+
+impl Round {
+    pub async fn read(shared: &Shared) -> Result<Self> {
+        let quotes = shared.markets.quotes(shared).await;
+        let (chain, status) = shared.node().await?;
+        let view = shared.view(&chain, status.block_time);
+        let sources = sources(view).await?;
+        let fed = sources.sources.iter().filter(|entry| entry.source.feeders().is_some());
+        let fed: Vec<AssetUnchecked> = fed.map(|entry| entry.asset.clone().into()).collect();
+        let mut assets = vec![];
+        for name in shared.markets.names() {
+            let id = AssetUnchecked::from(find_asset(name, &view.network.assets)?);
+            let query = QueryMsg::Feeds { asset: id.clone() };
+            let feeds = if fed.contains(&id) { Some(view.ask("oracle", &query).await?) } else { None };
+            let quote = quotes.iter().find(|(of, _)| of == name).map(|(_, quote)| *quote);
+            assets.push(Entry { name: name.into(), id, quote, feeds });
+        }
+        Ok(Self { sources, assets, now: view.now })
+    }
+
+    /// Whether a price needs a second round before the feeder can report it.
+    fn has_jump(&self, feeder: &str) -> bool {
+        self.assets.iter().any(|asset| asset.quote.is_some() && asset.price(feeder).is_none())
+    }
+
+    /// The assets for which the feeder has no price to report.
+    fn unpriced(&self, feeder: &str) -> Vec<&str> {
+        self.assets
+            .iter()
+            .filter(|asset| asset.price(feeder).is_none())
+            .map(|asset| asset.name.as_str())
+            .collect()
+    }
+
+    /// One message with all prices, as soon as one of them is due. The oracle takes all reports of a message or none,
+    /// so assets for which it does not list the feeder are left out. If that is all of them, it is left to refuse them.
+    pub fn due(&self, shared: &Shared, feeder: &str) -> Result<Option<Call>> {
+        let is_listed = |asset: &Entry| may_report(&self.sources, &asset.id, feeder);
+        let is_feeder = self.assets.iter().any(is_listed);
+        let mut reports = vec![];
+        let mut is_due = false;
+        for asset in &self.assets {
+            let (about, last) = (format!("{} by {feeder}", asset.name), asset.last_report(feeder));
+            shared.health.report(about.clone(), last.map(|last| last.time), clock());
+            shared.health.role(about, is_listed(asset));
+            if let Some(last) = last {
+                shared.metrics.report_age(&asset.name, feeder, self.now.saturating_sub(last.time));
+            }
+            let Some(price) = asset.price(feeder).filter(|_| is_listed(asset) || !is_feeder) else {
+                continue;
+            };
+            is_due |= last.is_none_or(|last| last.is_due(price, shared.chain_time()));
+            // A report must be later than the last one.
+            if last.is_none_or(|last| last.time < self.now) {
+                reports.push(Report {
+                    asset: asset.id.clone(),
+                    price: Decimal::new(price.into()),
+                    time: self.now,
+                });
+            }
+        }
+        if !is_due || reports.is_empty() {
+            return Ok(None);
+        }
+        let why = if reports.len() == 1 { "1 price".into() } else { format!("{} prices", reports.len()) };
+        Ok(Some(Call::new("oracle", &ExecuteMsg::Feed { reports }, why)?))
+    }
+
+    /// Sends the reports that are due, for all feeders at once.
+    pub async fn report(&self, shared: &Shared, feeders: &mut [Account]) -> Vec<Result<Planned>> {
+        let report = async |feeder: &mut Account| match self.due(shared, feeder.address.as_ref())? {
+            Some(call) => shared.send(&shared.chain, feeder, Job::Feed, &call, self.now).await.map(Some),
+            None => Ok(None),
+        };
+        join_all(feeders.iter_mut().map(report)).await.into_iter().filter_map(Result::transpose).collect()
+    }
+}
+
+/// Reads a round for a keeper that does not keep running, and a second one if a price has jumped.
+pub async fn confirmed_round(shared: &Shared, feeders: &[Account]) -> Result<Round> {
+    let round = Round::read(shared).await?;
+    if !feeders.iter().any(|feeder| round.has_jump(feeder.address.as_ref())) {
+        return Ok(round);
+    }
+    sleep(CONFIRMATION_DELAY).await;
+    shared.markets.forget().await;
+    Round::read(shared).await
+}
+
+/// Reports what is due now. It is an error if nothing is reported while a price is missing.
+pub async fn once(shared: &Shared, feeders: &mut [Account]) -> Result<Vec<Result<Planned>>> {
+    let round = confirmed_round(shared, feeders).await?;
+    let done = round.report(shared, feeders).await;
+    let mut unpriced = feeders.iter().map(|feeder| round.unpriced(feeder.address.as_ref()));
+    match unpriced.find(|names| !names.is_empty()) {
+        Some(names) if done.is_empty() => Err(Error::NotFound(format!(
+            "nothing was reported: the sources confirm no price of {}",
+            names.join(", ")
+        ))),
+        _ => Ok(done),
+    }
 }

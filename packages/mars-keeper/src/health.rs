@@ -1,4 +1,4 @@
-//! Price sources that do not respond, and feeders that do not report.
+//! Sources and assets without a price, and feeders that do not report.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -7,33 +7,65 @@ use crate::alerts::Alert;
 
 /// Seconds without a price from a source.
 const MAX_SILENCE: u64 = 300;
+/// Seconds without a price on which the sources of an asset agree.
+const MAX_UNPRICED: u64 = 60;
 /// Seconds since the last report of an asset.
 const MAX_REPORT_AGE: u64 = 90;
 
 /// Updated by the loop for prices, and read by the one for alerts.
 #[derive(Debug, Default)]
 pub struct Health {
-    /// Sources that do not respond, with the time of the first failure.
-    silent: RefCell<BTreeMap<String, u64>>,
+    sources: Outages,
+    prices: Outages,
     /// Time of the last report by asset and feeder.
     reports: RefCell<BTreeMap<String, u64>>,
     /// Assets and feeders whose reports the oracle does not accept.
     unlisted: RefCell<BTreeSet<String>>,
 }
 
-impl Health {
-    pub fn source(&self, name: String, works: bool, now: u64) {
-        let mut silent = self.silent.borrow_mut();
-        match works {
-            true => drop(silent.remove(&name)),
-            false => {
-                silent.entry(name).or_insert(now);
-            }
-        }
+/// What has no price, with the time of the first failure and the latest cause.
+#[derive(Debug, Default)]
+struct Outages(RefCell<BTreeMap<String, (u64, String)>>);
+
+impl Outages {
+    /// Returns a line for the log if an outage begins, ends, or gets another cause.
+    fn note(&self, name: String, cause: Option<String>, now: u64) -> Option<String> {
+        let mut all = self.0.borrow_mut();
+        let before = all.remove(&name);
+        let Some(cause) = cause else { return before.map(|_| format!("{name}: there is a price again")) };
+        // Ages and prices in a cause change all the time.
+        let words = |text: &str| text.replace(|c: char| !c.is_alphabetic(), "");
+        let is_news = before.as_ref().is_none_or(|(_, known)| words(known) != words(&cause));
+        let line = is_news.then(|| format!("{name}: no price: {cause}"));
+        all.insert(name, (before.map_or(now, |(since, _)| since), cause));
+        line
     }
 
-    pub fn report(&self, name: String, time: u64) {
-        self.reports.borrow_mut().insert(name, time);
+    fn alerts(&self, kind: &'static str, max: u64, now: u64) -> Vec<Alert> {
+        let alert = |(name, (since, cause)): (&String, &(u64, String))| {
+            let age = now.saturating_sub(*since);
+            (age > max).then(|| Alert::new(kind, name, format!("no price for {age} s: {cause}")))
+        };
+        self.0.borrow().iter().filter_map(alert).collect()
+    }
+}
+
+impl Health {
+    /// Notes why a source gives no price, or that it does. Returns a line for the log if that is news.
+    pub fn source(&self, name: String, cause: Option<String>, now: u64) -> Option<String> {
+        self.sources.note(name, cause, now)
+    }
+
+    /// Like [`Health::source`], for all sources of an asset together.
+    pub fn price(&self, name: String, cause: Option<String>, now: u64) -> Option<String> {
+        self.prices.note(name, cause, now)
+    }
+
+    /// Without a report, the time counts from when that was first seen.
+    pub fn report(&self, name: String, time: Option<u64>, now: u64) {
+        let mut reports = self.reports.borrow_mut();
+        let known = reports.entry(name).or_insert(now);
+        *known = time.unwrap_or(*known);
     }
 
     pub fn role(&self, name: String, is_listed: bool) {
@@ -47,19 +79,17 @@ impl Health {
 
     pub fn alerts(&self, now: u64) -> Vec<Alert> {
         let age = |since: u64| now.saturating_sub(since);
-        let (silent, reports) = (self.silent.borrow(), self.reports.borrow());
-        let silent = silent.iter().filter(|(_, since)| age(**since) > MAX_SILENCE);
-        let silent = silent.map(|(source, since)| {
-            Alert::new("source", source, format!("it has given no price for {} s", age(*since)))
-        });
+        let silent = self.sources.alerts("source", MAX_SILENCE, now).into_iter();
+        let unpriced = self.prices.alerts("price", MAX_UNPRICED, now);
+        let reports = self.reports.borrow();
         let reports = reports.iter().filter(|(_, time)| age(**time) > MAX_REPORT_AGE);
         let reports = reports.map(|(asset, time)| {
-            Alert::new("report", asset, format!("the last report is {} s old", age(*time)))
+            Alert::new("report", asset, format!("there has been no report for {} s", age(*time)))
         });
         let unlisted = self.unlisted.borrow();
         let unlisted =
             unlisted.iter().map(|name| Alert::new("role", name, "the oracle does not list this feeder"));
-        silent.chain(reports).chain(unlisted).collect()
+        silent.chain(unpriced).chain(reports).chain(unlisted).collect()
     }
 }
 
@@ -71,19 +101,20 @@ mod tests {
     fn silence_counts_from_its_beginning() {
         let health = Health::default();
         for now in [100, 200, 400] {
-            health.source("BTC from a".into(), false, now);
+            let logged = health.source("BTC from a".into(), Some(format!("{now} s old")), now);
+            assert_eq!(logged.is_some(), now == 100);
         }
         assert_eq!(health.alerts(400), []);
-        assert_eq!(health.alerts(401)[0].about, "BTC from a");
-        health.source("BTC from a".into(), true, 402);
-        health.source("BTC from a".into(), false, 403);
+        assert_eq!(health.alerts(401), [Alert::new("source", "BTC from a", "no price for 301 s: 400 s old")]);
+        health.source("BTC from a".into(), None, 402);
+        health.source("BTC from a".into(), Some("down".into()), 403);
         assert_eq!(health.alerts(403), []);
     }
 
     #[test]
     fn a_feeder_that_lost_its_role_is_not_called_late() {
         let health = Health::default();
-        health.report("XMS by mars1a".into(), 1_000);
+        health.report("XMS by mars1a".into(), Some(1_000), 1_010);
         health.role("XMS by mars1a".into(), false);
         assert_eq!(health.alerts(2_000).iter().map(|alert| alert.kind).collect::<Vec<_>>(), ["role"]);
         health.role("XMS by mars1a".into(), true);
@@ -93,7 +124,10 @@ mod tests {
     #[test]
     fn a_report_is_old_after_ninety_seconds() {
         let health = Health::default();
-        health.report("XMS by mars1a".into(), 1_000);
+        health.report("XMS by mars1a".into(), Some(1_000), 1_010);
+        health.report("BTC by mars1a".into(), None, 1_000);
+        health.report("BTC by mars1a".into(), None, 1_080);
+        assert_eq!(health.alerts(1_091).len(), 2, "also one that was never made");
         assert_eq!(health.alerts(1_090), []);
         assert_eq!(health.alerts(1_091)[0].kind, "report");
     }

@@ -232,8 +232,8 @@ impl Job {
     pub(crate) async fn due(self, shared: &Shared, view: View<'_>, payer: &str) -> Result<Vec<Call>> {
         match self {
             Self::Feed => Ok(vec![]),
-            Self::Guard => match &shared.guard {
-                Some(sources) => guard::due(view, &sources.prices(shared).await?).await,
+            Self::Guard => match &shared.config.guard {
+                Some(_) => guard::due(view, &shared.markets.prices(shared).await?).await,
                 None => Ok(vec![]),
             },
             Self::Unwind => unwind::due(view).await,

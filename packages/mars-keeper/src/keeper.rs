@@ -4,28 +4,24 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use futures_util::future::join_all;
 use mars_client::chain::{Chain, Status};
 use mars_client::keyring::Key;
 use mars_client::network::Network;
 use mars_client::{Error, Result};
-use tokio::time::{Instant, MissedTickBehavior, interval};
+use tokio::time::{MissedTickBehavior, interval};
 
 use crate::account::Account;
 use crate::alerts::{Alert, Alerts};
 use crate::config::{Config, Settings};
-use crate::feed::{self, Feed};
+use crate::feed::{self, Round};
 use crate::jobs::Job;
 use crate::node;
-use crate::prices::Quote;
 pub use crate::shared::Planned;
 use crate::shared::Shared;
 use crate::turns::Turns;
 use crate::watch::{self, Watch};
 
-/// How often prices are read.
-const PRICE_PERIOD: Duration = Duration::from_secs(10);
-/// How often it is checked whether they must be reported.
+/// How often it is checked whether prices must be reported.
 const REPORT_PERIOD: Duration = Duration::from_secs(3);
 /// How often due jobs are looked for.
 const JOB_PERIOD: Duration = Duration::from_secs(10);
@@ -48,7 +44,6 @@ pub struct Keeper {
     shared: Shared,
     payer: Account,
     feeders: Vec<Account>,
-    feed: Feed,
     guardian: Option<Account>,
     turns: Turns,
     watch: Watch,
@@ -67,7 +62,6 @@ impl Keeper {
         keys: &Keys,
         log: Box<dyn Fn(&str)>,
     ) -> Result<Self> {
-        let feed = Feed::new(settings.config.assets.clone())?;
         let granter = settings.guard_on_behalf_of.clone();
         let shared = Shared::new(settings, network, log)?;
         let account = |name: &str| {
@@ -82,12 +76,17 @@ impl Keeper {
         let guardian = shared.config.guard.as_ref().map(|guard| account(&guard.key)).transpose()?;
         let guardian = guardian.map(|account| account.on_behalf_of(granter));
         let (turns, watch) = (Turns::default(), Watch::default());
-        Ok(Self { shared, payer, feeders, feed, guardian, turns, watch })
+        Ok(Self { shared, payer, feeders, guardian, turns, watch })
+    }
+
+    /// The coin in which it pays fees.
+    pub fn fee_denom(&self) -> &str {
+        &self.shared.config.chain.max_gas_price.denom
     }
 
     /// Does these jobs whenever they are due, and never returns.
     pub async fn run(&mut self, jobs: &[Job]) {
-        let Self { shared, payer, feeders, feed, guardian, turns, watch } = self;
+        let Self { shared, payer, feeders, guardian, turns, watch } = self;
         let shared = &*shared;
         let addresses: Vec<String> = std::iter::once(&*payer)
             .chain(&*feeders)
@@ -96,16 +95,13 @@ impl Keeper {
             .collect();
         let prices = async {
             let mut ticks = ticks(REPORT_PERIOD);
-            let (mut quotes, mut read) = (vec![], None::<Instant>);
             while jobs.contains(&Job::Feed) && !feeders.is_empty() {
                 ticks.tick().await;
-                if read.is_none_or(|read| read.elapsed() >= PRICE_PERIOD) {
-                    (quotes, read) = (feed.read(shared).await, Some(Instant::now()));
-                }
-                let reports = feeders.iter_mut().map(|feeder| report(shared, feeder, &quotes));
-                for done in join_all(reports).await.into_iter().filter_map(Result::transpose) {
-                    log_result(shared, Job::Feed, &done);
-                }
+                let done = match Round::read(shared).await {
+                    Ok(round) => round.report(shared, feeders).await,
+                    Err(error) => vec![Err(error)],
+                };
+                done.iter().for_each(|done| log_result(shared, Job::Feed, done));
             }
         };
         let calls = async {
@@ -139,20 +135,20 @@ impl Keeper {
     /// Does what is due now, without waiting for other keepers. If a call fails, the others are still made: then all
     /// of them are logged, and the first error is returned.
     pub async fn once(&mut self, jobs: &[Job]) -> Result<Vec<Planned>> {
-        let Self { shared, payer, feeders, feed, guardian, .. } = self;
+        let Self { shared, payer, feeders, guardian, .. } = self;
+        if jobs == [Job::Feed] && feeders.is_empty() {
+            return Err(Error::Config("nothing was reported: the keeper file has no feed.keys".into()));
+        }
         shared.node().await?;
+        shared.markets.forget().await;
         let mut results = vec![];
         for job in jobs {
-            if *job == Job::Feed {
-                let quotes = feed.read(shared).await;
-                for feeder in feeders.iter_mut() {
-                    results
-                        .extend(report(shared, feeder, &quotes).await.transpose().map(|done| (*job, done)));
-                }
-            } else {
-                let done = run_job(shared, payer, guardian.as_mut(), None, *job).await;
-                results.extend(done.into_iter().map(|done| (*job, done)));
-            }
+            let done = match job {
+                Job::Feed if feeders.is_empty() => continue,
+                Job::Feed => feed::once(shared, feeders).await.unwrap_or_else(|error| vec![Err(error)]),
+                _ => run_job(shared, payer, guardian.as_mut(), None, *job).await,
+            };
+            results.extend(done.into_iter().map(|done| (*job, done)));
         }
         if results.len() > 1 && results.iter().any(|(_, done)| done.is_err()) {
             results.iter().for_each(|(job, done)| log_result(shared, *job, done));
@@ -164,11 +160,13 @@ impl Keeper {
     pub async fn plan(&mut self) -> Result<Vec<Planned>> {
         let (chain, status) = self.shared.node().await?;
         let mut planned = vec![];
-        let quotes = self.feed.read(&self.shared).await;
-        for feeder in &self.feeders {
-            let view = self.shared.view(&chain, status.block_time);
-            if let Some(call) = feed::due(&self.shared, view, feeder.address.as_ref(), &quotes).await? {
-                planned.extend(self.shared.plan(&chain, feeder, Job::Feed, &call).await?);
+        self.shared.markets.forget().await;
+        if !self.feeders.is_empty() {
+            let round = feed::confirmed_round(&self.shared, &self.feeders).await?;
+            for feeder in &self.feeders {
+                if let Some(call) = round.due(&self.shared, feeder.address.as_ref())? {
+                    planned.extend(self.shared.plan(&chain, feeder, Job::Feed, &call).await?);
+                }
             }
         }
         for job in Job::ALL {
@@ -187,7 +185,7 @@ impl Keeper {
         let mut accounts: Vec<(&str, &str)> = vec![("key", self.payer.address.as_ref())];
         accounts.extend(self.feeders.iter().map(|feeder| ("feeder", feeder.address.as_ref())));
         accounts.extend(self.guardian.iter().map(|guardian| ("guardian", guardian.address.as_ref())));
-        crate::check::check(&self.shared, &self.feed, &accounts, self.guardian.as_ref()).await
+        crate::check::check(&self.shared, &accounts, self.guardian.as_ref()).await
     }
 }
 
@@ -202,19 +200,6 @@ fn log_result(shared: &Shared, job: Job, done: &Result<Planned>) {
         Ok(Planned { why, txhash, .. }) => format!("{job}: {why}: {}", txhash.as_deref().unwrap_or_default()),
         Err(error) => format!("{job}: {error}"),
     });
-}
-
-async fn report(
-    shared: &Shared,
-    feeder: &mut Account,
-    quotes: &[(String, Quote)],
-) -> Result<Option<Planned>> {
-    let (chain, status) = shared.node().await?;
-    let view = shared.view(&chain, status.block_time);
-    let Some(call) = feed::due(shared, view, feeder.address.as_ref(), quotes).await? else {
-        return Ok(None);
-    };
-    Ok(Some(shared.send(&chain, feeder, Job::Feed, &call, status.block_time).await?))
 }
 
 /// Does a job if it is due and, with `turns`, if it is this keeper's turn. Returns the result of each call.
@@ -279,9 +264,12 @@ async fn run_round(
 async fn send_alerts(shared: &Shared, mut check: impl AsyncFnMut() -> Vec<Alert>) {
     let mut alerts = Alerts::new(shared.config.watch.alert.clone());
     let mut ticks = ticks(WATCH_PERIOD);
+    let mut active = vec![];
     loop {
         ticks.tick().await;
         let found = check().await;
+        shared.metrics.alerts(&active, &found);
+        active.clone_from(&found);
         for alert in alerts.due(node::clock(), found) {
             shared.log(&format!("alert: {} {}: {}", alert.kind, alert.about, alert.text));
             if let Err(error) = alerts.send(&alert).await {

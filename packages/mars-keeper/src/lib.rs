@@ -2,18 +2,20 @@
 //!
 //! It reports prices, closes epochs, settles the redemption queue, collects fees, adds liquidity and holds the
 //! peg. It stores nothing: what is due follows from the chain, so it can be restarted at any time, and several keepers can run for
-//! the same protocol. Transactions expire after three blocks, so none is executed twice.
+//! the same protocol. Transactions expire after about 15 seconds, so none is executed twice.
 
 mod account;
 mod alerts;
 mod check;
 pub mod config;
+mod environment;
 mod feed;
 mod foreign;
 mod health;
 mod jobs;
 mod keeper;
 mod loans;
+mod markets;
 mod metrics;
 mod node;
 pub mod price_list;

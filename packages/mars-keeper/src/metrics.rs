@@ -11,6 +11,7 @@ use mars_client::{Error, Result};
 use prometheus::{GaugeVec, IntCounterVec, IntGauge, IntGaugeVec, Opts, Registry, TextEncoder};
 use tokio::net::TcpListener;
 
+use crate::alerts::Alert;
 use crate::jobs::Job;
 
 #[derive(Clone)]
@@ -22,6 +23,7 @@ pub struct Metrics {
     prices: GaugeVec,
     silent: IntGaugeVec,
     report_age: IntGaugeVec,
+    alerts: IntGaugeVec,
     pub lag: IntGauge,
     balance: IntGaugeVec,
     client_seconds: IntGaugeVec,
@@ -62,6 +64,7 @@ impl Metrics {
             earned: counters("earned_total", "Rewards received, uusdm.", &["job"])?,
             silent: gauges("source_silent", "1 while a source does not respond.", &["asset", "source"])?,
             report_age: gauges("report_age_seconds", "Age of the latest report.", &["asset", "feeder"])?,
+            alerts: gauges("alert", "1 while an alert lasts.", &["kind", "about"])?,
             lag: gauge("lag_seconds", "Age of the latest block.")?,
             balance: gauges("balance", "Fee coins of each key, in base units.", &["key"])?,
             client_seconds: gauges("client_expires_seconds", "Time until a client expires.", &["client"])?,
@@ -83,8 +86,20 @@ impl Metrics {
 
     pub fn source(&self, asset: &str, source: &str, price: Option<Decimal>) {
         self.silent.with_label_values(&[asset, source]).set(i64::from(price.is_none()));
-        if let Some(price) = price.and_then(|price| price.to_string().parse().ok()) {
-            self.prices.with_label_values(&[asset, source]).set(price);
+        match price.and_then(|price| price.to_string().parse().ok()) {
+            Some(price) => self.prices.with_label_values(&[asset, source]).set(price),
+            None => drop(self.prices.remove_label_values(&[asset, source])),
+        }
+    }
+
+    /// Replaces the alerts of a check's last round.
+    pub fn alerts(&self, before: &[Alert], now: &[Alert]) {
+        for alert in before {
+            // It fails only for an alert that was listed twice.
+            let _ = self.alerts.remove_label_values(&[alert.kind, &alert.about]);
+        }
+        for alert in now {
+            self.alerts.with_label_values(&[alert.kind, &alert.about]).set(1);
         }
     }
 
@@ -129,6 +144,26 @@ pub fn signed(number: u64) -> i64 {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn alert_rules_and_dashboard_use_only_metrics_that_exist() {
+        let metrics = Metrics::new().unwrap();
+        metrics.call(Job::Poke, "done");
+        metrics.paid(Job::Poke, Uint128::one(), Uint128::one());
+        metrics.source("BTC", "sh", Some(Decimal::one()));
+        metrics.report_age("BTC", "mars1a", 1);
+        metrics.balance("mars1a", Uint128::one());
+        metrics.client("07-tendermint-0", 1);
+        metrics.alerts(&[], &[Alert::new("node", "chain", "")]);
+        let text = metrics.text().unwrap();
+        let dashboard = include_str!("../../../deploy/monitoring/dashboard.json");
+        serde_json::from_str::<serde_json::Value>(dashboard).unwrap();
+        let files = [dashboard, include_str!("../../../deploy/monitoring/alerts.yml")].concat();
+        let words = files.split(|c: char| !c.is_ascii_lowercase() && c != '_');
+        for name in words.filter(|word| word.starts_with("mars_keeper_")) {
+            assert!(text.contains(&format!("# TYPE {name} ")), "{name}");
+        }
+    }
 
     #[test]
     fn metrics_have_the_prefix_of_the_keeper() {

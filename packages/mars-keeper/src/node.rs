@@ -1,9 +1,8 @@
-//! Selects a node that is up to date.
+//! The time of the chain, and whether a node keeps up with it.
 
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
-use mars_client::chain::{Chain, Status};
-use mars_client::{Error, Result};
+use mars_client::chain::Status;
 
 /// Seconds since 1970 by the clock of this machine.
 pub fn clock() -> u64 {
@@ -33,19 +32,6 @@ impl BlockClock {
     pub fn now(&self) -> u64 {
         self.block_time.saturating_add(self.seen.elapsed().as_secs())
     }
-}
-
-/// Returns the first node that is up to date, with its status.
-pub async fn choose(nodes: &[Chain], chain_id: &str, max_age: Duration) -> Result<(Chain, Status)> {
-    let mut reasons = Vec::new();
-    for chain in nodes {
-        let found = chain.status().await.map_err(|error| error.to_string());
-        match found.and_then(|status| check(&status, chain_id, max_age, clock()).map(|()| status)) {
-            Ok(status) => return Ok((chain.clone(), status)),
-            Err(reason) => reasons.push(format!("{}: {reason}", chain.node())),
-        }
-    }
-    Err(Error::Unreachable { node: "any node".into(), reason: reasons.join("; ") })
 }
 
 /// Checks that a node follows the chain.

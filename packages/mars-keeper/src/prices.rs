@@ -50,7 +50,7 @@ impl Quote {
     }
 }
 
-fn is_beyond(price: u128, reference: u128, bps: u128) -> bool {
+pub fn is_beyond(price: u128, reference: u128, bps: u128) -> bool {
     deviates(price, reference, bps).unwrap_or(true)
 }
 

@@ -6,28 +6,30 @@ use cosmwasm_std::{Decimal, Uint128};
 use mars_client::amount::Amount;
 use mars_client::chain::{Chain, Status};
 use mars_client::network::{GasPrice, Network};
-use mars_client::{Error, Result};
+use mars_client::{Error, Kind, Result, http};
 
 use crate::account::Account;
 use crate::config::{Config, Settings};
-use crate::feed::Feed;
+use crate::environment;
 use crate::health::Health;
 use crate::jobs::{Call, Job, View, is_worth, peg};
+use crate::markets::Markets;
 use crate::metrics::Metrics;
 use crate::node::{self, BlockClock};
 
 pub struct Shared {
     pub config: Config,
     pub network: Network,
-    pub nodes: Vec<Chain>,
+    /// The addresses behind `chain`.
+    pub nodes: Vec<String>,
+    pub chain: Chain,
+    pub markets: Markets,
     pub metrics: Metrics,
     pub health: Health,
     /// In base units of the fee coin.
     pub max_daily_spend: Uint128,
     /// Maximum size of one payment for a loan, uusdm; none: no loans are liquidated.
     pub max_usdm: Option<Uint128>,
-    /// The sources that the guard compares with the oracle; none: nothing is paused.
-    pub guard: Option<Feed>,
     /// None: the keeper does not trade.
     pub peg: Option<peg::Limits>,
     fee_decimals: u32,
@@ -50,13 +52,11 @@ pub struct Planned {
 
 impl Shared {
     pub fn new(settings: Settings, network: Network, log: Box<dyn Fn(&str)>) -> Result<Self> {
+        let markets = Markets::new(&settings, &network)?;
         let Settings { config, peg, .. } = settings;
-        let nodes = match config.chain.nodes.as_slice() {
-            [] => vec![Chain::new(
-                network.rpc().ok_or_else(|| Error::Config("there is no node; set chain.nodes".into()))?,
-            )?],
-            nodes => nodes.iter().map(|node| Chain::new(node)).collect::<Result<_>>()?,
-        };
+        let nodes = nodes(&config, &network)?;
+        let addresses: Vec<&str> = nodes.iter().map(String::as_str).collect();
+        let chain = Chain::with_nodes(&addresses, Some(&network.chain_id))?;
         let spend = Amount::parse(&config.chain.max_daily_spend, &network.assets)?;
         if spend.asset.base != config.chain.max_gas_price.denom {
             let denom = &config.chain.max_gas_price.denom;
@@ -64,18 +64,18 @@ impl Shared {
         }
         let max_usdm = config.liquidate.as_ref().map(|liquidate| &liquidate.max_usdm);
         let max_usdm = max_usdm.map(|text| usdm("liquidate.max_usdm", text, &network)).transpose()?;
-        let guard = config.guard.as_ref().map(|_| Feed::new(config.assets.clone())).transpose()?;
         let peg = peg.map(|peg| peg::Limits::new(&peg, &network)).transpose()?;
         let (max_daily_spend, fee_decimals) = (spend.value, spend.asset.decimals());
         Ok(Self {
             config,
             network,
             nodes,
+            chain,
+            markets,
             metrics: Metrics::new()?,
             health: Health::default(),
             max_daily_spend,
             max_usdm,
-            guard,
             peg,
             fee_decimals,
             clock: Mutex::new(BlockClock::new()),
@@ -89,16 +89,23 @@ impl Shared {
 
     /// The usual gas price of the network, and the maximum of the operator.
     pub fn gas_prices(&self) -> Result<[GasPrice; 2]> {
-        let token = self.network.fees.fee_tokens.first();
-        let token = token.ok_or_else(|| Error::Config("the network file has no fees.fee_tokens".into()))?;
+        let denom = &self.config.chain.max_gas_price.denom;
+        let token =
+            self.network.fees.fee_tokens.iter().find(|token| token.denom == *denom).ok_or_else(|| {
+                Error::Config(format!(
+                    "max_gas_price is in {denom}, which is not among the network's fees.fee_tokens"
+                ))
+            })?;
         Ok([token.gas_price()?, self.config.chain.max_gas_price.clone()])
     }
 
-    /// Selects a node that is up to date.
+    /// The chain with the status of its best node, if that is up to date.
     pub async fn node(&self) -> Result<(Chain, Status)> {
-        let (chain, status) =
-            node::choose(&self.nodes, &self.network.chain_id, self.config.chain.max_block_age).await?;
+        let chain = self.chain.clone();
+        let status = chain.status().await?;
         self.metrics.lag.set(crate::metrics::signed(node::clock().saturating_sub(status.block_time)));
+        node::check(&status, &self.network.chain_id, self.config.chain.max_block_age, node::clock())
+            .map_err(|reason| Error::Unreachable { node: http::redact(chain.node()), reason })?;
         self.clock.lock().unwrap_or_else(PoisonError::into_inner).update(status.block_time);
         Ok((chain, status))
     }
@@ -149,11 +156,32 @@ impl Shared {
         let times = if job == Job::Feed { 2u128 } else { 1 };
         let limit = self.max_daily_spend.saturating_mul(times.into());
         let sent = account.send(chain, &messages, limit, now).await;
-        self.metrics.call(job, if sent.is_ok() { "done" } else { "failed" });
+        let result = match sent.as_ref().map_err(Error::kind) {
+            Ok(_) => "done",
+            Err(Kind::TimedOut) => "unknown",
+            Err(_) => "failed",
+        };
+        self.metrics.call(job, result);
         let (tx, fee) = sent?;
         self.metrics.paid(job, fee, call.reward);
         let txhash = Some(tx.txhash);
         Ok(Planned { job, why: call.why.clone(), fee, reward: call.reward, txhash })
+    }
+}
+
+/// The addresses of the keeper file, or else those of the network file.
+fn nodes(config: &Config, network: &Network) -> Result<Vec<String>> {
+    let checked = |(node, number): (&String, usize)| {
+        let wrong = |why: &str| format!("address {number} of chain.nodes: {why}");
+        let node = environment::expand(node).map_err(|why| Error::Config(wrong(&why)))?;
+        // The client's error would quote the address with its key.
+        Chain::new(&node).map_err(|_| Error::Usage(wrong("expected one like http://127.0.0.1:26657")))?;
+        Ok(node)
+    };
+    match config.chain.nodes.as_slice() {
+        [] if network.rpc().is_none() => Err(Error::Config("there is no node; set chain.nodes".into())),
+        [] => Ok(network.rpcs().into_iter().map(Into::into).collect()),
+        nodes => nodes.iter().zip(1..).map(checked).collect(),
     }
 }
 

@@ -81,7 +81,7 @@ impl Site {
         if is_page {
             set(header::CONTENT_SECURITY_POLICY, &security_policy(&network));
             // The browser connects to the node while it loads the scripts.
-            if let Some(node) = node_origin(&network) {
+            if let Some(node) = network.rpc().and_then(origin) {
                 set(header::LINK, &format!("<{node}>; rel=preconnect; crossorigin"));
             }
         }
@@ -89,15 +89,16 @@ impl Site {
     }
 }
 
-fn node_origin(network: &Network) -> Option<String> {
-    Some(Url::parse(network.rpc()?).ok()?.origin().ascii_serialization())
+fn origin(address: &str) -> Option<String> {
+    Some(Url::parse(address).ok()?.origin().ascii_serialization())
 }
 
 /// Allows only the app's own files, pictures from the chain, and connections to the nodes of the network file.
 fn security_policy(network: &Network) -> String {
     let nodes: String = std::iter::once(network)
         .chain(&network.mars.chains)
-        .filter_map(node_origin)
+        .flat_map(Network::rpcs)
+        .filter_map(origin)
         .map(|http| format!(" {http} {}", http.replacen("http", "ws", 1)))
         .collect();
     format!(
@@ -156,6 +157,8 @@ mod tests {
         assert!(security_policy(&network).contains(
             "connect-src 'self' http://127.0.0.1:1 ws://127.0.0.1:1 http://127.0.0.1:2 ws://127.0.0.1:2;"
         ));
+        network.apis.rpc.push(Api { address: "http://127.0.0.1:3".into(), other: Map::new() });
+        assert!(security_policy(&network).contains(" http://127.0.0.1:3 ws://127.0.0.1:3 "));
     }
 
     #[test]

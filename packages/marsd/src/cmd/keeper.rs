@@ -23,9 +23,13 @@ impl Keeper {
             Self::Run(jobs) => run(context, jobs).await,
             Self::Once(jobs) => {
                 let list = jobs.list().to_vec();
-                Ok(calls(context, &open(jobs.file)?.once(&list).await?))
+                let mut keeper = open(jobs.file)?;
+                Ok(calls(context, &keeper.once(&list).await?, keeper.fee_denom()))
             }
-            Self::Plan(file) => Ok(calls(context, &open(file)?.plan().await?)),
+            Self::Plan(file) => {
+                let mut keeper = open(file)?;
+                Ok(calls(context, &keeper.plan().await?, keeper.fee_denom()))
+            }
             Self::Check(file) => findings(&open(file)?.check().await?),
         }
     }
@@ -54,7 +58,11 @@ async fn run(context: &Context, jobs: Jobs) -> Outcome {
 }
 
 fn open(context: &Context, path: &Path) -> Result<Running, Failure> {
-    with_settings(context, Settings::load(path)?, Box::new(|text| say(text)))
+    let mut settings = Settings::load(path)?;
+    if settings.config.chain.nodes.is_empty() {
+        settings.config.chain.nodes.extend(context.globals.node.clone());
+    }
+    with_settings(context, settings, Box::new(|text| say(text)))
 }
 
 /// Opens the keys that the settings name, and creates the keeper.
@@ -74,15 +82,13 @@ pub fn with_settings(
     Ok(Running::with_settings(settings, network, &keys, log)?)
 }
 
-fn calls(context: &Context, calls: &[Planned]) -> Output {
+fn calls(context: &Context, calls: &[Planned], denom: &str) -> Output {
     let json: Vec<Value> = calls
         .iter()
         .map(|call| {
             json!({"job": call.job, "why": call.why, "fee": call.fee, "reward": call.reward, "txhash": call.txhash})
         })
         .collect();
-    let denom = context.network().ok().and_then(|network| network.fees.fee_tokens.first());
-    let denom = denom.map_or("", |token| token.denom.as_str());
     let rows = calls.iter().map(|call| {
         let fee = context.show_coin(denom, &call.fee.to_string());
         [call.job.to_string(), call.why.clone(), fee, call.txhash.clone().unwrap_or("-".into())]

@@ -363,8 +363,8 @@ fn deployments_and_keepers_refuse_published_keys_on_a_public_chain() {
     let public = |text: &str| text.replace("mars-local-1", "public-1");
     let network = public(&fs::read_to_string(file("network.json")).unwrap());
     fs::write(file("network.json"), network.replace(r#""test""#, r#""file""#)).unwrap();
-    fs::write(file("keeper.toml"), mars_keeper::config::EXAMPLE.replace(r#""keeper""#, r#""deployer""#))
-        .unwrap();
+    let keeper = "[chain]\nkey = 'deployer'\nmax_gas_price = '0.1umars'\nmax_daily_spend = '50MARS'";
+    fs::write(file("keeper.toml"), keeper).unwrap();
     fs::write(
         file("genesis.json"),
         public(include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/assets/genesis.json"))),

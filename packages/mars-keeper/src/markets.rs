@@ -1,0 +1,239 @@
+//! The keeper's own prices: reads the sources of all assets, and converts what they say to US dollars.
+
+use std::cell::Cell;
+
+use cosmwasm_std::Decimal;
+use futures_util::future::{join, join_all};
+use mars_client::amount::find_asset;
+use mars_client::network::Network;
+use mars_client::{Error, Result};
+use mars_types::Asset;
+use tokio::time::Instant;
+
+use crate::config::{AssetConfig, Settings};
+use crate::jobs::asset_of;
+use crate::node::clock;
+use crate::prices::{Quote, agreed};
+use crate::shared::Shared;
+use crate::source::{Http, Reader, Reading};
+
+pub struct Markets {
+    http: Http,
+    assets: Vec<Market>,
+    /// What sources quote in, other than US dollars.
+    currencies: Vec<Market>,
+    /// Assets and sources that the file repeats. Only the first of each is used.
+    pub duplicates: Vec<String>,
+}
+
+/// The sources of one asset or currency.
+pub struct Market {
+    pub name: String,
+    min_sources: usize,
+    readers: Vec<Reader>,
+    /// The last round in which enough sources were asked anew.
+    round: Cell<Option<(Instant, Quote)>>,
+}
+
+/// What the sources of a market say, in US dollars.
+pub struct Sample<'a> {
+    pub market: &'a Market,
+    pub readings: Vec<(&'a Reader, Result<Reading, String>)>,
+}
+
+impl Markets {
+    pub fn new(settings: &Settings, network: &Network) -> Result<Self> {
+        let mut duplicates = vec![];
+        // An asset has several names, like BTC and sats.
+        let id = |name: &String| find_asset(name, &network.assets).map_or(name, |asset| &asset.base).clone();
+        let mut open = |configs: &[AssetConfig]| {
+            let mut markets: Vec<Market> = vec![];
+            for config in configs {
+                if markets.iter().any(|market| id(&market.name) == id(&config.name)) {
+                    duplicates.push(config.name.clone());
+                } else {
+                    markets.push(Market::new(config, config.readers(&settings.endpoints)?, &mut duplicates));
+                }
+            }
+            Ok::<_, Error>(markets)
+        };
+        let (assets, currencies) = (open(&settings.config.assets)?, open(&settings.quotes)?);
+        let http = Http::new().map_err(|error| Error::Internal(error.to_string()))?;
+        Ok(Self { http, assets, currencies, duplicates })
+    }
+
+    /// The names of the assets.
+    pub fn names(&self) -> impl Iterator<Item = &str> {
+        self.assets.iter().map(|market| market.name.as_str())
+    }
+
+    /// Reads the assets and the currencies, all at once, so that sources that hang cost only one timeout.
+    pub async fn sample(&self) -> (Vec<Sample<'_>>, Vec<Sample<'_>>) {
+        let assets = join_all(self.assets.iter().map(|market| market.sample(&self.http)));
+        let currencies = join_all(self.currencies.iter().map(|market| market.sample(&self.http)));
+        let (mut assets, currencies) = join(assets, currencies).await;
+        for (reader, reading) in assets.iter_mut().flat_map(|sample| &mut sample.readings) {
+            if let (Some(quote), Ok(quoted)) = (&reader.quote, &reading) {
+                *reading = in_dollars(*quoted, quote, &currencies);
+            }
+        }
+        (assets, currencies)
+    }
+
+    /// The prices of the assets whose sources agree, by name. Notes what fails in the log, metrics and alerts.
+    pub async fn quotes(&self, shared: &Shared) -> Vec<(String, Quote)> {
+        let (assets, currencies) = self.sample().await;
+        for sample in &currencies {
+            sample.record(&format!("quote {}", sample.market.name), shared);
+        }
+        for sample in &assets {
+            sample.record(&sample.market.name, shared);
+        }
+        assets.iter().filter_map(|sample| Some((sample.market.name.clone(), sample.quote()?))).collect()
+    }
+
+    /// Like [`Markets::quotes`], by asset.
+    pub async fn prices(&self, shared: &Shared) -> Result<Vec<(Asset, u128)>> {
+        let quotes = self.quotes(shared).await.into_iter();
+        quotes
+            .map(|(name, quote)| Ok((asset_of(find_asset(&name, &shared.network.assets)?), quote.price)))
+            .collect()
+    }
+
+    /// Makes the next round ask every source.
+    pub async fn forget(&self) {
+        for reader in self.assets.iter().chain(&self.currencies).flat_map(|market| &market.readers) {
+            reader.forget().await;
+        }
+    }
+}
+
+impl Market {
+    fn new(config: &AssetConfig, listed: Vec<Reader>, duplicates: &mut Vec<String>) -> Self {
+        let mut readers: Vec<Reader> = vec![];
+        for (mut reader, number) in listed.into_iter().zip(1_usize..) {
+            if readers.iter().any(|other| other.name == reader.name) {
+                reader.name = format!("{} #{number}", reader.name);
+            }
+            if readers.iter().any(|other| reader.repeats(other)) {
+                duplicates.push(format!("{} from {}", config.name, reader.name));
+            } else {
+                readers.push(reader);
+            }
+        }
+        Self { name: config.name.clone(), min_sources: config.min_sources, readers, round: Cell::default() }
+    }
+
+    async fn sample(&self, http: &Http) -> Sample<'_> {
+        let readings = join_all(self.readers.iter().map(|reader| reader.read(http, clock()))).await;
+        Sample { market: self, readings: self.readers.iter().zip(readings).collect() }
+    }
+}
+
+impl Sample<'_> {
+    fn working(&self) -> impl Iterator<Item = &Reading> {
+        self.readings.iter().filter_map(|(_, reading)| reading.as_ref().ok())
+    }
+
+    /// The price on which enough sources agree.
+    pub fn price(&self) -> Result<Decimal, String> {
+        let prices: Vec<u128> = self.working().map(|reading| reading.price.atomics().u128()).collect();
+        let min = self.market.min_sources;
+        if prices.len() < min {
+            return Err(format!("{} of its sources give a price, and min_sources is {min}", prices.len()));
+        }
+        agreed(&prices, min).map(|price| Decimal::new(price.into())).ok_or_else(|| {
+            let prices: Vec<String> = self.working().map(|reading| reading.price.to_string()).collect();
+            format!("its sources do not agree: {} USD", prices.join(", "))
+        })
+    }
+
+    /// The price with that of the round before. A price that was only remembered does not confirm itself.
+    fn quote(&self) -> Option<Quote> {
+        let price = self.price().ok()?.atomics().u128();
+        let last = self.market.round.get();
+        if let Some((time, quote)) = last
+            && self.working().filter(|reading| reading.fetched > time).count() < self.market.min_sources
+        {
+            return Some(Quote { price, ..quote });
+        }
+        let quote = Quote { price, previous: last.map(|(_, quote)| quote.price) };
+        self.market.round.set(Some((Instant::now(), quote)));
+        Some(quote)
+    }
+
+    fn record(&self, name: &str, shared: &Shared) {
+        let mut changes = vec![];
+        for (reader, reading) in &self.readings {
+            shared.metrics.source(name, &reader.name, reading.as_ref().ok().map(|reading| reading.price));
+            changes.extend(shared.health.source(
+                format!("{name} from {}", reader.name),
+                reading.clone().err(),
+                clock(),
+            ));
+        }
+        changes.extend(shared.health.price(name.into(), self.price().err(), clock()));
+        changes.iter().for_each(|change| shared.log(change));
+    }
+}
+
+fn in_dollars(mut reading: Reading, quote: &str, currencies: &[Sample<'_>]) -> Result<Reading, String> {
+    let rate =
+        currencies.iter().find(|sample| sample.market.name == quote).and_then(|sample| sample.price().ok());
+    let rate = rate.ok_or_else(|| format!("it quotes in {quote}, which has no price"))?;
+    let price = reading.price.checked_mul(rate).ok().filter(|price| !price.is_zero());
+    reading.price =
+        price.ok_or_else(|| format!("{} {quote} at {rate} USD is out of range", reading.price))?;
+    Ok(reading)
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{Value, json};
+
+    use super::*;
+
+    fn markets(assets: Value, quotes: Value) -> Markets {
+        let chain = json!({"key": "k", "max_gas_price": "1u", "max_daily_spend": "1u"});
+        let settings =
+            serde_json::from_value(json!({"chain": chain, "asset": assets, "quote": quotes})).unwrap();
+        let btc = mars_client::network::Asset::native("sats", "BTC", 8);
+        let network = json!({"chain_id": "c", "bech32_prefix": "mars", "assets": [btc]});
+        Markets::new(&settings, &serde_json::from_value(network).unwrap()).unwrap()
+    }
+
+    fn market(name: &str, sources: &[Value]) -> Value {
+        json!({"name": name, "min_sources": sources.len(), "sources": sources})
+    }
+
+    fn echo(price: &str, quote: &str) -> Value {
+        json!({"command": ["echo", price], "quote": quote, "interval": "5m"})
+    }
+
+    #[tokio::test]
+    async fn a_price_in_another_currency_is_never_taken_for_dollars() {
+        for (rate, price) in [("0.96", Some("60000")), ("down", None)] {
+            let usdt = json!([market("USDT", &[echo(rate, "USD")])]);
+            let markets = markets(json!([market("BTC", &[echo("62500", "USDT")])]), usdt);
+            assert_eq!(markets.sample().await.0[0].price().ok(), price.map(|price| price.parse().unwrap()));
+        }
+    }
+
+    #[tokio::test]
+    async fn what_is_listed_twice_counts_once() {
+        let twice = [echo("1", "USD"), echo("1", "USD")];
+        let markets = markets(json!([market("BTC", &twice), market("sats", &twice)]), json!([]));
+        assert_eq!(markets.duplicates, ["BTC from echo #2", "sats"]);
+        assert!(markets.sample().await.0[0].price().unwrap_err().contains("min_sources is 2"));
+    }
+
+    #[tokio::test]
+    async fn a_remembered_price_is_no_second_round() {
+        let markets = markets(json!([market("BTC", &[echo("1", "USD")])]), json!([]));
+        let has_previous = async || markets.sample().await.0[0].quote().unwrap().previous.is_some();
+        assert!(!has_previous().await);
+        assert!(!has_previous().await);
+        markets.forget().await;
+        assert!(has_previous().await);
+    }
+}
