@@ -1,7 +1,6 @@
-import { useParams } from "wouter";
-
-import type { Choice, ProposalResponse } from "../chain/schema/governance";
-import { format } from "../money/amount";
+import type { Choice, ProposalResponse } from "mars-sdk/schema/governance";
+import { rich, t } from "../i18n";
+import { format, UNKNOWN } from "../money/amount";
 import { formatTime } from "../money/time";
 import { isOpen, proposalQuery } from "../proposal/proposal";
 import { quote } from "../proposal/text";
@@ -10,7 +9,9 @@ import { ActionButton, ActionStatus } from "../ui/action-button";
 import { Answer } from "../ui/answer";
 import { Conflicts } from "../ui/conflicts";
 import { useAccount, useAnswer, useApp, useNow, useTitle } from "../ui/hooks";
+import { Markdown } from "../ui/markdown";
 import { Message } from "../ui/message";
+import { Missing, usePageNumber } from "../ui/missing";
 import { statusText } from "../ui/status";
 import { Study, takeStudy } from "../ui/study";
 import { standing, Tally, useCirculating } from "../ui/tally";
@@ -19,11 +20,19 @@ import { Trial } from "../ui/trial";
 import { useReader } from "../ui/use-reading";
 
 export default function Proposal() {
-  const proposal = Number(useParams<{ id: string }>().id);
+  const proposal = usePageNumber();
   const { network } = useApp();
   const answer = useAnswer(proposalQuery(network, proposal));
   return (
-    <Answer of={answer} height="30rem">
+    <Answer
+      of={answer}
+      height="30rem"
+      missing={
+        <Missing title={t("There is no such proposal")} href="/dao">
+          {t("See proposals")}
+        </Missing>
+      }
+    >
       {(found) => <Page key={found.proposal} proposal={found} />}
     </Answer>
   );
@@ -42,10 +51,13 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
     <article className="beside proposal">
       <div className="proposal-head">
         <p className="dim">
-          Proposal {proposal.proposal} · {statusText(proposal, now)}
+          {t("Proposal {proposal} · {amount}", {
+            proposal: proposal.proposal,
+            amount: statusText(proposal, now),
+          })}
         </p>
         <h1>{title}</h1>
-        <p className="prose">{rest}</p>
+        {rest !== "" && <Markdown text={rest} level={2} />}
       </div>
       <aside className="stack">
         <section>
@@ -55,9 +67,13 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
         </section>
         {circulating && (
           <p>
-            Circulating XMS: <b>{format(BigInt(circulating.votes_for), 6, 0)}</b> for,{" "}
-            <b>{format(BigInt(circulating.against), 6, 0)}</b> against. This proposal needs a majority of
-            these votes too. XMS in vesting does not count here.
+            {rich(
+              "Circulating XMS: <b>{votesFor}</b> for, <b>{against}</b> against. This proposal needs a majority of these votes too. XMS in vesting does not count here.",
+              {
+                votesFor: format(BigInt(circulating.votes_for), 6, 0),
+                against: format(BigInt(circulating.against), 6, 0),
+              },
+            )}
           </p>
         )}
         {unqueued && <Timelock messages={messages} />}
@@ -67,7 +83,7 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
         {table && <Study table={table} proposal={proposal.proposal} />}
       </aside>
       <section className="proposal-body">
-        <h2>{messages.length > 0 ? "What it does" : "A vote on the text alone"}</h2>
+        <h2>{messages.length > 0 ? t("What it does") : t("A vote on the text alone")}</h2>
         {open && <Conflicts readings={readings} proposal={proposal.proposal} />}
         <ol>
           {readings.map((reading, at) => (
@@ -76,7 +92,9 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
           ))}
         </ol>
         {dry_run && (
-          <p className="dim claimed">The proposer's report of a simulation, unverified: {quote(dry_run)}</p>
+          <p className="dim claimed">
+            {t("The proposer's report of a simulation, unverified: {text}", { text: quote(dry_run) })}
+          </p>
         )}
         {proposal.status === "executed" && <Receipts proposal={proposal.proposal} />}
         {messages.length > 0 && open && <Trial messages={messages} />}
@@ -86,9 +104,9 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
 }
 
 const SIDES: { name: string; key: keyof ProposalResponse["tally"] }[] = [
-  { name: "For", key: "votes_for" },
-  { name: "Against", key: "against" },
-  { name: "Abstained", key: "abstain" },
+  { name: t("For"), key: "votes_for" },
+  { name: t("Against"), key: "against" },
+  { name: t("Abstained"), key: "abstain" },
 ];
 
 const Sides = ({ proposal }: { proposal: ProposalResponse }) => (
@@ -103,9 +121,9 @@ const Sides = ({ proposal }: { proposal: ProposalResponse }) => (
 );
 
 const CHOICES: { choice: Choice; name: string }[] = [
-  { choice: "for", name: "For" },
-  { choice: "against", name: "Against" },
-  { choice: "abstain", name: "Abstain" },
+  { choice: "for", name: t("For") },
+  { choice: "against", name: t("Against") },
+  { choice: "abstain", name: t("Abstain") },
 ];
 
 /** This account's vote, or the buttons to cast it. */
@@ -123,21 +141,25 @@ function Vote({ proposal: { proposal, status, snapshot_height } }: { proposal: P
   if (given) {
     return (
       <p>
-        You voted <b>{given.choice}</b> with {format(BigInt(given.power), 6, 0)} XMS.
+        {rich(
+          "{choice, select, for {You voted <b>for</b>} against {You voted <b>against</b>} other {You <b>abstained</b>}} with {votes} XMS.",
+          { choice: given.choice, votes: format(BigInt(given.power), 6, 0) },
+        )}
       </p>
     );
   }
   if (status !== "active") return null;
   if (address === undefined) return <AccountGate>{null}</AccountGate>;
+  const votes = power === undefined ? UNKNOWN : format(BigInt(power), 6, 0);
   if (power === "0")
     return (
-      <p>You had no votes when this was proposed. XMS that you stake now counts for the next proposal.</p>
+      <p>
+        {t("You had no votes when this was proposed. XMS that you stake now counts for the next proposal.")}
+      </p>
     );
   return (
     <section className="stack">
-      <p>
-        You have <b>{format(BigInt(power ?? 0), 6, 0)}</b> votes. A vote cannot be changed.
-      </p>
+      <p>{rich("You have <b>{votes}</b> votes. A vote cannot be changed.", { votes })}</p>
       <div className="votes">
         {CHOICES.map(({ choice, name }) => (
           <ActionButton
@@ -173,23 +195,24 @@ function Next({ proposal }: { proposal: ProposalResponse }) {
   if (status === "succeeded" && messages.length > 0) {
     return (
       <section className="stack">
-        <p>Anybody can queue it for execution until {formatTime(expires, now)}.</p>
-        {act("queue", "Queue")}
+        <p>{t("Anybody can queue it for execution until {time}.", { time: formatTime(expires, now) })}</p>
+        {act("queue", t("Queue"))}
       </section>
     );
   }
-  if (status === "queued" && eta != null) return <p>Anybody can execute it from {formatTime(eta, now)}.</p>;
+  if (status === "queued" && eta != null)
+    return <p>{t("Anybody can execute it from {time}.", { time: formatTime(eta, now) })}</p>;
   if (status === "ready") {
     return (
       <section className="stack">
-        <p>Anybody can execute it until {formatTime(expires, now)}.</p>
-        {act("execute", "Execute")}
+        <p>{t("Anybody can execute it until {time}.", { time: formatTime(expires, now) })}</p>
+        {act("execute", t("Execute"))}
       </section>
     );
   }
   return closed_at == null ? null : (
     <p className="dim">
-      {statusText(proposal, now)} on {formatTime(closed_at, now)}.
+      {statusText(proposal, now)} · {formatTime(closed_at, now)}
     </p>
   );
 }
@@ -201,8 +224,10 @@ function Receipts({ proposal }: { proposal: number }) {
   const told = given.filter((receipt) => receipt.data != null);
   return (
     <p className="note good">
-      <b>All messages were executed.</b>
-      {told.map(({ message, data }) => ` Message ${message} returned ${data}.`)}
+      <b>{t("All messages were executed.")}</b>
+      {told.map(
+        ({ message, data }) => ` ${t("Message {message} returned {data}.", { message, data: String(data) })}`,
+      )}
     </p>
   );
 }

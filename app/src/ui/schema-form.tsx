@@ -1,12 +1,13 @@
 // A form for any message of any contract, made from its schema.
 
-import { useId } from "react";
-
-import type { AssetId } from "../chain/network";
+import type { AssetId } from "mars-sdk";
+import { useId, useState } from "react";
 import { humanize } from "../chain/words";
+import { t } from "../i18n";
+import { formatTyped, parseTyped } from "../money/typed";
 import { isObject, type Json, parseExact } from "../proposal/json";
 import { boundsOf, type Shape } from "../proposal/shapes";
-import { formatValue, type Place } from "../proposal/values";
+import { formatValue, type Place, rawUnit, wholeUnit } from "../proposal/values";
 import { useAnswer, useApp } from "./hooks";
 
 type Props = { shape: Shape; place: Place; value: unknown; put: (value: unknown) => void };
@@ -43,18 +44,55 @@ function Input(props: Props) {
   // In the message, parameters are below `params`; their bounds are not.
   const bounds = boundsOf(place.contract, path.slice(path[1] === "params" ? 2 : 1));
   const means = formatValue(value, shape, place);
+  const whole = wholeUnit(shape, place);
+  const [from, to] = [bounds?.min, bounds?.max].map(
+    (end) => formatValue(shape.kind === "integer" ? Number(end) : end, shape, place) ?? end,
+  );
+  // Many descriptions state their range themselves.
+  const range =
+    bounds && !/\d.{0,12} (to|and) \d/.test(shape.doc ?? "") && t("From {from} to {to}.", { from, to });
   return (
     <div className="input">
       <label htmlFor={id}>
         {humanize(path.at(-1) ?? "")}
-        {shape.optional && <span className="dim"> (optional)</span>}
+        {shape.optional && <span className="dim"> {t("(optional)")}</span>}
       </label>
-      <Control id={id} {...props} />
+      <div className="with-unit">
+        {whole ? (
+          <WholeAmount key={whole.decimals} id={id} decimals={whole.decimals} {...props} />
+        ) : (
+          <Control id={id} {...props} />
+        )}
+        <span>{whole?.symbol ?? rawUnit(shape, place)}</span>
+      </div>
       <p className="dim">
-        {[shape.doc, bounds && `${bounds.min} to ${bounds.max}.`].filter(Boolean).join(" ")}{" "}
+        {[shape.doc, range].filter(Boolean).join(" ")}{" "}
         {means !== String(value) && !means?.startsWith('"') && <b>{means}</b>}
       </p>
     </div>
+  );
+}
+
+/** An amount in whole tokens. What cannot be read goes into the message as typed, which marks it as faulty. */
+function WholeAmount({ id, decimals, value, put }: Props & { id: string; decimals: number }) {
+  const [typed, type] = useState<string>();
+  const read = (text: string) => {
+    const units = parseTyped(text, decimals);
+    return typeof units === "bigint" ? units.toString() : text || undefined;
+  };
+  const stored = String(value ?? "");
+  const shown = /^\d+$/.test(stored) ? formatTyped(BigInt(stored), decimals) : stored;
+  return (
+    <input
+      id={id}
+      inputMode="decimal"
+      autoComplete="off"
+      value={typed !== undefined && read(typed) === value ? typed : shown}
+      onChange={({ target }) => {
+        type(target.value);
+        put(read(target.value));
+      }}
+    />
   );
 }
 
@@ -76,8 +114,8 @@ function Control({ id, shape, place: { network, contract, path }, value, put }: 
   }
   if (shape.kind === "boolean") {
     const options = [
-      { name: "yes", value: true },
-      { name: "no", value: false },
+      { name: t("yes"), value: true },
+      { name: t("no"), value: false },
     ];
     return <Choice id={id} options={options} value={value} put={put} />;
   }

@@ -1,6 +1,12 @@
 import type { Outcome } from "../actions/exchange";
+import { t } from "../i18n";
 
-type Props = { of: Outcome; verb: string; agreed: boolean; agree: (agreed: boolean) => void };
+type Props = {
+  of: Pick<Outcome, "warning">;
+  verb: string;
+  agreed: boolean;
+  agree: (agreed: boolean) => void;
+};
 
 /** The warning of an outcome, with a box to confirm a severe one. */
 export function Warning({ of: { warning }, verb, agreed, agree }: Props) {
@@ -10,8 +16,8 @@ export function Warning({ of: { warning }, verb, agreed, agree }: Props) {
       {warning.text}
       {warning.severe && (
         <label className="tick">
-          <input type="checkbox" checked={agreed} onChange={(event) => agree(event.target.checked)} /> {verb}{" "}
-          anyway
+          <input type="checkbox" checked={agreed} onChange={(event) => agree(event.target.checked)} />{" "}
+          {t("{verb} anyway", { verb })}
         </label>
       )}
     </div>
