@@ -19,6 +19,7 @@ import { Facts } from "../ui/facts";
 import { GetAsset } from "../ui/get-asset";
 import { useAccount, useAnswer, useApp, useNextTime, useNow, useSteadyAnswers, useTitle } from "../ui/hooks";
 import { isHandheld, KeplrLink } from "../ui/keplr-link";
+import { NetworkFee } from "../ui/network-fee";
 import { ShopName, ShopWarnings } from "../ui/shop";
 import { Warning } from "../ui/warning";
 
@@ -180,6 +181,7 @@ function Form({ signed }: { signed: SignedInvoice }) {
   const [agreedFor, agree] = useState<string>();
   const agreed = agreedFor === asset.key;
   const had = useAnswer(account && balance(account.address, asset)).value;
+  const calls = (deadline: number) => (cost ? [payCall(network, asset, signed, cost, deadline)] : []);
   const refusal = verdict.value?.refusal;
   const short = had !== undefined && cost !== undefined && had < cost.amount;
   const words = short
@@ -230,6 +232,7 @@ function Form({ signed }: { signed: SignedInvoice }) {
             />
           </>
         )}
+        {cost && words === undefined && <NetworkFee calls={calls} />}
       </div>
       {account === undefined && isHandheld() && link.found().length === 0 ? (
         <div className="stack">
@@ -248,7 +251,7 @@ function Form({ signed }: { signed: SignedInvoice }) {
             (swap !== undefined && slippage.problem !== undefined) ||
             (swap?.warning?.severe === true && !agreed)
           }
-          calls={(deadline) => (cost ? [payCall(network, asset, signed, cost, deadline)] : [])}
+          calls={calls}
         >
           {t("Pay {amount}", { amount: invoiceAmount(signed.invoice) })}
         </ActionButton>

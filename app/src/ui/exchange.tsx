@@ -11,6 +11,7 @@ import { Facts } from "./facts";
 import { GetAsset } from "./get-asset";
 import { useAccount, useAnswer, useApp, useProgress } from "./hooks";
 import { Icon } from "./marks";
+import { NetworkFee, useFeeReserve } from "./network-fee";
 import { busy, TransactionStatus } from "./transaction-status";
 import { useExchange } from "./use-exchange";
 import { Warning } from "./warning";
@@ -30,7 +31,7 @@ type Props = {
 
 /** The form of every exchange: what is paid, what comes back, what it costs, and the button. */
 export function ExchangeForm({ exchange, place, limits = [], using, secondary = false, children }: Props) {
-  const { network, transactions } = useApp();
+  const { transactions } = useApp();
   const account = useAccount();
   const step = useProgress(place);
   const [agreed, agree] = useState(false);
@@ -66,7 +67,8 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
     await transactions.send(place, account.address, outcome.calls);
     if (transactions.progress(place)?.stage === "done") it.type("pay", "");
   };
-  const maximum = had !== undefined && pay && maxPayable(had, pay, network.asset("MARS"), limits);
+  const reserve = useFeeReserve(exchange.available ? undefined : pay);
+  const maximum = had !== undefined && reserve !== undefined && pay && maxPayable(had - reserve, pay, limits);
   const paid = amountOf(outcome?.pays, pay);
   const beside = outcome?.pays.filter((sum) => sum.asset.key !== pay?.key) ?? [];
 
@@ -113,7 +115,7 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
           choose={choose("get")}
           stale={stale}
         >
-          {get && <HadOf asset={get} change={amountOf(outcome?.gets, get)} />}
+          {get && !exchange.getsElsewhere && <HadOf asset={get} change={amountOf(outcome?.gets, get)} />}
         </AmountField>
       ) : (
         <Several sums={outcome?.gets ?? []} />
@@ -134,6 +136,7 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
               tolerance={exchange.fixedTolerance ? undefined : it.tolerance}
               set={it.setTolerance}
             />
+            {!busy(step) && <NetworkFee calls={outcome.calls} />}
             <Warning of={outcome} verb={exchange.verb} agreed={agreed} agree={agree} />
           </>
         )}

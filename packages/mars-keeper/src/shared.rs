@@ -5,6 +5,7 @@ use std::sync::{Mutex, PoisonError};
 use cosmwasm_std::{Decimal, Uint128};
 use mars_client::amount::Amount;
 use mars_client::chain::{Chain, Status};
+use mars_client::coins::Coins;
 use mars_client::network::{GasPrice, Network};
 use mars_client::{Error, Kind, Result, http};
 
@@ -58,8 +59,8 @@ impl Shared {
         let addresses: Vec<&str> = nodes.iter().map(String::as_str).collect();
         let chain = Chain::with_nodes(&addresses, Some(&network.chain_id))?;
         let spend = Amount::parse(&config.chain.max_daily_spend, &network.assets)?;
-        if spend.asset.base != config.chain.max_gas_price.denom {
-            let denom = &config.chain.max_gas_price.denom;
+        let denom = &config.chain.max_gas_price.denom;
+        if Coins::of(&network).denom(&(&spend.asset).into()).as_ref() != Some(denom) {
             return Err(Error::Config(format!("max_daily_spend must be in {denom}, like max_gas_price")));
         }
         let max_usdm = config.liquidate.as_ref().map(|liquidate| &liquidate.max_usdm);
@@ -127,7 +128,7 @@ impl Shared {
         job: Job,
         call: &Call,
     ) -> Result<Option<Planned>> {
-        let messages = account.messages(&self.network, call)?;
+        let messages = account.messages(chain, &self.network, call).await?;
         let fee = match account.cost(chain, &messages).await {
             Ok(fee) => fee,
             Err(Error::Rejected(refused)) => {
@@ -151,10 +152,8 @@ impl Shared {
         call: &Call,
         now: u64,
     ) -> Result<Planned> {
-        let messages = account.messages(&self.network, call)?;
-        // The protocol needs prices, so reports may cost twice as much.
-        let times = if job == Job::Feed { 2u128 } else { 1 };
-        let limit = self.max_daily_spend.saturating_mul(times.into());
+        let messages = account.messages(chain, &self.network, call).await?;
+        let limit = job.spending_limit(self.max_daily_spend);
         let sent = account.send(chain, &messages, limit, now).await;
         let result = match sent.as_ref().map_err(Error::kind) {
             Ok(_) => "done",

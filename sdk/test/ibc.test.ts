@@ -1,16 +1,16 @@
-import { connectedChains, originOf, type Query } from "mars-sdk";
 import { expect, test } from "vitest";
-
-import { channel, clientOf, message } from "../test/protobuf";
-import type { Live } from "./live";
+import { connectedChains, originOf } from "../src/ibc.js";
+import type { Querier } from "../src/node.js";
+import type { Query } from "../src/query.js";
+import { channel, clientOf, message } from "./protobuf.js";
 
 const INIT = 1;
 
-const live = (answers: Record<string, Uint8Array>) =>
+const node = (answers: Record<string, Uint8Array>) =>
   ({
     query: async <T>({ path, read }: Query<T>) =>
       read(answers[path.split("/").pop() ?? ""] ?? new Uint8Array()),
-  }) as Live;
+  }) as Querier;
 
 test("channels are grouped by the chain that they lead to, and only open ones count", async () => {
   const channels = message(
@@ -19,7 +19,7 @@ test("channels are grouped by the chain that they lead to, and only open ones co
     [1, channel("transfer/channel-2", "transfer/", INIT)],
   );
   const answers = { Channels: channels, ChannelClientState: clientOf("orbit-1") };
-  const open = await connectedChains(live({ ...answers, ClientStatus: message([1, "Active"]) }));
+  const open = await connectedChains(node({ ...answers, ClientStatus: message([1, "Active"]) }));
   expect(open).toEqual([
     {
       chainId: "orbit-1",
@@ -36,14 +36,14 @@ test("channels are grouped by the chain that they lead to, and only open ones co
       ],
     },
   ]);
-  const expired = await connectedChains(live({ ...answers, ClientStatus: message([1, "Expired"]) }));
+  const expired = await connectedChains(node({ ...answers, ClientStatus: message([1, "Expired"]) }));
   expect(expired).toEqual([{ chainId: "orbit-1", active: false, channels: [] }]);
 });
 
 test("the origin of a coin has its name and its way", async () => {
   const hop = message([1, "transfer"], [2, "channel-1"]);
   const Denom = message([1, message([1, "uorbit"], [3, hop])]);
-  expect(await originOf(live({ Denom }), "ibc/00")).toEqual({
+  expect(await originOf(node({ Denom }), "ibc/00")).toEqual({
     base: "uorbit",
     channels: [{ port: "transfer", channel: "channel-1" }],
   });

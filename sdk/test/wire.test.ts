@@ -1,5 +1,6 @@
-import { decodeFields, decodeMessage, encodeFields, encodeMessage, toText } from "mars-sdk/wire";
 import { expect, test } from "vitest";
+
+import { decodeFields, decodeMessage, encodeFields, encodeMessage, toText } from "../src/wire.js";
 
 const bytes = (hex: string) => Uint8Array.from(hex.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
 
