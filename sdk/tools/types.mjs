@@ -34,9 +34,13 @@ function type(schema) {
 
 /** The module of a single type, with those that it refers to. */
 export const standalone = (name, schema) =>
-  ["// Written by tools/generate.mjs.", ...Object.entries({ ...schema.definitions, [name]: schema }).map(declaration)].join("\n\n");
+  [
+    "// Written by tools/generate.mjs.",
+    ...Object.entries({ ...schema.definitions, [name]: schema }).map(declaration),
+  ].join("\n\n");
 
-const declaration = ([name, schema]) => `${comment(schema)}export type ${identifier(name)} = ${type(schema)};`;
+const declaration = ([name, schema]) =>
+  `${comment(schema)}export type ${identifier(name)} = ${type(schema)};`;
 
 /** The module of one contract: its messages, and `Answers`, what each query gives. */
 export function types(file, contract) {
