@@ -2,8 +2,8 @@
 
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::{
-    ensure, entry_point, to_json_binary, wasm_execute, Addr, BankMsg, Binary, Deps, DepsMut, Env, MessageInfo,
-    Response, StdError, StdResult, Uint128,
+    ensure, entry_point, to_json_binary, wasm_execute, Addr, BankMsg, Binary, Deps, DepsMut, Env,
+    MessageInfo, Response, StdError, StdResult, Uint128,
 };
 use cw_storage_plus::Item;
 
@@ -82,7 +82,8 @@ pub fn execute(deps: DepsMut, _: Env, info: MessageInfo, msg: ExecuteMsg) -> Std
 pub fn query(deps: Deps, _: Env, msg: QueryMsg) -> StdResult<Binary> {
     let QueryMsg::Price { denom } = msg;
     let query = mars::Query::Price { asset: mars::Asset::Native(denom) };
-    let response: mars::PriceResponse = deps.querier.query_wasm_smart(CONFIG.load(deps.storage)?.oracle, &query)?;
+    let response: mars::PriceResponse =
+        deps.querier.query_wasm_smart(CONFIG.load(deps.storage)?.oracle, &query)?;
     let price = response.price.ok_or_else(|| StdError::generic_err("the oracle has no current price"))?;
     to_json_binary(&price.band.low)
 }
