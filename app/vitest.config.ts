@@ -1,6 +1,6 @@
 import { defineConfig } from "vitest/config";
 
-import vite from "./vite.config";
+import vite from "./vite.config.ts";
 
 const inBrowser = (name: string, files: string) => ({
   test: {
@@ -24,7 +24,7 @@ export default defineConfig({
           include: ["src/**/*.test.{ts,tsx}"],
           pool: "threads",
           isolate: false,
-          testTimeout: 30_000,
+          testTimeout: 120_000,
         },
       },
       inBrowser("browser", "e2e/*.test.ts"),

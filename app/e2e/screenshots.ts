@@ -161,7 +161,9 @@ async function createActivity({ chain }: Stage): Promise<void> {
   await page.getByLabel("Title").fill("Let more out in a day");
   await page
     .getByLabel("Description")
-    .fill("Holders may redeem **half as much again** in a day.\n\n- The queue gets shorter.\n- The reserve carries it.");
+    .fill(
+      "Holders may redeem **half as much again** in a day.\n\n- The queue gets shorter.\n- The reserve carries it.",
+    );
   await press(page, "Change parameters");
   await page.getByLabel("of user owned").first().fill("1500");
   await press(page, "Simulate");
@@ -180,8 +182,8 @@ async function saveSmall(page: Page, path: string): Promise<void> {
 }
 
 const SIZES = [
-{ width: 360, height: 740, suffix: "-phone" },
-{ width: 1280, height: 800, suffix: "" },
+  { width: 360, height: 740, suffix: "-phone" },
+  { width: 1280, height: 800, suffix: "" },
 ];
 
 /** Saves the page in both themes and at both widths. */
@@ -192,7 +194,9 @@ async function capture(page: Page, name: string, small: boolean): Promise<void> 
     expect.soft(await page.evaluate(() => document.documentElement.scrollWidth), name).toBe(size.width);
     for (const colorScheme of ["dark", "light"] as const) {
       await page.emulateMedia({ colorScheme });
-      await page.screenshot({ path: `${folder}/${name}${suffix}${colorScheme === "dark" ? "-dark" : ""}.png` });
+      await page.screenshot({
+        path: `${folder}/${name}${suffix}${colorScheme === "dark" ? "-dark" : ""}.png`,
+      });
     }
   }
   if (small) await saveSmall(page, `${folder}/${name}.webp`);

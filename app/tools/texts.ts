@@ -11,15 +11,17 @@ const SOURCE = new URL("../src/", import.meta.url);
 const SPOKEN = ["alt", "aria-label", "empty", "label", "placeholder", "title"];
 const isWords = (text: string) => /[a-z]{2}/.test(text) && text.trim() !== "Mars";
 
-/** A call of `t` or `rich`, with the names of the values that it passes. */
-export type Use = { text: string; markup: boolean; values: string[] };
+/** A call of `t` or `rich`, with the names of the values that it passes, if they are written out there. */
+export type Use = { text: string; markup: boolean; values: string[] | undefined };
 
 const keysOf = (node: ESTree.Argument | undefined) =>
   node?.type === "ObjectExpression"
     ? node.properties.flatMap((each) =>
         each.type === "Property" && "name" in each.key ? String(each.key.name) : [],
       )
-    : [];
+    : node === undefined
+      ? []
+      : undefined;
 
 /** Every text, and the `strays` that no catalog can reach. */
 export function findTexts(): { uses: Use[]; strays: string[] } {

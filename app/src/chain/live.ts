@@ -124,19 +124,23 @@ export class Live {
     if (this.connection === "stalled" || this.connection === "wrong chain") this.rpc.next();
     if (this.connection === "live" || this.connection === "stalled") {
       void this.cache.invalidateQueries(
-{ queryKey: ["state"], predicate: ({ state }) => this.isOutdated(state.data ?? {}, state.dataUpdatedAt) },
-{ cancelRefetch: false });
+        {
+          queryKey: ["state"],
+          predicate: ({ state }) => this.isOutdated(state.data ?? {}, state.dataUpdatedAt),
+        },
+        { cancelRefetch: false },
+      );
     }
     return null;
   }
 
   private isOutdated({ error, height }: Answer<unknown>, loadedAt: number): boolean {
-if (error === undefined) return height !== this.block?.height;
-// Finding an account's loans takes many queries for loans that do not exist.
-return !error.includes("not_found") || Date.now() - loadedAt > RETRY;
-}
+    if (error === undefined) return height !== this.block?.height;
+    // Finding an account's loans takes many queries for loans that do not exist.
+    return !error.includes("not_found") || Date.now() - loadedAt > RETRY;
+  }
 
-private async readStatus(): Promise<Connection> {
+  private async readStatus(): Promise<Connection> {
     const [{ chainId, ...block }] = await Promise.all([latestBlock(this.rpc), this.findControls()]);
     if (chainId !== this.chainId) return "wrong chain";
     if (block.height !== this.block?.height) this.seenAt = Date.now() / 1000;

@@ -6,10 +6,13 @@ import { useLoad, useTitle } from "../ui/hooks";
 import { Markdown } from "../ui/markdown";
 import { Missing } from "../ui/missing";
 
-const PAGES = import.meta.glob<string>(["../../../docs/operate/{web-app,transactions}.md", "../../../docs/protocol/*.md"], {
-  import: "default",
-  query: "?raw",
-});
+const PAGES = import.meta.glob<string>(
+  ["../../../docs/operate/{web-app,transactions}.md", "../../../docs/protocol/*.md"],
+  {
+    import: "default",
+    query: "?raw",
+  },
+);
 const loaderOf = (path: string) => PAGES[`../../../docs${path}`];
 
 /** Pictures of the app are of no use within it, and comments are for the manual's own tools. */

@@ -1,6 +1,8 @@
 // JSON as a contract reads it. `JSON.parse` will not do: in a field that it ignores, a contract accepts much that
 // is not JSON, and elsewhere it refuses what the browser would round or drop.
 
+import { t } from "../i18n";
+
 /** A value that fits no type, so it can only stand in an ignored field. */
 export class Irregular {
   readonly source: string;

@@ -102,7 +102,7 @@ type HadProps = { asset: Asset; now: bigint | undefined; change: bigint | undefi
 
 /** The balance now, and after the transaction. */
 export function BalanceAfter({ asset, now, change }: HadProps) {
-  if (now === undefined) return <span>&nbsp;</span>;
+  if (now === undefined) return <span>{"\u00a0"}</span>;
   const then = change === undefined ? undefined : now + change;
   return (
     <span>
