@@ -3,6 +3,7 @@
 mod app;
 mod args;
 mod balance;
+mod built_in;
 mod campaigns;
 mod cmd;
 mod context;

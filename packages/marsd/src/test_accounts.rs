@@ -3,6 +3,7 @@
 use std::sync::LazyLock;
 
 use mars_client::Error;
+use mars_client::deploy::allows_test_keys;
 use mars_client::keyring::{HdPath, Key, Words};
 use mars_client::network::Network;
 use mars_node::address::decode_with_any_prefix;
@@ -46,11 +47,9 @@ pub fn key(name: &str) -> Result<Key, Failure> {
 
 /// Refuses the account `name` if its key is published and the network is not one for tests.
 pub fn require_unpublished(network: &Network, name: &str, address: &str) -> Result<(), Error> {
-    let is_test =
-        network.chain_id == LOCAL_CHAIN_ID || network.mars.keyring_backend.as_deref() == Some("test");
     // The same key has another prefix on each chain.
     let bytes = |address: &str| decode_with_any_prefix(address).ok().map(|(_, bytes)| bytes);
-    if is_test || all().all(|account| bytes(account.address) != bytes(address)) {
+    if allows_test_keys(network) || all().all(|account| bytes(account.address) != bytes(address)) {
         return Ok(());
     }
     Err(Error::Config(format!(

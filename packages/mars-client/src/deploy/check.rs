@@ -1,9 +1,10 @@
 //! Checks new contracts before anything is sent.
 
+use cosmrs::AccountId;
 use cosmwasm_schema::schemars::JsonSchema;
 use mars_types::{
-    airdrop, bridge, collector, fixed_income, genesis, governance, incentives, membership, oracle, payments,
-    sale, staking, swap, token, treasury, vesting,
+    airdrop, bridge, collector, delegator, fixed_income, gateway, genesis, governance, incentives,
+    membership, oracle, payments, sale, staking, swap, token, treasury, vesting,
 };
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -20,8 +21,8 @@ pub(super) fn instantiation(spec: &ContractSpec, msg: &Value) -> Result<()> {
     };
     let msg = &placeholder::replace_all(msg, &|_| Ok(0)).map_err(|error| invalid(&error))?;
     let result = match spec.wasm.file_name().and_then(|name| name.to_str()).unwrap_or_default() {
-        "usdm_cw20.wasm" => read::<token::UsdmInstantiateMsg>(msg).map(|_| Ok(())),
-        "xms_cw20.wasm" => read::<token::XmsInstantiateMsg>(msg).map(|_| Ok(())),
+        "usdm_cw20.wasm" => read::<token::WithCoin<token::UsdmInstantiateMsg>>(msg).map(|_| Ok(())),
+        "xms_cw20.wasm" => read::<token::WithCoin<token::XmsInstantiateMsg>>(msg).map(|_| Ok(())),
         "mars_oracle.wasm" => read::<oracle::InstantiateMsg>(msg).map(|_| Ok(())),
         "mars_treasury.wasm" => read::<treasury::InstantiateMsg>(msg)
             .map(|msg| msg.params.map_or(Ok(()), |params| params.check())),
@@ -45,11 +46,33 @@ pub(super) fn instantiation(spec: &ContractSpec, msg: &Value) -> Result<()> {
         "mars_membership.wasm" => read::<membership::InstantiateMsg>(msg).map(|_| Ok(())),
         "mars_payments.wasm" => read::<payments::InstantiateMsg>(msg).map(|_| Ok(())),
         "mars_bridge.wasm" => read::<bridge::InstantiateMsg>(msg).map(|_| Ok(())),
+        "mars_gateway.wasm" => read::<gateway::InstantiateMsg>(msg).map(|_| Ok(())),
+        "mars_delegator.wasm" => read::<delegator::InstantiateMsg>(msg).map(|_| Ok(())),
         "mars_governance.wasm" => read::<governance::InstantiateMsg>(msg)
             .map(|msg| msg.params.map_or(Ok(()), |params| params.check(msg.pace))),
         _ => Ok(Ok(())),
     };
     result.map_err(|error| invalid(&error))?.map_err(|error| invalid(&error))
+}
+
+/// The admin, and the owners, guardians and holders in a contract of the protocol, where the file has written
+/// them out.
+pub(super) fn written_addresses(spec: &ContractSpec, prefix: &str) -> Result<Vec<String>> {
+    let mut written = placeholder::strings(&spec.init);
+    written.retain(|(path, _)| spec.kind().is_some() && (path == "owner" || path.ends_with(".address")));
+    written
+        .extend(spec.admin.as_deref().filter(|admin| !admin.is_empty()).map(|admin| ("admin".into(), admin)));
+    let mut addresses = vec![];
+    for (path, text) in written.into_iter().filter(|(_, text)| !text.contains("${")) {
+        let wrong = |why: String| {
+            Error::Config(format!("{path} of contract {} in the deployment file: {why}", spec.name))
+        };
+        if !text.parse::<AccountId>().is_ok_and(|address| address.prefix() == prefix) {
+            return Err(wrong(format!("{text:?} is not an address with the prefix {prefix}")));
+        }
+        addresses.push(text.into());
+    }
+    Ok(addresses)
 }
 
 fn read<T: DeserializeOwned + JsonSchema>(msg: &Value) -> serde_json::Result<T> {

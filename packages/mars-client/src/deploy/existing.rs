@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use cosmrs::proto::cosmwasm::wasm::v1::ContractInfo;
 
 use super::file::ContractSpec;
+use super::unless_unsupported;
 use crate::chain::Chain;
 use crate::network::Network;
 use crate::{Error, Kind, Result};
@@ -62,11 +63,8 @@ pub(super) async fn at(chain: &Chain, address: &str) -> Result<Option<Existing>>
 }
 
 async fn created_by(chain: &Chain, deployer: &str) -> Result<Vec<Existing>> {
-    let addresses = match chain.contracts_by_creator(deployer).await {
-        // Old chains do not support this query.
-        Err(error) if matches!(error.kind(), Kind::Rejected | Kind::NotFound) => vec![],
-        addresses => addresses?,
-    };
+    // Old chains do not support this query.
+    let addresses = unless_unsupported(chain.contracts_by_creator(deployer).await)?.unwrap_or_default();
     let mut created = Vec::with_capacity(addresses.len());
     for address in addresses {
         created.extend(at(chain, &address).await?);

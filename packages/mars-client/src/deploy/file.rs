@@ -1,15 +1,15 @@
 //! The format of deployment files.
 
-use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use cosmwasm_std::{Decimal, Uint128};
+use mars_types::Contract;
 use mars_types::oracle::FeederRules;
 use mars_types::treasury::{Level, PositionKind};
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
-use crate::{Result, decimal, document, text};
+use crate::decimal;
 
 /// A deployment file.
 #[derive(Debug, Clone, Deserialize)]
@@ -175,6 +175,13 @@ pub struct ContractSpec {
     pub init: Value,
 }
 
+impl ContractSpec {
+    /// Which contract of the protocol this is, by the name of its wasm file.
+    pub(super) fn kind(&self) -> Option<Contract> {
+        Contract::ALL.into_iter().find(|contract| self.wasm.ends_with(contract.info().wasm))
+    }
+}
+
 /// The entry of a token in the network file.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -217,12 +224,17 @@ pub struct AssetSpec {
     pub cap: String,
 }
 
-const WHAT: &str = "deployment file";
-/// Names the file whose values this one replaces.
-const EXTENDS: &str = "extends";
-const SURPLUS: &str = "surplus";
-
-type Fields = Map<String, Value>;
+/// The XMS that the MarsDAO stakes with the chain's validators.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct BondSpec {
+    /// Paid by the deployer, like `150000000XMS`.
+    pub amount: String,
+    /// Operator addresses, which get equal shares. On networks for tests, the default is all bonded validators.
+    #[serde(default)]
+    pub validators: Vec<String>,
+}
 
 /// A deployment file: a [`Deployment`], and the settings that it has no field for.
 #[derive(Debug, Clone)]
@@ -232,127 +244,43 @@ pub struct DeploymentFile {
     /// Given to the treasury by the deployer before any USDM exists, like `500000USDC`. A `fresh` launch opens the
     /// XMS pool with it.
     pub surplus: Option<String>,
-}
-
-impl DeploymentFile {
-    /// Loads a deployment file and makes `artifacts` relative to its folder. A file with `extends` takes what it does
-    /// not say from that file.
-    pub fn load(path: &Path) -> Result<Self> {
-        let text = text::read(WHAT, path)?;
-        let mut fields: Fields = document::parse(WHAT, path, &text)?;
-        let base = fields.get(EXTENDS).and_then(Value::as_str).map(|base| folder(path).join(base));
-        if let Some(base) = &base {
-            fields = extended(document::load(WHAT, base)?, fields);
-        }
-        let surplus = match fields.remove(SURPLUS) {
-            None => None,
-            Some(Value::String(amount)) => Some(amount),
-            Some(other) => {
-                let wrong = format!("{SURPLUS} is {other}, not an amount like \"500000USDC\"");
-                return Err(text::file_error(WHAT, path, &wrong));
-            }
-        };
-        let mut deployment: Deployment = if base.is_none() && surplus.is_none() {
-            // Errors name the line.
-            document::parse(WHAT, path, &text)?
-        } else {
-            serde_json::from_value(Value::Object(fields))
-                .map_err(|error| text::file_error(WHAT, path, &error))?
-        };
-        deployment.artifacts = folder(base.as_deref().unwrap_or(path)).join(&deployment.artifacts);
-        let mut names = BTreeSet::new();
-        for contract in &deployment.contracts {
-            if !names.insert(&contract.name) {
-                let twice = format!("contract {:?} appears twice", contract.name);
-                return Err(text::file_error(WHAT, path, &twice));
-            }
-        }
-        Ok(Self { deployment, surplus })
-    }
+    /// Coins that the deployer keeps for fees when it opens their token, like `10000XMS`.
+    pub fee_reserve: Option<String>,
+    pub bond: Option<BondSpec>,
 }
 
 impl From<Deployment> for DeploymentFile {
     fn from(deployment: Deployment) -> Self {
-        Self { deployment, surplus: None }
+        Self { deployment, surplus: None, fee_reserve: None, bond: None }
     }
 }
 
 impl Deployment {
-    /// Like [`DeploymentFile::load`], for a file without `surplus`.
-    pub fn load(path: &Path) -> Result<Self> {
-        match DeploymentFile::load(path)? {
-            DeploymentFile { deployment, surplus: None } => Ok(deployment),
-            _ => Err(text::file_error(WHAT, path, &format!("{SURPLUS} needs DeploymentFile::load"))),
-        }
-    }
-}
-
-fn folder(file: &Path) -> &Path {
-    file.parent().unwrap_or(Path::new("."))
-}
-
-/// `base` with the values of `own`. Contracts replace those with the same name.
-fn extended(mut base: Fields, own: Fields) -> Fields {
-    for (name, value) in own.into_iter().filter(|(name, _)| name != EXTENDS) {
-        match (base.get_mut(&name), value) {
-            (Some(Value::Array(known)), Value::Array(contracts)) if name == "contracts" => {
-                for contract in contracts {
-                    match known.iter_mut().find(|known| known.get("name") == contract.get("name")) {
-                        Some(known) => *known = contract,
-                        None => known.push(contract),
-                    }
-                }
-            }
-            (_, value) => {
-                base.insert(name, value);
-            }
-        }
-    }
-    base
-}
-
-#[cfg(test)]
-mod tests {
-    use std::fs;
-
-    use super::*;
-
-    #[test]
-    fn a_file_extends_another() {
-        let folder = tempfile::tempdir().unwrap();
-        let write = |name: &str, text: &str| fs::write(folder.path().join(name), text).unwrap();
-        let contract = |name: &str, label: &str| {
-            format!("[[contracts]]\nname = {name:?}\nlabel = {label:?}\nwasm = \"a.wasm\"\ninit = {{}}\n")
-        };
-        let base = "deployer = \"one\"\nsalt = \"s\"\nartifacts = \"wasm\"\nmint = \"5USDC\"\n";
-        write("base.toml", &format!("{base}{}{}", contract("usdm", "old"), contract("xms", "XMS")));
-        let own = "extends = \"base.toml\"\nmint = \"0USDC\"\n";
-        write("own.toml", &format!("{own}{}{}", contract("usdm", "new"), contract("sale", "Sale")));
-        let loaded = Deployment::load(&folder.path().join("own.toml")).unwrap();
-        let labels: Vec<&str> = loaded.contracts.iter().map(|contract| contract.label.as_str()).collect();
-        assert_eq!(labels, ["new", "XMS", "Sale"]);
-        assert_eq!((loaded.deployer.as_str(), loaded.mint.as_deref()), ("one", Some("0USDC")));
-        assert_eq!(loaded.artifacts, folder.path().join("wasm"));
-        write("wrong.toml", "extends = \"base.toml\"\nmnit = \"0USDC\"\n");
-        let refused = Deployment::load(&folder.path().join("wrong.toml")).unwrap_err().to_string();
-        assert!(refused.contains("wrong.toml") && refused.contains("mnit"), "{refused}");
+    pub(super) fn has_contract(&self, name: &str) -> bool {
+        self.contracts.iter().any(|contract| contract.name == name)
     }
 
-    #[test]
-    fn surplus_is_inherited_and_never_dropped_silently() {
-        let folder = tempfile::tempdir().unwrap();
-        let write = |name: &str, text: &str| {
-            fs::write(folder.path().join(name), text).unwrap();
-            folder.path().join(name)
-        };
-        let base = "deployer = 'one'\nsalt = 's'\nartifacts = 'wasm'\ncontracts = []\nsurplus = '5USDC'\n";
-        for path in [write("base.toml", base), write("own.toml", "extends = 'base.toml'\n")] {
-            assert_eq!(DeploymentFile::load(&path).unwrap().surplus.as_deref(), Some("5USDC"));
-            assert!(Deployment::load(&path).unwrap_err().to_string().contains("surplus"));
+    /// The name of the MarsDAO's contract.
+    pub(super) fn dao(&self) -> &str {
+        self.hand_over.as_deref().unwrap_or(Contract::Governance.info().key)
+    }
+
+    /// Removes a contract or code, its funding, and its entries in lists.
+    pub(super) fn remove(&mut self, name: &str) {
+        self.contracts.retain(|contract| contract.name != name);
+        self.codes.retain(|code| code.name != name);
+        self.non_circulating.retain(|listed| listed != name);
+        self.boosted.retain(|listed| listed != name);
+        let address = Value::from(format!("${{{name}}}"));
+        let messages = self.contracts.iter_mut().filter_map(|contract| contract.init.as_object_mut());
+        for list in messages.flat_map(Map::values_mut).filter_map(Value::as_array_mut) {
+            list.retain(|entry| *entry.get("address").unwrap_or(entry) != address);
         }
-        let number = write("number.toml", "extends = 'base.toml'\nsurplus = 5\n");
-        assert!(
-            DeploymentFile::load(&number).unwrap_err().to_string().contains("surplus is 5, not an amount")
-        );
+        match name {
+            "genesis" => self.bonus = None,
+            "sale" => self.sale = None,
+            "incentives" => self.rewards = None,
+            _ => {}
+        }
     }
 }

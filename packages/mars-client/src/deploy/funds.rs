@@ -2,10 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use cosmrs::proto::cosmos::base::v1beta1::Coin;
 use cosmwasm_std::Uint128;
 use cw20::{BalanceResponse, Cw20QueryMsg};
 use serde_json::Value;
 
+use super::coins::Opening;
 use super::plan::Plan;
 use crate::amount::Amount;
 use crate::chain::Chain;
@@ -39,7 +41,8 @@ impl Plan {
             let balance =
                 Amount { value: self.balance(chain, &amount.asset).await?, asset: amount.asset.clone() };
             if balance.value < amount.value {
-                missing_funds.push(format!("{} needs {amount} and has {balance}", self.deployer));
+                let place = self.opening(&amount.asset.base).map_or("", |_| " in the file's fee_reserve");
+                missing_funds.push(format!("{} needs {amount} and has {balance}{place}", self.deployer));
             }
         }
         Ok(missing_funds)
@@ -51,12 +54,22 @@ impl Plan {
         self.missing_funds(chain, assets, fee).await
     }
 
+    /// The deployer's coins that can pay for the plan. Of a coin that the plan opens, that is only the file's
+    /// `fee_reserve`, because the others are not issued yet.
+    pub async fn spendable(&self, chain: &Chain, denom: &str) -> Result<Uint128> {
+        match self.opening(denom) {
+            Some(opening) => Ok(opening.kept),
+            None => units(&chain.balance(&self.deployer, denom).await?),
+        }
+    }
+
+    fn opening(&self, denom: &str) -> Option<Opening> {
+        self.coins.iter().find(|coin| coin.denom == denom)?.opening
+    }
+
     async fn balance(&self, chain: &Chain, asset: &Asset) -> Result<Uint128> {
         let Some(token) = asset.cw20_address() else {
-            let coin = chain.balance(&self.deployer, &asset.base).await?;
-            return coin.amount.parse().map_err(|_| {
-                Error::Internal(format!("the balance {:?} of {} is not a number", coin.amount, coin.denom))
-            });
+            return self.spendable(chain, &asset.base).await;
         };
         let contract = self.contracts.iter().find(|contract| contract.address == token);
         match self.instances.iter().find(|new| contract.is_some_and(|contract| contract.name == new.name)) {
@@ -78,7 +91,7 @@ impl Plan {
         }
         match fee {
             FeeChoice::Coins(coins) => {
-                let amount = |coin: &crate::proto::cosmos::base::v1beta1::Coin| {
+                let amount = |coin: &Coin| {
                     let value = coin.amount.parse().unwrap_or_default();
                     Amount { value, asset: asset(&coin.denom) }
                 };
@@ -95,6 +108,13 @@ impl Plan {
             }
         }
     }
+}
+
+/// The amount of a coin that a node has reported.
+pub(super) fn units(coin: &Coin) -> Result<Uint128> {
+    let wrong =
+        |_| Error::Internal(format!("the amount {:?} of {} is not a number", coin.amount, coin.denom));
+    coin.amount.parse().map_err(wrong)
 }
 
 /// The initial balance of an account in a token's instantiate message.

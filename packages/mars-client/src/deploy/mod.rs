@@ -10,16 +10,25 @@
 //! for a changed file are always a complete new set that is never mixed with old ones.
 //! [`Deployment::plan_new_contracts`] creates such a set; otherwise existing contracts are kept.
 
+mod bond;
 mod changes;
 mod check;
+mod coins;
 mod difference;
 mod existing;
 mod file;
 mod funds;
+mod load;
 mod placeholder;
 mod plan;
+mod planner;
+mod record;
+mod requirements;
 mod resolved;
+mod safety;
 mod setup;
+#[cfg(test)]
+mod shipped;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -27,28 +36,28 @@ use std::path::Path;
 
 use cosmrs::AccountId;
 use cosmrs::proto::cosmwasm::wasm::v1::{AccessConfig, AccessType, CodeInfoResponse};
-use serde_json::Value;
 use sha2::{Digest, Sha256};
 
 use crate::chain::Chain;
-use crate::network::{Asset, Network};
-use crate::{Error, Result, wasm};
+use crate::network::Network;
+use crate::{Error, Kind, Result, wasm};
 
 pub use file::{
-    AssetSpec, CodeSpec, ContractSpec, Deployment, DeploymentFile, FarmSpec, PoolSpec, PositionSpec,
-    RewardsSpec, RouteSpec, SourceSpec, TokenSpec,
+    AssetSpec, BondSpec, CodeSpec, ContractSpec, Deployment, DeploymentFile, FarmSpec, PoolSpec,
+    PositionSpec, RewardsSpec, RouteSpec, SourceSpec, TokenSpec,
 };
 pub use plan::{ApplyOptions, Event, Plan, Step, Transaction, Upload};
+pub use safety::{MIN_FEEDERS, allows_test_keys, is_for_tests};
 pub use setup::provide_messages;
 
 // The names of release 0.1.0.
 #[doc(hidden)]
 pub use {crate::list::pools as all_pools, ApplyOptions as Means, provide_messages as provision};
 
-use changes::{Changes, Owners};
-use plan::{NewInstance, PlannedContract};
-use resolved::{Codes, ResolvedContract};
-use setup::SetupPlanner;
+use placeholder::substitute;
+pub(crate) use placeholder::substitute_all;
+use plan::PlannedContract;
+use planner::Planner;
 
 /// Resolves the name of an account.
 pub type Accounts<'a> = dyn Fn(&str) -> Result<String> + Sync + 'a;
@@ -56,7 +65,7 @@ pub type Accounts<'a> = dyn Fn(&str) -> Result<String> + Sync + 'a;
 impl DeploymentFile {
     /// Like [`Deployment::plan`], for the whole file.
     pub async fn plan(&self, chain: &Chain, network: &Network, accounts: &Accounts<'_>) -> Result<Plan> {
-        self.deployment.compare(chain, network, accounts, false, self.surplus.as_deref()).await
+        Planner::new(self.clone(), chain, network, accounts, false).await?.plan().await
     }
 
     /// Like [`Deployment::plan_new_contracts`], for the whole file.
@@ -66,14 +75,14 @@ impl DeploymentFile {
         network: &Network,
         accounts: &Accounts<'_>,
     ) -> Result<Plan> {
-        self.deployment.compare(chain, network, accounts, true, self.surplus.as_deref()).await
+        Planner::new(self.clone(), chain, network, accounts, true).await?.plan().await
     }
 }
 
 impl Deployment {
     /// Compares the file with the chain, without changing anything.
     pub async fn plan(&self, chain: &Chain, network: &Network, accounts: &Accounts<'_>) -> Result<Plan> {
-        self.compare(chain, network, accounts, false, None).await
+        DeploymentFile::from(self.clone()).plan(chain, network, accounts).await
     }
 
     /// Like [`Deployment::plan`], but plans new contracts if the file has changed since the existing ones
@@ -84,142 +93,7 @@ impl Deployment {
         network: &Network,
         accounts: &Accounts<'_>,
     ) -> Result<Plan> {
-        self.compare(chain, network, accounts, true, None).await
-    }
-
-    async fn compare(
-        &self,
-        chain: &Chain,
-        network: &Network,
-        accounts: &Accounts<'_>,
-        new_contracts: bool,
-        surplus: Option<&str>,
-    ) -> Result<Plan> {
-        let deployer = accounts(&self.deployer)?;
-        let stored = chain.codes().await?;
-        let checksums: BTreeMap<u64, String> =
-            stored.iter().map(|code| (code.code_id, hex::encode(&code.data_hash))).collect();
-        let codes = usable_codes(stored, &deployer);
-        let compiled = self.load_codes()?;
-        let mut planned = self.plan_contracts(&compiled, &deployer, accounts)?;
-        let predicted: Vec<&str> = planned.iter().map(|contract| contract.address.as_str()).collect();
-        let existing = match new_contracts {
-            true => existing::at_each(chain, &predicted).await?,
-            false => existing::find(chain, network, &self.contracts, &predicted, &deployer).await?,
-        };
-        for (contract, existing) in planned.iter_mut().zip(&existing) {
-            if let Some(existing) = existing {
-                contract.address = existing.address.clone();
-                contract.code_id = Some(existing.info.code_id);
-                let checksum = checksums.get(&existing.info.code_id);
-                contract.checksum = checksum.cloned().unwrap_or_default();
-            }
-        }
-        let resolve = |name: &str| match planned.iter().find(|contract| contract.name == name) {
-            Some(contract) => Ok(contract.address.clone()),
-            None if placeholder::is_late(name) => Ok(format!("${{{name}}}")),
-            None => accounts(name),
-        };
-
-        let mut uploads: Vec<Upload> = Vec::new();
-        let mut named_codes = BTreeMap::new();
-        for spec in &self.codes {
-            let code = self.load_code(&spec.name, &spec.wasm)?;
-            if !codes.contains_key(&code.checksum) {
-                let (file, checksum) = (spec.wasm.clone(), code.checksum.clone());
-                uploads.push(Upload { file, checksum, wasm: code.wasm });
-            }
-            named_codes.insert(spec.name.clone(), code.checksum);
-        }
-        let address = |name: &str| {
-            let contract = planned.iter().find(|contract| contract.name == name);
-            contract.map(|contract| contract.address.as_str())
-        };
-        let mut owners = Owners::new(&deployer, address(self.hand_over.as_deref().unwrap_or(DAO)));
-        let mut changes = Changes::default();
-        let mut instances = Vec::new();
-        let mut tokens = Vec::new();
-        for (((spec, code), contract), existing) in
-            self.contracts.iter().zip(&compiled).zip(&planned).zip(&existing)
-        {
-            let admin = spec.admin.as_deref().map(|admin| substitute(admin, &resolve)).transpose()?;
-            let msg = substitute_all(&spec.init, &resolve)?;
-            let needs_code = match existing {
-                None => true,
-                Some(existing) => {
-                    owners.query(chain, &spec.name, &existing.address).await?;
-                    let file = ResolvedContract {
-                        spec,
-                        checksum: &code.checksum,
-                        admin: admin.as_deref(),
-                        msg: &msg,
-                    };
-                    let codes = Codes { named: &named_codes, checksums: &checksums };
-                    file.compare(chain, existing, &codes, &owners, &mut changes).await?
-                }
-            };
-            let known =
-                codes.contains_key(&code.checksum) || uploads.iter().any(|u| u.checksum == code.checksum);
-            if needs_code && !known {
-                let (file, wasm) = (spec.wasm.clone(), code.wasm.clone());
-                uploads.push(Upload { file, checksum: code.checksum.clone(), wasm });
-            }
-            if existing.is_none() {
-                check::instantiation(spec, &msg)?;
-                instances.push(NewInstance {
-                    name: spec.name.clone(),
-                    checksum: code.checksum.clone(),
-                    salt: contract.salt.clone(),
-                    label: spec.label.clone(),
-                    admin,
-                    msg,
-                });
-            }
-            if let Some(token) = &spec.token {
-                let mut asset = Asset::cw20(&contract.address, &token.symbol, token.decimals);
-                asset.name = token.name.clone();
-                tokens.push(asset);
-            }
-        }
-        let mut known = network.clone();
-        tokens.iter().cloned().for_each(|token| known.put_asset(token));
-        let addresses = planned.iter().map(|contract| (&*contract.name, &*contract.address));
-        let planner = SetupPlanner {
-            chain,
-            deployer: &deployer,
-            assets: &known.assets,
-            addresses: addresses.collect(),
-            new: instances.iter().map(|instance| instance.name.as_str()).collect(),
-            owners,
-            changes,
-            spending: Vec::new(),
-        };
-        let (Changes { setup, proposed, kept }, spending) = planner.plan(self, surplus, &resolve).await?;
-        let mut former = BTreeMap::new();
-        for contract in planned.iter().filter(|_| new_contracts) {
-            let (name, address) = (&contract.name, &contract.address);
-            let listed = network.mars.contracts.get(name).filter(|listed| listed.address != *address);
-            if let Some(listed) = listed
-                && existing::at(chain, &listed.address).await?.is_some()
-            {
-                former.insert(name.clone(), listed.clone());
-            }
-        }
-        let contracts = planned;
-        Ok(Plan {
-            deployer,
-            uploads,
-            instances,
-            setup,
-            proposed,
-            kept,
-            spending,
-            former,
-            contracts,
-            tokens,
-            codes,
-            named_codes,
-        })
+        DeploymentFile::from(self.clone()).plan_new_contracts(chain, network, accounts).await
     }
 
     fn load_codes(&self) -> Result<Vec<CompiledCode>> {
@@ -281,9 +155,6 @@ impl Deployment {
     }
 }
 
-/// The DAO, if the file does not hand over to another contract.
-const DAO: &str = "governance";
-
 /// A compiled contract.
 struct CompiledCode {
     checksum: String,
@@ -310,38 +181,12 @@ fn usable_codes(codes: Vec<CodeInfoResponse>, deployer: &str) -> BTreeMap<String
     ids
 }
 
-/// Replaces every `${NAME}` in `text` by the address of NAME.
-fn substitute(text: &str, resolve: &dyn Fn(&str) -> Result<String>) -> Result<String> {
-    let mut result = String::new();
-    let mut rest = text;
-    while let Some((before, after)) = rest.split_once("${") {
-        let (name, tail) =
-            after.split_once('}').ok_or_else(|| Error::Config(format!("{text:?}: ${{ without }}")))?;
-        result.push_str(before);
-        result.push_str(&resolve(name)?);
-        rest = tail;
+/// The response to a query, or none if the chain or the contract does not have that query.
+fn unless_unsupported<T>(response: Result<T>) -> Result<Option<T>> {
+    match response {
+        Err(error) if matches!(error.kind(), Kind::Rejected | Kind::NotFound) => Ok(None),
+        response => response.map(Some),
     }
-    result.push_str(rest);
-    Ok(result)
-}
-
-/// Replaces every `${NAME}` in all strings of `value` by the address of NAME.
-pub(crate) fn substitute_all(value: &Value, resolve: &dyn Fn(&str) -> Result<String>) -> Result<Value> {
-    map_strings(value, &|text| Ok(substitute(text, resolve)?.into()))
-}
-
-/// Replaces all strings of `value`.
-fn map_strings(value: &Value, replace: &dyn Fn(&str) -> Result<Value>) -> Result<Value> {
-    Ok(match value {
-        Value::String(text) => replace(text)?,
-        Value::Array(list) => {
-            Value::Array(list.iter().map(|item| map_strings(item, replace)).collect::<Result<_>>()?)
-        }
-        Value::Object(map) => Value::Object(
-            map.iter().map(|(k, v)| Ok((k.clone(), map_strings(v, replace)?))).collect::<Result<_>>()?,
-        ),
-        other => other.clone(),
-    })
 }
 
 #[cfg(test)]

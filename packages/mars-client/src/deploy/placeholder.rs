@@ -1,14 +1,18 @@
-//! Placeholders for numbers that are only known when a contract is created: `"${code lp}"` for the id of a code,
+//! The placeholders of deployment files: `${NAME}` for an address, `${denom USDC}`, and blanks for people to fill
+//! in. Two stand for numbers that are only known when a contract is created: `"${code lp}"` for the id of a code,
 //! `"${in 10m}"` for a time after the latest block.
 
 use serde_json::Value;
 
-use super::map_strings;
+use crate::amount::find_asset;
 use crate::moment::{Moment, MomentError};
+use crate::network::Asset;
 use crate::{Error, Result};
 
 const CODE: &str = "code ";
 const TIME: &str = "in ";
+const DENOM: &str = "denom ";
+const BLANK: &str = "FILL IN";
 
 #[derive(Debug, PartialEq)]
 pub(super) enum Placeholder<'a> {
@@ -16,7 +20,7 @@ pub(super) enum Placeholder<'a> {
     Time(Moment),
 }
 
-/// Whether `${NAME}` is one of them.
+/// Whether `${NAME}` stands for a number that is not known yet.
 pub(super) fn is_late(name: &str) -> bool {
     name.starts_with(CODE) || name.starts_with(TIME)
 }
@@ -59,6 +63,72 @@ pub(super) fn earliest_time(value: &Value, now: u64) -> Option<u64> {
             _ => None,
         },
     }
+}
+
+/// The denom that `${NAME}` stands for, if it has the form `${denom SYMBOL}`.
+pub(super) fn denom(name: &str, assets: &[Asset]) -> Option<Result<String>> {
+    name.strip_prefix(DENOM).map(|symbol| Ok(find_asset(symbol, assets)?.base.clone()))
+}
+
+/// Refuses a file that still has blanks, and names them all.
+pub(super) fn require_filled(file: &Value) -> Result<()> {
+    let blanks: Vec<String> =
+        strings(file).into_iter().filter(|(_, text)| text.contains(BLANK)).map(|(path, _)| path).collect();
+    match blanks.is_empty() {
+        true => Ok(()),
+        false => Err(Error::Config(format!("replace the placeholder {BLANK:?} in {}", blanks.join(", ")))),
+    }
+}
+
+/// Replaces every `${NAME}` in `text` by the address of NAME.
+pub(super) fn substitute(text: &str, resolve: &dyn Fn(&str) -> Result<String>) -> Result<String> {
+    let mut result = String::new();
+    let mut rest = text;
+    while let Some((before, after)) = rest.split_once("${") {
+        let (name, tail) =
+            after.split_once('}').ok_or_else(|| Error::Config(format!("{text:?}: ${{ without }}")))?;
+        result.push_str(before);
+        result.push_str(&resolve(name)?);
+        rest = tail;
+    }
+    result.push_str(rest);
+    Ok(result)
+}
+
+/// Replaces every `${NAME}` in all strings of `value` by the address of NAME.
+pub(crate) fn substitute_all(value: &Value, resolve: &dyn Fn(&str) -> Result<String>) -> Result<Value> {
+    map_strings(value, &|text| Ok(substitute(text, resolve)?.into()))
+}
+
+/// Replaces all strings of `value`.
+fn map_strings(value: &Value, replace: &dyn Fn(&str) -> Result<Value>) -> Result<Value> {
+    Ok(match value {
+        Value::String(text) => replace(text)?,
+        Value::Array(list) => {
+            Value::Array(list.iter().map(|item| map_strings(item, replace)).collect::<Result<_>>()?)
+        }
+        Value::Object(map) => Value::Object(
+            map.iter().map(|(k, v)| Ok((k.clone(), map_strings(v, replace)?))).collect::<Result<_>>()?,
+        ),
+        other => other.clone(),
+    })
+}
+
+/// All strings of `value` with their paths, like `sources[0].asset`.
+pub(super) fn strings(value: &Value) -> Vec<(String, &str)> {
+    fn below<'a>(path: &str, value: &'a Value) -> Vec<(String, &'a str)> {
+        match value {
+            Value::String(text) => vec![(path.trim_start_matches('.').into(), text)],
+            Value::Array(list) => {
+                list.iter().enumerate().flat_map(|(at, item)| below(&format!("{path}[{at}]"), item)).collect()
+            }
+            Value::Object(map) => {
+                map.iter().flat_map(|(name, item)| below(&format!("{path}.{name}"), item)).collect()
+            }
+            _ => vec![],
+        }
+    }
+    below("", value)
 }
 
 #[cfg(test)]

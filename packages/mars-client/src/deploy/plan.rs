@@ -9,6 +9,7 @@ use mars_types::governance::MAX_MESSAGES;
 use serde::Serialize;
 use serde_json::{Value, json};
 
+use super::coins::TokenCoin;
 use super::placeholder::{self, Placeholder};
 use crate::amount::Amount;
 use crate::chain::Included;
@@ -18,10 +19,9 @@ use crate::proposal::{Action, Proposal};
 use crate::tx::{Progress, Signer, TxOptions};
 use crate::{Error, Result};
 
-/// Maximum size of codes in a transaction, so that it stays below the default limit of 1 MiB of nodes.
-const MAX_UPLOAD_BYTES: usize = 1_000_000;
-/// Field of the network file with contracts that were replaced by a later deployment.
-const FORMER_CONTRACTS: &str = "former_contracts";
+/// Maximum size of the codes in a transaction. A simulation sends them as hexadecimal, and by default CometBFT
+/// refuses requests above 1,000,000 bytes.
+const MAX_UPLOAD_BYTES: usize = 450_000;
 
 /// The changes needed on the chain, in order.
 #[derive(Debug)]
@@ -38,12 +38,16 @@ pub struct Plan {
     pub(super) spending: Vec<Amount>,
     /// Contracts in the network file that are replaced by new ones.
     pub(super) former: BTreeMap<String, Contract>,
-    /// All contracts of the file. Code ids of new codes are not known yet.
+    /// Contracts of the file that this chain does not get.
+    pub(super) omitted: Vec<String>,
+    /// All other contracts of the file. Code ids of new codes are not known yet.
     pub(super) contracts: Vec<PlannedContract>,
     pub(super) tokens: Vec<Asset>,
+    pub(super) coins: Vec<TokenCoin>,
     pub(super) codes: BTreeMap<String, u64>,
     /// Checksums of the named codes in the file.
     pub(super) named_codes: BTreeMap<String, String>,
+    pub(super) warnings: Vec<String>,
 }
 
 /// A code to store.
@@ -64,6 +68,8 @@ pub(super) struct NewInstance {
     pub label: String,
     pub admin: Option<String>,
     pub msg: Value,
+    /// Accounts that the file gives by address, not by name.
+    pub written: Vec<String>,
 }
 
 /// A step of the setup and its message.
@@ -176,6 +182,26 @@ impl Plan {
         self.uploads.is_empty() && self.instances.is_empty() && self.setup.is_empty()
     }
 
+    /// What the deployer should know before signing.
+    pub fn warnings(&self) -> &[String] {
+        &self.warnings
+    }
+
+    /// Simulates all uploads, so that a code that is too large for the chain, or needs a capability that it lacks,
+    /// is found before the first one is paid for.
+    pub async fn simulate_uploads(&self, signer: &Signer) -> Result<()> {
+        for batch in batches(&self.deployer, &self.uploads)? {
+            let messages: Vec<Any> = batch.into_iter().map(|(message, _)| message).collect();
+            signer.simulate(&messages, "").await?;
+        }
+        Ok(())
+    }
+
+    /// The accounts with rights or tokens in new contracts that the file gives by address, not by name.
+    pub fn written_addresses(&self) -> impl Iterator<Item = &str> {
+        self.instances.iter().flat_map(|new| &new.written).map(String::as_str)
+    }
+
     /// The account that has to sign.
     pub fn deployer(&self) -> &str {
         &self.deployer
@@ -207,7 +233,7 @@ impl Plan {
 
     /// Applies the plan: stores the codes in as few transactions as possible, instantiates all contracts in
     /// one transaction and configures them in another. Updates contracts and tokens in `network`, and calls
-    /// `save` once the contracts exist.
+    /// `save` once the contracts exist, and again once their coins are open.
     pub async fn apply(
         mut self,
         options: &ApplyOptions<'_>,
@@ -250,6 +276,11 @@ impl Plan {
             let Transaction { messages, steps, .. } = self.configuration()?;
             options.send(&messages, steps).await?;
         }
+        if self.coins.iter().any(|coin| coin.opening.is_some()) {
+            self.coins.iter_mut().for_each(|coin| coin.opening = None);
+            self.record(network)?;
+            save(network)?;
+        }
         Ok(())
     }
 
@@ -262,28 +293,6 @@ impl Plan {
         save: &(dyn Fn(&Network) -> Result<()> + Sync),
     ) -> Result<()> {
         self.apply_mut(options, network, save).await
-    }
-
-    /// Records contracts and tokens, which must all exist on the chain, in `network`.
-    pub fn record(&self, network: &mut Network) -> Result<()> {
-        for contract in &self.contracts {
-            let entry = Contract {
-                address: contract.address.clone(),
-                code_id: contract.code_id.map_or_else(|| self.code_id(&contract.checksum), Ok)?,
-                checksum: contract.checksum.clone(),
-            };
-            network.mars.contracts.insert(contract.name.clone(), entry);
-        }
-        self.tokens.iter().cloned().for_each(|token| network.put_asset(token));
-        if !self.former.is_empty() {
-            let former = serde_json::to_value(&self.former).map_err(|e| Error::Internal(e.to_string()))?;
-            let list = network.mars.other.entry(FORMER_CONTRACTS).or_insert_with(|| Value::Array(vec![]));
-            match list {
-                Value::Array(list) if !list.contains(&former) => list.push(former),
-                _ => {}
-            }
-        }
-        Ok(())
     }
 
     fn instantiation(&self, now: u64) -> Result<Transaction> {
@@ -370,7 +379,7 @@ impl Plan {
         self.code_id(checksum.ok_or_else(unknown)?)
     }
 
-    fn code_id(&self, checksum: &str) -> Result<u64> {
+    pub(super) fn code_id(&self, checksum: &str) -> Result<u64> {
         let found = self.codes.get(checksum).copied();
         found.ok_or_else(|| Error::Internal(format!("the id of code {checksum} is unknown")))
     }

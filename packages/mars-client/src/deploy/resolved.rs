@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use serde_json::{Value, json};
 
 use super::changes::{Authority, Changes, Owners};
-use super::difference;
 use super::existing::Existing;
 use super::file::ContractSpec;
 use super::plan::Call;
+use super::{coins, difference};
 use crate::chain::Chain;
 use crate::{Kind, Result};
 
@@ -64,7 +64,11 @@ impl ResolvedContract<'_> {
             Err(error) if error.kind() == Kind::Rejected => None,
             Err(error) => return Err(error),
         };
-        let init = with_code_names(chain.instantiation(&existing.address).await?, codes);
+        let mut init = with_code_names(chain.instantiation(&existing.address).await?, codes);
+        // The coin has been compared already. A migration may have named it.
+        if let (Some(denom), Some(init)) = (self.spec.coin(), init.as_object_mut()) {
+            init.insert(coins::FIELD.into(), denom.into());
+        }
         for found in difference::of_message(self.msg, &init, config.as_ref()) {
             changes.decide(
                 &owners.owner_of(name),
@@ -82,7 +86,7 @@ impl ResolvedContract<'_> {
 /// code.
 fn with_code_names(mut message: Value, codes: &Codes<'_>) -> Value {
     let fields = message.as_object_mut().into_iter().flat_map(serde_json::Map::iter_mut);
-    for (_, value) in fields.filter(|(name, _)| name.ends_with("code_id")) {
+    for (_, value) in fields.filter(|(name, _)| name.ends_with("code_id") || name.ends_with("_code")) {
         let checksum = value.as_u64().and_then(|id| codes.checksums.get(&id));
         let named = codes.named.iter().find(|(_, named)| Some(*named) == checksum);
         if let Some((name, _)) = named {

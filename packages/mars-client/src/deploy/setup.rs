@@ -1,5 +1,6 @@
 //! Plans the configuration of contracts, by comparing their state with the deployment file.
 
+mod coins;
 mod income;
 mod launch;
 mod prices;
@@ -18,7 +19,8 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::changes::{Authority, Changes, Owners};
-use super::file::{AssetSpec, Deployment, PoolSpec, PositionSpec, RouteSpec};
+use super::coins::TokenCoin;
+use super::file::{AssetSpec, DeploymentFile, PoolSpec, PositionSpec, RouteSpec};
 use super::plan::Call;
 use crate::amount::{Amount, decimal_text, find_asset};
 use crate::chain::Chain;
@@ -40,6 +42,7 @@ type Pools = BTreeMap<String, Option<u32>>;
 pub(super) struct SetupPlanner<'a> {
     pub chain: &'a Chain,
     pub deployer: &'a str,
+    pub is_for_tests: bool,
     pub assets: &'a [Asset],
     /// Addresses of all contracts in the file, by name.
     pub addresses: BTreeMap<&'a str, &'a str>,
@@ -58,16 +61,21 @@ impl SetupPlanner<'_> {
     /// All changes in order, and what the deployer spends on them.
     pub async fn plan(
         mut self,
-        file: &Deployment,
-        surplus: Option<&str>,
+        file: &DeploymentFile,
+        coins: &[TokenCoin],
         resolve: &Resolve<'_>,
     ) -> Result<(Changes, Vec<Amount>)> {
+        let DeploymentFile { deployment: file, surplus, bond, .. } = file;
         let postponed = self.first_sources(&file.sources, resolve).await?;
         self.treasury_assets(&file.assets).await?;
         self.non_circulating(&file.non_circulating).await?;
         self.reserve(file.reserve.as_deref()).await?;
-        self.surplus(surplus).await?;
+        self.surplus(surplus.as_deref()).await?;
         let mints = self.mint(file.mint.as_deref()).await?;
+        // In one transaction, so that nobody can turn XMS into stake before the DAO has. After the mint, which may
+        // have to back coins of USDM.
+        self.open_coins(coins)?;
+        self.bond(bond.as_ref(), coins).await?;
         let pools = self.pools(&file.pools).await?;
         for sources in postponed {
             self.source(&sources, resolve, &pools)?;

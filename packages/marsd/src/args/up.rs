@@ -18,6 +18,9 @@ pub struct Up {
     /// Report the prices in this file, with a line like BTC=60000 each; edit it at any time [default: HOME/prices]
     #[arg(long, value_name = "FILE")]
     pub prices: Option<PathBuf>,
+    /// Leave USDM and XMS as cw20 tokens in accounts, for programs that read cw20 balances
+    #[arg(long)]
+    pub no_convert: bool,
     /// Delete the existing chain and start a new one
     #[arg(long)]
     pub reset: bool,

@@ -3,13 +3,14 @@ use std::path::PathBuf;
 use std::thread;
 
 use mars_client::chain::{Chain, Status};
-use mars_client::deploy::{ApplyOptions, DeploymentFile, Event, Plan};
+use mars_client::deploy::{ApplyOptions, DeploymentFile, Event, Plan, is_for_tests};
 use mars_client::keyring::Backend;
 use mars_client::network::Network;
 use mars_client::tx::{FeeChoice, Signer};
 use mars_client::{AccountId, Error, atomic_file};
 
 use crate::args::deploy::Deploy;
+use crate::args::tx::TxFlags;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::figures::utc;
@@ -23,6 +24,15 @@ const PROPOSAL: &str = "deployment-proposal.toml";
 
 /// Shows the progress of a deployment.
 type Report<'a> = dyn Fn(Event) + Sync + 'a;
+
+/// A plan, and what is needed to show and to send it.
+struct Planned {
+    plan: Plan,
+    comparison: Comparison,
+    status: Status,
+    /// With the coin that pays the fees.
+    flags: TxFlags,
+}
 
 impl Deploy {
     pub async fn run(self, context: &Context) -> Outcome {
@@ -40,7 +50,7 @@ impl Deploy {
         report: &Report<'_>,
     ) -> Result<(Comparison, Network), Failure> {
         let chain = context.chain()?;
-        let (mut plan, mut comparison, status) = self.plan(context, &chain).await?;
+        let Planned { mut plan, mut comparison, status, flags } = self.plan(context, &chain).await?;
         let mut network = context.network()?.clone();
         if self.flags.dry_run {
             return Ok((comparison, network));
@@ -50,7 +60,7 @@ impl Deploy {
             network = record(context, &plan)?;
         } else {
             let signer = self.signer(context, chain, &status.chain_id, &plan)?;
-            let options = self.flags.options(context)?;
+            let options = flags.options(context)?;
             let apply =
                 ApplyOptions { signer: &signer, options: &options, limit: self.flags.timeout, report };
             plan.apply_mut(&apply, &mut network, &|network| network.save(context.network_path())).await?;
@@ -62,7 +72,7 @@ impl Deploy {
     /// Prints the next transaction, or nothing if the deployer is done.
     async fn generate(&self, context: &Context) -> Outcome {
         let chain = context.chain()?;
-        let (plan, mut comparison, _) = self.plan(context, &chain).await?;
+        let Planned { plan, mut comparison, flags, .. } = self.plan(context, &chain).await?;
         preflight(&plan, &comparison)?;
         let network =
             if plan.is_instantiated() { record(context, &plan)? } else { context.network()?.clone() };
@@ -72,7 +82,7 @@ impl Deploy {
             return Ok(Output::nothing());
         };
         let deployer = account(context, plan.deployer())?;
-        tx_file::print(&self.flags.unsigned(context, chain, deployer, &next.messages).await?)?;
+        tx_file::print(&flags.unsigned(context, chain, deployer, &next.messages).await?)?;
         context.say(table(&next.steps));
         let (steps, all) = (next.steps.len(), comparison.steps.len());
         context.say(format!(
@@ -88,7 +98,7 @@ impl Deploy {
     }
 
     /// Compares the file with the chain.
-    async fn plan(&self, context: &Context, chain: &Chain) -> Result<(Plan, Comparison, Status), Failure> {
+    async fn plan(&self, context: &Context, chain: &Chain) -> Result<Planned, Failure> {
         let file = DeploymentFile::load(&self.file)?;
         let network = context.network()?;
         let deployer = file.deployment.deployer.as_str();
@@ -107,13 +117,42 @@ impl Deploy {
             true => file.plan_new_contracts(chain, network, &accounts).await?,
             false => file.plan(chain, network, &accounts).await?,
         };
+        for address in plan.written_addresses() {
+            test_accounts::require_unpublished(network, address, address)?;
+        }
+        for warning in plan.warnings() {
+            context.say(format!("warning: {warning}"));
+        }
+        let flags = self.paying_flags(network, chain, &plan).await?;
         let own_fee = match self.flags.fee_granter {
             Some(_) => FeeChoice::Coins(vec![]),
-            None => self.flags.options(context)?.fee,
+            None => flags.options(context)?.fee,
         };
         let missing_funds = plan.missing_funds(chain, &network.assets, &own_fee).await?;
-        let comparison = Comparison { steps: plan.steps(), left: plan.left(), missing_funds, proposal: None };
-        Ok((plan, comparison, status))
+        if missing_funds.is_empty() && flags.simulates() && !is_for_tests(network) {
+            let deployer = account(context, plan.deployer())?;
+            plan.simulate_uploads(&Signer::for_address(chain.clone(), &status.chain_id, deployer)).await?;
+        }
+        let (steps, left, warnings) = (plan.steps(), plan.left(), plan.warnings().to_vec());
+        let comparison = Comparison { steps, left, missing_funds, warnings, proposal: None };
+        Ok(Planned { plan, comparison, status, flags })
+    }
+
+    /// Chooses the first fee coin that the deployer can spend, unless the user has chosen how to pay.
+    async fn paying_flags(&self, network: &Network, chain: &Chain, plan: &Plan) -> Result<TxFlags, Failure> {
+        let flags = self.flags.clone();
+        if flags.fees.is_some() || flags.gas_prices.is_some() || flags.fee_granter.is_some() {
+            return Ok(flags);
+        }
+        for (place, token) in network.fees.fee_tokens.iter().enumerate() {
+            if let Ok(price) = token.gas_price()
+                && !plan.spendable(chain, &token.denom).await?.is_zero()
+            {
+                // The first is the default, whose price follows the chain's fee market.
+                return Ok(TxFlags { gas_prices: (place > 0).then_some(price), ..flags });
+            }
+        }
+        Ok(flags)
     }
 
     /// Shows the plan, asks for confirmation if the key is a real one, and opens the key.

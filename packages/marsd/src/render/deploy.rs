@@ -33,6 +33,7 @@ pub struct Comparison {
     pub left: Vec<Step>,
     /// Funds that the deployer lacks, one text per asset.
     pub missing_funds: Vec<String>,
+    pub warnings: Vec<String>,
     /// File with the proposal for changes that only the MarsDAO can make.
     pub proposal: Option<PathBuf>,
 }
@@ -82,7 +83,7 @@ impl Comparison {
     }
 
     fn output(&self, network: &Network, applied: bool, text: String) -> Output {
-        let json = json!({"steps": self.steps, "applied": applied, "left": self.left,
+        let json = json!({"steps": self.steps, "applied": applied, "left": self.left, "warnings": self.warnings,
             "missing_funds": self.missing_funds, "proposal": self.proposal, "contracts": network.mars.contracts});
         Output::new(json, text)
     }

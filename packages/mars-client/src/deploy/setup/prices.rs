@@ -1,5 +1,7 @@
 //! Plans the sources of the oracle.
 
+use std::collections::BTreeSet;
+
 use mars_types::oracle::{self, PoolRules, SourceUnchecked};
 use mars_types::{AssetUnchecked, Bps};
 
@@ -118,7 +120,14 @@ impl SetupPlanner<'_> {
                 Some((SourceUnchecked::Fixed { price }, format!("fixed at {price} USD")))
             }
             (None, Some(names), None) => {
-                let feeders = names.iter().map(|name| resolve(name)).collect::<Result<_>>()?;
+                let feeders: Vec<String> = names.iter().map(|name| resolve(name)).collect::<Result<_>>()?;
+                let mut seen = BTreeSet::new();
+                if let Some(twice) = feeders.iter().find(|feeder| !seen.insert(feeder.as_str())) {
+                    return Err(Error::Config(format!(
+                        "source of {}: feeder {twice} appears twice",
+                        spec.asset
+                    )));
+                }
                 Some((
                     SourceUnchecked::Feeders { feeders, rules: spec.rules.unwrap_or_default() },
                     names.join(", "),

@@ -1,13 +1,17 @@
 //! `marsd doctor`: checks the node, the network file and the protocol.
 
+mod code;
+mod control;
+mod feeders;
 pub mod probe;
 
 use std::fmt;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use mars_client::chain::{Chain, Status};
+use mars_client::deploy::is_for_tests;
+use mars_client::invariants;
 use mars_client::network::{Api, Network};
-use mars_client::{Kind, invariants};
 use mars_types::oracle::PricesResponse;
 use mars_types::treasury::AssetsResponse;
 use mars_types::{Contract, oracle, treasury};
@@ -23,8 +27,8 @@ use crate::render::table::list;
 use crate::reports::why_no_price;
 use crate::switches::{self, Switch};
 
-/// CosmJS supports blocks of these versions.
-const SUPPORTED_COMETBFT: &str = "0.38.";
+/// The clients read the blocks of versions that start like these.
+const SUPPORTED_COMETBFT: [&str; 2] = ["0.38.", "1."];
 
 /// With a larger difference between the clocks, deadlines are meaningless.
 const MAX_CLOCK_DRIFT: u64 = 30;
@@ -35,13 +39,18 @@ const NEXT_BLOCK_TIMEOUT: Duration = Duration::from_secs(15);
 /// How long to wait before asking whether the chain only produces blocks for transactions.
 const IDLE_CHECK_AFTER: Duration = Duration::from_secs(1);
 
-/// Names of the protocol's contracts in the network file. LP tokens are not listed, each pool has its own.
-fn contracts(network: &Network) -> impl Iterator<Item = &'static str> {
-    let known = |contract: &Contract| {
-        let key = contract.info().key;
-        *contract != Contract::Lp && (!contract.is_optional() || network.contract(key).is_ok())
-    };
-    Contract::ALL.into_iter().filter(known).map(|contract| contract.info().key)
+/// Names of the contracts that the protocol needs, and of its others in the network file. LP tokens and outboxes are
+/// not listed there.
+fn contracts(network: &Network) -> Vec<&str> {
+    let mut names = vec![];
+    for contract in Contract::ALL.into_iter().filter(|contract| *contract != Contract::Lp) {
+        let listed = network.mars.contracts.keys().map(String::as_str);
+        match contract.is_optional() {
+            true => names.extend(listed.filter(|name| Contract::from_key(name) == Some(contract))),
+            false => names.push(contract.info().key),
+        }
+    }
+    names
 }
 
 struct Check {
@@ -78,9 +87,12 @@ pub async fn run(context: &Context) -> Outcome {
     checkup.record("CORS of RPC", cors(chain.node(), "/status").await);
     if let Some(network) = network {
         checkup.servers(network).await;
-        if status.is_some() {
+        if let Some(status) = &status {
             checkup.fees(&chain, network).await;
-            checkup.contracts(&chain, network).await;
+            let deployed = checkup.contracts(&chain, network).await;
+            checkup.checksums(&chain, &deployed).await;
+            checkup.control(&chain, network, &deployed, status.block_time).await;
+            checkup.feeders(context, &chain, network).await;
             checkup.prices(context, &chain).await;
             checkup.pauses(context, &chain).await;
             checkup.invariants(&chain, network).await;
@@ -92,6 +104,21 @@ pub async fn run(context: &Context) -> Outcome {
 impl Checkup {
     fn record(&mut self, name: impl Into<String>, found: Result<String, String>) {
         self.checks.push(Check { name: name.into(), found });
+    }
+
+    /// Records `problems` as one, or `fine` if there are none.
+    fn record_all(&mut self, name: &str, problems: &[String], fine: String) {
+        self.record(name, if problems.is_empty() { Ok(fine) } else { Err(problems.join("; ")) });
+    }
+
+    /// Records a check that a network for tests need not pass.
+    fn record_unless_for_tests(&mut self, network: &Network, name: &str, found: Result<String, String>) {
+        match found {
+            Err(weakness) if is_for_tests(network) => {
+                self.record(name, Ok(format!("for tests only: {weakness}")))
+            }
+            found => self.record(name, found),
+        }
     }
 
     /// Records a check and returns its value if it succeeded.
@@ -120,12 +147,16 @@ impl Checkup {
         );
         self.record(
             "CometBFT",
-            if status.version.starts_with(SUPPORTED_COMETBFT) {
+            if SUPPORTED_COMETBFT
+                .iter()
+                .any(|start| status.version.trim_start_matches('v').starts_with(start))
+            {
                 Ok(status.version.clone())
             } else {
                 Err(format!(
-                    "version {} is not supported by clients, expected {SUPPORTED_COMETBFT}x",
-                    status.version
+                    "version {} is not supported by clients, expected {}x",
+                    status.version,
+                    SUPPORTED_COMETBFT.join("x or ")
                 ))
             },
         );
@@ -191,26 +222,6 @@ impl Checkup {
                 }
             }),
         );
-    }
-
-    async fn contracts(&mut self, chain: &Chain, network: &Network) {
-        for name in contracts(network) {
-            let found = match network.contract(name) {
-                Err(e) => Err(e.to_string()),
-                Ok(contract) => match chain.contract_info(&contract.address).await {
-                    Ok(info) if info.code_id == contract.code_id => Ok(contract.address.clone()),
-                    Ok(info) => Err(format!(
-                        "{} runs code {}, the network file says {}; after an upgrade, run marsd network update",
-                        contract.address, info.code_id, contract.code_id
-                    )),
-                    Err(e) if e.kind() == Kind::NotFound => {
-                        Err(format!("there is no contract at {}", contract.address))
-                    }
-                    Err(e) => Err(e.to_string()),
-                },
-            };
-            self.record(format!("contract {name}"), found);
-        }
     }
 
     /// Checks that XMS and every asset accepted by the treasury has a price.

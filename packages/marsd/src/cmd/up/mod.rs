@@ -1,6 +1,5 @@
 //! `marsd up`: the commands `start`, `deploy`, `keeper run feed` and `app` in one process.
 
-mod built_in;
 mod chain;
 
 use std::fs::{self, File};
@@ -29,7 +28,7 @@ use crate::context::{self, Context};
 use crate::failure::{Failure, Outcome};
 use crate::output::{Output, OutputFormat, Style, json_of, say};
 use crate::render::up::Ready;
-use crate::{ports, signal};
+use crate::{built_in, ports, signal};
 
 const APP_PORT: u16 = 8_180;
 const TX_TIMEOUT: Duration = Duration::from_secs(60);
@@ -205,7 +204,15 @@ impl<'a> Setup<'a> {
                 self.progress(&format!("      {} {}", step.action, step.subject));
             }
         };
-        let (comparison, _) = deploy.deploy(&Context::new(self.globals.clone())?, &report).await?;
+        let context = Context::new(self.globals.clone())?;
+        let (comparison, mut network) = deploy.deploy(&context, &report).await?;
+        let settings = &mut network.mars.other;
+        if settings.contains_key("coins") && !self.up.no_convert {
+            settings.insert("convert".into(), true.into());
+        } else {
+            settings.remove("convert");
+        }
+        network.save(context.network_path())?;
         let remarks = comparison.remarks();
         if !remarks.is_empty() && self.user.style() == Style::Text {
             say(remarks.trim_start());

@@ -6,16 +6,16 @@ use std::{fs, io};
 use tempfile::TempDir;
 
 /// Names and contents of the wasm files in `prebuilt/`.
-const CONTRACTS: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/contracts.rs"));
+pub const CONTRACTS: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/contracts.rs"));
 
 pub const LOCAL: &str = "deploy/local.toml";
 pub const BEFORE_LAUNCH: &str = "deploy/before-launch.toml";
 const DEPLOYMENTS: [(&str, &str); 2] = [
-    (LOCAL, include_str!("../../../../../deploy/local.toml")),
-    (BEFORE_LAUNCH, include_str!("../../../../../deploy/before-launch.toml")),
+    (LOCAL, include_str!("../../../deploy/local.toml")),
+    (BEFORE_LAUNCH, include_str!("../../../deploy/before-launch.toml")),
 ];
 
-pub const PRICES: &str = include_str!("../../../../../deploy/prices");
+pub const PRICES: &str = include_str!("../../../deploy/prices");
 
 /// Writes the contracts and deployment files to a temporary folder, laid out as in a release archive.
 pub fn unpack() -> io::Result<TempDir> {

@@ -1,0 +1,293 @@
+//! Compares a deployment file with a chain.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use cosmwasm_std::Uint128;
+use mars_types::Contract;
+
+use super::changes::{Changes, Owners};
+use super::coins::{self, TokenCoin};
+use super::existing::{self, Existing};
+use super::file::{ContractSpec, DeploymentFile};
+use super::plan::{NewInstance, Plan, PlannedContract, Upload};
+use super::resolved::{Codes, ResolvedContract};
+use super::setup::SetupPlanner;
+use super::{
+    Accounts, CompiledCode, check, placeholder, requirements, safety, substitute, substitute_all,
+    usable_codes,
+};
+use crate::amount::Amount;
+use crate::chain::Chain;
+use crate::network::{self, Asset, Network};
+use crate::{Error, Result};
+
+/// A contract of the file.
+struct Entry {
+    planned: PlannedContract,
+    code: CompiledCode,
+    existing: Option<Existing>,
+}
+
+/// A file whose contracts have been looked up on a chain.
+pub(super) struct Planner<'a> {
+    chain: &'a Chain,
+    network: &'a Network,
+    accounts: &'a Accounts<'a>,
+    file: DeploymentFile,
+    deployer: String,
+    /// In the order of the file.
+    entries: Vec<Entry>,
+    /// Checksums of all stored codes, by id.
+    checksums: BTreeMap<u64, String>,
+    /// Ids of the stored codes that the deployer can instantiate, by checksum.
+    codes: BTreeMap<String, u64>,
+    former: BTreeMap<String, network::Contract>,
+    /// Contracts of the file that this chain does not get.
+    omitted: Vec<String>,
+    warnings: Vec<String>,
+}
+
+impl<'a> Planner<'a> {
+    /// With `new_contracts`, only those at the addresses that follow from this very file count as existing.
+    pub async fn new(
+        file: DeploymentFile,
+        chain: &'a Chain,
+        network: &'a Network,
+        accounts: &'a Accounts<'a>,
+        new_contracts: bool,
+    ) -> Result<Self> {
+        let deployment = &file.deployment;
+        let deployer = accounts(&deployment.deployer)?;
+        let stored = chain.codes().await?;
+        let checksums: BTreeMap<u64, String> =
+            stored.iter().map(|code| (code.code_id, hex::encode(&code.data_hash))).collect();
+        let compiled = deployment.load_codes()?;
+        let planned =
+            deployment.plan_contracts(&compiled, &deployer, &|name| external(name, network, accounts))?;
+        let predicted: Vec<&str> = planned.iter().map(|contract| contract.address.as_str()).collect();
+        let (existing, former) = match new_contracts {
+            true => (existing::at_each(chain, &predicted).await?, replaced(chain, network, &planned).await?),
+            false => (
+                existing::find(chain, network, &deployment.contracts, &predicted, &deployer).await?,
+                BTreeMap::new(),
+            ),
+        };
+        let mut entries = vec![];
+        for ((mut planned, code), existing) in planned.into_iter().zip(compiled).zip(existing) {
+            if let Some(Existing { address, info }) = &existing {
+                planned.address.clone_from(address);
+                planned.code_id = Some(info.code_id);
+                planned.checksum = checksums.get(&info.code_id).cloned().unwrap_or_default();
+            }
+            entries.push(Entry { planned, code, existing });
+        }
+        let (codes, omitted, warnings) = (usable_codes(stored, &deployer), vec![], vec![]);
+        Ok(Self {
+            chain,
+            network,
+            accounts,
+            file,
+            deployer,
+            entries,
+            checksums,
+            codes,
+            former,
+            omitted,
+            warnings,
+        })
+    }
+
+    pub async fn plan(mut self) -> Result<Plan> {
+        let tokens = self.tokens();
+        let coins = self.coins(&tokens).await?;
+        let reviewed = self.review().await?;
+        self.warnings.extend(reviewed);
+
+        let deployment = &self.file.deployment;
+        let (mut uploads, mut named_codes) = (vec![], BTreeMap::new());
+        for spec in &deployment.codes {
+            let code = deployment.load_code(&spec.name, &spec.wasm)?;
+            self.store(&mut uploads, &spec.wasm, &code);
+            named_codes.insert(spec.name.clone(), code.checksum);
+        }
+        let resolve = |name: &str| self.resolve(name);
+        let mut owners = Owners::new(&self.deployer, self.address(deployment.dao()));
+        let (mut changes, mut instances) = (Changes::default(), vec![]);
+        for (spec, Entry { planned, code, existing }) in self.contracts() {
+            let admin = spec.admin.as_deref().map(|admin| substitute(admin, &resolve)).transpose()?;
+            let msg = substitute_all(&spec.init, &resolve)?;
+            if let Some(existing) = existing {
+                owners.query(self.chain, &spec.name, &existing.address).await?;
+                let file =
+                    ResolvedContract { spec, checksum: &code.checksum, admin: admin.as_deref(), msg: &msg };
+                let codes = Codes { named: &named_codes, checksums: &self.checksums };
+                if file.compare(self.chain, existing, &codes, &owners, &mut changes).await? {
+                    self.store(&mut uploads, &spec.wasm, code);
+                }
+            } else {
+                check::instantiation(spec, &msg)?;
+                let written = check::written_addresses(spec, &self.network.bech32_prefix)?;
+                self.store(&mut uploads, &spec.wasm, code);
+                let (name, label) = (spec.name.clone(), spec.label.clone());
+                let (checksum, salt) = (code.checksum.clone(), planned.salt.clone());
+                instances.push(NewInstance { name, checksum, salt, label, admin, msg, written });
+            }
+        }
+
+        let mut known = self.network.clone();
+        tokens.iter().cloned().for_each(|token| known.put_asset(token));
+        let contracts: Vec<PlannedContract> =
+            self.entries.iter().map(|entry| entry.planned.clone()).collect();
+        let planner = SetupPlanner {
+            chain: self.chain,
+            deployer: &self.deployer,
+            is_for_tests: safety::is_for_tests(self.network),
+            assets: &known.assets,
+            addresses: contracts.iter().map(|contract| (&*contract.name, &*contract.address)).collect(),
+            new: instances.iter().map(|instance| instance.name.as_str()).collect(),
+            owners,
+            changes,
+            spending: Vec::new(),
+        };
+        let (Changes { setup, proposed, kept }, spending) =
+            planner.plan(&self.file, &coins, &resolve).await?;
+        let Self { deployer, codes, former, omitted, warnings, .. } = self;
+        Ok(Plan {
+            deployer,
+            uploads,
+            instances,
+            setup,
+            proposed,
+            kept,
+            spending,
+            former,
+            omitted,
+            contracts,
+            tokens,
+            coins,
+            codes,
+            named_codes,
+            warnings,
+        })
+    }
+
+    fn contracts(&self) -> impl Iterator<Item = (&ContractSpec, &Entry)> {
+        self.file.deployment.contracts.iter().zip(&self.entries)
+    }
+
+    fn address(&self, name: &str) -> Option<&str> {
+        self.entries
+            .iter()
+            .find(|entry| entry.planned.name == name)
+            .map(|entry| entry.planned.address.as_str())
+    }
+
+    /// What `${NAME}` stands for.
+    fn resolve(&self, name: &str) -> Result<String> {
+        match self.address(name) {
+            Some(address) => Ok(address.into()),
+            None if placeholder::is_late(name) => Ok(format!("${{{name}}}")),
+            None => external(name, self.network, self.accounts),
+        }
+    }
+
+    /// The file's tokens, as the network file will list them.
+    fn tokens(&self) -> Vec<Asset> {
+        let tokens = self.contracts().filter_map(|(spec, entry)| {
+            let token = spec.token.as_ref()?;
+            let asset = Asset::cw20(&entry.planned.address, &token.symbol, token.decimals);
+            Some(Asset { name: token.name.clone(), ..asset })
+        });
+        tokens.collect()
+    }
+
+    /// The coins that the file names. If the chain cannot have them, the file is reduced to what works without.
+    async fn coins(&mut self, tokens: &[Asset]) -> Result<Vec<TokenCoin>> {
+        let reserve = self.file.fee_reserve.as_deref().map(|text| Amount::parse(text, tokens)).transpose()?;
+        let (mut found, mut obstacles) = (vec![], vec![]);
+        for (spec, entry) in self.contracts() {
+            let Some(denom) = spec.coin() else {
+                continue;
+            };
+            let address = entry.planned.address.as_str();
+            let reserve = reserve.as_ref().filter(|reserve| reserve.asset.cw20_address() == Some(address));
+            let keep = reserve.map_or(Uint128::zero(), |reserve| reserve.value);
+            let existing = entry.existing.is_some().then_some(address);
+            match coins::find(self.chain, &self.deployer, spec, existing, denom, keep).await? {
+                Ok(coin) => found.push(coin),
+                Err(obstacle) => obstacles.push(obstacle),
+            }
+        }
+        if obstacles.is_empty() {
+            return Ok(found);
+        }
+        let reasons = obstacles.iter().map(ToString::to_string).collect::<Vec<_>>().join("; ");
+        if self.file.bond.is_some() {
+            return Err(Error::Config(format!("[bond] needs the coins of the Mars chain, but {reasons}")));
+        }
+        if !coins::are_dispensable(&found, &obstacles, safety::is_for_tests(self.network)) {
+            return Err(Error::Config(format!(
+                "the coins of the deployment file cannot be opened: {reasons}"
+            )));
+        }
+        self.warnings.push(format!("USDM and XMS stay cw20 tokens, without coins or a gateway: {reasons}"));
+        self.omit_coins();
+        Ok(vec![])
+    }
+
+    fn omit_coins(&mut self) {
+        let deployment = &mut self.file.deployment;
+        let tokens = deployment.contracts.iter_mut().filter(|spec| spec.coin().is_some());
+        for init in tokens.filter_map(|spec| spec.init.as_object_mut()) {
+            init.remove(coins::FIELD);
+        }
+        let gateway = Contract::Gateway.info().key;
+        if self.entries.iter().any(|entry| entry.planned.name == gateway && entry.existing.is_none()) {
+            self.entries.retain(|entry| entry.planned.name != gateway);
+            deployment.remove(gateway);
+            deployment.remove(Contract::Outbox.info().key);
+            self.omitted.push(gateway.into());
+        }
+    }
+
+    /// Refuses new contracts that do not suit the network, or cannot work on its chain. Returns warnings.
+    async fn review(&self) -> Result<Vec<String>> {
+        let new: Vec<&ContractSpec> =
+            self.contracts().filter(|(_, entry)| entry.existing.is_none()).map(|(spec, _)| spec).collect();
+        let mut warnings = requirements::check(self.chain, &self.deployer, &new).await?;
+        warnings.extend(safety::review(&self.file.deployment, &new, self.network)?);
+        Ok(warnings)
+    }
+
+    /// Adds a code to the uploads, unless it is among them or on the chain.
+    fn store(&self, uploads: &mut Vec<Upload>, file: &Path, code: &CompiledCode) {
+        let CompiledCode { checksum, wasm } = code;
+        if !self.codes.contains_key(checksum) && uploads.iter().all(|upload| upload.checksum != *checksum) {
+            uploads.push(Upload { file: file.into(), checksum: checksum.clone(), wasm: wasm.clone() });
+        }
+    }
+}
+
+/// What `${NAME}` stands for if it does not depend on the deployment: a denom or an account.
+fn external(name: &str, network: &Network, accounts: &Accounts<'_>) -> Result<String> {
+    placeholder::denom(name, &network.assets).unwrap_or_else(|| accounts(name))
+}
+
+/// The contracts of the network file whose names the planned ones take.
+async fn replaced(
+    chain: &Chain,
+    network: &Network,
+    planned: &[PlannedContract],
+) -> Result<BTreeMap<String, network::Contract>> {
+    let mut former = BTreeMap::new();
+    for PlannedContract { name, address, .. } in planned {
+        if let Some(listed) = network.mars.contracts.get(name)
+            && listed.address != *address
+            && existing::at(chain, &listed.address).await?.is_some()
+        {
+            former.insert(name.clone(), listed.clone());
+        }
+    }
+    Ok(former)
+}

@@ -1,0 +1,79 @@
+//! Plans the opening of the coins, and the MarsDAO's bond.
+
+use cosmrs::proto::cosmos::base::v1beta1::Coin;
+use mars_types::delegator::{self, BOND, HoldingsResponse};
+use mars_types::token;
+
+use super::SetupPlanner;
+use crate::amount::Amount;
+use crate::deploy::bond;
+use crate::deploy::changes::Authority;
+use crate::deploy::coins::{Opening, TokenCoin};
+use crate::deploy::file::BondSpec;
+use crate::network::Asset;
+use crate::{Result, message};
+
+const XMS: &str = "xms";
+
+impl SetupPlanner<'_> {
+    pub(super) fn open_coins(&mut self, coins: &[TokenCoin]) -> Result<()> {
+        for TokenCoin { token, denom, opening } in coins {
+            let Some(Opening { attached, max_locked, .. }) = *opening else {
+                continue;
+            };
+            let address = self.address(token)?;
+            let listed = self.assets.iter().find(|asset| asset.cw20_address() == Some(address.as_str()));
+            let asset =
+                listed.cloned().unwrap_or_else(|| Asset::cw20(&address, token, token::DECIMALS.into()));
+            let locked = Amount { value: max_locked, asset };
+            let unissued = vec![Coin { denom: denom.clone(), amount: attached.to_string() }];
+            let open = message::execute(
+                self.deployer,
+                &address,
+                &token::ExecuteMsg::OpenCoins { max_locked },
+                unissued,
+            )?;
+            let detail = format!("open the coins with {attached} {denom}, and back the others with {locked}");
+            self.changes.push(token, detail, open);
+            self.spending.push(locked);
+        }
+        Ok(())
+    }
+
+    /// Funds and stakes the bond, once. After the hand-over its size and validators are for the DAO to decide.
+    pub(super) async fn bond(&mut self, spec: Option<&BondSpec>, coins: &[TokenCoin]) -> Result<()> {
+        let Some(spec) = spec.filter(|_| self.owners.owner_of(BOND) == Authority::Deployer) else {
+            return Ok(());
+        };
+        let holdings: Option<HoldingsResponse> = self.query(BOND, &delegator::QueryMsg::Holdings {}).await?;
+        if holdings.is_some_and(|holdings| !holdings.staked.is_zero() || !holdings.returning.is_zero()) {
+            return Ok(());
+        }
+        let (xms, total) = (self.address(XMS)?, Amount::parse(&spec.amount, self.assets)?);
+        if total.asset.cw20_address() != Some(xms.as_str()) {
+            return Err(bond::refusal(&format!("its amount is {total}, not XMS")));
+        }
+        let coin =
+            coins.iter().find(|coin| coin.token == XMS).ok_or_else(|| bond::refusal("XMS has no coin"))?;
+        let bonded = bond::bonded_validators(self.chain, &coin.denom).await?;
+        // Anyone can become a validator, so only a test may trust them all.
+        let validators =
+            if spec.validators.is_empty() && self.is_for_tests { &bonded } else { &spec.validators };
+
+        let fund = token::ExecuteMsg::Transfer { recipient: self.address(BOND)?, amount: total.value };
+        let fund = message::execute(self.deployer, &xms, &fund, vec![])?;
+        self.changes.push(BOND, format!("fund the bond with {total}"), fund);
+        for (validator, amount) in bond::shares(total.value, validators, &bonded)? {
+            let detail =
+                format!("stake {} with {validator}", Amount { value: amount, asset: total.asset.clone() });
+            self.decide(
+                BOND,
+                "set up",
+                detail,
+                &delegator::ExecuteMsg::Stake { amount, validator: Some(validator) },
+            )?;
+        }
+        self.spending.push(total);
+        Ok(())
+    }
+}
