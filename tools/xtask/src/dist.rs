@@ -20,8 +20,9 @@ const COMPLETIONS: [(&str, &str); 3] = [
 
 /// Write the release archive for this machine's system, and print its path
 ///
-/// It has an optimized marsd with the web app, the contracts and their schemas, the deployment files, the manual,
-/// shell completions, manual pages and the checksums of all of them.
+/// It has an optimized marsd with the web app, the contracts and their schemas, the deployment files, the
+/// keeper's service file, alert rules and dashboard, the manual, shell completions, manual pages and the checksums
+/// of all of them.
 #[derive(Args)]
 pub struct Dist {
     /// Folder for the archive and its checksum [default: target/dist]

@@ -57,7 +57,6 @@ pub use {crate::list::pools as all_pools, ApplyOptions as Means, provide_message
 use placeholder::substitute;
 pub(crate) use placeholder::substitute_all;
 use plan::PlannedContract;
-use planner::Planner;
 
 /// Resolves the name of an account.
 pub type Accounts<'a> = dyn Fn(&str) -> Result<String> + Sync + 'a;
@@ -65,7 +64,7 @@ pub type Accounts<'a> = dyn Fn(&str) -> Result<String> + Sync + 'a;
 impl DeploymentFile {
     /// Like [`Deployment::plan`], for the whole file.
     pub async fn plan(&self, chain: &Chain, network: &Network, accounts: &Accounts<'_>) -> Result<Plan> {
-        Planner::new(self.clone(), chain, network, accounts, false).await?.plan().await
+        planner::plan(self, chain, network, accounts, false).await
     }
 
     /// Like [`Deployment::plan_new_contracts`], for the whole file.
@@ -75,7 +74,7 @@ impl DeploymentFile {
         network: &Network,
         accounts: &Accounts<'_>,
     ) -> Result<Plan> {
-        Planner::new(self.clone(), chain, network, accounts, true).await?.plan().await
+        planner::plan(self, chain, network, accounts, true).await
     }
 }
 

@@ -22,6 +22,39 @@ use crate::chain::Chain;
 use crate::network::{self, Asset, Network};
 use crate::{Error, Result};
 
+const ATTEMPTS: usize = 3;
+
+/// Plans again if a transaction of the deployer appears meanwhile: one that an interrupted run had sent, or that a
+/// lagging node had not seen. Otherwise its steps would be paid for twice.
+pub(super) async fn plan(
+    file: &DeploymentFile,
+    chain: &Chain,
+    network: &Network,
+    accounts: &Accounts<'_>,
+    new_contracts: bool,
+) -> Result<Plan> {
+    let deployer = accounts(&file.deployment.deployer)?;
+    for _ in 0..ATTEMPTS {
+        let before = sequence(chain, &deployer).await?;
+        let plan = Planner::new(file.clone(), chain, network, accounts, new_contracts).await?.plan().await;
+        if sequence(chain, &deployer).await? == before {
+            return plan;
+        }
+    }
+    Err(Error::Config(format!(
+        "the deployer {deployer} keeps sending transactions; is another deployment running?"
+    )))
+}
+
+/// None for an account that does not exist, or whose type is unknown. The plan has better words for both.
+async fn sequence(chain: &Chain, address: &str) -> Result<Option<u64>> {
+    match chain.account(address).await {
+        Ok(account) => Ok(Some(account.sequence)),
+        Err(Error::NotFound(_) | Error::Rejected(_) | Error::Protocol { .. }) => Ok(None),
+        Err(error) => Err(error),
+    }
+}
+
 /// A contract of the file.
 struct Entry {
     planned: PlannedContract,
@@ -30,7 +63,7 @@ struct Entry {
 }
 
 /// A file whose contracts have been looked up on a chain.
-pub(super) struct Planner<'a> {
+struct Planner<'a> {
     chain: &'a Chain,
     network: &'a Network,
     accounts: &'a Accounts<'a>,
@@ -50,7 +83,7 @@ pub(super) struct Planner<'a> {
 
 impl<'a> Planner<'a> {
     /// With `new_contracts`, only those at the addresses that follow from this very file count as existing.
-    pub async fn new(
+    async fn new(
         file: DeploymentFile,
         chain: &'a Chain,
         network: &'a Network,
@@ -98,7 +131,7 @@ impl<'a> Planner<'a> {
         })
     }
 
-    pub async fn plan(mut self) -> Result<Plan> {
+    async fn plan(mut self) -> Result<Plan> {
         let tokens = self.tokens();
         let coins = self.coins(&tokens).await?;
         let reviewed = self.review().await?;

@@ -1,0 +1,191 @@
+// Rehearses a launch through unreliable nodes, as docs/operate/rehearsal.md describes. Run it with ci/rehearsal.
+
+import assert from "node:assert/strict";
+import { cpSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+
+import { mockExchanges } from "../exchanges.ts";
+import { PUBLIC_NODE, type UnreliableNode, unreliableNode } from "../unreliable.ts";
+import { describeNetwork, embedded, type Engine, newKey, USDC, wasmd } from "./engines.ts";
+import { network, Observer } from "./observer.ts";
+import { cleanUp, home, MARSD, marsd, run, serve, setting, until, write } from "./programs.ts";
+
+const FORMS = {
+  // Longer than the 120 s for which a report counts.
+  full: { start: wasmd, retryAfter: 1, mints: 10, feedSeconds: 150 },
+  short: { start: embedded, retryAfter: 0, mints: 2, feedSeconds: 0 },
+};
+const form = FORMS[setting("MARS_FORM") as keyof typeof FORMS];
+const faults = { ...PUBLIC_NODE, seed: Number(setting("MARS_SEED")), retryAfter: form.retryAfter };
+const FEEDERS = ["feeder1", "feeder2", "feeder3", "feeder4", "feeder5"];
+const FILE = "deploy/launch.toml";
+const EXIT = { config: 3, rejected: 6 };
+
+interface Stage {
+  engine: Engine;
+  observer: Observer;
+  /** The node of the network file. */
+  proxy: UnreliableNode;
+  address(name: string): string;
+  /** Waits until the lagging node has seen what happened so far. */
+  settle(): Promise<void>;
+}
+
+const passed = (text: string): void => console.log(`ok (${Math.round(process.uptime())} s): ${text}`);
+
+async function setUp(): Promise<Stage> {
+  for (const folder of ["deploy", "artifacts"]) {
+    cpSync(join(setting("MARS_RELEASE"), folder), join(home, folder), { recursive: true, dereference: true });
+  }
+  describeNetwork();
+  const addresses = new Map<string, string>();
+  const address = (name: string): string => addresses.get(name) ?? assert.fail(`no account ${name}`);
+  for (const name of ["deployer", "user", ...FEEDERS]) addresses.set(name, await newKey(name));
+  const engine = await form.start(address("deployer"), ["user", ...FEEDERS].map(address));
+  addresses.set("guardian", engine.guardian);
+  const [observer, proxy] = [await Observer.connect(engine.rpc), await unreliableNode(engine.rpc, faults)];
+  describeNetwork(proxy.url);
+
+  const filled = readFileSync(join(home, "deploy/mainnet.toml"), "utf8")
+    .replace(/^(\w+) = "FILL IN.*/gm, (_, name: string) => `${name} = "${address(name)}"`)
+    .replace(/^(\[bond\]\n.*\n)validators = .*/m, engine.validator ? `$1validators = ["${engine.validator}"]` : "");
+  write(FILE, filled);
+  return { engine, observer, proxy, address, settle: () => observer.blocks((faults.lag ?? 0) + 1) };
+}
+
+async function refuseMistakes({ observer, proxy, address }: Stage): Promise<void> {
+  async function refused(file: string, reason: RegExp): Promise<void> {
+    const { status, stderr } = await run(MARSD, ["deploy", file, "--yes"]);
+    assert.match(stderr, reason);
+    assert.equal(status, EXIT.config);
+  }
+  await refused("deploy/mainnet.toml", /FILL IN.*accounts\.guardian/);
+  await refused(write("deploy/hasty.toml", 'extends = "launch.toml"\ninit.governance.pace = "test"'), /pace = "test"/);
+
+  const short = Buffer.from([0x0a, address("user").length, ...Buffer.from(address("user"))]).toString("base64");
+  const response = async (): Promise<object> => ({ response: { code: 0, value: short, height: String(await observer.height()) } });
+  proxy.faults = { ...faults, intercept: ({ params }) => (params?.path?.endsWith("/BuildAddress") ? response() : undefined) };
+  await refused(FILE, /have 20 bytes/);
+  proxy.faults = faults;
+  assert.equal(proxy.transactions.size, 0);
+  passed("blanks, test periods and short contract addresses are refused before anything is sent");
+}
+
+async function deploy({ engine, observer, address, settle }: Stage): Promise<void> {
+  const isDone = (line: string): boolean => line.includes('"progress":"done"');
+  let reported = 0;
+  for (const killAfter of ["store", "instantiate", undefined]) {
+    const killAt = (line: string): boolean => isDone(line) && line.includes(`"action":"${killAfter}"`);
+    const { status, stderr } = await run(MARSD, ["deploy", FILE, "--yes", "--output", "json"], killAt);
+    assert.equal(status, killAfter ? null : 0, stderr);
+    reported += stderr.split("\n").filter(isDone).length;
+  }
+  await settle();
+  const { steps, left, warnings } = await marsd<Record<string, unknown>>("deploy", FILE, "--yes");
+  assert.deepEqual({ steps, left, warnings }, { steps: [], left: [], warnings: [] });
+  const checksums = (await observer.client.getCodes()).map(({ checksum }) => checksum);
+  assert.deepEqual(checksums, [...new Set(checksums)]);
+  assert.equal(await observer.sent(address("deployer")), reported);
+  assert.deepEqual(network().mars.coins, { usdm: "uusdm", xms: "uxms" });
+  if (engine.validator) {
+    const { staked } = await observer.ask<{ staked: string }>("bond", { holdings: {} });
+    assert(readFileSync(join(home, FILE), "utf8").includes(`amount = "${BigInt(staked) / 1_000_000n}XMS"`), staked);
+  }
+  passed(`killed twice, the deployment stored ${checksums.length} codes once each, and took ${reported} transactions`);
+}
+
+/** Starts a keeper for each feeder. Returns the prices of the exchanges, which can be changed. */
+async function feed({ engine, observer }: Stage): Promise<Record<string, number>> {
+  // The pool that guards the price of XMS counts from the age of half an hour.
+  await engine.skip(31 * 60);
+  await observer.blocks(3);
+  const exchanges = await mockExchanges();
+  const sources = (table: string, name: string, ...more: string[]): string =>
+    `[[${table}]]\nname = "${name}"\nmin_sources = 2\nsources = ${JSON.stringify(["coinbase", "kraken", "bitstamp", ...more])}\n`;
+  for (const [index, key] of FEEDERS.entries()) {
+    const node = await unreliableNode(engine.rpc, { ...faults, seed: faults.seed + index + 1 });
+    const settings = [
+      `[chain]\nnodes = ["${node.url}"]\nkey = "${key}"\nmax_gas_price = "0.4uxms"\nmax_daily_spend = "200XMS"\n`,
+      `[feed]\nkeys = ["${key}"]\n`,
+      sources("asset", "BTC", "okx", "binance", "coingecko"),
+      sources("asset", "USDC"),
+      sources("asset", "XMS"),
+      sources("quote", "USDT"),
+      exchanges.endpoints,
+    ];
+    serve(MARSD, "keeper", "run", "feed", "--config", write(`${key}.toml`, settings.join("")));
+  }
+  await until("the first prices", async () => !(await observer.prices()).some(Number.isNaN));
+  passed("five keepers report prices from the exchanges");
+  return exchanges.prices;
+}
+
+async function examine({ settle }: Stage): Promise<void> {
+  await settle();
+  const { stdout } = await run(MARSD, ["doctor", "--output", "json"]);
+  const { checks } = JSON.parse(stdout) as { checks: { check: string; ok: boolean }[] };
+  // Its other checks are about the chain, which here has one validator and a clock that is ahead.
+  for (const topic of ["contract ", "checksums", "wasm admins", "owners", "guardians", "pace", "feeders of", "price of", "pauses", "invariants of"]) {
+    const found = checks.filter(({ check }) => check.startsWith(topic));
+    assert(found.length > 0 && found.every(({ ok }) => ok), `${topic}: ${JSON.stringify(found)}`);
+  }
+  passed("doctor confirms the hand-over, guardians, pace, feeders, checksums and invariants");
+}
+
+async function mintAndExit({ observer, proxy, address, settle }: Stage): Promise<void> {
+  const usdc = (): Promise<bigint> => observer.coins(address("user"), USDC);
+  const before = await usdc();
+  for (let mint = 0; mint < form.mints; mint++) {
+    // Whatever the seed, one payment loses its response.
+    proxy.faults = mint === 0 ? { ...faults, loseResponse: 1 } : faults;
+    await marsd("tx", "treasury", "mint", "1000USDC", "--from", "user", "--yes");
+  }
+  const minted = await usdc();
+  assert.equal(before - minted, BigInt(form.mints) * 1_000_000_000n);
+  await settle();
+  await marsd("tx", "treasury", "exit", "500USDM", "--from", "user", "--yes");
+  const paid = (await usdc()) - minted;
+  assert(paid > 497_000_000n && paid <= 500_000_000n, `the exit paid ${paid}`);
+  assert.equal(await observer.sent(address("user")), form.mints + 1);
+  passed(`${form.mints} mints and an exit were each paid once, and reported as successes`);
+}
+
+async function pause({ engine, observer, settle }: Stage): Promise<void> {
+  await engine.guard("pause-all", "--keep-prices");
+  await settle();
+  const { status, stderr } = await run(MARSD, ["tx", "treasury", "mint", "1USDC", "--from", "user", "--yes"]);
+  assert.match(stderr, /paused/);
+  assert.equal(status, EXIT.rejected);
+  assert.equal(await observer.sent(engine.guardian), 1);
+  passed("the guardian has paused the protocol with one transaction");
+}
+
+async function rehearse(): Promise<void> {
+  const stage = await setUp();
+  await refuseMistakes(stage);
+  await deploy(stage);
+  const market = await feed(stage);
+  const [stopWatching, end] = [await stage.observer.watchPrices(), Date.now() + form.feedSeconds * 1000];
+  market["BTC"] = 60_540;
+  await examine(stage);
+  await mintAndExit(stage);
+  await pause(stage);
+  await until("the new price of BTC", async () => Date.now() >= end && Math.round((await stage.observer.prices())[0] ?? 0) === market["BTC"]);
+  const { blocks, gaps } = await stopWatching();
+  assert.deepEqual(gaps, [], "blocks without a price");
+  passed(`the oracle followed the market, and had all prices in each of ${blocks} blocks`);
+  const { requests, throttled, lost, lagged } = stage.proxy.counts;
+  assert(throttled > 0 && lost > 0 && lagged > 0);
+  passed(`of marsd's ${requests} requests, ${throttled} were throttled, ${lagged} met a lagging node, and ${lost} lost their response`);
+}
+
+async function fail(error: unknown): Promise<never> {
+  console.error(await cleanUp(), error);
+  process.exit(1);
+}
+
+process.once("unhandledRejection", fail);
+await rehearse().catch(fail);
+await cleanUp();
+// The proxies and the exchanges are still listening.
+process.exit(0);
