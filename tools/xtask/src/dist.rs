@@ -41,10 +41,12 @@ impl Dist {
         files.insert(PROGRAM.into(), read(&marsd)?);
         files.insert("artifacts/checksums.txt".into(), checksums::list(&contracts).into());
         files.extend(within("artifacts", contracts));
-        for folder in ["deploy", "docs", "schema"] {
+        for folder in ["deploy", "docs", "schema", "sdk/dist"] {
             files.extend(within(folder, read_folder(&workspace.root.join(folder))?));
         }
-        for name in ["CHANGELOG.md", "LICENSE", "README.md", "SECURITY.md"] {
+        for name in
+            ["CHANGELOG.md", "LICENSE", "README.md", "SECURITY.md", "sdk/package.json", "sdk/README.md"]
+        {
             files.insert(name.into(), read(workspace.root.join(name))?);
         }
         files.insert("SHA256SUMS".into(), checksums::list(&files).into());

@@ -141,6 +141,9 @@ impl<'a> Planner<'a> {
         let (mut uploads, mut named_codes) = (vec![], BTreeMap::new());
         for spec in &deployment.codes {
             let code = deployment.load_code(&spec.name, &spec.wasm)?;
+            if !self.codes.contains_key(&code.checksum) {
+                requirements::check_open_instantiation(self.chain, &spec.name).await?;
+            }
             self.store(&mut uploads, &spec.wasm, &code);
             named_codes.insert(spec.name.clone(), code.checksum);
         }

@@ -2,7 +2,9 @@
 
 use cosmrs::AccountId;
 use cosmrs::proto::cosmos::base::tendermint::v1beta1::{GetNodeInfoRequest, GetNodeInfoResponse, Module};
-use cosmrs::proto::cosmwasm::wasm::v1::{QueryBuildAddressRequest, QueryBuildAddressResponse};
+use cosmrs::proto::cosmwasm::wasm::v1::{
+    AccessType, QueryBuildAddressRequest, QueryBuildAddressResponse, QueryParamsRequest, QueryParamsResponse,
+};
 use mars_types::Contract;
 
 use super::file::ContractSpec;
@@ -33,6 +35,20 @@ pub(super) async fn check(chain: &Chain, deployer: &str, new: &[&ContractSpec]) 
         }
     }
     Ok(warnings)
+}
+
+/// Checks that contracts will be allowed to instantiate the code `name`, if the deployer stores it.
+pub(super) async fn check_open_instantiation(chain: &Chain, name: &str) -> Result<()> {
+    let response: Option<QueryParamsResponse> =
+        unless_unsupported(chain.query("/cosmwasm.wasm.v1.Query/Params", &QueryParamsRequest {}).await)?;
+    match response.and_then(|response| response.params).map(|params| params.instantiate_default_permission())
+    {
+        Some(AccessType::Nobody | AccessType::AnyOfAddresses) => Err(Error::Config(format!(
+            "contracts must be able to instantiate the code {name}, but this chain restricts who can instantiate new \
+             codes; ask it to store the code with permission for everybody; nothing was sent"
+        ))),
+        _ => Ok(()),
+    }
 }
 
 /// The Go modules of the node's program.

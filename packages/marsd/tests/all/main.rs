@@ -6,6 +6,7 @@ mod amounts;
 mod bench;
 mod deadlines;
 mod dev;
+mod doctor;
 mod failures;
 mod help;
 mod json;

@@ -4,7 +4,7 @@ use std::fs;
 use std::io::{Read, Write};
 use std::net::TcpStream;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::bench::{DEAD_NODE, Home};
 use crate::start::{FREE_PORTS, Running};
@@ -35,6 +35,8 @@ fn the_protocol_works_at_once_and_continues_after_a_restart() {
     let network: Value = serde_json::from_slice(&fs::read(&ready).unwrap()).unwrap();
     let contracts = running.output["contracts"].clone();
     assert_eq!(network["mars"]["contracts"], contracts);
+    assert_eq!(network["mars"]["coins"], json!({"usdm": "uusdm", "xms": "uxms"}));
+    assert_eq!(network["mars"]["convert"], true);
     // A marsd without the web app has no address for it.
     if let Some(app) = running.output["app"].as_str() {
         let mut connection = TcpStream::connect(app.trim_start_matches("http://")).unwrap();
@@ -49,7 +51,8 @@ fn the_protocol_works_at_once_and_continues_after_a_restart() {
     assert!(!ready.exists());
 
     assert!(refusal(&home, &["--before-launch"]).contains("began with the deployment \"local\""));
-    let running = up(&home, &[]);
+    let running = up(&home, &["--no-convert"]);
+    assert_eq!(home.network()["mars"]["convert"], Value::Null);
     assert_eq!(running.output["contracts"], contracts);
     home.result(&["tx", "treasury", "mint", "50USDC", "--from", "minter"]);
     assert_eq!(usdm_of_minter(&home), "150000000");
