@@ -6,7 +6,7 @@ import { join } from "node:path";
 
 import { CosmWasmClient } from "@cosmjs/cosmwasm";
 import { type CometClient, connectComet } from "@cosmjs/tendermint-rpc";
-import { QuerySmartContractStateRequest, QuerySmartContractStateResponse } from "cosmjs-types/cosmwasm/wasm/v1/query.js";
+import { QuerySmartContractStateRequest, QuerySmartContractStateResponse } from "cosmjs-types/cosmwasm/wasm/v1/query";
 
 import { BTC, USDC } from "./engines.ts";
 import { home, until } from "./programs.ts";
