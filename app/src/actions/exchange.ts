@@ -1,11 +1,17 @@
 // An exchange as data: its preview by the contracts, and the messages to sign. One form shows them all.
 
-import type { AssetAmount, Message } from "mars-sdk";
-import type { Asset, Network } from "../chain/network";
-import { mapQuery, type Query } from "../chain/query";
-import type { Refusal, Simulation } from "../chain/refusal";
+import {
+  type Asset,
+  type AssetAmount,
+  type Message,
+  mapQuery,
+  type Network,
+  type Query,
+  type Refusal,
+  type Simulation,
+} from "mars-sdk";
 
-export { type AssetAmount, balance, maxIn, minOut, pay, send } from "mars-sdk";
+import type { Live } from "../chain/live";
 
 /** What was entered, and into which field. */
 export type Input = {
@@ -50,10 +56,16 @@ export type Exchange = {
   gets: Asset[];
   /** Whether the amount to receive can be entered as well. */
   exactOut?: boolean;
+  /** It has limits in dollars, so Max asks the contract how much of an asset fits. */
+  capped?: boolean;
   /** The slippage tolerance cannot be chosen. */
   fixedTolerance?: boolean;
   /** What the account can pay, where that is not its balance. */
   available?: (address: string) => Query<bigint>;
+  /** The chain that answers the previews, where it is not the one on which the transaction is signed. */
+  quotedBy?: Live;
+  /** The result goes to another chain, so the balance here does not grow. */
+  getsElsewhere?: boolean;
   /** Simulations by the contracts. `best` chooses among those that succeed; without it the first one is used. */
   previews(typed: Input): Query<Preview>[];
   best?: (outcomes: Outcome[], typed: Input) => Outcome | undefined;

@@ -1,10 +1,18 @@
-import { ANY_BASKET, basketTerms, exitCall, readAmount } from "mars-sdk";
-import type { Network } from "../chain/network";
-import { mapQuery } from "../chain/query";
-import type { BasketReceipt, ExitWindowResponse } from "../chain/schema/treasury";
+import {
+  ANY_BASKET,
+  type AssetAmount,
+  basketTerms,
+  type Call,
+  exitCall,
+  mapQuery,
+  minOut,
+  type Network,
+  readAmount,
+} from "mars-sdk";
+import type { BasketReceipt, ExitWindowResponse } from "mars-sdk/schema/treasury";
+import { t } from "../i18n";
 import { formatExact } from "../money/amount";
-import type { Call } from "../wallet/sign";
-import { type AssetAmount, type Exchange, minOut, preview } from "./exchange";
+import { type Exchange, preview } from "./exchange";
 import type { Limit } from "./limit";
 import { formatAmount } from "./preview";
 
@@ -18,7 +26,7 @@ const paidAmounts = (network: Network, { paid }: BasketReceipt): AssetAmount[] =
 export function exit(network: Network): Exchange {
   const usdm = network.asset("USDM");
   return {
-    verb: "Exit",
+    verb: t("Exit"),
     pays: [usdm],
     gets: [],
     previews({ amount, tolerance }) {
@@ -30,7 +38,7 @@ export function exit(network: Network): Exchange {
           return {
             pays: [{ asset: usdm, amount }],
             gets: paid,
-            facts: [{ name: "Minimum received", value: minimums.map(formatAmount).join(" + ") }],
+            facts: [{ name: t("Minimum received"), value: minimums.map(formatAmount).join(" + ") }],
             calls: (deadline) => [exitCall(network, amount, receipt, { tolerance, deadline })],
           };
         }),
@@ -56,10 +64,10 @@ export const exitClaim = (network: Network, id: number) =>
 
 export const exitLimits = ({ left, budget }: ExitWindowResponse): Limit[] => [
   {
-    name: "Today",
+    name: t("Today"),
     total: BigInt(budget.capacity),
     left: BigInt(left),
-    note: "Refills continuously, over a day.",
+    note: t("Refills continuously, over a day."),
   },
 ];
 

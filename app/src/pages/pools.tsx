@@ -1,48 +1,48 @@
+import { allPools } from "mars-sdk";
 import { Link } from "wouter";
-import { fundedPerDay, waits } from "../actions/farm";
-import { allPools } from "../chain/lists";
-import { format } from "../money/amount";
+import { rich, t } from "../i18n";
 import { Answer } from "../ui/answer";
 import { useAnswer, useApp, useFarms, useTitle } from "../ui/hooks";
+import { PoolFigures, PoolMethods } from "../ui/pool-figures";
 import { PoolRow } from "../ui/pool-row";
 import { Source } from "../ui/source";
 
 export default function Pools() {
-  useTitle("Pools");
+  useTitle(t("Pools"));
   const { network } = useApp();
   const question = allPools(network);
   const answer = useAnswer(question);
   const farms = useFarms();
-  const earns = (pool: number) => {
-    const farm = farms?.find((each) => each.pool === pool);
-    const rewards = farm ? fundedPerDay(farm) : 0n;
-    const verb = farm && waits(farm) ? "Will earn" : "Earns";
-    return rewards > 0n ? { earns: `${verb} ${format(rewards, 6, 0)} XMS a day` } : {};
-  };
+
   return (
     <>
       <div className="lead">
-        <h1>Pools</h1>
+        <h1>{t("Pools")}</h1>
         <p className="dim">
-          Liquidity providers earn the fees of their pool.
+          {t("Liquidity providers earn the fees of their pool.")}
           {farms && farms.length > 0 && (
             <>
               {" "}
-              Some pools earn XMS too. <Link href="/rewards">See your rewards</Link>
+              {rich("Some pools earn XMS too. <link>See your rewards</link>", {
+                link: <Link href="/rewards" />,
+              })}
             </>
           )}
         </p>
       </div>
-      <Answer of={answer} empty="There is no pool yet." hasContent={({ pools }) => pools.length > 0}>
+      <Answer of={answer} empty={t("There is no pool yet.")} hasContent={({ pools }) => pools.length > 0}>
         {({ pools }) => (
           <>
-            <ul className="rows">
+            <ul className="rows pools">
               {pools.map((pool) => (
-                <PoolRow key={pool.pool} pool={pool} {...earns(pool.pool)} />
+                <PoolRow key={pool.pool} pool={pool}>
+                  {pool.opened != null && <PoolFigures pool={pool} />}
+                </PoolRow>
               ))}
             </ul>
+            <PoolMethods />
             <div className="more">
-              <Source of={[question]} name="the pools" />
+              <Source of={[question]} name={t("the pools")} />
             </div>
           </>
         )}

@@ -1,7 +1,6 @@
+import { contractQuery, type Listed, Network } from "mars-sdk";
 import { type ReactNode, useMemo } from "react";
 
-import { type Listed, Network } from "../chain/network";
-import { contractQuery } from "../chain/query";
 import { AppContext, useAnswer, useAnswers, useApp } from "./hooks";
 
 /** Adds the assets that the DAO listed to those of the network file. */
@@ -14,11 +13,11 @@ export function ListedAssets({ children }: { children: ReactNode }) {
   const infos = useAnswers(
     tokens.map((token) => contractQuery<{ symbol: string }>(token, { token_info: {} })),
   );
-  // As text, because answers are new objects with every block.
+  // As text, so that the network changes only when the list does.
   const listed = JSON.stringify(
     missing.map(({ asset: id, decimals }): Listed => {
       const info = "cw20" in id ? infos[tokens.indexOf(id.cw20)] : undefined;
-      return { id, decimals, symbol: info?.stale ? undefined : info?.value?.symbol };
+      return { id, decimals, symbol: info?.value?.symbol };
     }),
   );
   const extended = useMemo(

@@ -1,6 +1,7 @@
+import { bankBalances } from "mars-sdk";
 import { useState } from "react";
 
-import { bankBalances } from "../chain/query";
+import { t } from "../i18n";
 import { useApp } from "./hooks";
 
 /** Coins for an account on a test chain: for fees, and to mint with. */
@@ -19,14 +20,14 @@ export function TestCoins({ address, className }: { address: string; className: 
         return `${(had.get(denom) ?? 0n) + amount}${denom}`;
       });
       await live.rpc.call("dev_setBalance", { address, coins: given.join(",") });
-      live.refresh(true);
+      live.refresh();
     } finally {
       ask(false);
     }
   };
   return (
     <button type="button" className={className} disabled={asked} onClick={() => void give()}>
-      Get test coins
+      {t("Get test coins")}
     </button>
   );
 }

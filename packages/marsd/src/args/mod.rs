@@ -3,6 +3,7 @@
 pub mod airdrop;
 pub mod app;
 pub mod bytes;
+pub mod chain;
 pub mod completions;
 pub mod deploy;
 pub mod dev;
@@ -88,7 +89,7 @@ pub struct Globals {
     /// Network file, or NAME for HOME/networks/NAME.json [default: HOME/network.json]
     #[arg(long, global = true, env = "MARSD_NETWORK", hide_env_values = true, value_name = "FILE|NAME")]
     pub network: Option<String>,
-    /// RPC address of the node [default: from the network file]
+    /// RPC address of the node [default: the best of the network file]
     #[arg(long, global = true, env = "MARSD_NODE", hide_env_values = true, value_name = "URL")]
     pub node: Option<String>,
     /// Chain id to sign for [default: from the network file]
@@ -157,6 +158,9 @@ pub enum Command {
     /// Build lists of accounts that can mint membership tokens before others
     #[command(subcommand)]
     Drop(drop::Drop),
+    /// Launch the Mars chain: its genesis, its coins from other chains, its registry files
+    #[command(subcommand)]
+    Chain(chain::Chain),
     /// Deploy the protocol as a file describes it
     Deploy(deploy::Deploy),
     /// Report prices, and make the calls that are due: close epochs, pay the queue, collect fees

@@ -141,15 +141,14 @@ impl Deploy {
     /// Chooses the first fee coin that the deployer can spend, unless the user has chosen how to pay.
     async fn paying_flags(&self, network: &Network, chain: &Chain, plan: &Plan) -> Result<TxFlags, Failure> {
         let flags = self.flags.clone();
-        if flags.fees.is_some() || flags.gas_prices.is_some() || flags.fee_granter.is_some() {
+        if flags.fees.is_some() || flags.gas_prices.is_some() {
             return Ok(flags);
         }
-        for (place, token) in network.fees.fee_tokens.iter().enumerate() {
+        for token in &network.fees.fee_tokens {
             if let Ok(price) = token.gas_price()
-                && !plan.spendable(chain, &token.denom).await?.is_zero()
+                && (flags.fee_granter.is_some() || !plan.spendable(chain, &token.denom).await?.is_zero())
             {
-                // The first is the default, whose price follows the chain's fee market.
-                return Ok(TxFlags { gas_prices: (place > 0).then_some(price), ..flags });
+                return Ok(TxFlags { gas_prices: Some(chain.gas_price(price).await?), ..flags });
             }
         }
         Ok(flags)

@@ -2,6 +2,7 @@
 
 mod code;
 mod control;
+mod doors;
 mod feeders;
 pub mod probe;
 
@@ -96,6 +97,9 @@ pub async fn run(context: &Context) -> Outcome {
             checkup.prices(context, &chain).await;
             checkup.pauses(context, &chain).await;
             checkup.invariants(&chain, network).await;
+            for (name, found) in doors::check(context, &chain).await {
+                checkup.record(name, found);
+            }
         }
     }
     checkup.outcome()
