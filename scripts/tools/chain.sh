@@ -56,7 +56,7 @@ create_chain() {
         balance=$coins
         if [ "$address" = "$deployer" ]; then
             balance+=,$unissued_coins
-            denoms+=,$(metadata uusdm USDM 6 "USD-Mars"),$(metadata uxms XMS 6 "Mars Ecosystem Token")
+            denoms+=,$(metadata uusdm USDM 6 "USD Mars"),$(metadata uxms XMS 6 "Mars Ecosystem Token")
         fi
         accounts+=",{\"address\":\"$address\",\"coins\":[$balance]}"
     done

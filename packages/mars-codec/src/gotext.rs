@@ -1,6 +1,8 @@
 //! Parsing with the error texts of Go's standard library, which clients may depend on.
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
+use std::ops::Range;
 use std::str::FromStr;
 
 use base64::Engine;
@@ -8,7 +10,6 @@ use base64::alphabet::{Alphabet, STANDARD};
 use base64::engine::{GeneralPurpose, GeneralPurposeConfig};
 use serde::Deserialize;
 use serde_json::Value;
-use serde_json::value::RawValue;
 
 /// The maximum nesting of JSON in Go.
 const MAX_JSON_DEPTH: usize = 10_000;
@@ -20,6 +21,20 @@ const MAX_JSON_DEPTH: usize = 10_000;
 pub fn parse<T: for<'a> Deserialize<'a>>(text: &str) -> Result<T, String> {
     check(text.as_bytes()).map_err(|fault| fault.value_error())?;
     serde_json::from_str(&replace_unpaired_surrogates(text)).map_err(|error| error.to_string())
+}
+
+/// Like [`parse`], but leaves an array or object empty. This is enough to refuse it where a scalar is expected,
+/// and its contents could take a hundred times the memory of their text.
+///
+/// # Errors
+/// The error of `encoding/json`.
+pub fn parse_shallow(text: &str) -> Result<Value, String> {
+    let empty = match kind_of(text.trim_start()) {
+        "array" => Value::Array(Vec::new()),
+        "object" => Value::Object(serde_json::Map::new()),
+        _ => return parse(text),
+    };
+    check(text.as_bytes()).map(|()| empty).map_err(Fault::value_error)
 }
 
 /// Checks that `text` is one JSON value. Strings need not be UTF-8.
@@ -53,12 +68,32 @@ pub fn first(text: &str) -> Result<Option<&str>, Fault> {
 /// # Errors
 /// The value is not an object.
 pub fn members(json: &str) -> Result<Vec<(String, &str)>, String> {
-    let mut parts = parts(json, b'}')?.into_iter();
-    let mut members = Vec::new();
-    while let (Some(key), Some(value)) = (parts.next(), parts.next()) {
-        members.push((parse(key)?, value));
+    iter_members(json).collect()
+}
+
+/// Like [`members`], but one at a time.
+pub fn iter_members(json: &str) -> impl Iterator<Item = Result<(String, &str), String>> {
+    let mut parts = parts(json, b'}');
+    std::iter::from_fn(move || match parts.next()?.and_then(parse::<String>) {
+        Ok(name) => Some(parts.next()?.map(|value| (name, value))),
+        Err(error) => Some(Err(error)),
+    })
+}
+
+/// The members of a JSON object whose names are known. If a name is repeated, the last value counts. `json`
+/// must be valid.
+///
+/// # Errors
+/// The value is not an object.
+pub fn known_members(json: &str, is_known: impl Fn(&str) -> bool) -> Result<BTreeMap<String, &str>, String> {
+    let mut known = BTreeMap::new();
+    for member in iter_members(json) {
+        let (name, value) = member?;
+        if is_known(&name) {
+            known.insert(name, value);
+        }
     }
-    Ok(members)
+    Ok(known)
 }
 
 /// The elements of a JSON array. `json` must be valid.
@@ -66,24 +101,24 @@ pub fn members(json: &str) -> Result<Vec<(String, &str)>, String> {
 /// # Errors
 /// The value is not an array.
 pub fn elements(json: &str) -> Result<Vec<&str>, String> {
+    iter_elements(json).collect()
+}
+
+/// Like [`elements`], but one at a time.
+pub fn iter_elements(json: &str) -> impl Iterator<Item = Result<&str, String>> {
     parts(json, b']')
 }
 
-/// The values in the outermost brackets of `json`, up to `close`.
-fn parts(json: &str, close: u8) -> Result<Vec<&str>, String> {
-    let mut scanner = Scanner { bytes: json.as_bytes(), at: 1 };
-    let mut parts = Vec::new();
-    loop {
-        match scanner.next().map_err(Fault::value_error)? {
-            b',' | b':' => scanner.at += 1,
-            byte if byte == close => return Ok(parts),
-            _ => {
-                let start = scanner.at;
-                let end = scanner.value().map_err(Fault::value_error)?;
-                parts.push(json.get(start..end).unwrap_or_default());
-            }
+/// The values in the outermost brackets of `json`, up to `close` or the first error.
+fn parts(json: &str, close: u8) -> impl Iterator<Item = Result<&str, String>> {
+    let mut scanner = Some(Scanner { bytes: json.as_bytes(), at: 1 });
+    std::iter::from_fn(move || {
+        let part = scanner.as_mut()?.part(close).transpose()?;
+        if part.is_err() {
+            scanner = None;
         }
-    }
+        Some(part.map(|range| json.get(range).unwrap_or_default()).map_err(Fault::value_error))
+    })
 }
 
 /// A syntax error in JSON.
@@ -229,6 +264,17 @@ impl Scanner<'_> {
                     (b'{', other) => return Err(unexpected(other, "after object key:value pair")),
                     (_, other) => return Err(unexpected(other, "after array element")),
                 }
+            }
+        }
+    }
+
+    /// Consumes the next key or value before the bracket `close`, and returns its position.
+    fn part(&mut self, close: u8) -> Result<Option<Range<usize>>, Fault> {
+        loop {
+            match self.next()? {
+                b',' | b':' => self.at += 1,
+                byte if byte == close => return Ok(None),
+                _ => return Ok(Some(self.at..self.value()?)),
             }
         }
     }
@@ -424,8 +470,8 @@ pub fn bytes(json: &str) -> Result<Vec<u8>, String> {
     match kind_of(json) {
         "string" => base64(&parse::<String>(json)?),
         "array" => {
-            let numbers: Vec<Box<RawValue>> = parse(json)?;
-            numbers.iter().map(|item| number(item.get(), "uint8")).collect()
+            check(json.as_bytes()).map_err(Fault::value_error)?;
+            iter_elements(json).map(|item| number(item?, "uint8")).collect()
         }
         "null" => Ok(Vec::new()),
         _ => Err(mismatch_of(json, "[]uint8")),

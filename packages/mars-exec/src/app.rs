@@ -58,6 +58,8 @@ pub struct App {
     pub unordered_enabled: bool,
     pub vm: Vm,
     blocked: HashSet<Vec<u8>>,
+    /// The operator address of the only validator.
+    pub(crate) validator: Option<String>,
 }
 
 /// The result of a message.
@@ -126,7 +128,14 @@ impl App {
             unordered_enabled: false,
             vm,
             blocked: modules.into_iter().map(address::module).collect(),
+            validator: None,
         }
+    }
+
+    /// Sets the validator that contracts see in staking queries.
+    #[must_use]
+    pub fn with_validator(self, operator: &[u8]) -> Self {
+        Self { validator: Some(address::encode(&format!("{}valoper", self.prefix), operator)), ..self }
     }
 
     /// Whether `address` is a module account that cannot receive coins.

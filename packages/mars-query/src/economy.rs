@@ -4,7 +4,7 @@
 
 use mars_codec::error::{Error, GrpcCode, Kind, Result};
 use mars_codec::gotext;
-use mars_codec::proto::cosmos::base::query::v1beta1::PageResponse;
+use mars_codec::proto::cosmos::base::query::v1beta1::{PageRequest, PageResponse};
 use mars_codec::proto::cosmos::base::v1beta1::Coin;
 use mars_codec::proto::cosmos::crypto::ed25519;
 use mars_codec::proto::cosmos::distribution::v1beta1 as distribution;
@@ -19,12 +19,14 @@ use mars_exec::context::Ctx;
 use mars_exec::page::BOTH;
 use prost::Message;
 use tendermint_proto::google::protobuf::Duration;
+use tendermint_proto::types::{BlockId, Header};
 
 use crate::Call;
 
 type Answer = Option<Result<Vec<u8>>>;
 
 const DAY: i64 = 86_400;
+const HISTORICAL_ENTRIES: u32 = 10_000;
 const NO_VALIDATOR: Kind = Kind { codespace: "staking", code: 3, text: "validator does not exist" };
 const NO_MODULE: Kind = Kind { codespace: "upgrade", code: 2, text: "module version not found" };
 const NO_DELEGATION: Kind =
@@ -47,6 +49,22 @@ pub fn answer(call: &Call<'_>, service: &str, method: &str) -> Answer {
 /// The pagination of an empty list.
 fn empty_page() -> Option<PageResponse> {
     Some(PageResponse::default())
+}
+
+/// A page of a list with at most one item.
+fn page<T>(item: Option<T>, request: Option<PageRequest>) -> Result<(Vec<T>, Option<PageResponse>)> {
+    let request = request.unwrap_or_default();
+    if request.offset > 0 && !request.key.is_empty() {
+        return Err(Error::unregistered(BOTH));
+    }
+    let total = u64::from(item.is_some() && (request.count_total || request.limit == 0));
+    let items = item.filter(|_| request.offset == 0 && request.key.is_empty()).into_iter().collect();
+    Ok((items, Some(PageResponse { next_key: Vec::new(), total })))
+}
+
+/// The staking module reports most errors with this status.
+fn internal(error: Error) -> Error {
+    GrpcCode::Internal.error(error.to_string())
 }
 
 fn seconds(seconds: i64) -> Option<Duration> {
@@ -73,9 +91,14 @@ fn check_validator(ctx: &Ctx, address: &str) -> Result<()> {
     mars_codec::address::decode(&format!("{}valoper", ctx.app.prefix), address).map(|_| ())
 }
 
-/// The operator address of the only validator. It signs the blocks and has no delegations.
+/// The operator address of the only validator.
 fn operator(call: &Call<'_>) -> String {
     mars_codec::address::encode(&format!("{}valoper", call.ctx.app.prefix), call.validator.address)
+}
+
+/// The operator's account, which is the only delegator.
+fn account(call: &Call<'_>) -> String {
+    call.ctx.text(call.validator.address)
 }
 
 /// The stake that corresponds to the validator's power.
@@ -108,6 +131,17 @@ fn validator_info(call: &Call<'_>) -> staking::Validator {
     }
 }
 
+fn self_delegation(call: &Call<'_>) -> staking::DelegationResponse {
+    staking::DelegationResponse {
+        delegation: Some(staking::Delegation {
+            delegator_address: account(call),
+            validator_address: operator(call),
+            shares: validator_info(call).delegator_shares,
+        }),
+        balance: Some(Coin { denom: call.ctx.app.bond_denom.clone(), amount: stake(call) }),
+    }
+}
+
 fn staking(call: &Call<'_>, method: &str) -> Answer {
     Some(match method {
         "Params" => call.respond(&staking::QueryParamsResponse {
@@ -115,7 +149,7 @@ fn staking(call: &Call<'_>, method: &str) -> Answer {
                 unbonding_time: seconds(21 * DAY),
                 max_validators: 100,
                 max_entries: 7,
-                historical_entries: 10_000,
+                historical_entries: HISTORICAL_ENTRIES,
                 bond_denom: call.ctx.app.bond_denom.clone(),
                 min_commission_rate: percent(0),
             }),
@@ -129,17 +163,9 @@ fn staking(call: &Call<'_>, method: &str) -> Answer {
             if !status.is_empty() && requested.is_none() {
                 return Err(GrpcCode::InvalidArgument.error(format!("invalid validator status {status}")));
             }
-            let page = request.pagination.unwrap_or_default();
-            if page.offset > 0 && !page.key.is_empty() {
-                return Err(GrpcCode::Internal.error(BOTH));
-            }
             let is_bonded = status.is_empty() || requested == Some(staking::BondStatus::Bonded);
-            let is_on_page = is_bonded && page.offset == 0 && page.key.is_empty();
-            let total = u64::from(is_bonded && (page.count_total || page.limit == 0));
-            Ok(staking::QueryValidatorsResponse {
-                validators: if is_on_page { vec![validator_info(call)] } else { Vec::new() },
-                pagination: Some(PageResponse { next_key: Vec::new(), total }),
-            })
+            let (validators, pagination) = page(is_bonded.then(|| validator_info(call)), request.pagination).map_err(internal)?;
+            Ok(staking::QueryValidatorsResponse { validators, pagination })
         }),
         "Validator" => call.handle(|ctx, request: staking::QueryValidatorRequest| {
             check_validator(ctx, &request.validator_addr)?;
@@ -151,10 +177,9 @@ fn staking(call: &Call<'_>, method: &str) -> Answer {
         }),
         "ValidatorDelegations" => call.handle(|ctx, request: staking::QueryValidatorDelegationsRequest| {
             check_validator(ctx, &request.validator_addr)?;
-            Ok(staking::QueryValidatorDelegationsResponse {
-                delegation_responses: Vec::new(),
-                pagination: empty_page(),
-            })
+            let own = (request.validator_addr == operator(call)).then(|| self_delegation(call));
+            let (delegation_responses, pagination) = page(own, request.pagination).map_err(internal)?;
+            Ok(staking::QueryValidatorDelegationsResponse { delegation_responses, pagination })
         }),
         "ValidatorUnbondingDelegations" => {
             call.handle(|ctx, request: staking::QueryValidatorUnbondingDelegationsRequest| {
@@ -169,7 +194,10 @@ fn staking(call: &Call<'_>, method: &str) -> Answer {
             let staking::QueryDelegationRequest { delegator_addr, validator_addr } = request;
             check_delegator(ctx, &delegator_addr)?;
             check_validator(ctx, &validator_addr)?;
-            Err::<staking::QueryDelegationResponse, _>(GrpcCode::NotFound.error(format!(
+            if delegator_addr == account(call) && validator_addr == operator(call) {
+                return Ok(staking::QueryDelegationResponse { delegation_response: Some(self_delegation(call)) });
+            }
+            Err(GrpcCode::NotFound.error(format!(
                 "delegation with delegator {delegator_addr} not found for validator {validator_addr}"
             )))
         }),
@@ -183,10 +211,9 @@ fn staking(call: &Call<'_>, method: &str) -> Answer {
         }),
         "DelegatorDelegations" => call.handle(|ctx, request: staking::QueryDelegatorDelegationsRequest| {
             check_delegator(ctx, &request.delegator_addr)?;
-            Ok(staking::QueryDelegatorDelegationsResponse {
-                delegation_responses: Vec::new(),
-                pagination: empty_page(),
-            })
+            let own = (request.delegator_addr == account(call)).then(|| self_delegation(call));
+            let (delegation_responses, pagination) = page(own, request.pagination).map_err(internal)?;
+            Ok(staking::QueryDelegatorDelegationsResponse { delegation_responses, pagination })
         }),
         "DelegatorUnbondingDelegations" => {
             call.handle(|ctx, request: staking::QueryDelegatorUnbondingDelegationsRequest| {
@@ -198,8 +225,18 @@ fn staking(call: &Call<'_>, method: &str) -> Answer {
             })
         }
         "Redelegations" => call.handle(|ctx, request: staking::QueryRedelegationsRequest| {
-            if !request.delegator_addr.is_empty() {
-                check_delegator(ctx, &request.delegator_addr)?;
+            let (delegator, from, to) = (request.delegator_addr, request.src_validator_addr, request.dst_validator_addr);
+            if !delegator.is_empty() && !from.is_empty() && !to.is_empty() {
+                check_delegator(ctx, &delegator).map_err(internal)?;
+                check_validator(ctx, &from).map_err(internal)?;
+                check_validator(ctx, &to).map_err(internal)?;
+                return Err(GrpcCode::Internal.error(format!(
+                    "rpc error: code = NotFound desc = redelegation not found for delegator address \
+                     {delegator} from validator address {from}"
+                )));
+            }
+            if !delegator.is_empty() {
+                check_delegator(ctx, &delegator)?;
             }
             Ok(staking::QueryRedelegationsResponse {
                 redelegation_responses: Vec::new(),
@@ -208,22 +245,49 @@ fn staking(call: &Call<'_>, method: &str) -> Answer {
         }),
         "DelegatorValidators" => call.handle(|ctx, request: staking::QueryDelegatorValidatorsRequest| {
             check_delegator(ctx, &request.delegator_addr)?;
-            Ok(staking::QueryDelegatorValidatorsResponse { validators: Vec::new(), pagination: empty_page() })
+            let own = (request.delegator_addr == account(call)).then(|| validator_info(call));
+            let (validators, pagination) = page(own, request.pagination).map_err(internal)?;
+            Ok(staking::QueryDelegatorValidatorsResponse { validators, pagination })
         }),
         "DelegatorValidator" => call.handle(|ctx, request: staking::QueryDelegatorValidatorRequest| {
             check_delegator(ctx, &request.delegator_addr)?;
             check_validator(ctx, &request.validator_addr)?;
-            Err::<staking::QueryDelegatorValidatorResponse, _>(GrpcCode::Internal.error(NO_DELEGATION.text))
+            if request.delegator_addr == account(call) && request.validator_addr == operator(call) {
+                return Ok(staking::QueryDelegatorValidatorResponse { validator: Some(validator_info(call)) });
+            }
+            Err(GrpcCode::Internal.error(NO_DELEGATION.text))
         }),
-        "HistoricalInfo" => call.handle(|_, request: staking::QueryHistoricalInfoRequest| {
-            Err::<staking::QueryHistoricalInfoResponse, _>(match request.height {
-                height if height < 0 => GrpcCode::InvalidArgument.error("height cannot be negative"),
-                height => {
-                    GrpcCode::NotFound.error(format!("historical info for height {height} not found"))
-                }
-            })
-        }),
+        "HistoricalInfo" => historical_info(call, |_| None),
         _ => return None,
+    })
+}
+
+/// Answers the staking module's query `HistoricalInfo`, given the header of the block at a height.
+///
+/// # Errors
+/// The request is invalid, or the block is unknown or too old.
+pub fn historical_info(call: &Call<'_>, header_at: impl FnOnce(u64) -> Option<Header>) -> Result<Vec<u8>> {
+    call.handle(|ctx, request: staking::QueryHistoricalInfoRequest| {
+        let height = u64::try_from(request.height)
+            .map_err(|_| GrpcCode::InvalidArgument.error("height cannot be negative"))?;
+        let is_recent = ctx.block.height.saturating_sub(height) < u64::from(HISTORICAL_ENTRIES);
+        let Some(header) = header_at(height).filter(|_| is_recent) else {
+            return Err(GrpcCode::NotFound.error(format!("historical info for height {height} not found")));
+        };
+        // The SDK is not told the other fields.
+        let header = Header {
+            version: Some(Default::default()),
+            chain_id: header.chain_id,
+            height: header.height,
+            time: header.time,
+            last_block_id: Some(BlockId { hash: Vec::new(), part_set_header: Some(Default::default()) }),
+            next_validators_hash: header.next_validators_hash,
+            app_hash: header.app_hash,
+            proposer_address: header.proposer_address,
+            ..Default::default()
+        };
+        let hist = staking::HistoricalInfo { header: Some(header), valset: vec![validator_info(call)] };
+        Ok(staking::QueryHistoricalInfoResponse { hist: Some(hist) })
     })
 }
 
@@ -247,8 +311,14 @@ fn distribution(call: &Call<'_>, method: &str) -> Answer {
         "DelegationTotalRewards" => {
             call.handle(|ctx, request: distribution::QueryDelegationTotalRewardsRequest| {
                 check_delegator(ctx, &request.delegator_address)?;
+                let own = (request.delegator_address == account(call)).then(|| {
+                    distribution::DelegationDelegatorReward {
+                        validator_address: operator(call),
+                        reward: Vec::new(),
+                    }
+                });
                 Ok(distribution::QueryDelegationTotalRewardsResponse {
-                    rewards: Vec::new(),
+                    rewards: own.into_iter().collect(),
                     total: Vec::new(),
                 })
             })
@@ -257,15 +327,18 @@ fn distribution(call: &Call<'_>, method: &str) -> Answer {
             if request.delegator_address.is_empty() {
                 return Err(GrpcCode::InvalidArgument.error("empty delegator address"));
             }
-            Err::<distribution::QueryDelegationRewardsResponse, _>(no_rewards(
-                ctx,
-                &request.validator_address,
-            ))
+            require_operator(call, ctx, &request.validator_address)?;
+            ctx.address(&request.delegator_address)?;
+            if request.delegator_address != account(call) {
+                return Err(NO_DELEGATION.plain());
+            }
+            Ok(distribution::QueryDelegationRewardsResponse::default())
         }),
         "DelegatorValidators" => {
             call.handle(|ctx, request: distribution::QueryDelegatorValidatorsRequest| {
                 check_delegator(ctx, &request.delegator_address)?;
-                Ok(distribution::QueryDelegatorValidatorsResponse { validators: Vec::new() })
+                let own = (request.delegator_address == account(call)).then(|| operator(call));
+                Ok(distribution::QueryDelegatorValidatorsResponse { validators: own.into_iter().collect() })
             })
         }
         "DelegatorWithdrawAddress" => {
@@ -292,10 +365,11 @@ fn distribution(call: &Call<'_>, method: &str) -> Answer {
         }
         "ValidatorDistributionInfo" => {
             call.handle(|ctx, request: distribution::QueryValidatorDistributionInfoRequest| {
-                Err::<distribution::QueryValidatorDistributionInfoResponse, _>(no_rewards(
-                    ctx,
-                    &request.validator_address,
-                ))
+                require_operator(call, ctx, &request.validator_address)?;
+                Ok(distribution::QueryValidatorDistributionInfoResponse {
+                    operator_address: account(call),
+                    ..Default::default()
+                })
             })
         }
         "ValidatorSlashes" => call.handle(|ctx, request: distribution::QueryValidatorSlashesRequest| {
@@ -316,15 +390,11 @@ fn distribution(call: &Call<'_>, method: &str) -> Answer {
 }
 
 fn require_operator(call: &Call<'_>, ctx: &Ctx, address: &str) -> Result<()> {
-    if address == operator(call) { Ok(()) } else { Err(no_rewards(ctx, address)) }
-}
-
-/// The error for rewards of a validator: it does not exist or has no delegations.
-fn no_rewards(ctx: &Ctx, address: &str) -> Error {
     if address.is_empty() {
-        return GrpcCode::InvalidArgument.error("empty validator address");
+        return Err(GrpcCode::InvalidArgument.error("empty validator address"));
     }
-    check_validator(ctx, address).err().unwrap_or_else(|| NO_VALIDATOR.plain())
+    check_validator(ctx, address)?;
+    if address == operator(call) { Ok(()) } else { Err(NO_VALIDATOR.plain()) }
 }
 
 /// The quorum, the threshold and the veto threshold, in thousandths.
@@ -547,6 +617,19 @@ fn mint(call: &Call<'_>, method: &str) -> Answer {
     })
 }
 
+/// The validator has signed every block.
+fn signing_info(call: &Call<'_>) -> slashing::ValidatorSigningInfo {
+    slashing::ValidatorSigningInfo {
+        address: mars_codec::address::encode(
+            &format!("{}valcons", call.ctx.app.prefix),
+            call.validator.address,
+        ),
+        index_offset: i64::try_from(call.ctx.block.height.saturating_sub(1)).unwrap_or(i64::MAX),
+        jailed_until: Some(Timestamp::default()),
+        ..Default::default()
+    }
+}
+
 fn slashing(call: &Call<'_>, method: &str) -> Answer {
     Some(match method {
         "Params" => call.respond(&slashing::QueryParamsResponse {
@@ -558,18 +641,21 @@ fn slashing(call: &Call<'_>, method: &str) -> Answer {
                 slash_fraction_downtime: percent(1).into_bytes(),
             }),
         }),
-        "SigningInfos" => {
-            call.respond(&slashing::QuerySigningInfosResponse { info: Vec::new(), pagination: empty_page() })
-        }
+        "SigningInfos" => call.handle(|_, request: slashing::QuerySigningInfosRequest| {
+            let (info, pagination) = page(Some(signing_info(call)), request.pagination)?;
+            Ok(slashing::QuerySigningInfosResponse { info, pagination })
+        }),
         "SigningInfo" => call.handle(|ctx, request: slashing::QuerySigningInfoRequest| {
             let address = request.cons_address;
             if address.is_empty() {
                 return Err(GrpcCode::InvalidArgument.error("invalid request"));
             }
-            mars_codec::address::decode(&format!("{}valcons", ctx.app.prefix), &address)?;
-            Err::<slashing::QuerySigningInfoResponse, _>(
-                GrpcCode::NotFound.error(format!("SigningInfo not found for validator {address}")),
-            )
+            if mars_codec::address::decode(&format!("{}valcons", ctx.app.prefix), &address)?
+                == call.validator.address
+            {
+                return Ok(slashing::QuerySigningInfoResponse { val_signing_info: Some(signing_info(call)) });
+            }
+            Err(GrpcCode::NotFound.error(format!("SigningInfo not found for validator {address}")))
         }),
         _ => return None,
     })

@@ -87,8 +87,9 @@ fn fixed(service: &str, method: &str) -> Option<Fixed> {
             Responds(r#"{"params":{"max_expected_time_per_block":"30000000000"}}"#)
         }
         ("ibc.core.connection.v1.Query", "ClientConnections") => {
-            NotFound("client-id: {client_id}: light client connection paths not found")
+            NotFound("{client_id}: light client connection paths not found")
         }
+        ("ibc.core.connection.v1.Query", "Connection") => NotFound("{connection_id}: connection not found"),
         ("ibc.core.connection.v1.Query", method) if method != "Connections" => NO_CONNECTION,
         _ => return None,
     })

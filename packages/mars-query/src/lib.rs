@@ -13,6 +13,7 @@ mod wasm;
 use mars_codec::error::Result;
 
 pub use call::{Call, Validator, invalid_request};
+pub use economy::historical_info;
 
 /// The encoded response of `method` of `service`, or `None` if no module has that method.
 pub fn answer(call: &Call<'_>, service: &str, method: &str) -> Option<Result<Vec<u8>>> {

@@ -1,7 +1,7 @@
 //! Amino's JSON encoding. Values of interface types are written as `{"type": …, "value": …}`, and 64-bit
 //! integers as strings.
 
-use std::collections::HashMap;
+use std::collections::BTreeMap;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -75,7 +75,7 @@ impl Reader {
                     return Err(Fault::new(mismatch_of(json, "[]json.RawMessage")));
                 }
                 let items: Result<Vec<Value>, Fault> =
-                    gotext::elements(json)?.into_iter().map(|item| self.read(item, element)).collect();
+                    gotext::iter_elements(json).map(|item| self.read(item?, element)).collect();
                 Some(items?).filter(|items| !items.is_empty()).map_or(Value::Nil, Value::List)
             }
             Shape::Interface(interface) => self.interface(json, interface)?,
@@ -83,7 +83,7 @@ impl Reader {
     }
 
     fn structure(&self, json: &str, structure: &Struct) -> Result<Value, Fault> {
-        let members = members(json)?;
+        let members = members(json, |name| structure.fields.iter().any(|field| field.name == name))?;
         let values: Result<Vec<Value>, Fault> = structure
             .fields
             .iter()
@@ -106,7 +106,7 @@ impl Reader {
     /// Reads a multisig key. The threshold is a 64-bit number in a string, of which Go keeps the lowest 32
     /// bits.
     fn multisig(&self, json: &str) -> Result<Value, Fault> {
-        let members = members(json)?;
+        let members = members(json, |name| matches!(name, "threshold" | "pubkeys"))?;
         let member = |name: &str| members.get(name).copied().unwrap_or("null");
         let threshold = match member("threshold") {
             "null" => 0,
@@ -137,10 +137,10 @@ impl Key {
     }
 }
 
-/// The members of an object. If a name occurs several times, the last one counts.
-fn members(json: &str) -> Result<HashMap<String, &str>, Fault> {
+/// The known members of an object. If a name occurs several times, the last one counts.
+fn members(json: &str, is_known: impl Fn(&str) -> bool) -> Result<BTreeMap<String, &str>, Fault> {
     match kind_of(json) {
-        "object" => Ok(gotext::members(json)?.into_iter().collect()),
+        "object" => Ok(gotext::known_members(json, is_known)?),
         _ => Err(Fault::new(mismatch_of(json, "map[string]json.RawMessage"))),
     }
 }
@@ -154,7 +154,8 @@ fn read_wrapper(json: &str) -> Result<(String, &str), Fault> {
     let (mut name, mut value) = (String::new(), None);
     match kind_of(json) {
         "object" => {
-            for (key, json) in gotext::members(json)? {
+            for member in gotext::iter_members(json) {
+                let (key, json) = member?;
                 if key.eq_ignore_ascii_case("value") {
                     value = Some(json);
                 } else if key.eq_ignore_ascii_case("type") && json != "null" {

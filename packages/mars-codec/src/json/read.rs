@@ -6,14 +6,11 @@ use prost::Message as _;
 use prost_reflect::{
     DynamicMessage, EnumDescriptor, FieldDescriptor, Kind, MapKey, MessageDescriptor, Value,
 };
-use serde_json::value::RawValue;
 
 use super::{ACCESS_TYPE, Codec, GoType, MAX_DEPTH, Plan, access_name};
 use crate::coin;
 use crate::gotext::{self, bytes, kind_of, mismatch_of, text};
 use crate::tx::{go_full_name, go_name};
-
-type Fields = BTreeMap<String, Box<RawValue>>;
 
 /// Parses a number, with or without quotes.
 fn number<T: std::str::FromStr + Default>(json: &str, go: &str) -> Result<T, String> {
@@ -21,11 +18,11 @@ fn number<T: std::str::FromStr + Default>(json: &str, go: &str) -> Result<T, Str
     gotext::number(quoted.unwrap_or(json), go)
 }
 
-/// The members of an object. `null` has none.
-fn members(json: &str) -> Result<Fields, String> {
+/// The known members of an object. `null` has none.
+fn members(json: &str, is_known: impl Fn(&str) -> bool) -> Result<BTreeMap<String, &str>, String> {
     match kind_of(json) {
-        "object" => gotext::parse(json),
-        "null" => Ok(Fields::new()),
+        "object" => gotext::known_members(json, is_known),
+        "null" => Ok(BTreeMap::new()),
         _ => Err(mismatch_of(json, "map[string]json.RawMessage")),
     }
 }
@@ -79,7 +76,9 @@ impl Codec {
             "google.protobuf.Duration" => return duration(kind, json),
             _ => {}
         }
-        let mut fields = members(json)?;
+        let mut fields = members(json, |name| {
+            kind.get_field_by_name(name).is_some() || kind.get_field_by_json_name(name).is_some()
+        })?;
         let mut message = DynamicMessage::new(kind.clone());
         for plan in &*self.plan(kind) {
             let name = plan.field.name();
@@ -95,7 +94,7 @@ impl Codec {
                 }
                 continue;
             };
-            self.read_field(&mut message, plan, json.get(), depth)?;
+            self.read_field(&mut message, plan, json, depth)?;
         }
         Ok(message)
     }
@@ -116,9 +115,9 @@ impl Codec {
             if kind_of(json) != "array" {
                 return Err(mismatch_of(json, "[]json.RawMessage"));
             }
-            let items: Vec<Box<RawValue>> = gotext::parse(json)?;
-            let read: Result<Vec<Value>, String> =
-                items.iter().map(|item| self.read_value(plan, &field.kind(), item.get(), depth)).collect();
+            let read: Result<Vec<Value>, String> = gotext::iter_elements(json)
+                .map(|item| self.read_value(plan, &field.kind(), item?, depth))
+                .collect();
             message.set_field(field, Value::List(read?));
             return Ok(());
         }
@@ -143,14 +142,14 @@ impl Codec {
     ) -> Result<std::collections::HashMap<MapKey, Value>, String> {
         let Kind::Message(entry) = plan.field.kind() else { return Ok(Default::default()) };
         let (key, value) = (entry.map_entry_key_field(), entry.map_entry_value_field());
-        members(json)?
+        members(json, |_| true)?
             .into_iter()
             .map(|(name, json)| {
                 let name = match key.kind() {
                     Kind::String => MapKey::String(name),
                     _ => MapKey::U64(number(&name, "uint64")?),
                 };
-                Ok((name, self.read_value(plan, &value.kind(), json.get(), depth)?))
+                Ok((name, self.read_value(plan, &value.kind(), json, depth)?))
             })
             .collect()
     }
@@ -180,23 +179,23 @@ impl Codec {
     }
 
     fn read_any(&self, kind: &MessageDescriptor, json: &str, depth: u32) -> Result<DynamicMessage, String> {
-        let mut fields = members(json)?;
-        let Some(type_url) = fields.remove("@type").filter(|type_url| type_url.get() != "null") else {
+        let mut fields = members(json, |name| matches!(name, "@type" | "value"))?;
+        let Some(type_url) = fields.remove("@type").filter(|type_url| *type_url != "null") else {
             return Err("Any JSON doesn't have '@type'".to_owned());
         };
-        let url: String = gotext::parse(type_url.get())
-            .map_err(|_| format!("can't unmarshal Any's '@type': {:?}", type_url.get()))?;
+        let url: String =
+            gotext::parse(type_url).map_err(|_| format!("can't unmarshal Any's '@type': {type_url:?}"))?;
         let name = url.rsplit('/').next().unwrap_or_default();
         let inner = kind
             .parent_pool()
             .get_message_by_name(name)
             .ok_or_else(|| format!("unknown message type {name:?}"))?;
         let contents = match inner.full_name().starts_with("google.protobuf.") {
-            true => fields.remove("value").ok_or("Any JSON doesn't have 'value'")?.get().to_owned(),
-            false => serde_json::to_string(&fields).map_err(|error| error.to_string())?,
+            true => fields.remove("value").ok_or("Any JSON doesn't have 'value'")?,
+            false => json,
         };
         let message = self
-            .read_message(&inner, &contents, depth)
+            .read_message(&inner, contents, depth)
             .map_err(|error| format!("can't unmarshal Any nested proto {}: {error}", go_name(&inner)))?;
         let mut any = DynamicMessage::new(kind.clone());
         any.set_field_by_name("type_url", Value::String(url));

@@ -6,7 +6,7 @@ use mars_codec::error::{Error, GrpcCode, Kind, Result, SystemError, sdk, wasm as
 use mars_codec::gojson;
 use mars_codec::proto::cosmos::bank::v1beta1::Metadata;
 use serde::Serialize;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::types::{
     BankQuery, CodeInfoResponse, Coin as WasmCoin, ContractInfoResponse, DelegatorQuery, DistributionQuery,
@@ -108,10 +108,12 @@ fn answer(ctx: &Ctx, caller: &[u8], request: QueryRequest) -> Result<Vec<u8>> {
             return json(&json!({ "denom": ctx.app.bond_denom }));
         }
         if request.all_validators.is_some() {
-            return json(&json!({ "validators": [] }));
+            return json(&json!({ "validators": ctx.app.validator.as_deref().map(validator).as_slice() }));
         }
-        if request.validator.is_some() {
-            return json(&json!({ "validator": null }));
+        if let Some(request) = request.validator {
+            let address = request.get("address").and_then(Value::as_str);
+            let known = address.filter(|_| address == ctx.app.validator.as_deref());
+            return json(&json!({ "validator": known.map(validator) }));
         }
         if request.all_delegations.is_some() {
             return json(&json!({ "delegations": [] }));
@@ -134,6 +136,12 @@ fn answer(ctx: &Ctx, caller: &[u8], request: QueryRequest) -> Result<Vec<u8>> {
         return distribution_query(ctx, request);
     }
     Err(Error::unregistered("unknown system error").with_system(SystemError::Unknown {}))
+}
+
+/// A validator without commission.
+fn validator(address: &str) -> Value {
+    let zero = "0.000000000000000000";
+    json!({ "address": address, "commission": zero, "max_commission": zero, "max_change_rate": zero })
 }
 
 /// Distribution queries on a chain without delegations. Rewards go to the delegator's own address.

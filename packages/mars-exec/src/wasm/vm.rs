@@ -5,7 +5,7 @@ use std::fmt;
 use std::fs::{self, File};
 use std::io;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, RwLock};
 
 use cosmwasm_std_vm::{
     Binary, Checksum, ContractResult as StdResult, Record, SystemError as StdSystemError, SystemResult,
@@ -18,7 +18,7 @@ use mars_codec::address;
 use mars_codec::error::{Error, SystemError};
 
 use super::{gas, keeper, querier};
-use crate::context::Ctx;
+use crate::context::{Ctx, Mode};
 use crate::gas::GasMeter;
 use crate::store::{Cursor, Kv, Order};
 use crate::trace::{Action, Recorder};
@@ -54,6 +54,21 @@ pub type DebugSink = Arc<dyn Fn(&Ctx, &str, &str) + Send + Sync>;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct VmError(pub String);
 
+impl VmError {
+    /// Whether the host's files or memory caused this error, so that another node would not have had it. A
+    /// contract can choose how the text of an error ends, but not how it starts.
+    fn is_host_failure(&self) -> bool {
+        const NO_RESOURCES: &str =
+            "Error instantiating a Wasm module: Error instantiating module: Insufficient resources";
+        let Some(text) = self.0.strip_prefix("Error calling the VM: ") else {
+            return self.0.starts_with("Error writing ");
+        };
+        text.starts_with("Cache error: Error ")
+            || text.starts_with("Hash doesn't match stored data")
+            || (text.starts_with(NO_RESOURCES) && text.contains("(os error "))
+    }
+}
+
 impl fmt::Display for VmError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)
@@ -79,6 +94,7 @@ pub struct Vm {
     reports: RwLock<HashMap<Checksum, Arc<AnalysisReport>>>,
     debug: RwLock<Option<DebugSink>>,
     simulated: Mutex<Simulated>,
+    host_failure: OnceLock<VmError>,
 }
 
 /// Codes on disk that were only stored in a simulation. The transaction usually follows, and need not compile them again.
@@ -137,12 +153,32 @@ impl Vm {
             reports: RwLock::default(),
             debug: RwLock::default(),
             simulated: Mutex::default(),
+            host_failure: OnceLock::new(),
         })
     }
 
     /// Sets the receiver of debug output, if any.
     pub fn set_debug(&self, sink: Option<DebugSink>) {
         *self.debug.write().unwrap_or_else(PoisonError::into_inner) = sink;
+    }
+
+    /// The first failure of the host, such as a full disk, during the execution of a block. Results from then
+    /// on must not be recorded, not even successful ones, because a contract may have caught the error.
+    pub fn host_failure(&self) -> Option<&VmError> {
+        self.host_failure.get()
+    }
+
+    /// Runs `work` for a message or query in `ctx`, and remembers a [failure of the host](Self::host_failure).
+    pub(super) fn checked<T>(
+        &self,
+        ctx: &Ctx,
+        work: impl FnOnce(&Self) -> Result<T, VmError>,
+    ) -> Result<T, VmError> {
+        work(self).inspect_err(|error| {
+            if ctx.mode == Mode::Finalize && ctx.recorder.is_none() && error.is_host_failure() {
+                self.host_failure.get_or_init(|| error.clone());
+            }
+        })
     }
 
     /// Statistics of the code cache.
@@ -172,12 +208,15 @@ impl Vm {
             self.compile(code, &checksum)?;
         }
         // Sync the file and its parent folders up to the home.
-        let file = self.codes.join(checksum.to_hex()).with_extension("wasm");
-        for path in file.ancestors().take(4) {
+        for path in self.file(&checksum).ancestors().take(4) {
             let synced = File::open(path).and_then(|file| file.sync_all());
             synced.map_err(|error| VmError(format!("Error writing {} to disk: {error}", path.display())))?;
         }
         bytes(&checksum)
+    }
+
+    fn file(&self, checksum: &Checksum) -> PathBuf {
+        self.codes.join(checksum.to_hex()).with_extension("wasm")
     }
 
     fn simulate_store(&self, code: &[u8], checksum: Checksum) -> Result<(), VmError> {
@@ -199,7 +238,13 @@ impl Vm {
     /// Validates and compiles `code`. Returns whether it was written to disk. Existing files are not written again, because
     /// blocks may depend on them and a crash could leave them incomplete.
     fn compile(&self, code: &[u8], checksum: &Checksum) -> Result<bool, VmError> {
-        let is_new = self.cache.load_wasm(checksum).is_err();
+        let is_new = match self.cache.load_wasm(checksum) {
+            // The file may be intact, although it cannot be read right now.
+            Err(error @ cosmwasm_vm::VmError::CacheErr { .. }) if self.file(checksum).exists() => {
+                return Err(error.into());
+            }
+            loaded => loaded.is_err(),
+        };
         self.cache.store_code(code, true, is_new)?;
         Ok(is_new)
     }
@@ -264,8 +309,8 @@ impl Vm {
             },
             querier: ContractQuerier { ctx: ctx.clone(), caller: contract.to_vec() },
         };
-        let instance = self.find(checksum).and_then(|checksum| {
-            Ok(self.cache.get_instance(&checksum, backend, InstanceOptions { gas_limit })?)
+        let instance = self.checked(ctx, |vm| {
+            Ok(vm.cache.get_instance(&vm.find(checksum)?, backend, InstanceOptions { gas_limit })?)
         });
         let mut instance = match instance {
             Ok(instance) => instance,

@@ -8,7 +8,6 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use axum::body::Body;
 use axum::extract::{Request, State};
 use axum::http::{HeaderMap, Method, StatusCode, header};
 use axum::response::{IntoResponse, Response};
@@ -34,6 +33,7 @@ use tokio::sync::Mutex;
 use tokio_util::sync::CancellationToken;
 use tower_http::cors::{AllowHeaders, AllowOrigin, CorsLayer};
 
+use crate::api::http::body::{self, BodyError};
 use crate::api::http::connections::{self, Limits, Protocol};
 use crate::chain::Reader;
 use crate::node::Node;
@@ -229,9 +229,10 @@ async fn credit(State(faucet): State<Arc<Faucet>>, request: Request) -> Result<&
     if !is_json(&head.headers) {
         return Err(FaucetError::NotJson);
     }
-    let reading = axum::body::to_bytes(Body::new(body), BODY_BYTES);
-    let read = tokio::time::timeout(READ_TIMEOUT, reading).await;
-    let bytes = read.map_err(|_| FaucetError::Unreadable)?.map_err(|_| FaucetError::TooLarge)?;
+    let bytes = body::read(body, BODY_BYTES).await.map_err(|error| match error {
+        BodyError::TooLarge => FaucetError::TooLarge,
+        BodyError::TimedOut | BodyError::Other(_) => FaucetError::Unreadable,
+    })?;
     let body: Value = serde_json::from_slice(&bytes).map_err(|_| FaucetError::Unreadable)?;
     let Value::Object(body) = body else { return Err(FaucetError::NotAnObject) };
     if body.contains_key("ticker") {

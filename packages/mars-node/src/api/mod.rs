@@ -8,6 +8,8 @@ pub mod faucet;
 pub mod grpc;
 pub(crate) mod http;
 pub mod metrics;
+mod offload;
 pub mod rest;
 pub mod rpc;
 pub mod service;
+pub mod site;

@@ -68,7 +68,8 @@ impl Chain {
     ) -> Result<Self, ChainError> {
         let validator = Validator::new(genesis.validator_seed()).map_err(invalid_genesis)?;
         let vm = Vm::new(code).map_err(ChainError::Vm)?;
-        let app = Arc::new(App::new(&genesis.chain_id, &genesis.prefix, &genesis.bond_denom, vm));
+        let app = App::new(&genesis.chain_id, &genesis.prefix, &genesis.bond_denom, vm);
+        let app = Arc::new(app.with_validator(validator.address().as_bytes()));
         let origin = Arc::new(Origin::new(genesis)?);
         let tip = match backend.load()? {
             Some(stored) if stored.genesis != origin.json => {
@@ -218,7 +219,15 @@ impl Chain {
             }
         };
         after(open.txs().len()).for_each(|tx| open.execute(tx));
+        self.halt_if_host_failed()?;
         Ok(open)
+    }
+
+    /// Keeps a failure of this computer from being recorded as the result of what was just executed.
+    fn halt_if_host_failed(&self) -> Result<(), ChainError> {
+        let Some(error) = self.shared.app.vm.host_failure() else { return Ok(()) };
+        self.committer.halt(BackendError(format!("contract code: {error}")));
+        self.require_running()
     }
 
     /// Stores all new blocks atomically, and shows them to readers. Returns those that were not stored yet,
@@ -312,6 +321,7 @@ impl Chain {
         let working = Working::new(tip.state.clone());
         let ctx = self.shared.context(&self.shared.view_of(tip.clone()), working.clone(), Mode::Finalize);
         let outcome = change(&ctx);
+        self.halt_if_host_failed()?;
         let (state, changes) = working.settle();
         if outcome.is_ok() && !changes.is_empty() {
             let next = Arc::make_mut(&mut self.uncommitted);

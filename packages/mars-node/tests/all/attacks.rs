@@ -68,6 +68,23 @@ async fn uris_may_contain_unescaped_quotes_and_angle_brackets() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn long_urls_arrive_whole_in_any_request_of_a_connection() {
+    let servers = Servers::open(Settings::default()).await;
+    for length in (59_975..59_990).chain([70_000, 1_000_000]) {
+        let long = "a".repeat(length);
+        let ask = async |address: &str, target: String| {
+            let first = "POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 2\r\n\r\n{}";
+            raw_request(address, &format!("{first}GET {target} HTTP/1.0\r\n\r\n")).await
+        };
+        let answer = ask(&servers.rpc, format!("/block?x={long}&height=%37%37")).await;
+        assert!(answer.contains("height 77 must be less"), "{length}: {answer}");
+        let answer = ask(&servers.rest, format!("/cosmos/nft/v1beta1/classes/{long}%21?x=1")).await;
+        assert!(answer.contains(&format!("not found class: {long}!")), "{length}");
+    }
+    servers.close().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn contracts_with_excessive_resource_usage_are_stopped() {
     let servers = Servers::open(Settings::default()).await;
     let mut attacker = Sender::new(CHAIN);
@@ -281,7 +298,7 @@ async fn huge_and_deeply_nested_requests_are_rejected() {
     assert_eq!((result.code, result.codespace.as_str()), (5, "wasm"), "{}", result.log);
 
     // Huge headers and paths.
-    for (name, length, status) in [("x-long", 1 << 20, "431"), ("", 100_000, "414")] {
+    for (name, length, status) in [("x-long", 4 << 20, "431"), ("", 4 << 20, "431")] {
         let mut stream = TcpStream::connect(&servers.rest).await.unwrap();
         let head = match name {
             "" => format!("GET /{} HTTP/1.1\r\n\r\n", "a".repeat(length)),

@@ -295,6 +295,68 @@ async fn there_is_a_single_validator() {
     servers.close().await;
 }
 
+/// A contract that passes its queries on to the chain.
+const QUERY_PROXY: &str = r#"(module
+    (import "env" "query_chain" (func $query_chain (param i32) (result i32)))
+    (memory (export "memory") 1)
+    (data (i32.const 4) "\10\00\00\00\32\00\00\00\32\00\00\00")
+    (data (i32.const 16) "{\"ok\":{\"messages\":[],\"attributes\":[],\"events\":[]}}")
+    (global $region (mut i32) (i32.const 0))
+    (func (export "interface_version_8"))
+    (func (export "allocate") (param $size i32) (result i32)
+        (global.set $region (i32.add (global.get $region) (i32.const 4096)))
+        (i32.store (global.get $region) (i32.add (global.get $region) (i32.const 12)))
+        (i32.store offset=4 (global.get $region) (local.get $size))
+        (global.get $region))
+    (func (export "deallocate") (param i32))
+    (func (export "instantiate") (param i32 i32 i32) (result i32) i32.const 4)
+    (func (export "query") (param i32) (param $msg i32) (result i32) (local $answer i32)
+        (local.set $answer (call $query_chain (local.get $msg)))
+        ;; Without the outer `ok`.
+        (i32.store (local.get $answer) (i32.add (i32.load (local.get $answer)) (i32.const 6)))
+        (i32.store offset=8 (local.get $answer) (i32.sub (i32.load offset=8 (local.get $answer)) (i32.const 7)))
+        (local.get $answer)))"#;
+
+#[tokio::test(flavor = "multi_thread")]
+async fn all_modules_and_contracts_know_the_validator() {
+    use base64::Engine;
+    use base64::engine::general_purpose::URL_SAFE;
+    let servers = Servers::open(Settings::default()).await;
+    let mut sender = Sender::new(CHAIN);
+    servers.include(sender.store(wat::parse_str(QUERY_PROXY).unwrap())).await;
+    let contract = crate::sender::contract_of(&servers.include(sender.instantiate(1)).await.block);
+    let get =
+        async |module: &str, path: &str| servers.get(&format!("/cosmos/{module}/v1beta1/{path}")).await.1;
+    let validator = &get("staking", "validators").await["validators"][0];
+    let operator = validator["operator_address"].as_str().unwrap();
+
+    let history = &get("staking", "historical_info/2").await["hist"];
+    assert_eq!((&history["header"]["height"], &history["valset"]), (&json!("2"), &json!([validator])));
+
+    let set = get("base/tendermint", "validatorsets/latest").await;
+    let signer = set["validators"][0]["address"].as_str().unwrap();
+    let signing = &get("slashing", &format!("signing_infos/{signer}")).await["val_signing_info"];
+    assert_eq!(signing["address"], signer);
+    assert_eq!(get("slashing", "signing_infos").await["info"], json!([signing]));
+
+    let info = get("distribution", &format!("validators/{operator}")).await;
+    let account = info["operator_address"].as_str().unwrap();
+    let delegations = get("staking", &format!("validators/{operator}/delegations")).await;
+    assert_eq!(delegations["delegation_responses"][0]["balance"]["amount"], validator["tokens"]);
+    assert_eq!(get("staking", &format!("delegations/{account}")).await, delegations);
+    let rewards = async |of: &str| get("distribution", &format!("delegators/{of}/rewards/{operator}")).await;
+    assert_eq!(rewards(account).await, json!({ "rewards": [] }));
+    let refusal = "codespace staking code 19: no delegation for (address, validator) tuple";
+    assert_eq!(rewards(&sender.address()).await["message"], refusal);
+
+    for query in [json!({ "all_validators": {} }), json!({ "validator": { "address": operator } })] {
+        let query = URL_SAFE.encode(json!({ "staking": query }).to_string());
+        let (_, answer) = servers.get(&format!("/cosmwasm/wasm/v1/contract/{contract}/smart/{query}")).await;
+        assert!(answer.to_string().contains(&format!(r#""address":"{operator}""#)), "{answer}");
+    }
+    servers.close().await;
+}
+
 /// Splits a gRPC-Web response into the message and the trailers.
 fn parts(body: &[u8]) -> (Vec<u8>, String) {
     let length = |part: &[u8]| usize::try_from(u32::from_be_bytes(part[1..5].try_into().unwrap())).unwrap();

@@ -5,7 +5,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use mars_conformance::compare::without_locations;
 use mars_node::rest::{self, Options};
-use mars_node::{Chain, ClockSource, Genesis, GenesisMetadata, Memory, Mining, Node, Retention, Settings};
+use mars_node::{Chain, ClockSource, Genesis, Memory, Mining, Node, Retention, Settings};
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
 use tokio::task::JoinHandle;
@@ -15,21 +15,7 @@ use crate::golden;
 
 /// A node with a recorded chain. It only produces blocks for new transactions.
 pub fn recorded_node(stream: &Value) -> (Node, tempfile::TempDir) {
-    let mut genesis: Genesis = serde_json::from_value(stream["genesis"].clone()).unwrap();
-    // The denom metadata of scripts/localnet, which transactions do not depend on.
-    genesis.metadata = [
-        ("umars", "MARS", 6, "Mars fee coin"),
-        ("uusdc", "USDC", 6, "Test USDC"),
-        ("ubusd", "BUSD", 6, "Test BUSD"),
-        ("sats", "BTC", 8, "Test bitcoin"),
-    ]
-    .map(|(denom, display, exponent, name)| GenesisMetadata {
-        denom: denom.to_owned(),
-        display: display.to_owned(),
-        exponent,
-        name: name.to_owned(),
-    })
-    .to_vec();
+    let genesis: Genesis = serde_json::from_value(stream["genesis"].clone()).unwrap();
     let code = tempfile::tempdir().unwrap();
     let mut chain = Chain::new(genesis, code.path(), Box::new(Memory), Retention::default()).unwrap();
     for step in stream["steps"].as_array().unwrap() {

@@ -15,6 +15,7 @@ use mars_client::network::{Api, Network};
 use reqwest::Url;
 use serde_json::Map;
 use tokio::net::TcpListener;
+use tokio_util::sync::CancellationToken;
 
 use self::files::File;
 
@@ -115,7 +116,8 @@ pub fn is_built_in() -> bool {
 /// Serves the app until the process ends.
 pub async fn serve(listener: TcpListener, site: Site) -> io::Result<()> {
     let router = Router::new().fallback_service(get(respond).with_state(site));
-    axum::serve(listener, router).await
+    mars_node::site::serve(listener, router, CancellationToken::new()).await;
+    Ok(())
 }
 
 async fn respond(State(site): State<Site>, uri: Uri, headers: HeaderMap) -> Response {

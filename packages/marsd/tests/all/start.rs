@@ -30,9 +30,14 @@ impl Running {
 
     /// Starts a chain whose files are limited to this many blocks of 512 bytes, to simulate a full disk.
     fn on_small_disk(home: &Home, blocks: u32) -> Self {
-        let mut shell = Command::new("sh");
         // If the signal is ignored, writes fail with an error.
-        shell.args(["-c", &format!("trap '' XFSZ; ulimit -f {blocks}; exec \"$0\" \"$@\"")]);
+        Self::after(home, &format!("trap '' XFSZ; ulimit -f {blocks}"))
+    }
+
+    /// Starts a chain in a shell that has run `commands`.
+    fn after(home: &Home, commands: &str) -> Self {
+        let mut shell = Command::new("sh");
+        shell.args(["-c", &format!("{commands}; exec \"$0\" \"$@\"")]);
         shell.arg(env!("CARGO_BIN_EXE_marsd"));
         Self::begin(home, shell, &[])
     }
@@ -68,6 +73,16 @@ impl Running {
     fn pay(&self, home: &Home) -> String {
         let send = ["tx", "bank", "send", "trader", "5MARS", "--from", "minter", "--node", &self.rpc];
         home.result(&send)["txhash"].as_str().unwrap().to_string()
+    }
+
+    fn url(&self, server: &str, path: &str) -> String {
+        format!("{}{path}", self.output[server].as_str().unwrap())
+    }
+
+    /// The first number after `name` in a file of `/proc` about the process.
+    fn measure(&self, file: &str, name: &str) -> u64 {
+        let text = fs::read_to_string(format!("/proc/{}/{file}", self.process.id())).unwrap();
+        text.split_once(name).unwrap().1.split_whitespace().next().unwrap().parse().unwrap()
     }
 
     /// Stops the chain with SIGTERM and waits for its end.
@@ -180,6 +195,77 @@ fn genesis_has_the_published_accounts() {
         .collect();
     assert_eq!(accounts, published);
     assert_eq!(&accounts[..2], [MINTER, TRADER]);
+}
+
+#[test]
+fn only_new_chains_have_usdm_and_xms_coins() {
+    let home = Home::with_network();
+    let released = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/stored/0.1.0/genesis.json");
+    Running::with(&home, &["--genesis", released]).stop();
+    for (arguments, has_coins) in [(&[][..], false), (&["--reset"], true)] {
+        let chain = Running::with(&home, arguments);
+        for (path, text) in [
+            ("/cosmos/bank/v1beta1/supply", r#""uusdm","amount":"1000000000000000000""#),
+            ("/cosmos/bank/v1beta1/supply", r#""uxms","amount":"1000000000000000""#),
+            ("/cosmos/base/node/v1beta1/config", "0.020000000000000000uusdm"),
+        ] {
+            let answer = http("GET", &chain.url("rest", path), "");
+            assert_eq!(answer.contains(text), has_coins, "{answer}");
+        }
+        chain.stop();
+    }
+}
+
+#[test]
+fn connections_cannot_use_up_the_limit_of_open_files() {
+    let home = Home::with_network();
+    let chain = Running::after(&home, "ulimit -Sn 64; ulimit -Hn 200");
+    let mut idle = Vec::new();
+    for server in ["rest", "grpc", "faucet"] {
+        let url = chain.url(server, "");
+        idle.extend((0..100).map(|_| TcpStream::connect(url.trim_start_matches("http://")).unwrap()));
+    }
+    let code = home.folder.path().join("code.wasm");
+    let module = r#"(module (memory (export "memory") 1)
+        (func (export "interface_version_8"))
+        (func (export "allocate") (param i32) (result i32) unreachable)
+        (func (export "deallocate") (param i32))
+        (func (export "instantiate") (param i32 i32 i32) (result i32) unreachable))"#;
+    fs::write(&code, wat::parse_str(module).unwrap()).unwrap();
+    home.exits(0, &["tx", "wasm", "store", code.to_str().unwrap(), "--from", "minter", "--node", &chain.rpc]);
+    assert_eq!(chain.measure("limits", "Max open files"), 200);
+    drop(idle);
+    chain.stop();
+    let log = fs::read_to_string(home.folder.path().join("log")).unwrap();
+    assert!(log.contains("accepting fewer connections"), "{log}");
+}
+
+#[test]
+fn a_wrong_type_is_refused_without_building_it_in_memory() {
+    let home = Home::with_network();
+    let chain = Running::with(&home, &["--memory"]);
+    let (rpc, rest) = (chain.url("rpc", "/"), chain.url("rest", "/cosmos/tx/v1beta1/txs"));
+    http("POST", &rest, "{}");
+    let before = chain.measure("status", "VmHWM:");
+    // As a tree of values, these 2 MB would take 170 MB.
+    let list = format!("[{}]", vec![r#"{"a":0}"#; 250_000].join(","));
+    for (url, body, error) in [
+        (&rpc, r#"{"id":1,"method":"broadcast_tx_sync","params":{"tx":LIST}}"#, "unmarshal object"),
+        (&rpc, r#"{"id":1,"method":"tx_search","params":{"query":LIST}}"#, "unmarshal array"),
+        (&rpc, r#"{"id":1,"method":"broadcast_evidence","params":[{"type":LIST}]}"#, "cannot be empty"),
+        (&rpc, r#"{"id":1,"method":"block","params":[LIST,1]}"#, "expected 1 parameters"),
+        (&rpc, r#"{"id":1,"method":"dev_mine","params":[LIST]}"#, "invalid type: sequence"),
+        (&rpc, r#"{"id":1,"method":LIST}"#, "unmarshal array"),
+        (&rpc, r#"{"id":LIST}"#, "is of unknown type"),
+        (&rpc, "[LIST]", "unmarshal array"),
+        (&rest, r#"{"tx_bytes":LIST}"#, "unmarshal object"),
+    ] {
+        let answer = http("POST", url, &body.replace("LIST", &list));
+        assert!(answer.contains(error), "{body}: {answer}");
+        let grown = chain.measure("status", "VmHWM:").saturating_sub(before);
+        assert!(grown < 130_000, "{body}: {grown} kB");
+    }
+    chain.stop();
 }
 
 #[test]

@@ -100,7 +100,7 @@ pub fn store_code(
     let checksum = if machine_gas(ctx)? < cost {
         Err("Out of gas".to_owned())
     } else {
-        ctx.app.vm.store(code, !ctx.simulate()).map_err(|error| error.0)
+        ctx.app.vm.checked(ctx, |vm| vm.store(code, !ctx.simulate())).map_err(|error| error.0)
     };
     pay_machine(ctx, cost)?;
     let checksum = checksum.map_err(|text| kind::CREATE_FAILED.wrap(text))?;
@@ -148,7 +148,10 @@ fn sync_pinned(ctx: &Ctx, checksums: &[Vec<u8>]) -> Result<()> {
     if ctx.mode != Mode::Finalize || ctx.recorder.is_some() {
         return Ok(());
     }
-    ctx.app.vm.pin_only(checksums).map_err(|error| kind::SYNC_PINNED_CODES_FAILED.wrap(error))
+    ctx.app
+        .vm
+        .checked(ctx, |vm| vm.pin_only(checksums))
+        .map_err(|error| kind::SYNC_PINNED_CODES_FAILED.wrap(error))
 }
 
 /// The checksums of all pinned codes except one.

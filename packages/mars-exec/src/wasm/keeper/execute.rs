@@ -279,7 +279,8 @@ pub fn instantiate(ctx: &Ctx, new: NewContract<'_>) -> Result<(Vec<u8>, Vec<u8>)
     let response = call_for_response(ctx, &code.code_hash, &contract, &entry, kind::INSTANTIATE_FAILED)?;
 
     let created = AbsoluteTxPosition { block_height: ctx.block.height, tx_index: ctx.block.gas.consumed() };
-    let report = ctx.app.vm.analyze(&code.code_hash).map_err(|error| kind::VM.wrap(error))?;
+    let report =
+        ctx.app.vm.checked(ctx, |vm| vm.analyze(&code.code_hash)).map_err(|error| kind::VM.wrap(error))?;
     let ibc_port_id =
         if report.has_ibc_entry_points { format!("wasm.{}", ctx.text(&contract)) } else { String::new() };
     let entry = ContractCodeHistoryEntry {
@@ -351,7 +352,9 @@ pub fn migrate(ctx: &Ctx, contract: &str, sender: &str, code_id: u64, msg: &[u8]
     if policy(ctx, sender) == Policy::Sender && !allows(code.instantiate_config.as_ref(), sender)? {
         return Err(sdk::UNAUTHORIZED.wrap("to use new code"));
     }
-    let analyze = |checksum: &[u8]| ctx.app.vm.analyze(checksum).map_err(|error| kind::VM.wrap(error));
+    let analyze = |checksum: &[u8]| {
+        ctx.app.vm.checked(ctx, |vm| vm.analyze(checksum)).map_err(|error| kind::VM.wrap(error))
+    };
     let report = analyze(&code.code_hash)?;
     if report.has_ibc_entry_points {
         if info.ibc_port_id.is_empty() {

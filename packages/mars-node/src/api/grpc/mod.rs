@@ -35,7 +35,7 @@ pub struct Options {
     pub streams: u32,
     /// Maximum number of open connections. Further ones are rejected.
     pub connections: usize,
-    /// Timeout for the start of a connection.
+    /// Timeout for a client that stalls while it sends a request or reads the response.
     pub read_timeout: Duration,
 }
 

@@ -13,6 +13,8 @@ use hyper::body::{Body as _, Frame};
 use mars_codec::error::GrpcCode;
 
 use super::wire;
+use crate::api::http::body;
+use crate::api::offload::offload;
 use crate::api::service::QueryService;
 
 const KIND: &str = "application/grpc-web";
@@ -38,10 +40,11 @@ pub(crate) async fn answer(service: &QueryService, max_bytes: usize, request: Re
     let response_kind = HeaderValue::from_str(&kind).unwrap_or(HeaderValue::from_static(KIND));
     // Base64 is a third longer, and there are five bytes before the message.
     let error = |code: GrpcCode, text: &str| wire::response(&response_kind, Err(code.error(text).into()));
-    let Ok(body) = axum::body::to_bytes(body, max_bytes.saturating_mul(2).saturating_add(8)).await else {
-        return error(GrpcCode::ResourceExhausted, "grpc: received message larger than max");
+    let body = match body::read(body, max_bytes.saturating_mul(2).saturating_add(8)).await {
+        Ok(body) => body,
+        Err(error) => return wire::response(&response_kind, Err(error.into())),
     };
-    let body = if is_text { decode(&body) } else { Some(body.to_vec()) };
+    let body = if is_text { offload(body.len(), async { decode(&body) }).await } else { Some(body.to_vec()) };
     let Some(body) = body else { return error(GrpcCode::Internal, "malformed base64 in the request") };
     head.headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/grpc+proto"));
     let answer = super::call(service, max_bytes, Request::from_parts(head, Body::from(body))).await;

@@ -17,6 +17,7 @@ use mars_codec::error::GrpcCode;
 use mars_codec::gotext;
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 
+use crate::api::http::body::BodyError;
 use crate::api::service::{HEIGHT, Reply, Status};
 
 const KIND: &str = "application/grpc";
@@ -153,7 +154,7 @@ pub(crate) async fn message(
 ) -> Result<Vec<u8>, Status> {
     let fail = |code: GrpcCode, text: String| Err(code.error(text).into());
     let mut read = Vec::new();
-    let Some(head) = fill(&mut body, &mut read, HEAD).await else {
+    let Some(head) = fill(&mut body, &mut read, HEAD).await? else {
         return fail(GrpcCode::Unknown, "EOF".to_owned());
     };
     let (compressed, length) = match head {
@@ -165,7 +166,7 @@ pub(crate) async fn message(
         let text = format!("grpc: received message larger than max ({length} vs. {max_bytes})");
         return fail(GrpcCode::ResourceExhausted, text);
     }
-    let Some(message) = fill(&mut body, &mut read, HEAD + length).await else {
+    let Some(message) = fill(&mut body, &mut read, HEAD + length).await? else {
         return fail(GrpcCode::Unknown, "unexpected EOF".to_owned());
     };
     let message = message.get(HEAD..).unwrap_or_default();
@@ -195,16 +196,31 @@ fn decompress(message: &[u8], max_bytes: usize) -> Result<Vec<u8>, Status> {
 
 /// Returns the first `size` bytes of a body. `read` contains the bytes read so far. `None` if the body is
 /// shorter.
-async fn fill<'a>(body: &mut Body, read: &'a mut Vec<u8>, size: usize) -> Option<&'a [u8]> {
+async fn fill<'a>(
+    body: &mut Body,
+    read: &'a mut Vec<u8>,
+    size: usize,
+) -> Result<Option<&'a [u8]>, BodyError> {
     while read.len() < size {
         let frame = std::future::poll_fn(|context| Pin::new(&mut *body).poll_frame(context)).await;
-        match frame?.map(Frame::into_data) {
-            Ok(Ok(data)) => read.extend_from_slice(&data),
-            Ok(Err(_)) => {}
-            Err(_) => return None,
+        let Some(frame) = frame else { break };
+        if let Some(data) = frame?.data_ref() {
+            read.extend_from_slice(data);
         }
     }
-    read.get(..size)
+    Ok(read.get(..size))
+}
+
+impl From<BodyError> for Status {
+    fn from(error: BodyError) -> Self {
+        Self::from(match error {
+            BodyError::TooLarge => {
+                GrpcCode::ResourceExhausted.error("grpc: received message larger than max")
+            }
+            BodyError::TimedOut => GrpcCode::DeadlineExceeded.error(error.to_string()),
+            BodyError::Other(_) => GrpcCode::Unknown.error("unexpected EOF"),
+        })
+    }
 }
 
 /// Creates a response with the given content type.

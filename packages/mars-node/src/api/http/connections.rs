@@ -1,5 +1,5 @@
 //! Accepts connections with limits that `axum::serve` does not have: the number of connections, and the time
-//! until a request starts. Clients above the limit receive an error.
+//! for which a client may stall. Clients above the limit receive an error.
 
 use std::convert::Infallible;
 use std::future::Future;
@@ -11,6 +11,7 @@ use std::time::Duration;
 use axum::Router;
 use axum::http::{StatusCode, Version, header};
 use axum::response::{IntoResponse, Response};
+use futures_util::TryFutureExt;
 use hyper::body::Incoming;
 use hyper::server::conn::{http1, http2};
 use hyper::service::{Service, service_fn};
@@ -22,8 +23,10 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
-use super::request_line::Escaped;
-use super::uri;
+use super::open_files;
+use super::request_line::{MAX_HEAD_BYTES, Rewriter};
+use super::timeout::{RequestBody, ResponseBody, Writer};
+use super::uri::Target;
 
 /// How long current requests may take when the server stops.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(5);
@@ -56,14 +59,27 @@ pub struct Limits {
     pub protocol: Protocol,
     /// Maximum number of open connections.
     pub connections: usize,
-    /// Timeout for the start of a request.
+    /// Timeout for the headers of a request, for its body, and for the client to read the response.
     pub read_timeout: Duration,
 }
 
 /// Serves `router` on `listener` until `stop`.
-pub(crate) async fn serve(listener: TcpListener, router: Router, limits: Limits, stop: CancellationToken) {
+pub(crate) async fn serve(
+    listener: TcpListener,
+    router: Router,
+    mut limits: Limits,
+    stop: CancellationToken,
+) {
+    let sockets = open_files::claim_share();
+    let rejections = (sockets / 8).clamp(1, MAX_REJECTIONS);
+    let connections = sockets.saturating_sub(rejections).max(1);
+    if connections < limits.connections {
+        let port = listener.local_addr().map(|address| address.port()).ok();
+        tracing::warn!(port, connections, "accepting fewer connections because of the limit of open files");
+        limits.connections = connections;
+    }
     let permits = Arc::new(Semaphore::new(limits.connections));
-    let rejections = Arc::new(Semaphore::new(MAX_REJECTIONS));
+    let rejections = Arc::new(Semaphore::new(rejections));
     let tasks = TaskTracker::new();
     loop {
         let accepted = tokio::select! {
@@ -113,12 +129,13 @@ impl Connection {
     /// Not `async`, because such a function is compiled into the crate that runs it, and `marsd` is not optimised.
     fn spawn_http1(self, tasks: &TaskTracker) {
         let Self { stream, router, permit, read_timeout, stop } = self;
-        let answer = service_fn(move |request| answer(&router, permit.clone(), request));
+        let answer = service_fn(move |request| answer(&router, permit.clone(), read_timeout, request));
         let (read, write) = stream.into_split();
-        let stream = tokio::io::join(Escaped::new(read), write);
+        let stream = tokio::io::join(Rewriter::new(read), Writer::new(write, read_timeout));
         let connection = http1::Builder::new()
             .timer(TokioTimer::new())
             .header_read_timeout(read_timeout)
+            .max_buf_size(MAX_HEAD_BYTES)
             .serve_connection(TokioIo::new(stream), answer)
             .with_upgrades();
         tasks.spawn(run_until(stop, connection, |connection| connection.graceful_shutdown()));
@@ -126,10 +143,19 @@ impl Connection {
 
     async fn serve_http2(self, streams: u32) {
         let Self { stream, router, permit, read_timeout, stop } = self;
-        let answer = service_fn(move |request| answer(&router, permit.clone(), request));
+        let stalled = CancellationToken::new();
+        let answer = service_fn({
+            let stalled = stalled.clone();
+            move |request| {
+                let stalled = stalled.clone();
+                answer(&router, permit.clone(), read_timeout, request).map_ok(move |response| {
+                    response.map(|body| ResponseBody { body, timeout: read_timeout, stalled })
+                })
+            }
+        });
         // HTTP/2 itself has no timeout for the preface.
         let started = tokio::select! {
-            started = tokio::time::timeout(read_timeout, preface(stream)) => started,
+            started = tokio::time::timeout(read_timeout, preface(stream, read_timeout)) => started,
             () = stop.cancelled() => return,
         };
         let Ok(Ok(stream)) = started else { return };
@@ -138,7 +164,8 @@ impl Connection {
             .keep_alive_interval(KEEPALIVE)
             .max_concurrent_streams(streams)
             .serve_connection(TokioIo::new(stream), answer);
-        run_until(stop, connection, |connection| connection.graceful_shutdown()).await;
+        let serving = run_until(stop, connection, |connection| connection.graceful_shutdown());
+        stalled.run_until_cancelled(serving).await;
     }
 }
 
@@ -154,9 +181,11 @@ async fn run_until<C: Future>(stop: CancellationToken, connection: C, shut_down:
 fn answer(
     router: &TowerToHyperService<Router>,
     permit: Permit,
+    timeout: Duration,
     mut request: hyper::Request<Incoming>,
 ) -> impl Future<Output = Result<Response, Infallible>> + use<> {
     request.extensions_mut().insert(permit);
+    let request = request.map(|body| RequestBody::new(body, timeout));
     let result = validate(&request).map(|()| router.call(request));
     async {
         match result {
@@ -171,17 +200,18 @@ fn validate<B>(request: &hyper::Request<B>) -> Result<(), &'static str> {
     if request.version() == Version::HTTP_11 && !request.headers().contains_key(header::HOST) {
         return Err(": missing required Host header");
     }
-    if uri::is_valid(request.uri()) { Ok(()) } else { Err("") }
+    if Target::of(request.uri(), request.headers()).is_valid() { Ok(()) } else { Err("") }
 }
 
 /// Waits for the HTTP/2 preface. Returns a stream that includes it.
 async fn preface(
     mut stream: TcpStream,
+    write_timeout: Duration,
 ) -> io::Result<impl tokio::io::AsyncRead + tokio::io::AsyncWrite + Unpin> {
     let mut started = [0; PREFACE.len()];
     stream.read_exact(&mut started).await?;
     let (read, write) = stream.into_split();
-    Ok(tokio::io::join(Cursor::new(started).chain(read), write))
+    Ok(tokio::io::join(Cursor::new(started).chain(read), Writer::new(write, write_timeout)))
 }
 
 /// Sends an error that the connection limit is reached, in the given protocol.

@@ -1,7 +1,9 @@
 //! Paths and query strings, parsed like in Go.
 
-use axum::http::Uri;
+use axum::http::{HeaderMap, Uri};
 use percent_encoding::percent_decode_str;
+
+use super::request_line;
 
 /// Checks that each `%` in `text` starts a valid escape. Returns Go's error for the first that does not.
 fn check_escapes(text: &str) -> Result<(), String> {
@@ -16,20 +18,50 @@ fn check_escapes(text: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// Whether the URI of a request is valid.
-pub fn is_valid(uri: &Uri) -> bool {
-    // `*` refers to the server itself.
-    let absolute = uri.path().starts_with('/') || uri.path() == "*" || uri.scheme().is_some();
-    absolute && check_escapes(uri.path()).is_ok()
-}
+/// The path and query of a request, which may be longer than a [`Uri`].
+pub struct Target(String);
 
-/// The unescaped path. Invalid UTF-8 is replaced.
-pub fn path(uri: &Uri) -> String {
-    percent_decode_str(uri.path()).decode_utf8_lossy().into_owned()
+impl Target {
+    pub fn of(uri: &Uri, headers: &HeaderMap) -> Self {
+        let (path, overflow) = (uri.path(), String::from_utf8_lossy(request_line::overflow(uri, headers)));
+        Self(match uri.query() {
+            Some(query) => format!("{path}?{query}{overflow}"),
+            None => format!("{path}{overflow}"),
+        })
+    }
+
+    fn escaped_path(&self) -> &str {
+        self.0.split('?').next().unwrap_or_default()
+    }
+
+    /// Whether Go's server accepts it.
+    pub fn is_valid(&self) -> bool {
+        let path = self.escaped_path();
+        // `*` refers to the server itself.
+        (path.starts_with('/') || path == "*") && check_escapes(path).is_ok()
+    }
+
+    /// The unescaped path. Invalid UTF-8 is replaced.
+    pub fn path(&self) -> String {
+        percent_decode_str(self.escaped_path()).decode_utf8_lossy().into_owned()
+    }
+
+    pub fn query(&self) -> Option<&str> {
+        self.0.split_once('?').map(|(_, query)| query)
+    }
+
+    /// Where Go's server redirects to, if the path is not clean.
+    pub fn redirect(&self) -> Option<String> {
+        let clean = cleaned(&self.path())?;
+        Some(match self.query() {
+            Some(query) => format!("{clean}?{query}"),
+            None => clean,
+        })
+    }
 }
 
 /// Removes empty, `.` and `..` segments from `path`. `None` if there are none.
-pub fn cleaned(path: &str) -> Option<String> {
+fn cleaned(path: &str) -> Option<String> {
     let mut segments: Vec<&str> = Vec::new();
     for part in path.split('/') {
         match part {
@@ -105,7 +137,7 @@ mod tests {
             ("/%zz", false),
             ("/%4", false),
         ] {
-            assert_eq!(is_valid(&uri.parse().unwrap()), expected, "{uri}");
+            assert_eq!(Target::of(&uri.parse().unwrap(), &HeaderMap::new()).is_valid(), expected, "{uri}");
         }
     }
 }

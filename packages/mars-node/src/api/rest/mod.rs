@@ -25,8 +25,11 @@ use tokio_util::sync::CancellationToken;
 use tower_http::cors::{AllowHeaders, Any, CorsLayer};
 
 use crate::api::grpc::web;
+use crate::api::http::body;
 use crate::api::http::connections::{self, Limits, Protocol};
-use crate::api::http::uri;
+use crate::api::http::uri::Target;
+use crate::api::offload::offload;
+use crate::api::rpc;
 use crate::api::service::{HEIGHT, QueryService, Reply, Status};
 use crate::node::Node;
 use crate::node::metrics::UNKNOWN;
@@ -41,7 +44,7 @@ pub struct Options {
     pub body_bytes: usize,
     /// Maximum number of open connections. Further ones are rejected.
     pub connections: usize,
-    /// Timeout for the start of a request.
+    /// Timeout for a client that stalls while it sends a request or reads the response.
     pub read_timeout: Duration,
 }
 
@@ -100,24 +103,24 @@ async fn answer(State(gateway): State<Arc<Gateway>>, request: Request) -> Respon
         return web::answer(&gateway.service, gateway.options.body_bytes, request).await;
     }
     let (head, body) = request.into_parts();
-    let path = uri::path(&head.uri);
-    if let Some(clean) = uri::cleaned(&path) {
-        let location = head.uri.query().map_or(clean.clone(), |query| format!("{clean}?{query}"));
+    let target = Target::of(&head.uri, &head.headers);
+    if let Some(location) = target.redirect() {
         return (StatusCode::MOVED_PERMANENTLY, [(header::LOCATION, location)]).into_response();
     }
-    let found = gateway.routes.find(&head.method, &path);
+    let found = gateway.routes.find(&head.method, &target.path());
     let method = found.as_ref().map_or(UNKNOWN, |found| &found.route.method).to_owned();
     let body = match found.as_ref().filter(|found| found.route.takes_body) {
-        Some(_) => axum::body::to_bytes(body, gateway.options.body_bytes).await,
+        Some(_) => body::read(body, gateway.options.body_bytes).await,
         None => Ok(Bytes::new()),
     };
-    let Ok(body) = body else {
-        // In wasmd, the limit is that of CometBFT's server, with its own error format.
-        let text = r#"{"jsonrpc":"2.0","error":{"code":-32600,"message":"Invalid Request","data":"error reading request body: http: request body too large"}}"#;
-        return respond(StatusCode::BAD_REQUEST, text.to_owned());
+    let body = match body {
+        Ok(body) => body,
+        // In wasmd, CometBFT's server reads the body, and it has its own error format.
+        Err(error) => return rpc::unreadable(&error),
     };
+    let query = target.query().unwrap_or_default();
     let answer = match found {
-        Some(found) => gateway.ask(found, &head, &body).await,
+        Some(found) => offload(query.len() + body.len(), gateway.ask(found, &head, query, &body)).await,
         None => Err(GrpcCode::Unimplemented.error("Not Implemented").into()),
     };
     gateway.service.count("rest", &method, answer.as_ref().map(|_| ()));
@@ -166,13 +169,18 @@ fn invalid(text: impl Into<String>) -> Status {
 }
 
 impl Gateway {
-    async fn ask(&self, found: Found<'_>, head: &Parts, body: &[u8]) -> Result<(String, u64), Status> {
+    async fn ask(
+        &self,
+        found: Found<'_>,
+        head: &Parts,
+        query: &str,
+        body: &[u8],
+    ) -> Result<(String, u64), Status> {
         let Found { route, fields } = found;
         let mut message = if route.takes_body {
             self.codec.read(&route.input, body).map_err(invalid)?
         } else {
-            request::from_query(&route.input, head.uri.query().unwrap_or_default(), &fields)
-                .map_err(invalid)?
+            request::from_query(&route.input, query, &fields).map_err(invalid)?
         };
         request::set_path_fields(&mut message, &fields).map_err(invalid)?;
         let height = head.headers.get(HEIGHT).map(|height| String::from_utf8_lossy(height.as_bytes()));

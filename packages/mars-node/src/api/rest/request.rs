@@ -1,5 +1,7 @@
 //! Creates requests from query strings and paths, with the errors of wasmd's gateway.
 
+use std::collections::HashSet;
+
 use base64::alphabet;
 use mars_codec::gotext::base64_of;
 use mars_codec::tx::{go_full_name, go_name};
@@ -19,9 +21,10 @@ pub fn from_query(
     let mut message = DynamicMessage::new(kind.clone());
     let pairs: Vec<(String, String)> =
         query.split('&').filter_map(|part| uri::pair(part).transpose()).collect::<Result<_, _>>()?;
-    for (index, (name, value)) in pairs.iter().enumerate() {
+    let mut seen = HashSet::new();
+    for (name, value) in &pairs {
         // If a parameter is repeated, the first value counts.
-        let is_repeated = pairs.iter().take(index).any(|(other, _)| other == name);
+        let is_repeated = !seen.insert(name);
         if in_path.iter().any(|(field, _)| field == name) {
             continue;
         }

@@ -1,9 +1,7 @@
 //! JSON-RPC 2.0 with the behavior of CometBFT.
 
-use std::collections::BTreeMap;
-
 use mars_codec::{gojson, gotext};
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 use serde_json::Value;
 use serde_json::value::RawValue;
 
@@ -25,7 +23,8 @@ impl Id {
 pub struct Request {
     pub id: Id,
     pub method: String,
-    pub params: Option<Box<RawValue>>,
+    /// Valid JSON.
+    pub params: Option<String>,
 }
 
 /// The name of Go's type for requests, in error texts.
@@ -33,26 +32,27 @@ const GO_REQUEST: &str = "struct { JSONRPC string \"json:\\\"jsonrpc\\\"\"; ID i
      Method string \"json:\\\"method\\\"\"; Params json.RawMessage \"json:\\\"params\\\"\" }";
 
 impl Request {
-    /// Parses a request that [`gotext::parse`] has read. `None` if it has no ID, which means that it gets no response.
+    /// Parses a request from valid JSON. `None` if it has no ID, which means that it gets no response.
     ///
     /// # Errors
     /// Go's error for an invalid request.
-    pub fn parse(text: &RawValue) -> Result<Option<Self>, String> {
-        let text = text.get();
+    pub fn parse(text: &str) -> Result<Option<Self>, String> {
         if text == "null" {
             return Ok(None);
         }
         if !text.starts_with('{') {
-            return Err(gotext::mismatch(&gotext::parse(text)?, GO_REQUEST));
+            return Err(gotext::mismatch_of(text, GO_REQUEST));
         }
-        let fields: BTreeMap<String, &RawValue> = parts(text)?;
         // Go ignores the case of field names.
+        let fields = gotext::known_members(text, |name| {
+            ["jsonrpc", "id", "method", "params"].iter().any(|known| name.eq_ignore_ascii_case(known))
+        })?;
         let field = |name: &str| {
             fields
                 .get(name)
                 .or_else(|| fields.iter().find(|(key, _)| key.eq_ignore_ascii_case(name)).map(|(_, v)| v))
         };
-        let string = |name: &str| match field(name).map(|raw| gotext::parse(raw.get())).transpose()? {
+        let string = |name: &str| match field(name).map(|raw| gotext::parse_shallow(raw)).transpose()? {
             None | Some(Value::Null) => Ok(String::new()),
             Some(Value::String(text)) => Ok(text),
             Some(other) => Err(format!(
@@ -62,7 +62,7 @@ impl Request {
         };
         string("jsonrpc")?;
         let method = string("method")?;
-        let id = match field("id").map(|raw| read_id(raw.get())).transpose()? {
+        let id = match field("id").map(|raw| read_id(raw)).transpose()? {
             None | Some(Value::Null) => return Ok(None),
             Some(Value::String(text)) => Id::Text(text),
             Some(Value::Number(number)) => Id::Number(to_go_int(&number)),
@@ -84,17 +84,21 @@ impl Request {
     /// The response for an invalid body.
     pub fn parse_all(body: &str, max: usize) -> Result<Vec<Self>, Response> {
         let parse_error = |error: String| Response::parse_error(&error);
-        let whole: Box<RawValue> = gotext::parse(body).map_err(parse_error)?;
-        if !whole.get().starts_with('[') {
-            return Ok(Self::parse(&whole).map_err(parse_error)?.into_iter().collect());
+        gotext::check(body.as_bytes()).map_err(|fault| parse_error(fault.value_error()))?;
+        let body = body.trim();
+        if !body.starts_with('[') {
+            return Ok(Self::parse(body).map_err(parse_error)?.into_iter().collect());
         }
-        let items: Vec<&RawValue> = parts(whole.get()).map_err(parse_error)?;
-        let requests: Result<Vec<Option<Self>>, String> =
-            items.iter().map(|item| Self::parse(item)).collect();
-        let Ok(requests) = requests else {
+        let mut requests = Vec::new();
+        for item in gotext::iter_elements(body) {
             // If an item is invalid, Go tries to parse the batch as a single request.
-            return Err(parse_error(gotext::mismatch(&Value::Array(Vec::new()), GO_REQUEST)));
-        };
+            let request =
+                item.and_then(Self::parse).map_err(|_| parse_error(gotext::mismatch_of(body, GO_REQUEST)))?;
+            // One too many is enough to refuse the batch.
+            if requests.len() <= max {
+                requests.push(request);
+            }
+        }
         if requests.len() > max {
             return Err(Response::error(
                 None,
@@ -106,14 +110,9 @@ impl Request {
     }
 }
 
-/// Splits JSON that [`gotext::parse`] has read, without checking it again.
-pub fn parts<'a, T: Deserialize<'a>>(json: &'a str) -> Result<T, String> {
-    serde_json::from_str(json).map_err(|error| error.to_string())
-}
-
 /// An ID of any type. Go reads numbers as floats.
 fn read_id(text: &str) -> Result<Value, String> {
-    gotext::parse(text).map_err(|reason| match text.parse::<f64>() {
+    gotext::parse_shallow(text).map_err(|reason| match text.parse::<f64>() {
         Ok(_) => format!("json: cannot unmarshal number {text} into Go struct field .id of type float64"),
         Err(_) => reason,
     })
@@ -236,7 +235,7 @@ mod tests {
     #[test]
     fn ids_become_go_integers() {
         let id = |text: &str| {
-            let raw = RawValue::from_string(format!("{{\"id\":{text},\"method\":\"m\"}}")).unwrap();
+            let raw = format!("{{\"id\":{text},\"method\":\"m\"}}");
             Request::parse(&raw).unwrap().unwrap().id
         };
         assert_eq!(id("1.9"), Id::Number(1));

@@ -18,7 +18,7 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use axum::Router;
 use axum::body::Body;
 use axum::extract::{Extension, Path, Request, State, WebSocketUpgrade};
-use axum::http::{HeaderValue, Method, StatusCode, Uri, header};
+use axum::http::{HeaderValue, Method, StatusCode, header};
 use axum::response::{Html, IntoResponse, Response as HttpResponse};
 use axum::routing::{any, get, post as post_to};
 use envelope::{Code, Id, Request as Call, Response};
@@ -30,8 +30,10 @@ use tokio::sync::Semaphore;
 use tokio_util::sync::CancellationToken;
 use tower_http::cors::{AllowHeaders, AllowMethods, Any, CorsLayer};
 
+use crate::api::http::body::{self, BodyError};
 use crate::api::http::connections::{self, Limits, Permit, Protocol};
-use crate::api::http::uri;
+use crate::api::http::uri::Target;
+use crate::api::offload::offload;
 use crate::node::Node;
 
 /// The limits of the server.
@@ -47,7 +49,7 @@ pub struct Options {
     pub subscription_clients: usize,
     /// Maximum number of subscriptions per websocket.
     pub subscriptions_per_client: usize,
-    /// Timeout for reading a request.
+    /// Timeout for a client that stalls while it sends a request or reads the response.
     pub read_timeout: Duration,
     /// Timeout of `broadcast_tx_commit`.
     pub commit_timeout: Duration,
@@ -143,39 +145,25 @@ fn json(status: StatusCode, body: Vec<u8>) -> HttpResponse {
 }
 
 /// The response for unknown paths. Like Go's server, it redirects to the cleaned path if that differs.
-async fn not_found(uri: Uri) -> HttpResponse {
-    let Some(clean) = uri::cleaned(&uri::path(&uri)) else {
+async fn not_found(request: Request) -> HttpResponse {
+    let Some(location) = Target::of(request.uri(), request.headers()).redirect() else {
         return (StatusCode::NOT_FOUND, "404 page not found\n").into_response();
     };
-    let location = uri.query().map_or(clean.clone(), |query| format!("{clean}?{query}"));
     let page = format!("<a href=\"{}\">Temporary Redirect</a>.\n\n", location.replace('"', "&#34;"));
     (StatusCode::TEMPORARY_REDIRECT, [(header::LOCATION, location)], Html(page)).into_response()
 }
 
-async fn read(server: &RpcServer, body: Body) -> Result<String, HttpResponse> {
-    let error = |text: String| {
-        let text = format!("error reading request body: {text}");
-        json(StatusCode::BAD_REQUEST, Response::error(None, Code::InvalidRequest, text).bytes())
-    };
-    let reading = axum::body::to_bytes(body, server.options.body_bytes);
-    let bytes = tokio::time::timeout(server.options.read_timeout, reading)
-        .await
-        .map_err(|_| error("i/o timeout".to_owned()))?
-        .map_err(|source| error(read_error(&source)))?;
+/// CometBFT's response to a body that cannot be read.
+pub(super) fn unreadable(error: &BodyError) -> HttpResponse {
+    let text = format!("error reading request body: {error}");
+    json(StatusCode::BAD_REQUEST, Response::error(None, Code::InvalidRequest, text).bytes())
+}
+
+async fn read(server: &RpcServer, body: Body) -> Result<String, BodyError> {
+    let bytes = body::read(body, server.options.body_bytes).await?;
     // Like Go, replace invalid UTF-8.
     Ok(String::from_utf8(bytes.into())
         .unwrap_or_else(|error| String::from_utf8_lossy(error.as_bytes()).into()))
-}
-
-fn read_error(error: &axum::Error) -> String {
-    let mut source = std::error::Error::source(error);
-    while let Some(cause) = source {
-        if cause.to_string().contains("length limit exceeded") {
-            return "http: request body too large".to_owned();
-        }
-        source = cause.source();
-    }
-    error.to_string()
 }
 
 /// Whether a request only adds a transaction to the mempool.
@@ -188,13 +176,18 @@ async fn post(State(server): State<Arc<RpcServer>>, request: Request) -> HttpRes
     let (head, body) = request.into_parts();
     let body = match read(&server, body).await {
         Ok(body) => body,
-        Err(response) => return response,
+        Err(error) => return unreadable(&error),
     };
     if body.is_empty() {
         let host = head.headers.get(header::HOST).and_then(|host| host.to_str().ok()).unwrap_or_default();
         return Html(methods::page(host)).into_response();
     }
-    let requests = match Call::parse_all(&body, server.options.batch) {
+    offload(body.len(), call_all(&server, &body)).await
+}
+
+/// Handles the call or the batch in `body`.
+async fn call_all(server: &Arc<RpcServer>, body: &str) -> HttpResponse {
+    let requests = match Call::parse_all(body, server.options.batch) {
         Ok(requests) => requests,
         Err(response) => {
             let status =
@@ -205,7 +198,7 @@ async fn post(State(server): State<Arc<RpcServer>>, request: Request) -> HttpRes
     let mut responses = Vec::with_capacity(requests.len());
     // The chain processes the transactions of a batch in order. Sending them together saves waiting for each.
     for group in requests.chunk_by(|one, next| is_broadcast(one) && is_broadcast(next)) {
-        let answers = join_all(group.iter().map(|request| methods::dispatch(&server, request))).await;
+        let answers = join_all(group.iter().map(|request| methods::dispatch(server, request))).await;
         for (request, answer) in group.iter().zip(answers) {
             let id = request.id.clone();
             responses.push(match answer {
@@ -237,9 +230,9 @@ async fn call(
         return json(StatusCode::NOT_FOUND, Failure::Unknown.response(Id::URI).bytes());
     }
     if !METHODS.iter().any(|(name, _)| *name == method) {
-        return not_found(request.uri().clone()).await;
+        return not_found(request).await;
     }
-    let params = Params::uri(request.uri().query().unwrap_or_default());
+    let params = Params::uri(Target::of(request.uri(), request.headers()).query().unwrap_or_default());
     let answer = methods::call(&server, &method, &params).await;
     match methods::counted(&server, &method, answer) {
         Ok(result) => json(StatusCode::OK, Response::result(Id::URI, result).bytes()),

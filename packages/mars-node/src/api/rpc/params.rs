@@ -5,61 +5,64 @@ use std::collections::BTreeMap;
 
 use mars_codec::gotext;
 use serde_json::Value;
-use serde_json::value::RawValue;
 
-use super::envelope::parts;
 use crate::api::http::uri;
 
 /// The arguments, from either format.
 #[derive(Debug)]
 pub enum Params {
-    Json(BTreeMap<String, Box<RawValue>>),
+    Json(BTreeMap<String, String>),
     Uri(BTreeMap<String, String>),
 }
 
 type Outcome<T> = Result<T, String>;
 
-/// A byte of an array of numbers.
-fn byte(number: &Value, go: &str) -> Outcome<u8> {
-    let byte = number.as_u64().and_then(|number| u8::try_from(number).ok());
-    byte.ok_or_else(|| gotext::mismatch(number, go.trim_start_matches("[]")))
+/// How much of an invalid argument an error repeats. CometBFT repeats all of it.
+const MAX_EXCERPT_BYTES: usize = 64 * 1024;
+
+fn excerpt(text: &str) -> &str {
+    text.get(..text.floor_char_boundary(MAX_EXCERPT_BYTES)).unwrap_or_default()
+}
+
+/// The elements at the start of a JSON array as Go prints them: each as a list of bytes.
+fn go_elements(json: &str) -> String {
+    let print = |value: &str| {
+        let bytes: Vec<String> = value.bytes().map(|byte| byte.to_string()).collect();
+        format!("[{}]", bytes.join(" "))
+    };
+    gotext::iter_elements(excerpt(json)).map_while(Result::ok).map(print).collect::<Vec<_>>().join(" ")
 }
 
 impl Params {
-    /// The arguments of a JSON call, by name or in the order of `names`.
+    /// The arguments of a JSON call, by name or in the order of `names`. `text` must be valid JSON.
     ///
     /// # Errors
     /// The JSON is not an object, or not an array with the right number of values.
-    pub fn json(params: &RawValue, names: &[&str]) -> Outcome<Self> {
-        let text = params.get();
+    pub fn json(text: &str, names: &[&str]) -> Outcome<Self> {
         if text.starts_with('{') {
-            return Ok(Self::Json(parts(text)?));
+            let values = gotext::known_members(text, |name| names.contains(&name))?;
+            return Ok(Self::Json(
+                values.into_iter().map(|(name, value)| (name, value.to_owned())).collect(),
+            ));
         }
         if text == "null" {
             return Ok(Self::Json(BTreeMap::new()));
         }
         if !text.starts_with('[') {
-            let error = gotext::mismatch(&gotext::parse(text)?, "[]json.RawMessage");
+            let error = gotext::mismatch_of(text, "[]json.RawMessage");
             return Err(format!("unknown type for JSON params: {error}. Expected map or array"));
         }
-        let values: Vec<Box<RawValue>> = gotext::parse(text)?;
-        if values.len() != names.len() {
-            let go_values: Vec<String> = values
-                .iter()
-                .map(|value| {
-                    let bytes: Vec<String> = value.get().bytes().map(|byte| byte.to_string()).collect();
-                    format!("[{}]", bytes.join(" "))
-                })
-                .collect();
+        let count = gotext::iter_elements(text).count();
+        if count != names.len() {
             return Err(format!(
-                "expected {} parameters ([{}]), got {} ([{}])",
+                "expected {} parameters ([{}]), got {count} ([{}])",
                 names.len(),
                 names.join(" "),
-                values.len(),
-                go_values.join(" ")
+                go_elements(text)
             ));
         }
-        Ok(Self::Json(names.iter().map(|name| (*name).to_owned()).zip(values).collect()))
+        let values = names.iter().zip(gotext::elements(text)?);
+        Ok(Self::Json(values.map(|(name, value)| ((*name).to_owned(), value.to_owned())).collect()))
     }
 
     /// The arguments in the query of a URI. If an argument is repeated, the first one counts.
@@ -81,11 +84,8 @@ impl Params {
     }
 
     fn text(&self, name: &str) -> Option<&str> {
-        match self {
-            Self::Json(values) => values.get(name).map(|value| value.get()),
-            Self::Uri(values) => values.get(name).map(String::as_str),
-        }
-        .filter(|text| !text.is_empty())
+        let (Self::Json(values) | Self::Uri(values)) = self;
+        values.get(name).map(String::as_str).filter(|text| !text.is_empty())
     }
 
     /// The hexadecimal digits of an argument with `0x` in a URI.
@@ -114,9 +114,11 @@ impl Params {
         let literal = match text.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')) {
             Some(inner) => inner,
             None if bare => text,
-            None => return Err(format!("invalid 64-bit integer encoding {text:?}, expected string")),
+            None => {
+                return Err(format!("invalid 64-bit integer encoding {:?}, expected string", excerpt(text)));
+            }
         };
-        match gotext::parse(literal)? {
+        match gotext::parse_shallow(literal)? {
             Value::Null => Ok(None),
             Value::Number(_) => {
                 literal.trim().parse().map(Some).map_err(|_| {
@@ -157,7 +159,7 @@ impl Params {
     /// See [`Params::int64`].
     pub fn boolean(&self, name: &str) -> Outcome<bool> {
         self.reject_hex(name, "bool")?;
-        match self.text(name).map(gotext::parse).transpose()? {
+        match self.text(name).map(gotext::parse_shallow).transpose()? {
             None | Some(Value::Null) => Ok(false),
             Some(Value::Bool(value)) => Ok(value),
             Some(other) => Err(gotext::mismatch(&other, "bool")),
@@ -172,7 +174,7 @@ impl Params {
         if let Some(hex_digits) = self.hex_digits(name) {
             return Ok(String::from_utf8_lossy(&gotext::hex(hex_digits)?).into_owned());
         }
-        match self.text(name).map(gotext::parse).transpose()? {
+        match self.text(name).map(gotext::parse_shallow).transpose()? {
             None | Some(Value::Null) => Ok(String::new()),
             Some(Value::String(text)) => Ok(text),
             Some(other) => Err(gotext::mismatch(&other, "string")),
@@ -196,10 +198,10 @@ impl Params {
         if let Some(bytes) = self.uri_bytes(name) {
             return bytes;
         }
-        match self.text(name).map(gotext::parse).transpose()? {
+        match self.text(name).map(gotext::parse_shallow).transpose()? {
             None | Some(Value::Null) => Ok(Vec::new()),
             Some(Value::String(text)) => gotext::base64(&text),
-            Some(Value::Array(numbers)) => numbers.iter().map(|number| byte(number, go)).collect(),
+            Some(Value::Array(_)) => gotext::bytes(self.text(name).unwrap_or_default().trim()),
             Some(other) => Err(gotext::mismatch(&other, go)),
         }
     }
@@ -216,7 +218,7 @@ impl Params {
             None | Some("null") => Ok(Vec::new()),
             Some(text) => match text.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')) {
                 Some(hex_digits) => gotext::hex(hex_digits),
-                None => Err(format!("invalid hex string: {text}")),
+                None => Err(format!("invalid hex string: {}", excerpt(text))),
             },
         }
     }
@@ -226,12 +228,15 @@ impl Params {
     /// # Errors
     /// Any value.
     pub fn evidence(&self, name: &str) -> Outcome<()> {
-        let fields = match self.text(name).map(gotext::parse).transpose()? {
+        let fields = match self.text(name).map(gotext::parse_shallow).transpose()? {
             None | Some(Value::Null) => return Ok(()),
-            Some(Value::Object(fields)) => fields,
+            Some(Value::Object(_)) => {
+                let text = self.text(name).unwrap_or_default().trim();
+                gotext::known_members(text, |name| matches!(name, "type" | "value"))?
+            }
             Some(other) => return Err(gotext::mismatch(&other, "json.interfaceWrapper")),
         };
-        match fields.get("type").and_then(Value::as_str).unwrap_or_default() {
+        match fields.get("type").and_then(|name| gotext::text(name).ok()).unwrap_or_default().as_str() {
             "" => Err("interface type cannot be empty".to_owned()),
             _ if !fields.contains_key("value") => Err("interface value cannot be empty".to_owned()),
             name => Err(format!("unknown type {name:?}")),

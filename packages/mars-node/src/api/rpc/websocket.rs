@@ -22,6 +22,7 @@ use super::methods::{self, Answer, Failure, MAX_QUERY_BYTES, MISSING_ARGUMENTS, 
 use super::params::Params;
 use super::shape::{self, Empty};
 use crate::api::http::connections::Permit;
+use crate::api::offload::offload;
 use crate::chain::block::Block;
 use crate::chain::index::{self, Fact, Query};
 
@@ -134,11 +135,11 @@ fn step<'a>(server: &'a Arc<RpcServer>, subscriptions: &mut Subscriptions<'_>, t
     // Only the first value in the message counts. Like in CometBFT, an incomplete value has another error
     // text than in a POST.
     let first = match gotext::first(text) {
-        Ok(Some(value)) => gotext::parse::<Box<RawValue>>(value),
+        Ok(Some(value)) => value,
         Ok(None) => return Step::Reply(Response::parse_error("EOF")),
         Err(fault) => return Step::Reply(Response::parse_error(&fault.stream_error())),
     };
-    let request = match first.and_then(|value| Request::parse(&value)) {
+    let request = match Request::parse(first) {
         Ok(Some(request)) => request,
         Ok(None) => return Step::Nothing,
         Err(error) => return Step::Reply(Response::parse_error(&error)),
@@ -211,9 +212,9 @@ pub async fn serve(server: Arc<RpcServer>, mut socket: WebSocket, _permit: Permi
                     }
                     None => return,
                 };
-                match step(&server, &mut subscriptions, &text) {
+                match offload(text.len(), async { step(&server, &mut subscriptions, &text) }).await {
                     Step::Reply(reply) => out.push(reply.bytes()),
-                    Step::Call(next) => call = Some(next),
+                    Step::Call(next) => call = Some(Box::pin(offload(text.len(), next))),
                     Step::Nothing => {}
                 }
             }

@@ -167,6 +167,21 @@ impl Disk {
         Self { block_memory: bytes, ..self }
     }
 
+    /// The genesis of the stored chain in JSON, or `None` if the store is empty.
+    ///
+    /// # Errors
+    /// See [`DiskError`].
+    pub fn genesis(&self) -> Result<Option<String>, DiskError> {
+        let read = || {
+            if let Format::Empty = self.format()? {
+                return Ok(None);
+            }
+            let json = self.database.begin_read()?.open_table(FACTS)?.get(GENESIS)?;
+            Ok(json.map(|json| String::from_utf8_lossy(json.value()).into_owned()))
+        };
+        read().map_err(|error: redb::Error| at(&self.path, error))
+    }
+
     fn sound(database: Result<Database, DatabaseError>, path: &Path) -> Result<Self, DiskError> {
         let database = database.map_err(|error| at(path, error))?;
         let mut disk = Self {

@@ -45,6 +45,14 @@ pub fn answer(reader: &Reader, path: &str, request: &[u8]) -> Result<Vec<u8>> {
             // The response has the same encoding as a `FileDescriptorSet`.
             Interface::recorded().map(|interface| Some(interface.encoded().to_vec())).transpose()
         }
+        "cosmos.staking.v1beta1.Query" if method == "HistoricalInfo" => {
+            Some(mars_query::historical_info(&call, |height| {
+                reader
+                    .block(height)
+                    .filter(|_| (1..=reader.height()).contains(&height))
+                    .map(|block| block.header.clone().into())
+            }))
+        }
         _ => mars_query::answer(&call, service, method),
     };
     answer.unwrap_or_else(|| Err(unknown()))

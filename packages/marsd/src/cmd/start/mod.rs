@@ -1,4 +1,5 @@
 pub mod access;
+mod genesis;
 pub mod log;
 pub mod ready_file;
 
@@ -23,9 +24,6 @@ use crate::output::{Output, say};
 use crate::ports::url;
 use crate::render::start::Announcement;
 use crate::{context, signal, test_accounts};
-
-/// The same chain as `scripts/localnet` runs: chain id, coins and test accounts.
-const GENESIS: &str = include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/assets/genesis.json"));
 
 const FAUCET_PORT: u16 = 8_000;
 
@@ -139,19 +137,26 @@ impl Start {
 
     fn read_genesis(&self) -> Result<Genesis, Failure> {
         let text = match &self.genesis {
-            None => GENESIS.to_string(),
+            None => genesis::LOCAL.to_string(),
             Some(path) => text::read("genesis", path)?,
         };
         let name = self.genesis.as_deref().map_or("of marsd".into(), Path::to_string_lossy);
         json::parse(&text).map_err(|error| Failure::config(format!("genesis {name}: {error}")))
     }
 
-    fn node(&self, genesis: Genesis, folder: &Path) -> Result<Node, Failure> {
+    fn node(&self, mut genesis: Genesis, folder: &Path) -> Result<Node, Failure> {
         fs::create_dir_all(folder)
             .map_err(|error| Failure::config(format!("{}: {error}", folder.display())))?;
         let backend: Box<dyn Backend> = match self.memory {
             true => Box::new(Memory),
-            false => Box::new(Disk::open(&chain_file(folder)).map_err(|e| Failure::config(e.to_string()))?),
+            false => {
+                let unreadable = |error: DiskError| Failure::config(error.to_string());
+                let disk = Disk::open(&chain_file(folder)).map_err(unreadable)?;
+                if self.genesis.is_none() {
+                    genesis = genesis::for_stored_chain(genesis, &disk).map_err(unreadable)?;
+                }
+                Box::new(disk)
+            }
         };
         let chain = Chain::new(genesis, &folder.join("code"), backend, Retention::default())
             .map_err(|error| Failure::config(error.to_string()))?;

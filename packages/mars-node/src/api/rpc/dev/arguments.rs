@@ -1,11 +1,13 @@
 //! Arguments of the developer controls. They are given by name or by position, and numbers may be strings.
 
+use std::collections::BTreeMap;
+
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use mars_codec::gotext;
 use mars_exec::genesis::Genesis;
 use serde::Deserialize;
-use serde_json::value::RawValue;
-use serde_json::{Map, Value};
+use serde_json::Value;
 
 use crate::api::rpc::methods::Failure;
 use crate::node::dev::Parameters;
@@ -24,6 +26,9 @@ pub fn required<T>(name: &str, value: Option<T>) -> Result<T, Failure> {
 
 /// An argument of a control.
 pub trait Argument: Sized {
+    /// Whether the value may be an array or an object. Otherwise, their contents are not read.
+    const NESTED: bool = false;
+
     /// Reads a value that is not `null`.
     ///
     /// # Errors
@@ -37,6 +42,8 @@ pub trait Argument: Sized {
 }
 
 impl<T: Argument> Argument for Option<T> {
+    const NESTED: bool = T::NESTED;
+
     fn read(value: &Value) -> Result<Self, String> {
         T::read(value).map(Some)
     }
@@ -60,8 +67,10 @@ macro_rules! numbers {
 }
 
 macro_rules! values {
-    ($($kind:ty)*) => {
+    (nested: $nested:literal, $($kind:ty)*) => {
         $(impl Argument for $kind {
+            const NESTED: bool = $nested;
+
             fn read(value: &Value) -> Result<Self, String> {
                 Self::deserialize(value).map_err(|error| error.to_string())
             }
@@ -70,7 +79,8 @@ macro_rules! values {
 }
 
 numbers!(u64 i64);
-values!(bool String Value Genesis Parameters);
+values!(nested: false, bool String);
+values!(nested: true, Value Genesis Parameters);
 
 /// Bytes, in hexadecimal.
 pub struct Hex(pub Vec<u8>);
@@ -119,34 +129,43 @@ impl Argument for Time {
     }
 }
 
-/// The arguments of a call.
-pub struct Arguments(Map<String, Value>);
+/// The arguments of a call, in JSON.
+pub struct Arguments<'a>(BTreeMap<String, &'a str>);
 
-impl Arguments {
+impl<'a> Arguments<'a> {
     /// Reads the arguments of `method`, which has the parameters `names`.
     ///
     /// # Errors
     /// The JSON is not an object or an array, or has unknown arguments.
-    pub fn read(method: &str, params: Option<&RawValue>, names: &[&str]) -> Result<Self, Failure> {
+    pub fn read(method: &str, params: Option<&'a str>, names: &[&str]) -> Result<Self, Failure> {
         let takes = || match names {
             [] => format!("{method} takes no arguments"),
             names => format!("{method} takes {}", names.join(", ")),
         };
-        let params = params.map_or("null", RawValue::get);
-        let given = match serde_json::from_str(params) {
-            Ok(Value::Null) => Map::new(),
-            Ok(Value::Object(given)) => given,
-            Ok(Value::Array(values)) if values.len() > names.len() => {
-                return invalid(format!("got {} arguments, but {}", values.len(), takes()));
+        let params = params.unwrap_or("null");
+        let mut given = BTreeMap::new();
+        match gotext::kind_of(params) {
+            "null" => {}
+            "object" => {
+                for member in gotext::iter_members(params) {
+                    let (name, value) = member.or_else(invalid)?;
+                    if !names.contains(&name.as_str()) {
+                        return invalid(format!("unknown argument {name:?}; {}", takes()));
+                    }
+                    given.insert(name, value);
+                }
             }
-            Ok(Value::Array(values)) => names.iter().map(|name| (*name).to_owned()).zip(values).collect(),
-            Ok(_) => return invalid(format!("expected an object or an array; {}", takes())),
-            Err(error) => return invalid(error.to_string()),
-        };
-        match given.keys().find(|name| !names.contains(&name.as_str())) {
-            Some(unknown) => invalid(format!("unknown argument {unknown:?}; {}", takes())),
-            None => Ok(Self(given)),
+            "array" => {
+                let count = gotext::iter_elements(params).count();
+                if count > names.len() {
+                    return invalid(format!("got {count} arguments, but {}", takes()));
+                }
+                let values = gotext::elements(params).or_else(invalid)?;
+                given.extend(names.iter().map(|name| (*name).to_owned()).zip(values));
+            }
+            _ => return invalid(format!("expected an object or an array; {}", takes())),
         }
+        Ok(Self(given))
     }
 
     /// The argument `name`.
@@ -154,8 +173,11 @@ impl Arguments {
     /// # Errors
     /// The argument is missing or invalid.
     pub fn get<T: Argument>(&self, name: &str) -> Result<T, Failure> {
-        match self.0.get(name).filter(|value| !value.is_null()) {
-            Some(value) => T::read(value).or_else(|error| invalid(format!("{name}: {error}"))),
+        let parse = if T::NESTED { gotext::parse } else { gotext::parse_shallow };
+        match self.0.get(name).filter(|json| **json != "null") {
+            Some(json) => parse(json)
+                .and_then(|value| T::read(&value))
+                .or_else(|error| invalid(format!("{name}: {error}"))),
             None => required(name, T::absent()),
         }
     }

@@ -8,6 +8,7 @@ use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response as HttpResponse};
 use serde_json::json;
 
+use crate::api::http::body;
 use crate::api::rpc::RpcServer;
 use crate::api::rpc::envelope::{Id, Response, raw};
 use crate::api::rpc::methods::Failure;
@@ -40,9 +41,9 @@ pub async fn load(State(server): State<Arc<RpcServer>>, body: Body) -> HttpRespo
     if let Err(closed) = server.node.require_controls() {
         return error_response(Failure::Closed(closed));
     }
-    let bytes = match axum::body::to_bytes(body, MAX_DUMP_BYTES).await {
+    let bytes = match body::read(body, MAX_DUMP_BYTES).await {
         Ok(bytes) => bytes,
-        Err(error) => return error_response(Failure::Params("http", crate::api::rpc::read_error(&error))),
+        Err(error) => return error_response(Failure::Params("http", error.to_string())),
     };
     match Controls::new(server.node.clone()).load(bytes.into()).await {
         Ok(()) => match raw(&json!({})) {

@@ -14,7 +14,6 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use mars_exec::genesis::Genesis;
 use serde::Serialize;
-use serde_json::value::RawValue;
 use serde_json::{Value, json};
 
 use super::RpcServer;
@@ -97,7 +96,7 @@ macro_rules! controls {
             $server: &Arc<RpcServer>,
             $controls: &Controls,
             method: &str,
-            params: Option<&RawValue>,
+            params: Option<&str>,
         ) -> Answer {
             match method {
                 $(stringify!($method) => {
