@@ -43,13 +43,18 @@ async function stake(): Promise<void> {
   }
 }
 
-/** Proposes messages, and enacts them. */
+/** Proposes calls of contracts, and enacts them. */
 export async function decide(title: string, ...calls: { contractAddress: string; msg: object }[]): Promise<void> {
-  await withVotes();
-  const client = await chain.connect("voter");
   const messages = calls.map(({ contractAddress, msg }) => ({
     wasm: { execute: { contract_addr: contractAddress, msg: encodeMessage(msg), funds: [] } },
   }));
+  await decideMessages(title, messages);
+}
+
+/** Proposes any messages of the chain, and enacts them. */
+export async function decideMessages(title: string, messages: object[]): Promise<void> {
+  await withVotes();
+  const client = await chain.connect("voter");
   const propose = { propose: { title, description: title, messages, dry_run: null } };
   const { events } = await client.execute(voter, protocol.governance, propose, "auto");
   const created = events.find(({ type }) => type === "wasm-mars_proposal");

@@ -163,7 +163,7 @@ fn invariants_always_hold_and_every_message_succeeds_at_least_once() {
 }
 
 #[test]
-fn invariants_also_hold_with_coins_the_gateway_and_delegators() {
+fn invariants_always_hold_with_coins_the_gateway_and_delegators() {
     let (_, tallies) = simulate(STEPS_WITH_COINS, |seed, steps| {
         run_scenarios(seed, steps, prop_oneof![Action::any(CATALOGUE), Action::any(WITH_COINS)])
     });
