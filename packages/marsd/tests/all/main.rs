@@ -4,6 +4,8 @@
 mod airdrop;
 mod amounts;
 mod bench;
+mod chain;
+mod coins;
 mod deadlines;
 mod dev;
 mod failures;
