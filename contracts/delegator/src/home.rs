@@ -87,6 +87,7 @@ fn amount_of(coins: &Option<Coin>) -> Uint128 {
     coins.as_ref().map_or(Uint128::zero(), |coin| coin.amount)
 }
 
+#[inline(never)]
 pub fn give_back(deps: DepsMut, env: &Env, asset: Option<AssetUnchecked>) -> Result {
     let config = CONFIG.load(deps.storage)?;
     let asset = asset.map_or_else(|| Ok(config.asset.clone()), |asset| asset.check(deps.api))?;

@@ -225,6 +225,8 @@ pub fn prepared() -> Mars {
         mars.transact(Trader, vec![message(&token, &allow, vec![])]).unwrap();
     }
 
+    appchain::prepare(&mut mars);
+
     mars.give(Owner, &proposer, Token::Xms, PROPOSERS_STAKE);
     mars.stake(Minter, 45_000_000 * ONE).unwrap();
     mars.stake(&proposer, PROPOSERS_STAKE).unwrap();
@@ -240,7 +242,6 @@ pub fn prepared() -> Mars {
         mars.give(Trader, &collector, token, 100 * ONE);
     }
 
-    appchain::prepare(&mut mars);
     launch::prepare(&mut mars);
     income::prepare(&mut mars);
     bridge::prepare(&mut mars);
