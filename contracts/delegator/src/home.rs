@@ -3,9 +3,9 @@
 use cosmwasm_std::{Addr, Coin, CosmosMsg, Deps, DepsMut, Env, Response, StdResult, Uint128};
 use cw_ownable::Ownership;
 use mars_control::{assert_nonzero, query, tokens};
-use mars_types::treasury::{AssetsResponse, Level, QueryMsg, SolvencyResponse};
+use mars_types::treasury::{AssetsResponse, Level, QueryMsg, Recovery};
 use mars_types::{events, token, Asset, AssetUnchecked, Bps, InvalidInput, Invariant};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::error::ContractError;
 use crate::state::{Books, Config, CONFIG};
@@ -20,6 +20,14 @@ enum TreasuryMsg {
     FundSurplus {},
 }
 
+/// Part of `SolvencyResponse`. Reading all of it takes more than the 100 locals that chains allow in a function.
+#[derive(Deserialize)]
+struct Solvency {
+    recovery: Option<Recovery>,
+    unpriced: Vec<Asset>,
+    coverage: Option<Uint128>,
+}
+
 /// Refuses unless the treasury can do without the assets in this contract, and would take them back.
 pub fn assert_surplus(deps: Deps, env: &Env, config: &Config) -> Result<()> {
     let Invariant { holds, left: creator, right: owner, .. } = treasury_takes_back(deps, env, config)?;
@@ -31,7 +39,7 @@ pub fn assert_surplus(deps: Deps, env: &Env, config: &Config) -> Result<()> {
     if !matches!(level, Some(Level::LayerOne | Level::DeFi)) {
         return Err(InvalidInput::new("asset", &config.asset, "an asset of class 3 or 4").into());
     }
-    let SolvencyResponse { recovery, unpriced, coverage, .. } =
+    let Solvency { recovery, unpriced, coverage } =
         query(deps.querier, &config.treasury, &QueryMsg::Solvency {})?;
     if recovery.is_some() {
         return Err(ContractError::Recovery);
@@ -87,7 +95,6 @@ fn amount_of(coins: &Option<Coin>) -> Uint128 {
     coins.as_ref().map_or(Uint128::zero(), |coin| coin.amount)
 }
 
-#[inline(never)]
 pub fn give_back(deps: DepsMut, env: &Env, asset: Option<AssetUnchecked>) -> Result {
     let config = CONFIG.load(deps.storage)?;
     let asset = asset.map_or_else(|| Ok(config.asset.clone()), |asset| asset.check(deps.api))?;

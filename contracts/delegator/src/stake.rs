@@ -43,7 +43,6 @@ impl Stakes {
     }
 }
 
-#[inline(never)]
 pub fn stake(deps: DepsMut, env: &Env, sender: &Addr, amount: Uint128, validator: Option<String>) -> Result {
     assert_owner(deps.storage, sender)?;
     let config = CONFIG.load(deps.storage)?;
@@ -66,7 +65,6 @@ pub fn stake(deps: DepsMut, env: &Env, sender: &Addr, amount: Uint128, validator
         .add_event(events::VenueStaked { asset: config.asset, amount, validator }))
 }
 
-#[inline(never)]
 pub fn redelegate(deps: Deps, env: &Env, sender: &Addr, amount: Uint128, from: String, to: String) -> Result {
     assert_owner(deps.storage, sender)?;
     let config = CONFIG.load(deps.storage)?;
@@ -85,7 +83,6 @@ pub fn redelegate(deps: Deps, env: &Env, sender: &Addr, amount: Uint128, from: S
         .add_event(events::VenueStaked { asset: config.asset, amount, validator: to }))
 }
 
-#[inline(never)]
 pub fn unstake(
     deps: DepsMut,
     env: &Env,
@@ -123,7 +120,6 @@ pub fn unstake(
 }
 
 /// Succeeds if there is nothing to collect, so that it can precede every `give_back`. Also books slashes.
-#[inline(never)]
 pub fn claim(deps: DepsMut, env: &Env) -> Result {
     let config = CONFIG.load(deps.storage)?;
     let stakes = Stakes::query(deps.as_ref(), env, &config)?;

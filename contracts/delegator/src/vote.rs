@@ -59,7 +59,6 @@ pub fn propose(deps: Deps, sender: &Addr, proposal: dao_dao::Proposal) -> Result
     Ok(Response::new().add_attribute("action", "propose").add_message(propose))
 }
 
-#[inline(never)]
 pub fn propose_chain(
     deps: DepsMut,
     env: &Env,
