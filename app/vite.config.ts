@@ -42,6 +42,16 @@ function firstPagesUse(id: string, graph: Rolldown.ChunkingContext, seen = new S
 
 export default defineConfig({
   plugins: [react(), network(), packed()],
+  // The package ../sdk has its own copies.
+  resolve: {
+    dedupe: [
+      "@cosmjs/cosmwasm",
+      "@cosmjs/crypto",
+      "@cosmjs/proto-signing",
+      "@cosmjs/stargate",
+      "cosmjs-types",
+    ],
+  },
   server: { fs: { allow: [".."] } },
   build: {
     target: "es2023",
@@ -65,6 +75,6 @@ export default defineConfig({
         },
       },
     },
-    chunkSizeWarningLimit: 1100,
+    chunkSizeWarningLimit: 1200,
   },
 });

@@ -1,13 +1,17 @@
 // An exchange as data: its preview by the contracts, and the messages to sign. One form shows them all.
 
-import type { Asset, Network } from "../chain/network";
-import { bankBalances, contractQuery, mapQuery, type Query } from "../chain/query";
-import type { Refusal, Simulation } from "../chain/refusal";
-import { encodeMessage } from "../chain/wire";
-import type { Call, Message } from "../wallet/sign";
+import {
+  type Asset,
+  type AssetAmount,
+  type Message,
+  mapQuery,
+  type Network,
+  type Query,
+  type Refusal,
+  type Simulation,
+} from "mars-sdk";
 
-/** An amount of an asset, in base units. */
-export type AssetAmount = { asset: Asset; amount: bigint };
+import type { Live } from "../chain/live";
 
 /** What was entered, and into which field. */
 export type Input = {
@@ -52,10 +56,16 @@ export type Exchange = {
   gets: Asset[];
   /** Whether the amount to receive can be entered as well. */
   exactOut?: boolean;
+  /** It has limits in dollars, so Max asks the contract how much of an asset fits. */
+  capped?: boolean;
   /** The slippage tolerance cannot be chosen. */
   fixedTolerance?: boolean;
   /** What the account can pay, where that is not its balance. */
   available?: (address: string) => Query<bigint>;
+  /** The chain that answers the previews, where it is not the one on which the transaction is signed. */
+  quotedBy?: Live;
+  /** The result goes to another chain, so the balance here does not grow. */
+  getsElsewhere?: boolean;
   /** Simulations by the contracts. `best` chooses among those that succeed; without it the first one is used. */
   previews(typed: Input): Query<Preview>[];
   best?: (outcomes: Outcome[], typed: Input) => Outcome | undefined;
@@ -67,31 +77,6 @@ export const preview = <R>(question: Query<Simulation<R>>, read: (receipt: R) =>
     if (receipt) return { outcome: read(receipt) };
     return refusal ? { refusal } : {};
   });
-
-/** The minimum to accept, rounded down. */
-export const minOut = (amount: bigint, tolerance: bigint) => amount - (amount * tolerance) / 10_000n;
-/** The maximum to pay, rounded up. */
-export const maxIn = (amount: bigint, tolerance: bigint) => amount + (amount * tolerance + 9_999n) / 10_000n;
-
-export function balance(address: string, { id }: Asset): Query<bigint> {
-  if ("native" in id) return mapQuery(bankBalances(address), (all) => all.get(id.native) ?? 0n);
-  const question = contractQuery<{ balance: string }>(id.cw20, { balance: { address } });
-  return mapQuery(question, (answer) => BigInt(answer.balance));
-}
-
-/** Pays a contract: coins are sent along with `native`, cw20 tokens carry `hook`, often the same message. */
-export function pay(
-  contract: string,
-  { asset, amount }: AssetAmount,
-  native: object,
-  hook: object = native,
-): Call {
-  const units = amount.toString();
-  if ("native" in asset.id) {
-    return { contract, msg: native, funds: [{ denom: asset.id.native, amount: units }] };
-  }
-  return { contract: asset.id.cw20, msg: { send: { contract, amount: units, msg: encodeMessage(hook) } } };
-}
 
 /** The assets that the treasury accepts. */
 export function acceptedAssets(network: Network, assets: { asset: Asset["id"]; listed: boolean }[]): Asset[] {

@@ -1,40 +1,38 @@
-import { useEffect, useState } from "react";
+import { findRefusal, protocolEvents, type Transaction } from "mars-sdk";
+import { fromHex, toBase64 } from "mars-sdk/wire";
+import { useState } from "react";
 import { useParams } from "wouter";
-
 import { explain } from "../actions/explain";
 import { describe } from "../chain/describe";
-import { findRefusal } from "../chain/refusal";
-import { protocolEvents, type Transaction } from "../chain/transaction";
-import { toBase64 } from "../chain/wire";
+import { blockTime } from "../chain/past";
+import { t } from "../i18n";
 import { formatCount } from "../money/amount";
 import { formatTime } from "../money/time";
 import { Answer } from "../ui/answer";
-import { type Answered, useAccount, useApp, useLive, useNow, useTestChain, useTitle } from "../ui/hooks";
+import { useAccount, useApp, useLoad, useNow, useTestChain, useTitle } from "../ui/hooks";
+import { Missing } from "../ui/missing";
 import { Json } from "../ui/source";
 
-type Found = Transaction & { time: number };
+type Found = Transaction & { time: number | null };
 
 export default function Page() {
   const hash = useParams<{ hash: string }>().hash.toUpperCase();
-  useTitle("Transaction");
+  useTitle(t("Transaction"));
   const { live } = useApp();
-  const height = useLive().block?.height;
-  const [answer, set] = useState<Answered<Found>>({});
-  const missing = answer.value === undefined;
-  useEffect(() => {
-    if (!missing || height === undefined) return;
-    const read = async () => {
-      const bytes = Uint8Array.from(hash.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
-      const found = await live.rpc.call<Transaction>("tx", { hash: toBase64(bytes), prove: false });
-      const { block } = await live.rpc.call<{ block: { header: { time: string } } }>("block", {
-        height: found.height,
-      });
-      set({ value: { ...found, time: Date.parse(block.header.time) / 1000 } });
-    };
-    read().catch((error: Error) => set({ error: error.message }));
-  }, [live, hash, missing, height]);
+  const valid = /^[\dA-F]{64}$/.test(hash);
+  const read = async (): Promise<Found> => {
+    const found = await live.rpc.call<Transaction>("tx", { hash: toBase64(fromHex(hash)), prove: false });
+    return { ...found, time: await blockTime(live, Number(found.height)) };
+  };
+  const answer = useLoad(["transaction", hash], valid ? read : undefined);
+  const missing = (
+    <Missing title={t("This node does not know the transaction")} href="/activity">
+      {t("Activity")}
+    </Missing>
+  );
+  if (!valid) return missing;
   return (
-    <Answer of={answer} height="24rem">
+    <Answer of={answer} missing={missing} height="24rem">
       {(found) => <Told found={found} />}
     </Answer>
   );
@@ -52,10 +50,11 @@ function Told({ found }: { found: Found }) {
     <article className="page">
       <section>
         <p className="dim">
-          Block {formatCount(Number(height))}, {formatTime(time, now)} ·{" "}
-          {formatCount(Number(result.gas_used ?? 0))} gas
+          {time === null ? t("This node no longer has the date") : formatTime(time, now)} ·{" "}
+          {t("Block {count}", { count: formatCount(Number(height)) })}
+          {result.gas_used && ` · ${t("{count} gas", { count: formatCount(Number(result.gas_used)) })}`}
         </p>
-        <h1>{result.code ? "Failed: nothing was changed" : (told[0] ?? "Done")}</h1>
+        <h1>{result.code ? t("Failed: nothing was changed") : (told[0] ?? t("Done"))}</h1>
         {told.slice(1).map((sentence) => (
           <p key={sentence}>{sentence}.</p>
         ))}
@@ -74,8 +73,8 @@ function Told({ found }: { found: Found }) {
       </section>
       <Trace hash={hash} />
       <section>
-        <h2>Events</h2>
-        <Json of={protocolEvents(result.events)} name="Raw events" />
+        <h2>{t("Events")}</h2>
+        <Json of={protocolEvents(result.events)} name={t("Raw events")} />
       </section>
     </article>
   );
@@ -92,9 +91,9 @@ function Trace({ hash }: { hash: string }) {
   return (
     <section>
       <button type="button" className="button quiet" onClick={() => void read()}>
-        Show the trace
+        {t("Show the trace")}
       </button>
-      {steps !== undefined && <Json of={steps} name="Trace" />}
+      {steps !== undefined && <Json of={steps} name={t("Trace")} />}
     </section>
   );
 }

@@ -1,9 +1,10 @@
 // Takes a value apart the way that a contract does when it reads it into a type.
 
 import { closest } from "fastest-levenshtein";
+import type { AssetId } from "mars-sdk";
 
-import type { AssetId } from "../chain/network";
 import { humanize } from "../chain/words";
+import { t } from "../i18n";
 import { Irregular, isObject, type Json, Undecodable } from "./json";
 import type { Shape } from "./shapes";
 import { quote } from "./text";
@@ -46,10 +47,10 @@ export function fieldsOf(value: unknown, shape: Shape, place: Place, patch = fal
   if (value === undefined) {
     if (shape.default !== undefined) return fieldsOf(shape.default, shape, place);
     return shape.optional
-      ? one(kind === "list" && !shape.nullable ? EMPTY_LIST : "none")
+      ? one(kind === "list" && !shape.nullable ? EMPTY_LIST : t("none"))
       : mismatch(place, "is missing");
   }
-  if (value === null && shape.nullable && !patch) return one("none");
+  if (value === null && shape.nullable && !patch) return one(t("none"));
   // A message within a message is read on its own.
   if (type === "CosmosMsg" && path.length > 0) return one("");
   if (item && Array.isArray(value)) {

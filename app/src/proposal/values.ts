@@ -1,7 +1,9 @@
 // Single values of a message, exactly and with their units.
 
+import type { AssetId, Network } from "mars-sdk";
+
 import table from "../../../packages/marsd/assets/units.json";
-import type { AssetId, Network } from "../chain/network";
+import { t } from "../i18n";
 import { formatCount, formatExact, percent } from "../money/amount";
 import { formatExactDuration, formatExactTime } from "../money/time";
 import { isObject, type Json } from "./json";
@@ -38,13 +40,15 @@ function unitAt({ contract, path }: Place): string | undefined {
 
 export const formatAsset = (network: Network, id: AssetId) =>
   network.knownAsset(id)?.symbol ??
-  ("native" in id ? `the coin ${quote(id.native)}` : `the token ${quote(id.cw20)}`);
+  ("native" in id
+    ? t("the coin {text}", { text: quote(id.native) })
+    : t("the token {text}", { text: quote(id.cw20) }));
 
 export function formatCoin(network: Network, amount: bigint, id: AssetId): string {
   const asset = network.knownAsset(id);
   return asset
     ? `${formatExact(amount, asset.decimals)} ${asset.symbol}`
-    : `${formatCount(amount)} base units of ${formatAsset(network, id)}`;
+    : t("{count} base units of {asset}", { count: formatCount(amount), asset: formatAsset(network, id) });
 }
 
 /** The asset that a field names, directly or by the address of a token. */
@@ -56,6 +60,23 @@ function assetIn(value: unknown): AssetId | undefined {
 
 const UNIT_OF_TYPE: Record<string, string> = { Bps: "bps", Timestamp: "nanos", Uint128: "base" };
 const NANOS = 1_000_000_000n;
+
+/** The unit in which people enter an amount that the message has in base units. */
+export function wholeUnit({ type }: Shape, place: Place): { symbol: string; decimals: number } | undefined {
+  const unit = (type === "Uint128" && unitAt(place)) || "";
+  if (["usd", "usdm", "xms", "lp", "token"].includes(unit))
+    return { symbol: (unit === "token" ? place.contract : unit).toUpperCase(), decimals: 6 };
+  const asset = unit.startsWith("of:") ? assetIn(place.beside[unit.slice(3)]) : undefined;
+  return asset && place.network.knownAsset(asset);
+}
+
+/** The unit of a number that is entered as the message has it. */
+export function rawUnit({ type = "" }: Shape, place: Place): string | undefined {
+  const names: Record<string, string> = { bps: t("basis points"), duration: t("seconds") };
+  return (
+    names[unitAt(place) ?? UNIT_OF_TYPE[type] ?? ""] ?? (type === "Uint128" ? t("base units") : undefined)
+  );
+}
 
 function formatNumber(value: bigint, { type = "" }: Shape, place: Place): string {
   const unit = unitAt(place) ?? UNIT_OF_TYPE[type] ?? "number";
@@ -69,7 +90,10 @@ function formatNumber(value: bigint, { type = "" }: Shape, place: Place): string
     case "time":
       return formatExactTime(Number(value));
     case "nanos":
-      return formatExactTime(Number(value / NANOS)) + (value % NANOS ? ` and ${value % NANOS} ns` : "");
+      return (
+        formatExactTime(Number(value / NANOS)) +
+        (value % NANOS ? ` ${t("and {value} ns", { value: Number(value % NANOS) })}` : "")
+      );
     case "usd":
       return `$${formatExact(value, 6)}`;
     case "usdm":
@@ -79,13 +103,17 @@ function formatNumber(value: bigint, { type = "" }: Shape, place: Place): string
       return `${formatExact(value, 6)} ${(unit === "token" ? place.contract : unit).toUpperCase()}`;
   }
   const asset = unit.startsWith("of:") ? assetIn(place.beside[unit.slice(3)]) : undefined;
-  return asset ? formatCoin(place.network, value, asset) : `${formatCount(value)} base units`;
+  return asset
+    ? formatCoin(place.network, value, asset)
+    : t("{count} base units", { count: formatCount(value) });
 }
 
 function formatText(network: Network, text: string): string {
   const contract = network.contractAt(text.toLowerCase());
-  if (contract !== undefined && text === text.toLowerCase()) return `the ${contract} contract`;
-  if (contract !== undefined && text === text.toUpperCase()) return `the ${contract} contract, in upper case`;
+  if (contract !== undefined && text === text.toLowerCase())
+    return t("the {contract} contract", { contract });
+  if (contract !== undefined && text === text.toUpperCase())
+    return t("the {contract} contract, in upper case", { contract });
   return quote(text);
 }
 
@@ -100,7 +128,7 @@ const PATTERNS: Record<string, RegExp> = {
 /** A number, text or boolean; undefined if it does not have the shape. */
 export function formatValue(value: unknown, shape: Shape, place: Place): string | undefined {
   const { kind, type = "", bits = BITS[type] } = shape;
-  if (kind === "boolean" && typeof value === "boolean") return value ? "yes" : "no";
+  if (kind === "boolean" && typeof value === "boolean") return value ? t("yes") : t("no");
   if (kind === "integer" ? !Number.isSafeInteger(value) : kind !== "string" || typeof value !== "string")
     return undefined;
   const text = String(value);

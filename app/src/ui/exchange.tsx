@@ -1,14 +1,17 @@
+import { type Asset, type AssetAmount, balance } from "mars-sdk";
 import { type FormEvent, type ReactNode, useEffect, useState } from "react";
-import { type AssetAmount, balance, type Exchange } from "../actions/exchange";
+import type { Exchange } from "../actions/exchange";
 import type { Limit, Used } from "../actions/limit";
 import { amountOf, buttonLabel, formatAmount, maxPayable, usedOfLimits } from "../actions/preview";
 import { readTolerance } from "../actions/price-limits";
-import type { Asset } from "../chain/network";
-import { formatExact } from "../money/amount";
+import { t } from "../i18n";
 import { AccountGate } from "./account-gate";
 import { AmountField, BalanceAfter } from "./amount-field";
 import { Facts } from "./facts";
+import { GetAsset } from "./get-asset";
 import { useAccount, useAnswer, useApp, useProgress } from "./hooks";
+import { Icon } from "./marks";
+import { NetworkFee, useFeeReserve } from "./network-fee";
 import { busy, TransactionStatus } from "./transaction-status";
 import { useExchange } from "./use-exchange";
 import { Warning } from "./warning";
@@ -28,11 +31,11 @@ type Props = {
 
 /** The form of every exchange: what is paid, what comes back, what it costs, and the button. */
 export function ExchangeForm({ exchange, place, limits = [], using, secondary = false, children }: Props) {
-  const { network, transactions } = useApp();
+  const { transactions } = useApp();
   const account = useAccount();
   const step = useProgress(place);
   const [agreed, agree] = useState(false);
-  const it = useExchange(exchange, secondary);
+  const it = useExchange(exchange, secondary, step !== undefined && step.stage !== "failed");
   const { outcome, problem, pay, get, had, stale } = it;
 
   const used = usedOfLimits(it, pay);
@@ -64,14 +67,15 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
     await transactions.send(place, account.address, outcome.calls);
     if (transactions.progress(place)?.stage === "done") it.type("pay", "");
   };
-  const maximum = had !== undefined && pay && maxPayable(had, pay, network.feeAsset, exchange, limits);
+  const reserve = useFeeReserve(exchange.available ? undefined : pay);
+  const maximum = had !== undefined && reserve !== undefined && pay && maxPayable(had - reserve, pay, limits);
   const paid = amountOf(outcome?.pays, pay);
   const beside = outcome?.pays.filter((sum) => sum.asset.key !== pay?.key) ?? [];
 
   return (
     <form className="slip" onSubmit={(event) => void send(event)}>
       <AmountField
-        label={exchange.payLabel ?? "You pay"}
+        label={exchange.payLabel ?? t("You pay")}
         value={it.shown("pay")}
         change={type("pay")}
         assets={exchange.pays}
@@ -80,17 +84,30 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
         stale={stale}
         invalid={problem !== undefined}
         {...(maximum && {
-          useMaximum: () => type("pay")(formatExact(maximum, pay.decimals).replaceAll(",", "")),
+          useMaximum: () => {
+            type("pay")("");
+            void it.fill(maximum);
+          },
         })}
       >
         {pay && <BalanceAfter asset={pay} now={had} change={paid === undefined ? undefined : -paid} />}
         {beside.map((sum) => (
-          <b key={sum.asset.key}>and {formatAmount(sum)}</b>
+          <b key={sum.asset.key}>{t("and {amount}", { amount: formatAmount(sum) })}</b>
         ))}
       </AmountField>
+      {get && exchange.pays.some(({ key }) => key === get.key) && exchange.gets.length > 1 && (
+        <button
+          type="button"
+          className="round turn"
+          aria-label={t("Reverse the direction")}
+          onClick={() => choose("pay")(get.key)}
+        >
+          <Icon name="swap" />
+        </button>
+      )}
       {exchange.gets.length > 0 ? (
         <AmountField
-          label="You get"
+          label={t("You get")}
           value={it.shown("get")}
           {...(exchange.exactOut && { change: type("get") })}
           assets={exchange.gets}
@@ -98,7 +115,7 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
           choose={choose("get")}
           stale={stale}
         >
-          {get && <HadOf asset={get} change={amountOf(outcome?.gets, get)} />}
+          {get && !exchange.getsElsewhere && <HadOf asset={get} change={amountOf(outcome?.gets, get)} />}
         </AmountField>
       ) : (
         <Several sums={outcome?.gets ?? []} />
@@ -109,6 +126,7 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
         {problem !== undefined && (
           <p className="note bad">
             <b>{problem.problem}</b> {problem.advice}
+            {had === 0n && pay && !exchange.available && <GetAsset asset={pay} />}
           </p>
         )}
         {problem === undefined && outcome !== undefined && (
@@ -118,6 +136,7 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
               tolerance={exchange.fixedTolerance ? undefined : it.tolerance}
               set={it.setTolerance}
             />
+            {!busy(step) && <NetworkFee calls={outcome.calls} />}
             <Warning of={outcome} verb={exchange.verb} agreed={agreed} agree={agree} />
           </>
         )}
@@ -125,7 +144,7 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
       </div>
       <AccountGate>
         <button type="submit" className="button main" disabled={closed || busy(step)}>
-          {it.amount === 0n ? "Enter an amount" : (exchange.missing ?? buttonLabel(exchange, outcome))}
+          {it.amount === 0n ? t("Enter an amount") : (exchange.missing ?? buttonLabel(exchange, outcome))}
         </button>
       </AccountGate>
     </form>
@@ -144,7 +163,7 @@ function Several({ sums }: { sums: AssetAmount[] }) {
   if (sums.length === 0) return null;
   return (
     <div className="field">
-      <div className="label">You get</div>
+      <div className="label">{t("You get")}</div>
       <ul className="several">
         {sums.map((sum) => (
           <li key={sum.asset.key}>{formatAmount(sum)}</li>

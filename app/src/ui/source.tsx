@@ -1,12 +1,13 @@
+import type { Query } from "mars-sdk";
 import { useState } from "react";
-
-import type { Query } from "../chain/query";
-import { formatCount } from "../money/amount";
+import { t } from "../i18n";
+import { formatCount, UNKNOWN } from "../money/amount";
 import { useAnswer } from "./hooks";
 import { Sheet } from "./sheet";
 
 type Props = {
   of: Query<unknown>[];
+
   name: string;
   /** The figure itself, where clicking it opens the source. */
   children?: string;
@@ -15,18 +16,19 @@ type Props = {
 /** Opens the query behind a figure, with its block and the raw answer. */
 export function Source({ of, name, children }: Props) {
   const [open, set] = useState(false);
+  const title = t("Source of {name}", { name });
   return (
     <>
       <button
         type="button"
         className={children === undefined ? "plain source" : "figure"}
         onClick={() => set(true)}
-        aria-label={children === undefined ? `Source of ${name}` : `${children}, source of ${name}`}
+        aria-label={children === undefined ? title : `${children}, ${title}`}
       >
-        {children ?? "Source"}
+        {children ?? t("Source")}
       </button>
       {open && (
-        <Sheet title={`Source of ${name}`} close={() => set(false)}>
+        <Sheet title={title} close={() => set(false)}>
           {of.map((question) => (
             <Raw key={question.key} of={question} />
           ))}
@@ -40,11 +42,14 @@ function Raw({ of }: { of: Query<unknown> }) {
   const { value, height } = useAnswer(of);
   return (
     <>
-      <p className="dim">
-        {of.shownAs.contract ?? "The chain"} at block {formatCount(height ?? 0)}
+      <p className="address">
+        {t("{contract} at block {height}", {
+          contract: of.shownAs.contract ?? t("The chain"),
+          height: height === undefined ? UNKNOWN : formatCount(height),
+        })}
       </p>
-      <Json of={of.shownAs.message} name="Query" />
-      <Json of={value} name="Answer" />
+      <Json of={of.shownAs.message} name={t("Query")} />
+      <Json of={value} name={t("Answer")} />
     </>
   );
 }

@@ -1,0 +1,80 @@
+// The part of protobuf that queries need. It spares pages that only read the weight of CosmJS.
+
+const utf8 = new TextEncoder();
+const text = new TextDecoder();
+
+function varint(value: number): number[] {
+  const bytes: number[] = [];
+  let rest = value;
+  for (; rest > 127; rest = Math.floor(rest / 128)) bytes.push((rest & 127) | 128);
+  return [...bytes, rest];
+}
+
+export const toHex = (bytes: Iterable<number>) =>
+  Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
+
+/** A message of strings, bytes or numbers: field 1, field 2 and so on; in hexadecimal digits. */
+export function encodeFields(...fields: (string | Uint8Array | number)[]): string {
+  return toHex(
+    fields.flatMap((field, index) => {
+      if (typeof field === "number") return [(index + 1) << 3, ...varint(field)];
+      const value = typeof field === "string" ? utf8.encode(field) : field;
+      return [((index + 1) << 3) | 2, ...varint(value.length), ...value];
+    }),
+  );
+}
+
+const NUMBER = 0;
+const BYTES = 2;
+
+/** The fields of a message by number, in order. */
+function* fieldsOf(bytes: Uint8Array): Generator<[field: number, value: number | Uint8Array]> {
+  let at = 0;
+  const number = () => {
+    let value = 0;
+    for (let scale = 1; ; scale *= 128) {
+      const byte = bytes[at++];
+      if (byte === undefined) throw new Error("The node's answer ends too early.");
+      value += (byte & 127) * scale;
+      if (byte < 128) return value;
+    }
+  };
+  while (at < bytes.length) {
+    const tag = number();
+    if ((tag & 7) === NUMBER) yield [tag >> 3, number()];
+    else if ((tag & 7) === BYTES) {
+      const size = number();
+      yield [tag >> 3, bytes.subarray(at, at + size)];
+      at += size;
+    } else throw new Error("The node's answer has a field of an unknown kind.");
+  }
+}
+
+/** The string, bytes and message fields of a message, by number and in order. */
+export function decodeFields(bytes: Uint8Array): Map<number, Uint8Array[]> {
+  const fields = new Map<number, Uint8Array[]>();
+  for (const [field, value] of fieldsOf(bytes)) {
+    if (typeof value !== "number") fields.set(field, [...(fields.get(field) ?? []), value]);
+  }
+  return fields;
+}
+
+/** A numeric field of a message; 0 if it is absent. */
+export function decodeNumber(bytes: Uint8Array, wanted: number): number {
+  for (const [field, value] of fieldsOf(bytes)) {
+    if (field === wanted && typeof value === "number") return value;
+  }
+  return 0;
+}
+
+/** Of an even number of digits. */
+export const fromHex = (digits: string) =>
+  Uint8Array.from(digits.match(/../g) ?? [], (byte) => Number.parseInt(byte, 16));
+export const fromBase64 = (encoded: string) => Uint8Array.from(atob(encoded), (char) => char.charCodeAt(0));
+export const toBase64 = (bytes: Uint8Array) =>
+  btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+export const toText = (bytes?: Uint8Array) => text.decode(bytes);
+
+/** JSON in the form in which contracts carry messages. */
+export const encodeMessage = (message: object) => toBase64(utf8.encode(JSON.stringify(message)));
+export const decodeMessage = (encoded: string): unknown => JSON.parse(toText(fromBase64(encoded)));
