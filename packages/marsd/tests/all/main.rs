@@ -8,6 +8,7 @@ mod chain;
 mod coins;
 mod deadlines;
 mod dev;
+mod doctor;
 mod failures;
 mod help;
 mod json;
