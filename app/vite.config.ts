@@ -22,7 +22,7 @@ const packed = (): Plugin => ({
   apply: "build",
   writeBundle({ dir }, bundle) {
     for (const name of Object.keys(bundle)) {
-      if (!/\.(js|css|html)$/.test(name)) continue;
+      if (!/\.(js|json|css|html)$/.test(name)) continue;
       writeFileSync(`${dir}/${name}.gz`, gzipSync(readFileSync(`${dir}/${name}`), { level: 9 }));
     }
   },

@@ -36,6 +36,7 @@ export function farm(network: Network, pool: PoolResponse, way: "stake" | "unsta
     return {
       pays: [{ asset: lp, amount }],
       gets: [],
+...(staking && { label: t("Stake {amount}", { amount: formatAmount({ asset: lp, amount }) }) }),
       facts: staking ? stakes : [{ name: t("Rewards end"), value: t("Now; what you earned stays yours") }],
 
       calls: () =>

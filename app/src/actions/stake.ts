@@ -18,6 +18,7 @@ export function stake(network: Network): Exchange {
         return {
           outcome: {
             pays: [paid],
+label: t("Stake {amount}", { amount: formatAmount(paid) }),
             gets: [],
             facts: [
               { name: t("Takes effect"), value: t("With the next block") },

@@ -5,14 +5,15 @@ import { cloneElement, createElement, Fragment, isValidElement, type ReactNode }
 
 import { dateLocale, language } from "./language";
 
-const CATALOGS = import.meta.glob<Record<string, string>>("./catalogs/*.json", { import: "default" });
+const CATALOGS = import.meta.glob<string>("./catalogs/*.json", { eager: true, import: "default", query: "?url" });
+const address = CATALOGS[`./catalogs/${language}.json`];
 
 // If the catalog cannot be loaded, English is better than an empty page.
-const catalog = await CATALOGS[`./catalogs/${language}.json`]?.().catch(() => undefined);
+const catalog: Record<string, string> = address === undefined ? {} : await fetch(address).then((response) => response.json()).catch(() => ({}));
 const compiled = new Map<string, IntlMessageFormat>();
 
 /** Translates a text that comes from data, which tools/texts.ts has to list. */
-export const translate = (text: string) => catalog?.[text] || text;
+export const translate = (text: string) => catalog[text] || text;
 
 function compile(text: string): IntlMessageFormat {
   const message = compiled.get(text) ?? new IntlMessageFormat(translate(text), language);

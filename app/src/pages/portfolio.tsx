@@ -60,7 +60,7 @@ function Yours({ address }: { address: string }) {
         </div>
       </div>
       <div className="beside portfolio">
-        <Attention holdings={all} complete={complete && prices !== undefined} />
+        <div className="slip stack"><Attention holdings={all} complete={complete && prices !== undefined} />{prices && total !== undefined && <Breakdown sections={sections} prices={prices} />}</div>
         <div className="limits">
           {network.has("gateway") && <Outbox />}
           {complete && all.length === 0 && <p>{t("This account holds nothing yet.")}</p>}
@@ -97,13 +97,23 @@ function Yours({ address }: { address: string }) {
   );
 }
 
+/** The parts of the total. */
+const Breakdown = ({ sections, prices }: { sections: Section[]; prices: Prices }) => (
+<dl className="facts-list">
+{sections.map(({ name, holdings: { value = [] } }) => {
+const counted = value.flatMap(({ amounts }) => amounts).filter(({ asset }) => prices.has(asset.key));
+return counted.length > 0 && <Row key={name} name={name} value={formatDollars(dollarValue(counted, prices))} />;
+})}
+</dl>
+);
+
 function Attention({ holdings, complete }: { holdings: Holding[]; complete: boolean }) {
   const urgentFirst = holdings.toSorted((a, b) => Number(b.urgent ?? false) - Number(a.urgent ?? false));
   const notes = [
     ...new Map(urgentFirst.flatMap((each) => (each.attention ? [[each.attention, each] as const] : []))),
   ];
   return (
-    <section className="slip stack">
+    <section className="stack">
       <h2>{t("Needs attention")}</h2>
       {notes.map(([text, { href, urgent }]) => (
         <p key={text} className={urgent ? "note bad" : "note"}>

@@ -11,6 +11,9 @@ const WORDS: Partial<Record<Connection, string>> = {
   "wrong chain": t("Wrong chain"),
 };
 
+/** Up to this many seconds the age is not counted, so that the header stays calm while all is well. */
+const RECENT = 15;
+
 /** The age of the newest block in words, counting up. */
 function useAge(): string {
   const live = useLive();
@@ -19,7 +22,7 @@ function useAge(): string {
     const timer = setInterval(() => tick(Date.now()), 1_000);
     return () => clearInterval(timer);
   }, []);
-  return formatDuration(live.age());
+  return live.age() < RECENT ? t("just now") : t("{age} ago", { age: formatDuration(live.age()) });
 }
 
 /** The connection to the node, and its newest block. */
@@ -34,7 +37,7 @@ export function NodeStatus() {
           {WORDS[connection] ?? (block && t("Block {height}", { height: formatCount(block.height) }))}
         </span>
       </span>
-      {block && <span>{t("{age} ago", { age })}</span>}
+      {block && <span>{age}</span>}
     </div>
   );
 }

@@ -15,7 +15,7 @@ export function PoolRow({ pool, children }: { pool: PoolResponse; children?: Rea
   const lp = mine && mine.held + mine.staked;
   const assets = pool.assets.map(({ asset }) => network.assetOf(asset));
   const holds = underlying(network, pool).map(
-    ({ asset, amount }) => `${format(amount, asset.decimals, 0)} ${asset.symbol}`,
+    ({ asset, amount }) => `${format(amount, asset.decimals, 0)}\u00a0${asset.symbol}`,
   );
   return (
     <li>
