@@ -7,11 +7,11 @@ import { fromHex, fromUtf8 } from "@cosmjs/encoding";
 import type { Coin, IndexedTx } from "@cosmjs/stargate";
 
 import * as chain from "../../chain.ts";
-import { result } from "../../marsd.ts";
+import { marsd, result } from "../../marsd.ts";
 import * as protocol from "../../protocol.ts";
 import { get, marsRest, network, until } from "../control.ts";
 import { attribute, hermes } from "../tools.ts";
-import { CHANNEL, execute, gateway, ONE, usdcHere, usdmAbroad } from "./accounts.ts";
+import { CHANNEL, ONE, usdcHere, usdmAbroad } from "./accounts.ts";
 import { callbackError, newcomer, relayed, supplyAddsUp, visitor, type Visitor } from "./orders.ts";
 
 const packetIn = (tx: IndexedTx, event: string): { amount: string; memo: string } =>
@@ -42,9 +42,8 @@ describe("the gateway", () => {
     const minted = await usdmFor(10n * ONE);
     await relayed(await order(10n * ONE));
     assert.deepEqual(await user.holdings(), { ...abroad, usdc: abroad.usdc - 10n * ONE });
-    const { address } = await chain.reader.queryContractSmart(gateway, { outbox: { owner: user.owner } });
     // The keeper may have been faster.
-    const failure = await execute("trader", address, { withdraw: { denom: "uusdm" } }).then(() => undefined, String);
+    const failure = (await marsd(["tx", "gateway", "withdraw", user.owner, "--from", "trader"])).stderr;
     assert.equal(await chain.coins(user.owner, "uusdm"), here + minted, failure);
   }
 
