@@ -20,8 +20,9 @@ const COMPLETIONS: [(&str, &str); 3] = [
 
 /// Write the release archive for this machine's system, and print its path
 ///
-/// It has an optimized marsd with the web app, the contracts and their schemas, the deployment files, the manual,
-/// shell completions, manual pages and the checksums of all of them.
+/// It has an optimized marsd with the web app, the contracts and their schemas, the deployment files, the
+/// keeper's service file, alert rules and dashboard, the manual, shell completions, manual pages and the checksums
+/// of all of them.
 #[derive(Args)]
 pub struct Dist {
     /// Folder for the archive and its checksum [default: target/dist]
@@ -40,10 +41,12 @@ impl Dist {
         files.insert(PROGRAM.into(), read(&marsd)?);
         files.insert("artifacts/checksums.txt".into(), checksums::list(&contracts).into());
         files.extend(within("artifacts", contracts));
-        for folder in ["deploy", "docs", "schema"] {
+        for folder in ["deploy", "docs", "schema", "sdk/dist"] {
             files.extend(within(folder, read_folder(&workspace.root.join(folder))?));
         }
-        for name in ["CHANGELOG.md", "LICENSE", "README.md", "SECURITY.md"] {
+        for name in
+            ["CHANGELOG.md", "LICENSE", "README.md", "SECURITY.md", "sdk/package.json", "sdk/README.md"]
+        {
             files.insert(name.into(), read(workspace.root.join(name))?);
         }
         files.insert("SHA256SUMS".into(), checksums::list(&files).into());
