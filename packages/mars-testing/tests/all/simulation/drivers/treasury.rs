@@ -17,9 +17,7 @@ use super::{Driver, forge, hooks, offer, pick_paused, set_guardian, update_owner
 pub const DRIVER: Driver = Driver {
     contract: "treasury",
     actions: &[
-        ("treasury/mint", 10),
-        ("treasury/take_back", 1),
-        ("treasury/receive/take_back", 1),
+        ("treasury/mint", 12),
         ("treasury/receive/mint", 4),
         ("treasury/receive/redeem", 14),
         ("treasury/receive/claim_basket", 5),
@@ -59,8 +57,8 @@ pub const DRIVER: Driver = Driver {
         ("treasury/set_guardian", 1),
         ("treasury/update_ownership", 2),
     ],
-    // Only genesis can launch, only delegators give back, and no cw20 token here is a stablecoin.
-    never: &["receive", "launch", "receive/launch", "receive/fund_surplus", "take_back", "receive/take_back"],
+    // Only genesis can launch, and no cw20 token here is a stablecoin.
+    never: &["receive", "launch", "receive/launch", "receive/fund_surplus"],
     dao_messages: &[
         "register_asset",
         "update_asset",
@@ -85,7 +83,11 @@ pub const DRIVER: Driver = Driver {
     ],
     act,
     dao_message,
-    messages: || variants::<ExecuteMsg>().chain(hooks::<Cw20HookMsg>()).collect(),
+    messages: || {
+        let all = variants::<ExecuteMsg>().chain(hooks::<Cw20HookMsg>());
+        // `delegator/give_back` sends this one.
+        all.filter(|name| !name.ends_with("take_back")).collect()
+    },
 };
 
 fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
@@ -93,14 +95,6 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
     match name {
         "mint" => mint(world, &[Usdc, Busd, Token::Btc, Token::Eth, Token::Defi], dice),
         "receive/mint" => mint(world, &[Token::Gold, Token::Xms], dice),
-        "take_back" => {
-            let funds = cosmwasm_std::coins(1, "udefi");
-            world.tell(world.user(dice), [message(&treasury, &ExecuteMsg::TakeBack {}, funds)])
-        }
-        "receive/take_back" => {
-            let send = world.mars.send_message(&world.mars.xms, 1, &Cw20HookMsg::TakeBack {});
-            world.tell(world.user(dice), [send])
-        }
         "receive/redeem" => redeem(world, dice),
         "receive/claim_basket" => {
             let who = world.user(dice);
