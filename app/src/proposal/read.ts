@@ -1,7 +1,7 @@
 // A message of a proposal as it will execute, with the messages that it carries.
 
-import { lossAt, type Network } from "mars-sdk";
-
+import type { Network } from "mars-sdk";
+import { lossWarning } from "../actions/loss";
 import { capitalize, humanize } from "../chain/words";
 import { t } from "../i18n";
 import { EMPTY_LIST, type Field, fieldsOf } from "./fields";
@@ -90,7 +90,7 @@ export function readMessage(known: Known, message: unknown): Reading {
       .map((field): Row => {
         const label = field.ignored
           ? labelOf(field.path)
-          : t("Attached coin {path}", { path: field.path[3] });
+          : t("Attached coin {number}", { number: field.path[3] });
         return { ...rowOf(known, field, 0), label };
       });
     return { ...reading, rows: [...envelope, ...reading.rows] };
@@ -170,7 +170,9 @@ function rowOf(known: Known, field: Field, depth: number, address = ""): Row {
   // Providing liquidity for the incentives contract stakes it.
   const stakes = path[0] === "provide" && known.network.contractAt(String(value)) === "incentives";
   const warning =
-    RECIPIENTS.includes(String(path.at(-1))) && !stakes ? lossAt(known.network, String(value)) : undefined;
+    RECIPIENTS.includes(String(path.at(-1))) && !stakes
+      ? lossWarning(known.network, String(value))
+      : undefined;
   // The descriptions of the chain's own messages are written for programmers.
   return {
     label,
