@@ -25,7 +25,7 @@ describe("the bond", () => {
     // It would cast the bond's vote before the test can look.
     await network("kill", "keeper");
     t.after(() => network("start", "keeper"));
-    const id = await gov.submit("Take the treasury", {
+    const id = await gov.submit("expedited", "Take the treasury", {
       "@type": "/cosmwasm.wasm.v1.MsgUpdateAdmin", sender: gov.authority, contract: protocol.treasury, new_admin: gov.proposer,
     });
     await gov.validatorsVote(id, "yes");
@@ -44,13 +44,13 @@ describe("the bond", () => {
   });
 
   test("the DAO passes an upgrade plan; the nodes stop, skip it, and the channel still works", async () => {
-    const id = await gov.nextId();
-    await decide("Vote for the upgrade", { contractAddress: bond, msg: { decide: { proposal: id, option: "yes" } } });
     // A block takes at least a second.
-    const planned = (await height()) + gov.EXPEDITED + 15;
-    const plan = { name: `patch-${id}`, height: String(planned) };
-    assert.equal(await gov.submit("Upgrade", { "@type": "/cosmos.upgrade.v1beta1.MsgSoftwareUpgrade", authority: gov.authority, plan }), id);
+    const planned = (await height()) + gov.VOTING + 15;
+    const plan = { name: `patch-${planned}`, height: String(planned) };
+    const id = await gov.submit("regular", "Upgrade", { "@type": "/cosmos.upgrade.v1beta1.MsgSoftwareUpgrade", authority: gov.authority, plan });
     await gov.validatorsVote(id, "no");
+    assert.deepEqual(await gov.tally(id), { yes: 0, no: 150 });
+    await decide("Vote for the upgrade", { contractAddress: bond, msg: { decide: { proposal: id, option: "yes" } } });
     await execute("trader", bond, { vote: { proposal: id } });
     await gov.endsAs(id, "PASSED");
 

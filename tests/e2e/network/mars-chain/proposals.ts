@@ -15,8 +15,8 @@ import { execute, ONE } from "./accounts.ts";
 
 export const NODES = [0, 1, 2, 3];
 export const XMS_GAS_PRICE = "0.08uxms";
-/** Seconds of an expedited vote on a devnet. */
-export const EXPEDITED = 45;
+/** Seconds of a regular vote on a devnet. */
+export const VOTING = 120;
 const DEPOSIT = 5_000_000n * ONE;
 const proposals = `${marsRest}/cosmos/gov/v1/proposals`;
 
@@ -30,15 +30,14 @@ interface Proposal {
 }
 
 export const proposal = async (id: number) => (await get<{ proposal: Proposal }>(`${proposals}/${id}`)).proposal;
-export const nextId = async () => (await get<{ proposals: Proposal[] }>(proposals)).proposals.length + 1;
 
-/** Submits an expedited proposal, and returns its id. */
-export async function submit(title: string, ...messages: object[]): Promise<number> {
+/** Submits a proposal, and returns its id. */
+export async function submit(pace: "regular" | "expedited", title: string, ...messages: object[]): Promise<number> {
   if ((await chain.coins(proposer, "uxms")) < DEPOSIT) {
     await execute("staker", protocol.xms, { to_coins: { amount: String(DEPOSIT), recipient: proposer } });
   }
   const file = join(home, "proposal.json");
-  writeFileSync(file, JSON.stringify({ title, summary: title, messages, deposit: `${DEPOSIT}uxms`, expedited: true }));
+  writeFileSync(file, JSON.stringify({ title, summary: title, messages, deposit: `${DEPOSIT}uxms`, expedited: pace === "expedited" }));
   return Number(attribute(await asOperator(0, XMS_GAS_PRICE, "gov", "submit-proposal", file), "submit_proposal", "proposal_id"));
 }
 

@@ -20,12 +20,13 @@ import * as gov from "./proposals.ts";
 
 const MAX_ASSETS = 20;
 const FEEDERS = ["feeder1", "feeder2", "feeder3"] as const;
+const BTC = { native: "sats" };
 const minter = chain.address("minter");
 
 /** Passes a proposal for all codes. The keeper must be stopped, or the bond would vote against it. */
 async function changePins(type: "MsgPinCodes" | "MsgUnpinCodes"): Promise<void> {
   const code_ids = (await chain.reader.getCodes()).map(({ id }) => String(id));
-  const id = await gov.submit(type, { "@type": `/cosmwasm.wasm.v1.${type}`, authority: gov.authority, code_ids });
+  const id = await gov.submit("expedited", type, { "@type": `/cosmwasm.wasm.v1.${type}`, authority: gov.authority, code_ids });
   await gov.validatorsVote(id, "yes");
   await gov.endsAs(id, "PASSED");
 }
@@ -44,7 +45,7 @@ async function createTokens(count: number): Promise<protocol.Asset[]> {
 const setSource = (source: object) => (asset: protocol.Asset) =>
   ({ contractAddress: protocol.oracle, msg: { set_source: { asset, source } } });
 
-const asMinter = async (calls: ExecuteInstruction[]) => (await chain.connect("minter")).executeMultiple(minter, calls, 2);
+const asMinter = async (calls: ExecuteInstruction[]) => (await chain.connect("minter")).executeMultiple(minter, calls, 3);
 
 // A proposal has room for ten messages, so the DAO lends both contracts to the minter.
 const ownership = (action: string | object) =>
@@ -69,7 +70,7 @@ async function fillTreasury(): Promise<protocol.Asset[]> {
   ]);
   const [fund, amount] = [{ fund_surplus: {} }, String(ONE)];
   const send = { contract: protocol.treasury, amount, msg: toBase64(toUtf8(JSON.stringify(fund))) };
-  await asMinter(assets.map((asset) => "cw20" in asset
+  await asMinter(assets.filter((asset) => !protocol.same(asset, BTC)).map((asset) => "cw20" in asset
     ? { contractAddress: asset.cw20, msg: { send } }
     : { contractAddress: protocol.treasury, msg: fund, funds: [{ denom: asset.native, amount }] }));
   return assets;
@@ -77,12 +78,15 @@ async function fillTreasury(): Promise<protocol.Asset[]> {
 
 async function reportPrices(assets: protocol.Asset[]): Promise<void> {
   const time = await chain.now();
-  const reports = assets.map((asset) => ({ asset, time, price: protocol.same(asset, { native: "sats" }) ? "60000" : "1" }));
+  const reports = assets.map((asset) => ({ asset, time, price: protocol.same(asset, BTC) ? "60000" : "1" }));
   reports.push({ asset: { cw20: protocol.xms }, time, price: "0.25" });
   for (const feeder of FEEDERS) await execute(feeder, protocol.oracle, { feed: { reports } });
 }
 
 test("the worst mint fits into a callback: 20 assets, unpinned, closing an epoch, with a new outbox", async (t) => {
+  // The treasury takes only stablecoins as a gift.
+  const mint = { min_out: "1", deadline: (await chain.now()) + 600 };
+  await asMinter([{ contractAddress: protocol.treasury, msg: { mint }, funds: [{ denom: BTC.native, amount: "100000" }] }]);
   // It would close the epoch.
   await network("kill", "keeper");
   t.after(() => network("start", "keeper"));
