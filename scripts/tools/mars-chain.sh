@@ -24,7 +24,7 @@ deployer = "$deployer"
 operators = $(printf '%s\n' "$@" | toml_list)
 accounts = $(test_addresses '.*' | grep --invert-match "$deployer" | toml_list)
 stake = "100000XMS"
-fee_money = "10000XMS"
+fee_money = "4000XMS"
 test_coins = [
     { denom = "ubusd", symbol = "BUSD", decimals = 6, each = 10_000_000_000_000 },
     { denom = "sats", symbol = "BTC", decimals = 8, each = 100_000_000_000 },

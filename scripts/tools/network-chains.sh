@@ -96,7 +96,7 @@ configure_client() {
 # keeper_config NODE...: prints the settings of a keeper that uses the nodes at these URLs.
 keeper_config() {
     local fees=()
-    ! is_mars_chain || fees=(--fees 0.1uxms 1000XMS)
+    ! is_mars_chain || fees=(--fees 0.1uxms 500XMS)
     "$root/scripts/tools/keeper-config" "${fees[@]}" "$root/deploy/prices" "$@"
 }
 

@@ -12,7 +12,7 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize};
 
 use crate::failure::Failure;
-use crate::figures::decimal;
+use crate::figures::{decimal, length};
 use crate::mars_chain::rules::Rules;
 use crate::mars_chain::{USDM, XMS};
 
@@ -173,6 +173,16 @@ impl ChainFile {
                  nobody can submit a proposal before the MarsDAO has bonded",
                 decimal(distributed, 6),
                 decimal(deposit, 6)
+            ));
+        }
+        let staked = self.stake.saturating_mul(Uint128::from(length(operators)));
+        let free = distributed.saturating_sub(staked);
+        if free.saturating_add(free) >= staked {
+            return Err(format!(
+                "fee money adds up to {} XMS; keep it below half of the {} XMS in stakes, or its holders could \
+                 stake it and halt the chain before the MarsDAO has bonded",
+                decimal(free, 6),
+                decimal(staked, 6)
             ));
         }
         Ok(())

@@ -102,7 +102,7 @@ fn gentxs_that_would_stop_the_launch_are_refused() {
     launch.refuses(&[minter, &second.to_string()], "same consensus key");
 
     Launch::with(json!({"chain_id": "marsusd-2"})).refuses(&GENTXS, "not signed for marsusd-2");
-    Launch::with(json!({"stake": "5XMS"})).refuses(&GENTXS, "stakes 100000000000uxms, not 5000000uxms");
+    Launch::with(json!({"stake": "50XMS"})).refuses(&GENTXS, "stakes 100000000000uxms, not 50000000uxms");
     Launch::with(json!({"operators": [MINTER]})).refuses(&GENTXS, "not among the operators");
 }
 
@@ -115,6 +115,7 @@ fn mistakes_in_the_chain_file_are_refused() {
         (json!({"accounts": [DEPLOYER]}), "listed twice"),
         (json!({"stake": "1249990XMS"}), "add up to 2,500,000 XMS"),
         (json!({"stake": "100uxms"}), "needs 1 XMS"),
+        (json!({"fee_money": "50000XMS"}), "below half of the 200,000 XMS"),
         (json!({"genesis_time": "tomorrow"}), "not a time"),
         (json!({"test_coins": [{"denom": "uusdm", "symbol": "FREE", "decimals": 6, "each": 1}]}), "is taken"),
     ] {

@@ -68,6 +68,7 @@ async function fillTreasury(): Promise<protocol.Asset[]> {
       msg: { register_asset: { asset, level: "stable", decimals: 6, cap: String(1_000n * ONE) } },
     })),
   ]);
+  await reportPrices(assets);
   const [fund, amount] = [{ fund_surplus: {} }, String(ONE)];
   const send = { contract: protocol.treasury, amount, msg: toBase64(toUtf8(JSON.stringify(fund))) };
   await asMinter(assets.filter((asset) => !protocol.same(asset, BTC)).map((asset) => "cw20" in asset
@@ -90,9 +91,9 @@ test("the worst mint fits into a callback: 20 assets, unpinned, closing an epoch
   // It would close the epoch.
   await network("kill", "keeper");
   t.after(() => network("start", "keeper"));
-  const nextEpoch = (Math.floor(((await chain.now()) + 10) / rules.epoch) + 1) * rules.epoch;
   const [assets, user] = await Promise.all([fillTreasury(), newcomer(), changePins("MsgUnpinCodes")]);
   try {
+    const nextEpoch = (Math.floor((await chain.now()) / rules.epoch) + 1) * rules.epoch;
     assert.match(await doctor("pinned codes"), /^problem: .* of treasury is not pinned/);
     await until("the next epoch", 240, async () => (await chain.now()) >= nextEpoch);
     await reportPrices(assets);

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use cosmwasm_std::{Decimal, Uint128};
 use cw20::{Cw20QueryMsg, TokenInfoResponse};
 use mars_client::chain::Chain;
+use mars_client::coins::Coins;
 use mars_types::delegator::{BOND, HoldingsResponse};
 use mars_types::governance::{ConfigResponse, Pace};
 use mars_types::oracle::PricesResponse;
@@ -14,7 +15,7 @@ use mars_types::{AssetUnchecked, delegator, oracle, treasury};
 
 use super::modules::Modules;
 use super::{Finding, Verdict, verdict, xms};
-use crate::context::names::{ORACLE, TREASURY};
+use crate::context::names::{DAO, ORACLE, TREASURY};
 use crate::context::{Context, ask};
 use crate::figures::{count, length, usd};
 
@@ -60,6 +61,22 @@ impl Stakes {
 
 pub async fn validators(chain: &Chain, pace: Pace) -> Finding {
     Ok(Stakes::new(&Modules(chain).validators().await?).judge(pace))
+}
+
+/// The deployer has no rights after the deployment, but it may still have most of the XMS.
+pub async fn deployer(context: &Context, chain: &Chain, dao: &ConfigResponse) -> Finding {
+    let network = context.network()?;
+    let deployer = chain.contract_info(&network.contract(DAO)?.address).await?.creator;
+    let held = Coins::of(network).balance(chain, &deployer, &AssetUnchecked::cw20(dao.xms.as_str())).await?;
+    Ok(judge_deployer(held, Stakes::new(&Modules(chain).validators().await?).total(), dao.pace))
+}
+
+fn judge_deployer(held: Uint128, staked: Uint128, pace: Pace) -> Verdict {
+    if held < staked.saturating_add(staked) {
+        return Ok(xms(held));
+    }
+    let found = format!("{}, enough to rule the chain alone", xms(held));
+    if pace == Pace::Test { Ok(found) } else { Err(format!("{found}; distribute it")) }
 }
 
 pub async fn bond(context: &Context, chain: &Chain, dao: &ConfigResponse) -> Finding {
@@ -123,6 +140,14 @@ mod tests {
         assert!(stakes(&[1, 1, 1, 1, 1, 1, 1, 1, 1, 5]).judge(Pace::Network).is_err());
         assert!(stakes(&[]).judge(Pace::Network).is_err());
         assert!(stakes(&[1; 4]).judge(Pace::Test).is_ok());
+    }
+
+    #[test]
+    fn the_deployer_must_not_outweigh_the_stake() {
+        let judge = |held, pace| judge_deployer(Uint128::new(held), Uint128::new(150), pace);
+        assert!(judge(299, Pace::Network).is_ok());
+        assert!(judge(300, Pace::Network).is_err());
+        assert!(judge(300, Pace::Test).is_ok());
     }
 
     #[test]

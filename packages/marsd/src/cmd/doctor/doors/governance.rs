@@ -7,7 +7,6 @@ use mars_client::chain::Chain;
 use mars_codec::address;
 use mars_codec::proto::cosmos::authz::v1beta1::MsgExec;
 use mars_codec::proto::cosmos::gov::v1::VoteOption;
-use mars_codec::proto::cosmos::upgrade::v1beta1::MsgSoftwareUpgrade;
 use mars_codec::proto::wasm::AccessType;
 use mars_types::delegator::{BOND, ChainVote, DecisionResponse, QueryMsg};
 use mars_types::governance::{ConfigResponse, MAX_TIMELOCK, Pace, Params};
@@ -139,12 +138,19 @@ pub async fn upgrades(chain: &Chain) -> Finding {
     Ok(verdict(problems, found.unwrap_or_else(|| "none is planned".into())))
 }
 
+/// Of a `MsgSoftwareUpgrade`, only the first field of its plan. Its other texts need not be UTF-8.
+#[derive(Message)]
+struct Upgrade {
+    #[prost(message, required, tag = "2")]
+    name: String,
+}
+
 fn has_fatal_plan(mut messages: Vec<Any>) -> bool {
     let mut plans = Vec::new();
     while let Some(Any { type_url, value }) = messages.pop() {
         match type_url.as_str() {
             "/cosmos.upgrade.v1beta1.MsgSoftwareUpgrade" => {
-                plans.extend(MsgSoftwareUpgrade::decode(value.as_slice()).unwrap_or_default().plan);
+                plans.push(Upgrade::decode(value.as_slice()).unwrap_or_default());
             }
             "/cosmos.authz.v1beta1.MsgExec" => {
                 messages.extend(MsgExec::decode(value.as_slice()).unwrap_or_default().msgs);
@@ -171,7 +177,7 @@ pub async fn pins(context: &Context, chain: &Chain) -> Finding {
 mod tests {
     use cosmwasm_std::Decimal;
     use mars_codec::proto::any;
-    use mars_codec::proto::cosmos::upgrade::v1beta1::Plan;
+    use mars_codec::proto::cosmos::upgrade::v1beta1::{MsgSoftwareUpgrade, Plan};
 
     use super::*;
 
@@ -204,9 +210,12 @@ mod tests {
     #[test]
     fn the_fatal_plan_is_found_inside_other_messages() {
         let upgrade = |name: &str| {
-            let plan = Some(Plan { name: name.into(), ..Plan::default() });
+            let plan = Some(Plan { name: name.into(), info: "?".into(), ..Plan::default() });
             any(&MsgSoftwareUpgrade { authority: String::new(), plan })
         };
+        let mut not_utf8 = upgrade("v0.60");
+        *not_utf8.value.last_mut().unwrap() = 0xff;
+        assert!(has_fatal_plan(vec![not_utf8]));
         assert!(!has_fatal_plan(vec![upgrade("v0.60.1")]));
         assert!(has_fatal_plan(vec![any(&MsgExec { grantee: String::new(), msgs: vec![upgrade("v0.60")] })]));
     }

@@ -59,6 +59,7 @@ async fn of_chain(context: &Context, chain: &Chain) -> Result<Vec<(&'static str,
         ("chain upgrades", governance::upgrades(chain).await),
         ("bond", consensus::bond(context, chain, &dao).await),
         ("validators", consensus::validators(chain, dao.pace).await),
+        ("deployer's XMS", consensus::deployer(context, chain, &dao).await),
         ("pinned codes", governance::pins(context, chain).await),
     ])
 }

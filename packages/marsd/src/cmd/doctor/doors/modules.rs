@@ -45,6 +45,23 @@ struct BlockParams {
 }
 
 #[derive(Message)]
+struct Validators {
+    #[prost(message, repeated, tag = "1")]
+    validators: Vec<Validator>,
+    #[prost(message, optional, tag = "2")]
+    pagination: Option<PageResponse>,
+}
+
+/// Without its description, in which the chain accepts bytes that are not UTF-8.
+#[derive(Message)]
+struct Validator {
+    #[prost(string, tag = "1")]
+    operator_address: String,
+    #[prost(string, tag = "5")]
+    tokens: String,
+}
+
+#[derive(Message)]
 struct CircuitAccounts {
     #[prost(message, repeated, tag = "1")]
     accounts: Vec<CircuitAccount>,
@@ -117,7 +134,7 @@ impl Modules<'_> {
             status: "BOND_STATUS_BONDED".into(),
             pagination: Some(page),
         };
-        let split = |page: staking::QueryValidatorsResponse| (page.validators, page.pagination);
+        let split = |page: Validators| (page.validators, page.pagination);
         let validators = self.all("/cosmos.staking.v1beta1.Query/Validators", request, split).await?;
         validators.into_iter().map(|one| Ok((one.operator_address, number(&one.tokens)?))).collect()
     }
