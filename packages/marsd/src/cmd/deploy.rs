@@ -55,7 +55,7 @@ impl Deploy {
         if self.flags.dry_run {
             return Ok((comparison, network));
         }
-        preflight(&plan, &comparison)?;
+        self.preflight(context, &plan, &comparison)?;
         if plan.is_empty() {
             network = record(context, &plan)?;
         } else {
@@ -73,7 +73,7 @@ impl Deploy {
     async fn generate(&self, context: &Context) -> Outcome {
         let chain = context.chain()?;
         let Planned { plan, mut comparison, flags, .. } = self.plan(context, &chain).await?;
-        preflight(&plan, &comparison)?;
+        self.preflight(context, &plan, &comparison)?;
         let network =
             if plan.is_instantiated() { record(context, &plan)? } else { context.network()?.clone() };
         let Some(next) = plan.next_transaction(context.now().await?)? else {
@@ -129,13 +129,47 @@ impl Deploy {
             None => flags.options(context)?.fee,
         };
         let missing_funds = plan.missing_funds(chain, &network.assets, &own_fee).await?;
-        if missing_funds.is_empty() && flags.simulates() && !is_for_tests(network) {
+        if missing_funds.is_empty() && self.simulates_uploads(network) {
             let deployer = account(context, plan.deployer())?;
             plan.simulate_uploads(&Signer::for_address(chain.clone(), &status.chain_id, deployer)).await?;
         }
         let (steps, left, warnings) = (plan.steps(), plan.left(), plan.warnings().to_vec());
         let comparison = Comparison { steps, left, missing_funds, warnings, proposal: None };
         Ok(Planned { plan, comparison, status, flags })
+    }
+
+    /// Whether the chain itself checks all codes in advance. Its limits may differ from those of our engines.
+    fn simulates_uploads(&self, network: &Network) -> bool {
+        self.flags.simulates() && !is_for_tests(network)
+    }
+
+    /// Runs the chain's checks before the first transaction, so that the deployment does not fail halfway.
+    fn preflight(&self, context: &Context, plan: &Plan, comparison: &Comparison) -> Result<(), Failure> {
+        if !comparison.missing_funds.is_empty() {
+            return Err(Failure::Guarded {
+                message: format!(
+                    "the deployer has insufficient funds: {}",
+                    comparison.missing_funds.join("; ")
+                ),
+                hint: "nothing was sent; --dry-run shows the whole plan".into(),
+            });
+        }
+        if self.simulates_uploads(context.network()?) {
+            return Ok(());
+        }
+        // At the same time, because compiling takes most of the time of a deployment.
+        thread::scope(|scope| {
+            let checks: Vec<_> = plan
+                .uploads()
+                .iter()
+                .map(|upload| (upload, scope.spawn(|| wasm_check::check(&upload.wasm))))
+                .collect();
+            for (upload, check) in checks {
+                let outcome = check.join().unwrap_or_else(|panic| resume_unwind(panic));
+                outcome.map_err(|error| Failure::Wasm { file: upload.file.clone(), error })?;
+            }
+            Ok(())
+        })
     }
 
     /// Chooses the first fee coin that the deployer can spend, unless the user has chosen how to pay.
@@ -195,27 +229,4 @@ fn record(context: &Context, plan: &Plan) -> Result<Network, Failure> {
         network.save(context.network_path())?;
     }
     Ok(network)
-}
-
-/// Runs the chain's checks before the first transaction, so that the deployment does not fail halfway.
-fn preflight(plan: &Plan, comparison: &Comparison) -> Result<(), Failure> {
-    if !comparison.missing_funds.is_empty() {
-        return Err(Failure::Guarded {
-            message: format!("the deployer has insufficient funds: {}", comparison.missing_funds.join("; ")),
-            hint: "nothing was sent; --dry-run shows the whole plan".into(),
-        });
-    }
-    // At the same time, because compiling takes most of the time of a deployment.
-    thread::scope(|scope| {
-        let checks: Vec<_> = plan
-            .uploads()
-            .iter()
-            .map(|upload| (upload, scope.spawn(|| wasm_check::check(&upload.wasm))))
-            .collect();
-        for (upload, check) in checks {
-            let outcome = check.join().unwrap_or_else(|panic| resume_unwind(panic));
-            outcome.map_err(|error| Failure::Wasm { file: upload.file.clone(), error })?;
-        }
-        Ok(())
-    })
 }
