@@ -1,4 +1,4 @@
-// The chain of the rehearsal, on either engine. Like the Mars chain, it has both coins, stakes XMS and has no MARS.
+// The chain of the rehearsal, on either engine. Like the Mars chain, it has both coins and no MARS.
 
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -56,7 +56,7 @@ function balances(deployer: string, others: string[]): { address: string; coins:
 export async function embedded(deployer: string, others: string[]): Promise<Engine> {
   const guardian = await newKey("guardian");
   const accounts = balances(deployer, [...others, guardian]);
-  const genesis = { chain_id: CHAIN_ID, prefix: PREFIX, time: 1e18, bond_denom: "uxms", min_gas_prices: MIN_GAS_PRICES, accounts };
+  const genesis = { chain_id: CHAIN_ID, prefix: PREFIX, time: 1e18, bond_denom: "ustake", min_gas_prices: MIN_GAS_PRICES, accounts };
   const ready = join(home, "ready.json");
   const ports = ["--rpc-port=0", "--rest-port=0", "--grpc-port=0", "--no-faucet"];
   serve(MARSD, "start", "--home=node", "--memory", "--block-time=250ms", "--genesis", write("genesis.json", genesis), "--ready-file", ready, ...ports);
@@ -70,7 +70,7 @@ export async function embedded(deployer: string, others: string[]): Promise<Engi
   };
 }
 
-/** wasmd with the default limits of requests and transactions, and a guardian that needs two of three keys. */
+/** wasmd with XMS as its stake, the default limits of requests and transactions, and a guardian that needs two of three keys. */
 export async function wasmd(deployer: string, others: string[]): Promise<Engine> {
   const [program, offset, node] = [setting("WASMD"), Number(setting("MARS_PORT_OFFSET")), join(home, "node")];
   const rpc = `http://127.0.0.1:${26657 + offset}`;

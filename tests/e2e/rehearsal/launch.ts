@@ -48,12 +48,12 @@ async function setUp(): Promise<Stage> {
 
   const filled = readFileSync(join(home, "deploy/mainnet.toml"), "utf8")
     .replace(/^(\w+) = "FILL IN.*/gm, (_, name: string) => `${name} = "${address(name)}"`)
-    .replace(/^(\[bond\]\n.*\n)validators = .*/m, engine.validator ? `$1validators = ["${engine.validator}"]` : "");
+    .replace(/^(\[bond\]\n.*\n)validators = .*/m, engine.validator ? `$1min_validators = 1\nvalidators = ["${engine.validator}"]` : "");
   write(FILE, filled);
   return { engine, observer, proxy, address, settle: () => observer.blocks((faults.lag ?? 0) + 1) };
 }
 
-async function refuseMistakes({ observer, proxy, address }: Stage): Promise<void> {
+async function refuseMistakes({ engine, observer, proxy, address }: Stage): Promise<void> {
   async function refused(file: string, reason: RegExp): Promise<void> {
     const { status, stderr } = await run(MARSD, ["deploy", file, "--yes"]);
     assert.match(stderr, reason);
@@ -61,6 +61,11 @@ async function refuseMistakes({ observer, proxy, address }: Stage): Promise<void
   }
   await refused("deploy/mainnet.toml", /FILL IN.*accounts\.guardian/);
   await refused(write("deploy/hasty.toml", 'extends = "launch.toml"\ninit.governance.pace = "test"'), /pace = "test"/);
+  if (engine.validator) {
+    const without = (lines: RegExp): string => write("deploy/weak.toml", readFileSync(join(home, FILE), "utf8").replace(lines, ""));
+    await refused(without(/^min_validators.*/m), /lists 1, fewer than 10/);
+    await refused(without(/^\[bond\]\n(.+\n)+/m), /needs a \[bond\]/);
+  }
 
   const short = Buffer.from([0x0a, address("user").length, ...Buffer.from(address("user"))]).toString("base64");
   const response = async (): Promise<object> => ({ response: { code: 0, value: short, height: String(await observer.height()) } });

@@ -12,6 +12,9 @@ use super::file::{ContractSpec, Deployment};
 use crate::chain::{Chain, first_page, next_page};
 use crate::{Error, Result};
 
+/// Validators sign with the DAO's stake, so a few of them must not be able to rule the chain with it.
+pub(super) const MIN_VALIDATORS: usize = 10;
+
 /// Adds the bond's delegator to the file, to the DAO's contracts, and to those whose XMS does not circulate.
 pub(super) fn add_contract(file: &mut Deployment) -> Result<()> {
     let address = |name: &str| format!("${{{name}}}");
@@ -37,11 +40,16 @@ pub(super) fn add_contract(file: &mut Deployment) -> Result<()> {
     Ok(())
 }
 
-/// The operators of the active validators of a chain that stakes `denom`.
-pub(super) async fn bonded_validators(chain: &Chain, denom: &str) -> Result<Vec<String>> {
+/// The coin that the chain's validators stake.
+pub(super) async fn staking_denom(chain: &Chain) -> Result<String> {
     let response: staking::QueryParamsResponse =
         chain.query("/cosmos.staking.v1beta1.Query/Params", &staking::QueryParamsRequest {}).await?;
-    let staked = response.params.unwrap_or_default().bond_denom;
+    Ok(response.params.unwrap_or_default().bond_denom)
+}
+
+/// The operators of the active validators of a chain that stakes `denom`.
+pub(super) async fn bonded_validators(chain: &Chain, denom: &str) -> Result<Vec<String>> {
+    let staked = staking_denom(chain).await?;
     if staked != denom {
         return Err(refusal(&format!(
             "this chain stakes {staked}, not {denom}; remove [bond] from the file"

@@ -234,6 +234,8 @@ pub struct BondSpec {
     /// Operator addresses, which get equal shares. On networks for tests, the default is all bonded validators.
     #[serde(default)]
     pub validators: Vec<String>,
+    /// Accepts fewer validators than ten on a network with value.
+    pub min_validators: Option<usize>,
 }
 
 /// A deployment file: a [`Deployment`], and the settings that it has no field for.

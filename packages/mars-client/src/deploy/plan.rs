@@ -27,6 +27,8 @@ const MAX_UPLOAD_BYTES: usize = 450_000;
 #[derive(Debug)]
 pub struct Plan {
     pub(super) deployer: String,
+    /// The deployer's sequence when the plan was made.
+    pub(super) sequence: Option<u64>,
     pub(super) uploads: Vec<Upload>,
     pub(super) instances: Vec<NewInstance>,
     pub(super) setup: Vec<SetupStep>,

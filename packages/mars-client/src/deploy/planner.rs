@@ -36,7 +36,8 @@ pub(super) async fn plan(
     let deployer = accounts(&file.deployment.deployer)?;
     for _ in 0..ATTEMPTS {
         let before = sequence(chain, &deployer).await?;
-        let plan = Planner::new(file.clone(), chain, network, accounts, new_contracts).await?.plan().await;
+        let plan =
+            Planner::new(file.clone(), chain, network, accounts, new_contracts).await?.plan(before).await;
         if sequence(chain, &deployer).await? == before {
             return plan;
         }
@@ -44,6 +45,18 @@ pub(super) async fn plan(
     Err(Error::Config(format!(
         "the deployer {deployer} keeps sending transactions; is another deployment running?"
     )))
+}
+
+impl Plan {
+    /// Fails if the deployer has sent a transaction since the plan was made, which may have done some of its steps.
+    pub async fn require_current(&self, chain: &Chain) -> Result<()> {
+        if sequence(chain, &self.deployer).await? == self.sequence {
+            return Ok(());
+        }
+        Err(Error::Config(
+            "the deployer has sent another transaction since the plan was made; deploy again".into(),
+        ))
+    }
 }
 
 /// None for an account that does not exist, or whose type is unknown. The plan has better words for both.
@@ -131,7 +144,7 @@ impl<'a> Planner<'a> {
         })
     }
 
-    async fn plan(mut self) -> Result<Plan> {
+    async fn plan(mut self, sequence: Option<u64>) -> Result<Plan> {
         let tokens = self.tokens();
         let coins = self.coins(&tokens).await?;
         let reviewed = self.review().await?;
@@ -190,6 +203,7 @@ impl<'a> Planner<'a> {
             planner.plan(&self.file, &coins, &resolve).await?;
         let Self { deployer, codes, former, omitted, warnings, .. } = self;
         Ok(Plan {
+            sequence,
             deployer,
             uploads,
             instances,

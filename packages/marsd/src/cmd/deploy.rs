@@ -59,7 +59,8 @@ impl Deploy {
         if plan.is_empty() {
             network = record(context, &plan)?;
         } else {
-            let signer = self.signer(context, chain, &status.chain_id, &plan)?;
+            let signer = self.signer(context, chain.clone(), &status.chain_id, &plan)?;
+            plan.require_current(&chain).await?;
             let options = flags.options(context)?;
             let apply =
                 ApplyOptions { signer: &signer, options: &options, limit: self.flags.timeout, report };

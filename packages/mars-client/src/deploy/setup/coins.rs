@@ -6,10 +6,10 @@ use mars_types::token;
 
 use super::SetupPlanner;
 use crate::amount::Amount;
-use crate::deploy::bond;
 use crate::deploy::changes::Authority;
 use crate::deploy::coins::{Opening, TokenCoin};
 use crate::deploy::file::BondSpec;
+use crate::deploy::{bond, unless_unsupported};
 use crate::network::Asset;
 use crate::{Result, message};
 
@@ -40,8 +40,21 @@ impl SetupPlanner<'_> {
         Ok(())
     }
 
+    /// Refuses to open the chain's staking coin. Without a bond, a little of it could overrule the DAO.
+    async fn require_unstaked(&self, coins: &[TokenCoin]) -> Result<()> {
+        for TokenCoin { denom, .. } in coins.iter().filter(|coin| coin.opening.is_some()) {
+            if unless_unsupported(bond::staking_denom(self.chain).await)?.as_ref() == Some(denom) {
+                return Err(bond::refusal(&format!("this chain stakes {denom}, so the file needs a [bond]")));
+            }
+        }
+        Ok(())
+    }
+
     /// Funds and stakes the bond, once. After the hand-over its size and validators are for the DAO to decide.
     pub(super) async fn bond(&mut self, spec: Option<&BondSpec>, coins: &[TokenCoin]) -> Result<()> {
+        if spec.is_none() && !self.is_for_tests {
+            return self.require_unstaked(coins).await;
+        }
         let Some(spec) = spec.filter(|_| self.owners.owner_of(BOND) == Authority::Deployer) else {
             return Ok(());
         };
@@ -59,6 +72,13 @@ impl SetupPlanner<'_> {
         // Anyone can become a validator, so only a test may trust them all.
         let validators =
             if spec.validators.is_empty() && self.is_for_tests { &bonded } else { &spec.validators };
+
+        let (listed, minimum) = (validators.len(), spec.min_validators.unwrap_or(bond::MIN_VALIDATORS));
+        if listed < minimum && !self.is_for_tests {
+            return Err(bond::refusal(&format!(
+                "validators lists {listed}, fewer than {minimum}; so few could take the treasury with the DAO's stake"
+            )));
+        }
 
         let fund = token::ExecuteMsg::Transfer { recipient: self.address(BOND)?, amount: total.value };
         let fund = message::execute(self.deployer, &xms, &fund, vec![])?;

@@ -7,6 +7,7 @@ use mars_client::chain::Chain;
 use mars_client::deploy::is_for_tests;
 use mars_client::network::Network;
 use mars_client::proto::cosmos::auth::v1beta1::{BaseAccount, QueryAccountRequest, QueryAccountResponse};
+use mars_client::proto::cosmos::crypto::multisig::LegacyAminoPubKey;
 use mars_client::{Error, Kind, message};
 use mars_types::governance::{self, Pace, Params};
 use mars_types::{Contract, GuardianUnchecked};
@@ -18,8 +19,6 @@ use super::code::Deployed;
 use crate::context::names::{BRIDGE, DAO};
 use crate::figures::{span, utc};
 use crate::test_accounts;
-
-const MULTISIG_KEY: &str = "/cosmos.crypto.multisig.LegacyAminoPubKey";
 
 /// Contracts by what was found about them, so that the same finding is told once.
 #[derive(Default)]
@@ -133,9 +132,9 @@ impl Checkup {
                 fine.push(format!("{address} has had no power since {}", utc(sunset)));
                 continue;
             }
-            match weakness(chain, network, &address, deployer).await {
-                Ok(None) => fine.push(format!("{address} until {}", utc(sunset))),
-                Ok(Some(weakness)) => problems.push(format!("{address} {weakness}")),
+            match fitness(chain, network, &address, deployer).await {
+                Ok(Ok(kind)) => fine.push(format!("{address}, {kind}, until {}", utc(sunset))),
+                Ok(Err(weakness)) => problems.push(format!("{address} {weakness}")),
                 Err(error) => problems.push(error.to_string()),
             }
         }
@@ -158,24 +157,24 @@ fn stranger(ownership: &Ownership<String>, dao: &str) -> Option<String> {
     }
 }
 
-/// What makes an account unfit to be a guardian. The chain learns its key only from its first transaction.
-async fn weakness(
+/// What kind of account a guardian is, or what makes it unfit.
+async fn fitness(
     chain: &Chain,
     network: &Network,
     address: &str,
     deployer: &str,
-) -> Result<Option<&'static str>, Error> {
+) -> Result<Result<&'static str, &'static str>, Error> {
     if test_accounts::require_unpublished(network, address, address).is_err() {
-        return Ok(Some("is a published test account"));
+        return Ok(Err("is a published test account"));
     }
     if address == deployer {
-        return Ok(Some("is also the deployer"));
+        return Ok(Err("is also the deployer"));
     }
     let request = QueryAccountRequest { address: address.into() };
     let response: QueryAccountResponse =
         match chain.query("/cosmos.auth.v1beta1.Query/Account", &request).await {
             Err(error) if error.kind() == Kind::NotFound => {
-                return Ok(Some("cannot sign until it has received coins"));
+                return Ok(Err("cannot sign until it has received coins"));
             }
             response => response?,
         };
@@ -184,7 +183,12 @@ async fn weakness(
         .as_ref()
         .and_then(message::unpack::<BaseAccount>)
         .and_then(|account| account.pub_key);
-    Ok(key.is_some_and(|key| key.type_url != MULTISIG_KEY).then_some("is a single key, not a multisig"))
+    Ok(match key.as_ref().map(message::unpack::<LegacyAminoPubKey>) {
+        None => Ok("whose keys are unknown until it signs"),
+        Some(None) => Err("is a single key, not a multisig"),
+        Some(Some(multisig)) if multisig.threshold < 2 => Err("is a multisig for which one key can sign"),
+        Some(Some(_)) => Ok("a multisig"),
+    })
 }
 
 fn pace(pace: Pace, params: &Params) -> Result<String, String> {
