@@ -38,7 +38,7 @@ export function exit(network: Network): Exchange {
           return {
             pays: [{ asset: usdm, amount }],
             gets: paid,
-label: t("Exit {amount}", { amount: formatAmount({ asset: usdm, amount }) }),
+            label: t("Exit {amount}", { amount: formatAmount({ asset: usdm, amount }) }),
             facts: [{ name: t("Minimum received"), value: minimums.map(formatAmount).join(" + ") }],
             calls: (deadline) => [exitCall(network, amount, receipt, { tolerance, deadline })],
           };

@@ -3,13 +3,14 @@ import { t } from "../i18n";
 import { formatDollars, formatSignificant, UNKNOWN } from "../money/amount";
 import { dollarValue, type Prices } from "../money/dollars";
 import type { Holding } from "../portfolio/holdings";
-import { usePortfolio } from "../portfolio/use-portfolio";
+import { type Section, usePortfolio } from "../portfolio/use-portfolio";
 import { Answer } from "../ui/answer";
 import { Connect } from "../ui/connect";
 import { useAccount, useApp, useTitle } from "../ui/hooks";
 import { AssetMark } from "../ui/marks";
 import { Outbox } from "../ui/outbox";
 import { Recovery } from "../ui/recovery";
+import { Row } from "../ui/row";
 import { Unpriced } from "../ui/unpriced";
 import { usePrices } from "../ui/use-prices";
 
@@ -60,7 +61,10 @@ function Yours({ address }: { address: string }) {
         </div>
       </div>
       <div className="beside portfolio">
-        <div className="slip stack"><Attention holdings={all} complete={complete && prices !== undefined} />{prices && total !== undefined && <Breakdown sections={sections} prices={prices} />}</div>
+        <div className="slip stack">
+          <Attention holdings={all} complete={complete && prices !== undefined} />
+          {prices && total !== undefined && <Breakdown sections={sections} prices={prices} />}
+        </div>
         <div className="limits">
           {network.has("gateway") && <Outbox />}
           {complete && all.length === 0 && <p>{t("This account holds nothing yet.")}</p>}
@@ -99,12 +103,16 @@ function Yours({ address }: { address: string }) {
 
 /** The parts of the total. */
 const Breakdown = ({ sections, prices }: { sections: Section[]; prices: Prices }) => (
-<dl className="facts-list">
-{sections.map(({ name, holdings: { value = [] } }) => {
-const counted = value.flatMap(({ amounts }) => amounts).filter(({ asset }) => prices.has(asset.key));
-return counted.length > 0 && <Row key={name} name={name} value={formatDollars(dollarValue(counted, prices))} />;
-})}
-</dl>
+  <dl className="facts-list">
+    {sections.map(({ name, holdings: { value = [] } }) => {
+      const counted = value.flatMap(({ amounts }) => amounts).filter(({ asset }) => prices.has(asset.key));
+      return (
+        counted.length > 0 && (
+          <Row key={name} name={name} value={formatDollars(dollarValue(counted, prices))} />
+        )
+      );
+    })}
+  </dl>
 );
 
 function Attention({ holdings, complete }: { holdings: Holding[]; complete: boolean }) {
