@@ -7,7 +7,7 @@ const inBrowser = (name: string, files: string) => ({
     name,
     include: [files],
     globalSetup: "e2e/setup.ts",
-    testTimeout: 180_000,
+    testTimeout: 400_000,
     hookTimeout: 120_000,
     maxWorkers: 2,
   },

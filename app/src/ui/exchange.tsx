@@ -35,7 +35,7 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
   const account = useAccount();
   const step = useProgress(place);
   const [agreed, agree] = useState(false);
-  const it = useExchange(exchange, secondary, step !== undefined && step.stage !== "failed");
+  const it = useExchange(exchange, secondary, step?.stage === "waiting" || step?.stage === "done");
   const { outcome, problem, pay, get, had, stale } = it;
 
   const used = usedOfLimits(it, pay);
