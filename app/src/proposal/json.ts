@@ -1,6 +1,8 @@
 // JSON as a contract reads it. `JSON.parse` will not do: in a field that it ignores, a contract accepts much that
 // is not JSON, and elsewhere it refuses what the browser would round or drop.
 
+import { t } from "../i18n";
+
 /** A value that fits no type, so it can only stand in an ignored field. */
 export class Irregular {
   readonly source: string;
@@ -41,7 +43,7 @@ function stringOf(source: string): string | undefined {
 }
 
 function notJson(): never {
-  throw new Undecodable("It is not JSON.");
+  throw new Undecodable(t("It is not JSON."));
 }
 
 /** Parses bytes, one per character, as `atob` gives them. */
@@ -90,7 +92,7 @@ export function parseBytes(
   }
 
   function value(depth: number): unknown {
-    if (depth > MAX_DEPTH) throw new Undecodable("It is nested too deeply.");
+    if (depth > MAX_DEPTH) throw new Undecodable(t("It is nested too deeply."));
     if (take(/{/y)) return object(depth + 1);
     if (take(/\[/y)) return list(depth + 1);
     const string = take(STRING);
