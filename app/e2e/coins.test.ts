@@ -23,7 +23,7 @@ test("a phone with only USDM pays a shop from its QR code, swaps, and sends the 
   const shop = await stage().open("/mint?pay=100USDC");
   await press(shop, "Mint 100 USDM");
   await sees(shop, "You minted 100 USDM");
-  await chain.marsd("tx", "bank", "send", "minter", newcomer, "50000000uusdm", "--yes");
+  await chain.marsd("tx", "bank", "send", newcomer, "50000000uusdm", "--from", "minter", "--yes");
 
   await shop.goto(`${stage().url}/till`);
   await type(shop, "Name of a new shop", "Bakery");
