@@ -71,10 +71,10 @@ test("a delegator's vote decides a proposal in DAO DAO", async () => {
     { contractAddress: protocol.oracle, msg: { set_source: { asset, source: { fixed: { price: "1" } } } } },
     { contractAddress: treasury, msg: { register_asset: { asset, level: "de_fi", decimals: 6, cap: "1000" } } },
   );
-  // Gifts make sure that the treasury has the tokens, and that they are surplus.
-  await client.execute(founder, treasury, { fund_surplus: {} }, "auto", "", [{ denom: "uusdc", amount: "1000000000" }]);
-  await execute(token, { transfer: { recipient: delegator, amount: "600" } });
-  await execute(delegator, { give_back: {} });
+  // With this gift, the treasury is large enough to accept the tokens, and can do without them.
+  await client.execute(founder, treasury, { fund_surplus: {} }, "auto", "", [{ denom: "uusdc", amount: "110000000000" }]);
+  const mint = { mint: { min_out: "1", deadline: (await chain.now()) + 600 } };
+  await execute(token, { send: { contract: treasury, amount: "600", msg: encodeMessage(mint) } });
 
   await decide(
     "Stake VOTE",

@@ -1,6 +1,6 @@
 //! When assets may leave their home, and how they return.
 
-use cosmwasm_std::{Addr, Coin, CosmosMsg, Deps, DepsMut, Env, Response, StdResult, Uint128};
+use cosmwasm_std::{Addr, Coin, CosmosMsg, Deps, DepsMut, Empty, Env, Response, StdResult, Uint128};
 use cw_ownable::Ownership;
 use mars_control::{assert_nonzero, query, tokens};
 use mars_types::treasury::{AssetsResponse, Level, QueryMsg, Recovery};
@@ -65,7 +65,7 @@ pub fn treasury_takes_back(deps: Deps, env: &Env, config: &Config) -> Result<Inv
     ))
 }
 
-/// All of one asset that is in this contract.
+/// What can go home of one asset in this contract.
 pub struct Idle {
     /// For a coin of USDM or XMS, its token.
     asset: Asset,
@@ -86,9 +86,28 @@ impl Idle {
                     Some(deps.querier.query_balance(holder, denom)?).filter(|coin| !coin.amount.is_zero());
             }
         }
-        let amount = tokens::balance(deps.querier, holder, &asset)?.checked_add(amount_of(&coins))?;
+        let mut amount = tokens::balance(deps.querier, holder, &asset)?.checked_add(amount_of(&coins))?;
+        if config.belongs_to_treasury() && asset == config.asset {
+            amount = safe_to_take_back(deps, config, amount)?;
+        }
         Ok(Self { asset, amount, coins })
     }
+}
+
+/// What was unstaked always returns. Anyone may have sent the rest, and a flood of a failed asset would water down
+/// exits, so the rest waits until the treasury would also mint with it.
+fn safe_to_take_back(deps: Deps, config: &Config, balance: Uint128) -> Result<Uint128> {
+    #[derive(Deserialize)]
+    struct Simulation {
+        receipt: Option<Empty>,
+    }
+    let returning = Books::load(deps.storage)?.returning;
+    let amount = balance.saturating_sub(returning);
+    let mint =
+        QueryMsg::SimulateMint { asset: config.asset.clone().into(), amount, min_out: None, deadline: None };
+    let would_mint =
+        || matches!(query(deps.querier, &config.treasury, &mint), Ok(Simulation { receipt: Some(_) }));
+    Ok(if amount.is_zero() || would_mint() { balance } else { returning })
 }
 
 fn amount_of(coins: &Option<Coin>) -> Uint128 {

@@ -36,6 +36,16 @@ impl Stakes {
         self.0.iter().find(|(name, _)| name == validator).map_or(Uint128::zero(), |(_, amount)| *amount)
     }
 
+    /// `amount`, or the whole stake if that is less. Otherwise a validator could defeat every proposal to leave it by
+    /// taking a small slash during the vote.
+    fn up_to(&self, amount: Uint128, validator: &str) -> Result<Uint128> {
+        assert_nonzero(amount)?;
+        match self.with(validator) {
+            staked if staked.is_zero() => Err(ListError::not_found("stake", validator).into()),
+            staked => Ok(amount.min(staked)),
+        }
+    }
+
     /// `claim` has to reach all validators in one transaction.
     fn assert_room_for(&self, validator: &str) -> Result<()> {
         let others = self.0.iter().filter(|(name, _)| name != validator).count();
@@ -69,9 +79,9 @@ pub fn redelegate(deps: Deps, env: &Env, sender: &Addr, amount: Uint128, from: S
     assert_owner(deps.storage, sender)?;
     let config = CONFIG.load(deps.storage)?;
     assert_chain(&config.venue, "redelegate")?;
-    assert_nonzero(amount)?;
     let mut stakes = Stakes::query(deps, env, &config)?;
-    if subtract(stakes.with(&from).u128(), amount, "the stake")? == 0 {
+    let amount = stakes.up_to(amount, &from)?;
+    if amount == stakes.with(&from) {
         stakes.0.retain(|(validator, _)| *validator != from);
     }
     stakes.assert_room_for(&to)?;
@@ -96,11 +106,10 @@ pub fn unstake(
         assert_owner(deps.storage, sender)?;
     }
     let validator = staked_with(&config.venue, validator)?;
-    assert_nonzero(amount)?;
     let stakes = Stakes::query(deps.as_ref(), env, &config)?;
-    let staked = stakes.with(&validator);
+    let (amount, staked) = (stakes.up_to(amount, &validator)?, stakes.with(&validator));
     // Venues allow only a few unbondings at a time, which a stranger could use up with dust.
-    if subtract(staked.u128(), amount, "the stake")? > 0 && !cw_ownable::is_owner(deps.storage, sender)? {
+    if amount < staked && !cw_ownable::is_owner(deps.storage, sender)? {
         return Err(ContractError::PartialUnstake { amount, staked });
     }
     let unstake = match &config.venue {

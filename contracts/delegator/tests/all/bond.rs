@@ -104,7 +104,7 @@ fn it_stakes_only_the_staking_coin_with_a_bounded_number_of_validators() {
     let moved =
         |amount: u128| ExecuteMsg::Redelegate { amount: amount.into(), from: "1".into(), to: "new".into() };
     refused(mars.tell_delegator(&dao, &bond, &moved(1)), TooMany, 51, 50);
-    mars.tell_delegator(&dao, &bond, &moved(2)).unwrap();
+    mars.tell_delegator(&dao, &bond, &moved(3)).unwrap();
 
     let other = mars.deploy_delegator(Defi, &dao, VenueUnchecked::Chain {});
     mars.give(Minter, &other, Defi, 1);

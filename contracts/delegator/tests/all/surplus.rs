@@ -6,9 +6,9 @@ use mars_testing::Actor::{Attacker, Keeper, Minter, Owner};
 use mars_testing::Token::{self, Btc, Defi, Eth, Usdc};
 use mars_testing::{message, refused, Contract, Mars};
 use mars_types::delegator::{ChainVote, ExecuteMsg, InstantiateMsg, QueryMsg, VenueUnchecked};
-use mars_types::treasury::ExecuteMsg as Treasury;
+use mars_types::treasury::{ExecuteMsg as Treasury, SwitchUnchecked};
 use mars_types::RefusalCode::{
-    CoverageShort, InvalidInput, Recovery, Unauthorized, Undecided, WrongAmount, WrongVenue,
+    CoverageShort, InvalidInput, Recovery, TooSmall, Unauthorized, Undecided, WrongAmount, WrongVenue,
 };
 use mars_types::{InvariantsResponse, Refusal};
 use serde_json::{json, Value};
@@ -107,7 +107,7 @@ fn a_slash_leaves_the_backing_alone_and_the_treasury_books_what_arrives() {
     let before = mars.solvency();
     mars.slash(VALIDATOR, 10 * ONE);
     assert_eq!(mars.solvency(), before);
-    mars.tell_delegator(Owner, &delegator, &unstake(190 * ONE, Some(VALIDATOR))).unwrap();
+    mars.tell_delegator(Owner, &delegator, &unstake(SURPLUS, Some(VALIDATOR))).unwrap();
     mars.finish_unbonding(&delegator);
     mars.tell_delegator(Keeper, &delegator, &GIVE_BACK).unwrap();
     assert_eq!((mars.held(Defi), mars.balance(&mars.treasury, Defi)), (1_990 * ONE, 1_990 * ONE));
@@ -180,4 +180,28 @@ fn in_another_dao_it_votes_only_as_decided_and_proposes_through_the_module() {
     let proposed = tell(ExecuteMsg::Propose { title: "A".into(), description: "B".into(), messages: vec![] });
     let proposal = json!({"title": "A", "description": "B", "msgs": []});
     assert_eq!(body(proposed.unwrap()), json!({"propose": {"msg": {"propose": proposal}}}));
+}
+
+#[test]
+fn a_flood_of_the_staked_asset_passes_neither_cap_nor_pause() {
+    let (mut mars, delegator) = with_surplus(|mars| mars.deploy_validators("udefi"));
+    spend_and_stake(&mut mars, &delegator, Defi, SURPLUS, Some(VALIDATOR)).unwrap();
+    mars.tell_delegator(Owner, &delegator, &unstake(SURPLUS, Some(VALIDATOR))).unwrap();
+    mars.finish_unbonding(&delegator);
+    mars.give(Attacker, &delegator, Defi, 100 * ONE);
+    let (start, asset) = (mars.snapshot(), mars.unchecked(Defi));
+    for guard in [
+        Treasury::UpdateAsset { asset: asset.clone(), cap: Some(ONE.into()), listed: None },
+        Treasury::UpdateAsset { asset: asset.clone(), cap: None, listed: Some(false) },
+        Treasury::Pause { switch: SwitchUnchecked::Asset(asset) },
+        Treasury::DeclareRecovery {},
+    ] {
+        mars.tell_treasury(Owner, &guard).unwrap();
+        mars.tell_delegator(Attacker, &delegator, &GIVE_BACK).unwrap();
+        assert_eq!(mars.tell_delegator(Owner, &delegator, &GIVE_BACK).unwrap_err().code, TooSmall);
+        assert_eq!((mars.held(Defi), mars.holdings(&delegator).idle.u128()), (2_000 * ONE, 0), "{guard:?}");
+        mars.restore(&start);
+    }
+    mars.tell_delegator(Attacker, &delegator, &GIVE_BACK).unwrap();
+    assert_eq!(mars.held(Defi), 2_100 * ONE);
 }

@@ -35,7 +35,10 @@ pub fn prepare(mars: &mut Mars) {
         mars.pay_coins(&anyone, &anyone, &token, 2 * ONE).unwrap();
         mars.destroy_coins(&anyone, ONE, denom);
     }
-    // Every role has a coin and a token of class 4, to try `take_back` with.
+}
+
+/// Gives every role a coin and a token of class 4, to try `take_back` with.
+pub fn fund_roles(mars: &mut Mars) {
     let token = Asset::Cw20(mars.deploy_cw20(Owner, "VOTE", 6, 100 * ONE));
     mars.list_at_a_dollar(token.clone().into(), Level::DeFi);
     for role in Role::ALL {

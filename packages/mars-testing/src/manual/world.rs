@@ -245,6 +245,7 @@ pub fn prepared() -> Mars {
     launch::prepare(&mut mars);
     income::prepare(&mut mars);
     bridge::prepare(&mut mars);
+    appchain::fund_roles(&mut mars);
     // The second also stands for another DAO.
     let add = vec![mars.staking.to_string(), mars.deploy_holder(0).into_string()];
     mars.tell_treasury(Owner, &ExecuteMsg::UpdateNonCirculating { add, remove: vec![] }).unwrap();
