@@ -17,7 +17,7 @@ use crate::contract::{Code, Contract};
 use crate::deploy::Mars;
 use crate::prices::decimal;
 
-/// The `uusdc` of the other chain, received over [`HERE`].
+/// The `uusdc` of the other chain, received over `channel-1`.
 pub const IBC_USDC: &str = "ibc/65D0BEC6DAD96C7F5043D1E54E54B6BB5D5B3AEC3FF6CEBB75B9E059F3580EA3";
 /// The ends of the transfer channel.
 const HERE: &str = "channel-1";

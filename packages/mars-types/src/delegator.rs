@@ -55,12 +55,12 @@ pub enum ExecuteMsg {
     /// Owner: stakes assets that were transferred to this contract. Those of the treasury must be of class 3 or 4,
     /// and the rest of the treasury must cover all user-owned USDM.
     Stake { amount: Uint128, validator: Option<String> },
-    /// Owner: moves stake to another validator.
+    /// Owner: moves up to `amount` of stake to another validator.
     Redelegate { amount: Uint128, from: String, to: String },
     /// Owner, and in recovery anyone unless this is the bond: starts unbonding. Others than the owner must unstake
     /// all that is staked with the validator or contract.
     Unstake { amount: Uint128, validator: Option<String> },
-    /// Owner: decides how to vote on a proposal of the venue.
+    /// Owner: decides how to vote on a proposal. Name only an existing one: anyone can take the next number.
     Decide { proposal: u64, option: ChainVote },
     /// Anyone, any number of times: casts the decision. Without one, the bond votes no.
     Vote { proposal: u64 },
@@ -77,7 +77,7 @@ pub enum ExecuteMsg {
     },
     /// Anyone: collects the rewards from validators, or what has finished unbonding in the other DAO.
     Claim {},
-    /// Anyone: sends home all of an asset that is in this contract. Coins of USDM and XMS arrive as tokens.
+    /// Anyone: sends home as much of an idle asset as home accepts. Coins of USDM and XMS arrive as tokens.
     GiveBack {
         /// Default: the staked asset. Besides that, the treasury takes only listed stablecoins.
         asset: Option<AssetUnchecked>,

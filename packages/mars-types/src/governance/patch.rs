@@ -5,7 +5,7 @@ use std::fmt;
 
 use cosmwasm_schema::schemars::JsonSchema;
 use cosmwasm_schema::schemars::r#gen::SchemaGenerator;
-use cosmwasm_schema::schemars::schema::Schema;
+use cosmwasm_schema::schemars::schema::{Schema, SchemaObject};
 use serde::de::{Error, MapAccess, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
 
@@ -87,15 +87,14 @@ impl<'de> Visitor<'de> for ParamVisitor {
 
 /// Any JSON: the shape depends on the contract whose parameters these are.
 impl JsonSchema for ParamValue {
-    fn is_referenceable() -> bool {
-        false
-    }
-
     fn schema_name() -> String {
         "ParamValue".into()
     }
 
     fn json_schema(_: &mut SchemaGenerator) -> Schema {
-        Schema::Bool(true)
+        // ts-codegen cannot read the schema `true`.
+        let mut schema = SchemaObject::default();
+        schema.metadata().description = Some("Any JSON value.".into());
+        schema.into()
     }
 }
