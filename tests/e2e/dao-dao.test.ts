@@ -98,6 +98,7 @@ test("a delegator's vote decides a proposal in DAO DAO", async () => {
   assert.deepEqual(await tally(), { status: "passed", yes: "600", no: "400", abstain: "0" });
 
   await decide("Leave", ofDelegator({ unstake: { amount: "600" } }));
+  await chain.eventually("unbonding", 90, async () => (await query(delegator, { holdings: {} })).claimable === "600");
   await execute(delegator, { claim: {} });
   await execute(delegator, { give_back: {} });
   assert.equal(await protocol.held(asset), 600n);
