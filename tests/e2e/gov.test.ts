@@ -193,6 +193,17 @@ describe("the MarsDAO", () => {
     assert.equal((await proposal(id)).status, "vetoed");
   });
 
+  test("describes a proposal for a contract that does not tell its parameters", async () => {
+    // A token refuses the query for them.
+    const mars = { ...chain.network.mars, contracts: { ...chain.contracts, staking: chain.contracts.usdm } };
+    const network = join(folder, "network.json");
+    writeFileSync(network, JSON.stringify({ ...chain.network, mars }));
+    const patch = 'patch_params = { contract = "staking", params = { unbonding = 691200 } }';
+    const path = file(`title = "A repair"\ndescription = "Why"\n[[messages]]\n${patch}\n`);
+    const flags = ["--allow-failing", "--dry-run", "--gas", "1000000", "--from", "voter", "--network", network];
+    assert.match(await output("tx", "gov", "propose", path, ...flags), /patch_params of staking: unbonding 8 days/);
+  });
+
   test("says when unstaked XMS can be withdrawn", async () => {
     await output("tx", "staking", "stake", "1500XMS", "--from", "staker");
     const unstaked = await output("tx", "staking", "unstake", "1500XMS", "--from", "staker");

@@ -6,7 +6,7 @@ use mars_types::delegator::{ChainVote, DecisionResponse, DecisionsResponse, NAME
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use crate::chain::{Chain, first_page, next_page};
+use crate::chain::Chain;
 use crate::list::PAGE;
 use crate::network::Network;
 use crate::{Kind, Result};
@@ -71,11 +71,12 @@ pub async fn ballots(chain: &Chain, delegator: &str, venue: &Venue) -> Result<Ve
     let mut ballots = Vec::new();
     match venue {
         Venue::Chain {} => {
-            for proposal in voting(chain).await? {
+            for gov::Proposal { id: proposal, .. } in chain.open_proposals().await? {
                 let DecisionResponse { option, .. } =
                     chain.smart(delegator, &QueryMsg::Decision { proposal }).await?;
                 // Only the chain knows: it erases all votes when an expedited proposal becomes a regular one.
-                let counted = option.is_some() && option == chain_vote(chain, proposal, delegator).await?;
+                let counted =
+                    option.is_some() && option.map(as_in_gov) == chain.vote(proposal, delegator).await?;
                 ballots.push(Ballot { proposal, option, counted });
             }
         }
@@ -84,8 +85,11 @@ pub async fn ballots(chain: &Chain, delegator: &str, venue: &Venue) -> Result<Ve
             let DecisionsResponse { decisions } = chain.smart(delegator, &newest).await?;
             for DecisionResponse { proposal, option, cast, .. } in decisions {
                 let query = json!({"proposal": {"proposal_id": proposal}});
-                let found: Value =
-                    existing(chain.smart(proposals.as_str(), &query).await)?.unwrap_or_default();
+                let found: Value = match chain.smart(proposals.as_str(), &query).await {
+                    // The owner can decide on a proposal that does not exist.
+                    Err(error) if matches!(error.kind(), Kind::NotFound | Kind::Rejected) => continue,
+                    found => found?,
+                };
                 if found.pointer("/proposal/status").is_some_and(|status| status == "open") {
                     ballots.push(Ballot { proposal, option, counted: cast });
                 }
@@ -95,37 +99,12 @@ pub async fn ballots(chain: &Chain, delegator: &str, venue: &Venue) -> Result<Ve
     Ok(ballots)
 }
 
-async fn voting(chain: &Chain) -> Result<Vec<u64>> {
-    let (mut proposals, mut pagination) = (Vec::new(), first_page());
-    while pagination.is_some() {
-        let proposal_status = gov::ProposalStatus::VotingPeriod.into();
-        let request = gov::QueryProposalsRequest { proposal_status, pagination, ..Default::default() };
-        let page: gov::QueryProposalsResponse =
-            chain.query("/cosmos.gov.v1.Query/Proposals", &request).await?;
-        proposals.extend(page.proposals.iter().map(|proposal| proposal.id));
-        pagination = next_page(page.pagination);
-    }
-    Ok(proposals)
-}
-
-async fn chain_vote(chain: &Chain, proposal_id: u64, voter: &str) -> Result<Option<ChainVote>> {
-    let request = gov::QueryVoteRequest { proposal_id, voter: voter.into() };
-    let response: Option<gov::QueryVoteResponse> =
-        existing(chain.query("/cosmos.gov.v1.Query/Vote", &request).await)?;
-    Ok(response.and_then(|response| match response.vote?.options.first()?.option() {
-        gov::VoteOption::Yes => Some(ChainVote::Yes),
-        gov::VoteOption::No => Some(ChainVote::No),
-        gov::VoteOption::Abstain => Some(ChainVote::Abstain),
-        gov::VoteOption::NoWithVeto => Some(ChainVote::NoWithVeto),
-        gov::VoteOption::Unspecified => None,
-    }))
-}
-
-/// Both venues refuse a query for what does not exist.
-fn existing<T>(response: Result<T>) -> Result<Option<T>> {
-    match response {
-        Err(error) if matches!(error.kind(), Kind::NotFound | Kind::Rejected) => Ok(None),
-        response => response.map(Some),
+fn as_in_gov(option: ChainVote) -> gov::VoteOption {
+    match option {
+        ChainVote::Yes => gov::VoteOption::Yes,
+        ChainVote::No => gov::VoteOption::No,
+        ChainVote::Abstain => gov::VoteOption::Abstain,
+        ChainVote::NoWithVeto => gov::VoteOption::NoWithVeto,
     }
 }
 

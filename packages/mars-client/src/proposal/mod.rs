@@ -7,7 +7,7 @@ use std::path::Path;
 
 use cosmwasm_std::{BankMsg, Binary, CosmosMsg, WasmMsg, to_json_binary};
 use cw20::Cw20ExecuteMsg;
-use mars_types::{governance, treasury};
+use mars_types::{AssetUnchecked, governance, treasury};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -181,7 +181,12 @@ fn coins(text: &str, assets: &[Asset]) -> Result<Vec<cosmwasm_std::Coin>> {
         None => Ok(cosmwasm_std::Coin { denom: amount.asset.base, amount: amount.value }),
         Some(_) => Err(Error::Usage(format!("{amount} is a token, not a coin"))),
     };
-    Amount::parse_list(text, assets)?.into_iter().map(coin).collect()
+    // The coin of USDM or XMS has no entry of its own, so it is named by its id.
+    let ids =
+        text.split(',').filter_map(|part| Some(AssetUnchecked::native(part.trim().split_once("native:")?.1)));
+    let unlisted = ids.filter(|id| assets.iter().all(|asset| AssetUnchecked::from(asset) != *id));
+    let assets: Vec<Asset> = assets.iter().cloned().chain(unlisted.map(|id| Asset::unnamed(&id))).collect();
+    Amount::parse_list(text, &assets)?.into_iter().map(coin).collect()
 }
 
 macro_rules! templates {
@@ -355,6 +360,13 @@ mod tests {
         assert_eq!(messages(text).unwrap(), [sent]);
         let with = text.replace("'5USDC'", "'5USDC', msg = { x = 1 }");
         assert!(messages(&with).is_err());
+    }
+
+    #[test]
+    fn the_coin_of_a_token_is_attached_by_its_id() {
+        let attached = coins("5native:uxms, 7native:uusdc", &assets()).unwrap();
+        assert_eq!(attached, [cosmwasm_std::coin(5, "uxms"), cosmwasm_std::coin(7, "uusdc")]);
+        assert!(coins("5XMS", &assets()).is_err());
     }
 
     #[test]

@@ -90,13 +90,13 @@ pub async fn permissions(context: &Context, chain: &Chain) -> Finding {
 }
 
 pub async fn proposals(context: &Context, chain: &Chain) -> Finding {
-    let (modules, mut problems) = (Modules(chain), Vec::new());
-    let open = modules.open_proposals().await?;
+    let mut problems = Vec::new();
+    let open = chain.open_proposals().await?;
     for id in open.iter().map(|proposal| proposal.id) {
         let decision: DecisionResponse =
             ask(context, chain, BOND, &QueryMsg::Decision { proposal: id }).await?;
         let remedy = format!("run marsd tx delegator vote {BOND} {id}");
-        match modules.vote(id, &context.network()?.contract(BOND)?.address).await? {
+        match chain.vote(id, &context.network()?.contract(BOND)?.address).await? {
             None => problems.push(format!("validators vote with the bond on proposal {id}: {remedy}")),
             cast if cast != decision.option.map(vote_option) => {
                 problems
@@ -123,7 +123,7 @@ fn vote_option(vote: ChainVote) -> VoteOption {
 
 pub async fn upgrades(chain: &Chain) -> Finding {
     let (modules, mut problems) = (Modules(chain), Vec::new());
-    for proposal in modules.open_proposals().await? {
+    for proposal in chain.open_proposals().await? {
         if has_fatal_plan(proposal.messages) {
             problems.push(format!(
                 "proposal {} would halt the chain: its plan is named {FATAL_PLAN}",

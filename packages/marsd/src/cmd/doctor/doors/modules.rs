@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
-use mars_client::{Error, Kind, Result};
+use mars_client::{Error, Result};
 use mars_codec::proto::cosmos::authz::v1beta1 as authz;
 use mars_codec::proto::cosmos::bank::v1beta1 as bank;
 use mars_codec::proto::cosmos::base::query::v1beta1::{PageRequest, PageResponse};
@@ -120,26 +120,6 @@ impl Modules<'_> {
         let split = |page: staking::QueryValidatorsResponse| (page.validators, page.pagination);
         let validators = self.all("/cosmos.staking.v1beta1.Query/Validators", request, split).await?;
         validators.into_iter().map(|one| Ok((one.operator_address, number(&one.tokens)?))).collect()
-    }
-
-    pub async fn open_proposals(&self) -> Result<Vec<gov::Proposal>> {
-        let request = |page| gov::QueryProposalsRequest {
-            proposal_status: gov::ProposalStatus::VotingPeriod.into(),
-            pagination: Some(page),
-            ..Default::default()
-        };
-        let split = |page: gov::QueryProposalsResponse| (page.proposals, page.pagination);
-        self.all("/cosmos.gov.v1.Query/Proposals", request, split).await
-    }
-
-    pub async fn vote(&self, proposal_id: u64, voter: &str) -> Result<Option<gov::VoteOption>> {
-        let request = gov::QueryVoteRequest { proposal_id, voter: voter.into() };
-        match self.0.query::<_, First<gov::Vote>>("/cosmos.gov.v1.Query/Vote", &request).await {
-            Ok(vote) => Ok(vote.field.options.first().map(gov::WeightedVoteOption::option)),
-            // The SDK reports a missing vote as an invalid argument.
-            Err(error) if matches!(error.kind(), Kind::NotFound | Kind::Rejected) => Ok(None),
-            Err(error) => Err(error),
-        }
     }
 
     pub async fn upgrade_plan(&self) -> Result<Option<upgrade::Plan>> {
