@@ -7,7 +7,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 
-import { SigningCosmWasmClient, toBinary } from "@cosmjs/cosmwasm-stargate";
+import { SigningCosmWasmClient, toBinary } from "@cosmjs/cosmwasm";
 import { toBech32 } from "@cosmjs/encoding";
 import { coins, DirectSecp256k1Wallet } from "@cosmjs/proto-signing";
 import { GasPrice } from "@cosmjs/stargate";
