@@ -1,19 +1,40 @@
 //! The chain's own governance, in which validators and those who stake with them vote.
 
+use cosmrs::Any;
+use cosmrs::proto::cosmos::base::query::v1beta1::PageResponse;
 use cosmrs::proto::cosmos::gov::v1 as gov;
+use prost::Message;
 
 use crate::chain::{Chain, first_page, next_page};
 use crate::{Kind, Result};
 
+/// A proposal without its texts. The chain stores texts that are not UTF-8, and one of them would make the whole
+/// list unreadable.
+#[derive(Clone, PartialEq, Message)]
+#[non_exhaustive]
+pub struct Proposal {
+    #[prost(uint64, tag = "1")]
+    pub id: u64,
+    #[prost(message, repeated, tag = "2")]
+    pub messages: Vec<Any>,
+}
+
+#[derive(Clone, PartialEq, Message)]
+struct Page {
+    #[prost(message, repeated, tag = "1")]
+    proposals: Vec<Proposal>,
+    #[prost(message, optional, tag = "2")]
+    pagination: Option<PageResponse>,
+}
+
 impl Chain {
     /// Queries the proposals that are being voted on.
-    pub async fn open_proposals(&self) -> Result<Vec<gov::Proposal>> {
+    pub async fn open_proposals(&self) -> Result<Vec<Proposal>> {
         let (mut proposals, mut pagination) = (Vec::new(), first_page());
         while pagination.is_some() {
             let proposal_status = gov::ProposalStatus::VotingPeriod.into();
             let request = gov::QueryProposalsRequest { proposal_status, pagination, ..Default::default() };
-            let page: gov::QueryProposalsResponse =
-                self.query("/cosmos.gov.v1.Query/Proposals", &request).await?;
+            let page: Page = self.query("/cosmos.gov.v1.Query/Proposals", &request).await?;
             proposals.extend(page.proposals);
             pagination = next_page(page.pagination);
         }
@@ -31,5 +52,19 @@ impl Chain {
             Err(error) if matches!(error.kind(), Kind::NotFound | Kind::Rejected) => Ok(None),
             Err(error) => Err(error),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_title_that_is_not_utf8_hides_no_proposal() {
+        let proposals = vec![gov::Proposal { id: 7, title: "x".into(), ..Default::default() }];
+        let mut bytes = gov::QueryProposalsResponse { proposals, pagination: None }.encode_to_vec();
+        *bytes.last_mut().unwrap() = 0xff;
+        assert!(gov::QueryProposalsResponse::decode(bytes.as_slice()).is_err());
+        assert_eq!(Page::decode(bytes.as_slice()).unwrap().proposals[0].id, 7);
     }
 }

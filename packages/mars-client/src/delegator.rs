@@ -7,6 +7,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::chain::Chain;
+use crate::chain_gov::Proposal;
 use crate::list::PAGE;
 use crate::network::Network;
 use crate::{Kind, Result};
@@ -33,13 +34,21 @@ pub struct Ballot {
     pub counted: bool,
 }
 
+/// The delegators of the network file.
+pub fn listed(network: &Network) -> Vec<Delegator> {
+    let listed = network
+        .mars
+        .contracts
+        .iter()
+        .filter(|(name, _)| Contract::from_key(name) == Some(Contract::Delegator));
+    listed
+        .map(|(name, contract)| Delegator { name: name.clone(), address: contract.address.clone() })
+        .collect()
+}
+
 /// The delegators of the network file, followed by those that the MarsDAO has created since.
 pub async fn all(chain: &Chain, network: &Network) -> Result<Vec<Delegator>> {
-    let contracts = &network.mars.contracts;
-    let listed = contracts.iter().filter(|(name, _)| Contract::from_key(name) == Some(Contract::Delegator));
-    let mut all: Vec<Delegator> = listed
-        .map(|(name, contract)| Delegator { name: name.clone(), address: contract.address.clone() })
-        .collect();
+    let (contracts, mut all) = (&network.mars.contracts, listed(network));
     let Some(dao) = contracts.get(Contract::Governance.info().key) else { return Ok(all) };
     for address in chain.contracts_by_creator(&dao.address).await? {
         if contracts.values().any(|known| known.address == address) {
@@ -71,7 +80,7 @@ pub async fn ballots(chain: &Chain, delegator: &str, venue: &Venue) -> Result<Ve
     let mut ballots = Vec::new();
     match venue {
         Venue::Chain {} => {
-            for gov::Proposal { id: proposal, .. } in chain.open_proposals().await? {
+            for Proposal { id: proposal, .. } in chain.open_proposals().await? {
                 let DecisionResponse { option, .. } =
                     chain.smart(delegator, &QueryMsg::Decision { proposal }).await?;
                 // Only the chain knows: it erases all votes when an expedited proposal becomes a regular one.

@@ -8,7 +8,7 @@ pub mod amount;
 pub mod atomic_file;
 pub mod authz;
 pub mod chain;
-mod chain_gov;
+pub mod chain_gov;
 pub mod coins;
 pub mod decimal;
 pub mod decode;

@@ -21,6 +21,7 @@ use cosmwasm_std::{Addr, Decimal, Uint128, to_json_binary};
 use cw20::Cw20ExecuteMsg;
 use mars_client::chain::Chain;
 use mars_client::coins::{Coins, Lookup};
+use mars_client::delegator::{self, Delegator};
 use mars_client::network::{self, Network};
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::{Any, Error, Result, message};
@@ -328,6 +329,21 @@ fn combine(parts: impl IntoIterator<Item = Result<Vec<Call>>>) -> Result<Vec<Cal
         }
     }
     failed.filter(|_| calls.is_empty()).map_or(Ok(calls), Err)
+}
+
+/// Joins the calls for all delegators. If the search for new ones fails, those of the network file are still served.
+async fn for_each_delegator(
+    view: View<'_>,
+    due: impl AsyncFn(&Delegator) -> Result<Vec<Call>>,
+) -> Result<Vec<Call>> {
+    let (delegators, mut parts) = match delegator::all(view.chain, view.network).await {
+        Ok(all) => (all, vec![]),
+        Err(error) => (delegator::listed(view.network), vec![Err(error)]),
+    };
+    for delegator in &delegators {
+        parts.push(due(delegator).await);
+    }
+    combine(parts)
 }
 
 /// Whether a reward is worth twice its fee, which is in whole coins of this price.

@@ -28,7 +28,7 @@ impl Turns {
             // The price is off its peg for as long as the keeper waits.
             Job::Peg => 0,
             // The next round may look into other outboxes.
-            Job::Refund => 0,
+            Job::Refund => return true,
             _ => spread(job, address, Epoch::at(since)),
         };
         now >= since.saturating_add(wait).saturating_add(delay)

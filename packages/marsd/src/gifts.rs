@@ -45,6 +45,18 @@ impl Gift {
         self.check(passive_contract(context, &address)).map(|()| address)
     }
 
+    /// Resolves an account that will receive USDM or XMS as coins, which no contract of the protocol counts.
+    pub fn coin_holder(self, context: &Context, account: &str) -> Result<String, Failure> {
+        let address = self.holder(context, account)?;
+        if context.name(&address) == DAO && !self.gift {
+            return Err(Failure::Guarded {
+                message: "the MarsDAO would need a proposal to turn these coins back into tokens".into(),
+                hint: "marsd tx token send gives it tokens; to go on anyway, add --gift".into(),
+            });
+        }
+        Ok(address)
+    }
+
     fn check(self, contract: Option<String>) -> Result<(), Failure> {
         match contract {
             Some(contract) if !self.gift => Err(Failure::Guarded {

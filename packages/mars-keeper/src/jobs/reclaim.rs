@@ -3,22 +3,18 @@
 use cosmwasm_std::Uint128;
 use mars_client::Result;
 use mars_client::coins::Coins;
-use mars_client::delegator::{self, Delegator};
+use mars_client::delegator::Delegator;
 use mars_types::delegator::{ConfigResponse, ExecuteMsg, HoldingsResponse, QueryMsg};
 use mars_types::treasury::{self, AssetsResponse, Level};
 use mars_types::{Asset, AssetUnchecked};
 
-use super::{Call, View, asset_of, combine};
+use super::{Call, View, asset_of, for_each_delegator};
 
 /// Minimum rewards to move, in whole tokens.
 const MIN_REWARD: u128 = 10;
 
 pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
-    let mut parts = vec![];
-    for delegator in delegator::all(view.chain, view.network).await? {
-        parts.push(of(view, &delegator).await);
-    }
-    combine(parts)
+    for_each_delegator(view, async |delegator| of(view, delegator).await).await
 }
 
 async fn of(view: View<'_>, Delegator { name, address, .. }: &Delegator) -> Result<Vec<Call>> {

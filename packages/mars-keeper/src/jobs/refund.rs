@@ -11,6 +11,8 @@ use super::{Call, View};
 const CONTRACT: &str = "gateway";
 /// Outboxes that one round looks into. Anyone can create more, and they must not hold up the other jobs.
 const SAMPLE: u8 = 30;
+/// Refunds in one round. Each takes a block.
+const MAX_CALLS: usize = 3;
 /// Minimum refund in base units, which is a dime of a stablecoin.
 const MIN_REFUND: u128 = 100_000;
 
@@ -28,6 +30,7 @@ pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
             }
         }
     }
+    calls.truncate(MAX_CALLS);
     Ok(calls)
 }
 

@@ -4,14 +4,10 @@ use mars_client::Result;
 use mars_client::delegator::{self, Ballot, Delegator};
 use mars_types::delegator::{ConfigResponse, ExecuteMsg, QueryMsg};
 
-use super::{Call, View, combine};
+use super::{Call, View, for_each_delegator};
 
 pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
-    let mut parts = vec![];
-    for delegator in delegator::all(view.chain, view.network).await? {
-        parts.push(missing(view, &delegator).await);
-    }
-    combine(parts)
+    for_each_delegator(view, async |delegator| missing(view, delegator).await).await
 }
 
 async fn missing(view: View<'_>, Delegator { name, address, .. }: &Delegator) -> Result<Vec<Call>> {

@@ -166,7 +166,7 @@ pub async fn submit(context: &Context, chain: Chain, args: &TxArgs, draft: Draft
     let fee_granter = flags.fee_granter(context)?;
     let chain_id = flags.chain_id(context, &chain).await?;
     let (key, estimator) = (args.key(context)?, args.estimator(context, &chain, &chain_id)?);
-    let Plan { messages, options } =
+    let Plan { messages, mut options } =
         flags.plan(context, &chain, &estimator, args.granter(context)?.as_ref(), draft.messages).await?;
     if flags.generate_only {
         return generate(context, &unsigned(&estimator, &messages, &options).await?, draft.expected).await;
@@ -188,6 +188,10 @@ pub async fn submit(context: &Context, chain: Chain, args: &TxArgs, draft: Draft
         }
         context.say_before_asking(preview.text());
         context.confirm("Sign and send?", false)?;
+        // The answer may have taken longer than a deadline allows.
+        estimator.estimate(&messages, &options).await?;
+        // What is signed is the fee that was confirmed.
+        options.gas = Gas::Exactly(estimate.gas_limit);
     }
     let report = |progress| report_progress(context, progress);
     let Some(key) = key else {

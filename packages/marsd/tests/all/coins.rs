@@ -57,3 +57,10 @@ fn mistakes_are_named() {
         assert!(error["message"].as_str().unwrap().contains(named), "{line}: {error}");
     }
 }
+
+#[test]
+fn the_dao_gets_coins_only_on_request() {
+    let home = home(true);
+    home.exits(6, &offline("tx token to-coins 5USDM --recipient governance"));
+    home.exits(0, &offline("tx token to-coins 5USDM --recipient governance --gift"));
+}

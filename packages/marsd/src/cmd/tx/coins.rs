@@ -23,7 +23,7 @@ impl Coins {
                     true => (context.asset(&amount)?, None),
                     false => context.amount(&amount).map(|amount| (amount.asset, Some(amount.value)))?,
                 };
-                let recipient = recipient.map(|account| gift.holder(context, &account)).transpose()?;
+                let recipient = recipient.map(|account| gift.coin_holder(context, &account)).transpose()?;
                 let (token, msg) = (pair(context, &asset)?.token, ExecuteMsg::ToCoins { amount, recipient });
                 call(context, &tx, token, &msg, vec![], Box::new(show_moved::<events::ToCoins>)).await
             }
