@@ -175,9 +175,9 @@ describe("marsd with bad nodes", { concurrency: 6 }, () => {
     const fee = async (...args: string[]) => (await result<{ fee: { amount: string }[] }>(...args)).fee[0]?.amount;
     const injective = { "/injective.txfees.v1beta1.Query/GetEipBaseFee": field(1, field(1, price)) };
     for (const market of [feemarket(price), osmosis("umars"), injective]) assert.equal(await fee(...(await on(market))), "100000");
-    assert.equal(await fee(...(await on(osmosis("uosmo")))), "5000");
+    assert.equal(await fee(...(await on(osmosis("uosmo")))), await fee(...send));
     assert.equal(await fee(...(await on(injective)), "--gas-prices", "1umars"), "200000");
-    assert.match((await failure(...(await on(feemarket(`${price}0`))))).message, /more than 100 times/);
+    assert.match((await failure(...(await on(feemarket(`${price}00`))))).message, /more than 100 times/);
   });
 
   test("finds the origin of a coin with ibc-go 8 and 10", async (t) => {

@@ -35,6 +35,8 @@ pub use crate::response::{Attribute, BlockResponse, BlockResults, Event};
 use crate::transport::{Call, Transport, Verdict};
 use crate::{Error, Result, http};
 
+/// A small query that every chain has. Like all, it names the height of its state.
+const AUTH_PARAMS: &str = "/cosmos.auth.v1beta1.Query/Params";
 const SIMULATE: &str = "/cosmos.tx.v1beta1.Service/Simulate";
 /// A simulation can take long if the transaction stores code.
 const SIMULATION_BUDGET: Duration = Duration::from_secs(130);
@@ -156,7 +158,7 @@ impl Chain {
 
     /// The latest block whose state can be queried. The status can name one that is stored, but not executed yet.
     async fn executed_height(&self) -> Result<u64> {
-        match self.abci_query("/app/version", &[], None).await?.height {
+        match self.abci_query(AUTH_PARAMS, &[], None).await?.height {
             0 => Ok(self.call::<AbciInfo>("abci_info", json!({})).await?.response.last_block_height),
             height => Ok(height),
         }
@@ -214,6 +216,10 @@ impl Chain {
         path: &str,
         request: &Req,
     ) -> Result<Result<Res, Refused>> {
+        if self.height.is_none() && self.shared.transport.height() == 0 {
+            // Without a height to compare with, a load balancer's lagging node would go unnoticed.
+            self.abci_query(AUTH_PARAMS, &[], None).await?;
+        }
         let data = request.encode_to_vec();
         let start = Instant::now();
         let answer = loop {

@@ -11,6 +11,8 @@ use crate::{Error, Result, tx};
 
 /// How far back a transaction is looked for without an index.
 const RECENT_BLOCKS: u64 = 500;
+/// How often the height is asked for before that, because one address can stand for several nodes.
+const HEIGHT_SAMPLES: usize = 4;
 
 impl Chain {
     /// Queries a transaction. None if it is not in a block.
@@ -22,7 +24,10 @@ impl Chain {
             Err(Error::Protocol { reason, .. }) => reason,
             found => return found,
         };
-        let latest = self.executed_height().await?;
+        let mut latest = 0;
+        for _ in 0..HEIGHT_SAMPLES {
+            latest = latest.max(self.executed_height().await?);
+        }
         match self.in_recent_blocks(txhash, latest).await? {
             Ok(found) => Ok(Some(found)),
             Err(read) if read == latest => Ok(None),
