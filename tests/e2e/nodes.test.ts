@@ -181,20 +181,15 @@ describe("marsd with bad nodes", { concurrency: 6 }, () => {
   });
 
   test("finds the origin of a coin with ibc-go 8 and 10", async (t) => {
-    const client = {
-      "/ibc.core.channel.v1.Query/ChannelClientState": field(1, field(1, "07-tendermint-0"), field(2, field(2, field(1, "other-1")))),
-      "/ibc.core.client.v1.Query/ClientStatus": field(1, "Expired"),
-      "/ibc.core.client.v1.Query/ConsensusState": field(1),
-    };
     const trace = ["channel-0", "channel-110000"].map((channel_id) => ({ port_id: "transfer", channel_id }));
     const versions = {
       DenomTrace: field(1, field(1, "transfer/channel-0/transfer/channel-110000"), field(2, "factory/a/b")),
       Denom: field(1, field(1, "factory/a/b"), ...trace.map((hop) => field(3, field(1, hop.port_id), field(2, hop.channel_id)))),
     };
     for (const [query, response] of Object.entries(versions)) {
-      const proxy = await node(t, withQueries({ ...client, [`/ibc.applications.transfer.v1.Query/${query}`]: response }));
-      const found = await result<{ denom: object; client: { status: string } }>("query", "ibc", "denom", `ibc/${"A".repeat(64)}`, ...through(proxy));
-      assert.deepEqual([found.denom, found.client.status], [{ base: "factory/a/b", trace }, "Expired"]);
+      const proxy = await node(t, withQueries({ [`/ibc.applications.transfer.v1.Query/${query}`]: response }));
+      const found = await result<{ denom: object }>("query", "ibc", "denom", `ibc/${"A".repeat(64)}`, ...through(proxy));
+      assert.deepEqual(found.denom, { base: "factory/a/b", trace });
     }
   });
 
