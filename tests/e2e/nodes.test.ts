@@ -15,7 +15,7 @@ import { exit, failure, home, output, result } from "./marsd.ts";
 import { type Call, type Faults, PUBLIC_NODE, type UnreliableNode, unreliableNode } from "./unreliable.ts";
 
 const FUNDS = 1_000_000;
-const PAYERS = 12;
+const PAYERS = 13;
 const payers: string[] = [];
 
 async function node(t: TestContext, faults: Faults): Promise<UnreliableNode> {
@@ -52,6 +52,14 @@ const claiming = (info: object): Faults => ({
   },
 });
 
+/** A status that is three blocks ahead of the chain. */
+async function overstated(call: Call): Promise<object | undefined> {
+  if (call.method !== "status") return undefined;
+  const status = await direct<{ sync_info: { latest_block_height: string } }>(call);
+  status.sync_info.latest_block_height = String(Number(status.sync_info.latest_block_height) + 3);
+  return status;
+}
+
 /** A protobuf field of less than 128 bytes. */
 function field(tag: number, ...parts: (string | Buffer)[]): Buffer {
   const bytes = Buffer.concat(parts.map((part) => Buffer.from(part)));
@@ -80,6 +88,7 @@ describe("marsd with bad nodes", { concurrency: 6 }, () => {
     "is public": { ...PUBLIC_NODE, loseResponse: 2 },
     "loses the response to every broadcast": { loseResponse: 1 },
     "is pruned and has no index": { noIndex: true, pruned: 100, lag: 2, loseResponse: 2 },
+    "overstates its height, has no index and loses responses": { noIndex: true, loseResponse: 1, intercept: overstated },
     "always lags": { lag: 3, alwaysLags: true },
   };
   for (const [what, faults] of Object.entries(survivable)) {

@@ -260,6 +260,11 @@ impl Chain {
             _ => Verdict::Elsewhere,
         };
         let AbciQuery { response } = transport.call(&call, judge).await??;
+        if at != 0 && ![0, at].contains(&response.height) {
+            return Err(
+                self.protocol(format!("it returned the state of block {}, not {at}", response.height))
+            );
+        }
         if is_stale(&response) {
             transport.rewind(response.height);
         } else if at == 0 {

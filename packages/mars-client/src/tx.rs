@@ -418,7 +418,13 @@ impl Signer {
         let bytes = self.sign(body(messages, note, last_block.unwrap_or(0)), self.fee(estimate), at)?;
         let txhash = hash(&bytes);
         let sender = self.address.to_string();
-        let validity = Validity { sender, sequence: at.sequence, signed_after: status.height, last_block };
+        let validity = Validity {
+            sender,
+            public_key: self.packed_key(),
+            sequence: at.sequence,
+            signed_after: status.height,
+            last_block,
+        };
         // Unless a node accepts the transaction, the next sequence is unknown.
         **account = None;
         self.chain.deliver(bytes, Some(validity)).await?;
@@ -476,12 +482,15 @@ impl Signer {
         }
     }
 
-    fn auth_info(&self, at: AccountState, fee: Fee) -> Vec<u8> {
-        let public_key = self.public().map(|public| Any {
+    fn packed_key(&self) -> Option<Any> {
+        self.public().map(|public| Any {
             type_url: PubKey::type_url(),
             value: PubKey { key: public.to_bytes() }.encode_to_vec(),
-        });
-        auth_info(public_key, at.members, at.sequence, fee)
+        })
+    }
+
+    fn auth_info(&self, at: AccountState, fee: Fee) -> Vec<u8> {
+        auth_info(self.packed_key(), at.members, at.sequence, fee)
     }
 }
 

@@ -131,7 +131,8 @@ impl Shared {
         let messages = account.messages(chain, &self.network, call).await?;
         let fee = match account.cost(chain, &messages).await {
             Ok(fee) => fee,
-            Err(Error::Rejected(refused)) => {
+            // A vote that is not cast must not pass for one that was not due.
+            Err(Error::Rejected(refused)) if job != Job::Vote => {
                 self.log(&format!("{job}: {}: the chain would reject it: {refused}", call.why));
                 return Ok(None);
             }

@@ -1,12 +1,16 @@
 //! Takes a signed transaction to one of three outcomes: included, certainly not included, or unknown.
 //!
 //! Only the same bytes are ever sent again, and a chain executes them at most once. That a node does not find a
-//! transaction proves nothing, because the node may lag. The proof comes from the sender's sequence at a known height.
+//! transaction proves nothing, because the node may lag. There are two proofs: its sequence is unused after its
+//! last block, or a block shows another transaction that has succeeded with that sequence.
 
 use std::time::Duration;
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
+use cosmrs::Any;
+use cosmrs::proto::cosmos::tx::v1beta1::Tx;
+use prost::Message;
 use serde_json::json;
 use tokio::time::{Instant, sleep, timeout};
 
@@ -23,6 +27,8 @@ const DOUBT_LIMIT: Duration = Duration::from_secs(10);
 const RECHECK_PERIOD: Duration = Duration::from_secs(3);
 /// How long the last look for a transaction may go on after the time for waiting has ended.
 const GRACE: Duration = Duration::from_secs(5);
+/// A search begins this many blocks before the signing, because nodes differ in their heights.
+const SEARCH_MARGIN: u64 = 10;
 /// The number of broadcasts that are kept for [`Chain::wait`].
 const REMEMBERED: usize = 64;
 /// Errors of CometBFT's RPC which mean that a transaction did not get into the mempool.
@@ -32,10 +38,23 @@ const TURNED_AWAY: [&str; 4] = ["mempool is full", "too large", "Method not foun
 #[derive(Debug, Clone)]
 pub(crate) struct Validity {
     pub sender: String,
+    pub public_key: Option<Any>,
     pub sequence: u64,
-    /// A block from before it was signed.
+    /// The latest block when it was signed, according to one node.
     pub signed_after: u64,
     pub last_block: Option<u64>,
+}
+
+impl Validity {
+    /// Whether a transaction has the same key and sequence.
+    fn is_claimed_by(&self, bytes: &[u8]) -> bool {
+        let Ok(Tx { auth_info: Some(auth), .. }) = Tx::decode(bytes) else { return false };
+        self.public_key.is_some()
+            && auth
+                .signer_infos
+                .iter()
+                .any(|signer| signer.public_key == self.public_key && signer.sequence == self.sequence)
+    }
 }
 
 /// A transaction whose outcome is not known yet.
@@ -46,7 +65,7 @@ pub(super) struct Pending {
     bytes: Option<Vec<u8>>,
     /// None if it was signed elsewhere.
     validity: Option<Validity>,
-    /// It is in no block up to this one.
+    /// The last block that has been read.
     searched: Option<u64>,
     /// What last went wrong with a node.
     trouble: Option<String>,
@@ -84,7 +103,7 @@ impl Chain {
             Err(Unanswered { error, maybe_received: false }) => return Err(error),
             Ok(Err(error)) | Err(Unanswered { error, .. }) => Some(error.to_string()),
         };
-        let searched = validity.as_ref().map(|validity| validity.signed_after);
+        let searched = validity.as_ref().map(|validity| validity.signed_after.saturating_sub(SEARCH_MARGIN));
         let mut pending =
             Pending { txhash: tx::hash(&bytes), bytes: Some(bytes), validity, searched, trouble: doubt };
         self.remember(pending.clone());
@@ -166,23 +185,19 @@ impl Chain {
     /// Finds the outcome without an index.
     async fn trace(&self, pending: &mut Pending) -> Result<Option<Included>> {
         let height = self.executed_height().await?;
-        let Some(Validity { sender, sequence, signed_after, last_block }) = pending.validity.clone() else {
+        let Some(Validity { sender, sequence, last_block, .. }) = pending.validity.clone() else {
             return self.search(pending, height).await;
         };
-        if height < signed_after.max(1) {
-            return Ok(None);
+        if self.clone().at(Some(height)).account(&sender).await?.sequence > sequence {
+            return self.search(pending, height).await;
         }
-        let reason = if self.clone().at(Some(height)).account(&sender).await?.sequence > sequence {
-            if let Some(found) = self.search(pending, height).await? {
-                return Ok(Some(found));
+        match last_block {
+            Some(last) if height >= last => {
+                let reason = format!("it expired after block {last}");
+                Err(Error::NotIncluded { txhash: pending.txhash.clone(), reason })
             }
-            format!("another transaction of {sender} has used its sequence {sequence}")
-        } else if let Some(last) = last_block.filter(|last| height >= *last) {
-            format!("it expired after block {last}")
-        } else {
-            return Ok(None);
-        };
-        Err(Error::NotIncluded { txhash: pending.txhash.clone(), reason })
+            _ => Ok(None),
+        }
     }
 
     /// Reads the blocks up to `latest` that have not been read yet.
@@ -192,9 +207,22 @@ impl Chain {
             pending.searched = Some(latest);
             return Ok(found.ok());
         };
+        let (txhash, validity) = (pending.txhash.to_uppercase(), pending.validity.clone());
+        let wanted = |bytes: &[u8]| {
+            tx::hash(bytes) == txhash
+                || validity.as_ref().is_some_and(|validity| validity.is_claimed_by(bytes))
+        };
         for height in searched.saturating_add(1)..=latest {
-            if let Some(found) = self.in_block(&pending.txhash, height).await? {
-                return Ok(Some(found));
+            match self.in_block(height, &wanted).await {
+                Ok(Some(found)) if found.txhash == txhash => return Ok(Some(found)),
+                // One that has failed may not have used the sequence.
+                Ok(Some(other)) if other.code == 0 => {
+                    let reason = format!("another transaction, {}, has used its sequence", other.txhash);
+                    return Err(Error::NotIncluded { txhash: pending.txhash.clone(), reason });
+                }
+                Ok(_) => {}
+                Err(Error::NotFound(pruned)) if pruned.contains("lowest height is") => {}
+                Err(error) => return Err(error),
             }
             pending.searched = Some(height);
         }

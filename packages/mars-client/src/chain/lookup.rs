@@ -54,7 +54,7 @@ impl Chain {
     pub(super) async fn in_recent_blocks(&self, txhash: &str, latest: u64) -> Result<Result<Included, u64>> {
         let count = latest.min(RECENT_BLOCKS);
         for read in 0..count {
-            match self.in_block(txhash, latest - read).await {
+            match self.in_block(latest - read, &|bytes| tx::hash(bytes).eq_ignore_ascii_case(txhash)).await {
                 Ok(Some(found)) => return Ok(Ok(found)),
                 Ok(None) => {}
                 // The rest is pruned.
@@ -65,19 +65,24 @@ impl Chain {
         Ok(Err(count))
     }
 
-    pub(super) async fn in_block(&self, txhash: &str, height: u64) -> Result<Option<Included>> {
+    /// Finds the first transaction of a block that is `wanted`.
+    pub(super) async fn in_block(
+        &self,
+        height: u64,
+        wanted: &(dyn Fn(&[u8]) -> bool + Sync),
+    ) -> Result<Option<Included>> {
         let BlockTxs { block } = self.call_at("block", Some(height)).await?;
         if block.header.height != height {
             return Err(self.protocol(format!("it returned block {}, not {height}", block.header.height)));
         }
         let mut txs = block.data.txs.into_iter().map(|tx| tx.0).enumerate();
-        let Some((index, tx)) = txs.find(|(_, tx)| tx::hash(tx).eq_ignore_ascii_case(txhash)) else {
+        let Some((index, tx)) = txs.find(|(_, tx)| wanted(tx.as_slice())) else {
             return Ok(None);
         };
         let results = self.call_at::<TxResults>("block_results", Some(height)).await;
         let tx_result = results.ok().and_then(|results| results.txs_results.into_iter().nth(index));
         let tx_result = tx_result.ok_or_else(|| {
-            self.protocol(format!("the transaction is in block {height}, but its result is not available"))
+            self.protocol(format!("{} is in block {height}, but its result is not available", tx::hash(&tx)))
         })?;
         Ok(Some(self.included(TxResponse { height, tx_result, tx })))
     }

@@ -51,11 +51,14 @@ impl Preset {
     }
 
     /// The currency of a market's prices.
-    pub fn quote(self, market: &str) -> Result<&'static str, String> {
+    pub fn quote(self, market: &str, symbol: &str) -> Result<&'static str, String> {
         if matches!(self, Self::CoinGecko | Self::Pyth) {
             return Ok("USD");
         }
-        let known = ["USD", "USDT", "USDC"].into_iter().find(|quote| market.to_uppercase().ends_with(quote));
+        // The end of the name is not enough: BTCFDUSD is not in dollars.
+        let [name, base] = [market, symbol].map(|text| text.to_uppercase().replace("XBT", "BTC"));
+        let rest = name.split_once('-').map(|(_, rest)| rest).or(name.strip_prefix(base.as_str()));
+        let known = ["USD", "USDT", "USDC"].into_iter().find(|quote| rest == Some(*quote));
         known.ok_or_else(|| format!("set quote to the currency of the market {market}"))
     }
 

@@ -99,7 +99,7 @@ impl fmt::Display for Source {
 impl Source {
     /// Checks the settings that do not depend on the asset.
     pub fn check(&self) -> Result<(), String> {
-        self.reader("BTC", &Endpoints::new()).map(drop)
+        Self(Table { quote: Some("USD".into()), ..self.0.clone() }).reader("BTC", &Endpoints::new()).map(drop)
     }
 
     /// Checks the settings, and returns the reader for the asset `symbol`.
@@ -136,7 +136,7 @@ impl Table {
                 let mut request = preset.request(&market, self.key_env.take().as_deref(), endpoints)?;
                 request.headers.extend(self.headers.take().unwrap_or_default());
                 if self.quote.is_none() {
-                    self.quote = Some(preset.quote(&market)?.into());
+                    self.quote = Some(preset.quote(&market, symbol)?.into());
                 }
                 Ok(Origin::Url(request, preset.fields()))
             }

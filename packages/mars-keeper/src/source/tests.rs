@@ -129,6 +129,8 @@ fn mistakes_are_named() {
         (json!({"url": "http://127.0.0.1:1"}), "path is missing"),
         (json!({"url": "http://127.0.0.1:1", "preset": "okx"}), "exactly one"),
         (json!({"preset": "kraken", "market": "XBTEUR"}), "set quote"),
+        (json!({"preset": "binance", "market": "BTCFDUSD"}), "set quote"),
+        (json!({"preset": "okx", "market": "BTC-PYUSD"}), "set quote"),
         (json!({"preset": "kraken", "intervall": "1m"}), "unknown field `intervall`"),
         (json!({"preset": "kraken", "interval": "1h"}), "1s to 300s"),
         (json!({"command": ["p"], "exponent": -8}), "exponent does not apply"),

@@ -1,5 +1,5 @@
 use mars_client::Error;
-use mars_client::chain::Chain;
+use mars_client::chain::{Chain, Included};
 
 use crate::args::query::tx::Transaction;
 use crate::failure::Outcome;
@@ -9,9 +9,7 @@ use crate::render::tx::{contents, gas, json, result};
 
 impl Transaction {
     pub async fn run(self, chain: &Chain) -> Outcome {
-        let found = chain.tx(&self.hash).await?;
-        let tx =
-            found.ok_or_else(|| Error::NotFound(format!("no block contains transaction {}", self.hash)))?;
+        let tx = find(chain, &self.hash).await?;
         let (messages, note) = contents(&tx.tx);
         let mut json = json(&tx);
         if let Some(object) = json.as_object_mut() {
@@ -35,4 +33,18 @@ impl Transaction {
         });
         Ok(Output::new(json, format!("{}\n{}", fields(rows), list(&["event", "attributes"], events))))
     }
+}
+
+/// A node that lags or is pruned does not know every transaction, so the error says how far it has got.
+async fn find(chain: &Chain, hash: &str) -> Result<Included, Error> {
+    if let Some(tx) = chain.tx(hash).await? {
+        return Ok(tx);
+    }
+    // The height counts only if it is from before the look.
+    let height = chain.status().await?.height;
+    chain.tx(hash).await?.ok_or_else(|| {
+        Error::NotFound(format!(
+            "no block contains transaction {hash}, among those that the node keeps up to block {height}"
+        ))
+    })
 }
