@@ -13,7 +13,7 @@ mod reclaim;
 mod refund;
 mod settle;
 mod unwind;
-mod vote;
+pub(crate) mod vote;
 
 use std::fmt;
 

@@ -10,7 +10,7 @@ use mars_types::bridge::{LanesResponse, PortResponse, QueryMsg as BridgeQuery};
 use mars_types::treasury::{QueryMsg as TreasuryQuery, RecoveryResponse};
 
 use crate::alerts::Alert;
-use crate::jobs::View;
+use crate::jobs::{View, vote};
 use crate::metrics::{Metrics, signed};
 use crate::{foreign, loans};
 
@@ -20,6 +20,8 @@ const MIN_CLIENT_LIFE: u64 = 7 * 86_400;
 const MAX_TRANSIT: u64 = 900;
 /// A loan that can be liquidated for longer needs a liquidator, seconds.
 const MAX_TROUBLE: u64 = 300;
+/// A vote that is missing for longer needs a keeper that casts it, seconds.
+const MAX_UNCAST: u64 = 3_600;
 
 /// What must not last, with the time when it was first seen.
 #[derive(Debug, Default)]
@@ -28,10 +30,12 @@ pub struct Watch {
     troubled: BTreeMap<(String, String), u64>,
     /// The oldest pending transfer of each channel.
     oldest: BTreeMap<String, (u64, u64)>,
+    /// Votes that a delegator has yet to cast, by their description.
+    uncast: BTreeMap<String, u64>,
 }
 
 impl Watch {
-    /// Returns the alerts about pauses, recovery, loans and other chains.
+    /// Returns the alerts about pauses, recovery, loans, votes and other chains.
     pub async fn alerts(&mut self, view: View<'_>, metrics: &Metrics) -> Vec<Alert> {
         let mut alerts = vec![];
         for contract in contracts(view) {
@@ -43,7 +47,19 @@ impl Watch {
         if view.has("bridge") {
             alerts.extend(or_unanswered("bridge", self.bridge(view, metrics).await));
         }
+        if view.has("bond") {
+            let due = vote::due(view).await.map(|calls| calls.into_iter().map(|call| call.why).collect());
+            alerts.extend(or_unanswered("votes", due.map(|due| self.overdue_votes(due, view.now))));
+        }
         alerts
+    }
+
+    fn overdue_votes(&mut self, due: Vec<String>, now: u64) -> Vec<Alert> {
+        self.uncast.retain(|vote, _| due.contains(vote));
+        let is_overdue =
+            |vote: &String| now.saturating_sub(*self.uncast.entry(vote.clone()).or_insert(now)) >= MAX_UNCAST;
+        let text = "nobody has cast it for an hour; anyone can, with marsd tx delegator vote";
+        due.into_iter().filter(is_overdue).map(|vote| Alert::new("vote", vote, text)).collect()
     }
 
     async fn loans(&mut self, view: View<'_>) -> Result<Vec<Alert>> {
@@ -226,6 +242,18 @@ mod tests {
         let [text] = &alerts(&["ada", "bo"], 400)[..] else { panic!("one alert") };
         assert!(text.starts_with("nobody has liquidated 1 of"), "{text}");
         assert!(alerts(&[], 500).is_empty());
+    }
+
+    #[test]
+    fn a_vote_that_is_missing_for_an_hour_is_an_alert() {
+        let mut watch = Watch::default();
+        let mut alerts = |due: &[&str], now| {
+            watch.overdue_votes(due.iter().map(|vote| vote.to_string()).collect(), now).len()
+        };
+        assert_eq!(alerts(&["1"], 100), 0);
+        assert_eq!(alerts(&["1", "2"], 3_700), 1);
+        assert_eq!(alerts(&[], 3_800), 0);
+        assert_eq!(alerts(&["1"], 3_900), 0, "the chain has erased the vote, so the hour starts again");
     }
 
     #[test]
