@@ -23,7 +23,10 @@ test("a phone with only USDM pays a shop from its QR code, swaps, and sends the 
   const shop = await stage().open("/mint?pay=100USDC");
   await press(shop, "Mint 100 USDM");
   await sees(shop, "You minted 100 USDM");
-  await chain.marsd("tx", "bank", "send", newcomer, "50000000uusdm", "--from", "minter", "--yes");
+  await shop.goto(`${stage().url}/send?pay=50USDM`);
+  await shop.getByLabel(/^To\b/).fill(newcomer);
+  await press(shop, "Send 50 USDM");
+  await sees(shop, "You sent 50 USDM");
 
   await shop.goto(`${stage().url}/till`);
   await type(shop, "Name of a new shop", "Bakery");

@@ -85,7 +85,9 @@ test("a rejection of the first broadcast is final", async () => {
 });
 
 test("a transaction whose sequence another one took is certainly not sent", async () => {
-  const { sender } = await chain((_, blocks) => blocks.push("other") && { code: 0 });
+  const { sender } = await chain(
+    (tx, blocks) => blocks.push(btoa(atob(tx).replace("mars1you", "mars1her"))) && { code: 0 },
+  );
   await expect(sender.send(payment)).rejects.toMatchObject({ reason: "replaced" });
 });
 
@@ -116,4 +118,15 @@ test("a signer has nine minutes, and what has expired is not broadcast", async (
   await sender.send(payment, taking(9));
   await expect(sender.send(payment, taking(10))).rejects.toMatchObject({ reason: "expired" });
   expect(sent).toHaveLength(1);
+});
+
+test("a used sequence without a rival in a block proves nothing", async () => {
+  const patience = new AbortController();
+  const { sender } = await chain(
+    (_, blocks) => blocks.push("unrelated") && { code: 0 },
+    ({ method, params }) => {
+      if (method === "block" && params.height === "3") patience.abort();
+    },
+  );
+  await expect(sender.send(payment, { signal: patience.signal })).rejects.toThrow(OutcomeUnknown);
 });

@@ -169,10 +169,12 @@ describe("payments", () => {
 
   test("marsd: lists and checks more merchants than one query returns", async () => {
     type Merchants = { merchants: { details: { keys: string[] } }[] };
-    const { merchants: [first] } = await result<Merchants>("query", "payments", "merchants");
+    const { merchants } = await result<Merchants>("query", "payments", "merchants");
+    const [first] = merchants;
+    const total = merchants.length + 100;
     await fillPage(chain.contracts.payments.address, { open_merchant: { name: "Kiosk", keys: first?.details.keys } });
-    assert.equal((await result<Merchants>("query", "payments", "merchants")).merchants.length, 101);
+    assert.equal((await result<Merchants>("query", "payments", "merchants")).merchants.length, total);
     const { invariants } = await result<protocol.Invariants>("query", "payments", "invariants");
-    assert.deepEqual([invariants.length, invariants.at(-1)?.name], [101, "refunds_of_merchant_101_were_paid"]);
+    assert.deepEqual([invariants.length, invariants.at(-1)?.name], [total, `refunds_of_merchant_${total}_were_paid`]);
   });
 });

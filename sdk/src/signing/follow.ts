@@ -1,10 +1,12 @@
 // Finds out what became of a signed transaction. No error of a node counts as its failure.
 
-import { runQuery, unlessRefused } from "../node.js";
+import { AuthInfo, TxRaw } from "cosmjs-types/cosmos/tx/v1beta1/tx";
+
+import { runQuery } from "../node.js";
 import type { Rpc } from "../rpc.js";
 import { sleep } from "../sleep.js";
 import type { Event, Transaction, TxResult } from "../transaction.js";
-import { fromHex, toBase64 } from "../wire.js";
+import { fromBase64, fromHex, toBase64 } from "../wire.js";
 import { NotSent, OutcomeUnknown, TransactionFailed } from "./errors.js";
 import { accountOf } from "./simulate.js";
 
@@ -68,19 +70,33 @@ export async function follow(rpc: Rpc, pending: Pending, signal?: AbortSignal): 
 /** Blocks that one look reads at most. */
 const BLOCKS = 20;
 
-/** Asks the index, and reads blocks if the sequence is used up although the index knows nothing. */
+/** The key and the sequence of each signer. Blocks can also hold bytes that are no transaction. */
+function signersOf(tx: string): string[] {
+  try {
+    const { signerInfos } = AuthInfo.decode(TxRaw.decode(fromBase64(tx)).authInfoBytes);
+    return signerInfos.flatMap(({ publicKey, sequence }) =>
+      publicKey ? `${toBase64(publicKey.value)} ${sequence}` : [],
+    );
+  } catch {
+    return [];
+  }
+}
+
+/**
+ * Asks the index, and reads blocks if the sequence is used up although the index knows nothing. Nodes misreport
+ * heights, so absence proves nothing: only a rival that succeeded with the same sequence does.
+ */
 class Search {
   private readonly rpc: Rpc;
   private readonly pending: Pending;
-  /** The transaction is in no block up to this one. */
-  private cleared: number;
-  /** Nor is it in any block after this one. */
-  private last: number | undefined;
+  private sequenceUsed = false;
+  /** The next block to read. */
+  private height: number;
 
   constructor(rpc: Rpc, pending: Pending) {
     this.rpc = rpc;
     this.pending = pending;
-    this.cleared = pending.after;
+    this.height = pending.after;
   }
 
   async look(): Promise<Found | "replaced" | undefined> {
@@ -89,27 +105,29 @@ class Search {
     // Some proxies block the method, so even without a response the blocks are worth a try.
     const indexed = await this.rpc.call<Found>("tx", params).catch(() => undefined);
     if (indexed?.tx_result) return indexed;
-    if (this.last !== undefined) return this.readBlocks(this.last);
+    if (this.sequenceUsed) return this.readBlocks();
     const { value, height } = await runQuery(this.rpc, accountOf(sender));
-    if (value.sequence > sequence && height > 0) this.last = height;
-    // A node can report a height that is one ahead of the state that it has read.
-    else this.cleared = Math.max(this.cleared, height - 1);
+    this.sequenceUsed = value.sequence > sequence;
+    if (!this.sequenceUsed) this.height = Math.max(this.height, height);
     return undefined;
   }
 
-  private async readBlocks(last: number): Promise<Found | "replaced" | undefined> {
-    // Or one behind, so the next block counts too if it exists.
-    for (let read = 0; this.cleared <= last; read++, this.cleared++) {
-      if (read === BLOCKS) return undefined;
-      const height = String(this.cleared + 1);
-      const asked = this.rpc.call<{ block: { data: { txs: string[] | null } } }>("block", { height });
-      const found = await (this.cleared === last ? unlessRefused(asked) : asked);
-      const index = found?.block.data.txs?.indexOf(this.pending.tx) ?? -1;
-      if (index < 0) continue;
+  private async readBlocks(): Promise<Found | "replaced" | undefined> {
+    const { tx } = this.pending;
+    const [signer = ""] = signersOf(tx);
+    for (let read = 0; read < BLOCKS; read++, this.height++) {
+      const height = String(this.height);
+      const { block } = await this.rpc.call<{ block: { data: { txs: string[] | null } } }>("block", {
+        height,
+      });
+      const txs = block.data.txs ?? [];
+      const contenders = [...txs.entries()].filter(([, each]) => signersOf(each).includes(signer));
+      if (contenders.length === 0) continue;
       const { txs_results } = await this.rpc.call<{ txs_results: TxResult[] }>("block_results", { height });
-      const tx_result = txs_results[index];
-      return tx_result && { height, tx_result };
+      const tx_result = txs_results[txs.indexOf(tx)];
+      if (txs.includes(tx)) return tx_result && { height, tx_result };
+      if (contenders.some(([at]) => txs_results[at] && !txs_results[at].code)) return "replaced";
     }
-    return "replaced";
+    return undefined;
   }
 }
