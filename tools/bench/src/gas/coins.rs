@@ -4,17 +4,12 @@
 use std::path::Path;
 
 use cosmwasm_std::Uint128;
-use mars_node::proto::any;
-use mars_node::proto::wasm::MsgMigrateContract;
 use mars_types::delegator::{ChainVote, VenueUnchecked};
-use mars_types::token::{ExecuteMsg, MigrateMsg, WithCoin};
+use mars_types::token::ExecuteMsg;
 use mars_types::{AssetUnchecked, Contract, delegator, gateway, outbox};
 
 use crate::economy::*;
 use crate::stage::{Action, Step};
-
-/// The tokens' code is the first that is stored.
-const TOKEN_CODE: u64 = 1;
 
 fn to_coins(amount: Option<u128>) -> ExecuteMsg {
     ExecuteMsg::ToCoins { amount: amount.map(Uint128::new), recipient: None }
@@ -27,16 +22,8 @@ impl Economy {
             ["owner", "usdm", "treasury", "swap", "governance"].map(|name| self.0.at(name).to_owned());
         for (token, denom, supply) in [("usdm", "uusdm", 10u128.pow(18)), ("xms", "uxms", 10u128.pow(15))] {
             self.0.dev.set_balance(&owner, &format!("{supply}{denom}")).await.unwrap();
-            let migrate = MsgMigrateContract {
-                sender: owner.clone(),
-                contract: self.0.at(token).into(),
-                code_id: TOKEN_CODE,
-                msg: serde_json::to_vec(&WithCoin { msg: MigrateMsg {}, coin: Some(denom.into()) }).unwrap(),
-            };
             let open = ExecuteMsg::OpenCoins { max_locked: Uint128::zero() };
-            self.0
-                .send("owner", vec![any(&migrate), self.0.call("owner", token, &open, &[(denom, supply)])])
-                .await;
+            self.0.send("owner", vec![self.0.call("owner", token, &open, &[(denom, supply)])]).await;
         }
         self.by("minter", "usdm", &to_coins(None)).await;
         self.by("owner", "usdm", &to_coins(Some(THOUSAND))).await;
