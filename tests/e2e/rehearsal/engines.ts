@@ -7,6 +7,8 @@ import { home, MARSD, marsd, output, serve, setting, until, write } from "./prog
 
 const CHAIN_ID = "rehearsal-1";
 const PREFIX = "orbit";
+/** The default home of wasmd with that prefix. It reads its choice of keyring only from there. */
+const NODE = ".orbitd";
 const GAS_PRICES = { uusdm: 0.02, uxms: 0.08 };
 const MIN_GAS_PRICES = Object.entries(GAS_PRICES).map(([denom, price]) => `${price}${denom}`).join();
 const FEE_MONEY = 10_000_000_000n;
@@ -72,14 +74,14 @@ export async function embedded(deployer: string, others: string[]): Promise<Engi
 
 /** wasmd with XMS as its stake, the default limits of requests and transactions, and a guardian that needs two of three keys. */
 export async function wasmd(deployer: string, others: string[]): Promise<Engine> {
-  const [program, offset, node] = [setting("WASMD"), Number(setting("MARS_PORT_OFFSET")), join(home, "node")];
+  const [program, offset, node] = [setting("WASMD"), Number(setting("MARS_PORT_OFFSET")), join(home, NODE)];
   const rpc = `http://127.0.0.1:${26657 + offset}`;
   const daemon = (...args: string[]): Promise<string> => output(program, ...args, "--home", node);
   const edit = (name: string, pattern: RegExp, text: string): string =>
-    write(`node/config/${name}`, readFileSync(join(node, "config", name), "utf8").replace(pattern, text));
+    write(`${NODE}/config/${name}`, readFileSync(join(node, "config", name), "utf8").replace(pattern, text));
 
   await daemon("init", "rehearsal", "--chain-id", CHAIN_ID, "--default-denom", "uxms");
-  write("node/config/client.toml", `chain-id = "${CHAIN_ID}"\nkeyring-backend = "test"\nnode = "${rpc}"\n`);
+  write(`${NODE}/config/client.toml`, `chain-id = "${CHAIN_ID}"\nkeyring-backend = "test"\nnode = "${rpc}"\n`);
   for (const name of ["operator", "alice", "bob", "carol"]) await daemon("keys", "add", name, "--no-backup");
   await daemon("keys", "add", "guardian", "--multisig", "alice,bob,carol", "--multisig-threshold", "2");
   const guardian = await daemon("keys", "show", "guardian", "--address");
@@ -109,5 +111,5 @@ export async function wasmd(deployer: string, others: string[]): Promise<Engine>
     return marsd("tx", "broadcast", write("signed.json", signed));
   }
   const validator = await daemon("keys", "show", "operator", "--address", "--bech", "val");
-  return { rpc, guardian, validator, guard, skip: async (seconds) => write("node/clock", String(seconds)) };
+  return { rpc, guardian, validator, guard, skip: async (seconds) => write(`${NODE}/clock`, String(seconds)) };
 }
