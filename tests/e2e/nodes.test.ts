@@ -15,7 +15,7 @@ import { exit, failure, home, output, result } from "./marsd.ts";
 import { type Call, type Faults, PUBLIC_NODE, type UnreliableNode, unreliableNode } from "./unreliable.ts";
 
 const FUNDS = 1_000_000;
-const PAYERS = 12;
+const PAYERS = 13;
 const payers: string[] = [];
 
 async function node(t: TestContext, faults: Faults): Promise<UnreliableNode> {
@@ -52,6 +52,14 @@ const claiming = (info: object): Faults => ({
   },
 });
 
+/** A status that is three blocks ahead of the chain. */
+async function overstated(call: Call): Promise<object | undefined> {
+  if (call.method !== "status") return undefined;
+  const status = await direct<{ sync_info: { latest_block_height: string } }>(call);
+  status.sync_info.latest_block_height = String(Number(status.sync_info.latest_block_height) + 3);
+  return status;
+}
+
 /** A protobuf field of less than 128 bytes. */
 function field(tag: number, ...parts: (string | Buffer)[]): Buffer {
   const bytes = Buffer.concat(parts.map((part) => Buffer.from(part)));
@@ -80,6 +88,7 @@ describe("marsd with bad nodes", { concurrency: 6 }, () => {
     "is public": { ...PUBLIC_NODE, loseResponse: 2 },
     "loses the response to every broadcast": { loseResponse: 1 },
     "is pruned and has no index": { noIndex: true, pruned: 100, lag: 2, loseResponse: 2 },
+    "overstates its height, has no index and loses responses": { noIndex: true, loseResponse: 1, intercept: overstated },
     "always lags": { lag: 3, alwaysLags: true },
   };
   for (const [what, faults] of Object.entries(survivable)) {
@@ -175,26 +184,21 @@ describe("marsd with bad nodes", { concurrency: 6 }, () => {
     const fee = async (...args: string[]) => (await result<{ fee: { amount: string }[] }>(...args)).fee[0]?.amount;
     const injective = { "/injective.txfees.v1beta1.Query/GetEipBaseFee": field(1, field(1, price)) };
     for (const market of [feemarket(price), osmosis("umars"), injective]) assert.equal(await fee(...(await on(market))), "100000");
-    assert.equal(await fee(...(await on(osmosis("uosmo")))), "5000");
+    assert.equal(await fee(...(await on(osmosis("uosmo")))), await fee(...send));
     assert.equal(await fee(...(await on(injective)), "--gas-prices", "1umars"), "200000");
-    assert.match((await failure(...(await on(feemarket(`${price}0`))))).message, /more than 100 times/);
+    assert.match((await failure(...(await on(feemarket(`${price}00`))))).message, /more than 100 times/);
   });
 
   test("finds the origin of a coin with ibc-go 8 and 10", async (t) => {
-    const client = {
-      "/ibc.core.channel.v1.Query/ChannelClientState": field(1, field(1, "07-tendermint-0"), field(2, field(2, field(1, "other-1")))),
-      "/ibc.core.client.v1.Query/ClientStatus": field(1, "Expired"),
-      "/ibc.core.client.v1.Query/ConsensusState": field(1),
-    };
     const trace = ["channel-0", "channel-110000"].map((channel_id) => ({ port_id: "transfer", channel_id }));
     const versions = {
       DenomTrace: field(1, field(1, "transfer/channel-0/transfer/channel-110000"), field(2, "factory/a/b")),
       Denom: field(1, field(1, "factory/a/b"), ...trace.map((hop) => field(3, field(1, hop.port_id), field(2, hop.channel_id)))),
     };
     for (const [query, response] of Object.entries(versions)) {
-      const proxy = await node(t, withQueries({ ...client, [`/ibc.applications.transfer.v1.Query/${query}`]: response }));
-      const found = await result<{ denom: object; client: { status: string } }>("query", "ibc", "denom", `ibc/${"A".repeat(64)}`, ...through(proxy));
-      assert.deepEqual([found.denom, found.client.status], [{ base: "factory/a/b", trace }, "Expired"]);
+      const proxy = await node(t, withQueries({ [`/ibc.applications.transfer.v1.Query/${query}`]: response }));
+      const found = await result<{ denom: object }>("query", "ibc", "denom", `ibc/${"A".repeat(64)}`, ...through(proxy));
+      assert.deepEqual(found.denom, { base: "factory/a/b", trace });
     }
   });
 

@@ -118,7 +118,7 @@ mod tests {
         let network = network(&json!({"usdm": "uusdm"}), &json!(false));
         for text in ["0.02uusdm", "0.00000002USDM"] {
             let price = Coins::of(&network).in_base_units(text.parse().unwrap()).unwrap();
-            assert_eq!(price, "0.02uusdm".parse().unwrap());
+            assert_eq!(price, "0.02uusdm".parse::<GasPrice>().unwrap());
         }
     }
 }
