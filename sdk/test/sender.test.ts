@@ -130,3 +130,19 @@ test("a used sequence without a rival in a block proves nothing", async () => {
   );
   await expect(sender.send(payment, { signal: patience.signal })).rejects.toThrow(OutcomeUnknown);
 });
+
+test("a proxy's second delivery, which can no longer pay its fee, does not hide a success", async () => {
+  const { sender } = await chain(includes({ code: 5, codespace: "sdk", log: "insufficient funds" }));
+  expect(await sender.send(payment)).toMatchObject({ height: 2 });
+});
+
+test("an old state under too high a height does not make the search skip the block", async () => {
+  const patience = new AbortController();
+  const old = message([1, message([1, "/cosmos.auth.v1beta1.BaseAccount"], [2, message([4, 1])])]);
+  let looks = 0;
+  const { sender } = await chain(includes({ code: 0 }), ({ method, params }) => {
+    if (method === "tx" && ++looks > 10) patience.abort();
+    return looks === 1 && params.path?.endsWith("Account") ? abci(old, 3) : undefined;
+  });
+  expect(await sender.send(payment, { signal: patience.signal })).toMatchObject({ height: 2 });
+});

@@ -12,3 +12,11 @@ test.each([
   const { pay, get } = readAddress(search, assets, assets.toReversed());
   expect(`${pay?.symbol} ${get?.symbol}`).toBe(pair);
 });
+
+test.each([
+  ["1,500", ""],
+  ["1.500", "1.500"],
+  ["4,50", "4,50"],
+])("a link for %s never means different amounts to different readers", (amount, text) => {
+  expect(readAddress(`?pay=${amount}USDM`, [network.asset("USDM")], []).text).toBe(text);
+});

@@ -28,7 +28,9 @@ export function readAddress(search: string, pays: Asset[], gets: Asset[]) {
   const others = (assets: Asset[], symbol: string | undefined) =>
     assets.length > 1 ? assets.filter((asset) => asset.symbol !== symbol) : assets;
   const paid = among(pay?.asset ? pays : others(pays, get?.asset), pay?.asset);
-  const text = pay?.text || get?.text || "";
+  const linked = pay?.text || get?.text || "";
+  // 1,500 would be a thousand times more to one reader than to another.
+  const text = /^[1-9]\d{0,2},\d{3}$/.test(linked) ? "" : linked;
   return {
     side: get?.text && !pay?.text ? ("get" as const) : ("pay" as const),
     // Links have a decimal point in every locale.

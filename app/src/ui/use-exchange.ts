@@ -93,7 +93,9 @@ export function useExchange(exchange: Exchange, secondary: boolean, sent: boolea
       if (side === where) return text;
       const [sums, asset] = where === "pay" ? [settled.outcome?.pays, pay] : [settled.outcome?.gets, get];
       const told = amountOf(sums, asset);
-      return told === undefined || asset === undefined ? "" : formatExact(told, asset.decimals);
+      if (told === undefined || asset === undefined) return "";
+      // No separators where it can be edited: 12,500 without its last digit would be read as 12.5.
+      return (exchange.exactOut ? formatTyped : formatExact)(told, asset.decimals);
     },
     type,
     /** Enters `most` as the amount to pay, and then lowers it if the contract would refuse that much. */

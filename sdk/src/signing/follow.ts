@@ -37,10 +37,15 @@ const INCONCLUSIVE = [19, 32];
 const broadcast = (rpc: Rpc, { tx }: Pending): Promise<Checked | undefined> =>
   rpc.call<Checked>("broadcast_tx_sync", { tx }).catch(() => undefined);
 
+const isSequenceUsed = async (rpc: Rpc, { sender, sequence }: Pending): Promise<boolean> =>
+  (await runQuery(rpc, accountOf(sender))).value.sequence > sequence;
+
 /** The first broadcast, the only one whose rejection is final. False if it is unclear whether the node took it. */
 export async function submit(rpc: Rpc, pending: Pending): Promise<boolean> {
   const { code, codespace, log } = (await broadcast(rpc, pending)) ?? {};
   if (!code || (codespace === "sdk" && INCONCLUSIVE.includes(code))) return code === 0;
+  // The fee is checked before the sequence, so a second delivery can also fail for what the first has spent.
+  if (await isSequenceUsed(rpc, pending).catch(() => true)) return false;
   throw new NotSent("rejected", log || `The node rejected the transaction with code ${code}.`);
 }
 
@@ -100,15 +105,13 @@ class Search {
   }
 
   async look(): Promise<Found | "replaced" | undefined> {
-    const { hash, sender, sequence } = this.pending;
+    const { hash } = this.pending;
     const params = { hash: toBase64(fromHex(hash)), prove: false };
     // Some proxies block the method, so even without a response the blocks are worth a try.
     const indexed = await this.rpc.call<Found>("tx", params).catch(() => undefined);
     if (indexed?.tx_result) return indexed;
     if (this.sequenceUsed) return this.readBlocks();
-    const { value, height } = await runQuery(this.rpc, accountOf(sender));
-    this.sequenceUsed = value.sequence > sequence;
-    if (!this.sequenceUsed) this.height = Math.max(this.height, height);
+    this.sequenceUsed = await isSequenceUsed(this.rpc, this.pending);
     return undefined;
   }
 
