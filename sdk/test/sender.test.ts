@@ -85,7 +85,9 @@ test("a rejection of the first broadcast is final", async () => {
 });
 
 test("a transaction whose sequence another one took is certainly not sent", async () => {
-  const { sender } = await chain((_, blocks) => blocks.push("other") && { code: 0 });
+  const { sender } = await chain(
+    (tx, blocks) => blocks.push(btoa(atob(tx).replace("mars1you", "mars1her"))) && { code: 0 },
+  );
   await expect(sender.send(payment)).rejects.toMatchObject({ reason: "replaced" });
 });
 
@@ -116,4 +118,31 @@ test("a signer has nine minutes, and what has expired is not broadcast", async (
   await sender.send(payment, taking(9));
   await expect(sender.send(payment, taking(10))).rejects.toMatchObject({ reason: "expired" });
   expect(sent).toHaveLength(1);
+});
+
+test("a used sequence without a rival in a block proves nothing", async () => {
+  const patience = new AbortController();
+  const { sender } = await chain(
+    (_, blocks) => blocks.push("unrelated") && { code: 0 },
+    ({ method, params }) => {
+      if (method === "block" && params.height === "3") patience.abort();
+    },
+  );
+  await expect(sender.send(payment, { signal: patience.signal })).rejects.toThrow(OutcomeUnknown);
+});
+
+test("a proxy's second delivery, which can no longer pay its fee, does not hide a success", async () => {
+  const { sender } = await chain(includes({ code: 5, codespace: "sdk", log: "insufficient funds" }));
+  expect(await sender.send(payment)).toMatchObject({ height: 2 });
+});
+
+test("an old state under too high a height does not make the search skip the block", async () => {
+  const patience = new AbortController();
+  const old = message([1, message([1, "/cosmos.auth.v1beta1.BaseAccount"], [2, message([4, 1])])]);
+  let looks = 0;
+  const { sender } = await chain(includes({ code: 0 }), ({ method, params }) => {
+    if (method === "tx" && ++looks > 10) patience.abort();
+    return looks === 1 && params.path?.endsWith("Account") ? abci(old, 3) : undefined;
+  });
+  expect(await sender.send(payment, { signal: patience.signal })).toMatchObject({ height: 2 });
 });
