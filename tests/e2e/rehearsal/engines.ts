@@ -12,8 +12,8 @@ const NODE = ".orbitd";
 const GAS_PRICES = { uusdm: 0.02, uxms: 0.08 };
 const MIN_GAS_PRICES = Object.entries(GAS_PRICES).map(([denom, price]) => `${price}${denom}`).join();
 const FEE_MONEY = 10_000_000_000n;
-export const BTC = `ibc/${"B".repeat(64)}`;
-export const USDC = `ibc/${"C".repeat(64)}`;
+export const BTC = "factory/issuer/sat";
+export const USDC = "factory/issuer/uusdc";
 
 export interface Engine {
   rpc: string;
@@ -30,7 +30,7 @@ export interface Engine {
 export function describeNetwork(rpc?: string): void {
   const asset = (base: string, symbol: string, exponent: number): object => {
     const display = symbol.toLowerCase();
-    return { base, symbol, name: symbol, display, type_asset: "ics20", denom_units: [{ denom: base, exponent: 0 }, { denom: display, exponent }] };
+    return { base, symbol, name: symbol, display, denom_units: [{ denom: base, exponent: 0 }, { denom: display, exponent }] };
   };
   write("network.json", {
     chain_id: CHAIN_ID,

@@ -162,6 +162,8 @@ async function pause({ engine, observer, settle }: Stage): Promise<void> {
   assert.match(stderr, /paused/);
   assert.equal(status, EXIT.rejected);
   assert.equal(await observer.sent(engine.guardian), 1);
+  // A paused pool provides no price, so XMS loses its guarded one.
+  assert.deepEqual((await observer.prices()).map(Number.isNaN), [false, false, true]);
   passed("the guardian has paused the protocol with one transaction");
 }
 
@@ -174,11 +176,11 @@ async function rehearse(): Promise<void> {
   market["BTC"] = 60_540;
   await examine(stage);
   await mintAndExit(stage);
-  await pause(stage);
   await until("the new price of BTC", async () => Date.now() >= end && Math.round((await stage.observer.prices())[0] ?? 0) === market["BTC"]);
   const { blocks, gaps } = await stopWatching();
   assert.deepEqual(gaps, [], "blocks without a price");
   passed(`the oracle followed the market, and had all prices in each of ${blocks} blocks`);
+  await pause(stage);
   const { requests, throttled, lost, lagged } = stage.proxy.counts;
   assert(throttled > 0 && lost > 0 && lagged > 0);
   passed(`of marsd's ${requests} requests, ${throttled} were throttled, ${lagged} met a lagging node, and ${lost} lost their response`);
