@@ -139,20 +139,27 @@ async function examine({ settle }: Stage): Promise<void> {
 
 async function mintAndExit({ observer, proxy, address, settle }: Stage): Promise<void> {
   const usdc = (): Promise<bigint> => observer.coins(address("user"), USDC);
+  // The first call of an epoch closes the last one, and can run out of gas. marsd says so, and sends it with more.
+  let outOfGas = 0;
+  async function send(...command: string[]): Promise<void> {
+    const { status, stderr } = await run(MARSD, ["tx", "treasury", ...command, "--from", "user", "--yes", "--output", "json"]);
+    assert.equal(status, 0, stderr);
+    if (stderr.includes('"progress":"out_of_gas"')) outOfGas++;
+  }
   const before = await usdc();
   for (let mint = 0; mint < form.mints; mint++) {
     // Whatever the seed, one payment loses its response.
     proxy.faults = mint === 0 ? { ...faults, loseResponse: 1 } : faults;
-    await marsd("tx", "treasury", "mint", "1000USDC", "--from", "user", "--yes");
+    await send("mint", "1000USDC");
   }
   const minted = await usdc();
   assert.equal(before - minted, BigInt(form.mints) * 1_000_000_000n);
   await settle();
-  await marsd("tx", "treasury", "exit", "500USDM", "--from", "user", "--yes");
+  await send("exit", "500USDM");
   const paid = (await usdc()) - minted;
   assert(paid > 497_000_000n && paid <= 500_000_000n, `the exit paid ${paid}`);
-  assert.equal(await observer.sent(address("user")), form.mints + 1);
-  passed(`${form.mints} mints and an exit were each paid once, and reported as successes`);
+  assert.equal(await observer.sent(address("user")), form.mints + 1 + outOfGas);
+  passed(`${form.mints} mints and an exit were each paid once, and reported as successes; ${outOfGas} first ran out of gas`);
 }
 
 async function pause({ engine, observer, settle }: Stage): Promise<void> {
