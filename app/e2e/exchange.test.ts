@@ -58,7 +58,7 @@ test("a pending transaction is followed after a reload", async () => {
   const page = await stage().open("/mint?pay=100USDC");
   await press(page, "Mint 100 USDM");
   await sees(page, "Wait for a block");
-  await page.waitForFunction(() => sessionStorage.getItem("mars.pending.mars-local-1") !== null);
+  await page.waitForFunction(() => localStorage.getItem("mars.pending.mars-local-1") !== null);
   await page.reload();
   await sees(page, "Wait for a block");
   await chain.dev("mine", { blocks: 1 });

@@ -47,7 +47,7 @@ test("a reload while the wallet is open sends nothing", async () => {
   await inWallet(page);
   await page.reload();
   await page.getByRole("button", { name: "Mint 100 USDM" }).waitFor();
-  expect(await page.evaluate(() => Object.keys(sessionStorage))).toEqual([]);
+  expect(await page.evaluate(() => localStorage.getItem("mars.pending.mars-local-1"))).toBeNull();
 });
 
 test("whoever redeems behind a queue joins it", async () => {

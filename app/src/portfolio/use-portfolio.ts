@@ -117,7 +117,7 @@ function useDeposit(contract: "genesis" | "sale", address: string): Answered<Hol
   if (!deployed) return { value: [] };
   if (amount === 0n) return mapAnswer(had, () => []);
   const place =
-    contract === "genesis" ? { name: "Launch", href: "/launch" } : { name: "Sale", href: "/sale" };
+    contract === "genesis" ? { name: t("Launch"), href: "/launch" } : { name: t("Sale"), href: "/sale" };
   return mapAnswer(together(config, event, claim), ([{ terms }, { status }, { receipt }]) => {
     const asset = network.assetOf(terms.asset);
     if (!receipt) return status === "open" ? [{ ...place, amounts: some(asset, amount) }] : [];

@@ -22,10 +22,10 @@ export const busy = (progress: Progress | undefined) =>
 type Stored = Pending & { place: string };
 type Library = typeof import("./sign");
 
-/** Earlier versions stored only the place and the hash, which is enough to ask the index. */
-const HASH_ONLY = { tx: "", sender: "", sequence: 0, after: 0, until: 0 };
+/** How long after its deadline a new visit still looks for a transaction, in milliseconds. */
+const REMEMBERED = 86_400_000;
 
-/** Sends transactions in turn. Each place in the app that sends has its own progress, which survives a reload. */
+/** Sends transactions in turn. Each place in the app that sends has its own progress, which outlives its tab. */
 export class Transactions {
   private readonly network: Network;
   private readonly live: Live;
@@ -129,14 +129,13 @@ export class Transactions {
   }
 
   private stored(): Stored[] {
-    return [JSON.parse(sessionStorage.getItem(this.key) ?? "[]")]
-      .flat()
-      .map((each) => ({ ...HASH_ONLY, ...each }));
+    const all: Stored[] = JSON.parse(localStorage.getItem(this.key) ?? "[]");
+    return all.filter(({ until }) => Date.now() < until + REMEMBERED);
   }
 
   private store(all: Stored[]): void {
-    if (all.length === 0) sessionStorage.removeItem(this.key);
-    else sessionStorage.setItem(this.key, JSON.stringify(all));
+    if (all.length === 0) localStorage.removeItem(this.key);
+    else localStorage.setItem(this.key, JSON.stringify(all));
   }
 
   private set(place: string, progress: Progress | undefined): void {
