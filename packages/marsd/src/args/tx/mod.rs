@@ -113,6 +113,8 @@ pub enum Tx {
 #[derive(Debug, Args)]
 pub struct PauseAll {
     /// Do not pause prices: if XMS has no price for a day while redemptions are queued, recovery starts
+    ///
+    /// A price that depends on a pool is still missing while that pool is paused.
     #[arg(long)]
     pub keep_prices: bool,
     /// Also pause the prices of assets that secure loans, which nobody can liquidate then
