@@ -236,7 +236,7 @@ for (const mode of chain.signModes) {
       const backwards = client.migrate(trader, token, code, {}, feeFor(400_000));
       await assert.rejects(backwards, (error: Error) => refusalIn(error.message).code === "not_newer");
 
-      const next = await client.upload(trader, nextRelease("usdm_cw20.wasm", "-cw20").wasm, "auto");
+      const next = await client.upload(trader, nextRelease("usdm_cw20.wasm").wasm, "auto");
       const migrated = await client.migrate(trader, token, next.codeId, {}, "auto");
       assert.equal(attributes(migrated.events, "migrate")["code_id"], String(next.codeId));
       assert.equal((await client.getContract(token)).codeId, next.codeId);

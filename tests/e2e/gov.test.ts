@@ -126,7 +126,7 @@ describe("the MarsDAO", () => {
   });
 
   test("migrates a contract", async () => {
-    const { wasm, version } = nextRelease("mars_oracle.wasm", "mars:oracle");
+    const { wasm, version } = nextRelease("mars_oracle.wasm");
     const path = join(folder, "oracle.wasm");
     writeFileSync(path, wasm);
     const stored = await result<Receipt>("tx", "wasm", "store", path, "--from", "deployer");
