@@ -37,6 +37,8 @@ export type NetworkFile = {
     convert?: boolean | "as_needed";
     /** Connected chains from which tokens can be brought back in the app. */
     chains?: NetworkFile[];
+    /** Transfer channels that the app may use, beside those over which listed assets came. */
+    channels?: string[];
   };
 };
 

@@ -232,7 +232,9 @@ function Waiting({ asked: { invoice, link }, done }: { asked: Asked; done: () =>
           {() => null}
         </Answer>
       ) : over ? (
-        <p className="note bad">{t("This invoice has expired.")}</p>
+        <Answer of={answer}>
+          {() => answer.error === undefined && <p className="note bad">{t("This invoice has expired.")}</p>}
+        </Answer>
       ) : (
         <>
           <Qr text={link} name={t("Payment link for {amount}", { amount })} />

@@ -3,6 +3,7 @@
 import { type ConnectedChain, connectedChains, type NetworkFile, originOf, unlessRefused } from "mars-sdk";
 import { type ReactNode, useEffect } from "react";
 
+import { trusted } from "../actions/channels";
 import { t } from "../i18n";
 import { openApp } from "../open-app";
 import { Connect } from "./connect";
@@ -28,10 +29,7 @@ export function useReach(): Answered<Reach> {
       // Coins that came over several chains have to go back the same way.
       if (last && !before) came.set(`native:${vouchers[at]}`, last.channel);
     }
-    // Anybody can open a channel that claims a chain's id, so those that known assets took come first.
-    const rank = (channel: string) => ([...came.values()].includes(channel) ? 0 : 1);
-    for (const { channels } of chains) channels.sort((a, b) => rank(a.here.channel) - rank(b.here.channel));
-    return { chains, came };
+    return { chains: trusted(network.file, chains, [...came.values()]), came };
   });
 }
 

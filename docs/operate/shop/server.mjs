@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 
 // In your own project, import from "mars-sdk". Here, scripts/start or sdk/build has compiled it.
-import { invoiceText, Mars, parseUnits, paymentLink } from "../../../sdk/dist/index.js";
+import { invoiceText, Mars, parseUnits, paymentLink, runQuery } from "../../../sdk/dist/index.js";
 
 const home = process.env.MARSD_HOME ?? join(homedir(), ".marsd");
 const { values: options } = parseArgs({
@@ -105,10 +105,13 @@ let read = { last: 0, refunded: "0" };
 
 /** Books new payments. After a refund, or a reset of the chain, it reads all of them again. */
 async function collect() {
-  const { payments: count, refunded } = await query({ merchant: { merchant } });
+  // Everything is read from one block, or a lagging node could hide a refund for good.
+  const at = (height, message) => runQuery(mars.rpc, mars.network.query("payments", message), height);
+  const { value, height } = await at(0, { merchant: { merchant } });
+  const { payments: count, refunded } = value;
   if (refunded !== read.refunded || count < read.last) read = { last: 0, refunded };
   while (read.last < count) {
-    const { payments } = await query({ payments: { merchant, start_after: read.last, limit: 100 } });
+    const { payments } = (await at(height, { payments: { merchant, start_after: read.last, limit: 100 } })).value;
     if (payments.length === 0) return;
     payments.forEach(book);
     read.last = payments.at(-1).payment;

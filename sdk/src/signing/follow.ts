@@ -31,8 +31,11 @@ type Checked = { code?: number; codespace?: string; log?: string };
 const POLL = 1_000;
 const LATE_POLL = 15_000;
 const RESEND = 5_000;
-/** "Already in the mempool" and "wrong sequence", which the transaction itself causes if a proxy sends it twice. */
-const INCONCLUSIVE = [19, 32];
+/**
+ * No funds for the fee, already in the mempool, a full mempool, a wrong sequence. A second copy can meet these after
+ * the first has succeeded, if a proxy sends the transaction twice.
+ */
+const INCONCLUSIVE = [5, 19, 20, 32];
 
 const broadcast = (rpc: Rpc, { tx }: Pending): Promise<Checked | undefined> =>
   rpc.call<Checked>("broadcast_tx_sync", { tx }).catch(() => undefined);
@@ -44,7 +47,7 @@ const isSequenceUsed = async (rpc: Rpc, { sender, sequence }: Pending): Promise<
 export async function submit(rpc: Rpc, pending: Pending): Promise<boolean> {
   const { code, codespace, log } = (await broadcast(rpc, pending)) ?? {};
   if (!code || (codespace === "sdk" && INCONCLUSIVE.includes(code))) return code === 0;
-  // The fee is checked before the sequence, so a second delivery can also fail for what the first has spent.
+  // The fee is checked before the sequence, so a second copy can also fail because the gas price has risen.
   if (await isSequenceUsed(rpc, pending).catch(() => true)) return false;
   throw new NotSent("rejected", log || `The node rejected the transaction with code ${code}.`);
 }
