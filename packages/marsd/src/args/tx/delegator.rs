@@ -52,6 +52,7 @@ pub enum Delegator {
         tx: TxArgs,
     },
     /// Owner: offer the ownership to another account
+    #[group(skip)]
     TransferOwnership {
         #[command(flatten)]
         name: Name,
