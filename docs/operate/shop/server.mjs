@@ -57,7 +57,7 @@ if (!existsSync(options.network)) {
 const mars = new Mars(JSON.parse(readFileSync(options.network, "utf8")));
 const chainId = mars.network.file.chain_id;
 const contract = mars.network.address("payments");
-const query = (message) => mars.query(mars.network.query("payments", message));
+const query = (message, height) => runQuery(mars.rpc, mars.network.query("payments", message), height);
 
 /** Orders by id, the ids that the webhook has yet to be told of, and the payout address of each merchant. */
 const file = join(options.folder, "books.json");
@@ -70,7 +70,7 @@ function save() {
 
 /** Anybody can list this till's key in a merchant, so the shop shows the payout address once and then insists on it. */
 async function checkMerchant() {
-  const { name, payout, keys } = (await query({ merchant: { merchant } })).details;
+  const { name, payout, keys } = (await query({ merchant: { merchant } })).value.details;
   if (!keys.includes(publicKey(key))) throw new Error(`merchant ${merchant} does not list the key of this till`);
   const place = `${chainId}/${contract}/${merchant}`;
   const expected = options.payout ?? payouts[place] ?? payout;
@@ -106,12 +106,11 @@ let read = { last: 0, refunded: "0" };
 /** Books new payments. After a refund, or a reset of the chain, it reads all of them again. */
 async function collect() {
   // Everything is read from one block, or a lagging node could hide a refund for good.
-  const at = (height, message) => runQuery(mars.rpc, mars.network.query("payments", message), height);
-  const { value, height } = await at(0, { merchant: { merchant } });
+  const { value, height } = await query({ merchant: { merchant } });
   const { payments: count, refunded } = value;
   if (refunded !== read.refunded || count < read.last) read = { last: 0, refunded };
   while (read.last < count) {
-    const { payments } = (await at(height, { payments: { merchant, start_after: read.last, limit: 100 } })).value;
+    const { payments } = (await query({ payments: { merchant, start_after: read.last, limit: 100 } }, height)).value;
     if (payments.length === 0) return;
     payments.forEach(book);
     read.last = payments.at(-1).payment;
