@@ -1,4 +1,4 @@
-//! Checks docs/contribute/audit.md and the other pages against the sources.
+//! Checks docs/contribute/test-coverage.md and the other pages against the sources.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -38,7 +38,7 @@ fn tests(source: &str) -> BTreeSet<&str> {
 
 #[test]
 fn every_test_named_in_the_tables_exists() {
-    let text = read("docs/contribute/audit.md");
+    let text = read("docs/contribute/test-coverage.md");
     // The introduction explains the format of the names.
     let names = named(text.split_once("\n## ").unwrap().1);
     assert!(names.len() > 250, "{}", names.len());
@@ -58,13 +58,13 @@ fn every_test_named_in_the_tables_exists() {
     }
     assert!(
         missing.is_empty(),
-        "docs/contribute/audit.md names tests that do not exist or do not run: {missing:#?}"
+        "docs/contribute/test-coverage.md names tests that do not exist or do not run: {missing:#?}"
     );
 }
 
 #[test]
 fn the_tables_are_complete() {
-    let text = read("docs/contribute/audit.md");
+    let text = read("docs/contribute/test-coverage.md");
     for row in
         (1..=66).map(|check| format!("\n| {check} | ")).chain((1..=27).map(|t| format!("\n| T{t:02} | ")))
     {

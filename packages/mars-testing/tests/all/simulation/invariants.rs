@@ -1,4 +1,4 @@
-//! Invariants that must hold after every step. Their numbers are those in docs/contribute/audit.md.
+//! Invariants that must hold after every step. Their numbers are those in docs/contribute/test-coverage.md.
 
 use cosmwasm_std::{Addr, Uint128};
 use mars_testing::{Mars, SharedStorage};
