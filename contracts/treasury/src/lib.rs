@@ -14,44 +14,29 @@
 
 #![deny(clippy::arithmetic_side_effects)]
 
-pub mod allocate;
-pub mod assets;
-pub mod backing;
-pub mod basket;
-mod budget;
-pub mod cancel;
-pub mod circulating;
 pub mod contract;
-pub mod control_ratio;
-pub mod deposit;
-pub mod epoch;
+pub mod control;
 pub mod error;
-pub mod exit_window;
-pub mod first_liquidity;
-mod first_market;
-pub mod launch;
-pub mod limits;
+pub mod exits;
+pub mod issuance;
+pub mod liquidity;
 mod migrate;
-pub mod mint;
-pub mod pause;
-pub mod payout;
-pub mod plan;
-pub mod pool_price;
-pub mod positions;
-pub mod prices;
-pub mod provide;
 pub mod query;
-pub mod queue;
 mod record;
-pub mod recovery;
-pub mod redeem;
-pub mod remove;
-pub mod reserve;
-pub mod settle;
-pub mod spend;
-pub mod spend_limit;
 pub mod state;
-pub mod supplies;
-mod surplus;
-pub mod swap;
 pub mod terms;
+pub mod valuation;
+
+// Released module paths, kept for compatibility.
+#[doc(hidden)]
+pub use control::{control_ratio, epoch, limits, pause, spend, spend_limit};
+#[doc(hidden)]
+pub use exits::{
+    backing, basket, cancel, exit_window, payout, plan, queue, recovery, redeem, reserve, settle,
+};
+#[doc(hidden)]
+pub use issuance::{first_liquidity, launch, mint};
+#[doc(hidden)]
+pub use liquidity::{allocate, deposit, pool_price, positions, provide, remove, swap};
+#[doc(hidden)]
+pub use valuation::{assets, circulating, prices, supplies};

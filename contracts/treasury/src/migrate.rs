@@ -5,9 +5,10 @@ use mars_types::treasury::{Position, PositionKind};
 use mars_types::Bps;
 use semver::Version;
 
+use crate::control::limits;
 use crate::error::ContractError;
+use crate::liquidity::positions;
 use crate::state::PARAMS;
-use crate::{limits, positions};
 
 /// Default exit fee before 0.16.0.
 const FORMER_EXIT_FEE: Bps = Bps(50);

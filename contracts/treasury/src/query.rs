@@ -6,13 +6,15 @@ use mars_types::treasury::{
 };
 use mars_types::{token, Asset, Epoch, Invariant, InvariantsResponse};
 
-use crate::assets::{self, held, External};
-use crate::epoch::Control;
+use crate::control::epoch::Control;
+use crate::control::{control_ratio, spend_limit};
 use crate::error::ContractError;
-use crate::positions::PositionTotals;
-use crate::prices::Prices;
+use crate::exits::{exit_window, queue, recovery};
+use crate::liquidity::positions;
+use crate::liquidity::positions::PositionTotals;
 use crate::state::{Listing, State, BOOKS, CONFIG, GENESIS, NON_CIRCULATING, PARAMS, REGISTRY};
-use crate::{control_ratio, exit_window, positions, queue, recovery, spend_limit};
+use crate::valuation::assets::{self, held, External};
+use crate::valuation::prices::Prices;
 
 pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
     let config = CONFIG.load(deps.storage)?;

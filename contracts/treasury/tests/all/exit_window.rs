@@ -6,9 +6,9 @@ use cosmwasm_std::Uint128;
 use mars_testing::Actor::{Attacker, Guardian, Keeper, Minter, Owner, Stranger, Trader};
 use mars_testing::Token::{Btc, Usdc, Xms};
 use mars_testing::{decimal, hop, refused, Mars, Redeem, Token, USDM_USDC, XMS_USDC};
-use mars_treasury::backing::Backing;
-use mars_treasury::exit_window;
-use mars_treasury::positions::PositionTotals;
+use mars_treasury::exits::backing::Backing;
+use mars_treasury::exits::exit_window;
+use mars_treasury::liquidity::positions::PositionTotals;
 use mars_types::treasury::{AssetFloor, BasketReceipt, BasketTerms, ExecuteMsg, Params, SwitchUnchecked};
 use mars_types::{Asset, AssetAmount, Bps, RefusalCode};
 

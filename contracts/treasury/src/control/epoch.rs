@@ -1,0 +1,349 @@
+use cosmwasm_std::{Deps, DepsMut, Env, Event, Response, Storage, Uint128};
+use mars_math::{Ceiling, CeilingRules};
+use mars_types::oracle::Market;
+use mars_types::treasury::{Budget, CapTerm, ControlRatio, Params, Recovery, DAY};
+use mars_types::{events, token, Epoch, RefusalCode, TokenBucket};
+
+use crate::control::control_ratio;
+use crate::error::ContractError;
+use crate::exits::recovery::{self, Change, RecoveryInputs};
+use crate::exits::{budget, queue};
+use crate::state::{Closing, State, CLOSING, DAY_BUDGET, EPOCH_BUDGET, MINT_LIMIT};
+use crate::valuation::assets::External;
+use crate::valuation::circulating;
+use crate::valuation::prices::Prices;
+use crate::valuation::supplies::Supplies;
+
+/// Initial state: the previous epoch counts as closed, with a cap of 0 and the minimum ceiling.
+pub fn start(storage: &mut dyn Storage, now: u64, params: &Params) -> Result<(), ContractError> {
+    let floor = params.ceiling.floor;
+    let closing = Closing {
+        epoch: Epoch::at(now).previous(),
+        closed_at: now,
+        ceiling: floor,
+        day: now / DAY,
+        day_base: floor,
+        // There are no assets yet.
+        control: Some(ControlRatio { external_high: Uint128::zero(), all_priced: true, ratio: None }),
+        ..Closing::default()
+    };
+    MINT_LIMIT.save(storage, &TokenBucket::full(mint_capacity(params, &closing)?, now))?;
+    CLOSING.save(storage, &closing)?;
+    Ok(())
+}
+
+/// Closes the epoch if it is over. Otherwise the mint limit is not written, because each refill is rounded down
+/// and frequent calls would drain a small one. Also queries the next registered contract.
+pub fn poke(deps: DepsMut, env: &Env) -> Result<Response, ContractError> {
+    let control = Control::now(deps.as_ref(), env)?;
+    if control.closed_now {
+        control.save(deps.storage)?;
+    }
+    Ok(Response::new()
+        .add_attribute("action", "poke")
+        .add_events(control.events())
+        .add_submessages(circulating::next_query(deps.storage, env)?))
+}
+
+/// The limits of this epoch as of this block, as if the epoch were closed in this block if it is due.
+#[derive(Clone)]
+pub struct Control {
+    pub closing: Closing,
+    pub mint_limit: TokenBucket,
+    /// As stored by the last redemption, until [`Control::with_budgets`] brings them up to date.
+    epoch_budget: Option<TokenBucket>,
+    day_budget: Option<TokenBucket>,
+    budgets_spent: bool,
+    closed_now: bool,
+    changed: bool,
+    /// Whether the protocol is in recovery.
+    pub recovery: Option<Recovery>,
+    change: Option<Change>,
+}
+
+impl Control {
+    /// For callers that need no other prices. Queries the oracle only if a closing is due.
+    pub fn now(deps: Deps, env: &Env) -> Result<Self, ContractError> {
+        let stored = Self::stored(deps.storage, env.block.time.seconds())?;
+        if !stored.due(env) {
+            return Ok(stored);
+        }
+        let state = State::load(deps.storage)?;
+        let prices = Prices::query(deps, &state.config.oracle, vec![], Some(&state.config.xms));
+        stored.closed(deps, env, &state, &prices)
+    }
+
+    /// Whether a closing is due, which needs the market of XMS.
+    pub fn due(&self, env: &Env) -> bool {
+        Epoch::at(env.block.time.seconds()) > self.closing.epoch
+    }
+
+    /// Closes the epoch if it is due, which can start or end recovery. Without a market in `prices`, XMS has
+    /// no price in this closing.
+    pub fn closed(
+        self,
+        deps: Deps,
+        env: &Env,
+        state: &State,
+        prices: &Prices,
+    ) -> Result<Self, ContractError> {
+        if !self.due(env) {
+            return Ok(self);
+        }
+        let supplies = Supplies::query(deps, env.block.time.seconds(), state)?;
+        self.closed_with(deps, env, state, prices, &supplies)
+    }
+
+    /// Like [`Control::closed`], for callers that need the supplies too.
+    pub fn closed_with(
+        self,
+        deps: Deps,
+        env: &Env,
+        state: &State,
+        prices: &Prices,
+        supplies: &Supplies,
+    ) -> Result<Self, ContractError> {
+        if !self.due(env) {
+            return Ok(self);
+        }
+        let now = env.block.time.seconds();
+        let mut closing = close(deps, now, state, supplies, self.closing.clone(), prices.market())?;
+        let peg = prices.peg();
+        let external = match (self.recovery, peg) {
+            (Some(_), None) => Some(External::query(deps, state, &supplies.totals)?.low),
+            _ => None,
+        };
+        let sight = RecoveryInputs {
+            now,
+            last: self.closing.closed_at,
+            queue: &queue::load(deps.storage)?,
+            reserve: state.books.reserve,
+            user_owned: closing.user_owned,
+            market: prices.market(),
+            paused: prices.market_refused(RefusalCode::Paused),
+            peg,
+            external,
+        };
+        let (clocks, change) = sight.advance(closing.clocks, self.recovery)?;
+        closing.clocks = clocks;
+        let recovery = change.map_or(self.recovery, Change::running);
+        Self { closing, closed_now: true, recovery, change, ..self }.resized(&state.params, now)
+    }
+
+    /// The stored state with a refilled mint limit, without a closing.
+    pub fn stored(storage: &dyn Storage, now: u64) -> Result<Self, ContractError> {
+        Ok(Self {
+            closing: CLOSING.load(storage)?,
+            mint_limit: MINT_LIMIT.load(storage)?.refilled(now, DAY)?,
+            epoch_budget: EPOCH_BUDGET.may_load(storage)?,
+            day_budget: DAY_BUDGET.may_load(storage)?,
+            budgets_spent: false,
+            closed_now: false,
+            changed: false,
+            recovery: recovery::running(storage)?,
+            change: None,
+        })
+    }
+
+    /// Applies the mint limit given by `params` and the closing, from `now` on.
+    pub fn resized(self, params: &Params, now: u64) -> Result<Self, ContractError> {
+        let capacity = mint_capacity(params, &self.closing)?;
+        Ok(Self { mint_limit: self.mint_limit.refilled(now, DAY)?.resized(capacity), ..self })
+    }
+
+    /// Brings the redemption budgets up to this block, sized by the current supply and the depth of the closing.
+    pub fn with_budgets(self, deps: Deps, env: &Env, state: &State) -> Result<Self, ContractError> {
+        let user_owned = self.user_owned(token::query_supply(&deps.querier, &state.config.usdm)?);
+        let depth = self.closing.depth.map(|depth| depth.u128());
+        let current = |stored, window, Budget { of_user_owned, of_depth }| {
+            let size =
+                |usdm| mars_math::redemption_budget(usdm, depth, of_user_owned.u128(), of_depth.u128());
+            budget::current(stored, env.block.time.seconds(), window, user_owned, &size).map(Some)
+        };
+        Ok(Self {
+            epoch_budget: current(self.epoch_budget, Epoch::SECONDS, state.params.epoch_budget)?,
+            day_budget: current(self.day_budget, DAY, state.params.day_budget)?,
+            ..self
+        })
+    }
+
+    pub fn epoch_budget(&self) -> TokenBucket {
+        self.epoch_budget.unwrap_or_else(|| TokenBucket::full(Uint128::zero(), self.closing.closed_at))
+    }
+
+    pub fn day_budget(&self) -> TokenBucket {
+        self.day_budget.unwrap_or_else(|| TokenBucket::full(Uint128::zero(), self.closing.closed_at))
+    }
+
+    /// Includes a recovery started by this closing.
+    pub fn assert_not_in_recovery(&self) -> Result<(), ContractError> {
+        self.recovery.map_or(Ok(()), |recovery| Err(ContractError::Recovery { since: recovery.since }))
+    }
+
+    /// Marks the closing as changed within its epoch, so that it is saved.
+    pub fn mark_changed(&mut self) {
+        self.changed = true;
+    }
+
+    /// Supply less treasury-owned USDM, as counted for the cap.
+    pub fn user_owned(&self, supply: Uint128) -> Uint128 {
+        supply.saturating_sub(self.closing.treasury_owned)
+    }
+
+    pub fn spend_mint(&mut self, usdm: Uint128) -> Result<(), ContractError> {
+        self.mint_limit =
+            self.mint_limit.take(usdm).map_err(|left| ContractError::MintLimit { usdm, left })?;
+        Ok(())
+    }
+
+    /// Both budgets must suffice.
+    pub fn spend_budgets(&mut self, usdm: Uint128) -> Result<(), ContractError> {
+        if usdm.is_zero() {
+            return Ok(());
+        }
+        let epoch =
+            self.epoch_budget().take(usdm).map_err(|left| ContractError::EpochBudget { usdm, left })?;
+        let day = self.day_budget().take(usdm).map_err(|left| ContractError::DayBudget { usdm, left })?;
+        self.epoch_budget = Some(epoch);
+        self.day_budget = Some(day);
+        self.budgets_spent = true;
+        Ok(())
+    }
+
+    /// Saves everything, but the closing only if it changed.
+    pub fn save(&self, storage: &mut dyn Storage) -> Result<(), ContractError> {
+        if self.closed_now || self.changed {
+            CLOSING.save(storage, &self.closing)?;
+        }
+        if let Some(change) = self.change {
+            change.save(storage, self.closing.closed_at)?;
+        }
+        self.save_mint_limit(storage)?;
+        self.save_budgets(storage)
+    }
+
+    /// After a mint.
+    pub fn save_after_mint(&self, storage: &mut dyn Storage) -> Result<(), ContractError> {
+        if self.closed_now {
+            self.save(storage)
+        } else {
+            self.save_mint_limit(storage)
+        }
+    }
+
+    /// After a redemption. The mint limit changes only in a closing.
+    pub fn save_after_redemption(&self, storage: &mut dyn Storage) -> Result<(), ContractError> {
+        if self.closed_now {
+            self.save(storage)
+        } else {
+            self.save_budgets(storage)
+        }
+    }
+
+    fn save_mint_limit(&self, storage: &mut dyn Storage) -> Result<(), ContractError> {
+        Ok(MINT_LIMIT.save(storage, &self.mint_limit)?)
+    }
+
+    /// Only after a payment. A budget that has shrunk below what was used would forget the difference.
+    fn save_budgets(&self, storage: &mut dyn Storage) -> Result<(), ContractError> {
+        if self.budgets_spent {
+            EPOCH_BUDGET.save(storage, &self.epoch_budget())?;
+            DAY_BUDGET.save(storage, &self.day_budget())?;
+        }
+        Ok(())
+    }
+
+    /// Events of a closing made by this call.
+    pub fn events(&self) -> Vec<Event> {
+        let closing = &self.closing;
+        let closed = self.closed_now.then(|| {
+            events::EpochClosed {
+                epoch: closing.epoch,
+                circulating: closing.circulating,
+                raw: closing.raw.map_or_else(|| "none".into(), |raw| raw.to_string()),
+                ceiling: closing.ceiling,
+                cap_user: closing.cap_user,
+                user_owned: closing.user_owned,
+            }
+            .into()
+        });
+        closed.into_iter().chain(self.change.map(Change::event)).collect()
+    }
+}
+
+/// One closing for all epochs since `last` (R24).
+fn close(
+    deps: Deps,
+    now: u64,
+    state: &State,
+    supplies: &Supplies,
+    last: Closing,
+    market: Option<Market>,
+) -> Result<Closing, ContractError> {
+    let State { params, .. } = state;
+    let epoch = Epoch::at(now);
+    let circulating = supplies.xms.at_most(last.circulating);
+    // Without a market the previous depth still limits the budgets, because the price may return within the
+    // epoch. The same applies under stress, when nothing can be redeemed anyway.
+    let last_depth = (last.depth_reported, last.depth);
+    let (depth_reported, depth) = match market {
+        Some(Market { stress: true, .. }) if last_depth.1.is_some() => last_depth,
+        Some(Market { depth, .. }) => {
+            (depth, depth.map(|now| last.depth_reported.map_or(now, |before| before.min(now))))
+        }
+        None => last_depth,
+    };
+    let xms_price = market.map(|market| market.mint);
+    let price_term = xms_price
+        .map(|price| {
+            let price = price.atomics().u128();
+            mars_math::price_term_floor(price, circulating.u128(), params.support_ratio.u128())
+        })
+        .transpose()?;
+    let seen = depth.map(|depth| market.and_then(|market| market.depth).map_or(depth, |now| depth.min(now)));
+    let raw = price_term
+        .map(|term| mars_math::raw_cap(term, seen.map(|depth| depth.u128()), params.depth_multiple.into()))
+        .transpose()?;
+    let before = Ceiling { value: last.ceiling.u128(), day: last.day, day_base: last.day_base.u128() };
+    let ceiling = before.close(raw, epoch.since(last.epoch), now / DAY, &rules(params))?;
+    let binding = match (price_term, raw) {
+        (Some(_), Some(raw)) if raw > ceiling.value => CapTerm::Ceiling,
+        (Some(term), Some(raw)) if raw < term => CapTerm::Depth,
+        (Some(_), Some(_)) => CapTerm::Price,
+        _ => CapTerm::NoPrice,
+    };
+    Ok(Closing {
+        epoch,
+        closed_at: now,
+        xms_price,
+        circulating,
+        depth_reported,
+        depth,
+        price_term: price_term.map(Uint128::new),
+        raw: raw.map(Uint128::new),
+        ceiling: Uint128::new(ceiling.value),
+        day: ceiling.day,
+        day_base: Uint128::new(ceiling.day_base),
+        cap_user: Uint128::new(raw.unwrap_or(last.cap_user.u128()).min(ceiling.value)),
+        binding,
+        user_owned: supplies.totals.to_cover(supplies.usdm),
+        treasury_owned: supplies.totals.usdm_cap(),
+        clocks: last.clocks,
+        // An epoch must be closed even if this figure cannot be computed.
+        control: control_ratio::at_closing(deps, state, &supplies.totals, xms_price, circulating).ok(),
+    })
+}
+
+fn rules(params: &Params) -> CeilingRules {
+    CeilingRules {
+        floor: params.ceiling.floor.u128(),
+        step_bps: params.ceiling.step.u128(),
+        max_epochs: params.ceiling.max_epochs.into(),
+        day_growth_bps: params.ceiling.day_growth.u128(),
+    }
+}
+
+fn mint_capacity(params: &Params, closing: &Closing) -> Result<Uint128, ContractError> {
+    let by_cap = mars_math::bps_of_floor(closing.cap_user.u128(), params.mint_limit.rate.u128())?;
+    Ok(params.mint_limit.floor.max(Uint128::new(by_cap)))
+}

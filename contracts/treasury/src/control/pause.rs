@@ -1,0 +1,61 @@
+use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response};
+use mars_types::oracle;
+use mars_types::pause::GUARDIAN_PAUSE;
+use mars_types::treasury::{Switch, SwitchUnchecked};
+use serde::Deserialize;
+
+use crate::error::ContractError;
+use crate::state::{CONFIG, REGISTRY};
+use crate::valuation::assets;
+
+pub fn pause(
+    deps: DepsMut,
+    env: &Env,
+    sender: &Addr,
+    switch: SwitchUnchecked,
+) -> Result<Response, ContractError> {
+    let switch = checked(deps.as_ref(), switch)?;
+    let name = switch.to_string();
+    Ok(match switch {
+        Switch::Redeem | Switch::Settle => {
+            let role = mars_control::acting_role(deps.as_ref(), env, sender)?;
+            let rests_until = shared_rest(deps.as_ref())?;
+            mars_control::pause_redemption(deps.storage, env, sender, role, &name, rests_until)?
+        }
+        Switch::Mint | Switch::Allocate | Switch::Asset(_) => {
+            mars_control::pause_switch(deps, env, sender, &name, GUARDIAN_PAUSE)?
+        }
+    })
+}
+
+/// End of the rest shared by all switches that stop redemption. The oracle knows those of prices and pools. If
+/// it fails, redemption must still be pausable.
+fn shared_rest(deps: Deps) -> Result<u64, ContractError> {
+    #[derive(Deserialize)]
+    struct Shared {
+        rests_until: u64,
+    }
+    let oracle = CONFIG.load(deps.storage)?.oracle;
+    let shared = mars_control::query::<Shared>(deps.querier, &oracle, &oracle::QueryMsg::RedemptionPauses {});
+    let mut rests_until = shared.map_or(0, |shared| shared.rests_until);
+    for switch in [Switch::Redeem, Switch::Settle] {
+        let own = mars_control::load_switch(deps.storage, &switch.to_string())?;
+        rests_until = rests_until.max(own.guardian_rests_until);
+    }
+    Ok(rests_until)
+}
+
+/// Only registered assets have a switch.
+pub fn checked(deps: Deps, switch: SwitchUnchecked) -> Result<Switch, ContractError> {
+    Ok(match switch {
+        SwitchUnchecked::Mint => Switch::Mint,
+        SwitchUnchecked::Redeem => Switch::Redeem,
+        SwitchUnchecked::Settle => Switch::Settle,
+        SwitchUnchecked::Allocate => Switch::Allocate,
+        SwitchUnchecked::Asset(asset) => {
+            let asset = asset.check(deps.api)?;
+            assets::registered(&mut REGISTRY.load(deps.storage)?, &asset)?;
+            Switch::Asset(asset)
+        }
+    })
+}

@@ -1,0 +1,101 @@
+//! The owner's use of treasury assets outside of the protocol.
+
+use cosmwasm_std::{
+    from_json, Addr, Binary, CosmosMsg, Deps, DepsMut, Env, GovMsg, Response, Uint128, VoteOption, WasmMsg,
+};
+use mars_control::{assert_nonzero, assert_owner, tokens};
+use mars_types::treasury::{ChainVote, Level, SolvencyResponse};
+use mars_types::{checked_address, events, AssetUnchecked, InvalidInput};
+use serde::Deserialize;
+
+use crate::control::spend_limit;
+use crate::error::ContractError;
+use crate::exits::recovery;
+use crate::state::REGISTRY;
+use crate::valuation::assets;
+use crate::{query, terms};
+
+/// External assets can be spent only within the daily limit, while XMS is worth at least twice as much, and
+/// never in recovery, when they belong to the holders.
+pub fn spend(
+    mut deps: DepsMut,
+    env: &Env,
+    sender: &Addr,
+    asset: AssetUnchecked,
+    amount: Uint128,
+    recipient: String,
+) -> Result<Response, ContractError> {
+    assert_owner(deps.storage, sender)?;
+    recovery::assert_not_running(deps.storage)?;
+    let solvency = check_control_ratio(deps.as_ref(), env)?;
+    let recipient = terms::recipient(deps.as_ref(), env, sender, Some(recipient))?;
+    let asset = asset.check(deps.api)?;
+    let listing = assets::registered(&mut REGISTRY.load(deps.storage)?, &asset)?.clone();
+    if listing.level == Level::Xms {
+        return Err(
+            InvalidInput::new("asset", asset, "an external asset; XMS leaves by withdraw_reserve").into()
+        );
+    }
+    assert_nonzero(amount)?;
+    assets::spend_held(deps.storage, &asset, amount)?;
+    spend_limit::take(deps.branch(), env, &solvency, &listing, amount)?;
+    Ok(Response::new()
+        .add_attribute("action", "spend")
+        .add_message(tokens::pay(&asset, &recipient, amount)?)
+        .add_event(events::Spent { asset, amount, recipient }))
+}
+
+/// Refuses whatever could move the treasury's assets while the control ratio is below 2. Returns the figures
+/// that it was checked with.
+pub fn check_control_ratio(deps: Deps, env: &Env) -> Result<SolvencyResponse, ContractError> {
+    let solvency = query::solvency(deps, env)?;
+    let all_priced = solvency.unpriced.is_empty();
+    mars_control::assert_control_ratio(solvency.external_high, all_priced, solvency.control_ratio)?;
+    Ok(solvency)
+}
+
+pub fn vote_chain(
+    deps: DepsMut,
+    sender: &Addr,
+    proposal: u64,
+    option: ChainVote,
+) -> Result<Response, ContractError> {
+    assert_owner(deps.storage, sender)?;
+    let option = match option {
+        ChainVote::Yes => VoteOption::Yes,
+        ChainVote::No => VoteOption::No,
+        ChainVote::Abstain => VoteOption::Abstain,
+        ChainVote::NoWithVeto => VoteOption::NoWithVeto,
+    };
+    let vote = CosmosMsg::Gov(GovMsg::Vote { proposal_id: proposal, option });
+    Ok(Response::new().add_attribute("action", "vote_chain").add_message(vote))
+}
+
+/// The messages that `call_dao` passes on, whatever their fields.
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Ballot {
+    Vote {},
+    CastVote {},
+}
+
+/// Votes in another DAO as the treasury. Any other message could move assets past the spending limit, for example
+/// by granting an allowance. A vote can decide on what the treasury owns there, so it has the same conditions as
+/// a spend.
+pub fn call_dao(
+    deps: DepsMut,
+    env: &Env,
+    sender: &Addr,
+    contract: String,
+    msg: Binary,
+) -> Result<Response, ContractError> {
+    assert_owner(deps.storage, sender)?;
+    recovery::assert_not_running(deps.storage)?;
+    check_control_ratio(deps.as_ref(), env)?;
+    let contract = checked_address(deps.api, "contract", &contract)?;
+    if from_json::<Ballot>(&msg).is_err() {
+        return Err(InvalidInput::new("msg", "not a vote", "a message named vote or cast_vote").into());
+    }
+    let call = WasmMsg::Execute { contract_addr: contract.into_string(), msg, funds: vec![] };
+    Ok(Response::new().add_attribute("action", "call_dao").add_message(call))
+}

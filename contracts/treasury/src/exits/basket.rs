@@ -1,0 +1,165 @@
+//! `claim_basket`: burns USDM for a share of the treasury's assets. This works at any time through the exit
+//! window, and without its fee and budget once assets can be claimed in recovery.
+
+use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Uint128};
+use mars_control::{assert_deadline, assert_min_out, assert_not_paused, assert_token, tokens, ControlError};
+use mars_types::treasury::{BasketReceipt, BasketTerms, Switch};
+use mars_types::{events, Asset, AssetAmount, InvalidInput, Simulation, TokenBucket};
+
+use crate::error::ContractError;
+use crate::exits::backing::{Backing, Share};
+use crate::exits::{exit_window, queue, recovery};
+use crate::state::{State, BOOKS};
+use crate::terms;
+use crate::valuation::assets;
+
+/// Burns USDM that was sent to the treasury.
+pub fn claim_sent(
+    deps: DepsMut,
+    env: &Env,
+    sender: Addr,
+    token: &Addr,
+    usdm: Uint128,
+    basket: BasketTerms,
+) -> Result<Response, ContractError> {
+    let state = State::load(deps.storage)?;
+    assert_token(token, &state.config.usdm)?;
+    let quote = quote(deps.as_ref(), env, &state, usdm, &basket)?;
+    let recipient = terms::recipient(deps.as_ref(), env, &sender, basket.recipient)?;
+    pay(deps, state, sender, recipient, None, quote)
+}
+
+/// Burns USDM of a queued claim, whatever its place.
+pub fn claim_waiting(
+    deps: DepsMut,
+    env: &Env,
+    sender: Addr,
+    id: u64,
+    amount: Option<Uint128>,
+    basket: BasketTerms,
+) -> Result<Response, ContractError> {
+    let waiting = queue::owned(deps.storage, id, &sender)?.usdm;
+    let state = State::load(deps.storage)?;
+    let quote = of_claim(deps.as_ref(), env, &state, waiting, amount, &basket)?;
+    queue::take(deps.storage, id, quote.receipt.usdm, |queue| &mut queue.claimed)?;
+    let recipient = terms::recipient(deps.as_ref(), env, &sender, basket.recipient)?;
+    pay(deps, state, sender, recipient, Some(id), quote)
+}
+
+/// What a claim by the owner of the USDM would do in this block.
+pub fn simulate(
+    deps: Deps,
+    env: &Env,
+    id: Option<u64>,
+    amount: Option<Uint128>,
+    basket: &BasketTerms,
+) -> Simulation<BasketReceipt> {
+    let state = State::load(deps.storage).map_err(ContractError::from);
+    let quote = state.and_then(|state| match id {
+        Some(id) => of_claim(deps, env, &state, queue::claim(deps.storage, id)?.usdm, amount, basket),
+        None => quote(deps, env, &state, amount.unwrap_or_default(), basket),
+    });
+    Simulation::of(quote.map(|quote| quote.receipt))
+}
+
+/// An accepted claim, and what it leaves of the exit budget if it uses any.
+struct Quote {
+    receipt: BasketReceipt,
+    exit_budget: Option<TokenBucket>,
+}
+
+fn of_claim(
+    deps: Deps,
+    env: &Env,
+    state: &State,
+    waiting: Uint128,
+    amount: Option<Uint128>,
+    basket: &BasketTerms,
+) -> Result<Quote, ContractError> {
+    let usdm = amount.unwrap_or(waiting);
+    let remaining = waiting
+        .checked_sub(usdm)
+        .map_err(|_| InvalidInput::new("amount", usdm, format!("at most {waiting}, which waits")))?;
+    let Quote { receipt, exit_budget } = quote(deps, env, state, usdm, basket)?;
+    Ok(Quote { receipt: BasketReceipt { remaining: Some(remaining), ..receipt }, exit_budget })
+}
+
+fn quote(
+    deps: Deps,
+    env: &Env,
+    state: &State,
+    usdm: Uint128,
+    basket: &BasketTerms,
+) -> Result<Quote, ContractError> {
+    let State { config, params, books } = state;
+    assert_deadline(env, basket.deadline)?;
+    let backing = Backing::query(deps, state)?;
+    let recovery = recovery::running(deps.storage)?;
+    let (share, exit_budget) = if recovery::basket_open(deps.storage, env, recovery)? {
+        (Share::in_recovery(&backing, usdm), None)
+    } else {
+        let (share, budget) = exit_window::share(deps.storage, env, params, &backing, usdm)?;
+        (share, Some(budget))
+    };
+    let skip: Vec<Asset> = basket.skip.iter().map(|asset| asset.check(deps.api)).collect::<Result<_, _>>()?;
+    // A pause of redemption protects the reserve here too.
+    let pays_xms = assert_not_paused(deps.storage, env, &Switch::Redeem.to_string()).is_ok();
+    let xms = (config.xms_asset(), share.xms_beside(books.reserve, backing.xms_price.filter(|_| pays_xms))?);
+    let mut paid = vec![];
+    for (asset, held) in backing.holdings.iter().chain([&xms]) {
+        let amount = share.of(*held)?;
+        if !amount.is_zero() && !skip.contains(asset) {
+            paid.push(AssetAmount { asset: asset.clone(), amount });
+        }
+    }
+    for floor in &basket.min_out {
+        let asset = floor.asset.check(deps.api)?;
+        let entry = paid.iter().find(|entry| entry.asset == asset);
+        let out = entry.map_or(Uint128::zero(), |entry| entry.amount);
+        assert_min_out(out, floor.least)?;
+    }
+    if paid.is_empty() {
+        return Err(ControlError::TooSmall { amount: usdm }.into());
+    }
+    let user_owned = backing.totals.user_owned(backing.supply);
+    let receipt = BasketReceipt { usdm, paid, external_high: backing.high, user_owned, remaining: None };
+    Ok(Quote { receipt, exit_budget })
+}
+
+fn pay(
+    deps: DepsMut,
+    state: State,
+    owner: Addr,
+    recipient: Addr,
+    id: Option<u64>,
+    quote: Quote,
+) -> Result<Response, ContractError> {
+    let State { config, mut books, .. } = state;
+    let Quote { receipt, exit_budget } = quote;
+    if let Some(budget) = exit_budget {
+        exit_window::save_budget(deps.storage, &budget)?;
+    }
+    let mut payments = vec![tokens::burn(&config.usdm, receipt.usdm)?];
+    let mut paid = vec![];
+    for AssetAmount { asset, amount } in receipt.paid {
+        if asset == config.xms_asset() {
+            books.reserve = books.reserve.checked_sub(amount)?;
+        } else {
+            assets::spend_held(deps.storage, &asset, amount)?;
+        }
+        payments.push(tokens::pay(&asset, &recipient, amount)?);
+        paid.push(format!("{amount} {asset}"));
+    }
+    books.claimed = books.claimed.checked_add(receipt.usdm)?;
+    BOOKS.save(deps.storage, &books)?;
+    Ok(Response::new()
+        .add_attribute("action", "claim_basket")
+        .add_event(events::BasketClaimed {
+            owner,
+            recipient,
+            usdm: receipt.usdm,
+            claim: id.map_or_else(|| "none".into(), |id| id.to_string()),
+            paid: paid.join(","),
+        })
+        .add_messages(payments))
+}

@@ -1,0 +1,77 @@
+//! The exit window: at any time, USDM can be burned for its share of the assets behind it, less a fee and
+//! within a daily budget.
+//!
+//! Whatever the prices, those who leave take no more of any asset than their share, so there is nothing to
+//! gain by being first.
+
+use cosmwasm_std::{Deps, Env, Storage, Uint128};
+use cw_storage_plus::Item;
+use mars_types::treasury::{ExitWindowResponse, Params, DAY};
+use mars_types::{Bps, TokenBucket};
+
+use crate::error::ContractError;
+use crate::exits::backing::{Backing, Share};
+use crate::exits::{budget, recovery};
+use crate::state::State;
+
+/// The daily budget after the last exit, uusdm. Missing until the first one.
+const EXIT_BUDGET: Item<TokenBucket> = Item::new("exit_budget");
+
+/// The budget now.
+fn budget(
+    storage: &dyn Storage,
+    env: &Env,
+    params: &Params,
+    backing: &Backing,
+) -> Result<TokenBucket, ContractError> {
+    let user_owned = backing.totals.to_cover(backing.supply);
+    let size = |usdm| mars_math::bps_of_floor(usdm, params.exit_budget().u128());
+    budget::current(stored_budget(storage)?, env.block.time.seconds(), DAY, user_owned, &size)
+}
+
+/// The budget as of the last exit.
+pub fn stored_budget(storage: &dyn Storage) -> Result<Option<TokenBucket>, ContractError> {
+    Ok(EXIT_BUDGET.may_load(storage)?)
+}
+
+pub fn save_budget(storage: &mut dyn Storage, budget: &TokenBucket) -> Result<(), ContractError> {
+    Ok(EXIT_BUDGET.save(storage, budget)?)
+}
+
+/// Value of all holdings as the window counts it, and the USDM that they are shared among, which excludes
+/// what the liquidity in pools covers.
+fn whole(backing: &Backing) -> Result<(Uint128, Uint128), ContractError> {
+    let worth = backing.high.checked_add(backing.price_margin)?;
+    Ok((worth, backing.supply.saturating_sub(backing.liquidity).max(worth)))
+}
+
+/// The share of `usdm` after the fee, and the remaining budget.
+pub fn share(
+    storage: &dyn Storage,
+    env: &Env,
+    params: &Params,
+    backing: &Backing,
+    usdm: Uint128,
+) -> Result<(Share, TokenBucket), ContractError> {
+    let (worth, whole) = whole(backing)?;
+    let budget = budget(storage, env, params, backing)?;
+    let left = budget.level.min(whole);
+    if usdm > left {
+        return Err(ContractError::ExitBudget { usdm, left });
+    }
+    let budget = TokenBucket { level: budget.level.checked_sub(usdm)?, ..budget };
+    let fee = mars_math::bps_of_ceil(usdm.u128(), params.exit_fee().u128())?;
+    Ok((Share { part: usdm.checked_sub(fee.into())?, whole, worth }, budget))
+}
+
+pub fn query(deps: Deps, env: &Env) -> Result<ExitWindowResponse, ContractError> {
+    let state = State::load(deps.storage)?;
+    let backing = Backing::query(deps, &state)?;
+    let budget = budget(deps.storage, env, &state.params, &backing)?;
+    if recovery::basket_open(deps.storage, env, recovery::running(deps.storage)?)? {
+        let left = backing.totals.user_owned(backing.supply);
+        return Ok(ExitWindowResponse { fee: Bps(0), left, budget });
+    }
+    let (_, whole) = whole(&backing)?;
+    Ok(ExitWindowResponse { fee: state.params.exit_fee(), left: budget.level.min(whole), budget })
+}

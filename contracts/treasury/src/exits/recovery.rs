@@ -1,0 +1,223 @@
+//! Recovery: if XMS can no longer pay for redemptions, USDM is exchanged for the assets behind it.
+
+use cosmwasm_std::{Addr, Decimal, DepsMut, Env, Event, Response, Storage, Uint128};
+use cw_storage_plus::Item;
+use mars_control::assert_owner;
+use mars_types::oracle::{Market, Peg};
+use mars_types::treasury::{
+    Clock, Clocks, Queue, Recovery, RecoveryCause, DAY, RECOVERY_CLOCK, RECOVERY_CLOSINGS,
+    RECOVERY_ENDED_KEY, RECOVERY_GAP, RECOVERY_KEY, UNWIND_WAIT,
+};
+use mars_types::{events, token, Bps};
+
+use crate::error::ContractError;
+use crate::liquidity::positions;
+use crate::state::CLOSING;
+
+/// Missing outside of recovery.
+const RECOVERY: Item<Recovery> = Item::new(RECOVERY_KEY);
+/// Block time at which the last recovery ended.
+pub const ENDED: Item<u64> = Item::new(RECOVERY_ENDED_KEY);
+
+/// Below this price USDM has lost its peg; from [`PEG_REGAINED`] on it has regained it.
+const PEG_LOST: Decimal = Decimal::percent(95);
+const PEG_REGAINED: Decimal = Decimal::percent(99);
+/// [`PEG_REGAINED`] as a share of user-owned USDM.
+const MIN_COVERAGE: Bps = Bps(9_900);
+/// Value of the reserve required for recovery to end automatically, as a share of user-owned USDM.
+const MIN_RESERVE: Bps = Bps(1_000);
+
+pub fn running(storage: &dyn Storage) -> Result<Option<Recovery>, ContractError> {
+    Ok(RECOVERY.may_load(storage)?)
+}
+
+/// For everything that is not possible in recovery.
+pub fn assert_not_running(storage: &dyn Storage) -> Result<(), ContractError> {
+    running(storage)?.map_or(Ok(()), |recovery| Err(ContractError::Recovery { since: recovery.since }))
+}
+
+/// Assets can be claimed once all positions are withdrawn, or a day after recovery started. Until then the
+/// exit window applies.
+pub fn basket_open(
+    storage: &dyn Storage,
+    env: &Env,
+    recovery: Option<Recovery>,
+) -> Result<bool, ContractError> {
+    let Some(Recovery { since, .. }) = recovery else {
+        return Ok(false);
+    };
+    let waited = env.block.time.seconds() >= since.saturating_add(UNWIND_WAIT);
+    Ok(waited || !positions::any(storage)?)
+}
+
+/// Starts recovery as the owner, regardless of its conditions.
+pub fn declare(deps: DepsMut, env: &Env, sender: &Addr) -> Result<Response, ContractError> {
+    assert_owner(deps.storage, sender)?;
+    assert_not_running(deps.storage)?;
+    let recovery = Recovery { since: env.block.time.seconds(), cause: RecoveryCause::Declared };
+    let event = Change::Started(recovery).save(deps.storage, recovery.since)?;
+    reset_clocks(deps.storage)?;
+    Ok(Response::new().add_attribute("action", "declare_recovery").add_event(event))
+}
+
+/// Ends recovery as the owner, regardless of its conditions.
+pub fn end(deps: DepsMut, env: &Env, sender: &Addr) -> Result<Response, ContractError> {
+    assert_owner(deps.storage, sender)?;
+    running(deps.storage)?.ok_or(ContractError::NoRecovery)?;
+    let event = Change::Ended("owner").save(deps.storage, env.block.time.seconds())?;
+    reset_clocks(deps.storage)?;
+    Ok(Response::new().add_attribute("action", "end_recovery").add_event(event))
+}
+
+/// Conditions start anew after a change.
+fn reset_clocks(storage: &mut dyn Storage) -> Result<(), ContractError> {
+    let mut closing = CLOSING.load(storage)?;
+    closing.clocks = Clocks::default();
+    Ok(CLOSING.save(storage, &closing)?)
+}
+
+/// Start or end of recovery.
+#[derive(Clone, Copy)]
+pub enum Change {
+    Started(Recovery),
+    Ended(&'static str),
+}
+
+impl Change {
+    pub fn running(self) -> Option<Recovery> {
+        match self {
+            Self::Started(recovery) => Some(recovery),
+            Self::Ended(_) => None,
+        }
+    }
+
+    pub fn save(self, storage: &mut dyn Storage, now: u64) -> Result<Event, ContractError> {
+        match self {
+            Self::Started(recovery) => RECOVERY.save(storage, &recovery)?,
+            Self::Ended(_) => {
+                RECOVERY.remove(storage);
+                ENDED.save(storage, &now)?;
+            }
+        }
+        Ok(self.event())
+    }
+
+    pub fn event(self) -> Event {
+        match self {
+            Self::Started(Recovery { cause, since }) => events::RecoveryStarted { cause, since }.into(),
+            Self::Ended(by) => events::RecoveryEnded { by: by.into() }.into(),
+        }
+    }
+}
+
+/// What a closing knows about the conditions of recovery.
+pub struct RecoveryInputs<'a> {
+    pub now: u64,
+    /// Block time of the previous closing.
+    pub last: u64,
+    pub queue: &'a Queue,
+    pub reserve: Uint128,
+    pub user_owned: Uint128,
+    pub market: Option<Market>,
+    /// Whether the market is missing because of a pause.
+    pub paused: bool,
+    pub peg: Option<Peg>,
+    /// External assets at low, µUSD. Only known in recovery while no pool provides the price of USDM.
+    pub external: Option<Uint128>,
+}
+
+impl RecoveryInputs<'_> {
+    /// Updates the conditions, and returns whether they start or end recovery.
+    pub fn advance(
+        &self,
+        clocks: Clocks,
+        running: Option<Recovery>,
+    ) -> Result<(Clocks, Option<Change>), ContractError> {
+        let next = if running.is_some() {
+            Clocks {
+                healed: self.update_clock(clocks.healed, Some(self.has_recovered()?)),
+                ..Clocks::default()
+            }
+        } else {
+            Clocks {
+                shortage: self.update_clock(clocks.shortage, self.shortage()?),
+                depeg: self.update_clock(clocks.depeg, self.depeg()),
+                no_price: self.update_clock(clocks.no_price, self.no_price()),
+                healed: None,
+            }
+        };
+        let causes = [
+            (next.shortage, RecoveryCause::Shortage),
+            (next.depeg, RecoveryCause::Depeg),
+            (next.no_price, RecoveryCause::NoPrice),
+        ];
+        let due = causes.into_iter().find(|(clock, _)| self.rang(*clock));
+        let change = match due {
+            Some((_, cause)) => Some(Change::Started(Recovery { since: self.now, cause })),
+            None => self.rang(next.healed).then_some(Change::Ended("clock")),
+        };
+        Ok(if change.is_some() { (Clocks::default(), change) } else { (next, None) })
+    }
+
+    /// Updates the clock of one condition. If the condition is unknown, the clock neither advances nor
+    /// resets, so that an unstable price cannot keep resetting clocks. `since` moves forward by the time that
+    /// does not count: everything before a closing that could not judge, and whatever exceeds
+    /// [`RECOVERY_GAP`] before one that could.
+    fn update_clock(&self, clock: Option<Clock>, holds: Option<bool>) -> Option<Clock> {
+        let gap = self.now.saturating_sub(self.last);
+        match (clock, holds) {
+            (_, Some(false)) | (None, None) => None,
+            (None, Some(true)) => Some(Clock { since: self.now, closings: 1 }),
+            (Some(Clock { since, closings }), None) => {
+                Some(Clock { since: since.saturating_add(gap), closings })
+            }
+            (Some(Clock { since, closings }), Some(true)) => Some(Clock {
+                since: since.saturating_add(gap.saturating_sub(RECOVERY_GAP)),
+                closings: closings.saturating_add(1),
+            }),
+        }
+    }
+
+    fn rang(&self, clock: Option<Clock>) -> bool {
+        clock.is_some_and(|Clock { since, closings }| {
+            self.now.saturating_sub(since) >= RECOVERY_CLOCK && closings >= RECOVERY_CLOSINGS
+        })
+    }
+
+    /// Value of the reserve at the 30-minute average, rounded down, µUSD.
+    fn worth(&self) -> Result<Option<Uint128>, ContractError> {
+        let Some(market) = self.market else {
+            return Ok(None);
+        };
+        let price = market.twap_30m.atomics().u128();
+        Ok(Some(Uint128::new(mars_math::value_floor(self.reserve.u128(), price, token::DECIMALS)?)))
+    }
+
+    fn shortage(&self) -> Result<Option<bool>, ContractError> {
+        Ok(self.worth()?.map(|worth| self.queue.waiting > worth))
+    }
+
+    /// Unknown during a pause. Otherwise the guardian, who cannot declare recovery, could start it by pausing
+    /// the price.
+    fn no_price(&self) -> Option<bool> {
+        (!self.paused).then(|| self.market.is_none() && !self.queue.waiting.is_zero())
+    }
+
+    /// Unknown in the first day of a pool.
+    fn depeg(&self) -> Option<bool> {
+        self.peg.filter(|peg| peg.age >= DAY).map(|peg| peg.twap_30m < PEG_LOST)
+    }
+
+    /// If no pool provides the price of USDM because the treasury withdrew its liquidity, coverage counts
+    /// instead: USDM can be exchanged for the assets.
+    fn has_recovered(&self) -> Result<bool, ContractError> {
+        let part = |bps: Bps| mars_math::bps_of_ceil(self.user_owned.u128(), bps.u128()).map(Uint128::new);
+        let at_peg = match (self.peg, self.external) {
+            (Some(peg), _) => peg.twap_30m >= PEG_REGAINED,
+            (None, Some(external)) => external >= part(MIN_COVERAGE)?,
+            (None, None) => false,
+        };
+        let min = self.queue.waiting.max(part(MIN_RESERVE)?);
+        Ok(at_peg && self.worth()?.is_some_and(|worth| worth >= min))
+    }
+}

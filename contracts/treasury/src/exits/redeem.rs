@@ -1,0 +1,162 @@
+use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Uint128};
+use mars_control::{assert_min_out, assert_nonzero, assert_not_paused, assert_token, tokens, ControlError};
+use mars_types::treasury::{RedeemReceipt, Switch, MIN_CLAIM, SETTLE_BEFORE_REDEEM};
+use mars_types::{events, Simulation};
+
+use crate::control::epoch::Control;
+use crate::error::ContractError;
+use crate::exits::payout::Payout;
+use crate::exits::plan::Plan;
+use crate::exits::queue::{self, Claim};
+use crate::exits::{recovery, settle};
+use crate::state::{Books, State, BOOKS};
+use crate::terms::{Order, Terms};
+use crate::valuation::prices::Prices;
+
+/// An accepted redemption, and the state after it.
+struct Quote {
+    receipt: RedeemReceipt,
+    /// Claims that are paid first, and the queue with the new claim; none if the queue does not change.
+    plan: Option<Plan>,
+    /// None if nothing can be paid now.
+    payout: Option<Payout>,
+    control: Control,
+}
+
+/// Burns the part of `usdm` that can be paid now and sends XMS to the recipient. The rest is queued, if the
+/// caller allows it.
+pub fn execute(
+    deps: DepsMut,
+    env: &Env,
+    order: Order,
+    token: &Addr,
+    usdm: Uint128,
+    queue_rest: bool,
+) -> Result<Response, ContractError> {
+    let Order { sender, recipient, terms } = order;
+    let state = State::load(deps.storage)?;
+    assert_token(token, &state.config.usdm)?;
+    let Quote { receipt, plan, payout, control } =
+        quote(deps.as_ref(), env, &state, usdm, queue_rest, terms)?;
+
+    let mut response = Response::new().add_attribute("action", "redeem").add_events(control.events());
+    let mut burned = receipt.usdm;
+    if let Some(plan) = plan {
+        plan.save(deps.storage)?;
+        burned = burned.checked_add(plan.burned()?)?;
+        let settled = payout.map(|payout| plan.events(&payout)).unwrap_or_default();
+        response = response.add_events(settled).add_messages(plan.payments(&state.config)?);
+    }
+    if let Some(id) = receipt.claim {
+        let claim = Claim { owner: recipient.clone(), usdm: receipt.queued, since: env.block.time.seconds() };
+        queue::add(deps.storage, id, &claim)?;
+        let Claim { owner, usdm, .. } = claim;
+        response = response.add_event(events::ClaimQueued { id, owner, usdm });
+    }
+    let redeemed = state.books.redeemed.checked_add(burned)?;
+    BOOKS.save(deps.storage, &Books { reserve: receipt.reserve, redeemed, ..state.books })?;
+    control.save_after_redemption(deps.storage)?;
+    if !burned.is_zero() {
+        response = response.add_message(tokens::burn(&state.config.usdm, burned)?);
+    }
+    if let Some(price) = receipt.price.filter(|_| !receipt.usdm.is_zero()) {
+        response = response
+            .add_message(tokens::transfer(&state.config.xms, &recipient, receipt.xms)?)
+            .add_event(events::Redeem {
+                sender,
+                recipient,
+                usdm: receipt.usdm,
+                price,
+                fee: receipt.fee,
+                xms: receipt.xms,
+                reserve: receipt.reserve,
+            });
+    }
+    Ok(response)
+}
+
+/// What [`execute`] would do in this block.
+pub fn simulate(
+    deps: Deps,
+    env: &Env,
+    usdm: Uint128,
+    queue_rest: bool,
+    terms: Terms,
+) -> Simulation<RedeemReceipt> {
+    let state = State::load(deps.storage).map_err(ContractError::from);
+    Simulation::of(state.and_then(|state| Ok(quote(deps, env, &state, usdm, queue_rest, terms)?.receipt)))
+}
+
+fn quote(
+    deps: Deps,
+    env: &Env,
+    state: &State,
+    usdm: Uint128,
+    queue_rest: bool,
+    terms: Terms,
+) -> Result<Quote, ContractError> {
+    let State { config, params, books } = state;
+    assert_not_paused(deps.storage, env, &Switch::Redeem.to_string())?;
+    recovery::assert_not_running(deps.storage)?;
+    terms.assert_deadline(env)?;
+    assert_nonzero(usdm)?;
+    let prices = Prices::query(deps, &config.oracle, vec![], Some(&config.xms));
+    let stored = Control::stored(deps.storage, env.block.time.seconds())?;
+    let control = stored.closed(deps, env, state, &prices)?.with_budgets(deps, env, state)?;
+    control.assert_not_in_recovery()?;
+
+    let before = queue::load(deps.storage)?;
+    let market = prices.market_of(&config.xms_asset());
+    let payout =
+        market.and_then(|market| Payout::new(market, books.reserve, control.clone(), params.redemption_fee));
+    let (mut burned, mut xms, mut fee) = (Uint128::zero(), Uint128::zero(), Uint128::zero());
+    let (mut plan, payout) = match payout {
+        Ok(mut payout) => {
+            if payout.xms(usdm)?.is_zero() {
+                return Err(ControlError::TooSmall { amount: usdm }.into());
+            }
+            let settles = settle::open(deps.storage, env) && payout.assert_fair_to_claims().is_ok();
+            let limit = if settles { SETTLE_BEFORE_REDEEM } else { 0 };
+            let plan = Plan::new(deps.storage, before, &mut payout, limit)?;
+            let waiting = plan.queue.waiting;
+            // The budget belongs to those who are already waiting.
+            match (waiting.is_zero(), queue_rest) {
+                (true, true) => burned = payout.covered(usdm)?,
+                (true, false) => burned = usdm,
+                (false, true) => {}
+                (false, false) => return Err(ContractError::QueueAhead { waiting }),
+            }
+            if payout.xms(burned)?.is_zero() {
+                burned = Uint128::zero();
+            }
+            fee = payout.fee(burned)?;
+            xms = payout.pay(burned)?;
+            (plan, Some(payout))
+        }
+        Err(_) if queue_rest => (Plan { queue: before, settlements: vec![] }, None),
+        Err(error) => return Err(error),
+    };
+    let queued = usdm.checked_sub(burned)?;
+    if !queued.is_zero() && queued < MIN_CLAIM {
+        return Err(ContractError::ClaimMinimum { rest: queued });
+    }
+    let claim = if queued.is_zero() { None } else { Some(queue::enqueue(&mut plan.queue, queued)?) };
+    let min = mars_math::mul_div_ceil(terms.min_out.u128(), burned.u128(), usdm.u128())?;
+    assert_min_out(xms, Uint128::new(min))?;
+
+    let control = payout.as_ref().map_or(control, |payout| payout.control.clone());
+    let receipt = RedeemReceipt {
+        usdm: burned,
+        price: payout.as_ref().map(|payout| payout.price),
+        fee,
+        xms,
+        queued,
+        claim,
+        settled: plan.settlements.clone(),
+        epoch_budget: control.epoch_budget().level,
+        day_budget: control.day_budget().level,
+        reserve: payout.as_ref().map_or(books.reserve, |payout| payout.reserve),
+    };
+    let plan = (plan.queue != before).then_some(plan);
+    Ok(Quote { receipt, plan, payout, control })
+}

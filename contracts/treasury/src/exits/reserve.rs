@@ -1,0 +1,75 @@
+use cosmwasm_std::{Addr, DepsMut, Env, Response, Uint128};
+use mars_control::{assert_nonzero, assert_owner, assert_token, tokens};
+use mars_types::oracle::Market;
+use mars_types::{events, token};
+
+use crate::error::ContractError;
+use crate::exits::{queue, recovery};
+use crate::liquidity::positions::PositionTotals;
+use crate::state::{BOOKS, CONFIG};
+use crate::terms;
+use crate::valuation::assets;
+use crate::valuation::prices::Prices;
+
+/// Anyone can add XMS to the redemption reserve. It is a gift and cannot be claimed back.
+pub fn fund(deps: DepsMut, token: &Addr, sender: Addr, amount: Uint128) -> Result<Response, ContractError> {
+    let config = CONFIG.load(deps.storage)?;
+    assert_token(token, &config.xms)?;
+    assert_nonzero(amount)?;
+    let mut books = BOOKS.load(deps.storage)?;
+    assets::forget_spent_xms(deps.storage, &config.xms, &books)?;
+    books.reserve = books.reserve.checked_add(amount)?;
+    BOOKS.save(deps.storage, &books)?;
+    Ok(Response::new().add_attribute("action", "fund_reserve").add_event(events::ReserveFunded {
+        sender,
+        amount,
+        reserve: books.reserve,
+    }))
+}
+
+/// Withdraws XMS as the owner, if nobody waits in the queue and enough is left.
+pub fn withdraw(
+    deps: DepsMut,
+    env: &Env,
+    sender: &Addr,
+    amount: Uint128,
+    recipient: String,
+) -> Result<Response, ContractError> {
+    assert_owner(deps.storage, sender)?;
+    let recipient = terms::recipient(deps.as_ref(), env, sender, Some(recipient))?;
+    assert_nonzero(amount)?;
+    recovery::assert_not_running(deps.storage)?;
+    let waiting = queue::load(deps.storage)?.waiting;
+    if !waiting.is_zero() {
+        return Err(ContractError::QueueNotEmpty { waiting });
+    }
+    let config = CONFIG.load(deps.storage)?;
+    let mut books = BOOKS.load(deps.storage)?;
+    books.reserve = books
+        .reserve
+        .checked_sub(amount)
+        .map_err(|_| ContractError::ReserveShort { xms: amount, reserve: books.reserve })?;
+    let supply = token::query_supply(&deps.querier, &config.usdm)?;
+    let user_owned = PositionTotals::query(deps.as_ref(), &config)?.to_cover(supply);
+    if !user_owned.is_zero() {
+        let prices = Prices::query(deps.as_ref(), &config.oracle, vec![], Some(&config.xms));
+        assert_half_covered(books.reserve, user_owned, &prices.market_of(&config.xms_asset())?)?;
+    }
+    BOOKS.save(deps.storage, &books)?;
+    Ok(Response::new()
+        .add_attribute("action", "withdraw_reserve")
+        .add_message(tokens::transfer(&config.xms, &recipient, amount)?)
+        .add_event(events::ReserveWithdrawn { recipient, amount, reserve: books.reserve }))
+}
+
+/// Refuses to leave a `rest` of the reserve worth less than half of the user-owned USDM at the daily average.
+/// Only redemptions can reduce it further.
+pub fn assert_half_covered(rest: Uint128, user_owned: Uint128, market: &Market) -> Result<(), ContractError> {
+    let price = market.twap_24h.atomics().u128();
+    let worth = Uint128::new(mars_math::value_floor(rest.u128(), price, token::DECIMALS)?);
+    let min = Uint128::new(mars_math::mul_div_ceil(user_owned.u128(), 1, 2)?);
+    if worth < min {
+        return Err(ContractError::ReserveLocked { worth, min });
+    }
+    Ok(())
+}

@@ -1,0 +1,147 @@
+//! First liquidity of the pools that a launch opens: empty ones among the treasury's positions. A launch
+//! never trades with a pool that has liquidity, so moving a price cannot prevent it or profit from it.
+
+use cosmwasm_std::{Addr, CosmosMsg, Deps, Env, Uint128};
+use mars_control::tokens;
+use mars_math::{bps_of_floor, mul_div_floor, units_of_value_floor, value_floor, PRICE_ONE};
+use mars_types::launch::{LaunchPool, USDM_POOL_BPS};
+use mars_types::treasury::{Position, PositionKind};
+use mars_types::{events, Asset};
+
+use crate::error::ContractError;
+use crate::liquidity::{provide, swap};
+use crate::state::Listing;
+
+/// A position with its first liquidity.
+pub struct Opening {
+    pub position: Position,
+    pub amounts: Vec<Uint128>,
+    pub lp: Uint128,
+    /// Units of the accepted asset.
+    pub asset: Uint128,
+    /// uusdm minted for it.
+    pub usdm: Uint128,
+    /// uxms from the reserve.
+    pub xms: Uint128,
+}
+
+/// A stablecoin that opens pools: the accepted deposits, or surplus.
+pub struct Raised<'a> {
+    /// All of the treasury's.
+    pub positions: &'a [Position],
+    pub listing: &'a Listing,
+    /// Units of the asset.
+    pub accepted: Uint128,
+    /// US dollars credited per whole token, 18 decimals.
+    pub credited18: u128,
+}
+
+/// The positions that a launch may open.
+pub(crate) fn candidates<'a>(
+    positions: &'a [Position],
+    kind: PositionKind,
+    asset: &'a Asset,
+) -> impl Iterator<Item = &'a Position> {
+    positions.iter().filter(move |one| one.kind == kind && !one.exit_only && one.assets.contains(asset))
+}
+
+impl Raised<'_> {
+    /// Pairs a part of the deposits with USDM of the same value.
+    pub fn beside_usdm(&self, deps: Deps, env: &Env) -> Result<Option<Opening>, ContractError> {
+        let asset = bps_of_floor(self.accepted.u128(), USDM_POOL_BPS)?;
+        self.open(deps, env, PositionKind::Usdm, asset, PRICE_ONE)
+    }
+
+    /// Pairs all of it with XMS from the reserve at the opening price. It must be surplus.
+    pub fn beside_xms(
+        &self,
+        deps: Deps,
+        env: &Env,
+        open_price18: u128,
+    ) -> Result<Option<Opening>, ContractError> {
+        self.open(deps, env, PositionKind::Xms, self.accepted.u128(), open_price18)
+    }
+
+    /// Places at most the cap of the position. None if there is no empty pool for it.
+    fn open(
+        &self,
+        deps: Deps,
+        env: &Env,
+        kind: PositionKind,
+        wanted: u128,
+        own_price18: u128,
+    ) -> Result<Option<Opening>, ContractError> {
+        let decimals = self.listing.decimals;
+        for position in candidates(self.positions, kind, &self.listing.asset) {
+            let asset = wanted.min(units_of_value_floor(position.cap.u128(), self.credited18, decimals)?);
+            let worth = value_floor(asset, self.credited18, decimals)?;
+            let own = mul_div_floor(worth, PRICE_ONE, own_price18)?;
+            if own == 0 {
+                continue;
+            }
+            let (asset, own) = (Uint128::new(asset), Uint128::new(own));
+            let amount = |entry: &Asset| if *entry == self.listing.asset { asset } else { own };
+            let amounts: Vec<Uint128> = position.assets.iter().map(amount).collect();
+            let Position { swap, pool, .. } = position;
+            let treasury = Some(&env.contract.address);
+            let provided = swap::simulate_provide(deps.querier, swap, *pool, &amounts, treasury);
+            // Only the first liquidity of a pool locks LP units.
+            let is_empty = match &provided {
+                Ok(receipt) => !receipt.locked.is_zero(),
+                Err(_) => swap::pool(deps.querier, swap, *pool)?.lp_supply.is_zero(),
+            };
+            if !is_empty {
+                continue;
+            }
+            return Opening::new(position.clone(), amounts, provided?.lp, asset, own).map(Some);
+        }
+        Ok(None)
+    }
+}
+
+impl Opening {
+    fn new(
+        mut position: Position,
+        amounts: Vec<Uint128>,
+        lp: Uint128,
+        asset: Uint128,
+        own: Uint128,
+    ) -> Result<Self, ContractError> {
+        let is_usdm = position.kind == PositionKind::Usdm;
+        let (usdm, xms) = if is_usdm { (own, Uint128::zero()) } else { (Uint128::zero(), own) };
+        position.lp = position.lp.checked_add(lp)?;
+        position.minted = position.minted.checked_add(usdm)?;
+        for (cost, amount) in position.cost.iter_mut().zip(&amounts) {
+            *cost = cost.checked_add(*amount)?;
+        }
+        Ok(Self { position, amounts, lp, asset, usdm, xms })
+    }
+
+    pub fn told(&self) -> LaunchPool {
+        LaunchPool { pool: self.position.pool, amounts: self.amounts.clone(), lp: self.lp }
+    }
+
+    /// The messages that add the liquidity.
+    pub fn execute(
+        self,
+        env: &Env,
+        usdm: &Addr,
+        sender: &Addr,
+    ) -> Result<(Vec<CosmosMsg>, events::Allocated), ContractError> {
+        let mut messages = vec![];
+        if !self.usdm.is_zero() {
+            messages.push(tokens::mint(usdm, &env.contract.address, self.usdm)?);
+        }
+        let deadline = env.block.time.seconds();
+        messages.extend(provide::messages(&self.position, &self.amounts, self.lp, deadline)?);
+        let event = events::Allocated {
+            sender: sender.clone(),
+            pool: self.position.pool,
+            usdm: self.usdm,
+            amounts: events::list(&self.amounts),
+            lp: self.lp,
+            reward: Uint128::zero(),
+        };
+        Ok((messages, event))
+    }
+}

@@ -1,0 +1,94 @@
+//! Surplus: external assets beyond the USDM that they have to cover.
+//!
+//! Only surplus may be paired with XMS in a pool, because anyone who sells XMS takes it out of that pool.
+
+use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Uint128};
+use mars_control::{assert_nonzero, assert_not_paused, ControlError};
+use mars_types::treasury::{Level, Switch};
+use mars_types::{events, token, InvalidInput};
+
+use crate::error::ContractError;
+use crate::issuance::mint::{credited, listed, Payment};
+use crate::liquidity::positions::{self, PositionTotals};
+use crate::state::{State, HELD, REGISTRY};
+use crate::valuation::assets::{self, External};
+use crate::valuation::prices::Prices;
+
+/// Anyone can add a stablecoin that the treasury would mint with. It is a gift and cannot be claimed back.
+pub fn fund(deps: DepsMut, env: &Env, sender: Addr, payment: Payment) -> Result<Response, ContractError> {
+    let (asset, amount) = payment.exact()?;
+    let registry = REGISTRY.load(deps.storage)?;
+    let listing = listed(&registry, &asset)?;
+    if listing.level != Level::Stable {
+        return Err(InvalidInput::new("asset", asset, "a level-1 asset").into());
+    }
+    assert_nonzero(amount)?;
+    let State { config, params, books } = State::load(deps.storage)?;
+    // Exits pay every asset by share, so a gift of a failed coin would water them down. Before the first USDM there
+    // are no exits, and there may be no prices yet.
+    if !token::query_supply(&deps.querier, &config.usdm)?.is_zero() {
+        for switch in [Switch::Mint, Switch::Asset(asset.clone())] {
+            assert_not_paused(deps.storage, env, &switch.to_string())?;
+        }
+        credited(&Prices::query(deps.as_ref(), &config.oracle, vec![asset.clone()], None), &params, listing)?;
+    }
+    let held = assets::held(deps.storage, &books, listing)?.checked_add(amount)?;
+    let whole = held.checked_add(positions::cost_of(deps.storage, &asset)?)?;
+    if whole > listing.cap {
+        return Err(ContractError::AssetCap { held: whole, cap: listing.cap });
+    }
+    HELD.save(deps.storage, &asset.key(), &held)?;
+    let event = events::SurplusFunded { sender, asset, amount };
+    Ok(Response::new().add_attribute("action", "fund_surplus").add_event(event))
+}
+
+/// Books surplus that was staked elsewhere. Nothing may keep it from the holders, so no cap or pause applies.
+pub fn take_back(deps: DepsMut, sender: Addr, payment: Payment) -> Result<Response, ContractError> {
+    // Anyone can make the DAO the owner or admin of a contract, but not its creator.
+    let is_trusted = match deps.querier.query_wasm_contract_info(&sender) {
+        Ok(contract) => cw_ownable::is_owner(deps.storage, &contract.creator)?,
+        Err(_) => false,
+    };
+    if !is_trusted {
+        let role = "contracts that the owner created";
+        return Err(ControlError::Unauthorized { sender: sender.into(), role }.into());
+    }
+    let (asset, amount) = payment.exact()?;
+    let level = assets::registered(&mut REGISTRY.load(deps.storage)?, &asset)?.level;
+    if !matches!(level, Level::LayerOne | Level::DeFi) {
+        return Err(InvalidInput::new("asset", asset, "an asset of class 3 or 4").into());
+    }
+    assert_nonzero(amount)?;
+    let held = HELD.may_load(deps.storage, &asset.key())?.unwrap_or_default();
+    HELD.save(deps.storage, &asset.key(), &held.checked_add(amount)?)?;
+    Ok(Response::new().add_attribute("action", "take_back").add_event(events::TakenBack {
+        sender,
+        asset,
+        amount,
+    }))
+}
+
+/// Value of the external assets that are not paired with XMS, at low, µUSD. Closed XMS positions are left out
+/// too. Otherwise closing one position would free backing for another.
+pub fn unpaired(deps: Deps, state: &State, totals: &PositionTotals) -> Result<Uint128, ContractError> {
+    let mut totals = totals.clone();
+    for paired in &totals.paired_with_xms {
+        if let Some(at) = totals.assets.iter().position(|entry| entry == paired) {
+            totals.assets.swap_remove(at);
+        }
+    }
+    Ok(External::query(deps, state, &totals)?.low)
+}
+
+/// Refuses to pair another `value` µUSD with XMS unless the other assets still cover all user-owned USDM.
+/// Returns the surplus that remains.
+pub fn after_pairing(
+    deps: Deps,
+    state: &State,
+    totals: &PositionTotals,
+    value: Uint128,
+) -> Result<Uint128, ContractError> {
+    let user_owned = totals.to_cover(token::query_supply(&deps.querier, &state.config.usdm)?);
+    let external = unpaired(deps, state, totals)?.saturating_sub(value);
+    external.checked_sub(user_owned).map_err(|_| ContractError::CoverageShort { user_owned, external })
+}

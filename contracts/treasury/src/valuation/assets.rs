@@ -1,0 +1,228 @@
+use cosmwasm_std::{Addr, Deps, DepsMut, Response, Storage, Uint128};
+use cw20::{Cw20QueryMsg, TokenInfoResponse};
+use mars_control::assert_owner;
+use mars_types::treasury::{Level, PerLevel, MAX_ASSETS, MAX_DECIMALS};
+use mars_types::{events, token, Asset, AssetUnchecked, Bps, InvalidInput, ListError, Refusal};
+
+use crate::error::ContractError;
+use crate::liquidity::positions::PositionTotals;
+use crate::state::{Books, Listing, State, CONFIG, HELD, REGISTRY};
+use crate::valuation::prices::{self, Prices};
+
+/// Registers an asset permanently. XMS must have level 5 and nothing else can; USDM cannot be an asset.
+pub fn register(
+    deps: DepsMut,
+    sender: &Addr,
+    asset: AssetUnchecked,
+    level: Level,
+    decimals: u8,
+    cap: Uint128,
+) -> Result<Response, ContractError> {
+    assert_owner(deps.storage, sender)?;
+    let config = CONFIG.load(deps.storage)?;
+    let asset = asset.check(deps.api)?;
+    let mut registry = REGISTRY.load(deps.storage)?;
+    if registry.iter().any(|listing| listing.asset == asset) {
+        return Err(ContractError::AlreadyListed { asset: asset.to_string() });
+    }
+    ListError::unless_at_most("assets", registry.len().saturating_add(1), MAX_ASSETS)?;
+    InvalidInput::unless_within("decimals", decimals, 0, MAX_DECIMALS)?;
+    if asset == config.usdm_asset() {
+        return Err(InvalidInput::new("asset", asset, "anything but USDM").into());
+    }
+    for own in [&config.usdm, &config.xms] {
+        if token::query_coin(&deps.querier, own)?.map(Asset::Native).as_ref() == Some(&asset) {
+            return Err(InvalidInput::new("asset", asset, "not a coin of USDM or XMS").into());
+        }
+    }
+    if (asset == config.xms_asset()) != (level == Level::Xms) {
+        return Err(InvalidInput::new("level", level.number(), "5 for XMS, 1 to 4 for anything else").into());
+    }
+    if let Asset::Cw20(token) = &asset {
+        let info: TokenInfoResponse = mars_control::query(deps.querier, token, &Cw20QueryMsg::TokenInfo {})?;
+        if info.decimals != decimals {
+            return Err(InvalidInput::new(
+                "decimals",
+                decimals,
+                format!("{} as the token says", info.decimals),
+            )
+            .into());
+        }
+    }
+    let listing = Listing { asset, level, decimals, cap, listed: true };
+    let event = announced(&listing);
+    registry.push(listing);
+    REGISTRY.save(deps.storage, &registry)?;
+    Ok(Response::new().add_attribute("action", "register_asset").add_event(event))
+}
+
+/// Changes the cap, delists an asset or lists it again. Holdings still count (R20).
+pub fn update(
+    deps: DepsMut,
+    sender: &Addr,
+    asset: AssetUnchecked,
+    cap: Option<Uint128>,
+    listed: Option<bool>,
+) -> Result<Response, ContractError> {
+    assert_owner(deps.storage, sender)?;
+    let asset = asset.check(deps.api)?;
+    let mut registry = REGISTRY.load(deps.storage)?;
+    let listing = registered(&mut registry, &asset)?;
+    listing.cap = cap.unwrap_or(listing.cap);
+    listing.listed = listed.unwrap_or(listing.listed);
+    let event = announced(listing);
+    REGISTRY.save(deps.storage, &registry)?;
+    Ok(Response::new().add_attribute("action", "update_asset").add_event(event))
+}
+
+pub fn registered<'a>(registry: &'a mut [Listing], asset: &Asset) -> Result<&'a mut Listing, ContractError> {
+    registry
+        .iter_mut()
+        .find(|listing| listing.asset == *asset)
+        .ok_or_else(|| ListError::not_found("asset", asset).into())
+}
+
+/// All assets except XMS, levels 1 to 4.
+pub fn external(registry: &[Listing]) -> impl Iterator<Item = &Listing> {
+    registry.iter().filter(|listing| listing.level != Level::Xms)
+}
+
+/// Units of an asset on the ledger. Deposited XMS is part of the reserve, so payments reduce it too.
+pub fn held(storage: &dyn Storage, books: &Books, listing: &Listing) -> Result<Uint128, ContractError> {
+    let held = HELD.may_load(storage, &listing.asset.key())?.unwrap_or_default();
+    Ok(match listing.level {
+        Level::Xms => held.min(books.reserve),
+        _ => held,
+    })
+}
+
+/// Removes deposited XMS that was paid out from the ledger before the reserve grows by other XMS, which would
+/// otherwise count as deposited. Payments need not do this, because [`held`] returns the lower of both
+/// ledgers.
+pub fn forget_spent_xms(storage: &mut dyn Storage, xms: &Addr, books: &Books) -> Result<(), ContractError> {
+    let key = Asset::Cw20(xms.clone()).key();
+    if HELD.may_load(storage, &key)?.is_some_and(|held| held > books.reserve) {
+        HELD.save(storage, &key, &books.reserve)?;
+    }
+    Ok(())
+}
+
+/// An asset that is held but has no price now.
+pub struct Unpriced {
+    pub asset: Asset,
+    pub level: Level,
+    pub reason: Refusal,
+    held: Uint128,
+    decimals: u8,
+}
+
+/// Maximum share of the external assets that counts as negligible.
+const DUST: Bps = Bps(1);
+
+impl Unpriced {
+    /// Whether its value was negligible when it last had a price. Anyone can deposit a single unit, and if
+    /// its feeders stop later, that must not block whatever needs all prices. `external` is in µUSD.
+    pub fn is_dust(&self, deps: Deps, oracle: &Addr, external: Uint128) -> Result<bool, ContractError> {
+        let Some(last) = prices::last_known(deps, oracle, &self.asset) else {
+            return Ok(false);
+        };
+        let worth = mars_math::value_ceil(self.held.u128(), last.band.high18(), self.decimals)?;
+        is_negligible(worth.into(), external)
+    }
+}
+
+/// Both in µUSD.
+pub fn is_negligible(value: Uint128, external: Uint128) -> Result<bool, ContractError> {
+    Ok(value.u128() <= mars_math::bps_of_floor(external.u128(), DUST.u128())?)
+}
+
+/// Value of the treasury's assets, including its share of pools (R15), in µUSD. Each asset is rounded down at
+/// low and up at high.
+pub struct External {
+    /// At low. XMS (level 5) is listed too, but is not an external asset.
+    pub by_level: PerLevel<Uint128>,
+    /// Sum of levels 1–4 at low.
+    pub low: Uint128,
+    /// Sum of levels 1–4 at high.
+    pub high: Uint128,
+    /// Assets counted as 0 because they have no price (R17).
+    pub unpriced: Vec<Unpriced>,
+}
+
+impl External {
+    /// At current prices.
+    pub fn query(deps: Deps, state: &State, totals: &PositionTotals) -> Result<Self, ContractError> {
+        let registry = REGISTRY.load(deps.storage)?;
+        let asked = external(&registry).map(|listing| listing.asset.clone()).collect();
+        let prices = Prices::query(deps, &state.config.oracle, asked, None);
+        Self::at(deps.storage, &state.books, &registry, &prices, totals)
+    }
+
+    /// Whether every asset has a price, except for negligible amounts.
+    pub fn all_priced(&self, deps: Deps, oracle: &Addr) -> Result<bool, ContractError> {
+        for missing in &self.unpriced {
+            if !missing.is_dust(deps, oracle, self.high)? {
+                return Ok(false);
+            }
+        }
+        Ok(true)
+    }
+
+    pub fn at(
+        storage: &dyn Storage,
+        books: &Books,
+        registry: &[Listing],
+        prices: &Prices,
+        totals: &PositionTotals,
+    ) -> Result<Self, ContractError> {
+        let zero = Uint128::zero();
+        let mut external = Self {
+            by_level: PerLevel { stable: zero, gold: zero, layer_one: zero, defi: zero, xms: zero },
+            low: zero,
+            high: zero,
+            unpriced: vec![],
+        };
+        for listing in registry {
+            let held = held(storage, books, listing)?.checked_add(totals.of(&listing.asset)?)?;
+            if held.is_zero() {
+                continue;
+            }
+            let band = match listing.level {
+                Level::Xms => prices.market_of(&listing.asset).map(|market| (market.mint, market.redeem)),
+                _ => prices.of(&listing.asset).map(|price| (price.band.low, price.band.high)),
+            };
+            let (low, high) = match band {
+                Ok((low, high)) => (low.atomics().u128(), high.atomics().u128()),
+                Err(error) => {
+                    let (asset, reason) = (listing.asset.clone(), error.refusal());
+                    let Listing { level, decimals, .. } = *listing;
+                    external.unpriced.push(Unpriced { asset, level, reason, held, decimals });
+                    continue;
+                }
+            };
+            let low = Uint128::new(mars_math::value_floor(held.u128(), low, listing.decimals)?);
+            let class = external.by_level.get_mut(listing.level);
+            *class = class.checked_add(low)?;
+            if listing.level != Level::Xms {
+                let high = Uint128::new(mars_math::value_ceil(held.u128(), high, listing.decimals)?);
+                external.low = external.low.checked_add(low)?;
+                external.high = external.high.checked_add(high)?;
+            }
+        }
+        Ok(external)
+    }
+}
+
+/// Removes paid units from the ledger.
+pub fn spend_held(storage: &mut dyn Storage, asset: &Asset, amount: Uint128) -> Result<(), ContractError> {
+    let key = asset.key();
+    let held = HELD.may_load(storage, &key)?.unwrap_or_default();
+    let short = |_| ContractError::HeldShort { asset: asset.to_string(), amount, held };
+    HELD.save(storage, &key, &held.checked_sub(amount).map_err(short)?)?;
+    Ok(())
+}
+
+fn announced(listing: &Listing) -> events::AssetSet {
+    let Listing { asset, level, decimals, cap, listed } = listing.clone();
+    events::AssetSet { asset, level: level.number(), decimals, cap, listed }
+}

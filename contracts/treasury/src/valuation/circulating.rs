@@ -1,0 +1,198 @@
+//! XMS in circulation.
+//!
+//! Registered contracts store how much non-circulating XMS they hold in a record that can be read raw, or report
+//! it when queried. Such a query can use up all gas of a transaction, and only submessages can have a gas limit.
+//! So a closing queries nobody: where there is no record, it uses the last report.
+
+use cosmwasm_schema::cw_serde;
+use cosmwasm_std::{
+    to_json_binary, Addr, Deps, DepsMut, Env, QuerierWrapper, Reply, Response, Storage, SubMsg, Uint128,
+    WasmMsg,
+};
+use cw_storage_plus::Map;
+use mars_control::assert_owner;
+use mars_types::circulating::{Held, NonCirculatingResponse, QueryMsg, HELD_KEY};
+use mars_types::treasury::MAX_NON_CIRCULATING;
+use mars_types::{checked_address, events, token, ListError};
+use serde::Serialize;
+
+use crate::error::ContractError;
+use crate::liquidity::positions::PositionTotals;
+use crate::state::{State, NON_CIRCULATING};
+
+/// Registered contract → its last report.
+const REPORTS: Map<&Addr, Report> = Map::new("reports");
+/// Seconds after which `poke` queries a contract again.
+const QUERY_INTERVAL: u64 = 3_600;
+/// Gas limit for loading and querying one contract and storing its report. Staking uses a third of it.
+const QUERY_GAS_LIMIT: u64 = 300_000;
+
+#[cw_serde]
+struct Report {
+    /// Non-circulating uxms; none if the contract failed.
+    amount: Option<Uint128>,
+    /// Block time; [`u64::MAX`]: it keeps a record, and need not be asked again.
+    at: u64,
+}
+
+/// The message that the treasury sends to itself.
+#[derive(Serialize)]
+#[serde(rename_all = "snake_case")]
+enum OwnMsg<'a> {
+    RecordNonCirculating { contract: &'a Addr },
+}
+
+/// uxms in circulation.
+pub struct Supply {
+    pub amount: Uint128,
+    /// Whether a registered contract or the swap contract failed, so that there may be less.
+    pub incomplete: bool,
+}
+
+impl Supply {
+    /// XMS in circulation: the supply less the treasury's reserve, its share of XMS in pools, and the amounts
+    /// held by the DAO and by registered contracts. If they hold more than the supply, it is 0.
+    pub fn query(
+        deps: Deps,
+        now: u64,
+        state: &State,
+        totals: &PositionTotals,
+    ) -> Result<Self, ContractError> {
+        let supply = token::query_supply(&deps.querier, &state.config.xms)?;
+        let mut amount = supply.saturating_sub(state.books.reserve).saturating_sub(totals.xms);
+        let mut incomplete = totals.swap_failed;
+        let registered = NON_CIRCULATING.load(deps.storage)?;
+        if let Some(dao) = dao(deps)?.filter(|dao| !registered.contains(dao)) {
+            amount = amount.saturating_sub(token::query_balance(&deps.querier, &state.config.xms, &dao)?);
+            if let Some(denom) = token::query_coin(&deps.querier, &state.config.xms)? {
+                amount = amount.saturating_sub(deps.querier.query_balance(&dao, denom)?.amount);
+            }
+        }
+        for contract in registered {
+            let held = match query_held(deps.querier, now, &contract)? {
+                Some(held) => Some(held),
+                None => REPORTS.may_load(deps.storage, &contract)?.and_then(|report| report.amount),
+            };
+            match held {
+                Some(held) => amount = amount.saturating_sub(held),
+                None => incomplete = true,
+            }
+        }
+        Ok(Self { amount, incomplete })
+    }
+
+    /// If the answers are incomplete, at most `last`.
+    pub fn at_most(&self, last: Uint128) -> Uint128 {
+        if self.incomplete {
+            self.amount.min(last)
+        } else {
+            self.amount
+        }
+    }
+}
+
+/// The owner, if it is a contract. Unsold and unclaimed XMS returns to it, and leaves only by a vote. It keeps no
+/// ledger, so its balance counts; a gift can only lower the cap, at the giver's cost. An owner that is a plain
+/// account could move its XMS at any time.
+fn dao(deps: Deps) -> Result<Option<Addr>, ContractError> {
+    let owner = cw_ownable::get_ownership(deps.storage)?.owner;
+    Ok(owner.filter(|owner| deps.querier.query_wasm_contract_info(owner).is_ok()))
+}
+
+/// Non-circulating uxms according to the contract's record, if it keeps one.
+fn query_held(querier: QuerierWrapper, now: u64, contract: &Addr) -> Result<Option<Uint128>, ContractError> {
+    let held: Option<Held> = mars_storage::query_packed(&querier, contract, HELD_KEY)?;
+    Ok(held.and_then(|held| held.at(now).ok()).map(Uint128::new))
+}
+
+/// Queries one contract and stores its report. A failure changes nothing here. Only `poke` marks contracts as
+/// failed, because callers of this message could provoke a failure, for example by nesting calls too deeply.
+pub fn record(deps: DepsMut, env: &Env, contract: &str) -> Result<Response, ContractError> {
+    let contracts = NON_CIRCULATING.load(deps.storage)?;
+    let Some(contract) = contracts.iter().find(|registered| registered.as_str() == contract) else {
+        return Err(ListError::not_found("registered contract", contract).into());
+    };
+    let response: NonCirculatingResponse =
+        mars_control::query(deps.querier, contract, &QueryMsg::NonCirculating {})?;
+    let now = env.block.time.seconds();
+    let at = if query_held(deps.querier, now, contract)?.is_some() { u64::MAX } else { now };
+    let report = Report { amount: Some(response.amount), at };
+    REPORTS.save(deps.storage, contract, &report)?;
+    Ok(Response::new().add_attribute("action", "record_non_circulating"))
+}
+
+/// The query of a `poke`, to the first contract not queried for an hour. One at a time, so that no `poke`
+/// becomes expensive.
+pub fn next_query(storage: &dyn Storage, env: &Env) -> Result<Option<SubMsg>, ContractError> {
+    for (place, contract) in (0..).zip(NON_CIRCULATING.load(storage)?) {
+        let asked = REPORTS.may_load(storage, &contract)?.map_or(0, |report| report.at);
+        if env.block.time.seconds() >= asked.saturating_add(QUERY_INTERVAL) {
+            return Ok(Some(query_message(env, place, &contract)?));
+        }
+    }
+    Ok(None)
+}
+
+/// A query to every registered contract.
+pub fn query_all(storage: &dyn Storage, env: &Env) -> Result<Vec<SubMsg>, ContractError> {
+    (0..)
+        .zip(&NON_CIRCULATING.load(storage)?)
+        .map(|(place, contract)| query_message(env, place, contract))
+        .collect()
+}
+
+/// Queries a contract in a submessage, so that a failure does not affect the rest. `place` is its index in
+/// the registry.
+fn query_message(env: &Env, place: u64, contract: &Addr) -> Result<SubMsg, ContractError> {
+    let record = OwnMsg::RecordNonCirculating { contract };
+    let contract_addr = env.contract.address.to_string();
+    let call = WasmMsg::Execute { contract_addr, msg: to_json_binary(&record)?, funds: vec![] };
+    Ok(SubMsg::reply_on_error(call, place).with_gas_limit(QUERY_GAS_LIMIT))
+}
+
+/// The contract failed or used up its gas, so it is marked as failed. The reply id is its index in the
+/// registry.
+pub fn reply(storage: &mut dyn Storage, env: &Env, reply: &Reply) -> Result<Response, ContractError> {
+    let place = usize::try_from(reply.id).unwrap_or(usize::MAX);
+    if let Some(contract) = NON_CIRCULATING.load(storage)?.get(place) {
+        REPORTS.save(storage, contract, &Report { amount: None, at: env.block.time.seconds() })?;
+    }
+    Ok(Response::new())
+}
+
+/// Removes, then adds contracts, so that a full registry can be replaced in one message. New contracts are
+/// queried immediately.
+pub fn update(
+    deps: DepsMut,
+    env: &Env,
+    sender: &Addr,
+    add: Vec<String>,
+    remove: Vec<String>,
+) -> Result<Response, ContractError> {
+    assert_owner(deps.storage, sender)?;
+    let mut contracts = NON_CIRCULATING.load(deps.storage)?;
+    for entry in remove {
+        let Some(at) = contracts.iter().position(|contract| contract.as_str() == entry) else {
+            return Err(ListError::not_found("registered contract", entry).into());
+        };
+        REPORTS.remove(deps.storage, &contracts.remove(at));
+    }
+    let known = contracts.clone();
+    for entry in add {
+        let contract = checked_address(deps.api, "contract", &entry)?;
+        if contracts.contains(&contract) {
+            return Err(ListError::duplicate("the contract", entry).into());
+        }
+        contracts.push(contract);
+        ListError::unless_at_most("registered contracts", contracts.len(), MAX_NON_CIRCULATING)?;
+    }
+    NON_CIRCULATING.save(deps.storage, &contracts)?;
+    let new = (0..).zip(&contracts).filter(|(_, contract)| !known.contains(contract));
+    let questions =
+        new.map(|(place, contract)| query_message(env, place, contract)).collect::<Result<Vec<_>, _>>()?;
+    let contracts = contracts.iter().map(Addr::as_str).collect::<Vec<_>>().join(",");
+    Ok(Response::new()
+        .add_attribute("action", "update_non_circulating")
+        .add_submessages(questions)
+        .add_event(events::RegistrySet { contracts }))
+}

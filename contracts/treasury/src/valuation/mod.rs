@@ -1,0 +1,9 @@
+//! Valuation: the holdings, prices and token supplies that the other modules calculate with.
+//!
+//! [`assets`] lists assets and values the holdings at oracle [`prices`]. [`circulating`] calculates the
+//! circulating XMS supply, and [`supplies`] loads both token supplies once per call.
+
+pub mod assets;
+pub mod circulating;
+pub mod prices;
+pub mod supplies;

@@ -1,0 +1,29 @@
+//! The supplies of USDM and XMS, and the treasury's part of them.
+
+use cosmwasm_std::{Deps, Uint128};
+use mars_types::token;
+use mars_types::treasury::Position;
+
+use crate::error::ContractError;
+use crate::liquidity::positions::{self, PositionTotals};
+use crate::state::State;
+use crate::valuation::circulating::Supply;
+
+/// Queried once per call, because every query of another contract costs gas.
+pub struct Supplies {
+    /// uusdm.
+    pub usdm: Uint128,
+    pub xms: Supply,
+    pub positions: Vec<Position>,
+    pub totals: PositionTotals,
+}
+
+impl Supplies {
+    pub fn query(deps: Deps, now: u64, state: &State) -> Result<Self, ContractError> {
+        let positions = positions::load(deps.storage)?;
+        let totals = PositionTotals::of_positions(deps.querier, &state.config, &positions)?;
+        let usdm = token::query_supply(&deps.querier, &state.config.usdm)?;
+        let xms = Supply::query(deps, now, state, &totals)?;
+        Ok(Self { usdm, xms, positions, totals })
+    }
+}
