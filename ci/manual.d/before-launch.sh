@@ -1,0 +1,3 @@
+# The practice chain before the launch.
+# shellcheck shell=bash
+start_protocol before-launch

@@ -1,0 +1,3 @@
+# An empty embedded chain.
+# shellcheck shell=bash
+start_chain

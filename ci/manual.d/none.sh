@@ -1,0 +1,2 @@
+# No chain: the page needs none, or starts its own.
+# shellcheck shell=bash
