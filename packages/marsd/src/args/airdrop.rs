@@ -8,26 +8,27 @@ use crate::args::tx::terms::Gift;
 
 #[derive(Debug, Subcommand)]
 pub enum Airdrop {
-    /// Turn a table of addresses and amounts into a list to publish, and the proposal that pays it
+    /// Build a publishable airdrop list, and the proposal that funds it, from a table of addresses and
+    /// amounts
     Build(Build),
-    /// Check every proof of a published list, and that its campaign or proposal pays all of it
+    /// Verify every proof in a published list, and check that its campaign or proposal funds it in full
     Verify(Verify),
 }
 
 #[derive(Debug, Args)]
 pub struct Build {
-    /// Label of the campaign, at most 32 bytes
+    /// Campaign label, at most 32 bytes
     #[arg(long)]
     pub label: String,
-    /// Folder to write [default: the label]
+    /// Output folder [default: the label]
     #[arg(long, value_name = "DIR")]
     pub folder: Option<PathBuf>,
     #[command(flatten)]
     pub table: TableArgs,
-    /// Unit of the amounts [default: XMS, if the table names no other]
+    /// Unit of the amounts [default: XMS, unless the table specifies another]
     #[arg(long, value_name = "XMS|uxms")]
     pub unit: Option<Unit>,
-    /// Decimal mark of the amounts [default: the one that they show]
+    /// Decimal separator of the amounts [default: detected from the table]
     #[arg(long, value_name = "point|comma")]
     pub decimal: Option<Mark>,
     /// Give each address this amount, like 50XMS; to ignore amounts in the table, add --address-column
@@ -42,12 +43,13 @@ pub struct Build {
 
 #[derive(Debug, Args)]
 pub struct Verify {
-    /// Folder that marsd airdrop build made
+    /// Folder created by marsd airdrop build
     pub list: PathBuf,
-    /// Do not ask the chain
+    /// Check only the list, without querying the chain
     #[arg(long)]
     pub offline: bool,
-    /// Check the campaign as this proposal would leave it [default: all that would open it, until it exists]
+    /// Check the campaign as it would be after this proposal [default: if the campaign does not exist yet,
+    /// every proposal that would open it]
     #[arg(long, value_name = "ID", conflicts_with = "offline")]
     pub proposal: Option<u64>,
 }

@@ -5,7 +5,7 @@ use cosmwasm_std::Decimal;
 
 #[derive(Debug, Subcommand)]
 pub enum Chain {
-    /// Write the draft of the genesis, with which each operator signs a gentx
+    /// Write the draft genesis, which each operator needs to sign a gentx
     Genesis {
         /// Chain file, like deploy/mars-chain/chain.toml
         file: PathBuf,
@@ -38,7 +38,7 @@ pub enum Chain {
 pub struct AddCoin {
     /// Symbol of the coin, like USDC
     pub symbol: String,
-    /// This chain's end of the channel
+    /// Channel id on this chain
     #[arg(long)]
     pub channel: String,
     /// Denom on the other chain; if it is a voucher there, its path, like transfer/channel-7/uusdc
@@ -50,7 +50,7 @@ pub struct AddCoin {
     /// Name of the other chain in the chain registry
     #[arg(long, value_name = "NAME")]
     pub origin: String,
-    /// Chain id that the channel must lead to
+    /// Expected chain id of the counterparty
     #[arg(long, value_name = "ID")]
     pub origin_id: String,
     /// Also list it as a fee coin, at this price in base units per gas

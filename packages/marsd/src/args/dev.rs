@@ -9,6 +9,7 @@ use mars_client::moment::{BlockTime, duration, seconds};
 pub enum Dev {
     /// Produce blocks; the first one includes all pending transactions
     Mine {
+        /// Number of blocks
         #[arg(default_value_t = 1)]
         blocks: u64,
         /// Time between two blocks
@@ -30,11 +31,11 @@ pub enum Dev {
     Time(Time),
     /// Take a snapshot of the chain and print its id
     Snapshot,
-    /// Go back to a snapshot; it and all later ones are deleted
+    /// Revert to a snapshot, deleting it and all later ones
     Revert { id: u64 },
     /// Write the whole chain to a file
     Dump { file: PathBuf },
-    /// Replace the chain by the one in a file
+    /// Replace the chain with one from a dump file
     Load { file: PathBuf },
     /// Restart the chain from its genesis
     Reset {
@@ -42,11 +43,11 @@ pub enum Dev {
         #[arg(long, value_name = "FILE")]
         genesis: Option<PathBuf>,
     },
-    /// Accept transactions of an account without a valid signature
+    /// Accept transactions from an account without a valid signature
     Impersonate {
         #[command(flatten)]
         who: Who,
-        /// Stop accepting them
+        /// Stop impersonating
         #[arg(long)]
         stop: bool,
     },
@@ -66,9 +67,9 @@ pub enum Dev {
     /// Set or remove a key in a contract's state
     SetState {
         contract: String,
-        /// Hexadecimal
+        /// Storage key, in hexadecimal
         key: String,
-        /// Base64; leave it out to remove the key
+        /// Value, in base64; omit it to remove the key
         value: Option<String>,
     },
     /// Replace a contract's code without calling migrate
@@ -83,7 +84,7 @@ pub enum Dev {
     /// Call a contract's sudo entry point
     Sudo {
         contract: String,
-        /// JSON
+        /// Message, as JSON
         msg: String,
         /// Gas limit [default: 100000000, or the block's limit]
         #[arg(long, value_name = "GAS")]
@@ -106,7 +107,7 @@ pub enum Dev {
         /// Hash of a transaction in a block
         #[arg(required_unless_present = "tx")]
         hash: Option<String>,
-        /// File with a transaction to trace without sending it, signed or not: its bytes or their base64
+        /// Trace the transaction in this file without sending it; raw bytes or base64, signed or unsigned
         #[arg(long, value_name = "FILE", conflicts_with = "hash")]
         tx: Option<PathBuf>,
     },
@@ -131,12 +132,12 @@ pub enum Time {
     },
     /// Set the time of the next block; later blocks continue from there
     Set {
-        /// Like 2030-01-01T00:00Z, "in 2h", or seconds or nanoseconds since 1970
+        /// Block time, like 2030-01-01T00:00Z or "in 2h", or a Unix timestamp in seconds or nanoseconds
         time: BlockTime,
     },
     /// Set the time of the next block only
     Next {
-        /// Like 2030-01-01T00:00Z, "in 2h", or seconds or nanoseconds since 1970
+        /// Block time, like 2030-01-01T00:00Z or "in 2h", or a Unix timestamp in seconds or nanoseconds
         time: BlockTime,
     },
     /// Set how far the chain's time is ahead of the system clock

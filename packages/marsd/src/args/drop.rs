@@ -6,9 +6,9 @@ use crate::args::table::TableArgs;
 
 #[derive(Debug, Subcommand)]
 pub enum Drop {
-    /// Turn a table of addresses and limits into the list of a drop, whose accounts can mint before others
+    /// Build a drop's allowlist from a table of addresses and mint limits
     Build {
-        /// Number of the drop
+        /// Drop id
         #[arg(long, value_name = "N")]
         drop: u32,
         /// File to write [default: drop-N.json]
@@ -16,7 +16,8 @@ pub enum Drop {
         file: Option<PathBuf>,
         #[command(flatten)]
         table: TableArgs,
-        /// Let each address mint so many tokens; to ignore amounts in the table, add --address-column [default: 1, if there are only addresses]
+        /// Let each address mint this many tokens; to ignore amounts in the table, add --address-column
+        /// [default: 1 if the table has only addresses]
         #[arg(long, value_name = "N", conflicts_with = "amount_column")]
         each: Option<u32>,
         /// Overwrite the file

@@ -5,24 +5,24 @@ use mars_client::moment::Moment;
 
 #[derive(Debug, Args)]
 pub struct Invoice {
-    /// What is to be paid, like 12.5USDM
+    /// Amount due, like 12.5USDM
     pub amount: String,
-    /// Number of the merchant; marsd query payments merchants lists them
+    /// Merchant id; marsd query payments merchants lists them
     #[arg(long, value_name = "N")]
     pub merchant: u32,
-    /// Id of the invoice, which can be paid once
+    /// Unique invoice id; each id can be paid only once
     #[arg(long)]
     pub id: String,
-    /// Key of the till: a name in the keyring
+    /// Name of the till key that signs the invoice
     #[arg(long, value_name = "KEY")]
     pub till: String,
-    /// When it expires: a duration from now, or seconds since 1970
-    #[arg(long, value_name = "MOMENT", default_value = "15m")]
+    /// When the invoice expires: a duration from now, or a Unix timestamp
+    #[arg(long, value_name = "TIME", default_value = "15m")]
     pub expires: Moment,
-    /// Page that the link opens
+    /// URL of the payment page that the link opens
     #[arg(long, value_name = "URL", default_value = "http://127.0.0.1:8180/")]
     pub page: String,
-    /// Also write the QR code as an SVG picture
+    /// Also write the QR code as an SVG image
     #[arg(long, value_name = "FILE")]
     pub qr: Option<PathBuf>,
 }

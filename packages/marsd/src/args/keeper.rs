@@ -5,15 +5,15 @@ use mars_keeper::Job;
 
 #[derive(Debug, Subcommand)]
 pub enum Keeper {
-    /// Do everything that is due, until SIGTERM; SIGHUP reloads the file
+    /// Run jobs as they become due, until SIGTERM; SIGHUP reloads the keeper file
     Run(Jobs),
-    /// Do what is due now, for use with cron
+    /// Run the jobs that are due and exit, for use with cron
     Once(Jobs),
-    /// Show what is due, with its cost, without sending anything
+    /// Show the jobs that are due and their cost, without sending anything
     Plan(File),
-    /// Check the file, its price sources and nodes, and the roles and balances of its keys
+    /// Check the keeper file, its price sources and nodes, and the roles and balances of its keys
     Check(File),
-    /// Print a file with every setting
+    /// Print an example keeper file with every setting
     Example,
 }
 
@@ -34,7 +34,7 @@ impl Jobs {
 
 #[derive(Debug, Args)]
 pub struct File {
-    /// File with the settings; marsd keeper example prints one to start from [default: HOME/keeper.toml]
+    /// Keeper file; marsd keeper example prints a template [default: HOME/keeper.toml]
     #[arg(long, value_name = "FILE")]
     pub config: Option<PathBuf>,
 }

@@ -21,6 +21,7 @@ pub enum Keys {
 
 #[derive(Debug, Args)]
 pub struct Add {
+    /// Key name
     pub name: String,
     /// Read the mnemonic, 12 to 24 words, from standard input instead of generating one
     #[arg(long)]
@@ -31,10 +32,10 @@ pub struct Add {
     /// Index in the derivation path m/44'/118'/ACCOUNT'/0/INDEX
     #[arg(long, default_value_t = 0, value_name = "N")]
     pub index: u32,
-    /// The whole derivation path
+    /// Full derivation path
     #[arg(long, value_name = "PATH", conflicts_with_all = ["account", "index"])]
     pub hd_path: Option<HdPath>,
-    /// Combine the mnemonic with a BIP-39 passphrase, which is asked for or read from MARSD_BIP39_PASSPHRASE
+    /// Combine the mnemonic with a BIP-39 passphrase, read from MARSD_BIP39_PASSPHRASE or a prompt
     #[arg(long)]
     pub bip39_passphrase: bool,
     /// Do not show the mnemonic; the key file is then the only copy
@@ -56,6 +57,7 @@ pub struct Show {
 
 #[derive(Debug, Args)]
 pub struct Import {
+    /// Key name
     pub name: String,
     /// Encrypted PEM file, or - for standard input
     pub file: PathBuf,
@@ -65,6 +67,7 @@ pub struct Import {
 
 #[derive(Debug, Args)]
 pub struct Export {
+    /// Key name
     pub name: String,
     #[command(flatten)]
     pub raw: Raw,
@@ -82,6 +85,7 @@ pub struct Raw {
 
 #[derive(Debug, Args)]
 pub struct Delete {
+    /// Key name
     pub name: String,
     /// Do not ask for confirmation
     #[arg(short, long)]

@@ -71,7 +71,7 @@ Results go to standard output, everything else to standard error. With --output 
 on the last line of standard error: {\"error\":{kind, code, codespace, message, hint, txhash}}.";
 
 #[derive(Debug, Parser)]
-#[command(name = "marsd", version, about = "Command line of the Mars protocol", after_help = AFTER_HELP, styles = STYLES)]
+#[command(name = "marsd", version, about = "Command-line client for the Mars protocol", after_help = AFTER_HELP, styles = STYLES)]
 #[command(subcommand_required = true, arg_required_else_help = true)]
 pub struct Cli {
     #[command(flatten)]
@@ -89,7 +89,7 @@ pub struct Globals {
     /// Network file, or NAME for HOME/networks/NAME.json [default: HOME/network.json]
     #[arg(long, global = true, env = "MARSD_NETWORK", hide_env_values = true, value_name = "FILE|NAME")]
     pub network: Option<String>,
-    /// RPC address of the node [default: the best of the network file]
+    /// RPC address of the node [default: the best node in the network file]
     #[arg(long, global = true, env = "MARSD_NODE", hide_env_values = true, value_name = "URL")]
     pub node: Option<String>,
     /// Chain id to sign for [default: from the network file]
@@ -111,11 +111,12 @@ pub struct Globals {
         global = true,
         env = "MARSD_OUTPUT",
         hide_env_values = true,
-        value_name = "FORM",
+        value_name = "FORMAT",
         default_value = "text"
     )]
     pub output: OutputFormat,
-    /// Print only the result; as text, only what a script needs: a transaction's hash, a key's address
+    /// Print only the result; in text mode, only the value that a script needs, such as a transaction hash or
+    /// an address
     #[arg(short, long, global = true)]
     pub quiet: bool,
 }
@@ -152,18 +153,19 @@ pub enum Command {
     /// Check contract code without a chain
     #[command(subcommand)]
     Wasm(wasm::Wasm),
-    /// Build and verify lists of airdrops
+    /// Build and verify airdrop lists
     #[command(subcommand)]
     Airdrop(airdrop::Airdrop),
-    /// Build lists of accounts that can mint membership tokens before others
+    /// Build allowlists for membership drops
     #[command(subcommand)]
     Drop(drop::Drop),
-    /// Launch the Mars chain: its genesis, its coins from other chains, its registry files
+    /// Prepare the Mars chain's genesis, IBC coins and chain registry files
     #[command(subcommand)]
     Chain(chain::Chain),
-    /// Deploy the protocol as a file describes it
+    /// Deploy the protocol from a deployment file
     Deploy(deploy::Deploy),
-    /// Report prices, and make the calls that are due: close epochs, pay the queue, collect fees
+    /// Report prices and run maintenance jobs, such as closing epochs, settling redemptions and collecting
+    /// fees
     #[command(subcommand)]
     Keeper(keeper::Keeper),
     /// Control a chain run by marsd start: time, blocks, state, traces

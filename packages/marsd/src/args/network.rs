@@ -2,7 +2,7 @@ use clap::Subcommand;
 
 #[derive(Debug, Subcommand)]
 pub enum Network {
-    /// After an upgrade, write the code ids and checksums that the contracts now run into the network file
+    /// Update the code ids and checksums in the network file after an upgrade
     Update {
         /// Only show what would change
         #[arg(long)]

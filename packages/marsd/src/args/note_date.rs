@@ -1,10 +1,10 @@
-//! Dates of notes, which are midnights in UTC.
+//! Maturities, which always fall on midnight UTC.
 
 use std::str::FromStr;
 
 use mars_client::moment::Moment;
 
-/// `2027-06-01`, or seconds since 1970.
+/// `2027-06-01`, or a Unix timestamp.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct NoteDate(pub u64);
 
@@ -14,7 +14,7 @@ impl FromStr for NoteDate {
     fn from_str(text: &str) -> Result<Self, String> {
         let is_day = text.len() == 10 && text.bytes().filter(|byte| *byte == b'-').count() == 2;
         let moment = if is_day { format!("{text}T00:00Z") } else { text.to_string() };
-        // A duration counts from a block, and no date of notes is one.
+        // A maturity is an absolute time, so durations are rejected.
         let seconds = |moment: Moment| (moment.after(0) == moment.after(1)).then(|| moment.after(0));
         let date = moment.parse::<Moment>().ok().and_then(seconds);
         date.map(Self).ok_or_else(|| format!("{text:?} is not a date like 2027-06-01"))

@@ -59,8 +59,10 @@ pub struct Ports {
     /// Port of the CometBFT RPC; 0 picks a free port, here and for the others
     #[arg(long, value_name = "PORT", default_value_t = 26_657)]
     pub rpc_port: u16,
+    /// Port of the REST API
     #[arg(long, value_name = "PORT", default_value_t = 1_317)]
     pub rest_port: u16,
+    /// Port of the gRPC API
     #[arg(long, value_name = "PORT", default_value_t = 9_090)]
     pub grpc_port: u16,
     /// Port of the faucet [default: 8000, or a free port if --rpc-port is 0]
@@ -93,7 +95,7 @@ pub struct Log {
     #[arg(long, env = "RUST_LOG", hide_env_values = true, value_name = "FILTER")]
     pub log_level: Option<String>,
     /// Log format
-    #[arg(long, value_name = "FORM", default_value = "text")]
+    #[arg(long, value_name = "FORMAT", default_value = "text")]
     pub log_format: Format,
 }
 

@@ -9,13 +9,15 @@ use crate::args::start::{Log, Ports};
 /// on it.
 #[derive(Debug, Args)]
 pub struct Up {
-    /// Begin before there is any USDM or a market for XMS; the default home is then ~/.marsd/before-launch
+    /// Start before the launch, with no USDM and no XMS market; the default home is then
+    /// ~/.marsd/before-launch
     #[arg(long)]
     pub before_launch: bool,
     /// Deploy this file and its contracts instead of the built-in ones
     #[arg(long, value_name = "FILE")]
     pub deployment: Option<PathBuf>,
-    /// Report the prices in this file, with a line like BTC=60000 each; edit it at any time [default: HOME/prices]
+    /// Report the prices in this file, one per line like BTC=60000; edit it at any time [default:
+    /// HOME/prices]
     #[arg(long, value_name = "FILE")]
     pub prices: Option<PathBuf>,
     /// Leave USDM and XMS as cw20 tokens in accounts, for programs that read cw20 balances
@@ -24,8 +26,8 @@ pub struct Up {
     /// Delete the existing chain and start a new one
     #[arg(long)]
     pub reset: bool,
-    /// Start no chain, but use the local test chain that runs at these ports, such as wasmd; --reset then only
-    /// forgets the contracts
+    /// Use the local test chain that is already running on these ports, such as wasmd; --reset then only
+    /// clears the saved contract addresses
     #[arg(long, conflicts_with_all = ["faucet_port", "metrics_port"])]
     pub attach: bool,
     #[command(flatten)]

@@ -6,11 +6,11 @@ use crate::args::query::contract::ContractQuery;
 pub enum Airdrop {
     /// List all campaigns
     Campaigns,
-    /// Show which places of a list were claimed
+    /// Show whether entries of an airdrop list have been claimed
     Claimed {
-        /// Label of the campaign
+        /// Campaign label
         label: String,
-        /// Places in the list, from 0
+        /// Zero-based indices into the list
         #[arg(required = true)]
         indices: Vec<u32>,
     },

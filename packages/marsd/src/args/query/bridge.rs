@@ -5,9 +5,9 @@ use crate::args::query::page::Page;
 
 #[derive(Debug, Subcommand)]
 pub enum Bridge {
-    /// List the tokens on each channel, with what can pass now
+    /// List the tokens on each channel, with their remaining transfer limits
     Lanes,
-    /// List refunds that could not be paid
+    /// List unpaid refunds
     Owed {
         /// USDM or XMS
         token: String,

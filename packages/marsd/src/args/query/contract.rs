@@ -5,9 +5,9 @@ use clap::Subcommand;
 pub enum ContractQuery {
     /// Show contracts and parameters
     Config,
-    /// Show what can be paused, and what is
+    /// Show the pause switches and their status
     Pauses,
-    /// Show the owner, and a pending transfer of ownership
+    /// Show the owner and any pending ownership transfer
     Ownership,
     /// Check the contract's invariants
     Invariants,

@@ -8,16 +8,16 @@ use crate::args::tx::terms::{Gift, ImpactArgs};
 
 #[derive(Debug, Subcommand)]
 pub enum Gateway {
-    /// Write the memo of a transfer from another chain that mints USDM
+    /// Print the memo for an inbound IBC transfer that mints USDM
     MintMemo {
-        /// What will arrive, as this chain calls it, like 100USDC
+        /// Amount transferred, using this chain's name for the coin, like 100USDC
         amount: String,
         #[command(flatten)]
         order: OrderArgs,
     },
-    /// Write the memo of a transfer from another chain that sells USDM
+    /// Print the memo for an inbound IBC transfer that sells USDM
     SellMemo {
-        /// What will arrive, like 100USDM
+        /// Amount transferred, like 100USDM
         amount: String,
         /// Coin to receive, like USDC
         asset: String,
@@ -33,7 +33,7 @@ pub enum Gateway {
     },
     /// Show the contracts that the gateway uses
     Config,
-    /// Show the owner, and a pending transfer of ownership
+    /// Show the owner and any pending ownership transfer
     Ownership,
     /// Check the contract's invariants
     Invariants,
@@ -41,25 +41,25 @@ pub enum Gateway {
 
 #[derive(Debug, Args)]
 pub struct OrderArgs {
-    /// Your account on this chain: it gets the result, or the refund if forwarding fails
+    /// Your account on this chain; it receives the output, or the refund if forwarding fails
     #[arg(long, value_name = "ACCOUNT")]
     pub owner: String,
-    /// Minimum to receive, like 99USDM [default: the quote less the slippage]
+    /// Minimum to receive, like 99USDM [default: the quote minus slippage]
     #[arg(long, value_name = "AMOUNT", conflicts_with = "slippage")]
     pub min_out: Option<String>,
-    /// How much worse than quoted the result may be, in percent, before the transfer is refunded
+    /// Slippage tolerance, in percent; the transfer is refunded if it is exceeded
     #[arg(long, value_name = "PERCENT", value_parser = slippage, default_value_t = SLIPPAGE)]
     pub slippage: Percent,
-    /// When the order expires: a duration from now, or seconds since 1970
-    #[arg(long, value_name = "MOMENT", default_value = "30m")]
+    /// When the order expires: a duration from now, or a Unix timestamp
+    #[arg(long, value_name = "TIME", default_value = "30m")]
     pub deadline: Moment,
-    /// Send the result on to this account of another chain
+    /// Forward the output to this address on another chain
     #[arg(long, value_name = "ADDRESS")]
     pub forward: Option<String>,
     /// Channel on this chain to forward over [default: the one on which the transfer arrives]
     #[arg(long, value_name = "CHANNEL", requires = "forward")]
     pub channel: Option<String>,
-    /// How long forwarding may take [default: 1h]
+    /// Timeout of the forwarded transfer [default: 1h]
     #[arg(long, value_name = "DURATION", value_parser = seconds, requires = "forward")]
     pub forward_timeout: Option<Duration>,
     /// Memo of the forwarded transfer, passed on byte for byte

@@ -2,11 +2,11 @@ use clap::Subcommand;
 
 #[derive(Debug, Subcommand)]
 pub enum Ibc {
-    /// List channels with the chains that they lead to
+    /// List channels and their counterparty chains
     Channels,
-    /// Show where a coin of another chain comes from
+    /// Show the origin of an IBC denom
     Denom {
-        /// Like ibc/27394FB092D2ECCD56123C74F36E4C1F926001CEADA9CA97EA622B25F41E5EB2
+        /// Denom, like ibc/27394FB092D2ECCD56123C74F36E4C1F926001CEADA9CA97EA622B25F41E5EB2
         denom: String,
     },
 }

@@ -5,26 +5,26 @@ use crate::args::query::page::Page;
 
 #[derive(Debug, Subcommand)]
 pub enum Incentives {
-    /// List the pools that earn, and the budgets
+    /// List the incentivized pools and the reward budgets
     Pools,
     /// Show an account's staked LP tokens and rewards
     Staker {
         /// Account: an address, a key name or a contract name
         account: String,
     },
-    /// List every account that has staked LP tokens of a pool
+    /// List the accounts that have staked a pool's LP tokens
     Stakers {
-        /// Number of the pool
+        /// Pool id
         pool: u32,
         #[command(flatten)]
         page: Page,
     },
-    /// Show what trades earned on days
+    /// Show trading rewards by day
     Days {
-        /// Days since 1970
+        /// Day numbers, counted from 1970-01-01
         #[arg(required = true)]
         days: Vec<u32>,
-        /// Show the part of this account too
+        /// Also show this account's share
         #[arg(long, value_name = "ACCOUNT")]
         account: Option<String>,
     },

@@ -7,15 +7,21 @@ pub enum Membership {
     /// List drops
     Drops,
     /// Show a drop
-    Drop { drop: u32 },
-    /// List the tokens of an account
+    Drop {
+        /// Drop id
+        drop: u32,
+    },
+    /// List an account's membership tokens
     Tokens {
         /// Account: an address, a key name or a contract name
         account: String,
     },
-    /// Show a token, with its picture in JSON
-    Token { token: String },
-    /// Show what an account wears
+    /// Show a token; JSON output includes its artwork
+    Token {
+        /// Token id
+        token: String,
+    },
+    /// Show the tokens that an account is wearing
     Worn {
         /// Account: an address, a key name or a contract name
         account: String,

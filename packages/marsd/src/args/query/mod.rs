@@ -40,12 +40,12 @@ pub struct Query {
 pub enum Noun {
     /// List the protocol's contracts
     Contracts,
-    /// Show everything an account has: coins, tokens, liquidity, stake, claims, votes
+    /// Show an account's coins, tokens, liquidity, stake, claims and votes
     Account {
         /// Account: an address, a key name or a contract name
         account: String,
     },
-    /// Coins of the bank module
+    /// Bank balances and supply
     #[command(subcommand)]
     Bank(bank::Bank),
     /// Accounts
@@ -64,28 +64,28 @@ pub enum Noun {
     /// Prices
     #[command(subcommand)]
     Oracle(oracle::Oracle),
-    /// What backs USDM, and how much can be minted and redeemed
+    /// USDM backing, and mint and redemption limits
     #[command(subcommand)]
     Treasury(treasury::Treasury),
     /// Stakes, rewards and votes
     #[command(subcommand)]
     Staking(staking::Staking),
-    /// How fees are turned into XMS for stakers
+    /// Conversion of fees to XMS for stakers
     #[command(subcommand)]
     Collector(collector::Collector),
-    /// Proposals of the MarsDAO and votes
+    /// MarsDAO proposals and votes
     #[command(subcommand)]
     Gov(gov::Gov),
     /// Pools, quotes and average prices
     #[command(subcommand)]
     Swap(swap::Swap),
-    /// XMS that is released over time
+    /// XMS vesting plans and balances
     #[command(subcommand)]
     Vesting(vesting::Vesting),
-    /// Rewards for liquidity and trades
+    /// Liquidity and trading rewards
     #[command(subcommand)]
     Incentives(incentives::Incentives),
-    /// Loans and notes at fixed rates, by date
+    /// Fixed-rate loans and notes, by maturity
     #[command(subcommand)]
     Notes(notes::Notes),
     /// Merchants, invoices and payments
@@ -97,13 +97,13 @@ pub enum Noun {
     /// Airdrops
     #[command(subcommand)]
     Airdrop(airdrop::Airdrop),
-    /// Deposits for the launch of USDM
+    /// Deposits for the USDM launch
     #[command(subcommand)]
     Genesis(raise::Genesis),
-    /// The sale of XMS
+    /// The XMS sale
     #[command(subcommand)]
     Sale(raise::Sale),
-    /// Channels to other chains, and their coins
+    /// IBC channels and denoms
     #[command(subcommand)]
     Ibc(ibc::Ibc),
     /// USDM and XMS on other chains
@@ -112,7 +112,7 @@ pub enum Noun {
     /// Mint and sell USDM from other chains
     #[command(subcommand)]
     Gateway(gateway::Gateway),
-    /// Stakes and votes of the MarsDAO on the chain and in other DAOs
+    /// The MarsDAO's stakes and votes, on this chain and in other DAOs
     #[command(subcommand)]
     Delegator(delegator::Delegator),
 }

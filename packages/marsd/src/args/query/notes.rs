@@ -5,51 +5,67 @@ use crate::args::query::contract::ContractQuery;
 
 #[derive(Debug, Subcommand)]
 pub enum Notes {
-    /// List dates with their rates, and what can be lent and borrowed
+    /// List maturities, with their rates and the amounts available to lend and borrow
+    #[command(visible_alias = "maturities")]
     Dates,
-    /// Show the rates, the pool and the debts of a date
-    Date { date: NoteDate },
-    /// List loans of a date, and when they are late
+    /// Show a maturity's rates, pool and debt
+    #[command(visible_alias = "maturity")]
+    Date {
+        /// Maturity, like 2027-06-01
+        #[arg(value_name = "MATURITY")]
+        date: NoteDate,
+    },
+    /// List a maturity's loans, and when each becomes late
     Loans {
+        /// Maturity, like 2027-06-01
+        #[arg(value_name = "MATURITY")]
         date: NoteDate,
         /// Show only the first N [default: all]
         #[arg(long, value_name = "N")]
         limit: Option<u32>,
     },
-    /// Show the notes and the part of the pool that an account has
+    /// Show an account's notes and pool shares
     Account {
+        /// Maturity, like 2027-06-01
+        #[arg(value_name = "MATURITY")]
         date: NoteDate,
         /// Account: an address, a key name or a contract name
         account: String,
     },
-    /// Show what a loan costs
+    /// Quote the cost of a loan
     Loan {
+        /// Maturity, like 2027-06-01
+        #[arg(value_name = "MATURITY")]
         date: NoteDate,
-        /// What you want to receive, like 1000USDM
+        /// Amount to borrow, like 1000USDM
         amount: String,
         /// Collateral, like 0.05BTC
         #[arg(long, value_name = "AMOUNT")]
         collateral: String,
-        /// Account that borrows: an address, a key name or a contract name
+        /// Borrower: an address, a key name or a contract name
         #[arg(long, value_name = "ACCOUNT")]
         borrower: String,
     },
-    /// Show what lending gives
+    /// Quote the yield from lending
     Yield {
+        /// Maturity, like 2027-06-01
+        #[arg(value_name = "MATURITY")]
         date: NoteDate,
-        /// Like 1000USDM
+        /// Amount to lend, like 1000USDM
         amount: String,
     },
     /// List the assets that are accepted as collateral
     Collateral,
-    /// Show the reserve for losses, and what must stay in it
+    /// Show the loss reserve and its target
     Reserve,
     /// Show what a bid would buy in the auction of an overdue loan whose collateral has no price
     Auction {
+        /// Maturity, like 2027-06-01
+        #[arg(value_name = "MATURITY")]
         date: NoteDate,
-        /// The collateral, like BTC
+        /// Collateral asset, like BTC
         asset: String,
-        /// Account that owes: an address, a key name or a contract name
+        /// Borrower: an address, a key name or a contract name
         borrower: String,
     },
     #[command(flatten)]

@@ -17,7 +17,7 @@ pub enum Oracle {
         /// Symbols, denoms, native:DENOM or cw20:ADDRESS
         assets: Vec<String>,
     },
-    /// Show the figures that mint limits and redemptions use for a token
+    /// Show the market data used for mint limits and redemptions
     Market {
         /// Symbol, denom, native:DENOM or cw20:ADDRESS
         #[arg(default_value = "XMS")]
@@ -25,14 +25,14 @@ pub enum Oracle {
     },
     /// Show where each asset's price comes from
     Sources,
-    /// Show the feeders' reports behind a price, and why some do not count
+    /// Show the feeder reports for an asset, and why any are ignored
     Feeds {
         /// Symbol, denom, native:DENOM or cw20:ADDRESS
         asset: String,
     },
-    /// Show token and guardian
+    /// Show the USDM token and the guardian
     Config,
-    /// Show the owner, and a pending transfer of ownership
+    /// Show the owner and any pending ownership transfer
     Ownership,
     /// Check the contract's invariants
     Invariants,

@@ -6,19 +6,21 @@ use crate::args::query::contract::ContractQuery;
 pub enum Payments {
     /// List merchants
     Merchants,
-    /// Show whether an invoice was paid, by whom, and what was refunded
+    /// Show whether an invoice was paid, by whom, and how much was refunded
     Invoice {
-        /// Number of the merchant
+        /// Merchant id
         merchant: u32,
+        /// Invoice id
         id: String,
     },
-    /// List the payments of a merchant
+    /// List a merchant's payments
     List {
-        /// Number of the merchant
+        /// Merchant id
         merchant: u32,
         /// Only payments after this one
         #[arg(long, value_name = "N")]
         start_after: Option<u64>,
+        /// Maximum number of entries to list
         #[arg(long, value_name = "N")]
         limit: Option<u32>,
     },

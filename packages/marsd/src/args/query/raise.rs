@@ -1,4 +1,4 @@
-//! Genesis and the sale, which answer alike.
+//! Queries for the genesis event and the XMS sale.
 
 use clap::Subcommand;
 
@@ -7,9 +7,9 @@ use crate::args::query::page::Page;
 
 #[derive(Debug, Subcommand)]
 pub enum Genesis {
-    /// Show the terms and how far it is
+    /// Show the terms and current status
     Event,
-    /// Quote a launch
+    /// Simulate the launch
     SimulateLaunch,
     #[command(flatten)]
     Deposits(Deposits),
@@ -19,9 +19,9 @@ pub enum Genesis {
 
 #[derive(Debug, Subcommand)]
 pub enum Sale {
-    /// Show the terms and how far it is
+    /// Show the terms and current status
     Event,
-    /// Show what would be sold if the sale were finished now
+    /// Show the outcome if the sale were finished now
     SimulateFinish,
     #[command(flatten)]
     Deposits(Deposits),

@@ -6,7 +6,7 @@ use crate::args::query::contract::ContractQuery;
 pub enum Staking {
     /// Show total stake, emission and buy-backs
     Pool,
-    /// Show the yield of the emission alone, for a year of 360 days
+    /// Show the APR from emissions alone, based on a 360-day year
     Apr,
     /// Show an account's stake, rewards, voting power and unbonding
     Staker {
@@ -15,8 +15,10 @@ pub enum Staking {
     },
     /// List every account that has staked or received a delegation
     Stakers {
+        /// Start after this address
         #[arg(long, value_name = "ADDRESS")]
         start_after: Option<String>,
+        /// Maximum number of entries to list
         #[arg(long, value_name = "N")]
         limit: Option<u32>,
     },

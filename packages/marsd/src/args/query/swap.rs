@@ -6,39 +6,40 @@ pub enum Swap {
     Pools,
     /// Show a pool
     Pool {
-        /// Number of the pool
+        /// Pool id
         pool: u32,
     },
-    /// Quote a sale by the best route
+    /// Quote selling an exact amount via the best route
     SimulateSell {
-        /// Like 100USDC
+        /// Amount to sell, like 100USDC
         amount: String,
-        /// Symbol, denom, native:DENOM or cw20:ADDRESS
+        /// Asset to receive: symbol, denom, native:DENOM or cw20:ADDRESS
         asset: String,
     },
-    /// Quote a purchase by the best route
+    /// Quote buying an exact amount via the best route
     SimulateBuy {
-        /// Like 100XMS
+        /// Amount to buy, like 100XMS
         amount: String,
-        /// Symbol, denom, native:DENOM or cw20:ADDRESS
+        /// Asset to pay with: symbol, denom, native:DENOM or cw20:ADDRESS
         asset: String,
     },
     /// Show spot and average prices of a pool, as contracts read them
     Observe {
-        /// Number of the pool
+        /// Pool id
         pool: u32,
     },
     /// Show fee collector, pauser and parameters
     Config,
-    /// Show what can be paused, and what is
+    /// Show the pause switches and their status
     Pauses {
         /// Start after this pool
         #[arg(long, value_name = "POOL")]
         start_after: Option<u32>,
+        /// Maximum number of entries to list
         #[arg(long, value_name = "N")]
         limit: Option<u32>,
     },
-    /// Show the owner, and a pending transfer of ownership
+    /// Show the owner and any pending ownership transfer
     Ownership,
     /// Check the contract's invariants
     Invariants,

@@ -6,38 +6,39 @@ pub enum Token {
     Balance {
         /// Account: an address, a key name or a contract name
         account: String,
-        /// Symbol of the token
+        /// Token symbol
         token: String,
     },
-    /// Show how much one account may spend of another's tokens
+    /// Show a spender's allowance
     Allowance {
         /// Account: an address, a key name or a contract name
         owner: String,
         /// Account: an address, a key name or a contract name
         spender: String,
-        /// Symbol of the token
+        /// Token symbol
         token: String,
     },
     /// List the allowances that an account has given
     Allowances {
         /// Account: an address, a key name or a contract name
         owner: String,
-        /// Symbol of the token
+        /// Token symbol
         token: String,
         /// Start after this spender
         #[arg(long, value_name = "ACCOUNT")]
         start_after: Option<String>,
+        /// Maximum number of entries to list
         #[arg(long, value_name = "N")]
         limit: Option<u32>,
     },
-    /// Show the bank coin of a token, and what backs it
+    /// Show a token's bank coin and its backing
     Coins {
         /// USDM or XMS
         token: String,
     },
-    /// Show name, decimals and supply of a token
+    /// Show a token's name, decimals and supply
     Info {
-        /// Symbol of the token
+        /// Token symbol
         token: String,
     },
 }

@@ -4,7 +4,7 @@ use crate::args::query::contract::ContractQuery;
 
 #[derive(Debug, Subcommand)]
 pub enum Treasury {
-    /// Show what backs USDM, coverage and limits
+    /// Show USDM's backing, coverage and limits
     Solvency,
     /// List the accepted assets and holdings
     Assets,
@@ -12,21 +12,21 @@ pub enum Treasury {
     Epoch,
     /// Quote a mint
     SimulateMint {
-        /// Like 100USDC
+        /// Amount to pay, like 100USDC
         amount: String,
     },
     /// Show how much of an asset it takes to mint an amount of USDM
     RequiredForMint {
-        /// Like 100USDM
+        /// Amount to mint, like 100USDM
         amount: String,
         /// Symbol, denom, native:DENOM or cw20:ADDRESS
         asset: String,
     },
     /// Quote a redemption
     SimulateRedeem {
-        /// Like 10USDM
+        /// Amount, like 10USDM
         amount: String,
-        /// Queue what cannot be paid immediately
+        /// Queue any amount that cannot be paid immediately
         #[arg(long)]
         queue: bool,
     },
@@ -40,14 +40,15 @@ pub enum Treasury {
         /// Start after this claim
         #[arg(long, value_name = "ID")]
         start_after: Option<u64>,
+        /// Maximum number of entries to list
         #[arg(long, value_name = "N")]
         limit: Option<u32>,
     },
     /// Show the treasury's liquidity positions
     Positions,
-    /// Show how much USDM can exit now for its share of the assets, and the fee
+    /// Show how much USDM can exit now, and the exit fee
     ExitWindow,
-    /// Show whether recovery is on, and what would start or end it
+    /// Show whether recovery is active, and the conditions that start or end it
     Recovery,
     #[command(flatten)]
     Contract(ContractQuery),

@@ -5,14 +5,14 @@ use crate::args::query::page::Page;
 
 #[derive(Debug, Subcommand)]
 pub enum Vesting {
-    /// Show what an account can claim, and what is still to be released
+    /// Show an account's claimable and unvested XMS
     Account {
         /// Account: an address, a key name or a contract name
         account: String,
     },
-    /// List every account that ever had XMS or votes here
+    /// List every account that has ever had vesting XMS or votes in this contract
     Accounts(Page),
-    /// List the plans
+    /// List the vesting plans
     Plans,
     /// Show an account's voting power after a block
     Power {

@@ -6,15 +6,16 @@ use crate::args::bytes::{Encoding, Salt};
 
 #[derive(Debug, Subcommand)]
 pub enum Wasm {
-    /// Download the wasm of a code
+    /// Download the wasm for a code id
     Code {
+        /// Code id
         code_id: u64,
         /// File to write it to
         file: PathBuf,
     },
     /// List all stored codes
     ListCode,
-    /// Show code, creator and admin of a contract
+    /// Show a contract's code id, creator and admin
     Contract {
         /// Contract: an address or a contract name
         contract: String,
@@ -22,9 +23,12 @@ pub enum Wasm {
     /// Query a contract and its state
     #[command(subcommand)]
     ContractState(ContractState),
-    /// List the contracts of a code
-    ListContractByCode { code_id: u64 },
-    /// Predict the address of instantiate2
+    /// List the contracts instantiated from a code id
+    ListContractByCode {
+        /// Code id
+        code_id: u64,
+    },
+    /// Predict the address that instantiate2 would assign
     BuildAddress(BuildAddress),
 }
 
@@ -34,7 +38,7 @@ pub enum ContractState {
     Smart {
         /// Contract: an address or a contract name
         contract: String,
-        /// JSON
+        /// Query, as JSON
         query: String,
     },
     /// Show the value of one key

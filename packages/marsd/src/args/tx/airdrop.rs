@@ -9,42 +9,42 @@ use crate::args::tx::schedule::ScheduleArgs;
 
 #[derive(Debug, Subcommand)]
 pub enum Airdrop {
-    /// Claim your part of a published list
+    /// Claim your airdrop allocation
     Claim {
-        /// Folder that marsd airdrop build made
+        /// Folder created by marsd airdrop build
         list: PathBuf,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: open a campaign for a published list, with all the XMS that it gives
+    /// Owner: open and fully fund a campaign for a published list
     Open {
-        /// Folder that marsd airdrop build made
+        /// Folder created by marsd airdrop build
         list: PathBuf,
-        /// When it can be claimed: a duration from now, or seconds since 1970 [default: now]
-        #[arg(long, value_name = "MOMENT")]
+        /// When claims open: a duration from now, or a Unix timestamp [default: now]
+        #[arg(long, value_name = "TIME")]
         start: Option<Moment>,
-        /// When it ends [default: 60 days after the start]
-        #[arg(long, value_name = "MOMENT")]
+        /// When claims close [default: 60 days after the start]
+        #[arg(long, value_name = "TIME")]
         end: Option<Moment>,
         #[command(flatten)]
         schedule: ScheduleArgs,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Send what nobody claimed until the end to the owner
+    /// Return an ended campaign's unclaimed XMS to the owner
     Sweep(Campaign),
-    /// Owner: top up a campaign; at least 7 days to claim are left afterwards
+    /// Owner: top up a campaign; claims then stay open for at least 7 days
     Fund {
-        /// Label of the campaign
+        /// Campaign label
         label: String,
-        /// Like 1000XMS
+        /// Amount, like 1000XMS
         amount: String,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: end a campaign for good, and take back what nobody has claimed
+    /// Owner: permanently cancel a campaign and recover its unclaimed XMS
     Cancel(Campaign),
-    /// Owner or guardian: pause claims; at least 7 days to claim are left afterwards
+    /// Owner or guardian: pause claims; they stay open for at least 7 days after the pause
     Pause(Campaign),
     /// Owner: extend a guardian's pause until the owner lifts it
     ConfirmPause(Campaign),
@@ -56,7 +56,7 @@ pub enum Airdrop {
 
 #[derive(Debug, Args)]
 pub struct Campaign {
-    /// Label of the campaign
+    /// Campaign label
     pub label: String,
     #[command(flatten)]
     pub tx: TxArgs,

@@ -7,7 +7,7 @@ use crate::args::tx::TxArgs;
 pub enum Authz {
     /// Let an account pause on your behalf and nothing else; replaces its earlier grant to execute contracts
     GrantPause(GrantPause),
-    /// End an account's grant to execute contracts on your behalf, such as the one to pause
+    /// Revoke an account's grant to execute contracts on your behalf, such as a pause grant
     Revoke {
         /// Account that has the grant
         grantee: String,
@@ -20,11 +20,11 @@ pub enum Authz {
 pub struct GrantPause {
     /// Account that may pause
     pub grantee: String,
-    /// Only in this contract, like treasury; can be repeated [default: all that can be paused]
+    /// Limit the grant to this contract, like treasury; can be repeated [default: all pausable contracts]
     #[arg(long, value_name = "NAME")]
     pub contract: Vec<String>,
-    /// When the grant ends: a duration like 90d, or a date [default: when it is revoked]
-    #[arg(long, value_name = "MOMENT")]
+    /// When the grant expires: a duration like 90d, or a date [default: never]
+    #[arg(long, value_name = "TIME")]
     pub expires: Option<Moment>,
     #[command(flatten)]
     pub tx: TxArgs,

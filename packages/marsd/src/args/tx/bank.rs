@@ -12,9 +12,10 @@ pub enum Bank {
 pub struct Send {
     /// Account: an address, a key name or a contract name
     pub to: String,
-    /// Amounts separated by commas, like 5MARS,10USDC; maxUSDC alone is all that the fee leaves
+    /// Amounts separated by commas, like 5MARS,10USDC; maxUSDC on its own sends your whole balance minus the
+    /// fee
     pub amount: String,
-    /// Send it even to a contract of the protocol that would not credit anyone
+    /// Send even if the recipient is a protocol contract that would not credit anyone
     #[arg(long)]
     pub gift: bool,
     #[command(flatten)]

@@ -6,17 +6,17 @@ use crate::args::tx::roles::Roles;
 
 #[derive(Debug, Subcommand)]
 pub enum Bridge {
-    /// Pay refunds that could not be paid before
+    /// Pay out refunds that failed earlier
     Claim {
         /// USDM or XMS
         token: String,
-        /// Account that they belong to [default: the sender]
+        /// Account that is owed the refunds [default: the sender]
         #[arg(long, value_name = "ACCOUNT")]
         owner: Option<String>,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: list a token on a channel, or change its limits
+    /// Owner: enable a token on a channel, or change its rate limits
     SetLane(SetLane),
     /// Owner or guardian: pause one direction of a channel
     Pause(Stop),
@@ -34,10 +34,11 @@ pub struct SetLane {
     pub channel: String,
     /// USDM or XMS
     pub token: String,
-    /// Maximum that can leave per day, like 1000000USDM [default: 1000000USDM or 4000000XMS]
+    /// Daily limit on outbound transfers, like 1000000USDM [default: 1000000USDM or 4000000XMS]
     #[arg(long, value_name = "AMOUNT")]
     pub out: Option<String>,
-    /// Minimum that can return per day, at least 10000 tokens [default: 1000000USDM or 4000000XMS]
+    /// Floor of the daily limit on inbound transfers, at least 10000 tokens [default: 1000000USDM or
+    /// 4000000XMS]
     #[arg(long, value_name = "AMOUNT")]
     pub back: Option<String>,
     #[command(flatten)]
@@ -46,7 +47,7 @@ pub struct SetLane {
 
 #[derive(Debug, Args)]
 pub struct Stop {
-    /// out:CHANNEL for transfers to the other chain, home:CHANNEL for those from it
+    /// out:CHANNEL for outbound transfers, home:CHANNEL for inbound transfers
     #[arg(value_parser = switch)]
     pub switch: Switch,
     #[command(flatten)]

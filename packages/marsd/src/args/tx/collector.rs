@@ -8,20 +8,21 @@ use mars_client::moment::seconds;
 
 #[derive(Debug, Subcommand)]
 pub enum Collector {
-    /// Swap a part of an asset for XMS; once per interval
+    /// Swap part of an asset's collected fees for XMS, at most once per interval
     Convert {
         /// Symbol, denom, native:DENOM or cw20:ADDRESS
         asset: String,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Distribute the collected XMS; once per interval
+    /// Distribute the collected XMS, at most once per interval
     Distribute(TxArgs),
     /// Owner: set an asset's route to XMS
     SetRoute {
         /// Symbol, denom, native:DENOM or cw20:ADDRESS
         asset: String,
-        /// Pools in order, each with the asset that comes out, like 2:USDC 1:XMS; without any, the asset is kept
+        /// Pools in order, each with its output asset, like 2:USDC 1:XMS; omit them to keep the asset
+        /// unconverted
         #[arg(value_name = "POOL:ASSET")]
         hops: Vec<String>,
         #[command(flatten)]
@@ -31,7 +32,7 @@ pub enum Collector {
     UpdateParams(UpdateParams),
     /// Owner: withdraw assets without a route, or retained XMS
     Withdraw {
-        /// Like 5MARS
+        /// Amount, like 5MARS
         amount: String,
         /// Account: an address, a key name or a contract name
         recipient: String,
@@ -58,7 +59,7 @@ pub struct UpdateParams {
     /// Largest conversion, as a share of the depth of each pool on its route, in basis points
     #[arg(long, value_name = "BP")]
     pub slice: u16,
-    /// How far below the average price a conversion may be, in basis points
+    /// Maximum slippage from the average price, in basis points
     #[arg(long, value_name = "BP")]
     pub slippage: u16,
     /// Share of the distributed XMS to burn, in basis points
@@ -73,6 +74,7 @@ pub struct UpdateParams {
 
 #[derive(Debug, Args)]
 pub struct SwitchArgs {
+    /// Operation to pause or unpause
     pub switch: SwitchArg,
     #[command(flatten)]
     pub tx: TxArgs,

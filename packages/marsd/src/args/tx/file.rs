@@ -6,7 +6,7 @@ use mars_client::moment::duration;
 
 #[derive(Debug, Args)]
 pub struct Show {
-    /// A transaction in the JSON of the Cosmos SDK, signed or not, or - for standard input
+    /// Transaction in Cosmos SDK JSON, signed or unsigned, or - for standard input
     pub file: PathBuf,
 }
 
@@ -17,7 +17,7 @@ pub struct Broadcast {
     /// Return once the node has accepted the transaction, before it is in a block
     #[arg(long)]
     pub no_wait: bool,
-    /// How long to wait for the transaction to be in a block
+    /// How long to wait for the transaction to be included in a block
     #[arg(long, default_value = "60s", value_name = "DURATION", value_parser = duration)]
     pub timeout: Duration,
 }

@@ -6,17 +6,17 @@ use crate::args::tx::terms::Gift;
 
 #[derive(Debug, Subcommand)]
 pub enum Gateway {
-    /// Pay an account the refunds that are in its outbox
+    /// Pay out the refunds in an account's outbox
     Withdraw {
         /// Account: an address or a key name [default: the sender]
         owner: Option<String>,
-        /// Only this coin, by symbol or denom [default: all that the network lists]
+        /// Only this coin, by symbol or denom [default: every coin listed on the network]
         #[arg(long, value_name = "COIN")]
         only: Option<String>,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: send on all coins of one kind that arrived without an order
+    /// Owner: send out the gateway's whole balance of a coin that arrived without an order
     Sweep {
         /// Symbol or denom
         coin: String,

@@ -8,7 +8,7 @@ use crate::args::tx::staking::Delegate;
 
 #[derive(Debug, Subcommand)]
 pub enum Gov {
-    /// Print a proposal file to start from
+    /// Print a proposal template
     Template {
         kind: Kind,
         /// For params: the contract whose current parameters to fill in, like treasury. For foreign-asset: the coin, like
@@ -20,12 +20,13 @@ pub enum Gov {
     Propose(Propose),
     /// Vote on a proposal; a vote is final
     Vote(VoteArgs),
-    /// Start the timelock of a proposal that passed
+    /// Queue a passed proposal, which starts its timelock
     Queue(StepArgs),
-    /// Execute a proposal whose timelock is over
+    /// Execute a proposal whose timelock has ended
     Execute(StepArgs),
     /// Guardian: veto a proposal before it is executed
     Veto {
+        /// Proposal id
         proposal: u64,
         /// Public reason
         #[arg(long, value_name = "TEXT")]
@@ -33,11 +34,11 @@ pub enum Gov {
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Cancel your proposal, or one whose proposer no longer has the power to propose
+    /// Cancel your own proposal, or one whose proposer has fallen below the proposal threshold
     Cancel(ProposalArgs),
-    /// Delegate the votes of your stake
+    /// Delegate the voting power of your stake
     Delegate(Delegate),
-    /// Have the DAO accept the ownership of a contract
+    /// Have the DAO accept ownership of a contract
     AcceptOwnership {
         /// Contract: an address or a contract name
         contract: String,
@@ -48,69 +49,69 @@ pub enum Gov {
 
 #[derive(Debug, Clone, Copy, ValueEnum)]
 pub enum Kind {
-    /// A text without messages
+    /// Vote on a text, without executing any messages
     Text,
-    /// Parameters of a contract
+    /// Change a contract's parameters
     Params,
-    /// An asset that the treasury accepts
+    /// Update a treasury asset
     Asset,
-    /// A coin of another chain that the treasury accepts
+    /// Accept an IBC coin as backing
     ForeignAsset,
-    /// A price of XMS from its pool
+    /// Price XMS from its pool
     Price,
-    /// Recovery
+    /// Start recovery
     Recovery,
-    /// The treasury's vote in another DAO
+    /// Cast the treasury's vote in another DAO
     Vote,
-    /// The treasury's vote in the chain's governance
+    /// Cast the treasury's vote in chain governance
     ChainVote,
-    /// XMS from the treasury's reserve
+    /// Spend XMS from the treasury's reserve
     Spend,
-    /// Coins or tokens that the DAO holds
+    /// Send coins or tokens that the DAO holds
     Send,
-    /// Stablecoins of the DAO as surplus of the treasury
+    /// Add the DAO's stablecoins to the treasury's surplus
     Surplus,
-    /// New code for a contract
+    /// Migrate a contract to new code
     Migrate,
-    /// A new guardian
+    /// Replace the guardian
     Guardian,
-    /// The DAO's own parameters
+    /// Change the DAO's own parameters
     Dao,
-    /// Contracts that give voting power
+    /// Add or remove sources of voting power
     Votes,
-    /// Contracts of the protocol
+    /// Add or remove protocol contracts
     Contracts,
-    /// XMS that is released over time
+    /// Open a vesting plan
     Vesting,
-    /// An airdrop
+    /// Open an airdrop campaign
     Airdrop,
-    /// The end of a wrong airdrop
+    /// Cancel an airdrop campaign
     AirdropCancel,
-    /// More XMS for an airdrop that is short
+    /// Top up an underfunded airdrop campaign
     AirdropFund,
-    /// Rewards for liquidity and trades
+    /// Set up liquidity and trading rewards
     Incentives,
-    /// Unspent rewards back to the DAO
+    /// Return unspent rewards to the DAO
     IncentivesRecover,
-    /// The launch of USDM by genesis
+    /// Authorize the genesis contract to launch USDM
     Launch,
-    /// Membership tokens
+    /// Create a drop of membership tokens
     Drop,
-    /// A new delegator, which stakes and votes on the chain or in another DAO
+    /// Create a delegator, which stakes and votes on the chain or in another DAO
     Delegator,
-    /// Surplus of the treasury, staked by a delegator
+    /// Stake treasury surplus through a delegator
     DelegatorStake,
-    /// The end of a delegator's stake
+    /// Unstake a delegator's funds
     DelegatorUnstake,
-    /// The vote of the bond or of another delegator
+    /// Decide how the bond or another delegator votes
     DelegatorVote,
-    /// A delegator's proposal in another DAO
+    /// Submit a proposal to another DAO through a delegator
     DelegatorPropose,
-    /// More XMS of the DAO with the chain's validators, or with other ones
+    /// Add XMS to the DAO's bond, or move it to other validators
     Bond,
-    /// The bond's proposal in the chain's governance
+    /// Submit a chain governance proposal through the bond
     BondPropose,
-    /// Coins that reached the gateway without an order
+    /// Return coins that reached the gateway without an order
     GatewaySweep,
 }
 
@@ -135,8 +136,9 @@ impl From<VoteChoice> for Choice {
 
 #[derive(Debug, Args)]
 pub struct VoteArgs {
+    /// Proposal id
     pub proposal: u64,
-    /// yes and no work too
+    /// Your vote; yes and no are also accepted
     #[arg(ignore_case = true)]
     pub choice: VoteChoice,
     /// If voting has not begun, wait until it does
@@ -158,8 +160,9 @@ pub struct SourceArgs {
 
 #[derive(Debug, Args)]
 pub struct StepArgs {
+    /// Proposal id
     pub proposal: u64,
-    /// If it is too early, wait
+    /// Wait until this step is possible
     #[arg(long)]
     pub wait: bool,
     #[command(flatten)]
@@ -168,6 +171,7 @@ pub struct StepArgs {
 
 #[derive(Debug, Args)]
 pub struct ProposalArgs {
+    /// Proposal id
     pub proposal: u64,
     #[command(flatten)]
     pub tx: TxArgs,
@@ -175,7 +179,7 @@ pub struct ProposalArgs {
 
 #[derive(Debug, Args)]
 pub struct Propose {
-    /// Proposal file, TOML or JSON; marsd tx gov template prints one to start from
+    /// Proposal file, TOML or JSON; marsd tx gov template prints a template
     pub file: PathBuf,
     /// Propose it even if its messages currently fail
     #[arg(long, alias = "though-failing")]

@@ -13,18 +13,18 @@ pub enum Ibc {
 
 #[derive(Debug, Args)]
 pub struct Transfer {
-    /// Account on the other chain
+    /// Recipient's address on the other chain
     pub to: String,
-    /// An amount of one coin or token, like 100USDM; maxUSDM is all that the fee leaves
+    /// Amount of one coin or token, like 100USDM; maxUSDM is your whole balance minus the fee
     pub amount: String,
     /// Channel on this chain, like channel-0; marsd query ibc channels lists them
     #[arg(long, value_name = "CHANNEL")]
     pub channel: String,
-    /// If it has not arrived by then, it is refunded
+    /// Transfer timeout; a transfer that does not arrive in time is refunded
     #[arg(long, value_name = "DURATION", value_parser = seconds, default_value = "30m")]
     #[arg(default_value_if("generate_only", "true", "1d30m"))]
     pub expires: Duration,
-    /// Public note for the other chain, which may act on it
+    /// Public memo for the destination chain, which may act on it
     #[arg(long, value_name = "TEXT")]
     pub memo: Option<String>,
     #[command(flatten)]

@@ -7,65 +7,67 @@ use crate::args::tx::staking::SetMembership;
 
 #[derive(Debug, Subcommand)]
 pub enum Incentives {
-    /// Stake LP tokens of a pool to earn XMS
+    /// Stake a pool's LP tokens to earn XMS
     Deposit(Liquidity),
-    /// Withdraw staked LP tokens; their rewards stay yours
+    /// Withdraw staked LP tokens; you keep the accrued rewards
     Withdraw(Liquidity),
-    /// Harvest the rewards of your liquidity: a sixtieth is paid at once, the rest over 177 days
+    /// Harvest your liquidity rewards: 1/60 is paid immediately, and the remainder vests over 177 days
     Harvest {
-        /// Numbers of pools [default: all in which you have rewards]
+        /// Pool ids [default: every pool in which you have rewards]
         pools: Vec<u32>,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Claim the rewards of your trades, which are paid like those of liquidity
+    /// Claim your trading rewards, which vest like liquidity rewards
     ClaimTrades {
-        /// Days since 1970 [default: those of the last 31 that you have not claimed]
+        /// Day numbers, counted from 1970-01-01 [default: your unclaimed days among the last 31]
         days: Vec<u32>,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Add XMS to what is given
+    /// Add XMS to a reward budget
     Fund {
+        /// Reward budget
         purpose: PurposeArg,
-        /// Like 100000XMS
+        /// Amount, like 100000XMS
         amount: String,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: take back XMS that a budget has not given yet
+    /// Owner: recover unspent XMS from a reward budget
     Recover {
+        /// Reward budget
         purpose: PurposeArg,
-        /// Maximum to take back, like 100000XMS [default: all]
+        /// Maximum to recover, like 100000XMS [default: all]
         amount: Option<String>,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: replace the list of pools that earn
+    /// Owner: replace the list of incentivized pools
     SetPools {
-        /// Each with its weight and the least LP tokens that earn, like 1:50:9000LP
-        #[arg(required = true, value_name = "POOL:WEIGHT:LEAST")]
+        /// Each pool with its weight and the minimum total stake at which it earns rewards, like 1:50:9000LP
+        #[arg(required = true, value_name = "POOL:WEIGHT:MIN_STAKED")]
         pools: Vec<String>,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: set the contract that boosts stakes
+    /// Owner: set the membership contract, which provides reward boosts
     SetMembership(SetMembership),
     /// Owner: replace all parameters
     UpdateParams {
-        /// What all pools give together in a day, like 28800XMS
+        /// Daily liquidity rewards across all pools, like 28800XMS
         #[arg(long, value_name = "AMOUNT")]
         rate: String,
-        /// Most that the trades of a day earn, like 5000XMS
+        /// Daily cap on trading rewards, like 5000XMS
         #[arg(long, value_name = "AMOUNT")]
         pot: String,
-        /// What trades earn, as a share of the protocol's part of their fees, in basis points
+        /// Trading rewards as a share of the protocol fees paid, in basis points
         #[arg(long, value_name = "BP")]
         trade_share: u16,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner or guardian: pause deposits of LP tokens, or rewards of trades
+    /// Owner or guardian: pause LP deposits or trading rewards
     Pause(Stop),
     /// Owner: extend a guardian's pause until the owner lifts it
     ConfirmPause(Stop),
@@ -77,9 +79,9 @@ pub enum Incentives {
 
 #[derive(Debug, Args)]
 pub struct Liquidity {
-    /// Number of the pool
+    /// Pool id
     pub pool: u32,
-    /// LP tokens, like 5000LP [default: all that you have]
+    /// LP tokens, like 5000LP [default: all]
     #[arg(value_name = "AMOUNT")]
     pub lp: Option<String>,
     #[command(flatten)]
@@ -88,6 +90,7 @@ pub struct Liquidity {
 
 #[derive(Debug, Args)]
 pub struct Stop {
+    /// Operation to pause or unpause
     pub switch: SwitchArg,
     #[command(flatten)]
     pub tx: TxArgs,
@@ -95,8 +98,9 @@ pub struct Stop {
 
 #[derive(Debug, Clone, Copy, ValueEnum)]
 pub enum PurposeArg {
-    /// Liquidity
+    /// Liquidity rewards
     Mining,
+    /// Trading rewards
     Trades,
 }
 

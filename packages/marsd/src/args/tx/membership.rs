@@ -9,30 +9,31 @@ use crate::args::tx::terms::Gift;
 
 #[derive(Debug, Subcommand)]
 pub enum Membership {
-    /// Mint a token of a drop, for its price
+    /// Mint a token from a drop, paying the mint price
     Mint {
-        /// Number of the drop
+        /// Drop id
         drop: u32,
-        /// File of marsd drop build, for those who can mint before the open sale
+        /// Allowlist file from marsd drop build, to mint before the public sale
         #[arg(long, value_name = "FILE")]
         list: Option<PathBuf>,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Burn an item to raise another one of the same drop and level
+    /// Level up an item by burning another of the same drop and level
     Forge {
-        /// The token that rises by a level
+        /// Token id to level up
         keep: String,
-        /// The token that is burned
+        /// Token id to burn
         burn: String,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Wear a token, so that your stake earns more
+    /// Wear a token to boost your staking rewards
     Wear(Token),
     /// Take a token off, so that it can be transferred
     TakeOff(Token),
-    /// Apply the current boosts to what an account wears, and tell staking
+    /// Apply the current boosts to an account's worn tokens, and notify the reward contracts
+    #[command(visible_alias = "notify")]
     Tell {
         /// Account: an address, a key name or a contract name
         account: String,
@@ -41,6 +42,7 @@ pub enum Membership {
     },
     /// Transfer a token
     Transfer {
+        /// Token id
         token: String,
         /// Account: an address, a key name or a contract name
         to: String,
@@ -51,22 +53,25 @@ pub enum Membership {
     },
     /// Transfer a token to a contract, together with a message
     Send {
+        /// Token id
         token: String,
         /// Contract: an address or a contract name
         contract: String,
-        /// JSON
+        /// Message, as JSON
         msg: String,
         #[command(flatten)]
         tx: TxArgs,
     },
     /// Let another account transfer a token
     Approve {
+        /// Token id
         token: String,
         #[command(flatten)]
         spender: Spender,
     },
-    /// Take back what approve allowed
+    /// Revoke an approval for one token
     Revoke {
+        /// Token id
         token: String,
         /// Account: an address, a key name or a contract name
         spender: String,
@@ -75,7 +80,7 @@ pub enum Membership {
     },
     /// Let another account transfer all your tokens
     ApproveAll(Spender),
-    /// Take back what approve-all allowed
+    /// Revoke an approval for all your tokens
     RevokeAll {
         /// Account: an address, a key name or a contract name
         spender: String,
@@ -84,64 +89,68 @@ pub enum Membership {
     },
     /// Burn a token
     Burn(Token),
-    /// Claim the rewards of your tokens
+    /// Claim the XMS rewards for your tokens
     ClaimReward {
+        /// Token ids
         #[arg(required = true)]
         tokens: Vec<String>,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Send what nobody claimed of a reward to the fee collector
+    /// Send a drop's expired, unclaimed rewards to the fee collector
     EndReward {
-        /// Number of the drop
+        /// Drop id
         drop: u32,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: change a drop; its list can change until the first token is minted
+    /// Owner: update a drop; its allowlist can change only until the first token is minted
     UpdateDrop {
-        /// Number of the drop
+        /// Drop id
         drop: u32,
-        /// Fewer tokens than before
+        /// Lower the supply to this many tokens
         #[arg(long, value_name = "N")]
         supply: Option<u32>,
-        /// An earlier end: a duration from now, or seconds since 1970
-        #[arg(long, value_name = "MOMENT")]
+        /// An earlier end time: a duration from now, or a Unix timestamp
+        #[arg(long, value_name = "TIME")]
         end: Option<Moment>,
-        /// File of marsd drop build
+        /// Allowlist file from marsd drop build
         #[arg(long, value_name = "FILE", requires = "start")]
         list: Option<PathBuf>,
-        /// When those on the list can mint
-        #[arg(long, value_name = "MOMENT", requires = "list")]
+        /// When allowlist minting starts
+        #[arg(long, value_name = "TIME", requires = "list")]
         start: Option<Moment>,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: give XMS to everybody who owns a token of a drop
+    /// Owner: fund an XMS reward for a drop's token holders
     Reward {
-        /// Number of the drop
+        /// Drop id
         drop: u32,
-        /// For each token, like 5XMS
+        /// Reward per token, like 5XMS
         each: String,
-        /// Until when it can be claimed: a duration from now, or seconds since 1970
-        #[arg(long, value_name = "MOMENT", default_value = "90d")]
+        /// Claim deadline: a duration from now, or a Unix timestamp
+        #[arg(long, value_name = "TIME", default_value = "90d")]
         until: Moment,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: set how much tokens boost, in basis points; tell applies it to tokens that are already worn
+    /// Owner: set the boost of each token class, in basis points; use the notify command to update tokens that
+    /// are already worn
     SetBoosts {
+        /// Boost for a Boarding Pass
         #[arg(long, value_name = "BP")]
         boarding_pass: u16,
+        /// Boost for a Captain
         #[arg(long, value_name = "BP")]
         captain: u16,
-        /// For each level
+        /// Boost per item level
         #[arg(long, value_name = "BP")]
         item: u16,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: set the contracts that are told of boosts
+    /// Owner: set the contracts that are notified of boost changes
     SetListeners {
         /// Contracts: addresses or contract names
         listeners: Vec<String>,
@@ -162,8 +171,8 @@ pub enum Membership {
 pub struct Spender {
     /// Account: an address, a key name or a contract name
     pub spender: String,
-    /// When this expires: a duration from now, or seconds since 1970 [default: never]
-    #[arg(long, value_name = "MOMENT")]
+    /// When the approval expires: a duration from now, or a Unix timestamp [default: never]
+    #[arg(long, value_name = "TIME")]
     pub expires: Option<Moment>,
     #[command(flatten)]
     pub tx: TxArgs,
@@ -171,7 +180,7 @@ pub struct Spender {
 
 #[derive(Debug, Args)]
 pub struct Token {
-    /// Id of the token
+    /// Token id
     pub token: String,
     #[command(flatten)]
     pub tx: TxArgs,

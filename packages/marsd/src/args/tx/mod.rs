@@ -54,46 +54,46 @@ pub enum Tx {
     /// Stake XMS, claim rewards and delegate votes
     #[command(subcommand)]
     Staking(staking::Staking),
-    /// Turn fees into XMS for stakers
+    /// Convert fees to XMS for stakers
     #[command(subcommand)]
     Collector(collector::Collector),
-    /// Make, vote on and execute proposals of the MarsDAO
+    /// Submit, vote on and execute MarsDAO proposals
     #[command(subcommand)]
     Gov(gov::Gov),
     /// Swap, provide liquidity, and manage the pools
     #[command(subcommand)]
     Swap(swap::Swap),
-    /// Claim XMS that is released over time, and manage its plans
+    /// Claim vested XMS, and manage vesting plans
     #[command(subcommand)]
     Vesting(vesting::Vesting),
-    /// Earn XMS for liquidity and trades
+    /// Earn liquidity and trading rewards
     #[command(subcommand)]
     Incentives(incentives::Incentives),
-    /// Lend and borrow USDM at a fixed rate until a date
+    /// Lend and borrow USDM at a fixed rate until maturity
     #[command(subcommand)]
     Notes(notes::Notes),
-    /// Pay invoices, and sell for USDM
+    /// Pay invoices, and manage merchant accounts
     #[command(subcommand)]
     Payments(payments::Payments),
-    /// Mint, wear and trade membership tokens
+    /// Mint, wear and transfer membership tokens
     #[command(subcommand)]
     Membership(membership::Membership),
-    /// Claim from airdrops, and open them
+    /// Claim airdrops, and manage campaigns
     #[command(subcommand)]
     Airdrop(airdrop::Airdrop),
-    /// Deposit for the launch of USDM
+    /// Take part in the USDM launch
     #[command(subcommand)]
     Genesis(raise::Genesis),
-    /// Buy XMS in its sale
+    /// Take part in the XMS sale
     #[command(subcommand)]
     Sale(raise::Sale),
-    /// Send to accounts on other chains
+    /// Transfer funds to other chains
     #[command(subcommand)]
     Ibc(ibc::Ibc),
-    /// Manage the bridge that USDM and XMS cross to other chains
+    /// Manage the USDM and XMS bridge
     #[command(subcommand)]
     Bridge(bridge::Bridge),
-    /// Withdraw refunds of orders from other chains, and manage the gateway
+    /// Withdraw refunds for cross-chain orders, and manage the gateway
     #[command(subcommand)]
     Gateway(gateway::Gateway),
     /// Stake and vote for the MarsDAO on the chain and in other DAOs
@@ -117,7 +117,7 @@ pub struct PauseAll {
     /// A price that depends on a pool is still missing while that pool is paused.
     #[arg(long)]
     pub keep_prices: bool,
-    /// Also pause the prices of assets that secure loans, which nobody can liquidate then
+    /// Also pause the prices of loan collateral, which stops liquidations
     #[arg(long, conflicts_with = "keep_prices")]
     pub stop_liquidations: bool,
     #[command(flatten)]
@@ -138,7 +138,7 @@ pub struct TxArgs {
     /// Act for this account, which has given --from an authz grant
     #[arg(long, value_name = "ACCOUNT", help_heading = "Transaction")]
     pub on_behalf_of: Option<String>,
-    /// Send unsigned, as any account or contract that --from names; only works with marsd start
+    /// Send without a signature, as the account or contract in --from; only works with marsd start
     #[arg(long, conflicts_with_all = ["no_wait", "generate_only"], help_heading = "Transaction")]
     pub impersonate: bool,
     #[command(flatten)]
@@ -178,7 +178,7 @@ pub struct TxFlags {
     /// Print the unsigned transaction as JSON for wasmd tx sign; default deadlines leave a day to sign it
     #[arg(long, conflicts_with = "dry_run")]
     pub generate_only: bool,
-    /// How long to wait for the transaction to be in a block
+    /// How long to wait for the transaction to be included in a block
     #[arg(long, default_value = "60s", value_name = "DURATION", value_parser = duration)]
     pub timeout: Duration,
 }

@@ -10,33 +10,38 @@ use crate::args::tx::terms::{Gift, ImpactArgs};
 
 #[derive(Debug, Subcommand)]
 pub enum Notes {
-    /// Lend USDM until a date, at the rate of today
+    /// Lend USDM until maturity, locking in the current rate
     Lend {
-        /// Like 2027-06-01; marsd query notes dates lists them
+        /// Maturity, like 2027-06-01; marsd query notes maturities lists them
+        #[arg(value_name = "MATURITY")]
         date: NoteDate,
-        /// Like 1000USDM
+        /// Amount to lend, like 1000USDM
         amount: String,
         #[command(flatten)]
         limits: PoolLimits,
         #[command(flatten)]
         call: Call,
     },
-    /// Leave early, if providers have USDM in the pool: sell notes for at least this much USDM
+    /// Sell notes before maturity, if the pool has enough USDM
     Sell {
+        /// Maturity, like 2027-06-01
+        #[arg(value_name = "MATURITY")]
         date: NoteDate,
-        /// Like 1000USDM
+        /// Minimum amount to receive, like 1000USDM
         amount: String,
         #[command(flatten)]
         limits: PoolLimits,
         #[command(flatten)]
         call: Call,
     },
-    /// Borrow USDM until a date, at the rate of today
+    /// Borrow USDM until maturity, locking in the current rate
     Borrow {
+        /// Maturity, like 2027-06-01
+        #[arg(value_name = "MATURITY")]
         date: NoteDate,
-        /// What you want to receive, like 1000USDM
+        /// Amount to borrow, like 1000USDM
         amount: String,
-        /// Collateral to add, like 0.05BTC, or 0BTC to borrow against what is there
+        /// Collateral to add, like 0.05BTC, or 0BTC to borrow against your existing collateral
         #[arg(long, value_name = "AMOUNT")]
         collateral: String,
         #[command(flatten)]
@@ -46,25 +51,29 @@ pub enum Notes {
     },
     /// Add collateral to a loan
     Add {
+        /// Maturity, like 2027-06-01
+        #[arg(value_name = "MATURITY")]
         date: NoteDate,
-        /// Like 0.05BTC
+        /// Collateral to add, like 0.05BTC
         amount: String,
         #[command(flatten)]
         call: Call,
     },
     /// Withdraw collateral from a loan
     Take {
+        /// Maturity, like 2027-06-01
+        #[arg(value_name = "MATURITY")]
         date: NoteDate,
-        /// Like 0.05BTC
+        /// Collateral to withdraw, like 0.05BTC
         amount: String,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Repay a loan; early it costs less, as far as the pool has notes to buy back
+    /// Repay a loan; repaying early saves interest while the pool has notes to buy back
     Repay {
         #[command(flatten)]
         loan: Loan,
-        /// The most to pay, like 500USDM [default: the whole debt]
+        /// Maximum to pay, like 500USDM [default: the whole debt]
         #[arg(long, value_name = "AMOUNT")]
         amount: Option<String>,
         /// Withdraw all collateral in the same transaction
@@ -75,26 +84,29 @@ pub enum Notes {
         #[command(flatten)]
         call: Call,
     },
-    /// Move your loan to another date
+    /// Roll your loan over to another maturity
     Roll {
-        /// Date of the loan
+        /// Current maturity, like 2027-06-01
+        #[arg(value_name = "MATURITY")]
         date: NoteDate,
-        /// The new date
+        /// New maturity
+        #[arg(value_name = "NEW_MATURITY")]
         to: NoteDate,
-        /// The collateral, like BTC
+        /// Collateral asset, like BTC
         asset: String,
         #[command(flatten)]
         limits: PoolLimits,
         #[command(flatten)]
         call: Call,
     },
-    /// Pay a loan that is late or short of collateral, for collateral that is worth more; or bid in its auction
+    /// Liquidate a loan that is late or above its liquidation threshold, or bid in its auction
     Liquidate {
         #[command(flatten)]
         loan: Loan,
-        /// The most to pay, like 500USDM
+        /// Maximum to pay, like 500USDM
         amount: String,
-        /// Minimum collateral to receive, like 0.01BTC; required for a bid in an auction [default: 1 % less than shown]
+        /// Minimum collateral to receive, like 0.01BTC; required for a bid in an auction [default: 1% less
+        /// than quoted]
         #[arg(long, value_name = "AMOUNT")]
         min_taken: Option<String>,
         #[command(flatten)]
@@ -107,31 +119,38 @@ pub enum Notes {
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// After 30 days of recovery: end an overdue loan, and set collateral worth its debt aside for the lenders
+    /// Foreclose a loan that has been overdue for 30 days of recovery, setting aside collateral worth its
+    /// debt for the lenders
     Foreclose {
         #[command(flatten)]
         loan: Loan,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Supply the pool of a date, which earns fees and the rate of the day
+    /// Provide liquidity to a maturity's pool, to earn fees and a variable rate
     Provide {
+        /// Maturity, like 2027-06-01
+        #[arg(value_name = "MATURITY")]
         date: NoteDate,
-        /// Like 1000USDM
+        /// Amount, like 1000USDM
         amount: String,
         #[command(flatten)]
         limits: PoolLimits,
         #[command(flatten)]
         call: Call,
     },
-    /// Withdraw all that you supplied to a pool, USDM and notes
+    /// Withdraw all your liquidity from a maturity's pool, as USDM and notes
     Withdraw {
+        /// Maturity, like 2027-06-01
+        #[arg(value_name = "MATURITY")]
         date: NoteDate,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Transfer notes to somebody
+    /// Transfer notes to another account
     Transfer {
+        /// Maturity, like 2027-06-01
+        #[arg(value_name = "MATURITY")]
         date: NoteDate,
         /// Face value, like 1000USDM
         notes: String,
@@ -142,52 +161,57 @@ pub enum Notes {
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// After the date: collect what your notes and your part of the pool get, foreclosed collateral included
+    /// Claim the payout for your notes and pool shares at maturity, including any foreclosed collateral
     Claim {
+        /// Maturity, like 2027-06-01
+        #[arg(value_name = "MATURITY")]
         date: NoteDate,
-        /// Collect nothing but this foreclosed collateral, like BTC; USDM collects nothing but USDM
+        /// Claim only this asset: USDM, or foreclosed collateral like BTC
         #[arg(long, value_name = "ASSET")]
         only: Option<String>,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Add to the reserve, or make good the losses of a date
+    /// Add USDM to the loss reserve, or cover a maturity's losses
     Fund {
-        /// Like 1000USDM
+        /// Amount, like 1000USDM
         amount: String,
-        #[arg(long)]
+        /// Cover this maturity's losses instead of adding to the reserve
+        #[arg(long, value_name = "MATURITY")]
         date: Option<NoteDate>,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Send the surplus of the reserve to the fee collector
+    /// Send the reserve's surplus to the fee collector
     Collect(TxArgs),
-    /// Pay the loss of a date from the reserve
+    /// Cover a maturity's losses from the reserve
     Cover {
+        /// Maturity, like 2027-06-01
+        #[arg(value_name = "MATURITY")]
         date: NoteDate,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: set what stays in the reserve however little debt there is
+    /// Owner: set the minimum reserve target, which applies regardless of total debt
     SetReserveFloor {
-        /// Like 50000USDM
+        /// Amount, like 50000USDM
         amount: String,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: accept an asset of the treasury as collateral
+    /// Owner: accept a treasury asset as collateral
     ListCollateral(Cap),
-    /// Owner: set the cap of an asset, and whether it is accepted for new debt
+    /// Owner: set a collateral asset's debt cap, and whether it can secure new debt
     UpdateCollateral {
         #[command(flatten)]
         cap: Cap,
-        /// Accept no new debt
+        /// Stop new borrowing against this asset
         #[arg(long)]
         closed: bool,
     },
-    /// Owner or guardian: lower the cap of an asset
+    /// Owner or guardian: lower a collateral asset's debt cap
     LowerCap(Cap),
-    /// Owner or guardian: pause trades, or new debt
+    /// Owner or guardian: pause trading or borrowing
     Pause(Stop),
     /// Owner: extend a guardian's pause until the owner lifts it
     ConfirmPause(Stop),
@@ -197,34 +221,37 @@ pub enum Notes {
     Roles(Roles),
 }
 
-/// What calls have in common whose result moves with the pool.
+/// Arguments shared by calls that have a deadline.
 #[derive(Debug, Args)]
 pub struct Call {
-    /// When the transaction expires: a duration from now, or seconds since 1970
-    #[arg(long, value_name = "MOMENT", default_value = "120s")]
+    /// When the transaction expires: a duration from now, or a Unix timestamp
+    #[arg(long, value_name = "TIME", default_value = "120s")]
     #[arg(default_value_if("generate_only", "true", "1d"))]
     pub deadline: Moment,
     #[command(flatten)]
     pub tx: TxArgs,
 }
 
-/// The limits of a trade with the pool of a date.
+/// Slippage and price impact limits for a trade with a maturity's pool.
 #[derive(Debug, Args)]
 pub struct PoolLimits {
-    /// How much worse than simulated the result may be, in percent of the amount [default: a hundredth of the interest; for provide, 2 % of the units]
+    /// Slippage tolerance, in percent of the amount [default: 1% of the interest; for provide, 2% of the pool
+    /// shares]
     #[arg(long, value_name = "PERCENT", value_parser = slippage)]
     pub slippage: Option<Percent>,
     #[command(flatten)]
     pub impact: ImpactArgs,
 }
 
-/// A loan of somebody.
+/// Identifies a loan.
 #[derive(Debug, Args)]
 pub struct Loan {
+    /// Maturity, like 2027-06-01
+    #[arg(value_name = "MATURITY")]
     pub date: NoteDate,
-    /// The collateral, like BTC
+    /// Collateral asset, like BTC
     pub asset: String,
-    /// Whose loan it is [default: yours]
+    /// The loan's borrower [default: the sender]
     #[arg(long, value_name = "ACCOUNT")]
     pub borrower: Option<String>,
 }
@@ -233,7 +260,7 @@ pub struct Loan {
 pub struct Cap {
     /// Symbol, denom, native:DENOM or cw20:ADDRESS
     pub asset: String,
-    /// Maximum debt against it, like 1000000USDM
+    /// Maximum debt against this asset, like 1000000USDM
     pub cap: String,
     #[command(flatten)]
     pub tx: TxArgs,
@@ -241,6 +268,7 @@ pub struct Cap {
 
 #[derive(Debug, Args)]
 pub struct Stop {
+    /// Operation to pause or unpause
     pub switch: SwitchArg,
     #[command(flatten)]
     pub tx: TxArgs,

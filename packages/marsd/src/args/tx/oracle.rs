@@ -12,9 +12,9 @@ use mars_client::moment::{interval, seconds};
 pub enum Oracle {
     /// Feeder: report prices, once or at an interval
     Feed(Feed),
-    /// Owner: set where an asset's price comes from
+    /// Owner: set an asset's price source
     SetSource(SetSource),
-    /// Owner: remove the source of an asset's price
+    /// Owner: remove an asset's price source
     RemoveSource(OneAsset),
     /// Owner or guardian: pause an asset's price
     Pause(OneAsset),
@@ -31,7 +31,7 @@ pub struct Feed {
     /// Prices in US dollars per whole token, like XMS=0.25
     #[arg(required = true, value_name = "ASSET=PRICE")]
     pub prices: Vec<String>,
-    /// Keys of the feeders to report with
+    /// Feeder keys to sign the reports with
     #[arg(long, required = true, value_name = "KEY")]
     pub from: Vec<String>,
     /// Keep reporting at this interval until SIGTERM or Ctrl-C
@@ -57,10 +57,10 @@ pub struct SetSource {
     /// Fixed price in US dollars
     #[arg(long, value_name = "PRICE", value_parser = decimal::parse, group = "source", conflicts_with_all = ["feeders", "pools"])]
     pub fixed: Option<Decimal>,
-    /// Accounts of the feeders, separated by commas
+    /// Feeder accounts, separated by commas
     #[arg(long, value_name = "ACCOUNTS", value_delimiter = ',', group = "source")]
     pub feeders: Vec<String>,
-    /// Pools whose average prices to use, separated by commas; the asset must be the first of each
+    /// Pools whose average prices to use, separated by commas; the asset must be each pool's first asset
     #[arg(long, value_name = "POOLS", value_delimiter = ',', group = "source")]
     pub pools: Vec<u32>,
     /// With both feeders and pools: maximum difference between their prices, in basis points
@@ -69,10 +69,10 @@ pub struct SetSource {
     /// Maximum age of a report
     #[arg(long, value_name = "DURATION", value_parser = seconds, default_value = "120s")]
     pub max_age: Duration,
-    /// Maximum distance of a report from the last accepted median, in basis points
+    /// Maximum deviation of a report from the last accepted median, in basis points
     #[arg(long, value_name = "BP", default_value_t = 200)]
     pub deviation: u16,
-    /// How long the last median limits new reports
+    /// How long new reports are checked against the last accepted median
     #[arg(long, value_name = "DURATION", value_parser = seconds, default_value = "600s")]
     pub memory: Duration,
     /// Minimum number of valid reports

@@ -11,23 +11,23 @@ pub enum Payments {
     Pay(Pay),
     /// Merchant: refund a payment, in full or in part
     Refund {
-        /// Number of the merchant
+        /// Merchant id
         merchant: u32,
-        /// Id of the invoice
+        /// Invoice id
         invoice: String,
-        /// Like 12.5USDM
+        /// Amount, like 12.5USDM
         amount: String,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Become a merchant
+    /// Register as a merchant
     Open {
-        /// Up to 40 characters: letters of any script, digits, spaces and .,&'-
+        /// Merchant name, up to 40 characters: letters of any script, digits, spaces and .,&'-
         name: String,
-        /// Keys of tills: names in the keyring, or public keys in hexadecimal
+        /// Till keys, which sign invoices: key names, or public keys in hexadecimal
         #[arg(long = "till", value_name = "KEY")]
         tills: Vec<String>,
-        /// Who gets the payments [default: the sender]
+        /// Account that receives the payments [default: the sender]
         #[arg(long, value_name = "ACCOUNT")]
         payout: Option<String>,
         #[command(flatten)]
@@ -35,29 +35,33 @@ pub enum Payments {
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Merchant: change what is given
+    /// Merchant: update the name, tills, payout account or owner
     Update {
+        /// Merchant id
         merchant: u32,
+        /// New merchant name
         #[arg(long)]
         name: Option<String>,
-        /// Replace the keys of all tills
+        /// Replace all till keys
         #[arg(long = "till", value_name = "KEY")]
         tills: Vec<String>,
+        /// Account that receives the payments
         #[arg(long, value_name = "ACCOUNT")]
         payout: Option<String>,
         #[command(flatten)]
         gift: Gift,
-        /// Offer the merchant to another account, which has to accept it; your own account withdraws the offer
+        /// Offer ownership to another account, which must accept it; pass your own account to withdraw the
+        /// offer
         #[arg(long, value_name = "ACCOUNT")]
         owner: Option<String>,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Take over a merchant that its owner has offered to you
+    /// Accept ownership of a merchant account
     Accept {
-        /// Number of the merchant
+        /// Merchant id
         merchant: u32,
-        /// Who gets the payments from now on [default: the sender]
+        /// Account that receives the payments [default: the sender]
         #[arg(long, value_name = "ACCOUNT")]
         payout: Option<String>,
         #[command(flatten)]
@@ -65,13 +69,14 @@ pub enum Payments {
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: set the fee of payments, in basis points
+    /// Owner: set the payment fee, in basis points
     SetFee {
+        /// Fee, in basis points
         fee: u16,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner or guardian: pause payments; refunds go on
+    /// Owner or guardian: pause payments; refunds are not affected
     Pause(TxArgs),
     /// Owner: extend a guardian's pause until the owner lifts it
     ConfirmPause(TxArgs),
@@ -83,17 +88,17 @@ pub enum Payments {
 
 #[derive(Debug, Args)]
 pub struct Pay {
-    /// The link of the merchant
+    /// Payment link from the merchant
     pub link: String,
-    /// The most to pay in another asset, like 0.001BTC [default: exactly the amount in USDM]
+    /// Maximum to pay in another asset, like 0.001BTC [default: exactly the amount in USDM]
     #[arg(long, value_name = "AMOUNT")]
     pub with: Option<String>,
-    /// Who gets refunds: an address, a key name or a contract name [default: the sender]
+    /// Refund recipient: an address, a key name or a contract name [default: the sender]
     #[arg(long, value_name = "ACCOUNT")]
     pub refund_to: Option<String>,
     #[command(flatten)]
     pub gift: Gift,
-    /// How much more than simulated another asset may cost, in percent, before the transaction fails
+    /// Slippage tolerance when paying in another asset, in percent
     #[arg(long, value_name = "PERCENT", value_parser = slippage, default_value_t = SLIPPAGE)]
     pub slippage: Percent,
     #[command(flatten)]

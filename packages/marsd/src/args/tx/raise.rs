@@ -1,4 +1,4 @@
-//! Genesis and the sale, which take deposits alike.
+//! Transactions for the genesis event and the XMS sale.
 
 use clap::{Args, Subcommand, ValueEnum};
 use mars_client::moment::Moment;
@@ -9,13 +9,13 @@ use crate::args::tx::roles::Roles;
 
 #[derive(Debug, Subcommand)]
 pub enum Genesis {
-    /// Deposit for USDM; you cannot withdraw before the launch
+    /// Deposit funds to receive USDM at launch; you cannot withdraw before then
     Deposit(Payment),
-    /// Launch, within three hours after the end
+    /// Launch USDM, within three hours after deposits close
     Launch(TxArgs),
-    /// Claim your USDM, the rest of your deposit and your bonus
+    /// Claim your USDM, your XMS bonus and any unused deposit
     Claim {
-        /// Only this part
+        /// Claim only this part
         #[arg(long)]
         part: Option<GenesisPart>,
         #[command(flatten)]
@@ -27,19 +27,20 @@ pub enum Genesis {
 
 #[derive(Debug, Subcommand)]
 pub enum Sale {
-    /// Buy XMS; it is released from the end of the sale on
+    /// Buy XMS, which starts vesting when the sale ends
     Buy(Payment),
-    /// Finish the sale after its end
+    /// Finalize the sale after it has ended
     Finish(TxArgs),
-    /// Claim your XMS, which goes to vesting, and the rest of what you paid
+    /// Claim your XMS into vesting, and a refund of any unused payment
     Claim {
-        /// Only this part
+        /// Claim only this part
         #[arg(long)]
         part: Option<SalePart>,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Send the stakers' XMS to staking, which must have planned an emission of exactly that total
+    /// Send the stakers' XMS to the staking contract, which must have a planned emission of exactly that
+    /// amount
     FundStakers(TxArgs),
     /// Send the proceeds to the owner
     Collect(TxArgs),
@@ -47,23 +48,23 @@ pub enum Sale {
     Event(Event),
 }
 
-/// What can be done with both.
+/// Commands shared by the genesis event and the sale.
 #[derive(Debug, Subcommand)]
 pub enum Event {
-    /// Put in the XMS that is on offer, exactly
+    /// Fund the event with the exact amount of XMS on offer
     Fund {
-        /// Like 50000000XMS
+        /// Amount, like 50000000XMS
         amount: String,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Send XMS that nobody gets to the owner
+    /// Return unallocated XMS to the owner
     Recover(TxArgs),
-    /// Owner or guardian: cancel it; everybody can claim the whole deposit back
+    /// Owner or guardian: cancel the event; depositors can then claim a full refund
     Cancel(TxArgs),
-    /// Owner: move the start, before the first deposit
+    /// Owner: change the start time, before the first deposit
     Reschedule {
-        /// A duration from now, or seconds since 1970
+        /// New start time: a duration from now, or a Unix timestamp
         start: Moment,
         #[command(flatten)]
         tx: TxArgs,
@@ -74,7 +75,7 @@ pub enum Event {
 
 #[derive(Debug, Args)]
 pub struct Payment {
-    /// Like 100USDC
+    /// Amount to pay, like 100USDC
     pub amount: String,
     #[command(flatten)]
     pub tx: TxArgs,

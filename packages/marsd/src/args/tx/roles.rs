@@ -16,8 +16,8 @@ pub struct SetGuardian {
     /// Account: an address, a key name or a contract name
     #[arg(required_unless_present = "none", requires = "sunset")]
     pub guardian: Option<String>,
-    /// When its powers end: a duration from now, or seconds since 1970
-    #[arg(long, value_name = "MOMENT")]
+    /// When the guardian's powers expire: a duration from now, or a Unix timestamp
+    #[arg(long, value_name = "TIME")]
     pub sunset: Option<Moment>,
     /// Remove the guardian
     #[arg(long, conflicts_with_all = ["guardian", "sunset"])]
@@ -26,16 +26,16 @@ pub struct SetGuardian {
     pub tx: TxArgs,
 }
 
-/// What the owner of every contract may do, and who is to be.
+/// The two steps of an ownership transfer.
 #[derive(Debug, Subcommand)]
 pub enum Ownership {
     /// Owner: offer ownership to another account
     TransferOwnership(TransferOwnership),
-    /// Accept ownership that was offered
+    /// Accept a pending ownership transfer
     AcceptOwnership(TxArgs),
 }
 
-/// The same where there is a guardian.
+/// Role commands for contracts that have an owner and a guardian.
 #[derive(Debug, Subcommand)]
 pub enum Roles {
     /// Owner: set the guardian

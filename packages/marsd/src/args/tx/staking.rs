@@ -8,9 +8,9 @@ use mars_client::moment::seconds;
 pub enum Staking {
     /// Stake XMS to earn rewards and vote
     Stake(Amount),
-    /// Unstake XMS; it can be withdrawn after the unbonding time
+    /// Unstake XMS; it can be withdrawn after the unbonding period
     Unstake(Amount),
-    /// Stake XMS again that is unbonding
+    /// Restake XMS that is unbonding
     Rebond(Amount),
     /// Withdraw XMS that has finished unbonding
     Withdraw(TxArgs),
@@ -22,15 +22,15 @@ pub enum Staking {
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Delegate the votes of your stake
+    /// Delegate the voting power of your stake
     Delegate(Delegate),
     /// Collector or owner: stream XMS to stakers over a day
     BuyBack(Amount),
-    /// Fund the planned emission with exactly its total, which starts it
+    /// Start the planned emission by funding its exact total
     FundEmission(Amount),
     /// Owner: plan the next emission, which starts when it is funded
     PlanEmission {
-        /// Like 461501XMS
+        /// Amount, like 461501XMS
         #[arg(required_unless_present = "none", requires = "over")]
         amount: Option<String>,
         /// Duration, like 180d
@@ -49,7 +49,7 @@ pub enum Staking {
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: set the contract that boosts stakes
+    /// Owner: set the membership contract, which provides reward boosts
     SetMembership(SetMembership),
     /// Owner: replace all parameters
     UpdateParams {
@@ -74,7 +74,7 @@ pub enum Staking {
 
 #[derive(Debug, Args)]
 pub struct Amount {
-    /// Like 100XMS
+    /// Amount, like 100XMS
     pub amount: String,
     #[command(flatten)]
     pub tx: TxArgs,
@@ -85,7 +85,7 @@ pub struct SetMembership {
     /// Contract: an address or a contract name
     #[arg(required_unless_present = "none")]
     pub contract: Option<String>,
-    /// Accept no boosts any more
+    /// Stop accepting boosts
     #[arg(long, conflicts_with = "contract")]
     pub none: bool,
     #[command(flatten)]
@@ -97,7 +97,7 @@ pub struct Delegate {
     /// Account: an address, a key name or a contract name
     #[arg(required_unless_present = "back")]
     pub to: Option<String>,
-    /// Take the delegation back
+    /// Revoke the delegation
     #[arg(long, conflicts_with = "to")]
     pub back: bool,
     #[command(flatten)]

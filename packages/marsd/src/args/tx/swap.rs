@@ -9,15 +9,15 @@ use mars_client::moment::Moment;
 
 #[derive(Debug, Subcommand)]
 pub enum Swap {
-    /// Sell an exact amount by the best route
+    /// Sell an exact amount via the best route
     Sell(Sell),
-    /// Buy an exact amount by the best route
+    /// Buy an exact amount via the best route
     Buy(Buy),
     /// Add liquidity to a pool
     Provide(Provide),
     /// Withdraw liquidity from a pool, in all of its assets or in one
     Withdraw(Withdraw),
-    /// Create an empty pool; its average prices are those of the first asset
+    /// Create an empty pool; its first asset is the base asset for average prices
     CreatePool {
         /// Symbols, denoms, native:DENOM or cw20:ADDRESS
         #[arg(required = true, num_args = 2..=4)]
@@ -30,6 +30,7 @@ pub enum Swap {
     },
     /// Send the protocol's fees from pools to the fee collector
     CollectFees {
+        /// Pool ids
         #[arg(required = true)]
         pools: Vec<u32>,
         #[command(flatten)]
@@ -38,6 +39,7 @@ pub enum Swap {
     /// Owner: register the decimals of a native coin; this is permanent
     RegisterNative {
         denom: String,
+        /// The asset's decimals
         #[arg(long, value_name = "N")]
         decimals: u8,
         #[command(flatten)]
@@ -45,10 +47,10 @@ pub enum Swap {
     },
     /// Owner: set the parameters of new pools
     UpdateParams {
-        /// Fee of new constant-product pools, and the protocol's part of it, in basis points
+        /// Fee of new constant-product pools, and the protocol's share of it, in basis points
         #[arg(long, value_name = "TOTAL,PROTOCOL", value_parser = fee)]
         product_fee: Fee,
-        /// Fee of new stable pools, and the protocol's part of it, in basis points
+        /// Fee of new stable pools, and the protocol's share of it, in basis points
         #[arg(long, value_name = "TOTAL,PROTOCOL", value_parser = fee)]
         stable_fee: Fee,
         /// Maximum share of each asset in a new stable pool, in basis points
@@ -59,24 +61,26 @@ pub enum Swap {
     },
     /// Owner: set the fee for creating a pool; without an amount it is free
     SetCreationFee {
-        /// Like 100USDC
+        /// Amount, like 100USDC
         amount: Option<String>,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: set the code of the LP tokens of new pools
+    /// Owner: set the LP token code id for new pools
     SetLpCode {
+        /// Code id
         code_id: u64,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: set the fee of a pool
+    /// Owner: set a pool's swap fee
     SetFee {
+        /// Pool id
         pool: u32,
         /// Total fee, in basis points
         #[arg(long, value_name = "BP")]
         total: u16,
-        /// The protocol's part of it, in basis points
+        /// The protocol's share of it, in basis points
         #[arg(long, value_name = "BP")]
         protocol: u16,
         #[command(flatten)]
@@ -84,6 +88,7 @@ pub enum Swap {
     },
     /// Owner: set the maximum share of each asset in a stable pool; at 0 an asset can only be withdrawn
     SetShareLimits {
+        /// Pool id
         pool: u32,
         /// One for each asset, in basis points
         #[arg(required = true)]
@@ -93,10 +98,12 @@ pub enum Swap {
     },
     /// Owner: change the amplification of a stable pool gradually
     Ramp {
+        /// Pool id
         pool: u32,
+        /// Target amplification
         target: u32,
-        /// When the target is reached: a duration from now, or seconds since 1970
-        #[arg(long, value_name = "MOMENT", default_value = "25h")]
+        /// When the target is reached: a duration from now, or a Unix timestamp
+        #[arg(long, value_name = "TIME", default_value = "25h")]
         #[arg(default_value_if("generate_only", "true", "49h"))]
         end: Moment,
         #[command(flatten)]
@@ -104,54 +111,57 @@ pub enum Swap {
     },
     /// Owner: stop changing the amplification
     StopRamp {
+        /// Pool id
         pool: u32,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: set who receives the protocol's fees
+    /// Owner: set the recipient of protocol fees
     SetFeeCollector {
         /// Account: an address, a key name or a contract name
         collector: String,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: let the protocol's fees of a pool count for rewards, with this asset as US dollars
+    /// Owner: count a pool's protocol fees toward trading rewards, valuing this asset at one US dollar
     SetMined {
+        /// Pool id
         pool: u32,
         /// Symbol, denom, native:DENOM or cw20:ADDRESS; in a stable pool any of its assets
         #[arg(required_unless_present = "none")]
         dollar: Option<String>,
-        /// The fees of the pool no longer count
+        /// Stop counting this pool's fees
         #[arg(long, conflicts_with = "dollar")]
         none: bool,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: set the contract that stakes liquidity provided for it; without a contract, none
+    /// Owner: set the farm contract, which can stake liquidity as it is provided; omit it to remove the farm
     SetFarm {
         /// Contract: an address or a contract name
         farm: Option<String>,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: let only one account add the first liquidity of a pool; without an account, anyone may
+    /// Owner: let only one account add a pool's initial liquidity; omit the account to allow anyone
     ReservePool {
+        /// Pool id
         pool: u32,
         /// Account: an address, a key name or a contract name
         opener: Option<String>,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: set who else may pause pools; without an account, nobody
+    /// Owner: set an additional account that may pause pools; omit it to remove the pauser
     SetPauser {
         /// Account: an address, a key name or a contract name
         pauser: Option<String>,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner, guardian or pauser: pause swaps in a pool or adding liquidity to it
+    /// Owner, guardian or pauser: pause a pool's swaps or deposits
     Pause(SwitchArgs),
-    /// Owner: extend another's pause until the owner lifts it
+    /// Owner: extend a guardian's or pauser's pause until the owner lifts it
     ConfirmPause(SwitchArgs),
     /// Owner: lift a pause
     Unpause(SwitchArgs),
@@ -161,14 +171,14 @@ pub enum Swap {
 
 #[derive(Debug, Args)]
 pub struct Sell {
-    /// Like 100USDC
+    /// Amount to sell, like 100USDC
     pub amount: String,
-    /// The asset to get: symbol, denom, native:DENOM or cw20:ADDRESS
+    /// Asset to receive: symbol, denom, native:DENOM or cw20:ADDRESS
     pub asset: String,
-    /// Minimum to get, like 399XMS, otherwise the transaction fails [default: set by --slippage]
+    /// Minimum to receive, like 399XMS, otherwise the transaction fails [default: set by --slippage]
     #[arg(long, value_name = "AMOUNT", conflicts_with = "slippage")]
     pub min_out: Option<String>,
-    /// Account for whose rewards the fee counts
+    /// Account to credit with the trading rewards
     #[arg(long, value_name = "ACCOUNT")]
     pub miner: Option<String>,
     #[command(flatten)]
@@ -179,14 +189,14 @@ pub struct Sell {
 
 #[derive(Debug, Args)]
 pub struct Buy {
-    /// Like 100XMS
+    /// Amount to buy, like 100XMS
     pub amount: String,
-    /// The asset to pay with: symbol, denom, native:DENOM or cw20:ADDRESS
+    /// Asset to pay with: symbol, denom, native:DENOM or cw20:ADDRESS
     pub asset: String,
     /// Maximum to pay, like 26USDC, otherwise the transaction fails [default: set by --slippage]
     #[arg(long, value_name = "AMOUNT", conflicts_with = "slippage")]
     pub max_in: Option<String>,
-    /// Account for whose rewards the fee counts
+    /// Account to credit with the trading rewards
     #[arg(long, value_name = "ACCOUNT")]
     pub miner: Option<String>,
     #[command(flatten)]
@@ -197,11 +207,11 @@ pub struct Buy {
 
 #[derive(Debug, Args)]
 pub struct Provide {
-    /// Number of the pool
+    /// Pool id
     pub pool: u32,
     /// Amounts of one or more of its assets, separated by commas, like 400XMS,100USDC
     pub amounts: String,
-    /// Minimum LP tokens to get, like 199LP, otherwise the transaction fails [default: set by --slippage]
+    /// Minimum LP tokens to receive, like 199LP, otherwise the transaction fails [default: set by --slippage]
     #[arg(long, value_name = "AMOUNT", conflicts_with = "slippage")]
     pub min_lp: Option<String>,
     #[command(flatten)]
@@ -214,11 +224,10 @@ pub struct Provide {
 
 #[derive(Debug, Args)]
 pub struct Withdraw {
-    /// Number of the pool
+    /// Pool id
     pub pool: u32,
-    /// LP tokens, like 5000LP [default: all that you have]. In base units: 5000000000ulp, or
-    /// 5000000000cw20:ADDRESS with the address of the LP token. A unit is required, because release 0.1.0
-    /// took plain numbers for base units
+    /// LP tokens, like 5000LP [default: all]. In base units: 5000000000ulp, or 5000000000cw20:ADDRESS with
+    /// the LP token's address. The unit is required
     #[arg(value_name = "AMOUNT")]
     pub lp: Option<String>,
     /// Withdraw only this asset

@@ -4,14 +4,14 @@ use crate::args::percent::{MAX_IMPACT, Percent, SLIPPAGE, slippage};
 use crate::args::tx::TxArgs;
 use mars_client::moment::Moment;
 
-/// How much a result may differ from the simulation, and when the transaction expires.
+/// Slippage tolerance and deadline.
 #[derive(Debug, Args)]
 pub struct Limits {
-    /// How much worse than simulated the result may be, in percent, before the transaction fails
+    /// Slippage tolerance, in percent; the transaction fails if it is exceeded
     #[arg(long, value_name = "PERCENT", value_parser = slippage, default_value_t = SLIPPAGE)]
     pub slippage: Percent,
-    /// When the transaction expires: a duration from now, or seconds since 1970
-    #[arg(long, value_name = "MOMENT", default_value = "120s")]
+    /// When the transaction expires: a duration from now, or a Unix timestamp
+    #[arg(long, value_name = "TIME", default_value = "120s")]
     #[arg(default_value_if("generate_only", "true", "1d"))]
     pub deadline: Moment,
 }
@@ -21,7 +21,7 @@ pub struct Limits {
 pub struct Terms {
     #[command(flatten)]
     pub limits: Limits,
-    /// Who receives the result [default: the sender]
+    /// Account that receives the output [default: the sender]
     #[arg(long, value_name = "ACCOUNT")]
     pub recipient: Option<String>,
     #[command(flatten)]
@@ -38,7 +38,7 @@ pub struct ImpactArgs {
     pub max_impact: Percent,
 }
 
-/// Turns off the guard against recipients with whom money is lost.
+/// Disables the check for recipients where funds would be lost.
 #[derive(Debug, Clone, Copy, Args)]
 pub struct Gift {
     /// Accept a contract as the recipient even if it would not credit anyone

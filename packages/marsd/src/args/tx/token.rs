@@ -13,7 +13,7 @@ pub enum Token {
         /// Message for the receiving contract, JSON
         #[arg(long, value_name = "JSON")]
         msg: Option<String>,
-        /// Send them even to a contract of the protocol that would not credit anyone
+        /// Send even if the recipient is a protocol contract that would not credit anyone
         #[arg(long, conflicts_with = "msg")]
         gift: bool,
         #[command(flatten)]
@@ -21,9 +21,9 @@ pub enum Token {
     },
     /// Burn cw20 tokens
     Burn(Tokens),
-    /// Let another account spend this much more of your cw20 tokens
+    /// Increase a spender's allowance
     IncreaseAllowance(Allowance),
-    /// Let another account spend this much less of your cw20 tokens, down to nothing
+    /// Decrease a spender's allowance, stopping at zero
     DecreaseAllowance(Allowance),
     #[command(flatten)]
     Coins(Coins),
@@ -31,12 +31,12 @@ pub enum Token {
 
 #[derive(Debug, Subcommand)]
 pub enum Coins {
-    /// Turn your USDM or XMS tokens into bank coins; other commands convert by themselves
+    /// Convert your USDM or XMS tokens to bank coins; other commands convert automatically
     #[command(name = "to-coins")]
     Lock {
         /// Like 5USDM, or USDM for all
         amount: String,
-        /// Who receives the coins [default: the sender]
+        /// Account that receives the coins [default: the sender]
         #[arg(long, value_name = "ACCOUNT")]
         recipient: Option<String>,
         #[command(flatten)]
@@ -44,15 +44,15 @@ pub enum Coins {
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Turn your USDM or XMS coins into cw20 tokens
+    /// Convert your USDM or XMS coins to cw20 tokens
     #[command(name = "from-coins")]
     Unlock {
-        /// Like 5USDM
+        /// Amount, like 5USDM
         amount: String,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Convert an account's own tokens until it has one coin for fees
+    /// Convert enough of an account's tokens to give it one whole coin for fees
     TopUp {
         /// Account: an address or a key name
         account: String,
@@ -62,19 +62,19 @@ pub enum Coins {
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Burn the tokens behind coins that were slashed or burned
+    /// Burn the tokens that backed slashed or burned coins
     BurnLost {
         /// USDM or XMS
         token: String,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Open the conversion between a token and its coin, as marsd deploy does
+    /// Enable conversion between a token and its coin, as marsd deploy does
     #[command(name = "open-coins")]
     Open {
-        /// Your coins that are not in circulation, like 998500000XMS; you get nothing for them
+        /// Unissued coins to hand over, like 998500000XMS; you receive no tokens for them
         unissued: String,
-        /// Maximum of your tokens to lock or burn for all other coins, like 1500000XMS
+        /// Maximum amount of your tokens to lock or burn to account for all other coins, like 1500000XMS
         #[arg(long, value_name = "AMOUNT")]
         max_locked: String,
         #[command(flatten)]
@@ -84,9 +84,9 @@ pub enum Coins {
 
 #[derive(Debug, Args)]
 pub struct Tokens {
-    /// An amount of one token, like 1.5USDM; maxUSDM is all that the fee leaves
+    /// Amount of one token, like 1.5USDM; maxUSDM is your whole balance minus the fee
     pub amount: String,
-    /// Spend tokens of this account, using your allowance [default: your own]
+    /// Spend this account's tokens, using your allowance [default: your own]
     #[arg(long, value_name = "ACCOUNT")]
     pub owner: Option<String>,
     #[command(flatten)]
@@ -99,8 +99,8 @@ pub struct Allowance {
     pub spender: String,
     /// An amount of one token, like 1.5USDM
     pub amount: String,
-    /// When the whole allowance expires: a duration from now, or seconds since 1970 [default: unchanged, even if it has passed; a new allowance never expires]
-    #[arg(long, value_name = "MOMENT")]
+    /// When the whole allowance expires: a duration from now, or a Unix timestamp [default: unchanged, even if it has passed; a new allowance never expires]
+    #[arg(long, value_name = "TIME")]
     pub expires: Option<Moment>,
     #[command(flatten)]
     pub tx: TxArgs,

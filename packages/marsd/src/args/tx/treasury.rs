@@ -18,11 +18,11 @@ pub enum Treasury {
     Redeem {
         #[command(flatten)]
         trade: Trade,
-        /// Queue what cannot be paid immediately
+        /// Queue any amount that cannot be paid immediately
         #[arg(long)]
         queue: bool,
     },
-    /// Pay claims of the redemption queue, the oldest first
+    /// Settle queued redemptions, oldest first
     Settle {
         /// Maximum number of claims to process
         #[arg(long, value_name = "N", default_value_t = MAX_SETTLE)]
@@ -32,7 +32,7 @@ pub enum Treasury {
     },
     /// Cancel a claim in the redemption queue
     Cancel {
-        /// Id of the claim
+        /// Claim id
         claim: u64,
         #[command(flatten)]
         tx: TxArgs,
@@ -43,12 +43,12 @@ pub enum Treasury {
     ClaimBasket(ClaimBasket),
     /// Add treasury liquidity to a pool: an asset with newly minted USDM, or surplus with XMS from the reserve
     Allocate {
-        /// Number of the pool
+        /// Pool id
         pool: u32,
-        /// Like 1000USDC
+        /// Amount, like 1000USDC
         amount: String,
-        /// When the transaction expires: a duration from now, or seconds since 1970
-        #[arg(long, value_name = "MOMENT", default_value = "120s")]
+        /// When the transaction expires: a duration from now, or a Unix timestamp
+        #[arg(long, value_name = "TIME", default_value = "120s")]
         #[arg(default_value_if("generate_only", "true", "1d"))]
         deadline: Moment,
         #[command(flatten)]
@@ -56,15 +56,16 @@ pub enum Treasury {
     },
     /// In recovery: withdraw a position that backs USDM from its pool
     Unwind {
-        /// Number of the pool
+        /// Pool id
         pool: u32,
         #[command(flatten)]
         tx: TxArgs,
     },
     /// Owner: allow treasury liquidity in a pool
     RegisterPosition {
-        /// Number of the pool
+        /// Pool id
         pool: u32,
+        /// usdm pairs a stablecoin with new USDM, xms pairs surplus with XMS, yield holds only stablecoins
         #[arg(long)]
         kind: KindArg,
         /// Maximum to deposit, at cost, in 10^-6 US dollars
@@ -73,13 +74,15 @@ pub enum Treasury {
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: change the cap of a position, or allow exits only
+    /// Owner: change a position's cap, or make it withdrawal-only
     #[command(group = clap::ArgGroup::new("change").required(true).multiple(true))]
     UpdatePosition {
-        /// Number of the pool
+        /// Pool id
         pool: u32,
+        /// Maximum to deposit, at cost, in 10^-6 US dollars
         #[arg(long, value_name = "MICRO-USD", group = "change")]
         cap: Option<Uint128>,
+        /// Whether the position is withdrawal-only
         #[arg(long, value_name = "true|false", group = "change")]
         exit_only: Option<bool>,
         #[command(flatten)]
@@ -87,22 +90,23 @@ pub enum Treasury {
     },
     /// Owner: remove an empty position from the list
     UnregisterPosition {
-        /// Number of the pool
+        /// Pool id
         pool: u32,
         #[command(flatten)]
         tx: TxArgs,
     },
     /// Owner: move idle assets into a yield position, within the daily spending limit
     Deposit {
-        /// Number of the pool
+        /// Pool id
         pool: u32,
         /// Amounts of the pool's assets, like 1000USDC 1000BUSD
         #[arg(required = true)]
         amounts: Vec<String>,
-        /// Minimum LP tokens to get, like 1999LP
+        /// Minimum LP tokens to receive, like 1999LP
         #[arg(long, value_name = "AMOUNT", default_value = "0")]
         min_lp: String,
-        #[arg(long, value_name = "MOMENT", default_value = "120s")]
+        /// When the transaction expires: a duration from now, or a Unix timestamp
+        #[arg(long, value_name = "TIME", default_value = "120s")]
         #[arg(default_value_if("generate_only", "true", "1d"))]
         deadline: Moment,
         #[command(flatten)]
@@ -110,11 +114,12 @@ pub enum Treasury {
     },
     /// Owner: withdraw LP tokens from a position
     Remove {
-        /// Number of the pool
+        /// Pool id
         pool: u32,
         /// LP tokens, like 500LP, or base units, like 500000000ulp
         lp: String,
-        #[arg(long, value_name = "MOMENT", default_value = "120s")]
+        /// When the transaction expires: a duration from now, or a Unix timestamp
+        #[arg(long, value_name = "TIME", default_value = "120s")]
         #[arg(default_value_if("generate_only", "true", "1d"))]
         deadline: Moment,
         #[command(flatten)]
@@ -122,7 +127,7 @@ pub enum Treasury {
     },
     /// Owner: send an external asset to an account
     Spend {
-        /// Like 1000USDC
+        /// Amount, like 1000USDC
         amount: String,
         /// Account: an address, a key name or a contract name
         recipient: String,
@@ -133,6 +138,7 @@ pub enum Treasury {
     },
     /// Owner: vote in the chain's own governance
     VoteChain {
+        /// Proposal id
         proposal: u64,
         option: VoteArg,
         #[command(flatten)]
@@ -153,14 +159,14 @@ pub enum Treasury {
     EndRecovery(TxArgs),
     /// Add XMS to the redemption reserve
     FundReserve {
-        /// Like 1000XMS
+        /// Amount, like 1000XMS
         amount: String,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Give a stablecoin to the treasury as surplus; you get nothing for it
+    /// Donate a stablecoin to the treasury's surplus; you receive nothing in return
     FundSurplus {
-        /// Like 1000USDC
+        /// Amount, like 1000USDC
         amount: String,
         #[command(flatten)]
         tx: TxArgs,
@@ -178,8 +184,10 @@ pub enum Treasury {
     RegisterAsset {
         /// Symbol, denom, native:DENOM or cw20:ADDRESS
         asset: String,
-        #[arg(long)]
+        /// Asset class
+        #[arg(long, value_name = "CLASS")]
         level: LevelArg,
+        /// The asset's decimals
         #[arg(long, value_name = "N")]
         decimals: u8,
         /// Maximum that the treasury may hold, in base units of the asset
@@ -202,7 +210,7 @@ pub enum Treasury {
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: set the contract that may launch, once; without a contract, none
+    /// Owner: set the contract that may perform the one-time launch; omit it to clear the setting
     SetGenesis {
         /// Contract: an address or a contract name
         contract: Option<String>,
@@ -212,8 +220,10 @@ pub enum Treasury {
     /// Owner: change the list of contracts whose XMS does not count as circulating
     #[command(group = clap::ArgGroup::new("change").required(true).multiple(true))]
     UpdateNonCirculating {
+        /// Contract to add
         #[arg(long, value_name = "CONTRACT", group = "change")]
         add: Vec<String>,
+        /// Contract to remove
         #[arg(long, value_name = "CONTRACT", group = "change")]
         remove: Vec<String>,
         #[command(flatten)]
@@ -221,7 +231,7 @@ pub enum Treasury {
     },
     /// Owner: withdraw XMS from the redemption reserve
     WithdrawReserve {
-        /// Like 1000XMS
+        /// Amount, like 1000XMS
         amount: String,
         /// Account: an address, a key name or a contract name
         recipient: String,
@@ -232,12 +242,12 @@ pub enum Treasury {
     },
     /// Owner: replace all parameters
     UpdateParams {
-        /// JSON, as under params in: marsd query treasury config --output json
+        /// JSON file with the params object shown by marsd query treasury config --output json
         file: PathBuf,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner or guardian: lower limits; those left out do not change
+    /// Owner or guardian: lower limits; omitted limits stay unchanged
     LowerLimits(LowerLimitsArgs),
     /// Owner or guardian: pause mint, redeem, settle, allocate, or minting with one asset
     Pause(Switch),
@@ -251,9 +261,9 @@ pub enum Treasury {
 
 #[derive(Debug, Args)]
 pub struct Trade {
-    /// Like 100USDC to mint, 10USDM to redeem
+    /// Amount to pay, like 100USDC to mint or 10USDM to redeem
     pub amount: String,
-    /// Minimum to get, otherwise the transaction fails [default: set by --slippage]
+    /// Minimum to receive, otherwise the transaction fails [default: set by --slippage]
     #[arg(long, value_name = "AMOUNT", conflicts_with = "slippage")]
     pub min_out: Option<String>,
     #[command(flatten)]
@@ -274,7 +284,7 @@ pub struct LowerLimitsArgs {
     /// Share of the cap that may be minted per day, in basis points
     #[arg(long, value_name = "BP", group = "limit")]
     pub mint_rate: Option<u16>,
-    /// Minimum of the daily mint limit, like 1000000USDM
+    /// Floor of the daily mint limit, like 1000000USDM
     #[arg(long, value_name = "AMOUNT", group = "limit")]
     pub mint_floor: Option<String>,
     /// Redemption budget per epoch, as shares of user-owned USDM and of XMS depth, in basis points
@@ -286,7 +296,7 @@ pub struct LowerLimitsArgs {
     /// Share of the external assets that may be spent per day, in basis points
     #[arg(long, value_name = "BP", group = "limit")]
     pub spend_limit: Option<u16>,
-    /// Maximum that the treasury may hold of an asset, like 500000USDC
+    /// Maximum treasury holding of an asset, like 500000USDC
     #[arg(long, value_name = "AMOUNT", group = "limit")]
     pub asset_cap: Vec<String>,
     #[command(flatten)]
@@ -359,7 +369,7 @@ pub fn budget(text: &str) -> Result<Budget, String> {
 
 #[derive(Debug, Args)]
 pub struct Exit {
-    /// Like 100USDM
+    /// Amount to burn, like 100USDM
     pub amount: String,
     #[command(flatten)]
     pub basket: BasketArgs,
@@ -367,7 +377,7 @@ pub struct Exit {
 
 #[derive(Debug, Args)]
 pub struct ClaimBasket {
-    /// Like 100USDM; with --claim, all of it by default
+    /// Amount to burn, like 100USDM; with --claim, defaults to the whole claim
     #[arg(required_unless_present = "claim")]
     pub amount: Option<String>,
     /// Id of your claim in the redemption queue
@@ -380,10 +390,10 @@ pub struct ClaimBasket {
 /// Conditions for a share of the assets.
 #[derive(Debug, Args)]
 pub struct BasketArgs {
-    /// Minimum to get of an asset, like 70USDC [default: set by --slippage]
+    /// Minimum amount of an asset to receive, like 70USDC [default: set by --slippage]
     #[arg(long, value_name = "AMOUNT", conflicts_with = "slippage")]
     pub min_out: Vec<String>,
-    /// Give up an asset, because it cannot be transferred
+    /// Forfeit your share of an asset that cannot be transferred
     #[arg(long, value_name = "ASSET")]
     pub skip: Vec<String>,
     #[command(flatten)]

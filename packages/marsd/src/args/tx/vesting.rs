@@ -9,33 +9,33 @@ use crate::args::tx::terms::Gift;
 
 #[derive(Debug, Subcommand)]
 pub enum Vesting {
-    /// Pay out all your XMS that is released
+    /// Claim all your vested XMS
     Claim(TxArgs),
-    /// Delegate the votes of your XMS that vests
+    /// Delegate the voting power of your vesting XMS
     Delegate(Delegate),
-    /// Offer all your XMS that vests, with its votes, to another account for 30 days
+    /// Offer all your vesting XMS and its votes to another account, which has 30 days to accept
     Offer {
         /// Account: an address, a key name or a contract name
         #[arg(required_unless_present = "back")]
         to: Option<String>,
-        /// Take the offer back
+        /// Withdraw the offer
         #[arg(long, conflicts_with = "to")]
         back: bool,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Accept what another account has offered to you
+    /// Accept the vesting XMS that another account has offered you
     Accept {
         /// Account: an address, a key name or a contract name
         account: String,
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Grantor: open a plan with XMS to be assigned
+    /// Grantor: open and fund a vesting plan
     Open {
-        /// Name of the plan
+        /// Plan name
         name: String,
-        /// Like 80000000XMS
+        /// Amount, like 80000000XMS
         amount: String,
         #[command(flatten)]
         schedule: ScheduleArgs,
@@ -44,11 +44,11 @@ pub enum Vesting {
     },
     /// Grantor: add XMS to a plan
     Fund(PlanAmount),
-    /// Grantor: assign XMS of a plan to accounts; this is final
+    /// Grantor: assign a plan's XMS to accounts; this cannot be undone
     Assign {
-        /// Name of the plan
+        /// Plan name
         name: String,
-        /// Like trader=500XMS
+        /// Grants, like trader=500XMS
         #[arg(required = true, value_name = "ACCOUNT=AMOUNT")]
         grants: Vec<String>,
         #[command(flatten)]
@@ -56,27 +56,28 @@ pub enum Vesting {
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Grantor, or the owner for a former grantor: withdraw XMS of a plan that is not assigned
+    /// Grantor, or the owner for a former grantor: withdraw a plan's unassigned XMS
     Recover {
         #[command(flatten)]
         plan: PlanAmount,
-        /// Who gets it [default: the sender]
+        /// Account that receives the XMS [default: the sender]
         #[arg(long, value_name = "ACCOUNT")]
         recipient: Option<String>,
         #[command(flatten)]
         gift: Gift,
-        /// Former grantor whose plan it is [default: the only one with a plan of this name, unless the sender has one]
+        /// Former grantor who opened the plan [default: the only one with a plan of this name, unless the
+        /// sender has one]
         #[arg(long, value_name = "ACCOUNT")]
         grantor: Option<String>,
     },
-    /// Owner or genesis: begin all plans that wait for the launch
+    /// Owner or genesis: start all plans that vest from the launch
     Begin(TxArgs),
-    /// Owner: set who may open plans, hand in rewards or begin the launch
+    /// Owner: set who may open plans, deposit rewards or start the launch plans
     SetGrantors {
-        /// Like governance=plans; a role is plans, farm or genesis
+        /// Grantor to add, like governance=plans; the roles are plans, farm and genesis
         #[arg(long, value_name = "ACCOUNT=ROLE", value_parser = grantor)]
         add: Vec<GrantorUnchecked>,
-        /// Account: an address, a key name or a contract name
+        /// Grantor to remove: an address, a key name or a contract name
         #[arg(long, value_name = "ACCOUNT")]
         remove: Vec<String>,
         #[command(flatten)]
@@ -88,9 +89,9 @@ pub enum Vesting {
 
 #[derive(Debug, Args)]
 pub struct PlanAmount {
-    /// Name of the plan
+    /// Plan name
     pub name: String,
-    /// Like 1000XMS
+    /// Amount, like 1000XMS
     pub amount: String,
     #[command(flatten)]
     pub tx: TxArgs,

@@ -16,8 +16,9 @@ pub enum Wasm {
     },
     /// Instantiate a contract
     Instantiate {
+        /// Code id
         code_id: u64,
-        /// JSON
+        /// Message, as JSON
         msg: String,
         #[command(flatten)]
         instance: InstanceArgs,
@@ -26,8 +27,9 @@ pub enum Wasm {
     },
     /// Instantiate a contract at a predictable address
     Instantiate2 {
+        /// Code id
         code_id: u64,
-        /// JSON
+        /// Message, as JSON
         msg: String,
         #[command(flatten)]
         salt: Salt,
@@ -40,7 +42,7 @@ pub enum Wasm {
     Execute {
         /// Contract: an address or a contract name
         contract: String,
-        /// JSON
+        /// Message, as JSON
         msg: String,
         /// Coins to send with the message, like 5MARS
         #[arg(long, value_name = "AMOUNTS")]
@@ -48,12 +50,13 @@ pub enum Wasm {
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Migrate a contract to a new code
+    /// Migrate a contract to a new code id
     Migrate {
         /// Contract: an address or a contract name
         contract: String,
+        /// Code id
         code_id: u64,
-        /// JSON
+        /// Message, as JSON
         msg: String,
         #[command(flatten)]
         tx: TxArgs,
