@@ -1,4 +1,4 @@
-//! Lists of accounts that can mint tokens of a drop before others. Everybody computes the own proof from the whole list.
+//! Allowlists for membership drops. Each account computes its own proof from the full list.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -17,7 +17,7 @@ pub struct DropList {
     /// The membership contract.
     pub contract: String,
     pub drop: u32,
-    /// Hexadecimal.
+    /// Merkle root, in hexadecimal.
     pub root: String,
     /// How many tokens each account can mint.
     pub limits: BTreeMap<String, u32>,
@@ -61,7 +61,7 @@ impl DropList {
             return Err(text::file_error(
                 "list file",
                 file,
-                &"its accounts do not give its root; build it again",
+                &"its accounts do not match its root; build it again",
             ));
         }
         Ok(list)

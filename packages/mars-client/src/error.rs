@@ -166,7 +166,7 @@ pub enum Error {
         "transaction {txhash} was not seen in a block within {waited_seconds} s (last block seen: {height}); it may still be included"
     )]
     TimedOut { txhash: String, waited_seconds: u64, height: u64 },
-    /// Like `TimedOut`, where there is more to say: a node failed, or the transaction expires after `last_block`.
+    /// Like `TimedOut`, with more detail: a node failed, or the transaction expires after `last_block`.
     #[error(
         "the outcome of transaction {txhash} is unknown: {reason}; it may have been included, or may still be{}",
         .last_block.map(|last| format!(" until block {last}")).unwrap_or_default()

@@ -1,4 +1,4 @@
-//! What clients of nodes and of price services have in common.
+//! HTTP helpers shared by the node and price service clients.
 
 use std::time::{Duration, SystemTime};
 

@@ -43,7 +43,7 @@ impl MsgTransfer {
     }
 }
 
-/// A channel that a coin took, on the chain that received it.
+/// One hop of a coin's IBC path, as named on the receiving chain.
 #[derive(Clone, PartialEq, Eq, Serialize, Message)]
 pub struct Hop {
     #[prost(string, tag = "1")]
@@ -291,8 +291,7 @@ impl Chain {
 
     /// Finds the client of a channel.
     pub async fn ibc_client(&self, port: &str, channel: &str) -> Result<Client> {
-        let missing =
-            |what: &str| self.protocol(format!("{port}/{channel} has no {what} of a chain with CometBFT"));
+        let missing = |what: &str| self.protocol(format!("{port}/{channel} has no CometBFT {what}"));
         let request = Hop { port_id: port.into(), channel_id: channel.into() };
         let response: ChannelClientResponse =
             self.query("/ibc.core.channel.v1.Query/ChannelClientState", &request).await?;

@@ -37,10 +37,10 @@ pub async fn query(chain: &Chain, network: &Network, name: &str) -> Result<Invar
         pages.push(page(Some(last), RECORDS).await?);
     }
     add_up(page(None, 0).await?, pages)
-        .ok_or_else(|| chain.protocol(format!("the pages of the invariants of {name} do not fit together")))
+        .ok_or_else(|| chain.protocol(format!("the invariant pages of {name} are inconsistent")))
 }
 
-/// What a contract checks in pages.
+/// The kinds of records that contracts check page by page.
 #[derive(Clone, Copy)]
 enum Records {
     Deposits,

@@ -1,10 +1,10 @@
-//! Links with signed invoices. What follows `#` never reaches the host of the page.
+//! Payment links, which carry a signed invoice in the URL fragment so that it never reaches the web server.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use mars_types::payments::Invoice;
 
-/// An invoice that anybody can pay, and where.
+/// A signed invoice, with the chain and contract on which to pay it.
 #[derive(Debug, Clone, PartialEq)]
 pub struct SignedInvoice {
     pub chain_id: String,
@@ -15,10 +15,10 @@ pub struct SignedInvoice {
     pub signature: Vec<u8>,
 }
 
-/// Why a text is not a link of this kind.
+/// Why a text is not a valid payment link.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum LinkError {
-    #[error("this is not a payment link; it would have #pay=1 in it")]
+    #[error("this is not a payment link; expected #pay=1 in it")]
     Kind,
     #[error("the payment link has no valid {0}")]
     Field(&'static str),

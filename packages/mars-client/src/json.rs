@@ -1,4 +1,4 @@
-//! Strict JSON parsing. It refuses what other parsers silently change: duplicate fields, of which they use
+//! Strict JSON parsing. It rejects what other parsers silently change: duplicate fields, of which they use
 //! only one, and integers beyond 64 bits, which they round.
 
 use std::collections::BTreeSet;

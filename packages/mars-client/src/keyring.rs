@@ -305,7 +305,7 @@ impl Keyring {
         }
     }
 
-    /// Stores a key. All keys of the file keyring have the same passphrase, so a different one is refused.
+    /// Stores a key. All keys of the file keyring have the same passphrase, so a different one is rejected.
     pub fn add(&self, name: &str, key: &Key, passphrase: Option<&str>) -> Result<KeyInfo> {
         self.require_free(name)?;
         let path = self.path(name)?;
@@ -354,7 +354,7 @@ impl Keyring {
         Ok(self.names()?.iter().filter_map(|name| self.show(name).ok()).collect())
     }
 
-    /// What is wrong with each key file that [`Keyring::list`] leaves out.
+    /// The error for each key file that [`Keyring::list`] skips.
     pub fn unreadable(&self) -> Result<Vec<KeyringError>> {
         Ok(self.names()?.iter().filter_map(|name| self.show(name).err()).collect())
     }

@@ -74,7 +74,7 @@ pub async fn tokens(chain: &Chain, contract: &str, owner: Option<&str>) -> Resul
     chain.list(contract, after, |page: TokensResponse| page.tokens).await
 }
 
-/// Queries all dates of a fixed income contract.
+/// Queries all maturities of a fixed-income contract.
 pub async fn dates(chain: &Chain, contract: &str) -> Result<DatesResponse> {
     let after = |last: Option<&DateResponse>| fixed_income::QueryMsg::Dates {
         start_after: last.map(|last| last.date),
@@ -89,7 +89,7 @@ pub async fn dates(chain: &Chain, contract: &str) -> Result<DatesResponse> {
     Ok(DatesResponse { dates, can_open })
 }
 
-/// Queries the loans of a date: all, or the first `limit`.
+/// Queries a maturity's loans: all, or the first `limit`.
 pub async fn loans(
     chain: &Chain,
     contract: &str,

@@ -135,7 +135,7 @@ fn shapes(asset: &Asset) -> BTreeSet<String> {
     asset.units().map(|(unit, _)| shape(unit)).collect()
 }
 
-/// A unit without what is easily overlooked: case, punctuation, and characters that look alike.
+/// Normalizes a unit's case, punctuation and lookalike characters.
 fn shape(unit: &str) -> String {
     let letters = unit.chars().filter(char::is_ascii_alphanumeric).map(|c| match c.to_ascii_lowercase() {
         '0' => 'o',

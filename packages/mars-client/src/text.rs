@@ -99,7 +99,10 @@ pub(crate) fn find_special_character(text: &str, first: usize, last: usize) -> O
     let lines = text.lines().enumerate().map(|(index, line)| (index.saturating_add(1), line));
     lines.filter(|(number, _)| (first..=last).contains(number)).find_map(|(number, line)| {
         let (c, cause) = line.chars().find_map(|c| Some((c, describe_special_character(c)?)))?;
-        Some(format!("line {number} has {cause} (U+{:04X}), as word processors insert it", u32::from(c)))
+        Some(format!(
+            "line {number} has {cause} (U+{:04X}), probably inserted by a word processor",
+            u32::from(c)
+        ))
     })
 }
 

@@ -35,7 +35,9 @@ pub fn decompress(gzip: &[u8]) -> Result<Vec<u8>> {
 pub fn predict_address(checksum: &[u8], creator: &AccountId, salt: &[u8]) -> Result<AccountId> {
     let address =
         cosmwasm_std::instantiate2_address(checksum, &CanonicalAddr::from(creator.to_bytes()), salt)
-            .map_err(|e| Error::Usage(format!("no address follows from this checksum and salt: {e}")))?;
+            .map_err(|e| {
+                Error::Usage(format!("cannot derive an address from this checksum and salt: {e}"))
+            })?;
     AccountId::new(creator.prefix(), &address).map_err(|e| Error::Internal(e.to_string()))
 }
 

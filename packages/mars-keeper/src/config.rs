@@ -1,4 +1,4 @@
-//! The file that an operator writes.
+//! The keeper's configuration file.
 
 use std::path::Path;
 use std::time::Duration;
@@ -138,7 +138,7 @@ pub struct Config {
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ChainConfig {
-    /// The one that is furthest ahead is used; empty: the nodes of the network file.
+    /// The keeper uses the most up-to-date of these nodes. If empty, it uses those in the network file.
     #[serde(default)]
     pub nodes: Vec<String>,
     /// Name of the key that pays the fees.
@@ -160,7 +160,7 @@ pub struct ChainConfig {
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct WatchConfig {
-    /// Address and port to serve metrics at; none: nowhere.
+    /// Address and port of the metrics server. None disables it.
     pub metrics: Option<String>,
     /// Program and arguments.
     #[serde(default)]
@@ -199,7 +199,7 @@ pub struct PegConfig {
     pub min_trade: String,
     #[serde(default = "max_trade")]
     pub max_trade: String,
-    /// Minimum gain of a trade, in basis points of its size.
+    /// Minimum profit of a trade, in basis points of its size.
     #[serde(default = "margin_bp")]
     pub margin_bp: u16,
     /// Other assets that count as payment of an exit, each until the keeper holds this much, like `0.5BTC`.
@@ -207,7 +207,7 @@ pub struct PegConfig {
     pub accept: Vec<String>,
 }
 
-/// Where the price of one asset is found.
+/// The price sources for one asset.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AssetConfig {

@@ -18,10 +18,10 @@ pub async fn denoms(view: View<'_>) -> Result<Vec<String>> {
     Ok(foreign.collect())
 }
 
-/// The denom of a coin on its own chain, and the client that it needs to go back there.
+/// A coin's denom on its origin chain, and the IBC client needed to transfer it back.
 pub async fn origin(view: View<'_>, denom: &str) -> Result<(String, Client)> {
     let origin = view.chain.ibc_denom(denom).await?;
-    let hop = origin.trace.first().ok_or_else(|| Error::NotFound(format!("{denom} came over no channel")))?;
+    let hop = origin.trace.first().ok_or_else(|| Error::NotFound(format!("{denom} has no IBC path")))?;
     let client = view.chain.ibc_client(&hop.port_id, &hop.channel_id).await?;
     Ok((origin.base, client))
 }

@@ -23,7 +23,7 @@ pub struct Health {
     unlisted: RefCell<BTreeSet<String>>,
 }
 
-/// What has no price, with the time of the first failure and the latest cause.
+/// Current price outages, each with its start time and latest cause.
 #[derive(Debug, Default)]
 struct Outages(RefCell<BTreeMap<String, (u64, String)>>);
 
@@ -51,7 +51,7 @@ impl Outages {
 }
 
 impl Health {
-    /// Notes why a source gives no price, or that it does. Returns a line for the log if that is news.
+    /// Records a source's success or failure. Returns a log line if its status has changed.
     pub fn source(&self, name: String, cause: Option<String>, now: u64) -> Option<String> {
         self.sources.note(name, cause, now)
     }

@@ -44,21 +44,21 @@ pub enum Job {
     Unwind,
     /// Pays the redemption queue.
     Settle,
-    /// Repays loans that are late or short of collateral, and brings overdue ones to an end.
+    /// Liquidates late or undercollateralized loans, and auctions or forecloses overdue ones.
     Liquidate,
     /// Closes epochs.
     Poke,
     /// Collects fees, and turns them into XMS for stakers.
     Fees,
-    /// Adds liquidity of the treasury.
+    /// Adds treasury liquidity.
     Allocate,
     /// Launches genesis, finishes the sale, and pays out what they and airdrops owe the owner and stakers.
     Launch,
-    /// Trades between the USDM pool and the treasury when the price leaves a dollar.
+    /// Trades between the USDM pool and the treasury when the price is off the peg.
     Peg,
     /// Casts the votes of the bond and other delegators, and again if the chain has erased them.
     Vote,
-    /// Sends home what delegators have earned or unbonded.
+    /// Returns delegators' rewards and unbonded funds.
     Reclaim,
     /// Pays refunds from the gateway's outboxes to their owners.
     Refund,
@@ -84,11 +84,11 @@ impl Job {
         Self::Burn,
     ];
 
-    /// How often in a row the job is done while its calls succeed. A large loan takes many payments.
+    /// How many times in a row the job runs while its calls succeed. A large loan takes many payments.
     pub(crate) fn max_rounds(self) -> usize {
         match self {
             Self::Liquidate => 20,
-            // What is claimed is then given back.
+            // Funds are claimed first, and then returned.
             Self::Reclaim => 2,
             _ => 1,
         }
@@ -99,7 +99,7 @@ impl Job {
         match self {
             // The protocol is not safe without these.
             Self::Feed | Self::Vote => max_daily_spend.saturating_add(max_daily_spend),
-            // Anyone can cause these, and must not use up what the other jobs need.
+            // Anyone can trigger these jobs, so they must not exhaust the fee budget.
             Self::Reclaim | Self::Refund | Self::Burn => max_daily_spend / Uint128::new(2),
             _ => max_daily_spend,
         }
@@ -142,9 +142,9 @@ impl std::str::FromStr for Job {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Call {
     pub messages: Vec<Message>,
-    /// For people.
+    /// Human-readable reason for the call.
     pub why: String,
-    /// What the caller is paid, uusdm.
+    /// The caller's reward, in uusdm.
     pub reward: Uint128,
 }
 
@@ -270,7 +270,7 @@ impl View<'_> {
             .map_err(|error| Error::Internal(format!("{key} of {contract}: {error}")))
     }
 
-    /// The receipt of a simulation; none if the contract would refuse.
+    /// The receipt of a simulation; none if the contract would reject it.
     async fn simulate<T: DeserializeOwned>(
         &self,
         contract: &str,

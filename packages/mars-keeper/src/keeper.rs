@@ -21,12 +21,12 @@ use crate::shared::Shared;
 use crate::turns::Turns;
 use crate::watch::{self, Watch};
 
-/// How often it is checked whether prices must be reported.
+/// Interval between checks for due price reports.
 const REPORT_PERIOD: Duration = Duration::from_secs(3);
-/// How often due jobs are looked for.
+/// Interval between checks for due jobs.
 const JOB_PERIOD: Duration = Duration::from_secs(10);
 const WATCH_PERIOD: Duration = Duration::from_secs(60);
-/// Fee coins for less than this many days at `max_daily_spend` are an alert.
+/// Alert if the fee balance would last fewer than this many days at `max_daily_spend`.
 const MIN_DAYS: u128 = 3;
 
 /// Opened keys by name, with a file that is locked while the key signs, so that other programs wait.
@@ -293,7 +293,7 @@ async fn check_all(shared: &Shared, addresses: &[String], watch: &mut Watch) -> 
 
 async fn balances(shared: &Shared, chain: &Chain, addresses: &[String]) -> Vec<Alert> {
     let denom = &shared.config.chain.max_gas_price.denom;
-    let least = shared.max_daily_spend.saturating_mul(MIN_DAYS.into());
+    let min_balance = shared.max_daily_spend.saturating_mul(MIN_DAYS.into());
     let mut alerts = vec![];
     for address in addresses {
         let balance = match chain.balance(address, denom).await {
@@ -303,8 +303,8 @@ async fn balances(shared: &Shared, chain: &Chain, addresses: &[String]) -> Vec<A
         match balance {
             Ok(balance) => {
                 shared.metrics.balance(address, balance.into());
-                if balance < least.u128() {
-                    let text = format!("{balance}{denom} last for less than {MIN_DAYS} days");
+                if balance < min_balance.u128() {
+                    let text = format!("{balance}{denom} will last less than {MIN_DAYS} days");
                     alerts.push(Alert::new("balance", address, text));
                 }
             }

@@ -1,4 +1,4 @@
-//! Finds the loans that are late or short of collateral.
+//! Finds late or undercollateralized loans.
 
 use cosmwasm_std::Uint128;
 use mars_client::{Result, list};
@@ -14,7 +14,7 @@ pub struct Troubled {
     pub date: u64,
     pub loan: LoanResponse,
     pub collateral: Priced,
-    /// Minimum payment for a part of it, uusdm.
+    /// Minimum partial repayment, in uusdm.
     pub min_part: Uint128,
 }
 
@@ -117,7 +117,7 @@ mod tests {
 
     #[test]
     fn a_loan_is_troubled_above_its_threshold_or_when_it_is_late() {
-        // 0.1 BTC is worth 6,000 USD, and supports 80 % of that.
+        // 0.1 BTC is worth 6,000 USD, and supports 80% of that.
         let priced = |usdm, now| btc(Some(60_000)).is_troubled(&loan(usdm), &Params::default(), now);
         assert_eq!([priced(4_800, 1_000), priced(4_801, 1_000), priced(100, 1_001)], [false, true, true]);
         let unpriced = |now| btc(None).is_troubled(&loan(6_000), &Params::default(), now);

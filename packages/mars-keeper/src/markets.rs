@@ -1,4 +1,4 @@
-//! The keeper's own prices: reads the sources of all assets, and converts what they say to US dollars.
+//! The keeper's own prices: reads the sources of all assets, and converts their quotes to US dollars.
 
 use std::cell::Cell;
 
@@ -20,7 +20,7 @@ use crate::source::{Http, Reader, Reading};
 pub struct Markets {
     http: Http,
     assets: Vec<Market>,
-    /// What sources quote in, other than US dollars.
+    /// Quote currencies other than the US dollar.
     currencies: Vec<Market>,
     /// Assets and sources that the file repeats. Only the first of each is used.
     pub duplicates: Vec<String>,
@@ -31,11 +31,11 @@ pub struct Market {
     pub name: String,
     min_sources: usize,
     readers: Vec<Reader>,
-    /// The last round in which enough sources were asked anew.
+    /// The last round in which enough sources were freshly queried.
     round: Cell<Option<(Instant, Quote)>>,
 }
 
-/// What the sources of a market say, in US dollars.
+/// The prices from a market's sources, in US dollars.
 pub struct Sample<'a> {
     pub market: &'a Market,
     pub readings: Vec<(&'a Reader, Result<Reading, String>)>,
@@ -100,7 +100,7 @@ impl Markets {
             .collect()
     }
 
-    /// Makes the next round ask every source.
+    /// Makes the next round query every source.
     pub async fn forget(&self) {
         for reader in self.assets.iter().chain(&self.currencies).flat_map(|market| &market.readers) {
             reader.forget().await;
@@ -148,7 +148,7 @@ impl Sample<'_> {
         })
     }
 
-    /// The price with that of the round before. A price that was only remembered does not confirm itself.
+    /// The current and previous round's price. A cached price does not confirm itself.
     fn quote(&self) -> Option<Quote> {
         let price = self.price().ok()?.atomics().u128();
         let last = self.market.round.get();

@@ -20,7 +20,7 @@ pub fn agreed(prices: &[u128], min: usize) -> Option<u128> {
     if near.len() < min { None } else { median(&near) }
 }
 
-/// What this feeder reported last.
+/// This feeder's latest report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LastReport {
     pub price: u128,

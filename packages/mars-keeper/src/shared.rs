@@ -45,7 +45,7 @@ pub struct Planned {
     pub why: String,
     /// Fee in base units of the fee coin.
     pub fee: Uint128,
-    /// uusdm.
+    /// The caller's reward, in uusdm.
     pub reward: Uint128,
     /// None if it was not sent.
     pub txhash: Option<String>,
@@ -131,7 +131,7 @@ impl Shared {
         let messages = account.messages(chain, &self.network, call).await?;
         let fee = match account.cost(chain, &messages).await {
             Ok(fee) => fee,
-            // A vote that is not cast must not pass for one that was not due.
+            // A failed vote must not be mistaken for one that was not due.
             Err(Error::Rejected(refused)) if job != Job::Vote => {
                 self.log(&format!("{job}: {}: the chain would reject it: {refused}", call.why));
                 return Ok(None);

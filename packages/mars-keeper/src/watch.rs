@@ -23,7 +23,7 @@ const MAX_TROUBLE: u64 = 300;
 /// A vote that is missing for longer needs a keeper that casts it, seconds.
 const MAX_UNCAST: u64 = 3_600;
 
-/// What must not last, with the time when it was first seen.
+/// Conditions that raise an alert if they persist, with the time each was first seen.
 #[derive(Debug, Default)]
 pub struct Watch {
     /// Loans that are late or short of collateral, by the subject of their alert and the borrower.
@@ -69,7 +69,7 @@ impl Watch {
         Ok(self.lasting(found.collect(), view.now))
     }
 
-    /// One alert for all loans of an asset and a date, because a crash hits many at once.
+    /// One alert for all loans of an asset and a maturity, because a crash hits many at once.
     fn lasting(&mut self, troubled: Vec<(String, String)>, now: u64) -> Vec<Alert> {
         let since = |loan: (String, String)| {
             let since = self.troubled.get(&loan).copied().unwrap_or(now);
@@ -172,10 +172,9 @@ fn expiry(client: &Client, now: u64) -> Option<Alert> {
     let text = match client.is_active() {
         true if left >= MIN_CLIENT_LIFE => return None,
         true => format!("{id} of {chain_id} expires in {left} s; is a relayer running?"),
-        false => format!(
-            "{id} of {chain_id} is {}: only a vote of the chain can recover it",
-            status.to_lowercase()
-        ),
+        false => {
+            format!("{id} of {chain_id} is {}: only chain governance can recover it", status.to_lowercase())
+        }
     };
     Some(Alert::new("client", id, text))
 }
@@ -266,6 +265,6 @@ mod tests {
         };
         assert_eq!(expiry(&client("Active", 1_000 + MIN_CLIENT_LIFE), 1_000), None);
         assert!(expiry(&client("Active", 999 + MIN_CLIENT_LIFE), 1_000).unwrap().text.contains("relayer"));
-        assert!(expiry(&client("Expired", 0), 1_000).unwrap().text.contains("vote of the chain"));
+        assert!(expiry(&client("Expired", 0), 1_000).unwrap().text.contains("chain governance"));
     }
 }

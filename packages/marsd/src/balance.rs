@@ -1,4 +1,4 @@
-//! What an account can pay.
+//! An account's spendable balance.
 
 use cosmwasm_std::Uint128;
 use mars_types::AssetUnchecked;
@@ -10,10 +10,10 @@ use crate::failure::Failure;
 /// More than the gas limit of any trade.
 const TRADE_GAS: u64 = 2_500_000;
 
-/// What the sender has of an asset.
+/// The sender's balance of an asset.
 pub struct Funds {
     pub balance: Uint128,
-    /// What a fee in this asset may take of it.
+    /// The amount reserved for a fee in this asset.
     fee: Uint128,
 }
 
@@ -33,8 +33,8 @@ impl Funds {
         Ok(Self { balance, fee })
     }
 
-    /// What to send for something that costs `cost` now and may cost up to `max`. An account that has enough for
-    /// the cost must not fail for lack of the margin, or because the margin takes its fee.
+    /// The amount to send for something that costs `cost` now and may cost up to `max`. An account that has
+    /// enough for the cost must not fail for lack of the margin, or because the margin takes its fee.
     pub fn affordable(&self, cost: Uint128, max: Uint128) -> Uint128 {
         if self.balance >= cost { max.min(self.balance.saturating_sub(self.fee).max(cost)) } else { max }
     }

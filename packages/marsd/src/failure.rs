@@ -192,7 +192,7 @@ impl Failure {
             Error::Protocol { .. } => "marsd doctor checks the node in detail",
             Error::TimedOut { txhash, .. } | Error::Unconfirmed { txhash, .. } => {
                 return Some(format!(
-                    "marsd query tx {txhash} shows whether it was included; sending it again could do it twice"
+                    "marsd query tx {txhash} shows whether it was included; sending it again could execute it twice"
                 ));
             }
             Error::NotIncluded { .. } => "nothing happened and no fee was paid; it is safe to send it again",

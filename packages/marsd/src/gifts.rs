@@ -11,7 +11,7 @@ use crate::failure::Failure;
 /// The addresses of keys are shorter.
 const CONTRACT_ADDRESS_BYTES: usize = 32;
 
-/// The name of the contract at this address, if it is one that never collects what it is given. The DAO does, by
+/// The name of the contract at this address, if it can never claim assets assigned to it. The DAO can, by
 /// proposal.
 fn passive_contract(context: &Context, address: &str) -> Option<String> {
     let name = context.name(address);
@@ -51,7 +51,7 @@ impl Gift {
         if context.name(&address) == DAO && !self.gift {
             return Err(Failure::Guarded {
                 message: "the MarsDAO would need a proposal to turn these coins back into tokens".into(),
-                hint: "marsd tx token send gives it tokens; to go on anyway, add --gift".into(),
+                hint: "marsd tx token send gives it tokens; to proceed anyway, add --gift".into(),
             });
         }
         Ok(address)
@@ -61,9 +61,9 @@ impl Gift {
         match contract {
             Some(contract) if !self.gift => Err(Failure::Guarded {
                 message: format!(
-                    "what goes to {contract} would be lost: that contract credits nobody for it"
+                    "anything sent to {contract} would be lost: that contract does not credit anyone for it"
                 ),
-                hint: "another account should receive it; to go on anyway, add --gift".into(),
+                hint: "choose another recipient; to proceed anyway, add --gift".into(),
             }),
             _ => Ok(()),
         }

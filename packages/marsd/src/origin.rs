@@ -9,9 +9,7 @@ use crate::failure::Failure;
 /// directly.
 pub async fn origin(chain: &Chain, denom: &str) -> Result<(Denom, Option<Client>), Failure> {
     if !denom.starts_with("ibc/") {
-        return Err(Failure::usage(format!(
-            "{denom} is not a coin of another chain, which has a name like ibc/HASH"
-        )));
+        return Err(Failure::usage(format!("{denom} is not an IBC denom like ibc/HASH")));
     }
     let found = chain.ibc_denom(denom).await?;
     let client = match found.trace.as_slice() {

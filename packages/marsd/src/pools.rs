@@ -85,8 +85,8 @@ fn swap_impact(pools: &[PoolResponse], receipt: &SwapReceipt) -> Option<Decimal>
 
 /// Output of a hop before fees, divided by its output at the pool's current price.
 fn hop_ratio(pool: &PoolResponse, hop: &HopReceipt) -> Option<Decimal256> {
-    let place = |asset| pool.assets.iter().position(|entry| entry.asset == asset);
-    let (offer, ask_for) = (place(hop.offer.asset.clone())?, place(hop.ask.asset.clone())?);
+    let index = |asset| pool.assets.iter().position(|entry| entry.asset == asset);
+    let (offer, ask_for) = (index(hop.offer.asset.clone())?, index(hop.ask.asset.clone())?);
     // Amounts are rounded down, which must not count as impact.
     let gross = hop.ask.amount.checked_add(hop.fee).ok()?.checked_add(Uint128::one()).ok()?;
     worth(pool, ask_for, gross)?.checked_div(worth(pool, offer, hop.offer.amount)?).ok()
@@ -108,19 +108,19 @@ pub fn withdraw_impact(pool: &PoolResponse, lp: Uint128, amounts: &[Uint128]) ->
 
 /// Value of amounts of all assets of a pool, in whole tokens of the first.
 fn total(pool: &PoolResponse, amounts: &[Uint128]) -> Option<Decimal256> {
-    amounts.iter().enumerate().try_fold(Decimal256::zero(), |sum, (place, amount)| {
-        sum.checked_add(worth(pool, place, *amount)?).ok()
+    amounts.iter().enumerate().try_fold(Decimal256::zero(), |sum, (index, amount)| {
+        sum.checked_add(worth(pool, index, *amount)?).ok()
     })
 }
 
 /// Value of an amount of one asset, in whole tokens of the pool's first asset at the current price.
-fn worth(pool: &PoolResponse, place: usize, amount: Uint128) -> Option<Decimal256> {
-    let decimals = pool.assets.get(place)?.decimals;
+fn worth(pool: &PoolResponse, index: usize, amount: Uint128) -> Option<Decimal256> {
+    let decimals = pool.assets.get(index)?.decimals;
     let amount = Decimal256::from_atomics(Uint256::from(amount), decimals.into()).ok()?;
-    match place.checked_sub(1) {
+    match index.checked_sub(1) {
         None => Some(amount),
         // Prices are those of the first asset in the others.
-        Some(place) => amount.checked_div(pool.prices.get(place)?.low.into()).ok(),
+        Some(index) => amount.checked_div(pool.prices.get(index)?.low.into()).ok(),
     }
 }
 
@@ -173,11 +173,11 @@ pub fn in_order(context: &Context, pool: &PoolResponse, given: Vec<Amount>) -> R
         .map(|entry| Ok(Amount { value: Uint128::zero(), asset: context.asset(&entry.asset.to_string())? }))
         .collect::<Result<_, Failure>>()?;
     for amount in given {
-        let place = ordered.iter_mut().find(|entry| entry.asset == amount.asset);
-        let place = place.ok_or_else(|| {
+        let slot = ordered.iter_mut().find(|entry| entry.asset == amount.asset);
+        let slot = slot.ok_or_else(|| {
             Error::Usage(format!("pool {} does not hold {}", pool.pool, amount.asset.symbol))
         })?;
-        place.value = amount.value;
+        slot.value = amount.value;
     }
     Ok(ordered)
 }

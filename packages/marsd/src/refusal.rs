@@ -35,12 +35,12 @@ const REWORDED: [(&str, &str, &str); 10] = [
     (
         "there is no such date",
         "there is no pool for {value}",
-        "marsd query notes dates lists the dates; the first provider opens a pool.",
+        "marsd query notes maturities lists the maturities; the first liquidity provider opens a pool.",
     ),
     (
         "nobody has provided to this date",
-        "nobody has provided to the pool for {value}",
-        "marsd tx notes provide supplies it.",
+        "the pool for {value} has no liquidity",
+        "Add liquidity with marsd tx notes provide.",
     ),
     (
         "the reward of the token is already listed",
@@ -55,17 +55,17 @@ const REWORDED: [(&str, &str, &str); 10] = [
     (
         "a pool of these assets is already listed",
         "pool {value} already has these assets",
-        "Provide to that pool instead.",
+        "Add liquidity to that pool instead.",
     ),
     (
         "the plan is already listed",
-        "there already is a plan called {value}",
+        "a plan named {value} already exists",
         "Fund that plan, or choose another name.",
     ),
-    ("the campaign is already listed", "there already is a campaign called {value}", "Choose another label."),
+    ("the campaign is already listed", "a campaign named {value} already exists", "Choose another label."),
 ];
 
-/// What the numbers in a refusal are.
+/// The unit of the numbers in a refusal.
 #[derive(Clone, Copy)]
 enum Unit {
     /// Millionths of the asset with this symbol.
@@ -73,7 +73,7 @@ enum Unit {
     /// Base units of an asset that the refusal does not name.
     Base,
     Time,
-    /// The date of notes.
+    /// A maturity.
     Day,
     /// A name or a number that identifies something.
     Id,
@@ -142,7 +142,7 @@ pub fn hint_text(hint: &str, error: &str) -> String {
 fn units(refusal: &Refusal) -> (Unit, Unit) {
     let mut marked: Vec<(usize, &str)> = UNITS
         .iter()
-        .filter_map(|(mark, symbol)| refusal.message.find(mark).map(|place| (place, *symbol)))
+        .filter_map(|(mark, symbol)| refusal.message.find(mark).map(|index| (index, *symbol)))
         .collect();
     marked.sort_unstable();
     // If a message has two units, the first is that of the value.

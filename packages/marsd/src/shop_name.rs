@@ -1,4 +1,4 @@
-//! Names of shops, which anybody can choose, also to pose as somebody else.
+//! Shop names, which are chosen freely and could impersonate another shop.
 
 use unicode_normalization::char::is_combining_mark;
 use unicode_normalization::{UnicodeNormalization, is_nfc};

@@ -38,7 +38,7 @@ impl Switch {
         until(self.state.pause.and_then(|pause| pause.until))
     }
 
-    /// Whether a guardian can pause it now: it is not paused, and its rest after the last pause is over.
+    /// Whether a guardian can pause it now: it is not paused, and the cooldown after the last pause is over.
     pub fn may_be_paused(&self, now: u64) -> bool {
         !self.paused && self.state.guardian_rests_until <= now
     }
@@ -82,7 +82,7 @@ pub async fn all(context: &Context, chain: &Chain) -> Result<Vec<Switch>, Failur
     Ok(switches)
 }
 
-/// While the switches that stop redemption rest, all of them do, including those that were not paused.
+/// The switches that stop redemptions share one cooldown, including those that were not paused.
 fn share_rest(switches: &mut [Switch], shared: &RedemptionPausesResponse, now: u64) {
     if GUARDIAN_EXIT_PAUSE.shared(now, shared.rests_until).is_ok() {
         return;
@@ -132,22 +132,22 @@ pub fn stops(context: &Context, contract: &str, switch: &str) -> String {
         (TREASURY, "mint") => "minting USDM".into(),
         (TREASURY, "redeem") => "redeeming USDM".into(),
         (TREASURY, "settle") => "paying the redemption queue".into(),
-        (TREASURY, "allocate") => "adding liquidity of the treasury".into(),
+        (TREASURY, "allocate") => "adding treasury liquidity".into(),
         (TREASURY, _) => format!("minting USDM with {}", symbol()),
-        (STAKING, _) => "new stakes of XMS".into(),
-        (COLLECTOR, "convert") => "turning fees into XMS".into(),
+        (STAKING, _) => "staking XMS".into(),
+        (COLLECTOR, "convert") => "converting fees to XMS".into(),
         (COLLECTOR, _) => "distributing XMS to stakers".into(),
         (ORACLE, _) => format!("the price of {}", symbol()),
-        (INCENTIVES, "deposit") => "new LP tokens that earn XMS".into(),
-        (INCENTIVES, _) => "rewards of trades".into(),
+        (INCENTIVES, "deposit") => "staking LP tokens".into(),
+        (INCENTIVES, _) => "trading rewards".into(),
         (FIXED_INCOME, "trade") => "trading notes, and new loans".into(),
         (FIXED_INCOME, _) => "new loans".into(),
         (MEMBERSHIP, _) => "minting membership tokens".into(),
         (PAYMENTS, _) => "paying invoices".into(),
         (AIRDROP, label) => format!("claims of the airdrop {label}"),
         (BRIDGE, switch) => match switch.split_once(':') {
-            Some(("out", channel)) => format!("USDM and XMS that leave over {channel}"),
-            Some((_, channel)) => format!("USDM and XMS that return over {channel}"),
+            Some(("out", channel)) => format!("outbound transfers over {channel}"),
+            Some((_, channel)) => format!("inbound transfers over {channel}"),
             None => switch.into(),
         },
         (_, switch) => match switch.split_once(':') {

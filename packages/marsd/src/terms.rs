@@ -1,4 +1,4 @@
-//! What genesis and the sale offer, which tells the asset that their amounts are in.
+//! The terms of the genesis event and the sale, which name their deposit asset.
 
 use mars_client::chain::Chain;
 use mars_types::{genesis, sale};

@@ -45,7 +45,7 @@ pub fn key(name: &str) -> Result<Key, Failure> {
     Ok(words.derive(&path).map_err(Error::from)?)
 }
 
-/// Refuses the account `name` if its key is published and the network is not one for tests.
+/// Rejects the account `name` if its key is published and the network is not one for tests.
 pub fn require_unpublished(network: &Network, name: &str, address: &str) -> Result<(), Error> {
     // The same key has another prefix on each chain.
     let bytes = |address: &str| decode_with_any_prefix(address).ok().map(|(_, bytes)| bytes);

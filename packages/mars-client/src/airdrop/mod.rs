@@ -1,4 +1,5 @@
-//! Lists of airdrops: read as spreadsheets save them, and published as files in which everybody finds their proof.
+//! Airdrop lists: parsed from spreadsheet exports, and published as files that contain each recipient's
+//! proof.
 
 mod numbers;
 mod published;
@@ -14,7 +15,7 @@ pub(crate) use published::write as write_json;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Entry {
     pub account: String,
-    /// uxms.
+    /// Amount in uxms.
     pub amount: u128,
 }
 

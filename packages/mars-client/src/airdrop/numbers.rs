@@ -1,11 +1,11 @@
-//! Amounts of XMS as spreadsheets of all countries write them: `1234.5`, `1.234,50`, `1 234,5`, `1'234.50`.
+//! Parses XMS amounts in regional number formats: `1234.5`, `1.234,50`, `1 234,5`, `1'234.50`.
 
 use std::str::FromStr;
 
-/// What can separate thousands, besides a point or a comma.
+/// Thousands separators other than the point and the comma.
 const SPACERS: [char; 6] = [' ', '\u{a0}', '\u{2009}', '\u{202f}', '\'', '’'];
 
-/// What stands before the decimals.
+/// The decimal separator.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Mark {
     Point,
@@ -13,7 +13,7 @@ pub enum Mark {
 }
 
 impl Mark {
-    fn sign(self) -> char {
+    fn character(self) -> char {
         match self {
             Self::Point => '.',
             Self::Comma => ',',
@@ -40,13 +40,13 @@ impl FromStr for Mark {
     }
 }
 
-/// What a number says of the mark that its file uses.
+/// The evidence that a number gives about its file's decimal separator.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Hint {
-    /// There are no marks, or nothing follows from them.
+    /// The number has no separators, or they are inconclusive.
     None,
     Is(Mark),
-    /// It is one number with one mark, and another with the other: `1.234`.
+    /// The value depends on the separator, as in `1.234`.
     Either,
 }
 
@@ -59,7 +59,7 @@ pub fn split(cell: &str) -> (&str, &str) {
 }
 
 pub fn hint(number: &str) -> Hint {
-    let places = |mark: Mark| number.rfind(mark.sign());
+    let places = |mark: Mark| number.rfind(mark.character());
     let mark = match (places(Mark::Point), places(Mark::Comma)) {
         (None, None) => return Hint::None,
         (Some(point), Some(comma)) if point > comma => return Hint::Is(Mark::Point),
@@ -67,7 +67,7 @@ pub fn hint(number: &str) -> Hint {
         (Some(_), None) => Mark::Point,
         (None, Some(_)) => Mark::Comma,
     };
-    let parts: Vec<&str> = number.split(mark.sign()).collect();
+    let parts: Vec<&str> = number.split(mark.character()).collect();
     match parts.as_slice() {
         [whole, last] if last.len() != 3 || whole.len() > 3 || whole.starts_with('0') => Hint::Is(mark),
         [_, _] => Hint::Either,
@@ -80,8 +80,8 @@ pub fn hint(number: &str) -> Hint {
 /// # Errors
 /// What is wrong with it, as the end of a sentence.
 pub fn base_units(number: &str, mark: Mark, decimals: usize) -> Result<u128, String> {
-    let (whole, fraction) = number.split_once(mark.sign()).unwrap_or((number, "0"));
-    let groups: Vec<&str> = whole.split(|c| c == mark.other().sign() || SPACERS.contains(&c)).collect();
+    let (whole, fraction) = number.split_once(mark.character()).unwrap_or((number, "0"));
+    let groups: Vec<&str> = whole.split(|c| c == mark.other().character() || SPACERS.contains(&c)).collect();
     let digits = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     let grouped = match groups.as_slice() {
         [] | [_] => true,

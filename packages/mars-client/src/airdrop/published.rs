@@ -1,4 +1,4 @@
-//! A published list: a summary, and parts of a thousand accounts. One part is enough to prove the claims in it.
+//! A published list: a summary, and parts of 1,024 accounts. Each part is enough to prove its own claims.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -11,26 +11,26 @@ use crate::airdrop::Entry;
 use crate::text::{quoted, shortened};
 use crate::{Error, Result, json};
 
-/// Accounts of a part: a whole subtree.
+/// Accounts per part, which form a complete subtree.
 pub const PART: usize = 1_024;
 
-/// What a campaign is opened with.
+/// The values needed to open a campaign.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Summary {
-    /// The airdrop contract that it is for.
+    /// Address of the airdrop contract.
     pub contract: String,
     pub label: String,
-    /// Hexadecimal.
+    /// Merkle root, in hexadecimal.
     pub root: String,
     pub leaves: u32,
-    /// uxms of all together.
+    /// Sum of all allocations, in uxms.
     pub total: String,
     /// The first account of each part, in order.
     pub first: Vec<String>,
 }
 
 impl Summary {
-    /// The summary of a list that is in the order of its addresses.
+    /// The summary of a list that is sorted by address.
     ///
     /// # Errors
     /// `Usage`: the list is empty or too long.
@@ -47,18 +47,18 @@ impl Summary {
     }
 }
 
-/// Accounts in the order of their addresses, and the hashes that stand beside them all on the way to the root.
+/// Accounts sorted by address, and the sibling hashes from their subtree up to the root.
 #[derive(Debug, Serialize, Deserialize)]
 struct Part {
     entries: Vec<(String, String)>,
     beside: Vec<String>,
 }
 
-/// What an account claims.
+/// An account's allocation and Merkle proof.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Claim {
     pub index: u32,
-    /// uxms.
+    /// Amount in uxms.
     pub amount: u128,
     pub proof: Vec<Hash>,
 }
@@ -75,7 +75,7 @@ impl Published {
         folder.join("summary.json").exists() || folder.join("parts").exists()
     }
 
-    /// Writes a list that is in the order of its addresses. It replaces any list in the folder.
+    /// Writes a list that is sorted by address. It replaces any list in the folder.
     ///
     /// # Errors
     /// `Config`: the folder cannot be written. `Usage`: the list is empty or too long.
@@ -163,7 +163,7 @@ impl Published {
         let (found, tree) = build(contract, label, &entries).map_err(|error| damaged(error.to_string()))?;
         if (&found.root, &found.leaves, &found.total) != (root, leaves, total) {
             return Err(damaged(format!(
-                "its parts give root {} of {} accounts with {} uxms, its summary {} of {leaves} with {}",
+                "its parts give root {} for {} accounts and {} uxms, but its summary says {} for {leaves} accounts and {}",
                 found.root,
                 found.leaves,
                 found.total,
@@ -178,10 +178,10 @@ impl Published {
         if found.first != *first {
             return Err(damaged("its summary does not name the first account of each part".into()));
         }
-        // A proof consists of hashes that follow from the entries of its part, and of those beside the part.
+        // A proof consists of sibling hashes within the part, followed by those above it.
         for (number, (part, expected)) in parts.iter().zip(entries.chunks(PART)).enumerate() {
             if part.entries.len() != expected.len() || part.beside != beside(&tree, number, entries.len()) {
-                return Err(damaged(format!("the proofs in {} do not lead to the root", part_name(number))));
+                return Err(damaged(format!("the proofs in {} do not match the root", part_name(number))));
             }
         }
         Ok(entries)
@@ -225,7 +225,7 @@ fn beside(tree: &Tree, part: usize, entries: usize) -> Vec<String> {
     proof.iter().skip(levels_of_a_part(entries)).map(hex::encode).collect()
 }
 
-/// Hashes within a part: the others stand beside all of it.
+/// The number of proof hashes within a part. The remaining ones are shared by all its accounts.
 fn levels_of_a_part(entries: usize) -> usize {
     let levels = mars_merkle::proof_length(u32::try_from(entries.min(PART)).unwrap_or(u32::MAX));
     usize::try_from(levels).unwrap_or(usize::MAX)

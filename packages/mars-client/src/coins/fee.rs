@@ -16,7 +16,7 @@ pub enum Affordable {
     Yes,
     /// It can pay the fee or what the messages spend, but not both.
     NotBoth {
-        /// The most that the messages can spend of the fee's coin.
+        /// The maximum amount of the fee coin that the messages can spend.
         spendable: Uint128,
     },
     No,

@@ -1,4 +1,4 @@
-//! Gives each message USDM or XMS in the form that it spends.
+//! Converts USDM and XMS to the form, token or coin, that each message spends.
 
 use std::collections::BTreeMap;
 
@@ -73,7 +73,7 @@ pub fn with_tokens(pair: Pair<'_>, sender: &str, holding: Holding, messages: &[A
     Ok(funded)
 }
 
-/// What the messages spend in all, by denom. Tokens count as their coins.
+/// The messages' total spending by denom. Tokens count toward their coin's denom.
 pub fn spending(coins: Coins<'_>, messages: &[Any]) -> BTreeMap<String, Uint128> {
     let tokens = coins.pairs().flat_map(|pair| {
         let spent = spends(pair, messages).filter_map(|(_, spent)| spent);
@@ -117,7 +117,7 @@ fn spends<'a>(
     })
 }
 
-/// What replaces a message so that `amount` of what it spends comes from coins.
+/// Rewrites a message to pay `amount` in coins.
 fn paid_with_coins(
     pair: Pair<'_>,
     sender: &str,
@@ -183,7 +183,7 @@ mod tests {
         ]
     }
 
-    /// The tokens and coins that are left, or none if the chain would refuse.
+    /// The tokens and coins that are left, or none if the chain would reject it.
     fn run(messages: &[Any], mut tokens: u128, mut coins: u128) -> Option<(u128, u128)> {
         use ExecuteMsg::*;
         for message in messages {

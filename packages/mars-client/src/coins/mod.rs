@@ -26,7 +26,7 @@ use crate::{Error, Result, authz, message};
 /// Addresses of contracts are longer.
 const KEY_ADDRESS_BYTES: usize = 20;
 
-/// Whose USDM and XMS clients keep as coins: `mars.convert` in the network file.
+/// Which accounts hold their USDM and XMS as coins: `mars.convert` in the network file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Convert {
     Never,
@@ -35,12 +35,12 @@ enum Convert {
     Always,
 }
 
-/// What may be asked of the node while a transaction is prepared.
+/// The node queries allowed while preparing a transaction.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Lookup {
     Nothing,
     Balances,
-    /// Also whom the transaction pays, which takes a simulation.
+    /// Also look up the transaction's recipients, which requires a simulation.
     Payouts,
 }
 
@@ -79,7 +79,7 @@ struct Holding {
 #[derive(Debug, Clone)]
 pub struct Prepared {
     pub messages: Vec<Any>,
-    /// What they take from the signer in either form, by denom.
+    /// The signer's total spending in tokens and coins, by denom.
     spending: BTreeMap<String, Uint128>,
 }
 
@@ -126,7 +126,7 @@ impl<'a> Coins<'a> {
         }
     }
 
-    /// What an account has of any asset, tokens and coins together.
+    /// An account's balance of any asset, counting both tokens and coins.
     pub async fn balance(self, chain: &Chain, account: &str, asset: &AssetUnchecked) -> Result<Uint128> {
         match (self.pair(asset), asset) {
             (Some(pair), _) if pair.token != account => {

@@ -1,4 +1,5 @@
-//! Contracts pay in tokens, which pay no fees. The transaction that causes a payout converts it.
+//! Contracts pay out cw20 tokens, which cannot pay fees, so the transaction that triggers a payout also
+//! converts it.
 
 use std::collections::BTreeSet;
 
@@ -19,7 +20,7 @@ const MAX_PAYEES: usize = 40;
 
 /// Appends `to_coins` if the signer is paid, and `top_up` for accounts that have tokens and are short of coins.
 pub async fn follow_up(coins: Coins<'_>, signer: &Signer, messages: &mut Vec<Any>) -> Result<()> {
-    // The estimate of the fee reports a refusal.
+    // Fee estimation reports any rejection.
     let Some(events) = simulate(signer, messages).await? else { return Ok(()) };
     let (chain, own) = (signer.chain(), signer.address().as_ref());
     let converts_own = coins.converts_for(chain, own, Lookup::Balances).await?;
@@ -66,7 +67,7 @@ async fn append_accepted(signer: &Signer, messages: &mut Vec<Any>, top_ups: Vec<
     Ok(())
 }
 
-/// None if the chain would refuse.
+/// None if the chain would reject it.
 async fn simulate(signer: &Signer, messages: &[Any]) -> Result<Option<Vec<Event>>> {
     match signer.simulate_events(messages).await {
         Err(error) if error.kind() == Kind::Rejected => Ok(None),

@@ -16,15 +16,15 @@ use unknown::unknown_fields;
 
 use crate::json;
 
-/// What a contract makes of a message.
+/// A message as the contract would parse it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Decoded {
-    /// What the contract reads, or why the message cannot be decoded.
+    /// The parsed message, or the decoding error.
     pub message: Result<Value, String>,
     pub unknown: Vec<UnknownField>,
-    /// What is irregular about the JSON, such as a duplicate field. Contracts accept that in what they ignore,
-    /// and `unknown` may then be incomplete.
+    /// An irregularity in the JSON, such as a duplicate field. Contracts tolerate these inside ignored
+    /// fields, so `unknown` may then be incomplete.
     pub irregular: Option<json::JsonError>,
 }
 
@@ -82,7 +82,7 @@ pub fn hook(contract: Contract, message: &[u8]) -> Decoded {
         | Contract::Governance
         | Contract::Gateway
         | Contract::Outbox
-        | Contract::Delegator => Decoded::failed("the contract takes no tokens with a message"),
+        | Contract::Delegator => Decoded::failed("the contract has no cw20 receive hook"),
     }
 }
 
@@ -100,7 +100,7 @@ pub fn patch(contract: Contract, params: &Value) -> Decoded {
     }
 }
 
-/// Deserializes a type of the contracts, but refuses the fields that a contract would ignore.
+/// Deserializes a type of the contracts, but rejects the fields that a contract would ignore.
 ///
 /// # Errors
 /// If there is such a field, or the value is not a `T`.
@@ -112,7 +112,7 @@ pub fn strictly<'de, T: DeserializeOwned + JsonSchema, D: Deserializer<'de>>(fro
     }
 }
 
-/// The parameters that the DAO's `patch_params` makes of these.
+/// The parameters after applying the DAO's `patch_params`.
 pub(crate) fn patched(params: &impl Serialize, patch: &Value) -> serde_json::Result<Value> {
     let params: governance::ParamValue = serde_json::from_value(serde_json::to_value(params)?)?;
     let patch = governance::ParamValue::deserialize(patch)?;
@@ -120,7 +120,7 @@ pub(crate) fn patched(params: &impl Serialize, patch: &Value) -> serde_json::Res
 }
 
 fn decode<T: DeserializeOwned + Serialize + JsonSchema>(message: &[u8]) -> Decoded {
-    // Only the contract's parser decides. Were ours stricter, a proposer could switch decoding off.
+    // Use only the contract's parser. If ours were stricter, a proposer could evade decoding.
     let irregular = json::parse::<Value>(&String::from_utf8_lossy(message)).err();
     let written: Value = serde_json::from_slice(message).unwrap_or_default();
     let read = cosmwasm_std::from_json::<T>(message).map_err(|error| match error {

@@ -62,7 +62,7 @@ pub struct Deployment {
     /// Routes by which the contract `collector` converts fees to XMS.
     #[serde(default)]
     pub routes: Vec<RouteSpec>,
-    /// Contracts whose rewards grow with the membership tokens that somebody wears.
+    /// Contracts whose rewards are boosted by membership tokens.
     #[serde(default)]
     pub boosted: Vec<String>,
     /// Collateral for loans of the contract `fixed-income`.
@@ -101,13 +101,13 @@ pub struct PoolSpec {
     /// stays empty.
     #[serde(default)]
     pub seed: Vec<String>,
-    /// Allows liquidity of the treasury in this pool.
+    /// Allows treasury liquidity in this pool.
     pub position: Option<PositionSpec>,
     /// The only contract or account that can provide the first liquidity.
     pub opener: Option<String>,
     /// Rewards liquidity in this pool.
     pub farm: Option<FarmSpec>,
-    /// The asset that is worth a US dollar. It makes fees count for the rewards of trades.
+    /// The asset valued at one US dollar. Setting it makes the pool's fees count toward trading rewards.
     pub dollar: Option<String>,
 }
 
@@ -118,7 +118,7 @@ impl PoolSpec {
     }
 }
 
-/// The budgets of incentives.
+/// The reward budgets of the incentives contract.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RewardsSpec {
@@ -138,7 +138,7 @@ pub struct FarmSpec {
     pub min_staked: Uint128,
 }
 
-/// Limits for liquidity of the treasury in a pool.
+/// Limits for treasury liquidity in a pool.
 #[derive(Debug, Clone, Copy, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PositionSpec {
@@ -202,7 +202,7 @@ pub struct SourceSpec {
     /// US dollars per whole token.
     #[serde(default, deserialize_with = "decimal::optional")]
     pub fixed: Option<Decimal>,
-    /// Accounts.
+    /// Feeder accounts.
     pub feeders: Option<Vec<String>>,
     /// Rules for the feeders, by default those of the oracle.
     #[serde(default, deserialize_with = "crate::decode::strictly")]
@@ -234,7 +234,7 @@ pub struct BondSpec {
     /// Operator addresses, which get equal shares. On networks for tests, the default is all bonded validators.
     #[serde(default)]
     pub validators: Vec<String>,
-    /// Accepts fewer validators than ten on a network with value.
+    /// Allows fewer than ten validators on a production network.
     pub min_validators: Option<usize>,
 }
 

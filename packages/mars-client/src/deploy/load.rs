@@ -11,14 +11,14 @@ use super::{bond, placeholder, substitute, substitute_all};
 use crate::{Error, Result, document, text};
 
 const WHAT: &str = "deployment file";
-/// Ends a circle of files that extend each other.
+/// Limits the `extends` chain, which also catches cycles.
 const MAX_EXTENDED: usize = 8;
 
 type Fields = Map<String, Value>;
 
 impl DeploymentFile {
-    /// Loads a deployment file and makes `artifacts` relative to its folder. A file with `extends` takes what it does
-    /// not say from that file.
+    /// Loads a deployment file and makes `artifacts` relative to its folder. A file with `extends` inherits
+    /// unset fields from that file.
     pub fn load(path: &Path) -> Result<Self> {
         let text = text::read(WHAT, path)?;
         let own: Fields = document::parse(WHAT, path, &text)?;
@@ -62,7 +62,7 @@ impl Deployment {
     }
 }
 
-/// The file's fields over those of the files that it extends, and the folder of the file that extends none.
+/// The file's fields merged over those that it inherits, and the folder of the base file.
 fn inherit(path: &Path, mut own: Fields, depth: usize) -> Result<(Fields, PathBuf)> {
     let wrong = |error: Error| text::file_error(WHAT, path, &error);
     let folder = path.parent().unwrap_or(Path::new("."));
@@ -70,7 +70,7 @@ fn inherit(path: &Path, mut own: Fields, depth: usize) -> Result<(Fields, PathBu
     let (mut fields, folder) = match take::<PathBuf>(&mut own, "extends").map_err(wrong)? {
         None => (own, folder.into()),
         Some(_) if depth == MAX_EXTENDED => {
-            let circle = format!("extends leads in a circle, or through more than {MAX_EXTENDED} files");
+            let circle = format!("extends is circular, or spans more than {MAX_EXTENDED} files");
             return Err(text::file_error(WHAT, path, &circle));
         }
         Some(base) => {

@@ -36,11 +36,11 @@ pub struct Plan {
     pub(super) proposed: Vec<SetupStep>,
     /// Differences that are not changed.
     pub(super) kept: Vec<Step>,
-    /// What the deployer spends in addition to fees.
+    /// The deployer's spending, excluding fees.
     pub(super) spending: Vec<Amount>,
     /// Contracts in the network file that are replaced by new ones.
     pub(super) former: BTreeMap<String, Contract>,
-    /// Contracts of the file that this chain does not get.
+    /// Contracts in the file that are not deployed on this chain.
     pub(super) omitted: Vec<String>,
     /// All other contracts of the file. Code ids of new codes are not known yet.
     pub(super) contracts: Vec<PlannedContract>,
@@ -184,7 +184,7 @@ impl Plan {
         self.uploads.is_empty() && self.instances.is_empty() && self.setup.is_empty()
     }
 
-    /// What the deployer should know before signing.
+    /// Warnings to show the deployer before signing.
     pub fn warnings(&self) -> &[String] {
         &self.warnings
     }

@@ -59,7 +59,8 @@ impl Plan {
     }
 }
 
-/// None for an account that does not exist, or whose type is unknown. The plan has better words for both.
+/// None for an account that does not exist, or whose type is unknown. The plan reports both cases more
+/// clearly.
 async fn sequence(chain: &Chain, address: &str) -> Result<Option<u64>> {
     match chain.account(address).await {
         Ok(account) => Ok(Some(account.sequence)),
@@ -89,7 +90,7 @@ struct Planner<'a> {
     /// Ids of the stored codes that the deployer can instantiate, by checksum.
     codes: BTreeMap<String, u64>,
     former: BTreeMap<String, network::Contract>,
-    /// Contracts of the file that this chain does not get.
+    /// Contracts in the file that are not deployed on this chain.
     omitted: Vec<String>,
     warnings: Vec<String>,
 }
@@ -233,7 +234,7 @@ impl<'a> Planner<'a> {
             .map(|entry| entry.planned.address.as_str())
     }
 
-    /// What `${NAME}` stands for.
+    /// Resolves `${NAME}`.
     fn resolve(&self, name: &str) -> Result<String> {
         match self.address(name) {
             Some(address) => Ok(address.into()),
@@ -252,7 +253,8 @@ impl<'a> Planner<'a> {
         tokens.collect()
     }
 
-    /// The coins that the file names. If the chain cannot have them, the file is reduced to what works without.
+    /// The coins that the file names. If the chain cannot support them, drops the parts of the file that need
+    /// them.
     async fn coins(&mut self, tokens: &[Asset]) -> Result<Vec<TokenCoin>> {
         let reserve = self.file.fee_reserve.as_deref().map(|text| Amount::parse(text, tokens)).transpose()?;
         let (mut found, mut obstacles) = (vec![], vec![]);
@@ -301,7 +303,7 @@ impl<'a> Planner<'a> {
         }
     }
 
-    /// Refuses new contracts that do not suit the network, or cannot work on its chain. Returns warnings.
+    /// Rejects new contracts that do not suit the network, or cannot work on its chain. Returns warnings.
     async fn review(&self) -> Result<Vec<String>> {
         let new: Vec<&ContractSpec> =
             self.contracts().filter(|(_, entry)| entry.existing.is_none()).map(|(spec, _)| spec).collect();

@@ -1,4 +1,4 @@
-//! Refuses a chain on which the contracts cannot work, before anything is spent.
+//! Rejects a chain on which the contracts cannot work, before anything is spent.
 
 use cosmrs::AccountId;
 use cosmrs::proto::cosmos::base::tendermint::v1beta1::{GetNodeInfoRequest, GetNodeInfoResponse, Module};
@@ -18,7 +18,7 @@ const ADDRESS_BYTES: usize = 32;
 /// Major and minor version of CosmWasm.
 type Version = (u32, u32);
 
-/// Checks the chain for these new contracts. Returns warnings about what the node does not tell.
+/// Checks the chain for these new contracts. Returns warnings for checks that the node does not support.
 pub(super) async fn check(chain: &Chain, deployer: &str, new: &[&ContractSpec]) -> Result<Vec<String>> {
     let mut warnings = vec![];
     if new.is_empty() {
@@ -26,13 +26,12 @@ pub(super) async fn check(chain: &Chain, deployer: &str, new: &[&ContractSpec]) 
     }
     match cosmwasm_version(&modules(chain).await?) {
         Some(version) => check_version(version, new)?,
-        None => warnings.push("the node does not tell its version of CosmWasm, so it was not checked".into()),
+        None => warnings.push("the node does not report its CosmWasm version, so it was not checked".into()),
     }
     match sample_address(chain, deployer).await? {
         Some(address) => check_address(&address)?,
-        None => {
-            warnings.push("the node builds no contract addresses, so their length was not checked".into())
-        }
+        None => warnings
+            .push("the node cannot predict contract addresses, so their length was not checked".into()),
     }
     Ok(warnings)
 }
@@ -72,7 +71,8 @@ fn cosmwasm_version(modules: &[Module]) -> Option<Version> {
         .max()
 }
 
-/// What a contract needs beyond its capabilities. An older chain would store it, and fail only when it runs.
+/// The minimum CosmWasm version for features that capabilities do not cover. An older chain would store it,
+/// and fail only when it runs.
 fn required_version(contract: Contract) -> Option<(Version, &'static str)> {
     match contract {
         Contract::Bridge | Contract::Membership => Some(((2, 0), "payloads of submessages")),

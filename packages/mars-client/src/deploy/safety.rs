@@ -1,4 +1,4 @@
-//! Keeps settings that are meant for tests away from networks with value.
+//! Keeps test settings off production networks.
 
 use serde_json::Value;
 
@@ -27,7 +27,7 @@ pub fn allows_test_keys(network: &Network) -> bool {
     network.chain_id == LOCAL_CHAIN_ID || network.mars.keyring_backend.as_deref() == Some("test")
 }
 
-/// Refuses test periods in `new` contracts, unless the network is for tests. Returns warnings.
+/// Rejects test periods in `new` contracts, unless the network is for tests. Returns warnings.
 pub(super) fn review(file: &Deployment, new: &[&ContractSpec], network: &Network) -> Result<Vec<String>> {
     let periods: Vec<String> = new.iter().copied().filter_map(test_period).collect();
     if is_for_tests(network) {
@@ -48,7 +48,7 @@ fn test_period(spec: &ContractSpec) -> Option<String> {
     let name = &spec.name;
     if spec.init.get("pace").and_then(Value::as_str) == Some("test") {
         return Some(format!(
-            "{name} has pace = \"test\", which for ever allows votes and timelocks of seconds"
+            "{name} has pace = \"test\", which permanently allows votes and timelocks that last only seconds"
         ));
     }
     let notice = placeholder::earliest_time(spec.init.pointer("/terms/start")?, 0)?;

@@ -50,7 +50,7 @@ pub(super) struct SetupPlanner<'a> {
     pub new: BTreeSet<&'a str>,
     pub owners: Owners<'a>,
     pub changes: Changes,
-    /// What the deployer spends.
+    /// The deployer's spending, excluding fees.
     pub spending: Vec<Amount>,
 }
 
@@ -116,7 +116,7 @@ impl SetupPlanner<'_> {
             {
                 if current.level != spec.level {
                     let (current, expected) = (current.level.number(), spec.level.number());
-                    let detail = format!("{symbol} has level {current}, the file says {expected}");
+                    let detail = format!("{symbol} has class {current}, the file says {expected}");
                     self.changes.decide(&Authority::Nobody, "change", "treasury", detail, None);
                 }
                 if current.cap != cap.value || !current.listed {
@@ -131,7 +131,7 @@ impl SetupPlanner<'_> {
             }
             let decimals = decimals_u8(&cap.asset)?;
             let detail =
-                format!("accept {} with level {} and a cap of {cap}", cap.asset.symbol, spec.level.number());
+                format!("accept {} with class {} and a cap of {cap}", cap.asset.symbol, spec.level.number());
             let message =
                 treasury::ExecuteMsg::RegisterAsset { asset, level: spec.level, decimals, cap: cap.value };
             self.decide("treasury", "set up", detail, &message)?;
@@ -170,7 +170,7 @@ impl SetupPlanner<'_> {
         self.send_tokens("treasury", amount, "fund the redemption reserve with", &Cw20HookMsg::FundReserve {})
     }
 
-    /// Gives the treasury what it lacks of `amount`, as long as no USDM was ever minted.
+    /// Tops the treasury's surplus up to `amount`, provided that no USDM has ever been minted.
     async fn surplus(&mut self, amount: Option<&str>) -> Result<()> {
         let Some(amount) = amount else {
             return Ok(());
@@ -300,7 +300,7 @@ impl SetupPlanner<'_> {
         let (Some(expected), swap::PoolKind::Stable { ramp, .. }) = (spec.amplification, &pool.kind) else {
             return Ok(());
         };
-        // During a change, its target counts.
+        // During a ramp, compare with its target.
         let current = ramp.to / 100;
         if current == expected && ramp.to.is_multiple_of(100) {
             return Ok(());
@@ -339,7 +339,7 @@ impl SetupPlanner<'_> {
         Ok(())
     }
 
-    /// Allows liquidity of the treasury in pools.
+    /// Allows treasury liquidity in pools.
     async fn positions(&mut self, specs: &[PoolSpec], pools: &Pools) -> Result<()> {
         let expected: Vec<(&PoolSpec, &PositionSpec)> =
             specs.iter().filter_map(|spec| Some((spec, spec.position.as_ref()?))).collect();
@@ -352,14 +352,14 @@ impl SetupPlanner<'_> {
             answer.into_iter().flat_map(|answer| answer.positions).map(|entry| entry.position).collect();
         for (spec, PositionSpec { kind, cap_usd }) in expected {
             let Some(pool) = id_of(pools, &spec.name())? else {
-                let detail = format!("liquidity of the treasury in {}", spec.name());
+                let detail = format!("treasury liquidity in {}", spec.name());
                 self.changes.wait("treasury", &detail, "the pool exists");
                 continue;
             };
             let cap = Uint128::from(*cap_usd).saturating_mul(MICRO_USD);
             match existing.iter().find(|position| position.pool == pool) {
                 Some(current) if current.kind != *kind => {
-                    let detail = format!("the treasury's position in pool {pool} has another kind");
+                    let detail = format!("the treasury's position in pool {pool} is of a different kind");
                     self.changes.decide(&Authority::Nobody, "change", "treasury", detail, None);
                 }
                 Some(current) if current.cap == cap => {}
@@ -453,7 +453,7 @@ impl SetupPlanner<'_> {
         }
         let address = self.address(contract)?;
         if members.is_some_and(|members| members.iter().all(|member| member.address.as_str() != address)) {
-            self.changes.wait(contract, &format!("hand it over to {dao}"), "its list of contracts has it");
+            self.changes.wait(contract, &format!("hand it over to {dao}"), "the DAO lists this contract");
             return Ok(());
         }
         let accept = governance::ExecuteMsg::AcceptOwnership { contract: self.address(contract)? };

@@ -44,7 +44,7 @@ impl Proposal {
             Err(Error::Rejected(refused)) if refused.log.contains("unknown variant `timelock`") => {
                 Ok((self.clone().without_patches(chain, names).await?.messages(names, assets)?, None))
             }
-            // The simulation of the messages says more.
+            // Simulating the messages gives a more useful error.
             Err(Error::Rejected(_)) => Ok((messages, None)),
             Err(error) => Err(error),
         }

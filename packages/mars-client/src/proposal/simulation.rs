@@ -10,11 +10,11 @@ use crate::message::{self, Instance};
 use crate::{Error, Refused, Result, tx};
 
 /// The result of simulating a proposal's messages in a single transaction, as the DAO and on the state of the
-/// latest block (R65).
+/// latest block.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DryRun {
     pub outcome: Simulated,
-    /// A description for people, also stored in the proposal.
+    /// A human-readable description, also stored in the proposal.
     pub text: String,
 }
 

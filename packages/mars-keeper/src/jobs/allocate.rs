@@ -46,7 +46,7 @@ pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
             let call = Call::new(
                 "treasury",
                 &ExecuteMsg::Allocate { pool, amount, deadline },
-                format!("pool {pool} can receive liquidity of the treasury"),
+                format!("pool {pool} can receive treasury liquidity"),
             )?;
             return Ok(vec![Call { reward: receipt.reward, ..call }]);
         }

@@ -48,7 +48,7 @@ async fn of_loans(view: View<'_>) -> Result<Vec<Call>> {
         return Ok(vec![]);
     }
     let collect = fixed_income::ExecuteMsg::Collect {};
-    Ok(vec![Call::new("fixed-income", &collect, "the reserve of fixed income has a surplus")?])
+    Ok(vec![Call::new("fixed-income", &collect, "the fixed-income reserve has a surplus")?])
 }
 
 async fn of_drops(view: View<'_>) -> Result<Vec<Call>> {

@@ -11,7 +11,7 @@ use super::{Call, View, combine};
 /// Where the sale stores its [`Payouts`].
 const PAYOUTS_KEY: &str = "payouts";
 
-/// What a finished sale has not paid out yet, from its storage. No query returns it.
+/// A finished sale's pending payouts, read from storage because no query returns them.
 #[derive(Deserialize)]
 struct Payouts {
     proceeds: Uint128,
@@ -36,7 +36,7 @@ async fn of_genesis(view: View<'_>) -> Result<Vec<Call>> {
             (genesis::ExecuteMsg::Launch {}, "genesis can launch")
         }
         Status::Closed if !unassigned(view, "genesis").await?.is_zero() => {
-            (genesis::ExecuteMsg::Recover {}, "the rest of the bonus can return to the owner")
+            (genesis::ExecuteMsg::Recover {}, "the unallocated bonus can be returned to the owner")
         }
         _ => return Ok(vec![]),
     };
@@ -64,8 +64,8 @@ async fn payouts(view: View<'_>) -> Result<Vec<Call>> {
     let is_planned = config.planned.is_some_and(|planned| planned.total == stakers);
     let has_unsold = unassigned(view, "sale").await? > stakers;
     let all = [
-        (!proceeds.is_zero(), sale::ExecuteMsg::Collect {}, "the proceeds of the sale can go to the owner"),
-        (has_unsold, sale::ExecuteMsg::Recover {}, "the XMS that was not sold can return to the owner"),
+        (!proceeds.is_zero(), sale::ExecuteMsg::Collect {}, "the sale proceeds can be sent to the owner"),
+        (has_unsold, sale::ExecuteMsg::Recover {}, "the unsold XMS can be returned to the owner"),
         (is_planned, sale::ExecuteMsg::FundStakers {}, "the stakers' part of the sale can be paid"),
     ];
     all.into_iter().filter(|(is_due, ..)| *is_due).map(|(_, msg, why)| Call::new("sale", &msg, why)).collect()

@@ -1,5 +1,5 @@
-//! Repays loans that are late or short of collateral. Where it can, the keeper turns the collateral back into USDM in
-//! the same transaction, so that its balance lasts through a crash.
+//! Liquidates late or undercollateralized loans. Where it can, the keeper turns the collateral back into USDM
+//! in the same transaction, so that its balance lasts through a crash.
 
 use cosmwasm_std::{Addr, Uint128};
 use mars_client::coins::Coins;
@@ -16,7 +16,7 @@ use crate::loans::{self, CONTRACT, Troubled};
 
 /// Time until the call expires, seconds.
 const DEADLINE: u64 = 60;
-/// What a keeper that pays its fees in USDM keeps for them, uusdm.
+/// The balance reserved for fees if the keeper pays them in USDM, in uusdm.
 const FEE_RESERVE: Uint128 = Uint128::new(10_000_000);
 
 /// One payment of at most `max_usdm` for each kind of collateral. A second one would have to be planned at the prices
@@ -86,7 +86,7 @@ async fn simulate(view: View<'_>, troubled: &Troubled, max: Uint128) -> Result<O
         usdm,
     };
     match view.ask::<Simulation<LiquidateReceipt>>(CONTRACT, &query(max)).await?.result() {
-        // A part must not leave dust.
+        // A partial repayment must not leave dust.
         Err(refusal) if refusal.code == RefusalCode::TooSmall => {
             view.simulate(CONTRACT, &query(max.saturating_sub(troubled.min_part))).await
         }
@@ -94,8 +94,8 @@ async fn simulate(view: View<'_>, troubled: &Troubled, max: Uint128) -> Result<O
     }
 }
 
-/// The debt of a late loan grows every second, and a small rest cannot remain. So a whole debt is paid with 1 % more,
-/// which the contract returns.
+/// A late loan's debt grows every second, and dust cannot remain. A full repayment therefore sends 1% extra,
+/// and the contract refunds the excess.
 fn payment(receipt: &LiquidateReceipt, max: Uint128) -> Uint128 {
     if receipt.paid < receipt.most {
         return receipt.paid;
@@ -103,7 +103,7 @@ fn payment(receipt: &LiquidateReceipt, max: Uint128) -> Uint128 {
     receipt.paid.saturating_add(receipt.paid / Uint128::new(100)).min(max)
 }
 
-/// Half a percent less.
+/// Deducts 0.5% for slippage.
 fn less_slippage(amount: Uint128) -> Uint128 {
     amount.multiply_ratio(995u128, 1_000u128)
 }

@@ -1,4 +1,5 @@
-//! Calls that bring overdue loans to an end and need no USDM: auctions, foreclosures, and payments of the reserve.
+//! Calls that resolve overdue loans without needing USDM: auctions, foreclosures and covering losses from the
+//! reserve.
 
 use cosmwasm_std::Uint128;
 use mars_client::{Result, list};
@@ -10,7 +11,7 @@ use mars_types::fixed_income::{
 use super::{Call, View};
 use crate::loans::CONTRACT;
 
-/// Minimum payment of the reserve that does not cover a whole loss, uusdm.
+/// Minimum amount for a partial cover from the reserve, in uusdm.
 const MIN_COVER: Uint128 = Uint128::new(50_000_000);
 
 pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
@@ -22,7 +23,7 @@ pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
     if let Some(short) = dates.iter().find(|date| !date.lost.is_zero()) {
         let config: ConfigResponse = view.ask(CONTRACT, &QueryMsg::Config {}).await?;
         if config.reserve >= short.lost.min(MIN_COVER) {
-            let why = format!("the reserve can pay for the loss of date {}", short.date);
+            let why = format!("the reserve can cover the loss of maturity {}", short.date);
             calls.push(Call::new(CONTRACT, &ExecuteMsg::Cover { date: short.date }, why)?);
         }
     }
@@ -59,7 +60,7 @@ async fn end(view: View<'_>, date: u64, loan: &LoanResponse) -> Result<Option<Ca
     Call::new(CONTRACT, &ExecuteMsg::Auction { date, asset: asset(), borrower: borrower() }, why).map(Some)
 }
 
-/// Early enough for the clock to lose no time.
+/// Calls early enough to keep the auction clock running.
 fn needs_a_call(auction: &AuctionReceipt, now: u64) -> bool {
     auction.elapsed < SALE_TIME
         && auction.last_call.is_none_or(|last| now.saturating_sub(last) >= AUCTION_STEP * 3 / 4)

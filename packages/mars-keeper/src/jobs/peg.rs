@@ -45,7 +45,7 @@ struct Market<'a> {
     pool: u32,
     /// The keeper's balance of its stablecoin.
     balance: u128,
-    /// What counts of an exit's payment.
+    /// The assets in an exit's payout that count toward profit.
     holdings: Vec<Holding>,
 }
 

@@ -5,10 +5,10 @@ use serde::Deserialize;
 
 use super::{Call, View};
 
-/// Maximum time between closings, seconds. The ceiling counts 12 epochs at most.
+/// Maximum time between epoch closes, seconds. The ceiling counts 12 epochs at most.
 const MAX_GAP: u64 = 720;
 
-/// The last closing, from the treasury's storage. Its queries respond as if a closing that is due had already happened.
+/// The last epoch close, read from storage because the treasury's queries treat a due close as already done.
 #[derive(Clone, Copy, Debug, Deserialize)]
 struct Closing {
     epoch: Epoch,

@@ -1,4 +1,4 @@
-//! Collects what delegators have earned or unbonded, and sends it home.
+//! Claims delegators' rewards and unbonded funds, and returns them to each delegator's `home` account.
 
 use cosmwasm_std::Uint128;
 use mars_client::Result;

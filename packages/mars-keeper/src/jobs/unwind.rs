@@ -24,7 +24,7 @@ pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
     .collect()
 }
 
-/// An open position beside XMS holds only surplus, and stays so that XMS keeps its market.
+/// An open position paired with XMS holds only surplus, and stays so that XMS keeps its market.
 fn is_due(position: &Position) -> bool {
     !position.lp.is_zero() && (position.kind != PositionKind::Xms || position.exit_only)
 }

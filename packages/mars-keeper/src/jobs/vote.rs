@@ -17,7 +17,7 @@ async fn missing(view: View<'_>, Delegator { name, address, .. }: &Delegator) ->
         Call::at(
             address,
             &ExecuteMsg::Vote { proposal },
-            format!("proposal {proposal} lacks the vote of {name}"),
+            format!("{name} has not voted on proposal {proposal}"),
         )
     };
     ballots.into_iter().filter(|ballot| ballot.option.is_some() && !ballot.counted).map(vote).collect()

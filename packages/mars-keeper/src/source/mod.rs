@@ -18,7 +18,7 @@ use self::origin::Origin;
 pub use self::preset::Endpoints;
 pub use self::settings::Source;
 
-/// A [`Source`] in use. It is asked at most once per interval.
+/// A [`Source`] in use. It is queried at most once per interval.
 #[derive(Debug)]
 pub struct Reader {
     /// For logs, metrics and alerts, so it has no part of the settings that could be a secret.

@@ -19,7 +19,7 @@ use crate::{environment, price_list};
 
 const TIMEOUT: Duration = Duration::from_secs(5);
 const MAX_BYTES: usize = 65_536;
-/// How long a service is left alone after a 429 without `Retry-After`, and at most with one.
+/// The backoff after a 429 without `Retry-After`, and the maximum backoff with one.
 const DEFAULT_REST: Duration = Duration::from_secs(30);
 const MAX_REST: Duration = Duration::from_secs(3_600);
 
@@ -44,7 +44,7 @@ pub struct Request {
 }
 
 impl Origin {
-    /// What decides the price, however the settings spell it.
+    /// Identifies the underlying source, however the settings spell it.
     pub fn identity(&self) -> (String, Vec<String>) {
         let real = |file: &Path| file.canonicalize().unwrap_or_else(|_| file.into()).display().to_string();
         match self {
@@ -80,7 +80,7 @@ pub struct Http {
     remote: Client,
     /// Without the system's proxy, which cannot reach servers on this machine.
     local: Client,
-    /// Until when each service has asked to be left alone, and with which status.
+    /// The end of each service's backoff, and the HTTP status that caused it.
     resting: RefCell<BTreeMap<String, (Instant, StatusCode)>>,
 }
 
@@ -121,14 +121,14 @@ impl Http {
         let now = Instant::now();
         match self.resting.borrow().get(service) {
             Some((until, status)) if *until > now => {
-                Err(format!("HTTP status {status}; it is asked again in {} s", (*until - now).as_secs()))
+                Err(format!("HTTP status {status}; retrying in {} s", (*until - now).as_secs()))
             }
             _ => Ok(()),
         }
     }
 }
 
-/// Parses an address at which nobody on the way can change a price.
+/// Parses a URL, and rejects it if responses could be altered in transit.
 pub fn secure_url(url: &str) -> Result<Url, String> {
     let url = Url::parse(url).map_err(|error| format!("the address is not valid: {error}"))?;
     match url.scheme() {

@@ -62,12 +62,12 @@ impl Preset {
         known.ok_or_else(|| format!("set quote to the currency of the market {market}"))
     }
 
-    /// For how long the service repeats a price.
+    /// How long the service caches a price.
     pub fn cache(self) -> Duration {
         if self == Self::CoinGecko { Duration::from_secs(60) } else { Duration::ZERO }
     }
 
-    /// `key_env` is the variable of the environment that has the API key.
+    /// `key_env` is the environment variable that holds the API key.
     pub fn request(
         self,
         market: &str,

@@ -1,4 +1,4 @@
-//! A source as the keeper file has it.
+//! A source's settings in the keeper file.
 
 use std::collections::BTreeMap;
 use std::fmt;

@@ -82,8 +82,8 @@ impl Dev {
                     Time::Offset { milliseconds } => ("dev_setTimeOffset", json!([milliseconds])),
                 };
                 node.call(method, params).await?;
-                let (info, answer) = node.info().await?;
-                Ok(Output::new(answer, format!("the next block's time is {}", info.next_time)))
+                let (info, response) = node.info().await?;
+                Ok(Output::new(response, format!("the next block's time is {}", info.next_time)))
             }
             Self::Snapshot => {
                 let id = node.call("dev_snapshot", json!({})).await?;
@@ -146,13 +146,13 @@ impl Dev {
                 sudo_result(node.call("dev_sudo", params).await?)
             }
             Self::Mempool => {
-                let answer = node.call("dev_mempool", json!({})).await?;
-                let waiting: Vec<Waiting> = serde_json::from_value(part(&answer, "/txs"))
+                let response = node.call("dev_mempool", json!({})).await?;
+                let waiting: Vec<Waiting> = serde_json::from_value(part(&response, "/txs"))
                     .map_err(|error| Error::Internal(error.to_string()))?;
                 let rows = waiting
                     .into_iter()
                     .map(|tx| [tx.hash, tx.sender, tx.messages.join(" "), tx.gas_limit.to_string(), tx.fee]);
-                Ok(Output::new(answer, list(&["hash", "sender", "messages", ">gas", "fee"], rows)))
+                Ok(Output::new(response, list(&["hash", "sender", "messages", ">gas", "fee"], rows)))
             }
             Self::Drop { hash } => {
                 node.call("dev_dropTx", json!([hash])).await?;
@@ -160,20 +160,20 @@ impl Dev {
             }
             Self::Debug { follow: true, .. } => follow(&node, context).await,
             Self::Debug { hash, .. } => {
-                let answer = match hash {
+                let response = match hash {
                     Some(hash) => node.call("dev_debugOutput", json!([hash])).await?,
                     None => node.call("dev_followDebug", json!([0, 0])).await?,
                 };
-                let text: Vec<String> = lines(&answer)?.iter().map(debug_text).collect();
-                Ok(Output::new(answer, text.join("\n")))
+                let text: Vec<String> = lines(&response)?.iter().map(debug_text).collect();
+                Ok(Output::new(response, text.join("\n")))
             }
             Self::Trace { hash, tx } => {
                 let params = match tx {
                     Some(file) => json!({ "tx": base64_of(&read(&file)?) }),
                     None => json!({ "hash": hash }),
                 };
-                let (trace, answer) = node.ask::<Trace>("dev_trace", params).await?;
-                Ok(Output::new(answer, trace))
+                let (trace, response) = node.ask::<Trace>("dev_trace", params).await?;
+                Ok(Output::new(response, trace))
             }
             Self::Info => Ok(fields_of(node.call("dev_nodeInfo", json!({})).await?)),
             Self::Lock => {
@@ -201,15 +201,16 @@ fn sudo_result(sent: Value) -> Outcome {
     Ok(Output::new(sent, text).with_brief(txhash))
 }
 
-fn lines(answer: &Value) -> Result<Vec<DebugLine>, Failure> {
-    serde_json::from_value(part(answer, "/lines")).map_err(|error| Error::Internal(error.to_string()).into())
+fn lines(response: &Value) -> Result<Vec<DebugLine>, Failure> {
+    serde_json::from_value(part(response, "/lines"))
+        .map_err(|error| Error::Internal(error.to_string()).into())
 }
 
 async fn follow(node: &DevClient, context: &Context) -> Outcome {
     let mut last = 0;
     loop {
-        let answer = node.call("dev_followDebug", json!([last, FOLLOW_TIMEOUT_MS])).await?;
-        for line in lines(&answer)? {
+        let response = node.call("dev_followDebug", json!([last, FOLLOW_TIMEOUT_MS])).await?;
+        for line in lines(&response)? {
             last = line.number;
             let json = serde_json::to_value(&line).unwrap_or_default();
             let read = Output::new(json, debug_text(&line)).print_line(context.globals.style());

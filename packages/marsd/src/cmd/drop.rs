@@ -1,4 +1,4 @@
-//! Lists of drops, which are made without sending anything.
+//! Builds drop allowlists, without sending transactions.
 
 use std::path::PathBuf;
 

@@ -56,7 +56,7 @@ impl Invoice {
     }
 }
 
-/// Simulates a payment, so that the till learns of a refusal, not the customer.
+/// Simulates a payment, so that the merchant sees any rejection before the customer does.
 async fn assert_payable(context: &Context, signed: &SignedInvoice, till: &str) -> Result<(), Failure> {
     let query = QueryMsg::SimulatePay {
         invoice: signed.invoice.clone(),

@@ -1,4 +1,5 @@
-//! Looks up assets by their names, and formats amounts. The chain is asked only if the network file lacks one.
+//! Looks up assets by their names, and formats amounts. The chain is queried only if the network file lacks
+//! one.
 
 use std::fmt;
 use std::time::Duration;

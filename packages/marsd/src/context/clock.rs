@@ -21,7 +21,7 @@ impl Context {
                 Err(_) => {}
             }
         }
-        // Without the protocol there is no contract to ask.
+        // Without the protocol there is no contract to query.
         match DevClient::open(self)?.next_time().await {
             Ok(nanoseconds) => Ok(nanoseconds / 1_000_000_000),
             Err(_) => Ok(chain.status().await?.block_time),

@@ -1,4 +1,4 @@
-//! What commands have in common: home directory, network, node and keys.
+//! State shared by all commands: home directory, network, node and keys.
 
 pub mod assets;
 mod clock;
@@ -42,7 +42,8 @@ pub struct Context {
     home: PathBuf,
     network: Option<Network>,
     network_path: PathBuf,
-    /// The assets of the file and the chain, once the file has lacked one; or why the chain did not tell them.
+    /// The assets from both the file and the chain, or the query error. Loaded when the file first lacks an
+    /// asset.
     all_assets: OnceLock<Result<Vec<Asset>, String>>,
     chain: OnceLock<Chain>,
     pub globals: Globals,

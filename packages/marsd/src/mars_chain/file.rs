@@ -1,4 +1,4 @@
-//! The chain file: what the operators agree on before the launch.
+//! The chain file: the settings that the operators agree on before the launch.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -35,17 +35,17 @@ pub struct ChainFile {
     /// The folder of the contracts.
     pub artifacts: PathBuf,
     pub deployer: String,
-    /// Who may upload code, beside the deployer.
+    /// Who may upload code, besides the deployer.
     #[serde(default)]
     pub uploaders: Vec<String>,
     pub operators: Vec<String>,
     /// Relayers, feeders, keepers and guardians.
     #[serde(default)]
     pub accounts: Vec<String>,
-    /// What each operator stakes.
+    /// Each operator's initial stake.
     #[serde(deserialize_with = "xms")]
     pub stake: Uint128,
-    /// What each address gets for its fees.
+    /// Each address's starting balance for fees.
     #[serde(deserialize_with = "xms")]
     pub fee_money: Uint128,
     #[serde(default)]

@@ -87,7 +87,7 @@ fn parse(file: &ChainFile, text: &str) -> Result<Gentx, String> {
     })
 }
 
-/// Refuses a wrong signature. Returns whether it is of a kind that can be verified here.
+/// Rejects a wrong signature. Returns whether it is of a kind that can be verified here.
 fn verify(tx: &TxFile, chain_id: &str, account: &[u8]) -> Result<bool, String> {
     let ([signer], [signature]) = (tx.auth_info.signer_infos.as_slice(), tx.signatures.as_slice()) else {
         return Err("it must have exactly one signature".into());

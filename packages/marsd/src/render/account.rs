@@ -93,7 +93,7 @@ impl Account {
         for StakeResponse { pool, lp, owed } in &self.mining {
             row("staked liquidity", lp_text(*lp), format!("in pool {pool}"));
             row(
-                "mining rewards",
+                "liquidity rewards",
                 xms(*owed)?,
                 format!("harvest them with marsd tx incentives harvest {pool}"),
             );

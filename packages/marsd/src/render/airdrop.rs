@@ -22,13 +22,13 @@ pub fn campaigns(context: &Context, campaigns: &[CampaignResponse]) -> Result<Ta
             token(context, "xms", campaign.left)?,
             utc(campaign.start),
             utc(campaign.end),
-            campaign.schedule.as_ref().map_or("at once".into(), schedule),
+            campaign.schedule.as_ref().map_or("immediately".into(), schedule),
         ]);
     }
     Ok(list(&["campaign", ">accounts", ">left", "from", "until", "paid"], rows))
 }
 
-/// A published list, with further rows for people and further fields for programs.
+/// A published list, with extra table rows and JSON fields.
 pub fn summary(
     list: &Summary,
     more_rows: impl IntoIterator<Item = (&'static str, String)>,
@@ -65,7 +65,7 @@ pub fn airdropped(context: &Context, tx: &Included) -> Option<Output> {
     let receipt = event::first::<events::Airdropped>(tx)?;
     let rows = [
         (goes_to(receipt.text("vests") == "true"), receipt.token(context, "amount", "xms")),
-        ("of", receipt.text("campaign").to_string()),
+        ("campaign", receipt.text("campaign").to_string()),
         ("account", receipt.text("account").to_string()),
     ];
     Some(receipt.with(fields(rows)))

@@ -30,7 +30,7 @@ pub fn simulated_as<T>(
 ) -> Outcome {
     let text = match (&answer.receipt, &answer.refusal) {
         (Some(receipt), _) => table(receipt)?.to_string(),
-        (None, Some(refusal)) => format!("would be refused: {}", refusal_text(refusal)),
+        (None, Some(refusal)) => format!("would be rejected: {}", refusal_text(refusal)),
         (None, None) => "no answer".into(),
     };
     Ok(Output::new(json, text))

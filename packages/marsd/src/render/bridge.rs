@@ -14,31 +14,32 @@ pub fn lanes(context: &Context, lanes: &[LaneResponse]) -> Table {
         let amounts = amounts.map(|amount| context.show_amount(&token, amount));
         [lane.channel.clone()].into_iter().chain(amounts)
     });
-    let header = ["channel", ">out there", ">can leave now", ">per day", ">can return now", ">per day"];
+    let header =
+        ["channel", ">outstanding", ">outbound available", ">per day", ">inbound available", ">per day"];
     list(&header, rows)
 }
 
-pub fn owed(context: &Context, token: &str, answer: &OwedResponse) -> Table {
+pub fn owed(context: &Context, token: &str, response: &OwedResponse) -> Table {
     let token = AssetUnchecked::cw20(token);
-    let rows = answer
+    let rows = response
         .owed
         .iter()
         .map(|entry| [context.name(entry.owner.as_str()), context.show_amount(&token, entry.amount)]);
     list(&["owner", ">owed"], rows)
 }
 
-/// What a transfer of a token would do.
+/// The expected result of a token transfer.
 pub fn transfer(context: &Context, token: &str, client: &Client, receipt: &TransferReceipt) -> Table {
     let token = AssetUnchecked::cw20(token);
     fields([
         ("sends", context.show_amount(&token, receipt.amount)),
-        ("to the chain", client.chain_id.clone()),
+        ("destination chain", client.chain_id.clone()),
         ("refunded unless it arrives by", utc(receipt.timeout)),
-        ("can leave after it", context.show_amount(&token, receipt.left)),
+        ("outbound limit left", context.show_amount(&token, receipt.left)),
     ])
 }
 
-/// A client in words: `07-tendermint-5 of noble-1, active, expires in 13 days`.
+/// Formats an IBC client: `07-tendermint-5 of noble-1, active, expires in 13 days`.
 pub fn client(client: &Client, now: u64) -> String {
     let Client { id, chain_id, status, expires } = client;
     let status = status.to_lowercase();
@@ -54,16 +55,16 @@ pub fn channels(channels: &[(Channel, Option<Client>)], now: u64) -> Table {
         let known = known.as_ref().map_or("-".into(), |known| client(known, now));
         [channel.channel_id.clone(), channel.port_id.clone(), channel.state().into(), there, known]
     });
-    list(&["channel", "port", "state", "channel there", "client"], rows)
+    list(&["channel", "port", "state", "counterparty channel", "client"], rows)
 }
 
-/// The way of a coin in words.
+/// Formats a coin's IBC path.
 pub fn denom(denom: &Denom, known: Option<&Client>, now: u64) -> Table {
-    let way: Vec<String> =
+    let path: Vec<String> =
         denom.trace.iter().map(|hop| format!("{}/{}", hop.port_id, hop.channel_id)).collect();
     let mut rows = vec![
         ("coin", denom.base.clone()),
-        ("way", format!("{}: {}", count(length(denom.trace.len()), "hop"), way.join(", "))),
+        ("path", format!("{}: {}", count(length(denom.trace.len()), "hop"), path.join(", "))),
     ];
     if let Some(known) = known {
         rows.push(("issued on", known.chain_id.clone()));

@@ -10,7 +10,7 @@ pub fn converted(context: &Context, tx: &Included) -> Option<Output> {
     let receipt = event::first::<events::FeesConverted>(tx)?;
     let rows = [
         ("sold", receipt.amount(context, "amount", "asset")),
-        ("worth by the averages", receipt.token(context, "fair", "xms")),
+        ("value at average prices", receipt.token(context, "fair", "xms")),
         ("bought", receipt.token(context, "xms", "xms")),
     ];
     Some(receipt.with(fields(rows)))

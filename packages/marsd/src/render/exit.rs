@@ -37,12 +37,12 @@ pub fn expected_exit(context: &Context, exit: &ExpectedExit) -> Result<Table, Fa
     Ok(fields(rows))
 }
 
-pub fn exit_window(context: &Context, answer: &ExitWindowResponse) -> Result<Table, Failure> {
+pub fn exit_window(context: &Context, response: &ExitWindowResponse) -> Result<Table, Failure> {
     let usdm = |value| token(context, "usdm", value);
     Ok(fields([
-        ("can exit now", usdm(answer.left)?),
-        ("fee", percent(Some(answer.fee.u128().into()))),
-        ("budget of a day", format!("{} of {}", usdm(answer.budget.level)?, usdm(answer.budget.capacity)?)),
+        ("can exit now", usdm(response.left)?),
+        ("fee", percent(Some(response.fee.u128().into()))),
+        ("daily budget", format!("{} of {}", usdm(response.budget.level)?, usdm(response.budget.capacity)?)),
     ]))
 }
 

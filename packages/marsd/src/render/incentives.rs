@@ -10,45 +10,45 @@ use crate::render::event;
 use crate::render::table::{Table, fields, list};
 use crate::render::units::token;
 
-pub fn pools(context: &Context, answer: &PoolsResponse) -> Result<String, Failure> {
+pub fn pools(context: &Context, response: &PoolsResponse) -> Result<String, Failure> {
     let mut rows = Vec::new();
-    for pool in &answer.pools {
+    for pool in &response.pools {
         let left = pool.stream.duration.saturating_sub(pool.stream.elapsed);
         let state = match (pool.stream.left.is_zero(), pool.staked < pool.min_staked) {
-            (true, _) => "nothing to give".into(),
-            (false, true) => format!("waits for {}", lp_text(pool.min_staked)),
+            (true, _) => "no rewards left".into(),
+            (false, true) => format!("needs {} staked", lp_text(pool.min_staked)),
             (false, false) => format!("{} over {}", token(context, "xms", pool.stream.left)?, span(left)),
         };
         rows.push([pool.pool.to_string(), pool.weight.to_string(), lp_text(pool.staked), state]);
     }
     let budgets = fields([
-        ("not assigned to a pool", token(context, "xms", answer.spare)?),
-        ("for trades", token(context, "xms", answer.trades)?),
-        ("earned by trades, not claimed", token(context, "xms", answer.granted)?),
+        ("not assigned to a pool", token(context, "xms", response.spare)?),
+        ("trading budget", token(context, "xms", response.trades)?),
+        ("unclaimed trading rewards", token(context, "xms", response.granted)?),
     ]);
-    Ok(format!("{}\n{budgets}", list(&["pool", ">weight", ">staked", "gives"], rows)))
+    Ok(format!("{}\n{budgets}", list(&["pool", ">weight", ">staked", "rewards"], rows)))
 }
 
-pub fn staker(context: &Context, answer: &StakerResponse) -> Result<Table, Failure> {
+pub fn staker(context: &Context, response: &StakerResponse) -> Result<Table, Failure> {
     let mut rows = Vec::new();
-    for stake in &answer.stakes {
+    for stake in &response.stakes {
         rows.push([stake.pool.to_string(), lp_text(stake.lp), token(context, "xms", stake.owed)?]);
     }
     Ok(list(&["pool", ">staked", ">rewards"], rows))
 }
 
-pub fn stakers(context: &Context, answer: &StakersResponse) -> Result<Table, Failure> {
+pub fn stakers(context: &Context, response: &StakersResponse) -> Result<Table, Failure> {
     let mut rows = Vec::new();
-    for staker in &answer.stakers {
+    for staker in &response.stakers {
         rows.push([staker.address.to_string(), lp_text(staker.lp), token(context, "xms", staker.owed)?]);
     }
     Ok(list(&["account", ">staked", ">rewards"], rows))
 }
 
-pub fn days(context: &Context, answer: &DaysResponse) -> Result<Table, Failure> {
+pub fn days(context: &Context, response: &DaysResponse) -> Result<Table, Failure> {
     let mut rows = Vec::new();
-    for day in &answer.days {
-        let grant = day.grant.map_or(Ok("not fixed".into()), |grant| token(context, "xms", grant))?;
+    for day in &response.days {
+        let grant = day.grant.map_or(Ok("not finalized".into()), |grant| token(context, "xms", grant))?;
         let date = utc(u64::from(day.day).saturating_mul(86_400));
         rows.push([
             day.day.to_string(),
@@ -71,8 +71,8 @@ pub fn harvested(context: &Context, tx: &Included) -> Option<Output> {
     let receipt = event::first::<events::Harvested>(tx)?;
     let mut rows = vec![("rewards", receipt.token(context, "amount", "xms"))];
     if let Some(vested) = event::first::<events::Vested>(tx) {
-        rows.push(("paid now, of all your vesting", vested.token(context, "amount", "xms")));
-        rows.push(("left in all your vesting", vested.token(context, "locked", "xms")));
+        rows.push(("paid now (all vesting)", vested.token(context, "amount", "xms")));
+        rows.push(("total still vesting", vested.token(context, "locked", "xms")));
     }
     Some(receipt.with(fields(rows)))
 }
@@ -82,7 +82,7 @@ pub fn staked(_: &Context, tx: &Included) -> Option<Output> {
     let rows = [
         ("staked", receipt.lp("lp")),
         ("your stake", receipt.lp("stake")),
-        ("staked by all", receipt.lp("staked")),
+        ("total staked", receipt.lp("staked")),
         ("pool", receipt.text("pool").to_string()),
     ];
     Some(receipt.with(fields(rows)))

@@ -1,4 +1,4 @@
-//! Loans and notes in words, by date.
+//! Formats loans and notes by maturity.
 
 use cosmwasm_std::Uint128;
 use mars_types::Asset;
@@ -19,14 +19,14 @@ pub fn day(date: u64) -> String {
     utc(date).split(' ').next().unwrap_or_default().into()
 }
 
-/// Basis points a year as percent.
+/// Formats an annual rate in basis points as a percentage.
 fn yearly(bps: Uint128) -> String {
     format!("{} % a year", decimal(bps, 2))
 }
 
-pub fn dates(context: &Context, answer: &DatesResponse) -> Result<String, Failure> {
+pub fn dates(context: &Context, response: &DatesResponse) -> Result<String, Failure> {
     let mut rows = Vec::new();
-    for date in &answer.dates {
+    for date in &response.dates {
         let state = date.closed.as_ref().map_or("open".into(), |refusal| refusal.message.clone());
         rows.push([
             day(date.date),
@@ -37,33 +37,33 @@ pub fn dates(context: &Context, answer: &DatesResponse) -> Result<String, Failur
             state,
         ]);
     }
-    let table = list(&["date", ">lenders get", ">borrowers pay", ">to lend", ">to borrow", "state"], rows);
-    if answer.can_open.is_empty() {
+    let table = list(&["maturity", ">lend rate", ">borrow rate", ">to lend", ">to borrow", "state"], rows);
+    if response.can_open.is_empty() {
         return Ok(table.to_string());
     }
-    let waiting: Vec<String> = answer.can_open.iter().map(|date| day(*date)).collect();
-    Ok(format!("{table}\nnobody has provided yet to {}", waiting.join(", ")))
+    let waiting: Vec<String> = response.can_open.iter().map(|date| day(*date)).collect();
+    Ok(format!("{table}\nmaturities without a pool yet: {}", waiting.join(", ")))
 }
 
-pub fn date(context: &Context, answer: &DateResponse) -> Result<Table, Failure> {
+pub fn date(context: &Context, response: &DateResponse) -> Result<Table, Failure> {
     let usdm = |value| token(context, "usdm", value);
     Ok(fields([
-        ("date", utc(answer.date)),
-        ("lenders get", yearly(answer.lend_rate)),
-        ("borrowers pay", yearly(answer.borrow_rate)),
-        ("USDM in the pool", usdm(answer.cash)?),
-        ("notes in the pool", usdm(answer.notes)?),
-        ("owed by borrowers", usdm(answer.debt)?),
-        ("paid in", usdm(answer.paid)?),
-        ("lost", usdm(answer.lost)?),
-        ("notes will get", format!("{} %", decimal(answer.payout, 2))),
-        ("trades", answer.closed.as_ref().map_or("open".into(), |refusal| refusal.message.clone())),
+        ("maturity", utc(response.date)),
+        ("lend rate", yearly(response.lend_rate)),
+        ("borrow rate", yearly(response.borrow_rate)),
+        ("USDM in the pool", usdm(response.cash)?),
+        ("notes in the pool", usdm(response.notes)?),
+        ("owed by borrowers", usdm(response.debt)?),
+        ("paid in", usdm(response.paid)?),
+        ("lost", usdm(response.lost)?),
+        ("expected payout", format!("{} %", decimal(response.payout, 2))),
+        ("trades", response.closed.as_ref().map_or("open".into(), |refusal| refusal.message.clone())),
     ]))
 }
 
-pub fn loans(context: &Context, answer: &LoansResponse) -> Result<Table, Failure> {
+pub fn loans(context: &Context, response: &LoansResponse) -> Result<Table, Failure> {
     let mut rows = Vec::new();
-    for loan in &answer.loans {
+    for loan in &response.loans {
         rows.push([
             loan.borrower.to_string(),
             context.show_amount(&loan.asset, loan.loan.collateral),
@@ -74,17 +74,17 @@ pub fn loans(context: &Context, answer: &LoansResponse) -> Result<Table, Failure
     Ok(list(&["borrower", ">collateral", ">debt", "late after"], rows))
 }
 
-pub fn account(context: &Context, answer: &AccountResponse) -> Result<Table, Failure> {
+pub fn account(context: &Context, response: &AccountResponse) -> Result<Table, Failure> {
     Ok(fields([
-        ("notes", token(context, "usdm", answer.notes)?),
-        ("units of the pool", decimal(answer.units, 6)),
-        ("received for notes", token(context, "usdm", answer.received)?),
+        ("notes", token(context, "usdm", response.notes)?),
+        ("pool shares", decimal(response.units, 6)),
+        ("received for notes", token(context, "usdm", response.received)?),
     ]))
 }
 
-pub fn collateral(context: &Context, answer: &CollateralResponse) -> Result<Table, Failure> {
+pub fn collateral(context: &Context, response: &CollateralResponse) -> Result<Table, Failure> {
     let mut rows = Vec::new();
-    for entry in &answer.collateral {
+    for entry in &response.collateral {
         rows.push([
             context.symbol(&entry.asset),
             entry.level.number().to_string(),
@@ -93,7 +93,7 @@ pub fn collateral(context: &Context, answer: &CollateralResponse) -> Result<Tabl
             if entry.open { "open" } else { "closed" }.into(),
         ]);
     }
-    Ok(list(&["asset", ">level", ">debt", ">cap", "new debt"], rows))
+    Ok(list(&["asset", ">class", ">debt", ">cap", "new debt"], rows))
 }
 
 pub fn lend_receipt(context: &Context, date: u64, receipt: &LendReceipt) -> Result<Table, Failure> {
@@ -106,7 +106,7 @@ pub fn lend_receipt(context: &Context, date: u64, receipt: &LendReceipt) -> Resu
 
 pub fn sell_receipt(context: &Context, receipt: &SellReceipt, min: Uint128) -> Result<Table, Failure> {
     Ok(fields([
-        ("you sell notes of", token(context, "usdm", receipt.notes)?),
+        ("notes sold", token(context, "usdm", receipt.notes)?),
         ("you get now", token(context, "usdm", receipt.usdm)?),
         ("at least", token(context, "usdm", min)?),
         ("cost", yearly(receipt.yearly)),
@@ -121,7 +121,7 @@ pub fn roll_receipt(
     notes: Uint128,
 ) -> Result<Table, Failure> {
     Ok(fields([
-        ("the old debt costs", token(context, "usdm", receipt.cost)?),
+        ("cost to repay old debt", token(context, "usdm", receipt.cost)?),
         ("new debt", format!("{} on {}", token(context, "usdm", notes)?, day(date))),
     ]))
 }
@@ -129,9 +129,9 @@ pub fn roll_receipt(
 pub fn provide_receipt(context: &Context, receipt: &ProvideReceipt) -> Result<Table, Failure> {
     let usdm = |value| token(context, "usdm", value);
     Ok(fields([
-        ("you buy notes of", format!("{} for {}", usdm(receipt.bought)?, usdm(receipt.cost)?)),
-        ("you supply", format!("{} and notes of {}", usdm(receipt.usdm)?, usdm(receipt.notes)?)),
-        ("units of the pool", decimal(receipt.units, 6)),
+        ("notes bought", format!("{} for {}", usdm(receipt.bought)?, usdm(receipt.cost)?)),
+        ("you supply", format!("{} and {} in notes", usdm(receipt.usdm)?, usdm(receipt.notes)?)),
+        ("pool shares", decimal(receipt.units, 6)),
     ]))
 }
 
@@ -139,7 +139,7 @@ pub fn borrow_receipt(context: &Context, receipt: &BorrowReceipt) -> Result<Tabl
     Ok(fields([
         ("you get now", token(context, "usdm", receipt.usdm)?),
         ("cost", yearly(receipt.yearly)),
-        ("your debt at the date", token(context, "usdm", receipt.loan.debt)?),
+        ("your debt at maturity", token(context, "usdm", receipt.loan.debt)?),
     ]))
 }
 
@@ -151,22 +151,22 @@ pub fn repay_receipt(context: &Context, receipt: &RepayReceipt, max: Uint128) ->
     ]))
 }
 
-pub fn reserve(context: &Context, answer: &ReserveResponse) -> Result<Table, Failure> {
+pub fn reserve(context: &Context, response: &ReserveResponse) -> Result<Table, Failure> {
     let usdm = |value| token(context, "usdm", value);
     Ok(fields([
-        ("reserve", usdm(answer.reserve)?),
-        ("funded", usdm(answer.funded)?),
-        ("floor", usdm(answer.floor)?),
-        ("target", usdm(answer.target)?),
-        ("uncovered losses", usdm(answer.lost)?),
-        ("surplus", usdm(answer.surplus)?),
+        ("reserve", usdm(response.reserve)?),
+        ("funded", usdm(response.funded)?),
+        ("floor", usdm(response.floor)?),
+        ("target", usdm(response.target)?),
+        ("uncovered losses", usdm(response.lost)?),
+        ("surplus", usdm(response.surplus)?),
     ]))
 }
 
 pub fn auction(context: &Context, collateral: &Asset, receipt: &AuctionReceipt) -> Result<Table, Failure> {
     Ok(fields([
         ("last call", receipt.last_call.map_or("none, so it has not started".into(), utc)),
-        ("hours counted", format!("{} of {}", receipt.elapsed / 3_600, SALE_TIME / 3_600)),
+        ("hours elapsed", format!("{} of {}", receipt.elapsed / 3_600, SALE_TIME / 3_600)),
         ("max bid", token(context, "usdm", receipt.max_bid)?),
         ("buys", context.show_amount(collateral, receipt.lot)),
     ]))

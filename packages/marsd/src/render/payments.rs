@@ -48,7 +48,7 @@ pub fn payments(context: &Context, payments: &[PaymentResponse]) -> Result<Table
     Ok(list(&[">payment", "invoice", ">paid", ">refunded", "time"], rows))
 }
 
-/// What a buyer sees before signing. `cost` is simulated, and `max` is sent, of which the rest comes back.
+/// The payment preview. `cost` is the simulated cost; `max` is sent, and the remainder is refunded.
 pub fn payment_expected(
     context: &Context,
     shop: &MerchantResponse,

@@ -26,8 +26,8 @@ pub fn allocate_receipt(
     ]))
 }
 
-pub fn positions(context: &Context, answer: &PositionsResponse) -> Result<Table, Failure> {
-    let rows = answer.positions.iter().map(|entry| {
+pub fn positions(context: &Context, response: &PositionsResponse) -> Result<Table, Failure> {
+    let rows = response.positions.iter().map(|entry| {
         let fair = entry.position.assets.iter().zip(&entry.fair);
         let fair: Vec<String> = fair.map(|(asset, amount)| context.show_amount(asset, *amount)).collect();
         Ok([

@@ -35,21 +35,21 @@ pub fn cancel_receipt(context: &Context, receipt: &CancelReceipt) -> Result<Tabl
     ]))
 }
 
-pub fn queue(context: &Context, answer: &Queue) -> Result<Table, Failure> {
+pub fn queue(context: &Context, response: &Queue) -> Result<Table, Failure> {
     Ok(fields([
-        ("waiting", token(context, "usdm", answer.waiting)?),
-        ("first in line", answer.head.to_string()),
-        ("next claim", answer.next.to_string()),
-        ("queued in total", token(context, "usdm", answer.submitted)?),
-        ("paid in XMS", token(context, "usdm", answer.paid)?),
-        ("cancelled", token(context, "usdm", answer.cancelled)?),
-        ("returned", token(context, "usdm", answer.returned)?),
-        ("burned for assets", token(context, "usdm", answer.claimed)?),
+        ("waiting", token(context, "usdm", response.waiting)?),
+        ("first in line", response.head.to_string()),
+        ("next claim", response.next.to_string()),
+        ("queued in total", token(context, "usdm", response.submitted)?),
+        ("paid in XMS", token(context, "usdm", response.paid)?),
+        ("cancelled", token(context, "usdm", response.cancelled)?),
+        ("returned", token(context, "usdm", response.returned)?),
+        ("burned for assets", token(context, "usdm", response.claimed)?),
     ]))
 }
 
-pub fn claims(context: &Context, answer: &ClaimsResponse) -> Result<Table, Failure> {
-    let rows = answer.claims.iter().map(|claim| {
+pub fn claims(context: &Context, response: &ClaimsResponse) -> Result<Table, Failure> {
+    let rows = response.claims.iter().map(|claim| {
         Ok([
             claim.id.to_string(),
             claim.owner.to_string(),
@@ -62,23 +62,23 @@ pub fn claims(context: &Context, answer: &ClaimsResponse) -> Result<Table, Failu
     Ok(list(&[">claim", "owner", ">waiting", "since", "free cancellation from"], rows))
 }
 
-pub fn recovery(answer: &RecoveryResponse) -> Table {
+pub fn recovery(response: &RecoveryResponse) -> Table {
     let clock = |clock: Option<Clock>| match clock {
         Some(Clock { since, closings }) => {
             format!("since {}, at {}", utc(since), count(closings.into(), "closing"))
         }
         None => "no".into(),
     };
-    let running = answer
+    let running = response
         .running
         .map_or("no".into(), |recovery| format!("since {} ({})", utc(recovery.since), recovery.cause));
     fields([
         ("recovery", running),
-        ("assets can be claimed", if answer.claims_open { "yes" } else { "no" }.into()),
-        ("queue larger than the reserve", clock(answer.clocks.shortage)),
-        ("USDM off its peg", clock(answer.clocks.depeg)),
-        ("XMS without a price, and a queue", clock(answer.clocks.no_price)),
-        ("conditions to end it", clock(answer.clocks.healed)),
+        ("assets can be claimed", if response.claims_open { "yes" } else { "no" }.into()),
+        ("queue larger than the reserve", clock(response.clocks.shortage)),
+        ("USDM off its peg", clock(response.clocks.depeg)),
+        ("queue with no XMS price", clock(response.clocks.no_price)),
+        ("conditions to end it", clock(response.clocks.healed)),
     ])
 }
 

@@ -11,7 +11,7 @@ use crate::render::event;
 use crate::render::table::{Table, fields, list};
 use crate::render::units::token;
 
-/// How far genesis is.
+/// The status of the genesis event.
 pub fn genesis_event(
     context: &Context,
     terms: &genesis::Terms,
@@ -22,23 +22,23 @@ pub fn genesis_event(
         ("deposits", context.show_amount(&terms.asset, event.deposits)),
         ("from", utc(terms.start)),
         ("until", utc(event.end)),
-        ("at most", token(context, "usdm", terms.cap)?),
-        ("at least", token(context, "usdm", terms.minimum)?),
+        ("cap", token(context, "usdm", terms.cap)?),
+        ("minimum", token(context, "usdm", terms.minimum)?),
         ("bonus", token(context, "xms", terms.bonus)?),
     ];
     match &event.launched {
-        None => rows.push(("can be launched until", utc(event.launch_until))),
+        None => rows.push(("launch deadline", utc(event.launch_until))),
         Some(launched) => rows.extend([
             ("launched", utc(launched.at)),
             ("accepted", context.show_amount(&terms.asset, launched.accepted)),
             ("minted", token(context, "usdm", launched.usdm)?),
-            ("bonus given", token(context, "xms", launched.bonus)?),
+            ("bonus allocated", token(context, "xms", launched.bonus)?),
         ]),
     }
     Ok(fields(rows))
 }
 
-/// How far the sale is.
+/// The status of the sale.
 pub fn sale_event(
     context: &Context,
     terms: &sale::Terms,
@@ -53,7 +53,7 @@ pub fn sale_event(
         ("price", format!("{} {}", terms.price, context.symbol(&terms.asset))),
     ];
     if !terms.account_cap.is_zero() {
-        rows.push(("at most for an address", context.show_amount(&terms.asset, terms.account_cap)));
+        rows.push(("cap per address", context.show_amount(&terms.asset, terms.account_cap)));
     }
     if let Some(outcome) = &event.outcome {
         rows.extend(outcome_rows(context, terms, outcome)?);
@@ -63,7 +63,7 @@ pub fn sale_event(
 
 fn state(status: Status, funded: bool) -> String {
     match (status, funded) {
-        (Status::Open, false) => "waits for its XMS".into(),
+        (Status::Open, false) => "awaiting XMS funding".into(),
         (status, _) => status.to_string(),
     }
 }
@@ -95,7 +95,7 @@ pub fn part_of_genesis(
 ) -> Result<Table, Failure> {
     let mut rows = vec![
         ("minted for you", token(context, "usdm", receipt.usdm)?),
-        ("not taken", context.show_amount(&terms.asset, receipt.refund)),
+        ("refund", context.show_amount(&terms.asset, receipt.refund)),
         ("bonus to vesting", token(context, "xms", receipt.vesting)?),
     ];
     if !receipt.bonus.is_zero() {
@@ -116,9 +116,9 @@ fn outcome_rows(
     Ok([
         ("accepted", context.show_amount(&terms.asset, outcome.accepted)),
         ("sold", token(context, "xms", outcome.sold)?),
-        ("on top for buyers", token(context, "xms", outcome.bonus)?),
-        ("on top for stakers", token(context, "xms", outcome.bonus)?),
-        ("not sold", token(context, "xms", outcome.returned)?),
+        ("bonus for buyers", token(context, "xms", outcome.bonus)?),
+        ("bonus for stakers", token(context, "xms", outcome.bonus)?),
+        ("unsold", token(context, "xms", outcome.returned)?),
     ])
 }
 
@@ -129,11 +129,11 @@ pub fn bought(
 ) -> Result<Table, Failure> {
     Ok(fields([
         ("to vesting", token(context, "xms", receipt.vesting)?),
-        ("not taken", context.show_amount(&terms.asset, receipt.refund)),
+        ("refund", context.show_amount(&terms.asset, receipt.refund)),
     ]))
 }
 
-/// What an account deposited.
+/// The receipt for a deposit.
 pub fn deposited(context: &Context, asset: &Asset, tx: &Included) -> Option<Output> {
     let receipt = event::first::<events::RaiseDeposited>(tx)?;
     let asset = asset.to_string();
@@ -141,18 +141,18 @@ pub fn deposited(context: &Context, asset: &Asset, tx: &Included) -> Option<Outp
     let rows = [
         ("paid", amount("amount")),
         ("your deposit", amount("deposit")),
-        ("all deposits", amount("deposits")),
+        ("total deposits", amount("deposits")),
         ("account", receipt.text("account").to_string()),
     ];
     Some(receipt.with(fields(rows)))
 }
 
-/// What became of all deposits.
+/// The outcome of the event, across all deposits.
 pub fn closed(context: &Context, asset: &Asset, tx: &Included) -> Option<Output> {
     let receipt = event::first::<events::RaiseClosed>(tx)?;
     let asset = asset.to_string();
     let amount = |name| event::amount(context, receipt.text(name), &asset);
-    let mut rows = vec![("all deposits", amount("deposits")), ("accepted", amount("accepted"))];
+    let mut rows = vec![("total deposits", amount("deposits")), ("accepted", amount("accepted"))];
     if receipt.text("usdm") != "0" {
         rows.push(("minted", receipt.token(context, "usdm", "usdm")));
     }
@@ -160,7 +160,7 @@ pub fn closed(context: &Context, asset: &Asset, tx: &Included) -> Option<Output>
     Some(receipt.with(fields(rows)))
 }
 
-/// The parts that a claim paid, each in what it is.
+/// The parts paid by a claim, each in its own asset.
 pub fn claimed(context: &Context, asset: &Asset, tx: &Included) -> Option<Output> {
     let asset = asset.to_string();
     event::listed(event::all::<events::RaiseClaimed>(tx), ["part", ">amount"], |receipt| {

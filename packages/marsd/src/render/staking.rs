@@ -11,7 +11,7 @@ use crate::render::event;
 use crate::render::table::fields;
 use crate::render::units::token;
 
-pub fn pool(context: &Context, answer: &PoolResponse) -> Result<Table, Failure> {
+pub fn pool(context: &Context, response: &PoolResponse) -> Result<Table, Failure> {
     let stream = |stream: &StreamResponse| -> Result<String, Failure> {
         if stream.total.is_zero() {
             return Ok("none".into());
@@ -25,23 +25,26 @@ pub fn pool(context: &Context, answer: &PoolResponse) -> Result<Table, Failure> 
         ))
     };
     Ok(fields([
-        ("staked", token(context, "xms", answer.staked)?),
-        ("unbonding", token(context, "xms", answer.unbonding)?),
-        ("unclaimed rewards", token(context, "xms", answer.unclaimed)?),
-        ("emission", stream(&answer.emission)?),
-        ("buy-backs", stream(&answer.buy_back)?),
+        ("staked", token(context, "xms", response.staked)?),
+        ("unbonding", token(context, "xms", response.unbonding)?),
+        ("unclaimed rewards", token(context, "xms", response.unclaimed)?),
+        ("emission", stream(&response.emission)?),
+        ("buy-backs", stream(&response.buy_back)?),
     ]))
 }
 
-pub fn staker(context: &Context, answer: &StakerResponse) -> Result<Table, Failure> {
+pub fn staker(context: &Context, response: &StakerResponse) -> Result<Table, Failure> {
     let mut rows = vec![
-        ("account".to_string(), answer.address.to_string()),
-        ("stake".into(), token(context, "xms", answer.stake)?),
-        ("rewards".into(), token(context, "xms", answer.owed)?),
-        ("votes".into(), token(context, "xms", answer.power)?),
-        ("votes delegated to".into(), answer.delegate.as_ref().map_or("nobody".into(), ToString::to_string)),
+        ("account".to_string(), response.address.to_string()),
+        ("stake".into(), token(context, "xms", response.stake)?),
+        ("rewards".into(), token(context, "xms", response.owed)?),
+        ("votes".into(), token(context, "xms", response.power)?),
+        (
+            "votes delegated to".into(),
+            response.delegate.as_ref().map_or("nobody".into(), ToString::to_string),
+        ),
     ];
-    for part in &answer.unbonding {
+    for part in &response.unbonding {
         rows.push((format!("unbonding until {}", utc(part.release)), token(context, "xms", part.amount)?));
     }
     Ok(fields(rows))
@@ -52,7 +55,7 @@ pub fn staked(context: &Context, tx: &Included) -> Option<Output> {
     let rows = [
         ("staked", receipt.token(context, "amount", "xms")),
         ("stake", receipt.token(context, "stake", "xms")),
-        ("staked by all", receipt.token(context, "staked", "xms")),
+        ("total staked", receipt.token(context, "staked", "xms")),
         ("account", receipt.text("staker").to_string()),
     ];
     Some(receipt.with(fields(rows)))

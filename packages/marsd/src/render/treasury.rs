@@ -29,8 +29,8 @@ pub fn redeem_receipt(context: &Context, receipt: &RedeemReceipt) -> Result<Tabl
         ("price of XMS", receipt.price.map_or("-".into(), |price| format!("{price} USD"))),
         ("fee", token(context, "xms", receipt.fee)?),
         ("gets", token(context, "xms", receipt.xms)?),
-        ("left of the epoch's budget", token(context, "usdm", receipt.epoch_budget)?),
-        ("left of the day's budget", token(context, "usdm", receipt.day_budget)?),
+        ("epoch budget left", token(context, "usdm", receipt.epoch_budget)?),
+        ("daily budget left", token(context, "usdm", receipt.day_budget)?),
         ("left in the reserve", token(context, "xms", receipt.reserve)?),
     ];
     if !receipt.queued.is_zero() {
@@ -42,48 +42,48 @@ pub fn redeem_receipt(context: &Context, receipt: &RedeemReceipt) -> Result<Tabl
     Ok(fields(rows))
 }
 
-pub fn solvency(context: &Context, answer: &SolvencyResponse) -> Result<Table, Failure> {
-    let unpriced: Vec<String> = answer.unpriced.iter().map(|asset| context.symbol(asset)).collect();
+pub fn solvency(context: &Context, response: &SolvencyResponse) -> Result<Table, Failure> {
+    let unpriced: Vec<String> = response.unpriced.iter().map(|asset| context.symbol(asset)).collect();
     // Assets without a price count as zero in the contract's sums, which are then only minimums.
     let known = |sum: Uint128, text: String| match (unpriced.is_empty(), sum.is_zero()) {
         (true, _) => text,
         (false, true) => format!("unknown: no price for {}", unpriced.join(", ")),
         (false, false) => format!("at least {text}"),
     };
-    let external = answer.external_low;
+    let external = response.external_low;
     let mut rows = vec![("external assets", known(external, usd(external)))];
     let names = ["  stablecoins", "  digital gold", "  layer-1 coins", "  DeFi tokens"];
     for (name, level) in names.into_iter().zip(Level::EXTERNAL) {
-        rows.push((name, usd(answer.external.get(level))));
+        rows.push((name, usd(response.external.get(level))));
     }
     if !unpriced.is_empty() {
         rows.push(("  without a price", unpriced.join(", ")));
     }
     rows.extend([
-        ("user-owned USDM", token(context, "usdm", answer.user_owned)?),
-        ("treasury-owned, for the cap", token(context, "usdm", answer.treasury_owned_cap)?),
-        ("treasury-owned, now", token(context, "usdm", answer.treasury_owned_now)?),
-        ("coverage", known(external, percent(answer.coverage))),
-        ("surplus", known(answer.surplus, usd(answer.surplus))),
-        ("can be spent today", usd(answer.spend_left)),
-        ("redemption reserve", token(context, "xms", answer.reserve)?),
-        ("control ratio", percent(answer.control_ratio)),
-        ("cap", token(context, "usdm", answer.cap_user)?),
-        ("left to mint", token(context, "usdm", answer.room)?),
-        ("cap limited by", binding(answer.binding).into()),
-        ("minted in total", token(context, "usdm", answer.minted)?),
-        ("redeemed in total", token(context, "usdm", answer.redeemed)?),
-        ("waiting in the queue", token(context, "usdm", answer.queue)?),
+        ("user-owned USDM", token(context, "usdm", response.user_owned)?),
+        ("treasury-owned, for the cap", token(context, "usdm", response.treasury_owned_cap)?),
+        ("treasury-owned, now", token(context, "usdm", response.treasury_owned_now)?),
+        ("coverage", known(external, percent(response.coverage))),
+        ("surplus", known(response.surplus, usd(response.surplus))),
+        ("can be spent today", usd(response.spend_left)),
+        ("redemption reserve", token(context, "xms", response.reserve)?),
+        ("control ratio", percent(response.control_ratio)),
+        ("cap", token(context, "usdm", response.cap_user)?),
+        ("left to mint", token(context, "usdm", response.room)?),
+        ("cap limited by", binding(response.binding).into()),
+        ("minted in total", token(context, "usdm", response.minted)?),
+        ("redeemed in total", token(context, "usdm", response.redeemed)?),
+        ("waiting in the queue", token(context, "usdm", response.queue)?),
         (
             "recovery",
-            answer.recovery.map_or("no".into(), |recovery| format!("since {}", utc(recovery.since))),
+            response.recovery.map_or("no".into(), |recovery| format!("since {}", utc(recovery.since))),
         ),
-        ("fees captured", token(context, "usdm", answer.fees_captured)?),
+        ("fees captured", token(context, "usdm", response.fees_captured)?),
     ]);
     Ok(fields(rows))
 }
 
-pub fn epoch(context: &Context, answer: &EpochResponse) -> Result<Table, Failure> {
+pub fn epoch(context: &Context, response: &EpochResponse) -> Result<Table, Failure> {
     let optional =
         |value: Option<Uint128>| value.map_or(Ok("-".into()), |value| token(context, "usdm", value));
     let bucket = |bucket: &TokenBucket| -> Result<String, Failure> {
@@ -94,21 +94,21 @@ pub fn epoch(context: &Context, answer: &EpochResponse) -> Result<Table, Failure
         ))
     };
     Ok(fields([
-        ("epoch", answer.epoch.to_string()),
-        ("closed at", utc(answer.closed_at)),
-        ("XMS price", answer.xms_price.map_or("-".into(), |price: Decimal| format!("{price} USD"))),
-        ("circulating", token(context, "xms", answer.circulating)?),
-        ("depth", answer.depth.map_or("-".into(), usd)),
-        ("cap by price", optional(answer.price_term)?),
-        ("cap before the ceiling", optional(answer.raw)?),
-        ("ceiling", token(context, "usdm", answer.ceiling)?),
-        ("cap", token(context, "usdm", answer.cap_user)?),
-        ("cap limited by", binding(answer.binding).into()),
-        ("user-owned", token(context, "usdm", answer.user_owned)?),
-        ("left to mint", token(context, "usdm", answer.room)?),
-        ("mint limit", bucket(&answer.mint_limit)?),
-        ("redemption budget, epoch", bucket(&answer.epoch_budget)?),
-        ("redemption budget, day", bucket(&answer.day_budget)?),
+        ("epoch", response.epoch.to_string()),
+        ("closed at", utc(response.closed_at)),
+        ("XMS price", response.xms_price.map_or("-".into(), |price: Decimal| format!("{price} USD"))),
+        ("circulating", token(context, "xms", response.circulating)?),
+        ("depth", response.depth.map_or("-".into(), usd)),
+        ("cap by price", optional(response.price_term)?),
+        ("cap before the ceiling", optional(response.raw)?),
+        ("ceiling", token(context, "usdm", response.ceiling)?),
+        ("cap", token(context, "usdm", response.cap_user)?),
+        ("cap limited by", binding(response.binding).into()),
+        ("user-owned", token(context, "usdm", response.user_owned)?),
+        ("left to mint", token(context, "usdm", response.room)?),
+        ("mint limit", bucket(&response.mint_limit)?),
+        ("redemption budget, epoch", bucket(&response.epoch_budget)?),
+        ("redemption budget, day", bucket(&response.day_budget)?),
     ]))
 }
 
@@ -116,7 +116,7 @@ pub fn binding(term: CapTerm) -> &'static str {
     match term {
         CapTerm::Price => "market value of XMS",
         CapTerm::Depth => "depth of the XMS market",
-        CapTerm::Ceiling => "speed of growth (ceiling)",
+        CapTerm::Ceiling => "growth limit (ceiling)",
         CapTerm::NoPrice => "XMS has no price",
     }
 }

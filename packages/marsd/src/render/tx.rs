@@ -108,7 +108,7 @@ pub fn report_progress(context: &Context, progress: Progress) {
     match progress {
         Progress::Broadcast { txhash } => say(format_args!("sent {txhash}")),
         Progress::SequenceCorrected { expected } => say(format_args!(
-            "another transaction of this account was first; signing again with sequence {expected}"
+            "another transaction from this account came first; signing again with sequence {expected}"
         )),
         Progress::OutOfGas { txhash, gas_used, gas_limit } => say(format_args!(
             "{txhash} ran out of gas after {gas_used}; sending again with a limit of {gas_limit}"

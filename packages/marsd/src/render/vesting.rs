@@ -21,9 +21,9 @@ pub fn schedule(schedule: &Schedule) -> String {
     format!("{} from {from}{steps}", span(period.saturating_mul(*count)))
 }
 
-pub fn plans(context: &Context, answer: &PlansResponse) -> Result<Table, Failure> {
+pub fn plans(context: &Context, response: &PlansResponse) -> Result<Table, Failure> {
     let mut rows = Vec::new();
-    for plan in &answer.plans {
+    for plan in &response.plans {
         rows.push([
             context.name(plan.grantor.as_str()),
             plan.name.clone(),
@@ -32,27 +32,27 @@ pub fn plans(context: &Context, answer: &PlansResponse) -> Result<Table, Failure
             schedule(&plan.schedule),
         ]);
     }
-    Ok(list(&["grantor", "plan", ">funded", ">assigned", "released over"], rows))
+    Ok(list(&["grantor", "plan", ">funded", ">assigned", "vests over"], rows))
 }
 
-/// All that one account has in vesting.
-pub fn account(context: &Context, answer: &AccountResponse) -> Result<Table, Failure> {
+/// An account's vesting balances.
+pub fn account(context: &Context, response: &AccountResponse) -> Result<Table, Failure> {
     let name = |who: &cosmwasm_std::Addr| context.name(who.as_str());
     let mut rows = vec![
-        ("account".to_string(), answer.address.to_string()),
-        ("can be claimed".into(), token(context, "xms", answer.claimable)?),
-        ("still to be released".into(), token(context, "xms", answer.locked)?),
-        ("votes".into(), token(context, "xms", answer.power)?),
-        ("votes cast by".into(), answer.delegate.as_ref().map_or("the account itself".into(), name)),
+        ("account".to_string(), response.address.to_string()),
+        ("claimable".into(), token(context, "xms", response.claimable)?),
+        ("still vesting".into(), token(context, "xms", response.locked)?),
+        ("votes".into(), token(context, "xms", response.power)?),
+        ("votes cast by".into(), response.delegate.as_ref().map_or("the account itself".into(), name)),
     ];
-    if let Some(to) = &answer.offered_to {
+    if let Some(to) = &response.offered_to {
         rows.push(("offered to".into(), name(to)));
     }
-    for grant in &answer.grants {
+    for grant in &response.grants {
         let [released, total] = [grant.released, grant.total].map(|amount| token(context, "xms", amount));
         rows.push((schedule(&grant.schedule), format!("{} released of {}", released?, total?)));
     }
-    for harvest in &answer.harvests {
+    for harvest in &response.harvests {
         let each = token(context, "xms", harvest.part)?;
         let parts = count(harvest.parts_left, "part");
         rows.push((
@@ -66,7 +66,7 @@ pub fn account(context: &Context, answer: &AccountResponse) -> Result<Table, Fai
 pub fn claim_receipt(context: &Context, receipt: &ClaimReceipt) -> Result<Table, Failure> {
     Ok(fields([
         ("paid", token(context, "xms", receipt.paid)?),
-        ("still to be released", token(context, "xms", receipt.locked)?),
+        ("still vesting", token(context, "xms", receipt.locked)?),
     ]))
 }
 
@@ -74,7 +74,7 @@ pub fn vested(context: &Context, tx: &Included) -> Option<Output> {
     let receipt = event::first::<events::Vested>(tx)?;
     let rows = [
         ("paid", receipt.token(context, "amount", "xms")),
-        ("still to be released", receipt.token(context, "locked", "xms")),
+        ("still vesting", receipt.token(context, "locked", "xms")),
         ("to", receipt.text("account").to_string()),
     ];
     Some(receipt.with(fields(rows)))

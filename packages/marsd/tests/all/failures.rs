@@ -282,7 +282,7 @@ fn explains_codes() {
     let home = Home::empty();
     let explain = |space, code| home.result(&["explain", space, code])["explanation"].clone();
     assert!(explain("sdk", "32").as_str().unwrap().contains("sequence"));
-    assert!(explain("wasm", "5").as_str().unwrap().contains("refused the call"));
+    assert!(explain("wasm", "5").as_str().unwrap().contains("rejected the call"));
     assert!(explain("mars", "supply_cap").as_str().unwrap().contains("XMS"));
     for (space, code) in [("mars", "no_such_code"), ("sdk", "999"), ("sdk", "five"), ("gov", "2")] {
         assert_eq!(home.error(5, &["explain", space, code])["kind"], "not_found");

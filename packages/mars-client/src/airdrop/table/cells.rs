@@ -1,4 +1,4 @@
-//! What a single cell holds or names.
+//! Classifies individual cells.
 
 use cosmrs::AccountId;
 
@@ -39,7 +39,7 @@ pub fn address(cell: &str, prefix: &str) -> Result<String, String> {
     }
     if !cell.bytes().all(|byte| byte.is_ascii_alphanumeric()) {
         return Err(format!(
-            "{} is more than an address; separate all cells alike, by commas, semicolons or tabs",
+            "{} contains more than an address; use one separator throughout: commas, semicolons or tabs",
             quoted(cell)
         ));
     }
@@ -50,7 +50,7 @@ pub fn address(cell: &str, prefix: &str) -> Result<String, String> {
     }
 }
 
-/// The words of a name in lower case. `amountUsd` has two, `uXMS` one, and a sign like `%` is a word.
+/// The words of a name in lower case. `amountUsd` has two, `uXMS` one, and a symbol like `%` is a word.
 pub fn words(name: &str) -> Vec<String> {
     let mut spaced = String::new();
     let mut lower = 0usize;

@@ -9,7 +9,7 @@ use super::{Layout, Unit, units};
 use crate::airdrop::numbers;
 use crate::text::quoted;
 
-/// Words for what an account gets.
+/// Header words that identify the amount column.
 const AMOUNT_WORDS: &str =
     "amount amounts xms uxms tokens airdrop allocation reward rewards payout limit quantity";
 /// Words that do not change the meaning of those.
@@ -17,13 +17,13 @@ const FILLERS: &str = "in of to token coin coins claim mint send total";
 /// Words for numbers that describe an account.
 const OTHER_WORDS: &str = "# no nr id index row rank place date time timestamp year height block score points weight share shares stake staked held holdings owned";
 const NOTE_WORDS: &str = "note notes comment comments memo remark remarks reason description name";
-/// Most columns that an error names.
+/// Maximum number of columns listed in an error.
 const MAX_NAMED: usize = 12;
 
 /// A column of a table.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Column {
-    /// From 0.
+    /// Zero-based index.
     pub index: usize,
     /// Empty if it has none.
     pub name: String,
@@ -36,7 +36,7 @@ impl fmt::Display for Column {
     }
 }
 
-/// A column, and what occurs in it.
+/// A column and the kinds of values in it.
 struct Content {
     column: Column,
     addresses: bool,
@@ -89,7 +89,7 @@ impl<'a> Columns<'a> {
         }
     }
 
-    /// None if all accounts get the same.
+    /// None if all accounts receive the same amount.
     pub fn amount(&self, layout: &Layout, address: &Column) -> Result<Option<Column>, Problem> {
         if let Some(choice) = layout.amount_column.as_ref().filter(|_| layout.each.is_none()) {
             return self.chosen(choice).map(Some);
@@ -114,12 +114,13 @@ impl<'a> Columns<'a> {
                 return Ok(None);
             }
             ([], _) => {
-                return Err(self.problem("no column has amounts; --each gives every address the same".into()));
+                return Err(
+                    self.problem("no column has amounts; --each gives every address the same amount".into())
+                );
             }
             ([only], _) if is_doubtful(&only.name) || (self.grid.header.is_some() && is_row_number(only)) => {
-                let problem = format!(
-                    "{only} may not be what each account gets; if it is, say so with --amount-column"
-                );
+                let problem =
+                    format!("{only} may not be the amount column; if it is, confirm with --amount-column");
                 return Err(self.problem(problem));
             }
             ([only], _) => *only,
@@ -141,7 +142,7 @@ impl<'a> Columns<'a> {
         mentions(name, AMOUNT_WORDS) || (!describes && self.grid.rows.iter().any(is_amount))
     }
 
-    /// Refuses a row whose cells may have moved to other columns.
+    /// Rejects a row whose cells may have moved to other columns.
     pub fn check_fit(&self, row: &Row) -> Result<(), String> {
         let (cells, columns) = (row.cells.len(), self.all.len());
         if cells < self.needed {
@@ -150,11 +151,11 @@ impl<'a> Columns<'a> {
                 quoted(&row.cells.join(", "))
             ));
         }
-        // Empty cells at the end are harmless, unless a number that fell apart has pushed them there.
+        // Trailing empty cells are harmless, unless a number that was split at a separator pushed them there.
         let may_be_split = || row.cells.windows(2).any(|pair| pair.iter().all(|cell| resembles_number(cell)));
         if self.grid.header.is_some() && cells > columns && (row.width() > columns || may_be_split()) {
             return Err(format!(
-                "the row has {cells} cells, the header {columns}; a cell that contains the separator needs quotes"
+                "the row has {cells} cells, but the header has {columns}; a cell that contains the separator needs quotes"
             ));
         }
         Ok(())

@@ -6,7 +6,7 @@ use super::cells::{resembles_address, trimmed};
 use super::grid::{Format, Grid, Row};
 use super::problems::Problem;
 
-/// Of two that fit equally well, the later one is taken.
+/// In a tie, the later separator wins.
 const SEPARATORS: [u8; 4] = *b"|,;\t";
 /// The number of records that decide on the separator.
 const SAMPLE: usize = 200;

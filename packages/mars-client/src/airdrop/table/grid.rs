@@ -13,7 +13,7 @@ pub enum Format {
 }
 
 pub struct Row {
-    /// Where it starts, from 1.
+    /// Number of the row's first line, starting at 1.
     pub line: usize,
     pub cells: Vec<String>,
 }
@@ -36,15 +36,15 @@ impl Row {
 
 pub struct Grid {
     pub format: Format,
-    /// What the file says outside of the table.
+    /// Text outside the table.
     pub titles: Vec<Row>,
     pub header: Option<Row>,
     pub rows: Vec<Row>,
 }
 
 impl Grid {
-    /// Tells titles and the header from the rows. A line with anything like an address is always a row, so
-    /// that no account is skipped.
+    /// Separates titles and the header from the rows. A line with anything like an address is always a row,
+    /// so that no account is skipped.
     pub fn new(format: Format, mut lines: Vec<Row>, prefix: &str) -> Result<Self, Problem> {
         lines.retain(|row| row.width() > 0);
         if let Some(row) = lines.iter().find(|row| row.width() > MAX_COLUMNS) {

@@ -23,7 +23,7 @@ pub fn read(text: &str, prefix: &str) -> Result<Grid, Problem> {
     let values: serde_json::Result<Vec<&RawValue>> = Deserializer::from_str(text).into_iter().collect();
     let values = values.map_err(|error| invalid(error.line(), error.to_string()))?;
     for value in &values {
-        // Refuses duplicate fields, of which a map would keep only one.
+        // Rejects duplicate fields, of which a map would keep only one.
         json::message(value.get()).map_err(|error| invalid(file.line(value), error.to_string()))?;
     }
     match values.as_slice() {

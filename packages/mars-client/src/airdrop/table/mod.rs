@@ -1,4 +1,4 @@
-//! Reads accounts and amounts from CSV or JSON. A table that can be read in two ways is refused.
+//! Reads accounts and amounts from CSV or JSON. A table that can be read in two ways is rejected.
 
 mod cells;
 mod columns;
@@ -33,7 +33,7 @@ pub struct Layout {
     pub address_column: Option<String>,
     /// A name in the header, or a number from 1.
     pub amount_column: Option<String>,
-    /// The amount of every entry. A table that has amounts too is refused, unless `address_column` is set.
+    /// The amount of every entry. A table that has amounts too is rejected, unless `address_column` is set.
     pub each: Option<u128>,
     /// None: XMS, if the table names no other unit.
     pub unit: Option<Unit>,
@@ -43,7 +43,7 @@ pub struct Layout {
 /// The accounts of a table, and how it was read.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Table {
-    /// In the order of their addresses.
+    /// Sorted by address.
     pub entries: Vec<Entry>,
     pub address_column: Column,
     /// None if only addresses were read.
@@ -143,7 +143,7 @@ fn common_mark(grid: &Grid, column: &Column) -> Result<Mark, Problem> {
             (Hint::Is(mark), Some((other, first))) if mark != other => {
                 return Err((
                     row.line,
-                    format!("{} has another decimal mark than line {first}", quoted(number)),
+                    format!("{} uses a different decimal mark from line {first}", quoted(number)),
                 ));
             }
             (Hint::Is(mark), None) => known = Some((mark, row.line)),

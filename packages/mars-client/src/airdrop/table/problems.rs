@@ -1,8 +1,8 @@
-//! Why a table is refused.
+//! Why a table is rejected.
 
 use std::fmt;
 
-/// Most lines that are named; a wrong column makes every line wrong.
+/// Maximum number of lines reported, since a wrong column makes every line invalid.
 const MAX_NAMED: usize = 20;
 
 /// A line, and what is wrong with it.
@@ -11,7 +11,7 @@ pub type Problem = (usize, String);
 /// What is wrong with a list, by line.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ListProblems {
-    /// The first of them, in the order of their lines.
+    /// The first few problems, in line order.
     pub named: Vec<(usize, String)>,
     pub count: usize,
 }

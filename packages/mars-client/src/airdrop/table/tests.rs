@@ -105,8 +105,8 @@ fn a_wrong_table_is_refused_with_its_line_and_the_cause() {
     for (text, cause) in [
         ("", "no account"),
         ("[]", "no account"),
-        ("address,amount\n@1,25,000", "line 2: the row has 3 cells, the header 2"),
-        ("address,amount,rank\n@1,25,000,", "line 2: the row has 4 cells, the header 3"),
+        ("address,amount\n@1,25,000", "line 2: the row has 3 cells, but the header has 2"),
+        ("address,amount,rank\n@1,25,000,", "line 2: the row has 4 cells, but the header has 3"),
         ("rank,address,amount\n1,@1,50\n250,@2", "line 3: the row has only 2 of 3"),
         ("address,amount,rank\n@1,50,1\n@2,250", "line 3: the row has only 2 of 3"),
         ("rank,address,amount\n1,@1,", "line 2: the amount is missing"),
@@ -131,7 +131,7 @@ fn a_wrong_table_is_refused_with_its_line_and_the_cause() {
         ("@1,5,ibc/27AF", "not XMS"),
         ("// June\n[[\"@1\", 5]]", "looks like JSON"),
         (r#"{"address": "@1", "amount": 5, "referrer": {"address": "@3", "amount": 1}}"#, "--address-column"),
-        ("@1;1,5\n@2;1.5", "another decimal mark"),
+        ("@1;1,5\n@2;1.5", "a different decimal mark"),
         ("@1,1000000001", "more than the supply"),
         ("@1,5,XMS\n@2,5,GKEY", "line 2: column 3 has both"),
         (

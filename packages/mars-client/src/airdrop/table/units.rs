@@ -17,7 +17,7 @@ const MEASURES: &str = "$ € £ ¥ % percent percentage pct bps dollars cents s
 /// Words that announce a unit.
 const LABELS: &str = "denom denomination unit units currency token symbol ticker asset coin decimals";
 
-/// What the numbers of a table count.
+/// The unit of a table's amounts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Unit {
     Xms,
@@ -83,7 +83,7 @@ fn is_asset(word: &str) -> bool {
         || ["ibc/", "factory/", "cw20:"].iter().any(|kind| word.starts_with(kind))
 }
 
-/// Refuses a table that names another unit in a title, in the name of the amounts or in a column of units.
+/// Rejects a table that names another unit in a title, in the name of the amounts or in a column of units.
 pub fn check(grid: &Grid, amount: &Column, layout: &Layout) -> Result<(), Problem> {
     let mut named: Vec<String> = words(&amount.name).into_iter().filter(|word| is_unit(word)).collect();
     if layout.unit == Some(Unit::Tokens) {

@@ -1,4 +1,4 @@
-//! Plans what fixed income and membership need from other contracts.
+//! Plans loan collateral and membership boosts.
 
 use cosmwasm_std::Uint128;
 use mars_types::fixed_income::{self, CollateralResponse};

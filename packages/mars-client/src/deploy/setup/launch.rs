@@ -14,7 +14,7 @@ const GENESIS: &str = "genesis";
 const SALE: &str = "sale";
 const INCENTIVES: &str = "incentives";
 
-/// What the events of genesis and of the sale have in common.
+/// Fields shared by the genesis event and the sale.
 #[derive(Deserialize)]
 struct Event {
     status: Status,
@@ -24,7 +24,7 @@ struct Event {
 impl SetupPlanner<'_> {
     pub(super) async fn launch(&mut self, file: &Deployment, pools: &Pools) -> Result<()> {
         self.genesis().await?;
-        self.event(GENESIS, file.bonus.as_deref(), "fund the bonus of genesis with").await?;
+        self.event(GENESIS, file.bonus.as_deref(), "fund the genesis bonus with").await?;
         self.event(SALE, file.sale.as_deref(), "fund the sale with").await?;
         self.rewards(file.rewards.as_ref()).await?;
         self.farms(&file.pools, pools).await
@@ -41,7 +41,7 @@ impl SetupPlanner<'_> {
             return Ok(());
         }
         let message = treasury::ExecuteMsg::SetGenesis { contract: Some(genesis.into()) };
-        self.decide("treasury", "set up", "mint for genesis, once".into(), &message)
+        self.decide("treasury", "set up", "authorize the one-time genesis mint".into(), &message)
     }
 
     /// Funds an event, if that is still possible.
@@ -70,8 +70,8 @@ impl SetupPlanner<'_> {
             without_trades = known.trades.is_zero() && known.granted.is_zero();
         }
         for (amount, purpose, missing, detail) in [
-            (mining, incentives::Purpose::Mining, without_mining, "fund the rewards for liquidity with"),
-            (trades, incentives::Purpose::Trades, without_trades, "fund the rewards for trades with"),
+            (mining, incentives::Purpose::Mining, without_mining, "fund liquidity rewards with"),
+            (trades, incentives::Purpose::Trades, without_trades, "fund trading rewards with"),
         ] {
             if missing {
                 let hook = incentives::Cw20HookMsg::Fund { purpose };
@@ -98,7 +98,7 @@ impl SetupPlanner<'_> {
             }
             if let Some(dollar) = &spec.dollar {
                 let message = swap::ExecuteMsg::SetMined { pool, dollar: Some(self.asset(dollar)?) };
-                mined.push((format!("count the fees of pool {pool} for the rewards of trades"), message));
+                mined.push((format!("count the fees of pool {pool} toward trading rewards"), message));
             }
         }
         let known: Option<incentives::PoolsResponse> =
@@ -114,7 +114,7 @@ impl SetupPlanner<'_> {
             let detail = format!("reward liquidity in {}", names.join(", "));
             self.decide(INCENTIVES, "set up", detail, &incentives::ExecuteMsg::SetPools { pools: farms })?;
         }
-        // The chain does not tell whose fees count, but the farm is set in the same transaction.
+        // No query shows which pools earn trading rewards, but the farm is set in the same transaction.
         let incentives = self.address(INCENTIVES)?;
         let config: Option<swap::ConfigResponse> = self.query("swap", &swap::QueryMsg::Config {}).await?;
         if config.and_then(|config| config.farm).is_some_and(|farm| farm.as_str() == incentives) {

@@ -12,7 +12,7 @@ use crate::jobs::View;
 /// A client that expires sooner counts as expired, seconds.
 const MIN_LIFE: u64 = 86_400;
 
-/// The dangers of each foreign coin.
+/// Reasons to pause minting, for each IBC coin.
 pub async fn dangers(view: View<'_>) -> Result<Vec<Result<Vec<Danger>>>> {
     let mut parts = vec![];
     for denom in foreign::denoms(view).await? {

@@ -1,7 +1,8 @@
-//! Prices of the oracle that are wrong or old.
+//! Detects wrong or stale oracle prices.
 //!
-//! If the oracle overvalues an asset, minting with it is too cheap. If it undervalues one that the treasury
-//! holds, the exit pays too much of it, and minting with any other asset in order to exit gains.
+//! If the oracle overvalues an asset, minting with it is too cheap. If it undervalues an asset that the
+//! treasury holds, exits pay out too much of it, so minting with any other asset and then exiting is
+//! profitable.
 
 use cosmwasm_std::Decimal;
 use mars_client::Result;
@@ -22,7 +23,7 @@ const STABLE_TOLERANCE: u128 = 30;
 /// wait for ten minutes.
 const MAX_SILENCE: u64 = 1_800;
 
-/// The dangers of each asset of the treasury.
+/// Reasons to pause minting, for each treasury asset.
 pub async fn dangers(view: View<'_>, own: &[(Asset, u128)]) -> Result<Vec<Result<Vec<Danger>>>> {
     let assets: AssetsResponse = view.ask("treasury", &QueryMsg::Assets {}).await?;
     let sources = feed::sources(view).await?.sources;
@@ -74,7 +75,7 @@ fn fault(level: Level, price: &Price, own: Option<u128>) -> Option<String> {
     })
 }
 
-/// By how much the treasury's holding is worth more than the exit assumes, µUSD.
+/// The amount by which exits undervalue the treasury's holding, in µUSD.
 fn hidden_value(entry: &AssetEntry, price: &Price, own: u128) -> u128 {
     let median = price.median.atomics().u128();
     let assumed = match entry.level {

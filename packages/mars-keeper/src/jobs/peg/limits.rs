@@ -24,7 +24,7 @@ pub struct Limits {
     /// uusdm per trade.
     pub min_trade: u128,
     pub max_trade: u128,
-    /// Minimum gain, bp.
+    /// Minimum profit, bp.
     pub margin: u128,
     /// Other assets that count as payment, each until the keeper holds so many units.
     pub accepted: Vec<(Token, u128)>,

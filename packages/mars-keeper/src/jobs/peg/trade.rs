@@ -13,10 +13,10 @@ use super::limits::{Limits, Token};
 const PREMIUM: u128 = 10;
 
 pub trait Trade {
-    /// The simulated gain.
+    /// The simulated profit.
     fn gain(&self) -> u128;
 
-    /// What the minimums guarantee.
+    /// The profit guaranteed by the slippage limits.
     fn min_gain(&self) -> u128 {
         self.gain().div_ceil(2)
     }

@@ -1,4 +1,4 @@
-//! What the messages of a proposal do to a campaign.
+//! The effect of a proposal's messages on a campaign.
 
 use cosmwasm_std::{CosmosMsg, HexBinary, WasmMsg, from_json};
 use cw20::Cw20ExecuteMsg;

@@ -1,4 +1,4 @@
-//! Lists of airdrops, which are made and checked without sending anything.
+//! Builds and verifies airdrop lists, without sending transactions.
 
 mod build;
 mod funding;

@@ -48,7 +48,7 @@ impl Verify {
     }
 }
 
-/// What a campaign has, now or after a proposal.
+/// A campaign's funding, now or after a proposal.
 struct Funds {
     proposal: Option<u64>,
     uxms: u128,

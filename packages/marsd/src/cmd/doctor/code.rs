@@ -30,7 +30,7 @@ impl Checkup {
         deployed
     }
 
-    /// Code of another release is no problem, because the DAO upgrades contracts; but it is named.
+    /// Code from another release is reported but is not a problem, because the DAO upgrades contracts.
     pub(super) async fn checksums(&mut self, chain: &Chain, deployed: &[Deployed<'_>]) {
         if deployed.is_empty() {
             return;

@@ -20,7 +20,7 @@ use crate::context::names::{BRIDGE, DAO};
 use crate::figures::{span, utc};
 use crate::test_accounts;
 
-/// Contracts by what was found about them, so that the same finding is told once.
+/// Contracts grouped by finding, so that each finding is reported once.
 #[derive(Default)]
 struct Findings<'a>(BTreeMap<String, Vec<&'a str>>);
 
@@ -34,7 +34,7 @@ impl<'a> Findings<'a> {
     }
 }
 
-/// What the `config` of all contracts with a guardian has in common.
+/// The `config` fields shared by all contracts with a guardian.
 #[derive(Deserialize)]
 struct Guarded {
     guardian: Option<GuardianUnchecked>,
@@ -148,7 +148,7 @@ fn has_guardian(name: &str) -> bool {
     !matches!(Contract::from_key(name), None | Some(Usdm | Xms | Lp | Vesting | Gateway | Outbox | Delegator))
 }
 
-/// Who owns a contract or is offered it, other than the DAO.
+/// A contract's owner or pending owner, if that is not the DAO.
 fn stranger(ownership: &Ownership<String>, dao: &str) -> Option<String> {
     match (ownership.owner.as_deref().unwrap_or("nobody"), ownership.pending_owner.as_deref()) {
         (owner, _) if owner != dao => Some(format!("the owner is {owner}, not the MarsDAO")),
@@ -157,7 +157,7 @@ fn stranger(ownership: &Ownership<String>, dao: &str) -> Option<String> {
     }
 }
 
-/// What kind of account a guardian is, or what makes it unfit.
+/// The guardian's account type, or the reason it is unsuitable.
 async fn fitness(
     chain: &Chain,
     network: &Network,
@@ -195,7 +195,7 @@ fn pace(pace: Pace, params: &Params) -> Result<String, String> {
     let periods = format!("votes take {}, the timelock {}", span(params.voting), span(params.timelock));
     match pace {
         Pace::Network => Ok(periods),
-        Pace::Test => Err(format!("the MarsDAO has the pace \"test\"; {periods}")),
+        Pace::Test => Err(format!("the MarsDAO uses the pace \"test\"; {periods}")),
     }
 }
 

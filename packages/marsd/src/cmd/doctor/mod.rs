@@ -56,7 +56,7 @@ fn contracts(network: &Network) -> Vec<&str> {
 
 struct Check {
     name: String,
-    /// What was found, or the problem.
+    /// The check's result, or the problem it found.
     found: Result<String, String>,
 }
 

@@ -61,7 +61,7 @@ pub async fn http(address: &str, path: &str) -> Result<Response, String> {
     };
     let text: String = match timeout(TIMEOUT, exchange).await {
         Ok(text) => text?,
-        Err(_) => return Err(format!("{address} does not answer within {}", span(TIMEOUT.as_secs()))),
+        Err(_) => return Err(format!("{address} did not respond within {}", span(TIMEOUT.as_secs()))),
     };
     let mut lines = text.lines();
     let status = lines.next().unwrap_or_default().to_string();
@@ -76,7 +76,7 @@ pub async fn connect(address: &str) -> Result<TcpStream, String> {
     let host = host(address)?;
     match timeout(TIMEOUT, TcpStream::connect(host)).await {
         Ok(stream) => stream.map_err(|e| format!("{address}: {e}")),
-        Err(_) => Err(format!("{address} does not answer within {}", span(TIMEOUT.as_secs()))),
+        Err(_) => Err(format!("{address} did not respond within {}", span(TIMEOUT.as_secs()))),
     }
 }
 

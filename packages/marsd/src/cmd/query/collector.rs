@@ -14,8 +14,8 @@ impl Collector {
     pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
         match self {
             Self::Routes => {
-                let answer: RoutesResponse = ask(context, chain, COLLECTOR, &QueryMsg::Routes {}).await?;
-                let rows = answer.routes.iter().map(|entry| {
+                let response: RoutesResponse = ask(context, chain, COLLECTOR, &QueryMsg::Routes {}).await?;
+                let rows = response.routes.iter().map(|entry| {
                     let pools: Vec<String> = entry.route.iter().map(|hop| hop.pool.to_string()).collect();
                     let next = if entry.next_run == 0 { "now".into() } else { utc(entry.next_run) };
                     [context.symbol(&entry.asset), pools.join(" → "), next]
@@ -23,7 +23,7 @@ impl Collector {
                 // The contract sorts them by address, which differs on every chain.
                 let mut rows: Vec<[String; 3]> = rows.collect();
                 rows.sort_unstable();
-                Ok(Output::new(json_of(&answer)?, list(&["asset", "pools", "next run"], rows)))
+                Ok(Output::new(json_of(&response)?, list(&["asset", "pools", "next run"], rows)))
             }
             Self::Config => ContractQuery::Config.run(context, chain, COLLECTOR).await,
             Self::Invariants => ContractQuery::Invariants.run(context, chain, COLLECTOR).await,

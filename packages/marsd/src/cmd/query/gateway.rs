@@ -44,9 +44,7 @@ impl Gateway {
 impl OrderArgs {
     async fn mint(self, context: &Context, chain: &Chain, offer: &Amount) -> Outcome {
         if offer.asset.cw20_address().is_some() {
-            return Err(Failure::usage(format!(
-                "the gateway mints with coins of other chains, not with {offer}"
-            )));
+            return Err(Failure::usage(format!("the gateway mints with IBC coins, not with {offer}")));
         }
         let (asset, amount) = ((&offer.asset).into(), offer.value);
         let query = treasury::QueryMsg::SimulateMint { asset, amount, min_out: None, deadline: None };

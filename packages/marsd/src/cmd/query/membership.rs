@@ -17,10 +17,10 @@ impl Membership {
         match self {
             Self::Drops => {
                 let query = QueryMsg::DropsWithoutArt { start_after: None, limit: Some(MAX_DROPS) };
-                let mut answer: DropsResponse = ask(context, chain, MEMBERSHIP, &query).await?;
+                let mut response: DropsResponse = ask(context, chain, MEMBERSHIP, &query).await?;
                 // Only JSON shows the art, which can be too much for one query.
                 if context.globals.style() == Style::Json {
-                    for drop in &mut answer.drops {
+                    for drop in &mut response.drops {
                         *drop = ask(context, chain, MEMBERSHIP, &QueryMsg::Drop { drop: drop.drop }).await?;
                     }
                 }
@@ -28,41 +28,42 @@ impl Membership {
                     let minted = format!("{} of {}", drop.minted, drop.details.supply);
                     [drop.drop.to_string(), drop.details.name.clone(), minted, utc(drop.details.end)]
                 };
-                let table = list(&[">drop", "name", ">minted", "ends"], answer.drops.iter().map(row));
-                Ok(Output::new(json_of(&answer)?, table))
+                let table = list(&[">drop", "name", ">minted", "ends"], response.drops.iter().map(row));
+                Ok(Output::new(json_of(&response)?, table))
             }
             Self::Drop { drop } => {
-                let answer: DropResponse = ask(context, chain, MEMBERSHIP, &QueryMsg::Drop { drop }).await?;
-                Ok(fields_of(json_of(&answer)?))
+                let response: DropResponse =
+                    ask(context, chain, MEMBERSHIP, &QueryMsg::Drop { drop }).await?;
+                Ok(fields_of(json_of(&response)?))
             }
             Self::Tokens { account } => {
                 let owner = context.address(&account)?;
                 let contract = &context.network()?.contract(MEMBERSHIP)?.address;
-                let answer = TokensResponse { tokens: tokens(chain, contract, Some(&owner)).await? };
-                Ok(Output::new(json_of(&answer)?, answer.tokens.join("\n")))
+                let response = TokensResponse { tokens: tokens(chain, contract, Some(&owner)).await? };
+                Ok(Output::new(json_of(&response)?, response.tokens.join("\n")))
             }
             Self::Token { token } => {
                 let query = QueryMsg::AllNftInfo { token_id: token, include_expired: None };
-                let answer: AllNftInfoResponse = ask(context, chain, MEMBERSHIP, &query).await?;
+                let response: AllNftInfoResponse = ask(context, chain, MEMBERSHIP, &query).await?;
                 let mut rows = vec![
-                    ("name".to_string(), answer.info.extension.name.clone()),
-                    ("owner".to_string(), answer.access.owner.clone()),
+                    ("name".to_string(), response.info.extension.name.clone()),
+                    ("owner".to_string(), response.access.owner.clone()),
                 ];
-                let traits = answer.info.extension.attributes.iter();
+                let traits = response.info.extension.attributes.iter();
                 rows.extend(traits.map(|entry| (entry.trait_type.clone(), entry.value.clone())));
-                Ok(Output::new(json_of(&answer)?, fields(rows)))
+                Ok(Output::new(json_of(&response)?, fields(rows)))
             }
             Self::Worn { account } => {
                 let query = QueryMsg::Worn { account: context.address(&account)? };
-                let answer: WornResponse = ask(context, chain, MEMBERSHIP, &query).await?;
+                let response: WornResponse = ask(context, chain, MEMBERSHIP, &query).await?;
                 let percent = |bps: u16| format!("{} %", decimal(bps.into(), 2));
-                let rows = answer
+                let rows = response
                     .tokens
                     .iter()
                     .map(|token| [token.token_id.clone(), token.class.to_string(), percent(token.boost)]);
                 let table = list(&[">token", "class", ">boost"], rows);
-                let text = format!("{table}\ntogether {}", percent(answer.boost));
-                Ok(Output::new(json_of(&answer)?, text))
+                let text = format!("{table}\ntogether {}", percent(response.boost));
+                Ok(Output::new(json_of(&response)?, text))
             }
             Self::Contract(query) => query.run(context, chain, MEMBERSHIP).await,
         }

@@ -21,14 +21,14 @@ impl Oracle {
         match self {
             Self::Price { asset } => {
                 let query = QueryMsg::Price { asset: context.asset_id(&asset)? };
-                let answer: PriceResponse = ask(context, chain, ORACLE, &query).await?;
-                let json = json_of(&answer)?;
-                Ok(Output::new(json, price_table(context, chain, &[answer]).await))
+                let response: PriceResponse = ask(context, chain, ORACLE, &query).await?;
+                let json = json_of(&response)?;
+                Ok(Output::new(json, price_table(context, chain, &[response]).await))
             }
             Self::Inspect { asset } => {
                 let query = QueryMsg::Inspect { asset: context.asset_id(&asset)? };
-                let answer: InspectResponse = ask(context, chain, ORACLE, &query).await?;
-                let mut rows: Vec<[String; 3]> = answer
+                let response: InspectResponse = ask(context, chain, ORACLE, &query).await?;
+                let mut rows: Vec<[String; 3]> = response
                     .path
                     .iter()
                     .map(|step| {
@@ -39,11 +39,11 @@ impl Oracle {
                         [context.symbol(&step.asset), source, band]
                     })
                     .collect();
-                rows.extend(answer.verdicts.iter().map(|verdict| {
+                rows.extend(response.verdicts.iter().map(|verdict| {
                     let verdict_text = verdict.refusal.as_ref().map_or("open".into(), refusal_text);
                     ["for".into(), format!("{:?}", verdict.action).to_lowercase(), verdict_text]
                 }));
-                Ok(Output::new(json_of(&answer)?, list(&["asset", "source", "band"], rows)))
+                Ok(Output::new(json_of(&response)?, list(&["asset", "source", "band"], rows)))
             }
             Self::Prices { assets } => {
                 let assets = if assets.is_empty() {
@@ -55,18 +55,18 @@ impl Oracle {
                         .collect::<Result<Vec<AssetUnchecked>, _>>()?
                 };
                 let query = QueryMsg::Prices { assets, market: None };
-                let answer: PricesResponse = ask(context, chain, ORACLE, &query).await?;
-                Ok(Output::new(json_of(&answer)?, price_table(context, chain, &answer.prices).await))
+                let response: PricesResponse = ask(context, chain, ORACLE, &query).await?;
+                Ok(Output::new(json_of(&response)?, price_table(context, chain, &response.prices).await))
             }
             Self::Market { asset } => {
                 let query = QueryMsg::Market { asset: context.asset_id(&asset)? };
-                let answer: MarketResponse = ask(context, chain, ORACLE, &query).await?;
-                Ok(fields_of(json_of(&answer)?))
+                let response: MarketResponse = ask(context, chain, ORACLE, &query).await?;
+                Ok(fields_of(json_of(&response)?))
             }
             Self::Sources => {
-                let answer = sources(context, chain).await?;
+                let response = sources(context, chain).await?;
                 let now = context.now().await?;
-                let rows = answer.sources.iter().map(|entry| {
+                let rows = response.sources.iter().map(|entry| {
                     let kind = match &entry.source {
                         Source::Fixed { price } => format!("fixed at {} USD", grouped(&price.to_string())),
                         Source::Feeders { feeders, rules } => format!(
@@ -93,7 +93,7 @@ impl Oracle {
                         pause.map_or("-".into(), |pause| format!("paused until {}", until(pause.until)));
                     [context.symbol(&entry.asset), kind, pause]
                 });
-                Ok(Output::new(json_of(&answer)?, list(&["asset", "source", "pause"], rows)))
+                Ok(Output::new(json_of(&response)?, list(&["asset", "source", "pause"], rows)))
             }
             Self::Feeds { asset } => {
                 let reports = reports(context, chain, &context.asset_id(&asset)?).await?;

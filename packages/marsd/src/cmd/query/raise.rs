@@ -1,4 +1,4 @@
-//! Genesis and the sale, which answer alike.
+//! Queries for the genesis event and the XMS sale.
 
 use mars_client::chain::Chain;
 use mars_types::launch::LaunchReceipt;
@@ -21,15 +21,15 @@ impl Genesis {
         let terms = async || genesis_terms(context, chain).await;
         match self {
             Self::Event => {
-                let answer: genesis::EventResponse =
+                let response: genesis::EventResponse =
                     ask(context, chain, GENESIS, &genesis::QueryMsg::Event {}).await?;
-                Ok(Output::new(json_of(&answer)?, genesis_event(context, &terms().await?, &answer)?))
+                Ok(Output::new(json_of(&response)?, genesis_event(context, &terms().await?, &response)?))
             }
             Self::SimulateLaunch => {
                 let query = genesis::QueryMsg::SimulateLaunch {};
-                let answer: Simulation<LaunchReceipt> = ask(context, chain, GENESIS, &query).await?;
+                let response: Simulation<LaunchReceipt> = ask(context, chain, GENESIS, &query).await?;
                 let terms = terms().await?;
-                simulated(&answer, |receipt| launch(context, &terms, receipt))
+                simulated(&response, |receipt| launch(context, &terms, receipt))
             }
             Self::Deposits(deposits) => deposits.run(context, chain, GENESIS, &terms().await?.asset).await,
             Self::Contract(query) => query.run(context, chain, GENESIS).await,
@@ -42,15 +42,15 @@ impl Sale {
         let terms = async || sale_terms(context, chain).await;
         match self {
             Self::Event => {
-                let answer: sale::EventResponse =
+                let response: sale::EventResponse =
                     ask(context, chain, SALE, &sale::QueryMsg::Event {}).await?;
-                Ok(Output::new(json_of(&answer)?, sale_event(context, &terms().await?, &answer)?))
+                Ok(Output::new(json_of(&response)?, sale_event(context, &terms().await?, &response)?))
             }
             Self::SimulateFinish => {
                 let query = sale::QueryMsg::SimulateFinish {};
-                let answer: Simulation<sale::Outcome> = ask(context, chain, SALE, &query).await?;
+                let response: Simulation<sale::Outcome> = ask(context, chain, SALE, &query).await?;
                 let terms = terms().await?;
-                simulated(&answer, |receipt| outcome(context, &terms, receipt))
+                simulated(&response, |receipt| outcome(context, &terms, receipt))
             }
             Self::Deposits(deposits) => deposits.run(context, chain, SALE, &terms().await?.asset).await,
             Self::Contract(query) => query.run(context, chain, SALE).await,
@@ -63,14 +63,14 @@ impl Deposits {
         match self {
             Self::Account { account } => {
                 let query = json!({"account": {"address": context.address(&account)?}});
-                let answer: DepositResponse = ask(context, chain, contract, &query).await?;
-                let table = deposits(context, asset, std::slice::from_ref(&answer));
-                Ok(Output::new(json_of(&answer)?, table))
+                let response: DepositResponse = ask(context, chain, contract, &query).await?;
+                let table = deposits(context, asset, std::slice::from_ref(&response));
+                Ok(Output::new(json_of(&response)?, table))
             }
             Self::Accounts(Page { start_after, limit }) => {
                 let query = json!({"accounts": {"start_after": start_after, "limit": limit}});
-                let answer: DepositsResponse = ask(context, chain, contract, &query).await?;
-                Ok(Output::new(json_of(&answer)?, deposits(context, asset, &answer.accounts)))
+                let response: DepositsResponse = ask(context, chain, contract, &query).await?;
+                Ok(Output::new(json_of(&response)?, deposits(context, asset, &response.accounts)))
             }
         }
     }

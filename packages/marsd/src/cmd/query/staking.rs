@@ -17,27 +17,27 @@ impl Staking {
     pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
         match self {
             Self::Pool => {
-                let answer: PoolResponse = ask(context, chain, STAKING, &QueryMsg::Pool {}).await?;
-                Ok(Output::new(json_of(&answer)?, pool(context, &answer)?))
+                let response: PoolResponse = ask(context, chain, STAKING, &QueryMsg::Pool {}).await?;
+                Ok(Output::new(json_of(&response)?, pool(context, &response)?))
             }
             Self::Apr => {
-                let answer: AprResponse = ask(context, chain, STAKING, &QueryMsg::Apr {}).await?;
+                let response: AprResponse = ask(context, chain, STAKING, &QueryMsg::Apr {}).await?;
                 let rows = [
-                    ("APR of the emission", percent(answer.emission_apr_360_days_bps)),
-                    ("over a year of", format!("{} days", answer.year_days)),
-                    ("staked", token(context, "xms", answer.staked)?),
+                    ("emission APR", percent(response.emission_apr_360_days_bps)),
+                    ("over a year of", format!("{} days", response.year_days)),
+                    ("staked", token(context, "xms", response.staked)?),
                 ];
-                Ok(Output::new(json_of(&answer)?, fields(rows)))
+                Ok(Output::new(json_of(&response)?, fields(rows)))
             }
             Self::Staker { account } => {
                 let address = context.address(&account)?;
-                let answer: StakerResponse =
+                let response: StakerResponse =
                     ask(context, chain, STAKING, &QueryMsg::Staker { address }).await?;
-                Ok(Output::new(json_of(&answer)?, staker(context, &answer)?))
+                Ok(Output::new(json_of(&response)?, staker(context, &response)?))
             }
             Self::Stakers { start_after, limit } => {
                 let query = QueryMsg::Stakers { start_after, limit };
-                let answer: StakersResponse = ask(context, chain, STAKING, &query).await?;
+                let response: StakersResponse = ask(context, chain, STAKING, &query).await?;
                 let row = |one: &StakerResponse| -> Result<_, Failure> {
                     Ok([
                         one.address.to_string(),
@@ -46,8 +46,8 @@ impl Staking {
                         token(context, "xms", one.owed)?,
                     ])
                 };
-                let rows: Vec<_> = answer.stakers.iter().map(row).collect::<Result<_, _>>()?;
-                Ok(Output::new(json_of(&answer)?, list(&["account", ">stake", ">votes", ">owed"], rows)))
+                let rows: Vec<_> = response.stakers.iter().map(row).collect::<Result<_, _>>()?;
+                Ok(Output::new(json_of(&response)?, list(&["account", ">stake", ">votes", ">owed"], rows)))
             }
             Self::Power { account, after_block } => {
                 let height = match after_block {
@@ -55,8 +55,8 @@ impl Staking {
                     None => chain.status().await?.height,
                 };
                 let query = QueryMsg::VotingPower { address: context.address(&account)?, height };
-                let answer: VotingPowerResponse = ask(context, chain, STAKING, &query).await?;
-                Ok(Output::new(json_of(&answer)?, token(context, "xms", answer.power)?))
+                let response: VotingPowerResponse = ask(context, chain, STAKING, &query).await?;
+                Ok(Output::new(json_of(&response)?, token(context, "xms", response.power)?))
             }
             Self::Contract(query) => query.run(context, chain, STAKING).await,
         }

@@ -28,8 +28,8 @@ impl Swap {
                 Ok(Output::new(json_of(&pools)?, table))
             }
             Self::Pool { pool } => {
-                let answer: PoolResponse = ask(context, chain, SWAP, &QueryMsg::Pool { pool }).await?;
-                Ok(Output::new(json_of(&answer)?, pool_fields(context, &answer)))
+                let response: PoolResponse = ask(context, chain, SWAP, &QueryMsg::Pool { pool }).await?;
+                Ok(Output::new(json_of(&response)?, pool_fields(context, &response)))
             }
             Self::SimulateSell { amount, asset } => {
                 let (amount, ask_for) = (context.amount(&amount)?, context.asset_id(&asset)?);
@@ -45,15 +45,15 @@ impl Swap {
             }
             Self::Observe { pool } => {
                 let query = QueryMsg::Observe { pools: vec![pool], windows: WINDOWS.to_vec() };
-                let answer: ObserveResponse = ask(context, chain, SWAP, &query).await?;
-                let rows = answer.pools.iter().flat_map(|pool| observed(context, pool));
+                let response: ObserveResponse = ask(context, chain, SWAP, &query).await?;
+                let rows = response.pools.iter().flat_map(|pool| observed(context, pool));
                 let columns = ["price of", "in", ">spot", ">3 min", ">30 min", ">24 h", ">age"];
-                Ok(Output::new(json_of(&answer)?, list(&columns, rows)))
+                Ok(Output::new(json_of(&response)?, list(&columns, rows)))
             }
             Self::Pauses { start_after, limit } => {
                 let query = QueryMsg::Pauses { start_after, limit };
-                let answer: PausesResponse<Switch> = ask(context, chain, SWAP, &query).await?;
-                pauses(context, SWAP, &answer)
+                let response: PausesResponse<Switch> = ask(context, chain, SWAP, &query).await?;
+                pauses(context, SWAP, &response)
             }
             Self::Config => ContractQuery::Config.run(context, chain, SWAP).await,
             Self::Ownership => ContractQuery::Ownership.run(context, chain, SWAP).await,

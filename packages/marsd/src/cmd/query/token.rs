@@ -30,35 +30,35 @@ impl Token {
                 let (asset, address) = token_of(context, &token)?;
                 let (owner, spender) = (context.address(&owner)?, context.address(&spender)?);
                 let query = QueryMsg::Allowance { owner, spender };
-                let answer: AllowanceResponse = chain.smart(&address, &query).await?;
+                let response: AllowanceResponse = chain.smart(&address, &query).await?;
                 let rows = [
-                    ("allowance", context.show_amount(&(&asset).into(), answer.allowance)),
-                    ("expires", expiration(answer.expires)),
+                    ("allowance", context.show_amount(&(&asset).into(), response.allowance)),
+                    ("expires", expiration(response.expires)),
                 ];
-                Ok(Output::new(json_of(&answer)?, fields(rows)))
+                Ok(Output::new(json_of(&response)?, fields(rows)))
             }
             Self::Allowances { owner, token, start_after, limit } => {
                 let (asset, address) = token_of(context, &token)?;
                 let owner = context.address(&owner)?;
                 let start_after = start_after.map(|spender| context.address(&spender)).transpose()?;
                 let query = QueryMsg::AllAllowances { owner, start_after, limit };
-                let answer: AllAllowancesResponse = chain.smart(&address, &query).await?;
-                let rows = answer.allowances.iter().map(|entry| {
+                let response: AllAllowancesResponse = chain.smart(&address, &query).await?;
+                let rows = response.allowances.iter().map(|entry| {
                     let amount = context.show_amount(&(&asset).into(), entry.allowance);
                     [entry.spender.clone(), amount, expiration(entry.expires)]
                 });
-                Ok(Output::new(json_of(&answer)?, list(&["spender", ">allowance", "expires"], rows)))
+                Ok(Output::new(json_of(&response)?, list(&["spender", ">allowance", "expires"], rows)))
             }
             Self::Coins { token } => {
                 let (asset, address) = token_of(context, &token)?;
-                let answer: CoinsResponse = chain.smart(&address, &QueryMsg::Coins {}).await?;
+                let response: CoinsResponse = chain.smart(&address, &QueryMsg::Coins {}).await?;
                 let rows = [
-                    ("denom", answer.denom.clone().unwrap_or("none".into())),
-                    ("conversion", if answer.open { "open" } else { "not open" }.into()),
-                    ("coins outside", context.show_amount(&(&asset).into(), answer.outside)),
-                    ("tokens locked", context.show_amount(&(&asset).into(), answer.locked)),
+                    ("denom", response.denom.clone().unwrap_or("none".into())),
+                    ("conversion", if response.open { "open" } else { "not open" }.into()),
+                    ("coins in circulation", context.show_amount(&(&asset).into(), response.outside)),
+                    ("tokens locked", context.show_amount(&(&asset).into(), response.locked)),
                 ];
-                Ok(Output::new(json_of(&answer)?, fields(rows)))
+                Ok(Output::new(json_of(&response)?, fields(rows)))
             }
             Self::Info { token } => {
                 #[derive(Deserialize, serde::Serialize)]

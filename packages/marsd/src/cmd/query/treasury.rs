@@ -36,7 +36,7 @@ impl Treasury {
                         if entry.listed { "accepted" } else { "delisted" }.into(),
                     ]
                 });
-                let table = list(&["asset", ">level", ">held", ">cap", "state"], rows);
+                let table = list(&["asset", ">class", ">held", ">cap", "state"], rows);
                 Ok(Output::new(json_of(&answer)?, table))
             }
             Self::Epoch => {

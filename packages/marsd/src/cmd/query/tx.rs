@@ -40,7 +40,7 @@ async fn find(chain: &Chain, hash: &str) -> Result<Included, Error> {
     if let Some(tx) = chain.tx(hash).await? {
         return Ok(tx);
     }
-    // The height counts only if it is from before the look.
+    // The height is only meaningful if it was read before the lookup.
     let height = chain.status().await?.height;
     chain.tx(hash).await?.ok_or_else(|| {
         Error::NotFound(format!(

@@ -60,8 +60,9 @@ impl ContractState {
     async fn run(self, context: &Context, chain: &Chain) -> Outcome {
         match self {
             Self::Smart { contract, query } => {
-                let answer: Value = chain.smart(&context.address(&contract)?, &json_message(&query)?).await?;
-                Ok(Output::new(json!({"data": answer}), format!("{answer:#}")))
+                let response: Value =
+                    chain.smart(&context.address(&contract)?, &json_message(&query)?).await?;
+                Ok(Output::new(json!({"data": response}), format!("{response:#}")))
             }
             Self::Raw { contract, key, encoding } => {
                 let value = chain.raw(&context.address(&contract)?, &encoding.decode(&key)?).await?;

@@ -64,7 +64,8 @@ async fn open(context: &Context, tx: &TxArgs, unissued: &str, max_locked: &str) 
     }
     let (_, token) = token_of(context, symbol)?;
     let CoinsResponse { denom, .. } = context.chain()?.smart(&token, &QueryMsg::Coins {}).await?;
-    let denom = denom.ok_or_else(|| Failure::usage(format!("{symbol} has no coin; a migration names it")))?;
+    let denom = denom
+        .ok_or_else(|| Failure::usage(format!("{symbol} has no coin; a migration must set its denom")))?;
     let funds = vec![Coin { denom, amount: unissued.value.to_string() }];
     let msg = ExecuteMsg::OpenCoins { max_locked: max_locked.value };
     call(context, tx, &token, &msg, funds, Box::new(show_moved::<events::CoinsOpened>)).await
@@ -72,7 +73,10 @@ async fn open(context: &Context, tx: &TxArgs, unissued: &str, max_locked: &str) 
 
 fn pair<'a>(context: &'a Context, asset: &Asset) -> Result<Pair<'a>, Failure> {
     context.coins()?.pair(&asset.into()).ok_or_else(|| {
-        Failure::usage(format!("{} has only one form: the network file lacks it in mars.coins", asset.symbol))
+        Failure::usage(format!(
+            "{} has no bank coin: it is missing from mars.coins in the network file",
+            asset.symbol
+        ))
     })
 }
 

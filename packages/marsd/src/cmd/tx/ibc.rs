@@ -72,7 +72,7 @@ impl Transfer {
         let timeout = context.now().await?.saturating_add(self.expires.as_secs());
         let expected = Output::new(
             json!({"chain_id": client.chain_id, "timeout": timeout}),
-            fields([("to the chain", client.chain_id), ("refunded unless it arrives by", utc(timeout))]),
+            fields([("destination chain", client.chain_id), ("refunded unless it arrives by", utc(timeout))]),
         );
         let transfer = MsgTransfer {
             source_port: TRANSFER_PORT.into(),

@@ -69,9 +69,9 @@ impl Incentives {
     }
 }
 
-/// A pool, its weight, and the LP tokens without which it earns nothing.
+/// Parses a pool id, its weight and its minimum stake.
 fn farm(text: &str) -> Result<Farm, Failure> {
-    let wrong = || Failure::usage(format!("{text:?} is not POOL:WEIGHT:LEAST like 1:50:9000LP"));
+    let wrong = || Failure::usage(format!("{text:?} is not POOL:WEIGHT:MIN_STAKED like 1:50:9000LP"));
     let parts: [&str; 3] = text.split(':').collect::<Vec<_>>().try_into().map_err(|_| wrong())?;
     let [pool, weight, min_staked] = parts;
     let (pool, weight) = (pool.parse().map_err(|_| wrong())?, weight.parse().map_err(|_| wrong())?);
@@ -133,15 +133,15 @@ async fn claim_trades(context: &Context, days: Vec<u32>, tx: &TxArgs) -> Outcome
     reward(context, tx, &Asked { question, msg: ExecuteMsg::ClaimTrades { days } }).await
 }
 
-/// Of the last days that are over, those on which the account earned something.
+/// The recent completed days on which the account has rewards to claim.
 async fn unclaimed(context: &Context, account: &str) -> Result<Vec<u32>, Failure> {
     let chain = context.chain()?;
     let today = u32::try_from(context.now().await? / 86_400).unwrap_or(u32::MAX);
     let days = (0..today).rev().take(MAX_DAYS).collect();
     let query = QueryMsg::Days { days, account: Some(account.into()) };
-    let answer: DaysResponse = ask(context, &chain, INCENTIVES, &query).await?;
+    let response: DaysResponse = ask(context, &chain, INCENTIVES, &query).await?;
     let open = |day: &&DayResponse| !day.claimed && !day.own_fees.is_zero();
-    let days: Vec<u32> = answer.days.iter().filter(open).map(|day| day.day).collect();
+    let days: Vec<u32> = response.days.iter().filter(open).map(|day| day.day).collect();
     if days.is_empty() {
         return Err(mars_client::Error::NotFound(format!(
             "{account} has no trades to claim rewards for in the last {MAX_DAYS} days"

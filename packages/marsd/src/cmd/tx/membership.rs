@@ -88,11 +88,11 @@ async fn expiration(context: &Context, moment: Option<Moment>) -> Result<Option<
     Ok(Some(Expiration::AtTime(Timestamp::from_seconds(seconds))))
 }
 
-/// The list in a file, which has to be for this drop.
+/// Loads an allowlist, which must be for this drop.
 fn load_list(drop: u32, file: &Path) -> Result<DropList, Failure> {
     let list = DropList::load(file)?;
     if list.drop != drop {
-        return Err(Failure::usage(format!("{} is the list of drop {}", file.display(), list.drop)));
+        return Err(Failure::usage(format!("{} is the allowlist for drop {}", file.display(), list.drop)));
     }
     Ok(list)
 }
@@ -106,7 +106,7 @@ async fn drop_of(context: &Context, drop: u32) -> Result<DropResponse, Failure> 
     ask(context, &context.chain()?, MEMBERSHIP, &QueryMsg::Drop { drop }).await
 }
 
-/// Mints a token for the price of its drop: by the list if one is given, otherwise from the open sale.
+/// Mints a token at the drop's price: from the allowlist if one is given, otherwise from the public sale.
 async fn mint(context: &Context, drop: u32, list: Option<&Path>, tx: &TxArgs) -> Outcome {
     let (mut proof, mut limit) = (None, None);
     if let Some(file) = list {
@@ -137,7 +137,7 @@ async fn mint(context: &Context, drop: u32, list: Option<&Path>, tx: &TxArgs) ->
     submit(context, context.chain()?, tx, Draft { messages: vec![message], expected: None, receipt }).await
 }
 
-/// Sends exactly what all tokens get together.
+/// Sends the exact total reward for all tokens.
 async fn reward(context: &Context, drop: u32, each: &str, until: Moment, tx: &TxArgs) -> Outcome {
     let (each, alive) = (of_token(context, each, "xms")?.value, drop_of(context, drop).await?.alive);
     let until = until.after(context.now().await?);

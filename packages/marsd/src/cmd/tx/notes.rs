@@ -1,4 +1,4 @@
-//! Lending, borrowing and providing until a date. Each command asks the contract first what would come of it.
+//! Fixed-rate lending, borrowing and liquidity. Commands simulate a trade before sending it.
 
 mod claim;
 mod limits;
@@ -28,7 +28,7 @@ use crate::render::event::show_income;
 use crate::render::notes::{borrow_receipt, day, lend_receipt, provide_receipt, roll_receipt, sell_receipt};
 use crate::submit::{Draft, Receipt, execute, send_token, submit, submit_to_contract};
 
-/// How much worse than simulated the interest may be: a hundredth.
+/// Divisor for the default slippage tolerance: 1% of the simulated interest.
 const TOLERANCE: u128 = 100;
 
 impl Notes {
@@ -151,10 +151,10 @@ impl Loan {
     }
 }
 
-/// What would come of a message, or the end of it if the contract would refuse.
+/// Simulates a message. Fails if the contract would reject it.
 async fn simulate<T: DeserializeOwned>(context: &Context, query: &QueryMsg) -> Result<T, Failure> {
-    let answer: Simulation<T> = ask(context, &context.chain()?, FIXED_INCOME, query).await?;
-    answer.result().map_err(Failure::would_refuse)
+    let response: Simulation<T> = ask(context, &context.chain()?, FIXED_INCOME, query).await?;
+    response.result().map_err(Failure::would_refuse)
 }
 
 async fn send(
@@ -183,7 +183,7 @@ async fn send_usdm(
     submit(context, context.chain()?, tx, Draft { messages: vec![message], expected, receipt }).await
 }
 
-/// What is accepted instead of an interest.
+/// The slippage tolerated on this amount of interest.
 fn tolerated(interest: Uint128) -> Uint128 {
     interest.multiply_ratio(1u128, TOLERANCE)
 }
@@ -202,7 +202,7 @@ async fn lend(
         let no_loans = matches!(refusal.code, RefusalCode::LiquidityShort | RefusalCode::NotFound);
         let advice = no_loans.then(|| {
             format!(
-                "to earn from the first loan on, at a rate that varies: marsd tx notes provide {} {amount}",
+                "to earn a variable rate as soon as anyone borrows: marsd tx notes provide {} {amount}",
                 day(date)
             )
         });
@@ -327,7 +327,7 @@ async fn provide(
     limits
         .check(context, &[Trade { date, side: Side::Buy, notes: receipt.bought, usdm: receipt.cost }])
         .await?;
-    // A few notes more than needed now, because others may sell some before.
+    // Allow slightly more notes than currently needed, because others may sell first.
     let buy = receipt.bought.saturating_add(tolerated(receipt.bought));
     let min_units = match limits.slippage {
         Some(slippage) => slippage.below(receipt.units),

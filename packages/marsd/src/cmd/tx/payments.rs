@@ -1,4 +1,4 @@
-//! Paying invoices, and what merchants do.
+//! Invoice payments and merchant management.
 
 use cosmwasm_std::HexBinary;
 use mars_client::amount::Amount;
@@ -86,8 +86,8 @@ fn keys(context: &Context, tills: &[String]) -> Result<Vec<HexBinary>, Failure> 
     tills.iter().map(key).collect()
 }
 
-/// Pays an invoice. In another asset than USDM it sends the simulated cost plus slippage, and never more than
-/// `--with`.
+/// Pays an invoice. For assets other than USDM, it sends the simulated cost plus slippage, and never more
+/// than `--with`.
 async fn pay(context: &Context, args: Pay) -> Outcome {
     let signed = SignedInvoice::parse(&args.link).map_err(|error| Failure::usage(error.to_string()))?;
     let refund_to = args.refund_to.map(|account| args.gift.payee(context, &account)).transpose()?;

@@ -1,4 +1,4 @@
-//! Genesis and the sale, which take deposits alike.
+//! Transactions for the genesis event and the XMS sale.
 
 use cosmwasm_std::Addr;
 use mars_client::chain::Included;
@@ -37,12 +37,12 @@ impl Genesis {
     pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Deposit(Payment { amount, tx }) => {
-                let told = PaymentMessage {
+                let message = PaymentMessage {
                     msg: genesis::ExecuteMsg::Deposit {},
                     hook: genesis::Cw20HookMsg::Deposit {},
                 };
                 let receipt = in_units_of(&asset_of(context, &amount)?, deposited);
-                pay(context, &tx, GENESIS, &amount, &told, receipt).await
+                pay(context, &tx, GENESIS, &amount, &message, receipt).await
             }
             Self::Launch(tx) => {
                 let terms = genesis_terms(context, &context.chain()?).await?;
@@ -78,9 +78,10 @@ impl Sale {
     pub async fn run(self, context: &Context) -> Outcome {
         let (msg, tx) = match self {
             Self::Buy(Payment { amount, tx }) => {
-                let told = PaymentMessage { msg: sale::ExecuteMsg::Buy {}, hook: sale::Cw20HookMsg::Buy {} };
+                let message =
+                    PaymentMessage { msg: sale::ExecuteMsg::Buy {}, hook: sale::Cw20HookMsg::Buy {} };
                 let receipt = in_units_of(&asset_of(context, &amount)?, deposited);
-                return pay(context, &tx, SALE, &amount, &told, receipt).await;
+                return pay(context, &tx, SALE, &amount, &message, receipt).await;
             }
             Self::Finish(tx) => return finish(context, &tx).await,
             Self::Claim { part, tx } => return claim(context, part.map(Into::into), &tx).await,

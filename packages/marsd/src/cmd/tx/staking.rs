@@ -85,8 +85,8 @@ async fn claim(context: &Context, restake: bool, tx: &TxArgs) -> Outcome {
     let sender = tx.sender(context)?;
     let chain = context.chain()?;
     let address = sender.to_string();
-    let answer: StakerResponse = ask(context, &chain, STAKING, &QueryMsg::Staker { address }).await?;
-    let expected = Some(Output::new(json_of(&answer)?, staker(context, &answer)?));
+    let response: StakerResponse = ask(context, &chain, STAKING, &QueryMsg::Staker { address }).await?;
+    let expected = Some(Output::new(json_of(&response)?, staker(context, &response)?));
     let staking = &context.network()?.contract(STAKING)?.address;
     let msg = ExecuteMsg::Claim { restake };
     let message = mars_client::message::execute(sender.as_ref(), staking, &msg, vec![])?;

@@ -110,7 +110,7 @@ impl Allowance {
         if coins.pair(&(&amount.asset).into()).is_some()
             && coins.converts_for(&chain, self.tx.sender(context)?.as_ref(), self.tx.flags.lookup()).await?
         {
-            context.say("an allowance reaches only tokens, and this account keeps coins; see marsd tx token from-coins");
+            context.say("an allowance covers only cw20 tokens, and this account holds coins; see marsd tx token from-coins");
         }
         submit(context, chain, &self.tx, draft).await
     }

@@ -28,9 +28,8 @@ impl Vesting {
             Self::Accept { account, tx } => (ExecuteMsg::Accept { from: context.address(&account)? }, tx),
             Self::Open { name, amount, schedule, tx } => {
                 let schedule = schedule.schedule(context).await?;
-                let schedule = schedule.ok_or_else(|| {
-                    Failure::usage("a plan needs --over, the time over which its XMS is released")
-                })?;
+                let schedule =
+                    schedule.ok_or_else(|| Failure::usage("a plan needs --over, its vesting duration"))?;
                 return put_in(context, &tx, &amount, &Cw20HookMsg::Open { name, schedule }).await;
             }
             Self::Fund(PlanAmount { name, amount, tx }) => {
@@ -49,7 +48,7 @@ impl Vesting {
                 };
                 let grantor = match address(grantor)? {
                     Some(grantor) => Some(grantor),
-                    // Without a chain to ask, as when signing offline, the plan is the sender's.
+                    // Without a chain to query, as when signing offline, the plan is the sender's.
                     None => other_grantor(context, &tx, &name).await.unwrap_or_default(),
                 };
                 match grantor {

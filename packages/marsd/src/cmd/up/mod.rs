@@ -33,7 +33,7 @@ use crate::{built_in, ports, signal};
 const APP_PORT: u16 = 8_180;
 const TX_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// What `marsd up` has checked and opened before it starts the chain.
+/// The resources that `marsd up` checks and opens before starting the chain.
 struct Setup<'a> {
     up: &'a Up,
     home: PathBuf,

@@ -1,4 +1,4 @@
-//! Whoever can create coins of USDM or XMS can exchange them for all the tokens that are locked.
+//! Anyone who can mint USDM or XMS coins can exchange them for all the locked tokens.
 
 use mars_client::chain::Chain;
 use mars_codec::proto::cosmos::mint::v1beta1::Params;
@@ -34,7 +34,7 @@ pub async fn check(context: &Context, chain: &Chain, token: &str) -> Result<Opti
         match if_supported(modules.factory_admin(&denom).await)? {
             Some(admin) if admin.is_empty() => (),
             Some(admin) => problems.push(format!("{admin} can mint {denom}")),
-            None => problems.push(format!("the chain does not tell who can mint {denom}")),
+            None => problems.push(format!("the chain does not report who can mint {denom}")),
         }
     }
     if !modules.can_send(&denom).await? {

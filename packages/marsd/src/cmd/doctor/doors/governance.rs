@@ -1,4 +1,4 @@
-//! A proposal of the chain can replace any contract, and change every rule that makes that hard.
+//! A chain governance proposal can replace any contract, and change every rule that makes this hard.
 
 use std::collections::BTreeMap;
 

@@ -64,7 +64,7 @@ impl Propose {
         submit(context, chain, &self.tx, draft).await
     }
 
-    /// `--allow-failing` admits a message that the contract refuses today, but never a field that it would drop.
+    /// `--allow-failing` admits a message that the contract rejects today, but never a field that it would drop.
     fn refuse_unknown_fields(&self, descriptions: &[Description]) -> Result<(), Failure> {
         for (number, description) in (1u64..).zip(descriptions) {
             let refused = description.refused.first().filter(|_| !self.allow_failing);

@@ -1,4 +1,4 @@
-//! Collects all that notes get at their date: USDM, and in a long recovery the collateral of unpaid loans.
+//! Claims the payout for notes at maturity: USDM and, after a long recovery, foreclosed collateral.
 
 use cosmwasm_std::Uint128;
 use mars_client::chain::{Chain, Included};
@@ -70,7 +70,7 @@ async fn in_kind(
     let Ok(ForeclosedResponse { foreclosed }) = chain.smart(contract, &query).await else {
         return Ok((vec![], vec![]));
     };
-    // The claim of USDM turns units into notes, which have received no collateral yet.
+    // Claiming USDM turns pool shares into notes, which have received no collateral yet.
     let pool: DateResponse = ask(context, chain, FIXED_INCOME, &QueryMsg::Date { date }).await?;
     let share = |amount: Uint128, part, whole| amount.checked_multiply_ratio(part, whole).unwrap_or_default();
     let pooled = share(pool.notes, held.units, pool.units);

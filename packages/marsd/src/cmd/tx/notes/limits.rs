@@ -20,7 +20,7 @@ pub enum Side {
     Sell,
 }
 
-/// A simulated trade with the pool of a date.
+/// A simulated trade with a maturity's pool.
 pub struct Trade {
     pub date: u64,
     pub side: Side,
@@ -29,7 +29,7 @@ pub struct Trade {
 }
 
 impl PoolLimits {
-    /// By how much a trade of these notes for this USDM may turn out worse.
+    /// The slippage allowed when trading these notes for this USDM.
     pub fn margin(&self, notes: Uint128, usdm: Uint128) -> Uint128 {
         match self.slippage {
             Some(slippage) => usdm.saturating_sub(slippage.below(usdm)),
@@ -40,7 +40,7 @@ impl PoolLimits {
     /// Prints the price impact of these trades together, and fails if it is above the maximum.
     pub async fn check(&self, context: &Context, trades: &[Trade]) -> Result<(), Failure> {
         let mut impacts = Vec::new();
-        // What costs its face value or more does not go through the pool.
+        // Trades at or above face value do not go through the pool.
         for trade in trades.iter().filter(|trade| trade.usdm < trade.notes) {
             let query = QueryMsg::Date { date: trade.date };
             let pool: DateResponse = ask(context, &context.chain()?, FIXED_INCOME, &query).await?;
@@ -58,8 +58,8 @@ impl PoolLimits {
 }
 
 impl Trade {
-    /// The share that is lost against a small trade, whose yearly discount `rate` is in basis points. Notes beyond `traded`
-    /// cost their face value.
+    /// The price impact relative to a small trade, whose yearly discount `rate` is in basis points. Notes
+    /// beyond `traded` cost their face value.
     fn impact(&self, traded: Uint128, rate: Uint128, now: u64) -> Option<Decimal> {
         let whole = Uint128::new(Bps::ONE.u128()).checked_mul(YEAR.into()).ok()?;
         let interest = rate.checked_mul(self.date.saturating_sub(now).into()).ok()?;
@@ -82,7 +82,7 @@ mod tests {
 
     #[test]
     fn impact_is_measured_against_the_rate_of_a_small_trade() {
-        // At 10 % a year, 1,000 notes are worth 950 USDM half a year before their date.
+        // At 10% a year, 1,000 notes are worth 950 USDM half a year before their date.
         let impact = |side, notes: u128, usdm: u128| {
             let trade = Trade { date: YEAR, side, notes: notes.into(), usdm: usdm.into() };
             trade.impact(Uint128::new(1_000), Uint128::new(1_000), YEAR / 2).unwrap()

@@ -42,7 +42,7 @@ pub async fn run(
                 message: format!(
                     "the collateral has no price, so this would be a bid in its auction, for {taken}"
                 ),
-                hint: "to bid, say with --min-taken how much collateral you want at least".into(),
+                hint: "to bid, set the minimum collateral to receive with --min-taken".into(),
             });
         }
         None => receipt.taken.saturating_sub(tolerated(receipt.taken)),

@@ -1,4 +1,4 @@
-//! Repays a loan for little more than was simulated.
+//! Repays a loan, limiting the cost to the simulated amount plus a small margin.
 
 use cosmwasm_std::Uint128;
 use mars_client::message;
@@ -29,7 +29,7 @@ pub async fn run(
 ) -> Outcome {
     let (date, asset, tx) = (loan.date.0, context.asset_id(&loan.asset)?, &call.tx);
     let (borrower, chain) = (loan.borrower(context, tx)?, context.chain()?);
-    // More than anybody owes pays the whole debt.
+    // An amount larger than any debt repays the loan in full.
     let max = amount
         .map(|amount| of_token(context, amount, "usdm"))
         .transpose()?
@@ -63,7 +63,10 @@ pub async fn run(
     if funds.balance < receipt.cost && matches!(tx.flags.gas, GasFlag::Auto) {
         let message = "the repayment costs more than the balance (uusdm)";
         let refusal = Box::new(Refusal::new(RefusalCode::Balance, message, receipt.cost, funds.balance));
-        return Err(Failure::WouldRefuse { refusal, advice: Some("--amount repays a part".into()) });
+        return Err(Failure::WouldRefuse {
+            refusal,
+            advice: Some("use --amount to repay part of the loan".into()),
+        });
     }
     let usdm = funds.affordable(receipt.cost, receipt.cost.saturating_add(margin).min(max));
     let hook = Cw20HookMsg::Repay {

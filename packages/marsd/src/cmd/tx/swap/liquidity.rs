@@ -21,19 +21,19 @@ pub async fn provide(context: &Context, args: Provide) -> Outcome {
     let chain = context.chain()?;
     let given = context.amounts(&args.amounts)?;
     let pool: PoolResponse = ask(context, &chain, SWAP, &QueryMsg::Pool { pool: args.pool }).await?;
-    let asked = args.min_lp.as_deref().map(|text| lp_amount(&pool, text)).transpose()?;
+    let requested = args.min_lp.as_deref().map(|text| lp_amount(&pool, text)).transpose()?;
     let amounts = in_order(context, &pool, given)?;
     let values: Vec<Uint128> = amounts.iter().map(|amount| amount.value).collect();
     let query = QueryMsg::SimulateProvide {
         pool: args.pool,
         amounts: values.clone(),
-        min_lp: asked,
+        min_lp: requested,
         deadline: None,
         sender: None,
     };
     let receipt: ProvideReceipt = receipt_or_refusal(ask(context, &chain, SWAP, &query).await?)?;
     check_impact(context, provide_impact(&pool, &values, receipt.lp), args.impact.max_impact)?;
-    let min_lp = asked.unwrap_or_else(|| args.limits.slippage.below(receipt.lp));
+    let min_lp = requested.unwrap_or_else(|| args.limits.slippage.below(receipt.lp));
     let deadline = args.limits.deadline.after(context.now().await?);
     let sender = args.tx.sender(context)?;
     let swap = &context.network()?.contract(SWAP)?.address;

@@ -92,7 +92,7 @@ impl Swap {
     }
 }
 
-/// Returns the receipt, or fails if the contract would refuse.
+/// Returns the receipt, or fails if the contract would reject it.
 fn receipt_or_refusal<T>(simulation: Simulation<T>) -> Result<T, Failure> {
     match (simulation.receipt, simulation.refusal) {
         (Some(receipt), _) => Ok(receipt),

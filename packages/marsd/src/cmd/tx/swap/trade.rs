@@ -28,13 +28,14 @@ pub async fn sell(context: &Context, args: Sell) -> Outcome {
 async fn sale(context: &Context, args: &Sell, amount: &str) -> Result<Draft, Failure> {
     let amount = context.amount(amount)?;
     let ask_for = context.asset_id(&args.asset)?;
-    let asked = args.min_out.as_deref().map(|text| amount_of_asset(context, text, &ask_for)).transpose()?;
+    let requested =
+        args.min_out.as_deref().map(|text| amount_of_asset(context, text, &ask_for)).transpose()?;
     let (offer, chain) = (AssetUnchecked::from(&amount.asset), context.chain()?);
     let quote = quote(context, &chain, &offer, &ask_for, Goal::Sell(amount.value.u128())).await?;
     let receipt = receipt_or_refusal(quote.simulation)?;
     check_impact(context, quote.price_impact, args.impact.max_impact)?;
     let terms = &args.terms;
-    let min_out = asked.unwrap_or_else(|| terms.limits.slippage.below(receipt.ask.amount));
+    let min_out = requested.unwrap_or_else(|| terms.limits.slippage.below(receipt.ask.amount));
     let deadline = terms.limits.deadline.after(context.now().await?);
     let (route, recipient) = (quote.route, terms.recipient(context)?);
     let miner = args.miner.as_deref().map(|miner| terms.gift.holder(context, miner)).transpose()?;
@@ -56,7 +57,7 @@ pub async fn buy(context: &Context, args: Buy) -> Outcome {
     let target = context.amount(&args.amount)?;
     let asset = context.asset(&args.asset)?;
     let offer = AssetUnchecked::from(&asset);
-    let asked = args.max_in.as_deref().map(|text| amount_of_asset(context, text, &offer)).transpose()?;
+    let requested = args.max_in.as_deref().map(|text| amount_of_asset(context, text, &offer)).transpose()?;
     let chain = context.chain()?;
     let goal = Goal::Buy(target.value.u128());
     let quote = quote(context, &chain, &offer, &AssetUnchecked::from(&target.asset), goal).await?;
@@ -64,7 +65,7 @@ pub async fn buy(context: &Context, args: Buy) -> Outcome {
     check_impact(context, quote.price_impact, args.impact.max_impact)?;
     let terms = &args.terms;
     let cost = receipt.offer.amount;
-    let max = asked.unwrap_or_else(|| terms.limits.slippage.above(cost));
+    let max = requested.unwrap_or_else(|| terms.limits.slippage.above(cost));
     let value = Funds::query(context, &terms.tx, &offer).await?.affordable(cost, max);
     let deadline = terms.limits.deadline.after(context.now().await?);
     let (route, recipient, amount_out) = (quote.route, terms.recipient(context)?, target.value);

@@ -15,7 +15,7 @@ use crate::output::{Output, json_of};
 use crate::render::table::Table;
 use crate::submit::{Draft, Receipt, submit};
 
-/// Simulates the call, unless a fixed gas limit turns simulation off. Fails if the contract would refuse.
+/// Simulates the call, unless a fixed gas limit turns simulation off. Fails if the contract would reject it.
 pub async fn simulate<T: DeserializeOwned>(
     context: &Context,
     tx: &TxArgs,

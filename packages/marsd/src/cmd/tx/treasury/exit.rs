@@ -81,8 +81,8 @@ impl BasketArgs {
         let deadline = self.terms.limits.deadline.after(context.now().await?);
         let mut min_out = Vec::new();
         for text in &self.min_out {
-            let least = context.amount(text)?;
-            min_out.push(AssetFloor { asset: (&least.asset).into(), least: least.value });
+            let min = context.amount(text)?;
+            min_out.push(AssetFloor { asset: (&min.asset).into(), least: min.value });
         }
         let skip = self.skip.iter().map(|asset| context.asset_id(asset)).collect::<Result<_, _>>()?;
         let mut basket = BasketTerms { min_out, skip, deadline, recipient: self.terms.recipient(context)? };

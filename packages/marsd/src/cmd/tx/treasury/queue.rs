@@ -14,8 +14,8 @@ pub async fn settle(context: &Context, limit: u32, tx: &TxArgs) -> Outcome {
     let expected = expected(receipt.as_ref(), |receipt| settle_receipt(context, receipt))?;
     let why_nothing = match &receipt {
         Some(receipt) if receipt.waiting.is_zero() => "the redemption queue is empty",
-        Some(_) => "nothing is left of the budgets or of the reserve",
-        None => "the redemption queue is empty, or nothing is left of the budgets or of the reserve",
+        Some(_) => "a budget or the reserve is exhausted",
+        None => "the redemption queue is empty, or a budget or the reserve is exhausted",
     };
     let receipt = Box::new(move |context: &Context, tx: &Included| settled(context, tx, why_nothing));
     send(context, tx, &ExecuteMsg::Settle { limit }, expected, receipt).await
