@@ -1,5 +1,5 @@
-//! Airdrops: pay XMS to the accounts of a list, of which only the Merkle root is on the chain. `mars-merkle`
-//! builds the tree.
+//! Merkle airdrops of XMS. Only the root of the recipient list is stored on chain; `mars-merkle` builds the
+//! tree.
 
 use cosmwasm_schema::{QueryResponses, cw_serde};
 use cosmwasm_std::{Addr, HexBinary, Uint128};
@@ -14,11 +14,11 @@ const DAY: u64 = 86_400;
 
 /// Maximum length of a label in bytes.
 pub const MAX_LABEL: usize = 32;
-/// Maximum number of accounts in a list.
+/// Maximum number of recipients per campaign.
 pub const MAX_LEAVES: u32 = 1_048_576;
-/// Default duration of a campaign, seconds.
+/// Default claim window, in seconds.
 pub const DEFAULT_WINDOW: u64 = 60 * DAY;
-/// Minimum time to claim after a pause or a top-up, seconds.
+/// Minimum time left to claim after a pause or a top-up, in seconds.
 pub const AFTER_PAUSE: u64 = 7 * DAY;
 /// Maximum number of indices per `Claimed` query.
 pub const MAX_INDICES: usize = 100;
@@ -31,7 +31,7 @@ pub struct InstantiateMsg {
     pub owner: String,
     pub guardian: Option<GuardianUnchecked>,
     pub xms: String,
-    /// Receives the XMS of campaigns that vest.
+    /// Vesting contract, which holds the XMS of campaigns with a vesting schedule.
     pub vesting: String,
 }
 
@@ -42,23 +42,24 @@ pub struct MigrateMsg {}
 pub enum ExecuteMsg {
     /// XMS sent to this contract with a [`Cw20HookMsg`].
     Receive(Cw20ReceiveMsg),
-    /// The account at this index of the list: claims its amount, once.
+    /// Recipient: claims the sender's allocation with a Merkle proof. Each allocation can be claimed once.
     Claim {
         label: String,
-        /// Index in the list, from 0.
+        /// Zero-based index in the recipient list.
         index: u32,
+        /// Allocation, in uxms.
         amount: Uint128,
         /// Merkle proof: the sibling hashes from the leaf up, 32 bytes each.
         proof: Vec<HexBinary>,
     },
-    /// Anyone, after the end: sends what was not claimed to the owner. Only the owner can sweep a paused
-    /// campaign, which cancels it.
+    /// Anyone, after a campaign ends: returns its unclaimed XMS to the owner. Only the owner can sweep a
+    /// paused campaign, which cancels it.
     Sweep { label: String },
 
-    /// Owner or guardian: pauses the claims of a campaign. Its end is postponed if necessary, so that at
-    /// least 7 days are left after the pause.
+    /// Owner or guardian: pauses claims for one campaign. The claim window is extended if necessary to leave
+    /// at least 7 days after the pause.
     Pause { label: String },
-    /// Owner: makes a guardian's pause last until it is lifted.
+    /// Owner: confirms a guardian's pause, so that it lasts until the owner lifts it.
     ConfirmPause { label: String },
     /// Owner: lifts a pause.
     Unpause { label: String },
@@ -66,30 +67,30 @@ pub enum ExecuteMsg {
     SetGuardian { guardian: Option<GuardianUnchecked> },
     /// Two-step transfer of ownership. Ownership cannot be renounced.
     UpdateOwnership(Action),
-    /// Owner: ends a campaign for good, even a paused one, and takes back what was not claimed.
+    /// Owner: permanently cancels a campaign, even a paused one, and recovers its unclaimed XMS.
     Cancel { label: String },
 }
 
-/// The message inside a cw20 `Send` of XMS to the airdrop contract.
+/// Payload of a cw20 `Send` of XMS to the airdrop contract.
 #[cw_serde]
 pub enum Cw20HookMsg {
     /// Owner: opens a campaign that pays up to the amount sent.
     Open {
         label: String,
-        /// Merkle root of the list, 32 bytes.
+        /// Merkle root of the recipient list, 32 bytes.
         root: HexBinary,
-        /// Number of accounts in the list: 1 to 1,048,576.
+        /// Number of recipients: 1 to 1,048,576.
         leaves: u32,
-        /// First block time at which claims are possible; none: now.
+        /// Start of the claim window, in Unix seconds. Defaults to now.
         start: Option<u64>,
-        /// First block time at which claims are no longer possible, 14 to 365 days after the start; none:
-        /// after 60 days.
+        /// End of the claim window (exclusive), in Unix seconds: 14 to 365 days after the start, 60 by
+        /// default.
         end: Option<u64>,
-        /// Vesting schedule; none: claims are paid out immediately.
+        /// Vesting schedule. Without one, claims are paid out immediately.
         schedule: Option<Schedule>,
     },
-    /// Owner: tops up a campaign that has not ended. Its end is postponed if necessary, so that at least 7
-    /// days are left to claim.
+    /// Owner: tops up a campaign that has not ended. The claim window is extended if necessary to leave at
+    /// least 7 days.
     Fund { label: String },
 }
 
@@ -106,7 +107,7 @@ pub fn window(now: u64, start: Option<u64>, end: Option<u64>) -> Result<(u64, u6
 #[cw_serde]
 #[derive(QueryResponses)]
 pub enum QueryMsg {
-    /// Addresses and the guardian.
+    /// Contract addresses and the guardian.
     #[returns(ConfigResponse)]
     Config {},
     /// The owner and the pending owner.
@@ -115,19 +116,19 @@ pub enum QueryMsg {
     /// Campaigns by label, including past ones. Limit 30 by default, 100 at most.
     #[returns(CampaignsResponse)]
     Campaigns { start_after: Option<String>, limit: Option<u32> },
-    /// Whether these indices of a list have been claimed, in the order of the query; 100 at most.
+    /// Claim status for up to 100 recipient indices, in the order given.
     #[returns(ClaimedResponse)]
     Claimed { label: String, indices: Vec<u32> },
-    /// What a claim by `account` would do in this block.
+    /// Simulates a claim by `account` at the current block.
     #[returns(crate::refusal::Simulation<ClaimReceipt>)]
     SimulateClaim { label: String, account: String, index: u32, amount: Uint128, proof: Vec<HexBinary> },
-    /// Same as [`crate::circulating::QueryMsg::NonCirculating`]: what has not been claimed.
+    /// Same as [`crate::circulating::QueryMsg::NonCirculating`]: the unclaimed XMS held by this contract.
     #[returns(crate::circulating::NonCirculatingResponse)]
     NonCirculating {},
-    /// Switches, named after their campaigns. Limit 30 by default, 100 at most.
+    /// The pause status of each campaign, by label. Limit 30 by default, 100 at most.
     #[returns(crate::pause::PausesResponse<String>)]
     Pauses { start_after: Option<String>, limit: Option<u32> },
-    /// The invariants of the books, recomputed.
+    /// Checks the accounting invariants.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
 }
@@ -144,12 +145,13 @@ pub struct CampaignResponse {
     pub label: String,
     pub root: HexBinary,
     pub leaves: u32,
-    /// Claims are possible from `start` until before `end`.
+    /// Start of the claim window, in Unix seconds.
     pub start: u64,
+    /// End of the claim window (exclusive), in Unix seconds.
     pub end: u64,
-    /// uxms not claimed yet.
+    /// Unclaimed balance, in uxms.
     pub left: Uint128,
-    /// Vesting schedule; none: claims are paid out immediately.
+    /// Vesting schedule. Without one, claims are paid out immediately.
     pub schedule: Option<Schedule>,
 }
 
@@ -166,10 +168,10 @@ pub struct ClaimedResponse {
 #[cw_serde]
 #[derive(Copy)]
 pub struct ClaimReceipt {
-    /// uxms.
+    /// Amount claimed, in uxms.
     pub amount: Uint128,
     /// Whether the XMS vests.
     pub vests: bool,
-    /// uxms left in the campaign.
+    /// The campaign's remaining balance, in uxms.
     pub left: Uint128,
 }

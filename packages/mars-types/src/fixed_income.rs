@@ -1,7 +1,11 @@
-//! Fixed income: loans in USDM against collateral, and lending, at a rate that is fixed until a date.
+//! Fixed income: fixed-rate, fixed-term lending and collateralized borrowing of USDM.
 //!
-//! A *note* pays 1 USDM at its date. Borrowers lock collateral, make notes and sell them to the pool of the date;
-//! lenders buy notes from it; providers supply its USDM. Notes are counted in 10^-6, like USDM.
+//! A *note* is a zero-coupon bond that pays 1 USDM at maturity. Borrowers lock collateral, issue notes and
+//! sell them to that maturity's pool. Lenders buy notes from the pool, and liquidity providers supply its
+//! USDM.
+//!
+//! Notes have six decimals, like USDM: one *micro-note* pays 1 uusdm. In messages, `date` is the maturity in
+//! Unix seconds, and `units` are pool shares.
 
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::Uint128;
@@ -20,25 +24,25 @@ pub use query::*;
 pub use receipt::*;
 
 pub const DAY: u64 = 86_400;
-/// Maximum number of assets that are open for new debt or still secure some.
+/// Maximum number of collateral assets that are open for borrowing or still secure debt.
 pub const MAX_COLLATERAL: usize = 10;
-/// Minimum first provision of a date, uusdm.
+/// Minimum initial deposit into a pool, in uusdm.
 pub const MIN_FIRST: Uint128 = Uint128::new(100_000_000);
-/// Units of the first provision that belong to nobody.
+/// Pool shares that are permanently locked on the initial deposit, to prevent share inflation attacks.
 pub const LOCKED_UNITS: Uint128 = Uint128::new(1_000);
-/// Notes are traded until this many seconds before their date.
+/// Trading closes this many seconds before maturity.
 pub const CLOSING_TIME: u64 = DAY;
-/// Maximum part of a pool that can be lent, in bp.
+/// Maximum pool utilization, in bp.
 pub const MAX_LENT: u128 = 9_500;
-/// Part of the notes of a date that can be lost before trading ends, in bp.
+/// Bad debt above which a maturity stops trading, in bp of its outstanding notes.
 pub const MAX_LOST: u128 = 10;
 /// Seconds that a loan must be overdue before collateral without a price can be auctioned.
 pub const SALE_AFTER: u64 = 7 * DAY;
-/// Duration of an auction, seconds. Halfway through, the whole debt buys all of the collateral.
+/// Auction duration, in seconds. At the halfway point, repaying the full debt buys all the collateral.
 pub const SALE_TIME: u64 = 14 * DAY;
-/// Maximum seconds of an auction that count between two calls, because the chain may have been halted.
+/// Maximum seconds that the auction clock advances per call, so that a chain halt cannot run the price down.
 pub const AUCTION_STEP: u64 = 3_600;
-/// Seconds of a recovery after a loan's maturity until the loan can be foreclosed.
+/// Seconds that a loan must be past maturity during a recovery before it can be foreclosed.
 pub const FORECLOSE_AFTER: u64 = 30 * DAY;
 /// Maximum entries per page.
 pub const MAX_LIMIT: u32 = 30;
@@ -49,13 +53,13 @@ pub struct InstantiateMsg {
     pub owner: String,
     pub guardian: Option<GuardianUnchecked>,
     pub usdm: String,
-    /// Says whether a recovery is running, and which assets exist.
+    /// Treasury contract, which provides the recovery status and the asset registry.
     pub treasury: String,
-    /// Provides the prices of collateral and of USDM.
+    /// Oracle contract, which prices collateral and USDM.
     pub oracle: String,
-    /// Receives the surplus of the reserve.
+    /// Recipient of the reserve surplus.
     pub fee_collector: String,
-    /// None: the defaults.
+    /// Initial parameters. Omit to use the defaults.
     pub params: Option<Params>,
 }
 
@@ -64,28 +68,32 @@ pub struct MigrateMsg {}
 
 #[cw_serde]
 pub enum ExecuteMsg {
-    /// Tokens sent to this contract with a [`Cw20HookMsg`].
+    /// cw20 receive hook. The payload is a [`Cw20HookMsg`].
     Receive(Cw20ReceiveMsg),
-    /// Borrower: adds the attached coin as collateral, makes notes of a date and sells them to its pool. Without
-    /// notes it only adds collateral, which cannot be paused.
+    /// Borrower: deposits the attached coin as collateral, issues notes and sells them to the pool. With zero
+    /// `notes` it only adds collateral, which cannot be paused.
     Borrow {
+        /// Maturity, in Unix seconds.
         date: u64,
-        /// The collateral. cw20 tokens are sent with [`Cw20HookMsg::Borrow`].
+        /// Collateral asset. To deposit a cw20 token, use [`Cw20HookMsg::Borrow`].
         asset: AssetUnchecked,
+        /// Debt to take on, in micro-notes.
         notes: Uint128,
-        /// Minimum uusdm to receive.
+        /// Minimum proceeds, in uusdm.
         min_out: Uint128,
         /// Last block time at which this may be executed, Unix seconds.
         deadline: u64,
-        /// Receives the USDM. Default: the sender.
+        /// Recipient of the USDM. Defaults to the sender.
         recipient: Option<String>,
     },
-    /// Borrower: withdraws collateral. What stays has to suffice for the debt.
+    /// Borrower: withdraws collateral. The loan must stay within the maximum LTV.
     Take { date: u64, asset: AssetUnchecked, amount: Uint128, recipient: Option<String> },
-    /// Borrower: moves a loan to another date. Makes `notes` there, repays the whole old debt with what they yield and
-    /// takes the collateral along.
+    /// Borrower: rolls a loan over to another maturity. Issues `notes` at the new maturity, repays the old
+    /// debt in full from the proceeds, and moves the collateral to the new loan.
     Roll {
+        /// Current maturity, in Unix seconds.
         from: u64,
+        /// New maturity, in Unix seconds.
         to: u64,
         asset: AssetUnchecked,
         notes: Uint128,
@@ -94,41 +102,45 @@ pub enum ExecuteMsg {
         /// Last block time at which this may be executed, Unix seconds.
         deadline: u64,
     },
-    /// Lender: sells notes to the pool before their date.
+    /// Lender: sells notes to the pool before maturity.
     Sell {
+        /// Maturity, in Unix seconds.
         date: u64,
         notes: Uint128,
+        /// Minimum proceeds, in uusdm.
         min_out: Uint128,
         /// Last block time at which this may be executed, Unix seconds.
         deadline: u64,
         recipient: Option<String>,
     },
-    /// Provider: withdraws a share of the pool, USDM and notes. Cannot be paused.
+    /// Provider: burns pool shares (`units`) for a pro rata amount of the pool's USDM and notes. Cannot be
+    /// paused.
     Withdraw { date: u64, units: Uint128, recipient: Option<String> },
-    /// Lender: transfers notes before their date.
+    /// Lender: transfers notes before maturity.
     Transfer { date: u64, notes: Uint128, to: String },
-    /// Lender or provider, from the date on: pays what the sender's notes and units get. Possible again whenever more
-    /// has been paid in. Cannot be paused.
+    /// Lender or provider, at or after maturity: claims the USDM owed on the sender's notes and pool shares.
+    /// Can be repeated as more repayments arrive. Cannot be paused.
     Claim { date: u64, recipient: Option<String> },
-    /// Anyone: sends the surplus of the reserve to the fee collector. Does nothing if there is none, or while any
-    /// date has a loss.
+    /// Anyone: sends the reserve surplus to the fee collector. Does nothing if there is no surplus, or while
+    /// any maturity has bad debt.
     Collect {},
 
-    /// Owner: accepts an asset of the treasury as collateral. No pool may take part in its price.
+    /// Owner: lists a treasury asset as collateral. Its oracle price must not depend on a swap pool.
     ListCollateral {
         asset: AssetUnchecked,
-        /// Maximum debt against it, in 10^-6 notes.
+        /// Debt ceiling for this collateral asset, in micro-notes (1 uusdm each at maturity).
         cap: Uint128,
     },
-    /// Owner: changes the cap, and whether new debt is possible.
+    /// Owner: sets a collateral asset's debt ceiling, and enables or disables new borrowing against it.
     UpdateCollateral { asset: AssetUnchecked, cap: Uint128, open: bool },
-    /// Owner: replaces the parameters of dates that open from now on. A lower max LTV applies to all new debt.
+    /// Owner: sets the parameters for maturities that open from now on. A lower maximum LTV applies to all
+    /// new debt immediately.
     UpdateParams { params: Params },
-    /// Owner or guardian: lowers the cap of an asset.
+    /// Owner or guardian: lowers a collateral asset's debt ceiling.
     LowerCap { asset: AssetUnchecked, cap: Uint128 },
-    /// Owner or guardian: pauses a switch.
+    /// Owner or guardian: pauses the operations that `switch` controls.
     Pause { switch: Switch },
-    /// Owner: makes a guardian's pause last until it is lifted.
+    /// Owner: confirms a guardian's pause, so that it lasts until the owner lifts it.
     ConfirmPause { switch: Switch },
     /// Owner: lifts a pause.
     Unpause { switch: Switch },
@@ -136,70 +148,82 @@ pub enum ExecuteMsg {
     SetGuardian { guardian: Option<GuardianUnchecked> },
     /// Two-step transfer of ownership. Ownership cannot be renounced.
     UpdateOwnership(Action),
-    /// Anyone: starts the auction of a loan that is a week overdue and whose collateral has no price, or keeps its
-    /// clock running. At most an hour counts between two calls. Bids are [`Cw20HookMsg::Liquidate`].
+    /// Anyone: starts a collateral auction, or advances its clock by up to an hour. The loan must be a week
+    /// overdue and its collateral must have no price. Bid with [`Cw20HookMsg::Liquidate`].
     Auction { date: u64, asset: AssetUnchecked, borrower: String },
-    /// Anyone, once a loan has been due for 30 days of a recovery: ends the debt, and sets collateral of equal value
-    /// aside for the notes of its date.
+    /// Anyone: forecloses a loan that has been past maturity for 30 days during a recovery. Cancels the debt
+    /// and sets aside collateral of equal value for that maturity's noteholders.
     Foreclose { date: u64, asset: AssetUnchecked, borrower: String },
-    /// Lender: pays the sender's share of one asset that foreclosures set aside. Providers send `Claim` first, which
-    /// turns their units into notes. Cannot be paused.
+    /// Lender: claims the sender's share of one foreclosed collateral asset. Liquidity providers first send
+    /// `Claim` to convert their pool shares into notes. Cannot be paused.
     ClaimCollateral { date: u64, asset: AssetUnchecked, recipient: Option<String> },
-    /// Anyone: pays the loss of a date from the reserve, as far as that suffices.
+    /// Anyone: covers a maturity's bad debt from the reserve, up to the reserve balance.
     Cover { date: u64 },
-    /// Owner: sets the uusdm that stay in the reserve however little debt there is.
+    /// Owner: sets the minimum reserve to retain regardless of total debt, in uusdm.
     SetReserveFloor { floor: Uint128 },
 }
 
-/// The message inside a cw20 `Send` to fixed income. All but `Borrow` come with USDM, and return what is not needed.
+/// Payload of a cw20 `Send` to the fixed-income contract. Every variant except `Borrow` takes USDM and
+/// refunds any excess.
 #[cw_serde]
 pub enum Cw20HookMsg {
-    /// Anyone: buys exactly this many notes.
+    /// Anyone: lends USDM by buying exactly `notes` from the pool.
     Lend {
+        /// Maturity, in Unix seconds.
         date: u64,
         notes: Uint128,
         /// Last block time at which this may be executed, Unix seconds.
         deadline: u64,
         recipient: Option<String>,
     },
-    /// Anyone: buys notes, then provides the rest of the USDM together with notes in proportion to the pool. The first
-    /// provision opens the date.
+    /// Anyone: adds liquidity. Buys notes, then deposits the remaining USDM along with notes at the pool's
+    /// current ratio. The initial deposit opens the maturity.
     Provide {
+        /// Maturity, in Unix seconds.
         date: u64,
-        /// Notes to buy first, in addition to those that the sender has; all of the pool's if it has fewer.
+        /// Micro-notes to buy before depositing, in addition to the sender's own. Capped at the pool's
+        /// balance.
         buy: Uint128,
+        /// Minimum pool shares to receive.
         min_units: Uint128,
         /// Last block time at which this may be executed, Unix seconds.
         deadline: u64,
     },
-    /// Anyone: repays a part of a loan, or all of it. Cannot be paused.
+    /// Anyone: repays a loan in part or in full. Cannot be paused.
     Repay {
+        /// Maturity, in Unix seconds.
         date: u64,
         asset: AssetUnchecked,
-        /// Default: the sender.
+        /// Borrower whose loan is repaid. Defaults to the sender.
         borrower: Option<String>,
+        /// Debt to repay, in micro-notes.
         notes: Uint128,
         /// Last block time at which this may be executed, Unix seconds.
         deadline: u64,
     },
-    /// Anyone: repays a loan that is late or short of collateral, for collateral that is worth more. While the
-    /// collateral has no price, this is a bid in the loan's auction.
+    /// Anyone: repays a loan that is late or above its liquidation threshold, in exchange for collateral plus
+    /// a bonus. If the collateral has no price, this places a bid in the loan's auction.
     Liquidate {
+        /// Maturity, in Unix seconds.
         date: u64,
         asset: AssetUnchecked,
         borrower: String,
-        /// Minimum units of the collateral to receive.
+        /// Minimum collateral to receive, in base units.
         min_taken: Uint128,
         /// Last block time at which this may be executed, Unix seconds.
         deadline: u64,
         recipient: Option<String>,
     },
-    /// Anyone: adds to the reserve, where it stays for losses, or with a date makes good its losses.
+    /// Anyone: donates USDM to the reserve, which retains it to cover bad debt. With `date`, covers that
+    /// maturity's bad debt directly.
     Fund { date: Option<u64> },
-    /// With a collateral token: same as [`ExecuteMsg::Borrow`].
+    /// Borrower: same as [`ExecuteMsg::Borrow`], with the cw20 tokens sent as collateral.
     Borrow {
+        /// Maturity, in Unix seconds.
         date: u64,
+        /// Debt to take on, in micro-notes.
         notes: Uint128,
+        /// Minimum proceeds, in uusdm.
         min_out: Uint128,
         /// Last block time at which this may be executed, Unix seconds.
         deadline: u64,
@@ -207,14 +231,15 @@ pub enum Cw20HookMsg {
     },
 }
 
-/// Can be paused independently of each other. Repaying, claiming, withdrawing and adding collateral cannot.
-/// Liquidating has no switch, but stops while the price of the collateral is paused.
+/// Operations that can be paused independently. Repaying, claiming, withdrawing and adding collateral cannot
+/// be paused. Liquidations stop only if the oracle's collateral price is paused.
 #[cw_serde]
 #[derive(Copy)]
 pub enum Switch {
-    /// Lending, providing, selling, borrowing and rolling. Early repayment then costs as much as at the date.
+    /// Lending, adding liquidity, selling, borrowing and rolling over. While paused, early repayment costs
+    /// face value.
     Trade,
-    /// New debt.
+    /// Taking on new debt.
     Borrow,
 }
 

@@ -1,7 +1,7 @@
-//! Membership: passes, captains and items. Wearing them raises staking rewards, and some tokens bring XMS once.
+//! Membership NFTs: boarding passes, captains and items. Wearing (equipping) a token boosts its owner's
+//! staking rewards, and some tokens carry a one-time XMS reward.
 //!
-//! The messages and queries of cw721 0.18, and the collection queries of later versions, have cw721's names and
-//! fields.
+//! Compatible with the messages and queries of cw721 0.18, and with the collection queries of later versions.
 
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::{Binary, HexBinary, Uint128};
@@ -24,7 +24,7 @@ const DAY: u64 = 86_400;
 
 /// Maximum number of drops.
 pub const MAX_DROPS: u32 = 100;
-/// Maximum tokens that an account can mint from the list, or in the open sale.
+/// Upper bound on the per-account mint limit, for both the allowlist and the public sale.
 pub const MAX_LIMIT_PER_ACCOUNT: u32 = 100;
 /// Maximum level of an item.
 pub const MAX_LEVEL: u8 = 5;
@@ -32,11 +32,11 @@ pub const MAX_LEVEL: u8 = 5;
 pub const MAX_BOOST: u16 = 2_000;
 /// Maximum approvals per token.
 pub const MAX_APPROVALS: usize = 10;
-/// Maximum contracts that are told about boosts.
+/// Maximum number of listeners: contracts that are notified of boost changes.
 pub const MAX_LISTENERS: usize = 3;
 /// Maximum tokens per `ClaimReward`.
 pub const MAX_CLAIMS: usize = 20;
-/// Minimum and maximum duration of a reward, seconds.
+/// Minimum and maximum length of a reward's claim window, in seconds.
 pub const REWARD_TIME: [u64; 2] = [7 * DAY, 365 * DAY];
 /// Maximum entries per page.
 pub const MAX_LIMIT: u32 = 100;
@@ -48,21 +48,22 @@ pub struct InstantiateMsg {
     pub guardian: Option<GuardianUnchecked>,
     pub usdm: String,
     pub xms: String,
-    /// Receives the prices of tokens, and rewards that nobody claimed.
+    /// Recipient of mint proceeds and expired rewards.
     pub fee_collector: String,
 }
 
 #[cw_serde]
 pub struct MigrateMsg {}
 
-/// Boosts by class, in bp.
+/// Staking reward boost for each token class, in bp.
 #[cw_serde]
 #[derive(Copy)]
 pub struct Boosts {
-    /// Each 0 to 1,000.
+    /// Staking boost for a boarding pass. 0 to 1,000 bp.
     pub boarding_pass: u16,
+    /// Staking boost for a captain. 0 to 1,000 bp.
     pub captain: u16,
-    /// Per level.
+    /// Staking boost for an item, per level. 0 to 1,000 bp.
     pub item: u16,
 }
 
@@ -80,7 +81,7 @@ impl Boosts {
             .try_for_each(|bps| InvalidInput::unless_within("boost", *bps, 0, 1_000))
     }
 
-    /// Boost of a token.
+    /// Boost for a token of this class and level, in bp.
     pub fn of(&self, class: Class, level: u8) -> u16 {
         match class {
             Class::BoardingPass => self.boarding_pass,
@@ -92,47 +93,51 @@ impl Boosts {
 
 #[cw_serde]
 pub enum ExecuteMsg {
-    /// Tokens sent to this contract with a [`Cw20HookMsg`].
+    /// cw20 receive hook. The payload is a [`Cw20HookMsg`].
     Receive(Cw20ReceiveMsg),
-    /// Anyone: mints a token of a free drop.
+    /// Anyone: mints a token from a free drop.
     Mint {
         drop: u32,
-        /// Proof that the list contains the sender with this limit. Without both: from the open sale.
+        /// Merkle proof that the sender is on the allowlist with this `limit`. Omit both to mint in the
+        /// public sale.
         proof: Option<Vec<HexBinary>>,
         limit: Option<u32>,
     },
-    /// Owner of both: burns an item, and raises another one of the same drop and level by a level.
+    /// Owner of both tokens: burns one item to upgrade another by one level. Both must have the same drop and
+    /// level.
     Forge { keep: String, burn: String },
-    /// Owner of the token: wears it, one token per class. It cannot be transferred until it is taken off.
+    /// Owner of the token: equips it to activate its boost, one token per class. It cannot be transferred
+    /// while worn.
     Wear { token_id: String },
-    /// Owner of the token: takes it off. Cannot be paused, and works even if a listener fails.
+    /// Owner of the token: unequips it. Cannot be paused, and succeeds even if a listener fails.
     TakeOff { token_id: String },
-    /// Anyone: applies the current boosts to what an account wears, and tells the listeners. Needed after
-    /// `SetBoosts`, or if a listener failed when the account took something off.
+    /// Anyone: recalculates an account's boost and notifies the listeners. Needed after `SetBoosts`, or after
+    /// a listener failed during `TakeOff`.
     Tell { account: String },
-    /// Owner of the tokens: claims the rewards of up to 20.
+    /// Owner of the tokens: claims the XMS rewards for up to 20 tokens.
     ClaimReward { token_ids: Vec<String> },
-    /// Anyone, after the end of a reward: sends what nobody claimed to the fee collector.
+    /// Anyone, after a reward expires: sends the unclaimed XMS to the fee collector.
     EndReward { drop: u32 },
 
     /// cw721: transfers a token.
     TransferNft { recipient: String, token_id: String },
-    /// cw721: transfers a token to a contract with a message for it.
+    /// cw721: transfers a token to a contract and calls its receive hook.
     SendNft { contract: String, token_id: String, msg: Binary },
     /// cw721: allows an account to transfer a token.
     Approve { spender: String, token_id: String, expires: Option<Expiration> },
-    /// cw721: the reverse of `Approve`.
+    /// cw721: revokes a spender's approval for a token.
     Revoke { spender: String, token_id: String },
-    /// cw721: allows an account to transfer all tokens of the sender.
+    /// cw721: approves an operator to transfer any of the sender's tokens.
     ApproveAll { operator: String, expires: Option<Expiration> },
-    /// cw721: the reverse of `ApproveAll`.
+    /// cw721: revokes an operator's approval.
     RevokeAll { operator: String },
     /// cw721: burns a token.
     Burn { token_id: String },
 
     /// Owner: creates a drop.
     CreateDrop { drop: Drop },
-    /// Owner: changes what is given. Supply and end can only fall, the list and times change until the first mint.
+    /// Owner: updates the given fields of a drop. `supply` and `end` can only decrease. The allowlist and
+    /// public sale can change only before the first mint.
     UpdateDrop {
         drop: u32,
         supply: Option<u32>,
@@ -140,13 +145,14 @@ pub enum ExecuteMsg {
         list: Option<List>,
         open: Option<OpenSale>,
     },
-    /// Owner: sets the boosts. Tokens that are already worn get them with the next `Tell` for their wearer.
+    /// Owner: sets the boosts. Tokens already worn keep their old boost until `Tell` is sent for their
+    /// wearer.
     SetBoosts { boosts: Boosts },
-    /// Owner: replaces the contracts that are told about boosts, at most 3.
+    /// Owner: sets the contracts that are notified of boost changes, at most 3.
     SetListeners { listeners: Vec<String> },
-    /// Owner or guardian: pauses a switch.
+    /// Owner or guardian: pauses the operations that `switch` controls.
     Pause { switch: Switch },
-    /// Owner: makes a guardian's pause last until it is lifted.
+    /// Owner: confirms a guardian's pause, so that it lasts until the owner lifts it.
     ConfirmPause { switch: Switch },
     /// Owner: lifts a pause.
     Unpause { switch: Switch },
@@ -156,17 +162,17 @@ pub enum ExecuteMsg {
     UpdateOwnership(Action),
 }
 
-/// The message inside a cw20 `Send` to membership.
+/// Payload of a cw20 `Send` to the membership contract.
 #[cw_serde]
 pub enum Cw20HookMsg {
-    /// Anyone, with exactly the price: same as [`ExecuteMsg::Mint`].
+    /// Anyone: same as [`ExecuteMsg::Mint`], for a paid drop. The amount sent must equal the mint price.
     Mint { drop: u32, proof: Option<Vec<HexBinary>>, limit: Option<u32> },
-    /// Owner, with XMS: lets the owner of every token that exists claim `each` until then. If the XMS sent does
-    /// not cover that, the tokens share it equally. What is not needed is returned.
+    /// Owner, with XMS: funds a reward of `each` uxms per existing token, claimable through `until` (Unix
+    /// seconds). If too little XMS is sent, it is split equally among the tokens. Any excess is refunded.
     Reward { drop: u32, each: Uint128, until: u64 },
 }
 
-/// What a contract receives with a token, as in cw721.
+/// Payload of the cw721 receive hook.
 #[cw_serde]
 pub struct Cw721ReceiveMsg {
     pub sender: String,
@@ -174,23 +180,23 @@ pub struct Cw721ReceiveMsg {
     pub msg: Binary,
 }
 
-/// The message of `SendNft` to the contract.
+/// Message that `SendNft` executes on the receiving contract.
 #[cw_serde]
 pub enum ReceiverMsg {
     ReceiveNft(Cw721ReceiveMsg),
 }
 
-/// The message to listeners.
+/// Notification sent to listener contracts.
 #[cw_serde]
 pub enum ListenerMsg {
-    /// Boost of an account from now on, 0 to 2,000 bp.
+    /// The account's new boost, 0 to 2,000 bp.
     Boost { account: String, bps: u16 },
 }
 
 #[cw_serde]
 #[derive(Copy)]
 pub enum Switch {
-    /// Minting. Everything else goes on.
+    /// Minting. No other operation can be paused.
     Mint,
 }
 

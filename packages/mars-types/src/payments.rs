@@ -13,13 +13,13 @@ use crate::swap::Hop;
 
 const USDM: u128 = 1_000_000;
 
-/// Maximum characters of a merchant's name.
+/// Maximum length of a merchant's name, in characters.
 pub const MAX_NAME: usize = 40;
 /// Maximum length of an invoice id.
 pub const MAX_ID: usize = 48;
-/// Maximum till keys per merchant.
+/// Maximum number of invoice signing keys per merchant.
 pub const MAX_KEYS: usize = 5;
-/// Maximum fee.
+/// Maximum payment fee.
 pub const MAX_FEE: Bps = Bps(50);
 /// Maximum entries per page.
 pub const MAX_LIMIT: u32 = 100;
@@ -30,38 +30,40 @@ pub struct InstantiateMsg {
     pub owner: String,
     pub guardian: Option<GuardianUnchecked>,
     pub usdm: String,
-    /// Exchanges other assets for USDM.
+    /// Swap contract, which converts other assets to USDM.
     pub swap: String,
-    /// Receives the fee.
+    /// Recipient of payment fees.
     pub fee_collector: String,
 }
 
 #[cw_serde]
 pub struct MigrateMsg {}
 
-/// What a merchant asks for. It costs nothing until it is paid, because only its signature exists before.
+/// A merchant's payment request. It is signed off chain, so issuing one costs no gas.
 #[cw_serde]
 pub struct Invoice {
     pub merchant: u32,
-    /// Chosen by the merchant, and paid once: 1 to 48 of `A-Z a-z 0-9 . _ -`.
+    /// Invoice id chosen by the merchant: 1 to 48 characters from `A-Z a-z 0-9 . _ -`. Each id can be paid
+    /// once.
     pub id: String,
-    /// uusdm: 0.01 to 1,000,000,000 USDM.
+    /// Amount due, in uusdm: 0.01 to 1,000,000,000 USDM.
     pub usdm: Uint128,
-    /// Last block time at which it can be paid, seconds.
+    /// Payment deadline (inclusive), in Unix seconds.
     pub expiry: u64,
 }
 
 impl Invoice {
     pub fn check(&self) -> Result<(), InvalidInput> {
-        let known = |byte: u8| byte.is_ascii_alphanumeric() || b"._-".contains(&byte);
-        if !(1..=MAX_ID).contains(&self.id.len()) || !self.id.bytes().all(known) {
+        let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"._-".contains(&byte);
+        if !(1..=MAX_ID).contains(&self.id.len()) || !self.id.bytes().all(is_allowed) {
             return Err(InvalidInput::new("invoice id", &self.id, "1 to 48 of A-Z a-z 0-9 . _ -"));
         }
-        let (least, most) = (Uint128::new(USDM / 100), Uint128::new(USDM.saturating_mul(1_000_000_000)));
-        InvalidInput::unless_within("invoice (uusdm)", self.usdm, least, most)
+        let (min, max) = (Uint128::new(USDM / 100), Uint128::new(USDM.saturating_mul(1_000_000_000)));
+        InvalidInput::unless_within("invoice (uusdm)", self.usdm, min, max)
     }
 
-    /// The text whose SHA-256 a till key signs (secp256k1, 64 bytes). It is valid on one chain and for one contract.
+    /// The signing payload, bound to one chain and contract. The merchant signs its SHA-256 hash with
+    /// secp256k1 (a 64-byte signature).
     pub fn signed_text(&self, chain_id: &str, contract: &str) -> String {
         let Self { merchant, id, usdm, expiry } = self;
         format!("mars-invoice-1\n{chain_id}\n{contract}\n{merchant}\n{id}\n{usdm}\n{expiry}")
@@ -70,21 +72,22 @@ impl Invoice {
 
 #[cw_serde]
 pub struct MerchantBase<T> {
-    /// Can change everything here.
+    /// Account that can update the merchant's settings.
     pub owner: T,
-    /// Receives the payments.
+    /// Address that receives the merchant's payments.
     pub payout: T,
-    /// 1 to 40 characters of any script, including digits, spaces and `.,&'-`. Names are not unique.
+    /// Display name: 1 to 40 characters in any script, including digits, spaces and `.,&'-`. Names are not
+    /// unique.
     pub name: String,
-    /// At most 5 compressed secp256k1 keys, 33 bytes each. They can sign invoices and nothing else.
+    /// Up to 5 compressed secp256k1 public keys, 33 bytes each. They are authorized only to sign invoices.
     pub keys: Vec<HexBinary>,
 }
 
 pub type Merchant = MerchantBase<Addr>;
 pub type MerchantUnchecked = MerchantBase<String>;
 
-/// Whether a merchant's name may contain a character. Those that are invisible, change the direction of text or
-/// have no agreed shape would let a name look like something that it is not.
+/// Whether a character is allowed in a merchant's name. Invisible, bidirectional and private-use characters
+/// are excluded to prevent spoofing.
 fn is_name_character(character: char) -> bool {
     if character.is_ascii() {
         return character.is_ascii_alphanumeric() || " .,&'-".contains(character);
@@ -119,38 +122,37 @@ impl MerchantUnchecked {
 
 #[cw_serde]
 pub enum ExecuteMsg {
-    /// Tokens sent to this contract with a [`Cw20HookMsg`].
+    /// cw20 receive hook. The payload is a [`Cw20HookMsg`].
     Receive(Cw20ReceiveMsg),
-    /// Anyone: opens a merchant with the sender as its owner. Payments go to the owner unless `payout` is given.
+    /// Anyone: registers a merchant owned by the sender. Payments go to the owner unless `payout` is given.
     OpenMerchant { name: String, payout: Option<String>, keys: Vec<HexBinary> },
-    /// Owner of the merchant: changes what is given. Another `owner` is only proposed, and takes over with
-    /// `AcceptMerchant`.
+    /// Owner of the merchant: updates the given fields. A new `owner` must accept with `AcceptMerchant`.
     UpdateMerchant {
         merchant: u32,
         name: Option<String>,
         payout: Option<String>,
         keys: Option<Vec<HexBinary>>,
-        /// Replaces an earlier proposal. The current owner's own address withdraws it.
+        /// Proposed new owner, replacing any pending one. Pass the current owner to cancel the transfer.
         owner: Option<String>,
     },
-    /// Anyone: pays an invoice with the attached coin. What is not needed is returned.
+    /// Anyone: pays an invoice with the attached coin. Any excess is returned.
     Pay {
         invoice: Invoice,
-        /// 64 bytes, by one of the merchant's keys.
+        /// 64-byte invoice signature from one of the merchant's keys.
         signature: HexBinary,
-        /// From the asset paid to USDM.
+        /// Swap route from the payment asset to USDM.
         route: Vec<Hop>,
         /// Last block time at which this may be executed, Unix seconds.
         deadline: u64,
-        /// Receives refunds. Default: the sender.
+        /// Refund address. Defaults to the sender.
         refund_to: Option<String>,
     },
 
-    /// Owner: sets the fee, 0 to 50 bp of an invoice.
+    /// Owner: sets the payment fee, 0 to 50 bp of the invoice amount.
     SetFee { fee: Bps },
-    /// Owner or guardian: pauses a switch.
+    /// Owner or guardian: pauses the operations that `switch` controls.
     Pause { switch: Switch },
-    /// Owner: makes a guardian's pause last until it is lifted.
+    /// Owner: confirms a guardian's pause, so that it lasts until the owner lifts it.
     ConfirmPause { switch: Switch },
     /// Owner: lifts a pause.
     Unpause { switch: Switch },
@@ -159,15 +161,16 @@ pub enum ExecuteMsg {
     /// Two-step transfer of ownership. Ownership cannot be renounced.
     UpdateOwnership(Action),
 
-    /// Proposed owner of the merchant: becomes its owner. From then on payments go to the sender, or to `payout`
-    /// if it is given. The till keys stay.
+    /// Proposed owner of the merchant: accepts ownership. Future payments go to `payout`, which defaults to
+    /// the sender. The signing keys are unchanged.
     AcceptMerchant { merchant: u32, payout: Option<String> },
 }
 
-/// The message inside a cw20 `Send` to payments.
+/// Payload of a cw20 `Send` to the payments contract.
 #[cw_serde]
 pub enum Cw20HookMsg {
-    /// Same as [`ExecuteMsg::Pay`], with the tokens sent. USDM needs no route, and has to be the exact amount.
+    /// Same as [`ExecuteMsg::Pay`], for cw20 tokens. A USDM payment needs no route and must match the invoice
+    /// exactly.
     Pay {
         invoice: Invoice,
         signature: HexBinary,
@@ -177,7 +180,7 @@ pub enum Cw20HookMsg {
         deadline: u64,
         refund_to: Option<String>,
     },
-    /// With USDM, by the merchant's owner or payout address: refunds a payment in full or in part. Cannot be paused.
+    /// Merchant's owner or payout address, with USDM: refunds a payment in full or in part. Cannot be paused.
     Refund { merchant: u32, invoice: String },
 }
 
@@ -205,20 +208,20 @@ pub enum QueryMsg {
     /// The owner and the pending owner.
     #[returns(cw_ownable::Ownership<String>)]
     Ownership {},
-    /// One merchant.
+    /// A merchant's settings and payment totals.
     #[returns(MerchantResponse)]
     Merchant { merchant: u32 },
-    /// Merchants in the order in which they opened. Limit 30 by default, 100 at most.
+    /// Merchants in order of registration. Limit 30 by default, 100 at most.
     #[returns(MerchantsResponse)]
     Merchants { start_after: Option<u32>, limit: Option<u32> },
-    /// The payment with this invoice id; none while it is open. Compare its `usdm` with the amount that you asked
-    /// for, because every till of the merchant can sign any id.
+    /// The payment for an invoice id, or null if it is unpaid. Check its `usdm` against the amount you
+    /// invoiced, because any of the merchant's keys can sign any id.
     #[returns(InvoiceResponse)]
     Invoice { merchant: u32, id: String },
-    /// Payments of a merchant by their number. Limit 30 by default, 100 at most.
+    /// A merchant's payments, oldest first. Limit 30 by default, 100 at most.
     #[returns(PaymentsResponse)]
     Payments { merchant: u32, start_after: Option<u64>, limit: Option<u32> },
-    /// What paying with `amount` of an asset would do in this block.
+    /// Simulates paying an invoice with `amount` base units of `asset`.
     #[returns(crate::refusal::Simulation<PayReceipt>)]
     SimulatePay {
         invoice: Invoice,
@@ -227,16 +230,16 @@ pub enum QueryMsg {
         amount: Uint128,
         route: Vec<Hop>,
     },
-    /// What a refund by `sender` would do in this block.
+    /// Simulates a refund by `sender` at the current block.
     #[returns(crate::refusal::Simulation<RefundReceipt>)]
     SimulateRefund { merchant: u32, invoice: String, sender: String, usdm: Uint128 },
-    /// All switches.
+    /// The status of every pause switch.
     #[returns(crate::pause::PausesResponse<Switch>)]
     Pauses {},
-    /// The invariants of the books, recomputed, of up to `limit` merchants, 100 at most and by default.
+    /// Checks the accounting invariants over a page of merchants. `limit` defaults to its maximum of 100.
     #[returns(crate::InvariantsResponse)]
     Invariants {
-        /// Number of the last merchant of the previous page.
+        /// Id of the last merchant on the previous page.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         start_after: Option<u32>,
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -259,11 +262,11 @@ pub struct MerchantResponse {
     pub details: Merchant,
     /// Number of payments.
     pub payments: u64,
-    /// uusdm of all invoices paid, fees included.
+    /// Gross payment volume, including fees, in uusdm.
     pub paid: Uint128,
     pub refunded: Uint128,
     pub fees: Uint128,
-    /// The account that can take the merchant over with `AcceptMerchant`.
+    /// Pending owner, who can accept ownership with `AcceptMerchant`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub proposed_owner: Option<Addr>,
 }
@@ -275,20 +278,21 @@ pub struct MerchantsResponse {
 
 #[cw_serde]
 pub struct PaymentResponse {
-    /// Number of the payment, from 1.
+    /// Per-merchant payment number, starting at 1.
     pub payment: u64,
     pub invoice: String,
     pub payer: Addr,
     pub refund_to: Addr,
-    /// uusdm of the invoice.
+    /// Invoice amount, in uusdm.
     pub usdm: Uint128,
-    /// Part of it that is the fee.
+    /// Fee deducted from the invoice amount, in uusdm.
     pub fee: Uint128,
     pub refunded: Uint128,
-    /// What the payer paid with, and how much of it.
+    /// Asset used for the payment.
     pub asset: Asset,
+    /// Amount spent, in base units of the payment asset.
     pub amount: Uint128,
-    /// Block time, seconds.
+    /// Time of payment, in Unix seconds.
     pub time: u64,
 }
 
@@ -304,12 +308,12 @@ pub struct PaymentsResponse {
 
 #[cw_serde]
 pub struct PayReceipt {
-    /// Cost in units of the asset paid.
+    /// Amount spent, in base units of the payment asset.
     pub cost: Uint128,
-    /// Returned to the payer, in its units.
+    /// Change returned to the payer, in base units of the payment asset.
     pub change: Uint128,
     pub fee: Uint128,
-    /// uusdm that the merchant receives.
+    /// Amount that the merchant receives after the fee, in uusdm.
     pub net: Uint128,
     pub payout: Addr,
 }
@@ -317,8 +321,8 @@ pub struct PayReceipt {
 #[cw_serde]
 pub struct RefundReceipt {
     pub refund_to: Addr,
-    /// uusdm refunded in all.
+    /// Total refunded on this payment, in uusdm.
     pub refunded: Uint128,
-    /// uusdm that can still be refunded.
+    /// Remaining refundable amount, in uusdm.
     pub left: Uint128,
 }

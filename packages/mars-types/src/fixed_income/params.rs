@@ -1,4 +1,4 @@
-//! Parameters of new dates and their bounds.
+//! Parameters for new maturities, and their bounds.
 
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::Uint128;
@@ -10,49 +10,52 @@ use crate::treasury::Level;
 
 const USDM: u128 = 1_000_000;
 
-/// How much debt collateral of one level supports.
+/// Risk parameters for one class of collateral.
 #[cw_serde]
 #[derive(Copy)]
 pub struct CollateralTerms {
-    /// Maximum debt when it is made, as a part of the value at `low`: from 1,000 bp.
+    /// Maximum LTV for new debt, with collateral valued at the low end of its price band. At least 1,000 bp.
     pub factor: Bps,
-    /// A loan can be liquidated when its debt exceeds this part of the value at `high`: at least 500 bp above the
-    /// factor.
+    /// Liquidation threshold: the LTV above which a loan can be liquidated, with collateral valued at the
+    /// high end of its price band. At least 500 bp above the maximum LTV (`factor`).
     pub line: Bps,
 }
 
-/// Greatest factors and lines, by level.
+/// Upper bounds on the maximum LTV and the liquidation threshold, by asset class.
 const MAX_TERMS: [CollateralTerms; 3] = [
     CollateralTerms { factor: Bps(8_500), line: Bps(9_000) },
     CollateralTerms { factor: Bps(7_000), line: Bps(8_500) },
     CollateralTerms { factor: Bps(6_500), line: Bps(8_000) },
 ];
 
-/// Parameters set by the owner. `check` enforces the bounds. A date keeps those with which it opened.
+/// Lending parameters, set by the owner. Each maturity keeps the parameters it opened with.
 #[cw_serde]
 #[derive(Copy)]
 pub struct Params {
-    /// Yearly rate while nothing of a pool is lent: 0 to 1,000 bp.
+    /// Base rate: the annual interest rate at zero utilization. 0 to 1,000 bp.
     pub floor: Bps,
-    /// How much higher it would be if everything were lent: 500 to 5,000 bp.
+    /// Rate slope: the increase in the annual rate between zero and full utilization. 500 to 5,000 bp.
     pub slope: Bps,
-    /// Fee of a trade, as a part of the discount: 100 to 2,000 bp.
+    /// Trading fee, as a share of the interest (the discount to face value). 100 to 2,000 bp.
     pub fee: Bps,
-    /// Part of the fee that goes to the reserve: 0 to 10,000 bp. The rest stays in the pool.
+    /// Share of the trading fee that goes to the reserve; the remainder stays in the pool. 0 to 10,000 bp.
     pub to_reserve: Bps,
-    /// By level of the collateral, 1 to 3.
+    /// Maximum LTV and liquidation threshold for asset classes 1 to 3.
     pub levels: [CollateralTerms; 3],
-    /// What a liquidator gets on top of the payment: 300 to 800 bp.
+    /// Liquidation bonus: the extra collateral that a liquidator receives, as a share of the repayment. 300
+    /// to 800 bp.
     pub bonus: Bps,
-    /// The same where the collateral does not suffice for that: from 100 bp to the bonus.
+    /// Minimum liquidation bonus, paid when the collateral cannot cover the debt plus the full `bonus`.
+    /// Between 100 bp and `bonus`.
     pub least: Bps,
-    /// Daily fee of a debt while it is late: 0 to 50 bp.
+    /// Late fee per day, as a share of the debt. 0 to 50 bp.
     pub late: Bps,
-    /// Seconds after the date in which a loan is not late yet: 24 to 72 hours.
+    /// Grace period between maturity and a loan becoming late, in seconds. 24 to 72 hours.
     pub grace: u64,
-    /// Minimum debt of a loan in 10^-6 notes: 10 to 10,000 USDM.
+    /// Minimum debt per loan, in micro-notes. 10 to 10,000 USDM at face value.
     pub min_debt: Uint128,
-    /// Reserve as a part of all debt, above which earned fees are paid out: 100 to 2,000 bp. Applies to all dates.
+    /// Reserve target, as a share of total debt across all maturities. Fee income above the target goes to
+    /// the fee collector. 100 to 2,000 bp.
     pub goal: Bps,
 }
 
@@ -91,12 +94,12 @@ impl Params {
         within("least", self.least, 100, self.bonus.0)?;
         within("late", self.late, 0, 50)?;
         InvalidInput::unless_within("grace", self.grace, DAY, 3 * DAY)?;
-        let [least, most] = [10, 10_000].map(|usdm: u128| Uint128::new(usdm.saturating_mul(USDM)));
-        InvalidInput::unless_within("min_debt", self.min_debt, least, most)?;
+        let [min, max] = [10, 10_000].map(|usdm: u128| Uint128::new(usdm.saturating_mul(USDM)));
+        InvalidInput::unless_within("min_debt", self.min_debt, min, max)?;
         within("goal", self.goal, 100, 2_000)
     }
 
-    /// Terms for collateral of a level; none if it is not accepted.
+    /// Risk parameters for an asset class, or `None` if the class is not eligible as collateral.
     pub fn of_level(&self, level: Level) -> Option<CollateralTerms> {
         let [stable, gold, layer_one] = self.levels;
         match level {

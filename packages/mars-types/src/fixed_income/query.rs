@@ -1,4 +1,4 @@
-//! Queries of fixed income and their responses.
+//! Fixed-income queries and responses.
 
 use cosmwasm_schema::{QueryResponses, cw_serde};
 use cosmwasm_std::{Addr, Uint128};
@@ -13,16 +13,16 @@ use crate::treasury::Level;
 #[cw_serde]
 #[derive(Copy)]
 pub enum Size {
-    /// Exactly these notes.
+    /// An exact amount of notes, in micro-notes.
     Notes(Uint128),
-    /// As many notes as this much USDM pays for, or the fewest that yield it.
+    /// An amount in uusdm: the maximum to spend when buying notes, or the minimum to receive when selling.
     Usdm(Uint128),
 }
 
 #[cw_serde]
 #[derive(QueryResponses)]
 pub enum QueryMsg {
-    /// Addresses, the guardian, the parameters of new dates, and the reserve.
+    /// Contract addresses, the guardian, the parameters for new maturities, and the reserve balance.
     #[returns(ConfigResponse)]
     Config {},
     /// The owner and the pending owner.
@@ -31,67 +31,69 @@ pub enum QueryMsg {
     /// All assets that are or were accepted as collateral.
     #[returns(CollateralResponse)]
     Collateral {},
-    /// Dates in order, and those that can be opened now. Limit 10 by default, 30 at most.
+    /// Existing maturities in ascending order, and those that can be opened now. Limit 10 by default, 30 at
+    /// most.
     #[returns(DatesResponse)]
     Dates { start_after: Option<u64>, limit: Option<u32> },
-    /// Rates, pool and debts of one date.
+    /// Interest rates, pool balances and debt for one maturity.
     #[returns(DateResponse)]
     Date { date: u64 },
-    /// What an account has at a date, besides loans.
+    /// An account's notes and pool shares for one maturity.
     #[returns(AccountResponse)]
     Account { date: u64, address: String },
-    /// One loan, and whether it can be liquidated.
+    /// A loan's collateral, debt and amount due, and when it becomes late.
     #[returns(LoanResponse)]
     Loan { date: u64, asset: AssetUnchecked, borrower: String },
-    /// Loans of a date, by asset and borrower. Limit 10 by default, 30 at most.
+    /// Loans for one maturity, ordered by asset and borrower. Limit 10 by default, 30 at most.
     #[returns(LoansResponse)]
     Loans { date: u64, start_after: Option<LoanKeyUnchecked>, limit: Option<u32> },
-    /// What lending would do in this block.
+    /// Simulates `Lend` at the current block.
     #[returns(crate::refusal::Simulation<LendReceipt>)]
     SimulateLend { date: u64, size: Size },
-    /// What providing `usdm` would do in this block. Without `buy`, it buys the fewest notes that suffice.
+    /// Simulates `Provide` with `usdm` uusdm. If `buy` is omitted, buys the minimum number of notes required.
     #[returns(crate::refusal::Simulation<ProvideReceipt>)]
     SimulateProvide { date: u64, address: String, usdm: Uint128, buy: Option<Uint128> },
-    /// What repaying would do in this block.
+    /// Simulates `Repay` at the current block.
     #[returns(crate::refusal::Simulation<RepayReceipt>)]
     SimulateRepay { date: u64, asset: AssetUnchecked, borrower: String, size: Size },
-    /// What liquidating with `usdm` would do in this block.
+    /// Simulates `Liquidate` with a payment of `usdm` uusdm.
     #[returns(crate::refusal::Simulation<LiquidateReceipt>)]
     SimulateLiquidate { date: u64, asset: AssetUnchecked, borrower: String, usdm: Uint128 },
-    /// What borrowing with `collateral` more units would do in this block.
+    /// Simulates `Borrow` with an additional deposit of `collateral` base units.
     #[returns(crate::refusal::Simulation<BorrowReceipt>)]
     SimulateBorrow { date: u64, asset: AssetUnchecked, borrower: String, collateral: Uint128, size: Size },
-    /// What withdrawing collateral would leave in this block.
+    /// Simulates a collateral withdrawal (`Take`) and returns the resulting loan.
     #[returns(crate::refusal::Simulation<Loan>)]
     SimulateTake { date: u64, asset: AssetUnchecked, borrower: String, amount: Uint128 },
-    /// What moving a loan would do in this block. A size in USDM is what has to be paid out.
+    /// Simulates `Roll`. A `size` in USDM is the amount that the borrower receives after the old debt is
+    /// repaid.
     #[returns(crate::refusal::Simulation<RollReceipt>)]
     SimulateRoll { from: u64, to: u64, asset: AssetUnchecked, borrower: String, size: Size },
-    /// What selling notes would do in this block.
+    /// Simulates `Sell` at the current block.
     #[returns(crate::refusal::Simulation<SellReceipt>)]
     SimulateSell { date: u64, address: String, size: Size },
-    /// What withdrawing a share of the pool would do in this block.
+    /// Simulates `Withdraw` at the current block.
     #[returns(crate::refusal::Simulation<WithdrawReceipt>)]
     SimulateWithdraw { date: u64, address: String, units: Uint128 },
-    /// What a claim would pay in this block.
+    /// Simulates `Claim` at the current block.
     #[returns(crate::refusal::Simulation<ClaimReceipt>)]
     SimulateClaim { date: u64, address: String },
-    /// All switches.
+    /// The status of every pause switch.
     #[returns(crate::pause::PausesResponse<Switch>)]
     Pauses {},
-    /// The invariants of the books, recomputed. Reads every date.
+    /// Checks the accounting invariants. Iterates over all maturities.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
-    /// What `Auction` would do in this block.
+    /// Simulates `Auction` at the current block.
     #[returns(crate::refusal::Simulation<AuctionReceipt>)]
     SimulateAuction { date: u64, asset: AssetUnchecked, borrower: String },
-    /// What `Foreclose` would do in this block.
+    /// Simulates `Foreclose` at the current block.
     #[returns(crate::refusal::Simulation<ForecloseReceipt>)]
     SimulateForeclose { date: u64, asset: AssetUnchecked, borrower: String },
-    /// The collateral that foreclosures set aside at a date, and what an account's notes can claim of it.
+    /// A maturity's foreclosed collateral, and an account's claimable share of it.
     #[returns(ForeclosedResponse)]
     Foreclosed { date: u64, address: String },
-    /// The reserve, what must stay in it, and its surplus. Reads every date.
+    /// The reserve's balance, target and surplus. Iterates over all maturities.
     #[returns(ReserveResponse)]
     Reserve {},
 }
@@ -104,23 +106,25 @@ pub struct ConfigResponse {
     pub fee_collector: Addr,
     pub guardian: Option<Guardian>,
     pub params: Params,
-    /// uusdm that cover losses.
+    /// Reserve available to cover bad debt, in uusdm.
     pub reserve: Uint128,
-    /// All debt, in 10^-6 notes.
+    /// Total debt across all maturities, in micro-notes.
     pub debt: Uint128,
 }
 
 #[cw_serde]
 pub struct CollateralEntry {
     pub asset: Asset,
+    /// Asset class.
     pub level: Level,
     pub decimals: u8,
-    /// Maximum debt against it, in 10^-6 notes.
+    /// Debt ceiling for this collateral asset, in micro-notes (1 uusdm each at maturity).
     pub cap: Uint128,
+    /// Debt secured by this asset, in micro-notes.
     pub debt: Uint128,
-    /// Held for borrowers, in units of the asset.
+    /// Total collateral deposited by borrowers, in base units.
     pub locked: Uint128,
-    /// Whether new debt is possible.
+    /// Whether new borrowing against this asset is enabled.
     pub open: bool,
 }
 
@@ -131,54 +135,57 @@ pub struct CollateralResponse {
 
 #[cw_serde]
 pub struct DateResponse {
+    /// Maturity, in Unix seconds.
     pub date: u64,
-    /// Yearly rate of a small trade in bp, without its fee.
+    /// Marginal annual interest rate before fees, in bp.
     pub rate: Uint128,
-    /// The same as borrowers pay it and as lenders get it.
+    /// Marginal annual rate for borrowers, including the fee, in bp.
     pub borrow_rate: Uint128,
+    /// Marginal annual rate for lenders, net of the fee, in bp.
     pub lend_rate: Uint128,
-    /// uusdm in the pool.
+    /// The pool's USDM balance, in uusdm.
     pub cash: Uint128,
-    /// Notes in the pool, which lenders can buy.
+    /// The pool's note balance, available to lenders, in micro-notes.
     pub notes: Uint128,
-    /// Notes that can be sold to the pool now.
+    /// Remaining borrowing capacity: the micro-notes that can still be sold to the pool.
     pub room: Uint128,
-    /// All units of the pool.
+    /// Total pool shares.
     pub units: Uint128,
-    /// All notes, those in the pool included.
+    /// Total notes outstanding, including the pool's, in micro-notes.
     pub issued: Uint128,
-    /// Notes that borrowers owe.
+    /// Outstanding debt, in micro-notes.
     pub debt: Uint128,
-    /// uusdm paid in for the date.
+    /// Total collected for noteholders, in uusdm.
     pub paid: Uint128,
-    /// Notes that nobody pays.
+    /// Uncovered bad debt, in micro-notes.
     pub lost: Uint128,
-    /// uusdm of late fees, part of what is paid in.
+    /// Late fees collected, in uusdm. Included in `paid`.
     pub late: Uint128,
-    /// uusdm paid out to notes.
+    /// Total claimed by noteholders, in uusdm.
     pub claimed: Uint128,
-    /// What notes get of their face value if every debt is repaid, in bp.
+    /// Payout per note if all outstanding debt is repaid, in bp of face value.
     pub payout: Uint128,
-    /// Why notes are not traded; none if they are.
+    /// The reason trading is closed, if it is.
     pub closed: Option<Refusal>,
-    /// Parameters of the date, which never change.
+    /// Parameters fixed when this maturity opened.
     pub terms: Params,
 }
 
 #[cw_serde]
 pub struct DatesResponse {
     pub dates: Vec<DateResponse>,
-    /// Dates that the first provision would open.
+    /// Maturities that an initial deposit can open now, in Unix seconds.
     pub can_open: Vec<u64>,
 }
 
 #[cw_serde]
 pub struct AccountResponse {
     pub address: Addr,
+    /// Note balance, in micro-notes.
     pub notes: Uint128,
-    /// Units of the pool.
+    /// Pool shares held by the account.
     pub units: Uint128,
-    /// uusdm received for notes.
+    /// Amount already claimed on the account's notes, in uusdm.
     pub received: Uint128,
 }
 
@@ -193,11 +200,11 @@ pub struct LoanResponse {
     pub asset: Asset,
     pub borrower: Addr,
     pub loan: Loan,
-    /// What the debt costs now without a trade, late fees included, uusdm.
+    /// Amount due at face value, including late fees, in uusdm.
     pub due: Uint128,
-    /// Block time after which the loan is late; none while a recovery runs.
+    /// Time after which the loan is late, in Unix seconds. Not set during a recovery.
     pub late_after: Option<u64>,
-    /// Block time from which the collateral can be auctioned while it has no price.
+    /// Earliest time at which the collateral can be auctioned if it has no price, in Unix seconds.
     pub sale_from: Option<u64>,
 }
 
@@ -206,15 +213,15 @@ pub struct LoansResponse {
     pub loans: Vec<LoanResponse>,
 }
 
-/// Foreclosed collateral of one asset at one date.
+/// Foreclosed collateral for one asset and maturity.
 #[cw_serde]
 pub struct ForeclosedEntry {
     pub asset: Asset,
-    /// Debt that it has settled, in 10^-6 notes.
+    /// Debt settled by foreclosure, in micro-notes.
     pub notes: Uint128,
-    /// All that was set aside, in units of the asset.
+    /// Total collateral set aside for noteholders, in base units.
     pub amount: Uint128,
-    /// What the account can claim now, in units of the asset.
+    /// Collateral that the account can claim now, in base units.
     pub claimable: Uint128,
 }
 
@@ -223,18 +230,19 @@ pub struct ForeclosedResponse {
     pub foreclosed: Vec<ForeclosedEntry>,
 }
 
-/// All amounts are in uusdm.
+/// State of the bad debt reserve. All amounts are in uusdm.
 #[cw_serde]
 pub struct ReserveResponse {
     pub reserve: Uint128,
-    /// All that was ever added with `Fund`.
+    /// Cumulative donations through `Fund`, in uusdm.
     pub funded: Uint128,
-    /// Set by the owner.
+    /// Minimum reserve set by the owner, in uusdm.
     pub floor: Uint128,
-    /// What stays: the highest of `funded`, `floor`, and the parameter `goal` applied to all debt.
+    /// Amount to retain, in uusdm: the highest of `funded`, `floor`, and the reserve target (`goal`) applied
+    /// to total debt.
     pub target: Uint128,
-    /// Losses of all dates that nobody has made good.
+    /// Uncovered bad debt across all maturities, in uusdm.
     pub lost: Uint128,
-    /// What `Collect` would pay out.
+    /// Surplus that `Collect` would send to the fee collector, in uusdm.
     pub surplus: Uint128,
 }

@@ -1,4 +1,4 @@
-//! What a message to fixed income did. Notes are in 10^-6, amounts of USDM in uusdm.
+//! Results of fixed-income operations. Note amounts are in micro-notes, and USDM amounts in uusdm.
 
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::Uint128;
@@ -8,10 +8,11 @@ use cosmwasm_std::Uint128;
 #[derive(Copy)]
 pub struct LendReceipt {
     pub notes: Uint128,
-    /// Price, fee included.
+    /// Total cost including the fee, in uusdm.
     pub cost: Uint128,
+    /// Trading fee, in uusdm.
     pub fee: Uint128,
-    /// Yearly yield until the date in bp, without compounding.
+    /// Annualized yield to maturity, in bp, without compounding.
     pub yearly: Uint128,
 }
 
@@ -20,23 +21,26 @@ pub struct LendReceipt {
 #[derive(Copy)]
 pub struct SellReceipt {
     pub notes: Uint128,
-    /// Paid out, after the fee.
+    /// Proceeds net of the fee, in uusdm.
     pub usdm: Uint128,
+    /// Trading fee, in uusdm.
     pub fee: Uint128,
-    /// Yearly cost until the date in bp, without compounding.
+    /// Annualized interest cost, in bp, without compounding.
     pub yearly: Uint128,
 }
 
 #[cw_serde]
 #[derive(Copy)]
 pub struct ProvideReceipt {
-    /// Notes bought first, and their price.
+    /// Notes bought before the deposit, in micro-notes.
     pub bought: Uint128,
+    /// Cost of the notes bought, in uusdm.
     pub cost: Uint128,
-    /// What the pool received.
+    /// USDM deposited into the pool, in uusdm.
     pub usdm: Uint128,
+    /// Notes deposited into the pool, in micro-notes.
     pub notes: Uint128,
-    /// Units of the pool for it.
+    /// Pool shares issued to the provider.
     pub units: Uint128,
 }
 
@@ -44,28 +48,29 @@ pub struct ProvideReceipt {
 #[derive(Copy)]
 pub struct WithdrawReceipt {
     pub usdm: Uint128,
-    /// Notes that the recipient now holds.
+    /// Notes credited to the recipient, in micro-notes.
     pub notes: Uint128,
 }
 
 #[cw_serde]
 #[derive(Copy)]
 pub struct ClaimReceipt {
-    /// Share of the pool's USDM for the units taken back.
+    /// USDM withdrawn by burning pool shares, in uusdm.
     pub withdrawn: Uint128,
-    /// Paid for notes.
+    /// Payout on the account's notes, in uusdm.
     pub paid: Uint128,
 }
 
 #[cw_serde]
 #[derive(Copy)]
 pub struct BorrowReceipt {
-    /// Notes made.
+    /// Notes issued, in micro-notes.
     pub notes: Uint128,
-    /// Paid out.
+    /// Proceeds net of the fee, in uusdm.
     pub usdm: Uint128,
+    /// Trading fee, in uusdm.
     pub fee: Uint128,
-    /// Yearly cost until the date in bp, without compounding.
+    /// Annualized interest cost, in bp, without compounding.
     pub yearly: Uint128,
     pub loan: Loan,
 }
@@ -73,23 +78,24 @@ pub struct BorrowReceipt {
 #[cw_serde]
 #[derive(Copy)]
 pub struct RollReceipt {
-    /// Notes made at the new date.
+    /// Notes issued at the new maturity, in micro-notes.
     pub notes: Uint128,
-    /// Yielded by them.
+    /// Proceeds from selling the new notes, in uusdm.
     pub usdm: Uint128,
-    /// Cost of the old debt.
+    /// Cost of repaying the old debt, in uusdm.
     pub cost: Uint128,
-    /// Paid out.
+    /// Remainder paid to the borrower, in uusdm.
     pub left: Uint128,
-    /// The loan at the new date.
+    /// The loan at the new maturity.
     pub loan: Loan,
 }
 
 #[cw_serde]
 #[derive(Copy)]
 pub struct RepayReceipt {
-    /// Notes of debt that were repaid.
+    /// Debt repaid, in micro-notes.
     pub notes: Uint128,
+    /// Cost of the repayment, in uusdm.
     pub cost: Uint128,
     pub loan: Loan,
 }
@@ -97,14 +103,15 @@ pub struct RepayReceipt {
 #[cw_serde]
 #[derive(Copy)]
 pub struct LiquidateReceipt {
-    /// What could have been paid at most.
+    /// Maximum repayment allowed in this liquidation, in uusdm.
     pub most: Uint128,
+    /// Amount paid by the liquidator, in uusdm.
     pub paid: Uint128,
-    /// Units of the collateral for it.
+    /// Collateral seized, in base units.
     pub taken: Uint128,
-    /// Always 0, because nobody pays more than the debt.
+    /// Excess returned to the borrower. Always 0, because the payment is capped at the debt.
     pub returned: Uint128,
-    /// Debt that nobody pays, in 10^-6 notes.
+    /// Bad debt written off, in micro-notes.
     pub written_off: Uint128,
     pub loan: Loan,
 }
@@ -112,21 +119,22 @@ pub struct LiquidateReceipt {
 #[cw_serde]
 #[derive(Copy)]
 pub struct AuctionReceipt {
-    /// Block time of the previous call or bid; none if the auction only starts.
+    /// Time of the previous call or bid, in Unix seconds. Not set if this call starts the auction.
     pub last_call: Option<u64>,
-    /// Seconds of the auction that have counted.
+    /// Seconds elapsed on the auction clock.
     pub elapsed: u64,
-    /// The largest possible bid now, and the units of the collateral that it would buy.
+    /// Current maximum bid, in uusdm.
     pub max_bid: Uint128,
+    /// Collateral that the maximum bid buys, in base units.
     pub lot: Uint128,
 }
 
 #[cw_serde]
 #[derive(Copy)]
 pub struct ForecloseReceipt {
-    /// Units of the collateral that are set aside for the notes.
+    /// Collateral set aside for noteholders, in base units.
     pub taken: Uint128,
-    /// Debt that the collateral did not cover, in 10^-6 notes.
+    /// Debt that the collateral did not cover, in micro-notes.
     pub written_off: Uint128,
     pub loan: Loan,
 }
@@ -135,8 +143,8 @@ pub struct ForecloseReceipt {
 #[cw_serde]
 #[derive(Copy, Default)]
 pub struct Loan {
-    /// In units of the asset.
+    /// Collateral deposited, in base units.
     pub collateral: Uint128,
-    /// Due at the date, in 10^-6 notes.
+    /// Debt due at maturity, in micro-notes.
     pub debt: Uint128,
 }

@@ -1,5 +1,5 @@
-//! The part of SVG that art may use: shapes, text, gradients and filters. Whatever is not listed here is
-//! refused, so a picture runs no script and loads nothing, even where a wallet embeds it in its own page.
+//! Validates artwork against an SVG allowlist of shapes, text, gradients and filters. Everything else is
+//! rejected, so an image cannot run scripts or load resources, even if a wallet inlines it.
 
 use crate::refusal::InvalidInput;
 
@@ -7,7 +7,7 @@ const ELEMENTS: &str = "svg g defs symbol use title desc path rect circle ellips
     text tspan textPath linearGradient radialGradient stop pattern clipPath mask filter feBlend \
     feColorMatrix feComposite feDropShadow feFlood feGaussianBlur feMerge feMergeNode feOffset feTurbulence";
 
-/// Without links and namespaces, which have their own rules.
+/// Allowed attributes. Links and namespaces are validated separately.
 const ATTRIBUTES: &str = "id class style version viewBox preserveAspectRatio width height x y x1 y1 x2 y2 \
     cx cy r rx ry fx fy dx dy d points rotate transform opacity color display visibility shape-rendering \
     paint-order fill fill-opacity fill-rule stroke stroke-width stroke-opacity stroke-linecap \
@@ -17,28 +17,29 @@ const ATTRIBUTES: &str = "id class style version viewBox preserveAspectRatio wid
     clip-rule clipPathUnits mask maskUnits filter filterUnits in in2 result mode type values operator \
     stdDeviation flood-color flood-opacity baseFrequency numOctaves seed";
 
-/// Functions in the values of attributes, apart from `url(#id)`.
+/// Functions allowed in attribute values, in addition to `url(#id)`.
 const FUNCTIONS: &str = "rgb rgba hsl hsla matrix translate scale rotate skewX skewY";
 
-/// Punctuation in the values of attributes. Without `&`, `\` and `/`, no escape or comment can hide a word.
+/// Punctuation allowed in attribute values. Excludes `&`, `\` and `/`, so that escapes and comments cannot
+/// disguise a keyword.
 const PUNCTUATION: &str = "#.,:;%+-_(){}'";
 
-/// Whitespace of XML.
+/// XML whitespace.
 const SPACE: [char; 4] = [' ', '\t', '\n', '\r'];
 
-/// Checks that `art` is one `svg` element with nothing but listed elements and attributes.
+/// Checks that `art` is a single `svg` element containing only allowed elements and attributes.
 pub(super) fn check(art: &str) -> Result<(), InvalidInput> {
     let (mut rest, mut open) = (art, Vec::new());
     if !art.starts_with("<svg") {
-        return Err(refusal(art, "an svg element"));
+        return Err(invalid_art(art, "an svg element"));
     }
     loop {
-        // Text between tags is only ever shown, because no listed element interprets it.
+        // Text nodes are safe to skip, because no allowed element interprets them.
         let tags = rest.split_once('<').and_then(|(_text, tags)| tags.split_once('>'));
-        let (tag, after) = tags.ok_or_else(|| refusal(rest, "an end tag for every element"))?;
+        let (tag, after) = tags.ok_or_else(|| invalid_art(rest, "an end tag for every element"))?;
         if let Some(name) = tag.strip_prefix('/') {
             if open.pop() != Some(name.trim_end_matches(SPACE)) {
-                return Err(refusal(tag, "the end tag of the last open element"));
+                return Err(invalid_art(tag, "the end tag of the last open element"));
             }
         } else if let Some(empty) = tag.strip_suffix('/') {
             check_element(empty)?;
@@ -50,27 +51,28 @@ pub(super) fn check(art: &str) -> Result<(), InvalidInput> {
             return if rest.is_empty() {
                 Ok(())
             } else {
-                Err(refusal(rest, "nothing after the svg element"))
+                Err(invalid_art(rest, "nothing after the svg element"))
             };
         }
     }
 }
 
-/// Checks what stands between the brackets of a start tag, and returns the name of the element.
+/// Validates the contents of a start tag and returns the element name.
 fn check_element(tag: &str) -> Result<&str, InvalidInput> {
     let (element, mut rest) = tag.split_once(SPACE).unwrap_or((tag, ""));
     if !is_listed(ELEMENTS, element) {
-        return Err(refusal(element, "an element for shapes, text, gradients or filters"));
+        return Err(invalid_art(element, "an element for shapes, text, gradients or filters"));
     }
     while !rest.trim_matches(SPACE).is_empty() {
-        let (name, value, after) = split_attribute(rest).ok_or_else(|| refusal(rest, "name=\"value\""))?;
+        let (name, value, after) =
+            split_attribute(rest).ok_or_else(|| invalid_art(rest, "name=\"value\""))?;
         check_attribute(name, value)?;
         rest = after;
     }
     Ok(element)
 }
 
-/// The name and value of the first attribute, and what follows it.
+/// Splits off the first attribute, returning its name, its value and the remaining text.
 fn split_attribute(text: &str) -> Option<(&str, &str, &str)> {
     let (name, rest) = text.split_once('=')?;
     let rest = rest.trim_start_matches(SPACE);
@@ -83,17 +85,17 @@ fn check_attribute(name: &str, value: &str) -> Result<(), InvalidInput> {
     let allowed = match name {
         "xmlns" => value == "http://www.w3.org/2000/svg",
         "xmlns:xlink" => value == "http://www.w3.org/1999/xlink",
-        "href" | "xlink:href" => value.starts_with('#') && is_plain(value),
-        _ if is_listed(ATTRIBUTES, name) => is_plain(value),
-        _ => return Err(refusal(name, "an attribute for geometry or appearance")),
+        "href" | "xlink:href" => value.starts_with('#') && is_safe_value(value),
+        _ if is_listed(ATTRIBUTES, name) => is_safe_value(value),
+        _ => return Err(invalid_art(name, "an attribute for geometry or appearance")),
     };
-    if allowed { Ok(()) } else { Err(refusal(value, "a value without escapes that refers only to #ids")) }
+    if allowed { Ok(()) } else { Err(invalid_art(value, "a value without escapes that refers only to #ids")) }
 }
 
-/// Whether a value consists of words, numbers and listed functions.
-fn is_plain(value: &str) -> bool {
-    let known = |c: char| c.is_ascii_alphanumeric() || SPACE.contains(&c) || PUNCTUATION.contains(c);
-    let calls_listed = value.split('(').zip(value.split('(').skip(1)).all(|(before, arguments)| {
+/// Whether a value contains only words, numbers and allowed functions.
+fn is_safe_value(value: &str) -> bool {
+    let is_safe_char = |c: char| c.is_ascii_alphanumeric() || SPACE.contains(&c) || PUNCTUATION.contains(c);
+    let functions_allowed = value.split('(').zip(value.split('(').skip(1)).all(|(before, arguments)| {
         let mut words =
             before.trim_end_matches(SPACE).rsplit(|c: char| !c.is_ascii_alphanumeric() && c != '-');
         match words.next().unwrap_or_default() {
@@ -101,14 +103,14 @@ fn is_plain(value: &str) -> bool {
             function => is_listed(FUNCTIONS, function),
         }
     });
-    value.chars().all(known) && calls_listed
+    value.chars().all(is_safe_char) && functions_allowed
 }
 
 fn is_listed(list: &str, name: &str) -> bool {
     list.split(' ').any(|listed| listed == name)
 }
 
-/// Quotes only the beginning of what is wrong, which can be thousands of bytes long.
-fn refusal(found: &str, expected: &str) -> InvalidInput {
+/// Builds an error that truncates the offending input, which can be thousands of bytes long.
+fn invalid_art(found: &str, expected: &str) -> InvalidInput {
     InvalidInput::new("art", found.chars().take(40).collect::<String>(), expected)
 }

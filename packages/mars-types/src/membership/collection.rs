@@ -1,4 +1,4 @@
-//! Responses about the whole collection, in the JSON of cw721 0.19 and later, and of Stargaze's sg721.
+//! Collection-level responses, compatible with cw721 0.19 and later and with Stargaze's sg721.
 
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::{Addr, Binary, Decimal, Timestamp};
@@ -13,7 +13,7 @@ pub struct CollectionInfo {
     pub updated_at: Timestamp,
 }
 
-/// What marketplaces show of the collection.
+/// Collection metadata for marketplaces.
 #[cw_serde]
 pub struct CollectionExtension {
     pub description: String,
@@ -22,7 +22,7 @@ pub struct CollectionExtension {
     pub external_link: Option<String>,
     pub explicit_content: Option<bool>,
     pub start_trading_time: Option<Timestamp>,
-    /// Always none: the collection asks for no royalties.
+    /// Never set: the collection charges no royalties.
     pub royalty_info: Option<RoyaltyInfo>,
 }
 
@@ -37,11 +37,11 @@ pub struct RoyaltyInfo {
 #[cw_serde]
 pub struct CollectionAttribute {
     pub key: String,
-    /// JSON.
+    /// JSON-encoded value.
     pub value: Binary,
 }
 
-/// What the chain's wasm module knows about the contract.
+/// Contract metadata from the chain's wasm module.
 #[cw_serde]
 pub struct WasmContractInfo {
     pub code_id: u64,
@@ -79,7 +79,7 @@ pub struct CollectionConfigResponse {
     pub contract_info: WasmContractInfo,
 }
 
-/// The collection as sg721 describes it.
+/// Collection metadata in sg721 format.
 #[cw_serde]
 pub struct CollectionInfoResponse {
     /// The owner of the contract.
@@ -90,6 +90,6 @@ pub struct CollectionInfoResponse {
     pub external_link: Option<String>,
     pub explicit_content: Option<bool>,
     pub start_trading_time: Option<Timestamp>,
-    /// Always none: the collection asks for no royalties.
+    /// Never set: the collection charges no royalties.
     pub royalty_info: Option<RoyaltyInfo>,
 }

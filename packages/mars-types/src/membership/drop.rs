@@ -1,4 +1,4 @@
-//! Drops and their bounds.
+//! NFT drops and their validation.
 
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::{HexBinary, Uint128};
@@ -11,9 +11,9 @@ pub const MAX_ART: usize = 12_000;
 /// Maximum length of a drop's name and text in bytes.
 pub const MAX_NAME: usize = 40;
 pub const MAX_TEXT: usize = 500;
-/// Maximum number of tokens of a drop.
+/// Maximum supply per drop.
 pub const MAX_SUPPLY: u32 = 100_000;
-/// Maximum price: 1,000,000 tokens.
+/// Maximum mint price, in base units: 1,000,000 USDM or XMS.
 pub const MAX_PRICE: Uint128 = Uint128::new(1_000_000_000_000);
 
 /// Class of a token. An account wears at most one of each.
@@ -22,7 +22,7 @@ pub const MAX_PRICE: Uint128 = Uint128::new(1_000_000_000_000);
 pub enum Class {
     BoardingPass,
     Captain,
-    /// Has levels from 1 to 5.
+    /// An upgradable token, with a level from 1 to 5.
     Item,
 }
 
@@ -36,7 +36,7 @@ impl std::fmt::Display for Class {
     }
 }
 
-/// Price of a token, in uusdm or uxms.
+/// Mint price, in uusdm or uxms.
 #[cw_serde]
 #[derive(Copy)]
 pub enum Price {
@@ -52,20 +52,20 @@ impl Price {
     }
 }
 
-/// Accounts that may mint before others. `mars-merkle` builds the tree.
+/// Allowlist of accounts with early access to a drop. `mars-merkle` builds the tree.
 #[cw_serde]
 pub struct List {
-    /// 32 bytes.
+    /// Merkle root of the allowlist, 32 bytes.
     pub root: HexBinary,
-    /// First block time at which they can mint.
+    /// Start of allowlist minting, in Unix seconds.
     pub start: u64,
 }
 
-/// Minting for everybody.
+/// Public sale, in which anyone can mint.
 #[cw_serde]
 #[derive(Copy)]
 pub struct OpenSale {
-    /// First block time of the sale.
+    /// Start of the public sale, in Unix seconds.
     pub start: u64,
     /// Maximum tokens per account: 1 to 100.
     pub limit: u32,
@@ -75,40 +75,40 @@ pub struct OpenSale {
 #[cw_serde]
 pub struct Drop {
     pub class: Class,
-    /// 1 to 40 bytes. Tokens are called after it and numbered from 1.
+    /// Drop name, 1 to 40 bytes. Tokens are named after the drop and numbered from 1.
     pub name: String,
     /// Description, at most 500 bytes.
     pub text: String,
-    /// One SVG of at most 12,000 bytes, with nothing but shapes, text, gradients and filters. `{number}` and
-    /// `{level}` are replaced.
+    /// SVG artwork of at most 12,000 bytes, limited to shapes, text, gradients and filters. The placeholders
+    /// `{number}` and `{level}` are filled in for each token.
     pub art: String,
     /// Maximum number of tokens: 1 to 100,000.
     pub supply: u32,
-    /// None: free.
+    /// Mint price. Omit for a free drop.
     pub price: Option<Price>,
     pub list: Option<List>,
     pub open: Option<OpenSale>,
-    /// Last block time at which tokens can be minted. A pause of minting postpones it.
+    /// Mint deadline (inclusive), in Unix seconds. Extended if minting is paused.
     pub end: u64,
 }
 
 impl Drop {
     pub fn check(&self, now: u64) -> Result<(), InvalidInput> {
-        InvalidInput::unless_within("bytes of the art", self.art.len(), 1, MAX_ART)?;
+        InvalidInput::unless_within("art length in bytes", self.art.len(), 1, MAX_ART)?;
         art::check(&self.art)?;
         self.check_terms(now)
     }
 
     /// Checks everything but the art.
     pub fn check_terms(&self, now: u64) -> Result<(), InvalidInput> {
-        InvalidInput::unless_within("bytes of the name", self.name.len(), 1, MAX_NAME)?;
-        InvalidInput::unless_within("bytes of the text", self.text.len(), 0, MAX_TEXT)?;
+        InvalidInput::unless_within("name length in bytes", self.name.len(), 1, MAX_NAME)?;
+        InvalidInput::unless_within("text length in bytes", self.text.len(), 0, MAX_TEXT)?;
         InvalidInput::unless_within("supply", self.supply, 1, MAX_SUPPLY)?;
         if let Some(price) = self.price {
             InvalidInput::unless_within("price", price.amount(), Uint128::one(), MAX_PRICE)?;
         }
         if let Some(list) = &self.list {
-            InvalidInput::unless_within("bytes of the root", list.root.len(), 32, 32)?;
+            InvalidInput::unless_within("root length in bytes", list.root.len(), 32, 32)?;
         }
         if let Some(open) = &self.open {
             InvalidInput::unless_within("limit", open.limit, 1, MAX_LIMIT_PER_ACCOUNT)?;

@@ -1,4 +1,4 @@
-//! Queries of membership and their responses.
+//! Membership queries and responses.
 
 use cosmwasm_schema::{QueryResponses, cw_serde};
 use cosmwasm_std::{Addr, HexBinary, Uint128};
@@ -16,29 +16,29 @@ pub enum QueryMsg {
     /// The owner and the pending owner.
     #[returns(cw_ownable::Ownership<String>)]
     Ownership {},
-    /// One drop.
+    /// A drop's settings, token counts and latest reward.
     #[returns(DropResponse)]
     Drop { drop: u32 },
-    /// Drops in order of creation, with their art. Limit 30 by default, 100 at most; more than 30 large pictures
-    /// can exceed the gas that a node allows a query.
+    /// Drops in order of creation, including artwork. Limit 30 by default, 100 at most; more than 30 large
+    /// images can exceed a node's query gas limit.
     #[returns(DropsResponse)]
     Drops { start_after: Option<u32>, limit: Option<u32> },
-    /// What an account wears.
+    /// The tokens that an account has equipped, and its total boost.
     #[returns(WornResponse)]
     Worn { account: String },
-    /// Whether a reward waits for a token.
+    /// A token's claimable reward.
     #[returns(RewardResponse)]
     Reward { token_id: String },
-    /// What minting would do in this block.
+    /// Simulates `Mint` at the current block.
     #[returns(crate::refusal::Simulation<MintReceipt>)]
     SimulateMint { drop: u32, account: String, proof: Option<Vec<HexBinary>>, limit: Option<u32> },
     /// Same as [`crate::circulating::QueryMsg::NonCirculating`]: rewards that have not been claimed.
     #[returns(crate::circulating::NonCirculatingResponse)]
     NonCirculating {},
-    /// All switches.
+    /// The status of every pause switch.
     #[returns(crate::pause::PausesResponse<Switch>)]
     Pauses {},
-    /// The invariants of the books, recomputed from up to `limit` tokens, 100 at most and by default.
+    /// Checks the accounting invariants over a page of tokens. `limit` defaults to its maximum of 100.
     #[returns(crate::InvariantsResponse)]
     Invariants {
         /// The last token of the previous page.
@@ -48,19 +48,19 @@ pub enum QueryMsg {
         limit: Option<u32>,
     },
 
-    /// cw721: the owner of a token, and who else may transfer it.
+    /// cw721: a token's owner and approvals.
     #[returns(OwnerOfResponse)]
     OwnerOf { token_id: String, include_expired: Option<bool> },
-    /// cw721: the approval of one account.
+    /// cw721: one spender's approval for a token.
     #[returns(ApprovalResponse)]
     Approval { token_id: String, spender: String, include_expired: Option<bool> },
     /// cw721: all approvals of a token.
     #[returns(ApprovalsResponse)]
     Approvals { token_id: String, include_expired: Option<bool> },
-    /// cw721: whether an account may transfer all tokens of another.
+    /// cw721: one operator's approval for an owner's tokens.
     #[returns(OperatorResponse)]
     Operator { owner: String, operator: String, include_expired: Option<bool> },
-    /// cw721: all accounts that may do so. Limit 30 by default, 100 at most.
+    /// cw721: all of an owner's operators. Limit 30 by default, 100 at most.
     #[returns(OperatorsResponse)]
     AllOperators {
         owner: String,
@@ -74,7 +74,7 @@ pub enum QueryMsg {
     /// cw721: name and symbol.
     #[returns(ContractInfoResponse)]
     ContractInfo {},
-    /// cw721: picture and traits of a token.
+    /// cw721: a token's image and traits.
     #[returns(NftInfoResponse)]
     NftInfo { token_id: String },
     /// cw721: `OwnerOf` and `NftInfo` together.
@@ -86,7 +86,7 @@ pub enum QueryMsg {
     /// cw721: all tokens. Limit 30 by default, 100 at most.
     #[returns(TokensResponse)]
     AllTokens { start_after: Option<String>, limit: Option<u32> },
-    /// cw721: who creates drops.
+    /// cw721: the minter, which is the contract owner.
     #[returns(MinterResponse)]
     Minter {},
 
@@ -94,28 +94,28 @@ pub enum QueryMsg {
     /// at most.
     #[returns(DropsResponse)]
     DropsWithoutArt { start_after: Option<u32>, limit: Option<u32> },
-    /// cw721: name, symbol, description and picture of the collection.
+    /// cw721: the collection's name, symbol, description and image.
     #[returns(CollectionInfoAndExtensionResponse)]
     GetCollectionInfoAndExtension {},
-    /// cw721: description and picture of the collection, as a list of attributes.
+    /// cw721: the collection's description and image, as a list of attributes.
     #[returns(Vec<CollectionAttribute>)]
     GetCollectionExtensionAttributes {},
-    /// cw721: the contract, the collection and its number of tokens.
+    /// cw721: contract info, collection metadata and token count.
     #[returns(AllInfoResponse)]
     GetAllInfo {},
-    /// cw721: the contract, the collection, its number of tokens, its minter and its creator.
+    /// cw721: contract info, collection metadata, token count, minter and creator.
     #[returns(CollectionConfigResponse)]
     GetConfig {},
     /// cw721: the creator of the collection, who is the owner of the contract.
     #[returns(cw_ownable::Ownership<String>)]
     GetCreatorOwnership {},
-    /// cw721: who creates drops, which is the owner of the contract.
+    /// cw721: ownership of the minter role, which the contract owner holds.
     #[returns(cw_ownable::Ownership<String>)]
     GetMinterOwnership {},
-    /// cw721: always none, because the contract takes no coins that could be withdrawn.
+    /// cw721: always null, because the contract accepts no native coins.
     #[returns(Option<String>)]
     GetWithdrawAddress {},
-    /// sg721: creator, description and picture of the collection.
+    /// sg721: the collection's creator, description and image.
     #[returns(CollectionInfoResponse)]
     CollectionInfo {},
 }
@@ -136,22 +136,22 @@ pub struct DropResponse {
     pub details: Drop,
     /// Number of tokens ever minted.
     pub minted: u32,
-    /// Number of tokens that exist.
+    /// Current supply: tokens minted and not burned.
     pub alive: u32,
     pub reward: Option<RewardRound>,
 }
 
-/// A reward for the tokens of a drop.
+/// A round of XMS rewards for a drop's token holders.
 #[cw_serde]
 #[derive(Copy)]
 pub struct RewardRound {
-    /// Number of the round, from 1.
+    /// Round number, starting at 1.
     pub round: u32,
-    /// uxms per token.
+    /// Reward per token, in uxms.
     pub each: Uint128,
-    /// Last block time at which it can be claimed.
+    /// Claim deadline (inclusive), in Unix seconds.
     pub until: u64,
-    /// uxms not claimed yet.
+    /// Unclaimed balance, in uxms.
     pub left: Uint128,
 }
 
@@ -164,7 +164,7 @@ pub struct DropsResponse {
 pub struct WornToken {
     pub token_id: String,
     pub class: Class,
-    /// Boost in bp, as of the time when it was put on or of the last `Tell`.
+    /// Boost in bp, recorded by the latest `Wear` or `Tell`.
     pub boost: u16,
 }
 
@@ -173,24 +173,24 @@ pub struct WornResponse {
     pub tokens: Vec<WornToken>,
     /// Sum of the boosts, at most 2,000 bp.
     pub boost: u16,
-    /// Whether a listener still has to be told.
+    /// Whether a listener is out of sync because a notification failed. `Tell` retries it.
     pub behind: bool,
 }
 
 #[cw_serde]
 pub struct RewardResponse {
-    /// uxms that the owner can claim; 0 if nothing waits.
+    /// Reward that the token's owner can claim now, in uxms.
     pub waiting: Uint128,
 }
 
 #[cw_serde]
 pub struct MintReceipt {
     pub token_id: String,
-    /// Number of the token in its drop.
+    /// The token's serial number within its drop.
     pub number: u32,
 }
 
-/// cw721: an account that may transfer a token, or all.
+/// cw721: an approved spender or operator.
 #[cw_serde]
 pub struct Approval {
     pub spender: String,
@@ -240,7 +240,7 @@ pub struct Trait {
     pub value: String,
 }
 
-/// What wallets show of a token.
+/// Token metadata for wallets.
 #[cw_serde]
 pub struct Metadata {
     pub name: String,
@@ -252,7 +252,7 @@ pub struct Metadata {
 
 #[cw_serde]
 pub struct NftInfoResponse {
-    /// `extension` as a data URI, because some wallets read only one of both.
+    /// `extension` as a data URI, for wallets that read only `token_uri`.
     pub token_uri: Option<String>,
     pub extension: Metadata,
 }
