@@ -8,7 +8,7 @@ use mars_types::{checked_address, events, InvalidInput, Simulation};
 use crate::error::ContractError;
 use crate::state::{self, is_claimed, Campaign, CLAIMED, CONFIG, LEFT};
 
-/// The entry that an account claims to have in a list.
+/// An allocation being claimed, with its Merkle proof.
 pub struct Entry {
     pub label: String,
     pub index: u32,
@@ -16,13 +16,13 @@ pub struct Entry {
     pub proof: Vec<HexBinary>,
 }
 
-/// Pays the amount of the entry, or assigns it in vesting.
+/// Pays out the allocation, or grants it in the vesting contract.
 pub fn execute(deps: DepsMut, env: &Env, sender: Addr, entry: &Entry) -> Result<Response, ContractError> {
-    let ClaimReceipt { vests, left, .. } = proven(deps.as_ref(), env, &sender, entry)?;
+    let ClaimReceipt { vests, left, .. } = verify_claim(deps.as_ref(), env, &sender, entry)?;
     let Entry { label, index, amount, .. } = entry;
-    let (record, bit) = state::place(*index);
-    let claimed = CLAIMED.may_load(deps.storage, (label, record))?.unwrap_or_default();
-    CLAIMED.save(deps.storage, (label, record), &(claimed | bit))?;
+    let (word, bit) = state::place(*index);
+    let claimed = CLAIMED.may_load(deps.storage, (label, word))?.unwrap_or_default();
+    CLAIMED.save(deps.storage, (label, word), &(claimed | bit))?;
     LEFT.save(deps.storage, label, &left.u128())?;
     let config = CONFIG.load(deps.storage)?;
     let pay = if vests {
@@ -43,17 +43,17 @@ pub fn execute(deps: DepsMut, env: &Env, sender: Addr, entry: &Entry) -> Result<
         .add_message(pay))
 }
 
-/// What [`execute`] would do in this block.
+/// Simulates [`execute`] without changing state.
 pub fn simulate(deps: Deps, env: &Env, account: &str, entry: &Entry) -> Simulation<ClaimReceipt> {
     let receipt = || {
         let account = checked_address(deps.api, "account", account)?;
-        proven(deps, env, &account, entry)
+        verify_claim(deps, env, &account, entry)
     };
     Simulation::of(receipt())
 }
 
 /// Checks a claim, including its proof.
-fn proven(deps: Deps, env: &Env, account: &Addr, entry: &Entry) -> Result<ClaimReceipt, ContractError> {
+fn verify_claim(deps: Deps, env: &Env, account: &Addr, entry: &Entry) -> Result<ClaimReceipt, ContractError> {
     let Entry { label, index, amount, proof } = entry;
     let Campaign { root, leaves, start, end, schedule } = state::campaign(deps.storage, label)?;
     assert_not_paused(deps.storage, env, label)?;
@@ -70,22 +70,22 @@ fn proven(deps: Deps, env: &Env, account: &Addr, entry: &Entry) -> Result<ClaimR
     if u32::try_from(proof.len()) != Ok(expected) {
         return Err(ContractError::ProofLength { hashes: proof.len(), expected });
     }
-    let found = root_from(env, account, entry)?;
+    let found = compute_root(env, account, entry)?;
     if found != root {
         return Err(ContractError::Proof { found, root });
     }
     assert_nonzero(*amount)?;
     let vests = schedule.is_some();
     if vests && cw_ownable::is_owner(deps.storage, account)? {
-        // Vesting refuses grants to the owner, because they would carry votes.
+        // The vesting contract rejects grants to the owner, because they would carry voting power.
         return Err(InvalidInput::new("account", account, "anyone but the owner").into());
     }
     let left = state::left(deps.storage, label)?;
-    let short = |_| ContractError::BudgetShort { amount: *amount, left };
-    Ok(ClaimReceipt { amount: *amount, vests, left: left.checked_sub(*amount).map_err(short)? })
+    let underfunded = |_| ContractError::BudgetShort { amount: *amount, left };
+    Ok(ClaimReceipt { amount: *amount, vests, left: left.checked_sub(*amount).map_err(underfunded)? })
 }
 
-fn root_from(env: &Env, account: &Addr, entry: &Entry) -> Result<HexBinary, ContractError> {
+fn compute_root(env: &Env, account: &Addr, entry: &Entry) -> Result<HexBinary, ContractError> {
     let Entry { label, index, amount, proof } = entry;
     let leaf = Leaf {
         contract: env.contract.address.as_str(),

@@ -3,13 +3,13 @@ use mars_control::ControlError;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
 
-/// Refusals of the airdrop contract, with the value and the limit it exceeds.
+/// Airdrop errors, each with the offending value and its limit.
 ///
-/// Displayed like its [`Refusal`].
+/// `Display` uses the [`Refusal`] format.
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {
-    /// Block times, seconds.
+    /// The claim window does not allow this operation now. Times are in Unix seconds.
     Window {
         what: &'static str,
         now: u64,
@@ -22,7 +22,7 @@ pub enum ContractError {
         hashes: usize,
         expected: u32,
     },
-    /// The leaf and the proof do not result in the root of the campaign.
+    /// The Merkle proof does not match the campaign's root.
     Proof {
         found: HexBinary,
         root: HexBinary,
@@ -40,19 +40,19 @@ impl ContractError {
         match self {
             Self::Window { what, now, limit } => Refusal::new(Code::Window, *what, now, limit),
             Self::Claimed { index } => {
-                Refusal::new(Code::Claimed, "this place of the list was claimed", index, "once")
+                Refusal::new(Code::Claimed, "this allocation is already claimed", index, "once")
             }
             Self::ProofLength { hashes, expected } => {
                 Refusal::new(Code::Proof, "the Merkle proof has the wrong length", hashes, expected)
             }
             Self::Proof { found, root } => Refusal::new(
                 Code::Proof,
-                "this account and amount are not at this place of the list",
+                "the Merkle proof is invalid for this account and amount",
                 found,
                 root,
             ),
             Self::BudgetShort { amount, left } => {
-                Refusal::new(Code::BudgetShort, "the campaign has less left (uxms)", amount, left)
+                Refusal::new(Code::BudgetShort, "the claim (uxms) exceeds the campaign balance", amount, left)
             }
             Self::Control(error) => error.into(),
         }

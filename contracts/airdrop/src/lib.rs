@@ -1,9 +1,10 @@
-//! Airdrops: pays XMS to the accounts of a list, of which only the Merkle root is on the chain.
+//! Merkle airdrops of XMS. Only the root of each recipient list is stored on chain.
 //!
-//! A campaign pays at most what it was funded with, so a wrong list cannot affect other campaigns.
+//! A campaign can never pay out more than its funding, so a faulty list cannot drain other campaigns.
 //!
-//! How to stop it: the guardian or the owner pauses a single campaign. Others and all queries keep working. A
-//! pause postpones the end of the campaign, so nobody loses a claim. The owner can cancel a campaign.
+//! Emergency stop: the guardian or the owner pauses a single campaign. Other campaigns and all queries keep
+//! working. A pause extends the claim window, so that recipients do not miss out. The owner can also cancel a
+//! campaign.
 
 #![deny(clippy::arithmetic_side_effects)]
 

@@ -7,7 +7,7 @@ use mars_types::{events, InvalidInput, ListError};
 use crate::error::ContractError;
 use crate::state::{self, Campaign, CAMPAIGNS, CONFIG, LEFT};
 
-/// The list of a campaign, and when claims are possible.
+/// Settings for a new campaign.
 pub struct Terms {
     pub label: String,
     pub root: HexBinary,
@@ -27,11 +27,11 @@ pub fn execute(
 ) -> Result<Response, ContractError> {
     assert_owner(deps.storage, sender)?;
     let Terms { label, root, leaves, start, end, schedule } = terms;
-    InvalidInput::unless_within("bytes of the label", label.len(), 1, MAX_LABEL)?;
+    InvalidInput::unless_within("label length in bytes", label.len(), 1, MAX_LABEL)?;
     if CAMPAIGNS.has(deps.storage, &label) {
         return Err(ListError::duplicate("the campaign", label).into());
     }
-    InvalidInput::unless_within("bytes of the root", root.len(), 32, 32)?;
+    InvalidInput::unless_within("root length in bytes", root.len(), 32, 32)?;
     InvalidInput::unless_within("leaves", leaves, 1, MAX_LEAVES)?;
     let now = env.block.time.seconds();
     let (start, end) = window(now, start, end)?;
@@ -52,7 +52,7 @@ pub fn execute(
     Ok(response.add_event(announced(label, &campaign, amount)))
 }
 
-/// Tops up a campaign. Those whom it could not pay get at least a week to claim.
+/// Tops up a campaign, leaving recipients at least a week to claim.
 pub fn fund(
     deps: DepsMut,
     env: &Env,
@@ -83,6 +83,7 @@ pub fn fund(
     Ok(response.add_event(announced(label, &campaign, left)))
 }
 
+/// Builds the `CampaignSet` event.
 pub fn announced(label: String, campaign: &Campaign, left: Uint128) -> events::CampaignSet {
     let Campaign { leaves, start, end, .. } = *campaign;
     events::CampaignSet { campaign: label, root: campaign.root.to_hex(), leaves, start, end, left }

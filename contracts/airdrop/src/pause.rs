@@ -1,4 +1,4 @@
-//! Pauses of single campaigns. At least a week to claim remains after each.
+//! Per-campaign pauses. Recipients have at least a week to claim after each pause.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response, Storage};
 use mars_types::airdrop::AFTER_PAUSE;
@@ -10,31 +10,31 @@ use crate::state::{self, CAMPAIGNS};
 
 pub fn pause(deps: DepsMut, env: &Env, sender: &Addr, label: &str) -> Result<Response, ContractError> {
     let role = mars_control::acting_role(deps.as_ref(), env, sender)?;
-    change(deps, env, label, |storage| {
+    update_pause(deps, env, label, |storage| {
         mars_control::pause_with_role(storage, env, sender, role, label, GUARDIAN_PAUSE)
     })
 }
 
 pub fn confirm(deps: DepsMut, env: &Env, sender: &Addr, label: &str) -> Result<Response, ContractError> {
-    change(deps, env, label, |storage| mars_control::confirm_pause(storage, env, sender, label))
+    update_pause(deps, env, label, |storage| mars_control::confirm_pause(storage, env, sender, label))
 }
 
 pub fn unpause(deps: DepsMut, env: &Env, sender: &Addr, label: &str) -> Result<Response, ContractError> {
-    change(deps, env, label, |storage| mars_control::unpause(storage, env, sender, label))
+    update_pause(deps, env, label, |storage| mars_control::unpause(storage, env, sender, label))
 }
 
-/// Changes the switch, and postpones the end to a week after the pause can end. It is never moved earlier. A
-/// campaign that had ended before the pause stays ended.
-fn change(
+/// Updates the pause state and extends the claim window to at least a week after the pause ends. A campaign
+/// that ended before the pause is not reopened.
+fn update_pause(
     deps: DepsMut,
     env: &Env,
     label: &str,
-    switch: impl FnOnce(&mut dyn Storage) -> Result<Response, mars_control::ControlError>,
+    update: impl FnOnce(&mut dyn Storage) -> Result<Response, mars_control::ControlError>,
 ) -> Result<Response, ContractError> {
     let mut campaign = state::campaign(deps.storage, label)?;
     let now = env.block.time.seconds();
     let is_over = campaign.is_over(deps.storage, label, now)?;
-    let response = switch(deps.storage)?;
+    let response = update(deps.storage)?;
     if is_over {
         return Ok(response);
     }

@@ -57,13 +57,13 @@ fn page<'a>(
     CAMPAIGNS.range(deps.storage, start_after.map(Bound::exclusive), None, Order::Ascending).take(limit)
 }
 
-/// Campaigns with a schedule are excluded: vesting holds and reports their XMS.
+/// Unclaimed XMS, excluding vesting campaigns, whose XMS the vesting contract holds and reports.
 pub fn non_circulating(deps: Deps) -> Result<NonCirculatingResponse, ContractError> {
     Ok(NonCirculatingResponse { amount: HELD.load(deps.storage)?.fixed.into() })
 }
 
-/// Compares the books with the balance, and the campaigns with the books. Reads every campaign, so it fails
-/// once there are more than the query gas limit allows.
+/// Checks the tracked total against the XMS balance and the sum over campaigns. Iterates over every campaign,
+/// so it can exceed the query gas limit.
 pub fn invariants(deps: Deps, env: &Env) -> Result<InvariantsResponse, ContractError> {
     let fixed = Uint128::new(HELD.load(deps.storage)?.fixed);
     let mut left = Uint128::zero();

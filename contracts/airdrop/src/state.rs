@@ -9,7 +9,7 @@ use mars_types::ListError;
 
 use crate::error::ContractError;
 
-/// Addresses of the contracts that this one uses. They never change.
+/// Contract addresses, fixed at instantiation.
 #[cw_serde]
 pub struct Config {
     pub xms: Addr,
@@ -20,15 +20,17 @@ pub struct Config {
 pub struct Campaign {
     pub root: HexBinary,
     pub leaves: u32,
-    /// Block times, seconds.
+    /// Start of the claim window, in Unix seconds.
     pub start: u64,
+    /// End of the claim window (exclusive), in Unix seconds.
     pub end: u64,
-    /// If set, vesting holds the XMS.
+    /// Vesting schedule. If set, the vesting contract holds the XMS.
     pub schedule: Option<Schedule>,
 }
 
 impl Campaign {
-    /// Whether nobody can ever claim again. A pause that began before the end keeps a campaign alive.
+    /// Whether the campaign has permanently ended. A pause that began before the deadline keeps it from
+    /// expiring.
     pub fn is_over(&self, storage: &dyn Storage, label: &str, now: u64) -> Result<bool, ContractError> {
         let switch = mars_control::load_switch(storage, label)?;
         let paused_in_time = switch.paused(now) && switch.pause.is_some_and(|pause| pause.since < self.end);
@@ -37,13 +39,13 @@ impl Campaign {
 }
 
 pub const CONFIG: Item<Config> = Item::new("config");
-/// By label. Campaigns are kept after their end, so that labels are never reused for another list.
+/// Campaigns, by label. Ended campaigns are retained so that a label cannot be reused.
 pub const CAMPAIGNS: Map<&str, Campaign> = Map::new("campaigns");
-/// uxms not claimed yet, by label.
+/// Unclaimed balance in uxms, by label.
 pub const LEFT: PackedMap<&str, u128> = PackedMap::new("left");
-/// Claimed entries, one bit each, in records of 128, by label and number of the record.
+/// Claim bitmap in 128-bit words, by label and word index.
 pub const CLAIMED: PackedMap<(&str, u32), u128> = PackedMap::new("claimed");
-/// `fixed` is the rest of the campaigns without a schedule.
+/// Non-circulating XMS. `fixed` is the unclaimed balance of all non-vesting campaigns.
 pub const HELD: PackedItem<Held> = PackedItem::new(HELD_KEY);
 
 pub fn campaign(storage: &dyn Storage, label: &str) -> Result<Campaign, ContractError> {
@@ -54,23 +56,23 @@ pub fn left(storage: &dyn Storage, label: &str) -> StdResult<Uint128> {
     Ok(LEFT.may_load(storage, label)?.unwrap_or_default().into())
 }
 
-/// The record and the bit of an entry.
+/// The word index and bit mask for a recipient in the claim bitmap.
 pub fn place(index: u32) -> (u32, u128) {
     (index / u128::BITS, 1u128.rotate_left(index % u128::BITS))
 }
 
 pub fn is_claimed(storage: &dyn Storage, label: &str, index: u32) -> StdResult<bool> {
-    let (record, bit) = place(index);
-    Ok(CLAIMED.may_load(storage, (label, record))?.unwrap_or_default() & bit != 0)
+    let (word, bit) = place(index);
+    Ok(CLAIMED.may_load(storage, (label, word))?.unwrap_or_default() & bit != 0)
 }
 
-/// Adds XMS for a campaign without a schedule.
+/// Records XMS received for a non-vesting campaign.
 pub fn receive(storage: &mut dyn Storage, amount: Uint128) -> Result<(), ContractError> {
     let held = HELD.load(storage)?;
     Ok(HELD.save(storage, &Held { fixed: plus(held.fixed, amount.u128())?, ..held })?)
 }
 
-/// Subtracts XMS paid by such a campaign.
+/// Records XMS paid out by a non-vesting campaign.
 pub fn spend(storage: &mut dyn Storage, amount: Uint128) -> Result<(), ContractError> {
     let held = HELD.load(storage)?;
     Ok(HELD.save(storage, &Held { fixed: minus(held.fixed, amount.u128())?, ..held })?)

@@ -1,4 +1,4 @@
-//! Returns what was not claimed to the owner.
+//! Returns unclaimed XMS to the owner.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response};
 use mars_control::{assert_nonzero, assert_not_paused, assert_owner, tokens};
@@ -8,7 +8,7 @@ use crate::error::ContractError;
 use crate::open::announced;
 use crate::state::{self, Campaign, CAMPAIGNS, CONFIG, LEFT};
 
-/// Sweeps a campaign after its end. Lifting a pause would reopen it, so only the owner can sweep a paused one.
+/// Sweeps an expired campaign. Only the owner can sweep a paused one, because unpausing would reopen it.
 pub fn execute(deps: DepsMut, env: &Env, sender: &Addr, label: String) -> Result<Response, ContractError> {
     let campaign = state::campaign(deps.storage, &label)?;
     let now = env.block.time.seconds();
@@ -17,7 +17,7 @@ pub fn execute(deps: DepsMut, env: &Env, sender: &Addr, label: String) -> Result
         return Err(ContractError::Window { what: "the campaign can still be claimed", now, limit });
     }
     match assert_not_paused(deps.storage, env, &label) {
-        Ok(()) => pay_owner(deps, "sweep", label, &campaign),
+        Ok(()) => return_unclaimed(deps, "sweep", label, &campaign),
         Err(_) if cw_ownable::is_owner(deps.storage, sender)? => cancel(deps, env, sender, label),
         Err(paused) => Err(paused.into()),
     }
@@ -34,10 +34,10 @@ pub fn cancel(deps: DepsMut, env: &Env, sender: &Addr, label: String) -> Result<
     campaign.start = campaign.start.min(campaign.end);
     CAMPAIGNS.save(deps.storage, &label, &campaign)?;
     let ended = announced(label.clone(), &campaign, Default::default());
-    Ok(pay_owner(deps, "cancel", label, &campaign)?.add_event(ended))
+    Ok(return_unclaimed(deps, "cancel", label, &campaign)?.add_event(ended))
 }
 
-fn pay_owner(
+fn return_unclaimed(
     deps: DepsMut,
     action: &str,
     label: String,

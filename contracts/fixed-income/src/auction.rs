@@ -1,8 +1,9 @@
-//! The last resort for an overdue loan whose collateral has no price: bidders pay the debt for a growing part of the
-//! collateral, and later a shrinking part of the debt for all of it.
+//! Dutch auction, the last resort for an overdue loan whose collateral has no price. In the first half,
+//! repaying the debt buys a growing share of the collateral. In the second, the price of all the collateral
+//! falls to zero.
 //!
-//! A contract cannot tell a halt of the chain from a quiet week, so the clock runs only while somebody keeps calling.
-//! Short gaps in a price must not add up to a sale, so any new price ends the auction, and the next one starts anew.
+//! A contract cannot distinguish a chain halt from inactivity, so the clock advances only through regular
+//! calls. Any new oracle price resets the auction, so that brief outages cannot add up to a forced sale.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Storage};
 use mars_control::assert_nonzero;
@@ -17,17 +18,17 @@ use crate::overdue::Overdue;
 use crate::prices;
 use crate::state::{Auction, AUCTIONS};
 
-/// Seconds that the oracle must have had no new price.
-const MIN_SILENCE: u64 = DAY;
+/// Minimum age of the last oracle price before an auction can start, in seconds.
+const MIN_PRICE_AGE: u64 = DAY;
 
 impl Auction {
     pub fn save(&self, storage: &mut dyn Storage, key: &LoanKey) -> Result<(), ContractError> {
         Ok(AUCTIONS.save(storage, (key.date, &key.asset.key(), &key.borrower), self)?)
     }
 
-    fn advanced(self, now: u64) -> Self {
-        let counted = now.saturating_sub(self.last_call).min(AUCTION_STEP);
-        Self { elapsed: self.elapsed.saturating_add(counted).min(SALE_TIME), last_call: now, ..self }
+    fn advanced_to(self, now: u64) -> Self {
+        let step = now.saturating_sub(self.last_call).min(AUCTION_STEP);
+        Self { elapsed: self.elapsed.saturating_add(step).min(SALE_TIME), last_call: now, ..self }
     }
 
     pub fn price(&self) -> AuctionPrice {
@@ -36,48 +37,52 @@ impl Auction {
     }
 }
 
-/// The auction of a loan as its last call left it; none if it has yet to start. Refuses if there can be none now.
-fn running(deps: Deps, key: &LoanKey, borrower: &Borrower) -> Result<Option<Auction>, ContractError> {
+/// Loads the loan's auction, or `None` if it has not started. Fails if the loan is not eligible for auction.
+fn load_active(deps: Deps, key: &LoanKey, borrower: &Borrower) -> Result<Option<Auction>, ContractError> {
     let (now, from) = (borrower.market.now, Overdue::query(deps, &borrower.market)?.auction_from());
     if now < from {
         return Err(ContractError::NotOverdue { now, from });
     }
-    let silence = prices::silence(deps, &key.asset);
-    if silence < MIN_SILENCE {
-        return Err(ContractError::HasPrice { silence, min: MIN_SILENCE });
+    let price_age = prices::price_age(deps, &key.asset);
+    if price_age < MIN_PRICE_AGE {
+        return Err(ContractError::HasPrice { price_age, min: MIN_PRICE_AGE });
     }
     let stored = AUCTIONS.may_load(deps.storage, (key.date, &key.asset.key(), &key.borrower))?;
-    Ok(stored.filter(|auction| now.saturating_sub(auction.last_call) <= silence))
+    Ok(stored.filter(|auction| now.saturating_sub(auction.last_call) <= price_age))
 }
 
-/// The auction of a loan as of this block, if it accepts bids.
+/// The loan's auction, advanced to the current block, if it accepts bids.
 pub fn open_for_bids(deps: Deps, key: &LoanKey, borrower: &Borrower) -> Option<Auction> {
-    let auction = running(deps, key, borrower).ok()??.advanced(borrower.market.now);
+    let auction = load_active(deps, key, borrower).ok()??.advanced_to(borrower.market.now);
     (auction.elapsed > 0).then_some(auction)
 }
 
 /// Starts an auction, or advances its clock.
 pub fn execute(deps: DepsMut, env: &Env, sender: Addr, key: LoanKey) -> Result<Response, ContractError> {
-    let (auction, AuctionReceipt { elapsed, max_bid, lot, .. }) = call(deps.as_ref(), env, &key)?;
+    let (auction, AuctionReceipt { elapsed, max_bid, lot, .. }) = start_or_advance(deps.as_ref(), env, &key)?;
     auction.save(deps.storage, &key)?;
-    let LoanKey { date, asset, borrower } = key;
-    let event = events::Auction { date, borrower, sender, asset, elapsed, max_bid, lot };
+    let LoanKey { date: maturity, asset, borrower } = key;
+    let event = events::Auction { date: maturity, borrower, sender, asset, elapsed, max_bid, lot };
     Ok(Response::new().add_attribute("action", "auction").add_event(event))
 }
 
-/// What [`execute`] would do in this block.
+/// Simulates [`execute`] without changing state.
 pub fn simulate(deps: Deps, env: &Env, key: &LoanKey) -> Result<AuctionReceipt, ContractError> {
-    Ok(call(deps, env, key)?.1)
+    Ok(start_or_advance(deps, env, key)?.1)
 }
 
-fn call(deps: Deps, env: &Env, key: &LoanKey) -> Result<(Auction, AuctionReceipt), ContractError> {
+fn start_or_advance(
+    deps: Deps,
+    env: &Env,
+    key: &LoanKey,
+) -> Result<(Auction, AuctionReceipt), ContractError> {
     let ledger = Ledger::load(deps.storage, &key.asset)?;
     let borrower = Borrower::existing(deps, env, key)?;
     let (now, due) = (borrower.market.now, borrower.due()?);
     assert_nonzero(due.into())?;
-    let stored = running(deps, key, &borrower)?;
+    let stored = load_active(deps, key, &borrower)?;
     let new = Auction { collateral: borrower.loan.collateral, due, elapsed: 0, last_call: now };
-    let auction = stored.map_or(new, |auction| auction.advanced(now));
+    let auction = stored.map_or(new, |auction| auction.advanced_to(now));
     let (max_bid, lot) = if auction.elapsed == 0 {
         (due, 0)
     } else {

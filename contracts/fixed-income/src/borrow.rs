@@ -12,14 +12,14 @@ use crate::pay::{self, Payout};
 use crate::state::Books;
 use crate::{prices, search};
 
-/// The loan after borrowing.
-struct Borrowed {
+/// State after borrowing.
+struct BorrowResult {
     ledger: Ledger,
     borrower: Borrower,
     trade: Trade,
 }
 
-/// Adds collateral, which came with the message, and borrows against it.
+/// Deposits the attached collateral and borrows against it.
 pub fn execute(
     deps: DepsMut,
     env: &Env,
@@ -28,7 +28,7 @@ pub fn execute(
     notes: Uint128,
     payout: Payout,
 ) -> Result<Response, ContractError> {
-    let Borrowed { ledger, borrower, trade } = borrow(deps.as_ref(), env, key, collateral, notes.u128())?;
+    let BorrowResult { ledger, borrower, trade } = borrow(deps.as_ref(), env, key, collateral, notes.u128())?;
     if trade.notes > 0 {
         assert_min_out(trade.usdm.into(), payout.min_out)?;
     }
@@ -44,7 +44,7 @@ pub fn execute(
     pay::usdm(response, deps.storage, &payout.recipient, trade.usdm)
 }
 
-/// What [`execute`] would do in this block.
+/// Simulates [`execute`] without changing state.
 pub fn simulate(
     deps: Deps,
     env: &Env,
@@ -56,7 +56,7 @@ pub fn simulate(
         Size::Notes(notes) => notes.u128(),
         Size::Usdm(usdm) => fewest_notes(&Market::load(deps.storage, env, key.date)?, usdm.u128())?,
     };
-    let Borrowed { borrower, trade, .. } = borrow(deps, env, key, collateral.u128(), notes)?;
+    let BorrowResult { borrower, trade, .. } = borrow(deps, env, key, collateral.u128(), notes)?;
     Ok(BorrowReceipt {
         notes: notes.into(),
         usdm: trade.usdm.into(),
@@ -72,20 +72,20 @@ fn borrow(
     key: &LoanKey,
     collateral: u128,
     notes: u128,
-) -> Result<Borrowed, ContractError> {
+) -> Result<BorrowResult, ContractError> {
     let mut ledger = Ledger::load(deps.storage, &key.asset)?;
     let mut borrower = Borrower::load(deps, env, key)?;
     borrower.lock(&mut ledger, collateral)?;
     if notes == 0 {
         mars_control::assert_nonzero(collateral.into())?;
-        return Ok(Borrowed { ledger, borrower, trade: Trade::default() });
+        return Ok(BorrowResult { ledger, borrower, trade: Trade::default() });
     }
     let trade = make_notes(deps, env, &mut ledger, &mut borrower, notes)?;
     ledger.books.held = minus(ledger.books.held, trade.usdm)?;
-    Ok(Borrowed { ledger, borrower, trade })
+    Ok(BorrowResult { ledger, borrower, trade })
 }
 
-/// Makes notes against the collateral of a loan, and sells them to the pool.
+/// Issues notes against the loan's collateral and sells them to the pool.
 pub fn make_notes(
     deps: Deps,
     env: &Env,
@@ -109,22 +109,22 @@ pub fn make_notes(
         return Err(ContractError::DebtCap { debt: debt.into(), cap: cap.into() });
     }
     borrower.assert_sound(deps, env, ledger)?;
-    prices::assert_all_known(deps, borrower.market.date)?;
+    prices::assert_collateral_priced(deps, borrower.market.date)?;
     borrower.market.sell(&mut ledger.books, notes)
 }
 
-/// The fewest notes that yield `usdm`.
+/// The minimum number of notes to sell for proceeds of at least `usdm`.
 pub fn fewest_notes(market: &Market, usdm: u128) -> Result<u128, ContractError> {
-    // One more than the pool takes, so that the trade is refused if nothing suffices.
-    let most = market.room()?.saturating_add(1);
-    search::fewest(most, |notes| {
+    // Search one past the pool's capacity, so that an unreachable amount makes the trade fail.
+    let max_notes = market.room()?.saturating_add(1);
+    search::fewest(max_notes, |notes| {
         let mut market = *market;
         let sold = market.sell(&mut Books::default(), notes);
         Ok(sold.is_ok_and(|trade| trade.usdm >= usdm))
     })
 }
 
-/// Yearly cost of selling notes in bp, without compounding.
+/// Annualized interest cost of a note sale, in bp, without compounding.
 pub fn yearly_cost(market: &Market, trade: &Trade) -> Result<Uint128, ContractError> {
     if trade.usdm == 0 {
         return Ok(Uint128::zero());
@@ -133,6 +133,7 @@ pub fn yearly_cost(market: &Market, trade: &Trade) -> Result<Uint128, ContractEr
     Ok(yearly_bps_floor(discount, trade.usdm, market.seconds_left())?.into())
 }
 
+/// Builds the `Borrowed` event.
 pub fn borrowed(borrower: &Borrower, ledger: &Ledger, trade: &Trade) -> events::Borrowed {
     events::Borrowed {
         date: borrower.market.date,
@@ -145,6 +146,7 @@ pub fn borrowed(borrower: &Borrower, ledger: &Ledger, trade: &Trade) -> events::
     }
 }
 
+/// Builds the event for a collateral deposit or withdrawal.
 pub fn moved(borrower: &Borrower, ledger: &Ledger, amount: u128, direction: &str) -> events::CollateralMoved {
     events::CollateralMoved {
         date: borrower.market.date,

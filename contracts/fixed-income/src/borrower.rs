@@ -1,4 +1,4 @@
-//! A loan, and every total that counts it. Messages change them in memory, and save them once.
+//! A loan and the totals that include it. Handlers update them in memory and save them once.
 
 use cosmwasm_std::{Addr, Deps, Env, Storage};
 use mars_control::subtract;
@@ -8,10 +8,10 @@ use mars_types::{Asset, InvalidInput, ListError};
 
 use crate::error::ContractError;
 use crate::market::Market;
-use crate::state::{Books, Collateral, Loan, AUCTIONS, BOOKS, COLLATERAL, LOANS, PARAMS, SECURED};
+use crate::state::{Books, Collateral, Loan, AUCTIONS, BOOKS, COLLATERAL, LOANS, PARAMS, SECURED_DEBT};
 use crate::{overdue, prices};
 
-/// The loan that a message is about.
+/// Identifies a loan by maturity, collateral asset and borrower.
 #[derive(Clone, Debug)]
 pub struct LoanKey {
     pub date: u64,
@@ -19,7 +19,7 @@ pub struct LoanKey {
     pub borrower: Addr,
 }
 
-/// Totals of all dates, and of one asset.
+/// Contract-wide totals, together with the totals for one collateral asset.
 #[derive(Clone, Debug)]
 pub struct Ledger {
     pub books: Books,
@@ -28,7 +28,7 @@ pub struct Ledger {
 }
 
 impl Ledger {
-    /// Refuses assets that were never accepted as collateral.
+    /// Fails if the asset has never been listed as collateral.
     pub fn load(storage: &dyn Storage, asset: &Asset) -> Result<Self, ContractError> {
         let collateral = COLLATERAL.may_load(storage, &asset.key())?;
         let collateral = collateral.ok_or_else(|| ContractError::NotListed { asset: asset.clone() })?;
@@ -41,19 +41,19 @@ impl Ledger {
     }
 }
 
-/// One loan at its date.
+/// A borrower's position in one market.
 #[derive(Clone, Debug)]
 pub struct Borrower {
     pub market: Market,
     pub account: Addr,
     pub loan: Loan,
     pub seconds_late: u64,
-    /// The debt as it is stored.
+    /// The debt when the loan was loaded.
     debt_before: u128,
 }
 
 impl Borrower {
-    /// The loan, or a new one without collateral and debt.
+    /// Loads the loan, defaulting to an empty one.
     pub fn load(deps: Deps, env: &Env, key: &LoanKey) -> Result<Self, ContractError> {
         let market = Market::load(deps.storage, env, key.date)?;
         let loan =
@@ -62,7 +62,7 @@ impl Borrower {
         Ok(Self { market, account: key.borrower.clone(), loan, seconds_late, debt_before: loan.debt })
     }
 
-    /// Refuses if there is no such loan.
+    /// Loads the loan, failing if it does not exist.
     pub fn existing(deps: Deps, env: &Env, key: &LoanKey) -> Result<Self, ContractError> {
         let borrower = Self::load(deps, env, key)?;
         if borrower.loan == Loan::default() {
@@ -75,7 +75,7 @@ impl Borrower {
         self.market.save(storage)?;
         let asset = asset.key();
         let key = (self.market.date, asset.as_str(), &self.account);
-        self.save_secured(storage, &asset)?;
+        self.save_secured_debt(storage, &asset)?;
         if self.loan.debt == 0 && self.market.now > self.market.date {
             AUCTIONS.remove(storage, key);
         }
@@ -86,20 +86,20 @@ impl Borrower {
         Ok(LOANS.save(storage, key, &self.loan)?)
     }
 
-    fn save_secured(&self, storage: &mut dyn Storage, asset: &str) -> Result<(), ContractError> {
+    fn save_secured_debt(&self, storage: &mut dyn Storage, asset: &str) -> Result<(), ContractError> {
         if self.loan.debt == self.debt_before {
             return Ok(());
         }
         let key = (self.market.date, asset);
-        let others = minus(SECURED.may_load(storage, key)?.unwrap_or_default(), self.debt_before)?;
-        match plus(others, self.loan.debt)? {
-            0 => SECURED.remove(storage, key),
-            debt => SECURED.save(storage, key, &debt)?,
+        let other_debt = minus(SECURED_DEBT.may_load(storage, key)?.unwrap_or_default(), self.debt_before)?;
+        match plus(other_debt, self.loan.debt)? {
+            0 => SECURED_DEBT.remove(storage, key),
+            debt => SECURED_DEBT.save(storage, key, &debt)?,
         }
         Ok(())
     }
 
-    /// Makes notes, and owes them.
+    /// Issues notes and adds them to the borrower's debt.
     pub fn owe(&mut self, ledger: &mut Ledger, notes: u128) -> Result<(), ContractError> {
         self.market.term.issued = plus(self.market.term.issued, notes)?;
         for debt in self.debts(ledger) {
@@ -108,7 +108,7 @@ impl Borrower {
         Ok(())
     }
 
-    /// Owes these notes no longer, because they are paid, ended or written off.
+    /// Reduces the debt after a repayment, foreclosure or write-off.
     pub fn clear(&mut self, ledger: &mut Ledger, notes: u128) -> Result<(), ContractError> {
         for debt in self.debts(ledger) {
             *debt = minus(*debt, notes)?;
@@ -128,35 +128,36 @@ impl Borrower {
     }
 
     pub fn unlock(&mut self, ledger: &mut Ledger, amount: u128) -> Result<(), ContractError> {
-        self.loan.collateral = subtract(self.loan.collateral, amount.into(), "the collateral of the loan")?;
+        self.loan.collateral = subtract(self.loan.collateral, amount.into(), "the loan's collateral")?;
         ledger.collateral.locked = minus(ledger.collateral.locked, amount)?;
         Ok(())
     }
 
-    /// What the whole debt costs at face value, uusdm.
+    /// Total amount due at face value, including late fees, in uusdm.
     pub fn due(&self) -> Result<u128, ContractError> {
         self.market.due(self.loan.debt, self.seconds_late)
     }
 
-    /// Terms of the date for this collateral.
+    /// This maturity's maximum LTV and liquidation threshold for the collateral.
     pub fn terms(&self, ledger: &Ledger) -> Result<CollateralTerms, ContractError> {
         let level = ledger.collateral.level;
         let terms = self.market.term.params.of_level(level);
-        terms.ok_or_else(|| InvalidInput::new("level of the collateral", level.number(), "1 to 3").into())
+        terms.ok_or_else(|| InvalidInput::new("collateral asset class", level.number(), "1 to 3").into())
     }
 
-    /// The collateral suffices for new debt, at the max LTV of the date or today's, whichever is lower. Otherwise anyone
-    /// could keep an old LTV for months by opening a date before the vote that lowers it.
+    /// Checks the loan against the lower of its maturity's maximum LTV and the current one. Otherwise anyone
+    /// could lock in a higher LTV for months by opening a maturity just before a vote lowers it.
     pub fn assert_sound(&self, deps: Deps, env: &Env, ledger: &Ledger) -> Result<(), ContractError> {
         let price = prices::for_debt(deps, env, &ledger.asset)?;
-        let today = PARAMS.load(deps.storage)?.of_level(ledger.collateral.level);
-        let factor = self.terms(ledger)?.factor.u128().min(today.map_or(0, |terms| terms.factor.u128()));
+        let current_terms = PARAMS.load(deps.storage)?.of_level(ledger.collateral.level);
+        let max_ltv =
+            self.terms(ledger)?.factor.u128().min(current_terms.map_or(0, |terms| terms.factor.u128()));
         let debt = self.due()?;
         let value = mars_math::value_floor(self.loan.collateral, price.low18(), ledger.collateral.decimals)?;
-        if within_share(debt, value, factor)? {
+        if within_share(debt, value, max_ltv)? {
             return Ok(());
         }
-        let limit = mars_math::bps_of_floor(value, factor)?;
+        let limit = mars_math::bps_of_floor(value, max_ltv)?;
         Err(ContractError::CollateralShort { debt: debt.into(), limit: limit.into() })
     }
 }

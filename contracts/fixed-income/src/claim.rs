@@ -9,53 +9,54 @@ use crate::pay;
 use crate::state::{Holder, BOOKS};
 use crate::withdraw::withdrawn;
 
-/// The books after a claim.
-struct Claimed {
+/// State after a claim.
+struct ClaimResult {
     market: Market,
     holder: Holder,
-    /// Units taken back, and their share of the pool.
+    /// Pool shares burned.
     units: u128,
     share: WithdrawReceipt,
-    /// uusdm for notes.
+    /// Payout on the notes, in uusdm.
     paid: u128,
 }
 
-/// Takes the sender's units back, then pays what the notes get.
+/// Burns the sender's pool shares, then pays out the amount claimable on their notes.
 pub fn execute(
     deps: DepsMut,
     env: &Env,
     sender: Addr,
-    date: u64,
+    maturity: u64,
     recipient: &Addr,
 ) -> Result<Response, ContractError> {
-    let Claimed { market, holder, units, share, paid } = claim(deps.as_ref(), env, &sender, date)?;
+    let ClaimResult { market, holder, units, share, paid } = claim(deps.as_ref(), env, &sender, maturity)?;
     market.save(deps.storage)?;
-    holder.save(deps.storage, date, &sender)?;
+    holder.save(deps.storage, maturity, &sender)?;
     let out = plus(share.usdm.u128(), paid)?;
-    let mut books = BOOKS.load(deps.storage)?;
-    books.held = minus(books.held, out)?;
-    BOOKS.save(deps.storage, &books)?;
+    let mut totals = BOOKS.load(deps.storage)?;
+    totals.held = minus(totals.held, out)?;
+    BOOKS.save(deps.storage, &totals)?;
     let mut response = Response::new().add_attribute("action", "claim");
     if units > 0 {
-        response = response.add_event(withdrawn(date, sender.clone(), units.into(), &share, holder.units));
+        response =
+            response.add_event(withdrawn(maturity, sender.clone(), units.into(), &share, holder.units));
     }
     let (usdm, received) = (paid.into(), holder.received.into());
-    response = response.add_event(events::NotesPaid { date, account: sender, usdm, received });
+    response = response.add_event(events::NotesPaid { date: maturity, account: sender, usdm, received });
     pay::usdm(response, deps.storage, recipient, out)
 }
 
-/// What [`execute`] would do in this block.
-pub fn simulate(deps: Deps, env: &Env, account: &Addr, date: u64) -> Result<ClaimReceipt, ContractError> {
-    let Claimed { share, paid, .. } = claim(deps, env, account, date)?;
+/// Simulates [`execute`] without changing state.
+pub fn simulate(deps: Deps, env: &Env, account: &Addr, maturity: u64) -> Result<ClaimReceipt, ContractError> {
+    let ClaimResult { share, paid, .. } = claim(deps, env, account, maturity)?;
     Ok(ClaimReceipt { withdrawn: share.usdm, paid: paid.into() })
 }
 
-fn claim(deps: Deps, env: &Env, account: &Addr, date: u64) -> Result<Claimed, ContractError> {
-    let mut market = Market::load(deps.storage, env, date)?;
-    if market.now < date {
-        return Err(ContractError::TooEarly { now: market.now, from: date });
+fn claim(deps: Deps, env: &Env, account: &Addr, maturity: u64) -> Result<ClaimResult, ContractError> {
+    let mut market = Market::load(deps.storage, env, maturity)?;
+    if market.now < maturity {
+        return Err(ContractError::TooEarly { now: market.now, from: maturity });
     }
-    let mut holder = Holder::load(deps.storage, date, account)?;
+    let mut holder = Holder::load(deps.storage, maturity, account)?;
     let units = std::mem::take(&mut holder.units);
     let (usdm, notes) = market.withdraw(units)?;
     holder.notes = plus(holder.notes, notes)?;
@@ -66,5 +67,5 @@ fn claim(deps: Deps, env: &Env, account: &Addr, date: u64) -> Result<Claimed, Co
     holder.received = plus(holder.received, paid)?;
     market.term.claimed = plus(market.term.claimed, paid)?;
     let share = WithdrawReceipt { usdm: usdm.into(), notes: notes.into() };
-    Ok(Claimed { market, holder, units, share, paid })
+    Ok(ClaimResult { market, holder, units, share, paid })
 }

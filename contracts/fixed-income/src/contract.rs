@@ -10,7 +10,7 @@ use mars_types::{checked_address, Asset, AssetUnchecked, Simulation};
 use crate::borrower::LoanKey;
 use crate::error::ContractError;
 use crate::pay::{Payment, Payout};
-use crate::state::{Books, Config, Kept, BOOKS, CONFIG, KEPT, PARAMS};
+use crate::state::{Books, Config, ReserveMinimums, BOOKS, CONFIG, PARAMS, RESERVE_MINIMUMS};
 use crate::{
     auction, borrow, claim, foreclose, invariants, lend, liquidate, overdue, provide, query, repay, reserve,
     roll, sell, settings, take, transfer, withdraw,
@@ -18,7 +18,7 @@ use crate::{
 
 const NAME: &str = "mars:fixed-income";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
-/// Messages accepted with cw20 tokens, for refusals.
+/// Supported cw20 hooks, listed in error messages.
 const HOOKS: &str = "lend, provide, repay, liquidate, fund, borrow";
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
@@ -37,7 +37,7 @@ pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: Instanti
     params.check()?;
     PARAMS.save(deps.storage, &params)?;
     BOOKS.save(deps.storage, &Books::default())?;
-    KEPT.save(deps.storage, &Kept::default())?;
+    RESERVE_MINIMUMS.save(deps.storage, &ReserveMinimums::default())?;
     Ok(Response::new().add_attribute("action", "instantiate").add_attribute("owner", msg.owner))
 }
 
@@ -50,50 +50,51 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
     match msg {
         ExecuteMsg::Receive(hook) => receive(deps, env, &sender, hook),
         ExecuteMsg::Borrow { date, asset, notes, min_out, deadline, recipient } => {
-            let recipient = terms(deps.api, env, &sender, recipient, deadline)?;
-            let key = key(deps.api, date, &asset, sender)?;
-            let collateral = attached(&info.funds, &key.asset)?;
+            let recipient = recipient_within_deadline(deps.api, env, &sender, recipient, deadline)?;
+            let key = loan_key(deps.api, date, &asset, sender)?;
+            let collateral = attached_collateral(&info.funds, &key.asset)?;
             borrow::execute(deps, env, &key, collateral, notes, Payout { recipient, min_out })
         }
         ExecuteMsg::Take { date, asset, amount, recipient } => {
-            let recipient = to(deps.api, env, &sender, recipient)?;
-            let key = key(deps.api, date, &asset, sender)?;
+            let recipient = resolve_recipient(deps.api, env, &sender, recipient)?;
+            let key = loan_key(deps.api, date, &asset, sender)?;
             take::execute(deps, env, &key, amount, &recipient)
         }
         ExecuteMsg::Roll { from, to, asset, notes, min_out, deadline } => {
-            let key = key(deps.api, from, &asset, sender)?;
+            let key = loan_key(deps.api, from, &asset, sender)?;
             assert_deadline(env, deadline)?;
             roll::execute(deps, env, &key, to, notes, min_out)
         }
         ExecuteMsg::Sell { date, notes, min_out, deadline, recipient } => {
-            let recipient = terms(deps.api, env, &sender, recipient, deadline)?;
+            let recipient = recipient_within_deadline(deps.api, env, &sender, recipient, deadline)?;
             sell::execute(deps, env, sender, date, notes, Payout { recipient, min_out })
         }
         ExecuteMsg::Withdraw { date, units, recipient } => {
-            let recipient = to(deps.api, env, &sender, recipient)?;
+            let recipient = resolve_recipient(deps.api, env, &sender, recipient)?;
             withdraw::execute(deps, env, sender, date, units, &recipient)
         }
-        ExecuteMsg::Transfer { date, notes, to: named } => {
-            let recipient = to(deps.api, env, &sender, Some(named))?;
+        ExecuteMsg::Transfer { date, notes, to: requested } => {
+            let recipient = resolve_recipient(deps.api, env, &sender, Some(requested))?;
             transfer::execute(deps, env, sender, date, notes, recipient)
         }
         ExecuteMsg::Claim { date, recipient } => {
-            let recipient = to(deps.api, env, &sender, recipient)?;
+            let recipient = resolve_recipient(deps.api, env, &sender, recipient)?;
             claim::execute(deps, env, sender, date, &recipient)
         }
         ExecuteMsg::Collect {} => reserve::collect(deps, sender),
         ExecuteMsg::Cover { date } => reserve::cover(deps, env, sender, date),
         ExecuteMsg::SetReserveFloor { floor } => reserve::set_floor(deps, sender, floor),
         ExecuteMsg::Auction { date, asset, borrower } => {
-            let key = loan_of(deps.api, date, &asset, &borrower)?;
+            let key = parse_loan_key(deps.api, date, &asset, &borrower)?;
             auction::execute(deps, env, sender, key)
         }
         ExecuteMsg::Foreclose { date, asset, borrower } => {
-            let key = loan_of(deps.api, date, &asset, &borrower)?;
+            let key = parse_loan_key(deps.api, date, &asset, &borrower)?;
             foreclose::execute(deps, env, &sender, &key)
         }
         ExecuteMsg::ClaimCollateral { date, asset, recipient } => {
-            let (recipient, asset) = (to(deps.api, env, &sender, recipient)?, asset.check(deps.api)?);
+            let (recipient, asset) =
+                (resolve_recipient(deps.api, env, &sender, recipient)?, asset.check(deps.api)?);
             foreclose::claim(deps, env, &sender, date, &asset, &recipient)
         }
         ExecuteMsg::ListCollateral { asset, cap } => {
@@ -129,11 +130,11 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
     }
 }
 
-/// The sender of the message, `token`, claims that `hook.sender` sent its tokens. Only USDM and collateral are accepted.
+/// Handles a cw20 hook. Any contract can call this, so `token` must be USDM or a listed collateral asset.
 fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Result {
     let Received { sender, amount, message } = parse_hook(deps.api, hook, HOOKS)?;
     if let Cw20HookMsg::Borrow { date, notes, min_out, deadline, recipient } = message {
-        let recipient = terms(deps.api, env, &sender, recipient, deadline)?;
+        let recipient = recipient_within_deadline(deps.api, env, &sender, recipient, deadline)?;
         let key = LoanKey { date, asset: Asset::Cw20(token.clone()), borrower: sender };
         return borrow::execute(deps, env, &key, amount.u128(), notes, Payout { recipient, min_out });
     }
@@ -141,7 +142,7 @@ fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Resu
     let payment = &Payment { sender, usdm: amount.u128() };
     match message {
         Cw20HookMsg::Lend { date, notes, deadline, recipient } => {
-            let recipient = terms(deps.api, env, &payment.sender, recipient, deadline)?;
+            let recipient = recipient_within_deadline(deps.api, env, &payment.sender, recipient, deadline)?;
             lend::execute(deps, env, payment, date, notes, recipient)
         }
         Cw20HookMsg::Provide { date, buy, min_units, deadline } => {
@@ -153,53 +154,59 @@ fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Resu
                 Some(borrower) => checked_address(deps.api, "borrower", &borrower)?,
                 None => payment.sender.clone(),
             };
-            let key = key(deps.api, date, &asset, borrower)?;
+            let key = loan_key(deps.api, date, &asset, borrower)?;
             assert_deadline(env, deadline)?;
             repay::execute(deps, env, payment, &key, notes)
         }
         Cw20HookMsg::Liquidate { date, asset, borrower, min_taken, deadline, recipient } => {
-            let key = loan_of(deps.api, date, &asset, &borrower)?;
-            let recipient = terms(deps.api, env, &payment.sender, recipient, deadline)?;
+            let key = parse_loan_key(deps.api, date, &asset, &borrower)?;
+            let recipient = recipient_within_deadline(deps.api, env, &payment.sender, recipient, deadline)?;
             liquidate::execute(deps, env, payment, &key, min_taken, &recipient)
         }
         Cw20HookMsg::Fund { date } => reserve::fund(deps, env, payment, date),
-        // Comes with collateral, above.
+        // Unreachable: `Borrow` is handled above.
         Cw20HookMsg::Borrow { .. } => Err(ControlError::UnknownHook { bytes: 0, known: HOOKS }.into()),
     }
 }
 
-fn to(api: &dyn Api, env: &Env, sender: &Addr, named: Option<String>) -> Result<Addr> {
-    Ok(mars_control::recipient(api, env, sender, named, "fixed income")?)
+fn resolve_recipient(api: &dyn Api, env: &Env, sender: &Addr, requested: Option<String>) -> Result<Addr> {
+    Ok(mars_control::recipient(api, env, sender, requested, "fixed income")?)
 }
 
-/// The recipient, if the deadline has not passed.
-fn terms(api: &dyn Api, env: &Env, sender: &Addr, named: Option<String>, deadline: u64) -> Result<Addr> {
-    let recipient = to(api, env, sender, named)?;
+/// Resolves the recipient and checks the deadline.
+fn recipient_within_deadline(
+    api: &dyn Api,
+    env: &Env,
+    sender: &Addr,
+    requested: Option<String>,
+    deadline: u64,
+) -> Result<Addr> {
+    let recipient = resolve_recipient(api, env, sender, requested)?;
     assert_deadline(env, deadline)?;
     Ok(recipient)
 }
 
-fn key(api: &dyn Api, date: u64, asset: &AssetUnchecked, borrower: Addr) -> Result<LoanKey> {
+fn loan_key(api: &dyn Api, date: u64, asset: &AssetUnchecked, borrower: Addr) -> Result<LoanKey> {
     Ok(LoanKey { date, asset: asset.check(api)?, borrower })
 }
 
-fn loan_of(api: &dyn Api, date: u64, asset: &AssetUnchecked, borrower: &str) -> Result<LoanKey> {
-    key(api, date, asset, checked_address(api, "borrower", borrower)?)
+fn parse_loan_key(api: &dyn Api, date: u64, asset: &AssetUnchecked, borrower: &str) -> Result<LoanKey> {
+    loan_key(api, date, asset, checked_address(api, "borrower", borrower)?)
 }
 
 /// Collateral attached as a coin; 0 if there is none.
-fn attached(funds: &[Coin], asset: &Asset) -> Result<u128> {
+fn attached_collateral(funds: &[Coin], asset: &Asset) -> Result<u128> {
     match (funds, asset) {
         ([], _) => Ok(0),
         ([coin], Asset::Native(denom)) if coin.denom == *denom => Ok(coin.amount.u128()),
-        _ => Err(ControlError::wrong_funds(funds, "one coin of the collateral, or none").into()),
+        _ => Err(ControlError::wrong_funds(funds, "only the collateral coin, or none").into()),
     }
 }
 
 #[entry_point]
 pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
     let (env, api) = (&env, deps.api);
-    let loan = |date: u64, asset: &AssetUnchecked, borrower: &str| loan_of(api, date, asset, borrower);
+    let loan = |date: u64, asset: &AssetUnchecked, borrower: &str| parse_loan_key(api, date, asset, borrower);
     let account = |address: &str| checked_address(api, "address", address);
     Ok(match msg {
         QueryMsg::Config {} => to_json_binary(&query::config(deps)?),

@@ -1,4 +1,4 @@
-//! Which dates can be opened.
+//! The maturity schedule.
 
 use cosmwasm_std::{Env, Storage};
 use mars_types::fixed_income::DAY;
@@ -10,7 +10,7 @@ use crate::state::{Term, PARAMS, TERMS};
 const MONTH: u64 = 30 * DAY;
 const QUARTER: u64 = 90 * DAY;
 
-/// The next multiple of 30 days and the next two of 90 days.
+/// Upcoming maturities: the next multiple of 30 days and the next two multiples of 90 days, in Unix seconds.
 pub fn next(now: u64) -> Vec<u64> {
     let month = (now / MONTH).saturating_add(1).saturating_mul(MONTH);
     let quarter = (now / QUARTER).saturating_add(1).saturating_mul(QUARTER);
@@ -19,11 +19,11 @@ pub fn next(now: u64) -> Vec<u64> {
     dates
 }
 
-/// The date for a provision, which is new if it is the first.
-pub fn load_or_new(storage: &dyn Storage, env: &Env, date: u64) -> Result<Market, ContractError> {
+/// Loads the market for a deposit, creating it if this is the maturity's first.
+pub fn load_or_new(storage: &dyn Storage, env: &Env, maturity: u64) -> Result<Market, ContractError> {
     let now = env.block.time.seconds();
-    if TERMS.has(storage, date) || !next(now).contains(&date) {
-        let market = Market::load(storage, env, date)?;
+    if TERMS.has(storage, maturity) || !next(now).contains(&maturity) {
+        let market = Market::load(storage, env, maturity)?;
         market.assert_open()?;
         return Ok(market);
     }
@@ -40,7 +40,7 @@ pub fn load_or_new(storage: &dyn Storage, env: &Env, date: u64) -> Result<Market
         late: 0,
         claimed: 0,
     };
-    let market = Market { date, now, term };
+    let market = Market { date: maturity, now, term };
     market.assert_time()?;
     Ok(market)
 }

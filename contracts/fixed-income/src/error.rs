@@ -3,36 +3,36 @@ use mars_control::ControlError;
 use mars_types::{Asset, Refusal, RefusalCode};
 use thiserror::Error;
 
-/// Refusals of fixed income, with the value and the limit it exceeds.
+/// Fixed-income errors, each with the offending value and its limit.
 ///
-/// Displayed like its [`Refusal`].
+/// `Display` uses the [`Refusal`] format.
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {
-    /// Block time since which a recovery is running.
+    /// The protocol has been in recovery since this time.
     Recovery {
         since: u64,
     },
-    /// The date has no provider.
+    /// The maturity's pool has no liquidity.
     EmptyPool {
         date: u64,
     },
-    /// In 10^-6 notes.
+    /// Bad debt is too high for trading. Amounts are in micro-notes.
     BadDebt {
         lost: Uint128,
         issued: Uint128,
     },
-    /// `last` is the last block time at which this was possible.
+    /// The operation was allowed only until `last`, in Unix seconds.
     DateClosed {
         now: u64,
         last: u64,
     },
-    /// Possible from this block time on.
+    /// The notes do not mature until `from`, in Unix seconds.
     TooEarly {
         now: u64,
         from: u64,
     },
-    /// The pool has fewer notes, or no room for more.
+    /// The trade exceeds the pool's note balance or its borrowing capacity.
     LiquidityShort {
         what: &'static str,
         notes: Uint128,
@@ -42,7 +42,7 @@ pub enum ContractError {
         cost: Uint128,
         max: Uint128,
     },
-    /// `what` names the unit.
+    /// An amount is below its minimum. `what` names the amount and its unit.
     BelowMinimum {
         what: &'static str,
         amount: Uint128,
@@ -58,12 +58,12 @@ pub enum ContractError {
         debt: Uint128,
         cap: Uint128,
     },
-    /// `limit` is the maximum debt for the collateral. Both in uusdm.
+    /// The loan would exceed the maximum LTV. `limit` is the borrowing limit; both amounts are in uusdm.
     CollateralShort {
         debt: Uint128,
         limit: Uint128,
     },
-    /// `limit` is the debt above which the loan can be liquidated. Both in uusdm.
+    /// The loan cannot be liquidated until its debt exceeds `limit`. Both amounts are in uusdm.
     Healthy {
         debt: Uint128,
         limit: Uint128,
@@ -72,30 +72,30 @@ pub enum ContractError {
         asset: Asset,
         reason: String,
     },
-    /// This asset secures notes of the date, and has no price.
+    /// An asset that secures this maturity's debt has no price.
     Unpriced {
         asset: Asset,
     },
-    /// An auction is only for collateral that has had no price for `min` seconds.
+    /// The last oracle price is too recent for an auction: it must be at least `min` seconds old.
     HasPrice {
-        silence: u64,
+        price_age: u64,
         min: u64,
     },
     PausedInTreasury {
         asset: Asset,
     },
-    /// Only in a recovery.
+    /// Foreclosure requires the protocol to be in recovery.
     NoRecovery,
-    /// Possible from this block time on, if the loan is still unpaid.
+    /// The loan cannot be auctioned or foreclosed until `from`, in Unix seconds.
     NotOverdue {
         now: u64,
         from: u64,
     },
-    /// Lenders can only buy notes that somebody has sold to the pool.
+    /// The pool has no notes for lenders to buy.
     NothingBorrowed,
-    /// The account's notes have received all that was paid in so far.
+    /// The account has no unclaimed payout.
     NothingToClaim,
-    /// A pool takes part in the price of the collateral.
+    /// The collateral price depends on a swap pool.
     PoolPrice {
         asset: Asset,
         pool: u32,
@@ -120,19 +120,21 @@ impl ContractError {
             }
             Self::BadDebt { lost, issued } => Refusal::new(
                 Code::BadDebt,
-                "too many notes of this date are lost",
+                "this maturity has too much bad debt",
                 lost,
-                format!("a thousandth of {issued}"),
+                format!("0.1% of {issued}"),
             ),
             Self::DateClosed { now, last } => {
-                Refusal::new(Code::DateClosed, "this date is too close or over", now, last)
+                Refusal::new(Code::DateClosed, "the maturity is too close or has passed", now, last)
             }
-            Self::TooEarly { now, from } => Refusal::new(Code::TooEarly, "the date has not come", now, from),
+            Self::TooEarly { now, from } => {
+                Refusal::new(Code::TooEarly, "the notes have not matured", now, from)
+            }
             Self::LiquidityShort { what, notes, available } => {
                 Refusal::new(Code::LiquidityShort, *what, notes, available)
             }
             Self::MaxIn { cost, max } => {
-                Refusal::new(Code::MaxIn, "this costs more USDM (uusdm) than was sent", cost, max)
+                Refusal::new(Code::MaxIn, "the cost (uusdm) exceeds the amount sent", cost, max)
             }
             Self::BelowMinimum { what, amount, min } => {
                 Refusal::new(Code::TooSmall, format!("{what} is too small"), amount, min)
@@ -141,7 +143,7 @@ impl ContractError {
                 Code::NotListed,
                 "this asset is not accepted as collateral for new debt",
                 asset,
-                "an open one",
+                "an enabled asset",
             ),
             Self::AlreadyListed { asset } => Refusal::new(
                 Code::AlreadyListed,
@@ -154,7 +156,7 @@ impl ContractError {
             }
             Self::CollateralShort { debt, limit } => Refusal::new(
                 Code::CollateralShort,
-                "the debt (uusdm) would be too high for the collateral",
+                "the debt (uusdm) would exceed the maximum LTV",
                 debt,
                 limit,
             ),
@@ -169,19 +171,19 @@ impl ContractError {
             }
             Self::Unpriced { asset } => Refusal::new(
                 Code::NoPrice,
-                "notes are not traded while collateral behind them has no price",
+                "trading is suspended while a collateral asset has no price",
                 asset,
                 "a fresh price",
             ),
-            Self::HasPrice { silence, min } => Refusal::new(
+            Self::HasPrice { price_age, min } => Refusal::new(
                 Code::WrongStatus,
-                "the last price of the collateral is too recent (seconds) for an auction",
-                silence,
+                "the collateral price is too recent for an auction (age in seconds)",
+                price_age,
                 min,
             ),
             Self::PausedInTreasury { asset } => Refusal::new(
                 Code::Paused,
-                "an asset that is paused in the treasury secures no new debt",
+                "cannot borrow against an asset that is paused in the treasury",
                 asset,
                 "its pause ends",
             ),
@@ -196,13 +198,13 @@ impl ContractError {
             }
             Self::NothingBorrowed => Refusal::new(
                 Code::LiquidityShort,
-                "no loans of this date are waiting for a lender; provide to its pool instead",
+                "the pool has no notes for lenders to buy; provide liquidity instead",
                 0,
                 "notes in the pool",
             ),
             Self::NothingToClaim => Refusal::new(
                 Code::TooSmall,
-                "the account has no notes of this date, or borrowers have paid nothing more for them yet",
+                "nothing to claim: the account has no notes of this maturity, or no new repayments",
                 0,
                 "more",
             ),
@@ -213,7 +215,7 @@ impl ContractError {
                 "no pool",
             ),
             Self::CapRaise { cap, current } => {
-                Refusal::new(Code::LimitRaise, "this can only lower the cap", cap, current)
+                Refusal::new(Code::LimitRaise, "this message can only lower the cap", cap, current)
             }
             Self::Control(error) => error.into(),
         }

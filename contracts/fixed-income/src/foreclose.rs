@@ -1,7 +1,8 @@
-//! The lenders' way out of a long recovery, in which borrowers may find no USDM to repay with.
+//! Foreclosure lets lenders recover their funds during a long recovery, when borrowers may be unable to
+//! obtain USDM.
 //!
-//! Collateral worth the debt, without a bonus, is set aside for all notes of the date alike. So nobody gains by
-//! picking the best loans, and nobody needs USDM.
+//! Collateral worth the debt, with no bonus, is shared pro rata among the maturity's noteholders. This
+//! requires no USDM and prevents lenders from cherry-picking the best loans.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Storage};
 use mars_control::assert_nonzero;
@@ -11,15 +12,15 @@ use mars_types::{events, Asset};
 
 use crate::borrower::{Borrower, Ledger, LoanKey};
 use crate::error::ContractError;
-use crate::liquidate::announce;
+use crate::liquidate::liquidation_response;
 use crate::liquidation::Outcome;
 use crate::market::{Loss, Market};
 use crate::overdue::Overdue;
-use crate::state::{Foreclosed, Holder, FORECLOSED, RECEIVED};
+use crate::state::{Foreclosed, Holder, CLAIMED_COLLATERAL, FORECLOSED};
 use crate::{pay, prices};
 
-/// The loan after a foreclosure.
-struct Ended {
+/// State after a foreclosure.
+struct ForeclosureResult {
     ledger: Ledger,
     borrower: Borrower,
     outcome: Outcome,
@@ -27,7 +28,7 @@ struct Ended {
 }
 
 pub fn execute(deps: DepsMut, env: &Env, sender: &Addr, key: &LoanKey) -> Result<Response, ContractError> {
-    let Ended { ledger, borrower, outcome, loss } = foreclose(deps.as_ref(), env, key)?;
+    let ForeclosureResult { ledger, borrower, outcome, loss } = foreclose(deps.as_ref(), env, key)?;
     ledger.save(deps.storage)?;
     borrower.save(deps.storage, &ledger.asset)?;
     let asset = key.asset.key();
@@ -35,17 +36,17 @@ pub fn execute(deps: DepsMut, env: &Env, sender: &Addr, key: &LoanKey) -> Result
     foreclosed.notes = plus(foreclosed.notes, outcome.cleared)?;
     foreclosed.amount = plus(foreclosed.amount, outcome.taken)?;
     FORECLOSED.save(deps.storage, (key.date, &asset), &foreclosed)?;
-    Ok(announce("foreclose", sender, &ledger, &borrower, &outcome, loss))
+    Ok(liquidation_response("foreclose", sender, &ledger, &borrower, &outcome, loss))
 }
 
-/// What [`execute`] would do in this block.
+/// Simulates [`execute`] without changing state.
 pub fn simulate(deps: Deps, env: &Env, key: &LoanKey) -> Result<ForecloseReceipt, ContractError> {
-    let Ended { borrower, outcome, .. } = foreclose(deps, env, key)?;
+    let ForeclosureResult { borrower, outcome, .. } = foreclose(deps, env, key)?;
     let (taken, written_off) = (outcome.taken.into(), outcome.written_off.into());
     Ok(ForecloseReceipt { taken, written_off, loan: borrower.loan.into() })
 }
 
-fn foreclose(deps: Deps, env: &Env, key: &LoanKey) -> Result<Ended, ContractError> {
+fn foreclose(deps: Deps, env: &Env, key: &LoanKey) -> Result<ForeclosureResult, ContractError> {
     let mut ledger = Ledger::load(deps.storage, &key.asset)?;
     let mut borrower = Borrower::existing(deps, env, key)?;
     let (now, loan, decimals) = (borrower.market.now, borrower.loan, ledger.collateral.decimals);
@@ -62,28 +63,29 @@ fn foreclose(deps: Deps, env: &Env, key: &LoanKey) -> Result<Ended, ContractErro
     let loss = borrower.market.write_off(&mut ledger.books, outcome.written_off)?;
     borrower.clear(&mut ledger, loan.debt)?;
     borrower.unlock(&mut ledger, taken)?;
-    Ok(Ended { ledger, borrower, outcome, loss })
+    Ok(ForeclosureResult { ledger, borrower, outcome, loss })
 }
 
-/// Pays what the sender's notes get of one asset. A token that cannot be transferred then blocks nothing else.
+/// Pays out the sender's share of one foreclosed asset. Claims are per asset, so that a frozen token cannot
+/// block the others.
 pub fn claim(
     deps: DepsMut,
     env: &Env,
     sender: &Addr,
-    date: u64,
+    maturity: u64,
     asset: &Asset,
     recipient: &Addr,
 ) -> Result<Response, ContractError> {
-    let (market, key) = (Market::load(deps.storage, env, date)?, asset.key());
+    let (market, key) = (Market::load(deps.storage, env, maturity)?, asset.key());
     let Share { mut foreclosed, received, claimable } = share(deps.storage, &market, &key, sender)?;
     if claimable == 0 {
         return Err(ContractError::NothingToClaim);
     }
     foreclosed.claimed = plus(foreclosed.claimed, claimable)?;
-    FORECLOSED.save(deps.storage, (date, &key), &foreclosed)?;
-    RECEIVED.save(deps.storage, (date, &key, sender), &plus(received, claimable)?)?;
+    FORECLOSED.save(deps.storage, (maturity, &key), &foreclosed)?;
+    CLAIMED_COLLATERAL.save(deps.storage, (maturity, &key, sender), &plus(received, claimable)?)?;
     let event = events::CollateralClaimed {
-        date,
+        date: maturity,
         account: sender.clone(),
         asset: asset.clone(),
         amount: claimable.into(),
@@ -92,10 +94,15 @@ pub fn claim(
     pay::asset(response, asset, recipient, claimable)
 }
 
-pub fn query(deps: Deps, env: &Env, date: u64, account: &Addr) -> Result<ForeclosedResponse, ContractError> {
-    let market = Market::load(deps.storage, env, date)?;
+pub fn query(
+    deps: Deps,
+    env: &Env,
+    maturity: u64,
+    account: &Addr,
+) -> Result<ForeclosedResponse, ContractError> {
+    let market = Market::load(deps.storage, env, maturity)?;
     let mut entries = vec![];
-    for key in FORECLOSED.keys_under(deps.storage, date, None, usize::MAX)? {
+    for key in FORECLOSED.keys_under(deps.storage, maturity, None, usize::MAX)? {
         let Share { foreclosed, claimable, .. } = share(deps.storage, &market, &key, account)?;
         entries.push(ForeclosedEntry {
             asset: Asset::from_key(&key)?,
@@ -107,14 +114,15 @@ pub fn query(deps: Deps, env: &Env, date: u64, account: &Addr) -> Result<Foreclo
     Ok(ForeclosedResponse { foreclosed: entries })
 }
 
-/// An account's part of the foreclosed collateral, in units of the asset.
+/// An account's share of the foreclosed collateral, in base units.
 struct Share {
     foreclosed: Foreclosed,
     received: u128,
     claimable: u128,
 }
 
-/// From maturity on, the number of all notes is fixed and no account's notes decrease.
+/// Computes an account's pro rata share. It never shrinks: after maturity, the note supply is fixed and note
+/// balances cannot decrease.
 fn share(
     storage: &dyn Storage,
     market: &Market,
@@ -122,8 +130,8 @@ fn share(
     account: &Addr,
 ) -> Result<Share, ContractError> {
     let foreclosed = FORECLOSED.may_load(storage, (market.date, asset))?.unwrap_or_default();
-    let received = RECEIVED.may_load(storage, (market.date, asset, account))?.unwrap_or_default();
+    let received = CLAIMED_COLLATERAL.may_load(storage, (market.date, asset, account))?.unwrap_or_default();
     let notes = Holder::load(storage, market.date, account)?.notes;
-    let whole = mul_div_floor(foreclosed.amount, notes, market.term.issued.max(1))?;
-    Ok(Share { foreclosed, received, claimable: minus(whole, received)? })
+    let entitlement = mul_div_floor(foreclosed.amount, notes, market.term.issued.max(1))?;
+    Ok(Share { foreclosed, received, claimable: minus(entitlement, received)? })
 }

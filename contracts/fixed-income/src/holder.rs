@@ -1,4 +1,4 @@
-//! What an account has at a date, besides loans.
+//! Loads and saves an account's notes and pool shares.
 
 use cosmwasm_std::{Addr, Storage};
 
@@ -6,15 +6,20 @@ use crate::error::ContractError;
 use crate::state::{Holder, HOLDERS};
 
 impl Holder {
-    pub fn load(storage: &dyn Storage, date: u64, account: &Addr) -> Result<Self, ContractError> {
-        Ok(HOLDERS.may_load(storage, (date, account))?.unwrap_or_default())
+    pub fn load(storage: &dyn Storage, maturity: u64, account: &Addr) -> Result<Self, ContractError> {
+        Ok(HOLDERS.may_load(storage, (maturity, account))?.unwrap_or_default())
     }
 
-    pub fn save(&self, storage: &mut dyn Storage, date: u64, account: &Addr) -> Result<(), ContractError> {
+    pub fn save(
+        &self,
+        storage: &mut dyn Storage,
+        maturity: u64,
+        account: &Addr,
+    ) -> Result<(), ContractError> {
         if *self == Self::default() {
-            HOLDERS.remove(storage, (date, account));
+            HOLDERS.remove(storage, (maturity, account));
             return Ok(());
         }
-        Ok(HOLDERS.save(storage, (date, account), self)?)
+        Ok(HOLDERS.save(storage, (maturity, account), self)?)
     }
 }

@@ -11,34 +11,34 @@ use crate::pay::{self, Payment};
 use crate::state::{Books, Holder, BOOKS};
 use crate::{prices, search};
 
-/// Buys exactly these notes, and returns what is left of the payment.
+/// Buys exactly `notes` and refunds any excess payment.
 pub fn execute(
     deps: DepsMut,
     env: &Env,
     payment: &Payment,
-    date: u64,
+    maturity: u64,
     notes: Uint128,
     recipient: Addr,
 ) -> Result<Response, ContractError> {
-    let (mut books, market, trade) = lend(deps.as_ref(), env, date, notes.u128())?;
+    let (mut totals, market, trade) = lend(deps.as_ref(), env, maturity, notes.u128())?;
     let change = change(payment, &trade)?;
-    let mut holder = Holder::load(deps.storage, date, &recipient)?;
+    let mut holder = Holder::load(deps.storage, maturity, &recipient)?;
     holder.notes = plus(holder.notes, trade.notes)?;
-    books.held = plus(books.held, trade.usdm)?;
-    BOOKS.save(deps.storage, &books)?;
+    totals.held = plus(totals.held, trade.usdm)?;
+    BOOKS.save(deps.storage, &totals)?;
     market.save(deps.storage)?;
-    holder.save(deps.storage, date, &recipient)?;
-    let event = bought(date, recipient, &trade, &holder);
+    holder.save(deps.storage, maturity, &recipient)?;
+    let event = bought(maturity, recipient, &trade, &holder);
     let response = Response::new().add_attribute("action", "lend").add_event(event);
     pay::usdm(response, deps.storage, &payment.sender, change)
 }
 
-/// What [`execute`] would do in this block.
-pub fn simulate(deps: Deps, env: &Env, date: u64, size: Size) -> Result<LendReceipt, ContractError> {
+/// Simulates [`execute`] without changing state.
+pub fn simulate(deps: Deps, env: &Env, maturity: u64, size: Size) -> Result<LendReceipt, ContractError> {
     let notes = match size {
         Size::Notes(notes) => notes.u128(),
         Size::Usdm(usdm) => {
-            let market = Market::load(deps.storage, env, date)?;
+            let market = Market::load(deps.storage, env, maturity)?;
             if market.term.notes == 0 {
                 market.assert_open()?;
                 return Err(ContractError::NothingBorrowed);
@@ -49,7 +49,7 @@ pub fn simulate(deps: Deps, env: &Env, date: u64, size: Size) -> Result<LendRece
             })?
         }
     };
-    let (_, market, trade) = lend(deps, env, date, notes)?;
+    let (_, market, trade) = lend(deps, env, maturity, notes)?;
     let yearly = yearly_bps_floor(trade.notes.saturating_sub(trade.usdm), trade.usdm, market.seconds_left())?;
     Ok(LendReceipt {
         notes: trade.notes.into(),
@@ -59,26 +59,27 @@ pub fn simulate(deps: Deps, env: &Env, date: u64, size: Size) -> Result<LendRece
     })
 }
 
-fn lend(deps: Deps, env: &Env, date: u64, notes: u128) -> Result<(Books, Market, Trade), ContractError> {
+fn lend(deps: Deps, env: &Env, maturity: u64, notes: u128) -> Result<(Books, Market, Trade), ContractError> {
     assert_nonzero(notes.into())?;
     assert_calm(deps, env, &[Switch::Trade])?;
-    let mut books = BOOKS.load(deps.storage)?;
-    let mut market = Market::load(deps.storage, env, date)?;
+    let mut totals = BOOKS.load(deps.storage)?;
+    let mut market = Market::load(deps.storage, env, maturity)?;
     market.assert_open()?;
-    prices::assert_all_known(deps, date)?;
-    let trade = market.buy(&mut books, notes)?;
-    Ok((books, market, trade))
+    prices::assert_collateral_priced(deps, maturity)?;
+    let trade = market.buy(&mut totals, notes)?;
+    Ok((totals, market, trade))
 }
 
-/// What is left of a payment for notes.
+/// The change due after a note purchase. Fails if the payment does not cover the cost.
 pub fn change(payment: &Payment, trade: &Trade) -> Result<u128, ContractError> {
     let (cost, max) = (trade.usdm.into(), payment.usdm.into());
     minus(payment.usdm, trade.usdm).map_err(|_| ContractError::MaxIn { cost, max })
 }
 
-pub fn bought(date: u64, account: Addr, trade: &Trade, holder: &Holder) -> events::NotesBought {
+/// Builds the `NotesBought` event.
+pub fn bought(maturity: u64, account: Addr, trade: &Trade, holder: &Holder) -> events::NotesBought {
     events::NotesBought {
-        date,
+        date: maturity,
         account,
         notes: trade.notes.into(),
         usdm: trade.usdm.into(),

@@ -1,11 +1,12 @@
-//! Fixed income: lends USDM at rates that are fixed until a date.
+//! Fixed income: fixed-rate, fixed-term USDM lending.
 //!
-//! A *note* pays 1 USDM at its date. Borrowers make notes against collateral and sell them to the pool of the date,
-//! lenders buy them there, and providers supply the pool. Every date is closed in itself: its losses concern no other,
-//! beyond what the reserve covers. Only ledgers count, not balances, and costs do not depend on the number of accounts.
+//! A *note* pays 1 USDM at maturity. Borrowers issue notes against collateral and sell them to that
+//! maturity's pool, lenders buy them from it, and liquidity providers fund it. Maturities are isolated and
+//! share only the reserve. Accounting uses internal totals rather than token balances, and gas costs do not
+//! grow with the number of accounts.
 //!
-//! How to stop it: the guardian or the owner pauses `trade` and `borrow`. Every open loan still comes to an end: by
-//! repayment or liquidation, by an auction if its collateral has no price, or by foreclosure in a long recovery.
+//! Emergency stop: the guardian or the owner pauses `trade` and `borrow`. Open loans can still be repaid or
+//! liquidated, auctioned if their collateral has no price, or foreclosed during a long recovery.
 
 #![deny(clippy::arithmetic_side_effects)]
 

@@ -12,8 +12,8 @@ use crate::pay::{self, Payment};
 use crate::state::Auction;
 use crate::{auction, prices};
 
-/// The loan after a liquidation.
-struct Liquidated {
+/// State after a liquidation.
+struct LiquidationResult {
     ledger: Ledger,
     borrower: Borrower,
     offer: Offer,
@@ -23,7 +23,8 @@ struct Liquidated {
     auction: Option<Auction>,
 }
 
-/// Pays for a loan that is late or short of collateral, takes collateral for it, and returns what is left of the payment.
+/// Liquidates a late or undercollateralized loan: repays debt, seizes collateral and refunds any excess
+/// payment.
 pub fn execute(
     deps: DepsMut,
     env: &Env,
@@ -32,7 +33,7 @@ pub fn execute(
     min_taken: Uint128,
     recipient: &Addr,
 ) -> Result<Response, ContractError> {
-    let Liquidated { ledger, borrower, outcome, loss, auction, .. } =
+    let LiquidationResult { ledger, borrower, outcome, loss, auction, .. } =
         liquidate(deps.as_ref(), env, key, payment.usdm)?;
     let Outcome { paid, taken, .. } = outcome;
     assert_min_out(taken.into(), min_taken)?;
@@ -41,13 +42,13 @@ pub fn execute(
     }
     ledger.save(deps.storage)?;
     borrower.save(deps.storage, &ledger.asset)?;
-    let response = announce("liquidate", &payment.sender, &ledger, &borrower, &outcome, loss);
+    let response = liquidation_response("liquidate", &payment.sender, &ledger, &borrower, &outcome, loss);
     let response = pay::asset(response, &ledger.asset, recipient, taken)?;
     pay::usdm(response, deps.storage, &payment.sender, minus(payment.usdm, paid)?)
 }
 
-/// The events of a loan that has lost collateral.
-pub fn announce(
+/// Builds the response and events for a liquidation or foreclosure.
+pub fn liquidation_response(
     action: &str,
     sender: &Addr,
     ledger: &Ledger,
@@ -55,9 +56,9 @@ pub fn announce(
     outcome: &Outcome,
     loss: Loss,
 ) -> Response {
-    let date = borrower.market.date;
+    let maturity = borrower.market.date;
     let liquidated = events::Liquidated {
-        date,
+        date: maturity,
         borrower: borrower.account.clone(),
         sender: sender.clone(),
         asset: ledger.asset.clone(),
@@ -67,7 +68,7 @@ pub fn announce(
         collateral: borrower.loan.collateral.into(),
     };
     let lost = (loss.notes > 0).then(|| events::Lost {
-        date,
+        date: maturity,
         notes: loss.notes.into(),
         covered: loss.covered.into(),
         lost: borrower.market.term.lost.into(),
@@ -75,14 +76,14 @@ pub fn announce(
     Response::new().add_attribute("action", action).add_event(liquidated).add_events(lost)
 }
 
-/// What [`execute`] would do in this block with `usdm`.
+/// Simulates [`execute`] with a payment of `usdm`.
 pub fn simulate(
     deps: Deps,
     env: &Env,
     key: &LoanKey,
     usdm: Uint128,
 ) -> Result<LiquidateReceipt, ContractError> {
-    let Liquidated { borrower, offer, outcome, .. } = liquidate(deps, env, key, usdm.u128())?;
+    let LiquidationResult { borrower, offer, outcome, .. } = liquidate(deps, env, key, usdm.u128())?;
     Ok(LiquidateReceipt {
         most: offer.most.into(),
         paid: outcome.paid.into(),
@@ -93,7 +94,7 @@ pub fn simulate(
     })
 }
 
-fn liquidate(deps: Deps, env: &Env, key: &LoanKey, sent: u128) -> Result<Liquidated, ContractError> {
+fn liquidate(deps: Deps, env: &Env, key: &LoanKey, sent: u128) -> Result<LiquidationResult, ContractError> {
     let mut ledger = Ledger::load(deps.storage, &key.asset)?;
     let mut borrower = Borrower::existing(deps, env, key)?;
     let (offer, auction) = match prices::for_liquidation(deps, &key.asset) {
@@ -109,5 +110,5 @@ fn liquidate(deps: Deps, env: &Env, key: &LoanKey, sent: u128) -> Result<Liquida
     borrower.clear(&mut ledger, plus(outcome.cleared, outcome.written_off)?)?;
     borrower.unlock(&mut ledger, outcome.taken)?;
     ledger.books.held = plus(ledger.books.held, outcome.paid)?;
-    Ok(Liquidated { ledger, borrower, offer, outcome, loss, auction })
+    Ok(LiquidationResult { ledger, borrower, offer, outcome, loss, auction })
 }

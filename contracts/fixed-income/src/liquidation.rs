@@ -1,4 +1,4 @@
-//! What a liquidator can pay for a loan, and gets in return.
+//! Liquidation math: the maximum repayment and the collateral seized.
 
 use cosmwasm_std::Deps;
 use mars_math::{
@@ -13,37 +13,38 @@ use crate::prices;
 /// Terms on which a loan can be liquidated now.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Offer {
-    /// Maximum payment, uusdm.
+    /// Maximum repayment, in uusdm.
     pub most: u128,
     pub rule: Rule,
 }
 
-/// How much collateral a payment takes.
+/// How the seized collateral is calculated.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Rule {
-    /// Its worth and the bonus, at these prices of USDM and of the collateral with 18 decimals.
+    /// The value of the repayment plus the bonus. The USDM and collateral prices have 18 decimals.
     Bonus { usdm18: u128, high18: u128 },
-    /// A share of everything, because the collateral does not suffice for debt and bonus.
+    /// A pro rata share of the collateral, used when it cannot cover the debt plus the bonus.
     Share,
-    /// What it buys at the price of an auction.
+    /// The amount that the repayment buys at the current auction price.
     Auction(AuctionPrice),
 }
 
-/// What a payment does.
+/// The result of a liquidation.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Outcome {
-    /// From the liquidator, uusdm.
+    /// Amount paid by the liquidator, in uusdm.
     pub paid: u128,
-    /// Units of the collateral for the liquidator.
+    /// Collateral seized, in base units.
     pub taken: u128,
-    /// Notes of debt that are paid.
+    /// Debt repaid, in micro-notes.
     pub cleared: u128,
-    /// Notes of debt that nobody pays.
+    /// Bad debt written off, in micro-notes.
     pub written_off: u128,
 }
 
 impl Offer {
-    /// At the price of the collateral, for loans that are late or short of collateral.
+    /// Liquidation terms at the oracle price. Fails unless the loan is late or above its liquidation
+    /// threshold.
     pub fn at_price(
         deps: Deps,
         ledger: &Ledger,
@@ -52,40 +53,41 @@ impl Offer {
     ) -> Result<Self, ContractError> {
         let (params, late) = (borrower.market.term.params, borrower.seconds_late > 0);
         let value = mars_math::value_ceil(borrower.loan.collateral, high18, ledger.collateral.decimals)?;
-        let (due, line) = (borrower.due()?, borrower.terms(ledger)?.line.u128());
-        if due == 0 || (!late && within_share(due, value, line)?) {
-            let limit = bps_of_floor(value, line)?;
+        let (due, threshold) = (borrower.due()?, borrower.terms(ledger)?.line.u128());
+        if due == 0 || (!late && within_share(due, value, threshold)?) {
+            let limit = bps_of_floor(value, threshold)?;
             return Err(ContractError::Healthy { debt: due.into(), limit: limit.into() });
         }
         let usdm18 = prices::of_usdm(deps, due)?;
         if value <= reward_value_floor(due, params.bonus.u128(), usdm18)? {
-            // Lenders never pay for a premium on USDM, or a borrower could push a pool to have a debt written off.
-            let most = due.min(payment_ceil(value, params.least.u128(), PRICE_ONE)?);
-            return Ok(Self { most, rule: Rule::Share });
+            // Ignore any USDM premium here, or a borrower could manipulate a pool to get debt written off at
+            // the lenders' expense.
+            let max_repayment = due.min(payment_ceil(value, params.least.u128(), PRICE_ONE)?);
+            return Ok(Self { most: max_repayment, rule: Rule::Share });
         }
         let half = due.div_ceil(2);
-        let whole = late || minus(due, half)? < params.min_debt.u128();
-        Ok(Self { most: if whole { due } else { half }, rule: Rule::Bonus { usdm18, high18 } })
+        let close_in_full = late || minus(due, half)? < params.min_debt.u128();
+        Ok(Self { most: if close_in_full { due } else { half }, rule: Rule::Bonus { usdm18, high18 } })
     }
 
-    /// In an auction: the debt, or the price of all collateral once that has fallen below it.
+    /// Auction terms. The maximum bid is the lower of the amount due and the price of all the collateral.
     pub fn in_auction(borrower: &Borrower, price: AuctionPrice) -> Result<Self, ContractError> {
-        let most = borrower.due()?.min(price.cost_ceil(borrower.loan.collateral)?);
-        Ok(Self { most, rule: Rule::Auction(price) })
+        let max_repayment = borrower.due()?.min(price.cost_ceil(borrower.loan.collateral)?);
+        Ok(Self { most: max_repayment, rule: Rule::Auction(price) })
     }
 
-    /// The outcome if `sent` uusdm are there to pay.
+    /// Computes the outcome for a liquidator who sends `sent` uusdm.
     pub fn settle(&self, ledger: &Ledger, borrower: &Borrower, sent: u128) -> Result<Outcome, ContractError> {
         let (due, loan, paid) = (borrower.due()?, borrower.loan, sent.min(self.most));
-        self.assert_part(borrower, paid)?;
-        let takes_all = paid == self.most
+        self.assert_no_dust(borrower, paid)?;
+        let seizes_all = paid == self.most
             && match self.rule {
                 Rule::Bonus { .. } => false,
                 Rule::Share => true,
                 Rule::Auction(_) => paid < due,
             };
         let taken = match self.rule {
-            _ if takes_all => loan.collateral,
+            _ if seizes_all => loan.collateral,
             Rule::Bonus { usdm18, high18 } => {
                 let bonus = borrower.market.term.params.bonus.u128();
                 mars_math::seized_floor(paid, bonus, usdm18, high18, ledger.collateral.decimals)?
@@ -93,18 +95,19 @@ impl Offer {
             Rule::Share => mul_div_floor(loan.collateral, paid, self.most)?,
             Rule::Auction(price) => price.units_floor(paid)?,
         };
-        // Late fees are paid in proportion, but not at the expense of the debt itself.
-        let cleared = if takes_all { paid.min(loan.debt) } else { mul_div_floor(paid, loan.debt, due)? };
-        let written_off = if takes_all { minus(loan.debt, cleared)? } else { 0 };
+        // A payment is split pro rata between principal and late fees. If it seizes all the collateral,
+        // principal is repaid first.
+        let cleared = if seizes_all { paid.min(loan.debt) } else { mul_div_floor(paid, loan.debt, due)? };
+        let written_off = if seizes_all { minus(loan.debt, cleared)? } else { 0 };
         Ok(Outcome { paid, taken: taken.min(loan.collateral), cleared, written_off })
     }
 
-    /// Parts are neither dust nor leave any.
-    fn assert_part(&self, borrower: &Borrower, paid: u128) -> Result<(), ContractError> {
-        let rest = minus(self.most, paid)?;
-        let (smaller, min) = (paid.min(rest), borrower.market.term.params.min_debt);
-        if rest > 0 && smaller < min.u128() {
-            let what = "the payment, or what it leaves (uusdm),";
+    /// Rejects a partial liquidation if the payment or the remainder would be dust.
+    fn assert_no_dust(&self, borrower: &Borrower, paid: u128) -> Result<(), ContractError> {
+        let remainder = minus(self.most, paid)?;
+        let (smaller, min) = (paid.min(remainder), borrower.market.term.params.min_debt);
+        if remainder > 0 && smaller < min.u128() {
+            let what = "the partial payment or its remainder (uusdm)";
             return Err(ContractError::BelowMinimum { what, amount: smaller.into(), min });
         }
         Ok(())

@@ -1,4 +1,4 @@
-//! One date as of this block. Messages change it in memory, and save it once.
+//! The market for one maturity. Handlers update it in memory and save it once.
 
 use cosmwasm_std::{Env, Storage};
 use mars_control::ControlError;
@@ -11,20 +11,20 @@ use mars_types::ListError;
 use crate::error::ContractError;
 use crate::state::{Books, Holder, Term, TERMS};
 
-/// A date, and the pool in which its notes are traded.
+/// A maturity and its note pool, as of the current block.
 #[derive(Clone, Copy, Debug)]
 pub struct Market {
-    /// Block time at which its notes are due.
+    /// Maturity, in Unix seconds.
     pub date: u64,
     pub now: u64,
     pub term: Term,
 }
 
-/// Price of notes.
+/// A purchase or sale of notes.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Trade {
     pub notes: u128,
-    /// uusdm that the other side pays or gets.
+    /// Amount that the trader pays or receives, in uusdm.
     pub usdm: u128,
     pub fee: u128,
     /// Part of the fee that goes to the reserve.
@@ -35,26 +35,27 @@ pub struct Trade {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Loss {
     pub notes: u128,
-    /// uusdm that the reserve paid.
+    /// Amount covered by the reserve, in uusdm.
     pub covered: u128,
 }
 
 impl Market {
-    pub fn load(storage: &dyn Storage, env: &Env, date: u64) -> Result<Self, ContractError> {
-        let term = TERMS.may_load(storage, date)?.ok_or_else(|| ListError::not_found("date", date))?;
-        Ok(Self { date, now: env.block.time.seconds(), term })
+    pub fn load(storage: &dyn Storage, env: &Env, maturity: u64) -> Result<Self, ContractError> {
+        let term =
+            TERMS.may_load(storage, maturity)?.ok_or_else(|| ListError::not_found("date", maturity))?;
+        Ok(Self { date: maturity, now: env.block.time.seconds(), term })
     }
 
     pub fn save(&self, storage: &mut dyn Storage) -> Result<(), ContractError> {
         Ok(TERMS.save(storage, self.date, &self.term)?)
     }
 
-    /// Seconds until the date; 0 afterwards.
+    /// Seconds until maturity, or 0 once matured.
     pub fn seconds_left(&self) -> u64 {
         self.date.saturating_sub(self.now)
     }
 
-    /// Notes can be traded.
+    /// Checks that the market is open for trading.
     pub fn assert_open(&self) -> Result<(), ContractError> {
         let Term { units, lost, issued, .. } = self.term;
         if units == 0 {
@@ -66,7 +67,7 @@ impl Market {
         self.assert_time()
     }
 
-    /// The date is far enough away for trades.
+    /// Checks that the trading cutoff before maturity has not passed.
     pub fn assert_time(&self) -> Result<(), ContractError> {
         if self.seconds_left() < CLOSING_TIME {
             return Err(ContractError::DateClosed {
@@ -83,17 +84,21 @@ impl Market {
         Ok(NotePool { notes, size, floor_bps: params.floor.u128(), slope_bps: params.slope.u128() })
     }
 
-    /// Notes that can still be sold to the pool.
+    /// Remaining borrowing capacity: the notes that can still be sold to the pool.
     pub fn room(&self) -> Result<u128, ContractError> {
         Ok(bps_of_floor(self.pool()?.size, MAX_LENT)?.saturating_sub(self.term.notes))
     }
 
     /// Sells notes to the pool.
-    pub fn sell(&mut self, books: &mut Books, notes: u128) -> Result<Trade, ContractError> {
-        let room = self.room()?;
-        if notes > room {
-            let what = "the pool takes no more notes than this";
-            return Err(ContractError::LiquidityShort { what, notes: notes.into(), available: room.into() });
+    pub fn sell(&mut self, totals: &mut Books, notes: u128) -> Result<Trade, ContractError> {
+        let capacity = self.room()?;
+        if notes > capacity {
+            let what = "the trade exceeds the pool's capacity";
+            return Err(ContractError::LiquidityShort {
+                what,
+                notes: notes.into(),
+                available: capacity.into(),
+            });
         }
         let discount = self.pool()?.discount_sold_ceil(self.seconds_left(), notes)?;
         let (fee, to_reserve) = self.fee(discount)?;
@@ -104,15 +109,15 @@ impl Market {
         let term = &mut self.term;
         term.cash = minus(term.cash, plus(usdm, to_reserve)?)?;
         term.notes = plus(term.notes, notes)?;
-        books.reserve = plus(books.reserve, to_reserve)?;
+        totals.reserve = plus(totals.reserve, to_reserve)?;
         Ok(Trade { notes, usdm, fee, to_reserve })
     }
 
     /// Buys notes from the pool.
-    pub fn buy(&mut self, books: &mut Books, notes: u128) -> Result<Trade, ContractError> {
+    pub fn buy(&mut self, totals: &mut Books, notes: u128) -> Result<Trade, ContractError> {
         let available = self.term.notes;
         if notes > available {
-            let what = "the pool has fewer notes";
+            let what = "the pool has too few notes";
             return Err(ContractError::LiquidityShort {
                 what,
                 notes: notes.into(),
@@ -128,56 +133,58 @@ impl Market {
         let term = &mut self.term;
         term.cash = plus(term.cash, minus(usdm, to_reserve)?)?;
         term.notes = minus(available, notes)?;
-        books.reserve = plus(books.reserve, to_reserve)?;
+        totals.reserve = plus(totals.reserve, to_reserve)?;
         Ok(Trade { notes, usdm, fee, to_reserve })
     }
 
-    /// The fee for a discount, and its part for the reserve.
+    /// Returns the trading fee on a discount, and the reserve's share of that fee.
     fn fee(&self, discount: u128) -> Result<(u128, u128), ContractError> {
         let fee = bps_of_ceil(discount, self.term.params.fee.u128())?;
         Ok((fee, bps_of_floor(fee, self.term.params.to_reserve.u128())?))
     }
 
-    /// What a debt costs at face value, with the late fee, uusdm.
+    /// Face value of `debt` plus late fees, in uusdm.
     pub fn due(&self, debt: u128, seconds_late: u64) -> Result<u128, ContractError> {
         Ok(mars_math::late_debt_ceil(debt, self.term.params.late.u128(), seconds_late)?)
     }
 
-    /// Cost of ending a debt, uusdm. While notes are traded, those of the pool are bought and end with it; the rest is paid
-    /// in for the date. The debt itself is cleared by [`crate::borrower::Borrower::clear`].
+    /// Retires debt and returns the cost in uusdm. While trading is open, notes are bought back from the pool
+    /// and burned; the remainder is repaid at face value. The caller reduces the loan with
+    /// [`crate::borrower::Borrower::clear`].
     pub fn retire(
         &mut self,
-        books: &mut Books,
+        totals: &mut Books,
         debt: u128,
-        traded: bool,
+        trading_open: bool,
         seconds_late: u64,
     ) -> Result<u128, ContractError> {
-        let ended = if traded { debt.min(self.term.notes) } else { 0 };
-        let bought = self.buy(books, ended)?;
-        self.term.issued = minus(self.term.issued, ended)?;
-        let rest = minus(debt, ended)?;
-        let due = self.due(rest, seconds_late)?;
-        self.pay_in(due, rest)?;
+        let bought_back = if trading_open { debt.min(self.term.notes) } else { 0 };
+        let bought = self.buy(totals, bought_back)?;
+        self.term.issued = minus(self.term.issued, bought_back)?;
+        let remainder = minus(debt, bought_back)?;
+        let due = self.due(remainder, seconds_late)?;
+        self.pay_in(due, remainder)?;
         Ok(plus(bought.usdm, due)?)
     }
 
-    /// uusdm paid in for notes of debt. What is above them is a late fee.
+    /// Records a repayment. Any amount above the face value of `notes` is a late fee.
     pub fn pay_in(&mut self, usdm: u128, notes: u128) -> Result<(), ContractError> {
         self.term.paid = plus(self.term.paid, usdm)?;
         self.term.late = plus(self.term.late, minus(usdm, notes)?)?;
         Ok(())
     }
 
-    /// Debt that nobody pays: the reserve covers what it can, and all notes of the date bear the rest alike.
-    pub fn write_off(&mut self, books: &mut Books, notes: u128) -> Result<Loss, ContractError> {
-        let covered = notes.min(books.reserve);
-        books.reserve = minus(books.reserve, covered)?;
+    /// Writes off bad debt. The reserve absorbs the loss first, and the maturity's noteholders share the
+    /// remainder pro rata.
+    pub fn write_off(&mut self, totals: &mut Books, notes: u128) -> Result<Loss, ContractError> {
+        let covered = notes.min(totals.reserve);
+        totals.reserve = minus(totals.reserve, covered)?;
         self.term.paid = plus(self.term.paid, covered)?;
         self.term.lost = plus(self.term.lost, minus(notes, covered)?)?;
         Ok(Loss { notes, covered })
     }
 
-    /// Takes a share of the pool out: uusdm and notes.
+    /// Burns pool shares and returns the uusdm and notes withdrawn.
     pub fn withdraw(&mut self, units: u128) -> Result<(u128, u128), ContractError> {
         let term = &mut self.term;
         if units == 0 {
@@ -191,7 +198,8 @@ impl Market {
         Ok((usdm, notes))
     }
 
-    /// Adds `usdm` in proportion to the pool, and returns the notes that come with it and the units for both.
+    /// Deposits `usdm` at the pool's current ratio. Returns the matching notes required and the shares
+    /// issued.
     pub fn provide(&mut self, usdm: u128) -> Result<(u128, u128), ContractError> {
         let term = &mut self.term;
         let (notes, units) = if term.units == 0 {
@@ -205,7 +213,7 @@ impl Market {
         Ok((notes, units))
     }
 
-    /// uusdm that the notes of a holder get now. Everybody gets the same part, whoever comes first.
+    /// A holder's claimable amount, in uusdm. Payouts are pro rata, so claiming first gives no advantage.
     pub fn owed(&self, holder: &Holder) -> Result<u128, ContractError> {
         if holder.notes == 0 {
             return Ok(0);

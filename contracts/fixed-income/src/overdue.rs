@@ -1,7 +1,7 @@
-//! When a loan is late, and what can happen to it from then on.
+//! Deadlines for late fees, auctions and foreclosure.
 //!
-//! Nobody is late during a recovery, because USDM cannot be minted, nor while trading is paused, because loans cannot
-//! be rolled. When either ends, the grace period starts again.
+//! Loans are not late during a recovery, when USDM cannot be minted, or during a trading pause, when loans
+//! cannot be rolled over. The grace period restarts when either ends.
 
 use cosmwasm_std::{Deps, Storage};
 use mars_control::load_switch;
@@ -13,12 +13,12 @@ use crate::error::ContractError;
 use crate::market::Market;
 use crate::state::{CONFIG, TRADE_RESUMED};
 
-/// The last block time at which the unpaid loans of a date are left alone.
+/// The repayment deadline for a maturity's loans, in Unix seconds.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Overdue {
-    /// Afterwards they are late.
+    /// Unpaid loans are late after this time.
     Late(u64),
-    /// A recovery is running. Afterwards they can be foreclosed.
+    /// The protocol is in recovery, and unpaid loans can be foreclosed from this time.
     Recovery(u64),
 }
 
@@ -28,10 +28,10 @@ impl Overdue {
         if let Some(recovery) = query_recovery(&deps.querier, &treasury)? {
             return Ok(Self::Recovery(market.date.max(recovery.since).saturating_add(FORECLOSE_AFTER)));
         }
-        let ended = query_recovery_ended(&deps.querier, &treasury)?.unwrap_or_default();
-        // No longer than one pause of a guardian, who could otherwise keep lenders waiting for ever.
-        let resumed = trade_resumes(deps.storage)?.min(market.date.saturating_add(GUARDIAN_PAUSE.lapse));
-        Ok(Self::Late(market.date.max(ended).max(resumed).saturating_add(market.term.params.grace)))
+        let recovery_end = query_recovery_ended(&deps.querier, &treasury)?.unwrap_or_default();
+        // Cap the extension at one guardian pause, so that a guardian cannot delay repayment indefinitely.
+        let resumed = trading_pause_end(deps.storage)?.min(market.date.saturating_add(GUARDIAN_PAUSE.lapse));
+        Ok(Self::Late(market.date.max(recovery_end).max(resumed).saturating_add(market.term.params.grace)))
     }
 
     pub fn late_after(self) -> Option<u64> {
@@ -48,21 +48,21 @@ impl Overdue {
     }
 }
 
-/// Block time at which the last pause of trading ended or will end; 0 if there was none.
-fn trade_resumes(storage: &dyn Storage) -> Result<u64, ContractError> {
+/// End time of the latest trading pause, or 0 if trading has never been paused.
+fn trading_pause_end(storage: &dyn Storage) -> Result<u64, ContractError> {
     Ok(match load_switch(storage, &Switch::Trade.to_string())?.pause {
         Some(pause) => pause.until.unwrap_or(u64::MAX),
         None => TRADE_RESUMED.may_load(storage)?.unwrap_or_default(),
     })
 }
 
-/// Call before the owner lifts a pause of trading, after which the switch no longer says when it ended.
+/// Records the end of a trading pause. Call this before unpausing, which erases the pause record.
 pub fn record_unpause(storage: &mut dyn Storage, now: u64) -> Result<(), ContractError> {
-    let resumed = trade_resumes(storage)?.min(now);
+    let resumed = trading_pause_end(storage)?.min(now);
     Ok(TRADE_RESUMED.save(storage, &resumed)?)
 }
 
-/// For how long the loans of a date have been late.
+/// Seconds since this maturity's unpaid loans became late.
 pub fn seconds_late(deps: Deps, market: &Market) -> Result<u64, ContractError> {
     if market.now <= market.date {
         return Ok(0);

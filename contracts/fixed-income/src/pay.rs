@@ -5,21 +5,21 @@ use mars_types::Asset;
 use crate::error::ContractError;
 use crate::state::CONFIG;
 
-/// USDM that came with a message.
+/// USDM sent with a message.
 pub struct Payment {
     pub sender: Addr,
-    /// uusdm.
+    /// Amount, in uusdm.
     pub usdm: u128,
 }
 
-/// Where the result of a trade goes.
+/// The recipient and slippage limit of a trade.
 pub struct Payout {
     pub recipient: Addr,
-    /// Minimum uusdm.
+    /// Minimum proceeds, in uusdm.
     pub min_out: Uint128,
 }
 
-/// Adds a payment in USDM, unless it is nothing.
+/// Adds a USDM transfer to the response, unless the amount is zero.
 pub fn usdm(
     response: Response,
     storage: &dyn Storage,
@@ -29,7 +29,7 @@ pub fn usdm(
     asset(response, &Asset::Cw20(CONFIG.load(storage)?.usdm), to, amount)
 }
 
-/// Adds a payment, unless it is nothing.
+/// Adds a transfer to the response, unless the amount is zero.
 pub fn asset(response: Response, asset: &Asset, to: &Addr, amount: u128) -> Result<Response, ContractError> {
     if amount == 0 {
         return Ok(response);

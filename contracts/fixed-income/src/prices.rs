@@ -1,4 +1,4 @@
-//! Prices of collateral and of USDM.
+//! Collateral and USDM prices.
 
 use cosmwasm_std::{Deps, Env};
 use mars_math::PRICE_ONE;
@@ -7,22 +7,23 @@ use mars_types::treasury::{self, AssetsResponse, Level, MintRequirement};
 use mars_types::{Asset, Price, PriceBand};
 
 use crate::error::ContractError;
-use crate::state::{CONFIG, SECURED};
+use crate::state::{CONFIG, SECURED_DEBT};
 
-/// Above this price of USDM liquidators are not compensated: 1.10.
-const MAX_USDM: u128 = PRICE_ONE / 10 * 11;
+/// Cap on the USDM price used to compensate liquidators: $1.10.
+const MAX_USDM_PRICE: u128 = PRICE_ONE / 10 * 11;
 
-/// Price for new debt. Pools must not take part in it, because anyone can move them.
+/// Collateral price for new debt. It must not depend on a swap pool, which anyone could manipulate.
 pub fn for_debt(deps: Deps, env: &Env, asset: &Asset) -> Result<PriceBand, ContractError> {
     assert_treasury_accepts(deps, env, asset)?;
-    let answer = inspect(deps, asset)?;
-    usable(&answer, ActionKind::Mint)?;
-    assert_no_pool(&answer)?;
-    // `inspect` shows the reports as they are. Only `price` applies the oracle's speed limit.
+    let inspection = inspect(deps, asset)?;
+    usable_band(&inspection, ActionKind::Mint)?;
+    assert_no_pool(&inspection)?;
+    // `inspect` returns the raw reports. Only `price` applies the oracle's limit on price movement.
     band(asset, price(deps, asset)?)
 }
 
-/// The treasury stops taking an asset that is worth less than its price says, such as a stranded IBC coin.
+/// Rejects assets that the treasury has paused or delisted. These may be worth less than their oracle price,
+/// as with a stranded IBC coin.
 fn assert_treasury_accepts(deps: Deps, env: &Env, asset: &Asset) -> Result<(), ContractError> {
     let treasury = CONFIG.load(deps.storage)?.treasury;
     let switch = treasury::Switch::Asset(asset.clone()).to_string();
@@ -36,24 +37,24 @@ fn assert_treasury_accepts(deps: Deps, env: &Env, asset: &Asset) -> Result<(), C
 }
 
 pub fn for_liquidation(deps: Deps, asset: &Asset) -> Result<PriceBand, ContractError> {
-    usable(&inspect(deps, asset)?, ActionKind::Liquidate)
+    usable_band(&inspect(deps, asset)?, ActionKind::Liquidate)
 }
 
-/// Age of the oracle's last price of an asset, in seconds: 0 while liquidations can use it, and the maximum if the
-/// oracle knows none.
-pub fn silence(deps: Deps, asset: &Asset) -> u64 {
+/// Age of the last oracle price, in seconds. Returns 0 if it is usable for liquidations, and `u64::MAX` if
+/// there is none.
+pub fn price_age(deps: Deps, asset: &Asset) -> u64 {
     match inspect(deps, asset) {
-        Ok(answer) if usable(&answer, ActionKind::Liquidate).is_ok() => 0,
+        Ok(inspection) if usable_band(&inspection, ActionKind::Liquidate).is_ok() => 0,
         Ok(InspectResponse { price: Some(last), .. }) => last.age,
         _ => u64::MAX,
     }
 }
 
-/// All collateral behind the notes of a date has a price. Without one nobody can liquidate, and whoever sold notes
-/// at par in the meantime would leave the coming loss to others.
-pub fn assert_all_known(deps: Deps, date: u64) -> Result<(), ContractError> {
+/// Checks that every asset securing this maturity has a price. Liquidations stop without one, and a holder
+/// who sold notes at par in the meantime would shift the pending loss to others.
+pub fn assert_collateral_priced(deps: Deps, maturity: u64) -> Result<(), ContractError> {
     let mut assets = vec![];
-    for key in SECURED.keys_under(deps.storage, date, None, usize::MAX)? {
+    for key in SECURED_DEBT.keys_under(deps.storage, maturity, None, usize::MAX)? {
         assets.push(Asset::from_key(&key)?.into());
     }
     if assets.is_empty() {
@@ -68,21 +69,22 @@ pub fn assert_all_known(deps: Deps, date: u64) -> Result<(), ContractError> {
     }
 }
 
-/// What liquidators have to pay for a USDM, with 18 decimals, if they need `needed` uusdm.
+/// The USDM price, with 18 decimals, for a liquidator who must acquire `needed` uusdm.
 ///
-/// While the treasury can mint that much, it is a dollar, whatever a pool says. Otherwise it is the low end of the
-/// oracle's band, which includes the daily average, within 1 to 1.10.
+/// The price is $1 if the treasury can mint that amount, regardless of pool prices. Otherwise it is the low
+/// end of the oracle's price band, which includes the daily average, clamped between $1 and $1.10.
 pub fn of_usdm(deps: Deps, needed: u128) -> Result<u128, ContractError> {
     let usdm = Asset::Cw20(CONFIG.load(deps.storage)?.usdm);
     let low = price(deps, &usdm)?.map_or(PRICE_ONE, |price| price.band.low18());
-    Ok(if low <= PRICE_ONE || can_mint(deps, needed)? { PRICE_ONE } else { low.min(MAX_USDM) })
+    Ok(if low <= PRICE_ONE || can_mint(deps, needed)? { PRICE_ONE } else { low.min(MAX_USDM_PRICE) })
 }
 
-/// Whether any stablecoin mints this many uusdm now.
+/// Whether `usdm` uusdm can be minted now with any listed stablecoin.
 fn can_mint(deps: Deps, usdm: u128) -> Result<bool, ContractError> {
     let treasury = CONFIG.load(deps.storage)?.treasury;
-    let known: AssetsResponse = mars_control::query(deps.querier, &treasury, &treasury::QueryMsg::Assets {})?;
-    let stablecoins = known.assets.into_iter().filter(|entry| entry.level == Level::Stable);
+    let registry: AssetsResponse =
+        mars_control::query(deps.querier, &treasury, &treasury::QueryMsg::Assets {})?;
+    let stablecoins = registry.assets.into_iter().filter(|entry| entry.level == Level::Stable);
     Ok(stablecoins.filter(|entry| entry.listed).any(|entry| {
         let query = treasury::QueryMsg::RequiredForMint { asset: entry.asset.into(), usdm: usdm.into() };
         let required = mars_control::query::<MintRequirement>(deps.querier, &treasury, &query);
@@ -98,23 +100,23 @@ fn price(deps: Deps, asset: &Asset) -> Result<Option<Price>, ContractError> {
 
 pub fn inspect(deps: Deps, asset: &Asset) -> Result<InspectResponse, ContractError> {
     let oracle = CONFIG.load(deps.storage)?.oracle;
-    let question = QueryMsg::Inspect { asset: asset.clone().into() };
-    Ok(mars_control::query(deps.querier, &oracle, &question)?)
+    let query = QueryMsg::Inspect { asset: asset.clone().into() };
+    Ok(mars_control::query(deps.querier, &oracle, &query)?)
 }
 
-pub fn assert_no_pool(answer: &InspectResponse) -> Result<(), ContractError> {
-    match answer.path.iter().find_map(|leg| leg.pool) {
-        Some(pool) => Err(ContractError::PoolPrice { asset: answer.asset.clone(), pool }),
+pub fn assert_no_pool(inspection: &InspectResponse) -> Result<(), ContractError> {
+    match inspection.path.iter().find_map(|leg| leg.pool) {
+        Some(pool) => Err(ContractError::PoolPrice { asset: inspection.asset.clone(), pool }),
         None => Ok(()),
     }
 }
 
-fn usable(answer: &InspectResponse, action: ActionKind) -> Result<PriceBand, ContractError> {
-    let verdict = answer.verdicts.iter().find(|verdict| verdict.action == action);
+fn usable_band(inspection: &InspectResponse, action: ActionKind) -> Result<PriceBand, ContractError> {
+    let verdict = inspection.verdicts.iter().find(|verdict| verdict.action == action);
     if let Some(refusal) = verdict.and_then(|verdict| verdict.refusal.clone()) {
         return Err(refusal.into());
     }
-    band(&answer.asset, answer.price)
+    band(&inspection.asset, inspection.price)
 }
 
 fn band(asset: &Asset, price: Option<Price>) -> Result<PriceBand, ContractError> {

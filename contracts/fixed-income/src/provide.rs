@@ -12,43 +12,44 @@ use crate::pay::Payment;
 use crate::state::{Books, Holder, BOOKS};
 use crate::{dates, prices, search};
 
-/// The books after a provision.
-struct Provided {
-    books: Books,
+/// State after adding liquidity.
+struct DepositResult {
+    totals: Books,
     market: Market,
     holder: Holder,
     trade: Trade,
     receipt: ProvideReceipt,
-    /// Whether it opened the date.
-    first: bool,
+    /// Whether this deposit opened the maturity.
+    is_initial: bool,
 }
 
-/// Buys notes, then provides the rest of the payment together with notes of the sender.
+/// Buys notes, then deposits the remaining USDM into the pool with a matching amount of the sender's notes.
 pub fn execute(
     deps: DepsMut,
     env: &Env,
     payment: &Payment,
-    date: u64,
+    maturity: u64,
     buy: Uint128,
     min_units: Uint128,
 ) -> Result<Response, ContractError> {
-    let Provided { books, market, holder, trade, receipt, first } =
-        provide(deps.as_ref(), env, payment, date, Some(buy))?;
+    let DepositResult { totals, market, holder, trade, receipt, is_initial } =
+        provide(deps.as_ref(), env, payment, maturity, Some(buy))?;
     assert_min_out(receipt.units, min_units)?;
     let account = &payment.sender;
-    BOOKS.save(deps.storage, &books)?;
+    BOOKS.save(deps.storage, &totals)?;
     market.save(deps.storage)?;
-    holder.save(deps.storage, date, account)?;
+    holder.save(deps.storage, maturity, account)?;
     let mut response = Response::new().add_attribute("action", "provide");
-    if first {
+    if is_initial {
         let (floor, slope) = (market.term.params.floor.0, market.term.params.slope.0);
-        response = response.add_event(events::DateOpened { date, account: account.clone(), floor, slope });
+        response =
+            response.add_event(events::DateOpened { date: maturity, account: account.clone(), floor, slope });
     }
     if trade.notes > 0 {
-        response = response.add_event(bought(date, account.clone(), &trade, &holder));
+        response = response.add_event(bought(maturity, account.clone(), &trade, &holder));
     }
     Ok(response.add_event(events::TermProvided {
-        date,
+        date: maturity,
         account: account.clone(),
         usdm: receipt.usdm,
         notes: receipt.notes,
@@ -57,47 +58,47 @@ pub fn execute(
     }))
 }
 
-/// What [`execute`] would do in this block. Without `buy`, it buys the fewest notes that suffice.
+/// Simulates [`execute`]. If `buy` is `None`, buys the minimum number of notes required.
 pub fn simulate(
     deps: Deps,
     env: &Env,
     payment: &Payment,
-    date: u64,
+    maturity: u64,
     buy: Option<Uint128>,
 ) -> Result<ProvideReceipt, ContractError> {
-    Ok(provide(deps, env, payment, date, buy)?.receipt)
+    Ok(provide(deps, env, payment, maturity, buy)?.receipt)
 }
 
 fn provide(
     deps: Deps,
     env: &Env,
     payment: &Payment,
-    date: u64,
+    maturity: u64,
     buy: Option<Uint128>,
-) -> Result<Provided, ContractError> {
+) -> Result<DepositResult, ContractError> {
     assert_calm(deps, env, &[Switch::Trade])?;
-    let mut books = BOOKS.load(deps.storage)?;
-    let mut market = dates::load_or_new(deps.storage, env, date)?;
-    prices::assert_all_known(deps, date)?;
-    let mut holder = Holder::load(deps.storage, date, &payment.sender)?;
+    let mut totals = BOOKS.load(deps.storage)?;
+    let mut market = dates::load_or_new(deps.storage, env, maturity)?;
+    prices::assert_collateral_priced(deps, maturity)?;
+    let mut holder = Holder::load(deps.storage, maturity, &payment.sender)?;
     let buy = match buy {
         Some(buy) => buy.u128().min(market.term.notes),
-        None => fewest_to_buy(&market, payment.usdm, holder.notes)?,
+        None => min_notes_to_buy(&market, payment.usdm, holder.notes)?,
     };
-    let trade = market.buy(&mut books, buy)?;
+    let trade = market.buy(&mut totals, buy)?;
     let usdm = change(payment, &trade)?;
     holder.notes = plus(holder.notes, trade.notes)?;
-    let first = market.term.units == 0;
-    if first && usdm < MIN_FIRST.u128() {
-        let what = "the first provision (uusdm)";
+    let is_initial = market.term.units == 0;
+    if is_initial && usdm < MIN_FIRST.u128() {
+        let what = "the initial deposit (uusdm)";
         return Err(ContractError::BelowMinimum { what, amount: usdm.into(), min: MIN_FIRST });
     }
     let (notes, units) = market.provide(usdm)?;
-    let units = if first { minus(units, LOCKED_UNITS.u128())? } else { units };
+    let units = if is_initial { minus(units, LOCKED_UNITS.u128())? } else { units };
     assert_nonzero(units.into())?;
     holder.notes = subtract(holder.notes, notes.into(), "the account's notes (10^-6)")?;
     holder.units = plus(holder.units, units)?;
-    books.held = plus(books.held, payment.usdm)?;
+    totals.held = plus(totals.held, payment.usdm)?;
     let receipt = ProvideReceipt {
         bought: trade.notes.into(),
         cost: trade.usdm.into(),
@@ -105,11 +106,11 @@ fn provide(
         notes: notes.into(),
         units: units.into(),
     };
-    Ok(Provided { books, market, holder, trade, receipt, first })
+    Ok(DepositResult { totals, market, holder, trade, receipt, is_initial })
 }
 
-/// The fewest notes to buy so that, with those that the account has, the rest of `usdm` can be provided.
-fn fewest_to_buy(market: &Market, usdm: u128, owned: u128) -> Result<u128, ContractError> {
+/// The minimum notes to buy, on top of `owned`, to deposit the remaining USDM at the pool's ratio.
+fn min_notes_to_buy(market: &Market, usdm: u128, owned: u128) -> Result<u128, ContractError> {
     if market.term.notes == 0 {
         return Ok(0);
     }

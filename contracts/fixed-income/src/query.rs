@@ -51,17 +51,17 @@ pub fn dates(
     start_after: Option<u64>,
     limit: Option<u32>,
 ) -> Result<DatesResponse, ContractError> {
-    let dates = TERMS.keys_after(deps.storage, start_after, page(limit))?;
+    let dates = TERMS.keys_after(deps.storage, start_after, page_size(limit))?;
     let mut can_open = crate::dates::next(env.block.time.seconds());
-    can_open.retain(|date| {
-        crate::dates::load_or_new(deps.storage, env, *date).is_ok_and(|market| market.term.units == 0)
+    can_open.retain(|maturity| {
+        crate::dates::load_or_new(deps.storage, env, *maturity).is_ok_and(|market| market.term.units == 0)
     });
-    let dates: Result<_, _> = dates.into_iter().map(|date| self::date(deps, env, date)).collect();
+    let dates: Result<_, _> = dates.into_iter().map(|maturity| self::date(deps, env, maturity)).collect();
     Ok(DatesResponse { dates: dates?, can_open })
 }
 
-pub fn date(deps: Deps, env: &Env, date: u64) -> Result<DateResponse, ContractError> {
-    let market = Market::load(deps.storage, env, date)?;
+pub fn date(deps: Deps, env: &Env, maturity: u64) -> Result<DateResponse, ContractError> {
+    let market = Market::load(deps.storage, env, maturity)?;
     let Term { params, cash, notes, units, issued, debt, paid, lost, late, claimed } = market.term;
     let rate = market.pool()?.rate_bps_floor()?;
     let fee = bps_of_floor(rate, params.fee.u128())?;
@@ -70,7 +70,7 @@ pub fn date(deps: Deps, env: &Env, date: u64) -> Result<DateResponse, ContractEr
         issued => ratio_bps_floor(minus(plus(issued, late)?, lost)?, issued)?,
     };
     Ok(DateResponse {
-        date,
+        date: maturity,
         rate: rate.into(),
         borrow_rate: plus(rate, fee)?.into(),
         lend_rate: rate.saturating_sub(fee).into(),
@@ -90,8 +90,8 @@ pub fn date(deps: Deps, env: &Env, date: u64) -> Result<DateResponse, ContractEr
     })
 }
 
-pub fn account(deps: Deps, date: u64, address: Addr) -> Result<AccountResponse, ContractError> {
-    let Holder { notes, units, received } = Holder::load(deps.storage, date, &address)?;
+pub fn account(deps: Deps, maturity: u64, address: Addr) -> Result<AccountResponse, ContractError> {
+    let Holder { notes, units, received } = Holder::load(deps.storage, maturity, &address)?;
     Ok(AccountResponse { address, notes: notes.into(), units: units.into(), received: received.into() })
 }
 
@@ -111,7 +111,7 @@ pub fn loan(deps: Deps, env: &Env, key: &LoanKey) -> Result<LoanResponse, Contra
 pub fn loans(
     deps: Deps,
     env: &Env,
-    date: u64,
+    maturity: u64,
     start_after: Option<LoanKeyUnchecked>,
     limit: Option<u32>,
 ) -> Result<LoansResponse, ContractError> {
@@ -121,7 +121,7 @@ pub fn loans(
             Ok::<_, ContractError>((key.asset.check(deps.api)?.key(), borrower))
         })
         .transpose()?;
-    let limit = page(limit);
+    let limit = page_size(limit);
     let mut loans = vec![];
     for asset in COLLATERAL.keys_after(deps.storage, None, usize::MAX)? {
         let after = match &after {
@@ -129,16 +129,17 @@ pub fn loans(
             Some((last, borrower)) if asset == *last => Some(borrower),
             _ => None,
         };
-        let left = limit.saturating_sub(loans.len());
-        let borrowers: StdResult<Vec<Addr>> = LOANS.keys_under(deps.storage, (date, &asset), after, left);
+        let remaining = limit.saturating_sub(loans.len());
+        let borrowers: StdResult<Vec<Addr>> =
+            LOANS.keys_under(deps.storage, (maturity, &asset), after, remaining);
         for borrower in borrowers? {
-            let key = LoanKey { date, asset: Asset::from_key(&asset)?, borrower };
+            let key = LoanKey { date: maturity, asset: Asset::from_key(&asset)?, borrower };
             loans.push(loan(deps, env, &key)?);
         }
     }
     Ok(LoansResponse { loans })
 }
 
-fn page(limit: Option<u32>) -> usize {
+fn page_size(limit: Option<u32>) -> usize {
     usize::try_from(limit.unwrap_or(DEFAULT_LIMIT).min(MAX_LIMIT)).unwrap_or(usize::MAX)
 }

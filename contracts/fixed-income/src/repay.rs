@@ -11,7 +11,7 @@ use crate::pay::{self, Payment};
 use crate::search;
 use crate::state::Books;
 
-/// Repays notes of a debt, and returns what is left of the payment.
+/// Repays debt with a face value of `notes` and refunds any excess payment.
 pub fn execute(
     deps: DepsMut,
     env: &Env,
@@ -29,16 +29,17 @@ pub fn execute(
     pay::usdm(response, deps.storage, &payment.sender, change)
 }
 
-/// What [`execute`] would do in this block.
+/// Simulates [`execute`] without changing state.
 pub fn simulate(deps: Deps, env: &Env, key: &LoanKey, size: Size) -> Result<RepayReceipt, ContractError> {
     let notes = match size {
         Size::Notes(notes) => notes.u128(),
         Size::Usdm(usdm) => {
             let borrower = Borrower::existing(deps, env, key)?;
-            let traded = is_traded(deps, &borrower.market)?;
+            let trading_open = is_traded(deps, &borrower.market)?;
             search::most(borrower.loan.debt, |notes| {
                 let mut market = borrower.market;
-                Ok(market.retire(&mut Books::default(), notes, traded, borrower.seconds_late)? <= usdm.u128())
+                Ok(market.retire(&mut Books::default(), notes, trading_open, borrower.seconds_late)?
+                    <= usdm.u128())
             })?
         }
     };
@@ -46,7 +47,7 @@ pub fn simulate(deps: Deps, env: &Env, key: &LoanKey, size: Size) -> Result<Repa
     Ok(RepayReceipt { notes: notes.into(), cost: cost.into(), loan: borrower.loan.into() })
 }
 
-/// The loan after it, and the cost in uusdm.
+/// Returns the state after a repayment, and its cost in uusdm.
 fn repay(
     deps: Deps,
     env: &Env,
@@ -56,30 +57,31 @@ fn repay(
     assert_nonzero(notes.into())?;
     let mut ledger = Ledger::load(deps.storage, &key.asset)?;
     let mut borrower = Borrower::existing(deps, env, key)?;
-    let rest = subtract(borrower.loan.debt, notes.into(), "the debt (10^-6 notes)")?;
+    let remaining_debt = subtract(borrower.loan.debt, notes.into(), "the debt (10^-6 notes)")?;
     let min = borrower.market.term.params.min_debt;
-    if rest > 0 && rest < min.u128() {
-        let what = "the rest of the debt (10^-6 notes)";
-        return Err(ContractError::BelowMinimum { what, amount: rest.into(), min });
+    if remaining_debt > 0 && remaining_debt < min.u128() {
+        let what = "the remaining debt (10^-6 notes)";
+        return Err(ContractError::BelowMinimum { what, amount: remaining_debt.into(), min });
     }
     let cost = retire(deps, &mut ledger, &mut borrower, notes)?;
     ledger.books.held = plus(ledger.books.held, cost)?;
     Ok((ledger, borrower, cost))
 }
 
-/// Ends a debt, and returns its cost.
+/// Retires debt and returns the cost in uusdm.
 pub fn retire(
     deps: Deps,
     ledger: &mut Ledger,
     borrower: &mut Borrower,
     notes: u128,
 ) -> Result<u128, ContractError> {
-    let traded = is_traded(deps, &borrower.market)?;
-    let cost = borrower.market.retire(&mut ledger.books, notes, traded, borrower.seconds_late)?;
+    let trading_open = is_traded(deps, &borrower.market)?;
+    let cost = borrower.market.retire(&mut ledger.books, notes, trading_open, borrower.seconds_late)?;
     borrower.clear(ledger, notes)?;
     Ok(cost)
 }
 
+/// Builds the `Repaid` event.
 pub fn repaid(
     borrower: &Borrower,
     ledger: &Ledger,

@@ -1,4 +1,5 @@
-//! Moves a loan to another date: new notes pay for the old debt, and the collateral comes along.
+//! Loan rollover: notes issued at a new maturity repay the old debt, and the collateral moves to the new
+//! loan.
 
 use cosmwasm_std::{Deps, DepsMut, Env, Response, Uint128};
 use mars_control::ControlError;
@@ -13,20 +14,20 @@ use crate::market::{Market, Trade};
 use crate::pay;
 use crate::repay::{repaid, retire};
 
-/// Both loans after the move.
-struct Rolled {
+/// State after a rollover.
+struct RolloverResult {
     ledger: Ledger,
     old: Borrower,
     new: Borrower,
-    /// Notes of the old debt, and its cost in uusdm.
-    ended: [u128; 2],
+    /// The old debt in micro-notes, and the cost of repaying it in uusdm.
+    repayment: [u128; 2],
     trade: Trade,
     collateral: u128,
-    /// uusdm for the borrower.
-    left: u128,
+    /// Remainder paid to the borrower, in uusdm.
+    remainder: u128,
 }
 
-/// `key` is the loan at the old date.
+/// Rolls the loan identified by `key` over to maturity `to`.
 pub fn execute(
     deps: DepsMut,
     env: &Env,
@@ -35,21 +36,21 @@ pub fn execute(
     notes: Uint128,
     min_out: Uint128,
 ) -> Result<Response, ContractError> {
-    let Rolled { ledger, old, new, ended, trade, collateral, left } =
+    let RolloverResult { ledger, old, new, repayment, trade, collateral, remainder } =
         roll(deps.as_ref(), env, key, to, notes.u128(), min_out.u128())?;
     ledger.save(deps.storage)?;
     old.save(deps.storage, &ledger.asset)?;
     new.save(deps.storage, &ledger.asset)?;
     let response = Response::new()
         .add_attribute("action", "roll")
-        .add_event(repaid(&old, &ledger, &key.borrower, ended))
+        .add_event(repaid(&old, &ledger, &key.borrower, repayment))
         .add_event(moved(&old, &ledger, collateral, "out"))
         .add_event(moved(&new, &ledger, collateral, "in"))
         .add_event(borrowed(&new, &ledger, &trade));
-    pay::usdm(response, deps.storage, &key.borrower, left)
+    pay::usdm(response, deps.storage, &key.borrower, remainder)
 }
 
-/// What [`execute`] would do in this block.
+/// Simulates [`execute`] without changing state.
 pub fn simulate(
     deps: Deps,
     env: &Env,
@@ -67,12 +68,13 @@ pub fn simulate(
             fewest_notes(&Market::load(deps.storage, env, to)?, plus(cost, usdm.u128())?)?
         }
     };
-    let Rolled { new, ended: [_, cost], trade, left, .. } = roll(deps, env, key, to, notes, 0)?;
+    let RolloverResult { new, repayment: [_, cost], trade, remainder, .. } =
+        roll(deps, env, key, to, notes, 0)?;
     Ok(RollReceipt {
         notes: notes.into(),
         usdm: trade.usdm.into(),
         cost: cost.into(),
-        left: left.into(),
+        left: remainder.into(),
         loan: new.loan.into(),
     })
 }
@@ -84,7 +86,7 @@ fn roll(
     to: u64,
     notes: u128,
     min_out: u128,
-) -> Result<Rolled, ContractError> {
+) -> Result<RolloverResult, ContractError> {
     if to == key.date {
         return Err(InvalidInput::new("to", to, "another date").into());
     }
@@ -93,7 +95,7 @@ fn roll(
     let debt = old.loan.debt;
     mars_control::assert_nonzero(debt.into())?;
     let mut new = Borrower::load(deps, env, &LoanKey { date: to, ..key.clone() })?;
-    // First, so that the old debt does not count towards the cap of the asset.
+    // Repay first, so that the old debt does not count toward the asset's debt ceiling.
     let cost = retire(deps, &mut ledger, &mut old, debt)?;
     let collateral = old.loan.collateral;
     old.unlock(&mut ledger, collateral)?;
@@ -103,7 +105,7 @@ fn roll(
     if trade.usdm < min {
         return Err(ControlError::MinOut { out: trade.usdm.into(), min: min.into() }.into());
     }
-    let left = minus(trade.usdm, cost)?;
-    ledger.books.held = minus(ledger.books.held, left)?;
-    Ok(Rolled { ledger, old, new, ended: [debt, cost], trade, collateral, left })
+    let remainder = minus(trade.usdm, cost)?;
+    ledger.books.held = minus(ledger.books.held, remainder)?;
+    Ok(RolloverResult { ledger, old, new, repayment: [debt, cost], trade, collateral, remainder })
 }

@@ -1,16 +1,17 @@
-//! Finds the notes for an amount of USDM by halving, at most 128 rounds. Prices rise with the number of notes.
+//! Binary search for the note amount that matches a USDM amount. Relies on cost rising with size, and takes
+//! at most 128 iterations.
 
 use crate::error::ContractError;
 
-/// The fewest up to `most` that suffice, or `most` if none does.
+/// The smallest value in `0..=max` that satisfies `predicate`, or `max` if none does.
 pub fn fewest(
-    most: u128,
-    suffices: impl Fn(u128) -> Result<bool, ContractError>,
+    max: u128,
+    predicate: impl Fn(u128) -> Result<bool, ContractError>,
 ) -> Result<u128, ContractError> {
-    let (mut low, mut high) = (0, most);
+    let (mut low, mut high) = (0, max);
     while low < high {
         let middle = u128::midpoint(low, high);
-        if suffices(middle)? {
+        if predicate(middle)? {
             high = middle;
         } else {
             low = middle.saturating_add(1);
@@ -19,8 +20,11 @@ pub fn fewest(
     Ok(low)
 }
 
-/// The most up to `most` that fit; 0 always does.
-pub fn most(most: u128, fits: impl Fn(u128) -> Result<bool, ContractError>) -> Result<u128, ContractError> {
-    let skipped = fewest(most, |skipped| fits(most.saturating_sub(skipped)))?;
-    Ok(most.saturating_sub(skipped))
+/// The largest value in `0..=max` that satisfies `predicate`, which is assumed to hold for 0.
+pub fn most(
+    max: u128,
+    predicate: impl Fn(u128) -> Result<bool, ContractError>,
+) -> Result<u128, ContractError> {
+    let offset = fewest(max, |offset| predicate(max.saturating_sub(offset)))?;
+    Ok(max.saturating_sub(offset))
 }

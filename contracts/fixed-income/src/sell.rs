@@ -12,30 +12,30 @@ use crate::pay::{self, Payout};
 use crate::prices;
 use crate::state::{Books, Holder, BOOKS};
 
-/// The books after a sale.
-struct Sold {
-    books: Books,
+/// State after a sale.
+struct SaleResult {
+    totals: Books,
     market: Market,
     holder: Holder,
     trade: Trade,
 }
 
-/// Sells notes of the sender to the pool.
+/// Sells the sender's notes to the pool.
 pub fn execute(
     deps: DepsMut,
     env: &Env,
     sender: Addr,
-    date: u64,
+    maturity: u64,
     notes: Uint128,
     payout: Payout,
 ) -> Result<Response, ContractError> {
-    let Sold { books, market, holder, trade } = sell(deps.as_ref(), env, &sender, date, notes)?;
+    let SaleResult { totals, market, holder, trade } = sell(deps.as_ref(), env, &sender, maturity, notes)?;
     assert_min_out(trade.usdm.into(), payout.min_out)?;
-    BOOKS.save(deps.storage, &books)?;
+    BOOKS.save(deps.storage, &totals)?;
     market.save(deps.storage)?;
-    holder.save(deps.storage, date, &sender)?;
+    holder.save(deps.storage, maturity, &sender)?;
     let response = Response::new().add_attribute("action", "sell").add_event(events::NotesSold {
-        date,
+        date: maturity,
         account: sender,
         notes,
         usdm: trade.usdm.into(),
@@ -45,19 +45,19 @@ pub fn execute(
     pay::usdm(response, deps.storage, &payout.recipient, trade.usdm)
 }
 
-/// What [`execute`] would do in this block.
+/// Simulates [`execute`] without changing state.
 pub fn simulate(
     deps: Deps,
     env: &Env,
     account: &Addr,
-    date: u64,
+    maturity: u64,
     size: Size,
 ) -> Result<SellReceipt, ContractError> {
     let notes = match size {
         Size::Notes(notes) => notes,
-        Size::Usdm(usdm) => fewest_notes(&Market::load(deps.storage, env, date)?, usdm.u128())?.into(),
+        Size::Usdm(usdm) => fewest_notes(&Market::load(deps.storage, env, maturity)?, usdm.u128())?.into(),
     };
-    let Sold { market, trade, .. } = sell(deps, env, account, date, notes)?;
+    let SaleResult { market, trade, .. } = sell(deps, env, account, maturity, notes)?;
     Ok(SellReceipt {
         notes,
         usdm: trade.usdm.into(),
@@ -66,16 +66,22 @@ pub fn simulate(
     })
 }
 
-fn sell(deps: Deps, env: &Env, account: &Addr, date: u64, notes: Uint128) -> Result<Sold, ContractError> {
+fn sell(
+    deps: Deps,
+    env: &Env,
+    account: &Addr,
+    maturity: u64,
+    notes: Uint128,
+) -> Result<SaleResult, ContractError> {
     assert_nonzero(notes)?;
     assert_calm(deps, env, &[Switch::Trade])?;
-    let mut books = BOOKS.load(deps.storage)?;
-    let mut market = Market::load(deps.storage, env, date)?;
+    let mut totals = BOOKS.load(deps.storage)?;
+    let mut market = Market::load(deps.storage, env, maturity)?;
     market.assert_open()?;
-    prices::assert_all_known(deps, date)?;
-    let mut holder = Holder::load(deps.storage, date, account)?;
+    prices::assert_collateral_priced(deps, maturity)?;
+    let mut holder = Holder::load(deps.storage, maturity, account)?;
     holder.notes = subtract(holder.notes, notes, "the account's notes (10^-6)")?;
-    let trade = market.sell(&mut books, notes.u128())?;
-    books.held = minus(books.held, trade.usdm)?;
-    Ok(Sold { books, market, holder, trade })
+    let trade = market.sell(&mut totals, notes.u128())?;
+    totals.held = minus(totals.held, trade.usdm)?;
+    Ok(SaleResult { totals, market, holder, trade })
 }

@@ -1,4 +1,4 @@
-//! Collateral and parameters.
+//! Collateral listings and parameter updates.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response, Storage, Uint128};
 use mars_control::{assert_owner, pause_role};
@@ -10,7 +10,7 @@ use crate::error::ContractError;
 use crate::prices;
 use crate::state::{Collateral, COLLATERAL, CONFIG, PARAMS};
 
-/// Accepts an asset, with the level and decimals that the treasury registered.
+/// Lists a collateral asset, taking its class and decimals from the treasury.
 pub fn list_collateral(
     deps: DepsMut,
     sender: &Addr,
@@ -21,13 +21,13 @@ pub fn list_collateral(
     if COLLATERAL.has(deps.storage, &asset.key()) {
         return Err(ContractError::AlreadyListed { asset });
     }
-    assert_room(deps.storage)?;
+    assert_below_asset_limit(deps.storage)?;
     let treasury = CONFIG.load(deps.storage)?.treasury;
-    let known: AssetsResponse = mars_control::query(deps.querier, &treasury, &QueryMsg::Assets {})?;
-    let entry = known.assets.into_iter().find(|entry| entry.asset == asset);
-    let entry = entry.ok_or_else(|| ListError::not_found("asset of the treasury", &asset))?;
+    let registry: AssetsResponse = mars_control::query(deps.querier, &treasury, &QueryMsg::Assets {})?;
+    let entry = registry.assets.into_iter().find(|entry| entry.asset == asset);
+    let entry = entry.ok_or_else(|| ListError::not_found("treasury asset", &asset))?;
     if PARAMS.load(deps.storage)?.of_level(entry.level).is_none() {
-        return Err(InvalidInput::new("level of the collateral", entry.level.number(), "1 to 3").into());
+        return Err(InvalidInput::new("collateral asset class", entry.level.number(), "1 to 3").into());
     }
     prices::assert_no_pool(&prices::inspect(deps.as_ref(), &asset)?)?;
     let (level, decimals) = (entry.level, entry.decimals);
@@ -45,18 +45,19 @@ pub fn update_collateral(
     assert_owner(deps.storage, sender)?;
     let collateral = load(deps.storage, &asset)?;
     if open && !is_in_use(&collateral) {
-        assert_room(deps.storage)?;
+        assert_below_asset_limit(deps.storage)?;
     }
     save(deps.storage, asset, &Collateral { cap: cap.u128(), open, ..collateral }, "update_collateral")
 }
 
-/// A closed asset without debt frees its place, even if somebody leaves collateral behind.
+/// Whether an asset counts toward `MAX_COLLATERAL`. A disabled asset with no debt does not, even if deposits
+/// remain.
 fn is_in_use(collateral: &Collateral) -> bool {
     collateral.open || collateral.debt > 0
 }
 
-/// One more asset can be in use.
-fn assert_room(storage: &dyn Storage) -> Result<(), ContractError> {
+/// Checks that enabling another asset would not exceed `MAX_COLLATERAL`.
+fn assert_below_asset_limit(storage: &dyn Storage) -> Result<(), ContractError> {
     let mut count = 1usize;
     for key in COLLATERAL.keys_after(storage, None, usize::MAX)? {
         let in_use = COLLATERAL.may_load(storage, &key)?.is_some_and(|collateral| is_in_use(&collateral));

@@ -6,7 +6,7 @@ use mars_types::fixed_income::Params;
 use mars_types::treasury::Level;
 use serde::{Deserialize, Serialize};
 
-/// Addresses of the contracts that this one uses. They never change.
+/// Contract addresses, fixed at instantiation.
 #[cw_serde]
 pub struct Config {
     pub usdm: Addr,
@@ -15,14 +15,14 @@ pub struct Config {
     pub fee_collector: Addr,
 }
 
-/// Totals of all dates.
+/// Accounting totals across all maturities.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Books {
-    /// uusdm that cover losses.
+    /// Reserve available to cover bad debt, in uusdm.
     pub reserve: u128,
-    /// In 10^-6 notes.
+    /// Total debt, in micro-notes.
     pub debt: u128,
-    /// Everything received less everything paid out, uusdm.
+    /// Tracked USDM balance (inflows minus outflows), in uusdm.
     pub held: u128,
 }
 
@@ -31,109 +31,113 @@ pub struct Books {
 pub struct Collateral {
     pub level: Level,
     pub decimals: u8,
-    /// Maximum debt against it, in 10^-6 notes.
+    /// Debt ceiling for this collateral asset, in micro-notes (1 uusdm each at maturity).
     pub cap: u128,
     pub debt: u128,
-    /// Held for borrowers, in units of the asset.
+    /// Total collateral deposited by borrowers, in base units.
     pub locked: u128,
     pub open: bool,
 }
 
-/// One date: its pool, notes and debts. Notes are in 10^-6.
+/// Pool balances and debt totals for one maturity.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub struct Term {
-    /// Parameters of the day on which it opened.
+    /// Parameters fixed when this maturity opened.
     pub params: Params,
-    /// uusdm in the pool.
+    /// The pool's USDM balance, in uusdm.
     pub cash: u128,
-    /// Notes in the pool.
+    /// The pool's note balance, in micro-notes.
     pub notes: u128,
-    /// Units of the pool.
+    /// Total pool shares.
     pub units: u128,
-    /// All notes, those in the pool included.
+    /// Total notes outstanding, including the pool's, in micro-notes.
     pub issued: u128,
-    /// Notes that borrowers owe.
+    /// Outstanding debt, in micro-notes.
     pub debt: u128,
-    /// uusdm that notes get.
+    /// Total collected for noteholders, in uusdm.
     pub paid: u128,
-    /// Notes that nobody pays.
+    /// Uncovered bad debt, in micro-notes.
     pub lost: u128,
-    /// uusdm of late fees, part of `paid`.
+    /// Late fees collected, in uusdm. Included in `paid`.
     pub late: u128,
-    /// uusdm paid out to notes.
+    /// Total claimed by noteholders, in uusdm.
     pub claimed: u128,
 }
 
-/// What one account has at one date, besides loans.
+/// An account's notes and pool shares for one maturity.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Holder {
-    /// In 10^-6.
+    /// Note balance, in micro-notes.
     pub notes: u128,
-    /// Units of the pool.
+    /// Pool shares.
     pub units: u128,
-    /// uusdm received for notes.
+    /// Amount already claimed on the account's notes, in uusdm.
     pub received: u128,
 }
 
-/// One loan.
+/// A loan against one collateral asset.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Loan {
-    /// In units of the asset.
+    /// Collateral deposited, in base units.
     pub collateral: u128,
-    /// In 10^-6 notes.
+    /// Debt due at maturity, in micro-notes.
     pub debt: u128,
 }
 
 /// The auction of a loan's collateral.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Auction {
-    /// Collateral and debt at the start. The price stays tied to them, so that splitting a bid gains nothing.
+    /// Collateral at the start of the auction. Pricing uses the starting amounts, so splitting a bid gains
+    /// nothing.
     pub collateral: u128,
+    /// Amount due at the start of the auction, in uusdm.
     pub due: u128,
-    /// Seconds that had counted at the last call, and its block time.
+    /// Seconds on the auction clock as of `last_call`.
     pub elapsed: u64,
+    /// Time of the latest call or bid, in Unix seconds.
     pub last_call: u64,
 }
 
-/// Foreclosed collateral of one asset at one date.
+/// Foreclosed collateral for one asset and maturity.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 pub struct Foreclosed {
-    /// Debt that it has settled, in 10^-6 notes.
+    /// Debt settled by foreclosure, in micro-notes.
     pub notes: u128,
-    /// Units of the asset that were set aside, and that were paid out.
+    /// Total collateral set aside, in base units.
     pub amount: u128,
+    /// Collateral already claimed, in base units.
     pub claimed: u128,
 }
 
-/// What stays in the reserve, uusdm.
+/// Lower bounds on the reserve target.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
-pub struct Kept {
-    /// All that was ever added with `Fund`.
+pub struct ReserveMinimums {
+    /// Cumulative donations through `Fund`, in uusdm.
     pub funded: u128,
-    /// Set by the owner.
+    /// Minimum reserve set by the owner, in uusdm.
     pub floor: u128,
 }
 
 pub const CONFIG: Item<Config> = Item::new("config");
-/// Parameters of dates that open from now on.
+/// Parameters for new maturities.
 pub const PARAMS: Item<Params> = Item::new("params");
 pub const BOOKS: PackedItem<Books> = PackedItem::new("books");
-pub const KEPT: PackedItem<Kept> = PackedItem::new("kept");
-/// Block time at which the owner last lifted a pause of trading.
+pub const RESERVE_MINIMUMS: PackedItem<ReserveMinimums> = PackedItem::new("kept");
+/// Time at which the owner last unpaused trading, in Unix seconds.
 pub const TRADE_RESUMED: Item<u64> = Item::new("trade_resumed");
-/// By key of the asset.
+/// Collateral listings, by asset key.
 pub const COLLATERAL: PackedMap<&str, Collateral> = PackedMap::new("collateral");
-/// By date.
+/// Market state, by maturity.
 pub const TERMS: PackedMap<u64, Term> = PackedMap::new("term");
-/// By date and account.
+/// Lender and provider positions, by maturity and account.
 pub const HOLDERS: PackedMap<(u64, &Addr), Holder> = PackedMap::new("holder");
-/// By date, key of the asset and borrower.
+/// Loans, by maturity, asset key and borrower.
 pub const LOANS: PackedMap<(u64, &str, &Addr), Loan> = PackedMap::new("loan");
-/// Notes that borrowers owe, by date and key of the asset. Missing while there are none.
-pub const SECURED: PackedMap<(u64, &str), u128> = PackedMap::new("secured");
-/// By date, key of the asset and borrower.
+/// Outstanding debt in micro-notes, by maturity and asset key. Zero entries are removed.
+pub const SECURED_DEBT: PackedMap<(u64, &str), u128> = PackedMap::new("secured");
+/// Auctions, by maturity, asset key and borrower.
 pub const AUCTIONS: PackedMap<(u64, &str, &Addr), Auction> = PackedMap::new("auction");
-/// By date and key of the asset.
+/// Foreclosed collateral, by maturity and asset key.
 pub const FORECLOSED: PackedMap<(u64, &str), Foreclosed> = PackedMap::new("foreclosed");
-/// Units of foreclosed collateral that were paid out, by date, key of the asset and account.
-pub const RECEIVED: PackedMap<(u64, &str, &Addr), u128> = PackedMap::new("received");
+/// Foreclosed collateral already claimed, in base units, by maturity, asset key and account.
+pub const CLAIMED_COLLATERAL: PackedMap<(u64, &str, &Addr), u128> = PackedMap::new("received");

@@ -15,7 +15,7 @@ pub fn execute(
     amount: Uint128,
     recipient: &Addr,
 ) -> Result<Response, ContractError> {
-    let (ledger, borrower) = take(deps.as_ref(), env, key, amount)?;
+    let (ledger, borrower) = withdraw_collateral(deps.as_ref(), env, key, amount)?;
     ledger.save(deps.storage)?;
     borrower.save(deps.storage, &ledger.asset)?;
     let response = Response::new().add_attribute("action", "take").add_event(moved(
@@ -27,13 +27,18 @@ pub fn execute(
     pay::asset(response, &ledger.asset, recipient, amount.u128())
 }
 
-/// What [`execute`] would leave in this block.
+/// Simulates [`execute`] and returns the resulting loan.
 pub fn simulate(deps: Deps, env: &Env, key: &LoanKey, amount: Uint128) -> Result<Loan, ContractError> {
-    Ok(take(deps, env, key, amount)?.1.loan.into())
+    Ok(withdraw_collateral(deps, env, key, amount)?.1.loan.into())
 }
 
-/// Without a debt nothing else is asked, so collateral can always leave.
-fn take(deps: Deps, env: &Env, key: &LoanKey, amount: Uint128) -> Result<(Ledger, Borrower), ContractError> {
+/// Skips the LTV check if there is no debt, so that an oracle outage cannot trap the collateral.
+fn withdraw_collateral(
+    deps: Deps,
+    env: &Env,
+    key: &LoanKey,
+    amount: Uint128,
+) -> Result<(Ledger, Borrower), ContractError> {
     assert_nonzero(amount)?;
     let mut ledger = Ledger::load(deps.storage, &key.asset)?;
     let mut borrower = Borrower::existing(deps, env, key)?;

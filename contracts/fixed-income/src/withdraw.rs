@@ -9,51 +9,51 @@ use crate::market::Market;
 use crate::pay;
 use crate::state::{Holder, BOOKS};
 
-/// Takes units of the sender back. The recipient gets their share of the pool, USDM and notes.
+/// Burns the sender's pool shares and sends the underlying USDM and notes to the recipient.
 pub fn execute(
     deps: DepsMut,
     env: &Env,
     sender: Addr,
-    date: u64,
+    maturity: u64,
     units: Uint128,
     recipient: &Addr,
 ) -> Result<Response, ContractError> {
-    let (market, holder, receipt) = withdraw(deps.as_ref(), env, &sender, date, units)?;
+    let (market, holder, receipt) = withdraw(deps.as_ref(), env, &sender, maturity, units)?;
     market.save(deps.storage)?;
-    holder.save(deps.storage, date, &sender)?;
-    let mut receiver = Holder::load(deps.storage, date, recipient)?;
+    holder.save(deps.storage, maturity, &sender)?;
+    let mut receiver = Holder::load(deps.storage, maturity, recipient)?;
     receiver.notes = plus(receiver.notes, receipt.notes.u128())?;
-    receiver.save(deps.storage, date, recipient)?;
-    let mut books = BOOKS.load(deps.storage)?;
-    books.held = minus(books.held, receipt.usdm.u128())?;
-    BOOKS.save(deps.storage, &books)?;
-    let event = withdrawn(date, sender, units, &receipt, holder.units);
+    receiver.save(deps.storage, maturity, recipient)?;
+    let mut totals = BOOKS.load(deps.storage)?;
+    totals.held = minus(totals.held, receipt.usdm.u128())?;
+    BOOKS.save(deps.storage, &totals)?;
+    let event = withdrawn(maturity, sender, units, &receipt, holder.units);
     let response = Response::new().add_attribute("action", "withdraw").add_event(event);
     pay::usdm(response, deps.storage, recipient, receipt.usdm.u128())
 }
 
-/// What [`execute`] would do in this block.
+/// Simulates [`execute`] without changing state.
 pub fn simulate(
     deps: Deps,
     env: &Env,
     account: &Addr,
-    date: u64,
+    maturity: u64,
     units: Uint128,
 ) -> Result<WithdrawReceipt, ContractError> {
-    Ok(withdraw(deps, env, account, date, units)?.2)
+    Ok(withdraw(deps, env, account, maturity, units)?.2)
 }
 
 fn withdraw(
     deps: Deps,
     env: &Env,
     account: &Addr,
-    date: u64,
+    maturity: u64,
     units: Uint128,
 ) -> Result<(Market, Holder, WithdrawReceipt), ContractError> {
     assert_nonzero(units)?;
-    let mut market = Market::load(deps.storage, env, date)?;
-    let mut holder = Holder::load(deps.storage, date, account)?;
-    holder.units = subtract(holder.units, units, "the account's units")?;
+    let mut market = Market::load(deps.storage, env, maturity)?;
+    let mut holder = Holder::load(deps.storage, maturity, account)?;
+    holder.units = subtract(holder.units, units, "the account's pool shares")?;
     let (usdm, notes) = market.withdraw(units.u128())?;
     if usdm == 0 && notes == 0 {
         return Err(ControlError::TooSmall { amount: units }.into());
@@ -61,15 +61,16 @@ fn withdraw(
     Ok((market, holder, WithdrawReceipt { usdm: usdm.into(), notes: notes.into() }))
 }
 
+/// Builds the event for a liquidity withdrawal.
 pub fn withdrawn(
-    date: u64,
+    maturity: u64,
     account: Addr,
     units: Uint128,
     receipt: &WithdrawReceipt,
     held: u128,
 ) -> events::TermWithdrawn {
     events::TermWithdrawn {
-        date,
+        date: maturity,
         account,
         units,
         usdm: receipt.usdm,

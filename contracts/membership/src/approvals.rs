@@ -1,4 +1,4 @@
-//! Who else may transfer tokens, with the attributes of cw721.
+//! cw721 spender and operator approvals.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response};
 use cw20::Expiration;
@@ -9,7 +9,7 @@ use crate::error::ContractError;
 use crate::state::{OPERATORS, TOKENS};
 use crate::token::{assert_manager, load};
 
-/// Replaces the approval of an account for one token. `expires` is none to end it.
+/// Sets a spender's approval for one token, or revokes it if `expires` is `None`.
 pub fn approve(
     deps: DepsMut,
     env: &Env,
@@ -39,7 +39,7 @@ pub fn approve(
         .add_attribute("token_id", token_id))
 }
 
-/// Replaces the approval of an account for all tokens of the sender. `expires` is none to end it.
+/// Sets an operator's approval for all the sender's tokens, or revokes it if `expires` is `None`.
 pub fn approve_all(
     deps: DepsMut,
     env: &Env,

@@ -1,4 +1,4 @@
-//! The queries about the whole collection, which marketplaces and bridges ask.
+//! Collection-level queries, used by marketplaces and bridges.
 
 use cosmwasm_std::{to_json_binary, Addr, ContractInfoResponse, Deps, Env, StdResult};
 use mars_types::membership::{
@@ -14,7 +14,7 @@ pub const NAME: &str = "Mars Membership";
 pub const SYMBOL: &str = "MARS";
 const DESCRIPTION: &str =
     "Boarding passes, captains and items that raise the staking rewards of their wearer.";
-/// A red planet.
+/// The collection logo: a red planet.
 const IMAGE: &str = r##"<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 40 40"><circle cx="20" cy="20" r="18" fill="#c1440e"/></svg>"##;
 
 fn info(deps: Deps) -> StdResult<CollectionInfo> {

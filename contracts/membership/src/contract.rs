@@ -24,7 +24,7 @@ use crate::{
 
 const NAME: &str = "mars:membership";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
-/// Messages accepted with cw20 tokens, for refusals.
+/// Supported cw20 hooks, listed in error messages.
 const HOOKS: &str = "mint, reward";
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
@@ -108,7 +108,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
     }
 }
 
-/// The sender of the message, `token`, claims that `hook.sender` sent its tokens. Each message checks which it is.
+/// Handles a cw20 hook. Any contract can call this, so each handler validates `token`.
 fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Result {
     let Received { sender, amount, message } = parse_hook(deps.api, hook, HOOKS)?;
     match message {
@@ -204,7 +204,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
 pub fn migrate(deps: DepsMut, env: Env, _msg: MigrateMsg) -> Result {
     let response = mars_control::upgrade(deps.storage, NAME, VERSION)?;
     if !POSTPONED_UNTIL.exists(deps.storage) {
-        // Pauses before 0.16.0 do not count, so that no drop that has ended opens again.
+        // Ignore pauses from before 0.16.0, so that ended drops do not reopen.
         POSTPONED_UNTIL.save(deps.storage, &env.block.time.seconds())?;
     }
     UPDATED_AT.save(deps.storage, &env.block.time)?;

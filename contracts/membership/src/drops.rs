@@ -7,7 +7,7 @@ use crate::error::ContractError;
 use crate::paused_time;
 use crate::state::{ART, COUNTS, DROPS, DROP_COUNT};
 
-/// Changes of a drop.
+/// Fields to update on a drop.
 pub struct Changes {
     pub supply: Option<u32>,
     pub end: Option<u64>,
@@ -15,7 +15,7 @@ pub struct Changes {
     pub open: Option<OpenSale>,
 }
 
-/// A drop as it is stored: without its art, and without the time of the last pause.
+/// Loads a drop without its artwork or any pending pause extension.
 pub fn load(storage: &dyn Storage, drop: u32) -> Result<Drop, ContractError> {
     Ok(DROPS.may_load(storage, drop)?.ok_or_else(|| ListError::not_found("drop", drop))?)
 }
@@ -31,7 +31,8 @@ pub fn create(deps: DepsMut, env: &Env, sender: &Addr, mut details: Drop) -> Res
     save(deps.storage, drop, details, "create_drop")
 }
 
-/// Nobody who minted can be surprised: supply and end only fall, and the rest is fixed by the first mint.
+/// Updates a drop. To protect holders, `supply` and `end` can only decrease, and the sale terms are frozen
+/// after the first mint.
 pub fn update(
     deps: DepsMut,
     env: &Env,
@@ -57,7 +58,7 @@ pub fn update(
     }
     details.list = list.or(details.list);
     details.open = open.or(details.open);
-    // An end in the past ends the drop now.
+    // An end time in the past closes the drop immediately.
     let now = env.block.time.seconds().min(details.end);
     details.check_terms(now)?;
     save(deps.storage, drop, details, "update_drop")

@@ -3,18 +3,18 @@ use mars_control::ControlError;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
 
-/// Refusals of membership, with the value and the limit it exceeds.
+/// Membership errors, each with the offending value and its limit.
 ///
-/// Displayed like its [`Refusal`].
+/// `Display` uses the [`Refusal`] format.
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {
-    /// The token belongs to somebody else.
+    /// The sender is not authorized to use this token.
     NotOwner {
         sender: Addr,
         token: u64,
     },
-    /// Block times, seconds.
+    /// The operation is not allowed until `from`, in Unix seconds.
     TooEarly {
         now: u64,
         from: u64,
@@ -34,7 +34,7 @@ pub enum ContractError {
     SoldOut {
         supply: u32,
     },
-    /// In units of the token paid with.
+    /// The payment does not match the mint price. Amounts are in base units.
     WrongAmount {
         amount: Uint128,
         expected: Uint128,
@@ -42,9 +42,11 @@ pub enum ContractError {
     Worn {
         token: u64,
     },
+    /// A listener still has the previous wearer's old boost.
     Behind {
         account: Addr,
     },
+    /// Burning the token would forfeit an unclaimed reward.
     RewardWaits {
         token: u64,
     },
@@ -68,32 +70,32 @@ impl ContractError {
             Self::Ended { now, end } => Refusal::new(Code::DeadlinePassed, "the drop has ended", now, end),
             Self::NotOnList { account, limit } => Refusal::new(
                 Code::NotOnList,
-                "the list does not contain this account with this limit",
+                "the account is not on the allowlist with this limit",
                 account,
                 limit,
             ),
             Self::DropLimit { minted, limit } => {
-                Refusal::new(Code::DropLimit, "the account can mint no more of this drop", minted, limit)
+                Refusal::new(Code::DropLimit, "the account has reached this drop's mint limit", minted, limit)
             }
-            Self::SoldOut { supply } => Refusal::new(Code::SoldOut, "no token is left", supply, supply),
+            Self::SoldOut { supply } => Refusal::new(Code::SoldOut, "the drop is sold out", supply, supply),
             Self::WrongAmount { amount, expected } => {
-                Refusal::new(Code::WrongAmount, "this is not the exact amount", amount, expected)
+                Refusal::new(Code::WrongAmount, "the payment must equal the mint price", amount, expected)
             }
             Self::Worn { token } => Refusal::new(Code::Worn, "the token is worn", token, "taken off"),
             Self::Behind { account } => Refusal::new(
                 Code::Behind,
-                "a contract does not know yet that the last wearer took this off",
+                "a listener still has the previous wearer's old boost",
                 account,
-                "told",
+                "notified",
             ),
             Self::RewardWaits { token } => {
-                Refusal::new(Code::RewardWaits, "the reward of this token would be lost", token, "claimed")
+                Refusal::new(Code::RewardWaits, "the token has an unclaimed reward", token, "claimed")
             }
             Self::NoReward { drop } => Refusal::new(
                 Code::NotFound,
                 "no reward can be claimed for this drop",
                 drop,
-                "a running reward",
+                "an active reward",
             ),
             Self::Control(error) => error.into(),
         }

@@ -1,10 +1,10 @@
 //! Membership: a cw721 collection of passes, captains and items.
 //!
-//! Wearing tokens raises staking rewards. What is worn cannot move, so the listeners are told only when somebody puts
-//! something on or takes it off.
+//! Wearing (equipping) a token boosts staking rewards. Equipped tokens cannot be transferred, so transfers
+//! never need to notify the listeners.
 //!
-//! How to stop it: the guardian or the owner pauses `mint`. Taking off, transfers and rewards go on, and the
-//! drops get the paused time back.
+//! Emergency stop: the guardian or the owner pauses `mint`. Unequipping, transfers and rewards keep working,
+//! and drops are extended by the time spent paused.
 
 #![deny(clippy::arithmetic_side_effects)]
 

@@ -10,14 +10,14 @@ use crate::error::ContractError;
 use crate::paused_time::PausedTime;
 use crate::state::{Counts, Minted, Token, CONFIG, COUNTS, LAST_TOKEN, MINTED, OWNED, ROUNDS, TOKENS};
 
-/// Proof that a list contains an account with a limit.
+/// Merkle proof of an account's allowlist entry and mint limit.
 pub struct ListProof {
     pub hashes: Vec<HexBinary>,
     pub limit: u32,
 }
 
 impl ListProof {
-    /// Both, or neither for the open sale.
+    /// Requires both arguments for an allowlist mint, or neither for the public sale.
     pub fn new(hashes: Option<Vec<HexBinary>>, limit: Option<u32>) -> Result<Option<Self>, InvalidInput> {
         match (hashes, limit) {
             (Some(hashes), Some(limit)) => Ok(Some(Self { hashes, limit })),
@@ -27,15 +27,15 @@ impl ListProof {
     }
 }
 
-/// What came with the message.
+/// The payment sent with a mint.
 pub struct Paid<'a> {
-    /// None for a free drop.
+    /// The cw20 token contract, or `None` for a free mint.
     pub token: Option<&'a Addr>,
     pub amount: Uint128,
 }
 
-/// The books after a mint, and what it costs.
-struct Mint {
+/// Updated counters, token id and price for a mint.
+struct MintResult {
     counts: Counts,
     minted: Minted,
     id: u64,
@@ -50,7 +50,7 @@ pub fn execute(
     proof: Option<&ListProof>,
     paid: &Paid,
 ) -> Result<Response, ContractError> {
-    let Mint { counts, minted, id, price } = mint(deps.as_ref(), env, &account, drop, proof)?;
+    let MintResult { counts, minted, id, price } = mint(deps.as_ref(), env, &account, drop, proof)?;
     assert_price(deps.as_ref(), price, paid)?;
     COUNTS.save(deps.storage, drop, &counts)?;
     MINTED.save(deps.storage, (drop, &account), &minted)?;
@@ -63,7 +63,7 @@ pub fn execute(
         level: 1,
         worn: false,
         last_wearer: None,
-        // A reward that runs was funded for the tokens that existed then.
+        // New tokens are not eligible for the current reward round, which was funded before they existed.
         round: ROUNDS.may_load(deps.storage, drop)?.unwrap_or_default().number,
         approvals: vec![],
     };
@@ -81,7 +81,7 @@ pub fn execute(
     Ok(response.add_event(events::Minted { token_id: id, drop, number, owner: account, price }))
 }
 
-/// What [`execute`] would do in this block with the exact price.
+/// Simulates [`execute`], assuming that the exact price is paid.
 pub fn simulate(
     deps: Deps,
     env: &Env,
@@ -89,7 +89,7 @@ pub fn simulate(
     drop: u32,
     proof: Option<&ListProof>,
 ) -> Result<MintReceipt, ContractError> {
-    let Mint { counts, id, .. } = mint(deps, env, account, drop, proof)?;
+    let MintResult { counts, id, .. } = mint(deps, env, account, drop, proof)?;
     Ok(MintReceipt { token_id: id.to_string(), number: counts.minted })
 }
 
@@ -99,7 +99,7 @@ fn mint(
     account: &Addr,
     drop: u32,
     proof: Option<&ListProof>,
-) -> Result<Mint, ContractError> {
+) -> Result<MintResult, ContractError> {
     let details = PausedTime::load(deps.storage, env)?.add_to(drops::load(deps.storage, drop)?);
     assert_not_paused(deps.storage, env, &Switch::Mint.to_string())?;
     let now = env.block.time.seconds();
@@ -107,31 +107,36 @@ fn mint(
         return Err(ContractError::Ended { now, end: details.end });
     }
     let mut minted = MINTED.may_load(deps.storage, (drop, account))?.unwrap_or_default();
-    let (had, limit) = match proof {
+    let (mint_count, limit) = match proof {
         Some(proof) => {
-            assert_on_list(env, account, drop, &details, proof)?;
+            assert_allowlisted(env, account, drop, &details, proof)?;
             (&mut minted.from_list, proof.limit)
         }
         None => {
             let open = details.open.ok_or(ContractError::TooEarly { now, from: u64::MAX })?;
-            assert_begun(now, open.start)?;
+            assert_started(now, open.start)?;
             (&mut minted.in_sale, open.limit)
         }
     };
-    if *had >= limit {
-        return Err(ContractError::DropLimit { minted: *had, limit });
+    if *mint_count >= limit {
+        return Err(ContractError::DropLimit { minted: *mint_count, limit });
     }
-    *had = had.saturating_add(1);
+    *mint_count = mint_count.saturating_add(1);
     let mut counts = COUNTS.may_load(deps.storage, drop)?.unwrap_or_default();
     if counts.minted >= details.supply {
         return Err(ContractError::SoldOut { supply: details.supply });
     }
     counts.minted = counts.minted.saturating_add(1);
     counts.alive = counts.alive.saturating_add(1);
-    Ok(Mint { counts, minted, id: LAST_TOKEN.load(deps.storage)?.saturating_add(1), price: details.price })
+    Ok(MintResult {
+        counts,
+        minted,
+        id: LAST_TOKEN.load(deps.storage)?.saturating_add(1),
+        price: details.price,
+    })
 }
 
-fn assert_begun(now: u64, from: u64) -> Result<(), ContractError> {
+fn assert_started(now: u64, from: u64) -> Result<(), ContractError> {
     if now < from {
         Err(ContractError::TooEarly { now, from })
     } else {
@@ -139,7 +144,7 @@ fn assert_begun(now: u64, from: u64) -> Result<(), ContractError> {
     }
 }
 
-fn assert_on_list(
+fn assert_allowlisted(
     env: &Env,
     account: &Addr,
     drop: u32,
@@ -147,12 +152,12 @@ fn assert_on_list(
     proof: &ListProof,
 ) -> Result<(), ContractError> {
     let ListProof { hashes, limit } = proof;
-    let refusal = || ContractError::NotOnList { account: account.clone(), limit: *limit };
-    let list = details.list.as_ref().ok_or_else(refusal)?;
-    assert_begun(env.block.time.seconds(), list.start)?;
+    let not_allowlisted = || ContractError::NotOnList { account: account.clone(), limit: *limit };
+    let list = details.list.as_ref().ok_or_else(not_allowlisted)?;
+    assert_started(env.block.time.seconds(), list.start)?;
     InvalidInput::unless_within("limit", *limit, 1, MAX_LIMIT_PER_ACCOUNT)?;
-    InvalidInput::unless_within("hashes of the proof", hashes.len(), 0, MAX_PROOF)?;
-    let hash = |hash: &HexBinary| Hash::try_from(hash.as_slice()).map_err(|_| refusal());
+    InvalidInput::unless_within("proof length", hashes.len(), 0, MAX_PROOF)?;
+    let hash = |hash: &HexBinary| Hash::try_from(hash.as_slice()).map_err(|_| not_allowlisted());
     let hashes = hashes.iter().map(hash).collect::<Result<Vec<_>, _>>()?;
     let contract = env.contract.address.as_str();
     let entry =
@@ -160,7 +165,7 @@ fn assert_on_list(
     if root_of(entry.hash(), &hashes).as_slice() == list.root.as_slice() {
         Ok(())
     } else {
-        Err(refusal())
+        Err(not_allowlisted())
     }
 }
 
@@ -170,7 +175,8 @@ fn assert_price(deps: Deps, price: Option<Price>, paid: &Paid) -> Result<(), Con
     match (price, paid.token) {
         (Some(Price::Usdm(_)), Some(token)) => assert_token(token, &config.usdm)?,
         (Some(Price::Xms(_)), Some(token)) => assert_token(token, &config.xms)?,
-        // Otherwise any contract could pose as a token, and mint in the name of others.
+        // Reject cw20 hooks for free drops, or any contract could pose as a token and mint on behalf of
+        // others.
         (None, Some(token)) => {
             let expected = "no token, because the drop is free".into();
             return Err(ControlError::WrongToken { got: token.to_string(), expected }.into());

@@ -1,4 +1,4 @@
-//! The queries of cw721.
+//! cw721 queries.
 
 use cosmwasm_std::{Addr, Deps, Env, Order, StdResult};
 use cw20::Expiration;
@@ -15,7 +15,7 @@ use crate::query::page;
 use crate::state::{Counts, Token, COUNTS, DROP_COUNT, OPERATORS, OWNED, TOKENS};
 use crate::token::{self, load};
 
-/// As in cw721, an empty `start_after` asks for the first page.
+/// As in cw721, an empty `start_after` selects the first page.
 fn cursor(start_after: Option<String>) -> Option<String> {
     start_after.filter(|text| !text.is_empty())
 }
@@ -25,12 +25,12 @@ fn approval(spender: &Addr, expires: Expiration) -> Approval {
 }
 
 fn approvals(env: &Env, token: &Token, include_expired: Option<bool>) -> Vec<Approval> {
-    let all = include_expired.unwrap_or_default();
-    let valid = token.approvals.iter().filter(|(_, expires)| all || !expires.is_expired(&env.block));
+    let keep_expired = include_expired.unwrap_or_default();
+    let valid = token.approvals.iter().filter(|(_, expires)| keep_expired || !expires.is_expired(&env.block));
     valid.map(|(spender, expires)| approval(spender, *expires)).collect()
 }
 
-fn access(env: &Env, token: &Token, include_expired: Option<bool>) -> OwnerOfResponse {
+fn owner_and_approvals(env: &Env, token: &Token, include_expired: Option<bool>) -> OwnerOfResponse {
     OwnerOfResponse { owner: token.owner.to_string(), approvals: approvals(env, token, include_expired) }
 }
 
@@ -40,10 +40,10 @@ pub fn owner_of(
     token_id: &str,
     include_expired: Option<bool>,
 ) -> Result<OwnerOfResponse, ContractError> {
-    Ok(access(env, &load(deps.storage, token_id)?.1, include_expired))
+    Ok(owner_and_approvals(env, &load(deps.storage, token_id)?.1, include_expired))
 }
 
-/// The owner may always transfer.
+/// A spender's approval for a token. The owner is always approved.
 pub fn approval_of(
     deps: Deps,
     env: &Env,
@@ -77,9 +77,9 @@ pub fn operator(
 ) -> Result<OperatorResponse, ContractError> {
     let owner = checked_address(deps.api, "owner", owner)?;
     let operator = checked_address(deps.api, "operator", operator)?;
-    let all = include_expired.unwrap_or_default();
+    let keep_expired = include_expired.unwrap_or_default();
     let expires = OPERATORS.may_load(deps.storage, (&owner, &operator))?;
-    let expires = expires.filter(|expires| all || !expires.is_expired(&env.block));
+    let expires = expires.filter(|expires| keep_expired || !expires.is_expired(&env.block));
     let expires = expires.ok_or_else(|| ListError::not_found("operator", &operator))?;
     Ok(OperatorResponse { approval: approval(&operator, expires) })
 }
@@ -95,15 +95,16 @@ pub fn operators(
     let owner = checked_address(deps.api, "owner", owner)?;
     let after =
         cursor(start_after).map(|address| checked_address(deps.api, "start_after", &address)).transpose()?;
-    let all = include_expired.unwrap_or_default();
+    let keep_expired = include_expired.unwrap_or_default();
     let entries = OPERATORS.prefix(&owner).range(
         deps.storage,
         after.as_ref().map(Bound::exclusive),
         None,
         Order::Ascending,
     );
-    let valid = entries
-        .filter(|entry| entry.as_ref().map_or(true, |(_, expires)| all || !expires.is_expired(&env.block)));
+    let valid = entries.filter(|entry| {
+        entry.as_ref().map_or(true, |(_, expires)| keep_expired || !expires.is_expired(&env.block))
+    });
     let operators =
         valid.take(page(limit)).map(|entry| entry.map(|(account, expires)| approval(&account, expires)));
     Ok(OperatorsResponse { operators: operators.collect::<StdResult<_>>()? })
@@ -126,12 +127,12 @@ pub fn all_info(
 ) -> Result<AllNftInfoResponse, ContractError> {
     let (_, token) = load(deps.storage, token_id)?;
     Ok(AllNftInfoResponse {
-        access: access(env, &token, include_expired),
+        access: owner_and_approvals(env, &token, include_expired),
         info: picture::info(deps, env, &token)?,
     })
 }
 
-/// Tokens of an owner, or all, by the number in their id.
+/// Token ids in numeric order, optionally filtered by owner.
 pub fn tokens(
     deps: Deps,
     owner: Option<&str>,

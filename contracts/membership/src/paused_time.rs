@@ -1,8 +1,8 @@
-//! The clock of a drop stands still while minting is paused: its end, and the end of its list's head start, are
-//! postponed by the time that was lost.
+//! Extends drops while minting is paused. Both the mint deadline and the allowlist's early access period move
+//! back by the time spent paused.
 //!
-//! A guardian's pause ends without a message, so readers add the last pause to the stored times. [`settle`] stores
-//! the result, and must run before the switch or a drop changes.
+//! A guardian's pause expires without a transaction, so the extension is applied lazily on read. [`settle`]
+//! persists it, and must run before any change to the pause state or a drop.
 
 use cosmwasm_std::{Env, Storage};
 use mars_types::membership::{Drop, Switch};
@@ -11,7 +11,7 @@ use crate::drops;
 use crate::error::ContractError;
 use crate::state::{DROPS, DROP_COUNT, POSTPONED_UNTIL};
 
-/// Paused time that the stored drops do not include yet. Block times, seconds.
+/// The pause interval not yet applied to the stored drops, in Unix seconds.
 #[derive(Clone, Copy, Default)]
 pub struct PausedTime {
     from: u64,
@@ -30,7 +30,7 @@ impl PausedTime {
         })
     }
 
-    /// A stored drop with the times that apply now.
+    /// Applies the pause extension to a stored drop.
     pub fn add_to(self, mut details: Drop) -> Drop {
         let list_start = details.list.as_ref().map(|list| list.start);
         let open_start = details.open.map(|open| open.start);
@@ -43,7 +43,7 @@ impl PausedTime {
         details
     }
 
-    /// The new end of a period. One that was over before the pause stays over.
+    /// The extended end of a period. A period that ended before the pause is not reopened.
     fn postpone(self, start: u64, end: u64) -> u64 {
         let stopped = self.from.max(start);
         if end <= stopped {
@@ -53,7 +53,7 @@ impl PausedTime {
     }
 }
 
-/// Adds the paused time so far to the stored drops, of which there are at most `MAX_DROPS`.
+/// Persists the pause extension for every drop. Bounded by `MAX_DROPS`.
 pub fn settle(storage: &mut dyn Storage, env: &Env) -> Result<(), ContractError> {
     let paused = PausedTime::load(storage, env)?;
     if paused.to <= paused.from {

@@ -1,4 +1,4 @@
-//! What wallets show of a token. It is made when somebody asks, and needs no host.
+//! Token metadata and images, generated on chain at query time.
 
 use cosmwasm_std::{to_json_binary, Binary, Deps, Env};
 use mars_types::membership::{Drop, Metadata, NftInfoResponse, Trait};
@@ -15,8 +15,8 @@ pub fn info(deps: Deps, env: &Env, token: &Token) -> Result<NftInfoResponse, Con
     Ok(NftInfoResponse { token_uri, extension })
 }
 
-/// Only numbers are put into the art.
-fn metadata(details: &Drop, token: &Token, reward_waits: bool) -> Metadata {
+/// Builds a token's metadata. Only numbers are substituted into the SVG, so no escaping is needed.
+fn metadata(details: &Drop, token: &Token, has_reward: bool) -> Metadata {
     let image = details
         .art
         .replace("{number}", &token.number.to_string())
@@ -25,10 +25,10 @@ fn metadata(details: &Drop, token: &Token, reward_waits: bool) -> Metadata {
     let mut attributes =
         vec![entry("class", details.class.to_string()), entry("level", token.level.to_string())];
     if token.worn {
-        // It cannot be transferred, which a buyer should see.
+        // Show buyers that the token cannot currently be transferred.
         attributes.push(entry("worn", "yes".into()));
     }
-    if reward_waits {
+    if has_reward {
         attributes.push(entry("reward", "waiting".into()));
     }
     Metadata {
@@ -43,6 +43,6 @@ pub fn svg_uri(svg: &str) -> String {
     data_uri("image/svg+xml", &Binary::from(svg.as_bytes()))
 }
 
-fn data_uri(kind: &str, data: &Binary) -> String {
-    format!("data:{kind};base64,{}", data.to_base64())
+fn data_uri(mime_type: &str, data: &Binary) -> String {
+    format!("data:{mime_type};base64,{}", data.to_base64())
 }

@@ -92,36 +92,47 @@ pub fn non_circulating(deps: Deps) -> Result<NonCirculatingResponse, ContractErr
     Ok(NonCirculatingResponse { amount: HELD.load(deps.storage)?.fixed.into() })
 }
 
-/// Counts the tokens of a page again, and compares the rewards with the balance.
+/// Recounts one page of tokens, and checks unclaimed rewards against the XMS balance.
 pub fn invariants(
     deps: Deps,
     env: &Env,
     start_after: Option<String>,
     limit: Option<u32>,
 ) -> Result<InvariantsResponse, ContractError> {
-    let mut found: BTreeMap<u32, u32> = BTreeMap::new();
+    let mut counts: BTreeMap<u32, u32> = BTreeMap::new();
     let limit = page(limit.or(Some(MAX_LIMIT)));
     let after = start_after.map(|id| token::number(&id)).transpose()?;
     let ids = TOKENS.keys_after(deps.storage, after, limit)?;
-    let all = after.is_none() && ids.len() < limit;
+    let is_complete = after.is_none() && ids.len() < limit;
     for id in ids {
         if let Some(token) = TOKENS.may_load(deps.storage, id)? {
-            let count = found.entry(token.drop).or_default();
+            let count = counts.entry(token.drop).or_default();
             *count = count.saturating_add(1);
         }
     }
-    let (mut laws, mut left) = (vec![], 0);
+    let (mut invariants, mut left) = (vec![], 0);
     for drop in 1..=DROP_COUNT.load(deps.storage)? {
         let alive = COUNTS.may_load(deps.storage, drop)?.unwrap_or_default().alive;
-        let tokens = found.get(&drop).copied().unwrap_or_default();
-        laws.push(Invariant::sum(format!("tokens_of_drop_{drop}_are_counted"), tokens, alive, all));
+        let tokens = counts.get(&drop).copied().unwrap_or_default();
+        invariants.push(Invariant::sum(
+            format!("tokens_of_drop_{drop}_are_counted"),
+            tokens,
+            alive,
+            is_complete,
+        ));
         left = mars_math::plus(left, ROUNDS.may_load(deps.storage, drop)?.unwrap_or_default().left)?;
     }
-    laws.push(Invariant::equal("rewards_add_up", left, HELD.load(deps.storage)?.fixed));
+    invariants.push(Invariant::equal("rewards_add_up", left, HELD.load(deps.storage)?.fixed));
     let xms = Asset::Cw20(CONFIG.load(deps.storage)?.xms);
     let holder = &env.contract.address;
-    laws.push(tokens::held_invariant(deps.querier, holder, &xms, "rewards_are_held", Uint128::new(left)));
-    Ok(laws.into())
+    invariants.push(tokens::held_invariant(
+        deps.querier,
+        holder,
+        &xms,
+        "rewards_are_held",
+        Uint128::new(left),
+    ));
+    Ok(invariants.into())
 }
 
 pub fn page(limit: Option<u32>) -> usize {

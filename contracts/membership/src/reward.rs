@@ -1,4 +1,4 @@
-//! Rewards for the tokens of a drop. Each token brings its reward once, to whoever owns it then.
+//! XMS rewards for a drop. A token's current owner can claim once per round.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response, Storage, Uint128};
 use mars_control::{assert_nonzero, assert_owner, assert_token, tokens};
@@ -12,16 +12,16 @@ use crate::error::ContractError;
 use crate::state::{Round, Token, CONFIG, COUNTS, HELD, ROUNDS, TOKENS};
 use crate::token::load_own;
 
-/// uxms that the owner of a token can claim now.
+/// A token's claimable reward, in uxms.
 pub fn waiting(storage: &dyn Storage, env: &Env, token: &Token) -> Result<u128, ContractError> {
     let round = ROUNDS.may_load(storage, token.drop)?.unwrap_or_default();
-    let runs = env.block.time.seconds() <= round.until;
-    Ok(if runs && token.round < round.number { round.each } else { 0 })
+    let is_active = env.block.time.seconds() <= round.until;
+    Ok(if is_active && token.round < round.number { round.each } else { 0 })
 }
 
-/// Funds a reward of at most `each` for every token that exists, and returns the rest of the payment.
+/// Funds a reward of up to `each` per existing token, and refunds any excess.
 ///
-/// Holders mint and burn between a vote and its execution, so no number of tokens may make this fail.
+/// The supply can change between a vote and its execution, so this must succeed for any supply.
 pub fn fund(
     deps: DepsMut,
     env: &Env,
@@ -47,11 +47,11 @@ pub fn fund(
     let each = amount.u128().checked_div(alive.into()).unwrap_or_default().min(each.u128());
     let needed = times(each, alive.into())?;
     let returned = Uint128::new(minus(amount.u128(), needed)?);
-    let mut response = if last.left > 0 { finish(deps.storage, drop, last)? } else { Response::new() };
+    let mut response = if last.left > 0 { close_round(deps.storage, drop, last)? } else { Response::new() };
     if needed > 0 {
         let round = Round { number: last.number.saturating_add(1), each, until, left: needed };
         ROUNDS.save(deps.storage, drop, &round)?;
-        change_held(deps.storage, |held| plus(held, needed))?;
+        update_unclaimed_total(deps.storage, |held| plus(held, needed))?;
         response = response.add_event(event(drop, &round, "fund", needed.into()));
     }
     if !returned.is_zero() {
@@ -63,7 +63,7 @@ pub fn fund(
         .add_attribute("returned", returned))
 }
 
-/// Claims the rewards of tokens, which may belong to different drops.
+/// Claims the rewards for several tokens, which may belong to different drops.
 pub fn claim(
     deps: DepsMut,
     env: &Env,
@@ -88,12 +88,12 @@ pub fn claim(
         ROUNDS.save(deps.storage, token.drop, &round)?;
         claimed.push(event(token.drop, &round, "claim", round.each.into()));
     }
-    change_held(deps.storage, |held| minus(held, sum))?;
+    update_unclaimed_total(deps.storage, |held| minus(held, sum))?;
     let pay = tokens::transfer(&CONFIG.load(deps.storage)?.xms, sender, sum.into())?;
     Ok(Response::new().add_attribute("action", "claim_reward").add_events(claimed).add_message(pay))
 }
 
-/// After its end: sends what nobody claimed to the fee collector.
+/// Closes an expired reward round and sends the unclaimed XMS to the fee collector.
 pub fn end(deps: DepsMut, env: &Env, drop: u32) -> Result<Response, ContractError> {
     let round = ROUNDS.may_load(deps.storage, drop)?.unwrap_or_default();
     if round.left == 0 {
@@ -103,19 +103,19 @@ pub fn end(deps: DepsMut, env: &Env, drop: u32) -> Result<Response, ContractErro
     if now <= round.until {
         return Err(ContractError::TooEarly { now, from: round.until.saturating_add(1) });
     }
-    Ok(finish(deps.storage, drop, round)?.add_attribute("action", "end_reward"))
+    Ok(close_round(deps.storage, drop, round)?.add_attribute("action", "end_reward"))
 }
 
-fn finish(storage: &mut dyn Storage, drop: u32, mut round: Round) -> Result<Response, ContractError> {
+fn close_round(storage: &mut dyn Storage, drop: u32, mut round: Round) -> Result<Response, ContractError> {
     let left = std::mem::take(&mut round.left);
     ROUNDS.save(storage, drop, &round)?;
-    change_held(storage, |held| minus(held, left))?;
+    update_unclaimed_total(storage, |held| minus(held, left))?;
     let config = CONFIG.load(storage)?;
     let pay = tokens::transfer(&config.xms, &config.fee_collector, left.into())?;
     Ok(Response::new().add_event(event(drop, &round, "end", left.into())).add_message(pay))
 }
 
-fn change_held(
+fn update_unclaimed_total(
     storage: &mut dyn Storage,
     change: impl FnOnce(u128) -> Result<u128, mars_math::MathError>,
 ) -> Result<(), ContractError> {

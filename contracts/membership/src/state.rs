@@ -7,7 +7,7 @@ use mars_types::circulating::{Held, HELD_KEY};
 use mars_types::membership::{Boosts, Drop};
 use serde::{Deserialize, Serialize};
 
-/// Addresses of the contracts that this one uses. They never change.
+/// Contract addresses, fixed at instantiation.
 #[cw_serde]
 pub struct Config {
     pub usdm: Addr,
@@ -15,31 +15,31 @@ pub struct Config {
     pub fee_collector: Addr,
 }
 
-/// Tokens of a drop.
+/// Token counts for a drop.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 pub struct Counts {
     pub minted: u32,
-    /// Minted and not burned.
+    /// Current supply: tokens minted and not burned.
     pub alive: u32,
 }
 
-/// Tokens of a drop that an account has minted.
+/// An account's mint counts for one drop.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 pub struct Minted {
     pub from_list: u32,
     pub in_sale: u32,
 }
 
-/// The last reward of a drop.
+/// A drop's latest reward round.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 pub struct Round {
-    /// From 1.
+    /// Round number, starting at 1.
     pub number: u32,
-    /// uxms per token.
+    /// Reward per token, in uxms.
     pub each: u128,
-    /// Last block time at which it can be claimed.
+    /// Claim deadline (inclusive), in Unix seconds.
     pub until: u64,
-    /// uxms not claimed yet.
+    /// Unclaimed balance, in uxms.
     pub left: u128,
 }
 
@@ -47,56 +47,56 @@ pub struct Round {
 pub struct Token {
     pub owner: Addr,
     pub drop: u32,
-    /// Number in the drop, from 1.
+    /// Serial number within the drop, starting at 1.
     pub number: u32,
     pub level: u8,
     pub worn: bool,
     pub last_wearer: Option<Addr>,
-    /// Last round of rewards that does not wait for it.
+    /// The latest reward round that this token has claimed or is ineligible for.
     pub round: u32,
-    /// At most `MAX_APPROVALS`.
+    /// Approved spenders, at most `MAX_APPROVALS`.
     pub approvals: Vec<(Addr, Expiration)>,
 }
 
-/// A token that is worn.
+/// An equipped token.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Slot {
     pub token: u64,
-    /// Boost as of the time when it was put on, or of the last `tell`.
+    /// Boost in bp, recorded by the latest `Wear` or `Tell`.
     pub bps: u16,
 }
 
-/// What an account wears.
+/// An account's equipped tokens.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 pub struct Worn {
-    /// In the order of the classes.
+    /// One slot per token class.
     pub slots: [Option<Slot>; 3],
-    /// A listener has not been told that something was taken off.
+    /// Whether a listener is out of sync because a `TakeOff` notification failed.
     pub behind: bool,
 }
 
 pub const CONFIG: Item<Config> = Item::new("config");
 pub const BOOSTS: Item<Boosts> = Item::new("boosts");
-/// At most `MAX_LISTENERS`.
+/// Contracts notified of boost changes, at most `MAX_LISTENERS`.
 pub const LISTENERS: Item<Vec<Addr>> = Item::new("listeners");
 /// Number of drops; they are numbered from 1.
 pub const DROP_COUNT: Item<u32> = Item::new("drop_count");
-/// Without the art, which only pictures need, and without the paused time after [`POSTPONED_UNTIL`].
+/// Drops, by id. Excludes the artwork and any pause extension after [`POSTPONED_UNTIL`].
 pub const DROPS: Map<u32, Drop> = Map::new("drop");
-/// Block time, seconds. Paused time before it has been added to the stored drops.
+/// Time up to which pauses have been applied to the stored drops, in Unix seconds.
 pub const POSTPONED_UNTIL: Item<u64> = Item::new("postponed_until");
-/// When the code that describes the collection was installed.
+/// When the contract was instantiated or last migrated.
 pub const UPDATED_AT: Item<Timestamp> = Item::new("updated_at");
 pub const ART: Map<u32, String> = Map::new("art");
 pub const COUNTS: PackedMap<u32, Counts> = PackedMap::new("counts");
 pub const ROUNDS: PackedMap<u32, Round> = PackedMap::new("round");
 pub const MINTED: PackedMap<(u32, &Addr), Minted> = PackedMap::new("minted");
-/// Id of the last token.
+/// Id of the most recently minted token.
 pub const LAST_TOKEN: PackedItem<u64> = PackedItem::new("last_token");
 pub const TOKENS: PackedMap<u64, Token> = PackedMap::new("token");
-/// Owner and id of every token.
+/// Index of token ids by owner.
 pub const OWNED: PackedMap<(&Addr, u64), bool> = PackedMap::new("owned");
-/// Owner and account that may transfer all of the owner's tokens.
+/// Operator approvals, by owner and operator.
 pub const OPERATORS: Map<(&Addr, &Addr), Expiration> = Map::new("operator");
 pub const WORN: PackedMap<&Addr, Worn> = PackedMap::new("worn");
 /// Rewards that have not been claimed.

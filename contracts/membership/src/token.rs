@@ -1,4 +1,4 @@
-//! Tokens by their id, which is a number as text.
+//! Token lookup, authorization and burning. Token ids are decimal strings.
 
 use cosmwasm_std::{Addr, Env, Storage};
 use cw20::Expiration;
@@ -17,12 +17,12 @@ pub fn load(storage: &dyn Storage, id: &str) -> Result<(u64, Token), ContractErr
     Ok((number, TOKENS.may_load(storage, number)?.ok_or_else(not_found)?))
 }
 
-/// The number in an id, even if there is no such token.
+/// Parses a token id without checking that the token exists.
 pub fn number(id: &str) -> Result<u64, ListError> {
     id.parse().map_err(|_| ListError::not_found("token", id))
 }
 
-/// A token of the sender.
+/// Loads a token and checks that the sender owns it.
 pub fn load_own(storage: &dyn Storage, id: &str, sender: &Addr) -> Result<(u64, Token), ContractError> {
     let (id, token) = load(storage, id)?;
     if token.owner != *sender {
@@ -31,7 +31,7 @@ pub fn load_own(storage: &dyn Storage, id: &str, sender: &Addr) -> Result<(u64, 
     Ok((id, token))
 }
 
-/// The owner of the token, or an account that may transfer all of the owner's tokens.
+/// Checks that the sender is the token's owner or an approved operator.
 pub fn assert_manager(
     storage: &dyn Storage,
     env: &Env,
@@ -49,7 +49,7 @@ pub fn assert_manager(
     Err(ContractError::NotOwner { sender: sender.clone(), token: id })
 }
 
-/// A manager, or an account that may transfer this token.
+/// Checks that the sender is the token's owner, an operator or an approved spender.
 pub fn assert_mover(
     storage: &dyn Storage,
     env: &Env,
@@ -65,7 +65,7 @@ pub fn assert_mover(
     assert_manager(storage, env, sender, id, token)
 }
 
-/// What is worn counts for its wearer, so it neither moves nor ends.
+/// Rejects an equipped token, which cannot be transferred or burned while it provides a boost.
 pub fn assert_not_worn(id: u64, token: &Token) -> Result<(), ContractError> {
     if token.worn {
         Err(ContractError::Worn { token: id })
@@ -74,7 +74,7 @@ pub fn assert_not_worn(id: u64, token: &Token) -> Result<(), ContractError> {
     }
 }
 
-/// Burns a token that is not worn and for which no reward waits.
+/// Burns a token. Fails if it is equipped or has an unclaimed reward.
 pub fn burn(storage: &mut dyn Storage, env: &Env, id: u64, token: &Token) -> Result<(), ContractError> {
     assert_not_worn(id, token)?;
     if reward::waiting(storage, env, token)? > 0 {

@@ -1,4 +1,4 @@
-//! Transfers and burning, with the attributes of cw721.
+//! cw721 transfers and burns.
 
 use cosmwasm_std::{attr, Addr, Attribute, Binary, DepsMut, Env, Response};
 use mars_control::tokens;
@@ -25,7 +25,7 @@ pub fn transfer(
         .add_attribute("token_id", token_id))
 }
 
-/// Transfers a token to a contract, and tells it.
+/// Transfers a token to a contract and calls its receive hook.
 pub fn send(
     deps: DepsMut,
     env: &Env,

@@ -1,4 +1,4 @@
-//! Wearing tokens, and telling the listeners what an account's boost is.
+//! Equips and unequips tokens, and notifies listeners of boost changes.
 
 use cosmwasm_std::{Addr, Binary, CosmosMsg, DepsMut, Reply, Response, StdResult, Storage, SubMsg};
 use mars_control::tokens;
@@ -10,7 +10,7 @@ use crate::error::ContractError;
 use crate::state::{Slot, Worn, BOOSTS, LISTENERS, TOKENS, WORN};
 use crate::token::{assert_not_worn, load_own};
 
-/// Gas for one listener when something is taken off, so that one that never ends cannot keep a token.
+/// Gas limit per listener in `TakeOff`, so that a listener cannot lock a token by consuming all the gas.
 const LISTENER_GAS: u64 = 500_000;
 
 impl Worn {
@@ -20,7 +20,7 @@ impl Worn {
     }
 }
 
-/// Place of a class in [`Worn::slots`].
+/// Index of a class in [`Worn::slots`].
 pub fn place(class: Class) -> usize {
     match class {
         Class::BoardingPass => 0,
@@ -33,7 +33,7 @@ fn load(storage: &dyn Storage, account: &Addr) -> StdResult<Worn> {
     Ok(WORN.may_load(storage, account)?.unwrap_or_default())
 }
 
-/// If a listener refuses, nothing happened.
+/// Equips a token. Reverts if any listener fails.
 pub fn wear(deps: DepsMut, sender: Addr, token_id: &str) -> Result<Response, ContractError> {
     let (id, mut token) = load_own(deps.storage, token_id, &sender)?;
     assert_not_worn(id, &token)?;
@@ -50,10 +50,11 @@ pub fn wear(deps: DepsMut, sender: Addr, token_id: &str) -> Result<Response, Con
     token.worn = true;
     token.last_wearer = Some(sender.clone());
     TOKENS.save(deps.storage, id, &token)?;
-    tell_all(deps, sender, worn, "wear")
+    save_and_notify(deps, sender, worn, "wear")
 }
 
-/// The token is free whatever the listeners do. If one of them fails, the account is *behind*.
+/// Unequips a token. If a listener fails, this still succeeds and marks the account as out of sync
+/// (`behind`).
 pub fn take_off(deps: DepsMut, sender: Addr, token_id: &str) -> Result<Response, ContractError> {
     let (id, mut token) = load_own(deps.storage, token_id, &sender)?;
     if !token.worn {
@@ -69,18 +70,18 @@ pub fn take_off(deps: DepsMut, sender: Addr, token_id: &str) -> Result<Response,
     }
     worn.behind = false;
     WORN.save(deps.storage, &sender, &worn)?;
-    let told = messages(deps.storage, &sender, &worn)?.into_iter().map(|message| {
+    let notifications = boost_messages(deps.storage, &sender, &worn)?.into_iter().map(|message| {
         let payload = Binary::from(sender.as_bytes());
         SubMsg::reply_on_error(message, 0).with_gas_limit(LISTENER_GAS).with_payload(payload)
     });
-    let told: Vec<SubMsg> = told.collect();
+    let notifications: Vec<SubMsg> = notifications.collect();
     Ok(Response::new()
         .add_attribute("action", "take_off")
         .add_event(event(sender, &worn))
-        .add_submessages(told))
+        .add_submessages(notifications))
 }
 
-/// A listener failed when the account in the payload took something off.
+/// Handles a listener failure during `TakeOff` by marking the account in the payload as out of sync.
 pub fn reply(deps: DepsMut, reply: &Reply) -> Result<Response, ContractError> {
     let account = String::from_utf8_lossy(&reply.payload);
     let account = checked_address(deps.api, "account", &account)?;
@@ -89,7 +90,7 @@ pub fn reply(deps: DepsMut, reply: &Reply) -> Result<Response, ContractError> {
     Ok(Response::new().add_event(event(account, &worn)))
 }
 
-/// Applies the current boosts to what an account wears, and tells the listeners. If one refuses, nothing changes.
+/// Recalculates an account's boost and notifies the listeners. Reverts if any listener fails.
 pub fn tell(deps: DepsMut, account: &str) -> Result<Response, ContractError> {
     let account = checked_address(deps.api, "account", account)?;
     let (mut worn, boosts) = (load(deps.storage, &account)?, BOOSTS.load(deps.storage)?);
@@ -98,20 +99,25 @@ pub fn tell(deps: DepsMut, account: &str) -> Result<Response, ContractError> {
         let token = token.ok_or_else(|| ListError::not_found("token", slot.token))?;
         slot.bps = boosts.of(drops::load(deps.storage, token.drop)?.class, token.level);
     }
-    tell_all(deps, account, worn, "tell")
+    save_and_notify(deps, account, worn, "tell")
 }
 
-fn tell_all(deps: DepsMut, account: Addr, worn: Worn, action: &str) -> Result<Response, ContractError> {
+fn save_and_notify(
+    deps: DepsMut,
+    account: Addr,
+    worn: Worn,
+    action: &str,
+) -> Result<Response, ContractError> {
     let worn = Worn { behind: false, ..worn };
     WORN.save(deps.storage, &account, &worn)?;
-    let messages = messages(deps.storage, &account, &worn)?;
+    let messages = boost_messages(deps.storage, &account, &worn)?;
     Ok(Response::new()
         .add_attribute("action", action)
         .add_event(event(account, &worn))
         .add_messages(messages))
 }
 
-fn messages(storage: &dyn Storage, account: &Addr, worn: &Worn) -> StdResult<Vec<CosmosMsg>> {
+fn boost_messages(storage: &dyn Storage, account: &Addr, worn: &Worn) -> StdResult<Vec<CosmosMsg>> {
     let msg = ListenerMsg::Boost { account: account.to_string(), bps: worn.boost() };
     LISTENERS.load(storage)?.iter().map(|listener| tokens::execute(listener, &msg, vec![])).collect()
 }

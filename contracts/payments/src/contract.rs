@@ -17,7 +17,7 @@ use crate::{merchant, query, refund, settings};
 
 const NAME: &str = "mars:payments";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
-/// Messages accepted with cw20 tokens, for refusals.
+/// Supported cw20 hooks, listed in error messages.
 const HOOKS: &str = "pay, refund";
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
@@ -56,7 +56,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
             merchant::accept(deps, env, sender, merchant, payout)
         }
         ExecuteMsg::Pay { invoice, signature, route, deadline, refund_to } => {
-            let paid = attached(&info.funds)?;
+            let paid = attached_coin(&info.funds)?;
             let refund_to = recipient(&deps, env, &sender, refund_to)?;
             assert_deadline(env, deadline)?;
             pay::execute(deps, env, sender, refund_to, Offer { invoice, signature, paid, route })
@@ -79,8 +79,8 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
     }
 }
 
-/// The sender of the message, `token`, claims that `hook.sender` sent its tokens. A token that lies pays nobody: no
-/// USDM comes out of the swap contract for it, so the payment of the merchant fails.
+/// Handles a cw20 hook. Any contract can call this, but a fake token yields no USDM from the swap, so the
+/// transfer to the merchant fails.
 fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Result {
     let Received { sender, amount, message } = parse_hook(deps.api, hook, HOOKS)?;
     match message {
@@ -97,11 +97,11 @@ fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Resu
     }
 }
 
-fn recipient(deps: &DepsMut, env: &Env, sender: &Addr, named: Option<String>) -> Result<Addr> {
-    Ok(mars_control::recipient(deps.api, env, sender, named, "payments")?)
+fn recipient(deps: &DepsMut, env: &Env, sender: &Addr, requested: Option<String>) -> Result<Addr> {
+    Ok(mars_control::recipient(deps.api, env, sender, requested, "payments")?)
 }
 
-fn attached(funds: &[Coin]) -> Result<AssetAmount> {
+fn attached_coin(funds: &[Coin]) -> Result<AssetAmount> {
     match funds {
         [coin] => Ok(AssetAmount { asset: Asset::Native(coin.denom.clone()), amount: coin.amount }),
         _ => Err(ControlError::wrong_funds(funds, "one coin").into()),

@@ -3,9 +3,9 @@ use mars_control::ControlError;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
 
-/// Refusals of payments, with the value and the limit it exceeds.
+/// Payment errors, each with the offending value and its limit.
 ///
-/// Displayed like its [`Refusal`].
+/// `Display` uses the [`Refusal`] format.
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {
@@ -14,7 +14,7 @@ pub enum ContractError {
         sender: Addr,
         expected: &'static str,
     },
-    /// Block times, seconds.
+    /// The invoice has expired. Times are in Unix seconds.
     Expired {
         now: u64,
         expiry: u64,
@@ -22,7 +22,7 @@ pub enum ContractError {
     BadSignature {
         invoice: String,
     },
-    /// uusdm.
+    /// The payment does not match the invoice. Amounts are in uusdm.
     WrongAmount {
         amount: Uint128,
         expected: Uint128,
@@ -32,7 +32,7 @@ pub enum ContractError {
         last: String,
         usdm: Addr,
     },
-    /// uusdm.
+    /// Total refunds would exceed the payment. Amounts are in uusdm.
     RefundLimit {
         refunded: Uint128,
         paid: Uint128,
@@ -56,9 +56,12 @@ impl ContractError {
                 invoice,
                 "a signature by one of its keys",
             ),
-            Self::WrongAmount { amount, expected } => {
-                Refusal::new(Code::WrongAmount, "the invoice is for another amount (uusdm)", amount, expected)
-            }
+            Self::WrongAmount { amount, expected } => Refusal::new(
+                Code::WrongAmount,
+                "the invoice is for a different amount (uusdm)",
+                amount,
+                expected,
+            ),
             Self::Route { last, usdm } => {
                 Refusal::new(Code::NotInPool, "the route does not end in USDM", last, usdm)
             }

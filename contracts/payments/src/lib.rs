@@ -1,8 +1,9 @@
 //! Payments: merchants receive USDM for signed invoices, whatever asset the buyer pays with.
 //!
-//! An invoice costs nothing until it is paid. The contract passes everything on and keeps no money.
+//! Invoices are signed off chain, so issuing one costs no gas. The contract forwards every payment and holds
+//! no funds.
 //!
-//! How to stop it: the guardian or the owner pauses `pay`. Refunds go on.
+//! Emergency stop: the guardian or the owner pauses `pay`. Refunds keep working.
 
 #![deny(clippy::arithmetic_side_effects)]
 

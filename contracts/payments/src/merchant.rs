@@ -5,7 +5,7 @@ use mars_types::{checked_address, events, InvalidInput, ListError};
 use crate::error::ContractError;
 use crate::state::{COUNT, MERCHANTS, PROPOSED_OWNERS};
 
-/// Changes of a merchant.
+/// Fields to update on a merchant.
 pub struct Changes {
     pub name: Option<String>,
     pub payout: Option<String>,
@@ -26,7 +26,7 @@ pub fn open(deps: DepsMut, env: &Env, details: MerchantUnchecked) -> Result<Resp
     save(deps.storage, env, merchant, details, "open_merchant")
 }
 
-/// Changes what is given, except that another owner is only proposed.
+/// Updates the given fields. A new owner stays pending until they accept.
 pub fn update(
     deps: DepsMut,
     env: &Env,
@@ -55,8 +55,8 @@ pub fn update(
     Ok(response.add_attribute("proposed_owner", proposed))
 }
 
-/// Makes the proposed owner the owner. The payout address is replaced too, because the former owner could
-/// change it until the last moment.
+/// Completes an ownership transfer. Also resets the payout address, which the previous owner could have
+/// changed at the last moment.
 pub fn accept(
     deps: DepsMut,
     env: &Env,
@@ -83,7 +83,7 @@ fn save(
     action: &str,
 ) -> Result<Response, ContractError> {
     if details.payout == env.contract.address {
-        // Money would stay here, where nothing protects it.
+        // Funds paid to this contract would be left unprotected.
         return Err(InvalidInput::new("payout", details.payout, "anyone but payments").into());
     }
     MERCHANTS.save(storage, merchant, &details)?;

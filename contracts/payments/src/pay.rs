@@ -1,4 +1,4 @@
-//! Pays an invoice: exchanges what came for exactly its amount, and passes everything on.
+//! Pays an invoice: swaps the payment for the exact USDM amount, pays the merchant and returns the change.
 
 use cosmwasm_std::{coins, Addr, CosmosMsg, Deps, DepsMut, Env, HexBinary, Response, Uint128};
 use mars_control::{assert_not_paused, tokens};
@@ -11,7 +11,7 @@ use crate::error::ContractError;
 use crate::state::{Config, Payment, CONFIG, FEE, PAID, PAYMENTS, TOTALS};
 use crate::{merchant, signature};
 
-/// An invoice, and what somebody pays for it.
+/// A signed invoice and the funds sent to pay it.
 pub struct Offer {
     pub invoice: Invoice,
     pub signature: HexBinary,
@@ -26,7 +26,7 @@ pub fn execute(
     refund_to: Addr,
     offer: Offer,
 ) -> Result<Response, ContractError> {
-    let PayReceipt { cost, change, fee, net, payout } = check(deps.as_ref(), env, &offer)?;
+    let PayReceipt { cost, change, fee, net, payout } = validate_payment(deps.as_ref(), env, &offer)?;
     let Offer { invoice: Invoice { merchant, id: invoice, usdm, .. }, paid, route, .. } = offer;
     let mut totals = TOTALS.may_load(deps.storage, merchant)?.unwrap_or_default();
     totals.payments = totals.payments.saturating_add(1);
@@ -51,7 +51,7 @@ pub fn execute(
     let token = Asset::Cw20(config.usdm.clone());
     let mut messages = vec![];
     if paid.asset != token {
-        messages.push(exchange(&config, env, &paid.asset, cost, usdm, route)?);
+        messages.push(swap_message(&config, env, &paid.asset, cost, usdm, route)?);
     }
     for (asset, to, amount) in
         [(&token, &payout, net), (&token, &config.fee_collector, fee), (&paid.asset, &payer, change)]
@@ -66,12 +66,12 @@ pub fn execute(
     Ok(Response::new().add_attribute("action", "pay").add_event(event).add_messages(messages))
 }
 
-/// What [`execute`] would do in this block.
+/// Simulates [`execute`] without changing state.
 pub fn simulate(deps: Deps, env: &Env, offer: &Offer) -> Simulation<PayReceipt> {
-    Simulation::of(check(deps, env, offer))
+    Simulation::of(validate_payment(deps, env, offer))
 }
 
-fn check(deps: Deps, env: &Env, offer: &Offer) -> Result<PayReceipt, ContractError> {
+fn validate_payment(deps: Deps, env: &Env, offer: &Offer) -> Result<PayReceipt, ContractError> {
     let Offer { invoice, signature, paid, route } = offer;
     invoice.check()?;
     assert_not_paused(deps.storage, env, &Switch::Pay.to_string())?;
@@ -95,7 +95,7 @@ fn check(deps: Deps, env: &Env, offer: &Offer) -> Result<PayReceipt, ContractErr
     })
 }
 
-/// Cost of `usdm` in the asset paid. The swap contract tells it exactly, because nothing happens in between.
+/// Cost of `usdm` in the payment asset. The quote is exact, because the swap executes immediately afterward.
 fn cost(deps: Deps, usdm: Uint128, paid: &AssetAmount, route: &[Hop]) -> Result<u128, ContractError> {
     let Config { usdm: token, swap, .. } = CONFIG.load(deps.storage)?;
     let AssetAmount { asset, amount } = paid;
@@ -109,18 +109,18 @@ fn cost(deps: Deps, usdm: Uint128, paid: &AssetAmount, route: &[Hop]) -> Result<
     if last != Asset::Cw20(token.clone()).to_string() {
         return Err(ContractError::Route { last, usdm: token });
     }
-    let question = swap::QueryMsg::SimulateSwapExactOut {
+    let query = swap::QueryMsg::SimulateSwapExactOut {
         offer: asset.clone().into(),
         amount_out: usdm,
         route: route.to_vec(),
         max_in: Some(*amount),
         deadline: None,
     };
-    let told: Simulation<SwapReceipt> = mars_control::query(deps.querier, &swap, &question)?;
-    Ok(told.result()?.offer.amount.u128())
+    let quote: Simulation<SwapReceipt> = mars_control::query(deps.querier, &swap, &query)?;
+    Ok(quote.result()?.offer.amount.u128())
 }
 
-fn exchange(
+fn swap_message(
     config: &Config,
     env: &Env,
     asset: &Asset,

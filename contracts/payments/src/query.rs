@@ -34,21 +34,25 @@ pub fn merchants(
     start_after: Option<u32>,
     limit: Option<u32>,
 ) -> Result<MerchantsResponse, ContractError> {
-    let numbers = numbers(deps, start_after, limit)?;
+    let numbers = merchant_ids(deps, start_after, limit)?;
     let merchants: Result<_, _> = numbers.map(|number| self::merchant(deps, number)).collect();
     Ok(MerchantsResponse { merchants: merchants? })
 }
 
-/// Numbers of the merchants on a page.
-fn numbers(deps: Deps, start_after: Option<u32>, limit: Option<u32>) -> StdResult<impl Iterator<Item = u32>> {
+/// Merchant ids for one page.
+fn merchant_ids(
+    deps: Deps,
+    start_after: Option<u32>,
+    limit: Option<u32>,
+) -> StdResult<impl Iterator<Item = u32>> {
     let first = start_after.unwrap_or_default().saturating_add(1);
-    Ok((first..=COUNT.load(deps.storage)?).take(page(limit)))
+    Ok((first..=COUNT.load(deps.storage)?).take(page_size(limit)))
 }
 
 pub fn invoice(deps: Deps, merchant: u32, id: &str) -> Result<InvoiceResponse, ContractError> {
     merchant::load(deps.storage, merchant)?;
-    let count = PAID.may_load(deps.storage, (merchant, id))?;
-    let payment = count.map(|count| payment(deps, merchant, count)).transpose()?.flatten();
+    let number = PAID.may_load(deps.storage, (merchant, id))?;
+    let payment = number.map(|number| payment(deps, merchant, number)).transpose()?.flatten();
     Ok(InvoiceResponse { payment })
 }
 
@@ -58,14 +62,14 @@ pub fn payments(
     start_after: Option<u64>,
     limit: Option<u32>,
 ) -> Result<PaymentsResponse, ContractError> {
-    let numbers = PAYMENTS.keys_under(deps.storage, merchant, start_after, page(limit))?;
+    let numbers = PAYMENTS.keys_under(deps.storage, merchant, start_after, page_size(limit))?;
     let payments: StdResult<Vec<_>> =
         numbers.into_iter().filter_map(|number| payment(deps, merchant, number).transpose()).collect();
     Ok(PaymentsResponse { payments: payments? })
 }
 
 fn payment(deps: Deps, merchant: u32, number: u64) -> StdResult<Option<PaymentResponse>> {
-    let respond = |payment: Payment| PaymentResponse {
+    let to_response = |payment: Payment| PaymentResponse {
         payment: number,
         invoice: payment.invoice,
         payer: payment.payer,
@@ -77,23 +81,27 @@ fn payment(deps: Deps, merchant: u32, number: u64) -> StdResult<Option<PaymentRe
         amount: payment.amount.into(),
         time: payment.time,
     };
-    Ok(PAYMENTS.may_load(deps.storage, (merchant, number))?.map(respond))
+    Ok(PAYMENTS.may_load(deps.storage, (merchant, number))?.map(to_response))
 }
 
-/// The contract holds no money, so there is nothing to compare with balances.
+/// Checks that refunds do not exceed payments. The contract holds no funds, so there is no balance to check.
 pub fn invariants(
     deps: Deps,
     start_after: Option<u32>,
     limit: u32,
 ) -> Result<InvariantsResponse, ContractError> {
-    let mut laws = vec![];
-    for merchant in numbers(deps, start_after, Some(limit))? {
+    let mut invariants = vec![];
+    for merchant in merchant_ids(deps, start_after, Some(limit))? {
         let Totals { paid, refunded, .. } = TOTALS.may_load(deps.storage, merchant)?.unwrap_or_default();
-        laws.push(Invariant::at_most(format!("refunds_of_merchant_{merchant}_were_paid"), refunded, paid));
+        invariants.push(Invariant::at_most(
+            format!("refunds_of_merchant_{merchant}_were_paid"),
+            refunded,
+            paid,
+        ));
     }
-    Ok(laws.into())
+    Ok(invariants.into())
 }
 
-fn page(limit: Option<u32>) -> usize {
+fn page_size(limit: Option<u32>) -> usize {
     usize::try_from(limit.unwrap_or(DEFAULT_LIMIT).min(MAX_LIMIT)).unwrap_or(usize::MAX)
 }

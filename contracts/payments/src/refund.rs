@@ -8,14 +8,14 @@ use crate::error::ContractError;
 use crate::merchant;
 use crate::state::{Payment, CONFIG, PAID, PAYMENTS, TOTALS};
 
-/// A payment after a refund.
-struct Refunded {
-    count: u64,
+/// State after a refund.
+struct RefundResult {
+    number: u64,
     payment: Payment,
     receipt: RefundReceipt,
 }
 
-/// Forwards a merchant's USDM to the payer, or to the account that the payer named.
+/// Forwards the merchant's USDM to the payment's refund address.
 pub fn execute(
     deps: DepsMut,
     sender: &Addr,
@@ -23,8 +23,8 @@ pub fn execute(
     merchant: u32,
     invoice: String,
 ) -> Result<Response, ContractError> {
-    let Refunded { count, payment, receipt } = refund(deps.as_ref(), sender, usdm, merchant, &invoice)?;
-    PAYMENTS.save(deps.storage, (merchant, count), &payment)?;
+    let RefundResult { number, payment, receipt } = refund(deps.as_ref(), sender, usdm, merchant, &invoice)?;
+    PAYMENTS.save(deps.storage, (merchant, number), &payment)?;
     let mut totals = TOTALS.may_load(deps.storage, merchant)?.unwrap_or_default();
     totals.refunded = plus(totals.refunded, usdm.u128())?;
     TOTALS.save(deps.storage, merchant, &totals)?;
@@ -36,7 +36,7 @@ pub fn execute(
         .add_message(pay))
 }
 
-/// What [`execute`] would do in this block.
+/// Simulates [`execute`] without changing state.
 pub fn simulate(
     deps: Deps,
     sender: &Addr,
@@ -53,15 +53,15 @@ fn refund(
     usdm: Uint128,
     merchant: u32,
     invoice: &str,
-) -> Result<Refunded, ContractError> {
+) -> Result<RefundResult, ContractError> {
     let details = merchant::load(deps.storage, merchant)?;
     if ![&details.owner, &details.payout].contains(&sender) {
         let expected = "its owner or payout address";
         return Err(ContractError::NotMerchant { sender: sender.clone(), expected });
     }
     let not_found = || ListError::not_found("payment", invoice);
-    let count = PAID.may_load(deps.storage, (merchant, invoice))?.ok_or_else(not_found)?;
-    let mut payment = PAYMENTS.may_load(deps.storage, (merchant, count))?.ok_or_else(not_found)?;
+    let number = PAID.may_load(deps.storage, (merchant, invoice))?.ok_or_else(not_found)?;
+    let mut payment = PAYMENTS.may_load(deps.storage, (merchant, number))?.ok_or_else(not_found)?;
     assert_nonzero(usdm)?;
     payment.refunded = plus(payment.refunded, usdm.u128())?;
     if payment.refunded > payment.usdm {
@@ -73,5 +73,5 @@ fn refund(
         refunded: payment.refunded.into(),
         left: minus(payment.usdm, payment.refunded)?.into(),
     };
-    Ok(Refunded { count, payment, receipt })
+    Ok(RefundResult { number, payment, receipt })
 }

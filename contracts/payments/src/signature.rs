@@ -4,7 +4,7 @@ use sha2::{Digest, Sha256};
 
 use crate::error::ContractError;
 
-/// One of the merchant's keys signed exactly this invoice, for this chain and contract.
+/// Verifies that one of the merchant's keys signed this invoice for this chain and contract.
 pub fn verify(
     deps: Deps,
     env: &Env,
@@ -13,7 +13,7 @@ pub fn verify(
     signature: &[u8],
 ) -> Result<(), ContractError> {
     let hash = Sha256::digest(invoice.signed_text(&env.block.chain_id, env.contract.address.as_str()));
-    // A signature that cannot be read counts as a wrong one.
+    // Treat a malformed signature as invalid.
     let signed = |key: &[u8]| deps.api.secp256k1_verify(&hash, signature, key).unwrap_or(false);
     if merchant.keys.iter().any(|key| signed(key)) {
         return Ok(());

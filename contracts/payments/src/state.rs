@@ -6,7 +6,7 @@ use mars_types::payments::Merchant;
 use mars_types::{Asset, Bps};
 use serde::{Deserialize, Serialize};
 
-/// Addresses of the contracts that this one uses. They never change.
+/// Contract addresses, fixed at instantiation.
 #[cw_serde]
 pub struct Config {
     pub usdm: Addr,
@@ -14,12 +14,12 @@ pub struct Config {
     pub fee_collector: Addr,
 }
 
-/// Sums of a merchant, uusdm.
+/// A merchant's running totals. Amounts are in uusdm.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 pub struct Totals {
     /// Number of payments.
     pub payments: u64,
-    /// Fees included.
+    /// Gross payment volume, including fees.
     pub paid: u128,
     pub refunded: u128,
     pub fees: u128,
@@ -30,14 +30,14 @@ pub struct Payment {
     pub invoice: String,
     pub payer: Addr,
     pub refund_to: Addr,
-    /// uusdm of the invoice.
+    /// Invoice amount, in uusdm.
     pub usdm: u128,
     pub fee: u128,
     pub refunded: u128,
     pub asset: Asset,
-    /// In units of the asset.
+    /// Amount spent, in base units of the payment asset.
     pub amount: u128,
-    /// Block time, seconds.
+    /// Time of payment, in Unix seconds.
     pub time: u64,
 }
 
@@ -46,10 +46,10 @@ pub const FEE: Item<Bps> = Item::new("fee");
 /// Number of merchants; they are numbered from 1.
 pub const COUNT: Item<u32> = Item::new("count");
 pub const MERCHANTS: Map<u32, Merchant> = Map::new("merchant");
-/// Merchant → the account to which its owner has offered it.
+/// Pending owners, by merchant id.
 pub const PROPOSED_OWNERS: Map<u32, Addr> = Map::new("proposed_owner");
 pub const TOTALS: PackedMap<u32, Totals> = PackedMap::new("totals");
-/// By merchant and number of the payment, from 1.
+/// Payments, by merchant id and payment number (starting at 1).
 pub const PAYMENTS: PackedMap<(u32, u64), Payment> = PackedMap::new("payment");
-/// Merchant and id of an invoice → number of its payment.
+/// Payment numbers, by merchant id and invoice id.
 pub const PAID: PackedMap<(u32, &str), u64> = PackedMap::new("paid");

@@ -1,7 +1,7 @@
-//! Lists of accounts that may mint a drop.
+//! Merkle allowlists for NFT drops.
 //!
-//! Leaves are ordered by their hash, and so are the two below each node, so a proof needs no sides. A hash without a
-//! partner rises to the next level.
+//! Leaves and sibling pairs are sorted by hash, so proofs need no left/right flags. An unpaired node is
+//! promoted to the next level.
 
 use sha2::{Digest, Sha256};
 
@@ -10,7 +10,7 @@ use crate::{Hash, LEAF, NODE};
 /// Maximum hashes in a proof.
 pub const MAX_PROOF: usize = 24;
 
-/// One entry of a list, valid on one chain, for one contract and one drop.
+/// An allowlist entry, bound to one chain, contract and drop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry<'a> {
     pub chain_id: &'a str,
@@ -30,16 +30,16 @@ impl Entry<'_> {
     }
 }
 
-/// The root given by a leaf and its proof, from the leaf up.
+/// Computes the root from a leaf and its proof.
 pub fn root_of(leaf: Hash, proof: &[Hash]) -> Hash {
-    proof.iter().fold(leaf, |hash, beside| node(&hash, beside))
+    proof.iter().fold(leaf, |hash, sibling| hash_pair(&hash, sibling))
 }
 
-/// All hashes from the ordered leaves to the root.
+/// An allowlist tree, stored level by level from the sorted leaves to the root.
 pub struct ListTree(Vec<Vec<Hash>>);
 
 impl ListTree {
-    /// None for an empty list.
+    /// Builds the tree, or returns `None` if there are no leaves.
     pub fn new(mut leaves: Vec<Hash>) -> Option<Self> {
         if leaves.is_empty() {
             return None;
@@ -49,13 +49,13 @@ impl ListTree {
         while let Some(level) = levels.last()
             && level.len() > 1
         {
-            let above = level.chunks(2).filter_map(|pair| match pair {
-                [left, right] => Some(node(left, right)),
-                [alone] => Some(*alone),
+            let parents = level.chunks(2).filter_map(|pair| match pair {
+                [left, right] => Some(hash_pair(left, right)),
+                [unpaired] => Some(*unpaired),
                 _ => None,
             });
-            let above = above.collect();
-            levels.push(above);
+            let parents = parents.collect();
+            levels.push(parents);
         }
         Some(Self(levels))
     }
@@ -64,19 +64,19 @@ impl ListTree {
         self.0.last()?.first().copied()
     }
 
-    /// The hashes beside the way from a leaf to the root; none if the list does not contain it.
+    /// The sibling hashes from a leaf up to the root, or `None` if the leaf is not in the tree.
     pub fn proof(&self, leaf: &Hash) -> Option<Vec<Hash>> {
-        let mut place = self.0.first()?.binary_search(leaf).ok()?;
-        let beside = self.0.iter().filter_map(|level| {
-            let beside = level.get(place ^ 1);
-            place >>= 1;
-            beside.copied()
+        let mut position = self.0.first()?.binary_search(leaf).ok()?;
+        let siblings = self.0.iter().filter_map(|level| {
+            let sibling = level.get(position ^ 1);
+            position >>= 1;
+            sibling.copied()
         });
-        Some(beside.collect())
+        Some(siblings.collect())
     }
 }
 
-fn node(one: &Hash, other: &Hash) -> Hash {
+fn hash_pair(one: &Hash, other: &Hash) -> Hash {
     let (lesser, greater) = if one <= other { (one, other) } else { (other, one) };
     Sha256::new_with_prefix([NODE]).chain_update(lesser).chain_update(greater).finalize().into()
 }

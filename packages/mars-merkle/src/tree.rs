@@ -1,32 +1,32 @@
-use crate::{EMPTY, Hash, node};
+use crate::{EMPTY, Hash, hash_pair};
 
-/// All hashes from the leaves to the root.
+/// An airdrop's Merkle tree.
 pub struct Tree {
-    /// From the leaves to the root. Trailing hashes of empty subtrees are left out.
+    /// Hashes by level, leaves first. Trailing empty subtrees are omitted.
     levels: Vec<Vec<Hash>>,
     /// The hash of an empty subtree, by level.
     empty: Vec<Hash>,
 }
 
 impl Tree {
-    /// From the leaves in the order of their index; none for an empty list.
+    /// Builds the tree from leaves in index order, or returns `None` if there are none.
     pub fn new(leaves: Vec<Hash>) -> Option<Self> {
         if leaves.is_empty() {
             return None;
         }
         let (mut levels, mut empty) = (vec![leaves], vec![EMPTY]);
-        while let (Some(level), Some(beyond)) = (levels.last(), empty.last())
+        while let (Some(level), Some(padding)) = (levels.last(), empty.last())
             && level.len() > 1
         {
             let pair = |pair: &[Hash]| match pair {
-                [left, right] => node(left, right),
-                [left] => node(left, beyond),
-                _ => *beyond,
+                [left, right] => hash_pair(left, right),
+                [left] => hash_pair(left, padding),
+                _ => *padding,
             };
-            let above = level.chunks(2).map(pair).collect();
-            let beyond = node(beyond, beyond);
-            levels.push(above);
-            empty.push(beyond);
+            let parents = level.chunks(2).map(pair).collect();
+            let padding = hash_pair(padding, padding);
+            levels.push(parents);
+            empty.push(padding);
         }
         Some(Self { levels, empty })
     }
@@ -35,16 +35,16 @@ impl Tree {
         self.levels.last().and_then(|level| level.first()).copied().unwrap_or(EMPTY)
     }
 
-    /// The sibling hashes from the leaf up; none if there is no such leaf.
+    /// The sibling hashes from a leaf up to the root, or `None` if `index` is out of range.
     pub fn proof(&self, index: usize) -> Option<Vec<Hash>> {
         self.levels.first()?.get(index)?;
-        let mut place = index;
+        let mut position = index;
         let below_root = self.levels.len().saturating_sub(1);
-        let beside = self.levels.iter().zip(&self.empty).take(below_root).map(|(level, empty)| {
-            let beside = level.get(place ^ 1).unwrap_or(empty);
-            place >>= 1;
-            *beside
+        let siblings = self.levels.iter().zip(&self.empty).take(below_root).map(|(level, empty)| {
+            let sibling = level.get(position ^ 1).unwrap_or(empty);
+            position >>= 1;
+            *sibling
         });
-        Some(beside.collect())
+        Some(siblings.collect())
     }
 }

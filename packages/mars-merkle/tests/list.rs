@@ -1,4 +1,4 @@
-//! M08 to M10, and that every account of every small list is proven by its own proof.
+//! Allowlist trees: vectors M08 to M10, and exhaustive proof checks on small trees.
 #![allow(clippy::unwrap_used, clippy::arithmetic_side_effects)]
 
 use mars_merkle::list::{Entry, ListTree, root_of};
@@ -23,7 +23,7 @@ fn m08_m09_m10_leaf_root_and_proof() {
 }
 
 #[test]
-fn a_proof_proves_its_own_leaf_alone() {
+fn a_proof_is_valid_only_for_its_own_leaf() {
     assert!(ListTree::new(vec![]).is_none());
     for count in 1..40 {
         let leaves: Vec<_> = (1..=count).map(|limit| Entry { limit, ..ADA }.hash()).collect();

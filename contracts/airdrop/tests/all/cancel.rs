@@ -1,4 +1,4 @@
-//! The owner takes back a campaign with a wrong list.
+//! The owner cancels a campaign with a faulty recipient list.
 
 use mars_testing::Actor::{Guardian, Owner, Trader};
 use mars_testing::{refused, Mars};
@@ -23,7 +23,7 @@ fn the_owner_sweeps_a_paused_campaign_without_reopening_it() {
 }
 
 #[test]
-fn cancelling_is_final_and_leaves_what_was_claimed() {
+fn cancellation_is_final_and_does_not_affect_past_claims() {
     for (vests, paused) in [(false, false), (false, true), (true, false), (true, true)] {
         let mut mars = Mars::deploy();
         let (wrong, before, label) = (list(&mars, "wrong"), mars.xms_of(Owner), || "wrong".to_string());

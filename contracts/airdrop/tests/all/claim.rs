@@ -9,7 +9,7 @@ use mars_types::RefusalCode;
 use super::{list, DAY, ONE};
 
 #[test]
-fn everybody_on_the_list_claims_their_part_once() {
+fn each_recipient_can_claim_once() {
     let mut mars = Mars::deploy();
     let june = list(&mars, "june");
     mars.open_drop(&june, june.sum(), None).unwrap();
@@ -26,17 +26,17 @@ fn everybody_on_the_list_claims_their_part_once() {
 }
 
 #[test]
-fn with_a_schedule_it_vests() {
+fn claims_vest_if_the_campaign_has_a_schedule() {
     let mut mars = Mars::deploy();
     let june = list(&mars, "june");
     let schedule = Schedule::linear(mars.now(), 100 * DAY);
     mars.open_drop(&june, june.sum(), Some(schedule)).unwrap();
-    assert_eq!(mars.non_circulating(&mars.airdrop), 0, "vesting has it, and tells of it");
+    assert_eq!(mars.non_circulating(&mars.airdrop), 0, "the vesting contract holds and reports this XMS");
     assert_eq!(mars.non_circulating(&mars.vesting), 15 * ONE);
     mars.advance(50 * DAY);
     assert!(mars.claim_drop(&june, 1).unwrap().vests);
     assert_eq!(mars.claim_vested(Trader).unwrap(), ONE);
-    // The owner of vesting gets no grants; the simulation says so too.
+    // The vesting contract's owner cannot receive grants, and the simulation agrees.
     let own = mars_testing::DropList::new(&mars, "own", &[(Owner.addr(), ONE)]);
     mars.open_drop(&own, ONE, Some(schedule)).unwrap();
     refused(mars.claim_drop(&own, 0), RefusalCode::InvalidInput, Owner.addr(), "anyone but the owner");
@@ -44,7 +44,7 @@ fn with_a_schedule_it_vests() {
 }
 
 #[test]
-fn a_claim_has_its_time_and_its_place() {
+fn claims_require_an_open_window_and_a_valid_index() {
     let mut mars = Mars::deploy();
     let june = list(&mars, "june");
     refused(mars.claim_drop(&june, 0), RefusalCode::NotFound, "june", "an existing entry");
@@ -54,18 +54,18 @@ fn a_claim_has_its_time_and_its_place() {
     let ExecuteMsg::Claim { label, amount, proof, .. } = june.claim(0) else { unreachable!() };
     let outside = ExecuteMsg::Claim { label, index: 5, amount, proof };
     refused(mars.claim_drop_as(Minter, &outside), RefusalCode::InvalidInput, 5, "0 to 4");
+    // The leaf commits to the recipient, so another account cannot use the proof.
+    let other = mars.claim_drop_as(Stranger, &june.claim(1)).unwrap_err();
+    assert_eq!(other.code, RefusalCode::Proof);
     mars.advance(60 * DAY - 1);
     mars.claim_drop(&june, 0).unwrap();
     mars.advance(1);
     let limit = format!("{} to before {}", campaign.start, campaign.end);
     refused(mars.claim_drop(&june, 1), RefusalCode::Window, mars.now(), limit);
-    // Nobody claims for another: the account is in the leaf.
-    let other = mars.claim_drop_as(Stranger, &june.claim(1)).unwrap_err();
-    assert_eq!(other.code, RefusalCode::Window);
 }
 
 #[test]
-fn a_single_place_needs_no_proof() {
+fn a_single_leaf_needs_no_proof() {
     let mut mars = Mars::deploy();
     let alone = mars_testing::DropList::new(&mars, "alone", &[(Minter.addr(), 7)]);
     mars.open_drop(&alone, 7, None).unwrap();

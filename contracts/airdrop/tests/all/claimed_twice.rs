@@ -1,4 +1,4 @@
-//! Attack 15: the same place twice. Each has one bit, whatever its neighbours do.
+//! Attack 15: claim the same allocation twice. Each index has its own bit in the claim bitmap.
 
 use mars_testing::{refused, DropList, Mars};
 use mars_types::RefusalCode;
@@ -6,11 +6,11 @@ use mars_types::RefusalCode;
 use super::ONE;
 
 #[test]
-fn a_place_pays_once_and_blocks_no_other() {
+fn each_index_is_claimed_once_and_independently() {
     let mut mars = Mars::deploy();
     let account = |number: u32| (mars.app.api().addr_make(&format!("{number}")), ONE);
     let many = DropList::new(&mars, "many", &(0..300).map(account).collect::<Vec<_>>());
-    // More XMS than the list asks for: only the bit is in the way.
+    // Overfund the campaign, so that only the bitmap prevents a second claim.
     mars.open_drop(&many, 1_000 * ONE, None).unwrap();
     for index in [0, 127, 128, 129, 255, 256, 299, 1] {
         mars.claim_drop(&many, index).unwrap();

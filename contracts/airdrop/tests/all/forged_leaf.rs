@@ -1,4 +1,5 @@
-//! Attack 19: an inner node or an empty place as a leaf, a shorter proof, the same leaf at another index, a changed amount.
+//! Attack 19: forge a claim with an internal node, an empty leaf, a truncated proof, or a changed index or
+//! amount.
 
 use cosmwasm_std::HexBinary;
 use mars_testing::Actor::{Attacker, Keeper, Minter};
@@ -13,7 +14,7 @@ fn claim(index: u32, amount: u128, proof: Vec<HexBinary>) -> ExecuteMsg {
 }
 
 #[test]
-fn nothing_passes_but_what_the_list_says() {
+fn forged_claims_are_rejected() {
     let mut mars = Mars::deploy();
     let june = list(&mars, "june");
     mars.open_drop(&june, june.sum(), None).unwrap();
@@ -23,16 +24,16 @@ fn nothing_passes_but_what_the_list_says() {
         let refusal = mars.claim_drop_as(Attacker, claim).unwrap_err();
         assert_eq!(refusal.code, RefusalCode::Proof, "{refusal}");
     };
-    // Another amount, another place, another's proof.
+    // Wrong amount, wrong index, and another recipient's proof.
     forged(&mut mars, &claim(3, 4 * ONE + 1, own.clone()));
     forged(&mut mars, &claim(2, 4 * ONE, own.clone()));
     forged(&mut mars, &claim(4, 4 * ONE, own.clone()));
     forged(&mut mars, &june.claim(2));
-    // A node on the way up, with the proof that is left for it, and a leaf with more hashes than the list has levels.
+    // Proofs that are too short (starting at an internal node) or too long.
     refused(mars.claim_drop_as(Attacker, &claim(3, 4 * ONE, own[1..].to_vec())), RefusalCode::Proof, 2, 3);
     let longer = own.iter().cloned().chain([HexBinary::from([0; 32])]).collect();
     refused(mars.claim_drop_as(Attacker, &claim(3, 4 * ONE, longer)), RefusalCode::Proof, 4, 3);
-    // Hashes of another length never reach the tree.
+    // Hashes of the wrong length are rejected before verification.
     let short = vec![HexBinary::from([0; 31]), own[1].clone(), own[2].clone()];
     let refusal = mars.claim_drop_as(Attacker, &claim(3, 4 * ONE, short)).unwrap_err();
     assert_eq!(refusal.code, RefusalCode::InvalidInput);

@@ -9,7 +9,7 @@ use mars_types::{Refusal, RefusalCode};
 use super::list;
 
 #[test]
-fn nothing_is_instantiated_with_nonsense() {
+fn instantiation_rejects_invalid_input() {
     let mut mars = Mars::deploy();
     let code = mars.store_code(Contract::Airdrop);
     let good = || InstantiateMsg {
@@ -32,7 +32,7 @@ fn nothing_is_instantiated_with_nonsense() {
 }
 
 #[test]
-fn only_to_a_newer_version_and_every_campaign_stays() {
+fn migration_requires_a_newer_version_and_preserves_campaigns() {
     let mut mars = Mars::deploy();
     let june = list(&mars, "june");
     mars.open_drop(&june, june.sum(), None).unwrap();

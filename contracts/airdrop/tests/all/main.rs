@@ -1,4 +1,4 @@
-//! Airdrops against the bench of the whole protocol. Files named after an attack hold attacks.
+//! Airdrop tests on the full-protocol test harness. Each attack scenario has its own module.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
 
 use mars_testing::Actor::{Attacker, Keeper, Minter, Trader};
@@ -8,7 +8,7 @@ use mars_testing::{DropList, Mars};
 pub const ONE: u128 = 1_000_000;
 pub const DAY: u64 = 86_400;
 
-/// Five places, two of them for one account.
+/// Five allocations, two of them for the same account.
 pub fn list(mars: &Mars, label: &str) -> DropList {
     let entries =
         [(Minter, ONE), (Trader, 2 * ONE), (Keeper, 3 * ONE), (Attacker, 4 * ONE), (Minter, 5 * ONE)];
@@ -19,7 +19,6 @@ mod access;
 mod cancel;
 mod claim;
 mod claimed_twice;
-mod false_sum;
 mod forged_leaf;
 mod lifecycle;
 mod open;
@@ -27,3 +26,4 @@ mod other_campaign;
 mod paused_until_the_end;
 mod storage_cost;
 mod sweep;
+mod underfunded;

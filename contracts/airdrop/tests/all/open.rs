@@ -1,4 +1,4 @@
-//! Campaigns and their bounds.
+//! Campaign creation and validation.
 
 use cosmwasm_std::HexBinary;
 use mars_testing::Actor::{Attacker, Owner};
@@ -17,7 +17,7 @@ struct Terms {
 }
 
 #[test]
-fn a_campaign_stays_within_its_bounds() {
+fn invalid_campaigns_are_rejected() {
     let mut mars = Mars::deploy();
     let (now, airdrop) = (mars.now(), mars.airdrop.clone());
     let good = || Terms { label: "june", root: 32, leaves: 1, start: None, end: None };
@@ -46,14 +46,14 @@ fn a_campaign_stays_within_its_bounds() {
     refused(mars.send_xms(Owner, &airdrop, 0, &open(good())), RefusalCode::TooSmall, 0, "more");
     let denied = mars.send_xms(Attacker, &airdrop, ONE, &open(good()));
     refused(denied, RefusalCode::Unauthorized, Attacker.addr(), "owner");
-    let most = Terms { leaves: 1_048_576, start: Some(now + DAY), end: Some(now + 366 * DAY), ..good() };
-    mars.send_xms(Owner, &airdrop, ONE, &open(most)).unwrap();
+    let max = Terms { leaves: 1_048_576, start: Some(now + DAY), end: Some(now + 366 * DAY), ..good() };
+    mars.send_xms(Owner, &airdrop, ONE, &open(max)).unwrap();
     mars.assert_invariants();
 }
 
-/// Its label would make old proofs good again.
+/// Reusing a label would make old proofs valid again.
 #[test]
-fn a_label_is_used_once_for_ever() {
+fn labels_cannot_be_reused() {
     let mut mars = Mars::deploy();
     let june = list(&mars, "june");
     mars.open_drop(&june, june.sum(), None).unwrap();

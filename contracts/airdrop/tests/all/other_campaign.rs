@@ -1,4 +1,4 @@
-//! Attack 20: the leaf of another campaign, or of another contract.
+//! Attack 20: replay a leaf from another campaign or contract.
 
 use mars_merkle::{Leaf, Tree};
 use mars_testing::Actor::{Attacker, Owner};
@@ -9,7 +9,7 @@ use mars_types::RefusalCode;
 use super::{list, ONE};
 
 #[test]
-fn a_leaf_is_worth_nothing_under_another_label() {
+fn a_leaf_is_invalid_in_another_campaign() {
     let mut mars = Mars::deploy();
     let (june, july) = (list(&mars, "june"), list(&mars, "july"));
     for drop in [&june, &july] {
@@ -21,9 +21,9 @@ fn a_leaf_is_worth_nothing_under_another_label() {
     assert_eq!(mars.claim_drop_as(Attacker, &moved).unwrap_err().code, RefusalCode::Proof);
 }
 
-/// Were the contract not in the leaf, one list would pay in every airdrop contract that knows its root.
+/// The leaf commits to the contract address, so it is invalid in another contract with the same root.
 #[test]
-fn a_leaf_is_worth_nothing_in_another_contract() {
+fn a_leaf_is_invalid_in_another_contract() {
     let mut mars = Mars::deploy();
     let leaf = Leaf {
         contract: "mars1other",

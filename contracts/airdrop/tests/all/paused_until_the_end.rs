@@ -1,4 +1,4 @@
-//! Attack 22: pause a campaign until its time is over, and sweep it.
+//! Attack 22: pause a campaign until its claim window closes, then sweep it.
 
 use mars_testing::Actor::{Guardian, Keeper, Owner};
 use mars_testing::{refused, Mars};
@@ -33,7 +33,7 @@ fn ending() -> (Mars, mars_testing::DropList) {
 }
 
 #[test]
-fn a_guardians_pause_leaves_a_week_after_it_lapses() {
+fn a_week_remains_after_a_guardian_pause_expires() {
     let (mut mars, list) = ending();
     mars.tell_airdrop(Guardian, &june(pause)).unwrap();
     let lapses = mars.now() + 14 * DAY;
@@ -50,12 +50,12 @@ fn a_guardians_pause_leaves_a_week_after_it_lapses() {
 }
 
 #[test]
-fn the_owners_pause_leaves_a_week_after_it_is_lifted_however_long_it_was() {
+fn a_week_remains_after_an_owner_pause_of_any_length() {
     let (mut mars, list) = ending();
     mars.tell_airdrop(Owner, &june(pause)).unwrap();
     mars.advance(100 * DAY);
     refused(mars.tell_airdrop(Keeper, &june(sweep)), RefusalCode::Paused, "june", "owner");
-    // Once more while it holds: the claims are not lost by that either.
+    // Pausing again while paused does not forfeit the claims either.
     mars.tell_airdrop(Owner, &june(pause)).unwrap();
     mars.advance(100 * DAY);
     mars.tell_airdrop(Owner, &june(unpause)).unwrap();
@@ -65,7 +65,7 @@ fn the_owners_pause_leaves_a_week_after_it_is_lifted_however_long_it_was() {
 }
 
 #[test]
-fn a_confirmed_pause_is_the_owners() {
+fn a_confirmed_pause_behaves_like_an_owner_pause() {
     let (mut mars, list) = ending();
     mars.tell_airdrop(Guardian, &june(pause)).unwrap();
     mars.advance(13 * DAY);
@@ -76,9 +76,9 @@ fn a_confirmed_pause_is_the_owners() {
     mars.claim_drop(&list, 0).unwrap();
 }
 
-/// A guardian raises nobody's claim: what was over before its pause stays over.
+/// A guardian cannot revive an expired campaign by pausing it.
 #[test]
-fn a_pause_reopens_nothing() {
+fn a_pause_does_not_reopen_an_ended_campaign() {
     let (mut mars, list) = ending();
     mars.advance(DAY);
     let end = mars.campaign("june").end;
@@ -86,7 +86,7 @@ fn a_pause_reopens_nothing() {
     assert_eq!(mars.campaign("june").end, end);
     mars.tell_airdrop(Owner, &june(unpause)).unwrap();
     assert_eq!(mars.claim_drop(&list, 0).unwrap_err().code, RefusalCode::Window);
-    // And one early in its time moves no end nearer.
+    // An early pause does not shorten the claim window.
     let early = super::list(&mars, "july");
     mars.open_drop(&early, early.sum(), None).unwrap();
     let end = mars.campaign("july").end;

@@ -1,4 +1,4 @@
-//! What a claim pays the chain for its storage, in a list of a million.
+//! Storage gas for a claim in a campaign with a million recipients.
 
 use cosmwasm_std::testing::{message_info, mock_env, MockApi, MockQuerier};
 use cosmwasm_std::{to_json_binary, Addr, DepsMut, Empty, Env, HexBinary, QuerierWrapper};
@@ -10,11 +10,11 @@ use mars_types::airdrop::{Cw20HookMsg, ExecuteMsg, InstantiateMsg, MAX_LEAVES};
 
 use super::ONE;
 
-/// Any hashes beside a leaf make a root that proves it.
-const BESIDE: Hash = [7; 32];
+/// An arbitrary sibling hash. The test derives the root from the proof.
+const SIBLING: Hash = [7; 32];
 
 #[test]
-fn a_claim_is_cheap_among_a_million_and_late_as_early() {
+fn claim_gas_is_low_at_any_index_among_a_million() {
     let api = MockApi::default().with_prefix("mars");
     let (owner, xms, vesting) = (api.addr_make("owner"), api.addr_make("xms"), api.addr_make("vesting"));
     let mut env = mock_env();
@@ -36,7 +36,7 @@ fn a_claim_is_cheap_among_a_million_and_late_as_early() {
         storage.gas()
     };
     call(&owner, None, &env);
-    let proof = vec![BESIDE; usize::try_from(proof_length(MAX_LEAVES)).unwrap()];
+    let proof = vec![SIBLING; usize::try_from(proof_length(MAX_LEAVES)).unwrap()];
     let mut costs = vec![];
     for (label, index) in [("a", 0u32), ("b", 777_777), ("c", MAX_LEAVES - 1)] {
         let account = api.addr_make("account");
@@ -63,6 +63,6 @@ fn a_claim_is_cheap_among_a_million_and_late_as_early() {
         let claim = ExecuteMsg::Claim { label: label.into(), index, amount: ONE.into(), proof };
         costs.push(call(&account, Some(claim), &env));
     }
-    let (least, most) = (costs.iter().min().unwrap(), costs.iter().max().unwrap());
-    assert!(*most <= 16_000 && most - least <= 600, "{costs:?}");
+    let (min, max) = (costs.iter().min().unwrap(), costs.iter().max().unwrap());
+    assert!(*max <= 16_000 && max - min <= 600, "{costs:?}");
 }

@@ -1,4 +1,4 @@
-//! What nobody claimed goes to the owner, from here or from vesting.
+//! Unclaimed XMS returns to the owner, with or without vesting.
 
 use mars_testing::Actor::{Attacker, Owner, Trader};
 use mars_testing::{attribute, event, refused, Mars};
@@ -9,7 +9,7 @@ use mars_types::RefusalCode;
 use super::{list, DAY, ONE};
 
 #[test]
-fn anyone_sweeps_what_is_over_to_the_owner() {
+fn anyone_can_sweep_an_expired_campaign_to_the_owner() {
     let mut mars = Mars::deploy();
     let (june, july) = (list(&mars, "june"), list(&mars, "july"));
     let schedule = Schedule::linear(mars.now(), 100 * DAY);
@@ -33,7 +33,7 @@ fn anyone_sweeps_what_is_over_to_the_owner() {
         assert_eq!(mars.xms_of(Owner), before + 13 * ONE);
         refused(mars.tell_airdrop(Attacker, &sweep(label)), RefusalCode::TooSmall, 0, "more");
     }
-    // Who claimed in time keeps what vests.
+    // Recipients who claimed in time keep their vesting grants.
     mars.advance(40 * DAY);
     assert_eq!(mars.claim_vested(Trader).unwrap(), 2 * ONE);
     mars.assert_invariants();

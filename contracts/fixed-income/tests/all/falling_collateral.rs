@@ -1,17 +1,17 @@
-//! Attack 7: collateral loses half of its price in a day.
+//! Attack 7: the collateral price halves in a day.
 
 use mars_types::RefusalCode;
 
-use super::world::{btc, World, BTC, DATE, ONE};
+use super::world::{btc, World, BTC, MATURITY, ONE};
 
-/// What lenders lose of 60,000 notes, in hundredths of a percent. Fifteen loans of 4,000 have between 65 and 70 % of the
-/// value of their collateral, the most that is possible, down to 35 %. After each price liquidators pay what they can.
-fn lost(prices: &[u128]) -> u128 {
+/// Lenders' loss, in bp, on fifteen loans of 4,000 USDM with LTVs from 35% to the maximum of 70%. Liquidators
+/// repay as much as they can after each price update.
+fn loss_bps(prices: &[u128]) -> u128 {
     let mut world = World::state_a();
     let name = |number: u128| format!("borrower{number}");
     let debt = 4_000 * ONE;
     for number in 0..15 {
-        // Debt ÷ collateral is 70 % for the first, and 2.5 % less for each further one.
+        // The first loan has an LTV of 70%, and each later one is 2.5 points lower.
         let collateral = debt * BTC * 1_000 / (60_000 * ONE * (700 - 25 * number));
         world.set_loan(&name(number), &btc(), collateral + 1, debt);
     }
@@ -26,25 +26,25 @@ fn lost(prices: &[u128]) -> u128 {
         }
     }
     world.assert_invariants();
-    world.date(DATE).lost.u128() * 10_000 / (60_000 * ONE)
+    world.date(MATURITY).lost.u128() * 10_000 / (60_000 * ONE)
 }
 
 #[test]
-fn nothing_is_lost_if_it_falls_in_steps() {
+fn a_gradual_decline_causes_no_bad_debt() {
     let hourly: Vec<u128> = (1..=24).map(|hour| 60_000 - 1_250 * hour).collect();
-    assert_eq!(lost(&hourly), 0);
-    assert_eq!(lost(&[52_200, 45_414, 39_510, 34_374, 29_905]), 0);
+    assert_eq!(loss_bps(&hourly), 0);
+    assert_eq!(loss_bps(&[52_200, 45_414, 39_510, 34_374, 29_905]), 0);
 }
 
-/// 20, 30 and 50 % at once. The last is what no liquidation could prevent.
+/// Instant drops of 20%, 30% and 50%. No liquidation could prevent the loss from the last.
 #[test]
-fn gaps_cost_lenders_something() {
-    let told = [48_000, 42_000, 30_000].map(|price| lost(&[price]));
-    assert_eq!(told, [0, 16, 1_064]);
+fn large_price_gaps_cause_bad_debt() {
+    let losses = [48_000, 42_000, 30_000].map(|price| loss_bps(&[price]));
+    assert_eq!(losses, [0, 16, 1_064]);
 }
 
 #[test]
-fn a_paid_loan_is_left_alone() {
+fn a_repaid_loan_cannot_be_liquidated() {
     let mut world = World::state_a();
     world.set_loan("ada", &btc(), BTC, 0);
     world.set_price(&btc(), "1");

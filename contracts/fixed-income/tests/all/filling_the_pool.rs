@@ -1,20 +1,21 @@
-//! Attack 2: fill the pool a day before the date and go back, or cut a large sale into small ones.
+//! Attack 2: push utilization to the maximum a day before maturity and unwind, or split a large sale into
+//! small ones.
 
 use mars_fixed_income::state::Books;
 
-use super::world::{World, DATE, DAY, NOW, ONE};
+use super::world::{World, DAY, MATURITY, NOW, ONE};
 
 #[test]
-fn a_full_pool_costs_who_filled_it() {
-    let (mut market, mut books) = (World::market(DATE - DAY), Books::default());
+fn a_round_trip_to_max_utilization_loses_money() {
+    let (mut market, mut totals) = (World::market(MATURITY - DAY), Books::default());
     let room = market.room().unwrap();
-    let sold = market.sell(&mut books, room).unwrap().usdm;
-    let bought = market.buy(&mut books, room).unwrap().usdm;
+    let sold = market.sell(&mut totals, room).unwrap().usdm;
+    let bought = market.buy(&mut totals, room).unwrap().usdm;
     assert!(bought > sold, "{sold} for notes that cost {bought}");
 }
 
 #[test]
-fn a_thousand_small_sales_yield_hardly_more_than_one() {
+fn splitting_a_sale_gains_almost_nothing() {
     let whole = World::market(NOW).sell(&mut Books::default(), 10_000 * ONE).unwrap().usdm;
     let mut market = World::market(NOW);
     let cut: u128 = (0..1_000).map(|_| market.sell(&mut Books::default(), 10 * ONE).unwrap().usdm).sum();

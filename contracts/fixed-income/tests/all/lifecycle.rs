@@ -4,12 +4,12 @@ use cosmwasm_std::Empty;
 use mars_types::fixed_income::{CollateralTerms, ExecuteMsg, InstantiateMsg, Params};
 use mars_types::{Bps, RefusalCode};
 
-use super::world::{World, DATE, ONE};
+use super::world::{World, MATURITY, ONE};
 
 #[test]
-fn nothing_is_instantiated_with_nonsense() {
+fn instantiation_rejects_invalid_input() {
     let mut world = World::new();
-    let good = world.instantiation();
+    let good = world.instantiate_msg();
     let params = Some(Params { slope: Bps(499), ..Params::default() });
     let bad = [
         InstantiateMsg { owner: "Mars".into(), ..good.clone() },
@@ -45,25 +45,25 @@ fn parameters_stay_within_their_bounds() {
     ];
     let mut world = World::new();
     for params in bad {
-        let refusal = world.tell("owner", &ExecuteMsg::UpdateParams { params }).unwrap_err();
+        let refusal = world.execute("owner", &ExecuteMsg::UpdateParams { params }).unwrap_err();
         assert_eq!(refusal.code, RefusalCode::InvalidInput, "{params:?}");
     }
 }
 
-/// A date keeps the terms of the day on which it opened.
+/// A maturity keeps the parameters it opened with.
 #[test]
-fn new_terms_do_not_reach_old_loans() {
+fn new_parameters_apply_only_to_new_maturities() {
     let mut world = World::state_a();
     let params = Params { floor: Bps(1_000), late: Bps(50), bonus: Bps(800), ..Params::default() };
-    world.tell("owner", &ExecuteMsg::UpdateParams { params }).unwrap();
-    assert_eq!((world.date(DATE).terms, world.date(DATE).rate.u128()), (Params::default(), 800));
+    world.execute("owner", &ExecuteMsg::UpdateParams { params }).unwrap();
+    assert_eq!((world.date(MATURITY).terms, world.date(MATURITY).rate.u128()), (Params::default(), 800));
     let date = mars_fixed_income::dates::next(world.chain.now())[0];
     world.provide("ada", date, 100 * ONE, 0).unwrap();
     assert_eq!(world.date(date).terms, params);
 }
 
 #[test]
-fn only_a_newer_version_is_accepted() {
+fn migration_requires_a_newer_version() {
     let mut world = World::state_a();
     let (owner, contract) = (world.account("owner"), world.contract.clone());
     let info = world.chain.app.wrap().query_wasm_contract_info(&contract).unwrap();

@@ -1,37 +1,37 @@
-//! How much can be borrowed, L01 to L03, and in which order a loan is refused.
+//! Borrowing limits (vectors L01 to L03) and the order of validation.
 
 use mars_sandbox::refused;
 use mars_types::fixed_income::{BorrowReceipt, ExecuteMsg, QueryMsg, Size, Switch};
 use mars_types::{Asset, RefusalCode, Simulation};
 
-use super::world::{btc, eth, usdc, World, BTC, DATE, DAY, NOW, ONE};
+use super::world::{btc, eth, usdc, World, BTC, DAY, MATURITY, NOW, ONE};
 
 #[track_caller]
-fn assert_most(asset: &Asset, low: &str, collateral: u128, most: u128) {
+fn assert_borrow_limit(asset: &Asset, low: &str, collateral: u128, limit: u128) {
     let mut world = World::state_a();
     world.set_band(asset, [low, "1000000"], None);
-    let more = world.borrow("ada", DATE, asset, collateral, most + 1);
-    refused(more, RefusalCode::CollateralShort, most + 1, most);
-    world.borrow("ada", DATE, asset, collateral, most).unwrap();
+    let more = world.borrow("ada", MATURITY, asset, collateral, limit + 1);
+    refused(more, RefusalCode::CollateralShort, limit + 1, limit);
+    world.borrow("ada", MATURITY, asset, collateral, limit).unwrap();
     world.assert_invariants();
 }
 
 #[test]
-fn l01_l02_l03_the_most_of_each_level() {
-    assert_most(&btc(), "60000", BTC, 42_000 * ONE);
-    assert_most(&usdc(), "0.9987", 10_000 * ONE, 8_488_950_000);
-    assert_most(&eth(), "7.123456789", 1_000 * 10u128.pow(18), 4_630_246_912);
+fn l01_l02_l03_max_ltv_by_asset_class() {
+    assert_borrow_limit(&btc(), "60000", BTC, 42_000 * ONE);
+    assert_borrow_limit(&usdc(), "0.9987", 10_000 * ONE, 8_488_950_000);
+    assert_borrow_limit(&eth(), "7.123456789", 1_000 * 10u128.pow(18), 4_630_246_912);
 }
 
 #[test]
-fn a_loan_grows_and_collateral_can_be_added_and_taken() {
+fn borrowers_can_add_debt_and_adjust_collateral() {
     let mut world = World::state_a();
-    let receipt = world.borrow("ada", DATE, &btc(), BTC, 10_000 * ONE).unwrap();
+    let receipt = world.borrow("ada", MATURITY, &btc(), BTC, 10_000 * ONE).unwrap();
     assert_eq!((receipt.usdm.u128(), receipt.yearly.u128()), (9_773_458_903, 940));
     assert_eq!(world.usdm_of("ada"), 9_773_458_903);
-    world.borrow("ada", DATE, &btc(), 0, 100 * ONE).unwrap();
-    world.borrow("ada", DATE, &btc(), BTC, 0).unwrap();
-    let loan = world.loan("ada", DATE, &btc());
+    world.borrow("ada", MATURITY, &btc(), 0, 100 * ONE).unwrap();
+    world.borrow("ada", MATURITY, &btc(), BTC, 0).unwrap();
+    let loan = world.loan("ada", MATURITY, &btc());
     assert_eq!((loan.loan.collateral.u128(), loan.loan.debt.u128()), (2 * BTC, 10_100 * ONE));
     let needed = 24_047_620;
     let refusal = world.take("ada", &btc(), 2 * BTC - needed + 1).unwrap_err();
@@ -45,16 +45,17 @@ fn a_loan_grows_and_collateral_can_be_added_and_taken() {
     world.assert_invariants();
 }
 
-/// Each is put right in turn, from the last check to the first.
+/// Breaks each precondition in turn, from the last check to the first.
 #[test]
-fn the_first_reason_is_told() {
+fn the_first_failing_check_is_reported() {
     let mut world = World::state_a();
     let cap = 41_000 * ONE;
     let open = |world: &mut World, cap: u128, open: bool| {
         let msg = ExecuteMsg::UpdateCollateral { asset: btc().into(), cap: cap.into(), open };
-        world.tell("owner", &msg).unwrap();
+        world.execute("owner", &msg).unwrap();
     };
-    let borrow = |world: &mut World, notes: u128| world.borrow("ada", DATE, &btc(), 1, notes).unwrap_err();
+    let borrow =
+        |world: &mut World, notes: u128| world.borrow("ada", MATURITY, &btc(), 1, notes).unwrap_err();
     assert_eq!(borrow(&mut world, 60_000 * ONE).code, RefusalCode::CollateralShort);
     world.set_band(&btc(), ["60000", "60000"], Some(7));
     let refusal = borrow(&mut world, 60_000 * ONE);
@@ -64,19 +65,19 @@ fn the_first_reason_is_told() {
     open(&mut world, cap, true);
     refused(Err::<(), _>(borrow(&mut world, 60_000 * ONE)), RefusalCode::DebtCap, 100_000 * ONE, cap);
     refused(Err::<(), _>(borrow(&mut world, 100 * ONE - 1)), RefusalCode::TooSmall, 100 * ONE - 1, 100 * ONE);
-    world.chain.set_time(DATE - DAY + 1);
+    world.chain.set_time(MATURITY - DAY + 1);
     assert_eq!(borrow(&mut world, 1).code, RefusalCode::DateClosed);
     open(&mut world, cap, false);
     assert_eq!(borrow(&mut world, 1).code, RefusalCode::NotListed);
     world.start_recovery();
     assert_eq!(borrow(&mut world, 1).code, RefusalCode::Recovery);
     for switch in [Switch::Trade, Switch::Borrow] {
-        world.tell("guardian", &ExecuteMsg::Pause { switch }).unwrap();
+        world.execute("guardian", &ExecuteMsg::Pause { switch }).unwrap();
         let refusal = borrow(&mut world, 1);
         assert_eq!((refusal.code, refusal.value), (RefusalCode::Paused, switch.to_string()));
     }
-    // Nothing stops collateral.
-    world.borrow("ada", DATE, &btc(), BTC, 0).unwrap();
+    // Collateral can still be deposited and withdrawn.
+    world.borrow("ada", MATURITY, &btc(), BTC, 0).unwrap();
     world.take("ada", &btc(), BTC).unwrap();
     world.assert_invariants();
 }
@@ -86,7 +87,7 @@ fn the_pool_lends_no_more_than_95_percent() {
     let mut world = World::state_a();
     let more = 55_000 * ONE + 1;
     refused(
-        world.borrow("ada", DATE, &btc(), 10 * BTC, more),
+        world.borrow("ada", MATURITY, &btc(), 10 * BTC, more),
         RefusalCode::LiquidityShort,
         more,
         55_000 * ONE,
@@ -94,40 +95,43 @@ fn the_pool_lends_no_more_than_95_percent() {
 }
 
 #[test]
-fn a_size_in_usdm_gives_what_a_borrower_needs() {
+fn a_simulation_sized_in_usdm_raises_at_least_that_amount() {
     let world = World::state_a();
     let (asset, borrower) = (btc().into(), world.account("ada").into_string());
     let (collateral, size) = (BTC.into(), Size::Usdm(9_773_458_903u128.into()));
-    let told: Simulation<BorrowReceipt> =
-        world.ask(&QueryMsg::SimulateBorrow { date: DATE, asset, borrower, collateral, size });
-    let receipt = told.result().unwrap();
+    let response: Simulation<BorrowReceipt> =
+        world.query(&QueryMsg::SimulateBorrow { date: MATURITY, asset, borrower, collateral, size });
+    let receipt = response.result().unwrap();
     assert!(receipt.usdm.u128() >= 9_773_458_903 && receipt.loan.debt.u128() <= 10_000 * ONE);
 }
 
 #[test]
-fn min_out_and_other_coins_are_refused() {
+fn borrowing_enforces_min_out_and_rejects_other_coins() {
     use cosmwasm_std::Coin;
     let mut world = World::state_a();
     world.give("ada", &btc(), 2 * BTC);
     world.give("ada", &usdc(), ONE);
     let (ada, contract) = (world.account("ada"), world.contract.clone());
     let borrow = |min_out: u128| ExecuteMsg::Borrow {
-        date: DATE,
+        date: MATURITY,
         asset: btc().into(),
         notes: (10_000 * ONE).into(),
         min_out: min_out.into(),
         deadline: NOW,
         recipient: None,
     };
-    let mut tell = |min_out, funds: &[Coin]| world.chain.execute(&ada, &contract, &borrow(min_out), funds);
+    let mut execute = |min_out, funds: &[Coin]| world.chain.execute(&ada, &contract, &borrow(min_out), funds);
     let coin = Coin::new(BTC, "sats");
     refused(
-        tell(9_773_458_904, std::slice::from_ref(&coin)),
+        execute(9_773_458_904, std::slice::from_ref(&coin)),
         RefusalCode::MinOut,
         9_773_458_903u128,
         9_773_458_904u128,
     );
-    assert_eq!(tell(0, &[Coin::new(ONE, "uusdc")]).unwrap_err().code, RefusalCode::WrongFunds);
-    assert_eq!(tell(0, &[coin.clone(), Coin::new(ONE, "uusdc")]).unwrap_err().code, RefusalCode::WrongFunds);
-    tell(9_773_458_903, &[coin]).unwrap();
+    assert_eq!(execute(0, &[Coin::new(ONE, "uusdc")]).unwrap_err().code, RefusalCode::WrongFunds);
+    assert_eq!(
+        execute(0, &[coin.clone(), Coin::new(ONE, "uusdc")]).unwrap_err().code,
+        RefusalCode::WrongFunds
+    );
+    execute(9_773_458_903, &[coin]).unwrap();
 }

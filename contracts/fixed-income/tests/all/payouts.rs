@@ -1,19 +1,19 @@
-//! What notes get at their date: B07 to B09.
+//! Note payouts at maturity: vectors B07 to B09.
 
 use mars_fixed_income::state::{Books, Holder};
 use mars_sandbox::refused;
 use mars_types::fixed_income::ExecuteMsg;
 use mars_types::RefusalCode;
 
-use super::world::{btc, World, BTC, DATE, DAY, ONE};
+use super::world::{btc, World, BTC, DAY, MATURITY, ONE};
 
 fn holder(notes: u128, received: u128) -> Holder {
     Holder { notes, units: 0, received }
 }
 
 #[test]
-fn b07_what_is_paid_in_later_is_paid_out_later() {
-    let mut market = World::market(DATE);
+fn b07_later_repayments_can_be_claimed_later() {
+    let mut market = World::market(MATURITY);
     market.term.paid = 60_000 * ONE;
     assert_eq!(market.owed(&holder(10_000 * ONE, 0)).unwrap(), 6_000 * ONE);
     market.term.paid = 100_050 * ONE;
@@ -22,24 +22,25 @@ fn b07_what_is_paid_in_later_is_paid_out_later() {
 
 #[test]
 fn b08_shares_are_rounded_down() {
-    let mut market = World::market(DATE);
+    let mut market = World::market(MATURITY);
     (market.term.issued, market.term.paid) = (7, 5);
     assert_eq!(market.owed(&holder(3, 0)).unwrap(), 2);
 }
 
 #[test]
 fn b09_a_loss_above_the_reserve_is_shared() {
-    let mut market = World::market(DATE);
+    let mut market = World::market(MATURITY);
     market.term.paid = 97_500 * ONE;
-    let mut books = Books { reserve: 1_000 * ONE, ..Books::default() };
-    market.write_off(&mut books, 2_500 * ONE).unwrap();
+    let mut totals = Books { reserve: 1_000 * ONE, ..Books::default() };
+    market.write_off(&mut totals, 2_500 * ONE).unwrap();
     assert_eq!(market.owed(&holder(10_000 * ONE, 0)).unwrap(), 9_850 * ONE);
-    assert_eq!((market.term.lost, books.reserve), (1_500 * ONE, 0));
+    assert_eq!((market.term.lost, totals.reserve), (1_500 * ONE, 0));
 }
 
-/// Borrowers pay, then everybody is paid to the unit: lenders, the provider, and what nobody owns stays.
+/// Once borrowers repay, lenders and providers are paid in full. Only the locked shares and rounding dust
+/// remain.
 #[test]
-fn a_whole_date_from_the_first_provision_to_the_last_claim() {
+fn full_lifecycle_from_initial_deposit_to_final_claim() {
     let mut world = World::new();
     let date = mars_fixed_income::dates::next(world.chain.now())[2];
     world.provide("provider", date, 100_000 * ONE, 0).unwrap();
@@ -49,9 +50,9 @@ fn a_whole_date_from_the_first_provision_to_the_last_claim() {
     refused(world.claim("bo", date), RefusalCode::TooEarly, world.chain.now(), date);
     let (notes, to) = ((4_000 * ONE).into(), world.account("di").into_string());
     let msg = ExecuteMsg::Transfer { date, notes, to };
-    world.tell("bo", &msg).unwrap();
+    world.execute("bo", &msg).unwrap();
     world.chain.set_time(date);
-    refused(world.tell("bo", &msg), RefusalCode::DateClosed, date, date - 1);
+    refused(world.execute("bo", &msg), RefusalCode::DateClosed, date, date - 1);
     refused(world.claim("bo", date), RefusalCode::TooSmall, 0, "more");
     world.repay_at("ada", date, &btc(), 40_000 * ONE).unwrap();
     assert_eq!(world.claim("bo", date).unwrap(), 6_000 * ONE);
@@ -60,22 +61,22 @@ fn a_whole_date_from_the_first_provision_to_the_last_claim() {
     assert!(provided > 105_000 * ONE, "providers earned something: {provided}");
     let date = world.date(date);
     let left = date.cash + date.paid - date.claimed;
-    assert!(left.u128() <= 1_100, "only what belongs to the locked units, and roundings: {left}");
+    assert!(left.u128() <= 1_100, "only locked shares and rounding dust may remain: {left}");
     world.assert_invariants();
 }
 
-/// Units taken back before a claim and by it give the same.
+/// The payout is the same whether shares are withdrawn first or burned by the claim.
 #[test]
 fn a_provider_may_withdraw_first() {
     let paid = |first: bool| {
         let mut world = World::state_a();
-        world.chain.set_time(DATE + DAY);
+        world.chain.set_time(MATURITY + DAY);
         world.repay("debtor", &btc(), 40_000 * ONE).unwrap();
         let before = world.usdm_of("provider");
         if first {
-            world.withdraw("provider", DATE, 50_000 * ONE).unwrap();
+            world.withdraw("provider", MATURITY, 50_000 * ONE).unwrap();
         }
-        world.claim("provider", DATE).unwrap();
+        world.claim("provider", MATURITY).unwrap();
         world.assert_invariants();
         world.usdm_of("provider") - before
     };

@@ -1,4 +1,4 @@
-//! Whatever happens, the books add up, and in the end everybody is paid.
+//! Property test: the invariants hold after any sequence of operations, and all holders can claim at the end.
 
 use mars_fixed_income::dates::next;
 use mars_types::{Asset, Refusal, RefusalCode};
@@ -6,7 +6,7 @@ use proptest::prelude::*;
 
 use super::world::{btc, usdc, World, BTC, DAY, NOW, ONE};
 
-const PEOPLE: [&str; 4] = ["ada", "bo", "cy", "di"];
+const ACCOUNTS: [&str; 4] = ["ada", "bo", "cy", "di"];
 
 #[derive(Clone, Copy, Debug)]
 enum Step {
@@ -24,7 +24,7 @@ enum Step {
 }
 
 fn step() -> impl Strategy<Value = Step> {
-    let who = || 0..PEOPLE.len();
+    let who = || 0..ACCOUNTS.len();
     let amount = || prop_oneof![1 => 1..10u128, 6 => ONE..30_000 * ONE];
     let asset = any::<bool>;
     prop_oneof![
@@ -52,22 +52,22 @@ fn asset(bitcoin: bool) -> Asset {
 
 fn run(world: &mut World, [date, later]: [u64; 2], step: Step) {
     let done: Result<(), Refusal> = match step {
-        Step::Provide(who, usdm) => world.provide_usdm(PEOPLE[who], date, usdm).map(drop),
-        Step::Withdraw(who, units) => world.withdraw(PEOPLE[who], date, units).map(drop),
-        Step::Lend(who, notes) => world.lend(PEOPLE[who], date, notes).map(drop),
-        Step::Sell(who, notes) => world.sell(PEOPLE[who], date, notes).map(drop),
+        Step::Provide(who, usdm) => world.provide_usdm(ACCOUNTS[who], date, usdm).map(drop),
+        Step::Withdraw(who, units) => world.withdraw(ACCOUNTS[who], date, units).map(drop),
+        Step::Lend(who, notes) => world.lend(ACCOUNTS[who], date, notes).map(drop),
+        Step::Sell(who, notes) => world.sell(ACCOUNTS[who], date, notes).map(drop),
         Step::Borrow(who, bitcoin, notes) => {
             let collateral = if bitcoin { notes * BTC / (30_000 * ONE) + 1 } else { notes * 5 / 4 + 1 };
-            world.borrow(PEOPLE[who], date, &asset(bitcoin), collateral, notes).map(drop)
+            world.borrow(ACCOUNTS[who], date, &asset(bitcoin), collateral, notes).map(drop)
         }
         Step::Repay(who, bitcoin, notes) => {
-            world.repay_at(PEOPLE[who], date, &asset(bitcoin), notes).map(drop)
+            world.repay_at(ACCOUNTS[who], date, &asset(bitcoin), notes).map(drop)
         }
-        Step::Take(who, amount) => world.take_at(PEOPLE[who], date, &btc(), amount).map(drop),
+        Step::Take(who, amount) => world.take_at(ACCOUNTS[who], date, &btc(), amount).map(drop),
         Step::Liquidate(who, bitcoin, usdm) => {
-            world.liquidate_at(date, PEOPLE[who], &asset(bitcoin), usdm).map(drop)
+            world.liquidate_at(date, ACCOUNTS[who], &asset(bitcoin), usdm).map(drop)
         }
-        Step::Roll(who, notes) => world.roll(PEOPLE[who], [date, later], &btc(), notes).map(drop),
+        Step::Roll(who, notes) => world.roll(ACCOUNTS[who], [date, later], &btc(), notes).map(drop),
         Step::Price(price) => {
             world.set_price(&btc(), &price.to_string());
             Ok(())
@@ -83,22 +83,22 @@ fn run(world: &mut World, [date, later]: [u64; 2], step: Step) {
     }
 }
 
-/// Ends every loan of a date, and pays everybody.
-fn end(world: &mut World, date: u64) {
+/// Liquidates every loan at this maturity and claims for all holders.
+fn settle(world: &mut World, date: u64) {
     world.chain.set_time(world.chain.now().max(date + 22 * DAY));
-    for who in PEOPLE {
+    for who in ACCOUNTS {
         for asset in [btc(), usdc()] {
             let _ = world.liquidate_at(date, who, &asset, 10_000_000 * ONE);
         }
     }
-    for who in PEOPLE.into_iter().chain(["provider"]) {
+    for who in ACCOUNTS.into_iter().chain(["provider"]) {
         let _ = world.claim(who, date);
     }
     world.assert_invariants();
-    let told = world.date(date);
-    let left = (told.cash + told.paid - told.claimed).u128();
-    assert_eq!(told.debt.u128(), 0);
-    // The locked units, whose value may have grown, and what the floors of five accounts keep.
+    let response = world.date(date);
+    let left = (response.cash + response.paid - response.claimed).u128();
+    assert_eq!(response.debt.u128(), 0);
+    // Only the value of the locked shares and five accounts' rounding dust remain.
     assert!(left <= 3_000, "{left} uusdm are left");
 }
 
@@ -106,7 +106,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(16))]
 
     #[test]
-    fn the_books_add_up_and_everybody_is_paid(steps in prop::collection::vec(step(), 1..60)) {
+    fn invariants_hold_and_all_holders_are_paid(steps in prop::collection::vec(step(), 1..60)) {
         let mut world = World::new();
         let dates = [next(NOW)[1], next(NOW)[2]];
         for date in dates {
@@ -117,7 +117,7 @@ proptest! {
             world.assert_invariants();
         }
         for date in dates {
-            end(&mut world, date);
+            settle(&mut world, date);
         }
     }
 }

@@ -1,9 +1,9 @@
-//! Attack 13: repay one unit just before a liquidation, so that its amount is wrong.
+//! Attack 13: front-run a liquidation with a tiny repayment to make it revert.
 
 use super::world::{btc, World, BTC, ONE};
 
 #[test]
-fn it_takes_what_is_due_then() {
+fn liquidation_adjusts_to_the_current_debt() {
     let mut world = World::state_a();
     world.set_loan("ada", &btc(), BTC, 42_000 * ONE);
     world.set_price(&btc(), "52000");

@@ -1,59 +1,59 @@
-//! What it costs to end a debt: B01 to B03, and B10.
+//! Repayment costs: vectors B01 to B03 and B10.
 
 use mars_sandbox::refused;
 use mars_types::fixed_income::{Cw20HookMsg, ExecuteMsg, QueryMsg, RepayReceipt, RollReceipt, Size, Switch};
 use mars_types::{RefusalCode, Simulation};
 
-use super::world::{btc, World, BTC, DATE, DAY, NOW, ONE};
+use super::world::{btc, World, BTC, DAY, MATURITY, NOW, ONE};
 
 /// `ada` owes this much against 10 BTC.
-fn owing(debt: u128) -> World {
+fn with_loan(debt: u128) -> World {
     let mut world = World::state_a();
     world.set_loan("ada", &btc(), 10 * BTC, debt * ONE);
     world
 }
 
 #[test]
-fn b01_b02_early_repayment_gives_the_rest_of_the_interest_back() {
-    let mut world = owing(50_000);
+fn b01_b02_early_repayment_saves_interest() {
+    let mut world = with_loan(50_000);
     assert_eq!(world.repay("ada", &btc(), 10_000 * ONE).unwrap().cost.u128(), 9_830_171_234);
     assert_eq!(world.gain("ada"), -9_830_171_234);
     world.assert_invariants();
-    let mut world = owing(50_000);
+    let mut world = with_loan(50_000);
     assert_eq!(world.repay("ada", &btc(), 50_000 * ONE).unwrap().cost.u128(), 49_531_506_851);
-    let date = world.date(DATE);
+    let date = world.date(MATURITY);
     assert_eq!((date.notes.u128(), date.issued.u128(), date.paid.u128()), (0, 50_000 * ONE, 10_000 * ONE));
     world.assert_invariants();
 }
 
 #[test]
-fn b03_a_day_late_costs_a_thousandth() {
+fn b03_the_late_fee_is_ten_bp_per_day() {
     for (seconds, due) in [(DAY, 10_000 * ONE), (DAY + 1, 10_000_000_116), (2 * DAY, 10_010 * ONE)] {
-        let mut world = owing(10_000);
-        world.chain.set_time(DATE + seconds);
+        let mut world = with_loan(10_000);
+        world.chain.set_time(MATURITY + seconds);
         assert_eq!(world.repay("ada", &btc(), 10_000 * ONE).unwrap().cost.u128(), due);
         world.assert_invariants();
     }
 }
 
 #[test]
-fn while_notes_are_not_traded_a_debt_costs_face_value() {
-    let mut world = owing(10_000);
-    world.tell("guardian", &ExecuteMsg::Pause { switch: Switch::Trade }).unwrap();
+fn repayment_costs_face_value_while_trading_is_closed() {
+    let mut world = with_loan(10_000);
+    world.execute("guardian", &ExecuteMsg::Pause { switch: Switch::Trade }).unwrap();
     assert_eq!(world.repay("ada", &btc(), 1_000 * ONE).unwrap().cost.u128(), 1_000 * ONE);
-    world.tell("owner", &ExecuteMsg::Unpause { switch: Switch::Trade }).unwrap();
+    world.execute("owner", &ExecuteMsg::Unpause { switch: Switch::Trade }).unwrap();
     world.start_recovery();
     assert_eq!(world.repay("ada", &btc(), 1_000 * ONE).unwrap().cost.u128(), 1_000 * ONE);
     world.end_recovery(NOW);
     assert!(world.repay("ada", &btc(), 1_000 * ONE).unwrap().cost.u128() < 1_000 * ONE);
-    world.chain.set_time(DATE - DAY + 1);
+    world.chain.set_time(MATURITY - DAY + 1);
     assert_eq!(world.repay("ada", &btc(), 1_000 * ONE).unwrap().cost.u128(), 1_000 * ONE);
     world.assert_invariants();
 }
 
 #[test]
-fn anyone_repays_in_parts_that_are_not_dust() {
-    let mut world = owing(10_000);
+fn anyone_can_repay_in_part_without_leaving_dust() {
+    let mut world = with_loan(10_000);
     let rest = 100 * ONE - 1;
     refused(world.repay("ada", &btc(), 10_000 * ONE - rest), RefusalCode::TooSmall, rest, 100 * ONE);
     refused(
@@ -65,40 +65,40 @@ fn anyone_repays_in_parts_that_are_not_dust() {
     assert_eq!(world.repay("bo", &btc(), ONE).unwrap_err().code, RefusalCode::NotFound);
     let borrower = Some(world.account("ada").into_string());
     let notes = (1_000 * ONE).into();
-    let hook = Cw20HookMsg::Repay { date: DATE, asset: btc().into(), borrower, notes, deadline: NOW };
+    let hook = Cw20HookMsg::Repay { date: MATURITY, asset: btc().into(), borrower, notes, deadline: NOW };
     refused(world.send("bo", ONE, &hook), RefusalCode::MaxIn, 981_435_960, ONE);
     world.send("bo", 1_000 * ONE, &hook).unwrap();
     assert_eq!(
-        (world.gain("bo"), world.loan("ada", DATE, &btc()).loan.debt.u128()),
+        (world.gain("bo"), world.loan("ada", MATURITY, &btc()).loan.debt.u128()),
         (-981_435_960, 9_000 * ONE)
     );
     let (asset, borrower) = (btc().into(), world.account("ada").into_string());
     let size = Size::Usdm((5_000 * ONE).into());
-    let told: Simulation<RepayReceipt> =
-        world.ask(&QueryMsg::SimulateRepay { date: DATE, asset, borrower, size });
-    let receipt = told.result().unwrap();
+    let response: Simulation<RepayReceipt> =
+        world.query(&QueryMsg::SimulateRepay { date: MATURITY, asset, borrower, size });
+    let receipt = response.result().unwrap();
     assert!(receipt.cost.u128() <= 5_000 * ONE && receipt.cost.u128() > 4_999_999_990, "{receipt:?}");
 }
 
-/// The old debt is in its last day, the new one in state A.
+/// Rolls a loan on its last day into the market of state A.
 #[test]
-fn b10_rolling_into_another_date() {
+fn b10_rollover_to_another_maturity() {
     let mut world = World::state_a();
     let from = NOW + DAY - 1;
-    world.set_date(from);
+    world.create_market(from);
     world.set_loan_at(from, "ada", &btc(), BTC, 10_000 * ONE);
     let (asset, borrower) = (btc().into(), world.account("ada").into_string());
-    let told: Simulation<RollReceipt> = world.ask(&QueryMsg::SimulateRoll {
+    let response: Simulation<RollReceipt> = world.query(&QueryMsg::SimulateRoll {
         from,
-        to: DATE,
+        to: MATURITY,
         asset,
         borrower,
         size: Size::Usdm(0u128.into()),
     });
-    let receipt = told.result().unwrap();
+    let receipt = response.result().unwrap();
     assert_eq!((receipt.loan.debt.u128(), receipt.left.u128()), (10_232_264_320, 0));
-    let less = world.roll("ada", [from, DATE], &btc(), 10_232_264_319);
+    let less = world.roll("ada", [from, MATURITY], &btc(), 10_232_264_319);
     assert_eq!(less.unwrap_err().code, RefusalCode::MinOut);
-    world.roll("ada", [from, DATE], &btc(), 10_232_264_320).unwrap();
+    world.roll("ada", [from, MATURITY], &btc(), 10_232_264_320).unwrap();
     world.assert_invariants();
 }

@@ -1,32 +1,32 @@
-//! Attack 4: sell before a borrower does, and buy back afterwards.
+//! Attack 4: sandwich a borrower by selling notes first and buying them back afterward.
 
 use mars_fixed_income::state::Books;
 use mars_sandbox::refused;
 use mars_types::fixed_income::ExecuteMsg;
 use mars_types::RefusalCode;
 
-use super::world::{btc, World, BTC, DATE, NOW, ONE};
+use super::world::{btc, World, BTC, MATURITY, NOW, ONE};
 
 #[test]
-fn a_borrower_of_a_twentieth_of_the_pool_is_no_prey() {
+fn sandwiching_a_loan_of_five_percent_of_the_pool_is_unprofitable() {
     for size in [ONE, 100 * ONE, 1_000 * ONE, 10_000 * ONE, 40_000 * ONE] {
-        let (mut market, mut books) = (World::market(NOW), Books::default());
-        let sold = market.sell(&mut books, size).unwrap().usdm;
-        market.sell(&mut books, 5_000 * ONE).unwrap();
-        let bought = market.buy(&mut books, size).unwrap().usdm;
+        let (mut market, mut totals) = (World::market(NOW), Books::default());
+        let sold = market.sell(&mut totals, size).unwrap().usdm;
+        market.sell(&mut totals, 5_000 * ONE).unwrap();
+        let bought = market.buy(&mut totals, size).unwrap().usdm;
         assert!(bought >= sold, "{size} notes sold for {sold} and bought for {bought}");
     }
 }
 
-/// Above that it takes no more than the borrower tolerates.
+/// On larger loans, the borrower's slippage limit bounds the loss.
 #[test]
-fn a_borrower_sets_a_minimum() {
+fn borrowing_enforces_the_slippage_limit() {
     let mut world = World::state_a();
     world.set_loan("attacker", &btc(), 10 * BTC, 10_000 * ONE);
     world.give("ada", &btc(), BTC);
-    world.sell("lender", DATE, 10_000 * ONE).unwrap();
+    world.sell("lender", MATURITY, 10_000 * ONE).unwrap();
     let msg = ExecuteMsg::Borrow {
-        date: DATE,
+        date: MATURITY,
         asset: btc().into(),
         notes: (10_000 * ONE).into(),
         min_out: 9_771_193_492u128.into(),

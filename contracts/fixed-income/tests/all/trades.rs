@@ -1,4 +1,4 @@
-//! What notes cost: C02 to C14, and B12.
+//! Note pricing: vectors C02 to C14 and B12.
 
 use mars_fixed_income::market::{Market, Trade};
 use mars_fixed_income::state::Books;
@@ -6,22 +6,22 @@ use mars_sandbox::refused;
 use mars_types::fixed_income::{QueryMsg, SellReceipt, Size};
 use mars_types::{Refusal, RefusalCode, Simulation};
 
-use super::world::{World, DATE, DAY, NOW, ONE};
+use super::world::{World, DAY, MATURITY, NOW, ONE};
 
 fn sell(market: &mut Market, notes: u128) -> Result<(Trade, u128), Refusal> {
-    let mut books = Books::default();
-    let trade = market.sell(&mut books, notes)?;
-    Ok((trade, books.reserve))
+    let mut totals = Books::default();
+    let trade = market.sell(&mut totals, notes)?;
+    Ok((trade, totals.reserve))
 }
 
 fn buy(market: &mut Market, notes: u128) -> Result<(Trade, u128), Refusal> {
-    let mut books = Books::default();
-    let trade = market.buy(&mut books, notes)?;
-    Ok((trade, books.reserve))
+    let mut totals = Books::default();
+    let trade = market.buy(&mut totals, notes)?;
+    Ok((trade, totals.reserve))
 }
 
-/// uusdm for notes sold at a time.
-fn out(now: u64, notes: u128) -> u128 {
+/// Proceeds from selling `notes` at time `now`, in uusdm.
+fn proceeds(now: u64, notes: u128) -> u128 {
     sell(&mut World::market(now), notes).unwrap().0.usdm
 }
 
@@ -40,12 +40,12 @@ fn c05_the_smallest_sale() {
     for notes in [1, 2] {
         refused(sell(&mut World::market(NOW), notes), RefusalCode::TooSmall, notes, "more");
     }
-    assert_eq!(out(NOW, 3), 1);
+    assert_eq!(proceeds(NOW, 3), 1);
 }
 
 #[test]
 fn c06_the_largest_sale() {
-    assert_eq!(out(NOW, 55_000 * ONE), 53_273_433_218);
+    assert_eq!(proceeds(NOW, 55_000 * ONE), 53_273_433_218);
     let more = 55_000 * ONE + 1;
     refused(sell(&mut World::market(NOW), more), RefusalCode::LiquidityShort, more, 55_000 * ONE);
 }
@@ -61,7 +61,7 @@ fn c07_c08_c09_buying_from_the_pool() {
 }
 
 #[test]
-fn c10_there_and_back() {
+fn c10_round_trip() {
     let mut market = World::market(NOW);
     let (sold, _) = sell(&mut market, 10_000 * ONE).unwrap();
     let (bought, _) = buy(&mut market, 10_000 * ONE).unwrap();
@@ -70,13 +70,13 @@ fn c10_there_and_back() {
 }
 
 #[test]
-fn c11_c12_the_discount_falls_with_the_time() {
-    assert_eq!(out(DATE - DAY, 10_000 * ONE), 9_997_482_875);
-    assert_eq!(out(DATE - 180 * DAY, 10_000 * ONE), 9_546_917_807);
+fn c11_c12_the_discount_shrinks_toward_maturity() {
+    assert_eq!(proceeds(MATURITY - DAY, 10_000 * ONE), 9_997_482_875);
+    assert_eq!(proceeds(MATURITY - 180 * DAY, 10_000 * ONE), 9_546_917_807);
 }
 
 #[test]
-fn c13_c14_when_notes_are_not_traded() {
+fn c13_c14_trading_closes_on_bad_debt_and_near_maturity() {
     let mut world = World::state_a();
     world.set_loan("ada", &super::world::btc(), 10 * super::world::BTC, 60_000 * ONE);
     let lose = |world: &mut World, lost: u128| {
@@ -86,31 +86,36 @@ fn c13_c14_when_notes_are_not_traded() {
         });
     };
     lose(&mut world, 100 * ONE);
-    assert_eq!(world.sell("lender", DATE, 1_000 * ONE).unwrap().usdm.u128(), 979_093_493);
+    assert_eq!(world.sell("lender", MATURITY, 1_000 * ONE).unwrap().usdm.u128(), 979_093_493);
     lose(&mut world, 1);
-    let (lost, limit) = (100 * ONE + 1, format!("a thousandth of {}", 100_000 * ONE));
-    refused(world.sell("lender", DATE, 1_000 * ONE), RefusalCode::BadDebt, lost, &limit);
-    refused(world.lend("lender", DATE, ONE), RefusalCode::BadDebt, lost, &limit);
+    let (lost, limit) = (100 * ONE + 1, format!("0.1% of {}", 100_000 * ONE));
+    refused(world.sell("lender", MATURITY, 1_000 * ONE), RefusalCode::BadDebt, lost, &limit);
+    refused(world.lend("lender", MATURITY, ONE), RefusalCode::BadDebt, lost, &limit);
 
     let mut world = World::state_a();
-    world.chain.set_time(DATE - DAY);
-    world.lend("lender", DATE, 10_000 * ONE).unwrap();
-    world.chain.set_time(DATE - DAY + 1);
-    refused(world.sell("lender", DATE, 10_000 * ONE), RefusalCode::DateClosed, DATE - DAY + 1, DATE - DAY);
+    world.chain.set_time(MATURITY - DAY);
+    world.lend("lender", MATURITY, 10_000 * ONE).unwrap();
+    world.chain.set_time(MATURITY - DAY + 1);
+    refused(
+        world.sell("lender", MATURITY, 10_000 * ONE),
+        RefusalCode::DateClosed,
+        MATURITY - DAY + 1,
+        MATURITY - DAY,
+    );
 }
 
 #[test]
-fn b12_yearly_cost_and_yield() {
+fn b12_annualized_cost_and_yield() {
     let mut world = World::state_a();
-    assert_eq!(world.lend("lender", DATE, 10_000 * ONE).unwrap().yearly.u128(), 700);
+    assert_eq!(world.lend("lender", MATURITY, 10_000 * ONE).unwrap().yearly.u128(), 700);
     let mut world = World::state_a();
     world.set_loan("ada", &super::world::btc(), super::world::BTC, 10_000 * ONE);
-    let receipt = world.sell("lender", DATE, 10_000 * ONE).unwrap();
+    let receipt = world.sell("lender", MATURITY, 10_000 * ONE).unwrap();
     assert_eq!((receipt.usdm.u128(), receipt.yearly.u128()), (9_773_458_903, 940));
     world.assert_invariants();
 }
 
-/// A size in USDM gives the most notes that it pays for, and the fewest that yield it.
+/// A size in USDM resolves to the maximum notes it can buy, or the minimum notes that raise it.
 #[test]
 fn notes_for_an_amount_of_usdm() {
     let mut world = World::state_a();
@@ -119,29 +124,35 @@ fn notes_for_an_amount_of_usdm() {
     for usdm in [ONE, 9_830_171_234, 123_456_789] {
         let size = Size::Usdm(usdm.into());
         let lent: Simulation<mars_types::fixed_income::LendReceipt> =
-            world.ask(&QueryMsg::SimulateLend { date: DATE, size });
+            world.query(&QueryMsg::SimulateLend { date: MATURITY, size });
         let notes = lent.result().unwrap().notes.u128();
         assert!(cost(notes) <= usdm && cost(notes + 1) > usdm, "{notes} for {usdm}");
         let address = world.account("lender").into_string();
-        let sold: Simulation<SellReceipt> = world.ask(&QueryMsg::SimulateSell { date: DATE, address, size });
+        let sold: Simulation<SellReceipt> =
+            world.query(&QueryMsg::SimulateSell { date: MATURITY, address, size });
         let notes = sold.result().unwrap().notes.u128();
-        assert!(out(NOW, notes) >= usdm && out(NOW, notes - 1) < usdm, "{notes} yield {usdm}");
+        assert!(proceeds(NOW, notes) >= usdm && proceeds(NOW, notes - 1) < usdm, "{notes} yield {usdm}");
     }
     let size = Size::Usdm((60_000 * ONE).into());
     let address = world.account("lender").into_string();
-    let sold: Simulation<SellReceipt> = world.ask(&QueryMsg::SimulateSell { date: DATE, address, size });
+    let sold: Simulation<SellReceipt> =
+        world.query(&QueryMsg::SimulateSell { date: MATURITY, address, size });
     assert!(sold.result().is_err());
 }
 
 #[test]
-fn a_lender_pays_exactly_and_sets_a_deadline() {
+fn lending_refunds_change_and_enforces_the_deadline() {
     use mars_types::fixed_income::Cw20HookMsg;
     let mut world = World::state_a();
-    let hook =
-        |deadline| Cw20HookMsg::Lend { date: DATE, notes: (1_000 * ONE).into(), deadline, recipient: None };
+    let hook = |deadline| Cw20HookMsg::Lend {
+        date: MATURITY,
+        notes: (1_000 * ONE).into(),
+        deadline,
+        recipient: None,
+    };
     refused(world.send("ada", 981_435_959, &hook(NOW)), RefusalCode::MaxIn, 981_435_960, 981_435_959);
     refused(world.send("ada", 981_435_960, &hook(NOW - 1)), RefusalCode::DeadlinePassed, NOW, NOW - 1);
     world.send("ada", 981_435_970, &hook(NOW)).unwrap();
-    assert_eq!((world.usdm_of("ada"), world.holder("ada", DATE).notes.u128()), (10, 1_000 * ONE));
+    assert_eq!((world.usdm_of("ada"), world.holder("ada", MATURITY).notes.u128()), (10, 1_000 * ONE));
     world.assert_invariants();
 }

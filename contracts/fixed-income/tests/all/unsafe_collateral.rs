@@ -1,4 +1,4 @@
-//! Collateral that the oracle, the treasury or the DAO no longer vouches for.
+//! Collateral that is unpriced, paused, delisted or given a lower maximum LTV.
 
 use cw_storage_plus::Map;
 use mars_fixed_income::dates::next;
@@ -7,28 +7,28 @@ use mars_types::fixed_income::{CollateralTerms, ExecuteMsg, Params};
 use mars_types::pause::PauseSwitch;
 use mars_types::{Bps, RefusalCode};
 
-use super::world::{btc, usdc, World, BTC, DATE, NOW, ONE};
+use super::world::{btc, usdc, World, BTC, MATURITY, NOW, ONE};
 
 #[test]
-fn notes_do_not_trade_while_collateral_behind_them_has_no_price() {
+fn trading_stops_while_collateral_has_no_price() {
     let mut world = World::state_a();
-    world.lend("bo", DATE, 1_000 * ONE).unwrap();
-    world.borrow("ada", DATE, &usdc(), 2_000 * ONE, 1_000 * ONE).unwrap();
+    world.lend("bo", MATURITY, 1_000 * ONE).unwrap();
+    world.borrow("ada", MATURITY, &usdc(), 2_000 * ONE, 1_000 * ONE).unwrap();
     world.remove_price(&btc());
     for trade in [
-        world.sell("bo", DATE, ONE).map(drop),
-        world.lend("bo", DATE, ONE).map(drop),
-        world.provide_usdm("bo", DATE, 100 * ONE).map(drop),
-        world.borrow("ada", DATE, &usdc(), 0, ONE).map(drop),
+        world.sell("bo", MATURITY, ONE).map(drop),
+        world.lend("bo", MATURITY, ONE).map(drop),
+        world.provide_usdm("bo", MATURITY, 100 * ONE).map(drop),
+        world.borrow("ada", MATURITY, &usdc(), 0, ONE).map(drop),
     ] {
         refused(trade, RefusalCode::NoPrice, btc(), "a fresh price");
     }
     assert_eq!(world.repay("ada", &usdc(), 100 * ONE).unwrap().cost.u128(), 100 * ONE);
-    world.withdraw("provider", DATE, ONE).unwrap();
+    world.withdraw("provider", MATURITY, ONE).unwrap();
 }
 
 #[test]
-fn only_debt_of_the_same_date_stops_its_trades() {
+fn unpriced_collateral_halts_only_the_maturities_it_secures() {
     let mut world = World::state_a();
     let other = next(NOW)[0];
     world.provide("provider", other, 10_000 * ONE, 0).unwrap();
@@ -41,7 +41,7 @@ fn only_debt_of_the_same_date_stops_its_trades() {
 }
 
 #[test]
-fn an_asset_that_the_treasury_has_paused_or_unlisted_secures_no_new_debt() {
+fn paused_or_delisted_assets_cannot_back_new_debt() {
     let pause = |world: &mut World| {
         let paused = PauseSwitch::default().by_owner(NOW);
         world.chain.store(&world.config().treasury, |storage| {
@@ -55,25 +55,25 @@ fn an_asset_that_the_treasury_has_paused_or_unlisted_secures_no_new_debt() {
         let later = next(NOW)[2];
         world.provide("provider", later, 100_000 * ONE, 0).unwrap();
         distrust(&mut world);
-        assert_eq!(world.borrow("ada", DATE, &btc(), BTC, 100 * ONE).unwrap_err().code, code);
-        assert_eq!(world.roll("debtor", [DATE, later], &btc(), 45_000 * ONE).unwrap_err().code, code);
+        assert_eq!(world.borrow("ada", MATURITY, &btc(), BTC, 100 * ONE).unwrap_err().code, code);
+        assert_eq!(world.roll("debtor", [MATURITY, later], &btc(), 45_000 * ONE).unwrap_err().code, code);
         assert_eq!(world.take("debtor", &btc(), 1).unwrap_err().code, code);
-        world.borrow("ada", DATE, &usdc(), 200 * ONE, 100 * ONE).unwrap();
-        world.borrow("debtor", DATE, &btc(), BTC, 0).unwrap();
+        world.borrow("ada", MATURITY, &usdc(), 200 * ONE, 100 * ONE).unwrap();
+        world.borrow("debtor", MATURITY, &btc(), BTC, 0).unwrap();
         world.repay("debtor", &btc(), 40_000 * ONE).unwrap();
         world.take("debtor", &btc(), 11 * BTC).unwrap();
     }
 }
 
 #[test]
-fn a_lower_max_ltv_applies_to_new_debt_of_dates_that_are_already_open() {
+fn a_lower_max_ltv_applies_to_new_debt_in_open_markets() {
     let mut world = World::state_a();
     let mut params = Params::default();
     params.levels[1] = CollateralTerms { factor: Bps(2_000), line: Bps(2_500) };
-    world.borrow("ada", DATE, &btc(), BTC, 30_000 * ONE).unwrap();
-    world.tell("owner", &ExecuteMsg::UpdateParams { params }).unwrap();
+    world.borrow("ada", MATURITY, &btc(), BTC, 30_000 * ONE).unwrap();
+    world.execute("owner", &ExecuteMsg::UpdateParams { params }).unwrap();
     refused(
-        world.borrow("bo", DATE, &btc(), BTC, 12_001 * ONE),
+        world.borrow("bo", MATURITY, &btc(), BTC, 12_001 * ONE),
         RefusalCode::CollateralShort,
         12_001 * ONE,
         12_000 * ONE,

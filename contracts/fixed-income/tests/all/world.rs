@@ -1,4 +1,4 @@
-//! Fixed income on a chain with USDM, whose oracle and treasury say what a test wants.
+//! Test harness: the fixed-income contract with USDM, a mock oracle and a mock treasury.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,7 @@ use cw_multi_test::{AppResponse, ContractWrapper};
 use cw_storage_plus::{Item, Map};
 use mars_fixed_income::contract;
 use mars_fixed_income::market::Market;
-use mars_fixed_income::state::{Holder, Loan, Term, BOOKS, COLLATERAL, HOLDERS, LOANS, SECURED, TERMS};
+use mars_fixed_income::state::{Holder, Loan, Term, BOOKS, COLLATERAL, HOLDERS, LOANS, SECURED_DEBT, TERMS};
 use mars_sandbox::{decimal, Sandbox};
 use mars_types::fixed_income::{
     self, AccountResponse, AuctionReceipt, BorrowReceipt, ClaimReceipt, ConfigResponse, Cw20HookMsg,
@@ -33,26 +33,26 @@ use serde::de::DeserializeOwned;
 pub const ONE: u128 = 1_000_000;
 pub const BTC: u128 = 100_000_000;
 pub const DAY: u64 = 86_400;
-/// The block time of the vectors.
+/// Block time used by the test vectors.
 pub const NOW: u64 = 1_800_000_000;
-/// The date of state A.
-pub const DATE: u64 = NOW + 90 * DAY;
-/// Deadline of every call that does not test it.
-const EVER: u64 = u64::MAX;
+/// Maturity of the market in state A.
+pub const MATURITY: u64 = NOW + 90 * DAY;
+/// Default deadline, which never expires.
+const NO_DEADLINE: u64 = u64::MAX;
 
 /// A price in the oracle.
 #[cw_serde]
 pub struct Quote {
     price: Price,
     pool: Option<u32>,
-    /// Block time since which the feeders have been silent.
-    silent_since: Option<u64>,
+    /// Time at which the price feed stopped.
+    stale_since: Option<u64>,
 }
 
 const QUOTES: Map<&str, Quote> = Map::new("quotes");
 const ASSETS: Item<Vec<AssetEntry>> = Item::new(REGISTRY_KEY);
-/// uusdm that the treasury can mint.
-const MINT_ROOM: Item<Uint128> = Item::new("mint_room");
+/// The mock treasury's mint capacity, in uusdm.
+const MINT_CAPACITY: Item<Uint128> = Item::new("mint_room");
 
 pub struct World {
     pub chain: Sandbox,
@@ -60,7 +60,7 @@ pub struct World {
     pub contract: Addr,
     treasury: Addr,
     oracle: Addr,
-    /// uusdm that accounts got from nowhere.
+    /// USDM minted to each account by the harness, in uusdm.
     given: BTreeMap<String, u128>,
 }
 
@@ -84,11 +84,11 @@ fn execute(_: DepsMut, _: Env, _: MessageInfo, _: Empty) -> StdResult<Response> 
     Err(StdError::generic_err("only queries"))
 }
 
-fn ask_oracle(deps: Deps, env: Env, msg: oracle::QueryMsg) -> StdResult<Binary> {
+fn mock_oracle_query(deps: Deps, env: Env, msg: oracle::QueryMsg) -> StdResult<Binary> {
     let quote = |asset: &AssetUnchecked| QUOTES.may_load(deps.storage, &asset.to_string());
     let refusal = || Refusal::new(RefusalCode::NoPrice, "too few fresh reports", 0, 3);
     let price = |asset: AssetUnchecked| {
-        let fresh = quote(&asset).unwrap().filter(|quote| quote.silent_since.is_none());
+        let fresh = quote(&asset).unwrap().filter(|quote| quote.stale_since.is_none());
         let price = fresh.map(|quote| quote.price);
         PriceResponse { asset: asset.check(deps.api).unwrap(), price, refusal: price.is_none().then(refusal) }
     };
@@ -101,8 +101,8 @@ fn ask_oracle(deps: Deps, env: Env, msg: oracle::QueryMsg) -> StdResult<Binary> 
         }),
         oracle::QueryMsg::Inspect { asset } => {
             let (quote, asset) = (quote(&asset)?, asset.check(deps.api).unwrap());
-            let refused = quote.as_ref().is_none_or(|quote| quote.silent_since.is_some());
-            let age = |quote: &Quote| quote.silent_since.map_or(0, |since| env.block.time.seconds() - since);
+            let refused = quote.as_ref().is_none_or(|quote| quote.stale_since.is_some());
+            let age = |quote: &Quote| quote.stale_since.map_or(0, |since| env.block.time.seconds() - since);
             let verdict = |action| Verdict { action, refusal: refused.then(refusal) };
             let leg = |quote: &Quote| Leg {
                 asset: asset.clone(),
@@ -121,13 +121,13 @@ fn ask_oracle(deps: Deps, env: Env, msg: oracle::QueryMsg) -> StdResult<Binary> 
     }
 }
 
-fn ask_treasury(deps: Deps, _: Env, msg: treasury::QueryMsg) -> StdResult<Binary> {
+fn mock_treasury_query(deps: Deps, _: Env, msg: treasury::QueryMsg) -> StdResult<Binary> {
     match msg {
         treasury::QueryMsg::Assets {} => {
             to_json_binary(&AssetsResponse { assets: ASSETS.load(deps.storage)? })
         }
         treasury::QueryMsg::RequiredForMint { asset, usdm } => {
-            let room = MINT_ROOM.may_load(deps.storage)?.unwrap_or_default();
+            let room = MINT_CAPACITY.may_load(deps.storage)?.unwrap_or_default();
             let (asset, price, fee) = (asset.check(deps.api).unwrap(), decimal("1"), Uint128::zero());
             let receipt = MintReceipt { asset, amount: usdm, price, value: usdm, fee, usdm, room };
             let refusal = Refusal::new(RefusalCode::SupplyCap, "above the cap", usdm, room);
@@ -139,14 +139,14 @@ fn ask_treasury(deps: Deps, _: Env, msg: treasury::QueryMsg) -> StdResult<Binary
 }
 
 impl World {
-    /// With BTC, USDC and ETH as collateral, and nothing provided.
+    /// Lists BTC, USDC and ETH as collateral. No pools are open.
     pub fn new() -> Self {
         let mut chain = Sandbox::new(NOW);
         let owner = chain.account("owner");
         let usdm = chain.token(&owner, "USDM");
-        let code = ContractWrapper::new(execute, instantiate, ask_oracle);
+        let code = ContractWrapper::new(execute, instantiate, mock_oracle_query);
         let oracle = chain.install(&owner, Box::new(code), &Empty {}).unwrap();
-        let code = ContractWrapper::new(execute, instantiate, ask_treasury);
+        let code = ContractWrapper::new(execute, instantiate, mock_treasury_query);
         let treasury = chain.install(&owner, Box::new(code), &Empty {}).unwrap();
         let mut world = Self {
             usdm: Asset::Cw20(usdm),
@@ -156,7 +156,7 @@ impl World {
             chain,
             given: BTreeMap::new(),
         };
-        world.contract = world.install(&world.instantiation()).unwrap();
+        world.contract = world.install(&world.instantiate_msg()).unwrap();
         for (asset, level, decimals, price) in [
             (btc(), Level::Gold, 8, "60000"),
             (usdc(), Level::Stable, 6, "1"),
@@ -165,7 +165,7 @@ impl World {
             world.register(&asset, level, decimals);
             world.set_price(&asset, price);
             let cap = (1_000_000_000 * ONE).into();
-            world.tell("owner", &ExecuteMsg::ListCollateral { asset: asset.into(), cap }).unwrap();
+            world.execute("owner", &ExecuteMsg::ListCollateral { asset: asset.into(), cap }).unwrap();
         }
         world
     }
@@ -176,7 +176,7 @@ impl World {
         self.chain.install(&owner, Box::new(code.with_migrate(contract::migrate)), msg)
     }
 
-    pub fn instantiation(&self) -> InstantiateMsg {
+    pub fn instantiate_msg(&self) -> InstantiateMsg {
         let guardian =
             GuardianUnchecked { address: self.account("guardian").into_string(), sunset: NOW + 365 * DAY };
         InstantiateMsg {
@@ -190,19 +190,19 @@ impl World {
         }
     }
 
-    /// State A of the vectors: 60,000 USDM and 40,000 notes in the pool, 100,000 units. `provider` has the units, and
-    /// `debtor` owes the notes against 10 BTC.
+    /// State A of the test vectors: a pool with 60,000 USDM, 40,000 notes and 100,000 shares. `provider`
+    /// holds the shares, and `debtor` owes the notes against 10 BTC.
     pub fn state_a() -> Self {
         let mut world = Self::new();
-        world.set_date(DATE);
+        world.create_market(MATURITY);
         world.set_loan("debtor", &btc(), 10 * BTC, 40_000 * ONE);
         world.change_term(|term| term.notes = 40_000 * ONE);
         world.set_notes("lender", 0);
         world
     }
 
-    /// A date with 60,000 USDM and 100,000 units of `provider`.
-    pub fn set_date(&mut self, date: u64) {
+    /// Creates a market with 60,000 USDM and 100,000 shares, held by `provider`.
+    pub fn create_market(&mut self, date: u64) {
         let (cash, units) = (60_000 * ONE, 100_000 * ONE);
         let (provider, owner, contract) =
             (self.account("provider"), self.account("owner"), self.contract.clone());
@@ -212,15 +212,15 @@ impl World {
             TERMS.save(storage, date, &term).unwrap();
             let holder = Holder { units: units - LOCKED_UNITS.u128(), ..Holder::default() };
             HOLDERS.save(storage, (date, &provider), &holder).unwrap();
-            let mut books = BOOKS.load(storage).unwrap();
-            books.held += cash;
-            BOOKS.save(storage, &books).unwrap();
+            let mut totals = BOOKS.load(storage).unwrap();
+            totals.held += cash;
+            BOOKS.save(storage, &totals).unwrap();
         });
     }
 
-    /// Gives an account a loan at the date of state A, and its notes to `lender`.
+    /// Creates a loan at the default maturity and credits its notes to `lender`.
     pub fn set_loan(&mut self, who: &str, asset: &Asset, collateral: u128, debt: u128) {
-        self.set_loan_at(DATE, who, asset, collateral, debt);
+        self.set_loan_at(MATURITY, who, asset, collateral, debt);
     }
 
     pub fn set_loan_at(&mut self, date: u64, who: &str, asset: &Asset, collateral: u128, debt: u128) {
@@ -230,16 +230,16 @@ impl World {
         self.chain.store(&contract, |storage| {
             LOANS.save(storage, (date, &key, &who), &Loan { collateral, debt }).unwrap();
             if debt > 0 {
-                let others = SECURED.may_load(storage, (date, &key)).unwrap().unwrap_or_default();
-                SECURED.save(storage, (date, &key), &(others + debt)).unwrap();
+                let others = SECURED_DEBT.may_load(storage, (date, &key)).unwrap().unwrap_or_default();
+                SECURED_DEBT.save(storage, (date, &key), &(others + debt)).unwrap();
             }
             let mut entry = COLLATERAL.may_load(storage, &key).unwrap().unwrap();
             entry.debt += debt;
             entry.locked += collateral;
             COLLATERAL.save(storage, &key, &entry).unwrap();
-            let mut books = BOOKS.load(storage).unwrap();
-            books.debt += debt;
-            BOOKS.save(storage, &books).unwrap();
+            let mut totals = BOOKS.load(storage).unwrap();
+            totals.debt += debt;
+            BOOKS.save(storage, &totals).unwrap();
             let mut term = TERMS.may_load(storage, date).unwrap().unwrap();
             term.issued += debt;
             term.debt += debt;
@@ -253,20 +253,20 @@ impl World {
     pub fn set_notes(&mut self, who: &str, notes: u128) {
         let who = self.account(who);
         self.chain.store(&self.contract.clone(), |storage| {
-            let holder = HOLDERS.may_load(storage, (DATE, &who)).unwrap().unwrap_or_default();
-            HOLDERS.save(storage, (DATE, &who), &Holder { notes, ..holder }).unwrap();
+            let holder = HOLDERS.may_load(storage, (MATURITY, &who)).unwrap().unwrap_or_default();
+            HOLDERS.save(storage, (MATURITY, &who), &Holder { notes, ..holder }).unwrap();
         });
     }
 
     pub fn change_term(&mut self, change: impl FnOnce(&mut Term)) {
         self.chain.store(&self.contract.clone(), |storage| {
-            let mut term = TERMS.may_load(storage, DATE).unwrap().unwrap();
+            let mut term = TERMS.may_load(storage, MATURITY).unwrap().unwrap();
             change(&mut term);
-            TERMS.save(storage, DATE, &term).unwrap();
+            TERMS.save(storage, MATURITY, &term).unwrap();
         });
     }
 
-    /// State A alone, at another time before or after its date.
+    /// The market of state A at time `now`, without a chain.
     pub fn market(now: u64) -> Market {
         let term = Term {
             params: Params::default(),
@@ -280,7 +280,7 @@ impl World {
             late: 0,
             claimed: 0,
         };
-        Market { date: DATE, now, term }
+        Market { date: MATURITY, now, term }
     }
 
     pub fn account(&self, name: &str) -> Addr {
@@ -308,12 +308,13 @@ impl World {
         });
     }
 
-    /// The treasury can mint nothing until this is called.
-    pub fn set_mint_room(&mut self, usdm: u128) {
-        self.chain.store(&self.treasury.clone(), |storage| MINT_ROOM.save(storage, &usdm.into()).unwrap());
+    /// Sets the mock treasury's mint capacity, which starts at zero.
+    pub fn set_mint_capacity(&mut self, usdm: u128) {
+        self.chain
+            .store(&self.treasury.clone(), |storage| MINT_CAPACITY.save(storage, &usdm.into()).unwrap());
     }
 
-    /// The same for `low`, `high` and the median.
+    /// Sets `low`, `high` and the median to the same price.
     pub fn set_price(&mut self, asset: &Asset, price: &str) {
         self.set_band(asset, [price, price], None);
     }
@@ -322,16 +323,16 @@ impl World {
         let band = PriceBand { low: decimal(low), high: decimal(high) };
         let price = Price { band, median: band.low, age: 0 };
         self.chain.store(&self.oracle.clone(), |storage| {
-            QUOTES.save(storage, &asset.key(), &Quote { price, pool, silent_since: None }).unwrap();
+            QUOTES.save(storage, &asset.key(), &Quote { price, pool, stale_since: None }).unwrap();
         });
     }
 
-    /// The price can no longer be used, and ages from now on.
-    pub fn silence(&mut self, asset: &Asset) {
-        let silent_since = Some(self.chain.now());
+    /// Stops the price feed, so that the last price is unusable and starts to age.
+    pub fn stop_feed(&mut self, asset: &Asset) {
+        let stale_since = Some(self.chain.now());
         self.chain.store(&self.oracle.clone(), |storage| {
             let quote = QUOTES.load(storage, &asset.key()).unwrap();
-            QUOTES.save(storage, &asset.key(), &Quote { silent_since, ..quote }).unwrap();
+            QUOTES.save(storage, &asset.key(), &Quote { stale_since, ..quote }).unwrap();
         });
     }
 
@@ -373,42 +374,43 @@ impl World {
         self.balance(who, &self.usdm)
     }
 
-    /// uusdm that an account has won since the beginning; negative if it lost.
+    /// An account's net profit or loss, in uusdm.
     pub fn gain(&self, who: &str) -> i128 {
         let given = self.given.get(who).copied().unwrap_or_default();
         i128::try_from(self.usdm_of(who)).unwrap() - i128::try_from(given).unwrap()
     }
 
-    pub fn tell(&mut self, who: &str, msg: &ExecuteMsg) -> Result<AppResponse, Refusal> {
+    pub fn execute(&mut self, who: &str, msg: &ExecuteMsg) -> Result<AppResponse, Refusal> {
         let (who, contract) = (self.account(who), self.contract.clone());
         self.chain.execute(&who, &contract, msg, &[])
     }
 
     /// Sends USDM. The sender is funded if necessary.
     pub fn send(&mut self, who: &str, usdm: u128, hook: &Cw20HookMsg) -> Result<AppResponse, Refusal> {
-        let lacks = usdm.saturating_sub(self.usdm_of(who));
-        if lacks > 0 {
-            self.give(who, &self.usdm.clone(), lacks);
+        let shortfall = usdm.saturating_sub(self.usdm_of(who));
+        if shortfall > 0 {
+            self.give(who, &self.usdm.clone(), shortfall);
         }
         let (who, token, contract) = (self.account(who), self.usdm_token(), self.contract.clone());
         self.chain.send(&who, &token, &contract, usdm, hook)
     }
 
-    pub fn ask<T: DeserializeOwned>(&self, msg: &QueryMsg) -> T {
+    pub fn query<T: DeserializeOwned>(&self, msg: &QueryMsg) -> T {
         self.chain.query(&self.contract, msg)
     }
 
-    /// Executes what was simulated. Both have to give the same refusal; only a limit of the caller can refuse more.
-    fn agree<T: DeserializeOwned>(
+    /// Simulates and executes an operation, and asserts that both agree. Only the caller's own limits may
+    /// make execution fail after a successful simulation.
+    fn simulate_and_execute<T: DeserializeOwned>(
         &mut self,
         simulation: &QueryMsg,
         run: impl FnOnce(&mut Self) -> Result<AppResponse, Refusal>,
     ) -> Result<T, Refusal> {
-        let simulated = self.ask::<Simulation<T>>(simulation).result();
+        let simulated = self.query::<Simulation<T>>(simulation).result();
         match (simulated, run(self)) {
             (Ok(receipt), Ok(_)) => Ok(receipt),
-            (Err(told), Err(refusal)) => {
-                assert_eq!(told, refusal);
+            (Err(predicted), Err(refusal)) => {
+                assert_eq!(predicted, refusal);
                 Err(refusal)
             }
             (Ok(_), Err(refusal)) => {
@@ -416,15 +418,15 @@ impl World {
                 assert!(matches!(refusal.code, DeadlinePassed | MaxIn | MinOut), "not simulated: {refusal}");
                 Err(refusal)
             }
-            (Err(told), Ok(_)) => panic!("executed, though the simulation says {told}"),
+            (Err(predicted), Ok(_)) => panic!("executed, though the simulation says {predicted}"),
         }
     }
 
-    /// With twice as much USDM as the notes are worth.
+    /// Lends, sending twice the notes' face value.
     pub fn lend(&mut self, who: &str, date: u64, notes: u128) -> Result<LendReceipt, Refusal> {
-        let hook = Cw20HookMsg::Lend { date, notes: notes.into(), deadline: EVER, recipient: None };
+        let hook = Cw20HookMsg::Lend { date, notes: notes.into(), deadline: NO_DEADLINE, recipient: None };
         let simulation = QueryMsg::SimulateLend { date, size: Size::Notes(notes.into()) };
-        self.agree(&simulation, |world| world.send(who, 2 * notes, &hook))
+        self.simulate_and_execute(&simulation, |world| world.send(who, 2 * notes, &hook))
     }
 
     pub fn provide(
@@ -435,18 +437,19 @@ impl World {
         buy: u128,
     ) -> Result<ProvideReceipt, Refusal> {
         let address = self.account(who).into_string();
-        let hook = Cw20HookMsg::Provide { date, buy: buy.into(), min_units: Uint128::zero(), deadline: EVER };
+        let hook =
+            Cw20HookMsg::Provide { date, buy: buy.into(), min_units: Uint128::zero(), deadline: NO_DEADLINE };
         let simulation =
             QueryMsg::SimulateProvide { date, address, usdm: usdm.into(), buy: Some(buy.into()) };
-        self.agree(&simulation, |world| world.send(who, usdm, &hook))
+        self.simulate_and_execute(&simulation, |world| world.send(who, usdm, &hook))
     }
 
-    /// Provides with as few notes bought as possible.
+    /// Adds liquidity, buying as few notes as possible.
     pub fn provide_usdm(&mut self, who: &str, date: u64, usdm: u128) -> Result<ProvideReceipt, Refusal> {
         let address = self.account(who).into_string();
         let simulation = QueryMsg::SimulateProvide { date, address, usdm: usdm.into(), buy: None };
-        let told = self.ask::<Simulation<ProvideReceipt>>(&simulation).result()?;
-        self.provide(who, date, usdm, told.bought.u128())
+        let predicted = self.query::<Simulation<ProvideReceipt>>(&simulation).result()?;
+        self.provide(who, date, usdm, predicted.bought.u128())
     }
 
     pub fn borrow(
@@ -465,9 +468,9 @@ impl World {
             collateral: collateral.into(),
             size: Size::Notes(notes.into()),
         };
-        let (notes, min_out, deadline, recipient) = (notes.into(), Uint128::zero(), EVER, None);
+        let (notes, min_out, deadline, recipient) = (notes.into(), Uint128::zero(), NO_DEADLINE, None);
         let (account, contract) = (self.account(who), self.contract.clone());
-        self.agree(&simulation, |world| match asset {
+        self.simulate_and_execute(&simulation, |world| match asset {
             Asset::Cw20(token) => {
                 let hook = Cw20HookMsg::Borrow { date, notes, min_out, deadline, recipient };
                 world.chain.send(&account, token, &contract, collateral, &hook)
@@ -482,9 +485,9 @@ impl World {
         })
     }
 
-    /// With twice as much USDM as the debt.
+    /// Repays, sending twice the debt's face value.
     pub fn repay(&mut self, who: &str, asset: &Asset, notes: u128) -> Result<RepayReceipt, Refusal> {
-        self.repay_at(who, DATE, asset, notes)
+        self.repay_at(who, MATURITY, asset, notes)
     }
 
     pub fn repay_at(
@@ -497,18 +500,19 @@ impl World {
         let (borrower, size) = (self.account(who).into_string(), Size::Notes(notes.into()));
         let asset: AssetUnchecked = asset.clone().into();
         let simulation = QueryMsg::SimulateRepay { date, asset: asset.clone(), borrower, size };
-        let hook = Cw20HookMsg::Repay { date, asset, borrower: None, notes: notes.into(), deadline: EVER };
-        self.agree(&simulation, |world| world.send(who, 2 * notes, &hook))
+        let hook =
+            Cw20HookMsg::Repay { date, asset, borrower: None, notes: notes.into(), deadline: NO_DEADLINE };
+        self.simulate_and_execute(&simulation, |world| world.send(who, 2 * notes, &hook))
     }
 
-    /// Liquidates a loan of `borrower` as `liquidator`.
+    /// Liquidates the borrower's loan from the `liquidator` account.
     pub fn liquidate(
         &mut self,
         borrower: &str,
         asset: &Asset,
         usdm: u128,
     ) -> Result<LiquidateReceipt, Refusal> {
-        self.liquidate_at(DATE, borrower, asset, usdm)
+        self.liquidate_at(MATURITY, borrower, asset, usdm)
     }
 
     pub fn liquidate_at(
@@ -526,9 +530,9 @@ impl World {
             borrower: borrower.clone(),
             usdm: usdm.into(),
         };
-        let (min_taken, deadline, recipient) = (Uint128::zero(), EVER, None);
+        let (min_taken, deadline, recipient) = (Uint128::zero(), NO_DEADLINE, None);
         let hook = Cw20HookMsg::Liquidate { date, asset, borrower, min_taken, deadline, recipient };
-        self.agree(&simulation, |world| world.send("liquidator", usdm, &hook))
+        self.simulate_and_execute(&simulation, |world| world.send("liquidator", usdm, &hook))
     }
 
     /// Starts an auction, or advances its clock.
@@ -536,15 +540,17 @@ impl World {
         let (borrower, asset): (_, AssetUnchecked) =
             (self.account(borrower).into_string(), asset.clone().into());
         let simulation = QueryMsg::SimulateAuction { date, asset: asset.clone(), borrower: borrower.clone() };
-        self.agree(&simulation, |world| world.tell("keeper", &ExecuteMsg::Auction { date, asset, borrower }))
+        self.simulate_and_execute(&simulation, |world| {
+            world.execute("keeper", &ExecuteMsg::Auction { date, asset, borrower })
+        })
     }
 
     /// Keeps the auction of a BTC loan running for this many hours.
     pub fn run_auction(&mut self, borrower: &str, hours: u64) -> AuctionReceipt {
-        let mut receipt = self.auction(DATE, borrower, &btc()).unwrap();
+        let mut receipt = self.auction(MATURITY, borrower, &btc()).unwrap();
         for _ in 0..hours {
             self.chain.advance(AUCTION_STEP);
-            receipt = self.auction(DATE, borrower, &btc()).unwrap();
+            receipt = self.auction(MATURITY, borrower, &btc()).unwrap();
         }
         receipt
     }
@@ -559,13 +565,13 @@ impl World {
             (self.account(borrower).into_string(), asset.clone().into());
         let simulation =
             QueryMsg::SimulateForeclose { date, asset: asset.clone(), borrower: borrower.clone() };
-        self.agree(&simulation, |world| {
-            world.tell("keeper", &ExecuteMsg::Foreclose { date, asset, borrower })
+        self.simulate_and_execute(&simulation, |world| {
+            world.execute("keeper", &ExecuteMsg::Foreclose { date, asset, borrower })
         })
     }
 
     pub fn take(&mut self, who: &str, asset: &Asset, amount: u128) -> Result<fixed_income::Loan, Refusal> {
-        self.take_at(who, DATE, asset, amount)
+        self.take_at(who, MATURITY, asset, amount)
     }
 
     pub fn take_at(
@@ -579,7 +585,7 @@ impl World {
         let amount = amount.into();
         let simulation = QueryMsg::SimulateTake { date, asset: asset.clone(), borrower, amount };
         let msg = ExecuteMsg::Take { date, asset, amount, recipient: None };
-        self.agree(&simulation, |world| world.tell(who, &msg))
+        self.simulate_and_execute(&simulation, |world| world.execute(who, &msg))
     }
 
     pub fn roll(
@@ -590,60 +596,67 @@ impl World {
         notes: u128,
     ) -> Result<RollReceipt, Refusal> {
         let (borrower, asset): (_, AssetUnchecked) = (self.account(who).into_string(), asset.clone().into());
-        let (notes, min_out, deadline) = (notes.into(), Uint128::zero(), EVER);
+        let (notes, min_out, deadline) = (notes.into(), Uint128::zero(), NO_DEADLINE);
         let simulation =
             QueryMsg::SimulateRoll { from, to, asset: asset.clone(), borrower, size: Size::Notes(notes) };
         let msg = ExecuteMsg::Roll { from, to, asset, notes, min_out, deadline };
-        self.agree(&simulation, |world| world.tell(who, &msg))
+        self.simulate_and_execute(&simulation, |world| world.execute(who, &msg))
     }
 
     pub fn sell(&mut self, who: &str, date: u64, notes: u128) -> Result<SellReceipt, Refusal> {
         let (address, notes) = (self.account(who).into_string(), notes.into());
         let simulation = QueryMsg::SimulateSell { date, address, size: Size::Notes(notes) };
-        let msg = ExecuteMsg::Sell { date, notes, min_out: Uint128::zero(), deadline: EVER, recipient: None };
-        self.agree(&simulation, |world| world.tell(who, &msg))
+        let msg = ExecuteMsg::Sell {
+            date,
+            notes,
+            min_out: Uint128::zero(),
+            deadline: NO_DEADLINE,
+            recipient: None,
+        };
+        self.simulate_and_execute(&simulation, |world| world.execute(who, &msg))
     }
 
     pub fn withdraw(&mut self, who: &str, date: u64, units: u128) -> Result<WithdrawReceipt, Refusal> {
         let (address, units) = (self.account(who).into_string(), units.into());
         let simulation = QueryMsg::SimulateWithdraw { date, address, units };
-        self.agree(&simulation, |world| {
-            world.tell(who, &ExecuteMsg::Withdraw { date, units, recipient: None })
+        self.simulate_and_execute(&simulation, |world| {
+            world.execute(who, &ExecuteMsg::Withdraw { date, units, recipient: None })
         })
     }
 
-    /// The whole payment.
+    /// Claims and returns the total payout.
     pub fn claim(&mut self, who: &str, date: u64) -> Result<u128, Refusal> {
         let simulation = QueryMsg::SimulateClaim { date, address: self.account(who).into_string() };
         let before = self.usdm_of(who);
-        let receipt: ClaimReceipt =
-            self.agree(&simulation, |world| world.tell(who, &ExecuteMsg::Claim { date, recipient: None }))?;
+        let receipt: ClaimReceipt = self.simulate_and_execute(&simulation, |world| {
+            world.execute(who, &ExecuteMsg::Claim { date, recipient: None })
+        })?;
         let paid = self.usdm_of(who) - before;
         assert_eq!(paid, (receipt.withdrawn + receipt.paid).u128());
         Ok(paid)
     }
 
     pub fn date(&self, date: u64) -> DateResponse {
-        self.ask(&QueryMsg::Date { date })
+        self.query(&QueryMsg::Date { date })
     }
 
     pub fn config(&self) -> ConfigResponse {
-        self.ask(&QueryMsg::Config {})
+        self.query(&QueryMsg::Config {})
     }
 
     pub fn holder(&self, who: &str, date: u64) -> AccountResponse {
-        self.ask(&QueryMsg::Account { date, address: self.account(who).into_string() })
+        self.query(&QueryMsg::Account { date, address: self.account(who).into_string() })
     }
 
     pub fn loan(&self, who: &str, date: u64, asset: &Asset) -> LoanResponse {
         let (asset, borrower) = (asset.clone().into(), self.account(who).into_string());
-        self.ask(&QueryMsg::Loan { date, asset, borrower })
+        self.query(&QueryMsg::Loan { date, asset, borrower })
     }
 
     #[track_caller]
     pub fn assert_invariants(&self) {
-        let told: InvariantsResponse = self.ask(&QueryMsg::Invariants {});
-        let broken: Vec<_> = told.invariants.iter().filter(|law| !law.holds).collect();
+        let report: InvariantsResponse = self.query(&QueryMsg::Invariants {});
+        let broken: Vec<_> = report.invariants.iter().filter(|invariant| !invariant.holds).collect();
         assert!(broken.is_empty(), "{broken:#?}");
     }
 }

@@ -1,4 +1,4 @@
-//! Who may send what.
+//! Access control.
 
 use mars_types::membership::{Boosts, Class, ExecuteMsg, Switch};
 use mars_types::RefusalCode;
@@ -6,10 +6,10 @@ use mars_types::RefusalCode;
 use super::world::{code, free, World};
 
 #[test]
-fn settings_need_the_owner_and_pauses_the_guardian() {
+fn settings_require_the_owner_and_the_guardian_can_pause() {
     let mut world = World::new();
     let switch = Switch::Mint;
-    let of_owner = [
+    let owner_only = [
         ExecuteMsg::CreateDrop { drop: free(Class::Item) },
         ExecuteMsg::UpdateDrop { drop: 1, supply: None, end: None, list: None, open: None },
         ExecuteMsg::SetBoosts { boosts: Boosts::default() },
@@ -18,17 +18,17 @@ fn settings_need_the_owner_and_pauses_the_guardian() {
         ExecuteMsg::Unpause { switch },
         ExecuteMsg::SetGuardian { guardian: None },
     ];
-    for msg in &of_owner {
+    for msg in &owner_only {
         for who in ["guardian", "ada"] {
-            assert_eq!(code(world.tell(who, msg)), RefusalCode::Unauthorized, "{who}: {msg:?}");
+            assert_eq!(code(world.execute(who, msg)), RefusalCode::Unauthorized, "{who}: {msg:?}");
         }
     }
-    assert_eq!(code(world.tell("ada", &ExecuteMsg::Pause { switch })), RefusalCode::Unauthorized);
-    world.tell("guardian", &ExecuteMsg::Pause { switch }).unwrap();
+    assert_eq!(code(world.execute("ada", &ExecuteMsg::Pause { switch })), RefusalCode::Unauthorized);
+    world.execute("guardian", &ExecuteMsg::Pause { switch }).unwrap();
 }
 
 #[test]
-fn tokens_obey_their_owner() {
+fn token_operations_require_the_token_owner() {
     let mut world = World::new();
     let token = world.mint("ada", 1).unwrap();
     for msg in [
@@ -37,6 +37,6 @@ fn tokens_obey_their_owner() {
         ExecuteMsg::ClaimReward { token_ids: vec![token.clone()] },
         ExecuteMsg::Burn { token_id: token },
     ] {
-        assert_eq!(code(world.tell("bo", &msg)), RefusalCode::Unauthorized, "{msg:?}");
+        assert_eq!(code(world.execute("bo", &msg)), RefusalCode::Unauthorized, "{msg:?}");
     }
 }

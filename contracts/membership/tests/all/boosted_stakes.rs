@@ -1,4 +1,5 @@
-//! Boosts in the real staking contract: M01 to M05, and attack 1, the greatest boost on a very large stake.
+//! Boosts in the real staking contract: vectors M01 to M05, and attack 1 (the maximum boost on a very large
+//! stake).
 
 use cosmwasm_std::Uint128;
 use cw_multi_test::ContractWrapper;
@@ -12,7 +13,7 @@ use super::world::{code, World, DAY, ONE};
 const STAKE: u128 = 100_000 * ONE;
 const EMISSION: Emission = Emission { total: Uint128::new(461_501_000_000), duration: 180 * DAY };
 
-/// A membership whose first listener is staking, with the first emission and these stakes.
+/// Test harness with the staking contract as membership's first listener.
 struct Stakes {
     world: World,
     staking: cosmwasm_std::Addr,
@@ -40,9 +41,9 @@ impl Stakes {
         let set = staking::ExecuteMsg::SetMembership { contract };
         world.chain.execute(&owner, &staking, &set, &[]).unwrap();
         let boosts = Boosts { boarding_pass: 1_000, captain: 1_000, item: 1_000 };
-        world.tell("owner", &ExecuteMsg::SetBoosts { boosts }).unwrap();
+        world.execute("owner", &ExecuteMsg::SetBoosts { boosts }).unwrap();
         let listeners = vec![staking.to_string()];
-        world.tell("owner", &ExecuteMsg::SetListeners { listeners }).unwrap();
+        world.execute("owner", &ExecuteMsg::SetListeners { listeners }).unwrap();
         let mut all = Self { world, staking };
         for (who, amount) in stakes {
             all.send(who, *amount, &Cw20HookMsg::Stake {});
@@ -58,7 +59,7 @@ impl Stakes {
         world.chain.send(&who, &xms, staking, amount, hook).unwrap();
     }
 
-    /// Puts on tokens worth 2,000 bp.
+    /// Equips tokens with a total boost of 2,000 bp.
     fn boost(&mut self, who: &str) -> [String; 2] {
         [1, 2].map(|drop| {
             let token = self.world.mint(who, drop).unwrap();
@@ -106,7 +107,7 @@ fn m03_m04_the_extra_weight_of_a_stake() {
 }
 
 #[test]
-fn m05_only_membership_boosts_and_within_bounds() {
+fn m05_only_membership_can_set_boosts_and_they_are_capped() {
     let mut stakes = Stakes::new(&[("ada", STAKE)]);
     let (ada, owner, staking) =
         (stakes.world.account("ada"), stakes.world.account("owner"), stakes.staking.clone());
@@ -118,7 +119,7 @@ fn m05_only_membership_boosts_and_within_bounds() {
         &ada,
         "membership contract",
     );
-    // The owner's account poses as membership.
+    // The owner's account stands in for the membership contract.
     let set = |contract: Option<String>| staking::ExecuteMsg::SetMembership { contract };
     assert_eq!(code(chain.execute(&ada, &staking, &set(None), &[])), RefusalCode::Unauthorized);
     chain.execute(&owner, &staking, &set(Some(owner.to_string())), &[]).unwrap();
@@ -129,7 +130,7 @@ fn m05_only_membership_boosts_and_within_bounds() {
         "0 to 2000",
     );
     chain.execute(&owner, &staking, &boost(2_000), &[]).unwrap();
-    // Without membership anyone ends old boosts.
+    // With no membership contract set, anyone can clear a stale boost.
     chain.execute(&owner, &staking, &set(None), &[]).unwrap();
     assert_eq!(code(chain.execute(&ada, &staking, &boost(1), &[])), RefusalCode::Unauthorized);
     chain.execute(&ada, &staking, &boost(0), &[]).unwrap();
@@ -150,7 +151,7 @@ fn a_very_large_boosted_stake_takes_little_from_others() {
     assert!((without - with) * 1_000 <= 2 * without, "{with} instead of {without}");
 }
 
-/// The weight follows every change of the stake, and is gone with it.
+/// The boosted weight tracks the stake, and drops to zero on a full unstake.
 #[test]
 fn stakes_that_change_keep_their_boost() {
     let mut stakes = Stakes::new(&[("ada", STAKE / 2), ("bo", STAKE)]);

@@ -1,4 +1,4 @@
-//! What a drop may be, who mints it and for how much.
+//! Drop validation, mint eligibility and pricing.
 
 use mars_sandbox::refused;
 use mars_types::membership::{
@@ -13,7 +13,7 @@ fn update(supply: Option<u32>, end: Option<u64>, open: Option<OpenSale>) -> Exec
 }
 
 #[test]
-fn drops_have_bounds() {
+fn invalid_drops_are_rejected() {
     let mut world = World::new();
     let good = free(Class::Item);
     for bad in [
@@ -30,7 +30,7 @@ fn drops_have_bounds() {
 }
 
 #[test]
-fn the_first_reason_is_told() {
+fn the_first_failing_check_is_reported() {
     let mut world = World::new();
     assert_eq!(code(world.mint("ada", 9)), RefusalCode::NotFound);
     let open = Some(OpenSale { start: NOW + DAY, limit: 2 });
@@ -45,13 +45,13 @@ fn the_first_reason_is_told() {
     refused(world.mint("bo", 4), RefusalCode::SoldOut, 3, 3);
     world.chain.set_time(NOW + 30 * DAY + 1);
     refused(world.mint("bo", 4), RefusalCode::DeadlinePassed, NOW + 30 * DAY + 1, NOW + 30 * DAY);
-    world.tell("guardian", &ExecuteMsg::Pause { switch: Switch::Mint }).unwrap();
+    world.execute("guardian", &ExecuteMsg::Pause { switch: Switch::Mint }).unwrap();
     assert_eq!(code(world.mint("bo", 4)), RefusalCode::Paused);
     world.assert_invariants();
 }
 
 #[test]
-fn a_price_is_paid_exactly_and_in_its_token() {
+fn minting_requires_the_exact_price_in_the_right_token() {
     let mut world = World::new();
     world.create(priced(Price::Usdm((5 * ONE).into()))).unwrap();
     let mint = Cw20HookMsg::Mint { drop: 4, proof: None, limit: None };
@@ -64,21 +64,21 @@ fn a_price_is_paid_exactly_and_in_its_token() {
 }
 
 #[test]
-fn supply_and_end_only_fall_and_a_mint_fixes_the_rest() {
+fn supply_and_end_only_decrease_and_minting_freezes_the_terms() {
     let mut world = World::new();
-    assert_eq!(code(world.tell("owner", &update(Some(1_001), None, None))), RefusalCode::InvalidInput);
+    assert_eq!(code(world.execute("owner", &update(Some(1_001), None, None))), RefusalCode::InvalidInput);
     assert_eq!(
-        code(world.tell("owner", &update(None, Some(NOW + 31 * DAY), None))),
+        code(world.execute("owner", &update(None, Some(NOW + 31 * DAY), None))),
         RefusalCode::InvalidInput
     );
     let open = Some(OpenSale { start: NOW, limit: 3 });
-    world.tell("owner", &update(Some(10), Some(NOW + DAY), open)).unwrap();
+    world.execute("owner", &update(Some(10), Some(NOW + DAY), open)).unwrap();
     for _ in 0..2 {
         world.mint("ada", 1).unwrap();
     }
-    refused(world.tell("owner", &update(None, None, open)), RefusalCode::InvalidInput, 2, 0);
-    refused(world.tell("owner", &update(Some(1), None, None)), RefusalCode::InvalidInput, 1, "2 to 10");
-    world.tell("owner", &update(Some(2), None, None)).unwrap();
+    refused(world.execute("owner", &update(None, None, open)), RefusalCode::InvalidInput, 2, 0);
+    refused(world.execute("owner", &update(Some(1), None, None)), RefusalCode::InvalidInput, 1, "2 to 10");
+    world.execute("owner", &update(Some(2), None, None)).unwrap();
     assert_eq!(code(world.mint("bo", 1)), RefusalCode::SoldOut);
 }
 
@@ -90,9 +90,9 @@ fn all_drops_fit_in_one_small_response_however_large_their_art() {
         world.create(Drop { art: art.clone(), ..free(Class::Item) }).unwrap();
     }
     let all: DropsResponse =
-        world.ask(&QueryMsg::DropsWithoutArt { start_after: None, limit: Some(MAX_DROPS) });
+        world.query(&QueryMsg::DropsWithoutArt { start_after: None, limit: Some(MAX_DROPS) });
     assert_eq!(all.drops.len(), 100);
     assert!(cosmwasm_std::to_json_vec(&all).unwrap().len() < 30_000);
-    let last: DropsResponse = world.ask(&QueryMsg::Drops { start_after: Some(99), limit: None });
+    let last: DropsResponse = world.query(&QueryMsg::Drops { start_after: Some(99), limit: None });
     assert_eq!(last.drops[0].details, Drop { art, ..all.drops[99].details.clone() });
 }

@@ -1,19 +1,19 @@
-//! Membership with a listener that can fail. Files named after an attack hold attacks.
+//! Membership tests with a mock listener that can fail. Each attack scenario has its own module.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
 
 mod access;
+mod allowlists;
 mod boosted_stakes;
 mod breaking_a_listener;
 mod collection;
 mod drops;
 mod forging;
-mod lists;
+mod legacy_stakes;
+mod metadata;
 mod minting_for_others;
 mod paused_time;
-mod pictures;
 mod rewards;
-mod script_in_a_picture;
-mod stakes_of_earlier_releases;
+mod svg_injection;
 mod transfers;
 mod wearing;
 mod world;

@@ -1,4 +1,4 @@
-//! What marketplaces do: the messages and queries of cw721.
+//! The cw721 messages and queries that marketplaces use.
 
 use cosmwasm_std::{from_json, to_json_binary};
 use cw20::Expiration;
@@ -11,20 +11,20 @@ use mars_types::{InvariantsResponse, RefusalCode};
 use super::world::{code, World, NOW};
 
 fn owner(world: &World, token_id: &str) -> OwnerOfResponse {
-    world.ask(&QueryMsg::OwnerOf { token_id: token_id.into(), include_expired: None })
+    world.query(&QueryMsg::OwnerOf { token_id: token_id.into(), include_expired: None })
 }
 
 #[test]
-fn an_approved_account_moves_one_token_once() {
+fn an_approval_allows_one_transfer_of_one_token() {
     let mut world = World::new();
     let [token, other] = [0; 2].map(|_| world.mint("ada", 1).unwrap());
     let market = world.account("market").into_string();
     assert_eq!(code(world.transfer("market", "bo", &token)), RefusalCode::Unauthorized);
     let approve = |expires| ExecuteMsg::Approve { spender: market.clone(), token_id: token.clone(), expires };
     let past = Some(Expiration::AtTime(cosmwasm_std::Timestamp::from_seconds(NOW)));
-    assert_eq!(code(world.tell("ada", &approve(past))), RefusalCode::InvalidInput);
-    assert_eq!(code(world.tell("market", &approve(None))), RefusalCode::Unauthorized);
-    world.tell("ada", &approve(None)).unwrap();
+    assert_eq!(code(world.execute("ada", &approve(past))), RefusalCode::InvalidInput);
+    assert_eq!(code(world.execute("market", &approve(None))), RefusalCode::Unauthorized);
+    world.execute("ada", &approve(None)).unwrap();
     assert_eq!(owner(&world, &token).approvals[0].spender, market);
     assert_eq!(code(world.transfer("market", "bo", &other)), RefusalCode::Unauthorized);
     world.transfer("market", "bo", &token).unwrap();
@@ -36,7 +36,7 @@ fn an_approved_account_moves_one_token_once() {
 }
 
 #[test]
-fn approvals_end_and_have_a_greatest_number() {
+fn approvals_expire_and_are_capped() {
     let mut world = World::new();
     let token = world.mint("ada", 1).unwrap();
     let approve = |world: &World, who: &str, expires| ExecuteMsg::Approve {
@@ -47,48 +47,48 @@ fn approvals_end_and_have_a_greatest_number() {
     let soon = Some(Expiration::AtTime(cosmwasm_std::Timestamp::from_seconds(NOW + 10)));
     for number in 0..10 {
         let msg = approve(&world, &format!("market{number}"), soon);
-        world.tell("ada", &msg).unwrap();
+        world.execute("ada", &msg).unwrap();
     }
     let more = approve(&world, "market", None);
-    refused(world.tell("ada", &more), RefusalCode::TooMany, 11, 10);
+    refused(world.execute("ada", &more), RefusalCode::TooMany, 11, 10);
     world.chain.set_time(NOW + 10);
     assert_eq!(code(world.transfer("market0", "bo", &token)), RefusalCode::Unauthorized);
-    world.tell("ada", &more).unwrap();
+    world.execute("ada", &more).unwrap();
     let spender = world.account("market").into_string();
-    world.tell("ada", &ExecuteMsg::Revoke { spender, token_id: token.clone() }).unwrap();
+    world.execute("ada", &ExecuteMsg::Revoke { spender, token_id: token.clone() }).unwrap();
     assert_eq!(code(world.transfer("market", "bo", &token)), RefusalCode::Unauthorized);
 }
 
 #[test]
-fn an_operator_moves_all() {
+fn an_operator_can_transfer_any_of_the_owners_tokens() {
     let mut world = World::new();
     let tokens = [0; 3].map(|_| world.mint("ada", 1).unwrap());
     let operator = world.account("market").into_string();
-    world.tell("ada", &ExecuteMsg::ApproveAll { operator: operator.clone(), expires: None }).unwrap();
-    let told: OperatorsResponse = world.ask(&QueryMsg::AllOperators {
+    world.execute("ada", &ExecuteMsg::ApproveAll { operator: operator.clone(), expires: None }).unwrap();
+    let response: OperatorsResponse = world.query(&QueryMsg::AllOperators {
         owner: world.account("ada").into_string(),
         include_expired: None,
         start_after: None,
         limit: None,
     });
-    assert_eq!(told.operators[0].spender, operator);
+    assert_eq!(response.operators[0].spender, operator);
     world.transfer("market", "bo", &tokens[0]).unwrap();
-    world.tell("ada", &ExecuteMsg::RevokeAll { operator }).unwrap();
+    world.execute("ada", &ExecuteMsg::RevokeAll { operator }).unwrap();
     assert_eq!(code(world.transfer("market", "bo", &tokens[1])), RefusalCode::Unauthorized);
     let of = |who: &str, start_after: Option<&str>| {
         let (owner, start_after) = (world.account(who).into_string(), start_after.map(Into::into));
-        world.ask::<TokensResponse>(&QueryMsg::Tokens { owner, start_after, limit: None }).tokens
+        world.query::<TokensResponse>(&QueryMsg::Tokens { owner, start_after, limit: None }).tokens
     };
     assert_eq!((of("ada", None), of("bo", None)), (tokens[1..].to_vec(), tokens[..1].to_vec()));
     assert_eq!(of("ada", Some(&tokens[1])), tokens[2..]);
-    assert_eq!(world.ask::<NumTokensResponse>(&QueryMsg::NumTokens {}).count, 3);
+    assert_eq!(world.query::<NumTokensResponse>(&QueryMsg::NumTokens {}).count, 3);
     assert_eq!(code(world.transfer("bo", "ada", "01")), RefusalCode::NotFound);
     world.assert_invariants();
 }
 
-/// Wallets send what the crate cw721 0.18 writes.
+/// Wallets send the JSON that the cw721 0.18 crate produces.
 #[test]
-fn messages_have_the_form_of_cw721() {
+fn messages_match_the_cw721_format() {
     for text in [
         r#"{"transfer_nft":{"recipient":"a","token_id":"1"}}"#,
         r#"{"send_nft":{"contract":"a","token_id":"1","msg":"e30="}}"#,
@@ -108,18 +108,18 @@ fn messages_have_the_form_of_cw721() {
     }
 }
 
-/// However many tokens there are, the answer stays small enough for a node.
+/// Pagination keeps the query within a node's limits.
 #[test]
-fn invariants_count_the_tokens_of_a_page() {
+fn the_invariants_query_is_paginated() {
     let mut world = World::new();
     let ids = ["ada", "bo", "ada"].map(|owner| world.mint(owner, 1).unwrap());
     let count = |start_after: Option<&String>, limit| {
         let start_after = start_after.cloned();
-        let told: InvariantsResponse = world.ask(&QueryMsg::Invariants { start_after, limit });
-        assert!(told.hold, "{told:?}");
-        let law = &told.invariants[0];
-        assert_eq!(law.name, "tokens_of_drop_1_are_counted");
-        [&law.left, &law.relation, &law.right].map(String::clone)
+        let response: InvariantsResponse = world.query(&QueryMsg::Invariants { start_after, limit });
+        assert!(response.hold, "{response:?}");
+        let invariant = &response.invariants[0];
+        assert_eq!(invariant.name, "tokens_of_drop_1_are_counted");
+        [&invariant.left, &invariant.relation, &invariant.right].map(String::clone)
     };
     assert_eq!(count(None, None), ["3", "=", "3"]);
     assert_eq!(count(None, Some(2)), ["2", "<=", "3"]);

@@ -1,4 +1,4 @@
-//! Membership on a chain with USDM, XMS and one listener.
+//! Test harness: the membership contract with USDM, XMS and a mock listener.
 
 use cosmwasm_std::{
     to_json_binary, Addr, Binary, Deps, DepsMut, Empty, Env, MessageInfo, Response, StdError, StdResult,
@@ -17,10 +17,10 @@ use serde::de::DeserializeOwned;
 pub const ONE: u128 = 1_000_000;
 pub const NOW: u64 = 1_800_000_000;
 pub const DAY: u64 = 86_400;
-/// The art of the vectors.
+/// Artwork used by the test vectors.
 pub const ART: &str = "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 10 10\"><rect width=\"10\" height=\"10\" fill=\"#c1440e\"/></svg>";
 
-/// Boosts that the listener was told.
+/// Boosts recorded by the mock listener.
 const BOOSTS: Map<&str, u16> = Map::new("boosts");
 const BROKEN: Item<bool> = Item::new("broken");
 
@@ -47,11 +47,11 @@ fn listen(deps: DepsMut, _: Env, _: MessageInfo, msg: ListenerMsg) -> StdResult<
     Ok(Response::new())
 }
 
-fn told(deps: Deps, _: Env, account: String) -> StdResult<Binary> {
+fn query_boost(deps: Deps, _: Env, account: String) -> StdResult<Binary> {
     to_json_binary(&BOOSTS.may_load(deps.storage, &account)?)
 }
 
-/// A free drop of 1,000 tokens that everybody can mint now.
+/// A free drop of 1,000 tokens whose public sale has started.
 pub fn free(class: Class) -> Drop {
     Drop {
         class,
@@ -72,7 +72,7 @@ impl World {
         let mut chain = Sandbox::new(NOW);
         let owner = chain.account("owner");
         let [usdm, xms] = ["USDM", "XMS"].map(|symbol| chain.token(&owner, symbol));
-        let listener = ContractWrapper::new(listen, instantiate, told);
+        let listener = ContractWrapper::new(listen, instantiate, query_boost);
         let listener = chain.install(&owner, Box::new(listener), &Empty {}).unwrap();
         let code = ContractWrapper::new(contract::execute, contract::instantiate, contract::query);
         let guardian = chain.account("guardian").into_string();
@@ -86,7 +86,7 @@ impl World {
         let contract = chain.install(&owner, Box::new(code.with_reply(contract::reply)), &msg).unwrap();
         let mut world = Self { chain, contract, usdm, xms, listener };
         let listeners = vec![world.listener.to_string()];
-        world.tell("owner", &ExecuteMsg::SetListeners { listeners }).unwrap();
+        world.execute("owner", &ExecuteMsg::SetListeners { listeners }).unwrap();
         for class in [Class::BoardingPass, Class::Captain, Class::Item] {
             world.create(free(class)).unwrap();
         }
@@ -94,52 +94,52 @@ impl World {
     }
 
     pub fn create(&mut self, drop: Drop) -> Result<AppResponse, Refusal> {
-        self.tell("owner", &ExecuteMsg::CreateDrop { drop })
+        self.execute("owner", &ExecuteMsg::CreateDrop { drop })
     }
 
-    /// Mints from the open sale of a free drop, and returns the id.
+    /// Mints in a free drop's public sale and returns the token id.
     pub fn mint(&mut self, who: &str, drop: u32) -> Result<String, Refusal> {
         let account = self.account(who).into_string();
         let simulation = QueryMsg::SimulateMint { drop, account, proof: None, limit: None };
-        let told: mars_types::Simulation<mars_types::membership::MintReceipt> = self.ask(&simulation);
-        let minted = self.tell(who, &ExecuteMsg::Mint { drop, proof: None, limit: None });
-        match (told.result(), minted) {
+        let predicted: mars_types::Simulation<mars_types::membership::MintReceipt> = self.query(&simulation);
+        let minted = self.execute(who, &ExecuteMsg::Mint { drop, proof: None, limit: None });
+        match (predicted.result(), minted) {
             (Ok(receipt), Ok(_)) => Ok(receipt.token_id),
-            (Err(told), Err(refusal)) => {
-                assert_eq!(told, refusal);
+            (Err(predicted), Err(refusal)) => {
+                assert_eq!(predicted, refusal);
                 Err(refusal)
             }
             (Ok(_), Err(refusal)) => {
                 assert_eq!(refusal.code, RefusalCode::WrongAmount, "only the price is not simulated");
                 Err(refusal)
             }
-            (Err(told), Ok(_)) => panic!("minted, though the simulation says {told}"),
+            (Err(predicted), Ok(_)) => panic!("minted, though the simulation says {predicted}"),
         }
     }
 
     pub fn wear(&mut self, who: &str, token_id: &str) -> Result<AppResponse, Refusal> {
-        self.tell(who, &ExecuteMsg::Wear { token_id: token_id.into() })
+        self.execute(who, &ExecuteMsg::Wear { token_id: token_id.into() })
     }
 
     pub fn take_off(&mut self, who: &str, token_id: &str) -> Result<AppResponse, Refusal> {
-        self.tell(who, &ExecuteMsg::TakeOff { token_id: token_id.into() })
+        self.execute(who, &ExecuteMsg::TakeOff { token_id: token_id.into() })
     }
 
     pub fn transfer(&mut self, from: &str, to: &str, token_id: &str) -> Result<AppResponse, Refusal> {
         let recipient = self.account(to).into_string();
-        self.tell(from, &ExecuteMsg::TransferNft { recipient, token_id: token_id.into() })
+        self.execute(from, &ExecuteMsg::TransferNft { recipient, token_id: token_id.into() })
     }
 
     pub fn account(&self, name: &str) -> Addr {
         self.chain.account(name)
     }
 
-    pub fn tell(&mut self, who: &str, msg: &ExecuteMsg) -> Result<AppResponse, Refusal> {
+    pub fn execute(&mut self, who: &str, msg: &ExecuteMsg) -> Result<AppResponse, Refusal> {
         let (who, contract) = (self.account(who), self.contract.clone());
         self.chain.execute(&who, &contract, msg, &[])
     }
 
-    /// Sends tokens, which the sender gets for it.
+    /// Funds the sender with cw20 tokens and sends them to the contract.
     pub fn send(
         &mut self,
         who: &str,
@@ -152,7 +152,7 @@ impl World {
         self.chain.send(&who, token, &contract, amount, hook)
     }
 
-    pub fn ask<T: DeserializeOwned>(&self, msg: &QueryMsg) -> T {
+    pub fn query<T: DeserializeOwned>(&self, msg: &QueryMsg) -> T {
         self.chain.query(&self.contract, msg)
     }
 
@@ -161,15 +161,15 @@ impl World {
     }
 
     pub fn drop(&self, drop: u32) -> DropResponse {
-        self.ask(&QueryMsg::Drop { drop })
+        self.query(&QueryMsg::Drop { drop })
     }
 
     pub fn worn(&self, who: &str) -> WornResponse {
-        self.ask(&QueryMsg::Worn { account: self.account(who).into_string() })
+        self.query(&QueryMsg::Worn { account: self.account(who).into_string() })
     }
 
-    /// The boost that the listener knows.
-    pub fn told(&self, who: &str) -> Option<u16> {
+    /// The account's boost as recorded by the listener.
+    pub fn listener_boost(&self, who: &str) -> Option<u16> {
         self.chain.query(&self.listener, &self.account(who))
     }
 
@@ -179,8 +179,8 @@ impl World {
 
     #[track_caller]
     pub fn assert_invariants(&self) {
-        let told: InvariantsResponse = self.ask(&QueryMsg::Invariants { start_after: None, limit: None });
-        assert!(told.hold, "{told:?}");
+        let report: InvariantsResponse = self.query(&QueryMsg::Invariants { start_after: None, limit: None });
+        assert!(report.hold, "{report:?}");
     }
 }
 

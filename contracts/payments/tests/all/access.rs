@@ -1,4 +1,4 @@
-//! Who may send what, and which messages take coins.
+//! Access control, and which messages accept native funds.
 
 use cosmwasm_std::Coin;
 use mars_types::payments::{Cw20HookMsg, ExecuteMsg, Switch};
@@ -7,21 +7,21 @@ use mars_types::{Asset, Bps, RefusalCode};
 use super::world::{code, invoice, usdc, World, ONE};
 
 #[test]
-fn settings_need_the_owner_and_refunds_the_merchant() {
+fn settings_require_the_owner_and_refunds_require_the_merchant() {
     let mut world = World::new();
     let switch = Switch::Pay;
-    let of_owner = [
+    let owner_only = [
         ExecuteMsg::SetFee { fee: Bps(1) },
         ExecuteMsg::ConfirmPause { switch },
         ExecuteMsg::Unpause { switch },
         ExecuteMsg::SetGuardian { guardian: None },
     ];
-    for msg in of_owner {
+    for msg in owner_only {
         for who in ["guardian", "shop"] {
-            assert_eq!(code(world.tell(who, &msg)), RefusalCode::Unauthorized, "{who}: {msg:?}");
+            assert_eq!(code(world.execute(who, &msg)), RefusalCode::Unauthorized, "{who}: {msg:?}");
         }
     }
-    assert_eq!(code(world.tell("shop", &ExecuteMsg::Pause { switch })), RefusalCode::Unauthorized);
+    assert_eq!(code(world.execute("shop", &ExecuteMsg::Pause { switch })), RefusalCode::Unauthorized);
     let (terms, signature) = (invoice(), world.signature(&invoice()));
     world.pay_usdm(&terms, &signature, 12_500_000).unwrap();
     for who in ["owner", "buyer"] {
@@ -30,7 +30,7 @@ fn settings_need_the_owner_and_refunds_the_merchant() {
 }
 
 #[test]
-fn only_usdm_refunds_and_only_paying_takes_coins() {
+fn wrong_tokens_and_unexpected_funds_are_rejected() {
     let mut world = World::new();
     let (shop, owner, contract) = (world.account("shop"), world.account("owner"), world.contract.clone());
     let fake = world.chain.token(&owner, "FAKE");

@@ -1,4 +1,4 @@
-//! What a merchant signs, and what is paid by it: P01 to P13.
+//! Invoice signing and payment: vectors P01 to P13.
 
 use cosmwasm_std::HexBinary;
 use k256::ecdsa::Signature;
@@ -27,7 +27,7 @@ fn p04_to_p09_only_what_was_signed_can_be_paid() {
     let (terms, signature) = (invoice(), world.signature(&invoice()));
     let usdm = terms.usdm.u128();
     let shop = ExecuteMsg::OpenMerchant { name: "Another".into(), payout: None, keys: vec![public(&till())] };
-    world.tell("other", &shop).unwrap();
+    world.execute("other", &shop).unwrap();
     for changed in [
         Invoice { usdm: (usdm - 1).into(), ..terms.clone() },
         Invoice { expiry: EXPIRY + 1, ..terms.clone() },
@@ -54,15 +54,15 @@ fn p10_to_p13_paid_in_time_and_once() {
     let mut world = World::new();
     let (terms, signature) = (invoice(), world.signature(&invoice()));
     let usdm = terms.usdm.u128();
-    let question = QueryMsg::Invoice { merchant: 1, id: terms.id.clone() };
-    assert_eq!(world.ask::<InvoiceResponse>(&question).payment, None);
+    let query = QueryMsg::Invoice { merchant: 1, id: terms.id.clone() };
+    assert_eq!(world.query::<InvoiceResponse>(&query).payment, None);
     world.chain.set_time(EXPIRY);
     let receipt = world.pay_usdm(&terms, &signature, usdm).unwrap();
     assert_eq!((receipt.net.u128(), world.balance("shop", &world.usdm)), (usdm, usdm));
-    let payment = world.ask::<InvoiceResponse>(&question).payment.unwrap();
+    let payment = world.query::<InvoiceResponse>(&query).payment.unwrap();
     assert_eq!((payment.payment, payment.payer, payment.time), (1, world.account("buyer"), EXPIRY));
     refused(world.pay_usdm(&terms, &signature, usdm), RefusalCode::Duplicate, &terms.id, "once");
-    // The other s is as good a signature to some libraries.
+    // Signature malleability: some libraries also accept the signature with `s` negated.
     let low = Signature::from_slice(&signature).unwrap();
     let (r, s) = low.split_scalars();
     let high = Signature::from_scalars(r, -s).unwrap();
@@ -76,7 +76,7 @@ fn p10_to_p13_paid_in_time_and_once() {
 }
 
 #[test]
-fn invoices_have_bounds() {
+fn invalid_invoices_are_rejected() {
     let mut world = World::new();
     let good = invoice();
     for bad in [
@@ -92,11 +92,11 @@ fn invoices_have_bounds() {
 }
 
 #[test]
-fn a_pause_stops_payments_but_no_refunds() {
+fn a_pause_stops_payments_but_not_refunds() {
     let mut world = World::new();
     let (terms, signature) = (invoice(), world.signature(&invoice()));
     world.pay_usdm(&terms, &signature, terms.usdm.u128()).unwrap();
-    world.tell("guardian", &ExecuteMsg::Pause { switch: Switch::Pay }).unwrap();
+    world.execute("guardian", &ExecuteMsg::Pause { switch: Switch::Pay }).unwrap();
     let next = Invoice { id: "A-1002".into(), ..terms.clone() };
     let signature = world.signature(&next);
     let paid = world.pay_usdm(&next, &signature, terms.usdm.u128());

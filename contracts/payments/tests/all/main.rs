@@ -1,11 +1,11 @@
-//! Payments with the real swap contract. Files named after an attack hold attacks.
+//! Payment tests with the real swap contract. Each attack scenario has its own module.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
 
 mod access;
-mod exchanges;
-mod false_token;
-mod handovers;
+mod fake_token;
 mod invoices;
 mod merchants;
+mod ownership;
 mod refunds;
+mod swaps;
 mod world;

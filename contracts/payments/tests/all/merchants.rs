@@ -1,4 +1,4 @@
-//! Opening and changing merchants, and their lists.
+//! Registering, updating and listing merchants.
 
 use cosmwasm_std::{from_json, HexBinary};
 use mars_sandbox::refused;
@@ -15,13 +15,13 @@ fn update(name: Option<&str>, payout: Option<String>, keys: Option<Vec<HexBinary
 fn names_can_be_in_any_script() {
     let mut world = World::new();
     for name in ["Café Müller", "Пекарня", "مقهى", "नमस्ते", &"茶".repeat(40)] {
-        let outcome = world.tell("shop", &update(Some(name), None, None));
+        let outcome = world.execute("shop", &update(Some(name), None, None));
         assert!(outcome.is_ok(), "{name}");
     }
 }
 
 #[test]
-fn a_merchant_has_a_readable_name_and_readable_keys() {
+fn invalid_names_and_keys_are_rejected() {
     let mut world = World::new();
     let open = |name: &str, keys| ExecuteMsg::OpenMerchant { name: name.into(), payout: None, keys };
     let long = "a".repeat(41);
@@ -38,38 +38,38 @@ fn a_merchant_has_a_readable_name_and_readable_keys() {
         "a\u{9b}",
         "\u{3164}",
     ] {
-        assert_eq!(code(world.tell("ada", &open(name, vec![]))), RefusalCode::InvalidInput, "{name}");
+        assert_eq!(code(world.execute("ada", &open(name, vec![]))), RefusalCode::InvalidInput, "{name}");
     }
     let mut uncompressed = public(&till()).to_vec();
     uncompressed[0] = 4;
     for keys in [vec![public(&till()); 6], vec![uncompressed.into()], vec![HexBinary::from(&[2u8; 32])]] {
-        assert_eq!(code(world.tell("ada", &open("Ada", keys))), RefusalCode::InvalidInput);
+        assert_eq!(code(world.execute("ada", &open("Ada", keys))), RefusalCode::InvalidInput);
     }
-    world.tell("ada", &open("Ada & Bo, Ltd. - 'Mars' 7", vec![])).unwrap();
-    let told: MerchantsResponse = world.ask(&QueryMsg::Merchants { start_after: Some(1), limit: None });
-    assert_eq!((told.merchants.len(), told.merchants[0].merchant), (1, 2));
+    world.execute("ada", &open("Ada & Bo, Ltd. - 'Mars' 7", vec![])).unwrap();
+    let response: MerchantsResponse = world.query(&QueryMsg::Merchants { start_after: Some(1), limit: None });
+    assert_eq!((response.merchants.len(), response.merchants[0].merchant), (1, 2));
 }
 
-/// A stolen till key is replaced, and signs nothing any more.
+/// Rotating out a stolen key invalidates its signatures.
 #[test]
 fn the_owner_replaces_keys_and_the_payout_address() {
     let mut world = World::new();
     let (terms, signature) = (invoice(), world.signature(&invoice()));
-    assert_eq!(code(world.tell("ada", &update(Some("Mine"), None, None))), RefusalCode::Unauthorized);
+    assert_eq!(code(world.execute("ada", &update(Some("Mine"), None, None))), RefusalCode::Unauthorized);
     let bank = world.account("bank").into_string();
-    world.tell("shop", &update(None, Some(bank), Some(vec![]))).unwrap();
+    world.execute("shop", &update(None, Some(bank), Some(vec![]))).unwrap();
     assert_eq!(code(world.pay_usdm(&terms, &signature, 12_500_000)), RefusalCode::BadSignature);
-    world.tell("shop", &update(Some("Shop"), None, Some(vec![public(&till())]))).unwrap();
+    world.execute("shop", &update(Some("Shop"), None, Some(vec![public(&till())]))).unwrap();
     world.pay_usdm(&terms, &signature, 12_500_000).unwrap();
     assert_eq!(world.balance("bank", &world.usdm), 12_500_000);
     world.refund("bank", &terms.id, 1).unwrap();
     let itself = world.contract.to_string();
-    let refusal = world.tell("shop", &update(None, Some(itself.clone()), None));
+    let refusal = world.execute("shop", &update(None, Some(itself.clone()), None));
     refused(refusal, RefusalCode::InvalidInput, itself, "anyone but payments");
 }
 
 #[test]
-fn a_shop_reads_its_payments_in_order() {
+fn payments_are_listed_in_order() {
     let mut world = World::new();
     for number in 0..5 {
         let terms = Invoice { id: format!("{}", 9 - number), ..invoice() };
@@ -77,31 +77,33 @@ fn a_shop_reads_its_payments_in_order() {
         world.pay_usdm(&terms, &signature, 12_500_000).unwrap();
     }
     let page = |start_after, limit| {
-        let told: PaymentsResponse = world.ask(&QueryMsg::Payments { merchant: 1, start_after, limit });
-        told.payments.into_iter().map(|payment| payment.invoice).collect::<Vec<_>>()
+        let response: PaymentsResponse = world.query(&QueryMsg::Payments { merchant: 1, start_after, limit });
+        response.payments.into_iter().map(|payment| payment.invoice).collect::<Vec<_>>()
     };
     assert_eq!(page(None, Some(2)), ["9", "8"]);
     assert_eq!(page(Some(2), None), ["7", "6", "5"]);
     assert_eq!((world.merchant().payments, world.merchant().paid.u128()), (5, 62_500_000));
 }
 
-/// However many merchants there are, the answer stays small enough for a node.
+/// Pagination keeps the query within a node's limits.
 #[test]
 fn invariants_come_in_pages_of_a_hundred_merchants() {
     let mut world = World::new();
     let open = ExecuteMsg::OpenMerchant { name: "Ada".into(), payout: None, keys: vec![] };
     for _ in 0..101 {
-        world.tell("ada", &open).unwrap();
+        world.execute("ada", &open).unwrap();
     }
     let page = |start_after, limit| {
-        let told: InvariantsResponse = world.ask(&QueryMsg::Invariants { start_after, limit });
-        let name = |law: Option<&Invariant>| law.map(|law| law.name.clone()).unwrap_or_default();
-        (told.invariants.len(), name(told.invariants.first()), name(told.invariants.last()))
+        let response: InvariantsResponse = world.query(&QueryMsg::Invariants { start_after, limit });
+        let name = |invariant: Option<&Invariant>| {
+            invariant.map(|invariant| invariant.name.clone()).unwrap_or_default()
+        };
+        (response.invariants.len(), name(response.invariants.first()), name(response.invariants.last()))
     };
-    let law = |merchant: u32| format!("refunds_of_merchant_{merchant}_were_paid");
-    assert_eq!(page(None, None), (100, law(1), law(100)));
-    assert_eq!(page(Some(100), Some(1_000)), (2, law(101), law(102)));
-    assert_eq!(page(Some(7), Some(3)), (3, law(8), law(10)));
+    let invariant = |merchant: u32| format!("refunds_of_merchant_{merchant}_were_paid");
+    assert_eq!(page(None, None), (100, invariant(1), invariant(100)));
+    assert_eq!(page(Some(100), Some(1_000)), (2, invariant(101), invariant(102)));
+    assert_eq!(page(Some(7), Some(3)), (3, invariant(8), invariant(10)));
     let former: QueryMsg = from_json(br#"{"invariants":{}}"#).unwrap();
-    assert_eq!(world.ask::<InvariantsResponse>(&former).invariants.len(), 100);
+    assert_eq!(world.query::<InvariantsResponse>(&former).invariants.len(), 100);
 }

@@ -1,4 +1,4 @@
-//! Refunds: P14 to P17, and to whom they go.
+//! Refund limits (vectors P14 to P17) and refund addresses.
 
 use mars_sandbox::refused;
 use mars_types::payments::Cw20HookMsg;
@@ -7,7 +7,7 @@ use mars_types::{Asset, RefusalCode};
 use super::world::{code, invoice, World, ONE};
 
 #[test]
-fn p14_to_p17_in_parts_up_to_what_was_paid() {
+fn p14_to_p17_partial_refunds_up_to_the_amount_paid() {
     let mut world = World::new();
     let (terms, signature) = (invoice(), world.signature(&invoice()));
     assert_eq!(code(world.refund("shop", &terms.id, ONE)), RefusalCode::NotFound);
@@ -22,7 +22,7 @@ fn p14_to_p17_in_parts_up_to_what_was_paid() {
 }
 
 #[test]
-fn they_go_to_whom_the_payer_named() {
+fn refunds_go_to_the_refund_address() {
     let mut world = World::new();
     let (invoice, signature) = (invoice(), world.signature(&invoice()));
     let Asset::Cw20(token) = world.usdm.clone() else { panic!("USDM is a token") };

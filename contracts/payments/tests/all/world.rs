@@ -1,4 +1,4 @@
-//! Payments on a chain with USDM, USDC, BTC and pools.
+//! Test harness: the payments contract with USDM, USDC, BTC and swap pools.
 
 use cosmwasm_std::{Addr, Coin, HexBinary, Uint128};
 use cw_multi_test::{AppResponse, ContractWrapper};
@@ -25,7 +25,7 @@ pub struct World {
     pub swap: Addr,
 }
 
-/// The till key of the vectors.
+/// Invoice signing key used by the test vectors.
 pub fn till() -> SigningKey {
     SigningKey::from_slice(&Sha256::digest("mars test key")).unwrap()
 }
@@ -88,7 +88,7 @@ impl World {
         let mut world = Self { chain, usdm: Asset::Cw20(usdm), contract, swap };
         let keys = vec![public(&till())];
         world
-            .tell("shop", &ExecuteMsg::OpenMerchant { name: "Cafe Mars".into(), payout: None, keys })
+            .execute("shop", &ExecuteMsg::OpenMerchant { name: "Cafe Mars".into(), payout: None, keys })
             .unwrap();
         for (denom, decimals) in [("uusdc", 6), ("sats", 8)] {
             let register = swap::ExecuteMsg::RegisterNative { denom: denom.into(), decimals };
@@ -140,16 +140,16 @@ impl World {
         self.chain.balance(&self.account(who), asset)
     }
 
-    pub fn tell(&mut self, who: &str, msg: &ExecuteMsg) -> Result<AppResponse, Refusal> {
+    pub fn execute(&mut self, who: &str, msg: &ExecuteMsg) -> Result<AppResponse, Refusal> {
         let (who, contract) = (self.account(who), self.contract.clone());
         self.chain.execute(&who, &contract, msg, &[])
     }
 
-    pub fn ask<T: DeserializeOwned>(&self, msg: &QueryMsg) -> T {
+    pub fn query<T: DeserializeOwned>(&self, msg: &QueryMsg) -> T {
         self.chain.query(&self.contract, msg)
     }
 
-    /// Signed for this chain and contract.
+    /// Signs an invoice for this chain and contract.
     pub fn signature(&self, invoice: &Invoice) -> HexBinary {
         let chain_id = self.chain.app.block_info().chain_id;
         sign(&till(), &invoice.signed_text(&chain_id, self.contract.as_str()))
@@ -167,7 +167,7 @@ impl World {
         let (buyer, owner, contract) = (self.account("buyer"), self.account("owner"), self.contract.clone());
         self.chain.mint(&owner, asset, &buyer, amount);
         let (invoice, signature, route) = (invoice.clone(), signature.clone(), route.to_vec());
-        let told: Simulation<PayReceipt> = self.ask(&QueryMsg::SimulatePay {
+        let predicted: Simulation<PayReceipt> = self.query(&QueryMsg::SimulatePay {
             invoice: invoice.clone(),
             signature: signature.clone(),
             asset: asset.clone().into(),
@@ -185,13 +185,13 @@ impl World {
                 self.chain.send(&buyer, token, &contract, amount, &pay)
             }
         };
-        let told = told.result();
-        assert_eq!(told.as_ref().err(), paid.as_ref().err());
-        // Nothing stays.
+        let predicted = predicted.result();
+        assert_eq!(predicted.as_ref().err(), paid.as_ref().err());
+        // The contract retains no funds.
         for asset in [asset, &self.usdm] {
             assert_eq!(self.chain.balance(&contract, asset), 0, "{asset}");
         }
-        told
+        predicted
     }
 
     /// Pays in USDM.
@@ -204,12 +204,12 @@ impl World {
         self.pay(invoice, signature, &self.usdm.clone(), amount, &[])
     }
 
-    /// Refunds as `who`, who gets the USDM for it.
+    /// Funds `who` with USDM and sends a refund from that account.
     pub fn refund(&mut self, who: &str, id: &str, usdm: u128) -> Result<RefundReceipt, Refusal> {
         let (sender, owner, contract) = (self.account(who), self.account("owner"), self.contract.clone());
         let Asset::Cw20(token) = self.usdm.clone() else { panic!("USDM is a token") };
         self.chain.mint(&owner, &self.usdm.clone(), &sender, usdm);
-        let told: Simulation<RefundReceipt> = self.ask(&QueryMsg::SimulateRefund {
+        let predicted: Simulation<RefundReceipt> = self.query(&QueryMsg::SimulateRefund {
             merchant: 1,
             invoice: id.into(),
             sender: sender.to_string(),
@@ -217,22 +217,22 @@ impl World {
         });
         let refund = Cw20HookMsg::Refund { merchant: 1, invoice: id.into() };
         let refunded = self.chain.send(&sender, &token, &contract, usdm, &refund);
-        let told = told.result();
-        assert_eq!(told.as_ref().err(), refunded.as_ref().err());
-        told
+        let predicted = predicted.result();
+        assert_eq!(predicted.as_ref().err(), refunded.as_ref().err());
+        predicted
     }
 
     pub fn merchant(&self) -> MerchantResponse {
-        self.ask(&QueryMsg::Merchant { merchant: 1 })
+        self.query(&QueryMsg::Merchant { merchant: 1 })
     }
 
     pub fn assert_invariants(&self) {
-        let told: InvariantsResponse = self.ask(&QueryMsg::Invariants { start_after: None, limit: None });
-        assert!(told.hold, "{told:?}");
+        let report: InvariantsResponse = self.query(&QueryMsg::Invariants { start_after: None, limit: None });
+        assert!(report.hold, "{report:?}");
     }
 }
 
-/// The refusal's code.
+/// The error code of a failed call.
 pub fn code<T: std::fmt::Debug>(result: Result<T, Refusal>) -> RefusalCode {
     result.unwrap_err().code
 }

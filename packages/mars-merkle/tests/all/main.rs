@@ -1,4 +1,4 @@
-//! L35 to L38, and that every leaf of every small list is proven by its own proof and by no other.
+//! Airdrop trees: vectors L35 to L38, and exhaustive proof checks on small trees.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, clippy::arithmetic_side_effects)]
 
 use mars_merkle::{EMPTY, Hash, Leaf, Tree, proof_length, root_of};
@@ -34,7 +34,7 @@ fn l37_the_proof_of_the_last_of_three() {
 }
 
 #[test]
-fn l38_lengths_of_proofs() {
+fn l38_proof_lengths() {
     assert_eq!([1, 2, 3, 2_408, 65_537].map(proof_length), [0, 1, 2, 12, 17]);
     for leaves in 1..40 {
         let length = u32::try_from(tree(leaves).proof(0).unwrap().len()).unwrap();
@@ -43,14 +43,14 @@ fn l38_lengths_of_proofs() {
 }
 
 #[test]
-fn a_proof_proves_its_own_place_alone() {
+fn a_proof_is_valid_only_at_its_own_index() {
     for leaves in 1..20 {
         let tree = tree(leaves);
         for index in 0..leaves {
             let proof = tree.proof(usize::try_from(index).unwrap()).unwrap();
-            for place in 0..leaves {
-                let proven = root_of(leaf(index), place, &proof) == tree.root();
-                assert_eq!(proven, place == index, "{index} at {place} of {leaves}");
+            for position in 0..leaves {
+                let proven = root_of(leaf(index), position, &proof) == tree.root();
+                assert_eq!(proven, position == index, "{index} at {position} of {leaves}");
             }
         }
         assert!(tree.proof(usize::try_from(leaves).unwrap()).is_none());
@@ -59,7 +59,7 @@ fn a_proof_proves_its_own_place_alone() {
 }
 
 #[test]
-fn a_text_that_does_not_fit_has_no_hash() {
+fn oversized_fields_cannot_be_hashed() {
     let long = "m".repeat(256);
     let leaf = Leaf { contract: &long, label: "june", index: 0, account: "a", amount: 1 };
     assert!(leaf.hash().is_none());

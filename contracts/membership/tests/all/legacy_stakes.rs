@@ -1,4 +1,4 @@
-//! Staking reads what was stored before there were boosts.
+//! The staking contract can read state that predates boosts.
 
 use cosmwasm_std::testing::{mock_dependencies, mock_env, MockApi};
 use mars_storage::{PackedItem, PackedMap};
@@ -7,7 +7,7 @@ use staking::contract::migrate;
 use staking::state::{FormerPool, FormerStaker, Pool, Staker, POOL, STAKERS};
 
 #[test]
-fn a_pool_is_migrated_and_a_staker_is_read_as_it_was() {
+fn legacy_pools_migrate_and_legacy_stakers_still_load() {
     let mut deps = mock_dependencies();
     let ada = MockApi::default().addr_make("ada");
     for delegate in [None, Some(ada.clone())] {

@@ -1,4 +1,4 @@
-//! What wallets show: M12.
+//! Token metadata: vector M12.
 
 use mars_types::membership::{Class, Drop, NftInfoResponse, QueryMsg};
 use sha2::{Digest, Sha256};
@@ -6,16 +6,16 @@ use sha2::{Digest, Sha256};
 use super::world::{free, World, ART};
 
 fn info(world: &World, token_id: &str) -> NftInfoResponse {
-    world.ask(&QueryMsg::NftInfo { token_id: token_id.into() })
+    world.query(&QueryMsg::NftInfo { token_id: token_id.into() })
 }
 
 #[test]
 fn m12_a_token_uri() {
     let mut world = World::new();
     let captains: Vec<String> = (0..7).map(|_| world.mint("ada", 2).unwrap()).collect();
-    let told = info(&world, &captains[6]);
-    assert_eq!(told.extension.name, "Captain #7");
-    let uri = told.token_uri.unwrap();
+    let response = info(&world, &captains[6]);
+    assert_eq!(response.extension.name, "Captain #7");
+    let uri = response.token_uri.unwrap();
     let hash = cosmwasm_std::HexBinary::from(Sha256::digest(&uri).as_slice()).to_hex();
     assert_eq!(
         (uri.len(), hash.as_str()),
@@ -24,7 +24,7 @@ fn m12_a_token_uri() {
 }
 
 #[test]
-fn numbers_are_put_into_the_art() {
+fn artwork_placeholders_are_filled_in() {
     let mut world = World::new();
     let art = ART.replace("</svg>", "<text>{number} of level {level}</text></svg>");
     world.create(Drop { art, ..free(Class::Item) }).unwrap();

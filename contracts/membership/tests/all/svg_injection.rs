@@ -1,4 +1,4 @@
-//! Attack 8: art that runs a script, or loads something from elsewhere.
+//! Attack 8: SVG artwork that runs a script or loads an external resource.
 
 use mars_membership::state;
 use mars_types::membership::{Class, Drop, ExecuteMsg};
@@ -11,7 +11,7 @@ fn with(part: &str) -> String {
 }
 
 #[test]
-fn scripts_and_links_are_refused_however_they_are_written() {
+fn scripts_and_links_are_rejected_even_if_obfuscated() {
     let mut world = World::new();
     let whole = [
         "",
@@ -70,13 +70,13 @@ fn shapes_text_gradients_and_filters_are_accepted() {
     }
 }
 
-/// Earlier releases accepted more, and the owner must be able to end such a drop.
+/// The owner must be able to end a drop whose artwork passed an earlier release's looser validation.
 #[test]
-fn a_stored_drop_can_be_ended_whatever_its_art() {
+fn a_drop_with_legacy_artwork_can_be_ended() {
     let mut world = World::new();
     let art = with("<g onclick=\"alert(1)\"/>");
     world.chain.store(&world.contract.clone(), |storage| state::ART.save(storage, 1, &art).unwrap());
     let end = ExecuteMsg::UpdateDrop { drop: 1, supply: None, end: Some(0), list: None, open: None };
-    world.tell("owner", &end).unwrap();
+    world.execute("owner", &end).unwrap();
     assert_eq!(code(world.mint("ada", 1)), RefusalCode::DeadlinePassed);
 }

@@ -1,9 +1,9 @@
-//! Attack 3: the first provider makes units so dear that later ones get none for their USDM.
+//! Attack 3: the first provider inflates the share price, so that later deposits round down to zero shares.
 
 use super::world::{World, NOW, ONE};
 
 #[test]
-fn a_gift_of_a_million_costs_the_next_provider_nothing() {
+fn a_large_donation_does_not_dilute_the_next_provider() {
     let mut world = World::new();
     let date = mars_fixed_income::dates::next(NOW)[2];
     let units = world.provide("attacker", date, 100 * ONE, 0).unwrap().units.u128();

@@ -1,4 +1,4 @@
-//! Attack 21: a list that gives more than its campaign holds must not empty others.
+//! Attack 21: drain other campaigns with a list whose allocations exceed its funding.
 
 use mars_testing::Actor::Owner;
 use mars_testing::{refused, Mars};
@@ -9,7 +9,7 @@ use mars_types::RefusalCode;
 use super::{list, DAY, ONE};
 
 #[test]
-fn a_campaign_pays_no_more_than_it_was_given() {
+fn payouts_cannot_exceed_the_campaigns_funding() {
     let mut mars = Mars::deploy();
     let (june, july) = (list(&mars, "june"), list(&mars, "july"));
     mars.open_drop(&june, june.sum() - 10 * ONE, None).unwrap();

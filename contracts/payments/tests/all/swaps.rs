@@ -1,4 +1,4 @@
-//! Paying with other assets, P18 and P19, and the fee, P20 to P22.
+//! Paying with other assets (vectors P18 and P19), and fees (P20 to P22).
 
 use mars_sandbox::refused;
 use mars_types::payments::{ExecuteMsg, Invoice};
@@ -42,12 +42,12 @@ fn p19_two_pools() {
 fn p20_p21_p22_a_fee_is_rounded_up() {
     let mut world = World::new();
     refused(
-        world.tell("owner", &ExecuteMsg::SetFee { fee: Bps(51) }),
+        world.execute("owner", &ExecuteMsg::SetFee { fee: Bps(51) }),
         RefusalCode::InvalidInput,
         "51 bp",
         "0 bp to 50 bp",
     );
-    world.tell("owner", &ExecuteMsg::SetFee { fee: Bps(50) }).unwrap();
+    world.execute("owner", &ExecuteMsg::SetFee { fee: Bps(50) }).unwrap();
     let mut fees = 0;
     for (usdm, fee) in [(12_500_000u128, 62_500), (10_000, 50), (10_001, 51)] {
         let terms = Invoice { id: usdm.to_string(), usdm: usdm.into(), ..invoice() };
@@ -60,7 +60,7 @@ fn p20_p21_p22_a_fee_is_rounded_up() {
 }
 
 #[test]
-fn a_route_ends_in_usdm() {
+fn the_route_must_end_in_usdm() {
     let mut world = World::new();
     let usdm = world.usdm.clone();
     world.open_pool([&btc(), &usdc()], [500_000_000, 300_000 * ONE]);

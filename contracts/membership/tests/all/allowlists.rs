@@ -1,4 +1,5 @@
-//! Attacks 5 and 6: a list of another drop, contract or chain; an inner node as a leaf; one proof used twice.
+//! Attacks 5 and 6: replay an allowlist from another drop, contract or chain, pass an internal node as a
+//! leaf, or reuse a proof.
 
 use cosmwasm_std::HexBinary;
 use mars_merkle::list::{Entry, ListTree};
@@ -9,7 +10,7 @@ use mars_types::RefusalCode;
 
 use super::world::{code, free, World, NOW};
 
-/// Tree of `ada` with 2, `bo` with 1 and `cy` with 5, for a drop.
+/// An allowlist with mint limits of 2 for `ada`, 1 for `bo` and 5 for `cy`.
 fn list(world: &World, chain_id: &str, drop: u32) -> (ListTree, [Hash; 3]) {
     let leaves = [("ada", 2), ("bo", 1), ("cy", 5)].map(|(who, limit)| {
         let account = world.account(who);
@@ -35,34 +36,34 @@ fn world() -> (World, ListTree, [Hash; 3]) {
 }
 
 #[test]
-fn a_proof_gives_its_account_its_limit() {
+fn an_allowlisted_account_can_mint_up_to_its_limit() {
     let (mut world, tree, leaves) = world();
     let proof = tree.proof(&leaves[0]).unwrap();
     for _ in 0..2 {
-        world.tell("ada", &mint(&proof, 2)).unwrap();
+        world.execute("ada", &mint(&proof, 2)).unwrap();
     }
-    refused(world.tell("ada", &mint(&proof, 2)), RefusalCode::DropLimit, 2, 2);
-    refused(world.tell("ada", &mint(&proof, 3)), RefusalCode::NotOnList, world.account("ada"), 3);
-    assert_eq!(code(world.tell("bo", &mint(&proof, 2))), RefusalCode::NotOnList);
-    // There is no open sale.
+    refused(world.execute("ada", &mint(&proof, 2)), RefusalCode::DropLimit, 2, 2);
+    refused(world.execute("ada", &mint(&proof, 3)), RefusalCode::NotOnList, world.account("ada"), 3);
+    assert_eq!(code(world.execute("bo", &mint(&proof, 2))), RefusalCode::NotOnList);
+    // There is no public sale.
     assert_eq!(code(world.mint("ada", 4)), RefusalCode::TooEarly);
     let half = ExecuteMsg::Mint { drop: 4, proof: None, limit: Some(2) };
-    assert_eq!(code(world.tell("ada", &half)), RefusalCode::InvalidInput);
+    assert_eq!(code(world.execute("ada", &half)), RefusalCode::InvalidInput);
 }
 
 #[test]
-fn a_list_of_another_drop_or_chain_proves_nothing() {
+fn proofs_for_another_drop_or_chain_are_rejected() {
     let (mut world, _, _) = world();
     let chain_id = world.chain.app.block_info().chain_id;
     for (chain_id, drop) in [(chain_id.as_str(), 5), ("another", 4)] {
         let (tree, leaves) = list(&world, chain_id, drop);
         let proof = tree.proof(&leaves[0]).unwrap();
-        assert_eq!(code(world.tell("ada", &mint(&proof, 2))), RefusalCode::NotOnList);
+        assert_eq!(code(world.execute("ada", &mint(&proof, 2))), RefusalCode::NotOnList);
     }
 }
 
 #[test]
-fn a_proof_has_a_greatest_length() {
+fn proof_length_is_capped() {
     let (mut world, _, leaves) = world();
-    assert_eq!(code(world.tell("ada", &mint(&[leaves[0]; 25], 2))), RefusalCode::InvalidInput);
+    assert_eq!(code(world.execute("ada", &mint(&[leaves[0]; 25], 2))), RefusalCode::InvalidInput);
 }

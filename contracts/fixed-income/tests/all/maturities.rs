@@ -1,4 +1,4 @@
-//! Which dates open: D01 to D03.
+//! The maturity schedule: vectors D01 to D03.
 
 use mars_fixed_income::dates::next;
 use mars_sandbox::refused;
@@ -8,17 +8,17 @@ use mars_types::RefusalCode;
 use super::world::{World, DAY, NOW, ONE};
 
 #[test]
-fn d01_d02_d03_the_next_dates() {
+fn d01_d02_d03_upcoming_maturities() {
     assert_eq!(next(1_800_000_000), [1_801_440_000, 1_804_032_000, 1_811_808_000]);
     assert_eq!(next(1_804_032_000), [1_806_624_000, 1_811_808_000, 1_819_584_000]);
     assert_eq!(next(1_810_000_000), [1_811_808_000, 1_819_584_000]);
 }
 
 #[test]
-fn the_first_provision_opens_one_of_them() {
+fn the_initial_deposit_opens_a_maturity() {
     let mut world = World::new();
     let dates =
-        |world: &World| world.ask::<DatesResponse>(&QueryMsg::Dates { start_after: None, limit: None });
+        |world: &World| world.query::<DatesResponse>(&QueryMsg::Dates { start_after: None, limit: None });
     assert_eq!((dates(&world).dates.len(), dates(&world).can_open), (0, next(NOW)));
     let date = next(NOW)[1];
     refused(
@@ -38,7 +38,7 @@ fn the_first_provision_opens_one_of_them() {
 }
 
 #[test]
-fn no_date_opens_in_its_last_day() {
+fn a_maturity_cannot_open_on_its_last_day() {
     let mut world = World::new();
     let date = next(NOW)[0];
     world.chain.set_time(date - DAY + 1);

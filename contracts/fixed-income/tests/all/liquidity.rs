@@ -1,12 +1,12 @@
-//! What providers get: C15 to C19.
+//! Adding and removing liquidity: vectors C15 to C19.
 
 use mars_sandbox::refused;
 use mars_types::RefusalCode;
 
-use super::world::{World, DATE, NOW, ONE};
+use super::world::{World, MATURITY, NOW, ONE};
 
 #[test]
-fn c15_the_first_provision() {
+fn c15_initial_deposit() {
     let mut world = World::new();
     let date = mars_fixed_income::dates::next(NOW)[2];
     let few = 100 * ONE - 1;
@@ -16,48 +16,48 @@ fn c15_the_first_provision() {
 }
 
 #[test]
-fn c16_c17_in_proportion() {
+fn c16_c17_proportional_deposits() {
     let mut world = World::state_a();
     world.set_loan("ada", &super::world::btc(), super::world::BTC, 4_000 * ONE + 1);
-    let receipt = world.provide("lender", DATE, 6_000 * ONE, 0).unwrap();
+    let receipt = world.provide("lender", MATURITY, 6_000 * ONE, 0).unwrap();
     assert_eq!((receipt.notes.u128(), receipt.units.u128()), (4_000 * ONE, 10_000 * ONE));
-    let receipt = world.provide("lender", DATE, 1, 0).unwrap();
+    let receipt = world.provide("lender", MATURITY, 1, 0).unwrap();
     assert_eq!((receipt.notes.u128(), receipt.units.u128()), (1, 1));
-    refused(world.provide("lender", DATE, 1, 0), RefusalCode::Balance, 1, 0);
+    refused(world.provide("lender", MATURITY, 1, 0), RefusalCode::Balance, 1, 0);
     world.assert_invariants();
 }
 
 #[test]
-fn c18_usdm_alone() {
+fn c18_usdm_only_deposit() {
     let mut world = World::state_a();
-    let receipt = world.provide_usdm("ada", DATE, 10_000 * ONE).unwrap();
+    let receipt = world.provide_usdm("ada", MATURITY, 10_000 * ONE).unwrap();
     assert_eq!((receipt.bought.u128(), receipt.cost.u128()), (3_660_509_971, 3_594_267_079));
     assert_eq!((receipt.usdm.u128(), receipt.units.u128()), (6_405_732_921, 10_073_091_196));
-    assert_eq!(world.holder("ada", DATE).notes.u128(), 0);
-    // One note less does not suffice.
+    assert_eq!(world.holder("ada", MATURITY).notes.u128(), 0);
+    // One micro-note fewer is not enough.
     let mut world = World::state_a();
-    let less = world.provide("ada", DATE, 10_000 * ONE, 3_660_509_970);
+    let less = world.provide("ada", MATURITY, 10_000 * ONE, 3_660_509_970);
     assert_eq!(less.unwrap_err().code, RefusalCode::Balance);
 }
 
 #[test]
 fn c19_withdrawing() {
     let mut world = World::state_a();
-    let receipt = world.withdraw("provider", DATE, 10_000 * ONE).unwrap();
+    let receipt = world.withdraw("provider", MATURITY, 10_000 * ONE).unwrap();
     assert_eq!((receipt.usdm.u128(), receipt.notes.u128()), (6_000 * ONE, 4_000 * ONE));
-    assert_eq!(world.holder("provider", DATE).notes.u128(), 4_000 * ONE);
+    assert_eq!(world.holder("provider", MATURITY).notes.u128(), 4_000 * ONE);
     let left = 90_000 * ONE - 1_000;
-    refused(world.withdraw("provider", DATE, left + 1), RefusalCode::Balance, left + 1, left);
-    world.withdraw("provider", DATE, left).unwrap();
+    refused(world.withdraw("provider", MATURITY, left + 1), RefusalCode::Balance, left + 1, left);
+    world.withdraw("provider", MATURITY, left).unwrap();
     world.assert_invariants();
 }
 
-/// Clients ask for a few more notes than their simulation needed, which can be more than a small pool has.
+/// Clients add a margin to the simulated note purchase, which can exceed a small pool's balance.
 #[test]
-fn a_provider_can_join_a_date_that_the_others_have_left() {
+fn a_provider_can_join_a_nearly_empty_pool() {
     let mut world = World::state_a();
-    world.withdraw("provider", DATE, 100_000 * ONE - 1_000).unwrap();
-    let notes = world.date(DATE).notes;
-    assert_eq!(world.provide("ada", DATE, 10_000 * ONE, notes.u128() + 5).unwrap().bought, notes);
+    world.withdraw("provider", MATURITY, 100_000 * ONE - 1_000).unwrap();
+    let notes = world.date(MATURITY).notes;
+    assert_eq!(world.provide("ada", MATURITY, 10_000 * ONE, notes.u128() + 5).unwrap().bought, notes);
     world.assert_invariants();
 }
