@@ -11,7 +11,7 @@ use mars_types::{checked_address, Simulation};
 use crate::launch::VESTING;
 use crate::state::{raise, BONUS_VESTS, CONFIG, LAUNCHED};
 
-/// Names of the parts in the order of their bits.
+/// Names of the claim parts, in the order of their bits in the `paid` mask.
 pub const PARTS: [&str; 3] = ["usdm", "refund", "bonus"];
 
 pub fn execute(
@@ -31,9 +31,9 @@ pub fn execute(
                 messages.push(tokens::pay(&WINDOW.load(deps.storage)?.asset, &sender, amount)?);
             }
             Part::Bonus => {
-                let (at_once, vests) = split(deps.storage, amount)?;
-                if !at_once.is_zero() {
-                    messages.push(tokens::transfer(&config.xms, &sender, at_once)?);
+                let (upfront, vests) = split(deps.storage, amount)?;
+                if !upfront.is_zero() {
+                    messages.push(tokens::transfer(&config.xms, &sender, upfront)?);
                 }
                 if !vests.is_zero() {
                     let grants = vec![Grant { account: sender.to_string(), amount: vests }];
@@ -46,7 +46,7 @@ pub fn execute(
     Ok(Response::new().add_attribute("action", "claim").add_events(events).add_messages(messages))
 }
 
-/// What [`execute`] would do in this block.
+/// Simulates [`execute`] in the current block.
 pub fn simulate(deps: Deps, env: &Env, address: &str, part: Option<Part>) -> Simulation<ClaimReceipt> {
     let receipt = || {
         let account = checked_address(deps.api, "address", address)?;
@@ -63,12 +63,12 @@ pub fn simulate(deps: Deps, env: &Env, address: &str, part: Option<Part>) -> Sim
     Simulation::of(receipt())
 }
 
-/// What is paid of a bonus at once, and what vests.
+/// Splits a bonus into its upfront and vesting amounts.
 pub(crate) fn split(storage: &dyn Storage, bonus: Uint128) -> Result<(Uint128, Uint128), ContractError> {
     if BONUS_VESTS.exists(storage) {
         return Ok((Uint128::zero(), bonus));
     }
-    // Both are rounded down, so the plan in vesting suffices for all grants.
+    // Both round down, so the vesting plan always covers all grants.
     let part = |bps| Ok::<_, ContractError>(Uint128::new(bps_of_floor(bonus.u128(), bps)?));
     Ok((part(BONUS_AT_ONCE)?, part(VESTING)?))
 }
@@ -77,7 +77,7 @@ fn claimable(
     deps: Deps,
     env: &Env,
     account: &Addr,
-    asked: Option<Part>,
+    requested: Option<Part>,
 ) -> Result<(Deposit, Vec<Due<Part>>), ContractError> {
     let raise = raise(deps.storage, env)?;
     let Launched { accepted, usdm, bonus, .. } = match raise.status {
@@ -98,6 +98,6 @@ fn claimable(
     let refund = Portion::of(&deposit, &raise, accepted)?.refund;
     let parts = [(Part::Usdm, usdm, 1), (Part::Refund, refund, 2), (Part::Bonus, bonus, 4)];
     let parts = parts.map(|(part, amount, bit)| Due { part, amount: amount.into(), bit });
-    let due = due(&deposit, parts.into(), asked)?;
+    let due = due(&deposit, parts.into(), requested)?;
     Ok((deposit, due))
 }

@@ -13,7 +13,7 @@ use crate::{claim, launch, query, recover};
 
 const NAME: &str = "mars:genesis";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
-/// Messages accepted with cw20 tokens, for refusals.
+/// Supported cw20 hooks, listed in error messages.
 const HOOKS: &str = "fund, deposit";
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
@@ -35,7 +35,7 @@ pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: Instanti
     };
     let asset = terms.asset.check(deps.api)?;
     if [&config.xms, &config.usdm].map(|token| Asset::Cw20(token.clone())).contains(&asset) {
-        return Err(InvalidInput::new("terms.asset", asset, "a level-1 asset of the treasury").into());
+        return Err(InvalidInput::new("terms.asset", asset, "a class 1 asset of the treasury").into());
     }
     let window = Window { asset, start: terms.start, end: terms.end() };
     mars_raise::start(deps.storage, &env, &window, terms.bonus.is_zero())?;
@@ -67,7 +67,8 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
     }
 }
 
-/// The sender of the message, `token`, claims that `hook.sender` sent its tokens.
+/// Handles a cw20 hook. `token` is the calling contract; the sender and amount in `hook` are only as
+/// trustworthy as that contract.
 fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Result {
     let Received { sender, amount, message } = parse_hook(deps.api, hook, HOOKS)?;
     match message {
@@ -83,8 +84,8 @@ fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Resu
     }
 }
 
-/// The weight of a deposit grows with its time in the event, up to a day, so a deposit in the last block gets
-/// almost no bonus.
+/// A deposit's weight grows with the time left until deposits close, up to one day, so a last-block deposit
+/// earns almost no bonus.
 fn rules(deps: Deps) -> Result<Rules> {
     let xms = CONFIG.load(deps.storage)?.bonus;
     Ok(Rules { xms, account_cap: Default::default(), full_weight: FULL_WEIGHT })

@@ -19,7 +19,7 @@ pub fn execute(deps: DepsMut, env: &Env, sender: Addr) -> Result<Response, Contr
     let (raise, receipt) = quote(deps.as_ref(), env)?;
     let config = CONFIG.load(deps.storage)?;
     let LaunchReceipt { wanted, accepted, usdm, .. } = receipt;
-    let bonus = given(&config, accepted, wanted)?;
+    let bonus = awarded_bonus(&config, accepted, wanted)?;
     RAISE.save(deps.storage, &Raise { status: Status::Closed, ..raise })?;
     let launched = Launched { at: env.block.time.seconds(), accepted, usdm, bonus };
     LAUNCHED.save(deps.storage, &launched)?;
@@ -41,7 +41,7 @@ pub fn execute(deps: DepsMut, env: &Env, sender: Addr) -> Result<Response, Contr
         .add_submessage(SubMsg::reply_on_success(launch, AFTER_LAUNCH)))
 }
 
-/// What [`execute`] would do in this block.
+/// Simulates [`execute`] in the current block.
 pub fn simulate(deps: Deps, env: &Env) -> Simulation<LaunchReceipt> {
     let receipt = quote(deps, env).and_then(|(_, receipt)| {
         assert_set_in_treasury(deps, env)?;
@@ -50,21 +50,22 @@ pub fn simulate(deps: Deps, env: &Env) -> Simulation<LaunchReceipt> {
     Simulation::of(receipt)
 }
 
-/// The treasury launches for one contract, which the DAO can change. Its simulation does not know who asks.
+/// Checks that this is the treasury's genesis contract, which the DAO can change. The treasury's simulation
+/// cannot check that, because queries have no sender.
 fn assert_set_in_treasury(deps: Deps, env: &Env) -> Result<(), ContractError> {
     let treasury = CONFIG.load(deps.storage)?.treasury;
-    let known: treasury::ConfigResponse =
+    let config: treasury::ConfigResponse =
         mars_control::query(deps.querier, &treasury, &treasury::QueryMsg::Config {})?;
     let this = &env.contract.address;
-    if known.genesis.as_ref() == Some(this) {
+    if config.genesis.as_ref() == Some(this) {
         Ok(())
     } else {
         Err(not_genesis(this).into())
     }
 }
 
-/// After the launch by the treasury: moves the bonus to vesting, and starts the plans there that wait for the
-/// launch. None of it is paid at once, or a depositor could exit and sell it into the new pool.
+/// Runs after the treasury's launch: moves the bonus to the vesting contract and starts the plans that begin
+/// at launch. Nothing is paid upfront, or a depositor could exit and dump the bonus into the new pool.
 pub fn give_bonus(deps: DepsMut) -> Result<Response, ContractError> {
     let config = CONFIG.load(deps.storage)?;
     let Launched { at, bonus, .. } = LAUNCHED.load(deps.storage)?;
@@ -78,9 +79,9 @@ pub fn give_bonus(deps: DepsMut) -> Result<Response, ContractError> {
         };
         response = response.add_message(tokens::send(&config.xms, &config.vesting, bonus, &plan)?);
     }
-    let known: vesting::ConfigResponse =
+    let vesting_config: vesting::ConfigResponse =
         mars_control::query(deps.querier, &config.vesting, &vesting::QueryMsg::Config {})?;
-    if known.launched_at.is_none() {
+    if vesting_config.launched_at.is_none() {
         let begin = tokens::execute(&config.vesting, &vesting::ExecuteMsg::Begin {}, vec![])?;
         response = response.add_message(begin);
     }
@@ -90,7 +91,8 @@ pub fn give_bonus(deps: DepsMut) -> Result<Response, ContractError> {
 /// Part of the bonus that vests if the launch was before 0.16.0, in bp.
 pub const VESTING: u128 = mars_math::BPS - BONUS_AT_ONCE;
 
-/// What the treasury would accept now, if it meets the minimum and, while they are required, the best terms.
+/// Simulates the launch in the treasury, then checks the minimum raise and the stricter conditions of the
+/// first two hours.
 fn quote(deps: Deps, env: &Env) -> Result<(Raise, LaunchReceipt), ContractError> {
     let raise = raise(deps.storage, env)?;
     raise.assert_open("open, after its end")?;
@@ -98,13 +100,14 @@ fn quote(deps: Deps, env: &Env) -> Result<(Raise, LaunchReceipt), ContractError>
     let now = env.block.time.seconds();
     if now < window.end {
         let limit = format!("{} to {}", window.end, window.end.saturating_add(LAUNCH_WINDOW));
-        return Err(ContractError::Window { what: "nobody can launch now", now, limit });
+        return Err(ContractError::Window { what: "the launch window is not open", now, limit });
     }
     let config = CONFIG.load(deps.storage)?;
-    let question =
+    let query_msg =
         treasury::QueryMsg::SimulateLaunch { asset: window.asset.into(), terms: terms(&config, &raise) };
-    let answer: Simulation<LaunchReceipt> = mars_control::query(deps.querier, &config.treasury, &question)?;
-    let receipt = answer.result()?;
+    let simulation: Simulation<LaunchReceipt> =
+        mars_control::query(deps.querier, &config.treasury, &query_msg)?;
+    let receipt = simulation.result()?;
     if now < window.end.saturating_add(BEST_TERMS) {
         let LaunchReceipt { credited, accepted, wanted, .. } = receipt;
         if credited < BEST_CREDIT {
@@ -126,9 +129,9 @@ fn terms(config: &Config, raise: &Raise) -> LaunchTerms {
 }
 
 /// With an existing market, the bonus is reduced in proportion to the accepted deposits. Otherwise, pushing
-/// the cap down for one block would distribute the whole bonus for few deposits. In `fresh`, no trade moves
-/// the room.
-fn given(config: &Config, accepted: Uint128, wanted: Uint128) -> Result<Uint128, ContractError> {
+/// the cap down for one block would distribute the whole bonus for few deposits. In `fresh`, trades cannot
+/// affect the cap.
+fn awarded_bonus(config: &Config, accepted: Uint128, wanted: Uint128) -> Result<Uint128, ContractError> {
     match config.mode {
         LaunchMode::Fresh { .. } => Ok(config.bonus),
         LaunchMode::ExistingMarket {} => {

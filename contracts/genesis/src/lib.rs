@@ -1,10 +1,11 @@
-//! Genesis: turns deposits of one stablecoin into USDM on the same terms for everybody, with a bonus of XMS.
+//! The genesis event: converts stablecoin deposits into USDM on equal terms for all depositors, with an XMS
+//! bonus.
 //!
 //! Anyone can launch, because the sender has no influence on the price: the treasury determines the accepted
-//! amount, and all deposits are accepted to the same degree. If nobody launches within three hours after the
-//! end, all deposits can be claimed back.
+//! amount, and all deposits are filled pro rata. If nobody launches within three hours after deposits close,
+//! all deposits are refundable.
 //!
-//! How to stop it: the owner or the guardian cancels the event, so that all deposits can be claimed back. It
+//! Emergency controls: the owner or the guardian cancels the event, so that all deposits are refundable. It
 //! cannot be paused, which would favor earlier depositors. Claims always work and never expire.
 
 #![deny(clippy::arithmetic_side_effects)]

@@ -36,7 +36,7 @@ pub fn event(deps: Deps, env: &Env) -> Result<EventResponse, ContractError> {
     })
 }
 
-/// Adds up the deposits of a page and compares them with the totals and the balances.
+/// Sums one page of deposits and checks it against the stored totals and the token balances.
 pub fn invariants(
     deps: Deps,
     env: &Env,
@@ -49,35 +49,35 @@ pub fn invariants(
     let zero = Uint128::zero();
     let Launched { accepted, usdm, bonus, .. } =
         launched.unwrap_or(Launched { at: 0, accepted: zero, usdm: zero, bonus: zero });
-    let (mut deposits, mut weights, mut refunds, mut dollars) = (zero, zero, zero, zero);
+    let (mut deposits, mut weights, mut refunds, mut usdm_owed) = (zero, zero, zero, zero);
     let mut xms = held(deps.storage)?;
-    let (page, all) = mars_raise::deposits(deps, start_after, limit)?;
+    let (page, is_complete) = mars_raise::deposits(deps, start_after, limit)?;
     for deposit in page {
         deposits = deposits.checked_add(deposit.amount.into())?;
         weights = weights.checked_add(deposit.weight.into())?;
         let due = |bit: u8, amount: u128| Uint128::new(if deposit.paid & bit == 0 { amount } else { 0 });
         refunds = refunds.checked_add(due(2, Portion::of(&deposit, &raise, accepted)?.refund))?;
-        dollars = dollars.checked_add(due(1, Portion::share(&deposit, &raise, usdm)?))?;
+        usdm_owed = usdm_owed.checked_add(due(1, Portion::share(&deposit, &raise, usdm)?))?;
         let own = Portion::share_by_weight(&deposit, &raise, bonus)?;
-        let (at_once, _) = claim::split(deps.storage, own.into())?;
-        xms = xms.checked_add(due(4, at_once.u128()))?;
+        let (upfront, _) = claim::split(deps.storage, own.into())?;
+        xms = xms.checked_add(due(4, upfront.u128()))?;
     }
     if self::raise(deps.storage, env)?.status == Status::Open {
-        // Nothing has been paid out yet, on any page.
+        // Nothing has been paid out yet, so the contract must hold all deposits, not just this page's.
         refunds = raise.deposits.into();
     }
     let is_held = |asset: Asset, name, amount| {
         tokens::held_invariant(deps.querier, &env.contract.address, &asset, name, amount)
     };
-    let mut laws = vec![
-        Invariant::sum("accounts_make_the_deposits", deposits, raise.deposits.into(), all),
-        Invariant::sum("accounts_make_the_weights", weights, raise.weights.into(), all),
+    let mut checks = vec![
+        Invariant::sum("accounts_make_the_deposits", deposits, raise.deposits.into(), is_complete),
+        Invariant::sum("accounts_make_the_weights", weights, raise.weights.into(), is_complete),
         is_held(WINDOW.load(deps.storage)?.asset, "refunds_are_held", refunds),
-        is_held(Asset::Cw20(config.usdm), "usdm_is_held", dollars),
+        is_held(Asset::Cw20(config.usdm), "usdm_is_held", usdm_owed),
         is_held(Asset::Cw20(config.xms), "bonus_is_held", xms),
     ];
     if raise.status != Status::Closed {
-        laws.push(Invariant::equal("nothing_is_accepted_without_a_launch", accepted, zero));
+        checks.push(Invariant::equal("nothing_is_accepted_without_a_launch", accepted, zero));
     }
-    Ok(laws.into())
+    Ok(checks.into())
 }

@@ -6,8 +6,8 @@ use mars_types::ListError;
 
 use crate::state::{raise, CONFIG};
 
-/// Sends XMS that nobody can claim to the owner: the whole bonus if there was no launch, or else the part
-/// that was not given.
+/// Returns unclaimable XMS to the owner: the unallocated part of the bonus, or all of it if there was no
+/// launch.
 pub fn execute(deps: DepsMut, env: &Env) -> Result<Response, ContractError> {
     let raise = raise(deps.storage, env)?;
     if raise.assert_open("").is_ok() {
@@ -18,7 +18,7 @@ pub fn execute(deps: DepsMut, env: &Env) -> Result<Response, ContractError> {
     assert_nonzero(amount)?;
     release(deps.storage, amount)?;
     if raise.status == Status::Expired {
-        // Without deposits, the owner can still reschedule the event. Then it needs its bonus again.
+        // The owner can still reschedule an event without deposits, so the bonus must be funded again.
         RAISE.save(deps.storage, &Raise { status: Status::Open, funded: false, ..raise })?;
     }
     let owner = cw_ownable::get_ownership(deps.storage)?.owner;

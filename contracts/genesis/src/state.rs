@@ -13,17 +13,18 @@ pub struct Config {
     pub usdm: Addr,
     pub treasury: Addr,
     pub vesting: Addr,
-    /// Maximum and minimum uusdm of a launch.
+    /// Maximum USDM to mint at launch, in uusdm. `minimum` is the lower bound.
     pub cap: Uint128,
     pub minimum: Uint128,
-    /// uxms.
+    /// Total XMS bonus, in uxms.
     pub bonus: Uint128,
     pub mode: LaunchMode,
 }
 
 pub const CONFIG: Item<Config> = Item::new("config");
 pub const LAUNCHED: Item<Launched> = Item::new("launched");
-/// Set by the launch. Missing after a launch before 0.16.0, which kept a fifth of the bonus here to pay at once.
+/// Set at launch. Unset for launches before 0.16.0, which kept 20% of the bonus in this contract to pay
+/// upfront.
 pub const BONUS_VESTS: Item<bool> = Item::new("bonus_vests");
 
 /// The event as of this block: expired if nobody launched in time.

@@ -1,21 +1,21 @@
-//! A price together with its problems.
+//! A price and the checks that it failed.
 
 use mars_types::oracle::{ActionKind, Leg, Market};
 use mars_types::{Asset, Price};
 
 use crate::error::ContractError;
 
-/// The best known price, and everything that is wrong with it. The purpose determines which problems matter.
+/// The best known price and its failed checks. The intended action determines which failures matter.
 #[derive(Default)]
 pub struct Assessment {
     pub price: Option<Price>,
-    /// The price without the speed limit, if feeders take part in it.
+    /// The price before the speed limit is applied, if the source includes feeders.
     pub reported: Option<Price>,
     pub failures: Vec<ContractError>,
     pub path: Vec<Leg>,
     /// Only set for pool prices.
     pub market: Option<Market>,
-    /// Whether feeders resumed in this block after a gap. Prices of pools are then from before the gap.
+    /// Whether feeders resumed in this block after an outage, in which case pool prices are still stale.
     pub resumed: bool,
 }
 
@@ -33,7 +33,7 @@ impl Assessment {
         self.reported.or(self.price)
     }
 
-    /// The price, unless one of its problems rules out `action`.
+    /// Returns the price, unless a failed check rules out `action`.
     pub fn price_for(mut self, action: ActionKind, asset: &Asset) -> Result<Price, ContractError> {
         if let Some(at) = self.failures.iter().position(|failure| failure.rules_out(action)) {
             return Err(self.failures.swap_remove(at));
@@ -45,7 +45,7 @@ impl Assessment {
         Err(self.failures.into_iter().next().unwrap_or_else(unknown))
     }
 
-    /// Adds `source` to the chain of sources behind the price.
+    /// Prepends `source` to the price path.
     pub fn leg(self, asset: &Asset, source: &str) -> Self {
         let Some(Price { band, .. }) = self.price else {
             return self;

@@ -4,11 +4,11 @@ use mars_types::oracle::{ActionKind, MAX_CHAIN};
 use mars_types::{Asset, Bps, Refusal, RefusalCode};
 use thiserror::Error;
 
-/// Refusals of the oracle. An error displays as the [`Refusal`] that it converts to.
+/// An oracle error, displayed as its [`Refusal`].
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {
-    /// Refusals that all contracts share.
+    /// Errors common to all contracts.
     Control(ControlError),
     NotFeeder {
         sender: Addr,
@@ -50,27 +50,27 @@ pub enum ContractError {
         twap: Option<Decimal>,
         min: Decimal,
     },
-    /// The 3-minute average is too far below the 30-minute average, or spot has collapsed.
+    /// The 3-minute TWAP is too far below the 30-minute TWAP, or spot has collapsed.
     Stress {
         asset: Asset,
     },
-    /// Spot is too far from the 30-minute average.
+    /// Spot is too far from the 30-minute TWAP.
     Jumped {
         asset: Asset,
     },
-    /// Too many sources depend on one another in a row.
+    /// The price path has too many sources.
     ChainTooLong {
         asset: Asset,
     },
-    /// A fixed price for USDM.
+    /// USDM cannot have a fixed price.
     SourceForbidden {
         asset: Asset,
     },
-    /// A source for XMS without depth.
+    /// The XMS source has no pool from which to measure depth.
     DepthUnknown {
         asset: Asset,
     },
-    /// These are the first prices after a gap, and the pool's price is from before it.
+    /// Feeders have just resumed after an outage, and the pool price predates it.
     PoolStale {
         pool: u32,
     },
@@ -133,7 +133,7 @@ impl ContractError {
             ),
             Self::ChainTooLong { asset } => Refusal::new(
                 Code::NoPrice,
-                format!("the price of {asset} depends on too many sources in a row"),
+                format!("the price of {asset} depends on too many chained sources"),
                 MAX_CHAIN.saturating_add(1),
                 MAX_CHAIN,
             ),
@@ -144,7 +144,7 @@ impl ContractError {
                 Code::SourceForbidden,
                 "the supply cap needs the depth of XMS",
                 asset,
-                "a source with a pool that quotes XMS in another asset than USDM",
+                "a source with a pool that quotes XMS in an asset other than USDM",
             ),
             Self::PoolStale { pool } => Refusal::new(
                 Code::NoPrice,
@@ -162,7 +162,7 @@ impl ContractError {
         }
     }
 
-    /// Whether a price with this problem is refused for `action`.
+    /// Whether this failure makes the price unusable for `action`.
     pub fn rules_out(&self, action: ActionKind) -> bool {
         !matches!(
             (self, action),

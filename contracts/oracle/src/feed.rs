@@ -1,4 +1,4 @@
-//! Price reports of feeders.
+//! Accepts price reports from feeders.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,8 @@ use crate::error::ContractError;
 use crate::feeders::accepted_median;
 use crate::state::{Quote, FEEDS, SOURCES};
 
-/// Records all reports or none, even of paused assets, which then have a price once the pause ends.
+/// Records a batch of reports atomically. Reports for paused assets are accepted, so that a price is
+/// available as soon as the pause ends.
 pub fn feed(
     deps: DepsMut,
     env: &Env,
@@ -46,22 +47,22 @@ fn record(
     let Some(source) = SOURCES.may_load(storage, &key)? else {
         return Err(ContractError::NotListed { asset });
     };
-    let stranger = || ContractError::NotFeeder { sender: feeder.clone(), asset: asset.clone() };
-    let (feeders, rules) = source.feeders().ok_or_else(stranger)?;
-    let position = feeders.iter().position(|known| known == feeder).ok_or_else(stranger)?;
+    let not_feeder = || ContractError::NotFeeder { sender: feeder.clone(), asset: asset.clone() };
+    let (feeders, rules) = source.feeders().ok_or_else(not_feeder)?;
+    let position = feeders.iter().position(|known| known == feeder).ok_or_else(not_feeder)?;
     if !is_price(quote.price) {
         return Err(ContractError::InvalidPrice { price: quote.price });
     }
     let mut feed = FEEDS.may_load(storage, &key)?.unwrap_or_default();
     feed.quotes.resize(feeders.len(), None);
-    let slot = feed.quotes.get_mut(position).ok_or_else(stranger)?;
+    let slot = feed.quotes.get_mut(position).ok_or_else(not_feeder)?;
     let earliest = slot.map_or(0, |last| last.time.saturating_add(1));
     if quote.time < earliest || quote.time > now {
         return Err(ContractError::ReportTime { time: quote.time, earliest, latest: now });
     }
     *slot = Some(quote);
-    // The same test as for a price. Otherwise a minority could move the stored median, and the anchor of the speed
-    // limit with it, while there is no price.
+    // Apply the same quorum check as a price query. Otherwise a minority could move the stored median, and
+    // with it the speed limit's anchor, while the price is unavailable.
     let median = accepted_median(&feed.clone().with_reference(rules, now)?.fresh(rules, now)?, rules);
     if let Some(price) = median {
         feed.accept(AcceptedMedian { price, time: now });

@@ -1,4 +1,4 @@
-//! Calculates a price from the reports of feeders.
+//! Calculates a price from feeder reports.
 
 use cosmwasm_std::{Decimal, Storage, Uint128};
 use mars_types::oracle::{AcceptedMedian, FeederRules};
@@ -9,11 +9,11 @@ use crate::error::ContractError;
 use crate::speed;
 use crate::state::{Feed, Quote, FEEDS};
 
-/// A gap between reports of more than this many seconds could be a halt of the chain.
-const GAP: u64 = 1_800;
+/// A longer gap between reports is treated as a possible chain halt. In seconds.
+const HALT_GAP: u64 = 1_800;
 
-/// The price according to the reports. If too few are fresh, the last accepted median, together with that
-/// problem.
+/// Aggregates the reports into a price. If too few are fresh, returns the last accepted median with a
+/// `NoPrice` failure.
 pub fn assess(
     storage: &dyn Storage,
     now: u64,
@@ -57,15 +57,15 @@ impl Feed {
         self.held_until = self.held_until.filter(|until| *until > now);
         let last = self.median.replace(median).map(|last| last.time);
         if last != Some(now) {
-            let gap = last.is_none_or(|last| now.saturating_sub(last) > GAP);
+            let gap = last.is_none_or(|last| now.saturating_sub(last) > HALT_GAP);
             self.resumed = gap.then_some(now);
         }
     }
 
-    /// The state that reports are checked against. Without a median in force, that of the reports themselves
-    /// is used, so that they limit one another.
+    /// Selects the reference median for the deviation check. If the stored median has expired, reports are
+    /// checked against their own median.
     pub fn with_reference(self, rules: &FeederRules, now: u64) -> Result<Self, ContractError> {
-        let median = match self.median_in_force(rules, now) {
+        let median = match self.active_median(rules, now) {
             Some(median) => Some(median),
             None => accepted_median(&self.fresh(rules, now)?, rules)
                 .map(|price| AcceptedMedian { price, time: now }),
@@ -89,14 +89,14 @@ impl Feed {
         if now.saturating_sub(quote.time) > rules.max_age {
             return Ok(false);
         }
-        let Some(median) = self.median_in_force(rules, now) else {
+        let Some(median) = self.active_median(rules, now) else {
             return Ok(true);
         };
         let (price, median) = (quote.price.atomics().u128(), median.price.atomics().u128());
         Ok(!mars_math::deviates(price, median, rules.deviation.u128())?)
     }
 
-    fn median_in_force(&self, rules: &FeederRules, now: u64) -> Option<AcceptedMedian> {
+    fn active_median(&self, rules: &FeederRules, now: u64) -> Option<AcceptedMedian> {
         self.median.filter(|median| now.saturating_sub(median.time) < rules.memory)
     }
 }

@@ -1,4 +1,4 @@
-//! Prices of assets as bands, from fixed values, feeders, pool averages, or several of these.
+//! The oracle: reports asset prices as bands, using fixed values, feeders, pool TWAPs or a combination.
 //!
 //! Each asset has one source. The owner sets `Fixed` prices. For `Feeders`, several independent parties
 //! report:
@@ -10,9 +10,8 @@
 //! - When a new report leaves at least `min_fresh` fresh ones, measured against the previous median, their
 //!   median is accepted.
 //!
-//! Without an accepted median in force, queries measure the reports against their own median. So if the
-//! feeders disagree by more than the limit, there is no price: after an outage the median of any three
-//! reports is accepted, but those far from it do not count, until enough feeders agree.
+//! If the accepted median has expired, as after an outage, reports are checked against their own median.
+//! Outliers do not count, so the price stays unavailable until enough feeders agree.
 //!
 //! This is safe while less than half of the fresh feeders are dishonest, because the median is then within
 //! the honest reports. A single dishonest feeder can widen the band by `deviation` or, if exactly `min_fresh`
@@ -26,8 +25,8 @@
 //! used only if no other qualifies, with USDM at its own average between 0.95 and 1, and not at all below
 //! 0.95. `Guarded` spans the bands of several sources and fails if they disagree.
 //!
-//! How to stop it: the owner, or the guardian until its sunset, pauses an asset. It then has no price, so
-//! minting with it is refused, and everything that does not need the price still works. Feeders can continue
+//! Emergency controls: the owner, or the guardian until its sunset, pauses an asset. It then has no price, so
+//! minting with it is rejected, and everything that does not need the price still works. Feeders can continue
 //! to report, so that there is a price when the pause ends.
 #![deny(clippy::arithmetic_side_effects)]
 

@@ -8,8 +8,8 @@ use crate::error::ContractError;
 use crate::state::SOURCES;
 use crate::{redemption, speed};
 
-/// Pauses without an end as the owner. The guardian can pause for 72 hours and then not again for 7 days. The
-/// prices that redemption needs share these periods with its other switches.
+/// Pauses an asset's price. An owner's pause is indefinite. A guardian's pause lasts 72 hours and is followed
+/// by a 7-day cooldown. Prices needed for redemptions share both periods with the other redemption switches.
 pub fn pause(
     deps: DepsMut,
     env: &Env,

@@ -14,9 +14,9 @@ use crate::error::ContractError;
 use crate::price;
 use crate::state::{SOURCES, USDM};
 
-/// Windows of the averages, seconds.
+/// TWAP windows, in seconds.
 const WINDOWS: [u64; 3] = [180, 1_800, 86_400];
-/// For prices quoted in USDM, its own average must be at least this much, and counts as at most a dollar.
+/// Minimum USDM TWAP for using a price quoted in USDM. USDM is never valued above $1.
 const USDM_FLOOR: Decimal = Decimal::percent(95);
 
 /// The pools of a source.
@@ -56,23 +56,23 @@ pub fn assets_of(deps: Deps, swap: &Addr, pool: u32) -> Vec<PoolAsset> {
 struct PoolPrice {
     pool: u32,
     quote: Asset,
-    through_usdm: bool,
+    quoted_in_usdm: bool,
     spot: PriceBand,
     twaps: [PriceBand; 3],
     /// Price band of the quote asset.
-    unit: PriceBand,
-    age_of_unit: u64,
+    quote_price: PriceBand,
+    quote_age: u64,
     path: Vec<Leg>,
     failures: Vec<ContractError>,
     age: u64,
-    /// Average fair quote side over half an hour, at low, µUSD.
+    /// 30-minute average of the fair quote reserve, valued at the low price, in µUSD.
     depth: u128,
-    /// The lower of that and the one of the previous block. If almost no liquidity is left, anyone can move
-    /// the price.
+    /// The lower of `depth` and the depth in the previous block. A nearly drained pool is cheap to
+    /// manipulate.
     min_depth_now: u128,
 }
 
-/// The price from the best pool, and the market of the asset.
+/// The asset's price and market data, from its best pool.
 pub fn assess(
     deps: Deps,
     env: &Env,
@@ -93,7 +93,7 @@ pub fn assess(
             continue;
         };
         let priced = pool_price.failures.iter().all(|failure| !failure.rules_out(ActionKind::Mint));
-        if !pool_price.through_usdm && priced {
+        if !pool_price.quoted_in_usdm && priced {
             depth = depth.saturating_add(pool_price.depth);
         }
         if best.as_ref().is_none_or(|best| pool_price.rank(rules) > best.rank(rules)) {
@@ -109,7 +109,7 @@ pub fn assess(
     }
 }
 
-/// The price of USDM in its deepest usable pool.
+/// The USDM price in its deepest usable pool.
 pub fn peg(deps: Deps, env: &Env, chain: usize) -> Result<Option<Peg>, ContractError> {
     let usdm = Asset::Cw20(USDM.load(deps.storage)?);
     let Some(source) = SOURCES.may_load(deps.storage, &usdm.key())? else {
@@ -123,7 +123,7 @@ pub fn peg(deps: Deps, env: &Env, chain: usize) -> Result<Option<Peg>, ContractE
         return Ok(None);
     };
     let mut best: Option<PoolPrice> = None;
-    // If nobody can trade, a temporarily wrong price would persist.
+    // Skip paused pools, where arbitrage cannot correct the price.
     for observation in observed.pools.iter().filter(|observation| !observation.paused) {
         if let Some(pool_price) = pool_price(deps, env, &usdm, observation, chain)? {
             let deeper = best.as_ref().is_none_or(|best| pool_price.depth > best.depth);
@@ -157,11 +157,11 @@ fn pool_price(
         return Ok(None);
     }
     let quoted = price::assess(deps, env, quote, chain)?;
-    let Some(unit) = quoted.price else {
+    let Some(quote_price) = quoted.price else {
         return Ok(None);
     };
     let mut failures = quoted.failures;
-    // Nobody could trade in the pool during the gap. From the next block on its price is current.
+    // Nobody could trade during the halt, so the pool price is stale until the next block.
     if quoted.resumed {
         failures.push(ContractError::PoolStale { pool: observation.pool });
     }
@@ -169,9 +169,9 @@ fn pool_price(
         let switch = Switch::Swap(observation.pool).to_string();
         failures.push(ControlError::Paused { switch, until: "its pause ends".into() }.into());
     }
-    let mut band = unit.band;
-    let through_usdm = *quote == Asset::Cw20(USDM.load(deps.storage)?);
-    if through_usdm {
+    let mut band = quote_price.band;
+    let quoted_in_usdm = *quote == Asset::Cw20(USDM.load(deps.storage)?);
+    if quoted_in_usdm {
         let half_hour = quoted.market.map(|market| market.twap_30m);
         if half_hour.is_none_or(|twap| twap < USDM_FLOOR) {
             failures.push(ContractError::OffPeg { twap: half_hour, min: USDM_FLOOR });
@@ -188,11 +188,11 @@ fn pool_price(
     Ok(Some(PoolPrice {
         pool: observation.pool,
         quote: quote.clone(),
-        through_usdm,
+        quoted_in_usdm,
         spot: *spot,
         twaps,
-        unit: band,
-        age_of_unit: unit.age,
+        quote_price: band,
+        quote_age: quote_price.age,
         path: quoted.path,
         failures,
         age: observation.age,
@@ -205,7 +205,7 @@ impl PoolPrice {
     /// Order of preference: pools not quoted in USDM first, then the deepest.
     fn rank(&self, rules: &PoolRules) -> (u8, u128) {
         let deep = self.min_depth_now >= rules.min_depth.u128();
-        let class = match (self.through_usdm, self.problem(rules).is_none()) {
+        let class = match (self.quoted_in_usdm, self.problem(rules).is_none()) {
             (false, true) => 4,
             (false, false) if deep => 3,
             (true, true) => 2,
@@ -225,10 +225,10 @@ impl PoolPrice {
         (age < rules.min_age).then_some(ContractError::PoolYoung { pool, age, min: rules.min_age })
     }
 
-    /// Bands are multiplied (R54), with `low` rounded down and `high` rounded up.
+    /// Converts the pool price to USD by multiplying the bands (R54), rounding `low` down and `high` up.
     fn assessment(self, asset: &Asset, rules: &PoolRules, depth: u128) -> Result<Assessment, ContractError> {
-        let low = |price: Decimal| times(price, self.unit.low, mars_math::mul_div_floor);
-        let high = |price: Decimal| times(price, self.unit.high, mars_math::mul_div_ceil);
+        let low = |price: Decimal| times(price, self.quote_price.low, mars_math::mul_div_floor);
+        let high = |price: Decimal| times(price, self.quote_price.high, mars_math::mul_div_ceil);
         let [short, half_hour, day] = self.twaps;
         let redeem = mars_math::redemption_price(
             self.spot.high.atomics().u128(),
@@ -237,15 +237,15 @@ impl PoolPrice {
             day.high.atomics().u128(),
         )?;
         let (spot, average) = (self.spot.low.atomics().u128(), half_hour.low.atomics().u128());
-        let far_off = |price| Ok::<_, ContractError>(average == 0 || mars_math::stress(price, average)?);
-        let jumped = far_off(spot)?;
-        // A single block can move spot, so it stops redemptions only if the averages are far too high to pay at.
-        // A rise does not stop them, or pushing the price up and down in turn would stop them all the time.
+        let is_outlier = |price| Ok::<_, ContractError>(average == 0 || mars_math::stress(price, average)?);
+        let jumped = is_outlier(spot)?;
+        // The spot price can be manipulated in one block, so it halts redemptions only if it collapses far
+        // below the TWAP. A rise never halts them; otherwise an attacker could halt them indefinitely by
+        // pushing the price up and down.
         let recent = short.low.atomics().u128();
-        let stress = (recent <= average && far_off(recent)?) || spot < average / 2;
+        let stress = (recent <= average && is_outlier(recent)?) || spot < average / 2;
         let windows = short.low.min(half_hour.low).min(day.low);
-        // If spot contradicts an average, the average may still include a wrong price that lasted for one
-        // block.
+        // If the spot price diverges from the TWAP, the TWAP may still be distorted by a one-block spike.
         let min = if jumped { windows.min(self.spot.low) } else { windows };
         let market = Market {
             mint: low(min)?,
@@ -270,7 +270,7 @@ impl PoolPrice {
         let quoted = PriceBand { low: min, high: Decimal::new(Uint128::new(redeem)) };
         let leg = Leg { asset: asset.clone(), source: "twap".into(), pool: Some(self.pool), band: quoted };
         Ok(Assessment {
-            price: Some(Price { band, median: market.twap_30m, age: self.age_of_unit }),
+            price: Some(Price { band, median: market.twap_30m, age: self.quote_age }),
             reported: None,
             failures,
             path: std::iter::once(leg).chain(self.path).collect(),
@@ -282,9 +282,9 @@ impl PoolPrice {
 
 fn times(
     price: Decimal,
-    unit: Decimal,
+    quote_price: Decimal,
     rounded: fn(u128, u128, u128) -> Result<u128, mars_math::MathError>,
 ) -> Result<Decimal, ContractError> {
-    let (price, unit) = (price.atomics().u128(), unit.atomics().u128());
-    Ok(Decimal::new(Uint128::new(rounded(price, unit, mars_math::PRICE_ONE)?)))
+    let (price, quote_price) = (price.atomics().u128(), quote_price.atomics().u128());
+    Ok(Decimal::new(Uint128::new(rounded(price, quote_price, mars_math::PRICE_ONE)?)))
 }

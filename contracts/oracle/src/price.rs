@@ -10,12 +10,12 @@ use crate::feeders;
 use crate::pools::{self, Registered};
 use crate::state::{POOLED, SOURCES};
 
-/// The price band of `asset`, or why there is none.
+/// The price band of `asset`, or the reason it is unavailable.
 pub fn price(deps: Deps, env: &Env, asset: &Asset) -> Result<Price, ContractError> {
     assess(deps, env, asset, MAX_CHAIN)?.price_for(ActionKind::Mint, asset)
 }
 
-/// `chain` is how many further sources may depend on one another (R54).
+/// Evaluates an asset's price. `chain` is the remaining recursion depth for resolving quote assets (R54).
 pub fn assess(deps: Deps, env: &Env, asset: &Asset, chain: usize) -> Result<Assessment, ContractError> {
     let key = asset.key();
     let Some(source) = SOURCES.may_load(deps.storage, &key)? else {
@@ -52,30 +52,30 @@ fn assess_source(
         }
         Source::Guarded { sources, bound } => {
             let parts = sources.iter().map(|source| {
-                // These are alternatives, so they do not extend the chain.
+                // These sources are evaluated side by side, so they do not lengthen the price path.
                 assess_source(deps, env, asset, source, chain.saturating_add(1))
             });
             let parts = parts.collect::<Result<Vec<_>, _>>()?;
             let disagreement = disagreement(asset, &parts, *bound)?;
-            // Anyone can push a pool, and the median with it. Exits rely on the median, so it is the feeders'.
-            let of_feeders = sources.iter().zip(&parts).find(|(part, _)| part.feeders().is_some());
-            let fed =
-                of_feeders.filter(|_| source.is_pooled()).map(|(_, part)| (part.price, part.unlimited()));
-            let mut whole = Assessment::default();
+            // Exits rely on the median and anyone can move a pool price, so use the feeders' median.
+            let feeder_source = sources.iter().zip(&parts).find(|(part, _)| part.feeders().is_some());
+            let feeder_prices =
+                feeder_source.filter(|_| source.is_pooled()).map(|(_, part)| (part.price, part.unlimited()));
+            let mut combined = Assessment::default();
             for part in parts {
-                whole.price = joined(whole.price, part.price);
-                whole.reported = joined(whole.reported, part.unlimited());
-                whole.failures.extend(part.failures);
-                whole.path.extend(part.path);
-                whole.market = whole.market.or(part.market);
-                whole.resumed |= part.resumed;
+                combined.price = joined(combined.price, part.price);
+                combined.reported = joined(combined.reported, part.unlimited());
+                combined.failures.extend(part.failures);
+                combined.path.extend(part.path);
+                combined.market = combined.market.or(part.market);
+                combined.resumed |= part.resumed;
             }
-            if let Some((Some(limited), Some(reported))) = fed {
-                whole.price = whole.price.map(|price| Price { median: limited.median, ..price });
-                whole.reported = whole.reported.map(|price| Price { median: reported.median, ..price });
+            if let Some((Some(limited), Some(reported))) = feeder_prices {
+                combined.price = combined.price.map(|price| Price { median: limited.median, ..price });
+                combined.reported = combined.reported.map(|price| Price { median: reported.median, ..price });
             }
-            whole.failures.extend(disagreement);
-            Ok(whole.leg(asset, "guarded"))
+            combined.failures.extend(disagreement);
+            Ok(combined.leg(asset, "guarded"))
         }
     }
 }
@@ -87,8 +87,8 @@ fn joined(one: Option<Price>, other: Option<Price>) -> Option<Price> {
     }
 }
 
-/// Sources disagree by the gap between their bands. The width of a band does not matter, because the averages
-/// of a pool differ whenever its price moves.
+/// Measures disagreement as the gap between the sources' bands. The width of a band does not matter, because
+/// the averages of a pool differ whenever its price moves.
 fn disagreement(
     asset: &Asset,
     parts: &[Assessment],
@@ -103,7 +103,7 @@ fn disagreement(
     Ok(gap.then(|| ContractError::Disagree { asset: asset.clone(), low, high, bound }))
 }
 
-/// Figures for the supply cap and redemption. Without a pool, they follow from the band (R80).
+/// Market data for the supply cap and redemptions. Without a pool, it is derived from the price band (R80).
 pub fn market(deps: Deps, env: &Env, asset: &Asset) -> Result<Market, ContractError> {
     let assessment = assess(deps, env, asset, MAX_CHAIN)?;
     let pooled = assessment.market;
@@ -114,7 +114,7 @@ pub fn market(deps: Deps, env: &Env, asset: &Asset) -> Result<Market, ContractEr
         }
         None => Market::of_band(band),
     };
-    // Depth counts permanently once a pool was registered; without a pool it is 0.
+    // Once a pool has been registered, depth is always reported, as 0 if no pool remains.
     let required = POOLED.has(deps.storage, &asset.key());
     let depth = if required { Some(market.depth.unwrap_or(Uint128::zero())) } else { None };
     Ok(Market { depth, ..market })

@@ -47,7 +47,7 @@ pub fn inspect(deps: Deps, env: &Env, asset: AssetUnchecked) -> Result<InspectRe
         Verdict { action, refusal: failure.or_else(missing).map(ContractError::refusal) }
     };
     let verdicts = ActionKind::ALL.map(verdict).into();
-    // Where `price` has none, exits take the last known price from here, and they need the speed limit.
+    // Exits fall back on this query when the price is unusable, so the speed limit must apply in that case.
     let usable = [ActionKind::Liquidate, ActionKind::Mint].map(verdict).iter().all(|it| it.refusal.is_none());
     let price = if usable { assessment.unlimited() } else { assessment.price };
     Ok(InspectResponse { price, path: assessment.path, verdicts, asset })
@@ -110,7 +110,7 @@ pub fn feeds(deps: Deps, now: u64, asset: AssetUnchecked) -> Result<FeedsRespons
     Ok(FeedsResponse { feeds, last_median })
 }
 
-/// A result, or the refusal instead.
+/// Splits a result into the value and error fields of a response.
 fn split<T>(result: Result<T, ContractError>) -> (Option<T>, Option<mars_types::Refusal>) {
     match result {
         Ok(response) => (Some(response), None),

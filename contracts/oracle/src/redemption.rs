@@ -1,5 +1,5 @@
 //! The switches that can stop redemption. They are in three contracts, and only the oracle knows which prices
-//! and pools are among them, so the treasury and the swap contract ask here before they pause one.
+//! and pools are among them, so the treasury and the swap contract query it before pausing one.
 
 use cosmwasm_std::{Addr, Deps};
 use cw20::MinterResponse;
@@ -19,7 +19,7 @@ pub struct Treasury {
 }
 
 impl Treasury {
-    /// None before the treasury exists, when nothing can be minted either.
+    /// Looks up the treasury. Returns `None` if it is not deployed yet, in which case nothing can be minted.
     pub fn find(deps: Deps) -> Result<Option<Self>, ContractError> {
         #[derive(Deserialize)]
         struct Config {
@@ -45,8 +45,8 @@ pub fn pauses(deps: Deps) -> Result<RedemptionPausesResponse, ContractError> {
     for switch in [treasury::Switch::Redeem, treasury::Switch::Settle] {
         switches.push(query_switch(&deps.querier, &address, &switch.to_string())?);
     }
-    let (mut assets, mut pools, mut open) = (vec![], vec![], vec![xms]);
-    while let Some(asset) = open.pop() {
+    let (mut assets, mut pools, mut pending) = (vec![], vec![], vec![xms]);
+    while let Some(asset) = pending.pop() {
         if assets.contains(&asset) {
             continue;
         }
@@ -61,7 +61,7 @@ pub fn pauses(deps: Deps) -> Result<RedemptionPausesResponse, ContractError> {
                 let name = swap::Switch::Swap(pool).to_string();
                 switches.push(query_switch(&deps.querier, registered.swap, &name)?);
                 pools.push(SwapPool { swap: registered.swap.clone(), pool });
-                open.push(quote.asset);
+                pending.push(quote.asset);
             }
         }
         assets.push(asset);

@@ -43,11 +43,11 @@ pub fn set(
         POOLED.save(deps.storage, &key, &true)?;
     }
     SOURCES.save(deps.storage, &key, &source)?;
-    Ok(announced("set_source", asset, to_json_string(&source)?))
+    Ok(source_response("set_source", asset, to_json_string(&source)?))
 }
 
-/// What new feeders start from: no reports, and the last known price. Without that price, an exit in the same
-/// transaction would count the asset as worthless, and the new feeders would have no speed limit.
+/// Initial state for a new feeder set: no reports, and the last known price. Without that price, an exit in
+/// the same transaction would count the asset as worthless, and the new feeders would have no speed limit.
 fn feed_for(deps: Deps, env: &Env, asset: &Asset, source: &Source) -> Result<Option<Feed>, ContractError> {
     let (Some((feeders, rules)), now) = (source.feeders(), env.block.time.seconds()) else {
         return Ok(None);
@@ -55,15 +55,15 @@ fn feed_for(deps: Deps, env: &Env, asset: &Asset, source: &Source) -> Result<Opt
     let Some(last) = price::assess(deps, env, asset, MAX_CHAIN)?.price else {
         return Ok(None);
     };
-    // Old enough that the first reports need not be close to it.
+    // Backdate the median, so that the first reports are not checked against it.
     let time = now.saturating_sub(last.age.max(rules.memory));
     let held_until = FEEDS.may_load(deps.storage, &asset.key())?.and_then(|feed| feed.held_until);
     let median = Some(AcceptedMedian { price: last.median, time });
     Ok(Some(Feed { quotes: vec![None; feeders.len()], median, held_until, ..Feed::default() }))
 }
 
-/// Once a pool for XMS was registered, the depth of its pools counts permanently. Without any pool, the
-/// supply cap and all budgets would be 0.
+/// Requires the XMS source to keep a pool once it has had one. The depth limit applies permanently from then
+/// on, so without a pool the supply cap and the redemption budgets would be 0.
 fn assert_has_depth(deps: Deps, asset: &Asset, source: &Source) -> Result<(), ContractError> {
     let counted = source.is_pooled() || POOLED.has(deps.storage, &asset.key());
     if !counted || Treasury::find(deps)?.is_none_or(|treasury| treasury.xms != *asset) {
@@ -86,7 +86,7 @@ fn assert_has_depth(deps: Deps, asset: &Asset, source: &Source) -> Result<(), Co
     }
 }
 
-/// Removes the source of an asset and its reports. Pauses are kept, so this is no way to lift one.
+/// Removes the source of an asset and its reports. Pauses are kept, so this cannot be used to lift one.
 pub fn remove(deps: DepsMut, sender: &Addr, asset: AssetUnchecked) -> Result<Response, ContractError> {
     assert_owner(deps.storage, sender)?;
     let asset = asset.check(deps.api)?;
@@ -96,10 +96,10 @@ pub fn remove(deps: DepsMut, sender: &Addr, asset: AssetUnchecked) -> Result<Res
     }
     SOURCES.remove(deps.storage, &key);
     FEEDS.remove(deps.storage, &key);
-    Ok(announced("remove_source", asset, "none".into()))
+    Ok(source_response("remove_source", asset, "none".into()))
 }
 
-fn announced(action: &str, asset: Asset, source: String) -> Response {
+fn source_response(action: &str, asset: Asset, source: String) -> Response {
     let event = events::SourceSet { asset, source };
     Response::new().add_attribute("action", action).add_event(event)
 }

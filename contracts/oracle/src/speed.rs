@@ -1,13 +1,13 @@
 //! The speed limit on prices from feeders.
 //!
-//! An anchor trails the accepted median at a limited speed. While the reports are far from it, what the
-//! protocol receives is valued at no more, and what it pays out at no less, than the anchor allows. So
-//! colluding feeders need hours to set a price that is far off, and a guardian has time to pause it. Silence
-//! gains them nothing, because the anchor only moves towards a median that they have published.
+//! An anchor price trails the accepted median at a limited rate. It caps the price at which deposits are
+//! valued and sets a floor on the price for payouts. Colluding feeders therefore need hours to move a price
+//! far, which gives the guardian time to pause it. Withholding reports does not help them, because the anchor
+//! only moves towards a published median.
 //!
-//! The anchor stands still while the price is paused, because exits go on using the last known price.
+//! The anchor is frozen while the price is paused, because exits keep using the last known price.
 //!
-//! Liquidations use the reports as they are, so they do not wait in a crash.
+//! Liquidations use the raw reports, so they are not delayed in a crash.
 
 use cosmwasm_std::{Decimal, Storage};
 use mars_math::mul_div_floor;
@@ -18,10 +18,11 @@ use crate::state::{Feed, FEEDS};
 
 const BPS: u128 = 10_000;
 /// How far a price can be above the anchor, and how fast the anchor rises per minute, in basis points.
-const RISE_AT_ONCE: u128 = 500;
+const MAX_INSTANT_RISE: u128 = 500;
 const RISE_PER_MINUTE: u128 = 20;
-/// The same for falls. Real ones are faster than real rises, and exits pay too little while the anchor lags.
-const FALL_AT_ONCE: u128 = 1_000;
+/// The downward limits. They are looser because markets fall faster than they rise, and exits underpay while
+/// the anchor lags.
+const MAX_INSTANT_FALL: u128 = 1_000;
 const FALL_PER_MINUTE: u128 = 100;
 
 impl Feed {
@@ -38,7 +39,7 @@ impl Feed {
     }
 }
 
-/// Call after the switch of an asset has changed. Holds its anchor where it is now until the pause ends.
+/// Freezes an asset's anchor until its pause ends. Call this whenever its pause switch changes.
 pub fn follow_switch(storage: &mut dyn Storage, now: u64, key: &str) -> Result<(), ContractError> {
     let Some(mut feed) = FEEDS.may_load(storage, key)? else {
         return Ok(());
@@ -49,13 +50,13 @@ pub fn follow_switch(storage: &mut dyn Storage, now: u64, key: &str) -> Result<(
     Ok(FEEDS.save(storage, key, &feed)?)
 }
 
-/// Widens the band, and holds back the median, as far as the reports are ahead of the limit.
+/// Applies the speed limit: clamps the median to the allowed range and widens the band to reach that range.
 pub fn limited(reported: Price, anchor: Option<Decimal>) -> Price {
     let Some(anchor) = anchor else {
         return reported;
     };
-    let ceiling = scaled(anchor, BPS + RISE_AT_ONCE, BPS);
-    let floor = scaled(anchor, BPS - FALL_AT_ONCE, BPS);
+    let ceiling = scaled(anchor, BPS + MAX_INSTANT_RISE, BPS);
+    let floor = scaled(anchor, BPS - MAX_INSTANT_FALL, BPS);
     Price {
         band: PriceBand { low: reported.band.low.min(ceiling), high: reported.band.high.max(floor) },
         median: reported.median.min(ceiling).max(floor),
@@ -63,7 +64,7 @@ pub fn limited(reported: Price, anchor: Option<Decimal>) -> Price {
     }
 }
 
-/// Rounded down, and saturating, so that an absurd report cannot make later ones fail.
+/// Scales a price, rounding down. Saturates so that an extreme report cannot make later reports fail.
 fn scaled(price: Decimal, numerator: u128, denominator: u128) -> Decimal {
     mul_div_floor(price.atomics().u128(), numerator, denominator).map_or(Decimal::MAX, Decimal::raw)
 }

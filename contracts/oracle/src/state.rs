@@ -20,13 +20,13 @@ pub struct Feed {
     /// The last report of each feeder, in their order in the source.
     pub quotes: Vec<Option<Quote>>,
     pub median: Option<AcceptedMedian>,
-    /// Block time of the first median after a gap, until a later block has a median too.
+    /// Time of the first median after an outage. Cleared when a later block accepts a median.
     #[serde(rename = "r", default, skip_serializing_if = "Option::is_none")]
     pub resumed: Option<u64>,
     /// The anchor of the speed limit at the time of the median; none if it equals the median.
     #[serde(rename = "a", default, skip_serializing_if = "Option::is_none")]
     pub anchor: Option<Decimal>,
-    /// Block time until which the anchor stands still, because the price is paused.
+    /// Block time until which the anchor is frozen, because the price is paused.
     #[serde(rename = "h", default, skip_serializing_if = "Option::is_none")]
     pub held_until: Option<u64>,
 }
@@ -35,10 +35,10 @@ pub struct Feed {
 #[cw_serde]
 #[derive(Copy)]
 pub struct Quote {
-    /// US dollars per whole token.
+    /// Reported price, in USD per whole token.
     #[serde(rename = "p")]
     pub price: Decimal,
-    /// When the feeder observed it, seconds.
+    /// Observation time, in Unix seconds.
     #[serde(rename = "t")]
     pub time: u64,
 }

@@ -8,7 +8,7 @@ use mars_types::{checked_address, Simulation};
 
 use crate::state::{CONFIG, OUTCOME};
 
-/// Names of the parts in the order of their bits.
+/// Names of the claim parts, in the order of their bits in the `paid` mask.
 pub const PARTS: [&str; 2] = ["refund", "xms"];
 
 pub fn execute(deps: DepsMut, sender: Addr, part: Option<Part>) -> Result<Response, ContractError> {
@@ -28,7 +28,7 @@ pub fn execute(deps: DepsMut, sender: Addr, part: Option<Part>) -> Result<Respon
     Ok(Response::new().add_attribute("action", "claim").add_events(events).add_messages(messages))
 }
 
-/// What [`execute`] would do in this block.
+/// Simulates [`execute`] in the current block.
 pub fn simulate(deps: Deps, address: &str, part: Option<Part>) -> Simulation<ClaimReceipt> {
     let receipt = || {
         let account = checked_address(deps.api, "address", address)?;
@@ -42,7 +42,7 @@ pub fn simulate(deps: Deps, address: &str, part: Option<Part>) -> Simulation<Cla
 fn claimable(
     deps: Deps,
     account: &Addr,
-    asked: Option<Part>,
+    requested: Option<Part>,
 ) -> Result<(Deposit, Vec<Due<Part>>), ContractError> {
     let raise = RAISE.load(deps.storage)?;
     let (accepted, bought) = match raise.status {
@@ -62,6 +62,6 @@ fn claimable(
     let xms = Portion::share(&deposit, &raise, bought)?;
     let parts = [(Part::Refund, refund, 1), (Part::Xms, xms, 2)];
     let parts = parts.map(|(part, amount, bit)| Due { part, amount: amount.into(), bit });
-    let due = due(&deposit, parts.into(), asked)?;
+    let due = due(&deposit, parts.into(), requested)?;
     Ok((deposit, due))
 }

@@ -11,7 +11,7 @@ use crate::{claim, finish, payout, query};
 
 const NAME: &str = "mars:sale";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
-/// Messages accepted with cw20 tokens, for refusals.
+/// Supported cw20 hooks, listed in error messages.
 const HOOKS: &str = "fund, buy";
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
@@ -74,7 +74,8 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
     }
 }
 
-/// The sender of the message, `token`, claims that `hook.sender` sent its tokens.
+/// Handles a cw20 hook. `token` is the calling contract; the sender and amount in `hook` are only as
+/// trustworthy as that contract.
 fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Result {
     let Received { sender, amount, message } = parse_hook(deps.api, hook, HOOKS)?;
     match message {
@@ -90,7 +91,7 @@ fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Resu
     }
 }
 
-/// The time of a payment does not matter.
+/// Deposit rules for the sale. Payments are not weighted by time.
 fn rules(deps: Deps) -> Result<Rules> {
     let Config { supply, account_cap, .. } = CONFIG.load(deps.storage)?;
     Ok(Rules { xms: supply, account_cap, full_weight: 0 })

@@ -9,7 +9,7 @@ use mars_types::{events, token, Simulation};
 
 use crate::state::{Config, Payouts, CONFIG, OUTCOME, PAYOUTS};
 
-/// Determines what was sold, and moves the XMS of the buyers to vesting. The result does not depend on the
+/// Finalizes the sale and moves the buyers' XMS to the vesting contract. The result does not depend on the
 /// time of the call.
 pub fn execute(deps: DepsMut, env: &Env, sender: Addr) -> Result<Response, ContractError> {
     let (raise, outcome) = quote(deps.as_ref(), env)?;
@@ -31,7 +31,7 @@ pub fn execute(deps: DepsMut, env: &Env, sender: Addr) -> Result<Response, Contr
     Ok(response.add_message(tokens::send(&config.xms, &config.vesting, bought, &plan)?))
 }
 
-/// What [`execute`] would determine in this block.
+/// Simulates [`execute`] in the current block.
 pub fn simulate(deps: Deps, env: &Env) -> Simulation<Outcome> {
     Simulation::of(quote(deps, env).map(|(_, outcome)| outcome))
 }
@@ -56,12 +56,12 @@ fn quote(deps: Deps, env: &Env) -> Result<(Raise, Outcome), ContractError> {
 /// Result for `paid` units of the asset and `supply` uxms.
 pub fn outcome(config: &Config, paid: u128, supply: Uint128) -> Result<Outcome, ContractError> {
     let (price, decimals) = (config.price.atomics().u128(), [token::DECIMALS, config.decimals]);
-    let all = quote_of_base_ceil(supply.u128(), price, decimals)?;
+    let full_cost = quote_of_base_ceil(supply.u128(), price, decimals)?;
     let sold = base_of_quote_floor(paid, price, decimals)?.min(supply.u128());
     let unsold = supply.u128().saturating_sub(sold);
     let bonus = mars_math::mul_div_floor(unsold, 1, 2)?.min(bps_of_floor(sold, MAX_BONUS_BPS)?);
     Ok(Outcome {
-        accepted: paid.min(all).into(),
+        accepted: paid.min(full_cost).into(),
         sold: sold.into(),
         bonus: bonus.into(),
         returned: unsold.saturating_sub(bonus.saturating_mul(2)).into(),

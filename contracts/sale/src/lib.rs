@@ -1,9 +1,8 @@
-//! Sale: sells XMS at a fixed price, the same for everybody, released over time.
+//! The XMS sale: a fixed-price sale with linear vesting.
 //!
-//! All payments are accepted to the same degree. The limit per account does not prevent anybody from using
-//! several addresses.
+//! Payments are filled pro rata. The per-address cap does not stop a buyer from using several addresses.
 //!
-//! How to stop it: the owner or the guardian cancels the sale, so that all payments can be claimed back. It
+//! Emergency controls: the owner or the guardian cancels the sale, so that all payments are refundable. It
 //! cannot be paused, which would favor earlier buyers. Claims always work and never expire.
 
 #![deny(clippy::arithmetic_side_effects)]

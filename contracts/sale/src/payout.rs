@@ -1,4 +1,4 @@
-//! Payouts of a finished sale other than to buyers. Anyone can trigger them; the recipients are fixed.
+//! Payouts to stakers and the owner after the sale. Anyone can trigger them; the recipients are fixed.
 
 use cosmwasm_std::{Addr, DepsMut, Response, Storage, Uint128};
 use mars_control::{assert_nonzero, tokens};
@@ -23,7 +23,7 @@ pub fn fund_stakers(deps: DepsMut) -> Result<Response, ContractError> {
     PAYOUTS.save(deps.storage, &Payouts { stakers: Uint128::zero(), ..payouts })?;
     release(deps.storage, total)?;
     let fund = tokens::send(&config.xms, &config.staking, total, &Cw20HookMsg::FundEmission {})?;
-    Ok(done("fund_stakers", total).add_message(fund))
+    Ok(payout_response("fund_stakers", total).add_message(fund))
 }
 
 pub fn collect(deps: DepsMut) -> Result<Response, ContractError> {
@@ -32,10 +32,10 @@ pub fn collect(deps: DepsMut) -> Result<Response, ContractError> {
     assert_nonzero(proceeds)?;
     PAYOUTS.save(deps.storage, &Payouts { proceeds: Uint128::zero(), ..payouts })?;
     let pay = tokens::pay(&WINDOW.load(deps.storage)?.asset, &owner(deps.storage)?, proceeds)?;
-    Ok(done("collect", proceeds).add_message(pay))
+    Ok(payout_response("collect", proceeds).add_message(pay))
 }
 
-/// Sends the XMS that was not sold, without the stakers' part, to the owner. After a cancellation, all of it.
+/// Returns unsold XMS, less the stakers' share, to the owner. If the sale was cancelled, returns all XMS.
 pub fn recover(deps: DepsMut) -> Result<Response, ContractError> {
     let stakers = match RAISE.load(deps.storage)?.status {
         Status::Cancelled => Uint128::zero(),
@@ -45,7 +45,7 @@ pub fn recover(deps: DepsMut) -> Result<Response, ContractError> {
     assert_nonzero(amount)?;
     release(deps.storage, amount)?;
     let pay = tokens::transfer(&CONFIG.load(deps.storage)?.xms, &owner(deps.storage)?, amount)?;
-    Ok(done("recover", amount).add_message(pay))
+    Ok(payout_response("recover", amount).add_message(pay))
 }
 
 fn finished(storage: &dyn Storage) -> Result<Payouts, ContractError> {
@@ -60,6 +60,6 @@ fn owner(storage: &dyn Storage) -> Result<Addr, ContractError> {
     Ok(owner.ok_or_else(|| ListError::not_found("owner", "none"))?)
 }
 
-fn done(action: &'static str, amount: Uint128) -> Response {
+fn payout_response(action: &'static str, amount: Uint128) -> Response {
     Response::new().add_attribute("action", action).add_attribute("amount", amount)
 }

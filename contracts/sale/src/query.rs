@@ -33,7 +33,7 @@ pub fn event(deps: Deps) -> Result<EventResponse, ContractError> {
     })
 }
 
-/// Adds up the payments of a page and compares them with the total and the balances.
+/// Sums one page of payments and checks it against the stored total and the token balances.
 pub fn invariants(
     deps: Deps,
     env: &Env,
@@ -44,7 +44,7 @@ pub fn invariants(
     let accepted = OUTCOME.may_load(deps.storage)?.map_or(Uint128::zero(), |outcome| outcome.accepted);
     let mut asset = PAYOUTS.may_load(deps.storage)?.map_or(Uint128::zero(), |payouts| payouts.proceeds);
     let mut deposits = Uint128::zero();
-    let (page, all) = mars_raise::deposits(deps, start_after, limit)?;
+    let (page, is_complete) = mars_raise::deposits(deps, start_after, limit)?;
     for deposit in page {
         deposits = deposits.checked_add(deposit.amount.into())?;
         if deposit.paid & 1 == 0 {
@@ -52,7 +52,7 @@ pub fn invariants(
         }
     }
     if raise.status == Status::Open {
-        // Nothing has been paid out yet, on any page.
+        // Nothing has been paid out yet, so the contract must hold all deposits, not just this page's.
         asset = raise.deposits.into();
     }
     let is_held = |token: Asset, name, amount| {
@@ -60,7 +60,7 @@ pub fn invariants(
     };
     let xms = Asset::Cw20(CONFIG.load(deps.storage)?.xms);
     Ok(vec![
-        Invariant::sum("accounts_make_the_deposits", deposits, raise.deposits.into(), all),
+        Invariant::sum("accounts_make_the_deposits", deposits, raise.deposits.into(), is_complete),
         is_held(WINDOW.load(deps.storage)?.asset, "refunds_and_proceeds_are_held", asset),
         is_held(xms, "xms_is_held", held(deps.storage)?),
     ]

@@ -11,22 +11,22 @@ pub struct Config {
     pub staking: Addr,
     /// Decimals of the asset.
     pub decimals: u8,
-    /// uxms.
+    /// XMS for sale, in uxms.
     pub supply: Uint128,
     pub price: Decimal,
-    /// Units of the asset; 0: no limit.
+    /// Maximum total per address, in base units of the payment asset. 0 means no limit.
     pub account_cap: Uint128,
-    /// Seconds.
+    /// Vesting period, in seconds.
     pub release: u64,
 }
 
-/// What a finished sale has not paid out yet.
+/// Outstanding payouts of a finished sale.
 #[cw_serde]
 #[derive(Copy)]
 pub struct Payouts {
-    /// Units of the asset for the owner.
+    /// Proceeds owed to the owner, in base units of the payment asset.
     pub proceeds: Uint128,
-    /// uxms for stakers.
+    /// XMS owed to stakers, in uxms.
     pub stakers: Uint128,
 }
 

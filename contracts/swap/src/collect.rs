@@ -8,7 +8,7 @@ use crate::error::ContractError;
 use crate::payment;
 use crate::state::{self, CONFIG};
 
-/// Sends the protocol's fees of these pools to the fee collector, each asset once.
+/// Sends these pools' protocol fees to the fee collector, aggregated by asset.
 pub fn execute(deps: DepsMut, sender: &Addr, pools: &[u32]) -> Result<Response, ContractError> {
     ListError::unless_at_most("pools", pools.len(), MAX_POOLS_PER_CALL)?;
     let mut due: BTreeMap<Asset, Uint128> = BTreeMap::new();

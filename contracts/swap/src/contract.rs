@@ -15,7 +15,7 @@ use crate::{collect, create, mined, observe, pause, provide, query, settings, tr
 
 const NAME: &str = "mars:swap";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
-/// Messages accepted with cw20 tokens, for refusals.
+/// Supported cw20 hooks, listed in error messages.
 const HOOKS: &str = "swap, swap_exact_out, provide, withdraw, withdraw_one";
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
@@ -62,14 +62,14 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::Swap { route, min_out, deadline, recipient, miner } => {
             let order = Order::new(deps.as_ref(), env, sender.clone(), recipient, deadline)?;
             let order = order.mined_by(deps.as_ref(), miner)?;
-            let goal = trade::Withdrawal::ExactIn { min_out };
-            trade::execute(deps, env, order, one_coin(&info.funds)?, &route, goal)
+            let mode = trade::Withdrawal::ExactIn { min_out };
+            trade::execute(deps, env, order, one_coin(&info.funds)?, &route, mode)
         }
         ExecuteMsg::SwapExactOut { route, amount_out, deadline, recipient, miner } => {
             let order = Order::new(deps.as_ref(), env, sender.clone(), recipient, deadline)?;
             let order = order.mined_by(deps.as_ref(), miner)?;
-            let goal = trade::Withdrawal::ExactOut { amount_out };
-            trade::execute(deps, env, order, one_coin(&info.funds)?, &route, goal)
+            let mode = trade::Withdrawal::ExactOut { amount_out };
+            trade::execute(deps, env, order, one_coin(&info.funds)?, &route, mode)
         }
         ExecuteMsg::Receive(hook) => receive(deps, env, sender, hook),
         ExecuteMsg::CollectFees { pools } => collect::execute(deps, sender, &pools),
@@ -105,7 +105,8 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
     }
 }
 
-/// The sender of the message, `token`, claims that `hook.sender` sent its tokens.
+/// Handles a cw20 hook. `token` is the calling contract; the sender and amount in `hook` are only as
+/// trustworthy as that contract.
 fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Result {
     let Received { sender, amount, message } = parse_hook(deps.api, hook, HOOKS)?;
     let payment = AssetAmount { asset: Asset::Cw20(token.clone()), amount };
@@ -128,13 +129,13 @@ fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Resu
         }
         Cw20HookMsg::Withdraw { pool, min_outs, deadline, recipient } => {
             let order = Order::new(deps.as_ref(), env, sender, recipient, deadline)?;
-            let goal = withdraw::Withdrawal::All { min_outs: Some(min_outs) };
-            withdraw::execute(deps, env, order, (token, amount), pool, &goal)
+            let mode = withdraw::Withdrawal::All { min_outs: Some(min_outs) };
+            withdraw::execute(deps, env, order, (token, amount), pool, &mode)
         }
         Cw20HookMsg::WithdrawOne { pool, asset, min_out, deadline, recipient } => {
             let order = Order::new(deps.as_ref(), env, sender, recipient, deadline)?;
-            let goal = withdraw::Withdrawal::One { asset, min_out };
-            withdraw::execute(deps, env, order, (token, amount), pool, &goal)
+            let mode = withdraw::Withdrawal::One { asset, min_out };
+            withdraw::execute(deps, env, order, (token, amount), pool, &mode)
         }
     }
 }
@@ -156,8 +157,8 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
         QueryMsg::SimulateSwap { offer, amount, route, min_out, deadline } => {
             to_json_binary(&simulation(env, deadline, || {
                 let payment = AssetAmount { asset: offer.check(deps.api)?, amount };
-                let goal = trade::Withdrawal::ExactIn { min_out: min_out.unwrap_or_default() };
-                trade::simulate(deps, env, &payment, &route, goal)
+                let mode = trade::Withdrawal::ExactIn { min_out: min_out.unwrap_or_default() };
+                trade::simulate(deps, env, &payment, &route, mode)
             }))
         }
         QueryMsg::SimulateSwapExactOut { offer, amount_out, route, max_in, deadline } => {
@@ -181,8 +182,8 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
         }
         QueryMsg::SimulateWithdrawOne { pool, lp, asset, min_out, deadline } => {
             to_json_binary(&simulation(env, deadline, || {
-                let goal = withdraw::Withdrawal::One { asset, min_out: min_out.unwrap_or_default() };
-                withdraw::simulate(deps, env, pool, lp, &goal)
+                let mode = withdraw::Withdrawal::One { asset, min_out: min_out.unwrap_or_default() };
+                withdraw::simulate(deps, env, pool, lp, &mode)
             }))
         }
         QueryMsg::Observe { pools, windows } => to_json_binary(&observe::pools(deps, env, &pools, &windows)?),
@@ -194,7 +195,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
     }?)
 }
 
-/// Runs a simulation. Without a deadline it is never late.
+/// Runs a simulation, checking the deadline if one is given.
 fn simulation<T>(env: &Env, deadline: Option<u64>, call: impl FnOnce() -> Result<T>) -> Simulation<T> {
     Simulation::of(
         deadline.map_or(Ok(()), |deadline| Ok(assert_deadline(env, deadline)?)).and_then(|()| call()),

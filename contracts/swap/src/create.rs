@@ -53,7 +53,7 @@ pub fn execute(
         .add_message(instantiate))
 }
 
-/// Key by which a pool is found from its assets.
+/// Lookup key for a pool, built from its kind and assets.
 pub fn key(stable: bool, assets: &[Asset]) -> String {
     let names: Vec<String> = assets.iter().map(Asset::to_string).collect();
     format!("{}|{}", if stable { "stable" } else { "constant_product" }, names.join("|"))
@@ -106,7 +106,7 @@ fn terms(
     Ok(Terms { kind, assets: checked, decimals, fee })
 }
 
-/// From the token itself or the registry of native coins, never from the caller.
+/// Reads an asset's decimals from its token contract or the native coin registry, never from the caller.
 pub fn decimals_of(deps: Deps, asset: &Asset) -> Result<u8, ContractError> {
     let decimals = match asset {
         Asset::Native(denom) => {
@@ -115,9 +115,9 @@ pub fn decimals_of(deps: Deps, asset: &Asset) -> Result<u8, ContractError> {
         }
         Asset::Cw20(token) => {
             let info: TokenInfoResponse =
-                deps.querier
-                    .query_wasm_smart(token, &Cw20QueryMsg::TokenInfo {})
-                    .map_err(|_| InvalidInput::new("asset", asset, "a cw20 token that tells its decimals"))?;
+                deps.querier.query_wasm_smart(token, &Cw20QueryMsg::TokenInfo {}).map_err(|_| {
+                    InvalidInput::new("asset", asset, "a cw20 token that reports its decimals")
+                })?;
             info.decimals
         }
     };
@@ -133,7 +133,7 @@ fn assert_not_lp_token(deps: Deps, env: &Env, asset: &Asset) -> Result<(), Contr
     };
     // This contract creates only LP tokens, and the chain records the creator of a contract.
     if deps.querier.query_wasm_contract_info(token)?.creator == env.contract.address {
-        return Err(InvalidInput::new("asset", asset, "none of the LP tokens").into());
+        return Err(InvalidInput::new("asset", asset, "not an LP token").into());
     }
     Ok(())
 }

@@ -3,9 +3,9 @@ use mars_control::ControlError;
 use mars_types::{Asset, Bps, Refusal, RefusalCode};
 use thiserror::Error;
 
-/// Refusals of the swap contract, each with its value and limit.
+/// Swap errors. Each reports the offending value and the limit.
 ///
-/// An error displays as the [`Refusal`] that it converts to.
+/// A contract error, displayed as its [`Refusal`].
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {
@@ -21,7 +21,7 @@ pub enum ContractError {
     EmptyPool {
         pool: u32,
     },
-    /// The first liquidity is somebody else's.
+    /// The pool's initial deposit is reserved for another account.
     Reserved {
         pool: u32,
         sender: String,
@@ -74,13 +74,13 @@ impl ContractError {
             }
             Self::Reserved { pool, sender, opener } => Refusal::new(
                 Code::Unauthorized,
-                format!("the first liquidity of pool {pool} is reserved"),
+                format!("the initial liquidity of pool {pool} is reserved"),
                 sender,
                 opener,
             ),
             Self::LiquidityShort { pool, asked, reserve } => Refusal::new(
                 Code::LiquidityShort,
-                format!("pool {pool} does not hold enough"),
+                format!("pool {pool} has insufficient liquidity"),
                 asked,
                 format!("less than {reserve}"),
             ),
@@ -91,7 +91,7 @@ impl ContractError {
                 limit,
             ),
             Self::RampStep { asked, limit } => {
-                Refusal::new(Code::RampStep, "the amplification cannot change like this", asked, limit)
+                Refusal::new(Code::RampStep, "the amplification ramp is out of bounds", asked, limit)
             }
             Self::NotListed { denom } => Refusal::new(
                 Code::NotListed,

@@ -1,8 +1,8 @@
 //! Mars Swap: constant-product and StableSwap pools in one contract, with price history.
 //!
-//! How to stop it: the owner, the guardian or the pauser pauses `swap` or `provide` of a pool, and the owner
-//! quarantines an asset of a stable pool by lowering its maximum share. Withdrawing a share of every asset
-//! always works, as do collecting fees, all other pools and all queries.
+//! Emergency controls: the owner, the guardian or the pauser pauses `swap` or `provide` of a pool, and the
+//! owner quarantines an asset of a stable pool by lowering its maximum share. Withdrawing a share of every
+//! asset always works, as do collecting fees, all other pools and all queries.
 
 #![deny(clippy::arithmetic_side_effects)]
 

@@ -1,8 +1,8 @@
-//! What was in a pool on average over half an hour. Others rely on this average, so adding or withdrawing
-//! liquidity for one block has almost no effect on them.
+//! A pool's 30-minute average liquidity. Other contracts use the average, so adding or withdrawing liquidity
+//! for one block barely affects them.
 //!
-//! The number of LP units is no measure of it, because fees can multiply what a unit is worth in a nearly
-//! empty pool.
+//! The LP supply is not a safe measure of liquidity, because fees can inflate the value of an LP token in a
+//! nearly empty pool.
 
 use cosmwasm_std::Storage;
 use mars_math::{follow, mul_div_floor, MathError};
@@ -12,7 +12,7 @@ use crate::error::ContractError;
 use crate::market::curve;
 use crate::state::{self, Book, StoredBook, Terms};
 
-/// Window of the averages, seconds.
+/// Averaging window, in seconds.
 pub const WINDOW: u64 = 1_800;
 
 /// The size of a pool.
@@ -25,7 +25,8 @@ pub struct Liquidity {
 }
 
 impl Liquidity {
-    /// If the curve of a stable pool has no invariant, it counts as 0, so that withdrawals still work.
+    /// Measures the pool. If the invariant cannot be computed it is treated as 0, so that withdrawals still
+    /// work.
     pub fn of(terms: &Terms, reserves: &[u128], now: u64) -> Self {
         Self {
             invariant: curve(terms, now).invariant(reserves).unwrap_or_default(),
@@ -53,8 +54,8 @@ impl Liquidity {
         })
     }
 
-    /// The average at the last change of a book from before 0.16.0: what the pool held before that block, less
-    /// the part that had been provided too recently to count.
+    /// Seeds the average for pool state written before 0.16.0: the liquidity before its last update,
+    /// excluding deposits too recent to count.
     fn first_average(
         storage: &dyn Storage,
         pool: u32,
@@ -66,18 +67,18 @@ impl Liquidity {
         if supply == 0 {
             return Ok(Self::default());
         }
-        let lasting = shares.average_until(book.changed)?.min(supply);
+        let average_supply = shares.average_until(book.changed)?.min(supply);
         let held = Self::of(terms, &book.before, book.changed);
         Ok(Self {
-            invariant: mul_div_floor(held.invariant, lasting, supply)?,
-            quote: mul_div_floor(held.quote, lasting, supply)?,
+            invariant: mul_div_floor(held.invariant, average_supply, supply)?,
+            quote: mul_div_floor(held.quote, average_supply, supply)?,
         })
     }
 
-    /// This much liquidity in LP units, where `supply` units stand for `whole`. Rounded down.
+    /// Converts this liquidity to LP tokens, rounding down, given that `supply` represents `whole`.
     ///
-    /// The quote side limits the result, because the same √k is worth more at a higher price, and anyone can
-    /// set the price of a nearly empty pool. `whole.quote` is 0 if that does not apply.
+    /// The quote reserve limits the result, because the same √k is worth more at a higher price, and anyone
+    /// can set the price of a nearly empty pool. `whole.quote` is 0 if that does not apply.
     pub fn in_lp_units(self, whole: Self, supply: u128) -> Result<u128, MathError> {
         if whole.invariant == 0 {
             return Ok(0);

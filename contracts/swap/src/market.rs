@@ -32,7 +32,7 @@ impl Market {
         Ok(market)
     }
 
-    /// A pool that receives its first liquidity.
+    /// A pool that receives its initial liquidity.
     pub fn first(pool: u32, terms: Terms, amounts: &[u128], now: u64) -> Self {
         let zero = vec![0; amounts.len()];
         let series = vec![Series::default(); amounts.len().saturating_sub(1)];
@@ -55,7 +55,8 @@ impl Market {
         Ok(state::store_book(storage, self.pool, &stored)?)
     }
 
-    /// Before the first change in a block, records the price since the last change and keeps the reserves.
+    /// Before the first change in a block, records the price since the last change and snapshots the
+    /// reserves.
     fn record_price(&mut self) -> Result<(), ContractError> {
         if self.now <= self.book.changed {
             return Ok(());
@@ -86,13 +87,13 @@ impl Market {
         Ok(self.book.reserves.get(index).copied().ok_or(MathError::NoAsset { index })?)
     }
 
-    /// Stores new reserves and the protocol's fees, if the maximum shares are respected.
+    /// Checks the share limits, then updates the reserves and accrues protocol fees.
     pub fn trade(&mut self, reserves: Vec<u128>, protocol: &[u128]) -> Result<(), ContractError> {
         check_share_limits(&self.terms, self.pool, &self.book.reserves, &reserves)?;
         self.settle(reserves, protocol)
     }
 
-    /// Same as [`Market::trade`], without checking the maximum shares.
+    /// Same as [`Market::trade`], without checking the share limits.
     pub fn settle(&mut self, reserves: Vec<u128>, protocol: &[u128]) -> Result<(), ContractError> {
         for (owed, fee) in self.book.owed.iter_mut().zip(protocol) {
             let formula = || format!("{owed} + {fee}");
@@ -115,10 +116,10 @@ pub fn curve(terms: &Terms, now: u64) -> mars_math::Pool<'_> {
 /// Amplification × 100 at a given time, interpolated along the ramp.
 pub fn amplification(ramp: &Ramp, now: u64) -> u32 {
     let length = ramp.end.saturating_sub(ramp.start);
-    let passed = now.saturating_sub(ramp.start).min(length);
-    let way = u64::from(ramp.to.abs_diff(ramp.from));
+    let elapsed = now.saturating_sub(ramp.start).min(length);
+    let distance = u64::from(ramp.to.abs_diff(ramp.from));
     // A ramp without a duration is complete.
-    let moved = way.saturating_mul(passed).checked_div(length).unwrap_or(way);
+    let moved = distance.saturating_mul(elapsed).checked_div(length).unwrap_or(distance);
     let moved = u32::try_from(moved).unwrap_or(u32::MAX);
     if ramp.to > ramp.from {
         ramp.from.saturating_add(moved)
@@ -127,9 +128,10 @@ pub fn amplification(ramp: &Ramp, now: u64) -> u32 {
     }
 }
 
-/// Cumulative prices up to `now`, if nothing changed since the book was written.
+/// Extrapolates the cumulative prices from the pool's last update to `now`.
 ///
-/// If the curve of a stable pool has no price, the last one continues, so that withdrawals still work.
+/// If a stable pool's price cannot be computed, the last price is carried forward, so that withdrawals still
+/// work.
 pub fn series_until(terms: &Terms, book: &Book, now: u64) -> Result<Vec<Series>, ContractError> {
     let curve = curve(terms, now);
     let until = |(quote, series): (usize, &Series)| {
@@ -142,8 +144,8 @@ pub fn series_until(terms: &Terms, book: &Book, now: u64) -> Result<Vec<Series>,
     book.series.iter().enumerate().map(until).collect()
 }
 
-/// Refuses a trade that raises the share of an asset in a stable pool above its maximum. Shares are compared
-/// in whole basis points, so smaller increases are ignored. `before` is empty for the first liquidity.
+/// Rejects a trade that raises the share of an asset in a stable pool above its maximum. Shares are compared
+/// in whole basis points, so smaller increases are ignored. `before` is empty for the initial liquidity.
 pub fn check_share_limits(
     terms: &Terms,
     pool: u32,

@@ -1,5 +1,5 @@
-//! Fees that count for trading rewards: only the protocol's part, and only if the trader names an account.
-//! The rest is paid to liquidity providers, who could otherwise earn rewards by trading with themselves.
+//! Tracks the fees eligible for trading rewards. Only the protocol fee counts, and only if the trader names a
+//! reward account. The LP fee is excluded because providers could otherwise farm rewards by wash trading.
 
 use cosmwasm_std::{Addr, Deps, Env, Storage, Uint128};
 use mars_math::{MathError, PRICE_ONE};
@@ -11,10 +11,10 @@ use crate::market::Market;
 use crate::state::{Kind, DOLLARS, MINED};
 
 const DAY: u64 = 86_400;
-/// Stands for all accounts.
+/// Account key under which the daily total is stored.
 const ALL: &[u8] = &[];
 
-/// Adds the protocol's fees of a swap to the day of `miner`.
+/// Adds a swap's protocol fees to `miner`'s total for the day.
 pub fn record(
     storage: &mut dyn Storage,
     env: &Env,
@@ -24,7 +24,7 @@ pub fn record(
 ) -> Result<(), ContractError> {
     let mut paid = 0u128;
     for (market, hop) in markets.iter().zip(hops) {
-        paid = mars_math::plus(paid, worth(storage, market, hop)?)?;
+        paid = mars_math::plus(paid, fee_value(storage, market, hop)?)?;
     }
     if paid == 0 {
         return Ok(());
@@ -37,9 +37,10 @@ pub fn record(
     Ok(())
 }
 
-/// The protocol's part of a fee in µUSD, rounded down. Only fees paid in dollars count, which all assets of a
-/// stable pool are. The only price here for any other asset is the pool's, and its providers can set that at will.
-fn worth(storage: &dyn Storage, market: &Market, hop: &HopReceipt) -> Result<u128, ContractError> {
+/// Value of a hop's protocol fee, in µUSD, rounded down. Only fees paid in the pool's dollar asset, or in any
+/// asset of a stable pool, count. Other assets could only be valued at the pool price, which its providers
+/// can manipulate.
+fn fee_value(storage: &dyn Storage, market: &Market, hop: &HopReceipt) -> Result<u128, ContractError> {
     let Some(dollar) = DOLLARS.may_load(storage, market.pool)? else {
         return Ok(0);
     };

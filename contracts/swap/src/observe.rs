@@ -25,11 +25,12 @@ pub fn pools(
         InvalidInput::unless_within("window", *window, 1, MAX_WINDOW)?;
     }
     let time = env.block.time.seconds();
-    let pools = pools.iter().map(|pool| one(deps, time, *pool, windows)).collect::<Result<_, _>>()?;
+    let pools =
+        pools.iter().map(|pool| observe_pool(deps, time, *pool, windows)).collect::<Result<_, _>>()?;
     Ok(ObserveResponse { time, pools })
 }
 
-fn one(deps: Deps, now: u64, pool: u32, windows: &[u64]) -> Result<PoolObservation, ContractError> {
+fn observe_pool(deps: Deps, now: u64, pool: u32, windows: &[u64]) -> Result<PoolObservation, ContractError> {
     let terms = state::terms(deps.storage, pool)?;
     let shares = state::shares(deps.storage, pool)?;
     let mut observation = PoolObservation {
@@ -122,22 +123,22 @@ impl History<'_> {
         quotes.map(price).collect()
     }
 
-    /// The quote side of a constant-product pool at the lower of spot and the half-hour average, which is how
+    /// The quote reserve of a constant-product pool at the lower of spot and the 30-minute TWAP, which is how
     /// the oracle values it.
     fn fair_quote(
         &self,
-        seen: &PoolObservation,
+        snapshot: &PoolObservation,
         end: &[Series],
         windows: &[u64],
     ) -> Result<u128, ContractError> {
-        let (Some(price), Some(end)) = (seen.prices.first(), end.first()) else {
+        let (Some(price), Some(end)) = (snapshot.prices.first(), end.first()) else {
             return Ok(0);
         };
         let half_hour = match windows.iter().zip(&price.twaps).find(|(window, _)| **window == WINDOW) {
             Some((_, known)) => *known,
             None => self.twap(0, end.cumulative, WINDOW)?,
         };
-        Ok(seen.side_floor(1, PriceBand::exact(half_hour.low.min(price.spot.low)))?)
+        Ok(snapshot.side_floor(1, PriceBand::exact(half_hour.low.min(price.spot.low)))?)
     }
 
     /// The average over a window that ends now, where `end` is the current cumulative price.
@@ -148,8 +149,8 @@ impl History<'_> {
         Ok(band(average.floor, average.ceil))
     }
 
-    /// The cumulative price at an earlier time: interpolated up to now since the last change, or from the
-    /// rings before it.
+    /// The cumulative price at an earlier `time`. Interpolates from the last update, or from the ring buffers
+    /// if `time` precedes it.
     fn sum_at(&self, series: usize, end: u128, time: u64) -> Result<Average, ContractError> {
         let stored = self.book.series.get(series).ok_or(MathError::NoAsset { index: series })?;
         let latest = Point { time: self.book.changed, cumulative: stored.cumulative };

@@ -4,26 +4,26 @@ use mars_types::checked_address;
 
 use crate::error::ContractError;
 
-/// Sender, recipient and deadline of a call.
+/// Sender, recipient and reward account of a call.
 pub struct Order {
     pub sender: Addr,
     pub recipient: Addr,
-    /// Whose rewards the fees of a swap count for.
+    /// Account that earns trading rewards for this swap. If omitted, the swap earns none.
     pub miner: Option<CanonicalAddr>,
 }
 
 impl Order {
-    /// Refuses a missed deadline, and the swap contract as recipient, because it could never spend what it
-    /// receives.
+    /// Checks the deadline and resolves the recipient. The swap contract cannot be the recipient, because the
+    /// funds would be stuck.
     pub fn new(
         deps: Deps,
         env: &Env,
         sender: Addr,
-        named: Option<String>,
+        requested: Option<String>,
         deadline: u64,
     ) -> Result<Self, ContractError> {
         assert_deadline(env, deadline)?;
-        let recipient = recipient(deps.api, env, &sender, named, "the swap contract")?;
+        let recipient = recipient(deps.api, env, &sender, requested, "the swap contract")?;
         Ok(Self { sender, recipient, miner: None })
     }
 

@@ -23,19 +23,19 @@ pub fn pause(deps: DepsMut, env: &Env, sender: &Addr, switch: Switch) -> Result<
     let is_pauser = CONFIG.load(deps.storage)?.pauser.is_some_and(|pauser| pauser == sender);
     let role =
         if is_pauser { PauseRole::Guardian } else { mars_control::acting_role(deps.as_ref(), env, sender)? };
-    let shared_rest = match switch {
-        Switch::Swap(pool) => redemption_rest(deps.as_ref(), env, pool),
+    let shared_cooldown = match switch {
+        Switch::Swap(pool) => redemption_cooldown(deps.as_ref(), env, pool),
         Switch::Provide(_) => None,
     };
-    Ok(match shared_rest {
+    Ok(match shared_cooldown {
         Some(until) => mars_control::pause_redemption(deps.storage, env, sender, role, &name, until)?,
         None => mars_control::pause_with_role(deps.storage, env, sender, role, &name, GUARDIAN_PAUSE)?,
     })
 }
 
-/// If the price of XMS depends on this pool, the end of the rest shared by all switches that stop redemption.
-/// The oracle is found in the registry of the DAO, so under another owner no pool counts as such.
-fn redemption_rest(deps: Deps, env: &Env, pool: u32) -> Option<u64> {
+/// End of the shared redemption pause cooldown, if the XMS price depends on this pool. The oracle is looked
+/// up in the DAO's registry, so this returns `None` under any other owner.
+fn redemption_cooldown(deps: Deps, env: &Env, pool: u32) -> Option<u64> {
     #[derive(Deserialize)]
     struct Dao {
         contracts: Vec<Member>,

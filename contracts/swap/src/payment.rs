@@ -30,8 +30,8 @@ pub fn take(
             Asset::Cw20(token) => messages.push(tokens::transfer_from(token, sender, contract, *amount)?),
         }
     }
-    // The chain sorts attached coins and does not merge duplicates, so the order of the sender does not
-    // matter.
+    // The chain sorts attached coins and does not merge duplicates, so the order in which they were sent does
+    // not matter.
     let attached = funds.len() == expected.len() && expected.iter().all(|coin| funds.contains(coin));
     if !attached {
         return Err(ControlError::wrong_funds(funds, "exactly the native amounts of the message").into());

@@ -9,10 +9,10 @@ use crate::order::Order;
 use crate::payment;
 use crate::state::{self, uints, Shares, FARM, OPENERS};
 
-/// Liquidity to add, and the minimum LP units for it.
+/// Liquidity to add, and the minimum LP tokens for it.
 pub struct Provision<'a> {
     pub pool: u32,
-    /// In the order of the pool's assets.
+    /// Amounts added, in base units and in the pool's asset order.
     pub amounts: &'a [Uint128],
     pub min_lp: Uint128,
 }
@@ -25,7 +25,7 @@ pub enum Payment<'a> {
     Received,
 }
 
-/// An accepted provision, and the pool after it.
+/// A validated deposit and the resulting pool state.
 struct Quote {
     receipt: ProvideReceipt,
     market: Market,
@@ -75,7 +75,7 @@ pub fn execute(
     }))
 }
 
-/// What [`execute`] would do with these amounts in this block.
+/// Simulates [`execute`] with these amounts in the current block.
 pub fn simulate(
     deps: Deps,
     env: &Env,
@@ -85,13 +85,13 @@ pub fn simulate(
     Ok(quote(deps, env, sender, provision)?.receipt)
 }
 
-/// Amounts with only one asset, in the order of the pool's assets.
-pub fn single_asset(deps: Deps, pool: u32, parse_hook: &AssetAmount) -> Result<Vec<Uint128>, ContractError> {
+/// Expands a single-asset deposit into one amount per pool asset.
+pub fn single_asset(deps: Deps, pool: u32, received: &AssetAmount) -> Result<Vec<Uint128>, ContractError> {
     let assets = state::terms(deps.storage, pool)?.assets;
-    if !assets.contains(&parse_hook.asset) {
-        return Err(ContractError::not_in_pool(pool, &parse_hook.asset));
+    if !assets.contains(&received.asset) {
+        return Err(ContractError::not_in_pool(pool, &received.asset));
     }
-    let amount = |asset: &Asset| if *asset == parse_hook.asset { parse_hook.amount } else { Uint128::zero() };
+    let amount = |asset: &Asset| if *asset == received.asset { received.amount } else { Uint128::zero() };
     Ok(assets.iter().map(amount).collect())
 }
 
@@ -110,24 +110,24 @@ fn quote(
         return Err(InvalidInput::new("amounts", amounts.len(), terms.assets.len()).into());
     }
     let given: Vec<u128> = amounts.iter().map(|amount| amount.u128()).collect();
-    let none = || vec![0; given.len()];
+    let zeros = || vec![0; given.len()];
     let (market, lp, locked, fees, protocol) = if shares.supply == 0 {
         assert_opener(deps.storage, pool, sender)?;
-        if let Some(index_of) = given.iter().position(|amount| *amount == 0) {
-            return Err(InvalidInput::new("amounts", format!("0 at place {index_of}"), "all assets").into());
+        if let Some(index) = given.iter().position(|amount| *amount == 0) {
+            return Err(InvalidInput::new("amounts", format!("0 at index {index}"), "all assets").into());
         }
         check_share_limits(&terms, pool, &[], &given)?;
         let market = Market::first(pool, terms, &given, now);
-        let whole = market.curve().first_lp(&given)?;
-        let lp = whole.saturating_sub(LOCKED_LP.u128());
+        let total_lp = market.curve().first_lp(&given)?;
+        let lp = total_lp.saturating_sub(LOCKED_LP.u128());
         shares.opened = now;
-        (market, lp, LOCKED_LP, none(), none())
+        (market, lp, LOCKED_LP, zeros(), zeros())
     } else {
         let mut market = Market::open(deps.storage, pool, now)?;
         let reserves = &market.book.reserves;
-        let made = market.curve().provide(market.fee(), reserves, shares.supply, &given)?;
-        market.trade(made.reserves, &made.protocol)?;
-        (market, made.lp, Uint128::zero(), made.fees, made.protocol)
+        let provided = market.curve().provide(market.fee(), reserves, shares.supply, &given)?;
+        market.trade(provided.reserves, &provided.protocol)?;
+        (market, provided.lp, Uint128::zero(), provided.fees, provided.protocol)
     };
     if lp == 0 {
         let max = amounts.iter().max().copied().unwrap_or_default();
@@ -149,7 +149,7 @@ fn quote(
     Ok(Quote { receipt, market, shares })
 }
 
-/// Only the opener of a reserved pool can provide its first liquidity, and so set its price.
+/// Only the opener of a reserved pool can provide its initial liquidity, and so set its price.
 fn assert_opener(storage: &dyn Storage, pool: u32, sender: Option<&Addr>) -> Result<(), ContractError> {
     match OPENERS.may_load(storage, pool)? {
         Some(opener) if sender != Some(&opener) => {

@@ -127,10 +127,10 @@ fn page(
     Ok(first..=last)
 }
 
-/// Checks the invariants of every pool, and all books against the contract's actual balances.
+/// Checks the invariants of every pool, and the recorded totals against the contract's actual balances.
 pub fn invariants(deps: Deps, env: &Env) -> Result<InvariantsResponse, ContractError> {
     let now = env.block.time.seconds();
-    let mut laws = vec![];
+    let mut checks = vec![];
     let mut held: BTreeMap<Asset, Uint128> = BTreeMap::new();
     for id in 1..=POOLS.load(deps.storage)? {
         let terms = state::terms(deps.storage, id)?;
@@ -139,24 +139,29 @@ pub fn invariants(deps: Deps, env: &Env) -> Result<InvariantsResponse, ContractE
         // Burning LP tokens without withdrawing only gives up that share.
         match token::query_supply(&deps.querier, &shares.token) {
             Ok(tokens) => {
-                laws.push(Invariant::at_most(format!("lp_tokens_of_{id}_are_shares"), tokens, supply));
+                checks.push(Invariant::at_most(format!("lp_tokens_of_{id}_are_shares"), tokens, supply));
             }
-            Err(error) => laws.push(Invariant::at_most_unknown(
+            Err(error) => checks.push(Invariant::at_most_unknown(
                 format!("lp_tokens_of_{id}_are_shares"),
                 "the supply of the LP token",
                 error,
             )),
         }
         let Some(book) = state::book(deps.storage, id)? else {
-            laws.push(Invariant::equal(format!("empty_pool_{id}_has_no_shares"), supply, Uint128::zero()));
+            checks.push(Invariant::equal(format!("empty_pool_{id}_has_no_shares"), supply, Uint128::zero()));
             continue;
         };
-        laws.push(Invariant::at_most(format!("book_of_{id}_is_not_ahead"), book.changed, now));
-        laws.push(Invariant::at_most(format!("points_of_{id}_are_not_ahead"), book.fast.time, book.changed));
+        checks.push(Invariant::at_most(format!("book_of_{id}_is_not_ahead"), book.changed, now));
+        checks.push(Invariant::at_most(
+            format!("points_of_{id}_are_not_ahead"),
+            book.fast.time,
+            book.changed,
+        ));
         if terms.kind == Kind::ConstantProduct {
-            // The first LP units are √k, and k per unit never falls. In a stable pool, a ramp can lower D.
+            // The initial LP supply is √k, and √k per LP token never falls. Stable pools are exempt because a
+            // ramp can lower D.
             let root = curve(&terms, now).invariant(&book.reserves)?;
-            laws.push(Invariant::at_most(format!("shares_of_{id}_are_covered"), shares.supply, root));
+            checks.push(Invariant::at_most(format!("shares_of_{id}_are_covered"), shares.supply, root));
         }
         for (asset, (reserve, owed)) in terms.assets.iter().zip(book.reserves.iter().zip(&book.owed)) {
             let held = held.entry(asset.clone()).or_default();
@@ -167,7 +172,7 @@ pub fn invariants(deps: Deps, env: &Env) -> Result<InvariantsResponse, ContractE
     }
     for (asset, ledger) in held {
         let name = format!("reserves_of_{asset}_are_held");
-        laws.push(tokens::held_invariant(deps.querier, &env.contract.address, &asset, name, ledger));
+        checks.push(tokens::held_invariant(deps.querier, &env.contract.address, &asset, name, ledger));
     }
-    Ok(laws.into())
+    Ok(checks.into())
 }

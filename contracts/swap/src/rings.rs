@@ -1,5 +1,5 @@
-//! Price history in two rings of points: a fast one for short windows, and a slow one that reaches back more
-//! than a day.
+//! Price history in two ring buffers: a fast one for short windows, and a slow one that covers more than a
+//! day.
 
 use cosmwasm_std::{StdResult, Storage};
 use mars_math::{Average, MathError, Point};
@@ -7,15 +7,15 @@ use mars_math::{Average, MathError, Point};
 use crate::error::ContractError;
 use crate::state::{Book, Record, Ring, POINTS};
 
-/// Minimum distance of points in seconds, and number of points.
-struct Size {
+/// A ring buffer's minimum interval between points, in seconds, and its capacity.
+struct RingSpec {
     id: u8,
-    apart: u64,
+    interval: u64,
     slots: u32,
 }
 
-const FAST: Size = Size { id: 0, apart: 15, slots: 128 };
-const SLOW: Size = Size { id: 1, apart: 900, slots: 100 };
+const FAST: RingSpec = RingSpec { id: 0, interval: 15, slots: 128 };
+const SLOW: RingSpec = RingSpec { id: 1, interval: 900, slots: 100 };
 
 /// Points added to the rings by a call.
 #[derive(Default)]
@@ -29,7 +29,7 @@ pub struct NewPoints {
 pub fn push(book: &mut Book, now: u64) -> NewPoints {
     let mut keys = vec![];
     for (ring, size) in [(&mut book.fast, FAST), (&mut book.slow, SLOW)] {
-        if ring.count == 0 || now.saturating_sub(ring.time) >= size.apart {
+        if ring.count == 0 || now.saturating_sub(ring.time) >= size.interval {
             keys.push((size.id, slot(ring.count, &size)));
             *ring = Ring { count: ring.count.saturating_add(1), time: now };
         }
@@ -47,7 +47,7 @@ pub fn save(storage: &mut dyn Storage, pool: u32, points: NewPoints) -> StdResul
 }
 
 /// Cumulative price of one series at `time`, which is before `latest`, the current point: interpolated
-/// between the neighbouring points. Before the oldest point, returns the oldest.
+/// between the neighboring points. Before the oldest point, returns the oldest.
 pub fn at(
     storage: &dyn Storage,
     pool: u32,
@@ -57,11 +57,11 @@ pub fn at(
     time: u64,
 ) -> Result<Average, ContractError> {
     let fast = Points { storage, pool, series, ring: book.fast, size: FAST };
-    let oldest_of_fast = fast.get(fast.first())?;
-    if oldest_of_fast.time <= time {
+    let oldest_fast = fast.get(fast.first())?;
+    if oldest_fast.time <= time {
         return fast.between(latest, time);
     }
-    Points { storage, pool, series, ring: book.slow, size: SLOW }.between(oldest_of_fast, time)
+    Points { storage, pool, series, ring: book.slow, size: SLOW }.between(oldest_fast, time)
 }
 
 struct Points<'a> {
@@ -69,11 +69,11 @@ struct Points<'a> {
     pool: u32,
     series: usize,
     ring: Ring,
-    size: Size,
+    size: RingSpec,
 }
 
 impl Points<'_> {
-    /// Number of the oldest point that counts. The one before it is still stored, but the next trade may overwrite
+    /// Index of the oldest usable point. The one before it is still stored, but the next trade may overwrite
     /// it, and no trade may change an average in its own block.
     fn first(&self) -> u32 {
         self.ring.count.saturating_sub(self.size.slots.saturating_sub(1))
@@ -90,7 +90,7 @@ impl Points<'_> {
         })
     }
 
-    /// Interpolates the cumulative price at `time`, before `later`. Finds the neighbouring points by binary
+    /// Interpolates the cumulative price at `time`, before `later`. Finds the neighboring points by binary
     /// search.
     fn between(&self, later: Point, time: u64) -> Result<Average, ContractError> {
         let (mut low, mut high) = (self.first(), self.ring.count);
@@ -115,7 +115,7 @@ impl Points<'_> {
     }
 }
 
-fn slot(number: u32, size: &Size) -> u8 {
+fn slot(number: u32, size: &RingSpec) -> u8 {
     let slot = number.checked_rem(size.slots).unwrap_or_default();
     u8::try_from(slot).unwrap_or_default()
 }

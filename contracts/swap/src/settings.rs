@@ -1,4 +1,4 @@
-//! Settings of the owner.
+//! Owner-only configuration messages.
 
 use cosmwasm_std::{Addr, DepsMut, Env, HexBinary, QuerierWrapper, Response, Uint128};
 use mars_control::assert_owner;
@@ -34,10 +34,10 @@ pub fn update_config(
     Ok(response("update_config", 0, "config"))
 }
 
-/// The checksum of an existing code.
+/// Looks up the checksum of a stored code id.
 pub fn checksum(querier: &QuerierWrapper, code_id: u64) -> Result<HexBinary> {
     let info = querier.query_wasm_code_info(code_id);
-    let info = info.map_err(|_| InvalidInput::new("lp_code_id", code_id, "a code of this chain"))?;
+    let info = info.map_err(|_| InvalidInput::new("lp_code_id", code_id, "an existing code id"))?;
     Ok(info.checksum.as_slice().into())
 }
 
@@ -109,14 +109,14 @@ pub fn ramp(deps: DepsMut, env: &Env, sender: &Addr, pool: u32, target: u32, end
     let to = target.saturating_mul(mars_math::AMPLIFICATION_SCALE);
     let next = ramp.start.saturating_add(MIN_RAMP);
     if now < next {
-        return Err(step(format!("a ramp at {now}"), format!("not before {next}")));
+        return Err(ramp_error(format!("a ramp at {now}"), format!("not before {next}")));
     }
     let earliest = now.saturating_add(MIN_RAMP);
     if end < earliest {
-        return Err(step(format!("an end at {end}"), format!("not before {earliest}")));
+        return Err(ramp_error(format!("an end at {end}"), format!("not before {earliest}")));
     }
     if to > from.saturating_mul(2) || from > to.saturating_mul(2) {
-        return Err(step(format!("from {from} to {to} hundredths"), "at most double or half".into()));
+        return Err(ramp_error(format!("from {from} to {to} hundredths"), "at most double or half".into()));
     }
     *ramp = Ramp { from, to, start: now, end };
     state::save_terms(deps.storage, pool, &terms)?;
@@ -199,7 +199,7 @@ fn stable(kind: &mut Kind) -> Result<(&mut Ramp, &mut Vec<Bps>)> {
     }
 }
 
-fn step(asked: String, limit: String) -> ContractError {
+fn ramp_error(asked: String, limit: String) -> ContractError {
     ContractError::RampStep { asked, limit }
 }
 

@@ -23,7 +23,8 @@ pub struct Config {
 #[derive(Serialize, Deserialize, Clone, Debug, PartialEq)]
 pub struct Terms {
     pub kind: Kind,
-    /// The first one is the base. Price history records its price in each of the others.
+    /// The pool's assets. The first is the base, whose price in each of the others is recorded in the price
+    /// history.
     pub assets: Vec<Asset>,
     pub decimals: Vec<u8>,
     pub fee: Fee,
@@ -34,7 +35,7 @@ pub enum Kind {
     ConstantProduct,
     Stable {
         ramp: Ramp,
-        /// By asset.
+        /// Maximum share of each asset in the pool, in bp.
         share_limits: Vec<Bps>,
     },
 }
@@ -44,13 +45,13 @@ pub enum Kind {
 pub struct Book {
     /// Current reserves. All amounts are in base units, by asset.
     pub reserves: Vec<u128>,
-    /// The protocol's fees that have not been collected yet, not part of the reserves.
+    /// Uncollected protocol fees per asset, in base units. Not included in the reserves.
     pub owed: Vec<u128>,
     /// Reserves at the end of the last block before `changed`.
     pub before: Vec<u128>,
-    /// Block time of the last change of the reserves, seconds.
+    /// Block time of the last change of the reserves, in seconds.
     pub changed: u64,
-    /// One per asset except the base.
+    /// One cumulative price series per quote asset.
     pub series: Vec<Series>,
     /// Points at least 15 seconds apart.
     pub fast: Ring,
@@ -58,24 +59,24 @@ pub struct Book {
     pub slow: Ring,
 }
 
-/// A book as it is stored, with what it takes to undo the block of its last change.
+/// Stored pool state, with the data needed to reconstruct it as of the previous block.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct StoredBook {
     pub book: Book,
-    /// Seconds from the previous block with a change to `changed`; 0 if there is none.
+    /// Seconds between the last two blocks that updated the pool; 0 if there has been only one.
     pub idle: u64,
     /// Average liquidity at `changed`; none until the first change since 0.16.0.
     pub average: Option<Liquidity>,
 }
 
-/// The format up to 0.15.0, which records keep until they change.
+/// Reads the format used up to 0.15.0. Records are upgraded on their next write.
 impl From<(Book, u64)> for StoredBook {
     fn from((book, idle): (Book, u64)) -> Self {
         Self { book, idle, average: None }
     }
 }
 
-/// The format up to 0.10.0.
+/// Reads the format used up to 0.10.0.
 impl From<Book> for StoredBook {
     fn from(book: Book) -> Self {
         (book, 0).into()
@@ -91,12 +92,12 @@ pub struct Series {
     pub last: u128,
 }
 
-/// Position in a ring of points.
+/// Write cursor of a ring buffer.
 #[derive(Serialize, Deserialize, Clone, Copy, Debug, PartialEq, Default)]
 pub struct Ring {
-    /// Points ever written.
+    /// Total number of points written.
     pub count: u32,
-    /// Time of the last one.
+    /// Time of the latest point.
     pub time: u64,
 }
 
@@ -111,15 +112,15 @@ pub struct Record {
 #[derive(Serialize, Deserialize, Clone, Debug, PartialEq)]
 pub struct Shares {
     pub token: Addr,
-    /// LP units, including the locked ones.
+    /// LP token supply, in base units, including the permanently locked amount.
     pub supply: u128,
     /// Supply at the end of the last block before `changed`.
     pub before: u128,
-    /// Block time of the last change of the supply, seconds.
+    /// Block time of the last change of the supply, in seconds.
     pub changed: u64,
-    /// Block time of the first liquidity; 0 if there is none yet.
+    /// Block time of the initial liquidity; 0 if there is none yet.
     pub opened: u64,
-    /// Average supply at the last change. A book from before 0.16.0 derives its first average from it.
+    /// Average supply at the last change. Pool state from before 0.16.0 derives its first average from it.
     pub average: u128,
 }
 
@@ -142,9 +143,9 @@ impl Shares {
     }
 }
 
-/// The format of 0.1.0, which records keep until they change.
+/// The 0.1.0 format. Records are upgraded on their next write.
 #[derive(Deserialize)]
-struct FormerShares {
+struct LegacyShares {
     token: Addr,
     supply: u128,
     before: u128,
@@ -152,15 +153,15 @@ struct FormerShares {
     opened: u64,
 }
 
-impl From<FormerShares> for Shares {
-    fn from(former: FormerShares) -> Self {
-        let FormerShares { token, supply, before, changed, opened } = former;
+impl From<LegacyShares> for Shares {
+    fn from(legacy: LegacyShares) -> Self {
+        let LegacyShares { token, supply, before, changed, opened } = legacy;
         Self { token, supply, before, changed, opened, average: supply }
     }
 }
 
 pub const CONFIG: Item<Config> = Item::new("config");
-/// Who is told of liquidity that is provided for it.
+/// The farm contract, which is notified when LP tokens are minted to it on a provider's behalf.
 pub const FARM: Item<Addr> = Item::new("farm");
 pub const PARAMS: Item<Params> = Item::new("params");
 /// Number of pools; their ids start at 1.
@@ -175,11 +176,11 @@ pub const NATIVES: Map<&str, u8> = Map::new("natives");
 const TERMS: PackedMap<u32, Terms> = PackedMap::new("t");
 const BOOKS: PackedMap<u32, StoredBook> = PackedMap::new("b");
 const SHARES: PackedMap<u32, Shares> = PackedMap::new("s");
-/// Pool → the only account that can provide its first liquidity. Read only while a pool has none.
+/// Pool → the only account that can provide its initial liquidity. Read only while a pool has none.
 pub const OPENERS: PackedMap<u32, Addr> = PackedMap::new("o");
-/// Pool whose fees count for rewards → index of its asset that is a US dollar.
+/// Reward-eligible pool → index of its dollar-pegged asset.
 pub const DOLLARS: PackedMap<u32, u8> = PackedMap::new("d");
-/// µUSD of fees that count for rewards, by day and account. The empty account has the day's total.
+/// Reward-eligible fees by day and account, in µUSD. The empty account key holds the daily total.
 pub const MINED: PackedMap<(u32, &[u8]), u128> = PackedMap::new("m");
 /// (Pool id, one byte for the ring and one for the slot) → point.
 pub const POINTS: PackedMap<(u32, u16), Record> = PackedMap::new("p");
@@ -193,7 +194,7 @@ pub fn save_terms(storage: &mut dyn Storage, pool: u32, terms: &Terms) -> StdRes
 }
 
 pub fn shares(storage: &dyn Storage, pool: u32) -> Result<Shares, ContractError> {
-    let shares = SHARES.may_load_since::<FormerShares>(storage, pool)?;
+    let shares = SHARES.may_load_since::<LegacyShares>(storage, pool)?;
     shares.ok_or_else(|| ListError::not_found("pool", pool).into())
 }
 
@@ -201,12 +202,12 @@ pub fn save_shares(storage: &mut dyn Storage, pool: u32, shares: &Shares) -> Std
     SHARES.save(storage, pool, shares)
 }
 
-/// None before the first liquidity.
+/// Loads a pool's trading state; none until the pool has liquidity.
 pub fn book(storage: &dyn Storage, pool: u32) -> StdResult<Option<Book>> {
     Ok(stored_book(storage, pool)?.map(|stored| stored.book))
 }
 
-/// Saves a book whose reserves have not changed.
+/// Saves a pool's trading state. Use only when the reserves are unchanged.
 pub fn save_book(storage: &mut dyn Storage, pool: u32, book: &Book) -> StdResult<()> {
     let (idle, average) =
         stored_book(storage, pool)?.map_or((0, None), |stored| (stored.idle, stored.average));

@@ -11,33 +11,33 @@ use crate::market::Market;
 use crate::order::Order;
 use crate::{mined, payment};
 
-/// What the caller wants from a swap.
+/// The swap mode: exact input or exact output.
 #[derive(Clone, Copy)]
 pub enum Withdrawal {
     /// Swaps the whole payment for at least this amount.
     ExactIn { min_out: Uint128 },
-    /// Buys exactly this amount, and returns what is left of the payment.
+    /// Buys exactly this amount and refunds the unspent input.
     ExactOut { amount_out: Uint128 },
 }
 
-/// An accepted swap, and the pools after it.
+/// A validated swap and the resulting pool states.
 struct Quote {
     receipt: SwapReceipt,
     markets: Vec<Market>,
 }
 
-/// Swaps a received payment along the route. The recipient gets the result, and the sender what an exact-out
-/// swap did not need.
+/// Swaps a received payment along the route. The output goes to the recipient, and any unspent input is
+/// refunded to the sender.
 pub fn execute(
     deps: DepsMut,
     env: &Env,
     order: Order,
     payment: AssetAmount,
     route: &[Hop],
-    goal: Withdrawal,
+    mode: Withdrawal,
 ) -> Result<Response, ContractError> {
     let Order { sender, recipient, miner } = order;
-    let Quote { receipt, markets } = quote(deps.as_ref(), env, &payment, route, goal)?;
+    let Quote { receipt, markets } = quote(deps.as_ref(), env, &payment, route, mode)?;
     if let Some(miner) = miner {
         mined::record(deps.storage, env, &miner, &markets, &receipt.hops)?;
     }
@@ -78,15 +78,15 @@ pub fn execute(
         .add_messages(messages))
 }
 
-/// What [`execute`] would do with this payment in this block.
+/// Simulates [`execute`] with this payment in the current block.
 pub fn simulate(
     deps: Deps,
     env: &Env,
     payment: &AssetAmount,
     route: &[Hop],
-    goal: Withdrawal,
+    mode: Withdrawal,
 ) -> Result<SwapReceipt, ContractError> {
-    Ok(quote(deps, env, payment, route, goal)?.receipt)
+    Ok(quote(deps, env, payment, route, mode)?.receipt)
 }
 
 fn quote(
@@ -94,10 +94,10 @@ fn quote(
     env: &Env,
     payment: &AssetAmount,
     route: &[Hop],
-    goal: Withdrawal,
+    mode: Withdrawal,
 ) -> Result<Quote, ContractError> {
     let mut legs = legs(deps.storage, deps.api, env, &payment.asset, route)?;
-    match goal {
+    match mode {
         Withdrawal::ExactIn { .. } => {
             let mut amount = payment.amount.u128();
             for leg in &mut legs {
@@ -122,7 +122,7 @@ fn quote(
     }
     let ends = hops.first().map(|hop| hop.offer.clone()).zip(hops.last().map(|hop| hop.ask.clone()));
     let (offer, ask) = ends.ok_or_else(no_pools)?;
-    if let Withdrawal::ExactIn { min_out } = goal {
+    if let Withdrawal::ExactIn { min_out } = mode {
         assert_min_out(ask.amount, min_out)?;
     }
     Ok(Quote { receipt: SwapReceipt { offer, ask, hops }, markets })
@@ -160,12 +160,12 @@ fn legs(
         assert_not_paused(storage, env, &Switch::Swap(pool).to_string())?;
         let market = Market::open(storage, pool, env.block.time.seconds())?;
         let ask = hop.ask.check(api)?;
-        let places = (market.index_of(&offer)?, market.index_of(&ask)?);
-        if places.0 == places.1 {
+        let indices = (market.index_of(&offer)?, market.index_of(&ask)?);
+        if indices.0 == indices.1 {
             return Err(ContractError::not_in_pool(pool, &ask));
         }
         let charged = Charged { out: 0, fee: 0, protocol: 0 };
-        legs.push(Leg { market, offer: places.0, ask: places.1, offered: 0, charged });
+        legs.push(Leg { market, offer: indices.0, ask: indices.1, offered: 0, charged });
         offer = ask;
     }
     Ok(legs)
@@ -207,17 +207,17 @@ impl Leg {
         let Charged { out, fee, protocol } = self.charged;
         let mut reserves = self.market.book.reserves.clone();
         let missing = |index| MathError::NoAsset { index };
-        let coming = reserves.get_mut(self.offer).ok_or(missing(self.offer))?;
-        let grown = coming.checked_add(self.offered);
-        *coming = grown.ok_or_else(|| overflow(format!("{coming} + {}", self.offered)))?;
-        let going = reserves.get_mut(self.ask).ok_or(missing(self.ask))?;
-        let left = going.checked_sub(out).and_then(|left| left.checked_sub(protocol));
-        *going = left.ok_or_else(|| overflow(format!("{going} - {out} - {protocol}")))?;
+        let reserve_in = reserves.get_mut(self.offer).ok_or(missing(self.offer))?;
+        let grown = reserve_in.checked_add(self.offered);
+        *reserve_in = grown.ok_or_else(|| overflow(format!("{reserve_in} + {}", self.offered)))?;
+        let reserve_out = reserves.get_mut(self.ask).ok_or(missing(self.ask))?;
+        let left = reserve_out.checked_sub(out).and_then(|left| left.checked_sub(protocol));
+        *reserve_out = left.ok_or_else(|| overflow(format!("{reserve_out} - {out} - {protocol}")))?;
         let mut fees = vec![0; reserves.len()];
         *fees.get_mut(self.ask).ok_or(missing(self.ask))? = protocol;
         self.market.trade(reserves, &fees)?;
-        let amount = |index_of: usize, amount: u128| {
-            let asset = self.market.terms.assets.get(index_of).cloned().ok_or(missing(index_of))?;
+        let amount = |asset_index: usize, amount: u128| {
+            let asset = self.market.terms.assets.get(asset_index).cloned().ok_or(missing(asset_index))?;
             Ok::<_, MathError>(AssetAmount { asset, amount: Uint128::new(amount) })
         };
         Ok(HopReceipt {

@@ -18,25 +18,25 @@ pub enum Withdrawal {
     One { asset: AssetUnchecked, min_out: Uint128 },
 }
 
-/// An accepted withdrawal, and the pool after it.
+/// A validated withdrawal and the resulting pool state.
 struct Quote {
     receipt: WithdrawReceipt,
     market: Market,
     shares: Shares,
 }
 
-/// Pays for `lp` units that `token` has burned.
+/// Pays out the assets for `lp` tokens, which the LP token contract has already burned.
 pub fn execute(
     deps: DepsMut,
     env: &Env,
     order: Order,
     (token, lp): (&Addr, Uint128),
     pool: u32,
-    goal: &Withdrawal,
+    mode: &Withdrawal,
 ) -> Result<Response, ContractError> {
     let Order { sender, recipient, .. } = order;
     assert_token(token, &state::shares(deps.storage, pool)?.token)?;
-    let Quote { receipt, market, shares } = quote(deps.as_ref(), env, pool, lp, goal)?;
+    let Quote { receipt, market, shares } = quote(deps.as_ref(), env, pool, lp, mode)?;
     let assets = market.terms.assets.clone();
     market.save(deps.storage)?;
     state::save_shares(deps.storage, pool, &shares)?;
@@ -56,18 +56,18 @@ pub fn execute(
         }))
 }
 
-/// What [`execute`] would do with this many LP units in this block.
+/// Simulates [`execute`] with this many LP tokens in the current block.
 pub fn simulate(
     deps: Deps,
     env: &Env,
     pool: u32,
     lp: Uint128,
-    goal: &Withdrawal,
+    mode: &Withdrawal,
 ) -> Result<WithdrawReceipt, ContractError> {
-    Ok(quote(deps, env, pool, lp, goal)?.receipt)
+    Ok(quote(deps, env, pool, lp, mode)?.receipt)
 }
 
-fn quote(deps: Deps, env: &Env, pool: u32, lp: Uint128, goal: &Withdrawal) -> Result<Quote, ContractError> {
+fn quote(deps: Deps, env: &Env, pool: u32, lp: Uint128, mode: &Withdrawal) -> Result<Quote, ContractError> {
     let now = env.block.time.seconds();
     let mut shares = state::shares(deps.storage, pool)?;
     let units = lp.u128();
@@ -75,7 +75,7 @@ fn quote(deps: Deps, env: &Env, pool: u32, lp: Uint128, goal: &Withdrawal) -> Re
         let (asked, reserve) = (lp, Uint128::new(shares.supply));
         return Err(ContractError::LiquidityShort { pool, asked, reserve });
     }
-    let (market, taken) = match goal {
+    let (market, withdrawn) = match mode {
         Withdrawal::All { min_outs } => {
             let mut market = Market::open(deps.storage, pool, now)?;
             let min = min_outs.as_deref().unwrap_or_default();
@@ -83,40 +83,44 @@ fn quote(deps: Deps, env: &Env, pool: u32, lp: Uint128, goal: &Withdrawal) -> Re
                 let (got, expected) = (min.len(), market.terms.assets.len());
                 return Err(InvalidInput::new("min_outs", got, expected).into());
             }
-            let taken = mars_math::withdraw_floor(&market.book.reserves, shares.supply, units)?;
-            market.settle(taken.reserves.clone(), &taken.protocol)?;
-            assert_not_empty(&taken, lp)?;
-            taken.out.iter().zip(min).try_for_each(|(out, min)| assert_min_out(Uint128::new(*out), *min))?;
-            (market, taken)
+            let withdrawn = mars_math::withdraw_floor(&market.book.reserves, shares.supply, units)?;
+            market.settle(withdrawn.reserves.clone(), &withdrawn.protocol)?;
+            assert_not_empty(&withdrawn, lp)?;
+            withdrawn
+                .out
+                .iter()
+                .zip(min)
+                .try_for_each(|(out, min)| assert_min_out(Uint128::new(*out), *min))?;
+            (market, withdrawn)
         }
         Withdrawal::One { asset, min_out } => {
             assert_not_paused(deps.storage, env, &Switch::Swap(pool).to_string())?;
             let mut market = Market::open(deps.storage, pool, now)?;
             let asset: Asset = asset.check(deps.api)?;
-            let index_of = market.index_of(&asset)?;
+            let index = market.index_of(&asset)?;
             let reserves = &market.book.reserves;
-            let taken =
-                market.curve().withdraw_one(market.fee(), reserves, shares.supply, units, index_of)?;
-            market.trade(taken.reserves.clone(), &taken.protocol)?;
-            assert_not_empty(&taken, lp)?;
-            assert_min_out(Uint128::new(taken.out.get(index_of).copied().unwrap_or_default()), *min_out)?;
-            (market, taken)
+            let withdrawn =
+                market.curve().withdraw_one(market.fee(), reserves, shares.supply, units, index)?;
+            market.trade(withdrawn.reserves.clone(), &withdrawn.protocol)?;
+            assert_not_empty(&withdrawn, lp)?;
+            assert_min_out(Uint128::new(withdrawn.out.get(index).copied().unwrap_or_default()), *min_out)?;
+            (market, withdrawn)
         }
     };
     shares.set_supply(shares.supply.saturating_sub(units), now)?;
     let receipt = WithdrawReceipt {
         pool,
         lp,
-        amounts: uints(&taken.out),
-        fees: uints(&taken.fees),
-        protocol_fees: uints(&taken.protocol),
+        amounts: uints(&withdrawn.out),
+        fees: uints(&withdrawn.fees),
+        protocol_fees: uints(&withdrawn.protocol),
         lp_supply: Uint128::new(shares.supply),
     };
     Ok(Quote { receipt, market, shares })
 }
 
-fn assert_not_empty(taken: &Liquidity, lp: Uint128) -> Result<(), ContractError> {
-    if taken.out.iter().all(|out| *out == 0) {
+fn assert_not_empty(withdrawn: &Liquidity, lp: Uint128) -> Result<(), ContractError> {
+    if withdrawn.out.iter().all(|out| *out == 0) {
         return Err(ControlError::TooSmall { amount: lp }.into());
     }
     Ok(())

@@ -5,9 +5,9 @@ use mars_types::treasury::MIN_CLAIM;
 use mars_types::{Asset, Refusal, RefusalCode};
 use thiserror::Error;
 
-/// Refusals of the treasury, each with its value and limit.
+/// Treasury errors. Each reports the offending value and the limit.
 ///
-/// An error displays as the [`Refusal`] that it converts to.
+/// A contract error, displayed as its [`Refusal`].
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {
@@ -46,7 +46,7 @@ pub enum ContractError {
         user_owned: Uint128,
         cap: Uint128,
     },
-    /// µUSD.
+    /// The daily spending limit is exceeded. Amounts are in µUSD.
     SpendLimit {
         worth: Uint128,
         left: Uint128,
@@ -88,7 +88,8 @@ pub enum ContractError {
         since: u64,
     },
     NoRecovery,
-    /// The price in US dollars implied by the pool; none if it has no price.
+    /// The pool price is too far from the oracle price. Prices are in USD, and `price` is none if the pool
+    /// has no price.
     PoolPrice {
         pool: u32,
         price: Option<Decimal>,
@@ -116,7 +117,7 @@ pub enum ContractError {
     NotGenesis {
         sender: Addr,
     },
-    /// There is one launch.
+    /// The launch has already taken place.
     Launched {
         at: u64,
     },
@@ -125,7 +126,7 @@ pub enum ContractError {
         value: String,
         limit: String,
     },
-    /// What genesis sent is not what the launch takes.
+    /// The payment from genesis differs from the accepted amount.
     LaunchPayment {
         amount: Uint128,
         accepted: Uint128,
@@ -140,7 +141,7 @@ pub enum ContractError {
         asked: String,
         limit: String,
     },
-    /// US dollars per whole XMS.
+    /// The XMS price is too far from its TWAP to pay queued claims. Prices are in USD.
     ClaimPrice {
         price: Decimal,
         max: Decimal,
@@ -150,7 +151,7 @@ pub enum ContractError {
 impl ContractError {
     pub fn no_price(asset: &Asset, reason: &Refusal) -> Self {
         let Refusal { message, value, limit, .. } = reason;
-        // Refusals caused by a failing oracle have no limit.
+        // An error from a failed oracle query has no limit to report.
         let figures = if limit.is_empty() { String::new() } else { format!(": {value} of {limit}") };
         Self::NoPrice { asset: asset.to_string(), reason: format!("{message}{figures}") }
     }
@@ -193,16 +194,13 @@ impl ContractError {
             ),
             Self::ClassLimit { value, room } => Refusal::new(
                 Code::ClassLimit,
-                "the deposit (µUSD) exceeds what its asset class has room for",
+                "the deposit (µUSD) exceeds the headroom of its asset class",
                 value,
                 room,
             ),
-            Self::AssetCap { held, cap } => Refusal::new(
-                Code::AssetCap,
-                "the holding after the deposit exceeds the cap of the asset",
-                held,
-                cap,
-            ),
+            Self::AssetCap { held, cap } => {
+                Refusal::new(Code::AssetCap, "the holding after the deposit exceeds the asset cap", held, cap)
+            }
             Self::MintLimit { usdm, left } => Refusal::new(
                 Code::MintLimit,
                 "the mint (uusdm) exceeds what is left of the daily limit",
@@ -241,7 +239,7 @@ impl ContractError {
             ),
             Self::ExitBudget { usdm, left } => Refusal::new(
                 Code::ExitBudget,
-                "the claim (uusdm) exceeds what may leave through the exit window now",
+                "the exit (uusdm) exceeds the amount that can exit now",
                 usdm,
                 left,
             ),
@@ -250,7 +248,7 @@ impl ContractError {
             }
             Self::ReserveLocked { worth, min } => Refusal::new(
                 Code::ReserveLocked,
-                "the rest of the reserve (µUSD) is worth less than half of user-owned USDM",
+                "the remaining reserve (µUSD) is worth less than half of user-owned USDM",
                 worth,
                 min,
             ),

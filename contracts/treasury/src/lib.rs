@@ -1,16 +1,16 @@
-//! Issues USDM against assets, up to what the market value of XMS supports, and redeems USDM for XMS.
+//! Issues USDM against assets, up to a supply cap tied to the XMS market cap, and redeems USDM for XMS.
 //!
 //! Redemptions that cannot be paid immediately can wait in a queue. If the reserve is worth less than the
-//! queue for a day, or USDM is off its peg for a day, recovery starts.
+//! queued USDM for a day, or USDM is off its peg for a day, recovery starts.
 //!
 //! At any time, USDM can also be burned for a share of the assets themselves, through the exit window for a
 //! fee and within a daily budget, or in recovery without either.
 //!
-//! How to stop it: the guardian or the owner pauses `mint`, `redeem`, `settle`, `allocate` or a single asset.
-//! `FundReserve`, `FundSurplus`, `Poke`, `Cancel`, `ClaimBasket`, all queries and everything that is not
-//! paused still work. Assets leave the treasury only through redemptions (XMS only), claims for burned USDM,
-//! allocations to pools at the oracle's price, and the owner's `WithdrawReserve`, `Deposit` and `Spend`, each
-//! within its limits.
+//! Emergency controls: the guardian or the owner pauses `mint`, `redeem`, `settle`, `allocate` or a single
+//! asset. `FundReserve`, `FundSurplus`, `Poke`, `Cancel`, `ClaimBasket`, all queries and everything that is
+//! not paused still work. Assets leave the treasury only through redemptions (XMS only), claims for burned
+//! USDM, allocations to pools at the oracle's price, and the owner's `WithdrawReserve`, `Deposit` and
+//! `Spend`, each within its limits.
 
 #![deny(clippy::arithmetic_side_effects)]
 

@@ -1,4 +1,4 @@
-//! Changes to what earlier versions stored.
+//! State migrations from earlier versions.
 
 use cosmwasm_std::Storage;
 use mars_types::treasury::{Position, PositionKind};
@@ -13,7 +13,7 @@ use crate::state::PARAMS;
 /// Default exit fee before 0.16.0.
 const FORMER_EXIT_FEE: Bps = Bps(50);
 
-/// Updates the state of the version `from`.
+/// Migrates state written by version `from`.
 pub fn state(storage: &mut dyn Storage, from: &str) -> Result<(), ContractError> {
     if from == "0.1.0" {
         limits::raise_mint_fees(storage)?;
@@ -25,14 +25,16 @@ pub fn state(storage: &mut dyn Storage, from: &str) -> Result<(), ContractError>
     Ok(())
 }
 
-/// The former default gives way to the current one. Any other fee was chosen by the owner and is kept.
+/// Replaces the old default exit fee with the current default. Any other fee was chosen by the owner and is
+/// kept.
 fn lower_exit_fee(storage: &mut dyn Storage) -> Result<(), ContractError> {
     let mut params = PARAMS.load(storage)?;
     params.exit_fee = params.exit_fee.filter(|fee| *fee != FORMER_EXIT_FEE);
     Ok(PARAMS.save(storage, &params)?)
 }
 
-/// These versions paired backing with XMS. In a closed position it still counts, so coverage does not change.
+/// Versions before 0.16.0 paired backing with XMS. Marking those positions exit-only keeps their assets
+/// counted as backing, so coverage is unchanged.
 fn close_xms_positions(storage: &mut dyn Storage) -> Result<(), ContractError> {
     for position in positions::load(storage)? {
         if position.kind == PositionKind::Xms && !position.lp.is_zero() {

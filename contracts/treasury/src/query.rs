@@ -33,8 +33,8 @@ pub fn solvency(deps: Deps, env: &Env) -> Result<SolvencyResponse, ContractError
     let state = State::load(deps.storage)?;
     let State { config, books, .. } = &state;
     let registry = REGISTRY.load(deps.storage)?;
-    let asked = assets::external(&registry).map(|listing| listing.asset.clone()).collect();
-    let prices = Prices::query(deps, &config.oracle, asked, Some(&config.xms));
+    let to_price = assets::external(&registry).map(|listing| listing.asset.clone()).collect();
+    let prices = Prices::query(deps, &config.oracle, to_price, Some(&config.xms));
     let totals = PositionTotals::query(deps, config)?;
     let external = External::at(deps.storage, books, &registry, &prices, &totals)?;
     let mut unpriced = vec![];
@@ -125,7 +125,7 @@ pub fn pauses(deps: Deps, env: &Env) -> Result<PausesResponse<Switch>, ContractE
     Ok(mars_control::query_pauses(deps.storage, env, switches)?)
 }
 
-/// Checks the treasury's books against its state and its actual balances.
+/// Checks the treasury's accounting against its state and its actual balances.
 pub fn invariants(deps: Deps, env: &Env) -> Result<InvariantsResponse, ContractError> {
     let config = CONFIG.load(deps.storage)?;
     let books = BOOKS.load(deps.storage)?;
@@ -134,39 +134,43 @@ pub fn invariants(deps: Deps, env: &Env) -> Result<InvariantsResponse, ContractE
         tokens::held_invariant(deps.querier, &env.contract.address, asset, name, ledger)
     };
 
-    let mut laws = vec![];
+    let mut checks = vec![];
     for listing in assets::external(&REGISTRY.load(deps.storage)?) {
         let name = format!("ledger_of_{}_is_held", listing.asset);
-        laws.push(held_invariant(name, held(deps.storage, &books, listing)?, &listing.asset));
+        checks.push(held_invariant(name, held(deps.storage, &books, listing)?, &listing.asset));
     }
-    laws.push(held_invariant("reserve_is_held".into(), books.reserve, &config.xms_asset()));
+    checks.push(held_invariant("reserve_is_held".into(), books.reserve, &config.xms_asset()));
     let supply = token::query_supply(&deps.querier, &config.usdm)?;
     let burned = books.redeemed.checked_add(books.claimed)?;
     let burned = burned.checked_add(books.returned)?;
-    laws.push(Invariant::at_most("burned_was_minted", burned, books.minted));
+    checks.push(Invariant::at_most("burned_was_minted", burned, books.minted));
     let outstanding = books.minted.saturating_sub(burned);
-    laws.push(Invariant::at_most("supply_was_minted_here", supply, outstanding));
+    checks.push(Invariant::at_most("supply_was_minted_here", supply, outstanding));
     let positions = positions::load(deps.storage)?;
     for position in &positions {
         let lp_token = Asset::Cw20(position.lp_token.clone());
-        laws.push(held_invariant(format!("lp_of_pool_{}_is_held", position.pool), position.lp, &lp_token));
+        checks.push(held_invariant(format!("lp_of_pool_{}_is_held", position.pool), position.lp, &lp_token));
         for asset in &position.assets {
             let name = format!("placed_{asset}");
             let recounted = positions::total_cost(&positions, asset)?;
-            laws.push(Invariant::equal(name, positions::cost_of(deps.storage, asset)?, recounted));
+            checks.push(Invariant::equal(name, positions::cost_of(deps.storage, asset)?, recounted));
         }
     }
     let queue = queue::load(deps.storage)?;
     let (waiting, outside) = queue::recount(deps.storage, &queue)?;
-    laws.push(Invariant::equal("claims_make_the_queue", waiting, queue.waiting));
-    laws.push(Invariant::equal("claims_outside_of_the_queue", outside, 0));
-    let gone = [queue.paid, queue.cancelled, queue.returned, queue.claimed, queue.waiting];
-    let gone = gone.into_iter().try_fold(Uint128::zero(), Uint128::checked_add)?;
-    laws.push(Invariant::equal("queue_is_accounted_for", gone, queue.submitted));
-    laws.push(held_invariant("queue_is_held".into(), queue.waiting, &config.usdm_asset()));
+    checks.push(Invariant::equal("claims_make_the_queue", waiting, queue.waiting));
+    checks.push(Invariant::equal("claims_outside_of_the_queue", outside, 0));
+    let accounted = [queue.paid, queue.cancelled, queue.returned, queue.claimed, queue.waiting];
+    let accounted = accounted.into_iter().try_fold(Uint128::zero(), Uint128::checked_add)?;
+    checks.push(Invariant::equal("queue_is_accounted_for", accounted, queue.submitted));
+    checks.push(held_invariant("queue_is_held".into(), queue.waiting, &config.usdm_asset()));
     let closing = &control.closing;
-    laws.push(Invariant::at_most("cap_is_within_ceiling", closing.cap_user, closing.ceiling));
-    laws.push(Invariant::at_most("closing_is_not_ahead", closing.epoch, Epoch::at(env.block.time.seconds())));
+    checks.push(Invariant::at_most("cap_is_within_ceiling", closing.cap_user, closing.ceiling));
+    checks.push(Invariant::at_most(
+        "closing_is_not_ahead",
+        closing.epoch,
+        Epoch::at(env.block.time.seconds()),
+    ));
     let buckets = [
         ("mint_limit", control.mint_limit),
         ("epoch_budget", control.epoch_budget()),
@@ -175,7 +179,7 @@ pub fn invariants(deps: Deps, env: &Env) -> Result<InvariantsResponse, ContractE
     ];
     let exit_budget = exit_window::stored_budget(deps.storage)?.map(|bucket| ("exit_budget", bucket));
     for (name, bucket) in buckets.into_iter().chain(exit_budget) {
-        laws.push(Invariant::at_most(format!("{name}_is_within_capacity"), bucket.level, bucket.capacity));
+        checks.push(Invariant::at_most(format!("{name}_is_within_capacity"), bucket.level, bucket.capacity));
     }
-    Ok(laws.into())
+    Ok(checks.into())
 }

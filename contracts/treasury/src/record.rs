@@ -1,8 +1,8 @@
-//! Deserialization of large records. What serde derives keeps every field in local variables, of which a chain allows 100 per
-//! function, and is several times as long.
+//! Compact deserialization for large records. Serde's derived code is several times larger and keeps every
+//! field in local variables, which chains limit to 100 per function.
 
-/// Implements `Deserialize` for a record with a `Default`, which missing fields keep. Only for records that this contract wrote
-/// itself.
+/// Implements `Deserialize` for a record with a `Default`, which supplies any missing fields. Only for
+/// records that this contract wrote itself.
 macro_rules! read_record {
     ($record:ident { $($field:ident),* $(,)? }) => {
         impl<'de> serde::Deserialize<'de> for $record {

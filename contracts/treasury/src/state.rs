@@ -27,13 +27,13 @@ impl Config {
     }
 }
 
-/// A registered asset. Level and decimals are permanent.
+/// A registered asset. Its class and decimals are permanent.
 #[cw_serde]
 pub struct Listing {
     pub asset: Asset,
     pub level: Level,
     pub decimals: u8,
-    /// Maximum holding, in units of the asset.
+    /// Asset cap: the maximum that the treasury can hold, in base units.
     pub cap: Uint128,
     /// Whether deposits are accepted. Holdings count either way.
     pub listed: bool,
@@ -42,40 +42,40 @@ pub struct Listing {
 /// Result of closing an epoch, written once per epoch.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Closing {
-    /// The epoch of the closing. Its limits apply until the next one.
+    /// The epoch in which this record was written. Its limits apply until the next epoch close.
     pub epoch: Epoch,
-    /// Block time of the closing.
+    /// Block time of the epoch close.
     pub closed_at: u64,
-    /// XMS price for the supply cap; none if there was none.
+    /// XMS price used for the supply cap, if one was available.
     pub xms_price: Option<Decimal>,
-    /// uxms.
+    /// Circulating XMS, in uxms.
     pub circulating: Uint128,
-    /// XMS depth reported by the oracle at this closing, µUSD. If XMS had no price or was under stress, that
-    /// of the previous closing.
+    /// XMS depth reported by the oracle, in µUSD. Carried over from the previous close if XMS had no price or
+    /// was under stress.
     pub depth_reported: Option<Uint128>,
-    /// The depth in force: the lower of this closing's and the previous one's. Unchanged if XMS had no price
-    /// or was under stress, although `raw` then uses the current depth.
+    /// Effective depth: the lower of the last two reported values. Unchanged if XMS had no price or was under
+    /// stress, although `raw` then uses the current depth.
     pub depth: Option<Uint128>,
-    /// Market value of circulating XMS ÷ support ratio, uusdm.
+    /// Market value of circulating XMS ÷ support ratio, in uusdm.
     pub price_term: Option<Uint128>,
-    /// min(price term, λ × depth), uusdm.
+    /// Supply cap before the ceiling is applied, in uusdm: min(price term, λ × depth).
     pub raw: Option<Uint128>,
-    /// uusdm.
+    /// The supply ceiling, in uusdm.
     pub ceiling: Uint128,
-    /// UTC day of the closing, and the ceiling before the first closing of that day changed it (R25).
+    /// UTC day of the epoch close. `day_base` is the ceiling at the start of that day (R25).
     pub day: u64,
     pub day_base: Uint128,
-    /// Maximum user-owned USDM after a mint, uusdm.
+    /// Supply cap: the maximum user-owned USDM after a mint, in uusdm.
     pub cap_user: Uint128,
     pub binding: CapTerm,
-    /// User-owned uusdm at the closing, based on the actual reserves of pools.
+    /// User-owned USDM (uusdm) at the epoch close, based on the actual reserves of pools.
     pub user_owned: Uint128,
-    /// Treasury-owned uusdm for the cap: the lower of minted USDM and its fair value at the closing, adjusted
-    /// by what was minted or withdrawn since.
+    /// Treasury-owned USDM (uusdm) for the cap: the lower of minted USDM and its fair value at the epoch
+    /// close, adjusted by what was minted or withdrawn since.
     pub treasury_owned: Uint128,
-    /// How long the conditions of recovery have held, as of this closing.
+    /// How long the recovery conditions have held, as of this epoch close.
     pub clocks: Clocks,
-    /// Read by the MarsDAO directly from storage. None if unknown.
+    /// The control ratio, read by the MarsDAO directly from storage. None if unknown.
     pub control: Option<ControlRatio>,
 }
 
@@ -100,7 +100,7 @@ read_record!(Closing {
 });
 
 impl Closing {
-    /// uusdm that can still be minted with this much `user_owned`.
+    /// Headroom under the supply cap given `user_owned`, in uusdm.
     pub fn room(&self, user_owned: Uint128) -> Uint128 {
         Uint128::new(mars_math::room(self.cap_user.u128(), user_owned.u128()))
     }
@@ -110,21 +110,21 @@ impl Closing {
 #[cw_serde]
 #[derive(Copy, Default)]
 pub struct Books {
-    /// uxms available for redemptions.
+    /// XMS in the redemption reserve, in uxms.
     pub reserve: Uint128,
-    /// uusdm ever minted.
+    /// Cumulative USDM minted, in uusdm.
     pub minted: Uint128,
-    /// uusdm ever burned by redemptions.
+    /// Cumulative USDM redeemed for XMS, in uusdm.
     pub redeemed: Uint128,
-    /// Mint fees, as uusdm never minted.
+    /// Cumulative mint fees, in uusdm. Fees are collected by minting less USDM.
     pub fees: Uint128,
-    /// uusdm ever burned for a share of the assets.
+    /// Cumulative USDM burned in exits, in uusdm.
     pub claimed: Uint128,
-    /// uusdm ever burned after being withdrawn from pools.
+    /// Cumulative USDM withdrawn from pools and burned, in uusdm.
     pub returned: Uint128,
 }
 
-/// State that every mint, redemption and closing needs, loaded once per call.
+/// State that every mint, redemption and epoch close needs, loaded once per call.
 pub struct State {
     pub config: Config,
     pub params: Params,
@@ -144,7 +144,8 @@ pub const RATIO_RAISED: Item<u64> = Item::new("ratio_raised");
 /// Registered assets in order of registration; at most `MAX_ASSETS`. Rarely written, because amounts are in
 /// `HELD`.
 pub const REGISTRY: Item<Vec<Listing>> = Item::new(REGISTRY_KEY);
-/// Asset key → units on the ledger. For XMS: units received by mints, which are part of the reserve.
+/// Asset key → recorded balance, in base units. For XMS, this is the amount deposited through mints, which is
+/// part of the reserve.
 pub const HELD: Map<&str, Uint128> = Map::new("held");
 /// Contracts that hold non-circulating XMS; at most `MAX_NON_CIRCULATING`.
 pub const NON_CIRCULATING: Item<Vec<Addr>> = Item::new("non_circulating");
@@ -152,7 +153,7 @@ pub const BOOKS: Item<Books> = Item::new("books");
 /// Epoch of the last reward for an allocation.
 pub const REWARDED: Item<Epoch> = Item::new("rewarded");
 pub const CLOSING: Item<Closing> = Item::new(CLOSING_KEY);
-/// The contract that may launch.
+/// The genesis contract, which is authorized to perform the launch.
 pub const GENESIS: Item<Addr> = Item::new("genesis");
 /// Block time of the launch.
 pub const LAUNCHED: Item<u64> = Item::new("launched");
@@ -160,6 +161,6 @@ pub const LAUNCHED: Item<u64> = Item::new("launched");
 pub const MINT_LIMIT: Item<TokenBucket> = Item::new("mint_limit");
 /// Share of the external assets that may be spent, with 18 decimals, refilled over a day.
 pub const SPEND_LIMIT: Item<TokenBucket> = Item::new("spend_limit");
-/// The budgets of an epoch and of a day after the last redemption, uusdm. Missing until the first one.
+/// The epoch and daily budgets as of the last redemption, in uusdm. Unset before the first redemption.
 pub const EPOCH_BUDGET: Item<TokenBucket> = Item::new("epoch_budget");
 pub const DAY_BUDGET: Item<TokenBucket> = Item::new("day_budget");

@@ -4,17 +4,17 @@ use mars_types::InvalidInput;
 use crate::error::ContractError;
 use crate::state::{Config, CONFIG};
 
-/// Conditions set by the caller.
+/// The caller's slippage limit and deadline.
 #[derive(Clone, Copy)]
 pub struct Terms {
-    /// Minimum result.
+    /// Minimum output amount.
     pub min_out: Uint128,
-    /// Last block time at which it may be executed, seconds.
+    /// Latest block time at which the message can execute, in Unix seconds.
     pub deadline: u64,
 }
 
 impl Terms {
-    /// Terms of a simulation. Missing values mean no condition.
+    /// Terms for a simulation. Omitted values are not enforced.
     pub fn of_query(env: &Env, min_out: Option<Uint128>, deadline: Option<u64>) -> Self {
         Self { min_out: min_out.unwrap_or_default(), deadline: deadline.unwrap_or(env.block.time.seconds()) }
     }
@@ -40,23 +40,28 @@ impl Order {
         deps: Deps,
         env: &Env,
         sender: Addr,
-        named: Option<String>,
+        requested: Option<String>,
         terms: Terms,
     ) -> Result<Self, ContractError> {
-        Ok(Self { recipient: recipient(deps, env, &sender, named)?, sender, terms })
+        Ok(Self { recipient: recipient(deps, env, &sender, requested)?, sender, terms })
     }
 }
 
-/// The recipient of the result: the sender unless another is given. USDM and XMS cannot be sent to the token
-/// contracts themselves, so a claim owned by one could never be paid and would block the queue.
-pub fn recipient(deps: Deps, env: &Env, sender: &Addr, named: Option<String>) -> Result<Addr, ContractError> {
-    if named.is_none() {
+/// Resolves the recipient, which defaults to the sender. USDM and XMS cannot be sent to the token contracts
+/// themselves, so a claim owned by one could never be paid and would block the queue.
+pub fn recipient(
+    deps: Deps,
+    env: &Env,
+    sender: &Addr,
+    requested: Option<String>,
+) -> Result<Addr, ContractError> {
+    if requested.is_none() {
         return Ok(sender.clone());
     }
-    let recipient = mars_control::recipient(deps.api, env, sender, named, "the treasury")?;
+    let recipient = mars_control::recipient(deps.api, env, sender, requested, "the treasury")?;
     let Config { usdm, xms, .. } = CONFIG.load(deps.storage)?;
     if [usdm, xms].contains(&recipient) {
-        return Err(InvalidInput::new("recipient", recipient, "anyone but the tokens USDM and XMS").into());
+        return Err(InvalidInput::new("recipient", recipient, "not the USDM or XMS token contract").into());
     }
     Ok(recipient)
 }

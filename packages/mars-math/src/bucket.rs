@@ -5,7 +5,7 @@ use crate::muldiv::mul_div_floor;
 /// Level of a token bucket after `elapsed` seconds: `min(capacity, level + floor(capacity × elapsed ÷
 /// window))`.
 ///
-/// A level above the capacity is cut immediately. Refilling in several steps never gives more than in one.
+/// A level above the capacity is capped immediately. Refilling in several steps never gives more than in one.
 ///
 /// Errors: `DivisionByZero` when `window` is 0.
 pub fn refill_floor(level: u128, capacity: u128, elapsed: u64, window: u64) -> Result<u128, MathError> {
@@ -14,10 +14,10 @@ pub fn refill_floor(level: u128, capacity: u128, elapsed: u64, window: u64) -> R
     Ok(level.saturating_add(refill).min(capacity))
 }
 
-/// µUSDM that can be redeemed per window: `min(owned_bps of user_owned, depth_bps of depth)`, both rounded
-/// down. Without a depth, only the first applies. `depth` in µUSD.
+/// The amount in uusdm that can be redeemed per window: `min(owned_bps of user_owned, depth_bps of depth)`,
+/// both rounded down. Without a depth, only the first applies. `depth` in µUSD.
 ///
-/// Errors: `Overflow`, possible only above 100 %.
+/// Errors: `Overflow`, possible only above 100%.
 pub fn redemption_budget(
     user_owned: u128,
     depth: Option<u128>,

@@ -2,12 +2,12 @@ use crate::MathError;
 use crate::bps::{BPS, bps_of_floor};
 use crate::muldiv::ratio_floor;
 
-/// From a price with 18 decimals and a ratio in basis points: 10^18 ÷ 10^4.
+/// Combined scale of an 18-decimal price and a basis-point ratio: 10^18 ÷ 10^4.
 const PRICE_TERM_SCALE: u128 = 100_000_000_000_000;
 
-/// USDM supported by the market value of XMS, in µUSDM, rounded down once.
+/// USDM supported by the market value of XMS, in uusdm, rounded down once.
 ///
-/// `floor(price18 × circulating × 10,000 ÷ (10^18 × support_ratio_bps))`, `circulating` in µXMS.
+/// `floor(price18 × circulating × 10,000 ÷ (10^18 × support_ratio_bps))`, `circulating` in uxms.
 ///
 /// Errors: `DivisionByZero` when the ratio is 0, `Overflow`.
 pub fn price_term_floor(
@@ -18,7 +18,7 @@ pub fn price_term_floor(
     ratio_floor(&[price18, circulating], &[PRICE_TERM_SCALE, support_ratio_bps])
 }
 
-/// USDM supported by the market now: `min(price_term, lambda × depth)` in µUSDM, `depth` in µUSD. Without a
+/// USDM supported by the market now: `min(price_term, lambda × depth)` in uusdm, `depth` in µUSD. Without a
 /// depth, only the price term applies.
 ///
 /// Errors: `Overflow`.
@@ -31,21 +31,21 @@ pub fn raw_cap(price_term: u128, depth: Option<u128>, lambda: u128) -> Result<u1
     Ok(price_term.min(depth_term))
 }
 
-/// A slow limit on the supply. It follows the raw cap by a small step per epoch.
+/// A slow-moving limit on the supply. It follows the raw cap by a small step per epoch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Ceiling {
-    /// µUSDM.
+    /// The supply ceiling, in uusdm.
     pub value: u128,
-    /// UTC day of the last closing: `floor(unix seconds ÷ 86,400)`.
+    /// UTC day of the last epoch close: `floor(unix seconds ÷ 86,400)`.
     pub day: u64,
-    /// `value` at the first closing of that day, before it moved (R25).
+    /// `value` at the first epoch close of that day, before it moved (R25).
     pub day_base: u128,
 }
 
 /// How fast the ceiling moves.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct CeilingRules {
-    /// Minimum ceiling, µUSDM. Takes precedence over all other limits.
+    /// Minimum ceiling, in uusdm. Takes precedence over all other limits.
     pub floor: u128,
     /// Maximum change per epoch, as a share of the ceiling.
     pub step_bps: u128,
@@ -56,7 +56,7 @@ pub struct CeilingRules {
 }
 
 impl Ceiling {
-    /// The ceiling after a closing `epochs` after the previous one, on UTC day `day`.
+    /// The new ceiling at an epoch close on UTC day `day`, `epochs` epochs after the previous close.
     ///
     /// It moves towards `raw` by at most `floor(value × step_bps × min(epochs, max_epochs) ÷ 10,000)`, and is
     /// then limited to `floor(day_base × day_growth_bps ÷ 10,000)` at most and `floor` at least. Without
@@ -83,7 +83,7 @@ impl Ceiling {
     }
 }
 
-/// µUSDM that users can still mint under the cap; 0 if it is exceeded (R27).
+/// The amount in uusdm that users can still mint under the cap; 0 if it is exceeded (R27).
 pub fn room(cap_user: u128, user_owned: u128) -> u128 {
     cap_user.saturating_sub(user_owned)
 }

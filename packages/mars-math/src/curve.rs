@@ -5,8 +5,8 @@ use crate::MathError;
 use crate::wide;
 use crate::{constant_product, stable};
 
-/// Range of pool prices: 10^-18 to 10^11 whole tokens per whole token. Prices outside are set to its ends, so
-/// that the sum of prices over a century of seconds fits into 128 bits.
+/// Range of pool prices: 10^-18 to 10^11 whole tokens per whole token. Prices outside it are clamped, so that
+/// a century of cumulative prices fits into 128 bits.
 pub const POOL_PRICE_RANGE: (u128, u128) = (1, 100_000_000_000_000_000_000_000_000_000);
 
 /// The curve that determines a pool's prices.
@@ -31,9 +31,9 @@ pub struct Pool<'a> {
 /// An invariant with its lower and upper bound, to round against the caller.
 #[derive(Clone, Copy)]
 pub(crate) struct Invariant {
-    pub near: u128,
-    pub least: u128,
-    pub most: u128,
+    pub estimate: u128,
+    pub lower: u128,
+    pub upper: u128,
 }
 
 impl Pool<'_> {
@@ -53,7 +53,7 @@ impl Pool<'_> {
         match self.curve {
             Curve::ConstantProduct => constant_product::out_floor(x, y, amount),
             Curve::Stable { amplification } => {
-                let d = self.invariant_within(reserves)?.most;
+                let d = self.invariant_bounds(reserves)?.upper;
                 let after = x.checked_add(amount);
                 let after = after.ok_or_else(|| MathError::overflow(format_args!("{x} + {amount}")))?;
                 let after = with(reserves, offer, after)?;
@@ -75,7 +75,7 @@ impl Pool<'_> {
     }
 
     /// Both directions of the curve round balances up, so the amount calculated for `out` may buy slightly
-    /// less. Then the missing part is added.
+    /// less. If so, the shortfall is added and the calculation repeats.
     fn stable_in_ceil(
         &self,
         amplification: u32,
@@ -85,41 +85,45 @@ impl Pool<'_> {
         out: u128,
     ) -> Result<u128, MathError> {
         let (x, y) = (at(reserves, offer)?, at(reserves, ask)?);
-        let d = self.invariant_within(reserves)?.most;
+        let d = self.invariant_bounds(reserves)?.upper;
         let balance = |index: usize, other: usize, value: u128| {
             let after = with(reserves, other, value)?;
             stable::balance_ceil(amplification, d, &after, self.decimals, index)
         };
-        let mut asked = out;
+        let mut target = out;
         for _ in 0..stable::MAX_ITERATIONS {
-            let rest = y.checked_sub(asked);
-            let rest = rest.ok_or_else(|| MathError::overflow(format_args!("{y} - {asked}")))?;
+            let rest = y.checked_sub(target);
+            let rest = rest.ok_or_else(|| MathError::overflow(format_args!("{y} - {target}")))?;
             let after = balance(offer, ask, rest)?.max(x);
             let given = y.saturating_sub(balance(ask, offer, after)?);
             if given >= out {
                 return Ok(after.saturating_sub(x));
             }
-            asked = asked.saturating_add(out.saturating_sub(given));
+            target = target.saturating_add(out.saturating_sub(given));
         }
-        Err(MathError::not_converged("what a stable pool needs for an amount"))
+        Err(MathError::not_converged("the input amount of a stable swap"))
     }
 
     /// √k in base units, or D with 18 decimals.
     ///
     /// Errors: as [`Pool::out_floor`].
     pub fn invariant(&self, reserves: &[u128]) -> Result<u128, MathError> {
-        self.invariant_within(reserves).map(|invariant| invariant.near)
+        self.invariant_bounds(reserves).map(|invariant| invariant.estimate)
     }
 
-    pub(crate) fn invariant_within(&self, reserves: &[u128]) -> Result<Invariant, MathError> {
+    pub(crate) fn invariant_bounds(&self, reserves: &[u128]) -> Result<Invariant, MathError> {
         match self.curve {
             Curve::ConstantProduct => {
-                let (least, most) = constant_product::invariant(at(reserves, 0)?, at(reserves, 1)?)?;
-                Ok(Invariant { near: least, least, most })
+                let (lower, upper) = constant_product::invariant(at(reserves, 0)?, at(reserves, 1)?)?;
+                Ok(Invariant { estimate: lower, lower, upper })
             }
             Curve::Stable { amplification } => {
-                let near = stable::invariant(amplification, reserves, self.decimals)?;
-                Ok(Invariant { near, least: near.saturating_sub(1), most: near.saturating_add(1) })
+                let estimate = stable::invariant(amplification, reserves, self.decimals)?;
+                Ok(Invariant {
+                    estimate,
+                    lower: estimate.saturating_sub(1),
+                    upper: estimate.saturating_add(1),
+                })
             }
         }
     }
@@ -132,9 +136,10 @@ impl Pool<'_> {
         let (floor, exact) = match self.curve {
             Curve::ConstantProduct => {
                 let formula = "the price of the pool";
-                let (of_base, of_quote) = (at(self.decimals, base)?, at(self.decimals, quote)?);
+                let (base_decimals, quote_decimals) = (at(self.decimals, base)?, at(self.decimals, quote)?);
                 // At most 10^36, and its product with a reserve fits into 256 bits.
-                let exponent = 18u32.saturating_add(of_base.into()).saturating_sub(of_quote.into());
+                let exponent =
+                    18u32.saturating_add(base_decimals.into()).saturating_sub(quote_decimals.into());
                 let scale = 10u128.checked_pow(exponent).ok_or_else(|| MathError::overflow(formula))?;
                 let numerator = wide::mul(at(reserves, quote)?.into(), scale.into(), formula)?;
                 let denominator = U256::from(at(reserves, base)?);
@@ -145,10 +150,10 @@ impl Pool<'_> {
                 stable::price18(amplification, reserves, self.decimals, base, quote)?
             }
         };
-        let (least, most) = POOL_PRICE_RANGE;
-        let floor = u128::try_from(floor).unwrap_or(most).min(most);
+        let (lower, upper) = POOL_PRICE_RANGE;
+        let floor = u128::try_from(floor).unwrap_or(upper).min(upper);
         let ceil = if exact { floor } else { floor.saturating_add(1) };
-        Ok((floor.max(least), ceil.clamp(least, most)))
+        Ok((floor.max(lower), ceil.clamp(lower, upper)))
     }
 }
 

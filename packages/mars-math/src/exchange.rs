@@ -8,8 +8,8 @@ use crate::price::PRICE_ONE;
 ///
 /// Errors: `Overflow`.
 pub fn quote_of_base_floor(base: u128, price18: u128, decimals: [u8; 2]) -> Result<u128, MathError> {
-    let [of_base, of_quote] = decimals;
-    ratio_floor(&[base, price18, pow10(of_quote)?], &[PRICE_ONE, pow10(of_base)?])
+    let [base_decimals, quote_decimals] = decimals;
+    ratio_floor(&[base, price18, pow10(quote_decimals)?], &[PRICE_ONE, pow10(base_decimals)?])
 }
 
 /// `ceil(base × price)`: the cost of `base` in base units of the quote asset.
@@ -24,6 +24,6 @@ pub fn quote_of_base_ceil(base: u128, price18: u128, decimals: [u8; 2]) -> Resul
 ///
 /// Errors: `Overflow`, and `DivisionByZero` for a price of 0.
 pub fn base_of_quote_floor(quote: u128, price18: u128, decimals: [u8; 2]) -> Result<u128, MathError> {
-    let [of_base, of_quote] = decimals;
-    ratio_floor(&[quote, PRICE_ONE, pow10(of_base)?], &[price18, pow10(of_quote)?])
+    let [base_decimals, quote_decimals] = decimals;
+    ratio_floor(&[quote, PRICE_ONE, pow10(base_decimals)?], &[price18, pow10(quote_decimals)?])
 }

@@ -4,26 +4,27 @@ use crate::MathError;
 use crate::muldiv::{mul_div_floor, ratio_floor};
 use crate::price::{PRICE_ONE, value_floor, value_scale};
 
-/// Value in units of an asset: `floor(value × 10^(decimals + 12) ÷ price18)`, with `value` in µUSD.
+/// Value in base units of an asset: `floor(value × 10^(decimals + 12) ÷ price18)`, with `value` in µUSD.
 ///
 /// Errors: `DivisionByZero` for a price of 0, `Overflow`.
 pub fn units_of_value_floor(value: u128, price18: u128, decimals: u8) -> Result<u128, MathError> {
     mul_div_floor(value, value_scale(decimals)?, price18)
 }
 
-/// Accepted part of deposits.
+/// The accepted portion of the deposits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fill {
-    /// Units within the cap.
+    /// Deposits up to the event's cap, in base units.
     pub wanted: u128,
-    /// Accepted units.
+    /// Accepted amount, in base units.
     pub accepted: u128,
-    /// µUSDM minted for them.
+    /// USDM minted for the accepted deposits, in uusdm.
     pub usdm: u128,
 }
 
 impl Fill {
-    /// For `deposits` units at `price18`, with `cap` µUSDM for the event and `room` for all USDM.
+    /// Fills `deposits` at `price18`, limited by the event's `cap` and the supply headroom `room`, both in
+    /// uusdm.
     ///
     /// Errors: as [`units_of_value_floor`].
     pub fn of(deposits: u128, cap: u128, room: u128, price18: u128, decimals: u8) -> Result<Self, MathError> {
@@ -41,7 +42,8 @@ pub fn open_price_floor(usdm: u128, circulating: u128, multiple: u128) -> Result
     ratio_floor(&[usdm, PRICE_ONE, multiple], &[circulating])
 }
 
-/// µUSDM at which XMS opens at `price18`: `floor(price18 × circulating ÷ (multiple × 10^18))`.
+/// The USDM supply, in uusdm, at which XMS opens at `price18`:
+/// `floor(price18 × circulating ÷ (multiple × 10^18))`.
 ///
 /// Errors: `DivisionByZero` for a multiple of 0, `Overflow`.
 pub fn open_room_floor(price18: u128, circulating: u128, multiple: u128) -> Result<u128, MathError> {

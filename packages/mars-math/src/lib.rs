@@ -1,12 +1,12 @@
-//! Fixed-point arithmetic of the protocol, with the rounding direction in the function names and without
-//! types of the chain.
+//! Fixed-point arithmetic for the protocol, independent of chain types. Function names state the rounding
+//! direction.
 //!
-//! All amounts are `u128` in base units: µUSD, µUSDM and µXMS have 6 decimals, other assets their own. Prices
+//! All amounts are `u128` in base units: µUSD, uusdm and uxms have 6 decimals, other assets their own. Prices
 //! are US dollars per whole token with 18 decimals, ratios are in basis points. Each formula is an exact
 //! fraction of integers that is rounded once, with 256 bits for products that need them.
 //!
 //! Nothing here panics. Functions fail if the exact result does not fit into 128 bits, on a division by zero,
-//! or if a parameter makes no sense, such as a fee above 100 %.
+//! or if a parameter makes no sense, such as a fee above 100%.
 #![deny(clippy::arithmetic_side_effects)]
 
 mod bps;
@@ -57,6 +57,6 @@ pub use reward::{
 pub use share::{coverage_bps_floor, share_room_floor, within_share};
 pub use stable::{AMPLIFICATION_SCALE, pool_share_bps_ceil};
 pub use twap::{Average, Point, average, follow, limited_step, point_between};
-// The name in 0.1.0.
+// Former name, kept for compatibility with 0.1.0.
 #[doc(hidden)]
 pub use twap::limited_step as held_to_last;

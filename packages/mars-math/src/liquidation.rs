@@ -1,4 +1,4 @@
-//! What liquidators pay for collateral. Debts are in µUSDM, values in µUSD, and `usdm18` is the price of USDM.
+//! Liquidation and auction pricing. Debts are in uusdm, values in µUSD, and `usdm18` is the USDM price.
 
 use crate::MathError;
 use crate::bps::BPS;
@@ -20,7 +20,7 @@ pub fn payment_ceil(value: u128, bonus_bps: u128, usdm18: u128) -> Result<u128, 
     ratio_ceil(&[value, BPS, PRICE_ONE], &[crate::plus(BPS, bonus_bps)?, usdm18])
 }
 
-/// Collateral for a payment with its bonus, in units of an asset with `decimals` at `price18`:
+/// Collateral for a payment with its bonus, in base units of an asset with `decimals` at `price18`:
 /// `floor(paid × (10,000 + bonus) × usdm18 × 10^decimals ÷ (10,000 × price18 × 10^6))`.
 ///
 /// Errors: `DivisionByZero` for a price of 0, `Overflow`.
@@ -41,7 +41,7 @@ pub fn seized_floor(
 /// buys little of the collateral at first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct AuctionPrice {
-    /// Debt at the start, µUSDM.
+    /// Debt at the start, in uusdm.
     pub debt: u128,
     /// Units of collateral at the start.
     pub collateral: u128,
@@ -51,14 +51,14 @@ pub struct AuctionPrice {
 }
 
 impl AuctionPrice {
-    /// What `units` cost, µUSDM.
+    /// The cost of `units` of collateral, in uusdm.
     ///
     /// Errors: `DivisionByZero` at the very start, `Overflow`.
     pub fn cost_ceil(&self, units: u128) -> Result<u128, MathError> {
         ratio_ceil(&[units, self.debt, self.left.into()], &[self.collateral, self.elapsed.into()])
     }
 
-    /// The units that `paid` µUSDM buy.
+    /// The collateral that `paid` uusdm buys, in base units.
     ///
     /// Errors: `DivisionByZero` at the very end, `Overflow`.
     pub fn units_floor(&self, paid: u128) -> Result<u128, MathError> {

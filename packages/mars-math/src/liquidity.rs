@@ -4,25 +4,25 @@ use crate::muldiv::{mul_div_ceil, mul_div_floor};
 use crate::pool_fee::{Charged, PoolFee};
 use crate::stable;
 
-/// D has 18 decimals, LP units have 6.
+/// D has 18 decimals, LP tokens have 6.
 const D_PER_LP: u128 = 1_000_000_000_000;
 
 /// Result of adding or withdrawing liquidity.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Liquidity {
-    /// LP units minted or burned.
+    /// LP tokens minted or burned.
     pub lp: u128,
     /// Amounts paid out, by asset; empty when liquidity is added.
     pub out: Vec<u128>,
-    /// Fees for the imbalance, by asset.
+    /// Imbalance fee per asset, in base units.
     pub fees: Vec<u128>,
-    /// The protocol's part of the fees, which leaves the reserves.
+    /// The protocol's share of the fees, which leaves the reserves.
     pub protocol: Vec<u128>,
     pub reserves: Vec<u128>,
 }
 
 impl Pool<'_> {
-    /// LP units for the first liquidity, including those to be locked: √(x × y), or D with 6 decimals,
+    /// LP tokens for the initial liquidity, including those to be locked: √(x × y), or D with 6 decimals,
     /// rounded down.
     ///
     /// Errors: as [`Pool::out_floor`].
@@ -35,8 +35,8 @@ impl Pool<'_> {
     }
 
     /// Adds `amounts` in any proportion. Deviations from the pool's proportion pay the imbalance fee, and LP
-    /// units are minted for the remaining growth of the invariant: `floor(supply × (D₂ − D₀) ÷ D₀)`. None are
-    /// minted if the fee uses up an asset, which happens if amounts are out of proportion by a factor of
+    /// tokens are minted for the remaining growth of the invariant: `floor(supply × (D₂ − D₀) ÷ D₀)`. None
+    /// are minted if the fee uses up an asset, which happens if amounts are out of proportion by a factor of
     /// thousands.
     ///
     /// Errors: as [`Pool::out_floor`].
@@ -47,26 +47,26 @@ impl Pool<'_> {
         supply: u128,
         amounts: &[u128],
     ) -> Result<Liquidity, MathError> {
-        let grown = each(reserves, amounts, |reserve, amount| {
+        let grown = zip_with(reserves, amounts, |reserve, amount| {
             let sum = reserve.checked_add(amount);
             sum.ok_or_else(|| MathError::overflow(format_args!("{reserve} + {amount}")))
         })?;
-        let before = self.invariant_within(reserves)?;
+        let before = self.invariant_bounds(reserves)?;
         let whole = self.invariant(&grown)?;
-        let fees = each(reserves, &grown, |reserve, grown| {
-            let balanced = mul_div_floor(reserve, whole, before.near)?;
-            fee.on_distance(grown.abs_diff(balanced), reserves.len())
+        let fees = zip_with(reserves, &grown, |reserve, grown| {
+            let balanced = mul_div_floor(reserve, whole, before.estimate)?;
+            fee.imbalance_fee(grown.abs_diff(balanced), reserves.len())
         })?;
-        let after = each(&grown, &fees, |grown, fee| Ok(grown.saturating_sub(fee)))?;
+        let after = zip_with(&grown, &fees, |grown, fee| Ok(grown.saturating_sub(fee)))?;
         let lp = if after.contains(&0) {
             0
         } else {
-            let after = self.invariant_within(&after)?;
-            mul_div_floor(supply, after.least.saturating_sub(before.most), before.most)?
+            let after = self.invariant_bounds(&after)?;
+            mul_div_floor(supply, after.lower.saturating_sub(before.upper), before.upper)?
         };
         let protocol: Vec<u128> =
-            fees.iter().map(|taken| fee.protocol_part(*taken)).collect::<Result<_, _>>()?;
-        let reserves = each(&grown, &protocol, |grown, protocol| Ok(grown.saturating_sub(protocol)))?;
+            fees.iter().map(|charged| fee.protocol_part(*charged)).collect::<Result<_, _>>()?;
+        let reserves = zip_with(&grown, &protocol, |grown, protocol| Ok(grown.saturating_sub(protocol)))?;
         Ok(Liquidity { lp, out: vec![0; amounts.len()], fees, protocol, reserves })
     }
 
@@ -83,7 +83,7 @@ impl Pool<'_> {
         lp: u128,
         index: usize,
     ) -> Result<Liquidity, MathError> {
-        let (out, taken, protocol) = match self.curve {
+        let (out, charged, protocol) = match self.curve {
             Curve::ConstantProduct => {
                 let all = withdraw_floor(reserves, supply, lp)?;
                 let other = 1usize.checked_sub(index).ok_or(MathError::NoAsset { index })?;
@@ -93,22 +93,22 @@ impl Pool<'_> {
                 (out.saturating_add(at(&all.out, index)?), fee, protocol)
             }
             Curve::Stable { amplification } => {
-                self.out_of_balance(amplification, fee, reserves, (supply, lp), index)?
+                self.withdraw_one_stable(amplification, fee, reserves, (supply, lp), index)?
             }
         };
-        let none = vec![0; reserves.len()];
+        let zeros = vec![0; reserves.len()];
         let reserve = at(reserves, index)?.saturating_sub(out).saturating_sub(protocol);
         Ok(Liquidity {
             lp,
-            out: with(&none, index, out)?,
-            fees: with(&none, index, taken)?,
-            protocol: with(&none, index, protocol)?,
+            out: with(&zeros, index, out)?,
+            fees: with(&zeros, index, charged)?,
+            protocol: with(&zeros, index, protocol)?,
             reserves: with(reserves, index, reserve)?,
         })
     }
 
-    /// Withdrawal of a single asset from a stable pool: the amount, the fee and the protocol's part of it.
-    fn out_of_balance(
+    /// Withdrawal of a single asset from a stable pool: the amount, the fee and the protocol's share of it.
+    fn withdraw_one_stable(
         &self,
         amplification: u32,
         fee: PoolFee,
@@ -116,28 +116,28 @@ impl Pool<'_> {
         (supply, lp): (u128, u128),
         index: usize,
     ) -> Result<(u128, u128, u128), MathError> {
-        let rest_at = |d: u128, reserves: &[u128]| {
+        let balance_at = |d: u128, reserves: &[u128]| {
             stable::balance_ceil(amplification, d, reserves, self.decimals, index)
         };
         let left =
             supply.checked_sub(lp).ok_or_else(|| MathError::overflow(format_args!("{supply} - {lp}")))?;
-        let before = self.invariant_within(reserves)?.most;
+        let before = self.invariant_bounds(reserves)?.upper;
         let after = mul_div_ceil(before, left, supply)?;
         let reserve = at(reserves, index)?;
-        let without_fee = rest_at(after, reserves)?.min(reserve);
+        let without_fee = balance_at(after, reserves)?.min(reserve);
         let target = with(reserves, index, without_fee)?;
-        let reduced = each(reserves, &target, |reserve, target| {
+        let reduced = zip_with(reserves, &target, |reserve, target| {
             let distance = target.abs_diff(mul_div_floor(reserve, after, before)?);
-            Ok(reserve.saturating_sub(fee.on_distance(distance, reserves.len())?))
+            Ok(reserve.saturating_sub(fee.imbalance_fee(distance, reserves.len())?))
         })?;
         // If the fee uses up another asset, the curve has no solution.
         let out = if with(&reduced, index, 1)?.contains(&0) {
             0
         } else {
-            at(&reduced, index)?.saturating_sub(rest_at(after, &reduced)?)
+            at(&reduced, index)?.saturating_sub(balance_at(after, &reduced)?)
         };
-        let taken = reserve.saturating_sub(without_fee).saturating_sub(out);
-        Ok((out, taken, fee.protocol_part(taken)?))
+        let charged = reserve.saturating_sub(without_fee).saturating_sub(out);
+        Ok((out, charged, fee.protocol_part(charged)?))
     }
 }
 
@@ -150,12 +150,12 @@ pub fn withdraw_floor(reserves: &[u128], supply: u128, lp: u128) -> Result<Liqui
     }
     let out: Vec<u128> =
         reserves.iter().map(|reserve| mul_div_floor(*reserve, lp, supply)).collect::<Result<_, _>>()?;
-    let reserves = each(reserves, &out, |reserve, out| Ok(reserve.saturating_sub(out)))?;
-    let none = vec![0; out.len()];
-    Ok(Liquidity { lp, out, fees: none.clone(), protocol: none, reserves })
+    let reserves = zip_with(reserves, &out, |reserve, out| Ok(reserve.saturating_sub(out)))?;
+    let zeros = vec![0; out.len()];
+    Ok(Liquidity { lp, out, fees: zeros.clone(), protocol: zeros, reserves })
 }
 
-fn each(
+fn zip_with(
     left: &[u128],
     right: &[u128],
     f: impl Fn(u128, u128) -> Result<u128, MathError>,

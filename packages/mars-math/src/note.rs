@@ -1,4 +1,4 @@
-//! Notes that pay 1 at their date, traded at a discount against a pool of money and notes.
+//! Zero-coupon notes, which pay 1 at maturity and trade at a discount in a pool of cash and notes.
 
 use bnum::types::U256;
 
@@ -7,31 +7,32 @@ use crate::bps::BPS;
 use crate::muldiv::{ratio_ceil, ratio_floor};
 use crate::wide;
 
-/// The year of all rates of notes, in seconds: 365 days.
+/// Length of a year for note rates, in seconds: 365 days.
 pub const NOTE_YEAR: u64 = 31_536_000;
 
-/// Amounts from here on are refused, so that no product exceeds 256 bits.
+/// Amounts this large or larger are rejected, so that no product exceeds 256 bits.
 const TOO_LARGE: u128 = 1 << 100;
 const FORMULA: &str = "the discount of notes";
 
-/// The pool of one date. Its yearly rate rises linearly with the part of it that is lent.
+/// The pool for one maturity. Its annual rate rises linearly with utilization.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NotePool {
     /// Notes in the pool.
     pub notes: u128,
-    /// Money and notes together.
+    /// Total pool size: cash plus notes.
     pub size: u128,
-    /// Rate while nothing is lent.
+    /// Annual rate at zero utilization.
     pub floor_bps: u128,
-    /// How much higher it would be if everything were lent.
+    /// Increase in the rate from zero to full utilization.
     pub slope_bps: u128,
 }
 
 impl NotePool {
-    /// Discount on `amount` notes that are sold to the pool `seconds` before their date, rounded up:
-    /// `ceil(seconds × amount × (2 × size × floor + slope × (2 × notes + amount)) ÷ (year × 10,000 × 2 × size))`.
+    /// Discount on `amount` notes that are sold to the pool `seconds` before maturity, rounded up:
+    /// `ceil(seconds × amount × (2 × size × floor + slope × (2 × notes + amount)) ÷ (year × 10,000 × 2 ×
+    /// size))`.
     ///
-    /// Errors: `Overflow` from 2^100 on, `DivisionByZero` for an empty pool.
+    /// Errors: `Overflow` for amounts of 2^100 or more, `DivisionByZero` for an empty pool.
     pub fn discount_sold_ceil(&self, seconds: u64, amount: u128) -> Result<u128, MathError> {
         let lent = self.notes.saturating_mul(2).saturating_add(amount);
         let (dividend, divisor) = self.discount(seconds, amount, lent)?;
@@ -48,7 +49,7 @@ impl NotePool {
         wide::narrow(wide::div_floor(dividend, divisor, FORMULA)?, FORMULA)
     }
 
-    /// Yearly rate of the smallest trade in basis points, rounded down.
+    /// Marginal annual rate, in basis points, rounded down.
     ///
     /// Errors: `DivisionByZero` for an empty pool, `Overflow`.
     pub fn rate_bps_floor(&self) -> Result<u128, MathError> {
@@ -71,7 +72,7 @@ impl NotePool {
     }
 }
 
-/// Yearly interest on `paid` in basis points if `gain` is earned in `seconds`, without compounding:
+/// Annual interest rate on `paid` in basis points if `gain` is earned in `seconds`, without compounding:
 /// `floor(gain × year × 10,000 ÷ (paid × seconds))`.
 ///
 /// Errors: `DivisionByZero` if nothing is paid or no time passes, `Overflow`.
@@ -79,7 +80,7 @@ pub fn yearly_bps_floor(gain: u128, paid: u128, seconds: u64) -> Result<u128, Ma
     ratio_floor(&[gain, NOTE_YEAR.into(), BPS], &[paid, seconds.into()])
 }
 
-/// What a debt costs `seconds` after its date: `debt + ceil(debt × daily_bps × seconds ÷ (86,400 × 10,000))`.
+/// The amount owed `seconds` after maturity: `debt + ceil(debt × daily_bps × seconds ÷ (86,400 × 10,000))`.
 ///
 /// Errors: `Overflow`.
 pub fn late_debt_ceil(debt: u128, daily_bps: u128, seconds: u64) -> Result<u128, MathError> {

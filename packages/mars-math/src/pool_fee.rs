@@ -9,22 +9,22 @@ pub struct PoolFee {
     pub protocol_bps: u128,
 }
 
-/// The payment for a trade, and its fee.
+/// A trade's output and its fee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Charged {
     /// Paid to the trader.
     pub out: u128,
     /// Total fee.
     pub fee: u128,
-    /// The protocol's part of the fee, which leaves the reserve together with `out`.
+    /// The protocol's share of the fee, which leaves the reserve together with `out`.
     pub protocol: u128,
 }
 
 impl PoolFee {
-    /// Deducts the fee from `gross`: the total is rounded up once, the protocol's part of it rounded down
+    /// Deducts the fee from `gross`: the total is rounded up once, the protocol's share of it rounded down
     /// (R58).
     ///
-    /// Errors: `Overflow` for a fee above 100 %, `DivisionByZero` for a fee of 0.
+    /// Errors: `Overflow` for a fee above 100%, `DivisionByZero` for a fee of 0.
     pub fn charge(self, gross: u128) -> Result<Charged, MathError> {
         let fee = bps_of_ceil(gross, self.total_bps)?;
         let out =
@@ -34,7 +34,7 @@ impl PoolFee {
 
     /// The minimum gross amount that leaves `out` after the fee: `ceil(out × 10,000 ÷ (10,000 − total))`.
     ///
-    /// Errors: `Overflow`, `DivisionByZero` for a fee of 0 or 100 %.
+    /// Errors: `Overflow`, `DivisionByZero` for a fee of 0 or 100%.
     pub fn gross_up(self, out: u128) -> Result<Charged, MathError> {
         self.charge(mul_div_ceil(out, BPS, after_fee_bps(self.total_bps)?)?)
     }
@@ -46,7 +46,7 @@ impl PoolFee {
 
     /// Fee on a deviation from the balanced amounts of `assets` (R76): `ceil(distance × total × n ÷ (4 × (n −
     /// 1)))`.
-    pub(crate) fn on_distance(self, distance: u128, assets: usize) -> Result<u128, MathError> {
+    pub(crate) fn imbalance_fee(self, distance: u128, assets: usize) -> Result<u128, MathError> {
         let n = u128::try_from(assets).unwrap_or(u128::MAX);
         let share =
             |formula: Option<u128>| formula.ok_or_else(|| MathError::overflow("fee * n / (4 * (n - 1))"));

@@ -8,8 +8,8 @@ pub const PRICE_ONE: u128 = 1_000_000_000_000_000_000;
 /// 10^-12 US dollars, the minimum price (R4).
 pub const MIN_PRICE: u128 = 1_000_000;
 
-/// Value in µUSD, rounded down, for receipts (R6). `floor(amount × price18 ÷ 10^(decimals + 12))`, `amount`
-/// in base units of an asset with `decimals`.
+/// Value in µUSD, rounded down, for incoming assets (R6). `floor(amount × price18 ÷ 10^(decimals + 12))`,
+/// `amount` in base units of an asset with `decimals`.
 ///
 /// Errors: `Overflow`, also for more than 26 decimals (an asset has at most 18, R7).
 pub fn value_floor(amount: u128, price18: u128, decimals: u8) -> Result<u128, MathError> {

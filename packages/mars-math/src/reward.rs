@@ -24,15 +24,14 @@ pub fn accrued_floor(stake: u128, growth: u128) -> Result<u128, MathError> {
     mul_div_floor(stake, growth, INDEX_ONE)
 }
 
-/// `floor(total × elapsed ÷ duration)`: what a linear stream has distributed after `elapsed` seconds (R73),
-/// all of it from `duration` on.
+/// `floor(total × elapsed ÷ duration)`: the amount streamed after `elapsed` seconds (R73), capped at `total`.
 ///
 /// Errors: `DivisionByZero` for a duration of 0.
 pub fn streamed_floor(total: u128, elapsed: u64, duration: u64) -> Result<u128, MathError> {
     mul_div_floor(total, elapsed.min(duration).into(), duration.into())
 }
 
-/// `floor(total × min(floor(elapsed ÷ period), count) ÷ count)`: what has been released after `elapsed` seconds
+/// `floor(total × min(floor(elapsed ÷ period), count) ÷ count)`: the amount released after `elapsed` seconds
 /// in `count` equal steps, cumulatively (R69).
 ///
 /// Errors: `DivisionByZero` for a period or a count of 0.

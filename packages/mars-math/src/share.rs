@@ -13,7 +13,7 @@ pub fn within_share(part: u128, whole: u128, limit_bps: u128) -> Result<bool, Ma
 /// How much can be added to both `part` and `whole` while staying within `limit_bps` (R12).
 ///
 /// With a constant `rest = whole − part`, the part can reach `limit_bps × rest ÷ (10,000 − limit_bps)`. The
-/// result is that, rounded down, less `part`, or 0 if the limit is already exceeded. A limit of 100 % gives
+/// result is that, rounded down, less `part`, or 0 if the limit is already exceeded. A limit of 100% gives
 /// `u128::MAX`. A part larger than its whole gives 0.
 ///
 /// Errors: `Overflow` when the largest part is too large.
@@ -27,8 +27,8 @@ pub fn share_room_floor(part: u128, whole: u128, limit_bps: u128) -> Result<u128
     }
 }
 
-/// `floor(external × 10,000 ÷ user_owned)`: how far external assets (µUSD at low) cover user-owned USDM
-/// (µUSDM), in basis points; none if there is none.
+/// `floor(external × 10,000 ÷ user_owned)`: how far external assets (µUSD at the low price) cover user-owned
+/// USDM (uusdm), in basis points; none if `user_owned` is 0.
 ///
 /// Errors: `Overflow`.
 pub fn coverage_bps_floor(external: u128, user_owned: u128) -> Result<Option<u128>, MathError> {

@@ -12,7 +12,7 @@ use crate::bps::BPS;
 use crate::price::PRICE_ONE;
 use crate::wide::{add, div_ceil, div_floor, mul, narrow, sub};
 
-/// Factor of the amplification.
+/// Fixed-point scale of the amplification coefficient.
 pub const AMPLIFICATION_SCALE: u32 = 100;
 
 /// Maximum number of iterations.
@@ -61,7 +61,7 @@ pub(crate) fn invariant(amplification: u32, reserves: &[u128], decimals: &[u8]) 
     let scale = U256::from(AMPLIFICATION_SCALE);
     let sum = balances.iter().try_fold(U256::ZERO, |sum, balance| add(sum, *balance, formula))?;
     let ann_sum = mul(ann, sum, formula)?;
-    let (of_d, n_scaled) = (sub(ann, scale, formula)?, mul(n, scale, formula)?);
+    let (d_coefficient, n_scaled) = (sub(ann, scale, formula)?, mul(n, scale, formula)?);
     let mut d = sum;
     for _ in 0..MAX_ITERATIONS {
         let product = balances.iter().try_fold(d, |product, balance| {
@@ -71,7 +71,7 @@ pub(crate) fn invariant(amplification: u32, reserves: &[u128], decimals: &[u8]) 
         let times_n = mul(product, n_scaled, formula)?;
         let numerator = mul(add(ann_sum, times_n, formula)?, d, formula)?;
         let slope = add(times_n, mul(product, scale, formula)?, formula)?;
-        let next = div_floor(numerator, add(mul(of_d, d, formula)?, slope, formula)?, formula)?;
+        let next = div_floor(numerator, add(mul(d_coefficient, d, formula)?, slope, formula)?, formula)?;
         let moved = d.abs_diff(next);
         d = next;
         if moved <= U256::ONE {
@@ -96,13 +96,13 @@ pub(crate) fn balance_ceil(
     let formula = "a balance of the stable pool";
     let d = U256::from(d);
     let mut others = reserves.to_vec();
-    let mut decimals_of_others = decimals.to_vec();
-    if index >= others.len() || index >= decimals_of_others.len() {
+    let mut other_decimals = decimals.to_vec();
+    if index >= others.len() || index >= other_decimals.len() {
         return Err(MathError::NoAsset { index });
     }
     others.remove(index);
-    let scale_of_index = scale(decimals_of_others.remove(index))?;
-    let balances = normalised(&others, &decimals_of_others)?;
+    let asset_scale = scale(other_decimals.remove(index))?;
+    let balances = normalised(&others, &other_decimals)?;
     let (n, ann) = ann(amplification, reserves.len())?;
     let scale = U256::from(AMPLIFICATION_SCALE);
 
@@ -122,7 +122,7 @@ pub(crate) fn balance_ceil(
         y = next;
         if moved <= U256::ONE {
             let safe = add(y, U256::ONE, formula)?;
-            return narrow(div_ceil(safe, scale_of_index, formula)?, formula);
+            return narrow(div_ceil(safe, asset_scale, formula)?, formula);
         }
     }
     Err(MathError::not_converged(formula))
@@ -149,8 +149,8 @@ pub(crate) fn price18(
     let (n, ann) = ann(amplification, balances.len())?;
     let (n, ann) = (n.as_::<U512>(), ann.as_::<U512>());
     let at = |index: usize| -> Result<U512, MathError> {
-        let of_index = reserves.get(index).zip(decimals.get(index));
-        let (reserve, decimals) = of_index.ok_or(MathError::NoAsset { index })?;
+        let entry = reserves.get(index).zip(decimals.get(index));
+        let (reserve, decimals) = entry.ok_or(MathError::NoAsset { index })?;
         Ok(mul(U256::from(*reserve), scale(*decimals)?, formula)?.as_::<U512>())
     };
     let (base, quote) = (at(base)?, at(quote)?);
@@ -171,7 +171,7 @@ pub(crate) fn price18(
 }
 
 /// Share of asset `index` in the sum of all balances in whole tokens, in basis points, rounded up. So it is
-/// within a limit in basis points exactly if the actual share is.
+/// within a limit in basis points if and only if the actual share is.
 ///
 /// Errors: `Overflow`, `DivisionByZero` for an empty pool, `NoAsset`.
 pub fn pool_share_bps_ceil(reserves: &[u128], decimals: &[u8], index: usize) -> Result<u128, MathError> {

@@ -1,4 +1,4 @@
-//! Averages over time, from the cumulative sum of price × seconds at two points.
+//! Time-weighted average prices (TWAPs), from the cumulative sum of price × seconds at two points.
 
 use crate::MathError;
 use crate::muldiv::{mul_div_ceil, mul_div_floor};
@@ -9,7 +9,7 @@ const MAX_STEP_DIVISOR: u128 = 10;
 /// The sum of price × seconds up to a given time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Point {
-    /// Seconds.
+    /// Time of the observation, in Unix seconds.
     pub time: u64,
     /// Price with 18 decimals × seconds.
     pub cumulative: u128,
@@ -22,7 +22,7 @@ pub struct Average {
     pub ceil: u128,
 }
 
-/// The price to record: at most 10 % away from the previous one, but always able to move by one unit, so that
+/// The price to record: at most 10% away from the previous one, but always able to move by one unit, so that
 /// even the smallest price can rise again.
 pub fn limited_step(price: u128, last: Option<u128>) -> u128 {
     let Some(last) = last else {
@@ -72,7 +72,8 @@ pub fn point_between(earlier: Point, later: Point, time: u64) -> Result<Average,
     })
 }
 
-/// The average over `seconds` from `start`, known within rounding, to `end`, rounded down and up (R9).
+/// The TWAP over `seconds`, from the bounds of the cumulative price at `start` and its exact value at `end`,
+/// rounded down and up (R9).
 ///
 /// Errors: `DivisionByZero` for 0 seconds, `Overflow` for a falling sum.
 pub fn average(start: Average, end: u128, seconds: u64) -> Result<Average, MathError> {

@@ -1,5 +1,5 @@
-//! Share of one depositor. The accepted part of a deposit is rounded up and all payments are rounded down, so
-//! the last claim can always be paid. Up to one unit of each asset per depositor is left over.
+//! Pro rata claims. The accepted part of a deposit is rounded up and all payments are rounded down, so the
+//! last claim can always be paid. Up to one unit of each asset per depositor is left over.
 
 use cosmwasm_std::{Addr, Event, Storage, Uint128};
 use mars_control::ControlError;
@@ -9,15 +9,15 @@ use mars_types::events;
 use crate::error::ContractError;
 use crate::event::{DEPOSITS, Deposit, Raise};
 
-/// Result for one deposit.
+/// A deposit's accepted and refunded amounts.
 pub struct Portion {
-    /// Accepted units.
+    /// Accepted amount, in base units.
     pub paid_in: u128,
     pub refund: u128,
 }
 
 impl Portion {
-    /// For a deposit, if `accepted` units of all deposits are accepted.
+    /// Splits a deposit pro rata, given the total `accepted` amount.
     pub fn of(deposit: &Deposit, raise: &Raise, accepted: Uint128) -> Result<Self, MathError> {
         let paid_in = mul_div_ceil(deposit.amount, accepted.u128(), raise.deposits)?;
         Ok(Self { paid_in, refund: deposit.amount.saturating_sub(paid_in) })
@@ -28,13 +28,13 @@ impl Portion {
         mul_div_floor(whole.u128(), deposit.amount, raise.deposits)
     }
 
-    /// The same in proportion to the weights.
+    /// The deposit's share of `whole`, in proportion to its bonus weight.
     pub fn share_by_weight(deposit: &Deposit, raise: &Raise, whole: Uint128) -> Result<u128, MathError> {
         mul_div_floor(whole.u128(), deposit.weight, raise.weights)
     }
 }
 
-/// A part to pay.
+/// One payable part of a claim.
 pub struct Due<P> {
     pub part: P,
     pub amount: Uint128,
@@ -46,12 +46,13 @@ pub struct Due<P> {
 pub fn due<P: Copy + PartialEq + ToString>(
     deposit: &Deposit,
     parts: Vec<Due<P>>,
-    asked: Option<P>,
+    requested: Option<P>,
 ) -> Result<Vec<Due<P>>, ContractError> {
-    let asked = |due: &Due<P>| asked.is_none_or(|part| part == due.part);
-    let names: Vec<String> = parts.iter().filter(|due| asked(due)).map(|due| due.part.to_string()).collect();
+    let requested = |due: &Due<P>| requested.is_none_or(|part| part == due.part);
+    let names: Vec<String> =
+        parts.iter().filter(|due| requested(due)).map(|due| due.part.to_string()).collect();
     let unpaid: Vec<Due<P>> =
-        parts.into_iter().filter(|due| asked(due) && deposit.paid & due.bit == 0).collect();
+        parts.into_iter().filter(|due| requested(due) && deposit.paid & due.bit == 0).collect();
     if unpaid.is_empty() {
         return Err(ContractError::Claimed { what: names.join(", ") });
     }

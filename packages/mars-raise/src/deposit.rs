@@ -6,16 +6,16 @@ use mars_types::{Asset, events};
 use crate::error::ContractError;
 use crate::event::{DEPOSITS, RAISE, WINDOW};
 
-/// Payment of a message.
+/// Funds sent with a message.
 pub enum Payment {
     /// The attached coins.
     Native(Vec<Coin>),
-    /// cw20 tokens, confirmed by their contract.
+    /// cw20 tokens, as reported by the token contract's hook.
     Cw20(Addr, Uint128),
 }
 
 impl Payment {
-    /// The amount, if it is nothing but this asset.
+    /// Returns the amount paid. Fails unless the payment consists solely of `asset`.
     fn exact(self, asset: &Asset) -> Result<Uint128, ContractError> {
         match (self, asset) {
             (Self::Cw20(token, amount), Asset::Cw20(expected)) => {
@@ -30,7 +30,7 @@ impl Payment {
                 _ => Err(ControlError::wrong_funds(&funds, "one coin of the event's asset").into()),
             },
             (Self::Native(funds), Asset::Cw20(_)) => {
-                Err(ControlError::wrong_funds(&funds, "a token, which is sent").into())
+                Err(ControlError::wrong_funds(&funds, "a cw20 send").into())
             }
         }
     }
@@ -38,11 +38,11 @@ impl Payment {
 
 /// Rules for the deposits of an event.
 pub struct Rules {
-    /// uxms that must be funded first.
+    /// XMS that must be funded before deposits are accepted, in uxms.
     pub xms: Uint128,
-    /// Maximum per address in units of the asset; 0: no limit.
+    /// Maximum total per address, in base units of the payment asset. 0 means no limit.
     pub account_cap: Uint128,
-    /// Maximum seconds before the end that count for the weight.
+    /// Time before the end at which a deposit still earns full weight, in seconds.
     pub full_weight: u64,
 }
 
@@ -60,7 +60,7 @@ pub fn deposit(
     let now = env.block.time.seconds();
     if now < window.start || now >= window.end {
         let limit = format!("{} to before {}", window.start, window.end);
-        return Err(ContractError::Window { what: "nothing is taken now", now, limit });
+        return Err(ContractError::Window { what: "deposits are not open", now, limit });
     }
     if !raise.funded {
         return Err(ContractError::Unfunded { missing: rules.xms });

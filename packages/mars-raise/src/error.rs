@@ -4,9 +4,9 @@ use mars_types::raise::Status;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
 
-/// Refusals of genesis and sale, with the value and the limit it exceeds.
+/// Genesis and sale errors. Each reports the offending value and the limit.
 ///
-/// Displayed like its [`Refusal`].
+/// A contract error, displayed as its [`Refusal`].
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {
@@ -14,13 +14,13 @@ pub enum ContractError {
         status: Status,
         expected: &'static str,
     },
-    /// Block times, seconds.
+    /// The call is outside its time window. Times are in Unix seconds.
     Window {
         what: &'static str,
         now: u64,
         limit: String,
     },
-    /// The XMS of the event is not funded yet.
+    /// The event has not been funded with XMS yet.
     Unfunded {
         missing: Uint128,
     },
@@ -40,12 +40,12 @@ pub enum ContractError {
     Claimed {
         what: String,
     },
-    /// uusdm.
+    /// The raise is below its minimum. Amounts are in uusdm.
     RaiseShort {
         usdm: Uint128,
         minimum: Uint128,
     },
-    /// Not the best terms, which are still required.
+    /// The stablecoin price is too low for a launch in the first two hours.
     Credit {
         credited: Decimal,
         best: Decimal,
@@ -71,36 +71,33 @@ impl ContractError {
             }
             Self::Window { what, now, limit } => Refusal::new(Code::Window, *what, now, limit),
             Self::Unfunded { missing } => {
-                Refusal::new(Code::BudgetShort, "the XMS of the event (uxms) is not here yet", 0, missing)
+                Refusal::new(Code::BudgetShort, "the event's XMS (uxms) is not funded yet", 0, missing)
             }
-            Self::WrongFunding { amount, expected } => Refusal::new(
-                Code::WrongFunds,
-                "this is not the XMS that the event waits for",
-                amount,
-                expected,
-            ),
+            Self::WrongFunding { amount, expected } => {
+                Refusal::new(Code::WrongFunds, "the XMS funding amount is incorrect", amount, expected)
+            }
             Self::AccountCap { amount, cap } => {
-                Refusal::new(Code::AccountCap, "one address may pay no more than this", amount, cap)
+                Refusal::new(Code::AccountCap, "the total exceeds the per-address cap", amount, cap)
             }
             Self::NoDeposit { account } => {
-                Refusal::new(Code::NotFound, "this account has nothing in the event", account, "a depositor")
+                Refusal::new(Code::NotFound, "this account has no deposit", account, "a depositor")
             }
-            Self::Claimed { what } => Refusal::new(Code::Claimed, "this was paid", what, "once"),
+            Self::Claimed { what } => Refusal::new(Code::Claimed, "already claimed", what, "once"),
             Self::RaiseShort { usdm, minimum } => Refusal::new(
                 Code::RaiseShort,
-                "the launch would make less USDM (uusdm) than it has to",
+                "the launch would mint less USDM (uusdm) than the minimum",
                 usdm,
                 minimum,
             ),
             Self::Credit { credited, best } => Refusal::new(
                 Code::LaunchTerms,
-                "the stablecoin is worth less than on the best terms, for which there is still time",
+                "the stablecoin price is too low to launch in the first two hours",
                 credited,
                 best,
             ),
             Self::NotAll { accepted, wanted } => Refusal::new(
                 Code::LaunchTerms,
-                "not all that is wanted would be accepted, and there is still time",
+                "a launch in the first two hours must accept all deposits up to the cap",
                 accepted,
                 wanted,
             ),

@@ -11,35 +11,35 @@ use serde::{Deserialize, Serialize};
 use crate::error::ContractError;
 use crate::xms::HELD;
 
-/// The accepted asset and the period.
+/// The deposit asset and the deposit period.
 #[cw_serde]
 pub struct Window {
     pub asset: Asset,
-    /// Deposits are possible from `start` until before `end`. Block times in seconds.
+    /// Deposits are open from `start` (inclusive) to `end` (exclusive), in Unix seconds.
     pub start: u64,
     pub end: u64,
 }
 
-/// Totals that every deposit changes.
+/// The event's status and running totals.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub struct Raise {
     pub status: Status,
-    /// Whether the XMS of the event is funded.
+    /// Whether the event has been funded with XMS.
     pub funded: bool,
-    /// Σ deposits, in units of the asset.
+    /// Total deposits, in base units of the deposit asset.
     pub deposits: u128,
-    /// Σ weights.
+    /// Sum of all bonus weights, in base units × seconds.
     pub weights: u128,
 }
 
-/// Deposit of one account.
+/// An account's deposit.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 pub struct Deposit {
-    /// In units of the asset.
+    /// Amount deposited, in base units of the deposit asset.
     pub amount: u128,
-    /// Units × seconds, if the time counts; else 0.
+    /// Bonus weight, in base units × seconds; 0 if the event is not time-weighted.
     pub weight: u128,
-    /// One bit for each part paid.
+    /// Bitmask of the claim parts already paid.
     pub paid: u8,
 }
 
@@ -82,7 +82,7 @@ pub fn reschedule(deps: DepsMut, env: &Env, sender: &Addr, start: u64) -> Result
         .add_event(events::LimitsSet { sender: sender.clone(), what: format!("from {start} to {end}") }))
 }
 
-/// Cancels the event, so that all deposits can be claimed back.
+/// Cancels the event, so that all deposits are refundable.
 pub fn cancel(deps: DepsMut, env: &Env, sender: &Addr) -> Result<Response, ContractError> {
     pause_role(deps.storage, env, sender)?;
     let raise = RAISE.load(deps.storage)?;

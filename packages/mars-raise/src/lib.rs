@@ -1,7 +1,7 @@
-//! Common to genesis and sale: deposits of one asset within a period, all accepted to the same degree.
+//! Shared by genesis and the sale: time-limited deposits of a single asset, filled pro rata.
 //!
 //! Each event has its own contract. Deposits cannot be transferred, so account limits cannot be avoided that
-//! way. Costs do not depend on the number of participants.
+//! way. Gas costs do not depend on the number of participants.
 
 #![deny(clippy::arithmetic_side_effects)]
 

@@ -7,7 +7,7 @@ use crate::error::ContractError;
 use crate::event::{DEPOSITS, Deposit};
 use crate::xms;
 
-/// `parts` are the names of the parts in the order of their bits.
+/// Queries an account's deposit. `parts` names the claim parts in bitmask order.
 pub fn account(deps: Deps, address: &str, parts: &[&str]) -> Result<DepositResponse, ContractError> {
     respond(deps, checked_address(deps.api, "address", address)?, parts)
 }
@@ -23,7 +23,8 @@ pub fn accounts(
     Ok(DepositsResponse { accounts: accounts? })
 }
 
-/// Deposits for invariants, 100 at most and by default, and whether they are all.
+/// Loads a page of up to 100 deposits for the invariant checks, and reports whether it contains every
+/// deposit.
 pub fn deposits(
     deps: Deps,
     start_after: Option<String>,
@@ -32,9 +33,9 @@ pub fn deposits(
     let limit = limit.unwrap_or(MAX_LIMIT).min(MAX_LIMIT);
     let is_first = start_after.is_none();
     let accounts = page(deps, start_after, limit)?;
-    let all = is_first && accounts.len() < size(limit);
+    let is_complete = is_first && accounts.len() < size(limit);
     let deposit = |account: &Addr| Ok(DEPOSITS.may_load(deps.storage, account)?.unwrap_or_default());
-    Ok((accounts.iter().map(deposit).collect::<Result<_, ContractError>>()?, all))
+    Ok((accounts.iter().map(deposit).collect::<Result<_, ContractError>>()?, is_complete))
 }
 
 fn page(deps: Deps, start_after: Option<String>, limit: u32) -> Result<Vec<Addr>, ContractError> {

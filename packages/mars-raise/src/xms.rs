@@ -1,4 +1,4 @@
-//! XMS of an event that has no owner yet.
+//! The event's unallocated XMS.
 
 use cosmwasm_std::{Addr, Response, StdResult, Storage, Uint128};
 use mars_math::minus;
@@ -10,7 +10,7 @@ use crate::event::{RAISE, Raise};
 
 pub(crate) const HELD: PackedItem<Held> = PackedItem::new(HELD_KEY);
 
-/// Accepts the XMS of the event, which must be exactly `expected`.
+/// Funds the event with XMS. The amount must be exactly `expected`.
 pub fn fund(
     storage: &mut dyn Storage,
     sender: Addr,
@@ -35,7 +35,7 @@ pub fn held(storage: &dyn Storage) -> StdResult<Uint128> {
     Ok(HELD.load(storage)?.fixed.into())
 }
 
-/// Subtracts XMS that now has an owner.
+/// Deducts XMS that has been allocated or paid out.
 pub fn release(storage: &mut dyn Storage, amount: Uint128) -> Result<(), ContractError> {
     let fixed = minus(HELD.load(storage)?.fixed, amount.u128())?;
     Ok(HELD.save(storage, &Held { fixed, ..Held::default() })?)

@@ -1,4 +1,4 @@
-//! What one depositor gets of the whole: L15 to L17, L26 and L27.
+//! Each depositor's pro rata share: L15 to L17, L26 and L27.
 #![allow(clippy::unwrap_used, clippy::arithmetic_side_effects)]
 
 use cosmwasm_std::Uint128;
@@ -37,7 +37,7 @@ fn l15_three_fifths_are_taken() {
     assert_eq!((usdm.first(), refunds.first()), (Some(&(6_000 * ONE)), Some(&(4_000 * ONE))));
 }
 
-/// Were what is paid in floored, the last refund would not be there.
+/// If the accepted amount were rounded down, the last refund could not be paid.
 #[test]
 fn l16_l17_refunds_are_never_more_than_what_is_held() {
     assert_eq!(filled(&[1, 1, 1], 1), (vec![1, 1, 1], vec![0, 0, 0], vec![0, 0, 0], 2));

@@ -2,17 +2,18 @@ use cosmwasm_schema::cw_serde;
 use cosmwasm_std::Uint128;
 use mars_math::MathError;
 
-/// A rate limit that refills steadily, used for every rate limit of the protocol.
+/// The token bucket behind every rate limit in the protocol.
 ///
-/// A bucket starts full, refills `capacity` per window (rounded down) and never holds more than `capacity`.
+/// A rate limit. The bucket starts full, refills by `capacity` per window (rounded down) and never exceeds
+/// `capacity`.
 #[cw_serde]
 #[derive(Copy)]
 pub struct TokenBucket {
     /// Allowance per window, in the unit being limited.
     pub capacity: Uint128,
-    /// What was left at `updated`.
+    /// Remaining allowance as of `updated`, in the unit being limited.
     pub level: Uint128,
-    /// Block time of the last refill, seconds.
+    /// Time of the last refill, in Unix seconds.
     pub updated: u64,
 }
 
@@ -28,12 +29,12 @@ impl TokenBucket {
         Ok(Self { level: Uint128::new(level), updated: self.updated.max(now), ..self })
     }
 
-    /// A smaller capacity cuts the level immediately; a larger one only refills faster.
+    /// Changes the capacity. A decrease caps the level immediately; an increase only speeds up the refill.
     pub fn resized(self, capacity: Uint128) -> Self {
         Self { capacity, level: self.level.min(capacity), ..self }
     }
 
-    /// Takes `amount`, or returns what is left if that is less.
+    /// Consumes `amount`. Fails with the remaining allowance if that is insufficient.
     pub fn take(self, amount: Uint128) -> Result<Self, Uint128> {
         match self.level.checked_sub(amount) {
             Ok(level) => Ok(Self { level, ..self }),
@@ -41,7 +42,7 @@ impl TokenBucket {
         }
     }
 
-    /// Returns `amount`, up to the capacity.
+    /// Credits `amount` back to the bucket, up to its capacity.
     pub fn give_back(self, amount: Uint128) -> Self {
         Self { level: self.level.saturating_add(amount).min(self.capacity), ..self }
     }

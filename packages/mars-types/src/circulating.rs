@@ -16,26 +16,27 @@ pub enum QueryMsg {
 
 #[cw_serde]
 pub struct NonCirculatingResponse {
-    /// uxms, taken from the contract's ledger and never from a token balance.
+    /// Non-circulating XMS, in uxms. Taken from the contract's own accounting, never from a token balance.
     pub amount: Uint128,
 }
 
 /// Storage key of [`Held`].
 pub const HELD_KEY: &str = "held";
 
-/// Non-circulating XMS of a contract. The treasury reads this record from its storage, because a query would
-/// have to load its code. It also applies to later block times, until the contract changes it.
+/// A contract's non-circulating XMS and its unlock schedules. The treasury reads this record with a raw
+/// query, which avoids loading the contract's code. The record stays valid as time passes, until the contract
+/// updates it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Held {
-    /// uxms that are not released over time.
+    /// XMS with no unlock schedule, in uxms.
     pub fixed: u128,
     pub lines: Vec<Line>,
-    /// Vesting rewards.
+    /// Harvested rewards that are still vesting.
     pub harvests: Vec<Run>,
 }
 
 impl Held {
-    /// Non-circulating uxms at a block time.
+    /// Non-circulating XMS at time `now`, in uxms.
     pub fn at(&self, now: u64) -> Result<u128, MathError> {
         let mut held = self.fixed;
         for line in &self.lines {
@@ -48,21 +49,21 @@ impl Held {
     }
 }
 
-/// XMS released in equal steps.
+/// A vesting schedule that releases XMS in equal installments.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Line {
-    /// uxms.
+    /// Total XMS to release, in uxms.
     pub total: u128,
-    /// Block time at which the first period begins; [`u64::MAX`] if not known yet.
+    /// Start of the first period, in Unix seconds. [`u64::MAX`] if not yet known.
     pub start: u64,
-    /// Seconds.
+    /// Length of one period, in seconds.
     pub period: u64,
     /// Number of periods.
     pub count: u64,
 }
 
 impl Line {
-    /// uxms released at a block time.
+    /// XMS released by time `now`, in uxms.
     pub fn released(&self, now: u64) -> Result<u128, MathError> {
         if self.total == 0 {
             return Ok(0);
@@ -74,29 +75,29 @@ impl Line {
         Ok(self.total.saturating_sub(self.released(now)?))
     }
 
-    /// Whether everything is released.
+    /// Whether the schedule has fully vested.
     pub fn ended(&self, now: u64) -> bool {
         now.saturating_sub(self.start) >= self.period.saturating_mul(self.count)
     }
 
-    /// Whether both are released at the same times.
+    /// Whether the two schedules have the same release times.
     pub fn runs_with(&self, other: &Self) -> bool {
         (self.start, self.period, self.count) == (other.start, other.period, other.count)
     }
 }
 
-/// Rewards released in equal parts, one in each of the [`Run::PARTS`] buckets after the one of the harvest
-/// (R71).
+/// Harvested rewards that vest in [`Run::PARTS`] equal installments, one per time bucket, starting with the
+/// bucket after the harvest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Run {
-    /// Bucket of the harvest: block time ÷ [`Run::BUCKET`], rounded down.
+    /// Time bucket of the harvest: block time ÷ [`Run::BUCKET`], rounded down.
     pub made: u64,
-    /// uxms per part.
+    /// Size of one installment, in uxms.
     pub each: u128,
 }
 
 impl Run {
-    /// Seconds.
+    /// Length of a time bucket, in seconds (three days).
     pub const BUCKET: u64 = 259_200;
     pub const PARTS: u64 = 59;
 
@@ -104,17 +105,17 @@ impl Run {
         now / Self::BUCKET
     }
 
-    /// uxms released at a block time.
+    /// XMS released by time `now`, in uxms.
     pub fn released(&self, now: u64) -> Result<u128, MathError> {
         mars_math::times(self.each, Self::bucket(now).saturating_sub(self.made).min(Self::PARTS).into())
     }
 
-    /// uxms not released yet.
+    /// XMS still locked at time `now`, in uxms.
     pub fn locked(&self, now: u64) -> Result<u128, MathError> {
         Ok(mars_math::times(self.each, Self::PARTS.into())?.saturating_sub(self.released(now)?))
     }
 
-    /// Whether all parts are released.
+    /// Whether the schedule has fully vested.
     pub fn ended(&self, now: u64) -> bool {
         Self::bucket(now).saturating_sub(self.made) >= Self::PARTS
     }

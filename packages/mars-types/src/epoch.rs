@@ -2,7 +2,7 @@ use std::fmt;
 
 use cosmwasm_schema::cw_serde;
 
-/// Number of an epoch: block time ÷ 180 seconds, rounded down (R22).
+/// An epoch number: block time ÷ 180 seconds, rounded down.
 #[cw_serde]
 #[derive(Copy, Eq, PartialOrd, Ord, Default)]
 pub struct Epoch(pub u64);

@@ -1,4 +1,5 @@
-//! Genesis: turns deposits of one stablecoin into USDM on the same terms for everybody, with a bonus of XMS.
+//! The genesis event: converts stablecoin deposits into USDM on equal terms for all depositors, with an XMS
+//! bonus.
 
 use std::fmt;
 
@@ -16,15 +17,16 @@ use crate::refusal::InvalidInput;
 const DAY: u64 = 86_400;
 const ONE: u128 = 1_000_000;
 
-/// Time to launch after the end of deposits, seconds.
+/// Length of the launch window, which opens when deposits close, in seconds.
 pub const LAUNCH_WINDOW: u64 = 10_800;
-/// In the first part of this time, only the best terms are accepted. Seconds.
+/// Initial part of the launch window, in seconds, during which a launch requires a stablecoin price of at
+/// least [`BEST_CREDIT`] and, if XMS already has a market, a full fill up to the event's cap.
 pub const BEST_TERMS: u64 = 7_200;
-/// Minimum US dollars credited per whole stablecoin for the best terms.
+/// Minimum stablecoin price for a launch during the [`BEST_TERMS`] period, in USD.
 pub const BEST_CREDIT: Decimal = Decimal::permille(999);
-/// Deposits made earlier than this before the end have the full weight. Seconds.
+/// A deposit earns the full bonus weight if it is made at least this many seconds before deposits close.
 pub const FULL_WEIGHT: u64 = DAY;
-/// Duration of the vesting of the bonus from the launch, seconds.
+/// Vesting period of the bonus, in seconds from the launch.
 pub const BONUS_VESTING: u64 = 360 * DAY;
 /// Name of the vesting plan that holds the bonus.
 pub const BONUS_PLAN: &str = "bonus";
@@ -43,20 +45,21 @@ pub struct InstantiateMsg {
 #[cw_serde]
 pub struct MigrateMsg {}
 
-/// Terms of the event. They never change, except for the start before the first deposit.
+/// Terms of the genesis event. They are immutable, except that the start can be rescheduled before the first
+/// deposit.
 #[cw_serde]
 pub struct TermsBase<T> {
-    /// A level-1 asset of the treasury.
+    /// The deposit asset: a stablecoin (class 1) listed by the treasury.
     pub asset: T,
-    /// Block time at which deposits open.
+    /// Time at which deposits open, in Unix seconds.
     pub start: u64,
-    /// Duration of deposits in seconds: 1 to 14 days.
+    /// Length of the deposit period, in seconds: 1 to 14 days.
     pub duration: u64,
-    /// Maximum uusdm to mint: 1,000,000 to 1,000,000,000 USDM.
+    /// Maximum USDM to mint, in uusdm: 1,000,000 to 1,000,000,000 USDM.
     pub cap: Uint128,
-    /// Minimum uusdm for a launch: 100,000 USDM up to the cap.
+    /// Minimum USDM that the launch must mint, in uusdm: from 100,000 USDM up to `cap`.
     pub minimum: Uint128,
-    /// uxms for depositors: up to 100,000,000 XMS.
+    /// Total XMS bonus for depositors, in uxms: at most 100,000,000 XMS.
     pub bonus: Uint128,
     pub mode: LaunchMode,
 }
@@ -65,7 +68,8 @@ pub type Terms = TermsBase<Asset>;
 pub type TermsUnchecked = TermsBase<AssetUnchecked>;
 
 impl TermsUnchecked {
-    /// Three days for 2,000,000 to 100,000,000 USDM, with a bonus of 50,000,000 XMS.
+    /// Default terms: a three-day event that mints 2,000,000 to 100,000,000 USDM, with a bonus of 50,000,000
+    /// XMS.
     pub fn preset(asset: AssetUnchecked, start: u64, mode: LaunchMode) -> Self {
         let [cap, minimum, bonus] = [100, 2, 50].map(|millions: u128| Uint128::new(millions * ONE * ONE));
         Self { asset, start, duration: 3 * DAY, cap, minimum, bonus, mode }
@@ -80,13 +84,13 @@ impl<T> TermsBase<T> {
         InvalidInput::unless_within("terms.minimum", self.minimum, whole(100_000), self.cap)?;
         InvalidInput::unless_within("terms.bonus", self.bonus, Uint128::zero(), whole(100_000_000))?;
         if let LaunchMode::Fresh { max_open_price } = self.mode {
-            let (least, most) = (Decimal::permille(1) / Uint128::new(10), Decimal::percent(10_000));
-            InvalidInput::unless_within("terms.max_open_price", max_open_price, least, most)?;
+            let (min, max) = (Decimal::permille(1) / Uint128::new(10), Decimal::percent(10_000));
+            InvalidInput::unless_within("terms.max_open_price", max_open_price, min, max)?;
         }
         Ok(())
     }
 
-    /// First block time at which deposits are closed.
+    /// End of the deposit period (exclusive), in Unix seconds.
     pub fn end(&self) -> u64 {
         self.start.saturating_add(self.duration)
     }
@@ -97,7 +101,7 @@ impl<T> TermsBase<T> {
 #[derive(Copy, Eq)]
 pub enum Part {
     Usdm,
-    /// What was not accepted of the deposit.
+    /// Refund of the unaccepted part of the deposit.
     Refund,
     /// XMS that vests over 360 days from the launch.
     Bonus,
@@ -117,19 +121,20 @@ impl fmt::Display for Part {
 pub enum ExecuteMsg {
     /// Adds the attached coin to the sender's deposit. Deposits cannot be withdrawn before the launch.
     Deposit {},
-    /// cw20 tokens sent to this contract with a [`Cw20HookMsg`].
+    /// Receives cw20 tokens sent with a [`Cw20HookMsg`].
     Receive(Cw20ReceiveMsg),
-    /// Anyone, within three hours after the end: mints USDM for the accepted deposits.
+    /// Anyone, within three hours after deposits close: mints USDM for the accepted deposits.
     Launch {},
-    /// Depositor, after the launch or once there can be none: claims one part, or everything due.
+    /// Depositor, once the event has launched, been cancelled or expired: claims one part, or everything
+    /// owed.
     Claim { part: Option<Part> },
-    /// Anyone: sends the part of the bonus that depositors do not get to the owner.
+    /// Anyone: returns the unallocated XMS bonus to the owner.
     Recover {},
 
-    /// Owner or guardian, before the launch: cancels the event, so that all deposits can be claimed back
+    /// Owner or guardian, before the launch: cancels the event, so that all deposits are refundable
     /// immediately.
     Cancel {},
-    /// Owner, before the first deposit: moves the start.
+    /// Owner, before the first deposit: changes the start time (Unix seconds).
     Reschedule { start: u64 },
     /// Owner: replaces or removes the guardian. The sunset can only be moved earlier.
     SetGuardian { guardian: Option<GuardianUnchecked> },
@@ -142,14 +147,14 @@ pub enum ExecuteMsg {
 pub enum Cw20HookMsg {
     /// Anyone, once: funds the bonus. The amount must be exact.
     Fund {},
-    /// Same as [`ExecuteMsg::Deposit`], for a cw20 asset.
+    /// Deposits the tokens sent, like [`ExecuteMsg::Deposit`].
     Deposit {},
 }
 
 #[cw_serde]
 #[derive(QueryResponses)]
 pub enum QueryMsg {
-    /// Addresses, the guardian and the terms.
+    /// Contract addresses, the guardian and the terms.
     #[returns(ConfigResponse)]
     Config {},
     /// The owner and the pending owner.
@@ -158,25 +163,25 @@ pub enum QueryMsg {
     /// Status and totals of the event.
     #[returns(EventResponse)]
     Event {},
-    /// Deposit of one account, and the parts it has claimed.
+    /// An account's deposit, and the parts it has claimed.
     #[returns(crate::raise::DepositResponse)]
     Account { address: String },
-    /// All depositors by address. Limit 30 by default, 100 at most.
+    /// All depositors by address. `limit` defaults to 30 and is capped at 100.
     #[returns(crate::raise::DepositsResponse)]
     Accounts { start_after: Option<String>, limit: Option<u32> },
-    /// What a launch would do in this block.
+    /// Simulates the launch in the current block.
     #[returns(crate::refusal::Simulation<crate::launch::LaunchReceipt>)]
     SimulateLaunch {},
-    /// What a claim by this account would pay in this block.
+    /// Simulates a claim by this account in the current block.
     #[returns(crate::refusal::Simulation<ClaimReceipt>)]
     SimulateClaim { address: String, part: Option<Part> },
-    /// Same as [`crate::circulating::QueryMsg::NonCirculating`]: the bonus that has no owner yet.
+    /// The unallocated XMS bonus, which does not count as circulating.
     #[returns(crate::circulating::NonCirculatingResponse)]
     NonCirculating {},
     /// Always empty: pausing deposits would favor earlier depositors. `Cancel` stops the event for everybody.
     #[returns(crate::pause::PausesResponse<String>)]
     Pauses {},
-    /// The invariants of the books, recomputed from up to `limit` accounts, 100 at most and by default.
+    /// Checks the accounting invariants over one page of accounts. The default and maximum `limit` is 100.
     #[returns(crate::InvariantsResponse)]
     Invariants {
         /// The last account of the previous page.
@@ -201,28 +206,28 @@ pub struct ConfigResponse {
 #[cw_serde]
 #[derive(Copy)]
 pub struct Launched {
-    /// Block time.
+    /// Time of the launch, in Unix seconds.
     pub at: u64,
-    /// Accepted deposits, in units of the asset.
+    /// Accepted deposits, in base units of the asset.
     pub accepted: Uint128,
-    /// uusdm.
+    /// USDM minted for the accepted deposits, in uusdm.
     pub usdm: Uint128,
-    /// uxms given to depositors.
+    /// XMS bonus allocated to depositors, in uxms.
     pub bonus: Uint128,
 }
 
 #[cw_serde]
 pub struct EventResponse {
     pub status: Status,
-    /// Whether the bonus is funded. Deposits are possible only then.
+    /// Whether the XMS bonus has been funded. Deposits are rejected until it is.
     pub funded: bool,
-    /// All deposits, in units of the asset.
+    /// Total deposits, in base units of the deposit asset.
     pub deposits: Uint128,
-    /// Total weight for the bonus.
+    /// Sum of all bonus weights, in base units × seconds.
     pub weights: Uint128,
-    /// First block time at which deposits are closed.
+    /// End of the deposit period (exclusive), in Unix seconds.
     pub end: u64,
-    /// Last block time at which a launch is possible.
+    /// End of the launch window (inclusive), in Unix seconds.
     pub launch_until: u64,
     pub launched: Option<Launched>,
 }
@@ -230,12 +235,12 @@ pub struct EventResponse {
 #[cw_serde]
 #[derive(Copy)]
 pub struct ClaimReceipt {
-    /// uusdm.
+    /// USDM paid to the depositor, in uusdm.
     pub usdm: Uint128,
-    /// Units of the asset.
+    /// Refund, in base units of the deposit asset.
     pub refund: Uint128,
-    /// uxms paid out. Only a launch before version 0.16.0 pays a part of the bonus at once.
+    /// XMS bonus paid upfront, in uxms. Always 0 unless the launch took place before version 0.16.0.
     pub bonus: Uint128,
-    /// uxms that vest.
+    /// XMS bonus granted with vesting, in uxms.
     pub vesting: Uint128,
 }

@@ -1,25 +1,25 @@
-//! The launch: how genesis has the treasury mint USDM for its deposits.
+//! Types for the launch, in which the treasury mints USDM against the genesis deposits.
 
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::{Addr, Decimal, Uint128};
 
 use crate::{Refusal, RefusalCode};
 
-/// Market value of circulating XMS per USDM at the opening price.
+/// Ratio of the circulating XMS market cap to user-owned USDM at the opening price.
 pub const OPEN_PRICE_MULTIPLE: u128 = 3;
 /// Part of the bonus that is paid out immediately if the launch was before 0.16.0, in bp; the rest vests.
 pub const BONUS_AT_ONCE: u128 = 2_000;
-/// Minimum circulating uxms for a launch that sets the price of XMS.
+/// Minimum circulating XMS for a launch that sets the XMS price, in uxms.
 pub const MIN_CIRCULATING: Uint128 = Uint128::new(10_000_000_000_000);
-/// Part of the accepted deposits that opens a pool with USDM, in bp.
+/// Share of the accepted deposits used to seed the USDM pool, in bp.
 pub const USDM_POOL_BPS: u128 = 1_300;
-/// Bounds of the deposits that opened the XMS pool before 0.16.0.
+/// Minimum and maximum share of deposits that seeded the XMS pool before 0.16.0, in bp.
 #[doc(hidden)]
 pub const XMS_POOL_BPS: [u128; 2] = [300, 1_200];
 #[doc(hidden)]
 pub const XMS_POOL_FLOOR: u128 = 500_000_000_000;
 
-/// The refusal for everyone but the contract set with `SetGenesis`.
+/// The error for any sender other than the contract set with `SetGenesis`.
 pub fn not_genesis(sender: &Addr) -> Refusal {
     Refusal::new(RefusalCode::Unauthorized, "only the genesis contract can launch", sender, "genesis")
 }
@@ -28,54 +28,57 @@ pub fn not_genesis(sender: &Addr) -> Refusal {
 #[cw_serde]
 #[derive(Copy)]
 pub enum LaunchMode {
-    /// No: the launch opens it with the treasury's surplus, at a price determined by the accepted deposits.
+    /// XMS has no market yet. The launch seeds its pool with treasury surplus, at a price determined by the
+    /// accepted deposits.
     Fresh {
-        /// Maximum US dollars per whole XMS, which limits the accepted deposits.
+        /// Maximum opening price, in USD per XMS. Deposits that would push the price higher are refunded.
         max_open_price: Decimal,
     },
-    /// Yes: its price limits the accepted deposits.
+    /// XMS already trades, and its market price limits the accepted deposits.
     ExistingMarket {},
 }
 
-/// Deposits and the terms of their launch.
+/// The total deposits and the terms that the genesis contract submits for the launch.
 #[cw_serde]
 #[derive(Copy)]
 pub struct LaunchTerms {
     pub mode: LaunchMode,
-    /// All deposits, in units of the asset.
+    /// Total deposits, in base units of the deposit asset.
     pub deposits: Uint128,
-    /// Maximum uusdm to mint for them.
+    /// Maximum USDM to mint for the deposits, in uusdm.
     pub cap: Uint128,
-    /// uxms for depositors. All of it vests, so it does not affect the opening price.
+    /// XMS bonus for depositors, in uxms. It is all subject to vesting, so it does not affect the opening
+    /// price.
     pub bonus: Uint128,
 }
 
-/// First liquidity of a pool.
+/// Initial liquidity of a pool.
 #[cw_serde]
 pub struct LaunchPool {
     pub pool: u32,
-    /// In the order of the pool's assets.
+    /// Amounts added, in base units and in the pool's asset order.
     pub amounts: Vec<Uint128>,
-    /// LP units of the treasury.
+    /// LP tokens minted to the treasury, in base units.
     pub lp: Uint128,
 }
 
 #[cw_serde]
 pub struct LaunchReceipt {
-    /// US dollars credited per whole token, at most 1.
+    /// Price credited for the stablecoin, in USD per whole token: at most 1.
     pub credited: Decimal,
-    /// Deposits within the cap, in units of the asset.
+    /// Deposits up to the event's cap, in base units of the deposit asset.
     pub wanted: Uint128,
-    /// Accepted deposits in units of the asset. Less than `wanted` if the supply cap, the cap of the asset or
-    /// the depth of the new XMS pool does not allow more.
+    /// Accepted deposits, in base units. Less than `wanted` if limited by the supply cap, the asset cap or
+    /// the depth of the new XMS pool.
     pub accepted: Uint128,
-    /// uusdm minted for them.
+    /// USDM minted for the accepted deposits, in uusdm.
     pub usdm: Uint128,
-    /// Opening price in US dollars per whole XMS; none if XMS already has a market.
+    /// Opening price in USD per XMS; none if XMS already has a market.
     pub open_price: Option<Decimal>,
-    /// Pools that get their first liquidity.
+    /// Pools seeded by the launch.
     pub pools: Vec<LaunchPool>,
-    /// Maximum user-owned uusdm after the launch.
+    /// Supply cap on user-owned USDM after the launch, in uusdm.
     pub cap_user: Uint128,
+    /// Supply ceiling after the launch, in uusdm.
     pub ceiling: Uint128,
 }

@@ -1,4 +1,4 @@
-//! Prices as bands. Each asset has one source.
+//! The oracle: reports each asset's price as a low-to-high band, from one configured source.
 
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::Decimal;
@@ -13,17 +13,17 @@ mod source;
 pub use query::*;
 pub use source::*;
 
-/// Maximum assets with a source.
+/// Maximum number of assets with a price source.
 pub const MAX_ASSETS: usize = 40;
-/// Maximum feeders per asset.
+/// Maximum number of feeders per asset.
 pub const MAX_FEEDERS: usize = 15;
-/// Maximum pools per source.
+/// Maximum number of pools per source.
 pub const MAX_POOLS: usize = 5;
-/// Maximum sources inside a guarded one.
+/// Maximum number of sources that a guarded source can combine.
 pub const MAX_GUARDED: usize = 4;
-/// Maximum length of a chain of sources, in which each one is priced in the quote asset of the previous.
+/// Maximum number of sources in a price path. For example, XMS → USDC → USD has two.
 pub const MAX_CHAIN: usize = 3;
-/// Minimum fresh reports for a price, whatever the rules of the source.
+/// Lower bound on `min_fresh`, the number of fresh reports required for a price.
 pub const MIN_FRESH: u8 = 3;
 
 #[cw_serde]
@@ -41,24 +41,26 @@ pub struct MigrateMsg {}
 #[cw_serde]
 pub struct Report {
     pub asset: AssetUnchecked,
-    /// US dollars per whole token.
+    /// Reported price, in USD per whole token.
     pub price: Decimal,
-    /// When the feeder observed it, seconds: after its previous report and not after the block time.
+    /// Observation time, in Unix seconds. Must be later than the feeder's previous report and no later than
+    /// the block time.
     pub time: u64,
 }
 
 #[cw_serde]
 pub enum ExecuteMsg {
-    /// Feeders: report prices, at most [`MAX_ASSETS`], each asset once. All are accepted or none.
+    /// Feeders: submits up to [`MAX_ASSETS`] price reports, one per asset. One invalid report rejects the
+    /// whole batch.
     Feed { reports: Vec<Report> },
     /// Owner: sets the source of an asset. Existing reports stay valid if the feeders and their rules do not
     /// change.
     SetSource { asset: AssetUnchecked, source: SourceUnchecked },
     /// Owner: removes the source, so that the asset has no price.
     RemoveSource { asset: AssetUnchecked },
-    /// Owner or guardian: the asset has no price while paused.
+    /// Owner or guardian: pauses an asset's price, making it unavailable.
     Pause { asset: AssetUnchecked },
-    /// Owner: makes a guardian's pause last until it is lifted.
+    /// Owner: extends a guardian's pause until it is explicitly lifted.
     ConfirmPause { asset: AssetUnchecked },
     /// Owner: lifts a pause.
     Unpause { asset: AssetUnchecked },

@@ -1,8 +1,8 @@
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::Decimal;
 
-/// The range of a price: the protocol values what it receives at `low` and what it pays out at `high`. US
-/// dollars per whole token, 18 decimals, `low` ≤ `high`.
+/// A price range, in USD per whole token with 18 decimals, where `low` ≤ `high`. The protocol values deposits
+/// at `low` and payouts at `high`.
 #[cw_serde]
 #[derive(Copy)]
 pub struct PriceBand {
@@ -31,14 +31,15 @@ impl PriceBand {
 #[derive(Copy)]
 pub struct Price {
     pub band: PriceBand,
-    /// Median of the sources: for display, for the peg check of stablecoins, and for the value of an exit.
+    /// Median price, in USD per whole token. Used for display, for the stablecoin peg check and to value
+    /// exits.
     pub median: Decimal,
     /// Age in seconds of the oldest source used.
     pub age: u64,
 }
 
 impl Price {
-    /// The band that spans both, the midpoint of their medians, and the older age.
+    /// Merges two prices, taking the band that spans both, the midpoint of their medians and the greater age.
     pub fn joined(&self, other: &Self) -> Self {
         let (low, high) = (self.median.min(other.median), self.median.max(other.median));
         let half = low.atomics().u128().midpoint(high.atomics().u128());
@@ -53,7 +54,7 @@ impl Price {
     }
 }
 
-/// Prices below 10^-12 US dollars are not valid (R4).
+/// Prices below 10^-12 US dollars are not valid.
 pub fn is_price(price: Decimal) -> bool {
     price.atomics().u128() >= mars_math::MIN_PRICE
 }

@@ -1,25 +1,25 @@
-//! Common to genesis and sale: deposits of one asset within a period, all accepted to the same degree.
+//! Shared by genesis and the sale: time-limited deposits of a single asset, filled pro rata.
 
 use std::fmt;
 
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::{Addr, Uint128};
 
-/// Maximum entries per page.
+/// Maximum number of entries per page.
 pub const MAX_LIMIT: u32 = 100;
 pub const DEFAULT_LIMIT: u32 = 30;
 
-/// Status of an event.
+/// Status of a genesis event or sale.
 #[cw_serde]
 #[derive(Copy, Eq)]
 pub enum Status {
-    /// Before, during or after the deposit period.
+    /// Not yet finalized. The deposit period may be upcoming, in progress or over.
     Open,
-    /// Launched or finished: what was not accepted can be claimed back.
+    /// Launched or finished. The unaccepted part of each deposit is refundable.
     Closed,
-    /// Cancelled by the owner or the guardian: all deposits can be claimed back.
+    /// Cancelled by the owner or the guardian: all deposits are refundable.
     Cancelled,
-    /// Not launched in time: all deposits can be claimed back.
+    /// Not launched in time: all deposits are refundable.
     Expired,
 }
 
@@ -34,15 +34,16 @@ impl fmt::Display for Status {
     }
 }
 
-/// Deposit of an account.
+/// An account's deposit.
 #[cw_serde]
 pub struct DepositResponse {
     pub address: Addr,
-    /// In units of the asset.
+    /// Amount deposited, in base units of the deposit asset.
     pub amount: Uint128,
-    /// Weight for the bonus of genesis: units × seconds before the end, at most one day; 0 in a sale.
+    /// Weight for the genesis bonus: base units × seconds left until deposits close, capped at one day.
+    /// Always 0 in a sale.
     pub weight: Uint128,
-    /// Parts already claimed.
+    /// Parts of the claim that have already been paid, such as `refund`.
     pub paid: Vec<String>,
 }
 

@@ -1,4 +1,4 @@
-//! Sale: sells XMS at a fixed price, the same for everybody, released over time.
+//! The XMS sale: a fixed-price sale with linear vesting.
 
 use std::fmt;
 
@@ -16,9 +16,9 @@ const HOUR: u64 = 3_600;
 const DAY: u64 = 24 * HOUR;
 const XMS: u128 = 1_000_000;
 
-/// Maximum extra XMS for buyers, and for stakers, in bp of what was sold.
+/// Maximum XMS bonus for buyers, and separately for stakers, in bp of the amount sold.
 pub const MAX_BONUS_BPS: u128 = 1_000;
-/// Name of the vesting plan that holds what was sold.
+/// Name of the vesting plan that holds the buyers' XMS.
 pub const SALE_PLAN: &str = "sale";
 
 #[cw_serde]
@@ -34,24 +34,24 @@ pub struct InstantiateMsg {
 #[cw_serde]
 pub struct MigrateMsg {}
 
-/// Terms of the sale. They never change, except for the start before the first payment.
+/// Terms of the sale. They are immutable, except that the start can be rescheduled before the first payment.
 #[cw_serde]
 pub struct TermsBase<T> {
-    /// Asset of the payments.
+    /// The payment asset.
     pub asset: T,
-    /// Decimals of the asset, checked if it is a cw20 token.
+    /// Decimals of the payment asset. For a cw20 token, they are verified against its contract.
     pub decimals: u8,
-    /// Block time at which the sale opens.
+    /// Time at which the sale opens, in Unix seconds.
     pub start: u64,
-    /// Duration in seconds: 1 hour to 14 days.
+    /// Length of the sale, in seconds: 1 hour to 14 days.
     pub duration: u64,
-    /// uxms for sale: 1 to 100,000,000 XMS.
+    /// XMS for sale, in uxms: 1 to 100,000,000 XMS.
     pub supply: Uint128,
-    /// Whole tokens of the asset per whole XMS: 0.000001 to 1,000,000.
+    /// Price of one XMS, in whole tokens of the payment asset: 0.000001 to 1,000,000.
     pub price: Decimal,
-    /// Maximum payment per address in units of the asset (R72); 0: no limit.
+    /// Maximum total per address, in base units of the payment asset. 0 means no limit.
     pub account_cap: Uint128,
-    /// Duration of the release from the end of the sale, in seconds: 7 days to 4 years.
+    /// Vesting period, in seconds from the end of the sale: 7 days to 4 years.
     pub release: u64,
 }
 
@@ -59,7 +59,8 @@ pub type Terms = TermsBase<Asset>;
 pub type TermsUnchecked = TermsBase<AssetUnchecked>;
 
 impl TermsUnchecked {
-    /// 15,772,948 XMS at 0.045, at most 5,000 per address, for one day, released over 180 days.
+    /// Default terms: a one-day sale of 15,772,948 XMS at 0.045, with payments capped at 5,000 tokens per
+    /// address and 180 days of vesting.
     pub fn preset(asset: AssetUnchecked, decimals: u8, start: u64) -> Self {
         Self {
             asset,
@@ -78,14 +79,14 @@ impl<T> TermsBase<T> {
     pub fn check(&self) -> Result<(), InvalidInput> {
         InvalidInput::unless_within("terms.decimals", self.decimals, 0, 18)?;
         InvalidInput::unless_within("terms.duration", self.duration, HOUR, 14 * DAY)?;
-        let most = Uint128::new(100_000_000 * XMS);
-        InvalidInput::unless_within("terms.supply", self.supply, Uint128::new(XMS), most)?;
-        let (least, most) = (Decimal::raw(1_000_000_000_000), Decimal::percent(100_000_000));
-        InvalidInput::unless_within("terms.price", self.price, least, most)?;
+        let max = Uint128::new(100_000_000 * XMS);
+        InvalidInput::unless_within("terms.supply", self.supply, Uint128::new(XMS), max)?;
+        let (min, max) = (Decimal::raw(1_000_000_000_000), Decimal::percent(100_000_000));
+        InvalidInput::unless_within("terms.price", self.price, min, max)?;
         InvalidInput::unless_within("terms.release", self.release, 7 * DAY, 4 * 365 * DAY)
     }
 
-    /// First block time at which the sale is closed.
+    /// End of the sale (exclusive), in Unix seconds.
     pub fn end(&self) -> u64 {
         self.start.saturating_add(self.duration)
     }
@@ -95,9 +96,9 @@ impl<T> TermsBase<T> {
 #[cw_serde]
 #[derive(Copy, Eq)]
 pub enum Part {
-    /// What was not accepted of the payment.
+    /// Refund of the unaccepted part of the payment.
     Refund,
-    /// The XMS, which vests from the end of the sale on.
+    /// The purchased XMS, which starts vesting when the sale ends.
     Xms,
 }
 
@@ -112,25 +113,26 @@ impl fmt::Display for Part {
 
 #[cw_serde]
 pub enum ExecuteMsg {
-    /// Pays with the attached coin. Payments cannot be withdrawn before the sale is finished.
+    /// Buys XMS with the attached coin. Payments cannot be withdrawn before the sale is finished.
     Buy {},
-    /// cw20 tokens sent to this contract with a [`Cw20HookMsg`].
+    /// Receives cw20 tokens sent with a [`Cw20HookMsg`].
     Receive(Cw20ReceiveMsg),
-    /// Anyone, after the end: determines what was sold.
+    /// Anyone, after the sale ends: finalizes the amount sold.
     Finish {},
     /// Buyer, once the sale is finished or cancelled: claims one part, or everything due.
     Claim { part: Option<Part> },
-    /// Anyone: sends the stakers' XMS to staking, where an emission of exactly this amount must be planned.
+    /// Anyone: sends the stakers' XMS to the staking contract, which must have planned an emission of exactly
+    /// this amount.
     FundStakers {},
     /// Anyone: sends the proceeds to the owner.
     Collect {},
-    /// Anyone: sends the XMS that was not sold to the owner.
+    /// Anyone: returns unsold XMS to the owner.
     Recover {},
 
-    /// Owner or guardian, until the sale is finished: cancels it, so that all payments can be claimed back
+    /// Owner or guardian, until the sale is finished: cancels it, so that all payments are refundable
     /// immediately.
     Cancel {},
-    /// Owner, before the first payment: moves the start.
+    /// Owner, before the first payment: changes the start time (Unix seconds).
     Reschedule { start: u64 },
     /// Owner: replaces or removes the guardian. The sunset can only be moved earlier.
     SetGuardian { guardian: Option<GuardianUnchecked> },
@@ -143,14 +145,14 @@ pub enum ExecuteMsg {
 pub enum Cw20HookMsg {
     /// Anyone, once: funds the XMS for sale. The amount must be exact.
     Fund {},
-    /// Same as [`ExecuteMsg::Buy`], for a cw20 asset.
+    /// Buys XMS with the tokens sent, like [`ExecuteMsg::Buy`].
     Buy {},
 }
 
 #[cw_serde]
 #[derive(QueryResponses)]
 pub enum QueryMsg {
-    /// Addresses, the guardian and the terms.
+    /// Contract addresses, the guardian and the terms.
     #[returns(ConfigResponse)]
     Config {},
     /// The owner and the pending owner.
@@ -159,25 +161,25 @@ pub enum QueryMsg {
     /// Status and totals of the sale.
     #[returns(EventResponse)]
     Event {},
-    /// Payment of one account, and the parts it has claimed.
+    /// An account's payment, and the parts it has claimed.
     #[returns(crate::raise::DepositResponse)]
     Account { address: String },
-    /// All buyers by address. Limit 30 by default, 100 at most.
+    /// All buyers by address. `limit` defaults to 30 and is capped at 100.
     #[returns(crate::raise::DepositsResponse)]
     Accounts { start_after: Option<String>, limit: Option<u32> },
-    /// What finishing the sale would determine in this block.
+    /// Simulates finishing the sale in the current block.
     #[returns(crate::refusal::Simulation<Outcome>)]
     SimulateFinish {},
-    /// What a claim by this account would pay in this block.
+    /// Simulates a claim by this account in the current block.
     #[returns(crate::refusal::Simulation<ClaimReceipt>)]
     SimulateClaim { address: String, part: Option<Part> },
-    /// Same as [`crate::circulating::QueryMsg::NonCirculating`]: XMS that has no buyer.
+    /// Unsold XMS, which does not count as circulating.
     #[returns(crate::circulating::NonCirculatingResponse)]
     NonCirculating {},
     /// Always empty: pausing the sale would favor earlier buyers. `Cancel` stops it for everybody.
     #[returns(crate::pause::PausesResponse<String>)]
     Pauses {},
-    /// The invariants of the books, recomputed from up to `limit` accounts, 100 at most and by default.
+    /// Checks the accounting invariants over one page of accounts. The default and maximum `limit` is 100.
     #[returns(crate::InvariantsResponse)]
     Invariants {
         /// The last account of the previous page.
@@ -201,35 +203,35 @@ pub struct ConfigResponse {
 #[cw_serde]
 #[derive(Copy)]
 pub struct Outcome {
-    /// Accepted payments, in units of the asset.
+    /// Accepted payments, in base units of the asset.
     pub accepted: Uint128,
-    /// uxms sold.
+    /// XMS sold, in uxms.
     pub sold: Uint128,
-    /// Extra uxms for buyers, and the same amount for stakers: half of what was not sold, but at most a tenth
-    /// of what was.
+    /// XMS bonus for buyers, in uxms: half of the unsold XMS, capped at 10% of the amount sold. Stakers
+    /// receive the same amount.
     pub bonus: Uint128,
-    /// uxms returned to the owner.
+    /// Unsold XMS returned to the owner, in uxms.
     pub returned: Uint128,
 }
 
 #[cw_serde]
 pub struct EventResponse {
     pub status: Status,
-    /// Whether the XMS is funded. Payments are possible only then.
+    /// Whether the sale has been funded with XMS. Payments are rejected until it is.
     pub funded: bool,
-    /// All payments, in units of the asset.
+    /// Total payments, in base units of the payment asset.
     pub deposits: Uint128,
-    /// First block time at which the sale is closed.
+    /// End of the sale (exclusive), in Unix seconds.
     pub end: u64,
-    /// None until the sale is finished.
+    /// Result of the sale; none until it is finished.
     pub outcome: Option<Outcome>,
 }
 
 #[cw_serde]
 #[derive(Copy)]
 pub struct ClaimReceipt {
-    /// Units of the asset.
+    /// Refund, in base units of the payment asset.
     pub refund: Uint128,
-    /// uxms that vest.
+    /// XMS granted with vesting, in uxms.
     pub vesting: Uint128,
 }

@@ -1,7 +1,7 @@
 //! Mars Swap: constant-product and StableSwap pools in one contract, with price history.
 //!
-//! Amounts are in base units of their asset, and lists of amounts in the order of the pool's assets. Each
-//! pool has its own LP token, a cw20 token with 6 decimals.
+//! Amounts are in base units of their asset, and lists of amounts in the pool's asset order. Each pool has
+//! its own LP token, a cw20 token with 6 decimals.
 
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::Uint128;
@@ -21,28 +21,29 @@ pub use observation::*;
 pub use query::*;
 pub use receipt::*;
 
-/// Maximum pools per swap.
+/// Maximum number of pools per swap.
 pub const MAX_HOPS: usize = 4;
-/// Maximum assets of a stable pool. Constant-product pools have two.
+/// Maximum number of assets in a stable pool. Constant-product pools have two.
 pub const MAX_POOL_ASSETS: usize = 4;
 /// Maximum decimals of an asset.
 pub const MAX_DECIMALS: u8 = 18;
-/// LP units of the first liquidity that are locked permanently (R56).
+/// LP tokens permanently locked when a pool first receives liquidity, in base units.
 pub const LOCKED_LP: Uint128 = Uint128::new(1_000);
 /// Maximum amplification of a stable pool.
 pub const MAX_AMPLIFICATION: u32 = 10_000;
-/// Minimum duration of an amplification ramp, seconds. A ramp can at most double or halve the amplification.
+/// Minimum duration of an amplification ramp, in seconds. A ramp can at most double or halve the
+/// amplification.
 pub const MIN_RAMP: u64 = 86_400;
-/// Maximum pools per `CollectFees` or `Observe`.
+/// Maximum number of pools per `CollectFees` or `Observe`.
 pub const MAX_POOLS_PER_CALL: usize = 20;
-// The name in 0.1.0.
+// Former name, kept for compatibility with 0.1.0.
 #[doc(hidden)]
 pub use MAX_POOLS_PER_CALL as MAX_POOLS_A_CALL;
-/// Maximum windows per `Observe`.
+/// Maximum number of windows per `Observe`.
 pub const MAX_WINDOWS: usize = 5;
-/// Longest window of `Observe`, seconds.
+/// Longest window of `Observe`, in seconds.
 pub const MAX_WINDOW: u64 = 86_400;
-/// Most days of one `Mined`.
+/// Maximum number of days per `Mined` query.
 pub const MAX_MINED_DAYS: usize = 31;
 
 #[cw_serde]
@@ -51,22 +52,23 @@ pub struct InstantiateMsg {
     pub guardian: Option<GuardianUnchecked>,
     /// Receives the protocol's share of the fees.
     pub fee_collector: String,
-    /// Code of the LP token, instantiated for every pool.
+    /// Code id of the LP token, which is instantiated for every pool.
     pub lp_code_id: u64,
-    /// None: the defaults.
+    /// Parameters for new pools. Omit to use the defaults.
     pub params: Option<Params>,
 }
 
 #[cw_serde]
 pub struct MigrateMsg {}
 
-/// Fee of a swap, deducted from the output.
+/// Swap fee, deducted from the output.
 #[cw_serde]
 #[derive(Copy)]
 pub struct Fee {
     /// Total fee, rounded up once: 1 to 100 bp.
     pub total: Bps,
-    /// Part of it that goes to the fee collector, rounded down: at most half. The rest stays in the pool.
+    /// The protocol's portion of the total fee, in bp of the output: at most half of `total`. It is rounded
+    /// down and goes to the fee collector; the remainder stays in the pool.
     pub protocol: Bps,
 }
 
@@ -81,9 +83,9 @@ impl Fee {
 #[cw_serde]
 #[derive(Copy)]
 pub struct Params {
-    /// Fee of constant-product pools: by default 30 bp, 5 of them for the protocol.
+    /// Swap fee for constant-product pools. Defaults to 30 bp, of which 5 bp go to the protocol.
     pub constant_product_fee: Fee,
-    /// Fee of stable pools: by default 4 bp, half of it for the protocol.
+    /// Swap fee for stable pools. Defaults to 4 bp, of which 2 bp go to the protocol.
     pub stable_fee: Fee,
     /// Maximum share of each asset in a stable pool: by default 9,500 bp.
     pub share_limit: Bps,
@@ -107,11 +109,11 @@ impl Params {
     }
 }
 
-/// Paid to the fee collector for a new pool by everyone except the owner.
+/// Pool creation fee, paid to the fee collector. The owner is exempt.
 #[cw_serde]
 pub struct CreationFee {
     pub asset: AssetUnchecked,
-    /// At most 10,000 whole tokens.
+    /// Fee amount, in base units: at most 10,000 whole tokens.
     pub amount: Uint128,
 }
 
@@ -122,7 +124,7 @@ pub enum NewPool {
     ConstantProduct {},
     /// StableSwap for two to four assets. Only the owner can create one.
     Stable {
-        /// 1 to 10,000, typically 100.
+        /// Amplification coefficient: 1 to 10,000, typically 100.
         amplification: u32,
     },
 }
@@ -140,52 +142,52 @@ pub enum ExecuteMsg {
     /// others. Only one pool can have the same kind and the same assets in the same order. The owner pays no
     /// creation fee.
     CreatePool { pool: NewPool, assets: Vec<AssetUnchecked> },
-    /// Adds liquidity. Amounts that are out of proportion pay a fee for the imbalance. Native coins are
-    /// attached exactly, cw20 tokens are taken by allowance. The first liquidity needs all assets and sets
-    /// the price.
+    /// Adds liquidity. Amounts that are out of proportion pay the imbalance fee. Native coins are attached
+    /// exactly, cw20 tokens are taken by allowance. The initial liquidity needs all assets and sets the
+    /// price.
     Provide {
         pool: u32,
         amounts: Vec<Uint128>,
-        /// Minimum LP units to receive.
+        /// Minimum LP tokens to receive, in base units.
         min_lp: Uint128,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Latest block time at which the message can execute, in Unix seconds.
         deadline: u64,
-        /// Receives the LP tokens. Default: the sender.
+        /// Receives the LP tokens. Defaults to the sender.
         recipient: Option<String>,
     },
     /// Swaps the attached native coin along the route.
     Swap {
         route: Vec<Hop>,
-        /// Minimum to receive of the route's last asset.
+        /// Minimum output, in base units of the route's last asset.
         min_out: Uint128,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Latest block time at which the message can execute, in Unix seconds.
         deadline: u64,
         recipient: Option<String>,
-        /// Whose rewards for trades the fees count for; none: nobody's.
+        /// Account that earns trading rewards for this swap. If omitted, the swap earns none.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         miner: Option<String>,
     },
-    /// Buys exactly `amount_out` of the route's last asset with the attached native coin. What is left of it
-    /// is returned to the sender.
+    /// Buys exactly `amount_out` of the route's last asset with the attached native coin. Any unspent input
+    /// is refunded to the sender.
     SwapExactOut {
         route: Vec<Hop>,
         amount_out: Uint128,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Latest block time at which the message can execute, in Unix seconds.
         deadline: u64,
         recipient: Option<String>,
         #[serde(default, skip_serializing_if = "Option::is_none")]
         miner: Option<String>,
     },
-    /// cw20 tokens sent to this contract with a [`Cw20HookMsg`].
+    /// Receives cw20 tokens sent with a [`Cw20HookMsg`].
     Receive(Cw20ReceiveMsg),
-    /// Anyone: sends the protocol's fees of these pools to the fee collector. Does nothing if there are none.
+    /// Anyone: sends these pools' protocol fees to the fee collector. Does nothing if there are none.
     CollectFees { pools: Vec<u32> },
 
     /// Owner: sets the fee collector, and the LP token code of new pools.
     UpdateConfig { fee_collector: Option<String>, lp_code_id: Option<u64> },
     /// Owner: replaces the parameters of new pools. Existing pools do not change.
     UpdateParams { params: Params },
-    /// Owner: sets the fee for creating a pool; none: free.
+    /// Owner: sets the pool creation fee. Omit it to make creation free.
     SetCreationFee { fee: Option<CreationFee> },
     /// Owner: sets the decimals of a native coin, permanently. Pools need them; cw20 tokens report their own.
     RegisterNative { denom: String, decimals: u8 },
@@ -194,24 +196,25 @@ pub enum ExecuteMsg {
     /// Owner: sets the maximum share of each asset in a stable pool. An asset above its limit can only leave
     /// the pool, so 0 quarantines it.
     SetShareLimits { pool: u32, limits: Vec<Bps> },
-    /// Owner: moves the amplification linearly to `target` until `end`. It can at most double or halve, over
-    /// at least a day, and ramps start at least a day apart.
+    /// Owner: moves the amplification linearly to `target`, reaching it at `end` (Unix seconds). It can at
+    /// most double or halve, over at least a day, and ramps start at least a day apart.
     RampAmplification { pool: u32, target: u32, end: u64 },
     /// Owner: stops the ramp at the current amplification.
     StopRamp { pool: u32 },
-    /// Owner: counts the protocol's fees of a pool for trading rewards. `dollar` is the pool's asset that is worth
-    /// a US dollar; in a stable pool all are. None: the fees do not count.
+    /// Owner: makes a pool's protocol fees eligible for trading rewards. `dollar` is the pool asset valued at
+    /// $1; in a stable pool, all assets are. Omit it to disable rewards.
     SetMined { pool: u32, dollar: Option<AssetUnchecked> },
-    /// Owner: sets the contract that is notified of liquidity provided with it as recipient, which it then holds
-    /// for the sender.
+    /// Owner: sets the farm contract. When a provider names the farm as recipient, the farm is notified and
+    /// stakes the LP tokens for the provider.
     SetFarm { farm: Option<String> },
-    /// Owner: only `opener` can provide the first liquidity of a pool, and so set its price. None: anyone can.
+    /// Owner: restricts a pool's initial deposit, which sets its price, to `opener`. Omit `opener` to allow
+    /// anyone.
     ReservePool { pool: u32, opener: Option<String> },
-    /// Owner: sets an account that can pause pools, as the guardian can, but without a sunset (R68).
+    /// Owner: sets an account that can pause pools, as the guardian can, but without a sunset.
     SetPauser { pauser: Option<String> },
     /// Owner, guardian or pauser: pauses a switch.
     Pause { switch: Switch },
-    /// Owner: makes a pause by the guardian or pauser last until it is lifted.
+    /// Owner: extends a guardian's or pauser's pause until it is explicitly lifted.
     ConfirmPause { switch: Switch },
     /// Owner: lifts a pause.
     Unpause { switch: Switch },
@@ -228,7 +231,7 @@ pub enum Cw20HookMsg {
     Swap {
         route: Vec<Hop>,
         min_out: Uint128,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Latest block time at which the message can execute, in Unix seconds.
         deadline: u64,
         recipient: Option<String>,
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -238,17 +241,17 @@ pub enum Cw20HookMsg {
     SwapExactOut {
         route: Vec<Hop>,
         amount_out: Uint128,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Latest block time at which the message can execute, in Unix seconds.
         deadline: u64,
         recipient: Option<String>,
         #[serde(default, skip_serializing_if = "Option::is_none")]
         miner: Option<String>,
     },
-    /// Adds liquidity of this token alone, without an allowance.
+    /// Adds single-sided liquidity with the tokens sent. Needs no allowance.
     Provide {
         pool: u32,
         min_lp: Uint128,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Latest block time at which the message can execute, in Unix seconds.
         deadline: u64,
         recipient: Option<String>,
     },
@@ -256,23 +259,23 @@ pub enum Cw20HookMsg {
     Withdraw {
         pool: u32,
         min_outs: Vec<Uint128>,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Latest block time at which the message can execute, in Unix seconds.
         deadline: u64,
         recipient: Option<String>,
     },
-    /// With LP tokens: withdraws a single asset. This counts as a trade, so it pays the fee for the imbalance
-    /// and is paused together with swaps.
+    /// With LP tokens: withdraws a single asset. This counts as a trade, so it pays the imbalance fee and is
+    /// paused together with swaps.
     WithdrawOne {
         pool: u32,
         asset: AssetUnchecked,
         min_out: Uint128,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Latest block time at which the message can execute, in Unix seconds.
         deadline: u64,
         recipient: Option<String>,
     },
 }
 
-/// Can be paused independently of each other. Withdrawing a share of every asset cannot be paused.
+/// An operation that can be paused independently. Proportional withdrawals cannot be paused.
 #[cw_serde]
 #[derive(Copy, Eq)]
 pub enum Switch {

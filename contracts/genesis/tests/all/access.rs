@@ -1,4 +1,4 @@
-//! Who may send what, and with what coins come.
+//! Who can send each message, and which messages accept coins.
 
 use mars_testing::Role::{self, Anyone, Holder, PendingOwner};
 use mars_testing::{assert_coins_come_with, assert_senders, Contract};
@@ -19,6 +19,6 @@ fn every_message_by_every_role() {
 }
 
 #[test]
-fn coins_come_with_deposits_alone() {
+fn only_deposits_accept_coins() {
     assert_coins_come_with(Contract::Genesis, &["deposit"]);
 }

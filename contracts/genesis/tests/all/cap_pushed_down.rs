@@ -1,4 +1,5 @@
-//! Attack 7 and 9: a pool that somebody opened or moved must not stop the launch. No launch trades with one that has liquidity.
+//! Attacks 7 and 9: seeding or manipulating a pool must not block the launch, which skips any pool that has
+//! liquidity.
 
 use mars_testing::Actor::{Attacker, Minter, Owner, Stranger};
 use mars_testing::Token;
@@ -9,7 +10,7 @@ use super::{fresh, until_end, MILLION, ONE, USDM_USDC};
 #[test]
 fn a_dollar_pool_with_liquidity_is_left_alone() {
     let mut mars = fresh("10");
-    // Whoever had USDM before could open a pool that is not reserved, at any price.
+    // An existing USDM holder could seed an unreserved pool at any price.
     let usdm = mars_types::Asset::Cw20(mars.usdm.clone());
     let usdc = mars.asset(Token::Usdc);
     let open = swap::ExecuteMsg::ReservePool { pool: USDM_USDC, opener: None };

@@ -24,7 +24,7 @@ fn the_bonus_shrinks_with_what_is_accepted() {
     mars.advance_fresh(2 * HOUR);
     assert_eq!(mars.launch(Attacker).unwrap().accepted.u128(), 140_000 * ONE);
     let claim = mars.claim_genesis(Attacker, None).unwrap();
-    // As much XMS a dollar as everybody would have had: 50 M for 5 M.
+    // The same XMS per dollar as with a full fill: 50 M for 5 M.
     assert_eq!((claim.bonus + claim.vesting).u128(), 1_400_000 * ONE);
     assert!(mars.claim_genesis(Stranger, None).is_err());
     mars.assert_invariants();

@@ -1,4 +1,4 @@
-//! Claims: L13, by part, once.
+//! Claims: vector L13, and that each part is paid only once.
 
 use mars_testing::Actor::{Attacker, Minter, Stranger, Trader};
 use mars_testing::{refused, Token};
@@ -50,7 +50,7 @@ fn each_part_is_paid_once_alone_or_with_the_others() {
     mars.assert_invariants();
 }
 
-/// Such a launch kept a fifth of the bonus in genesis, and left no mark.
+/// Those launches kept 20% of the bonus in genesis and did not set the vesting flag.
 #[test]
 fn a_launch_before_0_16_0_still_pays_a_fifth_at_once() {
     let mut mars = fresh("10");

@@ -1,4 +1,5 @@
-//! Attacks 10 and 11: start the clock again with deposits inside, or shut others out once friends are in.
+//! Attacks 10 and 11: reschedule the event while it holds deposits, or lock others out once insiders have
+//! deposited.
 
 use mars_testing::Actor::{Guardian, Minter, Owner, Trader};
 use mars_testing::{refused, Token};

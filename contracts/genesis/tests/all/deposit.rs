@@ -1,4 +1,4 @@
-//! Deposits, their weights (L26) and every refusal on the way.
+//! Deposits, their weights (L26) and their error cases.
 
 use cosmwasm_std::Coin;
 use mars_testing::Actor::{Attacker, Minter, Owner, Trader};
@@ -10,7 +10,7 @@ use mars_types::{InvariantsResponse, RefusalCode};
 use super::{fresh, fresh_terms, until_end, DAY, HOUR, ONE};
 
 #[test]
-fn l26_a_deposit_weighs_by_the_time_before_the_end() {
+fn l26_deposits_are_weighted_by_the_time_remaining() {
     let mut mars = fresh("10");
     let end = mars.genesis_event().end;
     let mut weigh = |who, before: u64| {
@@ -28,7 +28,7 @@ fn l26_a_deposit_weighs_by_the_time_before_the_end() {
 }
 
 #[test]
-fn a_deposit_has_its_time_its_bonus_and_its_asset() {
+fn deposits_require_an_open_funded_event_and_the_right_asset() {
     let mut mars = Mars::deploy();
     let terms = fresh_terms(&mars, "10");
     mars.new_genesis(TermsBase { start: mars.now() + DAY, bonus: 0u128.into(), ..terms }).unwrap();
@@ -55,7 +55,7 @@ fn a_deposit_has_its_time_its_bonus_and_its_asset() {
 }
 
 #[test]
-fn the_bonus_comes_first_exactly_and_once() {
+fn the_bonus_must_be_funded_once_with_the_exact_amount() {
     let mut mars = Mars::deploy();
     let terms = fresh_terms(&mars, "10");
     let bonus = terms.bonus.u128();
@@ -71,7 +71,7 @@ fn the_bonus_comes_first_exactly_and_once() {
     until_end(&mut mars);
 }
 
-/// However many people take part, the answer stays small enough for a node.
+/// Pagination keeps the query within a node's limits, however many depositors there are.
 #[test]
 fn invariants_add_up_the_deposits_of_a_page() {
     let mut mars = fresh("10");

@@ -1,4 +1,5 @@
-//! A launch beside a market of XMS: what it takes is bounded by what XMS can carry (L24, L25, at a tenth).
+//! A launch with an existing XMS market, where the supply cap limits the fill (L24 and L25, scaled to a
+//! tenth).
 
 use mars_testing::Actor::{Minter, Stranger, Trader};
 use mars_testing::{refused, Mars, Token};
@@ -8,7 +9,7 @@ use mars_types::RefusalCode;
 
 use super::{let_circulate, until_end, HOUR, MILLION, ONE};
 
-/// XMS at $0.25 can carry a tenth of `circulating`, users own 4.7 M USDM, and 5 M USDC are deposited.
+/// XMS at $0.25 supports a tenth of `circulating`, users own 4.7 M USDM, and 5 M USDC are deposited.
 fn raised(circulating: u128) -> Mars {
     let mut mars = Mars::builder()
         .params(|params| {
@@ -28,7 +29,7 @@ fn raised(circulating: u128) -> Mars {
 #[test]
 fn l24_a_tenth_is_taken_and_a_tenth_of_the_bonus_given() {
     let mut mars = raised(52 * MILLION);
-    // While there is time for it, all that is wanted has to be taken.
+    // During the first two hours, only a full fill is accepted.
     refused(mars.launch(Stranger), RefusalCode::LaunchTerms, 500_000 * ONE, 5 * MILLION);
     mars.advance_fresh(2 * HOUR);
     let receipt = mars.launch(Stranger).unwrap();
@@ -38,7 +39,7 @@ fn l24_a_tenth_is_taken_and_a_tenth_of_the_bonus_given() {
     let claim = mars.claim_genesis(Minter, None).unwrap();
     assert_eq!((claim.refund.u128(), claim.usdm.u128()), (4_500_000 * ONE, 500_000 * ONE));
     assert_eq!((claim.bonus.u128(), claim.vesting.u128()), (0, 5 * MILLION));
-    // The rest of the bonus goes back.
+    // The unallocated bonus returns to the owner.
     assert_eq!(mars.non_circulating(&mars.genesis), 45 * MILLION);
     let before = mars.xms_of(mars_testing::Actor::Owner);
     mars.tell_genesis(Stranger, &mars_types::genesis::ExecuteMsg::Recover {}).unwrap();

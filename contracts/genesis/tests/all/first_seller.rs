@@ -1,4 +1,4 @@
-//! Attack: leave right after a launch, and sell XMS into the pool that it opened.
+//! Attack: exit right after a launch, and sell XMS into the pool that it opened.
 
 use mars_testing::Actor::{Attacker, Minter, Stranger};
 use mars_testing::Token::{Usdc, Xms};
@@ -29,7 +29,7 @@ fn sell_xms(mars: &mut Mars) {
     mars.advance_fresh(1_800);
 }
 
-/// What an exit pays, which must be USDC alone.
+/// Returns the exit payout, which must consist only of USDC.
 fn exit(mars: &mut Mars, who: mars_testing::Actor, usdm: u128) -> u128 {
     let paid = mars.claim_basket(who, usdm).unwrap().paid;
     let [AssetAmount { asset, amount }] = paid.as_slice() else { panic!("{paid:?}") };
@@ -56,7 +56,7 @@ fn emptying_the_xms_pool_takes_no_backing() {
 }
 
 #[test]
-fn recovery_pays_a_dollar_and_leaves_xms_its_market() {
+fn recovery_pays_par_and_keeps_the_xms_pool() {
     let mut mars = launched();
     sell_xms(&mut mars);
     mars.tell_treasury(mars_testing::Actor::Owner, &ExecuteMsg::DeclareRecovery {}).unwrap();
@@ -65,7 +65,7 @@ fn recovery_pays_a_dollar_and_leaves_xms_its_market() {
     assert_eq!(refusal.code, RefusalCode::InvalidInput);
     mars.tell_treasury(Stranger, &ExecuteMsg::Unwind { pool: USDM_USDC }).unwrap();
     assert!(mars.recovery().claims_open);
-    // The pool keeps the value of its 1,000 locked LP units.
+    // The pool keeps the value of its 1,000 locked LP base units.
     assert_eq!(exit(&mut mars, Minter, 1_000 * ONE), 1_000 * ONE - 1);
     assert_eq!(mars.reserves(XMS_USDC), pool);
     mars.assert_invariants();

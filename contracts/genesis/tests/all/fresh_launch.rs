@@ -1,4 +1,4 @@
-//! A launch that opens the market of XMS: L18 to L22.
+//! A launch that creates the XMS market: L18 to L22.
 
 use mars_testing::Actor::{Minter, Owner, Stranger, Trader};
 use mars_testing::{refused, Mars, Token};
@@ -75,7 +75,7 @@ fn without_surplus_there_is_no_launch() {
 
 #[test]
 fn a_large_surplus_neither_stops_the_launch_nor_empties_the_reserve() {
-    // XMS opens at $0.30, where the reserve is worth $30 M. Of that, half of the USDM stays.
+    // XMS opens at $0.30, where the reserve is worth $30 M. It must keep enough to cover half of the USDM.
     let mut mars = fresh_with_surplus("10", 50 * MILLION);
     launched(&mut mars, 4_600_000 * ONE);
     assert_eq!(mars.reserves(XMS_USDC), [92_333_333_333_333, 27_700_000 * ONE]);
@@ -87,7 +87,7 @@ fn surplus_in_another_stablecoin_counts() {
     let mut mars = fresh_with_surplus("10", 0);
     mars.fund_surplus(Owner, Token::Busd, 5 * MILLION).unwrap();
     launched(&mut mars, 3 * MILLION);
-    // All USDC that the USDM pool leaves. The BUSD backs the USDM instead.
+    // All USDC left after seeding the USDM pool. The BUSD backs the USDM instead.
     assert_eq!(mars.reserves(XMS_USDC)[1], 2_610_000 * ONE);
     assert!(mars.solvency().coverage.unwrap().u128() > 10_000);
 }
@@ -108,7 +108,7 @@ fn l22_usdm_that_exists_counts() {
 }
 
 #[test]
-fn there_is_one_launch_and_it_needs_its_pool_and_reserve() {
+fn the_launch_happens_once_and_requires_a_pool_and_a_reserve() {
     let mut mars = fresh("10");
     let receipt = launched(&mut mars, 10 * MILLION);
     assert_eq!(receipt.pools.len(), 2);

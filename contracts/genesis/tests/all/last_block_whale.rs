@@ -1,4 +1,5 @@
-//! Attacks 1 and 2: a whale deposits in the last block for most of the bonus, and has its refund in the next.
+//! Attacks 1 and 2: a whale deposits in the last block for most of the bonus, and claims its refund in the
+//! next.
 
 use mars_testing::Actor::{Attacker, Minter, Stranger};
 use mars_testing::Token;
@@ -6,7 +7,7 @@ use mars_testing::Token;
 use super::{fresh, until_end, MILLION, ONE};
 
 #[test]
-fn money_of_the_last_second_has_next_to_no_bonus() {
+fn a_last_second_deposit_earns_almost_no_bonus() {
     let mut mars = fresh("10");
     mars.deposit_genesis(Minter, Token::Usdc, 100 * MILLION).unwrap();
     let end = mars.genesis_event().end;
@@ -18,7 +19,7 @@ fn money_of_the_last_second_has_next_to_no_bonus() {
     let all = (whale.bonus + whale.vesting).u128();
     // By amounts alone it would have had 40 M of the 50 M XMS.
     assert!(all < 2_400 * ONE, "{all}");
-    // And it is filled like everybody: what is taken of it is USDM now.
+    // The whale gets the same pro rata fill as everyone else, paid in USDM.
     assert_eq!(whale.usdm.u128(), 80 * MILLION);
     mars.assert_invariants();
 }

@@ -40,7 +40,7 @@ fn terms_stay_within_their_bounds() {
 }
 
 #[test]
-fn only_to_a_newer_version_and_every_deposit_stays() {
+fn migration_requires_a_newer_version_and_keeps_deposits() {
     let mut mars = fresh("10");
     mars.deposit_genesis(Minter, Token::Usdc, 10 * MILLION).unwrap();
     mars.assert_migrates_only_forward(Contract::Genesis);
@@ -53,7 +53,7 @@ fn only_to_a_newer_version_and_every_deposit_stays() {
 }
 
 #[test]
-fn the_simulation_knows_whether_the_treasury_launches_for_this_contract() {
+fn the_simulation_checks_that_genesis_is_authorized() {
     let mut mars = fresh("10");
     mars.deposit_genesis(Minter, Token::Usdc, 10 * MILLION).unwrap();
     until_end(&mut mars);

@@ -1,4 +1,4 @@
-//! Genesis against the bench of the whole protocol. Files named after an attack hold attacks.
+//! Tests of genesis with the whole protocol deployed. Each attack scenario has its own file.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
 
 use mars_testing::Actor::Owner;
@@ -14,7 +14,7 @@ pub const MILLION: u128 = 1_000_000 * ONE;
 pub const HOUR: u64 = 3_600;
 pub const DAY: u64 = 24 * HOUR;
 
-/// Pools that wait for the launch.
+/// Pools reserved for the launch.
 pub const XMS_USDC: u32 = 1;
 pub const USDM_USDC: u32 = 2;
 
@@ -31,7 +31,7 @@ pub fn reserve_pools(mars: &mut Mars) {
     }
 }
 
-/// So many XMS circulate, the bonus of the event aside.
+/// Sets the circulating XMS supply, excluding the genesis bonus.
 pub fn let_circulate(mars: &mut Mars, uxms: u128) {
     let reserve = mars.solvency().reserve.u128();
     let bonus = mars.xms_of(&mars.genesis);
@@ -62,7 +62,7 @@ pub fn fresh_with_surplus(max_open_price: &str, usdc: u128) -> Mars {
     mars
 }
 
-/// To the first second in which anyone may launch, with fresh prices.
+/// Advances to the start of the launch window and refreshes prices.
 pub fn until_end(mars: &mut Mars) {
     let end = mars.genesis_event().end;
     mars.advance_fresh(end - mars.now());

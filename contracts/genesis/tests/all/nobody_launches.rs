@@ -1,4 +1,4 @@
-//! The time in which anyone may launch, and what happens after it.
+//! The launch window and its expiry.
 
 use mars_testing::Actor::{Minter, Owner, Stranger};
 use mars_testing::{refused, Token};
@@ -30,7 +30,7 @@ fn three_hours_after_the_end_all_deposits_are_refunded() {
 }
 
 #[test]
-fn too_little_is_no_launch() {
+fn a_raise_below_the_minimum_cannot_launch() {
     let mut mars = fresh("10");
     mars.deposit_genesis(Minter, Token::Usdc, 2 * MILLION - 1).unwrap();
     until_end(&mut mars);
@@ -38,7 +38,7 @@ fn too_little_is_no_launch() {
 }
 
 #[test]
-fn an_event_that_lost_its_bonus_needs_it_again() {
+fn a_recovered_bonus_must_be_funded_again() {
     let mut mars = fresh("10");
     let bonus = fresh_terms(&mars, "10").bonus.u128();
     until_end(&mut mars);

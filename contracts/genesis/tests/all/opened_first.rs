@@ -7,7 +7,7 @@ use mars_types::{swap, RefusalCode};
 use super::{fresh, until_end, MILLION, ONE, XMS_USDC};
 
 #[test]
-fn the_first_liquidity_of_a_reserved_pool_is_the_treasurys() {
+fn only_the_treasury_can_seed_a_reserved_pool() {
     let mut mars = fresh("10");
     let treasury = mars.treasury.clone();
     for amounts in [[2_000, 2_000], [100 * MILLION, ONE]] {
@@ -22,7 +22,7 @@ fn the_first_liquidity_of_a_reserved_pool_is_the_treasurys() {
     mars.assert_invariants();
 }
 
-/// What the rule is for: without it a launch finds no empty pool.
+/// Shows why pools are reserved: otherwise an attacker can leave the launch without an empty pool.
 #[test]
 fn a_pool_that_was_not_reserved_can_be_taken() {
     let mut mars = fresh("10");

@@ -1,5 +1,6 @@
-//! Attacks 3 and 4: deposit so much that the opening price passes its limit. Were that refused, $58 of interest would stop a
-//! launch of 2 M; were there no limit, XMS could be sold at whatever price deposits make.
+//! Attacks 3 and 4: deposit enough to push the opening price past its limit. If that failed the launch,
+//! blocking a 2 M launch would cost only $58 in interest. Without a limit, deposits could inflate the XMS
+//! price arbitrarily.
 
 use mars_testing::Actor::{Attacker, Minter, Stranger};
 use mars_testing::Token;

@@ -1,4 +1,4 @@
-//! Random events: whatever people deposit, when, and how much is taken, nobody is short and the rounding rule holds.
+//! Property tests: for any deposits, timing and fill, every claim can be paid and the rounding rule holds.
 
 use mars_testing::Actor::{Attacker, Keeper, Minter, Stranger, Trader};
 use mars_testing::{Actor, Token};
@@ -12,7 +12,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 12, ..ProptestConfig::default() })]
 
     #[test]
-    fn everybody_is_filled_alike(
+    fn all_deposits_are_filled_pro_rata(
         deposits in prop::collection::vec((0..4usize, 1..60 * MILLION, 1..DAY / 4), 1..10),
         limit in prop_oneof![Just("10"), Just("0.2"), Just("1")],
     ) {

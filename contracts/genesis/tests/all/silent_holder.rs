@@ -1,4 +1,5 @@
-//! Attack 13: a registered contract is silent at a launch that sets the price of XMS, so that less seems to circulate.
+//! Attack 13: a registered contract fails to report at a launch that sets the XMS price, so that less seems
+//! to circulate.
 
 use mars_testing::Actor::{Minter, Owner, Stranger};
 use mars_testing::{refused, Mars, Token};
@@ -8,7 +9,7 @@ use mars_types::{treasury, RefusalCode};
 use super::{fresh, fresh_terms, let_circulate, reserve_pools, until_end, MILLION};
 
 #[test]
-fn every_registered_contract_must_tell() {
+fn every_registered_contract_must_report() {
     let mut mars = fresh("10");
     mars.deposit_genesis(Minter, Token::Usdc, 10 * MILLION).unwrap();
     let silent = mars.deploy_holder(0);

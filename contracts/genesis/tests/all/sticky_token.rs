@@ -1,4 +1,4 @@
-//! Attack 16: a token that fails keeps people from the rest of their claim. And attack 39: a gift moves nothing.
+//! Attack 16: a failing token blocks the other parts of a claim. Attack 39: a donation skews the shares.
 
 use cw_multi_test::Executor;
 use mars_testing::Actor::{Attacker, Minter, Stranger};
@@ -8,7 +8,7 @@ use mars_types::genesis::{ExecuteMsg, Part};
 use super::{fresh, until_end, MILLION};
 
 #[test]
-fn what_can_be_paid_is_paid() {
+fn a_failing_part_does_not_block_the_other_parts() {
     let mut mars = fresh("10");
     mars.deposit_genesis(Minter, Token::Usdc, 200 * MILLION).unwrap();
     until_end(&mut mars);
@@ -26,7 +26,7 @@ fn what_can_be_paid_is_paid() {
 }
 
 #[test]
-fn a_gift_moves_no_share() {
+fn donations_do_not_change_shares() {
     let mut mars = fresh("10");
     mars.deposit_genesis(Minter, Token::Usdc, 10 * MILLION).unwrap();
     let genesis = mars.genesis.clone();

@@ -7,7 +7,7 @@ use mars_types::RefusalCode;
 use super::{fresh, until_end, HOUR, MILLION};
 
 #[test]
-fn for_two_hours_only_a_dollar_will_do() {
+fn the_first_two_hours_require_a_price_near_par() {
     let mut mars = fresh("10");
     mars.deposit_genesis(Minter, Token::Usdc, 10 * MILLION).unwrap();
     until_end(&mut mars);
@@ -15,7 +15,7 @@ fn for_two_hours_only_a_dollar_will_do() {
     refused(mars.launch(Attacker), RefusalCode::LaunchTerms, "0.998", "0.999");
     mars.advance_fresh(HOUR);
     refused(mars.launch(Attacker), RefusalCode::LaunchTerms, "0.998", "0.999");
-    // In the last hour what there is counts, down to the gate of every mint.
+    // In the last hour, any price that passes the normal peg check is accepted.
     mars.advance_fresh(HOUR);
     let before = mars.snapshot();
     mars.set_price(Token::Usdc, "0.994");

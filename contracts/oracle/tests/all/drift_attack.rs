@@ -86,7 +86,7 @@ fn after_a_lasting_jump_a_lie_does_not_widen_the_band() {
             for feeder in 0..=honest {
                 oracle.report(feeder, "1").unwrap();
             }
-            // All are too far from the median in force, so none is accepted until it expires.
+            // All are too far from the active median, so none is accepted until it expires.
             oracle.wait(599);
             for feeder in 0..honest {
                 oracle.report(feeder, "0.9").unwrap();

@@ -6,7 +6,7 @@ use mars_testing::{hop, Mars, Token, XMS_USDC};
 use mars_types::oracle::{ExecuteMsg, MarketResponse, PoolRules, QueryMsg, SourceUnchecked};
 
 const ONE: u128 = 1_000_000;
-/// Depth of the honest pool, and of the attacker's before the withdrawal, µUSD.
+/// Depth of the honest pool, and of the attacker's before the withdrawal, in µUSD.
 const HONEST: u128 = 2_000_000 * ONE;
 const WITHDRAWN: u128 = 100_000 * ONE;
 
@@ -40,7 +40,7 @@ fn trade(mars: &mut Mars, pool: u32, offer: Token, ask: Token, amount: u128) {
     mars.swap(Attacker, &offer, amount, &[hop(pool, &ask)]).unwrap();
 }
 
-/// The fees of two trades far larger than the pool multiply what its locked LP units stand for.
+/// The fees of two trades far larger than the pool multiply the value of its locked LP base units.
 fn inflate_lp_units(mars: &mut Mars, pool: u32) {
     trade(mars, pool, Busd, Xms, 1_000 * ONE);
     let balancing = (4 * mars.reserves(pool).iter().product::<u128>()).isqrt();
@@ -48,7 +48,7 @@ fn inflate_lp_units(mars: &mut Mars, pool: u32) {
 }
 
 #[test]
-fn fees_in_the_dust_add_no_depth() {
+fn fees_in_a_drained_pool_add_no_depth() {
     let (mut mars, pool) = emptied();
     inflate_lp_units(&mut mars, pool);
     mars.advance_fresh(1);
@@ -68,7 +68,7 @@ fn refilling_the_pool_does_not_bring_the_false_depth_back() {
 
 /// The average √k is still that of the full pool, and would be worth more at a higher price.
 #[test]
-fn a_price_pushed_up_in_the_dust_adds_no_depth() {
+fn pumping_a_drained_pool_adds_no_depth() {
     let (mut mars, pool) = emptied();
     trade(&mut mars, pool, Busd, Xms, ONE);
     for block in 0..150 {

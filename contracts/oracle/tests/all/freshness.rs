@@ -18,7 +18,7 @@ fn a_report_counts_for_exactly_120_seconds() {
 
 #[test]
 fn a_report_can_be_exactly_two_percent_from_the_last_median() {
-    // The median in force is 1. Then the fourth feeder moves to the limit.
+    // The active median is 1. Then the fourth feeder moves to the limit.
     for (text, fresh) in [("1.02", 4), ("1.020000000000000001", 3), ("0.98", 4), ("0.979999999999999999", 3)]
     {
         let mut oracle = Oracle::with_feeders(4);
@@ -73,7 +73,7 @@ fn a_median_cannot_confirm_the_report_that_created_it() {
     let mut oracle = Oracle::with_feeders(3);
     oracle.report_all(&["1", "1", "1"]);
     oracle.wait(121);
-    // 1.03 is within 2 % of the new median 1.02, but not of the one in force.
+    // 1.03 is within 2% of the new median 1.02, but not of the active one.
     oracle.report_all(&["1.02", "1.02", "1.03"]);
     assert_eq!(oracle.last_median(), Some((price("1"), START)));
     oracle.assert_no_price(Code::NoPrice, 2, 3);

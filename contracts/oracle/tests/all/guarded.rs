@@ -35,7 +35,7 @@ fn a_guarded_price_spans_its_sources_and_fails_if_they_disagree() {
 
 #[test]
 fn only_the_gap_between_sources_counts_as_disagreement() {
-    // After a rise of 10 % within a day the averages are far apart, with the other source in between.
+    // After a rise of 10% within a day the averages are far apart, with the other source in between.
     let windows = ["0.55", "0.548", "0.54", "0.5"];
     let mut pools = Pools::new(vec![pool(1, uatom(), uusdc(), [8 * MILLION, 4 * MILLION], windows)]);
     for (other, disagree) in
@@ -122,7 +122,7 @@ fn the_bounds_of_sources() {
                 bound: Bps(100),
             },
             "guarded",
-            "one that is not guarded itself",
+            "a source that is not guarded",
         ),
     ];
     for (source, value, limit) in bad {

@@ -28,8 +28,7 @@ impl Model {
         self.near(self.in_force(now), now)
     }
 
-    /// Prices that count towards the price. Without a median in force, they must be close to their own
-    /// median.
+    /// Prices that count towards the price. Without an active median, they must be close to their own median.
     fn priced(&self, now: u64) -> Vec<u128> {
         let counting = self.counting(now);
         match self.in_force(now) {

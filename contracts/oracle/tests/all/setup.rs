@@ -14,7 +14,7 @@ use serde::de::DeserializeOwned;
 
 pub type Outcome = Result<AppResponse, ContractError>;
 
-/// Block time at the start of every test, seconds.
+/// Block time at the start of every test, in seconds.
 pub const START: u64 = 1_700_000_000;
 /// Seconds from the start to the guardian's sunset.
 pub const SUNSET: u64 = START + 365 * 86_400;
@@ -175,7 +175,7 @@ impl Oracle {
     }
 }
 
-/// Asserts that a call was refused with this code, value and limit.
+/// Asserts that a call was rejected with this code, value and limit.
 pub fn assert_refused(outcome: Outcome, code: RefusalCode, value: impl ToString, limit: impl ToString) {
     let refusal = Refusal::from(outcome.expect_err("the call succeeded"));
     assert_eq!((refusal.code, refusal.value, refusal.limit), (code, value.to_string(), limit.to_string()));

@@ -24,7 +24,7 @@ fn feeders() -> SourceUnchecked {
 }
 
 fn assert_refused_without_depth(mars: &mut Mars, source: SourceUnchecked) {
-    let limit = "a source with a pool that quotes XMS in another asset than USDM";
+    let limit = "a source with a pool that quotes XMS in an asset other than USDM";
     let xms = mars.asset(Xms);
     refused(set_source(mars, Xms, source), RefusalCode::SourceForbidden, xms, limit);
 }

@@ -1,4 +1,4 @@
-//! Who may send what, and with what coins come.
+//! Who can send each message, and which messages accept coins.
 
 use mars_testing::Role::{self, Anyone, Holder, PendingOwner};
 use mars_testing::{assert_coins_come_with, assert_senders, Contract};
@@ -22,6 +22,6 @@ fn every_message_by_every_role() {
 }
 
 #[test]
-fn coins_come_with_payments_alone() {
+fn only_payments_accept_coins() {
     assert_coins_come_with(Contract::Sale, &["buy"]);
 }

@@ -1,4 +1,4 @@
-//! Payments and their refusals; a sale for a token.
+//! Payments, their error cases, and sales priced in a cw20 token.
 
 use mars_testing::Actor::{Minter, Owner, Stranger, Trader};
 use mars_testing::{refused, Mars, Token};
@@ -8,7 +8,7 @@ use mars_types::RefusalCode;
 use super::{open, until_end, DAY, ONE};
 
 #[test]
-fn a_payment_has_its_time() {
+fn payments_are_accepted_only_during_the_sale() {
     let mut mars = open();
     let (start, end) = (mars.now(), mars.now() + DAY);
     mars.buy(Minter, 1).unwrap();
@@ -18,7 +18,7 @@ fn a_payment_has_its_time() {
 
 /// Gold has 18 decimals: a whole XMS costs 0.045 of it.
 #[test]
-fn a_sale_may_take_a_token() {
+fn a_sale_can_accept_a_cw20_token() {
     let mut mars = Mars::deploy();
     let terms = mars.sale_terms();
     let gold = mars.gold.clone();
@@ -26,7 +26,7 @@ fn a_sale_may_take_a_token() {
     mars.new_sale(TermsBase { account_cap: 0u128.into(), ..in_gold.clone() }).unwrap();
     let sale = mars.sale.clone();
     mars.send_token(Trader, &gold, &sale, 45 * 10u128.pow(18), &Cw20HookMsg::Buy {}).unwrap();
-    refused(mars.buy(Trader, ONE), RefusalCode::WrongFunds, "1000000uusdc", "a token, which is sent");
+    refused(mars.buy(Trader, ONE), RefusalCode::WrongFunds, "1000000uusdc", "a cw20 send");
     let xms = mars.xms.clone();
     refused(
         mars.send_token(Trader, &xms, &sale, ONE, &Cw20HookMsg::Buy {}),

@@ -1,4 +1,4 @@
-//! What a buyer gets: L31, L32.
+//! Buyers' claims: L31 and L32.
 
 use mars_testing::refused;
 use mars_testing::Actor::{Minter, Stranger, Trader};
@@ -15,7 +15,7 @@ fn l31_all_of_a_payment_is_used_and_the_xms_released_over_180_days() {
     refused(mars.claim_sale(Trader, None), RefusalCode::WrongStatus, "open", "finished or cancelled");
     until_end(&mut mars);
     mars.finish_sale(Stranger).unwrap();
-    // The release counts from the end of the sale, whenever it is finished or claimed.
+    // Vesting starts at the end of the sale, whenever it is finished or claimed.
     mars.advance(30 * DAY);
     let claim = mars.claim_sale(Trader, None).unwrap();
     assert_eq!((claim.refund.u128(), claim.vesting.u128()), (0, 114_564_180_158));
@@ -27,7 +27,7 @@ fn l31_all_of_a_payment_is_used_and_the_xms_released_over_180_days() {
 }
 
 #[test]
-fn l32_what_is_not_used_comes_back() {
+fn l32_the_unused_payment_is_refunded() {
     let mut mars = open();
     mars.buy(Trader, 5_000 * ONE).unwrap();
     mars.buy(Minter, 995_000 * ONE).unwrap();

@@ -31,7 +31,7 @@ fn terms_stay_within_their_bounds() {
 }
 
 #[test]
-fn only_to_a_newer_version_and_every_payment_stays() {
+fn migration_requires_a_newer_version_and_keeps_payments() {
     let mut mars = open();
     mars.buy(Minter, 5_000 * ONE).unwrap();
     mars.assert_migrates_only_forward(Contract::Sale);

@@ -1,4 +1,4 @@
-//! The sale against the bench of the whole protocol. Files named after an attack hold attacks.
+//! Tests of the sale with the whole protocol deployed. Each attack scenario has its own file.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
 
 use mars_testing::Mars;
@@ -8,7 +8,7 @@ use mars_types::sale::TermsBase;
 pub const ONE: u128 = 1_000_000;
 pub const DAY: u64 = 86_400;
 
-/// 15,772,948 XMS at 0.045, for a day from now on, as much as one likes.
+/// Opens a one-day sale of 15,772,948 XMS at 0.045, with no per-address cap.
 pub fn open() -> Mars {
     let mut mars = Mars::deploy();
     let terms = mars.sale_terms();

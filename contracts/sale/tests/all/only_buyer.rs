@@ -1,11 +1,11 @@
-//! Attack 18: be the only buyer, for half of what is unsold.
+//! Attack 18: be the only buyer, to collect half of the unsold XMS as a bonus.
 
 use mars_testing::Actor::{Attacker, Stranger};
 
 use super::{open, until_end, ONE};
 
 #[test]
-fn no_more_than_a_tenth_comes_on_top() {
+fn the_bonus_is_capped_at_ten_percent() {
     let mut mars = open();
     mars.buy(Attacker, 5_000 * ONE).unwrap();
     until_end(&mut mars);

@@ -1,4 +1,4 @@
-//! What is sold, and where the rest goes: L28, L29, L32 to L34.
+//! The amount sold and the split of unsold XMS: L28, L29, L32 to L34.
 
 use mars_sale::finish::outcome;
 use mars_sale::state::Config;
@@ -28,7 +28,7 @@ fn parts(outcome: Outcome) -> [u128; 4] {
 }
 
 #[test]
-fn l28_the_price_of_all_of_it() {
+fn l28_cost_of_the_full_supply() {
     for (decimals, price) in [(6, 709_782_660_000), (18, 709_782_660_000_000_000_000_000)] {
         let terms = TermsUnchecked::preset(AssetUnchecked::native("uusdc"), decimals, 0);
         let mars = Mars::deploy();
@@ -48,7 +48,7 @@ fn l28_the_price_of_all_of_it() {
 }
 
 #[test]
-fn l29_most_of_it() {
+fn l29_undersubscribed() {
     assert_eq!(
         parts(sold(&[(Minter, 668_247_570_000)])),
         [668_247_570_000, 14_849_946 * ONE, 461_501 * ONE, 0]
@@ -56,7 +56,7 @@ fn l29_most_of_it() {
 }
 
 #[test]
-fn l32_more_than_all_of_it() {
+fn l32_oversubscribed() {
     assert_eq!(
         parts(sold(&[(Minter, 995_000 * ONE), (Trader, 5_000 * ONE)])),
         [709_782_660_000, SUPPLY, 0, 0]
@@ -64,7 +64,7 @@ fn l32_more_than_all_of_it() {
 }
 
 #[test]
-fn l33_next_to_nothing() {
+fn l33_almost_no_demand() {
     assert_eq!(
         parts(sold(&[(Minter, 5_000 * ONE)])),
         [5_000 * ONE, 111_111_111_111, 11_111_111_111, 15_639_614_666_667]
@@ -72,16 +72,16 @@ fn l33_next_to_nothing() {
 }
 
 #[test]
-fn l34_nothing() {
+fn l34_no_demand() {
     assert_eq!(parts(sold(&[])), [0, 0, 0, SUPPLY]);
 }
 
 #[test]
-fn a_sale_is_finished_after_its_end_and_once() {
+fn a_sale_can_be_finished_only_once_after_it_ends() {
     let mut mars = open();
     let end = mars.sale_event().end;
     refused(mars.finish_sale(Stranger), RefusalCode::Window, mars.now(), format!("from {end}"));
-    // Nothing depends on the moment.
+    // The outcome does not depend on when the sale is finished.
     mars.advance(1_000 * super::DAY);
     mars.finish_sale(Stranger).unwrap();
     refused(mars.finish_sale(Stranger), RefusalCode::WrongStatus, "closed", "open, after its end");

@@ -1,4 +1,4 @@
-//! What leaves a sale other than to buyers: L30, the proceeds, and what was not sold.
+//! Payouts to stakers (L30) and to the owner.
 
 use mars_testing::Actor::{Attacker, Guardian, Minter, Owner, Stranger, Trader};
 use mars_testing::{refused, Mars, Token, EMISSION};
@@ -39,7 +39,7 @@ fn l30_the_stakers_half_is_the_planned_emission() {
 }
 
 #[test]
-fn proceeds_and_what_was_not_sold_go_to_the_owner_whoever_asks() {
+fn anyone_can_send_proceeds_and_unsold_xms_to_the_owner() {
     let mut mars = open();
     mars.buy(Minter, 5_000 * ONE).unwrap();
     for early in [ExecuteMsg::Collect {}, ExecuteMsg::Recover {}] {
@@ -55,7 +55,7 @@ fn proceeds_and_what_was_not_sold_go_to_the_owner_whoever_asks() {
     for again in [ExecuteMsg::Collect {}, ExecuteMsg::Recover {}] {
         refused(mars.tell_sale(Attacker, &again), RefusalCode::TooSmall, 0, "more");
     }
-    // The stakers' part waits for them.
+    // The stakers' share stays in the contract.
     assert_eq!(mars.non_circulating(&mars.sale), 11_111_111_111);
     mars.assert_invariants();
 }

@@ -1,4 +1,4 @@
-//! Random sales: nobody is short, everybody pays the same price, and all of the XMS is accounted for.
+//! Random sales: every claim can be paid, everybody pays the same price, and all of the XMS is accounted for.
 
 use mars_testing::Actor::{Attacker, Keeper, Minter, Owner, Stranger, Trader};
 use mars_testing::{Actor, Mars, Token};

@@ -92,7 +92,7 @@ fn invalid_assets_are_refused() {
     let limit = "registered coins and cw20 tokens";
     refuses(&[btc.clone(), unknown], RefusalCode::NotListed, "unknown", limit);
     let nobody = Asset::Cw20(Stranger.addr());
-    let limit = "a cw20 token that tells its decimals";
+    let limit = "a cw20 token that reports its decimals";
     refuses(&[btc.clone(), nobody.clone()], RefusalCode::InvalidInput, &nobody.to_string(), limit);
 
     let four = [btc, usdc, busd, eth];
@@ -179,5 +179,5 @@ fn a_creation_fee_in_tokens_is_taken_by_allowance() {
 fn the_code_of_the_lp_token_must_exist() {
     let mut mars = Mars::deploy();
     let msg = ExecuteMsg::UpdateConfig { fee_collector: None, lp_code_id: Some(999) };
-    refused(mars.tell_swap(Owner, &msg), RefusalCode::InvalidInput, 999, "a code of this chain");
+    refused(mars.tell_swap(Owner, &msg), RefusalCode::InvalidInput, 999, "an existing code id");
 }

@@ -16,7 +16,7 @@ fn set(mars: &mut Mars, pool: u32, (total, protocol): (u16, u16)) {
     mars.tell_swap(Owner, &ExecuteMsg::SetFee { pool, fee }).unwrap();
 }
 
-/// The test helpers check after every trade that the curve of the pool did not fall.
+/// The test helpers check after every trade that the invariant of the pool did not fall.
 #[test]
 fn changing_a_fee_between_two_trades_loses_nothing() {
     let mut mars = Mars::deploy();
@@ -36,7 +36,7 @@ fn changing_a_fee_between_two_trades_loses_nothing() {
                     set(&mut mars, pool, after);
                     let back = mars.swap(Attacker, ask, got, &[hop(pool, offer)]).unwrap();
                     let lost = amount - back.ask.amount.u128();
-                    // Both fees, except for what they take off each other.
+                    // Both fees, compounded.
                     let least = amount * u128::from(before.0 + after.0) / 10_000 * 98 / 100;
                     assert!(
                         lost >= least.max(1),

@@ -72,12 +72,12 @@ fn its_pools_lack_only_this_token_and_an_invariant_reveals_it() {
     let trade = mars_testing::Trade::of(tax.clone(), 100_000 * ONE, vec![hop(pool, &usdc)]);
     let message = mars.swap_message(&trade);
     mars.transact(Trader, vec![message]).unwrap();
-    // Only the books of this token are not covered.
+    // Only this token's recorded reserves exceed the actual balance.
     let broken: Vec<String> =
         mars.swap_invariants().invariants.into_iter().filter(|law| !law.holds).map(|law| law.name).collect();
     assert_eq!(broken, [format!("reserves_of_{tax}_are_held")]);
     assert_eq!([mars.swap_pool(1), mars.swap_pool(2)], others);
-    // The last holder can withdraw the coin, and the token as far as there is any.
+    // The last holder can withdraw the coin, and whatever remains of the token.
     let lp = mars.lp_of(Attacker, pool);
     let before = mars.balance(Attacker, Usdc);
     let hook = mars_types::swap::Cw20HookMsg::Withdraw {

@@ -26,7 +26,7 @@ fn neither_donations_nor_trades_can_raise_the_price_of_an_lp_unit() {
         mars.swap(Attacker, &btc, bought, &[hop(pool, &usdc)]).unwrap();
     }
     assert!(mars.balance(Attacker, Usdc) < before, "wash trades cost money");
-    // The victim gets LP units worth its deposit, except for one unit.
+    // The victim gets LP tokens worth its deposit, except for one unit.
     let [x, y] = mars.reserves(pool)[..] else { unreachable!() };
     let made = mars.provide(Trader, pool, &[x * 1_000, y * 1_000]).unwrap();
     let back = mars.withdraw(Trader, pool, made.lp.u128()).unwrap();

@@ -89,7 +89,7 @@ fn an_empty_payment_is_refused() {
     let mut mars = Mars::deploy();
     mars.open_pools();
     let (xms, usdc) = (mars.asset(Xms), mars.asset(Usdc));
-    // Tokens allow transfers of zero, while the chain refuses them for coins.
+    // Tokens allow transfers of zero, while the chain rejects them for coins.
     refused(mars.swap(Trader, &xms, 0, &[hop(XMS_USDC, &usdc)]), RefusalCode::TooSmall, 0, "more");
     let hook = Cw20HookMsg::Provide {
         pool: XMS_USDC,

@@ -21,7 +21,7 @@ fn an_lp_token_cannot_be_an_asset_of_a_pool() {
             let assets = assets.map(|asset| asset.clone().into()).into();
             let create = ExecuteMsg::CreatePool { pool: pool.clone(), assets };
             let refusal = mars.assert_unchanged(|mars| mars.tell_swap(who, &create));
-            refused(refusal, RefusalCode::InvalidInput, &lp, "none of the LP tokens");
+            refused(refusal, RefusalCode::InvalidInput, &lp, "not an LP token");
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Tests of the swap contract with the whole protocol deployed. Files named after an attack contain attacks.
+//! Tests of the swap contract with the whole protocol deployed. Each attack scenario has its own file.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
 
 /// One whole token with 6 decimals.

@@ -18,7 +18,7 @@ fn only_migrates_to_a_newer_version_and_keeps_the_state() {
     mars.assert_invariants();
 }
 
-/// Stores the book of the XMS pool as 0.15.0 did, without its average liquidity.
+/// Stores the record of the XMS pool as 0.15.0 did, without its average liquidity.
 fn store_as_before(mars: &mut Mars) {
     type Current = (Book, u64, Option<(u128, u128)>);
     let swap = mars.swap.clone();
@@ -27,7 +27,7 @@ fn store_as_before(mars: &mut Mars) {
     PackedMap::<u32, (Book, u64)>::new("b").save(&mut *storage, XMS_USDC, &(book, idle)).unwrap();
 }
 
-/// The average quote side of the XMS pool, in whole USDC.
+/// The average quote reserve of the XMS pool, in whole USDC.
 fn depth(mars: &Mars) -> u128 {
     let seen = mars.observe(XMS_USDC, &[1_800]);
     seen.lasting_floor(seen.side_floor(1, seen.prices[0].span()).unwrap()).unwrap() / ONE
@@ -41,7 +41,7 @@ fn liquidity_provided_just_before_the_migration_counts_only_for_its_time() {
         mars.advance(3_600);
         mars.provide(Attacker, XMS_USDC, &[8 * MILLION, 2 * MILLION]).unwrap();
         mars.advance(9 * blocks_before);
-        // A second change, so that the book remembers the larger pool as its state of the previous block.
+        // A second change, so that the record remembers the larger pool as its state of the previous block.
         mars.provide(Attacker, XMS_USDC, &[4_000, 1_000]).unwrap();
         store_as_before(&mut mars);
         mars.withdraw(Attacker, XMS_USDC, mars.lp_of(Attacker, XMS_USDC)).unwrap();

@@ -1,5 +1,5 @@
 //! Random calls by everybody over time. All invariants must hold after each. The test helpers also check that
-//! every call matches its simulation and that LP units never lose value.
+//! every call matches its simulation and that LP tokens never lose value.
 
 use mars_testing::Actor::{self, Attacker, Keeper, Minter, Owner, Trader};
 use mars_testing::Token::{Busd, Usdc, Xms};

@@ -8,17 +8,17 @@ use mars_types::Asset;
 
 use super::{MILLION, ONE};
 
-/// For `amount` of the asset at `place`: the amount sold, the amount bought for it, and what a swap would
+/// For `amount` of the asset at `index`: the amount sold, the amount bought for it, and what a swap would
 /// have bought.
-fn round(mars: &mut Mars, pool: u32, place: usize, amount: u128) -> [u128; 3] {
+fn round(mars: &mut Mars, pool: u32, index: usize, amount: u128) -> [u128; 3] {
     let start = mars.snapshot();
     let mut amounts = [0; 2];
-    amounts[place] = amount;
+    amounts[index] = amount;
     let lp = mars.provide(Trader, pool, &amounts).unwrap().lp.u128();
     let back = mars.withdraw(Trader, pool, lp).unwrap().amounts;
-    let (sold, bought) = (amount - back[place].u128(), back[1 - place].u128());
+    let (sold, bought) = (amount - back[index].u128(), back[1 - index].u128());
     mars.restore(&start);
-    let [offer, ask] = [place, 1 - place].map(|place| mars.swap_pool(pool).assets[place].asset.clone());
+    let [offer, ask] = [index, 1 - index].map(|index| mars.swap_pool(pool).assets[index].asset.clone());
     let swapped = mars.swap(Trader, &offer, sold, &[hop(pool, &ask)]).unwrap().ask.amount.u128();
     mars.restore(&start);
     [sold, bought, swapped]

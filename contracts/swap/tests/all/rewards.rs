@@ -1,4 +1,4 @@
-//! What the owner sets for rewards and for a launch. What comes of it is tested with incentives and genesis.
+//! Owner settings for rewards and the launch. Their effects are tested in incentives and genesis.
 
 use cosmwasm_std::{Addr, Uint128};
 use mars_testing::Actor::{Minter, Owner, Trader};
@@ -9,7 +9,7 @@ use mars_types::RefusalCode;
 use super::ONE;
 
 #[test]
-fn the_dollar_of_a_pool_is_one_of_its_assets() {
+fn the_dollar_asset_must_be_in_the_pool() {
     let mut mars = Mars::deploy();
     mars.open_pools();
     let set = |mars: &mut Mars, pool, token| {
@@ -23,7 +23,7 @@ fn the_dollar_of_a_pool_is_one_of_its_assets() {
 }
 
 #[test]
-fn at_most_31_days_are_told_at_once() {
+fn a_query_covers_at_most_31_days() {
     let mars = Mars::deploy();
     let ask = |days: Vec<u32>| {
         let question = QueryMsg::Mined { days, account: None };
@@ -34,7 +34,7 @@ fn at_most_31_days_are_told_at_once() {
 }
 
 #[test]
-fn a_reservation_speaks_of_the_first_liquidity_alone_and_can_be_lifted() {
+fn a_reservation_covers_only_the_initial_deposit_and_can_be_lifted() {
     let mut mars = Mars::deploy();
     mars.open_pools();
     let reserve = |pool, opener: Option<Addr>| {
@@ -55,7 +55,7 @@ fn a_reservation_speaks_of_the_first_liquidity_alone_and_can_be_lifted() {
 }
 
 #[test]
-fn without_a_farm_nobody_is_told_of_liquidity() {
+fn no_notification_is_sent_without_a_farm() {
     let mut mars = Mars::deploy();
     mars.open_pools();
     mars.connect_incentives();

@@ -17,8 +17,8 @@ fn the_victim_gets_its_minimum_or_keeps_its_money() {
     let fair = mars.swap_with(Trader, &victim).unwrap().ask.amount.u128();
     mars.restore(&start);
     let victim = victim.min_out(fair * 99 / 100);
-    // A small one: the victim loses less than the accepted 1 %, and the attacker gains no more than it pays
-    // in fees.
+    // A small one: the victim loses less than the accepted 1%, and the attacker gains no more than it pays in
+    // fees.
     let lost = |mars: &mut Mars, front: u128| {
         let had = (mars.balance(Attacker, Usdc), mars.xms_of(Attacker));
         mars.swap(Attacker, &usdc, front, &[hop(XMS_USDC, &xms)]).unwrap();
@@ -39,7 +39,7 @@ fn the_victim_gets_its_minimum_or_keeps_its_money() {
     mars.assert_invariants();
 }
 
-/// LP units are minted for the growth of the curve, whatever the current proportion. So moving the price
+/// LP tokens are minted for the growth of the invariant, whatever the current proportion. So moving the price
 /// before somebody provides liquidity gains nothing.
 #[test]
 fn moving_the_price_does_not_harm_liquidity_providers() {

@@ -15,7 +15,7 @@ use mars_types::AssetUnchecked;
 
 use super::{MILLION, ONE};
 
-/// Goals for a swap in a single pool.
+/// Gas targets for a single-pool swap.
 const CONSTANT_PRODUCT_GOAL: usize = 12_000;
 const STABLE_GOAL: usize = 25_000;
 
@@ -59,15 +59,15 @@ impl Storage for Meter {
     }
 }
 
-struct Bench {
+struct Harness {
     storage: Meter,
     querier: MockQuerier,
     env: Env,
-    /// Whose rewards swaps count for.
+    /// Account that earns the trading rewards.
     miner: Option<String>,
 }
 
-impl Bench {
+impl Harness {
     fn new() -> Self {
         let mut querier = MockQuerier::new(&[]);
         querier.update_wasm(|query| {
@@ -88,7 +88,7 @@ impl Bench {
             };
             SystemResult::Ok(ContractResult::Ok(answer.unwrap()))
         });
-        let mut bench = Self { storage: Meter::default(), querier, env: mock_env(), miner: None };
+        let mut harness = Self { storage: Meter::default(), querier, env: mock_env(), miner: None };
         let owner = account("owner").into_string();
         let msg = InstantiateMsg {
             owner: owner.clone(),
@@ -99,13 +99,13 @@ impl Bench {
         };
         let api = MockApi::default();
         let deps = DepsMut {
-            storage: &mut bench.storage,
+            storage: &mut harness.storage,
             api: &api,
-            querier: QuerierWrapper::<Empty>::new(&bench.querier),
+            querier: QuerierWrapper::<Empty>::new(&harness.querier),
         };
-        instantiate(deps, bench.env.clone(), message_info(&account("owner"), &[]), msg).unwrap();
-        bench.call("owner", 0, ExecuteMsg::RegisterNative { denom: "uusdc".into(), decimals: 6 });
-        bench
+        instantiate(deps, harness.env.clone(), message_info(&account("owner"), &[]), msg).unwrap();
+        harness.call("owner", 0, ExecuteMsg::RegisterNative { denom: "uusdc".into(), decimals: 6 });
+        harness
     }
 
     /// Storage gas of one message.
@@ -170,66 +170,66 @@ fn usdc() -> AssetUnchecked {
 /// A pool with some history, and each kind of block: another swap in the same block, one less than 15 seconds
 /// after the last point in the fast ring, one that adds a point to it, and one that adds a point to both
 /// rings.
-fn costs(bench: &mut Bench, token: &str, hops: &[(u32, AssetUnchecked)]) -> [usize; 4] {
+fn costs(harness: &mut Harness, token: &str, hops: &[(u32, AssetUnchecked)]) -> [usize; 4] {
     for _ in 0..3 {
-        bench.wait(1_000);
-        bench.sell(token, hops);
+        harness.wait(1_000);
+        harness.sell(token, hops);
     }
-    let same_block = bench.sell(token, hops);
-    bench.wait(6);
-    let no_point = bench.sell(token, hops);
-    bench.wait(15);
-    let point = bench.sell(token, hops);
-    bench.wait(1_000);
-    [same_block, no_point, point, bench.sell(token, hops)]
+    let same_block = harness.sell(token, hops);
+    harness.wait(6);
+    let no_point = harness.sell(token, hops);
+    harness.wait(15);
+    let point = harness.sell(token, hops);
+    harness.wait(1_000);
+    [same_block, no_point, point, harness.sell(token, hops)]
 }
 
 #[test]
 fn cost_of_a_swap_in_a_constant_product_pool() {
-    let mut bench = Bench::new();
-    bench.open(1, NewPool::ConstantProduct {}, vec![cw20("xms"), usdc()], MILLION);
-    let costs = costs(&mut bench, "xms", &[(1, usdc())]);
+    let mut harness = Harness::new();
+    harness.open(1, NewPool::ConstantProduct {}, vec![cw20("xms"), usdc()], MILLION);
+    let costs = costs(&mut harness, "xms", &[(1, usdc())]);
     assert_eq!(costs, CONSTANT_PRODUCT);
     assert!(costs[..3].iter().all(|gas| *gas <= CONSTANT_PRODUCT_GOAL), "{costs:?}");
 }
 
 #[test]
 fn cost_of_a_swap_in_a_stable_pool() {
-    let mut bench = Bench::new();
-    bench.open(1, NewPool::Stable { amplification: 100 }, vec![cw20("usdm"), usdc()], MILLION);
-    let two = costs(&mut bench, "usdm", &[(1, usdc())]);
-    let mut bench = Bench::new();
+    let mut harness = Harness::new();
+    harness.open(1, NewPool::Stable { amplification: 100 }, vec![cw20("usdm"), usdc()], MILLION);
+    let two = costs(&mut harness, "usdm", &[(1, usdc())]);
+    let mut harness = Harness::new();
     let four = vec![cw20("usdm"), usdc(), cw20("third"), cw20("fourth")];
-    bench.open(1, NewPool::Stable { amplification: 100 }, four, MILLION);
-    let four = costs(&mut bench, "usdm", &[(1, cw20("fourth"))]);
+    harness.open(1, NewPool::Stable { amplification: 100 }, four, MILLION);
+    let four = costs(&mut harness, "usdm", &[(1, cw20("fourth"))]);
     assert_eq!((two, four), (STABLE_OF_TWO, STABLE_OF_FOUR));
     assert!(two.iter().chain(&four).all(|gas| *gas <= STABLE_GOAL));
 }
 
 #[test]
 fn a_route_costs_as_much_as_its_pools() {
-    let mut bench = Bench::new();
-    bench.open(1, NewPool::ConstantProduct {}, vec![cw20("xms"), usdc()], MILLION);
-    bench.open(2, NewPool::ConstantProduct {}, vec![cw20("usdm"), usdc()], MILLION);
-    let route = costs(&mut bench, "xms", &[(1, usdc()), (2, cw20("usdm"))]);
+    let mut harness = Harness::new();
+    harness.open(1, NewPool::ConstantProduct {}, vec![cw20("xms"), usdc()], MILLION);
+    harness.open(2, NewPool::ConstantProduct {}, vec![cw20("usdm"), usdc()], MILLION);
+    let route = costs(&mut harness, "xms", &[(1, usdc()), (2, cw20("usdm"))]);
     assert_eq!(route, TWO_HOPS);
     for (both, one) in route.iter().zip(CONSTANT_PRODUCT) {
         assert!(both.abs_diff(2 * one) < 500, "{both} of {one}");
     }
 }
 
-/// Two records, of the account and of all. Who names nobody pays nothing for them: the costs above are those of swaps in a pool
-/// whose fees count, too.
+/// Rewards write two records: the account's and the daily total. A swap without a reward account pays for
+/// neither, even in a reward-eligible pool.
 #[test]
-fn who_wants_rewards_pays_for_their_records() {
-    let mut bench = Bench::new();
-    bench.open(1, NewPool::ConstantProduct {}, vec![cw20("xms"), usdc()], MILLION);
-    bench.call("owner", 0, ExecuteMsg::SetMined { pool: 1, dollar: Some(usdc()) });
+fn only_swaps_that_earn_rewards_pay_for_reward_storage() {
+    let mut harness = Harness::new();
+    harness.open(1, NewPool::ConstantProduct {}, vec![cw20("xms"), usdc()], MILLION);
+    harness.call("owner", 0, ExecuteMsg::SetMined { pool: 1, dollar: Some(usdc()) });
     let hops = [(1, usdc())];
-    let plain = costs(&mut bench, "xms", &hops);
+    let plain = costs(&mut harness, "xms", &hops);
     assert_eq!(plain, CONSTANT_PRODUCT);
-    bench.miner = Some(account("trader").into_string());
-    let rewarded = costs(&mut bench, "xms", &hops);
+    harness.miner = Some(account("trader").into_string());
+    let rewarded = costs(&mut harness, "xms", &hops);
     assert!(rewarded.iter().zip(plain).all(|(rewarded, plain)| rewarded - plain <= 12_000), "{rewarded:?}");
 }
 

@@ -1,5 +1,5 @@
-//! Every refusal of a swap, with its code, value and limit. None of them changes anything. The test helpers
-//! check that simulations are refused in the same way.
+//! Every rejection of a swap, with its code, value and limit. None of them changes anything. The test helpers
+//! check that simulations are rejected in the same way.
 
 use cosmwasm_std::{coin, Coin, Uint128};
 use mars_testing::Actor::Trader;

@@ -9,7 +9,7 @@ use crate::liquidity::positions::PositionTotals;
 use crate::state::State;
 use crate::valuation::assets::External;
 
-/// In bp, rounded down; none if XMS has no price or there are no external assets.
+/// The control ratio in bp, rounded down; none if XMS has no price or there are no external assets.
 pub fn ratio(
     xms_price: Option<Decimal>,
     circulating: Uint128,
@@ -22,8 +22,8 @@ pub fn ratio(
     Ok(Some(Uint128::new(mars_math::ratio_bps_floor(worth, external_high.u128())?)))
 }
 
-/// The ratio stored by a closing. It needs the prices of all assets held, which callers of a closing have not
-/// queried.
+/// The ratio to store at an epoch close. Queries the prices of all held assets, which the caller may not have
+/// loaded.
 pub fn at_closing(
     deps: Deps,
     state: &State,

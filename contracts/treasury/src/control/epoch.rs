@@ -45,12 +45,12 @@ pub fn poke(deps: DepsMut, env: &Env) -> Result<Response, ContractError> {
         .add_submessages(circulating::next_query(deps.storage, env)?))
 }
 
-/// The limits of this epoch as of this block, as if the epoch were closed in this block if it is due.
+/// The current epoch's limits, including the effect of a pending epoch close.
 #[derive(Clone)]
 pub struct Control {
     pub closing: Closing,
     pub mint_limit: TokenBucket,
-    /// As stored by the last redemption, until [`Control::with_budgets`] brings them up to date.
+    /// The budget stored by the last redemption, until [`Control::with_budgets`] refreshes it.
     epoch_budget: Option<TokenBucket>,
     day_budget: Option<TokenBucket>,
     budgets_spent: bool,
@@ -62,7 +62,8 @@ pub struct Control {
 }
 
 impl Control {
-    /// For callers that need no other prices. Queries the oracle only if a closing is due.
+    /// Loads the current limits, for callers that need no other prices. Queries the oracle only if an epoch
+    /// close is due.
     pub fn now(deps: Deps, env: &Env) -> Result<Self, ContractError> {
         let stored = Self::stored(deps.storage, env.block.time.seconds())?;
         if !stored.due(env) {
@@ -73,13 +74,13 @@ impl Control {
         stored.closed(deps, env, &state, &prices)
     }
 
-    /// Whether a closing is due, which needs the market of XMS.
+    /// Whether an epoch close is due, which needs XMS market data.
     pub fn due(&self, env: &Env) -> bool {
         Epoch::at(env.block.time.seconds()) > self.closing.epoch
     }
 
-    /// Closes the epoch if it is due, which can start or end recovery. Without a market in `prices`, XMS has
-    /// no price in this closing.
+    /// Closes the epoch if it is due, which can start or end recovery. Without market data in `prices`, XMS
+    /// has no price in this epoch close.
     pub fn closed(
         self,
         deps: Deps,
@@ -113,7 +114,7 @@ impl Control {
             (Some(_), None) => Some(External::query(deps, state, &supplies.totals)?.low),
             _ => None,
         };
-        let sight = RecoveryInputs {
+        let inputs = RecoveryInputs {
             now,
             last: self.closing.closed_at,
             queue: &queue::load(deps.storage)?,
@@ -124,13 +125,13 @@ impl Control {
             peg,
             external,
         };
-        let (clocks, change) = sight.advance(closing.clocks, self.recovery)?;
+        let (clocks, change) = inputs.advance(closing.clocks, self.recovery)?;
         closing.clocks = clocks;
         let recovery = change.map_or(self.recovery, Change::running);
         Self { closing, closed_now: true, recovery, change, ..self }.resized(&state.params, now)
     }
 
-    /// The stored state with a refilled mint limit, without a closing.
+    /// Loads the stored state and refills the mint limit, without closing the epoch.
     pub fn stored(storage: &dyn Storage, now: u64) -> Result<Self, ContractError> {
         Ok(Self {
             closing: CLOSING.load(storage)?,
@@ -145,13 +146,14 @@ impl Control {
         })
     }
 
-    /// Applies the mint limit given by `params` and the closing, from `now` on.
+    /// Resizes the mint limit to match `params` and the supply cap, effective from `now`.
     pub fn resized(self, params: &Params, now: u64) -> Result<Self, ContractError> {
         let capacity = mint_capacity(params, &self.closing)?;
         Ok(Self { mint_limit: self.mint_limit.refilled(now, DAY)?.resized(capacity), ..self })
     }
 
-    /// Brings the redemption budgets up to this block, sized by the current supply and the depth of the closing.
+    /// Refreshes the redemption budgets, sizing them by the current supply and the depth at the last epoch
+    /// close.
     pub fn with_budgets(self, deps: Deps, env: &Env, state: &State) -> Result<Self, ContractError> {
         let user_owned = self.user_owned(token::query_supply(&deps.querier, &state.config.usdm)?);
         let depth = self.closing.depth.map(|depth| depth.u128());
@@ -175,12 +177,12 @@ impl Control {
         self.day_budget.unwrap_or_else(|| TokenBucket::full(Uint128::zero(), self.closing.closed_at))
     }
 
-    /// Includes a recovery started by this closing.
+    /// Fails during recovery, including a recovery that this epoch close has just started.
     pub fn assert_not_in_recovery(&self) -> Result<(), ContractError> {
         self.recovery.map_or(Ok(()), |recovery| Err(ContractError::Recovery { since: recovery.since }))
     }
 
-    /// Marks the closing as changed within its epoch, so that it is saved.
+    /// Marks the epoch record as modified, so that it is saved.
     pub fn mark_changed(&mut self) {
         self.changed = true;
     }
@@ -196,7 +198,7 @@ impl Control {
         Ok(())
     }
 
-    /// Both budgets must suffice.
+    /// Deducts `usdm` from the epoch and daily budgets. Fails if either is insufficient.
     pub fn spend_budgets(&mut self, usdm: Uint128) -> Result<(), ContractError> {
         if usdm.is_zero() {
             return Ok(());
@@ -210,7 +212,7 @@ impl Control {
         Ok(())
     }
 
-    /// Saves everything, but the closing only if it changed.
+    /// Saves the limits. The epoch record is written only if it changed.
     pub fn save(&self, storage: &mut dyn Storage) -> Result<(), ContractError> {
         if self.closed_now || self.changed {
             CLOSING.save(storage, &self.closing)?;
@@ -222,7 +224,7 @@ impl Control {
         self.save_budgets(storage)
     }
 
-    /// After a mint.
+    /// Saves only the state that a mint can change.
     pub fn save_after_mint(&self, storage: &mut dyn Storage) -> Result<(), ContractError> {
         if self.closed_now {
             self.save(storage)
@@ -231,7 +233,7 @@ impl Control {
         }
     }
 
-    /// After a redemption. The mint limit changes only in a closing.
+    /// Saves only the state that a redemption can change. The mint limit is written only if the epoch closed.
     pub fn save_after_redemption(&self, storage: &mut dyn Storage) -> Result<(), ContractError> {
         if self.closed_now {
             self.save(storage)
@@ -244,7 +246,8 @@ impl Control {
         Ok(MINT_LIMIT.save(storage, &self.mint_limit)?)
     }
 
-    /// Only after a payment. A budget that has shrunk below what was used would forget the difference.
+    /// Writes the budgets only after a payout. Saving a budget whose capacity has shrunk below its usage
+    /// would lose the excess usage.
     fn save_budgets(&self, storage: &mut dyn Storage) -> Result<(), ContractError> {
         if self.budgets_spent {
             EPOCH_BUDGET.save(storage, &self.epoch_budget())?;
@@ -253,7 +256,7 @@ impl Control {
         Ok(())
     }
 
-    /// Events of a closing made by this call.
+    /// Events to emit if this call closed the epoch.
     pub fn events(&self) -> Vec<Event> {
         let closing = &self.closing;
         let closed = self.closed_now.then(|| {
@@ -271,7 +274,7 @@ impl Control {
     }
 }
 
-/// One closing for all epochs since `last` (R24).
+/// Closes all epochs since `last` in a single step (R24).
 fn close(
     deps: Deps,
     now: u64,
@@ -283,8 +286,8 @@ fn close(
     let State { params, .. } = state;
     let epoch = Epoch::at(now);
     let circulating = supplies.xms.at_most(last.circulating);
-    // Without a market the previous depth still limits the budgets, because the price may return within the
-    // epoch. The same applies under stress, when nothing can be redeemed anyway.
+    // Without market data, the previous depth still limits the budgets, because the price may return within
+    // the epoch. The same applies under stress, when nothing can be redeemed anyway.
     let last_depth = (last.depth_reported, last.depth);
     let (depth_reported, depth) = match market {
         Some(Market { stress: true, .. }) if last_depth.1.is_some() => last_depth,
@@ -300,9 +303,12 @@ fn close(
             mars_math::price_term_floor(price, circulating.u128(), params.support_ratio.u128())
         })
         .transpose()?;
-    let seen = depth.map(|depth| market.and_then(|market| market.depth).map_or(depth, |now| depth.min(now)));
+    let effective_depth =
+        depth.map(|depth| market.and_then(|market| market.depth).map_or(depth, |now| depth.min(now)));
     let raw = price_term
-        .map(|term| mars_math::raw_cap(term, seen.map(|depth| depth.u128()), params.depth_multiple.into()))
+        .map(|term| {
+            mars_math::raw_cap(term, effective_depth.map(|depth| depth.u128()), params.depth_multiple.into())
+        })
         .transpose()?;
     let before = Ceiling { value: last.ceiling.u128(), day: last.day, day_base: last.day_base.u128() };
     let ceiling = before.close(raw, epoch.since(last.epoch), now / DAY, &rules(params))?;

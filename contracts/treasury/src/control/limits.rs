@@ -11,8 +11,8 @@ use crate::error::ContractError;
 use crate::state::{PARAMS, RATIO_RAISED, REGISTRY};
 use crate::valuation::assets;
 
-/// Replaces all parameters. Fees, minimum prices and capacities apply immediately, the support ratio and the
-/// growth of the ceiling from the next closing.
+/// Replaces all parameters. Fees, minimum prices and capacities apply immediately. The support ratio and
+/// ceiling growth apply from the next epoch close.
 pub fn update(deps: DepsMut, env: &Env, sender: &Addr, params: Params) -> Result<Response, ContractError> {
     assert_owner(deps.storage, sender)?;
     params.check()?;
@@ -24,8 +24,8 @@ pub fn update(deps: DepsMut, env: &Env, sender: &Addr, params: Params) -> Result
     apply(deps, env, sender, &params, "params")
 }
 
-/// With the default fees of 0.1.0, minting before late feeders report was profitable. Fees chosen by the
-/// owner are kept.
+/// Replaces the default mint fees of 0.1.0, which were low enough to make oracle front-running profitable.
+/// Fees set by the owner are kept.
 pub fn raise_mint_fees(storage: &mut dyn Storage) -> Result<(), ContractError> {
     let mut params = PARAMS.load(storage)?;
     for (level, former) in [(Level::Gold, 10), (Level::LayerOne, 10), (Level::DeFi, 30)] {
@@ -37,7 +37,7 @@ pub fn raise_mint_fees(storage: &mut dyn Storage) -> Result<(), ContractError> {
     Ok(PARAMS.save(storage, &params)?)
 }
 
-/// Limits can only be lowered here, and redemption budgets at most to half of their default.
+/// Lowers limits, rejecting any increase. Redemption budgets cannot go below half of their defaults.
 pub fn lower(
     mut deps: DepsMut,
     env: &Env,

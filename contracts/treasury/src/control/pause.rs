@@ -19,7 +19,7 @@ pub fn pause(
     Ok(match switch {
         Switch::Redeem | Switch::Settle => {
             let role = mars_control::acting_role(deps.as_ref(), env, sender)?;
-            let rests_until = shared_rest(deps.as_ref())?;
+            let rests_until = shared_cooldown(deps.as_ref())?;
             mars_control::pause_redemption(deps.storage, env, sender, role, &name, rests_until)?
         }
         Switch::Mint | Switch::Allocate | Switch::Asset(_) => {
@@ -28,9 +28,9 @@ pub fn pause(
     })
 }
 
-/// End of the rest shared by all switches that stop redemption. The oracle knows those of prices and pools. If
-/// it fails, redemption must still be pausable.
-fn shared_rest(deps: Deps) -> Result<u64, ContractError> {
+/// End of the cooldown shared by all switches that block redemptions. The oracle tracks the price and pool
+/// switches. If that query fails, it must still be possible to pause redemptions.
+fn shared_cooldown(deps: Deps) -> Result<u64, ContractError> {
     #[derive(Deserialize)]
     struct Shared {
         rests_until: u64,

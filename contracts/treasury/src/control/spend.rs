@@ -1,4 +1,4 @@
-//! The owner's use of treasury assets outside of the protocol.
+//! Owner actions outside the protocol: spending assets and voting.
 
 use cosmwasm_std::{
     from_json, Addr, Binary, CosmosMsg, Deps, DepsMut, Env, GovMsg, Response, Uint128, VoteOption, WasmMsg,
@@ -33,7 +33,7 @@ pub fn spend(
     let listing = assets::registered(&mut REGISTRY.load(deps.storage)?, &asset)?.clone();
     if listing.level == Level::Xms {
         return Err(
-            InvalidInput::new("asset", asset, "an external asset; XMS leaves by withdraw_reserve").into()
+            InvalidInput::new("asset", asset, "an external asset; use withdraw_reserve for XMS").into()
         );
     }
     assert_nonzero(amount)?;
@@ -45,8 +45,8 @@ pub fn spend(
         .add_event(events::Spent { asset, amount, recipient }))
 }
 
-/// Refuses whatever could move the treasury's assets while the control ratio is below 2. Returns the figures
-/// that it was checked with.
+/// Requires a control ratio of at least 2, for any action that could move treasury assets. Returns the
+/// solvency data used for the check.
 pub fn check_control_ratio(deps: Deps, env: &Env) -> Result<SolvencyResponse, ContractError> {
     let solvency = query::solvency(deps, env)?;
     let all_priced = solvency.unpriced.is_empty();
@@ -71,7 +71,7 @@ pub fn vote_chain(
     Ok(Response::new().add_attribute("action", "vote_chain").add_message(vote))
 }
 
-/// The messages that `call_dao` passes on, whatever their fields.
+/// The messages that `call_dao` forwards. Their fields are not checked.
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum Ballot {
@@ -79,9 +79,9 @@ enum Ballot {
     CastVote {},
 }
 
-/// Votes in another DAO as the treasury. Any other message could move assets past the spending limit, for example
-/// by granting an allowance. A vote can decide on what the treasury owns there, so it has the same conditions as
-/// a spend.
+/// Votes in another DAO as the treasury. Any other message could move assets past the spending limit, for
+/// example by granting an allowance. A vote can affect the treasury's holdings in that DAO, so it has the
+/// same conditions as a spend.
 pub fn call_dao(
     deps: DepsMut,
     env: &Env,

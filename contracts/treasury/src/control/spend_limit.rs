@@ -1,5 +1,5 @@
-//! The daily spending limit, as a share of the external assets, so that prices and deposits do not affect
-//! what is left of it.
+//! The daily spending limit. It is tracked as a share of the external assets, so price changes and deposits
+//! do not replenish it.
 
 use cosmwasm_std::{DepsMut, Env, Storage, Uint128};
 use mars_math::PRICE_ONE as WHOLE;
@@ -22,12 +22,13 @@ pub fn resize(storage: &mut dyn Storage, now: u64, params: &Params) -> Result<()
     Ok(SPEND_LIMIT.save(storage, &resized)?)
 }
 
-/// The limit refilled up to now, as a share with 18 decimals.
+/// The current spending allowance, as a fraction with 18 decimals.
 pub fn bucket(storage: &dyn Storage, now: u64) -> Result<TokenBucket, ContractError> {
     Ok(SPEND_LIMIT.load(storage)?.refilled(now, DAY)?)
 }
 
-/// µUSD that can be spent now, rounded down, with external assets worth `external` at low.
+/// The remaining spending limit, in µUSD, rounded down. `external` is the value of external assets at their
+/// low prices.
 pub fn left(storage: &dyn Storage, now: u64, external: Uint128) -> Result<Uint128, ContractError> {
     let share = bucket(storage, now)?.level;
     Ok(Uint128::new(mars_math::mul_div_floor(external.u128(), share.u128(), WHOLE)?))
@@ -37,7 +38,7 @@ fn capacity(params: &Params) -> Result<Uint128, ContractError> {
     Ok(Uint128::new(mars_math::bps_of_floor(WHOLE, params.spend_limit.u128())?))
 }
 
-/// Deducts a spend, valued at high and rounded up. `solvency` is from before the spend.
+/// Deducts a spend, valued at the high price and rounded up. `solvency` is from before the spend.
 pub fn take(
     deps: DepsMut,
     env: &Env,
@@ -65,7 +66,7 @@ pub fn take_value(
     }
     let share = mars_math::mul_div_ceil(worth.u128(), WHOLE, solvency.external_low.u128())?;
     let mut limit = bucket(storage, env.block.time.seconds())?;
-    // What was left was rounded down, so the share never exceeds the level.
+    // `left` was rounded down, so `share` never exceeds the bucket level.
     limit.level = limit.level.saturating_sub(share.into());
     Ok(SPEND_LIMIT.save(storage, &limit)?)
 }

@@ -1,5 +1,5 @@
-//! The assets behind USDM when some of it is burned for a share of them: the treasury's own holdings, which
-//! are paid out, and its liquidity in pools, which is not.
+//! Values USDM's backing for an exit. Direct holdings are paid out; pool liquidity counts as backing but is
+//! not.
 
 use cosmwasm_std::{Decimal, Deps, DepsMut, Env, Storage, Uint128};
 use cw_storage_plus::Item;
@@ -17,23 +17,26 @@ use crate::state::{Listing, State, CONFIG, REGISTRY};
 use crate::valuation::assets;
 use crate::valuation::prices::{self, Prices};
 
-/// Start of the recovery that last withdrew a position in an XMS pool, and US dollars per whole XMS before that.
+/// Snapshot from the last unwinding of an XMS position: the start time of that recovery, and the XMS price in
+/// USD just before the withdrawal.
 const UNWOUND_AT: Item<(u64, Decimal)> = Item::new("unwound_at");
 
 pub struct Backing {
-    /// Units of each external asset, with or without a price.
+    /// Balance of each external asset, priced or not, in base units.
     pub holdings: Vec<(Asset, Uint128)>,
-    /// Value of the holdings, each rounded up, µUSD: stablecoins at their median, other assets at high.
+    /// Value of the holdings, each rounded up, in µUSD: stablecoins at their median, other assets at the high
+    /// price.
     pub high: Uint128,
-    /// Additional value that volatile assets could have because their feeders may lag, µUSD.
+    /// Markup on volatile assets to allow for feeder lag, in µUSD.
     pub price_margin: Uint128,
-    /// Value of the backing in pools, µUSD: fair USDM, and fair stablecoins at their median, at most $1.
+    /// Value of the backing in pools, in µUSD: the treasury's share of their fair USDM and stablecoin
+    /// reserves. Stablecoins are valued at their median price, capped at $1.
     pub liquidity: Uint128,
-    /// uusdm.
+    /// Total USDM supply, in uusdm.
     pub supply: Uint128,
     pub totals: PositionTotals,
-    /// US dollars per whole XMS when it is paid out. None if XMS, the pools or more than dust of the
-    /// holdings have no current value, because then it is unknown how much the reserve has to add.
+    /// XMS payout price, in USD. None if XMS, the pools or any non-dust holdings cannot be valued, because
+    /// the shortfall for the reserve to cover is then unknown.
     pub xms_price: Option<Decimal>,
 }
 
@@ -41,11 +44,11 @@ impl Backing {
     pub fn query(deps: Deps, state: &State) -> Result<Self, ContractError> {
         let State { config, books, .. } = state;
         let registry = REGISTRY.load(deps.storage)?;
-        let asked = assets::external(&registry).map(|listing| listing.asset.clone()).collect();
-        let prices = Prices::query(deps, &config.oracle, asked, Some(&config.xms));
+        let to_price = assets::external(&registry).map(|listing| listing.asset.clone()).collect();
+        let prices = Prices::query(deps, &config.oracle, to_price, Some(&config.xms));
         let totals = PositionTotals::query(deps, config)?;
         let mut all_known = !totals.swap_failed;
-        // The most that holdings without a current, uncapped price could be worth, µUSD.
+        // Upper bound on the value of holdings whose price is stale or capped, in µUSD.
         let mut uncertain = Uint128::zero();
         let mut backing = Self {
             holdings: vec![],
@@ -66,7 +69,7 @@ impl Backing {
                     None => prices::last_known(deps, &config.oracle, &listing.asset)
                         .map_or(PRICE_ONE, |last| stablecoin_value(last).min(PRICE_ONE)),
                 };
-                // A coin that was last seen below a dollar may have recovered, and then nothing is missing.
+                // A stablecoin last seen below $1 may have regained its peg, leaving no shortfall.
                 if price.is_none() && value < PRICE_ONE {
                     let units = held.checked_add(backing.totals.of(&listing.asset)?)?;
                     uncertain = uncertain
@@ -112,7 +115,8 @@ impl Backing {
         Ok(())
     }
 
-    /// A volatile asset counts at high within [`EXIT_MAX_PREMIUM`], or at its median plus the margin if that is more.
+    /// Values a volatile asset at the greater of its high price (capped by [`EXIT_MAX_PREMIUM`]) and its
+    /// median plus the margin.
     fn add_volatile(&mut self, listing: &Listing, held: Uint128, price: Price) -> Result<(), ContractError> {
         let value = |price18| value_ceil(held.u128(), price18, listing.decimals).map(Uint128::new);
         let high18 = price.band.high18().min(with_premium(price.median)?);
@@ -129,23 +133,25 @@ fn with_premium(median: Decimal) -> Result<u128, ContractError> {
     Ok(price18.saturating_add(bps_of_ceil(price18, EXIT_MAX_PREMIUM.u128())?))
 }
 
-/// A stablecoin counts at its median, which a single feeder cannot move. Up to a dollar, it counts at its highest
-/// report: the speed limit holds the median back when a coin regains its peg, and the reserve must not pay for that.
+/// Values a stablecoin at its median, which a single feeder cannot move. Below $1 the highest report is used
+/// instead: the speed-limited median lags when a coin regains its peg, and the reserve must not pay for that
+/// apparent shortfall.
 fn stablecoin_value(price: Price) -> u128 {
     let max = Decimal::bps(EXIT_MAX_STABLECOIN.0.into()).atomics().u128();
     price.median.atomics().u128().min(max).max(price.band.high18().min(PRICE_ONE))
 }
 
-/// Half an hour is enough to push the redemption price down, but not the daily average.
+/// Floor on the XMS payout price. An attacker can depress the redemption price in 30 minutes, but not the
+/// 24-hour TWAP.
 fn xms_floor(market: Market) -> Result<Decimal, ContractError> {
     Ok(Decimal::raw(bps_of_ceil(market.twap_24h.atomics().u128(), EXIT_XMS_FLOOR.u128())?))
 }
 
-/// Call before a recovery withdraws a position in an XMS pool. If that leaves the pool too shallow, the present
-/// price applies for the rest of the recovery, so that later claims get as much XMS as earlier ones.
+/// Snapshots the XMS price before an XMS position is unwound. If the withdrawal leaves the pool too shallow,
+/// this price applies for the rest of the recovery, so later exits receive as much XMS as earlier ones.
 ///
-/// The caller chooses the moment. So the daily average bounds the price on both sides, and without a market the call
-/// is refused until half of the wait for unwinding is over.
+/// The caller controls the timing, so the price is clamped using the 24-hour TWAP. If XMS has no price, the
+/// call is rejected until half of the unwinding period has passed.
 pub(crate) fn remember_xms_price(deps: DepsMut, env: &Env, recovery: &Recovery) -> Result<(), ContractError> {
     let config = CONFIG.load(deps.storage)?;
     let prices = Prices::query(deps.as_ref(), &config.oracle, vec![], Some(&config.xms));
@@ -167,19 +173,19 @@ fn price_before_unwinding(storage: &dyn Storage) -> Result<Option<Decimal>, Cont
     Ok(recovery::running(storage)?.filter(|recovery| recovery.since == since).map(|_| price))
 }
 
-/// Pays `part ÷ whole` of every holding.
+/// An exit's pro rata share: `part ÷ whole` of every holding.
 pub struct Share {
-    /// uusdm.
+    /// Numerator: the USDM burned, net of fees, in uusdm.
     pub part: Uint128,
-    /// uusdm.
+    /// Denominator: the USDM that the holdings are divided among, in uusdm.
     pub whole: Uint128,
-    /// Value of the external assets, µUSD. If it is below `whole`, XMS from the reserve makes up the
+    /// Value of the external assets, in µUSD. If it is below `whole`, XMS from the reserve makes up the
     /// difference.
     pub worth: Uint128,
 }
 
 impl Share {
-    /// A share of all user-owned USDM, worth at most a dollar per USDM.
+    /// The share in recovery: pro rata to all user-owned USDM, capped at $1 per USDM.
     pub fn in_recovery(backing: &Backing, usdm: Uint128) -> Self {
         let whole = backing.totals.user_owned(backing.supply).max(backing.high);
         Self { part: usdm, whole, worth: backing.high }
@@ -193,12 +199,12 @@ impl Share {
         Ok(Uint128::new(share))
     }
 
-    /// uxms of the reserve that are added to the external assets, at this price per whole XMS.
+    /// Reserve XMS available to cover the backing shortfall at `price`, in uxms.
     pub fn xms_beside(&self, reserve: Uint128, price: Option<Decimal>) -> Result<Uint128, ContractError> {
         let Some(price) = price else {
             return Ok(Uint128::zero());
         };
-        let short = self.whole.saturating_sub(self.worth);
-        Ok(reserve.min(mars_math::redeem_floor(short.u128(), price.atomics().u128(), 0)?.into()))
+        let shortfall = self.whole.saturating_sub(self.worth);
+        Ok(reserve.min(mars_math::redeem_floor(shortfall.u128(), price.atomics().u128(), 0)?.into()))
     }
 }

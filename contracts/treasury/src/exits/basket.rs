@@ -29,7 +29,7 @@ pub fn claim_sent(
     pay(deps, state, sender, recipient, None, quote)
 }
 
-/// Burns USDM of a queued claim, whatever its place.
+/// Exits with USDM from a queued claim, regardless of its position in the queue.
 pub fn claim_waiting(
     deps: DepsMut,
     env: &Env,
@@ -40,13 +40,13 @@ pub fn claim_waiting(
 ) -> Result<Response, ContractError> {
     let waiting = queue::owned(deps.storage, id, &sender)?.usdm;
     let state = State::load(deps.storage)?;
-    let quote = of_claim(deps.as_ref(), env, &state, waiting, amount, &basket)?;
+    let quote = quote_queued(deps.as_ref(), env, &state, waiting, amount, &basket)?;
     queue::take(deps.storage, id, quote.receipt.usdm, |queue| &mut queue.claimed)?;
     let recipient = terms::recipient(deps.as_ref(), env, &sender, basket.recipient)?;
     pay(deps, state, sender, recipient, Some(id), quote)
 }
 
-/// What a claim by the owner of the USDM would do in this block.
+/// Simulates an exit by the owner of the USDM in the current block.
 pub fn simulate(
     deps: Deps,
     env: &Env,
@@ -56,19 +56,19 @@ pub fn simulate(
 ) -> Simulation<BasketReceipt> {
     let state = State::load(deps.storage).map_err(ContractError::from);
     let quote = state.and_then(|state| match id {
-        Some(id) => of_claim(deps, env, &state, queue::claim(deps.storage, id)?.usdm, amount, basket),
+        Some(id) => quote_queued(deps, env, &state, queue::claim(deps.storage, id)?.usdm, amount, basket),
         None => quote(deps, env, &state, amount.unwrap_or_default(), basket),
     });
     Simulation::of(quote.map(|quote| quote.receipt))
 }
 
-/// An accepted claim, and what it leaves of the exit budget if it uses any.
+/// A validated exit and the remaining exit budget, if the budget applies.
 struct Quote {
     receipt: BasketReceipt,
     exit_budget: Option<TokenBucket>,
 }
 
-fn of_claim(
+fn quote_queued(
     deps: Deps,
     env: &Env,
     state: &State,
@@ -79,7 +79,7 @@ fn of_claim(
     let usdm = amount.unwrap_or(waiting);
     let remaining = waiting
         .checked_sub(usdm)
-        .map_err(|_| InvalidInput::new("amount", usdm, format!("at most {waiting}, which waits")))?;
+        .map_err(|_| InvalidInput::new("amount", usdm, format!("at most {waiting}, the queued amount")))?;
     let Quote { receipt, exit_budget } = quote(deps, env, state, usdm, basket)?;
     Ok(Quote { receipt: BasketReceipt { remaining: Some(remaining), ..receipt }, exit_budget })
 }
@@ -102,7 +102,7 @@ fn quote(
         (share, Some(budget))
     };
     let skip: Vec<Asset> = basket.skip.iter().map(|asset| asset.check(deps.api)).collect::<Result<_, _>>()?;
-    // A pause of redemption protects the reserve here too.
+    // Pausing redemptions also stops XMS payouts in exits.
     let pays_xms = assert_not_paused(deps.storage, env, &Switch::Redeem.to_string()).is_ok();
     let xms = (config.xms_asset(), share.xms_beside(books.reserve, backing.xms_price.filter(|_| pays_xms))?);
     let mut paid = vec![];

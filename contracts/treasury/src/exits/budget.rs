@@ -1,7 +1,7 @@
 //! Budgets for redemptions and exits.
 //!
-//! A budget remembers only what was used of it. Its size is computed whenever it is needed, so a size from the
-//! past, however small, never limits anybody.
+//! Only a budget's usage carries over between calls. Its capacity is recalculated every time, so an earlier,
+//! smaller capacity never limits later users.
 
 use cosmwasm_std::Uint128;
 use mars_math::MathError;
@@ -9,11 +9,11 @@ use mars_types::TokenBucket;
 
 use crate::error::ContractError;
 
-/// The budget at `now`, given how it was `stored` when it was last used. `size` maps user-owned USDM to the
-/// uusdm that may leave per `window`.
+/// Brings the `stored` budget up to `now`. `size` maps user-owned USDM to the allowance per `window`, in
+/// uusdm.
 ///
-/// What was used counts as user-owned here. Otherwise it would reduce the level twice: once as used, and once
-/// through a smaller size.
+/// The amount already used is added back to user-owned USDM. Otherwise it would count twice: once as usage
+/// and once by shrinking the capacity.
 pub fn current(
     stored: Option<TokenBucket>,
     now: u64,
@@ -24,7 +24,7 @@ pub fn current(
     let size = |used| Ok::<_, ContractError>(Uint128::new(size(user_owned.checked_add(used)?.u128())?));
     let stored = stored.unwrap_or(TokenBucket::full(Uint128::zero(), now));
     let used = stored.capacity.saturating_sub(stored.level);
-    // A whole window frees everything, even if the size has since fallen below what was used.
+    // A full window clears all usage, even if the capacity has since fallen below it.
     let rate = size(used)?.max(used);
     let freed = mars_math::refill_floor(0, rate.u128(), now.saturating_sub(stored.updated), window)?;
     let used = used.saturating_sub(freed.into());

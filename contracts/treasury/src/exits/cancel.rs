@@ -9,7 +9,7 @@ use crate::exits::{recovery, settle};
 use crate::state::State;
 use crate::valuation::prices::Prices;
 
-/// Returns what is still waiting to the owner of the claim. Cannot be paused.
+/// Cancels a claim and refunds the unpaid USDM to its owner. Cannot be paused.
 pub fn execute(deps: DepsMut, env: &Env, sender: &Addr, id: u64) -> Result<Response, ContractError> {
     let claim = queue::owned(deps.storage, id, sender)?;
     let CancelReceipt { owner, returned, fee, .. } = quote(deps.as_ref(), env, id, claim)?;
@@ -25,7 +25,7 @@ pub fn execute(deps: DepsMut, env: &Env, sender: &Addr, id: u64) -> Result<Respo
     Ok(response.add_event(events::ClaimCancelled { id, owner, returned, fee }))
 }
 
-/// What [`execute`] would do in this block if called by the owner of the claim.
+/// Simulates [`execute`] in the current block if called by the owner of the claim.
 pub fn simulate(deps: Deps, env: &Env, id: u64) -> Simulation<CancelReceipt> {
     Simulation::of(queue::claim(deps.storage, id).and_then(|claim| quote(deps, env, id, claim)))
 }

@@ -1,8 +1,8 @@
-//! The exit window: at any time, USDM can be burned for its share of the assets behind it, less a fee and
-//! within a daily budget.
+//! The exit window: at any time, USDM can be burned for its share of its backing, less a fee and within a
+//! daily budget.
 //!
-//! Whatever the prices, those who leave take no more of any asset than their share, so there is nothing to
-//! gain by being first.
+//! Regardless of prices, an exit never takes more than its pro rata share of any asset, so there is no
+//! first-mover advantage.
 
 use cosmwasm_std::{Deps, Env, Storage, Uint128};
 use cw_storage_plus::Item;
@@ -14,10 +14,10 @@ use crate::exits::backing::{Backing, Share};
 use crate::exits::{budget, recovery};
 use crate::state::State;
 
-/// The daily budget after the last exit, uusdm. Missing until the first one.
+/// The daily budget as of the last exit, in uusdm. Unset before the first exit.
 const EXIT_BUDGET: Item<TokenBucket> = Item::new("exit_budget");
 
-/// The budget now.
+/// The current exit budget.
 fn budget(
     storage: &dyn Storage,
     env: &Env,
@@ -38,8 +38,8 @@ pub fn save_budget(storage: &mut dyn Storage, budget: &TokenBucket) -> Result<()
     Ok(EXIT_BUDGET.save(storage, budget)?)
 }
 
-/// Value of all holdings as the window counts it, and the USDM that they are shared among, which excludes
-/// what the liquidity in pools covers.
+/// Returns the value of the holdings, including the price margin, and the USDM that they are divided among.
+/// The latter excludes USDM backed by pool liquidity.
 fn whole(backing: &Backing) -> Result<(Uint128, Uint128), ContractError> {
     let worth = backing.high.checked_add(backing.price_margin)?;
     Ok((worth, backing.supply.saturating_sub(backing.liquidity).max(worth)))

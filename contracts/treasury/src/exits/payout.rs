@@ -6,11 +6,11 @@ use mars_types::Bps;
 use crate::control::epoch::Control;
 use crate::error::ContractError;
 
-/// What redemptions in one call can be paid from: both budgets and the reserve, at one price.
+/// The budgets, reserve and XMS price shared by all redemptions in one call.
 pub struct Payout {
-    /// US dollars per whole XMS.
+    /// Redemption price, in USD per XMS.
     pub price: Decimal,
-    /// uxms.
+    /// XMS in the redemption reserve, in uxms.
     pub reserve: Uint128,
     pub control: Control,
     fee: Bps,
@@ -18,7 +18,7 @@ pub struct Payout {
 }
 
 impl Payout {
-    /// Refused under stress, when the price is not reliable.
+    /// Fails under market stress, when the price is unreliable.
     pub fn new(market: Market, reserve: Uint128, control: Control, fee: Bps) -> Result<Self, ContractError> {
         if market.stress {
             return Err(ContractError::Stress);
@@ -26,8 +26,8 @@ impl Payout {
         Ok(Self { price: market.redeem, reserve, control, fee, market })
     }
 
-    /// Queued claims have no minimum, and anyone can settle them. So they wait while the price is too high: because
-    /// a trade has pushed it above its average, or because the averages have not yet followed a fall.
+    /// Queued claims have no slippage limit and anyone can settle them, so they are held back while the XMS
+    /// price is inflated: either a trade pushed it above its TWAP, or the TWAPs are lagging a drop.
     pub fn assert_fair_to_claims(&self) -> Result<(), ContractError> {
         let Market { mint: lowest, twap_30m, twap_24h, .. } = self.market;
         for (price, reference) in [(self.price, twap_30m), (twap_30m.min(twap_24h), lowest)] {
@@ -40,12 +40,12 @@ impl Payout {
         Ok(())
     }
 
-    /// uxms for `usdm` after the fee, rounded down.
+    /// XMS paid for `usdm` after the fee, in uxms, rounded down.
     pub fn xms(&self, usdm: Uint128) -> Result<Uint128, ContractError> {
         self.xms_after(usdm, self.fee)
     }
 
-    /// uxms of the fee on `usdm`, which stay in the reserve.
+    /// The fee on `usdm`, in uxms. It stays in the reserve.
     pub fn fee(&self, usdm: Uint128) -> Result<Uint128, ContractError> {
         Ok(self.xms_after(usdm, Bps(0))?.checked_sub(self.xms(usdm)?)?)
     }
@@ -63,7 +63,7 @@ impl Payout {
         Ok(usdm.min(budgets).min(Uint128::new(by_reserve)))
     }
 
-    /// Pays all of `usdm`, or returns what does not cover it.
+    /// Pays `usdm` in full. Fails if a budget or the reserve is insufficient.
     pub fn pay(&mut self, usdm: Uint128) -> Result<Uint128, ContractError> {
         let xms = self.xms(usdm)?;
         self.control.spend_budgets(usdm)?;

@@ -1,4 +1,4 @@
-//! Payment of queued claims in order, by a settlement or before a redemption.
+//! Plans payments to queued claims in FIFO order, for `settle` or ahead of a new redemption.
 
 use cosmwasm_std::{Addr, CosmosMsg, Event, StdResult, Storage, Uint128};
 use mars_control::tokens;
@@ -10,14 +10,14 @@ use crate::exits::payout::Payout;
 use crate::exits::queue::{self, Claim};
 use crate::state::Config;
 
-/// The queue after these payments. Nothing is written until it is saved.
+/// Planned payments and the resulting queue. Nothing is written until the plan is saved.
 pub struct Plan {
     pub queue: Queue,
     pub settlements: Vec<Settlement>,
 }
 
 impl Plan {
-    /// Processes up to `limit` places from the head, until the budget or the reserve runs out.
+    /// Processes up to `limit` entries from the head, until the budget or the reserve runs out.
     pub fn new(
         storage: &dyn Storage,
         mut queue: Queue,
@@ -49,7 +49,7 @@ impl Plan {
         Ok(Self { queue, settlements })
     }
 
-    /// uusdm burned.
+    /// USDM burned, in uusdm.
     pub fn burned(&self) -> Result<Uint128, ContractError> {
         let add = |sum: Uint128, settled: &Settlement| sum.checked_add(settled.burned);
         Ok(self.settlements.iter().try_fold(Uint128::zero(), add)?)
@@ -85,7 +85,7 @@ impl Plan {
     }
 }
 
-/// Payment of one claim; none if nothing can be paid now. What is too little to be paid any XMS is returned.
+/// Settles one claim, or returns `None` if nothing can be paid now. Dust too small to redeem is refunded.
 fn settle(
     id: u64,
     owner: Addr,

@@ -14,7 +14,7 @@ use crate::error::ContractError;
 const QUEUE: Item<Queue> = Item::new("queue");
 const CLAIMS: Map<u64, Claim> = Map::new("claim");
 /// Ids of the claims of each owner.
-const OWNED: Map<(&Addr, u64), ()> = Map::new("claim_of");
+const CLAIMS_BY_OWNER: Map<(&Addr, u64), ()> = Map::new("claim_of");
 
 const DEFAULT_LIMIT: u32 = 10;
 const MAX_LIMIT: u32 = 30;
@@ -23,9 +23,9 @@ const MAX_LIMIT: u32 = 30;
 #[cw_serde]
 pub struct Claim {
     pub owner: Addr,
-    /// uusdm waiting; never 0.
+    /// Unpaid amount, in uusdm. Never 0.
     pub usdm: Uint128,
-    /// Block time at which it was queued.
+    /// Time at which the claim was queued, in Unix seconds.
     pub since: u64,
 }
 
@@ -66,21 +66,21 @@ pub fn enqueue(queue: &mut Queue, usdm: Uint128) -> Result<u64, ContractError> {
 
 pub fn add(storage: &mut dyn Storage, id: u64, claim: &Claim) -> Result<(), ContractError> {
     CLAIMS.save(storage, id, claim)?;
-    Ok(OWNED.save(storage, (&claim.owner, id), &())?)
+    Ok(CLAIMS_BY_OWNER.save(storage, (&claim.owner, id), &())?)
 }
 
-/// Deducts `usdm` from a claim. `counted` selects the total that it is added to.
+/// Deducts `usdm` from a claim. `total` selects the queue counter that it is added to.
 pub fn take(
     storage: &mut dyn Storage,
     id: u64,
     usdm: Uint128,
-    counted: impl FnOnce(&mut Queue) -> &mut Uint128,
+    total: impl FnOnce(&mut Queue) -> &mut Uint128,
 ) -> Result<(), ContractError> {
     let remaining = claim(storage, id)?.usdm.checked_sub(usdm)?;
     let mut queue = load(storage)?;
     queue.waiting = queue.waiting.checked_sub(usdm)?;
-    let counted = counted(&mut queue);
-    *counted = counted.checked_add(usdm)?;
+    let total = total(&mut queue);
+    *total = total.checked_add(usdm)?;
     if queue.waiting.is_zero() {
         queue.head = queue.next;
     }
@@ -88,12 +88,12 @@ pub fn take(
     Ok(save(storage, &queue)?)
 }
 
-/// Sets what is left of a claim, and removes it at 0.
+/// Sets a claim's remaining amount, removing the claim if it is 0.
 pub fn reduce(storage: &mut dyn Storage, id: u64, remaining: Uint128) -> Result<(), ContractError> {
     let claim = claim(storage, id)?;
     if remaining.is_zero() {
         CLAIMS.remove(storage, id);
-        OWNED.remove(storage, (&claim.owner, id));
+        CLAIMS_BY_OWNER.remove(storage, (&claim.owner, id));
         return Ok(());
     }
     Ok(CLAIMS.save(storage, id, &Claim { usdm: remaining, ..claim })?)
@@ -115,7 +115,7 @@ pub fn claims(
     let ids: Vec<u64> = match owner {
         Some(owner) => {
             let owner = checked_address(deps.api, "owner", &owner)?;
-            let ids = OWNED.prefix(&owner).keys(deps.storage, start, None, Order::Ascending);
+            let ids = CLAIMS_BY_OWNER.prefix(&owner).keys(deps.storage, start, None, Order::Ascending);
             ids.take(limit).collect::<StdResult<_>>()?
         }
         None => {
@@ -127,8 +127,8 @@ pub fn claims(
     Ok(ClaimsResponse { claims })
 }
 
-/// Sum of all claims, and the number of claims outside of head and tail. Reads every claim, for the
-/// invariants.
+/// Sum of all claims, and the number of claims that are empty or outside the queue's id range. Reads every
+/// claim, for the invariants.
 pub fn recount(storage: &dyn Storage, queue: &Queue) -> Result<(Uint128, usize), ContractError> {
     let (mut sum, mut outside) = (Uint128::zero(), 0usize);
     for entry in CLAIMS.range(storage, None, None, Order::Ascending) {

@@ -1,4 +1,4 @@
-//! Recovery: if XMS can no longer pay for redemptions, USDM is exchanged for the assets behind it.
+//! Recovery: if XMS can no longer pay for redemptions, USDM is exchanged for its backing.
 
 use cosmwasm_std::{Addr, Decimal, DepsMut, Env, Event, Response, Storage, Uint128};
 use cw_storage_plus::Item;
@@ -14,15 +14,15 @@ use crate::error::ContractError;
 use crate::liquidity::positions;
 use crate::state::CLOSING;
 
-/// Missing outside of recovery.
+/// The active recovery; unset if there is none.
 const RECOVERY: Item<Recovery> = Item::new(RECOVERY_KEY);
 /// Block time at which the last recovery ended.
 pub const ENDED: Item<u64> = Item::new(RECOVERY_ENDED_KEY);
 
-/// Below this price USDM has lost its peg; from [`PEG_REGAINED`] on it has regained it.
+/// USDM is considered depegged below this price, and back on peg at [`PEG_REGAINED`] or above.
 const PEG_LOST: Decimal = Decimal::percent(95);
 const PEG_REGAINED: Decimal = Decimal::percent(99);
-/// [`PEG_REGAINED`] as a share of user-owned USDM.
+/// Minimum coverage for ending recovery when no pool prices USDM. Mirrors [`PEG_REGAINED`].
 const MIN_COVERAGE: Bps = Bps(9_900);
 /// Value of the reserve required for recovery to end automatically, as a share of user-owned USDM.
 const MIN_RESERVE: Bps = Bps(1_000);
@@ -31,7 +31,7 @@ pub fn running(storage: &dyn Storage) -> Result<Option<Recovery>, ContractError>
     Ok(RECOVERY.may_load(storage)?)
 }
 
-/// For everything that is not possible in recovery.
+/// Guards operations that are disabled during recovery.
 pub fn assert_not_running(storage: &dyn Storage) -> Result<(), ContractError> {
     running(storage)?.map_or(Ok(()), |recovery| Err(ContractError::Recovery { since: recovery.since }))
 }
@@ -50,7 +50,7 @@ pub fn basket_open(
     Ok(waited || !positions::any(storage)?)
 }
 
-/// Starts recovery as the owner, regardless of its conditions.
+/// Starts recovery regardless of the trigger conditions (owner only).
 pub fn declare(deps: DepsMut, env: &Env, sender: &Addr) -> Result<Response, ContractError> {
     assert_owner(deps.storage, sender)?;
     assert_not_running(deps.storage)?;
@@ -60,7 +60,7 @@ pub fn declare(deps: DepsMut, env: &Env, sender: &Addr) -> Result<Response, Cont
     Ok(Response::new().add_attribute("action", "declare_recovery").add_event(event))
 }
 
-/// Ends recovery as the owner, regardless of its conditions.
+/// Ends recovery regardless of the trigger conditions (owner only).
 pub fn end(deps: DepsMut, env: &Env, sender: &Addr) -> Result<Response, ContractError> {
     assert_owner(deps.storage, sender)?;
     running(deps.storage)?.ok_or(ContractError::NoRecovery)?;
@@ -69,7 +69,7 @@ pub fn end(deps: DepsMut, env: &Env, sender: &Addr) -> Result<Response, Contract
     Ok(Response::new().add_attribute("action", "end_recovery").add_event(event))
 }
 
-/// Conditions start anew after a change.
+/// Resets all timers when recovery starts or ends.
 fn reset_clocks(storage: &mut dyn Storage) -> Result<(), ContractError> {
     let mut closing = CLOSING.load(storage)?;
     closing.clocks = Clocks::default();
@@ -110,24 +110,25 @@ impl Change {
     }
 }
 
-/// What a closing knows about the conditions of recovery.
+/// Inputs for evaluating the recovery conditions at an epoch close.
 pub struct RecoveryInputs<'a> {
     pub now: u64,
-    /// Block time of the previous closing.
+    /// Block time of the previous epoch close.
     pub last: u64,
     pub queue: &'a Queue,
     pub reserve: Uint128,
     pub user_owned: Uint128,
     pub market: Option<Market>,
-    /// Whether the market is missing because of a pause.
+    /// Whether market data is unavailable because of a pause.
     pub paused: bool,
     pub peg: Option<Peg>,
-    /// External assets at low, µUSD. Only known in recovery while no pool provides the price of USDM.
+    /// External assets at the low price, in µUSD. Only known in recovery while no pool provides the USDM
+    /// price.
     pub external: Option<Uint128>,
 }
 
 impl RecoveryInputs<'_> {
-    /// Updates the conditions, and returns whether they start or end recovery.
+    /// Advances the timers and reports whether recovery starts or ends.
     pub fn advance(
         &self,
         clocks: Clocks,
@@ -151,18 +152,18 @@ impl RecoveryInputs<'_> {
             (next.depeg, RecoveryCause::Depeg),
             (next.no_price, RecoveryCause::NoPrice),
         ];
-        let due = causes.into_iter().find(|(clock, _)| self.rang(*clock));
+        let due = causes.into_iter().find(|(clock, _)| self.has_elapsed(*clock));
         let change = match due {
             Some((_, cause)) => Some(Change::Started(Recovery { since: self.now, cause })),
-            None => self.rang(next.healed).then_some(Change::Ended("clock")),
+            None => self.has_elapsed(next.healed).then_some(Change::Ended("clock")),
         };
         Ok(if change.is_some() { (Clocks::default(), change) } else { (next, None) })
     }
 
-    /// Updates the clock of one condition. If the condition is unknown, the clock neither advances nor
-    /// resets, so that an unstable price cannot keep resetting clocks. `since` moves forward by the time that
-    /// does not count: everything before a closing that could not judge, and whatever exceeds
-    /// [`RECOVERY_GAP`] before one that could.
+    /// Updates one condition's timer. If the condition is unknown, the timer is frozen, so an intermittent
+    /// price cannot keep resetting it. `since` shifts forward by the time that does not count: the whole gap
+    /// since the last epoch close if the condition is unknown, and otherwise any excess over
+    /// [`RECOVERY_GAP`].
     fn update_clock(&self, clock: Option<Clock>, holds: Option<bool>) -> Option<Clock> {
         let gap = self.now.saturating_sub(self.last);
         match (clock, holds) {
@@ -178,14 +179,14 @@ impl RecoveryInputs<'_> {
         }
     }
 
-    fn rang(&self, clock: Option<Clock>) -> bool {
+    fn has_elapsed(&self, clock: Option<Clock>) -> bool {
         clock.is_some_and(|Clock { since, closings }| {
             self.now.saturating_sub(since) >= RECOVERY_CLOCK && closings >= RECOVERY_CLOSINGS
         })
     }
 
-    /// Value of the reserve at the 30-minute average, rounded down, µUSD.
-    fn worth(&self) -> Result<Option<Uint128>, ContractError> {
+    /// Value of the reserve at the 30-minute TWAP, rounded down, in µUSD.
+    fn reserve_value(&self) -> Result<Option<Uint128>, ContractError> {
         let Some(market) = self.market else {
             return Ok(None);
         };
@@ -194,22 +195,22 @@ impl RecoveryInputs<'_> {
     }
 
     fn shortage(&self) -> Result<Option<bool>, ContractError> {
-        Ok(self.worth()?.map(|worth| self.queue.waiting > worth))
+        Ok(self.reserve_value()?.map(|reserve_value| self.queue.waiting > reserve_value))
     }
 
-    /// Unknown during a pause. Otherwise the guardian, who cannot declare recovery, could start it by pausing
-    /// the price.
+    /// Whether claims are queued while XMS has no price. Unknown during a pause. Otherwise the guardian, who
+    /// cannot declare recovery, could start it by pausing the price.
     fn no_price(&self) -> Option<bool> {
         (!self.paused).then(|| self.market.is_none() && !self.queue.waiting.is_zero())
     }
 
-    /// Unknown in the first day of a pool.
+    /// Whether USDM is depegged. Unknown until its pool is a day old.
     fn depeg(&self) -> Option<bool> {
         self.peg.filter(|peg| peg.age >= DAY).map(|peg| peg.twap_30m < PEG_LOST)
     }
 
-    /// If no pool provides the price of USDM because the treasury withdrew its liquidity, coverage counts
-    /// instead: USDM can be exchanged for the assets.
+    /// Whether the conditions for ending recovery hold. If no pool prices USDM because the treasury withdrew
+    /// its liquidity, coverage replaces the peg check, since USDM can be exchanged for the assets.
     fn has_recovered(&self) -> Result<bool, ContractError> {
         let part = |bps: Bps| mars_math::bps_of_ceil(self.user_owned.u128(), bps.u128()).map(Uint128::new);
         let at_peg = match (self.peg, self.external) {
@@ -218,6 +219,6 @@ impl RecoveryInputs<'_> {
             (None, None) => false,
         };
         let min = self.queue.waiting.max(part(MIN_RESERVE)?);
-        Ok(at_peg && self.worth()?.is_some_and(|worth| worth >= min))
+        Ok(at_peg && self.reserve_value()?.is_some_and(|reserve_value| reserve_value >= min))
     }
 }

@@ -13,7 +13,7 @@ use crate::state::{Books, State, BOOKS};
 use crate::terms::{Order, Terms};
 use crate::valuation::prices::Prices;
 
-/// An accepted redemption, and the state after it.
+/// A validated redemption and the resulting state.
 struct Quote {
     receipt: RedeemReceipt,
     /// Claims that are paid first, and the queue with the new claim; none if the queue does not change.
@@ -75,7 +75,7 @@ pub fn execute(
     Ok(response)
 }
 
-/// What [`execute`] would do in this block.
+/// Simulates [`execute`] in the current block.
 pub fn simulate(
     deps: Deps,
     env: &Env,
@@ -119,7 +119,7 @@ fn quote(
             let limit = if settles { SETTLE_BEFORE_REDEEM } else { 0 };
             let plan = Plan::new(deps.storage, before, &mut payout, limit)?;
             let waiting = plan.queue.waiting;
-            // The budget belongs to those who are already waiting.
+            // Queued claims have priority on the budget.
             match (waiting.is_zero(), queue_rest) {
                 (true, true) => burned = payout.covered(usdm)?,
                 (true, false) => burned = usdm,

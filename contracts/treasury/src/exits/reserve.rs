@@ -11,7 +11,7 @@ use crate::terms;
 use crate::valuation::assets;
 use crate::valuation::prices::Prices;
 
-/// Anyone can add XMS to the redemption reserve. It is a gift and cannot be claimed back.
+/// Anyone can add XMS to the redemption reserve. The donation is irreversible.
 pub fn fund(deps: DepsMut, token: &Addr, sender: Addr, amount: Uint128) -> Result<Response, ContractError> {
     let config = CONFIG.load(deps.storage)?;
     assert_token(token, &config.xms)?;
@@ -27,7 +27,7 @@ pub fn fund(deps: DepsMut, token: &Addr, sender: Addr, amount: Uint128) -> Resul
     }))
 }
 
-/// Withdraws XMS as the owner, if nobody waits in the queue and enough is left.
+/// Withdraws XMS from the reserve (owner only). The queue must be empty, and the minimum reserve must remain.
 pub fn withdraw(
     deps: DepsMut,
     env: &Env,
@@ -62,8 +62,8 @@ pub fn withdraw(
         .add_event(events::ReserveWithdrawn { recipient, amount, reserve: books.reserve }))
 }
 
-/// Refuses to leave a `rest` of the reserve worth less than half of the user-owned USDM at the daily average.
-/// Only redemptions can reduce it further.
+/// Requires the remaining reserve, `rest`, to be worth at least half of user-owned USDM at the 24-hour TWAP.
+/// Only payouts to holders can reduce it further.
 pub fn assert_half_covered(rest: Uint128, user_owned: Uint128, market: &Market) -> Result<(), ContractError> {
     let price = market.twap_24h.atomics().u128();
     let worth = Uint128::new(mars_math::value_floor(rest.u128(), price, token::DECIMALS)?);

@@ -31,7 +31,7 @@ pub fn execute(deps: DepsMut, env: &Env, limit: u32) -> Result<Response, Contrac
     Ok(response)
 }
 
-/// What [`execute`] would do in this block.
+/// Simulates [`execute`] in the current block.
 pub fn simulate(deps: Deps, env: &Env, limit: u32) -> Simulation<SettleReceipt> {
     let state = State::load(deps.storage).map_err(ContractError::from);
     Simulation::of(state.and_then(|state| {
@@ -47,7 +47,7 @@ pub fn simulate(deps: Deps, env: &Env, limit: u32) -> Simulation<SettleReceipt> 
     }))
 }
 
-/// Whether settling is not paused.
+/// Whether settlement is enabled, that is, not paused.
 pub fn open(storage: &dyn Storage, env: &Env) -> bool {
     assert_not_paused(storage, env, &Switch::Settle.to_string()).is_ok()
 }

@@ -1,5 +1,5 @@
-//! First liquidity of the pools that a launch opens: empty ones among the treasury's positions. A launch
-//! never trades with a pool that has liquidity, so moving a price cannot prevent it or profit from it.
+//! Seeds the treasury's empty pools at launch. A launch never touches a pool that already has liquidity, so
+//! price manipulation can neither block it nor profit from it.
 
 use cosmwasm_std::{Addr, CosmosMsg, Deps, Env, Uint128};
 use mars_control::tokens;
@@ -12,27 +12,27 @@ use crate::error::ContractError;
 use crate::liquidity::{provide, swap};
 use crate::state::Listing;
 
-/// A position with its first liquidity.
+/// A position with its initial liquidity.
 pub struct Opening {
     pub position: Position,
     pub amounts: Vec<Uint128>,
     pub lp: Uint128,
-    /// Units of the accepted asset.
+    /// Stablecoin added to the pool, in base units.
     pub asset: Uint128,
-    /// uusdm minted for it.
+    /// USDM minted for the pool, in uusdm.
     pub usdm: Uint128,
-    /// uxms from the reserve.
+    /// XMS taken from the reserve, in uxms.
     pub xms: Uint128,
 }
 
-/// A stablecoin that opens pools: the accepted deposits, or surplus.
+/// Stablecoin funds for seeding pools: either the accepted deposits or surplus.
 pub struct Raised<'a> {
-    /// All of the treasury's.
+    /// All of the treasury's positions.
     pub positions: &'a [Position],
     pub listing: &'a Listing,
-    /// Units of the asset.
+    /// Amount available, in base units.
     pub accepted: Uint128,
-    /// US dollars credited per whole token, 18 decimals.
+    /// Credited price, in USD per whole token with 18 decimals.
     pub credited18: u128,
 }
 
@@ -52,7 +52,7 @@ impl Raised<'_> {
         self.open(deps, env, PositionKind::Usdm, asset, PRICE_ONE)
     }
 
-    /// Pairs all of it with XMS from the reserve at the opening price. It must be surplus.
+    /// Pairs the full amount, which must be surplus, with reserve XMS at the opening price.
     pub fn beside_xms(
         &self,
         deps: Deps,
@@ -62,7 +62,8 @@ impl Raised<'_> {
         self.open(deps, env, PositionKind::Xms, self.accepted.u128(), open_price18)
     }
 
-    /// Places at most the cap of the position. None if there is no empty pool for it.
+    /// Seeds the first eligible empty pool, up to the position's cap. Returns `None` if there is no such
+    /// pool.
     fn open(
         &self,
         deps: Deps,
@@ -85,7 +86,7 @@ impl Raised<'_> {
             let Position { swap, pool, .. } = position;
             let treasury = Some(&env.contract.address);
             let provided = swap::simulate_provide(deps.querier, swap, *pool, &amounts, treasury);
-            // Only the first liquidity of a pool locks LP units.
+            // Only the initial liquidity of a pool locks LP tokens.
             let is_empty = match &provided {
                 Ok(receipt) => !receipt.locked.is_zero(),
                 Err(_) => swap::pool(deps.querier, swap, *pool)?.lp_supply.is_zero(),
@@ -117,6 +118,7 @@ impl Opening {
         Ok(Self { position, amounts, lp, asset, usdm, xms })
     }
 
+    /// The entry for this pool in the launch receipt.
     pub fn told(&self) -> LaunchPool {
         LaunchPool { pool: self.position.pool, amounts: self.amounts.clone(), lp: self.lp }
     }

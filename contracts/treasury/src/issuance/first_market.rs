@@ -1,4 +1,4 @@
-//! How much surplus opens the XMS pool in a `fresh` launch.
+//! Sizes the XMS pool that a `fresh` launch seeds with surplus.
 
 use cosmwasm_std::{Decimal, Deps, Uint128};
 use mars_math::{mul_div_ceil, units_of_value_floor, value_floor};
@@ -14,16 +14,16 @@ use crate::valuation::prices::Prices;
 use crate::valuation::supplies::Supplies;
 
 pub struct FirstMarket {
-    /// The surplus within the cap of the position, at the credited price, µUSD.
+    /// Usable surplus at the credited price, limited by the position's cap, in µUSD.
     value: u128,
     depth_multiple: u128,
-    /// US dollars credited per whole token, 18 decimals.
+    /// Credited price, in USD per whole token with 18 decimals.
     credited18: u128,
     decimals: u8,
 }
 
 impl FirstMarket {
-    /// For a pool of XMS and the asset of `listing`. Refused without any surplus.
+    /// Sizes a pool that pairs XMS with the asset in `listing`. Fails if there is no surplus.
     pub fn new(
         deps: Deps,
         state: &State,
@@ -35,7 +35,7 @@ impl FirstMarket {
         let Listing { asset, decimals, .. } = listing;
         let credited18 = credited(prices, &state.params, listing)?.atomics().u128();
         let surplus = surplus::unpaired(deps, state, totals)?.saturating_sub(totals.to_cover(*usdm));
-        // Surplus is valued at low, which can be above the dollar that is credited.
+        // Surplus is valued at the low price, which can exceed the credited price of at most $1.
         let units = units_of_value_floor(surplus.u128(), prices.of(asset)?.band.low18(), *decimals)?;
         let value = value_floor(units, credited18, *decimals)?;
         if value == 0 {
@@ -50,13 +50,14 @@ impl FirstMarket {
         Ok(Self { value, depth_multiple, credited18, decimals: *decimals })
     }
 
-    /// uusdm that a pool of this depth supports, by the rule of the supply cap.
+    /// The supply cap that a pool of this depth supports, in uusdm.
     pub fn supported_usdm(&self) -> u128 {
         self.value.saturating_mul(self.depth_multiple)
     }
 
-    /// Units of the asset to pair with XMS at `price`. The pool gets the depth that `user_owned` USDM needs, and
-    /// more only while the rest of the reserve is worth half of that USDM, as after an allocation.
+    /// Stablecoin amount to pair with XMS at `price`, in base units. The pool gets enough depth to support
+    /// `user_owned`. It gets more only if the remaining reserve still covers half of that USDM, the same rule
+    /// as for allocations.
     pub fn amount(
         &self,
         reserve: Uint128,

@@ -1,6 +1,6 @@
-//! The launch: mints USDM for the deposits of genesis, once. All rules of minting apply except the daily mint
-//! limit and the ceiling, which limit the speed of growth. Deposits beyond a limit are not accepted, so nobody
-//! can stop a launch by depositing too much.
+//! The launch: a one-time mint against the genesis deposits. All minting rules apply except the daily mint
+//! limit and the ceiling, which limit the speed of growth. Deposits beyond a limit are not accepted, so
+//! nobody can stop a launch by depositing too much.
 
 use cosmwasm_std::{Addr, Decimal, Deps, DepsMut, Env, Response, Uint128};
 use mars_control::{assert_min_out, assert_nonzero, assert_not_paused, assert_owner, tokens};
@@ -22,17 +22,17 @@ use crate::valuation::circulating::Supply;
 use crate::valuation::prices::Prices;
 use crate::valuation::supplies::Supplies;
 
-/// Ceiling after the launch relative to user-owned USDM: a quarter more.
+/// The ceiling after the launch: 125% of user-owned USDM.
 const CEILING_GROWTH: Bps = Bps(12_500);
 
-/// An accepted launch, and the state after it.
+/// A validated launch and the resulting state.
 struct Quote {
     receipt: LaunchReceipt,
     asset: mars_types::Asset,
     held: Uint128,
     books: Books,
     control: Control,
-    /// All positions as they were.
+    /// All positions before the launch.
     positions: Vec<Position>,
     openings: Vec<Opening>,
 }
@@ -54,7 +54,7 @@ pub fn set_genesis(
         .add_event(events::LimitsSet { sender: sender.clone(), what: format!("genesis {name}") }))
 }
 
-/// Mints USDM for the payment of genesis, which must be exactly the accepted amount.
+/// Mints USDM against the genesis contract's payment, which must be exactly the accepted amount.
 pub fn execute(
     deps: DepsMut,
     env: &Env,
@@ -105,7 +105,7 @@ pub fn execute(
     Ok(response)
 }
 
-/// What [`execute`] would do in this block with the exact payment.
+/// Simulates [`execute`] in the current block with the exact payment.
 pub fn simulate(
     deps: Deps,
     env: &Env,
@@ -137,7 +137,7 @@ fn quote(
     let registry = REGISTRY.load(deps.storage)?;
     let listing = listed(&registry, &asset)?;
     if listing.level != Level::Stable {
-        return Err(InvalidInput::new("asset", asset, "a level-1 asset").into());
+        return Err(InvalidInput::new("asset", asset, "a class 1 asset").into());
     }
     let now = env.block.time.seconds();
     let stored = Control::stored(deps.storage, now)?;
@@ -155,7 +155,7 @@ fn quote(
             Market::Fresh { circulating: circulating(&supplies.xms)?, max_open_price }
         }
         LaunchMode::ExistingMarket {} => {
-            let reason = format!("none at the closing of epoch {}", control.closing.epoch);
+            let reason = format!("none at the close of epoch {}", control.closing.epoch);
             let no_price = || ContractError::NoPrice { asset: config.xms_asset().to_string(), reason };
             Market::Existing { raw: control.closing.raw.ok_or_else(no_price)? }
         }
@@ -167,9 +167,9 @@ fn quote(
     let by_depth = first_market.as_ref().map_or(u128::MAX, FirstMarket::supported_usdm);
     let held = assets::held(deps.storage, books, listing)?;
     let free = listing.cap.saturating_sub(held).saturating_sub(positions::cost_of(deps.storage, &asset)?);
-    // The value of a cap that is too large to compute limits nothing.
+    // Treat the cap as unlimited if its value overflows.
     let by_asset_cap = value_floor(free.u128(), credited18, listing.decimals).unwrap_or(u128::MAX);
-    let room = market.all_usdm()?.min(by_depth).saturating_sub(user_owned.u128()).min(by_asset_cap);
+    let room = market.max_usdm()?.min(by_depth).saturating_sub(user_owned.u128()).min(by_asset_cap);
     let (deposits, cap) = (terms.deposits.u128(), terms.cap.u128());
     let fill = Fill::of(deposits, cap, room, credited18, listing.decimals)?;
     let accepted = Uint128::new(fill.accepted);
@@ -207,7 +207,7 @@ fn quote(
 
     raise_ceiling(&mut control, owned_after)?;
     if let Some(price) = open_price {
-        open_cap(&mut control, price, &market, params.support_ratio)?;
+        set_opening_cap(&mut control, price, &market, params.support_ratio)?;
     } else {
         let raw = control.closing.raw.unwrap_or_default();
         control.closing.cap_user = raw.min(control.closing.ceiling);
@@ -229,15 +229,15 @@ fn quote(
     Ok(Quote { receipt, asset, held, books, control, positions: supplies.positions, openings })
 }
 
-/// Limits the total user-owned USDM.
+/// The XMS market conditions that cap user-owned USDM at launch.
 enum Market {
     Fresh { circulating: Uint128, max_open_price: Decimal },
     Existing { raw: Uint128 },
 }
 
 impl Market {
-    /// uusdm.
-    fn all_usdm(&self) -> Result<u128, ContractError> {
+    /// Maximum user-owned USDM, in uusdm.
+    fn max_usdm(&self) -> Result<u128, ContractError> {
         match self {
             Self::Fresh { circulating, max_open_price } => {
                 let price = max_open_price.atomics().u128();
@@ -259,8 +259,8 @@ impl Market {
     }
 }
 
-/// XMS in circulation. The bonus of genesis vests, so it adds nothing. Incomplete reports are refused, because
-/// less circulating XMS means a higher opening price.
+/// XMS in circulation. The genesis bonus is subject to vesting, so it is excluded. Incomplete reports are
+/// rejected, because less circulating XMS means a higher opening price.
 fn circulating(supply: &Supply) -> Result<Uint128, ContractError> {
     let Supply { amount, incomplete } = *supply;
     if incomplete {
@@ -280,7 +280,7 @@ fn circulating(supply: &Supply) -> Result<Uint128, ContractError> {
     Ok(amount)
 }
 
-/// Raises the ceiling to leave room for a quarter more, as if the day had begun with the launch.
+/// Raises the ceiling to allow 25% growth, as if the day had started with the launch.
 fn raise_ceiling(control: &mut Control, user_owned: Uint128) -> Result<(), ContractError> {
     let grown = mars_math::bps_of_floor(user_owned.u128(), CEILING_GROWTH.u128())?;
     let closing = &mut control.closing;
@@ -292,9 +292,9 @@ fn raise_ceiling(control: &mut Control, user_owned: Uint128) -> Result<(), Contr
     Ok(())
 }
 
-/// Sets the cap implied by the opening price. Minting is not possible until the new pool provides a price of
-/// XMS.
-fn open_cap(
+/// Sets the cap implied by the opening price. Minting is not possible until the new pool provides an XMS
+/// price.
+fn set_opening_cap(
     control: &mut Control,
     price: Decimal,
     market: &Market,

@@ -16,11 +16,11 @@ use crate::valuation::prices::Prices;
 pub enum Payment {
     /// All attached coins.
     Native(Vec<Coin>),
-    /// cw20 tokens, confirmed by their contract.
+    /// cw20 tokens, as reported by the token contract's hook.
     Cw20(Addr, Uint128),
 }
 
-/// An accepted mint, and the state after it.
+/// A validated mint and the resulting state.
 struct Quote {
     receipt: MintReceipt,
     held: Uint128,
@@ -56,7 +56,7 @@ pub fn execute(deps: DepsMut, env: &Env, order: Order, payment: Payment) -> Resu
         .add_message(mint))
 }
 
-/// What [`execute`] would do with this payment in this block.
+/// Simulates [`execute`] with this payment in the current block.
 pub fn simulate(
     deps: Deps,
     env: &Env,
@@ -166,7 +166,7 @@ fn quote(
     control.spend_mint(usdm)?;
     let closing = &control.closing;
     if closing.raw.is_none() {
-        let reason = format!("none at the closing of epoch {}", closing.epoch);
+        let reason = format!("none at the close of epoch {}", closing.epoch);
         return Err(ContractError::NoPrice { asset: config.xms_asset().to_string(), reason });
     }
     let user_owned = control.user_owned(minted_supply);
@@ -194,13 +194,13 @@ pub fn listed<'a>(registry: &'a [Listing], asset: &Asset) -> Result<&'a Listing,
         .ok_or_else(|| ContractError::NotListed { asset: asset.to_string() })
 }
 
-/// A stablecoin without a limit on its class cannot exceed a share, so the prices of other assets are not
-/// needed.
+/// Whether a class limit applies. If stablecoins are unlimited, minting with one needs no other asset's
+/// price.
 pub fn has_class_limit(params: &Params, listing: &Listing) -> bool {
     listing.level != Level::Stable || params.class_limit.get(listing.level) < Bps::ONE
 }
 
-/// Queries all prices that a mint of `listing` needs at once.
+/// Fetches all prices needed to mint with `listing` in a single query.
 fn query_prices(
     deps: Deps,
     config: &Config,
@@ -216,8 +216,8 @@ fn query_prices(
     Prices::query(deps, &config.oracle, assets, market.then_some(&config.xms))
 }
 
-/// US dollars credited per whole token: `low`, but for stablecoins at most $1 and none below the minimum
-/// price, and for XMS the lowest of its averages.
+/// The price credited for a deposit, in USD per whole token. This is normally the low price. Stablecoins are
+/// capped at $1 and rejected if off peg, and XMS uses its lowest TWAP.
 pub fn credited(prices: &Prices, params: &Params, listing: &Listing) -> Result<Decimal, ContractError> {
     match listing.level {
         Level::Xms => prices.market_of(&listing.asset).map(|market| market.mint),
@@ -233,7 +233,7 @@ pub fn credited(prices: &Prices, params: &Params, listing: &Listing) -> Result<D
 }
 
 /// Checks the share of the class after the deposit (R12). Below the bootstrap floor only stablecoins are
-/// accepted, in any amount, because the first deposit is always 100 %. `deposit` is in µUSD at low.
+/// accepted, in any amount, because the first deposit is always 100%. `deposit` is in µUSD at the low price.
 pub fn check_class(
     deps: Deps,
     State { config, params, .. }: &State,

@@ -20,13 +20,13 @@ use crate::terms::Terms;
 use crate::valuation::assets::{self, External};
 use crate::valuation::prices::Prices;
 
-/// An accepted allocation, and the state after it.
+/// A validated allocation and the resulting state.
 struct Quote {
     receipt: AllocateReceipt,
     position: Position,
     books: Books,
     control: Control,
-    beside: Asset,
+    paired: Asset,
 }
 
 pub fn execute(
@@ -40,11 +40,11 @@ pub fn execute(
     let state = State::load(deps.storage)?;
     let terms = Terms { min_out: Uint128::zero(), deadline };
     let quote = quote(deps.as_ref(), env, &state, pool, amount, terms)?;
-    let Quote { receipt, position, books, control, beside } = quote;
+    let Quote { receipt, position, books, control, paired } = quote;
     BOOKS.save(deps.storage, &books)?;
     control.save(deps.storage)?;
     positions::save(deps.storage, &position)?;
-    assets::spend_held(deps.storage, &beside, amount)?;
+    assets::spend_held(deps.storage, &paired, amount)?;
     let mut response = Response::new().add_attribute("action", "allocate").add_events(control.events());
     if !receipt.usdm.is_zero() {
         response =
@@ -65,7 +65,7 @@ pub fn execute(
     }))
 }
 
-/// What [`execute`] would do in this block.
+/// Simulates [`execute`] in the current block.
 pub fn simulate(
     deps: Deps,
     env: &Env,
@@ -95,34 +95,34 @@ fn quote(
         PositionKind::Xms => config.xms_asset(),
         PositionKind::Yield => return Err(ContractError::OwnerOnlyDeposits { pool }),
     };
-    let (own_at, beside_at) = if position.assets.first() == Some(&own) { (0, 1) } else { (1, 0) };
-    let beside = at(&position.assets, beside_at)?;
-    let decimals = at(&position.decimals, beside_at)?;
+    let (own_index, paired_index) = if position.assets.first() == Some(&own) { (0, 1) } else { (1, 0) };
+    let paired = at(&position.assets, paired_index)?;
+    let decimals = at(&position.decimals, paired_index)?;
 
     let registry = REGISTRY.load(deps.storage)?;
-    let asked = assets::external(&registry).map(|listing| listing.asset.clone()).collect();
-    let prices = Prices::query(deps, &config.oracle, asked, Some(&config.xms));
+    let to_price = assets::external(&registry).map(|listing| listing.asset.clone()).collect();
+    let prices = Prices::query(deps, &config.oracle, to_price, Some(&config.xms));
     let stored = Control::stored(deps.storage, env.block.time.seconds())?;
     let mut control = stored.closed(deps, env, state, &prices)?;
     control.assert_not_in_recovery()?;
-    let unit = prices.of(&beside)?;
+    let paired_price = prices.of(&paired)?;
     let target = match position.kind {
         PositionKind::Xms => prices.market_of(&own)?.twap_30m,
         _ => Decimal::one(),
     };
-    let live = at_oracle(deps, &position, own_at == 0, unit.median, target)?;
-    let (own_reserve, beside_reserve) = (at(&live.reserves, own_at)?, at(&live.reserves, beside_at)?);
+    let live = at_oracle(deps, &position, own_index == 0, paired_price.median, target)?;
+    let (own_reserve, paired_reserve) = (at(&live.reserves, own_index)?, at(&live.reserves, paired_index)?);
 
-    // In proportion to the reserves (R47), but with no more USDM than the asset is worth at low (R48). If the
-    // pool holds more USDM, the rest of the asset is added unbalanced and pays the pool's fee.
-    let slice = Uint128::new(mars_math::value_floor(amount.u128(), unit.band.low18(), decimals)?);
-    let in_proportion = mars_math::mul_div_floor(amount.u128(), own_reserve.u128(), beside_reserve.u128())
+    // Match the pool's reserve ratio (R47), but mint no more USDM than the asset is worth at its low price
+    // (R48). If the pool is USDM-heavy, the excess asset is added single-sided and pays the imbalance fee.
+    let slice = Uint128::new(mars_math::value_floor(amount.u128(), paired_price.band.low18(), decimals)?);
+    let pro_rata = mars_math::mul_div_floor(amount.u128(), own_reserve.u128(), paired_reserve.u128())
         .map(Uint128::new)?;
-    let placed_own = match position.kind {
-        PositionKind::Usdm => in_proportion.min(slice),
-        _ => in_proportion,
+    let own_amount = match position.kind {
+        PositionKind::Usdm => pro_rata.min(slice),
+        _ => pro_rata,
     };
-    if placed_own.is_zero() {
+    if own_amount.is_zero() {
         return Err(ControlError::TooSmall { amount }.into());
     }
 
@@ -140,15 +140,15 @@ fn quote(
     let surplus;
     match position.kind {
         PositionKind::Usdm => {
-            usdm = placed_own;
-            let ledger = position.minted.checked_add(usdm)?;
-            let all = totals.usdm_minted.checked_add(usdm)?;
+            usdm = own_amount;
+            let position_minted = position.minted.checked_add(usdm)?;
+            let total_minted = totals.usdm_minted.checked_add(usdm)?;
             let owned = supply.saturating_sub(control.closing.treasury_owned);
             let cap = Uint128::new(mars_math::bps_of_floor(owned.u128(), POOLED_USDM_BPS)?);
-            if all > cap {
-                return Err(ContractError::PositionCap { worth: all, cap });
+            if total_minted > cap {
+                return Err(ContractError::PositionCap { worth: total_minted, cap });
             }
-            position.minted = ledger;
+            position.minted = position_minted;
             books.minted = books.minted.checked_add(usdm)?;
             control.closing.treasury_owned = control.closing.treasury_owned.checked_add(usdm)?;
             control.mark_changed();
@@ -161,19 +161,20 @@ fn quote(
                 return Err(ContractError::QueueAhead { waiting });
             }
             surplus = surplus::after_pairing(deps, state, &totals, slice)?;
-            let short = |_| ContractError::ReserveShort { xms: placed_own, reserve: books.reserve };
-            books.reserve = books.reserve.checked_sub(placed_own).map_err(short)?;
-            // Anyone can call this, so it must leave as much in the reserve as a withdrawal by the owner.
+            let short = |_| ContractError::ReserveShort { xms: own_amount, reserve: books.reserve };
+            books.reserve = books.reserve.checked_sub(own_amount).map_err(short)?;
+            // This call is permissionless, so it must respect the same minimum reserve as an owner
+            // withdrawal.
             reserve::assert_half_covered(books.reserve, totals.to_cover(supply), &prices.market_of(&own)?)?;
         }
     }
     let mut amounts = vec![amount; 2];
-    set(&mut amounts, own_at, placed_own);
+    set(&mut amounts, own_index, own_amount);
     for (cost, amount) in position.cost.iter_mut().zip(&amounts) {
         *cost = cost.checked_add(*amount)?;
     }
-    let high = unit.band.high18();
-    let cost = Uint128::new(mars_math::value_ceil(at(&position.cost, beside_at)?.u128(), high, decimals)?);
+    let high = paired_price.band.high18();
+    let cost = Uint128::new(mars_math::value_ceil(at(&position.cost, paired_index)?.u128(), high, decimals)?);
     if cost > position.cap {
         return Err(ContractError::PositionCap { worth: cost, cap: position.cap });
     }
@@ -185,10 +186,11 @@ fn quote(
     let reward = reward(deps, epoch, slice, surplus.min(room))?;
     books.minted = books.minted.checked_add(reward)?;
     let receipt = AllocateReceipt { pool, amounts, usdm, lp, reward };
-    Ok(Quote { receipt, position, books, control, beside })
+    Ok(Quote { receipt, position, books, control, paired })
 }
 
-/// Paid once per epoch, and only if surplus and cap suffice for all of it (R18).
+/// The keeper reward. It is paid once per epoch, and only if both the surplus and the supply cap headroom
+/// cover it in full (R18).
 fn reward(deps: Deps, epoch: Epoch, slice: Uint128, left: Uint128) -> Result<Uint128, ContractError> {
     let zero = Uint128::zero();
     if REWARDED.may_load(deps.storage)? == Some(epoch) {

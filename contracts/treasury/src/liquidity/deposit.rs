@@ -13,8 +13,8 @@ use crate::terms::Terms;
 use crate::valuation::assets;
 use crate::valuation::prices::Prices;
 
-/// The owner moves idle assets into a yield position, up to its cap. Exits cannot pay them any more, so they
-/// count against the daily spending limit.
+/// The owner moves idle assets into a yield position, up to its cap. They become unavailable to exits, so
+/// they count against the daily spending limit.
 pub fn execute(
     deps: DepsMut,
     env: &Env,

@@ -13,12 +13,12 @@ use crate::liquidity::surplus;
 use crate::liquidity::swap::{self, PoolKind};
 use crate::state::{Config, State, CLOSING, CONFIG, REGISTRY};
 
-/// In order of registration; at most `MAX_POSITIONS`.
+/// All positions, in order of registration; at most `MAX_POSITIONS`.
 const POSITIONS: Item<Vec<Position>> = Item::new("positions");
-/// Asset key → units in all positions, at cost.
-const PLACED: Map<&str, Uint128> = Map::new("placed");
+/// Asset key → total cost basis across all positions, in base units.
+const COST_BASIS: Map<&str, Uint128> = Map::new("placed");
 
-/// Window of the average prices, seconds.
+/// TWAP window, in seconds.
 pub const TWAP_WINDOW: u64 = 1_800;
 
 pub fn load(storage: &dyn Storage) -> Result<Vec<Position>, ContractError> {
@@ -30,13 +30,13 @@ pub fn of_pool(storage: &dyn Storage, pool: u32) -> Result<Position, ContractErr
     found.ok_or_else(|| ListError::not_found("position", pool).into())
 }
 
-/// Saves a position, and the updated totals at cost.
+/// Saves a position and updates the cost basis totals.
 pub fn save(storage: &mut dyn Storage, position: &Position) -> Result<(), ContractError> {
     let positions = load(storage)?;
     save_all(storage, positions, &[position])
 }
 
-/// Like [`save`], but reads and writes the list only once. `positions` are all of them as they are stored.
+/// Like [`save`], but reads and writes the list only once. `positions` must be the complete stored list.
 pub fn save_all(
     storage: &mut dyn Storage,
     mut positions: Vec<Position>,
@@ -56,17 +56,17 @@ pub fn save_all(
     }
     for asset in assets {
         let cost = total_cost(&positions, asset)?;
-        PLACED.save(storage, &asset.key(), &cost)?;
+        COST_BASIS.save(storage, &asset.key(), &cost)?;
     }
     Ok(POSITIONS.save(storage, &positions)?)
 }
 
-/// Units of an asset in all positions, at cost (R14).
+/// An asset's total cost basis across all positions, in base units (R14).
 pub fn cost_of(storage: &dyn Storage, asset: &Asset) -> Result<Uint128, ContractError> {
-    Ok(PLACED.may_load(storage, &asset.key())?.unwrap_or_default())
+    Ok(COST_BASIS.may_load(storage, &asset.key())?.unwrap_or_default())
 }
 
-/// uusdm minted for all positions.
+/// USDM minted for all positions, in uusdm.
 pub fn total_minted(positions: &[Position]) -> Result<Uint128, ContractError> {
     let mut ledgers = positions.iter().map(|position| position.minted);
     Ok(ledgers.try_fold(Uint128::zero(), Uint128::checked_add)?)
@@ -78,8 +78,7 @@ pub fn total_cost(positions: &[Position], asset: &Asset) -> Result<Uint128, Cont
     Ok(costs.filter(|(other, _)| *other == asset).try_fold(Uint128::zero(), sum)?)
 }
 
-/// Whether the assets of a position back USDM. Those paired with XMS do not, unless the position is closed
-/// and waits to be withdrawn.
+/// Whether a position's assets back USDM. Assets paired with XMS do so only if the position is exit-only.
 pub fn is_backing(position: &Position) -> bool {
     position.kind != PositionKind::Xms || position.exit_only
 }
@@ -92,25 +91,26 @@ pub fn any(storage: &dyn Storage) -> Result<bool, ContractError> {
 /// Totals of all positions.
 #[derive(Clone, Default)]
 pub struct PositionTotals {
-    /// Fair units of each asset that backs USDM, rounded down; for yield positions at most their cost (R51).
+    /// The treasury's share of the fair reserves of each backing asset, rounded down. Yield positions are
+    /// capped at cost (R51).
     pub assets: Vec<(Asset, Uint128)>,
-    /// The part of `assets` that is paired with XMS, in closed positions.
+    /// The part of `assets` that is paired with XMS, in exit-only positions.
     pub paired_with_xms: Vec<(Asset, Uint128)>,
-    /// uusdm: share of the fair USDM side of each pool, rounded down.
+    /// The treasury's share of the pools' fair USDM reserves, in uusdm, rounded down.
     pub usdm_fair: Uint128,
-    /// uusdm: share of the USDM reserve of each pool, rounded down.
+    /// The treasury's share of the pools' actual USDM reserves, in uusdm, rounded down.
     pub usdm_now: Uint128,
-    /// uusdm minted for positions.
+    /// USDM minted for all positions, in uusdm.
     pub usdm_minted: Uint128,
-    /// uxms: share of √(k ÷ price) of each pool.
+    /// The treasury's share of the pools' fair XMS reserves, √(k ÷ price), in uxms.
     pub xms: Uint128,
     /// Whether the swap contract failed, so that only `usdm_minted` is known.
     pub swap_failed: bool,
 }
 
 impl PositionTotals {
-    /// If the swap contract fails, positions count as nothing. That lowers coverage and the room under the
-    /// cap, which is safe. But more XMS would seem to circulate, so that calculation checks `swap_failed`.
+    /// Values all positions, at zero if the swap query fails. That understates coverage and supply cap
+    /// headroom, which is safe. It also overstates circulating XMS, so that calculation checks `swap_failed`.
     pub fn query(deps: Deps, config: &Config) -> Result<Self, ContractError> {
         Self::of_positions(deps.querier, config, &load(deps.storage)?)
     }
@@ -122,10 +122,10 @@ impl PositionTotals {
         positions: &[Position],
     ) -> Result<Self, ContractError> {
         let mut totals = Self { usdm_minted: total_minted(positions)?, ..Self::default() };
-        let Some(worth) = fair(querier, positions)? else {
+        let Some(valuations) = fair(querier, positions)? else {
             return Ok(Self { swap_failed: true, ..totals });
         };
-        for (position, fair, now) in worth {
+        for (position, fair, now) in valuations {
             let (usdm, xms) = (config.usdm_asset(), config.xms_asset());
             for ((asset, fair), now) in position.assets.iter().zip(fair).zip(now) {
                 if *asset == usdm {
@@ -144,14 +144,14 @@ impl PositionTotals {
         Ok(totals)
     }
 
-    /// uusdm of `supply` that the treasury does not own.
+    /// The part of `supply` that the treasury does not own, in uusdm.
     pub fn user_owned(&self, supply: Uint128) -> Uint128 {
         supply.saturating_sub(self.usdm_now)
     }
 
-    /// uusdm of `supply` that external assets have to cover. The assets paired with USDM count at their fair
-    /// value, so USDM must not count above its own: USDM that users sold to a pool is covered by what they
-    /// took out of it.
+    /// The part of `supply` that external assets must back, in uusdm. Pooled assets are counted at their fair
+    /// amounts, so no more than the fair amount of pooled USDM is excluded. Otherwise, selling USDM into a
+    /// pool would inflate coverage.
     pub fn to_cover(&self, supply: Uint128) -> Uint128 {
         supply.saturating_sub(self.usdm_now.min(self.usdm_fair))
     }
@@ -167,14 +167,14 @@ impl PositionTotals {
     }
 }
 
-type Worth<'a> = (&'a Position, Vec<Uint128>, Vec<Uint128>);
+type Valuation<'a> = (&'a Position, Vec<Uint128>, Vec<Uint128>);
 
 /// Fair share and actual share of the reserves of each position, by asset and rounded down; none if the swap
 /// contract fails.
 fn fair<'a>(
     querier: QuerierWrapper,
     positions: &'a [Position],
-) -> Result<Option<Vec<Worth<'a>>>, ContractError> {
+) -> Result<Option<Vec<Valuation<'a>>>, ContractError> {
     let held: Vec<&Position> = positions.iter().filter(|position| !position.lp.is_zero()).collect();
     let Some(first) = held.first() else {
         return Ok(Some(vec![]));
@@ -183,7 +183,7 @@ fn fair<'a>(
     let Ok(observed) = swap::observe(querier, &first.swap, &pools, &[TWAP_WINDOW]) else {
         return Ok(None);
     };
-    let worth: Result<_, _> = held
+    let valuations: Result<_, _> = held
         .into_iter()
         .zip(&observed.pools)
         .map(|(position, pool)| {
@@ -200,13 +200,13 @@ fn fair<'a>(
             let now: Result<Vec<_>, _> = pool.reserves.iter().map(|reserve| share(reserve.u128())).collect();
             let now = now?;
             let fair = match position.kind {
-                PositionKind::Yield => at_most_cost(position, &fair?, &now)?,
+                PositionKind::Yield => capped_at_cost(position, &fair?, &now)?,
                 PositionKind::Usdm | PositionKind::Xms => fair?,
             };
             Ok((position, fair, now))
         })
         .collect();
-    worth.map(Some)
+    valuations.map(Some)
 }
 
 /// Fair reserves of a whole pool, at the average price or that of the previous block, whichever gives less of
@@ -219,9 +219,9 @@ pub fn sides(pool: &PoolObservation) -> Result<Vec<u128>, ContractError> {
     Ok((0..pool.assets.len()).map(side).collect::<Result<_, _>>()?)
 }
 
-/// Losses count immediately, profits only when withdrawn (R51). Counts the actual reserves, because a falling
-/// asset fills the pool, but in total at most D and at most the cost.
-fn at_most_cost(
+/// Recognizes losses immediately and profits only on withdrawal (R51). Uses the actual reserves, because a
+/// depegging asset floods the pool, but caps their total at the lower of D and the cost basis.
+fn capped_at_cost(
     position: &Position,
     fair: &[Uint128],
     now: &[Uint128],
@@ -229,21 +229,21 @@ fn at_most_cost(
     let whole = |amounts: &[Uint128]| -> Result<u128, ContractError> {
         let mut sum = 0u128;
         for (amount, decimals) in amounts.iter().zip(&position.decimals) {
-            // With 18 decimals, at a dollar each.
+            // Normalize to 18 decimals, valuing each token at $1.
             let scale = 10u128.checked_pow(u32::from(18u8.saturating_sub(*decimals))).unwrap_or(u128::MAX);
             sum = sum.saturating_add(mars_math::mul_div_floor(amount.u128(), scale, 1)?);
         }
         Ok(sum)
     };
-    let (max, all) = (whole(&position.cost)?.min(whole(fair)?), whole(now)?);
-    let kept = |amount: &Uint128| match all {
+    let (max, total) = (whole(&position.cost)?.min(whole(fair)?), whole(now)?);
+    let scaled = |amount: &Uint128| match total {
         0 => Ok(Uint128::zero()),
-        _ => Ok(Uint128::new(mars_math::mul_div_floor(amount.u128(), max.min(all), all)?)),
+        _ => Ok(Uint128::new(mars_math::mul_div_floor(amount.u128(), max.min(total), total)?)),
     };
-    now.iter().map(kept).collect()
+    now.iter().map(scaled).collect()
 }
 
-/// Registers a pool as the owner. All positions must be in the same swap contract.
+/// Registers a pool as a position (owner only). All positions must be in the same swap contract.
 pub fn register(
     deps: DepsMut,
     sender: &Addr,
@@ -280,7 +280,7 @@ pub fn register(
         sliced: None,
     };
     save(deps.storage, &position)?;
-    Ok(Response::new().add_attribute("action", "register_position").add_event(announced(&position)))
+    Ok(Response::new().add_attribute("action", "register_position").add_event(position_event(&position)))
 }
 
 /// Requires USDM or XMS paired with one stablecoin, or a stable pool of stablecoins only.
@@ -292,7 +292,7 @@ fn check_pool(
 ) -> Result<(), ContractError> {
     let config = CONFIG.load(deps.storage)?;
     let registry = REGISTRY.load(deps.storage)?;
-    let level_one = |asset: &&Asset| {
+    let is_stablecoin = |asset: &&Asset| {
         registry.iter().any(|listing| listing.asset == **asset && listing.level == Level::Stable)
     };
     let own = match kind {
@@ -302,19 +302,19 @@ fn check_pool(
     };
     let others = assets.iter().filter(|asset| Some(*asset) != own.as_ref());
     let stable = matches!(curve, PoolKind::Stable { .. });
-    let right = match kind {
+    let valid_shape = match kind {
         PositionKind::Usdm => assets.len() == 2 && others.clone().count() == 1,
         PositionKind::Xms => assets.len() == 2 && others.clone().count() == 1 && !stable,
         PositionKind::Yield => stable,
     };
-    if right && others.clone().count() == others.filter(level_one).count() {
+    if valid_shape && others.clone().count() == others.filter(is_stablecoin).count() {
         return Ok(());
     }
     let names: Vec<String> = assets.iter().map(Asset::to_string).collect();
     let limit = match kind {
-        PositionKind::Usdm => "USDM and one level-1 asset",
-        PositionKind::Xms => "XMS and one level-1 asset, constant product",
-        PositionKind::Yield => "a stable pool of level-1 assets",
+        PositionKind::Usdm => "USDM and one class 1 asset",
+        PositionKind::Xms => "XMS and one class 1 asset, constant product",
+        PositionKind::Yield => "a stable pool of class 1 assets",
     };
     Err(InvalidInput::new("pool", names.join(" "), limit).into())
 }
@@ -330,7 +330,7 @@ pub fn update(
     let mut position = of_pool(deps.storage, pool)?;
     let reopens = position.kind == PositionKind::Xms && position.exit_only && exit_only == Some(false);
     if reopens && !position.lp.is_zero() {
-        // Its assets stop counting as backing.
+        // Reopening the position removes its assets from the backing.
         let state = State::load(deps.storage)?;
         let totals = PositionTotals::query(deps.as_ref(), &state.config)?;
         surplus::after_pairing(deps.as_ref(), &state, &totals, Uint128::zero())?;
@@ -338,10 +338,10 @@ pub fn update(
     position.cap = cap.unwrap_or(position.cap);
     position.exit_only = exit_only.unwrap_or(position.exit_only);
     save(deps.storage, &position)?;
-    Ok(Response::new().add_attribute("action", "update_position").add_event(announced(&position)))
+    Ok(Response::new().add_attribute("action", "update_position").add_event(position_event(&position)))
 }
 
-/// Removes an empty position as the owner, to make room for another.
+/// Removes an empty position to free its slot (owner only).
 pub fn unregister(deps: DepsMut, sender: &Addr, pool: u32) -> Result<Response, ContractError> {
     assert_owner(deps.storage, sender)?;
     let position = of_pool(deps.storage, pool)?;
@@ -351,18 +351,18 @@ pub fn unregister(deps: DepsMut, sender: &Addr, pool: u32) -> Result<Response, C
     let mut positions = load(deps.storage)?;
     positions.retain(|other| other.pool != pool);
     POSITIONS.save(deps.storage, &positions)?;
-    // For indexers, a removed position is one that is closed.
+    // Indexers see the removal as an exit-only position with a zero cap.
     let closed = events::PositionSet { pool, cap: Uint128::zero(), exit_only: true };
     Ok(Response::new().add_attribute("action", "unregister_position").add_event(closed))
 }
 
 pub fn list(deps: Deps) -> Result<PositionsResponse, ContractError> {
     let positions = load(deps.storage)?;
-    let worth = fair(deps.querier, &positions)?.unwrap_or_default();
+    let valuations = fair(deps.querier, &positions)?.unwrap_or_default();
     let totals = PositionTotals::query(deps, &CONFIG.load(deps.storage)?)?;
     let entry = |position: &Position| PositionEntry {
         position: position.clone(),
-        fair: worth
+        fair: valuations
             .iter()
             .find(|(other, ..)| other.pool == position.pool)
             .map_or_else(|| vec![Uint128::zero(); position.assets.len()], |(_, fair, _)| fair.clone()),
@@ -374,7 +374,7 @@ pub fn list(deps: Deps) -> Result<PositionsResponse, ContractError> {
     })
 }
 
-fn announced(position: &Position) -> events::PositionSet {
+fn position_event(position: &Position) -> events::PositionSet {
     let Position { pool, cap, exit_only, .. } = *position;
     events::PositionSet { pool, cap, exit_only }
 }

@@ -8,7 +8,7 @@ use mars_types::Asset;
 use crate::error::ContractError;
 use crate::liquidity::{positions, swap};
 
-/// A position that accepts liquidity.
+/// Loads a position, failing if it is exit-only.
 pub fn open_position(deps: Deps, pool: u32) -> Result<Position, ContractError> {
     let position = positions::of_pool(deps.storage, pool)?;
     if position.exit_only {
@@ -17,13 +17,13 @@ pub fn open_position(deps: Deps, pool: u32) -> Result<Position, ContractError> {
     Ok(position)
 }
 
-/// LP units that the pool would mint for these amounts in this block.
+/// LP tokens that the pool would mint for these amounts in this block.
 pub fn simulate(deps: Deps, position: &Position, amounts: &[Uint128]) -> Result<Uint128, ContractError> {
     let Position { swap, pool, .. } = position;
     Ok(swap::simulate_provide(deps.querier, swap, *pool, amounts, None)?.lp)
 }
 
-/// Allowances, and the call that adds exactly these amounts.
+/// Builds the allowance and `provide` messages for exactly these amounts.
 pub fn messages(
     position: &Position,
     amounts: &[Uint128],

@@ -13,7 +13,7 @@ use crate::terms::Terms;
 use crate::valuation::assets;
 use crate::valuation::prices::Prices;
 
-/// Withdraws liquidity as the owner, for at least 99 % of its fair value (R50).
+/// Withdraws liquidity (owner only) for at least 99% of its fair value (R50).
 pub fn remove(
     deps: DepsMut,
     env: &Env,
@@ -48,8 +48,8 @@ pub fn unwind(mut deps: DepsMut, env: &Env, pool: u32) -> Result<Response, Contr
     withdraw(deps, env, position, lp, amounts, true)
 }
 
-/// What the pool would pay for these LP units in this block. None for a whole position worth less than one
-/// unit of each asset, which no pool pays out and which would otherwise stay forever.
+/// Simulates withdrawing `lp`. Returns `None` if the entire position is worth less than one base unit of each
+/// asset. The pool rejects such a withdrawal, so the position has to be written off.
 fn simulate(deps: Deps, position: &Position, lp: Uint128) -> Result<Option<Vec<Uint128>>, ContractError> {
     assert_nonzero(lp)?;
     if lp > position.lp {
@@ -67,7 +67,7 @@ fn simulate(deps: Deps, position: &Position, lp: Uint128) -> Result<Option<Vec<U
 }
 
 /// Burns the USDM received, adds XMS to the reserve and the rest to the ledger. The amount minted for the
-/// position decreases in proportion, rounded up. Without `amounts` the LP units are written off.
+/// position decreases in proportion, rounded up. Without `amounts` the LP tokens are written off.
 fn withdraw(
     deps: DepsMut,
     env: &Env,
@@ -102,8 +102,8 @@ fn withdraw(
     books.returned = books.returned.checked_add(burned)?;
     BOOKS.save(deps.storage, &books)?;
     positions::save(deps.storage, &position)?;
-    // The supply falls immediately, so the cap must no longer leave out the burned USDM, nor more than
-    // positions still have minted if users bought the rest out of the pool.
+    // The supply drops immediately, so stop excluding the burned USDM from the cap. Also cap the exclusion at
+    // the USDM still minted for positions, in case users bought some out of the pool.
     let mut closing = CLOSING.load(deps.storage)?;
     let minted = positions::total_minted(&positions::load(deps.storage)?)?;
     closing.treasury_owned = closing.treasury_owned.saturating_sub(burned).min(minted);
@@ -121,8 +121,8 @@ fn withdraw(
     Ok(response)
 }
 
-/// Refuses less than 99 % of the fair value (R50), with assets at low, USDM at a dollar and XMS at its
-/// average.
+/// Rejects less than 99% of the fair value (R50), with assets at the low price, USDM at a dollar and XMS at
+/// its average.
 fn check_fair_value(
     deps: Deps,
     position: &Position,

@@ -1,6 +1,6 @@
-//! Surplus: external assets beyond the USDM that they have to cover.
+//! Surplus: external assets in excess of the USDM that they must back.
 //!
-//! Only surplus may be paired with XMS in a pool, because anyone who sells XMS takes it out of that pool.
+//! Only surplus may be paired with XMS, because XMS sellers can drain the paired asset from the pool.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Uint128};
 use mars_control::{assert_nonzero, assert_not_paused, ControlError};
@@ -14,18 +14,18 @@ use crate::state::{State, HELD, REGISTRY};
 use crate::valuation::assets::{self, External};
 use crate::valuation::prices::Prices;
 
-/// Anyone can add a stablecoin that the treasury would mint with. It is a gift and cannot be claimed back.
+/// Anyone can add a stablecoin that the treasury would mint with. The donation is irreversible.
 pub fn fund(deps: DepsMut, env: &Env, sender: Addr, payment: Payment) -> Result<Response, ContractError> {
     let (asset, amount) = payment.exact()?;
     let registry = REGISTRY.load(deps.storage)?;
     let listing = listed(&registry, &asset)?;
     if listing.level != Level::Stable {
-        return Err(InvalidInput::new("asset", asset, "a level-1 asset").into());
+        return Err(InvalidInput::new("asset", asset, "a class 1 asset").into());
     }
     assert_nonzero(amount)?;
     let State { config, params, books } = State::load(deps.storage)?;
-    // Exits pay every asset by share, so a gift of a failed coin would water them down. Before the first USDM there
-    // are no exits, and there may be no prices yet.
+    // Exits pay every asset pro rata, so donating a depegged coin would dilute them. Before any USDM exists
+    // there are no exits, and prices may not be available yet.
     if !token::query_supply(&deps.querier, &config.usdm)?.is_zero() {
         for switch in [Switch::Mint, Switch::Asset(asset.clone())] {
             assert_not_paused(deps.storage, env, &switch.to_string())?;
@@ -33,16 +33,17 @@ pub fn fund(deps: DepsMut, env: &Env, sender: Addr, payment: Payment) -> Result<
         credited(&Prices::query(deps.as_ref(), &config.oracle, vec![asset.clone()], None), &params, listing)?;
     }
     let held = assets::held(deps.storage, &books, listing)?.checked_add(amount)?;
-    let whole = held.checked_add(positions::cost_of(deps.storage, &asset)?)?;
-    if whole > listing.cap {
-        return Err(ContractError::AssetCap { held: whole, cap: listing.cap });
+    let total_held = held.checked_add(positions::cost_of(deps.storage, &asset)?)?;
+    if total_held > listing.cap {
+        return Err(ContractError::AssetCap { held: total_held, cap: listing.cap });
     }
     HELD.save(deps.storage, &asset.key(), &held)?;
     let event = events::SurplusFunded { sender, asset, amount };
     Ok(Response::new().add_attribute("action", "fund_surplus").add_event(event))
 }
 
-/// Books surplus that was staked elsewhere. Nothing may keep it from the holders, so no cap or pause applies.
+/// Credits surplus that returns from staking. No cap or pause applies, so that nothing can withhold it from
+/// holders.
 pub fn take_back(deps: DepsMut, sender: Addr, payment: Payment) -> Result<Response, ContractError> {
     // Anyone can make the DAO the owner or admin of a contract, but not its creator.
     let is_trusted = match deps.querier.query_wasm_contract_info(&sender) {
@@ -68,8 +69,8 @@ pub fn take_back(deps: DepsMut, sender: Addr, payment: Payment) -> Result<Respon
     }))
 }
 
-/// Value of the external assets that are not paired with XMS, at low, µUSD. Closed XMS positions are left out
-/// too. Otherwise closing one position would free backing for another.
+/// Value of the external assets that are not paired with XMS, at the low price, in µUSD. Closed XMS positions
+/// are left out too. Otherwise closing one position would free backing for another.
 pub fn unpaired(deps: Deps, state: &State, totals: &PositionTotals) -> Result<Uint128, ContractError> {
     let mut totals = totals.clone();
     for paired in &totals.paired_with_xms {

@@ -1,5 +1,5 @@
-//! The part of the swap contract's interface that the treasury uses. Its own types for these messages and answers save the
-//! code for all others.
+//! The part of the swap contract's interface that the treasury uses. Declaring minimal local types keeps the
+//! unused ones out of the wasm binary.
 
 use cosmwasm_std::{Addr, Coin, CosmosMsg, QuerierWrapper, StdResult, Uint128};
 use mars_control::{query, tokens};
@@ -67,11 +67,11 @@ pub enum PoolKind {
     Stable {},
 }
 
-/// LP units and amounts of a provision or withdrawal.
+/// LP tokens and asset amounts from adding or withdrawing liquidity.
 #[derive(Deserialize)]
 pub struct Receipt {
     pub lp: Uint128,
-    /// LP units that nobody can withdraw, from the first liquidity of a pool.
+    /// LP tokens permanently locked, in base units. Nonzero only for a pool's initial deposit.
     #[serde(default)]
     pub locked: Uint128,
     pub amounts: Vec<Uint128>,
@@ -91,7 +91,8 @@ pub fn observe(
     Ok(query(querier, swap, &SwapQuery::Observe { pools, windows })?)
 }
 
-/// What providing these amounts would do in this block. A pool reserved for this treasury needs the `sender`.
+/// Simulates providing these amounts in the current block. A pool reserved for this treasury needs the
+/// `sender`.
 pub fn simulate_provide(
     querier: QuerierWrapper,
     swap: &Addr,
@@ -102,7 +103,7 @@ pub fn simulate_provide(
     Ok(simulate(querier, swap, &SwapQuery::SimulateProvide { pool, amounts, sender })??)
 }
 
-/// What withdrawing these LP units would do in this block.
+/// Simulates withdrawing these LP tokens in the current block.
 pub fn simulate_withdraw(
     querier: QuerierWrapper,
     swap: &Addr,
@@ -117,8 +118,8 @@ fn simulate(
     swap: &Addr,
     message: &SwapQuery,
 ) -> Result<Result<Receipt, Refusal>, ContractError> {
-    let answer: Simulation<Receipt> = query(querier, swap, message)?;
-    Ok(answer.result())
+    let response: Simulation<Receipt> = query(querier, swap, message)?;
+    Ok(response.result())
 }
 
 pub fn provide(

@@ -9,7 +9,7 @@ use crate::liquidity::positions::PositionTotals;
 use crate::state::{Books, Listing, State, CONFIG, HELD, REGISTRY};
 use crate::valuation::prices::{self, Prices};
 
-/// Registers an asset permanently. XMS must have level 5 and nothing else can; USDM cannot be an asset.
+/// Registers an asset permanently. Class 5 is reserved for XMS, which must use it. USDM cannot be registered.
 pub fn register(
     deps: DepsMut,
     sender: &Addr,
@@ -50,13 +50,13 @@ pub fn register(
         }
     }
     let listing = Listing { asset, level, decimals, cap, listed: true };
-    let event = announced(&listing);
+    let event = listing_event(&listing);
     registry.push(listing);
     REGISTRY.save(deps.storage, &registry)?;
     Ok(Response::new().add_attribute("action", "register_asset").add_event(event))
 }
 
-/// Changes the cap, delists an asset or lists it again. Holdings still count (R20).
+/// Changes an asset's cap, or delists or relists it. Delisted holdings still count as backing (R20).
 pub fn update(
     deps: DepsMut,
     sender: &Addr,
@@ -70,7 +70,7 @@ pub fn update(
     let listing = registered(&mut registry, &asset)?;
     listing.cap = cap.unwrap_or(listing.cap);
     listing.listed = listed.unwrap_or(listing.listed);
-    let event = announced(listing);
+    let event = listing_event(listing);
     REGISTRY.save(deps.storage, &registry)?;
     Ok(Response::new().add_attribute("action", "update_asset").add_event(event))
 }
@@ -82,12 +82,13 @@ pub fn registered<'a>(registry: &'a mut [Listing], asset: &Asset) -> Result<&'a 
         .ok_or_else(|| ListError::not_found("asset", asset).into())
 }
 
-/// All assets except XMS, levels 1 to 4.
+/// The external assets: classes 1 to 4, which excludes XMS.
 pub fn external(registry: &[Listing]) -> impl Iterator<Item = &Listing> {
     registry.iter().filter(|listing| listing.level != Level::Xms)
 }
 
-/// Units of an asset on the ledger. Deposited XMS is part of the reserve, so payments reduce it too.
+/// The recorded balance of an asset, in base units. Deposited XMS is part of the reserve, so it is capped at
+/// the reserve balance.
 pub fn held(storage: &dyn Storage, books: &Books, listing: &Listing) -> Result<Uint128, ContractError> {
     let held = HELD.may_load(storage, &listing.asset.key())?.unwrap_or_default();
     Ok(match listing.level {
@@ -96,9 +97,8 @@ pub fn held(storage: &dyn Storage, books: &Books, listing: &Listing) -> Result<U
     })
 }
 
-/// Removes deposited XMS that was paid out from the ledger before the reserve grows by other XMS, which would
-/// otherwise count as deposited. Payments need not do this, because [`held`] returns the lower of both
-/// ledgers.
+/// Caps the recorded XMS deposits at the reserve balance. Call this before topping up the reserve, or the new
+/// XMS would count as deposited. Payouts can skip it because [`held`] applies the same cap.
 pub fn forget_spent_xms(storage: &mut dyn Storage, xms: &Addr, books: &Books) -> Result<(), ContractError> {
     let key = Asset::Cw20(xms.clone()).key();
     if HELD.may_load(storage, &key)?.is_some_and(|held| held > books.reserve) {
@@ -120,41 +120,43 @@ pub struct Unpriced {
 const DUST: Bps = Bps(1);
 
 impl Unpriced {
-    /// Whether its value was negligible when it last had a price. Anyone can deposit a single unit, and if
-    /// its feeders stop later, that must not block whatever needs all prices. `external` is in µUSD.
+    /// Whether the holding was dust at its last known price. Anyone can deposit a single base unit, and a
+    /// later feed outage for that asset must not block operations that need all prices. `external` is in
+    /// µUSD.
     pub fn is_dust(&self, deps: Deps, oracle: &Addr, external: Uint128) -> Result<bool, ContractError> {
         let Some(last) = prices::last_known(deps, oracle, &self.asset) else {
             return Ok(false);
         };
-        let worth = mars_math::value_ceil(self.held.u128(), last.band.high18(), self.decimals)?;
-        is_negligible(worth.into(), external)
+        let last_value = mars_math::value_ceil(self.held.u128(), last.band.high18(), self.decimals)?;
+        is_negligible(last_value.into(), external)
     }
 }
 
-/// Both in µUSD.
+/// Whether `value` is dust relative to the `external` assets. Both are in µUSD.
 pub fn is_negligible(value: Uint128, external: Uint128) -> Result<bool, ContractError> {
     Ok(value.u128() <= mars_math::bps_of_floor(external.u128(), DUST.u128())?)
 }
 
-/// Value of the treasury's assets, including its share of pools (R15), in µUSD. Each asset is rounded down at
-/// low and up at high.
+/// Value of the treasury's assets, including its share of pools (R15), in µUSD. Low valuations round down and
+/// high valuations round up.
 pub struct External {
-    /// At low. XMS (level 5) is listed too, but is not an external asset.
+    /// Value of each asset class at its low prices. Includes XMS (class 5), although it is not an external
+    /// asset.
     pub by_level: PerLevel<Uint128>,
-    /// Sum of levels 1–4 at low.
+    /// Total value of external assets (classes 1 to 4) at their low prices, in µUSD.
     pub low: Uint128,
-    /// Sum of levels 1–4 at high.
+    /// Total value of external assets (classes 1 to 4) at their high prices, in µUSD.
     pub high: Uint128,
     /// Assets counted as 0 because they have no price (R17).
     pub unpriced: Vec<Unpriced>,
 }
 
 impl External {
-    /// At current prices.
+    /// Values the assets at current oracle prices.
     pub fn query(deps: Deps, state: &State, totals: &PositionTotals) -> Result<Self, ContractError> {
         let registry = REGISTRY.load(deps.storage)?;
-        let asked = external(&registry).map(|listing| listing.asset.clone()).collect();
-        let prices = Prices::query(deps, &state.config.oracle, asked, None);
+        let to_price = external(&registry).map(|listing| listing.asset.clone()).collect();
+        let prices = Prices::query(deps, &state.config.oracle, to_price, None);
         Self::at(deps.storage, &state.books, &registry, &prices, totals)
     }
 
@@ -213,7 +215,7 @@ impl External {
     }
 }
 
-/// Removes paid units from the ledger.
+/// Deducts a payout from the asset's recorded balance.
 pub fn spend_held(storage: &mut dyn Storage, asset: &Asset, amount: Uint128) -> Result<(), ContractError> {
     let key = asset.key();
     let held = HELD.may_load(storage, &key)?.unwrap_or_default();
@@ -222,7 +224,7 @@ pub fn spend_held(storage: &mut dyn Storage, asset: &Asset, amount: Uint128) -> 
     Ok(())
 }
 
-fn announced(listing: &Listing) -> events::AssetSet {
+fn listing_event(listing: &Listing) -> events::AssetSet {
     let Listing { asset, level, decimals, cap, listed } = listing.clone();
     events::AssetSet { asset, level: level.number(), decimals, cap, listed }
 }

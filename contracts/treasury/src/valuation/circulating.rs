@@ -1,8 +1,8 @@
 //! XMS in circulation.
 //!
-//! Registered contracts store how much non-circulating XMS they hold in a record that can be read raw, or report
-//! it when queried. Such a query can use up all gas of a transaction, and only submessages can have a gas limit.
-//! So a closing queries nobody: where there is no record, it uses the last report.
+//! A registered contract either exposes its non-circulating XMS in raw storage or reports it through a smart
+//! query. A smart query can exhaust the transaction's gas, and only submessages can have a gas limit. An
+//! epoch close therefore sends none: if there is no raw record, it uses the last cached report.
 
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::{
@@ -29,23 +29,23 @@ const QUERY_GAS_LIMIT: u64 = 300_000;
 
 #[cw_serde]
 struct Report {
-    /// Non-circulating uxms; none if the contract failed.
+    /// Non-circulating XMS, in uxms; none if the query failed.
     amount: Option<Uint128>,
-    /// Block time; [`u64::MAX`]: it keeps a record, and need not be asked again.
+    /// Time of the report. [`u64::MAX`] if the contract has a raw record and needs no further queries.
     at: u64,
 }
 
 /// The message that the treasury sends to itself.
 #[derive(Serialize)]
 #[serde(rename_all = "snake_case")]
-enum OwnMsg<'a> {
+enum SelfMsg<'a> {
     RecordNonCirculating { contract: &'a Addr },
 }
 
-/// uxms in circulation.
+/// The circulating XMS supply, in uxms.
 pub struct Supply {
     pub amount: Uint128,
-    /// Whether a registered contract or the swap contract failed, so that there may be less.
+    /// Whether a registered contract or the swap contract failed to respond, so `amount` may be overstated.
     pub incomplete: bool,
 }
 
@@ -81,7 +81,7 @@ impl Supply {
         Ok(Self { amount, incomplete })
     }
 
-    /// If the answers are incomplete, at most `last`.
+    /// The circulating supply, capped at `last` if the data is incomplete.
     pub fn at_most(&self, last: Uint128) -> Uint128 {
         if self.incomplete {
             self.amount.min(last)
@@ -91,15 +91,15 @@ impl Supply {
     }
 }
 
-/// The owner, if it is a contract. Unsold and unclaimed XMS returns to it, and leaves only by a vote. It keeps no
-/// ledger, so its balance counts; a gift can only lower the cap, at the giver's cost. An owner that is a plain
-/// account could move its XMS at any time.
+/// The owner, if it is a contract. Unsold and unclaimed XMS returns to the DAO and can only be spent by vote.
+/// The DAO keeps no ledger, so its token balance is used; a donation can only lower the cap, at the donor's
+/// expense. A plain account is excluded because it could move its XMS at any time.
 fn dao(deps: Deps) -> Result<Option<Addr>, ContractError> {
     let owner = cw_ownable::get_ownership(deps.storage)?.owner;
     Ok(owner.filter(|owner| deps.querier.query_wasm_contract_info(owner).is_ok()))
 }
 
-/// Non-circulating uxms according to the contract's record, if it keeps one.
+/// Non-circulating XMS, in uxms, according to the contract's record, if it keeps one.
 fn query_held(querier: QuerierWrapper, now: u64, contract: &Addr) -> Result<Option<Uint128>, ContractError> {
     let held: Option<Held> = mars_storage::query_packed(&querier, contract, HELD_KEY)?;
     Ok(held.and_then(|held| held.at(now).ok()).map(Uint128::new))
@@ -121,40 +121,40 @@ pub fn record(deps: DepsMut, env: &Env, contract: &str) -> Result<Response, Cont
     Ok(Response::new().add_attribute("action", "record_non_circulating"))
 }
 
-/// The query of a `poke`, to the first contract not queried for an hour. One at a time, so that no `poke`
-/// becomes expensive.
+/// The next query for `poke` to send: to the first contract not queried in the past hour. Sending only one
+/// keeps `poke` cheap.
 pub fn next_query(storage: &dyn Storage, env: &Env) -> Result<Option<SubMsg>, ContractError> {
-    for (place, contract) in (0..).zip(NON_CIRCULATING.load(storage)?) {
-        let asked = REPORTS.may_load(storage, &contract)?.map_or(0, |report| report.at);
-        if env.block.time.seconds() >= asked.saturating_add(QUERY_INTERVAL) {
-            return Ok(Some(query_message(env, place, &contract)?));
+    for (index, contract) in (0..).zip(NON_CIRCULATING.load(storage)?) {
+        let last_queried = REPORTS.may_load(storage, &contract)?.map_or(0, |report| report.at);
+        if env.block.time.seconds() >= last_queried.saturating_add(QUERY_INTERVAL) {
+            return Ok(Some(query_message(env, index, &contract)?));
         }
     }
     Ok(None)
 }
 
-/// A query to every registered contract.
+/// Builds a query submessage for every registered contract.
 pub fn query_all(storage: &dyn Storage, env: &Env) -> Result<Vec<SubMsg>, ContractError> {
     (0..)
         .zip(&NON_CIRCULATING.load(storage)?)
-        .map(|(place, contract)| query_message(env, place, contract))
+        .map(|(index, contract)| query_message(env, index, contract))
         .collect()
 }
 
-/// Queries a contract in a submessage, so that a failure does not affect the rest. `place` is its index in
-/// the registry.
-fn query_message(env: &Env, place: u64, contract: &Addr) -> Result<SubMsg, ContractError> {
-    let record = OwnMsg::RecordNonCirculating { contract };
+/// Wraps the query in a submessage, so that a failure does not revert the transaction. `index` is the
+/// contract's position in the registry.
+fn query_message(env: &Env, index: u64, contract: &Addr) -> Result<SubMsg, ContractError> {
+    let record = SelfMsg::RecordNonCirculating { contract };
     let contract_addr = env.contract.address.to_string();
     let call = WasmMsg::Execute { contract_addr, msg: to_json_binary(&record)?, funds: vec![] };
-    Ok(SubMsg::reply_on_error(call, place).with_gas_limit(QUERY_GAS_LIMIT))
+    Ok(SubMsg::reply_on_error(call, index).with_gas_limit(QUERY_GAS_LIMIT))
 }
 
 /// The contract failed or used up its gas, so it is marked as failed. The reply id is its index in the
 /// registry.
 pub fn reply(storage: &mut dyn Storage, env: &Env, reply: &Reply) -> Result<Response, ContractError> {
-    let place = usize::try_from(reply.id).unwrap_or(usize::MAX);
-    if let Some(contract) = NON_CIRCULATING.load(storage)?.get(place) {
+    let index = usize::try_from(reply.id).unwrap_or(usize::MAX);
+    if let Some(contract) = NON_CIRCULATING.load(storage)?.get(index) {
         REPORTS.save(storage, contract, &Report { amount: None, at: env.block.time.seconds() })?;
     }
     Ok(Response::new())
@@ -188,11 +188,11 @@ pub fn update(
     }
     NON_CIRCULATING.save(deps.storage, &contracts)?;
     let new = (0..).zip(&contracts).filter(|(_, contract)| !known.contains(contract));
-    let questions =
-        new.map(|(place, contract)| query_message(env, place, contract)).collect::<Result<Vec<_>, _>>()?;
+    let queries =
+        new.map(|(index, contract)| query_message(env, index, contract)).collect::<Result<Vec<_>, _>>()?;
     let contracts = contracts.iter().map(Addr::as_str).collect::<Vec<_>>().join(",");
     Ok(Response::new()
         .add_attribute("action", "update_non_circulating")
-        .add_submessages(questions)
+        .add_submessages(queries)
         .add_event(events::RegistrySet { contracts }))
 }

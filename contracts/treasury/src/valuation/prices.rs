@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::error::ContractError;
 
-/// The queries of the oracle that the treasury uses.
+/// The oracle queries that the treasury uses.
 #[derive(Serialize)]
 #[serde(rename_all = "snake_case")]
 enum OracleQuery<'a> {
@@ -22,16 +22,16 @@ pub fn last_known(deps: Deps, oracle: &Addr, asset: &Asset) -> Option<Price> {
     mars_control::query::<Inspected>(deps.querier, oracle, &OracleQuery::Inspect { asset }).ok()?.price
 }
 
-/// The response of the oracle, or why there is none.
+/// The oracle's response, or the query error.
 pub struct Prices(Result<PricesResponse, Refusal>);
 
 impl Prices {
     /// Queries the prices of `assets` and, if given, the market of `xms` in one call.
     ///
-    /// If the oracle fails, there are no prices, so callers refuse with `no_price`.
+    /// If the oracle fails, there are no prices, so callers fail with `no_price`.
     pub fn query(deps: Deps, oracle: &Addr, assets: Vec<Asset>, xms: Option<&Addr>) -> Self {
         let query = OracleQuery::Prices { assets, market: xms.map(|xms| Asset::Cw20(xms.clone())) };
-        let failed = |_| Refusal::new(RefusalCode::NoAnswer, "the oracle did not answer", "", "");
+        let failed = |_| Refusal::new(RefusalCode::NoAnswer, "the oracle query failed", "", "");
         Self(mars_control::query(deps.querier, oracle, &query).map_err(failed))
     }
 
@@ -46,19 +46,19 @@ impl Prices {
         self.0.as_ref().ok()?.market.as_ref()?.market
     }
 
-    /// Whether the market is missing for this reason.
+    /// Whether market data is unavailable with this error code.
     pub fn market_refused(&self, code: RefusalCode) -> bool {
         let market = self.0.as_ref().ok().and_then(|response| response.market.as_ref());
         let refusal = market.and_then(|market| market.refusal.as_ref());
         refusal.is_some_and(|refusal| refusal.code == code)
     }
 
-    /// The price of USDM in its pools, if the market was queried and a pool provides it.
+    /// The USDM price in its pools, if the market was queried and a pool provides it.
     pub fn peg(&self) -> Option<Peg> {
         self.0.as_ref().ok()?.peg
     }
 
-    /// The market of XMS, or why there is none.
+    /// XMS market data, or the reason it is unavailable.
     pub fn market_of(&self, xms: &Asset) -> Result<Market, ContractError> {
         self.response(xms, |response| {
             let entry = response.market.as_ref()?;
@@ -76,8 +76,8 @@ impl Prices {
             Err(refusal) => (None, Some(refusal)),
         };
         response.ok_or_else(|| {
-            let no_answer = || Refusal::new(RefusalCode::NoPrice, "the oracle gave no answer", 0, 1);
-            ContractError::no_price(asset, &refusal.cloned().unwrap_or_else(no_answer))
+            let missing = || Refusal::new(RefusalCode::NoPrice, "the oracle returned no price", 0, 1);
+            ContractError::no_price(asset, &refusal.cloned().unwrap_or_else(missing))
         })
     }
 }

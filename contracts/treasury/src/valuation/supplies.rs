@@ -11,7 +11,7 @@ use crate::valuation::circulating::Supply;
 
 /// Queried once per call, because every query of another contract costs gas.
 pub struct Supplies {
-    /// uusdm.
+    /// Total USDM supply, in uusdm.
     pub usdm: Uint128,
     pub xms: Supply,
     pub positions: Vec<Position>,

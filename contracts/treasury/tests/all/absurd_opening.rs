@@ -40,7 +40,7 @@ fn a_price_that_lasted_one_block_affects_neither_price_nor_depth() {
     // 3 M BUSD and one XMS, for one block.
     mars.provide(Attacker, second, &[ONE, 3 * MILLION]).unwrap();
     mars.advance_fresh(5);
-    lead_back(&mut mars, second);
+    restore_price(&mut mars, second);
     for _ in 0..12 {
         mars.next_epoch();
         mars.poke(Keeper).unwrap();
@@ -58,7 +58,7 @@ fn a_price_that_lasted_one_block_does_not_count_in_the_deepest_pool() {
     let (mut mars, second) = priced_by_two_pools();
     mars.provide(Attacker, second, &[ONE, 3 * MILLION]).unwrap();
     mars.advance_fresh(5);
-    lead_back(&mut mars, second);
+    restore_price(&mut mars, second);
     mars.provide(Attacker, second, &[12 * MILLION, 3 * MILLION]).unwrap();
     for _ in 0..12 {
         mars.next_epoch();
@@ -101,7 +101,7 @@ fn an_asset_priced_by_its_own_pool_is_not_overvalued() {
 }
 
 /// Trades a pool of XMS and BUSD back to $0.25, in several steps because the fees stay in the pool.
-fn lead_back(mars: &mut Mars, pool: u32) {
+fn restore_price(mars: &mut Mars, pool: u32) {
     let (xms, busd) = (mars.asset(Xms), mars.asset(Busd));
     for _ in 0..5 {
         let [x, y] = mars.reserves(pool)[..] else { unreachable!() };
@@ -123,7 +123,7 @@ fn slice_of_a_pool_opened_with(amounts: [u128; 2]) -> [(u128, u128); 2] {
     mars.fund_surplus(Owner, Busd, 10 * THOUSAND).unwrap();
     mars.provide(Attacker, pool, &amounts).unwrap();
     mars.advance_fresh(5);
-    lead_back(&mut mars, pool);
+    restore_price(&mut mars, pool);
     mars.next_epoch();
     mars.poke(Keeper).unwrap();
     let told = |mars: &Mars| (mars.solvency().external_low.u128(), mars.epoch().circulating.u128());

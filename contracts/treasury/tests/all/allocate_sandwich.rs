@@ -9,7 +9,7 @@ use mars_types::{Asset, RefusalCode};
 use super::positions::with_surplus;
 use super::{ONE, THOUSAND};
 
-/// Total assets of the attacker, µUSD.
+/// Total assets of the attacker, in µUSD.
 fn wealth(mars: &Mars) -> u128 {
     mars.balance(Attacker, Usdc) + mars.usdm_of(Attacker) + mars.xms_of(Attacker) / 4
 }

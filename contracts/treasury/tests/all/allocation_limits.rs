@@ -1,6 +1,6 @@
 //! The exact amounts of an allocation, and the exact limits of the pool's price: in proportion (R47), with
-//! USDM worth at most as much as the asset at low (R48), and within 0.3 % of the oracle, now and at the end
-//! of the previous block.
+//! USDM worth at most as much as the asset at the low price (R48), and within 0.3% of the oracle, now and at
+//! the end of the previous block.
 
 use cosmwasm_std::Decimal;
 use mars_testing::Actor::{Attacker, Keeper, Minter, Owner};
@@ -134,7 +134,7 @@ fn the_price_limit_is_exactly_three_tenths_of_a_percent() {
     assert_eq!(allocate_after_imbalance(true, [0, 1_500 * ONE + 1]), refusal("1.003000000002"));
     assert_eq!(allocate_after_imbalance(true, [1_500 * ONE, 0]), [None, None, None]);
     assert_eq!(allocate_after_imbalance(true, [1_500 * ONE + 1, 0]), refusal("0.996999999998"));
-    // 1 ÷ 1.003 is not exact, so both neighbouring values count, one of which is outside.
+    // 1 ÷ 1.003 is not exact, so both neighboring values count, one of which is outside.
     assert_eq!(allocate_after_imbalance(false, [0, 1_500 * ONE - 1]), [None, None, None]);
     assert_eq!(allocate_after_imbalance(false, [0, 1_500 * ONE]), refusal("1.003000000000000001"));
     assert_eq!(allocate_after_imbalance(false, [1_500 * ONE - 1, 0]), [None, None, None]);
@@ -193,7 +193,7 @@ fn pools_with_xms_are_compared_with_the_price_of_xms() {
     refused(mars.allocate(Keeper, XMS_USDC, ONE), RefusalCode::PoolPrice, "0.250750000001", "0.25");
 }
 
-/// The maximum amount of `from` that can be sold into the pool while USDM stays within 0.3 % of a dollar.
+/// The maximum amount of `from` that can be sold into the pool while USDM stays within 0.3% of a dollar.
 fn max_sale_within_limit(mars: &mut Mars, pool: u32, from: &Asset, to: &Asset) -> u128 {
     let usdm_first = mars.swap_pool(pool).assets[0].asset == Asset::Cw20(mars.usdm.clone());
     let start = mars.snapshot();
@@ -256,7 +256,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 48, failure_persistence: None, ..ProptestConfig::default() })]
 
     /// Whatever the pool and price band, USDM is the lower of its proportion and the value of the asset at
-    /// low, or the price is outside of the limit.
+    /// the low price, or the price is outside of the limit.
     #[test]
     fn allocations_are_in_proportion_or_covered_at_low(
         shape in pools(),

@@ -81,7 +81,7 @@ fn the_pool_must_match_the_oracles_price_before_and_in_the_block() {
     let mut mars = with_surplus();
     let (usdc, xms) = (mars.asset(Usdc), mars.asset(Xms));
     let calm = mars.snapshot();
-    // In this block: 0.4 % higher.
+    // In this block: 0.4% higher.
     mars.swap(Attacker, &usdc, 4_000 * ONE, &[hop(XMS_USDC, &xms)]).unwrap();
     let off = |result: Result<_, Refusal>| result.map(drop).unwrap_err().code;
     assert_eq!(off(mars.allocate(Attacker, XMS_USDC, ONE)), RefusalCode::PoolPrice);
@@ -120,7 +120,7 @@ fn at_most_a_quarter_of_user_owned_usdm_is_minted_for_pools() {
 #[test]
 fn the_caller_is_rewarded_from_surplus_once_per_epoch() {
     let mut mars = with_surplus();
-    // 0.02 % of 3,000.
+    // 0.02% of 3,000.
     assert_eq!(mars.allocate(Keeper, USDM_USDC, 3_000 * ONE).unwrap().reward.u128(), 600_000);
     assert_eq!(mars.allocate(Keeper, XMS_USDC, 3_000 * ONE).unwrap().reward.u128(), 0);
     mars.next_epoch();
@@ -139,7 +139,7 @@ fn no_xms_is_allocated_while_anyone_waits_in_the_queue() {
 }
 
 #[test]
-fn refusals_of_an_allocation() {
+fn invalid_allocations_are_rejected() {
     let mut mars = with_pools();
     let start = mars.snapshot();
     let pause = ExecuteMsg::Pause { switch: SwitchUnchecked::Allocate };

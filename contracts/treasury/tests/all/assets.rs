@@ -1,4 +1,4 @@
-//! The registry of assets, the five levels and their maximum shares.
+//! The registry of assets, the five asset classes and their share limits.
 
 use cosmwasm_std::Uint128;
 use mars_testing::Actor::{Attacker, Minter, Owner};
@@ -147,7 +147,7 @@ fn delisted_assets_still_count() {
     assert_eq!(mars.solvency().external_low.u128(), 900 * THOUSAND);
     assert_eq!(mars.held(Busd), 700 * THOUSAND);
     refused(mars.mint(Minter, Busd, 1), RefusalCode::NotListed, "native:ubusd", "listed assets");
-    // It counts towards the total for other classes: (200,000 + x) ÷ (900,000 + x) ≤ 30 %.
+    // It counts towards the total for other classes: (200,000 + x) ÷ (900,000 + x) ≤ 30%.
     let room = 100 * THOUSAND;
     refused(mars.mint(Minter, Btc, 200_000_000), RefusalCode::ClassLimit, 120 * THOUSAND, room);
     list(&mut mars, Busd, true);
@@ -221,7 +221,7 @@ fn a_class_above_its_share_after_a_price_rise_is_only_closed() {
     mars.mint(Minter, Usdc, 400 * THOUSAND).unwrap();
     mars.mint(Minter, Gold, Gold.units(80)).unwrap();
     mars.jump_price(Gold, "4000");
-    // 320,000 of 720,000 is 44 %. Nothing is sold, and other classes stay open.
+    // 320,000 of 720,000 is 44%. Nothing is sold, and other classes stay open.
     refused(mars.mint(Minter, Btc, 1_000), RefusalCode::ClassLimit, 600_000, 0);
     assert_eq!(mars.held(Gold), Gold.units(80));
     mars.mint(Minter, Eth, Eth.units(1)).unwrap();
@@ -240,7 +240,7 @@ fn an_asset_without_a_price_closes_only_its_own_class() {
         assert!(refusal.message.contains(mars.gold.as_str()), "{refusal}");
     }
     mars.mint(Minter, Usdc, ONE).unwrap();
-    // Other classes are measured without it, which is stricter: x ÷ (400,001 + x) ≤ 25 %.
+    // Other classes are measured without it, which is stricter: x ÷ (400,001 + x) ≤ 25%.
     let room: u128 = 133_333_666_666;
     let refusal = mars.mint(Minter, Eth, Eth.units(44) + Eth.units(1) / 2).unwrap_err();
     assert_eq!((refusal.code, refusal.limit), (RefusalCode::ClassLimit, room.to_string()));

@@ -1,6 +1,6 @@
-//! Attack: provide liquidity to the XMS pool only for the block that a closing observes, which is free, to
-//! raise the depth and with it what can be minted. Or withdraw liquidity for that block, so that nobody can
-//! redeem.
+//! Attack: provide liquidity to the XMS pool only for the block that an epoch close observes, which is free,
+//! to raise the depth and with it what can be minted. Or withdraw liquidity for that block, so that nobody
+//! can redeem.
 
 use mars_testing::Actor::{Attacker, Keeper, Owner};
 use mars_testing::Token::Xms;

@@ -1,6 +1,6 @@
-//! Attack: move the price of a pool for the single block of a closing. A budget is cut to its new capacity
-//! immediately, while the daily one takes a day to refill. Lowering the price of XMS removes most of its
-//! depth, and selling USDM into its pool makes more of it look treasury-owned instead of user-owned.
+//! Attack: move the price of a pool for the single block of an epoch close. A budget is cut to its new
+//! capacity immediately, while the daily one takes a day to refill. Lowering the XMS price removes most of
+//! its depth, and selling USDM into its pool makes more of it look treasury-owned instead of user-owned.
 
 use cosmwasm_std::Uint128;
 use mars_testing::Actor::{Attacker, Keeper, Minter, Owner};
@@ -27,7 +27,7 @@ pub fn priced_by_its_pool() -> Mars {
     mars
 }
 
-/// The attacker's amounts of both assets of the pool, µUSD.
+/// The attacker's amounts of both assets of the pool, in µUSD.
 pub fn worth(mars: &Mars) -> u128 {
     mars.xms_of(Attacker) / 4 + mars.balance(Attacker, Usdc)
 }

@@ -1,4 +1,4 @@
-//! Attack: raise the price of XMS for a while and mint under the higher cap.
+//! Attack: raise the XMS price for a while and mint under the higher cap.
 
 use mars_testing::Actor::{Attacker, Keeper, Minter};
 use mars_testing::Token::{Usdc, Xms};
@@ -34,7 +34,7 @@ fn skipped_epochs_count_as_at_most_twelve() {
     mars.poke(Keeper).unwrap();
     mars.fix_price(Xms, "25");
     mars.advance_fresh(40 * 180);
-    // 24 % of 1,020,000, within 1.25 × the day's base of 1,000,000.
+    // 24% of 1,020,000, within 1.25 × the day's base of 1,000,000.
     assert_eq!(mars.epoch().ceiling.u128(), 1_250 * THOUSAND);
     mars.poke(Attacker).unwrap();
     mars.advance_fresh(40 * 180);
@@ -48,7 +48,7 @@ fn raising_the_price_over_midnight_gains_one_step_in_the_new_day() {
     mars.next_day();
     mars.poke(Attacker).unwrap();
     assert_eq!(mars.epoch().cap_user.u128(), 102 * MILLION);
-    // The price stays high for a whole day, with a closing in every epoch.
+    // The price stays high for a whole day, with an epoch close in every epoch.
     for _ in 0..20 {
         mars.next_epoch();
         mars.poke(Attacker).unwrap();
@@ -76,7 +76,7 @@ fn overpriced_xms_cannot_be_deposited_without_surplus() {
     mars.mint(Minter, Usdc, 500 * THOUSAND).unwrap();
     mars.register(Xms, MILLION * MILLION).unwrap();
     mars.fix_price(Xms, "25");
-    // Whatever the price of XMS, there is no surplus to mint from.
+    // Whatever the XMS price, there is no surplus to mint from.
     refused(
         mars.mint(Attacker, Xms, ONE),
         RefusalCode::CoverageShort,

@@ -64,7 +64,7 @@ fn t15_depth_limits_the_budgets() {
 }
 
 #[test]
-fn depth_still_limits_the_budgets_after_a_closing_without_a_price() {
+fn depth_still_limits_the_budgets_after_an_epoch_close_without_a_price() {
     let mut mars = ceiling_of_100_million();
     mars.mint(Minter, Usdc, 40 * MILLION).unwrap();
     close(&mut mars, market("0.25", Some(4 * MILLION)));

@@ -45,7 +45,7 @@ fn donations_of_any_token_change_no_figures() {
     }
     mars.give_usdm(Attacker, &treasury, 90 * THOUSAND);
     assert_eq!(account(&mars), before);
-    // Not at the next closing either.
+    // Not at the next epoch close either.
     mars.poke(Keeper).unwrap();
     assert_eq!(account(&mars), before);
     mars.assert_invariants();
@@ -57,7 +57,7 @@ fn a_donation_makes_no_room_in_other_classes() {
     mars.mint(Minter, Usdc, 400 * THOUSAND).unwrap();
     let treasury = mars.treasury.clone();
     mars.give(Attacker, &treasury, Usdc, 100 * MILLION);
-    // 25 % of the external assets after the deposit, measured on the ledger: 133,333.333333.
+    // 25% of the external assets after the deposit, measured on the ledger: 133,333.333333.
     refused(
         mars.mint(Minter, Eth, Eth.units(50)),
         RefusalCode::ClassLimit,

@@ -1,5 +1,5 @@
 //! Attack: the owner sends the assets away after a bought or unnoticed vote. The daily limit gives holders
-//! time to leave.
+//! time to exit.
 
 use mars_testing::Actor::{Attacker, Minter, Owner};
 use mars_testing::Token::{Busd, Usdc};
@@ -67,7 +67,7 @@ fn neither_new_assets_nor_a_higher_limit_increase_what_can_be_spent_now() {
     refused(spend(&mut mars, Busd, 1), RefusalCode::SpendLimit, 1, 0);
 }
 
-/// Exits cannot pay what is in a position.
+/// Assets in a position are unavailable to exits.
 #[test]
 fn deposits_into_positions_count_against_the_limit() {
     let (mut mars, pool) = with_yield();

@@ -1,4 +1,4 @@
-//! Closing of epochs, and the limits that it sets.
+//! Epoch closes and the limits that they set.
 
 use cosmwasm_std::Uint128;
 use cw20::Cw20ExecuteMsg;
@@ -232,7 +232,7 @@ fn without_a_price_the_cap_cannot_rise_and_minting_stops() {
     assert_eq!((epoch.xms_price, epoch.price_term, epoch.raw), (None, None, None));
     assert_eq!((epoch.ceiling, epoch.cap_user), (before.ceiling, before.cap_user));
     assert_eq!(mars.mint(Minter, Usdc, ONE).unwrap_err().code, RefusalCode::NoPrice);
-    // A price that returns within the epoch counts from the next closing.
+    // A price that returns within the epoch counts from the next epoch close.
     mars.restore_feeders(Xms, "0.25");
     assert_eq!(mars.mint(Minter, Usdc, ONE).unwrap_err().code, RefusalCode::NoPrice);
     mars.next_epoch();
@@ -240,7 +240,7 @@ fn without_a_price_the_cap_cannot_rise_and_minting_stops() {
 }
 
 #[test]
-fn after_a_first_closing_without_a_price_the_cap_is_zero() {
+fn after_a_first_epoch_close_without_a_price_the_cap_is_zero() {
     let mut mars = Mars::deploy();
     mars.remove_price(Xms);
     mars.poke(Keeper).unwrap();
@@ -250,12 +250,12 @@ fn after_a_first_closing_without_a_price_the_cap_is_zero() {
 }
 
 #[test]
-fn skipped_epochs_need_only_one_closing() {
+fn skipped_epochs_need_only_one_epoch_close() {
     let mut mars = Mars::deploy();
     mars.poke(Keeper).unwrap();
     mars.advance_fresh(3 * 180);
     mars.poke(Keeper).unwrap();
-    // 3 × 2 % of 1,020,000 at once, not compounded.
+    // 3 × 2% of 1,020,000 at once, not compounded.
     assert_eq!(mars.epoch().ceiling.u128(), 1_081_200 * ONE);
 }
 
@@ -290,7 +290,7 @@ fn a_fall_of_xms_lowers_the_cap_immediately_and_forces_nobody() {
 }
 
 #[test]
-fn burning_usdm_makes_room_immediately_and_burning_xms_at_the_next_closing() {
+fn burning_usdm_makes_room_immediately_and_burning_xms_at_the_next_epoch_close() {
     let mut mars = Mars::deploy();
     mars.mint(Minter, Usdc, 500 * THOUSAND).unwrap();
     let room = mars.epoch().room.u128();
@@ -310,7 +310,7 @@ fn burning_usdm_makes_room_immediately_and_burning_xms_at_the_next_closing() {
 fn the_mint_limit_follows_the_cap() {
     let mut mars = ceiling_of_100_million();
     mars.update_params(|params| params.mint_limit.rate = Bps(500)).unwrap();
-    // 5 % of 100 M. The lower capacity cuts the level immediately.
+    // 5% of 100 M. The lower capacity cuts the level immediately.
     let limit = mars.epoch().mint_limit;
     assert_eq!((limit.capacity.u128(), limit.level.u128()), (5 * MILLION, 5 * MILLION));
     refused(mars.mint(Minter, Usdc, 5 * MILLION + 1), RefusalCode::MintLimit, 5 * MILLION + 1, 5 * MILLION);

@@ -1,4 +1,4 @@
-//! Attack: mint USDM and leave through the exit window at once, while feeders still report old prices.
+//! Attack: mint USDM and exit through the exit window at once, while feeders still report old prices.
 
 use mars_testing::Actor::{Attacker, Minter};
 use mars_testing::Token::{Btc, Defi, Eth, Usdc};
@@ -57,14 +57,15 @@ fn gain(exit_fee: u16, token: Token, bps: u128) -> i128 {
     (signed(wealth(&mars, bps)) - signed(before)) * 10_000 / signed(10 * THOUSAND)
 }
 
-/// The margin of 2 % and the fee cover a lag of 2.2 %. A higher fee would cover more, but hold USDM below its peg.
+/// The margin of 2% and the fee cover a lag of 2.2%. A higher fee would cover more, but hold USDM below its
+/// peg.
 #[test]
 fn it_pays_after_a_rise_of_more_than_the_margin() {
     assert_eq!([10_200, 10_500].map(|bps| gain(EXIT_FEE.0, Usdc, bps)), [-5, 69]);
     assert!(gain(50, Usdc, 10_390) < 0);
 }
 
-/// The mint fee of 0.8 %, and the margin on a quarter of the assets, cover a lag of 1.6 %.
+/// The mint fee of 0.8%, and the margin on a quarter of the assets, cover a lag of 1.6%.
 #[test]
 fn it_pays_after_a_fall_of_two_percent() {
     assert!(gain(EXIT_FEE.0, Defi, 9_840) < 0);

@@ -1,5 +1,5 @@
-//! The exit window: at any time, USDM can be burned for its share of the assets behind it, less a fee and
-//! within a daily budget.
+//! The exit window: at any time, USDM can be burned for its share of its backing, less a fee and within a
+//! daily budget.
 
 use cosmwasm_std::testing::{mock_env, MockStorage};
 use cosmwasm_std::Uint128;
@@ -17,7 +17,7 @@ use super::{wide_classes, MILLION, ONE, THOUSAND};
 
 const HALF_A_DAY: u64 = 43_200;
 
-/// Independent of the defaults: an exit fee of 0.5 %, gold with a mint fee of 0.1 %, and no limit on mints.
+/// Independent of the defaults: an exit fee of 0.5%, gold with a mint fee of 0.1%, and no limit on mints.
 fn fresh() -> Mars {
     let fixed = |params: &mut Params| {
         params.exit_fee = Some(Bps(50));
@@ -202,7 +202,7 @@ fn parameters_stored_by_0_1_0_use_the_defaults() {
 }
 
 #[test]
-fn a_queued_claim_can_leave_whatever_its_place() {
+fn a_queued_claim_can_exit_from_any_position() {
     let mut mars = usdc_only();
     mars.give_usdm(Minter, Trader, 50 * THOUSAND);
     mars.remove_price(Xms);
@@ -251,7 +251,7 @@ fn nobody_gains_by_being_first() {
             let sats = Uint128::new(paid(receipt, &mars.asset(Btc)));
             paid(receipt, &mars.asset(Usdc)) + sats.mul_floor(decimal(price) / Uint128::new(100)).u128()
         };
-        // Everyone has the same amount and leaves in turn. There is no XMS, which would hide differences.
+        // Everyone has the same amount and exits in turn. There is no XMS, which would hide differences.
         let mut seen = vec![];
         for who in [Attacker, Trader, Keeper, Stranger] {
             mars.give_usdm(Minter, who, 90 * THOUSAND);
@@ -342,7 +342,7 @@ fn allocating_or_unwinding_immediately_before_changes_nothing() {
     mars.assert_invariants();
 }
 
-/// Mints with `dollars` and leaves in the same block. Returns the gain at true prices, µUSD.
+/// Mints with `dollars` and exits in the same block. Returns the gain at true prices, in µUSD.
 fn mint_and_leave(mars: &mut Mars, token: Token, dollars: u128, true_btc: u128) -> i128 {
     let amount = if token == Btc { dollars * 100 / 60_000 } else { dollars };
     let worth = |token: Token, amount: u128| if token == Btc { amount * true_btc / 100 } else { amount };
@@ -355,7 +355,7 @@ fn mint_and_leave(mars: &mut Mars, token: Token, dollars: u128, true_btc: u128) 
 
 #[test]
 fn minting_while_volatile_assets_are_underpriced_gains_nothing() {
-    // 700,000 of USDC, and 240,000 of BTC that is really worth 2 % more.
+    // 700,000 of USDC, and 240,000 of BTC that is really worth 2% more.
     let gain = mint_and_leave(&mut with_btc(), Usdc, 200 * THOUSAND, 61_200);
     assert!(gain < 0, "{gain}");
 }

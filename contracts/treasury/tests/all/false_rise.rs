@@ -1,4 +1,5 @@
-//! Attack: colluding feeders report an absurd price, so that an exit seems to be worth its dollars with next to nothing.
+//! Attack: colluding feeders report an extreme price, so that an exit pays almost nothing while appearing to
+//! pay full value.
 
 use mars_testing::Actor::{Guardian, Minter, Owner};
 use mars_testing::Token::{self, Btc, Usdc};

@@ -7,7 +7,7 @@ use super::MILLION;
 
 /// A treasury after a week of growth: XMS at $0.25 with its whole supply in circulation supports 100 M USDM,
 /// and the ceiling has reached it. The current epoch is the last of a UTC day and is closed. Parameters are
-/// the defaults, except for a daily mint limit of 100 % of the cap.
+/// the defaults, except for a daily mint limit of 100% of the cap.
 pub fn ceiling_of_100_million() -> Mars {
     let mut mars = Mars::builder()
         .reserve(0)

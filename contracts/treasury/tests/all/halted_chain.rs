@@ -1,4 +1,4 @@
-//! Attack: mint or leave in the first block after the chain was halted. The feeders report at once, but pools
+//! Attack: mint or exit in the first block after the chain was halted. The feeders report at once, but pools
 //! still have last week's price, and so do all their averages.
 
 use mars_testing::Actor::{Attacker, Keeper, Minter, Owner, Trader};

@@ -45,7 +45,7 @@ fn query(_: Deps, _: Env, msg: Cw20QueryMsg) -> StdResult<Binary> {
     }
 }
 
-/// Answers what is needed to be listed, but no balances.
+/// Responds to the queries needed for listing, but not to balance queries.
 fn silent_query(deps: Deps, env: Env, msg: Cw20QueryMsg) -> StdResult<Binary> {
     match msg {
         Cw20QueryMsg::TokenInfo {} => query(deps, env, msg),
@@ -57,7 +57,7 @@ fn listed() -> (Mars, Addr) {
     listed_with(query)
 }
 
-/// Listed at level 4 and $1, with a cap of 20,000 tokens.
+/// Listed in class 4 and $1, with a cap of 20,000 tokens.
 fn listed_with(query: fn(Deps, Env, Cw20QueryMsg) -> StdResult<Binary>) -> (Mars, Addr) {
     let mut mars = wide_classes().build();
     mars.mint(Minter, Usdc, 500 * THOUSAND).unwrap();

@@ -1,8 +1,7 @@
 //! Attack: mint while the feeders still report an old, higher price, and sell the USDM. If the reported price
-//! of bitcoin is 2 % too high, this gains $29,000 at once.
-//! The model: the price moves in every five-second block, by 4 % per day, and feeders report it two minutes
-//! late. Every day the attacker knows the best moment, mints the full daily limit, and pays the mint fee and
-//! the fee of the USDM pool.
+//! of bitcoin is 2% too high, this gains $29,000 at once. The model: the price moves in every five-second
+//! block, by 4% per day, and feeders report it two minutes late. Every day the attacker knows the best
+//! moment, mints the full daily limit, and pays the mint fee and the fee of the USDM pool.
 
 use mars_types::treasury::VOLATILE_MINT_FEE;
 
@@ -11,7 +10,7 @@ const BLOCKS: usize = 86_400 / 5;
 const DELAY: usize = 120 / 5;
 /// Price moves are counted in 100,000ths of a basis point.
 const FINE: i64 = 100_000;
-/// Steps are uniformly distributed between −`STEP` and `STEP`: √3 × 4 % ÷ √17,280.
+/// Steps are uniformly distributed between −`STEP` and `STEP`: √3 × 4% ÷ √17,280.
 const STEP: i64 = 527_046;
 /// Fee of a stable pool in basis points.
 const POOL_FEE: i64 = 4;

@@ -29,7 +29,7 @@ fn mint_limits_can_be_lowered_to_zero() {
     assert_eq!(attribute(event(&response, "mars_limits"), "sender"), Guardian.addr().as_str());
     let params = mars.config().params;
     assert_eq!((params.mint_limit.rate, params.mint_limit.floor.u128()), (Bps(250), 400 * THOUSAND));
-    // Immediately, not at the next closing.
+    // Immediately, not at the next epoch close.
     refused(
         mars.mint(Minter, Usdc, 400 * THOUSAND + 1),
         RefusalCode::MintLimit,

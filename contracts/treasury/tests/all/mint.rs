@@ -141,7 +141,7 @@ fn exactly_reaching_min_out_or_the_deadline_is_accepted() {
 }
 
 #[test]
-fn every_level_has_its_own_fee() {
+fn every_asset_class_has_its_own_fee() {
     let mut mars = wide_classes().build();
     mars.mint(Minter, Usdc, 900 * THOUSAND).unwrap();
     let gold = mars.mint(Minter, Gold, Gold.units(1)).unwrap();

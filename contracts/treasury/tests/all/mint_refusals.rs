@@ -1,4 +1,4 @@
-//! Every refusal of a mint with its value and limit, in the order of R10. None of them changes anything.
+//! Every rejection of a mint with its value and limit, in the order of R10. None of them changes anything.
 
 use cosmwasm_std::{coins, Coin, Uint128};
 use mars_testing::Actor::{Guardian, Minter, Owner};
@@ -71,7 +71,7 @@ fn the_first_failing_check_is_reported() {
     mars.advance_fresh(86_400);
     let mint = mint.deadline(mars.now());
     let refusal = mars.mint_with(Minter, mint.clone()).unwrap_err();
-    // Without a price of XMS there has never been a cap. The daily limit has a minimum and is still full.
+    // Without an XMS price there has never been a cap. The daily limit has a minimum and is still full.
     assert_eq!(refusal.code, RefusalCode::NoPrice);
     assert!(refusal.message.contains(mars.xms.as_str()), "{refusal}");
     mars.restore_feeders(Xms, "0.25");
@@ -288,7 +288,7 @@ fn the_recipient_must_be_a_valid_address() {
 #[test]
 fn a_refused_mint_changes_nothing() {
     let mut mars = Mars::deploy();
-    // A closing was due, which is rolled back as well.
+    // An epoch close was due, which is rolled back as well.
     mars.next_epoch();
     let result = mars.assert_unchanged(|mars| mars.mint(Minter, Usdc, 2 * MILLION));
     refused(result, RefusalCode::MintLimit, 2 * MILLION, MILLION);

@@ -94,7 +94,7 @@ fn xms_has_a_price_after_a_single_move_of_any_size() {
 }
 
 #[test]
-fn xms_has_a_price_after_manipulation_just_before_a_closing() {
+fn xms_has_a_price_after_manipulation_just_before_an_epoch_close() {
     let mut mars = guarded_xms();
     let to_end = 180 - mars.now() % 180;
     mars.advance_fresh(to_end - 5);
@@ -116,7 +116,7 @@ fn volatile_assets_are_still_paid_out() {
     mars.provide(Owner, pool, &[Btc.units(100), 6 * MILLION]).unwrap();
     mars.advance_fresh(DAY);
     set_guarded_source(&mut mars, Btc, pool);
-    // From 600 units of USDC per satoshi to 6 % less.
+    // From 600 units of USDC per satoshi to 6% less.
     move_price_to(&mut mars, Btc, pool, 564 * FINE);
     mars.advance_fresh(QUARTER);
     report_pool_price(&mut mars, Btc, pool);

@@ -27,7 +27,7 @@ fn selling_usdm_to_the_treasury_makes_no_room() {
         if sold > 0 {
             mars.swap(Attacker, &usdm, sold, &[hop(USDM_USDC, &usdc)]).unwrap();
         }
-        // Neither at this closing nor later, when the averages have adjusted.
+        // Neither at this epoch close nor later, when the averages have adjusted.
         let mut seen = vec![];
         for _ in 0..12 {
             mars.next_epoch();

@@ -65,7 +65,7 @@ fn every_ratio_has_a_minimum_and_maximum() {
     }
 }
 
-/// Before 0.4.0, the minimum was 10 %.
+/// Before 0.4.0, the minimum was 10%.
 #[test]
 fn a_lower_exit_budget_from_an_older_version_still_works_and_can_be_raised() {
     let mut mars = Mars::deploy();

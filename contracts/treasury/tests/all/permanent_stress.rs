@@ -20,7 +20,7 @@ fn buy_xms(mars: &mut Mars, usdc: u128) -> u128 {
     mars.swap(Attacker, &offer, usdc, &[hop(XMS_USDC, &xms)]).unwrap().ask.amount.u128()
 }
 
-/// Each move is 5.3 % in a pool of 8 M XMS and 2 M USDC, and costs over $300.
+/// Each move is 5.3% in a pool of 8 M XMS and 2 M USDC, and costs over $300.
 #[test]
 fn pushing_the_pool_down_in_every_block_stops_no_redemption() {
     let mut mars = priced_by_its_pool();

@@ -1,4 +1,4 @@
-//! Attack: put a claim at the head of the queue that can never be paid, because a token refuses transfers to
+//! Attack: put a claim at the head of the queue that can never be paid, because a token rejects transfers to
 //! its own contract.
 
 use cosmwasm_std::Addr;

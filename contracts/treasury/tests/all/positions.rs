@@ -353,7 +353,7 @@ fn refusals_of_a_deposit() {
     remove(&mut mars, pool, lp).unwrap();
 }
 
-/// Some tokens refuse an allowance of zero.
+/// Some tokens reject an allowance of zero.
 #[test]
 fn a_deposit_of_one_asset_does_not_call_the_other_token() {
     let mut mars = with_pools();

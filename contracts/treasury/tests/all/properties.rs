@@ -161,7 +161,7 @@ pub enum Step {
 fn steps() -> impl Strategy<Value = Vec<Step>> {
     let user = || prop::sample::select(vec![Minter, Trader, Attacker]);
     let token = || prop::sample::select(Token::ALL.to_vec());
-    // From dust to fortunes: the exponent is as random as the digits.
+    // Log-uniform amounts, from dust to very large.
     let amount = || (0u32..13, 1u64..10_000).prop_map(|(exponent, digits)| digits * 10u64.pow(exponent));
     // Up to $100,000, which a new treasury accepts.
     let worth = || (0u32..9, 1u64..1_000).prop_map(|(exponent, digits)| digits * 10u64.pow(exponent));

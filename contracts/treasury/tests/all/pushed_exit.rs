@@ -41,7 +41,7 @@ fn a_push_creates_no_shortfall() {
     assert_eq!(xms_paid(&mut mars), 0);
 }
 
-/// USDM is covered by 90 %.
+/// USDM is covered by 90%.
 fn short() -> Mars {
     after_a_loss(priced_by_its_pool())
 }
@@ -63,7 +63,7 @@ fn for_a_real_shortfall_a_push_gets_about_twice_the_xms_not_nine_times() {
     let mut mars = short();
     assert_eq!(xms_paid(&mut mars), 39_980 * ONE);
     push(&mut mars);
-    // The daily average has fallen by 2 %.
+    // The 24-hour TWAP has fallen by 2%.
     let pushed = xms_paid(&mut mars);
     assert!((80 * THOUSAND..82 * THOUSAND).contains(&pushed), "{pushed}");
 }

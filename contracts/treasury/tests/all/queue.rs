@@ -12,7 +12,7 @@ use super::{MILLION, ONE, THOUSAND};
 
 const DAY: u64 = 86_400;
 
-/// 2 M USDM, budgets of 10 % both per epoch and per day, XMS at $0.40.
+/// 2 M USDM, budgets of 10% both per epoch and per day, XMS at $0.40.
 fn two_million_out(reserve: u128) -> Mars {
     let mut mars = Mars::builder()
         .xms_price("0.4")
@@ -62,7 +62,7 @@ fn t17_the_budget_pays_the_first_claim_and_part_of_the_next() {
     assert_eq!((receipt.epoch_budget.u128(), receipt.waiting.u128()), (0, 40 * THOUSAND));
     assert_eq!(mars.waiting_claim(2).unwrap().usdm.u128(), 10 * THOUSAND);
     mars.assert_invariants();
-    // The rest is paid from the same place.
+    // The remainder keeps its position in the queue.
     mars.next_epoch();
     mars.next_epoch();
     mars.next_day();
@@ -116,7 +116,7 @@ fn t19_cancelling_costs_the_redemption_fee_for_seven_days() {
 #[test]
 fn the_cancellation_fee_is_rounded_up() {
     let mut mars = two_million_out(100 * MILLION);
-    // 0.3 % of 10.000001 is 0.03000000.
+    // 0.3% of 10.000001 is 0.03000000.
     queued(&mut mars, &[(Trader, 10 * ONE + 1)]);
     assert_eq!(mars.cancel_claim(Trader, 0).unwrap().fee.u128(), 30_001);
 }

@@ -77,7 +77,7 @@ fn it_starts_automatically_after_a_day_of_shortage() {
 }
 
 #[test]
-fn it_needs_96_closings_however_long_they_take() {
+fn it_needs_96_epoch_closes_however_long_they_take() {
     let mut mars = short("0.2394");
     for _ in 0..95 {
         mars.advance(2 * PAUSE);
@@ -90,7 +90,7 @@ fn it_needs_96_closings_however_long_they_take() {
 }
 
 #[test]
-fn a_single_closing_without_shortage_resets_the_condition() {
+fn a_single_epoch_close_without_shortage_resets_the_condition() {
     let mut mars = short("0.2394");
     closings(&mut mars, 90);
     mars.script_market(script("0.2401", "1"));
@@ -111,11 +111,11 @@ fn an_unstable_price_does_not_keep_resetting_the_conditions() {
         mars.script_market(script);
         closings(&mut mars, 1);
     }
-    // There was a shortage at each closing that could judge it.
+    // There was a shortage at each epoch close where it could be evaluated.
     assert_eq!(mars.recovery().running.unwrap().cause, RecoveryCause::Shortage);
 }
 
-/// USDM is off its peg for 95 closings, one per epoch.
+/// USDM is off its peg for 95 epoch closes, one per epoch.
 fn off_the_peg() -> Mars {
     let mut mars = Mars::deploy();
     mars.mint(Minter, Usdc, MILLION).unwrap();
@@ -127,7 +127,7 @@ fn off_the_peg() -> Mars {
     mars
 }
 
-/// Number of closings at which USDM was off its peg, and the seconds that count.
+/// Number of epoch closes at which USDM was off its peg, and the seconds that count.
 fn depeg(mars: &Mars) -> (u32, u64) {
     let clock = mars.recovery().clocks.depeg.unwrap();
     (clock.closings, mars.now() - clock.since)
@@ -264,7 +264,7 @@ fn it_ends_automatically_after_a_healthy_day() {
     mars.next_epoch();
     mars.poke(Keeper).unwrap();
     declared(&mut mars);
-    // 400,000 XMS at $0.25 are exactly 10 % of a million.
+    // 400,000 XMS at $0.25 are exactly 10% of a million.
     let sick = [
         script("0.2499", "1"),
         script("0.25", "0.989999999999999999"),

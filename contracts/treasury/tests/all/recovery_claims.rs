@@ -123,7 +123,7 @@ fn a_queued_claim_can_be_burned_in_full_or_in_part_whatever_its_place() {
         mars.claim_basket_with(Trader, Some(1), Some(15 * THOUSAND + 1), terms.clone()),
         RefusalCode::InvalidInput,
         15 * THOUSAND + 1,
-        format!("at most {}, which waits", 15 * THOUSAND),
+        format!("at most {}, the queued amount", 15 * THOUSAND),
     );
     refused(
         mars.claim_basket_with(Attacker, Some(1), None, terms.clone()),

@@ -58,7 +58,7 @@ fn the_epoch_budget_refills_within_180_seconds() {
     // 1,000 are freed, and no longer count towards the size of 9,990.
     refused(mars.redeem(Minter, 990 * ONE + 1), RefusalCode::EpochBudget, 990 * ONE + 1, 990 * ONE);
     mars.redeem(Minter, 990 * ONE).unwrap();
-    // Then it is 1 % of what is left: 989,010.
+    // Then it is 1% of what is left: 989,010.
     mars.advance_fresh(180);
     let all = 9_890_100_000;
     refused(mars.redeem(Minter, all + 1), RefusalCode::EpochBudget, all + 1, all);
@@ -241,7 +241,7 @@ fn the_owner_must_leave_a_reserve_worth_half_of_the_usdm() {
     assert_eq!(mars.xms_of(Stranger), 98 * MILLION);
     assert_eq!(mars.solvency().reserve.u128(), 2 * MILLION);
     mars.assert_invariants();
-    // Valued at low, and not possible without a price.
+    // Valued at the low price, and not possible without a price.
     mars.fund_reserve(Owner, MILLION).unwrap();
     mars.set_band(Xms, ["0.245", "0.25", "0.255"]);
     refused(

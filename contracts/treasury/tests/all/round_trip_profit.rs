@@ -18,7 +18,8 @@ fn running() -> Mars {
     mars
 }
 
-/// Mints and redeems everything in one transaction. Returns the µUSD deposited, at low, and the XMS received.
+/// Mints and redeems everything in one transaction. Returns the µUSD deposited, at the low price, and the XMS
+/// received.
 fn round_trip(mars: &mut Mars, token: mars_testing::Token, amount: u128) -> Option<(u128, u128)> {
     let mint = Mint::of(mars.asset(token), amount);
     let quote: mars_types::Simulation<mars_types::treasury::MintReceipt> =
@@ -54,7 +55,7 @@ fn a_round_trip_costs_the_fees() {
     mars.next_epoch();
     let (value, xms) = round_trip(&mut mars, Gold, Gold.units(1)).unwrap();
     assert_eq!(value, 2_000 * ONE);
-    // 0.1 % and 0.3 %.
+    // 0.1% and 0.3%.
     assert_eq!(xms, 7_968_024_000);
     mars.assert_invariants();
 }
@@ -75,7 +76,7 @@ fn a_round_trip_with_xms_returns_less_xms() {
     mars.redeem(Minter, 5_000 * ONE).unwrap();
     let (value, out) = round_trip(&mut mars, Xms, 10_000 * ONE).unwrap();
     assert_eq!(value, 2_500 * ONE);
-    // 0.5 % and 0.3 %.
+    // 0.5% and 0.3%.
     assert_eq!(out, 9_920_150_000);
     mars.assert_invariants();
 }
@@ -92,7 +93,7 @@ fn the_caller_pays_for_disagreeing_feeders() {
     mars.assert_invariants();
 }
 
-/// The band of three reports within 2 % of `price`.
+/// The band of three reports within 2% of `price`.
 fn band(price: Decimal, low: u64, high: u64) -> [String; 3] {
     let at = |bps: u64| (price * Decimal::bps(bps)).to_string();
     [at(10_000 - low), price.to_string(), at(10_000 + high)]
@@ -101,7 +102,7 @@ fn band(price: Decimal, low: u64, high: u64) -> [String; 3] {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 24, failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// Within one block, the result is never worth more than the deposit, even at the most favourable price.
+    /// Within one block, the result is never worth more than the deposit, even at the most favorable price.
     #[test]
     fn a_round_trip_never_profits_in_any_price_band(
         xms in 1u64..100_000,

@@ -32,7 +32,7 @@ fn atomics(price: &str) -> u128 {
 }
 
 /// Sets a price for XMS and bands for some tokens; all others are worth $1.
-fn say(mars: &mut Mars, xms: &str, bands: &[(Token, [&str; 2])]) {
+fn set_prices(mars: &mut Mars, xms: &str, bands: &[(Token, [&str; 2])]) {
     let band = |[low, high]: [&str; 2]| Some(PriceBand { low: decimal(low), high: decimal(high) });
     let prices = bands.iter().map(|(token, ends)| (mars.asset(*token), band(*ends))).collect();
     let market = Some(Market::of_band(PriceBand::exact(decimal(xms))));
@@ -52,7 +52,7 @@ const BITCOIN: [&str; 2] = ["61234.567891", "61234.987654321"];
 #[test]
 fn holdings_are_rounded_down_at_low_and_up_at_high() {
     let mut mars = with_bitcoin();
-    say(&mut mars, "0.25", &[(Btc, BITCOIN)]);
+    set_prices(&mut mars, "0.25", &[(Btc, BITCOIN)]);
     let [low, high] = BITCOIN.map(atomics);
     let solvency = mars.solvency();
     assert_eq!(solvency.external.gold.u128(), floored(12_345_678, low, OF_8));
@@ -65,7 +65,7 @@ fn the_market_value_of_xms_is_rounded_down() {
     let mut mars = Mars::deploy();
     // With assets worth one µUSD, so that the ratio reveals the last unit.
     mars.mint(Minter, Usdc, 1).unwrap();
-    say(&mut mars, "0.250000000000000001", &[]);
+    set_prices(&mut mars, "0.250000000000000001", &[]);
     mars.next_epoch();
     let value = floored(900 * MILLION, atomics("0.250000000000000001"), OF_6);
     assert_eq!(mars.solvency().control_ratio.unwrap().u128(), 10_000 * value);
@@ -74,7 +74,7 @@ fn the_market_value_of_xms_is_rounded_down() {
 #[test]
 fn the_room_of_an_asset_class_is_rounded_down() {
     let mut mars = with_bitcoin();
-    say(&mut mars, "0.25", &[(Btc, BITCOIN)]);
+    set_prices(&mut mars, "0.25", &[(Btc, BITCOIN)]);
     let low = atomics(BITCOIN[0]);
     let (deposit, class) = (floored(500_000_001, low, OF_8), floored(12_345_678, low, OF_8));
     // (3 × whole − 10 × class) ÷ 7.
@@ -99,7 +99,7 @@ fn the_mint_limit_is_rounded_down() {
 fn claims_for_assets_are_rounded_down() {
     let mut mars = with_bitcoin();
     mars.tell_treasury(Owner, &ExecuteMsg::DeclareRecovery {}).unwrap();
-    say(&mut mars, "0.25", &[(Btc, BITCOIN)]);
+    set_prices(&mut mars, "0.25", &[(Btc, BITCOIN)]);
     let whole = 500 * THOUSAND + ceiled(12_345_678, atomics(BITCOIN[1]), OF_8);
     let receipt = mars.claim_basket(Minter, 1_000_003).unwrap();
     assert_eq!(receipt.external_high.u128(), whole);
@@ -111,7 +111,7 @@ fn claims_for_assets_are_rounded_down() {
 fn the_value_of_the_reserve_is_rounded_down_for_withdrawals() {
     let mut mars = Mars::deploy();
     mars.mint(Minter, Usdc, 900 * THOUSAND + 1).unwrap();
-    say(&mut mars, "0.004500000000000001", &[]);
+    set_prices(&mut mars, "0.004500000000000001", &[]);
     let withdraw = |amount: u128| ExecuteMsg::WithdrawReserve {
         amount: amount.into(),
         recipient: Stranger.addr().into_string(),
@@ -128,7 +128,7 @@ fn the_reserve_required_to_end_recovery_is_rounded_up() {
     // A tenth is 90,000.0000005.
     mars.mint(Minter, Usdc, 900 * THOUSAND + 5).unwrap();
     mars.tell_treasury(Owner, &ExecuteMsg::DeclareRecovery {}).unwrap();
-    say(&mut mars, "0.25", &[]);
+    set_prices(&mut mars, "0.25", &[]);
     let healed = |mars: &mut Mars| {
         mars.next_epoch();
         mars.poke(Keeper).unwrap();
@@ -147,7 +147,7 @@ fn the_value_of_the_reserve_is_rounded_down_to_detect_a_shortage() {
     mars.script_market(Script::default());
     mars.redeem_with(Minter, mars_testing::Redeem::of(12 * THOUSAND).or_queue()).unwrap();
     for (price, short) in [("0.239999999999", true), ("0.24", false)] {
-        say(&mut mars, price, &[]);
+        set_prices(&mut mars, price, &[]);
         mars.next_epoch();
         mars.poke(Keeper).unwrap();
         assert_eq!(mars.recovery().clocks.shortage.is_some(), short, "{price}");
@@ -187,8 +187,8 @@ fn a_quarter_of_user_owned_usdm_is_rounded_down() {
 fn a_spend_is_valued_at_high_and_rounded_up() {
     let mut mars = with_pools();
     mars.mint(Minter, Busd, 100 * THOUSAND).unwrap();
-    say(&mut mars, "0.25", &[(Busd, ["0.99", "1.01"])]);
-    // 1.599 M at low, of which a twentieth can be spent.
+    set_prices(&mut mars, "0.25", &[(Busd, ["0.99", "1.01"])]);
+    // 1.599 M at the low price, of which a twentieth can be spent.
     let most = 79_950 * ONE;
     assert_eq!(mars.solvency().spend_left.u128(), most);
     let recipient = Stranger.addr().into_string();
@@ -291,7 +291,7 @@ fn withdrawals_are_rounded_down_and_compared_with_a_fair_value_rounded_up() {
     let (usdc, xms) = (mars.asset(Usdc), mars.asset(Xms));
     mars.swap(Attacker, &xms, 20 * MILLION, &[hop(XMS_USDC, &usdc)]).unwrap();
     let prices = ["0.010000123456789", "0.999123456789123456"];
-    say(&mut mars, prices[0], &[(Usdc, [prices[1], "1"])]);
+    set_prices(&mut mars, prices[0], &[(Usdc, [prices[1], "1"])]);
     let [of_xms, of_usdc] = prices.map(atomics);
     let entry = mars.position(XMS_USDC);
     let question = swap::QueryMsg::SimulateWithdraw {

@@ -1,4 +1,4 @@
-//! Two crises from start to end: everybody redeems while the price of XMS halves, and USDM loses its peg
+//! Two crises from start to end: everybody redeems while the XMS price halves, and USDM loses its peg
 //! permanently. XMS and USDM are priced by real pools.
 
 use mars_testing::Actor::{Attacker, Keeper, Minter, Owner, Trader};
@@ -64,7 +64,7 @@ fn thirty_percent_is_redeemed_within_an_hour_while_xms_halves() {
             last_id = Some(claim.id);
         }
     };
-    // 30 % in twenty steps of three minutes, while 3.4 M XMS are sold.
+    // 30% in twenty steps of three minutes, while 3.4 M XMS are sold.
     for slice in 0..20 {
         mars.swap(Trader, &xms, 170 * THOUSAND, &[hop(XMS_USDC, &usdc)]).unwrap();
         mars.next_epoch();
@@ -99,7 +99,7 @@ fn thirty_percent_is_redeemed_within_an_hour_while_xms_halves() {
         queue.paid + queue.cancelled + queue.returned + queue.claimed + queue.waiting
     );
 
-    // When the price of XMS returns, minting works again without any action by the owner.
+    // When the XMS price returns, minting works again without any action by the owner.
     while mars.base_price(XMS_USDC, &[]).spot.low < mars_testing::decimal("0.25") {
         mars.swap(Attacker, &usdc, 50 * THOUSAND, &[hop(XMS_USDC, &xms)]).unwrap();
         mars.advance_fresh(1);
@@ -125,7 +125,7 @@ fn a_permanently_lost_peg() {
     mars.register_position(pool, PositionKind::Usdm).unwrap();
     mars.allocate(Keeper, pool, 2_000 * ONE).unwrap();
 
-    // Sold down to 0.80 and kept there, with a closing every 15 minutes.
+    // Sold down to 0.80 and kept there, with an epoch close every 15 minutes.
     mars.swap(Attacker, &usdm, 18_200 * ONE, &[hop(pool, &usdc)]).unwrap();
     mars.next_epoch();
     let spot = mars.base_price(pool, &[]).spot.low;

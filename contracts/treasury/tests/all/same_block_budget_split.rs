@@ -70,8 +70,7 @@ fn using_every_epoch_budget_is_limited_by_the_daily_one() {
         redeemed += most;
         mars.next_epoch();
     }
-    // One full budget and one refill, while user-owned USDM falls: never more than 20 % of the initial
-    // amount.
+    // One full budget and one refill, while user-owned USDM falls: never more than 20% of the initial amount.
     assert!(redeemed > 150 * THOUSAND && redeemed <= 200 * THOUSAND, "{redeemed}");
     mars.assert_invariants();
 }

@@ -96,11 +96,11 @@ fn every_level_at_low_and_the_total_at_high() {
     let minted = 700 * THOUSAND + 59_940 * ONE + 19_980 * ONE + 14_985 * ONE + 3_988 * ONE;
     assert_eq!(solvency.usdm_supply.u128(), minted);
     assert_eq!(solvency.minted.u128(), minted);
-    // At low the assets are worth 793 less than the USDM; at high there would be a surplus.
+    // At the low price the assets are worth 793 less than the USDM; at the high price there would be a surplus.
     assert_eq!(solvency.surplus.u128(), 0);
     assert_eq!(solvency.coverage.unwrap().u128(), 9_990);
     assert_eq!(solvency.fees_captured.u128(), (60 + 20 + 15 + 12) * ONE);
-    // 900 M XMS at $0.25 are worth 225 M, compared with assets at high.
+    // 900 M XMS at $0.25 are worth 225 M, compared with assets at the high price.
     assert_eq!(solvency.control_ratio.unwrap().u128(), 225 * MILLION * 10_000 / (800_400 * ONE));
     mars.assert_invariants();
 }
@@ -149,7 +149,7 @@ fn without_any_prices_all_values_are_zero_and_queries_still_work() {
 }
 
 #[test]
-fn redemptions_update_the_books() {
+fn redemptions_update_the_totals() {
     let mut mars = Mars::deploy();
     mars.mint(Minter, Usdc, 400 * THOUSAND).unwrap();
     mars.next_epoch();

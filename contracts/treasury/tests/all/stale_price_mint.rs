@@ -103,7 +103,7 @@ fn nobody_can_mint_at_old_prices_after_a_crash_during_an_outage() {
 }
 
 #[test]
-fn a_stale_price_of_xms_at_a_closing_stops_minting() {
+fn a_stale_price_of_xms_at_an_epoch_close_stops_minting() {
     let mut mars = open();
     mars.silence(Xms);
     mars.advance_fresh(180);

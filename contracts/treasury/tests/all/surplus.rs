@@ -1,4 +1,4 @@
-//! Gifts of surplus, and the rule that only surplus is paired with XMS.
+//! Surplus donations, and the rule that only surplus is paired with XMS.
 
 use cosmwasm_std::Coin;
 use mars_testing::Actor::{Attacker, Keeper, Minter, Owner, Trader};
@@ -11,7 +11,7 @@ use super::positions::{list_dollar, remove, set_exit_only, with_pools};
 use super::{MILLION, ONE, THOUSAND};
 
 #[test]
-fn anyone_can_give_a_stablecoin() {
+fn anyone_can_donate_a_stablecoin() {
     let mut mars = with_pools();
     mars.fund_surplus(Trader, Usdc, 7 * ONE).unwrap();
     let dollar = list_dollar(&mut mars);
@@ -22,9 +22,9 @@ fn anyone_can_give_a_stablecoin() {
 }
 
 #[test]
-fn refusals_of_a_gift() {
+fn invalid_donations_are_rejected() {
     let mut mars = Mars::deploy();
-    refused(mars.fund_surplus(Trader, Btc, 1), RefusalCode::InvalidInput, mars.asset(Btc), "a level-1 asset");
+    refused(mars.fund_surplus(Trader, Btc, 1), RefusalCode::InvalidInput, mars.asset(Btc), "a class 1 asset");
     assert_eq!(mars.fund_surplus(Trader, Xms, 1).unwrap_err().code, RefusalCode::NotListed);
     for coins in [vec![], vec![Coin::new(1u128, "ubusd"), Coin::new(1u128, "uusdc")]] {
         let gift = message(&mars.treasury, &ExecuteMsg::FundSurplus {}, coins);

@@ -41,7 +41,7 @@ fn the_owner_can_vote_once_with_votes_delegated_to_the_treasury() {
     let tally = mars.proposal(proposal).tally;
     assert_eq!(tally.against.u128(), 20 * MILLION);
     assert!(tally.votes_for.is_zero() && tally.abstain.is_zero());
-    // Refusals of the other DAO are passed on unchanged, and delegators cannot vote a second time.
+    // Errors from the other DAO are passed on unchanged, and delegators cannot vote a second time.
     assert_eq!(mars.tell_treasury(Owner, &call).unwrap_err().code, RefusalCode::Voted);
     assert_eq!(mars.vote(Keeper, proposal, Choice::For).unwrap_err().code, RefusalCode::NoPower);
     mars.assert_governance();

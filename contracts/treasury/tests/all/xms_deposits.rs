@@ -24,7 +24,7 @@ fn with_surplus() -> Mars {
 #[test]
 fn xms_is_accepted_up_to_five_percent_and_only_with_surplus() {
     let mut mars = with_surplus();
-    // value ÷ (700,000 + value) ≤ 5 %: 36,842.105263. Four uxms are worth one µUSD.
+    // value ÷ (700,000 + value) ≤ 5%: 36,842.105263. Four uxms are worth one µUSD.
     let room = 36_842_105_263;
     refused(mars.mint(Trader, Xms, 4 * (room + 1)), RefusalCode::ClassLimit, room + 1, room);
     let receipt = mars.mint(Trader, Xms, 4 * room).unwrap();
@@ -48,7 +48,7 @@ fn xms_can_use_the_whole_surplus() {
     mars.next_epoch();
     mars.redeem(Minter, 995 * ONE).unwrap();
     let start = mars.snapshot();
-    // $1,000 less 0.5 %.
+    // $1,000 less 0.5%.
     assert_eq!(mars.mint(Minter, Xms, 4_000 * ONE).unwrap().usdm.u128(), 995 * ONE);
     mars.restore(&start);
     let more = mars.mint(Minter, Xms, 4_000 * ONE + 8);

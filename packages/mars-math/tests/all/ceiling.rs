@@ -1,4 +1,5 @@
-//! The ceiling of the supply: where each limit takes effect, and that no sequence of closings exceeds them.
+//! The ceiling of the supply: where each limit takes effect, and that no sequence of epoch closes exceeds
+//! them.
 
 use mars_math::*;
 use num_bigint::BigInt;
@@ -19,7 +20,7 @@ fn closed_value(ceiling: Ceiling, raw: u128, epochs: u64) -> u128 {
 
 #[test]
 fn steps_in_both_directions_are_rounded_down() {
-    // 2 % of 2,000,049 is 40,000.98.
+    // 2% of 2,000,049 is 40,000.98.
     assert_eq!(closed_value(ceiling(2_000_049, 2_000_049), u128::MAX, 1), 2_040_049);
     assert_eq!(closed_value(ceiling(2_000_049, 2_000_049), 0, 1), 1_960_049);
 }
@@ -48,7 +49,7 @@ fn the_ceiling_never_stays_below_its_minimum() {
 }
 
 #[test]
-fn the_first_closing_of_a_day_sets_the_base_before_its_step() {
+fn the_first_epoch_close_of_a_day_sets_the_base_before_its_step() {
     let evening = ceiling(2_400_000, 2_000_000);
     let morning = evening.close(Some(u128::MAX), 1, 10, &RULES).unwrap();
     assert_eq!(morning, Ceiling { value: 2_448_000, day: 10, day_base: 2_400_000 });
@@ -91,7 +92,7 @@ fn an_overflowing_step_is_refused() {
 
 proptest! {
     #[test]
-    fn every_closing_respects_all_limits(
+    fn every_epoch_close_respects_all_limits(
         value in RULES.floor..=u128::MAX / 2,
         raw in number(),
         epochs in 0..=40u64,

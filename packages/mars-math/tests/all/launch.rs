@@ -1,4 +1,4 @@
-//! What a launch takes of deposits, and at what price XMS opens: the launch vectors that are formulas.
+//! Launch test vectors for the fill and the XMS opening price.
 
 use mars_math::{
     Curve, Fill, PRICE_ONE, Pool, mint_floor, mul_div_ceil, mul_div_floor, open_price_floor, open_room_floor,
@@ -7,7 +7,7 @@ use mars_math::{
 
 const ONE: u128 = 1_000_000;
 const MILLION: u128 = 1_000_000 * ONE;
-/// What circulates after the launch of L18: 36 M XMS, and a fifth of a bonus of 50 M.
+/// Circulating XMS after the launch of L18: 36 M XMS, and a fifth of a bonus of 50 M.
 const CIRCULATING: u128 = 46 * MILLION;
 
 fn price(thousandths: u128) -> u128 {
@@ -26,7 +26,7 @@ fn fill(deposits: u128, room: u128, price: u128, decimals: u8) -> Fill {
     Fill::of(deposits, 100 * MILLION, room, price, decimals).unwrap()
 }
 
-/// A level-1 asset has neither a price above 1 nor a fee: here the formula is meant.
+/// Tests only the formula: a launch never credits a stablecoin above $1 or charges a fee.
 #[test]
 fn l11_l12_above_a_dollar_and_with_a_fee() {
     assert_eq!(mint_floor(10_000 * ONE, price(1_050), 6, 10).unwrap().usdm, 10_489_500_000);
@@ -85,7 +85,7 @@ fn l24_the_room_that_xms_leaves() {
 }
 
 #[test]
-fn without_a_price_or_circulating_xms_there_is_no_answer() {
+fn a_zero_price_or_zero_circulating_xms_is_an_error() {
     assert!(units_of_value_floor(ONE, 0, 6).is_err());
     assert!(open_price_floor(ONE, 0, 3).is_err());
 }

@@ -1,4 +1,4 @@
-//! Discounts of notes and prices of liquidations: the vectors that are formulas, and exactness.
+//! Note discounts and liquidation prices: test vectors and exactness checks.
 
 use mars_math::*;
 use num_bigint::BigInt;
@@ -20,7 +20,7 @@ fn c01_the_rate_at_the_margin() {
 
 /// Discounts before the fee of C02, C03, C07 and C08.
 #[test]
-fn discounts_90_days_before_the_date() {
+fn discounts_90_days_before_maturity() {
     let sold = |notes: u128| pool().discount_sold_ceil(90 * DAY, notes * ONE).unwrap();
     assert_eq!([1_000, 10_000].map(sold), [19_910_959, 215_753_425]);
     let bought = |notes: u128| pool().discount_bought_floor(90 * DAY, notes * ONE).unwrap();

@@ -26,7 +26,7 @@ fn constant_product_rounds_output_down_and_input_up() {
 
 #[test]
 fn the_fee_is_rounded_up_and_the_protocols_part_down() {
-    // 0.3 % of 249,968,753 is 749,906.259, so 749,907. A sixth of it is 124,984.5.
+    // 0.3% of 249,968,753 is 749,906.259, so 749,907. A sixth of it is 124,984.5.
     let charged = FEE.charge(249_968_753).unwrap();
     assert_eq!(charged, Charged { out: 249_218_846, fee: 749_907, protocol: 124_984 });
     assert_eq!(FEE.gross_up(249_218_846), Ok(charged));
@@ -146,7 +146,7 @@ fn withdrawing_one_asset_of_a_constant_product_equals_a_withdrawal_and_a_swap() 
     let (reserves, supply) = ([8 * MILLION, 2 * MILLION], 4 * MILLION);
     let lp = 400_000 * ONE;
     let one = CONSTANT.withdraw_one(FEE, &reserves, supply, lp, 1).unwrap();
-    // 200,000, and 180,000 for 800,000 of the other asset, less 0.3 %.
+    // 200,000, and 180,000 for 800,000 of the other asset, less 0.3%.
     assert_eq!(one.out, [0, 379_460 * ONE]);
     assert_eq!((one.fees, one.protocol), (vec![0, 540 * ONE], vec![0, 90 * ONE]));
     assert_eq!(one.reserves, [8 * MILLION, 2 * MILLION - 379_550 * ONE]);
@@ -212,7 +212,7 @@ fn prices_are_per_whole_token() {
     let (_, most) = POOL_PRICE_RANGE;
     assert_eq!(price(&[18, 0], &[1, u128::MAX]), (most, most));
     assert_eq!(stable(100, &[6, 18]).price18(&[MILLION, 10u128.pow(24)], 0, 1), Ok((PRICE_ONE, PRICE_ONE)));
-    // 93 % of the pool is the base, so its price is about 0.81.
+    // 93% of the pool is the base, so its price is about 0.81.
     let (floor, ceil) = stable(100, &SIX).price18(&[930_000 * ONE, 70_000 * ONE], 0, 1).unwrap();
     assert_eq!((floor, ceil), (807_240_914_721_268_568, 807_240_914_721_268_569));
 }

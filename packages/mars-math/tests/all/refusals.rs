@@ -40,7 +40,7 @@ fn a_numerator_past_256_bits() {
 }
 
 #[test]
-fn a_ceiling_one_past_the_last_number() {
+fn rounding_up_past_the_maximum() {
     // 2 × MAX + 1 = 2^129 - 1 = 7 × factor, so half of it lies between MAX and MAX + 1.
     let factor = MAX / 7 * 2 + 1;
     assert_eq!(mul_div_floor(7, factor, 2), Ok(MAX));
@@ -63,7 +63,7 @@ fn divisions_by_zero() {
 }
 
 #[test]
-fn a_fee_above_the_whole() {
+fn a_fee_above_100_percent() {
     assert_eq!(mint_floor(7, PRICE_ONE, 6, 10_001), overflow("10000 - 10001"));
     assert_eq!(mint_required_ceil(7, PRICE_ONE, 6, 10_001), overflow("10000 - 10001"));
     assert_eq!(redeem_floor(7, PRICE_ONE, 10_001), overflow("10000 - 10001"));

@@ -1,4 +1,4 @@
-//! Averages over time.
+//! Time-weighted average prices.
 
 use mars_math::*;
 use num_bigint::BigInt;

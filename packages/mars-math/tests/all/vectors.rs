@@ -1,4 +1,4 @@
-//! The numbered figures of the protocol's design.
+//! The numbered test vectors from the protocol design.
 
 use mars_math::*;
 

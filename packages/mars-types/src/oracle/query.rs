@@ -1,4 +1,4 @@
-//! Queries of the oracle and their responses.
+//! Query messages and responses of the oracle.
 
 use cosmwasm_schema::{QueryResponses, cw_serde};
 use cosmwasm_std::{Addr, Decimal, Uint128};
@@ -19,32 +19,32 @@ pub enum QueryMsg {
     /// The owner and the pending owner.
     #[returns(cw_ownable::Ownership<String>)]
     Ownership {},
-    /// The price of one asset, or why there is none. A missing price is not an error. After a sudden move of
-    /// the feeders' reports, the band also spans the price that the speed limit allows.
+    /// An asset's price, or the reason it is unavailable. A missing price is not a query error. After a
+    /// sudden move in the reports, the band widens to include the speed-limited price.
     #[returns(PriceResponse)]
     Price { asset: AssetUnchecked },
-    /// Prices of several assets, in the order of the request, and optionally the market of XMS.
+    /// Prices of several assets in request order, optionally with XMS market data.
     #[returns(PricesResponse)]
     Prices { assets: Vec<AssetUnchecked>, market: Option<AssetUnchecked> },
-    /// Everything about one price: its band and age even if it cannot be used, the sources behind it, and
-    /// what each action would get. While both mints and liquidations can use the price, it is shown as reported,
-    /// without the speed limit.
+    /// Diagnostics for one price: its band and age (even if unusable), its sources, and which actions can use
+    /// it. If both mints and liquidations can use the price, it is shown as reported, without the speed
+    /// limit.
     #[returns(InspectResponse)]
     Inspect { asset: AssetUnchecked },
-    /// The figures about a token that the mint cap and redemption depend on.
+    /// A token's market data, as used for the supply cap and redemptions.
     #[returns(MarketResponse)]
     Market { asset: AssetUnchecked },
-    /// All sources, ordered by asset key. Limit 10 by default, 40 at most.
+    /// All sources, ordered by asset key. `limit` defaults to 10 and is capped at 40.
     #[returns(SourcesResponse)]
     Sources { start_after: Option<AssetUnchecked>, limit: Option<u32> },
     /// The reports for an asset whose source is `Feeders`.
     #[returns(FeedsResponse)]
     Feeds { asset: AssetUnchecked },
-    /// The invariants of sources and reports, recomputed.
+    /// Checks the invariants of the stored sources and reports.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
-    /// The prices and pools whose pause can stop redemption, and the rest period that they share with the
-    /// treasury's `redeem` and `settle`.
+    /// The prices and pools that can block redemptions when paused, and the pause cooldown that they share
+    /// with the treasury's `redeem` and `settle` switches.
     #[returns(RedemptionPausesResponse)]
     RedemptionPauses {},
 }
@@ -55,7 +55,7 @@ pub struct ConfigResponse {
     pub guardian: Option<Guardian>,
 }
 
-/// Either `price` or `refusal` is set.
+/// An asset's price or the reason it is unavailable. Exactly one of `price` and `refusal` is set.
 #[cw_serde]
 pub struct PriceResponse {
     pub asset: Asset,
@@ -63,19 +63,19 @@ pub struct PriceResponse {
     pub refusal: Option<Refusal>,
 }
 
-/// What a price is used for, which determines when it is refused.
+/// The intended use of a price, which determines the checks that it must pass.
 #[cw_serde]
 #[derive(Copy, Eq)]
 pub enum ActionKind {
-    /// Value comes in. Refused whenever the price has a problem, except when it moves fast: then the lower
-    /// of averages and spot counts.
+    /// Valuing a deposit. Every check must pass, but a fast price move is tolerated: the lowest of the TWAPs
+    /// and the spot price is then used.
     Mint,
-    /// Value goes out. Refused whenever the price has a problem, or under stress.
+    /// Valuing a payout. Has the same checks as `Mint`, and is also rejected under market stress.
     Redeem,
-    /// Like `Mint`, but refused while spot is more than 5 % from the 30-minute average, and not refused if
-    /// sources disagree, because a wide band favours the borrower.
+    /// Valuing collateral. Like `Mint`, but rejected while the spot price is more than 5% from the 30-minute
+    /// TWAP. Sources may disagree, because a wide band favors the borrower.
     Liquidate,
-    /// Only refused if there is no price at all.
+    /// Display only. Rejected only if no price is known at all.
     Display,
 }
 
@@ -83,15 +83,15 @@ impl ActionKind {
     pub const ALL: [Self; 4] = [Self::Mint, Self::Redeem, Self::Liquidate, Self::Display];
 }
 
-/// One source in the chain behind a price.
+/// One step in a price path.
 #[cw_serde]
 pub struct Leg {
     pub asset: Asset,
-    /// `fixed`, `feeders`, `twap` or `guarded`.
+    /// Source type: `fixed`, `feeders`, `twap` or `guarded`.
     pub source: String,
     /// The pool that provided the price.
     pub pool: Option<u32>,
-    /// Priced in the next leg's asset; the last one in US dollars.
+    /// Price band, quoted in the next leg's asset. The last leg is quoted in USD.
     pub band: PriceBand,
 }
 
@@ -99,14 +99,14 @@ pub struct Leg {
 #[cw_serde]
 pub struct Verdict {
     pub action: ActionKind,
-    /// None: it can be used.
+    /// Why the action cannot use the price; none if it can.
     pub refusal: Option<Refusal>,
 }
 
 #[cw_serde]
 pub struct InspectResponse {
     pub asset: Asset,
-    /// None if there is no price at all.
+    /// The best known price, even if unusable; none if no price is known.
     pub price: Option<Price>,
     pub path: Vec<Leg>,
     pub verdicts: Vec<Verdict>,
@@ -116,11 +116,11 @@ pub struct InspectResponse {
 pub struct PricesResponse {
     pub prices: Vec<PriceResponse>,
     pub market: Option<MarketResponse>,
-    /// Returned together with the market; none while no pool provides one.
+    /// The USDM pool price. Set only if market data was requested and a pool qualifies.
     pub peg: Option<Peg>,
 }
 
-/// Either `market` or `refusal` is set.
+/// A token's market data or the reason it is unavailable. Exactly one of `market` and `refusal` is set.
 #[cw_serde]
 pub struct MarketResponse {
     pub asset: Asset,
@@ -128,43 +128,46 @@ pub struct MarketResponse {
     pub refusal: Option<Refusal>,
 }
 
-/// A consistent set of figures about a token, for the mint cap and redemption.
+/// A consistent snapshot of a token's market data, used for the supply cap and redemptions.
 ///
-/// While the source is `Feeders` (R80), `mint` and the averages are the `low` of the band and `redeem` is its
+/// While the source is `Feeders`, `mint` and the averages are the `low` of the band and `redeem` is its
 /// `high`, there is no stress from price moves, and depth is unknown.
 #[cw_serde]
 #[derive(Copy)]
 pub struct Market {
-    /// The lowest average, or spot if it is over 5 % below the 30-minute average. Values the token for the mint cap.
+    /// Price used for the supply cap, in USD: the lowest TWAP. The spot price also counts if it is more than
+    /// 5% below the 30-minute TWAP.
     pub mint: Decimal,
-    /// The highest of spot and the averages. Values the token when it is paid out.
+    /// Price used for payouts, in USD: the highest of the spot price and the TWAPs, with the 24-hour TWAP
+    /// capped at 105% of the 30-minute TWAP.
     pub redeem: Decimal,
-    /// Averages over 30 minutes and 24 hours, rounded down.
+    /// 30-minute TWAP, in USD, rounded down.
     pub twap_30m: Decimal,
+    /// 24-hour TWAP, in USD, rounded down.
     pub twap_24h: Decimal,
-    /// Whether the 3-minute average is more than 5 % away from the 30-minute average, or spot is below half of
-    /// it.
+    /// Whether the market is under stress: the 3-minute TWAP is more than 5% below the 30-minute TWAP, or the
+    /// spot price is more than 50% below it.
     pub stress: bool,
-    /// Fair quote side of the token's pools that are not quoted in USDM, on average over half an hour, µUSD; none
-    /// while no pool is registered.
+    /// Market depth, in µUSD: the 30-minute average of the fair quote reserves of the token's pools,
+    /// excluding pools quoted in USDM. None if no pool has been registered.
     pub depth: Option<Uint128>,
 }
 
 impl Market {
-    /// Figures from a band alone, when there is no price history.
+    /// Derives market data from a price band, for sources without price history.
     pub fn of_band(band: PriceBand) -> Self {
         let PriceBand { low, high } = band;
         Self { mint: low, redeem: high, twap_30m: low, twap_24h: low, stress: false, depth: None }
     }
 }
 
-/// The price of USDM in its deepest pool with a stablecoin.
+/// The USDM price in its deepest stablecoin pool.
 #[cw_serde]
 #[derive(Copy)]
 pub struct Peg {
-    /// Average over 30 minutes, rounded down.
+    /// 30-minute TWAP of USDM in the pool's quote asset, rounded down.
     pub twap_30m: Decimal,
-    /// Seconds since that pool's first liquidity.
+    /// Age of the pool, in seconds since it first received liquidity.
     pub age: u64,
 }
 
@@ -185,7 +188,7 @@ pub struct FeedEntry {
     pub feeder: Addr,
     pub price: Decimal,
     pub time: u64,
-    /// Whether it counts towards the price now.
+    /// Whether the report currently counts towards the price.
     pub fresh: bool,
 }
 
@@ -193,7 +196,7 @@ pub struct FeedEntry {
 #[derive(Copy)]
 pub struct AcceptedMedian {
     pub price: Decimal,
-    /// Block time at which it was accepted.
+    /// Time at which the median was accepted, in Unix seconds.
     pub time: u64,
 }
 
@@ -215,9 +218,9 @@ pub struct SwapPool {
 pub struct RedemptionPausesResponse {
     /// XMS, and the assets that its price depends on.
     pub assets: Vec<Asset>,
-    /// The pools registered for these assets.
+    /// Pools that price XMS or an asset that the XMS price depends on.
     pub pools: Vec<SwapPool>,
-    /// Block time at which the shared rest ends. Pauses by guardians end 7 days before it, and are refused
-    /// during those 7 days.
+    /// End of the shared pause cooldown, in Unix seconds. The cooldown covers the 7 days after a guardian's
+    /// pause expires, and the guardian cannot pause again during it.
     pub rests_until: u64,
 }

@@ -1,4 +1,4 @@
-//! Sources of prices and their rules.
+//! Price sources and their rules.
 
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::{Addr, Api, Decimal, Uint128};
@@ -16,15 +16,15 @@ pub enum SourceBase<T> {
     Fixed { price: Decimal },
     /// The median of several independent feeders.
     Feeders { feeders: Vec<T>, rules: FeederRules },
-    /// Average prices from pools of the swap contract whose first asset is this one, each quoted in the
-    /// pool's second asset and converted by the source of that asset (R54). The deepest pool counts; one
-    /// quoted in USDM only if no other qualifies.
+    /// TWAPs from swap pools that have this asset as their base. Each is converted to USD using the quote
+    /// asset's own source. The deepest pool is used, and a pool quoted in USDM only if no other qualifies.
     Twap { swap: T, pools: Vec<u32>, rules: PoolRules },
-    /// The band that spans several sources, at most one of them `Feeders`. There is no price if they disagree
-    /// (R55).
+    /// Cross-checks several sources, at most one of them `Feeders`. The band spans all of them, and the price
+    /// is unavailable if they disagree.
     Guarded {
         sources: Vec<SourceBase<T>>,
-        /// Maximum gap between two of their bands, from the lowest `high` to the highest `low`: 10 to 2,000 bp.
+        /// Maximum gap between the sources' price bands, from the lowest `high` to the highest `low`: 10 to
+        /// 2,000 bp.
         bound: Bps,
     },
 }
@@ -32,15 +32,15 @@ pub enum SourceBase<T> {
 pub type Source = SourceBase<Addr>;
 pub type SourceUnchecked = SourceBase<String>;
 
-/// When a report is fresh, and how many are needed for a price.
+/// Freshness and quorum rules for feeder reports.
 #[cw_serde]
 #[derive(Copy)]
 pub struct FeederRules {
-    /// Maximum age of a report, seconds: 30 to 600.
+    /// Maximum age of a report, in seconds: 30 to 600.
     pub max_age: u64,
     /// Maximum deviation from the last accepted median: 10 to 1,000 bp.
     pub deviation: Bps,
-    /// Seconds for which the last accepted median limits new reports: 60 to 3,600.
+    /// How long new reports are checked against the last accepted median, in seconds: 60 to 3,600.
     pub memory: u64,
     /// Minimum number of fresh reports: from 3 to the number of feeders.
     pub min_fresh: u8,
@@ -52,13 +52,13 @@ impl Default for FeederRules {
     }
 }
 
-/// Which pools can provide a price.
+/// Requirements that a pool must meet to serve as a price source.
 #[cw_serde]
 #[derive(Copy)]
 pub struct PoolRules {
-    /// Minimum fair quote side, µUSD: 10,000 to 10,000,000 USD.
+    /// Minimum pool depth (the value of its fair quote reserve), in µUSD: 10,000 to 10,000,000 USD.
     pub min_depth: Uint128,
-    /// Minimum seconds since the first liquidity: 1,800 to 86,400.
+    /// Minimum pool age, in seconds since it first received liquidity: 1,800 to 86,400.
     pub min_age: u64,
 }
 
@@ -71,19 +71,19 @@ impl Default for PoolRules {
 impl PoolRules {
     fn check(&self, pools: &[u32]) -> Result<(), InvalidInput> {
         InvalidInput::unless_within("pools", pools.len(), 1, MAX_POOLS)?;
-        if let Some(twice) =
+        if let Some(duplicate) =
             pools.iter().enumerate().find(|(at, pool)| pools.iter().take(*at).any(|p| p == *pool))
         {
-            return Err(InvalidInput::new("pool", twice.1, "once"));
+            return Err(InvalidInput::new("pool", duplicate.1, "once"));
         }
-        let (least, most) = (Uint128::new(10_000_000_000), Uint128::new(10_000_000_000_000));
-        InvalidInput::unless_within("min_depth", self.min_depth, least, most)?;
+        let (min, max) = (Uint128::new(10_000_000_000), Uint128::new(10_000_000_000_000));
+        InvalidInput::unless_within("min_depth", self.min_depth, min, max)?;
         InvalidInput::unless_within("min_age", self.min_age, 1_800, 86_400)
     }
 }
 
 impl Source {
-    /// The sources of a guarded one, or the source itself.
+    /// The components of a guarded source, or else the source itself.
     pub fn parts(&self) -> &[Self] {
         match self {
             Self::Guarded { sources, .. } => sources,
@@ -99,12 +99,12 @@ impl Source {
         })
     }
 
-    /// Whether any part of it is a pool price.
+    /// Whether the source includes a pool TWAP.
     pub fn is_pooled(&self) -> bool {
         self.parts().iter().any(|source| matches!(source, Self::Twap { .. }))
     }
 
-    /// Whether any part of it is a fixed price.
+    /// Whether the source includes a fixed price.
     pub fn is_fixed(&self) -> bool {
         self.parts().iter().any(|source| matches!(source, Self::Fixed { .. }))
     }
@@ -138,7 +138,7 @@ impl SourceUnchecked {
                 let mut checked = Vec::with_capacity(sources.len());
                 for source in sources {
                     if matches!(source, Self::Guarded { .. }) {
-                        return Err(InvalidInput::new("source", "guarded", "one that is not guarded itself"));
+                        return Err(InvalidInput::new("source", "guarded", "a source that is not guarded"));
                     }
                     let reported = |source: &Source| matches!(source, Source::Feeders { .. });
                     let source = source.check(api)?;

@@ -10,9 +10,9 @@ use crate::price::PriceBand;
 
 #[cw_serde]
 pub struct ObserveResponse {
-    /// Current block time.
+    /// Current block time, in Unix seconds.
     pub time: u64,
-    /// In the order of the request.
+    /// One observation per pool, in request order.
     pub pools: Vec<PoolObservation>,
 }
 
@@ -22,28 +22,28 @@ pub struct PoolObservation {
     pub pool: u32,
     pub assets: Vec<PoolAsset>,
     pub reserves: Vec<Uint128>,
-    /// Total LP units, including those locked permanently.
+    /// LP token supply, in base units, including the permanently locked amount.
     pub lp_supply: Uint128,
-    /// The pool's average liquidity over half an hour (√k, or D in a stable pool), in LP units at their current
-    /// worth. None in responses of 0.1.0.
+    /// The pool's 30-minute average liquidity (√k, or D in a stable pool), expressed in LP token base units
+    /// at their current value. Not returned by version 0.1.0.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub average_lp_supply: Option<Uint128>,
     pub invariant: PoolInvariant,
-    /// Seconds since the first liquidity; 0 if it was added in this block.
+    /// Age of the pool, in seconds since it first received liquidity; 0 if that was in this block.
     pub age: u64,
-    /// Time of the last previous block that changed the pool. Donations do not change it.
+    /// Time of the pool's last update before this block, in Unix seconds. Donations do not count.
     pub changed: Option<u64>,
-    /// Prices of the base in each of the other assets, in their order; empty if there was no liquidity before
+    /// Price of the base asset in each other asset, in pool order. Empty if the pool had no liquidity before
     /// this block.
     pub prices: Vec<BasePrice>,
-    /// Whether swaps are paused, so that nobody can correct the price.
+    /// Whether swaps are paused, in which case arbitrage cannot correct the price.
     pub paused: bool,
 }
 
 impl PoolObservation {
-    /// Amount of the asset at `index` that the whole pool would hold if the base had a price within `prices`,
-    /// at the price that gives the smallest amount, rounded down. In a constant-product pool this is √(k ÷ high) of the
-    /// base and √(k × low) of the quote; in a stable pool D ÷ n at any price. 0 if the pool has no such
+    /// Fair reserve of the asset at `index`: the smallest amount that the pool would hold at any base price
+    /// within `prices`, rounded down. In a constant-product pool this is √(k ÷ high) for the base and √(k ×
+    /// low) for the quote. In a stable pool it is D ÷ n at any price. Returns 0 if the pool has no such
     /// asset.
     ///
     /// # Errors
@@ -75,7 +75,7 @@ impl PoolObservation {
         }
     }
 
-    /// `side` of the pool with its average liquidity over half an hour, rounded down.
+    /// Scales the reserve `side` to the pool's 30-minute average liquidity, rounding down.
     ///
     /// # Errors
     /// `Overflow`.
@@ -94,25 +94,24 @@ impl PoolObservation {
 pub enum PoolInvariant {
     /// k, the product of the reserves in base units.
     ConstantProduct(Uint256),
-    /// D, with 18 decimals.
+    /// The StableSwap invariant D, with 18 decimals.
     Stable(Uint256),
 }
 
-/// Price of the pool's first asset in another one: whole tokens per whole token, `low` rounded down and
-/// `high` rounded up, both limited to 10^-18 to 10^11.
+/// Price of the pool's base asset in a quote asset, in whole tokens. `low` is rounded down and `high` up, and
+/// both are clamped between 10^-18 and 10^11.
 #[cw_serde]
 pub struct BasePrice {
     pub quote: Asset,
-    /// As of the end of the previous block.
+    /// Spot price at the end of the previous block.
     pub spot: PriceBand,
-    /// Averages up to now, in the order of the requested windows. A window longer than the pool's age is
-    /// shortened to it.
+    /// One TWAP per requested window, each ending now. Windows are capped at the pool's age.
     pub twaps: Vec<PriceBand>,
 }
 
 impl BasePrice {
-    /// The band that spans spot and all averages. Both are needed: an average stays wrong for a while after
-    /// the pool had an absurd price for one block, and spot is set by the last trade.
+    /// The band that spans the spot price and all TWAPs. Neither is safe alone: one block at an extreme price
+    /// distorts a TWAP for a while, and the last trade sets the spot price.
     pub fn span(&self) -> PriceBand {
         let wider = |band: PriceBand, other: &PriceBand| PriceBand {
             low: band.low.min(other.low),

@@ -1,4 +1,4 @@
-//! Queries of the swap contract and their responses.
+//! Query messages and responses of the swap contract.
 
 use cosmwasm_schema::{QueryResponses, cw_serde};
 use cosmwasm_std::{Addr, Decimal, Uint128};
@@ -25,75 +25,76 @@ pub enum QueryMsg {
     /// The pool with exactly these assets in this order.
     #[returns(PoolResponse)]
     PoolOf { stable: bool, assets: Vec<AssetUnchecked> },
-    /// Pools in order of creation. Limit 10 by default, 30 at most.
+    /// Pools in order of creation. `limit` defaults to 10 and is capped at 30.
     #[returns(PoolsResponse)]
     Pools { start_after: Option<u32>, limit: Option<u32> },
-    /// Decimals of registered native coins, ordered by denom. Limit 10 by default, 30 at most.
+    /// Decimals of registered native coins, ordered by denom. `limit` defaults to 10 and is capped at 30.
     #[returns(NativesResponse)]
     Natives { start_after: Option<String>, limit: Option<u32> },
-    /// What a swap of `amount` would do in this block. `min_out` and `deadline` are checked if given.
+    /// Simulates a swap of `amount` in the current block. `min_out` and `deadline` are checked if given.
     #[returns(crate::refusal::Simulation<super::SwapReceipt>)]
     SimulateSwap {
         offer: AssetUnchecked,
         amount: Uint128,
         route: Vec<Hop>,
         min_out: Option<Uint128>,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Latest block time at which the message can execute, in Unix seconds.
         deadline: Option<u64>,
     },
-    /// What buying exactly `amount_out` would do in this block. `max_in` and `deadline` are checked if given.
+    /// Simulates buying exactly `amount_out` in the current block. `max_in` and `deadline` are checked if
+    /// given.
     #[returns(crate::refusal::Simulation<super::SwapReceipt>)]
     SimulateSwapExactOut {
         offer: AssetUnchecked,
         amount_out: Uint128,
         route: Vec<Hop>,
         max_in: Option<Uint128>,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Latest block time at which the message can execute, in Unix seconds.
         deadline: Option<u64>,
     },
-    /// What adding these amounts would do in this block. The first liquidity of a reserved pool requires the
-    /// `sender`.
+    /// Simulates adding these amounts in the current block. The initial liquidity of a reserved pool requires
+    /// the `sender`.
     #[returns(crate::refusal::Simulation<super::ProvideReceipt>)]
     SimulateProvide {
         pool: u32,
         amounts: Vec<Uint128>,
         min_lp: Option<Uint128>,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Latest block time at which the message can execute, in Unix seconds.
         deadline: Option<u64>,
         #[serde(default, skip_serializing_if = "Option::is_none")]
         sender: Option<String>,
     },
-    /// What withdrawing a share of every asset would do in this block.
+    /// Simulates withdrawing a share of every asset in the current block.
     #[returns(crate::refusal::Simulation<super::WithdrawReceipt>)]
     SimulateWithdraw {
         pool: u32,
         lp: Uint128,
         min_outs: Option<Vec<Uint128>>,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Latest block time at which the message can execute, in Unix seconds.
         deadline: Option<u64>,
     },
-    /// What withdrawing a single asset would do in this block.
+    /// Simulates withdrawing a single asset in the current block.
     #[returns(crate::refusal::Simulation<super::WithdrawReceipt>)]
     SimulateWithdrawOne {
         pool: u32,
         lp: Uint128,
         asset: AssetUnchecked,
         min_out: Option<Uint128>,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Latest block time at which the message can execute, in Unix seconds.
         deadline: Option<u64>,
     },
-    /// Consistent figures for each pool as of the end of the previous block, so nothing in this block can
-    /// change them. Windows are in seconds, up to a day.
+    /// A snapshot of each pool at the end of the previous block, which no transaction in this block can
+    /// change. TWAP windows are in seconds, up to one day.
     #[returns(super::ObserveResponse)]
     Observe { pools: Vec<u32>, windows: Vec<u64> },
-    /// Fees that count for trading rewards on these days, 31 at most: those of an account and of all.
+    /// Fees eligible for trading rewards on each of up to 31 days, for one account and in total.
     #[returns(MinedResponse)]
     Mined { days: Vec<u32>, account: Option<String> },
-    /// Switches of the pools in order of creation. Limit 10 pools by default, 30 at most.
+    /// Pause switches of each pool, in order of creation. `limit` defaults to 10 pools and is capped at 30.
     #[returns(crate::pause::PausesResponse<super::Switch>)]
     Pauses { start_after: Option<u32>, limit: Option<u32> },
-    /// Whether the contract holds all reserves and fees, and the invariants of every pool. Reads every pool,
-    /// so it fails once there are more than the chain's query gas limit allows.
+    /// Checks every pool's invariants, and that the contract holds all reserves and fees. Reads every pool,
+    /// so with enough pools it exceeds the chain's query gas limit.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
 }
@@ -105,7 +106,7 @@ pub struct ConfigResponse {
     pub creation_fee: Option<AssetAmount>,
     pub guardian: Option<Guardian>,
     pub pauser: Option<Addr>,
-    /// The contract that is notified of liquidity provided with it as recipient.
+    /// The farm contract, which is notified when LP tokens are minted to it on a provider's behalf.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub farm: Option<Addr>,
     pub params: Params,
@@ -123,21 +124,22 @@ pub struct PoolAsset {
 pub enum PoolKind {
     ConstantProduct {},
     Stable {
-        /// Current value, with two decimals.
+        /// Current amplification coefficient, with two decimals.
         amplification: Decimal,
-        /// The current ramp, or the last one.
+        /// The current or most recent amplification ramp.
         ramp: Ramp,
-        /// Maximum share of each asset.
+        /// Maximum share of each asset in the pool, in bp.
         share_limits: Vec<Bps>,
     },
 }
 
-/// A linear change of the amplification. Without one, both ends are equal.
+/// A linear change in the amplification coefficient. `from` equals `to` if there is no ramp.
 #[cw_serde]
 #[derive(Copy)]
 pub struct Ramp {
-    /// Amplification × 100.
+    /// Amplification at the start of the ramp, × 100.
     pub from: u32,
+    /// Amplification at the end of the ramp, × 100.
     pub to: u32,
     pub start: u64,
     pub end: u64,
@@ -147,20 +149,20 @@ pub struct Ramp {
 pub struct PoolResponse {
     pub pool: u32,
     pub kind: PoolKind,
-    /// The first one is the base.
+    /// The pool's assets. The first is the base asset.
     pub assets: Vec<PoolAsset>,
     pub fee: Fee,
     pub lp_token: Addr,
-    /// As of this block, like all amounts here.
+    /// Current LP token supply, in base units.
     pub lp_supply: Uint128,
     pub reserves: Vec<Uint128>,
-    /// The protocol's fees that have not been collected yet, not part of the reserves.
+    /// Uncollected protocol fees per asset, in base units. Not included in the reserves.
     pub fees_owed: Vec<Uint128>,
-    /// Block time of the first liquidity.
+    /// Time at which the pool first received liquidity, in Unix seconds.
     pub opened: Option<u64>,
-    /// Price of the first asset in each of the others, without fees: whole tokens per whole token, `low`
-    /// rounded down and `high` rounded up, limited to 10^-18 to 10^11. Trades in this block change it, so it
-    /// must not be used to value anything. Empty for a pool without a price.
+    /// Spot price of the base asset in each other asset, in whole tokens and before fees. `low` is rounded
+    /// down and `high` up, and both are clamped between 10^-18 and 10^11. Trades in this block move it, so
+    /// never use it for valuation. Empty if the pool has no price.
     pub prices: Vec<PriceBand>,
 }
 
@@ -180,20 +182,20 @@ pub struct NativesResponse {
     pub natives: Vec<Native>,
 }
 
-/// Fees that count for trading rewards on one day, µUSD.
+/// One day's fees that are eligible for trading rewards, in µUSD.
 #[cw_serde]
 #[derive(Copy)]
 pub struct MinedDay {
-    /// Block time ÷ 86,400, rounded down.
+    /// Day number: block time ÷ 86,400, rounded down.
     pub day: u32,
-    /// Those of the account.
+    /// Eligible fees credited to the account, in µUSD.
     pub own: Uint128,
-    /// Those of all accounts.
+    /// Eligible fees credited to all accounts, in µUSD.
     pub all: Uint128,
 }
 
 #[cw_serde]
 pub struct MinedResponse {
-    /// In the order of the query.
+    /// One entry per day, in request order.
     pub days: Vec<MinedDay>,
 }

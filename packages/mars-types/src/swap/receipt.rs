@@ -1,4 +1,4 @@
-//! What a swap, a provision or a withdrawal did.
+//! Receipts for swaps and for adding or withdrawing liquidity.
 
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::Uint128;
@@ -9,17 +9,17 @@ use crate::asset::AssetAmount;
 pub struct HopReceipt {
     pub pool: u32,
     pub offer: AssetAmount,
-    /// After the fee.
+    /// Output of this hop, after the fee.
     pub ask: AssetAmount,
-    /// Total fee, in the asset bought.
+    /// Total fee, in base units of the output asset.
     pub fee: Uint128,
-    /// The protocol's share of the fee.
+    /// The protocol's share of the fee, in base units of the output asset.
     pub protocol_fee: Uint128,
 }
 
 #[cw_serde]
 pub struct SwapReceipt {
-    /// What was paid.
+    /// The input asset and the amount spent.
     pub offer: AssetAmount,
     pub ask: AssetAmount,
     pub hops: Vec<HopReceipt>,
@@ -29,13 +29,13 @@ pub struct SwapReceipt {
 pub struct ProvideReceipt {
     pub pool: u32,
     pub amounts: Vec<Uint128>,
-    /// Fees for the imbalance, by asset.
+    /// Imbalance fee per asset, in base units.
     pub fees: Vec<Uint128>,
-    /// The protocol's share of the fees.
+    /// The protocol's share of each fee, in base units.
     pub protocol_fees: Vec<Uint128>,
-    /// LP units minted, rounded down.
+    /// LP tokens minted, in base units, rounded down.
     pub lp: Uint128,
-    /// LP units locked permanently by the first liquidity.
+    /// LP tokens permanently locked, in base units. Nonzero only for a pool's initial deposit.
     pub locked: Uint128,
     pub lp_supply: Uint128,
 }
@@ -43,9 +43,9 @@ pub struct ProvideReceipt {
 #[cw_serde]
 pub struct WithdrawReceipt {
     pub pool: u32,
-    /// LP units burned.
+    /// LP tokens burned, in base units.
     pub lp: Uint128,
-    /// Amounts paid by asset, rounded down.
+    /// Amount withdrawn of each asset, in base units, rounded down.
     pub amounts: Vec<Uint128>,
     pub fees: Vec<Uint128>,
     pub protocol_fees: Vec<Uint128>,

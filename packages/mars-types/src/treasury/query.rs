@@ -1,4 +1,4 @@
-//! Queries of the treasury and their responses.
+//! Query messages and responses of the treasury.
 
 use cosmwasm_schema::{QueryResponses, cw_serde};
 use cosmwasm_std::{Addr, Decimal, Uint128};
@@ -20,81 +20,82 @@ pub enum QueryMsg {
     /// The owner and the pending owner.
     #[returns(cw_ownable::Ownership<String>)]
     Ownership {},
-    /// What a mint of `amount` would do in this block. `min_out` and `deadline` are checked if given.
+    /// Simulates a mint of `amount` in the current block. `min_out` and `deadline` are checked if given.
     #[returns(crate::refusal::Simulation<super::MintReceipt>)]
     SimulateMint {
         asset: AssetUnchecked,
         amount: Uint128,
         min_out: Option<Uint128>,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Latest block time at which the message can execute, in Unix seconds.
         deadline: Option<u64>,
     },
-    /// The minimum amount of the asset that mints at least `usdm`, and what minting with it would do.
+    /// The minimum deposit needed to mint at least `usdm`, with a simulation of that mint.
     #[returns(super::MintRequirement)]
     RequiredForMint { asset: AssetUnchecked, usdm: Uint128 },
-    /// What a redemption of `usdm` would do in this block.
+    /// Simulates a redemption of `usdm` in the current block.
     #[returns(crate::refusal::Simulation<super::RedeemReceipt>)]
     SimulateRedeem {
         usdm: Uint128,
         #[serde(default)]
         queue: bool,
         min_out: Option<Uint128>,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Latest block time at which the message can execute, in Unix seconds.
         deadline: Option<u64>,
     },
-    /// What settling up to `limit` places would do in this block.
+    /// Simulates settling up to `limit` queue entries in the current block.
     #[returns(crate::refusal::Simulation<super::SettleReceipt>)]
     SimulateSettle { limit: u32 },
-    /// What cancelling this claim would do in this block.
+    /// Simulates cancelling this claim in the current block.
     #[returns(crate::refusal::Simulation<super::CancelReceipt>)]
     SimulateCancel { id: u64 },
-    /// What claiming a share of the assets would do in this block: for USDM sent to the treasury, or for the
-    /// claim `id`, by default all of it.
+    /// Simulates an exit in the current block, either with USDM sent to the treasury or from the queued claim
+    /// `id` (by default, its full amount).
     #[returns(crate::refusal::Simulation<super::BasketReceipt>)]
     SimulateClaimBasket { id: Option<u64>, amount: Option<Uint128>, basket: BasketTerms },
     /// Totals of the redemption queue.
     #[returns(Queue)]
     Queue {},
-    /// One claim in the queue. Refused if it was paid or cancelled, or never existed.
+    /// One claim in the queue. Rejected if it was paid or cancelled, or never existed.
     #[returns(ClaimEntry)]
     Claim { id: u64 },
-    /// Claims by id, of one owner or of all. Limit 10 by default, 30 at most.
+    /// Queued claims ordered by id, optionally filtered by owner. `limit` defaults to 10 and is capped at 30.
     #[returns(ClaimsResponse)]
     Claims { owner: Option<String>, start_after: Option<u64>, limit: Option<u32> },
-    /// What `Allocate` would do in this block.
+    /// Simulates `Allocate` in the current block.
     #[returns(crate::refusal::Simulation<super::AllocateReceipt>)]
     SimulateAllocate {
         pool: u32,
         amount: Uint128,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Latest block time at which the message can execute, in Unix seconds.
         deadline: Option<u64>,
     },
-    /// What a launch by the genesis contract would do in this block, including how much of the asset it has to send.
+    /// Simulates a launch by the genesis contract in the current block, including how much of the asset it
+    /// has to send.
     #[returns(crate::refusal::Simulation<crate::launch::LaunchReceipt>)]
     SimulateLaunch { asset: AssetUnchecked, terms: LaunchTerms },
     /// All positions, with their fair value.
     #[returns(PositionsResponse)]
     Positions {},
-    /// The fee for leaving with `ClaimBasket`, and how much may leave now.
+    /// The exit fee, and the amount of USDM that can currently exit with `ClaimBasket`.
     #[returns(ExitWindowResponse)]
     ExitWindow {},
-    /// Whether the protocol is in recovery, and how long its conditions have held, as if the epoch were
-    /// closed in this block if it is due.
+    /// Whether the protocol is in recovery, and how long each trigger condition has held. Includes the effect
+    /// of a pending epoch close.
     #[returns(super::RecoveryResponse)]
     Recovery {},
-    /// The balance sheet, and what limits the supply.
+    /// The balance sheet and the supply limits.
     #[returns(SolvencyResponse)]
     Solvency {},
-    /// Limits of this epoch, as if it were closed in this block if it is due.
+    /// The current epoch's limits, including the effect of a pending epoch close.
     #[returns(EpochResponse)]
     Epoch {},
     /// All registered assets with their holdings, in order of registration; at most 20.
     #[returns(AssetsResponse)]
     Assets {},
-    /// All switches.
+    /// The state of every pause switch.
     #[returns(crate::pause::PausesResponse<super::Switch>)]
     Pauses {},
-    /// The invariants of the books, recomputed.
+    /// Checks the treasury's accounting invariants.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
 }
@@ -107,35 +108,36 @@ pub struct ConfigResponse {
     pub guardian: Option<Guardian>,
     pub params: Params,
     pub non_circulating: Vec<Addr>,
-    /// The contract that can launch, or has launched.
+    /// The genesis contract, which is authorized to perform the launch.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub genesis: Option<Addr>,
 }
 
 #[cw_serde]
 pub struct ExitWindowResponse {
-    /// 0 once the assets can be claimed in recovery.
+    /// Current exit fee, in bp. It is 0 once claims open in recovery.
     pub fee: Bps,
-    /// Maximum uusdm that may leave now: what is left of the daily budget, but no more than the USDM that the
-    /// assets have to cover.
+    /// Maximum amount that can exit now, in uusdm: the remaining daily budget, capped at the USDM that the
+    /// assets must back.
     pub left: Uint128,
-    /// Daily budget in uusdm, refilled up to now. Does not apply once the assets can be claimed in recovery.
+    /// Current state of the daily exit budget, in uusdm. It does not apply once claims open in recovery.
     pub budget: TokenBucket,
 }
 
 #[cw_serde]
 pub struct PositionEntry {
     pub position: Position,
-    /// Fair share of each asset at the 30-minute average price, in the order of the pool's assets.
+    /// The position's share of each fair reserve at the 30-minute TWAP, in base units and in the pool's asset
+    /// order.
     pub fair: Vec<Uint128>,
 }
 
 #[cw_serde]
 pub struct PositionsResponse {
     pub positions: Vec<PositionEntry>,
-    /// Treasury-owned USDM for the supply cap, fixed at the last closing.
+    /// Treasury-owned USDM excluded from the supply cap, in uusdm, as of the last epoch close.
     pub treasury_owned_cap: Uint128,
-    /// Treasury-owned USDM for coverage, the exit budget and claims on the assets.
+    /// Current treasury-owned USDM, in uusdm. Used for coverage, the exit budget and exit payouts.
     pub treasury_owned_now: Uint128,
 }
 
@@ -143,21 +145,21 @@ pub struct PositionsResponse {
 #[cw_serde]
 #[derive(Copy, Default)]
 pub struct Queue {
-    /// First place that can hold a claim.
+    /// Head of the queue: the lowest id that may still be unpaid.
     pub head: u64,
     /// Id of the next claim.
     pub next: u64,
-    /// uusdm waiting: submitted − paid − cancelled − returned − claimed.
+    /// USDM still queued, in uusdm: submitted − paid − cancelled − returned − claimed.
     pub waiting: Uint128,
-    /// uusdm ever queued.
+    /// Cumulative USDM queued, in uusdm.
     pub submitted: Uint128,
-    /// uusdm burned for XMS.
+    /// Cumulative USDM redeemed from the queue for XMS, in uusdm.
     pub paid: Uint128,
-    /// uusdm of cancelled claims, fees included.
+    /// Cumulative USDM in cancelled claims, including fees, in uusdm.
     pub cancelled: Uint128,
-    /// uusdm returned because it was too little to be paid.
+    /// Cumulative USDM refunded as too small to redeem, in uusdm.
     pub returned: Uint128,
-    /// uusdm burned for a share of the assets.
+    /// Cumulative USDM that exited from the queue for a share of the assets, in uusdm.
     pub claimed: Uint128,
 }
 
@@ -165,11 +167,11 @@ pub struct Queue {
 pub struct ClaimEntry {
     pub id: u64,
     pub owner: Addr,
-    /// uusdm waiting.
+    /// Unpaid amount of the claim, in uusdm.
     pub usdm: Uint128,
-    /// Block time at which it was queued.
+    /// Time at which the claim was queued, in Unix seconds.
     pub since: u64,
-    /// First block time at which cancelling is free.
+    /// Time from which the claim can be cancelled for free, in Unix seconds.
     pub free_from: u64,
 }
 
@@ -181,13 +183,13 @@ pub struct ClaimsResponse {
 #[cw_serde]
 #[derive(Copy, Default)]
 pub enum CapTerm {
-    /// Market value of circulating XMS ÷ support ratio.
+    /// The cap is set by the circulating XMS market cap ÷ the support ratio.
     Price,
-    /// λ × XMS depth.
+    /// The cap is set by XMS market depth × `depth_multiple`.
     Depth,
-    /// Maximum growth.
+    /// The cap is set by the ceiling, which limits how fast the supply can grow.
     Ceiling,
-    /// XMS has no price: the cap cannot rise, and minting is refused.
+    /// XMS has no price: the cap cannot rise, and minting is rejected.
     #[default]
     NoPrice,
 }
@@ -195,24 +197,29 @@ pub enum CapTerm {
 #[cw_serde]
 pub struct EpochResponse {
     pub epoch: Epoch,
-    /// Block time of the closing that set these limits; the current time if a closing is due.
+    /// Time of the epoch close that set these limits, in Unix seconds; the current time if a close is
+    /// pending.
     pub closed_at: u64,
-    /// XMS price used by the closing.
+    /// XMS price used at the epoch close, in USD.
     pub xms_price: Option<Decimal>,
+    /// Circulating XMS at the epoch close, in uxms.
     pub circulating: Uint128,
-    /// µUSD; none if depth does not limit the supply.
+    /// XMS market depth, in µUSD; none if depth does not limit the supply.
     pub depth: Option<Uint128>,
+    /// Circulating XMS market cap ÷ support ratio, in uusdm; none if XMS had no price.
     pub price_term: Option<Uint128>,
+    /// Supply cap before the ceiling is applied, in uusdm: the lower of `price_term` and the depth limit.
     pub raw: Option<Uint128>,
+    /// Slow-moving upper bound on the supply cap, in uusdm.
     pub ceiling: Uint128,
-    /// Maximum user-owned USDM after a mint, uusdm.
+    /// Supply cap: the maximum user-owned USDM after a mint, in uusdm.
     pub cap_user: Uint128,
     pub binding: CapTerm,
-    /// As of this block.
+    /// Current user-owned USDM, in uusdm.
     pub user_owned: Uint128,
-    /// `cap_user` less `user_owned`, at least 0.
+    /// Headroom under the supply cap, in uusdm: `cap_user` − `user_owned`, or 0 if the cap is exceeded.
     pub room: Uint128,
-    /// Refilled up to now, like the budgets.
+    /// Current state of the daily mint limit, in uusdm.
     pub mint_limit: TokenBucket,
     pub epoch_budget: TokenBucket,
     pub day_budget: TokenBucket,
@@ -220,47 +227,51 @@ pub struct EpochResponse {
 
 #[cw_serde]
 pub struct SolvencyResponse {
-    /// External assets by level, valued at low, µUSD. `xms` is the value of deposited XMS, which is not an
-    /// external asset.
+    /// External assets by class, valued at the low price, in µUSD. `xms` is the value of deposited XMS, which
+    /// is not an external asset.
     pub external: PerLevel<Uint128>,
-    /// Sum of levels 1–4 at low.
+    /// Total value of external assets (classes 1 to 4) at their low prices, in µUSD.
     pub external_low: Uint128,
-    /// Sum of levels 1–4 at high.
+    /// Total value of external assets (classes 1 to 4) at their high prices, in µUSD.
     pub external_high: Uint128,
     /// Assets held without a price, valued at 0. Negligible amounts are not listed.
     pub unpriced: Vec<Asset>,
-    /// uxms in the redemption reserve.
+    /// XMS in the redemption reserve, in uxms.
     pub reserve: Uint128,
-    /// uusdm.
+    /// Total USDM supply, in uusdm.
     pub usdm_supply: Uint128,
-    /// Supply less `treasury_owned_now`.
+    /// User-owned USDM, in uusdm: the total supply minus `treasury_owned_now`.
     pub user_owned: Uint128,
-    /// Treasury-owned USDM for the supply cap, fixed at the last closing.
+    /// Treasury-owned USDM excluded from the supply cap, in uusdm, as of the last epoch close.
     pub treasury_owned_cap: Uint128,
-    /// Treasury-owned USDM for coverage, the exit budget and claims on the assets.
+    /// Current treasury-owned USDM, in uusdm. Used for coverage, the exit budget and exit payouts.
     pub treasury_owned_now: Uint128,
-    /// External assets at low less the USDM that they have to cover, at least 0.
+    /// Value of external assets, at their low prices, in excess of the USDM that they must back, in µUSD. 0
+    /// if there is a shortfall.
     pub surplus: Uint128,
-    /// What can be spent now, µUSD. Refills over a day.
+    /// Remaining daily spending limit, in µUSD. Refills over 24 hours.
     pub spend_left: Uint128,
-    /// External assets at low ÷ the USDM that they have to cover, in bp, rounded down; none if there is no
-    /// such USDM. This is the supply less the treasury's USDM in pools, counted at its fair value or its
-    /// actual amount, whichever is lower: USDM that users sold to a pool still has to be covered.
+    /// Coverage ratio, in bp, rounded down: external assets at their low prices ÷ the USDM that they must
+    /// back; none if that is 0. The denominator is the supply minus the treasury's pooled USDM, taken at the
+    /// lower of its fair and actual amounts, so USDM that users sold to a pool must still be backed.
     pub coverage: Option<Uint128>,
-    /// Market value of XMS ÷ external assets at high, in bp, rounded down; none without a price or without
-    /// assets.
+    /// Control ratio, in bp, rounded down: the circulating XMS market cap ÷ external assets at their high
+    /// prices. None if XMS has no price or there are no assets.
     pub control_ratio: Option<Uint128>,
+    /// Supply cap: the maximum user-owned USDM after a mint, in uusdm.
     pub cap_user: Uint128,
+    /// Headroom under the supply cap, in uusdm.
     pub room: Uint128,
     pub binding: CapTerm,
-    /// Total mint fees, as uusdm not minted.
+    /// Cumulative mint fees, in uusdm. Fees are collected by minting less USDM.
     pub fees_captured: Uint128,
+    /// Cumulative USDM minted, in uusdm.
     pub minted: Uint128,
-    /// Total uusdm burned for XMS.
+    /// Cumulative USDM redeemed for XMS, in uusdm.
     pub redeemed: Uint128,
-    /// Total uusdm burned for a share of the assets.
+    /// Cumulative USDM burned in exits, in uusdm.
     pub claimed: Uint128,
-    /// uusdm waiting in the redemption queue. It is user-owned.
+    /// USDM in the redemption queue, in uusdm. It counts as user-owned.
     pub queue: Uint128,
     pub recovery: Option<Recovery>,
     pub clocks: Clocks,
@@ -271,10 +282,10 @@ pub struct AssetEntry {
     pub asset: Asset,
     pub level: Level,
     pub decimals: u8,
-    /// Maximum holding, in units of the asset.
+    /// Asset cap: the maximum that the treasury can hold, in base units.
     pub cap: Uint128,
     pub listed: bool,
-    /// Holding on the treasury's ledger, in units of the asset.
+    /// The treasury's recorded balance, in base units.
     pub held: Uint128,
 }
 

@@ -1,4 +1,4 @@
-//! Results of calls, as simulations return them.
+//! Receipts returned by the treasury's simulation queries.
 
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::{Addr, Decimal, Uint128};
@@ -10,73 +10,75 @@ use crate::refusal::Simulation;
 pub struct MintReceipt {
     pub asset: Asset,
     pub amount: Uint128,
-    /// US dollars credited per whole token.
+    /// Price credited for the deposit, in USD per whole token.
     pub price: Decimal,
-    /// µUSD, rounded down.
+    /// Value of the deposit, in µUSD, rounded down.
     pub value: Uint128,
-    /// uusdm not minted.
+    /// Mint fee, in uusdm, deducted from the amount minted.
     pub fee: Uint128,
-    /// uusdm minted.
+    /// USDM minted, in uusdm.
     pub usdm: Uint128,
-    /// `cap_user` less user-owned USDM after this mint.
+    /// Headroom under the supply cap after this mint, in uusdm.
     pub room: Uint128,
 }
 
 #[cw_serde]
 pub struct MintRequirement {
-    /// In units of the asset, rounded up; 0 if there is no price.
+    /// Required deposit, in base units, rounded up; 0 if the asset has no price.
     pub amount: Uint128,
     pub simulation: Simulation<MintReceipt>,
 }
 
 #[cw_serde]
 pub struct RedeemReceipt {
-    /// uusdm burned immediately.
+    /// USDM burned immediately, in uusdm.
     pub usdm: Uint128,
-    /// US dollars per whole XMS; none if XMS has no price, so that everything is queued.
+    /// Redemption price, in USD per XMS. None if XMS has no usable price, in which case the full amount is
+    /// queued.
     pub price: Option<Decimal>,
-    /// uxms that stay in the reserve.
+    /// Redemption fee, in uxms. It stays in the reserve.
     pub fee: Uint128,
-    /// uxms paid immediately, rounded down.
+    /// XMS paid immediately, in uxms, rounded down.
     pub xms: Uint128,
-    /// uusdm queued.
+    /// USDM added to the queue, in uusdm.
     pub queued: Uint128,
     /// Id of the queued claim.
     pub claim: Option<u64>,
     /// Queued claims that were paid first.
     pub settled: Vec<Settlement>,
-    /// What is left of the budgets, uusdm.
+    /// Remaining redemption budget for the epoch, in uusdm.
     pub epoch_budget: Uint128,
+    /// Remaining daily redemption budget, in uusdm.
     pub day_budget: Uint128,
-    /// uxms left in the reserve.
+    /// XMS remaining in the reserve, in uxms.
     pub reserve: Uint128,
 }
 
-/// Payment of one claim.
+/// A full or partial payment of one queued claim.
 #[cw_serde]
 pub struct Settlement {
     pub id: u64,
     pub owner: Addr,
-    /// uusdm.
+    /// USDM burned, in uusdm.
     pub burned: Uint128,
-    /// uxms, rounded down.
+    /// XMS paid, in uxms, rounded down.
     pub paid: Uint128,
-    /// uusdm returned because it is too little to be paid.
+    /// USDM refunded as too small to redeem, in uusdm.
     pub returned: Uint128,
-    /// uusdm still waiting. The claim keeps its place.
+    /// Unpaid remainder, in uusdm. The claim keeps its position in the queue.
     pub remaining: Uint128,
 }
 
 #[cw_serde]
 pub struct SettleReceipt {
-    /// US dollars per whole XMS.
+    /// Redemption price, in USD per XMS.
     pub price: Decimal,
     pub claims: Vec<Settlement>,
-    /// uusdm still waiting in the queue.
+    /// USDM remaining in the queue, in uusdm.
     pub waiting: Uint128,
     pub epoch_budget: Uint128,
     pub day_budget: Uint128,
-    /// uxms left in the reserve.
+    /// XMS remaining in the reserve, in uxms.
     pub reserve: Uint128,
 }
 
@@ -84,36 +86,37 @@ pub struct SettleReceipt {
 pub struct CancelReceipt {
     pub id: u64,
     pub owner: Addr,
-    /// uusdm returned.
+    /// USDM refunded, in uusdm.
     pub returned: Uint128,
-    /// uusdm burned as a fee, rounded up.
+    /// Cancellation fee, in uusdm, rounded up. It is burned.
     pub fee: Uint128,
 }
 
 #[cw_serde]
 pub struct BasketReceipt {
-    /// uusdm burned.
+    /// USDM burned, in uusdm.
     pub usdm: Uint128,
-    /// Amounts paid, rounded down. Assets that are skipped or would pay nothing are left out.
+    /// Amounts paid, in base units, rounded down. Skipped assets and zero amounts are omitted.
     pub paid: Vec<AssetAmount>,
-    /// External assets before the claim, rounded up, µUSD: stablecoins at their median, others at high.
+    /// Value of external assets before the exit, in µUSD, rounded up. Stablecoins are valued at their median
+    /// price, other assets at their high price.
     pub external_high: Uint128,
-    /// User-owned USDM before the claim, uusdm.
+    /// User-owned USDM before the exit, in uusdm.
     pub user_owned: Uint128,
-    /// uusdm still waiting in the claim; none if USDM was sent.
+    /// Remainder of the queued claim, in uusdm; none if the USDM was sent directly.
     pub remaining: Option<Uint128>,
 }
 
 #[cw_serde]
 pub struct AllocateReceipt {
     pub pool: u32,
-    /// Amounts added, in the order of the pool's assets.
+    /// Amounts added, in base units and in the pool's asset order.
     pub amounts: Vec<Uint128>,
-    /// uusdm minted.
+    /// USDM minted for the pool, in uusdm.
     pub usdm: Uint128,
-    /// LP units received.
+    /// LP tokens received, in base units.
     pub lp: Uint128,
-    /// uusdm paid to the caller; 0 if there is no surplus, no room below the cap, or a reward was already
-    /// paid in this epoch.
+    /// Keeper reward paid to the caller, in uusdm. It is 0 if the surplus or the supply cap headroom is
+    /// insufficient, or if this epoch's reward was already paid.
     pub reward: Uint128,
 }

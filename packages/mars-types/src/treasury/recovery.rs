@@ -6,23 +6,25 @@ use cosmwasm_schema::cw_serde;
 #[cw_serde]
 #[derive(Copy)]
 pub struct Clock {
-    /// Block time of the first closing at which it held, moved forward by the gaps that do not count.
+    /// Time of the first epoch close at which the condition held, in Unix seconds, shifted forward by any
+    /// time that does not count.
     pub since: u64,
-    /// Closings at which it held, including the first.
+    /// Number of epoch closes at which the condition held, including the first.
     pub closings: u32,
 }
 
-/// Conditions that start or end recovery automatically; none if a condition does not hold.
+/// Timers for the conditions that start or end recovery automatically. A timer is unset while its condition
+/// does not hold.
 #[cw_serde]
 #[derive(Copy, Default)]
 pub struct Clocks {
     /// The queue exceeds the value of the reserve.
     pub shortage: Option<Clock>,
-    /// USDM is below 0.95.
+    /// USDM trades below $0.95.
     pub depeg: Option<Clock>,
     /// XMS has no price and the queue is not empty.
     pub no_price: Option<Clock>,
-    /// In recovery: the reserve covers the queue and 10 % of user-owned USDM, and USDM is at 0.99 or above.
+    /// In recovery: the reserve covers the queue and 10% of user-owned USDM, and USDM is at 0.99 or above.
     pub healed: Option<Clock>,
 }
 
@@ -59,9 +61,9 @@ pub struct Recovery {
 pub struct RecoveryResponse {
     pub running: Option<Recovery>,
     pub clocks: Clocks,
-    /// Whether the assets can be claimed: `ClaimBasket` is then free and has no budget.
+    /// Whether recovery claims are open, in which case `ClaimBasket` has no fee or budget.
     pub claims_open: bool,
-    /// Block time at which the last recovery ended.
+    /// Time at which the last recovery ended, in Unix seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ended: Option<u64>,
 }

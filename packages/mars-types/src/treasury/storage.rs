@@ -1,4 +1,4 @@
-//! What other contracts read directly from the treasury's storage.
+//! Treasury state that other contracts read with raw queries.
 
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::{Addr, QuerierWrapper, StdResult, Uint128, from_json};
@@ -9,20 +9,20 @@ use super::Recovery;
 use crate::asset::Asset;
 use crate::bps::Bps;
 
-/// The control ratio as of a closing, the input of `mars_control::assert_control_ratio`.
+/// The control ratio as of an epoch close, the input of `mars_control::assert_control_ratio`.
 #[cw_serde]
 #[derive(Copy)]
 pub struct ControlRatio {
-    /// Sum of levels 1–4 at high, µUSD.
+    /// Total value of external assets (classes 1 to 4) at their high prices, in µUSD.
     pub external_high: Uint128,
     /// Whether every asset held had a price.
     pub all_priced: bool,
-    /// Market value of XMS ÷ external assets at high, in bp, rounded down; none without a price or without
-    /// assets.
+    /// Control ratio, in bp, rounded down: the circulating XMS market cap ÷ external assets at their high
+    /// prices. None if XMS has no price or there are no assets.
     pub ratio: Option<Uint128>,
 }
 
-/// Storage key of the last closing, a JSON object. Its field `control` is a [`ControlRatio`], or null if
+/// Storage key of the last epoch close, a JSON object. Its field `control` is a [`ControlRatio`], or null if
 /// unknown.
 pub const CLOSING_KEY: &str = "closing";
 /// Storage key of the [`Params`](super::Params), as JSON.
@@ -30,12 +30,12 @@ pub const PARAMS_KEY: &str = "params";
 /// Storage key of the registered assets, a JSON list of objects that have the fields `asset` and `listed`.
 pub const REGISTRY_KEY: &str = "registry";
 
-/// Storage key of the running [`Recovery`], as JSON; missing outside of recovery.
+/// Storage key of the active [`Recovery`], as JSON; missing outside of recovery.
 pub const RECOVERY_KEY: &str = "recovery";
 /// Storage key of the block time at which the last recovery ended, as JSON; missing before the first.
 pub const RECOVERY_ENDED_KEY: &str = "recovery_ended";
 
-/// The control ratio as of the treasury's last closing; none if unknown.
+/// The control ratio as of the treasury's last epoch close; none if unknown.
 ///
 /// Read directly from storage, so that no code runs that could fail or use up the gas.
 pub fn query_control_ratio(querier: &QuerierWrapper, treasury: &Addr) -> StdResult<Option<ControlRatio>> {
@@ -47,7 +47,7 @@ pub fn query_control_ratio(querier: &QuerierWrapper, treasury: &Addr) -> StdResu
     Ok(closing.and_then(|closing| closing.control))
 }
 
-/// The support ratio in force, read directly from storage.
+/// The current support ratio, read directly from storage.
 pub fn query_support_ratio(querier: &QuerierWrapper, treasury: &Addr) -> StdResult<Option<Bps>> {
     #[derive(Deserialize)]
     struct Params {
@@ -68,7 +68,7 @@ pub fn query_is_listed(querier: &QuerierWrapper, treasury: &Addr, asset: &Asset)
     Ok(registry.iter().flatten().any(|listing| listing.listed && listing.asset == *asset))
 }
 
-/// The running recovery, read directly from storage.
+/// The active recovery, read directly from storage.
 pub fn query_recovery(querier: &QuerierWrapper, treasury: &Addr) -> StdResult<Option<Recovery>> {
     query_stored(querier, treasury, RECOVERY_KEY)
 }

@@ -52,7 +52,7 @@ impl World {
         }
     }
 
-    /// The reserve afterwards.
+    /// Returns the resulting reserve.
     pub fn redeem(&mut self, who: Actor, share: u16, queue: bool, terms: Terms, reserve: u128) -> u128 {
         let mars = &self.mars;
         let usdm = mars.usdm_of(who) * u128::from(share) / 10_000;
@@ -82,7 +82,7 @@ impl World {
                     return reserve;
                 };
                 assert_eq!(price, high.unwrap());
-                // Paid at high and rounded down: xms × high ≤ usdm.
+                // Paid at the high price and rounded down: xms × high ≤ usdm.
                 let worth = paid.full_mul(price.atomics());
                 assert!(worth <= burned.full_mul(Decimal::one().atomics()), "{receipt:?}");
                 receipt.reserve.u128()
@@ -94,7 +94,7 @@ impl World {
         }
     }
 
-    /// The reserve afterwards.
+    /// Returns the resulting reserve.
     pub fn settle(&mut self, limit: u32, reserve: u128) -> u128 {
         let paused = self.paused(&["settle"]);
         match self.mars.settle(Keeper, limit) {
@@ -214,7 +214,7 @@ impl World {
         }
     }
 
-    /// Everything an attacker can send without a role. All of it is refused.
+    /// Everything an attacker can send without a role. All of it is rejected.
     pub fn attack(&mut self, kind: u8, amount: u128) {
         let mars = &mut self.mars;
         let (min_out, deadline) = (Uint128::zero(), mars.now());
