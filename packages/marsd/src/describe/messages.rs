@@ -7,6 +7,7 @@ use mars_client::decode::{self, Decoded};
 use mars_types::Contract;
 use serde_json::Value;
 
+use super::parameters::{Parameter, without_indexes};
 use super::text::{quoted, raw};
 use super::values::{coins, leaves, leaves_in, word};
 use super::{Description, Facts, Settings};
@@ -99,7 +100,7 @@ impl Writer<'_> {
         }
     }
 
-    /// What the protocol's contract at this address reads. Notes what it does not read.
+    /// Decodes a message as the protocol contract at this address would, and records the fields it ignores.
     fn read(&mut self, address: &str, decode: impl FnOnce(Contract) -> Decoded) -> Option<(Contract, Value)> {
         let name = self.context.name(address);
         let contract = Contract::from_key(&name).filter(|_| name != address)?;
@@ -169,6 +170,7 @@ impl Writer<'_> {
         }
         let staked = self.facts.staked.get(address).and_then(Option::as_ref);
         let fields = leaves_in(self.context, contract.info().key, staked, &call);
+        self.note_parameters(contract.info().key, &fields);
         // The bridge's hook message is the only one without a name.
         let verb = call.as_object().filter(|call| call.len() == 1).and_then(|call| call.keys().next());
         let fields = fields.iter().map(|(path, text)| {
@@ -180,6 +182,18 @@ impl Writer<'_> {
             Some(verb) if fields == "{}" => verb.clone(),
             Some(verb) => format!("{verb}: {fields}"),
             None => fields,
+        }
+    }
+
+    /// Adds the parameters among a call's fields to the legend, each once.
+    fn note_parameters(&mut self, contract: &str, fields: &[(String, String)]) {
+        for (path, _) in fields.iter().filter(|(_, value)| value != super::values::NONE) {
+            let Some(parameter) = Parameter::find(contract, path) else { continue };
+            let field = path.split_once('.').map_or(path.as_str(), |(_, field)| field);
+            let explanation = parameter.explain(&without_indexes(field), None);
+            if !self.notes.parameters.contains(&explanation) {
+                self.notes.parameters.push(explanation);
+            }
         }
     }
 
@@ -222,7 +236,14 @@ impl Writer<'_> {
         }
         let (mut changed, mut same) = (Vec::new(), Vec::new());
         for (name, new) in &values {
-            match in_force.insert(name.clone(), new.clone()) {
+            let old = in_force.insert(name.clone(), new.clone());
+            if old.as_ref() != Some(new)
+                && let Some(parameter) = Parameter::find(&contract, &format!("params.{name}"))
+            {
+                let change = old.as_ref().map_or_else(|| new.clone(), |old| format!("{old} → {new}"));
+                self.notes.parameters.push(parameter.explain(name, Some(change.as_str())));
+            }
+            match old {
                 Some(old) if old == *new => same.push(format!("{name} {new}")),
                 Some(old) => changed.push(format!("{name}: {old} → {new}")),
                 None => changed.push(format!("{name} {new}")),

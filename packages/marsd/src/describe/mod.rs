@@ -5,6 +5,7 @@
 
 pub mod conflicts;
 mod messages;
+pub mod parameters;
 #[cfg(test)]
 mod tests;
 pub mod text;
@@ -36,10 +37,12 @@ use messages::describe_all;
 pub struct Description {
     pub line: String,
     pub warnings: Vec<String>,
-    /// Unknown fields that a contract would drop. None are listed for a contract that gets new code first.
+    /// Unknown fields that a contract would drop. None are listed for a contract that is migrated first.
     pub ignored: Vec<UnknownField>,
-    /// Unknown fields in a message that a contract would refuse.
+    /// Unknown fields in a message that a contract would reject.
     pub refused: Vec<UnknownField>,
+    /// An explanation of each parameter that the message changes, for [`legend`].
+    parameters: Vec<String>,
     settings: Vec<Settings>,
     code_ids: Vec<u64>,
     merchants: Vec<u32>,
@@ -51,6 +54,18 @@ impl fmt::Display for Description {
         f.write_str(&self.line)?;
         self.warnings.iter().try_for_each(|warning| write!(f, "\n   warning: {warning}"))
     }
+}
+
+/// Explains the parameters that a proposal's messages change. Starts with a line break, unless it is empty.
+pub fn legend(descriptions: &[Description]) -> String {
+    let mut lines: Vec<String> = Vec::new();
+    for (number, description) in (1u64..).zip(descriptions) {
+        if !description.parameters.is_empty() {
+            lines.push(format!("\nparameters in message {number}"));
+            lines.extend(description.parameters.join("\n").lines().map(|line| format!("\n  {line}")));
+        }
+    }
+    lines.concat()
 }
 
 /// The value of an optional parameter that `update_params` leaves out.
@@ -72,9 +87,9 @@ pub struct Facts {
     params: BTreeMap<String, BTreeMap<String, String>>,
     checksums: BTreeMap<u64, String>,
     merchants: BTreeMap<u32, Merchant>,
-    /// What each delegator stakes, by its address; none if it does not tell.
+    /// The asset that each delegator stakes, by its address; `None` if the query fails.
     staked: BTreeMap<String, Option<AssetUnchecked>>,
-    /// Contracts that earlier messages give new code.
+    /// Contracts that earlier messages migrate.
     migrated: BTreeSet<String>,
 }
 
@@ -109,7 +124,7 @@ impl Facts {
                 if self.params.contains_key(&contract) {
                     continue;
                 }
-                // A contract that does not tell its parameters may be the very one that a proposal repairs.
+                // A contract whose parameters cannot be queried may be the very one that a proposal repairs.
                 let params = match current_params(&chain, &contract).await {
                     Err(error @ Error::Unreachable { .. }) => return Err(error.into()),
                     params => params.ok(),

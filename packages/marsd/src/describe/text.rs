@@ -3,7 +3,7 @@
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 
-/// Max width of a line of [`block_quote`], in columns.
+/// Max width of a line of [`indented`], in columns.
 const WIDTH: usize = 76;
 
 /// The text in quotes, on one line. Whatever could pass for another character or move the text around it is
@@ -44,7 +44,12 @@ pub fn one_line(text: &str) -> String {
 /// Prose with `>` before every line. Long lines are broken here, because a terminal would not repeat the mark.
 pub fn block_quote(text: &str) -> String {
     let text = crate::output::escape_control(text.trim()).replace('\t', " ");
-    textwrap::fill(&text, textwrap::Options::new(WIDTH).initial_indent("> ").subsequent_indent("> "))
+    indented(&text, "> ")
+}
+
+/// Wraps prose, with `prefix` before every line.
+pub fn indented(text: &str, prefix: &str) -> String {
+    textwrap::fill(text, textwrap::Options::new(WIDTH).initial_indent(prefix).subsequent_indent(prefix))
 }
 
 #[cfg(test)]

@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-/// For each contract, and `*` for all of them: the endings of the paths that have each unit.
+/// For each contract, and `*` for all of them: the suffixes of the paths that have each unit.
 type Table = BTreeMap<&'static str, BTreeMap<&'static str, Vec<&'static str>>>;
 
 static TABLE: LazyLock<Table> =
     LazyLock::new(|| serde_json::from_str(include_str!("../../assets/units.json")).unwrap_or_default());
 
-/// The unit of the field at a path like `update_params.params.levels.0.factor`. The longest ending decides, and
+/// The unit of the field at a path like `update_params.params.levels.0.factor`. The longest suffix decides, and
 /// among equal ones the contract's own.
 pub fn unit(contract: &str, path: &str) -> Option<&'static str> {
     let names: Vec<&str> = path.split('.').filter(|name| name.parse::<usize>().is_err()).collect();

@@ -177,9 +177,34 @@ fn parameters_are_compared_with_those_in_force() {
         shown(patch(json!({"unbonding": 691_200}))),
         "governance: patch_params of staking: unbonding 8 days"
     );
+    let text = legend(&found);
+    let start =
+        "\nparameters in message 1\n  Unbonding period (unbonding): 7 days → 8 days\n    Stakers wait";
+    assert!(text.starts_with(start), "{text}");
+    assert!(!text.contains("buy_back_window"), "{text}");
     for wrong in [json!({"unbonding": "691200"}), json!({"unbond": 691_200})] {
         assert!(shown(patch(wrong)).contains("[not decoded]"));
     }
+}
+
+#[test]
+fn the_legend_explains_each_parameter_of_a_call_once() {
+    let pools = [1, 2].map(|pool| json!({"pool": pool, "weight": 5, "min_staked": "1"}));
+    let calls =
+        [call("treasury", json!({"poke": {}})), call("incentives", json!({"set_pools": {"pools": pools}}))];
+    let text = legend(&describe_all(&context(), &mut Facts::default(), &calls));
+    assert!(text.starts_with("\nparameters in message 2\n"), "{text}");
+    assert_eq!(text.matches("Pool weight (pools.weight)\n").count(), 1, "{text}");
+}
+
+#[test]
+fn a_configuration_has_labels_but_its_json_does_not() {
+    let response = json!({"params": {"levels": [{"line": 9_000}, {"line": 8_000}]}});
+    let output = crate::render::config::config(&context(), "fixed-income", response.clone());
+    assert_eq!(output.json(), &response);
+    let text = output.text();
+    assert!(text.contains("(params.levels.1.line)"), "{text}");
+    assert_eq!(text.matches("Liquidation threshold\n  Anyone can liquidate").count(), 1, "{text}");
 }
 
 #[test]

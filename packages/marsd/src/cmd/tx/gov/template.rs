@@ -7,6 +7,7 @@ use serde_json::json;
 
 use crate::args::tx::gov::Kind;
 use crate::context::Context;
+use crate::describe::parameters::Parameter;
 use crate::describe::values::leaves;
 use crate::failure::{Failure, Outcome};
 use crate::origin::direct_origin;
@@ -48,11 +49,15 @@ async fn with_params(context: &Context, contract: &str) -> Outcome {
          # Current parameters of {contract}:\n"
     );
     for (name, value) in leaves(context, contract, params) {
-        text.push_str(&format!("#   {name}: {value}\n"));
+        let comment = match Parameter::find(contract, &format!("params.{name}")) {
+            Some(parameter) => parameter.explain(&name, Some(value.as_str())),
+            None => format!("{name}: {value}"),
+        };
+        text.extend(comment.lines().map(|line| format!("#   {line}\n")));
     }
     let proposal = json!({
         "title": format!("Change the parameters of {contract}"),
-        "description": "The reasons.",
+        "description": "Explain your proposal here.",
         "messages": [{"patch_params": {"contract": contract, "baseline": params.to_string(), "params": params}}],
     });
     let proposal = toml::to_string(&proposal).map_err(|error| Error::Internal(error.to_string()))?;
