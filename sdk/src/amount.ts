@@ -5,7 +5,7 @@ import type { Asset } from "./network.js";
 /** An amount of an asset, in base units. */
 export type AssetAmount = { asset: Asset; amount: bigint };
 
-/** Base units of a plain decimal such as `"12.5"`. Refuses signs, separators and excess decimals. */
+/** Base units of a plain decimal such as `"12.5"`. Rejects signs, separators and excess decimals. */
 export function parseUnits(text: string, decimals: number): bigint {
   const [, whole, part = ""] = /^(\d+)(?:\.(\d+))?$/.exec(text) ?? [];
   if (whole === undefined || part.length > decimals) {
@@ -26,9 +26,9 @@ export function formatUnits(units: bigint, decimals: number): string {
 export const showAmount = ({ asset, amount }: AssetAmount): string =>
   `${formatUnits(amount, asset.decimals)} ${asset.symbol}`;
 
-/** The minimum to accept, with a tolerance in basis points. */
+/** The minimum to accept, with a slippage tolerance in basis points. */
 export const minOut = (amount: bigint, tolerance: bigint): bigint => amount - (amount * tolerance) / 10_000n;
 
-/** The maximum to pay, with a tolerance in basis points; rounded up. */
+/** The maximum to pay, with a slippage tolerance in basis points; rounded up. */
 export const maxIn = (amount: bigint, tolerance: bigint): bigint =>
   amount + (amount * tolerance + 9_999n) / 10_000n;

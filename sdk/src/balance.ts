@@ -2,11 +2,11 @@ import type { Asset } from "./network.js";
 import { bankBalances, contractQuery, mapQuery, type Query } from "./query.js";
 import { decodeFields, encodeFields, toText } from "./wire.js";
 
-/** What an account has in the ledger of a cw20 token. */
+/** An account's cw20 balance. */
 export const tokenBalance = (address: string, token: string): Query<bigint> =>
   mapQuery(contractQuery<{ balance: string }>(token, { balance: { address } }), (it) => BigInt(it.balance));
 
-/** What an account can spend of an asset: tokens and coins together, where it has both. */
+/** An account's spendable balance: tokens and coins together, where it has both. */
 export function balance(address: string, { id, coin }: Asset): Query<bigint> {
   if ("native" in id) return mapQuery(bankBalances(address), (all) => all.get(id.native) ?? 0n);
   const tokens = tokenBalance(address, id.cw20);

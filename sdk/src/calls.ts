@@ -43,7 +43,7 @@ export function mintCall(
   return payTreasury(network, paid, { mint: { min_out, deadline } });
 }
 
-/** With `queue`, what exceeds the budgets waits in the queue. */
+/** With `queue`, any amount over the budgets is queued. */
 export function redeemCall(
   network: Network,
   usdm: bigint,
@@ -107,7 +107,7 @@ export const unstakeCall = (network: Network, xms: bigint): Call =>
 export const voteCall = (network: Network, proposal: number, choice: Choice): Call =>
   network.call("governance", { vote: { proposal, choice } });
 
-/** Pays an invoice with at most `amount` of an asset, which `route` swaps for USDM. The rest comes back. */
+/** Pays an invoice with at most `amount` of an asset, which `route` swaps for USDM. The remainder is refunded. */
 export function payCall(
   network: Network,
   asset: AssetAmount["asset"],

@@ -61,7 +61,7 @@ export const funded = (messages: Message[], holdings: Holding[]): Message[] =>
 
 /**
  * Like `funded`, but transfers to people become bank sends, and the sender ends up with coins. `events`, from a
- * simulation, tell who is paid in tokens: those people get enough coins for their own fees.
+ * simulation, show who is paid in tokens: those people get enough coins for their own fees.
  */
 export const inCoins = (
   messages: Message[],

@@ -1,4 +1,4 @@
-// What gas costs, and in which coin an account pays for it.
+// Gas prices, and the choice of fee coin.
 
 import { parseUnits } from "./amount.js";
 import type { Network } from "./network.js";
@@ -12,9 +12,9 @@ export type GasPrice = { denom: string; price: bigint };
 const ONE = 10n ** 18n;
 /** Allows for a market price that rises before the block, in percent. */
 const MARKET_MARGIN = 125n;
-/** A node is not believed if it asks for more than this multiple of the network file's price. */
+/** Max gas price accepted from a node, as a multiple of the network file's price. */
 const MAX_SURGE = 100n;
-/** Gas that "Max" leaves money for: more than a swap through four pools or an exit to twenty assets asks for. */
+/** Gas that "Max" reserves a fee for: more than a swap through four pools or an exit to twenty assets needs. */
 const RESERVED_GAS = 2_000_000;
 
 /** A decimal that is nested in these fields of the response. */
@@ -63,7 +63,7 @@ const atomics = (price: number): bigint =>
 /** In base units, rounded up. */
 export const feeFor = (gas: number, { price }: GasPrice): bigint => (BigInt(gas) * price + ONE - 1n) / ONE;
 
-/** What an account must keep of a coin when it spends all of it: nothing if another coin can pay the fee. */
+/** The fee reserve to keep when spending a whole balance: zero if another coin can pay the fee. */
 export function feeReserve(prices: GasPrice[], coins: Map<string, bigint>, denom: string): bigint {
   const own = prices.find((each) => each.denom === denom);
   const other = prices.some(

@@ -82,7 +82,7 @@ const statusOf = (client: string): Query<string> => ({
   shownAs: { message: { ibc: { client_status: { client } } } },
 });
 
-/** Every chain to which a channel for tokens leads. */
+/** Every chain that is connected by a transfer channel. */
 export async function connectedChains(chain: Querier): Promise<ConnectedChain[]> {
   const channels = (await chain.query(openChannels)).filter(
     ({ here }) => here.port === TRANSFER_PORT || here.port.startsWith("wasm."),
@@ -111,7 +111,7 @@ export async function connectedChains(chain: Querier): Promise<ConnectedChain[]>
 /** The origin of a coin `ibc/HASH`: its name there, and the channels that it took, the last one first. */
 export type Origin = { base: string; channels: End[] };
 
-/** Asks in the way of ibc-go 10, and then in that of ibc-go 8. */
+/** Tries the ibc-go 10 query, then falls back to the ibc-go 8 one. */
 export const originOf = async (chain: Querier, denom: string): Promise<Origin> =>
   (await unlessRefused(chain.query(denomQuery(denom)))) ?? chain.query(traceQuery(denom));
 

@@ -61,7 +61,7 @@ export const invoiceText = ({ chainId, contract, invoice }: Omit<SignedInvoice, 
     "\n",
   );
 
-/** The link that shows an invoice on `page`. Refuses an invoice that a link cannot carry. */
+/** The link that shows an invoice on `page`. Rejects an invoice that a link cannot carry. */
 export function paymentLink(page: string, { chainId, contract, invoice, signature }: SignedInvoice): string {
   const { merchant, id, usdm, expiry } = invoice;
   const link = `${page}#pay=1&n=${chainId}&c=${contract}&m=${merchant}&i=${id}&u=${usdm}&x=${expiry}&s=${toBase64Url(fromHex(signature))}`;

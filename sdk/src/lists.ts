@@ -11,7 +11,7 @@ import type { MerchantsResponse, PaymentsResponse } from "./schema/payments.js";
 import type { PoolsResponse } from "./schema/swap.js";
 import type { ClaimsResponse } from "./schema/treasury.js";
 
-/** All pages of the list in `field`. `page` asks for `limit` entries after the last one, or for the first ones. */
+/** All pages of the list in `field`. `page` requests `limit` entries after the last one, or for the first ones. */
 function paged<F extends string, T extends Record<F, unknown[]>>(
   field: F,
   limit: number,
@@ -59,7 +59,7 @@ export const allProposals = (network: Network): Query<ProposalsResponse> =>
     network.query("governance", { proposals: { limit, ...(last && { start_before: last.proposal }) } }),
   );
 
-/** Every date of fixed income, however old: notes can be claimed for ever. */
+/** Every maturity, however old, because notes never expire. */
 export const allDates = (network: Network): Query<DatesResponse> =>
   paged<"dates", DatesResponse>("dates", 30, (limit, last) =>
     network.query("fixed-income", { dates: { limit, ...from(last?.date) } }),

@@ -29,7 +29,7 @@ import type { Choice } from "./schema/governance.js";
 /** An amount with its asset, or as text: `"12.5 USDM"`. */
 export type Amount = AssetAmount | string;
 
-/** What an exchange would pay and get now, and the messages that do it. */
+/** The current input and output of a trade, and the messages that execute it. */
 export type Quote = { pays: AssetAmount; gets: AssetAmount[]; calls: Calls };
 
 export type QuoteOptions = {
@@ -37,7 +37,7 @@ export type QuoteOptions = {
   tolerance?: bigint;
 };
 
-/** Reads a Mars deployment and prepares messages for it. A quote that a contract refuses throws `Refused`. */
+/** Reads a Mars deployment and prepares messages for it. A quote that a contract rejects throws `Refused`. */
 export class Mars {
   readonly network: Network;
   readonly rpc: Rpc;
@@ -71,7 +71,7 @@ export class Mars {
     return { pays, gets, calls: limited(options, (terms) => mintCall(network, pays, receipt, terms)) };
   }
 
-  /** Redeems USDM for XMS. With `queue`, what exceeds the budgets waits instead of being refused. */
+  /** Redeems USDM for XMS. With `queue`, any amount over the budgets is queued, not rejected. */
   async redeem(usdm: Amount, options: QuoteOptions & { queue?: boolean } = {}): Promise<Quote> {
     const { network } = this;
     const { queue = false } = options;
@@ -121,10 +121,13 @@ export class Mars {
     return { pays, gets: [], calls };
   }
 
-  /** Sends to an address on this chain. Refuses the protocol's contracts that would credit nobody. */
+  /** Sends to an address on this chain. Rejects malformed addresses, and contracts where funds would be lost. */
   transfer(recipient: string, amount: Amount): Message[] {
     const loss = lossAt(this.network, recipient);
     if (loss !== undefined) throw new RangeError(loss);
+    if (!this.network.isAddress(recipient.toLowerCase())) {
+      throw new RangeError(`${recipient} is not an address on ${this.network.file.chain_id}`);
+    }
     return [send(recipient, this.read(amount))];
   }
 

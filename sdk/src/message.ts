@@ -5,7 +5,7 @@ import { encodeMessage } from "./wire.js";
 
 export type Coin = { denom: string; amount: string };
 
-/** A message to a contract, with the coins that go along. */
+/** A message to a contract, with its attached funds. */
 export type Call = { contract: string; msg: object; funds?: Coin[] };
 
 /** Sends coins on this chain. */
@@ -17,7 +17,7 @@ export type CoinTransfer = {
   channel: string;
   coin: Coin;
   receiver: string;
-  /** Time from which it can no longer arrive, in Unix seconds. */
+  /** The packet timeout, in Unix seconds. */
   timeout: number;
   memo?: string;
 };

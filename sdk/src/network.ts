@@ -33,9 +33,9 @@ export type NetworkFile = {
     contracts: Record<string, { address: string }>;
     /** The denoms of the tokens that are also bank coins, by the names of their contracts. */
     coins?: Record<string, string>;
-    /** Whether people keep and are paid in coins; "as_needed": only those who have no other coin for fees. */
+    /** Whether people keep and are paid in coins; "as_needed": only those who have no other fee coin. */
     convert?: boolean | "as_needed";
-    /** Connected chains from which tokens can be brought back in the app. */
+    /** Connected chains from which the app offers inbound transfers. */
     chains?: NetworkFile[];
     /** Transfer channels that the app may use, beside those over which listed assets came. */
     channels?: string[];
@@ -54,7 +54,7 @@ export type Asset = {
   coin?: string;
 };
 
-/** A coin that pays fees, with the prices of a unit of gas in base units. */
+/** A fee coin, with its gas prices in base units. */
 export type FeeCoin = { denom: string; minimum: number; low: number; average: number; high: number };
 
 /** An asset as contracts write it in events. */
@@ -169,7 +169,7 @@ export class Network {
     return { contract: this.address(contract), msg };
   }
 
-  /** Reads `"12.5 USDM"`. Refuses a symbol that several assets share. */
+  /** Reads `"12.5 USDM"`. Rejects a symbol that several assets share. */
   amount(text: string): AssetAmount {
     const [, number = "", symbol] = /^([\d.]+) ?([A-Za-z]\S*)$/.exec(text) ?? [];
     const [asset, other] = this.assets.filter((each) => each.symbol === symbol);
@@ -179,9 +179,12 @@ export class Network {
     return { asset, amount: parseUnits(number, asset.decimals) };
   }
 
-  /** Whether a text looks like an address. The chain checks it exactly. */
+  /** Whether a string has this chain's prefix and a payload of 20 or 32 bytes. The chain verifies the checksum. */
   isAddress(text: string): boolean {
-    return text.startsWith(`${this.file.bech32_prefix}1`) && /^[a-z0-9]{40,}$/.test(text);
+    const prefix = `${this.file.bech32_prefix}1`;
+    const data = text.slice(prefix.length);
+    // Bech32 has five bits per character, and a checksum of six characters.
+    return text.startsWith(prefix) && [38, 58].includes(data.length) && /^[02-9ac-hj-np-z]+$/.test(data);
   }
 
   asset(symbol: string): Asset {
@@ -214,7 +217,7 @@ export class Network {
     return this.assets.find(({ coin }) => coin === denom) ?? this.assetOf({ native: denom });
   }
 
-  /** The coins that pay fees, in order of preference. Further ones without a price or an asset are left out. */
+  /** The fee coins, in order of preference. Further ones without a price or an asset are left out. */
   get feeCoins(): FeeCoin[] {
     const all = this.file.fees.fee_tokens.flatMap(({ denom, ...fee }, at) => {
       const price = fee.average_gas_price ?? fee.low_gas_price ?? fee.fixed_min_gas_price;

@@ -15,7 +15,7 @@ type Status = {
   sync_info: { latest_block_height: string; latest_block_time: string };
 };
 
-/** How often, and every how many milliseconds, a node is asked again for a block that it does not have yet. */
+/** How often, and every how many milliseconds, a node is polled for a block that it does not have yet. */
 const LAG_RETRIES = 6;
 const LAG_WAIT = 300;
 

@@ -6,15 +6,15 @@ export type Query<T> = {
   path: string;
   data: string;
   read: (bytes: Uint8Array) => T;
-  /** If the answer is a page of a list: the query that adds the next page to `value`, unless this was the last. */
+  /** If the response is a page of a list: the query that adds the next page to `value`, unless this was the last. */
   more?(value: T, bytes: Uint8Array): Query<T> | undefined;
-  /** Set by `mapQuery`: the query that the chain answers, and what to make of its answer. */
+  /** Set by `mapQuery`: the underlying query, and the function that converts its response. */
   derived?: { from: Query<unknown>; turn: (answer: unknown) => T };
-  /** The query as people can read it, for the source of a number. */
+  /** The query in readable form, to show where a number comes from. */
   shownAs: { contract?: string; message: unknown };
 };
 
-/** The same query with its answer converted. Only the chain's answer is cached, so `turn` may depend on anything. */
+/** The same query with its response converted. Only the raw response is cached, so `turn` may depend on anything. */
 export function mapQuery<T, U>(query: Query<T>, turn: (answer: T) => U): Query<U> {
   const { key, path, data, shownAs, derived } = query;
   return {

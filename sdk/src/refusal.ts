@@ -3,7 +3,7 @@ import type { Refusal, RefusalCode } from "./schema/treasury.js";
 
 export type { Refusal, RefusalCode };
 
-/** A contract's own simulation of a call: a receipt, or the refusal that the call would get. */
+/** A contract's own simulation of a call: a receipt, or the error that the call would return. */
 export type Simulation<R> = { receipt?: R | null; refusal?: Refusal | null };
 
 const MEANINGS: Record<string, string> = ERRORS;
@@ -12,7 +12,7 @@ const MEANINGS: Record<string, string> = ERRORS;
 export const explainCode = (code: string): string | undefined => MEANINGS[code];
 
 /**
- * The refusal inside an error text of the chain, which wraps it in words of its own on both sides: the last
+ * Extracts the contract error from a chain error, which adds text before and after it: the last
  * `code: message (value V, limit L)` whose code is known.
  */
 export function findRefusal(text: string): Refusal | undefined {
@@ -31,7 +31,7 @@ export function findRefusal(text: string): Refusal | undefined {
   return undefined;
 }
 
-/** A contract refused a quote or a simulation. Nothing was sent. */
+/** A contract rejected a quote or a simulation. Nothing was sent. */
 export class Refused extends Error {
   override name = "Refused";
   readonly refusal: Refusal;
@@ -42,7 +42,7 @@ export class Refused extends Error {
   }
 }
 
-/** The receipt of a simulation. Throws `Refused` if the contract would refuse. */
+/** The receipt of a simulation. Throws `Refused` if the contract would reject the call. */
 export function receiptOf<R>({ receipt, refusal }: Simulation<R>): R {
   if (receipt) return receipt;
   throw refusal ? new Refused(refusal) : new Error("The simulation has neither a receipt nor a refusal.");

@@ -98,7 +98,7 @@ export class Rpc {
     });
   }
 
-  /** Undefined if the node takes no batches. */
+  /** Undefined if the node does not support batches. */
   private batch(calls: RpcCall[]): Promise<unknown[] | undefined> {
     return this.attempt(true, async (address) => {
       if (this.withoutBatches.has(address)) return undefined;
@@ -138,7 +138,7 @@ export class Rpc {
     this.verified.add(address);
   }
 
-  /** The response's JSON; null if it has none, or if the server refuses such requests. */
+  /** The response's JSON; null if it has none, or if the server rejects such requests. */
   private async post(address: string, body: object): Promise<unknown> {
     const wait = (this.notBefore.get(address) ?? 0) - Date.now();
     if (wait > 0) await sleep(wait);

@@ -1,4 +1,4 @@
-// The part of protobuf that queries need. It spares pages that only read the weight of CosmJS.
+// The part of protobuf that queries need. Read-only pages then do not have to load CosmJS.
 
 const utf8 = new TextEncoder();
 const text = new TextDecoder();
@@ -67,7 +67,7 @@ export function decodeNumber(bytes: Uint8Array, wanted: number): number {
   return 0;
 }
 
-/** Of an even number of digits. */
+/** Decodes hex, which must have an even number of digits. */
 export const fromHex = (digits: string) =>
   Uint8Array.from(digits.match(/../g) ?? [], (byte) => Number.parseInt(byte, 16));
 export const fromBase64 = (encoded: string) => Uint8Array.from(atob(encoded), (char) => char.charCodeAt(0));

@@ -25,6 +25,6 @@ export function encode(sender: string, message: Message): EncodeObject {
 
 const registry = new Registry([MsgSend, MsgTransfer, MsgExecuteContract].map((type) => [type.typeUrl, type]));
 
-/** Messages as they stand in a transaction. */
+/** Messages as they are encoded in a transaction. */
 export const pack = (sender: string, messages: Message[]): Any[] =>
   messages.map((message) => registry.encodeAsAny(encode(sender, message)));

@@ -16,7 +16,7 @@ export class NotSent extends Error {
 export class TransactionFailed extends Error {
   override name = "TransactionFailed";
   readonly hash: string;
-  /** The contract's reason, if a contract refused. */
+  /** The contract's reason, if a contract rejected it. */
   readonly refusal: Refusal | undefined;
 
   constructor(hash: string, log: string) {
@@ -26,7 +26,7 @@ export class TransactionFailed extends Error {
   }
 }
 
-/** The transaction may have gone through. Do not send it anew: pass `pending` to `follow`. */
+/** The transaction may have gone through. Do not send it again: pass `pending` to `follow`. */
 export class OutcomeUnknown extends Error {
   override name = "OutcomeUnknown";
   readonly pending: Pending;

@@ -1,4 +1,4 @@
-// Finds out what became of a signed transaction. No error of a node counts as its failure.
+// Tracks a signed transaction to its outcome. A node error never counts as a failed transaction.
 
 import { AuthInfo, TxRaw } from "cosmjs-types/cosmos/tx/v1beta1/tx";
 
@@ -27,7 +27,7 @@ export type Included = { hash: string; height: number; events: Event[] };
 type Found = Pick<Transaction, "height" | "tx_result">;
 type Checked = { code?: number; codespace?: string; log?: string };
 
-/** In milliseconds: the longest wait between two looks, that after the deadline, and that between broadcasts. */
+/** In milliseconds: the max polling interval, the interval after the deadline, and the rebroadcast interval. */
 const POLL = 1_000;
 const LATE_POLL = 15_000;
 const RESEND = 5_000;
@@ -43,7 +43,7 @@ const broadcast = (rpc: Rpc, { tx }: Pending): Promise<Checked | undefined> =>
 const isSequenceUsed = async (rpc: Rpc, { sender, sequence }: Pending): Promise<boolean> =>
   (await runQuery(rpc, accountOf(sender))).value.sequence > sequence;
 
-/** The first broadcast, the only one whose rejection is final. False if it is unclear whether the node took it. */
+/** The first broadcast, the only one whose rejection is final. False if it is unclear whether the node accepted it. */
 export async function submit(rpc: Rpc, pending: Pending): Promise<boolean> {
   const { code, codespace, log } = (await broadcast(rpc, pending)) ?? {};
   if (!code || (codespace === "sdk" && INCONCLUSIVE.includes(code))) return code === 0;
@@ -54,7 +54,7 @@ export async function submit(rpc: Rpc, pending: Pending): Promise<boolean> {
 
 /**
  * Waits for a transaction's block, and broadcasts the same bytes again meanwhile, which cannot pay twice. Fails with
- * `TransactionFailed`, with `NotSent` if another transaction took its place, or with `OutcomeUnknown` on `signal`.
+ * `TransactionFailed`, with `NotSent` if another transaction replaced it, or with `OutcomeUnknown` on `signal`.
  */
 export async function follow(rpc: Rpc, pending: Pending, signal?: AbortSignal): Promise<Included> {
   const { hash } = pending;
@@ -75,10 +75,10 @@ export async function follow(rpc: Rpc, pending: Pending, signal?: AbortSignal): 
   }
 }
 
-/** Blocks that one look reads at most. */
+/** Max blocks to read per poll. */
 const BLOCKS = 20;
 
-/** The key and the sequence of each signer. Blocks can also hold bytes that are no transaction. */
+/** The key and the sequence of each signer. Blocks can also hold bytes that are not a transaction. */
 function signersOf(tx: string): string[] {
   try {
     const { signerInfos } = AuthInfo.decode(TxRaw.decode(fromBase64(tx)).authInfoBytes);
@@ -91,8 +91,8 @@ function signersOf(tx: string): string[] {
 }
 
 /**
- * Asks the index, and reads blocks if the sequence is used up although the index knows nothing. Nodes misreport
- * heights, so absence proves nothing: only a rival that succeeded with the same sequence does.
+ * Queries the index, and scans blocks if the sequence was used but the index has no entry. Nodes misreport
+ * heights, so absence proves nothing: only another transaction that succeeded with the same sequence does.
  */
 class Search {
   private readonly rpc: Rpc;

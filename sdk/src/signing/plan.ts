@@ -17,7 +17,7 @@ import { pack } from "./encode.js";
 import { NotSent } from "./errors.js";
 import { accountOf, simulate } from "./simulate.js";
 
-/** A chain and the way to it. A `Mars` is one. */
+/** A network and an RPC connection to it, such as a `Mars`. */
 export type Chain = { network: Network; rpc: Rpc };
 
 export type Plan = {
@@ -37,7 +37,7 @@ export const VALID_FOR = 600;
 const FEE_GAS = 20_000;
 /** Allows for changes of state between the simulation and the block. */
 const GAS_MARGIN = 1.4;
-/** A node is not believed if a simulation takes more gas than this, which is half a block. */
+/** Max gas accepted from a node's simulation: half a block. */
 const MAX_GAS = 25_000_000;
 
 /**
@@ -92,7 +92,7 @@ export async function plan(
   return { messages, account, gas, fee, deadline, height };
 }
 
-/** A simulation that fails with `Refused` if a contract refuses. */
+/** A simulation that fails with `Refused` if a contract rejects the call. */
 export const rehearse = (rpc: Rpc, { address, sequence }: Account, messages: Message[], memo: string) =>
   simulate(rpc, pack(address, messages), sequence, memo).catch((error: Error) => {
     const refusal = findRefusal(error.message);

@@ -17,15 +17,15 @@ import { type Chain, type Plan, plan, rehearse, VALID_FOR } from "./plan.js";
 export type SendOptions = {
   /** A public note in the transaction. */
   memo?: string;
-  /** Ends the search for a signed transaction with `OutcomeUnknown`. Default: after ten minutes. */
+  /** Stops polling for a signed transaction with `OutcomeUnknown`. Default: after ten minutes. */
   signal?: AbortSignal;
-  /** Called while an earlier transaction of the account is in the way. */
+  /** Called while an earlier transaction of the account is still pending. */
   onQueued?(): void;
-  /** Called before the signer is asked. Throw to send nothing, for example if the fee is too high. */
+  /** Called before requesting the signature. Throw to send nothing, for example if the fee is too high. */
   onPlanned?(plan: Plan): void | Promise<void>;
   /** Called before the broadcast. Store `pending` here to survive a crash. */
   onSigned?(pending: Pending): void | Promise<void>;
-  /** Called if the node did not confirm that it took the transaction. The search goes on. */
+  /** Called if the node did not confirm that it accepted the transaction. Polling continues. */
   onUnclear?(pending: Pending): void;
 };
 

@@ -1,0 +1,41 @@
+import { type GatewayOrder, gatewayOrder, Mars } from "mars-sdk";
+import { expect, test } from "vitest";
+import { file, network } from "./network.js";
+
+/** An address with a payload of this many bytes, and six characters in place of the checksum. */
+const address = (bytes: number) => `mars1${"q".repeat(Math.ceil((bytes * 8) / 5) + 6)}`;
+const order: GatewayOrder = { minOut: 1n, deadline: 1_800_000_000, owner: address(20) };
+
+test("an address has a payload of 20 or 32 bytes", () => {
+  expect([...Array(65).keys()].filter((bytes) => network.isAddress(address(bytes)))).toEqual([20, 32]);
+  expect(network.isAddress(address(20).replace("q", "b"))).toBe(false);
+  expect(() => new Mars(file).transfer(address(21), "5 USDM")).toThrow("not an address");
+  expect(new Mars(file).transfer(address(32), "5 USDM")).toHaveLength(1);
+});
+
+test("an order at the gateway's limits is accepted", () => {
+  const forward = {
+    receiver: "a".repeat(256),
+    channel: "channel-0",
+    timeout: 604_800,
+    memo: "a".repeat(4_096),
+  };
+  expect(JSON.parse(gatewayOrder(network, { ...order, minOut: 0n, forward }).memo).mars.forward).toEqual(
+    forward,
+  );
+});
+
+test.each<[string, Partial<GatewayOrder>]>([
+  ["not an account", { owner: address(21) }],
+  ["minOut", { minOut: -1n }],
+  ["minOut", { minOut: 2n ** 128n }],
+  ["deadline", { deadline: Number.NaN }],
+  ["deadline", { deadline: 1_800_000_000.5 }],
+  ["deadline", { deadline: 1_800_000_000_000 }],
+  ["route", { route: [] }],
+  ["forward.receiver", { forward: { receiver: "" } }],
+  ["forward.timeout", { forward: { receiver: "a", timeout: 1_800_000_000 } }],
+  ["forward.memo", { forward: { receiver: "a", memo: "é".repeat(2_049) } }],
+])("an invalid order is rejected: %s", (problem, change) => {
+  expect(() => gatewayOrder(network, { ...order, ...change })).toThrow(problem);
+});
