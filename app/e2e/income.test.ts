@@ -70,7 +70,7 @@ test("a stranger's shop with the key and name of a till does not capture it", as
 
   // The page knows the stranger's shop, and still waits for a choice.
   await type(till, "Number of the shop", "1");
-  await sees(till, `Its payments go to ${stranger}. Go on only if you know this address.`);
+  await sees(till, `Its payments go to ${stranger}. Continue only if you recognize this address.`);
   await type(till, "Name of a new shop", "Mars Cafe");
   await press(till, "Open the shop");
   await sees(till, `Payments to shop 2 go to ${owner}`);

@@ -25,7 +25,7 @@ test("a deposit becomes USDM and vesting XMS, which another account can take ove
 
   await page.getByRole("link", { name: "Vesting" }).click();
   await page.getByText("Hand it over to another account").click();
-  await type(page, "Address that gets it", await chain.addressOf("trader"));
+  await type(page, "Recipient address", await chain.addressOf("trader"));
   await press(page, "Offer");
   await sees(page, "You offered all of it to");
 

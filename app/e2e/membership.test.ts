@@ -23,9 +23,9 @@ test("a pass is minted and worn, raises what the stake earns, and is given away"
   await press(page, "Mint");
   await sees(page, "You got membership token 1");
   await press(page, "Wear");
-  await sees(page, /What you wear earns you 3\s% more/);
+  await sees(page, /Your membership boost is 3\s%/);
   await page.getByRole("link", { name: "Stake" }).click();
-  await sees(page, /3\s% more, from what you wear/);
+  await sees(page, /3\s% from your membership/);
 
   await page.goBack();
   await press(page, "Take off");
@@ -47,13 +47,13 @@ test("accounts on the list mint before others, and two items become one of a hig
   await createDrop(chain, { name: "Helmet", list: { root, start: 0 }, open: null });
 
   const page = await stage().open("/membership");
-  await page.getByText("I am on the list").click();
+  await page.getByText("I am on the allowlist").click();
   await page.getByLabel("The published list").setInputFiles(file);
   for (const number of [1, 2]) {
     await press(page, "Mint");
     await card(page, `Helmet #${number}`).first().waitFor();
   }
-  await sees(page, "You already have as many as one account can get.");
+  await sees(page, "You have reached the limit per account.");
   await card(page, "Helmet #1").getByRole("button", { name: "Forge" }).click();
   await press(page, "Burn Helmet #2");
   await sees(page, "You raised token 1 to level 2");
@@ -61,7 +61,7 @@ test("accounts on the list mint before others, and two items become one of a hig
   expect(await card(page, "Helmet #2").count()).toBe(0);
 
   const stranger = await stage().open("/membership", { wallet: { account: "trader" } });
-  await stranger.getByText("I am on the list").click();
+  await stranger.getByText("I am on the allowlist").click();
   await stranger.getByLabel("The published list").setInputFiles(file);
   await sees(stranger, "You are not on this list.");
 });

@@ -18,7 +18,7 @@ const PAGES = {
   "/dao/new": "Messages",
   "/pools": "XMS and USDC",
   "/pools/1": "Reserves",
-  "/treasury": "invariants of the balance sheet hold",
+  "/treasury": "accounting invariants hold",
   "/notes": "Nobody has provided USDM yet",
   "/membership": "You have none yet.",
   "/pay": "Pay a shop",

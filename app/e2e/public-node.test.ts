@@ -103,17 +103,17 @@ test("a pruned node without index and batches works, and the app says what it la
   await press(page, "Mint 7 USDM");
   await sees(page, "You minted 7 USDM");
   await go(page, "/activity");
-  await sees(page, "This node keeps no index");
+  await sees(page, "This node does not index transactions");
   await go(page, "/");
   await page.getByRole("img", { name: "Price of USDM in dollars" }).waitFor();
   await go(page, "/pools/1");
-  await sees(page, "This node keeps no index");
+  await sees(page, "This node does not index transactions");
 });
 
 test("without a node nothing is shown as 0, and the second address takes over", async () => {
   node.faults.down = true;
   const page = await stage.open("/dao");
-  await sees(page, "No node answers.");
+  await sees(page, "No node is responding.");
   await press(page, /^minter/);
   expect(await page.locator(".balances").innerText()).not.toMatch(/\d/);
   spare.faults = {};

@@ -53,7 +53,7 @@ const SHOTS: Shot[] = [
     },
   },
   { name: "portfolio", path: "/portfolio", ready: "Your portfolio is worth" },
-  { name: "send", path: "/send", ready: "Your address, to receive" },
+  { name: "send", path: "/send", ready: "Your receiving address" },
   { name: "manual", path: "/manual", ready: "If something fails" },
   { name: "pools", path: "/pools", ready: "XMS and USDC" },
   { name: "pool", path: "/pools/1", ready: "Show as a table" },
@@ -64,7 +64,7 @@ const SHOTS: Shot[] = [
   {
     name: "borrow",
     path: "/notes",
-    ready: "Lend USDM for",
+    ready: "Lend USDM at",
     open: async (page) => {
       await press(page, "Borrow");
       await type(page, "You get", "1000");
@@ -165,7 +165,7 @@ async function createActivity({ chain }: Stage): Promise<void> {
       "Holders may redeem **half as much again** in a day.\n\n- The queue gets shorter.\n- The reserve carries it.",
     );
   await press(page, "Change parameters");
-  await page.getByLabel("of user owned").first().fill("1500");
+  await page.getByLabel("Daily redemption budget by supply").fill("1500");
   await press(page, "Simulate");
   await press(page, "Propose");
   await sees(page, "You created proposal 1");

@@ -33,7 +33,7 @@ export async function story(page: Page, chain: AnyChain): Promise<void> {
   await page.getByLabel("Title").fill("Redeem more in a day");
   await page.getByLabel("Description").fill("Half as much again may leave.");
   await press(page, "Change parameters");
-  await page.getByLabel("of user owned").first().fill("1500");
+  await page.getByLabel("Daily redemption budget by supply").fill("1500");
   await sees(page, /Needs 10\s% of all XMS/);
   await press(page, "Simulate");
   await sees(page, "This would succeed now.");

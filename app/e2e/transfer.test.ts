@@ -34,13 +34,13 @@ test("what the bridge lets pass is shown, transfers are followed, and owed refun
   await transfer("2").getByText("Arrived on orbit-1").waitFor();
   await transfer("5").getByText("Refunded", { exact: true }).waitFor();
   await press(page, "Claim 3 USDM");
-  await sees(page, "You got what the bridge owed.");
+  await sees(page, "You received an outstanding bridge refund.");
 
   await type(page, "You send", "30000");
   await page.getByLabel("To an address on orbit-1").fill("orbit1nobody");
   await sees(page, "This is not an address on orbit-1.");
   await page.getByLabel("To an address on orbit-1").fill(addressOn("orbit", owner));
-  await sees(page, "Only 20,000.00 can pass right now.");
+  await sees(page, "Only 20,000.00 can be transferred right now.");
   await type(page, "You send", "100");
   await press(page, "Send 100 USDM");
   // The bridge accepts it, and only then the chain cannot send the packet.

@@ -68,7 +68,7 @@ export const PAGES: PageEntry[] = [
   }),
   entry("/notes", t("Lend and borrow"), () => import("./pages/notes"), {
     needs: "fixed-income",
-    about: t("At a rate that is fixed until a date"),
+    about: t("At a fixed rate until maturity"),
     footer: true,
   }),
   entry("/membership", t("Membership"), () => import("./pages/membership"), {

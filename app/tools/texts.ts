@@ -5,6 +5,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { type ESTree, parseSync, Visitor } from "vite";
 
 import scenarios from "../../docs/protocol/stability/results.json";
+import parameters from "../../packages/marsd/assets/parameters.json";
 
 const SOURCE = new URL("../src/", import.meta.url);
 /** Attributes that people read or hear. */
@@ -25,7 +26,13 @@ const keysOf = (node: ESTree.Argument | undefined) =>
 
 /** Every text, and the `strays` that no catalog can reach. */
 export function findTexts(): { uses: Use[]; strays: string[] } {
-  const uses: Use[] = scenarios.map(({ title }) => ({ text: title, markup: false, values: [] }));
+  const fromData = [
+    ...scenarios.map(({ title }) => title),
+    ...Object.values(parameters)
+      .flat()
+      .flatMap(({ label, effect }) => [label, effect]),
+  ];
+  const uses: Use[] = fromData.map((text) => ({ text, markup: false, values: [] }));
   const strays: string[] = [];
   for (const file of readdirSync(SOURCE, { recursive: true, encoding: "utf8" }).sort()) {
     if (!/(?<!\.test)\.tsx?$/.test(file) || file.startsWith("chain/schema")) continue;

@@ -27,5 +27,7 @@ test("every account of a list finds a proof that leads to its root", async () =>
     expect(reached?.toString("hex")).toBe(root);
   }
   expect(await findListed(list, list, "mars1d")).toBeUndefined();
-  await expect(findListed(list, { ...list, drop: 4 }, "mars1a")).rejects.toThrow("not the list of this drop");
+  await expect(findListed(list, { ...list, drop: 4 }, "mars1a")).rejects.toThrow(
+    "not the allowlist for this drop",
+  );
 });

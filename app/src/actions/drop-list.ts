@@ -27,7 +27,7 @@ export async function findListed(
 ): Promise<Listed | undefined> {
   const list = file as DropList;
   if (list.contract !== contract || list.drop !== drop || list.root !== root) {
-    throw new Error(t("This is not the list of this drop."));
+    throw new Error(t("This is not the allowlist for this drop."));
   }
   const limit = list.limits[account];
   if (limit === undefined) return undefined;

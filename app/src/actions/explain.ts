@@ -41,7 +41,7 @@ const WORDS: Partial<Record<RefusalCode, Words>> = {
     advice: t("The budget refills over a day. Exit with less, or sell USDM in a pool."),
   }),
   bridge_limit: ({ limit }) => ({
-    problem: t("Only {amount} can pass right now.", { amount: format(units(limit), 6) }),
+    problem: t("Only {amount} can be transferred right now.", { amount: format(units(limit), 6) }),
     advice: t("The limit refills over a day. Send less, or the rest later."),
   }),
   queue_ahead: fixed(
@@ -49,7 +49,7 @@ const WORDS: Partial<Record<RefusalCode, Words>> = {
     t("Join the queue, or sell USDM in a pool."),
   ),
   reserve_short: fixed(t("The reserve does not hold enough XMS."), t("Redeem less, or exit to the assets.")),
-  claim_minimum: fixed(t("The queue takes 10 USDM or more."), t("Redeem less, or more.")),
+  claim_minimum: fixed(t("The minimum for the queue is 10 USDM."), t("Adjust the amount.")),
   stress: fixed(
     t("The price of XMS is moving too fast."),
     t("Redemption resumes when the price has settled. You can join the queue now."),
@@ -67,7 +67,7 @@ const WORDS: Partial<Record<RefusalCode, Words>> = {
     t("Other assets open once the treasury holds more."),
   ),
   class_limit: ({ limit }) => ({
-    problem: t("The treasury has room for only {amount} more in assets of this kind.", {
+    problem: t("The treasury has room for only {amount} more in this asset class.", {
       amount: formatDollars(units(limit)),
     }),
     advice: t("Pay less, or pay with a stablecoin."),
@@ -79,7 +79,7 @@ const WORDS: Partial<Record<RefusalCode, Words>> = {
   min_out: fixed(t("The price has moved."), t("Check the new amount and try again.")),
   max_in: fixed(t("The price has moved."), t("Check the new amount and try again.")),
   deadline_passed: fixed(t("The transaction was signed too late."), t("Nothing happened. Try again.")),
-  too_small: fixed(t("The amount is too small to give anything."), t("Enter a larger amount.")),
+  too_small: fixed(t("The amount is too small to receive anything."), t("Enter a larger amount.")),
   recovery: fixed(
     t("The treasury is in recovery, and USDM is exchanged for its assets."),
     t("Exit to a share of the assets instead."),
@@ -99,7 +99,7 @@ const WORDS: Partial<Record<RefusalCode, Words>> = {
   ),
   no_power: fixed(
     t("You had no votes when this was proposed."),
-    t("What you stake now counts for the next proposal."),
+    t("XMS that you stake now counts for the next proposal."),
   ),
   voted: fixed(t("You have already voted on this proposal."), t("A vote cannot be changed.")),
   power_short: ({ limit }) => ({
@@ -117,7 +117,7 @@ const WORDS: Partial<Record<RefusalCode, Words>> = {
       advice: from ? advice : "",
     };
   },
-  account_cap: fixed(t("One address cannot pay that much into this sale."), t("Enter a smaller amount.")),
+  account_cap: fixed(t("This exceeds the sale's limit per address."), t("Enter a smaller amount.")),
   raise_short: ({ value, limit }) => ({
     problem: t("The launch would create {value}, but needs {limit}.", {
       value: usdm(value),
@@ -126,7 +126,7 @@ const WORDS: Partial<Record<RefusalCode, Words>> = {
     advice: t("If nobody can launch in time, everyone gets their deposit back."),
   }),
   launch_terms: ({ message }) => ({
-    problem: t("The conditions of the launch are not met: {message}.", { message }),
+    problem: t("The launch conditions are not met: {message}.", { message }),
     advice: t("If nobody can launch in time, everyone gets their deposit back."),
   }),
   claimed: fixed(t("This has already been claimed."), t("It can be claimed only once.")),
@@ -146,21 +146,24 @@ const WORDS: Partial<Record<RefusalCode, Words>> = {
       ? t("The first part is released on {time}.", { time: time(limit, now) })
       : t("Nothing is unbonding."),
   }),
-  date_closed: fixed(t("Trading for this date has ended."), t("Choose a later date.")),
+  date_closed: fixed(t("Trading for this maturity has ended."), t("Choose a later maturity.")),
   bad_debt: fixed(
-    t("Loans of this date were lost."),
-    t("Its notes are no longer traded. Choose another date."),
+    t("This maturity has bad debt."),
+    t("Its notes are no longer traded. Choose another maturity."),
   ),
   collateral_short: fixed(
-    t("The collateral does not suffice for this debt."),
+    t("There is not enough collateral for this debt."),
     t("Add collateral, or borrow less."),
   ),
   debt_cap: fixed(t("No more can be borrowed against this asset."), t("Use another asset, or borrow less.")),
   worn: fixed(t("This is being worn."), t("Take it off first.")),
   behind: fixed(t("Your last change has not reached staking yet."), t("Update your boost first.")),
-  sold_out: fixed(t("All of these are taken."), t("Its owners may sell one.")),
-  not_on_list: fixed(t("You are not on the list with this number."), t("Wait for the open sale.")),
-  drop_limit: fixed(t("You already have as many as one account can get."), t("This cannot be changed.")),
+  sold_out: fixed(t("This drop is sold out."), t("You may be able to buy one from a holder.")),
+  not_on_list: fixed(
+    t("The allowlist has no entry for you with this limit."),
+    t("Wait for the public sale."),
+  ),
+  drop_limit: fixed(t("You have reached the limit per account."), t("This cannot be changed.")),
   bad_signature: fixed(
     t("No till of this shop signed this invoice."),
     t("Do not pay it. Ask the shop for a new one."),

@@ -51,7 +51,7 @@ export function launchFacts(asset: Asset, gets: ReturnType<typeof launchShare>):
   return [
     { name: t("You would get"), value: `${format(gets.usdm, 6)} USDM` },
     { name: t("Bonus over 360 days"), value: `${format(gets.bonus, 6)} XMS` },
-    ...(gets.refund > 0n ? [{ name: t("Paid back"), value: back }] : []),
+    ...(gets.refund > 0n ? [{ name: t("Amount refunded"), value: back }] : []),
   ];
 }
 
@@ -98,7 +98,7 @@ export function deposit(
           };
           if (!receipt) {
             const why = refusal ? explain(refusal, now).problem : "";
-            const warning = t("A launch would be refused right now. {why}", { why }).trim();
+            const warning = t("A launch would be rejected right now. {why}", { why }).trim();
             return { outcome: outcome(amount, [back], warning) };
           }
           const facts = [...launchFacts(asset, launchShare(own, all, receipt, terms)), back];

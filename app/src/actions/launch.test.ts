@@ -82,11 +82,11 @@ test("a deposit shows what it would get with the earlier ones, and what is still
   ]);
 });
 
-test("a deposit is possible while a launch would be refused", () => {
+test("a deposit is possible while a launch would be rejected", () => {
   const event = { deposits: "0", weights: "0", end: 3 * DAY } as EventResponse;
   const refusal = { code: "no_price", message: "", value: "", limit: "" };
   const { outcome } = preview(deposit(network, terms, event, undefined, 0), ONE, { refusal });
-  expect(outcome?.warning?.text).toContain("A launch would be refused right now.");
+  expect(outcome?.warning?.text).toContain("A launch would be rejected right now.");
   expect(outcome?.calls(0)).toHaveLength(1);
 });
 

@@ -70,7 +70,7 @@ export function provide(network: Network, pool: PoolResponse, alone: boolean, st
           name: t("Share of the pool"),
           value: formatShare(out, BigInt(receipt.lp_supply)),
         },
-        { name: t("Fee for an unbalanced amount"), value: list(fees) },
+        { name: t("Imbalance fee"), value: list(fees) },
         { name: t("Minimum received"), value: `${formatExact(floor, 6)} LP` },
       ],
       warning: alone
@@ -159,7 +159,7 @@ export function withdraw(
       pays: [paid],
       gets: sums(assets, outs),
       facts: [
-        { name: t("Fee for an unbalanced amount"), value: list(sums(assets, receipt.fees.map(BigInt))) },
+        { name: t("Imbalance fee"), value: list(sums(assets, receipt.fees.map(BigInt))) },
         { name: t("Minimum received"), value: list(sums(assets, floors)) },
         ...(unstaked > 0n
           ? [{ name: t("Unstaked first"), value: formatAmount({ asset: lp, amount: unstaked }) }]

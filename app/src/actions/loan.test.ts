@@ -62,7 +62,7 @@ test("collateral and loan determine each other", () => {
   };
   const wanted = outcome(exchange, { side: "get", amount: 1_000n * ONE, pay: btc }, receipt);
   expect(wanted.pays[0]?.amount).toBe(4_761_905n);
-  expect(wanted.facts.find(({ name }) => name === "Your collateral can be sold")?.value).toBe(
+  expect(wanted.facts.find(({ name }) => name === "Liquidation")?.value).toBe(
     "BTC below $26,774.99, now $60,000.00",
   );
   const [call] = wanted.calls(5);

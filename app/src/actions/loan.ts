@@ -49,13 +49,13 @@ export const dollars = (price: bigint) => `$${price < 10n * ONE ? formatPrice(pr
 export function saleFact(priced: Priced, loan: Loan): Fact {
   const value =
     loan.debt === "0"
-      ? t("Never, without a debt")
+      ? t("Never, while you have no debt")
       : t("{symbol} below {price}, now {current}", {
           symbol: priced.asset.symbol,
           price: dollars(salePrice(priced, loan)),
           current: priced.price > 0n ? dollars(priced.price) : UNKNOWN,
         });
-  return { name: t("Your collateral can be sold"), value };
+  return { name: t("Liquidation"), value };
 }
 
 type Terms = {
@@ -117,8 +117,8 @@ export function borrow(
               },
               saleFact(priced, loan),
               {
-                name: t("If you repay earlier"),
-                value: t("You save interest, as far as the pool has notes left"),
+                name: t("If you repay early"),
+                value: t("You save interest if the pool has notes left to buy back"),
               },
             ],
             warning:
@@ -177,7 +177,7 @@ export function repay(
             pays: [{ asset: get, amount: whole ? cost : amount }],
             gets: [],
             facts: [
-              { name: t("Ends a debt of"), value: usdm(repaid) },
+              { name: t("Debt repaid"), value: usdm(repaid) },
               ...(cost < repaid ? [{ name: t("Interest saved"), value: usdm(repaid - cost) }] : []),
               { name: t("You still owe"), value: usdm(BigInt(receipt.loan.debt) + notes - repaid) },
               ...(whole ? [{ name: t("Maximum cost"), value: usdm(sent) }] : []),

@@ -6,8 +6,7 @@ export function lossWarning(network: Network, address: string): string | undefin
   if (lossAt(network, address) === undefined) return undefined;
   const cw20 = address.toLowerCase();
   const contract = network.contractAt(cw20) ?? network.assetOf({ cw20 }).symbol;
-  return t(
-    "This is the address of the {contract} contract, which credits nobody: what it gets this way is lost.",
-    { contract },
-  );
+  return t("This is the address of the {contract} contract. Anything sent directly to it is lost.", {
+    contract,
+  });
 }

@@ -77,5 +77,5 @@ const assetLimit = (asset: Asset, { cap, held }: AssetEntry): Limit => ({
   asset,
   total: BigInt(cap),
   left: max(BigInt(cap) - BigInt(held), 0n),
-  note: t("The most that the treasury accepts of this asset."),
+  note: t("The maximum amount of this asset that the treasury accepts."),
 });

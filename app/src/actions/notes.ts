@@ -67,7 +67,7 @@ export function lend(network: Network, { date, lend_rate }: DateResponse, now: n
               },
               {
                 name: t("If you need it earlier"),
-                value: t("Sell at that day's rate, if providers have USDM left"),
+                value: t("Sell at the market rate, if the pool has USDM left"),
               },
             ],
             calls: (deadline) => [
@@ -111,7 +111,7 @@ export function sellNotes(
             pays: [{ asset: notes, amount }],
             gets: [{ asset: network.asset("USDM"), amount: out }],
             facts: [
-              { name: t("Less than at the date"), value: usdm(amount - out) },
+              { name: t("Discount to face value"), value: usdm(amount - out) },
               { name: t("Minimum received"), value: usdm(least) },
             ],
             warning: impactWarning(discounted(amount, borrow_rate, date - now), out),
@@ -148,7 +148,7 @@ export function provideTerm(network: Network, date: number, address: string, uni
             gets: [],
             facts: [
               { name: t("Your share of the pool"), value: formatShare(got, units + got) },
-              { name: t("Until the date"), value: t("You earn the interest and fees of the pool") },
+              { name: t("Until maturity"), value: t("You earn the interest and fees of the pool") },
               { name: t("Can be withdrawn"), value: t("At any time, partly as notes") },
             ],
             calls: (deadline) => [
@@ -185,7 +185,7 @@ export function withdrawTerm(network: Network, date: number, address: string): E
           gets: [],
           facts: [
             { name: t("You get"), value: usdm(receipt.usdm) },
-            { name: t("And notes, paid at the date"), value: usdm(receipt.notes) },
+            { name: t("Plus notes, paid at maturity"), value: usdm(receipt.notes) },
           ],
           label: t("Withdraw {amount} units", { amount: formatExact(amount, 6) }),
           calls: () => [

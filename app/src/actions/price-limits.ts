@@ -45,7 +45,7 @@ export function readTolerance(text: string): { points: bigint; problem?: string;
   if (typeof points === "string" || points > MAX_TOLERANCE) {
     return {
       points: 0n,
-      problem: t("Enter a tolerance from 0 to {percent}, with two decimals at most.", {
+      problem: t("Enter a slippage tolerance from 0 to {percent}, with at most two decimals.", {
         percent: percent(MAX_TOLERANCE),
       }),
     };
@@ -53,7 +53,7 @@ export function readTolerance(text: string): { points: bigint; problem?: string;
   if (points < HIGH_TOLERANCE) return { points };
   return {
     points,
-    warning: t("With this tolerance, whoever trades just before you can take up to {percent}.", {
+    warning: t("With this slippage tolerance, a front-runner can take up to {percent}.", {
       percent: percent(points),
     }),
   };

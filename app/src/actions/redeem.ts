@@ -74,7 +74,7 @@ export function redeemLimits(epoch: EpochResponse, reserve: string | undefined):
             name: t("XMS reserve"),
             total: covered,
             left: covered,
-            note: t("What the XMS set aside for redemptions can pay."),
+            note: t("The amount that the XMS reserve can cover."),
             queues: true,
           },
         ]),

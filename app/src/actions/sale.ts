@@ -49,7 +49,7 @@ export function buy(network: Network, terms: Terms, had: DepositResponse | undef
             gets: [],
             facts: [
               { name: t("If it ended now"), value: `${format(xms, 6)} XMS` },
-              { name: t("Paid back"), value: `${formatExact(refund, asset.decimals)} ${asset.symbol}` },
+              { name: t("Amount refunded"), value: `${formatExact(refund, asset.decimals)} ${asset.symbol}` },
               {
                 name: t("Released over"),
                 value: t("{duration} from the end", { duration: formatDuration(terms.release) }),

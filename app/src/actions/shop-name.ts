@@ -13,7 +13,7 @@ export const normalName = (typed: string) => typed.normalize("NFC").trim();
 export function nameProblem(name: string): string | undefined {
   const characters = [...name];
   if (characters.length < 1 || characters.length > MAX_LENGTH) {
-    return t("A name has 1 to {maxLength} characters, not {count}.", {
+    return t("A name must have 1 to {maxLength} characters, not {count}.", {
       maxLength: MAX_LENGTH,
       count: characters.length,
     });

@@ -23,7 +23,7 @@ export function stake(network: Network): Exchange {
             gets: [],
             facts: [
               { name: t("Takes effect"), value: t("With the next block") },
-              { name: t("Unstaking takes"), value: formatDuration(params.unbonding) },
+              { name: t("Unbonding period"), value: formatDuration(params.unbonding) },
             ],
             calls: () => [stakeCall(network, amount)],
           },

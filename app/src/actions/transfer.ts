@@ -198,11 +198,13 @@ export function laneLimit(
   return {
     name:
       way === "out"
-        ? t("{symbol} that can leave", { symbol: asset.symbol })
-        : t("{symbol} that can return", { symbol: asset.symbol }),
+        ? t("{symbol} outbound limit", { symbol: asset.symbol })
+        : t("{symbol} inbound limit", { symbol: asset.symbol }),
     asset,
     total: BigInt(capacity),
     left: paused ? 0n : BigInt(level),
-    note: paused ? t("Paused at the moment.") : t("Refills over a day, and when tokens go the other way."),
+    note: paused
+      ? t("Paused at the moment.")
+      : t("Refills over a day, and with transfers in the opposite direction."),
   };
 }

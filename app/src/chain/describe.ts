@@ -151,13 +151,13 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
       date: day(s.date),
     }),
   mars_notes_sold: (s, { who, usdm }) =>
-    t("{who} sold notes of {date} for {amount}", {
+    t("{who} sold notes due {date} for {amount}", {
       who: who(s.account),
       date: day(s.date),
       amount: usdm(s.usdm),
     }),
   mars_notes_moved: (s, { who, whom, usdm }) =>
-    t("{who} transferred {amount} of {date} to {whom}", {
+    t("{who} transferred {amount} due {date} to {whom}", {
       who: who(s.from),
       amount: usdm(s.notes),
       date: day(s.date),
@@ -172,7 +172,7 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
       date: day(s.date),
     }),
   mars_term_withdrawn: (s, { who, usdm }) =>
-    t("{who} withdrew {amount} from a pool for loans", { who: who(s.account), amount: usdm(s.usdm) }),
+    t("{who} withdrew {amount} from a lending pool", { who: who(s.account), amount: usdm(s.usdm) }),
   mars_collateral_moved: (s, { who, sum }) =>
     s.direction === "in"
       ? t("{who} locked {amount} as collateral", { who: who(s.borrower), amount: sum(s.asset, s.amount) })
@@ -187,7 +187,7 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
     }),
   mars_repaid: (s, { who, usdm }) => t("{who} repaid {amount}", { who: who(s.sender), amount: usdm(s.usdm) }),
   mars_liquidated: (s, { who, usdm, sum }) =>
-    t("{who} paid {usdm} of a loan for {taken}", {
+    t("{who} liquidated {usdm} of debt for {taken}", {
       who: who(s.sender),
       usdm: usdm(s.usdm),
       taken: sum(s.asset, s.taken),
@@ -237,7 +237,7 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
     }),
   mars_bridge_owed: (s, { who, whom, sum }) =>
     s.amount === "0"
-      ? t("{who} got what the bridge owed", { who: who(s.owner) })
+      ? t("{who} received an outstanding bridge refund", { who: who(s.owner) })
       : t("The bridge owes {amount} to {whom}", {
           amount: sum(`cw20:${s.token}`, s.amount),
           whom: whom(s.owner),

@@ -104,7 +104,7 @@ export class Live {
         } catch (error) {
           if (!lacksIndex(error)) return { ...last, error: (error as Error).message };
           return {
-            error: t("This node keeps no index of transactions, so their history cannot be shown."),
+            error: t("This node does not index transactions, so their history cannot be shown."),
             lasting: true,
           };
         }

@@ -48,7 +48,7 @@ test.each([
   ["es-ES", "1.000,50", 1_000_500n],
   ["de-DE", "1.000.000", 1_000_000_000n],
   ["de-DE", "1,000.50", "Use digits and one decimal point only, as in 1234,5."],
-  ["de-DE", "4.500", "This can be read in two ways. Write 4500 or 4,5."],
-  ["fr-FR", "10.000", "This can be read in two ways. Write 10000 or 10."],
+  ["de-DE", "4.500", "This number is ambiguous. Write 4500 or 4,5."],
+  ["fr-FR", "10.000", "This number is ambiguous. Write 10000 or 10."],
   ["de-CH", "1'000.5", 1_000_500n],
 ])("%s: %s", (locale, text, read) => expect(parseTyped(text, 3, locale)).toBe(read));

@@ -33,7 +33,7 @@ export function parseTyped(typed: string, decimals: number, locale = numberLocal
   const [, before, used, after] = TWO_READINGS.exec(text) ?? [];
   if (used !== undefined && used !== mark && !(used === "," && grouped)) {
     const small = `${before}${mark}${after}`.replace(/[.,]?0+$/, "");
-    return t("This can be read in two ways. Write {large} or {small}.", { large: digits, small });
+    return t("This number is ambiguous. Write {large} or {small}.", { large: digits, small });
   }
 
   const plain = grouped

@@ -52,7 +52,7 @@ export default function Activity() {
               </option>
             ))}
           </select>
-          {account && <Tabs name={t("Whose")} of={WHOSE} chosen={whose} choose={choose} />}
+          {account && <Tabs name={t("Filter by account")} of={WHOSE} chosen={whose} choose={choose} />}
         </div>
       </div>
       <List

@@ -79,7 +79,7 @@ test("only an open proposal is compared with today's parameters, as its earlier 
 
 test("both pages warn when one proposal would undo another", () => {
   const [first, second] = [{ messages: [patch] }, { messages: [replace] }];
-  expect(pageOf(1, first, second)).toMatch(/would be undone by proposal 2 .* including unbonding\./);
+  expect(pageOf(1, first, second)).toMatch(/would be undone by proposal 2 .* including Unbonding period\./);
   expect(pageOf(2, first, second)).toContain("would undo proposal 1");
   expect(pageOf(2, first, second)).not.toContain("undone");
   expect(pageOf(2, { ...first, status: "defeated" }, second)).not.toContain("would undo");

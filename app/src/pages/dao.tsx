@@ -29,7 +29,7 @@ export default function Dao() {
         of={answer}
         height="20rem"
         hasContent={({ proposals }) => proposals.length > 0}
-        empty={t("There are no proposals yet. Anybody with enough staked XMS can make the first one.")}
+        empty={t("There are no proposals yet. Anyone with enough staked XMS can submit the first one.")}
       >
         {({ proposals }) => (
           <div className="page">

@@ -50,7 +50,7 @@ function Desk({ all, pools }: { all: Entrance[]; pools: PoolResponse[] }) {
         <h1>{t("USDM from another chain")}</h1>
         <p>
           {rich(
-            "This app knows no chain to mint from yet. <link>Deposit with your wallet</link>, and mint here.",
+            "No other chain is configured for minting yet. <link>Deposit with your wallet</link>, and mint here.",
             { link: <Link href="/transfer?way=back" /> },
           )}
         </p>
@@ -105,7 +105,7 @@ function Form({ home, entrance, pools, way, owner }: Props) {
       <section className="limits">
         <p>
           {t(
-            "You sign one transfer on {there}, and need no coins on {here}. If the order cannot be carried out, you get everything back on {there}.",
+            "You sign one transfer on {there}, and need no coins on {here}. If the order fails, you are refunded in full on {there}.",
             chains,
           )}
         </p>

@@ -35,13 +35,13 @@ const income = {
 };
 const price = { prices: [{ price: { band: { low: "60000", high: "60100" } } }] };
 
-test("every date shows its rate, and every position what happens next", () => {
+test("every maturity shows its rate, and every position what happens next", () => {
   const answers = { "fixed-income": income, oracle: { prices: price } };
   const text = textOf(<Notes />, { answers, now: NOW, address: YOU });
-  expect(text).toMatch(/Lend USDM for 5\.5\s% a year, until \d+ \w+/);
+  expect(text).toMatch(/Lend USDM at 5\.5\s% a year, until \d+ \w+/);
   expect(text).toMatch(/in 30 days 5\.5\s% a year .* in 90 days 7\.7\s% a year/);
   expect(text).toContain("You get 1,015.00 USDM");
-  expect(text).toContain("Sold when BTC falls below $30,000.00 $0 $60,000.00 now");
+  expect(text).toContain("BTC liquidation price $30,000.00 $0 $60,000.00 now");
 });
 
 test("without any date, the first provider is invited", () => {
@@ -62,9 +62,9 @@ test("membership shows what is worn, and what one can get", () => {
     simulate_mint: { refusal: { code: "drop_limit", message: "", value: "", limit: "" } },
   };
   const text = textOf(<Membership />, { answers: { membership }, now: NOW, address: YOU });
-  expect(text).toMatch(/What you wear earns you 13\s% more/);
+  expect(text).toMatch(/Your membership boost is 13\s%/);
   expect(text).toContain("250 USDM · 80 left");
-  expect(text).toContain("You already have as many as one account can get.");
+  expect(text).toContain("You have reached the limit per account.");
 });
 
 const link = (id: string) =>

@@ -119,7 +119,7 @@ test("vesting says what is yours now, and when the rest", () => {
   const text = textOf(<Vesting />, { answers: { vesting }, now: START + 95 * DAY, address: YOU });
   expect(text).toContain("250.00 XMS can be claimed now");
   expect(text).toMatch(/750\.00 XMS later All by \d+ \w+/);
-  expect(text).toMatch(/1,000\.00 XMS, next part on .+ 250\.00 XMS released/);
+  expect(text).toMatch(/1,000\.00 XMS, next installment on .+ 250\.00 XMS released/);
   expect(text).toContain("Hand it over to another account");
   const offered = { ...vesting, account: { ...vesting.account, offered_to: "mars1other" } };
   expect(textOf(<Vesting />, { answers: { vesting: offered }, now: START, address: YOU })).toContain(
@@ -178,7 +178,7 @@ test("rewards show what liquidity and trades earned", () => {
     simulate_claim_trades: { receipt: { amount: "3000000" } },
   };
   const text = textOf(<Rewards />, { answers: { ...mining, incentives }, now: START, address: YOU });
-  expect(text).toContain("XMS and USDC You stake 5.00 LP");
+  expect(text).toContain("XMS and USDC You have staked 5.00 LP");
   expect(text).toContain("Collect 7.00 XMS");
   expect(text).toContain("3 Oct $1.00 of fees 3.00 XMS");
   expect(text).toContain("Claim 3.00 XMS");

@@ -110,7 +110,7 @@ function Outlook(raise: Props) {
       />
       <p className="dim">
         {t(
-          "The bonus is shared by amount and time. On the last day a deposit counts for less, down to nothing at the end.",
+          "The bonus is weighted by deposit size and timing. During the last day, the weight of a new deposit falls to zero.",
         )}
       </p>
       <IfLaunchedNow {...raise} />

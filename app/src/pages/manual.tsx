@@ -1,4 +1,6 @@
+import { useEffect } from "react";
 import { useParams } from "wouter";
+import { useLocationProperty } from "wouter/use-browser-location";
 import { t } from "../i18n";
 import { language } from "../i18n/language";
 import { Answer } from "../ui/answer";
@@ -7,7 +9,11 @@ import { Markdown } from "../ui/markdown";
 import { Missing } from "../ui/missing";
 
 const PAGES = import.meta.glob<string>(
-  ["../../../docs/operate/{web-app,transactions}.md", "../../../docs/protocol/*.md"],
+  [
+    "../../../docs/operate/{web-app,transactions}.md",
+    "../../../docs/{guides,protocol}/*.md",
+    "../../../docs/reference/{glossary,parameters}.md",
+  ],
   {
     import: "default",
     query: "?raw",
@@ -16,7 +22,7 @@ const PAGES = import.meta.glob<string>(
 const loaderOf = (path: string) => PAGES[`../../../docs${path}`];
 
 /** Pictures of the app are of no use within it, and comments are for the manual's own tools. */
-const LEFT_OUT = /^!\[.*$|<!--[\s\S]*?-->/gm;
+const LEFT_OUT = /^!\[[^\]]*\].*$|<!--[\s\S]*?-->/gm;
 
 /** The manual of the app and of the protocol, which the app carries with it. */
 export default function Manual() {
@@ -30,20 +36,32 @@ export default function Manual() {
         {t("Read the manual")}
       </Missing>
     );
-  const resolve = (href: string) => {
-    const { pathname } = new URL(href, location.origin + path);
-    return loaderOf(pathname) && `/manual${pathname.replace(/\.md$/, "")}`;
-  };
   return (
     <div className="stack">
       {language !== "en" && <p className="note">{t("The manual is in English only.")}</p>}
       <Answer of={answer} height="36rem">
-        {(text) => (
-          <article lang="en">
-            <Markdown text={text.replace(LEFT_OUT, "")} level={1} resolve={resolve} />
-          </article>
-        )}
+        {(text) => <ManualPage key={path} path={path} text={text} />}
       </Answer>
     </div>
+  );
+}
+
+/** `path` is relative to docs/. A link to a page that the app does not include is shown as plain text. */
+export function ManualPage({ path, text }: { path: string; text: string }) {
+  const section = useLocationProperty(
+    () => location.hash.slice(1),
+    () => "",
+  );
+  useEffect(() => {
+    if (section !== "" && text !== "") document.getElementById(section)?.scrollIntoView();
+  }, [section, text]);
+  const resolve = (href: string) => {
+    const { pathname, hash } = new URL(href, `file://${path}`);
+    return loaderOf(pathname) && `/manual${pathname.replace(/\.md$/, "")}${hash}`;
+  };
+  return (
+    <article lang="en" className="manual">
+      <Markdown text={text.replace(LEFT_OUT, "")} level={1} resolve={resolve} anchors />
+    </article>
   );
 }

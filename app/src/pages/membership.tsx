@@ -30,7 +30,7 @@ export default function Membership() {
       <div className="lead">
         <h1>
           {worn && worn.boost > 0
-            ? t("What you wear earns you {percent} more", { percent: percent(worn.boost) })
+            ? t("Your membership boost is {percent}", { percent: percent(worn.boost) })
             : t("Wear a pass, and earn more on your stake")}
         </h1>
       </div>
@@ -45,10 +45,10 @@ export default function Membership() {
           worn && <Gallery address={address} worn={worn} />
         )}
         <section>
-          <h2>{t("To get")}</h2>
+          <h2>{t("Available drops")}</h2>
           <Answer
             of={useAnswer(drops)}
-            empty={t("There is nothing to get yet.")}
+            empty={t("There are no drops yet.")}
             hasContent={({ drops }) => drops.length > 0}
           >
             {({ drops }) => (
@@ -105,7 +105,7 @@ function Gallery({ address, worn }: { address: string; worn: WornResponse }) {
           quiet
           calls={[{ contract, msg: { tell: { account: address } } }]}
         >
-          {t("Update your boost, which failed before")}
+          {t("Retry the failed boost update")}
         </ActionButton>
       )}
       {rewarded.length > 0 && (

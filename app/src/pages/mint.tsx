@@ -25,9 +25,9 @@ const TITLES: Record<Way, string> = {
   exit: t("Exit to a share of the assets"),
 };
 const LIMITS: Record<Way, string> = {
-  mint: t("How much can be minted"),
-  redeem: t("How much can be redeemed"),
-  exit: t("How much can exit"),
+  mint: t("Mint limits"),
+  redeem: t("Redemption limits"),
+  exit: t("Exit limit"),
 };
 
 const wayOf = (search: string): Way => {
@@ -94,13 +94,13 @@ export function ExitWords({ fee }: { fee: number }) {
     <div className="stack dim">
       <p>
         {t(
-          "You get your share of every asset in the treasury, less {percent}. Where the assets are worth a dollar for each USDM, that is {amount} cents.",
+          "You get your share of every asset in the treasury, less {percent}. If USDM is fully backed, that is {amount} cents per USDM.",
           { percent: percent(fee), amount: cents(fee) },
         )}
       </p>
       <p>
         {t(
-          "Exits are always open: they need no price, and nobody can pause them. Those who leave first get no more than those who leave last. If the assets are worth less than the USDM, XMS makes up the rest.",
+          "Exits are always open: they need no price, and nobody can pause them. Holders who exit first get no more than those who exit last. If the assets are worth less than the USDM, XMS covers the shortfall.",
         )}
       </p>
       {missing !== "" && (

@@ -56,7 +56,7 @@ function Page({ dates: { dates, can_open } }: { dates: DatesResponse }) {
         <Tabs name={t("Direction")} of={WAYS} chosen={way} choose={setWay} />
       </div>
       {offered.length > 0 && (
-        <fieldset className="dates" aria-label={t("Until")}>
+        <fieldset className="dates" aria-label={t("Maturity")}>
           {offered.map((each) => (
             <button key={each} type="button" aria-pressed={each === date} onClick={() => choose(each)}>
               <b>{formatDate(each, now)}</b>
@@ -74,12 +74,12 @@ function Page({ dates: { dates, can_open } }: { dates: DatesResponse }) {
       <div className="desk">
         {date === undefined ? (
           <ProvideInstead provide={() => setWay("provide")}>
-            {t("Nobody has provided USDM yet. The first provider opens a date.")}
+            {t("Nobody has provided USDM yet. The first provider opens a maturity.")}
           </ProvideInstead>
         ) : way === "lend" && terms?.notes === "0" ? (
           <ProvideInstead provide={() => setWay("provide")}>
             {t(
-              "No loans of this date are waiting for a lender. As a provider you earn from the next loan on, at a rate that varies.",
+              "No loans of this maturity are waiting for a lender. As a liquidity provider, you earn a variable rate starting with the next loan.",
             )}
           </ProvideInstead>
         ) : (
@@ -105,27 +105,27 @@ const ProvideInstead = ({ provide, children }: { provide: () => void; children: 
 
 const WORDS: Record<Way, string> = {
   lend: t(
-    "The rate is fixed when you lend. At the date borrowers have repaid, or their collateral was sold. If that is not enough, a reserve pays, and after it all lenders of that date lose the same part.",
+    "The rate is fixed when you lend. Borrowers repay at maturity, or their collateral is liquidated. The reserve covers any shortfall first, and lenders of that maturity share the remaining loss pro rata.",
   ),
   borrow: t(
-    "The interest is fixed when you borrow. Repay until a day after the date, or move the loan to a later one. If the price of your collateral falls too far, a part of it is sold, with 5 % for the buyer.",
+    "The interest is fixed when you borrow. Repay within a day after maturity, or roll the loan over to a later maturity. If your loan exceeds the liquidation threshold, a liquidator can repay it in exchange for collateral, with a 5% bonus.",
   ),
   provide: t(
-    "Providers pay out loans and buy notes back. They earn the rates and fees of these trades, which change. They can withdraw at any time, but get what is lent out as notes.",
+    "Liquidity providers fund loans and buy back notes, earning variable interest and fees. They can withdraw at any time, but receive the lent-out portion as notes.",
   ),
 };
 
 function title(way: Way, terms: DateResponse | undefined, now: number): string {
   if (terms === undefined)
-    return way === "provide" ? t("Open a date for others") : t("Lend and borrow at fixed rates");
+    return way === "provide" ? t("Open a new maturity") : t("Lend and borrow at fixed rates");
   const date = formatDate(terms.date, now);
   if (way === "lend")
-    return t("Lend USDM for {percent} a year, until {date}", {
+    return t("Lend USDM at {percent} a year, until {date}", {
       percent: percent(BigInt(terms.lend_rate)),
       date,
     });
   if (way === "borrow")
-    return t("Borrow USDM for {percent} a year, until {date}", {
+    return t("Borrow USDM at {percent} a year, until {date}", {
       percent: percent(BigInt(terms.borrow_rate)),
       date,
     });
@@ -185,8 +185,8 @@ function Borrow({ terms }: { terms: DateResponse }) {
   return (
     <div className="stack">
       <div className="row">
-        <span>{t("Use of the limit")}</span>
-        <Tabs name={t("Use of the limit")} of={SHARES} chosen={share} choose={setShare} />
+        <span>{t("Share of maximum LTV")}</span>
+        <Tabs name={t("Share of maximum LTV")} of={SHARES} chosen={share} choose={setShare} />
       </div>
       <ExchangeForm exchange={exchange} place={`borrow ${terms.date}`} />
     </div>

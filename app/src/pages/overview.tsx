@@ -93,10 +93,9 @@ export default function Overview() {
                   {distribution && (
                     <>
                       {" "}
-                      {rich(
-                        "Fees of the pools are worth <b>{amount}</b> XMS to stakers at the next payment.",
-                        { amount: format(BigInt(distribution.to_stakers), 6) },
-                      )}
+                      {rich("Pool fees worth <b>{amount}</b> XMS go to stakers in the next distribution.", {
+                        amount: format(BigInt(distribution.to_stakers), 6),
+                      })}
                     </>
                   )}
                 </p>
@@ -151,7 +150,7 @@ function WayOut({ now, today }: { now: bigint; today: bigint }) {
             today: whole(today),
           })
         : t("Redeem for $1 of XMS each when the next budget opens, within three minutes.")}
-      {waiting > 0n && ` ${t("{amount} USDM wait in the queue and come first.", { amount: whole(waiting) })}`}
+      {waiting > 0n && ` ${t("{amount} USDM are ahead in the queue.", { amount: whole(waiting) })}`}
       {open && (
         <>
           {" "}

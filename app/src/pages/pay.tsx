@@ -63,7 +63,7 @@ function Paste({ open }: { open: (link: string) => void }) {
         <button type="submit" className="button quiet" disabled={parseLink(typed) === undefined}>
           {t("Open")}
         </button>
-        <p className="dim">{t("Or scan the code that the shop shows with the camera of your phone.")}</p>
+        <p className="dim">{t("Or scan the shop's QR code with your phone.")}</p>
       </form>
     </>
   );
@@ -79,7 +79,7 @@ function Payment({ signed }: { signed: SignedInvoice }) {
     <Answer
       of={together(seller, invoice)}
       height="30rem"
-      missing={<h1>{t("The shop of this link does not exist")}</h1>}
+      missing={<h1>{t("The shop in this link does not exist")}</h1>}
     >
       {([shop, { payment }]) => (
         <article className="payment stack">
@@ -100,7 +100,7 @@ function Payment({ signed }: { signed: SignedInvoice }) {
           </div>
           <p className="dim">
             {rich(
-              "The money goes to <address>{payout}</address>. Names of shops are not unique: compare the address if you do not know the shop.",
+              "The money goes to <address>{payout}</address>. Shop names are not unique, so check the address if you do not know the shop.",
               { payout: shop.details.payout },
             )}
           </p>

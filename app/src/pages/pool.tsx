@@ -158,7 +158,7 @@ function Rewards({ farm }: { farm: Farm }) {
       <h2>{t("Rewards")}</h2>
       <dl className="facts-list">
         <Row
-          name={t("For all who stake")}
+          name={t("Shared by all stakers")}
           value={t("{amount} XMS a day", { amount: format(fundedPerDay(farm), 6) })}
         />
         <Row name={t("Staked")} value={`${format(BigInt(farm.staked), 6)} LP`} />

@@ -67,7 +67,7 @@ test("the total counts every position at its price in dollars, less debts", () =
 });
 
 test("what can cost money comes first", () => {
-  expect(shown()).toMatch(/BTC can be sold below \$56,250\.00.*loan is due.*ready to withdraw/);
+  expect(shown()).toMatch(/BTC can be liquidated below \$56,250\.00.*loan is due.*ready to withdraw/);
 });
 
 test("there is no total while a debt is unknown or has no price", () => {

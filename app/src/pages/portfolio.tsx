@@ -90,7 +90,7 @@ function Yours({ address }: { address: string }) {
               <p className="dim small">
                 <Unpriced assets={unpriced.map(({ asset }) => asset.id)} />{" "}
                 {t(
-                  "Values use the oracle's prices, and the market price of USDM. Notes and debts count as what is paid at their date. Membership tokens, unclaimed airdrops, trade rewards and funds on other chains are not included.",
+                  "Values use oracle prices and the market price of USDM. Notes and debts count at face value. Membership tokens, unclaimed airdrops, trading rewards and funds on other chains are not included.",
                 )}
               </p>
             )}

@@ -95,7 +95,7 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
         </ol>
         {dry_run && (
           <p className="dim claimed">
-            {t("The proposer's report of a simulation, unverified: {text}", { text: quote(dry_run) })}
+            {t("The proposer's simulation result, unverified: {text}", { text: quote(dry_run) })}
           </p>
         )}
         {proposal.status === "executed" && <Receipts proposal={proposal.proposal} />}
@@ -202,17 +202,17 @@ function Next({ proposal }: { proposal: ProposalResponse }) {
   if (status === "succeeded" && messages.length > 0) {
     return (
       <section className="stack">
-        <p>{t("Anybody can queue it for execution until {time}.", { time: formatTime(expires, now) })}</p>
+        <p>{t("Anyone can queue it for execution until {time}.", { time: formatTime(expires, now) })}</p>
         {act("queue", t("Queue"))}
       </section>
     );
   }
   if (status === "queued" && eta != null)
-    return <p>{t("Anybody can execute it from {time}.", { time: formatTime(eta, now) })}</p>;
+    return <p>{t("Anyone can execute it from {time}.", { time: formatTime(eta, now) })}</p>;
   if (status === "ready") {
     return (
       <section className="stack">
-        <p>{t("Anybody can execute it until {time}.", { time: formatTime(expires, now) })}</p>
+        <p>{t("Anyone can execute it until {time}.", { time: formatTime(expires, now) })}</p>
         {act("execute", t("Execute"))}
       </section>
     );

@@ -31,7 +31,9 @@ export default function Rewards() {
       <div className="lead">
         <h1>{t("Earn XMS for liquidity and trades")}</h1>
         <p className="dim">
-          {t("A sixtieth of a reward is paid at once, the rest in parts every three days.")}
+          {t(
+            "One sixtieth of a reward is paid immediately, and the remainder in installments every three days.",
+          )}
           {network.has("vesting") && (
             <>
               {" "}
@@ -83,8 +85,8 @@ function FarmRow({ farm, name, mine }: Props) {
           <b>{name}</b>
           <span className="dim">
             {mine && mine.lp !== "0"
-              ? t("You stake {amount} LP", { amount: format(BigInt(mine.lp), 6) })
-              : t("You stake nothing here")}
+              ? t("You have staked {amount} LP", { amount: format(BigInt(mine.lp), 6) })
+              : t("You have no stake in this pool")}
           </span>
         </span>
         <span className="row-end">

@@ -99,14 +99,14 @@ function Sold({ terms, event, stage, had }: Props) {
           <dl className="facts-list">
             <Row name={t("Paid")} value={units(own)} />
             <Row name={t("If it ended now")} value={`${format(mine.xms, 6)} XMS`} />
-            <Row name={t("Paid back")} value={units(mine.refund)} />
+            <Row name={t("Amount refunded")} value={units(mine.refund)} />
           </dl>
         </section>
       )}
       <div className="stack dim">
         <p>
           {t(
-            "If more is paid than there is XMS, everyone gets the same part, and the rest of the payment back. The XMS is released over {duration} from the end of the sale.",
+            "If the sale is oversubscribed, every order is filled pro rata and the remainder is refunded. The XMS vests over {duration} from the end of the sale.",
             { duration: formatDuration(terms.release) },
           )}
         </p>

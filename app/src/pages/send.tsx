@@ -15,11 +15,12 @@ export default function Send() {
   const [typed, type] = useState("");
   const { chain_id: to, bech32_prefix: prefix } = network.file;
   const recipient = typed.toLowerCase();
-  const problem = !isAddressOf(typed, prefix)
-    ? t("This is not an address on {to}.", { to })
-    : recipient === you
-      ? t("This is your own address.")
-      : lossWarning(network, recipient);
+  const problem =
+    !isAddressOf(typed, prefix) || !network.isAddress(typed.toLowerCase())
+      ? t("This is not an address on {to}.", { to })
+      : recipient === you
+        ? t("This is your own address.")
+        : lossWarning(network, recipient);
   const exchange: Exchange = {
     verb: t("Send"),
     payLabel: t("You send"),
@@ -73,7 +74,7 @@ export default function Send() {
           </p>
           {you !== undefined && (
             <section>
-              <h2>{t("Your address, to receive")}</h2>
+              <h2>{t("Your receiving address")}</h2>
               <p className="address">{you}</p>
             </section>
           )}

@@ -47,14 +47,14 @@ export default function Stake() {
                 <dl className="facts-list">
                   <Row name={t("Emission")} value={t("{amount} XMS a day", { amount: aDay(emission) })} />
                   <Row
-                    name={t("Buy-backs from fees")}
+                    name={t("Buybacks from fees")}
                     value={t("{amount} XMS a day", { amount: aDay(buy_back) })}
                   />
                   <Row name={t("Total staked")} value={`${format(BigInt(staked), 6, 0)} XMS`} />
                 </dl>
                 {rate && (
                   <p className="dim">
-                    {t("The yearly rate is the emission over 360 days, without compounding or buy-backs.")}
+                    {t("The yearly rate is the emission over 360 days, without compounding or buybacks.")}
                   </p>
                 )}
                 <div className="more">
@@ -116,7 +116,7 @@ function Yours() {
               {boost ? (
                 <Row
                   name={t("Boost")}
-                  value={t("{percent} more, from what you wear", { percent: percent(boost) })}
+                  value={t("{percent} from your membership", { percent: percent(boost) })}
                 />
               ) : null}
             </dl>

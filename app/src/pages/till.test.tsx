@@ -32,6 +32,8 @@ test("a till charges nothing after the payout address has changed", () => {
 });
 
 test("setup shows the payout address of your shops, and offers no other shop", () => {
-  expect(tillText(null, YOU, "mars1stranger")).toContain("go to mars1stranger . Go on only if you know");
+  expect(tillText(null, YOU, "mars1stranger")).toContain(
+    "go to mars1stranger . Continue only if you recognize",
+  );
   expect(tillText(null, "mars1stranger", YOU)).not.toContain("Mars Cafe");
 });

@@ -134,7 +134,7 @@ function Changed({ till: { seen }, shop: { details }, accept }: ChangedProps) {
           })}
         </p>
       )}
-      <p>{t("Ask the owner of your shop before you go on.")}</p>
+      <p>{t("Check with the shop owner before you continue.")}</p>
       <button type="button" className="button quiet" onClick={accept}>
         {t("Accept the change")}
       </button>
@@ -188,7 +188,7 @@ function Charge({ name, till, ask }: ChargeProps) {
         <p className="note bad">
           {typeof amount === "string"
             ? amount
-            : t("An invoice is {amount} USDM or more.", { amount: format(MINIMUM, 6) })}
+            : t("The minimum invoice is {amount} USDM.", { amount: format(MINIMUM, 6) })}
         </p>
       )}
       {error !== undefined && (

@@ -69,7 +69,7 @@ function Desk({ chains, came }: Reach) {
       ) : (
         <p className="note bad">
           {rich(
-            "<b>Nothing can pass at the moment.</b> No relayer has reported the blocks of {chain} for weeks, so this chain can no longer verify them. The validators can repair it by a vote.",
+            "<b>Transfers are unavailable.</b> No relayer has submitted {chain} blocks for weeks, so this chain can no longer verify them. The validators can restore the connection by a vote.",
             { chain: chain.chainId },
           )}
         </p>
@@ -119,7 +119,7 @@ function Open({ chain, came, way, file }: Props) {
       <InRecovery />
       {file !== undefined && network.has("gateway") && (
         <p className="note">
-          {rich("Want USDM? <link>Mint it with one transfer</link>, without any coin for fees here.", {
+          {rich("Want USDM? <link>Mint it with one transfer</link>, without needing a fee coin here.", {
             link: <Link href="/gateway" />,
           })}
         </p>

@@ -165,7 +165,7 @@ function Invariants() {
                 </p>
               ) : (
                 <p className="note good">
-                  {t("All {count} invariants of the balance sheet hold.", { count: invariants.length })}
+                  {t("All {count} accounting invariants hold.", { count: invariants.length })}
                 </p>
               )}
               <details>

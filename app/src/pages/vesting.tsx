@@ -30,7 +30,7 @@ export default function Vesting() {
           <h1>{t("XMS that is released over time")}</h1>
         </div>
         <div className="stack">
-          <p>{t("Connect a wallet to see what is yours now, and when the rest will be.")}</p>
+          <p>{t("Connect a wallet to see your vested XMS and your vesting schedule.")}</p>
           <Connect className="button main" />
         </div>
       </>
@@ -67,9 +67,7 @@ function Yours({ account, launchedAt }: Props) {
           <h1>{t("You have no vesting XMS")}</h1>
         </div>
         <ActionStatus place="vesting" />
-        <p>
-          {t("The bonus of the launch, XMS from the sale, and rewards for liquidity and trades appear here.")}
-        </p>
+        <p>{t("Your launch bonus, XMS from the sale, and liquidity and trading rewards appear here.")}</p>
       </>
     );
   }
@@ -81,7 +79,7 @@ function Yours({ account, launchedAt }: Props) {
       <div className="desk">
         <section className="slip stack">
           <Meter
-            name={t("Still here")}
+            name={t("Unclaimed")}
             says={t("{amount} now", { amount: xms(ready) })}
             done={ratio(ready, ready + later)}
             from={t("{amount} later", { amount: xms(later) })}
@@ -122,7 +120,7 @@ function Yours({ account, launchedAt }: Props) {
                   <li key={parts_left}>
                     <span>
                       {rich(
-                        "<b>{amount}</b> on {time}{more, plural, =0 {} one {, then once more after three days} other {, then # times more, every three days}}",
+                        "<b>{amount}</b> on {time}{more, plural, =0 {} one {, then once more after three days} other {, then # more times, every three days}}",
                         { amount: xms(part), time: formatTime(next_release, now), more: parts_left - 1 },
                       )}
                     </span>
@@ -145,7 +143,7 @@ function Grant({ grant, launchedAt }: { grant: GrantResponse; launchedAt: number
   const name =
     dates?.next === undefined
       ? xms(total)
-      : t("{amount}, next part on {time}", { amount: xms(total), time: formatTime(dates.next, now) });
+      : t("{amount}, next installment on {time}", { amount: xms(total), time: formatTime(dates.next, now) });
   return (
     <Meter
       name={name}

@@ -22,7 +22,7 @@ export default function WhatIf() {
       </div>
       <p className="dim what-if-words">
         {t(
-          "Simulated holders, arbitrageurs and attackers act on the contracts of this protocol. Other designs of stablecoins face the same people. They are not real people, and no simulation is a guarantee. Prices are read after every trade, before arbitrage reacts. A keeper is a bot that arbitrages for a smaller gain.",
+          "Simulated holders, arbitrageurs and attackers trade against this protocol's contracts, and against other stablecoin designs for comparison. They are not real people, and no simulation is a guarantee. Prices are read after every trade, before arbitrage reacts. A keeper is a bot that arbitrages for a smaller profit.",
         )}
       </p>
       <ul className="rows what-if">

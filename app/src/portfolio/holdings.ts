@@ -61,7 +61,7 @@ export function lent(usdm: Asset, { date: market, notes, units, received }: Lent
   const date = formatDate(market.date, now);
   const common = {
     href: "/notes",
-    attention: now >= market.date && t("What you lent until {date} has matured.", { date }),
+    attention: now >= market.date && t("Your notes due {date} have matured.", { date }),
   };
   return [
     {
@@ -98,7 +98,7 @@ export function borrowed(
       amounts: some(collateral, loan.collateral),
       attention:
         close &&
-        t("Your {symbol} can be sold below {price}. Add collateral, or repay.", {
+        t("Your {symbol} can be liquidated below {price}. Add collateral, or repay.", {
           symbol,
           price: dollars(sale),
         }),
@@ -109,7 +109,7 @@ export function borrowed(
       amounts: some(network.asset("USDM"), -BigInt(now < maturity ? loan.debt : due)),
       attention:
         now > maturity - DUE_SOON &&
-        t("Your loan is due on {date}. Repay it, or move it to a later date.", { date }),
+        t("Your loan is due on {date}. Repay it, or roll it over to a later maturity.", { date }),
     },
   ];
 }

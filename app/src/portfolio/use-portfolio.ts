@@ -127,6 +127,6 @@ function useDeposit(contract: "genesis" | "sale", address: string): Answered<Hol
       ...some(network.asset("XMS"), BigInt(bonus) + BigInt(receipt.vesting)),
       ...some(asset, receipt.refund),
     ];
-    return [{ ...place, amounts, attention: t("You can claim what your deposit has brought.") }];
+    return [{ ...place, amounts, attention: t("You can claim the proceeds of your deposit.") }];
   });
 }

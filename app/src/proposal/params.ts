@@ -14,7 +14,7 @@ export type Change = { contract: string; whole: boolean; values: Params };
 /** Parameters as `update_params` would carry them. */
 export function paramFields(network: Network, contract: string, params: unknown, patch = false): Field[] {
   const shape = paramsOf(contract);
-  if (shape === undefined) throw new Undecodable(t("The app knows no parameters of that contract."));
+  if (shape === undefined) throw new Undecodable(t("The app does not know that contract's parameters."));
   return fieldsOf(params, shape, { network, contract, path: ["update_params", "params"], beside: {} }, patch);
 }
 

@@ -6,6 +6,7 @@ import { capitalize, humanize } from "../chain/words";
 import { t } from "../i18n";
 import { EMPTY_LIST, type Field, fieldsOf } from "./fields";
 import { isObject, parseBytes, Undecodable } from "./json";
+import { parameterAt } from "./parameters";
 import { type Change, paramFields, paramName, paramsIn } from "./params";
 import { CHAIN_MESSAGE, SHAPES, type Shape } from "./shapes";
 import { quote, rawText } from "./text";
@@ -16,6 +17,8 @@ export type Known = { network: Network; pools: Map<string, number> };
 
 export type Row = Pick<Field, "text" | "doc" | "ignored"> & {
   label: string;
+  /** The field name, if `label` is that of a parameter. */
+  name?: string;
   /** The parameter that it sets. */
   param?: string | undefined;
   warning?: string | undefined;
@@ -112,7 +115,7 @@ function readCall(known: Known, address: string, entry: Entry, encoded: string):
       : t("the LP token of pool {pool}", { pool });
   const shape = SHAPES[contract]?.[entry];
   if (shape === undefined)
-    return { ...undecoded(raw, t("The app knows no such message of this contract.")), target };
+    return { ...undecoded(raw, t("The app does not recognize this message for this contract.")), target };
   return {
     ...orRaw(raw, () => readBody(known, { contract, address, shape }, parseBytes(atob(encoded)))),
     target,
@@ -135,7 +138,7 @@ function readBody(known: Known, callee: Callee, body: unknown): Omit<Reading, "r
     readers: [address, ...patched.map(({ value }) => String(value))].map(normal),
     rows: fields
       .filter(({ path }) => path.length > 1 || variant?.kind !== "object")
-      .map((field) => rowOf(known, field, name === undefined ? 0 : 1, address)),
+      .map((field) => rowOf(known, field, name === undefined ? 0 : 1, address, contract)),
     change:
       values.size > 0 || name === "patch_params"
         ? { contract, whole: name === "update_params", values }
@@ -161,12 +164,18 @@ function fieldsOfBody(network: Network, { contract, shape }: Callee, body: unkno
 
 const RECIPIENTS = ["recipient", "to_address", "payout", "refund_to"];
 
-/** The first `depth` parts of the path are in the title. `address` is the contract that reads the field. */
-function rowOf(known: Known, field: Field, depth: number, address = ""): Row {
+/**
+ * The first `depth` parts of the path are in the title. `address` is the contract that reads the field, and `contract`
+ * names the one that it configures.
+ */
+function rowOf(known: Known, field: Field, depth: number, address = "", contract = ""): Row {
   const { path, text, value, doc, ignored } = field;
   const param = paramName(field);
-  const label = labelOf(path.slice(path[0] === "update_params" && param !== undefined ? 2 : depth));
+  const shown = path.slice(path[0] === "update_params" && param !== undefined ? 2 : depth);
+  const label = labelOf(shown);
   if (ignored) return { label, text, ignored };
+  const parameter = parameterAt(contract, path);
+  if (parameter) return { label: parameter.label, name: shown.join("."), doc: parameter.effect, text, param };
   // Providing liquidity for the incentives contract stakes it.
   const stakes = path[0] === "provide" && known.network.contractAt(String(value)) === "incentives";
   const warning =

@@ -2,8 +2,8 @@ import { allProposals } from "mars-sdk";
 import { Fragment } from "react";
 import { Link } from "wouter";
 
-import { humanize } from "../chain/words";
 import { rich } from "../i18n";
+import { parameterAt } from "../proposal/parameters";
 import { undone } from "../proposal/params";
 import { isOpen, proposalQuery } from "../proposal/proposal";
 import { changesOf, type Reading } from "../proposal/read";
@@ -19,7 +19,10 @@ export function Conflicts(props: Props) {
   return [...contracts].map((contract) => <InContract key={contract} contract={contract} {...props} />);
 }
 
-const list = (names: string[]) => names.map((name) => humanize(name).replaceAll(".", " ")).join(", ");
+const list = (contract: string, names: string[]) =>
+  [
+    ...new Set(names.map((name) => parameterAt(contract, ["params", ...name.split(".")])?.label ?? name)),
+  ].join(", ");
 
 function InContract({ contract, readings, proposal }: Props & { contract: string }) {
   const { network } = useApp();
@@ -39,7 +42,12 @@ function InContract({ contract, readings, proposal }: Props & { contract: string
           <p className="note bad">
             {rich(
               "<b>This would undo <link>proposal {proposal}</link> if executed after it.</b> It replaces all parameters of the {contract} contract, including {parameters}.",
-              { link: <Link href={href} />, proposal: other.proposal, contract, parameters: list(undoes) },
+              {
+                link: <Link href={href} />,
+                proposal: other.proposal,
+                contract,
+                parameters: list(contract, undoes),
+              },
             )}
           </p>
         )}
@@ -47,7 +55,12 @@ function InContract({ contract, readings, proposal }: Props & { contract: string
           <p className="note bad">
             {rich(
               "<b>This would be undone by <link>proposal {proposal}</link> if that is executed later.</b> It replaces all parameters of the {contract} contract, including {parameters}.",
-              { link: <Link href={href} />, proposal: other.proposal, contract, parameters: list(loses) },
+              {
+                link: <Link href={href} />,
+                proposal: other.proposal,
+                contract,
+                parameters: list(contract, loses),
+              },
             )}
           </p>
         )}

@@ -17,7 +17,7 @@ export function Delegate({ contract, to }: { contract: "staking" | "vesting"; to
     <details>
       <summary>{t("Delegate your votes")}</summary>
       <AddressForm
-        label={t("Address that votes for you")}
+        label={t("Delegate address")}
         place="delegate"
         calls={(to) => [{ contract: address, msg: { delegate: { to } } }]}
       >

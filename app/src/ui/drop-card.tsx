@@ -50,7 +50,7 @@ export function DropCard({ drop, place }: { drop: DropResponse; place: string })
             ? t("Ended")
             : t("Sold out")}
       </p>
-      {running && onlyListed && <p className="dim">{t("Only for the accounts on a list.")}</p>}
+      {running && onlyListed && <p className="dim">{t("Only for accounts on the allowlist.")}</p>}
       {running && !onlyListed && refusal && <p className="dim">{explain(refusal, now).problem}</p>}
       {running && !onlyListed && (
         <ActionButton
@@ -91,7 +91,7 @@ function OnList({ root, drop, account, found }: Props) {
   };
   return (
     <details>
-      <summary>{t("I am on the list")}</summary>
+      <summary>{t("I am on the allowlist")}</summary>
       <div className="input">
         <label htmlFor={`list-${drop}`}>{t("The published list")}</label>
         <input

@@ -70,7 +70,7 @@ function Value({ of: { value, inverted, source } }: { of: Fact }) {
   }
   if (inverted === undefined) return value;
   return (
-    <button type="button" className="figure" title={t("Turn the price round")} onClick={() => turn(!turned)}>
+    <button type="button" className="figure" title={t("Invert the price")} onClick={() => turn(!turned)}>
       {turned ? inverted : value}
     </button>
   );

@@ -23,9 +23,7 @@ export function Footer({ pages }: { pages: PageEntry[] }) {
       <div>
         <span>{chainId}</span>
         <span>{t("Not audited")}</span>
-        {language !== "en" && (
-          <span>{t("Translated by a machine. If in doubt, read the English text.")}</span>
-        )}
+        {language !== "en" && <span>{t("Machine-translated. If in doubt, read the English text.")}</span>}
         <select
           aria-label={t("Language")}
           value={language}

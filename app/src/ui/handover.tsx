@@ -29,11 +29,11 @@ export function Offer({ to }: { to: string | undefined }) {
       <summary>{t("Hand it over to another account")}</summary>
       <p className="dim">
         {t(
-          "The other account gets all of it, released or not, with its votes. It has 30 days to accept, and cannot while you have more here than you do now.",
+          "The other account receives all of it, vested or not, along with its votes. It has 30 days to accept, and cannot accept while your vesting balance is higher than it is now.",
         )}
       </p>
       <AddressForm
-        label={t("Address that gets it")}
+        label={t("Recipient address")}
         place="offer"
         calls={(to) => [{ contract, msg: { offer: { to } } }]}
       >

@@ -23,13 +23,15 @@ export function ManualReturn({ chain, limits }: { chain: ConnectedChain; limits:
             <dd>{[...new Set(chain.channels.map(({ there }) => there.channel))].join(", ")}</dd>
           </div>
           <div>
-            <dt>{t("Receiver")}</dt>
+            <dt>{t("Recipient")}</dt>
             <dd className="address">
               {address ?? t("your address on {chain}", { chain: network.file.chain_id })}
             </dd>
           </div>
         </dl>
-        <p className="dim">{t("Leave the memo empty. What cannot be paid out here is refunded there.")}</p>
+        <p className="dim">
+          {t("Leave the memo empty. If the transfer cannot be paid out here, it is refunded there.")}
+        </p>
       </section>
       <section className="limits">
         <Rulers limits={limits} used={{}} />

@@ -11,6 +11,8 @@ type Options = {
   level: number;
   /** The page of the app that a relative link leads to. Without one, such a link is only text. */
   resolve?: (href: string) => string | undefined;
+  /** Gives headings the ids that links to sections use. Only for our own text. */
+  anchors?: boolean;
 };
 
 /** Anything nested deeper is shown as it was written. */
@@ -28,6 +30,13 @@ export function Markdown({ text, ...options }: Options & { text: string }) {
   return <div className="markdown">{render(tokens, options, 0)}</div>;
 }
 
+/** The id that GitHub and mdBook give a heading. */
+const anchorOf = (heading: string) =>
+  heading
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N} _-]/gu, "")
+    .replaceAll(" ", "-");
+
 const element = (tag: string | typeof Fragment, children: ReactNode[]) =>
   createElement(tag, null, ...children);
 
@@ -38,7 +47,11 @@ function render(tokens: Token[], options: Options, depth: number): ReactNode {
       case "space":
         return null;
       case "heading":
-        return createElement(`h${Math.min(6, Math.max(options.level, token.depth))}`, null, inner(token));
+        return createElement(
+          `h${Math.min(6, Math.max(options.level, token.depth))}`,
+          options.anchors ? { id: anchorOf(token.text) } : null,
+          inner(token),
+        );
       case "paragraph":
         return <p>{inner(token)}</p>;
       case "blockquote":

@@ -61,7 +61,12 @@ test.each([
   "poke",
 ])("%s is shown raw and marked", (raw) => {
   const text = shown(execute("treasury", raw, [{ denom: "uusdc", amount: "1000000" }]));
-  for (const part of ["cannot be decoded", "may still execute, and not as it reads", raw, "1 USDC"])
+  for (const part of [
+    "cannot be decoded",
+    "may still execute, and may not do what it appears to",
+    raw,
+    "1 USDC",
+  ])
     expect(text).toContain(part);
 });
 

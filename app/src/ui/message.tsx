@@ -8,7 +8,7 @@ import { useCurrentParams } from "./use-reading";
 
 /** Descriptions in the schema start with who may send the message; here that is always the DAO. */
 const withoutSender = (text: string) =>
-  capitalize(text.replace(/^(Owner|The DAO|Owner or guardian|Guardian)(: |\.$)/, ""));
+  capitalize(text.replace(/^(Owner|The DAO|(?:The )?MarsDAO|Owner or guardian|Guardian)(: |\.$)/, ""));
 
 type Props = {
   reading: Reading;
@@ -66,9 +66,12 @@ function Body({ of: { doc, rows, undecoded, raw, change }, before }: Compared & 
       {undecoded && (
         <>
           <p className="note bad">
-            {rich("<b>This cannot be decoded.</b> {reason} It may still execute, and not as it reads.", {
-              reason: undecoded.reason,
-            })}
+            {rich(
+              "<b>This cannot be decoded.</b> {reason} It may still execute, and may not do what it appears to.",
+              {
+                reason: undecoded.reason,
+              },
+            )}
           </p>
           <code className="raw">{raw}</code>
         </>
@@ -91,10 +94,10 @@ function Rows({ rows, before }: Compared & { rows: Row[] }) {
   if (rows.length === 0) return null;
   return (
     <dl className="changes">
-      {rows.map(({ label, doc, text, param, ignored, warning, inner }) => (
-        <div key={label}>
+      {rows.map(({ label, name, doc, text, param, ignored, warning, inner }) => (
+        <div key={name ?? label}>
           <dt>
-            <b>{label}</b>
+            <b>{label}</b> {name !== undefined && <code className="dim">{name}</code>}
             {doc !== undefined && <span>{doc}</span>}
           </dt>
           {inner ? (

@@ -47,9 +47,9 @@ export function NodeTrouble() {
   const { connection, block, chainId } = useLive();
   if (connection === "live" || connection === "connecting") return null;
   const words = {
-    lost: rich("<b>No node answers.</b> The app keeps trying."),
+    lost: rich("<b>No node is responding.</b> The app keeps trying."),
     stalled: rich(
-      "<b>The newest block is old.</b> The node is behind, the chain has halted, or this device's clock is wrong.",
+      "<b>The latest block is stale.</b> The node is behind, the chain has halted, or this device's clock is wrong.",
     ),
     "wrong chain": rich("<b>The node does not run {chainId}.</b> Nothing can be sent.", { chainId }),
   };

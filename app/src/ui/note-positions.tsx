@@ -67,7 +67,7 @@ function Lent({ date: market, notes, units, address }: LentProps) {
       </p>
       <div className="row">
         {!due && notes > 0n && (
-          <SheetButton name={t("Sell")} title={t("Sell before the date")}>
+          <SheetButton name={t("Sell")} title={t("Sell before maturity")}>
             <ExchangeForm exchange={sellNotes(network, market, address, now)} place="notes" secondary />
           </SheetButton>
         )}
@@ -141,7 +141,7 @@ function Loan({ date: market, of, all }: LoanProps) {
               time: formatTime(date, now),
             })}
             {late_after != null &&
-              ` ${t("From {time} on, your collateral is sold.", { time: formatTime(late_after, now) })}`}
+              ` ${t("From {time}, your loan can be liquidated.", { time: formatTime(late_after, now) })}`}
           </>
         )}{" "}
         {t("{amount} {symbol} are locked.", {
@@ -151,7 +151,7 @@ function Loan({ date: market, of, all }: LoanProps) {
       </p>
       {sale > 0n && price > 0n && (
         <Meter
-          name={t("Sold when {symbol} falls below", { symbol: asset.symbol })}
+          name={t("{symbol} liquidation price", { symbol: asset.symbol })}
           says={dollars(sale)}
           done={ratio(sale, price)}
           from="$0"
@@ -215,7 +215,7 @@ function Later({ of, from, all }: { of: LoanResponse; from: DateResponse; all: D
       >
         {t("Owe {amount} on {date} instead", { amount: usdm(notes), date: formatDate(next.date, now) })}
       </ActionButton>
-      <Warning of={{ warning }} verb={t("Move the loan")} agreed={agreed} agree={agree} />
+      <Warning of={{ warning }} verb={t("Roll over the loan")} agreed={agreed} agree={agree} />
     </>
   );
 }

@@ -70,7 +70,7 @@ export const PoolMethods = () => (
     </p>
     <p>
       {rich(
-        "<b>Fee APR</b> is the providers' part of the fees of that period, scaled to a year and divided by the size.",
+        "<b>Fee APR</b> is the liquidity providers' share of that period's fees, annualized and divided by the pool size.",
       )}
     </p>
     <p>

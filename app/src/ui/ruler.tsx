@@ -32,7 +32,7 @@ export function Ruler({ limit, takes, binds }: { limit: Limit; takes: bigint; bi
       </div>
       <div className="ruler-foot">
         <span>
-          {binds && <b>{t("Reached first.")} </b>}
+          {binds && <b>{t("This is the tightest limit.")} </b>}
           {note}
         </span>
         <span>{whole(total)}</span>

@@ -6,6 +6,7 @@ import { humanize } from "../chain/words";
 import { t } from "../i18n";
 import { formatTyped, parseTyped } from "../money/typed";
 import { isObject, type Json, parseExact } from "../proposal/json";
+import { parameterAt, parametersWithin } from "../proposal/parameters";
 import { boundsOf, type Shape } from "../proposal/shapes";
 import { formatValue, type Place, rawUnit, wholeUnit } from "../proposal/values";
 import { useAnswer, useApp } from "./hooks";
@@ -41,20 +42,20 @@ function Input(props: Props) {
   const { shape, place, value } = props;
   const id = useId();
   const path = place.path.map(String);
+  const parameter = parameterAt(place.contract, path);
+  const doc = parameter?.effect ?? shape.doc;
   // In the message, parameters are below `params`; their bounds are not.
-  const bounds = boundsOf(place.contract, path.slice(path[1] === "params" ? 2 : 1));
+  const bounds = parameter?.range ?? boundsOf(place.contract, path.slice(path[1] === "params" ? 2 : 1));
   const means = formatValue(value, shape, place);
   const whole = wholeUnit(shape, place);
   const [from, to] = [bounds?.min, bounds?.max].map(
     (end) => formatValue(shape.kind === "integer" ? Number(end) : end, shape, place) ?? end,
   );
-  // Many descriptions state their range themselves.
-  const range =
-    bounds && !/\d.{0,12} (to|and) \d/.test(shape.doc ?? "") && t("From {from} to {to}.", { from, to });
+  const range = bounds && t("From {from} to {to}.", { from, to });
   return (
     <div className="input">
       <label htmlFor={id}>
-        {humanize(path.at(-1) ?? "")}
+        {parameter?.label ?? humanize(path.at(-1) ?? "")}
         {shape.optional && <span className="dim"> {t("(optional)")}</span>}
       </label>
       <div className="with-unit">
@@ -66,9 +67,14 @@ function Input(props: Props) {
         <span>{whole?.symbol ?? rawUnit(shape, place)}</span>
       </div>
       <p className="dim">
-        {[shape.doc, range].filter(Boolean).join(" ")}{" "}
+        {parameter && <code>{path.at(-1)}</code>} {[doc, range].filter(Boolean).join(" ")}{" "}
         {means !== String(value) && !means?.startsWith('"') && <b>{means}</b>}
       </p>
+      {[...parametersWithin(place.contract, path, shape)].map(([name, { label, effect }]) => (
+        <p key={name} className="dim">
+          <b>{label}</b> <code>{name}</code> {effect}
+        </p>
+      ))}
     </div>
   );
 }

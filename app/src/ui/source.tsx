@@ -49,7 +49,7 @@ function Raw({ of }: { of: Query<unknown> }) {
         })}
       </p>
       <Json of={of.shownAs.message} name={t("Query")} />
-      <Json of={value} name={t("Answer")} />
+      <Json of={value} name={t("Response")} />
     </>
   );
 }

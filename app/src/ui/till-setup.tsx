@@ -78,9 +78,12 @@ function Shop({ shop, publicKey, choose }: Choice & { shop: MerchantResponse }) 
         <ShopName shop={shop} />.{" "}
         {details.payout === you
           ? rich("Its payments go to <address>{payout}</address>, your wallet.", { payout: details.payout })
-          : rich("Its payments go to <address>{payout}</address>. Go on only if you know this address.", {
-              payout: details.payout,
-            })}
+          : rich(
+              "Its payments go to <address>{payout}</address>. Continue only if you recognize this address.",
+              {
+                payout: details.payout,
+              },
+            )}
       </p>
       <ShopWarnings shop={shop} />
       {details.keys.includes(publicKey) ? (

@@ -37,7 +37,7 @@ export function TradeRewards() {
           {([{ days: now }, { days }]) => (
             <>
               <p className="dim">
-                {t("Fees of today that count: {amount}. They can be claimed tomorrow.", {
+                {t("Eligible fees today: {amount}. You can claim the rewards tomorrow.", {
                   amount: dollars(now[0]?.own_fees ?? "0"),
                 })}
               </p>

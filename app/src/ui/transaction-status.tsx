@@ -106,7 +106,7 @@ function inWords(why: Failure, now: number): Explanation {
       return { problem: t("An earlier transaction of yours is still waiting for its block."), advice };
     case "replaced":
       return {
-        problem: t("Another transaction of yours took its place."),
+        problem: t("Another of your transactions replaced it."),
         advice: t("This one had no effect."),
       };
     case "no fee":

@@ -52,7 +52,7 @@ export function TransferForm({ assets, to, there, limits, children }: Props) {
             <label htmlFor={id}>{t("To an address on {to}", { to })}</label>
             {own !== undefined && receiver !== own && (
               <button type="button" className="plain" onClick={() => type(undefined)}>
-                {t("Mine")}
+                {t("Use my address")}
               </button>
             )}
           </div>

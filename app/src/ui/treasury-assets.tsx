@@ -52,7 +52,7 @@ export function TreasuryAssets({ held }: { held: AssetEntry[] }) {
       },
     },
     {
-      name: t("Price from"),
+      name: t("Price source"),
       text: ({ asset }) => {
         const found = sources.find((each) => assetKey(each.asset) === assetKey(asset));
         return found === undefined ? "" : sourceText(found.source);

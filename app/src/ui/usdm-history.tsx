@@ -13,7 +13,7 @@ const VIEWS = { price: t("Price"), backing: t("Backing"), supply: t("Supply") };
 const POINTS = 20;
 /** Length of an epoch in seconds. Epoch n starts at n times this. */
 const EPOCH = 180;
-const NO_PAST = t("This node keeps too little of the past for a chart.");
+const NO_PAST = t("This node does not keep enough history for a chart.");
 
 const compact = new Intl.NumberFormat(numberLocale, { notation: "compact", maximumFractionDigits: 2 });
 
@@ -31,9 +31,12 @@ export function UsdmHistory({ pool }: { pool: number | undefined }) {
       {view === "backing" && <Backing />}
       {view === "supply" && <Supply />}
       <p className="dim small">
-        {t("Up to {points} samples, as far back as the node remembers. Moves between them are not shown.", {
-          points: POINTS,
-        })}
+        {t(
+          "Up to {points} samples, as far back as the node's history goes. Moves between them are not shown.",
+          {
+            points: POINTS,
+          },
+        )}
       </p>
     </>
   );

@@ -12,7 +12,7 @@ export function chainInfo(network: Network) {
     throw new Error(t("Wallets need an RPC and a REST address without a query string in the network file."));
   }
   if (/.-\d+-\d+$/.test(chain_id)) {
-    throw new Error(t("Wallets refuse a chain id that ends in two numbers, like {id}.", { id: chain_id }));
+    throw new Error(t("Wallets reject a chain ID that ends in two numbers, like {id}.", { id: chain_id }));
   }
   const currency = (denom: string) => {
     const { symbol, decimals } = network.assetOfCoin(denom);

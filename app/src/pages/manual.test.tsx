@@ -1,0 +1,22 @@
+import { renderToStaticMarkup } from "react-dom/server";
+import { expect, test } from "vitest";
+import { Router } from "wouter";
+import { ManualPage } from "./manual";
+
+const html = (text: string) =>
+  renderToStaticMarkup(
+    <Router ssrPath="/manual">
+      <ManualPage path="/protocol/overview.md" text={text} />
+    </Router>,
+  );
+
+test("comments and pictures are left out", () => {
+  expect(html("<!-- test:\nlocal -->\n![a\nb](c.webp)\n\nText")).toBe(html("Text"));
+});
+
+test("links lead to pages and sections that the app includes", () => {
+  for (const page of ["reference/glossary", "reference/parameters", "guides/holder"])
+    expect(html(`[a](../${page}.md#b)`)).toContain(`href="/manual/${page}#b"`);
+  expect(html("[a](../operate/keeper.md)")).toContain("<p>a</p>");
+  expect(html("## The DAO's `patch_params`")).toContain('id="the-daos-patch_params"');
+});

@@ -1,0 +1,39 @@
+import { spawnSync } from "node:child_process";
+import { fileURLToPath } from "node:url";
+import { expect, test } from "vitest";
+
+import { execute } from "../test/messages";
+import { network } from "../test/network";
+import { textOf } from "../test/render";
+import { Message } from "../ui/message";
+import { SchemaForm } from "../ui/schema-form";
+import { readMessage } from "./read";
+import { messagesOf } from "./shapes";
+
+const scene = { answers: {}, now: 0 };
+const shown = (message: unknown) =>
+  textOf(<Message reading={readMessage({ network, pools: new Map() }, message)} earlier={[]} open />, scene);
+
+test("the table has exactly the parameters of schema/, and the reference page is current", () => {
+  const tool = fileURLToPath(new URL("../../tools/parameters.mjs", import.meta.url));
+  const { status, stderr } = spawnSync(process.execPath, [tool, "--check"], { encoding: "utf8" });
+  expect(status, stderr).toBe(0);
+}, 60_000);
+
+test("a proposal shows a parameter's label, field name, effect and value", () => {
+  const patch_params = { contract: "mars1fixed-income", params: { least: 200 } };
+  expect(shown(execute("governance", { patch_params }))).toMatch(/Minimum bonus least A liquidator .* 2\s?%/);
+  expect(shown(execute("payments", { set_fee: { fee: 10 } }))).toContain("Payment fee fee The protocol");
+});
+
+test("an ignored field cannot pose as a parameter", () => {
+  expect(shown(execute("treasury", { poke: { spend_limit: 1 } }))).not.toContain("Daily spending limit");
+});
+
+test("a form explains its parameters, including those that are entered as JSON", () => {
+  const shape = messagesOf("fixed-income").update_params ?? expect.unreachable();
+  const place = { network, contract: "fixed-income", path: ["update_params"], beside: {} };
+  const text = textOf(<SchemaForm shape={shape} place={place} value={{}} put={() => {}} />, scene);
+  expect(text).toMatch(/Reserve target basis points goal The reserve [^.]*\. From 1\s?% to 20\s?%/);
+  expect(text).toContain("Maximum LTV factor Limits new debt");
+});
