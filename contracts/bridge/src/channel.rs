@@ -1,4 +1,4 @@
-//! Channels. Anyone can open one, which is why the owner lists those that carry tokens.
+//! Channel handshakes. Anyone can open a channel, but only those listed by the owner carry tokens.
 
 use cosmwasm_std::{DepsMut, IbcBasicResponse, IbcChannel, IbcOrder};
 use mars_types::{events, InvalidInput, ListError};
@@ -7,15 +7,16 @@ use crate::error::ContractError;
 use crate::packet::VERSION;
 use crate::state::{Channel, CHANNELS};
 
-/// `counterparty` is the version on the other chain, if it is known already.
+/// Validates the channel's version and ordering. `counterparty` is the counterparty's version, if
+/// known.
 pub fn check(channel: &IbcChannel, counterparty: Option<&str>) -> Result<(), ContractError> {
     for version in [Some(channel.version.as_str()), counterparty].into_iter().flatten() {
         if version != VERSION {
-            return Err(InvalidInput::new("version of the channel", version.escape_debug(), VERSION).into());
+            return Err(InvalidInput::new("channel version", version.escape_debug(), VERSION).into());
         }
     }
     if channel.order != IbcOrder::Unordered {
-        return Err(InvalidInput::new("order of the channel", "ordered", "unordered").into());
+        return Err(InvalidInput::new("channel ordering", "ordered", "unordered").into());
     }
     Ok(())
 }
@@ -30,7 +31,7 @@ pub fn connect(deps: DepsMut, channel: IbcChannel) -> Result<IbcBasicResponse, C
     save(deps, channel.endpoint.channel_id, connected)
 }
 
-/// The other chain closed the channel.
+/// Records that the counterparty closed the channel.
 pub fn close(deps: DepsMut, id: String) -> Result<IbcBasicResponse, ContractError> {
     let channel = CHANNELS.may_load(deps.storage, &id)?;
     let channel = channel.ok_or_else(|| ListError::not_found("channel", &id))?;

@@ -5,7 +5,7 @@ use mars_types::{checked_address, events};
 use crate::error::ContractError;
 use crate::state::{total_owed, OWED, TOTAL_OWED};
 
-/// Pays an owner all refunds that could not be paid before. Anyone can call it.
+/// Retries an account's failed refunds. Anyone can call this.
 pub fn execute(
     deps: DepsMut,
     sender: Addr,

@@ -12,7 +12,7 @@ use crate::{claim, out, outcome, query, settings};
 
 const NAME: &str = "mars:bridge";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
-/// Messages accepted with cw20 tokens, for refusals.
+/// Supported cw20 hooks, listed in error messages.
 const HOOKS: &str = "a transfer: channel, remote_address, timeout, memo";
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
@@ -52,7 +52,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
     }
 }
 
-/// The sender of the message, `token`, claims that `hook.sender` sent its tokens. Only USDM and XMS are accepted.
+/// Handles the cw20 receive hook. The calling contract, `token`, must be USDM or XMS.
 fn receive(deps: DepsMut, env: &Env, token: Addr, hook: Cw20ReceiveMsg) -> Result {
     settings::assert_bridged(deps.storage, &token)?;
     let Received { sender, amount, message } = parse_hook(deps.api, hook, HOOKS)?;
@@ -82,7 +82,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
     }?)
 }
 
-/// The only submessage is the payment of a refund, and it replies only if it failed.
+/// Handles a failed refund payment, which is the only submessage that replies.
 #[entry_point]
 pub fn reply(deps: DepsMut, _env: Env, reply: Reply) -> Result {
     outcome::owe(deps, &reply.payload)

@@ -3,7 +3,7 @@ use mars_control::ControlError;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
 
-/// Refusals of the bridge, each with its value and limit.
+/// Errors returned by the bridge, each with its value and limit.
 ///
 /// An error displays as the [`Refusal`] that it converts to.
 #[derive(Error, Debug, PartialEq)]
@@ -14,16 +14,16 @@ pub enum ContractError {
         token: String,
         channel: String,
     },
-    /// More than the lane lets pass now.
+    /// The amount exceeds the lane's remaining rate limit.
     BridgeLimit {
         amount: Uint128,
         left: Uint128,
     },
-    /// Nobody on this chain would do what the memo asks for.
+    /// The memo requests a contract call or forwarding, which the bridge does not support.
     MemoAsks {
         bytes: usize,
     },
-    /// Channels are not closed from this side.
+    /// Only the counterparty can close a channel.
     CloseForbidden {
         channel: String,
     },
@@ -38,17 +38,17 @@ impl ContractError {
                 Refusal::new(Code::NotListed, "the token is not listed on this channel", token, channel)
             }
             Self::BridgeLimit { amount, left } => {
-                Refusal::new(Code::BridgeLimit, "the amount exceeds the limit of the lane", amount, left)
+                Refusal::new(Code::BridgeLimit, "the amount exceeds the lane's rate limit", amount, left)
             }
             Self::MemoAsks { bytes } => Refusal::new(
                 Code::MemoAsks,
-                "the memo asks for more than a transfer",
+                "the memo requests an unsupported action",
                 format!("{bytes} bytes"),
                 "a memo without wasm, forward and dest_callback",
             ),
             Self::CloseForbidden { channel } => Refusal::new(
                 Code::Unauthorized,
-                "channels cannot be closed from here",
+                "only the counterparty can close a channel",
                 channel,
                 "the other chain",
             ),

@@ -1,4 +1,4 @@
-//! Transfers from another chain.
+//! Inbound transfers.
 
 use cosmwasm_std::{DepsMut, Env, IbcPacket, IbcReceiveResponse};
 use mars_control::{assert_not_paused, tokens};
@@ -9,17 +9,18 @@ use crate::error::ContractError;
 use crate::packet::{Acknowledgement, Packet};
 use crate::state::{self, save_lane, Config, CONFIG};
 
-/// Pays what returns to its receiver.
+/// Releases escrowed tokens to the receiver of an inbound transfer.
 ///
-/// A refusal is an error, never an acknowledgement written here: the chain then undoes everything and writes one
-/// that the other chain can always read, so the sender is refunded there.
+/// Failures return an error instead of a custom acknowledgement. The chain then reverts all changes
+/// and writes a standard error acknowledgement, so the source chain refunds the sender.
 pub fn execute(deps: DepsMut, env: &Env, packet: IbcPacket) -> Result<IbcReceiveResponse, ContractError> {
     let transfer = Packet::parse(&packet.data)?;
     let channel = packet.dest.channel_id;
-    // Only what left over this very channel has a denom that begins with its other end.
+    // Only vouchers sent over this channel are prefixed with its counterparty port and channel.
     let prefix = format!("{}/{}/", packet.src.port_id, packet.src.channel_id);
-    let foreign = || InvalidInput::new("denom", transfer.denom.escape_debug(), format!("{prefix}cw20:…"));
-    let token = transfer.token(&prefix).ok_or_else(foreign)?;
+    let invalid_denom =
+        || InvalidInput::new("denom", transfer.denom.escape_debug(), format!("{prefix}cw20:…"));
+    let token = transfer.token(&prefix).ok_or_else(invalid_denom)?;
     let lane = state::lane(deps.storage, env.block.time.seconds(), &channel, &token)?;
     assert_not_paused(deps.storage, env, &Switch::Home(channel.clone()).to_string())?;
     let amount = transfer.units()?;

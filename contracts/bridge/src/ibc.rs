@@ -1,4 +1,4 @@
-//! The entry points that the chain calls for IBC. Relayers cannot choose what comes in: the chain checks every proof.
+//! IBC entry points. The chain verifies every proof, so relayers cannot forge the input.
 
 use cosmwasm_std::{
     entry_point, DepsMut, Env, IbcBasicResponse, IbcChannelCloseMsg, IbcChannelConnectMsg, IbcChannelOpenMsg,
@@ -22,7 +22,7 @@ pub fn ibc_channel_connect(deps: DepsMut, _env: Env, msg: IbcChannelConnectMsg) 
     channel::connect(deps, msg.into())
 }
 
-/// The chain lets anyone ask to close a channel, which would strand what is out over it.
+/// Rejects `CloseInit`: anyone can request it, and it would strand the channel's escrow.
 #[entry_point]
 pub fn ibc_channel_close(deps: DepsMut, _env: Env, msg: IbcChannelCloseMsg) -> Result {
     match msg {

@@ -1,8 +1,9 @@
-//! The limits of one token on one channel. They bound the net change of what is held here: a transfer takes from
-//! the limit of its direction, and whatever undoes it gives that back.
+//! Rate limits for a lane (one token on one channel). They bound the net flow: a transfer consumes
+//! capacity in its own direction, and a refund or an opposite transfer restores it.
 //!
-//! What is given back can lift a level above its capacity. If it were cut anywhere, whoever undoes and repeats a
-//! transfer would wipe out the refill of everybody else, for nothing but gas. The excess drains away over time.
+//! Restored capacity can raise a bucket's level above its nominal capacity. Clamping it would let
+//! an attacker erase everyone else's refill with round trips that cost only gas. The excess decays
+//! over time.
 
 use cosmwasm_std::Uint128;
 use mars_control::{subtract, ControlError};
@@ -15,13 +16,13 @@ use crate::error::ContractError;
 
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Lane {
-    /// Held here for transfers that left and did not return.
+    /// Amount in escrow: outbound transfers less inbound transfers and refunds.
     pub outstanding: Uint128,
-    /// Minimum capacity of `home`.
+    /// Minimum capacity of the inbound rate limit.
     pub home_floor: Uint128,
-    /// What can leave.
+    /// Outbound rate limit.
     pub out: TokenBucket,
-    /// What can return. Its capacity is a quarter of what is outstanding and no longer pending, but at least
+    /// Inbound rate limit. Its capacity is a quarter of the acknowledged escrow, but at least
     /// `home_floor`.
     pub home: TokenBucket,
     /// The part of `outstanding` that can still be refunded. Stored in [`crate::state::PENDING`].
@@ -40,21 +41,23 @@ impl Lane {
         }
     }
 
-    /// The lane as of `now`.
+    /// Returns the lane with both rate limits refilled up to `now`.
     pub fn refilled(self, now: u64) -> Result<Self, MathError> {
-        let (out, home) = (leveled(self.out, now)?, leveled(self.home, now)?);
-        // A smaller capacity does not cut the level: anybody can raise and lower it with a round trip.
+        let (out, home) = (refill_or_decay(self.out, now)?, refill_or_decay(self.home, now)?);
+        // Do not clamp the level when capacity shrinks: anyone can move the capacity with a round
+        // trip.
         let capacity = self.home_capacity()?;
         Ok(Self { out, home: TokenBucket { capacity, ..home }, ..self })
     }
 
-    /// Other limits, from `now` on. They leave no excess.
+    /// Applies new limits from `now`, discarding any excess above the new capacities.
     pub fn with_limits(self, out: Uint128, home: Uint128, now: u64) -> Result<Self, MathError> {
         let lane = Self { home_floor: home, ..self.refilled(now)? };
         Ok(Self { out: lane.out.resized(out), home: lane.home.resized(lane.home_capacity()?), ..lane })
     }
 
-    /// Pending transfers do not count: a hostile chain could raise the capacity with its own, and then refund them.
+    /// Excludes pending transfers, which a hostile chain could use to inflate the capacity and then
+    /// refund.
     fn home_capacity(&self) -> Result<Uint128, MathError> {
         let quarter = mars_math::mul_div_floor(self.outstanding.saturating_sub(self.pending).u128(), 1, 4)?;
         Ok(self.home_floor.max(quarter.into()))
@@ -66,7 +69,8 @@ impl Lane {
         Ok(Self { outstanding, out, pending: self.pending.checked_add(amount)?, ..self })
     }
 
-    /// A transfer is no longer pending. Those that were sent before version 0.16.0 were never counted.
+    /// Removes a transfer from the pending total. Saturates because transfers sent before 0.16.0
+    /// were not tracked.
     pub fn resolve(self, amount: Uint128) -> Self {
         Self { pending: self.pending.saturating_sub(amount), ..self }
     }
@@ -74,20 +78,21 @@ impl Lane {
     pub fn return_home(self, amount: Uint128) -> Result<Self, ContractError> {
         let home = self.home.take(amount).map_err(|left| ContractError::BridgeLimit { amount, left })?;
         let lane = self.refund(amount)?;
-        // The bucket refills to this capacity until the next transfer, however late that is.
+        // The bucket refills toward this capacity until the next transfer updates it.
         Ok(Self { home: TokenBucket { capacity: lane.home_capacity()?, ..home }, ..lane })
     }
 
-    /// Undoes [`Lane::send`]. A way out that the owner has closed stays closed.
+    /// Reverses [`Lane::send`]. An outbound limit of zero stays at zero.
     pub fn refund(self, amount: Uint128) -> Result<Self, ControlError> {
-        let left = subtract(self.outstanding.u128(), amount, "what is out over this lane")?;
-        let out = if self.out.capacity.is_zero() { self.out } else { lifted(self.out, amount) };
+        let left = subtract(self.outstanding.u128(), amount, "the lane's escrow")?;
+        let out = if self.out.capacity.is_zero() { self.out } else { credited(self.out, amount) };
         Ok(Self { outstanding: left.into(), out, ..self })
     }
 
-    /// Only what has arrived opens the way home: a transfer that times out must not.
+    /// Credits the inbound limit for an acknowledged outbound transfer. Timed-out transfers earn no
+    /// credit.
     pub fn arrive(self, amount: Uint128) -> Self {
-        Self { home: lifted(self.home, amount), ..self }
+        Self { home: credited(self.home, amount), ..self }
     }
 }
 
@@ -95,15 +100,15 @@ fn excess(bucket: TokenBucket) -> Uint128 {
     bucket.level.saturating_sub(bucket.capacity)
 }
 
-fn lifted(bucket: TokenBucket, amount: Uint128) -> TokenBucket {
+fn credited(bucket: TokenBucket, amount: Uint128) -> TokenBucket {
     TokenBucket { level: bucket.level.saturating_add(amount), ..bucket }
 }
 
-/// The bucket as of `now`, with its level moved towards its capacity. An excess drains as fast as the bucket
-/// refills, or faster if it would otherwise outlast the window.
-fn leveled(bucket: TokenBucket, now: u64) -> Result<TokenBucket, MathError> {
+/// Moves the bucket's level toward its capacity, up to `now`. An excess decays at the refill rate,
+/// or faster if it would otherwise outlast the window.
+fn refill_or_decay(bucket: TokenBucket, now: u64) -> Result<TokenBucket, MathError> {
     let (excess, elapsed) = (excess(bucket), now.saturating_sub(bucket.updated));
     let drained = mars_math::refill_floor(0, bucket.capacity.max(excess).u128(), elapsed, WINDOW)?;
     let refilled = bucket.refilled(now, WINDOW)?;
-    Ok(lifted(refilled, excess.saturating_sub(drained.into())))
+    Ok(credited(refilled, excess.saturating_sub(drained.into())))
 }

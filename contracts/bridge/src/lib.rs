@@ -1,12 +1,14 @@
-//! The bridge: takes USDM and XMS to other chains over IBC, and back.
+//! The bridge: transfers USDM and XMS to and from other chains over IBC.
 //!
-//! What is out on another chain is held here, on a ledger per channel and token. Two limits bound its net change
-//! per day, so a hostile chain or a stolen key can take only a part before somebody reacts.
+//! Bridged tokens are escrowed here and tracked per lane (one token on one channel). Outbound
+//! (`out`) and inbound (`home`) rate limits bound the daily net flow, so a hostile chain or a
+//! stolen key can drain only part of the escrow before the guardian reacts.
 //!
-//! How to stop it: the guardian or the owner pauses one direction of a channel. Refunds, claims and queries keep
-//! working. What is refused on its way home is refunded on the other chain.
+//! How to stop it: the guardian or the owner pauses one direction of a channel. Refunds, claims and
+//! queries keep working. Rejected inbound transfers are refunded on the source chain.
 //!
-//! A migration must keep the address: another contract has another port, and so makes other tokens over there.
+//! Upgrade by migrating in place: a new address would have a new IBC port, and so new voucher
+//! denoms.
 
 #![deny(clippy::arithmetic_side_effects)]
 

@@ -1,4 +1,4 @@
-//! Transfers to another chain.
+//! Outbound transfers.
 
 use cosmwasm_std::{to_json_binary, Addr, Deps, DepsMut, Env, IbcMsg, Response, Uint128};
 use mars_control::assert_not_paused;
@@ -11,7 +11,7 @@ use crate::packet::{denom, Packet};
 use crate::settings::assert_bridged;
 use crate::state::{self, save_lane};
 
-/// Sends what was received to the other chain. The tokens stay here.
+/// Escrows the received tokens and sends an ICS-20 packet.
 pub fn execute(
     deps: DepsMut,
     env: &Env,
@@ -20,7 +20,7 @@ pub fn execute(
     amount: Uint128,
     transfer: TransferMsg,
 ) -> Result<Response, ContractError> {
-    let lane = checked(deps.as_ref(), env, &token, amount, &transfer)?;
+    let lane = validate_transfer(deps.as_ref(), env, &token, amount, &transfer)?;
     save_lane(deps.storage, &transfer.channel, &token, &lane)?;
     let timeout = env.block.time.plus_seconds(transfer.seconds());
     let TransferMsg { channel, remote_address: receiver, memo, .. } = transfer;
@@ -40,7 +40,7 @@ pub fn execute(
     Ok(Response::new().add_attribute("action", "transfer").add_event(event).add_message(send))
 }
 
-/// What [`execute`] would do in this block.
+/// Simulates [`execute`] in the current block.
 pub fn simulate(
     deps: Deps,
     env: &Env,
@@ -51,15 +51,15 @@ pub fn simulate(
     let receipt = || {
         let token = checked_address(deps.api, "token", token)?;
         assert_bridged(deps.storage, &token)?;
-        let lane = checked(deps, env, &token, amount, transfer)?;
+        let lane = validate_transfer(deps, env, &token, amount, transfer)?;
         let timeout = env.block.time.plus_seconds(transfer.seconds()).seconds();
         Ok::<_, ContractError>(TransferReceipt { amount, timeout, left: lane.out.level })
     };
     Simulation::of(receipt())
 }
 
-/// The lane after the transfer.
-fn checked(
+/// Validates the transfer and returns the updated lane.
+fn validate_transfer(
     deps: Deps,
     env: &Env,
     token: &Addr,

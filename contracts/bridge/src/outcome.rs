@@ -1,4 +1,4 @@
-//! What became of a transfer to another chain. Nothing here can be paused or limited.
+//! Acknowledgements and timeouts of outbound transfers. These are never paused or rate-limited.
 
 use cosmwasm_std::{
     from_json, to_json_binary, Addr, Binary, Deps, DepsMut, Env, IbcBasicResponse, IbcPacket, Response,
@@ -13,11 +13,11 @@ use crate::lane::Lane;
 use crate::packet::{Acknowledgement, Packet};
 use crate::state::{self, save_lane, total_owed, OWED, TOTAL_OWED};
 
-/// Id of the only submessage: the payment of a refund.
-const REFUND: u64 = 1;
+/// Reply ID of the refund payment, the only submessage.
+const REFUND_REPLY_ID: u64 = 1;
 
-/// A transfer from here, and its lane as of this block, in which it is no longer pending.
-struct Sent {
+/// An outbound transfer and its current lane, with the transfer removed from the pending total.
+struct OutboundTransfer {
     sender: Addr,
     channel: String,
     token: Addr,
@@ -25,12 +25,12 @@ struct Sent {
     lane: Lane,
 }
 
-impl Sent {
-    /// The chain returns the very bytes that this contract sent.
+impl OutboundTransfer {
+    /// Parses a packet that this contract sent. The chain returns its data unchanged.
     fn load(deps: Deps, env: &Env, packet: IbcPacket) -> Result<Self, ContractError> {
         let transfer = Packet::parse(&packet.data)?;
-        let foreign = || InvalidInput::new("denom", &transfer.denom, "cw20:…");
-        let token = transfer.token("").ok_or_else(foreign)?;
+        let invalid_denom = || InvalidInput::new("denom", &transfer.denom, "cw20:…");
+        let token = transfer.token("").ok_or_else(invalid_denom)?;
         let channel = packet.src.channel_id;
         let lane = state::lane(deps.storage, env.block.time.seconds(), &channel, &token)?;
         let amount = transfer.units()?;
@@ -44,23 +44,24 @@ impl Sent {
     }
 }
 
-/// The other chain processed the transfer.
+/// Handles the acknowledgement of an outbound transfer, refunding it on error.
 pub fn acknowledge(
     deps: DepsMut,
     env: &Env,
     packet: IbcPacket,
     acknowledgement: &Binary,
 ) -> Result<IbcBasicResponse, ContractError> {
-    let unreadable = |_| {
+    let malformed = |_| {
         let bytes = format!("{} bytes", acknowledgement.len());
         InvalidInput::new("acknowledgement", bytes, "a result or an error")
     };
-    match from_json(acknowledgement).map_err(unreadable)? {
+    match from_json(acknowledgement).map_err(malformed)? {
         Acknowledgement::Error(_) => refund(deps, env, packet),
         Acknowledgement::Result(_) => {
             let timely = is_timely(env, &packet);
-            let Sent { sender, channel, token, amount, lane } = Sent::load(deps.as_ref(), env, packet)?;
-            // Again, because the transfer now counts towards the capacity.
+            let OutboundTransfer { sender, channel, token, amount, lane } =
+                OutboundTransfer::load(deps.as_ref(), env, packet)?;
+            // Refill again, because the transfer now counts toward the inbound capacity.
             let lane = lane.refilled(env.block.time.seconds())?;
             let lane = if timely { lane.arrive(amount) } else { lane };
             save_lane(deps.storage, &channel, &token, &lane)?;
@@ -70,29 +71,32 @@ pub fn acknowledge(
     }
 }
 
-/// An arrival opens the way home only until a day after the transfer's timeout. A hostile chain could otherwise
-/// withhold its acknowledgements for weeks, and then take everything at once.
+/// An acknowledgement credits the inbound limit only until a day after the transfer's timeout.
+/// Otherwise a hostile chain could withhold acknowledgements for weeks and then drain the escrow at
+/// once.
 fn is_timely(env: &Env, packet: &IbcPacket) -> bool {
     let now = env.block.time.seconds();
     packet.timeout.timestamp().is_some_and(|timeout| now.saturating_sub(timeout.seconds()) < WINDOW)
 }
 
-/// Returns a transfer that failed or timed out to its sender.
+/// Refunds a failed or timed-out transfer to its sender.
 ///
-/// The payment has no gas limit. With too little gas everything fails, and the next relayer repeats it, so nobody can
-/// turn a payment into a claim.
+/// The submessage has no gas limit, so running out of gas reverts the whole transaction and another
+/// relayer can retry. A relayer therefore cannot force a refund to be deferred.
 pub fn refund(deps: DepsMut, env: &Env, packet: IbcPacket) -> Result<IbcBasicResponse, ContractError> {
-    let Sent { sender, channel, token, amount, lane } = Sent::load(deps.as_ref(), env, packet)?;
+    let OutboundTransfer { sender, channel, token, amount, lane } =
+        OutboundTransfer::load(deps.as_ref(), env, packet)?;
     save_lane(deps.storage, &channel, &token, &lane.refund(amount)?)?;
-    let debt = to_json_binary(&(&token, &sender, amount))?;
-    let pay = SubMsg::reply_on_error(tokens::transfer(&token, &sender, amount)?, REFUND).with_payload(debt);
+    let payload = to_json_binary(&(&token, &sender, amount))?;
+    let pay = SubMsg::reply_on_error(tokens::transfer(&token, &sender, amount)?, REFUND_REPLY_ID)
+        .with_payload(payload);
     let event = events::BridgeRefunded { sender, channel, token, amount };
     Ok(IbcBasicResponse::new().add_event(event.into()).add_submessage(pay))
 }
 
-/// A refund could not be paid: it is owed to its owner.
-pub fn owe(deps: DepsMut, debt: &Binary) -> Result<Response, ContractError> {
-    let (token, owner, amount): (Addr, Addr, Uint128) = from_json(debt)?;
+/// Records a failed refund so that it can be claimed later.
+pub fn owe(deps: DepsMut, payload: &Binary) -> Result<Response, ContractError> {
+    let (token, owner, amount): (Addr, Addr, Uint128) = from_json(payload)?;
     let owed = OWED.may_load(deps.storage, (&token, &owner))?.unwrap_or_default().checked_add(amount)?;
     OWED.save(deps.storage, (&token, &owner), &owed)?;
     let total = total_owed(deps.storage, &token)?.checked_add(amount)?;

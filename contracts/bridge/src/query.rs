@@ -29,7 +29,7 @@ pub fn channels(
 ) -> Result<ChannelsResponse, ContractError> {
     let after = start_after.map(Bound::exclusive);
     let channels =
-        CHANNELS.range(deps.storage, after, None, Order::Ascending).take(page(limit)).map(|entry| {
+        CHANNELS.range(deps.storage, after, None, Order::Ascending).take(page_size(limit)).map(|entry| {
             let (channel, Channel { connection, counterparty_port, counterparty_channel, closed }) = entry?;
             Ok(ChannelResponse { channel, connection, counterparty_port, counterparty_channel, closed })
         });
@@ -38,15 +38,15 @@ pub fn channels(
 
 pub fn lanes(deps: Deps, env: &Env) -> Result<LanesResponse, ContractError> {
     let lanes =
-        lane_keys(deps.storage)?.into_iter().map(|(channel, token)| respond(deps, env, channel, token));
+        lane_keys(deps.storage)?.into_iter().map(|(channel, token)| lane_response(deps, env, channel, token));
     Ok(LanesResponse { lanes: lanes.collect::<Result<_, _>>()? })
 }
 
 pub fn lane(deps: Deps, env: &Env, channel: String, token: &str) -> Result<LaneResponse, ContractError> {
-    respond(deps, env, channel, checked_address(deps.api, "token", token)?)
+    lane_response(deps, env, channel, checked_address(deps.api, "token", token)?)
 }
 
-fn respond(deps: Deps, env: &Env, channel: String, token: Addr) -> Result<LaneResponse, ContractError> {
+fn lane_response(deps: Deps, env: &Env, channel: String, token: Addr) -> Result<LaneResponse, ContractError> {
     let lane = state::lane(deps.storage, env.block.time.seconds(), &channel, &token)?;
     let Lane { outstanding, home_floor, out, home, .. } = lane;
     Ok(LaneResponse { channel, token, outstanding, out, home, home_floor })
@@ -61,7 +61,7 @@ pub fn owed(
     let token = checked_address(deps.api, "token", token)?;
     let after = start_after.map(|owner| checked_address(deps.api, "start_after", &owner)).transpose()?;
     let after = after.as_ref().map(Bound::exclusive);
-    let owed = OWED.prefix(&token).range(deps.storage, after, None, Order::Ascending).take(page(limit));
+    let owed = OWED.prefix(&token).range(deps.storage, after, None, Order::Ascending).take(page_size(limit));
     let owed = owed.map(|entry| entry.map(|(owner, amount)| OwedEntry { owner, amount }));
     Ok(OwedResponse { owed: owed.collect::<StdResult<_>>()?, total: total_owed(deps.storage, &token)? })
 }
@@ -75,23 +75,29 @@ pub fn pauses(deps: Deps, env: &Env) -> Result<PausesResponse<Switch>, ContractE
     Ok(mars_control::query_pauses(deps.storage, env, switches)?)
 }
 
-/// Compares the books of each token with the balance.
+/// Checks that each token's balance covers its escrow and unpaid refunds.
 pub fn invariants(deps: Deps, env: &Env) -> Result<InvariantsResponse, ContractError> {
     let Config { usdm, xms } = CONFIG.load(deps.storage)?;
     let lanes = lane_keys(deps.storage)?;
     let mut invariants = vec![];
     for (name, token) in [("usdm_out_and_owed_is_held", usdm), ("xms_out_and_owed_is_held", xms)] {
-        let mut books = total_owed(deps.storage, &token)?;
+        let mut liabilities = total_owed(deps.storage, &token)?;
         for key in lanes.iter().filter(|(_, listed)| *listed == token) {
             let lane = LANES.may_load(deps.storage, (&key.0, &key.1))?;
-            books = books.checked_add(lane.map_or(Uint128::zero(), |lane| lane.outstanding))?;
+            liabilities = liabilities.checked_add(lane.map_or(Uint128::zero(), |lane| lane.outstanding))?;
         }
         let asset = Asset::Cw20(token);
-        invariants.push(tokens::held_invariant(deps.querier, &env.contract.address, &asset, name, books));
+        invariants.push(tokens::held_invariant(
+            deps.querier,
+            &env.contract.address,
+            &asset,
+            name,
+            liabilities,
+        ));
     }
     Ok(invariants.into())
 }
 
-fn page(limit: Option<u32>) -> usize {
+fn page_size(limit: Option<u32>) -> usize {
     usize::try_from(limit.unwrap_or(DEFAULT_LIMIT).min(MAX_LIMIT)).unwrap_or(usize::MAX)
 }

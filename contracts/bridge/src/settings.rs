@@ -1,4 +1,4 @@
-//! What the owner and the guardian can change.
+//! Owner and guardian operations.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response, Storage, Uint128};
 use mars_control::{acting_role, assert_owner, assert_token};
@@ -24,13 +24,13 @@ pub fn set_lane(
     assert_bridged(deps.storage, &token)?;
     assert_only_channel(deps.storage, &channel)?;
     let now = env.block.time.seconds();
-    let known = stored_lane(deps.storage, &channel, &token)?;
-    if known.is_none() {
+    let existing = stored_lane(deps.storage, &channel, &token)?;
+    if existing.is_none() {
         ListError::unless_at_most("lanes", lane_keys(deps.storage)?.len().saturating_add(1), MAX_LANES)?;
     }
     InvalidInput::unless_within("out", out, Uint128::zero(), MAX_LANE_LIMIT)?;
     InvalidInput::unless_within("home", home, MIN_HOME_LIMIT, MAX_LANE_LIMIT)?;
-    let lane = match known {
+    let lane = match existing {
         Some(lane) => lane.with_limits(out, home, now)?,
         None => Lane::new(out, home, now),
     };
@@ -39,7 +39,7 @@ pub fn set_lane(
     Ok(Response::new().add_attribute("action", "set_lane").add_event(event))
 }
 
-/// Only USDM and XMS cross the bridge, so no foreign code runs here.
+/// Only USDM and XMS cross the bridge, so no untrusted code runs here.
 pub fn assert_bridged(storage: &dyn Storage, token: &Addr) -> Result<(), ContractError> {
     let config = CONFIG.load(storage)?;
     if *token == config.xms {
@@ -48,27 +48,27 @@ pub fn assert_bridged(storage: &dyn Storage, token: &Addr) -> Result<(), Contrac
     Ok(assert_token(token, &config.usdm)?)
 }
 
-/// Refuses a channel that is not connected, and a second open one over the same connection: tokens that took
-/// different channels are different tokens on the other chain.
+/// Requires a connected channel, with no other open channel listed on its connection. Each channel
+/// produces a different voucher denom on the counterparty.
 fn assert_only_channel(storage: &dyn Storage, id: &str) -> Result<(), ContractError> {
-    let channel = connected(storage, id)?;
+    let channel = load_open_channel(storage, id)?;
     for (listed, _) in lane_keys(storage)? {
         let other = CHANNELS.load(storage, &listed)?;
         if listed != id && !other.closed && other.connection == channel.connection {
-            return Err(ListError::duplicate("another channel of the connection", listed).into());
+            return Err(ListError::duplicate("another channel on this connection", listed).into());
         }
     }
     Ok(())
 }
 
-fn connected(storage: &dyn Storage, id: &str) -> Result<Channel, ContractError> {
+fn load_open_channel(storage: &dyn Storage, id: &str) -> Result<Channel, ContractError> {
     let channel = CHANNELS.may_load(storage, id)?.filter(|channel| !channel.closed);
     channel.ok_or_else(|| ListError::not_found("connected channel", id).into())
 }
 
 pub fn pause(deps: DepsMut, env: &Env, sender: &Addr, switch: &Switch) -> Result<Response, ContractError> {
     let role = acting_role(deps.as_ref(), env, sender)?;
-    connected(deps.storage, switch.channel())?;
+    load_open_channel(deps.storage, switch.channel())?;
     let rule = match switch {
         Switch::Out(_) => GUARDIAN_PAUSE,
         Switch::Home(_) => GUARDIAN_BRIDGE_PAUSE,

@@ -7,7 +7,7 @@ use mars_types::bridge::MAX_LANES;
 use crate::error::ContractError;
 use crate::lane::Lane;
 
-/// The tokens. They never change.
+/// Token addresses, fixed at instantiation.
 #[cw_serde]
 pub struct Config {
     pub usdm: Addr,
@@ -20,30 +20,31 @@ pub struct Channel {
     pub connection: String,
     pub counterparty_port: String,
     pub counterparty_channel: String,
-    /// Whether the other chain closed it.
+    /// Whether the counterparty has closed the channel.
     pub closed: bool,
 }
 
 pub const CONFIG: Item<Config> = Item::new("config");
-/// By id. Anyone can open a channel; it carries nothing until it is listed.
+/// Channels by ID. Anyone can open a channel; it carries nothing until it is listed.
 pub const CHANNELS: Map<&str, Channel> = Map::new("channels");
-/// Listed tokens by channel, at most `MAX_LANES`. They are never removed, so the way home stays open.
+/// Lanes by channel and token, at most `MAX_LANES`. Never removed, so inbound transfers always
+/// remain possible.
 pub const LANES: PackedMap<(&str, &Addr), Lane> = PackedMap::new("lanes");
-/// The sum of a lane's transfers that have neither an acknowledgement nor a timeout yet.
+/// Total of each lane's in-flight transfers, which await an acknowledgement or a timeout.
 pub const PENDING: Map<(&str, &Addr), Uint128> = Map::new("pending");
 /// Refunds that could not be paid, by token and owner.
 pub const OWED: Map<(&Addr, &Addr), Uint128> = Map::new("owed");
 /// Sums of [`OWED`] by token.
 pub const TOTAL_OWED: Map<&Addr, Uint128> = Map::new("total_owed");
 
-/// The lane as of this block.
+/// Loads a lane with its rate limits refilled up to `now`.
 pub fn lane(storage: &dyn Storage, now: u64, channel: &str, token: &Addr) -> Result<Lane, ContractError> {
     let lane = stored_lane(storage, channel, token)?;
     let missing = || ContractError::NotListed { token: token.to_string(), channel: channel.into() };
     Ok(lane.ok_or_else(missing)?.refilled(now)?)
 }
 
-/// The lane as of its last change, if it is listed.
+/// Loads a lane as stored, without refilling its rate limits.
 pub fn stored_lane(storage: &dyn Storage, channel: &str, token: &Addr) -> StdResult<Option<Lane>> {
     let pending = PENDING.may_load(storage, (channel, token))?.unwrap_or_default();
     Ok(LANES.may_load(storage, (channel, token))?.map(|lane| Lane { pending, ..lane }))

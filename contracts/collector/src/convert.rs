@@ -39,7 +39,7 @@ pub fn simulate(deps: Deps, env: &Env, asset: AssetUnchecked) -> Simulation<Conv
     }))
 }
 
-/// What a conversion would do now, and its route.
+/// Validates and quotes a conversion. Returns its receipt and route.
 fn plan(deps: Deps, env: &Env, asset: &Asset) -> Result<(ConvertReceipt, Vec<Hop>), ContractError> {
     assert_not_paused(deps.storage, env, &Switch::Convert.to_string())?;
     let route = ROUTES
@@ -53,8 +53,8 @@ fn plan(deps: Deps, env: &Env, asset: &Asset) -> Result<(ConvertReceipt, Vec<Hop
     if slice.fair.is_zero() {
         return Err(ControlError::TooSmall { amount: slice.amount }.into());
     }
-    let kept = Bps::ONE.u128().saturating_sub(params.slippage.u128());
-    let min_out = Uint128::new(mars_math::bps_of_ceil(slice.fair.u128(), kept)?);
+    let min_out_bps = Bps::ONE.u128().saturating_sub(params.slippage.u128());
+    let min_out = Uint128::new(mars_math::bps_of_ceil(slice.fair.u128(), min_out_bps)?);
     let query = QueryMsg::SimulateSwap {
         offer: asset.clone().into(),
         amount: slice.amount,
@@ -78,7 +78,7 @@ fn plan(deps: Deps, env: &Env, asset: &Asset) -> Result<(ConvertReceipt, Vec<Hop
     Ok((receipt, route))
 }
 
-/// Refuses a second run for the same asset within the interval.
+/// Rejects a second run for the same asset within the interval.
 pub fn assert_interval_passed(
     deps: Deps,
     env: &Env,

@@ -7,8 +7,8 @@ use crate::convert::assert_interval_passed;
 use crate::error::ContractError;
 use crate::state::{Config, CONFIG, LAST_RUN, PARAMS, RETAINED};
 
-/// Distributes the XMS held here, once per interval: each time the stream to stakers starts anew, so dust
-/// sent in every block would delay it forever.
+/// Distributes the XMS balance, at most once per interval. Each distribution restarts the staking
+/// stream, so sending dust every block could otherwise delay rewards indefinitely.
 pub fn execute(deps: DepsMut, env: &Env, sender: Addr) -> Result<Response, ContractError> {
     let Config { xms, staking, .. } = CONFIG.load(deps.storage)?;
     let receipt = plan(deps.as_ref(), env)?;

@@ -3,7 +3,7 @@ use mars_control::ControlError;
 use mars_types::{Asset, Refusal, RefusalCode};
 use thiserror::Error;
 
-/// Refusals of the collector, each with its value and limit.
+/// Errors returned by the collector, each with its value and limit.
 ///
 /// An error displays as the [`Refusal`] that it converts to.
 #[derive(Error, Debug, PartialEq)]
@@ -21,7 +21,7 @@ pub enum ContractError {
         now: u64,
         next: u64,
     },
-    /// A pool on the route is too young for the averages.
+    /// A pool on the route is too new to have a TWAP.
     NoPrice {
         pool: u32,
         age: u64,
@@ -30,7 +30,7 @@ pub enum ContractError {
         out: Uint128,
         min: Uint128,
     },
-    /// Of XMS, only what is retained can be withdrawn.
+    /// The withdrawal exceeds the balance, or the retained amount in the case of XMS.
     Insufficient {
         amount: Uint128,
         balance: Uint128,
@@ -58,16 +58,16 @@ impl ContractError {
                 reason,
                 "a route to XMS",
             ),
-            Self::TooEarly { now, next } => Refusal::new(Code::TooEarly, "this was done recently", now, next),
+            Self::TooEarly { now, next } => Refusal::new(Code::TooEarly, "the cooldown is active", now, next),
             Self::NoPrice { pool, age } => Refusal::new(
                 Code::NoPrice,
-                format!("pool {pool} is too new (seconds) for average prices"),
+                format!("pool {pool} is too new for a TWAP (age in seconds)"),
                 age,
                 mars_types::collector::MIN_AGE,
             ),
             Self::MinOut { out, min } => Refusal::new(
                 Code::MinOut,
-                "the pools would pay less XMS (uxms) than their average prices require",
+                "the XMS output (uxms) is too far below its value at average prices",
                 out,
                 min,
             ),
@@ -76,7 +76,7 @@ impl ContractError {
             }
             Self::HasRoute { asset } => Refusal::new(
                 Code::InvalidInput,
-                "assets with a route go to stakers",
+                "routed assets are reserved for stakers",
                 asset,
                 "an asset without a route",
             ),

@@ -23,7 +23,7 @@ struct Step {
 /// Part of the balance that can be converted now.
 pub struct Slice {
     pub amount: Uint128,
-    /// uxms at the best of the average prices, before fees.
+    /// Value at the best average price, before fees, in uxms.
     pub fair: Uint128,
 }
 
@@ -37,27 +37,28 @@ impl PricedRoute {
     ) -> Result<Self, ContractError> {
         let pools = route.iter().map(|hop| hop.pool).collect();
         let query = QueryMsg::Observe { pools, windows: WINDOWS.to_vec() };
-        let answer: ObserveResponse = deps
+        let response: ObserveResponse = deps
             .querier
             .query_wasm_smart(swap, &query)
             .map_err(|_| ContractError::invalid_route(asset, "one of its pools does not exist"))?;
-        let mut held = asset.clone();
+        let mut current = asset.clone();
         let mut steps: Vec<Step> = vec![];
-        for (hop, observation) in route.iter().zip(answer.pools) {
+        for (hop, observation) in route.iter().zip(response.pools) {
             if steps.iter().any(|step| step.observation.pool == hop.pool) {
                 return Err(ContractError::invalid_route(asset, format!("it uses pool {} twice", hop.pool)));
             }
-            let asked = hop.ask.check(deps.api)?;
-            let at = |wanted: &Asset| observation.assets.iter().position(|entry| entry.asset == *wanted);
-            let (Some(offer), Some(ask)) = (at(&held), at(&asked)) else {
-                let reason = format!("pool {} does not trade {held} for {asked}", hop.pool);
+            let output = hop.ask.check(deps.api)?;
+            let index_of =
+                |target: &Asset| observation.assets.iter().position(|entry| entry.asset == *target);
+            let (Some(offer), Some(ask)) = (index_of(&current), index_of(&output)) else {
+                let reason = format!("pool {} does not trade {current} for {output}", hop.pool);
                 return Err(ContractError::invalid_route(asset, reason));
             };
             steps.push(Step { observation, offer, ask });
-            held = asked;
+            current = output;
         }
-        if held != Asset::Cw20(xms.clone()) || *asset == held {
-            return Err(ContractError::invalid_route(asset, format!("it ends at {held}")));
+        if current != Asset::Cw20(xms.clone()) || *asset == current {
+            return Err(ContractError::invalid_route(asset, format!("it ends at {current}")));
         }
         Ok(Self { steps })
     }
@@ -66,19 +67,19 @@ impl PricedRoute {
     pub fn slice(&self, params: &Params, balance: Uint128) -> Result<Slice, ContractError> {
         let mut amount = balance.u128();
         for (number, step) in self.steps.iter().enumerate() {
-            let arriving = self.worth(number, amount)?;
+            let hop_input = self.fair_value(number, amount)?;
             let max = mars_math::bps_of_floor(step.depth()?, params.slice.u128())?;
-            if arriving > max {
-                amount = mars_math::mul_div_floor(amount, max, arriving)?;
+            if hop_input > max {
+                amount = mars_math::mul_div_floor(amount, max, hop_input)?;
             }
         }
-        let fair = self.worth(self.steps.len(), amount)?;
+        let fair = self.fair_value(self.steps.len(), amount)?;
         Ok(Slice { amount: amount.into(), fair: fair.into() })
     }
 
     /// Fair value of `amount` after the first `count` pools.
-    fn worth(&self, count: usize, amount: u128) -> Result<u128, ContractError> {
-        self.steps.iter().take(count).try_fold(amount, |amount, step| step.worth(amount))
+    fn fair_value(&self, count: usize, amount: u128) -> Result<u128, ContractError> {
+        self.steps.iter().take(count).try_fold(amount, |amount, step| step.fair_value(amount))
     }
 }
 
@@ -86,7 +87,7 @@ impl Step {
     /// Fair value of `amount` in the asset bought, at the best of spot and average prices. This limits the
     /// loss if the pool was manipulated for minutes, which the longer average reveals, or has absurd
     /// averages, which the spot price reveals.
-    fn worth(&self, amount: u128) -> Result<u128, ContractError> {
+    fn fair_value(&self, amount: u128) -> Result<u128, ContractError> {
         let in_base = match self.offer {
             0 => amount,
             quote => {
@@ -103,22 +104,22 @@ impl Step {
         })
     }
 
-    /// Amount of the offered asset in the pool at the spot or average price that gives the smallest amount, with the current
-    /// or average liquidity, whichever is lower.
+    /// Conservative pool depth in the offered asset: the minimum over spot and average prices, and
+    /// over current and average liquidity.
     fn depth(&self) -> Result<u128, ContractError> {
         let side = self.observation.side_floor(self.offer, self.prices(1)?)?;
         Ok(self.observation.lasting_floor(side)?.min(side))
     }
 
-    /// Price range of the base in the asset at `index`, over spot and averages.
+    /// Range of the base asset's spot and average prices, quoted in the asset at `index`.
     fn prices(&self, index: usize) -> Result<PriceBand, ContractError> {
         let PoolObservation { pool, age, prices, .. } = &self.observation;
-        let none = ContractError::NoPrice { pool: *pool, age: *age };
+        let no_price = ContractError::NoPrice { pool: *pool, age: *age };
         if *age < MIN_AGE {
-            return Err(none);
+            return Err(no_price);
         }
         let entry = index.checked_sub(1).and_then(|index| prices.get(index));
-        entry.map(BasePrice::span).ok_or(none)
+        entry.map(BasePrice::span).ok_or(no_price)
     }
 
     /// Decimals of the base and of the asset at `index`.

@@ -1,8 +1,9 @@
 //! Swaps the protocol's fees for XMS, a small amount at a time, and streams the XMS to stakers.
 //!
-//! Anyone can call it, but decides only when: the route, the amount and the minimum result follow from the
-//! owner's settings and from average prices. Assets without a safe route are kept. There are no ledgers, so
-//! whatever is sent here goes to stakers and affects no price, share or cap.
+//! Anyone can trigger a conversion, but the caller controls only its timing: the owner's settings
+//! and average prices determine the route, amount and minimum output. Assets without a safe route
+//! are held. The contract works from its token balances, so donations go to stakers and affect no
+//! price, share or cap.
 //!
 //! How to stop it: the guardian or the owner pauses `convert` or `distribute`. The other one, receiving fees,
 //! withdrawals by the owner and all queries still work.

@@ -1,4 +1,4 @@
-//! Settings and withdrawals of the owner.
+//! Owner operations: settings and withdrawals.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Order, Response, Uint128};
 use mars_control::{assert_nonzero, assert_owner, tokens};
@@ -51,7 +51,7 @@ pub fn update_params(deps: DepsMut, sender: &Addr, params: Params) -> Result<Res
         .add_event(events::LimitsSet { sender: sender.clone(), what: "update_params".into() }))
 }
 
-/// Withdraws what is not distributed to stakers: assets without a route, and retained XMS.
+/// Withdraws retained XMS or an asset without a route.
 pub fn withdraw(
     deps: DepsMut,
     env: &Env,

@@ -16,7 +16,7 @@ pub const CONFIG: Item<Config> = Item::new("config");
 pub const PARAMS: Item<Params> = Item::new("params");
 /// Asset key → route to XMS; at most `MAX_ROUTES`.
 pub const ROUTES: Map<&str, Vec<Hop>> = Map::new("routes");
-/// Asset key → block time of its last conversion; for XMS of the last distribution.
+/// Asset key → block time of its last conversion, or of the last distribution for XMS.
 pub const LAST_RUN: Map<&str, u64> = Map::new("last_run");
-/// uxms retained for the owner.
+/// XMS retained for the owner, in uxms.
 pub const RETAINED: Item<Uint128> = Item::new("retained");

@@ -1,4 +1,4 @@
-//! The two ways in which coins leave the gateway.
+//! Payouts: order delivery and sweeps.
 
 use cosmwasm_std::{Addr, Coin, DepsMut, Env, Response};
 use mars_control::{assert_nonzero, assert_owner, tokens, ControlError};
@@ -9,7 +9,7 @@ use crate::error::ContractError;
 use crate::outboxes;
 use crate::state::{Delivery, DELIVERY};
 
-/// Pays out what the action of the current order has added to the balance.
+/// Pays out the current order's output, measured as the increase in the gateway's balance.
 pub fn deliver(deps: DepsMut, env: &Env, sender: Addr) -> Result<Response, ContractError> {
     if sender != env.contract.address {
         return Err(ControlError::Unauthorized { sender: sender.into(), role: "gateway" }.into());
@@ -42,7 +42,8 @@ pub fn deliver(deps: DepsMut, env: &Env, sender: Addr) -> Result<Response, Contr
     Ok(response.add_event(events::GatewayOrder { owner, channel, sequence, denom, amount, recipient }))
 }
 
-/// A transfer whose memo names no callback leaves its coins here, and the gateway never learns whose they are.
+/// Recovers coins that were transferred without a callback, whose sender the gateway cannot
+/// identify.
 pub fn sweep(
     deps: DepsMut,
     env: &Env,

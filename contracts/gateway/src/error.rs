@@ -2,16 +2,16 @@ use mars_control::ControlError;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
 
-/// Refusals of the gateway. An error displays as the [`Refusal`] that it converts to.
+/// Errors returned by the gateway. An error displays as the [`Refusal`] that it converts to.
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {
-    /// Contains only the size of the packet or memo, whose text could imitate a refusal.
+    /// Parsing failed. Reports only the size, because the packet or memo text could spoof an error.
     Unreadable {
         what: &'static str,
         bytes: usize,
     },
-    /// The packet does not prove that the gateway has received the coins that it names.
+    /// The packet does not prove that the gateway has received the stated coins.
     Packet {
         field: &'static str,
         expected: &'static str,

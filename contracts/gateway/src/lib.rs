@@ -1,14 +1,14 @@
-//! Mints or sells USDM for one ICS-20 transfer from another chain.
+//! Mints or sells USDM in response to an inbound ICS-20 transfer.
 //!
-//! The chain calls the gateway after it has credited the transfer. Any error undoes both, and the other chain
-//! refunds the sender.
+//! The chain calls the gateway after it has credited the transfer. Any error reverts both, and the
+//! other chain refunds the sender.
 //!
 //! Invariants:
 //! - An order spends exactly the coins of its own transfer.
-//! - It pays out exactly what it has added to the gateway's balance, so nothing of it stays here.
+//! - An order pays out its entire output, leaving nothing in the gateway.
 //!
-//! How to stop it: pause minting in the treasury, or the pool in the swap contract. The gateway has no rights there
-//! that others lack.
+//! How to stop it: pause minting in the treasury, or the pool in the swap contract. The gateway has
+//! no special privileges in either.
 
 #![deny(clippy::arithmetic_side_effects)]
 

@@ -1,4 +1,4 @@
-//! Carries out the action of an order.
+//! Order execution.
 
 use cosmwasm_std::{to_json_binary, Addr, Deps, DepsMut, Env, IbcBasicResponse, IbcDestinationCallbackMsg};
 use mars_control::{tokens, ControlError};
@@ -17,9 +17,9 @@ pub fn execute(
     env: &Env,
     msg: IbcDestinationCallbackMsg,
 ) -> Result<IbcBasicResponse, ContractError> {
-    // An order within another one would count toward the result of both.
+    // Reentrancy guard: a nested order's output would be counted twice.
     if DELIVERY.exists(deps.storage) {
-        return Err(ListError::TooMany { what: "orders at a time", count: 2, max: 1 }.into());
+        return Err(ListError::TooMany { what: "concurrent orders", count: 2, max: 1 }.into());
     }
     let (config, gateway) = (CONFIG.load(deps.storage)?, &env.contract.address);
     let usdm = tokens::coin_of(deps.querier, &config.usdm)?;
@@ -34,14 +34,14 @@ pub fn execute(
             (tokens::execute(&config.treasury, &mint, vec![paid])?, (Asset::Cw20(config.usdm), usdm))
         }
         Action::Sell { route, min_out } if paid.denom == usdm => {
-            let bought = bought(deps.as_ref(), &config.treasury, &route, &usdm)?;
+            let output_asset = output_asset(deps.as_ref(), &config.treasury, &route, &usdm)?;
             let swap = swap::Cw20HookMsg::Swap { route, min_out, deadline, recipient: None, miner: None };
             let send = token::ExecuteMsg::Send {
                 contract: config.swap.into(),
                 amount: paid.amount,
                 msg: to_json_binary(&swap)?,
             };
-            (tokens::execute(&config.usdm, &send, vec![paid])?, bought)
+            (tokens::execute(&config.usdm, &send, vec![paid])?, output_asset)
         }
         Action::Mint { .. } => return Err(ControlError::wrong_funds(&[paid], "a listed asset").into()),
         Action::Sell { .. } => return Err(ControlError::wrong_funds(&[paid], "USDM").into()),
@@ -53,9 +53,14 @@ pub fn execute(
     Ok(IbcBasicResponse::new().add_attribute("action", "order").add_messages([call, deliver]))
 }
 
-/// The last asset of a route, and its denom. Of tokens only XMS is accepted: another could claim to have paid coins
-/// into an outbox, which would then send its owner's refunds.
-fn bought(deps: Deps, treasury: &Addr, route: &[Hop], usdm: &str) -> Result<(Asset, String), ContractError> {
+/// The route's output asset and denom. XMS is the only cw20 allowed: a malicious token could fake
+/// its payment to an outbox, which would then forward its owner's refunds instead.
+fn output_asset(
+    deps: Deps,
+    treasury: &Addr,
+    route: &[Hop],
+    usdm: &str,
+) -> Result<(Asset, String), ContractError> {
     #[derive(Deserialize)]
     struct Config {
         xms: Addr,
@@ -67,7 +72,7 @@ fn bought(deps: Deps, treasury: &Addr, route: &[Hop], usdm: &str) -> Result<(Ass
         Asset::Native(denom) if denom != usdm => denom.clone(),
         Asset::Cw20(token) if *token == config()?.xms => tokens::coin_of(deps.querier, token)?,
         _ => {
-            return Err(InvalidInput::new("end of the route", asset, "XMS, or a coin other than USDM").into())
+            return Err(InvalidInput::new("end of the route", asset, "XMS, or a coin other than USDM").into());
         }
     };
     Ok((asset, denom))

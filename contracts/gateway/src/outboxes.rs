@@ -1,4 +1,4 @@
-//! One outbox for each owner, at an address that follows from the owner's.
+//! One outbox per owner, at an address derived from the owner's.
 
 use cosmwasm_std::{
     instantiate2_address, to_json_binary, Addr, Deps, DepsMut, Env, Order, StdError, StdResult, WasmMsg,

@@ -1,7 +1,7 @@
-//! Works out which coins a packet has brought.
+//! Determines which coins a packet delivered.
 //!
-//! The callback does not say, so the gateway repeats what the transfer module has done. It refuses whatever that
-//! module could read differently.
+//! The callback does not report them, so the gateway mirrors the transfer module's logic and
+//! rejects any packet that the module could parse differently.
 
 use cosmwasm_std::{from_json, Addr, Coin, HexBinary, IbcDestinationCallbackMsg, IbcPacket, StdAck, Uint128};
 use mars_types::gateway::{Memo, Order};
@@ -13,13 +13,14 @@ use crate::error::ContractError;
 
 const PORT: &str = "transfer";
 
-/// Go would also read `Amount` as `amount`, so unknown fields are refused.
+/// ICS-20 packet data. Unknown fields are rejected because Go would also parse `Amount` as
+/// `amount`.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Transfer {
     denom: String,
     amount: String,
-    /// May be a forwarder, so it is never used.
+    /// Unused, because the sender may be a forwarding intermediary.
     #[serde(rename = "sender")]
     _sender: String,
     receiver: String,
@@ -51,7 +52,8 @@ fn local_denom(packet: &IbcPacket, denom: &str, usdm: &str) -> Result<String, Co
         let hash = Sha256::digest(format!("{PORT}/{}/{denom}", dest.channel_id));
         return Ok(format!("ibc/{}", HexBinary::from(hash.to_vec()).to_hex().to_ascii_uppercase()));
     };
-    // The other chain names its own channel. With another kind of name, ibc-go may see no prefix and mint a voucher.
+    // The counterparty chooses its own channel ID. Given a nonstandard one, ibc-go may miss the
+    // prefix and mint a voucher.
     let number: u64 = src.channel_id.trim_start_matches("channel-").parse().unwrap_or_default();
     require(src.channel_id == format!("channel-{number}"), "source channel", "channel-N")?;
     require(returning == usdm, "denom", "USDM, or a coin of another chain")?;

@@ -4,12 +4,12 @@ use cw_storage_plus::{Item, Map};
 use mars_types::gateway::{ConfigResponse, Forward};
 use mars_types::Asset;
 
-/// An order between its action and the payment of its result.
+/// An order in progress, awaiting delivery of its output.
 #[cw_serde]
 pub struct Delivery {
-    /// What the action pays to the gateway.
+    /// The order's output asset.
     pub asset: Asset,
-    /// The same asset as a bank coin.
+    /// Bank denom of the output asset.
     pub denom: String,
     /// The gateway's balance of `asset` before the action.
     pub before: Uint128,
@@ -21,7 +21,7 @@ pub struct Delivery {
 }
 
 pub const CONFIG: Item<ConfigResponse> = Item::new("config");
-/// Exists only within a transaction.
+/// The order in progress. Exists only within a transaction.
 pub const DELIVERY: Item<Delivery> = Item::new("delivery");
 /// Owner → outbox.
 pub const OUTBOXES: Map<&Addr, Addr> = Map::new("outboxes");

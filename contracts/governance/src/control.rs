@@ -1,5 +1,6 @@
-//! The control ratio as of the treasury's last closing, checked when a proposal is queued and executed. It is
-//! read from the treasury's storage, so that no code of another contract can fail or use up the gas.
+//! The control ratio as of the treasury's last epoch close, checked when a proposal is queued and
+//! executed. It is read from the treasury's storage, so a broken contract cannot fail the call or
+//! exhaust its gas.
 
 use cosmwasm_std::{Addr, CosmosMsg, Deps};
 use mars_control::{assert_control_ratio, ControlError};
@@ -9,7 +10,7 @@ use mars_types::treasury::{query_control_ratio, query_support_ratio, ControlRati
 use crate::error::ContractError;
 use crate::weight::Registry;
 
-/// The ratio is unknown without a treasury, or if the closing could not determine it.
+/// The ratio is unknown without a treasury, or if the epoch close could not determine it.
 fn assert_ratio(deps: Deps, treasury: Option<&Addr>) -> Result<(), ControlError> {
     let recorded = treasury.and_then(|treasury| query_control_ratio(&deps.querier, treasury).ok().flatten());
     let Some(ControlRatio { external_high, all_priced, ratio }) = recorded else {
@@ -18,23 +19,23 @@ fn assert_ratio(deps: Deps, treasury: Option<&Addr>) -> Result<(), ControlError>
     assert_control_ratio(external_high, all_priced, ratio)
 }
 
-/// Whether the timelock is doubled: if the control ratio is too low, or the support ratio is lowered (R29).
-/// What is unknown counts as too low.
+/// Whether the timelock is doubled: if the control ratio is too low, or the support ratio is
+/// lowered (R29). An unknown ratio counts as too low.
 pub fn doubles_timelock(deps: Deps, registry: &Registry, messages: &[CosmosMsg]) -> bool {
     let treasury = registry.address_of(Role::Treasury);
     if assert_ratio(deps, treasury).is_err() {
         return true;
     }
     let lowest = messages.iter().filter_map(|message| registry.new_support_ratio(message)).min();
-    let (Some(asked), Some(treasury)) = (lowest, treasury) else {
+    let (Some(proposed), Some(treasury)) = (lowest, treasury) else {
         return false;
     };
     let ratio = query_support_ratio(&deps.querier, treasury);
-    ratio.ok().flatten().is_none_or(|ratio| asked < ratio)
+    ratio.ok().flatten().is_none_or(|ratio| proposed < ratio)
 }
 
-/// Refuses messages that can move external assets while the control ratio is too low. The treasury checks
-/// again when they are executed, with the prices of that block.
+/// Rejects messages that can move external assets while the control ratio is too low. The treasury
+/// checks again when they are executed, with the prices of that block.
 pub fn assert_assets_movable(
     deps: Deps,
     registry: &Registry,

@@ -4,7 +4,7 @@ use mars_types::governance::Status;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
 
-/// Refusals of the MarsDAO, each with its value and limit.
+/// Errors returned by the MarsDAO, each with its value and limit.
 ///
 /// An error displays as the [`Refusal`] that it converts to.
 #[derive(Error, Debug, PartialEq)]
@@ -22,7 +22,7 @@ pub enum ContractError {
         voter: String,
         proposal: u64,
     },
-    /// `allowed` lists the statuses in which it is possible.
+    /// The proposal is not in one of the `allowed` statuses.
     WrongStatus {
         status: Status,
         allowed: &'static str,
@@ -44,7 +44,7 @@ pub enum ContractError {
     BeyondVeto {
         proposal: u64,
     },
-    /// `error` is the error of the message.
+    /// One of the proposal's messages failed with `error`.
     MessageFailed {
         proposal: u64,
         message: u64,
@@ -111,7 +111,7 @@ impl ContractError {
     }
 }
 
-/// Quotes the error of another contract so that it cannot be mistaken for a refusal of this one.
+/// Escapes another contract's error so that clients cannot mistake it for this contract's.
 fn quoted(error: &str) -> String {
     error.replace(": ", " / ").replace('(', "[").replace(')', "]")
 }

@@ -8,7 +8,7 @@ use crate::propose::count;
 use crate::state::{self, Proposal, Stage, CONTENTS, LIGHT_EXECUTION, PROPOSALS, RECEIPTS};
 use crate::weight::Registry;
 
-/// The reply id of a message is the id of its proposal times this number, plus the number of the message.
+/// Reply IDs are `proposal ID × REPLY_ID_STRIDE + message position`.
 const REPLY_ID_STRIDE: u64 = 256;
 
 /// Executes all messages in order, or none (R64). The proposal is marked as executed first, so that no
@@ -27,8 +27,9 @@ pub fn execute(
     }
     let messages = CONTENTS.load(deps.storage, id)?.messages;
     control::assert_assets_movable(deps.as_ref(), registry, &messages)?;
-    // A light proposal can reach foreign code, such as a token that the swap contract pays fees in. A proposal
-    // executed from there would remove the mark, and the remaining pauses of the first one would have no end.
+    // Reentrancy guard. A light proposal can call untrusted code, such as a token that swap fees
+    // are paid in. A nested execution would clear the flag and make the outer proposal's remaining
+    // pauses indefinite.
     if LIGHT_EXECUTION.exists(deps.storage) {
         return Err(ContractError::WrongStatus { status, allowed: "ready, outside of a light proposal" });
     }
@@ -61,11 +62,11 @@ pub fn reply(deps: DepsMut, reply: Reply) -> Result<Response, ContractError> {
     match reply.result {
         SubMsgResult::Err(error) => Err(ContractError::MessageFailed { proposal, message, error }),
         #[allow(deprecated, reason = "the only field that every supported version of the chain sets")]
-        SubMsgResult::Ok(answer) => {
+        SubMsgResult::Ok(response) => {
             if LIGHT_EXECUTION.may_load(deps.storage)? == Some(message) {
                 LIGHT_EXECUTION.remove(deps.storage);
             }
-            RECEIPTS.save(deps.storage, (proposal, message), &answer.data)?;
+            RECEIPTS.save(deps.storage, (proposal, message), &response.data)?;
             Ok(Response::new().add_event(events::MessageExecuted { proposal, message }))
         }
     }

@@ -1,7 +1,7 @@
 //! The MarsDAO: proposals with messages, decided by staked XMS and executed after a timelock.
 //!
-//! It owns itself, so only proposals can change its parameters and registries. It is meant to own every
-//! contract of the protocol and to be their wasm admin.
+//! It owns itself, so only proposals can change its parameters and registries. It is meant to own
+//! every protocol contract and to be their wasm admin.
 //!
 //! How to stop it: nothing can be paused. Until its sunset, the guardian can veto each proposal before it is
 //! executed. Proposing, voting, queueing and executing always work.

@@ -1,5 +1,5 @@
-//! Changes some parameters of a contract. The others are read when the proposal is executed, so it cannot undo
-//! what another proposal or the guardian has changed since it was written.
+//! Partial parameter updates. The other parameters are read when the proposal is executed, so it
+//! cannot undo what another proposal or the guardian has changed since it was written.
 
 use cosmwasm_std::{to_json_binary, Addr, CosmosMsg, Deps, Response, StdResult, WasmMsg};
 use mars_types::checked_address;
@@ -20,7 +20,7 @@ pub fn execute(
     }
     mars_control::assert_owner(deps.storage, sender)?;
     let address = checked_address(deps.api, "contract", &contract)?;
-    // This query has the same format in every contract of the protocol.
+    // This query has the same format in every protocol contract.
     let config: Config = mars_control::query(deps.querier, &address, &QueryMsg::Config {})?;
     let update = update_params(contract, config.params.patched(patch)?)?;
     Ok(Response::new().add_attribute("action", "patch_params").add_message(update))

@@ -5,19 +5,18 @@ use mars_types::{Contract, ListError};
 use crate::error::ContractError;
 use crate::state::{PARAMS, SOURCES};
 
-/// All sources of votes except those in `without`, which must be registered.
+/// All voting power sources except those in `without`, which must be registered.
 pub fn sources(storage: &dyn Storage, without: &[String]) -> Result<Vec<Addr>, ContractError> {
     let mut sources = SOURCES.load(storage)?;
     for skipped in without {
-        let place = sources.iter().position(|source| source.as_str() == skipped);
-        sources.remove(place.ok_or_else(|| ListError::not_found("source", skipped))?);
+        let index = sources.iter().position(|source| source.as_str() == skipped);
+        sources.remove(index.ok_or_else(|| ListError::not_found("source", skipped))?);
     }
     Ok(sources)
 }
 
-/// Whether the votes of a source are circulating XMS. Only those of a staking contract are, because only XMS
-/// that its holder could sell can be staked. Neither delegation nor a change of beneficiary moves votes from
-/// one source to another.
+/// Whether a source's votes count as circulating XMS. Only staking qualifies, because only liquid
+/// XMS can be staked. Neither delegation nor a change of beneficiary moves votes between sources.
 pub fn circulates(deps: Deps, source: &Addr) -> bool {
     let version = cw2::query_contract_info(&deps.querier, source);
     version.is_ok_and(|version| version.contract == Contract::Staking.name())
@@ -38,9 +37,9 @@ pub fn total(deps: Deps, sources: Vec<Addr>, height: u64) -> Result<u128, Contra
 fn sum(deps: Deps, sources: Vec<Addr>, query: &QueryMsg) -> Result<u128, ContractError> {
     let mut power = Uint128::zero();
     for source in sources {
-        let answer: StdResult<VotingPowerResponse> = deps.querier.query_wasm_smart(source, query);
-        if let Ok(answer) = answer {
-            power = power.checked_add(answer.power)?;
+        let response: StdResult<VotingPowerResponse> = deps.querier.query_wasm_smart(source, query);
+        if let Ok(response) = response {
+            power = power.checked_add(response.power)?;
         }
     }
     Ok(power.u128())

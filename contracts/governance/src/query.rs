@@ -76,7 +76,7 @@ pub fn proposals(
             expires,
         })
     };
-    let ids = (1..=newest).rev().take(page(limit));
+    let ids = (1..=newest).rev().take(page_size(limit));
     Ok(ProposalsResponse { proposals: ids.map(summary).collect::<Result<_, ContractError>>()? })
 }
 
@@ -100,7 +100,7 @@ pub fn votes(
 ) -> Result<VotesResponse, ContractError> {
     state::load(deps.storage, id)?;
     let after = start_after.map(|address| checked_address(deps.api, "start_after", &address)).transpose()?;
-    let voters = CASTS.keys_under(deps.storage, id, after.as_ref(), page(limit))?;
+    let voters = CASTS.keys_under(deps.storage, id, after.as_ref(), page_size(limit))?;
     let votes = voters.into_iter().filter_map(|voter| {
         let cast = CASTS.may_load(deps.storage, (id, &voter)).transpose()?;
         Some(cast.map(|cast| ballot(voter, cast)))
@@ -145,20 +145,20 @@ pub fn weight(registry: &Registry, messages: &[CosmosMsg]) -> WeightResponse {
 /// Covers the ten latest proposals; older ones do not change.
 pub fn invariants(deps: Deps) -> Result<InvariantsResponse, ContractError> {
     let last = LAST.load(deps.storage)?;
-    let mut laws = vec![];
+    let mut checks = vec![];
     for id in (1..=last).rev().take(10) {
         let (proposal, Tallies { all: votes, .. }) = state::load(deps.storage, id)?;
         let cast = [votes.votes_for, votes.against, votes.abstain].into_iter().fold(0, u128::saturating_add);
-        laws.push(Invariant::at_most(format!("votes_on_{id}_are_within_supply"), cast, proposal.supply));
+        checks.push(Invariant::at_most(format!("votes_on_{id}_are_within_supply"), cast, proposal.supply));
         if matches!(proposal.stage, Stage::Queued { .. } | Stage::Timelocked(_) | Stage::Executed { .. }) {
             let name = format!("quorum_of_{id}_was_reached");
-            laws.push(Invariant::at_most(name, proposal.quorum, votes.votes_for));
+            checks.push(Invariant::at_most(name, proposal.quorum, votes.votes_for));
         }
     }
-    Ok(laws.into())
+    Ok(checks.into())
 }
 
-/// First block time of execution, expiry, and time of closing.
+/// The proposal's ETA, expiry and close time.
 fn times(proposal: &Proposal) -> (Option<u64>, u64, Option<u64>) {
     match proposal.stage {
         Stage::Proposed => (None, proposal.queue_until, None),
@@ -184,6 +184,6 @@ fn ballot(voter: Addr, cast: Cast) -> Ballot {
     Ballot { voter, choice: cast.choice, power: cast.power.into() }
 }
 
-fn page(limit: Option<u32>) -> usize {
+fn page_size(limit: Option<u32>) -> usize {
     usize::try_from(limit.unwrap_or(DEFAULT_LIMIT).min(MAX_LIMIT)).unwrap_or(usize::MAX)
 }

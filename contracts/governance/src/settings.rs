@@ -1,4 +1,4 @@
-//! Settings that only a proposal can change, and the acceptance of ownerships.
+//! Settings that only a proposal can change, and acceptance of ownership transfers.
 
 use cosmwasm_std::{to_json_binary, Addr, Api, DepsMut, Env, Response, WasmMsg};
 use cw_ownable::Action;
@@ -16,11 +16,11 @@ pub fn update_params(deps: DepsMut, sender: &Addr, params: Params) -> Result<Res
     assert_owner(deps.storage, sender)?;
     params.check(PACE.load(deps.storage)?)?;
     PARAMS.save(deps.storage, &params)?;
-    Ok(done("update_params"))
+    Ok(settings_response("update_params"))
 }
 
-/// The new sources must have enough votes for a heavy proposal, circulating ones among them, so that the DAO
-/// can always change them again.
+/// The new sources must be able to pass a heavy proposal, including its circulating majority, so
+/// that the DAO cannot lock itself out.
 pub fn update_sources(
     deps: DepsMut,
     env: &Env,
@@ -31,8 +31,8 @@ pub fn update_sources(
     assert_owner(deps.storage, sender)?;
     let mut sources = SOURCES.load(deps.storage)?;
     for entry in remove {
-        let at = sources.iter().position(|source| source.as_str() == entry);
-        sources.remove(at.ok_or(ListError::not_found("source", entry))?);
+        let index = sources.iter().position(|source| source.as_str() == entry);
+        sources.remove(index.ok_or(ListError::not_found("source", entry))?);
     }
     let sources = add_sources(deps.api, sources, add)?;
     SOURCES.save(deps.storage, &sources)?;
@@ -48,7 +48,7 @@ pub fn update_sources(
     if power::total(deps.as_ref(), circulating.collect(), height)? == 0 {
         return Err(InvalidInput::new("staked XMS (uxms) of the sources", 0, "at least 1").into());
     }
-    Ok(done("update_sources"))
+    Ok(settings_response("update_sources"))
 }
 
 /// Adds sources. At least one is required, because nothing could be decided without votes.
@@ -80,11 +80,11 @@ pub fn update_contracts(
     assert_owner(deps.storage, sender)?;
     let mut contracts = CONTRACTS.load(deps.storage)?;
     for entry in remove {
-        let at = contracts.iter().position(|member| member.address.as_str() == entry);
-        contracts.remove(at.ok_or(ListError::not_found("contract", entry))?);
+        let index = contracts.iter().position(|member| member.address.as_str() == entry);
+        contracts.remove(index.ok_or(ListError::not_found("contract", entry))?);
     }
     CONTRACTS.save(deps.storage, &add_contracts(deps.api, contracts, add)?)?;
-    Ok(done("update_contracts"))
+    Ok(settings_response("update_contracts"))
 }
 
 pub fn add_contracts(
@@ -103,21 +103,21 @@ pub fn add_contracts(
     Ok(contracts)
 }
 
-/// Anyone can make the DAO accept an ownership, which costs it nothing. The contract must be registered, so
-/// that nobody can make the DAO call a contract of their own.
+/// Accepts a pending ownership transfer. Anyone can call this, so the contract must be registered
+/// to prevent arbitrary calls from the DAO.
 pub fn accept_ownership(registry: &Registry, contract: String) -> Result<Response, ContractError> {
     if !registry.contracts.iter().any(|member| member.address.as_str() == contract) {
         return Err(ListError::not_found("contract", contract).into());
     }
-    // This message has the same format in every contract of the protocol.
+    // This message has the same format in every protocol contract.
     let accept = ExecuteMsg::UpdateOwnership(Action::AcceptOwnership);
-    Ok(done("accept_ownership").add_message(WasmMsg::Execute {
+    Ok(settings_response("accept_ownership").add_message(WasmMsg::Execute {
         contract_addr: contract,
         msg: to_json_binary(&accept)?,
         funds: vec![],
     }))
 }
 
-fn done(action: &'static str) -> Response {
+fn settings_response(action: &'static str) -> Response {
     Response::new().add_attribute("action", action).add_event(events::DaoSet { what: action.into() })
 }

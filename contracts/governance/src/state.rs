@@ -8,27 +8,27 @@ use serde::{Deserialize, Serialize};
 
 use crate::error::ContractError;
 
-/// The part of a proposal that votes need. Its texts and messages are in [`CONTENTS`].
+/// The proposal fields needed for voting. Its text and messages are in [`CONTENTS`].
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Proposal {
     pub proposer: Addr,
-    /// Voting power counts as of this block.
+    /// Block height at which voting power is measured.
     pub snapshot: u64,
-    /// XMS supply when it was proposed, uxms.
+    /// XMS supply at submission, in uxms.
     pub supply: u128,
     pub heavy: bool,
-    /// Minimum of `votes_for`, uxms, rounded up.
+    /// Votes in favor required to pass, in uxms, rounded up.
     pub quorum: u128,
-    /// Block times: voting is open from `starts` until just before `ends`.
+    /// Start of the voting period, `starts..ends`, in Unix seconds.
     pub starts: u64,
     pub ends: u64,
-    /// Last block time at which it can be queued.
+    /// Deadline for queueing the proposal.
     pub queue_until: u64,
     pub has_messages: bool,
     pub stage: Stage,
 }
 
-/// Progress of a proposal through transactions. The rest of its status follows from time and votes.
+/// A proposal's stored lifecycle stage. Its full status also depends on the time and the tally.
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
 pub enum Stage {
     Proposed,
@@ -49,13 +49,13 @@ pub enum Stage {
     Timelocked(Timelock),
 }
 
-/// When a queued proposal can be executed.
+/// A queued proposal's execution window.
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
 pub struct Timelock {
-    /// First and last block time.
+    /// Earliest execution time. `expires` is the latest.
     pub eta: u64,
     pub expires: u64,
-    /// First block height.
+    /// Earliest execution height.
     pub height: u64,
 }
 
@@ -101,7 +101,7 @@ pub struct Tallies {
     pub circulating: Option<Votes>,
 }
 
-/// How light proposals are stored, and all from before 0.16.0, which keep the rules of their time.
+/// Light proposals and those submitted before 0.16.0 have no circulating tally.
 impl From<Votes> for Tallies {
     fn from(all: Votes) -> Self {
         Self { all, circulating: None }
@@ -125,8 +125,8 @@ impl Proposal {
         }
     }
 
-    /// Enough votes for it and no more against it than for it. Where circulating votes are counted, more of
-    /// them must be for it than against it.
+    /// Whether the votes in favor reach the quorum and at least equal the votes against. A
+    /// circulating tally, if present, needs a strict majority.
     fn passed(&self, Tallies { all, circulating }: &Tallies) -> bool {
         all.votes_for >= self.quorum
             && all.votes_for >= all.against
@@ -134,7 +134,7 @@ impl Proposal {
     }
 }
 
-/// Texts and messages of a proposal.
+/// A proposal's text and messages.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Content {
     pub title: String,
@@ -147,32 +147,32 @@ pub struct Content {
 #[derive(Clone, Copy, Serialize, Deserialize)]
 pub struct Cast {
     pub choice: Choice,
-    /// uxms.
+    /// Voting power cast, in uxms.
     pub power: u128,
 }
 
 pub const XMS: Item<Addr> = Item::new("xms");
 pub const PACE: Item<Pace> = Item::new("pace");
 pub const PARAMS: Item<Params> = Item::new("params");
-/// Contracts whose balances carry votes; at most `MAX_SOURCES`.
+/// Voting power sources; at most `MAX_SOURCES`.
 pub const SOURCES: Item<Vec<Addr>> = Item::new("sources");
-/// Contracts of the protocol; at most `MAX_CONTRACTS`.
+/// The protocol's contracts; at most `MAX_CONTRACTS`.
 pub const CONTRACTS: Item<Vec<Member>> = Item::new("contracts");
-/// Id of the last proposal.
+/// ID of the last proposal.
 pub const LAST: PackedItem<u64> = PackedItem::new("last");
 pub const PROPOSALS: PackedMap<u64, Proposal> = PackedMap::new("proposal");
 pub const CONTENTS: Map<u64, Content> = Map::new("content");
-/// Missing until the first vote, unless the proposal counts circulating votes.
+/// Tallies by proposal. Absent until the first vote, unless the proposal counts circulating votes.
 pub const TALLIES: PackedMap<u64, Tallies> = PackedMap::new("tally");
 pub const CASTS: PackedMap<(u64, &Addr), Cast> = PackedMap::new("cast");
 /// Proposer → id of its latest proposal.
 pub const LATEST: PackedMap<&Addr, u64> = PackedMap::new("latest");
 /// (Proposal, number of the message starting at 1) → data that the message returned.
 pub const RECEIPTS: Map<(u64, u64), Option<Binary>> = Map::new("receipt");
-/// Number of messages of the light proposal that is being executed; missing at all other times.
+/// Message count of the light proposal being executed. Absent at all other times.
 pub const LIGHT_EXECUTION: Item<u64> = Item::new(LIGHT_EXECUTION_KEY);
 
-/// An existing proposal with its votes.
+/// Loads a proposal and its tallies.
 pub fn load(storage: &dyn Storage, id: u64) -> Result<(Proposal, Tallies), ContractError> {
     let proposal = PROPOSALS.may_load(storage, id)?.ok_or_else(|| ListError::not_found("proposal", id))?;
     Ok((proposal, TALLIES.may_load_since::<Votes>(storage, id)?.unwrap_or_default()))

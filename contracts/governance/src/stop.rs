@@ -47,8 +47,9 @@ pub fn veto(
     }))
 }
 
-/// The proposer can cancel before voting starts, and anyone before it ends if the proposer no longer has the
-/// power to propose. So delegating the same votes to one proposer after another leaves no proposals behind.
+/// The proposer can cancel before voting starts. Anyone can cancel before voting ends if the
+/// proposer falls below the threshold, which defeats spam from redelegating the same votes to many
+/// proposers.
 pub fn cancel(deps: DepsMut, env: &Env, sender: Addr, id: u64) -> Result<Response, ContractError> {
     let (proposal, votes) = state::load(deps.storage, id)?;
     let now = env.block.time.seconds();

@@ -1,8 +1,8 @@
-//! How long a passed proposal waits.
+//! Timelock selection.
 //!
-//! The minimum timelocks depend on the messages alone, never on their recipients. New code for the DAO, the
-//! oracle or the swap contract is as good as new code for the treasury, and a proposal that edits the registry
-//! first must gain nothing.
+//! Minimum timelocks depend only on the messages, never on their targets. Migrating the DAO, the
+//! oracle or the swap contract is as powerful as migrating the treasury, and editing the registry
+//! first must not shorten the delay.
 
 use cosmwasm_std::{CosmosMsg, Deps, WasmMsg};
 use mars_types::governance::{
@@ -43,10 +43,10 @@ fn sets_guardian(message: &CosmosMsg) -> bool {
         if message_name(msg).is_some_and(|name| name == "set_guardian"))
 }
 
-/// Whether the message can replace the code, admin or owner of a contract, or change how exits value the
-/// assets. A false price, false decimals or a swap contract that uses up all gas could stop exits while new code
-/// waits. What cannot be read counts too: a protobuf message could be a
-/// migration, or a grant that lets somebody else send one.
+/// Whether the message can replace the code, admin or owner of a contract, or change how exits
+/// value the assets. A false price, false decimals or a swap contract that uses up all gas could
+/// stop exits while a migration is timelocked. Opaque messages count too: a protobuf message could
+/// be a migration, or a grant that lets somebody else send one.
 fn may_hand_over(message: &CosmosMsg) -> bool {
     match message {
         CosmosMsg::Bank(_) | CosmosMsg::Wasm(WasmMsg::Instantiate { .. }) => false,

@@ -1,5 +1,6 @@
-//! Determines from its messages whether a proposal is heavy. A message is light only if it is listed as such,
-//! goes to a registered contract and has no coins attached. One that could be parsed in two ways is heavy.
+//! Classifies proposals as light (standard quorum) or heavy (higher quorum). A message is light
+//! only if it is allowlisted, goes to a registered contract and has no coins attached. Ambiguous
+//! messages are heavy.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -12,7 +13,7 @@ use serde::Deserialize;
 
 use crate::patch;
 
-/// Contracts by which messages are judged.
+/// The registered contracts, used to classify messages.
 pub struct Registry {
     pub dao: Addr,
     pub contracts: Vec<Member>,
@@ -20,7 +21,7 @@ pub struct Registry {
 
 impl Registry {
     pub fn is_heavy(&self, message: &CosmosMsg) -> bool {
-        let Some((role, name)) = self.plain_call(&self.effect(message)) else {
+        let Some((role, name)) = self.plain_call(&self.normalize(message)) else {
             return true;
         };
         !Contract::is_light(role, &name)
@@ -34,7 +35,7 @@ impl Registry {
     /// Whether the message can move external assets out of the treasury or out of its control. Migrations are
     /// not included (docs/decisions/0013).
     pub fn moves_assets(&self, message: &CosmosMsg) -> bool {
-        let message = &*self.effect(message);
+        let message = &*self.normalize(message);
         let CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, .. }) = message else {
             return false;
         };
@@ -50,8 +51,8 @@ impl Registry {
         struct Params {
             support_ratio: Bps,
         }
-        let of_treasury = |address: &str| self.role(address) == Some(Role::Treasury);
-        updated_params(&self.effect(message), of_treasury).map(|params: Params| params.support_ratio)
+        let is_treasury = |address: &str| self.role(address) == Some(Role::Treasury);
+        updated_params(&self.normalize(message), is_treasury).map(|params: Params| params.support_ratio)
     }
 
     /// The heavy quorum that the message would set.
@@ -60,17 +61,17 @@ impl Registry {
         struct Params {
             heavy_quorum: Bps,
         }
-        let of_dao = |address: &str| is_same_address(&self.dao, address);
-        updated_params(&self.effect(message), of_dao).map(|params: Params| params.heavy_quorum)
+        let is_dao = |address: &str| is_same_address(&self.dao, address);
+        updated_params(&self.normalize(message), is_dao).map(|params: Params| params.heavy_quorum)
     }
 
     pub fn address_of(&self, role: Role) -> Option<&Addr> {
         self.contracts.iter().find(|member| member.role == role).map(|member| &member.address)
     }
 
-    /// What a message is judged as: `patch_params` as an `update_params` with the values that it names, and any
-    /// other as itself.
-    fn effect<'a>(&self, message: &'a CosmosMsg) -> Cow<'a, CosmosMsg> {
+    /// Normalizes a message for classification: `patch_params` becomes an `update_params` with the
+    /// same values.
+    fn normalize<'a>(&self, message: &'a CosmosMsg) -> Cow<'a, CosmosMsg> {
         let update = match message {
             CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, msg, funds })
                 if funds.is_empty() && is_same_address(&self.dao, contract_addr) =>
@@ -87,7 +88,7 @@ impl Registry {
         update.map_or(Cow::Borrowed(message), Cow::Owned)
     }
 
-    /// Role of the contract and name of the message, if it is a call of a registered contract without coins.
+    /// The target's role and the message name, if this calls a registered contract without funds.
     fn plain_call(&self, message: &CosmosMsg) -> Option<(Role, String)> {
         let CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, msg, funds }) = message else {
             return None;
@@ -112,7 +113,7 @@ impl Registry {
     }
 }
 
-/// The name of a contract's message; none unless it has exactly one.
+/// The top-level key of an execute message, or `None` unless there is exactly one.
 pub fn message_name(msg: &Binary) -> Option<String> {
     let mut fields = from_json::<BTreeMap<String, IgnoredAny>>(msg).ok()?.into_keys();
     fields.next().filter(|_| fields.next().is_none())

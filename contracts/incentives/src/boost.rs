@@ -6,7 +6,7 @@ use crate::error::ContractError;
 use crate::ledger::Ledger;
 use crate::state::{pools_with_stakes, BOOSTS, STAKES};
 
-/// The account's stakes earn with another boost from now on, also in a removed pool that is listed again.
+/// Updates the account's boost in every pool, including delisted ones in case they are relisted.
 pub fn execute(
     deps: DepsMut,
     env: &Env,

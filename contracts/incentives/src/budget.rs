@@ -1,5 +1,4 @@
-//! Allocation of the budget to pools. It distributes what is left and what is added, and never changes past
-//! rewards.
+//! Allocates the reward budget across pools. Reallocation never changes accrued rewards.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Event, Response, Storage, Uint128};
 use mars_control::{assert_nonzero, assert_owner, assert_token, tokens, ControlError};
@@ -14,8 +13,8 @@ use crate::state::{Budgets, Pool, Terms, BUDGETS, CONFIG, HELD, LISTED, PARAMS, 
 
 const DAY: u128 = 86_400;
 
-/// Adds to a budget at least a day of rewards, because each new allocation rounds down and costs gas for
-/// every pool.
+/// Funds a budget. The minimum is one day's rewards, because each reallocation rounds down and
+/// costs gas forevery pool.
 pub fn fund(
     deps: DepsMut,
     env: &Env,
@@ -39,8 +38,8 @@ pub fn fund(
         Purpose::Mining => {
             budgets.spare = plus(budgets.spare, amount.u128())?;
             let pools = listed(deps.storage, env)?;
-            let duration = duration(plus(budgets.spare, streaming(&pools)?)?, &params)?;
-            InvalidInput::unless_within("seconds that the budget lasts", duration, 0, MAX_DURATION)?;
+            let duration = duration(plus(budgets.spare, undistributed(&pools)?)?, &params)?;
+            InvalidInput::unless_within("budget duration in seconds", duration, 0, MAX_DURATION)?;
             Ok(response.add_events(plan(deps.storage, &params, pools, budgets)?))
         }
         Purpose::Trades => {
@@ -53,8 +52,8 @@ pub fn fund(
     }
 }
 
-/// Sends up to `max` of what a budget has not given yet to the owner. A budget shrinks while the DAO votes, so a
-/// smaller rest is no reason to refuse.
+/// Sends up to `max` of the undistributed budget to the owner. The amount is clamped rather than
+/// rejected, because the budget keeps shrinking while the DAO votes.
 pub fn recover(
     deps: DepsMut,
     env: &Env,
@@ -65,7 +64,7 @@ pub fn recover(
     assert_owner(deps.storage, &sender)?;
     let mut budgets = BUDGETS.load(deps.storage)?;
     let mut pools = listed(deps.storage, env)?;
-    budgets.spare = plus(budgets.spare, streaming(&pools)?)?;
+    budgets.spare = plus(budgets.spare, undistributed(&pools)?)?;
     for entry in &mut pools {
         entry.pool.stream = Stream::default();
     }
@@ -86,7 +85,7 @@ pub fn recover(
         .add_message(pay))
 }
 
-/// A pool as of this block.
+/// A pool's settings and state, accrued up to the current block.
 pub struct Entry {
     pub id: u32,
     pub terms: Terms,
@@ -104,35 +103,36 @@ pub fn listed(storage: &dyn Storage, env: &Env) -> Result<Vec<Entry>, ContractEr
     LISTED.load(storage)?.into_iter().map(|id| Entry::load(storage, env, id)).collect()
 }
 
-/// uxms that the streams of these pools have not given yet.
-fn streaming(entries: &[Entry]) -> Result<u128, ContractError> {
+/// Total undistributed rewards in these pools' streams, in uxms.
+fn undistributed(entries: &[Entry]) -> Result<u128, ContractError> {
     entries.iter().try_fold(0, |sum, entry| Ok(plus(sum, entry.pool.stream.left()?)?))
 }
 
-/// Seconds that a budget lasts.
+/// How long the budget lasts at the configured rate, in seconds.
 fn duration(budget: u128, params: &Params) -> Result<u64, ContractError> {
     let seconds = mars_math::mul_div_ceil(budget, DAY, params.rate.u128())?;
     Ok(u64::try_from(seconds).unwrap_or(u64::MAX))
 }
 
-/// Allocates the spare budget and the rest of the streams to these pools, which become the list. What the rate
-/// cannot pay within the maximum duration stays spare, so that no donation keeps the owner from lowering it.
+/// Lists these pools and splits the undistributed budget among them by weight. Any amount that the
+/// rate cannot pay out within the maximum duration stays unallocated, so a donation cannot stop the
+/// owner from lowering the rate.
 pub fn plan(
     storage: &mut dyn Storage,
     params: &Params,
     mut entries: Vec<Entry>,
     mut budgets: Budgets,
 ) -> Result<Vec<Event>, ContractError> {
-    budgets.spare = plus(budgets.spare, streaming(&entries)?)?;
+    budgets.spare = plus(budgets.spare, undistributed(&entries)?)?;
     let left = budgets.spare.min(mars_math::mul_div_floor(params.rate.u128(), MAX_DURATION.into(), DAY)?);
     let duration = duration(left, params)?;
-    let weights = entries.iter().try_fold(0, |sum, entry| plus(sum, entry.terms.weight.into()))?;
+    let total_weight = entries.iter().try_fold(0, |sum, entry| plus(sum, entry.terms.weight.into()))?;
     let mut events = Vec::with_capacity(entries.len());
     let mut lines = Vec::with_capacity(entries.len());
     for Entry { id, terms, pool } in &mut entries {
         let total = match terms.weight {
             0 => 0,
-            weight => mars_math::mul_div_floor(left, weight.into(), weights)?,
+            weight => mars_math::mul_div_floor(left, weight.into(), total_weight)?,
         };
         budgets.spare = minus(budgets.spare, total)?;
         pool.stream = if total == 0 { Stream::default() } else { Stream { total, duration, elapsed: 0 } };

@@ -12,7 +12,7 @@ use crate::{boost, budget, deposit, harvest, query, settings, trades, withdraw};
 
 const NAME: &str = "mars:incentives";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
-/// Messages accepted with cw20 tokens, for refusals.
+/// Supported cw20 hooks, listed in error messages.
 const HOOKS: &str = "deposit, fund";
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
@@ -68,8 +68,8 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
     }
 }
 
-/// The sender of the message, `token`, claims that `hook.sender` sent its tokens. Only XMS and the LP tokens
-/// of listed pools are accepted.
+/// Handles the cw20 receive hook. The calling contract, `token`, must be XMS or a listed pool's LP
+/// token.
 fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Result {
     let Received { sender, amount, message } = parse_hook(deps.api, hook, HOOKS)?;
     match message {

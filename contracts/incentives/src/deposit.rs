@@ -8,7 +8,7 @@ use crate::error::ContractError;
 use crate::ledger::Ledger;
 use crate::state::{CONFIG, LISTED, POOL_OF};
 
-/// LP tokens sent to this contract.
+/// Stakes LP tokens received through a cw20 `Send`.
 pub fn received(
     deps: DepsMut,
     env: &Env,
@@ -21,7 +21,7 @@ pub fn received(
     execute(deps, env, pool, sender, lp)
 }
 
-/// LP tokens that the swap contract minted to this contract.
+/// Stakes LP tokens that the swap contract minted directly to this contract.
 pub fn minted(
     deps: DepsMut,
     env: &Env,

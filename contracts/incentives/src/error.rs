@@ -2,7 +2,7 @@ use mars_control::ControlError;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
 
-/// Refusals of the incentives contract, with the value and the limit it exceeds.
+/// Errors returned by the incentives contract, with the value and the limit it exceeds.
 ///
 /// Displayed like its [`Refusal`].
 #[derive(Error, Debug, PartialEq)]
@@ -24,7 +24,7 @@ pub enum ContractError {
     Claimed {
         day: u32,
     },
-    /// The budget for trades does not cover the rewards of a day, uxms.
+    /// The trading reward budget cannot cover the day's rewards. Amounts are in uxms.
     BudgetShort {
         grant: u128,
         left: u128,
@@ -41,20 +41,20 @@ impl ContractError {
         use RefusalCode as Code;
         match self {
             Self::NotSwap { sender } => {
-                Refusal::new(Code::Unauthorized, "this needs the swap contract", sender, "swap")
+                Refusal::new(Code::Unauthorized, "only the swap contract can do this", sender, "swap")
             }
             Self::NotMined { pool } => Refusal::new(
                 Code::WrongToken,
-                "liquidity of this pool earns nothing here",
+                "this pool is not listed for rewards",
                 pool,
                 "the LP token of a listed pool",
             ),
             Self::DayRuns { day, over } => Refusal::new(Code::TooEarly, "the day is not over", day, over),
             Self::Claimed { day } => {
-                Refusal::new(Code::Claimed, "the rewards of this day were claimed", day, "once")
+                Refusal::new(Code::Claimed, "this day's rewards were already claimed", day, "once")
             }
             Self::BudgetShort { grant, left } => {
-                Refusal::new(Code::BudgetShort, "the budget does not cover the day (uxms)", grant, left)
+                Refusal::new(Code::BudgetShort, "the day's rewards (uxms) exceed the budget", grant, left)
             }
             Self::NoPrice { reason } => {
                 Refusal::new(Code::NoPrice, "XMS has no usable price", reason, "a fresh price")

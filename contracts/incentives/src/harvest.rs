@@ -11,27 +11,27 @@ use crate::error::ContractError;
 use crate::ledger::Ledger;
 use crate::state::CONFIG;
 
-/// Moves the rewards of the sender in these pools to vesting.
+/// Harvests the sender's rewards from these pools into vesting.
 pub fn execute(deps: DepsMut, env: &Env, sender: Addr, pools: &[u32]) -> Result<Response, ContractError> {
-    let (ledgers, amount) = harvested(deps.storage, env, &sender, pools)?;
+    let (ledgers, amount) = compute_harvest(deps.storage, env, &sender, pools)?;
     for ledger in ledgers {
         ledger.save(deps.storage)?;
     }
     pay(deps, sender, "pools", pools, amount)
 }
 
-/// What [`execute`] would do in this block.
+/// Simulates [`execute`] in the current block.
 pub fn simulate(deps: Deps, env: &Env, address: &str, pools: &[u32]) -> Simulation<HarvestReceipt> {
     let receipt = || {
         let account = checked_address(deps.api, "address", address)?;
-        let (_, amount) = harvested(deps.storage, env, &account, pools)?;
+        let (_, amount) = compute_harvest(deps.storage, env, &account, pools)?;
         Ok::<_, ContractError>(HarvestReceipt { amount })
     };
     Simulation::of(receipt())
 }
 
-/// The books after a harvest, and its amount.
-fn harvested(
+/// Computes a harvest without saving it. Returns the updated ledgers and the total reward.
+fn compute_harvest(
     storage: &dyn Storage,
     env: &Env,
     account: &Addr,
@@ -52,22 +52,22 @@ fn harvested(
     Ok((ledgers, amount))
 }
 
-/// Refuses empty or too long lists and duplicates.
+/// Rejects a list that is empty, too long or contains duplicates.
 pub fn each_once(
-    what: &'static str,
-    one: &'static str,
+    plural: &'static str,
+    singular: &'static str,
     entries: &[u32],
-    most: usize,
+    max: usize,
 ) -> Result<(), ContractError> {
-    InvalidInput::unless_within(&format!("number of {what}"), entries.len(), 1, most)?;
+    InvalidInput::unless_within(&format!("number of {plural}"), entries.len(), 1, max)?;
     let mut seen = BTreeSet::new();
     match entries.iter().find(|entry| !seen.insert(**entry)) {
-        Some(twice) => Err(ListError::duplicate(one, twice).into()),
+        Some(repeated) => Err(ListError::duplicate(singular, repeated).into()),
         None => Ok(()),
     }
 }
 
-/// Sends rewards already taken off the books to vesting.
+/// Sends rewards to the vesting contract. The caller must already have deducted them.
 pub fn pay(
     deps: DepsMut,
     staker: Addr,

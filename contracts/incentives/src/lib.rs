@@ -1,8 +1,9 @@
-//! Incentives: reward liquidity and trades with vesting XMS.
+//! Incentives: liquidity mining and trading rewards, paid in vesting XMS.
 //!
-//! Each listed pool has its own stream, distributed by an index, so costs do not depend on the number of
-//! stakers. Later decisions never change rewards already earned, and the contract never owes more than it was
-//! funded with. Trades earn back a part of the protocol's fees they paid, once the day is over.
+//! Each listed pool has its own reward stream and reward index, so gas costs do not depend on the
+//! number of stakers. Parameter changes never affect accrued rewards, and the contract never owes
+//! more than its funding. After each day ends, traders can claim a rebate on the protocol fees they
+//! paid.
 //!
 //! How to stop it: the guardian or the owner pauses `deposit` or `trades`. Withdrawing LP tokens, harvesting,
 //! funding and all queries keep working. `Withdraw` calls nothing but the LP token.

@@ -103,28 +103,29 @@ pub fn non_circulating(deps: Deps, env: &Env) -> Result<NonCirculatingResponse, 
     Ok(NonCirculatingResponse { amount: amount.into() })
 }
 
-/// Compares the books with the balances. Reads every pool that was ever listed.
+/// Checks that the token balances cover all stakes, rewards and budgets. Reads every pool that was
+/// ever listed.
 pub fn invariants(deps: Deps, env: &Env) -> Result<InvariantsResponse, ContractError> {
     let holder = &env.contract.address;
-    let mut laws = vec![];
+    let mut checks = vec![];
     let Budgets { spare, trades, granted } = BUDGETS.load(deps.storage)?;
-    let mut books = plus(plus(spare, trades)?, granted)?;
+    let mut liabilities = plus(plus(spare, trades)?, granted)?;
     for id in POOLS.keys_after(deps.storage, None, usize::MAX)? {
         let pool = crate::state::Pool::now(deps.storage, env, id)?;
-        books = plus(books, plus(pool.unclaimed, pool.stream.left()?)?)?;
+        liabilities = plus(liabilities, plus(pool.unclaimed, pool.stream.left()?)?)?;
     }
     for id in pools_with_stakes(deps.storage)? {
         let Entry { terms, pool, .. } = Entry::load(deps.storage, env, id)?;
         let (token, name) = (Asset::Cw20(terms.lp_token), format!("lp_of_pool_{id}_is_held"));
-        laws.push(tokens::held_invariant(deps.querier, holder, &token, name, pool.staked.into()));
+        checks.push(tokens::held_invariant(deps.querier, holder, &token, name, pool.staked.into()));
     }
     let xms = Asset::Cw20(CONFIG.load(deps.storage)?.xms);
-    laws.push(tokens::held_invariant(
+    checks.push(tokens::held_invariant(
         deps.querier,
         holder,
         &xms,
         "budgets_and_rewards_are_held",
-        books.into(),
+        liabilities.into(),
     ));
-    Ok(laws.into())
+    Ok(checks.into())
 }

@@ -1,4 +1,4 @@
-//! Settings of the owner. Every pool is settled first, so changes never affect the past.
+//! Owner operations. Every pool is settled first, so changes are never retroactive.
 
 use std::collections::BTreeSet;
 
@@ -38,7 +38,7 @@ pub fn set_pools(
 ) -> Result<Response, ContractError> {
     assert_owner(deps.storage, sender)?;
     ListError::unless_at_most("pools", farms.len(), MAX_POOLS)?;
-    let mut before = listed(deps.storage, env)?;
+    let mut previous = listed(deps.storage, env)?;
     let mut budgets = BUDGETS.load(deps.storage)?;
     let mut entries = Vec::with_capacity(farms.len());
     let mut seen = BTreeSet::new();
@@ -48,8 +48,8 @@ pub fn set_pools(
         if !seen.insert(id) {
             return Err(ListError::duplicate("the pool", id).into());
         }
-        let mut entry = match before.iter().position(|entry| entry.id == id) {
-            Some(place) => before.remove(place),
+        let mut entry = match previous.iter().position(|entry| entry.id == id) {
+            Some(index) => previous.remove(index),
             None => new_entry(deps.as_ref(), env, id)?,
         };
         entry.terms.weight = weight;
@@ -58,26 +58,27 @@ pub fn set_pools(
         POOL_OF.save(deps.storage, &entry.terms.lp_token, &id)?;
         entries.push(entry);
     }
-    for entry in before {
+    for entry in previous {
         budgets.spare = mars_math::plus(budgets.spare, entry.pool.stream.left()?)?;
-        drop_pool(deps.storage, entry)?;
+        delist_pool(deps.storage, entry)?;
     }
     let params = PARAMS.load(deps.storage)?;
     let planned = plan(deps.storage, &params, entries, budgets)?;
     Ok(Response::new().add_attribute("action", "set_pools").add_events(planned))
 }
 
-/// A pool that is not listed at present.
+/// Builds the entry for a pool that is being listed or relisted.
 fn new_entry(deps: Deps, env: &Env, id: u32) -> Result<Entry, ContractError> {
     let swap = CONFIG.load(deps.storage)?.swap;
-    let told: PoolResponse = mars_control::query(deps.querier, &swap, &QueryMsg::Pool { pool: id })?;
+    let swap_pool: PoolResponse = mars_control::query(deps.querier, &swap, &QueryMsg::Pool { pool: id })?;
     let stored = Pool::stored(deps.storage, id)?.unwrap_or_default();
     let pool = Pool { updated: env.block.time.seconds(), ..stored };
-    Ok(Entry { id, terms: Terms { lp_token: told.lp_token, weight: 0 }, pool })
+    Ok(Entry { id, terms: Terms { lp_token: swap_pool.lp_token, weight: 0 }, pool })
 }
 
-/// The pool earns nothing more and takes no deposits. Its terms stay, so that LP tokens can be withdrawn.
-fn drop_pool(storage: &mut dyn Storage, entry: Entry) -> Result<(), ContractError> {
+/// Stops the pool's rewards and deposits. Its settings are kept so that LP tokens can still be
+/// withdrawn.
+fn delist_pool(storage: &mut dyn Storage, entry: Entry) -> Result<(), ContractError> {
     let Entry { id, terms, pool } = entry;
     POOL_OF.remove(storage, &terms.lp_token);
     Ok(POOLS.save(storage, id, &Pool { stream: Default::default(), ..pool })?)

@@ -16,29 +16,29 @@ pub struct Config {
     pub vesting: Addr,
 }
 
-/// Terms of a pool, changed only by the owner.
+/// A pool's settings, which only the owner can change.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Terms {
     pub lp_token: Addr,
     pub weight: u16,
 }
 
-/// State of a pool, read and written once per message. Kept when the pool is removed from the list, for
-/// rewards not harvested yet.
+/// Pool state, read and written once per message. Kept after delisting so that pending rewards can
+/// still be harvested.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 pub struct Pool {
     /// Staked LP units.
     pub staked: u128,
-    /// Minimum staked LP units for rewards.
+    /// Minimum total stake for rewards to accrue, in LP units.
     pub min_staked: u128,
-    /// Reward per LP unit staked since the beginning, × 10^18.
+    /// Cumulative reward per staked LP unit, scaled by 10^18.
     pub index: u128,
     pub stream: Stream,
-    /// Block time up to which the stream is distributed.
+    /// Block time of the last reward accrual.
     pub updated: u64,
-    /// Distributed but not harvested, uxms.
+    /// Accrued but unharvested rewards, in uxms.
     pub unclaimed: u128,
-    /// Sum of what boosts add to stakes, LP units.
+    /// Total reward weight added by boosts, in LP units.
     pub bonus: u128,
 }
 
@@ -60,16 +60,16 @@ impl From<FormerPool> for Pool {
     }
 }
 
-/// One account in one pool.
+/// An account's stake in one pool.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 pub struct Stake {
-    /// LP units.
+    /// Staked LP tokens, in base units.
     pub lp: u128,
-    /// Index of the pool up to which `owed` is calculated.
+    /// The pool's reward index when `owed` was last updated.
     pub index: u128,
-    /// Rewards not harvested, uxms.
+    /// Pending rewards, in uxms.
     pub owed: u128,
-    /// What the account's boost adds to `lp`.
+    /// Extra reward weight from the account's boost, in LP units.
     pub extra: u128,
 }
 
@@ -88,22 +88,23 @@ impl From<FormerStake> for Stake {
     }
 }
 
-/// XMS not in a stream, uxms.
+/// Reward funds held outside the pools' streams, in uxms.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 pub struct Budgets {
-    /// For liquidity: the remainder of the last allocation, which is everything while no pool has weight.
+    /// Unallocated liquidity mining budget. Holds the entire budget while all pool weights are
+    /// zero.
     pub spare: u128,
-    /// For trades, not allocated to a day yet.
+    /// Unallocated trading reward budget.
     pub trades: u128,
-    /// Allocated to days, but not claimed yet.
+    /// Finalized but unclaimed trading rewards.
     pub granted: u128,
 }
 
 pub const CONFIG: Item<Config> = Item::new("config");
 pub const PARAMS: Item<Params> = Item::new("params");
-/// Ids of the listed pools, at most `MAX_POOLS`.
+/// IDs of the listed pools, at most `MAX_POOLS`.
 pub const LISTED: PackedItem<Vec<u32>> = PackedItem::new("listed");
-/// Terms of the pools, kept when one is removed from the list.
+/// Pool settings by ID, kept after delisting.
 pub const TERMS: PackedMap<u32, Terms> = PackedMap::new("terms");
 /// LP token of a listed pool → its id.
 pub const POOL_OF: PackedMap<&Addr, u32> = PackedMap::new("pool_of");
@@ -112,14 +113,15 @@ pub const STAKES: PackedMap<(u32, &Addr), Stake> = PackedMap::new("stake");
 /// Boosts in bp.
 pub const BOOSTS: PackedMap<&Addr, u16> = PackedMap::new("boost");
 pub const BUDGETS: PackedItem<Budgets> = PackedItem::new("budgets");
-/// `fixed` is the spare budget and that for trades. The lines are the streams, in the order of `LISTED`.
+/// Non-circulating XMS. `fixed` is the sum of the unallocated budgets, and `lines` holds the
+/// streams in `LISTED` order.
 pub const HELD: PackedItem<Held> = PackedItem::new(HELD_KEY);
-/// Day → uxms for its trades, determined by the first claim.
+/// Day number → total trading rewards in uxms, finalized by the first claim.
 pub const GRANTS: PackedMap<u32, u128> = PackedMap::new("grant");
-/// Accounts that have claimed a day.
+/// Records which accounts have claimed each day's trading rewards.
 pub const CLAIMED: PackedMap<(u32, &Addr), bool> = PackedMap::new("claimed");
 
-/// Ids of the pools that can have stakes: the listed ones in their order, then those that the owner removed.
+/// IDs of all pools that may hold stakes: listed pools in order, then delisted ones.
 pub fn pools_with_stakes(storage: &dyn Storage) -> StdResult<Vec<u32>> {
     let listed = LISTED.load(storage)?;
     let mut removed = TERMS.keys_after(storage, None, usize::MAX)?;

@@ -1,4 +1,4 @@
-//! Rewards for trades. The first claim of a past day determines the rewards for all of its trades.
+//! Trading rewards. The first claim for a past day finalizes that day's total.
 
 use cosmwasm_std::{Addr, Decimal, Deps, DepsMut, Env, Response, Uint128};
 use mars_control::{assert_nonzero, assert_not_paused};
@@ -13,36 +13,36 @@ use crate::harvest::{each_once, pay};
 use crate::state::{Budgets, BUDGETS, CLAIMED, CONFIG, GRANTS, HELD, PARAMS};
 
 const DAY: u64 = 86_400;
-/// Converts a share in basis points and a price with 18 decimals: 10^18 ÷ 10^4.
+/// Scale factor between basis points and an 18-decimal price: 10^18 ÷ 10^4.
 const SHARE_SCALE: u128 = PRICE_ONE / mars_math::BPS;
 
-/// Amount of a claim, and the books after it.
+/// A claim's amount and the resulting budgets.
 struct Claim {
     amount: Uint128,
     budgets: Budgets,
-    /// Days whose rewards it determines.
-    fixed: Vec<events::TradeDay>,
+    /// Days that this claim finalizes.
+    finalized: Vec<events::TradeDay>,
 }
 
 /// Moves the rewards for the sender's trades on these days to vesting.
 pub fn execute(deps: DepsMut, env: &Env, sender: Addr, days: &[u32]) -> Result<Response, ContractError> {
-    let Claim { amount, budgets, fixed } = claim(deps.as_ref(), env, &sender, days)?;
+    let Claim { amount, budgets, finalized } = claim(deps.as_ref(), env, &sender, days)?;
     for day in days {
         CLAIMED.save(deps.storage, (*day, &sender), &true)?;
     }
-    if !fixed.is_empty() {
+    if !finalized.is_empty() {
         let mut held = HELD.load(deps.storage)?;
-        for day in &fixed {
+        for day in &finalized {
             GRANTS.save(deps.storage, day.day, &day.grant.u128())?;
             held.fixed = minus(held.fixed, day.grant.u128())?;
         }
         HELD.save(deps.storage, &held)?;
     }
     BUDGETS.save(deps.storage, &budgets)?;
-    Ok(pay(deps, sender, "days", days, amount)?.add_events(fixed))
+    Ok(pay(deps, sender, "days", days, amount)?.add_events(finalized))
 }
 
-/// What [`execute`] would do in this block.
+/// Simulates [`execute`] in the current block.
 pub fn simulate(deps: Deps, env: &Env, address: &str, days: &[u32]) -> Simulation<HarvestReceipt> {
     let receipt = || {
         let account = checked_address(deps.api, "address", address)?;
@@ -65,21 +65,21 @@ fn claim(deps: Deps, env: &Env, account: &Addr, days: &[u32]) -> Result<Claim, C
     }
     let mut budgets = BUDGETS.load(deps.storage)?;
     let params = PARAMS.load(deps.storage)?;
-    let (mut amount, mut fixed, mut price) = (0, vec![], None);
+    let (mut amount, mut finalized, mut price) = (0, vec![], None);
     for MinedDay { day, own, all } in mined(deps, Some(account), days)? {
         assert_nonzero(own)?;
         let grant = match GRANTS.may_load(deps.storage, day)? {
             Some(grant) => grant,
             None => {
-                let known = match price {
+                let day_price = match price {
                     Some(price) => price,
                     None => *price.insert(xms_price(deps)?),
                 };
-                let grant = earned(&params, all, known)?;
+                let grant = daily_rewards(&params, all, day_price)?;
                 assert_covered(grant, &budgets)?;
                 budgets.trades = minus(budgets.trades, grant)?;
                 budgets.granted = plus(budgets.granted, grant)?;
-                fixed.push(events::TradeDay { day, fees: all, price: known, grant: grant.into() });
+                finalized.push(events::TradeDay { day, fees: all, price: day_price, grant: grant.into() });
                 grant
             }
         };
@@ -88,10 +88,11 @@ fn claim(deps: Deps, env: &Env, account: &Addr, days: &[u32]) -> Result<Claim, C
         amount = plus(amount, reward)?;
     }
     budgets.granted = minus(budgets.granted, amount)?;
-    Ok(Claim { amount: amount.into(), budgets, fixed })
+    Ok(Claim { amount: amount.into(), budgets, finalized })
 }
 
-/// A day waits until the budget covers all of it. Otherwise whoever claims first would cut everybody's rewards.
+/// A day can be finalized only if the budget covers it in full. Otherwise the first claimant would
+/// lock in reduced rewards foreveryone.
 fn assert_covered(grant: u128, budgets: &Budgets) -> Result<(), ContractError> {
     assert_nonzero(budgets.trades.into())?;
     if grant > budgets.trades {
@@ -100,33 +101,34 @@ fn assert_covered(grant: u128, budgets: &Budgets) -> Result<(), ContractError> {
     Ok(())
 }
 
-/// Rewards in uxms for the fees of a day in µUSD.
-fn earned(params: &Params, fees: Uint128, price: Decimal) -> Result<u128, ContractError> {
+/// Converts a day's fees (µUSD) into its total rewards (uxms), up to the daily cap.
+fn daily_rewards(params: &Params, fees: Uint128, price: Decimal) -> Result<u128, ContractError> {
     let share = mars_math::times(fees.u128(), params.trade_share.u128())?;
-    let by_fees = mars_math::mul_div_floor(share, SHARE_SCALE, price.atomics().u128())?;
-    Ok(by_fees.min(params.pot.u128()))
+    let rebate = mars_math::mul_div_floor(share, SHARE_SCALE, price.atomics().u128())?;
+    Ok(rebate.min(params.pot.u128()))
 }
 
-/// Fees that count for rewards, as recorded by the swap contract.
+/// Queries the swap contract for the fees that are eligible for rewards.
 pub fn mined(deps: Deps, account: Option<&Addr>, days: &[u32]) -> Result<Vec<MinedDay>, ContractError> {
-    let question = swap::QueryMsg::Mined { days: days.to_vec(), account: account.map(Addr::to_string) };
+    let request = swap::QueryMsg::Mined { days: days.to_vec(), account: account.map(Addr::to_string) };
     let swap = CONFIG.load(deps.storage)?.swap;
-    Ok(mars_control::query::<MinedResponse>(deps.querier, &swap, &question)?.days)
+    Ok(mars_control::query::<MinedResponse>(deps.querier, &swap, &request)?.days)
 }
 
-/// The highest price. Otherwise delaying the first claim until XMS is cheap would increase the reward.
-// Chains refuse functions with more than 100 locals, which inlining this into its caller would cause.
+/// Returns the highest XMS price, so that timing the first claim for a dip does not increase the
+/// reward.
+// Inlining this would push the caller over the chain's limit of 100 locals per function.
 #[inline(never)]
 fn xms_price(deps: Deps) -> Result<Decimal, ContractError> {
     let config = CONFIG.load(deps.storage)?;
-    let question = oracle::QueryMsg::Market { asset: Asset::Cw20(config.xms).into() };
+    let request = oracle::QueryMsg::Market { asset: Asset::Cw20(config.xms).into() };
     let no_price = |reason: String| ContractError::NoPrice { reason };
-    let answer: MarketResponse = deps
+    let response: MarketResponse = deps
         .querier
-        .query_wasm_smart(config.oracle, &question)
+        .query_wasm_smart(config.oracle, &request)
         .map_err(|error| no_price(error.to_string()))?;
-    let market = answer.market.ok_or_else(|| {
-        no_price(answer.refusal.map_or_else(|| "the oracle gave no answer".into(), |refusal| refusal.message))
+    let market = response.market.ok_or_else(|| {
+        no_price(response.refusal.map_or_else(|| "empty oracle response".into(), |refusal| refusal.message))
     })?;
     Ok(market.redeem)
 }

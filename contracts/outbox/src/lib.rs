@@ -1,9 +1,10 @@
-//! Sends the gateway's results to other chains for one account.
+//! Forwards one account's gateway output to other chains.
 //!
-//! A failed ICS-20 transfer is refunded to its sender, and not always with a callback. With a sender for each
-//! account, a refund needs none: whatever is here belongs to the owner.
+//! A failed ICS-20 transfer is refunded to its sender, not always with a callback. Giving each
+//! account its own sender makes callbacks unnecessary: the whole balance belongs to the owner.
 //!
-//! Invariant: coins leave only to the owner, or in the amount that the gateway has just paid in.
+//! Invariant: the outbox only pays its owner, or forwards exactly the amount that the gateway just
+//! deposited.
 //!
 //! It has no admin and cannot be stopped.
 

@@ -5,7 +5,7 @@ use mars_types::events;
 use crate::error::ContractError;
 use crate::ledger::Ledger;
 
-/// The stake earns with another boost from now on.
+/// Settles the account's rewards and updates its boost.
 pub fn execute(
     deps: DepsMut,
     env: &Env,

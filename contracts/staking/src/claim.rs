@@ -8,7 +8,7 @@ use crate::ledger::Ledger;
 use crate::stake;
 use crate::state::XMS;
 
-/// Pays out all that the account has earned, or stakes it.
+/// Pays out or restakes the account's pending rewards.
 pub fn execute(deps: DepsMut, env: &Env, sender: Addr, restake: bool) -> Result<Response, ContractError> {
     let mut ledger = Ledger::load(deps.storage, env, sender)?;
     let amount = Uint128::new(ledger.staker.owed);
@@ -26,7 +26,7 @@ pub fn execute(deps: DepsMut, env: &Env, sender: Addr, restake: bool) -> Result<
     Ok(response.add_message(pay(deps.storage, &ledger.account, amount)?))
 }
 
-/// Sends XMS that has left the books.
+/// Transfers XMS that the caller has already deducted from the totals.
 pub fn pay(storage: &dyn Storage, recipient: &Addr, amount: Uint128) -> StdResult<CosmosMsg> {
     tokens::transfer(&XMS.load(storage)?, recipient, amount)
 }

@@ -11,7 +11,7 @@ use crate::{boost, claim, query, settings, stake, stream, unbond};
 
 const NAME: &str = "mars:staking";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
-/// What may come with a token.
+/// Supported cw20 hooks, listed in error messages.
 const HOOKS: &str = "stake, buy_back, fund_emission";
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
@@ -52,7 +52,8 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::UpdateParams { params } => settings::update_params(deps, &info.sender, params),
         ExecuteMsg::Pause { switch } => {
             let name = switch.to_string();
-            // With a rest, because heavy proposals need staked votes: nobody may keep new stakers out for good.
+            // Apply a cooldown: heavy proposals need staked votes, so new stakers must not be
+            // locked out indefinitely.
             Ok(mars_control::pause_switch(deps, &env, &info.sender, &name, GUARDIAN_EXIT_PAUSE)?)
         }
         ExecuteMsg::ConfirmPause { switch } => {
@@ -70,7 +71,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
     }
 }
 
-/// A cw20 token says that `hook.sender` sent it here. Only XMS counts.
+/// Handles the cw20 receive hook. The calling contract, `token`, must be XMS.
 fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Result {
     assert_token(token, &XMS.load(deps.storage)?)?;
     let Received { sender, amount, message } = parse_hook(deps.api, hook, HOOKS)?;

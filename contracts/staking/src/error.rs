@@ -3,9 +3,9 @@ use mars_control::ControlError;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
 
-/// Every way in which staking refuses, with the value and the limit that it broke.
+/// Staking errors, each with the rejected value and the limit.
 ///
-/// The text of an error is that of its [`Refusal`].
+/// Displayed like its [`Refusal`].
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {
@@ -37,11 +37,14 @@ impl ContractError {
                 now,
                 release.map_or_else(|| "nothing unbonds".into(), |release| release.to_string()),
             ),
-            Self::NotPayer { sender } => {
-                Refusal::new(Code::Unauthorized, "this needs the collector or the owner", sender, "collector")
-            }
+            Self::NotPayer { sender } => Refusal::new(
+                Code::Unauthorized,
+                "only the collector or the owner can do this",
+                sender,
+                "collector",
+            ),
             Self::NothingPlanned { amount } => {
-                Refusal::new(Code::NotFound, "no emission waits to be funded", amount, "a planned emission")
+                Refusal::new(Code::NotFound, "no emission is awaiting funding", amount, "a planned emission")
             }
             Self::WrongFunding { amount, total } => Refusal::new(
                 Code::InvalidInput,

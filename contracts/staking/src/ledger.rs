@@ -1,4 +1,4 @@
-//! The pool and one account, brought to this block: what every call begins with and ends by saving.
+//! Reward accounting. Handlers load the pool and one staker, accrue rewards, and save both.
 
 use cosmwasm_std::{Addr, Env, StdResult, Storage};
 use mars_math::{minus, plus};
@@ -8,7 +8,8 @@ use crate::error::ContractError;
 use crate::state::{Pool, Staker, POOL, STAKERS};
 
 impl Pool {
-    /// The pool as it stands now. While nobody stakes, the streams wait (R60).
+    /// Loads the pool with rewards accrued up to the current block. Streams pause while nothing is
+    /// staked (R60).
     pub fn now(storage: &dyn Storage, env: &Env) -> Result<Self, ContractError> {
         let pool = POOL.load(storage)?;
         let now = env.block.time.seconds();
@@ -19,23 +20,24 @@ impl Pool {
         }
         let (emission, emitted) = pool.emission.run(seconds)?;
         let (buy_back, bought) = pool.buy_back.run(seconds)?;
-        let given = plus(emitted, bought)?;
-        if given > 0 {
+        let rewards = plus(emitted, bought)?;
+        if rewards > 0 {
             let weight = plus(pool.staked, pool.bonus)?;
-            pool.index = plus(pool.index, mars_math::index_growth_floor(given, weight)?)?;
-            pool.unclaimed = plus(pool.unclaimed, given)?;
+            pool.index = plus(pool.index, mars_math::index_growth_floor(rewards, weight)?)?;
+            pool.unclaimed = plus(pool.unclaimed, rewards)?;
         }
         Ok(Self { emission, buy_back, ..pool })
     }
 }
 
 impl Staker {
-    /// What the boost adds to the stake, uxms. Only a part of large stakes is boosted, so that it costs others little.
+    /// Extra reward weight from the boost, in uxms. The boosted stake is capped to limit dilution
+    /// of other stakers.
     pub fn extra(&self) -> Result<u128, ContractError> {
         Ok(mars_math::bps_of_floor(self.stake.min(MAX_BOOSTED.u128()), self.boost.into())?)
     }
 
-    /// The account with its rewards up to the pool's index.
+    /// Loads the staker with rewards accrued up to the pool's current index.
     pub fn now(storage: &dyn Storage, pool: &Pool, account: &Addr) -> Result<Self, ContractError> {
         let mut staker = STAKERS.load(storage, account)?;
         let growth = minus(pool.index, staker.index)?;
@@ -46,7 +48,7 @@ impl Staker {
     }
 }
 
-/// The account of one call with the pool.
+/// Working copy of the pool and one staker.
 pub struct Ledger {
     pub account: Addr,
     pub staker: Staker,
@@ -64,48 +66,48 @@ impl Ledger {
         STAKERS.voters.save(storage, &self.account, &self.staker)
     }
 
-    /// The stake grows, and with it the votes of whoever votes with it.
+    /// Increases the stake and the voting power of the staker or their delegate.
     pub fn add_stake(
         &mut self,
         storage: &mut dyn Storage,
         env: &Env,
         amount: u128,
     ) -> Result<(), ContractError> {
-        self.remember_total(storage, env)?;
+        self.checkpoint_total(storage, env)?;
         self.pool.staked = plus(self.pool.staked, amount)?;
         let before = self.staker.extra()?;
         STAKERS.add(storage, env.block.height, &self.account, &mut self.staker, amount)?;
-        self.move_bonus(before)
+        self.update_total_bonus(before)
     }
 
-    /// The stake shrinks, and with it those votes.
+    /// Decreases the stake and the voting power of the staker or their delegate.
     pub fn remove_stake(
         &mut self,
         storage: &mut dyn Storage,
         env: &Env,
         amount: u128,
     ) -> Result<(), ContractError> {
-        self.remember_total(storage, env)?;
+        self.checkpoint_total(storage, env)?;
         self.pool.staked = minus(self.pool.staked, amount)?;
         let before = self.staker.extra()?;
         STAKERS.remove(storage, env.block.height, &self.account, &mut self.staker, amount)?;
-        self.move_bonus(before)
+        self.update_total_bonus(before)
     }
 
-    /// The account earns with another boost from now on.
+    /// Sets the boost that applies to future rewards.
     pub fn set_boost(&mut self, bps: u16) -> Result<(), ContractError> {
         let before = self.staker.extra()?;
         self.staker.boost = bps;
-        self.move_bonus(before)
+        self.update_total_bonus(before)
     }
 
-    /// The account's extra was `before`, and is part of the pool's bonus.
-    fn move_bonus(&mut self, before: u128) -> Result<(), ContractError> {
+    /// Updates the pool's total boost weight, given the staker's previous boost weight.
+    fn update_total_bonus(&mut self, before: u128) -> Result<(), ContractError> {
         self.pool.bonus = plus(minus(self.pool.bonus, before)?, self.staker.extra()?)?;
         Ok(())
     }
 
-    fn remember_total(&mut self, storage: &mut dyn Storage, env: &Env) -> StdResult<()> {
+    fn checkpoint_total(&mut self, storage: &mut dyn Storage, env: &Env) -> StdResult<()> {
         let Pool { staked, staked_since, .. } = &mut self.pool;
         STAKERS.remember_total(storage, env.block.height, staked_since, *staked)
     }

@@ -1,10 +1,12 @@
-//! XMS staking: rewards by the second, seven days to leave, and the votes of the MarsDAO.
+//! XMS staking: per-second rewards, a seven-day unbonding period and MarsDAO voting power.
 //!
-//! Stake, power and rewards are ledgers: XMS that is sent here without a message changes nothing. Rewards grow by one
-//! index for all, so no call costs more when more people stake. A staker's votes are its stake, or a delegate's.
+//! Accounting is internal, so direct XMS transfers have no effect. Rewards accrue through a global
+//! index, so gas costs do not depend on the number of stakers. Voting power equals stake and can be
+//! delegated.
 //!
-//! How to stop it: the guardian or the owner pauses `stake`. What still works then: unstaking, withdrawing, claiming,
-//! delegating, the streams and all queries. Nothing moves XMS out of here but what its stakers withdraw and claim.
+//! How to stop it: the guardian or the owner pauses `stake`. Unstaking, withdrawals, claims,
+//! delegation, reward streams and queries keep working. XMS leaves the contract only through
+//! stakers' withdrawals and claims.
 
 #![deny(clippy::arithmetic_side_effects)]
 

@@ -43,7 +43,7 @@ fn stream(stream: Stream) -> Result<StreamResponse, ContractError> {
     Ok(StreamResponse { total: total.into(), duration, elapsed, left: stream.left()?.into() })
 }
 
-/// The rate of the emission for a stake without a boost; an emission that has ended or never began yields nothing.
+/// Emission APR for an unboosted stake. Zero if no emission is active.
 pub fn apr(deps: Deps, env: &Env) -> Result<AprResponse, ContractError> {
     let Pool { emission, staked, bonus, .. } = Pool::now(deps.storage, env)?;
     let apr = match staked {
@@ -60,7 +60,7 @@ pub fn apr(deps: Deps, env: &Env) -> Result<AprResponse, ContractError> {
 
 pub fn staker(deps: Deps, env: &Env, address: &str) -> Result<StakerResponse, ContractError> {
     let account = checked_address(deps.api, "address", address)?;
-    respond(deps, &Pool::now(deps.storage, env)?, account)
+    staker_response(deps, &Pool::now(deps.storage, env)?, account)
 }
 
 pub fn stakers(
@@ -73,11 +73,12 @@ pub fn stakers(
     let limit = usize::try_from(limit.unwrap_or(DEFAULT_LIMIT).min(MAX_LIMIT)).unwrap_or(usize::MAX);
     let pool = Pool::now(deps.storage, env)?;
     let accounts = STAKERS.voters.keys_after(deps.storage, after.as_ref(), limit)?;
-    let stakers: Result<_, _> = accounts.into_iter().map(|account| respond(deps, &pool, account)).collect();
+    let stakers: Result<_, _> =
+        accounts.into_iter().map(|account| staker_response(deps, &pool, account)).collect();
     Ok(StakersResponse { stakers: stakers? })
 }
 
-fn respond(deps: Deps, pool: &Pool, account: Addr) -> Result<StakerResponse, ContractError> {
+fn staker_response(deps: Deps, pool: &Pool, account: Addr) -> Result<StakerResponse, ContractError> {
     let staker = Staker::now(deps.storage, pool, &account)?;
     let parts = unbond::parts(deps.storage, &account)?.into_iter();
     let unbonding =
@@ -93,28 +94,31 @@ fn respond(deps: Deps, pool: &Pool, account: Addr) -> Result<StakerResponse, Con
     })
 }
 
-/// All stakes together after block `height`.
+/// Total stake at the end of block `height`.
 pub fn total_power(deps: Deps, height: u64) -> Result<VotingPowerResponse, ContractError> {
     let Pool { staked, staked_since, .. } = POOL.load(deps.storage)?;
     Ok(STAKERS.total_at(deps.storage, height, staked_since, staked)?)
 }
 
-/// What the streams have not yet given. Stakes, what unbonds and what is only unclaimed belongs to people.
+/// Undistributed rewards. Staked, unbonding and unclaimed XMS belongs to users and counts as
+/// circulating.
 pub fn non_circulating(deps: Deps, env: &Env) -> Result<NonCirculatingResponse, ContractError> {
     let pool = Pool::now(deps.storage, env)?;
     Ok(NonCirculatingResponse { amount: plus(pool.emission.left()?, pool.buy_back.left()?)?.into() })
 }
 
-/// The books against what the contract really holds. What the accounts are owed one by one is in [`stakers`].
+/// Checks that the XMS balance covers all stakes and rewards. See [`stakers`] for individual
+/// balances.
 pub fn invariants(deps: Deps, env: &Env) -> Result<InvariantsResponse, ContractError> {
     let pool = Pool::now(deps.storage, env)?;
-    let mut books = 0;
+    let mut liabilities = 0;
     for part in [pool.staked, pool.unbonding, pool.unclaimed, pool.emission.left()?, pool.buy_back.left()?] {
-        books = plus(books, part)?;
+        liabilities = plus(liabilities, part)?;
     }
     let xms = Asset::Cw20(XMS.load(deps.storage)?);
     let name = "stakes_unbonding_and_rewards_are_held";
-    let held = tokens::held_invariant(deps.querier, &env.contract.address, &xms, name, Uint128::new(books));
+    let held =
+        tokens::held_invariant(deps.querier, &env.contract.address, &xms, name, Uint128::new(liabilities));
     let streams = [("emission", pool.emission), ("buy_back", pool.buy_back)];
     let streams = streams.map(|(name, stream)| {
         Invariant::at_most(format!("{name}_is_within_its_time"), stream.elapsed, stream.duration)

@@ -1,4 +1,4 @@
-//! What the owner may set.
+//! Owner operations.
 
 use cosmwasm_std::{Addr, DepsMut, Response};
 use mars_control::assert_owner;
@@ -8,7 +8,7 @@ use mars_types::{checked_address, events};
 use crate::error::ContractError;
 use crate::state::{COLLECTOR, PARAMS, PLANNED};
 
-/// The emission that begins when somebody funds it. One that runs already is not touched.
+/// Schedules the next emission, which starts once funded. The active emission is unaffected.
 pub fn plan_emission(
     deps: DepsMut,
     sender: &Addr,
@@ -19,7 +19,7 @@ pub fn plan_emission(
         emission.check()?;
     }
     PLANNED.save(deps.storage, &emission)?;
-    Ok(done("plan_emission", sender))
+    Ok(settings_response("plan_emission", sender))
 }
 
 pub fn set_collector(
@@ -30,17 +30,17 @@ pub fn set_collector(
     assert_owner(deps.storage, sender)?;
     let collector = collector.map(|address| checked_address(deps.api, "collector", &address)).transpose()?;
     COLLECTOR.save(deps.storage, &collector)?;
-    Ok(done("set_collector", sender))
+    Ok(settings_response("set_collector", sender))
 }
 
 pub fn update_params(deps: DepsMut, sender: &Addr, params: Params) -> Result<Response, ContractError> {
     assert_owner(deps.storage, sender)?;
     params.check()?;
     PARAMS.save(deps.storage, &params)?;
-    Ok(done("update_params", sender))
+    Ok(settings_response("update_params", sender))
 }
 
-fn done(action: &'static str, sender: &Addr) -> Response {
+fn settings_response(action: &'static str, sender: &Addr) -> Response {
     Response::new()
         .add_attribute("action", action)
         .add_event(events::LimitsSet { sender: sender.clone(), what: action.into() })

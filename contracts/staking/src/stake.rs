@@ -6,7 +6,8 @@ use mars_types::staking::Switch;
 use crate::error::ContractError;
 use crate::ledger::Ledger;
 
-/// Stakes what was sent. The rewards so far are settled first, so the new stake earns from now on only.
+/// Stakes the received XMS. Pending rewards are settled first, so the new stake earns nothing
+/// retroactively.
 pub fn execute(deps: DepsMut, env: &Env, sender: Addr, amount: Uint128) -> Result<Response, ContractError> {
     assert_nonzero(amount)?;
     let mut ledger = Ledger::load(deps.storage, env, sender)?;
@@ -15,7 +16,7 @@ pub fn execute(deps: DepsMut, env: &Env, sender: Addr, amount: Uint128) -> Resul
     Ok(Response::new().add_attribute("action", "stake").add_event(event))
 }
 
-/// Adds XMS that is here already to the stake of the ledger's account.
+/// Adds XMS that the contract already holds to the account's stake.
 pub fn add(
     storage: &mut dyn Storage,
     env: &Env,

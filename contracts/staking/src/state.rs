@@ -6,24 +6,24 @@ use mars_types::stream::Stream;
 use mars_votes::{Electorate, Voter, Votes};
 use serde::{Deserialize, Serialize};
 
-/// What every call works with, and the only record but the staker's own that every call writes.
+/// Global staking state, packed into one record to minimize storage writes.
 #[derive(Clone, Copy, Default, Serialize, Deserialize)]
 pub struct Pool {
-    /// Σ stakes, uxms.
+    /// Total stake, in uxms.
     pub staked: u128,
-    /// Block height at which `staked` last changed; what it was before is in the history.
+    /// Block height at which `staked` last changed. Earlier values are checkpointed.
     pub staked_since: u64,
-    /// Σ unbonding, uxms.
+    /// Total unbonding, in uxms.
     pub unbonding: u128,
-    /// Reward of one uxms staked since the beginning, × 10^18.
+    /// Cumulative reward per staked uxms, scaled by 10^18.
     pub index: u128,
-    /// Block time to which the streams have given.
+    /// Block time of the last reward accrual.
     pub updated: u64,
     pub emission: Stream,
     pub buy_back: Stream,
-    /// Given by the streams and not yet claimed, uxms.
+    /// Accrued but unclaimed rewards, in uxms.
     pub unclaimed: u128,
-    /// Sum of what boosts add to stakes, uxms. It counts for rewards only.
+    /// Total reward weight added by boosts, in uxms. It counts for rewards only.
     pub bonus: u128,
 }
 
@@ -48,22 +48,23 @@ impl From<FormerPool> for Pool {
     }
 }
 
-/// One account. The record stays when the stake is gone: its history goes on from it.
+/// A staker's record. Kept after a full unstake, because the voting power history depends on it.
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub struct Staker {
-    /// uxms.
+    /// The account's stake, in uxms.
     pub stake: u128,
-    /// Stakes of others that delegated to this account, uxms.
+    /// Voting power delegated to this account, in uxms.
     pub delegated: u128,
-    /// The pool's index up to which `owed` counts.
+    /// The pool's reward index when `owed` was last updated.
     pub index: u128,
-    /// Rewards not yet claimed, uxms.
+    /// Rewards not yet claimed, in uxms.
     pub owed: u128,
-    /// Block height at which the voting power last changed; what it was before is in the history. 0: never.
+    /// Block height of the last voting power change, or 0 if there was none. Earlier values are
+    /// checkpointed.
     pub power_since: u64,
-    /// Who votes with this stake; none: the account itself.
+    /// The account's delegate. If `None`, the account votes for itself.
     pub delegate: Option<Addr>,
-    /// What the account wears, in bp of its stake.
+    /// Reward boost from equipped membership tokens, in bp.
     pub boost: u16,
 }
 
@@ -99,23 +100,23 @@ impl Voter for Staker {
     }
 }
 
-/// A part of a stake that has ended.
+/// An unbonding entry.
 #[derive(Clone, Copy, Serialize, Deserialize)]
 pub struct Leaving {
-    /// uxms.
+    /// Amount unbonding, in uxms.
     pub amount: u128,
-    /// Block time from which it can be withdrawn.
+    /// End of the unbonding period, in Unix seconds.
     pub release: u64,
 }
 
 pub const XMS: Item<Addr> = Item::new("xms");
-/// Who may stream buy-backs besides the owner.
+/// The fee collector. Only it and the owner can stream buy-backs.
 pub const COLLECTOR: Item<Option<Addr>> = Item::new("collector");
 pub const PARAMS: Item<Params> = Item::new("params");
-/// The emission that waits to be funded.
+/// The next emission, awaiting funding.
 pub const PLANNED: Item<Option<Emission>> = Item::new("planned");
 pub const POOL: PackedItem<Pool> = PackedItem::new("pool");
-/// By account, with the votes of its stake.
+/// Stakers and their voting power, by account.
 pub const STAKERS: Electorate<Staker> = Electorate::new("staker", "power");
-/// What is unbonding by account, oldest first, at most `MAX_UNBONDINGS`; absent: nothing.
+/// Unbonding entries by account, oldest first, at most `MAX_UNBONDINGS`. Empty lists are deleted.
 pub const LEAVING: PackedMap<&Addr, Vec<Leaving>> = PackedMap::new("leaving");

@@ -7,9 +7,10 @@ use mars_types::stream::Stream;
 use crate::error::ContractError;
 use crate::state::{Pool, COLLECTOR, PARAMS, PLANNED, POOL};
 
-/// Streams a buy-back, with what is left of the one before, over a window from now on (R61).
+/// Streams a buy-back, plus the remainder of the previous one, over a new window (R61).
 ///
-/// Not open to anyone: each buy-back spreads the remainder anew, and dust sent every block would hold it back for ever.
+/// Restricted to the collector and the owner: each buy-back restarts the stream, so sending dust
+/// every block could delay rewards indefinitely.
 pub fn buy_back(deps: DepsMut, env: &Env, sender: Addr, amount: Uint128) -> Result<Response, ContractError> {
     let is_collector = COLLECTOR.load(deps.storage)?.is_some_and(|collector| collector == sender);
     if !is_collector && assert_owner(deps.storage, &sender).is_err() {
@@ -20,10 +21,10 @@ pub fn buy_back(deps: DepsMut, env: &Env, sender: Addr, amount: Uint128) -> Resu
     let mut pool = Pool::now(deps.storage, env)?;
     pool.buy_back = refilled(pool.buy_back, amount, window)?;
     POOL.save(deps.storage, &pool)?;
-    Ok(announce("buy_back", sender, amount, &pool.buy_back))
+    Ok(stream_response("buy_back", sender, amount, &pool.buy_back))
 }
 
-/// Begins the planned emission, with what is left of the running one, over its duration from now on.
+/// Starts the planned emission, rolling in the remainder of the current one.
 pub fn fund_emission(
     deps: DepsMut,
     env: &Env,
@@ -40,14 +41,14 @@ pub fn fund_emission(
     pool.emission = refilled(pool.emission, amount, planned.duration)?;
     POOL.save(deps.storage, &pool)?;
     PLANNED.save(deps.storage, &None)?;
-    Ok(announce("emission", sender, amount, &pool.emission))
+    Ok(stream_response("emission", sender, amount, &pool.emission))
 }
 
 fn refilled(stream: Stream, amount: Uint128, duration: u64) -> Result<Stream, ContractError> {
     Ok(Stream { total: plus(stream.left()?, amount.u128())?, duration, elapsed: 0 })
 }
 
-fn announce(name: &'static str, sender: Addr, amount: Uint128, stream: &Stream) -> Response {
+fn stream_response(name: &'static str, sender: Addr, amount: Uint128, stream: &Stream) -> Response {
     Response::new().add_attribute("action", name).add_event(events::Streamed {
         sender,
         stream: name.into(),

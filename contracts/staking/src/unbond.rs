@@ -10,7 +10,8 @@ use crate::ledger::Ledger;
 use crate::stake;
 use crate::state::{Leaving, Pool, LEAVING, PARAMS, POOL};
 
-/// Ends a stake: no rewards and no votes from here on (R59), and XMS after the unbonding time.
+/// Starts unbonding. Rewards and voting power stop immediately (R59), and the XMS can be withdrawn
+/// after the unbonding period.
 pub fn unstake(deps: DepsMut, env: &Env, sender: Addr, amount: Uint128) -> Result<Response, ContractError> {
     assert_nonzero(amount)?;
     let mut ledger = Ledger::load(deps.storage, env, sender)?;
@@ -19,9 +20,9 @@ pub fn unstake(deps: DepsMut, env: &Env, sender: Addr, amount: Uint128) -> Resul
     ledger.pool.unbonding = plus(ledger.pool.unbonding, amount.u128())?;
     let unbonding = PARAMS.load(deps.storage)?.unbonding;
     let release = env.block.time.seconds().saturating_add(unbonding);
-    let mut parts = parts(deps.storage, &ledger.account)?;
-    leave(&mut parts, Leaving { amount: amount.u128(), release })?;
-    LEAVING.save(deps.storage, &ledger.account, &parts)?;
+    let mut entries = parts(deps.storage, &ledger.account)?;
+    push_entry(&mut entries, Leaving { amount: amount.u128(), release })?;
+    LEAVING.save(deps.storage, &ledger.account, &entries)?;
     ledger.save(deps.storage)?;
     Ok(Response::new().add_attribute("action", "unstake").add_event(events::Unstaked {
         staker: ledger.account,
@@ -32,56 +33,56 @@ pub fn unstake(deps: DepsMut, env: &Env, sender: Addr, amount: Uint128) -> Resul
     }))
 }
 
-/// Adds a part. A full list takes it into its newest part, which then waits as long as the new one: so the list is
-/// bounded and nobody is ever refused.
-fn leave(parts: &mut Vec<Leaving>, part: Leaving) -> Result<(), ContractError> {
-    let full = parts.len() >= MAX_UNBONDINGS;
-    match parts.last_mut() {
-        Some(newest) if full || newest.release == part.release => {
-            newest.amount = plus(newest.amount, part.amount)?;
-            // Never sooner, though the unbonding time may have been lowered meanwhile.
-            newest.release = newest.release.max(part.release);
+/// Adds an unbonding entry. If the list is full, merges it into the newest entry and extends that
+/// entry's release time, so the list stays bounded without blocking unstaking.
+fn push_entry(entries: &mut Vec<Leaving>, entry: Leaving) -> Result<(), ContractError> {
+    let full = entries.len() >= MAX_UNBONDINGS;
+    match entries.last_mut() {
+        Some(newest) if full || newest.release == entry.release => {
+            newest.amount = plus(newest.amount, entry.amount)?;
+            // Never move the release earlier, even if the unbonding period has been shortened.
+            newest.release = newest.release.max(entry.release);
         }
-        _ => parts.push(part),
+        _ => entries.push(entry),
     }
     Ok(())
 }
 
-/// Stakes again what unbonds, beginning with what was unstaked last.
+/// Restakes unbonding XMS, newest entries first.
 pub fn rebond(deps: DepsMut, env: &Env, sender: Addr, amount: Uint128) -> Result<Response, ContractError> {
     assert_nonzero(amount)?;
     let mut ledger = Ledger::load(deps.storage, env, sender)?;
-    let mut parts = parts(deps.storage, &ledger.account)?;
-    let there = parts.iter().try_fold(0, |sum, part| plus(sum, part.amount))?;
-    subtract(there, amount, "what unbonds (uxms)")?;
-    let mut wanted = amount.u128();
-    while let Some(newest) = parts.last_mut() {
-        let taken = wanted.min(newest.amount);
+    let mut entries = parts(deps.storage, &ledger.account)?;
+    let available = entries.iter().try_fold(0, |sum, entry| plus(sum, entry.amount))?;
+    subtract(available, amount, "the unbonding balance (uxms)")?;
+    let mut remaining = amount.u128();
+    while let Some(newest) = entries.last_mut() {
+        let taken = remaining.min(newest.amount);
         newest.amount = minus(newest.amount, taken)?;
-        wanted = minus(wanted, taken)?;
+        remaining = minus(remaining, taken)?;
         if newest.amount > 0 {
             break;
         }
-        parts.pop();
+        entries.pop();
     }
-    save_parts(deps.storage, &ledger.account, &parts)?;
+    save_entries(deps.storage, &ledger.account, &entries)?;
     ledger.pool.unbonding = minus(ledger.pool.unbonding, amount.u128())?;
     let event = stake::add(deps.storage, env, &mut ledger, amount)?;
     ledger.save(deps.storage)?;
     Ok(Response::new().add_attribute("action", "rebond").add_event(event))
 }
 
-/// Pays out every part whose time has come. The stake does not change, so its record is not touched.
+/// Pays out all matured unbonding entries. The staker record is not modified.
 pub fn withdraw(deps: DepsMut, env: &Env, sender: Addr) -> Result<Response, ContractError> {
     let now = env.block.time.seconds();
-    let (done, waiting): (Vec<Leaving>, Vec<Leaving>) =
-        parts(deps.storage, &sender)?.into_iter().partition(|part| part.release <= now);
-    let amount = done.iter().try_fold(0, |sum, part| plus(sum, part.amount))?;
+    let (matured, waiting): (Vec<Leaving>, Vec<Leaving>) =
+        parts(deps.storage, &sender)?.into_iter().partition(|entry| entry.release <= now);
+    let amount = matured.iter().try_fold(0, |sum, entry| plus(sum, entry.amount))?;
     if amount == 0 {
-        let release = waiting.iter().map(|part| part.release).min();
+        let release = waiting.iter().map(|entry| entry.release).min();
         return Err(ContractError::Unreleased { now, release });
     }
-    save_parts(deps.storage, &sender, &waiting)?;
+    save_entries(deps.storage, &sender, &waiting)?;
     let mut pool = Pool::now(deps.storage, env)?;
     pool.unbonding = minus(pool.unbonding, amount)?;
     POOL.save(deps.storage, &pool)?;
@@ -97,10 +98,10 @@ pub fn parts(storage: &dyn Storage, account: &Addr) -> Result<Vec<Leaving>, Cont
     Ok(LEAVING.may_load(storage, account)?.unwrap_or_default())
 }
 
-fn save_parts(storage: &mut dyn Storage, account: &Addr, parts: &[Leaving]) -> Result<(), ContractError> {
-    if parts.is_empty() {
+fn save_entries(storage: &mut dyn Storage, account: &Addr, entries: &[Leaving]) -> Result<(), ContractError> {
+    if entries.is_empty() {
         LEAVING.remove(storage, account);
         return Ok(());
     }
-    Ok(LEAVING.save(storage, account, &parts.to_vec())?)
+    Ok(LEAVING.save(storage, account, &entries.to_vec())?)
 }

@@ -1,4 +1,4 @@
-//! The XMS of one account. It is settled up to this block before anything is added or paid.
+//! An account's vesting balance, settled up to the current block before every change.
 
 use cosmwasm_std::{Addr, Env, StdResult, Storage};
 use mars_control::ControlError;
@@ -10,26 +10,26 @@ use crate::state::{Books, ACCOUNTS, VOTERS};
 
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub struct Account {
-    /// uxms released but not paid.
+    /// Vested but unclaimed balance, in uxms.
     pub released: u128,
     /// Block time up to which `released` is calculated.
     pub settled: u64,
-    /// Unfinished grants by schedule, at most as many as there are running plans.
+    /// Grants that are still vesting, one per schedule. Bounded by the number of active plans.
     pub grants: Vec<Line>,
-    /// Unfinished harvests by bucket.
+    /// Harvested rewards that are still vesting, one entry per 3-day period.
     pub harvests: Vec<Run>,
 }
 
 impl Account {
-    /// The account as of this block.
+    /// Loads the account, settled up to the current block.
     pub fn now(
         storage: &dyn Storage,
         env: &Env,
-        books: &Books,
+        totals: &Books,
         account: &Addr,
     ) -> Result<Self, ControlError> {
         let mut account = ACCOUNTS.may_load(storage, account)?.unwrap_or_default();
-        account.settle(env.block.time.seconds(), books.launched)?;
+        account.settle(env.block.time.seconds(), totals.launched)?;
         Ok(account)
     }
 
@@ -38,12 +38,12 @@ impl Account {
             if let Some(launched) = launched.filter(|_| grant.start == u64::MAX) {
                 grant.start = launched;
             }
-            let since = minus(grant.released(now)?, grant.released(self.settled)?)?;
-            self.released = plus(self.released, since)?;
+            let newly_vested = minus(grant.released(now)?, grant.released(self.settled)?)?;
+            self.released = plus(self.released, newly_vested)?;
         }
         for run in &self.harvests {
-            let since = minus(run.released(now)?, run.released(self.settled)?)?;
-            self.released = plus(self.released, since)?;
+            let newly_vested = minus(run.released(now)?, run.released(self.settled)?)?;
+            self.released = plus(self.released, newly_vested)?;
         }
         self.grants.retain(|grant| !grant.ended(now));
         self.harvests.retain(|run| !run.ended(now));
@@ -76,19 +76,19 @@ impl Account {
         add_run(&mut self.harvests, run)
     }
 
-    /// uxms not released yet.
+    /// Unvested balance, in uxms.
     pub fn locked(&self) -> Result<u128, MathError> {
         let grants = self.grants.iter().map(|grant| grant.locked(self.settled));
         let harvests = self.harvests.iter().map(|run| run.locked(self.settled));
         grants.chain(harvests).try_fold(0, |sum, locked| plus(sum, locked?))
     }
 
-    /// uxms released or not.
+    /// Total balance, vested and unvested, in uxms.
     pub fn total(&self) -> Result<u128, MathError> {
         plus(self.released, self.locked()?)
     }
 
-    /// Removes empty accounts.
+    /// Saves the account, or deletes it if it is empty.
     pub fn save(&self, storage: &mut dyn Storage, account: &Addr) -> StdResult<()> {
         if self.released == 0 && self.grants.is_empty() && self.harvests.is_empty() {
             ACCOUNTS.remove(storage, account);
@@ -98,7 +98,7 @@ impl Account {
     }
 }
 
-/// Merges harvests of the same bucket.
+/// Adds a harvest, merging it with any other from the same 3-day period.
 pub fn add_run(runs: &mut Vec<Run>, run: Run) -> Result<(), MathError> {
     match runs.iter_mut().find(|other| other.made == run.made) {
         Some(other) => other.each = plus(other.each, run.each)?,
@@ -109,7 +109,7 @@ pub fn add_run(runs: &mut Vec<Run>, run: Run) -> Result<(), MathError> {
 }
 
 impl Books {
-    /// Adds XMS and its votes to an account.
+    /// Increases the total owed and the account's voting power.
     pub fn credit(
         &mut self,
         storage: &mut dyn Storage,
@@ -117,14 +117,14 @@ impl Books {
         account: &Addr,
         amount: u128,
     ) -> Result<(), ControlError> {
-        self.remember(storage, env)?;
+        self.checkpoint(storage, env)?;
         self.owed = plus(self.owed, amount)?;
         let mut votes = VOTERS.load(storage, account)?;
         VOTERS.add(storage, env.block.height, account, &mut votes, amount)?;
         Ok(VOTERS.voters.save(storage, account, &votes)?)
     }
 
-    /// Subtracts XMS and its votes from an account.
+    /// Decreases the total owed and the account's voting power.
     pub fn debit(
         &mut self,
         storage: &mut dyn Storage,
@@ -132,14 +132,14 @@ impl Books {
         account: &Addr,
         amount: u128,
     ) -> Result<(), ControlError> {
-        self.remember(storage, env)?;
+        self.checkpoint(storage, env)?;
         self.owed = minus(self.owed, amount)?;
         let mut votes = VOTERS.load(storage, account)?;
         VOTERS.remove(storage, env.block.height, account, &mut votes, amount)?;
         Ok(VOTERS.voters.save(storage, account, &votes)?)
     }
 
-    fn remember(&mut self, storage: &mut dyn Storage, env: &Env) -> StdResult<()> {
+    fn checkpoint(&mut self, storage: &mut dyn Storage, env: &Env) -> StdResult<()> {
         VOTERS.remember_total(storage, env.block.height, &mut self.owed_since, self.owed)
     }
 }

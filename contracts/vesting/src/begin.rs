@@ -5,18 +5,18 @@ use crate::error::ContractError;
 use crate::settings::assert_grantor;
 use crate::state::{BOOKS, HELD};
 
-/// Marks the launch, which starts all plans that wait for it.
+/// Records the launch time, which starts all `AtLaunch` schedules.
 pub fn execute(deps: DepsMut, env: &Env, sender: &Addr) -> Result<Response, ContractError> {
     if !cw_ownable::is_owner(deps.storage, sender)? {
         assert_grantor(deps.storage, sender, &[GrantorRole::Genesis])?;
     }
-    let mut books = BOOKS.load(deps.storage)?;
-    if let Some(at) = books.launched {
+    let mut totals = BOOKS.load(deps.storage)?;
+    if let Some(at) = totals.launched {
         return Err(ContractError::Launched { at });
     }
     let now = env.block.time.seconds();
-    books.launched = Some(now);
-    BOOKS.save(deps.storage, &books)?;
+    totals.launched = Some(now);
+    BOOKS.save(deps.storage, &totals)?;
     let mut held = HELD.load(deps.storage)?;
     for line in held.lines.iter_mut().filter(|line| line.start == u64::MAX) {
         line.start = now;

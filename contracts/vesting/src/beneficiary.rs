@@ -1,4 +1,4 @@
-//! Transfers all XMS of an account, with its votes, to another.
+//! Two-step transfer of a vesting balance and its voting power to a new beneficiary.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response, StdResult, Storage, Uint128};
 use mars_control::assert_nonzero;
@@ -28,30 +28,30 @@ pub fn offer(deps: DepsMut, env: &Env, sender: Addr, to: Option<String>) -> Resu
     Ok(response.add_attribute("to", to))
 }
 
-/// Votes that others delegated to the previous owner stay with it.
+/// Completes the transfer. Votes that others delegated to the previous beneficiary do not move.
 pub fn accept(deps: DepsMut, env: &Env, sender: Addr, from: &str) -> Result<Response, ContractError> {
     let from = checked_address(deps.api, "from", from)?;
-    let mut books = BOOKS.load(deps.storage)?;
-    let given = Account::now(deps.storage, env, &books, &from)?;
-    if offered_to(deps.storage, &from, &given)?.is_none_or(|to| to != sender) {
+    let mut totals = BOOKS.load(deps.storage)?;
+    let offered = Account::now(deps.storage, env, &totals, &from)?;
+    if offered_to(deps.storage, &from, &offered)?.is_none_or(|to| to != sender) {
         return Err(ListError::not_found("valid offer to the sender", from).into());
     }
     refuse_owner(deps.storage, env, &sender)?;
     remove(deps.storage, &from);
-    let amount = given.total()?;
+    let amount = offered.total()?;
     assert_nonzero(amount.into())?;
     Account::default().save(deps.storage, &from)?;
-    // Strictly one after the other, because either may be the delegate of the other.
-    books.debit(deps.storage, env, &from, amount)?;
-    books.credit(deps.storage, env, &sender, amount)?;
-    BOOKS.save(deps.storage, &books)?;
+    // Finish the debit before the credit, because either account may be the other's delegate.
+    totals.debit(deps.storage, env, &from, amount)?;
+    totals.credit(deps.storage, env, &sender, amount)?;
+    BOOKS.save(deps.storage, &totals)?;
 
-    let mut account = Account::now(deps.storage, env, &books, &sender)?;
-    account.released = plus(account.released, given.released)?;
-    for grant in given.grants {
-        account.add_grant(grant, grant.released(given.settled)?)?;
+    let mut account = Account::now(deps.storage, env, &totals, &sender)?;
+    account.released = plus(account.released, offered.released)?;
+    for grant in offered.grants {
+        account.add_grant(grant, grant.released(offered.settled)?)?;
     }
-    for run in given.harvests {
+    for run in offered.harvests {
         account.add_harvest(run)?;
     }
     account.save(deps.storage, &sender)?;
@@ -59,7 +59,8 @@ pub fn accept(deps: DepsMut, env: &Env, sender: Addr, from: &str) -> Result<Resp
     Ok(Response::new().add_attribute("action", "accept").add_event(event))
 }
 
-/// Who can accept the account now: nobody if the offer has expired, or would hand over more than was offered.
+/// The offer's recipient, or `None` if the offer has expired or the balance exceeds the amount
+/// offered.
 pub fn offered_to(
     storage: &dyn Storage,
     from: &Addr,

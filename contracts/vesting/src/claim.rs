@@ -7,16 +7,16 @@ use crate::account::Account;
 use crate::error::ContractError;
 use crate::state::{Books, BOOKS, XMS};
 
-/// Pays out everything that is released.
+/// Pays out the sender's vested XMS.
 pub fn execute(deps: DepsMut, env: &Env, sender: &Addr) -> Result<Response, ContractError> {
-    let mut books = BOOKS.load(deps.storage)?;
-    let account = claimable(deps.as_ref(), env, &books, sender)?;
-    books.debit(deps.storage, env, sender, account.released)?;
-    BOOKS.save(deps.storage, &books)?;
+    let mut totals = BOOKS.load(deps.storage)?;
+    let account = claimable(deps.as_ref(), env, &totals, sender)?;
+    totals.debit(deps.storage, env, sender, account.released)?;
+    BOOKS.save(deps.storage, &totals)?;
     pay(deps, Response::new().add_attribute("action", "claim"), sender, account)
 }
 
-/// What [`execute`] would do in this block.
+/// Simulates [`execute`] in the current block.
 pub fn simulate(deps: Deps, env: &Env, address: &str) -> Simulation<ClaimReceipt> {
     let receipt = || {
         let address = checked_address(deps.api, "address", address)?;
@@ -29,13 +29,14 @@ pub fn simulate(deps: Deps, env: &Env, address: &str) -> Simulation<ClaimReceipt
     Simulation::of(receipt())
 }
 
-fn claimable(deps: Deps, env: &Env, books: &Books, address: &Addr) -> Result<Account, ContractError> {
-    let account = Account::now(deps.storage, env, books, address)?;
+fn claimable(deps: Deps, env: &Env, totals: &Books, address: &Addr) -> Result<Account, ContractError> {
+    let account = Account::now(deps.storage, env, totals, address)?;
     assert_nonzero(account.released.into())?;
     Ok(account)
 }
 
-/// Pays out everything that is released. The books and votes must already exclude it.
+/// Pays out the vested balance. The caller must already have deducted it from the totals and the
+/// voting power.
 pub fn pay(
     deps: DepsMut,
     response: Response,

@@ -12,7 +12,7 @@ use crate::{begin, beneficiary, claim, harvest, plan, query, settings};
 
 const NAME: &str = "mars:vesting";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
-/// Messages accepted with cw20 tokens, for refusals.
+/// Supported cw20 hooks, listed in error messages.
 const HOOKS: &str = "open, fund, harvest";
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
@@ -51,7 +51,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
     }
 }
 
-/// The sender of the message, `token`, claims that `hook.sender` sent its tokens. Only XMS is accepted.
+/// Handles the cw20 receive hook. The calling contract, `token`, must be XMS.
 fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Result {
     assert_token(token, &XMS.load(deps.storage)?)?;
     let Received { sender, amount, message } = parse_hook(deps.api, hook, HOOKS)?;

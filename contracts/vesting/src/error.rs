@@ -3,7 +3,7 @@ use mars_control::ControlError;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
 
-/// Refusals of the vesting contract, with the value and the limit it exceeds.
+/// Errors returned by the vesting contract, with the value and the limit it exceeds.
 ///
 /// Displayed like its [`Refusal`].
 #[derive(Error, Debug, PartialEq)]
@@ -25,11 +25,11 @@ impl ContractError {
         use RefusalCode as Code;
         match self {
             Self::NotGrantor { sender, role } => {
-                Refusal::new(Code::Unauthorized, format!("this needs a grantor ({role})"), sender, role)
+                Refusal::new(Code::Unauthorized, format!("only a grantor ({role}) can do this"), sender, role)
             }
             Self::Launched { at } => Refusal::new(
                 Code::WrongStatus,
-                "the launch has begun already",
+                "the protocol has already launched",
                 format!("launched at {at}"),
                 "before the launch",
             ),

@@ -11,8 +11,8 @@ use crate::error::ContractError;
 use crate::settings::assert_grantor;
 use crate::state::{BOOKS, HELD};
 
-/// Locks rewards for an account: a sixtieth, with the remainder of the division, is paid out immediately with
-/// everything else that is released. The rest is released in equal parts (R71).
+/// Vests rewards for an account. Pays out 1/60 plus the rounding remainder immediately, along with
+/// any other vested XMS. The rest vests in equal installments (R71).
 pub fn execute(
     deps: DepsMut,
     env: &Env,
@@ -32,24 +32,24 @@ pub fn execute(
         made: Run::bucket(now),
         each: mars_math::mul_div_floor(amount.u128(), 1, parts.saturating_add(1))?,
     };
-    let at_once = minus(amount.u128(), times(run.each, parts)?)?;
+    let immediate = minus(amount.u128(), times(run.each, parts)?)?;
 
     let mut held = HELD.load(deps.storage)?;
     held.harvests.retain(|run| !run.ended(now));
     add_run(&mut held.harvests, run)?;
     HELD.save(deps.storage, &held)?;
 
-    let mut books = BOOKS.load(deps.storage)?;
-    let mut account = Account::now(deps.storage, env, &books, &to)?;
+    let mut totals = BOOKS.load(deps.storage)?;
+    let mut account = Account::now(deps.storage, env, &totals, &to)?;
     account.add_harvest(run)?;
-    account.released = mars_math::plus(account.released, at_once)?;
+    account.released = mars_math::plus(account.released, immediate)?;
     let paid = account.released;
     // The part paid out immediately never carries votes.
     match amount.u128().checked_sub(paid) {
-        Some(stays) => books.credit(deps.storage, env, &to, stays)?,
-        None => books.debit(deps.storage, env, &to, minus(paid, amount.u128())?)?,
+        Some(net_increase) => totals.credit(deps.storage, env, &to, net_increase)?,
+        None => totals.debit(deps.storage, env, &to, minus(paid, amount.u128())?)?,
     }
-    BOOKS.save(deps.storage, &books)?;
+    BOOKS.save(deps.storage, &totals)?;
     let granted = events::Granted { grantor: farm, plan: "harvest".into(), account: to.clone(), amount };
     let response = Response::new().add_attribute("action", "harvest").add_event(granted);
     claim::pay(deps, response, &to, account)

@@ -1,8 +1,8 @@
-//! Vesting: releases XMS to its owners over time, and counts its votes.
+//! Vesting: releases XMS to beneficiaries over time and tracks their voting power.
 //!
-//! A plan holds XMS that its grantor assigns to accounts, which cannot be undone. Rewards are locked by farms
-//! and released over 177 days. Only ledgers count, not balances, and costs do not depend on the number of
-//! accounts.
+//! A grantor funds a plan and assigns irrevocable grants from it. Farming rewards vest over 177
+//! days. Accounting is internal, so direct transfers have no effect, and gas costs do not depend on
+//! the number of accounts.
 //!
 //! Nothing can be paused.
 

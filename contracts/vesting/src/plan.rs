@@ -1,4 +1,4 @@
-//! Plans: XMS to assign, and its assignment.
+//! Opening and funding vesting plans, and assigning grants from them.
 
 use cosmwasm_std::{Addr, DepsMut, Env, Response, Storage, Uint128};
 use mars_control::{assert_nonzero, assert_owner, subtract, tokens};
@@ -12,7 +12,7 @@ use crate::error::ContractError;
 use crate::rights::{assert_assigns, assert_locks, assert_manages_plans};
 use crate::state::{Books, Plan, BOOKS, HELD, PLANS, RUNNING, XMS};
 
-/// Opens a plan of the sender with the XMS received.
+/// Opens a plan funded with the received XMS. The sender becomes its grantor.
 pub fn open(
     deps: DepsMut,
     env: &Env,
@@ -22,7 +22,7 @@ pub fn open(
     schedule: Schedule,
 ) -> Result<Response, ContractError> {
     assert_manages_plans(deps.storage, &sender)?;
-    InvalidInput::unless_within("bytes of the name", name.len(), 1, MAX_NAME)?;
+    InvalidInput::unless_within("name length in bytes", name.len(), 1, MAX_NAME)?;
     if PLANS.has(deps.storage, (&sender, &name)) {
         return Err(ListError::duplicate("the plan", name).into());
     }
@@ -37,7 +37,7 @@ pub fn open(
     if !ended(&schedule) {
         running.push(schedule);
     }
-    ListError::unless_at_most("plans that run", running.len(), MAX_PLANS)?;
+    ListError::unless_at_most("active plans", running.len(), MAX_PLANS)?;
     RUNNING.save(deps.storage, &running)?;
     add_unassigned(deps.storage, amount)?;
     let plan = Plan { schedule, funded: amount, assigned: Uint128::zero() };
@@ -60,7 +60,8 @@ pub fn fund(
     save(deps.storage, "fund", sender, name, &plan)
 }
 
-/// Assigns XMS of a plan to accounts. The owner cannot receive any, because it would carry votes.
+/// Assigns grants from a plan. The owner cannot be a beneficiary, because grants carry voting
+/// power.
 pub fn assign(
     deps: DepsMut,
     env: &Env,
@@ -80,21 +81,21 @@ pub fn assign(
         sum = sum.checked_add(amount)?;
         checked.push((address, amount));
     }
-    subtract(plan.funded.checked_sub(plan.assigned)?.u128(), sum, "what the plan has not assigned (uxms)")?;
+    subtract(plan.funded.checked_sub(plan.assigned)?.u128(), sum, "the plan's unassigned balance (uxms)")?;
     plan.assigned = plan.assigned.checked_add(sum)?;
 
-    let mut books = BOOKS.load(deps.storage)?;
+    let mut totals = BOOKS.load(deps.storage)?;
     let mut held = HELD.load(deps.storage)?;
     held.fixed = minus(held.fixed, sum.u128())?;
-    add_line(&mut held, plan.schedule.line(sum.u128(), books.launched), env.block.time.seconds())?;
+    add_vesting_curve(&mut held, plan.schedule.line(sum.u128(), totals.launched), env.block.time.seconds())?;
     HELD.save(deps.storage, &held)?;
     let mut events = vec![];
     for (account, amount) in checked {
-        let line = plan.schedule.line(amount.u128(), books.launched);
-        give(deps.storage, env, &mut books, &account, line)?;
+        let line = plan.schedule.line(amount.u128(), totals.launched);
+        credit_grant(deps.storage, env, &mut totals, &account, line)?;
         events.push(events::Granted { grantor: sender.clone(), plan: name.clone(), account, amount });
     }
-    BOOKS.save(deps.storage, &books)?;
+    BOOKS.save(deps.storage, &totals)?;
     Ok(save(deps.storage, "assign", &sender, name, &plan)?.add_events(events))
 }
 
@@ -124,7 +125,7 @@ pub fn recover_from(
     assert_owner(deps.storage, sender)?;
     let grantor = checked_address(deps.api, "grantor", &key.grantor)?;
     let plan = PLANS.may_load(deps.storage, (&grantor, &key.name))?;
-    let plan = plan.ok_or_else(|| ListError::not_found("plan of the grantor", &key.name))?;
+    let plan = plan.ok_or_else(|| ListError::not_found("plan for this grantor", &key.name))?;
     if assert_assigns(deps.as_ref(), &grantor).is_ok() {
         return Err(InvalidInput::new("grantor", grantor, "one that can no longer assign").into());
     }
@@ -141,11 +142,7 @@ fn withdraw(
 ) -> Result<Response, ContractError> {
     let to = mars_control::recipient(deps.api, env, grantor, Some(to), "vesting")?;
     assert_nonzero(amount)?;
-    subtract(
-        plan.funded.checked_sub(plan.assigned)?.u128(),
-        amount,
-        "what the plan has not assigned (uxms)",
-    )?;
+    subtract(plan.funded.checked_sub(plan.assigned)?.u128(), amount, "the plan's unassigned balance (uxms)")?;
     plan.funded = plan.funded.checked_sub(amount)?;
     let mut held = HELD.load(deps.storage)?;
     held.fixed = minus(held.fixed, amount.u128())?;
@@ -154,7 +151,7 @@ fn withdraw(
     Ok(save(deps.storage, "recover", grantor, name, &plan)?.add_message(pay))
 }
 
-/// XMS of the owner must not carry votes, and this contract could never claim.
+/// Rejects the owner, whose XMS must not vote, and this contract, which could never claim.
 pub fn refuse_owner(storage: &dyn Storage, env: &Env, account: &Addr) -> Result<(), ContractError> {
     if *account == env.contract.address || cw_ownable::is_owner(storage, account)? {
         let limit = "anyone but the owner and vesting itself";
@@ -163,17 +160,17 @@ pub fn refuse_owner(storage: &dyn Storage, env: &Env, account: &Addr) -> Result<
     Ok(())
 }
 
-fn give(
+fn credit_grant(
     storage: &mut dyn Storage,
     env: &Env,
-    books: &mut Books,
+    totals: &mut Books,
     address: &Addr,
     line: Line,
 ) -> Result<(), ContractError> {
-    let mut account = Account::now(storage, env, books, address)?;
+    let mut account = Account::now(storage, env, totals, address)?;
     account.add_grant(line, 0)?;
     account.save(storage, address)?;
-    Ok(books.credit(storage, env, address, line.total)?)
+    Ok(totals.credit(storage, env, address, line.total)?)
 }
 
 fn add_unassigned(storage: &mut dyn Storage, amount: Uint128) -> Result<(), ContractError> {
@@ -182,8 +179,8 @@ fn add_unassigned(storage: &mut dyn Storage, amount: Uint128) -> Result<(), Cont
     Ok(HELD.save(storage, &held)?)
 }
 
-/// Merges lines with the same schedule, and drops finished ones.
-fn add_line(held: &mut Held, line: Line, now: u64) -> Result<(), ContractError> {
+/// Adds a vesting curve, merging it with any on the same schedule and pruning completed ones.
+fn add_vesting_curve(held: &mut Held, line: Line, now: u64) -> Result<(), ContractError> {
     held.lines.retain(|other| !other.ended(now));
     match held.lines.iter_mut().find(|other| other.runs_with(&line)) {
         Some(other) => other.total = plus(other.total, line.total)?,
@@ -195,7 +192,7 @@ fn add_line(held: &mut Held, line: Line, now: u64) -> Result<(), ContractError> 
 
 fn load(storage: &dyn Storage, grantor: &Addr, name: &str) -> Result<Plan, ContractError> {
     let plan = PLANS.may_load(storage, (grantor, name))?;
-    plan.ok_or_else(|| ListError::not_found("plan of the sender", name).into())
+    plan.ok_or_else(|| ListError::not_found("plan owned by the sender", name).into())
 }
 
 fn save(

@@ -32,21 +32,22 @@ pub fn plans(
         .map(|key| Ok::<_, ContractError>((checked_address(deps.api, "grantor", &key.grantor)?, key.name)))
         .transpose()?;
     let after = after.as_ref().map(|(grantor, name)| Bound::exclusive((grantor, name.as_str())));
-    let plans = PLANS.range(deps.storage, after, None, Order::Ascending).take(page(limit)).map(|entry| {
-        entry.map(|((grantor, name), plan)| PlanResponse {
-            grantor,
-            name,
-            schedule: plan.schedule,
-            funded: plan.funded,
-            assigned: plan.assigned,
-        })
-    });
+    let plans =
+        PLANS.range(deps.storage, after, None, Order::Ascending).take(page_size(limit)).map(|entry| {
+            entry.map(|((grantor, name), plan)| PlanResponse {
+                grantor,
+                name,
+                schedule: plan.schedule,
+                funded: plan.funded,
+                assigned: plan.assigned,
+            })
+        });
     Ok(PlansResponse { plans: plans.collect::<StdResult<_>>()? })
 }
 
 pub fn account(deps: Deps, env: &Env, address: &str) -> Result<AccountResponse, ContractError> {
     let address = checked_address(deps.api, "address", address)?;
-    respond(deps, env, &BOOKS.load(deps.storage)?, address)
+    account_response(deps, env, &BOOKS.load(deps.storage)?, address)
 }
 
 pub fn accounts(
@@ -56,16 +57,21 @@ pub fn accounts(
     limit: Option<u32>,
 ) -> Result<AccountsResponse, ContractError> {
     let after = start_after.map(|address| checked_address(deps.api, "start_after", &address)).transpose()?;
-    let books = BOOKS.load(deps.storage)?;
-    // Every account with XMS has a record of votes, which is never removed.
-    let accounts = VOTERS.voters.keys_after(deps.storage, after.as_ref(), page(limit))?;
+    let totals = BOOKS.load(deps.storage)?;
+    // Every account with XMS has a voter record, which is never removed.
+    let accounts = VOTERS.voters.keys_after(deps.storage, after.as_ref(), page_size(limit))?;
     let accounts: Result<_, _> =
-        accounts.into_iter().map(|account| respond(deps, env, &books, account)).collect();
+        accounts.into_iter().map(|account| account_response(deps, env, &totals, account)).collect();
     Ok(AccountsResponse { accounts: accounts? })
 }
 
-fn respond(deps: Deps, env: &Env, books: &Books, address: Addr) -> Result<AccountResponse, ContractError> {
-    let account = Account::now(deps.storage, env, books, &address)?;
+fn account_response(
+    deps: Deps,
+    env: &Env,
+    totals: &Books,
+    address: Addr,
+) -> Result<AccountResponse, ContractError> {
+    let account = Account::now(deps.storage, env, totals, &address)?;
     let votes = VOTERS.load(deps.storage, &address)?;
     let now = account.settled;
     let grant = |line: &Line| {
@@ -104,15 +110,16 @@ pub fn non_circulating(deps: Deps, env: &Env) -> Result<NonCirculatingResponse, 
     Ok(NonCirculatingResponse { amount: amount.into() })
 }
 
-/// Compares the books with the balance. For single accounts, see [`accounts`].
+/// Checks that the XMS balance covers all plans and accounts. See [`accounts`] for individual
+/// balances.
 pub fn invariants(deps: Deps, env: &Env) -> Result<InvariantsResponse, ContractError> {
-    let books = plus(HELD.load(deps.storage)?.fixed, BOOKS.load(deps.storage)?.owed)?;
+    let totals = plus(HELD.load(deps.storage)?.fixed, BOOKS.load(deps.storage)?.owed)?;
     let xms = Asset::Cw20(XMS.load(deps.storage)?);
     let name = "plans_and_accounts_are_held";
-    Ok(vec![tokens::held_invariant(deps.querier, &env.contract.address, &xms, name, Uint128::new(books))]
+    Ok(vec![tokens::held_invariant(deps.querier, &env.contract.address, &xms, name, Uint128::new(totals))]
         .into())
 }
 
-fn page(limit: Option<u32>) -> usize {
+fn page_size(limit: Option<u32>) -> usize {
     usize::try_from(limit.unwrap_or(DEFAULT_LIMIT).min(MAX_LIMIT)).unwrap_or(usize::MAX)
 }

@@ -16,8 +16,8 @@ pub fn set_grantors(
     assert_owner(deps.storage, sender)?;
     let mut grantors = GRANTORS.load(deps.storage)?;
     for entry in remove {
-        let at = grantors.iter().position(|grantor| grantor.address.as_str() == entry);
-        grantors.remove(at.ok_or_else(|| ListError::not_found("grantor", entry))?);
+        let index = grantors.iter().position(|grantor| grantor.address.as_str() == entry);
+        grantors.remove(index.ok_or_else(|| ListError::not_found("grantor", entry))?);
     }
     GRANTORS.save(deps.storage, &with_grantors(deps.api, grantors, add)?)?;
     Ok(Response::new()

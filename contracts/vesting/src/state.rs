@@ -9,10 +9,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::account::Account;
 
-/// Totals that change with most messages.
+/// Contract-wide totals.
 #[derive(Clone, Copy, Default, Serialize, Deserialize)]
 pub struct Books {
-    /// uxms of all accounts, released or not. All of them carry votes.
+    /// Total owed to beneficiaries, vested and unvested, in uxms. Equals the total voting power.
     pub owed: u128,
     /// Block height at which `owed` last changed. Earlier values are in the history.
     pub owed_since: u64,
@@ -20,42 +20,42 @@ pub struct Books {
     pub launched: Option<u64>,
 }
 
-/// XMS that its grantor can assign.
+/// A vesting schedule and the XMS available for grants on it.
 #[cw_serde]
 pub struct Plan {
     pub schedule: Schedule,
-    /// uxms funded, without those withdrawn.
+    /// Total funding net of withdrawals, in uxms.
     pub funded: Uint128,
-    /// uxms assigned to accounts.
+    /// XMS assigned to accounts, in uxms.
     pub assigned: Uint128,
 }
 
-/// When an offer can be accepted.
+/// Conditions under which a transfer offer is valid.
 #[cw_serde]
 pub struct OfferLimits {
-    /// First block time at which it has expired.
+    /// Expiry time, in Unix seconds.
     pub expires: u64,
-    /// uxms that the account had when it made the offer.
+    /// The account's balance at the time of the offer, in uxms.
     pub max: Uint128,
 }
 
 pub const XMS: Item<Addr> = Item::new("xms");
-/// At most `MAX_GRANTORS`.
+/// Authorized grantors, at most `MAX_GRANTORS`.
 pub const GRANTORS: Item<Vec<Grantor>> = Item::new("grantors");
 pub const BOOKS: PackedItem<Books> = PackedItem::new("books");
-/// Non-circulating XMS. `fixed` is what is not assigned.
+/// Non-circulating XMS. `fixed` is the unassigned amount.
 pub const HELD: PackedItem<Held> = PackedItem::new(HELD_KEY);
-/// By grantor and name.
+/// Plans by grantor and name.
 pub const PLANS: Map<(&Addr, &str), Plan> = Map::new("plans");
-/// Schedules of unfinished plans, at most `MAX_PLANS`.
+/// Schedules of active plans, at most `MAX_PLANS`.
 pub const RUNNING: Item<Vec<Schedule>> = Item::new("running");
-/// Only accounts with XMS.
+/// Vesting balances by beneficiary. Empty accounts are deleted.
 pub const ACCOUNTS: PackedMap<&Addr, Account> = PackedMap::new("account");
-/// Votes of the XMS here, by account.
+/// Voting power by account.
 pub const VOTERS: Electorate<Votes> = Electorate::new("voter", "power");
-/// Offers: owner → account that can accept.
+/// Transfer offers: current beneficiary → proposed beneficiary.
 pub const OFFERS: Map<&Addr, Addr> = Map::new("offers");
-/// Limits of the offers, by owner.
+/// Expiry and maximum amount of each offer, by current beneficiary.
 pub const OFFER_LIMITS: Map<&Addr, OfferLimits> = Map::new("offer_limits");
-/// Limits of all offers made before 0.16.0, which have none of their own.
+/// Fallback limits for offers made before 0.16.0.
 pub const FORMER_OFFER_LIMITS: Item<OfferLimits> = Item::new("former_offer_limits");

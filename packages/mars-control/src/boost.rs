@@ -14,8 +14,8 @@ pub fn membership(storage: &dyn Storage) -> StdResult<Option<Addr>> {
     MEMBERSHIP.may_load(storage)
 }
 
-/// Checks that `sender` may set the boost of an account. Without a membership contract anyone can end boosts, so old
-/// ones need no loop.
+/// Checks that `sender` may set the boost of an account. Without a membership contract anyone can
+/// clear a boost, so removing the contract need not iterate over accounts.
 pub fn boosted_account(deps: Deps, sender: &Addr, account: &str, bps: u16) -> Result<Addr, ControlError> {
     let account = checked_address(deps.api, "account", account)?;
     let allowed = match membership(deps.storage)? {
@@ -29,7 +29,7 @@ pub fn boosted_account(deps: Deps, sender: &Addr, account: &str, bps: u16) -> Re
     Ok(account)
 }
 
-/// Boosts set by another contract stay until they are changed.
+/// Sets the membership contract. Existing boosts remain until they are updated.
 pub fn set_membership(
     deps: DepsMut,
     sender: &Addr,

@@ -4,7 +4,7 @@ use mars_types::treasury::CONTROL_RATIO;
 use mars_types::{InvalidInput, ListError, Refusal, RefusalCode};
 use thiserror::Error;
 
-/// Refusals that all contracts share. An error displays as the [`Refusal`] that it converts to.
+/// Errors shared by all contracts. An error displays as the [`Refusal`] that it converts to.
 ///
 /// Contracts include them with [`contract_error`](crate::contract_error).
 #[derive(Error, Debug, PartialEq)]
@@ -15,7 +15,7 @@ pub enum ControlError {
         sender: String,
         role: &'static str,
     },
-    /// `until` is a block time, or `owner`.
+    /// The operation is paused. `until` is the expiry time, or `owner` for an indefinite pause.
     Paused {
         switch: String,
         until: String,
@@ -25,7 +25,7 @@ pub enum ControlError {
         switch: String,
         until: String,
     },
-    /// The guardian paused this recently.
+    /// The guardian's pause cooldown has not elapsed.
     PauseResting {
         now: u64,
         until: u64,
@@ -48,17 +48,17 @@ pub enum ControlError {
         got: String,
         expected: &'static str,
     },
-    /// The message came with another token than the one required.
+    /// The message was sent with the wrong token.
     WrongToken {
         got: String,
         expected: String,
     },
-    /// Contains only the size of the message: its text comes from the caller and could imitate a refusal.
+    /// Unknown cw20 hook. Reports only the size, because caller-supplied text could spoof an error.
     UnknownHook {
         bytes: usize,
         known: &'static str,
     },
-    /// Block times in seconds.
+    /// The deadline has passed. Times are in Unix seconds.
     DeadlinePassed {
         now: u64,
         deadline: u64,
@@ -71,7 +71,7 @@ pub enum ControlError {
     TooSmall {
         amount: Uint128,
     },
-    /// More than `available` of `what`, which also names the unit.
+    /// The amount exceeds `available`. `what` names the balance and its unit.
     Insufficient {
         what: &'static str,
         amount: Uint128,
@@ -81,19 +81,19 @@ pub enum ControlError {
     SameDelegate {
         delegate: String,
     },
-    /// In bp, if known.
+    /// The control ratio, in bp, is too low or unknown.
     ControlRatio {
         ratio: Option<Uint128>,
     },
-    /// Another contract did not answer a query.
+    /// A query to another contract failed.
     NoAnswer {
         contract: String,
     },
-    /// The token has no bank coin, or its coins are not open.
+    /// The token has no bank coin, or conversion is not enabled.
     NoCoins {
         token: String,
     },
-    /// A refusal by another contract.
+    /// An error propagated from another contract.
     Passed(Refusal),
     Invalid(#[from] InvalidInput),
     List(#[from] ListError),
@@ -133,9 +133,12 @@ impl From<&ControlError> for Refusal {
             ControlError::NotPaused { switch } => {
                 Self::new(Code::NotFound, format!("{switch} is not paused"), switch, "an active pause")
             }
-            ControlError::NoTransfer { sender } => {
-                Self::new(Code::NotFound, "there is no ownership to accept", sender, "a pending transfer")
-            }
+            ControlError::NoTransfer { sender } => Self::new(
+                Code::NotFound,
+                "there is no ownership transfer to accept",
+                sender,
+                "a pending transfer",
+            ),
             ControlError::NotNewer { from, to } => {
                 Self::new(Code::NotNewer, "this is not a newer version of the same contract", to, from)
             }
@@ -176,7 +179,7 @@ impl From<&ControlError> for Refusal {
                 CONTROL_RATIO,
             ),
             ControlError::NoAnswer { contract } => {
-                Self::new(Code::NoAnswer, "another contract did not answer a query", contract, "an answer")
+                Self::new(Code::NoAnswer, "a query to another contract failed", contract, "an answer")
             }
             ControlError::NoCoins { token } => Self::new(
                 Code::NoCoins,

@@ -11,13 +11,14 @@ use crate::error::ControlError;
 pub struct Received<M> {
     /// Account that sent the tokens, according to the token.
     pub sender: Addr,
-    /// In units of the token.
+    /// Amount, in base units of the token.
     pub amount: Uint128,
     pub message: M,
 }
 
-/// Parses the message of a cw20 `Receive`. Any contract can send one, so callers that accept a single token
-/// must also call [`assert_token`]. `known` lists the accepted messages, for the refusal.
+/// Parses the message of a cw20 `Receive`. Any contract can send one, so callers that accept a
+/// single token must also call [`assert_token`]. `known` lists the accepted messages, for the error
+/// message.
 pub fn parse_hook<M: DeserializeOwned>(
     api: &dyn Api,
     hook: Cw20ReceiveMsg,

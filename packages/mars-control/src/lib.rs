@@ -1,10 +1,11 @@
-//! What all contracts share: owner and guardian, pauses, terms of a call, tokens and migrations.
+//! Shared contract logic: ownership, the guardian, pauses, input checks, token transfers and
+//! migrations.
 //!
 //! - *Owner*: the DAO. Ownership is transferred in two steps and cannot be renounced.
-//! - *Guardian*: can pause things until its sunset date, but not change anything else.
-//! - *Switches*: each pauses one thing.
-//! - *Terms*: deadline, minimum and recipient set by the caller.
-//! - *Boosts*: who wears membership tokens earns more.
+//! - *Guardian*: can pause operations until its sunset date, but not change anything else.
+//! - *Switches*: each pauses one operation.
+//! - *Terms*: deadline, minimum output and recipient set by the caller.
+//! - *Boosts*: equipped membership tokens increase an account's rewards.
 
 #![deny(clippy::arithmetic_side_effects)]
 

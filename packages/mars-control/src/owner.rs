@@ -12,7 +12,7 @@ const GUARDIAN: Item<Guardian> = Item::new("guardian");
 /// used to extend it.
 const SUNSET: Item<u64> = Item::new("guardian_sunset");
 
-/// The role in which an account pauses something. The owner's pauses have no end, the guardian's are limited.
+/// The authority behind a pause. Owner pauses are indefinite, while guardian pauses expire.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PauseRole {
     Owner,
@@ -45,7 +45,7 @@ pub fn assert_owner(storage: &dyn Storage, sender: &Addr) -> Result<(), ControlE
     Err(ControlError::unauthorized(sender, "owner"))
 }
 
-/// The role in which the sender pauses things now. While the DAO executes a light proposal, it has only the
+/// The sender's effective pause authority. While the DAO executes a light proposal, it has only the
 /// powers of a guardian.
 pub fn acting_role(deps: Deps, env: &Env, sender: &Addr) -> Result<PauseRole, ControlError> {
     let role = pause_role(deps.storage, env, sender)?;
@@ -90,7 +90,8 @@ pub fn set_guardian(
     Ok(Response::new().add_attribute("action", "set_guardian").add_event(event))
 }
 
-/// Offers or accepts the ownership. It cannot be renounced, because nobody could then lift a pause.
+/// Proposes or accepts an ownership transfer. Ownership cannot be renounced, because nobody could
+/// then lift a pause.
 pub fn update_ownership(
     deps: DepsMut,
     env: &Env,

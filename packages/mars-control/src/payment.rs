@@ -2,7 +2,7 @@ use cosmwasm_std::MessageInfo;
 
 use crate::error::ControlError;
 
-/// Refuses attached coins.
+/// Rejects attached coins.
 pub fn nonpayable(info: &MessageInfo) -> Result<(), ControlError> {
     if info.funds.is_empty() { Ok(()) } else { Err(ControlError::wrong_funds(&info.funds, "no coins")) }
 }

@@ -10,36 +10,36 @@ use crate::error::ControlError;
 /// Queries another contract.
 ///
 /// # Errors
-/// If it fails or its answer has another format. Its own error text is left out: a chain hides it, and it could imitate a
+/// If it fails or its response has another format. Its own error text is left out: a chain hides it, and it could imitate a
 /// refusal.
 pub fn query<T: DeserializeOwned>(
     querier: QuerierWrapper,
     contract: &Addr,
     message: &impl Serialize,
 ) -> Result<T, ControlError> {
-    let answer = raw_answer(querier, contract, to_json_binary(message)?)?;
-    from_json(answer).map_err(|_| no_answer(contract))
+    let response = raw_response(querier, contract, to_json_binary(message)?)?;
+    from_json(response).map_err(|_| query_failed(contract))
 }
 
 /// Queries a module of the chain with a request in CosmWasm's format. Unlike the types of cosmwasm-std, this adds no
 /// required capability, so the code can still be stored on chains that lack the query.
 pub fn query_chain<T: DeserializeOwned>(querier: QuerierWrapper, request: &impl Serialize) -> StdResult<T> {
     match querier.raw_query(&to_json_vec(request)?) {
-        SystemResult::Ok(ContractResult::Ok(answer)) => from_json(answer),
+        SystemResult::Ok(ContractResult::Ok(response)) => from_json(response),
         SystemResult::Ok(ContractResult::Err(error)) => Err(StdError::generic_err(error)),
         SystemResult::Err(error) => Err(StdError::generic_err(error.to_string())),
     }
 }
 
-fn raw_answer(querier: QuerierWrapper, contract: &Addr, msg: Binary) -> Result<Binary, ControlError> {
+fn raw_response(querier: QuerierWrapper, contract: &Addr, msg: Binary) -> Result<Binary, ControlError> {
     let request: QueryRequest = WasmQuery::Smart { contract_addr: contract.to_string(), msg }.into();
     match querier.raw_query(&to_json_vec(&request)?) {
-        SystemResult::Ok(ContractResult::Ok(answer)) => Ok(answer),
-        _ => Err(no_answer(contract)),
+        SystemResult::Ok(ContractResult::Ok(response)) => Ok(response),
+        _ => Err(query_failed(contract)),
     }
 }
 
 #[cold]
-fn no_answer(contract: &Addr) -> ControlError {
+fn query_failed(contract: &Addr) -> ControlError {
     ControlError::NoAnswer { contract: contract.to_string() }
 }

@@ -3,8 +3,8 @@ use mars_types::treasury::CONTROL_RATIO;
 
 use crate::error::ControlError;
 
-/// Refuses to move external assets while XMS is worth less than twice as much, or while that is unknown
-/// because XMS or one of the assets has no price. Without external assets there is nothing to protect.
+/// Rejects moving external assets while the market value of XMS is less than twice theirs, or
+/// unknown because a price is missing. Always passes if there are no external assets.
 ///
 /// `external_high` is in µUSD, `ratio` in bp, and `all_priced` is false if any asset was left out for lack of
 /// a price.

@@ -46,8 +46,8 @@ pub fn assert_not_paused(storage: &dyn Storage, env: &Env, name: &str) -> Result
     Err(ControlError::Paused { switch: name.into(), until: until(&state) })
 }
 
-/// Pauses a switch: as the owner without an end, as the guardian or by a light proposal for as long as `rule`
-/// allows.
+/// Pauses a switch. An owner pause is indefinite; `rule` limits a pause by the guardian or a light
+/// proposal.
 pub fn pause_switch(
     deps: DepsMut,
     env: &Env,
@@ -59,8 +59,8 @@ pub fn pause_switch(
     pause_with_role(deps.storage, env, sender, role, name, rule)
 }
 
-/// Pauses one of the switches that stop redemption. They share their periods, so that a guardian cannot
-/// pause one after the other. `rests_until` is the end of their shared rest.
+/// Pauses one of the switches that stop redemption. They share a pause window and a cooldown, which
+/// ends at `rests_until`, so the guardian cannot chain pauses.
 pub fn pause_redemption(
     storage: &mut dyn Storage,
     env: &Env,
@@ -79,7 +79,8 @@ pub fn pause_redemption(
     pause_with_role(storage, env, sender, role, name, rule)
 }
 
-/// Same as [`pause_switch`], but a pause by a light proposal has no end.
+/// Same as [`pause_switch`], but a pause by a light proposal never expires.
+#[doc(hidden)]
 #[deprecated(since = "0.16.0", note = "use `pause_switch`, which limits pauses by light proposals")]
 pub fn pause(
     storage: &mut dyn Storage,
@@ -121,7 +122,7 @@ pub fn confirm_pause(
     sender: &Addr,
     name: &str,
 ) -> Result<Response, ControlError> {
-    let state = owned_pause(storage, env, sender, name)?;
+    let state = load_active_pause(storage, env, sender, name)?;
     save(storage, sender, name, &state.by_owner(env.block.time.seconds()), "confirm_pause")
 }
 
@@ -131,14 +132,14 @@ pub fn unpause(
     sender: &Addr,
     name: &str,
 ) -> Result<Response, ControlError> {
-    let state = owned_pause(storage, env, sender, name)?;
+    let state = load_active_pause(storage, env, sender, name)?;
     SWITCHES.save(storage, name, &state.lifted())?;
     let event = events::Unpaused { sender: sender.clone(), switch: name.into() };
     Ok(Response::new().add_attribute("action", "unpause").add_event(event))
 }
 
-/// The state of a paused switch, for the owner to change.
-fn owned_pause(
+/// Loads a switch, requiring that it is paused and that the sender is the owner.
+fn load_active_pause(
     storage: &dyn Storage,
     env: &Env,
     sender: &Addr,

@@ -11,7 +11,8 @@ use serde::Serialize;
 use crate::error::ControlError;
 use crate::query::query;
 
-/// The messages of cw20 that contracts send. Serializing the whole `Cw20ExecuteMsg` would add the code for all others.
+/// The cw20 messages that contracts send. Serializing the whole `Cw20ExecuteMsg` would add the code
+/// for all others.
 #[derive(Serialize)]
 #[serde(rename_all = "snake_case")]
 enum TokenMsg<'a> {
@@ -33,7 +34,7 @@ enum TokenQuery<'a> {
 /// Balance of `holder` in base units.
 ///
 /// # Errors
-/// If a cw20 contract does not answer the query.
+/// If the cw20 balance query fails.
 pub fn balance(querier: QuerierWrapper, holder: &Addr, asset: &Asset) -> Result<Uint128, ControlError> {
     Ok(match asset {
         Asset::Native(denom) => querier.query_balance(holder, denom)?.amount,
@@ -43,18 +44,18 @@ pub fn balance(querier: QuerierWrapper, holder: &Addr, asset: &Asset) -> Result<
     })
 }
 
-/// The invariant `name`: the contract holds at least `books` of the asset. If the token does not answer, this
-/// invariant fails and the others are unaffected.
+/// Builds the invariant that `holder` has at least `required` of the asset. If the balance query
+/// fails, only this invariant fails.
 pub fn held_invariant(
     querier: QuerierWrapper,
     holder: &Addr,
     asset: &Asset,
     name: impl Into<String>,
-    books: Uint128,
+    required: Uint128,
 ) -> Invariant {
     match balance(querier, holder, asset) {
-        Ok(held) => Invariant::at_most(name, books, held),
-        Err(_) => Invariant::at_most_unknown(name, books, "unknown: the token does not answer"),
+        Ok(held) => Invariant::at_most(name, required, held),
+        Err(_) => Invariant::at_most_unknown(name, required, "unknown: the token does not answer"),
     }
 }
 
@@ -93,12 +94,12 @@ pub fn mint(token: &Addr, recipient: &Addr, amount: Uint128) -> StdResult<Cosmos
     execute(token, &TokenMsg::Mint { recipient, amount }, vec![])
 }
 
-/// Burns tokens of this contract.
+/// Burns tokens held by this contract.
 pub fn burn(token: &Addr, amount: Uint128) -> StdResult<CosmosMsg> {
     execute(token, &TokenMsg::Burn { amount }, vec![])
 }
 
-/// Pays USDM or XMS of this contract as bank coins.
+/// Pays out this contract's USDM or XMS as bank coins.
 pub fn to_coins(token: &Addr, recipient: &Addr, amount: Uint128) -> StdResult<CosmosMsg> {
     execute(token, &TokenMsg::ToCoins { amount, recipient }, vec![])
 }
@@ -106,7 +107,7 @@ pub fn to_coins(token: &Addr, recipient: &Addr, amount: Uint128) -> StdResult<Co
 /// Denom of the bank coin of USDM or XMS.
 ///
 /// # Errors
-/// If its coins are not open.
+/// If coin conversion is not enabled.
 pub fn coin_of(querier: QuerierWrapper, token: &Addr) -> Result<String, ControlError> {
     query_coin(&querier, token)?.ok_or_else(|| ControlError::NoCoins { token: token.to_string() })
 }

@@ -3,8 +3,8 @@ use semver::Version;
 
 use crate::error::ControlError;
 
-/// Records the new version at the start of a migration. Refuses anything but a newer version of the same
-/// contract.
+/// Records the new version at the start of a migration. Rejects anything but a newer version of the
+/// same contract.
 pub fn upgrade(storage: &mut dyn Storage, name: &str, version: &str) -> Result<Response, ControlError> {
     let stored = cw2::get_contract_version(storage)?;
     let older = match (Version::parse(&stored.version), Version::parse(version)) {

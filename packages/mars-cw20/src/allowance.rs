@@ -30,7 +30,7 @@ pub fn increase(
         expires: checked_expiry(&env.block, expires)?.unwrap_or(current.expires),
     };
     ALLOWANCES.save(deps.storage, (&info.sender, &key), &allowance)?;
-    Ok(changed("increase_allowance", info, spender, amount))
+    Ok(allowance_response("increase_allowance", info, spender, amount))
 }
 
 /// Lowers the allowance, or removes it if `amount` covers all of it. `expires` replaces the expiry.
@@ -53,10 +53,10 @@ pub fn decrease(
         let allowance = AllowanceResponse { allowance: rest, expires: expires.unwrap_or(current.expires) };
         ALLOWANCES.save(deps.storage, (&info.sender, &key), &allowance)?;
     }
-    Ok(changed("decrease_allowance", info, spender, amount))
+    Ok(allowance_response("decrease_allowance", info, spender, amount))
 }
 
-/// Deducts `amount` from the allowance. A used-up allowance stays, for its expiry.
+/// Deducts `amount` from the allowance. An exhausted allowance is kept to preserve its expiry.
 pub fn spend(
     storage: &mut dyn Storage,
     block: &BlockInfo,
@@ -73,7 +73,7 @@ pub fn spend(
     Ok(ALLOWANCES.save(storage, (owner, spender), &allowance)?)
 }
 
-/// What is left of an allowance in this block.
+/// The remaining allowance, or zero if it has expired.
 pub fn spendable(block: &BlockInfo, allowance: &AllowanceResponse) -> Uint128 {
     match allowance.expires.is_expired(block) {
         true => Uint128::zero(),
@@ -85,7 +85,7 @@ pub fn spendable(block: &BlockInfo, allowance: &AllowanceResponse) -> Uint128 {
 fn checked_spender(deps: &DepsMut, info: &MessageInfo, spender: &str) -> Result<Addr, ContractError> {
     let spender = checked_address(deps.api, "spender", spender)?;
     if spender == info.sender {
-        return Err(InvalidInput::new("spender", spender, "another account than the owner").into());
+        return Err(InvalidInput::new("spender", spender, "an account other than the owner").into());
     }
     Ok(spender)
 }
@@ -110,7 +110,7 @@ fn missing(amount: Uint128) -> ContractError {
     ContractError::Allowance { amount, left: Uint128::zero() }
 }
 
-fn changed(action: &str, info: MessageInfo, spender: String, amount: Uint128) -> Response {
+fn allowance_response(action: &str, info: MessageInfo, spender: String, amount: Uint128) -> Response {
     Response::new()
         .add_attribute("action", action)
         .add_attribute("owner", info.sender)

@@ -1,4 +1,4 @@
-//! Bank coins beside the cw20 ledger.
+//! Conversion between cw20 tokens and bank coins.
 //!
 //! The contract holds all unissued coins. It locks a token for each coin that it pays out, so
 //! **coins outside ≤ tokens locked**. Locked tokens are its own balance, which nobody else can credit.
@@ -17,10 +17,11 @@ use crate::supply::reduce_supply;
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
 
-/// Bytes in the address of an account with a key.
+/// Length of a key-derived account address, in bytes.
 const KEY_ADDRESS_LENGTH: usize = 20;
 
-/// Only instantiation and migration name the coin. A caller would name one that they can mint.
+/// Sets the bank denom. Allowed only on instantiation or migration, since an arbitrary caller could
+/// pick a denom they can mint.
 pub fn name(deps: DepsMut, denom: String) -> Result<()> {
     let kind = cw2::get_contract_version(deps.storage)?.contract;
     if kind != USDM && kind != XMS {
@@ -37,7 +38,7 @@ pub fn name(deps: DepsMut, denom: String) -> Result<()> {
     }
 }
 
-/// The caller hands in the unissued coins, and backs all others with tokens.
+/// Enables conversion. The caller deposits the unissued coins and backs all others with tokens.
 pub fn open(deps: DepsMut, env: &Env, info: MessageInfo, max_locked: Uint128) -> Result {
     if let Some(denom) = COIN.may_load(deps.storage)? {
         return Err(ContractError::CoinsOpen { denom });
@@ -48,7 +49,7 @@ pub fn open(deps: DepsMut, env: &Env, info: MessageInfo, max_locked: Uint128) ->
     if supply < MIN_COIN_SUPPLY {
         return Err(ContractError::CoinSupply { supply });
     }
-    // Coins that were slashed before now never had locked tokens that `burn_lost` could burn.
+    // Coins slashed before conversion was enabled have no locked tokens for `burn_lost` to burn.
     let burned = TOKEN_INFO.load(deps.storage)?.total_supply.saturating_sub(supply);
     let needed = checked_sum(locked, burned)?;
     if needed > max_locked {
@@ -79,12 +80,13 @@ pub fn to_coins(
     issue(deps.storage, env, action("to_coins"), events::ToCoins { owner, recipient, denom, amount })
 }
 
-/// Lets somebody who was paid in tokens pay a first fee. Contracts are left alone, because their books count tokens.
+/// Converts enough tokens for an account to pay its first fee. Skips contracts, whose accounting
+/// relies on their token balance.
 pub fn top_up(deps: DepsMut, env: &Env, info: &MessageInfo, account: &str) -> Result {
     nonpayable(info)?;
     let denom = open_denom(deps.storage, env)?;
     let owner = checked_address(deps.api, "account", account)?;
-    if !has_key(deps.as_ref(), &owner)? {
+    if !is_user_account(deps.as_ref(), &owner)? {
         return Ok(action("top_up"));
     }
     let missing = TOP_UP.saturating_sub(deps.querier.query_balance(&owner, &denom)?.amount);
@@ -97,13 +99,14 @@ pub fn top_up(deps: DepsMut, env: &Env, info: &MessageInfo, account: &str) -> Re
     )
 }
 
-/// The length rules out contracts that do not exist yet. Some chains give contracts short addresses too.
-fn has_key(deps: Deps, account: &Addr) -> Result<bool> {
+/// Whether this is a user account. The length check excludes future contracts, and the query covers
+/// chains with short contract addresses.
+fn is_user_account(deps: Deps, account: &Addr) -> Result<bool> {
     Ok(deps.api.addr_canonicalize(account.as_str())?.len() == KEY_ADDRESS_LENGTH
         && deps.querier.query_wasm_contract_info(account).is_err())
 }
 
-/// Locks tokens and pays as many coins.
+/// Locks tokens and pays out the same amount of coins.
 fn issue(storage: &mut dyn Storage, env: &Env, response: Response, event: events::ToCoins) -> Result {
     if event.amount.is_zero() {
         return Ok(response);
@@ -136,7 +139,7 @@ pub fn take_attached(
     Ok(Some(events::FromCoins { owner: info.sender.clone(), denom, amount }))
 }
 
-/// Tokens whose coins are gone would otherwise count as circulating for ever.
+/// Burns locked tokens whose coins were destroyed, so that they stop counting as circulating.
 pub fn burn_lost(deps: DepsMut, env: &Env, info: &MessageInfo) -> Result {
     nonpayable(info)?;
     let denom = open_denom(deps.storage, env)?;
@@ -162,7 +165,7 @@ pub fn query(deps: Deps, env: &Env) -> Result<CoinsResponse> {
     Ok(CoinsResponse { denom, open, locked: balance(deps.storage, &env.contract.address)?, outside })
 }
 
-/// The coins according to the bank module.
+/// Coin supply as reported by the bank module.
 struct Bank {
     supply: Uint128,
     /// Coins that this contract does not hold.

@@ -1,4 +1,4 @@
-//! Every token as a plain cw20 contract. [`crate::entry`] adds bank coins.
+//! The plain cw20 implementation shared by all tokens. [`crate::entry`] adds bank coins.
 
 use cosmwasm_std::{Binary, Deps, DepsMut, Env, MessageInfo, Response, StdResult, Storage};
 use cw20::Cw20ExecuteMsg;
@@ -8,7 +8,7 @@ use mars_types::InvalidInput;
 use crate::{ContractError, SendToMinter};
 
 pub(crate) const VERSION: &str = env!("CARGO_PKG_VERSION");
-/// Names in the version record (cw2), by which the kinds of tokens are distinguished.
+/// cw2 contract names, which identify the token kind.
 pub(crate) const USDM: &str = "mars:usdm-cw20";
 pub(crate) const XMS: &str = "mars:xms-cw20";
 const LP: &str = "mars:lp-cw20";
@@ -57,7 +57,8 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: Cw20ExecuteMsg) 
     crate::execute(deps, &env, info, msg, to_minter)
 }
 
-/// LP tokens sent to the swap contract are burned there and then, because sending them withdraws liquidity.
+/// LP tokens sent to the swap contract are burned immediately, because sending them withdraws
+/// liquidity.
 fn sent_to_minter(storage: &dyn Storage) -> StdResult<SendToMinter> {
     Ok(match cw2::get_contract_version(storage)?.contract == LP {
         true => SendToMinter::Burned,
@@ -69,7 +70,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
     crate::query(deps, &env, msg)
 }
 
-/// A token keeps its kind. Migrating any other contract to this code is refused, as for USDM.
+/// Migrates a token, preserving its kind. Any other contract fails the cw2 name check.
 pub fn migrate(deps: DepsMut, _env: Env, _msg: MigrateMsg) -> Result {
     let stored = cw2::get_contract_version(deps.storage)?.contract;
     let kind = [USDM, XMS, LP].into_iter().find(|kind| *kind == stored).unwrap_or(USDM);

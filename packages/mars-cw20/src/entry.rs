@@ -9,8 +9,8 @@ use crate::{coins, contract, ContractError};
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
 
-/// The JSON of `WithCoin<token::InstantiateMsg>`. Reading that type would add floating-point code, which older
-/// chains refuse.
+/// The JSON of `WithCoin<token::InstantiateMsg>`. Reading that type would add floating-point code,
+/// which older chains reject.
 #[derive(Deserialize)]
 pub struct InstantiateMsg {
     minter: Option<String>,
@@ -76,7 +76,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
     contract::query(deps, env, msg)
 }
 
-/// A migration that names the coin need not raise the version.
+/// A migration that sets the bank denom does not require a version bump.
 #[entry_point]
 pub fn migrate(mut deps: DepsMut, env: Env, msg: MigrateMsg) -> Result {
     let response =

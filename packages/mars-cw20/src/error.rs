@@ -4,7 +4,7 @@ use mars_types::token::MIN_COIN_SUPPLY;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
 
-/// Refusals of a token. An error displays as the [`Refusal`] that it converts to.
+/// Errors returned by a token. An error displays as the [`Refusal`] that it converts to.
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {
@@ -48,7 +48,7 @@ pub enum ContractError {
     CoinSupply {
         supply: Uint128,
     },
-    /// Opening the coins takes more tokens than the caller allows.
+    /// Enabling conversion requires more tokens than `max_locked`.
     MaxLocked {
         needed: Uint128,
         max: Uint128,

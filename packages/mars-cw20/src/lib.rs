@@ -1,16 +1,16 @@
-//! The code of USDM, XMS and LP tokens.
+//! The shared implementation of USDM, XMS and the LP tokens.
 //!
 //! All tokens are instances of the same code ([`entry`]). Chains charge for loading each code once per
 //! transaction, and most transactions move two tokens. `usdm-cw20`, `xms-cw20` and `lp-cw20` are this code
 //! with the instantiation message of each token.
 //!
-//! Messages, attributes and raw storage are those of cw20-base, so wallets and explorers see an ordinary cw20
-//! token. The differences:
+//! Messages, attributes and raw storage match cw20-base, so wallets and explorers see an ordinary
+//! cw20 token. The differences:
 //! - An expired allowance counts as zero, when it is increased and in queries.
 //! - An expiry must be in the future.
 //! - Tokens cannot be sent or minted to the token's own contract, where they would be lost.
 //! - Minter and marketing data are permanent, and the latter are empty.
-//! - Nothing panics. Overflows are refused, and every refusal has a code, a value and a limit.
+//! - Nothing panics. Overflows are rejected, and every error has a code, a value and a limit.
 //! - The index by spender holds keys only, which saves one read and one write in `TransferFrom`, `SendFrom`
 //!   and `BurnFrom`.
 //!

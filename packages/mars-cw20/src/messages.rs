@@ -1,4 +1,4 @@
-//! Creation of a token, and dispatch of its messages.
+//! Token creation and message dispatch.
 
 use std::collections::BTreeSet;
 
@@ -14,7 +14,8 @@ use crate::state::{MinterData, TokenInfo, BALANCES, TOKEN_INFO};
 use crate::transfer::{SendArgs, SendToMinter};
 use crate::{allowance, supply, transfer};
 
-/// Creates the token with its initial balances and returns their checked_sum. Recipients must be distinct.
+/// Creates the token with its initial balances and returns the total supply. Recipients must be
+/// distinct.
 pub fn issue(
     deps: DepsMut,
     env: &Env,

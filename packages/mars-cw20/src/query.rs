@@ -39,7 +39,7 @@ pub fn query(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, ContractErr
             to_json_binary(&accounts(storage, start_after, limit)?)
         }
         QueryMsg::MarketingInfo {} => to_json_binary(&MarketingInfoResponse::default()),
-        // The text is that of cw20-base.
+        // Matches the cw20-base error text.
         QueryMsg::DownloadLogo {} => {
             let text = "type: cw20::logo::Logo; key: [6C, 6F, 67, 6F] not found";
             return Err(Refusal::new(RefusalCode::Chain, text, "no logo", "a token with a logo").into());

@@ -41,7 +41,8 @@ pub fn owners(
     Ok(owners.into_iter().take(limit).collect())
 }
 
-/// Indexes the allowances of a version before 0.16.0. [`owners`] searches those that exceed the maximum.
+/// Backfills the index for allowances created before 0.16.0. [`owners`] scans any beyond the
+/// migration limit.
 pub fn migrate(storage: &mut dyn Storage) -> StdResult<()> {
     let keys = ALLOWANCES.keys(storage, None, None, Order::Ascending).take(MAX_MIGRATED.saturating_add(1));
     let keys = keys.collect::<StdResult<Vec<(Addr, Addr)>>>()?;

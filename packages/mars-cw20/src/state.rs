@@ -1,4 +1,4 @@
-//! What a token stores, in the format of cw20-base apart from the index by spender.
+//! Token storage. Matches cw20-base, except for the spender index.
 
 use cosmwasm_std::{Addr, Empty, Uint128};
 use cw20::AllowanceResponse;
@@ -24,13 +24,14 @@ pub struct MinterData {
 
 pub const TOKEN_INFO: Item<TokenInfo> = Item::new("token_info");
 pub const BALANCES: Map<&Addr, Uint128> = Map::new("balance");
-/// By owner and spender.
+/// Allowances by owner and spender.
 pub const ALLOWANCES: Map<(&Addr, &Addr), AllowanceResponse> = Map::new("allowance");
 /// The keys of [`ALLOWANCES`], by spender and owner.
 pub const SPENDERS: Map<(&Addr, &Addr), Empty> = Map::new("spender");
-/// The key from which on [`ALLOWANCES`] may be missing in [`SPENDERS`]; absent: the index is complete.
+/// First key in [`ALLOWANCES`] that may be missing from [`SPENDERS`]. Absent if the index is
+/// complete.
 pub const UNINDEXED: Item<(Addr, Addr)> = Item::new("unindexed");
-/// Denom of the bank coin from when the admin names it until it is opened.
+/// The configured bank denom, until conversion is enabled.
 pub const NAMED_COIN: Item<String> = Item::new("named_coin");
-/// Denom of the bank coin once it is open.
+/// The bank denom, once conversion is enabled.
 pub const COIN: Item<String> = Item::new(COIN_KEY);

@@ -8,7 +8,7 @@ use crate::error::ContractError;
 use crate::ledger::{checked_recipient, checked_sum, credit, debit};
 use crate::state::TOKEN_INFO;
 
-/// Only by the minter.
+/// Mints tokens. Only the minter can call this.
 pub fn mint(
     deps: DepsMut,
     env: &Env,

@@ -1,9 +1,9 @@
 //! Storage items in a compact binary format.
 //!
-//! Chains charge 30 gas per byte written. A record in postcard is about a third as long as in JSON, which
-//! repeats field names and spells out numbers. The format is not self-describing, so adding a field requires
-//! a migration. Use it for records that most calls write, and JSON (`cw_storage_plus`) for everything else.
-//! Keys are encoded as in `cw_storage_plus`.
+//! Chains charge 30 gas per byte written. A record in postcard is about a third as long as in JSON,
+//! which repeats field names and spells out numbers. The format is not self-describing, so adding a
+//! field requires a migration. Use it for records that most calls write, and JSON
+//! (`cw_storage_plus`) foreverything else. Keys are encoded as in `cw_storage_plus`.
 //!
 //! Numbers are plain `u64` and `u128`, because `Uint128` would be written as text.
 
@@ -167,7 +167,8 @@ fn pack<T: Serialize>(name: &str, record: &T) -> StdResult<Vec<u8>> {
     postcard::to_allocvec(record).map_err(|error| StdError::serialize_err(name, error.to_string()))
 }
 
-/// A `Former` ends too early to be decoded as the whole record, and the whole record is too long for a `Former`.
+/// The two formats are unambiguous: a `Former` is too short to decode as `T`, and a `T` has
+/// trailing bytes as a `Former`.
 fn unpack_since<T, Former>(name: &str, bytes: &[u8]) -> StdResult<T>
 where
     T: DeserializeOwned,
@@ -205,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_there_or_not_whole_is_an_error() {
+    fn missing_or_malformed_records_are_errors() {
         let mut storage = MockStorage::new();
         assert!(ITEM.load(&storage).is_err());
         assert_eq!(MAP.may_load(&storage, &Addr::unchecked("a")).unwrap(), None);
@@ -216,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn a_record_that_grew_is_read_as_it_was_and_as_it_is() {
+    fn old_and_new_record_formats_both_load() {
         #[derive(Serialize, serde::Deserialize, Debug, PartialEq)]
         struct Grown(u64, u64);
         impl From<u64> for Grown {

@@ -6,7 +6,7 @@ use cosmwasm_std::{Addr, Api, Uint128};
 use crate::address::checked_address;
 use crate::refusal::InvalidInput;
 
-/// An asset on this chain: a coin of the bank module, or a cw20 token.
+/// An asset on this chain: a bank coin or a cw20 token.
 ///
 /// Coins received over IBC are native coins whose denom is `ibc/` and the SHA-256 of their path.
 #[cw_serde]

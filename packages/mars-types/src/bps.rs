@@ -8,7 +8,7 @@ use cosmwasm_schema::cw_serde;
 pub struct Bps(pub u16);
 
 impl Bps {
-    /// 100 %.
+    /// 100%.
     pub const ONE: Self = Self(10_000);
 
     pub fn u128(self) -> u128 {

@@ -1,6 +1,7 @@
-//! The bridge: sends USDM and XMS to other chains over IBC, and back.
+//! The bridge: transfers USDM and XMS to and from other chains over IBC.
 //!
-//! Its packets are those of cw20-ics20, which the transfer module of any chain accepts.
+//! It uses the cw20-ics20 packet format, which any chain's transfer module accepts. A *lane* is one
+//! token on one channel. In field names, `out` means outbound and `home` means inbound.
 
 use cosmwasm_schema::{QueryResponses, cw_serde};
 use cosmwasm_std::{Addr, Uint128};
@@ -11,26 +12,30 @@ use crate::bucket::TokenBucket;
 use crate::guardian::{Guardian, GuardianUnchecked};
 use crate::refusal::InvalidInput;
 
-/// Maximum number of lanes.
+/// Maximum number of lanes (token and channel pairs).
 pub const MAX_LANES: usize = 40;
-/// Both limits of a lane refill over this time, seconds.
+/// Seconds that a lane's rate limits take to refill completely.
 pub const WINDOW: u64 = 86_400;
-/// Maximum limit of a lane, in units of the token.
+/// Upper bound on a lane's daily rate limits, in base units.
 pub const MAX_LANE_LIMIT: Uint128 = Uint128::new(1_000_000_000_000_000);
-/// Minimum limit for returning, in units of the token. A limit cannot block returning altogether.
+/// Lower bound on the daily inbound limit, in base units, so that a limit can never block inbound
+/// transfers entirely.
 pub const MIN_HOME_LIMIT: Uint128 = Uint128::new(10_000_000_000);
-/// Suggested limits of a lane for USDM and for XMS, in units of the token.
+/// Suggested daily rate limit for a USDM lane, in uusdm.
 pub const DEFAULT_USDM_LIMIT: Uint128 = Uint128::new(1_000_000_000_000);
+/// Suggested daily rate limit for an XMS lane, in uxms.
 pub const DEFAULT_XMS_LIMIT: Uint128 = Uint128::new(4_000_000_000_000);
-/// Maximum amount of a transfer, like in cw20-ics20.
+/// Maximum transfer amount in base units, as in cw20-ics20.
 pub const MAX_AMOUNT: Uint128 = Uint128::new(18_446_744_073_709_551_615);
 /// Maximum length of an address on another chain in bytes.
 pub const MAX_ADDRESS: usize = 256;
 /// Maximum length of a memo in bytes. Relayers ignore packets with very long memos.
 pub const MAX_MEMO: usize = 4_096;
-/// Seconds until a transfer times out.
+/// Default transfer timeout, in seconds.
 pub const DEFAULT_TIMEOUT: u64 = 1_800;
+/// Minimum transfer timeout, in seconds.
 pub const MIN_TIMEOUT: u64 = 60;
+/// Maximum transfer timeout, in seconds.
 pub const MAX_TIMEOUT: u64 = 7 * 86_400;
 /// Maximum entries per page.
 pub const MAX_LIMIT: u32 = 100;
@@ -51,7 +56,7 @@ pub struct MigrateMsg {}
 pub enum ExecuteMsg {
     /// USDM or XMS sent to this contract with a [`TransferMsg`].
     Receive(Cw20ReceiveMsg),
-    /// Anyone: pays refunds that could not be paid before to their owner, by default the sender.
+    /// Anyone: retries the failed refunds owed to `owner`, which defaults to the sender.
     Claim { token: String, owner: Option<String> },
 
     /// Owner: lists a token on a connected channel, or changes its limits. Only one channel per connection can be
@@ -59,11 +64,11 @@ pub enum ExecuteMsg {
     SetLane {
         channel: String,
         token: String,
-        /// Maximum that can leave per day, net, in units of the token: 0 to 10^15. Keep it at or below `home`,
-        /// or large round trips can use up what others need to return.
+        /// Daily limit on net outbound transfers, in base units: 0 to 10^15. Keep it at or below
+        /// `home`, or large round trips can exhaust the inbound limit for other users.
         out: Uint128,
-        /// Maximum that can return per day, net, in units of the token: 10^10 to 10^15. If a quarter of what is
-        /// on the other chain is more, it is the limit.
+        /// Daily limit on net inbound transfers, in base units: 10^10 to 10^15. The effective limit
+        /// is the greater of this and a quarter of the amount on the other chain.
         home: Uint128,
     },
     /// Owner or guardian: pauses one direction of a channel.
@@ -85,9 +90,9 @@ pub struct TransferMsg {
     pub channel: String,
     /// Recipient on the other chain: 1 to 256 visible ASCII characters.
     pub remote_address: String,
-    /// Seconds until the transfer times out and is refunded: 60 to 604,800; none: 1,800.
+    /// Seconds until the transfer times out and is refunded: 60 to 604,800. Defaults to 1,800.
     pub timeout: Option<u64>,
-    /// Passed on unread, up to 4,096 bytes. The other chain may act on it.
+    /// ICS-20 memo of up to 4,096 bytes, forwarded unchanged. The destination chain may act on it.
     pub memo: Option<String>,
 }
 
@@ -113,13 +118,13 @@ impl TransferMsg {
     }
 }
 
-/// Can be paused independently of each other. Refunds and claims cannot be paused.
+/// The bridge's pause switches. Refunds and claims cannot be paused.
 #[cw_serde]
 #[derive(Eq)]
 pub enum Switch {
-    /// Transfers to the other chain over this channel.
+    /// Outbound transfers on this channel.
     Out(String),
-    /// Transfers from the other chain over this channel.
+    /// Inbound transfers on this channel.
     Home(String),
 }
 
@@ -152,26 +157,27 @@ pub enum QueryMsg {
     /// The IBC port of this contract.
     #[returns(PortResponse)]
     Port {},
-    /// Connected channels by id, whether listed or not. Limit 30 by default, 100 at most.
+    /// Connected channels by id, whether listed or not. The page size defaults to 30, with a
+    /// maximum of 100.
     #[returns(ChannelsResponse)]
     Channels { start_after: Option<String>, limit: Option<u32> },
-    /// All lanes, with their limits in this block.
+    /// All lanes (token and channel pairs), with their current rate limits.
     #[returns(LanesResponse)]
     Lanes {},
-    /// One lane, with its limits in this block.
+    /// The escrow and current rate limits of one token on one channel.
     #[returns(LaneResponse)]
     Lane { channel: String, token: String },
-    /// Refunds of a token that could not be paid, by owner. Limit 30 by default, 100 at most.
+    /// Unpaid refunds of a token, by owner. The page size defaults to 30, with a maximum of 100.
     #[returns(OwedResponse)]
     Owed { token: String, start_after: Option<String>, limit: Option<u32> },
-    /// What a transfer of `amount` would do in this block. The chain itself can still refuse it, for instance
-    /// over an expired client.
+    /// Simulates an outbound transfer. The chain can still reject the real one, for example if the
+    /// IBC client has expired.
     #[returns(crate::refusal::Simulation<TransferReceipt>)]
     SimulateTransfer { token: String, amount: Uint128, transfer: TransferMsg },
-    /// The switches of all listed channels.
+    /// The pause state of every listed channel.
     #[returns(crate::pause::PausesResponse<Switch>)]
     Pauses {},
-    /// The invariants of the books, recomputed.
+    /// Checks the contract's accounting invariants.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
 }
@@ -194,10 +200,11 @@ pub struct ChannelResponse {
     pub channel: String,
     /// Connection on this chain.
     pub connection: String,
-    /// Port and channel on the other chain.
+    /// Port on the counterparty chain.
     pub counterparty_port: String,
+    /// Channel on the counterparty chain.
     pub counterparty_channel: String,
-    /// Whether the other chain closed it.
+    /// Whether the counterparty has closed the channel.
     pub closed: bool,
 }
 
@@ -206,18 +213,20 @@ pub struct ChannelsResponse {
     pub channels: Vec<ChannelResponse>,
 }
 
-/// A token on a channel. All amounts are in units of the token.
+/// The escrow and rate limits of one token on one channel. Amounts are in base units.
 #[cw_serde]
 pub struct LaneResponse {
     pub channel: String,
     pub token: Addr,
-    /// Held here for transfers that left and did not return.
+    /// Amount in escrow: outbound transfers less inbound transfers and refunds, in base units.
     pub outstanding: Uint128,
-    /// What can leave now, and per day. Recent returns and refunds can lift the level above the capacity.
+    /// Outbound rate limit. Recent inbound transfers and refunds can raise its level above its
+    /// capacity.
     pub out: TokenBucket,
-    /// What can return now, and per day. Recent arrivals can lift the level up to twice `home_floor`.
+    /// Inbound rate limit. Recently acknowledged outbound transfers can raise its level above its
+    /// capacity.
     pub home: TokenBucket,
-    /// Minimum that can return per day, as set by the owner.
+    /// Minimum daily inbound limit set by the owner, in base units.
     pub home_floor: Uint128,
 }
 
@@ -229,13 +238,13 @@ pub struct LanesResponse {
 #[cw_serde]
 pub struct OwedEntry {
     pub owner: Addr,
-    /// In units of the token.
+    /// Unpaid refund, in base units.
     pub amount: Uint128,
 }
 
 #[cw_serde]
 pub struct OwedResponse {
-    /// Everything owed in this token.
+    /// Total unpaid refunds of this token, in base units.
     pub total: Uint128,
     pub owed: Vec<OwedEntry>,
 }
@@ -243,10 +252,10 @@ pub struct OwedResponse {
 #[cw_serde]
 #[derive(Copy)]
 pub struct TransferReceipt {
-    /// In units of the token.
+    /// Amount transferred, in base units.
     pub amount: Uint128,
-    /// Block time of the other chain, in seconds, from which the transfer can no longer arrive.
+    /// Time at which the transfer times out on the destination chain, in Unix seconds.
     pub timeout: u64,
-    /// What can still leave over this lane now.
+    /// Outbound capacity remaining after this transfer, in base units.
     pub left: Uint128,
 }

@@ -13,10 +13,10 @@ use crate::swap::Hop;
 
 /// Maximum number of routes.
 pub const MAX_ROUTES: usize = 40;
-/// Windows in seconds of the average prices that a conversion is measured against. The best price for the
-/// protocol counts.
+/// TWAP windows that a conversion is checked against, in seconds. The price most favorable to the
+/// protocol applies.
 pub const WINDOWS: [u64; 2] = [180, 1_800];
-/// Minimum age in seconds of every pool on a route, as long as the longest window.
+/// Minimum age of every pool on a route, in seconds. Equal to the longest TWAP window.
 pub const MIN_AGE: u64 = 1_800;
 
 #[cw_serde]
@@ -26,7 +26,7 @@ pub struct InstantiateMsg {
     pub xms: String,
     pub swap: String,
     pub staking: String,
-    /// None: the defaults.
+    /// Initial parameters. Omit to use the defaults.
     pub params: Option<Params>,
 }
 
@@ -39,13 +39,14 @@ pub struct MigrateMsg {}
 pub struct Params {
     /// Minimum seconds between two conversions of the same asset: 1 hour to 7 days.
     pub interval: u64,
-    /// Maximum size of a conversion, as a share of the fair depth of each pool on the route: 1 to 100 bp
-    /// (R62).
+    /// Maximum conversion size, as a share of each pool's depth at average prices: 1 to 100 bp.
     pub slice: Bps,
-    /// How far below the average prices the result may be, fees included: 10 to 300 bp (R62).
+    /// Maximum slippage against the average prices, including fees: 10 to 300 bp.
     pub slippage: Bps,
-    /// Shares of the distributed XMS that are burned, and retained for the owner. The rest goes to stakers.
+    /// Share of each XMS distribution that is burned, in bp. Stakers receive the remainder after
+    /// `burn` and `retain`.
     pub burn: Bps,
+    /// Share of each XMS distribution retained for the owner, in bp: at most 10,000 less `burn`.
     pub retain: Bps,
 }
 
@@ -74,7 +75,7 @@ pub enum ExecuteMsg {
     /// Anyone, once per interval: distributes the contract's XMS.
     Distribute {},
 
-    /// Owner: sets the route from an asset to XMS; none: the asset is kept.
+    /// Owner: sets the swap route from an asset to XMS. Omit `route` to stop converting the asset.
     SetRoute { asset: AssetUnchecked, route: Option<Vec<Hop>> },
     /// Owner: replaces all parameters.
     UpdateParams { params: Params },
@@ -92,7 +93,7 @@ pub enum ExecuteMsg {
     UpdateOwnership(Action),
 }
 
-/// Can be paused independently of each other.
+/// The collector's pause switches.
 #[cw_serde]
 #[derive(Copy)]
 pub enum Switch {
@@ -121,19 +122,19 @@ pub enum QueryMsg {
     /// All routes with the time of their next conversion; at most 40.
     #[returns(RoutesResponse)]
     Routes {},
-    /// What a conversion would do in this block.
+    /// Simulates a conversion in the current block.
     #[returns(crate::refusal::Simulation<ConvertReceipt>)]
     SimulateConvert { asset: AssetUnchecked },
-    /// What a distribution would do in this block.
+    /// Simulates a distribution in the current block.
     #[returns(crate::refusal::Simulation<DistributeReceipt>)]
     SimulateDistribute {},
-    /// Same as [`crate::circulating::QueryMsg::NonCirculating`]: the XMS retained for the owner.
+    /// Non-circulating XMS: the amount retained for the owner, in uxms.
     #[returns(crate::circulating::NonCirculatingResponse)]
     NonCirculating {},
-    /// All switches.
+    /// The state of every pause switch.
     #[returns(crate::pause::PausesResponse<Switch>)]
     Pauses {},
-    /// The invariants of the books, recomputed.
+    /// Checks the contract's accounting invariants.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
 }
@@ -145,9 +146,9 @@ pub struct ConfigResponse {
     pub staking: Addr,
     pub guardian: Option<Guardian>,
     pub params: Params,
-    /// uxms retained for the owner.
+    /// XMS retained for the owner, in uxms.
     pub retained: Uint128,
-    /// First block time of the next distribution.
+    /// Earliest time of the next distribution, in Unix seconds.
     pub next_distribution: u64,
 }
 
@@ -155,7 +156,7 @@ pub struct ConfigResponse {
 pub struct RouteEntry {
     pub asset: Asset,
     pub route: Vec<Hop>,
-    /// First block time of the next conversion.
+    /// Earliest time of the next conversion, in Unix seconds.
     pub next_run: u64,
 }
 
@@ -167,23 +168,25 @@ pub struct RoutesResponse {
 #[cw_serde]
 pub struct ConvertReceipt {
     pub asset: Asset,
-    /// Amount swapped, in units of the asset.
+    /// Amount swapped, in base units of the asset.
     pub amount: Uint128,
-    /// Its value at average prices, uxms.
+    /// Value of the input at average prices, in uxms.
     pub fair: Uint128,
-    /// Minimum accepted, uxms.
+    /// Minimum output, in uxms.
     pub min_out: Uint128,
-    /// uxms bought.
+    /// XMS bought, in uxms.
     pub xms: Uint128,
-    /// What is left for later conversions.
+    /// Balance remaining for later conversions, in base units.
     pub left: Uint128,
 }
 
 #[cw_serde]
 #[derive(Copy)]
 pub struct DistributeReceipt {
-    /// uxms sent to stakers, burned, and retained for the owner.
+    /// XMS streamed to stakers, in uxms.
     pub to_stakers: Uint128,
+    /// XMS burned, in uxms.
     pub burned: Uint128,
+    /// XMS retained for the owner, in uxms.
     pub retained: Uint128,
 }

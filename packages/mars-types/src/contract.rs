@@ -14,9 +14,9 @@ pub struct ContractInfo {
     pub wasm: &'static str,
     /// Role under which the MarsDAO registers it.
     pub role: Option<Role>,
-    /// Messages that do not make a proposal heavy. Everything else does: messages that move assets or reach
-    /// outside the protocol, change owners, admins, guardians, code, price sources, the support ratio or
-    /// registries, make a pause last without an end, and anything unknown.
+    /// Messages allowed in a light (standard-quorum) proposal. All others need the heavy quorum:
+    /// unknown messages, and those that move assets, call outside the protocol, pause indefinitely,
+    /// or change owners, admins, guardians, code, price sources, the support ratio or registries.
     pub light: &'static [&'static str],
 }
 
@@ -179,7 +179,7 @@ contracts! {
         role: Some(Role::Bridge),
         light: &["pause", "unpause"],
     }
-    /// The MarsDAO. No change of its own settings is light.
+    /// The MarsDAO. Any change to its own settings needs the heavy quorum.
     Governance {
         key: "governance",
         name: "mars:governance",
@@ -194,7 +194,7 @@ contracts! {
         role: Some(Role::Other),
         light: &[],
     }
-    /// Each user of the gateway has their own, which is never migrated.
+    /// Gateway outbox. Each user has their own, which is never migrated.
     Outbox {
         key: "outbox",
         name: "mars:outbox",
@@ -202,7 +202,8 @@ contracts! {
         role: None,
         light: &[],
     }
-    /// Each venue has its own, named `bond` or `delegator-NAME` in network files.
+    /// Delegator. Each staking venue has its own, named `bond` or `delegator-NAME` in network
+    /// files.
     Delegator {
         key: "delegator",
         name: "mars:delegator",
@@ -235,7 +236,7 @@ impl Contract {
         matches!(self, Self::Usdm | Self::Xms | Self::Lp)
     }
 
-    /// Whether the contract belongs to the launch.
+    /// Whether this is one of the launch contracts.
     pub const fn is_of_launch(self) -> bool {
         matches!(self, Self::Vesting | Self::Airdrop | Self::Incentives | Self::Genesis | Self::Sale)
     }
@@ -247,7 +248,7 @@ impl Contract {
             || matches!(self, Self::Gateway | Self::Outbox | Self::Delegator)
     }
 
-    /// Whether a message to a contract registered as `role` leaves a proposal light.
+    /// Whether a light proposal may send `message` to a contract registered as `role`.
     pub fn is_light(role: Role, message: &str) -> bool {
         let mut contracts = Self::ALL.iter().map(|contract| contract.info());
         contracts.any(|info| info.role == Some(role) && info.light.contains(&message))

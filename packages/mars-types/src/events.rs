@@ -10,7 +10,7 @@ use crate::epoch::Epoch;
 use crate::governance::Choice;
 use crate::treasury::RecoveryCause;
 
-/// Amounts in the format of event attributes.
+/// Formats amounts as a comma-separated event attribute.
 pub fn list(amounts: &[Uint128]) -> String {
     amounts.iter().map(Uint128::to_string).collect::<Vec<_>>().join(",")
 }
@@ -74,15 +74,15 @@ events! {
         recipient: Addr,
         /// Asset that was paid.
         asset: Asset,
-        /// In units of the asset.
+        /// Amount deposited, in base units.
         amount: Uint128,
         /// US dollars credited per whole token.
         price: Decimal,
-        /// µUSD, rounded down.
+        /// Deposit value in µUSD, rounded down.
         value: Uint128,
-        /// Fee, as uusdm that were not minted.
+        /// Mint fee, deducted from the USDM minted, in uusdm.
         fee: Uint128,
-        /// uusdm minted.
+        /// USDM minted, in uusdm.
         usdm: Uint128,
     }
     /// USDM was burned for XMS from the reserve.
@@ -91,100 +91,100 @@ events! {
         sender: Addr,
         /// Account that received the XMS.
         recipient: Addr,
-        /// uusdm burned.
+        /// USDM burned, in uusdm.
         usdm: Uint128,
         /// US dollars per whole XMS.
         price: Decimal,
-        /// Fee, as uxms that stay in the reserve.
+        /// Redemption fee, which stays in the reserve, in uxms.
         fee: Uint128,
-        /// uxms paid.
+        /// XMS paid, in uxms.
         xms: Uint128,
-        /// uxms left in the reserve.
+        /// XMS left in the reserve, in uxms.
         reserve: Uint128,
     }
     /// USDM was added to the redemption queue.
     "mars_claim_queued" ClaimQueued {
-        /// Id of the claim. Claims are paid in this order.
+        /// The claim ID. Claims are paid in this order.
         id: u64,
         /// Account that will be paid.
         owner: Addr,
-        /// uusdm waiting.
+        /// Amount queued, in uusdm.
         usdm: Uint128,
     }
     /// A queued claim was paid in full or in part.
     "mars_claim_settled" ClaimSettled {
-        /// Id of the claim.
+        /// The claim ID.
         id: u64,
         /// Account that was paid.
         owner: Addr,
-        /// uusdm burned.
+        /// USDM burned, in uusdm.
         burned: Uint128,
-        /// uxms paid.
+        /// XMS paid, in uxms.
         paid: Uint128,
         /// US dollars per whole XMS.
         price: Decimal,
-        /// uusdm returned because it is too little to be paid.
+        /// Dust returned because it is too small to redeem, in uusdm.
         returned: Uint128,
-        /// uusdm still waiting.
+        /// Amount still queued, in uusdm.
         remaining: Uint128,
     }
     /// A queued claim was cancelled by its owner.
     "mars_claim_cancelled" ClaimCancelled {
-        /// Id of the claim.
+        /// The claim ID.
         id: u64,
         /// Account that received the USDM.
         owner: Addr,
-        /// uusdm returned.
+        /// USDM returned, in uusdm.
         returned: Uint128,
-        /// uusdm burned as a fee.
+        /// USDM burned as a fee, in uusdm.
         fee: Uint128,
     }
-    /// USDM was burned for a share of the treasury's assets.
+    /// A holder exited, burning USDM for a share of the treasury's assets.
     "mars_basket_claimed" BasketClaimed {
         /// Account whose USDM was burned.
         owner: Addr,
         /// Account that received the assets.
         recipient: Addr,
-        /// uusdm burned.
+        /// USDM burned, in uusdm.
         usdm: Uint128,
-        /// Id of the queued claim, or `none` if USDM was sent.
+        /// ID of the queued claim, or `none` if USDM was sent.
         claim: String,
-        /// Amounts and their assets.
+        /// Assets paid out, with their amounts in base units.
         paid: String,
     }
     /// The treasury added liquidity to a pool.
     "mars_allocated" Allocated {
-        /// Account that called.
+        /// The caller.
         sender: Addr,
-        /// Id of the pool.
+        /// The pool ID.
         pool: u32,
-        /// uusdm minted for the pool.
+        /// USDM minted for the pool, in uusdm.
         usdm: Uint128,
-        /// Amounts added, in units of the pool's assets.
+        /// Amounts added, in base units of the pool's assets.
         amounts: String,
         /// LP units received.
         lp: Uint128,
-        /// uusdm paid to the caller.
+        /// USDM paid to the caller, in uusdm.
         reward: Uint128,
     }
     /// The treasury withdrew liquidity from a pool.
     "mars_removed" Removed {
-        /// Id of the pool.
+        /// The pool ID.
         pool: u32,
         /// LP units burned.
         lp: Uint128,
-        /// Amounts received, in units of the pool's assets.
+        /// Amounts received, in base units of the pool's assets.
         amounts: String,
-        /// uusdm received and burned.
+        /// USDM received and burned, in uusdm.
         burned: Uint128,
-        /// Whether it was withdrawn in recovery instead of by the owner.
+        /// Whether the position was unwound in recovery rather than by the owner.
         unwound: bool,
     }
-    /// A position in a pool was registered or changed.
+    /// A treasury liquidity position was registered or updated.
     "mars_position" PositionSet {
-        /// Id of the pool.
+        /// The pool ID.
         pool: u32,
-        /// Maximum cost, µUSD.
+        /// Cap on the position's cost basis, in µUSD.
         cap: Uint128,
         /// Whether liquidity can only be withdrawn.
         exit_only: bool,
@@ -193,76 +193,78 @@ events! {
     "mars_spent" Spent {
         /// Asset that was spent.
         asset: Asset,
-        /// In units of the asset.
+        /// Amount, in base units of the asset.
         amount: Uint128,
-        /// Account that received it.
+        /// The recipient.
         recipient: Addr,
     }
     /// Recovery started.
     "mars_recovery_started" RecoveryStarted {
         /// `shortage`, `depeg`, `no_price` or `declared`.
         cause: RecoveryCause,
-        /// Block time, seconds.
+        /// Start of recovery, in Unix seconds.
         since: u64,
     }
     /// Recovery ended.
     "mars_recovery_ended" RecoveryEnded {
-        /// `clock` if automatically, or `owner`.
+        /// `clock` if recovery ended automatically, otherwise `owner`.
         by: String,
     }
-    /// An epoch was closed, which sets new limits.
+    /// An epoch closed and the limits were recalculated.
     "mars_epoch" EpochClosed {
         /// First epoch in which these limits apply.
         epoch: Epoch,
-        /// uxms in circulation.
+        /// XMS in circulation, in uxms.
         circulating: Uint128,
-        /// uusdm that XMS supports before the ceiling is applied, or `none` if XMS has no price.
+        /// USDM supply that XMS supports before the ceiling applies, in uusdm, or `none` if XMS has
+        /// no price.
         raw: String,
-        /// Ceiling in uusdm.
+        /// Supply ceiling, in uusdm.
         ceiling: Uint128,
-        /// Maximum user-owned uusdm: the lower of both; without a price, at most the previous cap.
+        /// Cap on user-owned USDM, in uusdm: the lower of `raw` and `ceiling`. It cannot rise while
+        /// XMS has no price.
         cap_user: Uint128,
-        /// User-owned uusdm.
+        /// User-owned USDM, in uusdm.
         user_owned: Uint128,
     }
     /// XMS was added to the redemption reserve.
     "mars_reserve_funded" ReserveFunded {
-        /// Account that sent it.
+        /// The sender.
         sender: Addr,
-        /// uxms added.
+        /// XMS added, in uxms.
         amount: Uint128,
-        /// uxms in the reserve.
+        /// XMS in the reserve, in uxms.
         reserve: Uint128,
     }
     /// A stablecoin was given to the treasury as surplus.
     "mars_surplus_funded" SurplusFunded {
-        /// Account that sent it.
+        /// The sender.
         sender: Addr,
         /// The stablecoin.
         asset: Asset,
-        /// Units of it.
+        /// Amount donated, in base units.
         amount: Uint128,
     }
     /// The owner withdrew XMS from the redemption reserve.
     "mars_reserve_withdrawn" ReserveWithdrawn {
-        /// Account that received it.
+        /// The recipient.
         recipient: Addr,
-        /// uxms withdrawn.
+        /// XMS withdrawn, in uxms.
         amount: Uint128,
-        /// uxms left in the reserve.
+        /// XMS left in the reserve, in uxms.
         reserve: Uint128,
     }
     /// An asset was registered, changed or delisted.
     "mars_asset" AssetSet {
         /// Asset that was changed.
         asset: Asset,
-        /// Class of the asset, 1 to 5.
+        /// Asset class, 1 to 5.
         level: u8,
         /// Decimals of the asset.
         decimals: u8,
-        /// Maximum holding, in units of the asset.
+        /// Maximum holding, in base units of the asset.
         cap: Uint128,
-        /// Whether it is accepted.
+        /// Whether the treasury accepts the asset.
         listed: bool,
     }
     /// The registry of contracts that hold non-circulating XMS was changed.
@@ -272,19 +274,18 @@ events! {
     }
     /// The owner replaced parameters, or the guardian lowered limits.
     "mars_limits" LimitsSet {
-        /// Account that called.
+        /// The caller.
         sender: Addr,
         /// What was changed.
         what: String,
     }
     /// A switch was paused.
     "mars_pause" Paused {
-        /// Account that called.
+        /// The caller.
         sender: Addr,
         /// Name of the switch.
         switch: String,
-        /// First block time in seconds at which the pause has ended, or `owner` if it lasts until the owner
-        /// lifts it.
+        /// Expiry of the pause in Unix seconds, or `owner` if it lasts until the owner unpauses.
         until: String,
     }
     /// The owner lifted a pause.
@@ -296,9 +297,9 @@ events! {
     }
     /// The guardian was replaced or removed.
     "mars_guardian" GuardianSet {
-        /// Its address, or `none`.
+        /// The new guardian's address, or `none`.
         guardian: String,
-        /// First block time in seconds at which the guardian has no power.
+        /// Time at which the guardian's powers expire, in Unix seconds.
         sunset: u64,
     }
     /// Ownership was offered or accepted.
@@ -312,11 +313,11 @@ events! {
     "mars_feed" Feed {
         /// Account that reported.
         feeder: Addr,
-        /// Asset of the price.
+        /// Asset being priced.
         asset: Asset,
         /// US dollars per whole token.
         price: Decimal,
-        /// When it was observed, seconds.
+        /// Observation time, in Unix seconds.
         time: u64,
         /// Median of all fresh reports, or `none` if there are too few.
         median: String,
@@ -332,51 +333,51 @@ events! {
     "mars_stake" Staked {
         /// Owner of the stake.
         staker: Addr,
-        /// uxms added.
+        /// XMS added, in uxms.
         amount: Uint128,
-        /// uxms staked by this account now.
+        /// The account's resulting stake, in uxms.
         stake: Uint128,
-        /// uxms staked by all accounts now.
+        /// Resulting total stake, in uxms.
         staked: Uint128,
     }
     /// XMS was unstaked and is unbonding.
     "mars_unstake" Unstaked {
         /// Owner of the stake.
         staker: Addr,
-        /// uxms unstaked.
+        /// XMS unstaked, in uxms.
         amount: Uint128,
-        /// uxms still staked by this account.
+        /// The account's remaining stake, in uxms.
         stake: Uint128,
-        /// uxms still staked by all accounts.
+        /// Remaining total stake, in uxms.
         staked: Uint128,
-        /// First block time at which it can be withdrawn, seconds.
+        /// End of the unbonding period, in Unix seconds.
         release: u64,
     }
     /// Unbonded XMS was paid out.
     "mars_withdraw" Withdrawn {
-        /// Account that received it.
+        /// The recipient.
         staker: Addr,
-        /// uxms paid.
+        /// XMS paid, in uxms.
         amount: Uint128,
     }
     /// Staking rewards were paid out or restaked.
     "mars_claim" Claimed {
-        /// Account that earned them.
+        /// Account that earned the rewards.
         staker: Addr,
-        /// uxms claimed.
+        /// XMS claimed, in uxms.
         amount: Uint128,
-        /// Whether they were staked again.
+        /// Whether the rewards were restaked.
         restaked: bool,
     }
-    /// The votes of a stake or of vesting XMS were delegated or taken back.
+    /// The voting power of staked or vesting XMS was delegated or undelegated.
     "mars_delegate" Delegated {
         /// Owner of the stake.
         staker: Addr,
-        /// Account that voted with it before.
+        /// Previous delegate.
         from: Addr,
-        /// Account that votes with it now.
+        /// New delegate.
         to: Addr,
-        /// Votes, uxms.
+        /// Voting power moved, in uxms.
         amount: Uint128,
     }
     /// A reward stream was started or topped up.
@@ -385,71 +386,71 @@ events! {
         sender: Addr,
         /// `emission` or `buy_back`.
         stream: String,
-        /// uxms added.
+        /// XMS added, in uxms.
         amount: Uint128,
-        /// uxms to be distributed from now on, including what was left of the previous stream.
+        /// Rewards to distribute, including the remainder of the previous stream, in uxms.
         total: Uint128,
         /// Duration in seconds.
         duration: u64,
     }
     /// A proposal was submitted.
     "mars_proposal" Proposed {
-        /// Id of the proposal.
+        /// The proposal ID.
         proposal: u64,
-        /// Account that submitted it.
+        /// Account that submitted the proposal.
         proposer: Addr,
-        /// Whether it needs the heavy quorum.
+        /// Whether the proposal needs the heavy quorum.
         heavy: bool,
         /// Number of messages.
         messages: u64,
-        /// First block time of voting, seconds.
+        /// Start of the voting period, in Unix seconds.
         starts: u64,
-        /// Block time at which voting has ended, seconds.
+        /// End of the voting period (exclusive), in Unix seconds.
         ends: u64,
     }
     /// A vote was cast.
     "mars_vote" Voted {
-        /// Id of the proposal.
+        /// The proposal ID.
         proposal: u64,
         /// Account that voted.
         voter: Addr,
         /// `for`, `against` or `abstain`.
         choice: Choice,
-        /// Voting power, uxms.
+        /// Voting power, in uxms.
         power: Uint128,
     }
     /// A passed proposal was queued, which starts its timelock.
     "mars_queue" Queued {
-        /// Id of the proposal.
+        /// The proposal ID.
         proposal: u64,
         /// Timelock in seconds.
         timelock: u64,
         /// Whether the timelock was doubled.
         doubled: bool,
-        /// First block time at which it can be executed, seconds.
+        /// Earliest execution time, in Unix seconds.
         eta: u64,
-        /// Last block time at which it can be executed, seconds.
+        /// Latest execution time, in Unix seconds.
         expires: u64,
     }
     /// A proposal was executed.
     "mars_execute" Executed {
-        /// Id of the proposal.
+        /// The proposal ID.
         proposal: u64,
-        /// Account that called.
+        /// The caller.
         sender: Addr,
         /// Number of messages.
         messages: u64,
     }
-    /// A message of a proposal was executed.
+    /// One of a proposal's messages was executed.
     "mars_message" MessageExecuted {
-        /// Id of the proposal.
+        /// The proposal ID.
         proposal: u64,
-        /// Number of the message, starting at 1.
+        /// Position of the message in the proposal, starting at 1.
         message: u64,
     }
     /// The guardian vetoed a proposal.
     "mars_veto" Vetoed {
-        /// Id of the proposal.
+        /// The proposal ID.
         proposal: u64,
         /// The guardian.
         sender: Addr,
@@ -458,56 +459,56 @@ events! {
     }
     /// A proposal was cancelled.
     "mars_cancel" Cancelled {
-        /// Id of the proposal.
+        /// The proposal ID.
         proposal: u64,
-        /// Account that called.
+        /// The caller.
         sender: Addr,
     }
     /// The DAO's parameters or registries were changed.
     "mars_dao" DaoSet {
-        /// Name of the message that changed them.
+        /// Name of the message that made the change.
         what: String,
     }
-    /// A pool was created, still without liquidity.
+    /// An empty pool was created.
     "mars_pool" PoolCreated {
-        /// Id of the pool.
+        /// The pool ID.
         pool: u32,
         /// `constant_product` or `stable`.
         kind: String,
-        /// Assets in the order of the pool.
+        /// The pool's assets, in order.
         assets: String,
         /// LP token of the pool.
         lp_token: Addr,
-        /// Account that created it.
+        /// Account that created the pool.
         creator: Addr,
     }
     /// The owner changed a setting of a pool, or of new pools.
     "mars_pool_set" PoolSet {
-        /// Id of the pool; 0 for the contract itself.
+        /// ID of the pool; 0 for the contract itself.
         pool: u32,
         /// What was changed.
         what: String,
     }
     /// Liquidity was added to a pool.
     "mars_liquidity_added" LiquidityAdded {
-        /// Id of the pool.
+        /// The pool ID.
         pool: u32,
         /// Account that paid.
         sender: Addr,
         /// Account that received the LP tokens.
         recipient: Addr,
-        /// Amounts added, in units of the pool's assets.
+        /// Amounts added, in base units of the pool's assets.
         amounts: String,
-        /// Fees for the imbalance, in units of the pool's assets.
+        /// Imbalance fees, in base units of the pool's assets.
         fees: String,
         /// LP units minted.
         lp: Uint128,
-        /// Total LP units now.
+        /// Resulting LP token supply, in base units.
         lp_supply: Uint128,
     }
     /// Liquidity was withdrawn from a pool.
     "mars_liquidity_removed" LiquidityRemoved {
-        /// Id of the pool.
+        /// The pool ID.
         pool: u32,
         /// Account that sent the LP tokens.
         sender: Addr,
@@ -515,11 +516,11 @@ events! {
         recipient: Addr,
         /// LP units burned.
         lp: Uint128,
-        /// Amounts withdrawn, in units of the pool's assets.
+        /// Amounts withdrawn, in base units of the pool's assets.
         amounts: String,
-        /// Fees for the imbalance, in units of the pool's assets.
+        /// Imbalance fees, in base units of the pool's assets.
         fees: String,
-        /// Total LP units now.
+        /// Resulting LP token supply, in base units.
         lp_supply: Uint128,
     }
     /// A swap was executed. One `mars_hop` per pool follows, in the order of the route.
@@ -530,141 +531,141 @@ events! {
         recipient: Addr,
         /// Asset that was paid.
         offer: Asset,
-        /// Amount paid, in its units.
+        /// Amount paid, in base units.
         offered: Uint128,
         /// Asset that was bought.
         ask: Asset,
-        /// Amount received, in its units.
+        /// Amount received, in base units.
         received: Uint128,
-        /// Ids of the pools.
+        /// IDs of the pools.
         route: String,
     }
-    /// One pool on the route of a swap.
+    /// One hop of a swap route was executed.
     "mars_hop" Hopped {
-        /// Id of the pool.
+        /// The pool ID.
         pool: u32,
         /// Asset that was paid to the pool.
         offer: Asset,
-        /// Amount paid, in its units.
+        /// Amount paid, in base units.
         offered: Uint128,
         /// Asset that was bought.
         ask: Asset,
-        /// Amount bought, in its units, after fees.
+        /// Amount bought, in base units, after fees.
         received: Uint128,
-        /// Total fee, in units of the asset bought.
+        /// Total fee, in base units of the asset bought.
         fee: Uint128,
-        /// The protocol's share of the fee.
+        /// The protocol's share of the fee, in base units of the asset bought.
         protocol_fee: Uint128,
     }
     /// The protocol's fees in one asset were sent to the fee collector.
     "mars_fees" FeesCollected {
-        /// Account that called.
+        /// The caller.
         sender: Addr,
         /// The fee collector.
         collector: Addr,
         /// Asset of the fees.
         asset: Asset,
-        /// In units of the asset.
+        /// Amount, in base units of the asset.
         amount: Uint128,
     }
     /// The fee collector swapped an asset for XMS.
     "mars_fees_converted" FeesConverted {
-        /// Account that called.
+        /// The caller.
         sender: Addr,
         /// Asset that was swapped.
         asset: Asset,
-        /// In units of the asset.
+        /// Amount, in base units of the asset.
         amount: Uint128,
-        /// uxms that it was worth at the pools' average prices.
+        /// Value of the input at the pools' average prices, in uxms.
         fair: Uint128,
-        /// Minimum uxms accepted.
+        /// Minimum output, in uxms.
         min_out: Uint128,
-        /// uxms bought.
+        /// XMS bought, in uxms.
         xms: Uint128,
     }
     /// The fee collector distributed XMS.
     "mars_fees_distributed" FeesDistributed {
-        /// Account that called.
+        /// The caller.
         sender: Addr,
-        /// uxms streamed to stakers.
+        /// XMS streamed to stakers, in uxms.
         to_stakers: Uint128,
-        /// uxms burned.
+        /// XMS burned, in uxms.
         burned: Uint128,
-        /// uxms retained for the owner.
+        /// XMS retained for the owner, in uxms.
         retained: Uint128,
     }
     /// The owner withdrew an asset without a route, or retained XMS.
     "mars_fees_withdrawn" FeesWithdrawn {
-        /// Account that received it.
+        /// The recipient.
         recipient: Addr,
         /// Asset that was withdrawn.
         asset: Asset,
-        /// In units of the asset.
+        /// Amount, in base units of the asset.
         amount: Uint128,
     }
     /// The route from an asset to XMS was set or removed.
     "mars_route" RouteSet {
         /// Asset that was changed.
         asset: Asset,
-        /// Ids of the pools, or `none`.
+        /// IDs of the pools, or `none`.
         pools: String,
     }
-    /// A vesting plan was opened, funded, assigned or recovered from.
+    /// A vesting plan was opened or funded, or its XMS was assigned or withdrawn.
     "mars_plan" PlanSet {
         /// Grantor of the plan.
         grantor: Addr,
         /// Name of the plan.
         plan: String,
-        /// uxms funded, without those withdrawn.
+        /// Total funding net of withdrawals, in uxms.
         funded: Uint128,
-        /// uxms assigned to accounts.
+        /// XMS assigned to accounts, in uxms.
         assigned: Uint128,
     }
     /// An account received vesting XMS.
     "mars_grant" Granted {
-        /// Who assigned it.
+        /// Account that made the grant.
         grantor: Addr,
         /// Name of the plan, or `harvest` for rewards.
         plan: String,
         /// Recipient.
         account: Addr,
-        /// uxms, released or not.
+        /// Total grant, vested and unvested, in uxms.
         amount: Uint128,
     }
-    /// Vesting paid out what was released.
+    /// Vested XMS was paid out.
     "mars_vested" Vested {
         /// Recipient.
         account: Addr,
-        /// uxms paid.
+        /// XMS paid, in uxms.
         amount: Uint128,
-        /// uxms of the account not released yet.
+        /// The account's unvested balance, in uxms.
         locked: Uint128,
     }
-    /// An account took over the vesting XMS of another.
+    /// A vesting balance was transferred to a new beneficiary.
     "mars_beneficiary" BeneficiaryChanged {
         /// Previous owner.
         from: Addr,
         /// New owner.
         to: Addr,
-        /// uxms, released or not.
+        /// Amount transferred, vested and unvested, in uxms.
         amount: Uint128,
     }
-    /// An airdrop campaign was opened, topped up or cancelled, or its end postponed.
+    /// An airdrop campaign was opened, topped up, extended or cancelled.
     "mars_campaign" CampaignSet {
         /// Label of the campaign.
         campaign: String,
-        /// Merkle root of the list, hexadecimal.
+        /// Merkle root of the recipient list, in hex.
         root: String,
         /// Number of accounts in the list.
         leaves: u32,
-        /// First block time at which claims are possible, seconds.
+        /// Start of the claim period, in Unix seconds.
         start: u64,
-        /// First block time at which claims are no longer possible, seconds.
+        /// End of the claim period (exclusive), in Unix seconds.
         end: u64,
-        /// uxms not claimed yet.
+        /// XMS not claimed yet, in uxms.
         left: Uint128,
     }
-    /// An account claimed its part of an airdrop.
+    /// An account claimed its airdrop allocation.
     "mars_airdrop" Airdropped {
         /// Label of the campaign.
         campaign: String,
@@ -672,258 +673,258 @@ events! {
         index: u32,
         /// Recipient.
         account: Addr,
-        /// uxms.
+        /// Amount claimed, in uxms.
         amount: Uint128,
         /// Whether the XMS vests.
         vests: bool,
     }
-    /// The unclaimed rest of an airdrop was sent to the owner.
+    /// The unclaimed remainder of an airdrop was swept to the owner.
     "mars_swept" Swept {
         /// Label of the campaign.
         campaign: String,
         /// Recipient.
         recipient: Addr,
-        /// uxms.
+        /// Amount swept, in uxms.
         amount: Uint128,
     }
-    /// The rewards of a pool were recalculated.
+    /// A pool's reward stream was recalculated.
     "mars_farm" FarmPlanned {
-        /// Id of the pool.
+        /// The pool ID.
         pool: u32,
-        /// Share of the rate relative to the sum of all weights.
+        /// The pool's reward weight, relative to the sum of all weights.
         weight: u16,
-        /// uxms that it distributes from now on.
+        /// Rewards left to distribute, in uxms.
         total: Uint128,
-        /// Duration in seconds, not counting time in which too little is staked.
+        /// Stream duration in seconds, excluding any time below the minimum stake.
         duration: u64,
     }
-    /// The owner took back XMS from a budget for rewards.
+    /// The owner withdrew XMS from a reward budget.
     "mars_budget_recovered" BudgetRecovered {
         /// `mining` or `trades`.
         purpose: String,
         /// Recipient.
         recipient: Addr,
-        /// uxms.
+        /// Amount withdrawn, in uxms.
         amount: Uint128,
     }
     /// LP tokens were staked for rewards.
     "mars_lp_staked" LpStaked {
-        /// Id of the pool.
+        /// The pool ID.
         pool: u32,
         /// Owner of the LP tokens.
         staker: Addr,
         /// LP units added.
         lp: Uint128,
-        /// LP units staked by the account afterwards.
+        /// The account's resulting stake, in LP units.
         stake: Uint128,
-        /// LP units staked by all accounts afterwards.
+        /// The pool's resulting total stake, in LP units.
         staked: Uint128,
     }
     /// Staked LP tokens were withdrawn.
     "mars_lp_unstaked" LpUnstaked {
-        /// Id of the pool.
+        /// The pool ID.
         pool: u32,
         /// Owner of the LP tokens.
         staker: Addr,
         /// LP units withdrawn.
         lp: Uint128,
-        /// LP units staked by the account afterwards.
+        /// The account's resulting stake, in LP units.
         stake: Uint128,
-        /// LP units staked by all accounts afterwards.
+        /// The pool's resulting total stake, in LP units.
         staked: Uint128,
     }
-    /// Rewards for liquidity or trades were moved to vesting.
+    /// Liquidity mining or trading rewards were harvested into vesting.
     "mars_harvest" Harvested {
         /// Owner of the rewards.
         staker: Addr,
         /// `pools` or `days`.
         source: String,
-        /// Ids of the pools, or numbers of the days.
+        /// Pool IDs or day numbers.
         entries: String,
-        /// uxms.
+        /// Amount harvested, in uxms.
         amount: Uint128,
     }
-    /// The first claim of a day determined the rewards for its trades.
+    /// A day's trading rewards were finalized by the first claim.
     "mars_trade_day" TradeDay {
-        /// Block time ÷ 86,400, rounded down.
+        /// Day number: Unix time ÷ 86,400, rounded down.
         day: u32,
-        /// Fees that count for rewards, µUSD.
+        /// Fees eligible for trading rewards, in µUSD.
         fees: Uint128,
         /// Price used, US dollars per whole XMS.
         price: Decimal,
-        /// uxms for all traders.
+        /// Total trading rewards for the day, in uxms.
         grant: Uint128,
     }
     /// An account deposited into genesis or paid into the sale.
     "mars_raise_deposit" RaiseDeposited {
         /// The account.
         account: Addr,
-        /// In units of the asset.
+        /// Amount, in base units of the asset.
         amount: Uint128,
-        /// Total deposit of the account, in units of the asset.
+        /// Total deposit of the account, in base units of the asset.
         deposit: Uint128,
-        /// Its weight for the bonus: units × seconds; 0 in a sale.
+        /// The account's bonus weight, in base units × seconds. Always 0 in a sale.
         weight: Uint128,
-        /// All deposits, in units of the asset.
+        /// All deposits, in base units of the asset.
         deposits: Uint128,
     }
     /// Genesis was launched, or the sale finished.
     "mars_raise_closed" RaiseClosed {
         /// Sender of the message.
         sender: Addr,
-        /// All deposits, in units of the asset.
+        /// All deposits, in base units of the asset.
         deposits: Uint128,
-        /// Accepted deposits, in units of the asset.
+        /// Accepted deposits, in base units of the asset.
         accepted: Uint128,
-        /// uusdm for depositors; 0 in a sale.
+        /// USDM allocated to depositors, in uusdm. Always 0 in a sale.
         usdm: Uint128,
-        /// uxms for depositors.
+        /// XMS allocated to depositors, in uxms.
         xms: Uint128,
     }
-    /// A depositor claimed a part.
+    /// A depositor claimed USDM, XMS, a bonus or a refund.
     "mars_raise_claim" RaiseClaimed {
         /// The account.
         account: Addr,
         /// `usdm`, `refund`, `bonus` or `xms`.
         part: String,
-        /// In units of what was paid.
+        /// Amount claimed, in base units.
         amount: Uint128,
     }
     /// Genesis or the sale was cancelled: every deposit can be claimed back.
     "mars_raise_cancelled" RaiseCancelled {
         /// The owner or the guardian.
         sender: Addr,
-        /// All deposits, in units of the asset.
+        /// All deposits, in base units of the asset.
         deposits: Uint128,
     }
-    /// The first provision opened a date for notes.
+    /// The first liquidity deposit opened a new maturity.
     "mars_date_opened" DateOpened {
-        /// Block time at which its notes are due, seconds.
+        /// Maturity, in Unix seconds.
         date: u64,
-        /// First provider.
+        /// First liquidity provider.
         account: Addr,
-        /// Yearly rate in bp while nothing is lent.
+        /// Annual interest rate at zero utilization, in bp.
         floor: u16,
-        /// How much higher it would be in bp if everything were lent.
+        /// Rate increase from zero to full utilization, in bp.
         slope: u16,
     }
-    /// Notes were bought from the pool of their date.
+    /// Notes were bought from a maturity's pool.
     "mars_notes_bought" NotesBought {
-        /// Date of the notes.
+        /// Maturity of the notes, in Unix seconds.
         date: u64,
-        /// Account that received them.
+        /// Account that received the notes.
         account: Addr,
-        /// Notes, in 10^-6.
+        /// Amount of notes, in base units.
         notes: Uint128,
-        /// uusdm paid.
+        /// USDM paid, in uusdm.
         usdm: Uint128,
-        /// Part of it that is the fee.
+        /// Fee included in the payment, in uusdm.
         fee: Uint128,
-        /// Notes of the account afterwards.
+        /// The account's resulting note balance, in base units.
         held: Uint128,
     }
-    /// Notes were sold to the pool of their date.
+    /// Notes were sold to a maturity's pool.
     "mars_notes_sold" NotesSold {
-        /// Date of the notes.
+        /// Maturity of the notes, in Unix seconds.
         date: u64,
-        /// Account that sold them.
+        /// Account that sold the notes.
         account: Addr,
-        /// Notes, in 10^-6.
+        /// Amount of notes, in base units.
         notes: Uint128,
-        /// uusdm received.
+        /// USDM received, in uusdm.
         usdm: Uint128,
-        /// uusdm deducted as a fee.
+        /// USDM deducted as a fee, in uusdm.
         fee: Uint128,
-        /// Notes of the account afterwards.
+        /// The account's resulting note balance, in base units.
         held: Uint128,
     }
     /// Notes were transferred.
     "mars_notes_moved" NotesMoved {
-        /// Date of the notes.
+        /// Maturity of the notes, in Unix seconds.
         date: u64,
         /// Previous owner.
         from: Addr,
         /// New owner.
         to: Addr,
-        /// Notes, in 10^-6.
+        /// Amount of notes, in base units.
         notes: Uint128,
     }
-    /// Notes were paid, in full or in part.
+    /// Matured notes were paid out, in full or in part.
     "mars_notes_paid" NotesPaid {
-        /// Date of the notes.
+        /// Maturity of the notes, in Unix seconds.
         date: u64,
         /// Owner of the notes.
         account: Addr,
-        /// uusdm paid for notes.
+        /// USDM paid for notes, in uusdm.
         usdm: Uint128,
-        /// uusdm that the account has received for them in all.
+        /// Cumulative payout to the account for these notes, in uusdm.
         received: Uint128,
     }
-    /// USDM and notes were provided to the pool of a date.
+    /// USDM and notes were added to a maturity's pool.
     "mars_term_provided" TermProvided {
-        /// Date of the pool.
+        /// Maturity of the pool, in Unix seconds.
         date: u64,
         /// The provider.
         account: Addr,
-        /// uusdm provided.
+        /// USDM provided, in uusdm.
         usdm: Uint128,
-        /// Notes provided, in 10^-6.
+        /// Notes provided, in base units.
         notes: Uint128,
-        /// Units received.
+        /// Pool shares minted.
         units: Uint128,
-        /// Units of the account afterwards.
+        /// The account's resulting pool shares.
         held: Uint128,
     }
-    /// USDM and notes were withdrawn from the pool of a date.
+    /// USDM and notes were withdrawn from a maturity's pool.
     "mars_term_withdrawn" TermWithdrawn {
-        /// Date of the pool.
+        /// Maturity of the pool, in Unix seconds.
         date: u64,
         /// The provider.
         account: Addr,
-        /// Units taken back.
+        /// Pool shares burned.
         units: Uint128,
-        /// uusdm withdrawn.
+        /// USDM withdrawn, in uusdm.
         usdm: Uint128,
-        /// Notes withdrawn, in 10^-6.
+        /// Notes withdrawn, in base units.
         notes: Uint128,
-        /// Units of the account afterwards.
+        /// The account's remaining pool shares.
         held: Uint128,
     }
-    /// Collateral of a loan was added, withdrawn or taken along to another date.
+    /// Loan collateral was deposited, withdrawn or rolled over to another maturity.
     "mars_collateral_moved" CollateralMoved {
-        /// Date of the loan.
+        /// Maturity of the loan, in Unix seconds.
         date: u64,
         /// The borrower.
         borrower: Addr,
         /// The collateral.
         asset: Asset,
-        /// In units of the asset.
+        /// Amount, in base units of the asset.
         amount: Uint128,
         /// `in` or `out`.
         direction: String,
-        /// Collateral of the loan afterwards, in units of the asset.
+        /// The loan's resulting collateral, in base units of the asset.
         collateral: Uint128,
     }
-    /// Notes were made and sold for a borrower.
+    /// A borrower took on debt by minting and selling notes.
     "mars_borrowed" Borrowed {
-        /// Date of the loan.
+        /// Maturity of the loan, in Unix seconds.
         date: u64,
         /// The borrower.
         borrower: Addr,
         /// The collateral.
         asset: Asset,
-        /// Notes made, in 10^-6.
+        /// Notes minted, in base units.
         notes: Uint128,
-        /// uusdm that they yielded.
+        /// Loan proceeds, in uusdm.
         usdm: Uint128,
-        /// uusdm deducted as a fee.
+        /// USDM deducted as a fee, in uusdm.
         fee: Uint128,
-        /// Debt of the loan afterwards, in 10^-6 notes.
+        /// The loan's resulting debt, in 10^-6 notes.
         debt: Uint128,
     }
     /// A loan was repaid, in full or in part.
     "mars_repaid" Repaid {
-        /// Date of the loan.
+        /// Maturity of the loan, in Unix seconds.
         date: u64,
         /// The borrower.
         borrower: Addr,
@@ -931,16 +932,16 @@ events! {
         sender: Addr,
         /// The collateral.
         asset: Asset,
-        /// Notes of debt repaid, in 10^-6.
+        /// Debt repaid, in 10^-6 notes.
         notes: Uint128,
-        /// uusdm paid.
+        /// USDM paid, in uusdm.
         usdm: Uint128,
-        /// Debt of the loan afterwards, in 10^-6 notes.
+        /// The loan's resulting debt, in 10^-6 notes.
         debt: Uint128,
     }
     /// A loan was liquidated or auctioned, or it was foreclosed without a payment.
     "mars_liquidated" Liquidated {
-        /// Date of the loan.
+        /// Maturity of the loan, in Unix seconds.
         date: u64,
         /// The borrower.
         borrower: Addr,
@@ -948,203 +949,203 @@ events! {
         sender: Addr,
         /// The collateral.
         asset: Asset,
-        /// uusdm paid.
+        /// USDM paid, in uusdm.
         usdm: Uint128,
-        /// Collateral taken, in units of the asset.
+        /// Collateral seized, in base units.
         taken: Uint128,
-        /// Debt of the loan afterwards, in 10^-6 notes.
+        /// The loan's resulting debt, in 10^-6 notes.
         debt: Uint128,
-        /// Collateral of the loan afterwards, in units of the asset.
+        /// The loan's resulting collateral, in base units of the asset.
         collateral: Uint128,
     }
-    /// The auction of overdue collateral without a price was started, or its clock was advanced.
+    /// An auction of an overdue loan's unpriced collateral was started or advanced.
     "mars_auction" Auction {
-        /// Maturity of the loan.
+        /// Maturity of the loan, in Unix seconds.
         date: u64,
         /// The borrower.
         borrower: Addr,
-        /// Account that called.
+        /// The caller.
         sender: Addr,
         /// The collateral.
         asset: Asset,
-        /// Seconds of the auction that have counted.
+        /// Elapsed auction time, in seconds.
         elapsed: u64,
-        /// Largest possible bid, uusdm.
+        /// Largest possible bid, in uusdm.
         max_bid: Uint128,
-        /// Units of the collateral that it would buy.
+        /// Collateral that the largest bid would buy, in base units.
         lot: Uint128,
     }
-    /// Notes were paid with foreclosed collateral.
+    /// A noteholder claimed foreclosed collateral.
     "mars_collateral_claimed" CollateralClaimed {
-        /// Maturity of the notes.
+        /// Maturity of the notes, in Unix seconds.
         date: u64,
-        /// Account that holds them.
+        /// The noteholder.
         account: Addr,
         /// The collateral.
         asset: Asset,
-        /// In units of the asset.
+        /// Amount, in base units of the asset.
         amount: Uint128,
     }
-    /// Debt was written off because its collateral did not suffice.
+    /// Bad debt was written off.
     "mars_loss" Lost {
-        /// Date of the loan.
+        /// Maturity of the loan, in Unix seconds.
         date: u64,
-        /// Notes written off, in 10^-6.
+        /// Notes written off, in base units.
         notes: Uint128,
-        /// uusdm that the reserve paid for them.
+        /// Loss covered by the reserve, in uusdm.
         covered: Uint128,
-        /// Notes of the date that nobody pays, in all.
+        /// Total uncovered bad debt for this maturity, in 10^-6 notes.
         lost: Uint128,
     }
-    /// The reserve for losses was funded, made good a loss or paid out its surplus.
+    /// The loss reserve was funded, covered bad debt or paid out its surplus.
     "mars_term_reserve" TermReserve {
-        /// Account that called.
+        /// The caller.
         sender: Addr,
         /// `fund`, `make_good` or `collect`.
         what: String,
-        /// uusdm.
+        /// Amount moved, in uusdm.
         amount: Uint128,
-        /// uusdm in the reserve afterwards.
+        /// Resulting reserve balance, in uusdm.
         reserve: Uint128,
     }
-    /// An asset was accepted as collateral, or changed.
+    /// A collateral asset was listed or updated.
     "mars_collateral" CollateralSet {
         /// The asset.
         asset: Asset,
-        /// Maximum debt against it, in 10^-6 notes.
+        /// Debt ceiling for this collateral, in 10^-6 notes.
         cap: Uint128,
-        /// Whether new debt is possible.
+        /// Whether new borrowing is enabled.
         open: bool,
     }
-    /// A merchant was opened or changed.
+    /// A merchant was registered or updated.
     "mars_merchant" MerchantSet {
-        /// Number of the merchant.
+        /// The merchant ID.
         merchant: u32,
-        /// Its owner.
+        /// The merchant's owner.
         owner: Addr,
         /// Account that receives payments.
         payout: Addr,
-        /// Its name, which is not unique.
+        /// The merchant's name, which need not be unique.
         name: String,
     }
     /// An invoice was paid.
     "mars_payment" Paid {
-        /// Number of the merchant.
+        /// The merchant ID.
         merchant: u32,
-        /// Id of the invoice.
+        /// The invoice ID.
         invoice: String,
-        /// Number of the payment, from 1.
+        /// Payment sequence number, starting at 1.
         count: u64,
         /// Account that paid.
         payer: Addr,
         /// Account that receives refunds.
         refund_to: Addr,
-        /// Asset that was paid with.
+        /// Payment asset.
         asset: Asset,
-        /// In units of the asset.
+        /// Amount, in base units of the asset.
         paid: Uint128,
-        /// uusdm of the invoice.
+        /// Invoice amount, in uusdm.
         usdm: Uint128,
-        /// uusdm deducted as a fee.
+        /// USDM deducted as a fee, in uusdm.
         fee: Uint128,
-        /// uusdm that the merchant received.
+        /// USDM that the merchant received, in uusdm.
         net: Uint128,
-        /// Account that received it.
+        /// The recipient.
         payout: Addr,
     }
     /// A payment was refunded, in full or in part.
     "mars_refund" Refunded {
-        /// Number of the merchant.
+        /// The merchant ID.
         merchant: u32,
-        /// Id of the invoice.
+        /// The invoice ID.
         invoice: String,
-        /// uusdm refunded now.
+        /// USDM refunded now, in uusdm.
         usdm: Uint128,
-        /// uusdm refunded in all.
+        /// Total refunded so far, in uusdm.
         refunded: Uint128,
-        /// uusdm that can still be refunded.
+        /// USDM that can still be refunded, in uusdm.
         left: Uint128,
     }
     /// A drop was created or changed.
     "mars_drop" DropSet {
-        /// Number of the drop.
+        /// The drop ID.
         drop: u32,
-        /// Its name.
+        /// Name of the drop.
         name: String,
         /// Maximum number of tokens.
         supply: u32,
-        /// Last block time at which tokens can be minted, seconds.
+        /// End of the mint period (inclusive), in Unix seconds.
         end: u64,
     }
     /// A membership token was minted.
     "mars_minted" Minted {
-        /// Id of the token.
+        /// The token ID.
         token_id: u64,
-        /// Number of the drop.
+        /// The drop ID.
         drop: u32,
-        /// Number of the token in its drop.
+        /// The token's serial number within its drop.
         number: u32,
-        /// Account that received it.
+        /// The recipient.
         owner: Addr,
         /// Price, in uusdm or uxms.
         price: Uint128,
     }
-    /// An item was burned to raise the level of another one.
+    /// An item was burned to upgrade another.
     "mars_forged" Forged {
-        /// Id of the token that was raised.
+        /// ID of the upgraded token.
         token_id: u64,
-        /// Id of the token that was burned.
+        /// ID of the token that was burned.
         burned: u64,
-        /// Its level now.
+        /// The upgraded token's new level.
         level: u8,
-        /// Owner of both.
+        /// Owner of both tokens.
         owner: Addr,
     }
-    /// A token was put on or taken off, or a listener failed when it was.
+    /// A token was equipped or unequipped, or a listener could not be notified of the change.
     "mars_worn" Worn {
         /// The account.
         account: Addr,
-        /// Boost of the account afterwards, in bp.
+        /// The account's resulting boost, in bp.
         boost: u16,
-        /// Whether a listener still has to be told.
+        /// Whether a listener has yet to be notified.
         behind: bool,
     }
-    /// A reward for the tokens of a drop was funded, claimed or ended.
+    /// A reward round for a drop's tokens was funded, claimed or ended.
     "mars_token_reward" TokenReward {
-        /// Number of the drop.
+        /// The drop ID.
         drop: u32,
-        /// Number of the round.
+        /// Round number.
         round: u32,
         /// `fund`, `claim` or `end`.
         what: String,
-        /// uxms received or paid.
+        /// XMS received or paid, in uxms.
         amount: Uint128,
-        /// uxms not claimed yet.
+        /// XMS not claimed yet, in uxms.
         left: Uint128,
     }
-    /// The boost of a stake was changed.
+    /// A staker's reward boost changed.
     "mars_boost" Boosted {
         /// Owner of the stake.
         staker: Addr,
-        /// In bp of at most 100,000 XMS.
+        /// Reward boost in bp, applied to at most 100,000 XMS of the stake.
         boost: u16,
-        /// Sum of what boosts add to stakes, uxms.
+        /// Total reward weight added by boosts, in uxms.
         bonus: Uint128,
     }
-    /// The boost of staked LP tokens was changed.
+    /// An LP staker's reward boost changed.
     "mars_lp_boost" LpBoosted {
-        /// Number of the pool.
+        /// The pool ID.
         pool: u32,
         /// Owner of the stake.
         staker: Addr,
-        /// In bp of at most the minimum stake of the pool.
+        /// Reward boost in bp, applied to at most `min_staked` LP tokens.
         boost: u16,
-        /// Sum of what boosts add to stakes, LP units.
+        /// Total reward weight added by boosts, in LP units.
         bonus: Uint128,
     }
-    /// USDM or XMS left for another chain.
+    /// USDM or XMS was sent to another chain.
     "mars_bridge_out" BridgedOut {
-        /// Account that sent it.
+        /// The sender.
         sender: Addr,
         /// Channel on this chain.
         channel: String,
@@ -1152,53 +1153,53 @@ events! {
         receiver: String,
         /// Token contract.
         token: Addr,
-        /// In units of the token.
+        /// Amount, in base units of the token.
         amount: Uint128,
-        /// Time from which it can no longer arrive, seconds.
+        /// Transfer timeout, in Unix seconds.
         timeout: u64,
     }
     /// USDM or XMS returned from another chain.
     "mars_bridge_home" BridgedHome {
-        /// Account on the other chain that sent it.
+        /// Sender on the other chain.
         sender: String,
         /// Channel on this chain.
         channel: String,
-        /// Account that received it.
+        /// The recipient.
         receiver: Addr,
         /// Token contract.
         token: Addr,
-        /// In units of the token.
+        /// Amount, in base units of the token.
         amount: Uint128,
     }
-    /// A transfer arrived on the other chain.
+    /// The destination chain acknowledged an outbound transfer.
     "mars_bridge_arrived" BridgeArrived {
-        /// Account that sent it.
+        /// The sender.
         sender: Addr,
         /// Channel on this chain.
         channel: String,
         /// Token contract.
         token: Addr,
-        /// In units of the token.
+        /// Amount, in base units of the token.
         amount: Uint128,
     }
     /// A transfer failed on the other chain or timed out, and was refunded.
     "mars_bridge_refunded" BridgeRefunded {
-        /// Account that sent it.
+        /// The sender.
         sender: Addr,
         /// Channel on this chain.
         channel: String,
         /// Token contract.
         token: Addr,
-        /// In units of the token.
+        /// Amount, in base units of the token.
         amount: Uint128,
     }
-    /// A refund could not be paid and is owed to its owner, or was claimed.
+    /// A failed refund was recorded, or was later claimed.
     "mars_bridge_owed" BridgeOwed {
-        /// Account that can claim it.
+        /// Account that the refund is owed to.
         owner: Addr,
         /// Token contract.
         token: Addr,
-        /// Units of the token owed from now on.
+        /// Amount still owed, in base units.
         amount: Uint128,
     }
     /// A token was listed on a channel, or its limits were changed.
@@ -1207,9 +1208,9 @@ events! {
         channel: String,
         /// Token contract.
         token: Addr,
-        /// Units of the token that can leave per day.
+        /// Daily outbound limit, in base units.
         out: Uint128,
-        /// Units of the token that can return per day, at least.
+        /// Minimum daily inbound limit, in base units.
         home: Uint128,
     }
     /// A channel was connected, or closed by the other chain.
@@ -1220,18 +1221,18 @@ events! {
         connection: String,
         /// Channel on the other chain.
         counterparty: String,
-        /// Whether it is closed.
+        /// Whether the channel is closed.
         closed: bool,
     }
-    /// Conversion between a token and its bank coin was opened.
+    /// Conversion between a token and its bank coin was enabled.
     "mars_coins_opened" CoinsOpened {
         /// Account whose tokens were locked and burned.
         sender: Addr,
         /// Denom of the coin.
         denom: String,
-        /// Units of the token locked for coins that were already outside.
+        /// Tokens locked to back the coins already in circulation, in base units.
         locked: Uint128,
-        /// Units of the token burned because their coins no longer exist.
+        /// Tokens burned because their coins no longer exist, in base units.
         burned: Uint128,
     }
     /// Tokens were converted to coins.
@@ -1242,7 +1243,7 @@ events! {
         recipient: Addr,
         /// Denom of the coin.
         denom: String,
-        /// In units of the coin.
+        /// Amount, in base units of the coin.
         amount: Uint128,
     }
     /// Coins were converted to tokens.
@@ -1251,43 +1252,43 @@ events! {
         owner: Addr,
         /// Denom of the coin.
         denom: String,
-        /// In units of the coin.
+        /// Amount, in base units of the coin.
         amount: Uint128,
     }
     /// Locked tokens were burned because their coins are lost.
     "mars_lost_burned" LostBurned {
         /// Denom of the coin.
         denom: String,
-        /// In units of the coin.
+        /// Amount, in base units of the coin.
         amount: Uint128,
     }
-    /// The gateway carried out an order from another chain.
+    /// The gateway executed an order from another chain.
     "mars_gateway_order" GatewayOrder {
-        /// Account on this chain that owns the result.
+        /// Account on this chain that owns the output.
         owner: Addr,
         /// Channel on this chain on which the order arrived.
         channel: String,
-        /// Sequence of its packet.
+        /// Packet sequence number.
         sequence: u64,
-        /// Denom of the result.
+        /// Output denom.
         denom: String,
-        /// In units of the coin.
+        /// Amount, in base units of the coin.
         amount: Uint128,
-        /// The owner, or the owner's outbox if the result is forwarded.
+        /// The owner, or the owner's outbox if the output is forwarded.
         recipient: Addr,
     }
-    /// Coins that had arrived without an order were taken out of the gateway.
+    /// Coins that arrived without an order were swept from the gateway.
     "mars_gateway_swept" GatewaySwept {
-        /// Account that received them.
+        /// The recipient.
         recipient: Addr,
         /// Denom of the coin.
         denom: String,
-        /// In units of the coin.
+        /// Amount, in base units of the coin.
         amount: Uint128,
     }
     /// An outbox sent coins to another chain.
     "mars_outbox_sent" OutboxSent {
-        /// Account that owns a refund.
+        /// Account entitled to any refund.
         owner: Addr,
         /// Channel on this chain.
         channel: String,
@@ -1295,7 +1296,7 @@ events! {
         receiver: String,
         /// Denom of the coin.
         denom: String,
-        /// In units of the coin.
+        /// Amount, in base units of the coin.
         amount: Uint128,
     }
     /// An outbox paid a refund to its owner.
@@ -1304,14 +1305,14 @@ events! {
         owner: Addr,
         /// Denom of the coin.
         denom: String,
-        /// In units of the coin.
+        /// Amount, in base units of the coin.
         amount: Uint128,
     }
     /// A delegator staked assets.
     "mars_venue_staked" VenueStaked {
         /// The staked asset.
         asset: Asset,
-        /// In units of the asset.
+        /// Amount, in base units of the asset.
         amount: Uint128,
         /// The validator, or the staking contract of the other DAO.
         validator: String,
@@ -1320,41 +1321,41 @@ events! {
     "mars_venue_unstaked" VenueUnstaked {
         /// The staked asset.
         asset: Asset,
-        /// In units of the asset.
+        /// Amount, in base units of the asset.
         amount: Uint128,
         /// The validator, or the staking contract of the other DAO.
         validator: String,
     }
-    /// The owner of a delegator decided how it votes.
+    /// A delegator's owner chose its vote on a proposal.
     "mars_venue_decided" VenueDecided {
-        /// Number of the proposal at the venue.
+        /// Proposal ID on the chain or in the other DAO.
         proposal: u64,
         /// `yes`, `no`, `abstain` or `no_with_veto`.
         option: String,
     }
     /// A delegator voted.
     "mars_venue_voted" VenueVoted {
-        /// Number of the proposal at the venue.
+        /// Proposal ID on the chain or in the other DAO.
         proposal: u64,
         /// `yes`, `no`, `abstain` or `no_with_veto`.
         option: String,
     }
-    /// A delegator sent assets home.
+    /// A delegator returned assets to the treasury or the DAO.
     "mars_given_back" GivenBack {
         /// Asset that was sent.
         asset: Asset,
-        /// In units of the asset.
+        /// Amount, in base units of the asset.
         amount: Uint128,
         /// The treasury or the DAO.
         recipient: Addr,
     }
-    /// The treasury booked assets that had been staked elsewhere.
+    /// The treasury recorded the return of externally staked assets.
     "mars_taken_back" TakenBack {
-        /// Contract that returned them.
+        /// Contract that returned the assets.
         sender: Addr,
         /// Asset that was returned.
         asset: Asset,
-        /// In units of the asset.
+        /// Amount, in base units of the asset.
         amount: Uint128,
     }
 }

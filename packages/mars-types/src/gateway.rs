@@ -1,4 +1,5 @@
-//! The gateway: mints or sells USDM for an ICS-20 transfer from another chain, as the transfer's [`Memo`] orders.
+//! The gateway: mints or sells USDM in response to an inbound ICS-20 transfer, as specified in its
+//! [`Memo`].
 
 use cosmwasm_schema::{QueryResponses, cw_serde};
 use cosmwasm_std::{Addr, Uint128};
@@ -8,15 +9,17 @@ use crate::bridge::{MAX_ADDRESS, MAX_MEMO};
 use crate::refusal::InvalidInput;
 use crate::swap::Hop;
 
-/// Default and bounds of [`Forward::timeout`], seconds.
+/// Default for [`Forward::timeout`], in seconds.
 pub const DEFAULT_TIMEOUT: u64 = 3_600;
+/// Minimum forwarding timeout, in seconds.
 pub const MIN_TIMEOUT: u64 = 1;
+/// Maximum forwarding timeout, in seconds.
 pub const MAX_TIMEOUT: u64 = 7 * 86_400;
 
 #[cw_serde]
 pub struct InstantiateMsg {
     pub owner: String,
-    /// The USDM token. Orders are refused until its coins are open.
+    /// The USDM token. Orders are rejected until its bank coin is enabled.
     pub usdm: String,
     pub treasury: String,
     pub swap: String,
@@ -31,10 +34,10 @@ pub struct MigrateMsg {}
 #[cw_serde]
 #[serde(deny_unknown_fields)]
 pub struct Memo {
-    /// Names the gateway, so that the chain calls it.
+    /// Destination callback. Its address must be the gateway's.
     pub dest_callback: Callback,
     pub mars: Order,
-    /// For the sending chain; the gateway ignores it.
+    /// Source callback, used by the sending chain. The gateway ignores it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub src_callback: Option<Callback>,
 }
@@ -55,11 +58,12 @@ pub struct Callback {
 #[serde(deny_unknown_fields)]
 pub struct Order {
     pub action: Action,
-    /// Last block time at which this may be executed, Unix seconds.
+    /// Latest time at which the order may execute, in Unix seconds.
     pub deadline: u64,
-    /// Account on this chain that receives the result as coins, or the refund if forwarding it fails.
+    /// Account on this chain that receives the output as coins, or the refund if forwarding it
+    /// fails.
     pub owner: String,
-    /// Sends the result to another chain.
+    /// Forwards the output to another chain.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub forward: Option<Forward>,
 }
@@ -67,16 +71,16 @@ pub struct Order {
 #[cw_serde]
 #[serde(deny_unknown_fields)]
 pub enum Action {
-    /// With a listed asset: mints USDM.
+    /// Mints USDM against the transferred asset, which must be listed.
     Mint {
-        /// Minimum USDM to receive, uusdm.
+        /// Minimum USDM to receive, in uusdm.
         min_out: Uint128,
     },
-    /// With USDM: sells it on Mars Swap.
+    /// Sells the transferred USDM on Mars Swap.
     Sell {
-        /// Ends in a bank coin, or in XMS if its coins are open.
+        /// Swap route. It must end in a bank coin, or in XMS if its bank coin is enabled.
         route: Vec<Hop>,
-        /// Minimum to receive of the route's last asset.
+        /// Minimum output, in base units of the route's last asset.
         min_out: Uint128,
     },
 }
@@ -90,10 +94,10 @@ pub struct Forward {
     /// Channel on this chain. Default: the one on which the order arrived.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub channel: Option<String>,
-    /// Seconds that the transfer has to arrive, at most 7 days. Default: an hour.
+    /// Transfer timeout in seconds, at most 7 days. Defaults to one hour.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub timeout: Option<u64>,
-    /// Passed on byte for byte.
+    /// ICS-20 memo for the onward transfer, forwarded unchanged.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub memo: Option<String>,
 }
@@ -118,7 +122,7 @@ impl Forward {
 
 #[cw_serde]
 pub enum ExecuteMsg {
-    /// The gateway itself: pays out what the current order has added to its balance.
+    /// The gateway itself: pays out the current order's output.
     Deliver {},
     /// Owner: sends all coins of a denom to an account. Coins stay here only if a transfer did not call the gateway.
     Sweep { denom: String, recipient: String },
@@ -135,10 +139,10 @@ pub enum QueryMsg {
     /// The owner, and a pending transfer of ownership.
     #[returns(cw_ownable::Ownership<Addr>)]
     Ownership {},
-    /// The address that the outbox of an account has, or will have.
+    /// The address of an account's outbox, whether or not it exists yet.
     #[returns(OutboxResponse)]
     Outbox { owner: String },
-    /// Existing outboxes, by owner. Limit 30 by default, 100 at most.
+    /// Existing outboxes, by owner. The page size defaults to 30, with a maximum of 100.
     #[returns(OutboxesResponse)]
     Outboxes { start_after: Option<String>, limit: Option<u32> },
     /// Whether every order has been delivered.
@@ -158,7 +162,7 @@ pub struct ConfigResponse {
 pub struct OutboxResponse {
     pub owner: Addr,
     pub address: Addr,
-    /// An outbox is created by the first order that forwards for its owner.
+    /// Whether the outbox exists. The owner's first forwarding order creates it.
     pub exists: bool,
 }
 

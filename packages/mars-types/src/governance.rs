@@ -21,12 +21,15 @@ const DAY: u64 = 24 * HOUR;
 
 /// Maximum messages per proposal.
 pub const MAX_MESSAGES: usize = 10;
-/// Maximum bytes of a title, a description, a simulation result, the reason for a veto, and all messages as
-/// JSON.
+/// Maximum title length, in bytes.
 pub const MAX_TITLE: usize = 100;
+/// Maximum description length, in bytes.
 pub const MAX_DESCRIPTION: usize = 10_000;
+/// Maximum length of a simulation result, in bytes.
 pub const MAX_DRY_RUN: usize = 4_000;
+/// Maximum length of a veto reason, in bytes.
 pub const MAX_REASON: usize = 500;
+/// Maximum size of a proposal's messages as JSON, in bytes.
 pub const MAX_MESSAGES_BYTES: usize = 60_000;
 /// Maximum sources of voting power. Each vote queries all of them.
 pub const MAX_SOURCES: usize = 5;
@@ -53,32 +56,33 @@ pub const DEFAULT_LIMIT: u32 = 30;
 pub struct InstantiateMsg {
     pub guardian: Option<GuardianUnchecked>,
     pub xms: String,
-    /// Contracts whose balances carry votes.
+    /// Contracts that report voting power.
     pub sources: Vec<String>,
-    /// The contracts of the protocol.
+    /// The protocol's contracts.
     pub contracts: Vec<MemberUnchecked>,
-    /// Minimum length of the voting periods; permanent.
+    /// Selects production or test minimums for the governance periods. Cannot be changed.
     pub pace: Pace,
-    /// None: the defaults.
+    /// Initial parameters. Omit to use the defaults.
     pub params: Option<Params>,
 }
 
 #[cw_serde]
 pub struct MigrateMsg {}
 
-/// Minimum length of the voting periods, fixed at instantiation.
+/// The set of minimums for the governance periods, fixed at instantiation.
 #[cw_serde]
 #[derive(Copy)]
 pub enum Pace {
-    /// At least 12 hours before voting, 3 days of voting, 1 day of timelock and 3 days to execute.
+    /// Production minimums: a 12-hour voting delay, a 3-day voting period, a 1-day timelock and a
+    /// 3-day grace period.
     Network,
-    /// At least one second each, for test chains. The minimum timelocks of 7 and 30 days last 7 and 30
-    /// seconds.
+    /// Test minimums: one second forevery period. The minimum timelocks of 7 and 30 days last 7 and
+    /// 30 seconds.
     Test,
 }
 
 impl Pace {
-    /// Seconds that a minimum timelock of `days` lasts at this pace.
+    /// Converts a minimum timelock in days to seconds. On test chains a day lasts one second.
     pub const fn seconds(self, days: u64) -> u64 {
         match self {
             Self::Network => days.saturating_mul(DAY),
@@ -101,7 +105,7 @@ pub enum Role {
     Incentives,
     Genesis,
     Sale,
-    /// All of its messages are heavy.
+    /// Any other contract. Every message to it needs the heavy quorum.
     Other,
     FixedIncome,
     Membership,
@@ -109,8 +113,8 @@ pub enum Role {
     Bridge,
 }
 
-/// A contract of the protocol. The DAO can accept its ownership, and its role determines which of its
-/// messages are light.
+/// A registered protocol contract. The DAO can accept ownership of it, and its role determines
+/// which of its messages need only the standard quorum.
 #[cw_serde]
 pub struct MemberBase<T> {
     pub role: Role,
@@ -120,7 +124,7 @@ pub struct MemberBase<T> {
 pub type Member = MemberBase<Addr>;
 pub type MemberUnchecked = MemberBase<String>;
 
-/// The only messages that do not make a proposal heavy, from the catalogue in [`Contract`].
+/// The messages that need only the standard quorum, by role. See [`Contract`].
 pub const LIGHT_MESSAGES: &[(Role, &[&str])] = &[
     (Role::Treasury, Contract::Treasury.info().light),
     (Role::Oracle, Contract::Oracle.info().light),
@@ -135,7 +139,7 @@ pub const LIGHT_MESSAGES: &[(Role, &[&str])] = &[
     (Role::Bridge, Contract::Bridge.info().light),
 ];
 
-/// Messages of the treasury that move no external assets. All others, including unknown ones, are refused
+/// Treasury messages that move no external assets. All others, including unknown ones, are rejected
 /// while the control ratio is too low.
 pub const TREASURY_KEEPS_ASSETS: &[&str] = &[
     "poke",
@@ -169,18 +173,20 @@ pub const TREASURY_KEEPS_ASSETS: &[&str] = &[
 pub struct Params {
     /// Voting power required to propose, as a share of the XMS supply: 1 to 200 bp.
     pub threshold: Bps,
-    /// Votes for a proposal required to pass it, as a share of the XMS supply: 100 to 2,000 bp.
+    /// Votes in favor required to pass a light (routine) proposal, as a share of the XMS supply:
+    /// 100 to 2,000 bp.
     pub quorum: Bps,
-    /// The same for heavy proposals: 500 to 4,000 bp, and at least `quorum`.
+    /// Votes in favor required to pass a heavy (high-impact) proposal, as a share of the XMS
+    /// supply: 500 to 4,000 bp, and at least `quorum`.
     pub heavy_quorum: Bps,
-    /// Seconds before voting starts: 12 hours to 7 days.
+    /// Voting delay, in seconds: 12 hours to 7 days.
     pub delay: u64,
-    /// Seconds of voting: 3 to 14 days.
+    /// Voting period, in seconds: 3 to 14 days.
     pub voting: u64,
     /// Seconds from queueing to execution: 1 to 30 days.
     pub timelock: u64,
-    /// Seconds in which a passed proposal can be queued, and in which a queued one can be executed after its
-    /// timelock: 3 to 30 days.
+    /// Grace period for queueing a passed proposal, and for executing it after the timelock, in
+    /// seconds: 3 to 30 days.
     pub grace: u64,
 }
 
@@ -204,9 +210,9 @@ impl Params {
         within("threshold", self.threshold, Bps(1), Bps(200))?;
         within("quorum", self.quorum, Bps(100), Bps(2_000))?;
         within("heavy_quorum", self.heavy_quorum, self.quorum.max(Bps(500)), Bps(4_000))?;
-        let period = |name, value, least, most| {
-            let least = if pace == Pace::Test { 1 } else { least };
-            InvalidInput::unless_within(name, value, least, most)
+        let period = |name, value, shortest, longest| {
+            let shortest = if pace == Pace::Test { 1 } else { shortest };
+            InvalidInput::unless_within(name, value, shortest, longest)
         };
         period("delay", self.delay, 12 * HOUR, 7 * DAY)?;
         period("voting", self.voting, 3 * DAY, 14 * DAY)?;
@@ -236,18 +242,22 @@ impl fmt::Display for Choice {
 
 #[cw_serde]
 pub enum ExecuteMsg {
-    /// Accounts with enough voting power as of the previous block. One undecided proposal at a time.
+    /// Submits a proposal. The sender must meet the proposal threshold as of the previous block,
+    /// and can have only one pending or active proposal.
     Propose {
         title: String,
         description: String,
-        /// Executed in order, all or none, by the DAO. May be empty.
+        /// Messages that the DAO executes atomically, in order. May be empty.
         messages: Vec<CosmosMsg>,
-        /// Result of simulating the messages before the proposal was sent. Advice only: the state may change.
+        /// Result of simulating the messages before the proposal was sent. Informational only: the
+        /// state may change.
         dry_run: Option<String>,
     },
-    /// Accounts with voting power at the proposal's snapshot height. A vote is final.
+    /// Casts a vote with the sender's voting power at the proposal's snapshot height. Votes are
+    /// final.
     Vote { proposal: u64, choice: Choice },
-    /// Same as `propose`, ignoring these sources of votes. For when one of them uses up all gas.
+    /// Like `propose`, but skips the given voting power sources. Use it if one of them runs out of
+    /// gas.
     ProposeWithout {
         sources: Vec<String>,
         title: String,
@@ -255,36 +265,38 @@ pub enum ExecuteMsg {
         messages: Vec<CosmosMsg>,
         dry_run: Option<String>,
     },
-    /// Same as `vote`, ignoring these sources of votes. For when one of them uses up all gas.
+    /// Like `vote`, but skips the given voting power sources. Use it if one of them runs out of
+    /// gas.
     VoteWithout { sources: Vec<String>, proposal: u64, choice: Choice },
     /// Anyone: starts the timelock of a passed proposal.
     Queue { proposal: u64 },
     /// Anyone: executes a proposal after its timelock. If one message fails, nothing is changed, and the
     /// proposal can be executed again until it expires.
     Execute { proposal: u64 },
-    /// Guardian: ends a proposal before it is executed, unless it only replaces guardians.
+    /// Guardian: vetoes a proposal before it is executed, unless it only replaces guardians.
     Veto { proposal: u64, reason: String },
-    /// The proposer, before voting starts; anyone, before it ends, if the proposer no longer has the voting
-    /// power to propose.
+    /// Cancels a proposal. The proposer can cancel before voting starts. Anyone can cancel before
+    /// voting ends if the proposer has fallen below the proposal threshold.
     Cancel { proposal: u64 },
-    /// Anyone: accepts the ownership of a registered contract that was offered to the DAO.
+    /// Anyone: accepts a registered contract's pending ownership transfer to the DAO.
     AcceptOwnership { contract: String },
 
     /// The DAO: replaces all parameters. Existing proposals keep their quorum and voting times. A proposal
     /// that raises the heavy quorum must itself reach the new one.
     UpdateParams { params: Params },
-    /// The DAO: removes, then adds, contracts whose balances carry votes. The result must have enough votes
-    /// for a heavy proposal, and some of them must be staked XMS.
+    /// The DAO: removes, then adds, voting power sources. The resulting sources must hold enough
+    /// votes to reach the heavy quorum, including some staked XMS.
     UpdateSources { add: Vec<String>, remove: Vec<String> },
-    /// The DAO: removes, then adds, contracts of the protocol.
+    /// The DAO: removes, then adds, registered protocol contracts.
     UpdateContracts { add: Vec<MemberUnchecked>, remove: Vec<String> },
     /// The DAO: replaces or removes its guardian. The sunset can only be moved earlier.
     SetGuardian { guardian: Option<GuardianUnchecked> },
-    /// The DAO: changes the named parameters of a contract, and leaves the others as they are when the proposal
-    /// is executed. It has the same weight and timelock as `update_params` of that contract.
+    /// The DAO: updates only the given parameters of a contract. The others keep their values as of
+    /// execution. It needs the same quorum and timelock as that contract's `update_params`.
     PatchParams {
         contract: String,
-        /// Some of the contract's parameters, like `{"mint_fee": {"gold": 70}}`. A list is replaced whole.
+        /// The parameters to change, such as `{"mint_fee": {"gold": 70}}`. Lists are replaced in
+        /// full.
         params: ParamValue,
     },
 }

@@ -4,11 +4,12 @@ use cosmwasm_std::{Addr, Api};
 use crate::address::checked_address;
 use crate::refusal::InvalidInput;
 
-/// An account that can pause things and lower limits, but never the reverse, until its sunset date.
+/// An emergency account that can pause operations and lower limits until its sunset. It can never
+/// unpause or raise limits.
 #[cw_serde]
 pub struct GuardianBase<T> {
     pub address: T,
-    /// First block time in seconds at which the guardian has no power.
+    /// Time at which the guardian's powers expire, in Unix seconds.
     pub sunset: u64,
 }
 

@@ -1,4 +1,4 @@
-//! Incentives: reward liquidity and trades with vesting XMS.
+//! Incentives: liquidity mining and trading rewards, paid in vesting XMS.
 
 use cosmwasm_schema::{QueryResponses, cw_serde};
 use cosmwasm_std::{Addr, Uint128};
@@ -19,7 +19,8 @@ pub const MAX_POOLS: usize = 20;
 pub const MAX_DAYS: usize = 31;
 /// Maximum weight of a pool.
 pub const MAX_WEIGHT: u16 = 10_000;
-/// Maximum duration of a budget, seconds. What a lower rate cannot pay in this time stays spare.
+/// Maximum duration of a reward budget, in seconds. Any amount that the rate cannot pay out in this
+/// time stays unallocated.
 pub const MAX_DURATION: u64 = 4 * 365 * DAY;
 /// Maximum entries per page.
 pub const MAX_LIMIT: u32 = 100;
@@ -30,13 +31,13 @@ pub struct InstantiateMsg {
     pub owner: String,
     pub guardian: Option<GuardianUnchecked>,
     pub xms: String,
-    /// Holds the pools and records the fees of trades.
+    /// The swap contract, which holds the pools and records trading fees.
     pub swap: String,
-    /// Provides the price of XMS.
+    /// The oracle, which provides the XMS price.
     pub oracle: String,
-    /// Pays out the rewards.
+    /// The vesting contract, which pays out the rewards.
     pub vesting: String,
-    /// None: the defaults.
+    /// Initial parameters. Omit to use the defaults.
     pub params: Option<Params>,
 }
 
@@ -47,11 +48,11 @@ pub struct MigrateMsg {}
 #[cw_serde]
 #[derive(Copy)]
 pub struct Params {
-    /// uxms per day for all pools together: 1 to 100,000 XMS.
+    /// Daily liquidity mining rewards across all pools, in uxms: 1 to 100,000 XMS.
     pub rate: Uint128,
-    /// Maximum uxms per day for trades: 0 to 100,000 XMS.
+    /// Daily cap on trading rewards, in uxms: 0 to 100,000 XMS.
     pub pot: Uint128,
-    /// Part of the protocol's fees that trades earn back: 0 to 8,000 bp.
+    /// Share of protocol fees rebated to traders: 0 to 8,000 bp.
     pub trade_share: Bps,
 }
 
@@ -63,9 +64,9 @@ impl Default for Params {
 
 impl Params {
     pub fn check(&self) -> Result<(), InvalidInput> {
-        let most = Uint128::new(100_000 * XMS);
-        InvalidInput::unless_within("rate", self.rate, Uint128::new(XMS), most)?;
-        InvalidInput::unless_within("pot", self.pot, Uint128::zero(), most)?;
+        let max = Uint128::new(100_000 * XMS);
+        InvalidInput::unless_within("rate", self.rate, Uint128::new(XMS), max)?;
+        InvalidInput::unless_within("pot", self.pot, Uint128::zero(), max)?;
         InvalidInput::unless_within("trade_share", self.trade_share, Bps(0), Bps(8_000))
     }
 }
@@ -74,11 +75,12 @@ impl Params {
 #[cw_serde]
 #[derive(Copy)]
 pub struct Farm {
-    /// Id of the pool.
+    /// The pool ID.
     pub pool: u32,
-    /// Share of the rate relative to the sum of all weights: 0 to 10,000.
+    /// The pool's reward weight, relative to the sum of all weights: 0 to 10,000.
     pub weight: u16,
-    /// Minimum staked LP units for rewards. Otherwise a single unit could earn all of them.
+    /// Minimum total stake for rewards to accrue, in LP units. Prevents a dust stake from earning
+    /// all rewards.
     pub min_staked: Uint128,
 }
 
@@ -89,11 +91,11 @@ impl Farm {
     }
 }
 
-/// Purpose of a budget.
+/// Selects a reward budget.
 #[cw_serde]
 #[derive(Copy, Eq)]
 pub enum Purpose {
-    /// Rewards for liquidity.
+    /// Liquidity mining rewards.
     Mining,
     Trades,
 }
@@ -111,18 +113,19 @@ impl std::fmt::Display for Purpose {
 pub enum ExecuteMsg {
     /// Tokens sent to this contract with a [`Cw20HookMsg`].
     Receive(Cw20ReceiveMsg),
-    /// Swap contract: liquidity was provided for `staker`, and this contract received the LP tokens.
+    /// Swap contract: stakes newly minted LP tokens on behalf of `staker`.
     Minted { pool: u32, staker: String, lp: Uint128 },
     /// Withdraws LP tokens. Their rewards can still be harvested. Cannot be paused.
     Withdraw { pool: u32, lp: Uint128 },
-    /// Moves the sender's rewards of 1 to 20 pools to vesting, which pays out a sixtieth immediately.
+    /// Harvests the sender's rewards from 1 to 20 pools into vesting, which pays out 1/60
+    /// immediately.
     Harvest { pools: Vec<u32> },
-    /// Does the same with the rewards for the sender's trades on 1 to 31 past days. A day is the block time ÷
-    /// 86,400, rounded down.
+    /// Claims the sender's trading rewards for 1 to 31 past days into vesting. A day number is Unix
+    /// time ÷ 86,400, rounded down.
     ClaimTrades { days: Vec<u32> },
 
-    /// Owner: replaces the list of pools. A pool that is left out earns nothing more; its LP tokens can still
-    /// be withdrawn, and its rewards harvested.
+    /// Owner: replaces the list of pools. An omitted pool stops earning; its LP tokens can still be
+    /// withdrawn, and its rewards harvested.
     SetPools { pools: Vec<Farm> },
     /// Owner: replaces all parameters.
     UpdateParams { params: Params },
@@ -136,13 +139,13 @@ pub enum ExecuteMsg {
     SetGuardian { guardian: Option<GuardianUnchecked> },
     /// Two-step transfer of ownership. Ownership cannot be renounced.
     UpdateOwnership(Action),
-    /// Membership: sets by how much an account's stakes count more for rewards, 0 to 2,000 bp. While there is no
-    /// membership contract, anyone can set it to 0.
+    /// Membership: sets an account's reward boost, 0 to 2,000 bp. If no membership contract is set,
+    /// anyone can reset a boost to 0.
     Boost { account: String, bps: u16 },
     /// Owner: sets the membership contract.
     SetMembership { contract: Option<String> },
-    /// Owner: takes back up to `amount` uxms of a budget; none: all that is left. Rewards that liquidity has
-    /// earned stay, and so do those of days that somebody has claimed.
+    /// Owner: withdraws up to `amount` uxms from a reward budget, or all of it by default. Accrued
+    /// liquidity rewards and finalized trading rewards are not affected.
     Recover { purpose: Purpose, amount: Option<Uint128> },
 }
 
@@ -151,11 +154,11 @@ pub enum ExecuteMsg {
 pub enum Cw20HookMsg {
     /// With LP tokens of a listed pool: stakes them for the sender.
     Deposit {},
-    /// Anyone, with XMS: adds to a budget at least a day's rewards.
+    /// Anyone, with XMS: funds a reward budget. The minimum is one day's rewards.
     Fund { purpose: Purpose },
 }
 
-/// Can be paused independently of each other.
+/// The incentives contract's pause switches.
 #[cw_serde]
 #[derive(Copy)]
 pub enum Switch {
@@ -189,25 +192,26 @@ pub enum QueryMsg {
     /// Stakes and rewards of an account in all pools, listed or not.
     #[returns(StakerResponse)]
     Staker { address: String },
-    /// Every account that ever staked LP tokens of a pool, by address. Limit 30 by default, 100 at most.
+    /// Every account that ever staked LP tokens of a pool, by address. The page size defaults to
+    /// 30, with a maximum of 100.
     #[returns(StakersResponse)]
     Stakers { pool: u32, start_after: Option<String>, limit: Option<u32> },
-    /// Rewards for trades on these days, 31 at most, and the share of an account.
+    /// Trading rewards for up to 31 days, optionally with one account's fees.
     #[returns(DaysResponse)]
     Days { days: Vec<u32>, account: Option<String> },
-    /// What a harvest by this account would move to vesting in this block.
+    /// Simulates a harvest in the current block.
     #[returns(crate::refusal::Simulation<HarvestReceipt>)]
     SimulateHarvest { address: String, pools: Vec<u32> },
-    /// What claiming these days would move to vesting in this block.
+    /// Simulates a claim of trading rewards in the current block.
     #[returns(crate::refusal::Simulation<HarvestReceipt>)]
     SimulateClaimTrades { address: String, days: Vec<u32> },
-    /// Same as [`crate::circulating::QueryMsg::NonCirculating`]: budgets that have not been distributed yet.
+    /// Non-circulating XMS: the undistributed reward budgets, in uxms.
     #[returns(crate::circulating::NonCirculatingResponse)]
     NonCirculating {},
-    /// All switches.
+    /// The state of every pause switch.
     #[returns(crate::pause::PausesResponse<Switch>)]
     Pauses {},
-    /// The invariants of the books, recomputed.
+    /// Checks the contract's accounting invariants.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
 }
@@ -220,7 +224,7 @@ pub struct ConfigResponse {
     pub vesting: Addr,
     pub guardian: Option<Guardian>,
     pub params: Params,
-    /// Sets boosts.
+    /// The membership contract, which sets reward boosts.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub membership: Option<Addr>,
 }
@@ -230,14 +234,14 @@ pub struct PoolResponse {
     pub pool: u32,
     pub lp_token: Addr,
     pub weight: u16,
-    /// Minimum staked LP units for rewards.
+    /// Minimum total stake for rewards to accrue, in LP units.
     pub min_staked: Uint128,
     /// Staked LP units.
     pub staked: Uint128,
     pub stream: StreamResponse,
-    /// Distributed but not harvested, uxms.
+    /// Accrued but unharvested rewards, in uxms.
     pub unclaimed: Uint128,
-    /// Sum of what boosts add to stakes, LP units; none: nothing.
+    /// Total reward weight added by boosts, in LP units. Omitted if zero.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub bonus: Option<Uint128>,
 }
@@ -245,11 +249,11 @@ pub struct PoolResponse {
 #[cw_serde]
 pub struct PoolsResponse {
     pub pools: Vec<PoolResponse>,
-    /// uxms for liquidity that are not allocated to a pool.
+    /// Unallocated liquidity mining budget, in uxms.
     pub spare: Uint128,
-    /// uxms for trades that are not allocated to a day.
+    /// Unallocated trading reward budget, in uxms.
     pub trades: Uint128,
-    /// uxms allocated to days but not claimed yet.
+    /// Finalized but unclaimed trading rewards, in uxms.
     pub granted: Uint128,
 }
 
@@ -257,25 +261,25 @@ pub struct PoolsResponse {
 #[derive(Copy)]
 pub struct StakeResponse {
     pub pool: u32,
-    /// LP units.
+    /// Staked LP tokens, in base units.
     pub lp: Uint128,
-    /// What a harvest in this block would move to vesting, uxms.
+    /// Pending rewards, in uxms.
     pub owed: Uint128,
 }
 
 #[cw_serde]
 pub struct StakerResponse {
     pub address: Addr,
-    /// Pools in which the account has LP tokens or rewards: listed ones in the order of the list, then others.
+    /// Pools in which the account has a stake or pending rewards, listed pools first.
     pub stakes: Vec<StakeResponse>,
 }
 
 #[cw_serde]
 pub struct PoolStaker {
     pub address: Addr,
-    /// LP units.
+    /// Staked LP tokens, in base units.
     pub lp: Uint128,
-    /// uxms.
+    /// Pending rewards, in uxms.
     pub owed: Uint128,
 }
 
@@ -288,12 +292,13 @@ pub struct StakersResponse {
 #[derive(Copy)]
 pub struct DayResponse {
     pub day: u32,
-    /// Fees that count for rewards, µUSD.
+    /// Fees eligible for trading rewards, in µUSD.
     pub fees: Uint128,
-    /// uxms for all traders of the day; none until the first claim determines it.
+    /// Total trading rewards for the day, in uxms. Unset until the first claim finalizes them.
     pub grant: Option<Uint128>,
-    /// Fees of the account, µUSD, and whether it has claimed its reward.
+    /// Eligible fees paid by the account, in µUSD.
     pub own_fees: Uint128,
+    /// Whether the account has claimed this day's reward.
     pub claimed: bool,
 }
 
@@ -305,6 +310,6 @@ pub struct DaysResponse {
 #[cw_serde]
 #[derive(Copy)]
 pub struct HarvestReceipt {
-    /// uxms moved to vesting.
+    /// XMS moved to vesting, in uxms.
     pub amount: Uint128,
 }

@@ -2,7 +2,7 @@ use std::fmt::Display;
 
 use cosmwasm_schema::cw_serde;
 
-/// One invariant of a contract's books, recomputed from its state: `left relation right`.
+/// An accounting invariant, evaluated against the contract's state: `left relation right`.
 #[cw_serde]
 pub struct Invariant {
     /// Stable name in snake_case.
@@ -28,7 +28,8 @@ impl Invariant {
         Self::new(name, &left, "=", &right, left == right)
     }
 
-    /// A sum of records: equal to the total if they are `all` of them, otherwise at most that.
+    /// Checks that `sum` equals `total` if it covers `all` records, or is at most `total`
+    /// otherwise.
     pub fn sum<T: Display + PartialOrd>(name: impl Into<String>, sum: T, total: T, all: bool) -> Self {
         if all { Self::equal(name, sum, total) } else { Self::at_most(name, sum, total) }
     }

@@ -1,4 +1,5 @@
-//! An outbox: sends the gateway's results to other chains for one account, so that refunds have an owner.
+//! A per-account outbox that forwards gateway output to other chains, so that refunds can be
+//! attributed to their owner.
 
 use cosmwasm_schema::{QueryResponses, cw_serde};
 use cosmwasm_std::{Addr, Coin};
@@ -11,14 +12,14 @@ pub struct InstantiateMsg {
 
 #[cw_serde]
 pub enum ExecuteMsg {
-    /// The gateway: sends coins that it has just paid in to another chain.
+    /// The gateway: forwards the coins it just deposited to another chain.
     Send {
         coin: Coin,
         /// Channel on this chain.
         channel: String,
         /// Account on the other chain.
         receiver: String,
-        /// Seconds that the transfer has to arrive.
+        /// Transfer timeout, in seconds.
         timeout: u64,
         memo: Option<String>,
     },

@@ -1,17 +1,17 @@
 use cosmwasm_schema::cw_serde;
 
-/// For whatever nobody needs in order to withdraw: a guardian's pause ends after 14 days unless the owner
-/// confirms it.
+/// Guardian pause limits for operations that withdrawals do not depend on: the pause expires after
+/// 14 days unless the owner confirms it.
 pub const GUARDIAN_PAUSE: GuardianPause = GuardianPause { lapse: 14 * 86_400, rest: 0 };
-/// For redemption, prices and anything else that could block a withdrawal: a guardian's pause ends after 72
-/// hours and cannot be repeated for 7 days. The switches that stop redemption share both periods.
+/// Guardian pause limits for redemption, prices and anything else that could block a withdrawal: 72
+/// hours, then a 7-day cooldown. All switches that stop redemption share both periods.
 pub const GUARDIAN_EXIT_PAUSE: GuardianPause = GuardianPause { lapse: 72 * 3_600, rest: 7 * 86_400 };
-/// For transfers from another chain. A vote of the DAO takes 8 days, and a hostile chain must stay blocked until it
-/// ends. A guardian's pause ends after 14 days and cannot be repeated for 7 days.
+/// Guardian pause limits for inbound transfers: 14 days, then a 7-day cooldown. A hostile chain
+/// must stay blocked for the 8 days that a DAO proposal takes.
 pub const GUARDIAN_BRIDGE_PAUSE: GuardianPause = GuardianPause { lapse: 14 * 86_400, rest: 7 * 86_400 };
 
-/// How long a guardian's pause lasts, and how long the guardian must then wait before pausing the same switch
-/// again, in seconds.
+/// The duration of a guardian pause (`lapse`) and the cooldown before the guardian can pause the
+/// same switch again (`rest`), in seconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct GuardianPause {
     pub lapse: u64,
@@ -19,12 +19,12 @@ pub struct GuardianPause {
 }
 
 impl GuardianPause {
-    /// The rule for one of several switches that share their periods. `rests_until` is the latest
-    /// `guardian_rests_until` among them. The first pause starts the clock, later ones end together with it,
-    /// and then all of the switches rest.
+    /// The limits for a switch in a group with a shared pause window. The first pause opens the
+    /// window, later pauses expire with it, and the cooldown then applies to the whole group.
+    /// `rests_until` is the group's latest `guardian_rests_until`.
     ///
     /// # Errors
-    /// `Resting` during the shared rest.
+    /// `Resting` during the shared cooldown.
     pub fn shared(self, now: u64, rests_until: u64) -> Result<Self, PauseError> {
         if now >= rests_until {
             return Ok(self);
@@ -39,18 +39,19 @@ impl GuardianPause {
 #[cw_serde]
 #[derive(Copy)]
 pub struct Pause {
-    /// Block time at which the pause began.
+    /// Start of the pause, in Unix seconds.
     pub since: u64,
-    /// First block time at which it has ended; none: it lasts until the owner lifts it.
+    /// Expiry of the pause, in Unix seconds. If unset, it lasts until the owner unpauses.
     pub until: Option<u64>,
 }
 
-/// Pauses one thing. The owner can pause and unpause; the guardian can only pause, for a limited time.
+/// The pause state of one operation. The owner can pause and unpause; the guardian can only pause,
+/// for a limited time.
 #[cw_serde]
 #[derive(Copy, Default)]
 pub struct PauseSwitch {
     pub pause: Option<Pause>,
-    /// First block time at which the guardian may pause again.
+    /// End of the guardian's cooldown, in Unix seconds.
     pub guardian_rests_until: u64,
 }
 
@@ -67,7 +68,7 @@ pub struct PausesResponse<S> {
 pub struct PauseEntry<S> {
     pub switch: S,
     pub state: PauseSwitch,
-    /// Whether it is paused in this block.
+    /// Whether the switch is currently paused.
     pub paused: bool,
 }
 
@@ -80,7 +81,7 @@ pub use PauseError as PauseRefused;
 pub enum PauseError {
     /// The guardian can neither shorten nor extend a pause.
     AlreadyPaused,
-    /// The guardian has to wait until the given time.
+    /// The guardian is in cooldown until the given time.
     Resting { until: u64 },
 }
 
@@ -109,7 +110,8 @@ impl PauseSwitch {
         Ok(Self { pause: Some(Pause { since: now, until: Some(until) }), guardian_rests_until })
     }
 
-    /// Keeps the guardian's waiting time, so lifting a pause early does not allow the next one sooner.
+    /// Lifts the pause but keeps the cooldown, so unpausing early does not let the guardian pause
+    /// again sooner.
     pub fn lifted(self) -> Self {
         Self { pause: None, ..self }
     }

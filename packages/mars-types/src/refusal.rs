@@ -4,10 +4,11 @@ use cosmwasm_schema::cw_serde;
 use cosmwasm_schema::schemars::JsonSchema;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// Each code has a summary for people, which may be followed by how programs should read value and limit.
+/// Each code has a human-readable summary, optionally followed by a note on its `value` and `limit`
+/// fields.
 macro_rules! refusal_codes {
     ($($variant:ident $code:literal $summary:literal $($fields:literal)?)*) => {
-        /// Reason for a refusal, the same in a failed transaction and in a simulation. Codes are never
+        /// Error code, identical in a failed transaction and in a simulation. Codes are never
         /// renamed or reused.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, JsonSchema)]
         #[schemars(crate = "::cosmwasm_schema::schemars", rename_all = "snake_case")]
@@ -23,7 +24,7 @@ macro_rules! refusal_codes {
                 match self { $(Self::$variant => $code,)* }
             }
 
-            /// What it means and what the caller can do about it.
+            /// What the error means and what the caller can do about it.
             pub fn summary(self) -> &'static str {
                 match self { $(Self::$variant => $summary,)* }
             }
@@ -42,10 +43,10 @@ refusal_codes! {
     AlreadyPaused "already_paused" "The switch is already paused. The guardian can neither shorten nor extend a pause."
     PauseResting "pause_resting" "The guardian paused this switch recently and cannot pause it again yet." "The limit is the time from which it can."
     NotListed "not_listed" "The asset is not registered, or was delisted, so it is not accepted."
-    AlreadyListed "already_listed" "The asset is already registered. Its level and decimals never change."
-    WrongFunds "wrong_funds" "The attached coins are not exactly what the message takes: one coin of one listed denom, or none at all."
-    WrongToken "wrong_token" "This message has to come with another cw20 token."
-    UnknownHook "unknown_hook" "This contract does not know the message inside the cw20 `Send`."
+    AlreadyListed "already_listed" "The asset is already registered. Its class and decimals never change."
+    WrongFunds "wrong_funds" "The attached coins do not match what the message expects: one coin of a listed denom, or none at all."
+    WrongToken "wrong_token" "This message must be sent with a different cw20 token."
+    UnknownHook "unknown_hook" "This contract does not recognize the message inside the cw20 `Send`."
     InvalidInput "invalid_input" "A field of the message is invalid or out of bounds." "The error names the field, its value and the limit."
     DeadlinePassed "deadline_passed" "The transaction was executed after its deadline. Send it again with a later one."
     NoPrice "no_price" "There is no usable price: too few fresh reports, a paused or failing source, or no source at all. Try again later."
@@ -61,22 +62,22 @@ refusal_codes! {
     TooSmall "too_small" "The amount is too small to yield anything."
     EpochBudget "epoch_budget" "The redemption exceeds what is left of the budget for this epoch. It refills within 180 seconds."
     DayBudget "day_budget" "The redemption exceeds what is left of the daily budget. It refills over 24 hours."
-    ExitBudget "exit_budget" "The amount exceeds what may leave through the exit window now, given as the limit. Claim less, sell the rest in a pool, or come back later: the budget refills over a day."
+    ExitBudget "exit_budget" "The amount exceeds the remaining exit budget, given as the limit. Claim less, sell the remainder in a pool, or try again later: the budget refills over a day."
     ReserveShort "reserve_short" "The XMS reserve is too small to pay this redemption."
-    ReserveLocked "reserve_locked" "XMS can be withdrawn from the reserve only if nobody waits in the redemption queue, outside of recovery, and if the rest is worth at least half of the user-owned USDM."
-    Stress "stress" "The price of XMS is moving too fast. While its 3-minute average is more than 5 % from its 30-minute average, redemptions are only queued. Queued claims also wait while its price and that average are more than 10 % apart."
+    ReserveLocked "reserve_locked" "XMS can be withdrawn from the reserve only outside recovery, while the redemption queue is empty, and if the remainder is worth at least half of the user-owned USDM."
+    Stress "stress" "The price of XMS is moving too fast. While its 3-minute average is more than 5% from its 30-minute average, redemptions are only queued. Queued claims also wait while its price and that average are more than 10% apart."
     QueueAhead "queue_ahead" "Others are waiting in the redemption queue and are paid first. Join the queue, or wait."
     ClaimMinimum "claim_minimum" "The amount to be queued is below the minimum claim of 10 USDM. Redeem less, or more."
     Recovery "recovery" "The protocol is in recovery, so minting and redeeming for XMS are closed. USDM can still be burned for a share of the treasury's assets."
     NoRecovery "no_recovery" "This is possible only while the protocol is in recovery."
-    Unwinding "unwinding" "Only treasuries before 0.2.0 refuse with this code: assets can be claimed once the treasury has withdrawn its positions, or 24 hours after recovery started."
-    Disagree "disagree" "The sources of this price disagree by more than the allowed distance, so none of them can be trusted."
+    Unwinding "unwinding" "Only treasuries before 0.2.0 return this code: assets can be claimed once the treasury has withdrawn its positions, or 24 hours after recovery started."
+    Disagree "disagree" "The price sources differ by more than the maximum deviation, so none of them can be trusted."
     PoolYoung "pool_young" "The pool that provides this price is too new." "The limit is the minimum age in seconds."
     PoolShallow "pool_shallow" "No pool is deep enough to provide this price." "Value and limit are in 10^-6 US dollars."
     OffPeg "off_peg" "The price is quoted in USDM, which trades below 0.95 or has no price of its own."
-    PoolPrice "pool_price" "The price of the pool is more than 0.3 % away from the oracle's, now or at the end of the previous block, so liquidity is neither added nor removed."
-    SliceLimit "slice_limit" "Per epoch, at most 0.25 % of user-owned USDM can be allocated to one pool."
-    PositionCap "position_cap" "The position would exceed its limit: its own cap, or 25 % of user-owned USDM for the USDM minted for all positions."
+    PoolPrice "pool_price" "The pool price deviates from the oracle price by more than 0.3%, now or at the end of the previous block, so liquidity cannot be added or removed."
+    SliceLimit "slice_limit" "Per epoch, at most 0.25% of user-owned USDM can be allocated to one pool."
+    PositionCap "position_cap" "The position would exceed its cap, or the USDM minted for all positions would exceed 25% of user-owned USDM."
     ExitOnly "exit_only" "Liquidity can only be withdrawn from this position."
     TooMany "too_many" "The list or registry would exceed its maximum length."
     Duplicate "duplicate" "The entry is already listed."
@@ -89,11 +90,11 @@ refusal_codes! {
     PowerShort "power_short" "The account did not have enough voting power as of the previous block to submit a proposal. Stake more XMS, or have votes delegated to you."
     NoPower "no_power" "The account had no voting power when the proposal was submitted. Later stakes count for later proposals."
     Voted "voted" "The account has already voted on this proposal. A vote is final."
-    WrongStatus "wrong_status" "This is not possible in the current status of the proposal or event." "The limit lists the statuses in which it is."
-    TooEarly "too_early" "This is not possible yet." "The limit is the first block time at which it is."
+    WrongStatus "wrong_status" "This is not possible in the current status of the proposal or event." "The limit lists the allowed statuses."
+    TooEarly "too_early" "This is not possible yet." "The limit is the earliest allowed block time."
     BeyondVeto "beyond_veto" "The guardian cannot veto a proposal that only replaces guardians."
     ControlRatio "control_ratio" "External assets cannot be moved while the market value of XMS is less than twice theirs, or unknown."
-    MessageFailed "message_failed" "A message of the proposal failed, so none took effect. The proposal can be executed again until it expires."
+    MessageFailed "message_failed" "One of the proposal's messages failed, so none took effect. The proposal can be executed again until it expires."
     Allowance "allowance" "The allowance is missing, has expired or is smaller than the amount."
     ExpiryPast "expiry_past" "The expiry of an allowance must be in the future."
     Balance "balance" "The amount exceeds the balance, stake or unbonding amount."
@@ -102,44 +103,44 @@ refusal_codes! {
     NoMinter "no_minter" "Nobody can mint this token."
     NotInPool "not_in_pool" "The pool does not hold this asset, or the asset would be swapped for itself."
     EmptyPool "empty_pool" "The pool has no liquidity yet. Swaps are possible once somebody has provided some, which also sets the price."
-    MaxIn "max_in" "The swap would cost more than the maximum that the caller pays."
+    MaxIn "max_in" "The swap would cost more than the caller's maximum input."
     LiquidityShort "liquidity_short" "The pool does not hold enough of this asset."
-    ShareLimit "share_limit" "The trade would raise the share of an asset in the stable pool above its maximum. Trades in the opposite direction and withdrawals of a share of every asset still work."
+    ShareLimit "share_limit" "The trade would raise the share of an asset in the stable pool above its maximum. Trades in the opposite direction and proportional withdrawals still work."
     RampStep "ramp_step" "A ramp can at most double or halve the amplification, and ramps must start at least a day apart."
-    NotConverged "not_converged" "The pool's curve has no solution for this amount within 255 rounds. Nothing was changed."
-    Window "window" "This is not possible at this time of the event." "The limit says when it is."
-    AccountCap "account_cap" "The payments of one account into a sale are limited." "Both numbers are in units of the asset."
-    RaiseShort "raise_short" "The launch would accept less than its minimum. Unless somebody launches in time, all deposits can be claimed back."
-    LaunchTerms "launch_terms" "The conditions of the launch are not met now: the price of the stablecoin, the room under the supply cap, the circulating XMS, or the surplus that opens the XMS pool."
+    NotConverged "not_converged" "The pool's curve did not converge for this amount within 255 iterations. Nothing was changed."
+    Window "window" "This action is outside its time window." "The limit gives the allowed times."
+    AccountCap "account_cap" "The payment would exceed the sale's per-account cap." "Both numbers are in units of the asset."
+    RaiseShort "raise_short" "The launch would raise less than its minimum. If it does not launch in time, all deposits become refundable."
+    LaunchTerms "launch_terms" "A launch condition is not met: the stablecoin price, the headroom under the supply cap, the circulating XMS, or the surplus that seeds the XMS pool."
     Claimed "claimed" "This has already been claimed."
-    Proof "proof" "The account, amount and proof do not match the published list at this index. Take all of them from the list of this campaign."
-    BudgetShort "budget_short" "The budget for this is smaller than the amount, or has not been funded yet."
-    DateClosed "date_closed" "Notes of this date are traded until 24 hours before it, and transferred until the date itself. Choose a later date."
-    BadDebt "bad_debt" "More than a thousandth of the notes of this date is lost, so they are no longer traded. Once somebody makes good the loss they are again."
-    CollateralShort "collateral_short" "The collateral is worth too little for the debt. Add collateral, or borrow less."
-    Healthy "healthy" "The loan is neither late nor short of collateral, so it cannot be liquidated."
-    DebtCap "debt_cap" "The debts against this asset would exceed its cap." "Both numbers are in 10^-6 notes."
+    Proof "proof" "The account, amount and proof do not match the published list at this index. Copy all three from this campaign's list."
+    BudgetShort "budget_short" "The budget is insufficient or has not been funded yet."
+    DateClosed "date_closed" "Notes can be traded until 24 hours before maturity and transferred until maturity. Choose a later maturity."
+    BadDebt "bad_debt" "Bad debt exceeds 0.1% of this maturity's notes, so trading is suspended until the loss is covered."
+    CollateralShort "collateral_short" "The debt would exceed the maximum LTV. Add collateral, or borrow less."
+    Healthy "healthy" "The loan is neither overdue nor above its liquidation threshold, so it cannot be liquidated."
+    DebtCap "debt_cap" "The debt against this asset would exceed its cap." "Both numbers are in 10^-6 notes."
     Worn "worn" "The token is worn. Take it off first."
-    Behind "behind" "A contract has not been told yet that the last wearer took this off. Anyone can send `tell` for that account."
-    RewardWaits "reward_waits" "A reward waits for this token and would be lost. Claim it first."
+    Behind "behind" "A reward contract has not yet been notified that this token was unequipped. Anyone can send `tell` for the account that last equipped it."
+    RewardWaits "reward_waits" "This token has an unclaimed reward that would be lost. Claim it first."
     SoldOut "sold_out" "All tokens of this drop have been minted."
-    NotOnList "not_on_list" "The list of this drop does not contain the account with this limit."
-    DropLimit "drop_limit" "The account has minted as many tokens of this drop as it may."
-    BadSignature "bad_signature" "No key of the merchant signed exactly this invoice. Ask the merchant for a new one."
+    NotOnList "not_on_list" "The account is not on this drop's allowlist with this mint limit."
+    DropLimit "drop_limit" "The account has reached its mint limit for this drop."
+    BadSignature "bad_signature" "The invoice signature does not match any of the merchant's keys. Ask the merchant for a new invoice."
     RefundLimit "refund_limit" "Refunds cannot exceed what was paid." "Both numbers are in uusdm."
     WrongAmount "wrong_amount" "The payment has to be exactly the amount given as the limit."
-    BridgeLimit "bridge_limit" "The amount exceeds what can pass the bridge in this direction now, given as the limit. It refills over a day, and sooner when transfers go the other way."
-    MemoAsks "memo_asks" "The memo of a transfer from another chain asks for a contract call or for forwarding, which the bridge does not do. The transfer is refunded there."
+    BridgeLimit "bridge_limit" "The amount exceeds the bridge's remaining capacity in this direction, given as the limit. It refills over a day, and sooner when transfers go the other way."
+    MemoAsks "memo_asks" "The inbound transfer's memo requests a contract call or forwarding, which the bridge does not support. The transfer is refunded on the source chain."
     NotNewer "not_newer" "A contract can only be migrated to a newer version of itself."
-    NoAnswer "no_answer" "Another contract, given as the value, did not answer a query, or answered in an unknown format. Nothing was changed. Query it directly to see its error."
+    NoAnswer "no_answer" "A query to another contract, given as the value, failed or returned an unknown format. Nothing was changed. Query that contract directly to see its error."
     Overflow "overflow" "A number is too large. Nothing was changed."
     Chain "chain" "The chain or another contract returned an error."
     NoCoins "no_coins" "This token has no bank coin on this chain, or its coins have not been opened yet."
     CoinsOpen "coins_open" "The coins of this token are already open, and their denom is permanent."
     CoinSupply "coin_supply" "Too few coins exist, or backing those outside the token contract would take more tokens than the caller allows. Attach all unissued coins."
-    BadOrder "bad_order" "The gateway cannot read this transfer or its memo, or is not its receiver. The transfer is refunded on the chain that sent it."
+    BadOrder "bad_order" "The gateway cannot parse this transfer or its memo, or is not its receiver. The transfer is refunded on the chain that sent it."
     Undecided "undecided" "The MarsDAO has not decided how this delegator votes on the proposal."
-    WrongVenue "wrong_venue" "This is not possible where this delegator stakes. Only the chain has validators and vetoes, and each venue has its own kind of proposal."
+    WrongVenue "wrong_venue" "This delegator's staking venue does not support the operation. Only the chain has validators and veto votes, and each venue has its own kind of proposal."
 }
 
 impl fmt::Display for RefusalCode {
@@ -170,16 +171,16 @@ impl<'de> Deserialize<'de> for RefusalCode {
     }
 }
 
-/// A refusal with the refused value and the limit that it exceeded. It displays as the error text on the
-/// chain.
+/// A structured contract error, with the rejected value and the limit it violated. Its `Display`
+/// output is the on-chain error text.
 #[cw_serde]
 pub struct Refusal {
     pub code: RefusalCode,
-    /// Description.
+    /// Human-readable description of the error.
     pub message: String,
-    /// The refused value; empty if there is none.
+    /// The rejected value; empty if there is none.
     pub value: String,
-    /// The limit that it exceeded; empty if there is none.
+    /// The limit that was violated; empty if there is none.
     pub limit: String,
 }
 
@@ -217,7 +218,7 @@ impl fmt::Display for Refusal {
     }
 }
 
-/// What a call would do in this block: its receipt, or the refusal.
+/// The outcome of a simulated call: either a receipt or an error.
 #[cw_serde]
 pub struct Simulation<T> {
     pub receipt: Option<T>,
@@ -261,7 +262,7 @@ impl InvalidInput {
         Self { field: field.into(), value: value.to_string(), limit: limit.to_string() }
     }
 
-    /// Refuses a `value` outside `min..=max`.
+    /// Rejects a `value` outside `min..=max`.
     pub fn unless_within<T: PartialOrd + fmt::Display>(
         field: &str,
         value: T,
@@ -307,7 +308,7 @@ impl ListError {
         Self::NotFound { what, entry: entry.to_string() }
     }
 
-    /// Refuses more than `max` entries.
+    /// Rejects more than `max` entries.
     pub fn unless_at_most(what: &'static str, count: usize, max: usize) -> Result<(), Self> {
         if count > max { Err(Self::TooMany { what, count, max }) } else { Ok(()) }
     }

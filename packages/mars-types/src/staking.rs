@@ -1,4 +1,4 @@
-//! Staking of XMS: rewards from emissions and buy-backs, and votes in the MarsDAO.
+//! XMS staking: rewards from emissions and buy-backs, and MarsDAO voting power.
 
 use cosmwasm_schema::{QueryResponses, cw_serde};
 use cosmwasm_std::{Addr, Uint128};
@@ -11,7 +11,7 @@ use crate::refusal::InvalidInput;
 const HOUR: u64 = 3_600;
 const DAY: u64 = 24 * HOUR;
 
-/// Maximum part of a stake that is boosted, uxms.
+/// Maximum stake per account that a boost applies to, in uxms.
 pub const MAX_BOOSTED: Uint128 = Uint128::new(100_000_000_000);
 /// Maximum number of unbonding entries per account. Further ones are merged into the newest.
 pub const MAX_UNBONDINGS: usize = 32;
@@ -24,11 +24,11 @@ pub struct InstantiateMsg {
     pub owner: String,
     pub guardian: Option<GuardianUnchecked>,
     pub xms: String,
-    /// The fee collector, which may stream buy-backs, as the owner may.
+    /// The fee collector. Only it and the owner can stream buy-backs.
     pub collector: Option<String>,
     /// The first emission, which begins once it is funded.
     pub emission: Option<Emission>,
-    /// None: the defaults.
+    /// Initial parameters. Omit to use the defaults.
     pub params: Option<Params>,
 }
 
@@ -39,16 +39,16 @@ pub struct MigrateMsg {}
 #[cw_serde]
 #[derive(Copy)]
 pub struct Emission {
-    /// uxms.
+    /// Total rewards to emit, in uxms.
     pub total: Uint128,
-    /// Seconds, not counting time in which nobody stakes: one day to four years.
+    /// Duration in seconds, excluding any time with nothing staked: one day to four years.
     pub duration: u64,
 }
 
 impl Emission {
     pub fn check(&self) -> Result<(), InvalidInput> {
-        let most = crate::token::XMS_SUPPLY;
-        InvalidInput::unless_within("emission.total", self.total, Uint128::one(), most)?;
+        let max = crate::token::XMS_SUPPLY;
+        InvalidInput::unless_within("emission.total", self.total, Uint128::one(), max)?;
         InvalidInput::unless_within("emission.duration", self.duration, DAY, 4 * 365 * DAY)
     }
 }
@@ -81,18 +81,20 @@ impl Params {
 pub enum ExecuteMsg {
     /// XMS sent to this contract with a [`Cw20HookMsg`].
     Receive(Cw20ReceiveMsg),
-    /// Ends rewards and votes of this stake immediately. It can be withdrawn after the unbonding time.
+    /// Starts unbonding. The amount loses its rewards and voting power immediately, and can be
+    /// withdrawn after the unbonding period.
     Unstake { amount: Uint128 },
-    /// Stakes unbonding XMS again, the most recently unstaked first.
+    /// Restakes unbonding XMS, newest entries first.
     Rebond { amount: Uint128 },
     /// Pays out everything that has finished unbonding.
     Withdraw {},
     /// Pays out all rewards, or stakes them.
     Claim { restake: bool },
-    /// Delegates the votes of the sender's present and future stake; none: takes them back.
+    /// Delegates the voting power of the sender's current and future stake. Omit `to` to
+    /// undelegate.
     Delegate { to: Option<String> },
 
-    /// Owner: sets the next emission, which begins once it is funded; none: cancels it.
+    /// Owner: sets the next emission, which begins once it is funded. Omit `emission` to cancel it.
     PlanEmission { emission: Option<Emission> },
     /// Owner: sets the account that may stream buy-backs besides the owner.
     SetCollector { collector: Option<String> },
@@ -108,8 +110,8 @@ pub enum ExecuteMsg {
     SetGuardian { guardian: Option<GuardianUnchecked> },
     /// Two-step transfer of ownership. Ownership cannot be renounced.
     UpdateOwnership(Action),
-    /// Membership: sets by how much an account's stake counts more for rewards, 0 to 2,000 bp. While there is no
-    /// membership contract, anyone can set it to 0.
+    /// Membership: sets an account's reward boost, 0 to 2,000 bp. If no membership contract is set,
+    /// anyone can reset a boost to 0.
     Boost { account: String, bps: u16 },
     /// Owner: sets the membership contract.
     SetMembership { contract: Option<String> },
@@ -120,14 +122,15 @@ pub enum ExecuteMsg {
 pub enum Cw20HookMsg {
     /// Anyone: stakes for the sender.
     Stake {},
-    /// Collector or owner: streams the XMS to stakers, together with what is left of the previous buy-back.
+    /// Collector or owner: streams the XMS to stakers, together with the remainder of the previous
+    /// buy-back.
     BuyBack {},
-    /// Anyone: starts the planned emission, together with what is left of the current one. The amount must be
-    /// exactly its total.
+    /// Anyone: starts the planned emission, together with the remainder of the current one. The
+    /// amount must be exactly its total.
     FundEmission {},
 }
 
-/// Can be paused independently of each other.
+/// The staking contract's pause switches.
 #[cw_serde]
 #[derive(Copy)]
 pub enum Switch {
@@ -159,25 +162,26 @@ pub enum QueryMsg {
     /// APR of the emission alone, for a year of 360 days without compounding.
     #[returns(AprResponse)]
     Apr {},
-    /// One account; all zero if it never staked. `owed` is what claiming in this block would pay.
+    /// An account's stake, pending rewards and unbonding entries. All zero if it has never staked.
     #[returns(StakerResponse)]
     Staker { address: String },
-    /// Every account that ever staked or received a delegation, by address. Limit 30 by default, 100 at most.
+    /// Every account that ever staked or received a delegation, by address. The page size defaults
+    /// to 30, with a maximum of 100.
     #[returns(StakersResponse)]
     Stakers { start_after: Option<String>, limit: Option<u32> },
-    /// Same as [`crate::voting::QueryMsg::VotingPower`].
+    /// An account's voting power at the end of block `height`, in uxms.
     #[returns(crate::voting::VotingPowerResponse)]
     VotingPower { address: String, height: u64 },
-    /// Same as [`crate::voting::QueryMsg::TotalPower`].
+    /// Total voting power at the end of block `height`, in uxms.
     #[returns(crate::voting::VotingPowerResponse)]
     TotalPower { height: u64 },
-    /// Same as [`crate::circulating::QueryMsg::NonCirculating`]: what the streams have not distributed yet.
+    /// Non-circulating XMS: the undistributed rewards, in uxms.
     #[returns(crate::circulating::NonCirculatingResponse)]
     NonCirculating {},
-    /// All switches.
+    /// The state of every pause switch.
     #[returns(crate::pause::PausesResponse<Switch>)]
     Pauses {},
-    /// The invariants of the books, recomputed.
+    /// Checks the contract's accounting invariants.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
 }
@@ -190,35 +194,37 @@ pub struct ConfigResponse {
     pub params: Params,
     /// The emission waiting to be funded.
     pub planned: Option<Emission>,
-    /// Sets boosts.
+    /// The membership contract, which sets reward boosts.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub membership: Option<Addr>,
 }
 
-/// A reward distributed evenly over time while somebody stakes.
+/// A linear reward stream, which pauses while nothing is staked.
 #[cw_serde]
 #[derive(Copy)]
 pub struct StreamResponse {
-    /// uxms.
+    /// Total rewards in the stream, in uxms.
     pub total: Uint128,
-    /// Total duration and elapsed time, seconds.
+    /// Total duration, in seconds.
     pub duration: u64,
+    /// Elapsed time, in seconds.
     pub elapsed: u64,
-    /// Not distributed yet, uxms.
+    /// Undistributed rewards, in uxms.
     pub left: Uint128,
 }
 
 #[cw_serde]
 #[derive(Copy)]
 pub struct PoolResponse {
-    /// uxms.
+    /// Total stake, in uxms.
     pub staked: Uint128,
+    /// Total unbonding, in uxms.
     pub unbonding: Uint128,
-    /// Distributed but not claimed, uxms: at least the sum of what all stakers are owed.
+    /// Accrued but unclaimed rewards, in uxms. At least the sum of all stakers' pending rewards.
     pub unclaimed: Uint128,
     pub emission: StreamResponse,
     pub buy_back: StreamResponse,
-    /// Sum of what boosts add to stakes, uxms; none: nothing.
+    /// Total reward weight added by boosts, in uxms. Omitted if zero.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub bonus: Option<Uint128>,
 }
@@ -226,36 +232,37 @@ pub struct PoolResponse {
 #[cw_serde]
 #[derive(Copy)]
 pub struct AprResponse {
-    /// Basis points, rounded down; none while nobody stakes.
+    /// Emission APR in bp, rounded down. Unset while nothing is staked.
     pub emission_apr_360_days_bps: Option<Uint128>,
-    /// Length of the year used.
+    /// Days per year in the APR calculation.
     pub year_days: u64,
-    /// uxms.
+    /// Total stake, in uxms.
     pub staked: Uint128,
 }
 
 #[cw_serde]
 #[derive(Copy)]
 pub struct Unbonding {
-    /// uxms.
+    /// Amount unbonding, in uxms.
     pub amount: Uint128,
-    /// First block time at which it can be withdrawn.
+    /// End of the unbonding period, in Unix seconds.
     pub release: u64,
 }
 
 #[cw_serde]
 pub struct StakerResponse {
     pub address: Addr,
-    /// uxms.
+    /// The account's stake, in uxms.
     pub stake: Uint128,
+    /// Pending rewards, in uxms.
     pub owed: Uint128,
-    /// Account that votes with this stake; none: the account itself.
+    /// The account's delegate. If unset, the account votes for itself.
     pub delegate: Option<Addr>,
-    /// Current voting power. A proposal counts the power at its snapshot height instead.
+    /// Current voting power, in uxms. Proposals use the power at their snapshot height instead.
     pub power: Uint128,
-    /// Oldest first.
+    /// Unbonding entries, oldest first.
     pub unbonding: Vec<Unbonding>,
-    /// Boost of the stake in bp; none: 0.
+    /// Reward boost, in bp. Omitted if zero.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub boost: Option<u16>,
 }

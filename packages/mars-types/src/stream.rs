@@ -1,34 +1,34 @@
 use mars_math::MathError;
 use serde::{Deserialize, Serialize};
 
-/// XMS distributed evenly over time while somebody stakes.
+/// A linear XMS reward stream, which pauses while nothing is staked.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Stream {
-    /// uxms; 0: no stream.
+    /// Total rewards, in uxms. Zero if there is no stream.
     pub total: u128,
-    /// Seconds.
+    /// Total duration, in seconds.
     pub duration: u64,
     /// Elapsed seconds, at most `duration`.
     pub elapsed: u64,
 }
 
 impl Stream {
-    /// uxms distributed so far.
-    fn given(&self) -> Result<u128, MathError> {
+    /// XMS distributed so far, in uxms.
+    fn distributed(&self) -> Result<u128, MathError> {
         if self.total == 0 {
             return Ok(0);
         }
         mars_math::streamed_floor(self.total, self.elapsed, self.duration)
     }
 
-    /// uxms not distributed yet.
+    /// XMS not distributed yet, in uxms.
     pub fn left(&self) -> Result<u128, MathError> {
-        Ok(self.total.saturating_sub(self.given()?))
+        Ok(self.total.saturating_sub(self.distributed()?))
     }
 
-    /// The stream `seconds` later, and what it distributed in the meantime.
+    /// Advances the stream by `seconds`. Returns the new state and the amount distributed.
     pub fn run(self, seconds: u64) -> Result<(Self, u128), MathError> {
         let later = Self { elapsed: self.elapsed.saturating_add(seconds).min(self.duration), ..self };
-        Ok((later, later.given()?.saturating_sub(self.given()?)))
+        Ok((later, later.distributed()?.saturating_sub(self.distributed()?)))
     }
 }

@@ -1,5 +1,5 @@
-//! The cw20 tokens: USDM, XMS and one per pool. All accept `cw20::Cw20ExecuteMsg` and answer cw20's queries.
-//! USDM and XMS can also be bank coins.
+//! The cw20 tokens: USDM, XMS and the LP tokens. All support the standard cw20 messages and
+//! queries. USDM and XMS can also be bank coins.
 
 use cosmwasm_schema::{QueryResponses, cw_serde};
 use cosmwasm_std::{Addr, QuerierWrapper, StdError, StdResult, Uint128};
@@ -72,7 +72,7 @@ pub struct LpInstantiateMsg {
 #[cw_serde]
 pub struct MigrateMsg {}
 
-/// The queries of cw20, in the same format as `cw20::Cw20QueryMsg`.
+/// The cw20 queries, in the same format as `cw20::Cw20QueryMsg`.
 #[cw_serde]
 #[derive(QueryResponses)]
 pub enum QueryMsg {
@@ -85,16 +85,17 @@ pub enum QueryMsg {
     /// The minter, or null.
     #[returns(Option<cw20::MinterResponse>)]
     Minter {},
-    /// What `spender` may spend of the owner's tokens; zero once the allowance has expired.
+    /// The allowance that `owner` has granted to `spender`. Zero once it has expired.
     #[returns(cw20::AllowanceResponse)]
     Allowance { owner: String, spender: String },
-    /// All allowances given by the owner, ordered by spender. Limit 10 by default, 30 at most.
+    /// All allowances given by the owner, ordered by spender. The page size defaults to 10, with a
+    /// maximum of 30.
     #[returns(cw20::AllAllowancesResponse)]
     AllAllowances { owner: String, start_after: Option<String>, limit: Option<u32> },
-    /// All accounts that have ever held tokens. Limit 10 by default, 30 at most.
+    /// All accounts that have ever held tokens. The page size defaults to 10, with a maximum of 30.
     #[returns(cw20::AllAccountsResponse)]
     AllAccounts { start_after: Option<String>, limit: Option<u32> },
-    /// Always empty; nobody can set it.
+    /// Marketing info, which is always empty.
     #[returns(cw20::MarketingInfoResponse)]
     MarketingInfo {},
     /// Always an error; there is no logo.
@@ -104,10 +105,11 @@ pub enum QueryMsg {
     /// once there are more than the chain's query gas limit allows.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
-    /// All allowances given to the spender, ordered by owner. Limit 10 by default, 30 at most.
+    /// All allowances given to the spender, ordered by owner. The page size defaults to 10, with a
+    /// maximum of 30.
     #[returns(cw20::AllSpenderAllowancesResponse)]
     AllSpenderAllowances { spender: String, start_after: Option<String>, limit: Option<u32> },
-    /// The token's bank coin, and what backs it.
+    /// The token's bank coin and its backing.
     #[returns(CoinsResponse)]
     Coins {},
 }

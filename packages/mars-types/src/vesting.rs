@@ -1,4 +1,4 @@
-//! Vesting: releases XMS to its owners over time, and counts its votes.
+//! Vesting: releases XMS to beneficiaries over time and tracks their voting power.
 
 use cosmwasm_schema::{QueryResponses, cw_serde};
 use cosmwasm_std::{Addr, Uint128};
@@ -11,14 +11,14 @@ use crate::refusal::InvalidInput;
 const DAY: u64 = 86_400;
 const YEAR: u64 = 365 * DAY;
 
-/// Maximum number of running plans, and so of unfinished grants per account.
+/// Maximum number of active plans, which also bounds the active grants per account.
 pub const MAX_PLANS: usize = 32;
 /// Maximum length of a plan's name in bytes.
 pub const MAX_NAME: usize = 32;
 /// Maximum number of grants per `Assign`.
 pub const MAX_GRANTS: usize = 50;
 pub const MAX_GRANTORS: usize = 20;
-/// Seconds for which an offer can be accepted.
+/// Lifetime of a beneficiary transfer offer, in seconds.
 pub const OFFER_LIFETIME: u64 = 30 * DAY;
 /// Maximum entries per page.
 pub const MAX_LIMIT: u32 = 100;
@@ -34,33 +34,33 @@ pub struct InstantiateMsg {
 #[cw_serde]
 pub struct MigrateMsg {}
 
-/// XMS is released in `count` equal steps, the first of them one period after the start.
+/// A vesting schedule of `count` equal installments. The first vests one period after the start.
 #[cw_serde]
 #[derive(Copy)]
 pub struct Schedule {
     pub start: Start,
-    /// Seconds per step, from 1 second (linear) to 90 days.
+    /// Seconds per installment, from 1 second (linear) to 90 days.
     pub period: u64,
-    /// Number of steps. Together they take 7 days to 10 years.
+    /// Number of installments. The whole schedule must last 7 days to 10 years.
     pub count: u64,
 }
 
 #[cw_serde]
 #[derive(Copy)]
 pub enum Start {
-    /// At the launch of the protocol. Nothing is released before.
+    /// Vesting starts at the protocol launch.
     AtLaunch,
-    /// At this block time, at most 10 years from now.
+    /// Vesting starts at this time, in Unix seconds, at most 10 years from now.
     At(u64),
 }
 
 impl Schedule {
-    /// Linear: one step per second.
+    /// A linear schedule that vests every second.
     pub fn linear(start: u64, seconds: u64) -> Self {
         Self { start: Start::At(start), period: 1, count: seconds }
     }
 
-    /// Monthly steps of 30 days (R71).
+    /// A schedule that vests every 30 days (R71).
     pub fn monthly(start: Start, months: u64) -> Self {
         Self { start, period: 30 * DAY, count: months }
     }
@@ -78,7 +78,7 @@ impl Schedule {
         }
     }
 
-    /// `total` uxms on this schedule, if the launch was at `launched`.
+    /// The vesting curve for `total` uxms, given the launch time if it is known.
     pub fn line(&self, total: u128, launched: Option<u64>) -> Line {
         let start = match self.start {
             Start::AtLaunch => launched.unwrap_or(u64::MAX),
@@ -94,9 +94,9 @@ impl Schedule {
 pub enum GrantorRole {
     /// Can open plans and assign their XMS.
     Plans,
-    /// Can lock rewards.
+    /// Can deposit harvested rewards for vesting.
     Farm,
-    /// Can open plans and mark the launch.
+    /// Can open plans and record the launch.
     Genesis,
 }
 
@@ -109,11 +109,11 @@ pub struct GrantorBase<T> {
 pub type Grantor = GrantorBase<Addr>;
 pub type GrantorUnchecked = GrantorBase<String>;
 
-/// XMS for one account on the schedule of a plan.
+/// An XMS grant to one account, which vests on the plan's schedule.
 #[cw_serde]
 pub struct Grant {
     pub account: String,
-    /// uxms.
+    /// Amount granted, in uxms.
     pub amount: Uint128,
 }
 
@@ -121,20 +121,22 @@ pub struct Grant {
 pub enum ExecuteMsg {
     /// XMS sent to this contract with a [`Cw20HookMsg`].
     Receive(Cw20ReceiveMsg),
-    /// Grantor of the plan: assigns XMS of the plan to 1 to 50 accounts. This cannot be undone.
+    /// Grantor of the plan: assigns the plan's XMS to 1 to 50 accounts. This cannot be undone.
     Assign { name: String, grants: Vec<Grant> },
     /// Grantor of the plan: withdraws XMS that has not been assigned.
     Recover { name: String, amount: Uint128, to: String },
-    /// Owner or genesis contract, once: marks the launch, which starts all plans that wait for it.
+    /// Owner or genesis contract, once: records the launch, which starts all `at_launch` schedules.
     Begin {},
-    /// Pays out everything that is released.
+    /// Pays out the sender's vested XMS.
     Claim {},
-    /// Delegates the votes of the sender's present and future XMS in this contract; none: takes them back.
+    /// Delegates the voting power of the sender's current and future vesting balance. Omit `to` to
+    /// undelegate.
     Delegate { to: Option<String> },
-    /// Offers all of the sender's XMS in this contract, with its votes, to another account; none: withdraws
-    /// the offer. It can be accepted for 30 days, and only while the sender has no more XMS here than now.
+    /// Offers the sender's whole vesting balance and its voting power to another account. The offer
+    /// is valid for 30 days, as long as the balance does not exceed the amount offered. Omit `to`
+    /// to revoke it.
     Offer { to: Option<String> },
-    /// Accepts an offer from `from`.
+    /// Accepts the vesting balance offered by `from`.
     Accept { from: String },
 
     /// Owner: removes, then adds, grantors. A removed grantor can no longer use its plans, except that the
@@ -154,45 +156,47 @@ pub enum Cw20HookMsg {
     Open { name: String, schedule: Schedule },
     /// Grantor of the plan: adds XMS to assign, until the schedule has ended.
     Fund { name: String },
-    /// Farm: locks rewards for `to`. A sixtieth is paid out immediately, with everything else that is
-    /// released. The rest is released in 59 equal parts, one every 3 days.
+    /// Farm: vests rewards for `to`. Pays out 1/60 immediately, along with any other vested XMS.
+    /// The remainder vests in 59 equal installments, one every 3 days.
     Harvest { to: String },
 }
 
 #[cw_serde]
 #[derive(QueryResponses)]
 pub enum QueryMsg {
-    /// The token, the grantors and the launch.
+    /// The token, the grantors and the launch time.
     #[returns(ConfigResponse)]
     Config {},
     /// The owner and the pending owner.
     #[returns(cw_ownable::Ownership<String>)]
     Ownership {},
-    /// Plans by grantor and name, including ended ones. Limit 30 by default, 100 at most.
+    /// Plans by grantor and name, including ended ones. The page size defaults to 30, with a
+    /// maximum of 100.
     #[returns(PlansResponse)]
     Plans { start_after: Option<PlanKey>, limit: Option<u32> },
-    /// One account; all zero if it never had XMS or votes here.
+    /// An account's grants and balances. All zero if it has never had a balance or a delegation.
     #[returns(AccountResponse)]
     Account { address: String },
-    /// Every account that ever had XMS or votes here, by address. Limit 30 by default, 100 at most.
+    /// Every account that ever had a balance or a delegation, by address. The page size defaults to
+    /// 30, with a maximum of 100.
     #[returns(AccountsResponse)]
     Accounts { start_after: Option<String>, limit: Option<u32> },
-    /// What a claim by this account would pay in this block.
+    /// Simulates a claim in the current block.
     #[returns(crate::refusal::Simulation<ClaimReceipt>)]
     SimulateClaim { address: String },
-    /// Same as [`crate::voting::QueryMsg::VotingPower`].
+    /// An account's voting power at the end of block `height`, in uxms.
     #[returns(crate::voting::VotingPowerResponse)]
     VotingPower { address: String, height: u64 },
-    /// Same as [`crate::voting::QueryMsg::TotalPower`].
+    /// Total voting power at the end of block `height`, in uxms.
     #[returns(crate::voting::VotingPowerResponse)]
     TotalPower { height: u64 },
-    /// Same as [`crate::circulating::QueryMsg::NonCirculating`]: what is not assigned or not released yet.
+    /// Non-circulating XMS: the unassigned and unvested amounts, in uxms.
     #[returns(crate::circulating::NonCirculatingResponse)]
     NonCirculating {},
     /// Always empty: nothing here can be paused.
     #[returns(crate::pause::PausesResponse<String>)]
     Pauses {},
-    /// The invariants of the books, recomputed.
+    /// Checks the contract's accounting invariants.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
 }
@@ -201,7 +205,7 @@ pub enum QueryMsg {
 pub struct ConfigResponse {
     pub xms: Addr,
     pub grantors: Vec<Grantor>,
-    /// Block time of the launch; none before it.
+    /// Launch time, in Unix seconds. Unset before the launch.
     pub launched_at: Option<u64>,
 }
 
@@ -217,9 +221,9 @@ pub struct PlanResponse {
     pub grantor: Addr,
     pub name: String,
     pub schedule: Schedule,
-    /// uxms funded, without those withdrawn.
+    /// Total funding net of withdrawals, in uxms.
     pub funded: Uint128,
-    /// uxms assigned to accounts.
+    /// XMS assigned to accounts, in uxms.
     pub assigned: Uint128,
 }
 
@@ -228,43 +232,43 @@ pub struct PlansResponse {
     pub plans: Vec<PlanResponse>,
 }
 
-/// An unfinished grant of an account.
+/// A grant that is still vesting.
 #[cw_serde]
 #[derive(Copy)]
 pub struct GrantResponse {
     pub schedule: Schedule,
-    /// uxms.
+    /// Total grant, in uxms.
     pub total: Uint128,
-    /// uxms released so far, whether claimed or not.
+    /// Amount vested so far, claimed or not, in uxms.
     pub released: Uint128,
 }
 
-/// Rewards harvested within the same 3 days, released in equal parts.
+/// Rewards harvested in the same 3-day period, which vest in equal installments.
 #[cw_serde]
 #[derive(Copy)]
 pub struct HarvestResponse {
-    /// uxms per part.
+    /// Amount per installment, in uxms.
     pub part: Uint128,
-    /// Parts not released yet.
+    /// Number of installments remaining.
     pub parts_left: u64,
-    /// Block time at which the next part is released.
+    /// Time of the next installment, in Unix seconds.
     pub next_release: u64,
 }
 
 #[cw_serde]
 pub struct AccountResponse {
     pub address: Addr,
-    /// What a claim in this block would pay, uxms.
+    /// Vested but unclaimed balance, in uxms.
     pub claimable: Uint128,
-    /// Not released yet, uxms.
+    /// Unvested balance, in uxms.
     pub locked: Uint128,
     pub grants: Vec<GrantResponse>,
     pub harvests: Vec<HarvestResponse>,
-    /// Account that votes with this XMS; none: the account itself.
+    /// The account's delegate. If unset, the account votes for itself.
     pub delegate: Option<Addr>,
-    /// Current voting power. A proposal counts the power at its snapshot height instead.
+    /// Current voting power, in uxms. Proposals use the power at their snapshot height instead.
     pub power: Uint128,
-    /// Account that can accept all of it now.
+    /// Recipient of the account's transfer offer, if one is currently valid.
     pub offered_to: Option<Addr>,
 }
 
@@ -276,8 +280,8 @@ pub struct AccountsResponse {
 #[cw_serde]
 #[derive(Copy)]
 pub struct ClaimReceipt {
-    /// uxms.
+    /// Amount paid out, in uxms.
     pub paid: Uint128,
-    /// Not released yet, uxms.
+    /// Unvested balance, in uxms.
     pub locked: Uint128,
 }

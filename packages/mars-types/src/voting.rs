@@ -1,4 +1,4 @@
-//! The query that the MarsDAO sends to each contract whose balances carry votes.
+//! The queries that the MarsDAO sends to its voting power sources.
 
 use cosmwasm_schema::{QueryResponses, cw_serde};
 use cosmwasm_std::Uint128;
@@ -19,6 +19,6 @@ pub enum QueryMsg {
 #[cw_serde]
 #[derive(Copy)]
 pub struct VotingPowerResponse {
-    /// uxms.
+    /// Voting power, in uxms.
     pub power: Uint128,
 }

@@ -6,8 +6,8 @@ use mars_types::{checked_address, events};
 use crate::{Electorate, Voter};
 
 impl<V: Voter> Electorate<V> {
-    /// Delegates the sender's own votes, present and future, or takes them back. Votes delegated to the
-    /// sender stay with it.
+    /// Delegates or undelegates the sender's current and future votes. Votes delegated to the
+    /// sender do not move.
     pub fn delegate(
         &self,
         deps: DepsMut,
@@ -25,17 +25,17 @@ impl<V: Voter> Electorate<V> {
             return Err(ControlError::SameDelegate { delegate: to.unwrap_or(sender).into_string() });
         }
         if from.is_none() || to.is_none() {
-            self.remember(deps.storage, height, &sender, &mut votes)?;
+            self.checkpoint(deps.storage, height, &sender, &mut votes)?;
         }
         votes.delegate.clone_from(&to);
         let amount = votes.own;
         voter.set_votes(votes);
         self.voters.save(deps.storage, &sender, &voter)?;
         if let Some(from) = &from {
-            self.change_lent(deps.storage, height, from, |lent| minus(lent, amount))?;
+            self.change_delegated(deps.storage, height, from, |lent| minus(lent, amount))?;
         }
         if let Some(to) = &to {
-            self.change_lent(deps.storage, height, to, |lent| plus(lent, amount))?;
+            self.change_delegated(deps.storage, height, to, |lent| plus(lent, amount))?;
         }
         Ok(Response::new().add_attribute("action", "delegate").add_event(events::Delegated {
             from: from.unwrap_or_else(|| sender.clone()),

@@ -1,4 +1,4 @@
-//! Votes of accounts by block height, with delegation. Common to staking and vesting.
+//! Checkpointed voting power with delegation, shared by staking and vesting.
 //!
 //! A change applies from the end of its block. Proposals count the votes after the previous block, so nothing
 //! in their own block affects them.
@@ -17,18 +17,19 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 /// Key of the total in the history.
-const ALL: &str = "";
+const TOTAL_KEY: &str = "";
 
-/// Votes of an account in uxms.
+/// An account's votes, in uxms.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Votes {
     /// Own votes, even if delegated.
     pub own: u128,
-    /// Delegated by others. They cannot be delegated further.
+    /// Votes delegated to this account, which it cannot redelegate.
     pub lent: u128,
-    /// Account that votes with its own; none: the account itself.
+    /// The account's delegate. If `None`, the account votes for itself.
     pub delegate: Option<Addr>,
-    /// Block height at which its power last changed; 0: never. Earlier values are in the history.
+    /// Block height of the last voting power change, or 0 if there was none. Earlier values are
+    /// checkpointed.
     pub since: u64,
 }
 
@@ -42,7 +43,8 @@ impl Votes {
 
 /// An account record that includes votes.
 pub trait Voter: Default + Serialize + DeserializeOwned {
-    /// The record before it got its last fields, or the same type. It is still read where nothing changed since.
+    /// The previous storage format, for records not rewritten since an upgrade. Use `Self` if the
+    /// format never changed.
     type Former: DeserializeOwned + Into<Self>;
 
     fn votes(&self) -> Votes;
@@ -61,15 +63,15 @@ impl Voter for Votes {
     }
 }
 
-/// Accounts with votes, and their history.
+/// Voter records and their voting power checkpoints.
 pub struct Electorate<V> {
     pub voters: PackedMap<&'static Addr, V>,
-    /// Previous power by account; the total has an empty key.
+    /// Checkpoints by account. The total uses the empty key.
     history: History,
 }
 
 impl<V: Voter> Electorate<V> {
-    /// Takes the storage keys of both.
+    /// Takes the storage namespaces of the voter records and the checkpoints.
     pub const fn new(voters: &'static str, history: &'static str) -> Self {
         Self { voters: PackedMap::new(voters), history: History::new(history) }
     }
@@ -78,7 +80,7 @@ impl<V: Voter> Electorate<V> {
         Ok(self.voters.may_load_since::<V::Former>(storage, account)?.unwrap_or_default())
     }
 
-    /// Adds own votes to an account. The caller must save `voter`.
+    /// Increases an account's own votes. The caller must save `voter`.
     pub fn add(
         &self,
         storage: &mut dyn Storage,
@@ -90,7 +92,7 @@ impl<V: Voter> Electorate<V> {
         self.change_own(storage, height, account, voter, |votes| plus(votes, amount))
     }
 
-    /// Subtracts own votes from an account. The caller must save `voter`.
+    /// Decreases an account's own votes. The caller must save `voter`.
     pub fn remove(
         &self,
         storage: &mut dyn Storage,
@@ -112,8 +114,8 @@ impl<V: Voter> Electorate<V> {
     ) -> Result<(), ControlError> {
         let mut votes = voter.votes();
         match &votes.delegate {
-            None => self.remember(storage, height, account, &mut votes)?,
-            Some(delegate) => self.change_lent(storage, height, delegate, &change)?,
+            None => self.checkpoint(storage, height, account, &mut votes)?,
+            Some(delegate) => self.change_delegated(storage, height, delegate, &change)?,
         }
         votes.own = change(votes.own)?;
         voter.set_votes(votes);
@@ -121,7 +123,7 @@ impl<V: Voter> Electorate<V> {
     }
 
     /// Changes the votes delegated to an account, and saves it.
-    fn change_lent(
+    fn change_delegated(
         &self,
         storage: &mut dyn Storage,
         height: u64,
@@ -130,14 +132,14 @@ impl<V: Voter> Electorate<V> {
     ) -> Result<(), ControlError> {
         let mut voter = self.load(storage, delegate)?;
         let mut votes = voter.votes();
-        self.remember(storage, height, delegate, &mut votes)?;
+        self.checkpoint(storage, height, delegate, &mut votes)?;
         votes.lent = change(votes.lent)?;
         voter.set_votes(votes);
         Ok(self.voters.save(storage, delegate, &voter)?)
     }
 
     /// Records the account's previous power before the first change in a block.
-    fn remember(
+    fn checkpoint(
         &self,
         storage: &mut dyn Storage,
         height: u64,
@@ -151,8 +153,7 @@ impl<V: Voter> Electorate<V> {
         Ok(())
     }
 
-    /// Records the previous total before the first change in a block. It has been `total` since the height
-    /// `since`.
+    /// Checkpoints `total`, in effect since height `since`, before the first change in a block.
     pub fn remember_total(
         &self,
         storage: &mut dyn Storage,
@@ -161,7 +162,7 @@ impl<V: Voter> Electorate<V> {
         total: u128,
     ) -> StdResult<()> {
         if *since != 0 && *since < height {
-            self.history.record(storage, ALL, *since, total)?;
+            self.history.record(storage, TOTAL_KEY, *since, total)?;
         }
         *since = height;
         Ok(())
@@ -175,7 +176,7 @@ impl<V: Voter> Electorate<V> {
         height: u64,
     ) -> Result<VotingPowerResponse, ControlError> {
         let account = checked_address(deps.api, "address", address)?;
-        // An account without a record has no votes since height 0.
+        // An account without a record has never had voting power.
         let votes = self.load(deps.storage, &account)?.votes();
         let power = match votes.since {
             since if since <= height => votes.power(),
@@ -184,7 +185,8 @@ impl<V: Voter> Electorate<V> {
         Ok(VotingPowerResponse { power: Uint128::new(power) })
     }
 
-    /// Total voting power after block `height`. It has been `total` since the height `since`.
+    /// Total voting power after block `height`, given the current `total` and the height `since` of
+    /// its last change.
     pub fn total_at(
         &self,
         storage: &dyn Storage,
@@ -192,7 +194,7 @@ impl<V: Voter> Electorate<V> {
         since: u64,
         total: u128,
     ) -> StdResult<VotingPowerResponse> {
-        let power = if since <= height { total } else { self.history.at(storage, ALL, height)? };
+        let power = if since <= height { total } else { self.history.at(storage, TOTAL_KEY, height)? };
         Ok(VotingPowerResponse { power: Uint128::new(power) })
     }
 }

@@ -1,4 +1,4 @@
-//! Who may send what, and that nothing takes coins.
+//! Access control, and rejection of attached coins.
 
 use cosmwasm_std::coins;
 use cosmwasm_std::testing::message_info;
@@ -30,7 +30,7 @@ fn messages() -> Vec<(ExecuteMsg, Option<&'static str>)> {
 }
 
 #[test]
-fn strangers_change_nothing() {
+fn unauthorized_senders_are_rejected() {
     let mut world = World::new(ONE, 10_000 * ONE);
     for (message, role) in messages() {
         if let Some(role) = role {

@@ -3,7 +3,7 @@
 use mars_types::bridge::{ExecuteMsg, OwedResponse, QueryMsg};
 use mars_types::RefusalCode::{TokenItself, TooSmall};
 
-use super::world::{account, attribute, refused, World, WEALTH};
+use super::world::{account, attribute, refused, World, INITIAL_BALANCE};
 use super::ONE;
 
 fn owed(world: &World) -> OwedResponse {
@@ -32,7 +32,7 @@ fn anyone_has_it_paid_to_its_owner() {
     refused(world.execute("bob", claim(None)), TooSmall, 0, "more");
     let events = world.execute("bob", claim(Some("alice"))).unwrap();
     assert_eq!(attribute(&events, "mars_bridge_owed", "amount"), "0");
-    assert_eq!(world.balance("usdm", "alice"), WEALTH);
+    assert_eq!(world.balance("usdm", "alice"), INITIAL_BALANCE);
     assert_eq!((owed(&world).total.u128(), owed(&world).owed.len()), (0, 0));
     refused(world.execute("alice", claim(None)), TooSmall, 0, "more");
 }

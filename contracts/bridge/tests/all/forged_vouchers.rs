@@ -1,15 +1,15 @@
-//! Attack 1: a chain that turned sends home more than its people have.
+//! Attack 1: a compromised chain returns more vouchers than its users hold.
 
 use mars_types::bridge::{ExecuteMsg, Switch};
 use mars_types::RefusalCode::{Balance, BridgeLimit, Paused};
 
-use super::windows::{fifty_million_abroad, SETTLED};
+use super::windows::{fifty_million_bridged, SETTLED};
 use super::world::{home, refused, World, CHANNEL, START};
 use super::{DAY, HOUR, ONE};
 
 #[test]
 fn w10_it_takes_a_quarter_at_once_and_little_more_in_an_hour() {
-    let mut world = fifty_million_abroad();
+    let mut world = fifty_million_bridged();
     let total = 50_000_000 * ONE;
     let mut per_mille = vec![];
     for minute in 0..=24 * 60 {
@@ -38,7 +38,7 @@ fn withheld_acknowledgements_add_only_what_left_since_yesterday() {
     for packet in &packets {
         world.arrive(packet);
         world.confirm(packet);
-        // It takes what it can after each one.
+        // The attacker withdraws the maximum after each one.
         let level = world.levels()[1];
         if level > 0 {
             world.receive(home(level)).unwrap();
@@ -49,7 +49,7 @@ fn withheld_acknowledgements_add_only_what_left_since_yesterday() {
 }
 
 #[test]
-fn never_more_than_is_out_over_its_lane() {
+fn inbound_transfers_cannot_exceed_the_escrow() {
     let mut world = World::new(1_000_000 * ONE, 1_000_000 * ONE);
     world.send(100 * ONE).unwrap();
     refused(world.receive(home(100 * ONE + 1)), Balance, 100 * ONE + 1, 100 * ONE);
@@ -60,11 +60,11 @@ fn never_more_than_is_out_over_its_lane() {
 
 #[test]
 fn the_guardian_stops_it() {
-    let mut world = fifty_million_abroad();
+    let mut world = fifty_million_bridged();
     let switch = Switch::Home(CHANNEL.into());
     world.execute("guardian", ExecuteMsg::Pause { switch }).unwrap();
     refused(world.receive(home(1)), Paused, "home:channel-0", START + SETTLED + 14 * DAY);
-    // The other way stays open.
+    // The other direction stays open.
     world.send(ONE).unwrap();
 }
 
@@ -93,7 +93,7 @@ fn refunded_transfers_do_not_make_withheld_acknowledgements_recent() {
 #[test]
 fn its_own_pending_transfers_do_not_raise_the_quarter() {
     let limit = 1_000_000 * ONE;
-    let mut world = fifty_million_abroad();
+    let mut world = fifty_million_bridged();
     let own = world.send(10 * limit).unwrap();
     world.send(4).unwrap();
     world.now += DAY;
@@ -104,11 +104,11 @@ fn its_own_pending_transfers_do_not_raise_the_quarter() {
 
 #[test]
 fn tokens_that_have_returned_do_not_count_towards_the_quarter() {
-    let mut world = fifty_million_abroad();
+    let mut world = fifty_million_bridged();
     let own = world.send(10_000_000 * ONE).unwrap();
     world.arrive(&own);
     world.confirm(&own);
-    world.go_home(22_000_000 * ONE).unwrap();
+    world.send_inbound(22_000_000 * ONE).unwrap();
     world.now += 30 * DAY;
     let quarter = 38_000_000 * ONE / 4;
     assert_eq!(world.levels()[1..], [quarter, 4 * quarter]);
@@ -117,7 +117,7 @@ fn tokens_that_have_returned_do_not_count_towards_the_quarter() {
 
 #[test]
 fn a_quiet_hour_refills_from_the_quarter_of_what_is_left() {
-    let mut world = fifty_million_abroad();
+    let mut world = fifty_million_bridged();
     world.receive(home(12_500_000 * ONE)).unwrap();
     world.now += HOUR;
     assert_eq!(world.levels()[1], 390_625 * ONE);

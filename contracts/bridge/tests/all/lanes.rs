@@ -4,41 +4,41 @@ use mars_types::bridge::{LanesResponse, QueryMsg, Switch};
 use mars_types::pause::PausesResponse;
 use mars_types::RefusalCode::{InvalidInput, NotFound, TooMany, WrongToken};
 
-use super::world::{account, refused, World, CHANNEL, THERE};
+use super::world::{account, refused, World, CHANNEL, COUNTERPARTY_CHANNEL};
 use super::ONE;
 
 const LIMIT: u128 = 1_000_000 * ONE;
-const MOST: u128 = 1_000_000_000 * ONE;
-const LEAST: u128 = 10_000 * ONE;
+const MAX: u128 = 1_000_000_000 * ONE;
+const MIN: u128 = 10_000 * ONE;
 
 #[test]
-fn what_can_be_listed() {
+fn lane_listings_are_validated() {
     let mut world = World::unlisted();
     refused(world.set_lane(CHANNEL, "usdm", 0, 0), NotFound, CHANNEL, "an existing entry");
-    world.connect(CHANNEL, THERE, "connection-0");
+    world.connect(CHANNEL, COUNTERPARTY_CHANNEL, "connection-0");
     refused(world.set_lane(CHANNEL, "gold", LIMIT, LIMIT), WrongToken, account("gold"), account("usdm"));
-    refused(world.set_lane(CHANNEL, "usdm", MOST + 1, LIMIT), InvalidInput, MOST + 1, format!("0 to {MOST}"));
-    let limits = format!("{LEAST} to {MOST}");
-    refused(world.set_lane(CHANNEL, "usdm", LIMIT, LEAST - 1), InvalidInput, LEAST - 1, &limits);
-    refused(world.set_lane(CHANNEL, "usdm", LIMIT, MOST + 1), InvalidInput, MOST + 1, &limits);
-    world.set_lane(CHANNEL, "usdm", MOST, MOST).unwrap();
-    world.set_lane(CHANNEL, "xms", 0, LEAST).unwrap();
+    refused(world.set_lane(CHANNEL, "usdm", MAX + 1, LIMIT), InvalidInput, MAX + 1, format!("0 to {MAX}"));
+    let limits = format!("{MIN} to {MAX}");
+    refused(world.set_lane(CHANNEL, "usdm", LIMIT, MIN - 1), InvalidInput, MIN - 1, &limits);
+    refused(world.set_lane(CHANNEL, "usdm", LIMIT, MAX + 1), InvalidInput, MAX + 1, &limits);
+    world.set_lane(CHANNEL, "usdm", MAX, MAX).unwrap();
+    world.set_lane(CHANNEL, "xms", 0, MIN).unwrap();
 }
 
-/// A bridge ends with nothing that leaves, while everything can return.
+/// Winding down a lane disables outbound transfers and leaves inbound ones open.
 #[test]
-fn the_way_home_stays_open_without_a_way_out() {
+fn inbound_transfers_work_with_a_zero_outbound_limit() {
     let mut world = World::new(LIMIT, LIMIT);
     let packet = world.send(100 * ONE).unwrap();
     world.arrive(&packet);
-    world.set_lane(CHANNEL, "usdm", 0, LEAST).unwrap();
+    world.set_lane(CHANNEL, "usdm", 0, MIN).unwrap();
     world.send(1).unwrap_err();
-    world.go_home(100 * ONE).unwrap();
-    assert_eq!(world.levels(), [0, LEAST - 100 * ONE, 0]);
+    world.send_inbound(100 * ONE).unwrap();
+    assert_eq!(world.levels(), [0, MIN - 100 * ONE, 0]);
 }
 
 #[test]
-fn there_are_forty_at_most() {
+fn at_most_forty_lanes_can_be_listed() {
     let mut world = World::unlisted();
     for number in 0..20 {
         let id = format!("channel-{number}");

@@ -7,7 +7,7 @@ use super::world::{account, World};
 use super::ONE;
 
 #[test]
-fn nothing_is_instantiated_with_nonsense() {
+fn invalid_instantiations_are_rejected() {
     let mut world = World::unlisted();
     let good = || InstantiateMsg {
         owner: account("owner").into_string(),

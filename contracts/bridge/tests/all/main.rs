@@ -1,4 +1,5 @@
-//! The bridge between this chain and the transfer module of another. Files named after an attack hold attacks.
+//! The bridge between this chain and the transfer module of another. Each attack scenario has its
+//! own file.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
 
 /// One USDM or XMS.

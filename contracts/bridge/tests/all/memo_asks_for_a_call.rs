@@ -1,4 +1,4 @@
-//! Attack 12: money sent home into a contract call that nobody would make.
+//! Attack 12: an inbound memo requests a contract call that would never run.
 
 use mars_types::RefusalCode::MemoAsks;
 
@@ -20,7 +20,7 @@ fn a_memo_that_asks_for_more_than_a_transfer_is_refunded() {
         r#" {"other":1,"forward":{"port":"transfer"}}"#,
         r#"{"dest_callback":{"address":"mars1x"}}"#,
         r#"{"wasm":1,"wasm":2}"#,
-        // Unreadable here, but maybe not elsewhere.
+        // Unparsable here, but another implementation might accept it.
         "{wasm}",
         &deep,
     ];

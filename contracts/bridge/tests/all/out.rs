@@ -1,10 +1,10 @@
-//! Transfers to the other chain, and what refuses them.
+//! Outbound transfers and their validation.
 
 use mars_types::bridge::{ExecuteMsg, QueryMsg, Switch, TransferMsg, TransferReceipt};
 use mars_types::RefusalCode::{self, BridgeLimit, InvalidInput, NotListed, Paused, UnknownHook, WrongToken};
 use mars_types::Simulation;
 
-use super::world::{account, attribute, refused, transfer, World, CHANNEL, START, WEALTH};
+use super::world::{account, attribute, refused, transfer, World, CHANNEL, INITIAL_BALANCE, START};
 use super::{DAY, ONE};
 
 const LIMIT: u128 = 1_000_000 * ONE;
@@ -21,7 +21,7 @@ fn simulate(
 }
 
 #[test]
-fn the_token_stays_here_and_a_packet_leaves() {
+fn a_transfer_escrows_tokens_and_sends_a_packet() {
     let mut world = World::new(LIMIT, LIMIT);
     let simulated = simulate(&world, 5 * ONE, transfer()).unwrap();
     let packet = world.send(5 * ONE).unwrap();
@@ -31,12 +31,12 @@ fn the_token_stays_here_and_a_packet_leaves() {
     assert_eq!(packet.src.channel_id, CHANNEL);
     assert_eq!(
         (world.balance("usdm", "bridge"), world.balance("usdm", "alice")),
-        (5 * ONE, WEALTH - 5 * ONE)
+        (5 * ONE, INITIAL_BALANCE - 5 * ONE)
     );
     world.arrive(&packet);
     let events = world.confirm(&packet);
     assert_eq!(attribute(&events, "mars_bridge_arrived", "sender"), account("alice").as_str());
-    world.assert_books();
+    world.assert_accounting();
 }
 
 #[test]
@@ -74,7 +74,7 @@ fn the_bounds_of_a_transfer() {
     refused(simulate(&world, beyond, transfer()), InvalidInput, beyond, "1 to 18446744073709551615");
 }
 
-/// With everything wrong at once, the first check reports. Each step then mends what was reported.
+/// Start with every input invalid, then fix one reported error at a time.
 #[test]
 fn the_order_of_checks() {
     let mut world = World::new(ONE, LIMIT);

@@ -1,4 +1,4 @@
-//! Packets are, byte by byte, those of cw20-ics20.
+//! Packets are byte-compatible with cw20-ics20.
 
 use cosmwasm_std::{to_json_vec, Binary, Uint128};
 use cw20_ics20::ibc::{Ics20Ack, Ics20Packet};
@@ -8,7 +8,7 @@ use super::world::{account, transfer, World};
 use super::ONE;
 
 #[test]
-fn a_packet_is_that_of_cw20_ics20() {
+fn packets_match_cw20_ics20() {
     let mut world = World::new(1_000_000 * ONE, 1_000_000 * ONE);
     for memo in [None, Some(String::new()), Some(r#"{"forward":{"x":"<&>é\n"}}"#.to_string())] {
         let mut transfer = transfer();
@@ -22,7 +22,7 @@ fn a_packet_is_that_of_cw20_ics20() {
 }
 
 #[test]
-fn the_message_inside_send_is_that_of_cw20_ics20() {
+fn the_hook_message_matches_cw20_ics20() {
     let mut ours = transfer();
     (ours.timeout, ours.memo) = (Some(60), Some("hello".into()));
     let theirs = cw20_ics20::msg::TransferMsg {
@@ -35,7 +35,7 @@ fn the_message_inside_send_is_that_of_cw20_ics20() {
 }
 
 #[test]
-fn success_is_that_of_ics20_and_cw20_ics20_reads_it() {
+fn the_success_ack_follows_ics20_and_cw20_ics20_parses_it() {
     let success = Acknowledgement::success().unwrap();
     assert_eq!(success.as_slice(), br#"{"result":"AQ=="}"#);
     assert_eq!(cosmwasm_std::from_json(success), Ok(Ics20Ack::Result(Binary::from([1]))));

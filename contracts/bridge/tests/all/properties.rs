@@ -1,9 +1,9 @@
-//! Random traffic. After every step the books of both chains agree, and within any time the net change of what is
-//! held here stays within the limits.
+//! Random traffic. After every step both chains' accounting agrees, and the net flow over any
+//! interval stays within the rate limits.
 
 use proptest::prelude::*;
 
-use super::world::{World, WEALTH};
+use super::world::{World, INITIAL_BALANCE};
 use super::{DAY, ONE};
 
 const OUT: u128 = 100_000 * ONE;
@@ -14,7 +14,7 @@ enum Step {
     Send(u128),
     /// The outcome of a transfer in flight: it arrives, fails or times out.
     Settle(prop::sample::Index, u8),
-    /// The news of an arrival.
+    /// A success acknowledgement.
     Confirm(prop::sample::Index),
     GoHome(u128),
     Advance(u64),
@@ -35,10 +35,10 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 64, ..ProptestConfig::default() })]
 
     #[test]
-    fn books_agree_and_limits_hold(steps in prop::collection::vec(step(), 1..80)) {
+    fn accounting_balances_and_limits_hold(steps in prop::collection::vec(step(), 1..80)) {
         let mut world = World::new(OUT, HOME);
         let mut arrived = vec![];
-        // What has returned less what is known to have arrived.
+        // Inbound transfers less acknowledged outbound transfers.
         let mut net_home = 0i128;
         let mut past = vec![(0, 0, 0, [OUT, HOME])];
         for step in steps {
@@ -61,19 +61,20 @@ proptest! {
                     let amount = super::world::attribute(&events, "mars_bridge_arrived", "amount");
                     net_home -= amount.parse::<i128>().unwrap();
                 }
-                Step::GoHome(amount) if amount <= world.abroad && world.go_home(amount).is_ok() => {
+                Step::GoHome(amount) if amount <= world.bridged && world.send_inbound(amount).is_ok() => {
                     net_home += i128::try_from(amount).unwrap();
                 }
                 Step::Advance(seconds) => world.now += seconds,
                 _ => {}
             }
-            world.assert_books();
+            world.assert_accounting();
             let lane = world.lane();
             prop_assert!(lane.home.capacity.u128() >= HOME);
 
             let out = i128::try_from(lane.outstanding.u128()).unwrap();
             past.push((world.now, out, net_home, [lane.out.level.u128(), lane.home.level.u128()]));
-            // A quarter of what is out can exceed the floor, so the larger capacity bounds the way home.
+            // A quarter of the escrow can exceed the floor, so the larger capacity bounds inbound
+            // transfers.
             let most_out = past.iter().map(|(_, out, ..)| *out).max().unwrap();
             let home_capacity = i128::try_from(HOME).unwrap().max(most_out / 4);
             for (since, out_then, home_then, [out_level, home_level]) in &past {
@@ -86,6 +87,6 @@ proptest! {
             }
         }
         let everywhere = world.balance("usdm", "alice") + world.balance("usdm", "bob") + world.balance("usdm", "bridge");
-        prop_assert_eq!(everywhere, WEALTH);
+        prop_assert_eq!(everywhere, INITIAL_BALANCE);
     }
 }

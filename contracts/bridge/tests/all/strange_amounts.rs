@@ -1,9 +1,9 @@
-//! Attacks 3 and 5: amounts that two languages read differently, and packets to panic at.
+//! Attacks 3 and 5: amounts that Go and Rust parse differently, and malformed packets.
 
 use cosmwasm_std::Binary;
 use mars_types::RefusalCode::{BridgeLimit, InvalidInput};
 
-use super::world::{home, World, CHANNEL, THERE};
+use super::world::{home, World, CHANNEL, COUNTERPARTY_CHANNEL};
 use super::ONE;
 
 #[test]
@@ -22,13 +22,14 @@ fn only_plain_decimal_numbers_pass() {
 }
 
 #[test]
-fn what_is_not_a_transfer_is_refused() {
+fn malformed_packets_are_rejected() {
     let mut world = World::new(1_000_000 * ONE, 1_000_000 * ONE);
     let deep = "[".repeat(100_000);
     for data in ["", "{}", "null", "\"\"", "{\"amount\":1}", "\u{0}", &deep] {
-        let refusal = world.receive_over(CHANNEL, THERE, Binary::from(data.as_bytes())).unwrap_err();
+        let refusal =
+            world.receive_over(CHANNEL, COUNTERPARTY_CHANNEL, Binary::from(data.as_bytes())).unwrap_err();
         assert_eq!(refusal.code, InvalidInput, "{refusal}");
     }
-    let refusal = world.receive_over(CHANNEL, THERE, Binary::from([0xff, 0xfe])).unwrap_err();
+    let refusal = world.receive_over(CHANNEL, COUNTERPARTY_CHANNEL, Binary::from([0xff, 0xfe])).unwrap_err();
     assert_eq!((refusal.code, refusal.value.as_str()), (InvalidInput, "2 bytes"));
 }

@@ -6,7 +6,7 @@ use mars_types::bridge::{ChannelsResponse, QueryMsg};
 use mars_types::Refusal;
 use mars_types::RefusalCode::{NotFound, Unauthorized};
 
-use super::world::{channel, refused, World, CHANNEL, THERE};
+use super::world::{channel, refused, World, CHANNEL, COUNTERPARTY_CHANNEL};
 use super::ONE;
 
 fn close(world: &mut World, msg: IbcChannelCloseMsg) -> Result<Vec<cosmwasm_std::Event>, Refusal> {
@@ -19,7 +19,7 @@ fn close(world: &mut World, msg: IbcChannelCloseMsg) -> Result<Vec<cosmwasm_std:
 #[test]
 fn it_stays_open_unless_the_other_chain_has_closed_it() {
     let mut world = World::new(1_000_000 * ONE, 1_000_000 * ONE);
-    let end = channel(CHANNEL, THERE, "connection-0");
+    let end = channel(CHANNEL, COUNTERPARTY_CHANNEL, "connection-0");
     refused(
         close(&mut world, IbcChannelCloseMsg::new_init(end.clone())),
         Unauthorized,
@@ -36,7 +36,7 @@ fn it_stays_open_unless_the_other_chain_has_closed_it() {
     close(&mut world, IbcChannelCloseMsg::new_confirm(end)).unwrap();
     assert!(closed(&world));
     refused(world.set_lane(CHANNEL, "xms", 0, 10_000 * ONE), NotFound, CHANNEL, "an existing entry");
-    // What was on its way times out and is refunded.
+    // In-flight transfers time out and are refunded.
     world.time_out(&packet);
     assert_eq!(world.levels()[2], 0);
 }

@@ -1,4 +1,4 @@
-//! Attack 7: transfers that time out, to open the way home for vouchers that were forged.
+//! Attack 7: deliberate timeouts, to raise the inbound limit for forged vouchers.
 
 use mars_types::RefusalCode::BridgeLimit;
 
@@ -6,7 +6,7 @@ use super::world::{home, refused, World};
 use super::ONE;
 
 #[test]
-fn only_what_arrived_opens_the_way_home() {
+fn only_acknowledged_transfers_credit_the_inbound_limit() {
     let floor = 10_000 * ONE;
     let mut world = World::new(1_000_000 * ONE, floor);
     let packet = world.send(30_000 * ONE).unwrap();

@@ -1,4 +1,4 @@
-//! Attack 6: fill the limits for everybody by going out and home again and again.
+//! Attack 6: exhausting the rate limits with repeated round trips.
 
 use cosmwasm_std::Uint128;
 use mars_types::TokenBucket;
@@ -11,7 +11,7 @@ const LIMIT: u128 = 1_000_000 * ONE;
 #[test]
 fn w12_others_find_half_of_the_limit_at_any_hour() {
     let mut world = World::new(LIMIT, LIMIT);
-    // What the same would do to a limit that only refills.
+    // For comparison, the effect on a rate limit without netting.
     let mut gross = TokenBucket::full(Uint128::new(LIMIT), 0);
     let mut short = [0, 0];
     for hour in 0..240 {
@@ -20,7 +20,7 @@ fn w12_others_find_half_of_the_limit_at_any_hour() {
         let packet = world.send(all).unwrap();
         world.arrive(&packet);
         world.confirm(&packet);
-        world.go_home(all).unwrap();
+        world.send_inbound(all).unwrap();
         gross = gross.refilled(hour * HOUR, DAY).unwrap();
         gross = gross.take(gross.level).unwrap();
         for (short, left) in short.iter_mut().zip([world.levels()[0], gross.level.u128()]) {
@@ -28,20 +28,20 @@ fn w12_others_find_half_of_the_limit_at_any_hour() {
         }
     }
     assert_eq!(short, [0, 240]);
-    world.assert_books();
+    world.assert_accounting();
 }
 
-fn go_out(world: &mut World, amount: u128) {
+fn send_outbound(world: &mut World, amount: u128) {
     let packet = world.send(amount).unwrap();
     world.arrive(&packet);
     world.confirm(&packet);
 }
 
 /// Holders took a day's limit to the other chain on each of these days, and another day has passed.
-fn abroad_for(days: u64) -> World {
+fn bridged_for(days: u64) -> World {
     let mut world = World::new(LIMIT, LIMIT);
     for _ in 0..days {
-        go_out(&mut world, LIMIT);
+        send_outbound(&mut world, LIMIT);
         world.now += DAY;
     }
     world
@@ -49,34 +49,34 @@ fn abroad_for(days: u64) -> World {
 
 /// From four days on, the quarter is the limit.
 #[test]
-fn round_trips_do_not_keep_holders_from_coming_home() {
+fn round_trips_do_not_block_inbound_transfers() {
     for days in [2, 4, 7, 12] {
-        let mut world = abroad_for(days);
+        let mut world = bridged_for(days);
         for _ in 0..144 {
-            go_out(&mut world, LIMIT);
-            world.go_home(LIMIT).unwrap();
+            send_outbound(&mut world, LIMIT);
+            world.send_inbound(LIMIT).unwrap();
             world.now += 600;
-            world.go_home(10_000 * ONE).unwrap();
+            world.send_inbound(10_000 * ONE).unwrap();
         }
-        world.assert_books();
+        world.assert_accounting();
     }
 }
 
 #[test]
-fn round_trips_from_the_other_chain_do_not_keep_holders_from_leaving() {
-    let mut world = abroad_for(12);
-    go_out(&mut world, LIMIT);
+fn reverse_round_trips_do_not_block_outbound_transfers() {
+    let mut world = bridged_for(12);
+    send_outbound(&mut world, LIMIT);
     for round in 1..=12 {
         world.now += 600;
-        world.go_home(2 * LIMIT).unwrap();
-        go_out(&mut world, 2 * LIMIT);
+        world.send_inbound(2 * LIMIT).unwrap();
+        send_outbound(&mut world, 2 * LIMIT);
         assert_eq!(world.levels()[0], round * (LIMIT / 144));
     }
 }
 
 #[test]
-fn timeouts_do_not_keep_holders_from_leaving() {
-    let mut world = abroad_for(0);
+fn timeouts_do_not_block_outbound_transfers() {
+    let mut world = bridged_for(0);
     let mut packet = world.send(LIMIT).unwrap();
     for round in 1..=144 {
         world.now += 600;
@@ -87,16 +87,16 @@ fn timeouts_do_not_keep_holders_from_leaving() {
 }
 
 #[test]
-fn what_is_given_back_drains_within_a_quiet_day() {
-    let mut world = abroad_for(2);
-    go_out(&mut world, LIMIT);
+fn excess_capacity_decays_within_an_idle_day() {
+    let mut world = bridged_for(2);
+    send_outbound(&mut world, LIMIT);
     for (hours, level) in [(0, 2 * LIMIT), (12, 3 * LIMIT / 2), (24, LIMIT), (48, LIMIT)] {
         world.now = 2 * DAY + hours * HOUR;
         assert_eq!(world.levels()[1], level);
     }
-    let mut world = abroad_for(20);
+    let mut world = bridged_for(20);
     let quarter = world.levels()[1];
-    world.go_home(quarter).unwrap();
+    world.send_inbound(quarter).unwrap();
     assert_eq!(world.levels()[0], LIMIT + quarter);
     world.now += DAY;
     assert_eq!(world.levels()[0], LIMIT);
@@ -106,11 +106,11 @@ fn what_is_given_back_drains_within_a_quiet_day() {
 #[test]
 fn round_trips_of_any_size_leave_the_refill_to_the_others() {
     for limits in [2, 3] {
-        let mut world = abroad_for(12);
-        world.go_home(world.levels()[1]).unwrap();
+        let mut world = bridged_for(12);
+        world.send_inbound(world.levels()[1]).unwrap();
         for round in 1..=12 {
-            go_out(&mut world, limits * LIMIT);
-            world.go_home(limits * LIMIT).unwrap();
+            send_outbound(&mut world, limits * LIMIT);
+            world.send_inbound(limits * LIMIT).unwrap();
             world.now += 600;
             assert!(world.levels()[1] >= round * (LIMIT / 144));
         }
@@ -120,14 +120,14 @@ fn round_trips_of_any_size_leave_the_refill_to_the_others() {
 /// Each part lowers the quarter while the level is above it.
 #[test]
 fn returning_in_parts_leaves_the_refill_to_the_others() {
-    let mut world = abroad_for(12);
-    world.go_home(world.levels()[1]).unwrap();
+    let mut world = bridged_for(12);
+    world.send_inbound(world.levels()[1]).unwrap();
     world.now += 6 * HOUR;
     let refilled = world.levels()[1];
     for _ in 0..20 {
-        go_out(&mut world, 3 * LIMIT);
+        send_outbound(&mut world, 3 * LIMIT);
         for _ in 0..30 {
-            world.go_home(LIMIT / 10).unwrap();
+            world.send_inbound(LIMIT / 10).unwrap();
         }
     }
     assert_eq!(world.levels()[1], refilled);
@@ -135,21 +135,21 @@ fn returning_in_parts_leaves_the_refill_to_the_others() {
 
 #[test]
 fn an_old_timeout_takes_nothing_from_a_new_arrival() {
-    let mut world = abroad_for(2);
+    let mut world = bridged_for(2);
     let old = world.send(LIMIT).unwrap();
     world.now += 2 * DAY;
     let new = world.send(LIMIT).unwrap();
     world.time_out(&old);
     world.arrive(&new);
     world.confirm(&new);
-    world.go_home(LIMIT).unwrap();
+    world.send_inbound(LIMIT).unwrap();
     assert_eq!(world.levels()[1], LIMIT);
 }
 
 #[test]
 fn a_large_excess_drains_more_slowly_on_a_busy_lane() {
-    let mut world = abroad_for(41);
-    world.go_home(10 * LIMIT).unwrap();
+    let mut world = bridged_for(41);
+    world.send_inbound(10 * LIMIT).unwrap();
     let mut hours = 0;
     while world.levels()[0] > LIMIT {
         world.now += HOUR;

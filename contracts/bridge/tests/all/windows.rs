@@ -1,4 +1,4 @@
-//! The limits of a lane. They bound the net change of what is held here.
+//! Lane rate limits, which bound the net change in escrow.
 
 use mars_types::RefusalCode::{Balance, BridgeLimit};
 
@@ -10,7 +10,7 @@ const OPEN: u128 = 1_000_000_000 * ONE;
 const MILLION: u128 = 1_000_000 * ONE;
 
 #[test]
-fn w01_to_w04_a_refund_opens_the_way_out_and_an_arrival_the_way_home() {
+fn w01_to_w04_refunds_credit_outbound_and_acks_credit_inbound() {
     let mut world = World::new(MILLION, MILLION);
     let first = world.send(600_000 * ONE).unwrap();
     assert_eq!(world.levels(), [400_000_000_000, 1_000_000_000_000, 600_000_000_000]);
@@ -25,10 +25,10 @@ fn w01_to_w04_a_refund_opens_the_way_out_and_an_arrival_the_way_home() {
 
     world.arrive(&first);
     world.confirm(&first);
-    world.go_home(500_000 * ONE).unwrap();
+    world.send_inbound(500_000 * ONE).unwrap();
     assert_eq!(world.levels(), [900_011_574_074, 1_100_000_000_000, 100_000_000_000]);
-    world.abroad += 1;
-    refused(world.go_home(100_000 * ONE + 1), Balance, 100_000_000_001u64, 100_000_000_000u64);
+    world.bridged += 1;
+    refused(world.send_inbound(100_000 * ONE + 1), Balance, 100_000_000_001u64, 100_000_000_000u64);
 }
 
 #[test]
@@ -59,11 +59,11 @@ fn w06_each_change_rounds_down() {
     assert_eq!(untouched.levels()[0], 2);
 }
 
-/// A day after the arrival of [`fifty_million_abroad`].
+/// A day after the arrival of [`fifty_million_bridged`].
 pub const SETTLED: u64 = 60 + DAY;
 
-/// 50 million went out at the start, and the room that their arrival made has drained away.
-pub fn fifty_million_abroad() -> World {
+/// 50 million was sent at the start, and the inbound credit from its acknowledgement has decayed.
+pub fn fifty_million_bridged() -> World {
     let mut world = World::new(OPEN, MILLION);
     let packet = world.send(50 * MILLION).unwrap();
     world.arrive(&packet);
@@ -76,12 +76,12 @@ pub fn fifty_million_abroad() -> World {
 }
 
 #[test]
-fn w07_w08_a_quarter_of_what_is_out_can_return() {
-    let mut world = fifty_million_abroad();
+fn w07_w08_a_quarter_of_the_escrow_can_return() {
+    let mut world = fifty_million_bridged();
     assert_eq!(world.levels()[1], 12_500_000_000_000);
     let quarter = 12_500_000 * ONE;
-    refused(world.go_home(quarter + 1), BridgeLimit, quarter + 1, quarter);
-    world.go_home(quarter).unwrap();
+    refused(world.send_inbound(quarter + 1), BridgeLimit, quarter + 1, quarter);
+    world.send_inbound(quarter).unwrap();
     let home = world.lane().home;
     assert_eq!((home.capacity.u128(), home.level.u128()), (9_375_000_000_000, 0));
 }
@@ -99,13 +99,13 @@ fn w09_a_lower_limit_cuts_what_is_left_and_a_higher_one_refills_faster() {
 }
 
 #[test]
-fn w11_everybody_is_home_on_day_13() {
-    let mut world = fifty_million_abroad();
-    while world.abroad > 0 {
+fn w11_all_tokens_can_return_by_day_13() {
+    let mut world = fifty_million_bridged();
+    while world.bridged > 0 {
         world.now += 600;
-        let returning = world.levels()[1].min(world.abroad);
-        world.go_home(returning).unwrap();
+        let returning = world.levels()[1].min(world.bridged);
+        world.send_inbound(returning).unwrap();
     }
     assert_eq!((world.now - SETTLED).div_ceil(DAY), 13);
-    world.assert_books();
+    world.assert_accounting();
 }

@@ -1,5 +1,5 @@
-//! Two chains without a network: the bridge with its tokens here, and what the transfer module of the other chain
-//! would do. A call that fails changes nothing, as on a chain.
+//! Two mock chains: one with the bridge and its tokens, and a model of the counterparty's transfer
+//! module. A failed call reverts, as on a real chain.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,10 +22,10 @@ use super::{DAY, ONE};
 
 /// The listed channel, and its other end.
 pub const CHANNEL: &str = "channel-0";
-pub const THERE: &str = "channel-7";
+pub const COUNTERPARTY_CHANNEL: &str = "channel-7";
 pub const START: u64 = 1_700_006_400;
 /// Units of each token that `alice` owns.
-pub const WEALTH: u128 = 1_000_000_000 * ONE;
+pub const INITIAL_BALANCE: u128 = 1_000_000_000 * ONE;
 
 type Answer = Result<(Vec<SubMsg>, Vec<Event>), ContractError>;
 
@@ -41,10 +41,10 @@ pub struct World {
     balances: BTreeMap<(Addr, Addr), u128>,
     /// Accounts to which no token can be paid.
     pub blocked: BTreeSet<Addr>,
-    /// What left and has neither arrived nor come back.
+    /// Outbound transfers in flight.
     pub in_flight: Vec<IbcPacket>,
     /// Units of USDM on the other chain.
-    pub abroad: u128,
+    pub bridged: u128,
     sequence: u64,
 }
 
@@ -52,20 +52,21 @@ impl World {
     /// USDM is listed on one channel with these limits.
     pub fn new(out: u128, home: u128) -> Self {
         let mut world = Self::unlisted();
-        world.connect(CHANNEL, THERE, "connection-0");
+        world.connect(CHANNEL, COUNTERPARTY_CHANNEL, "connection-0");
         world.set_lane(CHANNEL, "usdm", out, home).unwrap();
         world
     }
 
     pub fn unlisted() -> Self {
-        let balances = ["usdm", "xms"].map(|token| ((account(token), account("alice")), WEALTH)).into();
+        let balances =
+            ["usdm", "xms"].map(|token| ((account(token), account("alice")), INITIAL_BALANCE)).into();
         let mut world = Self {
             storage: MemoryStorage::default(),
             now: 0,
             balances,
             blocked: BTreeSet::new(),
             in_flight: vec![],
-            abroad: 0,
+            bridged: 0,
             sequence: 0,
         };
         let msg = InstantiateMsg {
@@ -116,7 +117,7 @@ impl World {
         connected.unwrap();
     }
 
-    /// Sends USDM of alice to the other chain.
+    /// Sends alice's USDM to the other chain.
     pub fn send(&mut self, amount: u128) -> Result<IbcPacket, Refusal> {
         self.send_as("alice", "usdm", amount, &transfer())
     }
@@ -147,13 +148,13 @@ impl World {
         }
     }
 
-    /// The transfer arrives on the other chain, which is not known here yet.
+    /// Delivers the transfer to the other chain without acknowledging it yet.
     pub fn arrive(&mut self, packet: &IbcPacket) {
         self.settle(packet);
-        self.abroad += amount(packet);
+        self.bridged += amount(packet);
     }
 
-    /// The news of a transfer that arrived.
+    /// Acknowledges a delivered transfer.
     pub fn confirm(&mut self, packet: &IbcPacket) -> Vec<Event> {
         self.acknowledge(packet, br#"{"result":"AQ=="}"#).unwrap()
     }
@@ -183,17 +184,17 @@ impl World {
         refunded.unwrap()
     }
 
-    /// USDM of the other chain goes home to bob. If that is refused, it is refunded there.
-    pub fn go_home(&mut self, amount: u128) -> Result<Vec<Event>, Refusal> {
-        assert!(amount <= self.abroad, "only a hostile chain sends what it does not have");
+    /// Sends USDM from the other chain to bob, refunding it there if the bridge rejects it.
+    pub fn send_inbound(&mut self, amount: u128) -> Result<Vec<Event>, Refusal> {
+        assert!(amount <= self.bridged, "only a hostile chain sends what it does not have");
         let returned = self.receive(home(amount))?;
-        self.abroad -= amount;
+        self.bridged -= amount;
         Ok(returned)
     }
 
     /// Any packet that the other chain might send.
     pub fn receive(&mut self, transfer: Packet) -> Result<Vec<Event>, Refusal> {
-        self.receive_over(CHANNEL, THERE, to_json_binary(&transfer).unwrap())
+        self.receive_over(CHANNEL, COUNTERPARTY_CHANNEL, to_json_binary(&transfer).unwrap())
     }
 
     pub fn receive_over(&mut self, here: &str, there: &str, data: Binary) -> Result<Vec<Event>, Refusal> {
@@ -223,7 +224,7 @@ impl World {
         self.query(QueryMsg::Lane { channel: CHANNEL.into(), token: account("usdm").into_string() })
     }
 
-    /// What can leave, what can return, and what is out.
+    /// Remaining outbound capacity, remaining inbound capacity, and the escrow.
     pub fn levels(&self) -> [u128; 3] {
         let lane = self.lane();
         [lane.out.level, lane.home.level, lane.outstanding].map(|amount| amount.u128())
@@ -233,10 +234,11 @@ impl World {
         self.balances.get(&(account(token), account(holder))).copied().unwrap_or_default()
     }
 
-    /// Everything that is out is abroad or in flight, and is held here.
-    pub fn assert_books(&self) {
+    /// Asserts that the escrow equals the vouchers plus in-flight transfers, and that the bridge
+    /// holds it.
+    pub fn assert_accounting(&self) {
         let in_flight: u128 = self.in_flight.iter().map(amount).sum();
-        assert_eq!(self.lane().outstanding.u128(), self.abroad + in_flight);
+        assert_eq!(self.lane().outstanding.u128(), self.bridged + in_flight);
     }
 
     pub fn migrate(&mut self) -> Result<Vec<Event>, Refusal> {
@@ -294,7 +296,7 @@ impl World {
             }
             CosmosMsg::Ibc(IbcMsg::SendPacket { channel_id, data, timeout }) => {
                 self.sequence += 1;
-                let (from, to) = (end(&port(), &channel_id), end("transfer", THERE));
+                let (from, to) = (end(&port(), &channel_id), end("transfer", COUNTERPARTY_CHANNEL));
                 self.in_flight.push(IbcPacket::new(data, from, to, self.sequence, timeout));
                 Ok(vec![])
             }
@@ -302,7 +304,7 @@ impl World {
         }
     }
 
-    /// What the token contract does.
+    /// Mocks the token contract.
     fn pay(&mut self, token: &Addr, from: &Addr, to: &Addr, amount: u128) -> Result<(), Refusal> {
         if to == token || self.blocked.contains(to) {
             return Err(Refusal::new(RefusalCode::TokenItself, "the token refuses", to, "anyone else"));
@@ -333,7 +335,7 @@ impl World {
         querier.ibc.update(port(), &[]);
         let balances = self.balances.clone();
         querier.update_wasm(move |query| {
-            // The owner is no DAO, so it executes no light proposal.
+            // The owner is not a DAO, so it executes no light proposal.
             if let WasmQuery::Raw { contract_addr, .. } = query {
                 return SystemResult::Err(cosmwasm_std::SystemError::NoSuchContract {
                     addr: contract_addr.clone(),
@@ -377,7 +379,7 @@ pub fn transfer() -> TransferMsg {
 pub fn home(amount: u128) -> Packet {
     Packet {
         amount: amount.to_string(),
-        denom: format!("transfer/{THERE}/cw20:{}", account("usdm")),
+        denom: format!("transfer/{COUNTERPARTY_CHANNEL}/cw20:{}", account("usdm")),
         receiver: account("bob").into_string(),
         sender: "osmo1carol".into(),
         memo: None,

@@ -1,4 +1,4 @@
-//! Who can send which message, and that none takes coins.
+//! Access control, and rejection of attached coins.
 
 use mars_testing::Role::{Anyone, Guardian, Owner};
 use mars_testing::{assert_coins_come_with, assert_senders_of_owned, Contract};

@@ -7,7 +7,7 @@ use mars_types::{swap, Asset, Bps, RefusalCode};
 
 use super::{collecting, HOUR, ONE};
 
-/// 0.1 % of 2,000,000 USDC, worth 8,000 XMS at average prices.
+/// 0.1% of 2,000,000 USDC, worth 8,000 XMS at average prices.
 #[test]
 fn a_conversion_is_limited_by_fair_depth_and_average_prices() {
     let mut mars = collecting();
@@ -17,7 +17,7 @@ fn a_conversion_is_limited_by_fair_depth_and_average_prices() {
     assert_eq!(receipt.amount.u128(), 2_000 * ONE);
     assert_eq!(receipt.fair.u128(), 8_000 * ONE);
     assert_eq!(receipt.min_out.u128(), 7_920 * ONE);
-    // 8,000,000 × 2,000 ÷ 2,002,000 less 0.3 %.
+    // 8,000,000 × 2,000 ÷ 2,002,000 less 0.3%.
     assert_eq!(receipt.xms.u128(), 7_968_031_968);
     assert_eq!(receipt.left.u128(), 8_000 * ONE);
     mars.assert_invariants();
@@ -115,7 +115,7 @@ fn a_conversion_beyond_the_slippage_limit_is_refused() {
     mars.set_collector_params(|params| params.slice = Bps(100));
     let (usdc, collector) = (mars.asset(Token::Usdc), mars.collector.clone());
     mars.give(Minter, &collector, Token::Usdc, 20_000 * ONE);
-    // Selling 1 % of the depth costs 1 %, and the fee comes on top.
+    // Selling 1% of the depth costs 1%, and the fee comes on top.
     let refusal = mars.convert(Keeper, &usdc).unwrap_err();
     assert_eq!((refusal.code, refusal.limit.as_str()), (RefusalCode::MinOut, "79200000000"));
 }

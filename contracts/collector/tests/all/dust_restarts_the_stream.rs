@@ -1,5 +1,5 @@
-//! Each distribution restarts the stream with what is left of the previous one, so distributing dust in every
-//! block would delay it forever.
+//! Each distribution restarts the stream with the remainder of the previous one, so distributing
+//! dust in every block would delay it forever.
 
 use mars_testing::Actor::{Attacker, Keeper, Minter, Trader};
 use mars_testing::{refused, Token};

@@ -1,4 +1,5 @@
-//! Tests of the fee collector with the whole protocol deployed. Files named after an attack contain attacks.
+//! Tests of the fee collector with the whole protocol deployed. Each attack scenario has its own
+//! file.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
 
 use mars_testing::{hop, Mars, Token, USDM_USDC, XMS_USDC};

@@ -1,4 +1,4 @@
-//! Minting and selling, and the orders that are refused.
+//! Minting and selling, and the orders that are rejected.
 
 use cosmwasm_std::{coin, Uint128};
 use mars_testing::Actor::{Guardian, Owner, Stranger};

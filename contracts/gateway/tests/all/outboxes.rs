@@ -1,4 +1,4 @@
-//! Results that are sent on, and their refunds.
+//! Forwarded output and its refunds.
 
 use cosmwasm_std::{from_json, IbcMsg};
 use cw_multi_test::AppResponse;

@@ -1,4 +1,4 @@
-//! Who can send which message, and that none takes coins.
+//! Access control, and rejection of attached coins.
 
 use mars_testing::Actor::{Guardian, Trader};
 use mars_testing::Role::{self, Anyone, Dao, Proposer, Staker};

@@ -1,4 +1,5 @@
-//! A guardian and a pauser try to stop redemption for long, by pausing what it needs one after the other.
+//! A guardian and a pauser try to stop redemption indefinitely by pausing its dependencies one
+//! after the other.
 
 use cosmwasm_std::CosmosMsg;
 use mars_testing::Actor::{Guardian, Keeper, Minter, Owner};
@@ -51,7 +52,7 @@ fn pause(mars: &mut Mars, (who, message): (Actor, CosmosMsg)) -> Result<u64, Ref
 }
 
 #[test]
-fn after_any_of_them_all_of_them_rest_for_seven_days() {
+fn any_pause_starts_a_shared_seven_day_cooldown() {
     let mut mars = protocol();
     for first in stops(&mars) {
         let start = mars.now();
@@ -97,7 +98,7 @@ fn other_prices_and_pools_keep_their_own_periods() {
 }
 
 #[test]
-fn the_dao_can_pause_during_the_rest() {
+fn the_dao_can_pause_during_the_cooldown() {
     let mut mars = protocol();
     let [redeem, ..] = stops(&mars);
     pause(&mut mars, redeem).unwrap();

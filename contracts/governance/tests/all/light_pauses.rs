@@ -1,4 +1,4 @@
-//! 2.5 % of the supply can pause no longer than a guardian can.
+//! 2.5% of the supply can pause no longer than a guardian can.
 
 use cosmwasm_std::{
     to_json_binary, Binary, CosmosMsg, Deps, DepsMut, Empty, Env, MessageInfo, Response, StdResult, WasmMsg,

@@ -12,7 +12,7 @@ fn set_quorum(mars: &Mars, heavy_quorum: u16) -> Bill {
     Bill::of(vec![mars.call(&mars.governance, &ExecuteMsg::UpdateParams { params })])
 }
 
-/// 150 M XMS vote for it, 15 % of the supply.
+/// 150 M XMS vote for it, 15% of the supply.
 #[test]
 fn a_proposal_that_raises_the_quorum_must_reach_the_new_one() {
     let mut mars = dao();

@@ -1,4 +1,4 @@
-//! Tests of the MarsDAO with the whole protocol deployed. Files named after an attack contain attacks.
+//! Tests of the MarsDAO with the whole protocol deployed. Each attack scenario has its own file.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
 
 use mars_testing::Actor::{Attacker, Keeper, Minter, Trader};

@@ -32,7 +32,7 @@ fn a_minority_cannot_replace_code() {
     assert_eq!(mars.status(id), Status::Defeated, "9 % is less than 10 %");
 }
 
-/// A contract's migration refuses the code of other contracts and versions that are not newer.
+/// A contract's migration rejects the code of other contracts and versions that are not newer.
 #[test]
 fn contracts_refuse_foreign_and_old_code() {
     let mut mars = dao();
@@ -67,7 +67,7 @@ fn new_code_waits_seven_days_and_can_be_queued_while_the_control_ratio_is_low() 
     let bill = migrate(&mars, code);
     let id = succeeded(&mut mars, bill);
     assert!(mars.proposal(id).heavy);
-    // The prices are too old at the closing, so the ratio is unknown.
+    // The prices are too old at the epoch close, so the ratio is unknown.
     mars.advance(200);
     mars.poke(Trader).unwrap();
     mars.queue(id).unwrap();

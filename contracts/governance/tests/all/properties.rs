@@ -9,7 +9,7 @@ use proptest::prelude::*;
 
 use super::{dao, MILLION};
 
-const PEOPLE: [Actor; 4] = [Minter, Trader, Keeper, Attacker];
+const USERS: [Actor; 4] = [Minter, Trader, Keeper, Attacker];
 
 #[derive(Clone, Debug)]
 enum Step {
@@ -26,7 +26,7 @@ enum Step {
 }
 
 fn step() -> impl Strategy<Value = Step> {
-    let who = || 0..PEOPLE.len();
+    let who = || 0..USERS.len();
     let id = || 1..6u64;
     prop_oneof![
         1 => (who(), 1..20u128).prop_map(|(who, amount)| Step::Stake(who, amount * MILLION)),
@@ -44,7 +44,7 @@ fn step() -> impl Strategy<Value = Step> {
 
 /// Returns whether the step had any effect.
 fn run(mars: &mut Mars, step: &Step) -> bool {
-    let person = |index: usize| PEOPLE[index];
+    let person = |index: usize| USERS[index];
     match *step {
         Step::Stake(who, amount) => mars.stake(person(who), amount).is_ok(),
         Step::Unstake(who, amount) => mars.unstake(person(who), amount).is_ok(),

@@ -142,7 +142,7 @@ fn assets_cannot_be_moved_while_the_control_ratio_is_low() {
     refused(mars.execute(id), RefusalCode::ControlRatio, "unknown", 20_000);
     mars.next_epoch();
     mars.poke(Minter).unwrap();
-    // With a sufficient ratio it is executed; the treasury then refuses it because it does not know the
-    // message.
+    // With a sufficient ratio it is executed; the treasury then rejects it because it does not know
+    // the message.
     assert_eq!(mars.execute(id).unwrap_err().code, RefusalCode::MessageFailed);
 }

@@ -1,4 +1,4 @@
-//! Storage gas and queries of a vote. The goal is 15,000 gas and one query.
+//! Storage gas and queries of a vote. The budget is 15,000 gas and one query.
 
 use std::cell::Cell;
 

@@ -74,7 +74,7 @@ fn nobody_can_make_the_dao_call_an_unregistered_contract() {
     let accept = ExecuteMsg::AcceptOwnership { contract: evil.to_string() };
     let refusal = mars.assert_unchanged(|mars| mars.tell_governance(Attacker, &accept));
     refused(refusal, RefusalCode::NotFound, &evil, "an existing entry");
-    // A registered contract that offered nothing refuses it.
+    // A registered contract that offered nothing rejects it.
     let accept = ExecuteMsg::AcceptOwnership { contract: mars.treasury.to_string() };
     let refusal = mars.assert_unchanged(|mars| mars.tell_governance(Attacker, &accept)).unwrap_err();
     assert_eq!(refusal.code, RefusalCode::NotFound, "{refusal}");

@@ -35,7 +35,7 @@ fn assets_cannot_be_moved_while_the_control_ratio_is_low() {
     let spend = ExecuteMsg::Spend { asset: usdc, amount: 1u128.into(), recipient: Trader.addr().into() };
     let spend = mars.call(&mars.treasury, &spend);
     let id = succeeded(&mut mars, Bill::of(vec![in_capitals(spend)]));
-    // The prices are too old at the closing, so the ratio is unknown.
+    // The prices are too old at the epoch close, so the ratio is unknown.
     mars.advance(200);
     mars.poke(Trader).unwrap();
     refused(mars.queue(id), RefusalCode::ControlRatio, "unknown", 20_000);

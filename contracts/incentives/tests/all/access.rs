@@ -1,4 +1,4 @@
-//! Who may send what, and that nothing takes coins.
+//! Access control, and rejection of attached coins.
 
 use mars_testing::Role::{self, Anyone, Holder, Swap};
 use mars_testing::{assert_coins_come_with, assert_senders_of_owned, Contract};

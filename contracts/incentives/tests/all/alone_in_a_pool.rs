@@ -1,4 +1,4 @@
-//! Attack 34: a single unit of LP earns 600 XMS an hour while it is alone.
+//! Attack 34: a lone dust stake earns 600 XMS an hour.
 
 use mars_testing::Actor::{Attacker, Owner, Trader};
 use mars_testing::{Mars, XMS_USDC};
@@ -6,11 +6,11 @@ use mars_types::incentives::{ExecuteMsg, Farm};
 
 use super::{funded, DAY, ONE};
 
-const LEAST: u128 = 5_000 * ONE;
+const MIN_STAKED: u128 = 5_000 * ONE;
 
 fn guarded() -> Mars {
     let mut mars = funded();
-    let farm = Farm { pool: XMS_USDC, weight: 1, min_staked: LEAST.into() };
+    let farm = Farm { pool: XMS_USDC, weight: 1, min_staked: MIN_STAKED.into() };
     mars.tell_incentives(Owner, &ExecuteMsg::SetPools { pools: vec![farm] }).unwrap();
     let token = mars.swap_pool(XMS_USDC).lp_token;
     let one =
@@ -25,13 +25,13 @@ fn the_stream_waits_for_enough_liquidity() {
     mars.deposit_lp(Attacker, XMS_USDC, 1).unwrap();
     mars.advance(DAY);
     assert_eq!(mars.farmed(Attacker, XMS_USDC).owed.u128(), 0);
-    mars.deposit_lp(Trader, XMS_USDC, LEAST - 1).unwrap();
+    mars.deposit_lp(Trader, XMS_USDC, MIN_STAKED - 1).unwrap();
     mars.advance(DAY);
     let earned = mars.farmed(Trader, XMS_USDC).owed.u128();
     assert!(earned > 28_799 * ONE && earned <= 28_800 * ONE, "{earned}");
     assert!(mars.farmed(Attacker, XMS_USDC).owed.u128() < 10, "the share of a day");
     assert_eq!(mars.farm(XMS_USDC).stream.elapsed, DAY, "what was not given waits");
-    // One unit less, and it waits again.
+    // One unit less pauses the stream again.
     mars.withdraw_lp(Trader, XMS_USDC, 1).unwrap();
     mars.advance(DAY);
     assert_eq!(mars.farmed(Trader, XMS_USDC).owed.u128(), earned);

@@ -1,4 +1,4 @@
-//! Stakes of accounts that wear membership tokens.
+//! Reward boosts from membership tokens.
 
 use mars_testing::Actor::{Owner, Stranger, Trader};
 use mars_testing::{refused, Mars, XMS_USDC};

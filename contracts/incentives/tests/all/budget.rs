@@ -1,4 +1,4 @@
-//! What is given, to whom and for how long: L39 to L41.
+//! Budget allocation and duration: L39 to L41.
 
 use mars_testing::Actor::{Keeper, Minter, Owner, Trader};
 use mars_testing::{refused, Mars, USDM_USDC, XMS_USDC};
@@ -35,12 +35,12 @@ fn l40_new_weights_after_100_days() {
 }
 
 #[test]
-fn l41_what_the_floors_leave_is_spare() {
+fn l41_rounding_dust_stays_unallocated() {
     let mut mars = listed();
     let assets = [mars_testing::Token::Usdc, mars_testing::Token::Busd].map(|token| mars.asset(token));
     let third = mars.create_stable(100, &assets);
     mars.set_farms(&[(XMS_USDC, 7), (USDM_USDC, 7), (third, 7)]).unwrap();
-    // Less than a day's worth is not taken by itself, so it comes with the parameters of another rate.
+    // Funding must cover at least a day's rewards, so change the rate to fund this amount.
     let params = Params { rate: ONE.into(), ..Params::default() };
     mars.tell_incentives(Owner, &ExecuteMsg::UpdateParams { params }).unwrap();
     mars.fund_rewards(Keeper, Purpose::Mining, 10_000_001).unwrap();
@@ -51,7 +51,7 @@ fn l41_what_the_floors_leave_is_spare() {
 }
 
 #[test]
-fn funding_has_a_least_and_a_longest_time() {
+fn funding_has_a_minimum_and_a_maximum_duration() {
     let mut mars = listed();
     let day = 28_800 * ONE;
     let small = mars.fund_rewards(Keeper, Purpose::Mining, day - 1);
@@ -72,7 +72,7 @@ fn funding_has_a_least_and_a_longest_time() {
 }
 
 #[test]
-fn without_weight_all_is_spare_and_comes_back() {
+fn the_budget_is_unallocated_while_all_weights_are_zero() {
     let mut mars = funded();
     mars.deposit_lp(Trader, XMS_USDC, ONE).unwrap();
     mars.advance(DAY);
@@ -103,11 +103,11 @@ fn the_list_has_bounds_and_no_stake_keeps_a_pool_in_it() {
     assert_eq!((mars.farms().pools.len(), mars.farmed(Trader, USDM_USDC).lp.u128()), (1, ONE));
     mars.assert_invariants();
     mars.withdraw_lp(Trader, USDM_USDC, ONE).unwrap();
-    // What it gave is owed, though nobody can deposit any more.
+    // Accrued rewards are still owed, although deposits are closed.
     assert_eq!(mars.harvest(Trader, &[USDM_USDC]).unwrap(), 14_400 * ONE);
     let refusal = mars.deposit_lp(Trader, USDM_USDC, ONE).unwrap_err();
     assert_eq!(refusal.code, RefusalCode::WrongToken);
-    // And it may come back.
+    // The pool can be relisted.
     mars.set_farms(&[(XMS_USDC, 1), (USDM_USDC, 1)]).unwrap();
     mars.deposit_lp(Trader, USDM_USDC, ONE).unwrap();
     mars.assert_invariants();

@@ -7,7 +7,7 @@ use mars_types::RefusalCode;
 use super::{funded, DAY, ONE};
 
 #[test]
-fn rewards_are_by_the_second() {
+fn rewards_accrue_per_second() {
     let mut mars = funded();
     mars.deposit_lp(Owner, XMS_USDC, ONE).unwrap();
     mars.advance(DAY);

@@ -8,7 +8,7 @@ use mars_types::RefusalCode;
 use super::{funded, MILLION, ONE};
 
 #[test]
-fn only_the_swap_contract_tells_what_was_minted() {
+fn only_the_swap_contract_can_report_a_mint() {
     let mut mars = funded();
     let staker = Attacker.addr().into_string();
     let minted = ExecuteMsg::Minted { pool: XMS_USDC, staker, lp: MILLION.into() };
@@ -34,7 +34,7 @@ fn only_lp_tokens_of_listed_pools_and_xms_count() {
         &own,
         &xms,
     );
-    // A gift moves nothing.
+    // A direct transfer has no effect.
     let (before, amount) = (mars.farms(), MILLION);
     mars.give(Attacker, &incentives, mars_testing::Token::Xms, amount);
     assert_eq!(mars.farms(), before);

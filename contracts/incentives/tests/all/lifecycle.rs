@@ -10,7 +10,7 @@ use super::trades::traded;
 use super::{funded, DAY, ONE};
 
 #[test]
-fn nothing_is_instantiated_with_nonsense() {
+fn invalid_instantiations_are_rejected() {
     let mut mars = funded();
     let code = mars.store_code(Contract::Incentives);
     let good = || InstantiateMsg {

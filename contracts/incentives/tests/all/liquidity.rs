@@ -1,4 +1,4 @@
-//! Rewards of liquidity: L42, and who gets how much.
+//! Distribution of liquidity mining rewards: L42.
 
 use mars_testing::Actor::{Owner, Trader};
 use mars_testing::{attribute, event, refused, Mars, Token, XMS_USDC};
@@ -23,7 +23,7 @@ fn l42_by_share_and_time() {
 }
 
 #[test]
-fn how_often_others_act_changes_nothing() {
+fn rewards_do_not_depend_on_other_stakers_activity() {
     let (mut quiet, mut busy) = (funded(), funded());
     for mars in [&mut quiet, &mut busy] {
         mars.deposit_lp(Trader, XMS_USDC, 777_777).unwrap();
@@ -43,7 +43,7 @@ fn how_often_others_act_changes_nothing() {
     busy.assert_invariants();
 }
 
-/// One message provides and deposits: the swap contract tells whose the LP tokens are.
+/// One message adds liquidity and stakes it: the swap contract reports the staker.
 #[test]
 fn liquidity_provided_with_incentives_as_recipient_is_staked_for_the_sender() {
     let mut mars = funded();

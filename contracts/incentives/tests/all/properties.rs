@@ -1,4 +1,5 @@
-//! Random lives of farms: never more is owed than was funded, and the books hold after every step.
+//! Random farming sequences. Rewards never exceed funding, and the accounting balances after every
+//! step.
 
 use mars_testing::Actor::{Owner, Trader};
 use mars_testing::{Actor, Mars, USDM_USDC, XMS_USDC};
@@ -8,7 +9,7 @@ use proptest::prelude::*;
 
 use super::{listed, DAY, MILLION, ONE};
 
-const PEOPLE: [Actor; 2] = [Owner, Trader];
+const USERS: [Actor; 2] = [Owner, Trader];
 const POOLS: [u32; 2] = [XMS_USDC, USDM_USDC];
 
 #[derive(Clone, Debug)]
@@ -41,9 +42,9 @@ fn step() -> impl Strategy<Value = Step> {
 
 fn run(mars: &mut Mars, step: &Step) -> u128 {
     let done = match *step {
-        Step::Deposit(who, pool, lp) => mars.deposit_lp(PEOPLE[who], POOLS[pool], lp).map(|_| 0),
-        Step::Withdraw(who, pool, lp) => mars.withdraw_lp(PEOPLE[who], POOLS[pool], lp).map(|_| 0),
-        Step::Harvest(who, pool) => mars.harvest(PEOPLE[who], &[POOLS[pool]]),
+        Step::Deposit(who, pool, lp) => mars.deposit_lp(USERS[who], POOLS[pool], lp).map(|_| 0),
+        Step::Withdraw(who, pool, lp) => mars.withdraw_lp(USERS[who], POOLS[pool], lp).map(|_| 0),
+        Step::Harvest(who, pool) => mars.harvest(USERS[who], &[POOLS[pool]]),
         Step::Fund(amount) => mars.fund_rewards(Owner, Purpose::Mining, amount).map(|_| 0),
         Step::Weights(weights, min_staked) => {
             let farm =
@@ -57,7 +58,7 @@ fn run(mars: &mut Mars, step: &Step) -> u128 {
         }
         // The owner's account poses as the membership contract.
         Step::Boost(who, bps) => {
-            let account = PEOPLE[who].addr().into_string();
+            let account = USERS[who].addr().into_string();
             mars.tell_incentives(Owner, &ExecuteMsg::Boost { account, bps }).map(|_| 0)
         }
         Step::Advance(seconds) => {

@@ -1,4 +1,4 @@
-//! Attack 35: when rewards run out, who claims last gets nothing.
+//! Attack 35: when rewards run out, the last claimant gets nothing.
 
 use mars_testing::Actor::{Owner, Trader};
 use mars_testing::{refused, USDM_USDC, XMS_USDC};
@@ -7,7 +7,7 @@ use mars_types::RefusalCode;
 use super::{funded, DAY, ONE};
 
 #[test]
-fn what_is_owed_is_there_after_the_last_day() {
+fn rewards_stay_funded_after_the_stream_ends() {
     let mut mars = funded();
     for who in [Owner, Trader] {
         mars.deposit_lp(who, XMS_USDC, 3 * ONE).unwrap();

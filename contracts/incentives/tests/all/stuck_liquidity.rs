@@ -1,4 +1,4 @@
-//! Attack 37: a reward that cannot be paid keeps LP tokens inside.
+//! Attack 37: a failing reward payment locks in LP tokens.
 
 use mars_testing::Actor::{Guardian, Owner, Trader};
 use mars_testing::{Mars, XMS_USDC};
@@ -12,7 +12,7 @@ fn leaves(mars: &mut Mars) {
 }
 
 #[test]
-fn liquidity_leaves_though_rewards_cannot() {
+fn withdrawals_work_when_reward_payments_fail() {
     let mut mars = funded();
     mars.deposit_lp(Trader, XMS_USDC, 3 * ONE).unwrap();
     mars.advance(DAY);
@@ -20,7 +20,7 @@ fn liquidity_leaves_though_rewards_cannot() {
         mars.tell_incentives(Guardian, &ExecuteMsg::Pause { switch }).unwrap();
     }
     leaves(&mut mars);
-    // Vesting does not know the farm any more.
+    // The farm is removed as a vesting grantor.
     let remove = vec![mars.incentives.to_string()];
     mars.tell_vesting(Owner, &vesting::ExecuteMsg::SetGrantors { add: vec![], remove }).unwrap();
     let harvest = ExecuteMsg::Harvest { pools: vec![XMS_USDC] };

@@ -1,4 +1,4 @@
-//! Rewards of trades: L44 and L45.
+//! Trading rewards: L44 and L45.
 
 use mars_testing::Actor::{Attacker, Minter, Owner, Trader};
 use mars_testing::{hop, refused, Actor, Mars, Token, Trade, USDM_USDC, XMS_USDC};
@@ -8,15 +8,15 @@ use mars_types::{Asset, RefusalCode};
 
 use super::{funded, DAY, ONE};
 
-/// A day on which these paid so much of the protocol's fees (µUSD), and the next one has begun. The fees are set, not traded.
+/// Records these accounts' protocol fees (µUSD) without trading, then advances to the next day.
 pub fn traded(fees: &[(Actor, u128)]) -> (Mars, u32) {
-    let (mut mars, day) = traded_for_nothing(fees);
+    let (mut mars, day) = traded_without_budget(fees);
     mars.fund_rewards(Owner, Purpose::Trades, 1_000_000 * ONE).unwrap();
     (mars, day)
 }
 
 /// The same without a budget.
-fn traded_for_nothing(fees: &[(Actor, u128)]) -> (Mars, u32) {
+fn traded_without_budget(fees: &[(Actor, u128)]) -> (Mars, u32) {
     let mut mars = funded();
     mars.next_day();
     let day = today(&mars);
@@ -131,16 +131,16 @@ fn a_day_is_claimed_when_it_is_over_and_xms_has_a_price() {
     assert_eq!(mars.claim_trades(Trader, &[day]).unwrap_err().code, RefusalCode::NoPrice);
     mars.restore_feeders(Token::Xms, "0.25");
     mars.claim_trades(Trader, &[day]).unwrap();
-    // Whoever comes later needs none: the grant is fixed.
+    // Later claims need no price, because the day is finalized.
     mars.remove_price(Token::Xms);
     mars.claim_trades(Minter, &[day]).unwrap();
     mars.assert_invariants();
 }
 
-/// Were a day fixed at nothing because the budget is empty, its traders would get nothing for ever.
+/// Finalizing a day against an empty budget would permanently deny its traders their rewards.
 #[test]
-fn an_empty_budget_fixes_no_day() {
-    let (mut mars, day) = traded_for_nothing(&[(Trader, ONE), (Minter, ONE)]);
+fn an_empty_budget_cannot_finalize_a_day() {
+    let (mut mars, day) = traded_without_budget(&[(Trader, ONE), (Minter, ONE)]);
     refused(mars.claim_trades(Trader, &[day]), RefusalCode::TooSmall, 0, "more");
     mars.fund_rewards(Owner, Purpose::Trades, 5_000 * ONE).unwrap();
     // Half of two dollars, in XMS at $0.25, for both.

@@ -1,4 +1,5 @@
-//! Attack 27: trade with oneself in a pool that one owns. LPs have 25 of 30 bp back; only half of the rest is earned.
+//! Attack 27: wash trading in the attacker's own pool. LPs recover 25 of the 30 bp fee, and only
+//! half of the remainder is rebated.
 
 use mars_testing::Actor::{Attacker, Owner};
 use mars_testing::{hop, Token, Trade};

@@ -1,4 +1,5 @@
-//! Attacks 30 and 31: one small trade on a quiet day takes the pot; wait with the first claim until XMS is low.
+//! Attacks 30 and 31: taking a quiet day's whole budget with one small trade, and delaying the
+//! first claim until XMS is cheap.
 
 use mars_testing::Actor::Trader;
 use mars_testing::Token;

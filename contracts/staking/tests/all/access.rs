@@ -1,4 +1,4 @@
-//! Who may send what, that nothing takes coins, and the bounds of parameters.
+//! Access control, rejection of attached coins, and parameter bounds.
 
 use mars_testing::Actor::{Guardian, Owner};
 use mars_testing::Role::{self, Anyone, Collector, Staker};

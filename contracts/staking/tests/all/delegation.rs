@@ -1,4 +1,4 @@
-//! Votes in others' hands; stake and rewards stay.
+//! Delegation moves voting power, but not stake or rewards.
 
 use mars_testing::Actor::{Keeper, Minter, Owner, Stranger, Trader};
 use mars_testing::{attribute, event, refused, Mars};

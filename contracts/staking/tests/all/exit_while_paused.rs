@@ -1,4 +1,4 @@
-//! Exits have no switch: with everything paused that can be paused, everyone gets out with all that is theirs.
+//! Stakers can withdraw their whole stake and rewards while everything is paused.
 
 use mars_testing::Actor::{Guardian, Minter, Owner, Trader};
 use mars_testing::Mars;

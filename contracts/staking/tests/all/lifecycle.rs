@@ -9,7 +9,7 @@ use mars_types::{Refusal, RefusalCode};
 use super::ONE;
 
 #[test]
-fn nothing_is_instantiated_with_nonsense() {
+fn invalid_instantiations_are_rejected() {
     let mut mars = Mars::deploy();
     let code = mars.store_code(Contract::Staking);
     let good = || InstantiateMsg {

@@ -1,4 +1,4 @@
-//! Staking against the bench of the whole protocol. Files named after an attack hold attacks.
+//! Staking tests with the whole protocol deployed. Each attack scenario has its own file.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
 
 /// One XMS.

@@ -6,7 +6,7 @@ use mars_testing::{Mars, EMISSION};
 use super::{DAY, ONE};
 
 #[test]
-fn when_all_rewards_are_paid_every_stake_is_there() {
+fn paying_all_rewards_leaves_the_principal_intact() {
     let mut mars = Mars::deploy();
     let stakes = [(Minter, 7_777 * ONE + 1), (Trader, 3), (Keeper, 123_456 * ONE)];
     let before = stakes.map(|(who, _)| mars.xms_of(who));

@@ -1,5 +1,5 @@
-//! Random lives of staking. After every step: Σ stakes, Σ unbonding, Σ power and Σ owed fit the books, and the books
-//! fit what is held. At the end the past is asked again: power by height is what it was.
+//! Random staking sequences. After every step, per-account sums match the totals and the balance
+//! covers them. At the end, historical voting power is unchanged.
 
 use mars_testing::Actor::{Attacker, Keeper, Minter, Owner, Trader};
 use mars_testing::{Actor, Mars};
@@ -9,7 +9,7 @@ use proptest::prelude::*;
 
 use super::ONE;
 
-const PEOPLE: [Actor; 4] = [Minter, Trader, Keeper, Attacker];
+const USERS: [Actor; 4] = [Minter, Trader, Keeper, Attacker];
 
 #[derive(Clone, Debug)]
 enum Step {
@@ -24,7 +24,7 @@ enum Step {
 }
 
 fn step() -> impl Strategy<Value = Step> {
-    let who = || 0..PEOPLE.len();
+    let who = || 0..USERS.len();
     let amount = || prop_oneof![1..10u128, 1..1_000 * ONE];
     prop_oneof![
         3 => (who(), amount()).prop_map(|(who, amount)| Step::Stake(who, amount)),
@@ -39,7 +39,7 @@ fn step() -> impl Strategy<Value = Step> {
 }
 
 fn run(mars: &mut Mars, step: &Step) {
-    let person = |index: usize| PEOPLE[index];
+    let person = |index: usize| USERS[index];
     let result = match *step {
         Step::Stake(who, amount) => mars.stake(person(who), amount).map(drop),
         Step::Unstake(who, amount) => mars.unstake(person(who), amount).map(drop),
@@ -73,20 +73,21 @@ proptest! {
         let mut past = vec![];
         for step in &steps {
             if let Step::Advance(_) = step {
-                past.push((mars.height(), PEOPLE.map(|who| mars.staker(who).power.u128()), mars.pool().staked));
+                past.push((mars.height(), USERS.map(|who| mars.staker(who).power.u128()), mars.pool().staked));
             }
             run(&mut mars, step);
             mars.assert_staking();
         }
         for (height, powers, total) in past {
-            prop_assert_eq!(PEOPLE.map(|who| mars.power_at(who, height)), powers);
+            prop_assert_eq!(USERS.map(|who| mars.power_at(who, height)), powers);
             prop_assert_eq!(mars.total_power_at(height), total.u128());
             prop_assert_eq!(powers.iter().sum::<u128>(), total.u128());
         }
 
-        // Everyone leaves: what people have together is what they had and what was given, but for dust.
+        // After everyone withdraws, balances equal the initial balances plus rewards, apart from
+        // dust.
         mars.advance(86_400);
-        for who in PEOPLE {
+        for who in USERS {
             let stake = mars.staker(who).stake.u128();
             if stake > 0 {
                 mars.unstake(who, stake).unwrap();
@@ -96,7 +97,7 @@ proptest! {
             }
         }
         mars.advance(7 * 86_400);
-        for who in PEOPLE {
+        for who in USERS {
             if !mars.staker(who).unbonding.is_empty() {
                 mars.tell_staking(who, &ExecuteMsg::Withdraw {}).unwrap();
             }

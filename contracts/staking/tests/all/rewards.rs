@@ -1,4 +1,4 @@
-//! Who gets how much of what the streams give.
+//! Distribution of rewards among stakers.
 
 use mars_testing::Actor::{Keeper, Minter, Owner, Trader};
 use mars_testing::{Mars, EMISSION};
@@ -16,7 +16,7 @@ fn t27_apr_of_the_seed() {
     mars.fund_emission();
     assert_eq!(apr(&mars).emission_apr_360_days_bps, None);
     mars.stake(Minter, 350_894 * ONE).unwrap();
-    // A buy-back is no part of it.
+    // Buy-backs are excluded.
     mars.buy_back(Owner, 1_000_000 * ONE).unwrap();
     let answer = apr(&mars);
     assert_eq!(answer.emission_apr_360_days_bps.unwrap().u128(), 26_304);
@@ -33,7 +33,7 @@ fn one_staker_gets_the_whole_emission_and_no_more() {
     mars.fund_emission();
     mars.stake(Minter, 350_894 * ONE).unwrap();
     mars.advance(DAY);
-    // floor(461,501,000,000 ÷ 180) less what the floor of the index keeps.
+    // floor(461,501,000,000 ÷ 180) less the index's rounding loss.
     assert_eq!(mars.owed(Minter), 2_563_894_443);
     assert_eq!(mars.claim(Minter).unwrap(), 2_563_894_443);
     mars.advance(400 * DAY);
@@ -57,7 +57,7 @@ fn rewards_follow_stake_and_time() {
     assert_eq!((mars.owed(Minter), mars.owed(Trader)), (1_250 * ONE, 750 * ONE));
     mars.unstake(Minter, 100 * ONE).unwrap();
     mars.advance(1_000);
-    // The index is floored: a third has no end.
+    // The index rounds down, since a third is not exact.
     assert_eq!((mars.owed(Minter), mars.owed(Trader)), (1_250 * ONE, 1_750 * ONE - 1));
     assert_eq!(mars.claim(Minter).unwrap(), 1_250 * ONE);
     mars.assert_invariants();
@@ -81,7 +81,7 @@ fn a_claim_can_be_restaked_at_once() {
 }
 
 #[test]
-fn how_often_others_act_changes_nothing() {
+fn rewards_do_not_depend_on_other_stakers_activity() {
     let mut quiet = Mars::deploy();
     let mut busy = Mars::deploy();
     for mars in [&mut quiet, &mut busy] {
@@ -95,7 +95,7 @@ fn how_often_others_act_changes_nothing() {
         busy.stake(Keeper, 1).unwrap();
     }
     let (calm, noisy) = (quiet.owed(Minter), busy.owed(Minter));
-    // 100 uxms of the keeper stake beside 778 billion.
+    // The keeper stakes 100 uxms alongside 778 billion.
     assert!(calm >= noisy && calm - noisy <= 1, "{calm} {noisy}");
     busy.assert_invariants();
 }

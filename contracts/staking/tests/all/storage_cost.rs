@@ -1,4 +1,4 @@
-//! What a call pays the chain for its storage. The goal is 20,000 gas for a stake.
+//! Storage gas per call. The budget for staking is 20,000 gas.
 
 use cosmwasm_std::testing::{message_info, mock_env, MockApi, MockQuerier};
 use cosmwasm_std::{to_json_binary, Addr, Api, DepsMut, Empty, Env, QuerierWrapper, Uint128};
@@ -67,7 +67,7 @@ impl Chain {
         self.tell(&xms, ExecuteMsg::Receive(hook))
     }
 
-    /// Gas of a question for the power of this account before the last block.
+    /// Gas used to query this account's voting power before the last block.
     fn power(&mut self, of: &Addr) -> usize {
         let question = QueryMsg::VotingPower { address: of.to_string(), height: self.env.block.height - 1 };
         let env = self.env.clone();
@@ -78,7 +78,7 @@ impl Chain {
 }
 
 #[test]
-fn a_stake_is_within_its_goal_and_grows_with_nobody() {
+fn staking_gas_is_within_budget_for_any_number_of_stakers() {
     let mut chain = Chain::new();
     let stake = Cw20HookMsg::Stake {};
     let (first, other) = (account(1), account(2));
@@ -91,7 +91,7 @@ fn a_stake_is_within_its_goal_and_grows_with_nobody() {
         chain.send(&account(number), 1_000 * ONE, &stake);
     }
     let late = chain.send(&first, 1_000 * ONE, &stake);
-    // A few bytes of larger numbers.
+    // Larger numbers take a few more bytes.
     assert!(late <= more + 300, "after 200 stakers one more costs {late} instead of {more}");
     let after = chain.power(&first);
     assert!(before <= 3_000 && after <= 3_000, "the question of a vote costs {before} and {after}");

@@ -1,4 +1,4 @@
-//! Emission and buy-backs: begun, spread, and not spent while nobody stakes.
+//! Emission and buy-back streams, which pause while nothing is staked.
 
 use mars_testing::Actor::{Attacker, Keeper, Minter, Owner};
 use mars_testing::{attribute, event, refused, Mars, EMISSION};
@@ -90,7 +90,7 @@ fn a_second_buy_back_adds_its_remainder() {
     mars.assert_invariants();
 }
 
-/// Dust every hour would hold the stream back for ever.
+/// Dust every hour would hold the stream back forever.
 #[test]
 fn nobody_but_collector_and_owner_streams_a_buy_back() {
     let mut mars = Mars::deploy();

@@ -1,4 +1,4 @@
-//! Leaving: seven days, in parts, and back again.
+//! Unbonding, partial withdrawals and rebonding.
 
 use mars_testing::Actor::{Minter, Owner};
 use mars_testing::{attribute, event, refused, Mars};

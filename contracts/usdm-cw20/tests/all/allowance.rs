@@ -115,7 +115,7 @@ fn an_expiry_must_be_in_the_future() {
 fn the_owner_cannot_be_the_spender() {
     let mut token = Token::with_holder(100);
     let holder = token.holder.clone();
-    let limit = "another account than the owner";
+    let limit = "an account other than the owner";
     for msg in [increase(&holder, 1, None), decrease(&holder, 1, None)] {
         assert_refused(token.execute(&holder, msg), Code::InvalidInput, &holder, limit);
     }

@@ -96,7 +96,7 @@ impl Token {
     }
 }
 
-/// Asserts that a call was refused with this code, value and limit.
+/// Asserts that a call was rejected with this code, value and limit.
 pub fn assert_refused(outcome: Outcome, code: RefusalCode, value: impl ToString, limit: impl ToString) {
     let refusal = Refusal::from(outcome.expect_err("the call succeeded"));
     assert_eq!((refusal.code, refusal.value, refusal.limit), (code, value.to_string(), limit.to_string()));

@@ -1,4 +1,4 @@
-//! Who may send what, and that nothing takes coins.
+//! Access control, and rejection of attached coins.
 
 use mars_testing::Actor::{Attacker, Owner};
 use mars_testing::{assert_coins_come_with, assert_senders, refused, Contract, Mars, Role};
@@ -44,7 +44,7 @@ fn the_owner_names_twenty_grantors_each_once() {
     };
     let denied = mars.tell_vesting(Attacker, &set(vec![], &[]));
     refused(denied, RefusalCode::Unauthorized, Attacker.addr(), "owner");
-    // The airdrop contract is one already.
+    // The airdrop contract is already a grantor.
     let known = mars.ask_vesting::<ConfigResponse>(&QueryMsg::Config {}).grantors[0].address.to_string();
     refused(mars.tell_vesting(Owner, &set(all.clone(), &[])), RefusalCode::TooMany, 21, 20);
     mars.tell_vesting(Owner, &set(all.clone(), &[&known])).unwrap();

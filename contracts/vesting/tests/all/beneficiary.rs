@@ -1,4 +1,4 @@
-//! Who has XMS here may hand all of it over, with its votes.
+//! Transferring a vesting balance and its voting power to a new beneficiary.
 
 use mars_testing::Actor::{Attacker, Keeper, Minter, Owner, Trader};
 use mars_testing::{attribute, event, refused, Actor, Contract, Mars};
@@ -18,7 +18,7 @@ fn accept(from: Actor) -> ExecuteMsg {
 }
 
 #[test]
-fn all_goes_over_and_nothing_is_made_or_lost() {
+fn a_transfer_preserves_the_whole_balance() {
     let mut mars = Mars::deploy();
     mars.add_grantor(Keeper, GrantorRole::Farm);
     let schedule = linear(&mars, 100);
@@ -36,7 +36,7 @@ fn all_goes_over_and_nothing_is_made_or_lost() {
     assert_eq!(attribute(changed, "amount"), before[0].power.to_string());
     let after = mars.vesting_account(Trader);
     assert_eq!(after.power, before[0].power + before[1].power);
-    // Two floors have become one.
+    // The merged grants are rounded down once instead of twice.
     let claimable = before[0].claimable + before[1].claimable;
     assert!(after.claimable >= claimable && after.claimable.u128() - claimable.u128() <= 1);
     assert_eq!(after.grants.len(), 2, "what has the same schedule is one grant");
@@ -51,7 +51,7 @@ fn all_goes_over_and_nothing_is_made_or_lost() {
 }
 
 #[test]
-fn only_who_was_named_accepts_and_an_offer_can_be_taken_back() {
+fn only_the_recipient_can_accept_and_offers_are_revocable() {
     let mut mars = Mars::deploy();
     let schedule = linear(&mars, 100);
     grant(&mut mars, Minter, ONE, schedule);
@@ -65,7 +65,7 @@ fn only_who_was_named_accepts_and_an_offer_can_be_taken_back() {
     offer(&mut mars, Minter, Trader).unwrap();
     mars.tell_vesting(Trader, &accept(Minter)).unwrap();
     refused(mars.tell_vesting(Trader, &accept(Minter)), RefusalCode::NotFound, &minter, none);
-    // An account that has nothing gives nothing.
+    // An empty account cannot be transferred.
     offer(&mut mars, Minter, Trader).unwrap();
     refused(mars.tell_vesting(Trader, &accept(Minter)), RefusalCode::TooSmall, 0, "more");
     refused(offer(&mut mars, Minter, Minter), RefusalCode::Duplicate, minter, "once");
@@ -74,7 +74,7 @@ fn only_who_was_named_accepts_and_an_offer_can_be_taken_back() {
 }
 
 #[test]
-fn votes_go_over_whoever_votes_with_them() {
+fn votes_transfer_regardless_of_delegation() {
     let mut mars = Mars::deploy();
     for (who, amount) in [(Minter, 10 * ONE), (Trader, ONE), (Keeper, 3 * ONE)] {
         let schedule = linear(&mars, 100);
@@ -84,7 +84,7 @@ fn votes_go_over_whoever_votes_with_them() {
         let to = Some(to.addr().into_string());
         mars.tell_vesting(from, &ExecuteMsg::Delegate { to }).unwrap();
     };
-    // The receiver votes with the gift; the giver votes with the receiver's.
+    // The two accounts delegate to each other.
     lend(&mut mars, Minter, Trader);
     lend(&mut mars, Trader, Minter);
     lend(&mut mars, Keeper, Minter);

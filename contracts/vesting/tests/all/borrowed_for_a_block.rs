@@ -1,4 +1,5 @@
-//! Attack 24: votes made of borrowed XMS, locked for a block. Only named grantors lock any, and for a week at least.
+//! Attack 24: voting with borrowed XMS that is locked for one block. Only authorized grantors can
+//! lock XMS, and for at least a week.
 
 use mars_testing::Actor::{Attacker, Owner};
 use mars_testing::{refused, Mars};

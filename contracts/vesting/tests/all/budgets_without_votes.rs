@@ -1,4 +1,4 @@
-//! Attack 25: the DAO, its budgets or this contract vote with XMS that is nobody's yet.
+//! Attack 25: the DAO, its budgets or this contract vote with unassigned XMS.
 
 use mars_testing::Actor::{Minter, Owner};
 use mars_testing::{refused, Mars};
@@ -7,7 +7,7 @@ use mars_types::RefusalCode;
 use super::{linear, MILLION};
 
 #[test]
-fn what_is_not_assigned_has_no_votes_and_the_owner_gets_none() {
+fn unassigned_xms_has_no_votes_and_the_owner_gets_no_grants() {
     let mut mars = Mars::deploy();
     mars.open_plan(Owner, "dao", 150 * MILLION, linear(&mars, 360)).unwrap();
     assert_eq!(mars.vesting_total_at(mars.height()), 0);

@@ -1,4 +1,5 @@
-//! Attack 23: XMS that is claimed and staked in one block would vote twice, if either source told what stood before.
+//! Attack 23: XMS that is claimed and staked in one block would vote twice, if either source
+//! reported a stale balance.
 
 use mars_testing::Actor::{Attacker, Owner};
 use mars_testing::{message, Mars};
@@ -33,7 +34,7 @@ fn xms_is_in_one_source_after_every_block() {
     assert_eq!([before, block, block + 1].map(power), [10 * MILLION; 3]);
     let sum = |height| mars.vesting_power_at(Attacker, height) + mars.power_at(Attacker, height);
     assert_eq!([before, block].map(sum), [10 * MILLION; 2]);
-    // Handed over and delegated in one block it is not more either.
+    // Transferring and delegating in one block creates no votes either.
     mars.tell_vesting(Attacker, &ExecuteMsg::Delegate { to: Some(Owner.addr().into_string()) }).unwrap();
     mars.assert_invariants();
 }

@@ -1,4 +1,5 @@
-//! Attack 26: thousands of grants and harvests make an account too dear to read. They merge.
+//! Attack 26: thousands of grants and harvests make an account too expensive to load. Merging them
+//! prevents this.
 
 use mars_testing::Actor::{Keeper, Minter, Owner};
 use mars_testing::Mars;

@@ -9,7 +9,7 @@ use super::{DAY, ONE};
 
 const BUCKET: u64 = 259_200;
 
-/// The keeper is a farm, and a bucket begins.
+/// The keeper has the farm role, and a 3-day period has just begun.
 fn farm() -> Mars {
     let mut mars = Mars::deploy();
     mars.add_grantor(Keeper, GrantorRole::Farm);
@@ -17,7 +17,7 @@ fn farm() -> Mars {
     mars
 }
 
-/// Paid at once, each part and how many are left.
+/// The immediate payout, the installment size and the number of installments left.
 fn harvested(uxms: u128) -> (u128, Vec<(u128, u64)>) {
     let mut mars = farm();
     let paid = mars.harvest_to(Keeper, Minter, uxms).unwrap();
@@ -59,9 +59,9 @@ fn l09_a_harvest_pays_what_the_one_before_released() {
     mars.assert_invariants();
 }
 
-/// The calendar of all is as exact after a year in which nobody called.
+/// The aggregate schedule is still exact after a year without calls.
 #[test]
-fn a_long_silence_loses_nothing() {
+fn long_inactivity_loses_no_rewards() {
     let mut mars = farm();
     for (who, amount) in [(Minter, 7_000_001), (Trader, 13)] {
         mars.harvest_to(Keeper, who, amount * 60).unwrap();
@@ -76,7 +76,7 @@ fn a_long_silence_loses_nothing() {
 }
 
 #[test]
-fn only_a_farm_hands_in_harvests() {
+fn only_a_farm_can_deposit_harvests() {
     let mut mars = farm();
     refused(mars.harvest_to(Attacker, Attacker, 60), RefusalCode::Unauthorized, Attacker.addr(), "farm");
     mars.add_grantor(Attacker, GrantorRole::Plans);

@@ -10,7 +10,7 @@ use cw_multi_test::Executor;
 use super::{grant, linear, DAY, ONE};
 
 #[test]
-fn nothing_is_instantiated_with_nonsense() {
+fn invalid_instantiations_are_rejected() {
     let mut mars = Mars::deploy();
     let code = mars.store_code(Contract::Vesting);
     let good = || InstantiateMsg {
@@ -35,7 +35,7 @@ fn nothing_is_instantiated_with_nonsense() {
 }
 
 #[test]
-fn only_to_a_newer_version_and_every_grant_stays() {
+fn migration_requires_a_newer_version_and_preserves_grants() {
     let mut mars = Mars::deploy();
     let schedule = linear(&mars, 10);
     grant(&mut mars, Minter, 5 * ONE, schedule);

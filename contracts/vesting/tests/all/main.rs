@@ -1,4 +1,4 @@
-//! Vesting against the bench of the whole protocol. Files named after an attack hold attacks.
+//! Vesting tests with the whole protocol deployed. Each attack scenario has its own file.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
 
 use mars_testing::Actor::Owner;
@@ -17,7 +17,7 @@ pub fn grant(mars: &mut Mars, who: impl Who, uxms: u128, schedule: Schedule) {
     mars.assign(Owner, &name, &[(who.address(), uxms)]).unwrap();
 }
 
-/// From now on, a second a step.
+/// A linear schedule starting now.
 pub fn linear(mars: &Mars, days: u64) -> Schedule {
     Schedule::linear(mars.now(), days * DAY)
 }

@@ -1,4 +1,4 @@
-//! Plans: who opens, funds, assigns and recovers, and the refusals on the way.
+//! Opening, funding, assigning and recovering plans, and the related errors.
 
 use mars_testing::Actor::{Attacker, Keeper, Minter, Owner, Stranger, Trader};
 use mars_testing::{attribute, event, refused, Mars, Who};
@@ -8,11 +8,11 @@ use mars_types::RefusalCode;
 use super::{linear, DAY, MILLION, ONE};
 
 #[test]
-fn a_plan_is_its_grantors_alone() {
+fn only_the_grantor_can_use_a_plan() {
     let mut mars = Mars::deploy();
     mars.add_grantor(Trader, GrantorRole::Plans);
     let schedule = linear(&mars, 30);
-    // Names are the sender's own.
+    // Plan names are scoped to the grantor.
     for who in [Owner, Trader] {
         let response = mars.open_plan(who, "team", 10 * ONE, schedule).unwrap();
         let opened = event(&response, "mars_plan");
@@ -35,7 +35,7 @@ fn a_plan_is_its_grantors_alone() {
 }
 
 #[test]
-fn what_is_assigned_nobody_takes_back() {
+fn grants_are_irrevocable() {
     let mut mars = Mars::deploy();
     mars.open_plan(Owner, "team", 10 * ONE, linear(&mars, 30)).unwrap();
     mars.assign(Owner, "team", &[(Minter.addr(), 7 * ONE)]).unwrap();
@@ -101,7 +101,7 @@ fn thirty_two_plans_run_and_an_ended_one_makes_room() {
     refused(full, RefusalCode::TooMany, 33, 32);
     mars.advance(7 * DAY);
     mars.open_plan(Owner, "33rd", ONE, linear(&mars, 100)).unwrap();
-    // What the ended plan assigns now is released at once, and what it does not stays out of circulation.
+    // Grants from an ended plan vest immediately, and its unassigned XMS stays non-circulating.
     assert_eq!(mars.non_circulating(&mars.vesting), 33 * ONE);
     mars.assign(Owner, "short", &[(Minter.addr(), ONE / 2)]).unwrap();
     assert_eq!(mars.non_circulating(&mars.vesting), 33 * ONE - ONE / 2);

@@ -1,4 +1,4 @@
-//! Votes by height: released or not, as long as the XMS is here.
+//! Voting power by height. All unclaimed XMS counts, vested or not.
 
 use mars_testing::Actor::{Minter, Trader};
 use mars_testing::Mars;

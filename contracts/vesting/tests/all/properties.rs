@@ -1,5 +1,5 @@
-//! Random lives of vesting. After every step the books hold, account by account; at the end everybody has exactly what they were
-//! given, and the past is as it was.
+//! Random vesting sequences. The accounting balances after every step. At the end, every account
+//! has received exactly its grants and historical voting power is unchanged.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,7 @@ use proptest::prelude::*;
 
 use super::{DAY, ONE};
 
-const PEOPLE: [Actor; 3] = [Minter, Trader, Attacker];
+const USERS: [Actor; 3] = [Minter, Trader, Attacker];
 
 #[derive(Clone, Debug)]
 enum Step {
@@ -26,7 +26,7 @@ enum Step {
 }
 
 fn step() -> impl Strategy<Value = Step> {
-    let who = || 0..PEOPLE.len();
+    let who = || 0..USERS.len();
     let amount = || prop_oneof![1..200u128, 1..1_000 * ONE];
     prop_oneof![
         2 => (0..4u8, 1..90 * DAY, 1..40u64, any::<bool>())
@@ -41,11 +41,11 @@ fn step() -> impl Strategy<Value = Step> {
     ]
 }
 
-/// What each was given; a hand-over moves it.
+/// Total granted per account, adjusted for beneficiary transfers.
 type Given = BTreeMap<usize, u128>;
 
 fn run(mars: &mut Mars, given: &mut Given, step: &Step) {
-    let to = |who: usize| Some(PEOPLE[who].addr().into_string());
+    let to = |who: usize| Some(USERS[who].addr().into_string());
     let result = match *step {
         Step::Open(name, period, count, waits) => {
             let start = if waits { Start::AtLaunch } else { Start::At(mars.now()) };
@@ -53,22 +53,22 @@ fn run(mars: &mut Mars, given: &mut Given, step: &Step) {
                 .map(drop)
         }
         Step::Assign(name, who, amount) => {
-            let done = mars.assign(Owner, &name.to_string(), &[(PEOPLE[who].addr(), amount)]);
+            let done = mars.assign(Owner, &name.to_string(), &[(USERS[who].addr(), amount)]);
             done.map(|_| *given.entry(who).or_default() += amount)
         }
         Step::Harvest(who, amount) => {
-            mars.harvest_to(Keeper, PEOPLE[who], amount).map(|_| *given.entry(who).or_default() += amount)
+            mars.harvest_to(Keeper, USERS[who], amount).map(|_| *given.entry(who).or_default() += amount)
         }
-        Step::Claim(who) => mars.claim_vested(PEOPLE[who]).map(drop),
+        Step::Claim(who) => mars.claim_vested(USERS[who]).map(drop),
         Step::Delegate(who, delegate) => {
-            mars.tell_vesting(PEOPLE[who], &ExecuteMsg::Delegate { to: to(delegate) }).map(drop)
+            mars.tell_vesting(USERS[who], &ExecuteMsg::Delegate { to: to(delegate) }).map(drop)
         }
         Step::HandOver(from, heir) => {
-            mars.tell_vesting(PEOPLE[from], &ExecuteMsg::Offer { to: to(heir) }).and_then(|_| {
-                let here = mars.vesting_account(PEOPLE[from]);
+            mars.tell_vesting(USERS[from], &ExecuteMsg::Offer { to: to(heir) }).and_then(|_| {
+                let here = mars.vesting_account(USERS[from]);
                 let here = (here.claimable + here.locked).u128();
-                let from_address = PEOPLE[from].addr().into_string();
-                mars.tell_vesting(PEOPLE[heir], &ExecuteMsg::Accept { from: from_address })?;
+                let from_address = USERS[from].addr().into_string();
+                mars.tell_vesting(USERS[heir], &ExecuteMsg::Accept { from: from_address })?;
                 *given.entry(from).or_default() -= here;
                 *given.entry(heir).or_default() += here;
                 Ok(())
@@ -96,28 +96,28 @@ proptest! {
     fn everybody_gets_exactly_what_they_were_given(steps in prop::collection::vec(step(), 1..60)) {
         let mut mars = Mars::deploy();
         mars.add_grantor(Keeper, GrantorRole::Farm);
-        let owned = PEOPLE.map(|who| mars.xms_of(who));
+        let owned = USERS.map(|who| mars.xms_of(who));
         let (mut given, mut past) = (Given::new(), vec![]);
         for step in &steps {
             if let Step::Advance(_) = step {
-                let power = PEOPLE.map(|who| mars.vesting_account(who).power.u128());
+                let power = USERS.map(|who| mars.vesting_account(who).power.u128());
                 past.push((mars.height(), power));
             }
             run(&mut mars, &mut given, step);
             mars.assert_vesting();
         }
         for (height, powers) in past {
-            prop_assert_eq!(PEOPLE.map(|who| mars.vesting_power_at(who, height)), powers);
+            prop_assert_eq!(USERS.map(|who| mars.vesting_power_at(who, height)), powers);
             prop_assert_eq!(mars.vesting_total_at(height), powers.iter().sum::<u128>());
         }
         let _ = mars.tell_vesting(Owner, &ExecuteMsg::Begin {});
         mars.advance(11 * 365 * DAY);
-        for who in PEOPLE {
+        for who in USERS {
             let _ = mars.claim_vested(who);
         }
         for (who, before) in owned.into_iter().enumerate() {
             let given = given.get(&who).copied().unwrap_or_default();
-            prop_assert_eq!(mars.xms_of(PEOPLE[who]), before + given);
+            prop_assert_eq!(mars.xms_of(USERS[who]), before + given);
         }
         prop_assert_eq!(mars.vesting_total_at(mars.height()), 0);
         mars.assert_vesting();

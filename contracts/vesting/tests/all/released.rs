@@ -1,4 +1,4 @@
-//! What is released, when: L01 to L05 and L10.
+//! Vesting schedules: L01 to L05 and L10.
 
 use mars_testing::Actor::{Minter, Owner, Trader};
 use mars_testing::{refused, Mars};
@@ -50,7 +50,7 @@ fn l03_linear_over_360_days() {
 }
 
 #[test]
-fn l04_a_grant_of_a_plan_that_runs() {
+fn l04_a_grant_from_an_active_plan() {
     let mut mars = Mars::deploy();
     let schedule = linear(&mars, 360);
     mars.open_plan(Owner, "late", 1_000 * ONE, schedule).unwrap();
@@ -82,13 +82,13 @@ fn l10_xms_that_does_not_circulate() {
     mars.assign(Owner, "bonus", &[(mars_testing::Who::address(Minter), 40 * MILLION)]).unwrap();
     mars.advance(90 * DAY);
     assert_eq!(mars.non_circulating(&mars.vesting), 40 * MILLION);
-    // A claim changes nothing of it: what is released circulates already.
+    // Claiming has no effect, because vested XMS already counts as circulating.
     mars.claim_vested(Minter).unwrap();
     assert_eq!(mars.non_circulating(&mars.vesting), 40 * MILLION);
 }
 
 #[test]
-fn claims_in_any_steps_come_to_the_same() {
+fn claim_frequency_does_not_change_the_total() {
     let mut mars = Mars::deploy();
     for who in [Minter, Trader] {
         let schedule = linear(&mars, 7);

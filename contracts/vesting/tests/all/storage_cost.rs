@@ -1,4 +1,4 @@
-//! What a call pays the chain for its storage, however many have something here.
+//! Storage gas per call, which must not depend on the number of accounts.
 
 use cosmwasm_std::testing::{message_info, mock_env, MockApi, MockQuerier};
 use cosmwasm_std::{to_json_binary, Addr, DepsMut, Empty, Env, QuerierWrapper, Uint128};
@@ -55,7 +55,7 @@ impl Chain {
     }
 }
 
-/// The longest life of an account that harvests is 59 buckets.
+/// An account holds at most 59 harvest entries.
 #[test]
 fn a_harvest_costs_the_same_with_more_people_and_is_bounded_by_time() {
     let mut chain = Chain::new();

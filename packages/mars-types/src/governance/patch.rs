@@ -1,4 +1,4 @@
-//! Changes to some parameters of a contract, whichever parameters it has.
+//! Partial parameter updates for any contract.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -23,7 +23,7 @@ pub enum ParamValue {
 }
 
 impl ParamValue {
-    /// These parameters, with the values that `patch` names. Groups are merged, and a list is replaced whole.
+    /// Applies `patch` to these parameters. Groups are merged and lists are replaced.
     ///
     /// # Errors
     /// If `patch` names a parameter that does not exist.
@@ -42,7 +42,8 @@ impl ParamValue {
     }
 }
 
-// Not derived, because that would accept a name twice and keep only one of its values.
+// Implemented manually to reject duplicate keys, which a derived implementation would silently
+// drop.
 impl<'de> Deserialize<'de> for ParamValue {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         deserializer.deserialize_any(ParamVisitor)

@@ -11,21 +11,22 @@ use crate::guardian::Guardian;
 #[cw_serde]
 #[derive(QueryResponses)]
 pub enum QueryMsg {
-    /// The guardian, parameters, sources of votes, and registered contracts.
+    /// The guardian, parameters, voting power sources, and registered contracts.
     #[returns(ConfigResponse)]
     Config {},
     /// One proposal with its status and votes.
     #[returns(ProposalResponse)]
     Proposal { proposal: u64 },
-    /// Proposals before `start_before`, newest first. Limit 30 by default, 100 at most.
+    /// Proposals before `start_before`, newest first. The page size defaults to 30, with a maximum
+    /// of 100.
     #[returns(ProposalsResponse)]
     Proposals { start_before: Option<u64>, limit: Option<u32> },
-    /// The same as [`Self::VoteOf`], and answered by every release. It is not in the schema, because generated
-    /// clients cannot have a query and a message of the same name.
+    /// Alias of [`Self::VoteOf`] that every release supports. It is not in the schema, because
+    /// generated clients cannot have a query and a message of the same name.
     #[returns(VoteResponse)]
     #[schemars(skip)]
     Vote { proposal: u64, voter: String },
-    /// Votes on a proposal, by address. Limit 30 by default, 100 at most.
+    /// Votes on a proposal, by address. The page size defaults to 30, with a maximum of 100.
     #[returns(VotesResponse)]
     Votes { proposal: u64, start_after: Option<String>, limit: Option<u32> },
     /// The data returned by each message of an executed proposal.
@@ -34,10 +35,11 @@ pub enum QueryMsg {
     /// Voting power from all sources after block `height`; by default the previous block.
     #[returns(crate::voting::VotingPowerResponse)]
     Power { address: String, height: Option<u64> },
-    /// Whether these messages would make a proposal heavy, and which of them do.
+    /// Whether a proposal with these messages would need the heavy quorum, and which messages
+    /// require it.
     #[returns(WeightResponse)]
     Weight { messages: Vec<CosmosMsg> },
-    /// The invariants of the books, recomputed.
+    /// Checks the contract's accounting invariants.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
     /// The part of a proposal's votes that was cast with circulating XMS.
@@ -46,7 +48,7 @@ pub enum QueryMsg {
     /// The timelock of a proposal with these messages, if it were queued now.
     #[returns(TimelockResponse)]
     Timelock { messages: Vec<CosmosMsg> },
-    /// An account's vote on a proposal, if any. Also answered under the name `vote`.
+    /// An account's vote on a proposal, if any. Also available as `vote`.
     #[returns(VoteResponse)]
     VoteOf { proposal: u64, voter: String },
 }
@@ -74,7 +76,7 @@ pub enum Status {
     Defeated,
     /// Passed; can be queued if it has messages.
     Succeeded,
-    /// In its timelock.
+    /// Waiting for the timelock to elapse.
     Queued,
     /// The timelock is over; can be executed.
     Ready,
@@ -120,23 +122,24 @@ pub struct ProposalResponse {
     pub description: String,
     pub messages: Vec<CosmosMsg>,
     pub dry_run: Option<String>,
-    /// Whether it needs the heavy quorum.
+    /// Whether the proposal needs the heavy quorum.
     pub heavy: bool,
-    /// Voting power counts as of this block.
+    /// Block height at which voting power is measured.
     pub snapshot_height: u64,
-    /// XMS supply when it was proposed, uxms.
+    /// XMS supply at submission, in uxms.
     pub supply: Uint128,
-    /// Minimum of `votes_for`, uxms.
+    /// Votes in favor required to pass, in uxms.
     pub quorum: Uint128,
     pub tally: Tally,
-    /// Block times: voting is open from `starts` until just before `ends`.
+    /// Start of the voting period, in Unix seconds.
     pub starts: u64,
+    /// End of the voting period (exclusive), in Unix seconds.
     pub ends: u64,
-    /// First block time at which it can be executed, once queued.
+    /// Earliest execution time, in Unix seconds. Set while the proposal is queued.
     pub eta: Option<u64>,
-    /// Last block time at which it can be queued or executed.
+    /// Latest time at which the proposal can be queued or executed, in Unix seconds.
     pub expires: u64,
-    /// Block time at which it was executed, vetoed or cancelled.
+    /// Time at which the proposal was executed, vetoed or cancelled, in Unix seconds.
     pub closed_at: Option<u64>,
 }
 
@@ -150,6 +153,7 @@ pub struct ProposalSummary {
     pub tally: Tally,
     pub quorum: Uint128,
     pub starts: u64,
+    /// End of the voting period (exclusive), in Unix seconds.
     pub ends: u64,
     pub eta: Option<u64>,
     pub expires: u64,
@@ -164,7 +168,7 @@ pub struct ProposalsResponse {
 pub struct Ballot {
     pub voter: Addr,
     pub choice: Choice,
-    /// uxms.
+    /// Voting power cast, in uxms.
     pub power: Uint128,
 }
 
@@ -181,7 +185,7 @@ pub struct VotesResponse {
 /// Data returned by a message of an executed proposal.
 #[cw_serde]
 pub struct Receipt {
-    /// Number of the message, starting at 1.
+    /// Position of the message in the proposal, starting at 1.
     pub message: u64,
     pub data: Option<Binary>,
 }
@@ -195,7 +199,7 @@ pub struct ReceiptsResponse {
 #[cw_serde]
 pub struct WeightResponse {
     pub heavy: bool,
-    /// Numbers of the heavy messages, starting at 1.
+    /// Positions of the messages that need the heavy quorum, starting at 1.
     pub heavy_messages: Vec<u64>,
     /// Whether the messages only replace guardians, so that the guardian cannot veto them.
     pub beyond_veto: bool,
@@ -223,7 +227,8 @@ pub struct TimelockResponse {
 pub enum TimelockReason {
     /// The DAO's `timelock` parameter.
     Standard,
-    /// Twice the parameter, because the control ratio is low or the proposal lowers the support ratio.
+    /// Twice the standard timelock, because the control ratio is low or the proposal lowers the
+    /// support ratio.
     Doubled,
     /// At least 7 days, because the proposal can replace the code, admin or owner of a contract, set or remove a
     /// price source, or register an asset or a position of the treasury.

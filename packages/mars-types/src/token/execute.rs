@@ -2,52 +2,54 @@ use cosmwasm_schema::cw_serde;
 use cosmwasm_std::{Binary, Uint128};
 use cw20::{Expiration, Logo};
 
-/// The messages of cw20, in the same format as `cw20::Cw20ExecuteMsg`, and those that convert between tokens and
-/// bank coins.
+/// The cw20 messages, in the same format as `cw20::Cw20ExecuteMsg`, and those that convert between
+/// tokens and bank coins.
 #[cw_serde]
 pub enum ExecuteMsg {
-    /// Moves tokens to an account. Attached coins become tokens of the sender first.
+    /// Transfers tokens to an account. Any attached coins are first converted to tokens.
     Transfer { recipient: String, amount: Uint128 },
-    /// Destroys tokens of the sender.
+    /// Burns the sender's tokens.
     Burn { amount: Uint128 },
-    /// Moves tokens to a contract and calls it with `msg`. Attached coins become tokens of the sender first.
+    /// Transfers tokens to a contract and calls it with `msg`. Any attached coins are first
+    /// converted to tokens.
     Send { contract: String, amount: Uint128, msg: Binary },
-    /// Lets `spender` move more of the sender's tokens. An expiry replaces the previous one.
+    /// Increases the allowance of `spender`. If set, `expires` replaces the previous expiry.
     IncreaseAllowance { spender: String, amount: Uint128, expires: Option<Expiration> },
-    /// Lets `spender` move fewer of the sender's tokens. An expiry replaces the previous one.
+    /// Decreases the allowance of `spender`. If set, `expires` replaces the previous expiry.
     DecreaseAllowance { spender: String, amount: Uint128, expires: Option<Expiration> },
-    /// Spender: moves tokens of `owner` to an account.
+    /// Spender: transfers tokens from `owner` to an account.
     TransferFrom { owner: String, recipient: String, amount: Uint128 },
-    /// Spender: moves tokens of `owner` to a contract and calls it with `msg`.
+    /// Spender: transfers tokens from `owner` to a contract and calls it with `msg`.
     SendFrom { owner: String, contract: String, amount: Uint128, msg: Binary },
-    /// Spender: destroys tokens of `owner`.
+    /// Spender: burns tokens held by `owner`.
     BurnFrom { owner: String, amount: Uint128 },
-    /// Minter: creates tokens.
+    /// Minter: mints tokens.
     Mint { recipient: String, amount: Uint128 },
-    /// Always refused; the minter is permanent.
+    /// Always rejected; the minter is permanent.
     UpdateMinter { new_minter: Option<String> },
-    /// Always refused; there is no marketing data.
+    /// Always rejected; there is no marketing data.
     UpdateMarketing { project: Option<String>, description: Option<String>, marketing: Option<String> },
-    /// Always refused; there is no logo.
+    /// Always rejected; there is no logo.
     UploadLogo(Logo),
 
-    /// Anyone, once, with the unissued coins attached: opens conversion. Locks one of the sender's tokens for
-    /// each coin that stays outside, and burns as many as the token's supply exceeds the coin's.
+    /// Anyone, once, with the unissued coins attached: enables conversion. Locks one of the
+    /// sender's tokens for each coin in circulation, and burns the sender's tokens to remove any
+    /// excess of token supply over coin supply.
     OpenCoins {
-        /// Maximum tokens to lock and burn together.
+        /// Maximum total of tokens to lock and burn, in base units.
         max_locked: Uint128,
     },
-    /// Converts tokens of the sender to coins. Converting nothing succeeds.
+    /// Converts the sender's tokens to bank coins. A zero amount is a no-op.
     ToCoins {
-        /// Default: all of them.
+        /// Amount to convert, in base units. Defaults to the whole balance.
         amount: Option<Uint128>,
-        /// Default: the sender.
+        /// Recipient of the coins. Defaults to the sender.
         recipient: Option<String>,
     },
-    /// Converts the attached coins to tokens of the sender.
+    /// Converts the attached bank coins to tokens.
     FromCoins {},
-    /// Anyone: converts tokens of an account until it has one whole coin for fees. Does nothing for a contract, or
-    /// for an address that does not have 20 bytes.
+    /// Anyone: converts an account's tokens until it holds one whole coin for fees. Does nothing
+    /// for contracts, or for addresses that are not 20 bytes long.
     TopUp { account: String },
     /// Anyone: burns the locked tokens whose coins were slashed, burned, or sent here without a message.
     BurnLost {},
