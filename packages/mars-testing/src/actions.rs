@@ -1,4 +1,4 @@
-//! Calls of the contracts. A refused call returns its refusal; an error without one fails the test.
+//! Contract calls. A rejected call returns its `Refusal`; any other error fails the test.
 
 use std::fmt::Debug;
 
@@ -227,7 +227,7 @@ impl Mars {
         self.send_message(&self.usdm, redeem.usdm.u128(), &hook)
     }
 
-    /// Simulates and executes a settlement of up to `limit` places.
+    /// Simulates and executes a settlement of up to `limit` queue entries.
     pub fn settle(&mut self, who: impl Who, limit: u32) -> Result<SettleReceipt, Refusal> {
         let simulated: Simulation<SettleReceipt> = self.ask_treasury(&QueryMsg::SimulateSettle { limit });
         let before = (self.redemption_queue(), self.usdm_supply(), self.solvency().reserve);
@@ -277,8 +277,8 @@ impl Mars {
         })
     }
 
-    /// Value in µUSD, at low and rounded down, of `amount` of the asset paired with USDM or XMS; 0 without a
-    /// price.
+    /// Value in µUSD, at the low price and rounded down, of `amount` of the asset paired with USDM
+    /// or XMS; 0 without a price.
     fn worth_beside(&self, pool: u32, amount: Uint128) -> Uint128 {
         let own = [&self.usdm, &self.xms].map(|token| Asset::Cw20(token.clone()));
         let Some(beside) = self.swap_pool(pool).assets.into_iter().find(|entry| !own.contains(&entry.asset))

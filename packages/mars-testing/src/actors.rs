@@ -11,7 +11,7 @@ pub enum Actor {
     Minter,
     /// Has collateral and XMS.
     Trader,
-    /// Calls what anyone can call.
+    /// Makes the permissionless calls.
     Keeper,
     /// Has as much as the others, but no role.
     Attacker,

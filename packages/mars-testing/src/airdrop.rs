@@ -50,7 +50,7 @@ impl DropList {
         self.tree.proof(index).unwrap().into_iter().map(HexBinary::from).collect()
     }
 
-    /// The claim of a place in the list.
+    /// The claim for the entry at this index.
     pub fn claim(&self, index: usize) -> ExecuteMsg {
         ExecuteMsg::Claim {
             label: self.label.clone(),
@@ -76,7 +76,7 @@ impl Mars {
         self.transact(who, vec![message(&self.airdrop, msg, vec![])])
     }
 
-    /// The owner opens a campaign from now on, with so many uxms.
+    /// Opens and funds a campaign that starts now, as the owner.
     pub fn open_drop(
         &mut self,
         drop: &DropList,
@@ -95,13 +95,13 @@ impl Mars {
         self.send_xms(Owner, &airdrop, uxms, &open)
     }
 
-    /// Simulates and executes the claim of a place by whoever the list names.
+    /// Simulates and executes a list entry's claim as its recipient.
     pub fn claim_drop(&mut self, drop: &DropList, index: usize) -> Result<ClaimReceipt, Refusal> {
         let account = drop.entries[index].0.clone();
         self.claim_drop_as(account, &drop.claim(index))
     }
 
-    /// Any claim by anybody.
+    /// Sends an arbitrary claim from any account.
     pub fn claim_drop_as(&mut self, who: impl Who, claim: &ExecuteMsg) -> Result<ClaimReceipt, Refusal> {
         let who = who.address();
         let ExecuteMsg::Claim { label, index, amount, proof } = claim.clone() else { panic!("{claim:?}") };

@@ -20,7 +20,7 @@ pub struct Snapshot {
     feeds: std::collections::BTreeMap<Token, Feed>,
 }
 
-/// Asserts that a call was refused with this code, value and limit.
+/// Asserts that a call was rejected with this code, value and limit.
 #[track_caller]
 pub fn refused<T: Debug>(
     result: Result<T, Refusal>,
@@ -122,8 +122,8 @@ impl Mars {
         assert!(reserve <= self.xms_of(&self.treasury), "the treasury holds the reserve");
     }
 
-    /// After a deposit, the asset class must be within its maximum share of the external assets (R12), or it
-    /// was level 1 and external assets were below the bootstrap floor.
+    /// After a deposit, the asset class must be within its maximum share of the external assets
+    /// (R12), or it was class 1 and external assets were below the bootstrap floor.
     #[track_caller]
     pub(crate) fn assert_class_of(&self, asset: &Asset, external_before: Uint128) {
         let entry = self.assets().into_iter().find(|entry| entry.asset == *asset);

@@ -1,5 +1,5 @@
-//! The bridge: what can be done, asked and relied on. No other chain answers here, but a relayer can deliver what one might
-//! send; contracts/bridge tests all of that.
+//! Bridge calls, queries and invariants. There is no counterparty chain, but tests can deliver
+//! packets as a relayer would. The full IBC tests are in contracts/bridge.
 
 use ::bridge::error::ContractError;
 use ::bridge::ibc;
@@ -60,7 +60,7 @@ impl Mars {
         self.tell_bridge(Owner, &lane).unwrap();
     }
 
-    /// As if a refund of USDM could not have been paid. The owner of the bench provides it.
+    /// Simulates a failed USDM refund, funded by the owner.
     pub fn owe_refund(&mut self, owner: &Addr, uusdm: u128) {
         let (bridge, usdm, amount) = (self.bridge.clone(), self.usdm.clone(), Uint128::new(uusdm));
         self.give_usdm(Owner, &bridge, uusdm);
@@ -69,7 +69,7 @@ impl Mars {
         TOTAL_OWED.save(&mut *storage, &usdm, &amount).unwrap();
     }
 
-    /// Tokens arrive that had left.
+    /// Delivers an inbound transfer.
     pub fn bring_home(&mut self, token: &Addr, to: &Addr, amount: u128) -> Result<AppResponse, Refusal> {
         let packet = Packet {
             amount: amount.to_string(),
@@ -86,7 +86,7 @@ impl Mars {
         })
     }
 
-    /// Tokens did not arrive in time.
+    /// Times out an outbound transfer.
     pub fn time_out(&mut self, token: &Addr, sender: &Addr, amount: u128) -> Result<AppResponse, Refusal> {
         let packet = self.sent(token, sender, amount);
         self.deliver(|deps, env| {
@@ -95,7 +95,7 @@ impl Mars {
         })
     }
 
-    /// The other chain reports that tokens have arrived.
+    /// Acknowledges an outbound transfer.
     pub fn acknowledge(&mut self, token: &Addr, sender: &Addr, amount: u128) -> Result<AppResponse, Refusal> {
         let packet = self.sent(token, sender, amount);
         let success = IbcAcknowledgement::new(br#"{"result":"AQ=="}"#);
@@ -123,7 +123,7 @@ impl Mars {
         IbcChannel::new(here, there, IbcOrder::Unordered, "ics20-1", "connection-0")
     }
 
-    /// The packet of a transfer from here.
+    /// The packet of an outbound transfer.
     fn sent(&self, token: &Addr, sender: &Addr, amount: u128) -> IbcPacket {
         let packet = Packet {
             amount: amount.to_string(),
@@ -141,7 +141,7 @@ impl Mars {
         [end(format!("wasm.{}", self.bridge), CHANNEL), end("transfer".into(), THERE)]
     }
 
-    /// Calls an entry point that only the chain can call, and pays what it wants to pay. A refusal changes nothing.
+    /// Calls an IBC entry point and executes its payments. An error reverts all changes.
     fn deliver(
         &mut self,
         call: impl FnOnce(DepsMut, Env) -> Result<Vec<SubMsg>, ContractError>,

@@ -10,7 +10,7 @@ use crate::actors::Actor::Owner;
 use crate::actors::Who;
 use crate::deploy::Mars;
 
-/// uusdm in the genesis of a chain.
+/// USDM in the genesis of a chain, in uusdm.
 const USDM_COINS: u128 = 1_000_000_000_000_000_000;
 
 impl Mars {
@@ -27,7 +27,7 @@ impl Mars {
         }
     }
 
-    /// Names the coin of a token by a migration.
+    /// Sets a token's bank denom through a migration.
     pub fn name_coin(&mut self, token: &Addr, denom: &str) -> Result<AppResponse, Refusal> {
         let contract = self.app.contract_data(token).unwrap();
         let msg = to_json_binary(&WithCoin { msg: MigrateMsg {}, coin: Some(denom.into()) }).unwrap();
@@ -66,7 +66,7 @@ impl Mars {
         self.balance_of(who, &Asset::Native(denom.into()))
     }
 
-    /// An address of 20 bytes, like that of a key. Those of the actors have 32.
+    /// A 20-byte user address. Actor addresses have 32 bytes.
     pub fn key_address(&self, seed: u8) -> Addr {
         self.app.api().addr_humanize(&[seed; 20].into()).unwrap()
     }

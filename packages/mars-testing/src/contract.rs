@@ -1,4 +1,4 @@
-//! The contracts of the protocol in the test environment.
+//! The protocol's contracts in the test environment.
 
 use cosmwasm_std::{Addr, Empty};
 use cw_multi_test::{ContractWrapper, Executor};
@@ -11,7 +11,7 @@ use crate::deploy::Mars;
 
 pub type Code = Box<dyn cw_multi_test::Contract<Empty>>;
 
-/// Address and code of a contract.
+/// Looks up a contract's address and code in the test harness.
 pub trait OnBench {
     fn address(self, mars: &Mars) -> &Addr;
 

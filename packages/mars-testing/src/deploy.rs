@@ -266,7 +266,7 @@ impl Mars {
         mars
     }
 
-    /// The contracts of the launch.
+    /// The launch contracts.
     fn deploy_launch(&mut self, guardian: Option<GuardianUnchecked>) {
         self.vesting = self.deploy_vesting();
         self.airdrop = self.deploy_airdrop(guardian.clone());

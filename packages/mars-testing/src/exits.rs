@@ -1,6 +1,6 @@
-//! Burning USDM for a share of the treasury's assets. Every claim is checked: nobody gets more than a dollar
-//! per coin, the remaining coins keep at least what they had of each asset, and the next to leave gets as
-//! much.
+//! Burning USDM for a share of the treasury's assets. Every claim is checked: nobody gets more than
+//! a dollar per coin, the remaining coins keep at least what they had of each asset, and the next
+//! holder to exit gets as much.
 
 use std::collections::BTreeMap;
 
@@ -24,7 +24,7 @@ struct Shared {
     usdm: Uint128,
 }
 
-/// Value of a whole token when USDM leaves, US dollars with 18 decimals.
+/// Value of a whole token in an exit, in US dollars with 18 decimals.
 struct Counted {
     price18: u128,
     decimals: u8,
@@ -159,13 +159,13 @@ impl Mars {
         Shared { units, usdm: solvency.usdm_supply.saturating_sub(covered) }
     }
 
-    /// Whether assets can be claimed in recovery. The query also reports a recovery that would start with the
-    /// next closing.
+    /// Whether assets can be claimed in recovery. The query also reports a recovery that would
+    /// start with the next epoch close.
     fn basket_open(&self) -> bool {
         self.exit_window().fee == Bps(0)
     }
 
-    /// The prices that the treasury queries when USDM leaves.
+    /// The prices that the treasury queries for an exit.
     fn prices(&self, entries: &[AssetEntry]) -> PricesResponse {
         let external = entries.iter().filter(|entry| entry.level != Level::Xms);
         self.ask_oracle(&oracle::QueryMsg::Prices {
@@ -174,8 +174,8 @@ impl Mars {
         })
     }
 
-    /// A volatile asset counts at high, but between 2 % and 25 % above its median, and without a price at the
-    /// last known one. XMS counts at its redemption price.
+    /// A volatile asset counts at its high price, but between 2% and 25% above its median, and
+    /// without a price at the last known one. XMS counts at its redemption price.
     fn counted(&self) -> BTreeMap<String, Counted> {
         let margin = if self.basket_open() { 0 } else { EXIT_PRICE_MARGIN.u128() };
         let entries = self.assets();

@@ -67,12 +67,12 @@ impl Mars {
             self.ask_fixed_income(&QueryMsg::SimulateLend { date, size: Size::Notes(notes.into()) });
         let deadline = self.now();
         let hook = Cw20HookMsg::Lend { date, notes: notes.into(), deadline, recipient: None };
-        // Its fee can make a note cost a unit more than it pays.
+        // The fee can push the cost one unit above face value.
         let executed = self.send_to_fixed_income(who, notes + 1, &hook);
         agree(simulated, executed, |_, _| {})
     }
 
-    /// Provides USDM, of which some buys the notes that the pool needs with it.
+    /// Adds liquidity in USDM, part of which buys the matching notes.
     pub fn provide_term(&mut self, who: impl Who, date: u64, usdm: u128) -> Result<ProvideReceipt, Refusal> {
         let who = who.address();
         let (address, amount) = (who.to_string(), Uint128::new(usdm));
@@ -85,7 +85,7 @@ impl Mars {
         agree(simulated, executed, |_, _| {})
     }
 
-    /// Adds native collateral, and borrows against all that is there.
+    /// Adds native collateral, and borrows against the loan's total collateral.
     pub fn borrow(
         &mut self,
         who: impl Who,
@@ -149,7 +149,7 @@ impl Mars {
         agree(simulated, executed, |_, _| {})
     }
 
-    /// uusdm paid.
+    /// USDM paid, in uusdm.
     pub fn claim_notes(&mut self, who: impl Who, date: u64) -> Result<u128, Refusal> {
         let who = who.address();
         let address = who.to_string();

@@ -122,7 +122,7 @@ impl Mars {
         self.relay(coin, &callback)
     }
 
-    /// What the chain tells the gateway about such a transfer.
+    /// The destination callback for such a transfer.
     pub fn order_callback(&self, coin: &Coin, order: Order) -> IbcDestinationCallbackMsg {
         let data = bridge::packet::Packet {
             amount: coin.amount.to_string(),

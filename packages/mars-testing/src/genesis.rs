@@ -1,4 +1,4 @@
-//! Genesis: deposits, the launch and what everybody gets.
+//! Genesis: deposits, the launch and claims.
 
 use cosmwasm_std::{Addr, Coin, Uint128};
 use cw_multi_test::AppResponse;
@@ -42,7 +42,8 @@ impl Mars {
         TermsUnchecked::preset(self.unchecked(Token::Usdc), self.now(), mode)
     }
 
-    /// A new event in the place of the one before: named in treasury and vesting, its bonus here.
+    /// Replaces the genesis contract, registers it with the treasury and vesting, and funds its
+    /// bonus.
     pub fn new_genesis(&mut self, terms: TermsUnchecked) -> Result<(), Refusal> {
         let bonus = terms.bonus.u128();
         let genesis = self.unfunded_genesis(terms)?;
@@ -52,7 +53,7 @@ impl Mars {
         Ok(())
     }
 
-    /// The same without its bonus.
+    /// Like [`Mars::new_genesis`], but leaves the bonus unfunded.
     pub fn unfunded_genesis(&mut self, terms: TermsUnchecked) -> Result<Addr, Refusal> {
         let guardian =
             GuardianUnchecked { address: Guardian.addr().into_string(), sunset: START + 365 * 86_400 };
@@ -117,7 +118,7 @@ impl Mars {
         })
     }
 
-    /// Simulates and executes a claim: exactly what was said arrives.
+    /// Simulates and executes a claim. The payout must match the simulation.
     pub fn claim_genesis(&mut self, who: impl Who, part: Option<Part>) -> Result<ClaimReceipt, Refusal> {
         let who = who.address();
         let simulated: Simulation<ClaimReceipt> =

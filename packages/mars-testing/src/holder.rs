@@ -24,7 +24,7 @@ struct Books {
     uses_all_gas: bool,
 }
 
-/// New books, or a vote, which changes nothing.
+/// A state update, or a vote, which is a no-op.
 #[cw_serde]
 #[serde(untagged)]
 enum ExecuteMsg {
@@ -65,7 +65,7 @@ impl Mars {
         self.tell_holder(holder, &Books { amount: Uint128::zero(), answers: false, uses_all_gas: true });
     }
 
-    /// From now on a contract of the protocol answers nobody and does nothing.
+    /// Replaces a protocol contract with a stub that fails every query and does nothing.
     pub fn break_contract(&mut self, contract: &Addr) {
         let code = ContractWrapper::new(set, set, query).with_migrate(fall_silent);
         let code = self.app.store_code(Box::new(code));

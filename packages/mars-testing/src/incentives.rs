@@ -32,7 +32,7 @@ impl Mars {
         self.install(Contract::Incentives, &msg)
     }
 
-    /// Vesting takes its harvests, and the swap contract tells it of liquidity.
+    /// Connects incentives to the vesting and swap contracts.
     pub fn connect_incentives(&mut self) {
         let incentives = self.incentives.clone();
         self.add_grantor(&incentives, GrantorRole::Farm);
@@ -71,7 +71,7 @@ impl Mars {
         self.send_token(who, &token, &incentives, lp, &Cw20HookMsg::Deposit {})
     }
 
-    /// Gives LP tokens back, exactly those.
+    /// Withdraws LP tokens and checks the amount returned.
     pub fn withdraw_lp(&mut self, who: impl Who, pool: u32, lp: u128) -> Result<AppResponse, Refusal> {
         let who = who.address();
         let before = self.lp_of(&who, pool);
@@ -80,14 +80,14 @@ impl Mars {
         Ok(response)
     }
 
-    /// Simulates and executes a harvest. uxms that went to vesting.
+    /// Simulates and executes a harvest. Returns the uxms sent to vesting.
     pub fn harvest(&mut self, who: impl Who, pools: &[u32]) -> Result<u128, Refusal> {
         let (who, pools) = (who.address(), pools.to_vec());
         let question = QueryMsg::SimulateHarvest { address: who.to_string(), pools: pools.clone() };
         self.harvested(who, &question, &ExecuteMsg::Harvest { pools })
     }
 
-    /// The same for what trades earned.
+    /// Simulates and executes a claim of trading rewards.
     pub fn claim_trades(&mut self, who: impl Who, days: &[u32]) -> Result<u128, Refusal> {
         let (who, days) = (who.address(), days.to_vec());
         let question = QueryMsg::SimulateClaimTrades { address: who.to_string(), days: days.clone() };
@@ -109,7 +109,7 @@ impl Mars {
         Ok(receipt.amount.u128())
     }
 
-    /// As if swaps of that day had paid so many µUSD of the protocol's fees for somebody's rewards.
+    /// Records eligible protocol fees (µUSD) for an account and day, without trading.
     pub fn pretend_mined(&mut self, day: u32, who: impl Who, fees: u128) {
         let account = self.app.api().addr_canonicalize(who.address().as_str()).unwrap();
         let swap = self.swap.clone();
@@ -128,7 +128,7 @@ impl Mars {
         self.farms().pools.into_iter().find(|farm| farm.pool == pool).expect("a listed pool")
     }
 
-    /// What somebody has in a pool.
+    /// An account's stake in a pool.
     pub fn farmed(&self, who: impl Who, pool: u32) -> StakeResponse {
         let address = who.address().into_string();
         let staker: StakerResponse = self.ask_incentives(&QueryMsg::Staker { address });
@@ -149,7 +149,7 @@ impl Mars {
         }
     }
 
-    /// The laws of incentives, account by account.
+    /// Checks the incentives invariants against every account.
     #[track_caller]
     pub fn assert_incentives(&self) {
         if !self.has(Contract::Incentives) {

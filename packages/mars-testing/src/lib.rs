@@ -9,10 +9,10 @@
 //! mars.assert_invariants();
 //! ```
 //!
-//! The contracts are the real ones, and prices are reported by three feeders through the real oracle. The
-//! methods check some invariants in every test: a call has exactly the result of its simulation in the same
-//! block, errors of contracts contain a refusal, no mint exceeds the cap, and those who leave with a share of
-//! the treasury's assets take nothing from the others.
+//! The contracts are the real ones, and prices are reported by three feeders through the real
+//! oracle. The methods check some invariants in every test: a call has exactly the result of its
+//! simulation in the same block, errors of contracts contain a refusal, no mint exceeds the cap,
+//! and no exit dilutes the remaining holders.
 #![allow(
     clippy::unwrap_used,
     clippy::expect_used,

@@ -25,7 +25,7 @@ impl Mars {
         self.install(Contract::Membership, &msg)
     }
 
-    /// Staking and incentives are told of boosts, and each class has a free drop: 1 to 3.
+    /// Staking and incentives are notified of boosts, and each class has a free drop: 1 to 3.
     pub fn connect_membership(&mut self) {
         let listeners = vec![self.staking.to_string(), self.incentives.to_string()];
         self.tell_membership(Owner, &ExecuteMsg::SetListeners { listeners }).unwrap();
@@ -68,7 +68,7 @@ impl Mars {
         self.transact(who, vec![message(&self.membership, msg, vec![])])
     }
 
-    /// Ids of an account's tokens, the first 100.
+    /// IDs of an account's tokens, the first 100.
     pub fn tokens_of(&self, who: impl Who) -> Vec<String> {
         let owner = who.address().into_string();
         self.ask_membership::<TokensResponse>(&QueryMsg::Tokens {
@@ -90,7 +90,7 @@ impl Mars {
     }
 }
 
-/// A contract that takes tokens and does nothing with them.
+/// A no-op token receiver.
 mod marketplace {
     use cosmwasm_std::{Binary, Deps, DepsMut, Empty, Env, MessageInfo, Response, StdResult};
     use mars_types::membership::ReceiverMsg;

@@ -23,11 +23,11 @@ pub enum Quirk {
     None,
     /// Keeps this share of every transfer, but reports the full amount.
     TakesFee(Bps),
-    /// Refuses all transfers.
+    /// Rejects all transfers.
     RefusesTransfers,
     /// Transfers nothing, but reports success.
     TransfersNothing,
-    /// Reports this balance for every account.
+    /// Reports this balance forevery account.
     ReportsBalance(Uint128),
     /// Fails every query.
     FailsQueries,

@@ -16,7 +16,7 @@ use crate::asserts::assert_hold;
 use crate::contract::Contract;
 use crate::deploy::Mars;
 
-/// The till key of every merchant.
+/// The invoice signing key of every merchant.
 fn till() -> SigningKey {
     SigningKey::from_slice(&Sha256::digest("mars test key")).unwrap()
 }
@@ -41,7 +41,7 @@ impl Mars {
         self.transact(who, vec![message(&self.payments, msg, vec![])])
     }
 
-    /// Key of the till that signs with [`Mars::sign_invoice`].
+    /// The key that [`Mars::sign_invoice`] signs with.
     pub fn till_key(&self) -> HexBinary {
         till().verifying_key().to_encoded_point(true).as_bytes().into()
     }

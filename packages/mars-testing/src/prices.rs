@@ -58,8 +58,8 @@ impl Mars {
         self.advance_fresh(86_400 - self.now() % 86_400);
     }
 
-    /// Reports a price at most 2 % away from the last one. Waits a second if it was already reported in this
-    /// one.
+    /// Reports a price at most 2% away from the last one. Waits a second if it was already reported
+    /// in this one.
     pub fn set_price(&mut self, token: Token, price: &str) {
         self.report(token, [decimal(price); 3]);
     }
@@ -69,8 +69,8 @@ impl Mars {
         self.report(token, prices.map(decimal));
     }
 
-    /// Moves a price in steps of at most 2 % and one second each, then reports all other prices again. The
-    /// oracle's speed limit is skipped, as if the market had taken its time.
+    /// Moves a price in steps of at most 2% and one second each, then reports all other prices
+    /// again. The oracle's speed limit is skipped, as if the market had taken its time.
     pub fn move_price(&mut self, token: Token, price: &str) {
         self.rush_price(token, price);
         self.skip_speed_limit(token);

@@ -43,7 +43,7 @@ impl Mars {
         self.ask_treasury(&QueryMsg::Queue {})
     }
 
-    /// Refused if the claim was paid or cancelled, or never existed.
+    /// Rejected if the claim was paid or cancelled, or never existed.
     pub fn waiting_claim(&self, id: u64) -> Result<ClaimEntry, Refusal> {
         let answer = self.app.wrap().query_wasm_smart(&self.treasury, &QueryMsg::Claim { id });
         answer.map_err(|error| Refusal::find(&error.to_string()).expect("a refusal"))
@@ -100,12 +100,12 @@ impl Mars {
         .u128()
     }
 
-    /// uusdm.
+    /// USDM balance, in uusdm.
     pub fn usdm_of(&self, who: impl Who) -> u128 {
         self.balance_of(who, &Asset::Cw20(self.usdm.clone()))
     }
 
-    /// uxms.
+    /// XMS balance, in uxms.
     pub fn xms_of(&self, who: impl Who) -> u128 {
         self.balance(who, Token::Xms)
     }

@@ -131,7 +131,7 @@ impl Mars {
             }
             named.insert(name, address);
         }
-        // A release before the contract has none of it.
+        // Releases that predate the contract have no state for it.
         let at =
             |contract: Contract| named.get(contract.name()).cloned().unwrap_or_else(|| Addr::unchecked(""));
         let mut mars = Self {

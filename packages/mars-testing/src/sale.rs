@@ -1,4 +1,4 @@
-//! The sale: payments, its outcome and what everybody gets.
+//! The sale: purchases, settlement and claims.
 
 use cosmwasm_std::{Addr, Coin};
 use cw_multi_test::AppResponse;
@@ -41,14 +41,14 @@ impl Mars {
         TermsUnchecked::preset(self.unchecked(Token::Usdc), Token::Usdc.decimals(), self.now())
     }
 
-    /// A new sale in the place of the one before, with its XMS.
+    /// Replaces the sale contract and funds it with XMS.
     pub fn new_sale(&mut self, terms: TermsUnchecked) -> Result<(), Refusal> {
         let supply = terms.supply.u128();
         let sale = self.unfunded_sale(terms)?;
         self.send_xms(Owner, &sale, supply, &Cw20HookMsg::Fund {}).map(drop)
     }
 
-    /// The same without its XMS.
+    /// Like [`Mars::new_sale`], but leaves the sale unfunded.
     pub fn unfunded_sale(&mut self, terms: TermsUnchecked) -> Result<Addr, Refusal> {
         let guardian =
             GuardianUnchecked { address: Guardian.addr().into_string(), sunset: START + 365 * 86_400 };
@@ -91,7 +91,7 @@ impl Mars {
         })
     }
 
-    /// Simulates and executes a claim: exactly what was said arrives.
+    /// Simulates and executes a claim. The payout must match the simulation.
     pub fn claim_sale(&mut self, who: impl Who, part: Option<Part>) -> Result<ClaimReceipt, Refusal> {
         let who = who.address();
         let simulated: Simulation<ClaimReceipt> =

@@ -118,13 +118,13 @@ impl Mars {
         self.staker(who).owed.u128()
     }
 
-    /// uxms, after block `height`.
+    /// Voting power after block `height`, in uxms.
     pub fn power_at(&self, who: impl Who, height: u64) -> u128 {
         let address = who.address().into_string();
         self.ask_staking::<VotingPowerResponse>(&QueryMsg::VotingPower { address, height }).power.u128()
     }
 
-    /// uxms of all accounts, after block `height`.
+    /// Total voting power after block `height`, in uxms.
     pub fn total_power_at(&self, height: u64) -> u128 {
         self.ask_staking::<VotingPowerResponse>(&QueryMsg::TotalPower { height }).power.u128()
     }

@@ -19,7 +19,7 @@ use crate::contract::{Contract, OnBench};
 use crate::deploy::Mars;
 use crate::tokens::Token;
 
-/// Ids of the pools created by [`Mars::open_pools`].
+/// IDs of the pools created by [`Mars::open_pools`].
 pub const XMS_USDC: u32 = 1;
 pub const USDM_USDC: u32 = 2;
 
@@ -36,7 +36,7 @@ pub struct Trade {
     /// Default: an hour from now.
     pub deadline: Option<u64>,
     pub recipient: Option<Addr>,
-    /// Whose rewards the fees count for.
+    /// Account credited with the trading rewards.
     pub miner: Option<Addr>,
 }
 

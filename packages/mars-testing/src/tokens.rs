@@ -7,15 +7,15 @@ pub enum Token {
     Usdc,
     /// `ubusd`, another native stablecoin with 6 decimals.
     Busd,
-    /// `sats`, native Bitcoin with 8 decimals: level 2.
+    /// `sats`, native Bitcoin with 8 decimals: class 2.
     Btc,
-    /// A cw20 token with 18 decimals: level 2.
+    /// A cw20 token with 18 decimals: class 2.
     Gold,
-    /// `aeth`, a native layer-1 coin with 18 decimals: level 3.
+    /// `aeth`, a native layer-1 coin with 18 decimals: class 3.
     Eth,
-    /// `udefi`, a native token with 6 decimals: level 4.
+    /// `udefi`, a native token with 6 decimals: class 4.
     Defi,
-    /// Level 5. Has a price, but is not registered as an asset by default.
+    /// Class 5. Has a price, but is not registered as an asset by default.
     Xms,
 }
 

@@ -1,4 +1,4 @@
-//! Vesting: what can be done, asked and relied on.
+//! Vesting calls, queries and invariants.
 
 use cosmwasm_std::{Addr, Uint128, to_json_binary};
 use cw_multi_test::AppResponse;
@@ -26,7 +26,7 @@ impl Mars {
         self.install(Contract::Vesting, &InstantiateMsg { owner, xms, grantors: vec![] })
     }
 
-    /// The owner lets somebody open plans, hand in harvests or launch.
+    /// Adds a grantor, as the owner.
     pub fn add_grantor(&mut self, who: impl Who, role: GrantorRole) {
         let add = vec![GrantorUnchecked { address: who.address().into_string(), role }];
         self.tell_vesting(Owner, &ExecuteMsg::SetGrantors { add, remove: vec![] }).unwrap();
@@ -91,7 +91,7 @@ impl Mars {
         self.tell_vesting(who, &ExecuteMsg::Assign { name: name.into(), grants: grants.collect() })
     }
 
-    /// Simulates and executes a claim; exactly what was said arrives. uxms.
+    /// Simulates and executes a claim. Returns the uxms paid, which must match the simulation.
     pub fn claim_vested(&mut self, who: impl Who) -> Result<u128, Refusal> {
         let who = who.address();
         let simulated: Simulation<ClaimReceipt> =
@@ -126,7 +126,7 @@ impl Mars {
         self.ask_vesting(&QueryMsg::Config {})
     }
 
-    /// uxms, after block `height`.
+    /// Voting power after block `height`, in uxms.
     pub fn vesting_power_at(&self, who: impl Who, height: u64) -> u128 {
         let address = who.address().into_string();
         self.ask_vesting::<VotingPowerResponse>(&QueryMsg::VotingPower { address, height }).power.u128()
@@ -136,7 +136,7 @@ impl Mars {
         self.ask_vesting::<VotingPowerResponse>(&QueryMsg::TotalPower { height }).power.u128()
     }
 
-    /// uxms that a contract keeps out of circulation, as it answers and as its record says: both must agree.
+    /// A contract's non-circulating uxms. Its query response and its raw storage must agree.
     #[track_caller]
     pub fn non_circulating(&self, contract: &Addr) -> u128 {
         let question = mars_types::circulating::QueryMsg::NonCirculating {};
@@ -150,7 +150,7 @@ impl Mars {
         mars_storage::query_packed(&self.app.wrap(), contract, HELD_KEY).unwrap().expect("a record")
     }
 
-    /// Everyone that vesting knows, page by page.
+    /// All vesting accounts, across all pages.
     pub fn vesting_accounts(&self) -> Vec<AccountResponse> {
         let mut all: Vec<AccountResponse> = vec![];
         loop {
@@ -177,7 +177,7 @@ impl Mars {
         }
     }
 
-    /// The laws of vesting, account by account.
+    /// Checks the vesting invariants against every account.
     #[track_caller]
     pub fn assert_vesting(&self) {
         if !self.has(Contract::Vesting) {

@@ -44,8 +44,8 @@ pub fn assert_senders(contract: Contract, decided: &[Rights]) {
     assert_eq!(found, decided.collect());
 }
 
-/// Asserts that every message refuses attached coins, except those listed. Messages that come with cw20
-/// tokens are tried as a forged `receive`, because tokens do not accept coins themselves.
+/// Asserts that every message rejects attached coins, except those listed. Messages that come with
+/// cw20 tokens are tried as a forged `receive`, because tokens do not accept coins themselves.
 #[track_caller]
 pub fn assert_coins_come_with(contract: Contract, takers: &[&str]) {
     let mut mars = prepared();

@@ -1,4 +1,4 @@
-//! The bridge: one of every message, and what they need.
+//! Sample bridge messages and their setup.
 
 use cosmwasm_std::Uint128;
 use mars_types::bridge::{ExecuteMsg, MIN_HOME_LIMIT, Switch, TransferMsg};
@@ -13,7 +13,7 @@ use crate::deploy::Mars;
 
 const ONE: u128 = 1_000_000;
 
-/// Events that only relayers cause, which do not exist here.
+/// Events that only relayers trigger, so no sample emits them.
 pub const OF_RELAYERS: [&str; 4] =
     ["mars_bridge_home", "mars_bridge_arrived", "mars_bridge_refunded", "mars_bridge_channel"];
 

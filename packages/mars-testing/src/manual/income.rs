@@ -1,4 +1,4 @@
-//! Fixed income, membership and payments: one of every message, and the moments at which they work.
+//! Sample messages for fixed income, membership and payments, and the states in which they succeed.
 
 use cosmwasm_std::{Binary, Coin, Uint128};
 use mars_types::membership::{Class, Drop, OwnerOfResponse, Price};
@@ -24,7 +24,7 @@ const ITEMS: [&str; 2] = ["4", "5"];
 /// The drop that costs XMS.
 const PRICED: u32 = 4;
 
-/// The holder has a loan, notes and units, tokens and a shop.
+/// The holder has a loan, notes, pool shares, membership tokens and a shop.
 pub fn prepare(mars: &mut Mars) {
     let holder = mars.who(Role::Holder);
     mars.accept_collateral();
@@ -67,7 +67,7 @@ pub fn prepare(mars: &mut Mars) {
     mars.send_token(Attacker, &usdm, &contract, ONE, &pay(mars, "paid")).unwrap();
 }
 
-/// A date without notes, and the one of the holder's loan.
+/// An unused maturity, and the maturity of the holder's loan.
 fn dates(mars: &Mars) -> [u64; 2] {
     let dates: Vec<u64> = mars.dates().dates.iter().map(|date| date.date).collect();
     let [.., near, far] = dates[..] else { panic!("two dates are open") };
@@ -94,7 +94,7 @@ pub fn paused(mars: &mut Mars) {
     mars.tell_payments(Guardian, &payments::ExecuteMsg::Pause { switch }).unwrap();
 }
 
-/// Both dates are over, and the loan has been late for weeks.
+/// Both maturities have passed, and the loan is weeks overdue.
 pub fn notes_are_due(mars: &mut Mars) {
     let [_, far] = dates(mars);
     mars.advance_fresh(far + 23 * DAY - mars.now());
@@ -130,7 +130,7 @@ pub(super) fn fixed_income(mars: &Mars) -> Vec<Sample> {
     let [near, far] = dates(mars);
     let (usdm, usdc) = (Asset::Cw20(mars.usdm.clone()), mars.unchecked(Token::Usdc));
     let (deadline, none, notes) = (u64::MAX, Uint128::zero(), Uint128::new(ONE));
-    // Can be opened once the others are over.
+    // A maturity that can be opened once the others have passed.
     let new = far + 90 * DAY;
     let (holder, to) = (mars.who(Role::Holder).into_string(), Stranger.addr().into_string());
     let asset = || usdc.clone();

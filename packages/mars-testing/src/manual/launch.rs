@@ -1,4 +1,4 @@
-//! The contracts of the launch: one of every message, and the moments at which they work.
+//! Sample messages for the launch contracts, and the states in which they succeed.
 
 use ::treasury::state::REGISTRY;
 use cosmwasm_std::{Coin, Uint128};
@@ -31,14 +31,14 @@ const ABANDONED: &str = "abandoned";
 pub const CAMPAIGN: &str = "june";
 /// A day on which the holder traded.
 const MINED: u32 = 19_000;
-/// Bonus of genesis, and supply of the sale, uxms.
+/// Bonus of genesis, and supply of the sale, in uxms.
 const EVENT_XMS: u128 = 1_000 * ONE;
 
 fn campaign(mars: &Mars) -> DropList {
     DropList::new(mars, CAMPAIGN, &[(mars.who(Role::Holder), ONE)])
 }
 
-/// Somebody has something in each of the contracts; genesis and sale wait for their XMS.
+/// The holder has a position in every launch contract. Genesis and the sale are still unfunded.
 pub fn prepare(mars: &mut Mars) {
     let holder = mars.who(Role::Holder);
     mars.give(Owner, &holder, Token::Xms, 10 * ONE);
@@ -71,7 +71,7 @@ pub fn prepare(mars: &mut Mars) {
     mars.unfunded_genesis(genesis::TermsBase { duration, bonus, minimum, ..terms }).unwrap();
     let terms = sale::TermsUnchecked::preset(usdc, 6, start);
     mars.unfunded_sale(sale::TermsBase { duration, supply: bonus, ..terms }).unwrap();
-    // Payments into genesis and the sale are refused for other reasons than a lack of money.
+    // Ensures that genesis and sale deposits never fail for lack of funds.
     for role in Role::ALL {
         let who = mars.who(role);
         mars.give(Owner, &who, Token::Usdc, 10 * ONE);
@@ -104,7 +104,7 @@ pub(super) fn terms(deposits: u128) -> LaunchTerms {
     }
 }
 
-/// As if both took a cw20 token, and the treasury it for a stablecoin.
+/// Simulates both contracts accepting a cw20 token that the treasury lists as a stablecoin.
 pub fn events_are_in_gold(mars: &mut Mars) {
     events_are_funded(mars);
     let (asset, treasury, genesis) = (mars.asset(Token::Gold), mars.treasury.clone(), mars.genesis.clone());
@@ -129,7 +129,7 @@ pub fn events_are_over(mars: &mut Mars) {
     mars.advance_fresh(end - mars.now());
 }
 
-/// Launched and finished, and staking waits for its part of the sale.
+/// Genesis has launched, the sale has finished, and staking awaits its share of the sale.
 pub fn events_are_closed(mars: &mut Mars) {
     events_are_over(mars);
     mars.launch(Stranger).unwrap();

@@ -55,7 +55,7 @@ pub struct Entry {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stop {
     pub code: RefusalCode,
-    /// Whether it is refused only from the next epoch on.
+    /// Whether it is rejected only from the next epoch on.
     pub later: bool,
 }
 
@@ -128,7 +128,7 @@ impl World {
         states.into_iter().find(|at| roles.iter().any(|role| self.send_at(*at, call, *role).is_ok()))
     }
 
-    /// Roles that can send it. All others must be refused because of their role.
+    /// Roles that can send it. All others must be rejected because of their role.
     fn senders(&mut self, call: &Call) -> BTreeSet<Role> {
         let working_state = self.working_state(call, &Role::ALL).unwrap_or_default();
         let (mut senders, mut refusals) = (BTreeSet::new(), vec![]);
@@ -177,8 +177,8 @@ impl World {
         senders
     }
 
-    /// Switches that stop a message that would otherwise succeed. A missing price may take effect only at the
-    /// next closing.
+    /// Switches that stop a message that would otherwise succeed. A missing price may take effect
+    /// only at the next epoch close.
     fn pauses(&mut self, call: &Call, senders: &BTreeSet<Role>) -> BTreeMap<Switch, Stop> {
         let roles: Vec<Role> = senders.iter().copied().collect();
         let Some(working_state) = self.working_state(call, &roles) else {
@@ -251,7 +251,7 @@ impl World {
 }
 
 impl Call {
-    /// Messages that are refused for every sender.
+    /// Messages that are rejected forevery sender.
     fn is_always_refused(&self) -> bool {
         let message = self.message.as_str();
         match self.contract {

@@ -23,7 +23,7 @@ use crate::tokens::Token;
 /// One token with 6 decimals.
 const ONE: u128 = 1_000_000;
 const DAY: u64 = 86_400;
-/// Enough for every quorum, uxms.
+/// Enough forevery quorum, in uxms.
 const PROPOSERS_STAKE: u128 = 250_000_000 * ONE;
 
 /// A stable pool of USDC and BUSD with a yield position of the treasury.
@@ -50,13 +50,14 @@ pub enum Role {
     Treasury,
     Swap,
     Collector,
-    /// Has XMS that vests, a place in an airdrop, LP tokens that earn, a deposit in genesis and in the sale.
+    /// Has vesting XMS, an airdrop allocation, staked LP tokens, and deposits in genesis and the
+    /// sale.
     Holder,
     Incentives,
     Genesis,
     Membership,
     Gateway,
-    /// Stands for every contract that the owner has instantiated.
+    /// Stands forevery contract that the owner has instantiated.
     Delegator,
 }
 
@@ -88,7 +89,7 @@ impl Role {
             Self::Anyone => "anyone",
             Self::Staker => "staker",
             Self::Proposer => "proposer",
-            Self::ClaimOwner => "owner of the claim",
+            Self::ClaimOwner => "claim owner",
             Self::Feeder => "feeder",
             Self::Guardian => "guardian",
             Self::Pauser => "pauser",
@@ -98,7 +99,7 @@ impl Role {
             Self::Treasury => "treasury",
             Self::Swap => "swap",
             Self::Collector => "collector",
-            Self::Holder => "who has something there",
+            Self::Holder => "position holder",
             Self::Incentives => "incentives",
             Self::Genesis => "genesis",
             Self::Membership => "membership",
@@ -366,7 +367,7 @@ fn end_of_recovery_is_due(mars: &mut Mars) {
     a_day_of_closings(mars);
 }
 
-/// The last of 96 closings comes one epoch before the condition has held long enough.
+/// The last of 96 epoch closes comes one epoch before the condition has held long enough.
 fn a_day_of_closings(mars: &mut Mars) {
     for _ in 0..96 {
         mars.advance(900);

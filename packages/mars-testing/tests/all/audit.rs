@@ -83,9 +83,7 @@ fn overflows_trap_in_release_builds() {
 
 /// All Rust files of a contract.
 fn sources(contract: &str) -> Vec<String> {
-    let entries = fs::read_dir(root().join(format!("contracts/{contract}/src"))).unwrap();
-    let paths = entries.map(|entry| entry.unwrap().path()).filter(|path| path.is_file());
-    paths.map(|path| fs::read_to_string(path).unwrap()).collect()
+    files(&format!("contracts/{contract}/src"), "rs").into_iter().map(read).collect()
 }
 
 fn contracts() -> Vec<String> {

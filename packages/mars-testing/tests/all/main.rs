@@ -1,4 +1,4 @@
-//! Tests of the protocol as a whole. Files named after an attack contain attacks.
+//! Tests of the protocol as a whole. Each attack scenario has its own file.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
 
 use mars_types::InvariantsResponse;

@@ -21,12 +21,13 @@ use super::audit::root;
 const HEAD: &str = "\
 # Messages and events
 
-Every message, query and event of every contract. A test (`packages/mars-testing/tests/all/messages.rs`) generates this page:
-descriptions come from the contracts' types, while senders, pauses and events were found by sending each message as every role,
-with every pause, and in all phases of the protocol. `receive: redeem` is the message `redeem` sent with a cw20 token. To
-update the page, run `scripts/generate messages`.
+This page lists every contract's messages, queries and events. A name such as `receive: redeem`
+means the `redeem` message inside a cw20 `Send`. The owner is the MarsDAO, and a guardian's powers
+expire at its sunset.
 
-The owner of every contract is the MarsDAO. A guardian has power until its sunset date.
+`scripts/generate messages` generates the page. Descriptions come from the contracts' types. A test
+(`packages/mars-testing/tests/all/messages.rs`) finds the senders, pauses and events by sending each
+message as every role, under every pause and in every phase of the protocol.
 ";
 
 /// Names and descriptions of a message's variants.
@@ -50,21 +51,21 @@ fn chapters() -> Vec<Chapter> {
     vec![
         chapter(
             &[Treasury],
-            "Issues USDM and redeems it.",
+            "Mints and redeems USDM, and holds its backing.",
             descriptions::<treasury::ExecuteMsg>(),
             descriptions::<treasury::Cw20HookMsg>(),
             descriptions::<treasury::QueryMsg>(),
         ),
         chapter(
             &[Swap],
-            "Pools of two assets, and stable pools of two to four.",
+            "Constant-product pools of two assets, and stable pools of two to four.",
             descriptions::<swap::ExecuteMsg>(),
             descriptions::<swap::Cw20HookMsg>(),
             descriptions::<swap::QueryMsg>(),
         ),
         chapter(
             &[Staking],
-            "Stakes of XMS, their rewards and their votes.",
+            "XMS staking, rewards and voting power.",
             descriptions::<staking::ExecuteMsg>(),
             descriptions::<staking::Cw20HookMsg>(),
             descriptions::<staking::QueryMsg>(),
@@ -85,56 +86,56 @@ fn chapters() -> Vec<Chapter> {
         ),
         chapter(
             &[Oracle],
-            "Prices.",
+            "Asset prices in US dollars.",
             descriptions::<oracle::ExecuteMsg>(),
             Descriptions::new(),
             descriptions::<oracle::QueryMsg>(),
         ),
         chapter(
             &[Vesting],
-            "XMS that belongs to people, released over time. It votes meanwhile.",
+            "Releases XMS to beneficiaries over time. Unclaimed XMS carries voting power.",
             descriptions::<vesting::ExecuteMsg>(),
             descriptions::<vesting::Cw20HookMsg>(),
             descriptions::<vesting::QueryMsg>(),
         ),
         chapter(
             &[Genesis],
-            "Deposits of one stablecoin that become USDM on the same terms for all.",
+            "Converts stablecoin deposits to USDM at launch, on the same terms for every depositor.",
             descriptions::<genesis::ExecuteMsg>(),
             descriptions::<genesis::Cw20HookMsg>(),
             descriptions::<genesis::QueryMsg>(),
         ),
         chapter(
             &[Sale],
-            "XMS at a fixed price.",
+            "Sells XMS at a fixed price.",
             descriptions::<sale::ExecuteMsg>(),
             descriptions::<sale::Cw20HookMsg>(),
             descriptions::<sale::QueryMsg>(),
         ),
         chapter(
             &[Airdrop],
-            "XMS for lists of accounts.",
+            "Merkle airdrops of XMS.",
             descriptions::<airdrop::ExecuteMsg>(),
             descriptions::<airdrop::Cw20HookMsg>(),
             descriptions::<airdrop::QueryMsg>(),
         ),
         chapter(
             &[Incentives],
-            "XMS for liquidity and for trades.",
+            "Liquidity mining and trading rewards, paid in vesting XMS.",
             descriptions::<incentives::ExecuteMsg>(),
             descriptions::<incentives::Cw20HookMsg>(),
             descriptions::<incentives::QueryMsg>(),
         ),
         chapter(
             &[FixedIncome],
-            "Loans in USDM and lending, at rates that are fixed until a date.",
+            "Fixed-rate, fixed-maturity lending and borrowing of USDM.",
             descriptions::<fixed_income::ExecuteMsg>(),
             descriptions::<fixed_income::Cw20HookMsg>(),
             descriptions::<fixed_income::QueryMsg>(),
         ),
         chapter(
             &[Membership],
-            "Tokens (cw721) that boost rewards while they are worn.",
+            "NFTs (cw721) that boost rewards while equipped.",
             descriptions::<membership::ExecuteMsg>(),
             descriptions::<membership::Cw20HookMsg>(),
             descriptions::<membership::QueryMsg>(),
@@ -148,36 +149,36 @@ fn chapters() -> Vec<Chapter> {
         ),
         chapter(
             &[Bridge],
-            "USDM and XMS on other chains.",
+            "Transfers USDM and XMS to and from other chains over IBC.",
             descriptions::<bridge::ExecuteMsg>(),
-            // The message that comes with a token is no enum.
+            // The bridge's cw20 hook is not an enum.
             [("transfer".into(), "Sends USDM or XMS to an account on another chain.".into())].into(),
             descriptions::<bridge::QueryMsg>(),
         ),
         chapter(
             &[Gateway],
-            "Mints or sells USDM as the memo of a transfer from another chain orders.",
+            "Mints or sells USDM as specified in the memo of an inbound transfer.",
             descriptions::<gateway::ExecuteMsg>(),
             Descriptions::new(),
             descriptions::<gateway::QueryMsg>(),
         ),
         chapter(
             &[Outbox],
-            "Sends the gateway's results to other chains for one account, and keeps its refunds.",
+            "Forwards one account's gateway output to other chains, and holds its refunds.",
             descriptions::<outbox::ExecuteMsg>(),
             Descriptions::new(),
             descriptions::<outbox::QueryMsg>(),
         ),
         chapter(
             &[Delegator],
-            "Stakes and votes with validators or in another DAO. The senders are those of the bond.",
+            "Stakes and votes with validators or in another DAO. The senders shown apply to the bond.",
             descriptions::<delegator::ExecuteMsg>(),
             Descriptions::new(),
             descriptions::<delegator::QueryMsg>(),
         ),
         chapter(
             &[Usdm, Xms, Lp],
-            "The tokens. They have the messages and attributes of cw20, and five messages for bank coins.",
+            "The tokens. They support the cw20 messages and attributes, plus five messages for bank coins.",
             descriptions::<token::ExecuteMsg>(),
             Descriptions::new(),
             descriptions::<token::QueryMsg>(),
@@ -284,7 +285,8 @@ fn senders(entry: &Entry) -> String {
     }
 }
 
-/// The code of the refusal unless it is `paused`, and whether it is refused only from the next epoch on.
+/// The code of the refusal unless it is `paused`, and whether it is rejected only from the next
+/// epoch on.
 fn how(stop: Stop) -> String {
     match (stop.code, stop.later) {
         (RefusalCode::Paused, _) => String::new(),
@@ -316,8 +318,8 @@ fn write_roles(page: &mut String, entries: &[Entry]) {
 
 fn write_pauses(page: &mut String, entries: &[Entry]) {
     page.push_str(
-        "\n## What each pause stops\n\nRefusals with another code than `paused` are given in brackets: messages that need a price \
-         or a pool fail while that is paused. Messages that are not listed always work.\n\n| contract | switch | stops \
+        "\n## What each pause stops\n\nError codes other than `paused` are shown in parentheses: messages that need a price \
+         or a pool fail while it is paused. Messages that are not listed cannot be paused.\n\n| contract | switch | stops \
          |\n|---|---|---|\n",
     );
     let mut stopped: BTreeMap<Switch, Vec<String>> = BTreeMap::new();

@@ -1,5 +1,5 @@
-//! Attack: the DAO listed a token that breaks the rules of cw20. Its behaviour is refused, or harms only its
-//! own holders.
+//! Attack: the DAO listed a token that breaks the rules of cw20. Its behaviour is rejected, or
+//! harms only its own holders.
 
 use cosmwasm_std::{Addr, CosmosMsg, Uint128, coins};
 use cw_multi_test::AppResponse;
@@ -187,7 +187,8 @@ fn a_token_with_the_largest_possible_supply() {
     };
     // Its value in dollars does not fit into 128 bits.
     assert_eq!(refusal_of(0, "1", each).code, RefusalCode::Overflow);
-    // 6.8 × 10^19 tokens at 10^-12 dollars each are worth $68 M, while there is room for 3 % of the total.
+    // 6.8 × 10^19 tokens at 10^-12 dollars each are worth $68 M, while there is room for 3% of the
+    // total.
     let refusal = refusal_of(18, "0.000000000001", each);
     assert_eq!(refusal.code, RefusalCode::ClassLimit);
     assert_eq!(refusal.value, (each / 10u128.pow(24)).to_string());

@@ -1,5 +1,5 @@
-//! Attack: a pool with a token that breaks the rules of cw20, which anyone can create. Its behaviour is
-//! refused, or harms only that pool.
+//! Attack: a pool with a token that breaks the rules of cw20, which anyone can create. Its
+//! behaviour is rejected, or harms only that pool.
 
 use cosmwasm_std::{Addr, CosmosMsg, Uint128};
 use cw20::Cw20ExecuteMsg;
@@ -37,7 +37,7 @@ fn simulated(mars: &Mars, trade: &Trade) -> SwapReceipt {
     mars.ask_swap::<Simulation<SwapReceipt>>(&mars.simulation(trade)).receipt.unwrap()
 }
 
-/// Asserts that the messages fail as a whole because the token refuses transfers.
+/// Asserts that the messages fail as a whole because the token rejects transfers.
 fn assert_transfer_refused(mars: &mut Mars, who: Actor, messages: Vec<CosmosMsg>) {
     let refusal = mars.assert_unchanged(|mars| mars.transact(who, messages)).unwrap_err();
     assert_eq!((refusal.code, refusal.message.as_str()), (RefusalCode::Chain, "the token refuses transfers"));
@@ -65,8 +65,8 @@ fn a_token_that_refuses_transfers_does_not_lock_the_other_asset() {
     };
     let send = mars.send_to_swap(&lp_token, lp, &both);
     assert_transfer_refused(&mut mars, Trader, vec![send]);
-    // Withdrawing half of the liquidity in the other asset pays half of it, and half of the rest less 0.3 %
-    // for the token's side.
+    // Withdrawing half of the liquidity in the other asset pays half of it, and half of the rest
+    // less 0.3% for the token's side.
     let out = mars.withdraw_one(Trader, QUIRKY_USDC, lp, &usdc).unwrap().amounts;
     assert_eq!((out[0].u128(), out[1].u128() / ONE), (0, 749_252));
     // A swap through the pool does not transfer the token.

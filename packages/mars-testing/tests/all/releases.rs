@@ -104,7 +104,8 @@ fn assert_migrates(release: &str, state: &str, current: &str) {
     for contract in contracts {
         assert_eq!(mars.version(contract).version, release);
         if release == current {
-            // This state was stored by the current version, which a migration would refuse as not newer.
+            // This state was stored by the current version, which a migration would reject as not
+            // newer.
             mars.set_stored_version(contract, contract.name(), "0.0.1");
         }
         mars.migrate(contract).unwrap();

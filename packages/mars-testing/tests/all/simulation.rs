@@ -1,6 +1,7 @@
-//! Simulates random sequences of all messages by users, keepers, the guardian, the DAO and attackers, while
-//! time passes and prices move. After every step all invariants must hold, and a refused call must have a
-//! code and change nothing. docs/contribute/testing.md explains long runs and what to do with failures.
+//! Simulates random sequences of all messages by users, keepers, the guardian, the DAO and
+//! attackers, while time passes and prices move. After every step all invariants must hold, and a
+//! rejected call must have a code and change nothing. docs/contribute/testing.md explains long runs
+//! and what to do with failures.
 
 mod action;
 mod blocking;

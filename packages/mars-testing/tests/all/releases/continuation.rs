@@ -91,7 +91,7 @@ fn continue_launch(mars: &mut Mars) {
     mars.withdraw_lp(Trader, XMS_USDC, mars.farmed(Trader, XMS_USDC).lp.u128()).unwrap();
 }
 
-/// A loan is repaid, notes are paid, and tokens are taken off.
+/// A loan is repaid, notes are paid, and tokens are unequipped.
 fn continue_income(mars: &mut Mars) {
     let date = mars.dates().dates.remove(0);
     let usdc = mars.asset(Usdc);

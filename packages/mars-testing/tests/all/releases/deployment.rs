@@ -127,7 +127,8 @@ fn reward(mars: &mut Mars) {
     mars.tell_treasury(Owner, &update).unwrap();
 }
 
-/// Notes, loans and a pool, tokens that are worn or have a reward waiting, and a payment with a refund.
+/// Notes, loans and a pool, tokens that are equipped or have unclaimed rewards, and a payment with
+/// a refund.
 fn borrow_wear_and_pay(mars: &mut Mars) {
     mars.accept_collateral();
     let date = mars.dates().can_open.pop().unwrap();

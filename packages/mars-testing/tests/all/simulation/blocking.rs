@@ -1,4 +1,4 @@
-//! Nobody can block a way out for less than it costs those who wait.
+//! Blocking a withdrawal path must cost the attacker at least as much as it costs the victims.
 //!
 //! On the bridge, a blocker holds a limit by keeping tokens in flight or on the other chain. Undoing and repeating
 //! that costs only gas, so it must take nothing from the others.
@@ -11,17 +11,17 @@ use mars_types::bridge::{ExecuteMsg, LaneResponse, MIN_HOME_LIMIT, QueryMsg, Tra
 
 use super::world::World;
 
-/// Both limits of the lane, uxms.
+/// Both limits of the lane, in uxms.
 const LIMIT: u128 = MIN_HOME_LIMIT.u128();
 
 /// How the blocker undoes and repeats a transfer.
 #[derive(Clone, Copy, Debug)]
 pub enum Trick {
-    /// Sends tokens out and returns them, to block the way home.
+    /// Sends tokens out and returns them, to block inbound transfers.
     OutAndHome,
-    /// Returns tokens and sends them out again, to block the way out.
+    /// Returns tokens and sends them out again, to block outbound transfers.
     HomeAndOut,
-    /// Lets a transfer time out and sends it again, to block the way out.
+    /// Lets a transfer time out and sends it again, to block outbound transfers.
     TimeOut,
 }
 
@@ -29,9 +29,10 @@ impl Trick {
     pub const ALL: [Self; 3] = [Self::OutAndHome, Self::HomeAndOut, Self::TimeOut];
 }
 
-/// Sets up a lane of XMS on which the blocker has used up one limit, and lets them play the trick every `seconds`.
-/// The others must find all that has refilled since. The world is restored afterwards. Fails if the state does
-/// not allow the attempt, for example in a pause.
+/// Sets up a lane of XMS on which the blocker has used up one limit, and lets them repeat the
+/// attack every `seconds`. All capacity refilled since then must be available to other users. The
+/// world is restored afterwards. Fails if the state does not allow the attempt, for example in a
+/// pause.
 pub fn assert_bridge_stays_open(
     world: &mut World,
     trick: Trick,
@@ -88,7 +89,7 @@ fn attempt(mars: &mut Mars, owner: &Addr, trick: Trick, seconds: u64, rounds: u6
     }
 }
 
-/// A day's limit leaves and arrives.
+/// Sends and acknowledges a full day's limit.
 fn go_out(mars: &mut Mars, who: &Addr) -> Result<(), Refusal> {
     send(mars, who, LIMIT)?;
     mars.acknowledge(&mars.xms.clone(), who, LIMIT).map(drop)

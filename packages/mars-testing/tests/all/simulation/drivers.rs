@@ -101,11 +101,11 @@ fn set_guardian(world: &World, contract: &Addr, dice: &mut Dice) -> CosmosMsg {
         4 => None,
         _ => Some(GuardianUnchecked { address, sunset: latest + 1 }),
     };
-    // This message has the same format in every contract of the protocol.
+    // This message has the same format in every protocol contract.
     message(contract, &mars_types::staking::ExecuteMsg::SetGuardian { guardian }, vec![])
 }
 
-/// The notification of a contract that received tokens, but no token sent any.
+/// A forged cw20 receive hook.
 fn forge(sender: Addr, amount: u128, hook: &impl Serialize) -> Cw20ReceiveMsg {
     Cw20ReceiveMsg { sender: sender.into(), amount: amount.into(), msg: to_json_binary(hook).unwrap() }
 }

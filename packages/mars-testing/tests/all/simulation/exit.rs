@@ -1,5 +1,5 @@
-//! What a holder of USDM can rely on, whatever happened before. Each law comes with a short sequence that
-//! puts it to the test; the random scenarios check it too.
+//! Guarantees for USDM holders. Each invariant has a short targeted test and is also checked in the
+//! random scenarios.
 
 use cosmwasm_std::{Uint128, Uint256};
 use mars_testing::Actor::{Keeper, Minter, Trader};
@@ -66,7 +66,7 @@ pub fn trade_xms(world: &mut World, pool: u32, offer: &Asset, amount: u128, ask:
     Outcome::Done
 }
 
-/// External assets less user-owned USDM, µUSD.
+/// External assets less user-owned USDM, in µUSD.
 fn surplus_after_an_hour(world: &mut World) -> i128 {
     for seconds in [SETTLED, 5] {
         world.mars.advance(seconds);

@@ -281,8 +281,8 @@ impl Step<'_> {
         }
     }
 
-    /// A condition that starts or ends recovery automatically must have held long enough, where each closing
-    /// accounts for half an hour at most.
+    /// A condition that starts or ends recovery automatically must have held long enough, where
+    /// each epoch close accounts for half an hour at most.
     fn recovery(&self) {
         let Clocks { shortage, depeg, no_price, healed } = self.after.solvency.clocks;
         for clock in [shortage, depeg, no_price, healed].into_iter().flatten() {
@@ -346,10 +346,11 @@ impl Step<'_> {
         }
     }
 
-    /// Nothing that users do within one second costs the treasury anything: external assets at low less
-    /// user-owned USDM do not decrease. Each asset may be rounded. The value of pools, and of assets priced by them, may
-    /// change by a thousandth, because using a pool adds a point to its price history, between whose points averages are
-    /// interpolated (`swap/observe`). Mints with XMS are paid out of surplus, which must exist.
+    /// Nothing that users do within one second costs the treasury anything: external assets at the
+    /// low price less user-owned USDM do not decrease. Each asset may be rounded. The value of
+    /// pools, and of assets priced by them, may change by a thousandth, because using a pool adds a
+    /// point to its price history, between whose points averages are interpolated (`swap/observe`).
+    /// Mints with XMS are paid out of surplus, which must exist.
     fn cover(&self) {
         let calls = [
             "treasury/mint",

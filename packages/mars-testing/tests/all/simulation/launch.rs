@@ -65,7 +65,7 @@ pub fn withdraw_liquidity(mars: &mut Mars) {
     }
 }
 
-/// Long after the end of everything: deposits and what became of them, and all that has vested.
+/// Long after everything has ended, claims all deposit proceeds and vested XMS.
 pub fn claim_all(mars: &mut Mars) {
     for who in USERS {
         if !mars.genesis_deposit(who).amount.is_zero() {

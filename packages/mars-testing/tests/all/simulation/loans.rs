@@ -1,5 +1,5 @@
-//! What borrowers and lenders can rely on, whatever happens to prices, pools and the chain. Each law comes with a
-//! short sequence that puts it to the test; the random scenarios check it too.
+//! Guarantees for borrowers and lenders, whatever happens to prices, pools and the chain. Each
+//! invariant has a short targeted test and is also checked in the random scenarios.
 
 use cosmwasm_std::{Coin, Decimal, Uint128};
 use mars_math::{value_ceil, value_floor};
@@ -16,7 +16,7 @@ use super::world::{DAY, MILLION, ONE, Outcome, THOUSAND, World};
 
 const BLOCK: u64 = 5;
 
-/// All loans with a debt, and their dates.
+/// All loans with a debt, and their maturities.
 pub fn open(world: &World) -> Vec<(u64, LoanResponse)> {
     let dates = world.mars.dates().dates.into_iter().filter(|date| !date.debt.is_zero());
     let of_date = |date: u64| world.mars.loans(date).into_iter().map(move |loan| (date, loan));
@@ -39,7 +39,7 @@ pub fn liquidate(
     let (price, can_mint) = (liquidation_price(world, &loan.asset), can_mint(world, loan.due));
     let receipt = world.mars.liquidate(who, loan, date, usdm)?;
     let Some(high18) = price else {
-        // Each call vouches for an hour in which bids were possible, and so does this one.
+        // Each call, including this one, counts for up to an hour of auction time.
         let seconds = auctioned.expect("a bid without an auction") + 3_600;
         assert!(
             receipt.written_off.is_zero() || seconds >= SALE_TIME / 4,
@@ -143,7 +143,7 @@ pub fn keep_what_pays(world: &mut World, dice: &mut Dice) -> Outcome {
     Outcome::Idle
 }
 
-/// The attacker's USDM and possible collateral at market prices, µUSD.
+/// The attacker's USDM and possible collateral at market prices, in µUSD.
 fn wealth(world: &World) -> u128 {
     let value = |token: Token| {
         let (asset, price18) = (world.mars.asset(token), world.market_price(token).atomics().u128());

@@ -20,7 +20,7 @@ use super::action::Dice;
 use super::world::{DAY, MILLION, ONE, Outcome, THOUSAND, World};
 use super::{Tallies, quietly, runner, simulate};
 
-/// Default number of steps, too few for every action to succeed.
+/// Default number of steps, too few forevery action to succeed.
 const STEPS: u64 = 700;
 const DICE: usize = 7;
 
@@ -63,7 +63,7 @@ const ACTIONS: &[(&str, u16, Act)] = &[
 /// The state of one simulated attack.
 struct Attack {
     world: World,
-    /// Initial wealth of the attacker and everything due to them since, µUSD.
+    /// Initial wealth of the attacker and everything due to them since, in µUSD.
     initial: u128,
     due: u128,
     log: Vec<String>,
@@ -125,7 +125,7 @@ impl Attack {
         Uint128::try_from(value / scale).unwrap().u128()
     }
 
-    /// Value of a whole pool if it traded at market prices, µUSD.
+    /// Value of a whole pool if it traded at market prices, in µUSD.
     fn fair(&self, pool: &PoolResponse) -> Uint128 {
         if let PoolKind::Stable { .. } = pool.kind {
             return Uint128::new(self.world.mars.pool_value(pool) / 10u128.pow(12));

@@ -98,7 +98,7 @@ pub struct World {
     /// Lists of airdrops.
     pub drops: Vec<DropList>,
     market: Market,
-    /// Seconds that the auction of a loan may have counted, by date, key of the asset and borrower.
+    /// Upper bound on each auction's elapsed seconds, by maturity, asset key and borrower.
     pub auctioned: BTreeMap<(u64, String, Addr), u64>,
     /// The state after the last action.
     pub seen: State,
@@ -204,8 +204,9 @@ impl World {
         self.withdraw_everything();
     }
 
-    /// Whatever happened and whatever is paused, everybody can leave: USDM is exchanged for the treasury's
-    /// assets, claims are cancelled, liquidity is withdrawn, and stakes and rewards are paid.
+    /// Whatever happened and whatever is paused, everybody can exit: USDM is exchanged for the
+    /// treasury's assets, claims are cancelled, liquidity is withdrawn, and stakes and rewards are
+    /// paid.
     fn withdraw_everything(&mut self) {
         for who in USERS {
             let usdm = self.mars.usdm_of(who).min(self.mars.exit_window().left.u128());
@@ -305,7 +306,8 @@ impl World {
         self.mars.transact(who, calls).into()
     }
 
-    /// Sends a message that only the owner and `also` are allowed to send. Others try and must be refused.
+    /// Sends a message that only the owner and `also` are allowed to send. Others try and must be
+    /// rejected.
     pub fn rule(
         &mut self,
         contract: &Addr,
@@ -537,7 +539,8 @@ fn set_up_economy(mars: &mut Mars) {
     mars.set_route(&usdm, vec![mars_testing::hop(USDM_USDC, &usdc), last]).unwrap();
 }
 
-/// Dates with loans and lenders, tokens of which some are worn or have a reward waiting, and a shop.
+/// Maturities with loans and lenders, tokens of which some are equipped or have unclaimed rewards,
+/// and a shop.
 fn begin_income(mars: &mut Mars) {
     mars.accept_collateral();
     for date in mars.dates().can_open {

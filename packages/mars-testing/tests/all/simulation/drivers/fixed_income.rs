@@ -163,7 +163,7 @@ fn date(world: &World, dice: &mut Dice) -> Option<u64> {
     dice.pick(&dates).copied()
 }
 
-/// A loan of any date.
+/// A loan of any maturity.
 fn loan(world: &World, dice: &mut Dice) -> Option<(u64, LoanResponse)> {
     let dates = world.mars.dates().dates.into_iter();
     let of_date = |date: u64| world.mars.loans(date).into_iter().map(move |loan| (date, loan));
@@ -255,7 +255,7 @@ fn change_loan(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
         _ => {
             let dates: Vec<u64> = world.mars.dates().dates.iter().map(|date| date.date).collect();
             let Some(to) = dice.pick(&dates).copied() else { return Outcome::Idle };
-            // Some more than the old debt, for the interest until the new date.
+            // Slightly more than the old debt, to cover interest until the new maturity.
             let notes = (loan.due.u128() * u128::from(dice.between(100, 115)) / 100).into();
             let (min_out, deadline) = (Uint128::zero(), world.deadline(dice));
             ExecuteMsg::Roll { from: date, to, asset, notes, min_out, deadline }

@@ -32,7 +32,7 @@ pub const DRIVER: Driver = Driver {
         ("incentives/set_guardian", 1),
         ("incentives/update_ownership", 1),
     ],
-    // Only the swap contract says that liquidity was provided.
+    // Only the swap contract can report that liquidity was provided.
     never: &["receive", "minted"],
     dao_messages: &[
         "set_membership",
@@ -80,7 +80,7 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
             let (who, pool) = (world.user(dice), any_pool(dice));
             let there = world.mars.farmed(who, pool).lp.u128();
             let lp = if dice.once_in(8) { there + 1 } else { dice.part(there) };
-            // Nothing stops it.
+            // Cannot be paused.
             let outcome = world.mars.withdraw_lp(who, pool, lp);
             assert!(outcome.is_ok() || lp == 0 || lp > there, "{outcome:?}");
             outcome.into()
@@ -106,7 +106,7 @@ fn any_pool(dice: &mut Dice) -> u32 {
     *dice.pick(&[XMS_USDC, USDM_USDC]).unwrap()
 }
 
-/// LP tokens that somebody has, or those of XMS that they provide for it.
+/// A user's existing LP tokens, or new ones from the XMS pool.
 fn deposit(world: &mut World, dice: &mut Dice) -> Outcome {
     let (who, pool) = (world.user(dice), any_pool(dice));
     if dice.once_in(3) {
@@ -124,7 +124,7 @@ fn deposit(world: &mut World, dice: &mut Dice) -> Outcome {
     world.mars.deposit_lp(who, pool, lp).into()
 }
 
-/// Days that are over on which somebody paid fees for it; at times today.
+/// Past days with eligible fees, and occasionally today.
 fn claim_trades(world: &mut World, dice: &mut Dice) -> Outcome {
     let today = u32::try_from(world.mars.now() / DAY).unwrap();
     if dice.once_in(8) {
@@ -159,7 +159,7 @@ fn dao_message(world: &World, name: &str, dice: &mut Dice) -> Option<CosmosMsg> 
                 min_staked: dice.part(ONE).into(),
             };
             let mut pools = vec![farm(XMS_USDC, dice), farm(USDM_USDC, dice)];
-            // One that is not there, or twice the same, or a list without a pool that has LP tokens in it.
+            // An unknown pool, a duplicate, or a list that omits a pool with stakes.
             match dice.below(8) {
                 5 => pools.push(farm(99, dice)),
                 6 => pools.push(pools[0]),

@@ -212,7 +212,7 @@ fn next_event(world: &World, dice: &mut Dice) -> Option<u64> {
     if dice.once_in(2) { times.first().copied() } else { dice.pick(&times).copied() }
 }
 
-/// A day with a closing every 15 minutes, so that the conditions of recovery are evaluated.
+/// A day with an epoch close every 15 minutes, so that the conditions of recovery are evaluated.
 fn busy_day(world: &mut World) -> Outcome {
     for _ in 0..97 {
         world.mars.advance(900);
@@ -265,7 +265,7 @@ fn arbitrage(world: &mut World, pool: &PoolResponse) -> Outcome {
     if pool.lp_supply.is_zero() {
         return Outcome::Idle;
     }
-    // Value of each side, µUSD.
+    // Value of each side, in µUSD.
     let worth: Vec<u128> = pool
         .assets
         .iter()
@@ -337,7 +337,7 @@ fn next_block(world: &mut World) {
     world.feed();
 }
 
-/// Depth of XMS, µUSD.
+/// Depth of XMS, in µUSD.
 fn depth(world: &World) -> Option<u128> {
     let asset = world.mars.unchecked(Token::Xms);
     let told: MarketResponse = world.mars.ask_oracle(&oracle::QueryMsg::Market { asset });

@@ -39,7 +39,7 @@ pub const DRIVER: Driver = Driver {
         ("membership/set_guardian", 1),
         ("membership/update_ownership", 1),
     ],
-    // No contract of the protocol takes these tokens.
+    // No protocol contract takes these tokens.
     never: &["receive", "send_nft"],
     dao_messages: &[
         "create_drop",
@@ -133,7 +133,7 @@ fn use_token(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
                 world.mars.ask_membership(&QueryMsg::Worn { account: who.addr().into_string() });
             let Some(worn) = dice.pick(&worn.tokens) else { return Outcome::Idle };
             let take_off = ExecuteMsg::TakeOff { token_id: worn.token_id.clone() };
-            // Nothing stops it.
+            // Cannot be paused.
             let outcome = world.mars.tell_membership(who, &take_off);
             assert!(outcome.is_ok(), "{outcome:?}");
             return outcome.into();

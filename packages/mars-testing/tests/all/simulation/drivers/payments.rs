@@ -74,7 +74,7 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
             let (who, usdm) = (world.user(dice), world.mars.usdm.clone());
             world.mars.send_token(who, &usdm, &contract, amount, &pay).into()
         }
-        // In USDC, of which some comes back.
+        // Pays in USDC and receives change.
         "pay" => {
             let (invoice, signature) = invoice(world, dice);
             let amount = invoice.usdm.u128() * 11 / 10;

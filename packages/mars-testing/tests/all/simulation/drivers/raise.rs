@@ -26,7 +26,7 @@ pub const GENESIS: Driver = Driver {
         ("genesis/set_guardian", 1),
         ("genesis/update_ownership", 1),
     ],
-    // It takes a coin.
+    // The deposit asset is a bank coin.
     never: &["receive", "receive/deposit"],
     dao_messages: &[],
     act: on_genesis,
@@ -63,7 +63,7 @@ fn on_genesis(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
     let config: genesis::ConfigResponse = world.mars.ask_genesis(&genesis::QueryMsg::Config {});
     match name {
         "deposit" => {
-            // Mostly enough for a launch alone.
+            // Usually enough to reach the launch minimum on its own.
             let min = if dice.once_in(4) { 0 } else { MILLION };
             let (who, amount) = (world.user(dice), dice.part(10 * MILLION).max(min));
             world.mars.deposit_genesis(who, Usdc, amount).into()
@@ -115,7 +115,7 @@ fn on_sale(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
     }
 }
 
-/// Whoever owns staking plans exactly what stakers get, mostly.
+/// The staking owner usually plans an emission of exactly the stakers' share.
 fn fund_stakers(world: &mut World, sale: &Addr, dice: &mut Dice) -> Outcome {
     let fund = message(sale, &sale::ExecuteMsg::FundStakers {}, vec![]);
     let Some(outcome) = world.mars.sale_event().outcome else { return world.tell(Trader, [fund]) };
@@ -127,7 +127,7 @@ fn fund_stakers(world: &mut World, sale: &Addr, dice: &mut Dice) -> Outcome {
     world.tell(owner, plans.into_iter().chain([fund]))
 }
 
-/// What both are told in the same words, which are the same on the wire.
+/// Messages that have the same wire format in genesis and the sale.
 fn on_both(world: &mut World, contract: &Addr, xms: u128, name: &str, dice: &mut Dice) -> Outcome {
     let tell = |msg: sale::ExecuteMsg| Some(message(contract, &msg, vec![]));
     let fund = sale::Cw20HookMsg::Fund {};

@@ -62,7 +62,7 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
             world.mars.stake(who, xms).into()
         }
         "receive/buy_back" => {
-            // Refused unless the sender is the collector or the owner.
+            // Rejected unless the sender is the collector or the owner.
             let who = if dice.once_in(6) { Attacker.addr() } else { world.owner_of(&staking) };
             let xms = dice.part(world.mars.xms_of(&who).min(10 * THOUSAND));
             world.mars.buy_back(&who, xms).into()

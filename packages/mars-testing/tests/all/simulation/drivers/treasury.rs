@@ -164,7 +164,7 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
                 }
                 return refusal.into();
             }
-            // Leaving always works, whatever is paused.
+            // Exiting always works, whatever is paused.
             world.mars.cancel_claim(&claim.owner, claim.id).unwrap();
             Outcome::Done
         }
@@ -204,8 +204,8 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
     }
 }
 
-/// Whether to skip an action that would be refused in the current phase, in recovery or outside of it. It is
-/// still tried sometimes.
+/// Whether to skip an action that would be rejected in the current phase, in recovery or outside of
+/// it. It is still tried sometimes.
 fn skip_in_this_phase(world: &World, in_recovery: bool, dice: &mut Dice) -> bool {
     world.seen.solvency.recovery.is_some() != in_recovery && !dice.once_in(6)
 }
@@ -238,7 +238,8 @@ fn mint(world: &mut World, tokens: &[Token], dice: &mut Dice) -> Outcome {
     let price = world.mars.price(token);
     let outcome = world.mars.mint_with(who, mint);
     if let Ok(receipt) = &outcome {
-        // 3: every USDM is backed by a dollar at low, and stablecoins count at most as a dollar.
+        // 3: every USDM is backed by a dollar at the low price, and stablecoins count at most as a
+        // dollar.
         let low = price.unwrap().band.low;
         let credited = if token.level() == Level::Stable { low.min(Decimal::one()) } else { low };
         assert_eq!(receipt.price, credited);
@@ -284,7 +285,7 @@ fn redeem(world: &mut World, dice: &mut Dice) -> Outcome {
         let (burned, paid) = settled
             .fold((receipt.usdm, receipt.xms), |(burned, paid), one| (burned + one.burned, paid + one.paid));
         if let Some(price) = receipt.price {
-            // Paid at high and rounded down: xms × high ≤ usdm.
+            // Paid at the high price and rounded down: xms × high ≤ usdm.
             assert!(price >= high.unwrap());
             assert!(paid.full_mul(price.atomics()) <= burned.full_mul(Decimal::one().atomics()));
         }
@@ -302,8 +303,8 @@ fn terms(world: &World, dice: &mut Dice) -> BasketTerms {
     terms
 }
 
-/// The exit window never closes. Claims are refused only because of their terms, the budget, or because they
-/// would pay nothing.
+/// The exit window never closes. Claims are rejected only because of their terms, the budget, or
+/// because they would pay nothing.
 fn basket(world: &mut World, who: Addr, id: Option<u64>, usdm: Option<u128>, terms: BasketTerms) -> Outcome {
     let left = world.mars.exit_window().left.u128();
     let skip = terms.skip.clone();
@@ -446,7 +447,7 @@ fn dao_message(world: &World, name: &str, dice: &mut Dice) -> Option<CosmosMsg> 
             ExecuteMsg::VoteChain { proposal: dice.between(1, 9), option: *dice.pick(&options)? }
         }
         "call_dao" => {
-            // Anything but a vote must be refused, or the treasury's ledger of USDM would be off.
+            // Anything but a vote must be rejected, or the treasury's ledger of USDM would be off.
             let (contract, msg) = if dice.once_in(4) {
                 (&mars.usdm, Binary::from(br#"{"burn":{"amount":"1"}}"#))
             } else {

@@ -85,7 +85,7 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
         "claim" => {
             let who = world.user(dice);
             let claimable = world.mars.vesting_account(who).claimable.u128();
-            // Nothing stops it.
+            // Cannot be paused.
             world.mars.claim_vested(who).inspect_err(|_| assert_eq!(claimable, 0)).into()
         }
         "delegate" => {
@@ -118,7 +118,7 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
 }
 
 fn plan(world: &World, dice: &mut Dice) -> Option<PlanResponse> {
-    // Those of contracts are the contracts' alone.
+    // Only a contract can use its own plans.
     let mut plans = world.mars.plans();
     plans.retain(|plan| [Owner.addr(), Minter.addr()].contains(&plan.grantor));
     dice.pick(&plans).cloned()
