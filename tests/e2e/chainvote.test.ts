@@ -73,10 +73,17 @@ test("the keeper votes for a bond that the DAO has created, and again when the D
   assert.deepEqual(await ballot(), { proposal, option: "no", counted: true });
   assert.deepEqual(await due("vote"), []);
 
-  await pass("delegator-vote", (text) => text.replace('"bond"', '"delegator-name"').replace("proposal = 1", `proposal = ${proposal}`));
-  assert.deepEqual(await ballot(), { proposal, option: "yes", counted: false });
-  await once("vote");
+  const approve = (id: number) =>
+    pass("delegator-vote", (text) => text.replaceAll('"bond"', '"delegator-name"').replaceAll("proposal = 1", `proposal = ${id}`));
+  await assert.rejects(approve(proposal + 1), /inactive proposal/);
+  await approve(proposal);
   assert.deepEqual(await ballot(), { proposal, option: "yes", counted: true });
+
+  const contractAddress = JSON.parse(readFileSync(network, "utf8")).mars.contracts["delegator-name"].address;
+  await decide("Abstain", { contractAddress, msg: { decide: { proposal, option: "abstain" } } });
+  assert.deepEqual(await ballot(), { proposal, option: "abstain", counted: false });
+  await once("vote");
+  assert.deepEqual(await ballot(), { proposal, option: "abstain", counted: true });
 
   const had = await chain.coins(protocol.governance, chain.feeDenom);
   await output("tx", "bank", "send", "delegator-name", "20MARS", "--from", "voter", "--network", network);

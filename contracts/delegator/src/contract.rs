@@ -6,7 +6,7 @@ use mars_types::{checked_address, treasury, Asset, InvalidInput};
 use serde::Deserialize;
 
 use crate::error::ContractError;
-use crate::state::{Books, Config, CONFIG, HELD};
+use crate::state::{Config, Totals, CONFIG, HELD};
 use crate::{chain, dao_dao, home, query, stake, vote};
 
 const NAME: &str = "mars:delegator";
@@ -37,7 +37,7 @@ pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: Instanti
         return Err(InvalidInput::new("asset", config.asset, "the staking coin, or the DAO's XMS").into());
     }
     CONFIG.save(deps.storage, &config)?;
-    Books::default().save(deps.storage, &config)?;
+    Totals::default().save(deps.storage, &config)?;
     Ok(Response::new().add_attribute("action", "instantiate").add_attribute("owner", msg.owner))
 }
 
@@ -65,6 +65,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         }
         ExecuteMsg::Claim {} => stake::claim(deps, &env),
         ExecuteMsg::GiveBack { asset } => home::give_back(deps, &env, asset),
+        ExecuteMsg::Release { amount } => home::release(deps.as_ref(), &env, &info.sender, amount),
         ExecuteMsg::UpdateOwnership(action) => {
             Ok(mars_control::update_ownership(deps, &env, &info.sender, action)?)
         }

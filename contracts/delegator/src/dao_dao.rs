@@ -98,7 +98,7 @@ pub fn staked(
     Ok(query::<Stake>(querier, staking, &request)?.balance)
 }
 
-/// What has finished unbonding.
+/// The amount that has finished unbonding.
 pub fn claimable(querier: QuerierWrapper, env: &Env, staking: &Addr) -> Result<Uint128, ControlError> {
     #[derive(Deserialize)]
     struct Claims {

@@ -3,14 +3,14 @@ use mars_control::ControlError;
 use mars_types::{Bps, Refusal, RefusalCode};
 use thiserror::Error;
 
-/// Refusals of a delegator. An error displays as the [`Refusal`] that it converts to.
+/// Delegator errors. Each displays as the [`Refusal`] that it converts to.
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {
     Undecided {
         proposal: u64,
     },
-    /// `what` is possible only at the venue that it `needs`.
+    /// The operation `what` is supported only at the venue `needs`.
     WrongVenue {
         what: &'static str,
         needs: &'static str,
@@ -20,7 +20,7 @@ pub enum ContractError {
         coverage: Option<Uint128>,
     },
     Recovery,
-    /// Others than the owner must unstake everything.
+    /// Only the owner can unstake less than the full amount.
     PartialUnstake {
         amount: Uint128,
         staked: Uint128,
@@ -39,7 +39,7 @@ impl ContractError {
                 "a decided proposal",
             ),
             Self::WrongVenue { what, needs } => {
-                Refusal::new(Code::WrongVenue, "this needs another venue", what, needs)
+                Refusal::new(Code::WrongVenue, "not supported at this venue", what, needs)
             }
             Self::CoverageShort { coverage } => Refusal::new(
                 Code::CoverageShort,
@@ -54,7 +54,7 @@ impl ContractError {
                 "no recovery",
             ),
             Self::PartialUnstake { amount, staked } => {
-                Refusal::new(Code::WrongAmount, "only the owner can unstake a part", amount, staked)
+                Refusal::new(Code::WrongAmount, "only the owner can unstake partially", amount, staked)
             }
             Self::Control(error) => error.into(),
         }

@@ -1,18 +1,18 @@
-//! When assets may leave their home, and how they return.
+//! Checks on staking treasury assets, and the return of assets to the `home` address.
 
 use cosmwasm_std::{Addr, Coin, CosmosMsg, Deps, DepsMut, Empty, Env, Response, StdResult, Uint128};
 use cw_ownable::Ownership;
-use mars_control::{assert_nonzero, query, tokens};
+use mars_control::{assert_nonzero, assert_owner, query, subtract, tokens};
 use mars_types::treasury::{AssetsResponse, Level, QueryMsg, Recovery};
 use mars_types::{events, token, Asset, AssetUnchecked, Bps, InvalidInput, Invariant};
 use serde::{Deserialize, Serialize};
 
 use crate::error::ContractError;
-use crate::state::{Books, Config, CONFIG};
+use crate::state::{Config, Totals, CONFIG};
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
 
-/// The treasury takes these both with a coin and inside a cw20 `Send`.
+/// The treasury accepts these either with attached coins or inside a cw20 `Send`.
 #[derive(Serialize)]
 #[serde(rename_all = "snake_case")]
 enum TreasuryMsg {
@@ -28,9 +28,9 @@ struct Solvency {
     coverage: Option<Uint128>,
 }
 
-/// Refuses unless the treasury can do without the assets in this contract, and would take them back.
+/// Fails unless the treasury is fully backed without this contract's assets, and would accept their return.
 pub fn assert_surplus(deps: Deps, env: &Env, config: &Config) -> Result<()> {
-    let Invariant { holds, left: creator, right: owner, .. } = treasury_takes_back(deps, env, config)?;
+    let Invariant { holds, left: creator, right: owner, .. } = creator_owns_treasury(deps, env, config)?;
     if !holds {
         return Err(InvalidInput::new("creator of the delegator", creator, owner).into());
     }
@@ -47,7 +47,7 @@ pub fn assert_surplus(deps: Deps, env: &Env, config: &Config) -> Result<()> {
     if !unpriced.is_empty() {
         return Err(ContractError::CoverageShort { coverage: None });
     }
-    // Without a coverage there is no USDM to cover.
+    // Coverage is undefined when users hold no USDM.
     if coverage.is_some_and(|coverage| coverage < Uint128::from(Bps::ONE.0)) {
         return Err(ContractError::CoverageShort { coverage });
     }
@@ -55,7 +55,7 @@ pub fn assert_surplus(deps: Deps, env: &Env, config: &Config) -> Result<()> {
 }
 
 /// The creator of this contract owns the treasury.
-pub fn treasury_takes_back(deps: Deps, env: &Env, config: &Config) -> Result<Invariant> {
+pub fn creator_owns_treasury(deps: Deps, env: &Env, config: &Config) -> Result<Invariant> {
     let creator = deps.querier.query_wasm_contract_info(&env.contract.address)?.creator;
     let ownership: Ownership<String> = query(deps.querier, &config.treasury, &QueryMsg::Ownership {})?;
     Ok(Invariant::equal(
@@ -65,12 +65,12 @@ pub fn treasury_takes_back(deps: Deps, env: &Env, config: &Config) -> Result<Inv
     ))
 }
 
-/// What can go home of one asset in this contract.
+/// The returnable balance of one asset.
 pub struct Idle {
-    /// For a coin of USDM or XMS, its token.
+    /// USDM and XMS are always identified by their cw20 token.
     asset: Asset,
     pub amount: Uint128,
-    /// The part of USDM or XMS that is here as coins.
+    /// The part of a USDM or XMS balance that is held as bank coins.
     coins: Option<Coin>,
 }
 
@@ -88,20 +88,20 @@ impl Idle {
         }
         let mut amount = tokens::balance(deps.querier, holder, &asset)?.checked_add(amount_of(&coins))?;
         if config.belongs_to_treasury() && asset == config.asset {
-            amount = safe_to_take_back(deps, config, amount)?;
+            amount = returnable_amount(deps, config, amount)?;
         }
         Ok(Self { asset, amount, coins })
     }
 }
 
-/// What was unstaked always returns. Anyone may have sent the rest, and a flood of a failed asset would water down
-/// exits, so the rest waits until the treasury would also mint with it.
-fn safe_to_take_back(deps: Deps, config: &Config, balance: Uint128) -> Result<Uint128> {
+/// Unstaked amounts can always be returned. Anyone may have sent the remainder, and a large donation of a failed
+/// asset would dilute exits, so the remainder is held until the treasury would accept it in a mint.
+fn returnable_amount(deps: Deps, config: &Config, balance: Uint128) -> Result<Uint128> {
     #[derive(Deserialize)]
     struct Simulation {
         receipt: Option<Empty>,
     }
-    let returning = Books::load(deps.storage)?.returning;
+    let returning = Totals::load(deps.storage)?.returning;
     let amount = balance.saturating_sub(returning);
     let mint =
         QueryMsg::SimulateMint { asset: config.asset.clone().into(), amount, min_out: None, deadline: None };
@@ -121,8 +121,9 @@ pub fn give_back(deps: DepsMut, env: &Env, asset: Option<AssetUnchecked>) -> Res
     assert_nonzero(amount)?;
     if asset == config.asset {
         let returned = if config.bonds_xms() { amount_of(&coins) } else { amount };
-        let books = Books::load(deps.storage)?;
-        Books { returning: books.returning.saturating_sub(returned), ..books }.save(deps.storage, &config)?;
+        let totals = Totals::load(deps.storage)?;
+        Totals { returning: totals.returning.saturating_sub(returned), ..totals }
+            .save(deps.storage, &config)?;
     }
     let mut response = Response::new().add_attribute("action", "give_back");
     if let (Asset::Cw20(token), Some(coins)) = (&asset, coins) {
@@ -136,11 +137,25 @@ pub fn give_back(deps: DepsMut, env: &Env, asset: Option<AssetUnchecked>) -> Res
     }))
 }
 
+/// Takes an exact amount, so that a donation during the DAO's vote is not released along with it. Leaves `returning`
+/// unchanged, so that unstaked amounts can still follow.
+pub fn release(deps: Deps, env: &Env, sender: &Addr, amount: Uint128) -> Result {
+    assert_owner(deps.storage, sender)?;
+    assert_nonzero(amount)?;
+    let config = CONFIG.load(deps.storage)?;
+    let balance = tokens::balance(deps.querier, &env.contract.address, &config.asset)?;
+    subtract(balance.u128(), amount, "the delegator's balance")?;
+    Ok(Response::new()
+        .add_attribute("action", "release")
+        .add_message(pay_home(&config, &config.asset, amount)?)
+        .add_event(events::GivenBack { asset: config.asset, amount, recipient: config.home }))
+}
+
 fn pay_home(config: &Config, asset: &Asset, amount: Uint128) -> StdResult<CosmosMsg> {
     if !config.belongs_to_treasury() {
         return tokens::pay(asset, &config.home, amount);
     }
-    // Anyone can put other assets here, so these have to pass the treasury's checks of a gift.
+    // Anyone can put other assets here, so these have to pass the treasury's donation checks.
     let msg = if *asset == config.asset { TreasuryMsg::TakeBack {} } else { TreasuryMsg::FundSurplus {} };
     match asset {
         Asset::Cw20(token) => tokens::send(token, &config.treasury, amount, &msg),

@@ -3,11 +3,11 @@
 //! It builds every message itself, so its owner cannot make it do anything else.
 //!
 //! Invariants:
-//! - Assets go only to the venue or home. Both are permanent.
+//! - Assets go only to the venue or the `home` address. Both are immutable.
 //! - The treasury's assets are staked only while the rest covers all user-owned USDM.
-//! - XMS with validators is recorded as non-circulating until it is home again.
+//! - XMS with validators is recorded as non-circulating until it is returned to the DAO.
 //!
-//! How to stop it: only the owner stakes. Voting as decided and returning assets cannot be paused.
+//! Pausing: only the owner can stake. Voting and returning assets cannot be paused.
 
 #![deny(clippy::arithmetic_side_effects)]
 

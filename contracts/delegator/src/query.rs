@@ -6,7 +6,7 @@ use mars_types::InvariantsResponse;
 use crate::error::ContractError;
 use crate::home::{self, Idle};
 use crate::stake::Stakes;
-use crate::state::{Books, Config, CONFIG, DECISIONS};
+use crate::state::{Config, Totals, CONFIG, DECISIONS};
 use crate::{chain, dao_dao, vote};
 
 const DEFAULT_LIMIT: u32 = 30;
@@ -24,7 +24,7 @@ pub fn holdings(deps: Deps, env: &Env) -> Result<HoldingsResponse, ContractError
     let stakes = Stakes::query(deps, env, &config)?;
     let mut holdings = HoldingsResponse {
         staked: stakes.total()?,
-        returning: Books::load(deps.storage)?.returning,
+        returning: Totals::load(deps.storage)?.returning,
         claimable: Uint128::zero(),
         idle: Idle::query(deps, delegator, &config, config.asset.clone())?.amount,
         delegations: vec![],
@@ -61,7 +61,7 @@ pub fn invariants(deps: Deps, env: &Env) -> Result<InvariantsResponse, ContractE
     let config = CONFIG.load(deps.storage)?;
     let mut invariants = vec![];
     if config.belongs_to_treasury() {
-        invariants.push(home::treasury_takes_back(deps, env, &config)?);
+        invariants.push(home::creator_owns_treasury(deps, env, &config)?);
     }
     Ok(invariants.into())
 }

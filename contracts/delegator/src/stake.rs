@@ -7,12 +7,12 @@ use mars_types::treasury::query_recovery;
 use mars_types::{events, token, Asset, InvalidInput, ListError};
 
 use crate::error::ContractError;
-use crate::state::{Books, Config, CONFIG};
+use crate::state::{Config, Totals, CONFIG};
 use crate::{chain, dao_dao, home};
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
 
-/// What is staked according to the venue: by validator, or with the one staking contract.
+/// Staked amounts as reported by the venue, by validator or staking contract.
 pub struct Stakes(pub Vec<(String, Uint128)>);
 
 impl Stakes {
@@ -32,22 +32,22 @@ impl Stakes {
         Ok(self.0.iter().try_fold(Uint128::zero(), |sum, (_, amount)| sum.checked_add(*amount))?)
     }
 
-    fn with(&self, validator: &str) -> Uint128 {
+    fn amount_at(&self, validator: &str) -> Uint128 {
         self.0.iter().find(|(name, _)| name == validator).map_or(Uint128::zero(), |(_, amount)| *amount)
     }
 
     /// `amount`, or the whole stake if that is less. Otherwise a validator could defeat every proposal to leave it by
     /// taking a small slash during the vote.
-    fn up_to(&self, amount: Uint128, validator: &str) -> Result<Uint128> {
+    fn cap_at_stake(&self, amount: Uint128, validator: &str) -> Result<Uint128> {
         assert_nonzero(amount)?;
-        match self.with(validator) {
+        match self.amount_at(validator) {
             staked if staked.is_zero() => Err(ListError::not_found("stake", validator).into()),
             staked => Ok(amount.min(staked)),
         }
     }
 
     /// `claim` has to reach all validators in one transaction.
-    fn assert_room_for(&self, validator: &str) -> Result<()> {
+    fn assert_validator_limit(&self, validator: &str) -> Result<()> {
         let others = self.0.iter().filter(|(name, _)| name != validator).count();
         Ok(ListError::unless_at_most("validators", others.saturating_add(1), MAX_VALIDATORS)?)
     }
@@ -56,18 +56,18 @@ impl Stakes {
 pub fn stake(deps: DepsMut, env: &Env, sender: &Addr, amount: Uint128, validator: Option<String>) -> Result {
     assert_owner(deps.storage, sender)?;
     let config = CONFIG.load(deps.storage)?;
-    let validator = staked_with(&config.venue, validator)?;
+    let validator = stake_target(&config.venue, validator)?;
     let convert = prepare_payment(deps.as_ref(), env, &config, amount)?;
     let stakes = Stakes::query(deps.as_ref(), env, &config)?;
-    stakes.assert_room_for(&validator)?;
+    stakes.assert_validator_limit(&validator)?;
     let stake = match &config.venue {
         Venue::Chain {} => {
             chain::delegate(&env.contract.address, &validator, staking_coin(deps.as_ref(), &config, amount)?)
         }
         Venue::Contract { staking, .. } => dao_dao::stake(staking, &config.asset, amount)?,
     };
-    let books = Books { staked: stakes.total()?.checked_add(amount)?, ..Books::load(deps.storage)? };
-    books.save(deps.storage, &config)?;
+    let totals = Totals { staked: stakes.total()?.checked_add(amount)?, ..Totals::load(deps.storage)? };
+    totals.save(deps.storage, &config)?;
     Ok(Response::new()
         .add_attribute("action", "stake")
         .add_messages(convert)
@@ -80,11 +80,11 @@ pub fn redelegate(deps: Deps, env: &Env, sender: &Addr, amount: Uint128, from: S
     let config = CONFIG.load(deps.storage)?;
     assert_chain(&config.venue, "redelegate")?;
     let mut stakes = Stakes::query(deps, env, &config)?;
-    let amount = stakes.up_to(amount, &from)?;
-    if amount == stakes.with(&from) {
+    let amount = stakes.cap_at_stake(amount, &from)?;
+    if amount == stakes.amount_at(&from) {
         stakes.0.retain(|(validator, _)| *validator != from);
     }
-    stakes.assert_room_for(&to)?;
+    stakes.assert_validator_limit(&to)?;
     let coin = staking_coin(deps, &config, amount)?;
     Ok(Response::new()
         .add_attribute("action", "redelegate")
@@ -105,10 +105,10 @@ pub fn unstake(
     if config.is_bond() || query_recovery(&deps.querier, &config.treasury)?.is_none() {
         assert_owner(deps.storage, sender)?;
     }
-    let validator = staked_with(&config.venue, validator)?;
+    let validator = stake_target(&config.venue, validator)?;
     let stakes = Stakes::query(deps.as_ref(), env, &config)?;
-    let (amount, staked) = (stakes.up_to(amount, &validator)?, stakes.with(&validator));
-    // Venues allow only a few unbondings at a time, which a stranger could use up with dust.
+    let (amount, staked) = (stakes.cap_at_stake(amount, &validator)?, stakes.amount_at(&validator));
+    // Venues allow only a few unbondings at a time, which an attacker could use up with dust.
     if amount < staked && !cw_ownable::is_owner(deps.storage, sender)? {
         return Err(ContractError::PartialUnstake { amount, staked });
     }
@@ -120,19 +120,19 @@ pub fn unstake(
         ),
         Venue::Contract { staking, .. } => dao_dao::unstake(staking, amount)?,
     };
-    let returning = Books::load(deps.storage)?.returning.checked_add(amount)?;
-    Books { staked: stakes.total()?.checked_sub(amount)?, returning }.save(deps.storage, &config)?;
+    let returning = Totals::load(deps.storage)?.returning.checked_add(amount)?;
+    Totals { staked: stakes.total()?.checked_sub(amount)?, returning }.save(deps.storage, &config)?;
     Ok(Response::new()
         .add_attribute("action", "unstake")
         .add_message(unstake)
         .add_event(events::VenueUnstaked { asset: config.asset, amount, validator }))
 }
 
-/// Succeeds if there is nothing to collect, so that it can precede every `give_back`. Also books slashes.
+/// Succeeds if there is nothing to collect, so that it can precede every `give_back`. Also records slashes.
 pub fn claim(deps: DepsMut, env: &Env) -> Result {
     let config = CONFIG.load(deps.storage)?;
     let stakes = Stakes::query(deps.as_ref(), env, &config)?;
-    let (books, staked) = (Books::load(deps.storage)?, stakes.total()?);
+    let (totals, staked) = (Totals::load(deps.storage)?, stakes.total()?);
     let mut messages = match &config.venue {
         Venue::Chain {} => {
             let withdraw = |(validator, _)| chain::withdraw_rewards(&env.contract.address, validator);
@@ -143,17 +143,17 @@ pub fn claim(deps: DepsMut, env: &Env) -> Result {
         }
         Venue::Contract { staking, .. } => vec![dao_dao::claim(staking)?],
     };
-    // Slashed XMS leaves these books now, and would count as circulating until its tokens are burned.
-    if config.bonds_xms() && staked < books.staked {
+    // Slashed XMS leaves these totals now, and would count as circulating until its tokens are burned.
+    if config.bonds_xms() && staked < totals.staked {
         messages.push(tokens::execute(&config.xms, &token::ExecuteMsg::BurnLost {}, vec![])?);
     }
-    Books { staked, ..books }.save(deps.storage, &config)?;
+    Totals { staked, ..totals }.save(deps.storage, &config)?;
     Ok(Response::new().add_attribute("action", "claim").add_messages(messages))
 }
 
 /// Checks that `amount` may go to the venue, and converts it to coins if it is XMS for the chain.
 ///
-/// XMS comes from home as tokens and from the chain as coins. Only tokens are spent, so nothing is booked as both
+/// XMS arrives from the DAO as tokens and from the chain as coins. Only tokens are spent, so nothing is recorded as both
 /// staked and returning.
 pub fn prepare_payment(deps: Deps, env: &Env, config: &Config, amount: Uint128) -> Result<Option<CosmosMsg>> {
     assert_nonzero(amount)?;
@@ -161,7 +161,7 @@ pub fn prepare_payment(deps: Deps, env: &Env, config: &Config, amount: Uint128) 
         home::assert_surplus(deps, env, config)?;
     }
     let balance = tokens::balance(deps.querier, &env.contract.address, &config.asset)?;
-    subtract(balance.u128(), amount, "what was transferred to the delegator")?;
+    subtract(balance.u128(), amount, "the delegator's balance")?;
     Ok(config
         .bonds_xms()
         .then(|| tokens::to_coins(&config.xms, &env.contract.address, amount))
@@ -192,7 +192,7 @@ pub fn assert_chain(venue: &Venue, what: &'static str) -> Result<()> {
 }
 
 /// The validator, or the staking contract of the other DAO.
-fn staked_with(venue: &Venue, validator: Option<String>) -> Result<String> {
+fn stake_target(venue: &Venue, validator: Option<String>) -> Result<String> {
     match (venue, validator) {
         (_, Some(validator)) => assert_chain(venue, "a validator").map(|()| validator),
         (Venue::Contract { staking, .. }, None) => Ok(staking.into()),

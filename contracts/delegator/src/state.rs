@@ -6,7 +6,7 @@ use mars_types::circulating::{Held, HELD_KEY};
 use mars_types::delegator::{ChainVote, Venue};
 use mars_types::Asset;
 
-/// Permanent.
+/// Immutable after instantiation.
 #[cw_serde]
 pub struct Config {
     pub treasury: Addr,
@@ -40,28 +40,28 @@ pub struct Decision {
 /// In units of the asset.
 #[cw_serde]
 #[derive(Default)]
-pub struct Books {
-    /// As of the last message that asked the venue.
+pub struct Totals {
+    /// As of the last message that queried the venue.
     pub staked: Uint128,
-    /// Unstaked or deposited, and not given back yet. A contract cannot ask the chain what is unbonding.
+    /// Unstaked or deposited, and not returned yet. Tracked here because contracts cannot query unbonding entries.
     pub returning: Uint128,
 }
 
-impl Books {
+impl Totals {
     pub fn load(storage: &dyn Storage) -> StdResult<Self> {
-        BOOKS.load(storage)
+        TOTALS.load(storage)
     }
 
     /// Also writes the record that the treasury reads, so that the circulating supply is right in the same block.
     pub fn save(&self, storage: &mut dyn Storage, config: &Config) -> StdResult<()> {
         let fixed = if config.bonds_xms() { self.staked.checked_add(self.returning)?.u128() } else { 0 };
         HELD.save(storage, &Held { fixed, ..Held::default() })?;
-        BOOKS.save(storage, self)
+        TOTALS.save(storage, self)
     }
 }
 
 pub const CONFIG: Item<Config> = Item::new("config");
-const BOOKS: Item<Books> = Item::new("books");
+const TOTALS: Item<Totals> = Item::new("books");
 pub const HELD: PackedItem<Held> = PackedItem::new(HELD_KEY);
-/// By the number of the proposal at the venue.
+/// Keyed by the venue's proposal ID.
 pub const DECISIONS: Map<u64, Decision> = Map::new("decisions");

@@ -7,7 +7,7 @@ use mars_types::events;
 
 use crate::error::ContractError;
 use crate::stake::{assert_chain, prepare_payment, staking_coin};
-use crate::state::{Books, Decision, CONFIG, DECISIONS};
+use crate::state::{Decision, Totals, CONFIG, DECISIONS};
 use crate::{chain, dao_dao};
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
@@ -71,8 +71,8 @@ pub fn propose_chain(
     assert_chain(&config.venue, "propose_chain")?;
     let convert = prepare_payment(deps.as_ref(), env, &config, deposit)?;
     let coin = staking_coin(deps.as_ref(), &config, deposit)?;
-    let books = Books::load(deps.storage)?;
-    Books { returning: books.returning.checked_add(deposit)?, ..books }.save(deps.storage, &config)?;
+    let totals = Totals::load(deps.storage)?;
+    Totals { returning: totals.returning.checked_add(deposit)?, ..totals }.save(deps.storage, &config)?;
     Ok(Response::new()
         .add_attribute("action", "propose_chain")
         .add_messages(convert)

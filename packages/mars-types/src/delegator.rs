@@ -1,4 +1,5 @@
-//! A delegator: stakes one asset at one venue, votes there as the MarsDAO decides, and pays only to its home.
+//! A delegator stakes one asset at one *venue* (the chain or another DAO) and votes there as the MarsDAO decides.
+//! It returns assets only to its *home*, which is the treasury or the DAO.
 //!
 //! The *bond* is a delegator that stakes the DAO's own funds with the chain's validators.
 
@@ -11,20 +12,20 @@ pub use crate::treasury::ChainVote;
 
 /// Name of the bond in network files.
 pub const BOND: &str = "bond";
-/// Start of the names of other delegators in network files.
+/// Name prefix of other delegators in network files.
 pub const NAME_PREFIX: &str = "delegator-";
-/// Maximum validators of one delegator.
+/// Maximum number of validators per delegator.
 pub const MAX_VALIDATORS: usize = 50;
 
-/// Everything but the owner is permanent.
+/// Only the owner can be changed after instantiation.
 #[cw_serde]
 pub struct InstantiateMsg {
     pub owner: String,
     pub treasury: String,
-    /// What is staked. With validators, this is the chain's staking coin, or the XMS token if that coin is XMS.
+    /// The asset to stake. With validators, this is the chain's staking coin, or the XMS token if that coin is XMS.
     pub asset: AssetUnchecked,
-    /// Address of the treasury or of the DAO. The treasury takes assets back only from contracts that its owner
-    /// has instantiated.
+    /// Recipient of returned assets: the treasury or the DAO. The treasury accepts them only from contracts that
+    /// its owner instantiated.
     pub home: String,
     pub venue: VenueUnchecked,
 }
@@ -49,20 +50,21 @@ pub enum VenueBase<T> {
 pub type Venue = VenueBase<Addr>;
 pub type VenueUnchecked = VenueBase<String>;
 
-/// Amounts are in units of the asset. `validator` is required if the venue is the chain, and refused otherwise.
+/// Amounts are in units of the asset. `validator` is required if the venue is the chain, and rejected otherwise.
 #[cw_serde]
 pub enum ExecuteMsg {
-    /// Owner: stakes assets that were transferred to this contract. Those of the treasury must be of class 3 or 4,
+    /// Owner: stakes assets that were transferred to this contract. Treasury assets must be in class 3 or 4,
     /// and the rest of the treasury must cover all user-owned USDM.
     Stake { amount: Uint128, validator: Option<String> },
     /// Owner: moves up to `amount` of stake to another validator.
     Redelegate { amount: Uint128, from: String, to: String },
-    /// Owner, and in recovery anyone unless this is the bond: starts unbonding. Others than the owner must unstake
-    /// all that is staked with the validator or contract.
+    /// Owner: starts unbonding. During recovery, anyone can unstake the full amount at a validator or staking
+    /// contract, unless this delegator is the bond.
     Unstake { amount: Uint128, validator: Option<String> },
-    /// Owner: decides how to vote on a proposal. Name only an existing one: anyone can take the next number.
+    /// Owner: sets the vote for a proposal. Use only the ID of an existing proposal, because an unused ID goes to
+    /// whoever proposes next.
     Decide { proposal: u64, option: ChainVote },
-    /// Anyone, any number of times: casts the decision. Without one, the bond votes no.
+    /// Anyone: casts the vote that the owner has set. The bond votes no by default. Can be repeated.
     Vote { proposal: u64 },
     /// Owner: submits a proposal to the other DAO, without a deposit.
     Propose { title: String, description: String, messages: Vec<CosmosMsg> },
@@ -75,22 +77,26 @@ pub enum ExecuteMsg {
         #[serde(default)]
         expedited: bool,
     },
-    /// Anyone: collects the rewards from validators, or what has finished unbonding in the other DAO.
+    /// Anyone: claims staking rewards from validators, or unbonded assets from the other DAO.
     Claim {},
-    /// Anyone: sends home as much of an idle asset as home accepts. Coins of USDM and XMS arrive as tokens.
+    /// Anyone: returns an idle asset to the `home` address, as far as it is accepted there. USDM and XMS coins
+    /// are converted to cw20 tokens.
     GiveBack {
-        /// Default: the staked asset. Besides that, the treasury takes only listed stablecoins.
+        /// Default: the staked asset. The only other assets that the treasury accepts are listed stablecoins.
         asset: Option<AssetUnchecked>,
     },
     /// Two-step transfer of ownership. Ownership cannot be renounced.
     UpdateOwnership(Action),
+    /// Owner: returns `amount` of the idle staking asset to the `home` address, regardless of the treasury's caps,
+    /// pauses and recovery mode. Intended for assets that were never staked, which `give_back` may hold back.
+    Release { amount: Uint128 },
 }
 
-/// A message of one of the chain's modules.
+/// A Cosmos SDK message.
 #[cw_serde]
 pub struct ChainMessage {
     pub type_url: String,
-    /// Protobuf.
+    /// The protobuf-encoded message.
     pub value: Binary,
 }
 
@@ -103,7 +109,7 @@ pub enum QueryMsg {
     /// The owner, and a pending transfer of ownership.
     #[returns(cw_ownable::Ownership<Addr>)]
     Ownership {},
-    /// Where the assets are now.
+    /// Staked, unbonding and idle amounts.
     #[returns(HoldingsResponse)]
     Holdings {},
     /// How this contract votes on a proposal of the venue.
@@ -115,7 +121,7 @@ pub enum QueryMsg {
     /// XMS that is staked with validators or returning from the chain, as of the last message.
     #[returns(crate::circulating::NonCirculatingResponse)]
     NonCirculating {},
-    /// Whether the assets can return home.
+    /// Checks that the treasury would accept returned assets.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
 }
@@ -133,13 +139,13 @@ pub struct ConfigResponse {
 /// Amounts are in units of the asset.
 #[cw_serde]
 pub struct HoldingsResponse {
-    /// According to the venue, so after slashing.
+    /// Staked amount as reported by the venue, net of slashing.
     pub staked: Uint128,
-    /// Unstaked or deposited, and not given back yet. Less arrives if it is slashed meanwhile.
+    /// Unstaked amounts and proposal deposits that have not been returned yet, before any slashing.
     pub returning: Uint128,
-    /// What `claim` would collect from the other DAO.
+    /// Unbonded amount that can be claimed from the other DAO.
     pub claimable: Uint128,
-    /// What `give_back` would send home.
+    /// Amount that `give_back` would return.
     pub idle: Uint128,
     /// Empty unless the venue is the chain.
     pub delegations: Vec<Delegation>,
@@ -149,19 +155,19 @@ pub struct HoldingsResponse {
 pub struct Delegation {
     pub validator: String,
     pub amount: Uint128,
-    /// What `claim` would collect.
+    /// Unclaimed staking rewards.
     pub rewards: Vec<Coin>,
 }
 
 #[cw_serde]
 pub struct DecisionResponse {
     pub proposal: u64,
-    /// What `vote` casts; none: it is refused.
+    /// The option that `vote` casts. If unset, `vote` is rejected.
     pub option: Option<ChainVote>,
     /// Whether the owner has decided.
     pub decided: bool,
     /// Whether the owner's decision has been cast. The chain erases votes when an expedited proposal becomes a
-    /// regular one, so ask the chain whether a vote still stands.
+    /// regular one, so query the chain to see whether a vote still stands.
     pub cast: bool,
 }
 

@@ -10,7 +10,7 @@ fn every_message_by_every_role() {
         &[
             (&[Anyone], &["vote", "claim", "give_back"]),
             (&[Owner], &["stake", "redelegate", "unstake", "decide", "propose", "propose_chain"]),
-            (&[Owner], &["update_ownership: transfer_ownership"]),
+            (&[Owner], &["release", "update_ownership: transfer_ownership"]),
             (&[PendingOwner], &["update_ownership: accept_ownership"]),
             (&[], &["update_ownership: renounce_ownership"]),
         ],

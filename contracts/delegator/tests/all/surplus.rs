@@ -1,4 +1,4 @@
-//! The treasury's surplus at a venue, and its way back.
+//! The treasury's surplus at a venue, and its return.
 
 use cosmwasm_std::{coins, Addr, CosmosMsg, WasmMsg};
 use cw_multi_test::{AppResponse, Executor};
@@ -8,7 +8,8 @@ use mars_testing::{message, refused, Contract, Mars};
 use mars_types::delegator::{ChainVote, ExecuteMsg, InstantiateMsg, QueryMsg, VenueUnchecked};
 use mars_types::treasury::{ExecuteMsg as Treasury, SwitchUnchecked};
 use mars_types::RefusalCode::{
-    CoverageShort, InvalidInput, Recovery, TooSmall, Unauthorized, Undecided, WrongAmount, WrongVenue,
+    Balance, CoverageShort, InvalidInput, Recovery, TooSmall, Unauthorized, Undecided, WrongAmount,
+    WrongVenue,
 };
 use mars_types::{InvariantsResponse, Refusal};
 use serde_json::{json, Value};
@@ -204,4 +205,24 @@ fn a_flood_of_the_staked_asset_passes_neither_cap_nor_pause() {
     }
     mars.tell_delegator(Attacker, &delegator, &GIVE_BACK).unwrap();
     assert_eq!(mars.held(Defi), 2_100 * ONE);
+}
+
+#[test]
+fn the_owner_releases_assets_that_were_never_staked_even_in_recovery() {
+    let (mut mars, delegator) = with_surplus(Mars::deploy_other_dao);
+    let (asset, recipient) = (mars.unchecked(Defi), delegator.to_string());
+    mars.tell_treasury(Owner, &Treasury::Spend { asset, amount: SURPLUS.into(), recipient }).unwrap();
+    mars.give(Attacker, &delegator, Defi, ONE);
+    mars.tell_treasury(Owner, &Treasury::DeclareRecovery {}).unwrap();
+    let release = |amount: u128| ExecuteMsg::Release { amount: amount.into() };
+    refused(
+        mars.tell_delegator(Owner, &delegator, &release(2 * SURPLUS)),
+        Balance,
+        2 * SURPLUS,
+        SURPLUS + ONE,
+    );
+    mars.tell_delegator(Owner, &delegator, &release(SURPLUS)).unwrap();
+    assert_eq!(mars.held(Defi), 2_000 * ONE);
+    assert_eq!(mars.tell_delegator(Attacker, &delegator, &GIVE_BACK).unwrap_err().code, TooSmall);
+    mars.assert_invariants();
 }

@@ -125,6 +125,7 @@ pub(super) fn delegator(mars: &Mars) -> Vec<Sample> {
         })
         .add(&Msg::Claim {})
         .add(&Msg::GiveBack { asset: None })
+        .add(&Msg::Release { amount })
         .ownership()
         .all
 }

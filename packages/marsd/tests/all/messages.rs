@@ -52,6 +52,7 @@ const COMMANDS: &[(&str, &str, By)] = &[
     ("delegator", "stake", Querying("tx delegator stake")),
     ("delegator", "unstake", Querying("tx delegator unstake")),
     ("delegator", "redelegate", Querying("tx delegator redelegate")),
+    ("delegator", "release", Querying("tx delegator release")),
     ("delegator", "decide", Command("tx delegator decide bond 1 yes")),
     ("delegator", "vote", Command("tx delegator vote bond 1")),
     ("delegator", "propose", Proposal("delegator-propose")),

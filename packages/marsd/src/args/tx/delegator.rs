@@ -14,9 +14,9 @@ pub enum Delegator {
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Collect rewards, or what has finished unbonding in another DAO
+    /// Claim staking rewards, or unbonded assets from another DAO
     Claim(Call),
-    /// Send home what is not staked
+    /// Return idle assets to the treasury or the DAO
     GiveBack {
         #[command(flatten)]
         name: Name,
@@ -25,15 +25,24 @@ pub enum Delegator {
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Owner: stake what was transferred to the delegator
+    /// Owner: stake assets that were transferred to the delegator
     Stake(Stake),
     /// Owner, and in recovery anyone: start unbonding
     Unstake(Stake),
+    /// Owner: return assets that were never staked, regardless of the treasury's caps and pauses
+    Release {
+        #[command(flatten)]
+        name: Name,
+        /// Amount, such as 1000XMS
+        amount: String,
+        #[command(flatten)]
+        tx: TxArgs,
+    },
     /// Owner: move stake to another validator
     Redelegate {
         #[command(flatten)]
         name: Name,
-        /// Like 1000XMS
+        /// Amount, such as 1000XMS
         amount: String,
         /// Operator address of the validator that has the stake
         source: String,
@@ -81,7 +90,7 @@ pub struct Call {
 pub struct Stake {
     #[command(flatten)]
     pub name: Name,
-    /// Like 1000XMS
+    /// Amount, such as 1000XMS
     pub amount: String,
     /// Operator address of the validator, if the venue is the chain
     #[arg(long, value_name = "ADDRESS")]

@@ -28,6 +28,9 @@ impl Delegator {
             Self::Unstake(Stake { name, amount, validator, tx }) => {
                 (ExecuteMsg::Unstake { amount: name.units(context, &amount).await?, validator }, name, tx)
             }
+            Self::Release { name, amount, tx } => {
+                (ExecuteMsg::Release { amount: name.units(context, &amount).await? }, name, tx)
+            }
             Self::Redelegate { name, amount, source, destination, tx } => {
                 let amount = name.units(context, &amount).await?;
                 (ExecuteMsg::Redelegate { amount, from: source, to: destination }, name, tx)

@@ -24,6 +24,7 @@ pub const DRIVER: Driver = Driver {
         ("delegator/propose_chain", 2),
         ("delegator/claim", 4),
         ("delegator/give_back", 5),
+        ("delegator/release", 2),
         ("delegator/update_ownership", 1),
         ("delegator/chain/slash", 2),
         ("delegator/chain/unbond", 2),
@@ -61,10 +62,11 @@ fn send(world: &mut World, delegator: &Addr, name: &str, dice: &mut Dice) -> Out
     let (title, description) = ("Title".into(), "Text".into());
     let call = |msg| message(delegator, &msg, vec![]);
     let of_owner = match name {
-        "stake" | "propose_chain" => {
+        "stake" | "release" | "propose_chain" => {
             let (amount, fund) = fund(&world.mars, delegator, dice);
             let msg = match name {
                 "stake" => ExecuteMsg::Stake { amount, validator },
+                "release" => ExecuteMsg::Release { amount },
                 _ => ExecuteMsg::ProposeChain {
                     title,
                     description,
