@@ -33,9 +33,11 @@ pub mod proposal;
 mod response;
 pub mod route;
 pub mod rpc;
+mod substitution;
 pub mod text;
 mod transport;
 pub mod tx;
+mod validators;
 pub mod wasm;
 
 pub use cosmrs::proto;

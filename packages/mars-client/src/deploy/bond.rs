@@ -9,7 +9,7 @@ use mars_types::delegator::{BOND, MAX_VALIDATORS};
 use serde_json::json;
 
 use super::file::{ContractSpec, Deployment};
-use crate::chain::{Chain, first_page, next_page};
+use crate::chain::Chain;
 use crate::{Error, Result};
 
 /// Validators sign with the DAO's stake, so a few of them must not be able to rule the chain with it.
@@ -55,16 +55,7 @@ pub(super) async fn bonded_validators(chain: &Chain, denom: &str) -> Result<Vec<
             "this chain stakes {staked}, not {denom}; remove [bond] from the file"
         )));
     }
-    let (mut operators, mut pagination) = (vec![], first_page());
-    while pagination.is_some() {
-        let status = staking::BondStatus::Bonded.as_str_name().into();
-        let request = staking::QueryValidatorsRequest { status, pagination };
-        let page: staking::QueryValidatorsResponse =
-            chain.query("/cosmos.staking.v1beta1.Query/Validators", &request).await?;
-        operators.extend(page.validators.into_iter().map(|validator| validator.operator_address));
-        pagination = next_page(page.pagination);
-    }
-    Ok(operators)
+    Ok(chain.bonded_validators().await?.into_keys().collect())
 }
 
 /// Divides `total` equally. The first validators get the units that are left over.
@@ -77,19 +68,19 @@ pub(super) fn shares(
         return Err(refusal(&format!("list 1 to {MAX_VALIDATORS} validators, not {}", validators.len())));
     }
     let count = u128::try_from(validators.len()).unwrap_or(u128::MAX);
-    let (each, left_over) = (total.u128() / count, total.u128() % count);
+    let (each, remainder) = (total.u128() / count, total.u128() % count);
     if each == 0 {
         return Err(refusal(&format!("{total} units are too few for {count} validators")));
     }
     let (mut seen, mut shares) = (BTreeSet::new(), vec![]);
-    for (place, validator) in (0..).zip(validators) {
+    for (index, validator) in (0..).zip(validators) {
         if !bonded.contains(validator) {
             return Err(refusal(&format!("{validator:?} is not the operator address of a bonded validator")));
         }
         if !seen.insert(validator) {
             return Err(refusal(&format!("{validator} appears twice")));
         }
-        shares.push((validator.clone(), Uint128::new(if place < left_over { each + 1 } else { each })));
+        shares.push((validator.clone(), Uint128::new(if index < remainder { each + 1 } else { each })));
     }
     Ok(shares)
 }

@@ -40,6 +40,7 @@ use sha2::{Digest, Sha256};
 
 use crate::chain::Chain;
 use crate::network::Network;
+use crate::substitution::{substitute, substitute_all};
 use crate::{Error, Kind, Result, wasm};
 
 pub use file::{
@@ -54,8 +55,6 @@ pub use setup::provide_messages;
 #[doc(hidden)]
 pub use {crate::list::pools as all_pools, ApplyOptions as Means, provide_messages as provision};
 
-use placeholder::substitute;
-pub(crate) use placeholder::substitute_all;
 use plan::PlannedContract;
 
 /// Resolves the name of an account.

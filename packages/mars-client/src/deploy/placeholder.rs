@@ -7,6 +7,7 @@ use serde_json::Value;
 use crate::amount::find_asset;
 use crate::moment::{Moment, MomentError};
 use crate::network::Asset;
+use crate::substitution::map_strings;
 use crate::{Error, Result};
 
 const CODE: &str = "code ";
@@ -70,7 +71,7 @@ pub(super) fn denom(name: &str, assets: &[Asset]) -> Option<Result<String>> {
     name.strip_prefix(DENOM).map(|symbol| Ok(find_asset(symbol, assets)?.base.clone()))
 }
 
-/// Refuses a file that still has blanks, and names them all.
+/// Rejects a file that still has blanks, and names them all.
 pub(super) fn require_filled(file: &Value) -> Result<()> {
     let blanks: Vec<String> =
         strings(file).into_iter().filter(|(_, text)| text.contains(BLANK)).map(|(path, _)| path).collect();
@@ -78,40 +79,6 @@ pub(super) fn require_filled(file: &Value) -> Result<()> {
         true => Ok(()),
         false => Err(Error::Config(format!("replace the placeholder {BLANK:?} in {}", blanks.join(", ")))),
     }
-}
-
-/// Replaces every `${NAME}` in `text` by the address of NAME.
-pub(super) fn substitute(text: &str, resolve: &dyn Fn(&str) -> Result<String>) -> Result<String> {
-    let mut result = String::new();
-    let mut rest = text;
-    while let Some((before, after)) = rest.split_once("${") {
-        let (name, tail) =
-            after.split_once('}').ok_or_else(|| Error::Config(format!("{text:?}: ${{ without }}")))?;
-        result.push_str(before);
-        result.push_str(&resolve(name)?);
-        rest = tail;
-    }
-    result.push_str(rest);
-    Ok(result)
-}
-
-/// Replaces every `${NAME}` in all strings of `value` by the address of NAME.
-pub(crate) fn substitute_all(value: &Value, resolve: &dyn Fn(&str) -> Result<String>) -> Result<Value> {
-    map_strings(value, &|text| Ok(substitute(text, resolve)?.into()))
-}
-
-/// Replaces all strings of `value`.
-fn map_strings(value: &Value, replace: &dyn Fn(&str) -> Result<Value>) -> Result<Value> {
-    Ok(match value {
-        Value::String(text) => replace(text)?,
-        Value::Array(list) => {
-            Value::Array(list.iter().map(|item| map_strings(item, replace)).collect::<Result<_>>()?)
-        }
-        Value::Object(map) => Value::Object(
-            map.iter().map(|(k, v)| Ok((k.clone(), map_strings(v, replace)?))).collect::<Result<_>>()?,
-        ),
-        other => other.clone(),
-    })
 }
 
 /// All strings of `value` with their paths, like `sources[0].asset`.

@@ -15,8 +15,8 @@ pub use params::current_params;
 pub use simulation::{DryRun, Simulated, dry_run};
 
 use crate::amount::Amount;
-use crate::deploy::substitute_all;
 use crate::network::Asset;
+use crate::substitution::substitute_all;
 use crate::{Error, Result, document, text};
 
 /// A proposal file in TOML or JSON. `${NAME}` in messages stands for the address of a contract or key.

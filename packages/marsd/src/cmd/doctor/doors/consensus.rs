@@ -13,7 +13,6 @@ use mars_types::oracle::PricesResponse;
 use mars_types::treasury::SolvencyResponse;
 use mars_types::{AssetUnchecked, delegator, oracle, treasury};
 
-use super::modules::Modules;
 use super::{Finding, Verdict, verdict, xms};
 use crate::context::names::{DAO, ORACLE, TREASURY};
 use crate::context::{Context, ask};
@@ -60,7 +59,7 @@ impl Stakes {
 }
 
 pub async fn validators(chain: &Chain, pace: Pace) -> Finding {
-    Ok(Stakes::new(&Modules(chain).validators().await?).judge(pace))
+    Ok(Stakes::new(&chain.bonded_validators().await?).judge(pace))
 }
 
 /// The deployer has no rights after the deployment, but it may still have most of the XMS.
@@ -68,14 +67,14 @@ pub async fn deployer(context: &Context, chain: &Chain, dao: &ConfigResponse) ->
     let network = context.network()?;
     let deployer = chain.contract_info(&network.contract(DAO)?.address).await?.creator;
     let held = Coins::of(network).balance(chain, &deployer, &AssetUnchecked::cw20(dao.xms.as_str())).await?;
-    Ok(judge_deployer(held, Stakes::new(&Modules(chain).validators().await?).total(), dao.pace))
+    Ok(judge_deployer(held, Stakes::new(&chain.bonded_validators().await?).total(), dao.pace))
 }
 
 fn judge_deployer(held: Uint128, staked: Uint128, pace: Pace) -> Verdict {
     if held < staked.saturating_add(staked) {
         return Ok(xms(held));
     }
-    let found = format!("{}, enough to rule the chain alone", xms(held));
+    let found = format!("{}, enough to control the chain alone", xms(held));
     if pace == Pace::Test { Ok(found) } else { Err(format!("{found}; distribute it")) }
 }
 
@@ -85,7 +84,7 @@ pub async fn bond(context: &Context, chain: &Chain, dao: &ConfigResponse) -> Fin
     }
     let holdings: HoldingsResponse = ask(context, chain, BOND, &delegator::QueryMsg::Holdings {}).await?;
     // Stake with a jailed or inactive validator neither votes nor signs.
-    let active = Modules(chain).validators().await?;
+    let active = chain.bonded_validators().await?;
     let counted = holdings.delegations.iter().filter(|one| active.contains_key(&one.validator));
     let bonded = counted.map(|one| one.amount).fold(Uint128::zero(), Uint128::saturating_add);
 

@@ -1,5 +1,5 @@
-//! Checks the ways to the treasury that bypass the MarsDAO: counterfeit coins, the chain's governance, and
-//! its consensus.
+//! Checks the attack paths to the treasury that bypass the MarsDAO: counterfeit coins, the chain's
+//! governance, and its consensus.
 
 mod coins;
 mod consensus;
@@ -18,9 +18,9 @@ use crate::figures::{count, decimal, length, span};
 use crate::mars_chain::XMS;
 use modules::Modules;
 
-/// What a check found, or the problem.
+/// The check's result, or the problem it found.
 type Verdict = Result<String, String>;
-/// Fails if the chain could not be asked.
+/// Fails if the chain could not be queried.
 type Finding = Result<Verdict, Failure>;
 
 const OVERRULE: &str = "who can overrule the DAO";
@@ -64,11 +64,12 @@ async fn of_chain(context: &Context, chain: &Chain) -> Result<Vec<(&'static str,
     ])
 }
 
-/// Names those who rule somebody else's chain. That is no problem that the protocol's operators could mend.
+/// Reports who controls a third-party chain. This is informational, since the protocol's operators cannot
+/// change it.
 async fn host(context: &Context, chain: &Chain) -> Result<String, Error> {
     let modules = Modules(chain);
     let (denom, rules) = (modules.staking().await?.bond_denom, modules.rules().await?);
-    let stakes = consensus::Stakes::new(&modules.validators().await?);
+    let stakes = consensus::Stakes::new(&chain.bonded_validators().await?);
     let show = |amount: Uint128| context.show_coin(&denom, &amount.to_string());
     let quorum = stakes.total().checked_mul_ceil(rules.quorum).unwrap_or(Uint128::MAX);
     // Chains before SDK 0.50 have no expedited proposals.

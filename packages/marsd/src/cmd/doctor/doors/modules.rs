@@ -1,9 +1,7 @@
 //! Queries of the chain's own modules.
 
-use std::collections::BTreeMap;
 use std::str::FromStr;
 
-use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
 use mars_client::{Error, Result};
 use mars_codec::proto::cosmos::authz::v1beta1 as authz;
@@ -42,23 +40,6 @@ struct Strings {
 struct BlockParams {
     #[prost(int64, tag = "2")]
     max_gas: i64,
-}
-
-#[derive(Message)]
-struct Validators {
-    #[prost(message, repeated, tag = "1")]
-    validators: Vec<Validator>,
-    #[prost(message, optional, tag = "2")]
-    pagination: Option<PageResponse>,
-}
-
-/// Without its description, in which the chain accepts bytes that are not UTF-8.
-#[derive(Message)]
-struct Validator {
-    #[prost(string, tag = "1")]
-    operator_address: String,
-    #[prost(string, tag = "5")]
-    tokens: String,
 }
 
 #[derive(Message)]
@@ -126,17 +107,6 @@ impl Modules<'_> {
             expedited_voting,
             unbonding,
         })
-    }
-
-    /// The stake of each validator in the active set.
-    pub async fn validators(&self) -> Result<BTreeMap<String, Uint128>> {
-        let request = |page| staking::QueryValidatorsRequest {
-            status: "BOND_STATUS_BONDED".into(),
-            pagination: Some(page),
-        };
-        let split = |page: Validators| (page.validators, page.pagination);
-        let validators = self.all("/cosmos.staking.v1beta1.Query/Validators", request, split).await?;
-        validators.into_iter().map(|one| Ok((one.operator_address, number(&one.tokens)?))).collect()
     }
 
     pub async fn upgrade_plan(&self) -> Result<Option<upgrade::Plan>> {
