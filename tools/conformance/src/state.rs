@@ -22,8 +22,18 @@ use serde_json::{Value, json};
 
 use crate::recorder::Recorder;
 
-const ECONOMY: [&str; 6] =
-    ["fee_collector", "distribution", "bonded_tokens_pool", "not_bonded_tokens_pool", "protocolpool", "gov"];
+const ECONOMY: [&str; 7] = [
+    "fee_collector",
+    "distribution",
+    "bonded_tokens_pool",
+    "not_bonded_tokens_pool",
+    "protocolpool",
+    "protocolpool_escrow",
+    "gov",
+];
+
+/// More than any test stores. The engines must also agree on the IDs that are unused.
+const CODE_IDS: u64 = 40;
 
 fn page() -> Option<PageRequest> {
     Some(PageRequest { limit: 1_000, ..PageRequest::default() })
@@ -77,7 +87,7 @@ pub fn queries(r: &Recorder) -> Vec<(&'static str, Vec<u8>)> {
         "/cosmwasm.wasm.v1.Query/PinnedCodes",
         QueryPinnedCodesRequest { pagination: page() }.encode_to_vec(),
     ));
-    for code_id in 1..=20 {
+    for code_id in 1..=CODE_IDS {
         queries.push(("/cosmwasm.wasm.v1.Query/CodeInfo", QueryCodeRequest { code_id }.encode_to_vec()));
         let by_code = QueryContractsByCodeRequest { code_id, pagination: page() };
         queries.push(("/cosmwasm.wasm.v1.Query/ContractsByCode", by_code.encode_to_vec()));
