@@ -52,7 +52,7 @@ test("verify passes only while everyone on the list can be paid", async () => {
   await refuses(/would have 10 XMS for open claims of 17 XMS/);
   await enact(short);
   await output("tx", "airdrop", "claim", list, "--from", "staker");
-  await refuses(/has 1 XMS for open claims of 8 XMS: it is short of 7 XMS/);
+  await refuses(/has 1 XMS for open claims of 8 XMS: it is short by 7 XMS/);
 
   const send = { to: "airdrop", amount: "7XMS", msg: { fund: { label } } };
   const topUp = await propose(JSON.stringify({ title: "Top up", description: "The rest", messages: [{ send }] }));

@@ -171,6 +171,12 @@ export async function eventually<T>(
   }
 }
 
+/** Waits until a node that is `lag` blocks behind has the current block. */
+export async function catchUp(lag: number): Promise<void> {
+  const target = (await reader.getHeight()) + lag;
+  await eventually(`block ${target}`, 120, async () => (await reader.getHeight()) > target);
+}
+
 /** Amount of a coin in base units. */
 export async function coins(holder: string, denom: string): Promise<bigint> {
   return BigInt((await reader.getBalance(holder, denom)).amount);

@@ -95,6 +95,7 @@ describe("a feeder", { concurrency: true }, () => {
     for (const node of nodes) t.after(node.close);
     for (const price of [1.25, 1]) {
       mocks.prices["MARS"] = price;
+      await chain.catchUp(5);
       await output("keeper", "once", "feed", ...config(feeder("staker", ...nodes.map(({ url }) => url)), asset("MARS", '"bitstamp"')));
       assert.equal(await reported("staker"), String(price));
     }

@@ -58,7 +58,7 @@ describe("the keeper", () => {
     assert.deepEqual(await once("launch"), []);
   });
 
-  test("pays the stakers' part of the sale once it is planned, and leaves running campaigns alone", async () => {
+  test("pays the stakers' share of the sale once it is planned, and leaves running campaigns alone", async () => {
     const end = (await chain.now()) + 15 * DAY;
     const { drops: [drop] } = await chain.reader.queryContractSmart(protocol.membership, { drops: {} });
     const emission = { total: String(40_000n * XMS), duration: 180 * DAY };
@@ -69,7 +69,7 @@ describe("the keeper", () => {
       sendXms(protocol.membership, BigInt(drop.alive) * XMS, { reward: { drop: drop.drop, each: String(XMS), until: end } }),
     );
     const before = await xmsOf(protocol.staking);
-    assert.deepEqual(await reasons("launch"), ["the stakers' part of the sale can be paid"]);
+    assert.deepEqual(await reasons("launch"), ["the stakers' share of the sale can be paid"]);
     assert.equal(await xmsOf(protocol.staking), before + 40_000n * XMS);
     assert.deepEqual((await reasons("fees")).filter((why) => why.includes("drop")), []);
 
@@ -81,7 +81,7 @@ describe("the keeper", () => {
 
   test("returns what is left of an airdrop after its end", async () => {
     const before = await xmsOf(dao);
-    assert.deepEqual(await reasons("launch"), ["the rest of the airdrop unclaimed can return to the owner"]);
+    assert.deepEqual(await reasons("launch"), ["the unclaimed XMS of airdrop unclaimed can be returned to the owner"]);
     assert.equal(await xmsOf(dao), before + 7n * XMS);
   });
 
@@ -101,7 +101,7 @@ describe("the keeper", () => {
   });
 
   test("closes an epoch that is overdue, once", async () => {
-    assert.match(String(await reasons("poke")), /^the last closing was \d+ s ago$/);
+    assert.match(String(await reasons("poke")), /^the last epoch close was \d+ s ago$/);
     assert.deepEqual(await once("poke"), []);
   });
 

@@ -127,7 +127,7 @@ describe("the launch", () => {
   test("marsd: an account shows the XMS that vests", async () => {
     const { vesting } = await result<{ vesting: { locked: string } }>("query", "account", "trader");
     assert(BigInt(vesting.locked) > 250_000_000_000n, vesting.locked);
-    assert.match(await output("query", "account", "trader"), /vesting +[\d,.]+ XMS +not released yet/);
+    assert.match(await output("query", "account", "trader"), /vesting +[\d,.]+ XMS +still vesting/);
   });
 
   test("marsd: checks the invariants of the sale over all buyers", async () => {

@@ -82,6 +82,7 @@ describe("marsd with bad nodes", { concurrency: 6 }, () => {
       payers.push((await result<{ address: string }>("keys", "add", `payer${payers.length}`, "--no-backup")).address);
     }
     await chain.fund(payers, [{ denom: "umars", amount: String(FUNDS) }]);
+    await chain.catchUp(5);
   });
 
   const survivable: Record<string, Faults> = {

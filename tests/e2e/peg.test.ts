@@ -112,7 +112,7 @@ describe("the keeper's job guard", () => {
     const planned = await result<Call[]>("keeper", "plan", ...settings(guard("USDC", "1.02")));
     assert.deepEqual(planned.filter(({ job }) => job === "guard").map(({ why }) => why), [
       "USDC: the oracle says 1 USD, the keeper's sources 1.02",
-      "minting in order to exit gains, because the oracle undervalues USDC",
+      "minting and then exiting is profitable, because the oracle undervalues USDC",
     ]);
   });
 });

@@ -66,7 +66,7 @@ async fn payouts(view: View<'_>) -> Result<Vec<Call>> {
     let all = [
         (!proceeds.is_zero(), sale::ExecuteMsg::Collect {}, "the sale proceeds can be sent to the owner"),
         (has_unsold, sale::ExecuteMsg::Recover {}, "the unsold XMS can be returned to the owner"),
-        (is_planned, sale::ExecuteMsg::FundStakers {}, "the stakers' part of the sale can be paid"),
+        (is_planned, sale::ExecuteMsg::FundStakers {}, "the stakers' share of the sale can be paid"),
     ];
     all.into_iter().filter(|(is_due, ..)| *is_due).map(|(_, msg, why)| Call::new("sale", &msg, why)).collect()
 }
@@ -84,7 +84,7 @@ async fn of_airdrops(view: View<'_>) -> Result<Vec<Call>> {
     let ended = campaigns.into_iter().filter(|campaign| campaign.end <= view.now && !campaign.left.is_zero());
     ended
         .map(|airdrop::CampaignResponse { label, .. }| {
-            let why = format!("the rest of the airdrop {label} can return to the owner");
+            let why = format!("the unclaimed XMS of airdrop {label} can be returned to the owner");
             Call::new("airdrop", &airdrop::ExecuteMsg::Sweep { label }, why)
         })
         .collect()

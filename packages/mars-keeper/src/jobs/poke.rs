@@ -35,7 +35,7 @@ fn has_clock(clocks: &Clocks) -> bool {
 fn is_due(closing: Closing, is_urgent: bool, now: u64) -> Option<String> {
     let gap = now.saturating_sub(closing.closed_at);
     let is_over = Epoch::at(now) > closing.epoch;
-    (is_over && (is_urgent || gap >= MAX_GAP)).then(|| format!("the last closing was {gap} s ago"))
+    (is_over && (is_urgent || gap >= MAX_GAP)).then(|| format!("the last epoch close was {gap} s ago"))
 }
 
 #[cfg(test)]

@@ -112,7 +112,7 @@ impl Account {
         }
         if let Some(AccountResponse { locked, claimable, .. }) = &self.vesting {
             if !locked.is_zero() {
-                row("vesting", xms(*locked)?, "not released yet".into());
+                row("vesting", xms(*locked)?, "still vesting".into());
             }
             if !claimable.is_zero() {
                 row("vested", xms(*claimable)?, "claim it with marsd tx vesting claim".into());

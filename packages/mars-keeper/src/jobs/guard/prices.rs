@@ -55,7 +55,8 @@ async fn of_asset(view: View<'_>, entry: &AssetEntry, own: Option<u128>) -> Resu
         let window: ExitWindowResponse = view.ask("treasury", &QueryMsg::ExitWindow {}).await?;
         // An exit pays its share of the hidden value, and its share of these fees.
         if hidden > bps_of_floor(solvency.user_owned.u128(), window.fee.u128()).unwrap_or(0) {
-            let why = format!("minting in order to exit gains, because the oracle undervalues {name}");
+            let why =
+                format!("minting and then exiting is profitable, because the oracle undervalues {name}");
             dangers.push(Danger { asset: None, why });
         }
     }

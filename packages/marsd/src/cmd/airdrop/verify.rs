@@ -184,7 +184,7 @@ fn covers(subject: &str, uxms: u128, owed: u128) -> Result<()> {
     match owed.saturating_sub(uxms) {
         0 => Ok(()),
         short => Err(Failure::config(format!(
-            "{subject} {} for open claims of {}: it is short of {}",
+            "{subject} {} for open claims of {}: it is short by {}",
             xms(uxms),
             xms(owed),
             xms(short)
