@@ -178,13 +178,16 @@ describe("Mars Swap", () => {
     assert.deepEqual(await reserves(xmsUsdc), { base, quote });
   });
 
-  test("a pool paused by the guardian does not trade, but allows withdrawals", async () => {
+  test("a pool paused by the guardian is routed around, and allows withdrawals", async () => {
     await output("tx", "swap", "provide", String(xmsUsdm), "4XMS,1USDM", "--from", "trader");
     await output("tx", "swap", "pause", `swap:${xmsUsdm}`, "--from", "guardian");
     const order = { route: [{ pool: xmsUsdm, ask: usdm }], min_out: "1", deadline: await deadline(), recipient: null };
     const send = { send: { contract: protocol.swap, amount: "4000000", msg: encodeMessage({ swap: order }) } };
     await assert.rejects(client.execute(trader, protocol.xms, send, "auto"), (error: Error) =>
       refusalIn(error.message).code === "paused");
+    // Without the pause, this pool would be the best route in at least one direction.
+    await output("tx", "swap", "sell", "8XMS", "USDM", "--from", "trader");
+    await output("tx", "swap", "sell", "1USDM", "XMS", "--from", "trader");
     await output("tx", "swap", "withdraw", String(xmsUsdm), "--from", "trader");
     assert.equal(await chain.tokens(trader, (await protocol.pool(xmsUsdm)).lp_token), 0n);
   });

@@ -5,6 +5,7 @@ use mars_types::fixed_income::{
     self, DateResponse, DatesResponse, LoanKeyUnchecked, LoanResponse, LoansResponse,
 };
 use mars_types::membership::{self, TokensResponse};
+use mars_types::pause::{PauseEntry, PausesResponse};
 use mars_types::payments::{self, MerchantResponse, MerchantsResponse};
 use mars_types::swap::{self, PoolResponse, PoolsResponse};
 use serde::Serialize;
@@ -43,6 +44,18 @@ pub async fn pools(chain: &Chain, contract: &str) -> Result<Vec<PoolResponse>> {
         limit: PAGE,
     };
     chain.list(contract, after, |page: PoolsResponse| page.pools).await
+}
+
+/// Queries the pause switches of all pools of a swap contract.
+pub async fn swap_pauses(chain: &Chain, contract: &str) -> Result<Vec<PauseEntry<swap::Switch>>> {
+    let after = |last: Option<&PauseEntry<swap::Switch>>| {
+        let start_after = last.map(|entry| {
+            let (swap::Switch::Swap(pool) | swap::Switch::Provide(pool)) = entry.switch;
+            pool
+        });
+        swap::QueryMsg::Pauses { start_after, limit: PAGE }
+    };
+    chain.list(contract, after, |page: PausesResponse<_>| page.pauses).await
 }
 
 /// Queries all campaigns of an airdrop contract.

@@ -2,12 +2,12 @@
 
 use mars_types::oracle::{self, SourcesResponse};
 use mars_types::pause::{PauseEntry, PausesResponse};
-use mars_types::{Contract, airdrop, swap};
+use mars_types::{Contract, airdrop};
 use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::chain::Chain;
-use crate::list::PAGE;
+use crate::list::{self, PAGE};
 use crate::network::Network;
 use crate::{Error, Result};
 
@@ -35,16 +35,7 @@ pub async fn query(chain: &Chain, network: &Network, name: &str) -> Result<Vec<P
                 paused: entry.switch.paused(now),
             }))
         }
-        Some(Contract::Swap) => {
-            let after = |last: Option<&PauseEntry<swap::Switch>>| {
-                let start_after = last.map(|entry| {
-                    let (swap::Switch::Swap(pool) | swap::Switch::Provide(pool)) = entry.switch;
-                    pool
-                });
-                swap::QueryMsg::Pauses { start_after, limit: PAGE }
-            };
-            untyped(chain.list(address, after, |page: PausesResponse<_>| page.pauses).await?)
-        }
+        Some(Contract::Swap) => untyped(list::swap_pauses(chain, address).await?),
         Some(Contract::Airdrop) => {
             let after = |last: Option<&PauseEntry<String>>| airdrop::QueryMsg::Pauses {
                 start_after: last.map(|entry| entry.switch.clone()),

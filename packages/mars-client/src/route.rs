@@ -2,7 +2,8 @@
 //! does not have to query every route.
 
 use mars_math::{Curve, PoolFee};
-use mars_types::swap::{Hop, MAX_HOPS, PoolKind, PoolResponse};
+use mars_types::pause::PauseEntry;
+use mars_types::swap::{Hop, MAX_HOPS, PoolKind, PoolResponse, Switch};
 use mars_types::{Asset, AssetUnchecked};
 
 /// Maximum number of swaps to try in a search.
@@ -25,9 +26,14 @@ pub struct Route {
     pub amount: u128,
 }
 
+/// The pools in which swaps are not paused.
+pub fn unpaused(pools: &[PoolResponse], pauses: &[PauseEntry<Switch>]) -> Vec<PoolResponse> {
+    let is_paused = |id| pauses.iter().any(|entry| entry.paused && entry.switch == Switch::Swap(id));
+    pools.iter().filter(|pool| !is_paused(pool.pool)).cloned().collect()
+}
+
 /// Finds the best route from `offer` to `ask` over at most four pools, without using a pool or asset twice.
-/// None if there is no route or not enough liquidity. Pauses are not considered, the simulation of the swap
-/// reports them.
+/// None if there is no route or not enough liquidity. To avoid paused pools, see [`unpaused`].
 pub fn best(
     pools: &[PoolResponse],
     offer: &AssetUnchecked,

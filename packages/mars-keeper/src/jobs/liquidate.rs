@@ -125,6 +125,7 @@ async fn best_sale(view: View<'_>, asset: &Asset, amount: Uint128, usdm: &Asset)
         sales.push(Sale { message: Message::new("treasury", &hook)?.paying(asset, amount.u128()), min_out });
     }
     let pools = list::pools(view.chain, view.address("swap")?).await?;
+    let pools = route::unpaused(&pools, &list::swap_pauses(view.chain, view.address("swap")?).await?);
     if let Some(best) = route::best(&pools, &offer(), &usdm.clone().into(), Goal::Sell(amount.u128())) {
         let route = best.hops;
         let sell = swap::QueryMsg::SimulateSwap {
