@@ -61,6 +61,9 @@ start_protocol() {
     flock "$lock"
     if [ "$key" = "$(cat "$cache/key" 2>/dev/null)" ]; then
         cp --archive "$cache/home/." "$MARSD_HOME"
+        # The cache may come from a run with other ports, and marsd keeps an RPC address that is still in use.
+        # With the right one, it updates the other addresses itself.
+        sed --in-place -E "s/127\.0\.0\.1:[0-9]+/127.0.0.1:$((26657 + PORT_OFFSET))/g" "$MARSD_HOME/network.json"
     else
         start_chain
         marsd deploy "deploy/$1.toml" --yes

@@ -25,6 +25,8 @@ pub struct Generate {
 enum Part {
     /// schema/, from the messages of the contracts
     Schema,
+    /// docs/reference/parameters.md, from the parameter labels
+    Parameters,
     /// docs/reference/messages.md, from the behavior of the contracts
     Messages,
     /// packages/marsd/tests/all/tree.txt, the list of marsd's commands
@@ -35,7 +37,7 @@ enum Part {
     Gas,
     /// docs/reference/checksums.txt and prebuilt/
     Checksums,
-    /// The output of the commands in docs/story.md and docs/operate/own-contract.md
+    /// The output of the commands in the manual, except on its long pages
     Story,
 }
 
@@ -57,6 +59,10 @@ impl Generate {
     fn part(&self, workspace: &Workspace, part: Part) -> Result<()> {
         match part {
             Part::Schema => self.schema(workspace),
+            Part::Parameters => {
+                let check = self.check.then_some("--check");
+                workspace.command("node").arg("app/tools/parameters.mjs").args(check).run()
+            }
             Part::Messages => self.snapshots(workspace, "package(mars-testing) & test(messages::)"),
             Part::Commands => self.snapshots(workspace, "package(marsd) & test(help::)"),
             Part::Trace => self.snapshots(workspace, "package(mars-node) & test(dev_trace::)"),
@@ -68,7 +74,7 @@ impl Generate {
             Part::Story => {
                 workspace.build_marsd("node")?;
                 wasm::install(&wasm::build(workspace)?, &workspace.root.join("artifacts"))?;
-                workspace.script("ci/story").args((!self.check).then_some("--update")).run()
+                workspace.script("ci/manual").args((!self.check).then_some("--update")).run()
             }
         }
     }
