@@ -1,24 +1,17 @@
 // The DAO's bond decides the chain's proposals, against all validators.
 
 import assert from "node:assert/strict";
-import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
 import { describe, test } from "node:test";
 
 import * as chain from "../../chain.ts";
 import { decide } from "../../dao.ts";
 import * as protocol from "../../protocol.ts";
-import { height, home, network, until } from "../control.ts";
+import { height, network, until } from "../control.ts";
 import { bond, execute, ONE, usdcHere } from "./accounts.ts";
 import { doctor } from "./doctor.ts";
 import { callbackError, newcomer, relayed, supplyAddsUp } from "./orders.ts";
 import * as gov from "./proposals.ts";
-
-/** Whether a node has stopped for the upgrade at this height. */
-function awaitsUpgrade(node: number, planned: number): boolean {
-  const file = join(home, `mars-${node}/data/upgrade-info.json`);
-  return existsSync(file) && JSON.parse(readFileSync(file, "utf8")).height === planned;
-}
+import { lastUpgrade, startNode } from "./upgrades.ts";
 
 describe("the bond", () => {
   test("the validators' proposal to take the treasury fails, also after its votes were erased", async (t) => {
@@ -54,9 +47,9 @@ describe("the bond", () => {
     await execute("trader", bond, { vote: { proposal: id } });
     await gov.endsAs(id, "PASSED");
 
-    await until("the nodes to stop", 300, async () => gov.NODES.every((node) => awaitsUpgrade(node, planned)));
+    await until("the nodes to stop", 300, async () => gov.NODES.every((node) => lastUpgrade(node) === planned));
     await Promise.all(gov.NODES.map((node) => network("kill", `mars-${node}`)));
-    await Promise.all(gov.NODES.map((node) => network("start", `mars-${node}`, "--unsafe-skip-upgrades", String(planned))));
+    await Promise.all(gov.NODES.map(startNode));
     await until("new blocks", 120, async () => (await height()) > planned + 2);
     assert.equal(await doctor("chain upgrades"), "ok: none is planned");
 

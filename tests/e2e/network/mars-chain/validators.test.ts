@@ -14,6 +14,7 @@ import { asOperator, wasmd } from "../tools.ts";
 import { backing, execute } from "./accounts.ts";
 import { doctor } from "./doctor.ts";
 import { XMS_GAS_PRICE } from "./proposals.ts";
+import { startNode } from "./upgrades.ts";
 
 const SNAPSHOT_INTERVAL = 100;
 const folder = join(home, "mars-3");
@@ -39,7 +40,7 @@ async function enableStateSync(): Promise<void> {
 
 /** Leaves the jail as soon as its time is over. */
 async function rejoin(): Promise<void> {
-  await network("start", "mars-3");
+  await startNode(3);
   if (!(await validator()).jailed) return;
   const { info } = await get<{ info: { jailed_until: string }[] }>(`${marsRest}/cosmos/slashing/v1beta1/signing_infos`);
   const release = Math.max(...info.map(({ jailed_until }) => Date.parse(jailed_until))) / 1000;
@@ -53,7 +54,7 @@ describe("a validator", () => {
   test("is slashed for downtime, and burn_lost takes as much out of the supply of XMS", async (t) => {
     const [before, stake] = [await backing(protocol.xms), BigInt((await validator()).tokens)];
     await network("kill", "mars-3");
-    t.after(() => network("start", "mars-3"));
+    t.after(() => startNode(3));
     await until("the jail", 300, async () => (await validator()).jailed);
     const slashed = stake - BigInt((await validator()).tokens);
     assert.ok(slashed > 0n);
@@ -74,7 +75,7 @@ describe("a validator", () => {
     eraseData();
     await enableStateSync();
     // This waits until its state is that of another node.
-    await network("start", "mars-3");
+    await startNode(3);
 
     const { result } = await get<{ result: { sync_info: { earliest_block_height: string } } }>(`${validatorRpc(3)}/status`);
     assert.ok(Number(result.sync_info.earliest_block_height) > SNAPSHOT_INTERVAL);
