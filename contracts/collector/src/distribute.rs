@@ -62,5 +62,5 @@ fn assert_is_collector(deps: Deps, env: &Env) -> Result<(), ContractError> {
         return Ok(());
     }
     let sender = env.contract.address.to_string();
-    Err(ControlError::Unauthorized { sender, role: "collector of staking" }.into())
+    Err(ControlError::Unauthorized { sender, role: "fee collector" }.into())
 }

@@ -130,7 +130,7 @@ pub fn give_back(deps: DepsMut, env: &Env, asset: Option<AssetUnchecked>) -> Res
         response =
             response.add_message(tokens::execute(token, &token::ExecuteMsg::FromCoins {}, vec![coins])?);
     }
-    Ok(response.add_message(pay_home(&config, &asset, amount)?).add_event(events::GivenBack {
+    Ok(response.add_message(return_payment(&config, &asset, amount)?).add_event(events::GivenBack {
         asset,
         amount,
         recipient: config.home,
@@ -147,11 +147,11 @@ pub fn release(deps: Deps, env: &Env, sender: &Addr, amount: Uint128) -> Result 
     subtract(balance.u128(), amount, "the delegator's balance")?;
     Ok(Response::new()
         .add_attribute("action", "release")
-        .add_message(pay_home(&config, &config.asset, amount)?)
+        .add_message(return_payment(&config, &config.asset, amount)?)
         .add_event(events::GivenBack { asset: config.asset, amount, recipient: config.home }))
 }
 
-fn pay_home(config: &Config, asset: &Asset, amount: Uint128) -> StdResult<CosmosMsg> {
+fn return_payment(config: &Config, asset: &Asset, amount: Uint128) -> StdResult<CosmosMsg> {
     if !config.belongs_to_treasury() {
         return tokens::pay(asset, &config.home, amount);
     }

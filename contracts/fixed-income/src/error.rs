@@ -116,7 +116,7 @@ impl ContractError {
                 Refusal::new(Code::Recovery, "the protocol is in recovery", since, "no recovery")
             }
             Self::EmptyPool { date } => {
-                Refusal::new(Code::EmptyPool, "nobody has provided to this date", date, "a provider")
+                Refusal::new(Code::EmptyPool, "this maturity has no liquidity", date, "a provider")
             }
             Self::BadDebt { lost, issued } => Refusal::new(
                 Code::BadDebt,

@@ -95,7 +95,7 @@ pub const VESTING: u128 = mars_math::BPS - BONUS_AT_ONCE;
 /// first two hours.
 fn quote(deps: Deps, env: &Env) -> Result<(Raise, LaunchReceipt), ContractError> {
     let raise = raise(deps.storage, env)?;
-    raise.assert_open("open, after its end")?;
+    raise.assert_open("ended but not finalized")?;
     let window = WINDOW.load(deps.storage)?;
     let now = env.block.time.seconds();
     if now < window.end {

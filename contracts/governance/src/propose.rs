@@ -100,5 +100,5 @@ fn check(content: &Content) -> Result<(), ContractError> {
     within("dry_run", content.dry_run.as_deref().unwrap_or_default(), 0, MAX_DRY_RUN)?;
     ListError::unless_at_most("messages", content.messages.len(), MAX_MESSAGES)?;
     let bytes = to_json_vec(&content.messages)?.len();
-    Ok(ListError::unless_at_most("bytes of messages", bytes, MAX_MESSAGES_BYTES)?)
+    Ok(ListError::unless_at_most("message bytes", bytes, MAX_MESSAGES_BYTES)?)
 }

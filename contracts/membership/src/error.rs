@@ -84,7 +84,7 @@ impl ContractError {
             Self::Worn { token } => Refusal::new(Code::Worn, "the token is worn", token, "taken off"),
             Self::Behind { account } => Refusal::new(
                 Code::Behind,
-                "a listener still has the previous wearer's old boost",
+                "a listener has not synced the previous holder's boost",
                 account,
                 "notified",
             ),

@@ -142,13 +142,13 @@ impl ContractError {
             }
             Self::DepthUnknown { asset } => Refusal::new(
                 Code::SourceForbidden,
-                "the supply cap needs the depth of XMS",
+                "the supply cap requires XMS liquidity depth",
                 asset,
                 "a source with a pool that quotes XMS in an asset other than USDM",
             ),
             Self::PoolStale { pool } => Refusal::new(
                 Code::NoPrice,
-                format!("pool {pool} provides a price from the second block after a halt or an outage"),
+                format!("pool {pool} has no price until the second block after a halt or an outage"),
                 1,
                 2,
             ),

@@ -24,7 +24,7 @@ pub fn pause(
     } else {
         mars_control::pause_with_role(deps.storage, env, sender, role, &name, GUARDIAN_EXIT_PAUSE)?
     };
-    speed::follow_switch(deps.storage, env.block.time.seconds(), &name)?;
+    speed::sync_pause(deps.storage, env.block.time.seconds(), &name)?;
     Ok(response)
 }
 
@@ -36,7 +36,7 @@ pub fn confirm(
 ) -> Result<Response, ContractError> {
     let name = name(deps.as_ref(), asset)?;
     let response = mars_control::confirm_pause(deps.storage, env, sender, &name)?;
-    speed::follow_switch(deps.storage, env.block.time.seconds(), &name)?;
+    speed::sync_pause(deps.storage, env.block.time.seconds(), &name)?;
     Ok(response)
 }
 
@@ -48,7 +48,7 @@ pub fn lift(
 ) -> Result<Response, ContractError> {
     let name = name(deps.as_ref(), asset)?;
     let response = mars_control::unpause(deps.storage, env, sender, &name)?;
-    speed::follow_switch(deps.storage, env.block.time.seconds(), &name)?;
+    speed::sync_pause(deps.storage, env.block.time.seconds(), &name)?;
     Ok(response)
 }
 

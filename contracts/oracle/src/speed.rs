@@ -40,7 +40,7 @@ impl Feed {
 }
 
 /// Freezes an asset's anchor until its pause ends. Call this whenever its pause switch changes.
-pub fn follow_switch(storage: &mut dyn Storage, now: u64, key: &str) -> Result<(), ContractError> {
+pub fn sync_pause(storage: &mut dyn Storage, now: u64, key: &str) -> Result<(), ContractError> {
     let Some(mut feed) = FEEDS.may_load(storage, key)? else {
         return Ok(());
     };

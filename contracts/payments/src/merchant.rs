@@ -84,7 +84,7 @@ fn save(
 ) -> Result<Response, ContractError> {
     if details.payout == env.contract.address {
         // Funds paid to this contract would be left unprotected.
-        return Err(InvalidInput::new("payout", details.payout, "anyone but payments").into());
+        return Err(InvalidInput::new("payout", details.payout, "any address except this contract").into());
     }
     MERCHANTS.save(storage, merchant, &details)?;
     let Merchant { owner, payout, name, .. } = details;

@@ -38,7 +38,7 @@ pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: Instanti
         }
         let info: TokenInfoResponse = mars_control::query(deps.querier, token, &Cw20QueryMsg::TokenInfo {})?;
         if info.decimals != terms.decimals {
-            let limit = format!("{} as the token says", info.decimals);
+            let limit = format!("{} as reported by the token", info.decimals);
             return Err(InvalidInput::new("terms.decimals", terms.decimals, limit).into());
         }
     }

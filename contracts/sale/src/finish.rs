@@ -38,7 +38,7 @@ pub fn simulate(deps: Deps, env: &Env) -> Simulation<Outcome> {
 
 fn quote(deps: Deps, env: &Env) -> Result<(Raise, Outcome), ContractError> {
     let raise = RAISE.load(deps.storage)?;
-    raise.assert_open("open, after its end")?;
+    raise.assert_open("ended but not finalized")?;
     let (now, end) = (env.block.time.seconds(), WINDOW.load(deps.storage)?.end);
     if now < end {
         return Err(ContractError::Window {

@@ -48,7 +48,7 @@ impl ContractError {
             }
             Self::WrongFunding { amount, total } => Refusal::new(
                 Code::InvalidInput,
-                "the amount (uxms) is not the total of the planned emission",
+                "the amount (uxms) must equal the total scheduled emission",
                 amount,
                 total,
             ),

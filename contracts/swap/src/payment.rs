@@ -34,7 +34,7 @@ pub fn take(
     // not matter.
     let attached = funds.len() == expected.len() && expected.iter().all(|coin| funds.contains(coin));
     if !attached {
-        return Err(ControlError::wrong_funds(funds, "exactly the native amounts of the message").into());
+        return Err(ControlError::wrong_funds(funds, "funds matching the declared amounts").into());
     }
     Ok(messages)
 }

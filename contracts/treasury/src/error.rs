@@ -172,7 +172,7 @@ impl ContractError {
             Self::LaunchTerms { what, value, limit } => Refusal::new(Code::LaunchTerms, *what, value, limit),
             Self::LaunchPayment { amount, accepted } => Refusal::new(
                 Code::WrongFunds,
-                "the payment is not the amount that the launch accepts",
+                "the payment is not the required launch amount",
                 amount,
                 accepted,
             ),
@@ -239,7 +239,7 @@ impl ContractError {
             ),
             Self::ExitBudget { usdm, left } => Refusal::new(
                 Code::ExitBudget,
-                "the exit (uusdm) exceeds the amount that can exit now",
+                "the exit (uusdm) exceeds the remaining exit budget",
                 usdm,
                 left,
             ),
@@ -327,9 +327,12 @@ impl ContractError {
             Self::LimitRaise { what, asked, limit } => {
                 Refusal::new(Code::LimitRaise, format!("{what} can only be lowered"), asked, limit)
             }
-            Self::RatioStep { asked, limit } => {
-                Refusal::new(Code::RatioStep, "the support ratio cannot rise that far now", asked, limit)
-            }
+            Self::RatioStep { asked, limit } => Refusal::new(
+                Code::RatioStep,
+                "the support ratio increase exceeds its rate limit",
+                asked,
+                limit,
+            ),
         }
     }
 }

@@ -23,7 +23,7 @@ pub fn execute(
     assert_grantor(deps.storage, &farm, &[GrantorRole::Farm])?;
     let to = checked_address(deps.api, "to", &to)?;
     if to == env.contract.address {
-        return Err(InvalidInput::new("to", to, "anyone but vesting").into());
+        return Err(InvalidInput::new("to", to, "any address except this contract").into());
     }
     assert_nonzero(amount)?;
     let now = env.block.time.seconds();

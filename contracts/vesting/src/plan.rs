@@ -9,7 +9,7 @@ use mars_types::{checked_address, events, InvalidInput, ListError};
 
 use crate::account::Account;
 use crate::error::ContractError;
-use crate::rights::{assert_assigns, assert_locks, assert_manages_plans};
+use crate::rights::{assert_can_assign, assert_locks, assert_manages_plans};
 use crate::state::{Books, Plan, BOOKS, HELD, PLANS, RUNNING, XMS};
 
 /// Opens a plan funded with the received XMS. The sender becomes its grantor.
@@ -70,7 +70,7 @@ pub fn assign(
     grants: Vec<Grant>,
 ) -> Result<Response, ContractError> {
     let mut plan = load(deps.storage, &sender, &name)?;
-    assert_assigns(deps.as_ref(), &sender)?;
+    assert_can_assign(deps.as_ref(), &sender)?;
     InvalidInput::unless_within("number of grants", grants.len(), 1, MAX_GRANTS)?;
     let mut checked = Vec::with_capacity(grants.len());
     let mut sum = Uint128::zero();
@@ -126,8 +126,8 @@ pub fn recover_from(
     let grantor = checked_address(deps.api, "grantor", &key.grantor)?;
     let plan = PLANS.may_load(deps.storage, (&grantor, &key.name))?;
     let plan = plan.ok_or_else(|| ListError::not_found("plan for this grantor", &key.name))?;
-    if assert_assigns(deps.as_ref(), &grantor).is_ok() {
-        return Err(InvalidInput::new("grantor", grantor, "one that can no longer assign").into());
+    if assert_can_assign(deps.as_ref(), &grantor).is_ok() {
+        return Err(InvalidInput::new("grantor", grantor, "one without the right to assign").into());
     }
     withdraw(deps, env, (&grantor, key.name), plan, amount, to)
 }

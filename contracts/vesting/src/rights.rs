@@ -21,7 +21,7 @@ pub fn assert_manages_plans(storage: &dyn Storage, account: &Addr) -> Result<(),
 /// Sale and genesis plans hold XMS that depositors have paid for and that is assigned on claim.
 /// These two contracts can therefore assign without a role, and the owner cannot recover their
 /// plans.
-pub fn assert_assigns(deps: Deps, grantor: &Addr) -> Result<(), ContractError> {
+pub fn assert_can_assign(deps: Deps, grantor: &Addr) -> Result<(), ContractError> {
     match assert_manages_plans(deps.storage, grantor) {
         Err(_) if is_one_of(deps, grantor, [Contract::Sale, Contract::Genesis]) => Ok(()),
         checked => checked,

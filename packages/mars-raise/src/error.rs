@@ -67,7 +67,7 @@ impl ContractError {
         use RefusalCode as Code;
         match self {
             Self::WrongStatus { status, expected } => {
-                Refusal::new(Code::WrongStatus, "the event is not in a state for this", status, expected)
+                Refusal::new(Code::WrongStatus, "the raise has the wrong status", status, expected)
             }
             Self::Window { what, now, limit } => Refusal::new(Code::Window, *what, now, limit),
             Self::Unfunded { missing } => {

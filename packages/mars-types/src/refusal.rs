@@ -39,7 +39,7 @@ macro_rules! refusal_codes {
 
 refusal_codes! {
     Unauthorized "unauthorized" "The sender does not have the role that this message requires: owner, guardian before its sunset, feeder or minter."
-    Paused "paused" "This switch is paused." "The limit is the time at which the pause ends, or `owner` if only the owner can lift it."
+    Paused "paused" "This operation is paused." "The limit is the time at which the pause ends, or `owner` if only the owner can lift it."
     AlreadyPaused "already_paused" "The switch is already paused. The guardian can neither shorten nor extend a pause."
     PauseResting "pause_resting" "The guardian paused this switch recently and cannot pause it again yet." "The limit is the time from which it can."
     NotListed "not_listed" "The asset is not registered, or was delisted, so it is not accepted."
@@ -93,7 +93,7 @@ refusal_codes! {
     WrongStatus "wrong_status" "This is not possible in the current status of the proposal or event." "The limit lists the allowed statuses."
     TooEarly "too_early" "This is not possible yet." "The limit is the earliest allowed block time."
     BeyondVeto "beyond_veto" "The guardian cannot veto a proposal that only replaces guardians."
-    ControlRatio "control_ratio" "External assets cannot be moved while the market value of XMS is less than twice theirs, or unknown."
+    ControlRatio "control_ratio" "External assets cannot be moved while the market value of XMS is unknown or less than twice their value."
     MessageFailed "message_failed" "One of the proposal's messages failed, so none took effect. The proposal can be executed again until it expires."
     Allowance "allowance" "The allowance is missing, has expired or is smaller than the amount."
     ExpiryPast "expiry_past" "The expiry of an allowance must be in the future."

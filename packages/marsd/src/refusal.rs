@@ -38,7 +38,7 @@ const REWORDED: [(&str, &str, &str); 10] = [
         "marsd query notes maturities lists the maturities; the first liquidity provider opens a pool.",
     ),
     (
-        "nobody has provided to this date",
+        "this maturity has no liquidity",
         "the pool for {value} has no liquidity",
         "Add liquidity with marsd tx notes provide.",
     ),

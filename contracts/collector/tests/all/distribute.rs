@@ -64,7 +64,7 @@ fn distribution_needs_to_be_registered_as_the_collector_of_staking() {
     let collector = mars.collector.clone();
     mars.give(Trader, &collector, Token::Xms, ONE);
     mars.tell_staking(Owner, &staking::ExecuteMsg::SetCollector { collector: None }).unwrap();
-    refused(mars.distribute(Keeper), RefusalCode::Unauthorized, &collector, "collector of staking");
+    refused(mars.distribute(Keeper), RefusalCode::Unauthorized, &collector, "fee collector");
     // Burning everything does not involve the staking contract.
     mars.set_collector_params(|params| params.burn = Bps::ONE);
     assert_eq!(mars.distribute(Keeper).unwrap().burned.u128(), ONE);

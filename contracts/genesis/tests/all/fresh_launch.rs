@@ -113,7 +113,7 @@ fn the_launch_happens_once_and_requires_a_pool_and_a_reserve() {
     let receipt = launched(&mut mars, 10 * MILLION);
     assert_eq!(receipt.pools.len(), 2);
     let at = mars.now();
-    refused(mars.launch(Stranger), RefusalCode::WrongStatus, "closed", "open, after its end");
+    refused(mars.launch(Stranger), RefusalCode::WrongStatus, "closed", "ended but not finalized");
     // Another event cannot launch any more.
     mars.new_genesis(fresh_terms(&mars, "10")).unwrap();
     mars.deposit_genesis(Minter, Token::Usdc, 10 * MILLION).unwrap();

@@ -22,7 +22,7 @@ fn three_hours_after_the_end_all_deposits_are_refunded() {
     mars.launch(Stranger).unwrap();
     mars.restore(&last);
     mars.advance_fresh(1);
-    refused(mars.launch(Stranger), RefusalCode::WrongStatus, "expired", "open, after its end");
+    refused(mars.launch(Stranger), RefusalCode::WrongStatus, "expired", "ended but not finalized");
     assert_eq!(mars.genesis_event().status, Status::Expired);
     assert_eq!(mars.claim_genesis(Minter, None).unwrap().refund.u128(), 10 * MILLION);
     mars.tell_genesis(Stranger, &ExecuteMsg::Recover {}).unwrap();

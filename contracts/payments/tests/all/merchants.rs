@@ -65,7 +65,7 @@ fn the_owner_replaces_keys_and_the_payout_address() {
     world.refund("bank", &terms.id, 1).unwrap();
     let itself = world.contract.to_string();
     let refusal = world.execute("shop", &update(None, Some(itself.clone()), None));
-    refused(refusal, RefusalCode::InvalidInput, itself, "anyone but payments");
+    refused(refusal, RefusalCode::InvalidInput, itself, "any address except this contract");
 }
 
 #[test]

@@ -84,5 +84,5 @@ fn a_sale_can_be_finished_only_once_after_it_ends() {
     // The outcome does not depend on when the sale is finished.
     mars.advance(1_000 * super::DAY);
     mars.finish_sale(Stranger).unwrap();
-    refused(mars.finish_sale(Stranger), RefusalCode::WrongStatus, "closed", "open, after its end");
+    refused(mars.finish_sale(Stranger), RefusalCode::WrongStatus, "closed", "ended but not finalized");
 }

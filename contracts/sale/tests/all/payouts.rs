@@ -66,7 +66,7 @@ fn after_a_cancellation_everything_is_refunded() {
     mars.buy(Minter, 5_000 * ONE).unwrap();
     mars.tell_sale(Guardian, &ExecuteMsg::Cancel {}).unwrap();
     refused(mars.buy(Minter, ONE), RefusalCode::WrongStatus, "cancelled", "open");
-    refused(mars.finish_sale(Stranger), RefusalCode::WrongStatus, "cancelled", "open, after its end");
+    refused(mars.finish_sale(Stranger), RefusalCode::WrongStatus, "cancelled", "ended but not finalized");
     assert_eq!(mars.claim_sale(Minter, None).unwrap().refund.u128(), 5_000 * ONE);
     let before = mars.xms_of(Owner);
     mars.tell_sale(Attacker, &ExecuteMsg::Recover {}).unwrap();

@@ -194,7 +194,7 @@ fn attached_coins_must_match_the_message() {
         let result = mars.assert_unchanged(|mars| mars.transact(Trader, vec![call]));
         let refusal = result.unwrap_err();
         assert_eq!(refusal.code, RefusalCode::WrongFunds, "{refusal}");
-        assert_eq!(refusal.limit, "exactly the native amounts of the message");
+        assert_eq!(refusal.limit, "funds matching the declared amounts");
     }
 }
 

@@ -44,7 +44,7 @@ pub fn register(
             return Err(InvalidInput::new(
                 "decimals",
                 decimals,
-                format!("{} as the token says", info.decimals),
+                format!("{} as reported by the token", info.decimals),
             )
             .into());
         }

@@ -98,7 +98,7 @@ fn invalid_assets_are_refused() {
         register(&mut mars, fresh.clone(), Level::DeFi, 18),
         RefusalCode::InvalidInput,
         18,
-        "6 as the token says",
+        "6 as reported by the token",
     );
     for nonsense in ["", "x", "1uusdc", "ibc/27394FB0", "u usdc"] {
         let refusal = register(&mut mars, AssetUnchecked::native(nonsense), Level::Stable, 6).unwrap_err();

@@ -83,6 +83,11 @@ fn only_a_farm_can_deposit_harvests() {
     refused(mars.harvest_to(Attacker, Attacker, 60), RefusalCode::Unauthorized, Attacker.addr(), "farm");
     refused(mars.harvest_to(Keeper, Minter, 0), RefusalCode::TooSmall, 0, "more");
     let vesting = mars.vesting.clone();
-    refused(mars.harvest_to(Keeper, &vesting, 60), RefusalCode::InvalidInput, &vesting, "anyone but vesting");
+    refused(
+        mars.harvest_to(Keeper, &vesting, 60),
+        RefusalCode::InvalidInput,
+        &vesting,
+        "any address except this contract",
+    );
     assert_eq!(mars.vesting_account(Minter.address()).power.u128(), 0);
 }

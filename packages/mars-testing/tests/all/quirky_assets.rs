@@ -106,7 +106,7 @@ fn tokens_with_invalid_answers_or_too_many_decimals_cannot_be_listed() {
         assert_eq!(list(&mut mars, &odd, 6, "1").unwrap_err().code, RefusalCode::NoAnswer, "{quirk:?}");
     }
     mars.set_quirk(&odd, &Quirk::ReportsDecimals(19));
-    refused(list(&mut mars, &odd, 6, "1"), RefusalCode::InvalidInput, 6, "19 as the token says");
+    refused(list(&mut mars, &odd, 6, "1"), RefusalCode::InvalidInput, 6, "19 as reported by the token");
     for decimals in [19, 255] {
         mars.set_quirk(&odd, &Quirk::ReportsDecimals(decimals));
         refused(list(&mut mars, &odd, decimals, "1"), RefusalCode::InvalidInput, decimals, "0 to 18");

@@ -79,7 +79,7 @@ impl<'de> Visitor<'de> for ParamVisitor {
         let mut group = BTreeMap::new();
         while let Some((name, value)) = entries.next_entry()? {
             if group.insert(name, value).is_some() {
-                return Err(A::Error::custom("a parameter is named twice"));
+                return Err(A::Error::custom("duplicate parameter"));
             }
         }
         Ok(ParamValue::Group(group))

@@ -49,7 +49,7 @@ impl PoolObservation {
     /// # Errors
     /// `Overflow`; `DivisionByZero` for the base at a price of 0.
     pub fn side_floor(&self, index: usize, prices: PriceBand) -> Result<u128, MathError> {
-        let overflow = || MathError::Overflow { formula: format!("the fair side of pool {}", self.pool) };
+        let overflow = || MathError::Overflow { formula: format!("the fair reserve of pool {}", self.pool) };
         match (self.invariant, self.reserves.as_slice(), self.assets.as_slice()) {
             (PoolInvariant::ConstantProduct(_), [x, y], [base, quote]) => {
                 let at = |price18| FairPool {

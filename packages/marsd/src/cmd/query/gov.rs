@@ -77,7 +77,9 @@ async fn show_proposal(context: &Context, chain: &Chain, proposal: u64) -> Outco
     let messages = answer.messages.clone();
     let weight: WeightResponse =
         ask(context, chain, DAO, &QueryMsg::Weight { messages: messages.clone() }).await?;
-    let actions = numbered(describe::proposal(context, &answer).await?, &weight);
+    let descriptions = describe::proposal(context, &answer).await?;
+    let legend = describe::legend(&descriptions);
+    let actions = numbered(descriptions, &weight);
     // A DAO from before 0.16.0 knows neither of these queries.
     let circulating: Option<CirculatingVotesResponse> =
         ask(context, chain, DAO, &QueryMsg::CirculatingVotes { proposal }).await.ok();
@@ -123,6 +125,6 @@ async fn show_proposal(context: &Context, chain: &Chain, proposal: u64) -> Outco
     }
     let actions = in_lines(&actions);
     let description = block_quote(&answer.description);
-    let text = format!("{}\n\n{description}\n\nmessages\n{actions}", fields(rows));
+    let text = format!("{}\n\n{description}\n\nmessages\n{actions}{legend}", fields(rows));
     Ok(Output::new(json, text))
 }

@@ -83,6 +83,7 @@ fn expected(
     timelock: Option<TimelockResponse>,
     dry_run: &str,
 ) -> Output {
+    let legend = describe::legend(&descriptions);
     let actions = numbered(descriptions, weight);
     let json = json!({"would_do": actions, "heavy": weight.heavy, "heavy_messages": weight.heavy_messages,
         "beyond_veto": weight.beyond_veto, "timelock": timelock, "simulation": dry_run});
@@ -93,7 +94,7 @@ fn expected(
     };
     let timelock =
         timelock.map(|timelock| format!("timelock: {}\n", timelock_text(&timelock))).unwrap_or_default();
-    Output::new(json, format!("{}\n{quorum}\n{timelock}simulation: {dry_run}", in_lines(&actions)))
+    Output::new(json, format!("{}{legend}\n{quorum}\n{timelock}simulation: {dry_run}", in_lines(&actions)))
 }
 
 /// Truncates to at most `max` bytes without splitting a character.
