@@ -42,7 +42,7 @@ pub struct Loss {
 impl Market {
     pub fn load(storage: &dyn Storage, env: &Env, maturity: u64) -> Result<Self, ContractError> {
         let term =
-            TERMS.may_load(storage, maturity)?.ok_or_else(|| ListError::not_found("date", maturity))?;
+            TERMS.may_load(storage, maturity)?.ok_or_else(|| ListError::not_found("maturity", maturity))?;
         Ok(Self { date: maturity, now: env.block.time.seconds(), term })
     }
 

@@ -81,7 +81,7 @@ impl ContractError {
             Self::WrongAmount { amount, expected } => {
                 Refusal::new(Code::WrongAmount, "the payment must equal the mint price", amount, expected)
             }
-            Self::Worn { token } => Refusal::new(Code::Worn, "the token is worn", token, "taken off"),
+            Self::Worn { token } => Refusal::new(Code::Worn, "the token is being worn", token, "taken off"),
             Self::Behind { account } => Refusal::new(
                 Code::Behind,
                 "a listener has not synced the previous holder's boost",

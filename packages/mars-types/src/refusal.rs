@@ -120,7 +120,7 @@ refusal_codes! {
     CollateralShort "collateral_short" "The debt would exceed the maximum LTV. Add collateral, or borrow less."
     Healthy "healthy" "The loan is neither overdue nor above its liquidation threshold, so it cannot be liquidated."
     DebtCap "debt_cap" "The debt against this asset would exceed its cap." "Both numbers are in 10^-6 notes."
-    Worn "worn" "The token is worn. Take it off first."
+    Worn "worn" "The token is being worn. Take it off first."
     Behind "behind" "A reward contract has not yet been notified that this token was unequipped. Anyone can send `tell` for the account that last equipped it."
     RewardWaits "reward_waits" "This token has an unclaimed reward that would be lost. Claim it first."
     SoldOut "sold_out" "All tokens of this drop have been minted."

@@ -33,7 +33,7 @@ const REWORDED: [(&str, &str, &str); 10] = [
         "Wait until it is decided, or cancel it.",
     ),
     (
-        "there is no such date",
+        "there is no such maturity",
         "there is no pool for {value}",
         "marsd query notes maturities lists the maturities; the first liquidity provider opens a pool.",
     ),
@@ -319,7 +319,7 @@ mod tests {
     #[test]
     fn hints_leave_out_repetitions_and_what_is_for_programs() {
         let hint = |code: Code, error: &str| hint_text(code.summary(), error);
-        assert_eq!(hint(Code::Worn, "the token is worn: 7"), "Take it off first.");
+        assert_eq!(hint(Code::Worn, "the token is being worn: 7"), "Take it off first.");
         assert_eq!(hint(Code::TooSmall, "the amount is too small to yield anything: 0"), "");
         assert_eq!(hint(Code::RefundLimit, "too much"), "Refunds cannot exceed what was paid.");
         assert_eq!(

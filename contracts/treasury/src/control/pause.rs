@@ -14,7 +14,7 @@ pub fn pause(
     sender: &Addr,
     switch: SwitchUnchecked,
 ) -> Result<Response, ContractError> {
-    let switch = check_switch(deps.as_ref(), switch)?;
+    let switch = checked(deps.as_ref(), switch)?;
     let name = switch.to_string();
     Ok(match switch {
         Switch::Redeem | Switch::Settle => {
@@ -46,7 +46,7 @@ fn shared_cooldown(deps: Deps) -> Result<u64, ContractError> {
 }
 
 /// Only registered assets have a switch.
-pub fn check_switch(deps: Deps, switch: SwitchUnchecked) -> Result<Switch, ContractError> {
+pub fn checked(deps: Deps, switch: SwitchUnchecked) -> Result<Switch, ContractError> {
     Ok(match switch {
         SwitchUnchecked::Mint => Switch::Mint,
         SwitchUnchecked::Redeem => Switch::Redeem,
