@@ -61,12 +61,6 @@ impl Cost {
     pub fn sum(&self, of: fn(&Call) -> u64) -> u64 {
         self.calls.iter().map(of).sum()
     }
-
-    /// The first execution of this contract.
-    pub fn execution(&self, contract: &str) -> &Call {
-        let of_contract = |call: &&Call| call.contract == contract && call.entry == "execute";
-        self.calls.iter().find(of_contract).unwrap_or_else(|| panic!("no execution of {contract}: {self:?}"))
-    }
 }
 
 impl Call {

@@ -239,9 +239,9 @@ pub fn table(growth: &Growth) -> String {
     let sizes: Vec<String> = growth.iter().map(|(size, _)| table::thousands((*size).into())).collect();
     let max = growth.last().map_or(0, |(size, _)| *size);
     let mut text = format!(
-        "# How gas grows\n\nWritten by `scripts/bench gas --part growth --most {max} --update`: gas of transactions \
-         by number of users with XMS, a stake, a deposit in genesis, a loan and a token that is worn, of paid \
-         invoices, of pools, of proposals and of claims in the queue, which are added to those of [the other table](actions.md).\n\n"
+        "# How gas grows\n\nWritten by `scripts/bench gas --part growth --most {max} --update`. \
+         Each column adds that many users, paid invoices, pools, proposals and queued claims to the \
+         [base deployment](../gas.md#method). Each user has XMS, a stake, a genesis deposit, a loan and a worn NFT.\n\n"
     );
     table::head(&mut text, &[vec!["action"], sizes.iter().map(String::as_str).collect()].concat());
     for (at, (name, _)) in growth[0].1.iter().enumerate() {

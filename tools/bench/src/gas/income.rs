@@ -14,19 +14,6 @@ use mars_types::{Contract, fixed_income, membership, payments, staking};
 use crate::economy::*;
 use crate::stage::{Action, Step};
 
-/// Actions with a goal, and their maximum gas.
-pub const GOALS: [(&str, u64); 8] = [
-    // What they cost before membership could boost stakes, and a hundredth more.
-    ("staking: first stake", 219_546),
-    ("staking: stake more", 224_782),
-    ("notes: lend", 330_000),
-    ("notes: borrow", 420_000),
-    ("notes: liquidate", 450_000),
-    ("membership: wear", 260_000),
-    ("payments: pay in USDM", 300_000),
-    ("payments: pay through two pools", 450_000),
-];
-
 /// The least that a loan can have, in 10^-6 notes.
 pub const MIN_DEBT: u128 = 10 * ONE;
 /// The date of all notes here is the first after 90 days.

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 
-/// The goal for a figure.
+/// The threshold behind the `met` field of the JSON output.
 #[derive(Clone, Copy)]
 pub enum Goal {
     AtMost(f64),
@@ -68,18 +68,7 @@ impl Figure {
             "/s" | "×" => format!("{}{unit}", shown(value)),
             unit => format!("{} {unit}", shown(value)),
         };
-        let goal = |sign: &str, value: f64| {
-            let digits = thousands(value);
-            let space = if ["/s", "×"].contains(&self.unit) { "" } else { " " };
-            format!("{sign} {digits}{space}{}", self.unit)
-        };
-        let goal = match self.goal {
-            None => String::new(),
-            Some(Goal::AtMost(max)) => goal("≤", max),
-            Some(Goal::AtLeast(min)) => goal("≥", min),
-        };
-        let met = self.is_met().map_or("", |met| if met { "yes" } else { "no" });
-        format!("| {} | {} | {goal} | {met} |", self.name, number(self.value, self.unit))
+        format!("| {} | {} |", self.name, number(self.value, self.unit))
     }
 }
 
@@ -93,7 +82,7 @@ impl Figures {
     }
 
     pub fn table(&self, machine: &str) -> String {
-        let mut text = format!("On: {machine}.\n\n| what | measured | goal | met |\n|---|---|---|---|\n");
+        let mut text = format!("On: {machine}.\n\n| measurement | result |\n|---|---|\n");
         for figure in &self.0 {
             writeln!(text, "{}", figure.row()).unwrap();
         }

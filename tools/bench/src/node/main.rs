@@ -136,7 +136,7 @@ async fn throughput(tools: &Tools, port_offset: u16, figures: &mut Figures) {
         let Comparison { rates: [own, of_wasmd], ratios } = compare([&mut stage, &mut theirs], loads).await;
         figures.plain(&format!("{name}, a block every 100 ms"), own, "/s");
         figures.plain(&format!("wasmd: {name}"), of_wasmd, "/s");
-        figures.plain(&format!("{name} beside wasmd's"), ratios[ROUNDS / 2], "×");
+        figures.plain(&format!("{name} vs. wasmd"), ratios[ROUNDS / 2], "×");
         figures.plain("the lowest ratio of a round", ratios[0], "×");
         figures.plain("the highest", ratios[ROUNDS - 1], "×");
     }
@@ -174,7 +174,7 @@ async fn growth(tools: &Tools, figures: &mut Figures) {
     let Comparison { rates, ratios } = compare([&mut new, &mut old], [Load::Sends(3_000); 2]).await;
     figures.plain("time of a block on a new chain", 1e6 / rates[0], "µs");
     figures.plain("time of a block after 100,000", 1e6 / rates[1], "µs");
-    figures.goal("growth of that", (ratios[ROUNDS / 2] - 1.0) * 100.0, "%", Goal::AtMost(5.0));
+    figures.goal("slowdown", (ratios[ROUNDS / 2] - 1.0) * 100.0, "%", Goal::AtMost(5.0));
 }
 
 /// Time to take a snapshot, and to revert to it.
