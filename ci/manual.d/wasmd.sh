@@ -14,6 +14,6 @@ shift_ports() {
     for endpoint in "$@"; do endpoint=${endpoint%:*}:$((${endpoint##*:} + PORT_OFFSET)); done
 }
 
-[ -n "${WASMD:-}" ] || engine/build
+[ -n "${WASMD:-}" ] || engine/build mars
 WASMD=$(cd "$root" && realpath "${WASMD:-engine/bin/wasmd}")
 export WASMD TMPDIR=$MANUAL_FOLDER PATH=$PATH:${WASMD%/*}
