@@ -78,7 +78,7 @@ fn verify_claim(deps: Deps, env: &Env, account: &Addr, entry: &Entry) -> Result<
     let vests = schedule.is_some();
     if vests && cw_ownable::is_owner(deps.storage, account)? {
         // The vesting contract rejects grants to the owner, because they would carry voting power.
-        return Err(InvalidInput::new("account", account, "anyone but the owner").into());
+        return Err(InvalidInput::new("account", account, "any address except the owner").into());
     }
     let left = state::left(deps.storage, label)?;
     let underfunded = |_| ContractError::BudgetShort { amount: *amount, left };
@@ -96,7 +96,7 @@ fn compute_root(env: &Env, account: &Addr, entry: &Entry) -> Result<HexBinary, C
     };
     let too_long = || InvalidInput::new("account", account, "255 bytes");
     let hash = |hash: &HexBinary| {
-        Hash::try_from(hash.as_slice()).map_err(|_| InvalidInput::new("proof", hash, "hashes of 32 bytes"))
+        Hash::try_from(hash.as_slice()).map_err(|_| InvalidInput::new("proof", hash, "32-byte hashes"))
     };
     let proof = proof.iter().map(hash).collect::<Result<Vec<_>, _>>()?;
     Ok(root_of(leaf.hash().ok_or_else(too_long)?, *index, &proof).into())

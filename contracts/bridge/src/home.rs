@@ -28,7 +28,12 @@ pub fn execute(deps: DepsMut, env: &Env, packet: IbcPacket) -> Result<IbcReceive
     let receiver = checked_address(deps.api, "receiver", &transfer.receiver)?;
     let Config { usdm, xms } = CONFIG.load(deps.storage)?;
     if [&env.contract.address, &usdm, &xms].contains(&&receiver) {
-        return Err(InvalidInput::new("receiver", receiver, "anyone but the bridge and its tokens").into());
+        return Err(InvalidInput::new(
+            "receiver",
+            receiver,
+            "any address except the bridge and its token contracts",
+        )
+        .into());
     }
     save_lane(deps.storage, &channel, &token, &lane.return_home(amount)?)?;
     let pay = tokens::transfer(&token, &receiver, amount)?;

@@ -54,7 +54,7 @@ impl ContractError {
             }
             Self::InvalidRoute { asset, reason } => Refusal::new(
                 Code::InvalidInput,
-                format!("the route of {asset} is not valid"),
+                format!("the route for {asset} is invalid"),
                 reason,
                 "a route to XMS",
             ),

@@ -32,7 +32,7 @@ struct Solvency {
 pub fn assert_surplus(deps: Deps, env: &Env, config: &Config) -> Result<()> {
     let Invariant { holds, left: creator, right: owner, .. } = creator_owns_treasury(deps, env, config)?;
     if !holds {
-        return Err(InvalidInput::new("creator of the delegator", creator, owner).into());
+        return Err(InvalidInput::new("delegator creator", creator, owner).into());
     }
     let AssetsResponse { assets } = query(deps.querier, &config.treasury, &QueryMsg::Assets {})?;
     let level = assets.iter().find(|entry| entry.asset == config.asset).map(|entry| entry.level);

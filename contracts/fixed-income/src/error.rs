@@ -116,7 +116,7 @@ impl ContractError {
                 Refusal::new(Code::Recovery, "the protocol is in recovery", since, "no recovery")
             }
             Self::EmptyPool { date } => {
-                Refusal::new(Code::EmptyPool, "this maturity has no liquidity", date, "a provider")
+                Refusal::new(Code::EmptyPool, "this maturity has no liquidity", date, "a funded pool")
             }
             Self::BadDebt { lost, issued } => Refusal::new(
                 Code::BadDebt,
@@ -185,7 +185,7 @@ impl ContractError {
                 Code::Paused,
                 "cannot borrow against an asset that is paused in the treasury",
                 asset,
-                "its pause ends",
+                "unpaused",
             ),
             Self::NoRecovery => Refusal::new(
                 Code::NoRecovery,
@@ -212,7 +212,7 @@ impl ContractError {
                 Code::SourceForbidden,
                 format!("the price of {asset} depends on a pool"),
                 pool,
-                "no pool",
+                "a feeder price",
             ),
             Self::CapRaise { cap, current } => {
                 Refusal::new(Code::LimitRaise, "this message can only lower the cap", cap, current)

@@ -88,7 +88,7 @@ fn roll(
     min_out: u128,
 ) -> Result<RolloverResult, ContractError> {
     if to == key.date {
-        return Err(InvalidInput::new("to", to, "another date").into());
+        return Err(InvalidInput::new("to", to, "another maturity").into());
     }
     let mut ledger = Ledger::load(deps.storage, &key.asset)?;
     let mut old = Borrower::existing(deps, env, key)?;

@@ -25,7 +25,7 @@ impl ContractError {
         match self {
             Self::Unreadable { what, bytes } => Refusal::new(
                 Code::BadOrder,
-                format!("the {what} cannot be read"),
+                format!("failed to parse the {what}"),
                 format!("{bytes} bytes"),
                 "all required fields and no others",
             ),

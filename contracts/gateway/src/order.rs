@@ -72,7 +72,7 @@ fn output_asset(
         Asset::Native(denom) if denom != usdm => denom.clone(),
         Asset::Cw20(token) if *token == config()?.xms => tokens::coin_of(deps.querier, token)?,
         _ => {
-            return Err(InvalidInput::new("end of the route", asset, "XMS, or a coin other than USDM").into());
+            return Err(InvalidInput::new("route output", asset, "XMS, or a coin other than USDM").into());
         }
     };
     Ok((asset, denom))

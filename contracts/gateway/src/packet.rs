@@ -40,7 +40,7 @@ pub fn read(
     require(transfer.receiver == gateway.as_str(), "receiver", "the gateway")?;
     // Go reads 010 as 8.
     let amount: Uint128 = transfer.amount.parse().unwrap_or_default();
-    require(amount.to_string() == transfer.amount, "amount", "a plain decimal number of 128 bits")?;
+    require(amount.to_string() == transfer.amount, "amount", "a 128-bit unsigned integer")?;
     let denom = local_denom(&msg.packet, &transfer.denom, usdm)?;
     let memo: Memo = parse("memo", transfer.memo.as_bytes())?;
     Ok((Coin { denom, amount }, memo.mars))
@@ -56,7 +56,7 @@ fn local_denom(packet: &IbcPacket, denom: &str, usdm: &str) -> Result<String, Co
     // prefix and mint a voucher.
     let number: u64 = src.channel_id.trim_start_matches("channel-").parse().unwrap_or_default();
     require(src.channel_id == format!("channel-{number}"), "source channel", "channel-N")?;
-    require(returning == usdm, "denom", "USDM, or a coin of another chain")?;
+    require(returning == usdm, "denom", "USDM or an IBC denom")?;
     Ok(usdm.into())
 }
 

@@ -42,11 +42,11 @@ pub fn update_sources(
     let quorum = mars_math::bps_of_ceil(supply.u128(), PARAMS.load(deps.storage)?.heavy_quorum.u128())?;
     if votes < quorum {
         let limit = format!("at least the heavy quorum, {quorum}");
-        return Err(InvalidInput::new("votes (uxms) of the sources", votes, limit).into());
+        return Err(InvalidInput::new("total voting power (uxms)", votes, limit).into());
     }
     let circulating = sources.into_iter().filter(|source| power::circulates(deps.as_ref(), source));
     if power::total(deps.as_ref(), circulating.collect(), height)? == 0 {
-        return Err(InvalidInput::new("staked XMS (uxms) of the sources", 0, "at least 1").into());
+        return Err(InvalidInput::new("total staked XMS (uxms)", 0, "at least 1").into());
     }
     Ok(settings_response("update_sources"))
 }
@@ -65,7 +65,7 @@ pub fn add_sources(
         sources.push(source);
     }
     if sources.is_empty() {
-        return Err(ListError::not_found("source", "none is left").into());
+        return Err(ListError::not_found("source", "none remaining").into());
     }
     ListError::unless_at_most("sources", sources.len(), MAX_SOURCES)?;
     Ok(sources)

@@ -14,7 +14,7 @@ use crate::state::{Budgets, Pool, Terms, BUDGETS, CONFIG, HELD, LISTED, PARAMS, 
 const DAY: u128 = 86_400;
 
 /// Funds a budget. The minimum is one day's rewards, because each reallocation rounds down and
-/// costs gas forevery pool.
+/// costs gas for every pool.
 pub fn fund(
     deps: DepsMut,
     env: &Env,

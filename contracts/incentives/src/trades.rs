@@ -92,7 +92,7 @@ fn claim(deps: Deps, env: &Env, account: &Addr, days: &[u32]) -> Result<Claim, C
 }
 
 /// A day can be finalized only if the budget covers it in full. Otherwise the first claimant would
-/// lock in reduced rewards foreveryone.
+/// lock in reduced rewards for everyone.
 fn assert_covered(grant: u128, budgets: &Budgets) -> Result<(), ContractError> {
     assert_nonzero(budgets.trades.into())?;
     if grant > budgets.trades {

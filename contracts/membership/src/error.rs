@@ -65,7 +65,7 @@ impl ContractError {
                 Refusal::new(Code::Unauthorized, "the token belongs to another account", sender, token)
             }
             Self::TooEarly { now, from } => {
-                Refusal::new(Code::TooEarly, "this is not possible yet", now, from)
+                Refusal::new(Code::TooEarly, "too early for this action", now, from)
             }
             Self::Ended { now, end } => Refusal::new(Code::DeadlinePassed, "the drop has ended", now, end),
             Self::NotOnList { account, limit } => Refusal::new(
@@ -81,7 +81,9 @@ impl ContractError {
             Self::WrongAmount { amount, expected } => {
                 Refusal::new(Code::WrongAmount, "the payment must equal the mint price", amount, expected)
             }
-            Self::Worn { token } => Refusal::new(Code::Worn, "the token is being worn", token, "taken off"),
+            Self::Worn { token } => {
+                Refusal::new(Code::Worn, "the token is equipped", token, "an unequipped token")
+            }
             Self::Behind { account } => Refusal::new(
                 Code::Behind,
                 "a listener has not synced the previous holder's boost",

@@ -22,7 +22,7 @@ impl ListProof {
         match (hashes, limit) {
             (Some(hashes), Some(limit)) => Ok(Some(Self { hashes, limit })),
             (None, None) => Ok(None),
-            _ => Err(InvalidInput::new("proof and limit", "one of them", "both or neither")),
+            _ => Err(InvalidInput::new("proof and limit", "only one", "both or neither")),
         }
     }
 }

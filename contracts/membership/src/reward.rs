@@ -79,7 +79,7 @@ pub fn claim(
             return Err(ContractError::NoReward { drop: token.drop });
         }
         if token.round >= round.number {
-            return Err(ListError::duplicate("the reward of the token", id).into());
+            return Err(ListError::duplicate("this token's reward claim", id).into());
         }
         round.left = minus(round.left, round.each)?;
         token.round = round.number;

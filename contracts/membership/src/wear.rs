@@ -58,7 +58,7 @@ pub fn wear(deps: DepsMut, sender: Addr, token_id: &str) -> Result<Response, Con
 pub fn take_off(deps: DepsMut, sender: Addr, token_id: &str) -> Result<Response, ContractError> {
     let (id, mut token) = load_own(deps.storage, token_id, &sender)?;
     if !token.worn {
-        return Err(ListError::not_found("worn token", id).into());
+        return Err(ListError::not_found("equipped token", id).into());
     }
     token.worn = false;
     TOKENS.save(deps.storage, id, &token)?;

@@ -99,7 +99,7 @@ impl ContractError {
                 Refusal::new(Code::NotListed, "the asset has no source", asset, "an asset with a source")
             }
             Self::NoPrice { asset, fresh, min_fresh } => {
-                Refusal::new(Code::NoPrice, format!("too few fresh reports of {asset}"), fresh, min_fresh)
+                Refusal::new(Code::NoPrice, format!("too few fresh reports for {asset}"), fresh, min_fresh)
             }
             Self::Disagree { asset, low, high, bound } => Refusal::new(
                 Code::Disagree,

@@ -167,7 +167,7 @@ fn pool_price(
     }
     if observation.paused {
         let switch = Switch::Swap(observation.pool).to_string();
-        failures.push(ControlError::Paused { switch, until: "its pause ends".into() }.into());
+        failures.push(ControlError::Paused { switch, until: "unpaused".into() }.into());
     }
     let mut band = quote_price.band;
     let quoted_in_usdm = *quote == Asset::Cw20(USDM.load(deps.storage)?);

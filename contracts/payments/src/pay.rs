@@ -81,7 +81,7 @@ fn validate_payment(deps: Deps, env: &Env, offer: &Offer) -> Result<PayReceipt, 
     }
     let merchant = merchant::load(deps.storage, invoice.merchant)?;
     if PAID.has(deps.storage, (invoice.merchant, &invoice.id)) {
-        return Err(ListError::duplicate("the payment of the invoice", &invoice.id).into());
+        return Err(ListError::duplicate("a payment for this invoice", &invoice.id).into());
     }
     signature::verify(deps, env, &merchant, invoice, signature)?;
     let cost = cost(deps, invoice.usdm, paid, route)?;

@@ -34,7 +34,7 @@ pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: Instanti
     let asset = terms.asset.check(deps.api)?;
     if let Asset::Cw20(token) = &asset {
         if *token == config.xms {
-            return Err(InvalidInput::new("terms.asset", asset, "anything but XMS").into());
+            return Err(InvalidInput::new("terms.asset", asset, "any asset except XMS").into());
         }
         let info: TokenInfoResponse = mars_control::query(deps.querier, token, &Cw20QueryMsg::TokenInfo {})?;
         if info.decimals != terms.decimals {

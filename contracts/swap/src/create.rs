@@ -27,7 +27,7 @@ pub fn execute(
     let terms = terms(deps.as_ref(), env, sender, pool, assets)?;
     let key = key(matches!(pool, NewPool::Stable { .. }), &terms.assets);
     if let Some(id) = POOL_OF.may_load(deps.storage, &key)? {
-        return Err(ListError::duplicate("a pool of these assets", id).into());
+        return Err(ListError::duplicate("a pool with these assets", id).into());
     }
     let id = POOLS.load(deps.storage)?.checked_add(1);
     let id = id.ok_or(ListError::TooMany { what: "pools", count: usize::MAX, max: usize::MAX })?;

@@ -143,7 +143,7 @@ pub fn invariants(deps: Deps, env: &Env) -> Result<InvariantsResponse, ContractE
             }
             Err(error) => checks.push(Invariant::at_most_unknown(
                 format!("lp_tokens_of_{id}_are_shares"),
-                "the supply of the LP token",
+                "LP token supply",
                 error,
             )),
         }

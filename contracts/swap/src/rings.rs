@@ -81,7 +81,8 @@ impl Points<'_> {
 
     fn get(&self, number: u32) -> Result<Point, ContractError> {
         let key = key(self.pool, self.size.id, slot(number, &self.size));
-        let missing = || cosmwasm_std::StdError::not_found(format!("point {number} of pool {}", self.pool));
+        let missing =
+            || cosmwasm_std::StdError::not_found(format!("observation {number} of pool {}", self.pool));
         let record = POINTS.may_load(self.storage, key)?.ok_or_else(missing)?;
         let cumulative = record.cumulative.get(self.series).copied();
         Ok(Point {

@@ -109,11 +109,11 @@ pub fn ramp(deps: DepsMut, env: &Env, sender: &Addr, pool: u32, target: u32, end
     let to = target.saturating_mul(mars_math::AMPLIFICATION_SCALE);
     let next = ramp.start.saturating_add(MIN_RAMP);
     if now < next {
-        return Err(ramp_error(format!("a ramp at {now}"), format!("not before {next}")));
+        return Err(ramp_error(format!("start time {now}"), format!("not before {next}")));
     }
     let earliest = now.saturating_add(MIN_RAMP);
     if end < earliest {
-        return Err(ramp_error(format!("an end at {end}"), format!("not before {earliest}")));
+        return Err(ramp_error(format!("end time {end}"), format!("not before {earliest}")));
     }
     if to > from.saturating_mul(2) || from > to.saturating_mul(2) {
         return Err(ramp_error(format!("from {from} to {to} hundredths"), "at most double or half".into()));

@@ -155,7 +155,7 @@ fn legs(
     for hop in route {
         let pool = hop.pool;
         if !seen.insert(pool) {
-            return Err(ListError::duplicate("a pool of the route", pool).into());
+            return Err(ListError::duplicate("a pool in the route", pool).into());
         }
         assert_not_paused(storage, env, &Switch::Swap(pool).to_string())?;
         let market = Market::open(storage, pool, env.block.time.seconds())?;

@@ -203,7 +203,7 @@ impl ContractError {
             }
             Self::MintLimit { usdm, left } => Refusal::new(
                 Code::MintLimit,
-                "the mint (uusdm) exceeds what is left of the daily limit",
+                "the mint (uusdm) exceeds the remaining daily limit",
                 usdm,
                 left,
             ),
@@ -215,7 +215,7 @@ impl ContractError {
             ),
             Self::SpendLimit { worth, left } => Refusal::new(
                 Code::SpendLimit,
-                "the value (µUSD) exceeds what is left of the daily spending limit",
+                "the value (µUSD) exceeds the remaining daily spending limit",
                 worth,
                 left,
             ),
@@ -227,13 +227,13 @@ impl ContractError {
             ),
             Self::EpochBudget { usdm, left } => Refusal::new(
                 Code::EpochBudget,
-                "the redemption (uusdm) exceeds what is left of the budget for this epoch",
+                "the redemption (uusdm) exceeds the remaining epoch budget",
                 usdm,
                 left,
             ),
             Self::DayBudget { usdm, left } => Refusal::new(
                 Code::DayBudget,
-                "the redemption (uusdm) exceeds what is left of the daily budget",
+                "the redemption (uusdm) exceeds the remaining daily budget",
                 usdm,
                 left,
             ),
@@ -272,9 +272,9 @@ impl ContractError {
             ),
             Self::Recovery { since } => Refusal::new(
                 Code::Recovery,
-                "this is not possible while the protocol is in recovery",
+                "not allowed while the protocol is in recovery",
                 format!("since {since}"),
-                "its end",
+                "no recovery",
             ),
             Self::NoRecovery => {
                 Refusal::new(Code::NoRecovery, "the protocol is not in recovery", "none", "a recovery")

@@ -154,7 +154,7 @@ fn withdraw(
 /// Rejects the owner, whose XMS must not vote, and this contract, which could never claim.
 pub fn refuse_owner(storage: &dyn Storage, env: &Env, account: &Addr) -> Result<(), ContractError> {
     if *account == env.contract.address || cw_ownable::is_owner(storage, account)? {
-        let limit = "anyone but the owner and vesting itself";
+        let limit = "any address except the owner and this contract";
         return Err(InvalidInput::new("account", account, limit).into());
     }
     Ok(())

@@ -142,12 +142,9 @@ impl From<&ControlError> for Refusal {
             ControlError::NotNewer { from, to } => {
                 Self::new(Code::NotNewer, "this is not a newer version of the same contract", to, from)
             }
-            ControlError::WrongFunds { got, expected } => Self::new(
-                Code::WrongFunds,
-                "the attached coins are not what this message takes",
-                got,
-                expected,
-            ),
+            ControlError::WrongFunds { got, expected } => {
+                Self::new(Code::WrongFunds, "invalid funds for this message", got, expected)
+            }
             ControlError::WrongToken { got, expected } => {
                 Self::new(Code::WrongToken, "this message requires another token", got, expected)
             }
@@ -155,7 +152,7 @@ impl From<&ControlError> for Refusal {
                 Self::new(Code::UnknownHook, "unknown message", format!("{bytes} bytes"), known)
             }
             ControlError::DeadlinePassed { now, deadline } => {
-                Self::new(Code::DeadlinePassed, "the block time is after the deadline", now, deadline)
+                Self::new(Code::DeadlinePassed, "the deadline has passed", now, deadline)
             }
             ControlError::MinOut { out, min } => {
                 Self::new(Code::MinOut, "the result is below the minimum", out, min)
@@ -179,13 +176,13 @@ impl From<&ControlError> for Refusal {
                 CONTROL_RATIO,
             ),
             ControlError::NoAnswer { contract } => {
-                Self::new(Code::NoAnswer, "a query to another contract failed", contract, "an answer")
+                Self::new(Code::NoAnswer, "a query to another contract failed", contract, "a response")
             }
             ControlError::NoCoins { token } => Self::new(
                 Code::NoCoins,
                 "the token cannot be converted to coins",
                 token,
-                "a token with open coins",
+                "a token with an enabled bank denom",
             ),
             ControlError::Passed(refusal) => refusal.clone(),
             ControlError::Invalid(error) => error.clone().into(),

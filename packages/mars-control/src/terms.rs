@@ -40,7 +40,7 @@ pub fn recipient(
     };
     let recipient = checked_address(api, "recipient", &requested)?;
     if recipient == env.contract.address {
-        return Err(InvalidInput::new("recipient", requested, format!("anyone but {itself}")).into());
+        return Err(InvalidInput::new("recipient", requested, format!("any address except {itself}")).into());
     }
     Ok(recipient)
 }

@@ -55,7 +55,7 @@ pub fn held_invariant(
 ) -> Invariant {
     match balance(querier, holder, asset) {
         Ok(held) => Invariant::at_most(name, required, held),
-        Err(_) => Invariant::at_most_unknown(name, required, "unknown: the token does not answer"),
+        Err(_) => Invariant::at_most_unknown(name, required, "unknown: the token query failed"),
     }
 }
 

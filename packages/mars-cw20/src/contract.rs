@@ -26,7 +26,7 @@ pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: Instanti
             let supply =
                 crate::issue(deps.branch(), &env, ("Mars Ecosystem Token", "XMS"), None, &distribution)?;
             if supply != XMS_SUPPLY {
-                return Err(InvalidInput::new("sum of the distribution", supply, XMS_SUPPLY).into());
+                return Err(InvalidInput::new("total initial balances", supply, XMS_SUPPLY).into());
             }
             return Ok(response.add_attribute("supply", supply));
         }

@@ -64,7 +64,7 @@ impl ContractError {
                 Refusal::new(Code::Unauthorized, "only the minter can do this", sender, minter)
             }
             Self::NoMinter { sender } => {
-                Refusal::new(Code::NoMinter, "nobody can mint this token", sender, "nobody")
+                Refusal::new(Code::NoMinter, "this token has no minter", sender, "nobody")
             }
             Self::Permanent { sender } => {
                 let message = "minter and marketing data are permanent";
@@ -86,14 +86,17 @@ impl ContractError {
                 Refusal::new(Code::TokenItself, message, recipient, "another address")
             }
             Self::CoinsOpen { denom } => {
-                Refusal::new(Code::CoinsOpen, "the coins are already open", denom, "once")
+                Refusal::new(Code::CoinsOpen, "the bank denom is already enabled", denom, "once")
             }
-            Self::CoinSupply { supply } => {
-                Refusal::new(Code::CoinSupply, "too few coins exist", supply, MIN_COIN_SUPPLY)
-            }
+            Self::CoinSupply { supply } => Refusal::new(
+                Code::CoinSupply,
+                "the bank supply of this denom is too low",
+                supply,
+                MIN_COIN_SUPPLY,
+            ),
             Self::MaxLocked { needed, max } => Refusal::new(
                 Code::CoinSupply,
-                "opening the coins takes more tokens than allowed",
+                "enabling the bank denom would lock more tokens than allowed",
                 needed,
                 max,
             ),

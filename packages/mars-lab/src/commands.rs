@@ -17,14 +17,14 @@ use crate::rivals::Kind;
 const KEEPER_TRADE: f64 = 100_000.0;
 
 pub struct Lab {
-    /// Empty: those of the published results, see [`NamedScenario::published_seeds`].
+    /// If empty, the seeds of the published results; see [`NamedScenario::published_seeds`].
     pub seeds: Vec<u64>,
     pub threads: usize,
     pub out: PathBuf,
 }
 
 impl Lab {
-    /// Runs every scenario with USDM and with the rivals that can face it. USDM and DAI also run with a keeper.
+    /// Runs every scenario with USDM and with the rivals that support it. USDM and DAI also run with a keeper.
     ///
     /// # Errors
     /// See [`Error`].
@@ -69,7 +69,7 @@ impl Lab {
         Ok(format!("{table}\nPlots and outcomes.json are in {}.\n", self.out.display()))
     }
 
-    /// Compares the treasury's parameters with a change of them.
+    /// Compares the treasury's parameters with a proposed change.
     ///
     /// # Errors
     /// See [`Error`].

@@ -32,7 +32,7 @@ impl StablePool {
     fn balance(d: f64, x: f64) -> f64 {
         let b = x + d / ANN - d;
         let c = d * d * d / (4.0 * ANN * x);
-        // The form of the root that does not cancel.
+        // This form of the root avoids catastrophic cancellation.
         let root = (b * b + 4.0 * c).sqrt();
         if b > 0.0 { 2.0 * c / (b + root) } else { (root - b) / 2.0 }
     }

@@ -17,13 +17,13 @@ pub enum Error {
     #[error("invalid treasury parameters: {0}")]
     Parameters(String),
     #[error(
-        "the protocol cannot reach this start, or the treasury its share of the pools: after 60 days there are {reached:.0} of {wanted:.0} USDM"
+        "the protocol cannot reach this start, because the supply or the treasury's liquidity falls short: after 60 days there are {reached:.0} of {wanted:.0} USDM"
     )]
     Start { wanted: f64, reached: f64 },
     #[error("{scenario}, {coin}: the agents' records and their balances differ by {amount:.2} {what}")]
     Balances { scenario: String, coin: &'static str, what: &'static str, amount: f64 },
     #[error("{} is outdated: run scripts/lab --update", path.display())]
     Outdated { path: PathBuf },
-    #[error("{} has no place for the table: {begin}", path.display())]
+    #[error("{} is missing the table marker: {begin}", path.display())]
     NoTable { path: PathBuf, begin: &'static str },
 }

@@ -12,7 +12,7 @@ use mars_lab::error::Error;
 use mars_lab::page;
 use mars_lab::param_change::ParamChange;
 
-/// Shows what USDM does when many want to leave it: agents act on the real contracts, and on models of other
+/// Simulates runs and crashes: agents trade against the real USDM contracts, and against models of other
 /// stablecoins. Without a command, runs every scenario.
 #[derive(Parser)]
 #[command(name = "scripts/lab", version)]
@@ -27,7 +27,7 @@ struct Cli {
     /// Write the figures of docs/protocol/stability.md
     #[arg(long)]
     update: bool,
-    /// Only these of the included scenarios, like month,sold-30 [default: all]
+    /// Run only these built-in scenarios, such as month,sold-30 [default: all]
     #[arg(long, value_name = "NAMES", value_delimiter = ',')]
     only: Vec<String>,
 }
@@ -53,7 +53,7 @@ enum Command {
         #[arg(required = true)]
         files: Vec<PathBuf>,
     },
-    /// Compare the treasury's parameters with a change of them
+    /// Compare the results before and after a change of treasury parameters
     Try {
         /// TOML or JSON: the parameters to change, or a message or proposal with `update_params` or `patch_params`
         #[arg(required_unless_present = "proposal")]

@@ -1,4 +1,4 @@
-//! The outside market. Prices follow the scenario, chance, and the agents' own trades of the share token.
+//! The outside market. Prices follow the scenario, random noise, and the agents' own trades of the share token.
 
 use crate::agents::Behaviour;
 use crate::coin::{Funds, Prices};
@@ -10,7 +10,7 @@ const IMPACT: std::ops::RangeInclusive<f64> = -12.0..=1.0;
 
 pub struct Market {
     random: Random,
-    /// Effects on the share token's price as logarithms: chance, recent trades, and doubt after a lost peg.
+    /// Effects on the share token's price as logarithms: noise, recent trades, and doubt after a lost peg.
     walk: f64,
     impact: f64,
     doubt: f64,

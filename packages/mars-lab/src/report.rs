@@ -53,7 +53,7 @@ const BOOKS: [Column; 3] = [
     ("reserve, M XMS", |figures| format!("{:.0}", figures.reserve)),
 ];
 
-/// The price of USDM, its books, and its rivals.
+/// The price of USDM, its backing, and its rivals.
 pub fn tables(all: &[Results]) -> String {
     let (prices, books, rivals) = (of_usdm(all, &PRICES), of_usdm(all, &BOOKS), of_rivals(all));
     format!(

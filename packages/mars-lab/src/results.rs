@@ -16,11 +16,11 @@ pub struct Results {
     /// USDM with the usual arbitrageurs alone, and with a keeper's `peg` job beside them.
     pub usual: Figures,
     pub keeper: Figures,
-    /// Empty if their models cannot face the scenario.
+    /// Empty if their models do not support the scenario.
     pub rivals: Vec<RivalFigures>,
 }
 
-/// The worst value that any run had for each figure of [`Outcome`], rounded to its disadvantage.
+/// The worst value that any run had for each figure of [`Outcome`], rounded unfavorably.
 #[derive(Clone, Copy, Debug, Deserialize, Serialize)]
 pub struct Figures {
     pub lowest: f64,

@@ -20,7 +20,7 @@ pub fn fund(
     let raise = RAISE.load(storage)?;
     raise.assert_open("open")?;
     if raise.funded || amount != expected {
-        let expected = if raise.funded { "nothing more".into() } else { expected.to_string() };
+        let expected = if raise.funded { "no further funding".into() } else { expected.to_string() };
         return Err(ContractError::WrongFunding { amount, expected });
     }
     RAISE.save(storage, &Raise { funded: true, ..raise })?;

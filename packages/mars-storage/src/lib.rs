@@ -3,7 +3,7 @@
 //! Chains charge 30 gas per byte written. A record in postcard is about a third as long as in JSON,
 //! which repeats field names and spells out numbers. The format is not self-describing, so adding a
 //! field requires a migration. Use it for records that most calls write, and JSON
-//! (`cw_storage_plus`) foreverything else. Keys are encoded as in `cw_storage_plus`.
+//! (`cw_storage_plus`) for everything else. Keys are encoded as in `cw_storage_plus`.
 //!
 //! Numbers are plain `u64` and `u128`, because `Uint128` would be written as text.
 

@@ -27,7 +27,7 @@ pub enum Quirk {
     RefusesTransfers,
     /// Transfers nothing, but reports success.
     TransfersNothing,
-    /// Reports this balance forevery account.
+    /// Reports this balance for every account.
     ReportsBalance(Uint128),
     /// Fails every query.
     FailsQueries,

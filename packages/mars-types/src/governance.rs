@@ -76,7 +76,7 @@ pub enum Pace {
     /// Production minimums: a 12-hour voting delay, a 3-day voting period, a 1-day timelock and a
     /// 3-day grace period.
     Network,
-    /// Test minimums: one second forevery period. The minimum timelocks of 7 and 30 days last 7 and
+    /// Test minimums: one second for every period. The minimum timelocks of 7 and 30 days last 7 and
     /// 30 seconds.
     Test,
 }

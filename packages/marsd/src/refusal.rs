@@ -22,7 +22,7 @@ const TIME_FIELDS: [&str; 8] =
 /// filled in.
 const REWORDED: [(&str, &str, &str); 10] = [
     (
-        "the payment of the invoice is already listed",
+        "a payment for this invoice is already listed",
         "invoice {value} is already paid",
         "An invoice can be paid only once.",
     ),
@@ -43,7 +43,7 @@ const REWORDED: [(&str, &str, &str); 10] = [
         "Add liquidity with marsd tx notes provide.",
     ),
     (
-        "the reward of the token is already listed",
+        "this token's reward claim is already listed",
         "the reward of token {value} is already claimed",
         "Each token gets a reward once.",
     ),
@@ -53,7 +53,7 @@ const REWORDED: [(&str, &str, &str); 10] = [
         "Take that one off first.",
     ),
     (
-        "a pool of these assets is already listed",
+        "a pool with these assets is already listed",
         "pool {value} already has these assets",
         "Add liquidity to that pool instead.",
     ),
@@ -319,7 +319,7 @@ mod tests {
     #[test]
     fn hints_leave_out_repetitions_and_what_is_for_programs() {
         let hint = |code: Code, error: &str| hint_text(code.summary(), error);
-        assert_eq!(hint(Code::Worn, "the token is being worn: 7"), "Take it off first.");
+        assert_eq!(hint(Code::Worn, "the token is equipped: 7"), "Take it off first.");
         assert_eq!(hint(Code::TooSmall, "the amount is too small to yield anything: 0"), "");
         assert_eq!(hint(Code::RefundLimit, "too much"), "Refunds cannot exceed what was paid.");
         assert_eq!(
@@ -330,7 +330,7 @@ mod tests {
 
     #[test]
     fn general_wording_is_replaced() {
-        let paid = Refusal::from(&mars_types::ListError::duplicate("the payment of the invoice", "1001"));
+        let paid = Refusal::from(&mars_types::ListError::duplicate("a payment for this invoice", "1001"));
         assert_eq!(refusal_text(&paid), "invoice 1001 is already paid");
         assert_eq!(
             refusal_message(&paid),

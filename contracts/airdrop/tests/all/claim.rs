@@ -39,7 +39,12 @@ fn claims_vest_if_the_campaign_has_a_schedule() {
     // The vesting contract's owner cannot receive grants, and the simulation agrees.
     let own = mars_testing::DropList::new(&mars, "own", &[(Owner.addr(), ONE)]);
     mars.open_drop(&own, ONE, Some(schedule)).unwrap();
-    refused(mars.claim_drop(&own, 0), RefusalCode::InvalidInput, Owner.addr(), "anyone but the owner");
+    refused(
+        mars.claim_drop(&own, 0),
+        RefusalCode::InvalidInput,
+        Owner.addr(),
+        "any address except the owner",
+    );
     mars.assert_invariants();
 }
 

@@ -14,7 +14,7 @@ fn pool_priced_collateral_cannot_back_new_debt() {
     world.register(&coin, Level::LayerOne, 6);
     world.set_band(&coin, ["5", "5"], Some(3));
     let list = ExecuteMsg::ListCollateral { asset: coin.into(), cap: ONE.into() };
-    refused(world.execute("owner", &list), RefusalCode::SourceForbidden, 3, "no pool");
+    refused(world.execute("owner", &list), RefusalCode::SourceForbidden, 3, "a feeder price");
     // If listed collateral later switches to a pool price, liquidations continue but new borrowing stops.
     world.set_loan("bo", &btc(), BTC, 42_000 * ONE);
     world.set_band(&btc(), ["52000", "52000"], Some(3));
@@ -22,8 +22,8 @@ fn pool_priced_collateral_cannot_back_new_debt() {
         world.borrow("ada", MATURITY, &btc(), BTC, 100 * ONE),
         RefusalCode::SourceForbidden,
         3,
-        "no pool",
+        "a feeder price",
     );
-    refused(world.take("bo", &btc(), 1), RefusalCode::SourceForbidden, 3, "no pool");
+    refused(world.take("bo", &btc(), 1), RefusalCode::SourceForbidden, 3, "a feeder price");
     world.liquidate("bo", &btc(), 21_000 * ONE).unwrap();
 }

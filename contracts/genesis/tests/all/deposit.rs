@@ -65,7 +65,7 @@ fn the_bonus_must_be_funded_once_with_the_exact_amount() {
     let mut fund = |amount: u128| mars.send_xms(Owner, &genesis, amount, &Cw20HookMsg::Fund {});
     refused(fund(bonus - 1), RefusalCode::WrongFunds, bonus - 1, bonus);
     fund(bonus).unwrap();
-    refused(fund(bonus), RefusalCode::WrongFunds, bonus, "nothing more");
+    refused(fund(bonus), RefusalCode::WrongFunds, bonus, "no further funding");
     assert_eq!(mars.non_circulating(&genesis), bonus);
     mars.deposit_genesis(Minter, Token::Usdc, ONE).unwrap();
     until_end(&mut mars);

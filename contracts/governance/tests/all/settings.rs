@@ -65,7 +65,7 @@ fn sources_and_contracts_have_limits_and_can_be_removed() {
     );
     assert_eq!(
         execute_as_dao(&mut mars, &sources(vec![], vec![staking.clone()])).unwrap_err(),
-        "not_found none is left"
+        "not_found none remaining"
     );
     assert_eq!(execute_as_dao(&mut mars, &sources(vec![], vec!["x".into()])).unwrap_err(), "not_found x");
     execute_as_dao(&mut mars, &sources(five[..4].to_vec(), vec![])).unwrap();

@@ -42,8 +42,8 @@ fn forging_requires_two_matching_unequipped_items() {
     }
     assert_eq!(code(world.execute("ada", &forge(&one, &foreign))), RefusalCode::Unauthorized);
     world.wear("ada", &one).unwrap();
-    refused(world.execute("ada", &forge(&one, &other)), RefusalCode::Worn, &one, "taken off");
-    refused(world.execute("ada", &forge(&other, &one)), RefusalCode::Worn, &one, "taken off");
+    refused(world.execute("ada", &forge(&one, &other)), RefusalCode::Worn, &one, "an unequipped token");
+    refused(world.execute("ada", &forge(&other, &one)), RefusalCode::Worn, &one, "an unequipped token");
     world.take_off("ada", &one).unwrap();
     world.execute("ada", &forge(&other, &one)).unwrap();
 }

@@ -46,10 +46,10 @@ fn a_token_is_locked_while_it_provides_a_boost() {
     let mut world = World::new();
     let token = world.mint("ada", 2).unwrap();
     world.wear("ada", &token).unwrap();
-    refused(world.wear("ada", &token), RefusalCode::Worn, &token, "taken off");
-    refused(world.transfer("ada", "bo", &token), RefusalCode::Worn, &token, "taken off");
+    refused(world.wear("ada", &token), RefusalCode::Worn, &token, "an unequipped token");
+    refused(world.transfer("ada", "bo", &token), RefusalCode::Worn, &token, "an unequipped token");
     let burn = ExecuteMsg::Burn { token_id: token.clone() };
-    refused(world.execute("ada", &burn), RefusalCode::Worn, &token, "taken off");
+    refused(world.execute("ada", &burn), RefusalCode::Worn, &token, "an unequipped token");
     world.take_off("ada", &token).unwrap();
     assert_eq!(code(world.take_off("ada", &token)), RefusalCode::NotFound);
     world.transfer("ada", "bo", &token).unwrap();

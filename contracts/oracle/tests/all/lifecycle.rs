@@ -24,7 +24,7 @@ fn instantiation_takes_no_coins_and_needs_valid_addresses() {
     let error = contract::instantiate(deps.as_mut(), mock_env(), paying, valid()).unwrap_err();
     assert_eq!(
         error.to_string(),
-        "wrong_funds: the attached coins are not what this message takes (value 5umars, limit no coins)"
+        "wrong_funds: invalid funds for this message (value 5umars, limit no coins)"
     );
 
     let upper = |role: &str| api.addr_make(role).to_string().to_uppercase();

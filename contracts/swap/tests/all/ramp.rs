@@ -59,7 +59,7 @@ fn a_ramp_can_be_stopped() {
     refused(
         result,
         RefusalCode::RampStep,
-        format!("a ramp at {}", mars.now()),
+        format!("start time {}", mars.now()),
         format!("not before {}", start + DAY),
     );
     mars.advance(start + DAY - mars.now());
@@ -74,7 +74,7 @@ fn refusals() {
     refused(
         result,
         RefusalCode::RampStep,
-        format!("an end at {}", now + DAY - 1),
+        format!("end time {}", now + DAY - 1),
         format!("not before {}", now + DAY),
     );
     for target in [201, 49] {
@@ -95,5 +95,5 @@ fn refusals() {
     fresh.open_pools();
     let now = fresh.now();
     let result = fresh.tell_swap(Owner, &ramp(150, now + DAY));
-    refused(result, RefusalCode::RampStep, format!("a ramp at {now}"), format!("not before {}", now + DAY));
+    refused(result, RefusalCode::RampStep, format!("start time {now}"), format!("not before {}", now + DAY));
 }

@@ -144,5 +144,5 @@ fn the_swap_contract_cannot_be_the_recipient() {
     let trade = Trade::of(xms, ONE, vec![hop(XMS_USDC, &usdc)]).recipient(&swap);
     let call = mars.swap_message(&trade);
     let result = mars.assert_unchanged(|mars| mars.transact(Trader, vec![call]));
-    refused(result, RefusalCode::InvalidInput, swap, "anyone but the swap contract");
+    refused(result, RefusalCode::InvalidInput, swap, "any address except the swap contract");
 }

@@ -52,7 +52,7 @@ pub fn owned(storage: &dyn Storage, id: u64, sender: &Addr) -> Result<Claim, Con
     if claim.owner == sender {
         return Ok(claim);
     }
-    Err(ControlError::Unauthorized { sender: sender.to_string(), role: "owner of the claim" }.into())
+    Err(ControlError::Unauthorized { sender: sender.to_string(), role: "claim owner" }.into())
 }
 
 /// Adds a claim to the end of `queue` and returns its id.

@@ -346,7 +346,7 @@ pub fn unregister(deps: DepsMut, sender: &Addr, pool: u32) -> Result<Response, C
     assert_owner(deps.storage, sender)?;
     let position = of_pool(deps.storage, pool)?;
     if !position.lp.is_zero() {
-        return Err(InvalidInput::new("LP units of the position", position.lp, 0).into());
+        return Err(InvalidInput::new("the position's LP tokens", position.lp, 0).into());
     }
     let mut positions = load(deps.storage)?;
     positions.retain(|other| other.pool != pool);

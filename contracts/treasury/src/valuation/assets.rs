@@ -28,7 +28,7 @@ pub fn register(
     ListError::unless_at_most("assets", registry.len().saturating_add(1), MAX_ASSETS)?;
     InvalidInput::unless_within("decimals", decimals, 0, MAX_DECIMALS)?;
     if asset == config.usdm_asset() {
-        return Err(InvalidInput::new("asset", asset, "anything but USDM").into());
+        return Err(InvalidInput::new("asset", asset, "any asset except USDM").into());
     }
     for own in [&config.usdm, &config.xms] {
         if token::query_coin(&deps.querier, own)?.map(Asset::Native).as_ref() == Some(&asset) {

@@ -184,7 +184,7 @@ pub fn update(
             return Err(ListError::duplicate("the contract", entry).into());
         }
         contracts.push(contract);
-        ListError::unless_at_most("registered contracts", contracts.len(), MAX_NON_CIRCULATING)?;
+        ListError::unless_at_most("non-circulating XMS holders", contracts.len(), MAX_NON_CIRCULATING)?;
     }
     NON_CIRCULATING.save(deps.storage, &contracts)?;
     let new = (0..).zip(&contracts).filter(|(_, contract)| !known.contains(contract));

@@ -109,7 +109,7 @@ fn anyone_can_query_a_registered_contract_but_not_make_it_fail() {
     refused(record(&mut mars, &other), RefusalCode::NotFound, &other, "an existing entry");
     mars.set_holder(&vesting, None);
     let outcome = mars.assert_unchanged(|mars| record(mars, &vesting));
-    refused(outcome, RefusalCode::NoAnswer, &vesting, "an answer");
+    refused(outcome, RefusalCode::NoAnswer, &vesting, "a response");
     mars.next_epoch();
     assert_eq!(circulating_millions(&mars), 800);
 }

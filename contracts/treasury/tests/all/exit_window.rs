@@ -215,7 +215,7 @@ fn a_queued_claim_can_exit_from_any_position() {
         (15 * THOUSAND, 4_975 * ONE)
     );
     let result = mars.claim_basket_with(Attacker, Some(1), None, terms.clone());
-    refused(result, RefusalCode::Unauthorized, Attacker.addr(), "owner of the claim");
+    refused(result, RefusalCode::Unauthorized, Attacker.addr(), "claim owner");
     mars.claim_basket_with(Trader, Some(1), None, terms).unwrap();
     assert!(mars.waiting_claim(1).is_err());
     assert_eq!(mars.redemption_queue().claimed.u128(), 20 * THOUSAND);

@@ -109,7 +109,7 @@ fn a_missing_balance_fails_only_its_own_invariant() {
     let [law] = broken.as_slice() else { panic!("{broken:?}") };
     assert_eq!(law.name, format!("ledger_of_cw20:{liar}_is_held"));
     assert_eq!((law.left.as_str(), law.relation.as_str()), ("1000000", "<="));
-    assert_eq!(law.right, "unknown: the token does not answer");
+    assert_eq!(law.right, "unknown: the token query failed");
 }
 
 #[test]

@@ -143,12 +143,7 @@ fn only_the_owner_can_cancel_a_claim_and_only_once() {
     let mut mars = two_million_out(100 * MILLION);
     queued(&mut mars, &[(Trader, 10 * THOUSAND), (Minter, 10 * THOUSAND)]);
     for stranger in [Owner, Minter, Attacker] {
-        refused(
-            mars.cancel_claim(stranger, 0),
-            RefusalCode::Unauthorized,
-            stranger.addr(),
-            "owner of the claim",
-        );
+        refused(mars.cancel_claim(stranger, 0), RefusalCode::Unauthorized, stranger.addr(), "claim owner");
     }
     mars.cancel_claim(Trader, 0).unwrap();
     refused(mars.cancel_claim(Trader, 0), RefusalCode::NotFound, 0, "an existing entry");

@@ -233,7 +233,7 @@ fn calls_are_refused_even_before_a_poke_starts_recovery() {
 fn it_stops_minting_redeeming_and_settling_and_makes_cancelling_free() {
     let mut mars = short("0.25");
     declared(&mut mars);
-    let (value, limit) = (format!("since {}", mars.now()), "its end");
+    let (value, limit) = (format!("since {}", mars.now()), "no recovery");
     refused(mars.mint(Minter, Usdc, ONE), RefusalCode::Recovery, &value, limit);
     refused(mars.redeem(Minter, 20 * ONE), RefusalCode::Recovery, &value, limit);
     refused(mars.redeem_with(Minter, Redeem::of(20 * ONE).or_queue()), RefusalCode::Recovery, &value, limit);

@@ -129,7 +129,7 @@ fn a_queued_claim_can_be_burned_in_full_or_in_part_whatever_its_place() {
         mars.claim_basket_with(Attacker, Some(1), None, terms.clone()),
         RefusalCode::Unauthorized,
         Attacker.addr(),
-        "owner of the claim",
+        "claim owner",
     );
     mars.claim_basket_with(Trader, Some(1), None, terms).unwrap();
     assert!(mars.waiting_claim(1).is_err());

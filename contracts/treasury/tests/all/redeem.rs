@@ -235,7 +235,7 @@ fn the_owner_must_leave_a_reserve_worth_half_of_the_usdm() {
         mars.tell_treasury(Owner, &to_itself),
         RefusalCode::InvalidInput,
         treasury,
-        "anyone but the treasury",
+        "any address except the treasury",
     );
     mars.tell_treasury(Owner, &withdraw(98 * MILLION)).unwrap();
     assert_eq!(mars.xms_of(Stranger), 98 * MILLION);

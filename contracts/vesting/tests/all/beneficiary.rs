@@ -69,7 +69,7 @@ fn only_the_recipient_can_accept_and_offers_are_revocable() {
     offer(&mut mars, Minter, Trader).unwrap();
     refused(mars.tell_vesting(Trader, &accept(Minter)), RefusalCode::TooSmall, 0, "more");
     refused(offer(&mut mars, Minter, Minter), RefusalCode::Duplicate, minter, "once");
-    let limit = "anyone but the owner and vesting itself";
+    let limit = "any address except the owner and this contract";
     refused(offer(&mut mars, Minter, Owner), RefusalCode::InvalidInput, Owner.addr(), limit);
 }
 

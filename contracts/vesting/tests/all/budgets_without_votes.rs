@@ -13,7 +13,7 @@ fn unassigned_xms_has_no_votes_and_the_owner_gets_no_grants() {
     assert_eq!(mars.vesting_total_at(mars.height()), 0);
     assert_eq!(mars.non_circulating(&mars.vesting), 150 * MILLION);
     for account in [Owner.addr(), mars.vesting.clone()] {
-        let limit = "anyone but the owner and vesting itself";
+        let limit = "any address except the owner and this contract";
         let granted = mars.assign(Owner, "dao", &[(Minter.addr(), 1), (account.clone(), 1)]);
         refused(granted, RefusalCode::InvalidInput, account, limit);
     }

@@ -8,7 +8,7 @@ use crate::world::World;
 const MARGIN: f64 = 0.0002;
 /// Minimum trade, so that the gain pays for gas.
 const MIN_TRADE: f64 = 5_000.0;
-/// The job makes at most one trade in so many seconds.
+/// Minimum interval between trades, in seconds.
 const PERIOD: f64 = 10.0;
 
 pub fn act(world: &mut World) {

@@ -13,7 +13,7 @@ pub fn act(world: &mut World) {
     exit(world);
 }
 
-/// For share tokens. Every day in the queue has to earn something.
+/// Redeems for share tokens. The required margin grows with each day in the queue.
 fn redeem(world: &mut World) {
     for _ in 0..10 {
         let view = world.view();
@@ -41,7 +41,7 @@ fn redeem(world: &mut World) {
     }
 }
 
-/// For a share of the assets, which is paid immediately, so that the same capital can be used again.
+/// Exits for a share of the assets, which is paid immediately, so that the same capital can be used again.
 fn exit(world: &mut World) {
     for _ in 0..20 {
         let view = world.view();

@@ -83,12 +83,12 @@ impl Protocol {
                 Report { asset: self.bench.unchecked(*token), price: decimal(price), time }
             };
             let reports = prices.iter().map(report).collect();
-            // If the oracle refuses, it has one report less, as in reality.
+            // A rejected report is simply lost, as on a real chain.
             let _ = self.bench.tell_oracle(feeder, &oracle::ExecuteMsg::Feed { reports });
         }
     }
 
-    /// The work of keepers in one epoch. What is refused is tried again in the next.
+    /// Runs the keeper jobs for one epoch. Rejected calls are retried in the next.
     pub(super) fn run_keepers(&mut self) {
         let _ = self.bench.tell_treasury(Keeper, &ExecuteMsg::Poke {});
         if self.view.recovery {

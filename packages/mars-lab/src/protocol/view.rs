@@ -1,4 +1,4 @@
-//! What agents see: pools immediately, the treasury when keepers have worked.
+//! The state visible to agents. Pools update immediately, and the treasury after each keeper run.
 
 use mars_testing::Token::{Btc, Defi, Eth, Usdc, Xms};
 use mars_types::oracle::{self, Market};
@@ -82,7 +82,7 @@ impl Protocol {
     }
 
     /// Market value of the treasury's assets, including the USDC that it could withdraw from the USDM pool now.
-    /// What it has in the XMS pool is not backing.
+    /// Its position in the XMS pool is not backing.
     fn assets(&self) -> f64 {
         let held: f64 = self
             .bench

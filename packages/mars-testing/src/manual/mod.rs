@@ -251,7 +251,7 @@ impl World {
 }
 
 impl Call {
-    /// Messages that are rejected forevery sender.
+    /// Messages that are rejected for every sender.
     fn is_always_refused(&self) -> bool {
         let message = self.message.as_str();
         match self.contract {

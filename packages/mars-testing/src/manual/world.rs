@@ -23,7 +23,7 @@ use crate::tokens::Token;
 /// One token with 6 decimals.
 const ONE: u128 = 1_000_000;
 const DAY: u64 = 86_400;
-/// Enough forevery quorum, in uxms.
+/// Enough for every quorum, in uxms.
 const PROPOSERS_STAKE: u128 = 250_000_000 * ONE;
 
 /// A stable pool of USDC and BUSD with a yield position of the treasury.
@@ -57,7 +57,7 @@ pub enum Role {
     Genesis,
     Membership,
     Gateway,
-    /// Stands forevery contract that the owner has instantiated.
+    /// Stands for every contract that the owner has instantiated.
     Delegator,
 }
 

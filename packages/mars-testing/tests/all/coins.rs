@@ -128,7 +128,7 @@ fn nothing_converts_until_the_coins_are_open() {
         Msg::TopUp { account: Owner.addr().into() },
         Msg::BurnLost {},
     ] {
-        refused(tell(&mut mars, Owner, msg, vec![]), NoCoins, &xms, "a token with open coins");
+        refused(tell(&mut mars, Owner, msg, vec![]), NoCoins, &xms, "a token with an enabled bank denom");
     }
     let transfer = Msg::Transfer { recipient: Trader.addr().into(), amount: ONE.into() };
     refused(tell(&mut mars, Owner, transfer, coins(1, "uxms")), WrongFunds, "1uxms", "no coins");

@@ -20,7 +20,7 @@ use super::action::Dice;
 use super::world::{DAY, MILLION, ONE, Outcome, THOUSAND, World};
 use super::{Tallies, quietly, runner, simulate};
 
-/// Default number of steps, too few forevery action to succeed.
+/// Default number of steps, too few for every action to succeed.
 const STEPS: u64 = 700;
 const DICE: usize = 7;
 
