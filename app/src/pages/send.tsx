@@ -16,7 +16,7 @@ export default function Send() {
   const { chain_id: to, bech32_prefix: prefix } = network.file;
   const recipient = typed.toLowerCase();
   const problem =
-    !isAddressOf(typed, prefix) || !network.isAddress(typed.toLowerCase())
+    !isAddressOf(typed, prefix) || !network.isAddress(recipient)
       ? t("This is not an address on {to}.", { to })
       : recipient === you
         ? t("This is your own address.")
