@@ -14,6 +14,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::error::ContractError;
 
+/// The escrow and the rate limits of one token on one channel.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Lane {
     /// Amount in escrow: outbound transfers less inbound transfers and refunds.

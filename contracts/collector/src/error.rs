@@ -78,7 +78,7 @@ impl ContractError {
                 Code::InvalidInput,
                 "routed assets are reserved for stakers",
                 asset,
-                "an asset without a route",
+                "an asset with no swap route",
             ),
             Self::Control(error) => error.into(),
         }

@@ -51,7 +51,7 @@ pub fn update_params(deps: DepsMut, sender: &Addr, params: Params) -> Result<Res
         .add_event(events::LimitsSet { sender: sender.clone(), what: "update_params".into() }))
 }
 
-/// Withdraws retained XMS or an asset without a route.
+/// Withdraws retained XMS or an asset with no swap route.
 pub fn withdraw(
     deps: DepsMut,
     env: &Env,

@@ -103,7 +103,7 @@ impl ContractError {
                 Code::MessageFailed,
                 format!("proposal {proposal} failed with {}", quoted(error)),
                 format!("message {message}"),
-                "all messages or none",
+                "every message must succeed",
             ),
             Self::UnknownReply { id } => Refusal::new(Code::Chain, format!("unknown reply {id}"), "", ""),
             Self::Control(error) => error.into(),

@@ -31,7 +31,10 @@ pub fn execute(
     // are paid in. A nested execution would clear the flag and make the outer proposal's remaining
     // pauses indefinite.
     if LIGHT_EXECUTION.exists(deps.storage) {
-        return Err(ContractError::WrongStatus { status, allowed: "ready, outside of a light proposal" });
+        return Err(ContractError::WrongStatus {
+            status,
+            allowed: "ready; a light proposal cannot execute another proposal",
+        });
     }
     if !proposal.heavy {
         LIGHT_EXECUTION.save(deps.storage, &count(&messages))?;

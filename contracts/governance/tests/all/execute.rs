@@ -97,7 +97,7 @@ fn the_error_of_a_failed_message_parses_as_one_refusal() {
     };
     let refusal = Refusal::find(&format!("failed to execute message: {error}: more")).unwrap();
     assert_eq!(refusal.code, RefusalCode::MessageFailed);
-    assert_eq!((refusal.value.as_str(), refusal.limit.as_str()), ("message 1", "all messages or none"));
+    assert_eq!((refusal.value.as_str(), refusal.limit.as_str()), ("message 1", "every message must succeed"));
 }
 
 #[test]

@@ -119,6 +119,6 @@ fn a_light_proposal_cannot_shed_its_limit_by_executing_another() {
     let outer =
         mars.pass(&[Minter], Bill::of(vec![mars.call(&foreign, &ExecuteMsg::Poke {}), pause_redeem(&mars)]));
     let refusal = mars.execute(outer).unwrap_err();
-    assert!(refusal.message.contains("outside of a light proposal"), "{refusal}");
+    assert!(refusal.message.contains("a light proposal cannot execute another"), "{refusal}");
     mars.execute(inner).unwrap();
 }

@@ -87,7 +87,7 @@ fn check_ratio_increase(deps: &DepsMut, env: &Env, old: &Params, new: &Params) -
     if now < next {
         return Err(ContractError::RatioStep {
             asked: new.support_ratio.to_string(),
-            limit: format!("{} before {next}", old.support_ratio),
+            limit: format!("at most {} until {next}", old.support_ratio),
         });
     }
     let max = old.support_ratio.0.saturating_add(RATIO_STEP.0);

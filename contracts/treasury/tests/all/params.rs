@@ -142,7 +142,7 @@ fn the_support_ratio_can_rise_by_a_quarter_in_30_days() {
         ratio(&mut mars, 27_501),
         RefusalCode::RatioStep,
         "27501 bp",
-        format!("27500 bp before {}", raised + 30 * 86_400),
+        format!("at most 27500 bp until {}", raised + 30 * 86_400),
     );
     // Other parameters can change in the meantime, and an equal value is not an increase.
     mars.update_params(|params| params.redemption_fee = Bps(50)).unwrap();
@@ -154,7 +154,7 @@ fn the_support_ratio_can_rise_by_a_quarter_in_30_days() {
         ratio(&mut mars, 20_001),
         RefusalCode::RatioStep,
         "20001 bp",
-        format!("20000 bp before {}", mars.now() + 30 * 86_400),
+        format!("at most 20000 bp until {}", mars.now() + 30 * 86_400),
     );
 }
 

@@ -32,13 +32,22 @@ pub fn first<E: TypedEvent>(tx: &Included) -> Option<EventReceipt> {
     all::<E>(tx).into_iter().next()
 }
 
+/// The manual's term for an event attribute.
+fn label(attribute: &str) -> String {
+    match attribute {
+        "date" => "maturity".into(),
+        "units" => "pool shares".into(),
+        _ => attribute.replace('_', " "),
+    }
+}
+
 /// Shows the first event of a type, with each attribute as `format` returns it.
 fn show_first<E: TypedEvent>(
     tx: &Included,
     format: impl Fn(&EventReceipt, &str) -> String,
 ) -> Option<Output> {
     let receipt = first::<E>(tx)?;
-    let table = fields(E::ATTRIBUTES.iter().map(|name| (name.replace('_', " "), format(&receipt, name))));
+    let table = fields(E::ATTRIBUTES.iter().map(|name| (label(name), format(&receipt, name))));
     Some(receipt.with(table))
 }
 
