@@ -75,13 +75,17 @@ impl Notes {
             Self::Take { date: NoteDate(date), amount, tx } => {
                 let amount = context.amount(&amount)?;
                 let (asset, amount) = ((&amount.asset).into(), amount.value);
-                (ExecuteMsg::Take { date, asset, amount, recipient: None }, tx)
+                let msg = ExecuteMsg::Take { date, asset, amount, recipient: None };
+                let receipt = Box::new(show_income::<events::CollateralMoved>);
+                return execute(context, &tx, FIXED_INCOME, &msg, receipt).await;
             }
             Self::Withdraw { date: NoteDate(date), tx } => {
                 let address = tx.sender(context)?.to_string();
                 let query = QueryMsg::Account { date, address };
                 let has: AccountResponse = ask(context, &context.chain()?, FIXED_INCOME, &query).await?;
-                (ExecuteMsg::Withdraw { date, units: has.units, recipient: None }, tx)
+                let msg = ExecuteMsg::Withdraw { date, units: has.units, recipient: None };
+                let receipt = Box::new(show_income::<events::TermWithdrawn>);
+                return execute(context, &tx, FIXED_INCOME, &msg, receipt).await;
             }
             Self::Transfer { date: NoteDate(date), notes, to, gift, tx } => {
                 let (notes, to) = (of_token(context, &notes, "usdm")?.value, gift.holder(context, &to)?);

@@ -14,8 +14,9 @@ use crate::args::tx::TxArgs;
 use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
+use crate::output::Output;
 use crate::render::event;
-use crate::submit::{Draft, submit, submit_to_contract};
+use crate::submit::{Draft, execute, submit};
 
 /// Loans to foreclose in one transaction. The next claim goes on with the others.
 const MAX_FORECLOSURES: usize = 10;
@@ -27,12 +28,12 @@ pub async fn run(context: &Context, date: u64, only: Option<&str>, tx: &TxArgs) 
         let asset = context.asset_id(asset)?;
         let is_usdm = asset == AssetUnchecked::Cw20(network.contract("usdm")?.address.clone());
         let msg = if is_usdm { claim } else { ExecuteMsg::ClaimCollateral { date, asset, recipient: None } };
-        return submit_to_contract(context, tx, FIXED_INCOME, &msg).await;
+        return execute(context, tx, FIXED_INCOME, &msg, Box::new(payouts)).await;
     }
     let (chain, sender) = (context.chain()?, tx.sender(context)?);
     let (mut msgs, assets) = in_kind(context, &chain, date, sender.as_ref()).await?;
     if assets.is_empty() {
-        return submit_to_contract(context, tx, FIXED_INCOME, &claim).await;
+        return execute(context, tx, FIXED_INCOME, &claim, Box::new(payouts)).await;
     }
     let query = QueryMsg::SimulateClaim { date, address: sender.to_string() };
     let usdm: Simulation<ClaimReceipt> = ask(context, &chain, FIXED_INCOME, &query).await?;
@@ -42,14 +43,15 @@ pub async fn run(context: &Context, date: u64, only: Option<&str>, tx: &TxArgs) 
     let contract = &network.contract(FIXED_INCOME)?.address;
     let messages = msgs.iter().map(|msg| message::execute(sender.as_ref(), contract, msg, vec![]));
     let messages = messages.collect::<Result<_, _>>()?;
-    let receipt = Box::new(|context: &Context, tx: &Included| {
-        let received = event::all::<NotesPaid>(tx).into_iter().chain(event::all::<CollateralClaimed>(tx));
-        event::listed(received.collect(), ["received for notes"], |event| match event.text("asset") {
-            "" => [event.token(context, "usdm", "usdm")],
-            _ => [event.amount(context, "amount", "asset")],
-        })
-    });
-    submit(context, chain, tx, Draft { messages, expected: None, receipt }).await
+    submit(context, chain, tx, Draft { messages, expected: None, receipt: Box::new(payouts) }).await
+}
+
+fn payouts(context: &Context, tx: &Included) -> Option<Output> {
+    let received = event::all::<NotesPaid>(tx).into_iter().chain(event::all::<CollateralClaimed>(tx));
+    event::listed(received.collect(), ["received for notes"], |event| match event.text("asset") {
+        "" => [event.token(context, "usdm", "usdm")],
+        _ => [event.amount(context, "amount", "asset")],
+    })
 }
 
 /// The foreclosures that are possible now, and the assets of which the account then has a share to claim.
