@@ -8,6 +8,8 @@ use mars_types::{Asset, AssetUnchecked};
 
 /// Maximum number of swaps to try in a search.
 const MAX_TRIES: usize = 10_000;
+/// A detour around paused pools may be worse than the best route by this fraction: 5%.
+const DETOUR_DIVISOR: u128 = 20;
 
 /// The fixed amount of a swap.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -32,8 +34,23 @@ pub fn unpaused(pools: &[PoolResponse], pauses: &[PauseEntry<Switch>]) -> Vec<Po
     pools.iter().filter(|pool| !is_paused(pool.pool)).cloned().collect()
 }
 
+/// Like [`best`], but avoids paused pools if that costs at most 5%. Anyone can create a pool at any price, and a
+/// pause must not send trades there. Without such a detour, returns the paused route, whose simulation reports the pause.
+pub fn around_pauses(
+    pools: &[PoolResponse],
+    pauses: &[PauseEntry<Switch>],
+    offer: &AssetUnchecked,
+    ask: &AssetUnchecked,
+    goal: Goal,
+) -> Option<Route> {
+    let usual = best(pools, offer, ask, goal)?;
+    best(&unpaused(pools, pauses), offer, ask, goal)
+        .filter(|detour| detour.amount.abs_diff(usual.amount) <= usual.amount / DETOUR_DIVISOR)
+        .or(Some(usual))
+}
+
 /// Finds the best route from `offer` to `ask` over at most four pools, without using a pool or asset twice.
-/// None if there is no route or not enough liquidity. To avoid paused pools, see [`unpaused`].
+/// None if there is no route or not enough liquidity. To avoid paused pools, see [`around_pauses`].
 pub fn best(
     pools: &[PoolResponse],
     offer: &AssetUnchecked,
@@ -193,6 +210,21 @@ mod tests {
 
     fn steps(route: &Route) -> Vec<(u32, AssetUnchecked)> {
         route.hops.iter().map(|hop| (hop.pool, hop.ask.clone())).collect()
+    }
+
+    #[test]
+    fn a_pause_does_not_send_trades_to_a_mispriced_pool() {
+        let pauses = [PauseEntry { switch: Switch::Swap(1), state: Default::default(), paused: true }];
+        for (reserve, expected) in [(960_000, 2), (940_000, 1)] {
+            let pools = [
+                pool(1, [("one", 1_000_000), ("two", 1_000_000)]),
+                pool(2, [("one", 1_000_000), ("two", reserve)]),
+            ];
+            for goal in [Goal::Sell(1_000), Goal::Buy(1_000)] {
+                let route = around_pauses(&pools, &pauses, &native("one"), &native("two"), goal).unwrap();
+                assert_eq!(steps(&route), [(expected, native("two"))]);
+            }
+        }
     }
 
     #[test]

@@ -49,9 +49,7 @@ pub async fn quote(
     }
     let pools = pools(context, chain).await?;
     let pauses = list::swap_pauses(chain, &context.network()?.contract(SWAP)?.address).await?;
-    let best = |pools: &[PoolResponse]| route::best(pools, offer, ask_for, goal);
-    // If every route has a paused pool, the simulation reports which one and for how long.
-    let route = best(&route::unpaused(&pools, &pauses)).or_else(|| best(&pools)).ok_or_else(|| {
+    let route = route::around_pauses(&pools, &pauses, offer, ask_for, goal).ok_or_else(|| {
         Failure::usage(format!("no route of at most 4 pools leads from {from} to {to} for this amount"))
     })?;
     let (offer, route) = (offer.clone(), route.hops);
