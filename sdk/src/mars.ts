@@ -21,8 +21,8 @@ import { type Asset, Network, type NetworkFile } from "./network.js";
 import { nextTime, runQuery } from "./node.js";
 import type { Query } from "./query.js";
 import { lossAt } from "./recipient.js";
-import { receiptOf } from "./refusal.js";
-import { routes } from "./routes.js";
+import { Refused, receiptOf } from "./refusal.js";
+import { blockingPause, estimateRoute, routes } from "./routes.js";
 import { Rpc } from "./rpc.js";
 import type { Choice } from "./schema/governance.js";
 
@@ -164,18 +164,22 @@ export class Mars {
             ? network.query("swap", { simulate_swap: { offer, amount, route } })
             : network.query("swap", { simulate_swap_exact_out: { offer, amount_out: amount, route } }),
         );
-        const { receipt } = simulation;
+        const { receipt, refusal } = simulation;
         const merit = receipt
           ? sells
             ? BigInt(receipt.ask.amount)
             : -BigInt(receipt.offer.amount)
           : -Infinity;
-        return { route, simulation, merit };
+        const ifUnpaused =
+          refusal?.code === "paused" ? estimateRoute(pools, from, route, exact, fixed.amount) : undefined;
+        return { route, simulation, merit, ifUnpaused };
       }),
     );
     if (tried.length === 0) throw new RangeError(`No pools lead from ${from.symbol} to ${to.symbol}.`);
     const { route, simulation } = tried.reduce((best, each) => (each.merit > best.merit ? each : best));
     const found = { asset: other, amount: BigInt(receiptOf(simulation)[sells ? "ask" : "offer"].amount) };
+    const pause = blockingPause(tried, exact, found.amount)?.simulation.refusal;
+    if (pause) throw new Refused(pause);
     return { route, exact, pays: sells ? fixed : found, gets: sells ? found : fixed };
   }
 }

@@ -44,7 +44,12 @@ export type Outcome = {
   calls(deadline: number): Message[];
 };
 
-export type Preview = { outcome?: Outcome; refusal?: Refusal };
+export type Preview = {
+  outcome?: Outcome;
+  refusal?: Refusal;
+  /** For a paused swap route: an estimate of the amount that was not entered. */
+  ifUnpaused?: bigint | undefined;
+};
 
 export type Exchange = {
   verb: string;

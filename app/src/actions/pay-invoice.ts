@@ -1,10 +1,12 @@
 import {
   type Asset,
+  blockingPause,
   mapQuery,
   maxIn,
   type Network,
   pay,
   type Query,
+  type Refusal,
   type Route,
   routes,
   type SignedInvoice,
@@ -12,7 +14,7 @@ import {
 import type { PoolResponse } from "mars-sdk/schema/swap";
 import { t } from "../i18n";
 import { formatExact } from "../money/amount";
-import { type Exchange, type Input, type Outcome, preview } from "./exchange";
+import { type Exchange, type Input, type Outcome, type Preview, preview } from "./exchange";
 import { usdm } from "./notes";
 import { swap } from "./swap";
 
@@ -23,6 +25,8 @@ export const invoiceAmount = ({ usdm: units }: { usdm: string }) =>
 /** One way to pay, with the most that it may cost and the swap that it takes. What is not needed comes back. */
 export type Cost = { route: Route; amount: bigint; swap?: Outcome };
 
+type CostPreview = Preview & { cost?: Cost };
+
 /** What an invoice costs in an asset, by every route to USDM. */
 export function costs(
   network: Network,
@@ -30,18 +34,31 @@ export function costs(
   asset: Asset,
   { invoice }: SignedInvoice,
   tolerance: bigint,
-): Query<Cost | undefined>[] {
+): Query<CostPreview>[] {
   const get = network.asset("USDM");
   const typed: Input = { side: "get", amount: BigInt(invoice.usdm), pay: asset, get, tolerance };
   // A swap has one preview for each route, in the same order.
   const all = routes(pools, asset, get);
   const previews = swap(network, pools, [asset], [get]).previews(typed);
   return previews.map((query, at) =>
-    mapQuery(query, ({ outcome }) => {
+    mapQuery(query, (answer): CostPreview => {
+      const { outcome } = answer;
       const [route, paid] = [all[at], outcome?.pays[0]];
-      return outcome && route && paid && { route, amount: maxIn(paid.amount, tolerance), swap: outcome };
+      return outcome && route && paid
+        ? { cost: { route, amount: maxIn(paid.amount, tolerance), swap: outcome } }
+        : answer;
     }),
   );
+}
+
+/** The lowest cost, or the pause that is too costly to avoid. */
+export function cheapest(answers: (CostPreview | undefined)[]): { cost?: Cost | undefined; pause?: Refusal } {
+  const cost = answers
+    .flatMap((answer) => answer?.cost ?? [])
+    .reduce<Cost | undefined>((best, each) => (best && best.amount <= each.amount ? best : each), undefined);
+  const paid = cost?.swap?.pays[0];
+  const pause = paid && blockingPause(answers, "get", paid.amount)?.refusal;
+  return pause ? { pause } : { cost };
 }
 
 /** Refunds a payment, in USDM whatever it was made with. */

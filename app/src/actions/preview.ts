@@ -1,6 +1,6 @@
 // What the form shows of an exchange, from the previews that the chain answered.
 
-import type { Asset, AssetAmount } from "mars-sdk";
+import { type Asset, type AssetAmount, blockingPause } from "mars-sdk";
 import { t } from "../i18n";
 import { formatExact, min } from "../money/amount";
 import type { Exchange, Input, Outcome, Preview } from "./exchange";
@@ -14,7 +14,7 @@ export const amountOf = (sums: AssetAmount[] | undefined, asset: Asset | undefin
 
 const usdm = (sums: AssetAmount[]) => sums.find(({ asset }) => asset.symbol === "USDM");
 
-/** The best outcome; where there is none, the first refusal. */
+/** The best outcome, unless it is a costly detour around a pause; where there is none, the first refusal. */
 export function choosePreview(
   exchange: Exchange,
   typed: Input | undefined,
@@ -22,6 +22,9 @@ export function choosePreview(
 ): Preview {
   const outcomes = answers.flatMap((answer) => answer?.outcome ?? []);
   const outcome = exchange.best && typed ? exchange.best(outcomes, typed) : outcomes[0];
+  const found = outcome?.[typed?.side === "get" ? "pays" : "gets"][0];
+  const pause = typed && found && blockingPause(answers, typed.side, found.amount)?.refusal;
+  if (pause) return { refusal: pause };
   if (outcome !== undefined) return { outcome };
   const refusal = answers.find((answer) => answer?.refusal !== undefined)?.refusal;
   return refusal === undefined ? {} : { refusal };

@@ -1,4 +1,15 @@
-import { type Asset, assetKey, maxIn, minOut, type Network, type Route, routes, swapCall } from "mars-sdk";
+import {
+  type Asset,
+  assetKey,
+  estimateRoute,
+  mapQuery,
+  maxIn,
+  minOut,
+  type Network,
+  type Route,
+  routes,
+  swapCall,
+} from "mars-sdk";
 import type { PoolResponse, SwapReceipt } from "mars-sdk/schema/swap";
 import { t } from "../i18n";
 import { formatExact, formatSignificant, parseDecimal, percent } from "../money/amount";
@@ -56,7 +67,12 @@ export function swap(
           typed.side === "pay"
             ? network.query("swap", { simulate_swap: { offer, amount: units, route } })
             : network.query("swap", { simulate_swap_exact_out: { offer, amount_out: units, route } });
-        return preview(question, (receipt) => outcome(typed, route, receipt));
+        const simulated = preview(question, (receipt) => outcome(typed, route, receipt));
+        return mapQuery(simulated, (answer) =>
+          answer.refusal?.code === "paused"
+            ? { ...answer, ifUnpaused: estimateRoute(pools, typed.pay, route, typed.side, typed.amount) }
+            : answer,
+        );
       }),
     best: (outcomes, { side }) =>
       outcomes.reduce<Outcome | undefined>((best, each) => {

@@ -5,7 +5,7 @@ import type { PaymentResponse } from "mars-sdk/schema/payments";
 import { type FormEvent, useEffect, useState } from "react";
 import { explain } from "../actions/explain";
 import { lossWarning } from "../actions/loss";
-import { type Cost, costs, invoiceAmount } from "../actions/pay-invoice";
+import { type Cost, cheapest, costs, invoiceAmount } from "../actions/pay-invoice";
 import { formatAmount } from "../actions/preview";
 import { DEFAULT_TOLERANCE, readTolerance } from "../actions/price-limits";
 import { settles } from "../actions/till";
@@ -160,7 +160,8 @@ function Form({ signed }: { signed: SignedInvoice }) {
     asset === usdm ? [] : costs(network, pools, asset, signed, slippage.points),
   );
   const exact: Cost = { route: [], amount: BigInt(signed.invoice.usdm) };
-  const cost = asset === usdm ? exact : cheapest(answers.filter((answer) => !answer.stale));
+  const best = cheapest(answers.filter((answer) => !answer.stale).map(({ value }) => value));
+  const cost = asset === usdm ? exact : best.cost;
   const verdict = useAnswer(
     cost && {
       ...network.query("payments", {
@@ -178,12 +179,13 @@ function Form({ signed }: { signed: SignedInvoice }) {
   const expected = swap?.pays[0]?.amount ?? cost?.amount;
   const stale = (cost !== undefined && verdict.value === undefined) || answers.some((answer) => answer.stale);
   const failure = [verdict, ...answers].find(({ error }) => error !== undefined)?.error;
-  const unpayable = failure === undefined && cost === undefined && !stale && answers.length > 0;
+  const unpayable =
+    failure === undefined && cost === undefined && !best.pause && !stale && answers.length > 0;
   const [agreedFor, agree] = useState<string>();
   const agreed = agreedFor === asset.key;
   const had = useAnswer(account && balance(account.address, asset)).value;
   const calls = (deadline: number) => (cost ? [payCall(network, asset, signed, cost, deadline)] : []);
-  const refusal = verdict.value?.refusal;
+  const refusal = best.pause ?? verdict.value?.refusal;
   const short = had !== undefined && cost !== undefined && had < cost.amount;
   const words = short
     ? {
@@ -260,8 +262,3 @@ function Form({ signed }: { signed: SignedInvoice }) {
     </section>
   );
 }
-
-const cheapest = (answers: { value?: Cost | null | undefined }[]) =>
-  answers
-    .flatMap(({ value }) => value ?? [])
-    .reduce<Cost | undefined>((best, each) => (best && best.amount <= each.amount ? best : each), undefined);
