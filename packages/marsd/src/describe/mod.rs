@@ -4,6 +4,7 @@
 //! shown raw and marked. Two messages that a contract reads differently never get the same description.
 
 pub mod conflicts;
+mod decisions;
 mod messages;
 pub mod parameters;
 #[cfg(test)]
@@ -184,5 +185,9 @@ pub async fn messages(
 ) -> Result<Vec<Description>, Failure> {
     let mut facts = Facts::default();
     facts.load(context, messages, timing).await?;
-    Ok(describe_all(context, &mut facts, messages))
+    let mut descriptions = describe_all(context, &mut facts, messages);
+    if timing == Timing::Upcoming {
+        decisions::warn(messages, &mut descriptions);
+    }
+    Ok(descriptions)
 }
