@@ -151,7 +151,7 @@ fn units(refusal: &Refusal) -> (Unit, Unit) {
     }
     let field = refusal.message.strip_suffix(" is out of bounds").unwrap_or_default();
     let unit = match refusal.code {
-        Code::NotFound | Code::EmptyPool if refusal.message.ends_with(" date") => Unit::Day,
+        Code::NotFound | Code::EmptyPool if refusal.message.contains("maturity") => Unit::Day,
         Code::NotFound | Code::Duplicate => Unit::Id,
         Code::InvalidInput if TIME_FIELDS.contains(&field) => Unit::Time,
         Code::AlreadyPaused
@@ -336,7 +336,7 @@ mod tests {
             refusal_message(&paid),
             "duplicate: invoice 1001 is already paid (value 1001, limit once)"
         );
-        let date = Refusal::from(&mars_types::ListError::not_found("date", 1_811_808_000));
+        let date = Refusal::from(&mars_types::ListError::not_found("maturity", 1_811_808_000));
         assert_eq!(refusal_text(&date), "there is no pool for 2027-06-01");
         assert_eq!(refusal_message(&Refusal::new(Code::Chain, "no logo", "", "")), "chain: no logo");
     }

@@ -70,8 +70,8 @@ fn inherit(path: &Path, mut own: Fields, depth: usize) -> Result<(Fields, PathBu
     let (mut fields, folder) = match take::<PathBuf>(&mut own, "extends").map_err(wrong)? {
         None => (own, folder.into()),
         Some(_) if depth == MAX_EXTENDED => {
-            let circle = format!("extends is circular, or spans more than {MAX_EXTENDED} files");
-            return Err(text::file_error(WHAT, path, &circle));
+            let reason = format!("extends is circular, or spans more than {MAX_EXTENDED} files");
+            return Err(text::file_error(WHAT, path, &reason));
         }
         Some(base) => {
             let base = folder.join(base);
@@ -308,6 +308,6 @@ mod tests {
         }
         let circle = tempfile::NamedTempFile::new().unwrap();
         fs::write(&circle, format!("extends = {:?}", circle.path())).unwrap();
-        assert!(Deployment::load(circle.path()).unwrap_err().to_string().contains("circle"));
+        assert!(Deployment::load(circle.path()).unwrap_err().to_string().contains("circular"));
     }
 }

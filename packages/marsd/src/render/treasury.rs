@@ -19,7 +19,7 @@ pub fn mint_receipt(context: &Context, receipt: &MintReceipt) -> Result<Table, F
         ("value", usd(receipt.value)),
         ("fee", token(context, "usdm", receipt.fee)?),
         ("gets", token(context, "usdm", receipt.usdm)?),
-        ("left to mint", token(context, "usdm", receipt.room)?),
+        ("room under the cap", token(context, "usdm", receipt.room)?),
     ]))
 }
 
@@ -69,7 +69,7 @@ pub fn solvency(context: &Context, response: &SolvencyResponse) -> Result<Table,
         ("redemption reserve", token(context, "xms", response.reserve)?),
         ("control ratio", percent(response.control_ratio)),
         ("cap", token(context, "usdm", response.cap_user)?),
-        ("left to mint", token(context, "usdm", response.room)?),
+        ("room under the cap", token(context, "usdm", response.room)?),
         ("cap limited by", binding(response.binding).into()),
         ("minted in total", token(context, "usdm", response.minted)?),
         ("redeemed in total", token(context, "usdm", response.redeemed)?),
@@ -105,7 +105,7 @@ pub fn epoch(context: &Context, response: &EpochResponse) -> Result<Table, Failu
         ("cap", token(context, "usdm", response.cap_user)?),
         ("cap limited by", binding(response.binding).into()),
         ("user-owned", token(context, "usdm", response.user_owned)?),
-        ("left to mint", token(context, "usdm", response.room)?),
+        ("room under the cap", token(context, "usdm", response.room)?),
         ("mint limit", bucket(&response.mint_limit)?),
         ("redemption budget, epoch", bucket(&response.epoch_budget)?),
         ("redemption budget, day", bucket(&response.day_budget)?),

@@ -3,7 +3,7 @@
 use cosmwasm_std::Uint128;
 use mars_client::chain::{Chain, Included};
 use mars_client::{list, message};
-use mars_types::events::{CollateralClaimed, NotesPaid};
+use mars_types::events::{CollateralClaimed, NotesPaid, TermWithdrawn};
 use mars_types::fixed_income::{
     AccountResponse, ClaimReceipt, DateResponse, ExecuteMsg, FORECLOSE_AFTER, ForecloseReceipt,
     ForeclosedResponse, QueryMsg,
@@ -47,10 +47,15 @@ pub async fn run(context: &Context, date: u64, only: Option<&str>, tx: &TxArgs) 
 }
 
 fn payouts(context: &Context, tx: &Included) -> Option<Output> {
-    let received = event::all::<NotesPaid>(tx).into_iter().chain(event::all::<CollateralClaimed>(tx));
-    event::listed(received.collect(), ["received for notes"], |event| match event.text("asset") {
-        "" => [event.token(context, "usdm", "usdm")],
-        _ => [event.amount(context, "amount", "asset")],
+    let received =
+        [event::all::<TermWithdrawn>(tx), event::all::<NotesPaid>(tx), event::all::<CollateralClaimed>(tx)];
+    event::listed(received.into_iter().flatten().collect(), [">received", "for"], |event| {
+        let amount = match event.text("asset") {
+            "" => event.token(context, "usdm", "usdm"),
+            _ => event.amount(context, "amount", "asset"),
+        };
+        let source = if event.text("units").is_empty() { "notes" } else { "pool shares" };
+        [amount, source.into()]
     })
 }
 
