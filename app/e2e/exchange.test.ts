@@ -52,13 +52,15 @@ test("liquidity is added and staked with one signature, and removed with another
   await sees(page, "You removed liquidity from pool 2");
 });
 
-test("a pending transaction is followed after a reload", async () => {
+// A new tab has an empty sessionStorage, and another tab clears the entry in localStorage once it sees the outcome.
+test.each(["sessionStorage", "localStorage"])("a transaction is followed without %s", async (storage) => {
   const { chain } = stage();
   await chain.dev("setAutomine", { on: false });
   const page = await stage().open("/mint?pay=100USDC");
   await press(page, "Mint 100 USDM");
   await sees(page, "Wait for a block");
   await page.waitForFunction(() => localStorage.getItem("mars.pending.mars-local-1") !== null);
+  await page.evaluate(`${storage}.removeItem("mars.pending.mars-local-1")`);
   await page.reload();
   await sees(page, "Wait for a block");
   await chain.dev("mine", { blocks: 1 });

@@ -25,6 +25,12 @@ type Library = typeof import("./sign");
 /** How long after its deadline a new visit still looks for a transaction, in milliseconds. */
 const REMEMBERED = 86_400_000;
 
+/**
+ * The shared list outlives a closed tab. A tab also keeps its own, because another tab may see the outcome and clear
+ * the shared one while this one is unloaded.
+ */
+const storages = (): Storage[] => [localStorage, sessionStorage];
+
 /** Sends transactions in turn. Each place in the app that sends has its own progress, which outlives its tab. */
 export class Transactions {
   private readonly network: Network;
@@ -42,7 +48,9 @@ export class Transactions {
     this.live = live;
     this.link = link;
     this.key = `mars.pending.${network.file.chain_id}`;
-    this.turn = Promise.allSettled(this.stored().map((pending) => this.resume(pending)));
+    const stored = storages().flatMap((storage) => this.stored(storage));
+    const byHash = new Map(stored.map((pending) => [pending.hash, pending]));
+    this.turn = Promise.allSettled([...byHash.values()].map((pending) => this.resume(pending)));
   }
 
   watch = (changed: () => void) => {
@@ -86,7 +94,7 @@ export class Transactions {
       onQueued: () => this.set(place, { stage: "queued" }),
       onPlanned: ({ fee }) => this.set(place, { stage: "signing", fee }),
       onSigned: (pending) => {
-        this.store([...this.stored(), { ...pending, place }]);
+        this.store((all) => [...all, { ...pending, place }]);
         this.set(place, { stage: "waiting", hash: pending.hash, unclear: false, late: false });
       },
       onUnclear: ({ hash }) => this.set(place, { stage: "waiting", hash, unclear: true, late: false }),
@@ -124,18 +132,21 @@ export class Transactions {
     const awaited = shown?.stage === "waiting" ? shown.hash : undefined;
     this.set(earlier === undefined || earlier === awaited ? place : earlier, next);
     if (next.stage === "waiting") return;
-    this.store(this.stored().filter(({ hash }) => hash !== (earlier ?? awaited)));
+    this.store((all) => all.filter(({ hash }) => hash !== (earlier ?? awaited)));
     this.live.refresh();
   }
 
-  private stored(): Stored[] {
-    const all: Stored[] = JSON.parse(localStorage.getItem(this.key) ?? "[]");
+  private stored(storage: Storage): Stored[] {
+    const all: Stored[] = JSON.parse(storage.getItem(this.key) ?? "[]");
     return all.filter(({ until }) => Date.now() < until + REMEMBERED);
   }
 
-  private store(all: Stored[]): void {
-    if (all.length === 0) localStorage.removeItem(this.key);
-    else localStorage.setItem(this.key, JSON.stringify(all));
+  private store(change: (all: Stored[]) => Stored[]): void {
+    for (const storage of storages()) {
+      const all = change(this.stored(storage));
+      if (all.length === 0) storage.removeItem(this.key);
+      else storage.setItem(this.key, JSON.stringify(all));
+    }
   }
 
   private set(place: string, progress: Progress | undefined): void {
