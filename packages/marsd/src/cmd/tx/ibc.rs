@@ -42,7 +42,11 @@ impl Transfer {
             return Ok(false);
         }
         let channels = context.chain()?.ibc_channels().await?;
-        Ok(channels.iter().all(|found| found.channel_id != self.channel || found.port_id == TRANSFER_PORT))
+        Ok(match channels.iter().find(|found| found.channel_id == self.channel) {
+            Some(found) => found.port_id == TRANSFER_PORT,
+            // Programs expect the bridge's `not_listed` for a channel that does not exist.
+            None => context.network()?.contract(BRIDGE).is_err(),
+        })
     }
 
     /// Sends USDM or XMS over the bridge.
