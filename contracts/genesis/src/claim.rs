@@ -11,7 +11,7 @@ use mars_types::{checked_address, Simulation};
 use crate::launch::VESTING;
 use crate::state::{raise, BONUS_VESTS, CONFIG, LAUNCHED};
 
-/// Names of the claim parts, in the order of their bits in the `paid` mask.
+/// Names of the claimable payouts, in the order of their bits in a deposit's `paid` bitmask.
 pub const PARTS: [&str; 3] = ["usdm", "refund", "bonus"];
 
 pub fn execute(
@@ -20,7 +20,7 @@ pub fn execute(
     sender: Addr,
     part: Option<Part>,
 ) -> Result<Response, ContractError> {
-    let (deposit, parts) = claimable(deps.as_ref(), env, &sender, part)?;
+    let (deposit, parts) = claimable_payouts(deps.as_ref(), env, &sender, part)?;
     let events = settle(deps.storage, &sender, &deposit, &parts)?;
     let config = CONFIG.load(deps.storage)?;
     let mut messages: Vec<CosmosMsg> = vec![];
@@ -31,7 +31,7 @@ pub fn execute(
                 messages.push(tokens::pay(&WINDOW.load(deps.storage)?.asset, &sender, amount)?);
             }
             Part::Bonus => {
-                let (upfront, vests) = split(deps.storage, amount)?;
+                let (upfront, vests) = split_bonus(deps.storage, amount)?;
                 if !upfront.is_zero() {
                     messages.push(tokens::transfer(&config.xms, &sender, upfront)?);
                 }
@@ -50,12 +50,13 @@ pub fn execute(
 pub fn simulate(deps: Deps, env: &Env, address: &str, part: Option<Part>) -> Simulation<ClaimReceipt> {
     let receipt = || {
         let account = checked_address(deps.api, "address", address)?;
-        let (_, parts) = claimable(deps, env, &account, part)?;
-        let of = |part| parts.iter().find(|due| due.part == part).map_or(Uint128::zero(), |due| due.amount);
-        let (bonus, vesting) = split(deps.storage, of(Part::Bonus))?;
+        let (_, parts) = claimable_payouts(deps, env, &account, part)?;
+        let amount_of =
+            |part| parts.iter().find(|due| due.part == part).map_or(Uint128::zero(), |due| due.amount);
+        let (bonus, vesting) = split_bonus(deps.storage, amount_of(Part::Bonus))?;
         Ok::<_, ContractError>(ClaimReceipt {
-            usdm: of(Part::Usdm),
-            refund: of(Part::Refund),
+            usdm: amount_of(Part::Usdm),
+            refund: amount_of(Part::Refund),
             bonus,
             vesting,
         })
@@ -64,16 +65,19 @@ pub fn simulate(deps: Deps, env: &Env, address: &str, part: Option<Part>) -> Sim
 }
 
 /// Splits a bonus into its upfront and vesting amounts.
-pub(crate) fn split(storage: &dyn Storage, bonus: Uint128) -> Result<(Uint128, Uint128), ContractError> {
+pub(crate) fn split_bonus(
+    storage: &dyn Storage,
+    bonus: Uint128,
+) -> Result<(Uint128, Uint128), ContractError> {
     if BONUS_VESTS.exists(storage) {
         return Ok((Uint128::zero(), bonus));
     }
-    // Both round down, so the vesting plan always covers all grants.
+    // Both amounts round down, so the vesting plan always covers all grants.
     let part = |bps| Ok::<_, ContractError>(Uint128::new(bps_of_floor(bonus.u128(), bps)?));
     Ok((part(BONUS_AT_ONCE)?, part(VESTING)?))
 }
 
-fn claimable(
+fn claimable_payouts(
     deps: Deps,
     env: &Env,
     account: &Addr,

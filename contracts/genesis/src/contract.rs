@@ -51,7 +51,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
     let (env, sender) = (&env, info.sender);
     match msg {
         ExecuteMsg::Deposit {} => {
-            let rules = rules(deps.as_ref())?;
+            let rules = deposit_rules(deps.as_ref())?;
             deposit(deps, env, sender, Payment::Native(info.funds), &rules)
         }
         ExecuteMsg::Receive(hook) => receive(deps, env, &sender, hook),
@@ -78,7 +78,7 @@ fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Resu
             mars_raise::fund(deps.storage, sender, amount, config.bonus)
         }
         Cw20HookMsg::Deposit {} => {
-            let rules = rules(deps.as_ref())?;
+            let rules = deposit_rules(deps.as_ref())?;
             deposit(deps, env, sender, Payment::Cw20(token.clone(), amount), &rules)
         }
     }
@@ -86,7 +86,7 @@ fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Resu
 
 /// A deposit's weight grows with the time left until deposits close, up to one day, so a last-block deposit
 /// earns almost no bonus.
-fn rules(deps: Deps) -> Result<Rules> {
+fn deposit_rules(deps: Deps) -> Result<Rules> {
     let xms = CONFIG.load(deps.storage)?.bonus;
     Ok(Rules { xms, account_cap: Default::default(), full_weight: FULL_WEIGHT })
 }
@@ -114,7 +114,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
     }?)
 }
 
-/// The only submessage is the treasury's launch.
+/// Handles the reply to the treasury's `Launch`, the only submessage that this contract sends.
 #[entry_point]
 pub fn reply(deps: DepsMut, _env: Env, _reply: Reply) -> Result {
     launch::give_bonus(deps)

@@ -10,20 +10,20 @@ use mars_types::{events, treasury, Asset, Simulation};
 
 use crate::state::{raise, Config, BONUS_VESTS, CONFIG, LAUNCHED};
 
-/// Id of the only submessage.
+/// Reply ID of the `Launch` submessage sent to the treasury.
 pub const AFTER_LAUNCH: u64 = 0;
 
 /// Sends the accepted deposits to the treasury. The bonus is moved only afterwards, because the treasury
 /// counts it as non-circulating.
 pub fn execute(deps: DepsMut, env: &Env, sender: Addr) -> Result<Response, ContractError> {
-    let (raise, receipt) = quote(deps.as_ref(), env)?;
+    let (raise, receipt) = quote_launch(deps.as_ref(), env)?;
     let config = CONFIG.load(deps.storage)?;
     let LaunchReceipt { wanted, accepted, usdm, .. } = receipt;
     let bonus = awarded_bonus(&config, accepted, wanted)?;
     RAISE.save(deps.storage, &Raise { status: Status::Closed, ..raise })?;
     let launched = Launched { at: env.block.time.seconds(), accepted, usdm, bonus };
     LAUNCHED.save(deps.storage, &launched)?;
-    let terms = terms(&config, &raise);
+    let terms = launch_terms(&config, &raise);
     let launch = match WINDOW.load(deps.storage)?.asset {
         Asset::Native(denom) => {
             let launch = treasury::ExecuteMsg::Launch { terms, min_out: usdm };
@@ -43,8 +43,8 @@ pub fn execute(deps: DepsMut, env: &Env, sender: Addr) -> Result<Response, Contr
 
 /// Simulates [`execute`] in the current block.
 pub fn simulate(deps: Deps, env: &Env) -> Simulation<LaunchReceipt> {
-    let receipt = quote(deps, env).and_then(|(_, receipt)| {
-        assert_set_in_treasury(deps, env)?;
+    let receipt = quote_launch(deps, env).and_then(|(_, receipt)| {
+        assert_registered_with_treasury(deps, env)?;
         Ok(receipt)
     });
     Simulation::of(receipt)
@@ -52,7 +52,7 @@ pub fn simulate(deps: Deps, env: &Env) -> Simulation<LaunchReceipt> {
 
 /// Checks that this is the treasury's genesis contract, which the DAO can change. The treasury's simulation
 /// cannot check that, because queries have no sender.
-fn assert_set_in_treasury(deps: Deps, env: &Env) -> Result<(), ContractError> {
+fn assert_registered_with_treasury(deps: Deps, env: &Env) -> Result<(), ContractError> {
     let treasury = CONFIG.load(deps.storage)?.treasury;
     let config: treasury::ConfigResponse =
         mars_control::query(deps.querier, &treasury, &treasury::QueryMsg::Config {})?;
@@ -64,8 +64,9 @@ fn assert_set_in_treasury(deps: Deps, env: &Env) -> Result<(), ContractError> {
     }
 }
 
-/// Runs after the treasury's launch: moves the bonus to the vesting contract and starts the plans that begin
-/// at launch. Nothing is paid upfront, or a depositor could exit and dump the bonus into the new pool.
+/// Runs after the treasury's launch: moves the bonus to the vesting contract and starts the vesting plans
+/// that begin at launch. Nothing is paid upfront, because a depositor could then exit and dump the bonus into
+/// the new pool.
 pub fn give_bonus(deps: DepsMut) -> Result<Response, ContractError> {
     let config = CONFIG.load(deps.storage)?;
     let Launched { at, bonus, .. } = LAUNCHED.load(deps.storage)?;
@@ -88,12 +89,12 @@ pub fn give_bonus(deps: DepsMut) -> Result<Response, ContractError> {
     Ok(response)
 }
 
-/// Part of the bonus that vests if the launch was before 0.16.0, in bp.
+/// Share of the bonus that vests for launches before version 0.16.0, in basis points.
 pub const VESTING: u128 = mars_math::BPS - BONUS_AT_ONCE;
 
 /// Simulates the launch in the treasury, then checks the minimum raise and the stricter conditions of the
 /// first two hours.
-fn quote(deps: Deps, env: &Env) -> Result<(Raise, LaunchReceipt), ContractError> {
+fn quote_launch(deps: Deps, env: &Env) -> Result<(Raise, LaunchReceipt), ContractError> {
     let raise = raise(deps.storage, env)?;
     raise.assert_open("ended but not finalized")?;
     let window = WINDOW.load(deps.storage)?;
@@ -103,8 +104,10 @@ fn quote(deps: Deps, env: &Env) -> Result<(Raise, LaunchReceipt), ContractError>
         return Err(ContractError::Window { what: "the launch window is not open", now, limit });
     }
     let config = CONFIG.load(deps.storage)?;
-    let query_msg =
-        treasury::QueryMsg::SimulateLaunch { asset: window.asset.into(), terms: terms(&config, &raise) };
+    let query_msg = treasury::QueryMsg::SimulateLaunch {
+        asset: window.asset.into(),
+        terms: launch_terms(&config, &raise),
+    };
     let simulation: Simulation<LaunchReceipt> =
         mars_control::query(deps.querier, &config.treasury, &query_msg)?;
     let receipt = simulation.result()?;
@@ -123,14 +126,14 @@ fn quote(deps: Deps, env: &Env) -> Result<(Raise, LaunchReceipt), ContractError>
     Ok((raise, receipt))
 }
 
-fn terms(config: &Config, raise: &Raise) -> LaunchTerms {
+fn launch_terms(config: &Config, raise: &Raise) -> LaunchTerms {
     let Config { mode, cap, bonus, .. } = *config;
     LaunchTerms { mode, deposits: raise.deposits.into(), cap, bonus }
 }
 
-/// With an existing market, the bonus is reduced in proportion to the accepted deposits. Otherwise, pushing
-/// the cap down for one block would distribute the whole bonus for few deposits. In `fresh`, trades cannot
-/// affect the cap.
+/// Returns the total XMS bonus to distribute. In `existing_market` mode, it is scaled by the share of
+/// deposits accepted; otherwise an attacker could depress the cap for one block and have the full bonus paid
+/// on a small raise. In `fresh` mode, trades cannot affect the cap.
 fn awarded_bonus(config: &Config, accepted: Uint128, wanted: Uint128) -> Result<Uint128, ContractError> {
     match config.mode {
         LaunchMode::Fresh { .. } => Ok(config.bonus),

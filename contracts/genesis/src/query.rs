@@ -58,23 +58,23 @@ pub fn invariants(
         let due = |bit: u8, amount: u128| Uint128::new(if deposit.paid & bit == 0 { amount } else { 0 });
         refunds = refunds.checked_add(due(2, Portion::of(&deposit, &raise, accepted)?.refund))?;
         usdm_owed = usdm_owed.checked_add(due(1, Portion::share(&deposit, &raise, usdm)?))?;
-        let own = Portion::share_by_weight(&deposit, &raise, bonus)?;
-        let (upfront, _) = claim::split(deps.storage, own.into())?;
+        let bonus_share = Portion::share_by_weight(&deposit, &raise, bonus)?;
+        let (upfront, _) = claim::split_bonus(deps.storage, bonus_share.into())?;
         xms = xms.checked_add(due(4, upfront.u128()))?;
     }
     if self::raise(deps.storage, env)?.status == Status::Open {
         // Nothing has been paid out yet, so the contract must hold all deposits, not just this page's.
         refunds = raise.deposits.into();
     }
-    let is_held = |asset: Asset, name, amount| {
+    let balance_invariant = |asset: Asset, name, amount| {
         tokens::held_invariant(deps.querier, &env.contract.address, &asset, name, amount)
     };
     let mut checks = vec![
         Invariant::sum("accounts_make_the_deposits", deposits, raise.deposits.into(), is_complete),
         Invariant::sum("accounts_make_the_weights", weights, raise.weights.into(), is_complete),
-        is_held(WINDOW.load(deps.storage)?.asset, "refunds_are_held", refunds),
-        is_held(Asset::Cw20(config.usdm), "usdm_is_held", usdm_owed),
-        is_held(Asset::Cw20(config.xms), "bonus_is_held", xms),
+        balance_invariant(WINDOW.load(deps.storage)?.asset, "refunds_are_held", refunds),
+        balance_invariant(Asset::Cw20(config.usdm), "usdm_is_held", usdm_owed),
+        balance_invariant(Asset::Cw20(config.xms), "bonus_is_held", xms),
     ];
     if raise.status != Status::Closed {
         checks.push(Invariant::equal("nothing_is_accepted_without_a_launch", accepted, zero));

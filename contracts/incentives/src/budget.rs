@@ -38,7 +38,7 @@ pub fn fund(
         Purpose::Mining => {
             budgets.spare = plus(budgets.spare, amount.u128())?;
             let pools = listed(deps.storage, env)?;
-            let duration = duration(plus(budgets.spare, undistributed(&pools)?)?, &params)?;
+            let duration = budget_duration(plus(budgets.spare, undistributed_rewards(&pools)?)?, &params)?;
             InvalidInput::unless_within("budget duration in seconds", duration, 0, MAX_DURATION)?;
             Ok(response.add_events(plan(deps.storage, &params, pools, budgets)?))
         }
@@ -64,7 +64,7 @@ pub fn recover(
     assert_owner(deps.storage, &sender)?;
     let mut budgets = BUDGETS.load(deps.storage)?;
     let mut pools = listed(deps.storage, env)?;
-    budgets.spare = plus(budgets.spare, undistributed(&pools)?)?;
+    budgets.spare = plus(budgets.spare, undistributed_rewards(&pools)?)?;
     for entry in &mut pools {
         entry.pool.stream = Stream::default();
     }
@@ -76,12 +76,12 @@ pub fn recover(
     assert_nonzero(amount)?;
     *budget = minus(*budget, amount.u128())?;
     let params = PARAMS.load(deps.storage)?;
-    let planned = plan(deps.storage, &params, pools, budgets)?;
+    let allocation_events = plan(deps.storage, &params, pools, budgets)?;
     let pay = tokens::transfer(&CONFIG.load(deps.storage)?.xms, &sender, amount)?;
     Ok(Response::new()
         .add_attribute("action", "recover")
         .add_event(events::BudgetRecovered { purpose: purpose.to_string(), recipient: sender, amount })
-        .add_events(planned)
+        .add_events(allocation_events)
         .add_message(pay))
 }
 
@@ -99,40 +99,42 @@ impl Entry {
     }
 }
 
+/// Loads all listed pools, with rewards accrued up to the current block.
 pub fn listed(storage: &dyn Storage, env: &Env) -> Result<Vec<Entry>, ContractError> {
     LISTED.load(storage)?.into_iter().map(|id| Entry::load(storage, env, id)).collect()
 }
 
-/// Total undistributed rewards in these pools' streams, in uxms.
-fn undistributed(entries: &[Entry]) -> Result<u128, ContractError> {
+/// Sums the undistributed rewards of the given pools, in uxms.
+fn undistributed_rewards(entries: &[Entry]) -> Result<u128, ContractError> {
     entries.iter().try_fold(0, |sum, entry| Ok(plus(sum, entry.pool.stream.left()?)?))
 }
 
 /// How long the budget lasts at the configured rate, in seconds.
-fn duration(budget: u128, params: &Params) -> Result<u64, ContractError> {
+fn budget_duration(budget: u128, params: &Params) -> Result<u64, ContractError> {
     let seconds = mars_math::mul_div_ceil(budget, DAY, params.rate.u128())?;
     Ok(u64::try_from(seconds).unwrap_or(u64::MAX))
 }
 
-/// Lists these pools and splits the undistributed budget among them by weight. Any amount that the
-/// rate cannot pay out within the maximum duration stays unallocated, so a donation cannot stop the
-/// owner from lowering the rate.
+/// Saves `entries` as the listed pools and splits the undistributed budget among them by weight.
+/// Any amount that cannot be emitted within the maximum duration stays unallocated, so a donation
+/// cannot stop the owner from lowering the rate.
 pub fn plan(
     storage: &mut dyn Storage,
     params: &Params,
     mut entries: Vec<Entry>,
     mut budgets: Budgets,
 ) -> Result<Vec<Event>, ContractError> {
-    budgets.spare = plus(budgets.spare, undistributed(&entries)?)?;
-    let left = budgets.spare.min(mars_math::mul_div_floor(params.rate.u128(), MAX_DURATION.into(), DAY)?);
-    let duration = duration(left, params)?;
+    budgets.spare = plus(budgets.spare, undistributed_rewards(&entries)?)?;
+    let allocatable =
+        budgets.spare.min(mars_math::mul_div_floor(params.rate.u128(), MAX_DURATION.into(), DAY)?);
+    let duration = budget_duration(allocatable, params)?;
     let total_weight = entries.iter().try_fold(0, |sum, entry| plus(sum, entry.terms.weight.into()))?;
     let mut events = Vec::with_capacity(entries.len());
     let mut lines = Vec::with_capacity(entries.len());
     for Entry { id, terms, pool } in &mut entries {
         let total = match terms.weight {
             0 => 0,
-            weight => mars_math::mul_div_floor(left, weight.into(), total_weight)?,
+            weight => mars_math::mul_div_floor(allocatable, weight.into(), total_weight)?,
         };
         budgets.spare = minus(budgets.spare, total)?;
         pool.stream = if total == 0 { Stream::default() } else { Stream { total, duration, elapsed: 0 } };

@@ -18,7 +18,7 @@ pub fn received(
 ) -> Result<Response, ContractError> {
     let pool = POOL_OF.may_load(deps.storage, token)?;
     let pool = pool.ok_or_else(|| ContractError::NotMined { pool: token.to_string() })?;
-    execute(deps, env, pool, sender, lp)
+    stake_lp(deps, env, pool, sender, lp)
 }
 
 /// Stakes LP tokens that the swap contract minted directly to this contract.
@@ -37,11 +37,11 @@ pub fn minted(
         return Err(ContractError::NotMined { pool: format!("pool {pool}") });
     }
     let staker = checked_address(deps.api, "staker", staker)?;
-    execute(deps, env, pool, staker, lp)
+    stake_lp(deps, env, pool, staker, lp)
 }
 
-/// Rewards so far are settled first, so new LP tokens earn only from now on.
-fn execute(
+/// Stakes LP tokens. Pending rewards are settled first, so the new tokens earn no past rewards.
+fn stake_lp(
     deps: DepsMut,
     env: &Env,
     pool: u32,

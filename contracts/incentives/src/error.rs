@@ -2,9 +2,9 @@ use mars_control::ControlError;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
 
-/// Errors returned by the incentives contract, with the value and the limit it exceeds.
+/// Incentives contract errors, each with the offending value and its limit.
 ///
-/// Displayed like its [`Refusal`].
+/// `Display` uses the [`Refusal`] format.
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {
@@ -12,11 +12,11 @@ pub enum ContractError {
     NotSwap {
         sender: String,
     },
-    /// The pool is not listed.
+    /// The pool is not listed for liquidity rewards.
     NotMined {
         pool: String,
     },
-    /// The day has not ended.
+    /// Trading rewards cannot be claimed until the day ends. `over` is its end, in Unix seconds.
     DayRuns {
         day: u32,
         over: u64,
@@ -49,7 +49,9 @@ impl ContractError {
                 pool,
                 "the LP token of a listed pool",
             ),
-            Self::DayRuns { day, over } => Refusal::new(Code::TooEarly, "the day is not over", day, over),
+            Self::DayRuns { day, over } => {
+                Refusal::new(Code::TooEarly, "the trading day has not ended", day, over)
+            }
             Self::Claimed { day } => {
                 Refusal::new(Code::Claimed, "this day's rewards were already claimed", day, "once")
             }

@@ -11,7 +11,7 @@ use crate::error::ContractError;
 use crate::ledger::Ledger;
 use crate::state::CONFIG;
 
-/// Harvests the sender's rewards from these pools into vesting.
+/// Harvests the sender's rewards from the given pools and sends them to the vesting contract.
 pub fn execute(deps: DepsMut, env: &Env, sender: Addr, pools: &[u32]) -> Result<Response, ContractError> {
     let (ledgers, amount) = compute_harvest(deps.storage, env, &sender, pools)?;
     for ledger in ledgers {
@@ -37,7 +37,7 @@ fn compute_harvest(
     account: &Addr,
     pools: &[u32],
 ) -> Result<(Vec<Ledger>, Uint128), ContractError> {
-    each_once("pools", "the pool", pools, MAX_POOLS)?;
+    each_once("pools", "an entry for this pool", pools, MAX_POOLS)?;
     let mut amount = 0;
     let mut ledgers = Vec::with_capacity(pools.len());
     for pool in pools {

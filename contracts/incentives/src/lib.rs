@@ -5,8 +5,9 @@
 //! more than its funding. After each day ends, traders can claim a rebate on the protocol fees they
 //! paid.
 //!
-//! How to stop it: the guardian or the owner pauses `deposit` or `trades`. Withdrawing LP tokens, harvesting,
-//! funding and all queries keep working. `Withdraw` calls nothing but the LP token.
+//! Emergency controls: the guardian or the owner can pause `deposit` or `trades`. Withdrawing LP
+//! tokens, harvesting, funding and all queries keep working. `Withdraw` calls only the LP token
+//! contract.
 
 #![deny(clippy::arithmetic_side_effects)]
 

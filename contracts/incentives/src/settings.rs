@@ -23,11 +23,11 @@ pub fn update_params(
     PARAMS.save(deps.storage, &params)?;
     let pools = listed(deps.storage, env)?;
     let budgets = BUDGETS.load(deps.storage)?;
-    let planned = plan(deps.storage, &params, pools, budgets)?;
+    let allocation_events = plan(deps.storage, &params, pools, budgets)?;
     Ok(Response::new()
         .add_attribute("action", "update_params")
         .add_event(events::LimitsSet { sender: sender.clone(), what: "update_params".into() })
-        .add_events(planned))
+        .add_events(allocation_events))
 }
 
 pub fn set_pools(
@@ -46,7 +46,7 @@ pub fn set_pools(
         farm.check()?;
         let Farm { pool: id, weight, min_staked } = farm;
         if !seen.insert(id) {
-            return Err(ListError::duplicate("the pool", id).into());
+            return Err(ListError::duplicate("an entry for this pool", id).into());
         }
         let mut entry = match previous.iter().position(|entry| entry.id == id) {
             Some(index) => previous.remove(index),
@@ -63,8 +63,8 @@ pub fn set_pools(
         delist_pool(deps.storage, entry)?;
     }
     let params = PARAMS.load(deps.storage)?;
-    let planned = plan(deps.storage, &params, entries, budgets)?;
-    Ok(Response::new().add_attribute("action", "set_pools").add_events(planned))
+    let allocation_events = plan(deps.storage, &params, entries, budgets)?;
+    Ok(Response::new().add_attribute("action", "set_pools").add_events(allocation_events))
 }
 
 /// Builds the entry for a pool that is being listed or relisted.

@@ -7,7 +7,7 @@ use mars_types::incentives::Params;
 use mars_types::stream::Stream;
 use serde::{Deserialize, Serialize};
 
-/// Addresses of the contracts that this one uses. They never change.
+/// Contract addresses, fixed at instantiation.
 #[cw_serde]
 pub struct Config {
     pub xms: Addr,
@@ -42,7 +42,7 @@ pub struct Pool {
     pub bonus: u128,
 }
 
-/// A pool as stored until 0.3.0, before there were boosts.
+/// Legacy pool storage layout, used until 0.3.0, before boosts were added.
 #[derive(Clone, Copy, Serialize, Deserialize)]
 pub struct FormerPool {
     pub staked: u128,
@@ -73,7 +73,7 @@ pub struct Stake {
     pub extra: u128,
 }
 
-/// A stake as stored until 0.3.0.
+/// Legacy stake storage layout, used until 0.3.0.
 #[derive(Clone, Copy, Serialize, Deserialize)]
 pub struct FormerStake {
     pub lp: u128,
@@ -106,11 +106,11 @@ pub const PARAMS: Item<Params> = Item::new("params");
 pub const LISTED: PackedItem<Vec<u32>> = PackedItem::new("listed");
 /// Pool settings by ID, kept after delisting.
 pub const TERMS: PackedMap<u32, Terms> = PackedMap::new("terms");
-/// LP token of a listed pool → its id.
+/// IDs of the listed pools, by LP token address.
 pub const POOL_OF: PackedMap<&Addr, u32> = PackedMap::new("pool_of");
 pub const POOLS: PackedMap<u32, Pool> = PackedMap::new("pool");
 pub const STAKES: PackedMap<(u32, &Addr), Stake> = PackedMap::new("stake");
-/// Boosts in bp.
+/// Each account's membership boost, in basis points.
 pub const BOOSTS: PackedMap<&Addr, u16> = PackedMap::new("boost");
 pub const BUDGETS: PackedItem<Budgets> = PackedItem::new("budgets");
 /// Non-circulating XMS. `fixed` is the sum of the unallocated budgets, and `lines` holds the

@@ -16,17 +16,17 @@ const DAY: u64 = 86_400;
 /// Scale factor between basis points and an 18-decimal price: 10^18 ÷ 10^4.
 const SHARE_SCALE: u128 = PRICE_ONE / mars_math::BPS;
 
-/// A claim's amount and the resulting budgets.
+/// The amount of a trading reward claim, and the budgets after it is paid.
 struct Claim {
     amount: Uint128,
     budgets: Budgets,
-    /// Days that this claim finalizes.
+    /// Days whose total trading rewards are finalized by this claim.
     finalized: Vec<events::TradeDay>,
 }
 
-/// Moves the rewards for the sender's trades on these days to vesting.
+/// Claims the sender's trading rewards for the given days and sends them to the vesting contract.
 pub fn execute(deps: DepsMut, env: &Env, sender: Addr, days: &[u32]) -> Result<Response, ContractError> {
-    let Claim { amount, budgets, finalized } = claim(deps.as_ref(), env, &sender, days)?;
+    let Claim { amount, budgets, finalized } = compute_claim(deps.as_ref(), env, &sender, days)?;
     for day in days {
         CLAIMED.save(deps.storage, (*day, &sender), &true)?;
     }
@@ -46,14 +46,14 @@ pub fn execute(deps: DepsMut, env: &Env, sender: Addr, days: &[u32]) -> Result<R
 pub fn simulate(deps: Deps, env: &Env, address: &str, days: &[u32]) -> Simulation<HarvestReceipt> {
     let receipt = || {
         let account = checked_address(deps.api, "address", address)?;
-        Ok::<_, ContractError>(HarvestReceipt { amount: claim(deps, env, &account, days)?.amount })
+        Ok::<_, ContractError>(HarvestReceipt { amount: compute_claim(deps, env, &account, days)?.amount })
     };
     Simulation::of(receipt())
 }
 
-fn claim(deps: Deps, env: &Env, account: &Addr, days: &[u32]) -> Result<Claim, ContractError> {
+fn compute_claim(deps: Deps, env: &Env, account: &Addr, days: &[u32]) -> Result<Claim, ContractError> {
     assert_not_paused(deps.storage, env, &Switch::Trades.to_string())?;
-    each_once("days", "the day", days, MAX_DAYS)?;
+    each_once("days", "an entry for this day", days, MAX_DAYS)?;
     for day in days {
         let over = u64::from(*day).saturating_add(1).saturating_mul(DAY);
         if env.block.time.seconds() < over {
@@ -76,7 +76,7 @@ fn claim(deps: Deps, env: &Env, account: &Addr, days: &[u32]) -> Result<Claim, C
                     None => *price.insert(xms_price(deps)?),
                 };
                 let grant = daily_rewards(&params, all, day_price)?;
-                assert_covered(grant, &budgets)?;
+                assert_sufficient_budget(grant, &budgets)?;
                 budgets.trades = minus(budgets.trades, grant)?;
                 budgets.granted = plus(budgets.granted, grant)?;
                 finalized.push(events::TradeDay { day, fees: all, price: day_price, grant: grant.into() });
@@ -91,9 +91,9 @@ fn claim(deps: Deps, env: &Env, account: &Addr, days: &[u32]) -> Result<Claim, C
     Ok(Claim { amount: amount.into(), budgets, finalized })
 }
 
-/// A day can be finalized only if the budget covers it in full. Otherwise the first claimant would
-/// lock in reduced rewards for everyone.
-fn assert_covered(grant: u128, budgets: &Budgets) -> Result<(), ContractError> {
+/// Checks that the budget covers a day's rewards in full. Otherwise the first claimant would lock
+/// in reduced rewards for everyone.
+fn assert_sufficient_budget(grant: u128, budgets: &Budgets) -> Result<(), ContractError> {
     assert_nonzero(budgets.trades.into())?;
     if grant > budgets.trades {
         return Err(ContractError::BudgetShort { grant, left: budgets.trades });
@@ -115,8 +115,8 @@ pub fn mined(deps: Deps, account: Option<&Addr>, days: &[u32]) -> Result<Vec<Min
     Ok(mars_control::query::<MinedResponse>(deps.querier, &swap, &request)?.days)
 }
 
-/// Returns the highest XMS price, so that timing the first claim for a dip does not increase the
-/// reward.
+/// Returns the XMS redemption price (the highest of spot and the TWAPs), so that claiming during a
+/// price dip does not increase the reward.
 // Inlining this would push the caller over the chain's limit of 100 locals per function.
 #[inline(never)]
 fn xms_price(deps: Deps) -> Result<Decimal, ContractError> {

@@ -6,7 +6,7 @@ use crate::error::ContractError;
 use crate::ledger::Ledger;
 use crate::state::TERMS;
 
-/// Returns LP tokens, whether their pool is still listed or not.
+/// Withdraws staked LP tokens, even if the pool has been delisted.
 pub fn execute(
     deps: DepsMut,
     env: &Env,
@@ -17,8 +17,8 @@ pub fn execute(
     let terms = TERMS.may_load(deps.storage, pool)?.ok_or_else(|| ListError::not_found("pool", pool))?;
     assert_nonzero(lp)?;
     let mut ledger = Ledger::load(deps.storage, env, pool, sender)?;
-    let left = subtract(ledger.stake.lp, lp, "the stake (LP units)")?;
-    ledger.set_lp(deps.storage, left)?;
+    let remaining = subtract(ledger.stake.lp, lp, "the stake (LP units)")?;
+    ledger.set_lp(deps.storage, remaining)?;
     ledger.save(deps.storage)?;
     let pay = tokens::transfer(&terms.lp_token, &ledger.account, lp)?;
     Ok(Response::new().add_attribute("action", "withdraw").add_message(pay).add_event(events::LpUnstaked {

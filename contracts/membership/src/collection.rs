@@ -17,7 +17,7 @@ const DESCRIPTION: &str =
 /// The collection logo: a red planet.
 const IMAGE: &str = r##"<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 40 40"><circle cx="20" cy="20" r="18" fill="#c1440e"/></svg>"##;
 
-fn info(deps: Deps) -> StdResult<CollectionInfo> {
+fn load_collection_info(deps: Deps) -> StdResult<CollectionInfo> {
     Ok(CollectionInfo {
         name: NAME.into(),
         symbol: SYMBOL.into(),
@@ -25,7 +25,7 @@ fn info(deps: Deps) -> StdResult<CollectionInfo> {
     })
 }
 
-fn extension() -> CollectionExtension {
+fn collection_metadata() -> CollectionExtension {
     CollectionExtension {
         description: DESCRIPTION.into(),
         image: picture::svg_uri(IMAGE),
@@ -43,13 +43,13 @@ fn contract_info(deps: Deps, env: &Env) -> StdResult<WasmContractInfo> {
 }
 
 pub fn info_and_extension(deps: Deps) -> StdResult<CollectionInfoAndExtensionResponse> {
-    let CollectionInfo { name, symbol, updated_at } = info(deps)?;
-    Ok(CollectionInfoAndExtensionResponse { name, symbol, extension: extension(), updated_at })
+    let CollectionInfo { name, symbol, updated_at } = load_collection_info(deps)?;
+    Ok(CollectionInfoAndExtensionResponse { name, symbol, extension: collection_metadata(), updated_at })
 }
 
-/// Every field of the extension, sorted by key. As in cw721, those without a value are listed as `null`.
+/// Lists the collection extension's fields, sorted by key. As in cw721, unset fields are listed as `null`.
 pub fn attributes() -> StdResult<Vec<CollectionAttribute>> {
-    let extension = extension();
+    let extension = collection_metadata();
     let fields = [
         ("description", to_json_binary(&extension.description)?),
         ("explicit_content", to_json_binary(&extension.explicit_content)?),
@@ -64,7 +64,7 @@ pub fn attributes() -> StdResult<Vec<CollectionAttribute>> {
 pub fn all_info(deps: Deps, env: &Env) -> Result<AllInfoResponse, ContractError> {
     Ok(AllInfoResponse {
         contract_info: contract_info(deps, env)?,
-        collection_info: info(deps)?,
+        collection_info: load_collection_info(deps)?,
         collection_extension: attributes()?,
         num_tokens: nft_query::num_tokens(deps)?.count,
     })
@@ -77,15 +77,15 @@ pub fn config(deps: Deps, env: &Env) -> Result<CollectionConfigResponse, Contrac
         minter_ownership: ownership.clone(),
         creator_ownership: ownership,
         withdraw_address: None,
-        collection_info: info(deps)?,
-        collection_extension: extension(),
+        collection_info: load_collection_info(deps)?,
+        collection_extension: collection_metadata(),
         contract_info: contract_info(deps, env)?,
     })
 }
 
 pub fn sg721_info(deps: Deps) -> StdResult<CollectionInfoResponse> {
     let owner = cw_ownable::get_ownership(deps.storage)?.owner;
-    let extension = extension();
+    let extension = collection_metadata();
     Ok(CollectionInfoResponse {
         creator: owner.map(Addr::into_string).unwrap_or_default(),
         description: extension.description,

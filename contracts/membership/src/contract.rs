@@ -15,7 +15,7 @@ use crate::drops::Changes;
 use crate::error::ContractError;
 use crate::mint::{ListProof, Paid};
 use crate::state::{
-    Config, BOOSTS, CONFIG, DROP_COUNT, HELD, LAST_TOKEN, LISTENERS, POSTPONED_UNTIL, UPDATED_AT,
+    Config, BOOSTS, CONFIG, DROP_COUNT, HELD, LAST_TOKEN, LISTENERS, PAUSES_APPLIED_UNTIL, UPDATED_AT,
 };
 use crate::{
     approvals, collection, drops, forge, mint, nft_query, paused_time, picture, query, reward, settings,
@@ -43,7 +43,7 @@ pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: Instanti
     DROP_COUNT.save(deps.storage, &0)?;
     LAST_TOKEN.save(deps.storage, &0)?;
     HELD.save(deps.storage, &Held::default())?;
-    POSTPONED_UNTIL.save(deps.storage, &env.block.time.seconds())?;
+    PAUSES_APPLIED_UNTIL.save(deps.storage, &env.block.time.seconds())?;
     UPDATED_AT.save(deps.storage, &env.block.time)?;
     Ok(Response::new().add_attribute("action", "instantiate").add_attribute("owner", msg.owner))
 }
@@ -89,16 +89,16 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::SetBoosts { boosts } => settings::set_boosts(deps, &sender, boosts),
         ExecuteMsg::SetListeners { listeners } => settings::set_listeners(deps, &sender, &listeners),
         ExecuteMsg::Pause { switch } => {
-            paused_time::settle(deps.storage, env)?;
+            paused_time::save_extensions(deps.storage, env)?;
             let name = switch.to_string();
             Ok(mars_control::pause_switch(deps, env, &sender, &name, GUARDIAN_PAUSE)?)
         }
         ExecuteMsg::ConfirmPause { switch } => {
-            paused_time::settle(deps.storage, env)?;
+            paused_time::save_extensions(deps.storage, env)?;
             Ok(mars_control::confirm_pause(deps.storage, env, &sender, &switch.to_string())?)
         }
         ExecuteMsg::Unpause { switch } => {
-            paused_time::settle(deps.storage, env)?;
+            paused_time::save_extensions(deps.storage, env)?;
             Ok(mars_control::unpause(deps.storage, env, &sender, &switch.to_string())?)
         }
         ExecuteMsg::SetGuardian { guardian } => Ok(mars_control::set_guardian(deps, env, &sender, guardian)?),
@@ -203,9 +203,9 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
 #[entry_point]
 pub fn migrate(deps: DepsMut, env: Env, _msg: MigrateMsg) -> Result {
     let response = mars_control::upgrade(deps.storage, NAME, VERSION)?;
-    if !POSTPONED_UNTIL.exists(deps.storage) {
+    if !PAUSES_APPLIED_UNTIL.exists(deps.storage) {
         // Ignore pauses from before 0.16.0, so that ended drops do not reopen.
-        POSTPONED_UNTIL.save(deps.storage, &env.block.time.seconds())?;
+        PAUSES_APPLIED_UNTIL.save(deps.storage, &env.block.time.seconds())?;
     }
     UPDATED_AT.save(deps.storage, &env.block.time)?;
     Ok(response)

@@ -23,12 +23,12 @@ pub fn load(storage: &dyn Storage, drop: u32) -> Result<Drop, ContractError> {
 pub fn create(deps: DepsMut, env: &Env, sender: &Addr, mut details: Drop) -> Result<Response, ContractError> {
     assert_owner(deps.storage, sender)?;
     details.check(env.block.time.seconds())?;
-    paused_time::settle(deps.storage, env)?;
+    paused_time::save_extensions(deps.storage, env)?;
     let drop = DROP_COUNT.load(deps.storage)?.saturating_add(1);
     InvalidInput::unless_within("number of drops", drop, 1, MAX_DROPS)?;
     DROP_COUNT.save(deps.storage, &drop)?;
     ART.save(deps.storage, drop, &std::mem::take(&mut details.art))?;
-    save(deps.storage, drop, details, "create_drop")
+    save_drop(deps.storage, drop, details, "create_drop")
 }
 
 /// Updates a drop. To protect holders, `supply` and `end` can only decrease, and the sale terms are frozen
@@ -41,7 +41,7 @@ pub fn update(
     changes: Changes,
 ) -> Result<Response, ContractError> {
     assert_owner(deps.storage, sender)?;
-    paused_time::settle(deps.storage, env)?;
+    paused_time::save_extensions(deps.storage, env)?;
     let mut details = load(deps.storage, drop)?;
     let minted = COUNTS.may_load(deps.storage, drop)?.unwrap_or_default().minted;
     let Changes { supply, end, list, open } = changes;
@@ -61,10 +61,10 @@ pub fn update(
     // An end time in the past closes the drop immediately.
     let now = env.block.time.seconds().min(details.end);
     details.check_terms(now)?;
-    save(deps.storage, drop, details, "update_drop")
+    save_drop(deps.storage, drop, details, "update_drop")
 }
 
-fn save(
+fn save_drop(
     storage: &mut dyn Storage,
     drop: u32,
     details: Drop,

@@ -23,6 +23,7 @@ pub enum ContractError {
         now: u64,
         end: u64,
     },
+    /// The account and mint limit are not on the allowlist.
     NotOnList {
         account: Addr,
         limit: u32,
@@ -39,10 +40,11 @@ pub enum ContractError {
         amount: Uint128,
         expected: Uint128,
     },
+    /// The token is equipped and must be unequipped first.
     Worn {
         token: u64,
     },
-    /// A listener still has the previous wearer's old boost.
+    /// A listener contract has a stale boost for the account that last equipped the token.
     Behind {
         account: Addr,
     },

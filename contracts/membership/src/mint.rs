@@ -50,7 +50,7 @@ pub fn execute(
     proof: Option<&ListProof>,
     paid: &Paid,
 ) -> Result<Response, ContractError> {
-    let MintResult { counts, minted, id, price } = mint(deps.as_ref(), env, &account, drop, proof)?;
+    let MintResult { counts, minted, id, price } = compute_mint(deps.as_ref(), env, &account, drop, proof)?;
     assert_price(deps.as_ref(), price, paid)?;
     COUNTS.save(deps.storage, drop, &counts)?;
     MINTED.save(deps.storage, (drop, &account), &minted)?;
@@ -89,18 +89,18 @@ pub fn simulate(
     drop: u32,
     proof: Option<&ListProof>,
 ) -> Result<MintReceipt, ContractError> {
-    let MintResult { counts, id, .. } = mint(deps, env, account, drop, proof)?;
+    let MintResult { counts, id, .. } = compute_mint(deps, env, account, drop, proof)?;
     Ok(MintReceipt { token_id: id.to_string(), number: counts.minted })
 }
 
-fn mint(
+fn compute_mint(
     deps: Deps,
     env: &Env,
     account: &Addr,
     drop: u32,
     proof: Option<&ListProof>,
 ) -> Result<MintResult, ContractError> {
-    let details = PausedTime::load(deps.storage, env)?.add_to(drops::load(deps.storage, drop)?);
+    let details = PausedTime::load(deps.storage, env)?.extend_drop(drops::load(deps.storage, drop)?);
     assert_not_paused(deps.storage, env, &Switch::Mint.to_string())?;
     let now = env.block.time.seconds();
     if now > details.end {

@@ -16,22 +16,25 @@ use crate::state::{Counts, Token, COUNTS, DROP_COUNT, OPERATORS, OWNED, TOKENS};
 use crate::token::{self, load};
 
 /// As in cw721, an empty `start_after` selects the first page.
-fn cursor(start_after: Option<String>) -> Option<String> {
+fn normalize_cursor(start_after: Option<String>) -> Option<String> {
     start_after.filter(|text| !text.is_empty())
 }
 
-fn approval(spender: &Addr, expires: Expiration) -> Approval {
+fn to_approval(spender: &Addr, expires: Expiration) -> Approval {
     Approval { spender: spender.to_string(), expires }
 }
 
-fn approvals(env: &Env, token: &Token, include_expired: Option<bool>) -> Vec<Approval> {
+fn token_approvals(env: &Env, token: &Token, include_expired: Option<bool>) -> Vec<Approval> {
     let keep_expired = include_expired.unwrap_or_default();
     let valid = token.approvals.iter().filter(|(_, expires)| keep_expired || !expires.is_expired(&env.block));
-    valid.map(|(spender, expires)| approval(spender, *expires)).collect()
+    valid.map(|(spender, expires)| to_approval(spender, *expires)).collect()
 }
 
 fn owner_and_approvals(env: &Env, token: &Token, include_expired: Option<bool>) -> OwnerOfResponse {
-    OwnerOfResponse { owner: token.owner.to_string(), approvals: approvals(env, token, include_expired) }
+    OwnerOfResponse {
+        owner: token.owner.to_string(),
+        approvals: token_approvals(env, token, include_expired),
+    }
 }
 
 pub fn owner_of(
@@ -53,9 +56,10 @@ pub fn approval_of(
 ) -> Result<ApprovalResponse, ContractError> {
     let (_, token) = load(deps.storage, token_id)?;
     if token.owner.as_str() == spender {
-        return Ok(ApprovalResponse { approval: approval(&token.owner, Expiration::Never {}) });
+        return Ok(ApprovalResponse { approval: to_approval(&token.owner, Expiration::Never {}) });
     }
-    let approval = approvals(env, &token, include_expired).into_iter().find(|entry| entry.spender == spender);
+    let approval =
+        token_approvals(env, &token, include_expired).into_iter().find(|entry| entry.spender == spender);
     Ok(ApprovalResponse { approval: approval.ok_or_else(|| ListError::not_found("approval", spender))? })
 }
 
@@ -65,7 +69,9 @@ pub fn approvals_of(
     token_id: &str,
     include_expired: Option<bool>,
 ) -> Result<ApprovalsResponse, ContractError> {
-    Ok(ApprovalsResponse { approvals: approvals(env, &load(deps.storage, token_id)?.1, include_expired) })
+    Ok(ApprovalsResponse {
+        approvals: token_approvals(env, &load(deps.storage, token_id)?.1, include_expired),
+    })
 }
 
 pub fn operator(
@@ -81,7 +87,7 @@ pub fn operator(
     let expires = OPERATORS.may_load(deps.storage, (&owner, &operator))?;
     let expires = expires.filter(|expires| keep_expired || !expires.is_expired(&env.block));
     let expires = expires.ok_or_else(|| ListError::not_found("operator", &operator))?;
-    Ok(OperatorResponse { approval: approval(&operator, expires) })
+    Ok(OperatorResponse { approval: to_approval(&operator, expires) })
 }
 
 pub fn operators(
@@ -93,8 +99,9 @@ pub fn operators(
     limit: Option<u32>,
 ) -> Result<OperatorsResponse, ContractError> {
     let owner = checked_address(deps.api, "owner", owner)?;
-    let after =
-        cursor(start_after).map(|address| checked_address(deps.api, "start_after", &address)).transpose()?;
+    let after = normalize_cursor(start_after)
+        .map(|address| checked_address(deps.api, "start_after", &address))
+        .transpose()?;
     let keep_expired = include_expired.unwrap_or_default();
     let entries = OPERATORS.prefix(&owner).range(
         deps.storage,
@@ -106,7 +113,7 @@ pub fn operators(
         entry.as_ref().map_or(true, |(_, expires)| keep_expired || !expires.is_expired(&env.block))
     });
     let operators =
-        valid.take(page(limit)).map(|entry| entry.map(|(account, expires)| approval(&account, expires)));
+        valid.take(page(limit)).map(|entry| entry.map(|(account, expires)| to_approval(&account, expires)));
     Ok(OperatorsResponse { operators: operators.collect::<StdResult<_>>()? })
 }
 
@@ -139,7 +146,7 @@ pub fn tokens(
     start_after: Option<String>,
     limit: Option<u32>,
 ) -> Result<TokensResponse, ContractError> {
-    let after = cursor(start_after).map(|id| token::number(&id)).transpose()?;
+    let after = normalize_cursor(start_after).map(|id| token::number(&id)).transpose()?;
     let ids: Vec<u64> = match owner {
         Some(owner) => {
             let owner = checked_address(deps.api, "owner", owner)?;

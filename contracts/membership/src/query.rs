@@ -28,7 +28,7 @@ pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
 }
 
 pub fn drop(deps: Deps, env: &Env, drop: u32) -> Result<DropResponse, ContractError> {
-    with_art(deps, without_art(deps, PausedTime::load(deps.storage, env)?, drop)?)
+    attach_art(deps, load_drop_without_art(deps, PausedTime::load(deps.storage, env)?, drop)?)
 }
 
 pub fn drops(
@@ -38,7 +38,7 @@ pub fn drops(
     limit: Option<u32>,
 ) -> Result<DropsResponse, ContractError> {
     let drops = drops_without_art(deps, env, start_after, limit)?.drops;
-    let drops: Result<_, _> = drops.into_iter().map(|drop| with_art(deps, drop)).collect();
+    let drops: Result<_, _> = drops.into_iter().map(|drop| attach_art(deps, drop)).collect();
     Ok(DropsResponse { drops: drops? })
 }
 
@@ -51,12 +51,12 @@ pub fn drops_without_art(
     let paused = PausedTime::load(deps.storage, env)?;
     let first = start_after.unwrap_or_default().saturating_add(1);
     let numbers = (first..=DROP_COUNT.load(deps.storage)?).take(page(limit));
-    let drops: Result<_, _> = numbers.map(|number| without_art(deps, paused, number)).collect();
+    let drops: Result<_, _> = numbers.map(|number| load_drop_without_art(deps, paused, number)).collect();
     Ok(DropsResponse { drops: drops? })
 }
 
-fn without_art(deps: Deps, paused: PausedTime, drop: u32) -> Result<DropResponse, ContractError> {
-    let details = paused.add_to(drops::load(deps.storage, drop)?);
+fn load_drop_without_art(deps: Deps, paused: PausedTime, drop: u32) -> Result<DropResponse, ContractError> {
+    let details = paused.extend_drop(drops::load(deps.storage, drop)?);
     let Counts { minted, alive } = COUNTS.may_load(deps.storage, drop)?.unwrap_or_default();
     let reward = ROUNDS.may_load(deps.storage, drop)?.map(|round| RewardRound {
         round: round.number,
@@ -67,11 +67,12 @@ fn without_art(deps: Deps, paused: PausedTime, drop: u32) -> Result<DropResponse
     Ok(DropResponse { drop, details, minted, alive, reward })
 }
 
-fn with_art(deps: Deps, mut response: DropResponse) -> Result<DropResponse, ContractError> {
+fn attach_art(deps: Deps, mut response: DropResponse) -> Result<DropResponse, ContractError> {
     response.details.art = ART.load(deps.storage, response.drop)?;
     Ok(response)
 }
 
+/// Queries an account's equipped tokens and total boost.
 pub fn worn(deps: Deps, account: &Addr) -> Result<WornResponse, ContractError> {
     let worn = WORN.may_load(deps.storage, account)?.unwrap_or_default();
     let mut tokens = vec![];
@@ -92,7 +93,7 @@ pub fn non_circulating(deps: Deps) -> Result<NonCirculatingResponse, ContractErr
     Ok(NonCirculatingResponse { amount: HELD.load(deps.storage)?.fixed.into() })
 }
 
-/// Recounts one page of tokens, and checks unclaimed rewards against the XMS balance.
+/// Checks one page of tokens against the stored counts, and unclaimed rewards against the XMS balance.
 pub fn invariants(
     deps: Deps,
     env: &Env,
@@ -135,6 +136,7 @@ pub fn invariants(
     Ok(invariants.into())
 }
 
+/// Returns the page size for a query, applying the default and maximum limits.
 pub fn page(limit: Option<u32>) -> usize {
     usize::try_from(limit.unwrap_or(DEFAULT_LIMIT).min(MAX_LIMIT)).unwrap_or(usize::MAX)
 }

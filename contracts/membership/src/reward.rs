@@ -37,8 +37,8 @@ pub fn fund(
     assert_nonzero(amount)?;
     assert_nonzero(each)?;
     let now = env.block.time.seconds();
-    let [shortest, longest] = REWARD_TIME.map(|seconds| now.saturating_add(seconds));
-    InvalidInput::unless_within("until", until, shortest, longest)?;
+    let [earliest, latest] = REWARD_TIME.map(|seconds| now.saturating_add(seconds));
+    InvalidInput::unless_within("until", until, earliest, latest)?;
     let last = ROUNDS.may_load(deps.storage, drop)?.unwrap_or_default();
     if now <= last.until {
         return Err(ContractError::TooEarly { now, from: last.until.saturating_add(1) });
@@ -52,7 +52,7 @@ pub fn fund(
         let round = Round { number: last.number.saturating_add(1), each, until, left: needed };
         ROUNDS.save(deps.storage, drop, &round)?;
         update_unclaimed_total(deps.storage, |held| plus(held, needed))?;
-        response = response.add_event(event(drop, &round, "fund", needed.into()));
+        response = response.add_event(reward_event(drop, &round, "fund", needed.into()));
     }
     if !returned.is_zero() {
         response = response.add_message(tokens::transfer(xms, sender, returned)?);
@@ -79,14 +79,14 @@ pub fn claim(
             return Err(ContractError::NoReward { drop: token.drop });
         }
         if token.round >= round.number {
-            return Err(ListError::duplicate("this token's reward claim", id).into());
+            return Err(ListError::duplicate("a reward claim for this token", id).into());
         }
         round.left = minus(round.left, round.each)?;
         token.round = round.number;
         sum = plus(sum, round.each)?;
         TOKENS.save(deps.storage, id, &token)?;
         ROUNDS.save(deps.storage, token.drop, &round)?;
-        claimed.push(event(token.drop, &round, "claim", round.each.into()));
+        claimed.push(reward_event(token.drop, &round, "claim", round.each.into()));
     }
     update_unclaimed_total(deps.storage, |held| minus(held, sum))?;
     let pay = tokens::transfer(&CONFIG.load(deps.storage)?.xms, sender, sum.into())?;
@@ -112,7 +112,7 @@ fn close_round(storage: &mut dyn Storage, drop: u32, mut round: Round) -> Result
     update_unclaimed_total(storage, |held| minus(held, left))?;
     let config = CONFIG.load(storage)?;
     let pay = tokens::transfer(&config.xms, &config.fee_collector, left.into())?;
-    Ok(Response::new().add_event(event(drop, &round, "end", left.into())).add_message(pay))
+    Ok(Response::new().add_event(reward_event(drop, &round, "end", left.into())).add_message(pay))
 }
 
 fn update_unclaimed_total(
@@ -124,7 +124,7 @@ fn update_unclaimed_total(
     Ok(HELD.save(storage, &Held { fixed, ..held })?)
 }
 
-fn event(drop: u32, round: &Round, what: &str, amount: Uint128) -> events::TokenReward {
+fn reward_event(drop: u32, round: &Round, what: &str, amount: Uint128) -> events::TokenReward {
     let (round, left) = (round.number, round.left.into());
     events::TokenReward { drop, round, what: what.into(), amount, left }
 }

@@ -10,7 +10,7 @@ pub fn set_boosts(deps: DepsMut, sender: &Addr, boosts: Boosts) -> Result<Respon
     assert_owner(deps.storage, sender)?;
     boosts.check()?;
     BOOSTS.save(deps.storage, &boosts)?;
-    Ok(response(sender, "set_boosts"))
+    Ok(settings_response(sender, "set_boosts"))
 }
 
 pub fn set_listeners(deps: DepsMut, sender: &Addr, listeners: &[String]) -> Result<Response, ContractError> {
@@ -20,15 +20,15 @@ pub fn set_listeners(deps: DepsMut, sender: &Addr, listeners: &[String]) -> Resu
     for listener in listeners {
         let address = checked_address(deps.api, "listener", listener)?;
         if checked.contains(&address) {
-            return Err(ListError::duplicate("the listener", listener).into());
+            return Err(ListError::duplicate("an entry for this listener", listener).into());
         }
         checked.push(address);
     }
     LISTENERS.save(deps.storage, &checked)?;
-    Ok(response(sender, "set_listeners"))
+    Ok(settings_response(sender, "set_listeners"))
 }
 
-fn response(sender: &Addr, what: &str) -> Response {
+fn settings_response(sender: &Addr, what: &str) -> Response {
     Response::new()
         .add_attribute("action", what)
         .add_event(events::LimitsSet { sender: sender.clone(), what: what.into() })

@@ -26,7 +26,9 @@ pub struct Counts {
 /// An account's mint counts for one drop.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 pub struct Minted {
+    /// Tokens minted through the allowlist.
     pub from_list: u32,
+    /// Tokens minted in the public sale.
     pub in_sale: u32,
 }
 
@@ -62,7 +64,7 @@ pub struct Token {
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Slot {
     pub token: u64,
-    /// Boost in bp, recorded by the latest `Wear` or `Tell`.
+    /// Boost in basis points, as of the latest `Wear` or `Tell` message.
     pub bps: u16,
 }
 
@@ -81,10 +83,10 @@ pub const BOOSTS: Item<Boosts> = Item::new("boosts");
 pub const LISTENERS: Item<Vec<Addr>> = Item::new("listeners");
 /// Number of drops; they are numbered from 1.
 pub const DROP_COUNT: Item<u32> = Item::new("drop_count");
-/// Drops, by id. Excludes the artwork and any pause extension after [`POSTPONED_UNTIL`].
+/// Drops, by id. Excludes the artwork and any pause extension after [`PAUSES_APPLIED_UNTIL`].
 pub const DROPS: Map<u32, Drop> = Map::new("drop");
 /// Time up to which pauses have been applied to the stored drops, in Unix seconds.
-pub const POSTPONED_UNTIL: Item<u64> = Item::new("postponed_until");
+pub const PAUSES_APPLIED_UNTIL: Item<u64> = Item::new("postponed_until");
 /// When the contract was instantiated or last migrated.
 pub const UPDATED_AT: Item<Timestamp> = Item::new("updated_at");
 pub const ART: Map<u32, String> = Map::new("art");
@@ -98,6 +100,7 @@ pub const TOKENS: PackedMap<u64, Token> = PackedMap::new("token");
 pub const OWNED: PackedMap<(&Addr, u64), bool> = PackedMap::new("owned");
 /// Operator approvals, by owner and operator.
 pub const OPERATORS: Map<(&Addr, &Addr), Expiration> = Map::new("operator");
+/// Equipped tokens, by account.
 pub const WORN: PackedMap<&Addr, Worn> = PackedMap::new("worn");
-/// Rewards that have not been claimed.
+/// Total unclaimed XMS rewards, reported as non-circulating.
 pub const HELD: PackedItem<Held> = PackedItem::new(HELD_KEY);

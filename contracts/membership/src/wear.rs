@@ -20,7 +20,7 @@ impl Worn {
     }
 }
 
-/// Index of a class in [`Worn::slots`].
+/// Returns the index of a token class in [`Worn::slots`].
 pub fn place(class: Class) -> usize {
     match class {
         Class::BoardingPass => 0,
@@ -29,7 +29,7 @@ pub fn place(class: Class) -> usize {
     }
 }
 
-fn load(storage: &dyn Storage, account: &Addr) -> StdResult<Worn> {
+fn load_equipped(storage: &dyn Storage, account: &Addr) -> StdResult<Worn> {
     Ok(WORN.may_load(storage, account)?.unwrap_or_default())
 }
 
@@ -38,12 +38,12 @@ pub fn wear(deps: DepsMut, sender: Addr, token_id: &str) -> Result<Response, Con
     let (id, mut token) = load_own(deps.storage, token_id, &sender)?;
     assert_not_worn(id, &token)?;
     let class = drops::load(deps.storage, token.drop)?.class;
-    let mut worn = load(deps.storage, &sender)?;
+    let mut worn = load_equipped(deps.storage, &sender)?;
     let slot = worn.slots.get_mut(place(class)).filter(|slot| slot.is_none());
-    let slot = slot.ok_or_else(|| ListError::duplicate("a token of this class", class))?;
+    let slot = slot.ok_or_else(|| ListError::duplicate("an equipped token of this class", class))?;
     *slot = Some(Slot { token: id, bps: BOOSTS.load(deps.storage)?.of(class, token.level) });
     if let Some(account) = token.last_wearer {
-        if load(deps.storage, &account)?.behind {
+        if load_equipped(deps.storage, &account)?.behind {
             return Err(ContractError::Behind { account });
         }
     }
@@ -62,7 +62,7 @@ pub fn take_off(deps: DepsMut, sender: Addr, token_id: &str) -> Result<Response,
     }
     token.worn = false;
     TOKENS.save(deps.storage, id, &token)?;
-    let mut worn = load(deps.storage, &sender)?;
+    let mut worn = load_equipped(deps.storage, &sender)?;
     for slot in &mut worn.slots {
         if slot.is_some_and(|slot| slot.token == id) {
             *slot = None;
@@ -77,7 +77,7 @@ pub fn take_off(deps: DepsMut, sender: Addr, token_id: &str) -> Result<Response,
     let notifications: Vec<SubMsg> = notifications.collect();
     Ok(Response::new()
         .add_attribute("action", "take_off")
-        .add_event(event(sender, &worn))
+        .add_event(boost_event(sender, &worn))
         .add_submessages(notifications))
 }
 
@@ -85,15 +85,15 @@ pub fn take_off(deps: DepsMut, sender: Addr, token_id: &str) -> Result<Response,
 pub fn reply(deps: DepsMut, reply: &Reply) -> Result<Response, ContractError> {
     let account = String::from_utf8_lossy(&reply.payload);
     let account = checked_address(deps.api, "account", &account)?;
-    let worn = Worn { behind: true, ..load(deps.storage, &account)? };
+    let worn = Worn { behind: true, ..load_equipped(deps.storage, &account)? };
     WORN.save(deps.storage, &account, &worn)?;
-    Ok(Response::new().add_event(event(account, &worn)))
+    Ok(Response::new().add_event(boost_event(account, &worn)))
 }
 
 /// Recalculates an account's boost and notifies the listeners. Reverts if any listener fails.
 pub fn tell(deps: DepsMut, account: &str) -> Result<Response, ContractError> {
     let account = checked_address(deps.api, "account", account)?;
-    let (mut worn, boosts) = (load(deps.storage, &account)?, BOOSTS.load(deps.storage)?);
+    let (mut worn, boosts) = (load_equipped(deps.storage, &account)?, BOOSTS.load(deps.storage)?);
     for slot in worn.slots.iter_mut().flatten() {
         let token = TOKENS.may_load(deps.storage, slot.token)?;
         let token = token.ok_or_else(|| ListError::not_found("token", slot.token))?;
@@ -113,7 +113,7 @@ fn save_and_notify(
     let messages = boost_messages(deps.storage, &account, &worn)?;
     Ok(Response::new()
         .add_attribute("action", action)
-        .add_event(event(account, &worn))
+        .add_event(boost_event(account, &worn))
         .add_messages(messages))
 }
 
@@ -122,6 +122,6 @@ fn boost_messages(storage: &dyn Storage, account: &Addr, worn: &Worn) -> StdResu
     LISTENERS.load(storage)?.iter().map(|listener| tokens::execute(listener, &msg, vec![])).collect()
 }
 
-fn event(account: Addr, worn: &Worn) -> events::Worn {
+fn boost_event(account: Addr, worn: &Worn) -> events::Worn {
     events::Worn { account, boost: worn.boost(), behind: worn.behind }
 }

@@ -8,11 +8,11 @@ use mars_types::{checked_address, Simulation};
 
 use crate::state::{CONFIG, OUTCOME};
 
-/// Names of the claim parts, in the order of their bits in the `paid` mask.
+/// Names of the claimable payouts, in the order of their bits in a deposit's `paid` bitmask.
 pub const PARTS: [&str; 2] = ["refund", "xms"];
 
 pub fn execute(deps: DepsMut, sender: Addr, part: Option<Part>) -> Result<Response, ContractError> {
-    let (deposit, parts) = claimable(deps.as_ref(), &sender, part)?;
+    let (deposit, parts) = claimable_payouts(deps.as_ref(), &sender, part)?;
     let events = settle(deps.storage, &sender, &deposit, &parts)?;
     let mut messages: Vec<CosmosMsg> = vec![];
     for Due { part, amount, .. } in parts {
@@ -32,14 +32,18 @@ pub fn execute(deps: DepsMut, sender: Addr, part: Option<Part>) -> Result<Respon
 pub fn simulate(deps: Deps, address: &str, part: Option<Part>) -> Simulation<ClaimReceipt> {
     let receipt = || {
         let account = checked_address(deps.api, "address", address)?;
-        let (_, parts) = claimable(deps, &account, part)?;
-        let of = |part| parts.iter().find(|due| due.part == part).map_or(Uint128::zero(), |due| due.amount);
-        Ok::<_, ContractError>(ClaimReceipt { refund: of(Part::Refund), vesting: of(Part::Xms) })
+        let (_, parts) = claimable_payouts(deps, &account, part)?;
+        let amount_of =
+            |part| parts.iter().find(|due| due.part == part).map_or(Uint128::zero(), |due| due.amount);
+        Ok::<_, ContractError>(ClaimReceipt {
+            refund: amount_of(Part::Refund),
+            vesting: amount_of(Part::Xms),
+        })
     };
     Simulation::of(receipt())
 }
 
-fn claimable(
+fn claimable_payouts(
     deps: Deps,
     account: &Addr,
     requested: Option<Part>,

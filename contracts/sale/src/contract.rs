@@ -56,7 +56,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
     let (env, sender) = (&env, info.sender);
     match msg {
         ExecuteMsg::Buy {} => {
-            let rules = rules(deps.as_ref())?;
+            let rules = deposit_rules(deps.as_ref())?;
             deposit(deps, env, sender, Payment::Native(info.funds), &rules)
         }
         ExecuteMsg::Receive(hook) => receive(deps, env, &sender, hook),
@@ -85,14 +85,14 @@ fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Resu
             mars_raise::fund(deps.storage, sender, amount, config.supply)
         }
         Cw20HookMsg::Buy {} => {
-            let rules = rules(deps.as_ref())?;
+            let rules = deposit_rules(deps.as_ref())?;
             deposit(deps, env, sender, Payment::Cw20(token.clone(), amount), &rules)
         }
     }
 }
 
 /// Deposit rules for the sale. Payments are not weighted by time.
-fn rules(deps: Deps) -> Result<Rules> {
+fn deposit_rules(deps: Deps) -> Result<Rules> {
     let Config { supply, account_cap, .. } = CONFIG.load(deps.storage)?;
     Ok(Rules { xms: supply, account_cap, full_weight: 0 })
 }

@@ -12,7 +12,7 @@ use crate::state::{Config, Payouts, CONFIG, OUTCOME, PAYOUTS};
 /// Finalizes the sale and moves the buyers' XMS to the vesting contract. The result does not depend on the
 /// time of the call.
 pub fn execute(deps: DepsMut, env: &Env, sender: Addr) -> Result<Response, ContractError> {
-    let (raise, outcome) = quote(deps.as_ref(), env)?;
+    let (raise, outcome) = quote_outcome(deps.as_ref(), env)?;
     let Outcome { accepted, sold, bonus, .. } = outcome;
     RAISE.save(deps.storage, &Raise { status: Status::Closed, ..raise })?;
     OUTCOME.save(deps.storage, &outcome)?;
@@ -33,10 +33,10 @@ pub fn execute(deps: DepsMut, env: &Env, sender: Addr) -> Result<Response, Contr
 
 /// Simulates [`execute`] in the current block.
 pub fn simulate(deps: Deps, env: &Env) -> Simulation<Outcome> {
-    Simulation::of(quote(deps, env).map(|(_, outcome)| outcome))
+    Simulation::of(quote_outcome(deps, env).map(|(_, outcome)| outcome))
 }
 
-fn quote(deps: Deps, env: &Env) -> Result<(Raise, Outcome), ContractError> {
+fn quote_outcome(deps: Deps, env: &Env) -> Result<(Raise, Outcome), ContractError> {
     let raise = RAISE.load(deps.storage)?;
     raise.assert_open("ended but not finalized")?;
     let (now, end) = (env.block.time.seconds(), WINDOW.load(deps.storage)?.end);
@@ -53,7 +53,7 @@ fn quote(deps: Deps, env: &Env) -> Result<(Raise, Outcome), ContractError> {
     Ok((raise, outcome(&config, raise.deposits, supply)?))
 }
 
-/// Result for `paid` units of the asset and `supply` uxms.
+/// Computes the sale's outcome from the total `paid` (base units) and the XMS `supply` on offer (uxms).
 pub fn outcome(config: &Config, paid: u128, supply: Uint128) -> Result<Outcome, ContractError> {
     let (price, decimals) = (config.price.atomics().u128(), [token::DECIMALS, config.decimals]);
     let full_cost = quote_of_base_ceil(supply.u128(), price, decimals)?;

@@ -9,9 +9,10 @@ use mars_types::ListError;
 
 use crate::state::{Payouts, CONFIG, PAYOUTS};
 
-/// Sends the stakers' part to staking as an emission, which must be planned with exactly this total.
+/// Sends the stakers' share of the XMS to the staking contract, which must have an emission scheduled for
+/// exactly that amount.
 pub fn fund_stakers(deps: DepsMut) -> Result<Response, ContractError> {
-    let payouts = finished(deps.storage)?;
+    let payouts = load_final_payouts(deps.storage)?;
     let total = payouts.stakers;
     assert_nonzero(total)?;
     let config = CONFIG.load(deps.storage)?;
@@ -26,12 +27,13 @@ pub fn fund_stakers(deps: DepsMut) -> Result<Response, ContractError> {
     Ok(payout_response("fund_stakers", total).add_message(fund))
 }
 
+/// Sends the sale proceeds to the owner.
 pub fn collect(deps: DepsMut) -> Result<Response, ContractError> {
-    let payouts = finished(deps.storage)?;
+    let payouts = load_final_payouts(deps.storage)?;
     let proceeds = payouts.proceeds;
     assert_nonzero(proceeds)?;
     PAYOUTS.save(deps.storage, &Payouts { proceeds: Uint128::zero(), ..payouts })?;
-    let pay = tokens::pay(&WINDOW.load(deps.storage)?.asset, &owner(deps.storage)?, proceeds)?;
+    let pay = tokens::pay(&WINDOW.load(deps.storage)?.asset, &load_owner(deps.storage)?, proceeds)?;
     Ok(payout_response("collect", proceeds).add_message(pay))
 }
 
@@ -39,23 +41,23 @@ pub fn collect(deps: DepsMut) -> Result<Response, ContractError> {
 pub fn recover(deps: DepsMut) -> Result<Response, ContractError> {
     let stakers = match RAISE.load(deps.storage)?.status {
         Status::Cancelled => Uint128::zero(),
-        _ => finished(deps.storage)?.stakers,
+        _ => load_final_payouts(deps.storage)?.stakers,
     };
     let amount = held(deps.storage)?.checked_sub(stakers)?;
     assert_nonzero(amount)?;
     release(deps.storage, amount)?;
-    let pay = tokens::transfer(&CONFIG.load(deps.storage)?.xms, &owner(deps.storage)?, amount)?;
+    let pay = tokens::transfer(&CONFIG.load(deps.storage)?.xms, &load_owner(deps.storage)?, amount)?;
     Ok(payout_response("recover", amount).add_message(pay))
 }
 
-fn finished(storage: &dyn Storage) -> Result<Payouts, ContractError> {
+fn load_final_payouts(storage: &dyn Storage) -> Result<Payouts, ContractError> {
     match RAISE.load(storage)?.status {
         Status::Closed => Ok(PAYOUTS.load(storage)?),
         status => Err(ContractError::WrongStatus { status, expected: "finished" }),
     }
 }
 
-fn owner(storage: &dyn Storage) -> Result<Addr, ContractError> {
+fn load_owner(storage: &dyn Storage) -> Result<Addr, ContractError> {
     let owner = cw_ownable::get_ownership(storage)?.owner;
     Ok(owner.ok_or_else(|| ListError::not_found("owner", "none"))?)
 }

@@ -55,14 +55,14 @@ pub fn invariants(
         // Nothing has been paid out yet, so the contract must hold all deposits, not just this page's.
         asset = raise.deposits.into();
     }
-    let is_held = |token: Asset, name, amount| {
+    let balance_invariant = |token: Asset, name, amount| {
         tokens::held_invariant(deps.querier, &env.contract.address, &token, name, amount)
     };
     let xms = Asset::Cw20(CONFIG.load(deps.storage)?.xms);
     Ok(vec![
         Invariant::sum("accounts_make_the_deposits", deposits, raise.deposits.into(), is_complete),
-        is_held(WINDOW.load(deps.storage)?.asset, "refunds_and_proceeds_are_held", asset),
-        is_held(xms, "xms_is_held", held(deps.storage)?),
+        balance_invariant(WINDOW.load(deps.storage)?.asset, "refunds_and_proceeds_are_held", asset),
+        balance_invariant(xms, "xms_is_held", held(deps.storage)?),
     ]
     .into())
 }

@@ -9,7 +9,7 @@ pub struct Config {
     pub xms: Addr,
     pub vesting: Addr,
     pub staking: Addr,
-    /// Decimals of the asset.
+    /// Decimals of the payment asset.
     pub decimals: u8,
     /// XMS for sale, in uxms.
     pub supply: Uint128,

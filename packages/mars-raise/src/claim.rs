@@ -23,7 +23,7 @@ impl Portion {
         Ok(Self { paid_in, refund: deposit.amount.saturating_sub(paid_in) })
     }
 
-    /// The deposit's share of `whole`, in proportion to the amounts.
+    /// The deposit's pro rata share of `whole`, by deposited amount.
     pub fn share(deposit: &Deposit, raise: &Raise, whole: Uint128) -> Result<u128, MathError> {
         mul_div_floor(whole.u128(), deposit.amount, raise.deposits)
     }
@@ -34,15 +34,15 @@ impl Portion {
     }
 }
 
-/// One payable part of a claim.
+/// A single payout owed to a depositor, such as a refund or a bonus.
 pub struct Due<P> {
     pub part: P,
     pub amount: Uint128,
-    /// Its bit in [`Deposit::paid`].
+    /// This payout's flag in the [`Deposit::paid`] bitmask.
     pub bit: u8,
 }
 
-/// The requested part, or all parts that are neither paid nor zero.
+/// Returns the unpaid, nonzero payouts, limited to `requested` if given. Fails if there are none.
 pub fn due<P: Copy + PartialEq + ToString>(
     deposit: &Deposit,
     parts: Vec<Due<P>>,
@@ -56,14 +56,14 @@ pub fn due<P: Copy + PartialEq + ToString>(
     if unpaid.is_empty() {
         return Err(ContractError::Claimed { what: names.join(", ") });
     }
-    let left: Vec<Due<P>> = unpaid.into_iter().filter(|due| !due.amount.is_zero()).collect();
-    if left.is_empty() {
+    let nonzero: Vec<Due<P>> = unpaid.into_iter().filter(|due| !due.amount.is_zero()).collect();
+    if nonzero.is_empty() {
         return Err(ControlError::TooSmall { amount: Uint128::zero() }.into());
     }
-    Ok(left)
+    Ok(nonzero)
 }
 
-/// Marks these parts as paid, and returns the events.
+/// Marks the given payouts as paid and returns a claim event for each.
 pub fn settle<P: ToString>(
     storage: &mut dyn Storage,
     account: &Addr,

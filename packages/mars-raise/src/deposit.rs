@@ -16,7 +16,7 @@ pub enum Payment {
 
 impl Payment {
     /// Returns the amount paid. Fails unless the payment consists solely of `asset`.
-    fn exact(self, asset: &Asset) -> Result<Uint128, ContractError> {
+    fn must_pay(self, asset: &Asset) -> Result<Uint128, ContractError> {
         match (self, asset) {
             (Self::Cw20(token, amount), Asset::Cw20(expected)) => {
                 assert_token(&token, expected)?;
@@ -36,13 +36,13 @@ impl Payment {
     }
 }
 
-/// Rules for the deposits of an event.
+/// Deposit rules for a genesis event or sale.
 pub struct Rules {
     /// XMS that must be funded before deposits are accepted, in uxms.
     pub xms: Uint128,
     /// Maximum total per address, in base units of the payment asset. 0 means no limit.
     pub account_cap: Uint128,
-    /// Time before the end at which a deposit still earns full weight, in seconds.
+    /// Deposits made at least this many seconds before the window closes earn the full bonus weight.
     pub full_weight: u64,
 }
 
@@ -65,25 +65,28 @@ pub fn deposit(
     if !raise.funded {
         return Err(ContractError::Unfunded { missing: rules.xms });
     }
-    let amount = payment.exact(&window.asset)?;
+    let amount = payment.must_pay(&window.asset)?;
     assert_nonzero(amount)?;
-    let mut own = DEPOSITS.may_load(deps.storage, &sender)?.unwrap_or_default();
-    own.amount = plus(own.amount, amount.u128())?;
-    if !rules.account_cap.is_zero() && own.amount > rules.account_cap.u128() {
-        return Err(ContractError::AccountCap { amount: own.amount.into(), cap: rules.account_cap });
+    let mut account_deposit = DEPOSITS.may_load(deps.storage, &sender)?.unwrap_or_default();
+    account_deposit.amount = plus(account_deposit.amount, amount.u128())?;
+    if !rules.account_cap.is_zero() && account_deposit.amount > rules.account_cap.u128() {
+        return Err(ContractError::AccountCap {
+            amount: account_deposit.amount.into(),
+            cap: rules.account_cap,
+        });
     }
     let seconds = window.end.saturating_sub(now).min(rules.full_weight);
     let weight = times(amount.u128(), seconds.into())?;
-    own.weight = plus(own.weight, weight)?;
+    account_deposit.weight = plus(account_deposit.weight, weight)?;
     raise.deposits = plus(raise.deposits, amount.u128())?;
     raise.weights = plus(raise.weights, weight)?;
-    DEPOSITS.save(deps.storage, &sender, &own)?;
+    DEPOSITS.save(deps.storage, &sender, &account_deposit)?;
     RAISE.save(deps.storage, &raise)?;
     Ok(Response::new().add_attribute("action", "deposit").add_event(events::RaiseDeposited {
         account: sender,
         amount,
-        deposit: own.amount.into(),
-        weight: own.weight.into(),
+        deposit: account_deposit.amount.into(),
+        weight: account_deposit.weight.into(),
         deposits: raise.deposits.into(),
     }))
 }

@@ -6,7 +6,7 @@ use thiserror::Error;
 
 /// Genesis and sale errors. Each reports the offending value and the limit.
 ///
-/// A contract error, displayed as its [`Refusal`].
+/// `Display` uses the [`Refusal`] format.
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {
@@ -20,11 +20,11 @@ pub enum ContractError {
         now: u64,
         limit: String,
     },
-    /// The event has not been funded with XMS yet.
+    /// The raise has not been funded with XMS yet.
     Unfunded {
         missing: Uint128,
     },
-    /// The amount of XMS is not the one expected.
+    /// The XMS funding amount is incorrect, or the raise is already funded.
     WrongFunding {
         amount: Uint128,
         expected: String,
@@ -45,16 +45,17 @@ pub enum ContractError {
         usdm: Uint128,
         minimum: Uint128,
     },
-    /// The stablecoin price is too low for a launch in the first two hours.
+    /// The stablecoin price is too low to launch within two hours after deposits close.
     Credit {
         credited: Decimal,
         best: Decimal,
     },
+    /// A launch in the first two hours would not accept all deposits up to the cap.
     NotAll {
         accepted: Uint128,
         wanted: Uint128,
     },
-    /// Staking has not planned this emission.
+    /// The staking contract has no scheduled emission that matches the stakers' share.
     Emission {
         planned: String,
         total: Uint128,
@@ -71,7 +72,7 @@ impl ContractError {
             }
             Self::Window { what, now, limit } => Refusal::new(Code::Window, *what, now, limit),
             Self::Unfunded { missing } => {
-                Refusal::new(Code::BudgetShort, "the event's XMS (uxms) is not funded yet", 0, missing)
+                Refusal::new(Code::BudgetShort, "the raise is not yet funded with XMS (uxms)", 0, missing)
             }
             Self::WrongFunding { amount, expected } => {
                 Refusal::new(Code::WrongFunds, "the XMS funding amount is incorrect", amount, expected)
@@ -103,7 +104,7 @@ impl ContractError {
             ),
             Self::Emission { planned, total } => Refusal::new(
                 Code::BudgetShort,
-                "staking has not planned this emission (uxms)",
+                "no matching staking emission (uxms) is scheduled",
                 planned,
                 total,
             ),

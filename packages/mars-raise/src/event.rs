@@ -20,11 +20,11 @@ pub struct Window {
     pub end: u64,
 }
 
-/// The event's status and running totals.
+/// Status and running totals of a genesis event or sale.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub struct Raise {
     pub status: Status,
-    /// Whether the event has been funded with XMS.
+    /// Whether the raise has been funded with XMS.
     pub funded: bool,
     /// Total deposits, in base units of the deposit asset.
     pub deposits: u128,
@@ -37,9 +37,9 @@ pub struct Raise {
 pub struct Deposit {
     /// Amount deposited, in base units of the deposit asset.
     pub amount: u128,
-    /// Bonus weight, in base units × seconds; 0 if the event is not time-weighted.
+    /// Bonus weight, in base units × seconds; 0 if deposits are not time-weighted.
     pub weight: u128,
-    /// Bitmask of the claim parts already paid.
+    /// Bitmask of the payouts already claimed.
     pub paid: u8,
 }
 
@@ -47,25 +47,25 @@ pub const WINDOW: Item<Window> = Item::new("window");
 pub const RAISE: PackedItem<Raise> = PackedItem::new("raise");
 pub const DEPOSITS: PackedMap<&Addr, Deposit> = PackedMap::new("deposit");
 
-/// Initializes an event, which must start within a year.
+/// Initializes a raise, which must start within a year.
 pub fn start(
     storage: &mut dyn Storage,
     env: &Env,
     window: &Window,
     funded: bool,
 ) -> Result<(), ContractError> {
-    check_start(env, window.start)?;
+    validate_start_time(env, window.start)?;
     WINDOW.save(storage, window)?;
     HELD.save(storage, &Held::default())?;
     Ok(RAISE.save(storage, &Raise { status: Status::Open, funded, deposits: 0, weights: 0 })?)
 }
 
-fn check_start(env: &Env, start: u64) -> Result<(), InvalidInput> {
+fn validate_start_time(env: &Env, start: u64) -> Result<(), InvalidInput> {
     let now = env.block.time.seconds();
     InvalidInput::unless_within("start", start, now, now.saturating_add(365 * 86_400))
 }
 
-/// Moves the start while there are no deposits. The duration stays the same.
+/// Changes the raise's start time, keeping its duration. Only allowed before the first deposit.
 pub fn reschedule(deps: DepsMut, env: &Env, sender: &Addr, start: u64) -> Result<Response, ContractError> {
     assert_owner(deps.storage, sender)?;
     let raise = RAISE.load(deps.storage)?;
@@ -73,7 +73,7 @@ pub fn reschedule(deps: DepsMut, env: &Env, sender: &Addr, start: u64) -> Result
     if raise.deposits > 0 {
         return Err(InvalidInput::new("deposits", raise.deposits, "none").into());
     }
-    check_start(env, start)?;
+    validate_start_time(env, start)?;
     let window = WINDOW.load(deps.storage)?;
     let end = start.saturating_add(window.end.saturating_sub(window.start));
     WINDOW.save(deps.storage, &Window { start, end, ..window })?;
@@ -82,7 +82,7 @@ pub fn reschedule(deps: DepsMut, env: &Env, sender: &Addr, start: u64) -> Result
         .add_event(events::LimitsSet { sender: sender.clone(), what: format!("from {start} to {end}") }))
 }
 
-/// Cancels the event, so that all deposits are refundable.
+/// Cancels the raise, so that all deposits are refundable.
 pub fn cancel(deps: DepsMut, env: &Env, sender: &Addr) -> Result<Response, ContractError> {
     pause_role(deps.storage, env, sender)?;
     let raise = RAISE.load(deps.storage)?;

@@ -1,6 +1,6 @@
 //! Shared by genesis and the sale: time-limited deposits of a single asset, filled pro rata.
 //!
-//! Each event has its own contract. Deposits cannot be transferred, so account limits cannot be avoided that
+//! Each raise has its own contract. Deposits cannot be transferred, so account limits cannot be avoided that
 //! way. Gas costs do not depend on the number of participants.
 
 #![deny(clippy::arithmetic_side_effects)]

@@ -7,9 +7,9 @@ use crate::error::ContractError;
 use crate::event::{DEPOSITS, Deposit};
 use crate::xms;
 
-/// Queries an account's deposit. `parts` names the claim parts in bitmask order.
+/// Queries an account's deposit. `parts` names the payouts in bitmask order.
 pub fn account(deps: Deps, address: &str, parts: &[&str]) -> Result<DepositResponse, ContractError> {
-    respond(deps, checked_address(deps.api, "address", address)?, parts)
+    deposit_response(deps, checked_address(deps.api, "address", address)?, parts)
 }
 
 pub fn accounts(
@@ -18,8 +18,9 @@ pub fn accounts(
     limit: Option<u32>,
     parts: &[&str],
 ) -> Result<DepositsResponse, ContractError> {
-    let accounts = page(deps, start_after, limit.unwrap_or(DEFAULT_LIMIT))?;
-    let accounts: Result<_, _> = accounts.into_iter().map(|account| respond(deps, account, parts)).collect();
+    let accounts = list_depositors(deps, start_after, limit.unwrap_or(DEFAULT_LIMIT))?;
+    let accounts: Result<_, _> =
+        accounts.into_iter().map(|account| deposit_response(deps, account, parts)).collect();
     Ok(DepositsResponse { accounts: accounts? })
 }
 
@@ -32,22 +33,22 @@ pub fn deposits(
 ) -> Result<(Vec<Deposit>, bool), ContractError> {
     let limit = limit.unwrap_or(MAX_LIMIT).min(MAX_LIMIT);
     let is_first = start_after.is_none();
-    let accounts = page(deps, start_after, limit)?;
-    let is_complete = is_first && accounts.len() < size(limit);
+    let accounts = list_depositors(deps, start_after, limit)?;
+    let is_complete = is_first && accounts.len() < page_size(limit);
     let deposit = |account: &Addr| Ok(DEPOSITS.may_load(deps.storage, account)?.unwrap_or_default());
     Ok((accounts.iter().map(deposit).collect::<Result<_, ContractError>>()?, is_complete))
 }
 
-fn page(deps: Deps, start_after: Option<String>, limit: u32) -> Result<Vec<Addr>, ContractError> {
+fn list_depositors(deps: Deps, start_after: Option<String>, limit: u32) -> Result<Vec<Addr>, ContractError> {
     let after = start_after.map(|address| checked_address(deps.api, "start_after", &address)).transpose()?;
-    Ok(DEPOSITS.keys_after(deps.storage, after.as_ref(), size(limit.min(MAX_LIMIT)))?)
+    Ok(DEPOSITS.keys_after(deps.storage, after.as_ref(), page_size(limit.min(MAX_LIMIT)))?)
 }
 
-fn size(limit: u32) -> usize {
+fn page_size(limit: u32) -> usize {
     usize::try_from(limit).unwrap_or(usize::MAX)
 }
 
-fn respond(deps: Deps, address: Addr, parts: &[&str]) -> Result<DepositResponse, ContractError> {
+fn deposit_response(deps: Deps, address: Addr, parts: &[&str]) -> Result<DepositResponse, ContractError> {
     let Deposit { amount, weight, paid } = DEPOSITS.may_load(deps.storage, &address)?.unwrap_or_default();
     let bits = (0u32..).map(|bit| 1u8.checked_shl(bit).unwrap_or_default());
     let paid = parts.iter().zip(bits).filter(|(_, bit)| paid & bit != 0);

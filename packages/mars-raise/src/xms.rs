@@ -1,4 +1,4 @@
-//! The event's unallocated XMS.
+//! Tracks the unallocated XMS of a genesis event or sale.
 
 use cosmwasm_std::{Addr, Response, StdResult, Storage, Uint128};
 use mars_math::minus;
@@ -10,7 +10,7 @@ use crate::event::{RAISE, Raise};
 
 pub(crate) const HELD: PackedItem<Held> = PackedItem::new(HELD_KEY);
 
-/// Funds the event with XMS. The amount must be exactly `expected`.
+/// Funds the raise with XMS. The amount must be exactly `expected`.
 pub fn fund(
     storage: &mut dyn Storage,
     sender: Addr,
@@ -31,11 +31,12 @@ pub fn fund(
         .add_attribute("amount", amount))
 }
 
+/// Returns the unallocated XMS balance, in uxms.
 pub fn held(storage: &dyn Storage) -> StdResult<Uint128> {
     Ok(HELD.load(storage)?.fixed.into())
 }
 
-/// Deducts XMS that has been allocated or paid out.
+/// Deducts allocated or paid-out XMS from the unallocated balance.
 pub fn release(storage: &mut dyn Storage, amount: Uint128) -> Result<(), ContractError> {
     let fixed = minus(HELD.load(storage)?.fixed, amount.u128())?;
     Ok(HELD.save(storage, &Held { fixed, ..Held::default() })?)

@@ -83,6 +83,6 @@ fn pauses_before_the_upgrade_are_ignored() {
         .unwrap();
     contract::migrate(deps.as_mut(), env.clone(), MigrateMsg {}).unwrap();
     let drop = free(Class::Item);
-    assert_eq!(PausedTime::load(&deps.storage, &env).unwrap().add_to(drop.clone()), drop);
+    assert_eq!(PausedTime::load(&deps.storage, &env).unwrap().extend_drop(drop.clone()), drop);
     assert_eq!(state::UPDATED_AT.load(&deps.storage).unwrap(), env.block.time);
 }
