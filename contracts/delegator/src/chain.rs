@@ -1,7 +1,8 @@
 //! Messages and queries of the chain's staking, distribution and governance modules.
 //!
-//! The types of cosmwasm-std would require the capability `staking`. Chains without validators of their own lack it,
-//! and could then not store this code to vote in other DAOs.
+//! The cosmwasm-std staking types are avoided because they require the `staking` capability. Chains
+//! without their own validators lack it and would reject this contract, even if it is only used to
+//! vote in other DAOs.
 
 pub mod proto;
 
@@ -17,7 +18,7 @@ pub fn delegate(delegator: &Addr, validator: &str, coin: Coin) -> CosmosMsg {
         validator: validator.into(),
         amount: Some(coin.into()),
     };
-    encode("/cosmos.staking.v1beta1.MsgDelegate", &msg)
+    stargate_msg("/cosmos.staking.v1beta1.MsgDelegate", &msg)
 }
 
 pub fn undelegate(delegator: &Addr, validator: &str, coin: Coin) -> CosmosMsg {
@@ -26,17 +27,17 @@ pub fn undelegate(delegator: &Addr, validator: &str, coin: Coin) -> CosmosMsg {
         validator: validator.into(),
         amount: Some(coin.into()),
     };
-    encode("/cosmos.staking.v1beta1.MsgUndelegate", &msg)
+    stargate_msg("/cosmos.staking.v1beta1.MsgUndelegate", &msg)
 }
 
 pub fn redelegate(delegator: &Addr, from: String, to: String, coin: Coin) -> CosmosMsg {
     let msg = proto::MsgBeginRedelegate { delegator: delegator.into(), from, to, amount: Some(coin.into()) };
-    encode("/cosmos.staking.v1beta1.MsgBeginRedelegate", &msg)
+    stargate_msg("/cosmos.staking.v1beta1.MsgBeginRedelegate", &msg)
 }
 
 pub fn withdraw_rewards(delegator: &Addr, validator: String) -> CosmosMsg {
     let msg = proto::MsgWithdrawDelegatorReward { delegator: delegator.into(), validator };
-    encode("/cosmos.distribution.v1beta1.MsgWithdrawDelegatorReward", &msg)
+    stargate_msg("/cosmos.distribution.v1beta1.MsgWithdrawDelegatorReward", &msg)
 }
 
 pub fn vote(proposal_id: u64, option: ChainVote) -> CosmosMsg {
@@ -60,7 +61,7 @@ pub fn propose(proposer: &Addr, proposal: Proposal, deposit: Coin) -> CosmosMsg 
     let Proposal { title, description, messages, expedited } = proposal;
     let any = |ChainMessage { type_url, value }| proto::Any { type_url, value: value.into() };
     let msg = proto::MsgSubmitProposal {
-        // The chain refuses a proposal that has neither messages nor metadata.
+        // The chain rejects a proposal that has neither messages nor metadata.
         metadata: if messages.is_empty() { title.clone() } else { String::new() },
         messages: messages.into_iter().map(any).collect(),
         initial_deposit: vec![deposit.into()],
@@ -69,11 +70,11 @@ pub fn propose(proposer: &Addr, proposal: Proposal, deposit: Coin) -> CosmosMsg 
         summary: description,
         expedited,
     };
-    encode("/cosmos.gov.v1.MsgSubmitProposal", &msg)
+    stargate_msg("/cosmos.gov.v1.MsgSubmitProposal", &msg)
 }
 
-#[allow(deprecated, reason = "its successor requires the capability cosmwasm_2_0")]
-fn encode(type_url: &str, msg: &impl Message) -> CosmosMsg {
+#[allow(deprecated, reason = "CosmosMsg::Any requires the cosmwasm_2_0 capability")]
+fn stargate_msg(type_url: &str, msg: &impl Message) -> CosmosMsg {
     CosmosMsg::Stargate { type_url: type_url.into(), value: msg.encode_to_vec().into() }
 }
 

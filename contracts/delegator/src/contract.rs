@@ -33,7 +33,8 @@ pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: Instanti
     };
     let (asset, home) = (msg.asset.check(deps.api)?, checked_address(deps.api, "home", &msg.home)?);
     let config = Config { treasury, usdm, xms, asset, home, venue };
-    if matches!((&config.venue, &config.asset), (Venue::Chain {}, Asset::Cw20(_))) && !config.bonds_xms() {
+    if matches!((&config.venue, &config.asset), (Venue::Chain {}, Asset::Cw20(_))) && !config.delegates_xms()
+    {
         return Err(InvalidInput::new("asset", config.asset, "the staking coin, or the DAO's XMS").into());
     }
     CONFIG.save(deps.storage, &config)?;

@@ -1,4 +1,5 @@
-//! Messages and queries of DAO DAO 2: `cw20-stake`, `dao-voting-token-staked` and `dao-proposal-single`.
+//! Messages and queries for the DAO DAO v2 contracts `cw20-stake`, `dao-voting-token-staked` and
+//! `dao-proposal-single`.
 
 use cosmwasm_std::{coins, Addr, CosmosMsg, Env, QuerierWrapper, StdResult, Uint128};
 use cw20::Expiration;
@@ -52,7 +53,7 @@ pub fn vote(proposals: &Addr, proposal_id: u64, vote: ChainVote) -> StdResult<Co
     tokens::execute(proposals, &Msg::Vote { proposal_id, vote }, vec![])
 }
 
-/// Goes through the DAO's pre-propose module if it has one.
+/// Builds a proposal submission, routed through the DAO's pre-propose module if it has one.
 pub fn propose(
     querier: QuerierWrapper,
     proposals: &Addr,
@@ -76,8 +77,8 @@ pub fn propose(
     }?)
 }
 
-/// The stake in the units that `unstake` takes. In `cw20-stake` these are shares, which are worth more than a token
-/// each once it has been given rewards.
+/// Queries this contract's stake, in the units that `unstake` expects. `cw20-stake` uses shares,
+/// each worth more than one token once the pool has received rewards.
 pub fn staked(
     querier: QuerierWrapper,
     env: &Env,
@@ -89,7 +90,7 @@ pub fn staked(
         #[serde(alias = "power")]
         balance: Uint128,
     }
-    // A height means the start of that block, so the next one includes what has happened in this one.
+    // Snapshots are taken at the start of a block, so query the next height to include this block.
     let (address, height) = (&env.contract.address, env.block.height.saturating_add(1));
     let request = match asset {
         Asset::Cw20(_) => Query::StakedBalanceAtHeight { address, height },

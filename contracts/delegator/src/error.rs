@@ -3,19 +3,20 @@ use mars_control::ControlError;
 use mars_types::{Bps, Refusal, RefusalCode};
 use thiserror::Error;
 
-/// Delegator errors. Each displays as the [`Refusal`] that it converts to.
+/// Delegator errors, displayed in the [`Refusal`] format.
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {
     Undecided {
         proposal: u64,
     },
-    /// The operation `what` is supported only at the venue `needs`.
+    /// The operation (`what`) requires a different type of staking venue (`needs`).
     WrongVenue {
         what: &'static str,
         needs: &'static str,
     },
-    /// In bp; none if an asset has no price.
+    /// The treasury is not known to be fully backed. `coverage` is in basis points, or `None` if an
+    /// asset has no price.
     CoverageShort {
         coverage: Option<Uint128>,
     },
@@ -39,17 +40,17 @@ impl ContractError {
                 "a decided proposal",
             ),
             Self::WrongVenue { what, needs } => {
-                Refusal::new(Code::WrongVenue, "not supported at this venue", what, needs)
+                Refusal::new(Code::WrongVenue, "not supported by this staking venue", what, needs)
             }
             Self::CoverageShort { coverage } => Refusal::new(
                 Code::CoverageShort,
-                "only surplus can be staked, and the coverage (bp) is low or unknown",
+                "treasury coverage (bp) is unknown or too low for staking",
                 coverage.map_or_else(|| "unknown".into(), |coverage| coverage.to_string()),
                 Bps::ONE.0,
             ),
             Self::Recovery => Refusal::new(
                 Code::Recovery,
-                "the treasury's assets cannot be staked now",
+                "treasury assets cannot be staked in recovery mode",
                 "recovery",
                 "no recovery",
             ),

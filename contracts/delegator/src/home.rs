@@ -1,4 +1,4 @@
-//! Checks on staking treasury assets, and the return of assets to the `home` address.
+//! Solvency checks for staking treasury assets, and transfers back to the `home` address.
 
 use cosmwasm_std::{Addr, Coin, CosmosMsg, Deps, DepsMut, Empty, Env, Response, StdResult, Uint128};
 use cw_ownable::Ownership;
@@ -12,7 +12,7 @@ use crate::state::{Config, Totals, CONFIG};
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
 
-/// The treasury accepts these either with attached coins or inside a cw20 `Send`.
+/// Treasury deposit messages, sent either with attached coins or as a cw20 `Send` hook.
 #[derive(Serialize)]
 #[serde(rename_all = "snake_case")]
 enum TreasuryMsg {
@@ -20,7 +20,8 @@ enum TreasuryMsg {
     FundSurplus {},
 }
 
-/// Part of `SolvencyResponse`. Reading all of it takes more than the 100 locals that chains allow in a function.
+/// A subset of `SolvencyResponse`. Deserializing the full type would exceed the chain's limit of
+/// 100 locals per Wasm function.
 #[derive(Deserialize)]
 struct Solvency {
     recovery: Option<Recovery>,
@@ -54,7 +55,7 @@ pub fn assert_surplus(deps: Deps, env: &Env, config: &Config) -> Result<()> {
     Ok(())
 }
 
-/// The creator of this contract owns the treasury.
+/// Checks the invariant that this contract was instantiated by the treasury's owner.
 pub fn creator_owns_treasury(deps: Deps, env: &Env, config: &Config) -> Result<Invariant> {
     let creator = deps.querier.query_wasm_contract_info(&env.contract.address)?.creator;
     let ownership: Ownership<String> = query(deps.querier, &config.treasury, &QueryMsg::Ownership {})?;
@@ -66,7 +67,7 @@ pub fn creator_owns_treasury(deps: Deps, env: &Env, config: &Config) -> Result<I
 }
 
 /// The returnable balance of one asset.
-pub struct Idle {
+pub struct IdleBalance {
     /// USDM and XMS are always identified by their cw20 token.
     asset: Asset,
     pub amount: Uint128,
@@ -74,7 +75,7 @@ pub struct Idle {
     coins: Option<Coin>,
 }
 
-impl Idle {
+impl IdleBalance {
     pub fn query(deps: Deps, holder: &Addr, config: &Config, mut asset: Asset) -> Result<Self> {
         let mut coins = None;
         for token in [&config.usdm, &config.xms] {
@@ -86,7 +87,7 @@ impl Idle {
                     Some(deps.querier.query_balance(holder, denom)?).filter(|coin| !coin.amount.is_zero());
             }
         }
-        let mut amount = tokens::balance(deps.querier, holder, &asset)?.checked_add(amount_of(&coins))?;
+        let mut amount = tokens::balance(deps.querier, holder, &asset)?.checked_add(coin_amount(&coins))?;
         if config.belongs_to_treasury() && asset == config.asset {
             amount = returnable_amount(deps, config, amount)?;
         }
@@ -94,8 +95,9 @@ impl Idle {
     }
 }
 
-/// Unstaked amounts can always be returned. Anyone may have sent the remainder, and a large donation of a failed
-/// asset would dilute exits, so the remainder is held until the treasury would accept it in a mint.
+/// Returns how much of `balance` can be sent back to the treasury. Unstaked funds always qualify.
+/// Any excess may be a donation, which could dilute exits if the asset has collapsed, so it is held
+/// until the treasury would accept it in a mint.
 fn returnable_amount(deps: Deps, config: &Config, balance: Uint128) -> Result<Uint128> {
     #[derive(Deserialize)]
     struct Simulation {
@@ -110,17 +112,19 @@ fn returnable_amount(deps: Deps, config: &Config, balance: Uint128) -> Result<Ui
     Ok(if amount.is_zero() || would_mint() { balance } else { returning })
 }
 
-fn amount_of(coins: &Option<Coin>) -> Uint128 {
+fn coin_amount(coins: &Option<Coin>) -> Uint128 {
     coins.as_ref().map_or(Uint128::zero(), |coin| coin.amount)
 }
 
+/// Sends the returnable balance of an asset to the `home` address. Anyone can call this.
 pub fn give_back(deps: DepsMut, env: &Env, asset: Option<AssetUnchecked>) -> Result {
     let config = CONFIG.load(deps.storage)?;
     let asset = asset.map_or_else(|| Ok(config.asset.clone()), |asset| asset.check(deps.api))?;
-    let Idle { asset, amount, coins } = Idle::query(deps.as_ref(), &env.contract.address, &config, asset)?;
+    let IdleBalance { asset, amount, coins } =
+        IdleBalance::query(deps.as_ref(), &env.contract.address, &config, asset)?;
     assert_nonzero(amount)?;
     if asset == config.asset {
-        let returned = if config.bonds_xms() { amount_of(&coins) } else { amount };
+        let returned = if config.delegates_xms() { coin_amount(&coins) } else { amount };
         let totals = Totals::load(deps.storage)?;
         Totals { returning: totals.returning.saturating_sub(returned), ..totals }
             .save(deps.storage, &config)?;
@@ -130,15 +134,15 @@ pub fn give_back(deps: DepsMut, env: &Env, asset: Option<AssetUnchecked>) -> Res
         response =
             response.add_message(tokens::execute(token, &token::ExecuteMsg::FromCoins {}, vec![coins])?);
     }
-    Ok(response.add_message(return_payment(&config, &asset, amount)?).add_event(events::GivenBack {
+    Ok(response.add_message(return_funds_msg(&config, &asset, amount)?).add_event(events::GivenBack {
         asset,
         amount,
         recipient: config.home,
     }))
 }
 
-/// Takes an exact amount, so that a donation during the DAO's vote is not released along with it. Leaves `returning`
-/// unchanged, so that unstaked amounts can still follow.
+/// Lets the owner send funds to the `home` address. The amount is explicit, to exclude donations
+/// made during the DAO's vote. `returning` is unchanged, so unstaked funds remain returnable.
 pub fn release(deps: Deps, env: &Env, sender: &Addr, amount: Uint128) -> Result {
     assert_owner(deps.storage, sender)?;
     assert_nonzero(amount)?;
@@ -147,15 +151,16 @@ pub fn release(deps: Deps, env: &Env, sender: &Addr, amount: Uint128) -> Result 
     subtract(balance.u128(), amount, "the delegator's balance")?;
     Ok(Response::new()
         .add_attribute("action", "release")
-        .add_message(return_payment(&config, &config.asset, amount)?)
+        .add_message(return_funds_msg(&config, &config.asset, amount)?)
         .add_event(events::GivenBack { asset: config.asset, amount, recipient: config.home }))
 }
 
-fn return_payment(config: &Config, asset: &Asset, amount: Uint128) -> StdResult<CosmosMsg> {
+fn return_funds_msg(config: &Config, asset: &Asset, amount: Uint128) -> StdResult<CosmosMsg> {
     if !config.belongs_to_treasury() {
         return tokens::pay(asset, &config.home, amount);
     }
-    // Anyone can put other assets here, so these have to pass the treasury's donation checks.
+    // Any other asset may be an unsolicited transfer, so it must pass the treasury's donation
+    // checks.
     let msg = if *asset == config.asset { TreasuryMsg::TakeBack {} } else { TreasuryMsg::FundSurplus {} };
     match asset {
         Asset::Cw20(token) => tokens::send(token, &config.treasury, amount, &msg),

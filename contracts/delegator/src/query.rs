@@ -4,7 +4,7 @@ use mars_types::delegator::{ConfigResponse, DecisionsResponse, Delegation, Holdi
 use mars_types::InvariantsResponse;
 
 use crate::error::ContractError;
-use crate::home::{self, Idle};
+use crate::home::{self, IdleBalance};
 use crate::stake::Stakes;
 use crate::state::{Config, Totals, CONFIG, DECISIONS};
 use crate::{chain, dao_dao, vote};
@@ -14,7 +14,7 @@ const MAX_LIMIT: u32 = 100;
 
 pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
     let config = CONFIG.load(deps.storage)?;
-    let bond = config.is_bond();
+    let bond = config.delegates_dao_funds();
     let Config { treasury, asset, home, venue, .. } = config;
     Ok(ConfigResponse { treasury, asset, home, venue, bond })
 }
@@ -26,7 +26,7 @@ pub fn holdings(deps: Deps, env: &Env) -> Result<HoldingsResponse, ContractError
         staked: stakes.total()?,
         returning: Totals::load(deps.storage)?.returning,
         claimable: Uint128::zero(),
-        idle: Idle::query(deps, delegator, &config, config.asset.clone())?.amount,
+        idle: IdleBalance::query(deps, delegator, &config, config.asset.clone())?.amount,
         delegations: vec![],
     };
     match &config.venue {

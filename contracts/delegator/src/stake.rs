@@ -1,4 +1,4 @@
-//! Moves assets to the venue and back into this contract.
+//! Staking, unstaking and claiming, with validators or in another DAO.
 
 use cosmwasm_std::{Addr, Coin, CosmosMsg, Deps, DepsMut, Env, Response, Uint128};
 use mars_control::{assert_nonzero, assert_owner, subtract, tokens};
@@ -12,7 +12,7 @@ use crate::{chain, dao_dao, home};
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
 
-/// Staked amounts as reported by the venue, by validator or staking contract.
+/// Current staked amounts, by validator or staking contract.
 pub struct Stakes(pub Vec<(String, Uint128)>);
 
 impl Stakes {
@@ -32,21 +32,22 @@ impl Stakes {
         Ok(self.0.iter().try_fold(Uint128::zero(), |sum, (_, amount)| sum.checked_add(*amount))?)
     }
 
-    fn amount_at(&self, validator: &str) -> Uint128 {
+    fn staked_with(&self, validator: &str) -> Uint128 {
         self.0.iter().find(|(name, _)| name == validator).map_or(Uint128::zero(), |(_, amount)| *amount)
     }
 
-    /// `amount`, or the whole stake if that is less. Otherwise a validator could defeat every proposal to leave it by
-    /// taking a small slash during the vote.
+    /// Caps `amount` at the current stake. Otherwise a validator could make any proposal to unstake
+    /// fail by incurring a small slash during the vote.
     fn cap_at_stake(&self, amount: Uint128, validator: &str) -> Result<Uint128> {
         assert_nonzero(amount)?;
-        match self.amount_at(validator) {
+        match self.staked_with(validator) {
             staked if staked.is_zero() => Err(ListError::not_found("stake", validator).into()),
             staked => Ok(amount.min(staked)),
         }
     }
 
-    /// `claim` has to reach all validators in one transaction.
+    /// Limits the number of validators, so that `claim` can withdraw all rewards in one
+    /// transaction.
     fn assert_validator_limit(&self, validator: &str) -> Result<()> {
         let others = self.0.iter().filter(|(name, _)| name != validator).count();
         Ok(ListError::unless_at_most("validators", others.saturating_add(1), MAX_VALIDATORS)?)
@@ -78,10 +79,10 @@ pub fn stake(deps: DepsMut, env: &Env, sender: &Addr, amount: Uint128, validator
 pub fn redelegate(deps: Deps, env: &Env, sender: &Addr, amount: Uint128, from: String, to: String) -> Result {
     assert_owner(deps.storage, sender)?;
     let config = CONFIG.load(deps.storage)?;
-    assert_chain(&config.venue, "redelegate")?;
+    assert_native_staking(&config.venue, "redelegate")?;
     let mut stakes = Stakes::query(deps, env, &config)?;
     let amount = stakes.cap_at_stake(amount, &from)?;
-    if amount == stakes.amount_at(&from) {
+    if amount == stakes.staked_with(&from) {
         stakes.0.retain(|(validator, _)| *validator != from);
     }
     stakes.assert_validator_limit(&to)?;
@@ -101,14 +102,15 @@ pub fn unstake(
     validator: Option<String>,
 ) -> Result {
     let config = CONFIG.load(deps.storage)?;
-    // The bond guards the treasury against the chain's governance, in recovery too.
-    if config.is_bond() || query_recovery(&deps.querier, &config.treasury)?.is_none() {
+    // Anyone can unstake in recovery mode, except for the DAO's validator stake, which protects the
+    // treasury from hostile chain proposals.
+    if config.delegates_dao_funds() || query_recovery(&deps.querier, &config.treasury)?.is_none() {
         assert_owner(deps.storage, sender)?;
     }
     let validator = stake_target(&config.venue, validator)?;
     let stakes = Stakes::query(deps.as_ref(), env, &config)?;
-    let (amount, staked) = (stakes.cap_at_stake(amount, &validator)?, stakes.amount_at(&validator));
-    // Venues allow only a few unbondings at a time, which an attacker could use up with dust.
+    let (amount, staked) = (stakes.cap_at_stake(amount, &validator)?, stakes.staked_with(&validator));
+    // Concurrent unbonding entries are limited, so an attacker could fill them with dust.
     if amount < staked && !cw_ownable::is_owner(deps.storage, sender)? {
         return Err(ContractError::PartialUnstake { amount, staked });
     }
@@ -128,7 +130,8 @@ pub fn unstake(
         .add_event(events::VenueUnstaked { asset: config.asset, amount, validator }))
 }
 
-/// Succeeds if there is nothing to collect, so that it can precede every `give_back`. Also records slashes.
+/// Claims staking rewards or unbonded tokens, and records any slashing. Succeeds even with nothing
+/// to claim, so it is always safe to call before `give_back`.
 pub fn claim(deps: DepsMut, env: &Env) -> Result {
     let config = CONFIG.load(deps.storage)?;
     let stakes = Stakes::query(deps.as_ref(), env, &config)?;
@@ -143,18 +146,19 @@ pub fn claim(deps: DepsMut, env: &Env) -> Result {
         }
         Venue::Contract { staking, .. } => vec![dao_dao::claim(staking)?],
     };
-    // Slashed XMS leaves these totals now, and would count as circulating until its tokens are burned.
-    if config.bonds_xms() && staked < totals.staked {
+    // Burn the cw20 tokens backing slashed XMS, which would otherwise count as circulating.
+    if config.delegates_xms() && staked < totals.staked {
         messages.push(tokens::execute(&config.xms, &token::ExecuteMsg::BurnLost {}, vec![])?);
     }
     Totals { staked, ..totals }.save(deps.storage, &config)?;
     Ok(Response::new().add_attribute("action", "claim").add_messages(messages))
 }
 
-/// Checks that `amount` may go to the venue, and converts it to coins if it is XMS for the chain.
+/// Checks that `amount` can be staked or deposited. If the asset is XMS staked with validators,
+/// returns a message that converts it to bank coins.
 ///
-/// XMS arrives from the DAO as tokens and from the chain as coins. Only tokens are spent, so nothing is recorded as both
-/// staked and returning.
+/// The DAO sends cw20 XMS and the chain returns bank coins. Only the cw20 balance is spent, so no
+/// XMS is counted in both `staked` and `returning`.
 pub fn prepare_payment(deps: Deps, env: &Env, config: &Config, amount: Uint128) -> Result<Option<CosmosMsg>> {
     assert_nonzero(amount)?;
     if config.belongs_to_treasury() {
@@ -163,12 +167,12 @@ pub fn prepare_payment(deps: Deps, env: &Env, config: &Config, amount: Uint128) 
     let balance = tokens::balance(deps.querier, &env.contract.address, &config.asset)?;
     subtract(balance.u128(), amount, "the delegator's balance")?;
     Ok(config
-        .bonds_xms()
+        .delegates_xms()
         .then(|| tokens::to_coins(&config.xms, &env.contract.address, amount))
         .transpose()?)
 }
 
-/// An amount of the asset as the chain's staking coin.
+/// Returns `amount` as a `Coin`. Fails unless the asset matches the chain's staking denom.
 pub fn staking_coin(deps: Deps, config: &Config, amount: Uint128) -> Result<Coin> {
     let denom = match &config.asset {
         Asset::Cw20(token) => tokens::coin_of(deps.querier, token)?,
@@ -184,17 +188,17 @@ pub fn staking_coin(deps: Deps, config: &Config, amount: Uint128) -> Result<Coin
     Ok(Coin { denom, amount })
 }
 
-pub fn assert_chain(venue: &Venue, what: &'static str) -> Result<()> {
+pub fn assert_native_staking(venue: &Venue, what: &'static str) -> Result<()> {
     match venue {
         Venue::Chain {} => Ok(()),
         Venue::Contract { .. } => Err(ContractError::WrongVenue { what, needs: "chain" }),
     }
 }
 
-/// The validator, or the staking contract of the other DAO.
+/// Resolves the address to stake with: a validator, or an external DAO's staking contract.
 fn stake_target(venue: &Venue, validator: Option<String>) -> Result<String> {
     match (venue, validator) {
-        (_, Some(validator)) => assert_chain(venue, "a validator").map(|()| validator),
+        (_, Some(validator)) => assert_native_staking(venue, "a validator").map(|()| validator),
         (Venue::Contract { staking, .. }, None) => Ok(staking.into()),
         (Venue::Chain {}, None) => {
             Err(InvalidInput::new("validator", "none", "a validator's address").into())

@@ -6,7 +6,7 @@ use mars_types::circulating::{Held, HELD_KEY};
 use mars_types::delegator::{ChainVote, Venue};
 use mars_types::Asset;
 
-/// Immutable after instantiation.
+/// Contract configuration, immutable after instantiation.
 #[cw_serde]
 pub struct Config {
     pub treasury: Addr,
@@ -22,12 +22,14 @@ impl Config {
         self.home == self.treasury
     }
 
-    pub fn is_bond(&self) -> bool {
+    /// Whether this contract stakes the DAO's own funds, rather than the treasury's, with
+    /// validators.
+    pub fn delegates_dao_funds(&self) -> bool {
         matches!(self.venue, Venue::Chain {}) && !self.belongs_to_treasury()
     }
 
-    pub fn bonds_xms(&self) -> bool {
-        self.is_bond() && matches!(&self.asset, Asset::Cw20(token) if *token == self.xms)
+    pub fn delegates_xms(&self) -> bool {
+        self.delegates_dao_funds() && matches!(&self.asset, Asset::Cw20(token) if *token == self.xms)
     }
 }
 
@@ -37,13 +39,14 @@ pub struct Decision {
     pub cast: bool,
 }
 
-/// In units of the asset.
+/// Staking totals, in base units of the staked asset.
 #[cw_serde]
 #[derive(Default)]
 pub struct Totals {
-    /// As of the last message that queried the venue.
+    /// Total stake as of the last stake, unstake or claim.
     pub staked: Uint128,
-    /// Unstaked or deposited, and not returned yet. Tracked here because contracts cannot query unbonding entries.
+    /// Unstaked funds and proposal deposits not yet returned to the `home` address. Tracked here
+    /// because contracts cannot query unbonding entries.
     pub returning: Uint128,
 }
 
@@ -52,9 +55,10 @@ impl Totals {
         TOTALS.load(storage)
     }
 
-    /// Also writes the record that the treasury reads, so that the circulating supply is right in the same block.
+    /// Saves the totals and the non-circulating XMS record, so that the treasury sees the correct
+    /// circulating supply in the same block.
     pub fn save(&self, storage: &mut dyn Storage, config: &Config) -> StdResult<()> {
-        let fixed = if config.bonds_xms() { self.staked.checked_add(self.returning)?.u128() } else { 0 };
+        let fixed = if config.delegates_xms() { self.staked.checked_add(self.returning)?.u128() } else { 0 };
         HELD.save(storage, &Held { fixed, ..Held::default() })?;
         TOTALS.save(storage, self)
     }
@@ -63,5 +67,5 @@ impl Totals {
 pub const CONFIG: Item<Config> = Item::new("config");
 const TOTALS: Item<Totals> = Item::new("books");
 pub const HELD: PackedItem<Held> = PackedItem::new(HELD_KEY);
-/// Keyed by the venue's proposal ID.
+/// The owner's voting decisions, by external proposal ID.
 pub const DECISIONS: Map<u64, Decision> = Map::new("decisions");

@@ -1,4 +1,4 @@
-//! Votes and proposals at the venue.
+//! Voting and submitting proposals in chain governance or an external DAO.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Storage, Uint128};
 use mars_control::assert_owner;
@@ -6,31 +6,33 @@ use mars_types::delegator::{ChainVote, DecisionResponse, Venue};
 use mars_types::events;
 
 use crate::error::ContractError;
-use crate::stake::{assert_chain, prepare_payment, staking_coin};
+use crate::stake::{assert_native_staking, prepare_payment, staking_coin};
 use crate::state::{Decision, Totals, CONFIG, DECISIONS};
 use crate::{chain, dao_dao};
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
 
-/// Does not cast the vote, so that the DAO's proposal succeeds whether or not voting is open at the venue.
+/// Records how to vote on an external proposal. The vote is cast separately, so this succeeds even
+/// if voting is not open.
 pub fn decide(storage: &mut dyn Storage, sender: &Addr, proposal: u64, option: ChainVote) -> Result {
     assert_owner(storage, sender)?;
     if option == ChainVote::NoWithVeto {
-        assert_chain(&CONFIG.load(storage)?.venue, name(option))?;
+        assert_native_staking(&CONFIG.load(storage)?.venue, vote_option_name(option))?;
     }
     DECISIONS.save(storage, proposal, &Decision { option, cast: false })?;
-    let event = events::VenueDecided { proposal, option: name(option).into() };
+    let event = events::VenueDecided { proposal, option: vote_option_name(option).into() };
     Ok(Response::new().add_attribute("action", "decide").add_event(event))
 }
 
-/// The bond votes no by default. If it did not vote, its validators would vote with its stake.
+/// Returns how this contract votes on a proposal. The DAO's validator stake votes no by default,
+/// because validators inherit the voting power of delegators who do not vote.
 pub fn decision(storage: &dyn Storage, proposal: u64) -> Result<DecisionResponse> {
     Ok(match DECISIONS.may_load(storage, proposal)? {
         Some(Decision { option, cast }) => {
             DecisionResponse { proposal, option: Some(option), decided: true, cast }
         }
         None => {
-            let option = CONFIG.load(storage)?.is_bond().then_some(ChainVote::No);
+            let option = CONFIG.load(storage)?.delegates_dao_funds().then_some(ChainVote::No);
             DecisionResponse { proposal, option, decided: false, cast: false }
         }
     })
@@ -46,7 +48,7 @@ pub fn vote(storage: &mut dyn Storage, proposal: u64) -> Result {
         Venue::Chain {} => chain::vote(proposal, option),
         Venue::Contract { proposals, .. } => dao_dao::vote(&proposals, proposal, option)?,
     };
-    let event = events::VenueVoted { proposal, option: name(option).into() };
+    let event = events::VenueVoted { proposal, option: vote_option_name(option).into() };
     Ok(Response::new().add_attribute("action", "vote").add_message(vote).add_event(event))
 }
 
@@ -68,7 +70,7 @@ pub fn propose_chain(
 ) -> Result {
     assert_owner(deps.storage, sender)?;
     let config = CONFIG.load(deps.storage)?;
-    assert_chain(&config.venue, "propose_chain")?;
+    assert_native_staking(&config.venue, "propose_chain")?;
     let convert = prepare_payment(deps.as_ref(), env, &config, deposit)?;
     let coin = staking_coin(deps.as_ref(), &config, deposit)?;
     let totals = Totals::load(deps.storage)?;
@@ -79,7 +81,7 @@ pub fn propose_chain(
         .add_message(chain::propose(&env.contract.address, proposal, coin)))
 }
 
-fn name(option: ChainVote) -> &'static str {
+fn vote_option_name(option: ChainVote) -> &'static str {
     match option {
         ChainVote::Yes => "yes",
         ChainVote::No => "no",

@@ -110,7 +110,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
         QueryMsg::Invariants {} => to_json_binary(&query::invariants(deps)?),
         QueryMsg::CirculatingVotes { proposal } => to_json_binary(&query::circulating_votes(deps, proposal)?),
         QueryMsg::Timelock { messages } => {
-            to_json_binary(&timelock::of(deps, &registry(deps.storage, &env)?, &messages)?)
+            to_json_binary(&timelock::for_messages(deps, &registry(deps.storage, &env)?, &messages)?)
         }
     }?)
 }

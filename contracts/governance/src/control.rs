@@ -10,8 +10,9 @@ use mars_types::treasury::{query_control_ratio, query_support_ratio, ControlRati
 use crate::error::ContractError;
 use crate::weight::Registry;
 
-/// The ratio is unknown without a treasury, or if the epoch close could not determine it.
-fn assert_ratio(deps: Deps, treasury: Option<&Addr>) -> Result<(), ControlError> {
+/// Checks the treasury's last recorded control ratio. Fails if it is too low or unknown, or if no
+/// treasury is registered.
+fn assert_recorded_control_ratio(deps: Deps, treasury: Option<&Addr>) -> Result<(), ControlError> {
     let recorded = treasury.and_then(|treasury| query_control_ratio(&deps.querier, treasury).ok().flatten());
     let Some(ControlRatio { external_high, all_priced, ratio }) = recorded else {
         return Err(ControlError::ControlRatio { ratio: None });
@@ -19,11 +20,11 @@ fn assert_ratio(deps: Deps, treasury: Option<&Addr>) -> Result<(), ControlError>
     assert_control_ratio(external_high, all_priced, ratio)
 }
 
-/// Whether the timelock is doubled: if the control ratio is too low, or the support ratio is
-/// lowered (R29). An unknown ratio counts as too low.
+/// Returns whether to double the timelock, which happens if the control ratio is too low or the
+/// proposal lowers the support ratio (R29). An unknown ratio also doubles it.
 pub fn doubles_timelock(deps: Deps, registry: &Registry, messages: &[CosmosMsg]) -> bool {
     let treasury = registry.address_of(Role::Treasury);
-    if assert_ratio(deps, treasury).is_err() {
+    if assert_recorded_control_ratio(deps, treasury).is_err() {
         return true;
     }
     let lowest = messages.iter().filter_map(|message| registry.new_support_ratio(message)).min();
@@ -35,7 +36,7 @@ pub fn doubles_timelock(deps: Deps, registry: &Registry, messages: &[CosmosMsg])
 }
 
 /// Rejects messages that can move external assets while the control ratio is too low. The treasury
-/// checks again when they are executed, with the prices of that block.
+/// checks again when they are executed, using current prices.
 pub fn assert_assets_movable(
     deps: Deps,
     registry: &Registry,
@@ -44,5 +45,5 @@ pub fn assert_assets_movable(
     if !messages.iter().any(|message| registry.moves_assets(message)) {
         return Ok(());
     }
-    Ok(assert_ratio(deps, registry.address_of(Role::Treasury))?)
+    Ok(assert_recorded_control_ratio(deps, registry.address_of(Role::Treasury))?)
 }

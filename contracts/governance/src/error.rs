@@ -6,10 +6,11 @@ use thiserror::Error;
 
 /// Errors returned by the MarsDAO, each with its value and limit.
 ///
-/// An error displays as the [`Refusal`] that it converts to.
+/// Errors are displayed in the [`Refusal`] format.
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {
+    /// The proposer's voting power is below the proposal threshold.
     PowerShort {
         power: Uint128,
         min: Uint128,
@@ -31,8 +32,8 @@ pub enum ContractError {
     Undecided {
         proposal: u64,
     },
-    /// Only the proposer can cancel, before voting starts, or anyone once the proposer has less power than
-    /// `min`.
+    /// The sender cannot cancel the proposal. The proposer can cancel before voting starts, and
+    /// anyone can once the proposer's voting power falls below `min`.
     CannotCancel {
         sender: String,
         power: Uint128,
@@ -41,6 +42,7 @@ pub enum ContractError {
     NotGuardian {
         sender: String,
     },
+    /// The proposal only replaces the guardian, so it cannot be vetoed.
     BeyondVeto {
         proposal: u64,
     },
@@ -86,7 +88,7 @@ impl ContractError {
             ),
             Self::CannotCancel { sender, power, min } => Refusal::new(
                 Code::Unauthorized,
-                format!("the proposer still has the power to propose ({power} of {min} uxms)"),
+                format!("the proposer still has enough voting power ({power} of {min} uxms)"),
                 sender,
                 "the proposer before the vote",
             ),
@@ -101,7 +103,7 @@ impl ContractError {
             ),
             Self::MessageFailed { proposal, message, error } => Refusal::new(
                 Code::MessageFailed,
-                format!("proposal {proposal} failed with {}", quoted(error)),
+                format!("proposal {proposal} failed with {}", escape_error(error)),
                 format!("message {message}"),
                 "every message must succeed",
             ),
@@ -112,7 +114,7 @@ impl ContractError {
 }
 
 /// Escapes another contract's error so that clients cannot mistake it for this contract's.
-fn quoted(error: &str) -> String {
+fn escape_error(error: &str) -> String {
     error.replace(": ", " / ").replace('(', "[").replace(')', "]")
 }
 

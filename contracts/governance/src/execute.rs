@@ -64,7 +64,7 @@ pub fn reply(deps: DepsMut, reply: Reply) -> Result<Response, ContractError> {
     }
     match reply.result {
         SubMsgResult::Err(error) => Err(ContractError::MessageFailed { proposal, message, error }),
-        #[allow(deprecated, reason = "the only field that every supported version of the chain sets")]
+        #[allow(deprecated, reason = "only `data` is set by all supported chain versions")]
         SubMsgResult::Ok(response) => {
             if LIGHT_EXECUTION.may_load(deps.storage)? == Some(message) {
                 LIGHT_EXECUTION.remove(deps.storage);

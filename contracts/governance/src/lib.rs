@@ -1,10 +1,10 @@
-//! The MarsDAO: proposals with messages, decided by staked XMS and executed after a timelock.
+//! MarsDAO governance: XMS holders vote on proposals, which are executed after a timelock.
 //!
-//! It owns itself, so only proposals can change its parameters and registries. It is meant to own
-//! every protocol contract and to be their wasm admin.
+//! The contract is its own owner, so only proposals can change its parameters and registries. It
+//! should be the owner and wasm admin of every protocol contract.
 //!
-//! How to stop it: nothing can be paused. Until its sunset, the guardian can veto each proposal before it is
-//! executed. Proposing, voting, queueing and executing always work.
+//! Emergency controls: the guardian can veto proposals before execution, until its role expires.
+//! Proposing, voting, queueing and executing cannot be paused.
 
 #![deny(clippy::arithmetic_side_effects)]
 

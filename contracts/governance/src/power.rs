@@ -17,24 +17,24 @@ pub fn sources(storage: &dyn Storage, without: &[String]) -> Result<Vec<Addr>, C
 
 /// Whether a source's votes count as circulating XMS. Only staking qualifies, because only liquid
 /// XMS can be staked. Neither delegation nor a change of beneficiary moves votes between sources.
-pub fn circulates(deps: Deps, source: &Addr) -> bool {
+pub fn is_staking_source(deps: Deps, source: &Addr) -> bool {
     let version = cw2::query_contract_info(&deps.querier, source);
     version.is_ok_and(|version| version.contract == Contract::Staking.name())
 }
 
 /// Voting power of `address` after block `height`.
 pub fn at(deps: Deps, sources: Vec<Addr>, address: &str, height: u64) -> Result<u128, ContractError> {
-    sum(deps, sources, &QueryMsg::VotingPower { address: address.into(), height })
+    sum_voting_power(deps, sources, &QueryMsg::VotingPower { address: address.into(), height })
 }
 
 /// Total voting power after block `height`.
 pub fn total(deps: Deps, sources: Vec<Addr>, height: u64) -> Result<u128, ContractError> {
-    sum(deps, sources, &QueryMsg::TotalPower { height })
+    sum_voting_power(deps, sources, &QueryMsg::TotalPower { height })
 }
 
-/// A source that fails counts as 0, so that it cannot prevent its own removal. One that uses up all gas
-/// cannot be handled here; callers exclude it by name.
-fn sum(deps: Deps, sources: Vec<Addr>, query: &QueryMsg) -> Result<u128, ContractError> {
+/// Sums voting power across sources. A failing source counts as 0, so it cannot block its own
+/// removal. Out-of-gas errors cannot be caught, so callers must exclude such a source explicitly.
+fn sum_voting_power(deps: Deps, sources: Vec<Addr>, query: &QueryMsg) -> Result<u128, ContractError> {
     let mut power = Uint128::zero();
     for source in sources {
         let response: StdResult<VotingPowerResponse> = deps.querier.query_wasm_smart(source, query);

@@ -20,7 +20,7 @@ pub fn execute(
     content: Content,
     without: &[String],
 ) -> Result<Response, ContractError> {
-    check(&content)?;
+    validate_content(&content)?;
     let now = env.block.time.seconds();
     let snapshot = env.block.height.saturating_sub(1);
     let supply = token::query_supply(&deps.querier, &XMS.load(deps.storage)?)?.u128();
@@ -62,9 +62,12 @@ pub fn execute(
     LATEST.save(deps.storage, &proposer, &id)?;
     PROPOSALS.save(deps.storage, id, &proposal)?;
     CONTENTS.save(deps.storage, id, &content)?;
-    // A DAO without a staking contract could otherwise never pass a heavy proposal again.
+    // Require a staker majority only if a staking contract is registered. Without one, the proposal
+    // could never pass.
     if heavy
-        && power::sources(deps.storage, &[])?.iter().any(|source| power::circulates(deps.as_ref(), source))
+        && power::sources(deps.storage, &[])?
+            .iter()
+            .any(|source| power::is_staking_source(deps.as_ref(), source))
     {
         TALLIES.save(
             deps.storage,
@@ -83,21 +86,22 @@ pub fn execute(
     }))
 }
 
+/// Returns the number of messages as a `u64`.
 pub fn count(messages: &[CosmosMsg]) -> u64 {
     u64::try_from(messages.len()).unwrap_or(u64::MAX)
 }
 
-fn check(content: &Content) -> Result<(), ContractError> {
-    let within = |what, text: &str, min: usize, max: usize| {
+fn validate_content(content: &Content) -> Result<(), ContractError> {
+    let check_length = |what, text: &str, min: usize, max: usize| {
         let limit = format!("{min} to {max} bytes");
         match text.trim().len() >= min && text.len() <= max {
             true => Ok(()),
             false => Err(InvalidInput::new(what, format!("{} bytes", text.len()), limit)),
         }
     };
-    within("title", &content.title, 1, MAX_TITLE)?;
-    within("description", &content.description, 1, MAX_DESCRIPTION)?;
-    within("dry_run", content.dry_run.as_deref().unwrap_or_default(), 0, MAX_DRY_RUN)?;
+    check_length("title", &content.title, 1, MAX_TITLE)?;
+    check_length("description", &content.description, 1, MAX_DESCRIPTION)?;
+    check_length("dry_run", content.dry_run.as_deref().unwrap_or_default(), 0, MAX_DRY_RUN)?;
     ListError::unless_at_most("messages", content.messages.len(), MAX_MESSAGES)?;
     let bytes = to_json_vec(&content.messages)?.len();
     Ok(ListError::unless_at_most("message bytes", bytes, MAX_MESSAGES_BYTES)?)

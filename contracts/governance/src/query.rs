@@ -29,7 +29,7 @@ pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
 pub fn proposal(deps: Deps, env: &Env, id: u64) -> Result<ProposalResponse, ContractError> {
     let (proposal, votes) = state::load(deps.storage, id)?;
     let content = CONTENTS.load(deps.storage, id)?;
-    let (eta, expires, closed_at) = times(&proposal);
+    let (eta, expires, closed_at) = proposal_timestamps(&proposal);
     Ok(ProposalResponse {
         proposal: id,
         status: proposal.status(&votes, &env.block),
@@ -61,7 +61,7 @@ pub fn proposals(
     let newest = start_before.map_or(last, |before| before.saturating_sub(1).min(last));
     let summary = |id| {
         let (proposal, votes) = state::load(deps.storage, id)?;
-        let (eta, expires, _) = times(&proposal);
+        let (eta, expires, _) = proposal_timestamps(&proposal);
         Ok(ProposalSummary {
             proposal: id,
             status: proposal.status(&votes, &env.block),
@@ -130,6 +130,7 @@ pub fn power(
     Ok(VotingPowerResponse { power: power::at(deps, sources, address.as_str(), height)?.into() })
 }
 
+/// Reports which messages need the higher quorum, and whether the proposal is exempt from veto.
 pub fn weight(registry: &Registry, messages: &[CosmosMsg]) -> WeightResponse {
     let numbered = (1..).zip(messages);
     let heavy = numbered.filter(|(_, message)| registry.is_heavy(message)).map(|(number, _)| number);
@@ -142,7 +143,7 @@ pub fn weight(registry: &Registry, messages: &[CosmosMsg]) -> WeightResponse {
     }
 }
 
-/// Covers the ten latest proposals; older ones do not change.
+/// Checks invariants for the ten most recent proposals.
 pub fn invariants(deps: Deps) -> Result<InvariantsResponse, ContractError> {
     let last = LAST.load(deps.storage)?;
     let mut checks = vec![];
@@ -159,7 +160,7 @@ pub fn invariants(deps: Deps) -> Result<InvariantsResponse, ContractError> {
 }
 
 /// The proposal's ETA, expiry and close time.
-fn times(proposal: &Proposal) -> (Option<u64>, u64, Option<u64>) {
+fn proposal_timestamps(proposal: &Proposal) -> (Option<u64>, u64, Option<u64>) {
     match proposal.stage {
         Stage::Proposed => (None, proposal.queue_until, None),
         Stage::Queued { eta, expires } | Stage::Timelocked(Timelock { eta, expires, .. }) => {

@@ -16,7 +16,8 @@ pub fn execute(deps: DepsMut, env: &Env, registry: &Registry, id: u64) -> Result
     }
     let messages = CONTENTS.load(deps.storage, id)?.messages;
     control::assert_assets_movable(deps.as_ref(), registry, &messages)?;
-    let TimelockResponse { seconds: timelock, reason } = timelock::of(deps.as_ref(), registry, &messages)?;
+    let TimelockResponse { seconds: timelock, reason } =
+        timelock::for_messages(deps.as_ref(), registry, &messages)?;
     let eta = env.block.time.seconds().saturating_add(timelock);
     let expires = eta.saturating_add(PARAMS.load(deps.storage)?.grace);
     let blocks = match PACE.load(deps.storage)? {

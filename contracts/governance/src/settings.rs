@@ -19,8 +19,8 @@ pub fn update_params(deps: DepsMut, sender: &Addr, params: Params) -> Result<Res
     Ok(settings_response("update_params"))
 }
 
-/// The new sources must be able to pass a heavy proposal, including its circulating majority, so
-/// that the DAO cannot lock itself out.
+/// Adds and removes voting power sources. To prevent a lockout, the resulting set must have enough
+/// votes to reach the higher quorum and must include some staked XMS.
 pub fn update_sources(
     deps: DepsMut,
     env: &Env,
@@ -44,14 +44,14 @@ pub fn update_sources(
         let limit = format!("at least the heavy quorum, {quorum}");
         return Err(InvalidInput::new("total voting power (uxms)", votes, limit).into());
     }
-    let circulating = sources.into_iter().filter(|source| power::circulates(deps.as_ref(), source));
+    let circulating = sources.into_iter().filter(|source| power::is_staking_source(deps.as_ref(), source));
     if power::total(deps.as_ref(), circulating.collect(), height)? == 0 {
         return Err(InvalidInput::new("total staked XMS (uxms)", 0, "at least 1").into());
     }
     Ok(settings_response("update_sources"))
 }
 
-/// Adds sources. At least one is required, because nothing could be decided without votes.
+/// Validates and appends voting power sources. The resulting list must not be empty.
 pub fn add_sources(
     api: &dyn Api,
     mut sources: Vec<Addr>,
@@ -60,7 +60,7 @@ pub fn add_sources(
     for entry in add {
         let source = checked_address(api, "source", &entry)?;
         if sources.contains(&source) {
-            return Err(ListError::duplicate("the source", entry).into());
+            return Err(ListError::duplicate("this voting power source", entry).into());
         }
         sources.push(source);
     }
@@ -95,7 +95,7 @@ pub fn add_contracts(
     for MemberUnchecked { role, address } in add {
         let member = Member { role, address: checked_address(api, "contract", &address)? };
         if contracts.iter().any(|other| other.address == member.address) {
-            return Err(ListError::duplicate("the contract", address).into());
+            return Err(ListError::duplicate("an entry for this contract", address).into());
         }
         contracts.push(member);
     }
@@ -109,7 +109,7 @@ pub fn accept_ownership(registry: &Registry, contract: String) -> Result<Respons
     if !registry.contracts.iter().any(|member| member.address.as_str() == contract) {
         return Err(ListError::not_found("contract", contract).into());
     }
-    // This message has the same format in every protocol contract.
+    // `update_ownership` has the same format in every protocol contract.
     let accept = ExecuteMsg::UpdateOwnership(Action::AcceptOwnership);
     Ok(settings_response("accept_ownership").add_message(WasmMsg::Execute {
         contract_addr: contract,

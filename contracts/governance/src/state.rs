@@ -32,7 +32,7 @@ pub struct Proposal {
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
 pub enum Stage {
     Proposed,
-    /// Queued by 0.1.0, which had no minimum number of blocks.
+    /// Legacy queued state from v0.1.0, which had no minimum block delay.
     Queued {
         eta: u64,
         expires: u64,
@@ -72,7 +72,7 @@ impl Timelock {
     }
 }
 
-/// Votes in uxms.
+/// Vote totals for each option, in uxms.
 #[derive(Clone, Copy, Default, Serialize, Deserialize)]
 pub struct Votes {
     pub votes_for: u128,
@@ -96,7 +96,7 @@ impl Votes {
 #[derive(Clone, Copy, Default, Serialize, Deserialize)]
 pub struct Tallies {
     pub all: Votes,
-    /// The part cast with circulating XMS, if the proposal needs a majority of it.
+    /// Votes cast with staked XMS. Tracked only if the proposal also needs a staker majority.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub circulating: Option<Votes>,
 }
@@ -165,9 +165,9 @@ pub const CONTENTS: Map<u64, Content> = Map::new("content");
 /// Tallies by proposal. Absent until the first vote, unless the proposal counts circulating votes.
 pub const TALLIES: PackedMap<u64, Tallies> = PackedMap::new("tally");
 pub const CASTS: PackedMap<(u64, &Addr), Cast> = PackedMap::new("cast");
-/// Proposer → id of its latest proposal.
+/// Each proposer's most recent proposal ID.
 pub const LATEST: PackedMap<&Addr, u64> = PackedMap::new("latest");
-/// (Proposal, number of the message starting at 1) → data that the message returned.
+/// Response data of executed messages, by proposal ID and 1-based message index.
 pub const RECEIPTS: Map<(u64, u64), Option<Binary>> = Map::new("receipt");
 /// Message count of the light proposal being executed. Absent at all other times.
 pub const LIGHT_EXECUTION: Item<u64> = Item::new(LIGHT_EXECUTION_KEY);

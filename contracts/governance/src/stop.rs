@@ -9,7 +9,8 @@ use crate::power;
 use crate::state::{self, Proposal, Stage, CONTENTS, PROPOSALS};
 use crate::weight::Registry;
 
-/// The guardian can veto until its sunset, in every status before execution (R66).
+/// Vetoes a proposal before it is executed. Only the guardian can veto, until its role expires
+/// (R66).
 pub fn veto(
     deps: DepsMut,
     env: &Env,
@@ -57,8 +58,8 @@ pub fn cancel(deps: DepsMut, env: &Env, sender: Addr, id: u64) -> Result<Respons
     if !matches!(status, Status::Pending | Status::Active) {
         return Err(ContractError::WrongStatus { status, allowed: "pending, active" });
     }
-    let own = sender == proposal.proposer && status == Status::Pending;
-    if !own {
+    let proposer_can_cancel = sender == proposal.proposer && status == Status::Pending;
+    if !proposer_can_cancel {
         let height = env.block.height.saturating_sub(1);
         let sources = power::sources(deps.storage, &[])?;
         let power = power::at(deps.as_ref(), sources, proposal.proposer.as_str(), height)?;

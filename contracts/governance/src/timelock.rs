@@ -14,11 +14,12 @@ use crate::error::ContractError;
 use crate::state::{PACE, PARAMS};
 use crate::weight::{message_name, Registry};
 
-const HANDOVERS: [&str; 5] =
+/// Execute messages that transfer ownership or affect asset valuation, and need a longer timelock.
+const SENSITIVE_MESSAGES: [&str; 5] =
     ["update_ownership", "set_source", "remove_source", "register_asset", "register_position"];
 
 /// The longest of the timelocks that apply to these messages now.
-pub fn of(
+pub fn for_messages(
     deps: Deps,
     registry: &Registry,
     messages: &[CosmosMsg],
@@ -28,7 +29,7 @@ pub fn of(
     let beyond_veto = !messages.is_empty() && messages.iter().all(sets_guardian);
     let rules = [
         (doubled, standard.saturating_mul(2).min(MAX_TIMELOCK), TimelockReason::Doubled),
-        (messages.iter().any(may_hand_over), pace.seconds(HANDOVER_DAYS), TimelockReason::Handover),
+        (messages.iter().any(needs_extended_timelock), pace.seconds(HANDOVER_DAYS), TimelockReason::Handover),
         (beyond_veto, pace.seconds(BEYOND_VETO_DAYS), TimelockReason::BeyondVeto),
     ];
     let longest = rules.into_iter().filter(|(applies, seconds, _)| *applies && *seconds >= standard);
@@ -46,12 +47,12 @@ fn sets_guardian(message: &CosmosMsg) -> bool {
 /// Whether the message can replace the code, admin or owner of a contract, or change how exits
 /// value the assets. A false price, false decimals or a swap contract that uses up all gas could
 /// stop exits while a migration is timelocked. Opaque messages count too: a protobuf message could
-/// be a migration, or a grant that lets somebody else send one.
-fn may_hand_over(message: &CosmosMsg) -> bool {
+/// be a migration, or a grant that lets another account send one.
+fn needs_extended_timelock(message: &CosmosMsg) -> bool {
     match message {
         CosmosMsg::Bank(_) | CosmosMsg::Wasm(WasmMsg::Instantiate { .. }) => false,
         CosmosMsg::Wasm(WasmMsg::Execute { msg, .. }) => {
-            message_name(msg).is_none_or(|name| HANDOVERS.contains(&&*name))
+            message_name(msg).is_none_or(|name| SENSITIVE_MESSAGES.contains(&&*name))
         }
         _ => true,
     }

@@ -6,7 +6,7 @@ use crate::error::ContractError;
 use crate::power;
 use crate::state::{self, Cast, CASTS, TALLIES};
 
-/// Casts a vote with the voting power of the snapshot.
+/// Casts a vote using the voter's power at the proposal's snapshot height.
 pub fn execute(
     deps: DepsMut,
     env: &Env,
@@ -24,9 +24,10 @@ pub fn execute(
         return Err(ContractError::Voted { voter: voter.into_string(), proposal: id });
     }
     let sources = power::sources(deps.storage, without)?;
-    let counted = votes.circulating.is_some();
-    let (circulating, others) =
-        sources.into_iter().partition(|source| counted && power::circulates(deps.as_ref(), source));
+    let tracks_circulating = votes.circulating.is_some();
+    let (circulating, others) = sources
+        .into_iter()
+        .partition(|source| tracks_circulating && power::is_staking_source(deps.as_ref(), source));
     let power_in = |sources| power::at(deps.as_ref(), sources, voter.as_str(), proposal.snapshot);
     let circulating = power_in(circulating)?;
     let power = mars_math::plus(circulating, power_in(others)?)?;

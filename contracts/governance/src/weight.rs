@@ -21,7 +21,7 @@ pub struct Registry {
 
 impl Registry {
     pub fn is_heavy(&self, message: &CosmosMsg) -> bool {
-        let Some((role, name)) = self.plain_call(&self.normalize(message)) else {
+        let Some((role, name)) = self.parse_registered_call(&self.normalize(message)) else {
             return true;
         };
         !Contract::is_light(role, &name)
@@ -29,7 +29,7 @@ impl Registry {
 
     /// Whether the message only replaces the guardian of a contract (R66).
     pub fn replaces_guardian(&self, message: &CosmosMsg) -> bool {
-        self.plain_call(message).is_some_and(|(_, name)| name == "set_guardian")
+        self.parse_registered_call(message).is_some_and(|(_, name)| name == "set_guardian")
     }
 
     /// Whether the message can move external assets out of the treasury or out of its control. Migrations are
@@ -41,7 +41,7 @@ impl Registry {
         };
         self.role(contract_addr) == Some(Role::Treasury)
             && !self
-                .plain_call(message)
+                .parse_registered_call(message)
                 .is_some_and(|(_, name)| TREASURY_KEEPS_ASSETS.contains(&name.as_str()))
     }
 
@@ -89,7 +89,7 @@ impl Registry {
     }
 
     /// The target's role and the message name, if this calls a registered contract without funds.
-    fn plain_call(&self, message: &CosmosMsg) -> Option<(Role, String)> {
+    fn parse_registered_call(&self, message: &CosmosMsg) -> Option<(Role, String)> {
         let CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, msg, funds }) = message else {
             return None;
         };
@@ -100,8 +100,8 @@ impl Registry {
         Some((role, message_name(msg)?))
     }
 
-    /// Role of a registered contract. For the DAO itself this is `Other`, so that none of its messages are
-    /// light.
+    /// Returns a registered contract's role. The DAO itself maps to `Other`, so calls to it always
+    /// need the higher quorum.
     fn role(&self, address: &str) -> Option<Role> {
         if is_same_address(&self.dao, address) {
             return Some(Role::Other);
@@ -137,7 +137,7 @@ fn updated_params<T: DeserializeOwned>(message: &CosmosMsg, is_target: impl Fn(&
     }
 }
 
-/// The chain accepts addresses in upper case too.
+/// Compares addresses case-insensitively, because the chain also accepts uppercase bech32.
 fn is_same_address(known: &Addr, address: &str) -> bool {
     known.as_str().eq_ignore_ascii_case(address)
 }

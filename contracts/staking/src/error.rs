@@ -5,18 +5,20 @@ use thiserror::Error;
 
 /// Staking errors, each with the rejected value and the limit.
 ///
-/// Displayed like its [`Refusal`].
+/// Errors are displayed in the [`Refusal`] format.
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {
-    /// Nothing can be withdrawn before `release`.
+    /// No unbonding entry has matured. `release` is the earliest release time, if any.
     Unreleased {
         now: u64,
         release: Option<u64>,
     },
+    /// Only the fee collector or the owner can fund a buyback.
     NotPayer {
         sender: String,
     },
+    /// No emission is awaiting funding.
     NothingPlanned {
         amount: Uint128,
     },

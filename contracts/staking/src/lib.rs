@@ -4,7 +4,7 @@
 //! index, so gas costs do not depend on the number of stakers. Voting power equals stake and can be
 //! delegated.
 //!
-//! How to stop it: the guardian or the owner pauses `stake`. Unstaking, withdrawals, claims,
+//! Emergency controls: the guardian or the owner can pause `stake`. Unstaking, withdrawals, claims,
 //! delegation, reward streams and queries keep working. XMS leaves the contract only through
 //! stakers' withdrawals and claims.
 

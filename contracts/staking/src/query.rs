@@ -80,9 +80,9 @@ pub fn stakers(
 
 fn staker_response(deps: Deps, pool: &Pool, account: Addr) -> Result<StakerResponse, ContractError> {
     let staker = Staker::now(deps.storage, pool, &account)?;
-    let parts = unbond::parts(deps.storage, &account)?.into_iter();
+    let entries = unbond::parts(deps.storage, &account)?.into_iter();
     let unbonding =
-        parts.map(|part| Unbonding { amount: part.amount.into(), release: part.release }).collect();
+        entries.map(|entry| Unbonding { amount: entry.amount.into(), release: entry.release }).collect();
     Ok(StakerResponse {
         address: account,
         stake: staker.stake.into(),

@@ -27,7 +27,7 @@ pub struct Pool {
     pub bonus: u128,
 }
 
-/// The pool as stored until 0.3.0, before there were boosts.
+/// Legacy pool layout, used until v0.3.0, without boosts.
 #[derive(Clone, Copy, Serialize, Deserialize)]
 pub struct FormerPool {
     pub staked: u128,
@@ -68,7 +68,7 @@ pub struct Staker {
     pub boost: u16,
 }
 
-/// A staker as stored until 0.3.0.
+/// Legacy staker layout, used until v0.3.0, without boosts.
 #[derive(Serialize, Deserialize)]
 pub struct FormerStaker {
     pub stake: u128,

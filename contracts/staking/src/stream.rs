@@ -19,7 +19,7 @@ pub fn buy_back(deps: DepsMut, env: &Env, sender: Addr, amount: Uint128) -> Resu
     assert_nonzero(amount)?;
     let window = PARAMS.load(deps.storage)?.buy_back_window;
     let mut pool = Pool::now(deps.storage, env)?;
-    pool.buy_back = refilled(pool.buy_back, amount, window)?;
+    pool.buy_back = restart_stream(pool.buy_back, amount, window)?;
     POOL.save(deps.storage, &pool)?;
     Ok(stream_response("buy_back", sender, amount, &pool.buy_back))
 }
@@ -38,13 +38,13 @@ pub fn fund_emission(
         return Err(ContractError::WrongFunding { amount, total: planned.total });
     }
     let mut pool = Pool::now(deps.storage, env)?;
-    pool.emission = refilled(pool.emission, amount, planned.duration)?;
+    pool.emission = restart_stream(pool.emission, amount, planned.duration)?;
     POOL.save(deps.storage, &pool)?;
     PLANNED.save(deps.storage, &None)?;
     Ok(stream_response("emission", sender, amount, &pool.emission))
 }
 
-fn refilled(stream: Stream, amount: Uint128, duration: u64) -> Result<Stream, ContractError> {
+fn restart_stream(stream: Stream, amount: Uint128, duration: u64) -> Result<Stream, ContractError> {
     Ok(Stream { total: plus(stream.left()?, amount.u128())?, duration, elapsed: 0 })
 }
 

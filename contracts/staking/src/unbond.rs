@@ -94,6 +94,7 @@ pub fn withdraw(deps: DepsMut, env: &Env, sender: Addr) -> Result<Response, Cont
         .add_message(pay))
 }
 
+/// Loads an account's unbonding entries, oldest first.
 pub fn parts(storage: &dyn Storage, account: &Addr) -> Result<Vec<Leaving>, ContractError> {
     Ok(LEAVING.may_load(storage, account)?.unwrap_or_default())
 }

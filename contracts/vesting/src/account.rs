@@ -51,9 +51,9 @@ impl Account {
         Ok(())
     }
 
-    /// Adds a grant, of which `counted` is already included in `released`. Grants with the same schedule are
-    /// merged and rounded together.
-    pub fn add_grant(&mut self, line: Line, counted: u128) -> Result<(), MathError> {
+    /// Adds a grant, merging it with any on the same schedule so that they round together.
+    /// `already_released` is the portion already credited to a beneficiary.
+    pub fn add_grant(&mut self, line: Line, already_released: u128) -> Result<(), MathError> {
         let now = self.settled;
         let (before, after) = match self.grants.iter_mut().find(|grant| grant.runs_with(&line)) {
             Some(grant) => {
@@ -68,7 +68,7 @@ impl Account {
                 (0, line.released(now)?)
             }
         };
-        self.released = minus(plus(self.released, after)?, plus(before, counted)?)?;
+        self.released = minus(plus(self.released, after)?, plus(before, already_released)?)?;
         Ok(())
     }
 

@@ -9,35 +9,38 @@ use mars_types::{checked_address, events, ListError};
 use crate::account::Account;
 use crate::error::ContractError;
 use crate::plan::refuse_owner;
-use crate::state::{OfferLimits, BOOKS, FORMER_OFFER_LIMITS, OFFERS, OFFER_LIMITS};
+use crate::state::{OfferLimits, BOOKS, LEGACY_OFFER_LIMITS, OFFERS, OFFER_LIMITS};
 
+/// Offers the sender's vesting balance to a new beneficiary, or cancels the offer if `to` is
+/// `None`.
 pub fn offer(deps: DepsMut, env: &Env, sender: Addr, to: Option<String>) -> Result<Response, ContractError> {
     let response = Response::new().add_attribute("action", "offer");
     let Some(to) = to else {
-        remove(deps.storage, &sender);
+        remove_offer(deps.storage, &sender);
         return Ok(response);
     };
     let to = checked_address(deps.api, "to", &to)?;
     refuse_owner(deps.storage, env, &to)?;
     if to == sender {
-        return Err(ListError::duplicate("the beneficiary", to).into());
+        return Err(ListError::duplicate("this beneficiary", to).into());
     }
     let max = Account::now(deps.storage, env, &BOOKS.load(deps.storage)?, &sender)?.total()?.into();
     OFFERS.save(deps.storage, &sender, &to)?;
-    OFFER_LIMITS.save(deps.storage, &sender, &OfferLimits { expires: expiry(env), max })?;
+    OFFER_LIMITS.save(deps.storage, &sender, &OfferLimits { expires: offer_expiry(env), max })?;
     Ok(response.add_attribute("to", to))
 }
 
-/// Completes the transfer. Votes that others delegated to the previous beneficiary do not move.
+/// Accepts the transfer of a vesting balance. Votes that others delegated to the previous
+/// beneficiary do not move.
 pub fn accept(deps: DepsMut, env: &Env, sender: Addr, from: &str) -> Result<Response, ContractError> {
     let from = checked_address(deps.api, "from", from)?;
     let mut totals = BOOKS.load(deps.storage)?;
     let offered = Account::now(deps.storage, env, &totals, &from)?;
     if offered_to(deps.storage, &from, &offered)?.is_none_or(|to| to != sender) {
-        return Err(ListError::not_found("valid offer to the sender", from).into());
+        return Err(ListError::not_found("valid transfer offer", from).into());
     }
     refuse_owner(deps.storage, env, &sender)?;
-    remove(deps.storage, &from);
+    remove_offer(deps.storage, &from);
     let amount = offered.total()?;
     assert_nonzero(amount.into())?;
     Account::default().save(deps.storage, &from)?;
@@ -71,24 +74,25 @@ pub fn offered_to(
     };
     let limits = match OFFER_LIMITS.may_load(storage, from)? {
         Some(limits) => limits,
-        None => FORMER_OFFER_LIMITS.load(storage)?,
+        None => LEGACY_OFFER_LIMITS.load(storage)?,
     };
     Ok((account.settled < limits.expires && account.total()? <= limits.max.u128()).then_some(to))
 }
 
-/// Offers made before 0.16.0 expire as if they were made at the migration. Their amounts are not known.
-pub fn limit_former_offers(storage: &mut dyn Storage, env: &Env) -> StdResult<()> {
-    if OFFERS.is_empty(storage) || FORMER_OFFER_LIMITS.exists(storage) {
+/// Gives transfer offers from before v0.16.0 an expiry, counted from the migration. Their amounts
+/// were not recorded, so they stay uncapped.
+pub fn migrate_legacy_offers(storage: &mut dyn Storage, env: &Env) -> StdResult<()> {
+    if OFFERS.is_empty(storage) || LEGACY_OFFER_LIMITS.exists(storage) {
         return Ok(());
     }
-    FORMER_OFFER_LIMITS.save(storage, &OfferLimits { expires: expiry(env), max: Uint128::MAX })
+    LEGACY_OFFER_LIMITS.save(storage, &OfferLimits { expires: offer_expiry(env), max: Uint128::MAX })
 }
 
-fn expiry(env: &Env) -> u64 {
+fn offer_expiry(env: &Env) -> u64 {
     env.block.time.seconds().saturating_add(OFFER_LIFETIME)
 }
 
-fn remove(storage: &mut dyn Storage, from: &Addr) {
+fn remove_offer(storage: &mut dyn Storage, from: &Addr) {
     OFFERS.remove(storage, from);
     OFFER_LIMITS.remove(storage, from);
 }

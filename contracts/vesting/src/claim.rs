@@ -10,7 +10,7 @@ use crate::state::{Books, BOOKS, XMS};
 /// Pays out the sender's vested XMS.
 pub fn execute(deps: DepsMut, env: &Env, sender: &Addr) -> Result<Response, ContractError> {
     let mut totals = BOOKS.load(deps.storage)?;
-    let account = claimable(deps.as_ref(), env, &totals, sender)?;
+    let account = load_claimable_account(deps.as_ref(), env, &totals, sender)?;
     totals.debit(deps.storage, env, sender, account.released)?;
     BOOKS.save(deps.storage, &totals)?;
     pay(deps, Response::new().add_attribute("action", "claim"), sender, account)
@@ -20,7 +20,7 @@ pub fn execute(deps: DepsMut, env: &Env, sender: &Addr) -> Result<Response, Cont
 pub fn simulate(deps: Deps, env: &Env, address: &str) -> Simulation<ClaimReceipt> {
     let receipt = || {
         let address = checked_address(deps.api, "address", address)?;
-        let account = claimable(deps, env, &BOOKS.load(deps.storage)?, &address)?;
+        let account = load_claimable_account(deps, env, &BOOKS.load(deps.storage)?, &address)?;
         Ok::<_, ContractError>(ClaimReceipt {
             paid: account.released.into(),
             locked: account.locked()?.into(),
@@ -29,7 +29,12 @@ pub fn simulate(deps: Deps, env: &Env, address: &str) -> Simulation<ClaimReceipt
     Simulation::of(receipt())
 }
 
-fn claimable(deps: Deps, env: &Env, totals: &Books, address: &Addr) -> Result<Account, ContractError> {
+fn load_claimable_account(
+    deps: Deps,
+    env: &Env,
+    totals: &Books,
+    address: &Addr,
+) -> Result<Account, ContractError> {
     let account = Account::now(deps.storage, env, totals, address)?;
     assert_nonzero(account.released.into())?;
     Ok(account)

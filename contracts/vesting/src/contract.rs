@@ -86,6 +86,6 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
 #[entry_point]
 pub fn migrate(deps: DepsMut, env: Env, _msg: MigrateMsg) -> Result {
     let response = mars_control::upgrade(deps.storage, NAME, VERSION)?;
-    beneficiary::limit_former_offers(deps.storage, &env)?;
+    beneficiary::migrate_legacy_offers(deps.storage, &env)?;
     Ok(response)
 }

@@ -3,9 +3,9 @@ use mars_control::ControlError;
 use mars_types::{Refusal, RefusalCode};
 use thiserror::Error;
 
-/// Errors returned by the vesting contract, with the value and the limit it exceeds.
+/// Vesting errors, each with the rejected value and the limit.
 ///
-/// Displayed like its [`Refusal`].
+/// Errors are displayed in the [`Refusal`] format.
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {

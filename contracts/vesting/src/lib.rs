@@ -4,7 +4,7 @@
 //! days. Accounting is internal, so direct transfers have no effect, and gas costs do not depend on
 //! the number of accounts.
 //!
-//! Nothing can be paused.
+//! The contract cannot be paused.
 
 #![deny(clippy::arithmetic_side_effects)]
 

@@ -9,7 +9,7 @@ use mars_types::{checked_address, events, InvalidInput, ListError};
 
 use crate::account::Account;
 use crate::error::ContractError;
-use crate::rights::{assert_can_assign, assert_locks, assert_manages_plans};
+use crate::rights::{assert_can_assign, assert_plan_manager, assert_schedule_not_ended};
 use crate::state::{Books, Plan, BOOKS, HELD, PLANS, RUNNING, XMS};
 
 /// Opens a plan funded with the received XMS. The sender becomes its grantor.
@@ -21,14 +21,14 @@ pub fn open(
     name: String,
     schedule: Schedule,
 ) -> Result<Response, ContractError> {
-    assert_manages_plans(deps.storage, &sender)?;
+    assert_plan_manager(deps.storage, &sender)?;
     InvalidInput::unless_within("name length in bytes", name.len(), 1, MAX_NAME)?;
     if PLANS.has(deps.storage, (&sender, &name)) {
-        return Err(ListError::duplicate("the plan", name).into());
+        return Err(ListError::duplicate("a vesting plan with this name", name).into());
     }
     let now = env.block.time.seconds();
     schedule.check(now)?;
-    assert_locks(deps.as_ref(), env, &sender, &schedule)?;
+    assert_schedule_not_ended(deps.as_ref(), env, &sender, &schedule)?;
     assert_nonzero(amount)?;
     let launched = BOOKS.load(deps.storage)?.launched;
     let ended = |schedule: &Schedule| schedule.line(0, launched).ended(now);
@@ -41,7 +41,7 @@ pub fn open(
     RUNNING.save(deps.storage, &running)?;
     add_unassigned(deps.storage, amount)?;
     let plan = Plan { schedule, funded: amount, assigned: Uint128::zero() };
-    save(deps.storage, "open", &sender, name, &plan)
+    save_plan(deps.storage, "open", &sender, name, &plan)
 }
 
 pub fn fund(
@@ -51,13 +51,13 @@ pub fn fund(
     amount: Uint128,
     name: String,
 ) -> Result<Response, ContractError> {
-    let mut plan = load(deps.storage, sender, &name)?;
-    assert_manages_plans(deps.storage, sender)?;
-    assert_locks(deps.as_ref(), env, sender, &plan.schedule)?;
+    let mut plan = load_plan(deps.storage, sender, &name)?;
+    assert_plan_manager(deps.storage, sender)?;
+    assert_schedule_not_ended(deps.as_ref(), env, sender, &plan.schedule)?;
     assert_nonzero(amount)?;
     plan.funded = plan.funded.checked_add(amount)?;
     add_unassigned(deps.storage, amount)?;
-    save(deps.storage, "fund", sender, name, &plan)
+    save_plan(deps.storage, "fund", sender, name, &plan)
 }
 
 /// Assigns grants from a plan. The owner cannot be a beneficiary, because grants carry voting
@@ -69,7 +69,7 @@ pub fn assign(
     name: String,
     grants: Vec<Grant>,
 ) -> Result<Response, ContractError> {
-    let mut plan = load(deps.storage, &sender, &name)?;
+    let mut plan = load_plan(deps.storage, &sender, &name)?;
     assert_can_assign(deps.as_ref(), &sender)?;
     InvalidInput::unless_within("number of grants", grants.len(), 1, MAX_GRANTS)?;
     let mut checked = Vec::with_capacity(grants.len());
@@ -96,10 +96,10 @@ pub fn assign(
         events.push(events::Granted { grantor: sender.clone(), plan: name.clone(), account, amount });
     }
     BOOKS.save(deps.storage, &totals)?;
-    Ok(save(deps.storage, "assign", &sender, name, &plan)?.add_events(events))
+    Ok(save_plan(deps.storage, "assign", &sender, name, &plan)?.add_events(events))
 }
 
-/// Withdraws XMS that is not assigned.
+/// Withdraws unassigned XMS from one of the sender's vesting plans.
 pub fn recover(
     deps: DepsMut,
     env: &Env,
@@ -108,12 +108,13 @@ pub fn recover(
     amount: Uint128,
     to: String,
 ) -> Result<Response, ContractError> {
-    let plan = load(deps.storage, sender, &name)?;
-    assert_manages_plans(deps.storage, sender)?;
-    withdraw(deps, env, (sender, name), plan, amount, to)
+    let plan = load_plan(deps.storage, sender, &name)?;
+    assert_plan_manager(deps.storage, sender)?;
+    withdraw_unassigned(deps, env, (sender, name), plan, amount, to)
 }
 
-/// The owner withdraws XMS from a plan that its grantor can no longer assign.
+/// Lets the owner withdraw unassigned XMS from a vesting plan whose grantor is no longer
+/// authorized.
 pub fn recover_from(
     deps: DepsMut,
     env: &Env,
@@ -125,14 +126,14 @@ pub fn recover_from(
     assert_owner(deps.storage, sender)?;
     let grantor = checked_address(deps.api, "grantor", &key.grantor)?;
     let plan = PLANS.may_load(deps.storage, (&grantor, &key.name))?;
-    let plan = plan.ok_or_else(|| ListError::not_found("plan for this grantor", &key.name))?;
+    let plan = plan.ok_or_else(|| ListError::not_found("grantor's vesting plan", &key.name))?;
     if assert_can_assign(deps.as_ref(), &grantor).is_ok() {
         return Err(InvalidInput::new("grantor", grantor, "one without the right to assign").into());
     }
-    withdraw(deps, env, (&grantor, key.name), plan, amount, to)
+    withdraw_unassigned(deps, env, (&grantor, key.name), plan, amount, to)
 }
 
-fn withdraw(
+fn withdraw_unassigned(
     deps: DepsMut,
     env: &Env,
     (grantor, name): (&Addr, String),
@@ -148,10 +149,11 @@ fn withdraw(
     held.fixed = minus(held.fixed, amount.u128())?;
     HELD.save(deps.storage, &held)?;
     let pay = tokens::transfer(&XMS.load(deps.storage)?, &to, amount)?;
-    Ok(save(deps.storage, "recover", grantor, name, &plan)?.add_message(pay))
+    Ok(save_plan(deps.storage, "recover", grantor, name, &plan)?.add_message(pay))
 }
 
-/// Rejects the owner, whose XMS must not vote, and this contract, which could never claim.
+/// Validates a beneficiary. It cannot be the owner, whose XMS must not carry voting power, or this
+/// contract, which could never claim.
 pub fn refuse_owner(storage: &dyn Storage, env: &Env, account: &Addr) -> Result<(), ContractError> {
     if *account == env.contract.address || cw_ownable::is_owner(storage, account)? {
         let limit = "any address except the owner and this contract";
@@ -190,12 +192,12 @@ fn add_vesting_curve(held: &mut Held, line: Line, now: u64) -> Result<(), Contra
     Ok(())
 }
 
-fn load(storage: &dyn Storage, grantor: &Addr, name: &str) -> Result<Plan, ContractError> {
+fn load_plan(storage: &dyn Storage, grantor: &Addr, name: &str) -> Result<Plan, ContractError> {
     let plan = PLANS.may_load(storage, (grantor, name))?;
-    plan.ok_or_else(|| ListError::not_found("plan owned by the sender", name).into())
+    plan.ok_or_else(|| ListError::not_found("sender's vesting plan", name).into())
 }
 
-fn save(
+fn save_plan(
     storage: &mut dyn Storage,
     action: &str,
     grantor: &Addr,

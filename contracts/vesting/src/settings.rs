@@ -6,7 +6,8 @@ use mars_types::{checked_address, events, ListError};
 use crate::error::ContractError;
 use crate::state::GRANTORS;
 
-/// Removals come first, so that a grantor can get another role in one message.
+/// Adds and removes grantors. Removals are applied first, so one message can change a grantor's
+/// role.
 pub fn set_grantors(
     deps: DepsMut,
     sender: &Addr,
@@ -25,6 +26,7 @@ pub fn set_grantors(
         .add_event(events::LimitsSet { sender: sender.clone(), what: "set_grantors".into() }))
 }
 
+/// Validates new grantors and appends them to the list.
 pub fn with_grantors(
     api: &dyn Api,
     mut grantors: Vec<Grantor>,
@@ -33,7 +35,7 @@ pub fn with_grantors(
     for GrantorUnchecked { address, role } in add {
         let grantor = Grantor { address: checked_address(api, "grantor", &address)?, role };
         if grantors.iter().any(|other| other.address == grantor.address) {
-            return Err(ListError::duplicate("the grantor", address).into());
+            return Err(ListError::duplicate("this grantor", address).into());
         }
         grantors.push(grantor);
     }

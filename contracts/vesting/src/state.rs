@@ -14,7 +14,7 @@ use crate::account::Account;
 pub struct Books {
     /// Total owed to beneficiaries, vested and unvested, in uxms. Equals the total voting power.
     pub owed: u128,
-    /// Block height at which `owed` last changed. Earlier values are in the history.
+    /// Block height at which `owed` last changed. Earlier values are checkpointed.
     pub owed_since: u64,
     /// Block time of the launch.
     pub launched: Option<u64>,
@@ -58,4 +58,4 @@ pub const OFFERS: Map<&Addr, Addr> = Map::new("offers");
 /// Expiry and maximum amount of each offer, by current beneficiary.
 pub const OFFER_LIMITS: Map<&Addr, OfferLimits> = Map::new("offer_limits");
 /// Fallback limits for offers made before 0.16.0.
-pub const FORMER_OFFER_LIMITS: Item<OfferLimits> = Item::new("former_offer_limits");
+pub const LEGACY_OFFER_LIMITS: Item<OfferLimits> = Item::new("former_offer_limits");

@@ -32,10 +32,10 @@ impl<V: Voter> Electorate<V> {
         voter.set_votes(votes);
         self.voters.save(deps.storage, &sender, &voter)?;
         if let Some(from) = &from {
-            self.change_delegated(deps.storage, height, from, |lent| minus(lent, amount))?;
+            self.update_delegated_votes(deps.storage, height, from, |delegated| minus(delegated, amount))?;
         }
         if let Some(to) = &to {
-            self.change_delegated(deps.storage, height, to, |lent| plus(lent, amount))?;
+            self.update_delegated_votes(deps.storage, height, to, |delegated| plus(delegated, amount))?;
         }
         Ok(Response::new().add_attribute("action", "delegate").add_event(events::Delegated {
             from: from.unwrap_or_else(|| sender.clone()),

@@ -1,7 +1,7 @@
 //! Checkpointed voting power with delegation, shared by staking and vesting.
 //!
-//! A change applies from the end of its block. Proposals count the votes after the previous block, so nothing
-//! in their own block affects them.
+//! Voting power changes take effect at the end of the block. A proposal snapshots the previous
+//! block, so transactions in its own block cannot affect the vote.
 
 #![deny(clippy::arithmetic_side_effects)]
 
@@ -16,13 +16,13 @@ use mars_types::voting::VotingPowerResponse;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-/// Key of the total in the history.
+/// Checkpoint key for the total voting power.
 const TOTAL_KEY: &str = "";
 
 /// An account's votes, in uxms.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Votes {
-    /// Own votes, even if delegated.
+    /// Votes from the account's own balance, whether or not they are delegated.
     pub own: u128,
     /// Votes delegated to this account, which it cannot redelegate.
     pub lent: u128,
@@ -71,7 +71,7 @@ pub struct Electorate<V> {
 }
 
 impl<V: Voter> Electorate<V> {
-    /// Takes the storage namespaces of the voter records and the checkpoints.
+    /// Creates the store with the given namespaces for voter records and checkpoints.
     pub const fn new(voters: &'static str, history: &'static str) -> Self {
         Self { voters: PackedMap::new(voters), history: History::new(history) }
     }
@@ -89,7 +89,7 @@ impl<V: Voter> Electorate<V> {
         voter: &mut V,
         amount: u128,
     ) -> Result<(), ControlError> {
-        self.change_own(storage, height, account, voter, |votes| plus(votes, amount))
+        self.update_own_votes(storage, height, account, voter, |votes| plus(votes, amount))
     }
 
     /// Decreases an account's own votes. The caller must save `voter`.
@@ -101,10 +101,10 @@ impl<V: Voter> Electorate<V> {
         voter: &mut V,
         amount: u128,
     ) -> Result<(), ControlError> {
-        self.change_own(storage, height, account, voter, |votes| minus(votes, amount))
+        self.update_own_votes(storage, height, account, voter, |votes| minus(votes, amount))
     }
 
-    fn change_own(
+    fn update_own_votes(
         &self,
         storage: &mut dyn Storage,
         height: u64,
@@ -115,7 +115,7 @@ impl<V: Voter> Electorate<V> {
         let mut votes = voter.votes();
         match &votes.delegate {
             None => self.checkpoint(storage, height, account, &mut votes)?,
-            Some(delegate) => self.change_delegated(storage, height, delegate, &change)?,
+            Some(delegate) => self.update_delegated_votes(storage, height, delegate, &change)?,
         }
         votes.own = change(votes.own)?;
         voter.set_votes(votes);
@@ -123,7 +123,7 @@ impl<V: Voter> Electorate<V> {
     }
 
     /// Changes the votes delegated to an account, and saves it.
-    fn change_delegated(
+    fn update_delegated_votes(
         &self,
         storage: &mut dyn Storage,
         height: u64,

@@ -1,4 +1,5 @@
-//! The few messages of the Cosmos SDK that a delegator sends. Tests decode them with cosmos-sdk-proto.
+//! Protobuf types for the Cosmos SDK messages this contract sends. Tests check the encoding against
+//! cosmos-sdk-proto.
 
 use prost::Message;
 
@@ -24,7 +25,7 @@ pub struct Any {
     pub value: Vec<u8>,
 }
 
-/// Also `MsgUndelegate`.
+/// Encodes both `MsgDelegate` and `MsgUndelegate`, which have the same fields.
 #[derive(Message)]
 pub struct MsgDelegate {
     #[prost(string, tag = "1")]
