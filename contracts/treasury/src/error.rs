@@ -7,7 +7,7 @@ use thiserror::Error;
 
 /// Treasury errors. Each reports the offending value and the limit.
 ///
-/// A contract error, displayed as its [`Refusal`].
+/// Errors are formatted through [`Refusal`].
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {
@@ -126,7 +126,7 @@ pub enum ContractError {
         value: String,
         limit: String,
     },
-    /// The payment from genesis differs from the accepted amount.
+    /// The genesis contract's payment differs from the accepted amount.
     LaunchPayment {
         amount: Uint128,
         accepted: Uint128,
@@ -209,7 +209,7 @@ impl ContractError {
             ),
             Self::SupplyCap { user_owned, cap } => Refusal::new(
                 Code::SupplyCap,
-                "user-owned USDM after the mint (uusdm) exceeds cap_user",
+                "user-owned USDM after the mint (uusdm) exceeds the supply cap",
                 user_owned,
                 cap,
             ),
@@ -281,13 +281,13 @@ impl ContractError {
             }
             Self::PoolPrice { pool, price, oracle } => Refusal::new(
                 Code::PoolPrice,
-                format!("the price (USD) of pool {pool} is more than 0.3 % away from the oracle's"),
+                format!("the price (USD) of pool {pool} is more than 0.3 % from the oracle price"),
                 price.map_or_else(|| "none".into(), |price| price.to_string()),
                 oracle,
             ),
             Self::SliceLimit { slice, max } => Refusal::new(
                 Code::SliceLimit,
-                "the allocations of this epoch (µUSD) exceed 0.25 % of user-owned USDM",
+                "this epoch's allocations (µUSD) exceed 0.25 % of user-owned USDM",
                 slice,
                 max,
             ),
@@ -320,7 +320,7 @@ impl ContractError {
             ),
             Self::ClaimPrice { price, max } => Refusal::new(
                 Code::Stress,
-                "queued claims wait while the XMS price (USD) and its average are over 10 % apart",
+                "cannot settle claims while the XMS price (USD) and its TWAP differ by over 10 %",
                 price,
                 max,
             ),

@@ -11,16 +11,16 @@ use crate::liquidity::positions;
 use crate::state::PARAMS;
 
 /// Default exit fee before 0.16.0.
-const FORMER_EXIT_FEE: Bps = Bps(50);
+const LEGACY_EXIT_FEE: Bps = Bps(50);
 
 /// Migrates state written by version `from`.
-pub fn state(storage: &mut dyn Storage, from: &str) -> Result<(), ContractError> {
+pub fn migrate_state(storage: &mut dyn Storage, from: &str) -> Result<(), ContractError> {
     if from == "0.1.0" {
         limits::raise_mint_fees(storage)?;
     }
     if Version::parse(from).is_ok_and(|from| from < Version::new(0, 16, 0)) {
         lower_exit_fee(storage)?;
-        close_xms_positions(storage)?;
+        mark_xms_positions_exit_only(storage)?;
     }
     Ok(())
 }
@@ -29,13 +29,13 @@ pub fn state(storage: &mut dyn Storage, from: &str) -> Result<(), ContractError>
 /// kept.
 fn lower_exit_fee(storage: &mut dyn Storage) -> Result<(), ContractError> {
     let mut params = PARAMS.load(storage)?;
-    params.exit_fee = params.exit_fee.filter(|fee| *fee != FORMER_EXIT_FEE);
+    params.exit_fee = params.exit_fee.filter(|fee| *fee != LEGACY_EXIT_FEE);
     Ok(PARAMS.save(storage, &params)?)
 }
 
 /// Versions before 0.16.0 paired backing with XMS. Marking those positions exit-only keeps their assets
 /// counted as backing, so coverage is unchanged.
-fn close_xms_positions(storage: &mut dyn Storage) -> Result<(), ContractError> {
+fn mark_xms_positions_exit_only(storage: &mut dyn Storage) -> Result<(), ContractError> {
     for position in positions::load(storage)? {
         if position.kind == PositionKind::Xms && !position.lp.is_zero() {
             positions::save(storage, &Position { exit_only: true, ..position })?;
@@ -52,12 +52,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_state_of_later_versions_is_left_alone() {
+    fn migration_from_recent_versions_keeps_params() {
         let mut storage = MockStorage::new();
-        let params = Params { exit_fee: Some(FORMER_EXIT_FEE), ..Params::default() };
+        let params = Params { exit_fee: Some(LEGACY_EXIT_FEE), ..Params::default() };
         PARAMS.save(&mut storage, &params).unwrap();
         for from in ["0.16.0", "0.16.1", "0.100.0", "1.0.0"] {
-            state(&mut storage, from).unwrap();
+            migrate_state(&mut storage, from).unwrap();
             assert_eq!(PARAMS.load(&storage).unwrap(), params, "{from}");
         }
     }

@@ -77,7 +77,7 @@ pub fn solvency(deps: Deps, env: &Env) -> Result<SolvencyResponse, ContractError
 
 pub fn epoch(deps: Deps, env: &Env) -> Result<EpochResponse, ContractError> {
     let state = State::load(deps.storage)?;
-    let control = Control::now(deps, env)?.with_budgets(deps, env, &state)?;
+    let control = Control::now(deps, env)?.refresh_budgets(deps, env, &state)?;
     let supply = token::query_supply(&deps.querier, &state.config.usdm)?;
     let user_owned = control.user_owned(supply);
     let (epoch_budget, day_budget) = (control.epoch_budget(), control.day_budget());

@@ -3,7 +3,7 @@
 
 /// Implements `Deserialize` for a record with a `Default`, which supplies any missing fields. Only for
 /// records that this contract wrote itself.
-macro_rules! read_record {
+macro_rules! impl_compact_deserialize {
     ($record:ident { $($field:ident),* $(,)? }) => {
         impl<'de> serde::Deserialize<'de> for $record {
             fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
@@ -26,7 +26,7 @@ macro_rules! read_record {
                                 }
                             }
                         }
-                        // Compiles only if no field was forgotten.
+                        // Fails to compile if the macro call omits a field.
                         let $record { $($field: _),* } = &record;
                         Ok(record)
                     }
@@ -38,4 +38,4 @@ macro_rules! read_record {
     };
 }
 
-pub(crate) use read_record;
+pub(crate) use impl_compact_deserialize;

@@ -7,7 +7,7 @@ use mars_types::treasury::{
 use mars_types::{Asset, Epoch, TokenBucket};
 use serde::Serialize;
 
-use crate::record::read_record;
+use crate::record::impl_compact_deserialize;
 
 /// Addresses of other contracts, which never change.
 #[cw_serde]
@@ -35,7 +35,7 @@ pub struct Listing {
     pub decimals: u8,
     /// Asset cap: the maximum that the treasury can hold, in base units.
     pub cap: Uint128,
-    /// Whether deposits are accepted. Holdings count either way.
+    /// Whether deposits are accepted. Existing holdings of a delisted asset are still valued.
     pub listed: bool,
 }
 
@@ -58,7 +58,7 @@ pub struct Closing {
     pub depth: Option<Uint128>,
     /// Market value of circulating XMS ÷ support ratio, in uusdm.
     pub price_term: Option<Uint128>,
-    /// Supply cap before the ceiling is applied, in uusdm: min(price term, λ × depth).
+    /// Supply cap before the ceiling is applied, in uusdm: min(price term, depth multiple × depth).
     pub raw: Option<Uint128>,
     /// The supply ceiling, in uusdm.
     pub ceiling: Uint128,
@@ -79,7 +79,7 @@ pub struct Closing {
     pub control: Option<ControlRatio>,
 }
 
-read_record!(Closing {
+impl_compact_deserialize!(Closing {
     epoch,
     closed_at,
     xms_price,
@@ -150,7 +150,7 @@ pub const HELD: Map<&str, Uint128> = Map::new("held");
 /// Contracts that hold non-circulating XMS; at most `MAX_NON_CIRCULATING`.
 pub const NON_CIRCULATING: Item<Vec<Addr>> = Item::new("non_circulating");
 pub const BOOKS: Item<Books> = Item::new("books");
-/// Epoch of the last reward for an allocation.
+/// The last epoch in which a keeper reward was paid for an allocation.
 pub const REWARDED: Item<Epoch> = Item::new("rewarded");
 pub const CLOSING: Item<Closing> = Item::new(CLOSING_KEY);
 /// The genesis contract, which is authorized to perform the launch.

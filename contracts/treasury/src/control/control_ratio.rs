@@ -22,8 +22,8 @@ pub fn ratio(
     Ok(Some(Uint128::new(mars_math::ratio_bps_floor(worth, external_high.u128())?)))
 }
 
-/// The ratio to store at an epoch close. Queries the prices of all held assets, which the caller may not have
-/// loaded.
+/// Calculates the control ratio to store at an epoch close. Queries the prices of all external assets, which
+/// the caller may not have loaded.
 pub fn at_closing(
     deps: Deps,
     state: &State,

@@ -32,8 +32,9 @@ pub fn start(storage: &mut dyn Storage, now: u64, params: &Params) -> Result<(),
     Ok(())
 }
 
-/// Closes the epoch if it is over. Otherwise the mint limit is not written, because each refill is rounded down
-/// and frequent calls would drain a small one. Also queries the next registered contract.
+/// Closes the epoch if it has ended, and refreshes the next non-circulating XMS report that is due. The mint
+/// limit is saved only at an epoch close, because refills round down and frequent calls would stop a small
+/// limit from refilling.
 pub fn poke(deps: DepsMut, env: &Env) -> Result<Response, ContractError> {
     let control = Control::now(deps.as_ref(), env)?;
     if control.closed_now {
@@ -50,13 +51,13 @@ pub fn poke(deps: DepsMut, env: &Env) -> Result<Response, ContractError> {
 pub struct Control {
     pub closing: Closing,
     pub mint_limit: TokenBucket,
-    /// The budget stored by the last redemption, until [`Control::with_budgets`] refreshes it.
+    /// The budget stored by the last redemption, until [`Control::refresh_budgets`] refreshes it.
     epoch_budget: Option<TokenBucket>,
     day_budget: Option<TokenBucket>,
     budgets_spent: bool,
     closed_now: bool,
     changed: bool,
-    /// Whether the protocol is in recovery.
+    /// The active recovery, if any.
     pub recovery: Option<Recovery>,
     change: Option<Change>,
 }
@@ -79,8 +80,8 @@ impl Control {
         Epoch::at(env.block.time.seconds()) > self.closing.epoch
     }
 
-    /// Closes the epoch if it is due, which can start or end recovery. Without market data in `prices`, XMS
-    /// has no price in this epoch close.
+    /// Closes the epoch if it is due, which can start or end recovery. XMS is treated as unpriced if `prices`
+    /// has no market data.
     pub fn closed(
         self,
         deps: Deps,
@@ -95,7 +96,7 @@ impl Control {
         self.closed_with(deps, env, state, prices, &supplies)
     }
 
-    /// Like [`Control::closed`], for callers that need the supplies too.
+    /// Closes the epoch if it is due, using token supplies that the caller has already queried.
     pub fn closed_with(
         self,
         deps: Deps,
@@ -108,7 +109,7 @@ impl Control {
             return Ok(self);
         }
         let now = env.block.time.seconds();
-        let mut closing = close(deps, now, state, supplies, self.closing.clone(), prices.market())?;
+        let mut closing = close_epochs(deps, now, state, supplies, self.closing.clone(), prices.market())?;
         let peg = prices.peg();
         let external = match (self.recovery, peg) {
             (Some(_), None) => Some(External::query(deps, state, &supplies.totals)?.low),
@@ -121,7 +122,7 @@ impl Control {
             reserve: state.books.reserve,
             user_owned: closing.user_owned,
             market: prices.market(),
-            paused: prices.market_refused(RefusalCode::Paused),
+            paused: prices.has_market_error(RefusalCode::Paused),
             peg,
             external,
         };
@@ -154,13 +155,13 @@ impl Control {
 
     /// Refreshes the redemption budgets, sizing them by the current supply and the depth at the last epoch
     /// close.
-    pub fn with_budgets(self, deps: Deps, env: &Env, state: &State) -> Result<Self, ContractError> {
+    pub fn refresh_budgets(self, deps: Deps, env: &Env, state: &State) -> Result<Self, ContractError> {
         let user_owned = self.user_owned(token::query_supply(&deps.querier, &state.config.usdm)?);
         let depth = self.closing.depth.map(|depth| depth.u128());
         let current = |stored, window, Budget { of_user_owned, of_depth }| {
             let size =
                 |usdm| mars_math::redemption_budget(usdm, depth, of_user_owned.u128(), of_depth.u128());
-            budget::current(stored, env.block.time.seconds(), window, user_owned, &size).map(Some)
+            budget::refresh(stored, env.block.time.seconds(), window, user_owned, &size).map(Some)
         };
         Ok(Self {
             epoch_budget: current(self.epoch_budget, Epoch::SECONDS, state.params.epoch_budget)?,
@@ -187,11 +188,12 @@ impl Control {
         self.changed = true;
     }
 
-    /// Supply less treasury-owned USDM, as counted for the cap.
+    /// User-owned USDM for the supply cap: the total supply minus treasury-owned USDM.
     pub fn user_owned(&self, supply: Uint128) -> Uint128 {
         supply.saturating_sub(self.closing.treasury_owned)
     }
 
+    /// Deducts `usdm` from the daily mint limit. Fails if the limit is exceeded.
     pub fn spend_mint(&mut self, usdm: Uint128) -> Result<(), ContractError> {
         self.mint_limit =
             self.mint_limit.take(usdm).map_err(|left| ContractError::MintLimit { usdm, left })?;
@@ -275,7 +277,7 @@ impl Control {
 }
 
 /// Closes all epochs since `last` in a single step (R24).
-fn close(
+fn close_epochs(
     deps: Deps,
     now: u64,
     state: &State,
@@ -311,7 +313,7 @@ fn close(
         })
         .transpose()?;
     let before = Ceiling { value: last.ceiling.u128(), day: last.day, day_base: last.day_base.u128() };
-    let ceiling = before.close(raw, epoch.since(last.epoch), now / DAY, &rules(params))?;
+    let ceiling = before.close(raw, epoch.since(last.epoch), now / DAY, &ceiling_rules(params))?;
     let binding = match (price_term, raw) {
         (Some(_), Some(raw)) if raw > ceiling.value => CapTerm::Ceiling,
         (Some(term), Some(raw)) if raw < term => CapTerm::Depth,
@@ -335,12 +337,12 @@ fn close(
         user_owned: supplies.totals.to_cover(supplies.usdm),
         treasury_owned: supplies.totals.usdm_cap(),
         clocks: last.clocks,
-        // An epoch must be closed even if this figure cannot be computed.
+        // The epoch must close even if the control ratio cannot be computed.
         control: control_ratio::at_closing(deps, state, &supplies.totals, xms_price, circulating).ok(),
     })
 }
 
-fn rules(params: &Params) -> CeilingRules {
+fn ceiling_rules(params: &Params) -> CeilingRules {
     CeilingRules {
         floor: params.ceiling.floor.u128(),
         step_bps: params.ceiling.step.u128(),

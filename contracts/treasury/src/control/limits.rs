@@ -21,16 +21,16 @@ pub fn update(deps: DepsMut, env: &Env, sender: &Addr, params: Params) -> Result
         check_ratio_increase(&deps, env, &old, &params)?;
         RATIO_RAISED.save(deps.storage, &env.block.time.seconds())?;
     }
-    apply(deps, env, sender, &params, "params")
+    apply_params(deps, env, sender, &params, "params")
 }
 
 /// Replaces the default mint fees of 0.1.0, which were low enough to make oracle front-running profitable.
 /// Fees set by the owner are kept.
 pub fn raise_mint_fees(storage: &mut dyn Storage) -> Result<(), ContractError> {
     let mut params = PARAMS.load(storage)?;
-    for (level, former) in [(Level::Gold, 10), (Level::LayerOne, 10), (Level::DeFi, 30)] {
+    for (level, old_default) in [(Level::Gold, 10), (Level::LayerOne, 10), (Level::DeFi, 30)] {
         let fee = params.mint_fee.get_mut(level);
-        if fee.0 == former {
+        if fee.0 == old_default {
             *fee = VOLATILE_MINT_FEE;
         }
     }
@@ -47,24 +47,24 @@ pub fn lower(
     pause_role(deps.storage, env, sender)?;
     let mut params = PARAMS.load(deps.storage)?;
     let LowerLimits { mint_rate, mint_floor, epoch_budget, day_budget, spend_limit, asset_caps } = limits;
-    lower_one("mint_limit.rate", &mut params.mint_limit.rate, mint_rate)?;
-    lower_one("mint_limit.floor", &mut params.mint_limit.floor, mint_floor)?;
+    lower_limit("mint_limit.rate", &mut params.mint_limit.rate, mint_rate)?;
+    lower_limit("mint_limit.floor", &mut params.mint_limit.floor, mint_floor)?;
     lower_budget("epoch_budget", &mut params.epoch_budget, epoch_budget)?;
     lower_budget("day_budget", &mut params.day_budget, day_budget)?;
-    lower_one("spend_limit", &mut params.spend_limit, spend_limit)?;
+    lower_limit("spend_limit", &mut params.spend_limit, spend_limit)?;
     params.check_redemption_budgets()?;
     if !asset_caps.is_empty() {
         let mut registry = REGISTRY.load(deps.storage)?;
         for entry in asset_caps {
             let asset = entry.asset.check(deps.api)?;
-            lower_one("asset cap", &mut assets::registered(&mut registry, &asset)?.cap, Some(entry.cap))?;
+            lower_limit("asset cap", &mut assets::registered(&mut registry, &asset)?.cap, Some(entry.cap))?;
         }
         REGISTRY.save(deps.storage, &registry)?;
     }
-    apply(deps.branch(), env, sender, &params, "lowered limits")
+    apply_params(deps.branch(), env, sender, &params, "lowered limits")
 }
 
-fn apply(
+fn apply_params(
     deps: DepsMut,
     env: &Env,
     sender: &Addr,
@@ -80,7 +80,7 @@ fn apply(
         .add_event(events::LimitsSet { sender: sender.clone(), what: what.into() }))
 }
 
-/// The support ratio can rise once in 30 days, by at most 2,500 bp (R29).
+/// The support ratio can increase once every 30 days, by at most 2,500 bp (R29).
 fn check_ratio_increase(deps: &DepsMut, env: &Env, old: &Params, new: &Params) -> Result<(), ContractError> {
     let now = env.block.time.seconds();
     let next = RATIO_RAISED.may_load(deps.storage)?.map_or(0, |raised| raised.saturating_add(RATIO_WINDOW));
@@ -98,7 +98,7 @@ fn check_ratio_increase(deps: &DepsMut, env: &Env, old: &Params, new: &Params) -
     Ok(())
 }
 
-fn lower_one<T: Copy + PartialOrd + Display>(
+fn lower_limit<T: Copy + PartialOrd + Display>(
     what: &'static str,
     limit: &mut T,
     asked: Option<T>,
@@ -117,6 +117,6 @@ fn lower_one<T: Copy + PartialOrd + Display>(
 }
 
 fn lower_budget(what: &'static str, budget: &mut Budget, asked: Option<Budget>) -> Result<(), ContractError> {
-    lower_one(what, &mut budget.of_user_owned, asked.map(|asked| asked.of_user_owned))?;
-    lower_one(what, &mut budget.of_depth, asked.map(|asked| asked.of_depth))
+    lower_limit(what, &mut budget.of_user_owned, asked.map(|asked| asked.of_user_owned))?;
+    lower_limit(what, &mut budget.of_depth, asked.map(|asked| asked.of_depth))
 }

@@ -28,8 +28,9 @@ pub fn pause(
     })
 }
 
-/// End of the cooldown shared by all switches that block redemptions. The oracle tracks the price and pool
-/// switches. If that query fails, it must still be possible to pause redemptions.
+/// End of the guardian's cooldown, which is shared by all pause switches that block redemptions. The oracle
+/// tracks the price and pool switches. A failed oracle query is ignored so that redemptions can still be
+/// paused.
 fn shared_cooldown(deps: Deps) -> Result<u64, ContractError> {
     #[derive(Deserialize)]
     struct Shared {
@@ -45,7 +46,7 @@ fn shared_cooldown(deps: Deps) -> Result<u64, ContractError> {
     Ok(rests_until)
 }
 
-/// Only registered assets have a switch.
+/// Validates a pause switch. An asset switch must refer to a registered asset.
 pub fn checked(deps: Deps, switch: SwitchUnchecked) -> Result<Switch, ContractError> {
     Ok(match switch {
         SwitchUnchecked::Mint => Switch::Mint,

@@ -15,8 +15,8 @@ use crate::state::REGISTRY;
 use crate::valuation::assets;
 use crate::{query, terms};
 
-/// External assets can be spent only within the daily limit, while XMS is worth at least twice as much, and
-/// never in recovery, when they belong to the holders.
+/// Transfers external assets to a recipient (owner only), within the daily spending limit. Requires a control
+/// ratio of at least 2. Disabled during recovery, when the assets belong to USDM holders.
 pub fn spend(
     mut deps: DepsMut,
     env: &Env,
@@ -54,6 +54,7 @@ pub fn check_control_ratio(deps: Deps, env: &Env) -> Result<SolvencyResponse, Co
     Ok(solvency)
 }
 
+/// Casts the treasury's vote on a chain governance proposal (owner only).
 pub fn vote_chain(
     deps: DepsMut,
     sender: &Addr,

@@ -2,7 +2,7 @@
 //! do not replenish it.
 
 use cosmwasm_std::{DepsMut, Env, Storage, Uint128};
-use mars_math::PRICE_ONE as WHOLE;
+use mars_math::PRICE_ONE as SHARE_SCALE;
 use mars_types::treasury::{Params, SolvencyResponse, DAY};
 use mars_types::TokenBucket;
 
@@ -10,13 +10,13 @@ use crate::error::ContractError;
 use crate::state::{Listing, CONFIG, SPEND_LIMIT};
 use crate::valuation::prices::Prices;
 
-/// Starts with a full limit.
+/// Initializes the daily spending limit at full capacity.
 pub fn start(storage: &mut dyn Storage, now: u64, params: &Params) -> Result<(), ContractError> {
     Ok(SPEND_LIMIT.save(storage, &TokenBucket::full(capacity(params)?, now))?)
 }
 
-/// Applies the capacity given by `params`. A higher one only refills faster, so no vote can both raise the
-/// limit and use it.
+/// Resizes the spending limit to match `params`. Added capacity only becomes available as the limit refills,
+/// so a single proposal cannot both raise the limit and spend the increase.
 pub fn resize(storage: &mut dyn Storage, now: u64, params: &Params) -> Result<(), ContractError> {
     let resized = bucket(storage, now)?.resized(capacity(params)?);
     Ok(SPEND_LIMIT.save(storage, &resized)?)
@@ -31,14 +31,15 @@ pub fn bucket(storage: &dyn Storage, now: u64) -> Result<TokenBucket, ContractEr
 /// low prices.
 pub fn left(storage: &dyn Storage, now: u64, external: Uint128) -> Result<Uint128, ContractError> {
     let share = bucket(storage, now)?.level;
-    Ok(Uint128::new(mars_math::mul_div_floor(external.u128(), share.u128(), WHOLE)?))
+    Ok(Uint128::new(mars_math::mul_div_floor(external.u128(), share.u128(), SHARE_SCALE)?))
 }
 
 fn capacity(params: &Params) -> Result<Uint128, ContractError> {
-    Ok(Uint128::new(mars_math::bps_of_floor(WHOLE, params.spend_limit.u128())?))
+    Ok(Uint128::new(mars_math::bps_of_floor(SHARE_SCALE, params.spend_limit.u128())?))
 }
 
-/// Deducts a spend, valued at the high price and rounded up. `solvency` is from before the spend.
+/// Deducts `amount` of an asset from the spending limit, valued at its high price and rounded up. `solvency`
+/// must be queried before the spend.
 pub fn take(
     deps: DepsMut,
     env: &Env,
@@ -49,22 +50,22 @@ pub fn take(
     let oracle = CONFIG.load(deps.storage)?.oracle;
     let prices = Prices::query(deps.as_ref(), &oracle, vec![listing.asset.clone()], None);
     let high = prices.of(&listing.asset)?.band.high18();
-    let worth = mars_math::value_ceil(amount.u128(), high, listing.decimals)?;
-    take_value(deps.storage, env, solvency, worth.into())
+    let value = mars_math::value_ceil(amount.u128(), high, listing.decimals)?;
+    deduct_value(deps.storage, env, solvency, value.into())
 }
 
-/// Deducts `worth` µUSD. `solvency` is from before the assets left.
-pub fn take_value(
+/// Deducts `value` µUSD from the spending limit. `solvency` must be queried before the spend.
+pub fn deduct_value(
     storage: &mut dyn Storage,
     env: &Env,
     solvency: &SolvencyResponse,
-    worth: Uint128,
+    value: Uint128,
 ) -> Result<(), ContractError> {
     let left = solvency.spend_left;
-    if worth > left {
-        return Err(ContractError::SpendLimit { worth, left });
+    if value > left {
+        return Err(ContractError::SpendLimit { worth: value, left });
     }
-    let share = mars_math::mul_div_ceil(worth.u128(), WHOLE, solvency.external_low.u128())?;
+    let share = mars_math::mul_div_ceil(value.u128(), SHARE_SCALE, solvency.external_low.u128())?;
     let mut limit = bucket(storage, env.block.time.seconds())?;
     // `left` was rounded down, so `share` never exceeds the bucket level.
     limit.level = limit.level.saturating_sub(share.into());

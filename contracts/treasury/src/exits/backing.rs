@@ -1,5 +1,5 @@
-//! Values USDM's backing for an exit. Direct holdings are paid out; pool liquidity counts as backing but is
-//! not.
+//! Values USDM's backing for an exit. Direct holdings are paid out; pool liquidity counts as backing but
+//! stays in the pools.
 
 use cosmwasm_std::{Decimal, Deps, DepsMut, Env, Storage, Uint128};
 use cw_storage_plus::Item;
@@ -19,8 +19,9 @@ use crate::valuation::prices::{self, Prices};
 
 /// Snapshot from the last unwinding of an XMS position: the start time of that recovery, and the XMS price in
 /// USD just before the withdrawal.
-const UNWOUND_AT: Item<(u64, Decimal)> = Item::new("unwound_at");
+const UNWIND_PRICE_SNAPSHOT: Item<(u64, Decimal)> = Item::new("unwound_at");
 
+/// The assets that back USDM, valued for an exit.
 pub struct Backing {
     /// Balance of each external asset, priced or not, in base units.
     pub holdings: Vec<(Asset, Uint128)>,
@@ -80,7 +81,7 @@ impl Backing {
                 match price.or_else(|| prices::last_known(deps, &config.oracle, &listing.asset)) {
                     Some(last) => {
                         backing.add_volatile(listing, held, last)?;
-                        if price.is_none() || last.band.high18() > with_premium(last.median)? {
+                        if price.is_none() || last.band.high18() > max_exit_price(last.median)? {
                             let value = value_ceil(held.u128(), last.band.high18(), listing.decimals);
                             uncertain = uncertain.saturating_add(value.unwrap_or(u128::MAX).into());
                         }
@@ -92,8 +93,8 @@ impl Backing {
         }
         if all_known && assets::is_negligible(uncertain, backing.high)? {
             backing.xms_price = match prices.market() {
-                Some(market) => Some(market.redeem.max(xms_floor(market)?)),
-                None if prices.market_refused(RefusalCode::PoolShallow) => {
+                Some(market) => Some(market.redeem.max(xms_price_floor(market)?)),
+                None if prices.has_market_error(RefusalCode::PoolShallow) => {
                     price_before_unwinding(deps.storage)?
                 }
                 None => None,
@@ -119,7 +120,7 @@ impl Backing {
     /// median plus the margin.
     fn add_volatile(&mut self, listing: &Listing, held: Uint128, price: Price) -> Result<(), ContractError> {
         let value = |price18| value_ceil(held.u128(), price18, listing.decimals).map(Uint128::new);
-        let high18 = price.band.high18().min(with_premium(price.median)?);
+        let high18 = price.band.high18().min(max_exit_price(price.median)?);
         let (high, median) = (value(high18)?, value(price.median.atomics().u128())?);
         let with_margin = median.checked_add(bps_of_ceil(median.u128(), EXIT_PRICE_MARGIN.u128())?.into())?;
         self.high = self.high.checked_add(high)?;
@@ -128,7 +129,7 @@ impl Backing {
     }
 }
 
-fn with_premium(median: Decimal) -> Result<u128, ContractError> {
+fn max_exit_price(median: Decimal) -> Result<u128, ContractError> {
     let price18 = median.atomics().u128();
     Ok(price18.saturating_add(bps_of_ceil(price18, EXIT_MAX_PREMIUM.u128())?))
 }
@@ -143,7 +144,7 @@ fn stablecoin_value(price: Price) -> u128 {
 
 /// Floor on the XMS payout price. An attacker can depress the redemption price in 30 minutes, but not the
 /// 24-hour TWAP.
-fn xms_floor(market: Market) -> Result<Decimal, ContractError> {
+fn xms_price_floor(market: Market) -> Result<Decimal, ContractError> {
     Ok(Decimal::raw(bps_of_ceil(market.twap_24h.atomics().u128(), EXIT_XMS_FLOOR.u128())?))
 }
 
@@ -152,14 +153,14 @@ fn xms_floor(market: Market) -> Result<Decimal, ContractError> {
 ///
 /// The caller controls the timing, so the price is clamped using the 24-hour TWAP. If XMS has no price, the
 /// call is rejected until half of the unwinding period has passed.
-pub(crate) fn remember_xms_price(deps: DepsMut, env: &Env, recovery: &Recovery) -> Result<(), ContractError> {
+pub(crate) fn snapshot_xms_price(deps: DepsMut, env: &Env, recovery: &Recovery) -> Result<(), ContractError> {
     let config = CONFIG.load(deps.storage)?;
     let prices = Prices::query(deps.as_ref(), &config.oracle, vec![], Some(&config.xms));
     let waited = env.block.time.seconds() >= recovery.since.saturating_add(UNWIND_WAIT / 2);
     match prices.market_of(&config.xms_asset()) {
         Ok(market) => {
-            let price = market.redeem.min(market.twap_24h).max(xms_floor(market)?);
-            Ok(UNWOUND_AT.save(deps.storage, &(recovery.since, price))?)
+            let price = market.redeem.min(market.twap_24h).max(xms_price_floor(market)?);
+            Ok(UNWIND_PRICE_SNAPSHOT.save(deps.storage, &(recovery.since, price))?)
         }
         Err(_) if waited => Ok(()),
         Err(no_price) => Err(no_price),
@@ -167,7 +168,7 @@ pub(crate) fn remember_xms_price(deps: DepsMut, env: &Env, recovery: &Recovery) 
 }
 
 fn price_before_unwinding(storage: &dyn Storage) -> Result<Option<Decimal>, ContractError> {
-    let Some((since, price)) = UNWOUND_AT.may_load(storage)? else {
+    let Some((since, price)) = UNWIND_PRICE_SNAPSHOT.may_load(storage)? else {
         return Ok(None);
     };
     Ok(recovery::running(storage)?.filter(|recovery| recovery.since == since).map(|_| price))
@@ -185,12 +186,13 @@ pub struct Share {
 }
 
 impl Share {
-    /// The share in recovery: pro rata to all user-owned USDM, capped at $1 per USDM.
+    /// An exit's share during recovery: pro rata across all user-owned USDM, capped at $1 per USDM.
     pub fn in_recovery(backing: &Backing, usdm: Uint128) -> Self {
         let whole = backing.totals.user_owned(backing.supply).max(backing.high);
         Self { part: usdm, whole, worth: backing.high }
     }
 
+    /// The exit's pro rata share of a balance, rounded down.
     pub fn of(&self, held: Uint128) -> Result<Uint128, ContractError> {
         if self.whole.is_zero() {
             return Ok(Uint128::zero());

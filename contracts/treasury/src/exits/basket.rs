@@ -13,7 +13,7 @@ use crate::state::{State, BOOKS};
 use crate::terms;
 use crate::valuation::assets;
 
-/// Burns USDM that was sent to the treasury.
+/// Burns USDM received through the cw20 hook and pays out its share of the treasury's assets.
 pub fn claim_sent(
     deps: DepsMut,
     env: &Env,
@@ -26,7 +26,7 @@ pub fn claim_sent(
     assert_token(token, &state.config.usdm)?;
     let quote = quote(deps.as_ref(), env, &state, usdm, &basket)?;
     let recipient = terms::recipient(deps.as_ref(), env, &sender, basket.recipient)?;
-    pay(deps, state, sender, recipient, None, quote)
+    execute_exit(deps, state, sender, recipient, None, quote)
 }
 
 /// Exits with USDM from a queued claim, regardless of its position in the queue.
@@ -43,7 +43,7 @@ pub fn claim_waiting(
     let quote = quote_queued(deps.as_ref(), env, &state, waiting, amount, &basket)?;
     queue::take(deps.storage, id, quote.receipt.usdm, |queue| &mut queue.claimed)?;
     let recipient = terms::recipient(deps.as_ref(), env, &sender, basket.recipient)?;
-    pay(deps, state, sender, recipient, Some(id), quote)
+    execute_exit(deps, state, sender, recipient, Some(id), quote)
 }
 
 /// Simulates an exit by the owner of the USDM in the current block.
@@ -126,7 +126,7 @@ fn quote(
     Ok(Quote { receipt, exit_budget })
 }
 
-fn pay(
+fn execute_exit(
     deps: DepsMut,
     state: State,
     owner: Addr,

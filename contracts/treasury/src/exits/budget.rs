@@ -14,7 +14,7 @@ use crate::error::ContractError;
 ///
 /// The amount already used is added back to user-owned USDM. Otherwise it would count twice: once as usage
 /// and once by shrinking the capacity.
-pub fn current(
+pub fn refresh(
     stored: Option<TokenBucket>,
     now: u64,
     window: u64,

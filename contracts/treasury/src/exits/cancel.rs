@@ -39,7 +39,7 @@ fn quote(deps: Deps, env: &Env, id: u64, claim: Claim) -> Result<CancelReceipt, 
         prices.market_of(&config.xms_asset()).is_ok()
     };
     // Cancelling is free if the claim could not have been paid.
-    let charged = age < FREE_CANCEL_AGE && payable(deps.storage, env)? && has_price();
+    let charged = age < FREE_CANCEL_AGE && is_settlement_enabled(deps.storage, env)? && has_price();
     let fee = if charged {
         Uint128::new(mars_math::bps_of_ceil(usdm.u128(), params.redemption_fee.u128())?)
     } else {
@@ -48,6 +48,6 @@ fn quote(deps: Deps, env: &Env, id: u64, claim: Claim) -> Result<CancelReceipt, 
     Ok(CancelReceipt { id, owner, returned: usdm.checked_sub(fee)?, fee })
 }
 
-fn payable(storage: &dyn Storage, env: &Env) -> Result<bool, ContractError> {
+fn is_settlement_enabled(storage: &dyn Storage, env: &Env) -> Result<bool, ContractError> {
     Ok(recovery::running(storage)?.is_none() && settle::open(storage, env))
 }

@@ -18,7 +18,7 @@ use crate::state::State;
 const EXIT_BUDGET: Item<TokenBucket> = Item::new("exit_budget");
 
 /// The current exit budget.
-fn budget(
+fn current_budget(
     storage: &dyn Storage,
     env: &Env,
     params: &Params,
@@ -26,10 +26,10 @@ fn budget(
 ) -> Result<TokenBucket, ContractError> {
     let user_owned = backing.totals.to_cover(backing.supply);
     let size = |usdm| mars_math::bps_of_floor(usdm, params.exit_budget().u128());
-    budget::current(stored_budget(storage)?, env.block.time.seconds(), DAY, user_owned, &size)
+    budget::refresh(stored_budget(storage)?, env.block.time.seconds(), DAY, user_owned, &size)
 }
 
-/// The budget as of the last exit.
+/// Loads the exit budget as of the last exit, without refilling it.
 pub fn stored_budget(storage: &dyn Storage) -> Result<Option<TokenBucket>, ContractError> {
     Ok(EXIT_BUDGET.may_load(storage)?)
 }
@@ -38,14 +38,14 @@ pub fn save_budget(storage: &mut dyn Storage, budget: &TokenBucket) -> Result<()
     Ok(EXIT_BUDGET.save(storage, budget)?)
 }
 
-/// Returns the value of the holdings, including the price margin, and the USDM that they are divided among.
-/// The latter excludes USDM backed by pool liquidity.
-fn whole(backing: &Backing) -> Result<(Uint128, Uint128), ContractError> {
+/// Returns the value of the holdings, including the price margin, and the denominator for pro rata exits. The
+/// denominator is the USDM supply not backed by pool liquidity, or the holdings' value if greater.
+fn value_and_denominator(backing: &Backing) -> Result<(Uint128, Uint128), ContractError> {
     let worth = backing.high.checked_add(backing.price_margin)?;
     Ok((worth, backing.supply.saturating_sub(backing.liquidity).max(worth)))
 }
 
-/// The share of `usdm` after the fee, and the remaining budget.
+/// Calculates the share of assets paid for `usdm` after the exit fee, and the remaining exit budget.
 pub fn share(
     storage: &dyn Storage,
     env: &Env,
@@ -53,8 +53,8 @@ pub fn share(
     backing: &Backing,
     usdm: Uint128,
 ) -> Result<(Share, TokenBucket), ContractError> {
-    let (worth, whole) = whole(backing)?;
-    let budget = budget(storage, env, params, backing)?;
+    let (worth, whole) = value_and_denominator(backing)?;
+    let budget = current_budget(storage, env, params, backing)?;
     let left = budget.level.min(whole);
     if usdm > left {
         return Err(ContractError::ExitBudget { usdm, left });
@@ -67,11 +67,11 @@ pub fn share(
 pub fn query(deps: Deps, env: &Env) -> Result<ExitWindowResponse, ContractError> {
     let state = State::load(deps.storage)?;
     let backing = Backing::query(deps, &state)?;
-    let budget = budget(deps.storage, env, &state.params, &backing)?;
+    let budget = current_budget(deps.storage, env, &state.params, &backing)?;
     if recovery::basket_open(deps.storage, env, recovery::running(deps.storage)?)? {
         let left = backing.totals.user_owned(backing.supply);
         return Ok(ExitWindowResponse { fee: Bps(0), left, budget });
     }
-    let (_, whole) = whole(&backing)?;
+    let (_, whole) = value_and_denominator(&backing)?;
     Ok(ExitWindowResponse { fee: state.params.exit_fee(), left: budget.level.min(whole), budget })
 }

@@ -18,7 +18,7 @@ pub struct Payout {
 }
 
 impl Payout {
-    /// Fails under market stress, when the price is unreliable.
+    /// Prepares redemption payouts. Fails under market stress, when the XMS price is unreliable.
     pub fn new(market: Market, reserve: Uint128, control: Control, fee: Bps) -> Result<Self, ContractError> {
         if market.stress {
             return Err(ContractError::Stress);
@@ -28,7 +28,7 @@ impl Payout {
 
     /// Queued claims have no slippage limit and anyone can settle them, so they are held back while the XMS
     /// price is inflated: either a trade pushed it above its TWAP, or the TWAPs are lagging a drop.
-    pub fn assert_fair_to_claims(&self) -> Result<(), ContractError> {
+    pub fn assert_settlement_price(&self) -> Result<(), ContractError> {
         let Market { mint: lowest, twap_30m, twap_24h, .. } = self.market;
         for (price, reference) in [(self.price, twap_30m), (twap_30m.min(twap_24h), lowest)] {
             let max =
@@ -42,20 +42,20 @@ impl Payout {
 
     /// XMS paid for `usdm` after the fee, in uxms, rounded down.
     pub fn xms(&self, usdm: Uint128) -> Result<Uint128, ContractError> {
-        self.xms_after(usdm, self.fee)
+        self.xms_after_fee(usdm, self.fee)
     }
 
     /// The fee on `usdm`, in uxms. It stays in the reserve.
     pub fn fee(&self, usdm: Uint128) -> Result<Uint128, ContractError> {
-        Ok(self.xms_after(usdm, Bps(0))?.checked_sub(self.xms(usdm)?)?)
+        Ok(self.xms_after_fee(usdm, Bps(0))?.checked_sub(self.xms(usdm)?)?)
     }
 
-    fn xms_after(&self, usdm: Uint128, fee: Bps) -> Result<Uint128, ContractError> {
+    fn xms_after_fee(&self, usdm: Uint128, fee: Bps) -> Result<Uint128, ContractError> {
         let price = self.price.atomics().u128();
         Ok(Uint128::new(mars_math::redeem_floor(usdm.u128(), price, fee.u128())?))
     }
 
-    /// The part of `usdm` that budgets and reserve cover now.
+    /// The portion of `usdm` that can be redeemed now, given the budgets and the reserve.
     pub fn covered(&self, usdm: Uint128) -> Result<Uint128, ContractError> {
         let price = self.price.atomics().u128();
         let by_reserve = mars_math::redeemable_floor(self.reserve.u128(), price, self.fee.u128())?;

@@ -10,14 +10,15 @@ use crate::exits::payout::Payout;
 use crate::exits::queue::{self, Claim};
 use crate::state::Config;
 
-/// Planned payments and the resulting queue. Nothing is written until the plan is saved.
+/// Pending claim settlements and the resulting queue state. Nothing is stored until [`Plan::save`].
 pub struct Plan {
     pub queue: Queue,
     pub settlements: Vec<Settlement>,
 }
 
 impl Plan {
-    /// Processes up to `limit` entries from the head, until the budget or the reserve runs out.
+    /// Calculates payments for up to `limit` entries at the head of the queue, until a budget or the reserve
+    /// runs out.
     pub fn new(
         storage: &dyn Storage,
         mut queue: Queue,
@@ -32,7 +33,7 @@ impl Plan {
             }
             let id = queue.head;
             if let Some(Claim { owner, usdm, .. }) = queue::find(storage, id)? {
-                let Some(settlement) = settle(id, owner, usdm, payout)? else {
+                let Some(settlement) = settle_claim(id, owner, usdm, payout)? else {
                     break;
                 };
                 let Settlement { burned, returned, remaining, .. } = settlement;
@@ -70,7 +71,7 @@ impl Plan {
         self.settlements.iter().map(event).collect()
     }
 
-    /// Payments to the owners of the claims.
+    /// Builds the XMS payouts and USDM refunds for the settled claims.
     pub fn payments(&self, config: &Config) -> StdResult<Vec<CosmosMsg>> {
         let mut messages = vec![];
         for Settlement { owner, paid, returned, .. } in &self.settlements {
@@ -86,7 +87,7 @@ impl Plan {
 }
 
 /// Settles one claim, or returns `None` if nothing can be paid now. Dust too small to redeem is refunded.
-fn settle(
+fn settle_claim(
     id: u64,
     owner: Addr,
     usdm: Uint128,

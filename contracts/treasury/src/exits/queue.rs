@@ -13,7 +13,7 @@ use crate::error::ContractError;
 
 const QUEUE: Item<Queue> = Item::new("queue");
 const CLAIMS: Map<u64, Claim> = Map::new("claim");
-/// Ids of the claims of each owner.
+/// Index of claim IDs by owner.
 const CLAIMS_BY_OWNER: Map<(&Addr, u64), ()> = Map::new("claim_of");
 
 const DEFAULT_LIMIT: u32 = 10;
@@ -37,16 +37,17 @@ pub fn save(storage: &mut dyn Storage, queue: &Queue) -> StdResult<()> {
     QUEUE.save(storage, queue)
 }
 
-/// None if the claim was paid or cancelled, or never existed.
+/// Loads a claim, or returns `None` if it was paid, was cancelled or never existed.
 pub fn find(storage: &dyn Storage, id: u64) -> StdResult<Option<Claim>> {
     CLAIMS.may_load(storage, id)
 }
 
+/// Loads a claim, failing if it does not exist.
 pub fn claim(storage: &dyn Storage, id: u64) -> Result<Claim, ContractError> {
     find(storage, id)?.ok_or_else(|| ListError::not_found("claim", id).into())
 }
 
-/// A claim that `sender` owns.
+/// Loads a claim, failing unless `sender` owns it.
 pub fn owned(storage: &dyn Storage, id: u64, sender: &Addr) -> Result<Claim, ContractError> {
     let claim = claim(storage, id)?;
     if claim.owner == sender {
@@ -64,6 +65,7 @@ pub fn enqueue(queue: &mut Queue, usdm: Uint128) -> Result<u64, ContractError> {
     Ok(id)
 }
 
+/// Stores a new claim and indexes it by owner.
 pub fn add(storage: &mut dyn Storage, id: u64, claim: &Claim) -> Result<(), ContractError> {
     CLAIMS.save(storage, id, claim)?;
     Ok(CLAIMS_BY_OWNER.save(storage, (&claim.owner, id), &())?)
@@ -99,6 +101,7 @@ pub fn reduce(storage: &mut dyn Storage, id: u64, remaining: Uint128) -> Result<
     Ok(CLAIMS.save(storage, id, &Claim { usdm: remaining, ..claim })?)
 }
 
+/// Builds the query response for one claim.
 pub fn entry(storage: &dyn Storage, id: u64) -> Result<ClaimEntry, ContractError> {
     let Claim { owner, usdm, since } = claim(storage, id)?;
     Ok(ClaimEntry { id, owner, usdm, since, free_from: since.saturating_add(FREE_CANCEL_AGE) })

@@ -19,14 +19,15 @@ const RECOVERY: Item<Recovery> = Item::new(RECOVERY_KEY);
 /// Block time at which the last recovery ended.
 pub const ENDED: Item<u64> = Item::new(RECOVERY_ENDED_KEY);
 
-/// USDM is considered depegged below this price, and back on peg at [`PEG_REGAINED`] or above.
-const PEG_LOST: Decimal = Decimal::percent(95);
-const PEG_REGAINED: Decimal = Decimal::percent(99);
-/// Minimum coverage for ending recovery when no pool prices USDM. Mirrors [`PEG_REGAINED`].
+/// USDM is considered depegged below this price, and back on peg at [`REPEG_PRICE`] or above.
+const DEPEG_PRICE: Decimal = Decimal::percent(95);
+const REPEG_PRICE: Decimal = Decimal::percent(99);
+/// Minimum coverage for ending recovery when no pool prices USDM. Mirrors [`REPEG_PRICE`].
 const MIN_COVERAGE: Bps = Bps(9_900);
 /// Value of the reserve required for recovery to end automatically, as a share of user-owned USDM.
 const MIN_RESERVE: Bps = Bps(1_000);
 
+/// Loads the active recovery, if any.
 pub fn running(storage: &dyn Storage) -> Result<Option<Recovery>, ContractError> {
     Ok(RECOVERY.may_load(storage)?)
 }
@@ -36,8 +37,8 @@ pub fn assert_not_running(storage: &dyn Storage) -> Result<(), ContractError> {
     running(storage)?.map_or(Ok(()), |recovery| Err(ContractError::Recovery { since: recovery.since }))
 }
 
-/// Assets can be claimed once all positions are withdrawn, or a day after recovery started. Until then the
-/// exit window applies.
+/// Whether exits are exempt from the fee and budget. This applies during recovery, once all backing has been
+/// withdrawn from pools or a day has passed.
 pub fn basket_open(
     storage: &dyn Storage,
     env: &Env,
@@ -56,7 +57,7 @@ pub fn declare(deps: DepsMut, env: &Env, sender: &Addr) -> Result<Response, Cont
     assert_not_running(deps.storage)?;
     let recovery = Recovery { since: env.block.time.seconds(), cause: RecoveryCause::Declared };
     let event = Change::Started(recovery).save(deps.storage, recovery.since)?;
-    reset_clocks(deps.storage)?;
+    reset_timers(deps.storage)?;
     Ok(Response::new().add_attribute("action", "declare_recovery").add_event(event))
 }
 
@@ -65,12 +66,12 @@ pub fn end(deps: DepsMut, env: &Env, sender: &Addr) -> Result<Response, Contract
     assert_owner(deps.storage, sender)?;
     running(deps.storage)?.ok_or(ContractError::NoRecovery)?;
     let event = Change::Ended("owner").save(deps.storage, env.block.time.seconds())?;
-    reset_clocks(deps.storage)?;
+    reset_timers(deps.storage)?;
     Ok(Response::new().add_attribute("action", "end_recovery").add_event(event))
 }
 
 /// Resets all timers when recovery starts or ends.
-fn reset_clocks(storage: &mut dyn Storage) -> Result<(), ContractError> {
+fn reset_timers(storage: &mut dyn Storage) -> Result<(), ContractError> {
     let mut closing = CLOSING.load(storage)?;
     closing.clocks = Clocks::default();
     Ok(CLOSING.save(storage, &closing)?)
@@ -122,7 +123,7 @@ pub struct RecoveryInputs<'a> {
     /// Whether market data is unavailable because of a pause.
     pub paused: bool,
     pub peg: Option<Peg>,
-    /// External assets at the low price, in µUSD. Only known in recovery while no pool provides the USDM
+    /// External assets at the low price, in µUSD. Only set during recovery when no pool provides the USDM
     /// price.
     pub external: Option<Uint128>,
 }
@@ -136,14 +137,14 @@ impl RecoveryInputs<'_> {
     ) -> Result<(Clocks, Option<Change>), ContractError> {
         let next = if running.is_some() {
             Clocks {
-                healed: self.update_clock(clocks.healed, Some(self.has_recovered()?)),
+                healed: self.update_timer(clocks.healed, Some(self.has_recovered()?)),
                 ..Clocks::default()
             }
         } else {
             Clocks {
-                shortage: self.update_clock(clocks.shortage, self.shortage()?),
-                depeg: self.update_clock(clocks.depeg, self.depeg()),
-                no_price: self.update_clock(clocks.no_price, self.no_price()),
+                shortage: self.update_timer(clocks.shortage, self.has_reserve_shortfall()?),
+                depeg: self.update_timer(clocks.depeg, self.is_depegged()),
+                no_price: self.update_timer(clocks.no_price, self.has_unpriced_claims()),
                 healed: None,
             }
         };
@@ -152,10 +153,10 @@ impl RecoveryInputs<'_> {
             (next.depeg, RecoveryCause::Depeg),
             (next.no_price, RecoveryCause::NoPrice),
         ];
-        let due = causes.into_iter().find(|(clock, _)| self.has_elapsed(*clock));
+        let due = causes.into_iter().find(|(clock, _)| self.timer_expired(*clock));
         let change = match due {
             Some((_, cause)) => Some(Change::Started(Recovery { since: self.now, cause })),
-            None => self.has_elapsed(next.healed).then_some(Change::Ended("clock")),
+            None => self.timer_expired(next.healed).then_some(Change::Ended("clock")),
         };
         Ok(if change.is_some() { (Clocks::default(), change) } else { (next, None) })
     }
@@ -164,7 +165,7 @@ impl RecoveryInputs<'_> {
     /// price cannot keep resetting it. `since` shifts forward by the time that does not count: the whole gap
     /// since the last epoch close if the condition is unknown, and otherwise any excess over
     /// [`RECOVERY_GAP`].
-    fn update_clock(&self, clock: Option<Clock>, holds: Option<bool>) -> Option<Clock> {
+    fn update_timer(&self, clock: Option<Clock>, holds: Option<bool>) -> Option<Clock> {
         let gap = self.now.saturating_sub(self.last);
         match (clock, holds) {
             (_, Some(false)) | (None, None) => None,
@@ -179,7 +180,7 @@ impl RecoveryInputs<'_> {
         }
     }
 
-    fn has_elapsed(&self, clock: Option<Clock>) -> bool {
+    fn timer_expired(&self, clock: Option<Clock>) -> bool {
         clock.is_some_and(|Clock { since, closings }| {
             self.now.saturating_sub(since) >= RECOVERY_CLOCK && closings >= RECOVERY_CLOSINGS
         })
@@ -194,19 +195,19 @@ impl RecoveryInputs<'_> {
         Ok(Some(Uint128::new(mars_math::value_floor(self.reserve.u128(), price, token::DECIMALS)?)))
     }
 
-    fn shortage(&self) -> Result<Option<bool>, ContractError> {
+    fn has_reserve_shortfall(&self) -> Result<Option<bool>, ContractError> {
         Ok(self.reserve_value()?.map(|reserve_value| self.queue.waiting > reserve_value))
     }
 
     /// Whether claims are queued while XMS has no price. Unknown during a pause. Otherwise the guardian, who
     /// cannot declare recovery, could start it by pausing the price.
-    fn no_price(&self) -> Option<bool> {
+    fn has_unpriced_claims(&self) -> Option<bool> {
         (!self.paused).then(|| self.market.is_none() && !self.queue.waiting.is_zero())
     }
 
     /// Whether USDM is depegged. Unknown until its pool is a day old.
-    fn depeg(&self) -> Option<bool> {
-        self.peg.filter(|peg| peg.age >= DAY).map(|peg| peg.twap_30m < PEG_LOST)
+    fn is_depegged(&self) -> Option<bool> {
+        self.peg.filter(|peg| peg.age >= DAY).map(|peg| peg.twap_30m < DEPEG_PRICE)
     }
 
     /// Whether the conditions for ending recovery hold. If no pool prices USDM because the treasury withdrew
@@ -214,7 +215,7 @@ impl RecoveryInputs<'_> {
     fn has_recovered(&self) -> Result<bool, ContractError> {
         let part = |bps: Bps| mars_math::bps_of_ceil(self.user_owned.u128(), bps.u128()).map(Uint128::new);
         let at_peg = match (self.peg, self.external) {
-            (Some(peg), _) => peg.twap_30m >= PEG_REGAINED,
+            (Some(peg), _) => peg.twap_30m >= REPEG_PRICE,
             (None, Some(external)) => external >= part(MIN_COVERAGE)?,
             (None, None) => false,
         };

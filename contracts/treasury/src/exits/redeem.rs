@@ -16,9 +16,9 @@ use crate::valuation::prices::Prices;
 /// A validated redemption and the resulting state.
 struct Quote {
     receipt: RedeemReceipt,
-    /// Claims that are paid first, and the queue with the new claim; none if the queue does not change.
+    /// Settlements of earlier claims and the updated queue. `None` if the queue is unchanged.
     plan: Option<Plan>,
-    /// None if nothing can be paid now.
+    /// Payout state after the redemption. `None` if XMS has no price or its market is under stress.
     payout: Option<Payout>,
     control: Control,
 }
@@ -31,13 +31,13 @@ pub fn execute(
     order: Order,
     token: &Addr,
     usdm: Uint128,
-    queue_rest: bool,
+    queue_remainder: bool,
 ) -> Result<Response, ContractError> {
     let Order { sender, recipient, terms } = order;
     let state = State::load(deps.storage)?;
     assert_token(token, &state.config.usdm)?;
     let Quote { receipt, plan, payout, control } =
-        quote(deps.as_ref(), env, &state, usdm, queue_rest, terms)?;
+        quote(deps.as_ref(), env, &state, usdm, queue_remainder, terms)?;
 
     let mut response = Response::new().add_attribute("action", "redeem").add_events(control.events());
     let mut burned = receipt.usdm;
@@ -80,11 +80,13 @@ pub fn simulate(
     deps: Deps,
     env: &Env,
     usdm: Uint128,
-    queue_rest: bool,
+    queue_remainder: bool,
     terms: Terms,
 ) -> Simulation<RedeemReceipt> {
     let state = State::load(deps.storage).map_err(ContractError::from);
-    Simulation::of(state.and_then(|state| Ok(quote(deps, env, &state, usdm, queue_rest, terms)?.receipt)))
+    Simulation::of(
+        state.and_then(|state| Ok(quote(deps, env, &state, usdm, queue_remainder, terms)?.receipt)),
+    )
 }
 
 fn quote(
@@ -92,7 +94,7 @@ fn quote(
     env: &Env,
     state: &State,
     usdm: Uint128,
-    queue_rest: bool,
+    queue_remainder: bool,
     terms: Terms,
 ) -> Result<Quote, ContractError> {
     let State { config, params, books } = state;
@@ -102,7 +104,7 @@ fn quote(
     assert_nonzero(usdm)?;
     let prices = Prices::query(deps, &config.oracle, vec![], Some(&config.xms));
     let stored = Control::stored(deps.storage, env.block.time.seconds())?;
-    let control = stored.closed(deps, env, state, &prices)?.with_budgets(deps, env, state)?;
+    let control = stored.closed(deps, env, state, &prices)?.refresh_budgets(deps, env, state)?;
     control.assert_not_in_recovery()?;
 
     let before = queue::load(deps.storage)?;
@@ -115,12 +117,12 @@ fn quote(
             if payout.xms(usdm)?.is_zero() {
                 return Err(ControlError::TooSmall { amount: usdm }.into());
             }
-            let settles = settle::open(deps.storage, env) && payout.assert_fair_to_claims().is_ok();
+            let settles = settle::open(deps.storage, env) && payout.assert_settlement_price().is_ok();
             let limit = if settles { SETTLE_BEFORE_REDEEM } else { 0 };
             let plan = Plan::new(deps.storage, before, &mut payout, limit)?;
             let waiting = plan.queue.waiting;
             // Queued claims have priority on the budget.
-            match (waiting.is_zero(), queue_rest) {
+            match (waiting.is_zero(), queue_remainder) {
                 (true, true) => burned = payout.covered(usdm)?,
                 (true, false) => burned = usdm,
                 (false, true) => {}
@@ -133,7 +135,7 @@ fn quote(
             xms = payout.pay(burned)?;
             (plan, Some(payout))
         }
-        Err(_) if queue_rest => (Plan { queue: before, settlements: vec![] }, None),
+        Err(_) if queue_remainder => (Plan { queue: before, settlements: vec![] }, None),
         Err(error) => return Err(error),
     };
     let queued = usdm.checked_sub(burned)?;

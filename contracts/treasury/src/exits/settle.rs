@@ -14,7 +14,7 @@ use crate::valuation::prices::Prices;
 /// Pays queued claims in order.
 pub fn execute(deps: DepsMut, env: &Env, limit: u32) -> Result<Response, ContractError> {
     let state = State::load(deps.storage)?;
-    let (plan, payout) = plan(deps.as_ref(), env, &state, limit)?;
+    let (plan, payout) = prepare_settlement(deps.as_ref(), env, &state, limit)?;
     let burned = plan.burned()?;
     plan.save(deps.storage)?;
     let redeemed = state.books.redeemed.checked_add(burned)?;
@@ -35,7 +35,7 @@ pub fn execute(deps: DepsMut, env: &Env, limit: u32) -> Result<Response, Contrac
 pub fn simulate(deps: Deps, env: &Env, limit: u32) -> Simulation<SettleReceipt> {
     let state = State::load(deps.storage).map_err(ContractError::from);
     Simulation::of(state.and_then(|state| {
-        let (plan, payout) = plan(deps, env, &state, limit)?;
+        let (plan, payout) = prepare_settlement(deps, env, &state, limit)?;
         Ok(SettleReceipt {
             price: payout.price,
             claims: plan.settlements,
@@ -52,18 +52,23 @@ pub fn open(storage: &dyn Storage, env: &Env) -> bool {
     assert_not_paused(storage, env, &Switch::Settle.to_string()).is_ok()
 }
 
-fn plan(deps: Deps, env: &Env, state: &State, limit: u32) -> Result<(Plan, Payout), ContractError> {
+fn prepare_settlement(
+    deps: Deps,
+    env: &Env,
+    state: &State,
+    limit: u32,
+) -> Result<(Plan, Payout), ContractError> {
     let State { config, params, books } = state;
     assert_not_paused(deps.storage, env, &Switch::Settle.to_string())?;
     recovery::assert_not_running(deps.storage)?;
     InvalidInput::unless_within("limit", limit, 1, MAX_SETTLE)?;
     let prices = Prices::query(deps, &config.oracle, vec![], Some(&config.xms));
     let stored = Control::stored(deps.storage, env.block.time.seconds())?;
-    let control = stored.closed(deps, env, state, &prices)?.with_budgets(deps, env, state)?;
+    let control = stored.closed(deps, env, state, &prices)?.refresh_budgets(deps, env, state)?;
     control.assert_not_in_recovery()?;
     let market = prices.market_of(&config.xms_asset())?;
     let mut payout = Payout::new(market, books.reserve, control, params.redemption_fee)?;
-    payout.assert_fair_to_claims()?;
+    payout.assert_settlement_price()?;
     let plan = Plan::new(deps.storage, queue::load(deps.storage)?, &mut payout, limit)?;
     Ok((plan, payout))
 }

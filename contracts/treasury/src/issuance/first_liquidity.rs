@@ -12,7 +12,7 @@ use crate::error::ContractError;
 use crate::liquidity::{provide, swap};
 use crate::state::Listing;
 
-/// A position with its initial liquidity.
+/// The initial deposit into an empty pool, and the resulting position.
 pub struct Opening {
     pub position: Position,
     pub amounts: Vec<Uint128>,
@@ -36,35 +36,38 @@ pub struct Raised<'a> {
     pub credited18: u128,
 }
 
-/// The positions that a launch may open.
-pub(crate) fn candidates<'a>(
+/// Positions of this kind that contain `asset` and can be seeded at launch.
+pub(crate) fn eligible_positions<'a>(
     positions: &'a [Position],
     kind: PositionKind,
     asset: &'a Asset,
 ) -> impl Iterator<Item = &'a Position> {
-    positions.iter().filter(move |one| one.kind == kind && !one.exit_only && one.assets.contains(asset))
+    positions.iter().filter(move |position| {
+        position.kind == kind && !position.exit_only && position.assets.contains(asset)
+    })
 }
 
 impl Raised<'_> {
-    /// Pairs a part of the deposits with USDM of the same value.
+    /// Prepares the initial USDM liquidity by pairing a share of the deposits with USDM of equal value.
     pub fn beside_usdm(&self, deps: Deps, env: &Env) -> Result<Option<Opening>, ContractError> {
         let asset = bps_of_floor(self.accepted.u128(), USDM_POOL_BPS)?;
-        self.open(deps, env, PositionKind::Usdm, asset, PRICE_ONE)
+        self.prepare_seed_deposit(deps, env, PositionKind::Usdm, asset, PRICE_ONE)
     }
 
-    /// Pairs the full amount, which must be surplus, with reserve XMS at the opening price.
+    /// Prepares the initial XMS liquidity by pairing these funds, which must be surplus, with reserve XMS at
+    /// the opening price.
     pub fn beside_xms(
         &self,
         deps: Deps,
         env: &Env,
         open_price18: u128,
     ) -> Result<Option<Opening>, ContractError> {
-        self.open(deps, env, PositionKind::Xms, self.accepted.u128(), open_price18)
+        self.prepare_seed_deposit(deps, env, PositionKind::Xms, self.accepted.u128(), open_price18)
     }
 
     /// Seeds the first eligible empty pool, up to the position's cap. Returns `None` if there is no such
     /// pool.
-    fn open(
+    fn prepare_seed_deposit(
         &self,
         deps: Deps,
         env: &Env,
@@ -73,7 +76,7 @@ impl Raised<'_> {
         own_price18: u128,
     ) -> Result<Option<Opening>, ContractError> {
         let decimals = self.listing.decimals;
-        for position in candidates(self.positions, kind, &self.listing.asset) {
+        for position in eligible_positions(self.positions, kind, &self.listing.asset) {
             let asset = wanted.min(units_of_value_floor(position.cap.u128(), self.credited18, decimals)?);
             let worth = value_floor(asset, self.credited18, decimals)?;
             let own = mul_div_floor(worth, PRICE_ONE, own_price18)?;
@@ -123,7 +126,7 @@ impl Opening {
         LaunchPool { pool: self.position.pool, amounts: self.amounts.clone(), lp: self.lp }
     }
 
-    /// The messages that add the liquidity.
+    /// Builds the messages and event for seeding the pool.
     pub fn execute(
         self,
         env: &Env,

@@ -6,14 +6,14 @@ use mars_types::token;
 use mars_types::treasury::PositionKind;
 
 use crate::error::ContractError;
-use crate::issuance::first_liquidity::candidates;
+use crate::issuance::first_liquidity::eligible_positions;
 use crate::issuance::mint::credited;
 use crate::liquidity::surplus;
 use crate::state::{Listing, State};
 use crate::valuation::prices::Prices;
 use crate::valuation::supplies::Supplies;
 
-pub struct FirstMarket {
+pub struct InitialXmsPool {
     /// Usable surplus at the credited price, limited by the position's cap, in µUSD.
     value: u128,
     depth_multiple: u128,
@@ -22,7 +22,7 @@ pub struct FirstMarket {
     decimals: u8,
 }
 
-impl FirstMarket {
+impl InitialXmsPool {
     /// Sizes a pool that pairs XMS with the asset in `listing`. Fails if there is no surplus.
     pub fn new(
         deps: Deps,
@@ -34,7 +34,8 @@ impl FirstMarket {
         let Supplies { usdm, positions, totals, .. } = supplies;
         let Listing { asset, decimals, .. } = listing;
         let credited18 = credited(prices, &state.params, listing)?.atomics().u128();
-        let surplus = surplus::unpaired(deps, state, totals)?.saturating_sub(totals.to_cover(*usdm));
+        let surplus =
+            surplus::unpaired_asset_value(deps, state, totals)?.saturating_sub(totals.to_cover(*usdm));
         // Surplus is valued at the low price, which can exceed the credited price of at most $1.
         let units = units_of_value_floor(surplus.u128(), prices.of(asset)?.band.low18(), *decimals)?;
         let value = value_floor(units, credited18, *decimals)?;
@@ -45,7 +46,8 @@ impl FirstMarket {
                 limit: "a stablecoin sent with fund_surplus".into(),
             });
         }
-        let caps = candidates(positions, PositionKind::Xms, asset).map(|position| position.cap.u128());
+        let caps =
+            eligible_positions(positions, PositionKind::Xms, asset).map(|position| position.cap.u128());
         let (value, depth_multiple) = (caps.fold(value, u128::min), state.params.depth_multiple.into());
         Ok(Self { value, depth_multiple, credited18, decimals: *decimals })
     }
@@ -58,7 +60,7 @@ impl FirstMarket {
     /// Stablecoin amount to pair with XMS at `price`, in base units. The pool gets enough depth to support
     /// `user_owned`. It gets more only if the remaining reserve still covers half of that USDM, the same rule
     /// as for allocations.
-    pub fn amount(
+    pub fn stablecoin_amount(
         &self,
         reserve: Uint128,
         price: Decimal,

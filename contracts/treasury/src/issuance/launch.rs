@@ -1,6 +1,6 @@
 //! The launch: a one-time mint against the genesis deposits. All minting rules apply except the daily mint
-//! limit and the ceiling, which limit the speed of growth. Deposits beyond a limit are not accepted, so
-//! nobody can stop a launch by depositing too much.
+//! limit and the ceiling, which rate-limit supply growth. Deposits beyond a limit are not accepted, so nobody
+//! can stop a launch by depositing too much.
 
 use cosmwasm_std::{Addr, Decimal, Deps, DepsMut, Env, Response, Uint128};
 use mars_control::{assert_min_out, assert_nonzero, assert_not_paused, assert_owner, tokens};
@@ -13,7 +13,7 @@ use crate::control::epoch::Control;
 use crate::error::ContractError;
 use crate::exits::recovery;
 use crate::issuance::first_liquidity::{Opening, Raised};
-use crate::issuance::first_market::FirstMarket;
+use crate::issuance::first_market::InitialXmsPool;
 use crate::issuance::mint::{check_class, credited, has_class_limit, listed, Payment};
 use crate::liquidity::positions;
 use crate::state::{Books, State, BOOKS, GENESIS, HELD, LAUNCHED, REGISTRY};
@@ -22,7 +22,7 @@ use crate::valuation::circulating::Supply;
 use crate::valuation::prices::Prices;
 use crate::valuation::supplies::Supplies;
 
-/// The ceiling after the launch: 125% of user-owned USDM.
+/// The minimum supply ceiling after the launch: 125% of user-owned USDM.
 const CEILING_GROWTH: Bps = Bps(12_500);
 
 /// A validated launch and the resulting state.
@@ -152,7 +152,7 @@ fn quote(
     let user_owned = control.user_owned(supplies.usdm);
     let market = match terms.mode {
         LaunchMode::Fresh { max_open_price } => {
-            Market::Fresh { circulating: circulating(&supplies.xms)?, max_open_price }
+            Market::Fresh { circulating: checked_circulating_supply(&supplies.xms)?, max_open_price }
         }
         LaunchMode::ExistingMarket {} => {
             let reason = format!("none at the close of epoch {}", control.closing.epoch);
@@ -160,11 +160,11 @@ fn quote(
             Market::Existing { raw: control.closing.raw.ok_or_else(no_price)? }
         }
     };
-    let first_market = match market {
-        Market::Fresh { .. } => Some(FirstMarket::new(deps, state, &supplies, listing, &prices)?),
+    let xms_pool = match market {
+        Market::Fresh { .. } => Some(InitialXmsPool::new(deps, state, &supplies, listing, &prices)?),
         Market::Existing { .. } => None,
     };
-    let by_depth = first_market.as_ref().map_or(u128::MAX, FirstMarket::supported_usdm);
+    let by_depth = xms_pool.as_ref().map_or(u128::MAX, InitialXmsPool::supported_usdm);
     let held = assets::held(deps.storage, books, listing)?;
     let free = listing.cap.saturating_sub(held).saturating_sub(positions::cost_of(deps.storage, &asset)?);
     // Treat the cap as unlimited if its value overflows.
@@ -174,7 +174,7 @@ fn quote(
     let fill = Fill::of(deposits, cap, room, credited18, listing.decimals)?;
     let accepted = Uint128::new(fill.accepted);
     let owned_after = user_owned.checked_add(fill.usdm.into())?;
-    let open_price = market.open_price(owned_after)?;
+    let open_price = market.opening_price(owned_after)?;
 
     let held = held.checked_add(accepted)?;
     if has_class_limit(params, listing) {
@@ -184,9 +184,9 @@ fn quote(
 
     let raised = Raised { positions: &supplies.positions, listing, accepted, credited18 };
     let mut openings: Vec<Opening> = raised.beside_usdm(deps, env)?.into_iter().collect();
-    if let Some((first_market, price)) = first_market.zip(open_price).filter(|_| !accepted.is_zero()) {
+    if let Some((xms_pool, price)) = xms_pool.zip(open_price).filter(|_| !accepted.is_zero()) {
         let idle = held.checked_sub(openings.first().map_or(Uint128::zero(), |opening| opening.asset))?;
-        let surplus = first_market.amount(books.reserve, price, owned_after)?.min(idle);
+        let surplus = xms_pool.stablecoin_amount(books.reserve, price, owned_after)?.min(idle);
         let opening = Raised { accepted: surplus, ..raised }.beside_xms(deps, env, price.atomics().u128())?;
         openings.push(opening.ok_or_else(|| ContractError::LaunchTerms {
             what: "the treasury has no position in an empty pool of XMS and this asset",
@@ -247,8 +247,9 @@ impl Market {
         }
     }
 
-    /// The price at which circulating XMS is worth three times the USDM; none if XMS has a market.
-    fn open_price(&self, user_owned: Uint128) -> Result<Option<Decimal>, ContractError> {
+    /// The opening XMS price, at which circulating XMS is worth three times user-owned USDM. `None` if XMS
+    /// already has a market.
+    fn opening_price(&self, user_owned: Uint128) -> Result<Option<Decimal>, ContractError> {
         match self {
             Self::Fresh { circulating, .. } => {
                 let price = open_price_floor(user_owned.u128(), circulating.u128(), OPEN_PRICE_MULTIPLE)?;
@@ -261,7 +262,7 @@ impl Market {
 
 /// XMS in circulation. The genesis bonus is subject to vesting, so it is excluded. Incomplete reports are
 /// rejected, because less circulating XMS means a higher opening price.
-fn circulating(supply: &Supply) -> Result<Uint128, ContractError> {
+fn checked_circulating_supply(supply: &Supply) -> Result<Uint128, ContractError> {
     let Supply { amount, incomplete } = *supply;
     if incomplete {
         return Err(ContractError::LaunchTerms {

@@ -97,6 +97,7 @@ pub fn required(
 }
 
 impl Payment {
+    /// Returns the asset and amount paid. A native payment must contain exactly one coin.
     pub fn exact(self) -> Result<(Asset, Uint128), ContractError> {
         match self {
             Self::Cw20(token, amount) => Ok((Asset::Cw20(token), amount)),
@@ -108,7 +109,7 @@ impl Payment {
     }
 }
 
-/// All checks and calculations, in the order of R10. The first failure is reported.
+/// Validates a mint and calculates its result. Returns the error from the first check that fails (R10).
 fn quote(
     deps: Deps,
     env: &Env,
@@ -179,7 +180,7 @@ fn quote(
     let books = Books {
         minted: books.minted.checked_add(usdm)?,
         fees: books.fees.checked_add(Uint128::new(minted.fee))?,
-        // XMS is added to the reserve.
+        // Deposited XMS goes into the redemption reserve.
         reserve: if listing.level == Level::Xms { books.reserve.checked_add(amount)? } else { books.reserve },
         ..*books
     };
@@ -187,6 +188,7 @@ fn quote(
     Ok(Quote { receipt: MintReceipt { asset, amount, price, value, fee, usdm, room }, held, books, control })
 }
 
+/// Looks up an asset's listing, failing if the asset is unregistered or delisted.
 pub fn listed<'a>(registry: &'a [Listing], asset: &Asset) -> Result<&'a Listing, ContractError> {
     registry
         .iter()
@@ -206,13 +208,13 @@ fn query_prices(
     config: &Config,
     class: &[Listing],
     listing: &Listing,
-    closing_due: bool,
+    epoch_close_due: bool,
 ) -> Prices {
     let mut assets: Vec<Asset> = assets::external(class).map(|other| other.asset.clone()).collect();
     if class.is_empty() && listing.level != Level::Xms {
         assets.push(listing.asset.clone());
     }
-    let market = listing.level == Level::Xms || closing_due;
+    let market = listing.level == Level::Xms || epoch_close_due;
     Prices::query(deps, &config.oracle, assets, market.then_some(&config.xms))
 }
 
@@ -232,8 +234,9 @@ pub fn credited(prices: &Prices, params: &Params, listing: &Listing) -> Result<D
     }
 }
 
-/// Checks the share of the class after the deposit (R12). Below the bootstrap floor only stablecoins are
-/// accepted, in any amount, because the first deposit is always 100%. `deposit` is in µUSD at the low price.
+/// Checks that a deposit keeps its asset class within the concentration limit (R12). Below the bootstrap
+/// floor, only stablecoins are accepted and the limit is waived, because the first deposit is always 100% of
+/// the assets. `deposit` is in µUSD at the low price.
 pub fn check_class(
     deps: Deps,
     State { config, params, .. }: &State,

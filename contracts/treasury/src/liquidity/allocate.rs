@@ -96,8 +96,8 @@ fn quote(
         PositionKind::Yield => return Err(ContractError::OwnerOnlyDeposits { pool }),
     };
     let (own_index, paired_index) = if position.assets.first() == Some(&own) { (0, 1) } else { (1, 0) };
-    let paired = at(&position.assets, paired_index)?;
-    let decimals = at(&position.decimals, paired_index)?;
+    let paired = get_at(&position.assets, paired_index)?;
+    let decimals = get_at(&position.decimals, paired_index)?;
 
     let registry = REGISTRY.load(deps.storage)?;
     let to_price = assets::external(&registry).map(|listing| listing.asset.clone()).collect();
@@ -111,7 +111,8 @@ fn quote(
         _ => Decimal::one(),
     };
     let live = at_oracle(deps, &position, own_index == 0, paired_price.median, target)?;
-    let (own_reserve, paired_reserve) = (at(&live.reserves, own_index)?, at(&live.reserves, paired_index)?);
+    let (own_reserve, paired_reserve) =
+        (get_at(&live.reserves, own_index)?, get_at(&live.reserves, paired_index)?);
 
     // Match the pool's reserve ratio (R47), but mint no more USDM than the asset is worth at its low price
     // (R48). If the pool is USDM-heavy, the excess asset is added single-sided and pays the imbalance fee.
@@ -160,7 +161,7 @@ fn quote(
             if !waiting.is_zero() {
                 return Err(ContractError::QueueAhead { waiting });
             }
-            surplus = surplus::after_pairing(deps, state, &totals, slice)?;
+            surplus = surplus::remaining_after_pairing(deps, state, &totals, slice)?;
             let short = |_| ContractError::ReserveShort { xms: own_amount, reserve: books.reserve };
             books.reserve = books.reserve.checked_sub(own_amount).map_err(short)?;
             // This call is permissionless, so it must respect the same minimum reserve as an owner
@@ -169,12 +170,13 @@ fn quote(
         }
     }
     let mut amounts = vec![amount; 2];
-    set(&mut amounts, own_index, own_amount);
+    set_at(&mut amounts, own_index, own_amount);
     for (cost, amount) in position.cost.iter_mut().zip(&amounts) {
         *cost = cost.checked_add(*amount)?;
     }
     let high = paired_price.band.high18();
-    let cost = Uint128::new(mars_math::value_ceil(at(&position.cost, paired_index)?.u128(), high, decimals)?);
+    let cost =
+        Uint128::new(mars_math::value_ceil(get_at(&position.cost, paired_index)?.u128(), high, decimals)?);
     if cost > position.cap {
         return Err(ContractError::PositionCap { worth: cost, cap: position.cap });
     }
@@ -183,7 +185,7 @@ fn quote(
     position.sliced = Some((epoch, sliced));
 
     let room = control.closing.room(control.user_owned(supply.checked_add(usdm)?));
-    let reward = reward(deps, epoch, slice, surplus.min(room))?;
+    let reward = keeper_reward(deps, epoch, slice, surplus.min(room))?;
     books.minted = books.minted.checked_add(reward)?;
     let receipt = AllocateReceipt { pool, amounts, usdm, lp, reward };
     Ok(Quote { receipt, position, books, control, paired })
@@ -191,7 +193,7 @@ fn quote(
 
 /// The keeper reward. It is paid once per epoch, and only if both the surplus and the supply cap headroom
 /// cover it in full (R18).
-fn reward(deps: Deps, epoch: Epoch, slice: Uint128, left: Uint128) -> Result<Uint128, ContractError> {
+fn keeper_reward(deps: Deps, epoch: Epoch, slice: Uint128, left: Uint128) -> Result<Uint128, ContractError> {
     let zero = Uint128::zero();
     if REWARDED.may_load(deps.storage)? == Some(epoch) {
         return Ok(zero);
@@ -200,11 +202,11 @@ fn reward(deps: Deps, epoch: Epoch, slice: Uint128, left: Uint128) -> Result<Uin
     Ok(if left >= reward { reward } else { zero })
 }
 
-fn at<T: Clone>(list: &[T], index: usize) -> Result<T, ContractError> {
-    list.get(index).cloned().ok_or_else(|| ListError::not_found("side", index).into())
+fn get_at<T: Clone>(list: &[T], index: usize) -> Result<T, ContractError> {
+    list.get(index).cloned().ok_or_else(|| ListError::not_found("pool asset", index).into())
 }
 
-fn set(list: &mut [Uint128], index: usize, value: Uint128) {
+fn set_at(list: &mut [Uint128], index: usize, value: Uint128) {
     if let Some(slot) = list.get_mut(index) {
         *slot = value;
     }

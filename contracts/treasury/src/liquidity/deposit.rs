@@ -48,7 +48,7 @@ pub fn execute(
         return Err(ContractError::PositionCap { worth, cap: position.cap });
     }
     let lp = provide::simulate(deps.as_ref(), &position, &amounts)?;
-    spend_limit::take_value(deps.storage, env, &solvency, moved)?;
+    spend_limit::deduct_value(deps.storage, env, &solvency, moved)?;
     terms.assert_min_out(lp)?;
     position.lp = position.lp.checked_add(lp)?;
     positions::save(deps.storage, &position)?;

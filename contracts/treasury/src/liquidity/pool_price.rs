@@ -8,8 +8,8 @@ use mars_types::PriceBand;
 use crate::error::ContractError;
 use crate::liquidity::swap::{self, Pool};
 
-/// The current state of the pool, if its price matches the oracle's now and as of the end of the previous
-/// block (R47).
+/// Queries the pool, failing if its price deviates from the oracle price either now or at the end of the
+/// previous block (R47).
 pub fn at_oracle(
     deps: Deps,
     position: &Position,

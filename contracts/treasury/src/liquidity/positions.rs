@@ -25,6 +25,7 @@ pub fn load(storage: &dyn Storage) -> Result<Vec<Position>, ContractError> {
     Ok(POSITIONS.may_load(storage)?.unwrap_or_default())
 }
 
+/// Loads the treasury's position in a pool, failing if none is registered.
 pub fn of_pool(storage: &dyn Storage, pool: u32) -> Result<Position, ContractError> {
     let found = load(storage)?.into_iter().find(|position| position.pool == pool);
     found.ok_or_else(|| ListError::not_found("position", pool).into())
@@ -36,7 +37,7 @@ pub fn save(storage: &mut dyn Storage, position: &Position) -> Result<(), Contra
     save_all(storage, positions, &[position])
 }
 
-/// Like [`save`], but reads and writes the list only once. `positions` must be the complete stored list.
+/// Saves several positions and updates the cost basis totals. `positions` must be the complete stored list.
 pub fn save_all(
     storage: &mut dyn Storage,
     mut positions: Vec<Position>,
@@ -83,7 +84,7 @@ pub fn is_backing(position: &Position) -> bool {
     position.kind != PositionKind::Xms || position.exit_only
 }
 
-/// Whether any backing is in pools.
+/// Whether any position that backs USDM still holds LP tokens.
 pub fn any(storage: &dyn Storage) -> Result<bool, ContractError> {
     Ok(load(storage)?.iter().any(|position| is_backing(position) && !position.lp.is_zero()))
 }
@@ -104,7 +105,7 @@ pub struct PositionTotals {
     pub usdm_minted: Uint128,
     /// The treasury's share of the pools' fair XMS reserves, √(k ÷ price), in uxms.
     pub xms: Uint128,
-    /// Whether the swap contract failed, so that only `usdm_minted` is known.
+    /// Whether the swap query failed, in which case only `usdm_minted` is known.
     pub swap_failed: bool,
 }
 
@@ -115,14 +116,14 @@ impl PositionTotals {
         Self::of_positions(deps.querier, config, &load(deps.storage)?)
     }
 
-    /// Like [`PositionTotals::query`], for callers that need the positions too.
+    /// Calculates the totals for positions that the caller has already loaded.
     pub fn of_positions(
         querier: QuerierWrapper,
         config: &Config,
         positions: &[Position],
     ) -> Result<Self, ContractError> {
         let mut totals = Self { usdm_minted: total_minted(positions)?, ..Self::default() };
-        let Some(valuations) = fair(querier, positions)? else {
+        let Some(valuations) = value_positions(querier, positions)? else {
             return Ok(Self { swap_failed: true, ..totals });
         };
         for (position, fair, now) in valuations {
@@ -161,6 +162,7 @@ impl PositionTotals {
         self.usdm_minted.min(self.usdm_fair)
     }
 
+    /// The amount of `asset` in pools that counts as backing, in base units.
     pub fn of(&self, asset: &Asset) -> Result<Uint128, ContractError> {
         let own = self.assets.iter().filter(|(other, _)| other == asset);
         Ok(own.map(|(_, units)| *units).try_fold(Uint128::zero(), Uint128::checked_add)?)
@@ -169,9 +171,9 @@ impl PositionTotals {
 
 type Valuation<'a> = (&'a Position, Vec<Uint128>, Vec<Uint128>);
 
-/// Fair share and actual share of the reserves of each position, by asset and rounded down; none if the swap
-/// contract fails.
-fn fair<'a>(
+/// Calculates each position's share of its pool's fair and actual reserves, rounded down. Returns `None` if
+/// the swap query fails.
+fn value_positions<'a>(
     querier: QuerierWrapper,
     positions: &'a [Position],
 ) -> Result<Option<Vec<Valuation<'a>>>, ContractError> {
@@ -187,7 +189,7 @@ fn fair<'a>(
         .into_iter()
         .zip(&observed.pools)
         .map(|(position, pool)| {
-            // The pool was empty a block ago, so the treasury has just opened it.
+            // The pool was empty a block ago, so the treasury has just seeded it. Value the position at cost.
             if pool.lp_supply.is_zero() {
                 return Ok((position, position.cost.clone(), position.cost.clone()));
             }
@@ -209,8 +211,8 @@ fn fair<'a>(
     valuations.map(Some)
 }
 
-/// Fair reserves of a whole pool, at the average price or that of the previous block, whichever gives less of
-/// an asset. Zero for a pool without a price.
+/// A pool's fair reserve of each asset, at the TWAP or the previous block's price, whichever gives the lower
+/// amount. Zero if the pool has no price.
 pub fn sides(pool: &PoolObservation) -> Result<Vec<u128>, ContractError> {
     let Some(prices) = pool.prices.first().map(BasePrice::span) else {
         return Ok(vec![0; pool.assets.len()]);
@@ -220,13 +222,14 @@ pub fn sides(pool: &PoolObservation) -> Result<Vec<u128>, ContractError> {
 }
 
 /// Recognizes losses immediately and profits only on withdrawal (R51). Uses the actual reserves, because a
-/// depegging asset floods the pool, but caps their total at the lower of D and the cost basis.
+/// depegging asset floods the pool, but caps their total at the lower of the StableSwap invariant D and the
+/// cost basis.
 fn capped_at_cost(
     position: &Position,
     fair: &[Uint128],
     now: &[Uint128],
 ) -> Result<Vec<Uint128>, ContractError> {
-    let whole = |amounts: &[Uint128]| -> Result<u128, ContractError> {
+    let normalized_sum = |amounts: &[Uint128]| -> Result<u128, ContractError> {
         let mut sum = 0u128;
         for (amount, decimals) in amounts.iter().zip(&position.decimals) {
             // Normalize to 18 decimals, valuing each token at $1.
@@ -235,7 +238,7 @@ fn capped_at_cost(
         }
         Ok(sum)
     };
-    let (max, total) = (whole(&position.cost)?.min(whole(fair)?), whole(now)?);
+    let (max, total) = (normalized_sum(&position.cost)?.min(normalized_sum(fair)?), normalized_sum(now)?);
     let scaled = |amount: &Uint128| match total {
         0 => Ok(Uint128::zero()),
         _ => Ok(Uint128::new(mars_math::mul_div_floor(amount.u128(), max.min(total), total)?)),
@@ -259,7 +262,7 @@ pub fn register(
         return Err(InvalidInput::new("swap", swap, &other.swap).into());
     }
     if positions.iter().any(|other| other.pool == pool) {
-        return Err(ListError::duplicate("the position", pool).into());
+        return Err(ListError::duplicate("a position in this pool", pool).into());
     }
     ListError::unless_at_most("positions", positions.len().saturating_add(1), MAX_POSITIONS)?;
     let response = swap::pool(deps.querier, &swap, pool)?;
@@ -333,7 +336,7 @@ pub fn update(
         // Reopening the position removes its assets from the backing.
         let state = State::load(deps.storage)?;
         let totals = PositionTotals::query(deps.as_ref(), &state.config)?;
-        surplus::after_pairing(deps.as_ref(), &state, &totals, Uint128::zero())?;
+        surplus::remaining_after_pairing(deps.as_ref(), &state, &totals, Uint128::zero())?;
     }
     position.cap = cap.unwrap_or(position.cap);
     position.exit_only = exit_only.unwrap_or(position.exit_only);
@@ -346,7 +349,7 @@ pub fn unregister(deps: DepsMut, sender: &Addr, pool: u32) -> Result<Response, C
     assert_owner(deps.storage, sender)?;
     let position = of_pool(deps.storage, pool)?;
     if !position.lp.is_zero() {
-        return Err(InvalidInput::new("the position's LP tokens", position.lp, 0).into());
+        return Err(InvalidInput::new("position LP balance", position.lp, 0).into());
     }
     let mut positions = load(deps.storage)?;
     positions.retain(|other| other.pool != pool);
@@ -358,7 +361,7 @@ pub fn unregister(deps: DepsMut, sender: &Addr, pool: u32) -> Result<Response, C
 
 pub fn list(deps: Deps) -> Result<PositionsResponse, ContractError> {
     let positions = load(deps.storage)?;
-    let valuations = fair(deps.querier, &positions)?.unwrap_or_default();
+    let valuations = value_positions(deps.querier, &positions)?.unwrap_or_default();
     let totals = PositionTotals::query(deps, &CONFIG.load(deps.storage)?)?;
     let entry = |position: &Position| PositionEntry {
         position: position.clone(),

@@ -25,15 +25,15 @@ pub fn remove(
     assert_owner(deps.storage, sender)?;
     terms.assert_deadline(env)?;
     let position = positions::of_pool(deps.storage, pool)?;
-    let amounts = simulate(deps.as_ref(), &position, lp)?;
+    let amounts = simulate_withdrawal(deps.as_ref(), &position, lp)?;
     if let Some(amounts) = &amounts {
         check_fair_value(deps.as_ref(), &position, lp, amounts)?;
     }
     withdraw(deps, env, position, lp, amounts, false)
 }
 
-/// Withdraws a whole position in recovery. Anyone can call it. An open XMS position stays: it backs no USDM,
-/// and XMS may need it for a price.
+/// Withdraws an entire position during recovery. Anyone can call this. XMS positions can only be unwound if
+/// they are exit-only: otherwise they back no USDM, and the oracle may need their liquidity to price XMS.
 pub fn unwind(mut deps: DepsMut, env: &Env, pool: u32) -> Result<Response, ContractError> {
     let recovery = recovery::running(deps.storage)?.ok_or(ContractError::NoRecovery)?;
     let position = positions::of_pool(deps.storage, pool)?;
@@ -41,16 +41,20 @@ pub fn unwind(mut deps: DepsMut, env: &Env, pool: u32) -> Result<Response, Contr
         return Err(InvalidInput::new("pool", pool, "a position that backs USDM").into());
     }
     if position.kind == PositionKind::Xms {
-        crate::exits::backing::remember_xms_price(deps.branch(), env, &recovery)?;
+        crate::exits::backing::snapshot_xms_price(deps.branch(), env, &recovery)?;
     }
     let lp = position.lp;
-    let amounts = simulate(deps.as_ref(), &position, lp)?;
+    let amounts = simulate_withdrawal(deps.as_ref(), &position, lp)?;
     withdraw(deps, env, position, lp, amounts, true)
 }
 
 /// Simulates withdrawing `lp`. Returns `None` if the entire position is worth less than one base unit of each
 /// asset. The pool rejects such a withdrawal, so the position has to be written off.
-fn simulate(deps: Deps, position: &Position, lp: Uint128) -> Result<Option<Vec<Uint128>>, ContractError> {
+fn simulate_withdrawal(
+    deps: Deps,
+    position: &Position,
+    lp: Uint128,
+) -> Result<Option<Vec<Uint128>>, ContractError> {
     assert_nonzero(lp)?;
     if lp > position.lp {
         return Err(ContractError::HeldShort {
@@ -66,8 +70,9 @@ fn simulate(deps: Deps, position: &Position, lp: Uint128) -> Result<Option<Vec<U
     }
 }
 
-/// Burns the USDM received, adds XMS to the reserve and the rest to the ledger. The amount minted for the
-/// position decreases in proportion, rounded up. Without `amounts` the LP tokens are written off.
+/// Withdraws liquidity: burns the USDM received, adds XMS to the reserve and credits other assets to the
+/// holdings. The position's minted USDM decreases pro rata, rounded up. If `amounts` is `None`, the LP tokens
+/// are written off.
 fn withdraw(
     deps: DepsMut,
     env: &Env,
@@ -121,8 +126,8 @@ fn withdraw(
     Ok(response)
 }
 
-/// Rejects less than 99% of the fair value (R50), with assets at the low price, USDM at a dollar and XMS at
-/// its average.
+/// Rejects a withdrawal that returns less than 99% of fair value (R50). External assets are valued at their
+/// low price, USDM at $1 and XMS at its 30-minute TWAP.
 fn check_fair_value(
     deps: Deps,
     position: &Position,

@@ -14,7 +14,7 @@ use crate::state::{State, HELD, REGISTRY};
 use crate::valuation::assets::{self, External};
 use crate::valuation::prices::Prices;
 
-/// Anyone can add a stablecoin that the treasury would mint with. The donation is irreversible.
+/// Accepts an irreversible donation of a listed stablecoin to the surplus. Anyone can call this.
 pub fn fund(deps: DepsMut, env: &Env, sender: Addr, payment: Payment) -> Result<Response, ContractError> {
     let (asset, amount) = payment.exact()?;
     let registry = REGISTRY.load(deps.storage)?;
@@ -42,9 +42,13 @@ pub fn fund(deps: DepsMut, env: &Env, sender: Addr, payment: Payment) -> Result<
     Ok(Response::new().add_attribute("action", "fund_surplus").add_event(event))
 }
 
-/// Credits surplus that returns from staking. No cap or pause applies, so that nothing can withhold it from
-/// holders.
-pub fn take_back(deps: DepsMut, sender: Addr, payment: Payment) -> Result<Response, ContractError> {
+/// Credits surplus returned from staking. Caps and pauses do not apply, so they cannot keep these assets from
+/// backing USDM.
+pub fn receive_returned_assets(
+    deps: DepsMut,
+    sender: Addr,
+    payment: Payment,
+) -> Result<Response, ContractError> {
     // Anyone can make the DAO the owner or admin of a contract, but not its creator.
     let is_trusted = match deps.querier.query_wasm_contract_info(&sender) {
         Ok(contract) => cw_ownable::is_owner(deps.storage, &contract.creator)?,
@@ -69,9 +73,14 @@ pub fn take_back(deps: DepsMut, sender: Addr, payment: Payment) -> Result<Respon
     }))
 }
 
-/// Value of the external assets that are not paired with XMS, at the low price, in µUSD. Closed XMS positions
-/// are left out too. Otherwise closing one position would free backing for another.
-pub fn unpaired(deps: Deps, state: &State, totals: &PositionTotals) -> Result<Uint128, ContractError> {
+/// Value of the external assets that are not paired with XMS, at the low price, in µUSD. Exit-only XMS
+/// positions are also excluded. Otherwise, marking one exit-only would allow more backing to be paired with
+/// XMS.
+pub fn unpaired_asset_value(
+    deps: Deps,
+    state: &State,
+    totals: &PositionTotals,
+) -> Result<Uint128, ContractError> {
     let mut totals = totals.clone();
     for paired in &totals.paired_with_xms {
         if let Some(at) = totals.assets.iter().position(|entry| entry == paired) {
@@ -81,15 +90,15 @@ pub fn unpaired(deps: Deps, state: &State, totals: &PositionTotals) -> Result<Ui
     Ok(External::query(deps, state, &totals)?.low)
 }
 
-/// Refuses to pair another `value` µUSD with XMS unless the other assets still cover all user-owned USDM.
-/// Returns the surplus that remains.
-pub fn after_pairing(
+/// Returns the surplus remaining after another `value` µUSD is paired with XMS. Fails if the unpaired assets
+/// would no longer cover all user-owned USDM.
+pub fn remaining_after_pairing(
     deps: Deps,
     state: &State,
     totals: &PositionTotals,
     value: Uint128,
 ) -> Result<Uint128, ContractError> {
     let user_owned = totals.to_cover(token::query_supply(&deps.querier, &state.config.usdm)?);
-    let external = unpaired(deps, state, totals)?.saturating_sub(value);
+    let external = unpaired_asset_value(deps, state, totals)?.saturating_sub(value);
     external.checked_sub(user_owned).map_err(|_| ContractError::CoverageShort { user_owned, external })
 }

@@ -41,7 +41,7 @@ enum SwapMsg<'a> {
         min_lp: Uint128,
         deadline: u64,
     },
-    /// Sent with LP tokens.
+    /// Withdraws liquidity. Sent as a cw20 hook with the LP tokens.
     Withdraw {
         pool: u32,
         min_outs: &'a [Uint128],
@@ -49,7 +49,7 @@ enum SwapMsg<'a> {
     },
 }
 
-/// A pool as of this block.
+/// A pool's state in the current block.
 #[derive(Deserialize)]
 pub struct Pool {
     pub kind: PoolKind,
@@ -81,7 +81,7 @@ pub fn pool(querier: QuerierWrapper, swap: &Addr, pool: u32) -> Result<Pool, Con
     Ok(query(querier, swap, &SwapQuery::Pool { pool })?)
 }
 
-/// Pools as of the end of the previous block.
+/// Queries pool state and TWAPs as of the end of the previous block.
 pub fn observe(
     querier: QuerierWrapper,
     swap: &Addr,
@@ -91,8 +91,8 @@ pub fn observe(
     Ok(query(querier, swap, &SwapQuery::Observe { pools, windows })?)
 }
 
-/// Simulates providing these amounts in the current block. A pool reserved for this treasury needs the
-/// `sender`.
+/// Simulates providing these amounts in the current block. `sender` is required if the pool is reserved for
+/// the treasury.
 pub fn simulate_provide(
     querier: QuerierWrapper,
     swap: &Addr,
@@ -151,7 +151,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn messages_are_those_of_the_swap_contract() {
+    fn messages_match_the_swap_contract_api() {
         let (pool, lp, amounts) = (3, Uint128::new(7), vec![Uint128::new(1), Uint128::new(2)]);
         let sender = Addr::unchecked("treasury");
         let given = Some(sender.to_string());

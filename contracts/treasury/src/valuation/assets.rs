@@ -75,6 +75,7 @@ pub fn update(
     Ok(Response::new().add_attribute("action", "update_asset").add_event(event))
 }
 
+/// Looks up a registered asset's listing, even if the asset is delisted.
 pub fn registered<'a>(registry: &'a mut [Listing], asset: &Asset) -> Result<&'a mut Listing, ContractError> {
     registry
         .iter_mut()
@@ -107,7 +108,7 @@ pub fn forget_spent_xms(storage: &mut dyn Storage, xms: &Addr, books: &Books) ->
     Ok(())
 }
 
-/// An asset that is held but has no price now.
+/// A treasury holding with no current oracle price.
 pub struct Unpriced {
     pub asset: Asset,
     pub level: Level,
@@ -117,7 +118,7 @@ pub struct Unpriced {
 }
 
 /// Maximum share of the external assets that counts as negligible.
-const DUST: Bps = Bps(1);
+const DUST_THRESHOLD: Bps = Bps(1);
 
 impl Unpriced {
     /// Whether the holding was dust at its last known price. Anyone can deposit a single base unit, and a
@@ -134,7 +135,7 @@ impl Unpriced {
 
 /// Whether `value` is dust relative to the `external` assets. Both are in µUSD.
 pub fn is_negligible(value: Uint128, external: Uint128) -> Result<bool, ContractError> {
-    Ok(value.u128() <= mars_math::bps_of_floor(external.u128(), DUST.u128())?)
+    Ok(value.u128() <= mars_math::bps_of_floor(external.u128(), DUST_THRESHOLD.u128())?)
 }
 
 /// Value of the treasury's assets, including its share of pools (R15), in µUSD. Low valuations round down and
@@ -170,6 +171,7 @@ impl External {
         Ok(true)
     }
 
+    /// Values the treasury's assets at the given prices.
     pub fn at(
         storage: &dyn Storage,
         books: &Books,

@@ -2,7 +2,8 @@
 //!
 //! A registered contract either exposes its non-circulating XMS in raw storage or reports it through a smart
 //! query. A smart query can exhaust the transaction's gas, and only submessages can have a gas limit. An
-//! epoch close therefore sends none: if there is no raw record, it uses the last cached report.
+//! epoch close therefore makes no smart queries to these contracts: if there is no raw record, it uses the
+//! last cached report.
 
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::{
@@ -24,7 +25,8 @@ use crate::state::{State, NON_CIRCULATING};
 const REPORTS: Map<&Addr, Report> = Map::new("reports");
 /// Seconds after which `poke` queries a contract again.
 const QUERY_INTERVAL: u64 = 3_600;
-/// Gas limit for loading and querying one contract and storing its report. Staking uses a third of it.
+/// Gas limit for loading and querying one contract and storing its report. The staking contract uses a third
+/// of this limit.
 const QUERY_GAS_LIMIT: u64 = 300_000;
 
 #[cw_serde]
@@ -62,14 +64,14 @@ impl Supply {
         let mut amount = supply.saturating_sub(state.books.reserve).saturating_sub(totals.xms);
         let mut incomplete = totals.swap_failed;
         let registered = NON_CIRCULATING.load(deps.storage)?;
-        if let Some(dao) = dao(deps)?.filter(|dao| !registered.contains(dao)) {
+        if let Some(dao) = dao_address(deps)?.filter(|dao| !registered.contains(dao)) {
             amount = amount.saturating_sub(token::query_balance(&deps.querier, &state.config.xms, &dao)?);
             if let Some(denom) = token::query_coin(&deps.querier, &state.config.xms)? {
                 amount = amount.saturating_sub(deps.querier.query_balance(&dao, denom)?.amount);
             }
         }
         for contract in registered {
-            let held = match query_held(deps.querier, now, &contract)? {
+            let held = match query_non_circulating(deps.querier, now, &contract)? {
                 Some(held) => Some(held),
                 None => REPORTS.may_load(deps.storage, &contract)?.and_then(|report| report.amount),
             };
@@ -94,13 +96,17 @@ impl Supply {
 /// The owner, if it is a contract. Unsold and unclaimed XMS returns to the DAO and can only be spent by vote.
 /// The DAO keeps no ledger, so its token balance is used; a donation can only lower the cap, at the donor's
 /// expense. A plain account is excluded because it could move its XMS at any time.
-fn dao(deps: Deps) -> Result<Option<Addr>, ContractError> {
+fn dao_address(deps: Deps) -> Result<Option<Addr>, ContractError> {
     let owner = cw_ownable::get_ownership(deps.storage)?.owner;
     Ok(owner.filter(|owner| deps.querier.query_wasm_contract_info(owner).is_ok()))
 }
 
 /// Non-circulating XMS, in uxms, according to the contract's record, if it keeps one.
-fn query_held(querier: QuerierWrapper, now: u64, contract: &Addr) -> Result<Option<Uint128>, ContractError> {
+fn query_non_circulating(
+    querier: QuerierWrapper,
+    now: u64,
+    contract: &Addr,
+) -> Result<Option<Uint128>, ContractError> {
     let held: Option<Held> = mars_storage::query_packed(&querier, contract, HELD_KEY)?;
     Ok(held.and_then(|held| held.at(now).ok()).map(Uint128::new))
 }
@@ -115,14 +121,14 @@ pub fn record(deps: DepsMut, env: &Env, contract: &str) -> Result<Response, Cont
     let response: NonCirculatingResponse =
         mars_control::query(deps.querier, contract, &QueryMsg::NonCirculating {})?;
     let now = env.block.time.seconds();
-    let at = if query_held(deps.querier, now, contract)?.is_some() { u64::MAX } else { now };
+    let at = if query_non_circulating(deps.querier, now, contract)?.is_some() { u64::MAX } else { now };
     let report = Report { amount: Some(response.amount), at };
     REPORTS.save(deps.storage, contract, &report)?;
     Ok(Response::new().add_attribute("action", "record_non_circulating"))
 }
 
-/// The next query for `poke` to send: to the first contract not queried in the past hour. Sending only one
-/// keeps `poke` cheap.
+/// Builds a query for the first registered contract whose report is at least an hour old. Sending only one
+/// query per call keeps `poke` cheap.
 pub fn next_query(storage: &dyn Storage, env: &Env) -> Result<Option<SubMsg>, ContractError> {
     for (index, contract) in (0..).zip(NON_CIRCULATING.load(storage)?) {
         let last_queried = REPORTS.may_load(storage, &contract)?.map_or(0, |report| report.at);
@@ -150,8 +156,8 @@ fn query_message(env: &Env, index: u64, contract: &Addr) -> Result<SubMsg, Contr
     Ok(SubMsg::reply_on_error(call, index).with_gas_limit(QUERY_GAS_LIMIT))
 }
 
-/// The contract failed or used up its gas, so it is marked as failed. The reply id is its index in the
-/// registry.
+/// Records that a non-circulating XMS query failed or ran out of gas. The reply ID is the contract's index in
+/// the registry.
 pub fn reply(storage: &mut dyn Storage, env: &Env, reply: &Reply) -> Result<Response, ContractError> {
     let index = usize::try_from(reply.id).unwrap_or(usize::MAX);
     if let Some(contract) = NON_CIRCULATING.load(storage)?.get(index) {
@@ -181,7 +187,7 @@ pub fn update(
     for entry in add {
         let contract = checked_address(deps.api, "contract", &entry)?;
         if contracts.contains(&contract) {
-            return Err(ListError::duplicate("the contract", entry).into());
+            return Err(ListError::duplicate("an entry for this contract", entry).into());
         }
         contracts.push(contract);
         ListError::unless_at_most("non-circulating XMS holders", contracts.len(), MAX_NON_CIRCULATING)?;

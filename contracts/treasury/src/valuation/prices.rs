@@ -13,7 +13,8 @@ enum OracleQuery<'a> {
     Inspect { asset: &'a Asset },
 }
 
-/// The price of an asset even if it cannot be used now; none if there has never been one.
+/// An asset's last known price, even if it is no longer usable. `None` if the oracle has no price or the
+/// query fails.
 pub fn last_known(deps: Deps, oracle: &Addr, asset: &Asset) -> Option<Price> {
     #[derive(Deserialize)]
     struct Inspected {
@@ -35,8 +36,9 @@ impl Prices {
         Self(mars_control::query(deps.querier, oracle, &query).map_err(failed))
     }
 
+    /// The price of `asset`, or the reason it is unavailable.
     pub fn of(&self, asset: &Asset) -> Result<Price, ContractError> {
-        self.response(asset, |response| {
+        self.extract_entry(asset, |response| {
             let entry = response.prices.iter().find(|entry| entry.asset == *asset)?;
             Some((entry.price, entry.refusal.as_ref()))
         })
@@ -46,8 +48,8 @@ impl Prices {
         self.0.as_ref().ok()?.market.as_ref()?.market
     }
 
-    /// Whether market data is unavailable with this error code.
-    pub fn market_refused(&self, code: RefusalCode) -> bool {
+    /// Whether the oracle returned this error code instead of XMS market data.
+    pub fn has_market_error(&self, code: RefusalCode) -> bool {
         let market = self.0.as_ref().ok().and_then(|response| response.market.as_ref());
         let refusal = market.and_then(|market| market.refusal.as_ref());
         refusal.is_some_and(|refusal| refusal.code == code)
@@ -60,13 +62,13 @@ impl Prices {
 
     /// XMS market data, or the reason it is unavailable.
     pub fn market_of(&self, xms: &Asset) -> Result<Market, ContractError> {
-        self.response(xms, |response| {
+        self.extract_entry(xms, |response| {
             let entry = response.market.as_ref()?;
             Some((entry.market, entry.refusal.as_ref()))
         })
     }
 
-    fn response<T>(
+    fn extract_entry<T>(
         &self,
         asset: &Asset,
         find: impl FnOnce(&PricesResponse) -> Option<(Option<T>, Option<&Refusal>)>,

@@ -1,4 +1,4 @@
-//! The supplies of USDM and XMS, and the treasury's part of them.
+//! The supplies of USDM and XMS, and the treasury's share of each.
 
 use cosmwasm_std::{Deps, Uint128};
 use mars_types::token;
@@ -9,7 +9,7 @@ use crate::liquidity::positions::{self, PositionTotals};
 use crate::state::State;
 use crate::valuation::circulating::Supply;
 
-/// Queried once per call, because every query of another contract costs gas.
+/// Token supplies and position totals, queried once per call to save gas.
 pub struct Supplies {
     /// Total USDM supply, in uusdm.
     pub usdm: Uint128,
