@@ -21,6 +21,7 @@ pub fn check(channel: &IbcChannel, counterparty: Option<&str>) -> Result<(), Con
     Ok(())
 }
 
+/// Stores a channel once its handshake completes.
 pub fn connect(deps: DepsMut, channel: IbcChannel) -> Result<IbcBasicResponse, ContractError> {
     let connected = Channel {
         connection: channel.connection_id,
@@ -28,17 +29,17 @@ pub fn connect(deps: DepsMut, channel: IbcChannel) -> Result<IbcBasicResponse, C
         counterparty_channel: channel.counterparty_endpoint.channel_id,
         closed: false,
     };
-    save(deps, channel.endpoint.channel_id, connected)
+    save_channel(deps, channel.endpoint.channel_id, connected)
 }
 
 /// Records that the counterparty closed the channel.
 pub fn close(deps: DepsMut, id: String) -> Result<IbcBasicResponse, ContractError> {
     let channel = CHANNELS.may_load(deps.storage, &id)?;
     let channel = channel.ok_or_else(|| ListError::not_found("channel", &id))?;
-    save(deps, id, Channel { closed: true, ..channel })
+    save_channel(deps, id, Channel { closed: true, ..channel })
 }
 
-fn save(deps: DepsMut, id: String, channel: Channel) -> Result<IbcBasicResponse, ContractError> {
+fn save_channel(deps: DepsMut, id: String, channel: Channel) -> Result<IbcBasicResponse, ContractError> {
     CHANNELS.save(deps.storage, &id, &channel)?;
     let Channel { connection, counterparty_channel: counterparty, closed, .. } = channel;
     let event = events::BridgeChannel { channel: id, connection, counterparty, closed };

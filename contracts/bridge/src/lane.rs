@@ -47,23 +47,24 @@ impl Lane {
         let (out, home) = (refill_or_decay(self.out, now)?, refill_or_decay(self.home, now)?);
         // Do not clamp the level when capacity shrinks: anyone can move the capacity with a round
         // trip.
-        let capacity = self.home_capacity()?;
+        let capacity = self.inbound_capacity()?;
         Ok(Self { out, home: TokenBucket { capacity, ..home }, ..self })
     }
 
     /// Applies new limits from `now`, discarding any excess above the new capacities.
     pub fn with_limits(self, out: Uint128, home: Uint128, now: u64) -> Result<Self, MathError> {
         let lane = Self { home_floor: home, ..self.refilled(now)? };
-        Ok(Self { out: lane.out.resized(out), home: lane.home.resized(lane.home_capacity()?), ..lane })
+        Ok(Self { out: lane.out.resized(out), home: lane.home.resized(lane.inbound_capacity()?), ..lane })
     }
 
-    /// Excludes pending transfers, which a hostile chain could use to inflate the capacity and then
-    /// refund.
-    fn home_capacity(&self) -> Result<Uint128, MathError> {
+    /// Capacity of the inbound rate limit. Excludes pending transfers, which a malicious chain
+    /// could use to inflate the capacity and then have refunded.
+    fn inbound_capacity(&self) -> Result<Uint128, MathError> {
         let quarter = mars_math::mul_div_floor(self.outstanding.saturating_sub(self.pending).u128(), 1, 4)?;
         Ok(self.home_floor.max(quarter.into()))
     }
 
+    /// Records an outbound transfer: consumes the outbound limit and increases the escrow.
     pub fn send(self, amount: Uint128) -> Result<Self, ContractError> {
         let out = self.out.take(amount).map_err(|left| ContractError::BridgeLimit { amount, left })?;
         let outstanding = self.outstanding.checked_add(amount)?;
@@ -72,44 +73,47 @@ impl Lane {
 
     /// Removes a transfer from the pending total. Saturates because transfers sent before 0.16.0
     /// were not tracked.
-    pub fn resolve(self, amount: Uint128) -> Self {
+    pub fn reduce_pending(self, amount: Uint128) -> Self {
         Self { pending: self.pending.saturating_sub(amount), ..self }
     }
 
+    /// Records an inbound transfer: consumes the inbound limit, reduces the escrow and credits the
+    /// outbound limit.
     pub fn return_home(self, amount: Uint128) -> Result<Self, ContractError> {
         let home = self.home.take(amount).map_err(|left| ContractError::BridgeLimit { amount, left })?;
         let lane = self.refund(amount)?;
         // The bucket refills toward this capacity until the next transfer updates it.
-        Ok(Self { home: TokenBucket { capacity: lane.home_capacity()?, ..home }, ..lane })
+        Ok(Self { home: TokenBucket { capacity: lane.inbound_capacity()?, ..home }, ..lane })
     }
 
-    /// Reverses [`Lane::send`]. An outbound limit of zero stays at zero.
+    /// Releases `amount` from escrow and credits it to the outbound limit, unless that limit is
+    /// zero.
     pub fn refund(self, amount: Uint128) -> Result<Self, ControlError> {
         let left = subtract(self.outstanding.u128(), amount, "the lane's escrow")?;
-        let out = if self.out.capacity.is_zero() { self.out } else { credited(self.out, amount) };
+        let out = if self.out.capacity.is_zero() { self.out } else { credit_bucket(self.out, amount) };
         Ok(Self { outstanding: left.into(), out, ..self })
     }
 
     /// Credits the inbound limit for an acknowledged outbound transfer. Timed-out transfers earn no
     /// credit.
     pub fn arrive(self, amount: Uint128) -> Self {
-        Self { home: credited(self.home, amount), ..self }
+        Self { home: credit_bucket(self.home, amount), ..self }
     }
 }
 
-fn excess(bucket: TokenBucket) -> Uint128 {
+fn excess_over_capacity(bucket: TokenBucket) -> Uint128 {
     bucket.level.saturating_sub(bucket.capacity)
 }
 
-fn credited(bucket: TokenBucket, amount: Uint128) -> TokenBucket {
+fn credit_bucket(bucket: TokenBucket, amount: Uint128) -> TokenBucket {
     TokenBucket { level: bucket.level.saturating_add(amount), ..bucket }
 }
 
 /// Moves the bucket's level toward its capacity, up to `now`. An excess decays at the refill rate,
 /// or faster if it would otherwise outlast the window.
 fn refill_or_decay(bucket: TokenBucket, now: u64) -> Result<TokenBucket, MathError> {
-    let (excess, elapsed) = (excess(bucket), now.saturating_sub(bucket.updated));
+    let (excess, elapsed) = (excess_over_capacity(bucket), now.saturating_sub(bucket.updated));
     let drained = mars_math::refill_floor(0, bucket.capacity.max(excess).u128(), elapsed, WINDOW)?;
     let refilled = bucket.refilled(now, WINDOW)?;
-    Ok(credited(refilled, excess.saturating_sub(drained.into())))
+    Ok(credit_bucket(refilled, excess.saturating_sub(drained.into())))
 }

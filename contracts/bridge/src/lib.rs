@@ -4,7 +4,7 @@
 //! (`out`) and inbound (`home`) rate limits bound the daily net flow, so a hostile chain or a
 //! stolen key can drain only part of the escrow before the guardian reacts.
 //!
-//! How to stop it: the guardian or the owner pauses one direction of a channel. Refunds, claims and
+//! Emergency stop: the guardian or the owner pauses one direction of a channel. Refunds, claims and
 //! queries keep working. Rejected inbound transfers are refunded on the source chain.
 //!
 //! Upgrade by migrating in place: a new address would have a new IBC port, and so new voucher

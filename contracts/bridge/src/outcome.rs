@@ -39,7 +39,7 @@ impl OutboundTransfer {
             channel,
             token,
             amount,
-            lane: lane.resolve(amount),
+            lane: lane.reduce_pending(amount),
         })
     }
 }
@@ -58,7 +58,7 @@ pub fn acknowledge(
     match from_json(acknowledgement).map_err(malformed)? {
         Acknowledgement::Error(_) => refund(deps, env, packet),
         Acknowledgement::Result(_) => {
-            let timely = is_timely(env, &packet);
+            let timely = is_within_credit_window(env, &packet);
             let OutboundTransfer { sender, channel, token, amount, lane } =
                 OutboundTransfer::load(deps.as_ref(), env, packet)?;
             // Refill again, because the transfer now counts toward the inbound capacity.
@@ -74,7 +74,7 @@ pub fn acknowledge(
 /// An acknowledgement credits the inbound limit only until a day after the transfer's timeout.
 /// Otherwise a hostile chain could withhold acknowledgements for weeks and then drain the escrow at
 /// once.
-fn is_timely(env: &Env, packet: &IbcPacket) -> bool {
+fn is_within_credit_window(env: &Env, packet: &IbcPacket) -> bool {
     let now = env.block.time.seconds();
     packet.timeout.timestamp().is_some_and(|timeout| now.saturating_sub(timeout.seconds()) < WINDOW)
 }

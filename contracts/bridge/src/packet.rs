@@ -14,7 +14,7 @@ const CW20_PREFIX: &str = "cw20:";
 /// Memo keys that request an action on the receiving chain.
 const MEMO_ACTIONS: [&str; 3] = ["wasm", "forward", "dest_callback"];
 
-/// A transfer in either direction.
+/// ICS-20 packet data for an inbound or outbound transfer.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Packet {
     /// The amount as a decimal string. [`Packet::units`] parses it strictly, because other
@@ -43,6 +43,7 @@ impl Acknowledgement {
     }
 }
 
+/// The ICS-20 denom of a cw20 token: `cw20:<address>`.
 pub fn denom(token: &Addr) -> String {
     format!("{CW20_PREFIX}{token}")
 }
@@ -63,8 +64,9 @@ impl Packet {
     /// Parses the amount, accepting only digits with no leading zero. The counterparty also accepts
     /// `0x10`, `010` and `1_000`, and could interpret them differently.
     pub fn units(&self) -> Result<Uint128, InvalidInput> {
-        let plain = !self.amount.starts_with('0') && self.amount.bytes().all(|byte| byte.is_ascii_digit());
-        let amount = self.amount.parse().ok().filter(|_| plain).map(Uint128::new);
+        let canonical =
+            !self.amount.starts_with('0') && self.amount.bytes().all(|byte| byte.is_ascii_digit());
+        let amount = self.amount.parse().ok().filter(|_| canonical).map(Uint128::new);
         amount.ok_or_else(|| {
             InvalidInput::new("amount", self.amount.escape_debug(), "a positive decimal number")
         })

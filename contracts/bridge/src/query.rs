@@ -52,6 +52,7 @@ fn lane_response(deps: Deps, env: &Env, channel: String, token: Addr) -> Result<
     Ok(LaneResponse { channel, token, outstanding, out, home, home_floor })
 }
 
+/// Lists a token's unpaid refunds by owner, with their total.
 pub fn owed(
     deps: Deps,
     token: &str,

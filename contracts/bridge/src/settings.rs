@@ -22,7 +22,7 @@ pub fn set_lane(
     assert_owner(deps.storage, sender)?;
     let token = checked_address(deps.api, "token", token)?;
     assert_bridged(deps.storage, &token)?;
-    assert_only_channel(deps.storage, &channel)?;
+    assert_sole_channel_on_connection(deps.storage, &channel)?;
     let now = env.block.time.seconds();
     let existing = stored_lane(deps.storage, &channel, &token)?;
     if existing.is_none() {
@@ -39,7 +39,7 @@ pub fn set_lane(
     Ok(Response::new().add_attribute("action", "set_lane").add_event(event))
 }
 
-/// Only USDM and XMS cross the bridge, so no untrusted code runs here.
+/// Rejects any token other than USDM and XMS, so the bridge never calls an untrusted contract.
 pub fn assert_bridged(storage: &dyn Storage, token: &Addr) -> Result<(), ContractError> {
     let config = CONFIG.load(storage)?;
     if *token == config.xms {
@@ -50,12 +50,12 @@ pub fn assert_bridged(storage: &dyn Storage, token: &Addr) -> Result<(), Contrac
 
 /// Requires a connected channel, with no other open channel listed on its connection. Each channel
 /// produces a different voucher denom on the counterparty.
-fn assert_only_channel(storage: &dyn Storage, id: &str) -> Result<(), ContractError> {
+fn assert_sole_channel_on_connection(storage: &dyn Storage, id: &str) -> Result<(), ContractError> {
     let channel = load_open_channel(storage, id)?;
     for (listed, _) in lane_keys(storage)? {
         let other = CHANNELS.load(storage, &listed)?;
         if listed != id && !other.closed && other.connection == channel.connection {
-            return Err(ListError::duplicate("another channel on this connection", listed).into());
+            return Err(ListError::duplicate("a listed channel on this connection", listed).into());
         }
     }
     Ok(())

@@ -25,7 +25,7 @@ pub struct Channel {
 }
 
 pub const CONFIG: Item<Config> = Item::new("config");
-/// Channels by ID. Anyone can open a channel; it carries nothing until it is listed.
+/// Channels by ID. Anyone can open a channel, but transfers require the owner to list it.
 pub const CHANNELS: Map<&str, Channel> = Map::new("channels");
 /// Lanes by channel and token, at most `MAX_LANES`. Never removed, so inbound transfers always
 /// remain possible.
@@ -34,7 +34,7 @@ pub const LANES: PackedMap<(&str, &Addr), Lane> = PackedMap::new("lanes");
 pub const PENDING: Map<(&str, &Addr), Uint128> = Map::new("pending");
 /// Refunds that could not be paid, by token and owner.
 pub const OWED: Map<(&Addr, &Addr), Uint128> = Map::new("owed");
-/// Sums of [`OWED`] by token.
+/// Total unpaid refunds per token.
 pub const TOTAL_OWED: Map<&Addr, Uint128> = Map::new("total_owed");
 
 /// Loads a lane with its rate limits refilled up to `now`.

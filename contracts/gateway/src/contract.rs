@@ -58,10 +58,10 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
         QueryMsg::Config {} => to_json_binary(&CONFIG.load(deps.storage)?),
         QueryMsg::Ownership {} => to_json_binary(&cw_ownable::get_ownership(deps.storage)?),
         QueryMsg::Outbox { owner } => {
-            to_json_binary(&outboxes::find(deps, &env, checked_address(deps.api, "owner", &owner)?)?)
+            to_json_binary(&outboxes::query_outbox(deps, &env, checked_address(deps.api, "owner", &owner)?)?)
         }
         QueryMsg::Outboxes { start_after, limit } => {
-            to_json_binary(&outboxes::list(deps, start_after, limit)?)
+            to_json_binary(&outboxes::query_outboxes(deps, start_after, limit)?)
         }
         QueryMsg::Invariants {} => {
             let undelivered =

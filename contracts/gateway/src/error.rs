@@ -7,12 +7,12 @@ use thiserror::Error;
 #[error("{}", self.refusal())]
 pub enum ContractError {
     /// Parsing failed. Reports only the size, because the packet or memo text could spoof an error.
-    Unreadable {
+    ParseFailed {
         what: &'static str,
         bytes: usize,
     },
     /// The packet does not prove that the gateway has received the stated coins.
-    Packet {
+    InvalidPacket {
         field: &'static str,
         expected: &'static str,
     },
@@ -23,13 +23,13 @@ impl ContractError {
     pub fn refusal(&self) -> Refusal {
         use RefusalCode as Code;
         match self {
-            Self::Unreadable { what, bytes } => Refusal::new(
+            Self::ParseFailed { what, bytes } => Refusal::new(
                 Code::BadOrder,
                 format!("failed to parse the {what}"),
                 format!("{bytes} bytes"),
                 "all required fields and no others",
             ),
-            Self::Packet { field, expected } => {
+            Self::InvalidPacket { field, expected } => {
                 Refusal::new(Code::BadOrder, "the gateway does not accept this transfer", field, expected)
             }
             Self::Control(error) => error.into(),

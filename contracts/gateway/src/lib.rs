@@ -4,10 +4,10 @@
 //! other chain refunds the sender.
 //!
 //! Invariants:
-//! - An order spends exactly the coins of its own transfer.
+//! - An order spends exactly the coins that arrived with it.
 //! - An order pays out its entire output, leaving nothing in the gateway.
 //!
-//! How to stop it: pause minting in the treasury, or the pool in the swap contract. The gateway has
+//! Emergency stop: pause minting in the treasury, or the pool in the swap contract. The gateway has
 //! no special privileges in either.
 
 #![deny(clippy::arithmetic_side_effects)]

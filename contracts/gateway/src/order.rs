@@ -11,7 +11,7 @@ use crate::error::ContractError;
 use crate::packet;
 use crate::state::{Delivery, CONFIG, DELIVERY};
 
-/// Mints or sells, and then calls the gateway again to deliver the result.
+/// Executes an order to mint or sell USDM, then delivers the output through a self-call.
 pub fn execute(
     deps: DepsMut,
     env: &Env,
@@ -23,7 +23,7 @@ pub fn execute(
     }
     let (config, gateway) = (CONFIG.load(deps.storage)?, &env.contract.address);
     let usdm = tokens::coin_of(deps.querier, &config.usdm)?;
-    let (paid, Order { action, deadline, owner, forward }) = packet::read(&msg, gateway, &usdm)?;
+    let (paid, Order { action, deadline, owner, forward }) = packet::parse_order(&msg, gateway, &usdm)?;
     let owner = mars_control::recipient(deps.api, env, gateway, Some(owner), "the gateway")?;
     if let Some(forward) = &forward {
         forward.check()?;

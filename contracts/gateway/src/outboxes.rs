@@ -1,4 +1,4 @@
-//! One outbox per owner, at an address derived from the owner's.
+//! Per-user outbox contracts, created with `Instantiate2` using the owner's address as the salt.
 
 use cosmwasm_std::{
     instantiate2_address, to_json_binary, Addr, Deps, DepsMut, Env, Order, StdError, StdResult, WasmMsg,
@@ -14,7 +14,7 @@ const MAX_LIMIT: u32 = 100;
 
 /// The owner's outbox, and the message that creates it if it is new.
 pub fn get_or_create(deps: DepsMut, env: &Env, owner: &Addr) -> StdResult<(Addr, Option<WasmMsg>)> {
-    let OutboxResponse { address, exists, .. } = find(deps.as_ref(), env, owner.clone())?;
+    let OutboxResponse { address, exists, .. } = query_outbox(deps.as_ref(), env, owner.clone())?;
     if exists {
         return Ok((address, None));
     }
@@ -30,7 +30,7 @@ pub fn get_or_create(deps: DepsMut, env: &Env, owner: &Addr) -> StdResult<(Addr,
     Ok((address, Some(create)))
 }
 
-pub fn find(deps: Deps, env: &Env, owner: Addr) -> StdResult<OutboxResponse> {
+pub fn query_outbox(deps: Deps, env: &Env, owner: Addr) -> StdResult<OutboxResponse> {
     if let Some(address) = OUTBOXES.may_load(deps.storage, &owner)? {
         return Ok(OutboxResponse { owner, address, exists: true });
     }
@@ -42,7 +42,11 @@ pub fn find(deps: Deps, env: &Env, owner: Addr) -> StdResult<OutboxResponse> {
     Ok(OutboxResponse { owner, address: deps.api.addr_humanize(&address)?, exists: false })
 }
 
-pub fn list(deps: Deps, start_after: Option<String>, limit: Option<u32>) -> StdResult<OutboxesResponse> {
+pub fn query_outboxes(
+    deps: Deps,
+    start_after: Option<String>,
+    limit: Option<u32>,
+) -> StdResult<OutboxesResponse> {
     let limit = usize::try_from(limit.unwrap_or(DEFAULT_LIMIT).min(MAX_LIMIT)).unwrap_or(usize::MAX);
     let after = start_after.map(|owner| Bound::ExclusiveRaw(owner.into_bytes()));
     let outboxes = OUTBOXES

@@ -13,8 +13,8 @@ use crate::error::ContractError;
 
 const PORT: &str = "transfer";
 
-/// ICS-20 packet data. Unknown fields are rejected because Go would also parse `Amount` as
-/// `amount`.
+/// ICS-20 packet data. Unknown fields are rejected because Go matches JSON keys case-insensitively,
+/// so `Amount` could override `amount`.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Transfer {
@@ -27,22 +27,23 @@ struct Transfer {
     memo: String,
 }
 
-/// The coins that `gateway` has received, and the order for them. `usdm` is the denom of USDM on this chain.
-pub fn read(
+/// Validates the callback's packet and returns the received coin and the order in its memo. `usdm`
+/// is the local denom of USDM.
+pub fn parse_order(
     msg: &IbcDestinationCallbackMsg,
     gateway: &Addr,
     usdm: &str,
 ) -> Result<(Coin, Order), ContractError> {
-    require(msg.packet.dest.port_id == PORT, "port", PORT)?;
-    require(msg.ack.data == StdAck::success([1]).to_binary(), "acknowledgement", "success")?;
-    let transfer: Transfer = parse("packet", &msg.packet.data)?;
-    // Anyone can name the gateway as the callback of a transfer to somebody else.
-    require(transfer.receiver == gateway.as_str(), "receiver", "the gateway")?;
-    // Go reads 010 as 8.
+    ensure_field(msg.packet.dest.port_id == PORT, "port", PORT)?;
+    ensure_field(msg.ack.data == StdAck::success([1]).to_binary(), "acknowledgement", "success")?;
+    let transfer: Transfer = parse_json("packet", &msg.packet.data)?;
+    // Anyone can name the gateway as the callback of a transfer to another address.
+    ensure_field(transfer.receiver == gateway.as_str(), "receiver", "the gateway")?;
+    // Require a canonical decimal amount, because ibc-go parses "010" as octal.
     let amount: Uint128 = transfer.amount.parse().unwrap_or_default();
-    require(amount.to_string() == transfer.amount, "amount", "a 128-bit unsigned integer")?;
+    ensure_field(amount.to_string() == transfer.amount, "amount", "a 128-bit unsigned integer")?;
     let denom = local_denom(&msg.packet, &transfer.denom, usdm)?;
-    let memo: Memo = parse("memo", transfer.memo.as_bytes())?;
+    let memo: Memo = parse_json("memo", transfer.memo.as_bytes())?;
     Ok((Coin { denom, amount }, memo.mars))
 }
 
@@ -55,15 +56,15 @@ fn local_denom(packet: &IbcPacket, denom: &str, usdm: &str) -> Result<String, Co
     // The counterparty chooses its own channel ID. Given a nonstandard one, ibc-go may miss the
     // prefix and mint a voucher.
     let number: u64 = src.channel_id.trim_start_matches("channel-").parse().unwrap_or_default();
-    require(src.channel_id == format!("channel-{number}"), "source channel", "channel-N")?;
-    require(returning == usdm, "denom", "USDM or an IBC denom")?;
+    ensure_field(src.channel_id == format!("channel-{number}"), "source channel", "channel-N")?;
+    ensure_field(returning == usdm, "denom", "USDM or an IBC denom")?;
     Ok(usdm.into())
 }
 
-fn parse<T: DeserializeOwned>(what: &'static str, json: &[u8]) -> Result<T, ContractError> {
-    from_json(json).map_err(|_| ContractError::Unreadable { what, bytes: json.len() })
+fn parse_json<T: DeserializeOwned>(what: &'static str, json: &[u8]) -> Result<T, ContractError> {
+    from_json(json).map_err(|_| ContractError::ParseFailed { what, bytes: json.len() })
 }
 
-fn require(holds: bool, field: &'static str, expected: &'static str) -> Result<(), ContractError> {
-    holds.then_some(()).ok_or(ContractError::Packet { field, expected })
+fn ensure_field(condition: bool, field: &'static str, expected: &'static str) -> Result<(), ContractError> {
+    condition.then_some(()).ok_or(ContractError::InvalidPacket { field, expected })
 }

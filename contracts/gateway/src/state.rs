@@ -11,7 +11,7 @@ pub struct Delivery {
     pub asset: Asset,
     /// Bank denom of the output asset.
     pub denom: String,
-    /// The gateway's balance of `asset` before the action.
+    /// The gateway's balance of `asset` before the mint or swap.
     pub before: Uint128,
     pub owner: Addr,
     /// Channel and sequence of the packet.
@@ -23,5 +23,5 @@ pub struct Delivery {
 pub const CONFIG: Item<ConfigResponse> = Item::new("config");
 /// The order in progress. Exists only within a transaction.
 pub const DELIVERY: Item<Delivery> = Item::new("delivery");
-/// Owner → outbox.
+/// Outbox contract addresses by owner.
 pub const OUTBOXES: Map<&Addr, Addr> = Map::new("outboxes");

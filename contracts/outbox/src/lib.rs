@@ -6,7 +6,7 @@
 //! Invariant: the outbox only pays its owner, or forwards exactly the amount that the gateway just
 //! deposited.
 //!
-//! It has no admin and cannot be stopped.
+//! An outbox has no admin and cannot be paused.
 
 #![deny(clippy::arithmetic_side_effects)]
 

@@ -1,4 +1,4 @@
-//! Boosts, which the membership contract sets in contracts that pay rewards.
+//! Reward boosts, which the membership contract pushes to the reward contracts.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Response, StdResult, Storage};
 use cw_storage_plus::Item;

@@ -10,7 +10,7 @@ use thiserror::Error;
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", Refusal::from(self))]
 pub enum ControlError {
-    /// The sender does not have this role.
+    /// The sender does not have the required role.
     Unauthorized {
         sender: String,
         role: &'static str,
@@ -20,7 +20,7 @@ pub enum ControlError {
         switch: String,
         until: String,
     },
-    /// The guardian can neither shorten nor extend a pause.
+    /// The operation is already paused. The guardian cannot shorten or extend an active pause.
     AlreadyPaused {
         switch: String,
         until: String,
@@ -34,7 +34,7 @@ pub enum ControlError {
     NotPaused {
         switch: String,
     },
-    /// Ownership was not offered, or the offer expired.
+    /// No ownership transfer is pending, or it has expired.
     NoTransfer {
         sender: String,
     },
@@ -43,7 +43,7 @@ pub enum ControlError {
         from: String,
         to: String,
     },
-    /// Coins were attached to a message that takes none, or the wrong ones.
+    /// The attached funds do not match what the message expects.
     WrongFunds {
         got: String,
         expected: &'static str,
@@ -63,11 +63,12 @@ pub enum ControlError {
         now: u64,
         deadline: u64,
     },
+    /// The output is below the caller's minimum.
     MinOut {
         out: Uint128,
         min: Uint128,
     },
-    /// The amount would yield nothing.
+    /// The amount is zero or too small to produce any output.
     TooSmall {
         amount: Uint128,
     },
@@ -97,7 +98,7 @@ pub enum ControlError {
     Passed(Refusal),
     Invalid(#[from] InvalidInput),
     List(#[from] ListError),
-    /// A number is too large, or a formula has no result.
+    /// An arithmetic error, such as overflow, division by zero or failure to converge.
     Math(#[from] MathError),
     /// Storage or serialization failed.
     Chain(#[from] StdError),
@@ -128,7 +129,7 @@ impl From<&ControlError> for Refusal {
                 Self::new(Code::AlreadyPaused, format!("{switch} is already paused"), switch, until)
             }
             ControlError::PauseResting { now, until } => {
-                Self::new(Code::PauseResting, "the guardian cannot pause this again yet", now, until)
+                Self::new(Code::PauseResting, "the guardian's pause cooldown is active", now, until)
             }
             ControlError::NotPaused { switch } => {
                 Self::new(Code::NotFound, format!("{switch} is not paused"), switch, "an active pause")
@@ -140,7 +141,7 @@ impl From<&ControlError> for Refusal {
                 "a pending transfer",
             ),
             ControlError::NotNewer { from, to } => {
-                Self::new(Code::NotNewer, "this is not a newer version of the same contract", to, from)
+                Self::new(Code::NotNewer, "migration requires a newer version of this contract", to, from)
             }
             ControlError::WrongFunds { got, expected } => {
                 Self::new(Code::WrongFunds, "invalid funds for this message", got, expected)
@@ -197,7 +198,7 @@ impl From<&ControlError> for Refusal {
 }
 
 /// Implements the conversions of a contract's error type: from [`ControlError`] and everything that converts to it,
-/// and to [`Refusal`]. Needs a variant `Control` and a method `refusal`.
+/// and to [`Refusal`]. The type must have a `Control` variant and a `refusal` method.
 #[macro_export]
 macro_rules! contract_error {
     ($error:ident) => {

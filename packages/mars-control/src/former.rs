@@ -1,4 +1,4 @@
-//! The names of release 0.1.0, for contracts that still use them.
+//! Aliases kept for backward compatibility with release 0.1.0.
 
 pub use crate::hook::{Received as Sent, parse_hook as sent};
 pub use crate::owner::{PauseRole as Stopper, pause_role as stopper};

@@ -1,4 +1,4 @@
-//! Messages received with cw20 tokens.
+//! Parsing and validation of cw20 receive hooks.
 
 use cosmwasm_std::{Addr, Api, Uint128, from_json};
 use cw20::Cw20ReceiveMsg;
@@ -9,7 +9,7 @@ use crate::error::ControlError;
 
 /// Tokens received through a cw20 `Send`.
 pub struct Received<M> {
-    /// Account that sent the tokens, according to the token.
+    /// Account that sent the tokens, as reported by the token contract.
     pub sender: Addr,
     /// Amount, in base units of the token.
     pub amount: Uint128,

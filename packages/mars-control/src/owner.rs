@@ -8,8 +8,8 @@ use crate::error::ControlError;
 use crate::payment::nonpayable;
 
 const GUARDIAN: Item<Guardian> = Item::new("guardian");
-/// Latest sunset that a guardian can have. Kept while there is no guardian, so that removing one cannot be
-/// used to extend it.
+/// Upper bound on the guardian's sunset time. Persists after the guardian is removed, so that
+/// appointing a new one cannot extend it.
 const SUNSET: Item<u64> = Item::new("guardian_sunset");
 
 /// The authority behind a pause. Owner pauses are indefinite, while guardian pauses expire.
@@ -19,7 +19,7 @@ pub enum PauseRole {
     Guardian,
 }
 
-/// Sets the contract's version, owner and guardian at instantiation. Takes no coins.
+/// Sets the contract's version, owner and guardian at instantiation. Rejects attached funds.
 pub fn initialize(
     deps: DepsMut,
     env: &Env,
@@ -54,7 +54,7 @@ pub fn acting_role(deps: Deps, env: &Env, sender: &Addr) -> Result<PauseRole, Co
     Ok(if role == PauseRole::Owner && light() { PauseRole::Guardian } else { role })
 }
 
-/// Whether the sender is the owner or the guardian. To pause something, use [`acting_role`].
+/// Whether the sender is the owner or the guardian. To authorize a pause, use [`acting_role`].
 pub fn pause_role(storage: &dyn Storage, env: &Env, sender: &Addr) -> Result<PauseRole, ControlError> {
     if cw_ownable::is_owner(storage, sender)? {
         return Ok(PauseRole::Owner);

@@ -10,14 +10,14 @@ use crate::error::ControlError;
 /// Queries another contract.
 ///
 /// # Errors
-/// If it fails or its response has another format. Its own error text is left out: a chain hides it, and it could imitate a
-/// refusal.
+/// If the query fails or the response cannot be parsed. The underlying error text is dropped,
+/// because chains redact it and it could spoof a protocol error.
 pub fn query<T: DeserializeOwned>(
     querier: QuerierWrapper,
     contract: &Addr,
     message: &impl Serialize,
 ) -> Result<T, ControlError> {
-    let response = raw_response(querier, contract, to_json_binary(message)?)?;
+    let response = query_smart_bytes(querier, contract, to_json_binary(message)?)?;
     from_json(response).map_err(|_| query_failed(contract))
 }
 
@@ -31,7 +31,7 @@ pub fn query_chain<T: DeserializeOwned>(querier: QuerierWrapper, request: &impl 
     }
 }
 
-fn raw_response(querier: QuerierWrapper, contract: &Addr, msg: Binary) -> Result<Binary, ControlError> {
+fn query_smart_bytes(querier: QuerierWrapper, contract: &Addr, msg: Binary) -> Result<Binary, ControlError> {
     let request: QueryRequest = WasmQuery::Smart { contract_addr: contract.to_string(), msg }.into();
     match querier.raw_query(&to_json_vec(&request)?) {
         SystemResult::Ok(ContractResult::Ok(response)) => Ok(response),

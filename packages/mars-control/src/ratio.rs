@@ -3,8 +3,8 @@ use mars_types::treasury::CONTROL_RATIO;
 
 use crate::error::ControlError;
 
-/// Rejects moving external assets while the market value of XMS is less than twice theirs, or
-/// unknown because a price is missing. Always passes if there are no external assets.
+/// Rejects moving external assets while the control ratio (XMS market value / external assets) is
+/// below 2, or unknown because a price is missing. Always passes if there are no external assets.
 ///
 /// `external_high` is in µUSD, `ratio` in bp, and `all_priced` is false if any asset was left out for lack of
 /// a price.

@@ -8,14 +8,14 @@ use mars_types::{PauseSwitch, events};
 use crate::error::ControlError;
 use crate::owner::{PauseRole, acting_role, assert_owner, pause_role};
 
-/// Name of the switch → its state. Missing if it was never paused.
+/// Pause switches by name. A switch that was never paused has no entry.
 const SWITCHES: Map<&str, PauseSwitch> = Map::new("switches");
 
 pub fn load_switch(storage: &dyn Storage, name: &str) -> Result<PauseSwitch, ControlError> {
     Ok(SWITCHES.may_load(storage, name)?.unwrap_or_default())
 }
 
-/// Reads a switch of another contract without running its code.
+/// Reads another contract's pause switch with a raw storage query.
 pub fn query_switch(
     querier: &QuerierWrapper,
     contract: &Addr,
@@ -24,7 +24,7 @@ pub fn query_switch(
     Ok(SWITCHES.query(querier, contract.clone(), name)?.unwrap_or_default())
 }
 
-/// The current state of these switches, for queries.
+/// Returns the current state of the given pause switches.
 pub fn query_pauses<S: Display>(
     storage: &dyn Storage,
     env: &Env,
@@ -43,7 +43,7 @@ pub fn assert_not_paused(storage: &dyn Storage, env: &Env, name: &str) -> Result
     if !state.paused(env.block.time.seconds()) {
         return Ok(());
     }
-    Err(ControlError::Paused { switch: name.into(), until: until(&state) })
+    Err(ControlError::Paused { switch: name.into(), until: format_pause_expiry(&state) })
 }
 
 /// Pauses a switch. An owner pause is indefinite; `rule` limits a pause by the guardian or a light
@@ -107,12 +107,12 @@ pub fn pause_with_role(
         PauseRole::Owner => state.by_owner(now),
         PauseRole::Guardian => state.by_guardian(now, rule).map_err(|error| match error {
             PauseError::AlreadyPaused => {
-                ControlError::AlreadyPaused { switch: name.into(), until: until(&state) }
+                ControlError::AlreadyPaused { switch: name.into(), until: format_pause_expiry(&state) }
             }
             PauseError::Resting { until } => ControlError::PauseResting { now, until },
         })?,
     };
-    save(storage, sender, name, &paused, "pause")
+    save_pause(storage, sender, name, &paused, "pause")
 }
 
 /// Makes a guardian's pause last until the owner lifts it.
@@ -123,7 +123,7 @@ pub fn confirm_pause(
     name: &str,
 ) -> Result<Response, ControlError> {
     let state = load_active_pause(storage, env, sender, name)?;
-    save(storage, sender, name, &state.by_owner(env.block.time.seconds()), "confirm_pause")
+    save_pause(storage, sender, name, &state.by_owner(env.block.time.seconds()), "confirm_pause")
 }
 
 pub fn unpause(
@@ -153,7 +153,7 @@ fn load_active_pause(
     Err(ControlError::NotPaused { switch: name.into() })
 }
 
-fn save(
+fn save_pause(
     storage: &mut dyn Storage,
     sender: &Addr,
     name: &str,
@@ -161,10 +161,11 @@ fn save(
     action: &str,
 ) -> Result<Response, ControlError> {
     SWITCHES.save(storage, name, state)?;
-    let event = events::Paused { sender: sender.clone(), switch: name.into(), until: until(state) };
+    let event =
+        events::Paused { sender: sender.clone(), switch: name.into(), until: format_pause_expiry(state) };
     Ok(Response::new().add_attribute("action", action).add_event(event))
 }
 
-fn until(state: &PauseSwitch) -> String {
+fn format_pause_expiry(state: &PauseSwitch) -> String {
     state.pause.and_then(|pause| pause.until).map_or_else(|| "owner".into(), |until| until.to_string())
 }

@@ -20,7 +20,7 @@ pub fn assert_nonzero(amount: Uint128) -> Result<(), ControlError> {
     if amount.is_zero() { Err(ControlError::TooSmall { amount }) } else { Ok(()) }
 }
 
-/// `available − amount`, or an error that states how much of `what` is available.
+/// Subtracts `amount` from `available`, or returns an insufficient-balance error labeled `what`.
 pub fn subtract(available: u128, amount: Uint128, what: &'static str) -> Result<u128, ControlError> {
     let insufficient = || ControlError::Insufficient { what, amount, available: available.into() };
     available.checked_sub(amount.u128()).ok_or_else(insufficient)

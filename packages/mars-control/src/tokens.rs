@@ -11,8 +11,8 @@ use serde::Serialize;
 use crate::error::ControlError;
 use crate::query::query;
 
-/// The cw20 messages that contracts send. Serializing the whole `Cw20ExecuteMsg` would add the code
-/// for all others.
+/// The subset of token messages that the contracts send. Serializing the full `Cw20ExecuteMsg`
+/// would increase the wasm size.
 #[derive(Serialize)]
 #[serde(rename_all = "snake_case")]
 enum TokenMsg<'a> {
@@ -74,13 +74,13 @@ pub fn transfer(token: &Addr, recipient: &Addr, amount: Uint128) -> StdResult<Co
     execute(token, &TokenMsg::Transfer { recipient, amount }, vec![])
 }
 
-/// Sends tokens to a contract with a message for it.
+/// Builds a cw20 `Send` to a contract, with `hook` as its payload.
 pub fn send(token: &Addr, contract: &Addr, amount: Uint128, hook: &impl Serialize) -> StdResult<CosmosMsg> {
     let msg = to_json_binary(hook)?;
     execute(token, &TokenMsg::Send { contract, amount, msg }, vec![])
 }
 
-/// Transfers tokens by allowance.
+/// Builds a cw20 `TransferFrom`, which spends this contract's allowance from `owner`.
 pub fn transfer_from(token: &Addr, owner: &Addr, recipient: &Addr, amount: Uint128) -> StdResult<CosmosMsg> {
     execute(token, &TokenMsg::TransferFrom { owner, recipient, amount }, vec![])
 }
@@ -104,7 +104,7 @@ pub fn to_coins(token: &Addr, recipient: &Addr, amount: Uint128) -> StdResult<Co
     execute(token, &TokenMsg::ToCoins { amount, recipient }, vec![])
 }
 
-/// Denom of the bank coin of USDM or XMS.
+/// Queries the bank denom of USDM or XMS.
 ///
 /// # Errors
 /// If coin conversion is not enabled.
@@ -112,13 +112,13 @@ pub fn coin_of(querier: QuerierWrapper, token: &Addr) -> Result<String, ControlE
     query_coin(&querier, token)?.ok_or_else(|| ControlError::NoCoins { token: token.to_string() })
 }
 
-/// Executes a message of another contract.
+/// Builds a `WasmMsg::Execute` that calls a contract.
 pub fn execute(contract: &Addr, message: &impl Serialize, funds: Vec<Coin>) -> StdResult<CosmosMsg> {
     let msg = to_json_binary(message)?;
     Ok(WasmMsg::Execute { contract_addr: contract.to_string(), msg, funds }.into())
 }
 
-// Former names, for contracts that still use them.
+// Aliases kept for backward compatibility.
 #[doc(hidden)]
 pub use {execute as call, held_invariant as is_held, increase_allowance as allow};
 
@@ -130,12 +130,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn messages_are_those_of_cw20() {
+    fn messages_match_the_cw20_wire_format() {
         let [token, owner, other] = ["token", "owner", "other"].map(Addr::unchecked);
         let amount = Uint128::new(7);
         let sent = |message: StdResult<CosmosMsg>| {
             let CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, msg, funds }) = message.unwrap() else {
-                panic!("not a call")
+                panic!("expected WasmMsg::Execute")
             };
             assert_eq!((contract_addr.as_str(), funds), ("token", vec![]));
             (from_json::<Cw20ExecuteMsg>(&msg).unwrap(), msg)

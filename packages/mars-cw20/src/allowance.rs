@@ -1,4 +1,4 @@
-//! Allowances. An expired one counts as zero.
+//! cw20 allowances. An expired allowance counts as zero.
 
 use cosmwasm_std::{Addr, BlockInfo, DepsMut, Env, MessageInfo, Response, Storage, Uint128};
 use cw20::{AllowanceResponse, Expiration};
@@ -9,8 +9,9 @@ use crate::ledger::checked_sum;
 use crate::spenders;
 use crate::state::ALLOWANCES;
 
-/// Adds to the allowance, which starts at zero if it has expired. `expires` replaces the expiry. By default a
-/// new allowance never expires, and any other keeps its expiry, even if it is used up or has expired.
+/// Increases an allowance, treating an expired one as zero. If `expires` is omitted, a new
+/// allowance never expires and an existing one keeps its expiry, even if it is exhausted or
+/// expired.
 pub fn increase(
     deps: DepsMut,
     env: &Env,
@@ -26,7 +27,7 @@ pub fn increase(
     }
     let current = stored.unwrap_or_default();
     let allowance = AllowanceResponse {
-        allowance: checked_sum(spendable(&env.block, &current), amount)?,
+        allowance: checked_sum(spendable_amount(&env.block, &current), amount)?,
         expires: checked_expiry(&env.block, expires)?.unwrap_or(current.expires),
     };
     ALLOWANCES.save(deps.storage, (&info.sender, &key), &allowance)?;
@@ -43,14 +44,16 @@ pub fn decrease(
     expires: Option<Expiration>,
 ) -> Result<Response, ContractError> {
     let key = checked_spender(&deps, &info, &spender)?;
-    let current = ALLOWANCES.may_load(deps.storage, (&info.sender, &key))?.ok_or_else(|| missing(amount))?;
+    let current =
+        ALLOWANCES.may_load(deps.storage, (&info.sender, &key))?.ok_or_else(|| no_allowance_error(amount))?;
     let expires = checked_expiry(&env.block, expires)?;
-    let rest = spendable(&env.block, &current).saturating_sub(amount);
-    if rest.is_zero() {
+    let remaining = spendable_amount(&env.block, &current).saturating_sub(amount);
+    if remaining.is_zero() {
         ALLOWANCES.remove(deps.storage, (&info.sender, &key));
         spenders::remove(deps.storage, &info.sender, &key);
     } else {
-        let allowance = AllowanceResponse { allowance: rest, expires: expires.unwrap_or(current.expires) };
+        let allowance =
+            AllowanceResponse { allowance: remaining, expires: expires.unwrap_or(current.expires) };
         ALLOWANCES.save(deps.storage, (&info.sender, &key), &allowance)?;
     }
     Ok(allowance_response("decrease_allowance", info, spender, amount))
@@ -67,21 +70,21 @@ pub fn spend(
     let mut allowance = ALLOWANCES
         .may_load(storage, (owner, spender))?
         .filter(|allowance| !allowance.expires.is_expired(block))
-        .ok_or_else(|| missing(amount))?;
+        .ok_or_else(|| no_allowance_error(amount))?;
     let left = allowance.allowance;
     allowance.allowance = left.checked_sub(amount).map_err(|_| ContractError::Allowance { amount, left })?;
     Ok(ALLOWANCES.save(storage, (owner, spender), &allowance)?)
 }
 
 /// The remaining allowance, or zero if it has expired.
-pub fn spendable(block: &BlockInfo, allowance: &AllowanceResponse) -> Uint128 {
+pub fn spendable_amount(block: &BlockInfo, allowance: &AllowanceResponse) -> Uint128 {
     match allowance.expires.is_expired(block) {
         true => Uint128::zero(),
         false => allowance.allowance,
     }
 }
 
-/// The spender cannot be the owner, who needs no allowance.
+/// Validates the spender address, which must differ from the owner.
 fn checked_spender(deps: &DepsMut, info: &MessageInfo, spender: &str) -> Result<Addr, ContractError> {
     let spender = checked_address(deps.api, "spender", spender)?;
     if spender == info.sender {
@@ -106,7 +109,7 @@ fn checked_expiry(
     })
 }
 
-fn missing(amount: Uint128) -> ContractError {
+fn no_allowance_error(amount: Uint128) -> ContractError {
     ContractError::Allowance { amount, left: Uint128::zero() }
 }
 

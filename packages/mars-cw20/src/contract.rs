@@ -41,7 +41,7 @@ pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: Instanti
         } => (LP, name, symbol, minter),
         _ => {
             let limit = "distribution; minter; or name, symbol and minter";
-            return Err(InvalidInput::new("set of fields", "another", limit).into());
+            return Err(InvalidInput::new("combination of fields", "another", limit).into());
         }
     };
     cw2::set_contract_version(deps.storage, kind, VERSION)?;
@@ -51,7 +51,7 @@ pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: Instanti
 
 pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: Cw20ExecuteMsg) -> Result {
     let to_minter = match msg {
-        Cw20ExecuteMsg::Send { .. } | Cw20ExecuteMsg::SendFrom { .. } => sent_to_minter(deps.storage)?,
+        Cw20ExecuteMsg::Send { .. } | Cw20ExecuteMsg::SendFrom { .. } => send_to_minter_policy(deps.storage)?,
         _ => SendToMinter::Credited,
     };
     crate::execute(deps, &env, info, msg, to_minter)
@@ -59,7 +59,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: Cw20ExecuteMsg) 
 
 /// LP tokens sent to the swap contract are burned immediately, because sending them withdraws
 /// liquidity.
-fn sent_to_minter(storage: &dyn Storage) -> StdResult<SendToMinter> {
+fn send_to_minter_policy(storage: &dyn Storage) -> StdResult<SendToMinter> {
     Ok(match cw2::get_contract_version(storage)?.contract == LP {
         true => SendToMinter::Burned,
         false => SendToMinter::Credited,

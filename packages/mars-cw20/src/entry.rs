@@ -1,4 +1,4 @@
-//! Entry points of every token: those of [`crate::contract`], and the messages for bank coins.
+//! Entry points shared by all tokens. They extend [`crate::contract`] with bank coin conversion.
 
 use cosmwasm_std::{entry_point, Binary, Deps, DepsMut, Env, MessageInfo, Response};
 use cw20::{Cw20Coin, Cw20ExecuteMsg as Cw20};
@@ -9,8 +9,8 @@ use crate::{coins, contract, ContractError};
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
 
-/// The JSON of `WithCoin<token::InstantiateMsg>`. Reading that type would add floating-point code,
-/// which older chains reject.
+/// Wire-compatible with `WithCoin<token::InstantiateMsg>`. Deserializing that type would pull in
+/// floating-point instructions, which older chains reject.
 #[derive(Deserialize)]
 pub struct InstantiateMsg {
     minter: Option<String>,
@@ -20,7 +20,7 @@ pub struct InstantiateMsg {
     coin: Option<String>,
 }
 
-/// The JSON of `WithCoin<token::MigrateMsg>`.
+/// Wire-compatible with `WithCoin<token::MigrateMsg>`.
 #[derive(Deserialize)]
 pub struct MigrateMsg {
     coin: Option<String>,
@@ -32,7 +32,7 @@ pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: Instanti
     let msg = token::InstantiateMsg { minter, distribution, name, symbol };
     let response = contract::instantiate(deps.branch(), env, info, msg)?;
     if let Some(denom) = coin {
-        coins::name(deps, denom)?;
+        coins::set_denom(deps, denom)?;
     }
     Ok(response)
 }
@@ -40,11 +40,13 @@ pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: Instanti
 #[entry_point]
 pub fn execute(deps: DepsMut, env: Env, mut info: MessageInfo, msg: Msg) -> Result {
     let converted = match msg {
-        Msg::Transfer { .. } | Msg::Send { .. } => coins::take_attached(deps.storage, &env, &mut info)?,
+        Msg::Transfer { .. } | Msg::Send { .. } => {
+            coins::convert_attached_coins(deps.storage, &env, &mut info)?
+        }
         _ => None,
     };
     let msg = match msg {
-        Msg::OpenCoins { max_locked } => return coins::open(deps, &env, info, max_locked),
+        Msg::OpenCoins { max_locked } => return coins::enable_conversion(deps, &env, info, max_locked),
         Msg::ToCoins { amount, recipient } => return coins::to_coins(deps, &env, info, amount, recipient),
         Msg::FromCoins {} => return coins::from_coins(deps.storage, &env, info),
         Msg::TopUp { account } => return coins::top_up(deps, &env, &info, &account),
@@ -86,7 +88,7 @@ pub fn migrate(mut deps: DepsMut, env: Env, msg: MigrateMsg) -> Result {
             contract::migrate(deps.branch(), env, token::MigrateMsg {})?
         };
     if let Some(denom) = msg.coin {
-        coins::name(deps, denom)?;
+        coins::set_denom(deps, denom)?;
     }
     Ok(response)
 }

@@ -16,19 +16,21 @@ pub enum ContractError {
     NoMinter {
         sender: Addr,
     },
-    /// Minter and marketing data are permanent.
+    /// The minter and marketing info cannot be changed.
     Permanent {
         sender: Addr,
     },
-    /// `left` is what remains of the allowance.
+    /// The amount exceeds the remaining allowance, `left`.
     Allowance {
         amount: Uint128,
         left: Uint128,
     },
+    /// The requested allowance expiry has already passed.
     ExpiryPast {
         expires: String,
         now: String,
     },
+    /// The amount exceeds the account's balance.
     Balance {
         amount: Uint128,
         balance: Uint128,
@@ -41,15 +43,15 @@ pub enum ContractError {
         left: Uint128,
         right: Uint128,
     },
-    CoinsOpen {
+    ConversionAlreadyEnabled {
         denom: String,
     },
     /// The bank's supply of the coin is too small.
-    CoinSupply {
+    BankSupplyTooLow {
         supply: Uint128,
     },
     /// Enabling conversion requires more tokens than `max_locked`.
-    MaxLocked {
+    MaxLockedExceeded {
         needed: Uint128,
         max: Uint128,
     },
@@ -67,7 +69,7 @@ impl ContractError {
                 Refusal::new(Code::NoMinter, "this token has no minter", sender, "nobody")
             }
             Self::Permanent { sender } => {
-                let message = "minter and marketing data are permanent";
+                let message = "the minter and marketing info are immutable";
                 Refusal::new(Code::Unauthorized, message, sender, "nobody")
             }
             Self::Allowance { amount, left } => {
@@ -85,23 +87,23 @@ impl ContractError {
                 let message = "tokens sent to the token's own contract would be lost";
                 Refusal::new(Code::TokenItself, message, recipient, "another address")
             }
-            Self::CoinsOpen { denom } => {
+            Self::ConversionAlreadyEnabled { denom } => {
                 Refusal::new(Code::CoinsOpen, "the bank denom is already enabled", denom, "once")
             }
-            Self::CoinSupply { supply } => Refusal::new(
+            Self::BankSupplyTooLow { supply } => Refusal::new(
                 Code::CoinSupply,
                 "the bank supply of this denom is too low",
                 supply,
                 MIN_COIN_SUPPLY,
             ),
-            Self::MaxLocked { needed, max } => Refusal::new(
+            Self::MaxLockedExceeded { needed, max } => Refusal::new(
                 Code::CoinSupply,
                 "enabling the bank denom would lock more tokens than allowed",
                 needed,
                 max,
             ),
             Self::Overflow { left, right } => {
-                Refusal::new(Code::Overflow, "the sum is too large", format!("{left} + {right}"), u128::MAX)
+                Refusal::new(Code::Overflow, "addition overflowed", format!("{left} + {right}"), u128::MAX)
             }
         }
     }

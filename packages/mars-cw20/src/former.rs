@@ -1,4 +1,4 @@
-//! The names and conversions of release 0.1.0, for contracts that still use them.
+//! Aliases and conversions kept for backward compatibility with release 0.1.0.
 
 use mars_types::Refusal;
 
@@ -8,7 +8,7 @@ pub use crate::SendToMinter as SentToMinter;
 
 #[doc(hidden)]
 impl SendToMinter {
-    #[allow(non_upper_case_globals, reason = "this was a variant")]
+    #[allow(non_upper_case_globals, reason = "alias for a renamed enum variant")]
     pub const Kept: Self = Self::Credited;
 }
 

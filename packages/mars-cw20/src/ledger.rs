@@ -1,5 +1,4 @@
-//! Balance updates. Debit and credit each read the stored balance, so sending tokens to oneself
-//! works too.
+//! Balance updates. Debit and credit each read the stored balance, so self-transfers are safe.
 
 use cosmwasm_std::{Addr, Api, Env, Storage, Uint128};
 use mars_types::checked_address;

@@ -6,19 +6,19 @@
 //!
 //! Messages, attributes and raw storage match cw20-base, so wallets and explorers see an ordinary
 //! cw20 token. The differences:
-//! - An expired allowance counts as zero, when it is increased and in queries.
+//! - An expired allowance counts as zero, both in queries and when it is increased.
 //! - An expiry must be in the future.
 //! - Tokens cannot be sent or minted to the token's own contract, where they would be lost.
-//! - Minter and marketing data are permanent, and the latter are empty.
+//! - The minter cannot be changed, and marketing info is always empty.
 //! - Nothing panics. Overflows are rejected, and every error has a code, a value and a limit.
 //! - The index by spender holds keys only, which saves one read and one write in `TransferFrom`, `SendFrom`
 //!   and `BurnFrom`.
 //!
-//! Transferring zero is allowed, but moving even zero of somebody else's tokens needs an allowance.
+//! Zero-amount transfers are allowed, but spending from another account still requires an allowance.
 //!
 //! USDM and XMS can also be bank coins, each backed by a token in the contract's own balance.
 //!
-//! The query `invariants` checks that all balances add up to the supply, and that all coins are backed.
+//! The `invariants` query checks that all balances add up to the supply, and that all coins are backed.
 #![deny(clippy::arithmetic_side_effects)]
 
 mod allowance;

@@ -30,7 +30,7 @@ pub fn issue(
         total_supply = checked_sum(total_supply, *amount)?;
         BALANCES.save(deps.storage, &to, amount)?;
         if !seen.insert(to) {
-            return Err(ListError::duplicate("the recipient", address).into());
+            return Err(ListError::duplicate("an entry for this recipient", address).into());
         }
     }
     let mint = minter

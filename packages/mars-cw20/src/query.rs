@@ -8,7 +8,7 @@ use cw_storage_plus::Bound;
 use mars_types::token::QueryMsg;
 use mars_types::{Invariant, InvariantsResponse, Refusal, RefusalCode};
 
-use crate::allowance::spendable;
+use crate::allowance::spendable_amount;
 use crate::error::ContractError;
 use crate::ledger::checked_sum;
 use crate::state::{ALLOWANCES, BALANCES, TOKEN_INFO};
@@ -27,7 +27,7 @@ pub fn query(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, ContractErr
         QueryMsg::Allowance { owner, spender } => {
             let key = (&api.addr_validate(&owner)?, &api.addr_validate(&spender)?);
             let stored = ALLOWANCES.may_load(storage, key)?.unwrap_or_default();
-            to_json_binary(&AllowanceResponse { allowance: spendable(&env.block, &stored), ..stored })
+            to_json_binary(&AllowanceResponse { allowance: spendable_amount(&env.block, &stored), ..stored })
         }
         QueryMsg::AllAllowances { owner, start_after, limit } => {
             to_json_binary(&allowances(deps, &env.block, &owner, start_after, limit)?)
@@ -73,11 +73,11 @@ fn allowances(
 ) -> StdResult<AllAllowancesResponse> {
     let allowances = ALLOWANCES
         .prefix(&deps.api.addr_validate(owner)?)
-        .range(deps.storage, after(start_after), None, Order::Ascending)
-        .take(page(limit))
+        .range(deps.storage, start_bound(start_after), None, Order::Ascending)
+        .take(page_size(limit))
         .map(|entry| {
             let (spender, stored) = entry?;
-            let allowance = spendable(block, &stored);
+            let allowance = spendable_amount(block, &stored);
             Ok(AllowanceInfo { spender: spender.into(), allowance, expires: stored.expires })
         })
         .collect::<StdResult<_>>()?;
@@ -92,11 +92,11 @@ fn spender_allowances(
     limit: Option<u32>,
 ) -> StdResult<AllSpenderAllowancesResponse> {
     let spender = deps.api.addr_validate(spender)?;
-    let allowances = spenders::owners(deps.storage, &spender, start_after, page(limit))?
+    let allowances = spenders::owners(deps.storage, &spender, start_after, page_size(limit))?
         .into_iter()
         .map(|owner| {
             let stored = ALLOWANCES.load(deps.storage, (&owner, &spender))?;
-            let allowance = spendable(block, &stored);
+            let allowance = spendable_amount(block, &stored);
             Ok(SpenderAllowanceInfo { owner: owner.into(), allowance, expires: stored.expires })
         })
         .collect::<StdResult<_>>()?;
@@ -109,19 +109,19 @@ fn accounts(
     limit: Option<u32>,
 ) -> StdResult<AllAccountsResponse> {
     let accounts = BALANCES
-        .keys(storage, after(start_after), None, Order::Ascending)
-        .take(page(limit))
+        .keys(storage, start_bound(start_after), None, Order::Ascending)
+        .take(page_size(limit))
         .map(|account| account.map(Into::into))
         .collect::<StdResult<_>>()?;
     Ok(AllAccountsResponse { accounts })
 }
 
-fn page(limit: Option<u32>) -> usize {
+fn page_size(limit: Option<u32>) -> usize {
     usize::try_from(limit.unwrap_or(10).min(30)).unwrap_or(30)
 }
 
-/// Any text is accepted here, not only an address.
-fn after<'a, K: cw_storage_plus::PrimaryKey<'a>>(account: Option<String>) -> Option<Bound<'a, K>> {
+/// Exclusive pagination bound. The cursor is not validated as an address.
+fn start_bound<'a, K: cw_storage_plus::PrimaryKey<'a>>(account: Option<String>) -> Option<Bound<'a, K>> {
     account.map(|account| Bound::ExclusiveRaw(account.into_bytes()))
 }
 

@@ -18,7 +18,7 @@ pub struct TokenInfo {
 #[derive(Serialize, Deserialize)]
 pub struct MinterData {
     pub minter: Addr,
-    /// Always `None`.
+    /// Mint cap. Always `None`; kept for storage compatibility with cw20-base.
     pub cap: Option<Uint128>,
 }
 
@@ -30,8 +30,8 @@ pub const ALLOWANCES: Map<(&Addr, &Addr), AllowanceResponse> = Map::new("allowan
 pub const SPENDERS: Map<(&Addr, &Addr), Empty> = Map::new("spender");
 /// First key in [`ALLOWANCES`] that may be missing from [`SPENDERS`]. Absent if the index is
 /// complete.
-pub const UNINDEXED: Item<(Addr, Addr)> = Item::new("unindexed");
+pub const FIRST_UNINDEXED_KEY: Item<(Addr, Addr)> = Item::new("unindexed");
 /// The configured bank denom, until conversion is enabled.
-pub const NAMED_COIN: Item<String> = Item::new("named_coin");
+pub const PENDING_DENOM: Item<String> = Item::new("named_coin");
 /// The bank denom, once conversion is enabled.
-pub const COIN: Item<String> = Item::new(COIN_KEY);
+pub const ENABLED_DENOM: Item<String> = Item::new(COIN_KEY);

@@ -42,7 +42,7 @@ pub fn burn(deps: DepsMut, info: MessageInfo, amount: Uint128) -> Result<Respons
         .add_attribute("amount", amount))
 }
 
-/// Burns tokens by allowance.
+/// Burns the owner's tokens using the caller's allowance.
 pub fn burn_from(
     deps: DepsMut,
     env: &Env,
@@ -65,7 +65,7 @@ pub fn is_minter(storage: &dyn Storage, account: &Addr) -> Result<bool, Contract
     Ok(TOKEN_INFO.load(storage)?.mint.is_some_and(|mint| mint.minter == account))
 }
 
-/// Cannot underflow: `amount` was deducted from a balance, which is never larger than the supply.
+/// Reduces the total supply. Cannot underflow, because `amount` was already debited from a balance.
 pub fn reduce_supply(storage: &mut dyn Storage, amount: Uint128) -> Result<(), ContractError> {
     let mut token = TOKEN_INFO.load(storage)?;
     token.total_supply = token.total_supply.saturating_sub(amount);

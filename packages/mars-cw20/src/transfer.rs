@@ -1,4 +1,4 @@
-//! Transfers, with and without a message for the recipient.
+//! cw20 `Transfer` and `Send`, and their allowance-based variants.
 
 use cosmwasm_std::{Addr, Binary, DepsMut, Env, MessageInfo, Response, Storage, Uint128};
 use cw20::Cw20ReceiveMsg;
@@ -9,12 +9,12 @@ use crate::error::ContractError;
 use crate::ledger::{checked_recipient, credit, debit};
 use crate::supply;
 
-/// What happens to tokens sent to the minter with a message.
+/// How a cw20 `Send` to the minter is handled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SendToMinter {
-    /// They are credited to the minter, as to any other account.
+    /// The tokens are credited to the minter's balance, as in a normal send.
     Credited,
-    /// They are burned, and the minter receives the message. This saves it a call to burn them.
+    /// The tokens are burned before the minter's receive hook runs, saving a separate `Burn` call.
     Burned,
 }
 
@@ -36,7 +36,7 @@ pub fn transfer(
     ]))
 }
 
-/// Transfers tokens by allowance.
+/// Transfers the owner's tokens using the caller's allowance.
 pub fn transfer_from(
     deps: DepsMut,
     env: &Env,
@@ -59,7 +59,7 @@ pub fn transfer_from(
     ]))
 }
 
-/// Tokens to send to a contract, and the message for it.
+/// Arguments shared by cw20 `Send` and `SendFrom`.
 pub struct SendArgs {
     pub contract: String,
     pub amount: Uint128,
@@ -76,16 +76,17 @@ pub fn send(
     let SendArgs { contract, amount, msg } = args;
     let to = checked_recipient(deps.api, env, "contract", &contract)?;
     debit(deps.storage, &info.sender, amount)?;
-    deliver(deps.storage, &to, amount, to_minter)?;
+    credit_or_burn(deps.storage, &to, amount, to_minter)?;
     Ok(Response::new()
         .add_attribute("action", "send")
         .add_attribute("from", &info.sender)
         .add_attribute("to", &contract)
         .add_attribute("amount", amount)
-        .add_message(hook(info, contract, amount, msg)?))
+        .add_message(receive_hook_msg(info, contract, amount, msg)?))
 }
 
-/// Sends tokens by allowance. The contract sees the spender as the sender.
+/// Sends the owner's tokens to a contract using the caller's allowance. The receive hook reports
+/// the spender as the sender.
 pub fn send_from(
     deps: DepsMut,
     env: &Env,
@@ -99,17 +100,17 @@ pub fn send_from(
     let from = checked_address(deps.api, "owner", &owner)?;
     allowance::spend(deps.storage, &env.block, &from, &info.sender, amount)?;
     debit(deps.storage, &from, amount)?;
-    deliver(deps.storage, &to, amount, to_minter)?;
+    credit_or_burn(deps.storage, &to, amount, to_minter)?;
     Ok(Response::new()
         .add_attribute("action", "send_from")
         .add_attribute("from", owner)
         .add_attribute("to", &contract)
         .add_attribute("by", &info.sender)
         .add_attribute("amount", amount)
-        .add_message(hook(info, contract, amount, msg)?))
+        .add_message(receive_hook_msg(info, contract, amount, msg)?))
 }
 
-fn deliver(
+fn credit_or_burn(
     storage: &mut dyn Storage,
     to: &Addr,
     amount: Uint128,
@@ -121,7 +122,7 @@ fn deliver(
     credit(storage, to, amount)
 }
 
-fn hook(
+fn receive_hook_msg(
     info: MessageInfo,
     contract: String,
     amount: Uint128,

@@ -14,7 +14,7 @@ use cw_storage_plus::{Bound, KeyDeserialize, Map, PrimaryKey};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-/// A single record.
+/// A single postcard-encoded storage item.
 pub struct PackedItem<T> {
     key: &'static str,
     record: PhantomData<T>,
@@ -25,19 +25,20 @@ impl<T: Serialize + DeserializeOwned> PackedItem<T> {
         Self { key, record: PhantomData }
     }
 
-    /// Fails if the record is missing or cannot be decoded.
+    /// Loads the record. Fails if it is missing or cannot be decoded.
     pub fn load(&self, storage: &dyn Storage) -> StdResult<T> {
         let bytes = storage.get(self.key.as_bytes()).ok_or_else(|| StdError::not_found(self.key))?;
         unpack(self.key, &bytes)
     }
 
-    /// Like [`PackedItem::load`], but the record may still have the format `Former`, which lacks the last fields.
-    pub fn load_since<Former>(&self, storage: &dyn Storage) -> StdResult<T>
+    /// Like [`PackedItem::load`], but also accepts the `Legacy` layout, which lacks the newer
+    /// trailing fields.
+    pub fn load_since<Legacy>(&self, storage: &dyn Storage) -> StdResult<T>
     where
-        Former: DeserializeOwned + Into<T>,
+        Legacy: DeserializeOwned + Into<T>,
     {
         let bytes = storage.get(self.key.as_bytes()).ok_or_else(|| StdError::not_found(self.key))?;
-        unpack_since::<T, Former>(self.key, &bytes)
+        unpack_with_fallback::<T, Legacy>(self.key, &bytes)
     }
 
     pub fn save(&self, storage: &mut dyn Storage, record: &T) -> StdResult<()> {
@@ -58,18 +59,19 @@ impl<'a, K: PrimaryKey<'a>, T: Serialize + DeserializeOwned> PackedMap<K, T> {
         Self { keys: Map::new(name), name, record: PhantomData }
     }
 
-    /// Fails if the record cannot be decoded.
+    /// Loads the record, if present. Fails if it cannot be decoded.
     pub fn may_load(&self, storage: &dyn Storage, key: K) -> StdResult<Option<T>> {
         storage.get(&self.keys.key(key)).map(|bytes| unpack(self.name, &bytes)).transpose()
     }
 
-    /// Like [`PackedMap::may_load`], but the record may still have the format `Former`, which lacks the last fields.
-    pub fn may_load_since<Former>(&self, storage: &dyn Storage, key: K) -> StdResult<Option<T>>
+    /// Like [`PackedMap::may_load`], but also accepts the `Legacy` layout, which lacks the newer
+    /// trailing fields.
+    pub fn may_load_since<Legacy>(&self, storage: &dyn Storage, key: K) -> StdResult<Option<T>>
     where
-        Former: DeserializeOwned + Into<T>,
+        Legacy: DeserializeOwned + Into<T>,
     {
         let bytes = storage.get(&self.keys.key(key));
-        bytes.map(|bytes| unpack_since::<T, Former>(self.name, &bytes)).transpose()
+        bytes.map(|bytes| unpack_with_fallback::<T, Legacy>(self.name, &bytes)).transpose()
     }
 
     pub fn save(&self, storage: &mut dyn Storage, key: K, record: &T) -> StdResult<()> {
@@ -119,7 +121,7 @@ impl<'a, K: PrimaryKey<'a>, T: Serialize + DeserializeOwned> PackedMap<K, T> {
     }
 }
 
-/// Past values by name and block height.
+/// Historical value checkpoints, keyed by name and block height.
 ///
 /// Callers store the current value themselves, together with the height of its last change, and record it
 /// here only when it changes again in a later block. So the first change costs nothing.
@@ -136,8 +138,8 @@ impl History {
         Ok(())
     }
 
-    /// The value of `name` after block `height`, which must be before the last change. 0 before the first
-    /// entry.
+    /// The value of `name` at the end of block `height`, or 0 before its first checkpoint. `height`
+    /// must precede the value's most recent change.
     pub fn at(&self, storage: &dyn Storage, name: &str, height: u64) -> StdResult<u128> {
         let until = Some(Bound::inclusive(height));
         let since = self.keys().prefix(name).keys(storage, None, until, Order::Descending).next();
@@ -153,7 +155,8 @@ impl History {
     }
 }
 
-/// Reads a record of another contract without running its code; none if it is missing or has another format.
+/// Reads another contract's record with a raw storage query. Returns `None` if it is missing or
+/// cannot be decoded.
 pub fn query_packed<T: DeserializeOwned>(
     querier: &QuerierWrapper,
     contract: &Addr,
@@ -167,20 +170,20 @@ fn pack<T: Serialize>(name: &str, record: &T) -> StdResult<Vec<u8>> {
     postcard::to_allocvec(record).map_err(|error| StdError::serialize_err(name, error.to_string()))
 }
 
-/// The two formats are unambiguous: a `Former` is too short to decode as `T`, and a `T` has
-/// trailing bytes as a `Former`.
-fn unpack_since<T, Former>(name: &str, bytes: &[u8]) -> StdResult<T>
+/// Decodes `T`, falling back to `Legacy`. This is unambiguous: a legacy record is too short to
+/// decode as `T`, and a current one leaves trailing bytes when decoded as `Legacy`.
+fn unpack_with_fallback<T, Legacy>(name: &str, bytes: &[u8]) -> StdResult<T>
 where
     T: DeserializeOwned,
-    Former: DeserializeOwned + Into<T>,
+    Legacy: DeserializeOwned + Into<T>,
 {
-    unpack(name, bytes).or_else(|_| unpack::<Former>(name, bytes).map(Into::into))
+    unpack(name, bytes).or_else(|_| unpack::<Legacy>(name, bytes).map(Into::into))
 }
 
 fn unpack<T: DeserializeOwned>(name: &str, bytes: &[u8]) -> StdResult<T> {
     match postcard::take_from_bytes(bytes) {
         Ok((record, [])) => Ok(record),
-        Ok((_, rest)) => Err(StdError::parse_err(name, format!("{} bytes are left over", rest.len()))),
+        Ok((_, rest)) => Err(StdError::parse_err(name, format!("{} trailing bytes", rest.len()))),
         Err(error) => Err(StdError::parse_err(name, error.to_string())),
     }
 }
@@ -219,21 +222,24 @@ mod tests {
     #[test]
     fn old_and_new_record_formats_both_load() {
         #[derive(Serialize, serde::Deserialize, Debug, PartialEq)]
-        struct Grown(u64, u64);
-        impl From<u64> for Grown {
-            fn from(former: u64) -> Self {
-                Self(former, 0)
+        struct Extended(u64, u64);
+        impl From<u64> for Extended {
+            fn from(legacy: u64) -> Self {
+                Self(legacy, 0)
             }
         }
         const NUMBERS: PackedMap<u32, u64> = PackedMap::new("n");
         const PAIRS: PackedMap<u32, (u64, u64)> = PackedMap::new("n");
-        const GROWN: PackedMap<u32, Grown> = PackedMap::new("n");
+        const EXTENDED: PackedMap<u32, Extended> = PackedMap::new("n");
         let mut storage = MockStorage::new();
         NUMBERS.save(&mut storage, 1, &7).unwrap();
         PAIRS.save(&mut storage, 2, &(8, 9)).unwrap();
         storage.set(&Map::<u32, ()>::new("n").key(3), &[1, 2, 3]);
-        let load = |key| GROWN.may_load_since::<u64>(&storage, key);
-        assert_eq!([1, 2, 4].map(|key| load(key).unwrap()), [Some(Grown(7, 0)), Some(Grown(8, 9)), None]);
+        let load = |key| EXTENDED.may_load_since::<u64>(&storage, key);
+        assert_eq!(
+            [1, 2, 4].map(|key| load(key).unwrap()),
+            [Some(Extended(7, 0)), Some(Extended(8, 9)), None]
+        );
         assert!(load(3).is_err());
     }
 
@@ -254,7 +260,7 @@ mod tests {
     }
 
     #[test]
-    fn a_history_gives_the_entry_in_force_and_mixes_no_names() {
+    fn history_returns_the_value_at_a_height_for_each_name() {
         let mut storage = MockStorage::new();
         HISTORY.record(&mut storage, "ab", 10, 7).unwrap();
         HISTORY.record(&mut storage, "ab", 20, 0).unwrap();

@@ -1,4 +1,4 @@
-//! Writes the contract's JSON schema into the folder `schema`.
+//! Writes the contract's JSON schema to the `schema` directory.
 
 use cosmwasm_schema::write_api;
 use mars_types::bridge::{ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg};
