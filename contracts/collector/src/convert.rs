@@ -16,7 +16,7 @@ pub fn execute(
     asset: AssetUnchecked,
 ) -> Result<Response, ContractError> {
     let asset = asset.check(deps.api)?;
-    let (receipt, route) = plan(deps.as_ref(), env, &asset)?;
+    let (receipt, route) = quote_conversion(deps.as_ref(), env, &asset)?;
     LAST_RUN.save(deps.storage, &asset.key(), &env.block.time.seconds())?;
     let swap = CONFIG.load(deps.storage)?.swap;
     let message = swap_message(&swap, env, &receipt, route)?;
@@ -34,13 +34,17 @@ pub fn execute(
 
 pub fn simulate(deps: Deps, env: &Env, asset: AssetUnchecked) -> Simulation<ConvertReceipt> {
     Simulation::of(asset.check(deps.api).map_err(ContractError::from).and_then(|asset| {
-        let (receipt, _) = plan(deps, env, &asset)?;
+        let (receipt, _) = quote_conversion(deps, env, &asset)?;
         Ok(receipt)
     }))
 }
 
 /// Validates and quotes a conversion. Returns its receipt and route.
-fn plan(deps: Deps, env: &Env, asset: &Asset) -> Result<(ConvertReceipt, Vec<Hop>), ContractError> {
+fn quote_conversion(
+    deps: Deps,
+    env: &Env,
+    asset: &Asset,
+) -> Result<(ConvertReceipt, Vec<Hop>), ContractError> {
     assert_not_paused(deps.storage, env, &Switch::Convert.to_string())?;
     let route = ROUTES
         .may_load(deps.storage, &asset.key())?
@@ -78,7 +82,7 @@ fn plan(deps: Deps, env: &Env, asset: &Asset) -> Result<(ConvertReceipt, Vec<Hop
     Ok((receipt, route))
 }
 
-/// Rejects a second run for the same asset within the interval.
+/// Fails if the asset was last converted or distributed less than `interval` seconds ago.
 pub fn assert_interval_passed(
     deps: Deps,
     env: &Env,
@@ -92,6 +96,7 @@ pub fn assert_interval_passed(
     Ok(())
 }
 
+/// Earliest time at which the asset can next be converted or, for XMS, distributed.
 pub fn next_run(deps: Deps, asset: &Asset, interval: u64) -> Result<u64, ContractError> {
     let last = LAST_RUN.may_load(deps.storage, &asset.key())?;
     Ok(last.map_or(0, |last| last.saturating_add(interval)))

@@ -11,7 +11,7 @@ use crate::state::{Config, CONFIG, LAST_RUN, PARAMS, RETAINED};
 /// stream, so sending dust every block could otherwise delay rewards indefinitely.
 pub fn execute(deps: DepsMut, env: &Env, sender: Addr) -> Result<Response, ContractError> {
     let Config { xms, staking, .. } = CONFIG.load(deps.storage)?;
-    let receipt = plan(deps.as_ref(), env)?;
+    let receipt = compute_distribution(deps.as_ref(), env)?;
     LAST_RUN.save(deps.storage, &Asset::Cw20(xms.clone()).key(), &env.block.time.seconds())?;
     let retained = RETAINED.load(deps.storage)?.checked_add(receipt.retained)?;
     RETAINED.save(deps.storage, &retained)?;
@@ -33,10 +33,10 @@ pub fn execute(deps: DepsMut, env: &Env, sender: Addr) -> Result<Response, Contr
 }
 
 pub fn simulate(deps: Deps, env: &Env) -> Simulation<DistributeReceipt> {
-    Simulation::of(plan(deps, env))
+    Simulation::of(compute_distribution(deps, env))
 }
 
-fn plan(deps: Deps, env: &Env) -> Result<DistributeReceipt, ContractError> {
+fn compute_distribution(deps: Deps, env: &Env) -> Result<DistributeReceipt, ContractError> {
     assert_not_paused(deps.storage, env, &Switch::Distribute.to_string())?;
     let params = PARAMS.load(deps.storage)?;
     let xms = Asset::Cw20(CONFIG.load(deps.storage)?.xms);

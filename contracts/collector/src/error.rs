@@ -12,7 +12,7 @@ pub enum ContractError {
     NoRoute {
         asset: String,
     },
-    /// The route does not lead to XMS, or uses a pool twice or one that does not exist.
+    /// The route does not end in XMS, repeats a pool, or uses a nonexistent pool.
     InvalidRoute {
         asset: String,
         reason: String,
@@ -76,7 +76,7 @@ impl ContractError {
             }
             Self::HasRoute { asset } => Refusal::new(
                 Code::InvalidInput,
-                "routed assets are reserved for stakers",
+                "cannot withdraw an asset with a swap route",
                 asset,
                 "an asset with no swap route",
             ),

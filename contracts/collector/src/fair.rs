@@ -1,4 +1,4 @@
-//! The fair value of a conversion at the pools' average prices, and its maximum size.
+//! Values and sizes fee conversions using pool TWAPs.
 
 use cosmwasm_std::{Addr, Deps, Uint128};
 use mars_types::collector::{Params, MIN_AGE, WINDOWS};
@@ -9,18 +9,19 @@ use crate::error::ContractError;
 
 /// A route with observations of its pools as of the end of the previous block.
 pub struct PricedRoute {
-    steps: Vec<Step>,
+    steps: Vec<PricedHop>,
 }
 
-/// One pool on a route.
-struct Step {
+/// A single hop of a swap route, with its pool's observation.
+struct PricedHop {
     observation: PoolObservation,
-    /// Indexes in the pool's list of assets.
+    /// Index of the offer asset in the pool.
     offer: usize,
+    /// Index of the ask asset in the pool.
     ask: usize,
 }
 
-/// Part of the balance that can be converted now.
+/// The portion of a fee balance that can be swapped in one conversion.
 pub struct Slice {
     pub amount: Uint128,
     /// Value at the best average price, before fees, in uxms.
@@ -42,7 +43,7 @@ impl PricedRoute {
             .query_wasm_smart(swap, &query)
             .map_err(|_| ContractError::invalid_route(asset, "one of its pools does not exist"))?;
         let mut current = asset.clone();
-        let mut steps: Vec<Step> = vec![];
+        let mut steps: Vec<PricedHop> = vec![];
         for (hop, observation) in route.iter().zip(response.pools) {
             if steps.iter().any(|step| step.observation.pool == hop.pool) {
                 return Err(ContractError::invalid_route(asset, format!("it uses pool {} twice", hop.pool)));
@@ -54,7 +55,7 @@ impl PricedRoute {
                 let reason = format!("pool {} does not trade {current} for {output}", hop.pool);
                 return Err(ContractError::invalid_route(asset, reason));
             };
-            steps.push(Step { observation, offer, ask });
+            steps.push(PricedHop { observation, offer, ask });
             current = output;
         }
         if current != Asset::Cw20(xms.clone()) || *asset == current {
@@ -63,11 +64,11 @@ impl PricedRoute {
         Ok(Self { steps })
     }
 
-    /// The part of `balance` that stays within the maximum share of each pool's fair depth (R62).
+    /// Caps `balance` so that no hop's input exceeds the allowed share of its pool's depth (R62).
     pub fn slice(&self, params: &Params, balance: Uint128) -> Result<Slice, ContractError> {
         let mut amount = balance.u128();
-        for (number, step) in self.steps.iter().enumerate() {
-            let hop_input = self.fair_value(number, amount)?;
+        for (index, step) in self.steps.iter().enumerate() {
+            let hop_input = self.fair_value(index, amount)?;
             let max = mars_math::bps_of_floor(step.depth()?, params.slice.u128())?;
             if hop_input > max {
                 amount = mars_math::mul_div_floor(amount, max, hop_input)?;
@@ -77,28 +78,27 @@ impl PricedRoute {
         Ok(Slice { amount: amount.into(), fair: fair.into() })
     }
 
-    /// Fair value of `amount` after the first `count` pools.
+    /// Expected output for `amount` after the first `count` hops, before fees and price impact.
     fn fair_value(&self, count: usize, amount: u128) -> Result<u128, ContractError> {
         self.steps.iter().take(count).try_fold(amount, |amount, step| step.fair_value(amount))
     }
 }
 
-impl Step {
-    /// Fair value of `amount` in the asset bought, at the best of spot and average prices. This limits the
-    /// loss if the pool was manipulated for minutes, which the longer average reveals, or has absurd
-    /// averages, which the spot price reveals.
+impl PricedHop {
+    /// Values `amount` in the ask asset at the most favorable of the spot price and the TWAPs. The longer
+    /// TWAP guards against short-term manipulation, and the spot price against distorted TWAPs.
     fn fair_value(&self, amount: u128) -> Result<u128, ContractError> {
         let in_base = match self.offer {
             0 => amount,
             quote => {
-                let low = self.prices(quote)?.low.atomics().u128();
+                let low = self.price_range(quote)?.low.atomics().u128();
                 mars_math::base_of_quote_floor(amount, low, self.decimals(quote)?)?
             }
         };
         Ok(match self.ask {
             0 => in_base,
             quote => {
-                let high = self.prices(quote)?.high.atomics().u128();
+                let high = self.price_range(quote)?.high.atomics().u128();
                 mars_math::quote_of_base_floor(in_base, high, self.decimals(quote)?)?
             }
         })
@@ -107,12 +107,12 @@ impl Step {
     /// Conservative pool depth in the offered asset: the minimum over spot and average prices, and
     /// over current and average liquidity.
     fn depth(&self) -> Result<u128, ContractError> {
-        let side = self.observation.side_floor(self.offer, self.prices(1)?)?;
-        Ok(self.observation.lasting_floor(side)?.min(side))
+        let reserve = self.observation.side_floor(self.offer, self.price_range(1)?)?;
+        Ok(self.observation.lasting_floor(reserve)?.min(reserve))
     }
 
     /// Range of the base asset's spot and average prices, quoted in the asset at `index`.
-    fn prices(&self, index: usize) -> Result<PriceBand, ContractError> {
+    fn price_range(&self, index: usize) -> Result<PriceBand, ContractError> {
         let PoolObservation { pool, age, prices, .. } = &self.observation;
         let no_price = ContractError::NoPrice { pool: *pool, age: *age };
         if *age < MIN_AGE {

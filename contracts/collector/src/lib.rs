@@ -5,8 +5,8 @@
 //! are held. The contract works from its token balances, so donations go to stakers and affect no
 //! price, share or cap.
 //!
-//! How to stop it: the guardian or the owner pauses `convert` or `distribute`. The other one, receiving fees,
-//! withdrawals by the owner and all queries still work.
+//! Emergency controls: the guardian or the owner can pause `convert` and `distribute` independently. Incoming
+//! fees, owner withdrawals and queries are unaffected.
 
 #![deny(clippy::arithmetic_side_effects)]
 

@@ -10,7 +10,8 @@ use crate::error::ContractError;
 use crate::fair::PricedRoute;
 use crate::state::{Config, CONFIG, PARAMS, RETAINED, ROUTES};
 
-/// The route must lead through existing pools, each used once, and end at XMS.
+/// Sets or removes an asset's swap route. A route must end in XMS and use only existing pools, each at most
+/// once.
 pub fn set_route(
     deps: DepsMut,
     sender: &Addr,
@@ -21,7 +22,7 @@ pub fn set_route(
     let asset = asset.check(deps.api)?;
     let Some(route) = route else {
         ROUTES.remove(deps.storage, &asset.key());
-        return Ok(route_set(asset, "none".into()));
+        return Ok(set_route_response(asset, "none".into()));
     };
     if route.is_empty() || route.len() > MAX_HOPS {
         return Err(InvalidInput::new("route", route.len(), format!("1 to {MAX_HOPS} pools")).into());
@@ -35,10 +36,10 @@ pub fn set_route(
     }
     ROUTES.save(deps.storage, &asset.key(), &route)?;
     let pools: Vec<String> = route.iter().map(|hop| hop.pool.to_string()).collect();
-    Ok(route_set(asset, pools.join(",")))
+    Ok(set_route_response(asset, pools.join(",")))
 }
 
-fn route_set(asset: Asset, pools: String) -> Response {
+fn set_route_response(asset: Asset, pools: String) -> Response {
     Response::new().add_attribute("action", "set_route").add_event(events::RouteSet { asset, pools })
 }
 
@@ -73,9 +74,10 @@ pub fn withdraw(
     } else {
         tokens::balance(deps.querier, &env.contract.address, &asset)?
     };
-    let left = balance.checked_sub(amount).map_err(|_| ContractError::Insufficient { amount, balance })?;
+    let remaining =
+        balance.checked_sub(amount).map_err(|_| ContractError::Insufficient { amount, balance })?;
     if is_xms {
-        RETAINED.save(deps.storage, &left)?;
+        RETAINED.save(deps.storage, &remaining)?;
     }
     Ok(Response::new()
         .add_attribute("action", "withdraw")

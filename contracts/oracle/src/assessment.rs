@@ -1,4 +1,4 @@
-//! A price and the checks that it failed.
+//! The result of evaluating a price source.
 
 use mars_types::oracle::{ActionKind, Leg, Market};
 use mars_types::{Asset, Price};
@@ -13,7 +13,7 @@ pub struct Assessment {
     pub reported: Option<Price>,
     pub failures: Vec<ContractError>,
     pub path: Vec<Leg>,
-    /// Only set for pool prices.
+    /// Market data, present only if the source includes a pool.
     pub market: Option<Market>,
     /// Whether feeders resumed in this block after an outage, in which case pool prices are still stale.
     pub resumed: bool,
@@ -28,12 +28,12 @@ impl Assessment {
         Self { failures: vec![failure], ..Self::default() }
     }
 
-    /// The price without the speed limit.
-    pub fn unlimited(&self) -> Option<Price> {
+    /// Returns the price before rate limiting.
+    pub fn raw_price(&self) -> Option<Price> {
         self.reported.or(self.price)
     }
 
-    /// Returns the price, unless a failed check rules out `action`.
+    /// Returns the price, or the first failed check that makes it unusable for `action`.
     pub fn price_for(mut self, action: ActionKind, asset: &Asset) -> Result<Price, ContractError> {
         if let Some(at) = self.failures.iter().position(|failure| failure.rules_out(action)) {
             return Err(self.failures.swap_remove(at));

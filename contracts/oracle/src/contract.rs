@@ -36,8 +36,8 @@ pub fn execute(
         ExecuteMsg::SetSource { asset, source } => source::set(deps, &env, sender, asset, source),
         ExecuteMsg::RemoveSource { asset } => source::remove(deps, sender, asset),
         ExecuteMsg::Pause { asset } => pause::pause(deps, &env, sender, asset),
-        ExecuteMsg::ConfirmPause { asset } => pause::confirm(deps, &env, sender, asset),
-        ExecuteMsg::Unpause { asset } => pause::lift(deps, &env, sender, asset),
+        ExecuteMsg::ConfirmPause { asset } => pause::confirm_pause(deps, &env, sender, asset),
+        ExecuteMsg::Unpause { asset } => pause::unpause(deps, &env, sender, asset),
         ExecuteMsg::SetGuardian { guardian } => Ok(mars_control::set_guardian(deps, &env, sender, guardian)?),
         ExecuteMsg::UpdateOwnership(action) => {
             Ok(mars_control::update_ownership(deps, &env, sender, action)?)
@@ -60,7 +60,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary, ContractErro
         }
         QueryMsg::Feeds { asset } => to_json_binary(&query::feeds(deps, now, asset)?),
         QueryMsg::Invariants {} => to_json_binary(&invariants::invariants(deps, now)?),
-        QueryMsg::RedemptionPauses {} => to_json_binary(&redemption::pauses(deps)?),
+        QueryMsg::RedemptionPauses {} => to_json_binary(&redemption::query_pauses(deps)?),
     }?)
 }
 

@@ -23,18 +23,18 @@ pub enum ContractError {
         fresh: usize,
         min_fresh: u8,
     },
-    /// The sources are too far apart.
+    /// The price sources deviate from each other by more than `bound`.
     Disagree {
         asset: Asset,
         low: Decimal,
         high: Decimal,
         bound: Bps,
     },
-    /// The swap contract failed.
+    /// A query to the swap contract failed.
     SwapFailed {
         reason: String,
     },
-    /// Depths in µUSD.
+    /// The pool's liquidity depth is below the minimum. Both amounts are in µUSD.
     PoolShallow {
         asset: Asset,
         depth: u128,
@@ -74,13 +74,13 @@ pub enum ContractError {
     PoolStale {
         pool: u32,
     },
-    /// The report is not later than the feeder's previous one, or in the future.
+    /// The report's timestamp is in the future, or is not newer than the feeder's previous report.
     ReportTime {
         time: u64,
         earliest: u64,
         latest: u64,
     },
-    /// The price is too small.
+    /// The price is below the minimum supported value.
     InvalidPrice {
         price: Decimal,
     },

@@ -28,15 +28,16 @@ pub fn feed(
     for report in reports {
         let asset = report.asset.check(deps.api)?;
         if !seen.insert(asset.clone()) {
-            return Err(ListError::duplicate("the asset", asset).into());
+            return Err(ListError::duplicate("a report for this asset", asset).into());
         }
         let quote = Quote { price: report.price, time: report.time };
-        response = response.add_event(record(deps.storage, env.block.time.seconds(), feeder, asset, quote)?);
+        response =
+            response.add_event(record_report(deps.storage, env.block.time.seconds(), feeder, asset, quote)?);
     }
     Ok(response)
 }
 
-fn record(
+fn record_report(
     storage: &mut dyn Storage,
     now: u64,
     feeder: &Addr,

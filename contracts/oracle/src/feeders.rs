@@ -9,7 +9,7 @@ use crate::error::ContractError;
 use crate::speed;
 use crate::state::{Feed, Quote, FEEDS};
 
-/// A longer gap between reports is treated as a possible chain halt. In seconds.
+/// Gap between accepted medians, in seconds, above which the chain is assumed to have halted.
 const HALT_GAP: u64 = 1_800;
 
 /// Aggregates the reports into a price. If too few are fresh, returns the last accepted median with a
@@ -25,8 +25,8 @@ pub fn assess(
     let anchor = feed.anchor_at(now);
     let fresh = feed.with_reference(rules, now)?.fresh(rules, now)?;
     if let Some(median) = accepted_median(&fresh, rules) {
-        let reported = summary(&fresh, now, median);
-        let price = speed::limited(reported, anchor);
+        let reported = aggregate_reports(&fresh, now, median);
+        let price = speed::apply_rate_limit(reported, anchor);
         return Ok(Assessment { resumed, reported: Some(reported), ..Assessment::of(price) });
     }
     let failure =
@@ -36,11 +36,11 @@ pub fn assess(
         median: price,
         age: now.saturating_sub(time),
     });
-    let price = price.map(|price| speed::limited(price, anchor));
+    let price = price.map(|price| speed::apply_rate_limit(price, anchor));
     Ok(Assessment { price, failures: vec![failure], ..Assessment::default() })
 }
 
-/// The median of the `fresh` reports, if there are enough.
+/// The median of the `fresh` reports, or `None` if there are fewer than `min_fresh`.
 pub fn accepted_median(fresh: &[Quote], rules: &FeederRules) -> Option<Decimal> {
     if fresh.len() < usize::from(rules.min_fresh) {
         return None;
@@ -73,7 +73,7 @@ impl Feed {
         Ok(Self { median, ..self })
     }
 
-    /// The fresh reports.
+    /// Returns the reports that pass the age and deviation checks.
     pub fn fresh(&self, rules: &FeederRules, now: u64) -> Result<Vec<Quote>, ContractError> {
         let mut fresh = Vec::with_capacity(self.quotes.len());
         for quote in self.quotes.iter().flatten() {
@@ -102,7 +102,7 @@ impl Feed {
 }
 
 /// The price band spanned by `quotes`.
-fn summary(quotes: &[Quote], now: u64, median: Decimal) -> Price {
+fn aggregate_reports(quotes: &[Quote], now: u64, median: Decimal) -> Price {
     let prices = || quotes.iter().map(|quote| quote.price);
     let oldest = quotes.iter().map(|quote| quote.time).min().unwrap_or(now);
     Price {

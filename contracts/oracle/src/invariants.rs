@@ -1,4 +1,4 @@
-//! Recomputes the invariants of the oracle. The number of assets and feeders limits the cost.
+//! Checks the oracle's invariants. Gas cost is bounded by the number of assets and feeders.
 
 use cosmwasm_std::{Deps, Order, StdResult};
 use mars_types::oracle::{SourceUnchecked, MAX_ASSETS};

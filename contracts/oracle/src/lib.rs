@@ -3,7 +3,7 @@
 //! Each asset has one source. The owner sets `Fixed` prices. For `Feeders`, several independent parties
 //! report:
 //! - A report is fresh while it is at most `max_age` old and within `deviation` of the last accepted median.
-//!   A median older than `memory` no longer limits reports, so prices return by themselves after an outage or
+//!   A median older than `memory` no longer limits reports, so prices recover on their own after an outage or
 //!   a jump.
 //! - At least `min_fresh` fresh reports are needed. `low` is the lowest, `high` the highest, and `median` the
 //!   middle one.

@@ -1,4 +1,4 @@
-//! One switch per asset, named by its key. A paused asset has no price.
+//! Per-asset pause switches. A paused asset has no usable price.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response};
 use mars_types::pause::GUARDIAN_EXIT_PAUSE;
@@ -18,7 +18,7 @@ pub fn pause(
 ) -> Result<Response, ContractError> {
     let name = name(deps.as_ref(), asset)?;
     let role = mars_control::acting_role(deps.as_ref(), env, sender)?;
-    let shared = redemption::pauses(deps.as_ref())?;
+    let shared = redemption::query_pauses(deps.as_ref())?;
     let response = if shared.assets.iter().any(|asset| asset.key() == name) {
         mars_control::pause_redemption(deps.storage, env, sender, role, &name, shared.rests_until)?
     } else {
@@ -28,7 +28,7 @@ pub fn pause(
     Ok(response)
 }
 
-pub fn confirm(
+pub fn confirm_pause(
     deps: DepsMut,
     env: &Env,
     sender: &Addr,
@@ -40,7 +40,7 @@ pub fn confirm(
     Ok(response)
 }
 
-pub fn lift(
+pub fn unpause(
     deps: DepsMut,
     env: &Env,
     sender: &Addr,
@@ -52,7 +52,7 @@ pub fn lift(
     Ok(response)
 }
 
-/// Only assets with a source have a switch.
+/// Returns the name of an asset's pause switch. Fails if the asset has no price source.
 pub fn name(deps: Deps, asset: AssetUnchecked) -> Result<String, ContractError> {
     let asset = asset.check(deps.api)?;
     let key = asset.key();

@@ -19,7 +19,7 @@ const WINDOWS: [u64; 3] = [180, 1_800, 86_400];
 /// Minimum USDM TWAP for using a price quoted in USDM. USDM is never valued above $1.
 const USDM_FLOOR: Decimal = Decimal::percent(95);
 
-/// The pools of a source.
+/// The swap contract, pools and rules configured for a TWAP source.
 pub struct Registered<'a> {
     pub swap: &'a Addr,
     pub pools: &'a [u32],
@@ -42,8 +42,9 @@ impl<'a> Registered<'a> {
 }
 
 /// The assets of a pool; empty if it does not exist.
-pub fn assets_of(deps: Deps, swap: &Addr, pool: u32) -> Vec<PoolAsset> {
-    /// Parsing the whole response would exceed the number of locals that chains allow per function.
+pub fn query_pool_assets(deps: Deps, swap: &Addr, pool: u32) -> Vec<PoolAsset> {
+    /// Subset of the pool response. Deserializing all of it would exceed the Wasm limit on locals per
+    /// function.
     #[derive(Deserialize)]
     struct Pool {
         assets: Vec<PoolAsset>,
@@ -52,7 +53,7 @@ pub fn assets_of(deps: Deps, swap: &Addr, pool: u32) -> Vec<PoolAsset> {
     response.map(|response| response.assets).unwrap_or_default()
 }
 
-/// A price provided by one pool, and how reliable it is.
+/// One pool's price data, with the depth, age and failed checks used to validate it.
 struct PoolPrice {
     pool: u32,
     quote: Asset,
@@ -69,7 +70,7 @@ struct PoolPrice {
     depth: u128,
     /// The lower of `depth` and the depth in the previous block. A nearly drained pool is cheap to
     /// manipulate.
-    min_depth_now: u128,
+    effective_depth: u128,
 }
 
 /// The asset's price and market data, from its best pool.
@@ -101,7 +102,7 @@ pub fn assess(
         }
     }
     match best {
-        Some(pool_price) => pool_price.assessment(asset, rules, depth),
+        Some(pool_price) => pool_price.into_assessment(asset, rules, depth),
         None => {
             let failure = ContractError::PoolShallow { asset: asset.clone(), depth, min: rules.min_depth };
             Ok(Assessment::failed(failure))
@@ -127,18 +128,19 @@ pub fn peg(deps: Deps, env: &Env, chain: usize) -> Result<Option<Peg>, ContractE
     for observation in observed.pools.iter().filter(|observation| !observation.paused) {
         if let Some(pool_price) = pool_price(deps, env, &usdm, observation, chain)? {
             let deeper = best.as_ref().is_none_or(|best| pool_price.depth > best.depth);
-            if pool_price.problem(rules).is_none() && deeper {
+            if pool_price.eligibility_error(rules).is_none() && deeper {
                 best = Some(pool_price);
             }
         }
     }
     Ok(best.map(|pool_price| {
-        let [_, half_hour, _] = pool_price.twaps;
-        Peg { twap_30m: half_hour.low, age: pool_price.age }
+        let [_, twap_30m, _] = pool_price.twaps;
+        Peg { twap_30m: twap_30m.low, age: pool_price.age }
     }))
 }
 
-/// None if the pool has no price yet, or if the asset is not its base.
+/// Builds price data from a pool observation. Returns `None` if the pool or its quote asset has no price, or
+/// if `asset` is not the base asset.
 fn pool_price(
     deps: Deps,
     env: &Env,
@@ -161,7 +163,7 @@ fn pool_price(
         return Ok(None);
     };
     let mut failures = quoted.failures;
-    // Nobody could trade during the halt, so the pool price is stale until the next block.
+    // No trades occur during a chain halt, so the pool price is stale until the next block.
     if quoted.resumed {
         failures.push(ContractError::PoolStale { pool: observation.pool });
     }
@@ -172,19 +174,19 @@ fn pool_price(
     let mut band = quote_price.band;
     let quoted_in_usdm = *quote == Asset::Cw20(USDM.load(deps.storage)?);
     if quoted_in_usdm {
-        let half_hour = quoted.market.map(|market| market.twap_30m);
-        if half_hour.is_none_or(|twap| twap < USDM_FLOOR) {
-            failures.push(ContractError::OffPeg { twap: half_hour, min: USDM_FLOOR });
+        let twap_30m = quoted.market.map(|market| market.twap_30m);
+        if twap_30m.is_none_or(|twap| twap < USDM_FLOOR) {
+            failures.push(ContractError::OffPeg { twap: twap_30m, min: USDM_FLOOR });
         }
         let clamped = |price: Decimal| price.clamp(USDM_FLOOR, Decimal::one());
         band = PriceBand { low: clamped(band.low), high: clamped(band.high) };
     }
-    let [_, half_hour, _] = twaps;
-    let sides = PriceBand { low: half_hour.low.min(spot.low), high: half_hour.high.max(spot.high) };
+    let [_, twap_30m, _] = twaps;
+    let price_range = PriceBand { low: twap_30m.low.min(spot.low), high: twap_30m.high.max(spot.high) };
     let quote_decimals = observation.assets.get(1).map_or(0, |quote| quote.decimals);
-    let side = observation.side_floor(1, sides)?;
-    let worth = |side| mars_math::value_floor(side, band.low18(), quote_decimals);
-    let depth = worth(observation.lasting_floor(side)?)?;
+    let quote_reserve = observation.side_floor(1, price_range)?;
+    let usd_value = |quote_reserve| mars_math::value_floor(quote_reserve, band.low18(), quote_decimals);
+    let depth = usd_value(observation.lasting_floor(quote_reserve)?)?;
     Ok(Some(PoolPrice {
         pool: observation.pool,
         quote: quote.clone(),
@@ -197,15 +199,15 @@ fn pool_price(
         failures,
         age: observation.age,
         depth,
-        min_depth_now: worth(side)?.min(depth),
+        effective_depth: usd_value(quote_reserve)?.min(depth),
     }))
 }
 
 impl PoolPrice {
     /// Order of preference: pools not quoted in USDM first, then the deepest.
     fn rank(&self, rules: &PoolRules) -> (u8, u128) {
-        let deep = self.min_depth_now >= rules.min_depth.u128();
-        let class = match (self.quoted_in_usdm, self.problem(rules).is_none()) {
+        let deep = self.effective_depth >= rules.min_depth.u128();
+        let class = match (self.quoted_in_usdm, self.eligibility_error(rules).is_none()) {
             (false, true) => 4,
             (false, false) if deep => 3,
             (true, true) => 2,
@@ -215,9 +217,9 @@ impl PoolPrice {
         (class, self.depth)
     }
 
-    /// Why this pool cannot provide a price.
-    fn problem(&self, rules: &PoolRules) -> Option<ContractError> {
-        let (asset, depth) = (self.quote.clone(), self.min_depth_now);
+    /// Returns an error if the pool is too shallow or too new to be used for pricing.
+    fn eligibility_error(&self, rules: &PoolRules) -> Option<ContractError> {
+        let (asset, depth) = (self.quote.clone(), self.effective_depth);
         if depth < rules.min_depth.u128() {
             return Some(ContractError::PoolShallow { asset, depth, min: rules.min_depth });
         }
@@ -226,37 +228,42 @@ impl PoolPrice {
     }
 
     /// Converts the pool price to USD by multiplying the bands (R54), rounding `low` down and `high` up.
-    fn assessment(self, asset: &Asset, rules: &PoolRules, depth: u128) -> Result<Assessment, ContractError> {
-        let low = |price: Decimal| times(price, self.quote_price.low, mars_math::mul_div_floor);
-        let high = |price: Decimal| times(price, self.quote_price.high, mars_math::mul_div_ceil);
-        let [short, half_hour, day] = self.twaps;
+    fn into_assessment(
+        self,
+        asset: &Asset,
+        rules: &PoolRules,
+        depth: u128,
+    ) -> Result<Assessment, ContractError> {
+        let low = |price: Decimal| multiply_prices(price, self.quote_price.low, mars_math::mul_div_floor);
+        let high = |price: Decimal| multiply_prices(price, self.quote_price.high, mars_math::mul_div_ceil);
+        let [twap_3m, twap_30m, twap_24h] = self.twaps;
         let redeem = mars_math::redemption_price(
             self.spot.high.atomics().u128(),
-            short.high.atomics().u128(),
-            half_hour.high.atomics().u128(),
-            day.high.atomics().u128(),
+            twap_3m.high.atomics().u128(),
+            twap_30m.high.atomics().u128(),
+            twap_24h.high.atomics().u128(),
         )?;
-        let (spot, average) = (self.spot.low.atomics().u128(), half_hour.low.atomics().u128());
+        let (spot, average) = (self.spot.low.atomics().u128(), twap_30m.low.atomics().u128());
         let is_outlier = |price| Ok::<_, ContractError>(average == 0 || mars_math::stress(price, average)?);
         let jumped = is_outlier(spot)?;
         // The spot price can be manipulated in one block, so it halts redemptions only if it collapses far
         // below the TWAP. A rise never halts them; otherwise an attacker could halt them indefinitely by
         // pushing the price up and down.
-        let recent = short.low.atomics().u128();
+        let recent = twap_3m.low.atomics().u128();
         let stress = (recent <= average && is_outlier(recent)?) || spot < average / 2;
-        let windows = short.low.min(half_hour.low).min(day.low);
+        let windows = twap_3m.low.min(twap_30m.low).min(twap_24h.low);
         // If the spot price diverges from the TWAP, the TWAP may still be distorted by a one-block spike.
         let min = if jumped { windows.min(self.spot.low) } else { windows };
         let market = Market {
             mint: low(min)?,
             redeem: high(Decimal::new(Uint128::new(redeem)))?,
-            twap_30m: low(half_hour.low)?,
-            twap_24h: low(day.low)?,
+            twap_30m: low(twap_30m.low)?,
+            twap_24h: low(twap_24h.low)?,
             stress,
             depth: Some(Uint128::new(depth)),
         };
         let band = PriceBand { low: market.mint, high: market.redeem };
-        let mut failures: Vec<ContractError> = self.problem(rules).into_iter().collect();
+        let mut failures: Vec<ContractError> = self.eligibility_error(rules).into_iter().collect();
         if !is_price(band.low) {
             failures.push(ContractError::InvalidPrice { price: band.low });
         }
@@ -280,11 +287,11 @@ impl PoolPrice {
     }
 }
 
-fn times(
+fn multiply_prices(
     price: Decimal,
     quote_price: Decimal,
-    rounded: fn(u128, u128, u128) -> Result<u128, mars_math::MathError>,
+    mul_div: fn(u128, u128, u128) -> Result<u128, mars_math::MathError>,
 ) -> Result<Decimal, ContractError> {
     let (price, quote_price) = (price.atomics().u128(), quote_price.atomics().u128());
-    Ok(Decimal::new(Uint128::new(rounded(price, quote_price, mars_math::PRICE_ONE)?)))
+    Ok(Decimal::new(Uint128::new(mul_div(price, quote_price, mars_math::PRICE_ONE)?)))
 }

@@ -52,19 +52,19 @@ fn assess_source(
         }
         Source::Guarded { sources, bound } => {
             let parts = sources.iter().map(|source| {
-                // These sources are evaluated side by side, so they do not lengthen the price path.
+                // The components of a guarded source do not count as an extra level of recursion.
                 assess_source(deps, env, asset, source, chain.saturating_add(1))
             });
             let parts = parts.collect::<Result<Vec<_>, _>>()?;
-            let disagreement = disagreement(asset, &parts, *bound)?;
+            let disagreement = check_source_deviation(asset, &parts, *bound)?;
             // Exits rely on the median and anyone can move a pool price, so use the feeders' median.
             let feeder_source = sources.iter().zip(&parts).find(|(part, _)| part.feeders().is_some());
             let feeder_prices =
-                feeder_source.filter(|_| source.is_pooled()).map(|(_, part)| (part.price, part.unlimited()));
+                feeder_source.filter(|_| source.is_pooled()).map(|(_, part)| (part.price, part.raw_price()));
             let mut combined = Assessment::default();
             for part in parts {
-                combined.price = joined(combined.price, part.price);
-                combined.reported = joined(combined.reported, part.unlimited());
+                combined.price = merge_prices(combined.price, part.price);
+                combined.reported = merge_prices(combined.reported, part.raw_price());
                 combined.failures.extend(part.failures);
                 combined.path.extend(part.path);
                 combined.market = combined.market.or(part.market);
@@ -80,21 +80,21 @@ fn assess_source(
     }
 }
 
-fn joined(one: Option<Price>, other: Option<Price>) -> Option<Price> {
-    match (one, other) {
-        (Some(one), Some(other)) => Some(one.joined(&other)),
-        _ => one.or(other),
+fn merge_prices(first: Option<Price>, second: Option<Price>) -> Option<Price> {
+    match (first, second) {
+        (Some(first), Some(second)) => Some(first.joined(&second)),
+        _ => first.or(second),
     }
 }
 
-/// Measures disagreement as the gap between the sources' bands. The width of a band does not matter, because
-/// the averages of a pool differ whenever its price moves.
-fn disagreement(
+/// Returns a failure if the gap between the sources' price bands exceeds `bound`. Band width is ignored,
+/// because a pool's TWAPs diverge whenever its price moves.
+fn check_source_deviation(
     asset: &Asset,
     parts: &[Assessment],
     bound: Bps,
 ) -> Result<Option<ContractError>, ContractError> {
-    let bands = || parts.iter().filter_map(Assessment::unlimited).map(|price| price.band);
+    let bands = || parts.iter().filter_map(Assessment::raw_price).map(|price| price.band);
     let ends = (bands().map(|band| band.high).min(), bands().map(|band| band.low).max());
     let (Some(low), Some(high)) = ends else {
         return Ok(None);

@@ -19,7 +19,7 @@ pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
 
 pub fn price(deps: Deps, env: &Env, asset: AssetUnchecked) -> Result<PriceResponse, ContractError> {
     let asset = asset.check(deps.api)?;
-    let (price, refusal) = split(price::price(deps, env, &asset));
+    let (price, refusal) = split_result(price::price(deps, env, &asset));
     Ok(PriceResponse { asset, price, refusal })
 }
 
@@ -49,13 +49,13 @@ pub fn inspect(deps: Deps, env: &Env, asset: AssetUnchecked) -> Result<InspectRe
     let verdicts = ActionKind::ALL.map(verdict).into();
     // Exits fall back on this query when the price is unusable, so the speed limit must apply in that case.
     let usable = [ActionKind::Liquidate, ActionKind::Mint].map(verdict).iter().all(|it| it.refusal.is_none());
-    let price = if usable { assessment.unlimited() } else { assessment.price };
+    let price = if usable { assessment.raw_price() } else { assessment.price };
     Ok(InspectResponse { price, path: assessment.path, verdicts, asset })
 }
 
 pub fn market(deps: Deps, env: &Env, asset: AssetUnchecked) -> Result<MarketResponse, ContractError> {
     let asset = asset.check(deps.api)?;
-    let (market, refusal) = split(price::market(deps, env, &asset));
+    let (market, refusal) = split_result(price::market(deps, env, &asset));
     Ok(MarketResponse { asset, market, refusal })
 }
 
@@ -111,7 +111,7 @@ pub fn feeds(deps: Deps, now: u64, asset: AssetUnchecked) -> Result<FeedsRespons
 }
 
 /// Splits a result into the value and error fields of a response.
-fn split<T>(result: Result<T, ContractError>) -> (Option<T>, Option<mars_types::Refusal>) {
+fn split_result<T>(result: Result<T, ContractError>) -> (Option<T>, Option<mars_types::Refusal>) {
     match result {
         Ok(response) => (Some(response), None),
         Err(error) => (None, Some(error.into())),

@@ -1,5 +1,6 @@
-//! The switches that can stop redemption. They are in three contracts, and only the oracle knows which prices
-//! and pools are among them, so the treasury and the swap contract query it before pausing one.
+//! Finds the pause switches that can block redemptions. They span the treasury, swap and oracle contracts.
+//! Only the oracle knows which assets and pools the XMS price depends on, so the other two query it before
+//! pausing.
 
 use cosmwasm_std::{Addr, Deps};
 use cw20::MinterResponse;
@@ -12,7 +13,7 @@ use crate::error::ContractError;
 use crate::pools::{self, Registered};
 use crate::state::{SOURCES, USDM};
 
-/// The treasury, which is the minter of USDM, and XMS as configured there.
+/// The address of the treasury (the USDM minter) and its configured XMS token.
 pub struct Treasury {
     pub address: Addr,
     pub xms: Asset,
@@ -36,8 +37,9 @@ impl Treasury {
     }
 }
 
-/// Follows the source of XMS through its pools to their quote assets, and so on. Each asset is visited once.
-pub fn pauses(deps: Deps) -> Result<RedemptionPausesResponse, ContractError> {
+/// Returns all assets and pools that the XMS price depends on, directly or through quote assets, and the end
+/// of their shared pause cooldown.
+pub fn query_pauses(deps: Deps) -> Result<RedemptionPausesResponse, ContractError> {
     let Some(Treasury { address, xms }) = Treasury::find(deps)? else {
         return Ok(RedemptionPausesResponse::default());
     };
@@ -54,8 +56,9 @@ pub fn pauses(deps: Deps) -> Result<RedemptionPausesResponse, ContractError> {
         let source = SOURCES.may_load(deps.storage, &asset.key())?;
         for registered in source.iter().flat_map(|source| source.parts()).filter_map(Registered::of) {
             for &pool in registered.pools {
-                // A pool or swap contract that does not exist cannot be paused either.
-                let Some(quote) = pools::assets_of(deps, registered.swap, pool).into_iter().nth(1) else {
+                // Skip nonexistent pools, which cannot be paused.
+                let Some(quote) = pools::query_pool_assets(deps, registered.swap, pool).into_iter().nth(1)
+                else {
                     continue;
                 };
                 let name = swap::Switch::Swap(pool).to_string();

@@ -26,7 +26,7 @@ pub fn set(
     if source.is_fixed() && asset == Asset::Cw20(USDM.load(deps.storage)?) {
         return Err(ContractError::SourceForbidden { asset });
     }
-    assert_has_depth(deps.as_ref(), &asset, &source)?;
+    assert_xms_has_pool(deps.as_ref(), &asset, &source)?;
     let key = asset.key();
     let before = SOURCES.may_load(deps.storage, &key)?;
     if before.is_none() {
@@ -34,7 +34,7 @@ pub fn set(
         ListError::unless_at_most("assets", listed.saturating_add(1), MAX_ASSETS)?;
     }
     if before.as_ref().and_then(Source::feeders) != source.feeders() {
-        match feed_for(deps.as_ref(), env, &asset, &source)? {
+        match initial_feed(deps.as_ref(), env, &asset, &source)? {
             Some(feed) => FEEDS.save(deps.storage, &key, &feed)?,
             None => FEEDS.remove(deps.storage, &key),
         }
@@ -48,7 +48,12 @@ pub fn set(
 
 /// Initial state for a new feeder set: no reports, and the last known price. Without that price, an exit in
 /// the same transaction would count the asset as worthless, and the new feeders would have no speed limit.
-fn feed_for(deps: Deps, env: &Env, asset: &Asset, source: &Source) -> Result<Option<Feed>, ContractError> {
+fn initial_feed(
+    deps: Deps,
+    env: &Env,
+    asset: &Asset,
+    source: &Source,
+) -> Result<Option<Feed>, ContractError> {
     let (Some((feeders, rules)), now) = (source.feeders(), env.block.time.seconds()) else {
         return Ok(None);
     };
@@ -64,14 +69,14 @@ fn feed_for(deps: Deps, env: &Env, asset: &Asset, source: &Source) -> Result<Opt
 
 /// Requires the XMS source to keep a pool once it has had one. The depth limit applies permanently from then
 /// on, so without a pool the supply cap and the redemption budgets would be 0.
-fn assert_has_depth(deps: Deps, asset: &Asset, source: &Source) -> Result<(), ContractError> {
-    let counted = source.is_pooled() || POOLED.has(deps.storage, &asset.key());
-    if !counted || Treasury::find(deps)?.is_none_or(|treasury| treasury.xms != *asset) {
+fn assert_xms_has_pool(deps: Deps, asset: &Asset, source: &Source) -> Result<(), ContractError> {
+    let requires_depth = source.is_pooled() || POOLED.has(deps.storage, &asset.key());
+    if !requires_depth || Treasury::find(deps)?.is_none_or(|treasury| treasury.xms != *asset) {
         return Ok(());
     }
     let usdm = Asset::Cw20(USDM.load(deps.storage)?);
     let provides_depth = |swap: &Addr, pool: u32| {
-        let assets = pools::assets_of(deps, swap, pool);
+        let assets = pools::query_pool_assets(deps, swap, pool);
         matches!(assets.as_slice(), [base, quote, ..] if base.asset == *asset && quote.asset != usdm)
     };
     let has_depth = source

@@ -1,4 +1,4 @@
-//! The speed limit on prices from feeders.
+//! Rate limiting of feeder price changes (the "speed limit").
 //!
 //! An anchor price trails the accepted median at a limited rate. It caps the price at which deposits are
 //! valued and sets a floor on the price for payouts. Colluding feeders therefore need hours to move a price
@@ -17,24 +17,26 @@ use crate::error::ContractError;
 use crate::state::{Feed, FEEDS};
 
 const BPS: u128 = 10_000;
-/// How far a price can be above the anchor, and how fast the anchor rises per minute, in basis points.
+/// Maximum deviation of a price above the anchor price, in basis points.
 const MAX_INSTANT_RISE: u128 = 500;
+/// Maximum increase of the anchor price per minute, in basis points.
 const RISE_PER_MINUTE: u128 = 20;
-/// The downward limits. They are looser because markets fall faster than they rise, and exits underpay while
-/// the anchor lags.
+/// Maximum deviation of a price below the anchor price, in basis points. Downward limits are looser because
+/// markets fall faster than they rise, and exits underpay while the anchor lags.
 const MAX_INSTANT_FALL: u128 = 1_000;
+/// Maximum rate at which the anchor price falls, in basis points per minute.
 const FALL_PER_MINUTE: u128 = 100;
 
 impl Feed {
-    /// The anchor at a block time; none before the first median.
+    /// Returns the rate limiter's anchor price at `now`, or `None` if no median has been accepted yet.
     pub fn anchor_at(&self, now: u64) -> Option<Decimal> {
         let median = self.median?;
         let anchor = self.anchor.unwrap_or(median.price);
         let elapsed = u128::from(now.saturating_sub(median.time.max(self.held_until.unwrap_or(0))));
         let minute = BPS * 60;
-        let grown = |per_minute: u128| minute.saturating_add(per_minute.saturating_mul(elapsed));
-        let highest = scaled(anchor, grown(RISE_PER_MINUTE), minute);
-        let lowest = scaled(anchor, minute, grown(FALL_PER_MINUTE));
+        let growth_factor = |per_minute: u128| minute.saturating_add(per_minute.saturating_mul(elapsed));
+        let highest = scale_price(anchor, growth_factor(RISE_PER_MINUTE), minute);
+        let lowest = scale_price(anchor, minute, growth_factor(FALL_PER_MINUTE));
         Some(median.price.min(highest).max(lowest))
     }
 }
@@ -51,12 +53,12 @@ pub fn sync_pause(storage: &mut dyn Storage, now: u64, key: &str) -> Result<(), 
 }
 
 /// Applies the speed limit: clamps the median to the allowed range and widens the band to reach that range.
-pub fn limited(reported: Price, anchor: Option<Decimal>) -> Price {
+pub fn apply_rate_limit(reported: Price, anchor: Option<Decimal>) -> Price {
     let Some(anchor) = anchor else {
         return reported;
     };
-    let ceiling = scaled(anchor, BPS + MAX_INSTANT_RISE, BPS);
-    let floor = scaled(anchor, BPS - MAX_INSTANT_FALL, BPS);
+    let ceiling = scale_price(anchor, BPS + MAX_INSTANT_RISE, BPS);
+    let floor = scale_price(anchor, BPS - MAX_INSTANT_FALL, BPS);
     Price {
         band: PriceBand { low: reported.band.low.min(ceiling), high: reported.band.high.max(floor) },
         median: reported.median.min(ceiling).max(floor),
@@ -65,6 +67,6 @@ pub fn limited(reported: Price, anchor: Option<Decimal>) -> Price {
 }
 
 /// Scales a price, rounding down. Saturates so that an extreme report cannot make later reports fail.
-fn scaled(price: Decimal, numerator: u128, denominator: u128) -> Decimal {
+fn scale_price(price: Decimal, numerator: u128, denominator: u128) -> Decimal {
     mul_div_floor(price.atomics().u128(), numerator, denominator).map_or(Decimal::MAX, Decimal::raw)
 }

@@ -12,7 +12,7 @@ use crate::state::{self, CONFIG};
 pub fn execute(deps: DepsMut, sender: &Addr, pools: &[u32]) -> Result<Response, ContractError> {
     ListError::unless_at_most("pools", pools.len(), MAX_POOLS_PER_CALL)?;
     let mut due: BTreeMap<Asset, Uint128> = BTreeMap::new();
-    // Avoids paying the fees of a pool twice.
+    // Deduplicate the pool ids.
     for pool in BTreeSet::from_iter(pools.iter().copied()) {
         let terms = state::terms(deps.storage, pool)?;
         let Some(mut book) = state::book(deps.storage, pool)? else {

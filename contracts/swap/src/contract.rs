@@ -41,14 +41,14 @@ pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: Instanti
 #[entry_point]
 pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> Result {
     let (env, sender) = (&env, &info.sender);
-    let takes_coins = matches!(
+    let accepts_funds = matches!(
         msg,
         ExecuteMsg::CreatePool { .. }
             | ExecuteMsg::Provide { .. }
             | ExecuteMsg::Swap { .. }
             | ExecuteMsg::SwapExactOut { .. }
     );
-    if !takes_coins {
+    if !accepts_funds {
         nonpayable(&info)?;
     }
     match msg {
@@ -155,33 +155,33 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
             to_json_binary(&query::natives(deps, start_after.as_deref(), limit)?)
         }
         QueryMsg::SimulateSwap { offer, amount, route, min_out, deadline } => {
-            to_json_binary(&simulation(env, deadline, || {
+            to_json_binary(&run_simulation(env, deadline, || {
                 let payment = AssetAmount { asset: offer.check(deps.api)?, amount };
                 let mode = trade::Withdrawal::ExactIn { min_out: min_out.unwrap_or_default() };
                 trade::simulate(deps, env, &payment, &route, mode)
             }))
         }
         QueryMsg::SimulateSwapExactOut { offer, amount_out, route, max_in, deadline } => {
-            to_json_binary(&simulation(env, deadline, || {
+            to_json_binary(&run_simulation(env, deadline, || {
                 let amount = max_in.unwrap_or(Uint128::MAX);
                 let payment = AssetAmount { asset: offer.check(deps.api)?, amount };
                 trade::simulate(deps, env, &payment, &route, trade::Withdrawal::ExactOut { amount_out })
             }))
         }
         QueryMsg::SimulateProvide { pool, amounts, min_lp, deadline, sender } => {
-            to_json_binary(&simulation(env, deadline, || {
+            to_json_binary(&run_simulation(env, deadline, || {
                 let min_lp = min_lp.unwrap_or_default();
                 let sender = sender.map(|sender| checked_address(deps.api, "sender", &sender)).transpose()?;
                 provide::simulate(deps, env, sender.as_ref(), &Provision { pool, amounts: &amounts, min_lp })
             }))
         }
         QueryMsg::SimulateWithdraw { pool, lp, min_outs, deadline } => {
-            to_json_binary(&simulation(env, deadline, || {
+            to_json_binary(&run_simulation(env, deadline, || {
                 withdraw::simulate(deps, env, pool, lp, &withdraw::Withdrawal::All { min_outs })
             }))
         }
         QueryMsg::SimulateWithdrawOne { pool, lp, asset, min_out, deadline } => {
-            to_json_binary(&simulation(env, deadline, || {
+            to_json_binary(&run_simulation(env, deadline, || {
                 let mode = withdraw::Withdrawal::One { asset, min_out: min_out.unwrap_or_default() };
                 withdraw::simulate(deps, env, pool, lp, &mode)
             }))
@@ -196,7 +196,7 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
 }
 
 /// Runs a simulation, checking the deadline if one is given.
-fn simulation<T>(env: &Env, deadline: Option<u64>, call: impl FnOnce() -> Result<T>) -> Simulation<T> {
+fn run_simulation<T>(env: &Env, deadline: Option<u64>, call: impl FnOnce() -> Result<T>) -> Simulation<T> {
     Simulation::of(
         deadline.map_or(Ok(()), |deadline| Ok(assert_deadline(env, deadline)?)).and_then(|()| call()),
     )

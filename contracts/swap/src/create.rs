@@ -24,16 +24,16 @@ pub fn execute(
     let config = CONFIG.load(deps.storage)?;
     let owner = cw_ownable::is_owner(deps.storage, sender)?;
     let fee = config.creation_fee.clone().filter(|_| !owner);
-    let terms = terms(deps.as_ref(), env, sender, pool, assets)?;
+    let terms = build_pool_terms(deps.as_ref(), env, sender, pool, assets)?;
     let key = key(matches!(pool, NewPool::Stable { .. }), &terms.assets);
     if let Some(id) = POOL_OF.may_load(deps.storage, &key)? {
         return Err(ListError::duplicate("a pool with these assets", id).into());
     }
     let id = POOLS.load(deps.storage)?.checked_add(1);
     let id = id.ok_or(ListError::TooMany { what: "pools", count: usize::MAX, max: usize::MAX })?;
-    let payment = pay_fee(&config, info, fee)?;
+    let payment = charge_creation_fee(&config, info, fee)?;
 
-    let (lp_token, instantiate) = lp_token(deps.as_ref(), env, &config, id)?;
+    let (lp_token, instantiate) = instantiate_lp_token(deps.as_ref(), env, &config, id)?;
     POOLS.save(deps.storage, &id)?;
     POOL_OF.save(deps.storage, &key, &id)?;
     state::save_terms(deps.storage, id, &terms)?;
@@ -66,7 +66,7 @@ pub fn kind_name(kind: &Kind) -> &'static str {
     }
 }
 
-fn terms(
+fn build_pool_terms(
     deps: Deps,
     env: &Env,
     sender: &Addr,
@@ -88,7 +88,7 @@ fn terms(
     for asset in assets {
         let asset = asset.check(deps.api)?;
         if checked.contains(&asset) {
-            return Err(ListError::duplicate("an asset of the pool", asset).into());
+            return Err(ListError::duplicate("an entry for this asset", asset).into());
         }
         decimals.push(decimals_of(deps, &asset)?);
         assert_not_lp_token(deps, env, &asset)?;
@@ -125,8 +125,8 @@ pub fn decimals_of(deps: Deps, asset: &Asset) -> Result<u8, ContractError> {
     Ok(decimals)
 }
 
-/// LP tokens cannot be assets of pools: they are burned when sent to this contract, so a pool would count
-/// tokens that no longer exist.
+/// Rejects LP tokens as pool assets. They are burned when sent to this contract, so the reserves would
+/// include tokens that no longer exist.
 fn assert_not_lp_token(deps: Deps, env: &Env, asset: &Asset) -> Result<(), ContractError> {
     let Asset::Cw20(token) = asset else {
         return Ok(());
@@ -138,8 +138,8 @@ fn assert_not_lp_token(deps: Deps, env: &Env, asset: &Asset) -> Result<(), Contr
     Ok(())
 }
 
-/// The creation fee goes directly to the fee collector.
-fn pay_fee(
+/// Builds the messages that send the pool creation fee to the fee collector.
+fn charge_creation_fee(
     config: &Config,
     info: &MessageInfo,
     fee: Option<AssetAmount>,
@@ -157,9 +157,14 @@ fn pay_fee(
     Ok(messages)
 }
 
-/// The future address of the pool's LP token, and the message that instantiates it there. It has no admin, so
-/// it can never be migrated.
-fn lp_token(deps: Deps, env: &Env, config: &Config, pool: u32) -> Result<(Addr, WasmMsg), ContractError> {
+/// Returns the predicted address of the pool's LP token and its `Instantiate2` message. The token has no
+/// admin, so it cannot be migrated.
+fn instantiate_lp_token(
+    deps: Deps,
+    env: &Env,
+    config: &Config,
+    pool: u32,
+) -> Result<(Addr, WasmMsg), ContractError> {
     let salt = pool.to_be_bytes();
     let creator = deps.api.addr_canonicalize(env.contract.address.as_str())?;
     let address = instantiate2_address(config.lp_checksum.as_slice(), &creator, &salt)

@@ -5,7 +5,7 @@ use thiserror::Error;
 
 /// Swap errors. Each reports the offending value and the limit.
 ///
-/// A contract error, displayed as its [`Refusal`].
+/// Each error is displayed as its [`Refusal`].
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {

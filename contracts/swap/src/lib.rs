@@ -1,8 +1,8 @@
 //! Mars Swap: constant-product and StableSwap pools in one contract, with price history.
 //!
-//! Emergency controls: the owner, the guardian or the pauser pauses `swap` or `provide` of a pool, and the
-//! owner quarantines an asset of a stable pool by lowering its maximum share. Withdrawing a share of every
-//! asset always works, as do collecting fees, all other pools and all queries.
+//! Emergency controls: the owner, guardian or pauser can pause swaps or deposits per pool, and the owner can
+//! quarantine an asset in a stable pool by lowering its share limit. Pro-rata withdrawals, fee collection and
+//! queries cannot be paused.
 
 #![deny(clippy::arithmetic_side_effects)]
 

@@ -10,53 +10,54 @@ use serde::{Deserialize, Serialize};
 
 use crate::error::ContractError;
 use crate::market::curve;
-use crate::state::{self, Book, StoredBook, Terms};
+use crate::state::{self, Book, StoredPoolState, Terms};
 
 /// Averaging window, in seconds.
 pub const WINDOW: u64 = 1_800;
 
-/// The size of a pool.
+/// A pool's liquidity, measured by its invariant and its quote reserve.
 #[derive(Serialize, Deserialize, Clone, Copy, Default)]
 pub struct Liquidity {
-    /// √k, or D in a stable pool.
+    /// Curve invariant: √k for a constant-product pool, D for a stable pool.
     pub invariant: u128,
-    /// Reserve of the second asset, base units.
+    /// Reserve of the quote asset, in base units.
     pub quote: u128,
 }
 
 impl Liquidity {
-    /// Measures the pool. If the invariant cannot be computed it is treated as 0, so that withdrawals still
-    /// work.
-    pub fn of(terms: &Terms, reserves: &[u128], now: u64) -> Self {
+    /// Computes liquidity from the reserves. The invariant falls back to 0 if it cannot be computed, so that
+    /// withdrawals still work.
+    pub fn from_reserves(terms: &Terms, reserves: &[u128], now: u64) -> Self {
         Self {
             invariant: curve(terms, now).invariant(reserves).unwrap_or_default(),
             quote: reserves.get(1).copied().unwrap_or_default(),
         }
     }
 
-    /// The average as of the end of the previous block.
+    /// The pool's average liquidity as of the end of the previous block.
     pub(crate) fn average(
         storage: &dyn Storage,
         pool: u32,
         terms: &Terms,
-        stored: &StoredBook,
+        stored: &StoredPoolState,
         now: u64,
     ) -> Result<Self, ContractError> {
         let book = &stored.book;
         let average = match stored.average {
             Some(average) => average,
-            None => Self::first_average(storage, pool, terms, book)?,
+            None => Self::initial_average(storage, pool, terms, book)?,
         };
-        let (held, elapsed) = (Self::of(terms, &book.reserves, now), now.saturating_sub(book.changed));
+        let (current, elapsed) =
+            (Self::from_reserves(terms, &book.reserves, now), now.saturating_sub(book.changed));
         Ok(Self {
-            invariant: follow(average.invariant, held.invariant, elapsed, WINDOW)?,
-            quote: follow(average.quote, held.quote, elapsed, WINDOW)?,
+            invariant: follow(average.invariant, current.invariant, elapsed, WINDOW)?,
+            quote: follow(average.quote, current.quote, elapsed, WINDOW)?,
         })
     }
 
     /// Seeds the average for pool state written before 0.16.0: the liquidity before its last update,
     /// excluding deposits too recent to count.
-    fn first_average(
+    fn initial_average(
         storage: &dyn Storage,
         pool: u32,
         terms: &Terms,
@@ -68,22 +69,23 @@ impl Liquidity {
             return Ok(Self::default());
         }
         let average_supply = shares.average_until(book.changed)?.min(supply);
-        let held = Self::of(terms, &book.before, book.changed);
+        let previous = Self::from_reserves(terms, &book.before, book.changed);
         Ok(Self {
-            invariant: mul_div_floor(held.invariant, average_supply, supply)?,
-            quote: mul_div_floor(held.quote, average_supply, supply)?,
+            invariant: mul_div_floor(previous.invariant, average_supply, supply)?,
+            quote: mul_div_floor(previous.quote, average_supply, supply)?,
         })
     }
 
-    /// Converts this liquidity to LP tokens, rounding down, given that `supply` represents `whole`.
+    /// Converts this liquidity to LP tokens, rounding down, given the pool's `total` liquidity and LP
+    /// `supply`.
     ///
     /// The quote reserve limits the result, because the same √k is worth more at a higher price, and anyone
-    /// can set the price of a nearly empty pool. `whole.quote` is 0 if that does not apply.
-    pub fn in_lp_units(self, whole: Self, supply: u128) -> Result<u128, MathError> {
-        if whole.invariant == 0 {
+    /// can set the price of a nearly empty pool. A `total.quote` of 0 disables this limit.
+    pub fn to_lp_tokens(self, total: Self, supply: u128) -> Result<u128, MathError> {
+        if total.invariant == 0 {
             return Ok(0);
         }
-        let units = mul_div_floor(self.invariant, supply, whole.invariant)?;
-        Ok(mul_div_floor(self.quote, supply, whole.quote).map_or(units, |limit| units.min(limit)))
+        let units = mul_div_floor(self.invariant, supply, total.invariant)?;
+        Ok(mul_div_floor(self.quote, supply, total.quote).map_or(units, |limit| units.min(limit)))
     }
 }

@@ -1,4 +1,4 @@
-//! A pool during a call: loaded once, changed in memory, and saved once.
+//! In-memory pool state, loaded and saved once per call.
 
 use cosmwasm_std::{Storage, Uint128};
 use mars_math::{Curve, MathError, PoolFee};
@@ -8,7 +8,7 @@ use mars_types::Asset;
 use crate::error::ContractError;
 use crate::liquidity::Liquidity;
 use crate::rings::{self, NewPoints};
-use crate::state::{self, Book, Kind, Series, StoredBook, Terms};
+use crate::state::{self, Book, Kind, Series, StoredPoolState, Terms};
 
 pub struct Market {
     pub pool: u32,
@@ -21,18 +21,19 @@ pub struct Market {
 }
 
 impl Market {
-    /// Loads a pool with liquidity and records its price and liquidity up to now, so that its reserves can change.
+    /// Loads a pool and brings its price accumulators and average liquidity up to date. Fails if the pool is
+    /// empty.
     pub fn open(storage: &dyn Storage, pool: u32, now: u64) -> Result<Self, ContractError> {
         let terms = state::terms(storage, pool)?;
-        let stored = state::stored_book(storage, pool)?.ok_or(ContractError::EmptyPool { pool })?;
+        let stored = state::load_pool_state(storage, pool)?.ok_or(ContractError::EmptyPool { pool })?;
         let average = Liquidity::average(storage, pool, &terms, &stored, now)?;
-        let StoredBook { book, idle, .. } = stored;
+        let StoredPoolState { book, idle, .. } = stored;
         let mut market = Self { pool, terms, book, idle, average, now, points: NewPoints::default() };
         market.record_price()?;
         Ok(market)
     }
 
-    /// A pool that receives its initial liquidity.
+    /// Initializes a pool's state from its first deposit.
     pub fn first(pool: u32, terms: Terms, amounts: &[u128], now: u64) -> Self {
         let zero = vec![0; amounts.len()];
         let series = vec![Series::default(); amounts.len().saturating_sub(1)];
@@ -51,12 +52,11 @@ impl Market {
 
     pub fn save(self, storage: &mut dyn Storage) -> Result<(), ContractError> {
         rings::save(storage, self.pool, self.points)?;
-        let stored = StoredBook { book: self.book, idle: self.idle, average: Some(self.average) };
-        Ok(state::store_book(storage, self.pool, &stored)?)
+        let stored = StoredPoolState { book: self.book, idle: self.idle, average: Some(self.average) };
+        Ok(state::save_pool_state(storage, self.pool, &stored)?)
     }
 
-    /// Before the first change in a block, records the price since the last change and snapshots the
-    /// reserves.
+    /// Updates the price accumulators and snapshots the reserves, once per block.
     fn record_price(&mut self) -> Result<(), ContractError> {
         if self.now <= self.book.changed {
             return Ok(());
@@ -93,7 +93,7 @@ impl Market {
         self.settle(reserves, protocol)
     }
 
-    /// Same as [`Market::trade`], without checking the share limits.
+    /// Updates the reserves and accrues protocol fees without checking the share limits.
     pub fn settle(&mut self, reserves: Vec<u128>, protocol: &[u128]) -> Result<(), ContractError> {
         for (owed, fee) in self.book.owed.iter_mut().zip(protocol) {
             let formula = || format!("{owed} + {fee}");
@@ -118,7 +118,7 @@ pub fn amplification(ramp: &Ramp, now: u64) -> u32 {
     let length = ramp.end.saturating_sub(ramp.start);
     let elapsed = now.saturating_sub(ramp.start).min(length);
     let distance = u64::from(ramp.to.abs_diff(ramp.from));
-    // A ramp without a duration is complete.
+    // A zero-length ramp jumps straight to its target.
     let moved = distance.saturating_mul(elapsed).checked_div(length).unwrap_or(distance);
     let moved = u32::try_from(moved).unwrap_or(u32::MAX);
     if ramp.to > ramp.from {
@@ -134,14 +134,14 @@ pub fn amplification(ramp: &Ramp, now: u64) -> u32 {
 /// work.
 pub fn series_until(terms: &Terms, book: &Book, now: u64) -> Result<Vec<Series>, ContractError> {
     let curve = curve(terms, now);
-    let until = |(quote, series): (usize, &Series)| {
+    let extrapolate = |(quote, series): (usize, &Series)| {
         let spot = curve.price18(&book.reserves, 0, quote.saturating_add(1));
         let last = (series.last > 0).then_some(series.last);
         let price = spot.map_or(series.last, |(floor, _)| mars_math::limited_step(floor, last));
         let point = mars_math::Point { time: book.changed, cumulative: series.cumulative };
         Ok(Series { cumulative: point.later(price, now)?.cumulative, last: price })
     };
-    book.series.iter().enumerate().map(until).collect()
+    book.series.iter().enumerate().map(extrapolate).collect()
 }
 
 /// Rejects a trade that raises the share of an asset in a stable pool above its maximum. Shares are compared

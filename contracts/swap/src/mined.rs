@@ -12,7 +12,7 @@ use crate::state::{Kind, DOLLARS, MINED};
 
 const DAY: u64 = 86_400;
 /// Account key under which the daily total is stored.
-const ALL: &[u8] = &[];
+const TOTAL_KEY: &[u8] = &[];
 
 /// Adds a swap's protocol fees to `miner`'s total for the day.
 pub fn record(
@@ -30,7 +30,7 @@ pub fn record(
         return Ok(());
     }
     let day = u32::try_from(env.block.time.seconds() / DAY).unwrap_or(u32::MAX);
-    for account in [miner, ALL] {
+    for account in [miner, TOTAL_KEY] {
         let before = MINED.may_load(storage, (day, account))?.unwrap_or_default();
         MINED.save(storage, (day, account), &mars_math::plus(before, paid)?)?;
     }
@@ -52,6 +52,7 @@ fn fee_value(storage: &dyn Storage, market: &Market, hop: &HopReceipt) -> Result
     Ok(mars_math::value_floor(hop.protocol_fee.u128(), PRICE_ONE, decimals)?)
 }
 
+/// Returns the reward-eligible fees for each of the given days, for `account` and in total.
 pub fn days(deps: Deps, days: &[u32], account: Option<String>) -> Result<MinedResponse, ContractError> {
     ListError::unless_at_most("days", days.len(), MAX_MINED_DAYS)?;
     let account = account.map(|address| checked_address(deps.api, "account", &address)).transpose()?;
@@ -66,7 +67,7 @@ pub fn days(deps: Deps, days: &[u32], account: Option<String>) -> Result<MinedRe
             Some(account) => paid(*day, account.as_slice())?,
             None => Uint128::zero(),
         };
-        Ok::<_, ContractError>(MinedDay { day: *day, own, all: paid(*day, ALL)? })
+        Ok::<_, ContractError>(MinedDay { day: *day, own, all: paid(*day, TOTAL_KEY)? })
     };
     Ok(MinedResponse { days: days.iter().map(day).collect::<Result<_, _>>()? })
 }

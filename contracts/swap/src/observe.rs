@@ -10,9 +10,9 @@ use crate::error::ContractError;
 use crate::liquidity::{Liquidity, WINDOW};
 use crate::market::{curve, series_until};
 use crate::rings;
-use crate::state::{self, uints, Book, Kind, Series, StoredBook, Terms};
+use crate::state::{self, uints, Book, Kind, Series, StoredPoolState, Terms};
 
-/// Pools as of the end of the previous block.
+/// Returns each pool's reserves, prices and TWAPs as of the end of the previous block.
 pub fn pools(
     deps: Deps,
     env: &Env,
@@ -48,16 +48,16 @@ fn observe_pool(deps: Deps, now: u64, pool: u32, windows: &[u64]) -> Result<Pool
         prices: vec![],
         paused: mars_control::load_switch(deps.storage, &Switch::Swap(pool).to_string())?.paused(now),
     };
-    let Some(stored) = state::stored_book(deps.storage, pool)? else {
+    let Some(stored) = state::load_pool_state(deps.storage, pool)? else {
         return Ok(observation);
     };
     let average = Liquidity::average(deps.storage, pool, &terms, &stored, now)?;
-    let (book, end) = previous_block(&terms, stored, now)?;
+    let (book, end) = state_at_previous_block(&terms, stored, now)?;
     observation.reserves = uints(&book.reserves);
     if book.reserves.contains(&0) {
         return Ok(observation);
     }
-    let history = History { deps, now, pool, terms: &terms, book: &book, opened: shares.opened };
+    let history = PriceHistory { deps, now, pool, terms: &terms, book: &book, opened: shares.opened };
     let invariant = curve(&terms, now).invariant(&book.reserves)?;
     observation.invariant = match (&terms.kind, observation.reserves.as_slice()) {
         (Kind::ConstantProduct, [x, y]) => PoolInvariant::ConstantProduct(x.full_mul(*y)),
@@ -67,17 +67,21 @@ fn observe_pool(deps: Deps, now: u64, pool: u32, windows: &[u64]) -> Result<Pool
     observation.changed = Some(book.changed);
     observation.prices = history.prices(&end, windows)?;
     let quote = match terms.kind {
-        Kind::ConstantProduct => history.fair_quote(&observation, &end, windows)?,
+        Kind::ConstantProduct => history.fair_quote_reserve(&observation, &end, windows)?,
         Kind::Stable { .. } => 0,
     };
-    let units = average.in_lp_units(Liquidity { invariant, quote }, observation.lp_supply.u128())?;
+    let units = average.to_lp_tokens(Liquidity { invariant, quote }, observation.lp_supply.u128())?;
     observation.average_lp_supply = Some(units.into());
     Ok(observation)
 }
 
 /// The reserves and the price history at the end of the previous block, and the cumulative prices up to now.
-fn previous_block(terms: &Terms, stored: StoredBook, now: u64) -> Result<(Book, Vec<Series>), ContractError> {
-    let StoredBook { mut book, idle, .. } = stored;
+fn state_at_previous_block(
+    terms: &Terms,
+    stored: StoredPoolState,
+    now: u64,
+) -> Result<(Book, Vec<Series>), ContractError> {
+    let StoredPoolState { mut book, idle, .. } = stored;
     let end = series_until(terms, &book, now)?;
     if book.changed < now {
         return Ok((book, end));
@@ -85,7 +89,7 @@ fn previous_block(terms: &Terms, stored: StoredBook, now: u64) -> Result<(Book, 
     book.reserves.clone_from(&book.before);
     book.changed = now.saturating_sub(idle);
     for series in &mut book.series {
-        // Cannot saturate, because this block added exactly that much.
+        // Undo this block's accumulator update. The same amount was added, so this cannot underflow.
         series.cumulative = series.cumulative.saturating_sub(series.last.saturating_mul(idle.into()));
     }
     for ring in [&mut book.fast, &mut book.slow].into_iter().filter(|ring| ring.time == now) {
@@ -95,7 +99,7 @@ fn previous_block(terms: &Terms, stored: StoredBook, now: u64) -> Result<(Book, 
 }
 
 /// The price history of a pool.
-struct History<'a> {
+struct PriceHistory<'a> {
     deps: Deps<'a>,
     now: u64,
     pool: u32,
@@ -104,8 +108,9 @@ struct History<'a> {
     opened: u64,
 }
 
-impl History<'_> {
-    /// Spot prices at the end of the previous block, and averages up to now, where `end` has the cumulative prices.
+impl PriceHistory<'_> {
+    /// Returns the previous block's spot price and the TWAPs for each quote asset. `end` holds the current
+    /// cumulative prices.
     fn prices(&self, end: &[Series], windows: &[u64]) -> Result<Vec<BasePrice>, ContractError> {
         let curve = curve(self.terms, self.now);
         let quotes = self.terms.assets.iter().skip(1).zip(end).enumerate();
@@ -125,7 +130,7 @@ impl History<'_> {
 
     /// The quote reserve of a constant-product pool at the lower of spot and the 30-minute TWAP, which is how
     /// the oracle values it.
-    fn fair_quote(
+    fn fair_quote_reserve(
         &self,
         snapshot: &PoolObservation,
         end: &[Series],
@@ -134,24 +139,27 @@ impl History<'_> {
         let (Some(price), Some(end)) = (snapshot.prices.first(), end.first()) else {
             return Ok(0);
         };
-        let half_hour = match windows.iter().zip(&price.twaps).find(|(window, _)| **window == WINDOW) {
+        let twap_30m = match windows.iter().zip(&price.twaps).find(|(window, _)| **window == WINDOW) {
             Some((_, known)) => *known,
             None => self.twap(0, end.cumulative, WINDOW)?,
         };
-        Ok(snapshot.side_floor(1, PriceBand::exact(half_hour.low.min(price.spot.low)))?)
+        Ok(snapshot.side_floor(1, PriceBand::exact(twap_30m.low.min(price.spot.low)))?)
     }
 
-    /// The average over a window that ends now, where `end` is the current cumulative price.
+    /// Computes the TWAP over the last `window` seconds. `end` is the current cumulative price.
     fn twap(&self, series: usize, end: u128, window: u64) -> Result<PriceBand, ContractError> {
         let start = self.now.saturating_sub(window).max(self.opened);
-        let average =
-            mars_math::average(self.sum_at(series, end, start)?, end, self.now.saturating_sub(start))?;
+        let average = mars_math::average(
+            self.cumulative_price_at(series, end, start)?,
+            end,
+            self.now.saturating_sub(start),
+        )?;
         Ok(band(average.floor, average.ceil))
     }
 
     /// The cumulative price at an earlier `time`. Interpolates from the last update, or from the ring buffers
     /// if `time` precedes it.
-    fn sum_at(&self, series: usize, end: u128, time: u64) -> Result<Average, ContractError> {
+    fn cumulative_price_at(&self, series: usize, end: u128, time: u64) -> Result<Average, ContractError> {
         let stored = self.book.series.get(series).ok_or(MathError::NoAsset { index: series })?;
         let latest = Point { time: self.book.changed, cumulative: stored.cumulative };
         if time < latest.time {
@@ -164,6 +172,7 @@ impl History<'_> {
     }
 }
 
+/// Builds a price band from raw 18-decimal prices.
 pub fn band(low: u128, high: u128) -> PriceBand {
     PriceBand { low: Decimal::raw(low), high: Decimal::raw(high) }
 }

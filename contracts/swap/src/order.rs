@@ -27,6 +27,7 @@ impl Order {
         Ok(Self { sender, recipient, miner: None })
     }
 
+    /// Sets the account that earns trading rewards for this swap.
     pub fn mined_by(self, deps: Deps, miner: Option<String>) -> Result<Self, ContractError> {
         let Some(miner) = miner else {
             return Ok(self);

@@ -17,7 +17,8 @@ enum Query {
     RedemptionPauses {},
 }
 
-/// The pauser has the same limits as a guardian, but no sunset (R68).
+/// Pauses swaps or deposits for a pool. The pauser has the same limits as a guardian, but its role does not
+/// expire (R68).
 pub fn pause(deps: DepsMut, env: &Env, sender: &Addr, switch: Switch) -> Result<Response, ContractError> {
     let name = name(deps.as_ref(), switch)?;
     let is_pauser = CONFIG.load(deps.storage)?.pauser.is_some_and(|pauser| pauser == sender);
@@ -34,28 +35,28 @@ pub fn pause(deps: DepsMut, env: &Env, sender: &Addr, switch: Switch) -> Result<
 }
 
 /// End of the shared redemption pause cooldown, if the XMS price depends on this pool. The oracle is looked
-/// up in the DAO's registry, so this returns `None` under any other owner.
+/// up in the DAO's registry, so this returns `None` unless the DAO is the owner.
 fn redemption_cooldown(deps: Deps, env: &Env, pool: u32) -> Option<u64> {
     #[derive(Deserialize)]
-    struct Dao {
+    struct DaoConfig {
         contracts: Vec<Member>,
     }
     #[derive(Deserialize)]
-    struct Shared {
+    struct RedemptionPauses {
         pools: Vec<SwapPool>,
         rests_until: u64,
     }
     let owner = cw_ownable::get_ownership(deps.storage).ok()?.owner?;
-    let dao: Dao = mars_control::query(deps.querier, &owner, &Query::Config {}).ok()?;
+    let dao: DaoConfig = mars_control::query(deps.querier, &owner, &Query::Config {}).ok()?;
     let pool = SwapPool { swap: env.contract.address.clone(), pool };
     dao.contracts.iter().filter(|member| member.role == Role::Oracle).find_map(|oracle| {
         let query = Query::RedemptionPauses {};
-        let shared: Shared = mars_control::query(deps.querier, &oracle.address, &query).ok()?;
+        let shared: RedemptionPauses = mars_control::query(deps.querier, &oracle.address, &query).ok()?;
         shared.pools.contains(&pool).then_some(shared.rests_until)
     })
 }
 
-/// Only existing pools have switches.
+/// Returns the name of a pool's pause switch. Fails if the pool does not exist.
 pub fn name(deps: Deps, switch: Switch) -> Result<String, ContractError> {
     let (Switch::Swap(pool) | Switch::Provide(pool)) = switch;
     state::terms(deps.storage, pool)?;

@@ -30,8 +30,7 @@ pub fn take(
             Asset::Cw20(token) => messages.push(tokens::transfer_from(token, sender, contract, *amount)?),
         }
     }
-    // The chain sorts attached coins and does not merge duplicates, so the order in which they were sent does
-    // not matter.
+    // Compare the attached coins regardless of order, because the chain sorts them by denom.
     let attached = funds.len() == expected.len() && expected.iter().all(|coin| funds.contains(coin));
     if !attached {
         return Err(ControlError::wrong_funds(funds, "funds matching the declared amounts").into());

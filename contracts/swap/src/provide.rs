@@ -9,7 +9,7 @@ use crate::order::Order;
 use crate::payment;
 use crate::state::{self, uints, Shares, FARM, OPENERS};
 
-/// Liquidity to add, and the minimum LP tokens for it.
+/// A liquidity deposit and the minimum number of LP tokens to receive.
 pub struct Provision<'a> {
     pub pool: u32,
     /// Amounts added, in base units and in the pool's asset order.
@@ -17,7 +17,7 @@ pub struct Provision<'a> {
     pub min_lp: Uint128,
 }
 
-/// How the assets are paid.
+/// How a liquidity deposit is funded.
 pub enum Payment<'a> {
     /// Native coins are attached, cw20 tokens transferred by allowance.
     FromSender(&'a [Coin]),
@@ -32,7 +32,7 @@ struct Quote {
     shares: Shares,
 }
 
-/// Takes exactly the amounts and mints LP tokens to the recipient.
+/// Deposits the specified amounts into the pool and mints LP tokens to the recipient.
 pub fn execute(
     deps: DepsMut,
     env: &Env,
@@ -42,7 +42,7 @@ pub fn execute(
 ) -> Result<Response, ContractError> {
     let Order { sender, recipient, .. } = order;
     let Provision { pool, amounts, .. } = *provision;
-    let Quote { receipt, market, shares } = quote(deps.as_ref(), env, Some(&sender), provision)?;
+    let Quote { receipt, market, shares } = quote_deposit(deps.as_ref(), env, Some(&sender), provision)?;
     let messages = match payment {
         Payment::FromSender(funds) => {
             let assets = market.terms.assets.iter().cloned().zip(amounts);
@@ -82,7 +82,7 @@ pub fn simulate(
     sender: Option<&Addr>,
     provision: &Provision,
 ) -> Result<ProvideReceipt, ContractError> {
-    Ok(quote(deps, env, sender, provision)?.receipt)
+    Ok(quote_deposit(deps, env, sender, provision)?.receipt)
 }
 
 /// Expands a single-asset deposit into one amount per pool asset.
@@ -95,7 +95,7 @@ pub fn single_asset(deps: Deps, pool: u32, received: &AssetAmount) -> Result<Vec
     Ok(assets.iter().map(amount).collect())
 }
 
-fn quote(
+fn quote_deposit(
     deps: Deps,
     env: &Env,
     sender: Option<&Addr>,
@@ -109,23 +109,23 @@ fn quote(
     if amounts.len() != terms.assets.len() {
         return Err(InvalidInput::new("amounts", amounts.len(), terms.assets.len()).into());
     }
-    let given: Vec<u128> = amounts.iter().map(|amount| amount.u128()).collect();
-    let zeros = || vec![0; given.len()];
+    let deposits: Vec<u128> = amounts.iter().map(|amount| amount.u128()).collect();
+    let zeros = || vec![0; deposits.len()];
     let (market, lp, locked, fees, protocol) = if shares.supply == 0 {
-        assert_opener(deps.storage, pool, sender)?;
-        if let Some(index) = given.iter().position(|amount| *amount == 0) {
+        assert_initial_provider(deps.storage, pool, sender)?;
+        if let Some(index) = deposits.iter().position(|amount| *amount == 0) {
             return Err(InvalidInput::new("amounts", format!("0 at index {index}"), "all assets").into());
         }
-        check_share_limits(&terms, pool, &[], &given)?;
-        let market = Market::first(pool, terms, &given, now);
-        let total_lp = market.curve().first_lp(&given)?;
+        check_share_limits(&terms, pool, &[], &deposits)?;
+        let market = Market::first(pool, terms, &deposits, now);
+        let total_lp = market.curve().first_lp(&deposits)?;
         let lp = total_lp.saturating_sub(LOCKED_LP.u128());
         shares.opened = now;
         (market, lp, LOCKED_LP, zeros(), zeros())
     } else {
         let mut market = Market::open(deps.storage, pool, now)?;
         let reserves = &market.book.reserves;
-        let provided = market.curve().provide(market.fee(), reserves, shares.supply, &given)?;
+        let provided = market.curve().provide(market.fee(), reserves, shares.supply, &deposits)?;
         market.trade(provided.reserves, &provided.protocol)?;
         (market, provided.lp, Uint128::zero(), provided.fees, provided.protocol)
     };
@@ -149,8 +149,13 @@ fn quote(
     Ok(Quote { receipt, market, shares })
 }
 
-/// Only the opener of a reserved pool can provide its initial liquidity, and so set its price.
-fn assert_opener(storage: &dyn Storage, pool: u32, sender: Option<&Addr>) -> Result<(), ContractError> {
+/// If the pool is reserved, checks that the sender is allowed to make the first deposit, which sets the
+/// price.
+fn assert_initial_provider(
+    storage: &dyn Storage,
+    pool: u32,
+    sender: Option<&Addr>,
+) -> Result<(), ContractError> {
     match OPENERS.may_load(storage, pool)? {
         Some(opener) if sender != Some(&opener) => {
             let sender = sender.map_or("anyone", Addr::as_str).into();

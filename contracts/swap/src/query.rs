@@ -81,7 +81,7 @@ pub fn pool_of(
     let checked: Vec<Asset> = assets.iter().map(|asset| asset.check(deps.api)).collect::<Result<_, _>>()?;
     let key = key(stable, &checked);
     let id = POOL_OF.may_load(deps.storage, &key)?;
-    pool(deps, env, id.ok_or(ListError::not_found("pool with the assets in this order", key))?)
+    pool(deps, env, id.ok_or(ListError::not_found("pool for this ordered asset list", key))?)
 }
 
 pub fn pools(
@@ -90,7 +90,7 @@ pub fn pools(
     start_after: Option<u32>,
     limit: Option<u32>,
 ) -> Result<PoolsResponse, ContractError> {
-    let pools = page(deps, start_after, limit)?.map(|id| pool(deps, env, id));
+    let pools = paginate_pool_ids(deps, start_after, limit)?.map(|id| pool(deps, env, id));
     Ok(PoolsResponse { pools: pools.collect::<Result<_, _>>()? })
 }
 
@@ -111,12 +111,13 @@ pub fn pauses(
     start_after: Option<u32>,
     limit: Option<u32>,
 ) -> Result<PausesResponse<Switch>, ContractError> {
-    let switches = page(deps, start_after, limit)?.flat_map(|id| [Switch::Swap(id), Switch::Provide(id)]);
+    let switches =
+        paginate_pool_ids(deps, start_after, limit)?.flat_map(|id| [Switch::Swap(id), Switch::Provide(id)]);
     Ok(mars_control::query_pauses(deps.storage, env, switches)?)
 }
 
-/// Ids of the pools on a page.
-fn page(
+/// Returns the range of pool ids for one page of results.
+fn paginate_pool_ids(
     deps: Deps,
     start_after: Option<u32>,
     limit: Option<u32>,
@@ -136,7 +137,8 @@ pub fn invariants(deps: Deps, env: &Env) -> Result<InvariantsResponse, ContractE
         let terms = state::terms(deps.storage, id)?;
         let shares = state::shares(deps.storage, id)?;
         let supply = Uint128::new(shares.supply);
-        // Burning LP tokens without withdrawing only gives up that share.
+        // Holders can burn LP tokens without withdrawing, so the token supply may be below the recorded
+        // supply.
         match token::query_supply(&deps.querier, &shares.token) {
             Ok(tokens) => {
                 checks.push(Invariant::at_most(format!("lp_tokens_of_{id}_are_shares"), tokens, supply));
@@ -165,8 +167,8 @@ pub fn invariants(deps: Deps, env: &Env) -> Result<InvariantsResponse, ContractE
         }
         for (asset, (reserve, owed)) in terms.assets.iter().zip(book.reserves.iter().zip(&book.owed)) {
             let held = held.entry(asset.clone()).or_default();
-            // Only a misbehaving token can overflow. The contract does not hold that much either, so its own
-            // invariant fails and the others are unaffected.
+            // Saturate, so that a malicious token with an overflowing total fails only its own balance check
+            // instead of the whole query.
             *held = held.saturating_add(Uint128::new(*reserve)).saturating_add(Uint128::new(*owed));
         }
     }

@@ -17,20 +17,19 @@ struct RingSpec {
 const FAST: RingSpec = RingSpec { id: 0, interval: 15, slots: 128 };
 const SLOW: RingSpec = RingSpec { id: 1, interval: 900, slots: 100 };
 
-/// Points added to the rings by a call.
+/// Price observations waiting to be written to the ring buffers.
 #[derive(Default)]
 pub struct NewPoints {
     keys: Vec<(u8, u8)>,
     record: Option<Record>,
 }
 
-/// Adds a point with the current cumulative prices to each ring where one is due. The first point goes into
-/// both.
+/// Adds a price observation to each ring buffer whose interval has elapsed, or that is still empty.
 pub fn push(book: &mut Book, now: u64) -> NewPoints {
     let mut keys = vec![];
-    for (ring, size) in [(&mut book.fast, FAST), (&mut book.slow, SLOW)] {
-        if ring.count == 0 || now.saturating_sub(ring.time) >= size.interval {
-            keys.push((size.id, slot(ring.count, &size)));
+    for (ring, spec) in [(&mut book.fast, FAST), (&mut book.slow, SLOW)] {
+        if ring.count == 0 || now.saturating_sub(ring.time) >= spec.interval {
+            keys.push((spec.id, slot_index(ring.count, &spec)));
             *ring = Ring { count: ring.count.saturating_add(1), time: now };
         }
     }
@@ -43,11 +42,14 @@ pub fn save(storage: &mut dyn Storage, pool: u32, points: NewPoints) -> StdResul
     let Some(record) = points.record else {
         return Ok(());
     };
-    points.keys.iter().try_for_each(|(ring, slot)| POINTS.save(storage, key(pool, *ring, *slot), &record))
+    points
+        .keys
+        .iter()
+        .try_for_each(|(ring, slot)| POINTS.save(storage, storage_key(pool, *ring, *slot), &record))
 }
 
-/// Cumulative price of one series at `time`, which is before `latest`, the current point: interpolated
-/// between the neighboring points. Before the oldest point, returns the oldest.
+/// Interpolates the cumulative price of a series at `time`, which must precede `latest`. Returns the oldest
+/// observation if the history does not go back that far.
 pub fn at(
     storage: &dyn Storage,
     pool: u32,
@@ -56,31 +58,31 @@ pub fn at(
     latest: Point,
     time: u64,
 ) -> Result<Average, ContractError> {
-    let fast = Points { storage, pool, series, ring: book.fast, size: FAST };
-    let oldest_fast = fast.get(fast.first())?;
+    let fast = RingReader { storage, pool, series, ring: book.fast, spec: FAST };
+    let oldest_fast = fast.get(fast.oldest_index())?;
     if oldest_fast.time <= time {
-        return fast.between(latest, time);
+        return fast.interpolate(latest, time);
     }
-    Points { storage, pool, series, ring: book.slow, size: SLOW }.between(oldest_fast, time)
+    RingReader { storage, pool, series, ring: book.slow, spec: SLOW }.interpolate(oldest_fast, time)
 }
 
-struct Points<'a> {
+struct RingReader<'a> {
     storage: &'a dyn Storage,
     pool: u32,
     series: usize,
     ring: Ring,
-    size: RingSpec,
+    spec: RingSpec,
 }
 
-impl Points<'_> {
+impl RingReader<'_> {
     /// Index of the oldest usable point. The one before it is still stored, but the next trade may overwrite
     /// it, and no trade may change an average in its own block.
-    fn first(&self) -> u32 {
-        self.ring.count.saturating_sub(self.size.slots.saturating_sub(1))
+    fn oldest_index(&self) -> u32 {
+        self.ring.count.saturating_sub(self.spec.slots.saturating_sub(1))
     }
 
     fn get(&self, number: u32) -> Result<Point, ContractError> {
-        let key = key(self.pool, self.size.id, slot(number, &self.size));
+        let key = storage_key(self.pool, self.spec.id, slot_index(number, &self.spec));
         let missing =
             || cosmwasm_std::StdError::not_found(format!("observation {number} of pool {}", self.pool));
         let record = POINTS.may_load(self.storage, key)?.ok_or_else(missing)?;
@@ -91,16 +93,16 @@ impl Points<'_> {
         })
     }
 
-    /// Interpolates the cumulative price at `time`, before `later`. Finds the neighboring points by binary
-    /// search.
-    fn between(&self, later: Point, time: u64) -> Result<Average, ContractError> {
-        let (mut low, mut high) = (self.first(), self.ring.count);
+    /// Interpolates the cumulative price at `time`, using binary search to find the surrounding observations.
+    /// `later` must be an observation after `time`.
+    fn interpolate(&self, later: Point, time: u64) -> Result<Average, ContractError> {
+        let (mut low, mut high) = (self.oldest_index(), self.ring.count);
         let mut later = later;
         while low < high {
             let middle = u32::midpoint(low, high);
             let point = self.get(middle)?;
             if point.time > time {
-                // A point in this ring can be later than the given one.
+                // Keep the earliest observation after `time`; `later` may come from the other buffer.
                 if point.time < later.time {
                     later = point;
                 }
@@ -109,18 +111,18 @@ impl Points<'_> {
                 low = middle.saturating_add(1);
             }
         }
-        let Some(number) = low.checked_sub(1).filter(|number| *number >= self.first()) else {
+        let Some(number) = low.checked_sub(1).filter(|number| *number >= self.oldest_index()) else {
             return Ok(Average { floor: later.cumulative, ceil: later.cumulative });
         };
         Ok(mars_math::point_between(self.get(number)?, later, time)?)
     }
 }
 
-fn slot(number: u32, size: &RingSpec) -> u8 {
-    let slot = number.checked_rem(size.slots).unwrap_or_default();
+fn slot_index(number: u32, spec: &RingSpec) -> u8 {
+    let slot = number.checked_rem(spec.slots).unwrap_or_default();
     u8::try_from(slot).unwrap_or_default()
 }
 
-fn key(pool: u32, ring: u8, slot: u8) -> (u32, u16) {
+fn storage_key(pool: u32, ring: u8, slot: u8) -> (u32, u16) {
     (pool, u16::from_be_bytes([ring, slot]))
 }

@@ -31,7 +31,7 @@ pub fn update_config(
         config.lp_code_id = lp_code_id;
     }
     CONFIG.save(deps.storage, &config)?;
-    Ok(response("update_config", 0, "config"))
+    Ok(settings_response("update_config", 0, "config"))
 }
 
 /// Looks up the checksum of a stored code id.
@@ -45,7 +45,7 @@ pub fn update_params(deps: DepsMut, sender: &Addr, params: &Params) -> Result {
     assert_owner(deps.storage, sender)?;
     params.check()?;
     PARAMS.save(deps.storage, params)?;
-    Ok(response("update_params", 0, "params"))
+    Ok(settings_response("update_params", 0, "params"))
 }
 
 pub fn set_creation_fee(deps: DepsMut, sender: &Addr, fee: Option<CreationFee>) -> Result {
@@ -61,7 +61,7 @@ pub fn set_creation_fee(deps: DepsMut, sender: &Addr, fee: Option<CreationFee>) 
         })
         .transpose()?;
     CONFIG.save(deps.storage, &config)?;
-    Ok(response("set_creation_fee", 0, "creation fee"))
+    Ok(settings_response("set_creation_fee", 0, "creation fee"))
 }
 
 pub fn register_native(deps: DepsMut, sender: &Addr, denom: String, decimals: u8) -> Result {
@@ -72,7 +72,7 @@ pub fn register_native(deps: DepsMut, sender: &Addr, denom: String, decimals: u8
         return Err(ContractError::AlreadyListed { denom });
     }
     NATIVES.save(deps.storage, &denom, &decimals)?;
-    Ok(response("register_native", 0, &format!("{denom} has {decimals} decimals")))
+    Ok(settings_response("register_native", 0, &format!("{denom} has {decimals} decimals")))
 }
 
 pub fn set_fee(deps: DepsMut, sender: &Addr, pool: u32, fee: Fee) -> Result {
@@ -80,13 +80,13 @@ pub fn set_fee(deps: DepsMut, sender: &Addr, pool: u32, fee: Fee) -> Result {
     fee.check()?;
     let terms = state::terms(deps.storage, pool)?;
     state::save_terms(deps.storage, pool, &Terms { fee, ..terms })?;
-    Ok(response("set_fee", pool, &format!("fee {} of it {}", fee.total, fee.protocol)))
+    Ok(settings_response("set_fee", pool, &format!("fee {} of it {}", fee.total, fee.protocol)))
 }
 
 pub fn set_share_limits(deps: DepsMut, sender: &Addr, pool: u32, limits: Vec<Bps>) -> Result {
     assert_owner(deps.storage, sender)?;
     let mut terms = state::terms(deps.storage, pool)?;
-    let (assets, (_, share_limits)) = (terms.assets.len(), stable(&mut terms.kind)?);
+    let (assets, (_, share_limits)) = (terms.assets.len(), stable_params_mut(&mut terms.kind)?);
     if limits.len() != assets {
         return Err(InvalidInput::new("limits", limits.len(), assets).into());
     }
@@ -96,15 +96,16 @@ pub fn set_share_limits(deps: DepsMut, sender: &Addr, pool: u32, limits: Vec<Bps
     let names: Vec<String> = limits.iter().map(Bps::to_string).collect();
     *share_limits = limits;
     state::save_terms(deps.storage, pool, &terms)?;
-    Ok(response("set_share_limits", pool, &format!("share limits {}", names.join(","))))
+    Ok(settings_response("set_share_limits", pool, &format!("share limits {}", names.join(","))))
 }
 
+/// Starts a linear ramp of a stable pool's amplification, reaching `target` at time `end`.
 pub fn ramp(deps: DepsMut, env: &Env, sender: &Addr, pool: u32, target: u32, end: u64) -> Result {
     assert_owner(deps.storage, sender)?;
     InvalidInput::unless_within("amplification", target, 1, MAX_AMPLIFICATION)?;
     let now = env.block.time.seconds();
     let mut terms = state::terms(deps.storage, pool)?;
-    let (ramp, _) = stable(&mut terms.kind)?;
+    let (ramp, _) = stable_params_mut(&mut terms.kind)?;
     let from = amplification(ramp, now);
     let to = target.saturating_mul(mars_math::AMPLIFICATION_SCALE);
     let next = ramp.start.saturating_add(MIN_RAMP);
@@ -120,19 +121,20 @@ pub fn ramp(deps: DepsMut, env: &Env, sender: &Addr, pool: u32, target: u32, end
     }
     *ramp = Ramp { from, to, start: now, end };
     state::save_terms(deps.storage, pool, &terms)?;
-    Ok(response("ramp_amplification", pool, &format!("amplification to {target} until {end}")))
+    Ok(settings_response("ramp_amplification", pool, &format!("amplification to {target} until {end}")))
 }
 
-/// The start of the ramp is kept, because the next one can start only a day later.
+/// Freezes the amplification at its current value. Keeps the ramp's start time, so the one-day cooldown
+/// between ramps still applies.
 pub fn stop_ramp(deps: DepsMut, env: &Env, sender: &Addr, pool: u32) -> Result {
     assert_owner(deps.storage, sender)?;
     let now = env.block.time.seconds();
     let mut terms = state::terms(deps.storage, pool)?;
-    let (ramp, _) = stable(&mut terms.kind)?;
+    let (ramp, _) = stable_params_mut(&mut terms.kind)?;
     let at = amplification(ramp, now);
     *ramp = Ramp { from: at, to: at, start: ramp.start, end: now.max(ramp.start) };
     state::save_terms(deps.storage, pool, &terms)?;
-    Ok(response("stop_ramp", pool, &format!("amplification stays at {at} hundredths")))
+    Ok(settings_response("stop_ramp", pool, &format!("amplification stays at {at} hundredths")))
 }
 
 pub fn set_pauser(deps: DepsMut, sender: &Addr, pauser: Option<String>) -> Result {
@@ -141,22 +143,23 @@ pub fn set_pauser(deps: DepsMut, sender: &Addr, pauser: Option<String>) -> Resul
     config.pauser = pauser.map(|pauser| checked_address(deps.api, "pauser", &pauser)).transpose()?;
     CONFIG.save(deps.storage, &config)?;
     let name = config.pauser.map_or_else(|| "nobody".into(), Addr::into_string);
-    Ok(response("set_pauser", 0, &format!("pauser {name}")))
+    Ok(settings_response("set_pauser", 0, &format!("pauser {name}")))
 }
 
+/// Enables trading rewards for a pool by naming its dollar-pegged asset. `None` disables them.
 pub fn set_mined(deps: DepsMut, sender: &Addr, pool: u32, dollar: Option<AssetUnchecked>) -> Result {
     assert_owner(deps.storage, sender)?;
     let terms = state::terms(deps.storage, pool)?;
     let Some(dollar) = dollar else {
         DOLLARS.remove(deps.storage, pool);
-        return Ok(response("set_mined", pool, "fees do not count for rewards"));
+        return Ok(settings_response("set_mined", pool, "fees do not count for rewards"));
     };
     let dollar = dollar.check(deps.api)?;
     let index = terms.assets.iter().position(|asset| *asset == dollar);
     let index = index.and_then(|index| u8::try_from(index).ok());
     let index = index.ok_or_else(|| ContractError::not_in_pool(pool, &dollar))?;
     DOLLARS.save(deps.storage, pool, &index)?;
-    Ok(response("set_mined", pool, &format!("fees count for rewards, in {dollar}")))
+    Ok(settings_response("set_mined", pool, &format!("fees count for rewards, in {dollar}")))
 }
 
 pub fn set_farm(deps: DepsMut, sender: &Addr, farm: Option<String>) -> Result {
@@ -172,9 +175,10 @@ pub fn set_farm(deps: DepsMut, sender: &Addr, farm: Option<String>) -> Result {
             "nobody".into()
         }
     };
-    Ok(response("set_farm", 0, &format!("farm {name}")))
+    Ok(settings_response("set_farm", 0, &format!("farm {name}")))
 }
 
+/// Restricts a pool's first deposit to `opener`. `None` removes the restriction.
 pub fn reserve_pool(deps: DepsMut, sender: &Addr, pool: u32, opener: Option<String>) -> Result {
     assert_owner(deps.storage, sender)?;
     state::terms(deps.storage, pool)?;
@@ -189,10 +193,10 @@ pub fn reserve_pool(deps: DepsMut, sender: &Addr, pool: u32, opener: Option<Stri
             "anyone".into()
         }
     };
-    Ok(response("reserve_pool", pool, &format!("opened by {name}")))
+    Ok(settings_response("reserve_pool", pool, &format!("opened by {name}")))
 }
 
-fn stable(kind: &mut Kind) -> Result<(&mut Ramp, &mut Vec<Bps>)> {
+fn stable_params_mut(kind: &mut Kind) -> Result<(&mut Ramp, &mut Vec<Bps>)> {
     match kind {
         Kind::Stable { ramp, share_limits } => Ok((ramp, share_limits)),
         Kind::ConstantProduct => Err(InvalidInput::new("pool", "constant product", "a stable pool").into()),
@@ -203,8 +207,8 @@ fn ramp_error(asked: String, limit: String) -> ContractError {
     ContractError::RampStep { asked, limit }
 }
 
-/// Pool 0 stands for the contract itself.
-fn response(action: &str, pool: u32, what: &str) -> Response {
+/// Builds the response for a settings change. `pool` is 0 for contract-wide settings.
+fn settings_response(action: &str, pool: u32, what: &str) -> Response {
     Response::new()
         .add_attribute("action", action)
         .add_event(events::PoolSet { pool, what: what.to_string() })

@@ -19,7 +19,7 @@ pub struct Config {
     pub pauser: Option<Addr>,
 }
 
-/// Properties of a pool, which only the owner can change.
+/// A pool's configuration: curve type, assets and fee.
 #[derive(Serialize, Deserialize, Clone, Debug, PartialEq)]
 pub struct Terms {
     pub kind: Kind,
@@ -40,68 +40,68 @@ pub enum Kind {
     },
 }
 
-/// State that every trade reads and writes once.
+/// A pool's trading state: reserves, accrued fees and price accumulators. Read and written once per swap.
 #[derive(Serialize, Deserialize, Clone, Debug, PartialEq)]
 pub struct Book {
-    /// Current reserves. All amounts are in base units, by asset.
+    /// Current reserve of each asset, in base units.
     pub reserves: Vec<u128>,
     /// Uncollected protocol fees per asset, in base units. Not included in the reserves.
     pub owed: Vec<u128>,
-    /// Reserves at the end of the last block before `changed`.
+    /// Reserves at the start of the block in which they were last updated.
     pub before: Vec<u128>,
-    /// Block time of the last change of the reserves, in seconds.
+    /// Time of the last reserve update, in Unix seconds.
     pub changed: u64,
     /// One cumulative price series per quote asset.
     pub series: Vec<Series>,
-    /// Points at least 15 seconds apart.
+    /// Cursor of the short-term price history, sampled at most every 15 seconds.
     pub fast: Ring,
-    /// Points at least 900 seconds apart.
+    /// Cursor of the long-term price history, sampled at most every 15 minutes.
     pub slow: Ring,
 }
 
 /// Stored pool state, with the data needed to reconstruct it as of the previous block.
 #[derive(Serialize, Deserialize)]
-pub(crate) struct StoredBook {
+pub(crate) struct StoredPoolState {
     pub book: Book,
     /// Seconds between the last two blocks that updated the pool; 0 if there has been only one.
     pub idle: u64,
-    /// Average liquidity at `changed`; none until the first change since 0.16.0.
+    /// Average liquidity as of the last update. `None` if the pool was last updated before version 0.16.0.
     pub average: Option<Liquidity>,
 }
 
 /// Reads the format used up to 0.15.0. Records are upgraded on their next write.
-impl From<(Book, u64)> for StoredBook {
+impl From<(Book, u64)> for StoredPoolState {
     fn from((book, idle): (Book, u64)) -> Self {
         Self { book, idle, average: None }
     }
 }
 
 /// Reads the format used up to 0.10.0.
-impl From<Book> for StoredBook {
+impl From<Book> for StoredPoolState {
     fn from(book: Book) -> Self {
         (book, 0).into()
     }
 }
 
-/// Cumulative price of the base in one other asset.
+/// TWAP accumulator for the price of the base asset in one quote asset.
 #[derive(Serialize, Deserialize, Clone, Copy, Debug, PartialEq, Default)]
 pub struct Series {
-    /// Sum of price × seconds up to `changed`, 18 decimals.
+    /// Sum of price × seconds up to the pool's last update, with 18 decimals.
     pub cumulative: u128,
-    /// The last price added; 0 if there is none yet.
+    /// Most recently accumulated price, or 0 if there is none yet.
     pub last: u128,
 }
 
 /// Write cursor of a ring buffer.
 #[derive(Serialize, Deserialize, Clone, Copy, Debug, PartialEq, Default)]
 pub struct Ring {
-    /// Total number of points written.
+    /// Total number of observations written.
     pub count: u32,
-    /// Time of the latest point.
+    /// Time of the latest observation, in Unix seconds.
     pub time: u64,
 }
 
-/// A point in a ring: the cumulative prices at a given time.
+/// A price observation: the cumulative prices at a given time.
 #[derive(Serialize, Deserialize, Clone, Debug, PartialEq)]
 pub struct Record {
     pub time: u64,
@@ -114,18 +114,19 @@ pub struct Shares {
     pub token: Addr,
     /// LP token supply, in base units, including the permanently locked amount.
     pub supply: u128,
-    /// Supply at the end of the last block before `changed`.
+    /// LP supply at the start of the block in which it was last updated.
     pub before: u128,
-    /// Block time of the last change of the supply, in seconds.
+    /// Time of the last LP supply update, in Unix seconds.
     pub changed: u64,
-    /// Block time of the initial liquidity; 0 if there is none yet.
+    /// Time of the first deposit, in Unix seconds, or 0 if there has been none.
     pub opened: u64,
-    /// Average supply at the last change. Pool state from before 0.16.0 derives its first average from it.
+    /// Average LP supply as of the last update. Seeds the average liquidity of pools that predate version
+    /// 0.16.0.
     pub average: u128,
 }
 
 impl Shares {
-    /// Changes the supply.
+    /// Sets the LP supply. The first call in a block also updates the average and snapshots the old supply.
     pub fn set_supply(&mut self, supply: u128, now: u64) -> Result<(), ContractError> {
         if now > self.changed {
             self.average = self.average_until(now)?;
@@ -166,25 +167,25 @@ pub const FARM: Item<Addr> = Item::new("farm");
 pub const PARAMS: Item<Params> = Item::new("params");
 /// Number of pools; their ids start at 1.
 pub const POOLS: Item<u32> = Item::new("pools");
-/// Kind and assets → pool id.
+/// Pool ids, indexed by pool type and assets.
 pub const POOL_OF: Map<&str, u32> = Map::new("pool_of");
 /// Native denom → decimals.
 pub const NATIVES: Map<&str, u8> = Map::new("natives");
 
-// Pool id → record. The names have one letter because they are part of every key, and every stored byte costs
-// gas.
+// Per-pool storage. Namespaces are a single letter to save gas, since they prefix every key.
 const TERMS: PackedMap<u32, Terms> = PackedMap::new("t");
-const BOOKS: PackedMap<u32, StoredBook> = PackedMap::new("b");
+const BOOKS: PackedMap<u32, StoredPoolState> = PackedMap::new("b");
 const SHARES: PackedMap<u32, Shares> = PackedMap::new("s");
-/// Pool → the only account that can provide its initial liquidity. Read only while a pool has none.
+/// The account allowed to make the first deposit into each reserved pool.
 pub const OPENERS: PackedMap<u32, Addr> = PackedMap::new("o");
 /// Reward-eligible pool → index of its dollar-pegged asset.
 pub const DOLLARS: PackedMap<u32, u8> = PackedMap::new("d");
 /// Reward-eligible fees by day and account, in µUSD. The empty account key holds the daily total.
 pub const MINED: PackedMap<(u32, &[u8]), u128> = PackedMap::new("m");
-/// (Pool id, one byte for the ring and one for the slot) → point.
+/// Price observations, keyed by pool id and a `u16` that packs the ring buffer id and slot index.
 pub const POINTS: PackedMap<(u32, u16), Record> = PackedMap::new("p");
 
+/// Loads a pool's configuration.
 pub fn terms(storage: &dyn Storage, pool: u32) -> Result<Terms, ContractError> {
     TERMS.may_load(storage, pool)?.ok_or_else(|| ListError::not_found("pool", pool).into())
 }
@@ -193,6 +194,7 @@ pub fn save_terms(storage: &mut dyn Storage, pool: u32, terms: &Terms) -> StdRes
     TERMS.save(storage, pool, terms)
 }
 
+/// Loads a pool's LP token state.
 pub fn shares(storage: &dyn Storage, pool: u32) -> Result<Shares, ContractError> {
     let shares = SHARES.may_load_since::<LegacyShares>(storage, pool)?;
     shares.ok_or_else(|| ListError::not_found("pool", pool).into())
@@ -204,26 +206,31 @@ pub fn save_shares(storage: &mut dyn Storage, pool: u32, shares: &Shares) -> Std
 
 /// Loads a pool's trading state; none until the pool has liquidity.
 pub fn book(storage: &dyn Storage, pool: u32) -> StdResult<Option<Book>> {
-    Ok(stored_book(storage, pool)?.map(|stored| stored.book))
+    Ok(load_pool_state(storage, pool)?.map(|stored| stored.book))
 }
 
 /// Saves a pool's trading state. Use only when the reserves are unchanged.
 pub fn save_book(storage: &mut dyn Storage, pool: u32, book: &Book) -> StdResult<()> {
     let (idle, average) =
-        stored_book(storage, pool)?.map_or((0, None), |stored| (stored.idle, stored.average));
-    store_book(storage, pool, &StoredBook { book: book.clone(), idle, average })
+        load_pool_state(storage, pool)?.map_or((0, None), |stored| (stored.idle, stored.average));
+    save_pool_state(storage, pool, &StoredPoolState { book: book.clone(), idle, average })
 }
 
-pub(crate) fn stored_book(storage: &dyn Storage, pool: u32) -> StdResult<Option<StoredBook>> {
+pub(crate) fn load_pool_state(storage: &dyn Storage, pool: u32) -> StdResult<Option<StoredPoolState>> {
     BOOKS
         .may_load_since::<(Book, u64)>(storage, pool)
         .or_else(|_| BOOKS.may_load_since::<Book>(storage, pool))
 }
 
-pub(crate) fn store_book(storage: &mut dyn Storage, pool: u32, stored: &StoredBook) -> StdResult<()> {
+pub(crate) fn save_pool_state(
+    storage: &mut dyn Storage,
+    pool: u32,
+    stored: &StoredPoolState,
+) -> StdResult<()> {
     BOOKS.save(storage, pool, stored)
 }
 
+/// Converts raw amounts to `Uint128`.
 pub fn uints(amounts: &[u128]) -> Vec<Uint128> {
     amounts.iter().copied().map(Uint128::new).collect()
 }

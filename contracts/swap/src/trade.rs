@@ -14,9 +14,9 @@ use crate::{mined, payment};
 /// The swap mode: exact input or exact output.
 #[derive(Clone, Copy)]
 pub enum Withdrawal {
-    /// Swaps the whole payment for at least this amount.
+    /// Swaps the entire input for at least `min_out`.
     ExactIn { min_out: Uint128 },
-    /// Buys exactly this amount and refunds the unspent input.
+    /// Buys exactly `amount_out` and refunds the unspent input.
     ExactOut { amount_out: Uint128 },
 }
 
@@ -37,7 +37,7 @@ pub fn execute(
     mode: Withdrawal,
 ) -> Result<Response, ContractError> {
     let Order { sender, recipient, miner } = order;
-    let Quote { receipt, markets } = quote(deps.as_ref(), env, &payment, route, mode)?;
+    let Quote { receipt, markets } = quote_swap(deps.as_ref(), env, &payment, route, mode)?;
     if let Some(miner) = miner {
         mined::record(deps.storage, env, &miner, &markets, &receipt.hops)?;
     }
@@ -45,12 +45,12 @@ pub fn execute(
         market.save(deps.storage)?;
     }
     let SwapReceipt { offer, ask, hops } = receipt;
-    let left = AssetAmount { asset: payment.asset, amount: payment.amount.checked_sub(offer.amount)? };
+    let remaining = AssetAmount { asset: payment.asset, amount: payment.amount.checked_sub(offer.amount)? };
     let paid = ask.clone();
     let messages: Vec<CosmosMsg> = if sender == recipient {
-        payment::pay(&recipient, [paid, left])?
+        payment::pay(&recipient, [paid, remaining])?
     } else {
-        let refund = payment::pay(&sender, [left])?;
+        let refund = payment::pay(&sender, [remaining])?;
         payment::pay(&recipient, [paid])?.into_iter().chain(refund).collect()
     };
     let route: Vec<String> = hops.iter().map(|hop| hop.pool.to_string()).collect();
@@ -86,17 +86,17 @@ pub fn simulate(
     route: &[Hop],
     mode: Withdrawal,
 ) -> Result<SwapReceipt, ContractError> {
-    Ok(quote(deps, env, payment, route, mode)?.receipt)
+    Ok(quote_swap(deps, env, payment, route, mode)?.receipt)
 }
 
-fn quote(
+fn quote_swap(
     deps: Deps,
     env: &Env,
     payment: &AssetAmount,
     route: &[Hop],
     mode: Withdrawal,
 ) -> Result<Quote, ContractError> {
-    let mut legs = legs(deps.storage, deps.api, env, &payment.asset, route)?;
+    let mut legs = load_legs(deps.storage, deps.api, env, &payment.asset, route)?;
     match mode {
         Withdrawal::ExactIn { .. } => {
             let mut amount = payment.amount.u128();
@@ -121,14 +121,14 @@ fn quote(
         markets.push(leg.market);
     }
     let ends = hops.first().map(|hop| hop.offer.clone()).zip(hops.last().map(|hop| hop.ask.clone()));
-    let (offer, ask) = ends.ok_or_else(no_pools)?;
+    let (offer, ask) = ends.ok_or_else(empty_route_error)?;
     if let Withdrawal::ExactIn { min_out } = mode {
         assert_min_out(ask.amount, min_out)?;
     }
     Ok(Quote { receipt: SwapReceipt { offer, ask, hops }, markets })
 }
 
-/// One pool on a route, and the trade in it.
+/// A single hop of a swap route, with its pool state and amounts.
 struct Leg {
     market: Market,
     offer: usize,
@@ -137,8 +137,8 @@ struct Leg {
     charged: Charged,
 }
 
-/// The pools on a route, each used once, with the assets sold and bought there.
-fn legs(
+/// Validates a route and loads each hop's pool. A pool may appear only once.
+fn load_legs(
     storage: &dyn Storage,
     api: &dyn Api,
     env: &Env,
@@ -146,7 +146,7 @@ fn legs(
     route: &[Hop],
 ) -> Result<Vec<Leg>, ContractError> {
     if route.is_empty() {
-        return Err(no_pools().into());
+        return Err(empty_route_error().into());
     }
     ListError::unless_at_most("pools in the route", route.len(), MAX_HOPS)?;
     let mut seen = BTreeSet::new();
@@ -155,7 +155,7 @@ fn legs(
     for hop in route {
         let pool = hop.pool;
         if !seen.insert(pool) {
-            return Err(ListError::duplicate("a pool in the route", pool).into());
+            return Err(ListError::duplicate("a hop through this pool", pool).into());
         }
         assert_not_paused(storage, env, &Switch::Swap(pool).to_string())?;
         let market = Market::open(storage, pool, env.block.time.seconds())?;
@@ -172,7 +172,7 @@ fn legs(
 }
 
 impl Leg {
-    /// The amount bought for `offered`.
+    /// Computes the output, net of fees, for an input of `offered`.
     fn exact_in(&mut self, offered: u128) -> Result<u128, ContractError> {
         let gross =
             self.market.curve().out_floor(&self.market.book.reserves, self.offer, self.ask, offered)?;
@@ -184,7 +184,7 @@ impl Leg {
         Ok(self.charged.out)
     }
 
-    /// The amount needed to buy `out`.
+    /// Computes the input required to receive `out` after fees.
     fn exact_out(&mut self, out: u128) -> Result<u128, ContractError> {
         let charged = self.market.fee().gross_up(out)?;
         let reserve = self.market.reserve(self.ask)?;
@@ -208,11 +208,12 @@ impl Leg {
         let mut reserves = self.market.book.reserves.clone();
         let missing = |index| MathError::NoAsset { index };
         let reserve_in = reserves.get_mut(self.offer).ok_or(missing(self.offer))?;
-        let grown = reserve_in.checked_add(self.offered);
-        *reserve_in = grown.ok_or_else(|| overflow(format!("{reserve_in} + {}", self.offered)))?;
+        let increased = reserve_in.checked_add(self.offered);
+        *reserve_in = increased.ok_or_else(|| overflow_error(format!("{reserve_in} + {}", self.offered)))?;
         let reserve_out = reserves.get_mut(self.ask).ok_or(missing(self.ask))?;
-        let left = reserve_out.checked_sub(out).and_then(|left| left.checked_sub(protocol));
-        *reserve_out = left.ok_or_else(|| overflow(format!("{reserve_out} - {out} - {protocol}")))?;
+        let remaining = reserve_out.checked_sub(out).and_then(|remaining| remaining.checked_sub(protocol));
+        *reserve_out =
+            remaining.ok_or_else(|| overflow_error(format!("{reserve_out} - {out} - {protocol}")))?;
         let mut fees = vec![0; reserves.len()];
         *fees.get_mut(self.ask).ok_or(missing(self.ask))? = protocol;
         self.market.trade(reserves, &fees)?;
@@ -230,10 +231,10 @@ impl Leg {
     }
 }
 
-fn no_pools() -> InvalidInput {
+fn empty_route_error() -> InvalidInput {
     InvalidInput::new("route", "no pools", format!("1 to {MAX_HOPS}"))
 }
 
-fn overflow(formula: String) -> MathError {
+fn overflow_error(formula: String) -> MathError {
     MathError::Overflow { formula }
 }

@@ -10,11 +10,11 @@ use crate::order::Order;
 use crate::payment;
 use crate::state::{self, uints, Shares};
 
-/// What to withdraw, and the minimum to receive.
+/// The withdrawal mode and its minimum output.
 pub enum Withdrawal {
-    /// A share of every asset, which cannot be paused. Only simulations may leave out `min_outs`.
+    /// Pro-rata withdrawal of all assets, which cannot be paused. Only simulations may omit `min_outs`.
     All { min_outs: Option<Vec<Uint128>> },
-    /// A single asset.
+    /// Single-sided withdrawal.
     One { asset: AssetUnchecked, min_out: Uint128 },
 }
 
@@ -36,7 +36,7 @@ pub fn execute(
 ) -> Result<Response, ContractError> {
     let Order { sender, recipient, .. } = order;
     assert_token(token, &state::shares(deps.storage, pool)?.token)?;
-    let Quote { receipt, market, shares } = quote(deps.as_ref(), env, pool, lp, mode)?;
+    let Quote { receipt, market, shares } = quote_withdrawal(deps.as_ref(), env, pool, lp, mode)?;
     let assets = market.terms.assets.clone();
     market.save(deps.storage)?;
     state::save_shares(deps.storage, pool, &shares)?;
@@ -56,7 +56,7 @@ pub fn execute(
         }))
 }
 
-/// Simulates [`execute`] with this many LP tokens in the current block.
+/// Simulates [`execute`] for `lp` tokens in the current block.
 pub fn simulate(
     deps: Deps,
     env: &Env,
@@ -64,10 +64,16 @@ pub fn simulate(
     lp: Uint128,
     mode: &Withdrawal,
 ) -> Result<WithdrawReceipt, ContractError> {
-    Ok(quote(deps, env, pool, lp, mode)?.receipt)
+    Ok(quote_withdrawal(deps, env, pool, lp, mode)?.receipt)
 }
 
-fn quote(deps: Deps, env: &Env, pool: u32, lp: Uint128, mode: &Withdrawal) -> Result<Quote, ContractError> {
+fn quote_withdrawal(
+    deps: Deps,
+    env: &Env,
+    pool: u32,
+    lp: Uint128,
+    mode: &Withdrawal,
+) -> Result<Quote, ContractError> {
     let now = env.block.time.seconds();
     let mut shares = state::shares(deps.storage, pool)?;
     let units = lp.u128();
@@ -85,7 +91,7 @@ fn quote(deps: Deps, env: &Env, pool: u32, lp: Uint128, mode: &Withdrawal) -> Re
             }
             let withdrawn = mars_math::withdraw_floor(&market.book.reserves, shares.supply, units)?;
             market.settle(withdrawn.reserves.clone(), &withdrawn.protocol)?;
-            assert_not_empty(&withdrawn, lp)?;
+            assert_nonzero_output(&withdrawn, lp)?;
             withdrawn
                 .out
                 .iter()
@@ -102,7 +108,7 @@ fn quote(deps: Deps, env: &Env, pool: u32, lp: Uint128, mode: &Withdrawal) -> Re
             let withdrawn =
                 market.curve().withdraw_one(market.fee(), reserves, shares.supply, units, index)?;
             market.trade(withdrawn.reserves.clone(), &withdrawn.protocol)?;
-            assert_not_empty(&withdrawn, lp)?;
+            assert_nonzero_output(&withdrawn, lp)?;
             assert_min_out(Uint128::new(withdrawn.out.get(index).copied().unwrap_or_default()), *min_out)?;
             (market, withdrawn)
         }
@@ -119,7 +125,7 @@ fn quote(deps: Deps, env: &Env, pool: u32, lp: Uint128, mode: &Withdrawal) -> Re
     Ok(Quote { receipt, market, shares })
 }
 
-fn assert_not_empty(withdrawn: &Liquidity, lp: Uint128) -> Result<(), ContractError> {
+fn assert_nonzero_output(withdrawn: &Liquidity, lp: Uint128) -> Result<(), ContractError> {
     if withdrawn.out.iter().all(|out| *out == 0) {
         return Err(ControlError::TooSmall { amount: lp }.into());
     }
