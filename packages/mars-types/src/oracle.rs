@@ -53,10 +53,10 @@ pub enum ExecuteMsg {
     /// Feeders: submits up to [`MAX_ASSETS`] price reports, one per asset. One invalid report rejects the
     /// whole batch.
     Feed { reports: Vec<Report> },
-    /// Owner: sets the source of an asset. Existing reports stay valid if the feeders and their rules do not
+    /// Owner: sets an asset's price source. Existing reports stay valid if the feeders and their rules do not
     /// change.
     SetSource { asset: AssetUnchecked, source: SourceUnchecked },
-    /// Owner: removes the source, so that the asset has no price.
+    /// Owner: removes an asset's price source, making its price unavailable.
     RemoveSource { asset: AssetUnchecked },
     /// Owner or guardian: pauses an asset's price, making it unavailable.
     Pause { asset: AssetUnchecked },

@@ -4,7 +4,7 @@
 use cosmwasm_schema::{QueryResponses, cw_serde};
 use cosmwasm_std::{Addr, Coin};
 
-/// The sender becomes the outbox's gateway.
+/// Instantiates an outbox. The sender is stored as its gateway contract.
 #[cw_serde]
 pub struct InstantiateMsg {
     pub owner: String,
@@ -12,25 +12,25 @@ pub struct InstantiateMsg {
 
 #[cw_serde]
 pub enum ExecuteMsg {
-    /// The gateway: forwards the coins it just deposited to another chain.
+    /// Gateway: transfers coins from the outbox to another chain over IBC.
     Send {
         coin: Coin,
-        /// Channel on this chain.
+        /// IBC source channel id.
         channel: String,
-        /// Account on the other chain.
+        /// Recipient address on the destination chain.
         receiver: String,
         /// Transfer timeout, in seconds.
         timeout: u64,
         memo: Option<String>,
     },
-    /// Anyone: pays all coins of a denom to the owner.
+    /// Anyone: sends the outbox's entire balance of `denom` to its owner.
     Withdraw { denom: String },
 }
 
 #[cw_serde]
 #[derive(QueryResponses)]
 pub enum QueryMsg {
-    /// The gateway and the owner, which are permanent.
+    /// The gateway and owner addresses, both immutable.
     #[returns(ConfigResponse)]
     Config {},
 }

@@ -55,14 +55,14 @@ pub struct PauseSwitch {
     pub guardian_rests_until: u64,
 }
 
-/// All switches of a contract, or a page of them.
+/// A contract's pause switches, possibly paginated.
 #[cw_serde]
 #[schemars(rename = "PausesResponse")]
 pub struct PausesResponse<S> {
     pub pauses: Vec<PauseEntry<S>>,
 }
 
-/// One switch and its state.
+/// A pause switch and its state.
 #[cw_serde]
 #[schemars(rename = "PauseEntry")]
 pub struct PauseEntry<S> {
@@ -72,28 +72,31 @@ pub struct PauseEntry<S> {
     pub paused: bool,
 }
 
-// The name in 0.1.0.
+// Former name, kept for compatibility with 0.1.0.
 #[doc(hidden)]
 pub use PauseError as PauseRefused;
 
 /// Why the guardian cannot pause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PauseError {
-    /// The guardian can neither shorten nor extend a pause.
+    /// The operation is already paused. The guardian cannot shorten or extend an active pause.
     AlreadyPaused,
     /// The guardian is in cooldown until the given time.
     Resting { until: u64 },
 }
 
 impl PauseSwitch {
+    /// Whether a pause is in effect at `now`.
     pub fn paused(&self, now: u64) -> bool {
         self.pause.is_some_and(|pause| pause.until.is_none_or(|until| now < until))
     }
 
+    /// Applies an owner pause, which does not expire.
     pub fn by_owner(self, now: u64) -> Self {
         Self { pause: Some(Pause { since: now, until: None }), ..self }
     }
 
+    /// Applies a time-limited guardian pause. Fails if already paused or during the guardian's cooldown.
     pub fn by_guardian(self, now: u64, rule: GuardianPause) -> Result<Self, PauseError> {
         if self.paused(now) {
             return Err(PauseError::AlreadyPaused);
@@ -103,7 +106,7 @@ impl PauseSwitch {
         }
         let until = now.saturating_add(rule.lapse);
         let guardian_rests_until = match rule.rest {
-            // The owner lifting a false alarm early must not stop the guardian from pausing again.
+            // With no cooldown, the guardian can pause again as soon as the owner unpauses.
             0 => self.guardian_rests_until,
             rest => until.saturating_add(rest),
         };

@@ -56,7 +56,11 @@ impl Invoice {
     pub fn check(&self) -> Result<(), InvalidInput> {
         let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"._-".contains(&byte);
         if !(1..=MAX_ID).contains(&self.id.len()) || !self.id.bytes().all(is_allowed) {
-            return Err(InvalidInput::new("invoice id", &self.id, "1 to 48 of A-Z a-z 0-9 . _ -"));
+            return Err(InvalidInput::new(
+                "invoice id",
+                &self.id,
+                "1 to 48 characters from A-Z a-z 0-9 . _ -",
+            ));
         }
         let (min, max) = (Uint128::new(USDM / 100), Uint128::new(USDM.saturating_mul(1_000_000_000)));
         InvalidInput::unless_within("invoice (uusdm)", self.usdm, min, max)
@@ -110,9 +114,9 @@ impl MerchantUnchecked {
             return Err(InvalidInput::new("name", name, "1 to 40 letters, digits, spaces and .,&'-"));
         }
         InvalidInput::unless_within("number of keys", keys.len(), 0, MAX_KEYS)?;
-        let compressed = |key: &HexBinary| key.len() == 33 && matches!(key.first(), Some(2 | 3));
-        if let Some(key) = keys.iter().find(|key| !compressed(key)) {
-            return Err(InvalidInput::new("key", key, "33 bytes, the first 02 or 03"));
+        let is_compressed = |key: &HexBinary| key.len() == 33 && matches!(key.first(), Some(2 | 3));
+        if let Some(key) = keys.iter().find(|key| !is_compressed(key)) {
+            return Err(InvalidInput::new("key", key, "33 bytes starting with 02 or 03"));
         }
         let owner = crate::checked_address(api, "owner", &owner)?;
         let payout = crate::checked_address(api, "payout", &payout)?;
@@ -142,7 +146,7 @@ pub enum ExecuteMsg {
         signature: HexBinary,
         /// Swap route from the payment asset to USDM.
         route: Vec<Hop>,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Latest block time at which the message can execute, in Unix seconds.
         deadline: u64,
         /// Refund address. Defaults to the sender.
         refund_to: Option<String>,
@@ -176,7 +180,7 @@ pub enum Cw20HookMsg {
         signature: HexBinary,
         #[serde(default)]
         route: Vec<Hop>,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Latest block time at which the message can execute, in Unix seconds.
         deadline: u64,
         refund_to: Option<String>,
     },
@@ -187,7 +191,7 @@ pub enum Cw20HookMsg {
 #[cw_serde]
 #[derive(Copy)]
 pub enum Switch {
-    /// Paying invoices. Refunds cannot be paused.
+    /// Pauses invoice payments. Refunds cannot be paused.
     Pay,
 }
 
@@ -202,7 +206,7 @@ impl std::fmt::Display for Switch {
 #[cw_serde]
 #[derive(QueryResponses)]
 pub enum QueryMsg {
-    /// Addresses, the guardian and the fee.
+    /// Contract addresses, the guardian and the payment fee.
     #[returns(ConfigResponse)]
     Config {},
     /// The owner and the pending owner.
@@ -211,14 +215,14 @@ pub enum QueryMsg {
     /// A merchant's settings and payment totals.
     #[returns(MerchantResponse)]
     Merchant { merchant: u32 },
-    /// Merchants in order of registration. Limit 30 by default, 100 at most.
+    /// Merchants in order of registration. `limit` defaults to 30 and is capped at 100.
     #[returns(MerchantsResponse)]
     Merchants { start_after: Option<u32>, limit: Option<u32> },
     /// The payment for an invoice id, or null if it is unpaid. Check its `usdm` against the amount you
     /// invoiced, because any of the merchant's keys can sign any id.
     #[returns(InvoiceResponse)]
     Invoice { merchant: u32, id: String },
-    /// A merchant's payments, oldest first. Limit 30 by default, 100 at most.
+    /// A merchant's payments, oldest first. `limit` defaults to 30 and is capped at 100.
     #[returns(PaymentsResponse)]
     Payments { merchant: u32, start_after: Option<u64>, limit: Option<u32> },
     /// Simulates paying an invoice with `amount` base units of `asset`.

@@ -11,22 +11,23 @@ pub struct PriceBand {
 }
 
 impl PriceBand {
+    /// Creates a zero-width band at `price`.
     pub fn exact(price: Decimal) -> Self {
         Self { low: price, high: price }
     }
 
-    /// `low` in units of 10^-18.
+    /// The low price as an 18-decimal fixed-point integer.
     pub fn low18(&self) -> u128 {
         self.low.atomics().u128()
     }
 
-    /// `high` in units of 10^-18.
+    /// The high price as an 18-decimal fixed-point integer.
     pub fn high18(&self) -> u128 {
         self.high.atomics().u128()
     }
 }
 
-/// A usable price.
+/// An oracle price: its low-to-high band, median and age.
 #[cw_serde]
 #[derive(Copy)]
 pub struct Price {
@@ -42,19 +43,19 @@ impl Price {
     /// Merges two prices, taking the band that spans both, the midpoint of their medians and the greater age.
     pub fn joined(&self, other: &Self) -> Self {
         let (low, high) = (self.median.min(other.median), self.median.max(other.median));
-        let half = low.atomics().u128().midpoint(high.atomics().u128());
+        let midpoint = low.atomics().u128().midpoint(high.atomics().u128());
         Self {
             band: PriceBand {
                 low: self.band.low.min(other.band.low),
                 high: self.band.high.max(other.band.high),
             },
-            median: Decimal::new(half.into()),
+            median: Decimal::new(midpoint.into()),
             age: self.age.max(other.age),
         }
     }
 }
 
-/// Prices below 10^-12 US dollars are not valid.
+/// Whether `price` is at least the minimum valid price of 10^-12 USD.
 pub fn is_price(price: Decimal) -> bool {
     price.atomics().u128() >= mars_math::MIN_PRICE
 }

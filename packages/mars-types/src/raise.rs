@@ -1,4 +1,5 @@
-//! Shared by genesis and the sale: time-limited deposits of a single asset, filled pro rata.
+//! Types shared by the genesis event and the XMS sale: time-limited deposits of a single asset, filled pro
+//! rata.
 
 use std::fmt;
 
@@ -15,7 +16,7 @@ pub const DEFAULT_LIMIT: u32 = 30;
 pub enum Status {
     /// Not yet finalized. The deposit period may be upcoming, in progress or over.
     Open,
-    /// Launched or finished. The unaccepted part of each deposit is refundable.
+    /// Finalized successfully. The unaccepted part of each deposit is refundable.
     Closed,
     /// Cancelled by the owner or the guardian: all deposits are refundable.
     Cancelled,

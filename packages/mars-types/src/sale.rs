@@ -92,7 +92,7 @@ impl<T> TermsBase<T> {
     }
 }
 
-/// Part of a buyer's claim.
+/// A separately claimable component of a buyer's payout.
 #[cw_serde]
 #[derive(Copy, Eq)]
 pub enum Part {
@@ -119,7 +119,8 @@ pub enum ExecuteMsg {
     Receive(Cw20ReceiveMsg),
     /// Anyone, after the sale ends: finalizes the amount sold.
     Finish {},
-    /// Buyer, once the sale is finished or cancelled: claims one part, or everything due.
+    /// Buyer, once the sale is finished or cancelled: claims the refund or the purchased XMS. Omit `part` to
+    /// claim both.
     Claim { part: Option<Part> },
     /// Anyone: sends the stakers' XMS to the staking contract, which must have planned an emission of exactly
     /// this amount.
@@ -143,7 +144,7 @@ pub enum ExecuteMsg {
 /// The message inside a cw20 `Send` to the sale.
 #[cw_serde]
 pub enum Cw20HookMsg {
-    /// Anyone, once: funds the XMS for sale. The amount must be exact.
+    /// Anyone, once: funds the sale with XMS. The amount must equal `terms.supply`.
     Fund {},
     /// Buys XMS with the tokens sent, like [`ExecuteMsg::Buy`].
     Buy {},
@@ -161,7 +162,7 @@ pub enum QueryMsg {
     /// Status and totals of the sale.
     #[returns(EventResponse)]
     Event {},
-    /// An account's payment, and the parts it has claimed.
+    /// An account's total payment, and whether it has claimed its refund and its XMS.
     #[returns(crate::raise::DepositResponse)]
     Account { address: String },
     /// All buyers by address. `limit` defaults to 30 and is capped at 100.
@@ -176,7 +177,8 @@ pub enum QueryMsg {
     /// Unsold XMS, which does not count as circulating.
     #[returns(crate::circulating::NonCirculatingResponse)]
     NonCirculating {},
-    /// Always empty: pausing the sale would favor earlier buyers. `Cancel` stops it for everybody.
+    /// Returns an empty list. The sale can be cancelled but not paused, since a pause would favor earlier
+    /// buyers.
     #[returns(crate::pause::PausesResponse<String>)]
     Pauses {},
     /// Checks the accounting invariants over one page of accounts. The default and maximum `limit` is 100.

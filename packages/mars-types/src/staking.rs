@@ -79,16 +79,16 @@ impl Params {
 
 #[cw_serde]
 pub enum ExecuteMsg {
-    /// XMS sent to this contract with a [`Cw20HookMsg`].
+    /// Receives XMS sent with a [`Cw20HookMsg`].
     Receive(Cw20ReceiveMsg),
     /// Starts unbonding. The amount loses its rewards and voting power immediately, and can be
     /// withdrawn after the unbonding period.
     Unstake { amount: Uint128 },
     /// Restakes unbonding XMS, newest entries first.
     Rebond { amount: Uint128 },
-    /// Pays out everything that has finished unbonding.
+    /// Withdraws all of the sender's XMS that has finished unbonding.
     Withdraw {},
-    /// Pays out all rewards, or stakes them.
+    /// Claims the sender's pending rewards, or compounds them if `restake` is true.
     Claim { restake: bool },
     /// Delegates the voting power of the sender's current and future stake. Omit `to` to
     /// undelegate.
@@ -100,9 +100,9 @@ pub enum ExecuteMsg {
     SetCollector { collector: Option<String> },
     /// Owner: replaces all parameters.
     UpdateParams { params: Params },
-    /// Owner or guardian: pauses a switch.
+    /// Owner or guardian: pauses the operations that `switch` controls.
     Pause { switch: Switch },
-    /// Owner: makes a guardian's pause last until it is lifted.
+    /// Owner: extends a guardian's pause until it is explicitly lifted.
     ConfirmPause { switch: Switch },
     /// Owner: lifts a pause.
     Unpause { switch: Switch },
@@ -120,13 +120,13 @@ pub enum ExecuteMsg {
 /// The message inside a cw20 `Send` of XMS to the staking contract.
 #[cw_serde]
 pub enum Cw20HookMsg {
-    /// Anyone: stakes for the sender.
+    /// Anyone: adds the XMS sent to the sender's stake.
     Stake {},
     /// Collector or owner: streams the XMS to stakers, together with the remainder of the previous
     /// buy-back.
     BuyBack {},
-    /// Anyone: starts the planned emission, together with the remainder of the current one. The
-    /// amount must be exactly its total.
+    /// Anyone: funds and starts the planned emission, rolling over undistributed rewards from the current
+    /// one. The amount must equal the planned total.
     FundEmission {},
 }
 
@@ -134,8 +134,8 @@ pub enum Cw20HookMsg {
 #[cw_serde]
 #[derive(Copy)]
 pub enum Switch {
-    /// New stakes: by `Send`, restaking and rebonding. Unstaking, withdrawing, claiming and delegating cannot
-    /// be paused.
+    /// Pauses staking, restaking and rebonding. Unstaking, withdrawing, claiming and delegating cannot be
+    /// paused.
     Stake,
 }
 
@@ -159,7 +159,7 @@ pub enum QueryMsg {
     /// Totals and reward streams as of this block.
     #[returns(PoolResponse)]
     Pool {},
-    /// APR of the emission alone, for a year of 360 days without compounding.
+    /// Staking APR from emissions only, based on a 360-day year without compounding.
     #[returns(AprResponse)]
     Apr {},
     /// An account's stake, pending rewards and unbonding entries. All zero if it has never staked.

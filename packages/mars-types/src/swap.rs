@@ -39,9 +39,9 @@ pub const MAX_POOLS_PER_CALL: usize = 20;
 // Former name, kept for compatibility with 0.1.0.
 #[doc(hidden)]
 pub use MAX_POOLS_PER_CALL as MAX_POOLS_A_CALL;
-/// Maximum number of windows per `Observe`.
+/// Maximum number of TWAP windows per `Observe` query.
 pub const MAX_WINDOWS: usize = 5;
-/// Longest window of `Observe`, in seconds.
+/// Maximum TWAP window in an `Observe` query, in seconds.
 pub const MAX_WINDOW: u64 = 86_400;
 /// Maximum number of days per `Mined` query.
 pub const MAX_MINED_DAYS: usize = 31;
@@ -65,7 +65,7 @@ pub struct MigrateMsg {}
 #[cw_serde]
 #[derive(Copy)]
 pub struct Fee {
-    /// Total fee, rounded up once: 1 to 100 bp.
+    /// Total fee, rounded up: 1 to 100 bp.
     pub total: Bps,
     /// The protocol's portion of the total fee, in bp of the output: at most half of `total`. It is rounded
     /// down and goes to the fee collector; the remainder stays in the pool.
@@ -129,7 +129,7 @@ pub enum NewPool {
     },
 }
 
-/// One pool on a route, and the asset bought there.
+/// One hop of a swap route: the pool and its output asset.
 #[cw_serde]
 pub struct Hop {
     pub pool: u32,
@@ -142,9 +142,8 @@ pub enum ExecuteMsg {
     /// others. Only one pool can have the same kind and the same assets in the same order. The owner pays no
     /// creation fee.
     CreatePool { pool: NewPool, assets: Vec<AssetUnchecked> },
-    /// Adds liquidity. Amounts that are out of proportion pay the imbalance fee. Native coins are attached
-    /// exactly, cw20 tokens are taken by allowance. The initial liquidity needs all assets and sets the
-    /// price.
+    /// Adds liquidity. Unbalanced deposits pay the imbalance fee. Attached native coins must match `amounts`,
+    /// and cw20 tokens require an allowance. The initial deposit must include every asset and sets the price.
     Provide {
         pool: u32,
         amounts: Vec<Uint128>,
@@ -183,18 +182,19 @@ pub enum ExecuteMsg {
     /// Anyone: sends these pools' protocol fees to the fee collector. Does nothing if there are none.
     CollectFees { pools: Vec<u32> },
 
-    /// Owner: sets the fee collector, and the LP token code of new pools.
+    /// Owner: sets the fee collector, and the LP token code id for new pools.
     UpdateConfig { fee_collector: Option<String>, lp_code_id: Option<u64> },
     /// Owner: replaces the parameters of new pools. Existing pools do not change.
     UpdateParams { params: Params },
     /// Owner: sets the pool creation fee. Omit it to make creation free.
     SetCreationFee { fee: Option<CreationFee> },
-    /// Owner: sets the decimals of a native coin, permanently. Pools need them; cw20 tokens report their own.
+    /// Owner: registers a native coin's decimals so that pools can use it. They cannot be changed later. cw20
+    /// tokens need no registration.
     RegisterNative { denom: String, decimals: u8 },
     /// Owner: sets the fee of a pool, starting with the next trade.
     SetFee { pool: u32, fee: Fee },
     /// Owner: sets the maximum share of each asset in a stable pool. An asset above its limit can only leave
-    /// the pool, so 0 quarantines it.
+    /// the pool, so a limit of 0 blocks all inflows.
     SetShareLimits { pool: u32, limits: Vec<Bps> },
     /// Owner: moves the amplification linearly to `target`, reaching it at `end` (Unix seconds). It can at
     /// most double or halve, over at least a day, and ramps start at least a day apart.
@@ -210,9 +210,9 @@ pub enum ExecuteMsg {
     /// Owner: restricts a pool's initial deposit, which sets its price, to `opener`. Omit `opener` to allow
     /// anyone.
     ReservePool { pool: u32, opener: Option<String> },
-    /// Owner: sets an account that can pause pools, as the guardian can, but without a sunset.
+    /// Owner: sets an account that can pause pools, like the guardian. The role does not expire.
     SetPauser { pauser: Option<String> },
-    /// Owner, guardian or pauser: pauses a switch.
+    /// Owner, guardian or pauser: pauses the operations that `switch` controls.
     Pause { switch: Switch },
     /// Owner: extends a guardian's or pauser's pause until it is explicitly lifted.
     ConfirmPause { switch: Switch },
@@ -255,7 +255,7 @@ pub enum Cw20HookMsg {
         deadline: u64,
         recipient: Option<String>,
     },
-    /// With LP tokens: withdraws a share of every asset. Cannot be paused.
+    /// Burns the LP tokens sent for a pro rata share of every pool asset. Cannot be paused.
     Withdraw {
         pool: u32,
         min_outs: Vec<Uint128>,
@@ -263,8 +263,8 @@ pub enum Cw20HookMsg {
         deadline: u64,
         recipient: Option<String>,
     },
-    /// With LP tokens: withdraws a single asset. This counts as a trade, so it pays the imbalance fee and is
-    /// paused together with swaps.
+    /// Burns the LP tokens sent for a single pool asset. This counts as a trade, so it pays the imbalance fee
+    /// and is paused together with swaps.
     WithdrawOne {
         pool: u32,
         asset: AssetUnchecked,
@@ -279,9 +279,9 @@ pub enum Cw20HookMsg {
 #[cw_serde]
 #[derive(Copy, Eq)]
 pub enum Switch {
-    /// Swaps in this pool, and withdrawals of a single asset.
+    /// Pauses swaps and single-asset withdrawals in the given pool.
     Swap(u32),
-    /// Adding liquidity to this pool.
+    /// Pauses liquidity deposits into the given pool.
     Provide(u32),
 }
 

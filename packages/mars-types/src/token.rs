@@ -12,12 +12,12 @@ mod execute;
 pub use coins::*;
 pub use execute::ExecuteMsg;
 
-/// Decimals of every token of the protocol.
+/// Number of decimals used by all protocol tokens.
 pub const DECIMALS: u8 = 6;
 /// Total supply in uxms: one billion XMS, all minted at instantiation.
 pub const XMS_SUPPLY: Uint128 = Uint128::new(1_000_000_000_000_000);
 
-/// Instantiates any token of the protocol. The fields that are set select which: those of
+/// Instantiates a protocol token. The token type is inferred from the fields that are set, which must match
 /// [`UsdmInstantiateMsg`], [`XmsInstantiateMsg`] or [`LpInstantiateMsg`].
 #[cw_serde]
 #[derive(Default)]
@@ -49,18 +49,18 @@ impl From<LpInstantiateMsg> for InstantiateMsg {
 /// Instantiates `usdm-cw20` without initial balances and with a permanent minter.
 #[cw_serde]
 pub struct UsdmInstantiateMsg {
-    /// The treasury.
+    /// Address of the treasury, the only USDM minter.
     pub minter: String,
 }
 
 /// Instantiates `xms-cw20` with its whole supply and no minter.
 #[cw_serde]
 pub struct XmsInstantiateMsg {
-    /// Distinct recipients. The amounts add up to exactly [`XMS_SUPPLY`].
+    /// Initial balances, with no duplicate addresses. The amounts must add up to exactly [`XMS_SUPPLY`].
     pub distribution: Vec<Cw20Coin>,
 }
 
-/// Instantiates `lp-cw20`, the token of one pool, without initial balances and with a permanent minter.
+/// Instantiates `lp-cw20`, a pool's LP token, without initial balances and with a permanent minter.
 #[cw_serde]
 pub struct LpInstantiateMsg {
     pub name: String,
@@ -82,7 +82,7 @@ pub enum QueryMsg {
     /// Name, symbol, decimals and supply.
     #[returns(cw20::TokenInfoResponse)]
     TokenInfo {},
-    /// The minter, or null.
+    /// The token's minter, or null if it has none.
     #[returns(Option<cw20::MinterResponse>)]
     Minter {},
     /// The allowance that `owner` has granted to `spender`. Zero once it has expired.
@@ -98,11 +98,11 @@ pub enum QueryMsg {
     /// Marketing info, which is always empty.
     #[returns(cw20::MarketingInfoResponse)]
     MarketingInfo {},
-    /// Always an error; there is no logo.
+    /// Always fails; token logos are not supported.
     #[returns(cw20::DownloadLogoResponse)]
     DownloadLogo {},
-    /// Whether the balances add up to the supply, and all coins are backed. Reads every account, so it fails
-    /// once there are more than the chain's query gas limit allows.
+    /// Checks that balances sum to the total supply and that all bank coins are backed. Reads every account,
+    /// so it can exceed the chain's query gas limit.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
     /// All allowances given to the spender, ordered by owner. The page size defaults to 10, with a
@@ -128,7 +128,8 @@ pub fn query_supply(querier: &QuerierWrapper, token: &Addr) -> StdResult<Uint128
     cosmwasm_std::from_json::<TokenInfo>(raw).map(|info| info.total_supply)
 }
 
-/// Balance of USDM or XMS, read directly from storage like [`query_supply`]. The key is that of cw20-base.
+/// Balance of USDM or XMS, read directly from storage like [`query_supply`]. Uses the cw20-base storage
+/// layout.
 pub fn query_balance(querier: &QuerierWrapper, token: &Addr, holder: &Addr) -> StdResult<Uint128> {
     let key = [b"\x00\x07balance", holder.as_bytes()].concat();
     querier.query_wasm_raw(token, key)?.map_or(Ok(Uint128::zero()), cosmwasm_std::from_json)

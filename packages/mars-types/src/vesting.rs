@@ -11,9 +11,9 @@ use crate::refusal::InvalidInput;
 const DAY: u64 = 86_400;
 const YEAR: u64 = 365 * DAY;
 
-/// Maximum number of active plans, which also bounds the active grants per account.
+/// Maximum number of active vesting plans, which also bounds the active grants per account.
 pub const MAX_PLANS: usize = 32;
-/// Maximum length of a plan's name in bytes.
+/// Maximum length of a vesting plan's name, in bytes.
 pub const MAX_NAME: usize = 32;
 /// Maximum number of grants per `Assign`.
 pub const MAX_GRANTS: usize = 50;
@@ -60,7 +60,7 @@ impl Schedule {
         Self { start: Start::At(start), period: 1, count: seconds }
     }
 
-    /// A schedule that vests every 30 days (R71).
+    /// A schedule that vests every 30 days.
     pub fn monthly(start: Start, months: u64) -> Self {
         Self { start, period: 30 * DAY, count: months }
     }
@@ -68,7 +68,7 @@ impl Schedule {
     pub fn check(&self, now: u64) -> Result<(), InvalidInput> {
         InvalidInput::unless_within("schedule.period", self.period, 1, 90 * DAY)?;
         let length = self.period.saturating_mul(self.count);
-        InvalidInput::unless_within("length of the schedule", length, 7 * DAY, 10 * YEAR)?;
+        InvalidInput::unless_within("schedule duration", length, 7 * DAY, 10 * YEAR)?;
         match self.start {
             Start::AtLaunch => Ok(()),
             Start::At(start) => {
@@ -92,11 +92,11 @@ impl Schedule {
 #[cw_serde]
 #[derive(Copy, Eq)]
 pub enum GrantorRole {
-    /// Can open plans and assign their XMS.
+    /// Can create vesting plans and assign grants from them.
     Plans,
     /// Can deposit harvested rewards for vesting.
     Farm,
-    /// Can open plans and record the launch.
+    /// Can create vesting plans and record the protocol launch time.
     Genesis,
 }
 
@@ -119,11 +119,11 @@ pub struct Grant {
 
 #[cw_serde]
 pub enum ExecuteMsg {
-    /// XMS sent to this contract with a [`Cw20HookMsg`].
+    /// Receives XMS sent with a [`Cw20HookMsg`].
     Receive(Cw20ReceiveMsg),
-    /// Grantor of the plan: assigns the plan's XMS to 1 to 50 accounts. This cannot be undone.
+    /// Grantor: assigns 1 to 50 grants from one of its vesting plans. This cannot be undone.
     Assign { name: String, grants: Vec<Grant> },
-    /// Grantor of the plan: withdraws XMS that has not been assigned.
+    /// Grantor: withdraws unassigned XMS from one of its vesting plans.
     Recover { name: String, amount: Uint128, to: String },
     /// Owner or genesis contract, once: records the launch, which starts all `at_launch` schedules.
     Begin {},
@@ -139,22 +139,23 @@ pub enum ExecuteMsg {
     /// Accepts the vesting balance offered by `from`.
     Accept { from: String },
 
-    /// Owner: removes, then adds, grantors. A removed grantor can no longer use its plans, except that the
-    /// sale and genesis still assign what their depositors are owed. Assigned XMS is not affected.
+    /// Owner: updates the grantor list, applying removals first. A removed grantor can no longer use its
+    /// plans, except that the sale and genesis still assign what their depositors are owed. Assigned XMS is
+    /// not affected.
     SetGrantors { add: Vec<GrantorUnchecked>, remove: Vec<String> },
     /// Two-step transfer of ownership. Ownership cannot be renounced.
     UpdateOwnership(Action),
-    /// Owner: withdraws unassigned XMS from a plan of a removed grantor or of a former owner.
+    /// Owner: withdraws unassigned XMS from a vesting plan created by a removed grantor or a former owner.
     RecoverFrom { grantor: String, name: String, amount: Uint128, to: String },
 }
 
-/// The message inside a cw20 `Send` of XMS to vesting.
+/// The message inside a cw20 `Send` of XMS to the vesting contract.
 #[cw_serde]
 pub enum Cw20HookMsg {
-    /// Owner or grantor: opens a plan with XMS to assign. Its schedule must not have ended. At most 32 plans
-    /// can run at a time.
+    /// Owner or grantor: creates a vesting plan funded with the XMS sent. Its schedule must not have ended.
+    /// At most 32 plans can run at a time.
     Open { name: String, schedule: Schedule },
-    /// Grantor of the plan: adds XMS to assign, until the schedule has ended.
+    /// Grantor: tops up one of its vesting plans with the XMS sent. The schedule must not have ended.
     Fund { name: String },
     /// Farm: vests rewards for `to`. Pays out 1/60 immediately, along with any other vested XMS.
     /// The remainder vests in 59 equal installments, one every 3 days.
@@ -170,7 +171,7 @@ pub enum QueryMsg {
     /// The owner and the pending owner.
     #[returns(cw_ownable::Ownership<String>)]
     Ownership {},
-    /// Plans by grantor and name, including ended ones. The page size defaults to 30, with a
+    /// Vesting plans ordered by grantor and name, including ended ones. The page size defaults to 30, with a
     /// maximum of 100.
     #[returns(PlansResponse)]
     Plans { start_after: Option<PlanKey>, limit: Option<u32> },
@@ -193,7 +194,7 @@ pub enum QueryMsg {
     /// Non-circulating XMS: the unassigned and unvested amounts, in uxms.
     #[returns(crate::circulating::NonCirculatingResponse)]
     NonCirculating {},
-    /// Always empty: nothing here can be paused.
+    /// Returns an empty list, since the vesting contract cannot be paused.
     #[returns(crate::pause::PausesResponse<String>)]
     Pauses {},
     /// Checks the contract's accounting invariants.
@@ -209,7 +210,7 @@ pub struct ConfigResponse {
     pub launched_at: Option<u64>,
 }
 
-/// Identifies a plan.
+/// Identifies a vesting plan by grantor and name.
 #[cw_serde]
 pub struct PlanKey {
     pub grantor: String,

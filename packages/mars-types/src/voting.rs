@@ -3,11 +3,11 @@
 use cosmwasm_schema::{QueryResponses, cw_serde};
 use cosmwasm_std::Uint128;
 
-/// Implemented by every source of voting power.
+/// Queries that every voting power source must implement.
 #[cw_serde]
 #[derive(QueryResponses)]
 pub enum QueryMsg {
-    /// Voting power of an account after block `height`: its own stake unless delegated away, plus what others
+    /// Voting power of an account after block `height`: its own stake unless delegated away, plus the power
     /// delegated to it.
     #[returns(VotingPowerResponse)]
     VotingPower { address: String, height: u64 },

@@ -27,8 +27,8 @@ pub enum QueryMsg {
     #[returns(PricesResponse)]
     Prices { assets: Vec<AssetUnchecked>, market: Option<AssetUnchecked> },
     /// Diagnostics for one price: its band and age (even if unusable), its sources, and which actions can use
-    /// it. If both mints and liquidations can use the price, it is shown as reported, without the speed
-    /// limit.
+    /// it. A price that is valid for both minting and liquidation is shown as reported, before the speed
+    /// limit applies.
     #[returns(InspectResponse)]
     Inspect { asset: AssetUnchecked },
     /// A token's market data, as used for the supply cap and redemptions.
@@ -70,12 +70,12 @@ pub enum ActionKind {
     /// Valuing a deposit. Every check must pass, but a fast price move is tolerated: the lowest of the TWAPs
     /// and the spot price is then used.
     Mint,
-    /// Valuing a payout. Has the same checks as `Mint`, and is also rejected under market stress.
+    /// Valuing a payout. Applies the same checks as `Mint`, and is also rejected under market stress.
     Redeem,
     /// Valuing collateral. Like `Mint`, but rejected while the spot price is more than 5% from the 30-minute
     /// TWAP. Sources may disagree, because a wide band favors the borrower.
     Liquidate,
-    /// Display only. Rejected only if no price is known at all.
+    /// Displaying a price. Rejected only if no price is known.
     Display,
 }
 
@@ -106,7 +106,7 @@ pub struct Verdict {
 #[cw_serde]
 pub struct InspectResponse {
     pub asset: Asset,
-    /// The best known price, even if unusable; none if no price is known.
+    /// Best available price, even if it fails validation; none if there is no price data.
     pub price: Option<Price>,
     pub path: Vec<Leg>,
     pub verdicts: Vec<Verdict>,
@@ -206,7 +206,7 @@ pub struct FeedsResponse {
     pub last_median: Option<AcceptedMedian>,
 }
 
-/// A pool of a swap contract.
+/// Identifies a pool by its swap contract and pool id.
 #[cw_serde]
 pub struct SwapPool {
     pub swap: Addr,

@@ -12,9 +12,9 @@ use crate::refusal::InvalidInput;
 /// Source of an asset's price.
 #[cw_serde]
 pub enum SourceBase<T> {
-    /// A price that only the owner changes.
+    /// A fixed price set by the owner.
     Fixed { price: Decimal },
-    /// The median of several independent feeders.
+    /// The median of the prices reported by several independent feeders.
     Feeders { feeders: Vec<T>, rules: FeederRules },
     /// TWAPs from swap pools that have this asset as their base. Each is converted to USD using the quote
     /// asset's own source. The deepest pool is used, and a pool quoted in USDM only if no other qualifies.
@@ -72,7 +72,7 @@ impl PoolRules {
     fn check(&self, pools: &[u32]) -> Result<(), InvalidInput> {
         InvalidInput::unless_within("pools", pools.len(), 1, MAX_POOLS)?;
         if let Some(duplicate) =
-            pools.iter().enumerate().find(|(at, pool)| pools.iter().take(*at).any(|p| p == *pool))
+            pools.iter().enumerate().find(|(index, pool)| pools.iter().take(*index).any(|p| p == *pool))
         {
             return Err(InvalidInput::new("pool", duplicate.1, "once"));
         }
@@ -83,7 +83,7 @@ impl PoolRules {
 }
 
 impl Source {
-    /// The components of a guarded source, or else the source itself.
+    /// Returns the underlying sources of a `Guarded` source, or just `self` for any other variant.
     pub fn parts(&self) -> &[Self] {
         match self {
             Self::Guarded { sources, .. } => sources,
@@ -91,7 +91,7 @@ impl Source {
         }
     }
 
-    /// The feeders and their rules, if any.
+    /// Returns the feeder addresses and reporting rules, if this source uses feeders.
     pub fn feeders(&self) -> Option<(&[Addr], &FeederRules)> {
         self.parts().iter().find_map(|source| match source {
             Self::Feeders { feeders, rules } => Some((feeders.as_slice(), rules)),
@@ -140,9 +140,9 @@ impl SourceUnchecked {
                     if matches!(source, Self::Guarded { .. }) {
                         return Err(InvalidInput::new("source", "guarded", "a source that is not guarded"));
                     }
-                    let reported = |source: &Source| matches!(source, Source::Feeders { .. });
+                    let uses_feeders = |source: &Source| matches!(source, Source::Feeders { .. });
                     let source = source.check(api)?;
-                    if reported(&source) && checked.iter().any(reported) {
+                    if uses_feeders(&source) && checked.iter().any(uses_feeders) {
                         return Err(InvalidInput::new("feeders", "twice", "once"));
                     }
                     checked.push(source);

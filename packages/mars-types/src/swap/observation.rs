@@ -1,4 +1,4 @@
-//! Pools as of the end of the previous block, for contracts that value assets.
+//! Pool snapshots as of the end of the previous block, for contracts that value assets.
 
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::{Uint128, Uint256};
@@ -16,7 +16,8 @@ pub struct ObserveResponse {
     pub pools: Vec<PoolObservation>,
 }
 
-/// A pool as of the end of the previous block. Blocks with the same time in seconds count as one.
+/// A pool snapshot as of the end of the previous block. Blocks within the same second are treated as one
+/// block.
 #[cw_serde]
 pub struct PoolObservation {
     pub pool: u32,
@@ -52,30 +53,31 @@ impl PoolObservation {
         let overflow = || MathError::Overflow { formula: format!("the fair reserve of pool {}", self.pool) };
         match (self.invariant, self.reserves.as_slice(), self.assets.as_slice()) {
             (PoolInvariant::ConstantProduct(_), [x, y], [base, quote]) => {
-                let at = |price18| FairPool {
+                let pool_at = |price18| FairPool {
                     reserves: [x.u128(), y.u128()],
                     decimals: [base.decimals, quote.decimals],
                     price18,
                 };
                 match index {
-                    0 => at(prices.high18()).base_floor(),
-                    _ => at(prices.low18()).quote_floor(),
+                    0 => pool_at(prices.high18()).base_floor(),
+                    _ => pool_at(prices.low18()).quote_floor(),
                 }
             }
             (PoolInvariant::Stable(d), _, assets) => {
                 let Some(asset) = assets.get(index) else { return Ok(0) };
-                let parts = u64::try_from(assets.len()).map_err(|_| overflow())?;
+                let asset_count = u64::try_from(assets.len()).map_err(|_| overflow())?;
                 let unit = Uint256::from_u128(10).checked_pow(asset.decimals.into());
-                let whole = Uint256::from_u128(mars_math::PRICE_ONE).checked_mul(parts.into());
-                let (Ok(unit), Ok(whole)) = (unit, whole) else { return Err(overflow()) };
-                let side = d.checked_multiply_ratio(unit, whole).map_err(|_| overflow())?;
-                Ok(Uint128::try_from(side).map_err(|_| overflow())?.u128())
+                let divisor = Uint256::from_u128(mars_math::PRICE_ONE).checked_mul(asset_count.into());
+                let (Ok(unit), Ok(divisor)) = (unit, divisor) else { return Err(overflow()) };
+                let reserve = d.checked_multiply_ratio(unit, divisor).map_err(|_| overflow())?;
+                Ok(Uint128::try_from(reserve).map_err(|_| overflow())?.u128())
             }
             (PoolInvariant::ConstantProduct(_), ..) => Ok(0),
         }
     }
 
-    /// Scales the reserve `side` to the pool's 30-minute average liquidity, rounding down.
+    /// Scales a reserve amount (`side`) by the ratio of the pool's 30-minute average liquidity to its
+    /// liquidity in this snapshot, rounding down.
     ///
     /// # Errors
     /// `Overflow`.

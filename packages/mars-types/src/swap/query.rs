@@ -12,17 +12,16 @@ use crate::price::PriceBand;
 #[cw_serde]
 #[derive(QueryResponses)]
 pub enum QueryMsg {
-    /// The fee collector, the code of the LP token, the accounts that can pause, and the parameters of new
-    /// pools.
+    /// The fee collector, the LP token code id, the accounts that can pause, and the parameters of new pools.
     #[returns(ConfigResponse)]
     Config {},
     /// The owner and the pending owner.
     #[returns(cw_ownable::Ownership<String>)]
     Ownership {},
-    /// One pool as of this block.
+    /// A pool's current state.
     #[returns(PoolResponse)]
     Pool { pool: u32 },
-    /// The pool with exactly these assets in this order.
+    /// Looks up a pool by its type and ordered list of assets.
     #[returns(PoolResponse)]
     PoolOf { stable: bool, assets: Vec<AssetUnchecked> },
     /// Pools in order of creation. `limit` defaults to 10 and is capped at 30.
@@ -52,8 +51,8 @@ pub enum QueryMsg {
         /// Latest block time at which the message can execute, in Unix seconds.
         deadline: Option<u64>,
     },
-    /// Simulates adding these amounts in the current block. The initial liquidity of a reserved pool requires
-    /// the `sender`.
+    /// Simulates adding liquidity in the current block. `sender` is required for the initial deposit into a
+    /// reserved pool.
     #[returns(crate::refusal::Simulation<super::ProvideReceipt>)]
     SimulateProvide {
         pool: u32,
@@ -64,7 +63,7 @@ pub enum QueryMsg {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         sender: Option<String>,
     },
-    /// Simulates withdrawing a share of every asset in the current block.
+    /// Simulates a proportional liquidity withdrawal in the current block.
     #[returns(crate::refusal::Simulation<super::WithdrawReceipt>)]
     SimulateWithdraw {
         pool: u32,

@@ -1,12 +1,13 @@
-//! USDM and XMS as coins of the bank module. Each coin outside the token contract is backed by a token locked in it.
+//! USDM and XMS as native bank coins. Circulating coins are backed 1:1 by cw20 tokens locked in the token
+//! contract.
 
 use cosmwasm_schema::cw_serde;
 use cosmwasm_std::{Addr, QuerierWrapper, StdResult, Uint128, from_json};
 
 /// Target coin balance of `top_up`, in base units.
 pub const TOP_UP: Uint128 = Uint128::new(1_000_000);
-/// Minimum bank supply required to enable conversion, in base units. A smaller supply could run
-/// out.
+/// Minimum bank supply required to enable conversion, in base units. With less, the contract could run out of
+/// coins for conversions.
 pub const MIN_COIN_SUPPLY: Uint128 = Uint128::new(900_000_000_000_000);
 /// Storage key of the coin's denom, which is absent until conversion is enabled.
 pub const COIN_KEY: &str = "coin";
@@ -16,7 +17,8 @@ pub const COIN_KEY: &str = "coin";
 pub struct WithCoin<T> {
     #[serde(flatten)]
     pub msg: T,
-    /// Denom of a bank coin that nobody can mint. It is permanent once conversion is enabled.
+    /// Denom of the token's bank coin, which must not be mintable. It is immutable once conversion is
+    /// enabled.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub coin: Option<String>,
 }
@@ -25,7 +27,7 @@ pub struct WithCoin<T> {
 pub struct CoinsResponse {
     /// Denom of the token's bank coin, if it has one.
     pub denom: Option<String>,
-    /// Whether tokens and coins can be converted.
+    /// Whether conversion between cw20 tokens and bank coins is enabled.
     pub open: bool,
     /// Tokens locked as backing for coins, in base units.
     pub locked: Uint128,

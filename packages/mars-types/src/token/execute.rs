@@ -25,16 +25,16 @@ pub enum ExecuteMsg {
     BurnFrom { owner: String, amount: Uint128 },
     /// Minter: mints tokens.
     Mint { recipient: String, amount: Uint128 },
-    /// Always rejected; the minter is permanent.
+    /// Always rejected; the minter cannot be changed.
     UpdateMinter { new_minter: Option<String> },
-    /// Always rejected; there is no marketing data.
+    /// Always rejected; marketing info is not supported.
     UpdateMarketing { project: Option<String>, description: Option<String>, marketing: Option<String> },
-    /// Always rejected; there is no logo.
+    /// Always rejected; token logos are not supported.
     UploadLogo(Logo),
 
-    /// Anyone, once, with the unissued coins attached: enables conversion. Locks one of the
-    /// sender's tokens for each coin in circulation, and burns the sender's tokens to remove any
-    /// excess of token supply over coin supply.
+    /// Anyone, once: enables conversion between cw20 tokens and bank coins. The unissued coins must be
+    /// attached. Locks one of the sender's tokens for each coin in circulation, and burns the sender's tokens
+    /// to remove any excess of token supply over coin supply.
     OpenCoins {
         /// Maximum total of tokens to lock and burn, in base units.
         max_locked: Uint128,
@@ -48,9 +48,10 @@ pub enum ExecuteMsg {
     },
     /// Converts the attached bank coins to tokens.
     FromCoins {},
-    /// Anyone: converts an account's tokens until it holds one whole coin for fees. Does nothing
-    /// for contracts, or for addresses that are not 20 bytes long.
+    /// Anyone: tops up an account's bank balance to one whole coin for gas by converting its cw20 tokens.
+    /// Does nothing for contracts, or for addresses that are not 20 bytes long.
     TopUp { account: String },
-    /// Anyone: burns the locked tokens whose coins were slashed, burned, or sent here without a message.
+    /// Anyone: burns the cw20 backing of bank coins that were slashed, burned, or sent to this contract by a
+    /// plain bank transfer.
     BurnLost {},
 }

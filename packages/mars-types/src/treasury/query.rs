@@ -45,7 +45,7 @@ pub enum QueryMsg {
     /// Simulates settling up to `limit` queue entries in the current block.
     #[returns(crate::refusal::Simulation<super::SettleReceipt>)]
     SimulateSettle { limit: u32 },
-    /// Simulates cancelling this claim in the current block.
+    /// Simulates cancelling a queued redemption in the current block.
     #[returns(crate::refusal::Simulation<super::CancelReceipt>)]
     SimulateCancel { id: u64 },
     /// Simulates an exit in the current block, either with USDM sent to the treasury or from the queued claim
@@ -55,7 +55,7 @@ pub enum QueryMsg {
     /// Totals of the redemption queue.
     #[returns(Queue)]
     Queue {},
-    /// One claim in the queue. Rejected if it was paid or cancelled, or never existed.
+    /// A queued redemption, by claim id. Fails if it was paid or cancelled, or never existed.
     #[returns(ClaimEntry)]
     Claim { id: u64 },
     /// Queued claims ordered by id, optionally filtered by owner. `limit` defaults to 10 and is capped at 30.
@@ -73,7 +73,7 @@ pub enum QueryMsg {
     /// has to send.
     #[returns(crate::refusal::Simulation<crate::launch::LaunchReceipt>)]
     SimulateLaunch { asset: AssetUnchecked, terms: LaunchTerms },
-    /// All positions, with their fair value.
+    /// The treasury's liquidity positions, with their fair value.
     #[returns(PositionsResponse)]
     Positions {},
     /// The exit fee, and the amount of USDM that can currently exit with `ClaimBasket`.
@@ -147,7 +147,7 @@ pub struct PositionsResponse {
 pub struct Queue {
     /// Head of the queue: the lowest id that may still be unpaid.
     pub head: u64,
-    /// Id of the next claim.
+    /// Id to assign to the next queued redemption.
     pub next: u64,
     /// USDM still queued, in uusdm: submitted − paid − cancelled − returned − claimed.
     pub waiting: Uint128,
@@ -183,13 +183,13 @@ pub struct ClaimsResponse {
 #[cw_serde]
 #[derive(Copy, Default)]
 pub enum CapTerm {
-    /// The cap is set by the circulating XMS market cap ÷ the support ratio.
+    /// The supply cap is set by the circulating XMS market cap ÷ the support ratio.
     Price,
-    /// The cap is set by XMS market depth × `depth_multiple`.
+    /// The supply cap is set by XMS market depth × `depth_multiple`.
     Depth,
-    /// The cap is set by the ceiling, which limits how fast the supply can grow.
+    /// The supply cap is set by the ceiling, which limits how fast the supply can grow.
     Ceiling,
-    /// XMS has no price: the cap cannot rise, and minting is rejected.
+    /// The XMS price is unavailable, so the supply cap cannot rise, and minting is rejected.
     #[default]
     NoPrice,
 }

@@ -44,7 +44,7 @@ pub struct RedeemReceipt {
     pub queued: Uint128,
     /// Id of the queued claim.
     pub claim: Option<u64>,
-    /// Queued claims that were paid first.
+    /// Queued claims settled ahead of this redemption.
     pub settled: Vec<Settlement>,
     /// Remaining redemption budget for the epoch, in uusdm.
     pub epoch_budget: Uint128,

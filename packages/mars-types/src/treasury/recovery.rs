@@ -1,13 +1,13 @@
-//! Recovery: its conditions and how long they have held.
+//! Recovery mode: its state, trigger conditions and timers.
 
 use cosmwasm_schema::cw_serde;
 
-/// How long a condition has held without interruption.
+/// Tracks how long a condition for starting or ending recovery has held continuously.
 #[cw_serde]
 #[derive(Copy)]
 pub struct Clock {
-    /// Time of the first epoch close at which the condition held, in Unix seconds, shifted forward by any
-    /// time that does not count.
+    /// Time of the first epoch close at which the condition held, in Unix seconds, shifted forward to exclude
+    /// periods when the timer was suspended.
     pub since: u64,
     /// Number of epoch closes at which the condition held, including the first.
     pub closings: u32,
@@ -18,13 +18,14 @@ pub struct Clock {
 #[cw_serde]
 #[derive(Copy, Default)]
 pub struct Clocks {
-    /// The queue exceeds the value of the reserve.
+    /// Timer that runs while queued redemptions exceed the value of the XMS reserve.
     pub shortage: Option<Clock>,
-    /// USDM trades below $0.95.
+    /// Timer that runs while USDM trades below $0.95.
     pub depeg: Option<Clock>,
-    /// XMS has no price and the queue is not empty.
+    /// Timer that runs while redemptions are queued and the XMS price is unavailable.
     pub no_price: Option<Clock>,
-    /// In recovery: the reserve covers the queue and 10% of user-owned USDM, and USDM is at 0.99 or above.
+    /// Timer for ending recovery. Runs while the reserve covers queued redemptions and 10% of user-owned
+    /// USDM, and USDM trades at $0.99 or above.
     pub healed: Option<Clock>,
 }
 
@@ -35,7 +36,7 @@ pub enum RecoveryCause {
     Shortage,
     Depeg,
     NoPrice,
-    /// Declared by the owner.
+    /// The owner started recovery manually.
     Declared,
 }
 

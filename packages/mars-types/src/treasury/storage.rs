@@ -32,12 +32,13 @@ pub const REGISTRY_KEY: &str = "registry";
 
 /// Storage key of the active [`Recovery`], as JSON; missing outside of recovery.
 pub const RECOVERY_KEY: &str = "recovery";
-/// Storage key of the block time at which the last recovery ended, as JSON; missing before the first.
+/// Storage key of the block time at which the last recovery ended, as JSON; absent if no recovery has ended
+/// yet.
 pub const RECOVERY_ENDED_KEY: &str = "recovery_ended";
 
 /// The control ratio as of the treasury's last epoch close; none if unknown.
 ///
-/// Read directly from storage, so that no code runs that could fail or use up the gas.
+/// Uses a raw query, so that treasury code cannot fail the call or exhaust its gas.
 pub fn query_control_ratio(querier: &QuerierWrapper, treasury: &Addr) -> StdResult<Option<ControlRatio>> {
     #[derive(Deserialize)]
     struct Closing {
