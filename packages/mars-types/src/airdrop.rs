@@ -63,7 +63,7 @@ pub enum ExecuteMsg {
     ConfirmPause { label: String },
     /// Owner: lifts a pause.
     Unpause { label: String },
-    /// Owner: replaces or removes the guardian. The sunset can only be moved earlier.
+    /// Owner: replaces or removes the guardian. Its expiry (`sunset`) can only be moved earlier.
     SetGuardian { guardian: Option<GuardianUnchecked> },
     /// Two-step transfer of ownership. Ownership cannot be renounced.
     UpdateOwnership(Action),
@@ -113,7 +113,7 @@ pub enum QueryMsg {
     /// The owner and the pending owner.
     #[returns(cw_ownable::Ownership<String>)]
     Ownership {},
-    /// Campaigns by label, including past ones. Limit 30 by default, 100 at most.
+    /// Campaigns by label, including past ones. `limit` defaults to 30 and is capped at 100.
     #[returns(CampaignsResponse)]
     Campaigns { start_after: Option<String>, limit: Option<u32> },
     /// Claim status for up to 100 recipient indices, in the order given.
@@ -125,7 +125,7 @@ pub enum QueryMsg {
     /// Same as [`crate::circulating::QueryMsg::NonCirculating`]: the unclaimed XMS held by this contract.
     #[returns(crate::circulating::NonCirculatingResponse)]
     NonCirculating {},
-    /// The pause status of each campaign, by label. Limit 30 by default, 100 at most.
+    /// The pause status of each campaign, by label. `limit` defaults to 30 and is capped at 100.
     #[returns(crate::pause::PausesResponse<String>)]
     Pauses { start_after: Option<String>, limit: Option<u32> },
     /// Checks the accounting invariants.

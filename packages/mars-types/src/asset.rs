@@ -20,7 +20,7 @@ pub enum AssetBase<T> {
 
 /// An asset with a validated denom or address.
 pub type Asset = AssetBase<Addr>;
-/// An asset as received from a caller.
+/// An asset whose denom or address has not been validated.
 pub type AssetUnchecked = AssetBase<String>;
 
 /// An amount of an asset, in its base units.
@@ -55,12 +55,12 @@ impl AssetUnchecked {
 }
 
 impl Asset {
-    /// Storage key. Keys of the two kinds cannot collide.
+    /// Storage key, prefixed so that native and cw20 assets cannot collide.
     pub fn key(&self) -> String {
         self.to_string()
     }
 
-    /// The reverse of [`Asset::key`].
+    /// Parses a storage key produced by [`Asset::key`].
     pub fn from_key(key: &str) -> Result<Self, InvalidInput> {
         match key.split_once(':') {
             Some(("native", denom)) => Ok(Self::Native(denom.into())),

@@ -2,7 +2,7 @@ use std::fmt;
 
 use cosmwasm_schema::cw_serde;
 
-/// A ratio in basis points: 10,000 is one, 100 is one percent.
+/// A ratio in basis points: 10,000 is 100%.
 #[cw_serde]
 #[derive(Copy, Eq, PartialOrd, Ord, Default)]
 pub struct Bps(pub u16);

@@ -14,16 +14,16 @@ use crate::refusal::InvalidInput;
 
 /// Maximum number of lanes (token and channel pairs).
 pub const MAX_LANES: usize = 40;
-/// Seconds that a lane's rate limits take to refill completely.
+/// Time for a bridge rate limit to refill completely, in seconds.
 pub const WINDOW: u64 = 86_400;
-/// Upper bound on a lane's daily rate limits, in base units.
+/// Upper bound on the daily rate limits per token and channel, in base units.
 pub const MAX_LANE_LIMIT: Uint128 = Uint128::new(1_000_000_000_000_000);
 /// Lower bound on the daily inbound limit, in base units, so that a limit can never block inbound
 /// transfers entirely.
 pub const MIN_HOME_LIMIT: Uint128 = Uint128::new(10_000_000_000);
-/// Suggested daily rate limit for a USDM lane, in uusdm.
+/// Suggested daily rate limit for USDM on one channel, in uusdm.
 pub const DEFAULT_USDM_LIMIT: Uint128 = Uint128::new(1_000_000_000_000);
-/// Suggested daily rate limit for an XMS lane, in uxms.
+/// Suggested daily rate limit for XMS on one channel, in uxms.
 pub const DEFAULT_XMS_LIMIT: Uint128 = Uint128::new(4_000_000_000_000);
 /// Maximum transfer amount in base units, as in cw20-ics20.
 pub const MAX_AMOUNT: Uint128 = Uint128::new(18_446_744_073_709_551_615);
@@ -64,8 +64,8 @@ pub enum ExecuteMsg {
     SetLane {
         channel: String,
         token: String,
-        /// Daily limit on net outbound transfers, in base units: 0 to 10^15. Keep it at or below
-        /// `home`, or large round trips can exhaust the inbound limit for other users.
+        /// Daily limit on net outbound transfers, in base units: 0 to 10^15. Keep it at or below the inbound
+        /// limit (`home`), or large round trips can exhaust that limit for other users.
         out: Uint128,
         /// Daily limit on net inbound transfers, in base units: 10^10 to 10^15. The effective limit
         /// is the greater of this and a quarter of the amount on the other chain.
@@ -77,13 +77,13 @@ pub enum ExecuteMsg {
     ConfirmPause { switch: Switch },
     /// Owner: lifts a pause.
     Unpause { switch: Switch },
-    /// Owner: replaces or removes the guardian. The sunset can only be moved earlier.
+    /// Owner: replaces or removes the guardian. Its expiry (`sunset`) can only be moved earlier.
     SetGuardian { guardian: Option<GuardianUnchecked> },
     /// Two-step transfer of ownership. Ownership cannot be renounced.
     UpdateOwnership(Action),
 }
 
-/// The message inside a cw20 `Send` to the bridge, the same as for cw20-ics20.
+/// Payload of a cw20 `Send` to the bridge, compatible with cw20-ics20.
 #[cw_serde]
 pub struct TransferMsg {
     /// Channel on this chain.
@@ -97,10 +97,10 @@ pub struct TransferMsg {
 }
 
 impl TransferMsg {
-    /// Checks everything but the channel.
+    /// Validates the recipient, memo and timeout. Does not validate the channel.
     pub fn check(&self) -> Result<(), InvalidInput> {
         let address = &self.remote_address;
-        InvalidInput::unless_within("bytes of remote_address", address.len(), 1, MAX_ADDRESS)?;
+        InvalidInput::unless_within("remote_address length", address.len(), 1, MAX_ADDRESS)?;
         if !address.bytes().all(|byte| byte.is_ascii_graphic()) {
             return Err(InvalidInput::new(
                 "remote_address",
@@ -108,7 +108,7 @@ impl TransferMsg {
                 "visible ASCII characters",
             ));
         }
-        InvalidInput::unless_within("bytes of memo", self.memo.as_ref().map_or(0, String::len), 0, MAX_MEMO)?;
+        InvalidInput::unless_within("memo length", self.memo.as_ref().map_or(0, String::len), 0, MAX_MEMO)?;
         InvalidInput::unless_within("timeout", self.seconds(), MIN_TIMEOUT, MAX_TIMEOUT)
     }
 
@@ -148,7 +148,7 @@ impl std::fmt::Display for Switch {
 #[cw_serde]
 #[derive(QueryResponses)]
 pub enum QueryMsg {
-    /// The tokens and the guardian.
+    /// The USDM and XMS token addresses, and the guardian.
     #[returns(ConfigResponse)]
     Config {},
     /// The owner and the pending owner.

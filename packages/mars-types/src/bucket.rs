@@ -4,8 +4,7 @@ use mars_math::MathError;
 
 /// The token bucket behind every rate limit in the protocol.
 ///
-/// A rate limit. The bucket starts full, refills by `capacity` per window (rounded down) and never exceeds
-/// `capacity`.
+/// The bucket starts full, refills by `capacity` per window (rounded down) and never exceeds `capacity`.
 #[cw_serde]
 #[derive(Copy)]
 pub struct TokenBucket {
@@ -18,11 +17,12 @@ pub struct TokenBucket {
 }
 
 impl TokenBucket {
+    /// Creates a bucket filled to `capacity`.
     pub fn full(capacity: Uint128, now: u64) -> Self {
         Self { capacity, level: capacity, updated: now }
     }
 
-    /// The bucket as of `now`. It does not refill if time runs backwards.
+    /// Returns the bucket refilled up to `now`. Nothing is added if `now` is before the last update.
     pub fn refilled(self, now: u64, window: u64) -> Result<Self, MathError> {
         let elapsed = now.saturating_sub(self.updated);
         let level = mars_math::refill_floor(self.level.u128(), self.capacity.u128(), elapsed, window)?;

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 #[cw_serde]
 #[derive(QueryResponses)]
 pub enum QueryMsg {
-    /// Non-circulating XMS on this contract's own ledger.
+    /// Non-circulating XMS according to this contract's internal accounting.
     #[returns(NonCirculatingResponse)]
     NonCirculating {},
 }
@@ -20,7 +20,7 @@ pub struct NonCirculatingResponse {
     pub amount: Uint128,
 }
 
-/// Storage key of [`Held`].
+/// Storage key of a contract's non-circulating XMS record ([`Held`]).
 pub const HELD_KEY: &str = "held";
 
 /// A contract's non-circulating XMS and its unlock schedules. The treasury reads this record with a raw
@@ -30,6 +30,7 @@ pub const HELD_KEY: &str = "held";
 pub struct Held {
     /// XMS with no unlock schedule, in uxms.
     pub fixed: u128,
+    /// Vesting schedules that release XMS in equal installments.
     pub lines: Vec<Line>,
     /// Harvested rewards that are still vesting.
     pub harvests: Vec<Run>,
@@ -99,8 +100,10 @@ pub struct Run {
 impl Run {
     /// Length of a time bucket, in seconds (three days).
     pub const BUCKET: u64 = 259_200;
+    /// Number of vesting installments.
     pub const PARTS: u64 = 59;
 
+    /// Index of the time bucket that contains `now`.
     pub fn bucket(now: u64) -> u64 {
         now / Self::BUCKET
     }

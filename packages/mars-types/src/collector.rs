@@ -81,13 +81,13 @@ pub enum ExecuteMsg {
     UpdateParams { params: Params },
     /// Owner: withdraws assets without a route, or retained XMS.
     Withdraw { asset: AssetUnchecked, amount: Uint128, recipient: String },
-    /// Owner or guardian: pauses a switch.
+    /// Owner or guardian: pauses the operations that `switch` controls.
     Pause { switch: Switch },
-    /// Owner: makes a guardian's pause last until it is lifted.
+    /// Owner: confirms a guardian's pause, so that it lasts until the owner lifts it.
     ConfirmPause { switch: Switch },
     /// Owner: lifts a pause.
     Unpause { switch: Switch },
-    /// Owner: replaces or removes the guardian. The sunset can only be moved earlier.
+    /// Owner: replaces or removes the guardian. Its expiry (`sunset`) can only be moved earlier.
     SetGuardian { guardian: Option<GuardianUnchecked> },
     /// Two-step transfer of ownership. Ownership cannot be renounced.
     UpdateOwnership(Action),

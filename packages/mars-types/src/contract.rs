@@ -1,18 +1,18 @@
-//! The catalogue of the protocol's contracts. The MarsDAO, tests, the client and the scripts read it.
+//! Static metadata for the protocol's contracts, shared by the DAO, the client, tests and scripts.
 
 use crate::delegator;
 use crate::governance::Role;
 
-/// Properties of a contract.
+/// Static metadata for one contract.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ContractInfo {
     /// Name in network and deployment files, and on the command line.
     pub key: &'static str,
     /// Name in the contract's version record (cw2).
     pub name: &'static str,
-    /// File written by `scripts/build-wasm`.
+    /// Name of the wasm artifact built by `scripts/build-wasm`.
     pub wasm: &'static str,
-    /// Role under which the MarsDAO registers it.
+    /// Role under which the MarsDAO registers the contract.
     pub role: Option<Role>,
     /// Messages allowed in a light (standard-quorum) proposal. All others need the heavy quorum:
     /// unknown messages, and those that move assets, call outside the protocol, pause indefinitely,
@@ -202,8 +202,8 @@ contracts! {
         role: None,
         light: &[],
     }
-    /// Delegator. Each staking venue has its own, named `bond` or `delegator-NAME` in network
-    /// files.
+    /// Stakes and votes on the DAO's behalf. Each staking venue has one instance, named `bond` or
+    /// `delegator-NAME` in network files.
     Delegator {
         key: "delegator",
         name: "mars:delegator",
@@ -214,7 +214,7 @@ contracts! {
 }
 
 impl Contract {
-    /// The contract with this key in a network file.
+    /// Looks up a contract by its key in a network file.
     pub fn from_key(key: &str) -> Option<Self> {
         if key == delegator::BOND || key.starts_with(delegator::NAME_PREFIX) {
             return Some(Self::Delegator);
@@ -227,7 +227,7 @@ impl Contract {
         self.info().name
     }
 
-    /// Name without the prefix `mars:`, as in folder names and texts.
+    /// Contract name without the `mars:` prefix, used for directory names and display.
     pub fn title(self) -> &'static str {
         self.name().trim_start_matches("mars:")
     }
@@ -236,19 +236,19 @@ impl Contract {
         matches!(self, Self::Usdm | Self::Xms | Self::Lp)
     }
 
-    /// Whether this is one of the launch contracts.
+    /// Whether this is a token launch contract: vesting, airdrop, incentives, genesis or sale.
     pub const fn is_of_launch(self) -> bool {
         matches!(self, Self::Vesting | Self::Airdrop | Self::Incentives | Self::Genesis | Self::Sale)
     }
 
-    /// Whether the protocol also works without the contract.
+    /// Whether the protocol can be deployed without this contract.
     pub const fn is_optional(self) -> bool {
         self.is_of_launch()
             || matches!(self, Self::FixedIncome | Self::Membership | Self::Payments | Self::Bridge)
             || matches!(self, Self::Gateway | Self::Outbox | Self::Delegator)
     }
 
-    /// Whether a light proposal may send `message` to a contract registered as `role`.
+    /// Whether a light (standard-quorum) proposal may send `message` to a contract registered as `role`.
     pub fn is_light(role: Role, message: &str) -> bool {
         let mut contracts = Self::ALL.iter().map(|contract| contract.info());
         contracts.any(|info| info.role == Some(role) && info.light.contains(&message))

@@ -10,9 +10,9 @@ use cw_ownable::Action;
 use crate::asset::{Asset, AssetUnchecked};
 pub use crate::treasury::ChainVote;
 
-/// Name of the bond in network files.
+/// Network file key of the delegator that stakes the DAO's own funds with validators.
 pub const BOND: &str = "bond";
-/// Name prefix of other delegators in network files.
+/// Prefix of the network file key of every delegator except [`BOND`].
 pub const NAME_PREFIX: &str = "delegator-";
 /// Maximum number of validators per delegator.
 pub const MAX_VALIDATORS: usize = 50;
@@ -38,11 +38,12 @@ pub struct MigrateMsg {}
 pub enum VenueBase<T> {
     /// The chain's validators and its governance.
     Chain {},
-    /// A DAO made with DAO DAO.
+    /// An external DAO built on the DAO DAO contracts.
     Contract {
-        /// `cw20-stake` for a token, `dao-voting-token-staked` for a coin.
+        /// The DAO's staking contract: `cw20-stake` for a cw20 token, or `dao-voting-token-staked` for a
+        /// native coin.
         staking: T,
-        /// `dao-proposal-single`.
+        /// The DAO's `dao-proposal-single` contract.
         proposals: T,
     },
 }
@@ -50,7 +51,8 @@ pub enum VenueBase<T> {
 pub type Venue = VenueBase<Addr>;
 pub type VenueUnchecked = VenueBase<String>;
 
-/// Amounts are in units of the asset. `validator` is required if the venue is the chain, and rejected otherwise.
+/// Amounts are in base units of the staked asset. `validator` is required if the venue is the chain, and
+/// rejected otherwise.
 #[cw_serde]
 pub enum ExecuteMsg {
     /// Owner: stakes assets that were transferred to this contract. Treasury assets must be in class 3 or 4,
@@ -59,16 +61,18 @@ pub enum ExecuteMsg {
     /// Owner: moves up to `amount` of stake to another validator.
     Redelegate { amount: Uint128, from: String, to: String },
     /// Owner: starts unbonding. During recovery, anyone can unstake the full amount at a validator or staking
-    /// contract, unless this delegator is the bond.
+    /// contract, unless this delegator stakes the DAO's own funds with validators.
     Unstake { amount: Uint128, validator: Option<String> },
     /// Owner: sets the vote for a proposal. Use only the ID of an existing proposal, because an unused ID goes to
     /// whoever proposes next.
     Decide { proposal: u64, option: ChainVote },
-    /// Anyone: casts the vote that the owner has set. The bond votes no by default. Can be repeated.
+    /// Anyone: casts the vote that the owner has set. A delegator that stakes the DAO's own funds with
+    /// validators votes no by default. Can be repeated.
     Vote { proposal: u64 },
-    /// Owner: submits a proposal to the other DAO, without a deposit.
+    /// Owner: submits a proposal to the external DAO, without a deposit.
     Propose { title: String, description: String, messages: Vec<CosmosMsg> },
-    /// Owner: submits a proposal to the chain. The deposit is paid like a stake, and is refunded to this contract.
+    /// Owner: submits a proposal to the chain. The deposit is funded in the same way as `stake`, and is
+    /// refunded to this contract.
     ProposeChain {
         title: String,
         description: String,
@@ -77,12 +81,13 @@ pub enum ExecuteMsg {
         #[serde(default)]
         expedited: bool,
     },
-    /// Anyone: claims staking rewards from validators, or unbonded assets from the other DAO.
+    /// Anyone: claims staking rewards from validators, or unbonded assets from the external DAO.
     Claim {},
-    /// Anyone: returns an idle asset to the `home` address, as far as it is accepted there. USDM and XMS coins
-    /// are converted to cw20 tokens.
+    /// Anyone: returns an asset's unstaked balance to the treasury or DAO (`home`), up to the amount that it
+    /// accepts. USDM and XMS coins are converted to cw20 tokens.
     GiveBack {
-        /// Default: the staked asset. The only other assets that the treasury accepts are listed stablecoins.
+        /// Asset to return. Defaults to the staked asset. The only other assets that the treasury accepts are
+        /// listed stablecoins.
         asset: Option<AssetUnchecked>,
     },
     /// Two-step transfer of ownership. Ownership cannot be renounced.
@@ -103,22 +108,23 @@ pub struct ChainMessage {
 #[cw_serde]
 #[derive(QueryResponses)]
 pub enum QueryMsg {
-    /// The asset, its home and the venue.
+    /// The staked asset, its return address and the staking venue.
     #[returns(ConfigResponse)]
     Config {},
-    /// The owner, and a pending transfer of ownership.
+    /// The owner and the pending owner.
     #[returns(cw_ownable::Ownership<Addr>)]
     Ownership {},
     /// Staked, unbonding and idle amounts.
     #[returns(HoldingsResponse)]
     Holdings {},
-    /// How this contract votes on a proposal of the venue.
+    /// The vote that this contract casts on a chain or external DAO proposal.
     #[returns(DecisionResponse)]
     Decision { proposal: u64 },
-    /// The owner's decisions before `start_before`, newest first. Limit 30 by default, 100 at most.
+    /// Votes set by the owner for proposals before `start_before`, newest first. `limit` defaults to 30 and
+    /// is capped at 100.
     #[returns(DecisionsResponse)]
     Decisions { start_before: Option<u64>, limit: Option<u32> },
-    /// XMS that is staked with validators or returning from the chain, as of the last message.
+    /// XMS that is staked with validators or pending return, as of the last executed message.
     #[returns(crate::circulating::NonCirculatingResponse)]
     NonCirculating {},
     /// Checks that the treasury would accept returned assets.
@@ -132,22 +138,22 @@ pub struct ConfigResponse {
     pub asset: Asset,
     pub home: Addr,
     pub venue: Venue,
-    /// Whether the venue is the chain, and the home is not the treasury.
+    /// Whether this delegator stakes the DAO's own funds, rather than the treasury's, with validators.
     pub bond: bool,
 }
 
-/// Amounts are in units of the asset.
+/// Amounts are in base units of the staked asset.
 #[cw_serde]
 pub struct HoldingsResponse {
     /// Staked amount as reported by the venue, net of slashing.
     pub staked: Uint128,
     /// Unstaked amounts and proposal deposits that have not been returned yet, before any slashing.
     pub returning: Uint128,
-    /// Unbonded amount that can be claimed from the other DAO.
+    /// Unbonded amount that can be claimed from the external DAO.
     pub claimable: Uint128,
-    /// Amount that `give_back` would return.
+    /// Unstaked balance available to return through `give_back`.
     pub idle: Uint128,
-    /// Empty unless the venue is the chain.
+    /// Delegations by validator. Empty when staking in an external DAO.
     pub delegations: Vec<Delegation>,
 }
 
@@ -164,10 +170,10 @@ pub struct DecisionResponse {
     pub proposal: u64,
     /// The option that `vote` casts. If unset, `vote` is rejected.
     pub option: Option<ChainVote>,
-    /// Whether the owner has decided.
+    /// Whether the owner has set a vote for this proposal.
     pub decided: bool,
-    /// Whether the owner's decision has been cast. The chain erases votes when an expedited proposal becomes a
-    /// regular one, so query the chain to see whether a vote still stands.
+    /// Whether the vote set by the owner has been cast. The chain erases votes when an expedited proposal
+    /// becomes a regular one, so query the chain to see whether a vote still stands.
     pub cast: bool,
 }
 

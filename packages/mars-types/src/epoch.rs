@@ -10,6 +10,7 @@ pub struct Epoch(pub u64);
 impl Epoch {
     pub const SECONDS: u64 = 180;
 
+    /// The epoch that contains the given Unix time.
     pub fn at(seconds: u64) -> Self {
         Self(seconds / Self::SECONDS)
     }

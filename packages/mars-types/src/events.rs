@@ -1,4 +1,4 @@
-//! Every event of the contracts. docs/reference/messages.md is generated from this file.
+//! Events emitted by the contracts. docs/reference/messages.md is generated from this file.
 //!
 //! On the chain, the type of an event is the name given here with the prefix `wasm-`, and its attributes are
 //! the fields in order. Lists are separated by commas.
@@ -15,9 +15,9 @@ pub fn list(amounts: &[Uint128]) -> String {
     amounts.iter().map(Uint128::to_string).collect::<Vec<_>>().join(",")
 }
 
-/// An event of a contract.
+/// A contract event with a fixed type and attribute list.
 pub trait TypedEvent {
-    /// Type without the prefix `wasm-`, which the chain adds.
+    /// Event type, without the `wasm-` prefix that the chain adds.
     const TYPE: &'static str;
     /// Names of the attributes, in order.
     const ATTRIBUTES: &'static [&'static str];
@@ -26,9 +26,9 @@ pub trait TypedEvent {
 /// Description of an event.
 #[derive(Clone, Copy, Debug)]
 pub struct EventKind {
-    /// Type without the prefix `wasm-`, which the chain adds.
+    /// Event type, without the `wasm-` prefix that the chain adds.
     pub name: &'static str,
-    /// What happened.
+    /// Human-readable description of the event.
     pub meaning: &'static str,
     /// Names and descriptions of the attributes, in order.
     pub attributes: &'static [(&'static str, &'static str)],
@@ -93,7 +93,7 @@ events! {
         recipient: Addr,
         /// USDM burned, in uusdm.
         usdm: Uint128,
-        /// US dollars per whole XMS.
+        /// XMS price, in USD.
         price: Decimal,
         /// Redemption fee, which stays in the reserve, in uxms.
         fee: Uint128,
@@ -121,7 +121,7 @@ events! {
         burned: Uint128,
         /// XMS paid, in uxms.
         paid: Uint128,
-        /// US dollars per whole XMS.
+        /// XMS price, in USD.
         price: Decimal,
         /// Dust returned because it is too small to redeem, in uusdm.
         returned: Uint128,
@@ -162,7 +162,7 @@ events! {
         usdm: Uint128,
         /// Amounts added, in base units of the pool's assets.
         amounts: String,
-        /// LP units received.
+        /// LP tokens received, in base units.
         lp: Uint128,
         /// USDM paid to the caller, in uusdm.
         reward: Uint128,
@@ -171,7 +171,7 @@ events! {
     "mars_removed" Removed {
         /// The pool ID.
         pool: u32,
-        /// LP units burned.
+        /// LP tokens burned, in base units.
         lp: Uint128,
         /// Amounts received, in base units of the pool's assets.
         amounts: String,
@@ -189,7 +189,7 @@ events! {
         /// Whether liquidity can only be withdrawn.
         exit_only: bool,
     }
-    /// The owner spent an external asset.
+    /// The owner spent a treasury asset other than XMS or USDM.
     "mars_spent" Spent {
         /// Asset that was spent.
         asset: Asset,
@@ -198,14 +198,14 @@ events! {
         /// The recipient.
         recipient: Addr,
     }
-    /// Recovery started.
+    /// The treasury entered recovery mode.
     "mars_recovery_started" RecoveryStarted {
-        /// `shortage`, `depeg`, `no_price` or `declared`.
+        /// Recovery trigger: `shortage`, `depeg`, `no_price` or `declared`.
         cause: RecoveryCause,
         /// Start of recovery, in Unix seconds.
         since: u64,
     }
-    /// Recovery ended.
+    /// The treasury left recovery mode.
     "mars_recovery_ended" RecoveryEnded {
         /// `clock` if recovery ended automatically, otherwise `owner`.
         by: String,
@@ -216,8 +216,8 @@ events! {
         epoch: Epoch,
         /// XMS in circulation, in uxms.
         circulating: Uint128,
-        /// USDM supply that XMS supports before the ceiling applies, in uusdm, or `none` if XMS has
-        /// no price.
+        /// USDM supply cap implied by the XMS market cap before the ceiling applies, in uusdm, or `none` if
+        /// XMS has no price.
         raw: String,
         /// Supply ceiling, in uusdm.
         ceiling: Uint128,
@@ -236,7 +236,7 @@ events! {
         /// XMS in the reserve, in uxms.
         reserve: Uint128,
     }
-    /// A stablecoin was given to the treasury as surplus.
+    /// A stablecoin was donated to the treasury as surplus.
     "mars_surplus_funded" SurplusFunded {
         /// The sender.
         sender: Addr,
@@ -256,7 +256,7 @@ events! {
     }
     /// An asset was registered, changed or delisted.
     "mars_asset" AssetSet {
-        /// Asset that was changed.
+        /// The asset being configured.
         asset: Asset,
         /// Asset class, 1 to 5.
         level: u8,
@@ -276,14 +276,14 @@ events! {
     "mars_limits" LimitsSet {
         /// The caller.
         sender: Addr,
-        /// What was changed.
+        /// Identifies the setting that changed.
         what: String,
     }
-    /// A switch was paused.
+    /// An operation was paused.
     "mars_pause" Paused {
         /// The caller.
         sender: Addr,
-        /// Name of the switch.
+        /// Name of the pause switch.
         switch: String,
         /// Expiry of the pause in Unix seconds, or `owner` if it lasts until the owner unpauses.
         until: String,
@@ -292,7 +292,7 @@ events! {
     "mars_unpause" Unpaused {
         /// The owner.
         sender: Addr,
-        /// Name of the switch.
+        /// Name of the pause switch.
         switch: String,
     }
     /// The guardian was replaced or removed.
@@ -302,16 +302,16 @@ events! {
         /// Time at which the guardian's powers expire, in Unix seconds.
         sunset: u64,
     }
-    /// Ownership was offered or accepted.
+    /// An ownership transfer was proposed or accepted.
     "mars_ownership" OwnershipChanged {
         /// Current owner.
         owner: String,
-        /// Account that can accept the ownership, or `none`.
+        /// The pending owner, or `none`.
         pending_owner: String,
     }
     /// A feeder reported a price.
     "mars_feed" Feed {
-        /// Account that reported.
+        /// Feeder that submitted the price.
         feeder: Addr,
         /// Asset being priced.
         asset: Asset,
@@ -324,12 +324,12 @@ events! {
     }
     /// The price source of an asset was set or removed.
     "mars_source" SourceSet {
-        /// Asset that was changed.
+        /// The asset being configured.
         asset: Asset,
         /// The source as JSON, or `none`.
         source: String,
     }
-    /// XMS was staked, by sending it or by restaking.
+    /// XMS was staked or restaked.
     "mars_stake" Staked {
         /// Owner of the stake.
         staker: Addr,
@@ -384,7 +384,7 @@ events! {
     "mars_stream" Streamed {
         /// Account that sent the XMS.
         sender: Addr,
-        /// `emission` or `buy_back`.
+        /// Stream type: `emission` or `buy_back`.
         stream: String,
         /// XMS added, in uxms.
         amount: Uint128,
@@ -473,7 +473,7 @@ events! {
     "mars_pool" PoolCreated {
         /// The pool ID.
         pool: u32,
-        /// `constant_product` or `stable`.
+        /// Pool type: `constant_product` or `stable`.
         kind: String,
         /// The pool's assets, in order.
         assets: String,
@@ -482,11 +482,11 @@ events! {
         /// Account that created the pool.
         creator: Addr,
     }
-    /// The owner changed a setting of a pool, or of new pools.
+    /// The owner changed a pool setting or a contract-wide swap setting.
     "mars_pool_set" PoolSet {
-        /// ID of the pool; 0 for the contract itself.
+        /// The pool ID, or 0 for a contract-wide setting.
         pool: u32,
-        /// What was changed.
+        /// Identifies the setting that changed.
         what: String,
     }
     /// Liquidity was added to a pool.
@@ -501,7 +501,7 @@ events! {
         amounts: String,
         /// Imbalance fees, in base units of the pool's assets.
         fees: String,
-        /// LP units minted.
+        /// LP tokens minted, in base units.
         lp: Uint128,
         /// Resulting LP token supply, in base units.
         lp_supply: Uint128,
@@ -514,7 +514,7 @@ events! {
         sender: Addr,
         /// Account that received the assets.
         recipient: Addr,
-        /// LP units burned.
+        /// LP tokens burned, in base units.
         lp: Uint128,
         /// Amounts withdrawn, in base units of the pool's assets.
         amounts: String,
@@ -527,7 +527,7 @@ events! {
     "mars_swap" Swapped {
         /// Account that paid.
         sender: Addr,
-        /// Account that received the result.
+        /// Account that received the swap output.
         recipient: Addr,
         /// Asset that was paid.
         offer: Asset,
@@ -537,7 +537,7 @@ events! {
         ask: Asset,
         /// Amount received, in base units.
         received: Uint128,
-        /// IDs of the pools.
+        /// Pool IDs along the route.
         route: String,
     }
     /// One hop of a swap route was executed.
@@ -563,7 +563,7 @@ events! {
         sender: Addr,
         /// The fee collector.
         collector: Addr,
-        /// Asset of the fees.
+        /// Asset in which the fees were collected.
         asset: Asset,
         /// Amount, in base units of the asset.
         amount: Uint128,
@@ -594,7 +594,7 @@ events! {
         /// XMS retained for the owner, in uxms.
         retained: Uint128,
     }
-    /// The owner withdrew an asset without a route, or retained XMS.
+    /// The owner withdrew retained XMS, or an asset with no swap route, from the fee collector.
     "mars_fees_withdrawn" FeesWithdrawn {
         /// The recipient.
         recipient: Addr,
@@ -605,16 +605,16 @@ events! {
     }
     /// The route from an asset to XMS was set or removed.
     "mars_route" RouteSet {
-        /// Asset that was changed.
+        /// The asset being configured.
         asset: Asset,
-        /// IDs of the pools, or `none`.
+        /// Pool IDs along the route, or `none`.
         pools: String,
     }
     /// A vesting plan was opened or funded, or its XMS was assigned or withdrawn.
     "mars_plan" PlanSet {
-        /// Grantor of the plan.
+        /// Grantor of the vesting plan.
         grantor: Addr,
-        /// Name of the plan.
+        /// Name of the vesting plan.
         plan: String,
         /// Total funding net of withdrawals, in uxms.
         funded: Uint128,
@@ -625,7 +625,7 @@ events! {
     "mars_grant" Granted {
         /// Account that made the grant.
         grantor: Addr,
-        /// Name of the plan, or `harvest` for rewards.
+        /// Name of the vesting plan, or `harvest` for rewards.
         plan: String,
         /// Recipient.
         account: Addr,
@@ -656,20 +656,20 @@ events! {
         campaign: String,
         /// Merkle root of the recipient list, in hex.
         root: String,
-        /// Number of accounts in the list.
+        /// Number of airdrop recipients.
         leaves: u32,
         /// Start of the claim period, in Unix seconds.
         start: u64,
         /// End of the claim period (exclusive), in Unix seconds.
         end: u64,
-        /// XMS not claimed yet, in uxms.
+        /// Unclaimed XMS, in uxms.
         left: Uint128,
     }
     /// An account claimed its airdrop allocation.
     "mars_airdrop" Airdropped {
         /// Label of the campaign.
         campaign: String,
-        /// Index in the list.
+        /// Index in the recipient list.
         index: u32,
         /// Recipient.
         account: Addr,
@@ -700,7 +700,7 @@ events! {
     }
     /// The owner withdrew XMS from a reward budget.
     "mars_budget_recovered" BudgetRecovered {
-        /// `mining` or `trades`.
+        /// Reward budget: `mining` or `trades`.
         purpose: String,
         /// Recipient.
         recipient: Addr,
@@ -713,11 +713,11 @@ events! {
         pool: u32,
         /// Owner of the LP tokens.
         staker: Addr,
-        /// LP units added.
+        /// LP tokens staked, in base units.
         lp: Uint128,
-        /// The account's resulting stake, in LP units.
+        /// The account's resulting stake, in LP token base units.
         stake: Uint128,
-        /// The pool's resulting total stake, in LP units.
+        /// The pool's resulting total stake, in LP token base units.
         staked: Uint128,
     }
     /// Staked LP tokens were withdrawn.
@@ -726,20 +726,20 @@ events! {
         pool: u32,
         /// Owner of the LP tokens.
         staker: Addr,
-        /// LP units withdrawn.
+        /// LP tokens withdrawn, in base units.
         lp: Uint128,
-        /// The account's resulting stake, in LP units.
+        /// The account's resulting stake, in LP token base units.
         stake: Uint128,
-        /// The pool's resulting total stake, in LP units.
+        /// The pool's resulting total stake, in LP token base units.
         staked: Uint128,
     }
     /// Liquidity mining or trading rewards were harvested into vesting.
     "mars_harvest" Harvested {
         /// Owner of the rewards.
         staker: Addr,
-        /// `pools` or `days`.
+        /// Reward source: `pools` for liquidity mining, or `days` for trading rewards.
         source: String,
-        /// Pool IDs or day numbers.
+        /// The pool IDs or day numbers that were harvested.
         entries: String,
         /// Amount harvested, in uxms.
         amount: Uint128,
@@ -750,12 +750,12 @@ events! {
         day: u32,
         /// Fees eligible for trading rewards, in µUSD.
         fees: Uint128,
-        /// Price used, US dollars per whole XMS.
+        /// XMS price used to calculate the rewards, in USD.
         price: Decimal,
         /// Total trading rewards for the day, in uxms.
         grant: Uint128,
     }
-    /// An account deposited into genesis or paid into the sale.
+    /// An account deposited into the genesis event or the token sale.
     "mars_raise_deposit" RaiseDeposited {
         /// The account.
         account: Addr,
@@ -765,14 +765,14 @@ events! {
         deposit: Uint128,
         /// The account's bonus weight, in base units × seconds. Always 0 in a sale.
         weight: Uint128,
-        /// All deposits, in base units of the asset.
+        /// Total deposits, in base units of the asset.
         deposits: Uint128,
     }
-    /// Genesis was launched, or the sale finished.
+    /// The genesis event launched, or the token sale was finalized.
     "mars_raise_closed" RaiseClosed {
         /// Sender of the message.
         sender: Addr,
-        /// All deposits, in base units of the asset.
+        /// Total deposits, in base units of the asset.
         deposits: Uint128,
         /// Accepted deposits, in base units of the asset.
         accepted: Uint128,
@@ -785,16 +785,16 @@ events! {
     "mars_raise_claim" RaiseClaimed {
         /// The account.
         account: Addr,
-        /// `usdm`, `refund`, `bonus` or `xms`.
+        /// Claim type: `usdm`, `refund`, `bonus` or `xms`.
         part: String,
         /// Amount claimed, in base units.
         amount: Uint128,
     }
-    /// Genesis or the sale was cancelled: every deposit can be claimed back.
+    /// The genesis event or the token sale was cancelled, and all deposits are refundable.
     "mars_raise_cancelled" RaiseCancelled {
         /// The owner or the guardian.
         sender: Addr,
-        /// All deposits, in base units of the asset.
+        /// Total deposits, in base units of the asset.
         deposits: Uint128,
     }
     /// The first liquidity deposit opened a new maturity.
@@ -900,7 +900,7 @@ events! {
         asset: Asset,
         /// Amount, in base units of the asset.
         amount: Uint128,
-        /// `in` or `out`.
+        /// `in` if collateral was added, or `out` if it was removed.
         direction: String,
         /// The loan's resulting collateral, in base units of the asset.
         collateral: Uint128,
@@ -919,7 +919,7 @@ events! {
         usdm: Uint128,
         /// USDM deducted as a fee, in uusdm.
         fee: Uint128,
-        /// The loan's resulting debt, in 10^-6 notes.
+        /// The loan's resulting debt, in micro-notes.
         debt: Uint128,
     }
     /// A loan was repaid, in full or in part.
@@ -932,11 +932,11 @@ events! {
         sender: Addr,
         /// The collateral.
         asset: Asset,
-        /// Debt repaid, in 10^-6 notes.
+        /// Debt repaid, in micro-notes.
         notes: Uint128,
         /// USDM paid, in uusdm.
         usdm: Uint128,
-        /// The loan's resulting debt, in 10^-6 notes.
+        /// The loan's resulting debt, in micro-notes.
         debt: Uint128,
     }
     /// A loan was liquidated or auctioned, or it was foreclosed without a payment.
@@ -953,7 +953,7 @@ events! {
         usdm: Uint128,
         /// Collateral seized, in base units.
         taken: Uint128,
-        /// The loan's resulting debt, in 10^-6 notes.
+        /// The loan's resulting debt, in micro-notes.
         debt: Uint128,
         /// The loan's resulting collateral, in base units of the asset.
         collateral: Uint128,
@@ -994,14 +994,14 @@ events! {
         notes: Uint128,
         /// Loss covered by the reserve, in uusdm.
         covered: Uint128,
-        /// Total uncovered bad debt for this maturity, in 10^-6 notes.
+        /// Total uncovered bad debt for this maturity, in micro-notes.
         lost: Uint128,
     }
     /// The loss reserve was funded, covered bad debt or paid out its surplus.
     "mars_term_reserve" TermReserve {
         /// The caller.
         sender: Addr,
-        /// `fund`, `make_good` or `collect`.
+        /// Reserve operation: `fund`, `make_good` (bad debt covered) or `collect`.
         what: String,
         /// Amount moved, in uusdm.
         amount: Uint128,
@@ -1012,7 +1012,7 @@ events! {
     "mars_collateral" CollateralSet {
         /// The asset.
         asset: Asset,
-        /// Debt ceiling for this collateral, in 10^-6 notes.
+        /// Debt ceiling for this collateral, in micro-notes.
         cap: Uint128,
         /// Whether new borrowing is enabled.
         open: bool,
@@ -1059,14 +1059,14 @@ events! {
         merchant: u32,
         /// The invoice ID.
         invoice: String,
-        /// USDM refunded now, in uusdm.
+        /// Amount of this refund, in uusdm.
         usdm: Uint128,
         /// Total refunded so far, in uusdm.
         refunded: Uint128,
         /// USDM that can still be refunded, in uusdm.
         left: Uint128,
     }
-    /// A drop was created or changed.
+    /// An NFT drop was created or updated.
     "mars_drop" DropSet {
         /// The drop ID.
         drop: u32,
@@ -1090,7 +1090,7 @@ events! {
         /// Price, in uusdm or uxms.
         price: Uint128,
     }
-    /// An item was burned to upgrade another.
+    /// An item NFT was burned to upgrade another.
     "mars_forged" Forged {
         /// ID of the upgraded token.
         token_id: u64,
@@ -1101,13 +1101,14 @@ events! {
         /// Owner of both tokens.
         owner: Addr,
     }
-    /// A token was equipped or unequipped, or a listener could not be notified of the change.
+    /// A membership NFT was equipped or unequipped, or a listener contract could not be notified of the
+    /// change.
     "mars_worn" Worn {
         /// The account.
         account: Addr,
         /// The account's resulting boost, in bp.
         boost: u16,
-        /// Whether a listener has yet to be notified.
+        /// Whether a listener contract has yet to be notified of the new boost.
         behind: bool,
     }
     /// A reward round for a drop's tokens was funded, claimed or ended.
@@ -1116,11 +1117,11 @@ events! {
         drop: u32,
         /// Round number.
         round: u32,
-        /// `fund`, `claim` or `end`.
+        /// Reward operation: `fund`, `claim` or `end`.
         what: String,
         /// XMS received or paid, in uxms.
         amount: Uint128,
-        /// XMS not claimed yet, in uxms.
+        /// Unclaimed XMS, in uxms.
         left: Uint128,
     }
     /// A staker's reward boost changed.
@@ -1140,7 +1141,7 @@ events! {
         staker: Addr,
         /// Reward boost in bp, applied to at most `min_staked` LP tokens.
         boost: u16,
-        /// Total reward weight added by boosts, in LP units.
+        /// Total reward weight added by boosts, in LP token base units.
         bonus: Uint128,
     }
     /// USDM or XMS was sent to another chain.
@@ -1232,10 +1233,10 @@ events! {
         denom: String,
         /// Tokens locked to back the coins already in circulation, in base units.
         locked: Uint128,
-        /// Tokens burned because their coins no longer exist, in base units.
+        /// Tokens burned because the corresponding native coins no longer exist, in base units.
         burned: Uint128,
     }
-    /// Tokens were converted to coins.
+    /// cw20 tokens were converted to native coins.
     "mars_to_coins" ToCoins {
         /// Account whose tokens were locked.
         owner: Addr,
@@ -1246,7 +1247,7 @@ events! {
         /// Amount, in base units of the coin.
         amount: Uint128,
     }
-    /// Coins were converted to tokens.
+    /// Native coins were converted to cw20 tokens.
     "mars_from_coins" FromCoins {
         /// Account that received the tokens.
         owner: Addr,
@@ -1255,7 +1256,7 @@ events! {
         /// Amount, in base units of the coin.
         amount: Uint128,
     }
-    /// Locked tokens were burned because their coins are lost.
+    /// Locked cw20 tokens were burned because the native coins they backed are unrecoverable.
     "mars_lost_burned" LostBurned {
         /// Denom of the coin.
         denom: String,
@@ -1266,7 +1267,7 @@ events! {
     "mars_gateway_order" GatewayOrder {
         /// Account on this chain that owns the output.
         owner: Addr,
-        /// Channel on this chain on which the order arrived.
+        /// Local channel on which the order arrived.
         channel: String,
         /// Packet sequence number.
         sequence: u64,
@@ -1314,7 +1315,7 @@ events! {
         asset: Asset,
         /// Amount, in base units of the asset.
         amount: Uint128,
-        /// The validator, or the staking contract of the other DAO.
+        /// The validator, or the staking contract of the external DAO.
         validator: String,
     }
     /// A delegator unstaked assets.
@@ -1323,19 +1324,19 @@ events! {
         asset: Asset,
         /// Amount, in base units of the asset.
         amount: Uint128,
-        /// The validator, or the staking contract of the other DAO.
+        /// The validator, or the staking contract of the external DAO.
         validator: String,
     }
     /// A delegator's owner chose its vote on a proposal.
     "mars_venue_decided" VenueDecided {
-        /// Proposal ID on the chain or in the other DAO.
+        /// Proposal ID on the chain or in the external DAO.
         proposal: u64,
         /// `yes`, `no`, `abstain` or `no_with_veto`.
         option: String,
     }
     /// A delegator voted.
     "mars_venue_voted" VenueVoted {
-        /// Proposal ID on the chain or in the other DAO.
+        /// Proposal ID on the chain or in the external DAO.
         proposal: u64,
         /// `yes`, `no`, `abstain` or `no_with_veto`.
         option: String,

@@ -81,7 +81,7 @@ pub enum ExecuteMsg {
         notes: Uint128,
         /// Minimum proceeds, in uusdm.
         min_out: Uint128,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Execution deadline (inclusive), in Unix seconds.
         deadline: u64,
         /// Recipient of the USDM. Defaults to the sender.
         recipient: Option<String>,
@@ -99,7 +99,7 @@ pub enum ExecuteMsg {
         notes: Uint128,
         /// Minimum uusdm to receive after the old debt is repaid.
         min_out: Uint128,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Execution deadline (inclusive), in Unix seconds.
         deadline: u64,
     },
     /// Lender: sells notes to the pool before maturity.
@@ -109,12 +109,12 @@ pub enum ExecuteMsg {
         notes: Uint128,
         /// Minimum proceeds, in uusdm.
         min_out: Uint128,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Execution deadline (inclusive), in Unix seconds.
         deadline: u64,
         recipient: Option<String>,
     },
-    /// Provider: burns pool shares (`units`) for a pro rata amount of the pool's USDM and notes. Cannot be
-    /// paused.
+    /// Liquidity provider: burns pool shares (`units`) for a pro rata amount of the pool's USDM and notes.
+    /// Cannot be paused.
     Withdraw { date: u64, units: Uint128, recipient: Option<String> },
     /// Lender: transfers notes before maturity.
     Transfer { date: u64, notes: Uint128, to: String },
@@ -144,7 +144,7 @@ pub enum ExecuteMsg {
     ConfirmPause { switch: Switch },
     /// Owner: lifts a pause.
     Unpause { switch: Switch },
-    /// Owner: replaces or removes the guardian. The sunset can only be moved earlier.
+    /// Owner: replaces or removes the guardian. Its expiry (`sunset`) can only be moved earlier.
     SetGuardian { guardian: Option<GuardianUnchecked> },
     /// Two-step transfer of ownership. Ownership cannot be renounced.
     UpdateOwnership(Action),
@@ -172,7 +172,7 @@ pub enum Cw20HookMsg {
         /// Maturity, in Unix seconds.
         date: u64,
         notes: Uint128,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Execution deadline (inclusive), in Unix seconds.
         deadline: u64,
         recipient: Option<String>,
     },
@@ -186,7 +186,7 @@ pub enum Cw20HookMsg {
         buy: Uint128,
         /// Minimum pool shares to receive.
         min_units: Uint128,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Execution deadline (inclusive), in Unix seconds.
         deadline: u64,
     },
     /// Anyone: repays a loan in part or in full. Cannot be paused.
@@ -198,7 +198,7 @@ pub enum Cw20HookMsg {
         borrower: Option<String>,
         /// Debt to repay, in micro-notes.
         notes: Uint128,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Execution deadline (inclusive), in Unix seconds.
         deadline: u64,
     },
     /// Anyone: repays a loan that is late or above its liquidation threshold, in exchange for collateral plus
@@ -210,7 +210,7 @@ pub enum Cw20HookMsg {
         borrower: String,
         /// Minimum collateral to receive, in base units.
         min_taken: Uint128,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Execution deadline (inclusive), in Unix seconds.
         deadline: u64,
         recipient: Option<String>,
     },
@@ -225,7 +225,7 @@ pub enum Cw20HookMsg {
         notes: Uint128,
         /// Minimum proceeds, in uusdm.
         min_out: Uint128,
-        /// Last block time at which this may be executed, Unix seconds.
+        /// Execution deadline (inclusive), in Unix seconds.
         deadline: u64,
         recipient: Option<String>,
     },

@@ -23,7 +23,7 @@ pub struct InstantiateMsg {
     pub usdm: String,
     pub treasury: String,
     pub swap: String,
-    /// Code id of the outbox.
+    /// Code ID of the outbox contract.
     pub outbox_code: u64,
 }
 
@@ -48,7 +48,7 @@ impl Memo {
     }
 }
 
-/// The contract that a chain's callbacks middleware calls. Further fields are for the middleware.
+/// The contract that a chain's callbacks middleware calls. The gateway ignores any additional fields.
 #[cw_serde]
 pub struct Callback {
     pub address: String,
@@ -104,13 +104,8 @@ pub struct Forward {
 
 impl Forward {
     pub fn check(&self) -> Result<(), InvalidInput> {
-        InvalidInput::unless_within("length of the receiver", self.receiver.len(), 1, MAX_ADDRESS)?;
-        InvalidInput::unless_within(
-            "length of the memo",
-            self.memo.as_ref().map_or(0, String::len),
-            0,
-            MAX_MEMO,
-        )?;
+        InvalidInput::unless_within("receiver length", self.receiver.len(), 1, MAX_ADDRESS)?;
+        InvalidInput::unless_within("memo length", self.memo.as_ref().map_or(0, String::len), 0, MAX_MEMO)?;
         InvalidInput::unless_within(
             "timeout",
             self.timeout.unwrap_or(DEFAULT_TIMEOUT),
@@ -122,7 +117,7 @@ impl Forward {
 
 #[cw_serde]
 pub enum ExecuteMsg {
-    /// The gateway itself: pays out the current order's output.
+    /// Internal callback: pays out the current order's output.
     Deliver {},
     /// Owner: sends all coins of a denom to an account. Coins stay here only if a transfer did not call the gateway.
     Sweep { denom: String, recipient: String },
@@ -136,7 +131,7 @@ pub enum QueryMsg {
     /// The contracts that the gateway uses.
     #[returns(ConfigResponse)]
     Config {},
-    /// The owner, and a pending transfer of ownership.
+    /// The owner and the pending owner.
     #[returns(cw_ownable::Ownership<Addr>)]
     Ownership {},
     /// The address of an account's outbox, whether or not it exists yet.
@@ -145,7 +140,7 @@ pub enum QueryMsg {
     /// Existing outboxes, by owner. The page size defaults to 30, with a maximum of 100.
     #[returns(OutboxesResponse)]
     Outboxes { start_after: Option<String>, limit: Option<u32> },
-    /// Whether every order has been delivered.
+    /// Checks that no order is awaiting delivery.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
 }

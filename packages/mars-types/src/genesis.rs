@@ -15,7 +15,7 @@ use crate::raise::Status;
 use crate::refusal::InvalidInput;
 
 const DAY: u64 = 86_400;
-const ONE: u128 = 1_000_000;
+const ONE_TOKEN: u128 = 1_000_000;
 
 /// Length of the launch window, which opens when deposits close, in seconds.
 pub const LAUNCH_WINDOW: u64 = 10_800;
@@ -71,14 +71,15 @@ impl TermsUnchecked {
     /// Default terms: a three-day event that mints 2,000,000 to 100,000,000 USDM, with a bonus of 50,000,000
     /// XMS.
     pub fn preset(asset: AssetUnchecked, start: u64, mode: LaunchMode) -> Self {
-        let [cap, minimum, bonus] = [100, 2, 50].map(|millions: u128| Uint128::new(millions * ONE * ONE));
+        let [cap, minimum, bonus] =
+            [100, 2, 50].map(|millions: u128| Uint128::new(millions * 1_000_000 * ONE_TOKEN));
         Self { asset, start, duration: 3 * DAY, cap, minimum, bonus, mode }
     }
 }
 
 impl<T> TermsBase<T> {
     pub fn check(&self) -> Result<(), InvalidInput> {
-        let whole = |tokens: u128| Uint128::new(tokens * ONE);
+        let whole = |tokens: u128| Uint128::new(tokens * ONE_TOKEN);
         InvalidInput::unless_within("terms.duration", self.duration, DAY, 14 * DAY)?;
         InvalidInput::unless_within("terms.cap", self.cap, whole(1_000_000), whole(1_000_000_000))?;
         InvalidInput::unless_within("terms.minimum", self.minimum, whole(100_000), self.cap)?;
@@ -125,8 +126,8 @@ pub enum ExecuteMsg {
     Receive(Cw20ReceiveMsg),
     /// Anyone, within three hours after deposits close: mints USDM for the accepted deposits.
     Launch {},
-    /// Depositor, once the event has launched, been cancelled or expired: claims one part, or everything
-    /// owed.
+    /// Depositor, once the event has launched, been cancelled or expired: claims the USDM, refund or bonus.
+    /// Omit `part` to claim everything owed.
     Claim { part: Option<Part> },
     /// Anyone: returns the unallocated XMS bonus to the owner.
     Recover {},
@@ -136,13 +137,13 @@ pub enum ExecuteMsg {
     Cancel {},
     /// Owner, before the first deposit: changes the start time (Unix seconds).
     Reschedule { start: u64 },
-    /// Owner: replaces or removes the guardian. The sunset can only be moved earlier.
+    /// Owner: replaces or removes the guardian. Its expiry (`sunset`) can only be moved earlier.
     SetGuardian { guardian: Option<GuardianUnchecked> },
     /// Two-step transfer of ownership. Ownership cannot be renounced.
     UpdateOwnership(Action),
 }
 
-/// The message inside a cw20 `Send` to genesis.
+/// Payload of a cw20 `Send` to the genesis contract.
 #[cw_serde]
 pub enum Cw20HookMsg {
     /// Anyone, once: funds the bonus. The amount must be exact.
@@ -160,10 +161,10 @@ pub enum QueryMsg {
     /// The owner and the pending owner.
     #[returns(cw_ownable::Ownership<String>)]
     Ownership {},
-    /// Status and totals of the event.
+    /// Status and totals of the genesis event.
     #[returns(EventResponse)]
     Event {},
-    /// An account's deposit, and the parts it has claimed.
+    /// An account's deposit and claim status.
     #[returns(crate::raise::DepositResponse)]
     Account { address: String },
     /// All depositors by address. `limit` defaults to 30 and is capped at 100.
@@ -178,7 +179,8 @@ pub enum QueryMsg {
     /// The unallocated XMS bonus, which does not count as circulating.
     #[returns(crate::circulating::NonCirculatingResponse)]
     NonCirculating {},
-    /// Always empty: pausing deposits would favor earlier depositors. `Cancel` stops the event for everybody.
+    /// Always empty: pausing deposits would favor earlier depositors. `Cancel` stops the event for all
+    /// depositors.
     #[returns(crate::pause::PausesResponse<String>)]
     Pauses {},
     /// Checks the accounting invariants over one page of accounts. The default and maximum `limit` is 100.

@@ -1,4 +1,4 @@
-//! The MarsDAO: proposals with messages, decided by staked XMS and executed after a timelock.
+//! The MarsDAO: XMS stakers vote on proposals, which execute after a timelock.
 
 use std::fmt;
 
@@ -35,15 +35,15 @@ pub const MAX_MESSAGES_BYTES: usize = 60_000;
 pub const MAX_SOURCES: usize = 5;
 /// Maximum contracts in the registry.
 pub const MAX_CONTRACTS: usize = 30;
-/// Maximum timelock in seconds, doubled or not (R67).
+/// Maximum timelock in seconds, including any doubling.
 pub const MAX_TIMELOCK: u64 = 30 * DAY;
 /// Minimum timelock in days of a proposal that only replaces guardians, which no guardian can veto.
 pub const BEYOND_VETO_DAYS: u64 = 30;
 /// Minimum timelock in days of a proposal that can replace the code, admin or owner of a contract, so that
 /// holders can exit first.
 pub const HANDOVER_DAYS: u64 = 7;
-/// Storage key that the DAO sets while it executes a light proposal. The contracts that it owns read the key
-/// to limit the proposal's pauses.
+/// Storage key that the DAO sets while it executes a light (standard-quorum) proposal. DAO-owned contracts
+/// read it to limit any pause that the proposal sets.
 pub const LIGHT_EXECUTION_KEY: &str = "light_execution";
 /// Minimum blocks between queueing and execution with [`Pace::Network`], so that a guardian can still veto
 /// after the chain was halted.
@@ -226,7 +226,7 @@ impl Params {
 pub enum Choice {
     For,
     Against,
-    /// Counts for neither side.
+    /// Counts neither for nor against the proposal.
     Abstain,
 }
 
@@ -281,17 +281,17 @@ pub enum ExecuteMsg {
     /// Anyone: accepts a registered contract's pending ownership transfer to the DAO.
     AcceptOwnership { contract: String },
 
-    /// The DAO: replaces all parameters. Existing proposals keep their quorum and voting times. A proposal
+    /// DAO only: replaces all parameters. Existing proposals keep their quorum and voting times. A proposal
     /// that raises the heavy quorum must itself reach the new one.
     UpdateParams { params: Params },
-    /// The DAO: removes, then adds, voting power sources. The resulting sources must hold enough
-    /// votes to reach the heavy quorum, including some staked XMS.
+    /// DAO only: removes, then adds, voting power sources. The resulting sources must hold enough votes to
+    /// reach the heavy quorum, including some staked XMS.
     UpdateSources { add: Vec<String>, remove: Vec<String> },
-    /// The DAO: removes, then adds, registered protocol contracts.
+    /// DAO only: removes, then adds, registered protocol contracts.
     UpdateContracts { add: Vec<MemberUnchecked>, remove: Vec<String> },
-    /// The DAO: replaces or removes its guardian. The sunset can only be moved earlier.
+    /// DAO only: replaces or removes its guardian. Its expiry (`sunset`) can only be moved earlier.
     SetGuardian { guardian: Option<GuardianUnchecked> },
-    /// The DAO: updates only the given parameters of a contract. The others keep their values as of
+    /// DAO only: updates only the given parameters of a contract. The others keep their values as of
     /// execution. It needs the same quorum and timelock as that contract's `update_params`.
     PatchParams {
         contract: String,

@@ -4,7 +4,7 @@ use cosmwasm_std::{Addr, Api};
 use crate::address::checked_address;
 use crate::refusal::InvalidInput;
 
-/// An emergency account that can pause operations and lower limits until its sunset. It can never
+/// An emergency account that can pause operations and lower limits until it expires at `sunset`. It can never
 /// unpause or raise limits.
 #[cw_serde]
 pub struct GuardianBase<T> {
@@ -17,7 +17,8 @@ pub type Guardian = GuardianBase<Addr>;
 pub type GuardianUnchecked = GuardianBase<String>;
 
 impl GuardianUnchecked {
-    /// The sunset must be in the future, and not after `latest` (R66).
+    /// Validates the guardian's address and expiry. `sunset` must be in the future and no later than
+    /// `latest`.
     pub fn check(&self, api: &dyn Api, now: u64, latest: Option<u64>) -> Result<Guardian, InvalidInput> {
         let address = checked_address(api, "guardian", &self.address)?;
         if self.sunset <= now {
@@ -31,6 +32,7 @@ impl GuardianUnchecked {
 }
 
 impl Guardian {
+    /// Whether `sender` is the guardian and its powers have not expired.
     pub fn may_act(&self, sender: &Addr, now: u64) -> bool {
         self.address == sender && now < self.sunset
     }

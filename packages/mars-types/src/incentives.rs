@@ -79,7 +79,7 @@ pub struct Farm {
     pub pool: u32,
     /// The pool's reward weight, relative to the sum of all weights: 0 to 10,000.
     pub weight: u16,
-    /// Minimum total stake for rewards to accrue, in LP units. Prevents a dust stake from earning
+    /// Minimum total stake for rewards to accrue, in LP token base units. Prevents a dust stake from earning
     /// all rewards.
     pub min_staked: Uint128,
 }
@@ -129,17 +129,17 @@ pub enum ExecuteMsg {
     SetPools { pools: Vec<Farm> },
     /// Owner: replaces all parameters.
     UpdateParams { params: Params },
-    /// Owner or guardian: pauses a switch.
+    /// Owner or guardian: pauses the operations that `switch` controls.
     Pause { switch: Switch },
-    /// Owner: makes a guardian's pause last until it is lifted.
+    /// Owner: confirms a guardian's pause, so that it lasts until the owner lifts it.
     ConfirmPause { switch: Switch },
     /// Owner: lifts a pause.
     Unpause { switch: Switch },
-    /// Owner: replaces or removes the guardian. The sunset can only be moved earlier.
+    /// Owner: replaces or removes the guardian. Its expiry (`sunset`) can only be moved earlier.
     SetGuardian { guardian: Option<GuardianUnchecked> },
     /// Two-step transfer of ownership. Ownership cannot be renounced.
     UpdateOwnership(Action),
-    /// Membership: sets an account's reward boost, 0 to 2,000 bp. If no membership contract is set,
+    /// Membership contract: sets an account's reward boost, 0 to 2,000 bp. If no membership contract is set,
     /// anyone can reset a boost to 0.
     Boost { account: String, bps: u16 },
     /// Owner: sets the membership contract.
@@ -149,12 +149,12 @@ pub enum ExecuteMsg {
     Recover { purpose: Purpose, amount: Option<Uint128> },
 }
 
-/// The message inside a cw20 `Send` to incentives.
+/// Payload of a cw20 `Send` to the incentives contract.
 #[cw_serde]
 pub enum Cw20HookMsg {
-    /// With LP tokens of a listed pool: stakes them for the sender.
+    /// Stakes the LP tokens sent. Their pool must be listed for rewards.
     Deposit {},
-    /// Anyone, with XMS: funds a reward budget. The minimum is one day's rewards.
+    /// Anyone: adds the XMS sent to a reward budget. The minimum is one day's rewards.
     Fund { purpose: Purpose },
 }
 
@@ -164,7 +164,7 @@ pub enum Cw20HookMsg {
 pub enum Switch {
     /// Staking LP tokens. Withdrawing and harvesting cannot be paused.
     Deposit,
-    /// Claiming rewards for trades.
+    /// Claiming trading rewards.
     Trades,
 }
 
@@ -186,7 +186,7 @@ pub enum QueryMsg {
     /// The owner and the pending owner.
     #[returns(cw_ownable::Ownership<String>)]
     Ownership {},
-    /// All listed pools and the budgets, as of this block.
+    /// All listed pools and the reward budgets, as of this block.
     #[returns(PoolsResponse)]
     Pools {},
     /// Stakes and rewards of an account in all pools, listed or not.
@@ -234,14 +234,14 @@ pub struct PoolResponse {
     pub pool: u32,
     pub lp_token: Addr,
     pub weight: u16,
-    /// Minimum total stake for rewards to accrue, in LP units.
+    /// Minimum total stake for rewards to accrue, in LP token base units.
     pub min_staked: Uint128,
-    /// Staked LP units.
+    /// Total staked LP tokens, in base units.
     pub staked: Uint128,
     pub stream: StreamResponse,
     /// Accrued but unharvested rewards, in uxms.
     pub unclaimed: Uint128,
-    /// Total reward weight added by boosts, in LP units. Omitted if zero.
+    /// Total reward weight added by boosts, in LP token base units. Omitted if zero.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub bonus: Option<Uint128>,
 }

@@ -19,7 +19,7 @@ impl Invariant {
         Self::new(name, &left, "<=", &right, left <= right)
     }
 
-    /// An invariant whose right side is unknown: it does not hold, and `right` gives the reason.
+    /// Builds a failed invariant for an upper bound that could not be computed. `right` contains the reason.
     pub fn at_most_unknown(name: impl Into<String>, left: impl Display, reason: impl Display) -> Self {
         Self::new(name, &left.to_string(), "<=", &reason.to_string(), false)
     }

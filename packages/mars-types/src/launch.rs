@@ -16,6 +16,7 @@ pub const USDM_POOL_BPS: u128 = 1_300;
 /// Minimum and maximum share of deposits that seeded the XMS pool before 0.16.0, in bp.
 #[doc(hidden)]
 pub const XMS_POOL_BPS: [u128; 2] = [300, 1_200];
+/// Target value that seeded the XMS pool before 0.16.0, in µUSD.
 #[doc(hidden)]
 pub const XMS_POOL_FLOOR: u128 = 500_000_000_000;
 

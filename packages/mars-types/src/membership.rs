@@ -1,5 +1,5 @@
-//! Membership NFTs: boarding passes, captains and items. Wearing (equipping) a token boosts its owner's
-//! staking rewards, and some tokens carry a one-time XMS reward.
+//! Membership NFTs: boarding passes, captains and items. Equipping a token boosts its owner's staking
+//! rewards, and some tokens carry a one-time XMS reward.
 //!
 //! Compatible with the messages and queries of cw721 0.18, and with the collection queries of later versions.
 
@@ -103,18 +103,18 @@ pub enum ExecuteMsg {
         proof: Option<Vec<HexBinary>>,
         limit: Option<u32>,
     },
-    /// Owner of both tokens: burns one item to upgrade another by one level. Both must have the same drop and
+    /// Token owner: burns one item NFT to upgrade another by one level. Both must have the same drop and
     /// level.
     Forge { keep: String, burn: String },
-    /// Owner of the token: equips it to activate its boost, one token per class. It cannot be transferred
-    /// while worn.
+    /// Token owner: equips an NFT to activate its boost, one token per class. It cannot be transferred while
+    /// equipped.
     Wear { token_id: String },
-    /// Owner of the token: unequips it. Cannot be paused, and succeeds even if a listener fails.
+    /// Token owner: unequips an NFT. Cannot be paused, and succeeds even if a listener fails.
     TakeOff { token_id: String },
     /// Anyone: recalculates an account's boost and notifies the listeners. Needed after `SetBoosts`, or after
     /// a listener failed during `TakeOff`.
     Tell { account: String },
-    /// Owner of the tokens: claims the XMS rewards for up to 20 tokens.
+    /// Token owner: claims the XMS rewards for up to 20 tokens.
     ClaimReward { token_ids: Vec<String> },
     /// Anyone, after a reward expires: sends the unclaimed XMS to the fee collector.
     EndReward { drop: u32 },
@@ -145,8 +145,8 @@ pub enum ExecuteMsg {
         list: Option<List>,
         open: Option<OpenSale>,
     },
-    /// Owner: sets the boosts. Tokens already worn keep their old boost until `Tell` is sent for their
-    /// wearer.
+    /// Owner: sets the boosts. Equipped tokens keep their old boost until their owner's boost is resynced
+    /// with `Tell`.
     SetBoosts { boosts: Boosts },
     /// Owner: sets the contracts that are notified of boost changes, at most 3.
     SetListeners { listeners: Vec<String> },
@@ -156,7 +156,7 @@ pub enum ExecuteMsg {
     ConfirmPause { switch: Switch },
     /// Owner: lifts a pause.
     Unpause { switch: Switch },
-    /// Owner: replaces or removes the guardian. The sunset can only be moved earlier.
+    /// Owner: replaces or removes the guardian. Its expiry (`sunset`) can only be moved earlier.
     SetGuardian { guardian: Option<GuardianUnchecked> },
     /// Two-step transfer of ownership. Ownership cannot be renounced.
     UpdateOwnership(Action),
@@ -167,8 +167,9 @@ pub enum ExecuteMsg {
 pub enum Cw20HookMsg {
     /// Anyone: same as [`ExecuteMsg::Mint`], for a paid drop. The amount sent must equal the mint price.
     Mint { drop: u32, proof: Option<Vec<HexBinary>>, limit: Option<u32> },
-    /// Owner, with XMS: funds a reward of `each` uxms per existing token, claimable through `until` (Unix
-    /// seconds). If too little XMS is sent, it is split equally among the tokens. Any excess is refunded.
+    /// Owner: uses the XMS sent to fund a reward of `each` uxms per existing token, claimable through `until`
+    /// (Unix seconds). If too little XMS is sent, it is split equally among the tokens. Any excess is
+    /// refunded.
     Reward { drop: u32, each: Uint128, until: u64 },
 }
 

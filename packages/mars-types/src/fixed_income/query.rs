@@ -31,8 +31,8 @@ pub enum QueryMsg {
     /// All assets that are or were accepted as collateral.
     #[returns(CollateralResponse)]
     Collateral {},
-    /// Existing maturities in ascending order, and those that can be opened now. Limit 10 by default, 30 at
-    /// most.
+    /// Existing maturities in ascending order, and those that can be opened now. `limit` defaults to 10 and
+    /// is capped at 30.
     #[returns(DatesResponse)]
     Dates { start_after: Option<u64>, limit: Option<u32> },
     /// Interest rates, pool balances and debt for one maturity.
@@ -44,7 +44,7 @@ pub enum QueryMsg {
     /// A loan's collateral, debt and amount due, and when it becomes late.
     #[returns(LoanResponse)]
     Loan { date: u64, asset: AssetUnchecked, borrower: String },
-    /// Loans for one maturity, ordered by asset and borrower. Limit 10 by default, 30 at most.
+    /// Loans for one maturity, ordered by asset and borrower. `limit` defaults to 10 and is capped at 30.
     #[returns(LoansResponse)]
     Loans { date: u64, start_after: Option<LoanKeyUnchecked>, limit: Option<u32> },
     /// Simulates `Lend` at the current block.

@@ -86,7 +86,7 @@ impl<'de> Visitor<'de> for ParamVisitor {
     }
 }
 
-/// Any JSON: the shape depends on the contract whose parameters these are.
+/// The schema accepts any JSON value, because each contract has different parameters.
 impl JsonSchema for ParamValue {
     fn schema_name() -> String {
         "ParamValue".into()

@@ -1,4 +1,4 @@
-//! Queries of the MarsDAO and their responses.
+//! Governance queries and responses.
 
 use std::fmt;
 
@@ -71,17 +71,17 @@ pub enum Status {
     /// Voting has not started.
     Pending,
     Active,
-    /// Voting ended without a quorum or with more votes against than for, or the proposal is heavy and has no
-    /// majority of the circulating votes.
+    /// Voting ended without a quorum or with more votes against than for, or the proposal needs the heavy
+    /// quorum and did not win a majority of the votes cast with staked XMS.
     Defeated,
-    /// Passed; can be queued if it has messages.
+    /// The proposal passed, and can be queued if it has messages.
     Succeeded,
     /// Waiting for the timelock to elapse.
     Queued,
-    /// The timelock is over; can be executed.
+    /// The timelock has elapsed, and the proposal can be executed.
     Ready,
     Executed,
-    /// Not queued or not executed in time.
+    /// The proposal was not queued or executed within the grace period.
     Expired,
     Vetoed,
     Cancelled,
@@ -104,7 +104,7 @@ impl fmt::Display for Status {
     }
 }
 
-/// Votes in uxms.
+/// Vote totals, in uxms.
 #[cw_serde]
 #[derive(Copy)]
 pub struct Tally {
@@ -209,7 +209,8 @@ pub struct WeightResponse {
 #[derive(Copy)]
 pub struct CirculatingVotesResponse {
     /// Votes cast with staked XMS. The proposal passes only if more of them are for it than against it. None
-    /// if this rule does not apply: the proposal is light, or was submitted before version 0.16.0.
+    /// if this rule does not apply: the proposal needs only the standard quorum, or was submitted before
+    /// version 0.16.0.
     pub tally: Option<Tally>,
 }
 
@@ -230,8 +231,8 @@ pub enum TimelockReason {
     /// Twice the standard timelock, because the control ratio is low or the proposal lowers the
     /// support ratio.
     Doubled,
-    /// At least 7 days, because the proposal can replace the code, admin or owner of a contract, set or remove a
-    /// price source, or register an asset or a position of the treasury.
+    /// At least 7 days, because the proposal can replace the code, admin or owner of a contract, set or
+    /// remove a price source, or register a treasury asset or liquidity position.
     Handover,
     /// 30 days, because the proposal only replaces guardians and cannot be vetoed.
     BeyondVeto,

@@ -25,10 +25,10 @@ const FUNCTIONS: &str = "rgb rgba hsl hsla matrix translate scale rotate skewX s
 const PUNCTUATION: &str = "#.,:;%+-_(){}'";
 
 /// XML whitespace.
-const SPACE: [char; 4] = [' ', '\t', '\n', '\r'];
+const WHITESPACE: [char; 4] = [' ', '\t', '\n', '\r'];
 
 /// Checks that `art` is a single `svg` element containing only allowed elements and attributes.
-pub(super) fn check(art: &str) -> Result<(), InvalidInput> {
+pub(super) fn validate_svg(art: &str) -> Result<(), InvalidInput> {
     let (mut rest, mut open) = (art, Vec::new());
     if !art.starts_with("<svg") {
         return Err(invalid_art(art, "an svg element"));
@@ -38,7 +38,7 @@ pub(super) fn check(art: &str) -> Result<(), InvalidInput> {
         let tags = rest.split_once('<').and_then(|(_text, tags)| tags.split_once('>'));
         let (tag, after) = tags.ok_or_else(|| invalid_art(rest, "an end tag for every element"))?;
         if let Some(name) = tag.strip_prefix('/') {
-            if open.pop() != Some(name.trim_end_matches(SPACE)) {
+            if open.pop() != Some(name.trim_end_matches(WHITESPACE)) {
                 return Err(invalid_art(tag, "the end tag of the last open element"));
             }
         } else if let Some(empty) = tag.strip_suffix('/') {
@@ -46,7 +46,7 @@ pub(super) fn check(art: &str) -> Result<(), InvalidInput> {
         } else {
             open.push(check_element(tag)?);
         }
-        rest = after.trim_start_matches(SPACE);
+        rest = after.trim_start_matches(WHITESPACE);
         if open.is_empty() {
             return if rest.is_empty() {
                 Ok(())
@@ -59,11 +59,11 @@ pub(super) fn check(art: &str) -> Result<(), InvalidInput> {
 
 /// Validates the contents of a start tag and returns the element name.
 fn check_element(tag: &str) -> Result<&str, InvalidInput> {
-    let (element, mut rest) = tag.split_once(SPACE).unwrap_or((tag, ""));
-    if !is_listed(ELEMENTS, element) {
+    let (element, mut rest) = tag.split_once(WHITESPACE).unwrap_or((tag, ""));
+    if !is_allowlisted(ELEMENTS, element) {
         return Err(invalid_art(element, "an element for shapes, text, gradients or filters"));
     }
-    while !rest.trim_matches(SPACE).is_empty() {
+    while !rest.trim_matches(WHITESPACE).is_empty() {
         let (name, value, after) =
             split_attribute(rest).ok_or_else(|| invalid_art(rest, "name=\"value\""))?;
         check_attribute(name, value)?;
@@ -75,10 +75,10 @@ fn check_element(tag: &str) -> Result<&str, InvalidInput> {
 /// Splits off the first attribute, returning its name, its value and the remaining text.
 fn split_attribute(text: &str) -> Option<(&str, &str, &str)> {
     let (name, rest) = text.split_once('=')?;
-    let rest = rest.trim_start_matches(SPACE);
+    let rest = rest.trim_start_matches(WHITESPACE);
     let quote = rest.chars().next().filter(|quote| matches!(quote, '"' | '\''))?;
     let (value, after) = rest.strip_prefix(quote)?.split_once(quote)?;
-    Some((name.trim_matches(SPACE), value, after))
+    Some((name.trim_matches(WHITESPACE), value, after))
 }
 
 fn check_attribute(name: &str, value: &str) -> Result<(), InvalidInput> {
@@ -86,27 +86,28 @@ fn check_attribute(name: &str, value: &str) -> Result<(), InvalidInput> {
         "xmlns" => value == "http://www.w3.org/2000/svg",
         "xmlns:xlink" => value == "http://www.w3.org/1999/xlink",
         "href" | "xlink:href" => value.starts_with('#') && is_safe_value(value),
-        _ if is_listed(ATTRIBUTES, name) => is_safe_value(value),
+        _ if is_allowlisted(ATTRIBUTES, name) => is_safe_value(value),
         _ => return Err(invalid_art(name, "an attribute for geometry or appearance")),
     };
-    if allowed { Ok(()) } else { Err(invalid_art(value, "a value without escapes that refers only to #ids")) }
+    if allowed { Ok(()) } else { Err(invalid_art(value, "a value with no escapes or external references")) }
 }
 
 /// Whether a value contains only words, numbers and allowed functions.
 fn is_safe_value(value: &str) -> bool {
-    let is_safe_char = |c: char| c.is_ascii_alphanumeric() || SPACE.contains(&c) || PUNCTUATION.contains(c);
+    let is_safe_char =
+        |c: char| c.is_ascii_alphanumeric() || WHITESPACE.contains(&c) || PUNCTUATION.contains(c);
     let functions_allowed = value.split('(').zip(value.split('(').skip(1)).all(|(before, arguments)| {
         let mut words =
-            before.trim_end_matches(SPACE).rsplit(|c: char| !c.is_ascii_alphanumeric() && c != '-');
+            before.trim_end_matches(WHITESPACE).rsplit(|c: char| !c.is_ascii_alphanumeric() && c != '-');
         match words.next().unwrap_or_default() {
             "url" => arguments.starts_with('#'),
-            function => is_listed(FUNCTIONS, function),
+            function => is_allowlisted(FUNCTIONS, function),
         }
     });
     value.chars().all(is_safe_char) && functions_allowed
 }
 
-fn is_listed(list: &str, name: &str) -> bool {
+fn is_allowlisted(list: &str, name: &str) -> bool {
     list.split(' ').any(|listed| listed == name)
 }
 

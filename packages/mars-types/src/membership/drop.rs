@@ -8,15 +8,16 @@ use crate::refusal::InvalidInput;
 
 /// Maximum length of a drop's art in bytes.
 pub const MAX_ART: usize = 12_000;
-/// Maximum length of a drop's name and text in bytes.
+/// Maximum length of a drop's name in bytes.
 pub const MAX_NAME: usize = 40;
+/// Maximum length of a drop's description in bytes.
 pub const MAX_TEXT: usize = 500;
 /// Maximum supply per drop.
 pub const MAX_SUPPLY: u32 = 100_000;
 /// Maximum mint price, in base units: 1,000,000 USDM or XMS.
 pub const MAX_PRICE: Uint128 = Uint128::new(1_000_000_000_000);
 
-/// Class of a token. An account wears at most one of each.
+/// Class of a membership NFT. An account can equip at most one token per class.
 #[cw_serde]
 #[derive(Copy, Eq)]
 pub enum Class {
@@ -71,7 +72,7 @@ pub struct OpenSale {
     pub limit: u32,
 }
 
-/// A set of tokens with the same class and art.
+/// An edition of NFTs with the same class and artwork.
 #[cw_serde]
 pub struct Drop {
     pub class: Class,
@@ -95,11 +96,11 @@ pub struct Drop {
 impl Drop {
     pub fn check(&self, now: u64) -> Result<(), InvalidInput> {
         InvalidInput::unless_within("art length in bytes", self.art.len(), 1, MAX_ART)?;
-        art::check(&self.art)?;
+        art::validate_svg(&self.art)?;
         self.check_terms(now)
     }
 
-    /// Checks everything but the art.
+    /// Validates the drop's settings, excluding the artwork.
     pub fn check_terms(&self, now: u64) -> Result<(), InvalidInput> {
         InvalidInput::unless_within("name length in bytes", self.name.len(), 1, MAX_NAME)?;
         InvalidInput::unless_within("text length in bytes", self.text.len(), 0, MAX_TEXT)?;

@@ -19,8 +19,8 @@ pub enum QueryMsg {
     /// A drop's settings, token counts and latest reward.
     #[returns(DropResponse)]
     Drop { drop: u32 },
-    /// Drops in order of creation, including artwork. Limit 30 by default, 100 at most; more than 30 large
-    /// images can exceed a node's query gas limit.
+    /// Drops in order of creation, including artwork. `limit` defaults to 30 and is capped at 100; more than
+    /// 30 large images can exceed a node's query gas limit.
     #[returns(DropsResponse)]
     Drops { start_after: Option<u32>, limit: Option<u32> },
     /// The tokens that an account has equipped, and its total boost.
@@ -60,7 +60,7 @@ pub enum QueryMsg {
     /// cw721: one operator's approval for an owner's tokens.
     #[returns(OperatorResponse)]
     Operator { owner: String, operator: String, include_expired: Option<bool> },
-    /// cw721: all of an owner's operators. Limit 30 by default, 100 at most.
+    /// cw721: all of an owner's operators. `limit` defaults to 30 and is capped at 100.
     #[returns(OperatorsResponse)]
     AllOperators {
         owner: String,
@@ -80,18 +80,18 @@ pub enum QueryMsg {
     /// cw721: `OwnerOf` and `NftInfo` together.
     #[returns(AllNftInfoResponse)]
     AllNftInfo { token_id: String, include_expired: Option<bool> },
-    /// cw721: tokens of an owner. Limit 30 by default, 100 at most.
+    /// cw721: tokens of an owner. `limit` defaults to 30 and is capped at 100.
     #[returns(TokensResponse)]
     Tokens { owner: String, start_after: Option<String>, limit: Option<u32> },
-    /// cw721: all tokens. Limit 30 by default, 100 at most.
+    /// cw721: all tokens. `limit` defaults to 30 and is capped at 100.
     #[returns(TokensResponse)]
     AllTokens { start_after: Option<String>, limit: Option<u32> },
     /// cw721: the minter, which is the contract owner.
     #[returns(MinterResponse)]
     Minter {},
 
-    /// Drops in order of creation, with an empty `art`, so that all fit in one response. Limit 30 by default, 100
-    /// at most.
+    /// Drops in order of creation, with an empty `art`, so that all fit in one response. `limit` defaults to
+    /// 30 and is capped at 100.
     #[returns(DropsResponse)]
     DropsWithoutArt { start_after: Option<u32>, limit: Option<u32> },
     /// cw721: the collection's name, symbol, description and image.
@@ -164,7 +164,7 @@ pub struct DropsResponse {
 pub struct WornToken {
     pub token_id: String,
     pub class: Class,
-    /// Boost in bp, recorded by the latest `Wear` or `Tell`.
+    /// Boost in bp, recorded when the token was equipped or last resynced.
     pub boost: u16,
 }
 
