@@ -16,7 +16,7 @@ pub struct Entry {
     pub proof: Vec<HexBinary>,
 }
 
-/// Pays out the allocation, or grants it in the vesting contract.
+/// Transfers the claimed XMS to the sender, or creates a vesting grant if the campaign has a schedule.
 pub fn execute(deps: DepsMut, env: &Env, sender: Addr, entry: &Entry) -> Result<Response, ContractError> {
     let ClaimReceipt { vests, left, .. } = verify_claim(deps.as_ref(), env, &sender, entry)?;
     let Entry { label, index, amount, .. } = entry;
@@ -43,7 +43,7 @@ pub fn execute(deps: DepsMut, env: &Env, sender: Addr, entry: &Entry) -> Result<
         .add_message(pay))
 }
 
-/// Simulates [`execute`] without changing state.
+/// Simulates an airdrop claim without changing state.
 pub fn simulate(deps: Deps, env: &Env, account: &str, entry: &Entry) -> Simulation<ClaimReceipt> {
     let receipt = || {
         let account = checked_address(deps.api, "account", account)?;
@@ -60,7 +60,7 @@ fn verify_claim(deps: Deps, env: &Env, account: &Addr, entry: &Entry) -> Result<
     let now = env.block.time.seconds();
     if now < start || now >= end {
         let limit = format!("{start} to before {end}");
-        return Err(ContractError::Window { what: "the campaign cannot be claimed now", now, limit });
+        return Err(ContractError::Window { what: "the claim window is not open", now, limit });
     }
     InvalidInput::unless_within("index", *index, 0, leaves.saturating_sub(1))?;
     if is_claimed(deps.storage, label, *index)? {

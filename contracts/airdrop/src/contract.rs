@@ -35,7 +35,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
     nonpayable(&info)?;
     let (env, sender) = (&env, info.sender);
     match msg {
-        ExecuteMsg::Receive(hook) => receive(deps, env, &sender, hook),
+        ExecuteMsg::Receive(hook) => receive_cw20(deps, env, &sender, hook),
         ExecuteMsg::Claim { label, index, amount, proof } => {
             claim::execute(deps, env, sender, &Entry { label, index, amount, proof })
         }
@@ -52,7 +52,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
 }
 
 /// Handles a cw20 hook. Any contract can call this, so `token` must be XMS.
-fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Result {
+fn receive_cw20(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Result {
     assert_token(token, &CONFIG.load(deps.storage)?.xms)?;
     let Received { sender, amount, message } = parse_hook(deps.api, hook, HOOKS)?;
     match message {

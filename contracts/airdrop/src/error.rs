@@ -27,6 +27,7 @@ pub enum ContractError {
         found: HexBinary,
         root: HexBinary,
     },
+    /// The claim exceeds the campaign's remaining balance.
     BudgetShort {
         amount: Uint128,
         left: Uint128,

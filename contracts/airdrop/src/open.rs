@@ -17,7 +17,8 @@ pub struct Terms {
     pub schedule: Option<Schedule>,
 }
 
-/// Opens a campaign with the XMS received, which is forwarded to vesting if the campaign has a schedule.
+/// Creates a campaign funded with the XMS received. If the campaign has a vesting schedule, the XMS is
+/// forwarded to the vesting contract.
 pub fn execute(
     deps: DepsMut,
     env: &Env,
@@ -41,8 +42,8 @@ pub fn execute(
         Some(schedule) => {
             schedule.check(now)?;
             let config = CONFIG.load(deps.storage)?;
-            let plan = Cw20HookMsg::Open { name: label.clone(), schedule };
-            response = response.add_message(tokens::send(&config.xms, &config.vesting, amount, &plan)?);
+            let hook = Cw20HookMsg::Open { name: label.clone(), schedule };
+            response = response.add_message(tokens::send(&config.xms, &config.vesting, amount, &hook)?);
         }
         None => state::receive(deps.storage, amount)?,
     }
@@ -71,8 +72,8 @@ pub fn fund(
     let mut response = Response::new().add_attribute("action", "fund");
     if campaign.schedule.is_some() {
         let config = CONFIG.load(deps.storage)?;
-        let plan = Cw20HookMsg::Fund { name: label.clone() };
-        response = response.add_message(tokens::send(&config.xms, &config.vesting, amount, &plan)?);
+        let hook = Cw20HookMsg::Fund { name: label.clone() };
+        response = response.add_message(tokens::send(&config.xms, &config.vesting, amount, &hook)?);
     } else {
         state::receive(deps.storage, amount)?;
     }

@@ -23,7 +23,7 @@ pub fn campaigns(
     start_after: Option<&str>,
     limit: Option<u32>,
 ) -> Result<CampaignsResponse, ContractError> {
-    let campaigns = page(deps, start_after, limit).map(|entry| {
+    let campaigns = paginate_campaigns(deps, start_after, limit).map(|entry| {
         let (label, Campaign { root, leaves, start, end, schedule }) = entry?;
         let left = state::left(deps.storage, &label)?;
         Ok(CampaignResponse { label, root, leaves, start, end, left, schedule })
@@ -44,11 +44,13 @@ pub fn pauses(
     start_after: Option<&str>,
     limit: Option<u32>,
 ) -> Result<PausesResponse<String>, ContractError> {
-    let labels = page(deps, start_after, limit).map(|entry| Ok(entry?.0)).collect::<StdResult<Vec<_>>>()?;
+    let labels = paginate_campaigns(deps, start_after, limit)
+        .map(|entry| Ok(entry?.0))
+        .collect::<StdResult<Vec<_>>>()?;
     Ok(mars_control::query_pauses(deps.storage, env, labels)?)
 }
 
-fn page<'a>(
+fn paginate_campaigns<'a>(
     deps: Deps<'a>,
     start_after: Option<&'a str>,
     limit: Option<u32>,
@@ -57,7 +59,8 @@ fn page<'a>(
     CAMPAIGNS.range(deps.storage, start_after.map(Bound::exclusive), None, Order::Ascending).take(limit)
 }
 
-/// Unclaimed XMS, excluding vesting campaigns, whose XMS the vesting contract holds and reports.
+/// Returns the unclaimed XMS of non-vesting campaigns. The vesting contract reports the XMS of vesting
+/// campaigns.
 pub fn non_circulating(deps: Deps) -> Result<NonCirculatingResponse, ContractError> {
     Ok(NonCirculatingResponse { amount: HELD.load(deps.storage)?.fixed.into() })
 }

@@ -33,17 +33,18 @@ impl Campaign {
     /// expiring.
     pub fn is_over(&self, storage: &dyn Storage, label: &str, now: u64) -> Result<bool, ContractError> {
         let switch = mars_control::load_switch(storage, label)?;
-        let paused_in_time = switch.paused(now) && switch.pause.is_some_and(|pause| pause.since < self.end);
-        Ok(now >= self.end && !paused_in_time)
+        let paused_before_end =
+            switch.paused(now) && switch.pause.is_some_and(|pause| pause.since < self.end);
+        Ok(now >= self.end && !paused_before_end)
     }
 }
 
 pub const CONFIG: Item<Config> = Item::new("config");
 /// Campaigns, by label. Ended campaigns are retained so that a label cannot be reused.
 pub const CAMPAIGNS: Map<&str, Campaign> = Map::new("campaigns");
-/// Unclaimed balance in uxms, by label.
+/// Unclaimed balance in uxms, by campaign label.
 pub const LEFT: PackedMap<&str, u128> = PackedMap::new("left");
-/// Claim bitmap in 128-bit words, by label and word index.
+/// Claim bitmap in 128-bit words, by campaign label and word index.
 pub const CLAIMED: PackedMap<(&str, u32), u128> = PackedMap::new("claimed");
 /// Non-circulating XMS. `fixed` is the unclaimed balance of all non-vesting campaigns.
 pub const HELD: PackedItem<Held> = PackedItem::new(HELD_KEY);
@@ -52,6 +53,7 @@ pub fn campaign(storage: &dyn Storage, label: &str) -> Result<Campaign, Contract
     CAMPAIGNS.may_load(storage, label)?.ok_or_else(|| ListError::not_found("campaign", label).into())
 }
 
+/// Returns a campaign's unclaimed balance, in uxms.
 pub fn left(storage: &dyn Storage, label: &str) -> StdResult<Uint128> {
     Ok(LEFT.may_load(storage, label)?.unwrap_or_default().into())
 }

@@ -14,7 +14,7 @@ pub fn execute(deps: DepsMut, env: &Env, sender: &Addr, label: String) -> Result
     let now = env.block.time.seconds();
     if now < campaign.end {
         let limit = format!("from {}", campaign.end);
-        return Err(ContractError::Window { what: "the campaign can still be claimed", now, limit });
+        return Err(ContractError::Window { what: "the claim window has not ended", now, limit });
     }
     match assert_not_paused(deps.storage, env, &label) {
         Ok(()) => return_unclaimed(deps, "sweep", label, &campaign),
@@ -23,7 +23,8 @@ pub fn execute(deps: DepsMut, env: &Env, sender: &Addr, label: String) -> Result
     }
 }
 
-/// Ends a campaign now, or at the start of its pause, so that lifting the pause does not reopen it.
+/// Cancels a campaign and returns its unclaimed XMS. If the campaign is paused, its end time is backdated to
+/// the start of the pause, so that unpausing cannot reopen it.
 pub fn cancel(deps: DepsMut, env: &Env, sender: &Addr, label: String) -> Result<Response, ContractError> {
     assert_owner(deps.storage, sender)?;
     let mut campaign = state::campaign(deps.storage, &label)?;

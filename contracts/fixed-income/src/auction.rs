@@ -1,9 +1,10 @@
-//! Dutch auction, the last resort for an overdue loan whose collateral has no price. In the first half,
-//! repaying the debt buys a growing share of the collateral. In the second, the price of all the collateral
-//! falls to zero.
+//! Dutch auction for an overdue loan whose collateral has no oracle price. During the first half of the
+//! auction, the amount of collateral offered for the full debt increases. During the second half, all of the
+//! collateral is offered at a price that falls to zero.
 //!
-//! A contract cannot distinguish a chain halt from inactivity, so the clock advances only through regular
-//! calls. Any new oracle price resets the auction, so that brief outages cannot add up to a forced sale.
+//! A contract cannot distinguish a chain halt from inactivity, so each call advances the auction by at most
+//! `AUCTION_STEP` seconds. Any new oracle price resets the auction, so that a series of brief outages cannot
+//! force a sale.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Storage};
 use mars_control::assert_nonzero;
@@ -39,25 +40,25 @@ impl Auction {
 
 /// Loads the loan's auction, or `None` if it has not started. Fails if the loan is not eligible for auction.
 fn load_active(deps: Deps, key: &LoanKey, borrower: &Borrower) -> Result<Option<Auction>, ContractError> {
-    let (now, from) = (borrower.market.now, Overdue::query(deps, &borrower.market)?.auction_from());
+    let (now, from) = (borrower.market.now, Overdue::query(deps, &borrower.market)?.earliest_auction_time());
     if now < from {
         return Err(ContractError::NotOverdue { now, from });
     }
     let price_age = prices::price_age(deps, &key.asset);
     if price_age < MIN_PRICE_AGE {
-        return Err(ContractError::HasPrice { price_age, min: MIN_PRICE_AGE });
+        return Err(ContractError::PriceTooRecent { price_age, min: MIN_PRICE_AGE });
     }
     let stored = AUCTIONS.may_load(deps.storage, (key.date, &key.asset.key(), &key.borrower))?;
     Ok(stored.filter(|auction| now.saturating_sub(auction.last_call) <= price_age))
 }
 
 /// The loan's auction, advanced to the current block, if it accepts bids.
-pub fn open_for_bids(deps: Deps, key: &LoanKey, borrower: &Borrower) -> Option<Auction> {
+pub fn load_if_accepting_bids(deps: Deps, key: &LoanKey, borrower: &Borrower) -> Option<Auction> {
     let auction = load_active(deps, key, borrower).ok()??.advanced_to(borrower.market.now);
     (auction.elapsed > 0).then_some(auction)
 }
 
-/// Starts an auction, or advances its clock.
+/// Starts a collateral auction, or updates the elapsed time of a running one.
 pub fn execute(deps: DepsMut, env: &Env, sender: Addr, key: LoanKey) -> Result<Response, ContractError> {
     let (auction, AuctionReceipt { elapsed, max_bid, lot, .. }) = start_or_advance(deps.as_ref(), env, &key)?;
     auction.save(deps.storage, &key)?;
@@ -66,7 +67,7 @@ pub fn execute(deps: DepsMut, env: &Env, sender: Addr, key: LoanKey) -> Result<R
     Ok(Response::new().add_attribute("action", "auction").add_event(event))
 }
 
-/// Simulates [`execute`] without changing state.
+/// Simulates starting or advancing an auction without changing state.
 pub fn simulate(deps: Deps, env: &Env, key: &LoanKey) -> Result<AuctionReceipt, ContractError> {
     Ok(start_or_advance(deps, env, key)?.1)
 }
@@ -86,7 +87,7 @@ fn start_or_advance(
     let (max_bid, lot) = if auction.elapsed == 0 {
         (due, 0)
     } else {
-        let offer = Offer::in_auction(&borrower, auction.price())?;
+        let offer = Offer::at_auction_price(&borrower, auction.price())?;
         (offer.most, offer.settle(&ledger, &borrower, offer.most)?.taken)
     };
     let last_call = stored.map(|auction| auction.last_call);

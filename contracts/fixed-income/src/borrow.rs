@@ -28,7 +28,8 @@ pub fn execute(
     notes: Uint128,
     payout: Payout,
 ) -> Result<Response, ContractError> {
-    let BorrowResult { ledger, borrower, trade } = borrow(deps.as_ref(), env, key, collateral, notes.u128())?;
+    let BorrowResult { ledger, borrower, trade } =
+        compute_borrow(deps.as_ref(), env, key, collateral, notes.u128())?;
     if trade.notes > 0 {
         assert_min_out(trade.usdm.into(), payout.min_out)?;
     }
@@ -44,7 +45,7 @@ pub fn execute(
     pay::usdm(response, deps.storage, &payout.recipient, trade.usdm)
 }
 
-/// Simulates [`execute`] without changing state.
+/// Simulates borrowing without changing state.
 pub fn simulate(
     deps: Deps,
     env: &Env,
@@ -56,7 +57,7 @@ pub fn simulate(
         Size::Notes(notes) => notes.u128(),
         Size::Usdm(usdm) => fewest_notes(&Market::load(deps.storage, env, key.date)?, usdm.u128())?,
     };
-    let BorrowResult { borrower, trade, .. } = borrow(deps, env, key, collateral.u128(), notes)?;
+    let BorrowResult { borrower, trade, .. } = compute_borrow(deps, env, key, collateral.u128(), notes)?;
     Ok(BorrowReceipt {
         notes: notes.into(),
         usdm: trade.usdm.into(),
@@ -66,7 +67,7 @@ pub fn simulate(
     })
 }
 
-fn borrow(
+fn compute_borrow(
     deps: Deps,
     env: &Env,
     key: &LoanKey,

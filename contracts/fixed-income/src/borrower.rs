@@ -1,4 +1,4 @@
-//! A loan and the totals that include it. Handlers update them in memory and save them once.
+//! Loan state and the related debt and collateral totals. Handlers update them in memory and save them once.
 
 use cosmwasm_std::{Addr, Deps, Env, Storage};
 use mars_control::subtract;
@@ -28,7 +28,7 @@ pub struct Ledger {
 }
 
 impl Ledger {
-    /// Fails if the asset has never been listed as collateral.
+    /// Loads the totals for `asset`. Fails if it has never been listed as collateral.
     pub fn load(storage: &dyn Storage, asset: &Asset) -> Result<Self, ContractError> {
         let collateral = COLLATERAL.may_load(storage, &asset.key())?;
         let collateral = collateral.ok_or_else(|| ContractError::NotListed { asset: asset.clone() })?;
@@ -102,7 +102,7 @@ impl Borrower {
     /// Issues notes and adds them to the borrower's debt.
     pub fn owe(&mut self, ledger: &mut Ledger, notes: u128) -> Result<(), ContractError> {
         self.market.term.issued = plus(self.market.term.issued, notes)?;
-        for debt in self.debts(ledger) {
+        for debt in self.debt_balances_mut(ledger) {
             *debt = plus(*debt, notes)?;
         }
         Ok(())
@@ -110,23 +110,25 @@ impl Borrower {
 
     /// Reduces the debt after a repayment, foreclosure or write-off.
     pub fn clear(&mut self, ledger: &mut Ledger, notes: u128) -> Result<(), ContractError> {
-        for debt in self.debts(ledger) {
+        for debt in self.debt_balances_mut(ledger) {
             *debt = minus(*debt, notes)?;
         }
         Ok(())
     }
 
-    fn debts<'a>(&'a mut self, ledger: &'a mut Ledger) -> [&'a mut u128; 4] {
+    fn debt_balances_mut<'a>(&'a mut self, ledger: &'a mut Ledger) -> [&'a mut u128; 4] {
         let Ledger { books, collateral, .. } = ledger;
         [&mut self.loan.debt, &mut self.market.term.debt, &mut collateral.debt, &mut books.debt]
     }
 
+    /// Adds collateral to the loan.
     pub fn lock(&mut self, ledger: &mut Ledger, amount: u128) -> Result<(), ContractError> {
         self.loan.collateral = plus(self.loan.collateral, amount)?;
         ledger.collateral.locked = plus(ledger.collateral.locked, amount)?;
         Ok(())
     }
 
+    /// Removes collateral from the loan without checking its LTV.
     pub fn unlock(&mut self, ledger: &mut Ledger, amount: u128) -> Result<(), ContractError> {
         self.loan.collateral = subtract(self.loan.collateral, amount.into(), "the loan's collateral")?;
         ledger.collateral.locked = minus(ledger.collateral.locked, amount)?;
@@ -145,8 +147,9 @@ impl Borrower {
         terms.ok_or_else(|| InvalidInput::new("collateral asset class", level.number(), "1 to 3").into())
     }
 
-    /// Checks the loan against the lower of its maturity's maximum LTV and the current one. Otherwise anyone
-    /// could lock in a higher LTV for months by opening a maturity just before a vote lowers it.
+    /// Checks that the loan is within the maximum LTV, using the stricter of the maturity's limit and the
+    /// current limit. Otherwise anyone could lock in a higher LTV for months by opening a maturity just
+    /// before governance lowers it.
     pub fn assert_sound(&self, deps: Deps, env: &Env, ledger: &Ledger) -> Result<(), ContractError> {
         let price = prices::for_debt(deps, env, &ledger.asset)?;
         let current_terms = PARAMS.load(deps.storage)?.of_level(ledger.collateral.level);

@@ -28,7 +28,8 @@ pub fn execute(
     maturity: u64,
     recipient: &Addr,
 ) -> Result<Response, ContractError> {
-    let ClaimResult { market, holder, units, share, paid } = claim(deps.as_ref(), env, &sender, maturity)?;
+    let ClaimResult { market, holder, units, share, paid } =
+        compute_claim(deps.as_ref(), env, &sender, maturity)?;
     market.save(deps.storage)?;
     holder.save(deps.storage, maturity, &sender)?;
     let out = plus(share.usdm.u128(), paid)?;
@@ -45,13 +46,13 @@ pub fn execute(
     pay::usdm(response, deps.storage, recipient, out)
 }
 
-/// Simulates [`execute`] without changing state.
+/// Simulates a claim on matured notes without changing state.
 pub fn simulate(deps: Deps, env: &Env, account: &Addr, maturity: u64) -> Result<ClaimReceipt, ContractError> {
-    let ClaimResult { share, paid, .. } = claim(deps, env, account, maturity)?;
+    let ClaimResult { share, paid, .. } = compute_claim(deps, env, account, maturity)?;
     Ok(ClaimReceipt { withdrawn: share.usdm, paid: paid.into() })
 }
 
-fn claim(deps: Deps, env: &Env, account: &Addr, maturity: u64) -> Result<ClaimResult, ContractError> {
+fn compute_claim(deps: Deps, env: &Env, account: &Addr, maturity: u64) -> Result<ClaimResult, ContractError> {
     let mut market = Market::load(deps.storage, env, maturity)?;
     if market.now < maturity {
         return Err(ContractError::TooEarly { now: market.now, from: maturity });

@@ -48,9 +48,9 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
     }
     let (env, sender) = (&env, info.sender);
     match msg {
-        ExecuteMsg::Receive(hook) => receive(deps, env, &sender, hook),
+        ExecuteMsg::Receive(hook) => receive_cw20(deps, env, &sender, hook),
         ExecuteMsg::Borrow { date, asset, notes, min_out, deadline, recipient } => {
-            let recipient = recipient_within_deadline(deps.api, env, &sender, recipient, deadline)?;
+            let recipient = validate_recipient_and_deadline(deps.api, env, &sender, recipient, deadline)?;
             let key = loan_key(deps.api, date, &asset, sender)?;
             let collateral = attached_collateral(&info.funds, &key.asset)?;
             borrow::execute(deps, env, &key, collateral, notes, Payout { recipient, min_out })
@@ -66,7 +66,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
             roll::execute(deps, env, &key, to, notes, min_out)
         }
         ExecuteMsg::Sell { date, notes, min_out, deadline, recipient } => {
-            let recipient = recipient_within_deadline(deps.api, env, &sender, recipient, deadline)?;
+            let recipient = validate_recipient_and_deadline(deps.api, env, &sender, recipient, deadline)?;
             sell::execute(deps, env, sender, date, notes, Payout { recipient, min_out })
         }
         ExecuteMsg::Withdraw { date, units, recipient } => {
@@ -131,10 +131,10 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
 }
 
 /// Handles a cw20 hook. Any contract can call this, so `token` must be USDM or a listed collateral asset.
-fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Result {
+fn receive_cw20(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Result {
     let Received { sender, amount, message } = parse_hook(deps.api, hook, HOOKS)?;
     if let Cw20HookMsg::Borrow { date, notes, min_out, deadline, recipient } = message {
-        let recipient = recipient_within_deadline(deps.api, env, &sender, recipient, deadline)?;
+        let recipient = validate_recipient_and_deadline(deps.api, env, &sender, recipient, deadline)?;
         let key = LoanKey { date, asset: Asset::Cw20(token.clone()), borrower: sender };
         return borrow::execute(deps, env, &key, amount.u128(), notes, Payout { recipient, min_out });
     }
@@ -142,7 +142,8 @@ fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Resu
     let payment = &Payment { sender, usdm: amount.u128() };
     match message {
         Cw20HookMsg::Lend { date, notes, deadline, recipient } => {
-            let recipient = recipient_within_deadline(deps.api, env, &payment.sender, recipient, deadline)?;
+            let recipient =
+                validate_recipient_and_deadline(deps.api, env, &payment.sender, recipient, deadline)?;
             lend::execute(deps, env, payment, date, notes, recipient)
         }
         Cw20HookMsg::Provide { date, buy, min_units, deadline } => {
@@ -160,7 +161,8 @@ fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Resu
         }
         Cw20HookMsg::Liquidate { date, asset, borrower, min_taken, deadline, recipient } => {
             let key = parse_loan_key(deps.api, date, &asset, &borrower)?;
-            let recipient = recipient_within_deadline(deps.api, env, &payment.sender, recipient, deadline)?;
+            let recipient =
+                validate_recipient_and_deadline(deps.api, env, &payment.sender, recipient, deadline)?;
             liquidate::execute(deps, env, payment, &key, min_taken, &recipient)
         }
         Cw20HookMsg::Fund { date } => reserve::fund(deps, env, payment, date),
@@ -174,7 +176,7 @@ fn resolve_recipient(api: &dyn Api, env: &Env, sender: &Addr, requested: Option<
 }
 
 /// Resolves the recipient and checks the deadline.
-fn recipient_within_deadline(
+fn validate_recipient_and_deadline(
     api: &dyn Api,
     env: &Env,
     sender: &Addr,
@@ -194,7 +196,7 @@ fn parse_loan_key(api: &dyn Api, date: u64, asset: &AssetUnchecked, borrower: &s
     loan_key(api, date, asset, checked_address(api, "borrower", borrower)?)
 }
 
-/// Collateral attached as a coin; 0 if there is none.
+/// Returns the amount of native collateral sent with the message, or 0 if no funds were sent.
 fn attached_collateral(funds: &[Coin], asset: &Asset) -> Result<u128> {
     match (funds, asset) {
         ([], _) => Ok(0),
@@ -281,6 +283,6 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
 #[entry_point]
 pub fn migrate(deps: DepsMut, _env: Env, _msg: MigrateMsg) -> Result {
     let response = mars_control::upgrade(deps.storage, NAME, VERSION)?;
-    crate::migrate::state(deps.storage)?;
+    crate::migrate::migrate_state(deps.storage)?;
     Ok(response)
 }

@@ -19,7 +19,7 @@ pub fn next(now: u64) -> Vec<u64> {
     dates
 }
 
-/// Loads the market for a deposit, creating it if this is the maturity's first.
+/// Loads the market for a liquidity deposit, or creates it on the first deposit for a maturity.
 pub fn load_or_new(storage: &dyn Storage, env: &Env, maturity: u64) -> Result<Market, ContractError> {
     let now = env.block.time.seconds();
     if TERMS.has(storage, maturity) || !next(now).contains(&maturity) {

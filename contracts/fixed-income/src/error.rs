@@ -9,7 +9,7 @@ use thiserror::Error;
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {
-    /// The protocol has been in recovery since this time.
+    /// The protocol is in recovery mode. `since` is the start time, in Unix seconds.
     Recovery {
         since: u64,
     },
@@ -22,7 +22,7 @@ pub enum ContractError {
         lost: Uint128,
         issued: Uint128,
     },
-    /// The operation was allowed only until `last`, in Unix seconds.
+    /// The cutoff for trading or transferring notes has passed. `last` is the cutoff, in Unix seconds.
     DateClosed {
         now: u64,
         last: u64,
@@ -38,6 +38,7 @@ pub enum ContractError {
         notes: Uint128,
         available: Uint128,
     },
+    /// The cost exceeds the USDM sent.
     MaxIn {
         cost: Uint128,
         max: Uint128,
@@ -77,7 +78,7 @@ pub enum ContractError {
         asset: Asset,
     },
     /// The last oracle price is too recent for an auction: it must be at least `min` seconds old.
-    HasPrice {
+    PriceTooRecent {
         price_age: u64,
         min: u64,
     },
@@ -175,7 +176,7 @@ impl ContractError {
                 asset,
                 "a fresh price",
             ),
-            Self::HasPrice { price_age, min } => Refusal::new(
+            Self::PriceTooRecent { price_age, min } => Refusal::new(
                 Code::WrongStatus,
                 "the collateral price is too recent for an auction (age in seconds)",
                 price_age,
@@ -198,16 +199,13 @@ impl ContractError {
             }
             Self::NothingBorrowed => Refusal::new(
                 Code::LiquidityShort,
-                "the pool has no notes for lenders to buy; provide liquidity instead",
+                "the pool has no notes for sale; provide liquidity instead",
                 0,
                 "notes in the pool",
             ),
-            Self::NothingToClaim => Refusal::new(
-                Code::TooSmall,
-                "nothing to claim: the account has no notes of this maturity, or no new repayments",
-                0,
-                "more",
-            ),
+            Self::NothingToClaim => {
+                Refusal::new(Code::TooSmall, "the account has nothing to claim for this maturity", 0, "more")
+            }
             Self::PoolPrice { asset, pool } => Refusal::new(
                 Code::SourceForbidden,
                 format!("the price of {asset} depends on a pool"),

@@ -1,8 +1,8 @@
 //! Foreclosure lets lenders recover their funds during a long recovery, when borrowers may be unable to
 //! obtain USDM.
 //!
-//! Collateral worth the debt, with no bonus, is shared pro rata among the maturity's noteholders. This
-//! requires no USDM and prevents lenders from cherry-picking the best loans.
+//! Collateral equal in value to the debt is distributed pro rata to the maturity's noteholders, with no
+//! liquidation bonus. This requires no USDM and prevents lenders from cherry-picking the best loans.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Storage};
 use mars_control::assert_nonzero;
@@ -28,7 +28,7 @@ struct ForeclosureResult {
 }
 
 pub fn execute(deps: DepsMut, env: &Env, sender: &Addr, key: &LoanKey) -> Result<Response, ContractError> {
-    let ForeclosureResult { ledger, borrower, outcome, loss } = foreclose(deps.as_ref(), env, key)?;
+    let ForeclosureResult { ledger, borrower, outcome, loss } = compute_foreclosure(deps.as_ref(), env, key)?;
     ledger.save(deps.storage)?;
     borrower.save(deps.storage, &ledger.asset)?;
     let asset = key.asset.key();
@@ -39,14 +39,14 @@ pub fn execute(deps: DepsMut, env: &Env, sender: &Addr, key: &LoanKey) -> Result
     Ok(liquidation_response("foreclose", sender, &ledger, &borrower, &outcome, loss))
 }
 
-/// Simulates [`execute`] without changing state.
+/// Simulates a foreclosure without changing state.
 pub fn simulate(deps: Deps, env: &Env, key: &LoanKey) -> Result<ForecloseReceipt, ContractError> {
-    let ForeclosureResult { borrower, outcome, .. } = foreclose(deps, env, key)?;
+    let ForeclosureResult { borrower, outcome, .. } = compute_foreclosure(deps, env, key)?;
     let (taken, written_off) = (outcome.taken.into(), outcome.written_off.into());
     Ok(ForecloseReceipt { taken, written_off, loan: borrower.loan.into() })
 }
 
-fn foreclose(deps: Deps, env: &Env, key: &LoanKey) -> Result<ForeclosureResult, ContractError> {
+fn compute_foreclosure(deps: Deps, env: &Env, key: &LoanKey) -> Result<ForeclosureResult, ContractError> {
     let mut ledger = Ledger::load(deps.storage, &key.asset)?;
     let mut borrower = Borrower::existing(deps, env, key)?;
     let (now, loan, decimals) = (borrower.market.now, borrower.loan, ledger.collateral.decimals);
@@ -77,7 +77,8 @@ pub fn claim(
     recipient: &Addr,
 ) -> Result<Response, ContractError> {
     let (market, key) = (Market::load(deps.storage, env, maturity)?, asset.key());
-    let Share { mut foreclosed, received, claimable } = share(deps.storage, &market, &key, sender)?;
+    let CollateralShare { mut foreclosed, received, claimable } =
+        compute_collateral_share(deps.storage, &market, &key, sender)?;
     if claimable == 0 {
         return Err(ContractError::NothingToClaim);
     }
@@ -103,7 +104,8 @@ pub fn query(
     let market = Market::load(deps.storage, env, maturity)?;
     let mut entries = vec![];
     for key in FORECLOSED.keys_under(deps.storage, maturity, None, usize::MAX)? {
-        let Share { foreclosed, claimable, .. } = share(deps.storage, &market, &key, account)?;
+        let CollateralShare { foreclosed, claimable, .. } =
+            compute_collateral_share(deps.storage, &market, &key, account)?;
         entries.push(ForeclosedEntry {
             asset: Asset::from_key(&key)?,
             notes: foreclosed.notes.into(),
@@ -115,23 +117,23 @@ pub fn query(
 }
 
 /// An account's share of the foreclosed collateral, in base units.
-struct Share {
+struct CollateralShare {
     foreclosed: Foreclosed,
     received: u128,
     claimable: u128,
 }
 
-/// Computes an account's pro rata share. It never shrinks: after maturity, the note supply is fixed and note
-/// balances cannot decrease.
-fn share(
+/// Computes an account's pro rata share of foreclosed collateral. The share never shrinks, because after
+/// maturity the note supply is fixed and note balances cannot decrease.
+fn compute_collateral_share(
     storage: &dyn Storage,
     market: &Market,
     asset: &str,
     account: &Addr,
-) -> Result<Share, ContractError> {
+) -> Result<CollateralShare, ContractError> {
     let foreclosed = FORECLOSED.may_load(storage, (market.date, asset))?.unwrap_or_default();
     let received = CLAIMED_COLLATERAL.may_load(storage, (market.date, asset, account))?.unwrap_or_default();
     let notes = Holder::load(storage, market.date, account)?.notes;
     let entitlement = mul_div_floor(foreclosed.amount, notes, market.term.issued.max(1))?;
-    Ok(Share { foreclosed, received, claimable: minus(entitlement, received)? })
+    Ok(CollateralShare { foreclosed, received, claimable: minus(entitlement, received)? })
 }

@@ -11,7 +11,7 @@ use crate::pay::{self, Payment};
 use crate::state::{Books, Holder, BOOKS};
 use crate::{prices, search};
 
-/// Buys exactly `notes` and refunds any excess payment.
+/// Buys the requested amount of notes from the pool and refunds any excess payment.
 pub fn execute(
     deps: DepsMut,
     env: &Env,
@@ -20,7 +20,7 @@ pub fn execute(
     notes: Uint128,
     recipient: Addr,
 ) -> Result<Response, ContractError> {
-    let (mut totals, market, trade) = lend(deps.as_ref(), env, maturity, notes.u128())?;
+    let (mut totals, market, trade) = compute_note_purchase(deps.as_ref(), env, maturity, notes.u128())?;
     let change = change(payment, &trade)?;
     let mut holder = Holder::load(deps.storage, maturity, &recipient)?;
     holder.notes = plus(holder.notes, trade.notes)?;
@@ -33,7 +33,7 @@ pub fn execute(
     pay::usdm(response, deps.storage, &payment.sender, change)
 }
 
-/// Simulates [`execute`] without changing state.
+/// Simulates a note purchase without changing state.
 pub fn simulate(deps: Deps, env: &Env, maturity: u64, size: Size) -> Result<LendReceipt, ContractError> {
     let notes = match size {
         Size::Notes(notes) => notes.u128(),
@@ -49,7 +49,7 @@ pub fn simulate(deps: Deps, env: &Env, maturity: u64, size: Size) -> Result<Lend
             })?
         }
     };
-    let (_, market, trade) = lend(deps, env, maturity, notes)?;
+    let (_, market, trade) = compute_note_purchase(deps, env, maturity, notes)?;
     let yearly = yearly_bps_floor(trade.notes.saturating_sub(trade.usdm), trade.usdm, market.seconds_left())?;
     Ok(LendReceipt {
         notes: trade.notes.into(),
@@ -59,7 +59,12 @@ pub fn simulate(deps: Deps, env: &Env, maturity: u64, size: Size) -> Result<Lend
     })
 }
 
-fn lend(deps: Deps, env: &Env, maturity: u64, notes: u128) -> Result<(Books, Market, Trade), ContractError> {
+fn compute_note_purchase(
+    deps: Deps,
+    env: &Env,
+    maturity: u64,
+    notes: u128,
+) -> Result<(Books, Market, Trade), ContractError> {
     assert_nonzero(notes.into())?;
     assert_calm(deps, env, &[Switch::Trade])?;
     let mut totals = BOOKS.load(deps.storage)?;
@@ -70,7 +75,7 @@ fn lend(deps: Deps, env: &Env, maturity: u64, notes: u128) -> Result<(Books, Mar
     Ok((totals, market, trade))
 }
 
-/// The change due after a note purchase. Fails if the payment does not cover the cost.
+/// Returns the excess payment to refund after a note purchase. Fails if the payment does not cover the cost.
 pub fn change(payment: &Payment, trade: &Trade) -> Result<u128, ContractError> {
     let (cost, max) = (trade.usdm.into(), payment.usdm.into());
     minus(payment.usdm, trade.usdm).map_err(|_| ContractError::MaxIn { cost, max })

@@ -19,7 +19,7 @@ struct LiquidationResult {
     offer: Offer,
     outcome: Outcome,
     loss: Loss,
-    /// The auction, if this is a bid.
+    /// The updated auction, if the liquidation is an auction bid.
     auction: Option<Auction>,
 }
 
@@ -34,7 +34,7 @@ pub fn execute(
     recipient: &Addr,
 ) -> Result<Response, ContractError> {
     let LiquidationResult { ledger, borrower, outcome, loss, auction, .. } =
-        liquidate(deps.as_ref(), env, key, payment.usdm)?;
+        compute_liquidation(deps.as_ref(), env, key, payment.usdm)?;
     let Outcome { paid, taken, .. } = outcome;
     assert_min_out(taken.into(), min_taken)?;
     if let Some(auction) = auction {
@@ -76,14 +76,15 @@ pub fn liquidation_response(
     Response::new().add_attribute("action", action).add_event(liquidated).add_events(lost)
 }
 
-/// Simulates [`execute`] with a payment of `usdm`.
+/// Simulates a liquidation with a payment of `usdm`.
 pub fn simulate(
     deps: Deps,
     env: &Env,
     key: &LoanKey,
     usdm: Uint128,
 ) -> Result<LiquidateReceipt, ContractError> {
-    let LiquidationResult { borrower, offer, outcome, .. } = liquidate(deps, env, key, usdm.u128())?;
+    let LiquidationResult { borrower, offer, outcome, .. } =
+        compute_liquidation(deps, env, key, usdm.u128())?;
     Ok(LiquidateReceipt {
         most: offer.most.into(),
         paid: outcome.paid.into(),
@@ -94,14 +95,19 @@ pub fn simulate(
     })
 }
 
-fn liquidate(deps: Deps, env: &Env, key: &LoanKey, sent: u128) -> Result<LiquidationResult, ContractError> {
+fn compute_liquidation(
+    deps: Deps,
+    env: &Env,
+    key: &LoanKey,
+    sent: u128,
+) -> Result<LiquidationResult, ContractError> {
     let mut ledger = Ledger::load(deps.storage, &key.asset)?;
     let mut borrower = Borrower::existing(deps, env, key)?;
     let (offer, auction) = match prices::for_liquidation(deps, &key.asset) {
         Ok(price) => (Offer::at_price(deps, &ledger, &borrower, price.high18())?, None),
         Err(no_price) => {
-            let auction = auction::open_for_bids(deps, key, &borrower).ok_or(no_price)?;
-            (Offer::in_auction(&borrower, auction.price())?, Some(auction))
+            let auction = auction::load_if_accepting_bids(deps, key, &borrower).ok_or(no_price)?;
+            (Offer::at_auction_price(&borrower, auction.price())?, Some(auction))
         }
     };
     let outcome = offer.settle(&ledger, &borrower, sent)?;

@@ -21,11 +21,11 @@ pub struct Offer {
 /// How the seized collateral is calculated.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Rule {
-    /// The value of the repayment plus the bonus. The USDM and collateral prices have 18 decimals.
+    /// Seize collateral worth the repayment plus the liquidation bonus. Both prices have 18 decimals.
     Bonus { usdm18: u128, high18: u128 },
     /// A pro rata share of the collateral, used when it cannot cover the debt plus the bonus.
     Share,
-    /// The amount that the repayment buys at the current auction price.
+    /// Seize as much collateral as the repayment buys at the current auction price.
     Auction(AuctionPrice),
 }
 
@@ -71,12 +71,12 @@ impl Offer {
     }
 
     /// Auction terms. The maximum bid is the lower of the amount due and the price of all the collateral.
-    pub fn in_auction(borrower: &Borrower, price: AuctionPrice) -> Result<Self, ContractError> {
+    pub fn at_auction_price(borrower: &Borrower, price: AuctionPrice) -> Result<Self, ContractError> {
         let max_repayment = borrower.due()?.min(price.cost_ceil(borrower.loan.collateral)?);
         Ok(Self { most: max_repayment, rule: Rule::Auction(price) })
     }
 
-    /// Computes the outcome for a liquidator who sends `sent` uusdm.
+    /// Computes the debt repaid and the collateral seized when a liquidator sends `sent` uusdm.
     pub fn settle(&self, ledger: &Ledger, borrower: &Borrower, sent: u128) -> Result<Outcome, ContractError> {
         let (due, loan, paid) = (borrower.due()?, borrower.loan, sent.min(self.most));
         self.assert_no_dust(borrower, paid)?;

@@ -101,7 +101,7 @@ impl Market {
             });
         }
         let discount = self.pool()?.discount_sold_ceil(self.seconds_left(), notes)?;
-        let (fee, to_reserve) = self.fee(discount)?;
+        let (fee, to_reserve) = self.trading_fee(discount)?;
         let usdm = notes.saturating_sub(discount).saturating_sub(fee);
         if usdm == 0 {
             return Err(ControlError::TooSmall { amount: notes.into() }.into());
@@ -128,7 +128,7 @@ impl Market {
             return Ok(Trade::default());
         }
         let discount = self.pool()?.discount_bought_floor(self.seconds_left(), notes)?;
-        let (fee, to_reserve) = self.fee(discount)?;
+        let (fee, to_reserve) = self.trading_fee(discount)?;
         let usdm = plus(minus(notes, discount)?, fee)?;
         let term = &mut self.term;
         term.cash = plus(term.cash, minus(usdm, to_reserve)?)?;
@@ -138,7 +138,7 @@ impl Market {
     }
 
     /// Returns the trading fee on a discount, and the reserve's share of that fee.
-    fn fee(&self, discount: u128) -> Result<(u128, u128), ContractError> {
+    fn trading_fee(&self, discount: u128) -> Result<(u128, u128), ContractError> {
         let fee = bps_of_ceil(discount, self.term.params.fee.u128())?;
         Ok((fee, bps_of_floor(fee, self.term.params.to_reserve.u128())?))
     }

@@ -7,7 +7,7 @@ use crate::error::ContractError;
 use crate::state::{ReserveMinimums, BOOKS, COLLATERAL, LOANS, RESERVE_MINIMUMS, SECURED_DEBT, TERMS};
 
 /// Backfills the records added in 0.16.0. Iterates over every loan in each maturity with outstanding debt.
-pub fn state(storage: &mut dyn Storage) -> Result<(), ContractError> {
+pub fn migrate_state(storage: &mut dyn Storage) -> Result<(), ContractError> {
     if RESERVE_MINIMUMS.load(storage).is_ok() {
         return Ok(());
     }

@@ -29,11 +29,13 @@ impl Overdue {
             return Ok(Self::Recovery(market.date.max(recovery.since).saturating_add(FORECLOSE_AFTER)));
         }
         let recovery_end = query_recovery_ended(&deps.querier, &treasury)?.unwrap_or_default();
-        // Cap the extension at one guardian pause, so that a guardian cannot delay repayment indefinitely.
+        // Limit the extension to the maximum length of a guardian pause, so that the guardian cannot delay
+        // repayment indefinitely.
         let resumed = trading_pause_end(deps.storage)?.min(market.date.saturating_add(GUARDIAN_PAUSE.lapse));
         Ok(Self::Late(market.date.max(recovery_end).max(resumed).saturating_add(market.term.params.grace)))
     }
 
+    /// Time after which unpaid loans are late, or `None` in recovery mode.
     pub fn late_after(self) -> Option<u64> {
         match self {
             Self::Late(after) => Some(after),
@@ -42,7 +44,7 @@ impl Overdue {
     }
 
     /// First block time at which collateral without a price can be auctioned.
-    pub fn auction_from(self) -> u64 {
+    pub fn earliest_auction_time(self) -> u64 {
         let (Self::Late(after) | Self::Recovery(after)) = self;
         after.saturating_add(SALE_AFTER)
     }

@@ -16,10 +16,11 @@ const MAX_USDM_PRICE: u128 = PRICE_ONE / 10 * 11;
 pub fn for_debt(deps: Deps, env: &Env, asset: &Asset) -> Result<PriceBand, ContractError> {
     assert_treasury_accepts(deps, env, asset)?;
     let inspection = inspect(deps, asset)?;
-    usable_band(&inspection, ActionKind::Mint)?;
+    price_band_for_action(&inspection, ActionKind::Mint)?;
     assert_no_pool(&inspection)?;
-    // `inspect` returns the raw reports. Only `price` applies the oracle's limit on price movement.
-    band(asset, price(deps, asset)?)
+    // The `Inspect` query returns raw price reports. Only the `Price` query applies the oracle's limit on
+    // price movement.
+    require_price_band(asset, query_price(deps, asset)?)
 }
 
 /// Rejects assets that the treasury has paused or delisted. These may be worth less than their oracle price,
@@ -36,15 +37,16 @@ fn assert_treasury_accepts(deps: Deps, env: &Env, asset: &Asset) -> Result<(), C
     Ok(())
 }
 
+/// Collateral price for liquidations and foreclosures.
 pub fn for_liquidation(deps: Deps, asset: &Asset) -> Result<PriceBand, ContractError> {
-    usable_band(&inspect(deps, asset)?, ActionKind::Liquidate)
+    price_band_for_action(&inspect(deps, asset)?, ActionKind::Liquidate)
 }
 
 /// Age of the last oracle price, in seconds. Returns 0 if it is usable for liquidations, and `u64::MAX` if
 /// there is none.
 pub fn price_age(deps: Deps, asset: &Asset) -> u64 {
     match inspect(deps, asset) {
-        Ok(inspection) if usable_band(&inspection, ActionKind::Liquidate).is_ok() => 0,
+        Ok(inspection) if price_band_for_action(&inspection, ActionKind::Liquidate).is_ok() => 0,
         Ok(InspectResponse { price: Some(last), .. }) => last.age,
         _ => u64::MAX,
     }
@@ -75,11 +77,11 @@ pub fn assert_collateral_priced(deps: Deps, maturity: u64) -> Result<(), Contrac
 /// end of the oracle's price band, which includes the daily average, clamped between $1 and $1.10.
 pub fn of_usdm(deps: Deps, needed: u128) -> Result<u128, ContractError> {
     let usdm = Asset::Cw20(CONFIG.load(deps.storage)?.usdm);
-    let low = price(deps, &usdm)?.map_or(PRICE_ONE, |price| price.band.low18());
+    let low = query_price(deps, &usdm)?.map_or(PRICE_ONE, |price| price.band.low18());
     Ok(if low <= PRICE_ONE || can_mint(deps, needed)? { PRICE_ONE } else { low.min(MAX_USDM_PRICE) })
 }
 
-/// Whether `usdm` uusdm can be minted now with any listed stablecoin.
+/// Whether the treasury can currently mint this amount of USDM against at least one listed stablecoin.
 fn can_mint(deps: Deps, usdm: u128) -> Result<bool, ContractError> {
     let treasury = CONFIG.load(deps.storage)?.treasury;
     let registry: AssetsResponse =
@@ -92,18 +94,20 @@ fn can_mint(deps: Deps, usdm: u128) -> Result<bool, ContractError> {
     }))
 }
 
-fn price(deps: Deps, asset: &Asset) -> Result<Option<Price>, ContractError> {
+fn query_price(deps: Deps, asset: &Asset) -> Result<Option<Price>, ContractError> {
     let oracle = CONFIG.load(deps.storage)?.oracle;
     let query = QueryMsg::Price { asset: asset.clone().into() };
     Ok(mars_control::query::<PriceResponse>(deps.querier, &oracle, &query)?.price)
 }
 
+/// Queries the oracle for an asset's raw price, its sources and the actions it is valid for.
 pub fn inspect(deps: Deps, asset: &Asset) -> Result<InspectResponse, ContractError> {
     let oracle = CONFIG.load(deps.storage)?.oracle;
     let query = QueryMsg::Inspect { asset: asset.clone().into() };
     Ok(mars_control::query(deps.querier, &oracle, &query)?)
 }
 
+/// Rejects a price that is derived from a swap pool.
 pub fn assert_no_pool(inspection: &InspectResponse) -> Result<(), ContractError> {
     match inspection.path.iter().find_map(|leg| leg.pool) {
         Some(pool) => Err(ContractError::PoolPrice { asset: inspection.asset.clone(), pool }),
@@ -111,15 +115,18 @@ pub fn assert_no_pool(inspection: &InspectResponse) -> Result<(), ContractError>
     }
 }
 
-fn usable_band(inspection: &InspectResponse, action: ActionKind) -> Result<PriceBand, ContractError> {
+fn price_band_for_action(
+    inspection: &InspectResponse,
+    action: ActionKind,
+) -> Result<PriceBand, ContractError> {
     let verdict = inspection.verdicts.iter().find(|verdict| verdict.action == action);
     if let Some(refusal) = verdict.and_then(|verdict| verdict.refusal.clone()) {
         return Err(refusal.into());
     }
-    band(&inspection.asset, inspection.price)
+    require_price_band(&inspection.asset, inspection.price)
 }
 
-fn band(asset: &Asset, price: Option<Price>) -> Result<PriceBand, ContractError> {
+fn require_price_band(asset: &Asset, price: Option<Price>) -> Result<PriceBand, ContractError> {
     let no_price = || ContractError::NoPrice { asset: asset.clone(), reason: "none".into() };
     Ok(price.ok_or_else(no_price)?.band)
 }

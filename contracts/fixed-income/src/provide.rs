@@ -19,7 +19,7 @@ struct DepositResult {
     holder: Holder,
     trade: Trade,
     receipt: ProvideReceipt,
-    /// Whether this deposit opened the maturity.
+    /// Whether this is the pool's first deposit.
     is_initial: bool,
 }
 
@@ -33,7 +33,7 @@ pub fn execute(
     min_units: Uint128,
 ) -> Result<Response, ContractError> {
     let DepositResult { totals, market, holder, trade, receipt, is_initial } =
-        provide(deps.as_ref(), env, payment, maturity, Some(buy))?;
+        compute_deposit(deps.as_ref(), env, payment, maturity, Some(buy))?;
     assert_min_out(receipt.units, min_units)?;
     let account = &payment.sender;
     BOOKS.save(deps.storage, &totals)?;
@@ -58,7 +58,7 @@ pub fn execute(
     }))
 }
 
-/// Simulates [`execute`]. If `buy` is `None`, buys the minimum number of notes required.
+/// Simulates adding liquidity. If `buy` is `None`, buys the minimum number of notes required.
 pub fn simulate(
     deps: Deps,
     env: &Env,
@@ -66,10 +66,10 @@ pub fn simulate(
     maturity: u64,
     buy: Option<Uint128>,
 ) -> Result<ProvideReceipt, ContractError> {
-    Ok(provide(deps, env, payment, maturity, buy)?.receipt)
+    Ok(compute_deposit(deps, env, payment, maturity, buy)?.receipt)
 }
 
-fn provide(
+fn compute_deposit(
     deps: Deps,
     env: &Env,
     payment: &Payment,
@@ -109,7 +109,8 @@ fn provide(
     Ok(DepositResult { totals, market, holder, trade, receipt, is_initial })
 }
 
-/// The minimum notes to buy, on top of `owned`, to deposit the remaining USDM at the pool's ratio.
+/// Returns the minimum number of notes to buy, in addition to the `owned` notes, so that the remaining USDM
+/// can be deposited at the pool's current ratio.
 fn min_notes_to_buy(market: &Market, usdm: u128, owned: u128) -> Result<u128, ContractError> {
     if market.term.notes == 0 {
         return Ok(0);

@@ -45,6 +45,7 @@ pub fn collateral(deps: Deps) -> Result<CollateralResponse, ContractError> {
     Ok(CollateralResponse { collateral })
 }
 
+/// Returns a page of existing maturities, plus the maturities that can be opened now.
 pub fn dates(
     deps: Deps,
     env: &Env,
@@ -60,6 +61,7 @@ pub fn dates(
     Ok(DatesResponse { dates: dates?, can_open })
 }
 
+/// Returns the rates, pool balances and debt totals for one maturity.
 pub fn date(deps: Deps, env: &Env, maturity: u64) -> Result<DateResponse, ContractError> {
     let market = Market::load(deps.storage, env, maturity)?;
     let Term { params, cash, notes, units, issued, debt, paid, lost, late, claimed } = market.term;
@@ -104,7 +106,7 @@ pub fn loan(deps: Deps, env: &Env, key: &LoanKey) -> Result<LoanResponse, Contra
         loan: borrower.loan.into(),
         borrower: borrower.account,
         late_after: overdue.late_after(),
-        sale_from: Some(overdue.auction_from()),
+        sale_from: Some(overdue.earliest_auction_time()),
     })
 }
 

@@ -19,7 +19,7 @@ pub fn execute(
     key: &LoanKey,
     notes: Uint128,
 ) -> Result<Response, ContractError> {
-    let (ledger, borrower, cost) = repay(deps.as_ref(), env, key, notes.u128())?;
+    let (ledger, borrower, cost) = compute_repayment(deps.as_ref(), env, key, notes.u128())?;
     let change = payment.usdm.checked_sub(cost);
     let change = change.ok_or(ContractError::MaxIn { cost: cost.into(), max: payment.usdm.into() })?;
     ledger.save(deps.storage)?;
@@ -29,7 +29,7 @@ pub fn execute(
     pay::usdm(response, deps.storage, &payment.sender, change)
 }
 
-/// Simulates [`execute`] without changing state.
+/// Simulates a repayment without changing state.
 pub fn simulate(deps: Deps, env: &Env, key: &LoanKey, size: Size) -> Result<RepayReceipt, ContractError> {
     let notes = match size {
         Size::Notes(notes) => notes.u128(),
@@ -43,12 +43,12 @@ pub fn simulate(deps: Deps, env: &Env, key: &LoanKey, size: Size) -> Result<Repa
             })?
         }
     };
-    let (_, borrower, cost) = repay(deps, env, key, notes)?;
+    let (_, borrower, cost) = compute_repayment(deps, env, key, notes)?;
     Ok(RepayReceipt { notes: notes.into(), cost: cost.into(), loan: borrower.loan.into() })
 }
 
 /// Returns the state after a repayment, and its cost in uusdm.
-fn repay(
+fn compute_repayment(
     deps: Deps,
     env: &Env,
     key: &LoanKey,

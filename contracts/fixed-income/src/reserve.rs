@@ -11,7 +11,8 @@ use crate::market::Market;
 use crate::pay::{self, Payment};
 use crate::state::{ReserveMinimums, BOOKS, CONFIG, PARAMS, RESERVE_MINIMUMS, TERMS};
 
-/// Donates to the reserve or, given a maturity, covers its bad debt and refunds any excess.
+/// Adds the payment to the loss reserve. If `maturity` is set, covers that maturity's bad debt instead and
+/// refunds any excess.
 pub fn fund(
     deps: DepsMut,
     env: &Env,
@@ -96,7 +97,7 @@ pub fn query(storage: &dyn Storage) -> Result<ReserveResponse, ContractError> {
     })
 }
 
-/// Sends the surplus to the fee collector.
+/// Sends the loss reserve's surplus to the fee collector.
 pub fn collect(deps: DepsMut, sender: Addr) -> Result<Response, ContractError> {
     let mut totals = BOOKS.load(deps.storage)?;
     let amount = query(deps.storage)?.surplus.u128();

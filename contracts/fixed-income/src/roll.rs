@@ -23,7 +23,7 @@ struct RolloverResult {
     repayment: [u128; 2],
     trade: Trade,
     collateral: u128,
-    /// Remainder paid to the borrower, in uusdm.
+    /// Proceeds paid to the borrower after repaying the old loan, in uusdm.
     remainder: u128,
 }
 
@@ -37,7 +37,7 @@ pub fn execute(
     min_out: Uint128,
 ) -> Result<Response, ContractError> {
     let RolloverResult { ledger, old, new, repayment, trade, collateral, remainder } =
-        roll(deps.as_ref(), env, key, to, notes.u128(), min_out.u128())?;
+        compute_rollover(deps.as_ref(), env, key, to, notes.u128(), min_out.u128())?;
     ledger.save(deps.storage)?;
     old.save(deps.storage, &ledger.asset)?;
     new.save(deps.storage, &ledger.asset)?;
@@ -50,7 +50,7 @@ pub fn execute(
     pay::usdm(response, deps.storage, &key.borrower, remainder)
 }
 
-/// Simulates [`execute`] without changing state.
+/// Simulates a loan rollover without changing state.
 pub fn simulate(
     deps: Deps,
     env: &Env,
@@ -69,7 +69,7 @@ pub fn simulate(
         }
     };
     let RolloverResult { new, repayment: [_, cost], trade, remainder, .. } =
-        roll(deps, env, key, to, notes, 0)?;
+        compute_rollover(deps, env, key, to, notes, 0)?;
     Ok(RollReceipt {
         notes: notes.into(),
         usdm: trade.usdm.into(),
@@ -79,7 +79,7 @@ pub fn simulate(
     })
 }
 
-fn roll(
+fn compute_rollover(
     deps: Deps,
     env: &Env,
     key: &LoanKey,

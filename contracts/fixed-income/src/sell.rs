@@ -29,7 +29,8 @@ pub fn execute(
     notes: Uint128,
     payout: Payout,
 ) -> Result<Response, ContractError> {
-    let SaleResult { totals, market, holder, trade } = sell(deps.as_ref(), env, &sender, maturity, notes)?;
+    let SaleResult { totals, market, holder, trade } =
+        compute_note_sale(deps.as_ref(), env, &sender, maturity, notes)?;
     assert_min_out(trade.usdm.into(), payout.min_out)?;
     BOOKS.save(deps.storage, &totals)?;
     market.save(deps.storage)?;
@@ -45,7 +46,7 @@ pub fn execute(
     pay::usdm(response, deps.storage, &payout.recipient, trade.usdm)
 }
 
-/// Simulates [`execute`] without changing state.
+/// Simulates a note sale without changing state.
 pub fn simulate(
     deps: Deps,
     env: &Env,
@@ -57,7 +58,7 @@ pub fn simulate(
         Size::Notes(notes) => notes,
         Size::Usdm(usdm) => fewest_notes(&Market::load(deps.storage, env, maturity)?, usdm.u128())?.into(),
     };
-    let SaleResult { market, trade, .. } = sell(deps, env, account, maturity, notes)?;
+    let SaleResult { market, trade, .. } = compute_note_sale(deps, env, account, maturity, notes)?;
     Ok(SellReceipt {
         notes,
         usdm: trade.usdm.into(),
@@ -66,7 +67,7 @@ pub fn simulate(
     })
 }
 
-fn sell(
+fn compute_note_sale(
     deps: Deps,
     env: &Env,
     account: &Addr,

@@ -32,7 +32,7 @@ pub fn list_collateral(
     prices::assert_no_pool(&prices::inspect(deps.as_ref(), &asset)?)?;
     let (level, decimals) = (entry.level, entry.decimals);
     let collateral = Collateral { level, decimals, cap: cap.u128(), debt: 0, locked: 0, open: true };
-    save(deps.storage, asset, &collateral, "list_collateral")
+    save_collateral(deps.storage, asset, &collateral, "list_collateral")
 }
 
 pub fn update_collateral(
@@ -43,11 +43,16 @@ pub fn update_collateral(
     open: bool,
 ) -> Result<Response, ContractError> {
     assert_owner(deps.storage, sender)?;
-    let collateral = load(deps.storage, &asset)?;
+    let collateral = load_collateral(deps.storage, &asset)?;
     if open && !is_in_use(&collateral) {
         assert_below_asset_limit(deps.storage)?;
     }
-    save(deps.storage, asset, &Collateral { cap: cap.u128(), open, ..collateral }, "update_collateral")
+    save_collateral(
+        deps.storage,
+        asset,
+        &Collateral { cap: cap.u128(), open, ..collateral },
+        "update_collateral",
+    )
 }
 
 /// Whether an asset counts toward `MAX_COLLATERAL`. A disabled asset with no debt does not, even if deposits
@@ -74,11 +79,11 @@ pub fn lower_cap(
     cap: Uint128,
 ) -> Result<Response, ContractError> {
     pause_role(deps.storage, env, sender)?;
-    let collateral = load(deps.storage, &asset)?;
+    let collateral = load_collateral(deps.storage, &asset)?;
     if cap.u128() > collateral.cap {
         return Err(ContractError::CapRaise { cap, current: collateral.cap.into() });
     }
-    save(deps.storage, asset, &Collateral { cap: cap.u128(), ..collateral }, "lower_cap")
+    save_collateral(deps.storage, asset, &Collateral { cap: cap.u128(), ..collateral }, "lower_cap")
 }
 
 pub fn update_params(deps: DepsMut, sender: &Addr, params: Params) -> Result<Response, ContractError> {
@@ -90,12 +95,12 @@ pub fn update_params(deps: DepsMut, sender: &Addr, params: Params) -> Result<Res
         .add_event(events::LimitsSet { sender: sender.clone(), what: "update_params".into() }))
 }
 
-fn load(storage: &dyn Storage, asset: &Asset) -> Result<Collateral, ContractError> {
+fn load_collateral(storage: &dyn Storage, asset: &Asset) -> Result<Collateral, ContractError> {
     let collateral = COLLATERAL.may_load(storage, &asset.key())?;
     collateral.ok_or_else(|| ContractError::NotListed { asset: asset.clone() })
 }
 
-fn save(
+fn save_collateral(
     storage: &mut dyn Storage,
     asset: Asset,
     collateral: &Collateral,

@@ -29,6 +29,7 @@ pub struct Books {
 /// An asset that is or was accepted as collateral.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub struct Collateral {
+    /// The asset's risk class in the treasury.
     pub level: Level,
     pub decimals: u8,
     /// Debt ceiling for this collateral asset, in micro-notes (1 uusdm each at maturity).
@@ -36,6 +37,7 @@ pub struct Collateral {
     pub debt: u128,
     /// Total collateral deposited by borrowers, in base units.
     pub locked: u128,
+    /// Whether new borrowing against this asset is enabled.
     pub open: bool,
 }
 
@@ -92,9 +94,9 @@ pub struct Auction {
     pub collateral: u128,
     /// Amount due at the start of the auction, in uusdm.
     pub due: u128,
-    /// Seconds on the auction clock as of `last_call`.
+    /// Elapsed auction time as of `last_call`, in seconds.
     pub elapsed: u64,
-    /// Time of the latest call or bid, in Unix seconds.
+    /// Time of the last auction update or bid, in Unix seconds.
     pub last_call: u64,
 }
 
@@ -103,7 +105,7 @@ pub struct Auction {
 pub struct Foreclosed {
     /// Debt settled by foreclosure, in micro-notes.
     pub notes: u128,
-    /// Total collateral set aside, in base units.
+    /// Total collateral seized for noteholders, in base units.
     pub amount: u128,
     /// Collateral already claimed, in base units.
     pub claimed: u128,
@@ -121,6 +123,7 @@ pub struct ReserveMinimums {
 pub const CONFIG: Item<Config> = Item::new("config");
 /// Parameters for new maturities.
 pub const PARAMS: Item<Params> = Item::new("params");
+/// Contract-wide accounting totals.
 pub const BOOKS: PackedItem<Books> = PackedItem::new("books");
 pub const RESERVE_MINIMUMS: PackedItem<ReserveMinimums> = PackedItem::new("kept");
 /// Time at which the owner last unpaused trading, in Unix seconds.
@@ -129,7 +132,7 @@ pub const TRADE_RESUMED: Item<u64> = Item::new("trade_resumed");
 pub const COLLATERAL: PackedMap<&str, Collateral> = PackedMap::new("collateral");
 /// Market state, by maturity.
 pub const TERMS: PackedMap<u64, Term> = PackedMap::new("term");
-/// Lender and provider positions, by maturity and account.
+/// Lender and liquidity provider positions, by maturity and account.
 pub const HOLDERS: PackedMap<(u64, &Addr), Holder> = PackedMap::new("holder");
 /// Loans, by maturity, asset key and borrower.
 pub const LOANS: PackedMap<(u64, &str, &Addr), Loan> = PackedMap::new("loan");

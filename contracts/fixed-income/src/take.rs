@@ -27,12 +27,13 @@ pub fn execute(
     pay::asset(response, &ledger.asset, recipient, amount.u128())
 }
 
-/// Simulates [`execute`] and returns the resulting loan.
+/// Simulates a collateral withdrawal and returns the resulting loan.
 pub fn simulate(deps: Deps, env: &Env, key: &LoanKey, amount: Uint128) -> Result<Loan, ContractError> {
     Ok(withdraw_collateral(deps, env, key, amount)?.1.loan.into())
 }
 
-/// Skips the LTV check if there is no debt, so that an oracle outage cannot trap the collateral.
+/// Removes collateral from a loan. Skips the LTV check if there is no debt, so that an oracle outage cannot
+/// block the withdrawal.
 fn withdraw_collateral(
     deps: Deps,
     env: &Env,

@@ -18,7 +18,7 @@ pub fn execute(
     units: Uint128,
     recipient: &Addr,
 ) -> Result<Response, ContractError> {
-    let (market, holder, receipt) = withdraw(deps.as_ref(), env, &sender, maturity, units)?;
+    let (market, holder, receipt) = compute_withdrawal(deps.as_ref(), env, &sender, maturity, units)?;
     market.save(deps.storage)?;
     holder.save(deps.storage, maturity, &sender)?;
     let mut receiver = Holder::load(deps.storage, maturity, recipient)?;
@@ -32,7 +32,7 @@ pub fn execute(
     pay::usdm(response, deps.storage, recipient, receipt.usdm.u128())
 }
 
-/// Simulates [`execute`] without changing state.
+/// Simulates a liquidity withdrawal without changing state.
 pub fn simulate(
     deps: Deps,
     env: &Env,
@@ -40,10 +40,10 @@ pub fn simulate(
     maturity: u64,
     units: Uint128,
 ) -> Result<WithdrawReceipt, ContractError> {
-    Ok(withdraw(deps, env, account, maturity, units)?.2)
+    Ok(compute_withdrawal(deps, env, account, maturity, units)?.2)
 }
 
-fn withdraw(
+fn compute_withdrawal(
     deps: Deps,
     env: &Env,
     account: &Addr,

@@ -43,7 +43,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
     }
     let (env, sender) = (&env, info.sender);
     match msg {
-        ExecuteMsg::Receive(hook) => receive(deps, env, &sender, hook),
+        ExecuteMsg::Receive(hook) => receive_cw20(deps, env, &sender, hook),
         ExecuteMsg::OpenMerchant { name, payout, keys } => {
             let owner = sender.into_string();
             let payout = payout.unwrap_or_else(|| owner.clone());
@@ -57,7 +57,7 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         }
         ExecuteMsg::Pay { invoice, signature, route, deadline, refund_to } => {
             let paid = attached_coin(&info.funds)?;
-            let refund_to = recipient(&deps, env, &sender, refund_to)?;
+            let refund_to = resolve_refund_address(&deps, env, &sender, refund_to)?;
             assert_deadline(env, deadline)?;
             pay::execute(deps, env, sender, refund_to, Offer { invoice, signature, paid, route })
         }
@@ -81,11 +81,11 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
 
 /// Handles a cw20 hook. Any contract can call this, but a fake token yields no USDM from the swap, so the
 /// transfer to the merchant fails.
-fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Result {
+fn receive_cw20(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Result {
     let Received { sender, amount, message } = parse_hook(deps.api, hook, HOOKS)?;
     match message {
         Cw20HookMsg::Pay { invoice, signature, route, deadline, refund_to } => {
-            let refund_to = recipient(&deps, env, &sender, refund_to)?;
+            let refund_to = resolve_refund_address(&deps, env, &sender, refund_to)?;
             assert_deadline(env, deadline)?;
             let paid = AssetAmount { asset: Asset::Cw20(token.clone()), amount };
             pay::execute(deps, env, sender, refund_to, Offer { invoice, signature, paid, route })
@@ -97,7 +97,12 @@ fn receive(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) -> Resu
     }
 }
 
-fn recipient(deps: &DepsMut, env: &Env, sender: &Addr, requested: Option<String>) -> Result<Addr> {
+fn resolve_refund_address(
+    deps: &DepsMut,
+    env: &Env,
+    sender: &Addr,
+    requested: Option<String>,
+) -> Result<Addr> {
     Ok(mars_control::recipient(deps.api, env, sender, requested, "payments")?)
 }
 

@@ -9,7 +9,7 @@ use thiserror::Error;
 #[derive(Error, Debug, PartialEq)]
 #[error("{}", self.refusal())]
 pub enum ContractError {
-    /// Only the merchant can do this.
+    /// The sender is not authorized to act for this merchant.
     NotMerchant {
         sender: Addr,
         expected: &'static str,

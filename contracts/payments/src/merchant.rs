@@ -18,12 +18,14 @@ pub fn load(storage: &dyn Storage, merchant: u32) -> Result<Merchant, ContractEr
     found.ok_or_else(|| ListError::not_found("merchant", merchant).into())
 }
 
+/// Registers a new merchant.
 pub fn open(deps: DepsMut, env: &Env, details: MerchantUnchecked) -> Result<Response, ContractError> {
     let details = details.check(deps.api)?;
     let count = COUNT.load(deps.storage)?;
-    let merchant = count.checked_add(1).ok_or_else(|| InvalidInput::new("merchants", count, "fewer"))?;
+    let merchant =
+        count.checked_add(1).ok_or_else(|| InvalidInput::new("merchant count", count, u32::MAX))?;
     COUNT.save(deps.storage, &merchant)?;
-    save(deps.storage, env, merchant, details, "open_merchant")
+    save_merchant(deps.storage, env, merchant, details, "open_merchant")
 }
 
 /// Updates the given fields. A new owner stays pending until they accept.
@@ -44,7 +46,7 @@ pub fn update(
         name: changes.name.unwrap_or(name),
         keys: changes.keys.unwrap_or(keys),
     };
-    let response = save(deps.storage, env, merchant, details.check(deps.api)?, "update_merchant")?;
+    let response = save_merchant(deps.storage, env, merchant, details.check(deps.api)?, "update_merchant")?;
     let Some(proposed) = changes.owner else { return Ok(response) };
     let proposed = checked_address(deps.api, "owner", &proposed)?;
     if proposed == *sender {
@@ -72,10 +74,10 @@ pub fn accept(
     let owner = sender.into_string();
     let payout = payout.unwrap_or_else(|| owner.clone());
     let details = MerchantUnchecked { owner, payout, name, keys }.check(deps.api)?;
-    save(deps.storage, env, merchant, details, "accept_merchant")
+    save_merchant(deps.storage, env, merchant, details, "accept_merchant")
 }
 
-fn save(
+fn save_merchant(
     storage: &mut dyn Storage,
     env: &Env,
     merchant: u32,
@@ -83,7 +85,7 @@ fn save(
     action: &str,
 ) -> Result<Response, ContractError> {
     if details.payout == env.contract.address {
-        // Funds paid to this contract would be left unprotected.
+        // This contract must not hold funds, so it cannot be the payout address.
         return Err(InvalidInput::new("payout", details.payout, "any address except this contract").into());
     }
     MERCHANTS.save(storage, merchant, &details)?;

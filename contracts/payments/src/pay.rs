@@ -1,4 +1,4 @@
-//! Pays an invoice: swaps the payment for the exact USDM amount, pays the merchant and returns the change.
+//! Pays an invoice: swaps the payment for the exact USDM amount, pays the merchant and refunds any excess.
 
 use cosmwasm_std::{coins, Addr, CosmosMsg, Deps, DepsMut, Env, HexBinary, Response, Uint128};
 use mars_control::{assert_not_paused, tokens};
@@ -66,7 +66,7 @@ pub fn execute(
     Ok(Response::new().add_attribute("action", "pay").add_event(event).add_messages(messages))
 }
 
-/// Simulates [`execute`] without changing state.
+/// Simulates an invoice payment without changing state.
 pub fn simulate(deps: Deps, env: &Env, offer: &Offer) -> Simulation<PayReceipt> {
     Simulation::of(validate_payment(deps, env, offer))
 }
@@ -84,7 +84,7 @@ fn validate_payment(deps: Deps, env: &Env, offer: &Offer) -> Result<PayReceipt, 
         return Err(ListError::duplicate("a payment for this invoice", &invoice.id).into());
     }
     signature::verify(deps, env, &merchant, invoice, signature)?;
-    let cost = cost(deps, invoice.usdm, paid, route)?;
+    let cost = quote_cost(deps, invoice.usdm, paid, route)?;
     let fee = bps_of_ceil(invoice.usdm.u128(), FEE.load(deps.storage)?.u128())?;
     Ok(PayReceipt {
         cost: cost.into(),
@@ -96,7 +96,7 @@ fn validate_payment(deps: Deps, env: &Env, offer: &Offer) -> Result<PayReceipt, 
 }
 
 /// Cost of `usdm` in the payment asset. The quote is exact, because the swap executes immediately afterward.
-fn cost(deps: Deps, usdm: Uint128, paid: &AssetAmount, route: &[Hop]) -> Result<u128, ContractError> {
+fn quote_cost(deps: Deps, usdm: Uint128, paid: &AssetAmount, route: &[Hop]) -> Result<u128, ContractError> {
     let Config { usdm: token, swap, .. } = CONFIG.load(deps.storage)?;
     let AssetAmount { asset, amount } = paid;
     if *asset == Asset::Cw20(token.clone()) {

@@ -39,7 +39,7 @@ pub fn merchants(
     Ok(MerchantsResponse { merchants: merchants? })
 }
 
-/// Merchant ids for one page.
+/// Returns one page of merchant ids.
 fn merchant_ids(
     deps: Deps,
     start_after: Option<u32>,
@@ -52,7 +52,7 @@ fn merchant_ids(
 pub fn invoice(deps: Deps, merchant: u32, id: &str) -> Result<InvoiceResponse, ContractError> {
     merchant::load(deps.storage, merchant)?;
     let number = PAID.may_load(deps.storage, (merchant, id))?;
-    let payment = number.map(|number| payment(deps, merchant, number)).transpose()?.flatten();
+    let payment = number.map(|number| load_payment(deps, merchant, number)).transpose()?.flatten();
     Ok(InvoiceResponse { payment })
 }
 
@@ -64,11 +64,11 @@ pub fn payments(
 ) -> Result<PaymentsResponse, ContractError> {
     let numbers = PAYMENTS.keys_under(deps.storage, merchant, start_after, page_size(limit))?;
     let payments: StdResult<Vec<_>> =
-        numbers.into_iter().filter_map(|number| payment(deps, merchant, number).transpose()).collect();
+        numbers.into_iter().filter_map(|number| load_payment(deps, merchant, number).transpose()).collect();
     Ok(PaymentsResponse { payments: payments? })
 }
 
-fn payment(deps: Deps, merchant: u32, number: u64) -> StdResult<Option<PaymentResponse>> {
+fn load_payment(deps: Deps, merchant: u32, number: u64) -> StdResult<Option<PaymentResponse>> {
     let to_response = |payment: Payment| PaymentResponse {
         payment: number,
         invoice: payment.invoice,

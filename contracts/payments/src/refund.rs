@@ -23,7 +23,8 @@ pub fn execute(
     merchant: u32,
     invoice: String,
 ) -> Result<Response, ContractError> {
-    let RefundResult { number, payment, receipt } = refund(deps.as_ref(), sender, usdm, merchant, &invoice)?;
+    let RefundResult { number, payment, receipt } =
+        compute_refund(deps.as_ref(), sender, usdm, merchant, &invoice)?;
     PAYMENTS.save(deps.storage, (merchant, number), &payment)?;
     let mut totals = TOTALS.may_load(deps.storage, merchant)?.unwrap_or_default();
     totals.refunded = plus(totals.refunded, usdm.u128())?;
@@ -36,7 +37,7 @@ pub fn execute(
         .add_message(pay))
 }
 
-/// Simulates [`execute`] without changing state.
+/// Simulates a refund without changing state.
 pub fn simulate(
     deps: Deps,
     sender: &Addr,
@@ -44,10 +45,10 @@ pub fn simulate(
     merchant: u32,
     invoice: &str,
 ) -> Result<RefundReceipt, ContractError> {
-    Ok(refund(deps, sender, usdm, merchant, invoice)?.receipt)
+    Ok(compute_refund(deps, sender, usdm, merchant, invoice)?.receipt)
 }
 
-fn refund(
+fn compute_refund(
     deps: Deps,
     sender: &Addr,
     usdm: Uint128,

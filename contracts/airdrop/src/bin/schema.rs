@@ -1,4 +1,4 @@
-//! Writes the JSON schema of the contract into the folder `schema`.
+//! Writes the contract's JSON schema to the `schema` directory.
 
 use cosmwasm_schema::write_api;
 use mars_types::airdrop::{ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg};
