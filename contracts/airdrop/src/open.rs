@@ -30,7 +30,7 @@ pub fn execute(
     let Terms { label, root, leaves, start, end, schedule } = terms;
     InvalidInput::unless_within("label length in bytes", label.len(), 1, MAX_LABEL)?;
     if CAMPAIGNS.has(deps.storage, &label) {
-        return Err(ListError::duplicate("the campaign", label).into());
+        return Err(ListError::duplicate("a campaign with this label", label).into());
     }
     InvalidInput::unless_within("root length in bytes", root.len(), 32, 32)?;
     InvalidInput::unless_within("leaves", leaves, 1, MAX_LEAVES)?;

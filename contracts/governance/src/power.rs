@@ -10,7 +10,7 @@ pub fn sources(storage: &dyn Storage, without: &[String]) -> Result<Vec<Addr>, C
     let mut sources = SOURCES.load(storage)?;
     for skipped in without {
         let index = sources.iter().position(|source| source.as_str() == skipped);
-        sources.remove(index.ok_or_else(|| ListError::not_found("source", skipped))?);
+        sources.remove(index.ok_or_else(|| ListError::not_found("voting power source", skipped))?);
     }
     Ok(sources)
 }

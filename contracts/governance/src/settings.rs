@@ -32,7 +32,7 @@ pub fn update_sources(
     let mut sources = SOURCES.load(deps.storage)?;
     for entry in remove {
         let index = sources.iter().position(|source| source.as_str() == entry);
-        sources.remove(index.ok_or(ListError::not_found("source", entry))?);
+        sources.remove(index.ok_or(ListError::not_found("voting power source", entry))?);
     }
     let sources = add_sources(deps.api, sources, add)?;
     SOURCES.save(deps.storage, &sources)?;
@@ -65,7 +65,7 @@ pub fn add_sources(
         sources.push(source);
     }
     if sources.is_empty() {
-        return Err(ListError::not_found("source", "none remaining").into());
+        return Err(ListError::not_found("voting power source", "none remaining").into());
     }
     ListError::unless_at_most("sources", sources.len(), MAX_SOURCES)?;
     Ok(sources)

@@ -54,7 +54,7 @@ pub fn update(
         details.end = end;
     }
     if minted > 0 && (list.is_some() || open.is_some()) {
-        return Err(InvalidInput::new("minted tokens", minted, 0).into());
+        return Err(InvalidInput::new("tokens minted before this update", minted, 0).into());
     }
     details.list = list.or(details.list);
     details.open = open.or(details.open);

@@ -103,21 +103,21 @@ impl ContractError {
             }
             Self::Disagree { asset, low, high, bound } => Refusal::new(
                 Code::Disagree,
-                format!("the sources of {asset} are more than {bound} apart"),
+                format!("price sources for {asset} differ by more than {bound}"),
                 format!("{low} to {high}"),
                 bound,
             ),
             Self::SwapFailed { reason } => {
-                Refusal::new(Code::NoPrice, "the swap contract failed", reason, "a response")
+                Refusal::new(Code::NoPrice, "the query to the swap contract failed", reason, "a response")
             }
             Self::PoolShallow { asset, depth, min } => Refusal::new(
                 Code::PoolShallow,
-                format!("no pool of {asset} is deep enough (µUSD)"),
+                format!("no pool has enough liquidity (µUSD) to price {asset}"),
                 depth,
                 min,
             ),
             Self::PoolYoung { pool, age, min } => {
-                Refusal::new(Code::PoolYoung, format!("pool {pool} is too new (seconds)"), age, min)
+                Refusal::new(Code::PoolYoung, format!("pool {pool} is too new (age in seconds)"), age, min)
             }
             Self::OffPeg { twap, min } => Refusal::new(
                 Code::OffPeg,

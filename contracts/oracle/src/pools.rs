@@ -56,7 +56,7 @@ pub fn query_pool_assets(deps: Deps, swap: &Addr, pool: u32) -> Vec<PoolAsset> {
 /// One pool's price data, with the depth, age and failed checks used to validate it.
 struct PoolPrice {
     pool: u32,
-    quote: Asset,
+    base: Asset,
     quoted_in_usdm: bool,
     spot: PriceBand,
     twaps: [PriceBand; 3],
@@ -189,7 +189,7 @@ fn pool_price(
     let depth = usd_value(observation.lasting_floor(quote_reserve)?)?;
     Ok(Some(PoolPrice {
         pool: observation.pool,
-        quote: quote.clone(),
+        base: asset.clone(),
         quoted_in_usdm,
         spot: *spot,
         twaps,
@@ -219,7 +219,7 @@ impl PoolPrice {
 
     /// Returns an error if the pool is too shallow or too new to be used for pricing.
     fn eligibility_error(&self, rules: &PoolRules) -> Option<ContractError> {
-        let (asset, depth) = (self.quote.clone(), self.effective_depth);
+        let (asset, depth) = (self.base.clone(), self.effective_depth);
         if depth < rules.min_depth.u128() {
             return Some(ContractError::PoolShallow { asset, depth, min: rules.min_depth });
         }

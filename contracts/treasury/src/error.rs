@@ -199,7 +199,7 @@ impl ContractError {
                 room,
             ),
             Self::AssetCap { held, cap } => {
-                Refusal::new(Code::AssetCap, "the holding after the deposit exceeds the asset cap", held, cap)
+                Refusal::new(Code::AssetCap, "the deposit would exceed the asset cap", held, cap)
             }
             Self::MintLimit { usdm, left } => Refusal::new(
                 Code::MintLimit,

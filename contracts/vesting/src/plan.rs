@@ -126,7 +126,7 @@ pub fn recover_from(
     assert_owner(deps.storage, sender)?;
     let grantor = checked_address(deps.api, "grantor", &key.grantor)?;
     let plan = PLANS.may_load(deps.storage, (&grantor, &key.name))?;
-    let plan = plan.ok_or_else(|| ListError::not_found("grantor's vesting plan", &key.name))?;
+    let plan = plan.ok_or_else(|| ListError::not_found("vesting plan for this grantor", &key.name))?;
     if assert_can_assign(deps.as_ref(), &grantor).is_ok() {
         return Err(InvalidInput::new("grantor", grantor, "one without the right to assign").into());
     }
@@ -194,7 +194,7 @@ fn add_vesting_curve(held: &mut Held, line: Line, now: u64) -> Result<(), Contra
 
 fn load_plan(storage: &dyn Storage, grantor: &Addr, name: &str) -> Result<Plan, ContractError> {
     let plan = PLANS.may_load(storage, (grantor, name))?;
-    plan.ok_or_else(|| ListError::not_found("sender's vesting plan", name).into())
+    plan.ok_or_else(|| ListError::not_found("vesting plan for this sender", name).into())
 }
 
 fn save_plan(

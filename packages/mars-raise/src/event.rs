@@ -71,7 +71,7 @@ pub fn reschedule(deps: DepsMut, env: &Env, sender: &Addr, start: u64) -> Result
     let raise = RAISE.load(deps.storage)?;
     raise.assert_open("open, without deposits")?;
     if raise.deposits > 0 {
-        return Err(InvalidInput::new("deposits", raise.deposits, "none").into());
+        return Err(InvalidInput::new("deposits made before rescheduling", raise.deposits, "none").into());
     }
     validate_start_time(env, start)?;
     let window = WINDOW.load(deps.storage)?;

@@ -4,7 +4,7 @@ use mars_math::MathError;
 
 /// The token bucket behind every rate limit in the protocol.
 ///
-/// The bucket starts full, refills by `capacity` per window (rounded down) and never exceeds `capacity`.
+/// The bucket starts full and refills by `capacity` per window (rounded down), up to `capacity`.
 #[cw_serde]
 #[derive(Copy)]
 pub struct TokenBucket {

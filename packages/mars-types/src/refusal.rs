@@ -39,7 +39,7 @@ macro_rules! refusal_codes {
 
 refusal_codes! {
     Unauthorized "unauthorized" "The sender does not have the role that this message requires: owner, guardian before its sunset, feeder or minter."
-    Paused "paused" "This operation is paused." "The limit is the time at which the pause ends, or `owner` if only the owner can lift it."
+    Paused "paused" "This operation is paused. Try again once the pause has ended." "The limit is the time at which the pause ends, or `owner` if only the owner can lift it."
     AlreadyPaused "already_paused" "The switch is already paused. The guardian can neither shorten nor extend a pause."
     PauseResting "pause_resting" "The guardian paused this switch recently and cannot pause it again yet." "The limit is the time from which it can."
     NotListed "not_listed" "The asset is not registered, or was delisted, so it is not accepted."
@@ -54,7 +54,7 @@ refusal_codes! {
     BootstrapLevelOne "bootstrap_level_one" "Only stablecoins are accepted until the treasury holds enough external assets."
     ClassLimit "class_limit" "The deposit would raise the share of this asset class above its maximum."
     AssetCap "asset_cap" "The deposit would raise the treasury's holding above the cap of this asset." "Both numbers are in units of the asset."
-    MintLimit "mint_limit" "The mint exceeds the remaining daily limit, which refills steadily over a day."
+    MintLimit "mint_limit" "The mint exceeds the remaining daily limit. Mint less, or try again later: the limit refills over a day."
     SupplyCap "supply_cap" "After the mint, user-owned USDM would exceed `cap_user`, the amount that XMS supports in this epoch."
     CoverageShort "coverage_short" "User-owned USDM would exceed the external assets. Only surplus can pay for a mint with XMS, be staked elsewhere, or be paired with XMS in a pool; `fund_surplus` adds to it."
     SpendLimit "spend_limit" "The value exceeds the remaining daily spending limit, a share of the external assets that refills over a day." "Both numbers are in 10^-6 US dollars."
@@ -62,12 +62,12 @@ refusal_codes! {
     TooSmall "too_small" "The amount is too small to yield anything."
     EpochBudget "epoch_budget" "The redemption exceeds the remaining epoch budget. It refills within 180 seconds."
     DayBudget "day_budget" "The redemption exceeds the remaining daily budget. It refills over 24 hours."
-    ExitBudget "exit_budget" "The amount exceeds the remaining exit budget, given as the limit. Claim less, sell the remainder in a pool, or try again later: the budget refills over a day."
+    ExitBudget "exit_budget" "The amount exceeds the remaining exit budget. Exit with a smaller amount, sell the rest in a pool, or try again later: the budget refills over a day."
     ReserveShort "reserve_short" "The XMS reserve is too small to pay this redemption."
     ReserveLocked "reserve_locked" "XMS can be withdrawn from the reserve only outside recovery, while the redemption queue is empty, and if the remainder is worth at least half of the user-owned USDM."
     Stress "stress" "The price of XMS is moving too fast. While its 3-minute average is more than 5% from its 30-minute average, redemptions are only queued. Queued claims also wait while its price and that average are more than 10% apart."
     QueueAhead "queue_ahead" "Others are waiting in the redemption queue and are paid first. Join the queue, or wait."
-    ClaimMinimum "claim_minimum" "The amount to be queued is below the minimum claim of 10 USDM. Redeem less, or more."
+    ClaimMinimum "claim_minimum" "The amount to be queued is below the minimum claim of 10 USDM. Redeem only what can be paid now, or queue at least that much."
     Recovery "recovery" "The protocol is in recovery, so minting and redeeming for XMS are closed. USDM can still be burned for a share of the treasury's assets."
     NoRecovery "no_recovery" "This is possible only while the protocol is in recovery."
     Unwinding "unwinding" "Only treasuries before 0.2.0 return this code: assets can be claimed once the treasury has withdrawn its positions, or 24 hours after recovery started."
@@ -80,7 +80,7 @@ refusal_codes! {
     PositionCap "position_cap" "The position would exceed its cap, or the USDM minted for all positions would exceed 25% of user-owned USDM."
     ExitOnly "exit_only" "Liquidity can only be withdrawn from this position."
     TooMany "too_many" "The list or registry would exceed its maximum length."
-    Duplicate "duplicate" "The entry is already listed."
+    Duplicate "duplicate" "The entry already exists."
     NotFound "not_found" "There is no such entry."
     LimitRaise "limit_raise" "This message can only lower limits. The owner can raise them by replacing the parameters."
     RatioStep "ratio_step" "The support ratio can rise by at most 2,500 basis points within 30 days."
@@ -102,7 +102,7 @@ refusal_codes! {
     TokenItself "token_itself" "Tokens cannot be sent to the token's own contract, where they would be lost."
     NoMinter "no_minter" "Nobody can mint this token."
     NotInPool "not_in_pool" "The pool does not hold this asset, or the asset would be swapped for itself."
-    EmptyPool "empty_pool" "The pool has no liquidity yet. Swaps are possible once somebody has provided some, which also sets the price."
+    EmptyPool "empty_pool" "The pool has no liquidity yet. Swaps are possible after the first deposit, which also sets the price."
     MaxIn "max_in" "The swap would cost more than the caller's maximum input."
     LiquidityShort "liquidity_short" "The pool does not hold enough of this asset."
     ShareLimit "share_limit" "The trade would raise the share of an asset in the stable pool above its maximum. Trades in the opposite direction and proportional withdrawals still work."
@@ -128,8 +128,8 @@ refusal_codes! {
     DropLimit "drop_limit" "The account has reached its mint limit for this drop."
     BadSignature "bad_signature" "The invoice signature does not match any of the merchant's keys. Ask the merchant for a new invoice."
     RefundLimit "refund_limit" "Refunds cannot exceed what was paid." "Both numbers are in uusdm."
-    WrongAmount "wrong_amount" "The payment has to be exactly the amount given as the limit."
-    BridgeLimit "bridge_limit" "The amount exceeds the bridge's remaining capacity in this direction, given as the limit. It refills over a day, and sooner when transfers go the other way."
+    WrongAmount "wrong_amount" "The payment must be for the exact amount due." "The limit is that amount."
+    BridgeLimit "bridge_limit" "The amount exceeds the bridge's remaining capacity in this direction. It refills over a day, and sooner when transfers go the other way."
     MemoAsks "memo_asks" "The inbound transfer's memo requests a contract call or forwarding, which the bridge does not support. The transfer is refunded on the source chain."
     NotNewer "not_newer" "A contract can only be migrated to a newer version of itself."
     NoAnswer "no_answer" "A query to another contract, given as the value, failed or returned an unknown format. Nothing was changed. Query that contract directly to see its error."
@@ -250,7 +250,7 @@ impl<T> Simulation<T> {
 
 /// A field of a message or configuration is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("{field} is out of bounds (value {value}, limit {limit})")]
+#[error("invalid value for {field} (value {value}, limit {limit})")]
 pub struct InvalidInput {
     pub field: String,
     pub value: String,
@@ -280,7 +280,7 @@ impl From<InvalidInput> for Refusal {
     fn from(error: InvalidInput) -> Self {
         Self::new(
             RefusalCode::InvalidInput,
-            format!("{} is out of bounds", error.field),
+            format!("invalid value for {}", error.field),
             error.value,
             error.limit,
         )
@@ -322,7 +322,7 @@ impl From<&ListError> for Refusal {
                 Self::new(Code::TooMany, format!("too many {what}"), count, max)
             }
             ListError::Duplicate { what, entry } => {
-                Self::new(Code::Duplicate, format!("{what} is already listed"), entry, "once")
+                Self::new(Code::Duplicate, format!("{what} already exists"), entry, "once")
             }
             ListError::NotFound { what, entry } => {
                 Self::new(Code::NotFound, format!("there is no such {what}"), entry, "an existing entry")

@@ -22,7 +22,7 @@ const TIME_FIELDS: [&str; 8] =
 /// filled in.
 const REWORDED: [(&str, &str, &str); 10] = [
     (
-        "a payment for this invoice is already listed",
+        "a payment for this invoice already exists",
         "invoice {value} is already paid",
         "An invoice can be paid only once.",
     ),
@@ -43,26 +43,30 @@ const REWORDED: [(&str, &str, &str); 10] = [
         "Add liquidity with marsd tx notes provide.",
     ),
     (
-        "this token's reward claim is already listed",
+        "a reward claim for this token already exists",
         "the reward of token {value} is already claimed",
         "Each token gets a reward once.",
     ),
     (
-        "a token of this class is already listed",
+        "an equipped token of this class already exists",
         "the account already wears a token of class {value}",
         "Take that one off first.",
     ),
     (
-        "a pool with these assets is already listed",
+        "a pool with these assets already exists",
         "pool {value} already has these assets",
         "Add liquidity to that pool instead.",
     ),
     (
-        "the plan is already listed",
+        "a vesting plan with this name already exists",
         "a plan named {value} already exists",
         "Fund that plan, or choose another name.",
     ),
-    ("the campaign is already listed", "a campaign named {value} already exists", "Choose another label."),
+    (
+        "a campaign with this label already exists",
+        "a campaign named {value} already exists",
+        "Choose another label.",
+    ),
 ];
 
 /// The unit of the numbers in a refusal.
@@ -149,7 +153,7 @@ fn units(refusal: &Refusal) -> (Unit, Unit) {
     if let (Some((_, first)), Some((_, last))) = (marked.first(), marked.last()) {
         return (Unit::Micro(first), Unit::Micro(last));
     }
-    let field = refusal.message.strip_suffix(" is out of bounds").unwrap_or_default();
+    let field = refusal.message.strip_prefix("invalid value for ").unwrap_or_default();
     let unit = match refusal.code {
         Code::NotFound | Code::EmptyPool if refusal.message.contains("maturity") => Unit::Day,
         Code::NotFound | Code::Duplicate => Unit::Id,
@@ -293,19 +297,19 @@ mod tests {
             (
                 Refusal::new(
                     Code::InvalidInput,
-                    "end is out of bounds",
+                    "invalid value for end",
                     5,
                     format!("1795650894 to {}", u64::MAX),
                 ),
-                "end is out of bounds: 5, limit 2026-11-25 23:54:54 UTC or more",
+                "invalid value for end: 5, limit 2026-11-25 23:54:54 UTC or more",
             ),
             (
-                Refusal::new(Code::InvalidInput, "min_depth is out of bounds", 1_795_650_894, "0 to 1000"),
-                "min_depth is out of bounds: 1,795,650,894, limit 0 to 1,000",
+                Refusal::new(Code::InvalidInput, "invalid value for min_depth", 1_795_650_894, "0 to 1000"),
+                "invalid value for min_depth: 1,795,650,894, limit 0 to 1,000",
             ),
             (
-                Refusal::new(Code::InvalidInput, "name is out of bounds", "Shop 20000", "letters"),
-                "name is out of bounds: Shop 20000",
+                Refusal::new(Code::InvalidInput, "invalid value for name", "Shop 20000", "letters"),
+                "invalid value for name: Shop 20000",
             ),
             (
                 Refusal::new(Code::Balance, "the balance is smaller than the amount", 5_000_000, 1),

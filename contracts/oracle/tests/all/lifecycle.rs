@@ -31,15 +31,15 @@ fn instantiation_takes_no_coins_and_needs_valid_addresses() {
     let now = mock_env().block.time.seconds();
     let guardian = |address: String, sunset| Some(GuardianUnchecked { address, sunset });
     let cases = [
-        (InstantiateMsg { owner: upper("owner"), ..valid() }, "owner is out of bounds"),
-        (InstantiateMsg { usdm: upper("usdm"), ..valid() }, "usdm is out of bounds"),
+        (InstantiateMsg { owner: upper("owner"), ..valid() }, "invalid value for owner"),
+        (InstantiateMsg { usdm: upper("usdm"), ..valid() }, "invalid value for usdm"),
         (
             InstantiateMsg { guardian: guardian(upper("guardian"), now + 1), ..valid() },
-            "guardian is out of bounds",
+            "invalid value for guardian",
         ),
         (
             InstantiateMsg { guardian: guardian(api.addr_make("guardian").to_string(), now), ..valid() },
-            "guardian sunset is out of bounds",
+            "invalid value for guardian sunset",
         ),
     ];
     let info = message_info(&creator, &[]);

@@ -248,6 +248,7 @@ fn a_pool_must_be_deep_and_old_enough() {
     pools.change(|pools| pools[0].reserves[1] -= Uint128::new(1_000_000));
     let refusal = pools.market().unwrap_err();
     assert_eq!((refusal.code, refusal.limit.as_str()), (RefusalCode::PoolShallow, "50000000000"));
+    assert!(refusal.message.ends_with("native:uatom"), "names the priced asset: {refusal}");
     use ActionKind::{Liquidate, Mint, Redeem};
     assert_eq!(pools.stopped(), [Mint, Redeem, Liquidate]);
     // It can still be displayed.

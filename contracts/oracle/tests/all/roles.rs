@@ -60,7 +60,7 @@ fn invalid_new_owners_and_renouncing_are_refused() {
     let mut oracle = Oracle::empty();
     let stranger = oracle.stranger.clone();
     let refused = oracle.owner_does(offer(stranger.to_string().to_uppercase(), None)).unwrap_err();
-    assert!(refused.to_string().starts_with("invalid_input: new_owner is out of bounds"), "{refused}");
+    assert!(refused.to_string().starts_with("invalid_input: invalid value for new_owner"), "{refused}");
     let renounce = ExecuteMsg::UpdateOwnership(Action::RenounceOwnership);
     let limit = "transfer or accept";
     assert_refused(oracle.owner_does(renounce.clone()), Code::InvalidInput, "renounce", limit);

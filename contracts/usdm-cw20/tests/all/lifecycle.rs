@@ -26,7 +26,7 @@ fn instantiation_takes_no_coins_and_needs_a_valid_minter() {
     let error =
         contract::instantiate(deps.as_mut(), mock_env(), message_info(&minter, &[]), msg).unwrap_err();
     let refusal = Refusal::from(error);
-    assert_eq!((refusal.code, refusal.message.as_str()), (Code::InvalidInput, "minter is out of bounds"));
+    assert_eq!((refusal.code, refusal.message.as_str()), (Code::InvalidInput, "invalid value for minter"));
 }
 
 #[test]

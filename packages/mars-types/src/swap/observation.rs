@@ -44,8 +44,8 @@ pub struct PoolObservation {
 impl PoolObservation {
     /// Fair reserve of the asset at `index`: the smallest amount that the pool would hold at any base price
     /// within `prices`, rounded down. In a constant-product pool this is √(k ÷ high) for the base and √(k ×
-    /// low) for the quote. In a stable pool it is D ÷ n at any price. Returns 0 if the pool has no such
-    /// asset.
+    /// low) for the quote. In a stable pool it is D ÷ n at any price. `index` must refer to one of the
+    /// pool's assets.
     ///
     /// # Errors
     /// `Overflow`; `DivisionByZero` for the base at a price of 0.

@@ -1,4 +1,4 @@
-//! A table of everything that an account has.
+//! The output of `marsd query account`.
 
 use cosmwasm_std::Uint128;
 use mars_types::governance::Choice;

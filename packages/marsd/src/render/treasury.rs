@@ -6,7 +6,7 @@ use mars_types::{TokenBucket, events};
 
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::figures::{grouped, percent, usd, utc};
+use crate::figures::{decimal, grouped, percent, usd, utc};
 use crate::output::Output;
 use crate::render::event;
 use crate::render::table::fields;
@@ -67,7 +67,7 @@ pub fn solvency(context: &Context, response: &SolvencyResponse) -> Result<Table,
         ("surplus", known(response.surplus, usd(response.surplus))),
         ("can be spent today", usd(response.spend_left)),
         ("redemption reserve", token(context, "xms", response.reserve)?),
-        ("control ratio", percent(response.control_ratio)),
+        ("control ratio", response.control_ratio.map_or("-".into(), |bp| decimal(bp, 4))),
         ("cap", token(context, "usdm", response.cap_user)?),
         ("room under the cap", token(context, "usdm", response.room)?),
         ("cap limited by", binding(response.binding).into()),

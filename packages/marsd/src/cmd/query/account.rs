@@ -1,4 +1,4 @@
-//! Everything that an account has, in one view.
+//! Queries an account's balances, swap liquidity, stake, claims and votes.
 
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
