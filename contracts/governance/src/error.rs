@@ -90,7 +90,7 @@ impl ContractError {
                 Code::Unauthorized,
                 format!("the proposer still has enough voting power ({power} of {min} uxms)"),
                 sender,
-                "the proposer before the vote",
+                "the proposer, before voting starts",
             ),
             Self::NotGuardian { sender } => {
                 Refusal::new(Code::Unauthorized, "only the guardian can do this", sender, "guardian")

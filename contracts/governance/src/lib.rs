@@ -1,4 +1,4 @@
-//! MarsDAO governance: XMS holders vote on proposals, which are executed after a timelock.
+//! MarsDAO governance: XMS stakers vote on proposals, which are executed after a timelock.
 //!
 //! The contract is its own owner, so only proposals can change its parameters and registries. It
 //! should be the owner and wasm admin of every protocol contract.

@@ -90,11 +90,14 @@ impl ContractError {
                 Code::Behind,
                 "a listener has not synced the previous holder's boost",
                 account,
-                "notified",
+                "all listeners synced",
             ),
-            Self::RewardWaits { token } => {
-                Refusal::new(Code::RewardWaits, "the token has an unclaimed reward", token, "claimed")
-            }
+            Self::RewardWaits { token } => Refusal::new(
+                Code::RewardWaits,
+                "the token has an unclaimed reward",
+                token,
+                "no unclaimed reward",
+            ),
             Self::NoReward { drop } => Refusal::new(
                 Code::NotFound,
                 "no reward can be claimed for this drop",

@@ -114,7 +114,12 @@ fn quote_deposit(
     let (market, lp, locked, fees, protocol) = if shares.supply == 0 {
         assert_initial_provider(deps.storage, pool, sender)?;
         if let Some(index) = deposits.iter().position(|amount| *amount == 0) {
-            return Err(InvalidInput::new("amounts", format!("0 at index {index}"), "all assets").into());
+            return Err(InvalidInput::new(
+                "amounts",
+                format!("0 at index {index}"),
+                "nonzero amounts in the first deposit",
+            )
+            .into());
         }
         check_share_limits(&terms, pool, &[], &deposits)?;
         let market = Market::first(pool, terms, &deposits, now);

@@ -304,7 +304,7 @@ impl ContractError {
                 Code::Unauthorized,
                 "only the owner can move assets into a yield position",
                 pool,
-                "deposit by the owner",
+                "owner only",
             ),
             Self::HeldShort { asset, amount, held } => Refusal::new(
                 Code::Balance,

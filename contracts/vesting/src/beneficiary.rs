@@ -37,7 +37,7 @@ pub fn accept(deps: DepsMut, env: &Env, sender: Addr, from: &str) -> Result<Resp
     let mut totals = BOOKS.load(deps.storage)?;
     let offered = Account::now(deps.storage, env, &totals, &from)?;
     if offered_to(deps.storage, &from, &offered)?.is_none_or(|to| to != sender) {
-        return Err(ListError::not_found("pending transfer offer", from).into());
+        return Err(ListError::not_found("pending transfer offer to the sender", from).into());
     }
     refuse_owner(deps.storage, env, &sender)?;
     remove_offer(deps.storage, &from);

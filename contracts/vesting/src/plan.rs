@@ -128,7 +128,9 @@ pub fn recover_from(
     let plan = PLANS.may_load(deps.storage, (&grantor, &key.name))?;
     let plan = plan.ok_or_else(|| ListError::not_found("vesting plan for this grantor", &key.name))?;
     if assert_can_assign(deps.as_ref(), &grantor).is_ok() {
-        return Err(InvalidInput::new("grantor", grantor, "one without the right to assign").into());
+        return Err(
+            InvalidInput::new("grantor", grantor, "a grantor that can no longer assign grants").into()
+        );
     }
     withdraw_unassigned(deps, env, (&grantor, key.name), plan, amount, to)
 }
@@ -194,7 +196,7 @@ fn add_vesting_curve(held: &mut Held, line: Line, now: u64) -> Result<(), Contra
 
 fn load_plan(storage: &dyn Storage, grantor: &Addr, name: &str) -> Result<Plan, ContractError> {
     let plan = PLANS.may_load(storage, (grantor, name))?;
-    plan.ok_or_else(|| ListError::not_found("vesting plan for this sender", name).into())
+    plan.ok_or_else(|| ListError::not_found("vesting plan owned by the sender", name).into())
 }
 
 fn save_plan(

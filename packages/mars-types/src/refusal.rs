@@ -67,7 +67,7 @@ refusal_codes! {
     ReserveLocked "reserve_locked" "XMS can be withdrawn from the reserve only outside recovery, while the redemption queue is empty, and if the remainder is worth at least half of the user-owned USDM."
     Stress "stress" "The price of XMS is moving too fast. While its 3-minute average is more than 5% from its 30-minute average, redemptions are only queued. Queued claims also wait while its price and that average are more than 10% apart."
     QueueAhead "queue_ahead" "Others are waiting in the redemption queue and are paid first. Join the queue, or wait."
-    ClaimMinimum "claim_minimum" "The amount to be queued is below the minimum claim of 10 USDM. Redeem only what can be paid now, or queue at least that much."
+    ClaimMinimum "claim_minimum" "The amount to be queued is below the minimum claim of 10 USDM. Redeem only what can be paid now, or queue at least 10 USDM."
     Recovery "recovery" "The protocol is in recovery, so minting and redeeming for XMS are closed. USDM can still be burned for a share of the treasury's assets."
     NoRecovery "no_recovery" "This is possible only while the protocol is in recovery."
     Unwinding "unwinding" "Only treasuries before 0.2.0 return this code: assets can be claimed once the treasury has withdrawn its positions, or 24 hours after recovery started."

@@ -153,7 +153,9 @@ fn units(refusal: &Refusal) -> (Unit, Unit) {
     if let (Some((_, first)), Some((_, last))) = (marked.first(), marked.last()) {
         return (Unit::Micro(first), Unit::Micro(last));
     }
-    let field = refusal.message.strip_prefix("invalid value for ").unwrap_or_default();
+    // Contracts before 0.16.0 use the second wording.
+    let field = refusal.message.strip_prefix("invalid value for ");
+    let field = field.or_else(|| refusal.message.strip_suffix(" is out of bounds")).unwrap_or_default();
     let unit = match refusal.code {
         Code::NotFound | Code::EmptyPool if refusal.message.contains("maturity") => Unit::Day,
         Code::NotFound | Code::Duplicate => Unit::Id,

@@ -11,7 +11,7 @@ use super::{dao, ONE};
 fn the_proposer_can_cancel_before_the_vote_but_not_during_it() {
     let mut mars = dao();
     let id = mars.propose(Minter, Bill::text()).unwrap();
-    let limit = "the proposer before the vote";
+    let limit = "the proposer, before voting starts";
     refused(mars.cancel(Attacker, id), RefusalCode::Unauthorized, Attacker.addr(), limit);
     let eve = mars.snapshot();
     let response = mars.cancel(Minter, id).unwrap();
@@ -34,7 +34,7 @@ fn anyone_can_cancel_once_the_proposer_lost_the_power_to_propose() {
         mars.cancel(Attacker, id),
         RefusalCode::Unauthorized,
         Attacker.addr(),
-        "the proposer before the vote",
+        "the proposer, before voting starts",
     );
     mars.advance(1);
     mars.cancel(Attacker, id).unwrap();

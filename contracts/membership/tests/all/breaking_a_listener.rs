@@ -19,12 +19,12 @@ fn a_listener_failure_neither_locks_a_token_nor_doubles_its_boost() {
     );
     world.transfer("ada", "bo", &token).unwrap();
     let ada = world.account("ada");
-    refused(world.wear("bo", &token), RefusalCode::Behind, &ada, "notified");
+    refused(world.wear("bo", &token), RefusalCode::Behind, &ada, "all listeners synced");
     let tell = ExecuteMsg::Tell { account: ada.to_string() };
     assert_eq!(code(world.execute("bo", &tell)), RefusalCode::Paused);
     assert!(world.worn("ada").behind);
     world.break_listener(false);
-    refused(world.wear("bo", &token), RefusalCode::Behind, &ada, "notified");
+    refused(world.wear("bo", &token), RefusalCode::Behind, &ada, "all listeners synced");
     world.execute("bo", &tell).unwrap();
     assert_eq!((world.worn("ada").behind, world.listener_boost("ada")), (false, Some(0)));
     world.wear("bo", &token).unwrap();

@@ -82,7 +82,7 @@ fn each_token_claims_once_per_round() {
     };
     assert_eq!([&one, &other, &late].map(|token| has_reward(&world, token)), [false, true, false]);
     let burn = ExecuteMsg::Burn { token_id: other.clone() };
-    refused(world.execute("ada", &burn), RefusalCode::RewardWaits, &other, "claimed");
+    refused(world.execute("ada", &burn), RefusalCode::RewardWaits, &other, "no unclaimed reward");
     world.transfer("ada", "bo", &other).unwrap();
     assert_eq!(code(world.execute("ada", &claim(&[&other]))), RefusalCode::Unauthorized);
     world.execute("bo", &claim(&[&other])).unwrap();

@@ -165,7 +165,7 @@ fn the_first_liquidity_needs_every_asset_and_more_than_the_locked_units() {
     let [busd, usdc] = [Busd, Usdc].map(|token| mars.asset(token));
     let pool = mars.create_pool(&[busd, usdc]);
     let result = mars.provide(Trader, pool, &[ONE, 0]);
-    refused(result, RefusalCode::InvalidInput, "0 at index 1", "all assets");
+    refused(result, RefusalCode::InvalidInput, "0 at index 1", "nonzero amounts in the first deposit");
     refused(mars.provide(Trader, pool, &[1_000, 1_000]), RefusalCode::TooSmall, 1_000, "more");
     let receipt = mars.provide(Trader, pool, &[1_001, 1_001]).unwrap();
     assert_eq!((receipt.lp.u128(), receipt.locked.u128()), (1, 1_000));

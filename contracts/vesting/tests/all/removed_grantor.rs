@@ -52,7 +52,7 @@ fn a_removed_grantor_loses_its_plans() {
     mars.add_grantor(Trader, GrantorRole::Plans);
     with_plan_of(&mut mars, Trader);
     let early = mars.tell_vesting(Owner, &recover_from(&Trader.addr(), "team", ONE));
-    refused(early, InvalidInput, Trader.addr(), "one without the right to assign");
+    refused(early, InvalidInput, Trader.addr(), "a grantor that can no longer assign grants");
     remove(&mut mars, &Trader.addr());
     assert_only_the_owner_recovers(&mut mars, Trader, Owner);
 }
