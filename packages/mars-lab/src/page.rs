@@ -1,5 +1,5 @@
-//! Writes or checks the published results: the tables of docs/protocol/stability.md, its plots, and the same
-//! figures as JSON, which the web app reads.
+//! Writes or checks the published results: the tables of docs/protocol/stability.md, its plots, the README's
+//! excerpt, and the same figures as JSON, which the web app reads.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -14,6 +14,8 @@ const PAGE: &str = "docs/protocol/stability.md";
 const FOLDER: &str = "docs/protocol/stability";
 /// Scenarios whose plots are on the page.
 const PLOTS: [&str; 3] = ["sold-30", "2022-05-luna", "iron"];
+const README: &str = "README.md";
+const README_SCENARIOS: [&str; 4] = ["2022-05-luna", "2020-03", "sold-50", "at-once"];
 const BEGIN: &str = "<!-- written by scripts/lab --update -->\n";
 const END: &str = "<!-- end -->\n";
 
@@ -30,11 +32,7 @@ pub fn write(lab: &Lab, check: bool) -> Result<String, Error> {
 /// # Errors
 /// If `check` is set and a file differs: [`Error::Outdated`].
 pub fn write_only(lab: &Lab, scenarios: &[NamedScenario], check: bool) -> Result<String, Error> {
-    let text = read(Path::new(PAGE))?;
-    let parts = text.split_once(BEGIN).and_then(|(before, rest)| Some((before, rest.split_once(END)?.1)));
-    let Some((before, after)) = parts else {
-        return Err(Error::NoTable { path: PAGE.into(), begin: BEGIN.trim_end() });
-    };
+    let (page, readme) = (Page::read(PAGE)?, Page::read(README)?);
     let records = lab.records(scenarios)?;
     let measured: Vec<Results> = scenarios.iter().map(|scenario| Results::of(scenario, &records)).collect();
 
@@ -46,9 +44,11 @@ pub fn write_only(lab: &Lab, scenarios: &[NamedScenario], check: bool) -> Result
     };
     let all: Vec<Results> = NamedScenario::included()?.iter().filter_map(latest).collect();
 
+    let excerpt = all.iter().filter(|results| README_SCENARIOS.contains(&results.name.as_str()));
     let mut files: Vec<(PathBuf, String)> = vec![
         (json, serde_json::to_string_pretty(&all).unwrap_or_default() + "\n"),
-        (PAGE.into(), format!("{before}{BEGIN}{}{END}{after}", report::tables(&all))),
+        (PAGE.into(), page.with(&report::tables(&all))),
+        (README.into(), readme.with(&report::lowest_prices(excerpt))),
     ];
     for NamedScenario { name, scenario } in scenarios.iter().filter(|of| PLOTS.contains(&of.name.as_str())) {
         let plot = plot::draw(&scenario.title, &first_seed(&records, name));
@@ -62,6 +62,26 @@ pub fn write_only(lab: &Lab, scenarios: &[NamedScenario], check: bool) -> Result
         }
     }
     Ok(report::tables(&measured))
+}
+
+/// The handwritten text around a Markdown file's generated section.
+struct Page {
+    before: String,
+    after: String,
+}
+
+impl Page {
+    fn read(path: &str) -> Result<Self, Error> {
+        let text = read(Path::new(path))?;
+        let no_table = || Error::NoTable { path: path.into(), begin: BEGIN.trim_end() };
+        let (before, rest) = text.split_once(BEGIN).ok_or_else(no_table)?;
+        let (_, after) = rest.split_once(END).ok_or_else(no_table)?;
+        Ok(Self { before: before.into(), after: after.into() })
+    }
+
+    fn with(&self, section: &str) -> String {
+        format!("{}{BEGIN}{section}{END}{}", self.before, self.after)
+    }
 }
 
 fn read(path: &Path) -> Result<String, Error> {

@@ -47,7 +47,7 @@ const PRICES: [Column; 4] = [
     ("time within 0.998–1.002", |figures| format!("{:.0} %", 100.0 * figures.in_band)),
     ("sellers got", |figures| figures.sellers_got.map_or(NONE.into(), |got| format!("{got:.4}"))),
 ];
-const BOOKS: [Column; 3] = [
+const BACKING: [Column; 3] = [
     ("hours with minting closed", |figures| format!("{:.0}", figures.hours_without_mint)),
     ("assets per coin", |figures| format!("{:.3}", figures.assets)),
     ("reserve, M XMS", |figures| format!("{:.0}", figures.reserve)),
@@ -55,11 +55,18 @@ const BOOKS: [Column; 3] = [
 
 /// The price of USDM, its backing, and its rivals.
 pub fn tables(all: &[Results]) -> String {
-    let (prices, books, rivals) = (of_usdm(all, &PRICES), of_usdm(all, &BOOKS), of_rivals(all));
+    let (prices, backing, rivals) = (of_usdm(all, &PRICES), of_usdm(all, &BACKING), of_rivals(all));
     format!(
-        "### Price of USDM\n\n{prices}\n### Minting and backing\n\n{books}\n\
+        "### Price of USDM\n\n{prices}\n### Minting and backing\n\n{backing}\n\
          ### Lowest price / hours below $0.99, beside other stablecoins\n\n{rivals}"
     )
+}
+
+/// The lowest price of USDM in each scenario, for the README.
+pub(crate) fn lowest_prices<'a>(all: impl Iterator<Item = &'a Results>) -> String {
+    let price = |figures: Figures| format!("${:.4}", figures.lowest);
+    let row = |results: &Results| vec![results.title.clone(), price(results.usual), price(results.keeper)];
+    markdown(&["Scenario", "Lowest price", "With a keeper"], all.map(row))
 }
 
 /// Each column twice: with the usual arbitrageurs, and with the keeper.
