@@ -108,10 +108,16 @@ pub fn refusal_text(refusal: &Refusal) -> String {
         _ if limit.contains(|c: char| c.is_ascii_digit()) => format!(", limit {limit}"),
         _ => String::new(),
     };
-    match message.contains(&value) {
+    match mentions(&message, &value) {
         true => format!("{message}{limit}"),
         false => format!("{message}: {value}{limit}"),
     }
+}
+
+/// Whether `message` already shows `value`. A digit inside an address or a longer number does not count.
+fn mentions(message: &str, value: &str) -> bool {
+    let words = |text: &str| format!(" {} ", text.replace(|c: char| !c.is_alphanumeric(), " "));
+    value.is_empty() || words(message).contains(&words(value))
 }
 
 /// The message for programs, with value and limit in brackets if it has them.
@@ -259,6 +265,10 @@ mod tests {
             (
                 Refusal::new(Code::AlreadyListed, "the asset is registered already", "native:uusdc", "once"),
                 "the asset is registered already: native:uusdc",
+            ),
+            (
+                Refusal::new(Code::NoPrice, "too few fresh reports for cw20:mars1x0q", 0, 3),
+                "too few fresh reports for cw20:mars1x0q: 0, limit 3",
             ),
             (Refusal::new(Code::Chain, "the contract gave no answer", "", ""), "the contract gave no answer"),
             (
