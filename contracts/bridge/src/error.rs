@@ -44,7 +44,7 @@ impl ContractError {
                 Code::MemoAsks,
                 "the memo requests an unsupported action",
                 format!("{bytes} bytes"),
-                "a memo without wasm, forward and dest_callback",
+                "a memo without wasm, forward or dest_callback",
             ),
             Self::CloseForbidden { channel } => Refusal::new(
                 Code::Unauthorized,

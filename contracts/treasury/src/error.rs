@@ -281,13 +281,13 @@ impl ContractError {
             }
             Self::PoolPrice { pool, price, oracle } => Refusal::new(
                 Code::PoolPrice,
-                format!("the price (USD) of pool {pool} is more than 0.3 % from the oracle price"),
+                format!("the price (USD) of pool {pool} is more than 0.3% from the oracle price"),
                 price.map_or_else(|| "none".into(), |price| price.to_string()),
                 oracle,
             ),
             Self::SliceLimit { slice, max } => Refusal::new(
                 Code::SliceLimit,
-                "this epoch's allocations (µUSD) exceed 0.25 % of user-owned USDM",
+                "this epoch's allocations (µUSD) exceed 0.25% of user-owned USDM",
                 slice,
                 max,
             ),
@@ -320,7 +320,7 @@ impl ContractError {
             ),
             Self::ClaimPrice { price, max } => Refusal::new(
                 Code::Stress,
-                "cannot settle claims while the XMS price (USD) and its TWAP differ by over 10 %",
+                "cannot settle claims while the XMS price (USD) and its TWAP differ by over 10%",
                 price,
                 max,
             ),
