@@ -77,7 +77,10 @@ fn invalid_instantiations_are_refused() {
     ];
     for (msg, field) in cases {
         let error = mars.app.instantiate_contract(code, Owner.addr(), &msg, &[], "swap", None).unwrap_err();
-        assert!(format!("{error:#}").contains(&format!("invalid_input: {field} is")), "{error:#}");
+        assert!(
+            format!("{error:#}").contains(&format!("invalid_input: invalid value for {field} ")),
+            "{error:#}"
+        );
     }
     mars.app.instantiate_contract(code, Owner.addr(), &good, &[], "swap", None).unwrap();
 }
