@@ -200,9 +200,11 @@ fn read_event_query(input: &[u8]) {
     let facts = facts.map(|(kind, name, value)| Fact { kind, name, value });
     query.terms();
     let matches = query.matches(&facts);
-    // The values used to narrow down a search must not exclude matches.
+    // The values used to narrow down a subscription or a search must not exclude matches.
     assert!(!matches || query.equal("tm.event").is_none_or(|value| value == "Tx"));
-    assert!(!matches || query.heights("tx.height").contains(&5));
+    // Searches have their own rules: as in CometBFT, `tx.height = 05` matches only in a subscription.
+    let events = [mars_codec::event::Event::new("transfer").with("amount", "7umars")];
+    assert!(!query.for_txs().matches(5, &events) || query.heights("tx.height").contains(&5));
 }
 
 fn read_genesis(input: &[u8]) {
