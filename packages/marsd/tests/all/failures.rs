@@ -288,7 +288,8 @@ fn explains_codes() {
         assert_eq!(home.error(5, &["explain", space, code])["kind"], "not_found");
     }
     home.exits(2, &["explain", "sdk"]);
-    assert!(home.result(&["explain", "exit_budget"])["explanation"].as_str().unwrap().contains("refills"));
+    let budget = home.result(&["explain", "exit_budget"]);
+    assert!(budget["explanation"].as_str().unwrap().contains("Exit with a smaller amount"));
     let all = home.result(&["explain"]);
     assert!(all.as_array().unwrap().len() > 100);
 }
