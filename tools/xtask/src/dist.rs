@@ -35,7 +35,8 @@ impl Dist {
         // marsd embeds these contracts, so they must be those of the sources.
         let contracts = prebuilt::current(workspace).context("run scripts/generate checksums first")?;
         workspace.script("app/build").run()?;
-        let marsd = workspace.build_marsd("release")?;
+        workspace.command("cargo").args(["build", "--locked", "--release", "--package=marsd"]).run()?;
+        let marsd = workspace.target.join("release/marsd");
 
         let mut files = generated_by(workspace, &marsd)?;
         files.insert(PROGRAM.into(), read(&marsd)?);

@@ -72,7 +72,7 @@ impl Generate {
             }
             Part::Checksums => self.checksums(workspace),
             Part::Story => {
-                workspace.build_marsd("node")?;
+                workspace.marsd()?;
                 wasm::install(&wasm::build(workspace)?, &workspace.root.join("artifacts"))?;
                 workspace.script("ci/manual").args((!self.check).then_some("--update")).run()
             }
@@ -80,10 +80,8 @@ impl Generate {
     }
 
     fn snapshots(&self, workspace: &Workspace, tests: &str) -> Result<()> {
-        let tools = workspace.script("ci/bootstrap/tools").text()?;
-        let mut nextest = workspace.command(format!("{}/cargo-nextest", tools.trim_end()));
-        // For one package alone, cargo would compile many dependencies again with other features.
-        nextest.args(["nextest", "run", "--locked", "--workspace", "--filterset", tests]);
+        let mut nextest = workspace.script("ci/rust");
+        nextest.args(["--filterset", tests]);
         nextest.envs((!self.check).then_some(("UPDATE_SNAPSHOTS", "1"))).run()
     }
 
@@ -116,24 +114,16 @@ impl Generate {
 
 /// The JSON schemas of all contracts, and their combined description for clients.
 fn schemas(workspace: &Workspace) -> Result<Files> {
-    let targets = workspace.contracts().into_iter().flat_map(|package| &package.targets);
-    let programs: Vec<&str> =
-        targets.filter(|target| target.kind == ["bin"]).map(|target| &*target.name).collect();
     workspace
         .command("cargo")
-        .args(["build", "--quiet", "--locked", "--workspace", "--example=protocol-schema"])
-        .args(programs.iter().map(|name| format!("--bin={name}")))
+        .args(["build", "--quiet", "--locked", "--workspace", "--profile=node", "--example=schema"])
         .run()?;
-    let built = workspace.target.join("debug");
-    let mut schemas = Files::new();
-    for program in programs {
-        // Each program empties its output folder, so each gets its own.
-        let folder = tempfile::tempdir()?;
-        workspace.command(built.join(program)).current_dir(&folder).bytes()?;
-        let name = format!("{}.json", program.trim_end_matches("-schema"));
-        schemas.insert(name.clone(), read(folder.path().join("schema").join(name))?);
+    let print = |arguments: &[&str]| {
+        workspace.command(workspace.target.join("node/examples/schema")).args(arguments).bytes()
+    };
+    let mut schemas = Files::from([("protocol.json".into(), print(&["protocol"])?)]);
+    for contract in workspace.contracts() {
+        schemas.insert(format!("{}.json", contract.name), print(&[&contract.name, &contract.version])?);
     }
-    schemas
-        .insert("protocol.json".into(), workspace.command(built.join("examples/protocol-schema")).bytes()?);
     Ok(schemas)
 }

@@ -123,27 +123,13 @@ fn check(workspace: &Workspace, contracts: &Files) -> Result<()> {
             max_size(name)
         );
     }
-    // Skip the chain's check if neither the contracts nor its rules have changed.
-    let mut verdict = checksums::list(contracts);
-    for rules in ["packages/marsd/src/wasm_check.rs", "packages/mars-exec/src/wasm/vm.rs", "Cargo.lock"] {
-        verdict += &sha256(&read(workspace.root.join(rules))?);
-    }
-    let stamp = workspace.target.join("wasm-opt/accepted");
-    if fs::read_to_string(&stamp).is_ok_and(|known| known == verdict) {
-        return Ok(());
-    }
-    eprintln!("xtask: checking the contracts with the chain's virtual machine");
-    let marsd = match std::env::var_os("MARSD").filter(|path| !path.is_empty()) {
-        Some(path) => path.into(),
-        None => workspace.build_marsd("node")?,
-    };
     let folder = tempfile::tempdir()?;
     install(contracts, folder.path())?;
     let files = contracts.keys().map(|name| folder.path().join(name));
-    let output = workspace.command(marsd).args(["wasm", "check"]).args(files).output()?;
+    let output = workspace.command(workspace.marsd()?).args(["wasm", "check"]).args(files).output()?;
     let report = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
     ensure!(output.status.success(), "a chain would reject these contracts:\n{report}");
-    write(stamp, verdict.as_bytes())
+    Ok(())
 }
 
 /// Writes the contracts and their checksums to a folder. Deletes the files of contracts that no longer exist, so

@@ -33,15 +33,8 @@ pub struct Package {
     /// None for the packages of this repository.
     source: Option<String>,
     manifest_path: PathBuf,
-    pub targets: Vec<Target>,
     /// As the manifest declares them, with what it inherits from the workspace.
     pub dependencies: Vec<Value>,
-}
-
-#[derive(Deserialize)]
-pub struct Target {
-    pub name: String,
-    pub kind: Vec<String>,
 }
 
 #[derive(Deserialize)]
@@ -99,10 +92,9 @@ impl Workspace {
         self.command(self.root.join(path))
     }
 
-    /// Builds marsd with a profile, and returns its path.
-    pub fn build_marsd(&self, profile: &str) -> Result<PathBuf> {
-        self.command("cargo").args(["build", "--locked", "--package=marsd", "--profile", profile]).run()?;
-        Ok(self.target.join(profile).join("marsd"))
+    /// The path of the marsd that `MARSD` names, or else of the one that this builds.
+    pub fn marsd(&self) -> Result<PathBuf> {
+        Ok(self.script("scripts/tools/marsd").text()?.trim_end().into())
     }
 
     pub fn package(&self, name: &str) -> Result<&Package> {

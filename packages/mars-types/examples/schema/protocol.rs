@@ -1,5 +1,5 @@
-//! Prints as JSON what clients need and the contracts' schemas do not contain: the messages inside a cw20
-//! `Send`, the gateway's memo, the bounds of parameters, the events, and an explanation of each refusal.
+//! What clients need and the contracts' schemas do not contain: the messages inside a cw20 `Send`, the
+//! gateway's memo, the bounds of parameters, the events, and an explanation of each refusal.
 
 use std::collections::BTreeMap;
 use std::error::Error;
@@ -63,7 +63,7 @@ fn leaves(value: &Value, path: String) -> Vec<String> {
     }
 }
 
-fn main() -> Result<(), Box<dyn Error>> {
+pub fn json() -> Result<String, Box<dyn Error>> {
     let refusals: BTreeMap<_, _> =
         RefusalCode::ALL.iter().map(|code| (code.as_str(), code.explain())).collect();
     let events: BTreeMap<_, _> = EVENTS
@@ -104,6 +104,5 @@ fn main() -> Result<(), Box<dyn Error>> {
         "events": events,
         "refusals": refusals,
     });
-    println!("{}", serde_json::to_string_pretty(&protocol)?);
-    Ok(())
+    Ok(serde_json::to_string_pretty(&protocol)?)
 }
