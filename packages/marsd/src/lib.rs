@@ -43,9 +43,10 @@ use crate::context::Context;
 use crate::failure::Failure;
 use crate::output::{OutputFormat, Style};
 
-/// Runs the command that the arguments of this process name.
+/// Runs the command that the arguments of this process name. `app_files` are those of the web app.
 #[tokio::main]
-pub async fn run() -> ExitCode {
+pub async fn run(app_files: app::AppFiles) -> ExitCode {
+    app::provide(app_files);
     cmd::completions::complete_shell_request();
     let cli = match Cli::try_parse() {
         Ok(cli) => cli,

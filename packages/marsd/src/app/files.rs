@@ -1,11 +1,19 @@
 //! The files of the web app, embedded at build time.
 
 use std::io::Read;
+use std::sync::OnceLock;
 
 use flate2::read::GzDecoder;
 
 /// Relative paths and contents. The paths of compressed files end in `.gz`.
-const FILES: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/app_files.rs"));
+pub type AppFiles = &'static [(&'static str, &'static [u8])];
+
+static FILES: OnceLock<AppFiles> = OnceLock::new();
+
+/// Makes these the files that this process serves.
+pub fn provide(files: AppFiles) {
+    FILES.get_or_init(|| files);
+}
 
 #[derive(Debug, Clone, Copy)]
 pub struct File {
@@ -18,7 +26,7 @@ impl File {
     pub fn find(path: &str) -> Option<Self> {
         let path = path.strip_prefix('/')?;
         let (name, bytes) =
-            FILES.iter().find(|(name, _)| name.strip_suffix(".gz").unwrap_or(name) == path)?;
+            FILES.get()?.iter().find(|(name, _)| name.strip_suffix(".gz").unwrap_or(name) == path)?;
         Some(Self { content_type: content_type(path), compressed: name.ends_with(".gz"), bytes })
     }
 

@@ -18,6 +18,7 @@ use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
 use self::files::File;
+pub use self::files::{AppFiles, provide};
 
 /// Shown if marsd was built without the app.
 pub const MISSING: &str = "This marsd was built without the web app. To get it, download a release archive, or \
@@ -173,9 +174,10 @@ mod tests {
     #[test]
     fn missing_files_are_not_served_as_pages() {
         let (_folder, site) = site("http://127.0.0.1:1");
+        assert_eq!(site.respond("/dao/1", true).status(), StatusCode::SERVICE_UNAVAILABLE);
+        provide(&[("index.html", b"<title>Mars</title>")]);
+        assert_eq!(site.respond("/dao/1", true).status(), StatusCode::OK);
         assert_eq!(site.respond("/assets/none.js", true).status(), StatusCode::NOT_FOUND);
-        let page = site.respond("/dao/1", true).status();
-        assert_eq!(page, if is_built_in() { StatusCode::OK } else { StatusCode::SERVICE_UNAVAILABLE });
         assert_eq!(site.respond("/network.json", true).status(), StatusCode::OK);
     }
 }
