@@ -33,7 +33,7 @@ enum Part {
     Commands,
     /// The traces in packages/mars-node/tests/golden
     Trace,
-    /// docs/reference/gas/actions.md
+    /// docs/reference/gas/actions.md, and our side of peers.md
     Gas,
     /// docs/reference/checksums.txt and prebuilt/
     Checksums,

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use mars_node::dev::{Action as Traced, Step, Trace};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 /// Length of the chain's prefix of contract keys: one byte and the contract's address.
@@ -18,6 +18,15 @@ pub struct Cost {
     pub gas: u64,
     /// In order of their start, including queries to contracts.
     pub calls: Vec<Call>,
+}
+
+/// The figures by which two projects are compared.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub struct Totals {
+    pub gas: u64,
+    pub calls: u64,
+    pub storage: u64,
+    pub instructions: u64,
 }
 
 /// A contract call, without the calls that it causes.
@@ -56,6 +65,15 @@ impl Cost {
             Some(own.fold(Call { instructions: step.gas_used, ..call }, Call::add))
         });
         Self { gas: trace.gas_used, calls: calls.collect() }
+    }
+
+    pub fn totals(&self) -> Totals {
+        Totals {
+            gas: self.gas,
+            calls: self.calls.len() as u64,
+            storage: self.sum(|call| call.storage),
+            instructions: self.sum(|call| call.instructions),
+        }
     }
 
     pub fn sum(&self, of: fn(&Call) -> u64) -> u64 {

@@ -22,6 +22,7 @@ mod peers;
 mod stage;
 mod table;
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -29,10 +30,14 @@ use std::process::ExitCode;
 use clap::{Parser, ValueEnum};
 use serde_json::{Map, Value, json};
 
+use cost::Totals;
 use economy::Economy;
 use peers::Peers;
 use stage::{Action, Stage};
 use table::Measured;
+
+/// The gas of the other projects. It is stored because building them takes minutes, and our changes do not affect it.
+const STORED_PEERS: &str = "tools/bench/peers.json";
 
 /// Measures gas.
 #[derive(Parser)]
@@ -108,16 +113,17 @@ async fn main() -> ExitCode {
     let mut all = Map::new();
     let artifacts = args.root.join("artifacts");
     let mut economy = Economy::deploy(&artifacts).await;
+    let compared = has(Part::Actions) || has(Part::Peers);
     let mut ours = vec![];
-    if has(Part::Actions) || has(Part::Peers) {
+    if compared {
         ours = measure(&economy.0, economy.actions()).await;
     }
     economy.add_launch(&artifacts).await;
-    if has(Part::Actions) || has(Part::Peers) {
+    if compared {
         ours.extend(measure(&economy.0, economy.launch_actions()).await);
     }
     economy.add_income(&artifacts).await;
-    if has(Part::Actions) || has(Part::Peers) {
+    if compared {
         ours.extend(measure(&economy.0, economy.income_actions()).await);
     }
     if has(Part::Actions) {
@@ -128,11 +134,19 @@ async fn main() -> ExitCode {
         pages.push(("actions", table::actions(&ours)));
         all.insert("actions".into(), json_of(&ours));
     }
+    let stored = args.root.join(STORED_PEERS);
+    let mut theirs: BTreeMap<String, Totals> = serde_json::from_slice(&fs::read(&stored).unwrap()).unwrap();
     if has(Part::Peers) {
         let peers = Peers::deploy(&args.peers).await;
-        let theirs = measure(&peers.0, peers.actions()).await;
+        let measured = measure(&peers.0, peers.actions()).await;
+        theirs = measured.iter().map(|(name, cost)| ((*name).to_owned(), cost.totals())).collect();
+        if args.update {
+            fs::write(stored, serde_json::to_string_pretty(&theirs).unwrap() + "\n").unwrap();
+        }
+        all.insert("peers".into(), json_of(&measured));
+    }
+    if compared {
         pages.push(("peers", table::peers(&ours, &theirs, &peers::PAIRS)));
-        all.insert("peers".into(), json_of(&theirs));
     }
     if has(Part::Growth) {
         let grown = growth::measure(economy, args.most).await;
@@ -141,15 +155,13 @@ async fn main() -> ExitCode {
     }
 
     let mut stale = false;
-    for (part, text) in &pages {
-        let page = args.root.join("docs/reference/gas").join(part).with_extension("md");
+    for (name, text) in &pages {
+        let page = args.root.join("docs/reference/gas").join(name).with_extension("md");
         if args.update {
             fs::create_dir_all(page.parent().unwrap()).unwrap();
             fs::write(&page, text).unwrap();
         } else if args.check && !is_up_to_date(&page, text) {
-            eprintln!(
-                "bench: docs/reference/gas/{part}.md is stale; if the figures are right, run scripts/bench gas --part {part} --update"
-            );
+            eprintln!("bench: docs/reference/gas/{name}.md is stale; if the figures are right, use --update");
             stale = true;
         }
     }

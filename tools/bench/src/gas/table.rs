@@ -1,8 +1,9 @@
 //! Formats the figures as Markdown tables.
 
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use crate::cost::{Call, Cost};
+use crate::cost::{Call, Cost, Totals};
 
 /// Actions and their gas, in order.
 pub type Measured = Vec<(&'static str, Cost)>;
@@ -101,10 +102,11 @@ pub fn actions(measured: &Measured) -> String {
 }
 
 /// Compares the actions of other projects with ours.
-pub fn peers(ours: &Measured, theirs: &Measured, pairs: &[(&str, &str, &str)]) -> String {
-    let mut text = "# Comparison with other projects\n\nWritten by `scripts/bench gas --part peers --update`, all figures in one run; \
+pub fn peers(ours: &Measured, theirs: &BTreeMap<String, Totals>, pairs: &[(&str, &str, &str)]) -> String {
+    let mut text =
+        "# Comparison with other projects\n\nWritten by `scripts/bench gas --part actions --update`; \
                     [gas](../gas.md) explains the method and how the contracts differ.\n\n"
-        .to_owned();
+            .to_owned();
     head(
         &mut text,
         &[
@@ -120,8 +122,8 @@ pub fn peers(ours: &Measured, theirs: &Measured, pairs: &[(&str, &str, &str)]) -
         ],
     );
     for (peer, theirs_name, ours_name) in pairs {
-        let (theirs, ours) = (found(theirs, theirs_name), found(ours, ours_name));
-        let both = |of: &dyn Fn(&Cost) -> u64| format!("{} / {}", thousands(of(theirs)), thousands(of(ours)));
+        let (theirs, ours) = (theirs[*theirs_name], found(ours, ours_name).totals());
+        let both = |of: fn(Totals) -> u64| format!("{} / {}", thousands(of(theirs)), thousands(of(ours)));
         let cells = [
             (*peer).to_owned(),
             (*theirs_name).to_owned(),
@@ -129,9 +131,9 @@ pub fn peers(ours: &Measured, theirs: &Measured, pairs: &[(&str, &str, &str)]) -
             thousands(theirs.gas),
             thousands(ours.gas),
             format!("{:.3}", ours.gas as f64 / theirs.gas as f64),
-            both(&|cost| cost.calls.len() as u64),
-            both(&|cost| cost.sum(|call| call.storage)),
-            both(&|cost| cost.sum(|call| call.instructions)),
+            both(|totals| totals.calls),
+            both(|totals| totals.storage),
+            both(|totals| totals.instructions),
         ];
         row(&mut text, &cells);
     }
