@@ -10,23 +10,22 @@ env:
   CARGO_INCREMENTAL: 0
 
 jobs:
+  test:
+    permissions:
+      contents: read
+    uses: ./.github/workflows/jobs.yml
+
+  # Without caches, so that the published files depend on the sources alone.
   build:
     permissions:
       contents: read
     runs-on: ubuntu-24.04
-    timeout-minutes: 360
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 20
-      - uses: actions/setup-go@v5
-        with:
-          go-version: stable
-          cache: false
-      - run: scripts/test --all
+      - uses: ./.github/actions/setup
       - run: cargo xtask dist
       - uses: actions/upload-artifact@v4
         with:
@@ -36,7 +35,7 @@ jobs:
 
   # A separate job, so that the build and its dependencies never hold a token that can write.
   publish:
-    needs: build
+    needs: [test, build]
     permissions:
       contents: write
     runs-on: ubuntu-24.04

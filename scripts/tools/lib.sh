@@ -20,5 +20,13 @@ die() { say "$*"; exit 1; }
 # misuse TEXT: reports a wrong command line and exits with code 2.
 misuse() { say "$* (see --help)"; exit 2; }
 
+# step COMMAND...: runs a command and reports its time, or exits if it fails.
+step() {
+    local started=$SECONDS
+    say "$*"
+    "$@" || die "failed: $*"
+    say "$* took $((SECONDS - started)) s"
+}
+
 # usage: prints the comment at the top of the script.
 usage() { awk 'NR == 1 { next } !/^#/ { exit } { sub(/^# ?/, ""); print }' "$script_file"; }

@@ -1,0 +1,38 @@
+# What the jobs in ci/jobs share. A job is a list of steps, and builds everything that they need.
+# shellcheck shell=bash
+set -euo pipefail
+source "$(dirname "${BASH_SOURCE[0]}")/../scripts/tools/lib.sh"
+case ${1-} in '') ;; -h | --help) usage; exit ;; *) misuse "expected no argument" ;; esac
+cd "$root"
+
+# Builds the web app, marsd and the contracts, for steps that use them. Those steps then find marsd in MARSD.
+build_marsd() {
+    step app/build
+    MARSD=$(scripts/tools/marsd)
+    export MARSD
+    step scripts/tools/artifacts
+}
+
+scratch=$(mktemp --directory)
+declare -A lanes=()
+trap 'kill -TERM -- "${lanes[@]/#/-}" 2>/dev/null || true; wait; rm -rf "$scratch"' EXIT
+
+# lane FUNCTION: starts some steps in the background, in a process group that the trap can stop as a whole.
+lane() {
+    set -m
+    "$1" >"$scratch/$1.log" 2>&1 </dev/null &
+    lanes[$1]=$!
+    set +m
+}
+
+# Waits for the lanes, prints their output, and fails if any of them did.
+join_lanes() {
+    local name failed=()
+    for name in "${!lanes[@]}"; do
+        say "waiting for the lane $name"
+        wait "${lanes[$name]}" || failed+=("$name")
+        unset "lanes[$name]"
+        cat "$scratch/$name.log"
+    done
+    [ ${#failed[@]} = 0 ] || die "failed lanes: ${failed[*]}"
+}
