@@ -6,7 +6,8 @@
 #
 # shellcheck shell=bash disable=SC2154 # root and work
 
-cache=$root/target/compose
+cache=${CARGO_TARGET_DIR:-$root/target}/compose
+compose_version=2.40.1
 image=debian:bookworm-slim
 cgroup=mars-compose-$$
 private_engine='' own_image=''
@@ -85,16 +86,14 @@ start_engine() {
 }
 
 install_compose() {
-    local module=$root/ci/bootstrap/compose-cli stamp version
-    version=$(sed --quiet 's/^require .* //p' "$module"/go.mod)
-    stamp=$(cat "$module"/go.* | sha256sum | cut -d' ' -f1)
-    if [ "$(cat "$cache/docker-compose.stamp" 2>/dev/null)" != "$stamp" ]; then
-        say "building docker compose, which takes a few minutes"
-        (cd "$module" && CGO_ENABLED=0 go build -mod=readonly -trimpath -ldflags "-s -w -X github.com/docker/compose/v2/internal.Version=$version" \
-            -o "$cache/docker-compose" github.com/docker/compose/v2/cmd)
-        echo "$stamp" >"$cache/docker-compose.stamp"
+    local prefix=$cache/compose-$compose_version
+    if [ ! -e "$prefix/bin/docker-compose" ]; then
+        command -v micromamba >/dev/null || die "docker compose is missing; install it, or put micromamba on the PATH"
+        say "downloading docker compose from conda-forge"
+        micromamba create --quiet --yes --prefix "$prefix" --override-channels --channel conda-forge --no-deps \
+            "docker-compose=$compose_version" >&2
     fi
-    cp "$cache/docker-compose" "$work/config/cli-plugins/"
+    cp "$prefix/bin/docker-compose" "$work/config/cli-plugins/"
 }
 
 create_image() {
