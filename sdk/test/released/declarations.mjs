@@ -1,0 +1,153 @@
+// Reads what a package exports from its declaration files.
+//
+// A type is `{ kind, parts }`. A "struct" has `fields`, a "function" has `parameters` and a `result`, and an
+// "alias" has a `target()`. Any other kind, such as "string", "array" or "Promise", is defined by its parts.
+
+import { posix } from "node:path";
+import { parseAst } from "vitest/node";
+
+/** Statements by text, because most files are the same in the packages that are compared. */
+const parsed = new Map();
+
+const type = (kind, parts = []) => ({ kind, parts });
+
+/** The exports by import path and name, like `mars-sdk/signing Sender`. `files` has the text of each file. */
+export function readExports(files) {
+  const modules = new Map();
+  const load = (path) => {
+    if (!modules.has(path)) modules.set(path, readModule(path, files[path], load));
+    return modules.get(path);
+  };
+  const manifest = JSON.parse(files["package.json"]);
+  const found = new Map();
+  for (const [entry, target] of Object.entries(manifest.exports)) {
+    const pattern = new RegExp(`^${declarationFile(".", target).replace("*", "(.+)")}$`);
+    for (const [path, star] of Object.keys(files).flatMap((path) => [pattern.exec(path)].filter(Boolean))) {
+      const from = posix.join(manifest.name, entry.replace("*", star));
+      for (const [name, exported] of load(path)()) found.set(`${from} ${name}`, exported);
+    }
+  }
+  return found;
+}
+
+const declarationFile = (folder, specifier) => posix.join(folder, specifier).replace(/\.js$/, ".d.ts");
+
+/** Returns a function that lists the exports, because modules import each other. */
+function readModule(path, text, load) {
+  if (!parsed.has(text)) parsed.set(text, parseAst(text, { lang: "dts" }).body);
+  const statements = parsed.get(text);
+  const exportsOf = (source) => load(declarationFile(posix.dirname(path), source.value))();
+  const declared = new Map();
+
+  const named = (name) => {
+    if (declared.has(name)) return declared.get(name);
+    const [local, member] = name.split(".");
+    for (const { source, specifiers } of statements.filter((node) => node.type === "ImportDeclaration")) {
+      const specifier = specifiers.find((each) => each.local.name === local);
+      if (specifier && source.value.startsWith("."))
+        return exportsOf(source).get(member ?? specifier.imported.name);
+    }
+    // A type parameter, or a type of the language or of another package.
+    return { type: type(name) };
+  };
+
+  const exported = [];
+  for (const statement of statements) {
+    const node = statement.declaration ?? statement;
+    for (const each of node.declarations ?? (node.id ? [node] : [])) {
+      let target;
+      const alias = { kind: "alias", target: () => (target ??= read(each, named)) };
+      declared.set(each.id.name, { type: alias, isValue: !/^TS(TypeAlias|Interface)/.test(each.type) });
+      if (node !== statement) exported.push(each.id.name);
+    }
+  }
+
+  const reexports = ({ type, source, specifiers, exportKind }) => {
+    if (!type.startsWith("Export")) return [];
+    const entries =
+      specifiers?.map((each) => {
+        const { name } = each.local;
+        return [each.exported.name, source ? exportsOf(source).get(name) : named(name), each.exportKind];
+      }) ?? exportsOf(source);
+    return [...entries].map(([name, found, kind]) => [
+      name,
+      [exportKind, kind].includes("type") ? { type: found.type } : found,
+    ]);
+  };
+  let all;
+  return () =>
+    (all ??= new Map([...exported.map((name) => [name, named(name)]), ...statements.flatMap(reexports)]));
+}
+
+function read(node, named) {
+  const of = (part) => (part ? read(part, named) : type("void"));
+  const fields = (members) =>
+    new Map(
+      members
+        .filter((member) => member.accessibility !== "private")
+        .map((member) => [
+          `${member.static ? "static " : ""}${member.key.name ?? member.key.value}`,
+          { optional: member.optional, type: of(member) },
+        ]),
+    );
+  switch (node.type) {
+    case "TSTypeAliasDeclaration":
+    case "TSTypeAnnotation":
+    case "TSPropertySignature":
+    case "PropertyDefinition":
+      return of(node.typeAnnotation);
+    case "VariableDeclarator":
+      return node.init ? type(typeof node.init.value) : of(node.id.typeAnnotation);
+    case "MethodDefinition":
+      return of(node.kind === "get" ? node.value.returnType : node.value);
+    case "TSDeclareFunction":
+    case "TSEmptyBodyFunctionExpression":
+    case "TSFunctionType":
+    case "TSMethodSignature":
+      return {
+        ...type(
+          "function",
+          node.typeParameters?.params.map((each) => of(each.constraint)),
+        ),
+        parameters: node.params.map((each) => ({
+          optional: each.optional || each.type === "RestElement",
+          type: of(each.typeAnnotation),
+        })),
+        result: of(node.returnType),
+      };
+    case "ClassDeclaration":
+      return {
+        ...type("struct", node.superClass ? [named(node.superClass.name).type] : []),
+        fields: fields(node.body.body),
+        isClass: true,
+      };
+    case "TSTypeLiteral":
+      return { ...type("struct"), fields: fields(node.members) };
+    case "TSTypeReference": {
+      const { name, left, right } = node.typeName;
+      const parts = node.typeArguments?.params.map(of);
+      if (name === "Record" && parts[1].kind === "never") return { ...type("struct"), fields: new Map() };
+      const found = named(name ?? `${left.name}.${right.name}`).type;
+      return parts ? type("generic", [found, ...parts]) : found;
+    }
+    case "TSUnionType":
+      return type("union", node.types.map(of));
+    case "TSIntersectionType":
+      return type("intersection", node.types.map(of));
+    case "TSArrayType":
+      return type("array", [of(node.elementType)]);
+    case "TSTupleType":
+      return type("tuple", node.elementTypes.map(of));
+    case "TSIndexedAccessType":
+      return type("lookup", [of(node.objectType), of(node.indexType)]);
+    case "TSTypeOperator":
+      return type(node.operator, [of(node.typeAnnotation)]);
+    case "TSLiteralType":
+      return type(JSON.stringify(node.literal.value));
+    default: {
+      const keyword = /^TS(\w+)Keyword$/.exec(node.type)?.[1];
+      if (keyword === undefined) throw new Error(`declarations.mjs cannot read a ${node.type} yet`);
+      return type(keyword.toLowerCase());
+    }
+  }
+}
