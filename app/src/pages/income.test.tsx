@@ -65,6 +65,12 @@ test("membership shows what is worn, and what one can get", () => {
   expect(text).toMatch(/Your membership boost is 13\s%/);
   expect(text).toContain("250 USDM · 80 left");
   expect(text).toContain("You have reached the limit per account.");
+
+  const unknown = new Error(
+    "Error parsing into type QueryMsg: unknown variant `drops_without_art`, expected",
+  );
+  const older = { ...membership, drops_without_art: unknown, drops: { drops: [drop] } };
+  expect(textOf(<Membership />, { answers: { membership: older }, now: NOW, address: YOU })).toBe(text);
 });
 
 const link = (id: string) =>

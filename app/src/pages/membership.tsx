@@ -24,7 +24,7 @@ export default function Membership() {
   const worn = useAnswer(
     address === undefined ? undefined : network.query("membership", { worn: { account: address } }),
   ).value;
-  const drops = network.query("membership", { drops_without_art: { limit: 100 } });
+  const { query, drops } = useDrops();
   return (
     <>
       <div className="lead">
@@ -47,7 +47,7 @@ export default function Membership() {
         <section>
           <h2>{t("Available drops")}</h2>
           <Answer
-            of={useAnswer(drops)}
+            of={drops}
             empty={t("There are no drops yet.")}
             hasContent={({ drops }) => drops.length > 0}
           >
@@ -60,12 +60,21 @@ export default function Membership() {
             )}
           </Answer>
           <div className="more">
-            <Source of={[drops]} name={t("the drops")} />
+            <Source of={[query]} name={t("the drops")} />
           </div>
         </section>
       </div>
     </>
   );
+}
+
+/** All drops. A contract from before 0.16.0 can list them only with their art. */
+function useDrops() {
+  const { network } = useApp();
+  const withoutArt = network.query("membership", { drops_without_art: { limit: 100 } });
+  const isOlder = useAnswer(withoutArt).error?.includes("unknown variant `drops_without_art`");
+  const query = isOlder ? network.query("membership", { drops: { limit: 100 } }) : withoutArt;
+  return { query, drops: useAnswer(query) };
 }
 
 /** The tokens of an account. Pictures are large and hardly change, so they are read once per transaction. */

@@ -8,10 +8,20 @@ import { network } from "./network";
 
 /** Answers by contract and query. A function gets the fields of the query; an error makes it fail. `bank` has coins by denom. */
 export type Answers = Record<string, Record<string, unknown>>;
-type Scene = { answers: Answers; now: number; address?: string; hash?: string; path?: string };
+type Scene = {
+  answers: Answers;
+  now: number;
+  address?: string;
+  hash?: string;
+  path?: string;
+  listsTokens?: boolean;
+};
 
 /** The text of a page, where the contracts answer like this at the time `now`. */
-export function textOf(page: ReactNode, { answers, now, address, hash = "", path = "/" }: Scene): string {
+export function textOf(
+  page: ReactNode,
+  { answers, now, address, hash = "", path = "/", listsTokens }: Scene,
+): string {
   const answer = (key: string) => {
     if (key.startsWith("coins "))
       return answers.bank && { value: new Map(Object.entries(answers.bank)), height: 1 };
@@ -32,12 +42,15 @@ export function textOf(page: ReactNode, { answers, now, address, hash = "", path
       block: { height: 1, time: now },
       connection: "live",
     },
-    link: { wallet: address === undefined ? { state: "idle" } : { state: "connected", account } },
+    link: {
+      wallet: address === undefined ? { state: "idle" } : { state: "connected", account },
+      listsTokens,
+    },
     transactions: { progress: () => undefined },
   } as unknown as App;
   Object.assign(globalThis, {
     matchMedia: () => ({ matches: false }),
-    sessionStorage: { getItem: () => null },
+    sessionStorage: globalThis.sessionStorage ?? { getItem: () => null },
     location: { search: "", pathname: "/", href: `http://app.test/${hash}` },
   });
   const html = renderToStaticMarkup(
