@@ -1,7 +1,7 @@
 //go:build tools
 
-// Package engine pins the version of wasmd. It imports wasmd's command so that go.mod and go.sum cover all
-// its dependencies. engine/build builds the imported command directly.
+// Package engine imports the command of stock wasmd, so that go.mod and go.sum cover all its dependencies.
+// engine/build builds that command directly.
 package engine
 
 import _ "github.com/CosmWasm/wasmd/cmd/wasmd"

@@ -82,6 +82,13 @@ create_chain() {
     done
 }
 
+# accept_future_blocks HOME: lets a node accept blocks that engine/bin/clock dates ahead, by up to 2^32 seconds. CometBFT
+# allows a minute. The file of an older chain lacks the setting.
+accept_future_blocks() {
+    sed --in-place --expression '/^block_time_tolerance = /d' \
+        --expression '/^\[consensus\]/a block_time_tolerance = "1200000h"' "$1/config/config.toml"
+}
+
 # configure HOME: changes the settings of a node.
 configure() {
     local config=$1/config/config.toml app=$1/config/app.toml

@@ -1,0 +1,152 @@
+package main
+
+import (
+	"encoding/json"
+	"math/rand"
+	"testing"
+	"time"
+
+	"cosmossdk.io/log"
+	"cosmossdk.io/math"
+	wasmd "github.com/CosmWasm/wasmd/app"
+	abci "github.com/cometbft/cometbft/abci/types"
+	cmtproto "github.com/cometbft/cometbft/proto/tendermint/types"
+	dbm "github.com/cosmos/cosmos-db"
+	"github.com/cosmos/cosmos-sdk/baseapp"
+	"github.com/cosmos/cosmos-sdk/crypto/keys/ed25519"
+	"github.com/cosmos/cosmos-sdk/crypto/keys/secp256k1"
+	"github.com/cosmos/cosmos-sdk/testutil/sims"
+	sdk "github.com/cosmos/cosmos-sdk/types"
+	authtypes "github.com/cosmos/cosmos-sdk/x/auth/types"
+	banktypes "github.com/cosmos/cosmos-sdk/x/bank/types"
+	genutiltypes "github.com/cosmos/cosmos-sdk/x/genutil/types"
+	stakingtypes "github.com/cosmos/cosmos-sdk/x/staking/types"
+	"github.com/stretchr/testify/require"
+)
+
+const (
+	chainID = "test-1"
+	gas     = 2_000_000
+)
+
+var (
+	key       = secp256k1.GenPrivKeyFromSecret([]byte("holder"))
+	consensus = ed25519.GenPrivKeyFromSecret([]byte("validator")).PubKey()
+	// The holder has all coins, and operates the only validator.
+	holder    = sdk.AccAddress(key.PubKey().Address())
+	validator = sdk.ValAddress(holder)
+)
+
+// chain is an app without consensus. Its blocks hold whatever a test proposes, as a dishonest validator's could.
+type chain struct {
+	*wasmd.WasmApp
+	t  *testing.T
+	db dbm.DB
+}
+
+// program starts an app on a database.
+type program func(*testing.T, dbm.DB) *wasmd.WasmApp
+
+func ours(t *testing.T, db dbm.DB) *wasmd.WasmApp {
+	settings := sims.NewAppOptionsWithFlagHome(t.TempDir())
+	app, err := open(log.NewNopLogger(), db, nil, latest, settings, baseapp.SetChainID(chainID))
+	require.NoError(t, err)
+	return app
+}
+
+func stock(t *testing.T, db dbm.DB) *wasmd.WasmApp {
+	ourPlans := wasmd.Upgrades
+	defer func() { wasmd.Upgrades = ourPlans }()
+	wasmd.Upgrades = nil
+	settings := sims.NewAppOptionsWithFlagHome(t.TempDir())
+	return wasmd.NewWasmApp(log.NewNopLogger(), db, nil, true, settings, nil, baseapp.SetChainID(chainID))
+}
+
+func coins(t *testing.T, text string) sdk.Coins {
+	parsed, err := sdk.ParseCoinsNormalized(text)
+	require.NoError(t, err)
+	return parsed
+}
+
+// launch starts a chain with these fee coins.
+func launch(t *testing.T, start program, listed ...string) *chain {
+	db := dbm.NewMemDB()
+	c := &chain{start(t, db), t, db}
+	codec, genesis := c.AppCodec(), c.DefaultGenesis()
+
+	accounts := authtypes.GenesisAccounts{authtypes.NewBaseAccountWithAddress(holder)}
+	genesis[authtypes.ModuleName] = codec.MustMarshalJSON(authtypes.NewGenesisState(authtypes.DefaultParams(), accounts))
+	bank := banktypes.DefaultGenesisState()
+	funds := coins(t, "1000000000junk,1000000000scrap,1000000000stake,1000000000uusdm,1000000000uxms")
+	bank.Balances = []banktypes.Balance{{Address: holder.String(), Coins: funds}}
+	for _, denom := range listed {
+		bank.SendEnabled = append(bank.SendEnabled, banktypes.SendEnabled{Denom: denom, Enabled: true})
+	}
+	genesis[banktypes.ModuleName] = codec.MustMarshalJSON(bank)
+	// As on the Mars chain, nothing is minted.
+	genesis["mint"] = json.RawMessage(`{"minter": {"inflation": "0", "annual_provisions": "0"}, "params": {
+		"mint_denom": "stake", "inflation_rate_change": "0", "inflation_max": "0", "inflation_min": "0",
+		"goal_bonded": "0.67", "blocks_per_year": "1"}}`)
+
+	tenth := math.LegacyNewDecWithPrec(1, 1)
+	create, err := stakingtypes.NewMsgCreateValidator(validator.String(), consensus, sdk.NewInt64Coin("stake", 7_000_000),
+		stakingtypes.Description{Moniker: "only"}, stakingtypes.NewCommissionRates(tenth, tenth, tenth), math.OneInt())
+	require.NoError(t, err)
+	gentxs := genutiltypes.NewGenesisStateFromTx(c.TxConfig().TxJSONEncoder(), []sdk.Tx{c.signAt(0, nil, create)})
+	genesis[genutiltypes.ModuleName] = codec.MustMarshalJSON(gentxs)
+
+	state, err := json.Marshal(genesis)
+	require.NoError(t, err)
+	_, err = c.InitChain(&abci.RequestInitChain{ChainId: chainID, ConsensusParams: sims.DefaultConsensusParams, AppStateBytes: state})
+	require.NoError(t, err)
+	c.block()
+	return c
+}
+
+// state reads and writes the state of the last block.
+func (c *chain) state() sdk.Context {
+	return c.NewUncachedContext(false, cmtproto.Header{Height: c.LastBlockHeight()})
+}
+
+func (c *chain) signAt(sequence uint64, fee sdk.Coins, messages ...sdk.Msg) sdk.Tx {
+	tx, err := sims.GenSignedMockTx(rand.New(rand.NewSource(1)), c.TxConfig(), messages, fee, gas, chainID,
+		[]uint64{0}, []uint64{sequence}, key)
+	require.NoError(c.t, err)
+	return tx
+}
+
+// sign returns the holder's next transaction.
+func (c *chain) sign(fee sdk.Coins, messages ...sdk.Msg) []byte {
+	sequence := c.AccountKeeper.GetAccount(c.state(), holder).GetSequence()
+	bytes, err := c.TxConfig().TxEncoder()(c.signAt(sequence, fee, messages...))
+	require.NoError(c.t, err)
+	return bytes
+}
+
+func (c *chain) payment(fee sdk.Coins) []byte {
+	return c.sign(fee, banktypes.NewMsgSend(holder, holder, coins(c.t, "1uusdm")))
+}
+
+func (c *chain) finalize(txs ...[]byte) (*abci.ResponseFinalizeBlock, error) {
+	height := c.LastBlockHeight() + 1
+	vote := abci.VoteInfo{Validator: abci.Validator{Address: consensus.Address(), Power: 7}, BlockIdFlag: cmtproto.BlockIDFlagCommit}
+	return c.FinalizeBlock(&abci.RequestFinalizeBlock{
+		Height: height, Time: time.Unix(height, 0), Txs: txs, DecidedLastCommit: abci.CommitInfo{Votes: []abci.VoteInfo{vote}},
+	})
+}
+
+// block executes and commits a block.
+func (c *chain) block(txs ...[]byte) []*abci.ExecTxResult {
+	response, err := c.finalize(txs...)
+	require.NoError(c.t, err)
+	_, err = c.Commit()
+	require.NoError(c.t, err)
+	return response.TxResults
+}
+
+// succeed executes a transaction in a block of its own, and returns the gas that it used.
+func (c *chain) succeed(tx []byte) int64 {
+	result := c.block(tx)[0]
+	require.Zero(c.t, result.Code, result.Log)
+	return result.GasUsed
+}

@@ -1,0 +1,36 @@
+// Command marschaind is the node of the Mars chain, and the client of its validators and multisig signers.
+//
+// It runs wasmd's app unchanged, and adds a rule for fees and the chain's upgrade plans. engine/build sets the
+// address prefix, the home folder and the version when it links the program.
+package main
+
+import (
+	"fmt"
+	"os"
+
+	wasmd "github.com/CosmWasm/wasmd/app"
+	wasmtypes "github.com/CosmWasm/wasmd/x/wasm/types"
+	servercmd "github.com/cosmos/cosmos-sdk/server/cmd"
+	sdk "github.com/cosmos/cosmos-sdk/types"
+)
+
+// The SDK keeps the address format in a global, which must be set before anything encodes an address.
+func init() {
+	addresses := sdk.GetConfig()
+	addresses.SetAddressVerifier(wasmtypes.VerifyAddressLen())
+	addresses.SetBech32PrefixForAccount(wasmd.Bech32PrefixAccAddr, wasmd.Bech32PrefixAccPub)
+	addresses.SetBech32PrefixForConsensusNode(wasmd.Bech32PrefixConsAddr, wasmd.Bech32PrefixConsPub)
+	addresses.SetBech32PrefixForValidator(wasmd.Bech32PrefixValAddr, wasmd.Bech32PrefixValPub)
+	addresses.Seal()
+}
+
+func main() {
+	root, err := rootCommand()
+	if err == nil {
+		err = servercmd.Execute(root, "", wasmd.DefaultNodeHome)
+	}
+	if err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+}
