@@ -192,6 +192,12 @@ impl Chain {
         })
     }
 
+    /// The name of the application that the node runs, such as `WasmApp` for stock wasmd.
+    pub async fn app_name(&self) -> Result<String> {
+        let info: Value = self.call("abci_info", json!({})).await?;
+        Ok(info.pointer("/response/data").and_then(Value::as_str).unwrap_or_default().into())
+    }
+
     /// Whether the node is waiting for transactions before it produces the next block. Nodes that produce
     /// blocks at an interval are in this state only briefly.
     pub async fn waits_for_txs(&self) -> Result<bool> {

@@ -14,7 +14,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 use crate::failure::Failure;
 use crate::figures::{decimal, length};
 use crate::mars_chain::rules::Rules;
-use crate::mars_chain::{USDM, XMS};
+use crate::mars_chain::{USDM, XMS, voucher};
 
 const MIN_MAINNET_OPERATORS: usize = 10;
 /// The size of the active set.
@@ -35,7 +35,7 @@ pub struct ChainFile {
     /// The folder of the contracts.
     pub artifacts: PathBuf,
     pub deployer: String,
-    /// Who may upload code, besides the deployer.
+    /// Who may upload code without a vote.
     #[serde(default)]
     pub uploaders: Vec<String>,
     pub operators: Vec<String>,
@@ -48,6 +48,9 @@ pub struct ChainFile {
     /// Each address's starting balance for fees.
     #[serde(deserialize_with = "xms")]
     pub fee_money: Uint128,
+    /// IBC paths of the coins that pay fees besides USDM, XMS and the test coins.
+    #[serde(default)]
+    pub fee_vouchers: Vec<String>,
     #[serde(default)]
     pub apis: Apis,
     #[serde(default)]
@@ -89,10 +92,16 @@ impl ChainFile {
     pub fn load(path: &Path) -> Result<Self, Failure> {
         let mut file: Self = document::load("chain file", path)?;
         file.artifacts = path.parent().unwrap_or(path).join(&file.artifacts);
-        [Self::check_names, Self::check_addresses, Self::check_stakes, Self::check_test_coins]
-            .into_iter()
-            .try_for_each(|check| check(&file))
-            .map_err(|reason| Failure::config(format!("chain file {}: {reason}", path.display())))?;
+        [
+            Self::check_names,
+            Self::check_addresses,
+            Self::check_stakes,
+            Self::check_test_coins,
+            Self::check_vouchers,
+        ]
+        .into_iter()
+        .try_for_each(|check| check(&file))
+        .map_err(|reason| Failure::config(format!("chain file {}: {reason}", path.display())))?;
         Ok(file)
     }
 
@@ -103,6 +112,13 @@ impl ChainFile {
     /// Every address of the file, the deployer first.
     pub fn addresses(&self) -> impl Iterator<Item = &String> {
         std::iter::once(&self.deployer).chain(&self.uploaders).chain(&self.operators).chain(&self.accounts)
+    }
+
+    /// The denoms in which a fee can be paid.
+    pub fn fee_coins(&self) -> BTreeSet<String> {
+        let test_coins = self.test_coins.iter().map(|coin| coin.denom.clone());
+        let vouchers = self.fee_vouchers.iter().map(|path| voucher(path));
+        [USDM.denom, XMS.denom].map(String::from).into_iter().chain(test_coins).chain(vouchers).collect()
     }
 
     /// The XMS that an address has in the genesis.
@@ -186,6 +202,23 @@ impl ChainFile {
             ));
         }
         Ok(())
+    }
+
+    fn check_vouchers(&self) -> Result<(), String> {
+        let is_path = |path: &str| {
+            let hop = path.strip_prefix("transfer/channel-").and_then(|rest| rest.split_once('/'));
+            hop.is_some_and(|(number, denom)| {
+                number.parse::<u64>().is_ok_and(|parsed| parsed.to_string() == number)
+                    && coin::is_denom(denom)
+                    && !denom.starts_with("ibc/")
+            })
+        };
+        match self.fee_vouchers.iter().find(|path| !is_path(path)) {
+            Some(path) => {
+                Err(format!("{path:?} in fee_vouchers is not a path like transfer/channel-0/uusdc"))
+            }
+            None => Ok(()),
+        }
     }
 
     fn check_test_coins(&self) -> Result<(), String> {

@@ -13,7 +13,7 @@ use crate::failure::Failure;
 use crate::input;
 use crate::mars_chain::file::{ChainFile, NetworkType, TestCoin};
 use crate::mars_chain::gentx::Gentx;
-use crate::mars_chain::rules::{MAX_BLOCK_GAS, Rules};
+use crate::mars_chain::rules::{DISABLED_MESSAGES, MAX_BLOCK_GAS, Rules};
 use crate::mars_chain::{USDM, XMS};
 
 /// The state of wasmd's modules, as far as it depends on neither the chain file nor the [`Rules`].
@@ -25,6 +25,7 @@ pub fn build(file: &ChainFile, gentxs: &[Gentx]) -> Result<Value, Failure> {
     let state = json!({
         "auth": {"accounts": accounts(file)},
         "bank": bank(file),
+        "circuit": {"disabled_type_urls": DISABLED_MESSAGES},
         "genutil": {"gen_txs": gentxs},
         "wasm": wasm(file)?,
     });
@@ -92,16 +93,20 @@ fn bank(file: &ChainFile) -> Value {
     };
     let metadata = |Asset { denom_units, base, display, name, symbol, .. }| json!({"denom_units": denom_units, "base": base, "display": display, "name": name, "symbol": symbol});
     let assets = [USDM.asset(), XMS.asset()].into_iter().chain(file.test_coins.iter().map(TestCoin::asset));
+    // The node takes these entries as its list of fee coins. Other coins can be sent too.
+    let enabled = |denom: String| json!({"denom": denom, "enabled": true});
     json!({
+        "send_enabled": file.fee_coins().into_iter().map(enabled).collect::<Value>(),
         "balances": file.addresses().map(balance).collect::<Value>(),
         "denom_metadata": assets.map(metadata).collect::<Value>(),
     })
 }
 
-/// Stores and pins every code. After the genesis, pinning takes a vote.
+/// Stores and pins every code, so the deployer need not upload any. After the genesis, pinning takes a vote. The bridge is
+/// only for chains without coins.
 fn wasm(file: &ChainFile) -> Result<Value, Failure> {
     let mut codes: Vec<Vec<u8>> = Vec::new();
-    for contract in Contract::ALL {
+    for contract in Contract::ALL.into_iter().filter(|contract| *contract != Contract::Bridge) {
         let path = file.artifacts.join(contract.info().wasm);
         let code = input::wasm(&path)?;
         if !code.starts_with(b"\0asm") {
@@ -122,9 +127,9 @@ fn wasm(file: &ChainFile) -> Result<Value, Failure> {
         });
         json!({"code_id": id.to_string(), "code_info": info, "code_bytes": Binary::new(code), "pinned": true})
     };
-    let uploaders: Vec<&String> = std::iter::once(&file.deployer).chain(&file.uploaders).collect();
+    let permission = if file.uploaders.is_empty() { "Nobody" } else { "AnyOfAddresses" };
     Ok(json!({
-        "params": {"code_upload_access": {"permission": "AnyOfAddresses", "addresses": uploaders}},
+        "params": {"code_upload_access": {"permission": permission, "addresses": file.uploaders}},
         "codes": (1..).zip(codes).map(stored).collect::<Value>(),
         "sequences": sequences,
     }))

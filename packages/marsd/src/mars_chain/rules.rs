@@ -8,6 +8,18 @@ const DAY: u64 = 86_400;
 /// Twice the largest transaction of a deployment.
 pub const MAX_BLOCK_GAS: u64 = 50_000_000;
 
+/// Messages that the protocol does not use, and with which a stranger could cheaply jam the chain or an account.
+pub const DISABLED_MESSAGES: [&str; 5] = [
+    // Adds any coins to a validator's rewards, which every staker must withdraw at once.
+    "/cosmos.distribution.v1beta1.MsgDepositValidatorRewardsPool",
+    // Every block rereads the ended proposals, for two weeks.
+    "/cosmos.group.v1.MsgSubmitProposal",
+    // These can make somebody else's unused address too large to read with a block's gas.
+    "/cosmos.vesting.v1beta1.MsgCreatePeriodicVestingAccount",
+    "/cosmos.vesting.v1beta1.MsgCreatePermanentLockedAccount",
+    "/cosmos.vesting.v1beta1.MsgCreateVestingAccount",
+];
+
 /// For each parameter, more is safer. Periods are in seconds, and deposits in base units of the staking coin.
 #[derive(Debug, Clone, Copy)]
 pub struct Rules {

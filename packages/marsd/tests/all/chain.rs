@@ -1,4 +1,4 @@
-//! `marsd chain`. `ci/network --mars-chain` runs what it writes on wasmd.
+//! `marsd chain`. `ci/network --mars-chain` runs what it writes.
 
 use std::fs;
 
@@ -61,7 +61,8 @@ fn a_mainnet_has_fixed_supplies_slow_votes_and_pinned_codes() {
     let address = |byte: u8| mars_codec::address::encode("usdm", &[byte; 20]);
     let operators: Vec<String> = (1..=10).map(address).collect();
     let launch = Launch::with(
-        json!({"network_type": "mainnet", "bech32_prefix": "usdm", "deployer": address(0), "operators": operators}),
+        json!({"network_type": "mainnet", "bech32_prefix": "usdm", "deployer": address(0), "operators": operators,
+            "fee_vouchers": ["transfer/channel-0/uusdc"]}),
     );
     launch.0.result(&["chain", "genesis", &launch.path("chain"), "--out", &launch.path("")]);
     let state = &launch.read("draft-genesis.json")["app_state"];
@@ -76,10 +77,28 @@ fn a_mainnet_has_fixed_supplies_slow_votes_and_pinned_codes() {
     assert!(balances[1..].iter().all(|one| one["coins"] == json!([coin(100_010_000_000, "uxms")])));
     assert_eq!(state["gov"]["params"]["expedited_voting_period"], "950400s");
     assert_eq!(state["slashing"]["params"]["signed_blocks_window"], "20000");
-    assert_eq!(state["wasm"]["params"]["code_upload_access"]["addresses"], json!([address(0)]));
+    assert_eq!(
+        state["wasm"]["params"]["code_upload_access"],
+        json!({"permission": "Nobody", "addresses": []})
+    );
+    let usdc = "ibc/8E27BA2D5493AF5636760E354E46004562C46AB7EC0CC4C1CA14E9E20E2545B5";
+    let listed = [usdc, "uusdm", "uxms"].map(|denom| json!({"denom": denom, "enabled": true}));
+    assert_eq!(state["bank"]["send_enabled"], json!(listed));
+    assert_eq!(state["circuit"]["disabled_type_urls"].as_array().unwrap().len(), 5);
     let codes = state["wasm"]["codes"].as_array().unwrap();
-    assert_eq!(codes.len(), Contract::ALL.len() - 2, "the three tokens share a code");
+    assert_eq!(codes.len(), Contract::ALL.len() - 3, "the three tokens share a code, and there is no bridge");
     assert!(codes.iter().all(|code| code["pinned"] == true));
+}
+
+#[test]
+fn only_the_uploaders_can_upload() {
+    let uploaders = json!([mars_codec::address::encode("mars", &[1; 20])]);
+    let launch = Launch::with(json!({"uploaders": uploaders}));
+    launch.collect(&GENTXS, Home::result);
+    assert_eq!(
+        launch.read("genesis.json")["app_state"]["wasm"]["params"]["code_upload_access"],
+        json!({"permission": "AnyOfAddresses", "addresses": uploaders})
+    );
 }
 
 #[test]
@@ -116,6 +135,8 @@ fn mistakes_in_the_chain_file_are_refused() {
         (json!({"stake": "1249990XMS"}), "add up to 2,500,000 XMS"),
         (json!({"stake": "100uxms"}), "needs 1 XMS"),
         (json!({"fee_money": "50000XMS"}), "below half of the 200,000 XMS"),
+        (json!({"fee_vouchers": ["uusdc"]}), "not a path like"),
+        (json!({"fee_vouchers": ["transfer/channel-00/uusdc"]}), "not a path like"),
         (json!({"genesis_time": "tomorrow"}), "not a time"),
         (json!({"test_coins": [{"denom": "uusdm", "symbol": "FREE", "decimals": 6, "each": 1}]}), "is taken"),
     ] {

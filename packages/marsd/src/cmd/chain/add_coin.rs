@@ -4,7 +4,6 @@ use mars_client::Error;
 use mars_client::amount::find_asset;
 use mars_client::ibc::TRANSFER_PORT;
 use mars_client::network::{Asset, Network};
-use mars_client::wasm::checksum;
 use mars_codec::coin::is_denom;
 use serde_json::json;
 
@@ -12,7 +11,7 @@ use crate::args::chain::AddCoin;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::mars_chain::network::fee_token;
-use crate::mars_chain::{USDM, XMS};
+use crate::mars_chain::{USDM, XMS, voucher};
 use crate::output::Output;
 use crate::render::table::fields;
 
@@ -96,8 +95,4 @@ impl AddCoin {
         }
         Ok(other_end.channel_id)
     }
-}
-
-fn voucher(path: &str) -> String {
-    format!("ibc/{}", hex::encode_upper(checksum(path.as_bytes())))
 }

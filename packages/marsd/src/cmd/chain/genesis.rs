@@ -36,8 +36,8 @@ pub fn draft(file: &Path, out: &Path) -> Outcome {
     let (path, stake) = (path.display().to_string(), format!("{}{}", file.stake, XMS.denom));
     let text = format!(
         "Wrote {path}. Each operator copies it to HOME/config/genesis.json and runs:\n  \
-         wasmd genesis gentx KEY {stake} --chain-id {} --home HOME",
-        file.chain_id
+         {}chaind genesis gentx KEY {stake} --chain-id {} --home HOME",
+        file.bech32_prefix, file.chain_id
     );
     Ok(Output::new(json!({"genesis": path, "stake": stake}), text).with_brief(stake))
 }

@@ -13,6 +13,7 @@ use mars_client::chain::{Chain, Status};
 use mars_client::deploy::is_for_tests;
 use mars_client::invariants;
 use mars_client::network::{Api, Network};
+use mars_client::proto::cosmos::bank::v1beta1::{QuerySupplyOfRequest, QuerySupplyOfResponse};
 use mars_types::oracle::PricesResponse;
 use mars_types::treasury::AssetsResponse;
 use mars_types::{Contract, oracle, treasury};
@@ -215,12 +216,14 @@ impl Checkup {
             self.record("fee coin", Err("the network file has no fees.fee_tokens".into()));
             return;
         };
-        let supply = chain.supply().await.map_err(|e| e.to_string());
+        // Not the supply of all coins, which anyone can make long.
+        let request = QuerySupplyOfRequest { denom: token.denom.clone() };
+        let supply = chain.query("/cosmos.bank.v1beta1.Query/SupplyOf", &request).await;
         self.record(
             "fee coin",
-            supply.and_then(|coins| {
+            supply.map_err(|e| e.to_string()).and_then(|supply: QuerySupplyOfResponse| {
                 let price = token.gas_price().map_err(|e| e.to_string())?;
-                match coins.iter().any(|coin| coin.denom == token.denom) {
+                match supply.amount.is_some_and(|coin| coin.amount != "0") {
                     true => Ok(format!("{} {} per unit of gas", price.amount, token.denom)),
                     false => Err(format!("the chain has no {}", token.denom)),
                 }

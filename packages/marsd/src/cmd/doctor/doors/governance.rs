@@ -15,13 +15,11 @@ use serde_json::Value;
 
 use super::modules::Modules;
 use super::{Finding, verdict, xms};
+use crate::context::names::DAO;
 use crate::context::{Context, ask};
 use crate::figures::{count, exact_span, length, span};
+use crate::mars_chain::NODE;
 use crate::mars_chain::rules::{MAX_BLOCK_GAS, Rules};
-
-/// The only upgrade for which stock wasmd has a handler. Nodes stop as soon as a plan has this name, because
-/// they take their binary for one that was installed too early.
-const FATAL_PLAN: &str = "v0.60";
 
 pub async fn parameters(chain: &Chain, dao: &ConfigResponse) -> Finding {
     let modules = Modules(chain);
@@ -73,6 +71,10 @@ pub async fn permissions(context: &Context, chain: &Chain) -> Finding {
     if upload.permission() == AccessType::Everybody {
         problems.push("anyone can upload code".into());
     }
+    let deployer = chain.contract_info(&context.network()?.contract(DAO)?.address).await?.creator;
+    if upload.addresses.contains(&deployer) {
+        problems.push(format!("the deployer, {deployer}, can still upload code"));
+    }
     for client in modules.allowed_clients().await?.iter().filter(|client| *client != "07-tendermint") {
         problems.push(format!("IBC clients of the type {client:?} are allowed"));
     }
@@ -81,9 +83,6 @@ pub async fn permissions(context: &Context, chain: &Chain) -> Finding {
     }
     for account in modules.circuit_breakers().await? {
         problems.push(format!("{account} can disable messages, such as the bond's vote"));
-    }
-    for message in modules.disabled_messages().await? {
-        problems.push(format!("{message:?} is disabled"));
     }
     Ok(verdict(problems, format!("{} can upload code", count(length(upload.addresses.len()), "account"))))
 }
@@ -122,17 +121,18 @@ fn vote_option(vote: ChainVote) -> VoteOption {
 
 pub async fn upgrades(chain: &Chain) -> Finding {
     let (modules, mut problems) = (Modules(chain), Vec::new());
+    // Nodes stop as soon as a plan has a name for which they have a handler, because they take their binary for one that
+    // was installed too early.
+    let fatal = if chain.app_name().await? == NODE { "fee-coins" } else { "v0.60" };
     for proposal in chain.open_proposals().await? {
-        if has_fatal_plan(proposal.messages) {
-            problems.push(format!(
-                "proposal {} would halt the chain: its plan is named {FATAL_PLAN}",
-                proposal.id
-            ));
+        if has_plan(proposal.messages, fatal) {
+            problems
+                .push(format!("proposal {} would halt the chain: its plan is named {fatal}", proposal.id));
         }
     }
     let plan = modules.upgrade_plan().await?;
-    if plan.as_ref().is_some_and(|plan| plan.name == FATAL_PLAN) {
-        problems.push(format!("the plan {FATAL_PLAN} halts the chain"));
+    if plan.as_ref().is_some_and(|plan| plan.name == fatal) {
+        problems.push(format!("the plan {fatal} halts the chain"));
     }
     let found = plan.map(|plan| format!("nodes stop for {:?} at height {}", plan.name, plan.height));
     Ok(verdict(problems, found.unwrap_or_else(|| "none is planned".into())))
@@ -145,7 +145,7 @@ struct Upgrade {
     name: String,
 }
 
-fn has_fatal_plan(mut messages: Vec<Any>) -> bool {
+fn has_plan(mut messages: Vec<Any>, name: &str) -> bool {
     let mut plans = Vec::new();
     while let Some(Any { type_url, value }) = messages.pop() {
         match type_url.as_str() {
@@ -158,7 +158,7 @@ fn has_fatal_plan(mut messages: Vec<Any>) -> bool {
             _ => (),
         }
     }
-    plans.iter().any(|plan| plan.name == FATAL_PLAN)
+    plans.iter().any(|plan| plan.name == name)
 }
 
 pub async fn pins(context: &Context, chain: &Chain) -> Finding {
@@ -213,6 +213,7 @@ mod tests {
             let plan = Some(Plan { name: name.into(), info: "?".into(), ..Plan::default() });
             any(&MsgSoftwareUpgrade { authority: String::new(), plan })
         };
+        let has_fatal_plan = |messages| has_plan(messages, "v0.60");
         let mut not_utf8 = upgrade("v0.60");
         *not_utf8.value.last_mut().unwrap() = 0xff;
         assert!(has_fatal_plan(vec![not_utf8]));

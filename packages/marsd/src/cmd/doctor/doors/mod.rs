@@ -1,9 +1,10 @@
 //! Checks the attack paths to the treasury that bypass the MarsDAO: counterfeit coins, the chain's
-//! governance, and its consensus.
+//! governance, and its consensus. Also checks that no stranger can jam the Mars chain.
 
 mod coins;
 mod consensus;
 mod governance;
+mod jams;
 mod modules;
 
 use cosmwasm_std::Uint128;
@@ -55,6 +56,8 @@ async fn of_chain(context: &Context, chain: &Chain) -> Result<Vec<(&'static str,
     Ok(vec![
         ("chain parameters", governance::parameters(chain, &dao).await),
         ("chain permissions", governance::permissions(context, chain).await),
+        ("chain fees", jams::fees(context, chain).await),
+        ("chain messages", jams::messages(chain).await),
         ("chain proposals", governance::proposals(context, chain).await),
         ("chain upgrades", governance::upgrades(chain).await),
         ("bond", consensus::bond(context, chain, &dao).await),

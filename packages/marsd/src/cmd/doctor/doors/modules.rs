@@ -152,6 +152,14 @@ impl Modules<'_> {
         }
     }
 
+    /// The denoms that the Mars chain's node accepts as a fee.
+    pub async fn fee_coins(&self) -> Result<Vec<String>> {
+        let request = |page| bank::QuerySendEnabledRequest { denoms: vec![], pagination: Some(page) };
+        let split = |page: bank::QuerySendEnabledResponse| (page.send_enabled, page.pagination);
+        let entries = self.all("/cosmos.bank.v1beta1.Query/SendEnabled", request, split).await?;
+        Ok(entries.into_iter().filter(|entry| entry.enabled).map(|entry| entry.denom).collect())
+    }
+
     /// Who can mint a denom of the token factory. Empty if nobody can.
     pub async fn factory_admin(&self, denom: &str) -> Result<String> {
         let path = "/osmosis.tokenfactory.v1beta1.Query/DenomAuthorityMetadata";
