@@ -173,12 +173,12 @@ impl From<VmError> for WasmCheckError {
     }
 }
 
-/// Checks that a chain with wasmd 0.61 would store this contract: its size, the static checks of the virtual
-/// machine with their default limits, and whether it compiles.
+/// Checks the size of a contract, and runs the static checks of the virtual machine with their default limits.
+/// This takes a fraction of the time of [`check`], and misses only instructions that the compiler refuses.
 ///
 /// # Errors
 /// The first reason to reject the contract.
-pub fn check(wasm: &[u8]) -> Result<Report, WasmCheckError> {
+pub fn check_without_compiling(wasm: &[u8]) -> Result<(), WasmCheckError> {
     if !wasm.starts_with(b"\0asm") {
         let detail = "a module starts with the bytes 00 61 73 6d".to_owned();
         return Err(WasmCheckError::Refused { cause: Cause::NotWasm, detail });
@@ -187,7 +187,16 @@ pub fn check(wasm: &[u8]) -> Result<Report, WasmCheckError> {
         return Err(WasmCheckError::TooLarge { size: wasm.len(), limit: SIZE_LIMIT });
     }
     let available: HashSet<String> = CAPABILITIES.iter().map(ToString::to_string).collect();
-    check_wasm(wasm, &available, &WasmLimits::default(), Logger::Off)?;
+    Ok(check_wasm(wasm, &available, &WasmLimits::default(), Logger::Off)?)
+}
+
+/// Checks that a chain with wasmd 0.61 would store this contract: [`check_without_compiling`], and whether it
+/// compiles.
+///
+/// # Errors
+/// The first reason to reject the contract.
+pub fn check(wasm: &[u8]) -> Result<Report, WasmCheckError> {
+    check_without_compiling(wasm)?;
     let (module, _engine) = compile_module(wasm, None)?;
 
     let exports: BTreeSet<String> =

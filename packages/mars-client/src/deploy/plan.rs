@@ -1,7 +1,9 @@
 //! The changes that a deployment makes, and their execution.
 
 use std::collections::BTreeMap;
+use std::panic::resume_unwind;
 use std::path::PathBuf;
+use std::thread;
 use std::time::Duration;
 
 use cosmrs::Any;
@@ -395,10 +397,17 @@ impl Plan {
 
 /// Groups uploads into transactions, in order. A code that exceeds the limit gets its own transaction.
 fn batches<'a>(sender: &str, uploads: &'a [Upload]) -> Result<Vec<Vec<(Any, &'a Upload)>>> {
+    // Compressing is slow, so all codes are compressed at the same time.
+    let messages = thread::scope(|scope| {
+        let start = |upload: &'a Upload| scope.spawn(move || message::store_code(sender, &upload.wasm));
+        let threads: Vec<_> = uploads.iter().map(start).collect();
+        let messages =
+            threads.into_iter().map(|thread| thread.join().unwrap_or_else(|panic| resume_unwind(panic)));
+        messages.collect::<Result<Vec<Any>>>()
+    })?;
     let mut batches: Vec<Vec<(Any, &Upload)>> = Vec::new();
     let mut bytes = 0usize;
-    for upload in uploads {
-        let message = message::store_code(sender, &upload.wasm)?;
+    for (message, upload) in messages.into_iter().zip(uploads) {
         bytes = bytes.saturating_add(message.value.len());
         match batches.last_mut() {
             Some(batch) if bytes <= MAX_UPLOAD_BYTES => batch.push((message, upload)),

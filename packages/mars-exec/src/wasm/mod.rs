@@ -2,6 +2,7 @@
 
 mod address;
 pub mod authorization;
+mod compiled;
 mod dispatch;
 mod encode;
 mod gas;

@@ -1,11 +1,12 @@
 //! The virtual machine for contracts: code cache, instances, storage access and gas.
 
 use std::collections::{HashMap, HashSet, VecDeque};
-use std::fmt;
-use std::fs::{self, File};
-use std::io;
+use std::fs::File;
+use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, RwLock};
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, Condvar, Mutex, MutexGuard, OnceLock, PoisonError, RwLock};
+use std::{fmt, thread};
 
 use cosmwasm_std_vm::{
     Binary, Checksum, ContractResult as StdResult, Record, SystemError as StdSystemError, SystemResult,
@@ -17,6 +18,7 @@ use cosmwasm_vm::{
 use mars_codec::address;
 use mars_codec::error::{Error, SystemError};
 
+use super::compiled::Compiled;
 use super::{gas, keeper, querier};
 use crate::context::{Ctx, Mode};
 use crate::gas::GasMeter;
@@ -91,6 +93,10 @@ pub struct Vm {
     cache: Cache<Api, ContractStorage, ContractQuerier>,
     /// The folder with the original code, one file `<checksum>.wasm` each.
     codes: PathBuf,
+    compiled: Compiled,
+    compiling: Compiling,
+    /// How often [`Vm::store`] has compiled a code.
+    compilations: AtomicU64,
     reports: RwLock<HashMap<Checksum, Arc<AnalysisReport>>>,
     debug: RwLock<Option<DebugSink>>,
     simulated: Mutex<Simulated>,
@@ -104,6 +110,34 @@ struct Simulated {
     waiting: VecDeque<Checksum>,
     /// Codes that transactions have stored since the start. They stay on disk.
     stored: HashSet<Checksum>,
+    /// Codes on disk that have been validated since the start, and need no second validation.
+    valid: HashSet<Checksum>,
+}
+
+/// The codes that are being compiled. A thread that needs one of them waits for it.
+#[derive(Default)]
+struct Compiling {
+    codes: Mutex<HashSet<Checksum>>,
+    finished: Condvar,
+}
+
+/// The exclusive right to compile and write a code.
+struct Turn<'a>(&'a Compiling, Checksum);
+
+impl Compiling {
+    fn turn(&self, checksum: Checksum) -> Turn<'_> {
+        let codes = self.codes.lock().unwrap_or_else(PoisonError::into_inner);
+        let codes = self.finished.wait_while(codes, |codes| codes.contains(&checksum));
+        codes.unwrap_or_else(PoisonError::into_inner).insert(checksum);
+        Turn(self, checksum)
+    }
+}
+
+impl Drop for Turn<'_> {
+    fn drop(&mut self) {
+        self.0.codes.lock().unwrap_or_else(PoisonError::into_inner).remove(&self.1);
+        self.0.finished.notify_all();
+    }
 }
 
 /// An entry point with its arguments in JSON.
@@ -131,17 +165,11 @@ impl Vm {
     /// Creates a virtual machine that stores code in the folder `home`.
     ///
     /// # Errors
-    /// The folder cannot be created or cleared of compiled code.
+    /// The folder cannot be created or cleared of damaged compiled code.
     #[allow(unsafe_code)]
     pub fn new(home: &Path) -> Result<Self, VmError> {
-        // If a process is killed while it writes compiled code, it leaves an incomplete file, which the cache
-        // would reject forever. So compiled code is deleted at start, and only original code is kept.
-        match fs::remove_dir_all(home.join("cache")) {
-            Err(error) if error.kind() != io::ErrorKind::NotFound => {
-                return Err(VmError(format!("Error clearing compiled code: {error}")));
-            }
-            _ => {}
-        }
+        let compiled = Compiled::open(home.join("cache"))
+            .map_err(|error| VmError(format!("Error clearing compiled code: {error}")))?;
         let capabilities: HashSet<String> = CAPABILITIES.iter().map(|name| (*name).to_owned()).collect();
         let options = CacheOptions::new(home, capabilities, CODE_MEMORY, INSTANCE_MEMORY);
         // SAFETY: compiled code in the folder is executed without checks, so only this program may write
@@ -150,6 +178,9 @@ impl Vm {
         Ok(Self {
             cache,
             codes: home.join("state").join("wasm"),
+            compiled,
+            compiling: Compiling::default(),
+            compilations: AtomicU64::new(0),
             reports: RwLock::default(),
             debug: RwLock::default(),
             simulated: Mutex::default(),
@@ -186,6 +217,12 @@ impl Vm {
         self.cache.metrics()
     }
 
+    /// How often a code has been compiled since the start.
+    #[doc(hidden)]
+    pub fn compilations(&self) -> u64 {
+        self.compilations.load(Ordering::Relaxed).saturating_add(self.cache.stats().misses.into())
+    }
+
     /// Validates and compiles `code`. If `persist` is set, it is also written to disk before this returns, and remains there
     /// even if no block ends up using it. Otherwise the result is kept for a while.
     ///
@@ -215,6 +252,30 @@ impl Vm {
         bytes(&checksum)
     }
 
+    /// Like [`Vm::store`] with `persist` for each code, in order and on all cores.
+    ///
+    /// # Errors
+    /// The first code that is invalid or cannot be written, and its error.
+    #[doc(hidden)]
+    pub fn store_all<'a>(&self, codes: &[&'a [u8]]) -> Result<(), (&'a [u8], VmError)> {
+        let results: Vec<_> = codes.iter().map(|code| (*code, OnceLock::new())).collect();
+        let queue = Mutex::new(results.iter());
+        let next = || queue.lock().unwrap_or_else(PoisonError::into_inner).next();
+        let work = || {
+            while let Some((code, result)) = next() {
+                result.get_or_init(|| self.store(code, true));
+            }
+        };
+        // Not on the compiler's thread pool: the cache may wait for that while it holds its lock.
+        thread::scope(|scope| {
+            for _ in 0..thread::available_parallelism().map_or(1, NonZeroUsize::get).min(codes.len()) {
+                scope.spawn(work);
+            }
+        });
+        let failed = results.iter().find_map(|(code, result)| Some((*code, result.get()?.clone().err()?)));
+        failed.map_or(Ok(()), Err)
+    }
+
     fn file(&self, checksum: &Checksum) -> PathBuf {
         self.codes.join(checksum.to_hex()).with_extension("wasm")
     }
@@ -228,6 +289,7 @@ impl Vm {
             if simulated.waiting.len() > MAX_SIMULATED
                 && let Some(oldest) = simulated.waiting.pop_front()
             {
+                simulated.valid.remove(&oldest);
                 // A file that cannot be deleted only takes space.
                 let _ = self.cache.remove_wasm(&oldest);
             }
@@ -238,6 +300,7 @@ impl Vm {
     /// Validates and compiles `code`. Returns whether it was written to disk. Existing files are not written again, because
     /// blocks may depend on them and a crash could leave them incomplete.
     fn compile(&self, code: &[u8], checksum: &Checksum) -> Result<bool, VmError> {
+        let _turn = self.compiling.turn(*checksum);
         let is_new = match self.cache.load_wasm(checksum) {
             // The file may be intact, although it cannot be read right now.
             Err(error @ cosmwasm_vm::VmError::CacheErr { .. }) if self.file(checksum).exists() => {
@@ -245,7 +308,11 @@ impl Vm {
             }
             loaded => loaded.is_err(),
         };
-        self.cache.store_code(code, true, is_new)?;
+        if is_new || !self.simulated().valid.contains(checksum) {
+            self.compilations.fetch_add(1, Ordering::Relaxed);
+            self.cache.store_code(code, true, is_new)?;
+            self.simulated().valid.insert(*checksum);
+        }
         Ok(is_new)
     }
 
@@ -310,7 +377,10 @@ impl Vm {
             querier: ContractQuerier { ctx: ctx.clone(), caller: contract.to_vec() },
         };
         let instance = self.checked(ctx, |vm| {
-            Ok(vm.cache.get_instance(&vm.find(checksum)?, backend, InstanceOptions { gas_limit })?)
+            let checksum = vm.find(checksum)?;
+            let instance = vm.cache.get_instance(&checksum, backend, InstanceOptions { gas_limit })?;
+            vm.compiled.keep(checksum);
+            Ok(instance)
         });
         let mut instance = match instance {
             Ok(instance) => instance,

@@ -5,6 +5,7 @@ mod attacks;
 mod bad_input;
 mod beside;
 mod chain;
+mod compilations;
 mod concurrency;
 mod cosmrs_client;
 mod determinism;

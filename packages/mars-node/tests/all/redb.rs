@@ -60,7 +60,7 @@ impl Home {
     }
 }
 
-fn open(home: &Path, retention: Retention) -> Chain {
+pub fn open(home: &Path, retention: Retention) -> Chain {
     let disk = Disk::open(&home.join("chain.redb")).unwrap();
     Chain::new(genesis(), &home.join("code"), Box::new(disk), retention).unwrap()
 }
@@ -217,9 +217,15 @@ fn restarts_do_not_change_the_chain() {
 }
 
 /// Every file under `folder`.
-fn files(folder: &Path) -> Vec<PathBuf> {
+pub fn files(folder: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
     entries.flat_map(|path| if path.is_dir() { files(&path) } else { vec![path] }).collect()
+}
+
+/// The files with compiled code.
+pub fn modules(home: &Path) -> Vec<PathBuf> {
+    let all = files(&home.join("code/cache"));
+    all.into_iter().filter(|file| file.extension().unwrap() == "module").collect()
 }
 
 #[test]
@@ -241,7 +247,7 @@ fn incomplete_code_files_are_replaced() {
     // Simulate crashes while compiled code was written, and while new code was written that is not in a
     // block.
     let halve = |path: &Path| fs::write(path, &fs::read(path).unwrap()[..100]).unwrap();
-    let compiled = files(&home.0.path().join("code/cache"));
+    let compiled = modules(home.0.path());
     assert!(!compiled.is_empty());
     compiled.iter().for_each(|path| halve(path));
     let name = cosmwasm_std_vm::Checksum::generate(&tiny(1)).to_hex() + ".wasm";

@@ -33,6 +33,7 @@ fn simulations_fill_no_disk_and_delete_nothing_that_was_stored() {
         vm.store(&tiny(number), false).unwrap();
     }
     assert_eq!(files(home.path()), 2 + 16);
+    assert_eq!(crate::redb::files(&home.path().join("cache")).len(), 2 + 16);
     for (checksum, number) in stored.iter().zip(0..) {
         assert_eq!(vm.code(checksum).unwrap(), tiny(number));
     }

@@ -3,7 +3,7 @@ use std::path::PathBuf;
 use std::thread;
 
 use mars_client::chain::{Chain, Status};
-use mars_client::deploy::{ApplyOptions, DeploymentFile, Event, Plan, is_for_tests};
+use mars_client::deploy::{ApplyOptions, DeploymentFile, Event, Plan, Upload, is_for_tests};
 use mars_client::keyring::Backend;
 use mars_client::network::Network;
 use mars_client::tx::{FeeChoice, Signer};
@@ -39,15 +39,18 @@ impl Deploy {
         if self.flags.generate_only {
             return self.generate(context).await;
         }
-        let (comparison, network) = self.deploy(context, &|event| report_event(context, event)).await?;
+        let (comparison, network) =
+            self.deploy(context, &|event| report_event(context, event), |_| {}).await?;
         if self.flags.dry_run { comparison.planned(&network) } else { comparison.applied(&network) }
     }
 
     /// Deploys what is missing, unless this is a dry run. Also returns the network as it is afterwards.
+    /// `announce` gets the codes before the first one is sent.
     pub async fn deploy(
         &self,
         context: &Context,
         report: &Report<'_>,
+        announce: impl FnOnce(&[Upload]),
     ) -> Result<(Comparison, Network), Failure> {
         let chain = context.chain()?;
         let Planned { mut plan, mut comparison, status, flags } = self.plan(context, &chain).await?;
@@ -61,6 +64,7 @@ impl Deploy {
         } else {
             let signer = self.signer(context, chain.clone(), &status.chain_id, &plan)?;
             plan.require_current(&chain).await?;
+            announce(plan.uploads());
             let options = flags.options(context)?;
             let apply =
                 ApplyOptions { signer: &signer, options: &options, limit: self.flags.timeout, report };
@@ -158,12 +162,16 @@ impl Deploy {
         if self.simulates_uploads(context.network()?) {
             return Ok(());
         }
-        // At the same time, because compiling takes most of the time of a deployment.
+        // Compiling takes most of the time of a deployment, and a chain that simulates does it anyway.
+        let check = |wasm: &[u8]| match self.flags.simulates() {
+            true => wasm_check::check_without_compiling(wasm),
+            false => wasm_check::check(wasm).map(drop),
+        };
         thread::scope(|scope| {
             let checks: Vec<_> = plan
                 .uploads()
                 .iter()
-                .map(|upload| (upload, scope.spawn(|| wasm_check::check(&upload.wasm))))
+                .map(|upload| (upload, scope.spawn(move || check(&upload.wasm))))
                 .collect();
             for (upload, check) in checks {
                 let outcome = check.join().unwrap_or_else(|panic| resume_unwind(panic));

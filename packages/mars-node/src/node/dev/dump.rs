@@ -182,13 +182,10 @@ impl Loaded {
         let dump = unpack(bytes)?;
         let stored = stored(&dump)?;
         let vm = &reader.app().vm;
-        for code in &dump.codes {
-            let checksum = Sha256::digest(code);
-            if vm.code(&checksum).is_err() {
-                vm.store(code, true)
-                    .map_err(|error| DevError::Code { checksum: hex::encode(checksum), error })?;
-            }
-        }
+        let codes = dump.codes.iter().map(Vec::as_slice);
+        let missing: Vec<&[u8]> = codes.filter(|code| vm.code(&Sha256::digest(code)).is_err()).collect();
+        vm.store_all(&missing)
+            .map_err(|(code, error)| DevError::Code { checksum: hex::encode(Sha256::digest(code)), error })?;
         Ok(Self { stored, ahead: dump.ahead, next_time: dump.next_time, pending: dump.pending })
     }
 

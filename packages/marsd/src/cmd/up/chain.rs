@@ -1,9 +1,11 @@
 //! The chain that `marsd up` deploys to.
 
 use std::future::pending;
+use std::thread;
 use std::time::Duration;
 
 use mars_client::chain::Chain;
+use mars_client::deploy::Upload;
 use mars_node::Mining;
 use tokio::time::{Instant, sleep};
 
@@ -53,6 +55,18 @@ impl LocalChain {
         match self {
             Self::Embedded(chain) => &mut chain.announcement,
             Self::Attached(announcement) => announcement,
+        }
+    }
+
+    /// Compiles codes in the background on all cores. Transactions would have them compiled one after another.
+    pub fn compile_ahead(&self, uploads: &[Upload]) {
+        if let Self::Embedded(chain) = self {
+            let app = chain.node.reader().app().clone();
+            let codes: Vec<Vec<u8>> = uploads.iter().map(|upload| upload.wasm.clone()).collect();
+            thread::spawn(move || {
+                // The transaction that stores a code reports its error.
+                let _ = app.vm.store_all(&codes.iter().map(Vec::as_slice).collect::<Vec<_>>());
+            });
         }
     }
 

@@ -144,7 +144,7 @@ impl<'a> Setup<'a> {
         fs::write(&marker, self.deployment_name() + "\n").map_err(file_error(&marker))?;
 
         self.progress("[2/3] deploying the protocol");
-        self.deploy().await?;
+        self.deploy(chain).await?;
         chain.keep_time().await?;
 
         self.progress("[3/3] reporting prices");
@@ -178,7 +178,7 @@ impl<'a> Setup<'a> {
         }
     }
 
-    async fn deploy(&self) -> Result<(), Failure> {
+    async fn deploy(&self, chain: &LocalChain) -> Result<(), Failure> {
         let flags = TxFlags {
             gas: GasFlag::Auto,
             gas_adjustment: GAS_ADJUSTMENT,
@@ -205,7 +205,8 @@ impl<'a> Setup<'a> {
             }
         };
         let context = Context::new(self.globals.clone())?;
-        let (comparison, mut network) = deploy.deploy(&context, &report).await?;
+        let (comparison, mut network) =
+            deploy.deploy(&context, &report, |uploads| chain.compile_ahead(uploads)).await?;
         let settings = &mut network.mars.other;
         if settings.contains_key("coins") && !self.up.no_convert {
             settings.insert("convert".into(), true.into());
