@@ -3,6 +3,7 @@
 //! Messages are passed on as bytes and decoded only by the query router, so clients may use newer or older
 //! versions of the messages.
 
+mod reflection;
 pub(super) mod web;
 mod wire;
 
@@ -10,19 +11,19 @@ use std::future::Future;
 use std::io;
 use std::time::Duration;
 
+use axum::Router;
 use axum::body::Body;
 use axum::extract::{Request, State};
 use axum::http::HeaderMap;
 use axum::response::Response;
+use axum::routing::any;
 use mars_codec::error::GrpcCode;
 use mars_codec::interface::Interface;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
-use tonic::service::Routes;
 
 use crate::api::http::connections::{self, Limits, Protocol};
 use crate::api::service::{HEIGHT, QueryService, Reply, Status};
-use crate::chain::query::SERVICES;
 use crate::node::Node;
 use crate::node::metrics::UNKNOWN;
 
@@ -62,27 +63,17 @@ pub fn serve(
 ) -> impl Future<Output = io::Result<()>> {
     async move {
         // This takes long enough to delay the first requests of the other servers.
-        let routes = tokio::task::spawn_blocking(move || routes(node, options)).await??;
+        tokio::task::spawn_blocking(Interface::recorded).await?.map_err(io::Error::other)?;
+        let router = Router::new()
+            .route(reflection::V1, any(reflection::answer))
+            .route(reflection::V1_ALPHA, any(reflection::answer))
+            .fallback(answer)
+            .with_state((QueryService::new(node), options));
         let Options { streams, connections, read_timeout, .. } = options;
         let limits = Limits { protocol: Protocol::Http2 { streams }, connections, read_timeout };
-        connections::serve(listener, routes.prepare().into_axum_router(), limits, stop).await;
+        connections::serve(listener, router, limits, stop).await;
         Ok(())
     }
-}
-
-fn routes(node: Node, options: Options) -> io::Result<Routes> {
-    let interface = Interface::recorded().map_err(io::Error::other)?;
-    let reflection = || {
-        let services =
-            SERVICES.iter().fold(tonic_reflection::server::Builder::configure(), |builder, name| {
-                builder.with_service_name(*name)
-            });
-        services.include_reflection_service(false).register_encoded_file_descriptor_set(interface.encoded())
-    };
-    let router = axum::Router::new().fallback(answer).with_state((QueryService::new(node), options));
-    Ok(Routes::from(router)
-        .add_service(reflection().build_v1().map_err(io::Error::other)?)
-        .add_service(reflection().build_v1alpha().map_err(io::Error::other)?))
 }
 
 async fn answer(State((service, options)): State<(QueryService, Options)>, request: Request) -> Response {
