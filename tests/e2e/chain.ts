@@ -61,6 +61,12 @@ export const gasPrice = GasPrice.fromString(
   `${feeToken.average_gas_price ?? feeToken.fixed_min_gas_price}${feeDenom}`,
 );
 
+/**
+ * Multiplies simulated gas. CosmJS' "auto" allows 1.4, which is too little if the state changes before the block:
+ * a mint that closes an epoch uses 1.6 times its simulation.
+ */
+export const gasFactor = 2;
+
 export type Role =
   | "minter" | "trader" | "staker" | "voter" | "keeper" | "guardian" | "feeder1" | "feeder2" | "feeder3" | "deployer";
 
@@ -120,7 +126,7 @@ export async function connectWith(wallet: OfflineSigner): Promise<SigningCosmWas
   return SigningCosmWasmClient.connectWithSigner(rpc, wallet, {
     gasPrice,
     broadcastPollIntervalMs,
-    broadcastTimeoutMs: 30_000,
+    broadcastTimeoutMs: 120_000,
   });
 }
 
@@ -131,7 +137,7 @@ export async function fund(addresses: string[], each: Coin[]): Promise<void> {
   const outputs = addresses.map((address) => ({ address, coins: each }));
   const value = MsgMultiSend.fromPartial({ inputs: [{ address: minter, coins: total }], outputs });
   const client = await connect("minter");
-  assertIsDeliverTxSuccess(await client.signAndBroadcast(minter, [{ typeUrl: MsgMultiSend.typeUrl, value }], 1.4));
+  assertIsDeliverTxSuccess(await client.signAndBroadcast(minter, [{ typeUrl: MsgMultiSend.typeUrl, value }], gasFactor));
   client.disconnect();
 }
 

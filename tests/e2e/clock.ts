@@ -45,12 +45,15 @@ export async function moveTo(target: number): Promise<void> {
   await pricesSince(target - 60);
 }
 
+/** Moves the time to the start of the next epoch. */
+export const skipEpoch = async () => moveTo((Math.floor((await chain.now()) / rules.epoch) + 1) * rules.epoch);
+
 /** Calls `probe` until it returns a value, and skips to the next epoch whenever it does not. */
 export async function skipEpochsUntil<T>(what: string, probe: () => Promise<T | false>): Promise<T> {
   for (let skipped = 0; skipped < 10; skipped++) {
     const found = await probe();
     if (found !== false) return found;
-    await moveTo((Math.floor((await chain.now()) / rules.epoch) + 1) * rules.epoch);
+    await skipEpoch();
   }
   throw new Error(`ten epochs passed without ${what}`);
 }

@@ -18,10 +18,10 @@ const client = await chain.connect("minter");
 after(() => client.disconnect());
 
 const query = (contract: string, msg: object) => chain.reader.queryContractSmart(contract, msg);
-const execute = (contract: string, msg: object) => client.execute(founder, contract, msg, "auto");
-const store = async (file: string | URL) => (await client.upload(founder, readFileSync(file), "auto")).codeId;
+const execute = (contract: string, msg: object) => client.execute(founder, contract, msg, chain.gasFactor);
+const store = async (file: string | URL) => (await client.upload(founder, readFileSync(file), chain.gasFactor)).codeId;
 const instantiate = async (code: number, msg: object) =>
-  (await client.instantiate(founder, code, msg, "other DAO", "auto")).contractAddress;
+  (await client.instantiate(founder, code, msg, "other DAO", chain.gasFactor)).contractAddress;
 
 async function createDao(token: string): Promise<{ staking: string; proposals: string }> {
   const code = (name: string) => store(join(peers, `${name}.wasm`));
@@ -72,7 +72,7 @@ test("a delegator's vote decides a proposal in DAO DAO", async () => {
     { contractAddress: treasury, msg: { register_asset: { asset, level: "de_fi", decimals: 6, cap: "1000" } } },
   );
   // With this gift, the treasury is large enough to accept the tokens, and can do without them.
-  await client.execute(founder, treasury, { fund_surplus: {} }, "auto", "", [{ denom: "uusdc", amount: "110000000000" }]);
+  await client.execute(founder, treasury, { fund_surplus: {} }, chain.gasFactor, "", [{ denom: "uusdc", amount: "110000000000" }]);
   const mint = { mint: { min_out: "1", deadline: (await chain.now()) + 600 } };
   await execute(token, { send: { contract: treasury, amount: "600", msg: encodeMessage(mint) } });
 

@@ -36,7 +36,7 @@ async function stake(): Promise<void> {
   if (balance > 0n) {
     const client = await chain.connect("voter");
     const { contract, msg } = stakeCall(chain.mars.network, balance);
-    const { height } = await client.execute(voter, contract, msg, "auto");
+    const { height } = await client.execute(voter, contract, msg, chain.gasFactor);
     client.disconnect();
     // A proposal counts the voting power at the previous height.
     await chain.eventually("the block after the stake", 30, async () => (await chain.reader.getHeight()) > height);
@@ -56,7 +56,7 @@ export async function decideMessages(title: string, messages: object[]): Promise
   await withVotes();
   const client = await chain.connect("voter");
   const propose = { propose: { title, description: title, messages, dry_run: null } };
-  const { events } = await client.execute(voter, protocol.governance, propose, "auto");
+  const { events } = await client.execute(voter, protocol.governance, propose, chain.gasFactor);
   const created = events.find(({ type }) => type === "wasm-mars_proposal");
   const id = created?.attributes.find(({ key }) => key === "proposal")?.value;
   client.disconnect();
@@ -67,7 +67,7 @@ export async function decideMessages(title: string, messages: object[]): Promise
 /** Votes for a proposal, and executes it after the timelock. */
 export async function enact(id: string): Promise<void> {
   const client = await chain.connect("voter");
-  const execute = (msg: object) => client.execute(voter, protocol.governance, msg, "auto");
+  const execute = (msg: object) => client.execute(voter, protocol.governance, msg, chain.gasFactor);
   const at = { proposal: Number(id) };
   await reached(id, "active");
   await execute(voteCall(chain.mars.network, at.proposal, "for").msg);

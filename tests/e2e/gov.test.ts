@@ -148,14 +148,14 @@ describe("the MarsDAO", () => {
       guardian: null, xms: protocol.xms, sources, contracts: [], pace, params: { ...params, delay: 1, voting: 3_600 },
     };
     const code = chain.contracts.governance.code_id;
-    const { contractAddress: other } = await client.instantiate(voter, code, init, "another DAO", "auto");
+    const { contractAddress: other } = await client.instantiate(voter, code, init, "another DAO", chain.gasFactor);
     await output("tx", "staking", "stake", "5000000XMS", "--from", "staker");
     const { height } = await result<{ height: string }>(
       "tx", "staking", "delegate", protocol.treasury, "--from", "staker");
     await chain.eventually("the block after the delegation", 30, async () =>
       (await chain.reader.getHeight()) > Number(height));
     const text = { propose: { title: "A text", description: "To be decided on", messages: [], dry_run: null } };
-    await client.execute(voter, other, text, "auto");
+    await client.execute(voter, other, text, chain.gasFactor);
     client.disconnect();
     await chain.eventually("the vote there to begin", 30, async () =>
       (await chain.reader.queryContractSmart(other, { proposal: { proposal: 1 } })).status === "active");

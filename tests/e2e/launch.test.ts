@@ -80,7 +80,7 @@ describe("the launch", () => {
     await output("tx", "genesis", "deposit", "600000USDC", "--from", "trader");
     const client = await chain.connect("staker");
     const funds = [{ denom: "uusdc", amount: String(deposits.staker) }];
-    await client.execute(chain.address("staker"), genesis.address, { deposit: {} }, "auto", "", funds);
+    await client.execute(chain.address("staker"), genesis.address, { deposit: {} }, chain.gasFactor, "", funds);
     client.disconnect();
   });
 

@@ -5,8 +5,10 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 
 import { coin } from "@cosmjs/proto-signing";
+import { Sender } from "mars-sdk/signing";
 
 import * as chain from "./chain.ts";
+import { skipEpoch } from "./clock.ts";
 import * as marsd from "./marsd.ts";
 import * as protocol from "./protocol.ts";
 
@@ -62,7 +64,7 @@ describe("minting USDM", () => {
       let events: Awaited<ReturnType<typeof client.execute>>["events"] = [];
       const mint = async () => {
         const msg = { mint: { min_out: String(hundred), deadline: (await chain.now()) + 300, recipient: null } };
-        ({ events } = await client.execute(trader, protocol.treasury, msg, "auto", "", [coin(String(hundred), "uusdc")]));
+        ({ events } = await client.execute(trader, protocol.treasury, msg, chain.gasFactor, "", [coin(String(hundred), "uusdc")]));
       };
       assert.deepEqual(await changes(trader, mint), hundredMinted);
       client.disconnect();
@@ -85,6 +87,21 @@ describe("minting USDM", () => {
       assert.deepEqual([receipt?.usdm, receipt?.price, receipt?.fee], [minted["usdm"], minted["price"], minted["fee"]]);
     });
   }
+
+  test("marsd: the gas limit of a mint also suffices in the next epoch, which it has to close", async () => {
+    const mint = ["tx", "treasury", "mint", "100USDC", "--from", "minter"];
+    await marsd.output(...mint);
+    const { gas_limit } = await marsd.result<{ gas_limit: string }>(...mint, "--dry-run");
+    await skipEpoch();
+    assert.deepEqual(await changes(minter, () => marsd.output(...mint, "--gas", gas_limit)), hundredMinted);
+  });
+
+  test("mars-sdk: a mint that is planned in one epoch succeeds in the next", async () => {
+    const sender = await Sender.of(chain.mars, await chain.signer("trader"));
+    const quote = await chain.mars.mint("100 USDC");
+    await sender.send(quote);
+    assert.deepEqual(await changes(trader, () => sender.send(quote, { onPlanned: skipEpoch })), hundredMinted);
+  });
 
   test("marsd: mints to another recipient", async () => {
     const mint = () => marsd.output("tx", "treasury", "mint", "1.5USDC", "--from", "minter", "--recipient", "staker");

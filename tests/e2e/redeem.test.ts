@@ -62,7 +62,7 @@ describe("redeeming USDM", () => {
       let events: ExecuteResult["events"] = [];
       const xms = await paid(trader, async () => {
         const send = { send: { contract: protocol.treasury, amount: String(amount), msg } };
-        ({ events } = await client.execute(trader, protocol.usdm, send, "auto"));
+        ({ events } = await client.execute(trader, protocol.usdm, send, chain.gasFactor));
       });
       client.disconnect();
       assert.equal(xms, payout(amount, high));

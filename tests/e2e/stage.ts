@@ -44,7 +44,7 @@ export async function reportUnfedPrice(): Promise<void> {
   await Promise.all(feeders.map(async (feeder) => {
     const client = await chain.connect(feeder);
     const report = { asset: coin, price: "1", time: await chain.now() };
-    await client.execute(chain.address(feeder), protocol.oracle, { feed: { reports: [report] } }, "auto");
+    await client.execute(chain.address(feeder), protocol.oracle, { feed: { reports: [report] } }, chain.gasFactor);
     client.disconnect();
   }));
   await chain.eventually("the price of the unfed coin", 30, async () => (await protocol.price(coin)).price !== null);

@@ -89,7 +89,7 @@ describe("Mars Swap", () => {
       const before = await chain.tokens(trader, protocol.usdm);
       const msg = encodeMessage({ swap: { route, min_out: receipt.ask.amount, deadline: await deadline(), recipient: null } });
       const send = { send: { contract: protocol.swap, amount: String(amount), msg } };
-      const done = await signing.execute(trader, protocol.xms, send, "auto");
+      const done = await signing.execute(trader, protocol.xms, send, chain.gasFactor);
       signing.disconnect();
       assert.equal(await chain.tokens(trader, protocol.usdm), before + BigInt(receipt.ask.amount));
       const hops = events.all(done.events, "mars_hop").map(({ pool, received, protocol_fee }) => [pool, received, protocol_fee]);
@@ -183,7 +183,7 @@ describe("Mars Swap", () => {
     await output("tx", "swap", "pause", `swap:${xmsUsdm}`, "--from", "guardian");
     const order = { route: [{ pool: xmsUsdm, ask: usdm }], min_out: "1", deadline: await deadline(), recipient: null };
     const send = { send: { contract: protocol.swap, amount: "4000000", msg: encodeMessage({ swap: order }) } };
-    await assert.rejects(client.execute(trader, protocol.xms, send, "auto"), (error: Error) =>
+    await assert.rejects(client.execute(trader, protocol.xms, send, chain.gasFactor), (error: Error) =>
       refusalIn(error.message).code === "paused");
     // Without the pause, this pool would be the best route in at least one direction.
     await output("tx", "swap", "sell", "8XMS", "USDM", "--from", "trader");

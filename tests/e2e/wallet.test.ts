@@ -90,7 +90,8 @@ test("with CosmJS, a newcomer pays an invoice, swaps and sends", async () => {
   for (const quote of [`tx payments pay ${await invoice("b")}`, "tx swap sell 5USDM USDC"]) {
     const send = (await run<Preview>(`${quote} --from bo --dry-run`)).messages[0]?.msg?.send;
     assert.ok(send);
-    await client.execute(bo, usdm, { send: { ...send, msg: toBinary(send.msg) } }, "auto", "", coins(send.amount, "uusdm"));
+    const msg = { send: { ...send, msg: toBinary(send.msg) } };
+    await client.execute(bo, usdm, msg, chain.gasFactor, "", coins(send.amount, "uusdm"));
   }
   assert.equal((await client.sendTokens(bo, friend, coins(3_000_000, "uusdm"), "auto")).code, 0);
   assert.equal(await chain.coins(friend, "uusdm"), 3_000_000n);

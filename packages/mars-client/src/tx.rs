@@ -16,6 +16,7 @@ use cosmrs::proto::cosmos::tx::v1beta1::mode_info::{Multi, Single, Sum};
 use cosmrs::proto::cosmos::tx::v1beta1::{AuthInfo, Fee, ModeInfo, SignDoc, SignerInfo, TxBody, TxRaw};
 use cosmrs::{AccountId, Any};
 use cosmwasm_std::{Decimal, Uint128};
+use mars_types::events::{EpochClosed, Mint, TypedEvent};
 use prost::{Message, Name};
 use sha2::{Digest, Sha256};
 use tokio::sync::{Mutex, MutexGuard};
@@ -41,6 +42,10 @@ const SIGNATURE_BYTES: usize = 64;
 /// simulated like a single key. This pays for storing and verifying seven, the SDK's default maximum.
 const MULTISIG_GAS: u64 = 80_000;
 
+/// Added to the gas of a mint, which also closes an epoch if one ends between the simulation and the block. That
+/// can cost more than [`GAS_ADJUSTMENT`] allows for.
+const EPOCH_CLOSE_GAS: u64 = 200_000;
+
 /// How often a transaction adopts another sequence, in simulation or after signing.
 const MAX_CORRECTIONS: usize = 3;
 
@@ -49,7 +54,7 @@ const LOCK_POLL_INTERVAL: Duration = Duration::from_millis(20);
 /// The gas limit of a transaction.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Gas {
-    /// The simulated gas times a factor.
+    /// The simulated gas times a factor. A mint also gets the gas to close an epoch.
     Auto { adjustment: Decimal },
     /// A fixed limit. The messages are not simulated.
     Exactly(u64),
@@ -328,17 +333,18 @@ impl Signer {
         let body = body(messages, &options.note, 0);
         let is_priced = matches!(options.fee, FeeChoice::AtPrice(_));
         // Deducting the fee uses gas too, whatever its amount.
-        let used =
-            match self.simulate_at(account, body.clone(), self.paying(options.fee.for_gas(1)?), report).await
-            {
-                // An account can learn the cost before it has the coins.
-                Err(Error::Rejected(refused)) if is_priced && !refused.is_of_a_message() => {
-                    self.simulate_at(account, body.clone(), self.paying(vec![]), report).await?
-                }
-                used => used?,
-            };
+        let Simulation { gas_used: used, events } = match self
+            .simulation_at(account, body.clone(), self.paying(options.fee.for_gas(1)?), report)
+            .await
+        {
+            // An account can learn the cost before it has the coins.
+            Err(Error::Rejected(refused)) if is_priced && !refused.is_of_a_message() => {
+                self.simulation_at(account, body.clone(), self.paying(vec![]), report).await?
+            }
+            simulation => simulation?,
+        };
         let signatures = if matches!(self.credentials, Credentials::Elsewhere) { MULTISIG_GAS } else { 0 };
-        let gas_limit = multiply(used, adjustment)?.saturating_add(signatures);
+        let gas_limit = multiply(used, adjustment)?.saturating_add(signatures + epoch_gas(&events));
         let estimate = Estimate { gas_used: Some(used), gas_limit, fee: options.fee.for_gas(gas_limit)? };
         // Messages that need the coins of the fee would fail in a block, and cost it.
         if is_priced
@@ -574,6 +580,12 @@ fn correct(
         }
         _ => Err(Error::Rejected(refused)),
     }
+}
+
+/// The gas for an epoch close that a simulation with these events has not counted.
+fn epoch_gas(events: &[Event]) -> u64 {
+    let has = |kind: &str| events.iter().any(|event| event.kind.strip_prefix("wasm-") == Some(kind));
+    if has(Mint::TYPE) && !has(EpochClosed::TYPE) { EPOCH_CLOSE_GAS } else { 0 }
 }
 
 /// `gas` × `factor`, rounded up.

@@ -37,6 +37,8 @@ export const VALID_FOR = 600;
 const FEE_GAS = 20_000;
 /** Allows for changes of state between the simulation and the block. */
 const GAS_MARGIN = 1.4;
+/** A mint also closes an epoch if one ends between the simulation and the block, which the margin does not cover. */
+const EPOCH_CLOSE_GAS = 200_000;
 /** Max gas accepted from a node's simulation: half a block. */
 const MAX_GAS = 25_000_000;
 
@@ -76,7 +78,7 @@ export async function plan(
   const used = (messages.length === draft.length ? first : await rehearse(rpc, account, messages, memo)).gas;
   if (used > MAX_GAS)
     throw new NotSent("rejected", `The node asks for ${used} gas; the limit is ${MAX_GAS}.`);
-  const gas = Math.ceil((used + FEE_GAS) * GAS_MARGIN);
+  const gas = Math.ceil((used + FEE_GAS) * GAS_MARGIN) + epochGas(first.events);
 
   const fees = prices.map((price) => ({
     denom: price.denom,
@@ -90,6 +92,12 @@ export async function plan(
     throw new NotSent("no fee", `Too little is left for the fee of ${fees.map(showAmount).join(" or ")}.`);
   }
   return { messages, account, gas, fee, deadline, height };
+}
+
+/** The gas for an epoch close that a simulation with these events has not counted. */
+function epochGas(events: Event[]): number {
+  const has = (name: string) => events.some(({ type }) => type === `wasm-${name}`);
+  return has("mars_mint") && !has("mars_epoch") ? EPOCH_CLOSE_GAS : 0;
 }
 
 /** A simulation that fails with `Refused` if a contract rejects the call. */
