@@ -7,6 +7,7 @@ import { fileURLToPath } from "node:url";
 import * as chain from "./chain.ts";
 import { exit, failure, marsd, output, result } from "./marsd.ts";
 import { withUsdm } from "./stage.ts";
+import { unreliableNode } from "./unreliable.ts";
 
 const minter = chain.address("minter");
 const trader = chain.address("trader");
@@ -56,10 +57,13 @@ describe("marsd", () => {
     assert.equal((await chain.outcome(txhash ?? "")).code, 11);
   });
 
-  test("prints the hash of a transaction if it times out before the transaction is included", async () => {
+  test("prints the hash of a transaction if it times out before the transaction is included", async (t) => {
+    // Otherwise the block could come before the only look for it.
+    const node = await unreliableNode(chain.rpc, { slowIndex: true });
+    t.after(node.close);
     const balance = await chain.coins(trader, chain.feeDenom);
     const { status, kind, txhash } = await failure(
-      "tx", "bank", "send", trader, "7umars", "--from", "minter", "--timeout", "0s");
+      "tx", "bank", "send", trader, "7umars", "--from", "minter", "--timeout", "0s", "--node", node.url);
     assert.deepEqual({ status, kind }, { status: exit.timedOut, kind: "timed_out" });
     assert(txhash);
     const tx = await chain.eventually("the transaction", 60, async () => (await chain.reader.getTx(txhash)) ?? undefined);

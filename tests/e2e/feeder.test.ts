@@ -4,13 +4,11 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { writeFileSync } from "node:fs";
-import { createServer } from "node:http";
 import { join } from "node:path";
 import { before, describe, test, type TestContext } from "node:test";
 
 import * as chain from "./chain.ts";
 import { type Exchanges, mockExchanges, SERVICES } from "./exchanges.ts";
-import { listen } from "./loopback.ts";
 import { exit, failure, home, marsd, output } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
 import { unfed, withTestSettings } from "./stage.ts";
@@ -115,20 +113,20 @@ describe("a feeder", { concurrency: true }, () => {
     const { mocks, config } = await exchanges(t);
     mocks.prices["MARS"] = 1;
     mocks.failing.binance = 429;
-    const free = await listen(createServer());
-    await free.close();
+    // The chain's ports are fixed ones that the system never hands out, and it does not use this one.
+    const address = `127.0.0.1:${Number(new URL(chain.rpc).port) + 1}`;
     const sources = [
       '{ preset = "bitstamp", interval = "1s" }',
       '{ preset = "kraken", interval = "5m" }',
       `{ url = "${mocks.url}/binance/paid-for?key=\${PRICE_KEY}", path = "/price", interval = "1s" }`,
     ];
-    const file = config(feeder("voter"), asset("MARS", ...sources), `[watch]\nmetrics = "${new URL(free.url).host}"`);
+    const file = config(feeder("voter"), asset("MARS", ...sources), `[watch]\nmetrics = "${address}"`);
     const asked = (name: string): number => mocks.requests.filter(({ service }) => service === name).length;
     const stop = new AbortController();
     t.after(() => stop.abort());
     const running = marsd(["keeper", "run", "feed", ...file], stop.signal, env);
     await chain.eventually("three rounds", 55, async () => asked("bitstamp") >= 3);
-    const metrics = await (await fetch(`${free.url}/metrics`)).text();
+    const metrics = await (await fetch(`http://${address}/metrics`)).text();
     stop.abort();
     const { stderr } = await running;
     assert.deepEqual([asked("kraken"), asked("binance"), stderr.match(/HTTP status 429/g)?.length], [1, 1, 1]);

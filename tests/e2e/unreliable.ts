@@ -28,6 +28,8 @@ export interface Faults {
   /** Keeps only this many blocks, with their states and transactions. */
   pruned?: number;
   noIndex?: boolean;
+  /** Has an index, but does not find any transaction in it yet. */
+  slowIndex?: boolean;
   noBatches?: boolean;
   /** CometBFT's `rpc.max_body_bytes`. */
   maxBodyBytes?: number;
@@ -170,7 +172,7 @@ export async function unreliableNode(node: string, faults: Faults = PUBLIC_NODE)
   }
 
   async function reply(call: Call, blocks: Range | undefined): Promise<Reply> {
-    const { intercept, dropBroadcast, noIndex } = proxy.faults;
+    const { intercept, dropBroadcast, noIndex, slowIndex } = proxy.faults;
     const result: unknown = await intercept?.(call);
     if (result !== undefined) return { result };
     if (isBroadcast(call)) {
@@ -179,6 +181,7 @@ export async function unreliableNode(node: string, faults: Faults = PUBLIC_NODE)
       if (strikes("dropped", dropBroadcast)) return { result: { code: 0, data: "", log: "", codespace: "", hash } };
     }
     if (noIndex && ["tx", "tx_search"].includes(call.method)) return internal("transaction indexing is disabled");
+    if (slowIndex && call.method === "tx") return internal("tx not found");
     const passed = await (blocks ? askWithin(node, call, blocks) : ask(node, call.method, call.params));
     if (noIndex && call.method === "status") (passed.result as Result).node_info.other.tx_index = "off";
     return passed;

@@ -1,6 +1,9 @@
 //! Compares the CometBFT RPC with recorded responses of wasmd (`tests/golden/rpc.json`): errors exactly, and
 //! results by their structure.
 
+use std::fs;
+use std::os::fd::AsRawFd;
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -33,6 +36,8 @@ pub const CHAIN: &str = "mars-local-1";
 pub struct Bench {
     pub node: Node,
     pub address: String,
+    /// The listening socket, and the link in `/proc` that leads to it while it is open.
+    listener_link: (PathBuf, PathBuf),
     stop: CancellationToken,
     server: JoinHandle<std::io::Result<()>>,
     sender: SigningKey,
@@ -62,9 +67,11 @@ impl Bench {
         let node = Node::start(chain, settings).unwrap();
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap().to_string();
+        let descriptor = PathBuf::from(format!("/proc/self/fd/{}", listener.as_raw_fd()));
+        let listener_link = (fs::read_link(&descriptor).unwrap(), descriptor);
         let stop = CancellationToken::new();
         let server = tokio::spawn(rpc::serve(listener, node.clone(), options, stop.clone()));
-        Self { node, address, stop, server, sender, _code: code }
+        Self { node, address, listener_link, stop, server, sender, _code: code }
     }
 
     /// A signed transfer of 1umars, the `sequence`th of the account.
@@ -108,11 +115,12 @@ impl Bench {
         Socket::connect(&self.address).await
     }
 
-    /// Stops the server, and checks that the port is free.
+    /// Stops the server, and checks that it has closed its listener. Any process may have the port by then.
     pub async fn stop(self) {
         self.stop.cancel();
         tokio::time::timeout(Duration::from_secs(8), self.server).await.unwrap().unwrap().unwrap();
-        assert!(TcpStream::connect(&self.address).await.is_err());
+        let (socket, descriptor) = self.listener_link;
+        assert_ne!(fs::read_link(descriptor).ok(), Some(socket));
         self.node.stop();
     }
 }
@@ -320,7 +328,7 @@ async fn the_index_page_lists_all_methods_and_cors_works() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn broadcast_tx_commit_waits_for_the_block_or_times_out() {
+async fn broadcast_tx_commit_times_out_without_a_block() {
     let options = Options { commit_timeout: Duration::from_millis(300), ..Options::default() };
     let bench = Bench::start(Mining::Manual, options).await;
     let late = bench.call("broadcast_tx_commit", json!({ "tx": STANDARD.encode(bench.send(0)) })).await;
@@ -330,7 +338,14 @@ async fn broadcast_tx_commit_waits_for_the_block_or_times_out() {
     assert_eq!(waiting["result"]["txs"][0], STANDARD.encode(bench.send(0)));
     let again = bench.call("broadcast_tx_sync", json!({ "tx": STANDARD.encode(bench.send(0)) })).await;
     assert_eq!(again["error"]["data"], "tx already exists in cache");
+    bench.stop().await;
+}
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn broadcast_tx_commit_waits_for_the_block() {
+    let options = Options { commit_timeout: Duration::from_secs(3_600), ..Options::default() };
+    let bench = Bench::start(Mining::Manual, options).await;
+    bench.node.broadcast(bench.send(0)).await.unwrap();
     let tx = json!({ "tx": STANDARD.encode(bench.send(1)) });
     let commit = bench.call("broadcast_tx_commit", tx);
     let mine = async {

@@ -133,14 +133,8 @@ async fn slow_clients_are_disconnected() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn oversized_and_slow_requests_are_rejected() {
-    let options = Options {
-        body_bytes: 10_000,
-        read_timeout: Duration::from_secs(2),
-        connections: 4,
-        ..Options::default()
-    };
-    let bench = Bench::start(Mining::Auto, options).await;
+async fn oversized_requests_are_rejected() {
+    let bench = Bench::start(Mining::Auto, Options { body_bytes: 10_000, ..Options::default() }).await;
     let large = format!("{{\"id\":1,\"method\":\"health\",\"x\":\"{}\"}}", "y".repeat(10_000));
     let (status, answer) = bench.post(large.clone()).await;
     assert_eq!(status, 400);
@@ -150,24 +144,41 @@ async fn oversized_and_slow_requests_are_rejected() {
     socket.send(&large).await;
     assert!(socket.next().await.is_none(), "the connection is closed");
 
-    // Deeply nested JSON, and incomplete headers.
     let deep = "[".repeat(9_000);
     assert_eq!(bench.post(deep).await.1["error"]["code"], -32_700);
-    // Use all connections until they time out. A connection of an earlier request may still be open, so try
-    // again if the server rejects a connection.
-    let mut loris = Vec::new();
-    while loris.len() < 4 {
+    bench.stop().await;
+}
+
+/// A server whose four connections are all taken by requests with incomplete headers.
+async fn besieged(read_timeout: Duration) -> (Bench, Vec<TcpStream>) {
+    let bench =
+        Bench::start(Mining::Auto, Options { read_timeout, connections: 4, ..Options::default() }).await;
+    let mut streams = Vec::new();
+    for _ in 0..4 {
         let mut stream = TcpStream::connect(&bench.address).await.unwrap();
         stream.write_all(b"GET /health HTTP/1.1\r\nX-Slow: ").await.unwrap();
-        if tokio::time::timeout(Duration::from_millis(200), stream.read_u8()).await.is_err() {
-            loris.push(stream);
-        }
+        streams.push(stream);
     }
+    (bench, streams)
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn slow_requests_count_towards_the_limit_of_connections() {
+    let (bench, streams) = besieged(Duration::from_secs(3_600)).await;
+    // Connections are accepted in order, so this one exceeds the limit.
     let refused = bench.get("/health").await;
     assert_eq!(refused, (503, json!("the server has reached its limit of 4 connections\n")));
-    for mut stream in loris {
+    drop(streams);
+    bench.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn slow_requests_time_out_and_make_room_for_others() {
+    let (bench, streams) = besieged(Duration::from_secs(2)).await;
+    for mut stream in streams {
         let mut rest = Vec::new();
-        let _ = tokio::time::timeout(Duration::from_secs(5), stream.read_to_end(&mut rest)).await.unwrap();
+        // Less than the default timeout.
+        let _ = tokio::time::timeout(Duration::from_secs(9), stream.read_to_end(&mut rest)).await.unwrap();
     }
     assert_eq!(bench.get("/health").await.0, 200);
     bench.stop().await;

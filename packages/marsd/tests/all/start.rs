@@ -3,11 +3,12 @@
 use std::fs::{self, File};
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{TcpListener, TcpStream};
+use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 
 use serde_json::{Value, json};
 
-use crate::bench::{Home, MINTER, TRADER, WORDS, text};
+use crate::bench::{DEAD_NODE, Home, MINTER, TRADER, WORDS, text};
 
 pub const FREE_PORTS: [&str; 6] = ["--rpc-port", "0", "--rest-port", "0", "--grpc-port", "0"];
 
@@ -16,6 +17,7 @@ pub struct Running {
     process: Child,
     pub output: Value,
     pub rpc: String,
+    network_file: PathBuf,
 }
 
 impl Running {
@@ -66,7 +68,7 @@ impl Running {
             assert_eq!(output["chain_id"], "mars-local-1");
         }
         let rpc = output["rpc"].as_str().unwrap().to_string();
-        Self { process, output, rpc }
+        Self { process, output, rpc, network_file: home.folder.path().join("network.json") }
     }
 
     /// Sends 5 MARS to the trader and returns the transaction's hash.
@@ -85,6 +87,20 @@ impl Running {
         text.split_once(name).unwrap().1.split_whitespace().next().unwrap().parse().unwrap()
     }
 
+    /// The chain's metrics, with the headers of the response.
+    pub fn metrics(&self) -> String {
+        http("GET", &self.url("metrics", ""), "")
+    }
+
+    /// The inodes of the sockets that the process has open.
+    fn sockets(&self) -> Vec<String> {
+        let descriptors = fs::read_dir(format!("/proc/{}/fd", self.process.id())).unwrap();
+        let links = descriptors.filter_map(|entry| fs::read_link(entry.ok()?.path()).ok());
+        links
+            .filter_map(|link| Some(link.to_str()?.strip_prefix("socket:[")?.strip_suffix(']')?.into()))
+            .collect()
+    }
+
     /// Stops the chain with SIGTERM and waits for its end.
     pub fn stop(mut self) {
         let pid = self.process.id().to_string();
@@ -100,6 +116,11 @@ impl Drop for Running {
     /// Failing tests must not leave processes behind.
     fn drop(&mut self) {
         self.process.kill().ok();
+        // Any process may get the port now, and a restart would take it for this chain and keep the file as it is.
+        if let Ok(text) = fs::read_to_string(&self.network_file) {
+            let text = text.replace(&json!(self.rpc).to_string(), &json!(DEAD_NODE).to_string());
+            fs::write(&self.network_file, text).ok();
+        }
     }
 }
 
@@ -368,7 +389,7 @@ fn ready_file_exists_while_the_chain_is_ready() {
     home.exits(3, &["start", "--memory", "--rpc-port", port, "--ready-file", ready.to_str().unwrap()]);
     assert_eq!(fs::read_to_string(&ready).unwrap(), file);
     chain.pay(&home);
-    let metrics = http("GET", output["metrics"].as_str().unwrap(), "");
+    let metrics = chain.metrics();
     assert!(metrics.contains("\ncometbft_consensus_height 2\n"), "{metrics}");
     assert!(metrics.contains("\nchain_store_bytes 0\n"), "{metrics}");
     chain.stop();
@@ -497,7 +518,7 @@ fn doctor_accepts_an_idle_chain() {
 /// Number of times that the last test restarts the chain.
 const ROUNDS: &str = "MARSD_START_ROUNDS";
 
-/// All files in `folder`, except the cache of compiled code, which changes on every start.
+/// All files in `folder`, except the cache of compiled code, whose files come and go.
 fn files(folder: &std::path::Path) -> Vec<String> {
     let mut names = Vec::new();
     let mut folders = vec![folder.to_owned()];
@@ -533,10 +554,14 @@ fn repeated_restarts_leave_no_files_behind() {
             (&sent["code"], &sent["height"]),
             (&Value::from(0), &Value::from((round + 2).to_string()))
         );
-        let address = chain.rpc.trim_start_matches("http://").to_owned();
+        let sockets = chain.sockets();
+        assert!(sockets.len() >= 3, "{sockets:?}");
         chain.stop();
-        // The port and the lock are released, and no other files are left.
-        assert!(TcpStream::connect(&address).is_err());
+        // The sockets and the lock are released, and no other files are left. Any process may have the ports by now.
+        for line in fs::read_to_string("/proc/net/tcp").unwrap().lines() {
+            let inode = line.split_whitespace().nth(9).unwrap();
+            assert!(!sockets.iter().any(|socket| socket == inode), "{line}");
+        }
         let files = files(home.folder.path());
         assert_eq!(left.get_or_insert_with(|| files.clone()), &files, "round {round}");
     }

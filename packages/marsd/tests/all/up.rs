@@ -56,6 +56,8 @@ fn the_protocol_works_at_once_and_continues_after_a_restart() {
     assert_eq!(running.output["contracts"], contracts);
     home.result(&["tx", "treasury", "mint", "50USDC", "--from", "minter"]);
     assert_eq!(usdm_of_minter(&home), "150000000");
+    let metrics = running.metrics();
+    assert!(metrics.contains("\nwasmvm_cache_misses_total 0\n"), "nothing is compiled again: {metrics}");
     running.stop();
 }
 

@@ -110,13 +110,7 @@ mod tests {
         let rpc = || Network::load(&file).unwrap().rpc().unwrap().to_string();
         let first = TcpListener::bind("127.0.0.1:0").unwrap();
         let first_rpc = format!("http://{}", first.local_addr().unwrap());
-        assert!(write_network(home.path(), &chain(&first_rpc), false).unwrap().is_some());
-        assert_eq!(rpc(), first_rpc);
-        assert!(
-            write_network(home.path(), &chain("http://127.0.0.1:1"), false).unwrap().is_none(),
-            "the first chain is still running"
-        );
-        drop(first);
+        // Unlike a port that has been released, this one cannot be given to another process.
         assert!(write_network(home.path(), &chain("http://127.0.0.1:1"), false).unwrap().is_some());
         assert_eq!(rpc(), "http://127.0.0.1:1");
         let other = Announcement { chain_id: "mars-1".into(), ..chain("http://127.0.0.1:4") };
@@ -125,6 +119,13 @@ mod tests {
             "the file is for another chain"
         );
         assert_eq!(rpc(), "http://127.0.0.1:1");
+        assert!(write_network(home.path(), &chain(&first_rpc), false).unwrap().is_some());
+        assert_eq!(rpc(), first_rpc);
+        assert!(
+            write_network(home.path(), &chain("http://127.0.0.1:1"), false).unwrap().is_none(),
+            "the first chain is still running"
+        );
+        assert_eq!(rpc(), first_rpc);
     }
 
     #[test]
