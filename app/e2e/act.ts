@@ -16,7 +16,7 @@ export const press = (page: Page, name: string | RegExp) =>
 /** Waits for a text anywhere on the page. */
 export async function sees(page: Page, words: string | RegExp): Promise<void> {
   try {
-    await page.getByText(words).first().waitFor({ timeout: 40_000 });
+    await page.getByText(words).first().waitFor();
   } catch {
     expect(await page.locator("main").innerText()).toMatch(words);
   }

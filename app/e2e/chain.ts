@@ -6,78 +6,55 @@ import type { NetworkFile } from "mars-sdk";
 
 import { call, type Environment, repository, start, stop } from "./processes";
 
-const KEYS = "keyring-test";
-
 type Endpoints = { rpc: string; rest: string };
 
-/** An embedded chain in memory, on free ports, with its own test keys and network file. */
+/** The ports of the RPC and REST servers. */
+export type Ports = { rpc: number; rest: number };
+const FREE_PORTS: Ports = { rpc: 0, rest: 0 };
+
+/** An embedded chain in a temporary home, with its own test keys and network file. */
 export class Chain {
   readonly home: string;
   readonly env: Environment;
   rpc = "";
+  private readonly ports: Ports;
   private process: ChildProcess | undefined;
-  private deployed: Buffer | undefined;
 
-  private constructor(home: string) {
+  private constructor(home: string, ports: Ports) {
     this.home = home;
+    this.ports = ports;
     this.env = { MARSD_HOME: home, MARSD_NETWORK: join(home, "network.json"), MARSD_KEYRING_BACKEND: "test" };
   }
 
-  static async start(): Promise<Chain> {
-    const chain = new Chain(await mkdtemp(join(tmpdir(), "mars-app-")));
-    await chain.run(["--rpc-port", "0", "--rest-port", "0"]);
+  /** Starts a new chain, or a copy of one that was saved. */
+  static async start(saved?: string, ports = FREE_PORTS): Promise<Chain> {
+    const chain = new Chain(await mkdtemp(join(tmpdir(), "mars-app-")), ports);
+    if (saved === undefined)
+      await cp(`${repository}packages/marsd/assets/network.json`, chain.env.MARSD_NETWORK);
+    else await cp(saved, chain.home, { recursive: true });
+    await chain.run();
     return chain;
   }
 
-  private async run(ports: string[]): Promise<void> {
+  private async run(): Promise<void> {
+    const file = await this.network();
+    const { rpc, rest } = this.ports;
+    const ports = `--rpc-port ${rpc} --rest-port ${rest} --grpc-port 0 --metrics-port 0`;
     // Time advances with blocks, not with the clock, so that short voting periods work on a slow machine.
-    const args = [
-      "start",
-      "--memory",
-      "--step",
-      "100ms",
-      "--grpc-port",
-      "0",
-      "--metrics-port",
-      "0",
-      "--no-faucet",
-      "--log-level",
-      "warn",
-      ...ports,
-    ];
+    const args = `start --step 100ms --no-faucet --log-level warn ${ports}`.split(" ");
     const [process, endpoints] = await start<Endpoints>(args, this.env);
     this.process = process;
     this.rpc = endpoints.rpc;
-    const file = JSON.parse(
-      await readFile(`${repository}packages/marsd/assets/network.json`, "utf8"),
-    ) as NetworkFile;
     await this.writeNetwork({
       ...file,
       apis: { rpc: [{ address: endpoints.rpc }], rest: [{ address: endpoints.rest }] },
     });
   }
 
-  /** Saves chain, network file and keys to a folder. */
+  /** Stops the node and copies its home. Unlike a dump, that has the compiled contracts. */
   async save(folder: string): Promise<void> {
-    const dump = await fetch(`${this.rpc}/dev/dump`);
-    await writeFile(join(folder, "chain"), Buffer.from(await dump.arrayBuffer()));
+    await this.kill();
     await cp(this.home, folder, { recursive: true });
-  }
-
-  /** Loads a chain that was saved to a folder. */
-  async load(folder: string): Promise<void> {
-    const dump = await readFile(join(folder, "chain"));
-    const network = JSON.parse(await readFile(join(folder, "network.json"), "utf8")) as NetworkFile;
-    await cp(join(folder, KEYS), join(this.home, KEYS), { recursive: true });
-    this.deployed = dump;
-    await this.restore(dump);
-    const { apis } = await this.network();
-    await this.writeNetwork({ ...network, apis });
-  }
-
-  private async restore(dump: Buffer): Promise<void> {
-    const response = await fetch(`${this.rpc}/dev/load`, { method: "POST", body: new Uint8Array(dump) });
-    if (!response.ok) throw new Error(await response.text());
   }
 
   async network(): Promise<NetworkFile> {
@@ -122,13 +99,9 @@ export class Chain {
     await stop(this.process);
   }
 
-  /** Starts the node again on the same ports, as it was after the deployment. */
+  /** Starts the node again. It has the same address only if it has fixed ports. */
   async restart(): Promise<void> {
-    const network = await this.network();
-    const port = (apis: { address: string }[]) => new URL(apis[0]?.address ?? "").port;
-    await this.run(["--rpc-port", port(network.apis.rpc), "--rest-port", port(network.apis.rest)]);
-    await this.writeNetwork(network);
-    if (this.deployed !== undefined) await this.restore(this.deployed);
+    await this.run();
     await this.dev("setInterval", { milliseconds: 300 });
   }
 

@@ -3,8 +3,11 @@ import { expect, test } from "vitest";
 import { sees } from "./act";
 import { Stage } from "./stage";
 
+/** Below the range that the system hands out, so that no other process gets them while the node is down. */
+const PORTS = { rpc: 29_007, rest: 3_667 };
+
 test("without the node the last figures stay, and updates resume by themselves", async () => {
-  const stage = await Stage.begin();
+  const stage = await Stage.begin(PORTS);
   try {
     const page = await stage.open("/");
     await sees(page, "1 USDM trades at $1.00");

@@ -4,13 +4,13 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 
 import type { Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, expect, inject, test } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 
 import { PUBLIC_NODE, type UnreliableNode, unreliableNode } from "../../tests/e2e/unreliable.ts";
 import { press, sees, type } from "./act";
-import { Chain } from "./chain";
+import type { Chain } from "./chain";
 import { start } from "./processes";
-import { Stage } from "./stage";
+import { deployedChain, Stage } from "./stage";
 
 let chain: Chain;
 let node: UnreliableNode;
@@ -18,9 +18,7 @@ let spare: UnreliableNode;
 let stage: Stage<{ rpc: string; others: string[]; stop(): Promise<void> }>;
 
 beforeAll(async () => {
-  chain = await Chain.start();
-  await chain.load(inject("stage"));
-  await chain.dev("setInterval", { milliseconds: 300 });
+  chain = await deployedChain();
   [node, spare] = [await unreliableNode(chain.rpc), await unreliableNode(chain.rpc)];
   const file = await chain.network();
   file.apis.rpc = [{ address: node.url }, { address: spare.url }];

@@ -23,7 +23,8 @@ test("without a current price nothing is minted, until the feeders report again"
 
 test("a price that moves while the wallet is open stops the swap", async () => {
   const { chain } = stage();
-  const page = await stage().open("/swap?pay=1000USDC&get=XMS", { wallet: { slow: 4_000 } });
+  // Slow enough that the app simulates again.
+  const page = await stage().open("/swap?pay=1000USDC&get=XMS", { wallet: { slow: 4_000, reading: true } });
   await press(page, "Swap 1,000 USDC");
   await inWallet(page);
   await chain.marsd(
@@ -38,11 +39,12 @@ test("a price that moves while the wallet is open stops the swap", async () => {
     "trader",
     "--yes",
   );
+  await page.evaluate("window.script.reading = false");
   await sees(page, "The price has moved.");
 });
 
 test("a reload while the wallet is open sends nothing", async () => {
-  const page = await stage().open("/mint?pay=100USDC", { wallet: { slow: 3_000 } });
+  const page = await stage().open("/mint?pay=100USDC", { wallet: { reading: true } });
   await press(page, "Mint 100 USDM");
   await inWallet(page);
   await page.reload();

@@ -8,11 +8,10 @@ import { build } from "vite";
 import type { TestProject } from "vitest/node";
 
 import { Chain } from "./chain";
-import { call, repository } from "./processes";
 
 declare module "vitest" {
   export interface ProvidedContext {
-    /** Folder with the saved chain and `wallet.js`. */
+    /** Folder with the saved `chain` and `wallet.js`. */
     stage: string;
   }
 }
@@ -30,10 +29,9 @@ export default async function setup(project: TestProject) {
 }
 
 async function deploy(chain: Chain, stage: string): Promise<void> {
-  await call(`${repository}scripts/store-keys`, [], chain.env);
   await chain.marsd("deploy", "deploy/local.toml", "--yes");
   await chain.feed();
-  await chain.save(stage);
+  await chain.save(join(stage, "chain"));
 }
 
 async function bundle(stage: string): Promise<void> {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { type Browser, type BrowserContext, chromium, type Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, inject } from "vitest";
 
-import { Chain } from "./chain";
+import { Chain, type Ports } from "./chain";
 import { start, stop } from "./processes";
 import type { Script } from "./wallet";
 
@@ -41,6 +41,13 @@ export function browserPath(): string {
   return found;
 }
 
+/** A copy of the chain on which the setup has deployed the protocol and reported prices. */
+export async function deployedChain(ports?: Ports): Promise<Chain> {
+  const chain = await Chain.start(join(inject("stage"), "chain"), ports);
+  await chain.dev("setInterval", { milliseconds: 300 });
+  return chain;
+}
+
 type AnyChain = {
   rpc: string;
   /** Nodes of other chains that the app may ask. */
@@ -65,10 +72,8 @@ export class Stage<C extends AnyChain = Chain> {
     this.app = app;
   }
 
-  static async begin(): Promise<Stage> {
-    const chain = await Chain.start();
-    await chain.load(inject("stage"));
-    await chain.dev("setInterval", { milliseconds: 300 });
+  static async begin(ports?: Ports): Promise<Stage> {
+    const chain = await deployedChain(ports);
     const [app, { app: url }] = await start<{ app: string }>(["app", "--port", "0"], chain.env);
     return Stage.of(chain, url, app);
   }
@@ -94,7 +99,7 @@ export class Stage<C extends AnyChain = Chain> {
     this.contexts.push(context);
     const page = await context.newPage();
     // A busy machine takes its time.
-    page.setDefaultNavigationTimeout(90_000);
+    page.setDefaultTimeout(90_000);
     page.on("console", (message) => {
       if (message.type() === "error") this.faults.push(message.text());
     });
@@ -135,7 +140,6 @@ export function staged(): () => Stage {
   };
   beforeAll(async () => {
     stage = await Stage.begin();
-    await stage.chain.feed();
     snapshot = await stage.chain.dev<{ id: number }>("snapshot");
   });
   afterEach(async () => {
@@ -143,7 +147,6 @@ export function staged(): () => Stage {
     await get().closePages();
     await chain.dev("revert", { ...snapshot });
     snapshot = await chain.dev<{ id: number }>("snapshot");
-    await chain.feed();
     expect(faults.splice(0)).toEqual([]);
   });
   afterAll(() => stage?.end());

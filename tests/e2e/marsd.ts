@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 import * as chain from "./chain.ts";
@@ -49,9 +49,14 @@ function spawned(args: readonly string[], input: string, stop?: AbortSignal, env
   });
 }
 
-/** Adds the keys of all test accounts, from the published mnemonic. */
-async function recoverKeys(): Promise<void> {
+/** Adds the keys of all test accounts: from the chain's home if it has them, or else from the published mnemonic. */
+async function addKeys(): Promise<void> {
   for (const [role, { index, address }] of Object.entries(chain.accounts)) {
+    const key = (folder: string) => join(folder, "keyring-test", `${role}.pem`);
+    if (existsSync(key(dirname(chain.networkFile)))) {
+      cpSync(key(dirname(chain.networkFile)), key(home));
+      continue;
+    }
     const recover = ["keys", "add", role, "--recover", "--index", String(index), "--output", "json"];
     const { status, stdout, stderr } = await spawned(recover, `${chain.mnemonic}\n`);
     assert.equal(status, exit.success, stderr);
@@ -63,7 +68,7 @@ let keys: Promise<void> | undefined;
 
 /** Runs `marsd` on the chain under test. `stop` sends it SIGTERM, and `env` is added to its environment. */
 export async function marsd(args: readonly string[], stop?: AbortSignal, env?: NodeJS.ProcessEnv): Promise<Run> {
-  await (keys ??= recoverKeys());
+  await (keys ??= addKeys());
   return spawned(args, "", stop, env);
 }
 
