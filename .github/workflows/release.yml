@@ -27,10 +27,11 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/setup
       - run: cargo xtask dist
+      - run: cargo xtask dist-node
       - uses: actions/upload-artifact@v4
         with:
           name: dist
-          path: target/dist/marsd-*.tar.gz*
+          path: target/dist/*.tar.gz*
           if-no-files-found: error
 
   # A separate job, so that the build and its dependencies never hold a token that can write.
@@ -45,7 +46,7 @@ jobs:
         with:
           name: dist
       # No file matches if the tag differs from the version of marsd, so nothing is published.
-      - run: gh release create "$TAG" --verify-tag --generate-notes marsd-"${TAG#v}"-*
+      - run: gh release create "$TAG" --verify-tag --generate-notes {marsd,marschaind}-"${TAG#v}"-*
         env:
           GH_REPO: ${{ github.repository }}
           GH_TOKEN: ${{ github.token }}
