@@ -28,6 +28,7 @@ pub mod listed_assets;
 pub mod message;
 pub mod moment;
 pub mod network;
+pub mod older;
 pub mod pauses;
 pub mod proposal;
 mod response;

@@ -155,8 +155,12 @@ impl Network {
     /// Finds a contract of the protocol by name.
     pub fn contract(&self, name: &str) -> Result<&Contract> {
         self.mars.contracts.get(name).ok_or_else(|| {
+            let cause = match self.mars.contracts.is_empty() {
+                true => "deploy the protocol first",
+                false => "this deployment does not include it, or the file is out of date",
+            };
             Error::Config(format!(
-                "the network file of {} has no contract {name:?} under mars.contracts; deploy the protocol first",
+                "the network file of {} has no contract {name:?} under mars.contracts; {cause}",
                 self.chain_id
             ))
         })

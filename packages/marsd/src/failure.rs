@@ -37,6 +37,11 @@ pub enum Failure {
         message: String,
         hint: String,
     },
+    /// A contract is too old for the command. Nothing happened.
+    Outdated {
+        message: String,
+        refused: Refused,
+    },
     /// The user did not confirm.
     Declined,
     /// A check found problems. They are the command's result and go to standard output.
@@ -94,7 +99,11 @@ impl Failure {
                 Kind::Failed => 7,
                 Kind::TimedOut => 8,
             },
-            Self::WouldRefuse { .. } | Self::Proposal(_) | Self::Wasm { .. } | Self::Guarded { .. } => 6,
+            Self::WouldRefuse { .. }
+            | Self::Proposal(_)
+            | Self::Wasm { .. }
+            | Self::Guarded { .. }
+            | Self::Outdated { .. } => 6,
             Self::Declined => 9,
             Self::Problems { .. } => 10,
         }
@@ -103,9 +112,11 @@ impl Failure {
     fn kind(&self) -> &'static str {
         match self {
             Self::Client(error) => error.kind().as_str(),
-            Self::WouldRefuse { .. } | Self::Proposal(_) | Self::Wasm { .. } | Self::Guarded { .. } => {
-                Kind::Rejected.as_str()
-            }
+            Self::WouldRefuse { .. }
+            | Self::Proposal(_)
+            | Self::Wasm { .. }
+            | Self::Guarded { .. }
+            | Self::Outdated { .. } => Kind::Rejected.as_str(),
             Self::Declined => "declined",
             Self::Problems { .. } => "problems",
         }
@@ -146,7 +157,7 @@ impl Failure {
                 dry_run.text
             ),
             Self::Wasm { file, error } => format!("the chain would reject {}: {error}", file.display()),
-            Self::Guarded { message, .. } => message.clone(),
+            Self::Guarded { message, .. } | Self::Outdated { message, .. } => message.clone(),
             Self::Declined => "declined; nothing was signed".into(),
             Self::Problems { found: 1, .. } => "1 problem found".into(),
             Self::Problems { found, .. } => format!("{found} problems found"),
@@ -157,6 +168,7 @@ impl Failure {
     fn refused(&self) -> Option<&Refused> {
         match self {
             Self::Client(error) => error.refused(),
+            Self::Outdated { refused, .. } => Some(refused),
             Self::Proposal(dry_run) => match &dry_run.outcome {
                 Simulated::Fails(refused) => Some(refused),
                 Simulated::Succeeds | Simulated::Unknown => None,
@@ -169,6 +181,9 @@ impl Failure {
     fn hint(&self, describe: fn(RefusalCode) -> &'static str) -> Option<String> {
         if let Self::WouldRefuse { advice: Some(advice), .. } = self {
             return Some(advice.clone());
+        }
+        if let Self::Outdated { .. } = self {
+            return Some("this command works once the MarsDAO has upgraded the contract".into());
         }
         if let Some(refused) = self.refused() {
             return match refused.refusal() {

@@ -17,6 +17,7 @@ mod gifts;
 mod input;
 mod mars_chain;
 mod origin;
+mod outdated;
 mod output;
 mod pools;
 mod ports;

@@ -39,9 +39,10 @@ impl Proposal {
         assets: &[Asset],
     ) -> Result<(Vec<CosmosMsg>, Option<TimelockResponse>)> {
         let messages = self.messages(names, assets)?;
-        match chain.smart(&names("governance")?, &QueryMsg::Timelock { messages: messages.clone() }).await {
-            Ok(timelock) => Ok((messages, Some(timelock))),
-            Err(Error::Rejected(refused)) if refused.log.contains("unknown variant `timelock`") => {
+        let query = QueryMsg::Timelock { messages: messages.clone() };
+        match chain.smart_if_known(&names("governance")?, &query).await {
+            Ok(Some(timelock)) => Ok((messages, Some(timelock))),
+            Ok(None) => {
                 Ok((self.clone().without_patches(chain, names).await?.messages(names, assets)?, None))
             }
             // Simulating the messages gives a more useful error.

@@ -1,10 +1,9 @@
 use cosmwasm_std::Uint128;
 use mars_client::{Result, list};
 use mars_types::collector::{self, ConfigResponse, ConvertReceipt, DistributeReceipt, RoutesResponse};
-use mars_types::membership::{self, DropsResponse, MAX_DROPS};
 use mars_types::oracle::{PricesResponse, QueryMsg as OracleQuery};
 use mars_types::swap::{self, MAX_POOLS_PER_CALL, PoolResponse};
-use mars_types::{AssetUnchecked, fixed_income};
+use mars_types::{AssetUnchecked, fixed_income, membership};
 
 use super::{Call, View, combine};
 
@@ -42,9 +41,10 @@ async fn of_loans(view: View<'_>) -> Result<Vec<Call>> {
     if !view.has("fixed-income") {
         return Ok(vec![]);
     }
-    let reserve: fixed_income::ReserveResponse =
-        view.ask("fixed-income", &fixed_income::QueryMsg::Reserve {}).await?;
-    if reserve.surplus.u128() < MIN_OWED {
+    // Before 0.16.0, `collect` also pays out what lenders may need, so the surplus waits for the upgrade.
+    let reserve: Option<fixed_income::ReserveResponse> =
+        view.ask_if_known("fixed-income", &fixed_income::QueryMsg::Reserve {}).await?;
+    if reserve.is_none_or(|reserve| reserve.surplus.u128() < MIN_OWED) {
         return Ok(vec![]);
     }
     let collect = fixed_income::ExecuteMsg::Collect {};
@@ -55,8 +55,7 @@ async fn of_drops(view: View<'_>) -> Result<Vec<Call>> {
     if !view.has("membership") {
         return Ok(vec![]);
     }
-    let query = membership::QueryMsg::DropsWithoutArt { start_after: None, limit: Some(MAX_DROPS) };
-    let drops = view.ask::<DropsResponse>("membership", &query).await?.drops;
+    let drops = list::drops(view.chain, view.address("membership")?).await?;
     let ended = drops.into_iter().filter(|drop| {
         drop.reward.as_ref().is_some_and(|reward| reward.until < view.now && !reward.left.is_zero())
     });

@@ -4,7 +4,7 @@
 use cosmwasm_std::Uint128;
 use mars_client::{Result, list};
 use mars_types::fixed_income::{
-    AUCTION_STEP, AuctionReceipt, ConfigResponse, ExecuteMsg, ForecloseReceipt, LoanResponse, QueryMsg,
+    AUCTION_STEP, AuctionReceipt, ExecuteMsg, ForecloseReceipt, LoanResponse, QueryMsg, ReserveResponse,
     SALE_AFTER, SALE_TIME,
 };
 
@@ -18,14 +18,18 @@ pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
     if !view.has(CONTRACT) {
         return Ok(vec![]);
     }
+    // A contract from before 0.16.0 has neither this query nor any of these calls.
+    let Some(ReserveResponse { reserve, .. }) = view.ask_if_known(CONTRACT, &QueryMsg::Reserve {}).await?
+    else {
+        return Ok(vec![]);
+    };
     let (contract, mut calls) = (view.address(CONTRACT)?, vec![]);
     let dates = list::dates(view.chain, contract).await?.dates;
-    if let Some(short) = dates.iter().find(|date| !date.lost.is_zero()) {
-        let config: ConfigResponse = view.ask(CONTRACT, &QueryMsg::Config {}).await?;
-        if config.reserve >= short.lost.min(MIN_COVER) {
-            let why = format!("the reserve can cover the loss of maturity {}", short.date);
-            calls.push(Call::new(CONTRACT, &ExecuteMsg::Cover { date: short.date }, why)?);
-        }
+    if let Some(short) = dates.iter().find(|date| !date.lost.is_zero())
+        && reserve >= short.lost.min(MIN_COVER)
+    {
+        let why = format!("the reserve can cover the loss of maturity {}", short.date);
+        calls.push(Call::new(CONTRACT, &ExecuteMsg::Cover { date: short.date }, why)?);
     }
     for date in
         dates.iter().filter(|date| !date.debt.is_zero() && view.now >= date.date.saturating_add(SALE_AFTER))

@@ -20,6 +20,7 @@ use serde::de::DeserializeOwned;
 
 use crate::args::Globals;
 use crate::failure::Failure;
+use crate::outdated;
 use crate::output::{OutputFormat, Style, escape_control, say};
 
 type Result<T, E = Failure> = std::result::Result<T, E>;
@@ -295,5 +296,5 @@ pub async fn ask<T: DeserializeOwned>(
     contract: &str,
     query: &impl Serialize,
 ) -> Result<T, Failure> {
-    Ok(chain.smart(&context.network()?.contract(contract)?.address, query).await?)
+    outdated::query(chain, contract, &context.network()?.contract(contract)?.address, query).await
 }

@@ -27,6 +27,7 @@ use crate::context::Context;
 use crate::controls::impersonated;
 use crate::failure::Failure;
 use crate::failure::Outcome;
+use crate::outdated;
 use crate::output::{Output, Style};
 use crate::render::switches::switched;
 use crate::render::tx::{accepted, preview, report_progress, with_receipt};
@@ -160,6 +161,14 @@ impl Draft {
 
 /// Signs and sends a transaction, or only shows it with `--dry-run`, or prints it with `--generate-only`.
 pub async fn submit(context: &Context, chain: Chain, args: &TxArgs, draft: Draft) -> Outcome {
+    let messages = draft.messages.clone();
+    match send(context, chain.clone(), args, draft).await {
+        Err(failure) => Err(outdated::explain(context, &chain, &messages, failure).await),
+        sent => sent,
+    }
+}
+
+async fn send(context: &Context, chain: Chain, args: &TxArgs, draft: Draft) -> Outcome {
     let flags = &args.flags;
     // Mistakes in the flags are reported even without a node.
     flags.options(context)?;

@@ -52,9 +52,11 @@ async fn of_asset(view: View<'_>, entry: &AssetEntry, own: Option<u128>) -> Resu
     let hidden = own.map_or(0, |own| hidden_value(entry, &price, own));
     if hidden > 0 {
         let solvency: SolvencyResponse = view.ask("treasury", &QueryMsg::Solvency {}).await?;
-        let window: ExitWindowResponse = view.ask("treasury", &QueryMsg::ExitWindow {}).await?;
+        // The treasury of 0.1.0 has no exits.
+        let window = view.ask_if_known("treasury", &QueryMsg::ExitWindow {}).await?;
+        let Some(ExitWindowResponse { fee, .. }) = window else { return Ok(dangers) };
         // An exit pays its share of the hidden value, and its share of these fees.
-        if hidden > bps_of_floor(solvency.user_owned.u128(), window.fee.u128()).unwrap_or(0) {
+        if hidden > bps_of_floor(solvency.user_owned.u128(), fee.u128()).unwrap_or(0) {
             let why =
                 format!("minting and then exiting is profitable, because the oracle undervalues {name}");
             dangers.push(Danger { asset: None, why });

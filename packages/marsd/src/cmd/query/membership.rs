@@ -1,7 +1,7 @@
 use mars_client::chain::Chain;
-use mars_client::list::tokens;
+use mars_client::list::{drops, tokens};
 use mars_types::membership::{
-    AllNftInfoResponse, DropResponse, DropsResponse, MAX_DROPS, QueryMsg, TokensResponse, WornResponse,
+    AllNftInfoResponse, DropResponse, DropsResponse, QueryMsg, TokensResponse, WornResponse,
 };
 
 use crate::args::query::membership::Membership;
@@ -16,8 +16,8 @@ impl Membership {
     pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
         match self {
             Self::Drops => {
-                let query = QueryMsg::DropsWithoutArt { start_after: None, limit: Some(MAX_DROPS) };
-                let mut response: DropsResponse = ask(context, chain, MEMBERSHIP, &query).await?;
+                let contract = &context.network()?.contract(MEMBERSHIP)?.address;
+                let mut response = DropsResponse { drops: drops(chain, contract).await? };
                 // Only JSON shows the art, which can be too much for one query.
                 if context.globals.style() == Style::Json {
                     for drop in &mut response.drops {

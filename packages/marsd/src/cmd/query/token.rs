@@ -10,6 +10,7 @@ use crate::args::query::token::Token;
 use crate::context::Context;
 use crate::context::assets::token_of;
 use crate::failure::Outcome;
+use crate::outdated;
 use crate::output::{Output, json_of};
 use crate::render::table::{fields, list};
 use crate::render::units::expiration;
@@ -51,7 +52,8 @@ impl Token {
             }
             Self::Coins { token } => {
                 let (asset, address) = token_of(context, &token)?;
-                let response: CoinsResponse = chain.smart(&address, &QueryMsg::Coins {}).await?;
+                let response: CoinsResponse =
+                    outdated::query(chain, &asset.symbol, &address, &QueryMsg::Coins {}).await?;
                 let rows = [
                     ("denom", response.denom.clone().unwrap_or("none".into())),
                     ("conversion", if response.open { "open" } else { "not open" }.into()),

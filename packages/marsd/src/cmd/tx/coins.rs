@@ -12,6 +12,7 @@ use crate::args::tx::token::Coins;
 use crate::context::Context;
 use crate::context::assets::token_of;
 use crate::failure::{Failure, Outcome};
+use crate::outdated;
 use crate::render::event::show_moved;
 use crate::submit::{Draft, Receipt, submit};
 
@@ -63,7 +64,8 @@ async fn open(context: &Context, tx: &TxArgs, unissued: &str, max_locked: &str) 
         return Err(Failure::usage(format!("--max-locked is {max_locked}, expected {symbol}")));
     }
     let (_, token) = token_of(context, symbol)?;
-    let CoinsResponse { denom, .. } = context.chain()?.smart(&token, &QueryMsg::Coins {}).await?;
+    let CoinsResponse { denom, .. } =
+        outdated::query(&context.chain()?, symbol, &token, &QueryMsg::Coins {}).await?;
     let denom = denom
         .ok_or_else(|| Failure::usage(format!("{symbol} has no coin; a migration must set its denom")))?;
     let funds = vec![Coin { denom, amount: unissued.value.to_string() }];

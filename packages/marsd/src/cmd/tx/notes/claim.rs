@@ -74,7 +74,7 @@ async fn in_kind(
     let contract = &context.network()?.contract(FIXED_INCOME)?.address;
     // A contract from before 0.16.0 does not know this query, and forecloses nothing.
     let query = QueryMsg::Foreclosed { date, address: account.into() };
-    let Ok(ForeclosedResponse { foreclosed }) = chain.smart(contract, &query).await else {
+    let Some(ForeclosedResponse { foreclosed }) = chain.smart_if_known(contract, &query).await? else {
         return Ok((vec![], vec![]));
     };
     // Claiming USDM turns pool shares into notes, which have received no collateral yet.

@@ -63,9 +63,6 @@ async fn is_auctioned(
 ) -> Result<bool, Failure> {
     let query = QueryMsg::SimulateAuction { date, asset: asset.clone(), borrower: borrower.into() };
     let contract = &context.network()?.contract(FIXED_INCOME)?.address;
-    match context.chain()?.smart::<Simulation<AuctionReceipt>>(contract, &query).await {
-        Ok(auction) => Ok(auction.receipt.is_some()),
-        Err(error) if error.to_string().contains("unknown variant") => Ok(false),
-        Err(error) => Err(error.into()),
-    }
+    let auction = context.chain()?.smart_if_known::<Simulation<AuctionReceipt>>(contract, &query).await?;
+    Ok(auction.is_some_and(|auction| auction.receipt.is_some()))
 }

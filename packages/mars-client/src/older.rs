@@ -1,0 +1,65 @@
+//! Contracts that are older than this client, because a DAO upgrades long after its users do.
+
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+use crate::chain::Chain;
+use crate::{Error, Refused, Result};
+
+/// The name of a message or a query, like `mint` for `{"mint": {…}}`.
+pub fn name_of(message: &Value) -> Option<&str> {
+    message.as_object()?.keys().next().map(String::as_str)
+}
+
+impl Refused {
+    /// Whether a contract has no message or query with the name of this one.
+    pub fn does_not_know(&self, message: &Value) -> bool {
+        name_of(message).is_some_and(|name| self.log.contains(&format!("unknown variant `{name}`")))
+    }
+}
+
+impl Chain {
+    /// Like [`Chain::smart`], but returns none if the contract does not have the query.
+    pub async fn smart_if_known<T: DeserializeOwned>(
+        &self,
+        contract: &str,
+        query: &impl Serialize,
+    ) -> Result<Option<T>> {
+        match self.smart(contract, query).await {
+            Err(Error::Rejected(refused))
+                if serde_json::to_value(query).is_ok_and(|query| refused.does_not_know(&query)) =>
+            {
+                Ok(None)
+            }
+            response => response.map(Some),
+        }
+    }
+
+    /// The version that a contract stores under the cw2 standard, if it does.
+    pub async fn contract_version(&self, contract: &str) -> Result<Option<String>> {
+        #[derive(Deserialize)]
+        struct Info {
+            version: String,
+        }
+        let info = self.raw(contract, b"contract_info").await?;
+        Ok(serde_json::from_slice::<Info>(&info).ok().map(|info| info.version))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn an_unknown_value_is_not_an_unknown_message() {
+        let log =
+            "Error parsing into type ExecuteMsg: unknown variant `gateway`, expected `swap` or `oracle`";
+        let refused = Refused { codespace: "wasm".into(), code: 5, log: log.into() };
+        assert!(refused.does_not_know(&json!({"gateway": {}})));
+        assert!(!refused.does_not_know(&json!({"update_contracts": {"role": "gateway"}})));
+        assert!(!refused.does_not_know(&json!({"swap": {}})));
+    }
+}
