@@ -10,3 +10,4 @@ mod uses;
 
 mod release_0_1;
 mod release_0_15;
+mod release_0_16;

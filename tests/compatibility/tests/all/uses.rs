@@ -117,3 +117,18 @@ macro_rules! calls {
         };
     )*};
 }
+
+/// The entry points of a contract whose messages are in the module of the same name.
+macro_rules! entry_points {
+    ($($contract:ident)*) => {$(
+        calls! {
+            $contract::contract::instantiate(DepsMut, Env, MessageInfo, mars_types::$contract::InstantiateMsg)
+                -> Result<Response, _>;
+            $contract::contract::execute(DepsMut, Env, MessageInfo, mars_types::$contract::ExecuteMsg)
+                -> Result<Response, _>;
+            $contract::contract::query(Deps, Env, mars_types::$contract::QueryMsg) -> Result<Binary, _>;
+            $contract::contract::migrate(DepsMut, Env, mars_types::$contract::MigrateMsg)
+                -> Result<Response, _>;
+        }
+    )*};
+}

@@ -4,21 +4,6 @@ use cosmwasm_std::{Binary, Deps, DepsMut, Env, MessageInfo, Reply, Response};
 use cw20::Cw20ExecuteMsg;
 use mars_types::token;
 
-/// The entry points of a contract whose messages are in the module of the same name.
-macro_rules! entry_points {
-    ($($contract:ident)*) => {$(
-        calls! {
-            $contract::contract::instantiate(DepsMut, Env, MessageInfo, mars_types::$contract::InstantiateMsg)
-                -> Result<Response, _>;
-            $contract::contract::execute(DepsMut, Env, MessageInfo, mars_types::$contract::ExecuteMsg)
-                -> Result<Response, _>;
-            $contract::contract::query(Deps, Env, mars_types::$contract::QueryMsg) -> Result<Binary, _>;
-            $contract::contract::migrate(DepsMut, Env, mars_types::$contract::MigrateMsg)
-                -> Result<Response, _>;
-        }
-    )*};
-}
-
 entry_points! {
     airdrop bridge collector fixed_income genesis governance incentives membership oracle payments sale
     staking swap treasury vesting
