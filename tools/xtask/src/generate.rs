@@ -7,7 +7,7 @@ use clap::{Args, ValueEnum};
 
 use crate::checksums::{self, Files};
 use crate::process::Run;
-use crate::workspace::{Workspace, read, write};
+use crate::workspace::{Workspace, write};
 use crate::{prebuilt, wasm};
 
 /// Regenerate the generated files; scripts/test fails if one is outdated, and names its PART
