@@ -124,12 +124,15 @@ impl Reader {
 }
 
 impl Key {
-    /// Checks the length of a key.
+    /// Checks the length of a key, and the first byte of a compressed point.
     ///
     /// # Errors
-    /// Any other length than that of this kind of key.
+    /// The bytes cannot be this kind of key.
     pub(super) fn check(self, bytes: &[u8]) -> Result<&[u8], Fault> {
         match bytes.len() == self.size {
+            true if self.size == 33 && !matches!(bytes.first(), Some(2 | 3)) => {
+                Err(Fault::Refused(crate::error::sdk::INVALID_PUB_KEY.wrap("invalid pubkey SEC1 tag")))
+            }
             true => Ok(bytes),
             false if self.secret => Err(Fault::new("invalid privkey size")),
             false => Err(Fault::Refused(crate::error::sdk::INVALID_PUB_KEY.wrap("invalid pubkey size"))),

@@ -189,24 +189,19 @@ impl Tx {
     /// mode, as in simulations.
     ///
     /// # Errors
-    /// There are fewer signatures than signer infos, or a multisignature is malformed.
+    /// There are not as many signatures as signer infos, or a multisignature is malformed.
     pub fn signatures(&self) -> Result<Vec<(Option<SignatureData>, u64)>> {
-        let mut signatures = Vec::with_capacity(self.auth_info.signer_infos.len());
-        for (index, info) in self.auth_info.signer_infos.iter().enumerate() {
-            signatures.push(match &info.mode_info {
-                None => (None, 0),
-                Some(mode) => {
-                    let signature = self.raw.signatures.get(index).ok_or_else(|| {
-                        let length = self.raw.signatures.len();
-                        Error::panic(format!(
-                            "runtime error: index out of range [{index}] with length {length}"
-                        ))
-                    })?;
-                    (Some(SignatureData::new(mode, signature)?), info.sequence)
-                }
-            });
+        let (infos, signatures) = (&self.auth_info.signer_infos, &self.raw.signatures);
+        if infos.len() != signatures.len() {
+            let (expected, got) = (infos.len(), signatures.len());
+            return Err(sdk::TX_DECODE.wrap(format!("expected {expected} signatures, got {got}")));
         }
-        Ok(signatures)
+        (infos.iter().zip(signatures))
+            .map(|(info, signature)| match &info.mode_info {
+                None => Ok((None, 0)),
+                Some(mode) => Ok((Some(SignatureData::new(mode, signature)?), info.sequence)),
+            })
+            .collect()
     }
 
     /// The bytes that a signer signs in `mode`.

@@ -238,11 +238,7 @@ fn verify_multi(
     let mut remaining = signatures.iter();
     for (index, key) in keys.iter().enumerate().filter(|(index, _)| bits.get(*index) == Some(&true)) {
         let Some(signature) = remaining.next() else {
-            return Err(Error::panic(format!(
-                "runtime error: index out of range [{}] with length {}",
-                signatures.len(),
-                signatures.len()
-            )));
+            return refuse(format!("signature size is incorrect {}", signatures.len()));
         };
         match (signature, key) {
             (SignatureData::Single { mode, signature }, key) => {
@@ -292,9 +288,8 @@ impl SignatureData {
                 })?;
                 let (modes, length) = (multi.mode_infos.len(), decoded.signatures.len());
                 if modes != length {
-                    let index = modes.min(length);
-                    return Err(Error::panic(format!(
-                        "runtime error: index out of range [{index}] with length {index}"
+                    return Err(Error::unregistered(format!(
+                        "expected {modes} multisig signatures, got {length}"
                     )));
                 }
                 let parts = multi.mode_infos.iter().zip(&decoded.signatures);

@@ -1,6 +1,7 @@
 //! The checks before a transaction's messages, in the order of wasmd 0.61. The order matters, because each
 //! check charges gas, which shows in the gas used by rejected transactions.
 
+use std::cmp::Ordering;
 use std::sync::Arc;
 
 use base64::Engine;
@@ -28,6 +29,9 @@ const SIMULATED_KEY: [u8; 33] = [
     0x03, 0x5a, 0xd6, 0x81, 0x0a, 0x47, 0xf0, 0x73, 0x55, 0x3f, 0xf3, 0x0d, 0x2f, 0xcc, 0x7e, 0x0d, 0x3b,
     0x1c, 0x0b, 0x74, 0xb6, 0x1a, 0x1a, 0xaa, 0x25, 0x82, 0x34, 0x40, 0x37, 0x15, 0x1e, 0x14, 0x3a,
 ];
+/// How deep multisignatures may nest, and how many signatures each may have.
+const MAX_MULTISIG_DEPTH: u32 = 2;
+const MAX_MULTISIG_BREADTH: usize = 32;
 const UNORDERED_GAS: u64 = 2_240;
 const MAX_UNORDERED_NANOS: u64 = 600_000_000_000;
 const UNORDERED_NONCES: u8 = 90;
@@ -119,12 +123,15 @@ fn count_tx(ctx: &mut Ctx) -> Result<()> {
 }
 
 fn timeout(ctx: &Ctx, tx: &Tx) -> Result<()> {
+    // Outside a block, the height and time are those of the last block, which the transaction has missed.
+    let missed = ctx.mode != Mode::Finalize && ctx.block.height > 0;
+    let expired = |now: Ordering| now.is_gt() || (missed && now.is_eq());
     let (height, limit) = (ctx.block.height, tx.body.timeout_height);
-    if limit > 0 && height > limit {
+    if limit > 0 && expired(height.cmp(&limit)) {
         return Err(sdk::TX_TIMEOUT_HEIGHT.wrap(format!("block height: {height}, timeout height: {limit}")));
     }
     if let Some(nanos) = timeout_nanos(tx)
-        && nanos < i128::from(ctx.block.time.0)
+        && expired(i128::from(ctx.block.time.0).cmp(&nanos))
     {
         return Err(sdk::TX_TIMEOUT.wrap(format!(
             "block time: {}, timeout timestamp: {}",
@@ -291,20 +298,17 @@ impl AccountCache {
     }
 }
 
-fn signer_at(signers: &[Vec<u8>], index: usize) -> Result<&[u8]> {
-    signers.get(index).map(Vec::as_slice).ok_or_else(|| {
-        Error::panic(format!("runtime error: index out of range [{index}] with length {}", signers.len()))
-    })
-}
-
 fn set_pub_keys(
     ctx: &Ctx,
     keys: &[Option<PubKey>],
     signers: &[Vec<u8>],
     cache: &mut AccountCache,
 ) -> Result<()> {
-    for (index, key) in keys.iter().enumerate() {
-        let signer = signer_at(signers, index)?;
+    if keys.len() != signers.len() {
+        let (expected, got) = (signers.len(), keys.len());
+        return Err(sdk::TX_DECODE.wrap(format!("expected {expected} signer infos, got {got}")));
+    }
+    for (index, (key, signer)) in keys.iter().zip(signers).enumerate() {
         let key = match key {
             Some(key) => key,
             None if ctx.simulate() => &PubKey::Secp256k1(SIMULATED_KEY.to_vec()),
@@ -314,7 +318,7 @@ fn set_pub_keys(
         if !ctx.simulate() && !impersonated {
             key.require_size()?;
         }
-        if !ctx.simulate() && !impersonated && key.address() != signer {
+        if !ctx.simulate() && !impersonated && key.address() != *signer {
             return Err(sdk::INVALID_PUB_KEY.wrap(format!(
                 "pubKey does not match signer address {} with signer index: {index}",
                 ctx.text(signer)
@@ -332,17 +336,33 @@ fn set_pub_keys(
 }
 
 fn emit_signatures(ctx: &Ctx, tx: &Tx, signatures: &Signatures, signers: &[Vec<u8>]) -> Result<()> {
-    for (index, (signature, sequence)) in signatures.iter().enumerate() {
+    for ((signature, sequence), signer) in signatures.iter().zip(signers) {
         if !tx.body.unordered {
-            let signer = signer_at(signers, index)?;
             ctx.emit_with(|| Event::new("tx").with("acc_seq", format!("{}/{sequence}", ctx.text(signer))));
         }
-        let signature = signature.as_ref().ok_or_else(|| Error::unregistered("got empty SignatureData"))?;
+        let signature =
+            signature.as_ref().ok_or_else(|| sdk::TOO_MANY_SIGNATURES.wrap("SignatureData is required"))?;
+        require_shape(signature, 0)?;
         for raw in signature.raw() {
             ctx.emit_with(|| Event::new("tx").with("signature", STANDARD.encode(raw)));
         }
     }
     Ok(())
+}
+
+fn require_shape(signature: &SignatureData, depth: u32) -> Result<()> {
+    match signature {
+        _ if depth > MAX_MULTISIG_DEPTH => {
+            Err(sdk::TOO_MANY_SIGNATURES.wrap(format!("max depth of {MAX_MULTISIG_DEPTH} reached")))
+        }
+        SignatureData::Single { .. } => Ok(()),
+        SignatureData::Multi { signatures, .. } if signatures.len() > MAX_MULTISIG_BREADTH => {
+            Err(sdk::TOO_MANY_SIGNATURES.wrap(format!("max breadth of {MAX_MULTISIG_BREADTH} reached")))
+        }
+        SignatureData::Multi { signatures, .. } => {
+            signatures.iter().try_for_each(|part| require_shape(part, depth.saturating_add(1)))
+        }
+    }
 }
 
 fn signature_count(ctx: &Ctx, keys: &[Option<PubKey>]) -> Result<()> {
@@ -364,9 +384,9 @@ fn signature_gas(
     cache: &mut AccountCache,
 ) -> Result<()> {
     let params = account::params(ctx)?;
-    for (index, (signature, _)) in signatures.iter().enumerate() {
-        let mut key = cache.signer(ctx, signer_at(signers, index)?)?.pub_key()?;
-        if key.is_none() && (ctx.simulate() || ctx.overrides().is_impersonated(signer_at(signers, index)?)?) {
+    for ((signature, _), signer) in signatures.iter().zip(signers) {
+        let mut key = cache.signer(ctx, signer)?.pub_key()?;
+        if key.is_none() && (ctx.simulate() || ctx.overrides().is_impersonated(signer)?) {
             key = Some(PubKey::Secp256k1(SIMULATED_KEY.to_vec()));
         }
         charge_signature(ctx, key.as_ref(), signature.as_ref(), &params)?;
@@ -391,21 +411,20 @@ fn charge_signature(
             Some(PubKey::Multisig { keys, .. }),
             Some(SignatureData::Multi { bits, too_few_bytes, signatures }),
         ) => {
-            let out_of_range = |index: usize, length: usize| {
-                Err(Error::panic(format!("runtime error: index out of range [{index}] with length {length}")))
-            };
-            let mut remaining = signatures.iter();
-            for (index, _) in bits.iter().enumerate().filter(|(_, set)| **set) {
-                let (key, signature) = (keys.get(index), remaining.next());
-                if key.is_none() {
-                    return out_of_range(index, keys.len());
-                }
-                if signature.is_none() {
-                    return out_of_range(signatures.len(), signatures.len());
-                }
-                charge_signature(ctx, key, signature, params)?;
+            if too_few_bytes.is_some() || bits.len() != keys.len() {
+                let expected = keys.len();
+                return Err(Error::unregistered(format!(
+                    "bit array size is incorrect, expecting: {expected}"
+                )));
             }
-            too_few_bytes.map_or(Ok(()), |length| out_of_range(length, length))
+            let mut remaining = signatures.iter();
+            for (key, _) in keys.iter().zip(bits).filter(|(_, set)| **set) {
+                let signature = remaining.next().ok_or_else(|| {
+                    Error::unregistered(format!("signature size is incorrect {}", signatures.len()))
+                })?;
+                charge_signature(ctx, Some(key), Some(signature), params)?;
+            }
+            Ok(())
         }
         (Some(PubKey::Multisig { .. }), _) => Err(Error::unregistered(
             "expected *signing.MultiSignatureData, got, *signing.SingleSignatureData",
@@ -423,13 +442,6 @@ fn verify_signatures(
 ) -> Result<()> {
     if tx.body.unordered && !ctx.app.unordered_enabled {
         return Err(sdk::NOT_SUPPORTED.wrap("unordered transactions are not enabled"));
-    }
-    if signatures.len() != signers.len() {
-        return Err(sdk::UNAUTHORIZED.wrap(format!(
-            "invalid number of signer;  expected: {}, got {}",
-            signers.len(),
-            signatures.len()
-        )));
     }
     if tx.body.unordered {
         use_nonce(ctx, tx, signers)?;
@@ -454,9 +466,6 @@ fn verify_signatures(
             continue;
         }
         let number = if ctx.block.height == 0 { 0 } else { account.number() };
-        if tx.auth_info.signer_infos.iter().any(|info| info.public_key.is_none()) {
-            return Err(Error::panic("runtime error: invalid memory address or nil pointer dereference"));
-        }
         let (Some(key), Some(signature)) = (key, signature) else {
             return Err(Error::panic("unexpected SignatureData <nil>"));
         };

@@ -3,7 +3,10 @@
 use std::path::Path;
 
 use mars_node::coin::Uint256;
+use mars_node::dev::unsigned_tx;
+use mars_node::proto::TxBody;
 use mars_node::proto::cosmos::bank::v1beta1::{QueryBalanceRequest, QueryBalanceResponse};
+use mars_node::proto::cosmos::tx::v1beta1::TxRaw;
 use mars_node::{Backend, Chain, ChainError, Coin, Disk, Genesis, Memory, Query, Retention, address, bank};
 use prost::Message;
 use tendermint::block::CommitSig;
@@ -49,6 +52,23 @@ fn balance(reader: &mars_node::Reader) -> String {
     let request = QueryBalanceRequest { address: owner(), denom: "umars".into() };
     let bytes = reader.query("/cosmos.bank.v1beta1.Query/Balance", &request.encode_to_vec()).unwrap();
     QueryBalanceResponse::decode(bytes.as_slice()).unwrap().balance.unwrap().amount
+}
+
+#[test]
+fn a_transaction_that_no_later_block_can_include_is_refused_early() {
+    const TIMED_OUT: u32 = 30;
+    let until = |timeout_height| {
+        let messages = vec![crate::dev::send(&owner(), &owner(), 1)];
+        let mut tx = TxRaw::decode(unsigned_tx(vec![], 0, 200_000, &[]).as_slice()).unwrap();
+        tx.body_bytes = TxBody { messages, timeout_height, ..TxBody::default() }.encode_to_vec();
+        tx.encode_to_vec()
+    };
+    let Bench { mut chain, .. } = bench();
+    mine(&mut chain);
+    assert_eq!(chain.check_tx(&until(1)).code, TIMED_OUT);
+    assert_ne!(chain.check_tx(&until(2)).code, TIMED_OUT);
+    let time = chain.reader().time().0 + STEP;
+    assert_ne!(chain.produce_block(vec![until(2)], time).unwrap().results[0].code, TIMED_OUT);
 }
 
 #[test]

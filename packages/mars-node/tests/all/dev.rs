@@ -365,8 +365,8 @@ async fn a_chain_can_be_reset_with_the_same_or_another_genesis() {
 async fn impersonated_accounts_only_differ_by_the_missing_signature() {
     let Probed { dev, owner, other, contract } = &probed().await;
     let steal = || [send(owner.address(), other.address(), 5)];
-    // Without a public key, wasmd panics and returns this error.
-    let refused = |outcome| assert_eq!(code_of(outcome), ("undefined".to_owned(), 111_222));
+    // The signature does not match the account's key.
+    let refused = |outcome| assert_eq!(code_of(outcome), ("sdk".to_owned(), 4));
     refused(dev.send_as(owner.address(), steal()).await);
     dev.impersonate(owner.address(), true).await.unwrap();
     dev.send_as(owner.address(), steal()).await.unwrap();

@@ -30,21 +30,21 @@ use crate::chain::Reader;
 use crate::chain::block;
 use crate::chain::block::{Block, MAX_BYTES};
 
-/// The version of CometBFT that the node is compatible with. 0.38.21 also reports this number. Clients choose
+/// The version of CometBFT that the node is compatible with. 0.38.27 also reports this number. Clients choose
 /// the response format by the first two numbers.
-pub const COMET_VERSION: &str = "0.38.19";
+pub const COMET_VERSION: &str = "0.38.26";
 /// The version of wasmd that the node is compatible with.
 pub const WASMD_VERSION: &str = "0.61.15";
-const SDK_VERSION: &str = "v0.53.6";
+const SDK_VERSION: &str = "v0.53.9";
 /// The name of the node and of its validator.
 pub const MONIKER: &str = "mars-node";
 /// The build tags of a release build of wasmd.
 const BUILD_TAGS: &str = "netgo,ledger";
-const GO_VERSION: &str = "go version go1.24.1 linux/amd64";
+const GO_VERSION: &str = "go version go1.25.0 linux/amd64";
 /// Modules from which relayers determine the supported versions.
 const MODULES: [(&str, &str); 5] = [
     ("github.com/CosmWasm/wasmvm/v3", "v3.0.10"),
-    ("github.com/cometbft/cometbft", "v0.38.21"),
+    ("github.com/cometbft/cometbft", "v0.38.27"),
     ("github.com/cosmos/cosmos-sdk", SDK_VERSION),
     ("github.com/cosmos/ibc-go/v10", "v10.7.0"),
     ("cosmossdk.io/store", "v1.1.2"),

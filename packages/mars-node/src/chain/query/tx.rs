@@ -240,8 +240,8 @@ fn block_with_txs(
         })?;
     let block = super::stored_block(reader, height)?;
     let (offset, limit) = page.map_or((0, MAX_PER_PAGE), |page| (page.offset, page.limit));
-    let limit = limit.min(MAX_PER_PAGE);
     let total = u64::try_from(block.txs.len()).unwrap_or(u64::MAX);
+    let limit = limit.min(total);
     if total != 0 && offset >= total {
         return Err(sdk::INVALID_REQUEST.wrap(format!(
             "out of range: cannot paginate {total} txs with offset {offset} and limit {limit}"
