@@ -23,6 +23,8 @@ use crate::render::gateway::{memo, outbox};
 
 impl Gateway {
     pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+        // Without a gateway, a quote would fail for reasons that do not name it.
+        context.network()?.contract(GATEWAY)?;
         match self {
             Self::MintMemo { amount, order } => order.mint(context, chain, &context.amount(&amount)?).await,
             Self::SellMemo { amount, asset, impact, order } => {
@@ -67,6 +69,16 @@ impl OrderArgs {
         let quote = quote(context, chain, &(&usdm.asset).into(), &(&asset).into(), goal).await?;
         let value = quote.simulation.result().map_err(Failure::would_refuse)?.ask.amount;
         check_impact(context, quote.price_impact, max_impact)?;
+        if self.forward.is_some() && asset.base.starts_with("ibc/") {
+            // A local chain can have such a denom, but no IBC.
+            let way_home =
+                chain.ibc_denom(&asset.base).await.ok().and_then(|denom| denom.trace.into_iter().next());
+            if let Some(warning) =
+                way_home.and_then(|hop| detour(&asset.symbol, &hop.channel_id, self.channel.as_deref()))
+            {
+                context.say_before_asking(warning);
+            }
+        }
         let action = |min_out| Action::Sell { route: quote.route, min_out };
         self.write(context, chain, usdm, &Amount { value, asset }, action).await
     }
@@ -115,5 +127,31 @@ impl OrderArgs {
             chain.ibc_client(TRANSFER_PORT, channel).await?;
         }
         Ok(Some(forward))
+    }
+}
+
+/// Over any other channel than the one that it came from, a coin arrives as a voucher of this chain, which nobody accepts.
+fn detour(symbol: &str, home: &str, chosen: Option<&str>) -> Option<String> {
+    let cause = match chosen {
+        Some(channel) if channel == home => return None,
+        Some(channel) => format!("over {channel}"),
+        None => format!("unless your transfer arrives over {home}"),
+    };
+    Some(format!(
+        "warning: {cause}, the receiver gets a voucher that differs from the usual {symbol} there; \
+         --channel {home} leads back to where {symbol} came from"
+    ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::detour;
+
+    #[test]
+    fn only_the_way_home_needs_no_warning() {
+        let warning = |chosen| detour("USDC", "channel-0", chosen);
+        assert_eq!(warning(Some("channel-0")), None);
+        assert!(warning(Some("channel-1")).unwrap().starts_with("warning: over channel-1, "));
+        assert!(warning(None).unwrap().contains("unless your transfer arrives over channel-0"));
     }
 }
