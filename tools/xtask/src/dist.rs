@@ -1,4 +1,4 @@
-//! The release archive.
+//! The release archive of marsd.
 
 use std::path::{Path, PathBuf};
 
@@ -10,7 +10,6 @@ use crate::process::Run;
 use crate::workspace::{Workspace, read, write};
 use crate::{archive, prebuilt};
 
-const PROGRAM: &str = "bin/marsd";
 /// Shells, and where each looks for the completions of a program that is installed under a prefix.
 const COMPLETIONS: [(&str, &str); 3] = [
     ("bash", "share/bash-completion/completions/marsd"),
@@ -18,16 +17,15 @@ const COMPLETIONS: [(&str, &str); 3] = [
     ("zsh", "share/zsh/site-functions/_marsd"),
 ];
 
-/// Write the release archive for this machine's system, and print its path
+/// Write the release archive of marsd for this machine's system, and print its path
 ///
 /// It has an optimized marsd with the web app, the contracts and their schemas, the deployment files, the
 /// keeper's service file, alert rules and dashboard, the manual, shell completions, manual pages and the checksums
 /// of all of them.
 #[derive(Args)]
 pub struct Dist {
-    /// Folder for the archive and its checksum [default: target/dist]
-    #[arg(long, value_name = "DIR")]
-    out: Option<PathBuf>,
+    #[command(flatten)]
+    out: Out,
 }
 
 impl Dist {
@@ -39,7 +37,7 @@ impl Dist {
         let marsd = workspace.target.join("release/marsd");
 
         let mut files = generated_by(workspace, &marsd)?;
-        files.insert(PROGRAM.into(), read(&marsd)?);
+        files.insert("bin/marsd".into(), read(&marsd)?);
         files.insert("artifacts/checksums.txt".into(), checksums::list(&contracts).into());
         files.extend(within("artifacts", contracts));
         for folder in ["deploy", "docs", "schema", "sdk/dist"] {
@@ -50,18 +48,36 @@ impl Dist {
         {
             files.insert(name.into(), read(workspace.root.join(name))?);
         }
-        files.insert("SHA256SUMS".into(), checksums::list(&files).into());
 
+        let name = format!("marsd-{}", workspace.package("marsd")?.version);
+        println!("{}", self.out.write(workspace, &name, files)?.display());
+        Ok(())
+    }
+}
+
+/// Where archives go.
+#[derive(Args)]
+pub struct Out {
+    /// Folder for the archive and its checksum [default: target/dist]
+    #[arg(long, value_name = "DIR")]
+    out: Option<PathBuf>,
+}
+
+impl Out {
+    /// Packs the files and their checksums for this machine's system. Those in `bin` are executable.
+    pub fn write(self, workspace: &Workspace, name: &str, mut files: Files) -> Result<PathBuf> {
+        files.insert("SHA256SUMS".into(), checksums::list(&files).into());
         let system = workspace.command("rustc").args(["--print", "host-tuple"]).text()?;
-        let name = format!("marsd-{}-{}", workspace.package("marsd")?.version, system.trim());
-        let packed = archive::gzip(&archive::pack(&within(&name, files), |path| path.ends_with(PROGRAM))?)?;
+        let name = format!("{name}-{}", system.trim());
+        let programs = format!("{name}/bin/");
+        let packed =
+            archive::gzip(&archive::pack(&within(&name, files), |path| path.starts_with(&programs))?)?;
         let (out, file) =
             (self.out.unwrap_or_else(|| workspace.target.join("dist")), format!("{name}.tar.gz"));
         write(out.join(&file), &packed)?;
         let checksum = checksums::list(&Files::from([(file.clone(), packed)]));
         write(out.join(format!("{file}.sha256")), checksum.as_bytes())?;
-        println!("{}", out.join(file).display());
-        Ok(())
+        Ok(out.join(file))
     }
 }
 

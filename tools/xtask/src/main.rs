@@ -4,6 +4,7 @@
 mod archive;
 mod checksums;
 mod dist;
+mod dist_node;
 mod generate;
 mod prebuilt;
 mod process;
@@ -24,6 +25,7 @@ enum Task {
     Prebuilt(prebuilt::Prebuilt),
     Generate(generate::Generate),
     Dist(dist::Dist),
+    DistNode(dist_node::DistNode),
 }
 
 fn main() -> ExitCode {
@@ -33,6 +35,7 @@ fn main() -> ExitCode {
         Task::Prebuilt(task) => task.run(&workspace),
         Task::Generate(task) => task.run(&workspace),
         Task::Dist(task) => task.run(&workspace),
+        Task::DistNode(task) => task.run(&workspace),
     });
     match done {
         Ok(()) => ExitCode::SUCCESS,

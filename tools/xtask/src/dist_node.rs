@@ -1,0 +1,43 @@
+//! The release archive of the Mars chain's node.
+
+use anyhow::Result;
+use clap::Args;
+
+use crate::checksums::Files;
+use crate::dist::Out;
+use crate::process::Run;
+use crate::workspace::{Workspace, read};
+
+/// Write the release archive of the Mars chain's node for this machine's system, and print its path
+///
+/// It has the node and its library in bin/, as Cosmovisor expects them, the service file, the licenses and the
+/// checksums of all of them.
+#[derive(Args)]
+pub struct DistNode {
+    /// Address prefix of the chain; the program is named PREFIXchaind
+    #[arg(long, default_value = "mars")]
+    prefix: String,
+    #[command(flatten)]
+    out: Out,
+}
+
+impl DistNode {
+    pub fn run(self, workspace: &Workspace) -> Result<()> {
+        workspace.script("engine/build").args(["--node", &self.prefix]).run()?;
+        let node = format!("{}chaind", self.prefix);
+        let mut files = Files::new();
+        for name in [node.as_str(), "libwasmvm.so"] {
+            files.insert(format!("bin/{name}"), read(workspace.root.join("engine/bin").join(name))?);
+        }
+        for (name, source) in [
+            ("LICENSE", "LICENSE"),
+            ("NOTICE", "engine/NOTICE"),
+            ("mars-node.service", "deploy/mars-chain/mars-node.service"),
+        ] {
+            files.insert(name.into(), read(workspace.root.join(source))?);
+        }
+        let name = format!("{node}-{}", workspace.package("marsd")?.version);
+        println!("{}", self.out.write(workspace, &name, files)?.display());
+        Ok(())
+    }
+}
