@@ -1,6 +1,9 @@
 //! Pays out refunds from the gateway's outboxes. Their owners may have nothing here to pay a fee with.
 
 use mars_client::coins::Coins;
+use mars_client::proto::cosmos::bank::v1beta1::{QueryAllBalancesRequest, QueryAllBalancesResponse};
+use mars_client::proto::cosmos::base::query::v1beta1::PageRequest;
+use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::{AccountId, Error, Result};
 use mars_types::gateway::{OutboxResponse, OutboxesResponse, QueryMsg};
 use mars_types::outbox::ExecuteMsg;
@@ -11,6 +14,8 @@ use super::{Call, View};
 const CONTRACT: &str = "gateway";
 /// Outboxes that one round looks into. Anyone can create more, and they must not hold up the other jobs.
 const SAMPLE: u8 = 30;
+/// Balances that one query reads.
+const PAGE: u64 = 20;
 /// Refunds in one round. Each takes a block.
 const MAX_CALLS: usize = 3;
 /// Minimum refund in base units, which is a dime of a stablecoin.
@@ -22,9 +27,8 @@ pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
     }
     let mut calls = vec![];
     for OutboxResponse { owner, address, .. } in sample(view).await? {
-        for coin in view.chain.balances(address.as_str()).await? {
-            let is_listed = Coins::of(view.network).asset(&coin.denom).is_some();
-            if is_listed && coin.amount.parse().is_ok_and(|amount: u128| amount >= MIN_REFUND) {
+        for coin in listed_coins(view, address.as_str()).await? {
+            if coin.amount.parse().is_ok_and(|amount: u128| amount >= MIN_REFUND) {
                 let why = format!("{} {} are in the outbox of {owner}", coin.amount, coin.denom);
                 calls.push(Call::at(address.as_str(), &ExecuteMsg::Withdraw { denom: coin.denom }, why)?);
             }
@@ -32,6 +36,26 @@ pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
     }
     calls.truncate(MAX_CALLS);
     Ok(calls)
+}
+
+/// The coins of the network file that an account holds. Anyone can send it thousands of others, so this reads one page
+/// of its balances, and if there are more, asks for each listed coin instead.
+async fn listed_coins(view: View<'_>, address: &str) -> Result<Vec<Coin>> {
+    let coins = Coins::of(view.network);
+    // Without a limit, the node would count all coins.
+    let page = PageRequest { limit: PAGE, ..Default::default() };
+    let request =
+        QueryAllBalancesRequest { address: address.into(), pagination: Some(page), resolve_denom: false };
+    let QueryAllBalancesResponse { mut balances, pagination } =
+        view.chain.query("/cosmos.bank.v1beta1.Query/AllBalances", &request).await?;
+    if pagination.is_some_and(|page| !page.next_key.is_empty()) {
+        balances.clear();
+        for denom in view.network.assets.iter().filter_map(|asset| coins.denom(&asset.into())) {
+            balances.push(view.chain.balance(address, &denom).await?);
+        }
+    }
+    balances.retain(|coin| coins.asset(&coin.denom).is_some());
+    Ok(balances)
 }
 
 /// The outboxes after an address that changes with every block, continued from the first. So each has its turn,

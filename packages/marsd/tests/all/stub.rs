@@ -1,4 +1,4 @@
-//! Contracts that accept every migration and give the same response to every query.
+//! Contracts that accept every call and migration, and give the same response to every query.
 
 use std::fs;
 
@@ -29,6 +29,7 @@ fn wasm(response: &Value) -> Vec<u8> {
                 (i32.const 4))
             (func (export "deallocate") (param i32))
             (func (export "instantiate") (param i32 i32 i32) (result i32) (i32.const 16))
+            (func (export "execute") (param i32 i32 i32) (result i32) (i32.const 16))
             (func (export "migrate") (param i32 i32) (result i32) (i32.const 16))
             (func (export "query") (param i32 i32) (result i32) (i32.const 256)))"#
     );
