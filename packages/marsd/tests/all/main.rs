@@ -15,6 +15,8 @@ mod json;
 mod keys;
 mod messages;
 mod network;
+mod refunds;
+mod releases;
 mod start;
 mod stub;
 mod terminal;

@@ -1,0 +1,104 @@
+//! This marsd works with the contracts and the files of every release, which are in `tests/stored`.
+
+mod cases;
+mod mars_chain;
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::{fs, thread};
+
+use mars_client::wasm::checksum;
+use serde_json::Value;
+
+use self::cases::{Case, cases};
+use crate::bench::{Home, text};
+use crate::start::Running;
+
+fn stored(path: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/stored").join(path)
+}
+
+/// Unpacks the contracts of a release into the folder `artifacts` of the home directory.
+fn unpack_contracts(release: &str, home: &Home) -> PathBuf {
+    let (archive, folder) = (stored(release).join("contracts.tar.xz"), home.folder.path().join("artifacts"));
+    fs::create_dir(&folder).unwrap();
+    assert!(Command::new("tar").arg("-xJf").arg(archive).arg("-C").arg(&folder).status().unwrap().success());
+    folder
+}
+
+/// Continues the stored chain of a release. Its time moves only with its blocks.
+fn open(release: &str) -> (Home, Running) {
+    let home = Home::empty();
+    let path = |name: &str| home.folder.path().join(name);
+    // The dump has no codes, so they go where a chain keeps them.
+    let codes = path("embedded/code/state/wasm");
+    fs::create_dir_all(&codes).unwrap();
+    for file in fs::read_dir(unpack_contracts(release, &home)).unwrap() {
+        let code = fs::read(file.unwrap().path()).unwrap();
+        fs::write(codes.join(hex::encode(checksum(&code))).with_extension("wasm"), code).unwrap();
+    }
+    fs::write(path("network.json"), fs::read(stored(release).join("network.json")).unwrap()).unwrap();
+    fs::write(path("keeper.toml"), include_str!("releases/keeper.toml")).unwrap();
+    fs::write(path("params.toml"), include_str!("releases/params.toml")).unwrap();
+    let chain = Running::with(&home, &["--step", "1s"]);
+    home.result(&["dev", "load", stored(release).join("chain.dump").to_str().unwrap()]);
+    (home, chain)
+}
+
+/// Runs all cases on the chain of a release, and describes those that fail.
+fn failures(release: &str) -> Vec<String> {
+    let (home, chain) = open(release);
+    let (mut results, mut failures) = (Vec::<Value>::new(), Vec::new());
+    for case in cases() {
+        let mut command = home.command(&["--output", "json"]);
+        let output = command.args(case.arguments(&results)).current_dir(home.folder.path()).output().unwrap();
+        let code = output.status.code().unwrap();
+        let shown = if code == 0 {
+            let result: Value = serde_json::from_slice(&output.stdout).unwrap();
+            let shown = result.to_string();
+            results.push(result);
+            shown
+        } else {
+            text(&output.stderr).replace("\\\"", "\"")
+        };
+        let (expected_code, part) = case.expected(release);
+        if code != expected_code || !shown.contains(&part) {
+            let Case { command, .. } = case;
+            failures.push(format!(
+                "{release}: marsd {command}\n  expected {expected_code} {part}\n  got {code} {shown}"
+            ));
+        }
+    }
+    chain.stop();
+    failures
+}
+
+#[test]
+fn commands_work_on_the_chain_of_every_release() {
+    let folders =
+        fs::read_dir(stored("")).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap());
+    let releases: Vec<String> = folders.filter(|name| stored(name).join("chain.dump").exists()).collect();
+    assert!(releases.len() >= 2, "{releases:?}");
+    let failures: Vec<String> = thread::scope(|scope| {
+        let runs: Vec<_> = releases.iter().map(|release| scope.spawn(move || failures(release))).collect();
+        runs.into_iter().flat_map(|run| run.join().unwrap()).collect()
+    });
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+/// Another test keeps `tree.txt` up to date.
+#[test]
+fn every_query_command_has_a_case() {
+    let usages = include_str!("tree.txt").lines().filter_map(|line| line.strip_prefix("marsd "));
+    let queries: Vec<&str> =
+        usages.filter(|usage| usage.starts_with("query ") && !usage.contains("<COMMAND>")).collect();
+    assert!(queries.len() > 100, "{queries:?}");
+    let cases = cases();
+    for usage in queries {
+        let is_name = |word: &&str| word.starts_with(|first: char| first.is_ascii_lowercase());
+        let name: Vec<&str> = usage.split(' ').take_while(is_name).collect();
+        let is_run =
+            cases.iter().any(|case| case.command.split(' ').take(name.len()).eq(name.iter().copied()));
+        assert!(is_run, "add a line for marsd {} to releases/commands.txt", name.join(" "));
+    }
+}

@@ -1,0 +1,71 @@
+//! The Mars chain's files of 0.16.0: a chain file with every setting, and what `marsd chain collect` made of it.
+//! The stored genesis lacks the bytes of its codes, which are in `contracts.tar.xz`.
+
+use std::fs;
+use std::path::Path;
+
+use serde_json::Value;
+
+use super::{stored, unpack_contracts};
+use crate::bench::Home;
+
+/// Where a new genesis differs from that of the release on purpose.
+const CHANGED: [&str; 7] = [
+    // The node is no longer wasmd. It has a list of fee coins, and disables some messages.
+    "/app_name",
+    "/app_state/bank/send_enabled",
+    "/app_state/circuit/disabled_type_urls",
+    "/app_state/staking/params/historical_entries",
+    // The bridge is not stored, and the deployer has no rights to code.
+    "/app_state/wasm/codes",
+    "/app_state/wasm/params/code_upload_access/addresses",
+    "/app_state/wasm/sequences",
+];
+
+fn read(path: &Path) -> Value {
+    serde_json::from_slice(&fs::read(path).unwrap()).unwrap()
+}
+
+/// The places where `now` lacks a value of `old`. It may have more fields.
+fn differences(place: &str, old: &Value, now: &Value) -> Vec<String> {
+    match old.as_object() {
+        Some(fields) => fields
+            .iter()
+            .flat_map(|(name, old)| differences(&format!("{place}/{name}"), old, &now[name]))
+            .collect(),
+        None if old == now => vec![],
+        None => vec![place.into()],
+    }
+}
+
+#[test]
+fn the_chain_file_gives_the_same_chain() {
+    let (home, folder) = (Home::empty(), stored("0.16.0/mars-chain"));
+    let path = |name: &str| home.folder.path().join(name);
+    unpack_contracts("0.16.0", &home);
+    fs::copy(folder.join("chain.toml"), path("chain.toml")).unwrap();
+    let mut collect = home.run(&["chain", "collect", "chain.toml", "--out", "."]);
+    collect.args(["minter.json", "trader.json"].map(|gentx| folder.join(gentx)));
+    collect.current_dir(home.folder.path()).assert().success();
+
+    let compare = |name: &str| differences("", &read(&folder.join(name)), &read(&path(name)));
+    assert_eq!(compare("genesis.json"), CHANGED);
+    assert_eq!(compare("network.json"), [""; 0]);
+}
+
+#[test]
+fn the_network_file_gives_the_files_of_the_registry() {
+    let home = Home::empty();
+    let (network, out) = (stored("0.16.0/mars-chain/network.json"), home.folder.path());
+    home.result(&[
+        "chain",
+        "registry",
+        "--network",
+        network.to_str().unwrap(),
+        "--out",
+        out.to_str().unwrap(),
+    ]);
+    let chain = read(&out.join("chain.json"));
+    assert_eq!(chain["fees"], read(&network)["fees"]);
+    assert_eq!(chain["apis"]["rpc"][0]["address"], "https://rpc.example.org");
+}
