@@ -1,10 +1,12 @@
-//! Files written by releases 0.1.0 and 0.15.0 can still be read.
+//! Files written by earlier releases can still be read.
 
 use std::fs;
 use std::path::PathBuf;
 
 use mars_client::airdrop::{Entry, Published};
-use mars_client::deploy::Deployment;
+use mars_client::coins::Coins;
+use mars_client::delegator;
+use mars_client::deploy::{Deployment, DeploymentFile};
 use mars_client::drop_list::DropList;
 use mars_client::keyring::{Backend, Keyring};
 use mars_client::network::Network;
@@ -65,6 +67,42 @@ fn deployment_files_with_the_launch_and_the_bridge() {
     assert_eq!((local.contracts.len(), local.pools.len(), local.collateral.len()), (16, 4, 2));
     assert_eq!(load("before-launch.toml").contracts.len(), 16, "it extends local.toml");
     assert_eq!(load("bridge.toml").contracts[0].name, "bridge");
+}
+
+/// Saving it again must not change it.
+#[test]
+fn network_file_with_coins_and_a_delegator() {
+    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../marsd/tests/stored/0.16.0/network.json");
+    let network = Network::load(&path).unwrap();
+    let denoms: Vec<&str> = Coins::of(&network).pairs().map(|pair| pair.denom).collect();
+    assert_eq!(denoms, ["uusdm", "uxms"]);
+    assert_eq!(delegator::listed(&network)[0].name, "delegator-name");
+    let folder = tempfile::tempdir().unwrap();
+    let copy = folder.path().join("network.json");
+    network.save(&copy).unwrap();
+    assert_eq!(fs::read_to_string(copy).unwrap(), fs::read_to_string(path).unwrap());
+}
+
+#[test]
+fn deployment_file_with_a_bond_and_changes_to_its_base() {
+    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/stored/0.16.0/mars-chain.toml");
+    let DeploymentFile { deployment, surplus, fee_reserve, bond, .. } = DeploymentFile::load(&path).unwrap();
+    assert_eq!((surplus.as_deref(), fee_reserve.as_deref()), (Some("500000USDC"), Some("1000XMS")));
+    let bond = bond.unwrap();
+    assert_eq!(
+        (bond.amount.as_str(), bond.validators.len(), bond.min_validators),
+        ("150000000XMS", 1, Some(1))
+    );
+    let init =
+        |name| deployment.contracts.iter().find(|contract| contract.name == name).map(|found| &found.init);
+    assert_eq!(init("governance").unwrap()["pace"], "network");
+    assert_eq!(init("treasury").unwrap()["guardian"]["address"], MINTER);
+    assert_eq!(
+        deployment.sources[0].feeders.as_ref().unwrap()[0],
+        "mars1a7r39n8m75r2mtcuq2cvanpawyxlsxnqr3ff4h"
+    );
+    assert_eq!(init("usdm").unwrap()["coin"], "uusdm");
+    assert!(init("gateway").is_some() && init("bond").is_some() && init("sale").is_none());
 }
 
 /// The root is on a chain, so the proofs must never change.

@@ -1,9 +1,9 @@
-//! A keeper file of release 0.15.0, with every setting, can still be read.
+//! Keeper files of earlier releases, with every setting, can still be read.
 
 use std::path::Path;
 use std::time::Duration;
 
-use mars_keeper::Config;
+use mars_keeper::{Config, Settings};
 
 #[test]
 fn keeper_file() {
@@ -21,4 +21,18 @@ fn keeper_file() {
     assert_eq!(config.liquidate.unwrap().max_usdm, "5000USDM");
     let [btc] = config.assets.as_slice() else { panic!("{:?}", config.assets) };
     assert_eq!((btc.name.as_str(), btc.min_sources, btc.sources.len()), ("BTC", 2, 3));
+}
+
+#[test]
+fn keeper_file_with_presets_quotes_and_the_peg() {
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/stored/0.16.0/keeper.toml");
+    // It fails unless every source, quote and endpoint is valid.
+    let settings = Settings::load(&file).unwrap();
+    let sources: Vec<String> = settings.config.assets[0].sources.iter().map(ToString::to_string).collect();
+    let presets = ["coinbase", "kraken", "bitstamp", "coingecko", "okx", "binance", "pyth"];
+    assert_eq!(sources, [&presets[..], &["desk", "/var/lib/mars/prices", "/usr/local/bin/price"]].concat());
+    assert_eq!(settings.guard_on_behalf_of.unwrap().as_ref(), "mars1aztnx2s96ecqa7d7kqyq4k50rsc4nxttpwxz68");
+    let peg = settings.peg.unwrap();
+    assert_eq!([peg.coin, peg.min_trade, peg.max_trade], ["USDC", "6000USDM", "90000USDM"]);
+    assert_eq!((peg.margin_bp, peg.accept), (3, vec!["0.5BTC".to_string()]));
 }
