@@ -17,6 +17,10 @@ scratch=$(mktemp --directory)
 declare -A lanes=()
 trap 'kill -TERM -- "${lanes[@]/#/-}" 2>/dev/null || true; wait; rm -rf "$scratch"' EXIT
 
+# check COMMAND...: a step that nothing else depends on. If it fails, the job goes on until join_lanes, so that one run
+# shows all failures.
+check() { (step "$@") || echo "$*" >>"$scratch/failed"; }
+
 # lane FUNCTION: starts some steps in the background, in a process group that the trap can stop as a whole.
 lane() {
     set -m
@@ -25,14 +29,14 @@ lane() {
     set +m
 }
 
-# Waits for the lanes, prints their output, and fails if any of them did.
+# Waits for the lanes, prints their output, and fails if any of them or any check did.
 join_lanes() {
-    local name failed=()
+    local name
     for name in "${!lanes[@]}"; do
         say "waiting for the lane $name"
-        wait "${lanes[$name]}" || failed+=("$name")
+        wait "${lanes[$name]}" || echo "the lane $name" >>"$scratch/failed"
         unset "lanes[$name]"
         cat "$scratch/$name.log"
     done
-    [ ${#failed[@]} = 0 ] || die "failed lanes: ${failed[*]}"
+    [ ! -e "$scratch/failed" ] || die "failed:"$'\n'"$(cat "$scratch/failed")"
 }
