@@ -13,8 +13,7 @@ import (
 // plans are the upgrades that this node can apply, by name, each with its change to the state. Never remove one: a
 // node refuses to run without the last plan that its chain has applied. `marsd doctor` has these names too.
 var plans = map[string]func(sdk.Context, *wasmd.WasmApp) error{
-	// Takes over a chain that was launched on stock wasmd 0.61. The proposal that schedules it lists the fee coins.
-	"fee-coins": dropForeignRewards,
+	"fee-coins": takeOver,
 }
 
 // A node halts as soon as the chain schedules a plan that it already knows, so it must not know wasmd's own.

@@ -73,6 +73,19 @@ func TestTheTakeoverDropsOnlyForeignRewards(t *testing.T) {
 	c.succeed(c.sign(nil, stakingtypes.NewMsgUndelegate(holder.String(), validator.String(), sdk.NewInt64Coin("stake", 9))))
 }
 
+func TestTheTakeoverEndsTheValidatorHistory(t *testing.T) {
+	c := polluted(t)
+	entries := func() int {
+		history, err := c.StakingKeeper.GetAllHistoricalInfo(c.state())
+		require.NoError(t, err)
+		return len(history)
+	}
+	require.NotZero(t, entries())
+	c.takeOver("uusdm")
+	c.block()
+	require.Zero(t, entries())
+}
+
 func TestStockWasmdCannotContinueAfterTheTakeover(t *testing.T) {
 	c := polluted(t)
 	c.takeOver("uusdm")

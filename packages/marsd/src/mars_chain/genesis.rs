@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use cosmwasm_std::{Binary, Coin, Uint128};
 use mars_client::network::Asset;
 use mars_client::wasm::checksum;
+use mars_codec::address;
 use mars_types::Contract;
 use serde_json::{Value, json};
 
@@ -119,10 +120,12 @@ fn wasm(file: &ChainFile) -> Result<Value, Failure> {
     }
     let sequence = |key: &[u8], next: usize| json!({"id_key": Binary::from(key), "value": next.to_string()});
     let sequences = [sequence(b"\x04lastCodeId", codes.len() + 1), sequence(b"\x04lastContractId", 1)];
+    // A creator can forbid instantiating its code.
+    let creator = address::encode(&file.bech32_prefix, &address::module("gov"));
     let stored = |(id, code): (u64, Vec<u8>)| {
         let info = json!({
             "code_hash": Binary::from(checksum(&code)),
-            "creator": file.deployer,
+            "creator": creator,
             "instantiate_config": {"permission": "Everybody"},
         });
         json!({"code_id": id.to_string(), "code_info": info, "code_bytes": Binary::new(code), "pinned": true})

@@ -88,6 +88,9 @@ fn a_mainnet_has_fixed_supplies_slow_votes_and_pinned_codes() {
     let codes = state["wasm"]["codes"].as_array().unwrap();
     assert_eq!(codes.len(), Contract::ALL.len() - 3, "the three tokens share a code, and there is no bridge");
     assert!(codes.iter().all(|code| code["pinned"] == true));
+    let governance = mars_codec::address::encode("usdm", &mars_codec::address::module("gov"));
+    assert!(codes.iter().all(|code| code["code_info"]["creator"] == governance));
+    assert_eq!(state["staking"]["params"]["historical_entries"], 0);
 }
 
 #[test]

@@ -33,6 +33,11 @@ pub async fn parameters(chain: &Chain, dao: &ConfigResponse) -> Finding {
         }
         Some(_) => (),
     }
+    let history = modules.staking().await?.historical_entries;
+    if history > 0 {
+        problems
+            .push(format!("historical_entries is {history}, not 0, so every block copies all validators"));
+    }
     let found = format!(
         "a proposal needs {} of the stake to vote, and at least {}",
         rules.quorum,

@@ -1,0 +1,48 @@
+package main
+
+import (
+	wasmd "github.com/CosmWasm/wasmd/app"
+	wasmtypes "github.com/CosmWasm/wasmd/x/wasm/types"
+	sdk "github.com/cosmos/cosmos-sdk/types"
+)
+
+// takeOver brings a chain that was launched on stock wasmd 0.61 into line with today's genesis, where no message can.
+// The proposal that schedules it lists the fee coins.
+func takeOver(ctx sdk.Context, app *wasmd.WasmApp) error {
+	if err := dropValidatorHistory(ctx, app); err != nil {
+		return err
+	}
+	giveCodesToGovernance(ctx, app)
+	return dropForeignRewards(ctx, app)
+}
+
+// dropValidatorHistory stops x/staking from copying all validators in every block, with descriptions that a stranger
+// can fill. Nothing reads the copies, and with the parameter at 0, nothing would prune them.
+func dropValidatorHistory(ctx sdk.Context, app *wasmd.WasmApp) error {
+	params, err := app.StakingKeeper.GetParams(ctx)
+	if err != nil {
+		return err
+	}
+	for height := max(ctx.BlockHeight()-int64(params.HistoricalEntries), 0); height < ctx.BlockHeight(); height++ {
+		if err := app.StakingKeeper.DeleteHistoricalInfo(ctx, height); err != nil {
+			return err
+		}
+	}
+	params.HistoricalEntries = 0
+	return app.StakingKeeper.SetParams(ctx, params)
+}
+
+// giveCodesToGovernance makes x/gov the creator of all codes, because a creator can forbid instantiating its code.
+func giveCodesToGovernance(ctx sdk.Context, app *wasmd.WasmApp) {
+	var codes []wasmtypes.Code
+	app.WasmKeeper.IterateCodeInfos(ctx, func(id uint64, info wasmtypes.CodeInfo) (stop bool) {
+		codes = append(codes, wasmtypes.Code{CodeID: id, CodeInfo: info})
+		return false
+	})
+	// The keeper has no method for this.
+	store := ctx.KVStore(app.GetKey(wasmtypes.StoreKey))
+	for _, code := range codes {
+		code.CodeInfo.Creator = app.WasmKeeper.GetAuthority()
+		store.Set(wasmtypes.GetCodeKey(code.CodeID), app.AppCodec().MustMarshal(&code.CodeInfo))
+	}
+}
