@@ -25,6 +25,7 @@ operators = $(printf '%s\n' "$@" | toml_list)
 accounts = $(test_addresses '.*' | grep --invert-match "$deployer" | toml_list)
 stake = "100000XMS"
 fee_money = "4000XMS"
+$(! has_own_node || echo 'fee_vouchers = ["transfer/channel-0/uusdc"]')
 test_coins = [
     { denom = "ubusd", symbol = "BUSD", decimals = 6, each = 10_000_000_000_000 },
     { denom = "sats", symbol = "BTC", decimals = 8, each = 100_000_000_000 },
@@ -38,9 +39,18 @@ grpc = [{ address = "http://$(address mars-0 grpc)" }]
 TOML
 }
 
+# as_in_0_16 GENESIS: undoes what later releases have changed in the genesis, except for the contracts.
+as_in_0_16() {
+    jq --arg deployer "$(test_addresses deployer)" '.app_state |= (.bank.send_enabled = [] | .circuit.disabled_type_urls = []
+        | .staking.params.historical_entries = 10000 | .wasm.codes[].code_info.creator = $deployer
+        | .wasm.params.code_upload_access = {permission: "AnyOfAddresses", addresses: [$deployer]})' "$1" >"$1.new"
+    mv "$1.new" "$1"
+}
+
 # create_mars_chain HOME...: creates the chain with a validator in each of these directories.
 create_mars_chain() {
-    local launch=$home/launch node operators=() stake usdc gas_price
+    local launch=$home/launch node operators=() stake usdc gas_price wasmd=$wasmd marsd=${GENESIS_MARSD:-$marsd}
+    wasmd=$(program mars-0)
     rm -rf "$launch"
     mkdir -p "$launch/gentxs"
     ln --symbolic "$root/artifacts" "$launch/artifacts"
@@ -57,6 +67,7 @@ create_mars_chain() {
             --output-document "$launch/gentxs/${node##*/}.json" >/dev/null
     done
     "$marsd" chain collect "$launch/chain.toml" "$launch"/gentxs/*.json --out "$launch" >/dev/null
+    has_own_node || as_in_0_16 "$launch/genesis.json"
 
     usdc=$(printf transfer/channel-0/uusdc | sha256sum | cut --characters -64)
     # shellcheck disable=SC2034 # for configure
@@ -78,8 +89,7 @@ bring_usdc() {
     }
     # An interrupted start may have opened the channel.
     if ! add_usdc; then
-        run_hermes create channel --a-chain "$chain_id" --b-chain orbit-local-1 --a-port transfer --b-port transfer \
-            --new-client-connection --yes
+        open_channel transfer
         add_usdc || die "USDC cannot be listed: $(tail --lines 3 "$home/logs/deploy.log")"
     fi
     send_usdc() {

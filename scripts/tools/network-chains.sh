@@ -2,7 +2,7 @@
 # source lib.sh first, and define:
 #
 #   home validators        the directory of the network, and the names of its validators
-#   wasmd orbitd marsd hermes   binaries
+#   wasmd marschaind orbitd marsd hermes   binaries
 #   has_orbit              whether there is a second chain
 #   address NODE KIND      prints HOST:PORT, on which a node serves rpc, p2p, grpc or rest
 #   peer NODE OTHER        prints HOST:PORT, on which a validator reaches another one
@@ -16,8 +16,20 @@ source "$root/scripts/tools/mars-chain.sh"
 
 is_mars_chain() { [ -f "$home/is-mars-chain" ]; }
 
-# Makes a new network run the Mars chain. Fails if the network exists with the other one.
-choose_mars_chain() { is_mars_chain || { [ ! -d "$home/mars-0" ] && touch "$home/is-mars-chain"; }; }
+# A Mars chain without this file still runs on stock wasmd, as 0.16.0 launched it.
+has_own_node() { [ -f "$home/has-own-node" ]; }
+
+# choose_mars_chain [stock]: makes a new network run the Mars chain. Fails if the network exists with the other one.
+choose_mars_chain() {
+    [ ! -d "$home/mars-0" ] || { is_mars_chain; return; }
+    touch "$home/is-mars-chain"
+    if [ -n "${1-}" ]; then rm -f "$home/has-own-node"; else touch "$home/has-own-node"; fi
+}
+
+# program NODE: prints the path of a node's binary.
+program() {
+    if [[ $1 = orbit-* ]]; then echo "$orbitd"; elif has_own_node; then echo "$marschaind"; else echo "$wasmd"; fi
+}
 
 # set_peers NODE PEERS: makes a new node connect to these peers only.
 set_peers() {
@@ -107,7 +119,7 @@ deploy() {
         die "the deployment failed: $(tail --lines 3 "$home/logs/deploy.log")"
 }
 
-# set_up PORT: deploys the protocol and connects the chains. The relayer will serve its state on the port.
+# set_up PORT [bridge]: deploys the protocol and connects the chains. The relayer will serve its state on the port.
 set_up() {
     needs_channel() { has_orbit && [ ! -f "$home/connected" ] && say "connecting the chains"; }
     configure_client
@@ -116,8 +128,8 @@ set_up() {
         deploy local-mars-chain
     else
         deploy local
-        ! has_orbit || deploy bridge
-        ! needs_channel || connect_bridge "$1"
+        [ -z "${2-}" ] || has_bridge || add_bridge "$1"
+        ! needs_channel || { configure_hermes "$1"; open_channel transfer; touch "$home/connected"; }
     fi
 }
 
@@ -141,17 +153,28 @@ configure_hermes() {
     rm "$home/mnemonic"
 }
 
-# connect_bridge PORT: creates a channel for the bridge, and one for coins. Both use the same connection.
-connect_bridge() {
-    local bridge token
+# open_channel PORT: opens a channel from this port on mars to the transfer module of orbit. All channels use one
+# connection.
+open_channel() {
+    local connection=(--a-connection connection-0)
+    [[ $("$marsd" query ibc channels --output json) = *channel-* ]] ||
+        connection=(--b-chain orbit-local-1 --new-client-connection --yes)
+    run_hermes create channel --a-chain mars-local-1 "${connection[@]}" --a-port "$1" --b-port transfer --channel-version ics20-1
+}
+
+has_bridge() { [[ $("$marsd" query bridge lanes --output json 2>/dev/null) = *channel-* ]]; }
+
+# add_bridge PORT: deploys the bridge, and lists USDM and XMS on a channel of its own. The relayer must be stopped.
+add_bridge() {
+    local port channel token
+    deploy bridge
     configure_hermes "$1"
-    bridge=$(tr --delete ' \n' <"$MARSD_NETWORK" | sed --quiet 's/.*"bridge":{"address":"\([a-z0-9]*\)".*/\1/p')
-    run_hermes create channel --a-chain mars-local-1 --b-chain orbit-local-1 --a-port "wasm.$bridge" --b-port transfer \
-        --channel-version ics20-1 --new-client-connection --yes
-    run_hermes create channel --a-chain mars-local-1 --a-connection connection-0 --a-port transfer --b-port transfer
+    port=wasm.$(jq --raw-output .mars.contracts.bridge.address "$MARSD_NETWORK")
+    open_channel "$port"
+    channel=$("$marsd" query ibc channels --output json |
+        jq --raw-output --arg port "$port" 'map(select(.port_id == $port)) | last.channel_id')
     for token in USDM XMS; do
-        "$marsd" tx bridge set-lane channel-0 $token --from deployer --yes >>"$home/logs/deploy.log" 2>&1 ||
+        "$marsd" tx bridge set-lane "$channel" $token --from deployer --yes >>"$home/logs/deploy.log" 2>&1 ||
             die "$token cannot be listed on the bridge, see $home/logs/deploy.log"
     done
-    touch "$home/connected"
 }

@@ -7,6 +7,8 @@ import { fundAccounts } from "./mars-chain/accounts.ts";
 
 before(fundAccounts);
 
+await import("./mars-chain/upgrade.test.ts");
+await import("./mars-chain/fees.test.ts");
 await import("./mars-chain/gateway.test.ts");
 
 if (process.env["NETWORK_SHORT"] !== "yes") {

@@ -1,6 +1,7 @@
 // The command lines of the relayer and of the validators.
 
 import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 
 import type { Event, IndexedTx } from "@cosmjs/stargate";
@@ -14,16 +15,21 @@ const target = process.env["CARGO_TARGET_DIR"] ?? file("target");
 export const hermes = (config: string, ...args: string[]) =>
   run(join(target, "relayer/bin/hermes"), ["--config", join(home, config), ...args]);
 
-/** Runs wasmd with the keys of a validator, and returns its output. */
+const client = file(existsSync(join(home, "is-mars-chain")) ? "engine/bin/marschaind" : "engine/bin/wasmd");
+
+/** Runs the chain's own client with the keys of a validator, and returns its output. */
 export async function wasmd(node: number, ...args: string[]): Promise<string> {
   const keys = ["--keyring-backend", "test", "--home", join(home, `mars-${node}`)];
-  return (await run(file("engine/bin/wasmd"), [...args, ...keys])).stdout.trim();
+  return (await run(client, [...args, ...keys])).stdout.trim();
 }
+
+/** The flags of a transaction from the operator of a validator, without its fee. */
+export const operator = ["--from", "validator", "--node", validatorRpc(0), "--chain-id", chain.network.chain_id,
+  "--gas", "600000", "--yes", "--output", "json"];
 
 /** Sends a transaction as the operator of a validator, and waits until it has succeeded. */
 export async function asOperator(node: number, gasPrice: string, ...args: string[]): Promise<IndexedTx> {
-  const { code, raw_log, txhash } = JSON.parse(await wasmd(node, "tx", ...args, "--from", "validator", "--node", validatorRpc(0),
-    "--chain-id", chain.network.chain_id, "--gas", "600000", "--gas-prices", gasPrice, "--yes", "--output", "json"));
+  const { code, raw_log, txhash } = JSON.parse(await wasmd(node, "tx", ...args, ...operator, "--gas-prices", gasPrice));
   assert.equal(code, 0, raw_log);
   const tx = await chain.eventually("the transaction", 60, async () => (await chain.reader.getTx(txhash)) ?? false);
   assert.equal(tx.code, 0, tx.rawLog);

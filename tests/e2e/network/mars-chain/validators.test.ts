@@ -14,9 +14,9 @@ import { asOperator, wasmd } from "../tools.ts";
 import { backing, execute } from "./accounts.ts";
 import { doctor } from "./doctor.ts";
 import { XMS_GAS_PRICE } from "./proposals.ts";
-import { startNode } from "./upgrades.ts";
 
 const SNAPSHOT_INTERVAL = 100;
+const start = () => network("start", "mars-3");
 const folder = join(home, "mars-3");
 const address = await wasmd(3, "keys", "show", "validator", "--address", "--bech", "val");
 const validator = async () =>
@@ -40,7 +40,7 @@ async function enableStateSync(): Promise<void> {
 
 /** Leaves the jail as soon as its time is over. */
 async function rejoin(): Promise<void> {
-  await startNode(3);
+  await start();
   if (!(await validator()).jailed) return;
   const { info } = await get<{ info: { jailed_until: string }[] }>(`${marsRest}/cosmos/slashing/v1beta1/signing_infos`);
   const release = Math.max(...info.map(({ jailed_until }) => Date.parse(jailed_until))) / 1000;
@@ -54,7 +54,7 @@ describe("a validator", () => {
   test("is slashed for downtime, and burn_lost takes as much out of the supply of XMS", async (t) => {
     const [before, stake] = [await backing(protocol.xms), BigInt((await validator()).tokens)];
     await network("kill", "mars-3");
-    t.after(() => startNode(3));
+    t.after(start);
     await until("the jail", 300, async () => (await validator()).jailed);
     const slashed = stake - BigInt((await validator()).tokens);
     assert.ok(slashed > 0n);
@@ -70,15 +70,18 @@ describe("a validator", () => {
   });
 
   test("joins by state sync, with all codes and pins", async () => {
-    await until("a snapshot", 300, async () => (await height()) > SNAPSHOT_INTERVAL + 5);
+    // The node cannot start from a snapshot that is older than its upgrade.
+    const upgrade = Number((await get<{ height: string }>(`${marsRest}/cosmos/upgrade/v1beta1/applied_plan/fee-coins`)).height);
+    const snapshot = (Math.floor(upgrade / SNAPSHOT_INTERVAL) + 1) * SNAPSHOT_INTERVAL;
+    await until("a snapshot", 600, async () => (await height()) > snapshot + 20);
     await network("kill", "mars-3");
     eraseData();
     await enableStateSync();
     // This waits until its state is that of another node.
-    await startNode(3);
+    await start();
 
     const { result } = await get<{ result: { sync_info: { earliest_block_height: string } } }>(`${validatorRpc(3)}/status`);
-    assert.ok(Number(result.sync_info.earliest_block_height) > SNAPSHOT_INTERVAL);
+    assert.ok(Number(result.sync_info.earliest_block_height) > snapshot);
     const client = await CosmWasmClient.connect(validatorRpc(3));
     assert.deepEqual(await client.queryContractSmart(protocol.treasury, { config: {} }), await protocol.config());
     const pins = (node: number) => get(`${validatorRest(node)}/cosmwasm/wasm/v1/codes/pinned`);

@@ -1,0 +1,80 @@
+// A chain that was launched with 0.16.0 moves from stock wasmd to its own node, as docs/operate/chain-upgrades.md says.
+
+import assert from "node:assert/strict";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import type { Coin } from "@cosmjs/stargate";
+
+import * as chain from "../../chain.ts";
+import { decide } from "../../dao.ts";
+import * as protocol from "../../protocol.ts";
+import { settled } from "../books.ts";
+import { file, get, height, home, marsRest, network, until } from "../control.ts";
+import { asOperator, wasmd } from "../tools.ts";
+import { bond, CHANNEL, execute, ONE, usdcHere } from "./accounts.ts";
+import { doctor } from "./doctor.ts";
+import { newcomer, supplyAddsUp } from "./orders.ts";
+import * as gov from "./proposals.ts";
+
+function messages(planned: number): object[] {
+  const values: Record<string, string> = {
+    "FILL IN: address of the gov module": gov.authority,
+    "FILL IN: denom of USDC": usdcHere,
+    "FILL IN: address of the release multisig": chain.address("guardian"),
+    "FILL IN: a height after the end of the vote": String(planned),
+  };
+  const template = readFileSync(file("deploy/mars-chain/fee-coins.json"), "utf8");
+  return JSON.parse(template, (_, value) => (typeof value === "string" && values[value]) || value).messages;
+}
+
+async function rewardCoins(): Promise<string[]> {
+  const validator = await wasmd(0, "keys", "show", "validator", "--address", "--bech", "val");
+  const url = `${marsRest}/cosmos/distribution/v1beta1/validators/${validator}/outstanding_rewards`;
+  return (await get<{ rewards: { rewards: Coin[] } }>(url)).rewards.rewards.map(({ denom }) => denom);
+}
+
+/** State that nothing but the upgrade could change. */
+const atRest = () => Promise.all([
+  get(`${marsRest}/cosmos/bank/v1beta1/balances/${chain.address("guardian")}`),
+  get(`${marsRest}/cosmos/staking/v1beta1/delegations/${bond}`),
+  get(`${marsRest}/cosmwasm/wasm/v1/codes/pinned`),
+  chain.tokens(chain.address("guardian"), protocol.xms),
+  protocol.config(),
+]);
+
+const isStock = !existsSync(join(home, "has-own-node"));
+
+// A network that somebody started before the tests may have had its own node from the start.
+if (isStock) test("the upgrade from stock wasmd keeps balances, contracts, the bond and the channel", async () => {
+  assert.match(await doctor("chain fees"), /^problem: the node runs "WasmApp"/);
+  assert.match(await doctor("chain messages"), /^problem: .* is not disabled/);
+  assert.match(await doctor("chain permissions"), /^problem: the deployer/);
+  await asOperator(1, `0.01sats,${gov.XMS_GAS_PRICE}`, "bank", "send", "validator", gov.proposer, "1uxms");
+  await until("a foreign reward", 60, async () => (await rewardCoins()).includes("sats"));
+
+  // A block takes at least a second.
+  const planned = (await height()) + gov.VOTING + 15;
+  const id = await gov.submit("regular", "Upgrade", ...messages(planned));
+  await gov.validatorsVote(id, "no");
+  await decide("Vote for the upgrade", { contractAddress: bond, msg: { decide: { proposal: id, option: "yes" } } });
+  await execute("trader", bond, { vote: { proposal: id } });
+  const [before, user] = [await atRest(), await newcomer()];
+  await gov.endsAs(id, "PASSED");
+
+  const hasStopped = (node: number) => existsSync(join(home, `mars-${node}/data/upgrade-info.json`));
+  await until("the nodes to stop", 600, async () => gov.NODES.every(hasStopped));
+  await user.transfer({ channel: CHANNEL, amount: 7n * ONE, denom: "uusdc", to: user.owner, memo: "" });
+  await network("upgrade");
+  await until("new blocks", 300, async () => (await height()) > planned + 2);
+
+  assert.equal(await doctor("chain upgrades"), "ok: none is planned");
+  assert.deepEqual(await atRest(), before);
+  assert.deepEqual(await rewardCoins(), [usdcHere, "uusdm", "uxms"]);
+  await execute("trader", bond, { claim: {} });
+  await settled();
+  assert.equal(await chain.coins(user.owner, usdcHere), 7n * ONE, "what was sent during the halt has arrived");
+  await until("new prices", 300, async () => (await protocol.simulateMint({ native: usdcHere }, ONE)).receipt !== null);
+  await supplyAddsUp();
+});
