@@ -8,8 +8,8 @@ const DAY: u64 = 86_400;
 /// Twice the largest transaction of a deployment.
 pub const MAX_BLOCK_GAS: u64 = 50_000_000;
 
-/// Messages that the protocol does not use, and with which a stranger could cheaply jam the chain or an account.
-pub const DISABLED_MESSAGES: [&str; 5] = [
+/// Messages that the protocol does not use, and with which one person could cheaply jam the chain or an account.
+pub const DISABLED_MESSAGES: [&str; 6] = [
     // Adds any coins to a validator's rewards, which every staker must withdraw at once.
     "/cosmos.distribution.v1beta1.MsgDepositValidatorRewardsPool",
     // Every block rereads the ended proposals, for two weeks.
@@ -18,6 +18,8 @@ pub const DISABLED_MESSAGES: [&str; 5] = [
     "/cosmos.vesting.v1beta1.MsgCreatePeriodicVestingAccount",
     "/cosmos.vesting.v1beta1.MsgCreatePermanentLockedAccount",
     "/cosmos.vesting.v1beta1.MsgCreateVestingAccount",
+    // Lets whoever created an IBC client shut out all other relayers.
+    "/ibc.core.client.v2.MsgUpdateClientConfig",
 ];
 
 /// For each parameter, more is safer. Periods are in seconds, and deposits in base units of the staking coin.
