@@ -25,6 +25,7 @@ const RELEASES: &[&[&str]] = &[
     &["0.3.0"],
     &["0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0"],
     &["0.11.0", "0.12.0", "0.13.0", "0.14.0", "0.15.0"],
+    &["0.16.0"],
 ];
 
 fn file(name: &str) -> PathBuf {
@@ -40,15 +41,24 @@ fn is_released(version: &str) -> bool {
     RELEASES.concat().contains(&version)
 }
 
-/// The version whose files `version` uses.
-fn frozen_as(version: &str) -> &str {
-    RELEASES.iter().find(|group| group.contains(&version)).map_or(version, |group| group[0])
+/// The version whose files the latest release uses.
+fn latest() -> &'static str {
+    RELEASES.last().unwrap()[0]
 }
 
-fn state_of(version: &str) -> String {
-    let frozen = frozen_as(version);
+fn state_of(release: &str) -> String {
+    state_in(RELEASES.iter().find(|group| group.contains(&release)).unwrap()[0], release)
+}
+
+/// The state in the file of `frozen`, as `version` stores it.
+fn state_in(frozen: &str, version: &str) -> String {
     let field = |version: &str| format!(r#""version":"{version}""#);
     fs::read_to_string(file(&format!("{frozen}.state"))).unwrap().replace(&field(frozen), &field(version))
+}
+
+/// Whether this version needs files of its own, because it stores something else than the latest release.
+fn is_new_format(version: &str, state: &str) -> bool {
+    !is_released(version) && state != state_in(latest(), version)
 }
 
 fn updating() -> bool {
@@ -67,10 +77,12 @@ fn assert_same_lines(now: &str, frozen: &str, what: &str) {
 #[test]
 fn the_stored_format_of_this_version_does_not_change() {
     let (version, state) = (current_version(), used_deployment().export_state());
-    if updating() && !is_released(&version) {
-        fs::write(file(&format!("{version}.state")), &state).unwrap();
+    let own = file(&format!("{version}.state"));
+    if updating() && is_new_format(&version, &state) {
+        fs::write(&own, &state).unwrap();
     }
-    assert_same_lines(&state, &state_of(&version), &format!("the state of {version}"));
+    let frozen = if own.exists() { &version } else { latest() };
+    assert_same_lines(&state, &state_in(frozen, &version), &format!("the state of {version}"));
 }
 
 #[test]
@@ -87,32 +99,33 @@ fn every_frozen_state_belongs_to_a_release_or_to_this_version() {
 #[test]
 fn the_state_of_every_release_can_be_migrated() {
     let current = current_version();
-    for release in RELEASES.concat() {
-        assert_migrates(release, &state_of(release), &current);
+    for group in RELEASES {
+        for release in *group {
+            assert_migrates(release, group[0], &state_of(release), &current);
+        }
     }
-    if !is_released(&current) {
-        // Not from the file, which the first test may still have to update.
-        assert_migrates(&current, &used_deployment().export_state(), &current);
+    // Not from the file, which the first test may still have to update.
+    let state = used_deployment().export_state();
+    if is_new_format(&current, &state) {
+        assert_migrates(&current, &current, &state, &current);
     }
 }
 
-fn assert_migrates(release: &str, state: &str, current: &str) {
+fn assert_migrates(release: &str, frozen: &str, state: &str, current: &str) {
     let mut mars = Mars::import_state(state);
     assert_eq!(mars.export_state(), state);
     let mut contracts = Contract::ALL.to_vec();
     contracts.retain(|contract| ![Contract::Lp, Contract::Outbox].contains(contract) && mars.has(*contract));
     for contract in contracts {
         assert_eq!(mars.version(contract).version, release);
-        if release == current {
-            // This state was stored by the current version, which a migration would reject as not
-            // newer.
-            mars.set_stored_version(contract, contract.name(), "0.0.1");
+        // The current version's responses are frozen as they are, for later migrations to preserve.
+        if release != current {
+            mars.migrate(contract).unwrap();
         }
-        mars.migrate(contract).unwrap();
         assert_eq!(mars.version(contract).version, current);
     }
-    let (answers, now) = (file(&format!("{}.answers", frozen_as(release))), responses(&mars));
-    if updating() && frozen_as(release) == release {
+    let (answers, now) = (file(&format!("{frozen}.answers")), responses(&mars));
+    if updating() && frozen == release {
         fs::write(&answers, &now).unwrap();
     }
     assert_same_lines(&now, &fs::read_to_string(answers).unwrap(), &format!("the responses of {release}"));

@@ -65,7 +65,10 @@ pub fn continue_using(mars: &mut Mars) {
 
     mars.tell_treasury(Owner, &treasury::ExecuteMsg::DeclareRecovery {}).unwrap();
     for pool in [USDM_USDC, XMS_USDC, STABLES] {
-        mars.tell_treasury(Stranger, &treasury::ExecuteMsg::Unwind { pool }).unwrap();
+        // Liquidity with XMS is backing only if a release before 0.16.0 provided it, which makes it exit-only.
+        let is_backing = pool != XMS_USDC || mars.position(pool).position.exit_only;
+        let unwound = mars.tell_treasury(Stranger, &treasury::ExecuteMsg::Unwind { pool });
+        assert_eq!(unwound.is_ok(), is_backing, "pool {pool}: {unwound:?}");
     }
     mars.claim_basket(Minter, 1_000 * ONE).unwrap();
     mars.assert_invariants();
