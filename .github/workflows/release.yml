@@ -28,6 +28,7 @@ jobs:
       - uses: ./.github/actions/setup
       - run: cargo xtask dist
       - run: cargo xtask dist-node
+      - run: cargo xtask dist-node --prefix marsusd
       - uses: actions/upload-artifact@v4
         with:
           name: dist
@@ -46,7 +47,7 @@ jobs:
         with:
           name: dist
       # No file matches if the tag differs from the version of marsd, so nothing is published.
-      - run: gh release create "$TAG" --verify-tag --generate-notes {marsd,marschaind}-"${TAG#v}"-*
+      - run: gh release create "$TAG" --verify-tag --generate-notes {marsd,marschaind,marsusdchaind}-"${TAG#v}"-*
         env:
           GH_REPO: ${{ github.repository }}
           GH_TOKEN: ${{ github.token }}
