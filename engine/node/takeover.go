@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cosmossdk.io/math"
 	wasmd "github.com/CosmWasm/wasmd/app"
 	wasmtypes "github.com/CosmWasm/wasmd/x/wasm/types"
 	sdk "github.com/cosmos/cosmos-sdk/types"
@@ -13,6 +14,7 @@ func takeOver(ctx sdk.Context, app *wasmd.WasmApp) error {
 		return err
 	}
 	giveCodesToGovernance(ctx, app)
+	raiseEscrowCounters(ctx, app)
 	return dropForeignRewards(ctx, app)
 }
 
@@ -44,5 +46,15 @@ func giveCodesToGovernance(ctx sdk.Context, app *wasmd.WasmApp) {
 	for _, code := range codes {
 		code.CodeInfo.Creator = app.WasmKeeper.GetAuthority()
 		store.Set(wasmtypes.GetCodeKey(code.CodeID), app.AppCodec().MustMarshal(&code.CodeInfo))
+	}
+}
+
+// raiseEscrowCounters keeps returns of the fee coins working. ibc-go has one counter of escrowed coins for all
+// channels, and panics if a return would take it below zero. Anyone can lower it, by sending coins to the escrow of a
+// made-up channel and returning them.
+func raiseEscrowCounters(ctx sdk.Context, app *wasmd.WasmApp) {
+	for _, denom := range feeCoins(ctx, app.BankKeeper) {
+		counter := app.TransferKeeper.GetTotalEscrowForDenom(ctx, denom)
+		app.TransferKeeper.SetTotalEscrowForDenom(ctx, counter.AddAmount(math.NewIntWithDecimal(1, 36)))
 	}
 }

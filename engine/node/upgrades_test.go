@@ -86,6 +86,19 @@ func TestTheTakeoverEndsTheValidatorHistory(t *testing.T) {
 	require.Zero(t, entries())
 }
 
+func TestAfterTheTakeoverCoinsReturnThatNoTransferHasEscrowed(t *testing.T) {
+	c := polluted(t)
+	escrow, coin := sdk.AccAddress("a made-up channel"), sdk.NewInt64Coin("uusdm", 1_000_000)
+	giveBack := func() {
+		state, _ := c.state().CacheContext()
+		require.NoError(t, c.BankKeeper.SendCoins(state, holder, escrow, sdk.NewCoins(coin)))
+		require.NoError(t, c.TransferKeeper.UnescrowCoin(state, escrow, holder, coin))
+	}
+	require.Panics(t, giveBack)
+	c.takeOver("uusdm")
+	require.NotPanics(t, giveBack)
+}
+
 func TestStockWasmdCannotContinueAfterTheTakeover(t *testing.T) {
 	c := polluted(t)
 	c.takeOver("uusdm")

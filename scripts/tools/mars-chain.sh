@@ -42,7 +42,7 @@ TOML
 # as_in_0_16 GENESIS: undoes what later releases have changed in the genesis, except for the contracts.
 as_in_0_16() {
     jq --arg deployer "$(test_addresses deployer)" '.app_state |= (.bank.send_enabled = [] | .circuit.disabled_type_urls = []
-        | .staking.params.historical_entries = 10000 | .wasm.codes[].code_info.creator = $deployer
+        | .transfer.total_escrowed = [] | .staking.params.historical_entries = 10000 | .wasm.codes[].code_info.creator = $deployer
         | .wasm.params.code_upload_access = {permission: "AnyOfAddresses", addresses: [$deployer]})' "$1" >"$1.new"
     mv "$1.new" "$1"
 }

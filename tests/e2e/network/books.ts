@@ -41,7 +41,8 @@ async function held(rest: string, denom: string): Promise<bigint> {
     return sum;
   }
   const { amount } = await get<{ amount: { amount: string } }>(`${rest}/ibc/apps/transfer/v1/total_escrow/${denom}`);
-  return BigInt(amount.amount);
+  // On the Mars chain, the counters of the fee coins start at 10^36.
+  return BigInt(amount.amount) % 10n ** 36n;
 }
 
 /** The number of transfers from a chain that are pending. */

@@ -28,6 +28,7 @@ pub fn build(file: &ChainFile, gentxs: &[Gentx]) -> Result<Value, Failure> {
         "bank": bank(file),
         "circuit": {"disabled_type_urls": DISABLED_MESSAGES},
         "genutil": {"gen_txs": gentxs},
+        "transfer": {"total_escrowed": escrow_counters(file)},
         "wasm": wasm(file)?,
     });
     merge(&mut genesis, parameters(&file.rules()));
@@ -101,6 +102,12 @@ fn bank(file: &ChainFile) -> Value {
         "balances": file.addresses().map(balance).collect::<Value>(),
         "denom_metadata": assets.map(metadata).collect::<Value>(),
     })
+}
+
+/// ibc-go has one counter of escrowed coins for all channels, and fails a return that would take it below zero. Anyone
+/// can lower it, by sending coins to the escrow of a made-up channel and returning them. So it starts out of reach.
+fn escrow_counters(file: &ChainFile) -> Vec<Coin> {
+    file.fee_coins().into_iter().map(|denom| Coin::new(10u128.pow(36), denom)).collect()
 }
 
 /// Stores and pins every code, so the deployer need not upload any. After the genesis, pinning takes a vote. The bridge is

@@ -84,6 +84,8 @@ fn a_mainnet_has_fixed_supplies_slow_votes_and_pinned_codes() {
     let usdc = "ibc/8E27BA2D5493AF5636760E354E46004562C46AB7EC0CC4C1CA14E9E20E2545B5";
     let listed = [usdc, "uusdm", "uxms"].map(|denom| json!({"denom": denom, "enabled": true}));
     assert_eq!(state["bank"]["send_enabled"], json!(listed));
+    let counter = |denom| json!({"denom": denom, "amount": format!("1{}", "0".repeat(36))});
+    assert_eq!(state["transfer"]["total_escrowed"], json!([usdc, "uusdm", "uxms"].map(counter)));
     assert_eq!(state["circuit"]["disabled_type_urls"].as_array().unwrap().len(), 6);
     let codes = state["wasm"]["codes"].as_array().unwrap();
     assert_eq!(codes.len(), Contract::ALL.len() - 3, "the three tokens share a code, and there is no bridge");

@@ -10,12 +10,13 @@ use super::{stored, unpack_contracts};
 use crate::bench::Home;
 
 /// Where a new genesis differs from that of the release on purpose.
-const CHANGED: [&str; 7] = [
+const CHANGED: [&str; 8] = [
     // The node is no longer wasmd. It has a list of fee coins, and disables some messages.
     "/app_name",
     "/app_state/bank/send_enabled",
     "/app_state/circuit/disabled_type_urls",
     "/app_state/staking/params/historical_entries",
+    "/app_state/transfer/total_escrowed",
     // The bridge is not stored, and the deployer has no rights to code.
     "/app_state/wasm/codes",
     "/app_state/wasm/params/code_upload_access/addresses",
