@@ -55,6 +55,9 @@ func giveCodesToGovernance(ctx sdk.Context, app *wasmd.WasmApp) {
 func raiseEscrowCounters(ctx sdk.Context, app *wasmd.WasmApp) {
 	for _, denom := range feeCoins(ctx, app.BankKeeper) {
 		counter := app.TransferKeeper.GetTotalEscrowForDenom(ctx, denom)
-		app.TransferKeeper.SetTotalEscrowForDenom(ctx, counter.AddAmount(math.NewIntWithDecimal(1, 36)))
+		// A counter that would overflow is out of reach already.
+		if raised, err := counter.Amount.SafeAdd(math.NewIntWithDecimal(1, 36)); err == nil {
+			app.TransferKeeper.SetTotalEscrowForDenom(ctx, sdk.NewCoin(denom, raised))
+		}
 	}
 }
