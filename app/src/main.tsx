@@ -7,10 +7,10 @@ import { createRoot } from "react-dom/client";
 import { language } from "./i18n/language";
 import { PAGES } from "./navigation";
 import { openApp } from "./open-app";
+import { ListedAssets } from "./shell/listed-assets";
+import { Shell } from "./shell/shell";
+import { AppContext } from "./state/hooks";
 import { Boundary, Broken } from "./ui/boundary";
-import { AppContext } from "./ui/hooks";
-import { ListedAssets } from "./ui/listed-assets";
-import { Shell } from "./ui/shell";
 
 const root = document.getElementById("app");
 if (root === null) throw new Error("index.html has no element #app");

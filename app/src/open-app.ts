@@ -1,7 +1,7 @@
 import { Network, type NetworkFile } from "mars-sdk";
 
 import { Live } from "./chain/live";
-import type { App } from "./ui/hooks";
+import type { App } from "./state/hooks";
 import { WalletLink } from "./wallet/link";
 import { Transactions } from "./wallet/transactions";
 

@@ -1,15 +1,14 @@
 // What each release left in a browser still opens. Never change a file in test/stored; add one for a new format.
 
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-
+import { ShowToken } from "./features/account/show-token";
+import { storedTill, TillSetup } from "./features/payments/till-setup";
 import Compose from "./pages/compose";
 import Till from "./pages/till";
+import { Footer } from "./shell/footer";
 import { network } from "./test/network";
 import { connectTo } from "./test/node";
 import { textOf } from "./test/render";
-import { Footer } from "./ui/footer";
-import { ShowToken } from "./ui/show-token";
-import { storedTill, TillSetup } from "./ui/till-setup";
 import { WalletLink } from "./wallet/link";
 import { chosenAccount } from "./wallet/test-account";
 import { Transactions } from "./wallet/transactions";

@@ -4,10 +4,10 @@ import { Link } from "wouter";
 import { describe } from "../chain/describe";
 import { Feed } from "../chain/feed";
 import { capitalize } from "../chain/words";
+import { Answer } from "../features/figures/answer";
+import { BlockTime } from "../features/figures/block-time";
 import { t } from "../i18n";
-import { Answer } from "../ui/answer";
-import { BlockTime } from "../ui/block-time";
-import { useAccount, useApp, useLoad, useTitle } from "../ui/hooks";
+import { useAccount, useApp, useLoad, useTitle } from "../state/hooks";
 import { Tabs } from "../ui/tabs";
 
 const PAGE = 20;

@@ -3,13 +3,13 @@ import type { CampaignResponse } from "mars-sdk/schema/airdrop";
 import { type FormEvent, useId, useState } from "react";
 import { type Entitlement, findEntitlement, type ReadFile, readFolder, readSite } from "../actions/airdrop";
 import { explain } from "../actions/explain";
+import { Answer } from "../features/figures/answer";
+import { Source } from "../features/figures/source";
+import { ActionButton, ActionStatus } from "../features/forms/action-button";
 import { t } from "../i18n";
 import { format, formatExact } from "../money/amount";
 import { formatTime } from "../money/time";
-import { ActionButton, ActionStatus } from "../ui/action-button";
-import { Answer } from "../ui/answer";
-import { useAccount, useAnswer, useApp, useNow, useTitle } from "../ui/hooks";
-import { Source } from "../ui/source";
+import { useAccount, useAnswer, useApp, useNow, useTitle } from "../state/hooks";
 
 export default function Airdrops() {
   useTitle(t("Airdrops"));

@@ -2,6 +2,13 @@ import { type ContractName, contractVersion } from "mars-sdk";
 import { useEffect, useState } from "react";
 
 import { humanize } from "../chain/words";
+import { Conflicts } from "../features/dao/conflicts";
+import { Message } from "../features/dao/message";
+import { SchemaForm } from "../features/dao/schema-form";
+import { Timelock } from "../features/dao/timelock";
+import { TrialResult, useTrial } from "../features/dao/trial";
+import { useConfig, useReader } from "../features/dao/use-reading";
+import { ActionButton } from "../features/forms/action-button";
 import { listOf, rich, t } from "../i18n";
 import { percent } from "../money/amount";
 import { canPatch, type Draft, messageOf } from "../proposal/draft";
@@ -9,16 +16,9 @@ import { isObject } from "../proposal/json";
 import type { ChainMessage } from "../proposal/proposal";
 import { isFaulty, type Reading } from "../proposal/read";
 import { messagesOf, SHAPES } from "../proposal/shapes";
-import { ActionButton } from "../ui/action-button";
-import { Conflicts } from "../ui/conflicts";
-import { useAnswer, useApp, useProgress, useTitle } from "../ui/hooks";
+import { useAnswer, useApp, useProgress, useTitle } from "../state/hooks";
+import { useStored } from "../state/use-stored";
 import { Markdown } from "../ui/markdown";
-import { Message } from "../ui/message";
-import { SchemaForm } from "../ui/schema-form";
-import { Timelock } from "../ui/timelock";
-import { TrialResult, useTrial } from "../ui/trial";
-import { useConfig, useReader } from "../ui/use-reading";
-import { useStored } from "../ui/use-stored";
 
 /** The most common proposals. For anything else, any message can be chosen. */
 const COMMON: { name: string; contract: ContractName; message: string }[] = [

@@ -1,11 +1,11 @@
 import { allProposals } from "mars-sdk";
 import type { ProposalSummary, Status } from "mars-sdk/schema/governance";
 import { Link } from "wouter";
+import { statusText } from "../features/dao/status";
+import { standing, Tally, useCirculating } from "../features/dao/tally";
+import { Answer } from "../features/figures/answer";
 import { t } from "../i18n";
-import { Answer } from "../ui/answer";
-import { useAnswer, useApp, useNow, useTitle } from "../ui/hooks";
-import { statusText } from "../ui/status";
-import { standing, Tally, useCirculating } from "../ui/tally";
+import { useAnswer, useApp, useNow, useTitle } from "../state/hooks";
 
 const GROUPS: { name: string; has: Status[] }[] = [
   { name: t("Open for voting"), has: ["active", "pending"] },

@@ -6,14 +6,14 @@ import { Link } from "wouter";
 import { acceptedAssets } from "../actions/exchange";
 import { type Entrance, entrances, type Order, throughGateway } from "../actions/gateway";
 import { turned } from "../actions/transfer";
+import { Answer, together } from "../features/figures/answer";
+import { ExchangeForm } from "../features/forms/exchange";
+import { ChainChoice, Elsewhere, useReach } from "../features/transfers/other-chains";
+import { Outbox } from "../features/transfers/outbox";
+import { Transfers } from "../features/transfers/transfers";
 import { rich, t } from "../i18n";
-import { Answer, together } from "../ui/answer";
-import { ExchangeForm } from "../ui/exchange";
-import { type App, useAccount, useAnswer, useApp, useTitle } from "../ui/hooks";
-import { ChainChoice, Elsewhere, useReach } from "../ui/other-chains";
-import { Outbox } from "../ui/outbox";
+import { type App, useAccount, useAnswer, useApp, useTitle } from "../state/hooks";
 import { Tabs } from "../ui/tabs";
-import { Transfers } from "../ui/transfers";
 
 const WAYS = { mint: t("Mint"), sell: t("Sell") };
 

@@ -2,14 +2,14 @@ import type { LaunchReceipt } from "mars-sdk/schema/genesis";
 
 import { explain } from "../actions/explain";
 import { deposit, launchFacts, launchShare, simulateLaunch } from "../actions/genesis";
+import { CloseRaise, type Raise, RaisePage } from "../features/distribution/raise";
+import { Answer } from "../features/figures/answer";
+import { ExchangeForm } from "../features/forms/exchange";
 import { t } from "../i18n";
 import { format, ratio } from "../money/amount";
 import { formatCountdown, formatTime } from "../money/time";
-import { Answer } from "../ui/answer";
-import { ExchangeForm } from "../ui/exchange";
-import { useAnswer, useApp, useTitle } from "../ui/hooks";
+import { useAnswer, useApp, useTitle } from "../state/hooks";
 import { Meter } from "../ui/meter";
-import { CloseRaise, type Raise, RaisePage } from "../ui/raise";
 import { Row } from "../ui/row";
 
 type Props = Raise<"genesis">;

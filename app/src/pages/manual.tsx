@@ -1,10 +1,10 @@
 import { useEffect } from "react";
 import { useParams } from "wouter";
 import { useLocationProperty } from "wouter/use-browser-location";
+import { Answer } from "../features/figures/answer";
 import { t } from "../i18n";
 import { language } from "../i18n/language";
-import { Answer } from "../ui/answer";
-import { useLoad, useTitle } from "../ui/hooks";
+import { useLoad, useTitle } from "../state/hooks";
 import { Markdown } from "../ui/markdown";
 import { Missing } from "../ui/missing";
 

@@ -4,16 +4,16 @@ import { tokensOf } from "mars-sdk";
 import type { WornResponse } from "mars-sdk/schema/membership";
 import { useState } from "react";
 import { type Member, memberOf, partner } from "../actions/membership";
+import { Connect } from "../features/account/connect";
+import { DropCard } from "../features/distribution/drop-card";
+import { Answer, mapAnswer, together } from "../features/figures/answer";
+import { Source } from "../features/figures/source";
+import { ActionButton, ActionStatus } from "../features/forms/action-button";
+import { AddressForm } from "../features/forms/address-form";
 import { t } from "../i18n";
 import { percent } from "../money/amount";
-import { ActionButton, ActionStatus } from "../ui/action-button";
-import { AddressForm } from "../ui/address-form";
-import { Answer, mapAnswer, together } from "../ui/answer";
-import { Connect } from "../ui/connect";
-import { DropCard } from "../ui/drop-card";
-import { type Answered, useAccount, useAnswer, useApp, useLoad, useProgress, useTitle } from "../ui/hooks";
+import { type Answered, useAccount, useAnswer, useApp, useLoad, useProgress, useTitle } from "../state/hooks";
 import { SheetButton } from "../ui/sheet-button";
-import { Source } from "../ui/source";
 
 const PLACE = "membership";
 

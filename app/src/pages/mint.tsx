@@ -6,13 +6,13 @@ import { cents, exit, exitLimits } from "../actions/exit";
 import type { Limit, Used } from "../actions/limit";
 import { mint, mintLimits } from "../actions/mint";
 import { redeem, redeemLimits } from "../actions/redeem";
+import { Answer, together } from "../features/figures/answer";
+import { ExchangeForm } from "../features/forms/exchange";
+import { Queue } from "../features/treasury/queue";
+import { Recovery } from "../features/treasury/recovery";
 import { listOf, t } from "../i18n";
 import { percent } from "../money/amount";
-import { Answer, together } from "../ui/answer";
-import { ExchangeForm } from "../ui/exchange";
-import { useAnswer, useApp, useTitle } from "../ui/hooks";
-import { Queue } from "../ui/queue";
-import { Recovery } from "../ui/recovery";
+import { useAnswer, useApp, useTitle } from "../state/hooks";
 import { Rulers } from "../ui/ruler";
 import { Tabs } from "../ui/tabs";
 

@@ -1,11 +1,11 @@
 import { type ReactNode, useState } from "react";
+import { TestCoins } from "../features/account/test-coins";
+import { Answer } from "../features/figures/answer";
+import { Json } from "../features/figures/source";
 import { rich, t } from "../i18n";
 import { formatCount } from "../money/amount";
 import { formatTime } from "../money/time";
-import { Answer } from "../ui/answer";
-import { useAccount, useApp, useLive, useLoad, useTitle } from "../ui/hooks";
-import { Json } from "../ui/source";
-import { TestCoins } from "../ui/test-coins";
+import { useAccount, useApp, useLive, useLoad, useTitle } from "../state/hooks";
 
 const HOUR = 3_600;
 const JUMPS = [

@@ -4,17 +4,17 @@ import { useState } from "react";
 
 import { borrow } from "../actions/loan";
 import { lend, provideTerm } from "../actions/notes";
+import { Connect } from "../features/account/connect";
+import { Answer } from "../features/figures/answer";
+import { Source } from "../features/figures/source";
+import { ExchangeForm } from "../features/forms/exchange";
+import { Positions } from "../features/loans/note-positions";
+import { usePriced } from "../features/loans/use-priced";
 import { t } from "../i18n";
 import { percent } from "../money/amount";
 import { formatDate, formatDuration } from "../money/time";
-import { Answer } from "../ui/answer";
-import { Connect } from "../ui/connect";
-import { ExchangeForm } from "../ui/exchange";
-import { useAccount, useAnswer, useApp, useNow, useTitle } from "../ui/hooks";
-import { Positions } from "../ui/note-positions";
-import { Source } from "../ui/source";
+import { useAccount, useAnswer, useApp, useNow, useTitle } from "../state/hooks";
 import { Tabs } from "../ui/tabs";
-import { usePriced } from "../ui/use-priced";
 
 const WAYS = { lend: t("Lend"), borrow: t("Borrow"), provide: t("Provide") };
 type Way = keyof typeof WAYS;

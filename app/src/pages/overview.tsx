@@ -1,17 +1,17 @@
 import { allPools } from "mars-sdk";
 import type { ReactNode } from "react";
 import { Link } from "wouter";
+import { Answer, together } from "../features/figures/answer";
+import { Source } from "../features/figures/source";
+import { Peg } from "../features/treasury/peg";
+import { Recovery } from "../features/treasury/recovery";
+import { Unpriced } from "../features/treasury/unpriced";
+import { UsdmHistory } from "../features/treasury/usdm-history";
 import { rich, t } from "../i18n";
 import { format, formatDollars, min, percent, UNKNOWN } from "../money/amount";
 import { oraclePrice, usdmMarket } from "../money/dollars";
-import { Answer, together } from "../ui/answer";
-import { useAnswer, useAnswers, useApp, useTitle } from "../ui/hooks";
-import { Peg } from "../ui/peg";
-import { Recovery } from "../ui/recovery";
-import { Rooms } from "../ui/rooms";
-import { Source } from "../ui/source";
-import { Unpriced } from "../ui/unpriced";
-import { UsdmHistory } from "../ui/usdm-history";
+import { Rooms } from "../shell/rooms";
+import { useAnswer, useAnswers, useApp, useTitle } from "../state/hooks";
 
 const whole = (amount: string | bigint) => format(BigInt(amount), 6, 0);
 

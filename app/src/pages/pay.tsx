@@ -9,19 +9,27 @@ import { type Cost, cheapest, costs, invoiceAmount } from "../actions/pay-invoic
 import { formatAmount } from "../actions/preview";
 import { DEFAULT_TOLERANCE, readTolerance } from "../actions/price-limits";
 import { settles } from "../actions/till";
+import { Connect } from "../features/account/connect";
+import { GetAsset } from "../features/account/get-asset";
+import { isHandheld, KeplrLink } from "../features/account/keplr-link";
+import { Answer, together } from "../features/figures/answer";
+import { ActionButton, ActionStatus } from "../features/forms/action-button";
+import { Facts } from "../features/forms/facts";
+import { NetworkFee } from "../features/forms/network-fee";
+import { ShopName, ShopWarnings } from "../features/payments/shop";
 import { rich, t } from "../i18n";
 import { formatExact } from "../money/amount";
 import { formatCountdown, formatTime } from "../money/time";
-import { ActionButton, ActionStatus } from "../ui/action-button";
+import {
+  useAccount,
+  useAnswer,
+  useApp,
+  useNextTime,
+  useNow,
+  useSteadyAnswers,
+  useTitle,
+} from "../state/hooks";
 import { AmountField, BalanceAfter } from "../ui/amount-field";
-import { Answer, together } from "../ui/answer";
-import { Connect } from "../ui/connect";
-import { Facts } from "../ui/facts";
-import { GetAsset } from "../ui/get-asset";
-import { useAccount, useAnswer, useApp, useNextTime, useNow, useSteadyAnswers, useTitle } from "../ui/hooks";
-import { isHandheld, KeplrLink } from "../ui/keplr-link";
-import { NetworkFee } from "../ui/network-fee";
-import { ShopName, ShopWarnings } from "../ui/shop";
 import { Warning } from "../ui/warning";
 
 /** What a payment link opens. */

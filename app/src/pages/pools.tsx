@@ -1,11 +1,11 @@
 import { allPools } from "mars-sdk";
 import { Link } from "wouter";
+import { Answer } from "../features/figures/answer";
+import { Source } from "../features/figures/source";
+import { PoolFigures, PoolMethods } from "../features/pools/pool-figures";
+import { PoolRow } from "../features/pools/pool-row";
 import { rich, t } from "../i18n";
-import { Answer } from "../ui/answer";
-import { useAnswer, useApp, useFarms, useTitle } from "../ui/hooks";
-import { PoolFigures, PoolMethods } from "../ui/pool-figures";
-import { PoolRow } from "../ui/pool-row";
-import { Source } from "../ui/source";
+import { useAnswer, useApp, useFarms, useTitle } from "../state/hooks";
 
 export default function Pools() {
   useTitle(t("Pools"));

@@ -1,18 +1,18 @@
 import { Link } from "wouter";
+import { Connect } from "../features/account/connect";
+import { Answer } from "../features/figures/answer";
+import { Outbox } from "../features/transfers/outbox";
+import { Recovery } from "../features/treasury/recovery";
+import { Unpriced } from "../features/treasury/unpriced";
 import { t } from "../i18n";
 import { formatDollars, formatSignificant, UNKNOWN } from "../money/amount";
 import { dollarValue, type Prices } from "../money/dollars";
 import type { Holding } from "../portfolio/holdings";
 import { type Section, usePortfolio } from "../portfolio/use-portfolio";
-import { Answer } from "../ui/answer";
-import { Connect } from "../ui/connect";
-import { useAccount, useApp, useTitle } from "../ui/hooks";
+import { useAccount, useApp, useTitle } from "../state/hooks";
+import { usePrices } from "../state/use-prices";
 import { AssetMark } from "../ui/marks";
-import { Outbox } from "../ui/outbox";
-import { Recovery } from "../ui/recovery";
 import { Row } from "../ui/row";
-import { Unpriced } from "../ui/unpriced";
-import { usePrices } from "../ui/use-prices";
 
 export default function Portfolio() {
   useTitle(t("Portfolio"));

@@ -1,25 +1,25 @@
 import { contractQuery } from "mars-sdk";
 import type { Contracts } from "mars-sdk/schema/contracts";
 import type { Choice, ProposalResponse } from "mars-sdk/schema/governance";
+import { AccountGate } from "../features/account/account-gate";
+import { Conflicts } from "../features/dao/conflicts";
+import { Message } from "../features/dao/message";
+import { statusText } from "../features/dao/status";
+import { Study, takeStudy } from "../features/dao/study";
+import { standing, Tally, useCirculating } from "../features/dao/tally";
+import { Timelock } from "../features/dao/timelock";
+import { Trial } from "../features/dao/trial";
+import { useReader } from "../features/dao/use-reading";
+import { Answer } from "../features/figures/answer";
+import { ActionButton, ActionStatus } from "../features/forms/action-button";
 import { rich, t } from "../i18n";
 import { format, UNKNOWN } from "../money/amount";
 import { formatTime } from "../money/time";
 import { isOpen, proposalQuery } from "../proposal/proposal";
 import { quote } from "../proposal/text";
-import { AccountGate } from "../ui/account-gate";
-import { ActionButton, ActionStatus } from "../ui/action-button";
-import { Answer } from "../ui/answer";
-import { Conflicts } from "../ui/conflicts";
-import { useAccount, useAnswer, useApp, useNow, useTitle } from "../ui/hooks";
+import { useAccount, useAnswer, useApp, useNow, useTitle } from "../state/hooks";
 import { Markdown } from "../ui/markdown";
-import { Message } from "../ui/message";
 import { Missing, usePageNumber } from "../ui/missing";
-import { statusText } from "../ui/status";
-import { Study, takeStudy } from "../ui/study";
-import { standing, Tally, useCirculating } from "../ui/tally";
-import { Timelock } from "../ui/timelock";
-import { Trial } from "../ui/trial";
-import { useReader } from "../ui/use-reading";
 
 export default function Proposal() {
   const proposal = usePageNumber();

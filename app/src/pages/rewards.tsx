@@ -2,13 +2,13 @@ import { allPools } from "mars-sdk";
 import type { PoolResponse as Farm, StakeResponse } from "mars-sdk/schema/incentives";
 import { Link } from "wouter";
 import { fundedPerDay, waits } from "../actions/farm";
+import { Answer, together } from "../features/figures/answer";
+import { Source } from "../features/figures/source";
+import { ActionButton, ActionStatus } from "../features/forms/action-button";
+import { TradeRewards } from "../features/pools/trade-rewards";
 import { listOf, rich, t } from "../i18n";
 import { format } from "../money/amount";
-import { ActionButton, ActionStatus } from "../ui/action-button";
-import { Answer, together } from "../ui/answer";
-import { useAccount, useAnswer, useAnswers, useApp, useFarms, useTitle } from "../ui/hooks";
-import { Source } from "../ui/source";
-import { TradeRewards } from "../ui/trade-rewards";
+import { useAccount, useAnswer, useAnswers, useApp, useFarms, useTitle } from "../state/hooks";
 
 export default function Rewards() {
   useTitle(t("Rewards"));

@@ -1,11 +1,11 @@
 import { buy, saleOutcome, saleShare } from "../actions/sale";
+import { CloseRaise, type Raise, RaisePage } from "../features/distribution/raise";
+import { ExchangeForm } from "../features/forms/exchange";
 import { t } from "../i18n";
 import { format, formatPrice, ratio } from "../money/amount";
 import { formatCountdown, formatDuration, formatTime } from "../money/time";
-import { ExchangeForm } from "../ui/exchange";
-import { useApp, useTitle } from "../ui/hooks";
+import { useApp, useTitle } from "../state/hooks";
 import { Meter } from "../ui/meter";
-import { CloseRaise, type Raise, RaisePage } from "../ui/raise";
 import { Row } from "../ui/row";
 
 type Props = Raise<"sale">;

@@ -3,9 +3,9 @@ import { useState } from "react";
 import type { Exchange } from "../actions/exchange";
 import { lossWarning } from "../actions/loss";
 import { isAddressOf } from "../actions/transfer";
+import { ExchangeForm } from "../features/forms/exchange";
 import { t } from "../i18n";
-import { ExchangeForm } from "../ui/exchange";
-import { useAccount, useApp, useTitle } from "../ui/hooks";
+import { useAccount, useApp, useTitle } from "../state/hooks";
 
 /** Sends an asset to an address on this chain. */
 export default function Send() {

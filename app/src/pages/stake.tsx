@@ -3,16 +3,16 @@ import { useMemo, useState } from "react";
 import { Link } from "wouter";
 
 import { stake, unstake } from "../actions/stake";
+import { Delegate } from "../features/dao/delegate";
+import { Answer, together } from "../features/figures/answer";
+import { Source } from "../features/figures/source";
+import { ActionButton, ActionStatus } from "../features/forms/action-button";
+import { ExchangeForm } from "../features/forms/exchange";
 import { rich, t } from "../i18n";
 import { format, formatExact, percent } from "../money/amount";
 import { formatTime } from "../money/time";
-import { ActionButton, ActionStatus } from "../ui/action-button";
-import { Answer, together } from "../ui/answer";
-import { Delegate } from "../ui/delegate";
-import { ExchangeForm } from "../ui/exchange";
-import { useAccount, useAnswer, useApp, useNow, useTitle } from "../ui/hooks";
+import { useAccount, useAnswer, useApp, useNow, useTitle } from "../state/hooks";
 import { Row } from "../ui/row";
-import { Source } from "../ui/source";
 import { Tabs } from "../ui/tabs";
 
 const WAYS = { stake: t("Stake"), unstake: t("Unstake") };

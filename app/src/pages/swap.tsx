@@ -3,11 +3,11 @@ import type { PoolResponse } from "mars-sdk/schema/swap";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import { swap } from "../actions/swap";
+import { Answer } from "../features/figures/answer";
+import { ExchangeForm } from "../features/forms/exchange";
+import { PoolRow } from "../features/pools/pool-row";
 import { rich, t } from "../i18n";
-import { Answer } from "../ui/answer";
-import { ExchangeForm } from "../ui/exchange";
-import { useAccount, useAnswer, useApp, useTitle } from "../ui/hooks";
-import { PoolRow } from "../ui/pool-row";
+import { useAccount, useAnswer, useApp, useTitle } from "../state/hooks";
 
 export default function Swap() {
   useTitle(t("Swap"));

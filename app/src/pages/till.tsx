@@ -6,17 +6,17 @@ import { type FormEvent, useCallback, useEffect, useState } from "react";
 import { lossWarning } from "../actions/loss";
 import { invoiceAmount } from "../actions/pay-invoice";
 import { hasChanged, settles, type Till, tillOf } from "../actions/till";
+import { Answer } from "../features/figures/answer";
+import { MerchantPayments } from "../features/payments/merchant-payments";
+import { ShopWarnings } from "../features/payments/shop";
+import { storedTill, storeTill, TillSetup, usePublicKey } from "../features/payments/till-setup";
 import { rich, t } from "../i18n";
 import { format } from "../money/amount";
 import { formatCountdown } from "../money/time";
 import { parseTyped } from "../money/typed";
-import { Answer } from "../ui/answer";
-import { useAnswer, useApp, useNextTime, useTitle } from "../ui/hooks";
-import { MerchantPayments } from "../ui/merchant-payments";
+import { useAnswer, useApp, useNextTime, useTitle } from "../state/hooks";
+import { useStored } from "../state/use-stored";
 import { Qr } from "../ui/qr";
-import { ShopWarnings } from "../ui/shop";
-import { storedTill, storeTill, TillSetup, usePublicKey } from "../ui/till-setup";
-import { useStored } from "../ui/use-stored";
 
 /** Time to pay an invoice, seconds. */
 const VALID_FOR = 15 * 60;

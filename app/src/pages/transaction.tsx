@@ -5,13 +5,13 @@ import { useParams } from "wouter";
 import { explain } from "../actions/explain";
 import { describe } from "../chain/describe";
 import { blockTime } from "../chain/past";
+import { Answer } from "../features/figures/answer";
+import { Json } from "../features/figures/source";
 import { t } from "../i18n";
 import { formatCount } from "../money/amount";
 import { formatTime } from "../money/time";
-import { Answer } from "../ui/answer";
-import { useAccount, useApp, useLoad, useNow, useTestChain, useTitle } from "../ui/hooks";
+import { useAccount, useApp, useLoad, useNow, useTestChain, useTitle } from "../state/hooks";
 import { Missing } from "../ui/missing";
-import { Json } from "../ui/source";
 
 type Found = Transaction & { time: number | null };
 

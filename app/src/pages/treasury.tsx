@@ -1,16 +1,16 @@
 import type { Network } from "mars-sdk";
 import type { Position } from "mars-sdk/schema/treasury";
+import { Answer, together } from "../features/figures/answer";
+import { Source } from "../features/figures/source";
+import { Pauses } from "../features/treasury/pauses";
+import { Recovery } from "../features/treasury/recovery";
+import { TreasuryAssets } from "../features/treasury/treasury-assets";
+import { Unpriced } from "../features/treasury/unpriced";
 import { listOf, t } from "../i18n";
 import { format, percent, ratio } from "../money/amount";
-import { Answer, together } from "../ui/answer";
-import { useAnswer, useApp, useTitle } from "../ui/hooks";
-import { Pauses } from "../ui/pauses";
-import { Recovery } from "../ui/recovery";
+import { useAnswer, useApp, useTitle } from "../state/hooks";
 import { Row } from "../ui/row";
-import { Source } from "../ui/source";
 import { type Column, Table } from "../ui/table";
-import { TreasuryAssets } from "../ui/treasury-assets";
-import { Unpriced } from "../ui/unpriced";
 
 const whole = (amount: string | bigint) => format(BigInt(amount), 6, 0);
 

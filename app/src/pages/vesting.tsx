@@ -1,18 +1,18 @@
 import type { AccountResponse, GrantResponse } from "mars-sdk/schema/vesting";
 
 import { allReleased, releases } from "../actions/vesting";
+import { Connect } from "../features/account/connect";
+import { Delegate } from "../features/dao/delegate";
+import { Accept, Offer } from "../features/distribution/handover";
+import { Answer, together } from "../features/figures/answer";
+import { Source } from "../features/figures/source";
+import { ActionButton, ActionStatus } from "../features/forms/action-button";
 import { rich, t } from "../i18n";
 import { format, ratio } from "../money/amount";
 import { formatTime } from "../money/time";
-import { ActionButton, ActionStatus } from "../ui/action-button";
-import { Answer, together } from "../ui/answer";
-import { Connect } from "../ui/connect";
-import { Delegate } from "../ui/delegate";
-import { Accept, Offer } from "../ui/handover";
-import { useAccount, useAnswer, useApp, useNow, useTitle } from "../ui/hooks";
+import { useAccount, useAnswer, useApp, useNow, useTitle } from "../state/hooks";
 import { Meter } from "../ui/meter";
 import { Row } from "../ui/row";
-import { Source } from "../ui/source";
 
 const xms = (amount: bigint | string) => `${format(BigInt(amount), 6)} XMS`;
 

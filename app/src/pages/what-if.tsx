@@ -3,7 +3,7 @@ import "../ui/look/what-if.css";
 import { rich, t } from "../i18n";
 import { dollars, type Scenario, scenarios } from "../lab/scenarios";
 import { formatDollars } from "../money/amount";
-import { useTitle } from "../ui/hooks";
+import { useTitle } from "../state/hooks";
 import { Row } from "../ui/row";
 
 /** What USDM does when many leave it, as simulated before. */

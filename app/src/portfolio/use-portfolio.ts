@@ -1,12 +1,12 @@
 import { allDates, allPools, assetKey, balance, claimsOf, mapQuery } from "mars-sdk";
 import { underlying } from "../actions/liquidity";
 import { termsOf } from "../actions/loan";
+import { mapAnswer, together } from "../features/figures/answer";
+import { useNotes } from "../features/loans/use-notes";
+import { useLiquidity } from "../features/pools/use-liquidity";
 import { t } from "../i18n";
 import type { Prices } from "../money/dollars";
-import { mapAnswer, together } from "../ui/answer";
-import { type Answered, useAnswer, useAnswers, useApp, useNow } from "../ui/hooks";
-import { useLiquidity } from "../ui/use-liquidity";
-import { useNotes } from "../ui/use-notes";
+import { type Answered, useAnswer, useAnswers, useApp, useNow } from "../state/hooks";
 import { borrowed, type Holding, lent, some, staked, vesting } from "./holdings";
 
 export type Section = { name: string; holdings: Answered<Holding[]> };

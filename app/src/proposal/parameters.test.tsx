@@ -1,12 +1,11 @@
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-
+import { Message } from "../features/dao/message";
+import { SchemaForm } from "../features/dao/schema-form";
 import { execute } from "../test/messages";
 import { network } from "../test/network";
 import { textOf } from "../test/render";
-import { Message } from "../ui/message";
-import { SchemaForm } from "../ui/schema-form";
 import { readMessage } from "./read";
 import { messagesOf } from "./shapes";
 

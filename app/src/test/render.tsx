@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { Router } from "wouter";
 
-import { type App, AppContext } from "../ui/hooks";
+import { type App, AppContext } from "../state/hooks";
 import { network } from "./network";
 
 /** Answers by contract and query. A function gets the fields of the query; an error makes it fail. `bank` has coins by denom. */

@@ -1,0 +1,107 @@
+import type { DropResponse } from "mars-sdk/schema/membership";
+import { useState } from "react";
+
+import { findListed, type Listed } from "../../actions/drop-list";
+import { explain } from "../../actions/explain";
+import { artOf, mintCall, priceOf } from "../../actions/membership";
+import { formatAmount } from "../../actions/preview";
+import { t } from "../../i18n";
+import { formatCount } from "../../money/amount";
+import { formatDate, formatTime } from "../../money/time";
+import { useAccount, useAnswer, useApp, useLoad, useNow } from "../../state/hooks";
+import { ActionButton } from "../forms/action-button";
+
+/** The art of a drop. It is large and never changes, so lists leave it out and it is read once. */
+function useArt(drop: number): string | undefined {
+  const { live, network } = useApp();
+  return useLoad(["art", drop], () => live.query(network.query("membership", { drop: { drop } }))).value
+    ?.details.art;
+}
+
+/** A drop, with the button to mint one of its tokens. */
+export function DropCard({ drop, place }: { drop: DropResponse; place: string }) {
+  const { network } = useApp();
+  const now = useNow();
+  const account = useAccount()?.address;
+  const { details, minted } = drop;
+  const { name, text, supply, end, list, open } = details;
+  const art = useArt(drop.drop);
+  const [listed, setListed] = useState<Listed>();
+  const question =
+    account === undefined
+      ? undefined
+      : network.query("membership", { simulate_mint: { drop: drop.drop, account, ...listed } });
+  const { receipt, refusal } = useAnswer(question).value ?? {};
+  const price = priceOf(network, details.price);
+  const left = supply - minted;
+  const running = left > 0 && now <= end;
+  const opens = open && now < open.start ? open.start : undefined;
+  const onlyListed = !open && !listed;
+  return (
+    <li>
+      <img src={art && artOf(art, minted)} alt="" width="240" height="240" />
+      <h3>{name}</h3>
+      <p className="dim">{text}</p>
+      <p>
+        {price ? formatAmount(price) : t("Free")} ·{" "}
+        {running
+          ? t("{count} left until {date}", { count: formatCount(left), date: formatDate(end, now) })
+          : left > 0
+            ? t("Ended")
+            : t("Sold out")}
+      </p>
+      {running && onlyListed && <p className="dim">{t("Only for accounts on the allowlist.")}</p>}
+      {running && !onlyListed && refusal && <p className="dim">{explain(refusal, now).problem}</p>}
+      {running && !onlyListed && (
+        <ActionButton
+          place={place}
+          statusElsewhere
+          quiet
+          disabled={!receipt}
+          calls={[mintCall(network, drop, listed)]}
+        >
+          {opens === undefined || listed ? t("Mint") : t("From {time}", { time: formatTime(opens, now) })}
+        </ActionButton>
+      )}
+      {running && list && account && !listed && now >= list.start && (
+        <OnList root={list.root} drop={drop.drop} account={account} found={setListed} />
+      )}
+    </li>
+  );
+}
+
+type Props = { root: string; drop: number; account: string; found: (listed: Listed) => void };
+
+/** Looks for the account in the published list, which is a file. */
+function OnList({ root, drop, account, found }: Props) {
+  const contract = useApp().network.address("membership");
+  const [problem, say] = useState("");
+  const read = async (file: File | undefined) => {
+    try {
+      const listed = await findListed(
+        JSON.parse((await file?.text()) ?? ""),
+        { contract, drop, root },
+        account,
+      );
+      if (listed) found(listed);
+      else say(t("You are not on this list."));
+    } catch (error) {
+      say(error instanceof SyntaxError ? t("This is not a list.") : (error as Error).message);
+    }
+  };
+  return (
+    <details>
+      <summary>{t("I am on the allowlist")}</summary>
+      <div className="input">
+        <label htmlFor={`list-${drop}`}>{t("The published list")}</label>
+        <input
+          id={`list-${drop}`}
+          type="file"
+          accept=".json"
+          onChange={(event) => void read(event.target.files?.[0])}
+        />
+        <p role="alert">{problem}</p>
+      </div>
+    </details>
+  );
+}

@@ -1,0 +1,80 @@
+// Hands all vesting XMS of an account to another one, which has to accept it.
+
+import { useId, useState } from "react";
+import { rich, t } from "../../i18n";
+import { format } from "../../money/amount";
+import { useAnswer, useApp } from "../../state/hooks";
+import { Answer } from "../figures/answer";
+import { ActionButton } from "../forms/action-button";
+import { AddressForm } from "../forms/address-form";
+
+export function Offer({ to }: { to: string | undefined }) {
+  const contract = useApp().network.address("vesting");
+  if (to !== undefined) {
+    return (
+      <section className="stack">
+        <p>
+          {rich("You offered all of it to <address>{to}</address>, which can accept it on this page.", {
+            to,
+          })}
+        </p>
+        <ActionButton place="offer" quiet calls={[{ contract, msg: { offer: {} } }]}>
+          {t("Withdraw the offer")}
+        </ActionButton>
+      </section>
+    );
+  }
+  return (
+    <details>
+      <summary>{t("Hand it over to another account")}</summary>
+      <p className="dim">
+        {t(
+          "The other account receives all of it, vested or not, along with its votes. It has 30 days to accept, and cannot accept while your vesting balance is higher than it is now.",
+        )}
+      </p>
+      <AddressForm
+        label={t("Recipient address")}
+        place="offer"
+        calls={(to) => [{ contract, msg: { offer: { to } } }]}
+      >
+        {t("Offer")}
+      </AddressForm>
+    </details>
+  );
+}
+
+/** Finds an offer by the account that made it. */
+export function Accept({ you }: { you: string }) {
+  const { network } = useApp();
+  const id = useId();
+  const [from, type] = useState("");
+  const named = network.isAddress(from) && from !== you;
+  const offer = useAnswer(named ? network.query("vesting", { account: { address: from } }) : undefined);
+  return (
+    <details>
+      <summary>{t("Accept the vesting XMS of another account")}</summary>
+      <div className="input">
+        <label htmlFor={id}>{t("Address of the other account")}</label>
+        <input id={id} value={from} onChange={(event) => type(event.target.value.trim())} />
+      </div>
+      {named && (
+        <Answer of={offer} height="3rem">
+          {({ offered_to, claimable, locked }) =>
+            offered_to === you ? (
+              <ActionButton
+                place="accept"
+                statusElsewhere
+                quiet
+                calls={[{ contract: network.address("vesting"), msg: { accept: { from } } }]}
+              >
+                {t("Accept {amount} XMS", { amount: format(BigInt(claimable) + BigInt(locked), 6) })}
+              </ActionButton>
+            ) : (
+              <p className="dim">{t("This account has not offered you anything.")}</p>
+            )
+          }
+        </Answer>
+      )}
+    </details>
+  );
+}

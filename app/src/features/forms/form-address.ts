@@ -1,0 +1,54 @@
+// The input of a form is kept in the page's address, so that it can be shared: /mint?pay=100USDC
+
+import type { Asset } from "mars-sdk";
+import { numberLocale } from "../../i18n/language";
+import { decimalMark } from "../../money/amount";
+
+export type Field = { text: string; asset: string };
+
+const read = (search: string, name: string): Field | undefined => {
+  const value = new URLSearchParams(search).get(name);
+  const match = /^([\d.,]*)(.*)$/.exec(value ?? "");
+  return value === null || match === null ? undefined : { text: match[1] ?? "", asset: match[2] ?? "" };
+};
+
+/** Ignores an amount of an asset that the form does not offer. */
+const known = (field: Field | undefined, assets: Asset[]) =>
+  field !== undefined && (field.asset === "" || assets.some((asset) => asset.symbol === field.asset))
+    ? field
+    : undefined;
+
+const among = (assets: Asset[], symbol: string | undefined) =>
+  assets.find((asset) => asset.symbol === symbol) ?? assets[0];
+
+/** The input that an address asks for, as far as the form offers it. */
+export function readAddress(search: string, pays: Asset[], gets: Asset[]) {
+  const pay = known(read(search, "pay"), pays);
+  const get = known(read(search, "get"), gets);
+  const others = (assets: Asset[], symbol: string | undefined) =>
+    assets.length > 1 ? assets.filter((asset) => asset.symbol !== symbol) : assets;
+  const paid = among(pay?.asset ? pays : others(pays, get?.asset), pay?.asset);
+  const linked = pay?.text || get?.text || "";
+  // 1,500 would be a thousand times more to one reader than to another.
+  const text = /^[1-9]\d{0,2},\d{3}$/.test(linked) ? "" : linked;
+  return {
+    side: get?.text && !pay?.text ? ("get" as const) : ("pay" as const),
+    // Links have a decimal point in every locale.
+    text: /^\d*\.\d*$/.test(text) ? text.replace(".", decimalMark(numberLocale)) : text,
+    pay: paid,
+    get: among(others(gets, paid?.symbol), get?.asset),
+  };
+}
+
+/** `pay` and `get` are symbols. */
+export function writeAddress(side: "pay" | "get", amount: string, pay = "", get = ""): void {
+  const search = new URLSearchParams(location.search);
+  const put = (name: "pay" | "get", symbol: string) => {
+    const value = (side === name ? amount : "") + symbol;
+    if (value === "") search.delete(name);
+    else search.set(name, value);
+  };
+  put("pay", pay);
+  put("get", get);
+  history.replaceState(history.state, "", `${location.pathname}?${search}`);
+}

@@ -1,0 +1,122 @@
+import { attributesOf, type Event, type Network } from "mars-sdk";
+import { Link } from "wouter";
+
+import { type Explanation, explain } from "../../actions/explain";
+import { formatAmount } from "../../actions/preview";
+import { describe } from "../../chain/describe";
+import { rich, t } from "../../i18n";
+import { formatCount } from "../../money/amount";
+import { useAccount, useApp, useNow } from "../../state/hooks";
+import { Steps } from "../../ui/steps";
+import type { Failure } from "../../wallet/failure";
+import type { Progress } from "../../wallet/transactions";
+import { ShowToken } from "../account/show-token";
+
+export { busy } from "../../wallet/transactions";
+
+const NAMES = [t("Check"), t("Confirm in your wallet"), t("Wait for a block"), t("Done")];
+const PLACE = { queued: 0, checking: 0, signing: 1, waiting: 2 };
+
+/** Progress of a transaction, and then what it did or why it failed. */
+export function TransactionStatus({ step }: { step: Progress }) {
+  const { network } = useApp();
+  const you = useAccount()?.address;
+  if (step.stage === "failed") return <Failed why={step.why} hash={step.hash} />;
+  if (step.stage === "done") {
+    const told = describe(network, step.events, you);
+    return (
+      <div className="note good" role="status">
+        <b>{told.length > 0 ? `${told.join(". ")}.` : t("Done.")}</b>
+        <span className="row">
+          <Reference hash={step.hash}>{t("Block {height}", { height: formatCount(step.height) })}</Reference>
+          {received(network, step.events, you).map(({ token, symbol }) => (
+            <ShowToken key={token} token={token} name={symbol} />
+          ))}
+        </span>
+      </div>
+    );
+  }
+  return (
+    <div role="status">
+      <Steps names={NAMES} at={PLACE[step.stage]} />
+      {step.stage === "queued" && <p className="note">{t("Waiting for your previous transaction.")}</p>}
+      {step.stage === "signing" && (
+        <p className="dim">{t("The network fee is {fee}.", { fee: formatAmount(step.fee) })}</p>
+      )}
+      {step.stage === "waiting" && step.unclear && (
+        <p className="note">
+          {step.late
+            ? rich(
+                "<b>Not found yet, but it may have gone through.</b> Check your balance before you try again.",
+              )
+            : rich(
+                "<b>Looking for it.</b> The node has not confirmed your transaction. Do not send it again.",
+              )}{" "}
+          <span className="address">{step.hash}</span>
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** A link to the transaction, or its hash if it is on another chain, for which the app has no page. */
+function Reference({ hash, children }: { hash: string; children: string }) {
+  const home = useApp().network.has("usdm");
+  return home ? <Link href={`/tx/${hash}`}>{children}</Link> : <span className="address">{hash}</span>;
+}
+
+/** The tokens of the protocol that the account got. */
+function received(network: Network, events: Event[], you: string | undefined) {
+  return network.assets.flatMap(({ id, symbol }) => {
+    if (!("cw20" in id)) return [];
+    const got = events.some((event) => {
+      const { _contract_address, to } = attributesOf(event);
+      return event.type === "wasm" && _contract_address === id.cw20 && to === you;
+    });
+    return got ? { token: id.cw20, symbol } : [];
+  });
+}
+
+function Failed({ why, hash }: { why: Failure; hash: string | undefined }) {
+  const { problem, advice } = inWords(why, useNow());
+  return (
+    <div className="note bad" role="alert">
+      <b>{problem}</b> {advice}{" "}
+      {hash !== undefined && <Reference hash={hash}>{t("Show the transaction")}</Reference>}
+    </div>
+  );
+}
+
+function inWords(why: Failure, now: number): Explanation {
+  const advice = t("Nothing was sent. You can try again.");
+  switch (why.kind) {
+    case "refused":
+      return explain(why.refusal, now);
+    case "declined":
+      return { problem: t("You declined in the wallet."), advice };
+    case "unreachable":
+      return { problem: t("The node cannot be reached."), advice };
+    case "wrong chain":
+      return { problem: t("The node runs another chain."), advice };
+    case "account changed":
+      return { problem: t("Your wallet has switched to another account."), advice };
+    case "expired":
+      return { problem: t("The transaction expired while it was in your wallet."), advice };
+    case "busy":
+      return { problem: t("An earlier transaction of yours is still waiting for its block."), advice };
+    case "replaced":
+      return {
+        problem: t("Another of your transactions replaced it."),
+        advice: t("This one had no effect."),
+      };
+    case "no fee":
+      return {
+        problem: t("Too little would be left for the network fee."),
+        advice: t("Spend a little less."),
+      };
+    case "no funds":
+      return { problem: t("Your balance is too low."), advice: t("Enter a smaller amount.") };
+    case "other":
+      return { problem: t("The transaction failed."), advice: why.text };
+  }
+}

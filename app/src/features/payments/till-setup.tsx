@@ -1,0 +1,161 @@
+import { allMerchants, newKey, publicKey } from "mars-sdk";
+import type { MerchantResponse } from "mars-sdk/schema/payments";
+import { useCallback, useEffect, useState } from "react";
+import { nameProblem, nameWarning, normalName } from "../../actions/shop-name";
+import { opened, type Till, tillOf } from "../../actions/till";
+import { rich, t } from "../../i18n";
+import { useAccount, useAnswer, useApp } from "../../state/hooks";
+import { ActionButton } from "../forms/action-button";
+import { ShopName, ShopWarnings } from "./shop";
+
+const STORED = "mars.till";
+const KEY = "mars.till-key";
+
+export const storedTill = (): Till | undefined =>
+  JSON.parse(localStorage.getItem(STORED) ?? "null") ?? undefined;
+
+export function storeTill(till: Till | undefined): void {
+  if (till === undefined) localStorage.removeItem(STORED);
+  else localStorage.setItem(STORED, JSON.stringify(till));
+}
+
+/** The key is made before a merchant accepts it, and must be the same after a reload. */
+function deviceKey(): string {
+  const key = localStorage.getItem(KEY) ?? newKey();
+  localStorage.setItem(KEY, key);
+  return key;
+}
+
+/** The public key of a till, or "" until it is computed. */
+export function usePublicKey(key: string): string {
+  const [known, setKnown] = useState("");
+  useEffect(() => {
+    void publicKey(key).then(setKnown);
+  }, [key]);
+  return known;
+}
+
+type Choice = { publicKey: string; choose: (shop: MerchantResponse) => void };
+type Shops = Choice & { merchants: MerchantResponse[] };
+
+/** Makes this device a till of a shop that its user chooses. That a shop lists its key decides nothing. */
+export function TillSetup({ done }: { done: (till: Till) => void }) {
+  const { network } = useApp();
+  const you = useAccount()?.address;
+  const [key] = useState(deviceKey);
+  const choose = useCallback((shop: MerchantResponse) => done(tillOf(shop, key)), [done, key]);
+  const choice = { publicKey: usePublicKey(key), choose };
+  const merchants = useAnswer(allMerchants(network)).value?.merchants ?? [];
+  const mine = merchants.filter(({ details }) => details.owner === you);
+  return (
+    <div className="stack narrow">
+      <p>
+        {t(
+          "This device gets a key that can sign invoices and nothing else. Buyers pay the address of your shop directly.",
+        )}
+      </p>
+      {mine.map((shop) => (
+        <Shop key={shop.merchant} shop={shop} {...choice} />
+      ))}
+      <Open merchants={merchants} {...choice} />
+      <details>
+        <summary>{t("The shop belongs to another wallet")}</summary>
+        <ByNumber merchants={merchants} {...choice} />
+      </details>
+    </div>
+  );
+}
+
+/** A shop with its payout address, and the next step towards using this device for it. */
+function Shop({ shop, publicKey, choose }: Choice & { shop: MerchantResponse }) {
+  const contract = useApp().network.address("payments");
+  const you = useAccount()?.address;
+  const { merchant, details } = shop;
+  const msg = { update_merchant: { merchant, keys: [...details.keys, publicKey] } };
+  return (
+    <section className="stack">
+      <p>
+        <ShopName shop={shop} />.{" "}
+        {details.payout === you
+          ? rich("Its payments go to <address>{payout}</address>, your wallet.", { payout: details.payout })
+          : rich(
+              "Its payments go to <address>{payout}</address>. Continue only if you recognize this address.",
+              {
+                payout: details.payout,
+              },
+            )}
+      </p>
+      <ShopWarnings shop={shop} />
+      {details.keys.includes(publicKey) ? (
+        <button type="button" className="button quiet" onClick={() => choose(shop)}>
+          <span>{rich("Use it for <bdi>{name}</bdi>", { name: details.name })}</span>
+        </button>
+      ) : details.owner === you ? (
+        <ActionButton
+          place={`till ${merchant}`}
+          quiet
+          disabled={publicKey === ""}
+          calls={[{ contract, msg }]}
+        >
+          <span>{rich("Add this device to <bdi>{name}</bdi>", { name: details.name })}</span>
+        </ActionButton>
+      ) : (
+        <p className="dim">{t("Its owner has not added the key of this device.")}</p>
+      )}
+    </section>
+  );
+}
+
+function ByNumber({ merchants, ...choice }: Shops) {
+  const [number, type] = useState("");
+  const shop = merchants.find(({ merchant }) => String(merchant) === number.trim());
+  return (
+    <div className="stack">
+      <p>{t("Its owner adds this key, and tells you the number of the shop and its payout address:")}</p>
+      <p className="address">{choice.publicKey}</p>
+      <div className="input">
+        <label htmlFor="number">{t("Number of the shop")}</label>
+        <input
+          id="number"
+          inputMode="numeric"
+          value={number}
+          onChange={(event) => type(event.target.value)}
+        />
+      </div>
+      {shop && <Shop shop={shop} {...choice} />}
+    </div>
+  );
+}
+
+function Open({ merchants, publicKey, choose }: Shops) {
+  const contract = useApp().network.address("payments");
+  const you = useAccount()?.address;
+  const [{ typed, after }, set] = useState({ typed: "", after: 0 });
+  const name = normalName(typed);
+  const type = (typed: string) => set({ typed, after: merchants.at(-1)?.merchant ?? 0 });
+  const shop = you === undefined ? undefined : opened(merchants, { you, name, publicKey, after });
+  useEffect(() => {
+    if (shop !== undefined) choose(shop);
+  }, [shop, choose]);
+  const problem = nameProblem(name);
+  const note = problem ?? nameWarning(name);
+  return (
+    <div className="input">
+      <label htmlFor="shop">{t("Name of a new shop")}</label>
+      <input id="shop" dir="auto" value={typed} onChange={(event) => type(event.target.value)} />
+      {typed !== "" && note && <p className="note bad">{note}</p>}
+      {you !== undefined && (
+        <p className="dim">
+          {rich("Its payments will go to your wallet, <address>{you}</address>.", { you })}
+        </p>
+      )}
+      <ActionButton
+        place="open shop"
+        disabled={problem !== undefined || publicKey === ""}
+        calls={[{ contract, msg: { open_merchant: { name, keys: [publicKey] } } }]}
+      >
+        {t("Open the shop")}
+      </ActionButton>
+    </div>
+  );
+}

@@ -1,0 +1,44 @@
+import type { PoolResponse } from "mars-sdk/schema/swap";
+import type { ReactNode } from "react";
+import { Link } from "wouter";
+import { underlying } from "../../actions/liquidity";
+import { listOf, t } from "../../i18n";
+import { format, formatShare, percent } from "../../money/amount";
+import { useApp } from "../../state/hooks";
+import { AssetMark } from "../../ui/marks";
+import { useLiquidity } from "./use-liquidity";
+
+/** One pool in a list: its assets, reserves and fee, and this account's share. */
+export function PoolRow({ pool, children }: { pool: PoolResponse; children?: ReactNode }) {
+  const { network } = useApp();
+  const mine = useLiquidity([pool]).value?.[0];
+  const lp = mine && mine.held + mine.staked;
+  const assets = pool.assets.map(({ asset }) => network.assetOf(asset));
+  const holds = underlying(network, pool).map(
+    ({ asset, amount }) => `${format(amount, asset.decimals, 0)}\u00a0${asset.symbol}`,
+  );
+  return (
+    <li>
+      <Link href={`/pools/${pool.pool}`} className="row-link">
+        <span className="marks">
+          {assets.map((asset) => (
+            <AssetMark key={asset.key} symbol={asset.symbol} />
+          ))}
+        </span>
+        <span className="row-text">
+          <b>{listOf(assets.map((asset) => asset.symbol))}</b>
+          <span className="dim">{pool.opened == null ? t("Empty") : holds.join(" + ")}</span>
+        </span>
+        <span className="row-end">
+          <b>{t("{percent} fee", { percent: percent(pool.fee.total) })}</b>
+          {lp ? (
+            <span className="dim">
+              {t("Yours: {percent}", { percent: formatShare(lp, BigInt(pool.lp_supply)) })}
+            </span>
+          ) : null}
+        </span>
+      </Link>
+      {children}
+    </li>
+  );
+}

@@ -1,0 +1,110 @@
+import { useState } from "react";
+import { sampleEvents } from "../../chain/history";
+import { queryPast, sampleState } from "../../chain/past";
+import { t } from "../../i18n";
+import { numberLocale } from "../../i18n/language";
+import { formatFloat, percent } from "../../money/amount";
+import { inDollars, oraclePrice, usdmMarket } from "../../money/dollars";
+import { useApp, useLoad } from "../../state/hooks";
+import { Tabs } from "../../ui/tabs";
+import { Chart } from "../figures/chart";
+
+const VIEWS = { price: t("Price"), backing: t("Backing"), supply: t("Supply") };
+const POINTS = 20;
+/** Length of an epoch in seconds. Epoch n starts at n times this. */
+const EPOCH = 180;
+const NO_PAST = t("This node does not keep enough history for a chart.");
+
+const compact = new Intl.NumberFormat(numberLocale, { notation: "compact", maximumFractionDigits: 2 });
+
+/** The peg, the backing and the supply over time. `pool` is where USDM trades. */
+export function UsdmHistory({ pool }: { pool: number | undefined }) {
+  const [view, choose] = useState<keyof typeof VIEWS>(pool === undefined ? "backing" : "price");
+  return (
+    <>
+      <div className="lead">
+        <h2>{t("History")}</h2>
+        <Tabs name={t("History")} of={VIEWS} chosen={view} choose={choose} />
+      </div>
+      {view === "price" &&
+        (pool === undefined ? <p className="empty">{t("USDM is not traded yet")}</p> : <Price pool={pool} />)}
+      {view === "backing" && <Backing />}
+      {view === "supply" && <Supply />}
+      <p className="dim small">
+        {t(
+          "Up to {points} samples, as far back as the node's history goes. Moves between them are not shown.",
+          {
+            points: POINTS,
+          },
+        )}
+      </p>
+    </>
+  );
+}
+
+function Price({ pool }: { pool: number }) {
+  const { live, network } = useApp();
+  const points = useLoad(["peg", pool], () =>
+    sampleState(live, network.query("swap", { pool: { pool } }), POINTS, async (state, height) => {
+      const market = usdmMarket(network, [state]);
+      const quote = market && (await queryPast(live, oraclePrice(network, market.quote.id), height));
+      const price = market && inDollars(market.price, quote?.dollars);
+      return price === undefined ? null : Number(price) / 1e18;
+    }),
+  );
+  const name = t("Price of USDM in dollars");
+  return (
+    <Chart
+      of={points}
+      empty={NO_PAST}
+      name={name}
+      series={[{ name, colour: "usdm" }]}
+      label={(price) => `$${formatFloat(price, 3)}`}
+      includes={[0.99, 1.01]}
+    />
+  );
+}
+
+function Backing() {
+  const { live, network } = useApp();
+  const points = useLoad(["backing"], () =>
+    // The treasury counts an asset without a price as 0, which would look like a loss.
+    sampleState(live, network.query("treasury", { solvency: {} }), POINTS, async ({ coverage, unpriced }) =>
+      coverage == null || unpriced.length > 0 ? null : Number(coverage),
+    ),
+  );
+  const name = t("Assets as a share of the USDM in circulation");
+  return (
+    <Chart
+      of={points}
+      empty={NO_PAST}
+      name={name}
+      series={[{ name, colour: "usdm" }]}
+      label={(bps) => percent(Math.round(bps))}
+      includes={[9_500, 10_500]}
+    />
+  );
+}
+
+function Supply() {
+  const { live, network } = useApp();
+  const points = useLoad(["supply"], async () =>
+    (await sampleEvents(live, network.address("treasury"), "mars_epoch", POINTS)).map((row) => ({
+      time: Number(row.epoch) * EPOCH,
+      values: [Number(row.cap_user) / 1e6, Number(row.user_owned) / 1e6],
+    })),
+  );
+  return (
+    <Chart
+      of={points}
+      empty={t("The chart starts once USDM is minted or redeemed in two epochs.")}
+      name={t("USDM in circulation, and the supply that XMS supports")}
+      series={[
+        { name: t("Supported by XMS"), colour: "xms" },
+        { name: t("USDM in circulation"), colour: "usdm" },
+      ]}
+      label={compact.format}
+      includes={[0]}
+    />
+  );
+}

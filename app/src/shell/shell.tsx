@@ -1,0 +1,108 @@
+import { lazy, Suspense, useState } from "react";
+import { Link, Route, Switch, useLocation } from "wouter";
+import { Connect } from "../features/account/connect";
+import { rich, t } from "../i18n";
+import type { PageEntry } from "../navigation";
+import { useApp, useStore } from "../state/hooks";
+import { Boundary } from "../ui/boundary";
+import { Icon } from "../ui/marks";
+import { Missing } from "../ui/missing";
+import { Sheet } from "../ui/sheet";
+import { Footer } from "./footer";
+import { NodeStatus, NodeTrouble } from "./node-status";
+import { Rooms } from "./rooms";
+
+const Notices = lazy(() => import("./notices"));
+
+export function Shell({ pages }: { pages: PageEntry[] }) {
+  const { transactions } = useApp();
+  const [at] = useLocation();
+  const sent = useStore(transactions.watch, () => transactions.all().size > 0);
+  return (
+    <>
+      <a className="skip" href="#main">
+        {t("Skip to content")}
+      </a>
+      <header>
+        <Link href="/" className="word" aria-label={t("Mars, overview")}>
+          <img src="/icon.svg" alt="" width="26" height="26" />
+          Mars
+        </Link>
+        <nav aria-label={t("Main")}>
+          {pages.map((entry) => entry.icon && <NavLink key={entry.path} entry={entry} icon={entry.icon} />)}
+          <More />
+        </nav>
+        <NodeStatus />
+        <Connect />
+      </header>
+      <main id="main">
+        <NodeTrouble />
+        <Boundary key={at}>
+          <Suspense fallback={<div className="wait page-wait" role="status" aria-label={t("Loading")} />}>
+            <Switch>
+              {pages.map(({ path, page: Page }) => (
+                <Route key={path} path={path}>
+                  <Page />
+                </Route>
+              ))}
+              <Route>
+                <NotFound />
+              </Route>
+            </Switch>
+          </Suspense>
+        </Boundary>
+      </main>
+      <Footer pages={pages} />
+      <Boundary>
+        <Suspense>{sent && <Notices />}</Suspense>
+      </Boundary>
+    </>
+  );
+}
+
+function NotFound() {
+  const { network } = useApp();
+  if (!network.has("treasury")) {
+    return (
+      <>
+        <h1>{t("The Mars protocol is not deployed on this network yet")}</h1>
+        <p className="more">{rich("Deploy it with <code>marsd deploy</code>, then reload this page.")}</p>
+      </>
+    );
+  }
+  return (
+    <Missing title={t("Page not found")} href="/">
+      {t("Go to the overview")}
+    </Missing>
+  );
+}
+
+function NavLink({ entry, icon }: { entry: PageEntry; icon: NonNullable<PageEntry["icon"]> }) {
+  const [at] = useLocation();
+  const here = entry.path === "/" ? at === "/" : at.startsWith(entry.path);
+  return (
+    <Link href={entry.path} aria-current={here ? "page" : undefined}>
+      <Icon name={icon} />
+      <span className={entry.longName && "short"}>{entry.name}</span>
+      {entry.longName && <span className="long">{entry.longName}</span>}
+    </Link>
+  );
+}
+
+/** Opens the list of all other pages. */
+function More() {
+  const [open, set] = useState(false);
+  return (
+    <>
+      <button type="button" aria-haspopup="dialog" onClick={() => set(true)}>
+        <Icon name="more" />
+        <span>{t("More")}</span>
+      </button>
+      {open && (
+        <Sheet title={t("More")} close={() => set(false)}>
+          <Rooms chosen={() => set(false)} />
+        </Sheet>
+      )}
+    </>
+  );
+}
