@@ -38,7 +38,7 @@ use crate::shared::Shared;
 pub enum Job {
     /// Reports prices.
     Feed,
-    /// Pauses minting with assets whose price is wrong or old, or that can no longer be sent back to their chain.
+    /// Pauses the treasury if a price is wrong or old, or a coin can no longer be sent back to its chain.
     Guard,
     /// Withdraws the treasury's liquidity in recovery.
     Unwind,
@@ -296,7 +296,7 @@ impl Job {
         match self {
             Self::Feed => Ok(vec![]),
             Self::Guard => match &shared.config.guard {
-                Some(_) => guard::due(view, &shared.markets.prices(shared).await?).await,
+                Some(_) => guard::due(shared, view).await,
                 None => Ok(vec![]),
             },
             Self::Unwind => unwind::due(view).await,
@@ -329,7 +329,7 @@ impl Job {
 
 /// Joins the calls of the independent parts of a job. A part that cannot be queried does not hold up the others:
 /// its error is returned once they have nothing to do.
-fn combine(parts: impl IntoIterator<Item = Result<Vec<Call>>>) -> Result<Vec<Call>> {
+fn combine<T>(parts: impl IntoIterator<Item = Result<Vec<T>>>) -> Result<Vec<T>> {
     let (mut calls, mut failed) = (vec![], None);
     for part in parts {
         match part {
@@ -380,7 +380,7 @@ mod tests {
         let call = Call::new("treasury", &"pause", "why").unwrap();
         assert_eq!(combine([failed(), Ok(vec![call.clone()])]).unwrap(), [call]);
         assert!(matches!(combine([failed(), Ok(vec![])]), Err(Error::NotFound(_))));
-        assert_eq!(combine([Ok(vec![])]).unwrap(), []);
+        assert_eq!(combine::<Call>([Ok(vec![])]).unwrap(), []);
     }
 
     #[test]

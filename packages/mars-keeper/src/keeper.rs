@@ -88,6 +88,7 @@ impl Keeper {
     pub async fn run(&mut self, jobs: &[Job]) {
         let Self { shared, payer, feeders, guardian, turns, watch } = self;
         let shared = &*shared;
+        shared.guard.borrow_mut().get_or_insert_default();
         let addresses: Vec<String> = std::iter::once(&*payer)
             .chain(&*feeders)
             .chain(&*guardian)
@@ -140,6 +141,7 @@ impl Keeper {
             return Err(Error::Config("nothing was reported: the keeper file has no feed.keys".into()));
         }
         shared.node().await?;
+        shared.guard.take();
         shared.markets.forget().await;
         let mut results = vec![];
         for job in jobs {
@@ -160,6 +162,7 @@ impl Keeper {
     pub async fn plan(&mut self) -> Result<Vec<Planned>> {
         let (chain, status) = self.shared.node().await?;
         let mut planned = vec![];
+        self.shared.guard.take();
         self.shared.markets.forget().await;
         if !self.feeders.is_empty() {
             let round = feed::confirmed_round(&self.shared, &self.feeders).await?;

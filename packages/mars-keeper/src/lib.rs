@@ -11,6 +11,7 @@ pub mod config;
 mod environment;
 mod feed;
 mod foreign;
+pub mod guard;
 mod health;
 mod jobs;
 mod keeper;

@@ -1,5 +1,6 @@
 //! State shared by the loops of a keeper.
 
+use std::cell::RefCell;
 use std::sync::{Mutex, PoisonError};
 
 use cosmwasm_std::{Decimal, Uint128};
@@ -12,6 +13,7 @@ use mars_client::{Error, Kind, Result, http};
 use crate::account::Account;
 use crate::config::{Config, Settings};
 use crate::environment;
+use crate::guard::Guard;
 use crate::health::Health;
 use crate::jobs::{Call, Job, View, is_worth, peg};
 use crate::markets::Markets;
@@ -27,6 +29,8 @@ pub struct Shared {
     pub markets: Markets,
     pub metrics: Metrics,
     pub health: Health,
+    /// None in a single run, which cannot wait to confirm a danger.
+    pub guard: RefCell<Option<Guard>>,
     /// In base units of the fee coin.
     pub max_daily_spend: Uint128,
     /// Maximum size of one payment for a loan, uusdm; none: no loans are liquidated.
@@ -75,6 +79,7 @@ impl Shared {
             markets,
             metrics: Metrics::new()?,
             health: Health::default(),
+            guard: RefCell::default(),
             max_daily_spend,
             max_usdm,
             peg,

@@ -9,9 +9,6 @@ use crate::jobs::Job;
 
 /// Maximum delay in addition to the operator's, seconds.
 const SPREAD: u64 = 60;
-/// Seconds for which a reason to pause must last. A pause takes a vote to lift, and feeders need a moment to
-/// follow the market, or to report after a halt of the chain.
-const CONFIRMATION: u64 = 60;
 
 /// When each job was first seen to be due.
 #[derive(Debug, Default)]
@@ -24,9 +21,8 @@ impl Turns {
     pub fn is_mine(&mut self, job: Job, address: &str, wait: u64, now: u64) -> bool {
         let since = *self.since.entry(job).or_insert(now);
         let delay = match job {
-            Job::Guard => CONFIRMATION,
-            // The price is off its peg for as long as the keeper waits.
-            Job::Peg => 0,
+            // The harm lasts for as long as the keeper waits.
+            Job::Guard | Job::Peg => 0,
             // The next round may look into other outboxes.
             Job::Refund => return true,
             _ => spread(job, address, Epoch::at(since)),
@@ -60,11 +56,10 @@ mod tests {
     }
 
     #[test]
-    fn a_trade_is_made_at_once_and_a_pause_after_a_minute() {
+    fn trades_and_pauses_do_not_wait_for_other_keepers() {
         let mut turns = Turns::default();
         assert!(turns.is_mine(Job::Peg, "mars1a", 0, 1_000));
-        let pauses = [1_000, 1_059, 1_060].map(|now| turns.is_mine(Job::Guard, "mars1a", 0, now));
-        assert_eq!(pauses, [false, false, true]);
+        assert!(turns.is_mine(Job::Guard, "mars1a", 0, 1_000));
     }
 
     #[test]

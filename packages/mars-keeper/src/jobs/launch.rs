@@ -23,7 +23,7 @@ pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
     combine([of_genesis(view).await, of_sale(view).await, of_airdrops(view).await])
 }
 
-/// The launch must happen within three hours after the end. Without one the bonus stays where it is, because the
+/// The launch must happen within its window after the end. Without one the bonus stays where it is, because the
 /// owner may still reschedule the event.
 async fn of_genesis(view: View<'_>) -> Result<Vec<Call>> {
     if !view.has("genesis") {

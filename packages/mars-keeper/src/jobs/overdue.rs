@@ -47,7 +47,8 @@ async fn end(view: View<'_>, date: u64, loan: &LoanResponse) -> Result<Option<Ca
     let (asset, borrower) = (|| loan.asset.clone().into(), || loan.borrower.to_string());
     let query = QueryMsg::SimulateForeclose { date, asset: asset(), borrower: borrower() };
     if view.simulate::<ForecloseReceipt>(CONTRACT, &query).await?.is_some() {
-        let why = format!("the loan of {} has been due for 30 days of recovery", loan.borrower);
+        let why =
+            format!("the loan of {} is long overdue, and its collateral goes to the lenders", loan.borrower);
         return Call::new(
             CONTRACT,
             &ExecuteMsg::Foreclose { date, asset: asset(), borrower: borrower() },
@@ -64,7 +65,8 @@ async fn end(view: View<'_>, date: u64, loan: &LoanResponse) -> Result<Option<Ca
     Call::new(CONTRACT, &ExecuteMsg::Auction { date, asset: asset(), borrower: borrower() }, why).map(Some)
 }
 
-/// Calls early enough to keep the auction clock running.
+/// Calls early enough to keep the auction clock running. Only contracts before 0.17.0 let it reach `SALE_TIME`; in
+/// later ones, foreclosure ends the auction first.
 fn needs_a_call(auction: &AuctionReceipt, now: u64) -> bool {
     auction.elapsed < SALE_TIME
         && auction.last_call.is_none_or(|last| now.saturating_sub(last) >= AUCTION_STEP * 3 / 4)

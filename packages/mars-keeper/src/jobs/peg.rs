@@ -2,7 +2,7 @@
 //! mints and sells.
 //!
 //! Both steps of a trade are one transaction, whose minimums guarantee a gain. If somebody else is faster, the
-//! transaction fails and costs only its fee. Simulations apply the pauses, the exit budget and the mint limits.
+//! transaction fails and costs only its fee. Simulations apply the pauses and the limits.
 
 mod limits;
 mod trade;

@@ -4,9 +4,10 @@
 use mars_client::Result;
 use mars_client::ibc::Client;
 use mars_types::Asset;
+use mars_types::treasury::Switch;
 
-use super::Danger;
 use crate::foreign;
+use crate::guard::Danger;
 use crate::jobs::View;
 
 /// A client that expires sooner counts as expired, seconds.
@@ -28,7 +29,7 @@ async fn of_coin(view: View<'_>, denom: String) -> Result<Vec<Danger>> {
     }
     let (id, status, expires) = (&client.id, client.status.to_lowercase(), client.expires);
     let why = format!("{base} cannot be sent back: its client {id} is {status}, and expires at {expires}");
-    Ok(vec![Danger { asset: Some(Asset::Native(denom)), why }])
+    Ok(vec![Danger { switch: Switch::Asset(Asset::Native(denom)), why }])
 }
 
 fn is_alive(client: &Client, now: u64) -> bool {

@@ -1,138 +1,71 @@
-//! Detects wrong or stale oracle prices.
-//!
-//! If the oracle overvalues an asset, minting with it is too cheap. If it undervalues an asset that the
-//! treasury holds, exits pay out too much of it, so minting with any other asset and then exiting is
-//! profitable.
+//! Queries what the guard needs to judge the oracle's prices.
 
 use cosmwasm_std::Decimal;
 use mars_client::Result;
-use mars_math::{bps_of_floor, deviates, value_floor};
-use mars_types::oracle::{InspectResponse, QueryMsg as OracleQuery};
-use mars_types::treasury::{
-    AssetEntry, AssetsResponse, EXIT_PRICE_MARGIN, ExitWindowResponse, Level, QueryMsg, SolvencyResponse,
-};
-use mars_types::{Asset, Price};
+use mars_types::Asset;
+use mars_types::oracle::{FeedEntry, FeederRules, FeedsResponse, InspectResponse, QueryMsg as OracleQuery};
+use mars_types::treasury::{AssetsResponse, ExitWindowResponse, QueryMsg, SolvencyResponse};
 
-use super::Danger;
 use crate::feed;
+use crate::guard::{FedAsset, Observation};
 use crate::jobs::View;
+use crate::prices::is_beyond;
 
-/// How far the keeper's price of a stablecoin may be outside of the oracle's band, bp.
-const STABLE_TOLERANCE: u128 = 30;
-/// Age from which feeders count as silent, seconds. After a jump of the price, the oracle makes honest feeders
-/// wait for ten minutes.
-const MAX_SILENCE: u64 = 1_800;
-
-/// Reasons to pause minting, for each treasury asset.
-pub async fn dangers(view: View<'_>, own: &[(Asset, u128)]) -> Result<Vec<Result<Vec<Danger>>>> {
-    let assets: AssetsResponse = view.ask("treasury", &QueryMsg::Assets {}).await?;
+/// `own` are the keeper's own prices, in units of 10^-18 US dollars.
+pub async fn observe(view: View<'_>, own: &[(Asset, u128)]) -> Result<Observation> {
     let sources = feed::sources(view).await?.sources;
-    let mut parts = vec![];
-    for entry in &assets.assets {
-        let own = own.iter().find(|(asset, _)| *asset == entry.asset).map(|(_, price)| *price);
-        let is_fed = sources.iter().any(|of| of.asset == entry.asset && of.source.feeders().is_some());
+    let mut assets = vec![];
+    for entry in view.ask::<AssetsResponse>("treasury", &QueryMsg::Assets {}).await?.assets {
+        let Some(source) = sources.iter().find(|source| source.asset == entry.asset) else { continue };
         // The averages of a pool alone lag behind the market by design.
-        if is_fed {
-            parts.push(of_asset(view, entry, own).await);
+        let Some((_, rules)) = source.source.feeders() else { continue };
+        let asset = || entry.asset.clone().into();
+        let inspected: InspectResponse = view.ask("oracle", &OracleQuery::Inspect { asset: asset() }).await?;
+        let Some(price) = inspected.price else { continue };
+        let mut own = own.iter().find(|(asset, _)| *asset == entry.asset).map(|(_, price)| *price);
+        if inspected.verdicts.iter().any(|verdict| verdict.refusal.is_some())
+            && !source.switch.paused(view.now)
+        {
+            let reports: FeedsResponse = view.ask("oracle", &OracleQuery::Feeds { asset: asset() }).await?;
+            own = own.filter(|own| !is_pending(*own, &reports.feeds, rules, view.now));
         }
+        assets.push(FedAsset { name: view.symbol(&entry.asset), entry, price, own: own.map(Decimal::raw) });
     }
-    Ok(parts)
+    let solvency: SolvencyResponse = view.ask("treasury", &QueryMsg::Solvency {}).await?;
+    let window: Option<ExitWindowResponse> = view.ask_if_known("treasury", &QueryMsg::ExitWindow {}).await?;
+    Ok(Observation { assets, user_owned: solvency.user_owned, exit_fee: window.map(|window| window.fee) })
 }
 
-async fn of_asset(view: View<'_>, entry: &AssetEntry, own: Option<u128>) -> Result<Vec<Danger>> {
-    // Unlike `Price`, this has the last price of feeders who are silent.
-    let query = OracleQuery::Inspect { asset: entry.asset.clone().into() };
-    let Some(price) = view.ask::<InspectResponse>("oracle", &query).await?.price else { return Ok(vec![]) };
-    let Some(fault) = fault(entry.level, &price, own) else { return Ok(vec![]) };
-    let name = view.symbol(&entry.asset);
-    let mut dangers = vec![];
-    if entry.listed {
-        dangers.push(Danger { asset: Some(entry.asset.clone()), why: format!("{name}: {fault}") });
-    }
-    let hidden = own.map_or(0, |own| hidden_value(entry, &price, own));
-    if hidden > 0 {
-        let solvency: SolvencyResponse = view.ask("treasury", &QueryMsg::Solvency {}).await?;
-        // The treasury of 0.1.0 has no exits.
-        let window = view.ask_if_known("treasury", &QueryMsg::ExitWindow {}).await?;
-        let Some(ExitWindowResponse { fee, .. }) = window else { return Ok(dangers) };
-        // An exit pays its share of the hidden value, and its share of these fees.
-        if hidden > bps_of_floor(solvency.user_owned.u128(), fee.u128()).unwrap_or(0) {
-            let why =
-                format!("minting and then exiting is profitable, because the oracle undervalues {name}");
-            dangers.push(Danger { asset: None, why });
-        }
-    }
-    Ok(dangers)
-}
-
-/// What is wrong with the oracle's price, if anything.
-fn fault(level: Level, price: &Price, own: Option<u128>) -> Option<String> {
-    if price.age >= MAX_SILENCE {
-        return Some(format!("its feeders have been silent for {} s", price.age));
-    }
-    let own = own?;
-    let nearest = own.max(price.band.low18()).min(price.band.high18());
-    let tolerance = if level == Level::Stable { STABLE_TOLERANCE } else { EXIT_PRICE_MARGIN.u128() };
-    deviates(own, nearest, tolerance).unwrap_or(true).then(|| {
-        format!("the oracle says {} USD, the keeper's sources {}", price.median, Decimal::new(own.into()))
-    })
-}
-
-/// The amount by which exits undervalue the treasury's holding, in µUSD.
-fn hidden_value(entry: &AssetEntry, price: &Price, own: u128) -> u128 {
-    let median = price.median.atomics().u128();
-    let assumed = match entry.level {
-        // It is not an external asset.
-        Level::Xms => return 0,
-        Level::Stable => median,
-        Level::Gold | Level::LayerOne | Level::DeFi => {
-            let margin = bps_of_floor(median, EXIT_PRICE_MARGIN.u128()).unwrap_or(0);
-            median.saturating_add(margin).max(price.band.high18())
-        }
-    };
-    value_floor(entry.held.u128(), own.saturating_sub(assumed), entry.decimals).unwrap_or(u128::MAX)
+/// Whether most feeders report this price, and the oracle has yet to count them. Before 0.17.0, it keeps its last
+/// median for ten minutes after an honest jump.
+fn is_pending(price: u128, reports: &[FeedEntry], rules: &FeederRules, now: u64) -> bool {
+    let pending = reports.iter().filter(|report| {
+        !report.fresh
+            && now.saturating_sub(report.time) <= rules.max_age
+            && !is_beyond(report.price.atomics().u128(), price, rules.deviation.u128() / 2)
+    });
+    pending.count() >= usize::from(rules.min_fresh).max(reports.len() / 2 + 1)
 }
 
 #[cfg(test)]
 mod tests {
-    use cosmwasm_std::Uint128;
-    use mars_types::PriceBand;
+    use cosmwasm_std::Addr;
 
     use super::*;
 
-    fn usd(text: &str) -> Decimal {
-        text.parse().unwrap()
-    }
-
-    fn price([low, median, high]: [&str; 3], age: u64) -> Price {
-        Price { band: PriceBand { low: usd(low), high: usd(high) }, median: usd(median), age }
-    }
-
     #[test]
-    fn own_sources_may_differ_from_the_band_by_the_tolerance_of_the_class() {
-        let is_wrong = |level, own| {
-            fault(level, &price(["0.999", "1", "1.001"], 30), Some(usd(own).atomics().u128())).is_some()
+    fn only_current_reports_of_the_true_price_excuse_an_old_median() {
+        let pending = |prices: &[u128], now| {
+            let report = |price: &u128| FeedEntry {
+                feeder: Addr::unchecked("f"),
+                price: Decimal::raw(*price),
+                time: 0,
+                fresh: false,
+            };
+            is_pending(1_030, &prices.iter().map(report).collect::<Vec<_>>(), &FeederRules::default(), now)
         };
-        let stable = ["0.996", "0.9961", "1.004", "1.0041"].map(|own| is_wrong(Level::Stable, own));
-        let gold = ["0.979", "0.9791", "1.021", "1.0211"].map(|own| is_wrong(Level::Gold, own));
-        assert_eq!([stable, gold], [[true, false, false, true]; 2]);
-    }
-
-    #[test]
-    fn feeders_are_silent_after_half_an_hour_even_without_own_sources() {
-        let fault = |age| fault(Level::Gold, &price(["1"; 3], age), None);
-        assert_eq!(fault(1_799), None);
-        assert_eq!(fault(1_800).unwrap(), "its feeders have been silent for 1800 s");
-    }
-
-    #[test]
-    fn value_is_hidden_only_above_the_margin_of_the_exit() {
-        let hidden = |level, own| {
-            let (asset, held) = (Asset::Native("sats".into()), Uint128::new(200_000_000));
-            let entry = AssetEntry { asset, level, decimals: 8, cap: held, listed: true, held };
-            hidden_value(&entry, &price(["60000"; 3], 0), usd(own).atomics().u128())
-        };
-        assert_eq!(["50000", "61200", "63000"].map(|own| hidden(Level::Gold, own)), [0, 0, 3_600_000_000]);
-        assert_eq!(hidden(Level::Xms, "63000"), 0);
+        assert!(pending(&[1_029, 1_030, 1_031, 5, 5], 120));
+        assert!(!pending(&[1_030; 5], 121), "an outage");
+        assert!(!pending(&[1_030, 1_030, 1_030, 5, 5, 5, 5], 0), "a false majority");
     }
 }

@@ -145,9 +145,9 @@ mod tests {
         Holding { token: coin.clone(), price18: PRICE_ONE, room: u128::MAX }
     }
 
-    /// The size of the best exit, in whole USDM. The exit pays 0.9995 for up to `budget`; the pool's price
+    /// The size of the best exit, in whole USDM. The exit pays 0.9995 for up to `max`; the pool's price
     /// starts at `price` millionths and rises by 1 bp for every 10,000 USDM bought.
-    fn size(price: u128, budget: u128) -> Option<u128> {
+    fn size(price: u128, max: u128) -> Option<u128> {
         let usdc = token("uusdc", 6);
         let limits = Limits {
             usdm: Asset::Native("usdm".into()),
@@ -160,7 +160,7 @@ mod tests {
         let simulate = async |usdm: u128| {
             let whole = usdm / ONE;
             let (cost, paid) = (whole * (price + whole / 200), [amount(&usdc, whole * 999_500)]);
-            Ok(Exit::new(&usdc, usdm, cost, &paid, &[own(&usdc)]).filter(|_| whole <= budget))
+            Ok(Exit::new(&usdc, usdm, cost, &paid, &[own(&usdc)]).filter(|_| whole <= max))
         };
         best(&limits, simulate).now_or_never().unwrap().unwrap().map(|exit| exit.usdm / ONE)
     }

@@ -1,0 +1,224 @@
+//! The guard's decisions, free of I/O so that simulations can make them too.
+//!
+//! If the oracle overvalues an asset, minting with it is too cheap. If it undervalues the treasury's holdings,
+//! exits pay out too much: minting with any other asset and then exiting is profitable, and the reserve pays
+//! XMS for a shortfall that does not exist.
+
+use std::collections::BTreeMap;
+
+use cosmwasm_std::{Decimal, Uint128};
+use mars_math::{PRICE_ONE, bps_of_floor, deviates, value_floor};
+use mars_types::treasury::{AssetEntry, EXIT_PRICE_MARGIN, Level, Switch};
+use mars_types::{Bps, Price};
+
+/// Seconds for which a danger must last. Feeders need a moment to follow the market, or to report after a halt.
+pub const CONFIRMATION: u64 = 60;
+/// How far the keeper's price of a stablecoin may be outside of the oracle's band, bp.
+const STABLE_TOLERANCE: u128 = 30;
+/// Age from which feeders count as silent, seconds.
+const MAX_SILENCE: u64 = 1_800;
+/// How far exits may undervalue the holdings before `redeem` is paused, as a share of user-owned USDM.
+const MAX_HIDDEN: Bps = Bps(200);
+
+/// What the guard knows about the treasury and the market.
+#[derive(Clone, Debug)]
+pub struct Observation {
+    pub assets: Vec<FedAsset>,
+    /// uusdm.
+    pub user_owned: Uint128,
+    /// None for the treasury of 0.1.0, which has no exits.
+    pub exit_fee: Option<Bps>,
+}
+
+/// An asset of the treasury that feeders price.
+#[derive(Clone, Debug)]
+pub struct FedAsset {
+    pub name: String,
+    pub entry: AssetEntry,
+    /// From the oracle's `inspect`: the reports before the speed limit, or else the last known price.
+    pub price: Price,
+    /// From the keeper's own sources, in US dollars.
+    pub own: Option<Decimal>,
+}
+
+/// A reason to pause a switch of the treasury.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Danger {
+    pub switch: Switch,
+    pub why: String,
+}
+
+/// The dangers that wrong or stale prices cause.
+pub fn dangers(observed: &Observation) -> Vec<Danger> {
+    let (mut dangers, mut undervalued, mut hidden) = (vec![], vec![], 0u128);
+    for FedAsset { name, entry, price, own } in &observed.assets {
+        let own = own.map(|own| own.atomics().u128());
+        let Some(fault) = fault(entry.level, price, own) else { continue };
+        if entry.listed {
+            dangers
+                .push(Danger { switch: Switch::Asset(entry.asset.clone()), why: format!("{name}: {fault}") });
+        }
+        if let Some(value @ 1..) = own.map(|own| hidden_value(entry, price, own)) {
+            hidden = hidden.saturating_add(value);
+            undervalued.push(name.as_str());
+        }
+    }
+    let Some(exit_fee) = observed.exit_fee else { return dangers };
+    for (switch, limit, harm) in [
+        (Switch::Mint, exit_fee, "minting and then exiting is profitable"),
+        (Switch::Redeem, MAX_HIDDEN, "exits can take XMS for a false shortfall"),
+    ] {
+        if hidden > bps_of_floor(observed.user_owned.u128(), limit.u128()).unwrap_or(0) {
+            let why = format!("{harm}, because the oracle undervalues {}", undervalued.join(" and "));
+            dangers.push(Danger { switch, why });
+        }
+    }
+    dangers
+}
+
+/// Remembers since when each switch has been in danger.
+#[derive(Clone, Debug, Default)]
+pub struct Guard {
+    since: BTreeMap<String, u64>,
+}
+
+impl Guard {
+    /// Takes all current dangers, and returns the pauses to send.
+    pub fn pauses(&mut self, dangers: Vec<Danger>, paused: &[Switch], now: u64) -> Vec<Danger> {
+        unpaused(self.confirmed(dangers, now), paused)
+    }
+
+    /// Takes all current dangers, and returns those that have lasted for [`CONFIRMATION`].
+    pub(crate) fn confirmed(&mut self, mut dangers: Vec<Danger>, now: u64) -> Vec<Danger> {
+        let before = std::mem::take(&mut self.since);
+        dangers.retain(|danger| {
+            let switch = danger.switch.to_string();
+            let since = before.get(&switch).copied().unwrap_or(now);
+            self.since.insert(switch, since);
+            now.saturating_sub(since) >= CONFIRMATION
+        });
+        dangers
+    }
+}
+
+/// The first danger of each switch that is not paused. Pausing again would renew a pause, and so undo the
+/// guardian's decision to end it.
+pub(crate) fn unpaused(dangers: Vec<Danger>, paused: &[Switch]) -> Vec<Danger> {
+    let mut found: Vec<Danger> = vec![];
+    for danger in dangers {
+        if !paused.contains(&danger.switch) && found.iter().all(|other| other.switch != danger.switch) {
+            found.push(danger);
+        }
+    }
+    found
+}
+
+/// What is wrong with the oracle's price, if anything.
+fn fault(level: Level, price: &Price, own: Option<u128>) -> Option<String> {
+    if price.age >= MAX_SILENCE {
+        return Some(format!("its feeders have been silent for {} s", price.age));
+    }
+    let own = own?;
+    let nearest = own.max(price.band.low18()).min(price.band.high18());
+    let tolerance = if level == Level::Stable { STABLE_TOLERANCE } else { EXIT_PRICE_MARGIN.u128() };
+    deviates(own, nearest, tolerance).unwrap_or(true).then(|| {
+        format!("the oracle says {} USD, the keeper's sources {}", price.median, Decimal::new(own.into()))
+    })
+}
+
+/// The amount by which exits undervalue the treasury's holding, in µUSD.
+fn hidden_value(entry: &AssetEntry, price: &Price, own: u128) -> u128 {
+    let median = price.median.atomics().u128();
+    let assumed = match entry.level {
+        // It is not an external asset.
+        Level::Xms => return 0,
+        Level::Stable => median.max(price.band.high18().min(PRICE_ONE)),
+        Level::Gold | Level::LayerOne | Level::DeFi => {
+            let margin = bps_of_floor(median, EXIT_PRICE_MARGIN.u128()).unwrap_or(0);
+            median.saturating_add(margin).max(price.band.high18())
+        }
+    };
+    value_floor(entry.held.u128(), own.saturating_sub(assumed), entry.decimals).unwrap_or(u128::MAX)
+}
+
+#[cfg(test)]
+mod tests {
+    use mars_types::{Asset, PriceBand};
+
+    use super::*;
+
+    fn usd(text: &str) -> Decimal {
+        text.parse().unwrap()
+    }
+
+    fn price([low, median, high]: [&str; 3], age: u64) -> Price {
+        Price { band: PriceBand { low: usd(low), high: usd(high) }, median: usd(median), age }
+    }
+
+    /// The switches in danger, if each of two stablecoins that are worth $1 backs half of the USDM.
+    fn endangered(reported: [&str; 2], exit_fee: Option<Bps>) -> Vec<String> {
+        let held = Uint128::new(500_000_000);
+        let fed = |(name, reported): (&str, &str)| {
+            let asset = Asset::Native(name.into());
+            let entry =
+                AssetEntry { asset, level: Level::Stable, decimals: 6, cap: held, listed: false, held };
+            FedAsset { name: name.into(), entry, price: price([reported; 3], 0), own: Some(Decimal::one()) }
+        };
+        let assets = ["a", "b"].into_iter().zip(reported).map(fed).collect();
+        let found = dangers(&Observation { assets, user_owned: held + held, exit_fee });
+        found.iter().map(|danger| danger.switch.to_string()).collect()
+    }
+
+    #[test]
+    fn redemption_is_paused_if_all_holdings_together_are_undervalued_by_over_two_percent() {
+        let fee = Some(Bps(5));
+        assert!(endangered(["1.1", "0.998"], fee).is_empty());
+        assert_eq!(endangered(["0.96", "1"], fee), ["mint"]);
+        assert_eq!(endangered(["0.9599", "1"], fee), ["mint", "redeem"]);
+        assert_eq!(endangered(["0.97", "0.97"], fee), ["mint", "redeem"]);
+        assert!(endangered(["0.5", "0.5"], None).is_empty());
+    }
+
+    #[test]
+    fn each_switch_is_paused_once_after_its_own_minute_and_never_renewed() {
+        use mars_types::treasury::SwitchBase::{Mint, Redeem};
+        let mut guard = Guard::default();
+        let mut pauses = |switches: &[Switch], paused: &[Switch], now| {
+            let dangers = switches.iter().map(|switch| Danger { switch: switch.clone(), why: String::new() });
+            guard.pauses(dangers.collect(), paused, now).into_iter().map(|it| it.switch).collect::<Vec<_>>()
+        };
+        assert_eq!(pauses(&[Mint, Redeem], &[], 0), []);
+        assert_eq!(pauses(&[Mint], &[], 59), []);
+        assert_eq!(pauses(&[Mint, Mint, Redeem], &[], 60), [Mint]);
+        assert_eq!(pauses(&[Mint, Redeem], &[Mint], 120), [Redeem]);
+        assert_eq!(pauses(&[Mint, Redeem], &[Redeem], 130), [Mint], "the danger has outlasted the pause");
+    }
+
+    #[test]
+    fn own_sources_may_differ_from_the_band_by_the_tolerance_of_the_class() {
+        let is_wrong = |level, own| {
+            fault(level, &price(["0.999", "1", "1.001"], 30), Some(usd(own).atomics().u128())).is_some()
+        };
+        let stable = ["0.996", "0.9961", "1.004", "1.0041"].map(|own| is_wrong(Level::Stable, own));
+        let gold = ["0.979", "0.9791", "1.021", "1.0211"].map(|own| is_wrong(Level::Gold, own));
+        assert_eq!([stable, gold], [[true, false, false, true]; 2]);
+    }
+
+    #[test]
+    fn feeders_are_silent_after_half_an_hour_even_without_own_sources() {
+        let fault = |age| fault(Level::Gold, &price(["1"; 3], age), None);
+        assert_eq!(fault(1_799), None);
+        assert_eq!(fault(1_800).unwrap(), "its feeders have been silent for 1800 s");
+    }
+
+    #[test]
+    fn value_is_hidden_only_above_the_margin_of_the_exit() {
+        let hidden = |level, own| {
+            let (asset, held) = (Asset::Native("sats".into()), Uint128::new(200_000_000));
+            let entry = AssetEntry { asset, level, decimals: 8, cap: held, listed: true, held };
+            hidden_value(&entry, &price(["60000"; 3], 0), usd(own).atomics().u128())
+        };
+        assert_eq!(["50000", "61200", "63000"].map(|own| hidden(Level::Gold, own)), [0, 0, 3_600_000_000]);
+        assert_eq!(hidden(Level::Xms, "63000"), 0);
+    }
+}
