@@ -249,11 +249,22 @@ pub struct DeploymentFile {
     /// Coins that the deployer keeps for fees when it opens their token, like `10000XMS`.
     pub fee_reserve: Option<String>,
     pub bond: Option<BondSpec>,
+    /// The contract or account that gets the LP tokens of the pools' seeds, instead of the deployer.
+    pub lp_recipient: Option<String>,
+    /// Given to the loss reserve of `fixed-income` by the deployer, like `100000USDM`.
+    pub loss_reserve: Option<String>,
 }
 
 impl From<Deployment> for DeploymentFile {
     fn from(deployment: Deployment) -> Self {
-        Self { deployment, surplus: None, fee_reserve: None, bond: None }
+        Self {
+            deployment,
+            surplus: None,
+            fee_reserve: None,
+            bond: None,
+            lp_recipient: None,
+            loss_reserve: None,
+        }
     }
 }
 

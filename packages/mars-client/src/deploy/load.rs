@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
+use mars_types::Contract;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
@@ -30,6 +31,11 @@ impl DeploymentFile {
         let fee_reserve = take_amount(&mut fields, "fee_reserve", "10000XMS").map_err(wrong)?;
         let bond = take(&mut fields, "bond").map_err(wrong)?;
         let edits = Edits::take(&mut fields).map_err(wrong)?;
+        let lp_recipient =
+            take::<String>(&mut fields, "lp_recipient").map_err(wrong)?.map(|name| edits.account(&name));
+        let loss_reserve = take_amount(&mut fields, "loss_reserve", "100000USDM")
+            .map_err(wrong)?
+            .filter(|_| edits.without.iter().all(|name| name != Contract::FixedIncome.info().key));
         let mut deployment: Deployment = if fields == own {
             // Errors name the line.
             document::parse(WHAT, path, &text)?
@@ -46,18 +52,27 @@ impl DeploymentFile {
         if let Some(twice) = deployment.contracts.iter().find(|contract| !names.insert(&contract.name)) {
             return Err(text::file_error(WHAT, path, &format!("contract {:?} appears twice", twice.name)));
         }
-        Ok(Self { deployment, surplus, fee_reserve, bond })
+        Ok(Self { deployment, surplus, fee_reserve, bond, lp_recipient, loss_reserve })
     }
 }
 
 impl Deployment {
-    /// Like [`DeploymentFile::load`], for a file without `surplus`, `fee_reserve` and `bond`.
+    /// Like [`DeploymentFile::load`], for a file without the settings that only a [`DeploymentFile`] has.
     pub fn load(path: &Path) -> Result<Self> {
         match DeploymentFile::load(path)? {
-            DeploymentFile { deployment, surplus: None, fee_reserve: None, bond: None } => Ok(deployment),
-            _ => {
-                Err(text::file_error(WHAT, path, &"surplus, fee_reserve and bond need DeploymentFile::load"))
-            }
+            DeploymentFile {
+                deployment,
+                surplus: None,
+                fee_reserve: None,
+                bond: None,
+                lp_recipient: None,
+                loss_reserve: None,
+            } => Ok(deployment),
+            _ => Err(text::file_error(
+                WHAT,
+                path,
+                &"surplus, fee_reserve, bond, lp_recipient and loss_reserve need DeploymentFile::load",
+            )),
         }
     }
 }
@@ -165,6 +180,11 @@ impl Edits {
         if self.accounts.is_empty() { Ok(()) } else { self.name_accounts(deployment) }
     }
 
+    /// The address of an entry of `accounts`. Any other name is kept.
+    fn account(&self, name: &str) -> String {
+        self.accounts.get(name).cloned().unwrap_or_else(|| name.into())
+    }
+
     /// Writes `${ADDRESS}` for `${NAME}`, so that the address is later checked like any other account.
     fn name_accounts(&self, deployment: &mut Deployment) -> Result<()> {
         for (name, address) in &self.accounts {
@@ -175,8 +195,7 @@ impl Edits {
                 return Err(Error::Config(format!("accounts.{name} is {address:?}, not an address")));
             }
         }
-        let account = |name: &str| self.accounts.get(name).cloned().unwrap_or_else(|| name.into());
-        let renamed = |name: &str| Ok(format!("${{{}}}", account(name)));
+        let renamed = |name: &str| Ok(format!("${{{}}}", self.account(name)));
         for contract in &mut deployment.contracts {
             contract.init = substitute_all(&contract.init, &renamed)?;
             contract.admin =
@@ -184,7 +203,7 @@ impl Edits {
         }
         let feeders = deployment.sources.iter_mut().filter_map(|source| source.feeders.as_mut()).flatten();
         for name in feeders.chain([&mut deployment.deployer]) {
-            *name = account(name);
+            *name = self.account(name);
         }
         Ok(())
     }

@@ -10,7 +10,7 @@ use super::changes::{Changes, Owners};
 use super::coins::{self, TokenCoin};
 use super::existing::{self, Existing};
 use super::file::{ContractSpec, DeploymentFile};
-use super::plan::{NewInstance, Plan, PlannedContract, Upload};
+use super::plan::{Call, NewInstance, Plan, PlannedContract, SetupStep, Upload};
 use super::resolved::{Codes, ResolvedContract};
 use super::setup::SetupPlanner;
 use super::{
@@ -23,6 +23,9 @@ use crate::network::{self, Asset, Network};
 use crate::{Error, Result};
 
 const ATTEMPTS: usize = 3;
+
+/// Loans from before 0.17.0 rely on their oracle to reject a sudden price, which later oracles do not.
+const MIGRATED_TOGETHER: [&str; 2] = ["oracle", "fixed-income"];
 
 /// Plans again if a transaction of the deployer appears meanwhile: one that an interrupted run had sent, or that a
 /// lagging node had not seen. Otherwise its steps would be paid for twice.
@@ -200,8 +203,12 @@ impl<'a> Planner<'a> {
             changes,
             spending: Vec::new(),
         };
-        let (Changes { setup, proposed, kept }, spending) =
+        let (Changes { setup, mut proposed, kept }, spending) =
             planner.plan(&self.file, &coins, &resolve).await?;
+        // The first steps always fit into one proposal.
+        proposed.sort_by_key(|SetupStep { step, call }| {
+            !(matches!(call, Call::Migrate(_)) && MIGRATED_TOGETHER.contains(&step.subject.as_str()))
+        });
         let Self { deployer, codes, former, omitted, warnings, .. } = self;
         Ok(Plan {
             sequence,
@@ -308,7 +315,7 @@ impl<'a> Planner<'a> {
         let new: Vec<&ContractSpec> =
             self.contracts().filter(|(_, entry)| entry.existing.is_none()).map(|(spec, _)| spec).collect();
         let mut warnings = requirements::check(self.chain, &self.deployer, &new).await?;
-        warnings.extend(safety::review(&self.file.deployment, &new, self.network)?);
+        warnings.extend(safety::review(&self.file, &new, self.network)?);
         Ok(warnings)
     }
 

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::file::{ContractSpec, Deployment};
+use super::file::{ContractSpec, Deployment, DeploymentFile};
 use super::placeholder;
 use crate::network::Network;
 use crate::{Error, Result};
@@ -28,13 +28,15 @@ pub fn allows_test_keys(network: &Network) -> bool {
 }
 
 /// Rejects test periods in `new` contracts, unless the network is for tests. Returns warnings.
-pub(super) fn review(file: &Deployment, new: &[&ContractSpec], network: &Network) -> Result<Vec<String>> {
+pub(super) fn review(file: &DeploymentFile, new: &[&ContractSpec], network: &Network) -> Result<Vec<String>> {
     let periods: Vec<String> = new.iter().copied().filter_map(test_period).collect();
     if is_for_tests(network) {
         return Ok(if allows_test_keys(network) { vec![] } else { periods });
     }
     if periods.is_empty() {
-        return Ok([weak_prices(file), kept_rights(file)].concat());
+        return Ok(
+            [weak_prices(&file.deployment), kept_rights(&file.deployment), unsafe_pools(file)].concat()
+        );
     }
     Err(Error::Config(format!(
         "the deployment file has settings for tests: {}. Start from deploy/mainnet.toml; or, if nothing on {} has \
@@ -80,6 +82,20 @@ fn kept_rights(file: &Deployment) -> Vec<String> {
     kept.map(|spec| format!("the deployer stays the owner or wasm admin of {}", spec.name)).collect()
 }
 
+fn unsafe_pools(file: &DeploymentFile) -> Vec<String> {
+    let mut found = vec![];
+    for pool in &file.deployment.pools {
+        if pool.position.is_some() {
+            found.push(format!("{} has a treasury position, whose assets exits cannot reach", pool.name()));
+        }
+        if !pool.seed.is_empty() && file.lp_recipient.is_none() {
+            found
+                .push(format!("without lp_recipient, the deployer can withdraw the seed of {}", pool.name()));
+        }
+    }
+    found
+}
+
 #[cfg(test)]
 mod tests {
     use serde_json::json;
@@ -93,13 +109,13 @@ mod tests {
         .unwrap()
     }
 
-    fn reviewed(file: &Deployment, network: &Network) -> Result<Vec<String>> {
-        review(file, &file.contracts.iter().collect::<Vec<_>>(), network)
+    fn reviewed(file: &DeploymentFile, network: &Network) -> Result<Vec<String>> {
+        review(file, &file.deployment.contracts.iter().collect::<Vec<_>>(), network)
     }
 
     #[test]
     fn test_periods_are_refused_unless_the_network_is_known_to_be_for_tests() {
-        let local = shipped::local();
+        let local = shipped::local().into();
         for real in [
             network("public-1", None, None),
             network("public-1", Some("mainnet"), Some("test")),
@@ -117,15 +133,21 @@ mod tests {
     #[test]
     fn weak_settings_of_an_existing_deployment_are_warnings() {
         let file = Deployment { hand_over: None, ..shipped::local() };
-        let warnings = review(&file, &[], &network("public-1", None, None)).unwrap().join("\n");
-        for part in ["BTC has 3 feeders", "guards the price of XMS", "admin of treasury"] {
+        let warnings = review(&file.into(), &[], &network("public-1", None, None)).unwrap().join("\n");
+        for part in [
+            "BTC has 3 feeders",
+            "guards the price of XMS",
+            "admin of treasury",
+            "USDM/USDC has a treasury position",
+            "the seed of XMS/USDC",
+        ] {
             assert!(warnings.contains(part), "{warnings}");
         }
     }
 
     #[test]
     fn the_file_for_real_networks_gets_no_warning() {
-        let warnings = reviewed(&shipped::mainnet().deployment, &network("public-1", None, None)).unwrap();
+        let warnings = reviewed(&shipped::mainnet(), &network("public-1", None, None)).unwrap();
         assert!(warnings.is_empty(), "{warnings:?}");
     }
 }

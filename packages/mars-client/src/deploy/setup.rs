@@ -3,37 +3,34 @@
 mod coins;
 mod income;
 mod launch;
+mod pools;
 mod prices;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cosmrs::Any;
 use cosmrs::proto::cosmos::base::v1beta1::Coin;
 use cosmwasm_std::{Uint128, to_json_binary};
 use cw_ownable::Action;
 use cw20::Cw20ExecuteMsg;
 use mars_types::governance::Member;
 use mars_types::treasury::{self, Cw20HookMsg};
-use mars_types::{AssetUnchecked, collector, governance, staking, swap};
+use mars_types::{AssetUnchecked, governance, staking};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::changes::{Authority, Changes, Owners};
 use super::coins::TokenCoin;
-use super::file::{AssetSpec, DeploymentFile, PoolSpec, PositionSpec, RouteSpec};
+use super::file::{AssetSpec, DeploymentFile};
 use super::plan::Call;
-use crate::amount::{Amount, decimal_text, find_asset};
+use crate::amount::{Amount, find_asset};
 use crate::chain::Chain;
 use crate::network::Asset;
-use crate::{Error, Result, list, message};
+use crate::{Error, Result, message};
+
+pub use pools::provide_messages;
 
 /// The deployment's messages need no deadline, because they are in one transaction.
 const NO_DEADLINE: u64 = u64::MAX;
-const MICRO_USD: Uint128 = Uint128::new(1_000_000);
-
-/// Duration of amplification changes made by the deployer, and the additional time after the longest possible
-/// vote for those made by the DAO. The minimum is a day.
-const RAMP_DURATION: u64 = 2 * swap::MIN_RAMP;
 
 /// Pool ids by their names in the file, or none if the DAO has to create the pool first.
 type Pools = BTreeMap<String, Option<u32>>;
@@ -65,18 +62,19 @@ impl SetupPlanner<'_> {
         coins: &[TokenCoin],
         resolve: &Resolve<'_>,
     ) -> Result<(Changes, Vec<Amount>)> {
-        let DeploymentFile { deployment: file, surplus, bond, .. } = file;
+        let DeploymentFile { deployment: file, surplus, bond, lp_recipient, loss_reserve, .. } = file;
         let postponed = self.first_sources(&file.sources, resolve).await?;
         self.treasury_assets(&file.assets).await?;
         self.non_circulating(&file.non_circulating).await?;
-        self.reserve(file.reserve.as_deref()).await?;
+        self.reserve(file.reserve.as_deref(), file.dao()).await?;
         self.surplus(surplus.as_deref()).await?;
         let mints = self.mint(file.mint.as_deref()).await?;
         // In one transaction, so that nobody can turn XMS into stake before the DAO has. After the mint, which may
         // have to back coins of USDM.
         self.open_coins(coins)?;
         self.bond(bond.as_ref(), coins).await?;
-        let pools = self.pools(&file.pools).await?;
+        let lp_recipient = lp_recipient.as_deref().map(resolve).transpose()?;
+        let pools = self.pools(&file.pools, lp_recipient.as_deref()).await?;
         for sources in postponed {
             self.source(&sources, resolve, &pools)?;
         }
@@ -86,6 +84,7 @@ impl SetupPlanner<'_> {
         self.launch(file, &pools).await?;
         self.boosted(&file.boosted).await?;
         self.collateral(&file.collateral).await?;
+        self.loss_reserve(loss_reserve.as_deref()).await?;
         if let Some(dao) = &file.hand_over {
             let config: Option<governance::ConfigResponse> =
                 self.query(dao, &governance::QueryMsg::Config {}).await?;
@@ -157,17 +156,43 @@ impl SetupPlanner<'_> {
         self.decide("treasury", "set up", detail, &message)
     }
 
-    /// Funds the reserve, if it is empty and has never paid anything.
-    async fn reserve(&mut self, amount: Option<&str>) -> Result<()> {
+    /// Tops the reserve up to `amount`, but does not replace XMS that it has paid out.
+    async fn reserve(&mut self, amount: Option<&str>, dao: &str) -> Result<()> {
         let Some(amount) = amount else {
             return Ok(());
         };
-        let funded =
-            |answer: treasury::SolvencyResponse| !answer.reserve.is_zero() || !answer.redeemed.is_zero();
-        if self.solvency().await?.is_some_and(funded) {
-            return Ok(());
+        let funded = match self.solvency().await? {
+            None => Uint128::zero(),
+            Some(solvency) if self.may_have_paid(&solvency, dao).await? => return Ok(()),
+            Some(solvency) => solvency.reserve,
+        };
+        self.top_up(
+            "treasury",
+            amount,
+            funded,
+            "fund the redemption reserve with",
+            &Cw20HookMsg::FundReserve {},
+        )
+    }
+
+    /// Whether XMS may have left the reserve: in a redemption or an exit, for a position, or by a proposal.
+    async fn may_have_paid(&self, solvency: &treasury::SolvencyResponse, dao: &str) -> Result<bool> {
+        if !solvency.redeemed.is_zero() {
+            return Ok(true);
         }
-        self.send_tokens("treasury", amount, "fund the redemption reserve with", &Cw20HookMsg::FundReserve {})
+        // An empty reserve counts as never funded.
+        if solvency.reserve.is_zero() {
+            return Ok(false);
+        }
+        let positions: Option<treasury::PositionsResponse> =
+            self.query("treasury", &treasury::QueryMsg::Positions {}).await?;
+        let dao: Option<governance::ConfigResponse> = match self.addresses.contains_key(dao) {
+            true => self.query(dao, &governance::QueryMsg::Config {}).await?,
+            false => None,
+        };
+        Ok(!solvency.claimed.is_zero()
+            || positions.iter().flat_map(|all| &all.positions).any(|entry| !entry.position.lp.is_zero())
+            || dao.is_some_and(|dao| dao.proposals > 0))
     }
 
     /// Tops the treasury's surplus up to `amount`, provided that no USDM has ever been minted.
@@ -223,215 +248,6 @@ impl SetupPlanner<'_> {
         self.query("treasury", &treasury::QueryMsg::Solvency {}).await
     }
 
-    /// Creates missing pools in the order of the file and provides their first liquidity. Ids are assigned in
-    /// order, so if someone else creates a pool in the meantime, the whole transaction fails and the next run
-    /// makes a new plan.
-    async fn pools(&mut self, specs: &[PoolSpec]) -> Result<Pools> {
-        let mut ids = Pools::new();
-        if specs.is_empty() {
-            return Ok(ids);
-        }
-        let swap = self.address("swap")?;
-        let mut known = vec![];
-        let mut natives = BTreeSet::new();
-        if !self.new.contains("swap") {
-            known = list::pools(self.chain, &swap).await?;
-            let after = |last: Option<&String>| swap::QueryMsg::Natives {
-                start_after: last.cloned(),
-                limit: list::PAGE,
-            };
-            let denoms =
-                |page: swap::NativesResponse| page.natives.into_iter().map(|one| one.denom).collect();
-            natives.extend(self.chain.list(&swap, after, denoms).await?);
-        }
-        let mut next = u32::try_from(known.len()).unwrap_or(u32::MAX);
-        for spec in specs {
-            let assets: Vec<&Asset> =
-                spec.assets.iter().map(|name| Ok(find_asset(name, self.assets)?)).collect::<Result<_>>()?;
-            let list: Vec<AssetUnchecked> = assets.iter().map(|asset| AssetUnchecked::from(*asset)).collect();
-            let found = known.iter().find(|pool| {
-                let stable = matches!(pool.kind, swap::PoolKind::Stable { .. });
-                let own = pool.assets.iter().map(|entry| AssetUnchecked::from(entry.asset.clone()));
-                stable == spec.amplification.is_some() && own.eq(list.iter().cloned())
-            });
-            let (id, empty) = match found {
-                Some(pool) => {
-                    self.amplification(spec, pool).await?;
-                    if pool.lp_supply.is_zero() {
-                        self.reserve_pool(spec, pool.pool, false).await?;
-                    }
-                    (pool.pool, pool.lp_supply.is_zero())
-                }
-                None => {
-                    for asset in assets.iter().filter(|asset| asset.cw20_address().is_none()) {
-                        if natives.insert(asset.base.clone()) {
-                            let (denom, decimals) = (asset.base.clone(), decimals_u8(asset)?);
-                            let detail = format!("register {} with {decimals} decimals", asset.symbol);
-                            let message = swap::ExecuteMsg::RegisterNative { denom, decimals };
-                            self.decide("swap", "set up", detail, &message)?;
-                        }
-                    }
-                    let (pool, kind) = match spec.amplification {
-                        Some(amplification) => (swap::NewPool::Stable { amplification }, "stable pool"),
-                        None => (swap::NewPool::ConstantProduct {}, "pool"),
-                    };
-                    let message = swap::ExecuteMsg::CreatePool { pool, assets: list.clone() };
-                    if self.owners.owner_of("swap") != Authority::Deployer {
-                        self.decide("swap", "set up", format!("create {kind} {}", spec.name()), &message)?;
-                        ids.insert(spec.name(), None);
-                        continue;
-                    }
-                    next = next.saturating_add(1);
-                    let detail = format!("create {kind} {next}, {}", spec.name());
-                    self.decide("swap", "set up", detail, &message)?;
-                    self.reserve_pool(spec, next, true).await?;
-                    (next, true)
-                }
-            };
-            ids.insert(spec.name(), Some(id));
-            if empty && !spec.seed.is_empty() {
-                self.seed(&swap, id, &list, &spec.seed)?;
-            }
-        }
-        Ok(ids)
-    }
-
-    async fn amplification(&mut self, spec: &PoolSpec, pool: &swap::PoolResponse) -> Result<()> {
-        let (Some(expected), swap::PoolKind::Stable { ramp, .. }) = (spec.amplification, &pool.kind) else {
-            return Ok(());
-        };
-        // During a ramp, compare with its target.
-        let current = ramp.to / 100;
-        if current == expected && ramp.to.is_multiple_of(100) {
-            return Ok(());
-        }
-        let mut end = self.chain.status().await?.block_time.saturating_add(RAMP_DURATION);
-        if self.owners.owner_of("swap") == Authority::Dao {
-            let config: Option<governance::ConfigResponse> =
-                self.query("governance", &governance::QueryMsg::Config {}).await?;
-            let params = config.map(|config| config.params);
-            end = params
-                .iter()
-                .flat_map(|params| [params.delay, params.voting, params.timelock, params.grace])
-                .fold(end, u64::saturating_add);
-        }
-        // A single change can at most double or halve it.
-        let target = expected.clamp(current.div_ceil(2), current.saturating_mul(2));
-        let detail =
-            format!("the amplification of pool {} is {current}, the file says {expected}", pool.pool);
-        let message = swap::ExecuteMsg::RampAmplification { pool: pool.pool, target, end };
-        self.decide("swap", "change", detail, &message)
-    }
-
-    fn seed(&mut self, swap: &str, pool: u32, list: &[AssetUnchecked], seed: &[String]) -> Result<()> {
-        let amounts: Vec<Amount> =
-            seed.iter().map(|text| Ok(Amount::parse(text, self.assets)?)).collect::<Result<_>>()?;
-        if !amounts.iter().map(|amount| AssetUnchecked::from(&amount.asset)).eq(list.iter().cloned()) {
-            let wrong = format!("seed {} is not in the order of the pool's assets", seed.join(", "));
-            return Err(Error::Config(wrong));
-        }
-        for (message, detail, contract) in
-            provide_messages(self.deployer, swap, pool, &amounts, Uint128::one(), NO_DEADLINE)?
-        {
-            self.changes.push(contract, detail, message);
-        }
-        self.spending.extend(amounts);
-        Ok(())
-    }
-
-    /// Allows treasury liquidity in pools.
-    async fn positions(&mut self, specs: &[PoolSpec], pools: &Pools) -> Result<()> {
-        let expected: Vec<(&PoolSpec, &PositionSpec)> =
-            specs.iter().filter_map(|spec| Some((spec, spec.position.as_ref()?))).collect();
-        if expected.is_empty() {
-            return Ok(());
-        }
-        let answer: Option<treasury::PositionsResponse> =
-            self.query("treasury", &treasury::QueryMsg::Positions {}).await?;
-        let existing: Vec<treasury::Position> =
-            answer.into_iter().flat_map(|answer| answer.positions).map(|entry| entry.position).collect();
-        for (spec, PositionSpec { kind, cap_usd }) in expected {
-            let Some(pool) = id_of(pools, &spec.name())? else {
-                let detail = format!("treasury liquidity in {}", spec.name());
-                self.changes.wait("treasury", &detail, "the pool exists");
-                continue;
-            };
-            let cap = Uint128::from(*cap_usd).saturating_mul(MICRO_USD);
-            match existing.iter().find(|position| position.pool == pool) {
-                Some(current) if current.kind != *kind => {
-                    let detail = format!("the treasury's position in pool {pool} is of a different kind");
-                    self.changes.decide(&Authority::Nobody, "change", "treasury", detail, None);
-                }
-                Some(current) if current.cap == cap => {}
-                Some(current) => {
-                    let held = decimal_text(current.cap, 6);
-                    let detail = format!(
-                        "the cap of the treasury's position in pool {pool} is {held} USD, the file says {cap_usd}"
-                    );
-                    let message =
-                        treasury::ExecuteMsg::UpdatePosition { pool, cap: Some(cap), exit_only: None };
-                    self.decide("treasury", "change", detail, &message)?;
-                }
-                None => {
-                    let (swap, kind) = (self.address("swap")?, *kind);
-                    let detail = format!("allow a treasury position of up to {cap_usd} USD in pool {pool}");
-                    let message = treasury::ExecuteMsg::RegisterPosition { swap, pool, kind, cap };
-                    self.decide("treasury", "set up", detail, &message)?;
-                }
-            }
-        }
-        Ok(())
-    }
-
-    /// Sets the routes by which fees are converted to XMS.
-    async fn routes(&mut self, specs: &[RouteSpec], pools: &[PoolSpec], ids: &Pools) -> Result<()> {
-        if specs.is_empty() {
-            return Ok(());
-        }
-        let answer: Option<collector::RoutesResponse> =
-            self.query("collector", &collector::QueryMsg::Routes {}).await?;
-        let existing: BTreeMap<AssetUnchecked, Vec<swap::Hop>> = answer
-            .into_iter()
-            .flat_map(|answer| answer.routes)
-            .map(|entry| (entry.asset.into(), entry.route))
-            .collect();
-        for RouteSpec { assets } in specs {
-            let Some(first) = assets.first() else {
-                return Err(Error::Config("a route has no assets".into()));
-            };
-            let asset = self.asset(first)?;
-            let mut route = Some(vec![]);
-            for step in assets.windows(2) {
-                let through = pools.iter().find(|pool| step.iter().all(|asset| pool.assets.contains(asset)));
-                let through = through.ok_or_else(|| {
-                    Error::Config(format!(
-                        "route {}: no pool in the file has both {}",
-                        assets.join(" "),
-                        step.join(" and ")
-                    ))
-                })?;
-                let ask = step.last().map_or(Ok(asset.clone()), |name| self.asset(name))?;
-                let hop = id_of(ids, &through.name())?.map(|pool| swap::Hop { pool, ask });
-                route = route.zip(hop).map(|(route, hop)| [route, vec![hop]].concat());
-            }
-            let detail = format!("convert fees to XMS: {}", assets.join(" → "));
-            let Some(route) = route else {
-                self.changes.wait("collector", &detail, "its pools exist");
-                continue;
-            };
-            let (action, detail) = match existing.get(&asset) {
-                Some(current) if *current == route => continue,
-                Some(_) => {
-                    ("change", format!("the route of {first} differs from the file, {}", assets.join(" → ")))
-                }
-                None => ("set up", detail),
-            };
-            let message = collector::ExecuteMsg::SetRoute { asset, route: Some(route) };
-            self.decide("collector", action, detail, &message)?;
-        }
-        Ok(())
-    }
-
     /// Funds the planned emission, if that has not been done.
     async fn emission(&mut self, amount: Option<&str>) -> Result<()> {
         let Some(amount) = amount else {
@@ -469,6 +285,20 @@ impl SetupPlanner<'_> {
 
     fn send_tokens(&mut self, name: &str, amount: &str, detail: &str, hook: &impl Serialize) -> Result<()> {
         self.send_amount(name, Amount::parse(amount, self.assets)?, detail, hook)
+    }
+
+    /// Sends what `funded` lacks of `amount`. Anyone can fund a contract, so a gift must not pass for the whole.
+    fn top_up(
+        &mut self,
+        name: &str,
+        amount: &str,
+        funded: Uint128,
+        detail: &str,
+        hook: &impl Serialize,
+    ) -> Result<()> {
+        let mut amount = Amount::parse(amount, self.assets)?;
+        amount.value = amount.value.saturating_sub(funded);
+        if amount.value.is_zero() { Ok(()) } else { self.send_amount(name, amount, detail, hook) }
     }
 
     fn send_amount(&mut self, name: &str, amount: Amount, detail: &str, hook: &impl Serialize) -> Result<()> {
@@ -527,39 +357,6 @@ impl SetupPlanner<'_> {
 fn id_of(pools: &Pools, name: &str) -> Result<Option<u32>> {
     let found = pools.get(name).copied();
     found.ok_or_else(|| Error::Config(format!("the deployment file has no pool {name:?}")))
-}
-
-/// Messages that provide liquidity, with amounts in the order of the pool's assets: an allowance for each
-/// cw20 token, then the deposit. Each comes with a description and the name of the contract that it is about.
-pub fn provide_messages(
-    sender: &str,
-    swap: &str,
-    pool: u32,
-    amounts: &[Amount],
-    min_lp: Uint128,
-    deadline: u64,
-) -> Result<Vec<(Any, String, &'static str)>> {
-    let mut messages = vec![];
-    let mut funds = vec![];
-    for amount in amounts.iter().filter(|amount| !amount.value.is_zero()) {
-        match amount.asset.cw20_address() {
-            None => funds.push(native(amount)?),
-            Some(token) => {
-                let (spender, value) = (swap.to_string(), amount.value);
-                // Without an expiry, that of an earlier allowance would apply, which may have passed.
-                let expires = Some(cw20::Expiration::Never {});
-                let increase = Cw20ExecuteMsg::IncreaseAllowance { spender, amount: value, expires };
-                let message = message::execute(sender, token, &increase, vec![])?;
-                messages.push((message, format!("allow the swap contract to spend {amount}"), "swap"));
-            }
-        }
-    }
-    let texts: Vec<String> = amounts.iter().map(Amount::to_string).collect();
-    let amounts = amounts.iter().map(|amount| amount.value).collect();
-    let provide = swap::ExecuteMsg::Provide { pool, amounts, min_lp, deadline, recipient: None };
-    let message = message::execute(sender, swap, &provide, funds)?;
-    messages.push((message, format!("provide {} to pool {pool}", texts.join(" and ")), "swap"));
-    Ok(messages)
 }
 
 fn native(amount: &Amount) -> Result<Coin> {

@@ -1,14 +1,14 @@
-//! Plans loan collateral and membership boosts.
+//! Plans the loans' collateral and loss reserve, and membership boosts.
 
 use cosmwasm_std::Uint128;
-use mars_types::fixed_income::{self, CollateralResponse};
+use mars_types::fixed_income::{self, CollateralResponse, ReserveResponse};
 use mars_types::{AssetUnchecked, membership, staking};
 use serde_json::Value;
 
 use super::SetupPlanner;
-use crate::Result;
 use crate::amount::Amount;
 use crate::deploy::file::CollateralSpec;
+use crate::{Error, Result};
 
 const MEMBERSHIP: &str = "membership";
 const FIXED_INCOME: &str = "fixed-income";
@@ -40,6 +40,21 @@ impl SetupPlanner<'_> {
             self.decide(MEMBERSHIP, "set up", detail, &message)?;
         }
         Ok(())
+    }
+
+    /// Tops the gifts to the loss reserve up to `amount`. What it has paid for bad loans is not replaced.
+    pub(super) async fn loss_reserve(&mut self, amount: Option<&str>) -> Result<()> {
+        let Some(amount) = amount else {
+            return Ok(());
+        };
+        if Amount::parse(amount, self.assets)?.asset.cw20_address() != Some(self.address("usdm")?.as_str()) {
+            return Err(Error::Config(format!("loss_reserve is {amount}, but must be an amount of USDM")));
+        }
+        let reserve: Option<ReserveResponse> =
+            self.query(FIXED_INCOME, &fixed_income::QueryMsg::Reserve {}).await?;
+        let funded = reserve.map_or(Uint128::zero(), |reserve| reserve.funded);
+        let hook = fixed_income::Cw20HookMsg::Fund { date: None };
+        self.top_up(FIXED_INCOME, amount, funded, "fund the loss reserve with", &hook)
     }
 
     /// Accepts assets of the treasury as collateral of loans.

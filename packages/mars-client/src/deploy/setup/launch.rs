@@ -8,6 +8,7 @@ use serde_json::json;
 
 use super::{Pools, SetupPlanner, id_of};
 use crate::Result;
+use crate::deploy::changes::Authority;
 use crate::deploy::file::{Deployment, PoolSpec, RewardsSpec};
 
 const GENESIS: &str = "genesis";
@@ -63,19 +64,26 @@ impl SetupPlanner<'_> {
         };
         let known: Option<incentives::PoolsResponse> =
             self.query(INCENTIVES, &incentives::QueryMsg::Pools {}).await?;
-        let (mut without_mining, mut without_trades) = (true, true);
-        if let Some(known) = known {
-            without_mining =
-                known.spare.is_zero() && known.pools.iter().all(|pool| pool.stream.total.is_zero());
-            without_trades = known.trades.is_zero() && known.granted.is_zero();
-        }
-        for (amount, purpose, missing, detail) in [
-            (mining, incentives::Purpose::Mining, without_mining, "fund liquidity rewards with"),
-            (trades, incentives::Purpose::Trades, without_trades, "fund trading rewards with"),
+        let (for_mining, for_trades) = match known {
+            None => (Some(Uint128::zero()), Some(Uint128::zero())),
+            // Pools are listed in the same transaction as the funding, so anything before that is a gift.
+            Some(known)
+                if known.pools.is_empty() && self.owners.owner_of(INCENTIVES) == Authority::Deployer =>
+            {
+                (Some(known.spare), Some(known.trades))
+            }
+            Some(known) => (
+                (known.spare.is_zero() && known.pools.iter().all(|pool| pool.stream.total.is_zero()))
+                    .then(Uint128::zero),
+                (known.trades.is_zero() && known.granted.is_zero()).then(Uint128::zero),
+            ),
+        };
+        for (amount, purpose, funded, detail) in [
+            (mining, incentives::Purpose::Mining, for_mining, "fund liquidity rewards with"),
+            (trades, incentives::Purpose::Trades, for_trades, "fund trading rewards with"),
         ] {
-            if missing {
-                let hook = incentives::Cw20HookMsg::Fund { purpose };
-                self.send_tokens(INCENTIVES, amount, detail, &hook)?;
+            if let Some(funded) = funded {
+                self.top_up(INCENTIVES, amount, funded, detail, &incentives::Cw20HookMsg::Fund { purpose })?;
             }
         }
         Ok(())
