@@ -1,60 +1,40 @@
 //! The command line of the Mars protocol: parses arguments, calls `mars-client` and prints the results.
 
-mod app;
-mod args;
-mod balance;
-mod built_in;
-mod campaigns;
-mod cmd;
+mod account;
+mod cli;
 mod context;
-mod controls;
+mod contracts;
+mod cosmos;
 mod describe;
-mod exits;
-mod explain;
 mod failure;
-mod figures;
-mod gifts;
 mod input;
-mod mars_chain;
-mod origin;
-mod outdated;
+mod local;
+mod operate;
 mod output;
-mod pools;
-mod ports;
-mod proposals;
-mod refusal;
-mod render;
-mod reports;
-mod shop_name;
-mod signal;
 mod submit;
-mod switches;
-mod terms;
-mod test_accounts;
 mod tx_file;
-mod wasm_check;
 
 use std::process::ExitCode;
 
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{CommandFactory, Parser};
 
-use crate::args::Cli;
+use crate::cli::Cli;
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::output::{OutputFormat, Style};
 
 /// Runs the command that the arguments of this process name. `app_files` are those of the web app.
 #[tokio::main]
-pub async fn run(app_files: app::AppFiles) -> ExitCode {
-    app::provide(app_files);
-    cmd::completions::complete_shell_request();
+pub async fn run(app_files: local::app::AppFiles) -> ExitCode {
+    local::app::provide(app_files);
+    cli::completions::complete_shell_request();
     let cli = match Cli::try_parse() {
         Ok(cli) => cli,
         Err(e) => return print_clap_error(&without_globals(e)),
     };
     let (style, globals) = (cli.globals.style(), cli.globals.clone());
-    let failure = match cmd::run(cli).await {
+    let failure = match cli::run(cli).await {
         Ok(shown) => match shown.print(style) {
             Ok(()) => return ExitCode::SUCCESS,
             // The reader closed the pipe, like `head`.

@@ -12,9 +12,9 @@ use mars_client::{Error, listed_assets};
 use mars_types::AssetUnchecked;
 use mars_types::asset::AssetBase;
 
-use crate::context::Context;
+use super::Context;
 use crate::failure::Failure;
-use crate::figures::{decimal, grouped};
+use crate::output::figures::{decimal, grouped};
 
 type Result<T, E = Failure> = std::result::Result<T, E>;
 

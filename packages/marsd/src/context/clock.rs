@@ -3,10 +3,10 @@
 use mars_client::Error;
 use mars_types::swap::{ObserveResponse, QueryMsg};
 
-use crate::context::Context;
-use crate::context::names::SWAP;
-use crate::controls::DevClient;
+use super::Context;
+use super::names::SWAP;
 use crate::failure::Failure;
+use crate::local::controls::DevClient;
 
 impl Context {
     /// The time that contracts see now, in seconds since 1970. Deadlines count from it, because the latest block

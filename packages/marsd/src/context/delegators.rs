@@ -3,7 +3,7 @@
 use mars_client::delegator;
 use mars_types::Contract;
 
-use crate::context::Context;
+use super::Context;
 use crate::failure::Failure;
 
 impl Context {

@@ -5,8 +5,7 @@ mod clock;
 mod delegators;
 pub mod names;
 
-use std::io;
-use std::io::{IsTerminal, Write};
+use std::io::{self, IsTerminal, Write};
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
@@ -18,9 +17,9 @@ use mars_client::{AccountId, Error, http};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::args::Globals;
+use crate::cli::Globals;
+use crate::contracts::standard::outdated;
 use crate::failure::Failure;
-use crate::outdated;
 use crate::output::{OutputFormat, Style, escape_control, say};
 
 type Result<T, E = Failure> = std::result::Result<T, E>;

@@ -3,8 +3,8 @@
 use super::messages::describe_all;
 use super::{Description, Facts, Settings};
 use crate::context::Context;
+use crate::contracts::gov::open::open_proposals;
 use crate::failure::Failure;
-use crate::proposals::open_proposals;
 
 /// Adds the warnings to the descriptions of a proposal. `own` is its id, if it has been submitted.
 pub async fn warn(

@@ -12,7 +12,7 @@ use super::text::{quoted, raw};
 use super::values::{coins, leaves, leaves_in, word};
 use super::{Description, Facts, Settings};
 use crate::context::Context;
-use crate::gifts::lost_in;
+use crate::submit::gifts::lost_in;
 
 pub(super) fn describe_all(context: &Context, facts: &mut Facts, messages: &[CosmosMsg]) -> Vec<Description> {
     let mut writer = Writer { context, facts, notes: Description::default() };

@@ -25,13 +25,12 @@ use mars_types::governance::ProposalResponse;
 use mars_types::payments::{Merchant, MerchantResponse, QueryMsg};
 use mars_types::{AssetUnchecked, delegator};
 
-pub use text::quoted;
-
+use self::messages::describe_all;
 use crate::context::Context;
 use crate::context::names::PAYMENTS;
+use crate::contracts::gov::open::is_open;
 use crate::failure::Failure;
-use crate::proposals::is_open;
-use messages::describe_all;
+pub use text::quoted;
 
 /// What a message does.
 #[derive(Debug, Default)]

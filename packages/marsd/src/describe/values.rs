@@ -10,7 +10,7 @@ use super::text::quoted;
 use super::units::unit;
 use crate::context::Context;
 use crate::context::assets::amount_text;
-use crate::figures::{decimal, exact_span, lp_text, percent, usd, utc};
+use crate::output::figures::{decimal, exact_span, lp_text, percent, usd, utc};
 
 /// How a field without a value is shown.
 pub const NONE: &str = "none";

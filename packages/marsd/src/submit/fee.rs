@@ -8,7 +8,7 @@ use mars_client::network::GasPrice;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::tx::{FeeChoice, Gas, Signer, TxOptions};
 
-use crate::args::tx::TxFlags;
+use super::flags::TxFlags;
 use crate::context::Context;
 use crate::failure::Failure;
 

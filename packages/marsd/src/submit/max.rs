@@ -6,8 +6,8 @@ use mars_client::coins::Lookup;
 use mars_types::AssetUnchecked;
 
 use super::fee::{Fees, Shortage};
+use super::flags::{TxArgs, TxFlags};
 use super::{Draft, submit};
-use crate::args::tx::{TxArgs, TxFlags};
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 

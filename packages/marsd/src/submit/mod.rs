@@ -1,11 +1,11 @@
 //! Submits transactions: simulation, confirmation, signing and receipt.
 
 mod fee;
+pub mod flags;
+pub mod gifts;
 pub mod max;
 pub mod payment;
 mod plan;
-pub mod roles;
-pub mod schedule;
 pub mod simulated;
 
 use cosmwasm_std::{Uint128, to_json_binary};
@@ -20,18 +20,17 @@ use mars_client::{AccountId, Any, Error, message};
 use serde::Serialize;
 use serde_json::Value;
 
+use self::flags::{GasFlag, TxArgs, TxFlags};
 use self::plan::Plan;
-use crate::args::tx::terms::Terms;
-use crate::args::tx::{GasFlag, TxArgs, TxFlags};
 use crate::context::Context;
-use crate::controls::impersonated;
-use crate::failure::Failure;
-use crate::failure::Outcome;
-use crate::outdated;
+use crate::contracts::standard::outdated;
+use crate::failure::{Failure, Outcome};
+use crate::input::terms::Terms;
+use crate::local::controls::impersonated;
+use crate::operate::pauses::show::switched;
+use crate::output::tx::{accepted, preview, report_progress, with_receipt};
 use crate::output::{Output, Style};
-use crate::render::switches::switched;
-use crate::render::tx::{accepted, preview, report_progress, with_receipt};
-use crate::render::tx_file::explained;
+use crate::tx_file::show::explained;
 use crate::tx_file::{self, TxFile};
 
 impl TxArgs {

@@ -4,11 +4,11 @@ use mars_client::message;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use serde::Serialize;
 
-use crate::args::tx::TxArgs;
+use super::flags::TxArgs;
+use super::{Draft, Receipt, send_token, submit};
 use crate::context::Context;
 use crate::context::assets::of_token;
 use crate::failure::{Failure, Outcome};
-use crate::submit::{Draft, Receipt, send_token, submit};
 
 /// Sends XMS to the contract called `contract`.
 pub async fn send_xms(

@@ -8,7 +8,7 @@ use mars_client::{AccountId, Any, authz};
 use mars_types::AssetUnchecked;
 
 use super::fee::{Choice, Fees};
-use crate::args::tx::{GasFlag, TxFlags};
+use super::flags::{GasFlag, TxFlags};
 use crate::context::Context;
 use crate::failure::Failure;
 

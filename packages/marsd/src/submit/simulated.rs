@@ -5,11 +5,11 @@ use mars_types::Simulation;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::args::tx::TxArgs;
+use super::flags::TxArgs;
+use super::{Draft, Receipt, submit};
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
-use crate::submit::{Draft, Receipt, submit};
 
 /// A message, and the question what would come of it.
 pub struct Asked<Q, M> {

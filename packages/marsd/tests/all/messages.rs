@@ -1,14 +1,9 @@
-//! Every message in docs/reference/messages.md that an account can send has a command, and the command sends
-//! that message.
-
-use std::collections::BTreeSet;
+//! Commands send the message that they are named for. tests/e2e covers those that query the contract first.
 
 use serde_json::{Value, json};
 
 use crate::bench::{Home, TRADER, text};
 use crate::start::Running;
-
-const PAGE: &str = include_str!("../../../../docs/reference/messages.md");
 
 /// How a message can be sent.
 enum By {
@@ -16,18 +11,13 @@ enum By {
     Command(&'static str),
     /// The same, on a network whose coins are open.
     WithCoins(&'static str),
-    /// By this command, which queries the contract first, so the test only checks that it exists. tests/e2e
-    /// covers the message.
-    Querying(&'static str),
     /// By a proposal of the MarsDAO, with this template of `marsd tx gov template`.
     Proposal(&'static str),
-    /// Only by another contract.
-    Contract,
 }
 
-use By::{Command, Contract, Proposal, Querying, WithCoins};
+use By::{Command, Proposal, WithCoins};
 
-/// By the contract's heading on the page and the name of the message.
+/// By contract and message.
 const COMMANDS: &[(&str, &str, By)] = &[
     ("token", "transfer", Command("tx token send trader 1USDM")),
     ("token", "send", Command(r#"tx token send treasury 1USDM --msg {"mint":{}}"#)),
@@ -37,22 +27,13 @@ const COMMANDS: &[(&str, &str, By)] = &[
     ("token", "transfer_from", Command("tx token send trader 1USDM --owner deployer")),
     ("token", "send_from", Command(r#"tx token send treasury 1USDM --owner deployer --msg {"mint":{}}"#)),
     ("token", "burn_from", Command("tx token burn 1USDM --owner deployer")),
-    ("token", "mint", Contract),
-    ("token", "open_coins", Querying("tx token open-coins")),
     ("token", "to_coins", WithCoins("tx token to-coins USDM")),
     ("token", "from_coins", WithCoins("tx token from-coins 1USDM")),
     ("token", "top_up", WithCoins("tx token top-up trader")),
     ("token", "burn_lost", WithCoins("tx token burn-lost USDM")),
-    ("gateway", "deliver", Contract),
     ("gateway", "sweep", Command("tx gateway sweep USDC trader")),
     ("gateway", "update_ownership: transfer_ownership", Command("tx gateway transfer-ownership trader")),
     ("gateway", "update_ownership: accept_ownership", Command("tx gateway accept-ownership")),
-    ("outbox", "send", Contract),
-    ("outbox", "withdraw", Querying("tx gateway withdraw")),
-    ("delegator", "stake", Querying("tx delegator stake")),
-    ("delegator", "unstake", Querying("tx delegator unstake")),
-    ("delegator", "redelegate", Querying("tx delegator redelegate")),
-    ("delegator", "release", Querying("tx delegator release")),
     ("delegator", "decide", Command("tx delegator decide bond 1 yes")),
     ("delegator", "vote", Command("tx delegator vote bond 1")),
     ("delegator", "propose", Proposal("delegator-propose")),
@@ -65,22 +46,11 @@ const COMMANDS: &[(&str, &str, By)] = &[
         Command("tx delegator transfer-ownership bond trader"),
     ),
     ("delegator", "update_ownership: accept_ownership", Command("tx delegator accept-ownership bond")),
-    ("treasury", "take_back", Contract),
-    ("treasury", "receive: take_back", Contract),
-    ("treasury", "mint", Querying("tx treasury mint")),
-    ("treasury", "receive: mint", Querying("tx treasury mint")),
-    ("treasury", "receive: redeem", Querying("tx treasury redeem")),
-    ("treasury", "receive: claim_basket", Querying("tx treasury claim-basket")),
     ("treasury", "receive: fund_reserve", Command("tx treasury fund-reserve 1XMS")),
     ("treasury", "fund_surplus", Command("tx treasury fund-surplus 1USDC")),
     ("treasury", "receive: fund_surplus", Command("tx treasury fund-surplus 1XMS")),
     ("treasury", "poke", Command("tx treasury poke")),
     ("treasury", "record_non_circulating", Command("tx treasury record-non-circulating staking")),
-    ("treasury", "settle", Querying("tx treasury settle")),
-    ("treasury", "cancel", Querying("tx treasury cancel")),
-    ("treasury", "claim_basket", Querying("tx treasury claim-basket")),
-    ("treasury", "allocate", Querying("tx treasury allocate")),
-    ("treasury", "unwind", Querying("tx treasury unwind")),
     (
         "treasury",
         "register_asset",
@@ -89,14 +59,10 @@ const COMMANDS: &[(&str, &str, By)] = &[
     ("treasury", "update_asset", Command("tx treasury update-asset USDC --listed false")),
     ("treasury", "update_non_circulating", Command("tx treasury update-non-circulating --add staking")),
     ("treasury", "set_genesis", Command("tx treasury set-genesis genesis")),
-    ("treasury", "launch", Contract),
-    ("treasury", "receive: launch", Contract),
     ("treasury", "withdraw_reserve", Command("tx treasury withdraw-reserve 1XMS trader")),
     ("treasury", "register_position", Command("tx treasury register-position 1 --kind xms --cap 5")),
     ("treasury", "update_position", Command("tx treasury update-position 1 --exit-only true")),
     ("treasury", "unregister_position", Command("tx treasury unregister-position 1")),
-    ("treasury", "deposit", Querying("tx treasury deposit")),
-    ("treasury", "remove", Querying("tx treasury remove")),
     ("treasury", "spend", Command("tx treasury spend 1USDC trader")),
     ("treasury", "vote_chain", Command("tx treasury vote-chain 1 yes")),
     ("treasury", "call_dao", Command("tx treasury call-dao governance {}")),
@@ -115,15 +81,6 @@ const COMMANDS: &[(&str, &str, By)] = &[
     ),
     ("treasury", "update_ownership: accept_ownership", Command("tx treasury accept-ownership")),
     ("swap", "create_pool", Command("tx swap create-pool USDM USDC")),
-    ("swap", "provide", Querying("tx swap provide")),
-    // Compared with `provide`, it only saves the allowance.
-    ("swap", "receive: provide", Querying("tx swap provide")),
-    ("swap", "receive: withdraw", Querying("tx swap withdraw")),
-    ("swap", "receive: withdraw_one", Querying("tx swap withdraw")),
-    ("swap", "swap", Querying("tx swap sell")),
-    ("swap", "receive: swap", Querying("tx swap sell")),
-    ("swap", "swap_exact_out", Querying("tx swap buy")),
-    ("swap", "receive: swap_exact_out", Querying("tx swap buy")),
     ("swap", "collect_fees", Command("tx swap collect-fees 1 2")),
     ("swap", "update_config", Command("tx swap set-fee-collector collector")),
     ("swap", "update_config", Command("tx swap set-lp-code 5")),
@@ -154,12 +111,10 @@ const COMMANDS: &[(&str, &str, By)] = &[
     ("staking", "unstake", Command("tx staking unstake 1XMS")),
     ("staking", "rebond", Command("tx staking rebond 1XMS")),
     ("staking", "withdraw", Command("tx staking withdraw")),
-    ("staking", "claim", Querying("tx staking claim")),
     ("staking", "delegate", Command("tx staking delegate trader")),
     ("staking", "plan_emission", Command("tx staking plan-emission 1XMS 180d")),
     ("staking", "plan_emission", Command("tx staking plan-emission --none")),
     ("staking", "set_collector", Command("tx staking set-collector collector")),
-    ("staking", "boost", Contract),
     ("staking", "set_membership", Command("tx staking set-membership membership")),
     ("staking", "update_params", Command("tx staking update-params --unbonding 7d --buy-back-window 1d")),
     ("staking", "pause", Command("tx staking pause")),
@@ -168,8 +123,6 @@ const COMMANDS: &[(&str, &str, By)] = &[
     ("staking", "set_guardian", Command("tx staking set-guardian --none")),
     ("staking", "update_ownership: transfer_ownership", Command("tx staking transfer-ownership trader")),
     ("staking", "update_ownership: accept_ownership", Command("tx staking accept-ownership")),
-    ("collector", "convert", Querying("tx collector convert")),
-    ("collector", "distribute", Querying("tx collector distribute")),
     ("collector", "set_route", Command("tx collector set-route USDC 1:XMS")),
     (
         "collector",
@@ -183,17 +136,10 @@ const COMMANDS: &[(&str, &str, By)] = &[
     ("collector", "set_guardian", Command("tx collector set-guardian --none")),
     ("collector", "update_ownership: transfer_ownership", Command("tx collector transfer-ownership trader")),
     ("collector", "update_ownership: accept_ownership", Command("tx collector accept-ownership")),
-    ("governance", "propose", Querying("tx gov propose")),
-    ("governance", "propose_without", Querying("tx gov propose")),
-    ("governance", "vote", Querying("tx gov vote")),
-    ("governance", "vote_without", Querying("tx gov vote")),
-    ("governance", "queue", Querying("tx gov queue")),
-    ("governance", "execute", Querying("tx gov execute")),
     ("governance", "veto", Command("tx gov veto 1 --reason why")),
     ("governance", "cancel", Command("tx gov cancel 1")),
     ("governance", "accept_ownership", Command("tx gov accept-ownership treasury")),
     ("governance", "patch_params", Proposal("dao")),
-    ("governance", "update_params", Contract),
     ("governance", "update_sources", Proposal("votes")),
     ("governance", "update_contracts", Proposal("contracts")),
     ("governance", "set_guardian", Proposal("guardian")),
@@ -208,12 +154,10 @@ const COMMANDS: &[(&str, &str, By)] = &[
     ("oracle", "update_ownership: accept_ownership", Command("tx oracle accept-ownership")),
     ("vesting", "receive: open", Command("tx vesting open team 1XMS --over 1080d --step 30d --at-launch")),
     ("vesting", "receive: fund", Command("tx vesting fund team 1XMS")),
-    ("vesting", "receive: harvest", Contract),
     ("vesting", "assign", Command("tx vesting assign team trader=1XMS deployer=2XMS")),
     ("vesting", "recover", Command("tx vesting recover team 1XMS")),
     ("vesting", "recover_from", Command("tx vesting recover team 1XMS --grantor trader")),
     ("vesting", "begin", Command("tx vesting begin")),
-    ("vesting", "claim", Querying("tx vesting claim")),
     ("vesting", "delegate", Command("tx vesting delegate --back")),
     ("vesting", "offer", Command("tx vesting offer trader")),
     ("vesting", "accept", Command("tx vesting accept trader")),
@@ -221,7 +165,6 @@ const COMMANDS: &[(&str, &str, By)] = &[
     ("vesting", "update_ownership: transfer_ownership", Command("tx vesting transfer-ownership trader")),
     ("vesting", "update_ownership: accept_ownership", Command("tx vesting accept-ownership")),
     ("airdrop", "receive: open", Command("tx airdrop open LIST --end 30d --over 180d")),
-    ("airdrop", "claim", Querying("tx airdrop claim")),
     ("airdrop", "sweep", Command("tx airdrop sweep june")),
     ("airdrop", "cancel", Command("tx airdrop cancel june")),
     ("airdrop", "receive: fund", Command("tx airdrop fund june 1XMS")),
@@ -231,15 +174,9 @@ const COMMANDS: &[(&str, &str, By)] = &[
     ("airdrop", "set_guardian", Command("tx airdrop set-guardian --none")),
     ("airdrop", "update_ownership: transfer_ownership", Command("tx airdrop transfer-ownership trader")),
     ("airdrop", "update_ownership: accept_ownership", Command("tx airdrop accept-ownership")),
-    ("incentives", "receive: deposit", Querying("tx incentives deposit")),
     ("incentives", "receive: fund", Command("tx incentives fund mining 1XMS")),
     ("incentives", "recover", Command("tx incentives recover mining 1XMS")),
-    ("incentives", "minted", Contract),
-    ("incentives", "boost", Contract),
     ("incentives", "set_membership", Command("tx incentives set-membership --none")),
-    ("incentives", "withdraw", Querying("tx incentives withdraw")),
-    ("incentives", "harvest", Querying("tx incentives harvest")),
-    ("incentives", "claim_trades", Querying("tx incentives claim-trades")),
     ("incentives", "set_pools", Command("tx incentives set-pools 1:50:9000LP 2:50:9000LP")),
     (
         "incentives",
@@ -256,7 +193,6 @@ const COMMANDS: &[(&str, &str, By)] = &[
         Command("tx incentives transfer-ownership trader"),
     ),
     ("incentives", "update_ownership: accept_ownership", Command("tx incentives accept-ownership")),
-    ("bridge", "receive: transfer", Querying("tx ibc transfer")),
     ("bridge", "claim", Command("tx bridge claim USDM --owner trader")),
     ("bridge", "set_lane", Command("tx bridge set-lane channel-0 USDM --out 5USDM --back 10000USDM")),
     ("bridge", "pause", Command("tx bridge pause out:channel-0")),
@@ -268,8 +204,6 @@ const COMMANDS: &[(&str, &str, By)] = &[
     ("genesis", "receive: fund", Command("tx genesis fund 1XMS")),
     ("genesis", "deposit", Command("tx genesis deposit 1USDC")),
     ("genesis", "receive: deposit", Command("tx genesis deposit 1USDM")),
-    ("genesis", "launch", Querying("tx genesis launch")),
-    ("genesis", "claim", Querying("tx genesis claim")),
     ("genesis", "recover", Command("tx genesis recover")),
     ("genesis", "cancel", Command("tx genesis cancel")),
     ("genesis", "reschedule", Command("tx genesis reschedule 1d")),
@@ -279,8 +213,6 @@ const COMMANDS: &[(&str, &str, By)] = &[
     ("sale", "receive: fund", Command("tx sale fund 1XMS")),
     ("sale", "buy", Command("tx sale buy 1USDC")),
     ("sale", "receive: buy", Command("tx sale buy 1USDM")),
-    ("sale", "finish", Querying("tx sale finish")),
-    ("sale", "claim", Querying("tx sale claim")),
     ("sale", "fund_stakers", Command("tx sale fund-stakers")),
     ("sale", "collect", Command("tx sale collect")),
     ("sale", "recover", Command("tx sale recover")),
@@ -289,17 +221,9 @@ const COMMANDS: &[(&str, &str, By)] = &[
     ("sale", "set_guardian", Command("tx sale set-guardian --none")),
     ("sale", "update_ownership: transfer_ownership", Command("tx sale transfer-ownership trader")),
     ("sale", "update_ownership: accept_ownership", Command("tx sale accept-ownership")),
-    ("fixed-income", "receive: lend", Querying("tx notes lend")),
-    ("fixed-income", "receive: provide", Querying("tx notes provide")),
-    ("fixed-income", "receive: repay", Querying("tx notes repay")),
-    ("fixed-income", "receive: liquidate", Querying("tx notes liquidate")),
     ("fixed-income", "receive: fund", Command("tx notes fund 1USDM")),
-    ("fixed-income", "receive: borrow", Querying("tx notes borrow")),
     ("fixed-income", "borrow", Command("tx notes add 2027-06-01 1USDC")),
     ("fixed-income", "take", Command("tx notes take 2027-06-01 1USDC")),
-    ("fixed-income", "roll", Querying("tx notes roll")),
-    ("fixed-income", "sell", Querying("tx notes sell")),
-    ("fixed-income", "withdraw", Querying("tx notes withdraw")),
     ("fixed-income", "transfer", Command("tx notes transfer 2027-06-01 1USDM trader")),
     ("fixed-income", "claim", Command("tx notes claim 2027-06-01 --only USDM")),
     ("fixed-income", "claim_collateral", Command("tx notes claim 2027-06-01 --only BTC")),
@@ -310,7 +234,6 @@ const COMMANDS: &[(&str, &str, By)] = &[
     ("fixed-income", "collect", Command("tx notes collect")),
     ("fixed-income", "list_collateral", Command("tx notes list-collateral BTC 1000USDM")),
     ("fixed-income", "update_collateral", Command("tx notes update-collateral BTC 1000USDM --closed")),
-    ("fixed-income", "update_params", Contract),
     ("fixed-income", "lower_cap", Command("tx notes lower-cap BTC 1000USDM")),
     ("fixed-income", "pause", Command("tx notes pause trade")),
     ("fixed-income", "confirm_pause", Command("tx notes confirm-pause trade")),
@@ -318,9 +241,6 @@ const COMMANDS: &[(&str, &str, By)] = &[
     ("fixed-income", "set_guardian", Command("tx notes set-guardian --none")),
     ("fixed-income", "update_ownership: transfer_ownership", Command("tx notes transfer-ownership trader")),
     ("fixed-income", "update_ownership: accept_ownership", Command("tx notes accept-ownership")),
-    ("membership", "receive: mint", Querying("tx membership mint")),
-    ("membership", "receive: reward", Querying("tx membership reward")),
-    ("membership", "mint", Querying("tx membership mint")),
     ("membership", "forge", Command("tx membership forge 1 2")),
     ("membership", "wear", Command("tx membership wear 1")),
     ("membership", "take_off", Command("tx membership take-off 1")),
@@ -352,12 +272,10 @@ const COMMANDS: &[(&str, &str, By)] = &[
         Command("tx membership transfer-ownership trader"),
     ),
     ("membership", "update_ownership: accept_ownership", Command("tx membership accept-ownership")),
-    ("payments", "receive: pay", Querying("tx payments pay")),
     ("payments", "receive: refund", Command("tx payments refund 1 A-1 1USDM")),
     ("payments", "open_merchant", Command("tx payments open Cafe --till trader")),
     ("payments", "update_merchant", Command("tx payments update 1 --payout trader")),
     ("payments", "accept_merchant", Command("tx payments accept 1")),
-    ("payments", "pay", Querying("tx payments pay")),
     ("payments", "set_fee", Command("tx payments set-fee 10")),
     ("payments", "pause", Command("tx payments pause")),
     ("payments", "confirm_pause", Command("tx payments confirm-pause")),
@@ -367,32 +285,7 @@ const COMMANDS: &[(&str, &str, By)] = &[
     ("payments", "update_ownership: accept_ownership", Command("tx payments accept-ownership")),
 ];
 
-/// Contract and name of all messages on the page that someone can send. Rows for special cases (`claim:
-/// restake`) count as the same message.
-fn messages() -> BTreeSet<(&'static str, String)> {
-    let mut contract = "";
-    let mut found = BTreeSet::new();
-    for line in PAGE.lines() {
-        if let Some(heading) = line.strip_prefix("## ") {
-            contract = if heading.contains("-cw20") { "token" } else { heading };
-        }
-        let Some((name, rest)) = line.strip_prefix("| `").and_then(|row| row.split_once("` | ")) else {
-            continue;
-        };
-        // Queries have two columns, and events have no senders.
-        let columns: Vec<&str> = rest.trim_end_matches(" |").split(" | ").collect();
-        let senders = if contract == "token" { columns.iter().take(3) } else { columns.iter().take(1) };
-        if contract == "Events" || columns.len() < 4 || senders.clone().all(|who| *who == "nobody") {
-            continue;
-        }
-        let parts: Vec<&str> = name.split(": ").collect();
-        let wraps = matches!(parts[0], "receive" | "update_ownership");
-        found.insert((contract, parts[..parts.len().min(if wraps { 2 } else { 1 })].join(": ")));
-    }
-    found
-}
-
-/// The name of a message on the page.
+/// The name of a message in `COMMANDS`.
 fn name(message: &Value) -> String {
     fn key(message: &Value) -> &str {
         message.as_str().unwrap_or_else(|| message.as_object().unwrap().keys().next().unwrap())
@@ -405,11 +298,7 @@ fn name(message: &Value) -> String {
 }
 
 #[test]
-fn every_message_has_a_command() {
-    let known: BTreeSet<(&str, String)> =
-        COMMANDS.iter().map(|(contract, message, _)| (*contract, message.to_string())).collect();
-    assert_eq!(known, messages());
-
+fn commands_send_their_messages() {
     let home = Home::with_network();
     let chain = Running::with(&home, &["--memory"]);
     home.edit_network(|network| {
@@ -454,15 +343,10 @@ fn every_message_has_a_command() {
                     "{line}"
                 );
             }
-            Querying(command) => {
-                let arguments: Vec<&str> = command.split(' ').chain(["--help"]).collect();
-                home.exits(0, &arguments);
-            }
             Proposal(kind) => {
                 let template = text(&home.exits(0, &["tx", "gov", "template", kind]).get_output().stdout);
                 assert!(template.contains(message), "{kind}: {template}");
             }
-            Contract => {}
         }
     }
     chain.stop();

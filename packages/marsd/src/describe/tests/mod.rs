@@ -7,7 +7,7 @@ use mars_types::Contract;
 use serde_json::{Value, json};
 
 use super::*;
-use crate::args::Cli;
+use crate::cli::Cli;
 
 /// A network on which each contract has the address `mars1NAME`.
 fn context() -> Context {
@@ -200,7 +200,7 @@ fn the_legend_explains_each_parameter_of_a_call_once() {
 #[test]
 fn a_configuration_has_labels_but_its_json_does_not() {
     let response = json!({"params": {"levels": [{"line": 9_000}, {"line": 8_000}]}});
-    let output = crate::render::config::config(&context(), "fixed-income", response.clone());
+    let output = crate::contracts::standard::config::config(&context(), "fixed-income", response.clone());
     assert_eq!(output.json(), &response);
     let text = output.text();
     assert!(text.contains("(params.levels.1.line)"), "{text}");

@@ -1,7 +1,0 @@
-use clap::Args;
-
-#[derive(Debug, Args)]
-pub struct Transaction {
-    /// Transaction hash
-    pub hash: String,
-}

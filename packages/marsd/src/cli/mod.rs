@@ -1,0 +1,218 @@
+//! The command tree and the global options.
+
+pub mod completions;
+pub mod man;
+pub mod query;
+pub mod signal;
+pub mod tx;
+
+use std::path::PathBuf;
+
+use clap::builder::styling::{AnsiColor, Styles};
+use clap::{Args, Parser, Subcommand};
+use mars_client::keyring::Backend;
+
+use crate::account::keys;
+use crate::context::Context;
+use crate::contracts::airdrop;
+use crate::contracts::membership::drop;
+use crate::contracts::payments::invoice;
+use crate::cosmos::{status, wasm};
+use crate::failure::{Outcome, explain};
+use crate::local::{app, dev, start, up};
+use crate::operate::{deploy, doctor, keeper, mars_chain, network};
+use crate::output::{OutputFormat, Style};
+
+pub const STYLES: Styles = Styles::styled()
+    .header(AnsiColor::Yellow.on_default().bold())
+    .usage(AnsiColor::Yellow.on_default().bold())
+    .literal(AnsiColor::Cyan.on_default())
+    .placeholder(AnsiColor::Green.on_default());
+
+/// Exit codes are part of the interface, scripts rely on them.
+const AFTER_HELP: &str = "\
+Amounts are written like 1.5USDM or 1500000uusdm; several are separated by commas.
+Wherever an address is expected, you can use the name of a key or of a contract of the network.
+
+Examples:
+  marsd keys add minter
+  marsd query bank balances minter
+  marsd tx bank send trader 5MARS --from minter
+  marsd tx treasury mint 100USDC --from minter
+  marsd tx treasury mint 100USDC --from minter --dry-run
+  marsd query treasury solvency --output json
+  marsd deploy deploy/local.toml --dry-run
+  marsd dev trace HASH
+  marsd doctor
+
+Exit codes:
+    0  success
+    1  internal error
+    2  wrong usage
+    3  configuration or key problem
+    4  node unreachable, or on another chain than expected
+    5  not found
+    6  rejected before it was included in a block (by a check or simulation): nothing happened
+    7  included in a block, but failed: the fee was charged, nothing else happened
+    8  not included in a block in time: it may still be, check the hash
+    9  you declined
+   10  a check or marsd doctor found problems
+  130  interrupted
+
+Results go to standard output, everything else to standard error. With --output json an error is one JSON object
+on the last line of standard error: {\"error\":{kind, code, codespace, message, hint, txhash}}.";
+
+#[derive(Debug, Parser)]
+#[command(name = "marsd", version, about = "Command-line client for the Mars protocol", after_help = AFTER_HELP, styles = STYLES)]
+#[command(subcommand_required = true, arg_required_else_help = true)]
+pub struct Cli {
+    #[command(flatten)]
+    pub globals: Globals,
+    #[command(subcommand)]
+    pub command: Command,
+}
+
+#[derive(Debug, Clone, Args)]
+#[command(next_help_heading = "Network and output")]
+pub struct Globals {
+    /// Home directory with keys and the default network file [default: ~/.marsd]
+    #[arg(long, global = true, env = "MARSD_HOME", hide_env_values = true, value_name = "DIR")]
+    pub home: Option<PathBuf>,
+    /// Network file, or NAME for HOME/networks/NAME.json [default: HOME/network.json]
+    #[arg(long, global = true, env = "MARSD_NETWORK", hide_env_values = true, value_name = "FILE|NAME")]
+    pub network: Option<String>,
+    /// RPC address of the node [default: the best node in the network file]
+    #[arg(long, global = true, env = "MARSD_NODE", hide_env_values = true, value_name = "URL")]
+    pub node: Option<String>,
+    /// Chain id to sign for [default: from the network file]
+    #[arg(long, global = true, env = "MARSD_CHAIN_ID", hide_env_values = true, value_name = "ID")]
+    pub chain_id: Option<String>,
+    /// Keyring backend: file (encrypted) or test (not encrypted) [default: test on a local test network, otherwise file]
+    #[arg(
+        long,
+        global = true,
+        env = "MARSD_KEYRING_BACKEND",
+        hide_env_values = true,
+        value_name = "BACKEND"
+    )]
+    pub keyring_backend: Option<Backend>,
+    /// Output format
+    #[arg(
+        short,
+        long,
+        global = true,
+        env = "MARSD_OUTPUT",
+        hide_env_values = true,
+        value_name = "FORMAT",
+        default_value = "text"
+    )]
+    pub output: OutputFormat,
+    /// Print only the result; in text mode, only the value that a script needs, such as a transaction hash or
+    /// an address
+    #[arg(short, long, global = true)]
+    pub quiet: bool,
+}
+
+impl Globals {
+    pub fn style(&self) -> Style {
+        match (self.output, self.quiet) {
+            (OutputFormat::Json, _) => Style::Json,
+            (OutputFormat::Text, true) => Style::Brief,
+            (OutputFormat::Text, false) => Style::Text,
+        }
+    }
+}
+
+#[derive(Debug, Subcommand)]
+pub enum Command {
+    /// Run the whole protocol locally: a chain, the contracts, prices and the web app
+    Up(up::Up),
+    /// Run a local chain in this process, for development
+    Start(start::Start),
+    /// Serve the web app
+    App(app::command::App),
+    /// Add, list, show, import, export and delete keys
+    #[command(subcommand)]
+    Keys(keys::Keys),
+    /// Query the chain
+    #[command(visible_alias = "q")]
+    Query(query::Query),
+    /// Sign an invoice, and show it as a link and a QR code
+    Invoice(invoice::Invoice),
+    /// Sign and send transactions
+    #[command(subcommand)]
+    Tx(tx::Tx),
+    /// Check contract code without a chain
+    #[command(subcommand)]
+    Wasm(wasm::check::Wasm),
+    /// Build and verify airdrop lists
+    #[command(subcommand)]
+    Airdrop(airdrop::list::Airdrop),
+    /// Build allowlists for membership drops
+    #[command(subcommand)]
+    Drop(drop::Drop),
+    /// Prepare the Mars chain's genesis, IBC coins and chain registry files
+    #[command(subcommand)]
+    Chain(mars_chain::commands::Chain),
+    /// Deploy the protocol from a deployment file
+    Deploy(deploy::Deploy),
+    /// Report prices and run maintenance jobs, such as closing epochs, settling redemptions and collecting
+    /// fees
+    #[command(subcommand)]
+    Keeper(keeper::Keeper),
+    /// Control a chain run by marsd start: time, blocks, state, traces
+    #[command(subcommand)]
+    Dev(dev::Dev),
+    /// Show the status of the node
+    Status,
+    /// Check the node, the network file and the protocol
+    Doctor,
+    /// Maintain the network file
+    #[command(subcommand)]
+    Network(network::Network),
+    /// Explain an error code and what to do about it
+    Explain(explain::Explain),
+    /// Print the completion script for a shell
+    Completions(completions::Completions),
+    /// Write manual pages, one per command
+    Man(man::Man),
+}
+
+pub async fn run(cli: Cli) -> Outcome {
+    // Created only when needed, because some commands work without a home directory and network file.
+    let context = || Context::new(cli.globals.clone());
+    match cli.command {
+        Command::Up(up) => up.run(&cli.globals).await,
+        Command::Start(start) => start.run(&cli.globals).await,
+        Command::App(app) => app.run(&context()?).await,
+        Command::Keys(keys) => keys.run(&context()?),
+        Command::Query(query) => query.run(&context()?).await,
+        Command::Invoice(invoice) => invoice.run(&context()?).await,
+        Command::Tx(tx) => tx.run(&context()?).await,
+        Command::Wasm(wasm) => wasm.run(),
+        Command::Airdrop(airdrop) => airdrop.run(&context()?).await,
+        Command::Drop(drop) => drop.run(&context()?),
+        Command::Chain(chain) => chain.run(&cli.globals).await,
+        Command::Deploy(deploy) => deploy.run(&context()?).await,
+        Command::Keeper(keeper) => keeper.run(&context()?).await,
+        Command::Dev(dev) => dev.run(&context()?).await,
+        Command::Status => status::run(&context()?).await,
+        Command::Doctor => doctor::run(&context()?).await,
+        Command::Network(network) => network.run(&context()?).await,
+        Command::Explain(explain) => explain.run(),
+        Command::Completions(completions) => completions.run(),
+        Command::Man(man) => man.run(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::CommandFactory;
+
+    use super::*;
+
+    #[test]
+    fn tree_is_consistent() {
+        Cli::command().debug_assert();
+    }
+}

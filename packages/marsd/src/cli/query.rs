@@ -1,0 +1,146 @@
+//! The subcommands of `marsd query`.
+
+use clap::{Args, Subcommand};
+
+use crate::account;
+use crate::context::Context;
+use crate::contracts::{
+    airdrop, bridge, collector, delegator, gateway, gov, incentives, membership, notes, oracle, payments,
+    raise, staking, swap, token, treasury, vesting,
+};
+use crate::cosmos::{auth, bank, block, ibc, transaction, wasm};
+use crate::failure::Outcome;
+use crate::operate::deploy::show::contract_rows;
+use crate::output::table::list;
+use crate::output::{Output, json_of};
+
+#[derive(Debug, Args)]
+#[command(subcommand_required = true, arg_required_else_help = true)]
+pub struct Query {
+    /// Height to query the state at [default: latest]
+    #[arg(long, global = true, value_name = "N")]
+    pub height: Option<u64>,
+    #[command(subcommand)]
+    pub noun: Noun,
+}
+
+#[derive(Debug, Subcommand)]
+pub enum Noun {
+    /// List the protocol's contracts
+    Contracts,
+    /// Show an account's coins, tokens, liquidity, stake, claims and votes
+    Account {
+        /// Account: an address, a key name or a contract name
+        account: String,
+    },
+    /// Bank balances and supply
+    #[command(subcommand)]
+    Bank(bank::query::Bank),
+    /// Accounts
+    #[command(subcommand)]
+    Auth(auth::Auth),
+    /// Show a transaction
+    Tx(transaction::Transaction),
+    /// Show a block [default: latest]
+    Block(block::Block),
+    /// Contracts and their code
+    #[command(subcommand)]
+    Wasm(wasm::query::Wasm),
+    /// Cw20 tokens
+    #[command(subcommand)]
+    Token(token::query::Token),
+    /// Prices
+    #[command(subcommand)]
+    Oracle(oracle::query::Oracle),
+    /// USDM backing, and mint and redemption limits
+    #[command(subcommand)]
+    Treasury(treasury::query::Treasury),
+    /// Stakes, rewards and votes
+    #[command(subcommand)]
+    Staking(staking::query::Staking),
+    /// Conversion of fees to XMS for stakers
+    #[command(subcommand)]
+    Collector(collector::query::Collector),
+    /// MarsDAO proposals and votes
+    #[command(subcommand)]
+    Gov(gov::query::Gov),
+    /// Pools, quotes and average prices
+    #[command(subcommand)]
+    Swap(swap::query::Swap),
+    /// XMS vesting plans and balances
+    #[command(subcommand)]
+    Vesting(vesting::query::Vesting),
+    /// Liquidity and trading rewards
+    #[command(subcommand)]
+    Incentives(incentives::query::Incentives),
+    /// Fixed-rate loans and notes, by maturity
+    #[command(subcommand)]
+    Notes(notes::query::Notes),
+    /// Merchants, invoices and payments
+    #[command(subcommand)]
+    Payments(payments::query::Payments),
+    /// Membership tokens and drops
+    #[command(subcommand)]
+    Membership(membership::query::Membership),
+    /// Airdrops
+    #[command(subcommand)]
+    Airdrop(airdrop::query::Airdrop),
+    /// Deposits for the USDM launch
+    #[command(subcommand)]
+    Genesis(raise::query::Genesis),
+    /// The XMS sale
+    #[command(subcommand)]
+    Sale(raise::query::Sale),
+    /// IBC channels and denoms
+    #[command(subcommand)]
+    Ibc(ibc::query::Ibc),
+    /// USDM and XMS on other chains
+    #[command(subcommand)]
+    Bridge(bridge::query::Bridge),
+    /// Mint and sell USDM from other chains
+    #[command(subcommand)]
+    Gateway(gateway::query::Gateway),
+    /// The MarsDAO's stakes and votes, on this chain and in other DAOs
+    #[command(subcommand)]
+    Delegator(delegator::query::Delegator),
+}
+
+impl Query {
+    pub async fn run(self, context: &Context) -> Outcome {
+        let chain = context.chain()?.at(self.height);
+        match self.noun {
+            Noun::Account { account } => account::query::run(context, &chain, &account).await,
+            Noun::Contracts => contracts(context),
+            Noun::Bank(bank) => bank.run(context, &chain).await,
+            Noun::Auth(auth) => auth.run(context, &chain).await,
+            Noun::Tx(tx) => tx.run(&chain).await,
+            Noun::Block(block) => block.run(&chain, self.height).await,
+            Noun::Wasm(wasm) => wasm.run(context, &chain).await,
+            Noun::Token(token) => token.run(context, &chain).await,
+            Noun::Oracle(oracle) => oracle.run(context, &chain).await,
+            Noun::Treasury(treasury) => treasury.run(context, &chain).await,
+            Noun::Staking(staking) => staking.run(context, &chain).await,
+            Noun::Collector(collector) => collector.run(context, &chain).await,
+            Noun::Gov(gov) => gov.run(context, &chain).await,
+            Noun::Swap(swap) => swap.run(context, &chain).await,
+            Noun::Vesting(vesting) => vesting.run(context, &chain).await,
+            Noun::Incentives(incentives) => incentives.run(context, &chain).await,
+            Noun::Notes(notes) => notes.run(context, &chain).await,
+            Noun::Membership(membership) => membership.run(context, &chain).await,
+            Noun::Payments(payments) => payments.run(context, &chain).await,
+            Noun::Airdrop(airdrop) => airdrop.run(context, &chain).await,
+            Noun::Genesis(genesis) => genesis.run(context, &chain).await,
+            Noun::Sale(sale) => sale.run(context, &chain).await,
+            Noun::Ibc(ibc) => ibc.run(&chain).await,
+            Noun::Gateway(gateway) => gateway.run(context, &chain).await,
+            Noun::Delegator(delegator) => delegator.run(context, &chain).await,
+            Noun::Bridge(bridge) => bridge.run(context, &chain).await,
+        }
+    }
+}
+
+fn contracts(context: &Context) -> Outcome {
+    let network = context.network()?;
+    let table = list(&["contract", "address", ">code id"], contract_rows(network));
+    Ok(Output::new(json_of(&network.mars.contracts)?, table))
+}

@@ -1,0 +1,121 @@
+//! The subcommands of `marsd tx`.
+
+use clap::Subcommand;
+
+use crate::context::Context;
+use crate::contracts::{
+    airdrop, bridge, collector, delegator, gateway, gov, incentives, membership, notes, oracle, payments,
+    raise, staking, swap, token, treasury, vesting,
+};
+use crate::cosmos::{authz, bank, ibc, wasm};
+use crate::failure::Outcome;
+use crate::operate::pauses::pause_all::PauseAll;
+use crate::tx_file;
+
+#[derive(Debug, Subcommand)]
+pub enum Tx {
+    /// Send coins
+    #[command(subcommand)]
+    Bank(bank::tx::Bank),
+    /// Store, instantiate, execute and migrate contracts
+    #[command(subcommand)]
+    Wasm(wasm::tx::Wasm),
+    /// Send and burn cw20 tokens, and manage allowances
+    #[command(subcommand)]
+    Token(token::tx::Token),
+    /// Report prices and manage their sources
+    #[command(subcommand)]
+    Oracle(oracle::tx::Oracle),
+    /// Mint and redeem USDM, and manage the treasury
+    #[command(subcommand)]
+    Treasury(treasury::args::Treasury),
+    /// Stake XMS, claim rewards and delegate votes
+    #[command(subcommand)]
+    Staking(staking::tx::Staking),
+    /// Convert fees to XMS for stakers
+    #[command(subcommand)]
+    Collector(collector::tx::Collector),
+    /// Submit, vote on and execute MarsDAO proposals
+    #[command(subcommand)]
+    Gov(gov::args::Gov),
+    /// Swap, provide liquidity, and manage the pools
+    #[command(subcommand)]
+    Swap(swap::args::Swap),
+    /// Claim vested XMS, and manage vesting plans
+    #[command(subcommand)]
+    Vesting(vesting::tx::Vesting),
+    /// Earn liquidity and trading rewards
+    #[command(subcommand)]
+    Incentives(incentives::tx::Incentives),
+    /// Lend and borrow USDM at a fixed rate until maturity
+    #[command(subcommand)]
+    Notes(notes::args::Notes),
+    /// Pay invoices, and manage merchant accounts
+    #[command(subcommand)]
+    Payments(payments::tx::Payments),
+    /// Mint, wear and transfer membership tokens
+    #[command(subcommand)]
+    Membership(membership::tx::Membership),
+    /// Claim airdrops, and manage campaigns
+    #[command(subcommand)]
+    Airdrop(airdrop::tx::Airdrop),
+    /// Take part in the USDM launch
+    #[command(subcommand)]
+    Genesis(raise::tx::Genesis),
+    /// Take part in the XMS sale
+    #[command(subcommand)]
+    Sale(raise::tx::Sale),
+    /// Transfer funds to other chains
+    #[command(subcommand)]
+    Ibc(ibc::tx::Ibc),
+    /// Manage the USDM and XMS bridge
+    #[command(subcommand)]
+    Bridge(bridge::tx::Bridge),
+    /// Withdraw refunds for cross-chain orders, and manage the gateway
+    #[command(subcommand)]
+    Gateway(gateway::tx::Gateway),
+    /// Stake and vote for the MarsDAO on the chain and in other DAOs
+    #[command(subcommand)]
+    Delegator(delegator::tx::Delegator),
+    /// Guardian: pause everything that can be paused, in one transaction
+    PauseAll(PauseAll),
+    /// Guardian: let another key pause
+    #[command(subcommand)]
+    Authz(authz::Authz),
+    /// Explain a transaction file before you sign it
+    Show(tx_file::commands::Show),
+    /// Send a transaction file that was signed elsewhere
+    Broadcast(tx_file::commands::Broadcast),
+}
+
+impl Tx {
+    pub async fn run(self, context: &Context) -> Outcome {
+        match self {
+            Self::Bank(bank) => bank.run(context).await,
+            Self::Wasm(wasm) => wasm.run(context).await,
+            Self::Token(token) => token.run(context).await,
+            Self::Oracle(oracle) => oracle.run(context).await,
+            Self::Treasury(treasury) => treasury.run(context).await,
+            Self::Staking(staking) => staking.run(context).await,
+            Self::Collector(collector) => collector.run(context).await,
+            Self::Gov(gov) => gov.run(context).await,
+            Self::Swap(swap) => swap.run(context).await,
+            Self::Vesting(vesting) => vesting.run(context).await,
+            Self::Incentives(incentives) => incentives.run(context).await,
+            Self::Notes(notes) => notes.run(context).await,
+            Self::Membership(membership) => membership.run(context).await,
+            Self::Payments(payments) => payments.run(context).await,
+            Self::Airdrop(airdrop) => airdrop.run(context).await,
+            Self::Genesis(genesis) => genesis.run(context).await,
+            Self::Sale(sale) => sale.run(context).await,
+            Self::Ibc(ibc) => ibc.run(context).await,
+            Self::Bridge(bridge) => bridge.run(context).await,
+            Self::Gateway(gateway) => gateway.run(context).await,
+            Self::Delegator(delegator) => delegator.run(context).await,
+            Self::PauseAll(args) => args.run(context).await,
+            Self::Authz(authz) => authz.run(context).await,
+            Self::Show(show) => show.run(context).await,
+            Self::Broadcast(broadcast) => broadcast.run(context).await,
+        }
+    }
+}

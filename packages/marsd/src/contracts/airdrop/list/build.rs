@@ -1,0 +1,94 @@
+//! Writes the list of an airdrop, and the proposal that opens its campaign.
+
+use std::path::{Path, PathBuf};
+
+use mars_client::airdrop::{Layout, Published, Summary};
+use mars_client::amount::decimal_text;
+use mars_client::atomic_file;
+use mars_client::proposal::{Action, Proposal};
+use mars_client::text::quoted;
+use mars_types::airdrop::MAX_LABEL;
+use serde_json::json;
+
+use super::Build;
+use crate::context::Context;
+use crate::context::assets::of_token;
+use crate::context::names::AIRDROP;
+use crate::contracts::airdrop::show::{summary, xms};
+use crate::failure::{Failure, Outcome};
+use crate::input;
+use crate::output::columns;
+use crate::output::figures::count;
+
+impl Build {
+    pub fn run(self, context: &Context) -> Outcome {
+        let Self { label, folder, table, unit, decimal, each, replace, gift } = self;
+        check_label(&label)?;
+        let folder = folder.map_or_else(|| folder_of(&label), Ok)?;
+        let each =
+            each.map(|each| of_token(context, &each, "xms")).transpose()?.map(|each| each.value.u128());
+        let table =
+            input::table(table, context.prefix(), Layout { each, unit, mark: decimal, ..Layout::default() })?;
+        for deployed in context.network()?.mars.contracts.values() {
+            if table.entries.iter().any(|entry| entry.account == deployed.address) {
+                gift.holder(context, &deployed.address)?;
+            }
+        }
+        let contract = &context.network()?.contract(AIRDROP)?.address;
+        let file = folder.join("proposal.toml");
+        if !replace && (Published::exists(&folder) || file.exists()) {
+            let new = Summary::of(contract, &label, &table.entries)?;
+            if !Published::open(&folder).is_ok_and(|old| old.summary == new) {
+                return Err(Failure::config(format!(
+                    "{} holds another list or proposal, and a campaign cannot be claimed without its list; choose another --folder, or add --replace",
+                    folder.display()
+                )));
+            }
+        }
+        let list = Published::write(&folder, contract, &label, &table.entries)?.summary;
+        // Building the same list again keeps what the proposer has added.
+        if replace || !file.exists() {
+            atomic_file::replace(&file, proposal(&list)?.to_toml()?.as_bytes(), 0o644)
+                .map_err(|error| Failure::config(format!("{}: {error}", file.display())))?;
+        }
+        let file = file.display().to_string();
+        let json = [("columns", columns::json(&table)), ("proposal_file", json!(file))];
+        summary(&list, columns::rows(&table, xms).into_iter().chain([("proposal", file)]), json)
+    }
+}
+
+fn check_label(label: &str) -> Result<(), Failure> {
+    let why = if label.is_empty() || label.len() > MAX_LABEL {
+        format!("has {} bytes; a label has 1 to {MAX_LABEL}", label.len())
+    } else if label.contains("${") {
+        "contains ${, which stands for an address in a proposal".into()
+    } else {
+        return Ok(());
+    };
+    Err(Failure::usage(format!("the label {} {why}", quoted(label))))
+}
+
+fn folder_of(label: &str) -> Result<PathBuf, Failure> {
+    if Path::new(label).file_name().is_some_and(|name| name == label) {
+        return Ok(label.into());
+    }
+    Err(Failure::usage(format!("the label {} cannot be the name of a folder; add --folder", quoted(label))))
+}
+
+fn proposal(list: &Summary) -> Result<Proposal, Failure> {
+    let Summary { label, root, leaves, .. } = list;
+    let total = list.uxms()?;
+    Ok(Proposal {
+        title: format!("Airdrop {label}"),
+        description: format!(
+            "Pays {} to {}. Check the published list with marsd airdrop verify.",
+            xms(total),
+            count((*leaves).into(), "account")
+        ),
+        messages: vec![Action::Send {
+            to: AIRDROP.into(),
+            amount: format!("{}XMS", decimal_text(total.into(), 6)),
+            msg: Some(json!({"open": {"label": label, "root": root, "leaves": leaves}})),
+        }],
+    })
+}

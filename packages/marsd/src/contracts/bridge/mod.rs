@@ -1,0 +1,5 @@
+//! USDM and XMS on other chains.
+
+pub mod query;
+pub mod show;
+pub mod tx;

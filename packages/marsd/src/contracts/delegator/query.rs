@@ -1,0 +1,55 @@
+use clap::Subcommand;
+use mars_client::chain::Chain;
+use mars_client::delegator::{all, ballots};
+use mars_types::delegator::{ConfigResponse, QueryMsg};
+
+use super::show::{State, decisions, details, overview};
+use super::tx::Name;
+use crate::context::Context;
+use crate::failure::{Failure, Outcome};
+
+#[derive(Debug, Subcommand)]
+pub enum Delegator {
+    /// List the delegators with their stakes
+    List,
+    /// Show where a delegator's assets are, and how it votes on open proposals
+    Show(Name),
+    /// List the owner's decisions, newest first
+    Decisions {
+        #[command(flatten)]
+        name: Name,
+        /// Start before this proposal
+        #[arg(long, value_name = "PROPOSAL")]
+        start_before: Option<u64>,
+        #[arg(long, value_name = "N")]
+        limit: Option<u32>,
+    },
+}
+
+impl Delegator {
+    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+        match self {
+            Self::List => {
+                let mut states = Vec::new();
+                for delegator in all(chain, context.network()?).await? {
+                    states.push(state(chain, delegator.name, delegator.address).await?);
+                }
+                overview(context, &states)
+            }
+            Self::Show(name) => {
+                let address = context.delegator(&name.delegator).await?;
+                details(context, &state(chain, name.delegator, address).await?)
+            }
+            Self::Decisions { name, start_before, limit } => {
+                let address = context.delegator(&name.delegator).await?;
+                decisions(&chain.smart(&address, &QueryMsg::Decisions { start_before, limit }).await?)
+            }
+        }
+    }
+}
+
+async fn state(chain: &Chain, name: String, address: String) -> Result<State, Failure> {
+    let config: ConfigResponse = chain.smart(&address, &QueryMsg::Config {}).await?;
+    let holdings = chain.smart(&address, &QueryMsg::Holdings {}).await?;
+    Ok(State { ballots: ballots(chain, &address, &config.venue).await?, name, address, config, holdings })
+}

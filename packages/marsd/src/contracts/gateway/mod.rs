@@ -1,0 +1,5 @@
+//! Orders from other chains.
+
+pub mod query;
+pub mod show;
+pub mod tx;

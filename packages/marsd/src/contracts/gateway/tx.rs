@@ -1,0 +1,81 @@
+use clap::Subcommand;
+use mars_client::{Error, message};
+use mars_types::gateway::{ExecuteMsg, OutboxResponse, QueryMsg};
+use mars_types::{events, outbox};
+
+use super::show::withdrawn;
+use crate::context::names::GATEWAY;
+use crate::context::{Context, ask};
+use crate::contracts::standard::roles::Ownership;
+use crate::failure::Outcome;
+use crate::input::terms::Gift;
+use crate::output::event::show_moved;
+use crate::submit::flags::TxArgs;
+use crate::submit::{Draft, execute, submit};
+
+#[derive(Debug, Subcommand)]
+pub enum Gateway {
+    /// Pay out the refunds in an account's outbox
+    Withdraw {
+        /// Account: an address or a key name [default: the sender]
+        owner: Option<String>,
+        /// Only this coin, by symbol or denom [default: every coin listed on the network]
+        #[arg(long, value_name = "COIN")]
+        only: Option<String>,
+        #[command(flatten)]
+        tx: TxArgs,
+    },
+    /// Owner: send out the gateway's whole balance of a coin that arrived without an order
+    Sweep {
+        /// Symbol or denom
+        coin: String,
+        /// Account: an address, a key name or a contract name
+        recipient: String,
+        #[command(flatten)]
+        gift: Gift,
+        #[command(flatten)]
+        tx: TxArgs,
+    },
+    #[command(flatten)]
+    Ownership(Ownership),
+}
+
+impl Gateway {
+    pub async fn run(self, context: &Context) -> Outcome {
+        match self {
+            Self::Withdraw { owner, only, tx } => withdraw(context, &tx, owner, only).await,
+            Self::Sweep { coin, recipient, gift, tx } => {
+                let (denom, recipient) = (context.denom(&coin)?, gift.payee(context, &recipient)?);
+                let receipt = Box::new(show_moved::<events::GatewaySwept>);
+                execute(context, &tx, GATEWAY, &ExecuteMsg::Sweep { denom, recipient }, receipt).await
+            }
+            Self::Ownership(ownership) => ownership.run(context, GATEWAY).await,
+        }
+    }
+}
+
+async fn withdraw(context: &Context, tx: &TxArgs, owner: Option<String>, only: Option<String>) -> Outcome {
+    let (sender, chain) = (tx.sender(context)?, context.chain()?);
+    let owner = context.address(owner.as_deref().unwrap_or(sender.as_ref()))?;
+    let only = only.map(|coin| context.denom(&coin)).transpose()?;
+    let OutboxResponse { owner, address, exists } =
+        ask(context, &chain, GATEWAY, &QueryMsg::Outbox { owner }).await?;
+    let mut messages = Vec::new();
+    for coin in chain.balances(address.as_str()).await? {
+        // Anyone can fill an outbox with worthless coins.
+        if only
+            .as_ref()
+            .map_or_else(|| context.listed_coin(&coin.denom).is_some(), |only| *only == coin.denom)
+        {
+            let msg = outbox::ExecuteMsg::Withdraw { denom: coin.denom };
+            messages.push(message::execute(sender.as_ref(), address.as_str(), &msg, vec![])?);
+        }
+    }
+    if messages.is_empty() || !exists {
+        return Err(Error::NotFound(format!(
+            "there is no refund for {owner}; see marsd query gateway outbox"
+        ))
+        .into());
+    }
+    submit(context, chain, tx, Draft { messages, expected: None, receipt: Box::new(withdrawn) }).await
+}

@@ -1,0 +1,191 @@
+use std::path::PathBuf;
+
+use clap::{Args, Subcommand, ValueEnum};
+use mars_types::governance::Choice;
+
+use crate::contracts::staking::tx::Delegate;
+use crate::submit::flags::TxArgs;
+
+#[derive(Debug, Subcommand)]
+pub enum Gov {
+    /// Print a proposal template
+    Template {
+        kind: Kind,
+        /// For params: the contract whose current parameters to fill in, like treasury. For foreign-asset: the coin, like
+        /// ibc/HASH
+        #[arg(value_name = "CONTRACT|COIN")]
+        about: Option<String>,
+    },
+    /// Simulate a proposal as the DAO, and submit it
+    Propose(Propose),
+    /// Vote on a proposal; a vote is final
+    Vote(VoteArgs),
+    /// Queue a passed proposal, which starts its timelock
+    Queue(StepArgs),
+    /// Execute a proposal whose timelock has ended
+    Execute(StepArgs),
+    /// Guardian: veto a proposal before it is executed
+    Veto {
+        /// Proposal id
+        proposal: u64,
+        /// Public reason
+        #[arg(long, value_name = "TEXT")]
+        reason: String,
+        #[command(flatten)]
+        tx: TxArgs,
+    },
+    /// Cancel your own proposal, or one whose proposer has fallen below the proposal threshold
+    Cancel(ProposalArgs),
+    /// Delegate the voting power of your stake
+    Delegate(Delegate),
+    /// Have the DAO accept ownership of a contract
+    AcceptOwnership {
+        /// Contract: an address or a contract name
+        contract: String,
+        #[command(flatten)]
+        tx: TxArgs,
+    },
+}
+
+#[derive(Debug, Clone, Copy, ValueEnum)]
+pub enum Kind {
+    /// Vote on a text, without executing any messages
+    Text,
+    /// Change a contract's parameters
+    Params,
+    /// Update a treasury asset
+    Asset,
+    /// Accept an IBC coin as backing
+    ForeignAsset,
+    /// Price XMS from its pool
+    Price,
+    /// Start recovery
+    Recovery,
+    /// Cast the treasury's vote in another DAO
+    Vote,
+    /// Cast the treasury's vote in chain governance
+    ChainVote,
+    /// Spend XMS from the treasury's reserve
+    Spend,
+    /// Send coins or tokens that the DAO holds
+    Send,
+    /// Add the DAO's stablecoins to the treasury's surplus
+    Surplus,
+    /// Migrate a contract to new code
+    Migrate,
+    /// Replace the guardian
+    Guardian,
+    /// Change the DAO's own parameters
+    Dao,
+    /// Add or remove sources of voting power
+    Votes,
+    /// Add or remove protocol contracts
+    Contracts,
+    /// Open a vesting plan
+    Vesting,
+    /// Open an airdrop campaign
+    Airdrop,
+    /// Cancel an airdrop campaign
+    AirdropCancel,
+    /// Top up an underfunded airdrop campaign
+    AirdropFund,
+    /// Set up liquidity and trading rewards
+    Incentives,
+    /// Return unspent rewards to the DAO
+    IncentivesRecover,
+    /// Authorize the genesis contract to launch USDM
+    Launch,
+    /// Create a drop of membership tokens
+    Drop,
+    /// Create a delegator, which stakes and votes on the chain or in another DAO
+    Delegator,
+    /// Stake treasury surplus through a delegator
+    DelegatorStake,
+    /// Unstake a delegator's funds
+    DelegatorUnstake,
+    /// Decide how the bond or another delegator votes
+    DelegatorVote,
+    /// Submit a proposal to another DAO through a delegator
+    DelegatorPropose,
+    /// Add XMS to the DAO's bond, or move it to other validators
+    Bond,
+    /// Submit a chain governance proposal through the bond
+    BondPropose,
+    /// Return coins that reached the gateway without an order
+    GatewaySweep,
+}
+
+#[derive(Debug, Clone, Copy, ValueEnum)]
+pub enum VoteChoice {
+    #[value(alias = "yes")]
+    For,
+    #[value(alias = "no")]
+    Against,
+    Abstain,
+}
+
+impl From<VoteChoice> for Choice {
+    fn from(choice: VoteChoice) -> Self {
+        match choice {
+            VoteChoice::For => Self::For,
+            VoteChoice::Against => Self::Against,
+            VoteChoice::Abstain => Self::Abstain,
+        }
+    }
+}
+
+#[derive(Debug, Args)]
+pub struct VoteArgs {
+    /// Proposal id
+    pub proposal: u64,
+    /// Your vote; yes and no are also accepted
+    #[arg(ignore_case = true)]
+    pub choice: VoteChoice,
+    /// If voting has not begun, wait until it does
+    #[arg(long)]
+    pub wait: bool,
+    #[command(flatten)]
+    pub sources: SourceArgs,
+    #[command(flatten)]
+    pub tx: TxArgs,
+}
+
+/// Sources of voting power to leave out.
+#[derive(Debug, Args)]
+pub struct SourceArgs {
+    /// Ignore the voting power from this source, for example because it uses up all gas
+    #[arg(long, value_name = "SOURCE")]
+    pub without: Vec<String>,
+}
+
+#[derive(Debug, Args)]
+pub struct StepArgs {
+    /// Proposal id
+    pub proposal: u64,
+    /// Wait until this step is possible
+    #[arg(long)]
+    pub wait: bool,
+    #[command(flatten)]
+    pub tx: TxArgs,
+}
+
+#[derive(Debug, Args)]
+pub struct ProposalArgs {
+    /// Proposal id
+    pub proposal: u64,
+    #[command(flatten)]
+    pub tx: TxArgs,
+}
+
+#[derive(Debug, Args)]
+pub struct Propose {
+    /// Proposal file, TOML or JSON; marsd tx gov template prints a template
+    pub file: PathBuf,
+    /// Propose it even if its messages currently fail
+    #[arg(long, alias = "though-failing")]
+    pub allow_failing: bool,
+    #[command(flatten)]
+    pub sources: SourceArgs,
+    #[command(flatten)]
+    pub tx: TxArgs,
+}

@@ -1,0 +1,86 @@
+//! Shows proposals.
+
+use mars_client::chain::Included;
+use mars_types::events;
+use mars_types::governance::{ProposalSummary, TimelockReason, TimelockResponse, WeightResponse};
+
+use crate::context::Context;
+use crate::describe::Description;
+use crate::describe::text::one_line;
+use crate::failure::Failure;
+use crate::output::figures::{span, utc};
+use crate::output::table::fields;
+use crate::output::units::token;
+use crate::output::{Output, event};
+
+pub fn row(context: &Context, proposal: &ProposalSummary) -> Result<[String; 7], Failure> {
+    Ok([
+        proposal.proposal.to_string(),
+        proposal.status.to_string(),
+        one_line(&proposal.title),
+        token(context, "xms", proposal.tally.votes_for)?,
+        token(context, "xms", proposal.tally.against)?,
+        token(context, "xms", proposal.quorum)?,
+        utc(proposal.eta.unwrap_or(proposal.ends)),
+    ])
+}
+
+/// Numbers the messages of a proposal, and marks those that make it heavy.
+pub fn numbered(descriptions: Vec<Description>, weight: &WeightResponse) -> Vec<String> {
+    let texts = (1u64..).zip(descriptions).map(|(number, mut description)| {
+        if weight.heavy_messages.contains(&number) {
+            description.line.push_str(" (heavy)");
+        }
+        format!("{number}. {description}")
+    });
+    texts.collect()
+}
+
+/// The length of a timelock, and the reason if it is longer than usual.
+pub fn timelock_text(timelock: &TimelockResponse) -> String {
+    let reason = match timelock.reason {
+        TimelockReason::Standard => "",
+        TimelockReason::Doubled => ", doubled",
+        TimelockReason::Handover => {
+            ", because it can replace code, an admin or an owner, or change how assets are valued"
+        }
+        TimelockReason::BeyondVeto => ", because it cannot be vetoed",
+    };
+    format!("{}{reason}", span(timelock.seconds))
+}
+
+/// Joins the texts of [`numbered`].
+pub fn in_lines(texts: &[String]) -> String {
+    if texts.is_empty() { "no messages".into() } else { texts.join("\n") }
+}
+
+pub fn proposed(_: &Context, tx: &Included) -> Option<Output> {
+    let receipt = event::first::<events::Proposed>(tx)?;
+    let rows = [
+        ("proposal", receipt.text("proposal").to_string()),
+        ("weight", if receipt.text("heavy") == "true" { "heavy" } else { "light" }.to_string()),
+        ("voting", format!("{} to {}", receipt.moment("starts"), receipt.moment("ends"))),
+    ];
+    Some(receipt.with(fields(rows)))
+}
+
+pub fn voted(context: &Context, tx: &Included) -> Option<Output> {
+    let receipt = event::first::<events::Voted>(tx)?;
+    let rows = [
+        ("proposal", receipt.text("proposal").to_string()),
+        ("vote", receipt.text("choice").to_string()),
+        ("with", receipt.token(context, "power", "xms")),
+    ];
+    Some(receipt.with(fields(rows)))
+}
+
+pub fn queued(_: &Context, tx: &Included) -> Option<Output> {
+    let receipt = event::first::<events::Queued>(tx)?;
+    let doubled = if receipt.text("doubled") == "true" { ", doubled" } else { "" };
+    let rows = [
+        ("proposal", receipt.text("proposal").to_string()),
+        ("timelock", format!("{}{doubled}", span(receipt.text("timelock").parse().unwrap_or_default()))),
+        ("can be executed", format!("{} to {}", receipt.moment("eta"), receipt.moment("expires"))),
+    ];
+    Some(receipt.with(fields(rows)))
+}

@@ -1,0 +1,5 @@
+//! Liquidity and trading rewards.
+
+pub mod query;
+pub mod show;
+pub mod tx;

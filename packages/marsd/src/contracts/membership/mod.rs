@@ -1,0 +1,5 @@
+//! Membership tokens and drops.
+
+pub mod drop;
+pub mod query;
+pub mod tx;

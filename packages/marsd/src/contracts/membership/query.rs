@@ -1,0 +1,100 @@
+use clap::Subcommand;
+use mars_client::chain::Chain;
+use mars_client::list::{drops, tokens};
+use mars_types::membership::{
+    AllNftInfoResponse, DropResponse, DropsResponse, QueryMsg, TokensResponse, WornResponse,
+};
+
+use crate::context::names::MEMBERSHIP;
+use crate::context::{Context, ask};
+use crate::contracts::standard::query::ContractQuery;
+use crate::failure::Outcome;
+use crate::output::figures::{decimal, utc};
+use crate::output::table::{fields, fields_of, list};
+use crate::output::{Output, Style, json_of};
+
+#[derive(Debug, Subcommand)]
+pub enum Membership {
+    /// List drops
+    Drops,
+    /// Show a drop
+    Drop {
+        /// Drop id
+        drop: u32,
+    },
+    /// List an account's membership tokens
+    Tokens {
+        /// Account: an address, a key name or a contract name
+        account: String,
+    },
+    /// Show a token; JSON output includes its artwork
+    Token {
+        /// Token id
+        token: String,
+    },
+    /// Show the tokens that an account is wearing
+    Worn {
+        /// Account: an address, a key name or a contract name
+        account: String,
+    },
+    #[command(flatten)]
+    Contract(ContractQuery),
+}
+
+impl Membership {
+    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+        match self {
+            Self::Drops => {
+                let contract = &context.network()?.contract(MEMBERSHIP)?.address;
+                let mut response = DropsResponse { drops: drops(chain, contract).await? };
+                // Only JSON shows the art, which can be too much for one query.
+                if context.globals.style() == Style::Json {
+                    for drop in &mut response.drops {
+                        *drop = ask(context, chain, MEMBERSHIP, &QueryMsg::Drop { drop: drop.drop }).await?;
+                    }
+                }
+                let row = |drop: &DropResponse| {
+                    let minted = format!("{} of {}", drop.minted, drop.details.supply);
+                    [drop.drop.to_string(), drop.details.name.clone(), minted, utc(drop.details.end)]
+                };
+                let table = list(&[">drop", "name", ">minted", "ends"], response.drops.iter().map(row));
+                Ok(Output::new(json_of(&response)?, table))
+            }
+            Self::Drop { drop } => {
+                let response: DropResponse =
+                    ask(context, chain, MEMBERSHIP, &QueryMsg::Drop { drop }).await?;
+                Ok(fields_of(json_of(&response)?))
+            }
+            Self::Tokens { account } => {
+                let owner = context.address(&account)?;
+                let contract = &context.network()?.contract(MEMBERSHIP)?.address;
+                let response = TokensResponse { tokens: tokens(chain, contract, Some(&owner)).await? };
+                Ok(Output::new(json_of(&response)?, response.tokens.join("\n")))
+            }
+            Self::Token { token } => {
+                let query = QueryMsg::AllNftInfo { token_id: token, include_expired: None };
+                let response: AllNftInfoResponse = ask(context, chain, MEMBERSHIP, &query).await?;
+                let mut rows = vec![
+                    ("name".to_string(), response.info.extension.name.clone()),
+                    ("owner".to_string(), response.access.owner.clone()),
+                ];
+                let traits = response.info.extension.attributes.iter();
+                rows.extend(traits.map(|entry| (entry.trait_type.clone(), entry.value.clone())));
+                Ok(Output::new(json_of(&response)?, fields(rows)))
+            }
+            Self::Worn { account } => {
+                let query = QueryMsg::Worn { account: context.address(&account)? };
+                let response: WornResponse = ask(context, chain, MEMBERSHIP, &query).await?;
+                let percent = |bps: u16| format!("{} %", decimal(bps.into(), 2));
+                let rows = response
+                    .tokens
+                    .iter()
+                    .map(|token| [token.token_id.clone(), token.class.to_string(), percent(token.boost)]);
+                let table = list(&[">token", "class", ">boost"], rows);
+                let text = format!("{table}\ntogether {}", percent(response.boost));
+                Ok(Output::new(json_of(&response)?, text))
+            }
+            Self::Contract(query) => query.run(context, chain, MEMBERSHIP).await,
+        }
+    }
+}

@@ -1,0 +1,103 @@
+//! Claims the payout for notes at maturity: USDM and, after a long recovery, foreclosed collateral.
+
+use cosmwasm_std::Uint128;
+use mars_client::chain::{Chain, Included};
+use mars_client::{list, message};
+use mars_types::events::{CollateralClaimed, NotesPaid, TermWithdrawn};
+use mars_types::fixed_income::{
+    AccountResponse, ClaimReceipt, DateResponse, ExecuteMsg, FORECLOSE_AFTER, ForecloseReceipt,
+    ForeclosedResponse, QueryMsg,
+};
+use mars_types::{Asset, AssetUnchecked, Simulation};
+
+use crate::context::names::FIXED_INCOME;
+use crate::context::{Context, ask};
+use crate::failure::{Failure, Outcome};
+use crate::output::{Output, event};
+use crate::submit::flags::TxArgs;
+use crate::submit::{Draft, execute, submit};
+
+/// Loans to foreclose in one transaction. The next claim goes on with the others.
+const MAX_FORECLOSURES: usize = 10;
+
+pub async fn run(context: &Context, date: u64, only: Option<&str>, tx: &TxArgs) -> Outcome {
+    let claim = ExecuteMsg::Claim { date, recipient: None };
+    let network = context.network()?;
+    if let Some(asset) = only {
+        let asset = context.asset_id(asset)?;
+        let is_usdm = asset == AssetUnchecked::Cw20(network.contract("usdm")?.address.clone());
+        let msg = if is_usdm { claim } else { ExecuteMsg::ClaimCollateral { date, asset, recipient: None } };
+        return execute(context, tx, FIXED_INCOME, &msg, Box::new(payouts)).await;
+    }
+    let (chain, sender) = (context.chain()?, tx.sender(context)?);
+    let (mut msgs, assets) = in_kind(context, &chain, date, sender.as_ref()).await?;
+    if assets.is_empty() {
+        return execute(context, tx, FIXED_INCOME, &claim, Box::new(payouts)).await;
+    }
+    let query = QueryMsg::SimulateClaim { date, address: sender.to_string() };
+    let usdm: Simulation<ClaimReceipt> = ask(context, &chain, FIXED_INCOME, &query).await?;
+    msgs.extend(usdm.receipt.map(|_| claim));
+    let collect = |asset: Asset| ExecuteMsg::ClaimCollateral { date, asset: asset.into(), recipient: None };
+    msgs.extend(assets.into_iter().map(collect));
+    let contract = &network.contract(FIXED_INCOME)?.address;
+    let messages = msgs.iter().map(|msg| message::execute(sender.as_ref(), contract, msg, vec![]));
+    let messages = messages.collect::<Result<_, _>>()?;
+    submit(context, chain, tx, Draft { messages, expected: None, receipt: Box::new(payouts) }).await
+}
+
+fn payouts(context: &Context, tx: &Included) -> Option<Output> {
+    let received =
+        [event::all::<TermWithdrawn>(tx), event::all::<NotesPaid>(tx), event::all::<CollateralClaimed>(tx)];
+    event::listed(received.into_iter().flatten().collect(), [">received", "for"], |event| {
+        let amount = match event.text("asset") {
+            "" => event.token(context, "usdm", "usdm"),
+            _ => event.amount(context, "amount", "asset"),
+        };
+        let source = if event.text("units").is_empty() { "notes" } else { "pool shares" };
+        [amount, source.into()]
+    })
+}
+
+/// The foreclosures that are possible now, and the assets of which the account then has a share to claim.
+async fn in_kind(
+    context: &Context,
+    chain: &Chain,
+    date: u64,
+    account: &str,
+) -> Result<(Vec<ExecuteMsg>, Vec<Asset>), Failure> {
+    if context.now().await? < date.saturating_add(FORECLOSE_AFTER) {
+        return Ok((vec![], vec![]));
+    }
+    let held: AccountResponse =
+        ask(context, chain, FIXED_INCOME, &QueryMsg::Account { date, address: account.into() }).await?;
+    let contract = &context.network()?.contract(FIXED_INCOME)?.address;
+    // A contract from before 0.16.0 does not know this query, and forecloses nothing.
+    let query = QueryMsg::Foreclosed { date, address: account.into() };
+    let Some(ForeclosedResponse { foreclosed }) = chain.smart_if_known(contract, &query).await? else {
+        return Ok((vec![], vec![]));
+    };
+    // Claiming USDM turns pool shares into notes, which have received no collateral yet.
+    let pool: DateResponse = ask(context, chain, FIXED_INCOME, &QueryMsg::Date { date }).await?;
+    let share = |amount: Uint128, part, whole| amount.checked_multiply_ratio(part, whole).unwrap_or_default();
+    let pooled = share(pool.notes, held.units, pool.units);
+    let owed = foreclosed
+        .into_iter()
+        .filter(|entry| !entry.claimable.is_zero() || !share(entry.amount, pooled, pool.issued).is_zero());
+    let (mut foreclosures, mut assets) = (vec![], owed.map(|entry| entry.asset).collect::<Vec<_>>());
+    for loan in list::loans(chain, contract, date, None).await? {
+        let (asset, borrower) = (|| loan.asset.clone().into(), || loan.borrower.to_string());
+        let query = QueryMsg::SimulateForeclose { date, asset: asset(), borrower: borrower() };
+        let simulated: Simulation<ForecloseReceipt> = ask(context, chain, FIXED_INCOME, &query).await?;
+        let taken = simulated.receipt.map_or(Uint128::zero(), |receipt| receipt.taken);
+        if !share(taken, held.notes.saturating_add(pooled), pool.issued).is_zero() {
+            foreclosures.push(ExecuteMsg::Foreclose { date, asset: asset(), borrower: borrower() });
+            if !assets.contains(&loan.asset) {
+                assets.push(loan.asset);
+            }
+        }
+        if foreclosures.len() == MAX_FORECLOSURES {
+            break;
+        }
+    }
+    Ok((foreclosures, assets))
+}

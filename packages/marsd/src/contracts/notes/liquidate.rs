@@ -1,0 +1,68 @@
+//! Liquidates a loan, or bids in its auction.
+
+use mars_types::fixed_income::{AuctionReceipt, Cw20HookMsg, LiquidateReceipt, QueryMsg};
+use mars_types::{Asset, AssetUnchecked, Simulation, events};
+
+use super::args::{Call, Loan};
+use super::show::liquidate_receipt;
+use super::tx::{send_usdm, simulate, tolerated};
+use crate::context::Context;
+use crate::context::assets::of_token;
+use crate::context::names::FIXED_INCOME;
+use crate::failure::{Failure, Outcome};
+use crate::output::event::show_income;
+use crate::output::{Output, json_of};
+
+pub async fn run(
+    context: &Context,
+    loan: &Loan,
+    amount: &str,
+    min_taken: Option<&str>,
+    call: &Call,
+) -> Outcome {
+    let (usdm, date) = (of_token(context, amount, "usdm")?.value, loan.date.0);
+    let (asset, borrower) = (context.asset_id(&loan.asset)?, loan.borrower(context, &call.tx)?);
+    let collateral = Asset::from_key(&asset.to_string()).map_err(Failure::internal)?;
+    let query = QueryMsg::SimulateLiquidate { date, asset: asset.clone(), borrower: borrower.clone(), usdm };
+    let receipt: LiquidateReceipt = simulate(context, &query).await?;
+    let min_taken = match min_taken {
+        Some(text) => {
+            let min = context.amount(text)?;
+            if AssetUnchecked::from(&min.asset) != asset {
+                return Err(Failure::usage(format!(
+                    "--min-taken is {text}, expected an amount of {}",
+                    loan.asset
+                )));
+            }
+            min.value
+        }
+        None if is_auctioned(context, date, &asset, &borrower).await? => {
+            let taken = context.show_amount(&collateral, receipt.taken);
+            return Err(Failure::Guarded {
+                message: format!(
+                    "the collateral has no price, so this would be a bid in its auction, for {taken}"
+                ),
+                hint: "to bid, set the minimum collateral to receive with --min-taken".into(),
+            });
+        }
+        None => receipt.taken.saturating_sub(tolerated(receipt.taken)),
+    };
+    let deadline = call.deadline(context).await?;
+    let hook = Cw20HookMsg::Liquidate { date, asset, borrower, min_taken, deadline, recipient: None };
+    let expected = Output::new(json_of(&receipt)?, liquidate_receipt(context, &collateral, &receipt)?);
+    send_usdm(context, &call.tx, usdm, &hook, Some(expected), Box::new(show_income::<events::Liquidated>))
+        .await
+}
+
+/// A contract from before 0.16.0 does not know the query, and has no such auctions.
+async fn is_auctioned(
+    context: &Context,
+    date: u64,
+    asset: &AssetUnchecked,
+    borrower: &str,
+) -> Result<bool, Failure> {
+    let query = QueryMsg::SimulateAuction { date, asset: asset.clone(), borrower: borrower.into() };
+    let contract = &context.network()?.contract(FIXED_INCOME)?.address;
+    let auction = context.chain()?.smart_if_known::<Simulation<AuctionReceipt>>(contract, &query).await?;
+    Ok(auction.is_some_and(|auction| auction.receipt.is_some()))
+}

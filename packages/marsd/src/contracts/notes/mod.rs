@@ -1,0 +1,11 @@
+//! Fixed-rate loans and notes.
+
+pub mod args;
+mod claim;
+pub mod date;
+mod limits;
+mod liquidate;
+pub mod query;
+mod repay;
+pub mod show;
+pub mod tx;

@@ -1,0 +1,153 @@
+use clap::Subcommand;
+use mars_client::chain::Chain;
+use mars_client::list;
+use mars_types::fixed_income::{
+    AccountResponse, AuctionReceipt, BorrowReceipt, CollateralResponse, DateResponse, LendReceipt,
+    LoansResponse, QueryMsg, ReserveResponse, Size,
+};
+use mars_types::{Asset, Simulation};
+
+use super::date::NoteDate;
+use super::show::{
+    account, auction, borrow_receipt, collateral, date as one_date, dates, lend_receipt, loans, reserve,
+};
+use crate::context::assets::of_token;
+use crate::context::names::FIXED_INCOME;
+use crate::context::{Context, ask};
+use crate::contracts::standard::query::ContractQuery;
+use crate::failure::{Failure, Outcome};
+use crate::output::{Output, json_of};
+
+#[derive(Debug, Subcommand)]
+pub enum Notes {
+    /// List maturities, with their rates and the amounts available to lend and borrow
+    #[command(visible_alias = "maturities")]
+    Dates,
+    /// Show a maturity's rates, pool and debt
+    #[command(visible_alias = "maturity")]
+    Date {
+        /// Maturity, like 2027-06-01
+        #[arg(value_name = "MATURITY")]
+        date: NoteDate,
+    },
+    /// List a maturity's loans, and when each becomes late
+    Loans {
+        /// Maturity, like 2027-06-01
+        #[arg(value_name = "MATURITY")]
+        date: NoteDate,
+        /// Show only the first N [default: all]
+        #[arg(long, value_name = "N")]
+        limit: Option<u32>,
+    },
+    /// Show an account's notes and pool shares
+    Account {
+        /// Maturity, like 2027-06-01
+        #[arg(value_name = "MATURITY")]
+        date: NoteDate,
+        /// Account: an address, a key name or a contract name
+        account: String,
+    },
+    /// Quote the cost of a loan
+    Loan {
+        /// Maturity, like 2027-06-01
+        #[arg(value_name = "MATURITY")]
+        date: NoteDate,
+        /// Amount to borrow, like 1000USDM
+        amount: String,
+        /// Collateral, like 0.05BTC
+        #[arg(long, value_name = "AMOUNT")]
+        collateral: String,
+        /// Borrower: an address, a key name or a contract name
+        #[arg(long, value_name = "ACCOUNT")]
+        borrower: String,
+    },
+    /// Quote the yield from lending
+    Yield {
+        /// Maturity, like 2027-06-01
+        #[arg(value_name = "MATURITY")]
+        date: NoteDate,
+        /// Amount to lend, like 1000USDM
+        amount: String,
+    },
+    /// List the assets that are accepted as collateral
+    Collateral,
+    /// Show the loss reserve and its target
+    Reserve,
+    /// Show what a bid would buy in the auction of an overdue loan whose collateral has no price
+    Auction {
+        /// Maturity, like 2027-06-01
+        #[arg(value_name = "MATURITY")]
+        date: NoteDate,
+        /// Collateral asset, like BTC
+        asset: String,
+        /// Borrower: an address, a key name or a contract name
+        borrower: String,
+    },
+    #[command(flatten)]
+    Contract(ContractQuery),
+}
+
+impl Notes {
+    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+        match self {
+            Self::Dates => {
+                let answer = list::dates(chain, &context.network()?.contract(FIXED_INCOME)?.address).await?;
+                Ok(Output::new(json_of(&answer)?, dates(context, &answer)?))
+            }
+            Self::Date { date: NoteDate(date) } => {
+                let answer: DateResponse =
+                    ask(context, chain, FIXED_INCOME, &QueryMsg::Date { date }).await?;
+                Ok(Output::new(json_of(&answer)?, one_date(context, &answer)?))
+            }
+            Self::Loans { date: NoteDate(date), limit } => {
+                let contract = &context.network()?.contract(FIXED_INCOME)?.address;
+                let answer = LoansResponse { loans: list::loans(chain, contract, date, limit).await? };
+                Ok(Output::new(json_of(&answer)?, loans(context, &answer)?))
+            }
+            Self::Account { date: NoteDate(date), account: name } => {
+                let query = QueryMsg::Account { date, address: context.address(&name)? };
+                let answer: AccountResponse = ask(context, chain, FIXED_INCOME, &query).await?;
+                Ok(Output::new(json_of(&answer)?, account(context, &answer)?))
+            }
+            Self::Loan { date: NoteDate(date), amount, collateral, borrower } => {
+                let collateral = context.amount(&collateral)?;
+                let query = QueryMsg::SimulateBorrow {
+                    date,
+                    asset: (&collateral.asset).into(),
+                    borrower: context.address(&borrower)?,
+                    collateral: collateral.value,
+                    size: Size::Usdm(of_token(context, &amount, "usdm")?.value),
+                };
+                let answer: Simulation<BorrowReceipt> = ask(context, chain, FIXED_INCOME, &query).await?;
+                let receipt = answer.result().map_err(Failure::would_refuse)?;
+                Ok(Output::new(json_of(&receipt)?, borrow_receipt(context, &receipt)?))
+            }
+            Self::Yield { date: NoteDate(date), amount } => {
+                let size = Size::Usdm(of_token(context, &amount, "usdm")?.value);
+                let query = QueryMsg::SimulateLend { date, size };
+                let answer: Simulation<LendReceipt> = ask(context, chain, FIXED_INCOME, &query).await?;
+                let receipt = answer.result().map_err(Failure::would_refuse)?;
+                Ok(Output::new(json_of(&receipt)?, lend_receipt(context, date, &receipt)?))
+            }
+            Self::Collateral => {
+                let query = QueryMsg::Collateral {};
+                let answer: CollateralResponse = ask(context, chain, FIXED_INCOME, &query).await?;
+                Ok(Output::new(json_of(&answer)?, collateral(context, &answer)?))
+            }
+            Self::Reserve => {
+                let answer: ReserveResponse =
+                    ask(context, chain, FIXED_INCOME, &QueryMsg::Reserve {}).await?;
+                Ok(Output::new(json_of(&answer)?, reserve(context, &answer)?))
+            }
+            Self::Auction { date: NoteDate(date), asset, borrower } => {
+                let (asset, borrower) = (context.asset_id(&asset)?, context.address(&borrower)?);
+                let collateral = Asset::from_key(&asset.to_string()).map_err(Failure::internal)?;
+                let query = QueryMsg::SimulateAuction { date, asset, borrower };
+                let answer: Simulation<AuctionReceipt> = ask(context, chain, FIXED_INCOME, &query).await?;
+                let receipt = answer.result().map_err(Failure::would_refuse)?;
+                Ok(Output::new(json_of(&receipt)?, auction(context, &collateral, &receipt)?))
+            }
+            Self::Contract(query) => query.run(context, chain, FIXED_INCOME).await,
+        }
+    }
+}

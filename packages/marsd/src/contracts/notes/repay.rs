@@ -1,0 +1,104 @@
+//! Repays a loan, limiting the cost to the simulated amount plus a small margin.
+
+use cosmwasm_std::Uint128;
+use mars_client::message;
+use mars_types::fixed_income::{Cw20HookMsg, DAY, DateResponse, ExecuteMsg, QueryMsg, RepayReceipt, Size};
+use mars_types::{AssetUnchecked, Bps, Refusal, RefusalCode, events};
+
+use super::args::{Call, Loan, PoolLimits};
+use super::limits::{Side, Trade};
+use super::show::repay_receipt;
+use super::tx::simulate;
+use crate::account::balance::Funds;
+use crate::context::assets::of_token;
+use crate::context::names::FIXED_INCOME;
+use crate::context::{Context, ask};
+use crate::failure::{Failure, Outcome};
+use crate::output::event::show_income;
+use crate::output::{Output, json_of};
+use crate::submit::flags::GasFlag;
+use crate::submit::{Draft, send_token, submit};
+
+pub async fn run(
+    context: &Context,
+    loan: &Loan,
+    amount: Option<&str>,
+    take: bool,
+    limits: &PoolLimits,
+    call: &Call,
+) -> Outcome {
+    let (date, asset, tx) = (loan.date.0, context.asset_id(&loan.asset)?, &call.tx);
+    let (borrower, chain) = (loan.borrower(context, tx)?, context.chain()?);
+    // An amount larger than any debt repays the loan in full.
+    let max = amount
+        .map(|amount| of_token(context, amount, "usdm"))
+        .transpose()?
+        .map_or(Uint128::MAX, |max| max.value);
+    let simulated = async |usdm| {
+        let (asset, borrower) = (asset.clone(), borrower.clone());
+        simulate::<RepayReceipt>(
+            context,
+            &QueryMsg::SimulateRepay { date, asset, borrower, size: Size::Usdm(usdm) },
+        )
+        .await
+    };
+    let mut receipt = simulated(max).await?;
+
+    let now = context.now().await?;
+    let deadline = call.deadline.after(now);
+    let terms = ask::<DateResponse>(context, &chain, FIXED_INCOME, &QueryMsg::Date { date }).await?.terms;
+    let late_from = date.saturating_add(terms.grace).max(now);
+    let late_fee = late_fee(receipt.notes, terms.late, deadline.saturating_sub(late_from));
+    let margin = limits.margin(receipt.notes, receipt.cost).saturating_add(late_fee);
+    if !receipt.loan.debt.is_zero() {
+        receipt = simulated(max.saturating_sub(margin)).await?;
+    }
+    limits
+        .check(context, &[Trade { date, side: Side::Buy, notes: receipt.notes, usdm: receipt.cost }])
+        .await?;
+
+    let network = context.network()?;
+    let (token, contract) = (&network.contract("usdm")?.address, &network.contract(FIXED_INCOME)?.address);
+    let funds = Funds::query(context, tx, &AssetUnchecked::cw20(token)).await?;
+    if funds.balance < receipt.cost && matches!(tx.flags.gas, GasFlag::Auto) {
+        let message = "the repayment costs more than the balance (uusdm)";
+        let refusal = Box::new(Refusal::new(RefusalCode::Balance, message, receipt.cost, funds.balance));
+        return Err(Failure::WouldRefuse {
+            refusal,
+            advice: Some("use --amount to repay part of the loan".into()),
+        });
+    }
+    let usdm = funds.affordable(receipt.cost, receipt.cost.saturating_add(margin).min(max));
+    let hook = Cw20HookMsg::Repay {
+        date,
+        asset: asset.clone(),
+        borrower: Some(borrower),
+        notes: receipt.notes,
+        deadline,
+    };
+    let mut messages = vec![send_token(context, tx, token, contract, usdm, &hook)?];
+    if take {
+        let msg = ExecuteMsg::Take { date, asset, amount: receipt.loan.collateral, recipient: None };
+        messages.push(message::execute(tx.sender(context)?.as_ref(), contract, &msg, vec![])?);
+    }
+    let expected = Some(Output::new(json_of(&receipt)?, repay_receipt(context, &receipt, usdm)?));
+    submit(context, chain, tx, Draft { messages, expected, receipt: Box::new(show_income::<events::Repaid>) })
+        .await
+}
+
+/// The late fee of a debt for this time, uusdm.
+fn late_fee(notes: Uint128, daily_fee: Bps, seconds: u64) -> Uint128 {
+    let share = (daily_fee.u128().saturating_mul(seconds.into()), Bps::ONE.u128().saturating_mul(DAY.into()));
+    notes.checked_mul_ceil(share).unwrap_or(Uint128::MAX)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_late_fee_grows_by_the_second() {
+        let fees = [0, 1, 864].map(|seconds| late_fee(Uint128::new(20_000_000), Bps(10), seconds).u128());
+        assert_eq!(fees, [0, 1, 200]);
+    }
+}

@@ -1,0 +1,185 @@
+//! Formats loans and notes by maturity.
+
+use cosmwasm_std::Uint128;
+use mars_types::Asset;
+use mars_types::fixed_income::{
+    AccountResponse, AuctionReceipt, BorrowReceipt, CollateralResponse, DateResponse, DatesResponse,
+    LendReceipt, LiquidateReceipt, LoansResponse, ProvideReceipt, RepayReceipt, ReserveResponse, RollReceipt,
+    SALE_TIME, SellReceipt,
+};
+
+use crate::context::Context;
+use crate::failure::Failure;
+use crate::output::figures::{decimal, utc};
+use crate::output::table::{Table, fields, list};
+use crate::output::units::token;
+
+/// A day, like `2027-06-01`.
+pub fn day(date: u64) -> String {
+    utc(date).split(' ').next().unwrap_or_default().into()
+}
+
+/// Formats an annual rate in basis points as a percentage.
+fn yearly(bps: Uint128) -> String {
+    format!("{} % a year", decimal(bps, 2))
+}
+
+pub fn dates(context: &Context, response: &DatesResponse) -> Result<String, Failure> {
+    let mut rows = Vec::new();
+    for date in &response.dates {
+        let state = date.closed.as_ref().map_or("open".into(), |refusal| refusal.message.clone());
+        rows.push([
+            day(date.date),
+            yearly(date.lend_rate),
+            yearly(date.borrow_rate),
+            token(context, "usdm", date.notes)?,
+            token(context, "usdm", date.room)?,
+            state,
+        ]);
+    }
+    let table = list(&["maturity", ">lend rate", ">borrow rate", ">to lend", ">to borrow", "state"], rows);
+    if response.can_open.is_empty() {
+        return Ok(table.to_string());
+    }
+    let waiting: Vec<String> = response.can_open.iter().map(|date| day(*date)).collect();
+    Ok(format!("{table}\nmaturities without a pool yet: {}", waiting.join(", ")))
+}
+
+pub fn date(context: &Context, response: &DateResponse) -> Result<Table, Failure> {
+    let usdm = |value| token(context, "usdm", value);
+    Ok(fields([
+        ("maturity", utc(response.date)),
+        ("lend rate", yearly(response.lend_rate)),
+        ("borrow rate", yearly(response.borrow_rate)),
+        ("USDM in the pool", usdm(response.cash)?),
+        ("notes in the pool", usdm(response.notes)?),
+        ("owed by borrowers", usdm(response.debt)?),
+        ("paid in", usdm(response.paid)?),
+        ("lost", usdm(response.lost)?),
+        ("expected payout", format!("{} %", decimal(response.payout, 2))),
+        ("trades", response.closed.as_ref().map_or("open".into(), |refusal| refusal.message.clone())),
+    ]))
+}
+
+pub fn loans(context: &Context, response: &LoansResponse) -> Result<Table, Failure> {
+    let mut rows = Vec::new();
+    for loan in &response.loans {
+        rows.push([
+            loan.borrower.to_string(),
+            context.show_amount(&loan.asset, loan.loan.collateral),
+            token(context, "usdm", loan.due)?,
+            loan.late_after.map_or("not during a recovery".into(), utc),
+        ]);
+    }
+    Ok(list(&["borrower", ">collateral", ">debt", "late after"], rows))
+}
+
+pub fn account(context: &Context, response: &AccountResponse) -> Result<Table, Failure> {
+    Ok(fields([
+        ("notes", token(context, "usdm", response.notes)?),
+        ("pool shares", decimal(response.units, 6)),
+        ("received for notes", token(context, "usdm", response.received)?),
+    ]))
+}
+
+pub fn collateral(context: &Context, response: &CollateralResponse) -> Result<Table, Failure> {
+    let mut rows = Vec::new();
+    for entry in &response.collateral {
+        rows.push([
+            context.symbol(&entry.asset),
+            entry.level.number().to_string(),
+            token(context, "usdm", entry.debt)?,
+            token(context, "usdm", entry.cap)?,
+            if entry.open { "open" } else { "closed" }.into(),
+        ]);
+    }
+    Ok(list(&["asset", ">class", ">debt", ">cap", "new debt"], rows))
+}
+
+pub fn lend_receipt(context: &Context, date: u64, receipt: &LendReceipt) -> Result<Table, Failure> {
+    Ok(fields([
+        ("you pay now", token(context, "usdm", receipt.cost)?),
+        ("you get", format!("{} on {}", token(context, "usdm", receipt.notes)?, day(date))),
+        ("yield", yearly(receipt.yearly)),
+    ]))
+}
+
+pub fn sell_receipt(context: &Context, receipt: &SellReceipt, min: Uint128) -> Result<Table, Failure> {
+    Ok(fields([
+        ("notes sold", token(context, "usdm", receipt.notes)?),
+        ("you get now", token(context, "usdm", receipt.usdm)?),
+        ("at least", token(context, "usdm", min)?),
+        ("cost", yearly(receipt.yearly)),
+    ]))
+}
+
+/// `notes` is the new debt with its margin, whose proceeds the borrower gets.
+pub fn roll_receipt(
+    context: &Context,
+    date: u64,
+    receipt: &RollReceipt,
+    notes: Uint128,
+) -> Result<Table, Failure> {
+    Ok(fields([
+        ("cost to repay old debt", token(context, "usdm", receipt.cost)?),
+        ("new debt", format!("{} on {}", token(context, "usdm", notes)?, day(date))),
+    ]))
+}
+
+pub fn provide_receipt(context: &Context, receipt: &ProvideReceipt) -> Result<Table, Failure> {
+    let usdm = |value| token(context, "usdm", value);
+    Ok(fields([
+        ("notes bought", format!("{} for {}", usdm(receipt.bought)?, usdm(receipt.cost)?)),
+        ("you supply", format!("{} and {} in notes", usdm(receipt.usdm)?, usdm(receipt.notes)?)),
+        ("pool shares", decimal(receipt.units, 6)),
+    ]))
+}
+
+pub fn borrow_receipt(context: &Context, receipt: &BorrowReceipt) -> Result<Table, Failure> {
+    Ok(fields([
+        ("you get now", token(context, "usdm", receipt.usdm)?),
+        ("cost", yearly(receipt.yearly)),
+        ("your debt at maturity", token(context, "usdm", receipt.loan.debt)?),
+    ]))
+}
+
+pub fn repay_receipt(context: &Context, receipt: &RepayReceipt, max: Uint128) -> Result<Table, Failure> {
+    Ok(fields([
+        ("you pay now", token(context, "usdm", receipt.cost)?),
+        ("at most", token(context, "usdm", max)?),
+        ("remaining debt", token(context, "usdm", receipt.loan.debt)?),
+    ]))
+}
+
+pub fn reserve(context: &Context, response: &ReserveResponse) -> Result<Table, Failure> {
+    let usdm = |value| token(context, "usdm", value);
+    Ok(fields([
+        ("reserve", usdm(response.reserve)?),
+        ("funded", usdm(response.funded)?),
+        ("floor", usdm(response.floor)?),
+        ("target", usdm(response.target)?),
+        ("uncovered losses", usdm(response.lost)?),
+        ("surplus", usdm(response.surplus)?),
+    ]))
+}
+
+pub fn auction(context: &Context, collateral: &Asset, receipt: &AuctionReceipt) -> Result<Table, Failure> {
+    Ok(fields([
+        ("last call", receipt.last_call.map_or("none, so it has not started".into(), utc)),
+        ("hours elapsed", format!("{} of {}", receipt.elapsed / 3_600, SALE_TIME / 3_600)),
+        ("max bid", token(context, "usdm", receipt.max_bid)?),
+        ("buys", context.show_amount(collateral, receipt.lot)),
+    ]))
+}
+
+pub fn liquidate_receipt(
+    context: &Context,
+    collateral: &Asset,
+    receipt: &LiquidateReceipt,
+) -> Result<Table, Failure> {
+    Ok(fields([
+        ("you pay", token(context, "usdm", receipt.paid)?),
+        ("you get", context.show_amount(collateral, receipt.taken)),
+        ("remaining debt", token(context, "usdm", receipt.loan.debt)?),
+    ]))
+}

@@ -1,0 +1,6 @@
+//! Prices and their sources.
+
+pub mod query;
+pub mod reports;
+pub mod show;
+pub mod tx;

@@ -1,0 +1,154 @@
+use clap::Subcommand;
+use mars_client::chain::Chain;
+use mars_types::AssetUnchecked;
+use mars_types::oracle::{InspectResponse, MarketResponse, PriceResponse, PricesResponse, QueryMsg, Source};
+
+use super::reports::{Ignored, reports, sources};
+use super::show::price_table;
+use crate::context::names::ORACLE;
+use crate::context::{Context, ask};
+use crate::contracts::standard::query::ContractQuery;
+use crate::failure::Outcome;
+use crate::failure::refusal::refusal_text;
+use crate::operate::pauses::switches::until;
+use crate::output::figures::{count, grouped, length, percent, span, utc};
+use crate::output::table::{fields_of, list};
+use crate::output::{Output, json_of};
+
+#[derive(Debug, Subcommand)]
+pub enum Oracle {
+    /// Show the price of an asset, or why it has none
+    Price {
+        /// Symbol, denom, native:DENOM or cw20:ADDRESS
+        asset: String,
+    },
+    /// Show how a price is derived, and which actions could use it
+    Inspect {
+        /// Symbol, denom, native:DENOM or cw20:ADDRESS
+        asset: String,
+    },
+    /// Show prices [default: of every asset that has a source]
+    Prices {
+        /// Symbols, denoms, native:DENOM or cw20:ADDRESS
+        assets: Vec<String>,
+    },
+    /// Show the market data used for mint limits and redemptions
+    Market {
+        /// Symbol, denom, native:DENOM or cw20:ADDRESS
+        #[arg(default_value = "XMS")]
+        asset: String,
+    },
+    /// Show where each asset's price comes from
+    Sources,
+    /// Show the feeder reports for an asset, and why any are ignored
+    Feeds {
+        /// Symbol, denom, native:DENOM or cw20:ADDRESS
+        asset: String,
+    },
+    /// Show the USDM token and the guardian
+    Config,
+    /// Show the owner and any pending ownership transfer
+    Ownership,
+    /// Check the contract's invariants
+    Invariants,
+}
+
+impl Oracle {
+    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+        match self {
+            Self::Price { asset } => {
+                let query = QueryMsg::Price { asset: context.asset_id(&asset)? };
+                let response: PriceResponse = ask(context, chain, ORACLE, &query).await?;
+                let json = json_of(&response)?;
+                Ok(Output::new(json, price_table(context, chain, &[response]).await))
+            }
+            Self::Inspect { asset } => {
+                let query = QueryMsg::Inspect { asset: context.asset_id(&asset)? };
+                let response: InspectResponse = ask(context, chain, ORACLE, &query).await?;
+                let mut rows: Vec<[String; 3]> = response
+                    .path
+                    .iter()
+                    .map(|step| {
+                        let source = step
+                            .pool
+                            .map_or(step.source.clone(), |pool| format!("{} of pool {pool}", step.source));
+                        let band = format!("{} to {}", step.band.low, step.band.high);
+                        [context.symbol(&step.asset), source, band]
+                    })
+                    .collect();
+                rows.extend(response.verdicts.iter().map(|verdict| {
+                    let verdict_text = verdict.refusal.as_ref().map_or("open".into(), refusal_text);
+                    ["for".into(), format!("{:?}", verdict.action).to_lowercase(), verdict_text]
+                }));
+                Ok(Output::new(json_of(&response)?, list(&["asset", "source", "band"], rows)))
+            }
+            Self::Prices { assets } => {
+                let assets = if assets.is_empty() {
+                    sources(context, chain).await?.sources.into_iter().map(|s| s.asset.into()).collect()
+                } else {
+                    assets
+                        .iter()
+                        .map(|name| context.asset_id(name))
+                        .collect::<Result<Vec<AssetUnchecked>, _>>()?
+                };
+                let query = QueryMsg::Prices { assets, market: None };
+                let response: PricesResponse = ask(context, chain, ORACLE, &query).await?;
+                Ok(Output::new(json_of(&response)?, price_table(context, chain, &response.prices).await))
+            }
+            Self::Market { asset } => {
+                let query = QueryMsg::Market { asset: context.asset_id(&asset)? };
+                let response: MarketResponse = ask(context, chain, ORACLE, &query).await?;
+                Ok(fields_of(json_of(&response)?))
+            }
+            Self::Sources => {
+                let response = sources(context, chain).await?;
+                let now = context.now().await?;
+                let rows = response.sources.iter().map(|entry| {
+                    let kind = match &entry.source {
+                        Source::Fixed { price } => format!("fixed at {} USD", grouped(&price.to_string())),
+                        Source::Feeders { feeders, rules } => format!(
+                            "{} of {}, no older than {} and within {} of the last price",
+                            rules.min_fresh,
+                            count(length(feeders.len()), "feeder"),
+                            span(rules.max_age),
+                            percent(Some(rules.deviation.u128().into()))
+                        ),
+                        Source::Twap { pools, .. } => {
+                            let pools: Vec<String> = pools.iter().map(u32::to_string).collect();
+                            format!("average price of pool {}", pools.join(", "))
+                        }
+                        Source::Guarded { sources, bound } => {
+                            format!(
+                                "{} no more than {} apart",
+                                count(length(sources.len()), "source"),
+                                percent(Some(bound.u128().into()))
+                            )
+                        }
+                    };
+                    let pause = entry.switch.pause.filter(|_| entry.switch.paused(now));
+                    let pause =
+                        pause.map_or("-".into(), |pause| format!("paused until {}", until(pause.until)));
+                    [context.symbol(&entry.asset), kind, pause]
+                });
+                Ok(Output::new(json_of(&response)?, list(&["asset", "source", "pause"], rows)))
+            }
+            Self::Feeds { asset } => {
+                let reports = reports(context, chain, &context.asset_id(&asset)?).await?;
+                let rows = reports.feeds.feeds.iter().map(|report| {
+                    let state = match reports.ignored(report) {
+                        None => "counts".into(),
+                        Some(Ignored::TooOld(age)) => format!("too old: {}", span(age)),
+                        Some(Ignored::OutOfBand(distance)) => {
+                            format!("out of band: {distance} % from the last accepted price")
+                        }
+                    };
+                    [report.feeder.to_string(), grouped(&report.price.to_string()), utc(report.time), state]
+                });
+                Ok(Output::new(json_of(&reports.feeds)?, list(&["feeder", ">price", "time", "state"], rows)))
+            }
+            Self::Config => ContractQuery::Config.run(context, chain, ORACLE).await,
+            Self::Ownership => ContractQuery::Ownership.run(context, chain, ORACLE).await,
+            Self::Invariants => ContractQuery::Invariants.run(context, chain, ORACLE).await,
+        }
+    }
+}

@@ -1,0 +1,134 @@
+//! The feeders' reports behind a price, and why some are ignored, which the contract does not say.
+
+use cosmwasm_std::Decimal;
+use mars_client::chain::Chain;
+use mars_types::oracle::{FeedEntry, FeederRules, FeedsResponse, MAX_ASSETS, QueryMsg, SourcesResponse};
+use mars_types::{Asset, AssetUnchecked, Refusal, RefusalCode};
+
+use crate::context::names::ORACLE;
+use crate::context::{Context, ask};
+use crate::failure::Failure;
+use crate::failure::refusal::refusal_text;
+use crate::input::percent::Percent;
+use crate::output::figures::{count, grouped, span};
+
+/// The reports for an asset, with the rules that apply to them.
+pub struct Reports {
+    pub feeds: FeedsResponse,
+    rules: Option<FeederRules>,
+    now: u64,
+}
+
+/// Why a report is ignored.
+#[derive(Debug, PartialEq, Eq)]
+pub enum Ignored {
+    /// Its age in seconds.
+    TooOld(u64),
+    /// How far it is from the last accepted median.
+    OutOfBand(Percent),
+}
+
+pub async fn sources(context: &Context, chain: &Chain) -> Result<SourcesResponse, Failure> {
+    let limit = u32::try_from(MAX_ASSETS).ok();
+    ask(context, chain, ORACLE, &QueryMsg::Sources { start_after: None, limit }).await
+}
+
+pub async fn reports(context: &Context, chain: &Chain, asset: &AssetUnchecked) -> Result<Reports, Failure> {
+    let feeds = ask(context, chain, ORACLE, &QueryMsg::Feeds { asset: asset.clone() }).await?;
+    let sources = sources(context, chain).await?.sources;
+    let source = sources.iter().find(|entry| AssetUnchecked::from(entry.asset.clone()) == *asset);
+    let rules = source.and_then(|entry| entry.source.feeders()).map(|(_, rules)| *rules);
+    Ok(Reports { feeds, rules, now: context.now().await? })
+}
+
+impl Reports {
+    /// Why a report is ignored, or none if it counts.
+    pub fn ignored(&self, report: &FeedEntry) -> Option<Ignored> {
+        if report.fresh {
+            return None;
+        }
+        let age = self.now.saturating_sub(report.time);
+        let median = self.feeds.last_median.filter(|_| self.rules.is_some_and(|rules| age <= rules.max_age));
+        let distance = median.and_then(|median| {
+            median
+                .price
+                .abs_diff(report.price)
+                .checked_div(median.price)
+                .ok()
+                .filter(|distance| !distance.is_zero())
+        });
+        Some(distance.map_or(Ignored::TooOld(age), |distance| Ignored::OutOfBand(Percent::of(distance))))
+    }
+
+    /// The explanation if there is no price because reports are too far from the last one.
+    fn out_of_band(&self) -> Option<String> {
+        let (median, rules) = (self.feeds.last_median?, self.rules?);
+        let out = self
+            .feeds
+            .feeds
+            .iter()
+            .filter(|report| matches!(self.ignored(report), Some(Ignored::OutOfBand(_))));
+        let out = u64::try_from(out.count()).ok().filter(|out| *out > 0)?;
+        let band = Percent::of(Decimal::bps(rules.deviation.0.into()));
+        Some(format!(
+            "{} outside the band of {band} % around the last accepted price, {} USD; a price that really moved this far is \
+             accepted once the last one is {} old",
+            match out {
+                1 => "1 report is".into(),
+                _ => format!("{} are", count(out, "report")),
+            },
+            grouped(&median.price.to_string()),
+            span(rules.memory),
+        ))
+    }
+}
+
+/// Explains why an asset has no price, with details from its reports.
+pub async fn why_no_price(context: &Context, chain: &Chain, asset: &Asset, refusal: &Refusal) -> String {
+    let text = context.with_symbols(&refusal_text(refusal));
+    if refusal.code != RefusalCode::NoPrice {
+        return text;
+    }
+    // Only assets with feeders have reports.
+    let found = reports(context, chain, &asset.clone().into()).await.ok();
+    found.and_then(|reports| reports.out_of_band()).map_or(text.clone(), |why| format!("{text}: {why}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use cosmwasm_std::Addr;
+    use mars_types::oracle::AcceptedMedian;
+
+    use super::*;
+
+    #[test]
+    fn reports_outside_the_band_are_not_reported_as_old() {
+        let report = |price, time, fresh| FeedEntry {
+            feeder: Addr::unchecked("mars1"),
+            price: Decimal::percent(price),
+            time,
+            fresh,
+        };
+        let reports = Reports {
+            feeds: FeedsResponse {
+                feeds: vec![
+                    report(103, 990, false),
+                    report(97, 990, false),
+                    report(100, 990, true),
+                    report(100, 10, false),
+                ],
+                last_median: Some(AcceptedMedian { price: Decimal::one(), time: 900 }),
+            },
+            rules: Some(FeederRules::default()),
+            now: 1_000,
+        };
+        let ignored: Vec<_> = reports.feeds.feeds.iter().map(|report| reports.ignored(report)).collect();
+        let three = || Some(Ignored::OutOfBand(Percent::of(Decimal::percent(3))));
+        assert_eq!(ignored, [three(), three(), None, Some(Ignored::TooOld(990))]);
+        let why = reports.out_of_band().unwrap();
+        assert!(
+            why.starts_with("2 reports are outside the band of 2 % around the last accepted price, 1 USD"),
+            "{why}"
+        );
+    }
+}

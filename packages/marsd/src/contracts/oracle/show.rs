@@ -1,0 +1,29 @@
+use mars_client::chain::Chain;
+use mars_types::oracle::PriceResponse;
+
+use super::reports::why_no_price;
+use crate::context::Context;
+use crate::output::figures::{grouped, span};
+use crate::output::table::{Table, list};
+
+pub async fn price_table(context: &Context, chain: &Chain, prices: &[PriceResponse]) -> Table {
+    let mut rows = Vec::new();
+    for entry in prices {
+        let symbol = context.symbol(&entry.asset);
+        rows.push(match (&entry.price, &entry.refusal) {
+            (Some(price), _) => {
+                let [median, low, high] =
+                    [price.median, price.band.low, price.band.high].map(|price| grouped(&price.to_string()));
+                [symbol, median, low, high, format!("{} old", span(price.age))]
+            }
+            (None, refusal) => {
+                let why = match refusal {
+                    Some(refusal) => why_no_price(context, chain, &entry.asset, refusal).await,
+                    None => String::new(),
+                };
+                [symbol, "-".into(), "-".into(), "-".into(), why]
+            }
+        });
+    }
+    list(&["asset", ">median USD", ">low", ">high", "state"], rows)
+}

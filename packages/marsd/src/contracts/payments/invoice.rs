@@ -1,0 +1,114 @@
+//! Signs invoices, which cost nothing until they are paid.
+
+use std::path::PathBuf;
+
+use clap::Args;
+use mars_client::Error;
+use mars_client::invoice::SignedInvoice;
+use mars_client::moment::Moment;
+use mars_types::payments::{self, PayReceipt, QueryMsg};
+use mars_types::{AssetUnchecked, RefusalCode, Simulation};
+use qrcode::render::svg;
+use qrcode::render::unicode::Dense1x2;
+use qrcode::{EcLevel, QrCode};
+use serde_json::json;
+
+use crate::context::assets::of_token;
+use crate::context::names::PAYMENTS;
+use crate::context::{Context, ask};
+use crate::failure::{Failure, Outcome};
+use crate::output::Output;
+use crate::submit::gifts::lost_in;
+
+#[derive(Debug, Args)]
+pub struct Invoice {
+    /// Amount due, like 12.5USDM
+    pub amount: String,
+    /// Merchant id; marsd query payments merchants lists them
+    #[arg(long, value_name = "N")]
+    pub merchant: u32,
+    /// Unique invoice id; each id can be paid only once
+    #[arg(long)]
+    pub id: String,
+    /// Name of the till key that signs the invoice
+    #[arg(long, value_name = "KEY")]
+    pub till: String,
+    /// When the invoice expires: a duration from now, or a Unix timestamp
+    #[arg(long, value_name = "TIME", default_value = "15m")]
+    pub expires: Moment,
+    /// URL of the payment page that the link opens
+    #[arg(long, value_name = "URL", default_value = "http://127.0.0.1:8180/")]
+    pub page: String,
+    /// Also write the QR code as an SVG image
+    #[arg(long, value_name = "FILE")]
+    pub qr: Option<PathBuf>,
+}
+
+impl Invoice {
+    pub async fn run(self, context: &Context) -> Outcome {
+        if self.page.contains(|c: char| c == '#' || c.is_whitespace()) {
+            return Err(Failure::usage(format!(
+                "--page {:?} has a # or white space, which would break the link",
+                self.page
+            )));
+        }
+        let chain = context.chain()?;
+        let status = context.checked_status(&chain).await?;
+        let invoice = payments::Invoice {
+            merchant: self.merchant,
+            id: self.id,
+            usdm: of_token(context, &self.amount, "usdm")?.value,
+            expiry: self.expires.after(context.now().await?),
+        };
+        invoice.check().map_err(|error| Failure::usage(error.to_string()))?;
+        let contract = context.network()?.contract(PAYMENTS)?.address.clone();
+        let till = context.open(&context.key(&self.till)?)?;
+        let signature = till.sign(invoice.signed_text(&status.chain_id, &contract).as_bytes());
+        let signed = SignedInvoice { chain_id: status.chain_id, contract, invoice, signature };
+        assert_payable(context, &signed, &self.till).await?;
+        let link = signed.link(&self.page);
+        // The link is short enough for any level of error correction, and the lowest gives the smallest code.
+        let code = QrCode::with_error_correction_level(&link, EcLevel::L);
+        let code =
+            code.map_err(|error| Error::Usage(format!("{link} does not fit into a QR code: {error}")))?;
+        if let Some(file) = &self.qr {
+            let picture = code.render::<svg::Color>().min_dimensions(480, 480).build();
+            let written = std::fs::write(file, picture);
+            written.map_err(|error| Failure::config(format!("{}: {error}", file.display())))?;
+        }
+        // Terminals mostly show light text on a dark background.
+        let shown = code.render::<Dense1x2>().dark_color(Dense1x2::Light).light_color(Dense1x2::Dark).build();
+        Ok(Output::new(json!({"link": link, "invoice": signed.invoice}), format!("{link}\n\n{shown}"))
+            .with_brief(link))
+    }
+}
+
+/// Simulates a payment, so that the merchant sees any rejection before the customer does.
+async fn assert_payable(context: &Context, signed: &SignedInvoice, till: &str) -> Result<(), Failure> {
+    let query = QueryMsg::SimulatePay {
+        invoice: signed.invoice.clone(),
+        signature: signed.signature.clone().into(),
+        asset: AssetUnchecked::cw20(&context.network()?.contract("usdm")?.address),
+        amount: signed.invoice.usdm,
+        route: vec![],
+    };
+    let simulation: Simulation<PayReceipt> = ask(context, &context.chain()?, PAYMENTS, &query).await?;
+    let merchant = signed.invoice.merchant;
+    let receipt = simulation.result().map_err(|refusal| {
+        let advice = match refusal.code {
+            RefusalCode::NotFound => Some("marsd query payments merchants lists them".into()),
+            RefusalCode::BadSignature => {
+                Some(format!("{till} is not a till of merchant {merchant}; check --merchant and --till"))
+            }
+            RefusalCode::Duplicate => Some("every invoice needs its own --id".into()),
+            RefusalCode::DeadlinePassed => Some("--expires has to be in the future".into()),
+            _ => None,
+        };
+        Failure::WouldRefuse { refusal: Box::new(refusal), advice }
+    })?;
+    if let Some(contract) = lost_in(context, receipt.payout.as_str()) {
+        context
+            .say(format!("warning: payments to merchant {merchant} go to {contract}, where they are lost"));
+    }
+    Ok(())
+}

@@ -1,0 +1,72 @@
+use cosmwasm_std::Uint128;
+use mars_client::amount::Amount;
+use mars_client::chain::Included;
+use mars_types::payments::{Invoice, MerchantResponse, PaymentResponse};
+use mars_types::{AssetUnchecked, events};
+use serde_json::json;
+
+use super::shop_name;
+use crate::context::Context;
+use crate::failure::Failure;
+use crate::output::figures::utc;
+use crate::output::table::{Table, fields, list};
+use crate::output::units::token;
+use crate::output::{Output, event};
+
+pub fn merchants(context: &Context, merchants: &[MerchantResponse]) -> Result<Table, Failure> {
+    let mut rows = Vec::new();
+    for merchant in merchants {
+        rows.push([
+            merchant.merchant.to_string(),
+            merchant.details.payout.to_string(),
+            token(context, "usdm", merchant.paid)?,
+            shop_name::shown(&merchant.details.name),
+        ]);
+    }
+    Ok(list(&[">merchant", "payout", ">paid", "name"], rows))
+}
+
+pub fn merchant_set(_: &Context, tx: &Included) -> Option<Output> {
+    let receipt = event::first::<events::MerchantSet>(tx)?;
+    let rows = ["merchant", "owner", "payout"].map(|name| (name, receipt.text(name).to_string()));
+    let name = ("name", shop_name::shown(receipt.text("name")));
+    Some(receipt.with(fields(rows.into_iter().chain([name]))))
+}
+
+pub fn payments(context: &Context, payments: &[PaymentResponse]) -> Result<Table, Failure> {
+    let mut rows = Vec::new();
+    for payment in payments {
+        rows.push([
+            payment.payment.to_string(),
+            payment.invoice.clone(),
+            token(context, "usdm", payment.usdm)?,
+            token(context, "usdm", payment.refunded)?,
+            utc(payment.time),
+        ]);
+    }
+    Ok(list(&[">payment", "invoice", ">paid", ">refunded", "time"], rows))
+}
+
+/// The payment preview. `cost` is the simulated cost; `max` is sent, and the remainder is refunded.
+pub fn payment_expected(
+    context: &Context,
+    shop: &MerchantResponse,
+    invoice: &Invoice,
+    cost: Uint128,
+    max: &Amount,
+) -> Result<Output, Failure> {
+    let (name, payout) = (&shop.details.name, &shop.details.payout);
+    let asset = AssetUnchecked::from(&max.asset);
+    let table = fields([
+        ("shop", shop_name::shown(name)),
+        ("merchant", shop.merchant.to_string()),
+        ("payout", payout.to_string()),
+        ("invoice", invoice.id.clone()),
+        ("amount", token(context, "usdm", invoice.usdm)?),
+        ("costs", context.show_amount(&asset, cost)),
+        ("at most", context.show_amount(&asset, max.value)),
+    ]);
+    let json = json!({"merchant": shop.merchant, "name": name, "payout": payout, "invoice": invoice.id,
+        "usdm": invoice.usdm, "asset": asset, "cost": cost, "max_cost": max.value});
+    Ok(Output::new(json, table))
+}

@@ -1,0 +1,5 @@
+//! XMS stakes and their rewards.
+
+pub mod query;
+pub mod show;
+pub mod tx;

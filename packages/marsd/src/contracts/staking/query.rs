@@ -1,0 +1,96 @@
+use clap::Subcommand;
+use mars_client::chain::Chain;
+use mars_types::staking::{AprResponse, PoolResponse, QueryMsg, StakerResponse, StakersResponse};
+use mars_types::voting::VotingPowerResponse;
+
+use super::show::{pool, staker};
+use crate::context::names::STAKING;
+use crate::context::{Context, ask};
+use crate::contracts::standard::query::ContractQuery;
+use crate::failure::{Failure, Outcome};
+use crate::output::figures::percent;
+use crate::output::table::{fields, list};
+use crate::output::units::token;
+use crate::output::{Output, json_of};
+
+#[derive(Debug, Subcommand)]
+pub enum Staking {
+    /// Show total stake, emission and buy-backs
+    Pool,
+    /// Show the APR from emissions alone, based on a 360-day year
+    Apr,
+    /// Show an account's stake, rewards, voting power and unbonding
+    Staker {
+        /// Account: an address, a key name or a contract name
+        account: String,
+    },
+    /// List every account that has staked or received a delegation
+    Stakers {
+        /// Start after this address
+        #[arg(long, value_name = "ADDRESS")]
+        start_after: Option<String>,
+        /// Maximum number of entries to list
+        #[arg(long, value_name = "N")]
+        limit: Option<u32>,
+    },
+    /// Show an account's voting power after a block
+    Power {
+        /// Account: an address, a key name or a contract name
+        account: String,
+        /// Height [default: latest]
+        #[arg(long, value_name = "N")]
+        after_block: Option<u64>,
+    },
+    #[command(flatten)]
+    Contract(ContractQuery),
+}
+
+impl Staking {
+    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+        match self {
+            Self::Pool => {
+                let response: PoolResponse = ask(context, chain, STAKING, &QueryMsg::Pool {}).await?;
+                Ok(Output::new(json_of(&response)?, pool(context, &response)?))
+            }
+            Self::Apr => {
+                let response: AprResponse = ask(context, chain, STAKING, &QueryMsg::Apr {}).await?;
+                let rows = [
+                    ("emission APR", percent(response.emission_apr_360_days_bps)),
+                    ("over a year of", format!("{} days", response.year_days)),
+                    ("staked", token(context, "xms", response.staked)?),
+                ];
+                Ok(Output::new(json_of(&response)?, fields(rows)))
+            }
+            Self::Staker { account } => {
+                let address = context.address(&account)?;
+                let response: StakerResponse =
+                    ask(context, chain, STAKING, &QueryMsg::Staker { address }).await?;
+                Ok(Output::new(json_of(&response)?, staker(context, &response)?))
+            }
+            Self::Stakers { start_after, limit } => {
+                let query = QueryMsg::Stakers { start_after, limit };
+                let response: StakersResponse = ask(context, chain, STAKING, &query).await?;
+                let row = |one: &StakerResponse| -> Result<_, Failure> {
+                    Ok([
+                        one.address.to_string(),
+                        token(context, "xms", one.stake)?,
+                        token(context, "xms", one.power)?,
+                        token(context, "xms", one.owed)?,
+                    ])
+                };
+                let rows: Vec<_> = response.stakers.iter().map(row).collect::<Result<_, _>>()?;
+                Ok(Output::new(json_of(&response)?, list(&["account", ">stake", ">votes", ">owed"], rows)))
+            }
+            Self::Power { account, after_block } => {
+                let height = match after_block {
+                    Some(height) => height,
+                    None => chain.status().await?.height,
+                };
+                let query = QueryMsg::VotingPower { address: context.address(&account)?, height };
+                let response: VotingPowerResponse = ask(context, chain, STAKING, &query).await?;
+                Ok(Output::new(json_of(&response)?, token(context, "xms", response.power)?))
+            }
+            Self::Contract(query) => query.run(context, chain, STAKING).await,
+        }
+    }
+}

@@ -1,0 +1,48 @@
+use clap::Subcommand;
+use cw_ownable::Ownership;
+use mars_client::chain::Chain;
+use mars_types::pause::PausesResponse;
+use serde_json::{Value, json};
+
+use super::answers::{invariants, pauses};
+use super::config::config;
+use crate::context::{Context, ask};
+use crate::failure::Outcome;
+use crate::output::json_of;
+use crate::output::table::fields_of;
+
+/// Queries that most contracts have.
+#[derive(Debug, Subcommand)]
+pub enum ContractQuery {
+    /// Show contracts and parameters
+    Config,
+    /// Show the pause switches and their status
+    Pauses,
+    /// Show the owner and any pending ownership transfer
+    Ownership,
+    /// Check the contract's invariants
+    Invariants,
+}
+
+impl ContractQuery {
+    pub async fn run(self, context: &Context, chain: &Chain, contract: &str) -> Outcome {
+        match self {
+            Self::Config => {
+                let answer: Value = ask(context, chain, contract, &json!({"config": {}})).await?;
+                Ok(config(context, contract, answer))
+            }
+            Self::Pauses => {
+                let entries = mars_client::pauses::query(chain, context.network()?, contract).await?;
+                pauses(context, contract, &PausesResponse { pauses: entries })
+            }
+            Self::Ownership => {
+                let answer: Ownership<String> =
+                    ask(context, chain, contract, &json!({"ownership": {}})).await?;
+                Ok(fields_of(json_of(&answer)?))
+            }
+            Self::Invariants => {
+                invariants(&mars_client::invariants::query(chain, context.network()?, contract).await?)
+            }
+        }
+    }
+}

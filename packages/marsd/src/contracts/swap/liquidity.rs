@@ -1,0 +1,91 @@
+//! Provides and withdraws liquidity.
+
+use cosmwasm_std::Uint128;
+use mars_client::chain::Included;
+use mars_client::deploy::provide_messages;
+use mars_client::message;
+use mars_types::swap::{Cw20HookMsg, ExecuteMsg, PoolResponse, ProvideReceipt, QueryMsg, WithdrawReceipt};
+
+use super::args::{Provide, Withdraw};
+use super::pools::{check_impact, in_order, lp_amount, provide_impact, withdraw_impact};
+use super::show::{collected, provide_receipt, provided, withdraw_receipt, withdrawn};
+use super::tx::{receipt_or_refusal, send};
+use crate::context::names::SWAP;
+use crate::context::{Context, ask};
+use crate::failure::Outcome;
+use crate::output::{Output, json_of};
+use crate::submit::flags::TxArgs;
+use crate::submit::{Draft, submit};
+
+pub async fn provide(context: &Context, args: Provide) -> Outcome {
+    let chain = context.chain()?;
+    let given = context.amounts(&args.amounts)?;
+    let pool: PoolResponse = ask(context, &chain, SWAP, &QueryMsg::Pool { pool: args.pool }).await?;
+    let requested = args.min_lp.as_deref().map(|text| lp_amount(&pool, text)).transpose()?;
+    let amounts = in_order(context, &pool, given)?;
+    let values: Vec<Uint128> = amounts.iter().map(|amount| amount.value).collect();
+    let query = QueryMsg::SimulateProvide {
+        pool: args.pool,
+        amounts: values.clone(),
+        min_lp: requested,
+        deadline: None,
+        sender: None,
+    };
+    let receipt: ProvideReceipt = receipt_or_refusal(ask(context, &chain, SWAP, &query).await?)?;
+    check_impact(context, provide_impact(&pool, &values, receipt.lp), args.impact.max_impact)?;
+    let min_lp = requested.unwrap_or_else(|| args.limits.slippage.below(receipt.lp));
+    let deadline = args.limits.deadline.after(context.now().await?);
+    let sender = args.tx.sender(context)?;
+    let swap = &context.network()?.contract(SWAP)?.address;
+    let messages = provide_messages(sender.as_ref(), swap, args.pool, &amounts, min_lp, deadline)?;
+    let messages = messages.into_iter().map(|(message, ..)| message).collect();
+    let expected = Some(Output::new(json_of(&receipt)?, provide_receipt(&receipt)));
+    let receipt = Box::new(move |context: &Context, tx: &Included| provided(context, &pool, tx));
+    submit(context, chain, &args.tx, Draft { messages, expected, receipt }).await
+}
+
+pub async fn withdraw(context: &Context, args: Withdraw) -> Outcome {
+    let chain = context.chain()?;
+    let id = args.pool;
+    let pool: PoolResponse = ask(context, &chain, SWAP, &QueryMsg::Pool { pool: id }).await?;
+    let terms = &args.terms;
+    let lp = match &args.lp {
+        Some(text) => lp_amount(&pool, text)?,
+        None => {
+            let query = cw20::Cw20QueryMsg::Balance { address: terms.tx.sender(context)?.to_string() };
+            chain.smart::<cw20::BalanceResponse>(pool.lp_token.as_str(), &query).await?.balance
+        }
+    };
+    let one = args.one.as_deref().map(|name| context.asset_id(name)).transpose()?;
+    let query = match one.clone() {
+        None => QueryMsg::SimulateWithdraw { pool: id, lp, min_outs: None, deadline: None },
+        Some(asset) => QueryMsg::SimulateWithdrawOne { pool: id, lp, asset, min_out: None, deadline: None },
+    };
+    let receipt: WithdrawReceipt = receipt_or_refusal(ask(context, &chain, SWAP, &query).await?)?;
+    if one.is_some() {
+        check_impact(context, withdraw_impact(&pool, lp, &receipt.amounts), args.impact.max_impact)?;
+    }
+    let deadline = terms.limits.deadline.after(context.now().await?);
+    let recipient = terms.recipient(context)?;
+    let min_outs: Vec<Uint128> =
+        receipt.amounts.iter().map(|out| terms.limits.slippage.below(*out)).collect();
+    let hook = match one {
+        None => Cw20HookMsg::Withdraw { pool: id, min_outs, deadline, recipient },
+        Some(asset) => {
+            let min_out = min_outs.into_iter().max().unwrap_or_default();
+            Cw20HookMsg::WithdrawOne { pool: id, asset, min_out, deadline, recipient }
+        }
+    };
+    let message = send(context, &terms.tx, pool.lp_token.as_str(), lp, &hook)?;
+    let expected = Some(Output::new(json_of(&receipt)?, withdraw_receipt(context, &pool, &receipt)));
+    let receipt = Box::new(move |context: &Context, tx: &Included| withdrawn(context, &pool, tx));
+    submit(context, chain, &terms.tx, Draft { messages: vec![message], expected, receipt }).await
+}
+
+pub async fn collect_fees(context: &Context, pools: Vec<u32>, tx: &TxArgs) -> Outcome {
+    let sender = tx.sender(context)?;
+    let swap = &context.network()?.contract(SWAP)?.address;
+    let message = message::execute(sender.as_ref(), swap, &ExecuteMsg::CollectFees { pools }, vec![])?;
+    let draft = Draft { messages: vec![message], expected: None, receipt: Box::new(collected) };
+    submit(context, context.chain()?, tx, draft).await
+}

@@ -1,0 +1,115 @@
+use clap::Subcommand;
+use mars_client::chain::Chain;
+use mars_client::route::Goal;
+use mars_types::AssetUnchecked;
+use mars_types::pause::PausesResponse;
+use mars_types::swap::{ObserveResponse, PoolResponse, QueryMsg, Switch};
+
+use super::pools::{Quote, pools, quote};
+use super::show::{observed, pool_fields, pool_row, swap_receipt};
+use crate::context::names::SWAP;
+use crate::context::{Context, ask};
+use crate::contracts::standard::answers::{pauses, simulated_as};
+use crate::contracts::standard::query::ContractQuery;
+use crate::failure::Outcome;
+use crate::output::table::list;
+use crate::output::{Output, json_of};
+
+#[derive(Debug, Subcommand)]
+pub enum Swap {
+    /// List all pools
+    Pools,
+    /// Show a pool
+    Pool {
+        /// Pool id
+        pool: u32,
+    },
+    /// Quote selling an exact amount via the best route
+    SimulateSell {
+        /// Amount to sell, like 100USDC
+        amount: String,
+        /// Asset to receive: symbol, denom, native:DENOM or cw20:ADDRESS
+        asset: String,
+    },
+    /// Quote buying an exact amount via the best route
+    SimulateBuy {
+        /// Amount to buy, like 100XMS
+        amount: String,
+        /// Asset to pay with: symbol, denom, native:DENOM or cw20:ADDRESS
+        asset: String,
+    },
+    /// Show spot and average prices of a pool, as contracts read them
+    Observe {
+        /// Pool id
+        pool: u32,
+    },
+    /// Show fee collector, pauser and parameters
+    Config,
+    /// Show the pause switches and their status
+    Pauses {
+        /// Start after this pool
+        #[arg(long, value_name = "POOL")]
+        start_after: Option<u32>,
+        /// Maximum number of entries to list
+        #[arg(long, value_name = "N")]
+        limit: Option<u32>,
+    },
+    /// Show the owner and any pending ownership transfer
+    Ownership,
+    /// Check the contract's invariants
+    Invariants,
+}
+
+/// Windows of the displayed averages in seconds: 3 minutes, 30 minutes, 24 hours.
+const WINDOWS: [u64; 3] = [180, 1_800, 86_400];
+
+impl Swap {
+    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+        match self {
+            Self::Pools => {
+                let pools = pools(context, chain).await?;
+                let rows = pools.iter().map(|pool| pool_row(context, pool));
+                let table = list(&["pool", "kind", "reserves", "fee", ">LP tokens"], rows);
+                Ok(Output::new(json_of(&pools)?, table))
+            }
+            Self::Pool { pool } => {
+                let response: PoolResponse = ask(context, chain, SWAP, &QueryMsg::Pool { pool }).await?;
+                Ok(Output::new(json_of(&response)?, pool_fields(context, &response)))
+            }
+            Self::SimulateSell { amount, asset } => {
+                let (amount, ask_for) = (context.amount(&amount)?, context.asset_id(&asset)?);
+                let goal = Goal::Sell(amount.value.u128());
+                let offer = AssetUnchecked::from(&amount.asset);
+                quote_output(context, &quote(context, chain, &offer, &ask_for, goal).await?)
+            }
+            Self::SimulateBuy { amount, asset } => {
+                let (amount, offer) = (context.amount(&amount)?, context.asset_id(&asset)?);
+                let goal = Goal::Buy(amount.value.u128());
+                let ask_for = AssetUnchecked::from(&amount.asset);
+                quote_output(context, &quote(context, chain, &offer, &ask_for, goal).await?)
+            }
+            Self::Observe { pool } => {
+                let query = QueryMsg::Observe { pools: vec![pool], windows: WINDOWS.to_vec() };
+                let response: ObserveResponse = ask(context, chain, SWAP, &query).await?;
+                let rows = response.pools.iter().flat_map(|pool| observed(context, pool));
+                let columns = ["price of", "in", ">spot", ">3 min", ">30 min", ">24 h", ">age"];
+                Ok(Output::new(json_of(&response)?, list(&columns, rows)))
+            }
+            Self::Pauses { start_after, limit } => {
+                let query = QueryMsg::Pauses { start_after, limit };
+                let response: PausesResponse<Switch> = ask(context, chain, SWAP, &query).await?;
+                pauses(context, SWAP, &response)
+            }
+            Self::Config => ContractQuery::Config.run(context, chain, SWAP).await,
+            Self::Ownership => ContractQuery::Ownership.run(context, chain, SWAP).await,
+            Self::Invariants => ContractQuery::Invariants.run(context, chain, SWAP).await,
+        }
+    }
+}
+
+/// Shows a quote. A refusal is a valid result here, not an error.
+fn quote_output(context: &Context, quote: &Quote) -> Outcome {
+    simulated_as(json_of(quote)?, &quote.simulation, |receipt| {
+        Ok(swap_receipt(context, receipt, quote.price_impact))
+    })
+}

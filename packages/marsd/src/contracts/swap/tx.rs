@@ -1,0 +1,116 @@
+use cosmwasm_std::Uint128;
+use mars_client::Any;
+use mars_client::amount::Amount;
+use mars_types::swap::{CreationFee, Cw20HookMsg, ExecuteMsg, Fee, NewPool, Params};
+use mars_types::{Bps, Refusal, Simulation};
+
+use super::args::{Swap, SwitchArgs};
+use super::liquidity::{collect_fees, provide, withdraw};
+use super::trade::{buy, sell};
+use crate::context::Context;
+use crate::context::names::SWAP;
+use crate::failure::{Failure, Outcome};
+use crate::submit::flags::TxArgs;
+use crate::submit::{send_token, submit_to_contract};
+
+impl Swap {
+    pub async fn run(self, context: &Context) -> Outcome {
+        let (msg, tx) = match self {
+            Self::Sell(args) => return sell(context, args).await,
+            Self::Buy(args) => return buy(context, args).await,
+            Self::Provide(args) => return provide(context, args).await,
+            Self::Withdraw(args) => return withdraw(context, args).await,
+            Self::CreatePool { assets, stable, tx } => {
+                let pool = match stable {
+                    Some(amplification) => NewPool::Stable { amplification },
+                    None => NewPool::ConstantProduct {},
+                };
+                let assets = assets.iter().map(|name| context.asset_id(name)).collect::<Result<_, _>>()?;
+                (ExecuteMsg::CreatePool { pool, assets }, tx)
+            }
+            Self::CollectFees { pools, tx } => return collect_fees(context, pools, &tx).await,
+            Self::RegisterNative { denom, decimals, tx } => {
+                (ExecuteMsg::RegisterNative { denom, decimals }, tx)
+            }
+            Self::UpdateParams { product_fee: constant_product_fee, stable_fee, share_limit, tx } => {
+                let params = Params { constant_product_fee, stable_fee, share_limit: Bps(share_limit) };
+                params.check().map_err(|error| Failure::usage(error.to_string()))?;
+                (ExecuteMsg::UpdateParams { params }, tx)
+            }
+            Self::SetCreationFee { amount, tx } => {
+                let amount = amount.map(|amount| context.amount(&amount)).transpose()?;
+                let fee = amount
+                    .map(|Amount { value: amount, asset }| CreationFee { asset: (&asset).into(), amount });
+                (ExecuteMsg::SetCreationFee { fee }, tx)
+            }
+            Self::SetLpCode { code_id, tx } => {
+                (ExecuteMsg::UpdateConfig { fee_collector: None, lp_code_id: Some(code_id) }, tx)
+            }
+            Self::SetFee { pool, total, protocol, tx } => {
+                let fee = Fee { total: Bps(total), protocol: Bps(protocol) };
+                (ExecuteMsg::SetFee { pool, fee }, tx)
+            }
+            Self::SetShareLimits { pool, limits, tx } => {
+                let limits = limits.into_iter().map(Bps).collect();
+                (ExecuteMsg::SetShareLimits { pool, limits }, tx)
+            }
+            Self::Ramp { pool, target, end, tx } => {
+                let end = end.after(context.now().await?);
+                (ExecuteMsg::RampAmplification { pool, target, end }, tx)
+            }
+            Self::StopRamp { pool, tx } => (ExecuteMsg::StopRamp { pool }, tx),
+            Self::SetFeeCollector { collector, tx } => {
+                let fee_collector = Some(context.address(&collector)?);
+                (ExecuteMsg::UpdateConfig { fee_collector, lp_code_id: None }, tx)
+            }
+            Self::SetMined { pool, dollar, none: _, tx } => {
+                let dollar = dollar.map(|dollar| context.asset_id(&dollar)).transpose()?;
+                (ExecuteMsg::SetMined { pool, dollar }, tx)
+            }
+            Self::SetFarm { farm, tx } => {
+                let farm = farm.map(|farm| context.address(&farm)).transpose()?;
+                (ExecuteMsg::SetFarm { farm }, tx)
+            }
+            Self::ReservePool { pool, opener, tx } => {
+                let opener = opener.map(|opener| context.address(&opener)).transpose()?;
+                (ExecuteMsg::ReservePool { pool, opener }, tx)
+            }
+            Self::SetPauser { pauser, tx } => {
+                let pauser = pauser.map(|pauser| context.address(&pauser)).transpose()?;
+                (ExecuteMsg::SetPauser { pauser }, tx)
+            }
+            Self::Pause(SwitchArgs { switch, tx }) => (ExecuteMsg::Pause { switch }, tx),
+            Self::ConfirmPause(SwitchArgs { switch, tx }) => (ExecuteMsg::ConfirmPause { switch }, tx),
+            Self::Unpause(SwitchArgs { switch, tx }) => (ExecuteMsg::Unpause { switch }, tx),
+            Self::Roles(roles) => return roles.run(context, SWAP).await,
+        };
+        submit_to_contract(context, &tx, SWAP, &msg).await
+    }
+}
+
+/// Returns the receipt, or fails if the contract would reject it.
+fn receipt_or_refusal<T>(simulation: Simulation<T>) -> Result<T, Failure> {
+    match (simulation.receipt, simulation.refusal) {
+        (Some(receipt), _) => Ok(receipt),
+        (None, Some(refusal)) => Err(Failure::would_refuse(refusal)),
+        (None, None) => {
+            let refusal = Refusal::new(
+                mars_types::RefusalCode::Chain,
+                "the contract returned neither receipt nor refusal",
+                "",
+                "",
+            );
+            Err(Failure::would_refuse(refusal))
+        }
+    }
+}
+
+fn send(
+    context: &Context,
+    tx: &TxArgs,
+    token: &str,
+    amount: Uint128,
+    hook: &Cw20HookMsg,
+) -> Result<Any, Failure> {
+    send_token(context, tx, token, &context.network()?.contract(SWAP)?.address, amount, hook)
+}

@@ -1,0 +1,5 @@
+//! Cw20 tokens and their coins.
+
+pub mod coins;
+pub mod query;
+pub mod tx;

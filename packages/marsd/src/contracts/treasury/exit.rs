@@ -1,0 +1,105 @@
+//! Burns USDM for a share of the treasury's assets.
+
+use cosmwasm_std::Uint128;
+use mars_types::treasury::{AssetFloor, BasketReceipt, BasketTerms, Cw20HookMsg, ExecuteMsg, QueryMsg};
+use mars_types::{AssetAmount, Simulation};
+
+use super::args::{BasketArgs, ClaimBasket, Exit};
+use super::call::{expected, send, simulate};
+use super::exit_quote::{ExpectedExit, basket_receipt, claimed, expected_exit};
+use crate::context::assets::of_token;
+use crate::context::names::TREASURY;
+use crate::context::{Context, ask};
+use crate::failure::{Failure, Outcome};
+use crate::output::{Output, json_of};
+use crate::submit::flags::TxArgs;
+use crate::submit::max::submit_spending;
+use crate::submit::{Draft, send_token, submit};
+
+pub async fn exit(context: &Context, args: Exit) -> Outcome {
+    let draft = async |amount: &str| draft_exit(context, &args, amount).await;
+    submit_spending(context, &args.basket.terms.tx, &args.amount, draft).await
+}
+
+async fn draft_exit(context: &Context, args: &Exit, amount: &str) -> Result<Draft, Failure> {
+    let usdm = of_token(context, amount, "usdm")?.value;
+    let (basket, receipt) = args.basket.simulate(context, None, Some(usdm)).await?;
+    let expected = match receipt {
+        Some(receipt) => {
+            let exit = ExpectedExit::query(context, receipt).await?;
+            Some(Output::new(json_of(&exit)?, expected_exit(context, &exit)?))
+        }
+        None => None,
+    };
+    draft_claim(context, &args.basket.terms.tx, usdm, basket, expected)
+}
+
+pub async fn claim_basket(context: &Context, args: ClaimBasket) -> Outcome {
+    let amount = match &args.amount {
+        Some(text) => Some(of_token(context, text, "usdm")?.value),
+        None => None,
+    };
+    let (basket, receipt) = args.basket.simulate(context, args.claim, amount).await?;
+    let expected = expected(receipt.as_ref(), |receipt| basket_receipt(context, receipt))?;
+    let tx = &args.basket.terms.tx;
+    match args.claim {
+        Some(id) => {
+            let claim = ExecuteMsg::ClaimBasket { id, amount, basket };
+            send(context, tx, &claim, expected, Box::new(claimed)).await
+        }
+        None => {
+            let draft = draft_claim(context, tx, amount.unwrap_or_default(), basket, expected)?;
+            submit(context, context.chain()?, tx, draft).await
+        }
+    }
+}
+
+/// Sends USDM to the treasury to claim the basket.
+fn draft_claim(
+    context: &Context,
+    tx: &TxArgs,
+    amount: Uint128,
+    basket: BasketTerms,
+    expected: Option<Output>,
+) -> Result<Draft, Failure> {
+    let network = context.network()?;
+    let (usdm, treasury) = (&network.contract("usdm")?.address, &network.contract(TREASURY)?.address);
+    let message = send_token(context, tx, usdm, treasury, amount, &Cw20HookMsg::ClaimBasket { basket })?;
+    Ok(Draft { messages: vec![message], expected, receipt: Box::new(claimed) })
+}
+
+impl BasketArgs {
+    /// Simulates the claim. Returns its terms and the expected receipt, from which minimums are derived
+    /// unless they are given.
+    async fn simulate(
+        &self,
+        context: &Context,
+        id: Option<u64>,
+        amount: Option<Uint128>,
+    ) -> Result<(BasketTerms, Option<BasketReceipt>), Failure> {
+        let deadline = self.terms.limits.deadline.after(context.now().await?);
+        let mut min_out = Vec::new();
+        for text in &self.min_out {
+            let min = context.amount(text)?;
+            min_out.push(AssetFloor { asset: (&min.asset).into(), least: min.value });
+        }
+        let skip = self.skip.iter().map(|asset| context.asset_id(asset)).collect::<Result<_, _>>()?;
+        let mut basket = BasketTerms { min_out, skip, deadline, recipient: self.terms.recipient(context)? };
+        let query = QueryMsg::SimulateClaimBasket { id, amount, basket: basket.clone() };
+        let receipt: Option<BasketReceipt> = if basket.min_out.is_empty() {
+            // Even with a fixed gas limit, or nothing would limit the slippage.
+            let simulation: Simulation<_> = ask(context, &context.chain()?, TREASURY, &query).await?;
+            Some(simulation.result().map_err(Failure::would_refuse)?)
+        } else {
+            simulate(context, &self.terms.tx, &query).await?
+        };
+        if let Some(receipt) = receipt.as_ref().filter(|_| basket.min_out.is_empty()) {
+            let floor = |paid: &AssetAmount| AssetFloor {
+                asset: paid.asset.clone().into(),
+                least: self.terms.limits.slippage.below(paid.amount),
+            };
+            basket.min_out = receipt.paid.iter().map(floor).collect();
+        }
+        Ok((basket, receipt))
+    }
+}

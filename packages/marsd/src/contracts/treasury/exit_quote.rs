@@ -1,0 +1,108 @@
+//! The expected result of burning USDM through the exit window.
+
+use cosmwasm_std::{Decimal, Uint128};
+use mars_client::chain::Included;
+use mars_types::oracle::{self, PricesResponse};
+use mars_types::treasury::{AssetsResponse, BasketReceipt, ExitWindowResponse, QueryMsg};
+use mars_types::{Asset, AssetAmount, Bps, events};
+use serde::Serialize;
+
+use crate::context::names::TREASURY;
+use crate::context::{Context, ask};
+use crate::failure::Failure;
+use crate::output::figures::{percent, usd};
+use crate::output::table::{Table, fields};
+use crate::output::units::token;
+use crate::output::{Output, event};
+
+/// The simulated receipt, with figures from the oracle and the exit window.
+#[derive(Serialize)]
+pub struct ExpectedExit {
+    pub receipt: BasketReceipt,
+    /// uusdm.
+    pub fee: Uint128,
+    /// µUSD at the oracle's median prices. None if an asset has no price.
+    pub worth: Option<Uint128>,
+    /// uusdm that can still exit immediately afterwards.
+    pub left: Uint128,
+    /// Assets that are paid although they have no current price.
+    pub unpriced: Vec<Asset>,
+}
+
+impl ExpectedExit {
+    pub async fn query(context: &Context, receipt: BasketReceipt) -> Result<Self, Failure> {
+        let chain = context.chain()?;
+        let window: ExitWindowResponse = ask(context, &chain, TREASURY, &QueryMsg::ExitWindow {}).await?;
+        let listed: AssetsResponse = ask(context, &chain, TREASURY, &QueryMsg::Assets {}).await?;
+        let assets = receipt.paid.iter().map(|paid| paid.asset.clone().into()).collect();
+        let query = oracle::QueryMsg::Prices { assets, market: None };
+        let prices: PricesResponse = ask(context, &chain, "oracle", &query).await?;
+        let value = |paid: &AssetAmount| {
+            // Everything paid is listed by the treasury, except XMS.
+            let entry = listed.assets.iter().find(|entry| entry.asset == paid.asset);
+            let decimals = entry.map_or(6, |entry| entry.decimals);
+            let price = prices.prices.iter().find(|price| price.asset == paid.asset)?.price?;
+            let unit = Uint128::new(10).checked_pow(decimals.into()).ok()?;
+            let dollars =
+                Decimal::checked_from_ratio(paid.amount, unit).ok()?.checked_mul(price.median).ok()?;
+            Some(dollars.atomics() / Uint128::new(1_000_000_000_000))
+        };
+        let unpriced = prices.prices.iter().filter(|price| price.price.is_none());
+        Ok(Self {
+            unpriced: unpriced.map(|price| price.asset.clone()).collect(),
+            fee: receipt.usdm.mul_ceil((Uint128::from(window.fee.0), Uint128::from(Bps::ONE.0))),
+            worth: receipt.paid.iter().map(value).sum(),
+            left: window.left.saturating_sub(receipt.usdm),
+            receipt,
+        })
+    }
+}
+
+pub fn basket_receipt(context: &Context, receipt: &BasketReceipt) -> Result<Table, Failure> {
+    let mut rows = vec![("burned", token(context, "usdm", receipt.usdm)?)];
+    rows.extend(receipt.paid.iter().map(|paid| ("paid", context.show_amount(&paid.asset, paid.amount))));
+    rows.push(("external assets before", usd(receipt.external_high)));
+    rows.push(("user-owned USDM before", token(context, "usdm", receipt.user_owned)?));
+    if let Some(remaining) = receipt.remaining {
+        rows.push(("still queued", token(context, "usdm", remaining)?));
+    }
+    Ok(fields(rows))
+}
+
+pub fn expected_exit(context: &Context, exit: &ExpectedExit) -> Result<Table, Failure> {
+    let ExpectedExit { receipt, fee, worth, left, unpriced } = exit;
+    let mut rows = vec![("burns", token(context, "usdm", receipt.usdm)?)];
+    for paid in &receipt.paid {
+        let note = if unpriced.contains(&paid.asset) { " (no current price)" } else { "" };
+        rows.push(("pays", format!("{}{note}", context.show_amount(&paid.asset, paid.amount))));
+    }
+    let per_usdm = worth.and_then(|worth| worth.checked_multiply_ratio(1_000_000u128, receipt.usdm).ok());
+    rows.push(("worth", worth.map_or("unknown: a price is missing".into(), usd)));
+    rows.push(("worth per USDM", per_usdm.map_or("-".into(), usd)));
+    rows.push(("fee, left to the other holders", token(context, "usdm", *fee)?));
+    rows.push(("can still exit now", token(context, "usdm", *left)?));
+    Ok(fields(rows))
+}
+
+pub fn exit_window(context: &Context, response: &ExitWindowResponse) -> Result<Table, Failure> {
+    let usdm = |value| token(context, "usdm", value);
+    Ok(fields([
+        ("can exit now", usdm(response.left)?),
+        ("fee", percent(Some(response.fee.u128().into()))),
+        ("daily budget", format!("{} of {}", usdm(response.budget.level)?, usdm(response.budget.capacity)?)),
+    ]))
+}
+
+pub fn claimed(context: &Context, tx: &Included) -> Option<Output> {
+    let receipt = event::first::<events::BasketClaimed>(tx)?;
+    let paid = receipt.text("paid").split(',').map(|entry| match entry.split_once(' ') {
+        Some((value, asset)) => event::amount(context, value, asset),
+        None => entry.to_string(),
+    });
+    let rows = [
+        ("burned", receipt.token(context, "usdm", "usdm")),
+        ("paid", paid.collect::<Vec<_>>().join(", ")),
+        ("to", receipt.text("recipient").to_string()),
+    ];
+    Some(receipt.with(fields(rows)))
+}

@@ -1,0 +1,147 @@
+use clap::Subcommand;
+use mars_client::chain::Chain;
+use mars_types::treasury::{
+    AssetsResponse, ClaimsResponse, EpochResponse, ExitWindowResponse, MintReceipt, MintRequirement,
+    PositionsResponse, QueryMsg, Queue, RecoveryResponse, RedeemReceipt, SolvencyResponse,
+};
+use mars_types::{AssetUnchecked, Simulation};
+
+use super::exit_quote::exit_window;
+use super::positions::positions;
+use super::queue;
+use super::show::{epoch, mint_receipt, redeem_receipt, solvency};
+use crate::context::assets::of_token;
+use crate::context::names::TREASURY;
+use crate::context::{Context, ask};
+use crate::contracts::standard::answers::simulated;
+use crate::contracts::standard::query::ContractQuery;
+use crate::failure::Outcome;
+use crate::output::table::list;
+use crate::output::{Output, json_of};
+
+#[derive(Debug, Subcommand)]
+pub enum Treasury {
+    /// Show USDM's backing, coverage and limits
+    Solvency,
+    /// List the accepted assets and holdings
+    Assets,
+    /// Show the current limits on USDM and what sets them
+    Epoch,
+    /// Quote a mint
+    SimulateMint {
+        /// Amount to pay, like 100USDC
+        amount: String,
+    },
+    /// Show how much of an asset it takes to mint an amount of USDM
+    RequiredForMint {
+        /// Amount to mint, like 100USDM
+        amount: String,
+        /// Symbol, denom, native:DENOM or cw20:ADDRESS
+        asset: String,
+    },
+    /// Quote a redemption
+    SimulateRedeem {
+        /// Amount, like 10USDM
+        amount: String,
+        /// Queue any amount that cannot be paid immediately
+        #[arg(long)]
+        queue: bool,
+    },
+    /// Show the totals of the redemption queue
+    Queue,
+    /// List the claims in the redemption queue
+    Claims {
+        /// Only claims of this account
+        #[arg(long, value_name = "ACCOUNT")]
+        owner: Option<String>,
+        /// Start after this claim
+        #[arg(long, value_name = "ID")]
+        start_after: Option<u64>,
+        /// Maximum number of entries to list
+        #[arg(long, value_name = "N")]
+        limit: Option<u32>,
+    },
+    /// Show the treasury's liquidity positions
+    Positions,
+    /// Show how much USDM can exit now, and the exit fee
+    ExitWindow,
+    /// Show whether recovery is active, and the conditions that start or end it
+    Recovery,
+    #[command(flatten)]
+    Contract(ContractQuery),
+}
+
+impl Treasury {
+    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+        match self {
+            Self::Solvency => {
+                let answer: SolvencyResponse = ask(context, chain, TREASURY, &QueryMsg::Solvency {}).await?;
+                Ok(Output::new(json_of(&answer)?, solvency(context, &answer)?))
+            }
+            Self::Assets => {
+                let answer: AssetsResponse = ask(context, chain, TREASURY, &QueryMsg::Assets {}).await?;
+                let rows = answer.assets.iter().map(|entry| {
+                    [
+                        context.symbol(&entry.asset),
+                        entry.level.number().to_string(),
+                        context.show_amount(&entry.asset, entry.held),
+                        context.show_amount(&entry.asset, entry.cap),
+                        if entry.listed { "accepted" } else { "delisted" }.into(),
+                    ]
+                });
+                let table = list(&["asset", ">class", ">held", ">cap", "state"], rows);
+                Ok(Output::new(json_of(&answer)?, table))
+            }
+            Self::Epoch => {
+                let answer: EpochResponse = ask(context, chain, TREASURY, &QueryMsg::Epoch {}).await?;
+                Ok(Output::new(json_of(&answer)?, epoch(context, &answer)?))
+            }
+            Self::SimulateMint { amount } => {
+                let amount = context.amount(&amount)?;
+                let asset: AssetUnchecked = (&amount.asset).into();
+                let query =
+                    QueryMsg::SimulateMint { asset, amount: amount.value, min_out: None, deadline: None };
+                let answer: Simulation<MintReceipt> = ask(context, chain, TREASURY, &query).await?;
+                simulated(&answer, |receipt| mint_receipt(context, receipt))
+            }
+            Self::RequiredForMint { amount, asset } => {
+                let usdm = of_token(context, &amount, "usdm")?.value;
+                let query = QueryMsg::RequiredForMint { asset: context.asset_id(&asset)?, usdm };
+                let answer: MintRequirement = ask(context, chain, TREASURY, &query).await?;
+                let shown = simulated(&answer.simulation, |receipt| mint_receipt(context, receipt))?;
+                Ok(Output::new(json_of(&answer)?, shown.text()))
+            }
+            Self::SimulateRedeem { amount, queue } => {
+                let usdm = of_token(context, &amount, "usdm")?.value;
+                let query = QueryMsg::SimulateRedeem { usdm, queue, min_out: None, deadline: None };
+                let answer: Simulation<RedeemReceipt> = ask(context, chain, TREASURY, &query).await?;
+                simulated(&answer, |receipt| redeem_receipt(context, receipt))
+            }
+            Self::Queue => {
+                let answer: Queue = ask(context, chain, TREASURY, &QueryMsg::Queue {}).await?;
+                Ok(Output::new(json_of(&answer)?, queue::queue(context, &answer)?))
+            }
+            Self::Claims { owner, start_after, limit } => {
+                let owner = owner.map(|owner| context.address(&owner)).transpose()?;
+                let query = QueryMsg::Claims { owner, start_after, limit };
+                let answer: ClaimsResponse = ask(context, chain, TREASURY, &query).await?;
+                Ok(Output::new(json_of(&answer)?, queue::claims(context, &answer)?))
+            }
+            Self::Positions => {
+                let answer: PositionsResponse =
+                    ask(context, chain, TREASURY, &QueryMsg::Positions {}).await?;
+                Ok(Output::new(json_of(&answer)?, positions(context, &answer)?))
+            }
+            Self::ExitWindow => {
+                let answer: ExitWindowResponse =
+                    ask(context, chain, TREASURY, &QueryMsg::ExitWindow {}).await?;
+                Ok(Output::new(json_of(&answer)?, exit_window(context, &answer)?))
+            }
+            Self::Recovery => {
+                let answer: RecoveryResponse = ask(context, chain, TREASURY, &QueryMsg::Recovery {}).await?;
+                Ok(Output::new(json_of(&answer)?, queue::recovery(&answer)))
+            }
+            Self::Contract(query) => query.run(context, chain, TREASURY).await,
+        }
+    }
+}

@@ -1,0 +1,132 @@
+//! The redemption queue.
+
+use mars_client::chain::Included;
+use mars_types::events;
+use mars_types::treasury::{
+    CancelReceipt, ClaimsResponse, Clock, ExecuteMsg, QueryMsg, Queue, RecoveryResponse, SettleReceipt,
+};
+use serde_json::json;
+
+use super::call::{expected, send, simulate};
+use crate::context::Context;
+use crate::failure::{Failure, Outcome};
+use crate::output::figures::{count, utc};
+use crate::output::table::{Table, fields, list};
+use crate::output::units::token;
+use crate::output::{Output, event};
+use crate::submit::flags::TxArgs;
+
+pub async fn settle(context: &Context, limit: u32, tx: &TxArgs) -> Outcome {
+    let receipt: Option<SettleReceipt> = simulate(context, tx, &QueryMsg::SimulateSettle { limit }).await?;
+    let expected = expected(receipt.as_ref(), |receipt| settle_receipt(context, receipt))?;
+    let why_nothing = match &receipt {
+        Some(receipt) if receipt.waiting.is_zero() => "the redemption queue is empty",
+        Some(_) => "a budget or the reserve is exhausted",
+        None => "the redemption queue is empty, or a budget or the reserve is exhausted",
+    };
+    let receipt = Box::new(move |context: &Context, tx: &Included| settled(context, tx, why_nothing));
+    send(context, tx, &ExecuteMsg::Settle { limit }, expected, receipt).await
+}
+
+pub async fn cancel(context: &Context, id: u64, tx: &TxArgs) -> Outcome {
+    let receipt: Option<CancelReceipt> = simulate(context, tx, &QueryMsg::SimulateCancel { id }).await?;
+    let expected = expected(receipt.as_ref(), |receipt| cancel_receipt(context, receipt))?;
+    send(context, tx, &ExecuteMsg::Cancel { id }, expected, Box::new(cancelled)).await
+}
+
+pub fn settle_receipt(context: &Context, receipt: &SettleReceipt) -> Result<Table, Failure> {
+    let rows = receipt.claims.iter().map(|claim| {
+        Ok([
+            claim.id.to_string(),
+            claim.owner.to_string(),
+            token(context, "usdm", claim.burned)?,
+            token(context, "xms", claim.paid)?,
+            token(context, "usdm", claim.returned)?,
+            token(context, "usdm", claim.remaining)?,
+        ])
+    });
+    let rows: Vec<[String; 6]> = rows.collect::<Result<_, Failure>>()?;
+    Ok(list(&[">claim", "owner", ">burned", ">paid", ">returned", ">still queued"], rows))
+}
+
+pub fn cancel_receipt(context: &Context, receipt: &CancelReceipt) -> Result<Table, Failure> {
+    Ok(fields([
+        ("claim", receipt.id.to_string()),
+        ("returned", token(context, "usdm", receipt.returned)?),
+        ("fee, burned", token(context, "usdm", receipt.fee)?),
+    ]))
+}
+
+pub fn queue(context: &Context, response: &Queue) -> Result<Table, Failure> {
+    Ok(fields([
+        ("waiting", token(context, "usdm", response.waiting)?),
+        ("first in line", response.head.to_string()),
+        ("next claim", response.next.to_string()),
+        ("queued in total", token(context, "usdm", response.submitted)?),
+        ("paid in XMS", token(context, "usdm", response.paid)?),
+        ("cancelled", token(context, "usdm", response.cancelled)?),
+        ("returned", token(context, "usdm", response.returned)?),
+        ("burned for assets", token(context, "usdm", response.claimed)?),
+    ]))
+}
+
+pub fn claims(context: &Context, response: &ClaimsResponse) -> Result<Table, Failure> {
+    let rows = response.claims.iter().map(|claim| {
+        Ok([
+            claim.id.to_string(),
+            claim.owner.to_string(),
+            token(context, "usdm", claim.usdm)?,
+            utc(claim.since),
+            utc(claim.free_from),
+        ])
+    });
+    let rows: Vec<[String; 5]> = rows.collect::<Result<_, Failure>>()?;
+    Ok(list(&[">claim", "owner", ">waiting", "since", "free cancellation from"], rows))
+}
+
+pub fn recovery(response: &RecoveryResponse) -> Table {
+    let clock = |clock: Option<Clock>| match clock {
+        Some(Clock { since, closings }) => {
+            format!("since {}, at {}", utc(since), count(closings.into(), "closing"))
+        }
+        None => "no".into(),
+    };
+    let running = response
+        .running
+        .map_or("no".into(), |recovery| format!("since {} ({})", utc(recovery.since), recovery.cause));
+    fields([
+        ("recovery", running),
+        ("assets can be claimed", if response.claims_open { "yes" } else { "no" }.into()),
+        ("queue larger than the reserve", clock(response.clocks.shortage)),
+        ("USDM off its peg", clock(response.clocks.depeg)),
+        ("queue with no XMS price", clock(response.clocks.no_price)),
+        ("conditions to end it", clock(response.clocks.healed)),
+    ])
+}
+
+/// The settled claims, or `why_nothing` if there are none.
+pub fn settled(context: &Context, tx: &Included, why_nothing: &str) -> Option<Output> {
+    let header = [">claim", "owner", ">burned", ">paid", ">returned", ">still queued"];
+    let claims = event::listed(event::all::<events::ClaimSettled>(tx), header, |claim| {
+        [
+            claim.text("id").to_string(),
+            claim.text("owner").to_string(),
+            claim.token(context, "burned", "usdm"),
+            claim.token(context, "paid", "xms"),
+            claim.token(context, "returned", "usdm"),
+            claim.token(context, "remaining", "usdm"),
+        ]
+    });
+    Some(claims.unwrap_or_else(|| Output::new(json!([]), format!("nothing was paid: {why_nothing}"))))
+}
+
+pub fn cancelled(context: &Context, tx: &Included) -> Option<Output> {
+    let receipt = event::first::<events::ClaimCancelled>(tx)?;
+    let rows = [
+        ("claim", receipt.text("id").to_string()),
+        ("returned", receipt.token(context, "returned", "usdm")),
+        ("fee, burned", receipt.token(context, "fee", "usdm")),
+        ("to", receipt.text("owner").to_string()),
+    ];
+    Some(receipt.with(fields(rows)))
+}

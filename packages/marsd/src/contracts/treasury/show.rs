@@ -1,0 +1,153 @@
+use cosmwasm_std::{Decimal, Uint128};
+use mars_client::chain::Included;
+use mars_types::treasury::{CapTerm, EpochResponse, Level, MintReceipt, RedeemReceipt, SolvencyResponse};
+use mars_types::{TokenBucket, events};
+
+use crate::context::Context;
+use crate::failure::Failure;
+use crate::output::figures::{decimal, grouped, percent, usd, utc};
+use crate::output::table::{Table, fields};
+use crate::output::units::token;
+use crate::output::{Output, event};
+
+pub fn mint_receipt(context: &Context, receipt: &MintReceipt) -> Result<Table, Failure> {
+    Ok(fields([
+        ("pays", context.show_amount(&receipt.asset, receipt.amount)),
+        ("credited at", format!("{} USD", grouped(&receipt.price.to_string()))),
+        ("value", usd(receipt.value)),
+        ("fee", token(context, "usdm", receipt.fee)?),
+        ("gets", token(context, "usdm", receipt.usdm)?),
+        ("room under the cap", token(context, "usdm", receipt.room)?),
+    ]))
+}
+
+pub fn redeem_receipt(context: &Context, receipt: &RedeemReceipt) -> Result<Table, Failure> {
+    let mut rows = vec![
+        ("burns", token(context, "usdm", receipt.usdm)?),
+        ("price of XMS", receipt.price.map_or("-".into(), |price| format!("{price} USD"))),
+        ("fee", token(context, "xms", receipt.fee)?),
+        ("gets", token(context, "xms", receipt.xms)?),
+        ("epoch budget left", token(context, "usdm", receipt.epoch_budget)?),
+        ("daily budget left", token(context, "usdm", receipt.day_budget)?),
+        ("left in the reserve", token(context, "xms", receipt.reserve)?),
+    ];
+    if !receipt.queued.is_zero() {
+        rows.push(("waiting in the queue", token(context, "usdm", receipt.queued)?));
+    }
+    if !receipt.settled.is_empty() {
+        rows.push(("claims paid first", receipt.settled.len().to_string()));
+    }
+    Ok(fields(rows))
+}
+
+pub fn solvency(context: &Context, response: &SolvencyResponse) -> Result<Table, Failure> {
+    let unpriced: Vec<String> = response.unpriced.iter().map(|asset| context.symbol(asset)).collect();
+    // Assets without a price count as zero in the contract's sums, which are then only minimums.
+    let known = |sum: Uint128, text: String| match (unpriced.is_empty(), sum.is_zero()) {
+        (true, _) => text,
+        (false, true) => format!("unknown: no price for {}", unpriced.join(", ")),
+        (false, false) => format!("at least {text}"),
+    };
+    let external = response.external_low;
+    let mut rows = vec![("external assets", known(external, usd(external)))];
+    let names = ["  stablecoins", "  digital gold", "  layer-1 coins", "  DeFi tokens"];
+    for (name, level) in names.into_iter().zip(Level::EXTERNAL) {
+        rows.push((name, usd(response.external.get(level))));
+    }
+    if !unpriced.is_empty() {
+        rows.push(("  without a price", unpriced.join(", ")));
+    }
+    rows.extend([
+        ("user-owned USDM", token(context, "usdm", response.user_owned)?),
+        ("treasury-owned, for the cap", token(context, "usdm", response.treasury_owned_cap)?),
+        ("treasury-owned, now", token(context, "usdm", response.treasury_owned_now)?),
+        ("coverage", known(external, percent(response.coverage))),
+        ("surplus", known(response.surplus, usd(response.surplus))),
+        ("can be spent today", usd(response.spend_left)),
+        ("redemption reserve", token(context, "xms", response.reserve)?),
+        ("control ratio", response.control_ratio.map_or("-".into(), |bp| decimal(bp, 4))),
+        ("cap", token(context, "usdm", response.cap_user)?),
+        ("room under the cap", token(context, "usdm", response.room)?),
+        ("cap limited by", binding(response.binding).into()),
+        ("minted in total", token(context, "usdm", response.minted)?),
+        ("redeemed in total", token(context, "usdm", response.redeemed)?),
+        ("waiting in the queue", token(context, "usdm", response.queue)?),
+        (
+            "recovery",
+            response.recovery.map_or("no".into(), |recovery| format!("since {}", utc(recovery.since))),
+        ),
+        ("fees captured", token(context, "usdm", response.fees_captured)?),
+    ]);
+    Ok(fields(rows))
+}
+
+pub fn epoch(context: &Context, response: &EpochResponse) -> Result<Table, Failure> {
+    let optional =
+        |value: Option<Uint128>| value.map_or(Ok("-".into()), |value| token(context, "usdm", value));
+    let bucket = |bucket: &TokenBucket| -> Result<String, Failure> {
+        Ok(format!(
+            "{} of {}",
+            token(context, "usdm", bucket.level)?,
+            token(context, "usdm", bucket.capacity)?
+        ))
+    };
+    Ok(fields([
+        ("epoch", response.epoch.to_string()),
+        ("closed at", utc(response.closed_at)),
+        ("XMS price", response.xms_price.map_or("-".into(), |price: Decimal| format!("{price} USD"))),
+        ("circulating", token(context, "xms", response.circulating)?),
+        ("depth", response.depth.map_or("-".into(), usd)),
+        ("cap by price", optional(response.price_term)?),
+        ("cap before the ceiling", optional(response.raw)?),
+        ("ceiling", token(context, "usdm", response.ceiling)?),
+        ("cap", token(context, "usdm", response.cap_user)?),
+        ("cap limited by", binding(response.binding).into()),
+        ("user-owned", token(context, "usdm", response.user_owned)?),
+        ("room under the cap", token(context, "usdm", response.room)?),
+        ("mint limit", bucket(&response.mint_limit)?),
+        ("redemption budget, epoch", bucket(&response.epoch_budget)?),
+        ("redemption budget, day", bucket(&response.day_budget)?),
+    ]))
+}
+
+pub fn binding(term: CapTerm) -> &'static str {
+    match term {
+        CapTerm::Price => "market value of XMS",
+        CapTerm::Depth => "depth of the XMS market",
+        CapTerm::Ceiling => "growth limit (ceiling)",
+        CapTerm::NoPrice => "XMS has no price",
+    }
+}
+
+pub fn minted(context: &Context, tx: &Included) -> Option<Output> {
+    let receipt = event::first::<events::Mint>(tx)?;
+    let rows = [
+        ("paid", receipt.amount(context, "amount", "asset")),
+        ("credited at", format!("{} USD", grouped(receipt.text("price")))),
+        ("fee", receipt.token(context, "fee", "usdm")),
+        ("minted", receipt.token(context, "usdm", "usdm")),
+        ("to", receipt.text("recipient").to_string()),
+    ];
+    Some(receipt.with(fields(rows)))
+}
+
+/// Shows what was paid immediately and what was queued.
+pub fn redeemed(context: &Context, tx: &Included) -> Option<Output> {
+    let queued = event::first::<events::ClaimQueued>(tx);
+    let waits = queued.as_ref().map(|receipt| {
+        [("claim", receipt.text("id").to_string()), ("waiting", receipt.token(context, "usdm", "usdm"))]
+    });
+    let Some(receipt) = event::first::<events::Redeem>(tx) else {
+        let receipt = queued?;
+        let of = ("owner", receipt.text("owner").to_string());
+        return Some(receipt.with(fields(waits.into_iter().flatten().chain([of]))));
+    };
+    let rows = [
+        ("burned", receipt.token(context, "usdm", "usdm")),
+        ("price of XMS", format!("{} USD", receipt.text("price"))),
+        ("fee", receipt.token(context, "fee", "xms")),
+        ("paid", receipt.token(context, "xms", "xms")),
+        ("to", receipt.text("recipient").to_string()),
+    ];
+    Some(receipt.with(fields(rows.into_iter().chain(waits.into_iter().flatten()))))
+}

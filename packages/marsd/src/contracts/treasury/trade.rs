@@ -1,0 +1,170 @@
+//! Mints and redeems USDM.
+
+use cosmwasm_std::Uint128;
+use mars_client::proto::cosmos::base::v1beta1::Coin;
+use mars_client::{Any, message};
+use mars_types::treasury::{Cw20HookMsg, EpochResponse, ExecuteMsg, MintReceipt, QueryMsg, RedeemReceipt};
+use mars_types::{Refusal, RefusalCode, Simulation};
+use serde::de::DeserializeOwned;
+
+use super::args::Trade;
+use super::show::{mint_receipt, minted, redeem_receipt, redeemed};
+use crate::context::assets::of_token;
+use crate::context::names::TREASURY;
+use crate::context::{Context, ask};
+use crate::failure::{Failure, Outcome};
+use crate::output::units::token;
+use crate::output::{Output, json_of};
+use crate::submit::max::submit_spending;
+use crate::submit::{Draft, send_token};
+
+pub async fn mint(context: &Context, trade: Trade) -> Outcome {
+    let draft = async |amount: &str| draft_mint(context, &trade, amount).await;
+    submit_spending(context, &trade.terms.tx, &trade.amount, draft).await
+}
+
+async fn draft_mint(context: &Context, trade: &Trade, amount: &str) -> Result<Draft, Failure> {
+    let amount = context.amount(amount)?;
+    let deadline = trade.terms.limits.deadline.after(context.now().await?);
+    let requested = trade.requested_min(context, "usdm")?;
+    let query = QueryMsg::SimulateMint {
+        asset: (&amount.asset).into(),
+        amount: amount.value,
+        min_out: requested,
+        deadline: Some(deadline),
+    };
+    let simulation: Simulation<MintReceipt> = trade.simulate(context, &query).await?;
+    let min_out = trade.min_out(requested, simulation.receipt.as_ref().map(|receipt| receipt.usdm));
+    let recipient = trade.terms.recipient(context)?;
+    let treasury = &context.network()?.contract(TREASURY)?.address;
+    let mint = match amount.asset.cw20_address() {
+        Some(token) => send_token(
+            context,
+            &trade.terms.tx,
+            token,
+            treasury,
+            amount.value,
+            &Cw20HookMsg::Mint { min_out, deadline, recipient },
+        )?,
+        None => {
+            let coin = Coin { denom: amount.asset.base.clone(), amount: amount.value.to_string() };
+            let sender = trade.terms.tx.sender(context)?;
+            let msg = ExecuteMsg::Mint { min_out, deadline, recipient };
+            message::execute(sender.as_ref(), treasury, &msg, vec![coin])?
+        }
+    };
+    if let Some(refusal) = simulation.refusal {
+        trade.show_message(context, &mint);
+        return Err(Failure::would_refuse(refusal));
+    }
+    let expected = match &simulation.receipt {
+        Some(receipt) => Some(Output::new(json_of(receipt)?, mint_receipt(context, receipt)?)),
+        None => None,
+    };
+    Ok(Draft { messages: vec![mint], expected, receipt: Box::new(minted) })
+}
+
+pub async fn redeem(context: &Context, trade: Trade, queue: bool) -> Outcome {
+    let draft = async |amount: &str| draft_redemption(context, &trade, amount, queue).await;
+    submit_spending(context, &trade.terms.tx, &trade.amount, draft).await
+}
+
+async fn draft_redemption(
+    context: &Context,
+    trade: &Trade,
+    amount: &str,
+    queue: bool,
+) -> Result<Draft, Failure> {
+    let amount = of_token(context, amount, "usdm")?;
+    let deadline = trade.terms.limits.deadline.after(context.now().await?);
+    let requested = trade.requested_min(context, "xms")?;
+    let query =
+        QueryMsg::SimulateRedeem { usdm: amount.value, queue, min_out: requested, deadline: Some(deadline) };
+    let simulation: Simulation<RedeemReceipt> = trade.simulate(context, &query).await?;
+    // The minimum is for the whole amount, even if only a part is paid immediately.
+    let whole = |receipt: &RedeemReceipt| match receipt.usdm.is_zero() {
+        true => Uint128::zero(),
+        false => receipt.xms.multiply_ratio(amount.value, receipt.usdm),
+    };
+    let min_out = trade.min_out(requested, simulation.receipt.as_ref().map(whole));
+    let network = context.network()?;
+    let (usdm, treasury) = (&network.contract("usdm")?.address, &network.contract(TREASURY)?.address);
+    let hook = Cw20HookMsg::Redeem { min_out, deadline, recipient: trade.terms.recipient(context)?, queue };
+    let redeem = send_token(context, &trade.terms.tx, usdm, treasury, amount.value, &hook)?;
+    if let Some(refusal) = &simulation.refusal {
+        let advice = budget_advice(context, amount.value, refusal).await?;
+        trade.show_message(context, &redeem);
+        return Err(Failure::WouldRefuse { refusal: Box::new(refusal.clone()), advice });
+    }
+    let expected = match &simulation.receipt {
+        Some(receipt) => Some(Output::new(json_of(receipt)?, redeem_receipt(context, receipt)?)),
+        None => None,
+    };
+    Ok(Draft { messages: vec![redeem], expected, receipt: Box::new(redeemed) })
+}
+
+impl Trade {
+    /// Simulates the trade. Returns neither receipt nor refusal if simulation is turned off.
+    async fn simulate<T: DeserializeOwned>(
+        &self,
+        context: &Context,
+        query: &QueryMsg,
+    ) -> Result<Simulation<T>, Failure> {
+        if self.min_out.is_some() && !self.terms.tx.flags.simulates() {
+            return Ok(Simulation { receipt: None, refusal: None });
+        }
+        ask(context, &context.chain()?, TREASURY, query).await
+    }
+
+    /// In a dry run, shows the message even if the contract would refuse it.
+    fn show_message(&self, context: &Context, message: &Any) {
+        if self.terms.tx.flags.dry_run {
+            context.say(format!("{:#}", message::describe(message)));
+        }
+    }
+
+    /// The minimum given by the caller.
+    fn requested_min(&self, context: &Context, token: &str) -> Result<Option<Uint128>, Failure> {
+        let requested_min = self.min_out.as_deref().map(|text| of_token(context, text, token)).transpose()?;
+        Ok(requested_min.map(|amount| amount.value))
+    }
+
+    /// The given minimum, otherwise the simulated amount less slippage. There is no simulated amount if the
+    /// contract refuses, but then nothing is sent.
+    fn min_out(&self, requested: Option<Uint128>, simulated: Option<Uint128>) -> Uint128 {
+        let simulated = || simulated.map(|simulated| self.terms.limits.slippage.below(simulated));
+        requested.or_else(simulated).unwrap_or_default()
+    }
+}
+
+/// What to do if a redemption is above a budget. Budgets refill, but only up to their capacity.
+async fn budget_advice(
+    context: &Context,
+    usdm: Uint128,
+    refusal: &Refusal,
+) -> Result<Option<String>, Failure> {
+    let (name, refills) = match refusal.code {
+        RefusalCode::EpochBudget => ("an epoch", "within 3 minutes"),
+        RefusalCode::DayBudget => ("a day", "over 24 hours"),
+        _ => return Ok(None),
+    };
+    let epoch: EpochResponse = ask(context, &context.chain()?, TREASURY, &QueryMsg::Epoch {}).await?;
+    let budget = match refusal.code {
+        RefusalCode::EpochBudget => epoch.epoch_budget,
+        _ => epoch.day_budget,
+    };
+    let capacity = token(context, "usdm", budget.capacity)?;
+    let queue = "add --queue to put the rest into the redemption queue, which is paid as budgets refill";
+    if budget.capacity.is_zero() {
+        return Ok(Some(format!(
+            "nothing can be redeemed before the next epoch, within 3 minutes: wait, or {queue}"
+        )));
+    }
+    Ok(Some(if usdm > budget.capacity {
+        format!(
+            "at most {capacity} can be redeemed in {name}, so waiting does not help: redeem less at a time, or {queue}"
+        )
+    } else {
+        format!("the budget of {capacity} refills {refills}: wait, redeem less, or {queue}")
+    }))
+}

@@ -1,0 +1,5 @@
+//! XMS vesting plans.
+
+pub mod query;
+pub mod show;
+pub mod tx;

@@ -1,0 +1,71 @@
+use clap::{Args, Subcommand};
+use mars_client::moment::Moment;
+use mars_client::{Any, authz};
+
+use crate::context::Context;
+use crate::failure::{Failure, Outcome};
+use crate::operate::pauses::switches;
+use crate::submit::flags::TxArgs;
+use crate::submit::{Draft, submit};
+
+#[derive(Debug, Subcommand)]
+pub enum Authz {
+    /// Let an account pause on your behalf and nothing else; replaces its earlier grant to execute contracts
+    GrantPause(GrantPause),
+    /// Revoke an account's grant to execute contracts on your behalf, such as a pause grant
+    Revoke {
+        /// Account that has the grant
+        grantee: String,
+        #[command(flatten)]
+        tx: TxArgs,
+    },
+}
+
+#[derive(Debug, Args)]
+pub struct GrantPause {
+    /// Account that may pause
+    pub grantee: String,
+    /// Limit the grant to this contract, like treasury; can be repeated [default: all pausable contracts]
+    #[arg(long, value_name = "NAME")]
+    pub contract: Vec<String>,
+    /// When the grant expires: a duration like 90d, or a date [default: never]
+    #[arg(long, value_name = "TIME")]
+    pub expires: Option<Moment>,
+    #[command(flatten)]
+    pub tx: TxArgs,
+}
+
+impl Authz {
+    pub async fn run(self, context: &Context) -> Outcome {
+        let (message, tx) = match self {
+            Self::GrantPause(grant) => (grant.message(context).await?, grant.tx),
+            Self::Revoke { grantee, tx } => {
+                (authz::revoke(tx.sender(context)?.as_ref(), &context.address(&grantee)?), tx)
+            }
+        };
+        submit(context, context.chain()?, &tx, Draft::of(vec![message])).await
+    }
+}
+
+impl GrantPause {
+    async fn message(&self, context: &Context) -> Result<Any, Failure> {
+        let network = context.network()?;
+        let pausable = switches::contracts(network);
+        if let Some(other) = self.contract.iter().find(|name| !pausable.contains(&name.as_str())) {
+            let expected = pausable.join(", ");
+            return Err(Failure::usage(format!("{other:?} cannot be paused; expected one of {expected}")));
+        }
+        let mut contracts = Vec::new();
+        for name in pausable {
+            if self.contract.is_empty() || self.contract.iter().any(|chosen| chosen == name) {
+                contracts.push(network.contract(name)?.address.as_str());
+            }
+        }
+        let expires = match self.expires {
+            Some(moment) => Some(moment.after(context.now().await?)),
+            None => None,
+        };
+        let (granter, grantee) = (self.tx.sender(context)?, context.address(&self.grantee)?);
+        Ok(authz::grant_pause(granter.as_ref(), &grantee, &contracts, expires))
+    }
+}

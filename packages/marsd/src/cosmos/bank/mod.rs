@@ -1,0 +1,5 @@
+//! Coin balances and transfers.
+
+pub mod query;
+pub mod show;
+pub mod tx;

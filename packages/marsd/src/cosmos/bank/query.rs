@@ -1,0 +1,48 @@
+use clap::Subcommand;
+use mars_client::chain::Chain;
+use mars_client::message;
+use serde_json::json;
+
+use super::show::table;
+use crate::context::Context;
+use crate::failure::Outcome;
+use crate::output::Output;
+
+#[derive(Debug, Subcommand)]
+pub enum Bank {
+    /// Show all coins of an account
+    Balances {
+        /// Account: an address, a key name or a contract name
+        account: String,
+    },
+    /// Show an account's balance of one coin
+    Balance {
+        /// Account: an address, a key name or a contract name
+        account: String,
+        /// Symbol, denom or alias
+        denom: String,
+    },
+    /// Show the total supply of every coin
+    Total,
+}
+
+impl Bank {
+    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+        match self {
+            Self::Balances { account } => {
+                let coins = chain.balances(&context.address(&account)?).await?;
+                Ok(Output::new(json!({"balances": message::coins(&coins)}), table(context, &coins)))
+            }
+            Self::Balance { account, denom } => {
+                let denom = context.denom(&denom)?;
+                let coin = chain.balance(&context.address(&account)?, &denom).await?;
+                let text = context.show_coin(&coin.denom, &coin.amount);
+                Ok(Output::new(json!({"balance": {"denom": coin.denom, "amount": coin.amount}}), text))
+            }
+            Self::Total => {
+                let coins = chain.supply().await?;
+                Ok(Output::new(json!({"supply": message::coins(&coins)}), table(context, &coins)))
+            }
+        }
+    }
+}

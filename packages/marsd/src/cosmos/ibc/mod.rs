@@ -1,0 +1,5 @@
+//! Channels, vouchers and transfers to other chains.
+
+pub mod origin;
+pub mod query;
+pub mod tx;

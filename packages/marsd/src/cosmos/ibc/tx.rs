@@ -1,0 +1,122 @@
+use std::time::Duration;
+
+use clap::{Args, Subcommand};
+use cosmwasm_std::Uint128;
+use mars_client::ibc::{MsgTransfer, TRANSFER_PORT};
+use mars_client::moment::seconds;
+use mars_client::proto::cosmos::base::v1beta1::Coin;
+use mars_types::bridge::{PortResponse, QueryMsg, TransferMsg, TransferReceipt};
+use mars_types::{AssetUnchecked, Simulation, events};
+use serde_json::json;
+
+use crate::context::names::BRIDGE;
+use crate::context::{Context, ask};
+use crate::contracts::bridge::show::transfer;
+use crate::failure::{Failure, Outcome};
+use crate::output::event::show_event;
+use crate::output::figures::utc;
+use crate::output::table::fields;
+use crate::output::{Output, json_of};
+use crate::submit::flags::TxArgs;
+use crate::submit::max::submit_spending;
+use crate::submit::{Draft, coin, send_token};
+
+#[derive(Debug, Subcommand)]
+pub enum Ibc {
+    /// Send a coin, USDM or XMS to an account on another chain
+    Transfer(Transfer),
+}
+
+#[derive(Debug, Args)]
+pub struct Transfer {
+    /// Recipient's address on the other chain
+    pub to: String,
+    /// Amount of one coin or token, like 100USDM; maxUSDM is your whole balance minus the fee
+    pub amount: String,
+    /// Channel on this chain, like channel-0; marsd query ibc channels lists them
+    #[arg(long, value_name = "CHANNEL")]
+    pub channel: String,
+    /// Transfer timeout; a transfer that does not arrive in time is refunded
+    #[arg(long, value_name = "DURATION", value_parser = seconds, default_value = "30m")]
+    #[arg(default_value_if("generate_only", "true", "1d30m"))]
+    pub expires: Duration,
+    /// Public memo for the destination chain, which may act on it
+    #[arg(long, value_name = "TEXT")]
+    pub memo: Option<String>,
+    #[command(flatten)]
+    pub tx: TxArgs,
+}
+
+impl Ibc {
+    pub async fn run(self, context: &Context) -> Outcome {
+        let Self::Transfer(transfer) = self;
+        let draft = async |amount: &str| transfer.draft(context, amount).await;
+        submit_spending(context, &transfer.tx, &transfer.amount, draft).await
+    }
+}
+
+impl Transfer {
+    async fn draft(&self, context: &Context, amount: &str) -> Result<Draft, Failure> {
+        let amount = context.amount(amount)?;
+        match amount.asset.cw20_address() {
+            Some(token) if !self.leaves_as_coin(context, token).await? => {
+                self.token(context, token, amount.value).await
+            }
+            _ => self.coin(context, coin(context, &amount)?).await,
+        }
+    }
+
+    /// A token that has a coin takes the bridge only on the bridge's own channels.
+    async fn leaves_as_coin(&self, context: &Context, token: &str) -> Result<bool, Failure> {
+        if context.coins()?.pair(&AssetUnchecked::cw20(token)).is_none() {
+            return Ok(false);
+        }
+        let channels = context.chain()?.ibc_channels().await?;
+        Ok(match channels.iter().find(|found| found.channel_id == self.channel) {
+            Some(found) => found.port_id == TRANSFER_PORT,
+            // Programs expect the bridge's `not_listed` for a channel that does not exist.
+            None => context.network()?.contract(BRIDGE).is_err(),
+        })
+    }
+
+    /// Sends USDM or XMS over the bridge.
+    async fn token(&self, context: &Context, token: &str, amount: Uint128) -> Result<Draft, Failure> {
+        let chain = context.chain()?;
+        let msg = TransferMsg {
+            channel: self.channel.clone(),
+            remote_address: self.to.clone(),
+            timeout: Some(self.expires.as_secs()),
+            memo: self.memo.clone(),
+        };
+        let question = QueryMsg::SimulateTransfer { token: token.into(), amount, transfer: msg.clone() };
+        let simulated: Simulation<TransferReceipt> = ask(context, &chain, BRIDGE, &question).await?;
+        let receipt = simulated.result().map_err(Failure::would_refuse)?;
+        let PortResponse { port_id } = ask(context, &chain, BRIDGE, &QueryMsg::Port {}).await?;
+        let client = chain.ibc_client(&port_id, &msg.channel).await?;
+        let expected = Output::new(json_of(&receipt)?, transfer(context, token, &client, &receipt));
+        let bridge = &context.network()?.contract(BRIDGE)?.address;
+        let messages = vec![send_token(context, &self.tx, token, bridge, amount, &msg)?];
+        Ok(Draft { messages, expected: Some(expected), receipt: Box::new(show_event::<events::BridgedOut>) })
+    }
+
+    /// Sends a coin with the transfer module of the chain.
+    async fn coin(&self, context: &Context, coin: Coin) -> Result<Draft, Failure> {
+        let chain = context.chain()?;
+        let client = chain.ibc_client(TRANSFER_PORT, &self.channel).await?;
+        let timeout = context.now().await?.saturating_add(self.expires.as_secs());
+        let expected = Output::new(
+            json!({"chain_id": client.chain_id, "timeout": timeout}),
+            fields([("destination chain", client.chain_id), ("refunded unless it arrives by", utc(timeout))]),
+        );
+        let transfer = MsgTransfer {
+            source_port: TRANSFER_PORT.into(),
+            source_channel: self.channel.clone(),
+            token: Some(coin),
+            sender: self.tx.sender(context)?.to_string(),
+            receiver: self.to.clone(),
+            timeout_timestamp: timeout.saturating_mul(1_000_000_000),
+            memo: self.memo.clone().unwrap_or_default(),
+        };
+        Ok(Draft { expected: Some(expected), ..Draft::of(vec![transfer.any()]) })
+    }
+}

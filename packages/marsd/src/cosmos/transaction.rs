@@ -1,0 +1,56 @@
+use clap::Args;
+use mars_client::Error;
+use mars_client::chain::{Chain, Included};
+
+use crate::failure::Outcome;
+use crate::output::Output;
+use crate::output::table::{fields, list};
+use crate::output::tx::{contents, gas, json, result};
+
+#[derive(Debug, Args)]
+pub struct Transaction {
+    /// Transaction hash
+    pub hash: String,
+}
+
+impl Transaction {
+    pub async fn run(self, chain: &Chain) -> Outcome {
+        let tx = find(chain, &self.hash).await?;
+        let (messages, note) = contents(&tx.tx);
+        let mut json = json(&tx);
+        if let Some(object) = json.as_object_mut() {
+            object.insert("messages".into(), messages.clone().into());
+            object.insert("memo".into(), note.clone().into());
+        }
+        let mut rows = vec![
+            ("txhash", tx.txhash.clone()),
+            ("height", tx.height.to_string()),
+            ("result", result(&tx)),
+            ("gas", gas(&tx)),
+        ];
+        if !note.is_empty() {
+            rows.push(("note", note));
+        }
+        rows.extend(messages.iter().map(|message| ("message", message.to_string())));
+        let events = tx.events.iter().map(|event| {
+            let attributes = event.attributes.iter().filter(|a| a.key != "msg_index");
+            let attributes: Vec<_> = attributes.map(|a| format!("{}={}", a.key, a.value)).collect();
+            [event.kind.clone(), attributes.join(" ")]
+        });
+        Ok(Output::new(json, format!("{}\n{}", fields(rows), list(&["event", "attributes"], events))))
+    }
+}
+
+/// A node that lags or is pruned does not know every transaction, so the error says how far it has got.
+async fn find(chain: &Chain, hash: &str) -> Result<Included, Error> {
+    if let Some(tx) = chain.tx(hash).await? {
+        return Ok(tx);
+    }
+    // The height is only meaningful if it was read before the lookup.
+    let height = chain.status().await?.height;
+    chain.tx(hash).await?.ok_or_else(|| {
+        Error::NotFound(format!(
+            "no block contains transaction {hash}, among those that the node keeps up to block {height}"
+        ))
+    })
+}

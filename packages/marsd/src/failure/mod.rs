@@ -1,0 +1,296 @@
+//! Errors of commands, their texts, hints and exit codes.
+
+pub mod chain_codes;
+pub mod explain;
+pub mod refusal;
+
+use std::path::PathBuf;
+
+use mars_client::keyring::KeyringError;
+use mars_client::proposal::{DryRun, Simulated};
+use mars_client::{Error, Kind, Refused};
+use mars_types::{Refusal, RefusalCode};
+use serde_json::{Value, json};
+
+use self::refusal::{hint_text, refusal_hint, refusal_message, refusal_text};
+use crate::cosmos::wasm::rules::WasmCheckError;
+use crate::output::{Output, Style, say, say_json};
+
+/// The result of every command.
+pub type Outcome = Result<Output, Failure>;
+
+#[derive(Debug)]
+pub enum Failure {
+    Client(Box<Error>),
+    /// The contract would refuse the call. Nothing was signed.
+    WouldRefuse {
+        refusal: Box<Refusal>,
+        /// Advice that is more specific than the explanation of the code.
+        advice: Option<String>,
+    },
+    /// The messages of a proposal would fail, or may fail. Nothing was signed.
+    Proposal(Box<DryRun>),
+    /// The chain would not store this code.
+    Wasm {
+        file: PathBuf,
+        error: WasmCheckError,
+    },
+    /// The command would probably lose money unintentionally. Nothing was signed.
+    Guarded {
+        message: String,
+        hint: String,
+    },
+    /// A contract is too old for the command. Nothing happened.
+    Outdated {
+        message: String,
+        refused: Refused,
+    },
+    /// The user did not confirm.
+    Declined,
+    /// A check found problems. They are the command's result and go to standard output.
+    Problems {
+        found: usize,
+        shown: Box<Output>,
+    },
+}
+
+impl From<Error> for Failure {
+    fn from(error: Error) -> Self {
+        Self::Client(Box::new(error))
+    }
+}
+
+impl From<KeyringError> for Failure {
+    fn from(error: KeyringError) -> Self {
+        Error::from(error).into()
+    }
+}
+
+impl From<mars_client::amount::AmountError> for Failure {
+    fn from(error: mars_client::amount::AmountError) -> Self {
+        Error::from(error).into()
+    }
+}
+
+impl Failure {
+    pub fn usage(message: impl Into<String>) -> Self {
+        Error::Usage(message.into()).into()
+    }
+
+    pub fn internal(error: impl std::fmt::Display) -> Self {
+        Error::Internal(error.to_string()).into()
+    }
+
+    pub fn config(message: impl Into<String>) -> Self {
+        Error::Config(message.into()).into()
+    }
+
+    /// A refusal found by simulation.
+    pub fn would_refuse(refusal: Refusal) -> Self {
+        Self::WouldRefuse { refusal: Box::new(refusal), advice: None }
+    }
+
+    pub fn exit_code(&self) -> u8 {
+        match self {
+            Self::Client(error) => match error.kind() {
+                Kind::Internal => 1,
+                Kind::Usage => 2,
+                Kind::Config => 3,
+                Kind::Unreachable => 4,
+                Kind::NotFound => 5,
+                Kind::Rejected => 6,
+                Kind::Failed => 7,
+                Kind::TimedOut => 8,
+            },
+            Self::WouldRefuse { .. }
+            | Self::Proposal(_)
+            | Self::Wasm { .. }
+            | Self::Guarded { .. }
+            | Self::Outdated { .. } => 6,
+            Self::Declined => 9,
+            Self::Problems { .. } => 10,
+        }
+    }
+
+    fn kind(&self) -> &'static str {
+        match self {
+            Self::Client(error) => error.kind().as_str(),
+            Self::WouldRefuse { .. }
+            | Self::Proposal(_)
+            | Self::Wasm { .. }
+            | Self::Guarded { .. }
+            | Self::Outdated { .. } => Kind::Rejected.as_str(),
+            Self::Declined => "declined",
+            Self::Problems { .. } => "problems",
+        }
+    }
+
+    /// The message for people, in which refusals have units.
+    pub fn text(&self) -> String {
+        let refusal = match self {
+            Self::WouldRefuse { refusal, .. } => Some(refusal.as_ref().clone()),
+            Self::Client(error) => error.refused().and_then(Refused::refusal),
+            _ => None,
+        };
+        let Some(refusal) = refusal else {
+            return self.message();
+        };
+        let text = format!("{} [{}]", refusal_text(&refusal), refusal.code);
+        match self {
+            Self::Client(error) => match error.as_ref() {
+                Error::Failed { txhash, height, .. } => {
+                    format!("transaction {txhash} failed in block {height}: {text}")
+                }
+                _ => text,
+            },
+            _ => text,
+        }
+    }
+
+    /// The message for programs, with a refusal's value and limit in brackets.
+    pub fn message(&self) -> String {
+        match self {
+            Self::Client(error) => match error.refused().and_then(Refused::refusal) {
+                Some(refusal) => error.to_string().replace(&refusal.to_string(), &refusal_message(&refusal)),
+                None => error.to_string(),
+            },
+            Self::WouldRefuse { refusal, .. } => refusal_message(refusal),
+            Self::Proposal(dry_run) => format!(
+                "{}\nNothing was proposed. If it is meant for a later state of the chain, propose it with --allow-failing",
+                dry_run.text
+            ),
+            Self::Wasm { file, error } => format!("the chain would reject {}: {error}", file.display()),
+            Self::Guarded { message, .. } | Self::Outdated { message, .. } => message.clone(),
+            Self::Declined => "declined; nothing was signed".into(),
+            Self::Problems { found: 1, .. } => "1 problem found".into(),
+            Self::Problems { found, .. } => format!("{found} problems found"),
+        }
+    }
+
+    /// Code and log of the chain, if the chain rejected the transaction.
+    fn refused(&self) -> Option<&Refused> {
+        match self {
+            Self::Client(error) => error.refused(),
+            Self::Outdated { refused, .. } => Some(refused),
+            Self::Proposal(dry_run) => match &dry_run.outcome {
+                Simulated::Fails(refused) => Some(refused),
+                Simulated::Succeeds | Simulated::Unknown => None,
+            },
+            _ => None,
+        }
+    }
+
+    /// Advice for the user. `describe` gives that for a refusal of the protocol.
+    fn hint(&self, describe: fn(RefusalCode) -> &'static str) -> Option<String> {
+        if let Self::WouldRefuse { advice: Some(advice), .. } = self {
+            return Some(advice.clone());
+        }
+        if let Self::Outdated { .. } = self {
+            return Some("this command works once the MarsDAO has upgraded the contract".into());
+        }
+        if let Some(refused) = self.refused() {
+            return match refused.refusal() {
+                Some(refusal) => Some(refusal_hint(&refusal, describe).into()),
+                // Simulations return this code for every error, so only the text is useful.
+                None if refused.codespace == "sdk" && refused.code == 6 => None,
+                None => chain_codes::chain_code(&refused.codespace, refused.code).map(Into::into),
+            };
+        }
+        let error = match self {
+            Self::Client(error) => error,
+            Self::WouldRefuse { refusal, .. } => return Some(refusal_hint(refusal, describe).into()),
+            Self::Wasm { error, .. } => return Some(error.fix().into()),
+            Self::Guarded { hint, .. } => return Some(hint.clone()),
+            _ => return None,
+        };
+        let hint = match error.as_ref() {
+            Error::Unreachable { .. } => {
+                "is the chain running? marsd start runs a local one, marsd up one with the whole protocol; --node selects another"
+            }
+            Error::Protocol { .. } => "marsd doctor checks the node in detail",
+            Error::TimedOut { txhash, .. } | Error::Unconfirmed { txhash, .. } => {
+                return Some(format!(
+                    "marsd query tx {txhash} shows whether it was included; sending it again could execute it twice"
+                ));
+            }
+            Error::NotIncluded { .. } => "nothing happened and no fee was paid; it is safe to send it again",
+            Error::Keyring(KeyringError::NoKeyOf { .. }) => {
+                "marsd keys list shows all keys; --generate-only prints a transaction for a key that is elsewhere"
+            }
+            Error::Keyring(KeyringError::NotFound { .. }) => {
+                "marsd keys list shows all keys; --keyring-backend and --home set where to look for them"
+            }
+            Error::Keyring(KeyringError::PassphraseNeeded) => {
+                "set MARSD_KEYRING_PASSPHRASE, or run in a terminal to be asked"
+            }
+            _ => return None,
+        };
+        Some(hint.into())
+    }
+
+    /// Code and codespace for JSON: those of the protocol if one of its contracts refused, otherwise those of
+    /// the chain.
+    fn code(&self) -> (Value, Value) {
+        let refusal_code = |refusal: &Refusal| (json!(refusal.code.as_str()), json!("mars"));
+        match (self, self.refused()) {
+            (Self::WouldRefuse { refusal, .. }, _) => refusal_code(refusal),
+            (_, Some(refused)) => match refused.refusal() {
+                Some(refusal) => refusal_code(&refusal),
+                None => (json!(refused.code), json!(refused.codespace)),
+            },
+            _ => (Value::Null, Value::Null),
+        }
+    }
+
+    /// Prints the error to standard error, but problems found by a check to standard output. `symbols`
+    /// replaces asset ids by their symbols.
+    pub fn print(&self, style: Style, symbols: impl Fn(&str) -> String) {
+        if let Self::Problems { shown, .. } = self {
+            // The exit code reports it even if nobody reads the output.
+            let _ = shown.print(style);
+        }
+        match style {
+            Style::Json => {
+                let (code, codespace) = self.code();
+                let txhash = match self {
+                    Self::Client(error) => error.txhash(),
+                    _ => None,
+                };
+                let error = json!({"error": {"kind": self.kind(), "code": code, "codespace": codespace,
+                    "message": self.message(), "hint": self.hint(RefusalCode::explain), "txhash": txhash}});
+                say_json(&error);
+            }
+            Style::Text | Style::Brief => {
+                let text = self.text();
+                say(format_args!("error: {}", symbols(&text)));
+                let hint =
+                    self.hint(RefusalCode::summary).map(|hint| hint_text(&hint, &text)).unwrap_or_default();
+                if !hint.is_empty() {
+                    say(format_args!("hint: {hint}"));
+                }
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn failing_proposals_are_rejected_with_the_code_of_the_failing_message() {
+        let of = |log: &str| {
+            let refused = Refused { codespace: "sdk".into(), code: 6, log: log.into() };
+            let dry_run = DryRun { outcome: Simulated::Fails(refused), text: "it fails".into() };
+            Failure::Proposal(Box::new(dry_run))
+        };
+        let refused = of("failed: balance: the balance is smaller than the amount (value 2, limit 1)");
+        assert_eq!((refused.exit_code(), refused.kind()), (6, "rejected"));
+        assert_eq!(refused.code(), (json!("balance"), json!("mars")));
+        assert!(refused.message().starts_with("it fails\nNothing was proposed."));
+        assert_eq!(of("no such code").code(), (json!(6), json!("sdk")));
+        let unknown = DryRun { outcome: Simulated::Unknown, text: "who knows".into() };
+        let unknown = Failure::Proposal(Box::new(unknown));
+        assert_eq!((unknown.exit_code(), unknown.code()), (6, (Value::Null, Value::Null)));
+    }
+}

@@ -1,0 +1,40 @@
+//! Reads contract code, messages and tables given by the user.
+
+pub mod bytes;
+pub mod page;
+pub mod percent;
+pub mod schedule;
+pub mod table;
+pub mod terms;
+
+use std::path::Path;
+
+use mars_client::airdrop::{Layout, Table};
+use serde_json::value::RawValue;
+
+use self::table::TableArgs;
+use crate::failure::Failure;
+
+/// Reads a wasm file, which can be compressed with gzip.
+pub fn wasm(file: &Path) -> Result<Vec<u8>, Failure> {
+    let wrong = |e: &dyn std::fmt::Display| Failure::config(format!("wasm file {}: {e}", file.display()));
+    let bytes = std::fs::read(file).map_err(|e| wrong(&e))?;
+    match bytes.starts_with(&[0x1f, 0x8b]) {
+        true => mars_client::wasm::decompress(&bytes).map_err(|e| wrong(&e)),
+        false => Ok(bytes),
+    }
+}
+
+/// Reads the table of an airdrop or a drop, from the columns that `args` names.
+pub fn table(args: TableArgs, prefix: &str, layout: Layout) -> Result<Table, Failure> {
+    let TableArgs { table, address_column, amount_column } = args;
+    let text = mars_client::text::read("table", &table)?;
+    Table::parse(&text, prefix, &Layout { address_column, amount_column, ..layout })
+        .map_err(|problems| Failure::usage(problems.to_string()))
+}
+
+/// Parses a contract message and keeps its exact text.
+pub fn json_message(text: &str) -> Result<Box<RawValue>, Failure> {
+    mars_client::json::message(text)
+        .map_err(|e| Failure::usage(format!("the message {text:?} is not valid JSON: {e}")))
+}

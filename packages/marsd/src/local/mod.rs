@@ -1,0 +1,9 @@
+//! Runs and controls a chain on this machine.
+
+pub mod app;
+pub mod controls;
+pub mod dev;
+pub mod ports;
+pub mod start;
+pub mod test_accounts;
+pub mod up;

@@ -1,0 +1,136 @@
+//! The chain that `marsd up` deploys to.
+
+use std::future::pending;
+use std::thread;
+use std::time::Duration;
+
+use mars_client::chain::Chain;
+use mars_client::deploy::Upload;
+use mars_node::Mining;
+use tokio::time::{Instant, sleep};
+
+use super::Up;
+use crate::cli::Globals;
+use crate::failure::Failure;
+use crate::local::start::show::Announcement;
+use crate::local::start::{FAUCET_COOLDOWN, Ports, Running, Start};
+use crate::local::test_accounts::{self, LOCAL_CHAIN_ID};
+
+const BLOCK_TIME: Duration = Duration::from_millis(500);
+/// How long another process may take to produce its first block.
+const ATTACH_TIMEOUT: Duration = Duration::from_secs(60);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
+
+pub enum LocalChain {
+    Embedded(Running),
+    /// A chain in another process.
+    Attached(Announcement),
+}
+
+impl LocalChain {
+    pub async fn open(up: &Up, globals: &Globals) -> Result<Self, Failure> {
+        if up.attach {
+            return Ok(Self::Attached(attach(&up.ports).await?));
+        }
+        let start = Start {
+            genesis: None,
+            reset: up.reset,
+            memory: false,
+            public: false,
+            // A block for each transaction, so that the deployment does not wait.
+            block_time: None,
+            step: None,
+            ports: up.ports.clone(),
+            no_faucet: false,
+            faucet_credit: None,
+            faucet_cooldown: mars_client::moment::duration(FAUCET_COOLDOWN).map_err(Failure::internal)?,
+            ready_file: None,
+            log: up.log.clone(),
+        };
+        Ok(Self::Embedded(start.launch(globals).await?))
+    }
+
+    pub fn announcement(&mut self) -> &mut Announcement {
+        match self {
+            Self::Embedded(chain) => &mut chain.announcement,
+            Self::Attached(announcement) => announcement,
+        }
+    }
+
+    /// Compiles codes in the background on all cores. Transactions would have them compiled one after another.
+    pub fn compile_ahead(&self, uploads: &[Upload]) {
+        if let Self::Embedded(chain) = self {
+            let app = chain.node.reader().app().clone();
+            let codes: Vec<Vec<u8>> = uploads.iter().map(|upload| upload.wasm.clone()).collect();
+            thread::spawn(move || {
+                // The transaction that stores a code reports its error.
+                let _ = app.vm.store_all(&codes.iter().map(Vec::as_slice).collect::<Vec<_>>());
+            });
+        }
+    }
+
+    /// Produces blocks at an interval from now on, so that time passes without transactions.
+    pub async fn keep_time(&mut self) -> Result<(), Failure> {
+        if let Self::Embedded(Running { node, announcement, .. }) = self {
+            // Feeders date their reports by the latest block, which is old after a restart.
+            node.mine(1, None).await.map_err(Failure::internal)?;
+            node.set_mining(Mining::Interval(BLOCK_TIME)).await.map_err(Failure::internal)?;
+            announcement.height = node.reader().height();
+            announcement.mining = format!("a block every {} ms", BLOCK_TIME.as_millis());
+        }
+        Ok(())
+    }
+
+    /// Completes if the embedded chain cannot go on.
+    pub async fn failure(&mut self) -> Failure {
+        match self {
+            Self::Embedded(chain) => chain.failure().await,
+            Self::Attached(_) => pending().await,
+        }
+    }
+
+    pub async fn stop(self) {
+        if let Self::Embedded(chain) = self {
+            chain.stop().await;
+        }
+    }
+}
+
+/// Waits until the chain at these ports has a block, and checks that it is the local test chain.
+async fn attach(ports: &Ports) -> Result<Announcement, Failure> {
+    let url = |port: u16| ports.address(port).map(|address| format!("http://{address}"));
+    let rpc = url(ports.rpc_port)?;
+    let (chain, deadline) = (Chain::new(&rpc)?, Instant::now() + ATTACH_TIMEOUT);
+    let status = loop {
+        match chain.status().await {
+            Ok(status) if status.height > 0 && !status.catching_up => break status,
+            _ if Instant::now() < deadline => sleep(POLL_INTERVAL).await,
+            Ok(_) => {
+                let seconds = ATTACH_TIMEOUT.as_secs();
+                return Err(Failure::config(format!(
+                    "the chain at {rpc} produced no block within {seconds} s"
+                )));
+            }
+            Err(error) => return Err(error.into()),
+        }
+    };
+    if status.chain_id != LOCAL_CHAIN_ID {
+        return Err(Failure::config(format!(
+            "{rpc} runs the chain {:?}; marsd up uses published keys, so it only attaches to {LOCAL_CHAIN_ID}",
+            status.chain_id
+        )));
+    }
+    Ok(Announcement {
+        chain_id: status.chain_id,
+        height: status.height,
+        mining: "run by another process".into(),
+        rpc,
+        rest: url(ports.rest_port)?,
+        grpc: url(ports.grpc_port)?,
+        faucet: None,
+        metrics: None,
+        home: None,
+        network: None,
+        accounts: test_accounts::all().collect(),
+    })
+}

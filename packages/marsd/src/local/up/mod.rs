@@ -1,0 +1,305 @@
+//! `marsd up`: the commands `start`, `deploy`, `keeper run feed` and `app` in one process.
+
+mod chain;
+pub mod show;
+
+use std::fs::{self, File};
+use std::io::Write;
+use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::{Duration, Instant};
+
+use clap::Args;
+use mars_client::deploy::{DeploymentFile, Event};
+use mars_client::keyring::Backend;
+use mars_client::tx::GAS_ADJUSTMENT;
+use mars_keeper::{Config, Job, Keeper, price_list};
+use serde_json::json;
+use tokio::net::TcpListener;
+
+use self::chain::LocalChain;
+use self::show::Ready;
+use super::app::{self, Site};
+use super::ports;
+use super::start::ready_file::ReadyFile;
+use super::start::{Log, Ports, access};
+use crate::cli::{Globals, signal};
+use crate::context::{self, Context};
+use crate::failure::{Failure, Outcome};
+use crate::operate::deploy::{Deploy, built_in};
+use crate::operate::keeper;
+use crate::output::{Output, OutputFormat, Style, json_of, say};
+use crate::submit::flags::{GasFlag, TxFlags};
+
+/// Starts a local chain, deploys the protocol, stores the test keys, reports prices and serves the web app, until
+/// Ctrl-C or SIGTERM. The next start continues the same chain. For development only: never keep anything of value
+/// on it.
+#[derive(Debug, Args)]
+pub struct Up {
+    /// Start before the launch, with no USDM and no XMS market; the default home is then
+    /// ~/.marsd/before-launch
+    #[arg(long)]
+    pub before_launch: bool,
+    /// Deploy this file and its contracts instead of the built-in ones
+    #[arg(long, value_name = "FILE")]
+    pub deployment: Option<PathBuf>,
+    /// Report the prices in this file, one per line like BTC=60000; edit it at any time [default:
+    /// HOME/prices]
+    #[arg(long, value_name = "FILE")]
+    pub prices: Option<PathBuf>,
+    /// Leave USDM and XMS as cw20 tokens in accounts, for programs that read cw20 balances
+    #[arg(long)]
+    pub no_convert: bool,
+    /// Delete the existing chain and start a new one
+    #[arg(long)]
+    pub reset: bool,
+    /// Use the local test chain that is already running on these ports, such as wasmd; --reset then only
+    /// clears the saved contract addresses
+    #[arg(long, conflicts_with_all = ["faucet_port", "metrics_port"])]
+    pub attach: bool,
+    #[command(flatten)]
+    pub ports: Ports,
+    /// Port of the web app [default: 8180, or a free port if --rpc-port is 0]
+    #[arg(long, value_name = "PORT")]
+    pub app_port: Option<u16>,
+    /// Write a copy of the network file to FILE once everything is ready; removed when marsd stops
+    #[arg(long, value_name = "FILE")]
+    pub ready_file: Option<PathBuf>,
+    #[command(flatten)]
+    pub log: Log,
+}
+
+const APP_PORT: u16 = 8_180;
+const TX_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// The resources that `marsd up` checks and opens before starting the chain.
+struct Setup<'a> {
+    up: &'a Up,
+    home: PathBuf,
+    /// The options of the commands that it combines.
+    globals: Globals,
+    /// The options that the user gave.
+    user: &'a Globals,
+    deployment: PathBuf,
+    feeder: Config,
+    prices: PathBuf,
+    started: Instant,
+}
+
+impl Up {
+    pub async fn run(self, user: &Globals) -> Outcome {
+        let mut stop = std::pin::pin!(signal::stop()?);
+        let built_in = built_in::unpack()
+            .map_err(|error| Failure::config(format!("cannot write to a temporary folder: {error}")))?;
+        let setup = Setup::new(&self, user, built_in.path())?;
+        let app = self.ports.listen(self.ports.or_default(self.app_port, APP_PORT)).await?;
+
+        setup.progress("[1/3] starting the chain");
+        let mut chain = tokio::select! {
+            () = &mut stop => return Ok(Output::nothing()),
+            chain = LocalChain::open(&self, &setup.globals) => chain?,
+        };
+        let ended = tokio::select! {
+            () = stop => Ok(Output::nothing()),
+            ended = setup.serve(&mut chain, app) => ended,
+        };
+        chain.stop().await;
+        ended
+    }
+}
+
+impl<'a> Setup<'a> {
+    fn new(up: &'a Up, user: &'a Globals, built_in: &Path) -> Result<Self, Failure> {
+        let started = Instant::now();
+        let mut home = context::home(user)?;
+        if up.before_launch && user.home.is_none() {
+            home.push("before-launch");
+        }
+        fs::create_dir_all(&home).map_err(file_error(&home))?;
+        // MARSD_NETWORK or MARSD_NODE may name a real network, which must never get this deployment.
+        let globals = Globals {
+            home: Some(home.clone()),
+            network: None,
+            node: None,
+            chain_id: None,
+            keyring_backend: Some(Backend::Test),
+            output: OutputFormat::Text,
+            quiet: true,
+        };
+        let deployment = up.deployment.clone().unwrap_or_else(|| {
+            built_in.join(if up.before_launch { built_in::BEFORE_LAUNCH } else { built_in::LOCAL })
+        });
+        // Before --reset deletes anything.
+        DeploymentFile::load(&deployment)?;
+        let prices = up.prices.clone().unwrap_or_else(|| home.join("prices"));
+        if up.prices.is_none() && !prices.exists() {
+            fs::write(&prices, built_in::PRICES).map_err(file_error(&prices))?;
+        }
+        let feeder = feeder_config(&prices)?;
+        let setup = Self { up, home, globals, user, deployment, feeder, prices, started };
+        setup.require_same_deployment()?;
+        Ok(setup)
+    }
+
+    /// The file that names the deployment with which the chain began.
+    fn deployment_marker(&self) -> PathBuf {
+        self.home.join("deployment")
+    }
+
+    fn deployment_name(&self) -> String {
+        self.deployment.file_stem().unwrap_or_default().to_string_lossy().into_owned()
+    }
+
+    /// A chain cannot change from one deployment to another, for example back to the time before the launch.
+    fn require_same_deployment(&self) -> Result<(), Failure> {
+        let first = fs::read_to_string(self.deployment_marker()).ok();
+        match first.as_deref().map(str::trim) {
+            Some(first) if first != self.deployment_name() && !self.up.reset => {
+                Err(Failure::config(format!(
+                    "the chain in {} began with the deployment {first:?}; pass --reset to delete it, or another --home",
+                    self.home.display()
+                )))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Sets up the protocol, and then runs until something fails.
+    async fn serve(&self, chain: &mut LocalChain, app: TcpListener) -> Outcome {
+        // Only now, because another `marsd up` with the same ports or home may own these files.
+        if let Some(path) = &self.up.ready_file {
+            ReadyFile::clear(path)?;
+        }
+        let _log = match chain {
+            LocalChain::Embedded(_) => Some(self.up.log.init_file(self.create("chain.log")?)?),
+            LocalChain::Attached(_) => None,
+        };
+        let network = access::prepare(&self.home, chain.announcement(), self.up.reset)?.ok_or_else(|| {
+            let file = self.home.join("network.json");
+            Failure::config(format!("{} belongs to another chain; pass another --home", file.display()))
+        })?;
+        chain.announcement().network = Some(network.clone());
+        let marker = self.deployment_marker();
+        fs::write(&marker, self.deployment_name() + "\n").map_err(file_error(&marker))?;
+
+        self.progress("[2/3] deploying the protocol");
+        self.deploy(chain).await?;
+        chain.keep_time().await?;
+
+        self.progress("[3/3] reporting prices");
+        // Again, because the network file now has the contracts.
+        let context = Context::new(self.globals.clone())?;
+        let mut feeder = self.feeder(&context)?;
+        // The DAO or the guardian may have changed the oracle. The chain is still of use then.
+        if let Err(error) = feeder.once(&[Job::Feed]).await {
+            say(format_args!("the prices could not be reported: {error}"));
+        }
+
+        let ready = Ready {
+            chain: chain.announcement(),
+            network: context.network()?,
+            app: ports::url(&app)?,
+            home: &self.home,
+            prices: &self.prices,
+            is_launched: !self.up.before_launch,
+            took: self.started.elapsed(),
+        };
+        let content = json_of(context.network()?)?;
+        let _ready =
+            self.up.ready_file.as_deref().map(|path| ReadyFile::write(path, &content)).transpose()?;
+        ready.output().print_line(self.user.style()).map_err(Failure::internal)?;
+        tokio::select! {
+            failure = chain.failure() => Err(failure),
+            () = feeder.run(&[Job::Feed]) => Err(Failure::internal("the price feeder has stopped")),
+            served = app::serve(app, Site { network, node: None }) => {
+                served.map(|()| Output::nothing()).map_err(Failure::internal)
+            }
+        }
+    }
+
+    async fn deploy(&self, chain: &LocalChain) -> Result<(), Failure> {
+        let flags = TxFlags {
+            gas: GasFlag::Auto,
+            gas_adjustment: GAS_ADJUSTMENT,
+            gas_prices: None,
+            fees: None,
+            fee_granter: None,
+            note: String::new(),
+            yes: true,
+            dry_run: false,
+            generate_only: false,
+            timeout: TX_TIMEOUT,
+        };
+        let deploy =
+            Deploy { file: self.deployment.clone(), from: None, new_contracts: false, proposal: None, flags };
+        // A deployment has about a hundred steps, of which one per second is shown.
+        let shown_at = AtomicU64::new(self.started.elapsed().as_secs());
+        let report = |event: Event| {
+            let now = self.started.elapsed().as_secs();
+            if let Event::Done { steps, .. } = event
+                && let Some(step) = steps.last()
+                && shown_at.swap(now, Ordering::Relaxed) != now
+            {
+                self.progress(&format!("      {} {}", step.action, step.subject));
+            }
+        };
+        let context = Context::new(self.globals.clone())?;
+        let (comparison, mut network) =
+            deploy.deploy(&context, &report, |uploads| chain.compile_ahead(uploads)).await?;
+        let settings = &mut network.mars.other;
+        if settings.contains_key("coins") && !self.up.no_convert {
+            settings.insert("convert".into(), true.into());
+        } else {
+            settings.remove("convert");
+        }
+        network.save(context.network_path())?;
+        let remarks = comparison.remarks();
+        if !remarks.is_empty() && self.user.style() == Style::Text {
+            say(remarks.trim_start());
+        }
+        Ok(())
+    }
+
+    /// A keeper that logs to `feed.log`.
+    fn feeder(&self, context: &Context) -> Result<Keeper, Failure> {
+        let log = self.create("feed.log")?;
+        // A full disk must not stop the prices.
+        let write = move |line: &str| drop(writeln!(&log, "{line}"));
+        keeper::with_settings(context, self.feeder.clone().into(), Box::new(write))
+    }
+
+    fn create(&self, name: &str) -> Result<File, Failure> {
+        let path = self.home.join(name);
+        File::create(&path).map_err(file_error(&path))
+    }
+
+    fn progress(&self, text: &str) {
+        if self.user.style() == Style::Text {
+            say(text);
+        }
+    }
+}
+
+/// The settings of a keeper that reports the prices in the file for all test feeders. It does nothing else, because
+/// that would surprise people who try things out.
+fn feeder_config(prices: &Path) -> Result<Config, Failure> {
+    let list = prices.to_string_lossy();
+    let asset =
+        |name: &String| json!({"name": name, "min_sources": 1, "sources": [{"list": list, "name": name}]});
+    let config = json!({
+        "chain": {
+            "key": "keeper",
+            "max_gas_price": "0.1umars",
+            "max_daily_spend": "10000MARS",
+            // Developers stop the blocks and move the time.
+            "max_block_age": "1000d",
+        },
+        "feed": {"keys": ["feeder1", "feeder2", "feeder3"]},
+        "asset": price_list::read(prices)?.keys().map(asset).collect::<Vec<_>>(),
+    });
+    serde_json::from_value(config).map_err(Failure::internal)
+}
+
+fn file_error(path: &Path) -> impl Fn(std::io::Error) -> Failure {
+    move |error| Failure::config(format!("{}: {error}", path.display()))
+}

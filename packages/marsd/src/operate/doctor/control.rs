@@ -1,0 +1,216 @@
+//! Checks who controls the contracts: wasm admins, owners, guardians, and the pace of the MarsDAO.
+
+use std::collections::BTreeMap;
+
+use cw_ownable::Ownership;
+use mars_client::chain::Chain;
+use mars_client::deploy::is_for_tests;
+use mars_client::network::Network;
+use mars_client::proto::cosmos::auth::v1beta1::{BaseAccount, QueryAccountRequest, QueryAccountResponse};
+use mars_client::proto::cosmos::crypto::multisig::LegacyAminoPubKey;
+use mars_client::{Error, Kind, message};
+use mars_types::governance::{self, Pace, Params};
+use mars_types::{Contract, GuardianUnchecked};
+use serde::Deserialize;
+use serde_json::json;
+
+use super::Checkup;
+use super::code::Deployed;
+use crate::context::names::{BRIDGE, DAO};
+use crate::local::test_accounts;
+use crate::output::figures::{span, utc};
+
+/// Contracts grouped by finding, so that each finding is reported once.
+#[derive(Default)]
+struct Findings<'a>(BTreeMap<String, Vec<&'a str>>);
+
+impl<'a> Findings<'a> {
+    fn add(&mut self, contract: &'a str, finding: String) {
+        self.0.entry(finding).or_default().push(contract);
+    }
+
+    fn lines(&self) -> Vec<String> {
+        self.0.iter().map(|(finding, contracts)| format!("{}: {finding}", contracts.join(", "))).collect()
+    }
+}
+
+/// The `config` fields shared by all contracts with a guardian.
+#[derive(Deserialize)]
+struct Guarded {
+    guardian: Option<GuardianUnchecked>,
+}
+
+impl Checkup {
+    pub(super) async fn control(
+        &mut self,
+        chain: &Chain,
+        network: &Network,
+        deployed: &[Deployed<'_>],
+        now: u64,
+    ) {
+        let Some(dao) = deployed.iter().find(|contract| contract.name == DAO) else {
+            return;
+        };
+        let address = &dao.listed.address;
+        self.admins(deployed, address);
+        self.owners(chain, network, deployed, address).await;
+        self.guardians(chain, network, deployed, &dao.info.creator, now).await;
+        match chain.smart::<governance::ConfigResponse>(address, &governance::QueryMsg::Config {}).await {
+            Ok(config) => self.record_unless_for_tests(network, "pace", pace(config.pace, &config.params)),
+            Err(error) => self.record("pace", Err(error.to_string())),
+        }
+    }
+
+    fn admins(&mut self, deployed: &[Deployed<'_>], dao: &str) {
+        let mut problems = Findings::default();
+        for Deployed { name, info, .. } in deployed {
+            if !info.admin.is_empty() && info.admin != dao {
+                problems.add(name, format!("the admin is {}, not the MarsDAO", info.admin));
+            }
+        }
+        self.record_all(
+            "wasm admins",
+            &problems.lines(),
+            "no account but the MarsDAO can replace code".into(),
+        );
+    }
+
+    async fn owners(&mut self, chain: &Chain, network: &Network, deployed: &[Deployed<'_>], dao: &str) {
+        let mut problems = Findings::default();
+        let mut fine = "the MarsDAO".to_string();
+        for Deployed { name, listed, .. } in deployed {
+            // Those without a role have no owner.
+            if Contract::from_key(name).and_then(|contract| contract.info().role).is_none() {
+                continue;
+            }
+            match chain
+                .smart(&listed.address, &json!({"ownership": {}}))
+                .await
+                .map(|found| stranger(&found, dao))
+            {
+                Ok(None) => {}
+                // There its owner lists channels as soon as a relayer has opened them.
+                Ok(Some(_)) if *name == BRIDGE && is_for_tests(network) => {
+                    fine.push_str("; for tests only, the bridge has another");
+                }
+                Ok(Some(problem)) => problems.add(name, problem),
+                Err(error) => problems.add(name, error.to_string()),
+            }
+        }
+        self.record_all("owners", &problems.lines(), fine);
+    }
+
+    async fn guardians(
+        &mut self,
+        chain: &Chain,
+        network: &Network,
+        deployed: &[Deployed<'_>],
+        deployer: &str,
+        now: u64,
+    ) {
+        let mut problems = Findings::default();
+        // The latest sunset of each guardian.
+        let mut sunsets: BTreeMap<String, u64> = BTreeMap::new();
+        for Deployed { name, listed, .. } in deployed {
+            if !has_guardian(name) {
+                continue;
+            }
+            match chain.smart(&listed.address, &json!({"config": {}})).await {
+                Ok(Guarded { guardian: Some(guardian) }) => {
+                    let latest = sunsets.entry(guardian.address).or_default();
+                    *latest = guardian.sunset.max(*latest);
+                }
+                Ok(Guarded { guardian: None }) => {
+                    problems.add(name, "no guardian can act in an emergency".into())
+                }
+                Err(error) => problems.add(name, error.to_string()),
+            }
+        }
+        let (mut problems, mut fine) = (problems.lines(), vec![]);
+        for (address, sunset) in sunsets {
+            if sunset <= now {
+                fine.push(format!("{address} has had no power since {}", utc(sunset)));
+                continue;
+            }
+            match fitness(chain, network, &address, deployer).await {
+                Ok(Ok(kind)) => fine.push(format!("{address}, {kind}, until {}", utc(sunset))),
+                Ok(Err(weakness)) => problems.push(format!("{address} {weakness}")),
+                Err(error) => problems.push(error.to_string()),
+            }
+        }
+        let found = if problems.is_empty() { Ok(fine.join("; ")) } else { Err(problems.join("; ")) };
+        self.record_unless_for_tests(network, "guardians", found);
+    }
+}
+
+fn has_guardian(name: &str) -> bool {
+    use Contract::{Delegator, Gateway, Lp, Outbox, Usdm, Vesting, Xms};
+    !matches!(Contract::from_key(name), None | Some(Usdm | Xms | Lp | Vesting | Gateway | Outbox | Delegator))
+}
+
+/// A contract's owner or pending owner, if that is not the DAO.
+fn stranger(ownership: &Ownership<String>, dao: &str) -> Option<String> {
+    match (ownership.owner.as_deref().unwrap_or("nobody"), ownership.pending_owner.as_deref()) {
+        (owner, _) if owner != dao => Some(format!("the owner is {owner}, not the MarsDAO")),
+        (_, Some(next)) if next != dao => Some(format!("ownership is offered to {next}")),
+        _ => None,
+    }
+}
+
+/// The guardian's account type, or the reason it is unsuitable.
+async fn fitness(
+    chain: &Chain,
+    network: &Network,
+    address: &str,
+    deployer: &str,
+) -> Result<Result<&'static str, &'static str>, Error> {
+    if test_accounts::require_unpublished(network, address, address).is_err() {
+        return Ok(Err("is a published test account"));
+    }
+    if address == deployer {
+        return Ok(Err("is also the deployer"));
+    }
+    let request = QueryAccountRequest { address: address.into() };
+    let response: QueryAccountResponse =
+        match chain.query("/cosmos.auth.v1beta1.Query/Account", &request).await {
+            Err(error) if error.kind() == Kind::NotFound => {
+                return Ok(Err("cannot sign until it has received coins"));
+            }
+            response => response?,
+        };
+    let key = response
+        .account
+        .as_ref()
+        .and_then(message::unpack::<BaseAccount>)
+        .and_then(|account| account.pub_key);
+    Ok(match key.as_ref().map(message::unpack::<LegacyAminoPubKey>) {
+        None => Ok("whose keys are unknown until it signs"),
+        Some(None) => Err("is a single key, not a multisig"),
+        Some(Some(multisig)) if multisig.threshold < 2 => Err("is a multisig for which one key can sign"),
+        Some(Some(_)) => Ok("a multisig"),
+    })
+}
+
+fn pace(pace: Pace, params: &Params) -> Result<String, String> {
+    let periods = format!("votes take {}, the timelock {}", span(params.voting), span(params.timelock));
+    match pace {
+        Pace::Network => Ok(periods),
+        Pace::Test => Err(format!("the MarsDAO uses the pace \"test\"; {periods}")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_unfinished_or_offered_hand_over_is_a_problem() {
+        let found = |owner: &str, next: Option<&str>| {
+            let (owner, pending_owner) = (Some(owner.into()), next.map(Into::into));
+            stranger(&Ownership { owner, pending_owner, pending_expiry: None }, "dao")
+        };
+        assert_eq!(found("dao", None), None);
+        assert_eq!(found("deployer", Some("dao")).unwrap(), "the owner is deployer, not the MarsDAO");
+        assert_eq!(found("dao", Some("other")).unwrap(), "ownership is offered to other");
+    }
+}

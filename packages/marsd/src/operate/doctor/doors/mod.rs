@@ -1,0 +1,110 @@
+//! Checks the attack paths to the treasury that bypass the MarsDAO: counterfeit coins, the chain's
+//! governance, and its consensus. Also checks that no stranger can jam the Mars chain.
+
+mod coins;
+mod consensus;
+mod governance;
+mod jams;
+mod modules;
+
+use cosmwasm_std::Uint128;
+use mars_client::chain::Chain;
+use mars_client::{Error, Kind};
+use mars_types::governance::{ConfigResponse, QueryMsg};
+
+use self::modules::Modules;
+use crate::context::names::DAO;
+use crate::context::{Context, ask};
+use crate::failure::Failure;
+use crate::operate::mars_chain::XMS;
+use crate::output::figures::{count, decimal, length, span};
+
+/// The check's result, or the problem it found.
+type Verdict = Result<String, String>;
+/// Fails if the chain could not be queried.
+type Finding = Result<Verdict, Failure>;
+
+const OVERRULE: &str = "who can overrule the DAO";
+
+/// Returns the checks by name.
+pub async fn check(context: &Context, chain: &Chain) -> Vec<(String, Verdict)> {
+    if !context.network().is_ok_and(|network| network.contract(DAO).is_ok()) {
+        return Vec::new();
+    }
+    let mut findings = Vec::new();
+    for (name, token) in [("USDM coins", "usdm"), ("XMS coins", "xms")] {
+        findings.extend(coins::check(context, chain, token).await.transpose().map(|found| (name, found)));
+    }
+    match of_chain(context, chain).await {
+        Ok(found) => findings.extend(found),
+        Err(failure) => findings.push((OVERRULE, Err(failure))),
+    }
+    let verdict = |found: Finding| found.unwrap_or_else(|failure| Err(failure.text()));
+    findings.into_iter().map(|(name, found)| (name.into(), verdict(found))).collect()
+}
+
+async fn of_chain(context: &Context, chain: &Chain) -> Result<Vec<(&'static str, Finding)>, Failure> {
+    let modules = Modules(chain);
+    let staked = if_supported(modules.staking().await)?.map(|params| params.bond_denom);
+    if staked.as_deref() != Some(XMS.denom) {
+        let found = if_supported(host(context, chain).await)?.unwrap_or_else(|| {
+            "the validators and the wasm authority of this chain, which has its own kind of governance".into()
+        });
+        return Ok(vec![(OVERRULE, Ok(Ok(found)))]);
+    }
+    let dao: ConfigResponse = ask(context, chain, DAO, &QueryMsg::Config {}).await?;
+    Ok(vec![
+        ("chain parameters", governance::parameters(chain, &dao).await),
+        ("chain permissions", governance::permissions(context, chain).await),
+        ("chain fees", jams::fees(context, chain).await),
+        ("chain messages", jams::messages(chain).await),
+        ("chain proposals", governance::proposals(context, chain).await),
+        ("chain upgrades", governance::upgrades(chain).await),
+        ("bond", consensus::bond(context, chain, &dao).await),
+        ("validators", consensus::validators(chain, dao.pace).await),
+        ("deployer's XMS", consensus::deployer(context, chain, &dao).await),
+        ("pinned codes", governance::pins(context, chain).await),
+    ])
+}
+
+/// Reports who controls a third-party chain. This is informational, since the protocol's operators cannot
+/// change it.
+async fn host(context: &Context, chain: &Chain) -> Result<String, Error> {
+    let modules = Modules(chain);
+    let (denom, rules) = (modules.staking().await?.bond_denom, modules.rules().await?);
+    let stakes = consensus::Stakes::new(&chain.bonded_validators().await?);
+    let show = |amount: Uint128| context.show_coin(&denom, &amount.to_string());
+    let quorum = stakes.total().checked_mul_ceil(rules.quorum).unwrap_or(Uint128::MAX);
+    // Chains before SDK 0.50 have no expedited proposals.
+    let fastest = if rules.expedited_voting == 0 { rules.voting } else { rules.expedited_voting };
+    Ok(format!(
+        "the chain's stakers: unopposed, {} of the {} staked can replace any contract within {}; {} can \
+         sign any block",
+        show(quorum),
+        show(stakes.total()),
+        span(fastest),
+        count(length(stakes.fewest_above(2, 3)), "validator"),
+    ))
+}
+
+/// None if the chain or the contract does not know the query.
+fn if_supported<T>(response: Result<T, Error>) -> Result<Option<T>, Error> {
+    let is_unknown =
+        |log: &str| ["unknown query path", "unknown variant"].iter().any(|text| log.contains(text));
+    match response {
+        Err(error)
+            if error.kind() == Kind::Rejected && error.refused().is_some_and(|why| is_unknown(&why.log)) =>
+        {
+            Ok(None)
+        }
+        other => other.map(Some),
+    }
+}
+
+fn verdict(problems: Vec<String>, otherwise: String) -> Verdict {
+    if problems.is_empty() { Ok(otherwise) } else { Err(problems.join("; ")) }
+}
+
+fn xms(amount: Uint128) -> String {
+    format!("{} XMS", decimal(amount, 6))
+}

@@ -1,0 +1,369 @@
+//! `marsd doctor`: checks the node, the network file and the protocol.
+
+mod code;
+mod control;
+mod doors;
+mod feeders;
+pub mod probe;
+
+use std::fmt;
+use std::time::{Duration, SystemTime, UNIX_EPOCH};
+
+use mars_client::chain::{Chain, Status};
+use mars_client::deploy::is_for_tests;
+use mars_client::invariants;
+use mars_client::network::{Api, Network};
+use mars_client::proto::cosmos::bank::v1beta1::{QuerySupplyOfRequest, QuerySupplyOfResponse};
+use mars_types::Contract;
+use mars_types::oracle::{self, PricesResponse};
+use mars_types::treasury::{self, AssetsResponse};
+use serde_json::json;
+
+use self::probe::{connect, cors, http, is_tls, not_probed};
+use super::pauses::switches::{self, Switch};
+use crate::context::{Context, ask};
+use crate::contracts::oracle::reports::why_no_price;
+use crate::failure::{Failure, Outcome};
+use crate::output::Output;
+use crate::output::figures::{count, length, span};
+use crate::output::table::list;
+
+/// The clients read the blocks of versions that start like these.
+const SUPPORTED_COMETBFT: [&str; 2] = ["0.38.", "1."];
+
+/// With a larger difference between the clocks, deadlines are meaningless.
+const MAX_CLOCK_DRIFT: u64 = 30;
+
+/// How long to wait for a new block.
+const NEXT_BLOCK_TIMEOUT: Duration = Duration::from_secs(15);
+
+/// How long to wait before asking whether the chain only produces blocks for transactions.
+const IDLE_CHECK_AFTER: Duration = Duration::from_secs(1);
+
+/// Names of the contracts that the protocol needs, and of its others in the network file. LP tokens and outboxes are
+/// not listed there.
+fn contracts(network: &Network) -> Vec<&str> {
+    let mut names = vec![];
+    for contract in Contract::ALL.into_iter().filter(|contract| *contract != Contract::Lp) {
+        let listed = network.mars.contracts.keys().map(String::as_str);
+        match contract.is_optional() {
+            true => names.extend(listed.filter(|name| Contract::from_key(name) == Some(contract))),
+            false => names.push(contract.info().key),
+        }
+    }
+    names
+}
+
+struct Check {
+    name: String,
+    /// The check's result, or the problem it found.
+    found: Result<String, String>,
+}
+
+/// The checks so far. Checks are skipped if something they depend on is missing.
+#[derive(Default)]
+struct Checkup {
+    checks: Vec<Check>,
+}
+
+pub async fn run(context: &Context) -> Outcome {
+    let mut checkup = Checkup::default();
+    let network = checkup.add(
+        "network file",
+        context
+            .network()
+            .map(|network| (network, format!("{} ({})", context.network_path().display(), network.chain_id))),
+    );
+    let chain = context.chain()?;
+    let status = checkup.add(
+        "RPC",
+        chain.status().await.map_err(Failure::from).map(|status| {
+            let text = format!("{} answers", chain.node());
+            (status, text)
+        }),
+    );
+    if let Some(status) = &status {
+        checkup.node(context, &chain, status).await;
+    }
+    checkup.record("CORS of RPC", cors(chain.node(), "/status").await);
+    if let Some(network) = network {
+        checkup.servers(network).await;
+        if let Some(status) = &status {
+            checkup.fees(&chain, network).await;
+            let deployed = checkup.contracts(&chain, network).await;
+            checkup.checksums(&chain, &deployed).await;
+            checkup.control(&chain, network, &deployed, status.block_time).await;
+            checkup.feeders(context, &chain, network).await;
+            checkup.prices(context, &chain).await;
+            checkup.pauses(context, &chain).await;
+            checkup.invariants(&chain, network).await;
+            for (name, found) in doors::check(context, &chain).await {
+                checkup.record(name, found);
+            }
+        }
+    }
+    checkup.outcome()
+}
+
+impl Checkup {
+    fn record(&mut self, name: impl Into<String>, found: Result<String, String>) {
+        self.checks.push(Check { name: name.into(), found });
+    }
+
+    /// Records `problems` as one, or `fine` if there are none.
+    fn record_all(&mut self, name: &str, problems: &[String], fine: String) {
+        self.record(name, if problems.is_empty() { Ok(fine) } else { Err(problems.join("; ")) });
+    }
+
+    /// Records a check that a network for tests need not pass.
+    fn record_unless_for_tests(&mut self, network: &Network, name: &str, found: Result<String, String>) {
+        match found {
+            Err(weakness) if is_for_tests(network) => {
+                self.record(name, Ok(format!("for tests only: {weakness}")))
+            }
+            found => self.record(name, found),
+        }
+    }
+
+    /// Records a check and returns its value if it succeeded.
+    fn add<T>(&mut self, name: &str, found: Result<(T, String), Failure>) -> Option<T> {
+        match found {
+            Ok((value, text)) => {
+                self.record(name, Ok(text));
+                Some(value)
+            }
+            Err(failure) => {
+                self.record(name, Err(failure.text()));
+                None
+            }
+        }
+    }
+
+    async fn node(&mut self, context: &Context, chain: &Chain, status: &Status) {
+        self.record(
+            "chain id",
+            match context.chain_id() {
+                Some(expected) if expected != status.chain_id => {
+                    Err(format!("the node runs {}, not {expected}", status.chain_id))
+                }
+                _ => Ok(status.chain_id.clone()),
+            },
+        );
+        self.record(
+            "CometBFT",
+            if SUPPORTED_COMETBFT
+                .iter()
+                .any(|start| status.version.trim_start_matches('v').starts_with(start))
+            {
+                Ok(status.version.clone())
+            } else {
+                Err(format!(
+                    "version {} is not supported by clients, expected {}x",
+                    status.version,
+                    SUPPORTED_COMETBFT.join("x or ")
+                ))
+            },
+        );
+        self.record(
+            "in sync",
+            if status.catching_up {
+                Err(format!("the node is still syncing, at height {}", status.height))
+            } else {
+                Ok(format!("height {}", status.height))
+            },
+        );
+        let next = next_block(chain, status.height).await;
+        // If blocks are produced for transactions only, the latest one can be old.
+        let clock = match &next {
+            Ok(Next::WaitsForTxs) => {
+                Ok("not checked: the chain only produces blocks for transactions".into())
+            }
+            _ => drift(status.block_time),
+        };
+        self.record("new blocks", next.map(|next| next.to_string()));
+        self.record("clock", clock);
+    }
+
+    /// Checks REST and gRPC, and whether web pages can use them.
+    async fn servers(&mut self, network: &Network) {
+        let address = |apis: &[Api]| apis.first().map(|api| api.address.clone());
+        match address(&network.apis.rest) {
+            Some(rest) => {
+                let path = "/cosmos/base/tendermint/v1beta1/node_info";
+                self.record(
+                    "REST",
+                    match is_tls(&rest) {
+                        true => Ok(not_probed(&rest)),
+                        false => http(&rest, path).await.and_then(|answer| answer.ok(&rest)),
+                    },
+                );
+                self.record("CORS of REST", cors(&rest, path).await);
+            }
+            None => self.record("REST", Err("the network file has no apis.rest".into())),
+        }
+        match address(&network.apis.grpc) {
+            Some(grpc) if is_tls(&grpc) => self.record("gRPC", Ok(not_probed(&grpc))),
+            Some(grpc) => {
+                self.record("gRPC", connect(&grpc).await.map(|_| format!("{grpc} accepts connections")))
+            }
+            None => self.record("gRPC", Err("the network file has no apis.grpc".into())),
+        }
+    }
+
+    async fn fees(&mut self, chain: &Chain, network: &Network) {
+        let Some(token) = network.fees.fee_tokens.first() else {
+            self.record("fee coin", Err("the network file has no fees.fee_tokens".into()));
+            return;
+        };
+        // Not the supply of all coins, which anyone can make long.
+        let request = QuerySupplyOfRequest { denom: token.denom.clone() };
+        let supply = chain.query("/cosmos.bank.v1beta1.Query/SupplyOf", &request).await;
+        self.record(
+            "fee coin",
+            supply.map_err(|e| e.to_string()).and_then(|supply: QuerySupplyOfResponse| {
+                let price = token.gas_price().map_err(|e| e.to_string())?;
+                match supply.amount.is_some_and(|coin| coin.amount != "0") {
+                    true => Ok(format!("{} {} per unit of gas", price.amount, token.denom)),
+                    false => Err(format!("the chain has no {}", token.denom)),
+                }
+            }),
+        );
+    }
+
+    /// Checks that XMS and every asset accepted by the treasury has a price.
+    async fn prices(&mut self, context: &Context, chain: &Chain) {
+        match prices(context, chain).await {
+            Err(failure) => self.record("prices", Err(failure.text())),
+            Ok(answer) => {
+                for entry in answer.prices {
+                    let found = match (entry.price, entry.refusal) {
+                        // JSON has the same text, so the price has no thousands separators.
+                        (Some(price), _) => Ok(format!("{} USD, {} old", price.median, span(price.age))),
+                        (None, Some(refusal)) => {
+                            Err(why_no_price(context, chain, &entry.asset, &refusal).await)
+                        }
+                        (None, None) => Err("no answer".into()),
+                    };
+                    self.record(format!("price of {}", context.symbol(&entry.asset)), found);
+                }
+            }
+        }
+    }
+
+    /// Checks that nothing is paused.
+    async fn pauses(&mut self, context: &Context, chain: &Chain) {
+        match switches::all(context, chain).await {
+            Err(failure) => self.record("pauses", Err(failure.text())),
+            Ok(all) => {
+                let paused: Vec<&Switch> = all.iter().filter(|switch| switch.paused).collect();
+                for switch in &paused {
+                    self.record(switch.stops(context), Err(format!("paused until {}", switch.until())));
+                }
+                if paused.is_empty() {
+                    self.record(
+                        "pauses",
+                        Ok(format!("none of {} is paused", count(length(all.len()), "switch"))),
+                    );
+                }
+            }
+        }
+    }
+
+    async fn invariants(&mut self, chain: &Chain, network: &Network) {
+        for name in contracts(network) {
+            let answer = invariants::query(chain, network, name).await;
+            let found = answer.map_err(|error| Failure::from(error).text()).and_then(|response| {
+                let broken = response.invariants.iter().filter(|invariant| !invariant.holds);
+                let broken: Vec<&str> = broken.map(|invariant| invariant.name.as_str()).collect();
+                match broken.is_empty() {
+                    true => Ok(match response.invariants.len() {
+                        0 => "nothing to check yet".into(),
+                        1 => "1 invariant holds".into(),
+                        number => format!("{} hold", count(length(number), "invariant")),
+                    }),
+                    false => Err(format!("broken: {}", broken.join(", "))),
+                }
+            });
+            self.record(format!("invariants of {name}"), found);
+        }
+    }
+
+    fn outcome(self) -> Outcome {
+        let found = self.checks.iter().filter(|check| check.found.is_err()).count();
+        let json = self.checks.iter().map(|check| {
+            let (ok, text) = match &check.found {
+                Ok(text) => (true, text),
+                Err(text) => (false, text),
+            };
+            json!({"check": check.name, "ok": ok, "found": text})
+        });
+        let json = json!({"problems": found, "checks": json.collect::<Vec<_>>()});
+        let rows = self.checks.iter().map(|check| match &check.found {
+            Ok(text) => ["ok".into(), check.name.clone(), text.clone()],
+            Err(text) => ["PROBLEM".into(), check.name.clone(), text.clone()],
+        });
+        let shown = Output::new(json, list(&["", "check", "found"], rows));
+        if found == 0 { Ok(shown) } else { Err(Failure::Problems { found, shown: Box::new(shown) }) }
+    }
+}
+
+/// What happened after the latest block.
+enum Next {
+    Block {
+        height: u64,
+        after: Duration,
+    },
+    /// No block, because the chain only produces blocks for transactions or on request.
+    WaitsForTxs,
+}
+
+impl fmt::Display for Next {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Block { height, after } => write!(f, "height {height} after {} ms", after.as_millis()),
+            Self::WaitsForTxs => {
+                f.write_str("none expected: the chain only produces blocks for transactions")
+            }
+        }
+    }
+}
+
+async fn next_block(chain: &Chain, height: u64) -> Result<Next, String> {
+    let begin = tokio::time::Instant::now();
+    while begin.elapsed() < NEXT_BLOCK_TIMEOUT {
+        tokio::time::sleep(Duration::from_millis(200)).await;
+        let now = chain.status().await.map_err(|e| e.to_string())?.height;
+        if now > height {
+            return Ok(Next::Block { height: now, after: begin.elapsed() });
+        }
+        // If the node does not say, assume that it produces blocks at an interval.
+        if begin.elapsed() > IDLE_CHECK_AFTER && chain.waits_for_txs().await.unwrap_or(false) {
+            return Ok(Next::WaitsForTxs);
+        }
+    }
+    Err(format!("none within {} after height {height}", span(NEXT_BLOCK_TIMEOUT.as_secs())))
+}
+
+fn drift(block_time: u64) -> Result<String, String> {
+    let here = SystemTime::now().duration_since(UNIX_EPOCH).map_err(|e| e.to_string())?.as_secs();
+    let drift = here.abs_diff(block_time);
+    if drift > MAX_CLOCK_DRIFT {
+        return Err(format!(
+            "the system clock and the latest block differ by {}, limit {}",
+            span(drift),
+            span(MAX_CLOCK_DRIFT)
+        ));
+    }
+    Ok(format!("{} from the latest block", span(drift)))
+}
+
+async fn prices(context: &Context, chain: &Chain) -> Result<PricesResponse, Failure> {
+    let held: AssetsResponse = ask(context, chain, "treasury", &treasury::QueryMsg::Assets {}).await?;
+    let listed = held.assets.into_iter().filter(|entry| entry.listed).map(|entry| entry.asset.into());
+    let xms = mars_types::AssetUnchecked::cw20(&context.network()?.contract("xms")?.address);
+    let mut assets: Vec<mars_types::AssetUnchecked> = listed.collect();
+    if !assets.contains(&xms) {
+        assets.push(xms);
+    }
+    ask(context, chain, "oracle", &oracle::QueryMsg::Prices { assets, market: None }).await
+}

@@ -1,0 +1,150 @@
+use std::path::{Path, PathBuf};
+
+use clap::{Args, Subcommand};
+use mars_keeper::config::EXAMPLE;
+use mars_keeper::{Finding, Job, Keeper as Running, Keys, Planned, Settings};
+use serde_json::{Value, json};
+use tokio::signal::unix::SignalKind;
+
+use crate::cli::signal;
+use crate::context::Context;
+use crate::failure::{Failure, Outcome};
+use crate::local::test_accounts;
+use crate::output::table::list;
+use crate::output::{Output, say};
+
+#[derive(Debug, Subcommand)]
+pub enum Keeper {
+    /// Run jobs as they become due, until SIGTERM; SIGHUP reloads the keeper file
+    Run(Jobs),
+    /// Run the jobs that are due and exit, for use with cron
+    Once(Jobs),
+    /// Show the jobs that are due and their cost, without sending anything
+    Plan(File),
+    /// Check the keeper file, its price sources and nodes, and the roles and balances of its keys
+    Check(File),
+    /// Print an example keeper file with every setting
+    Example,
+}
+
+#[derive(Debug, Args)]
+pub struct Jobs {
+    /// Only these jobs: feed, guard, unwind, settle, liquidate, poke, fees, allocate, launch, peg, vote, reclaim, refund, burn [default: all]
+    #[arg(value_name = "JOB")]
+    pub jobs: Vec<Job>,
+    #[command(flatten)]
+    pub file: File,
+}
+
+impl Jobs {
+    pub fn list(&self) -> &[Job] {
+        if self.jobs.is_empty() { &Job::ALL } else { &self.jobs }
+    }
+}
+
+#[derive(Debug, Args)]
+pub struct File {
+    /// Keeper file; marsd keeper example prints a template [default: HOME/keeper.toml]
+    #[arg(long, value_name = "FILE")]
+    pub config: Option<PathBuf>,
+}
+
+const FILE: &str = "keeper.toml";
+
+impl Keeper {
+    pub async fn run(self, context: &Context) -> Outcome {
+        let path = |file: File| context.file(file.config, FILE);
+        let open = |file: File| open(context, &path(file));
+        match self {
+            Self::Example => Ok(Output::plain(EXAMPLE)),
+            Self::Run(jobs) => run(context, jobs).await,
+            Self::Once(jobs) => {
+                let list = jobs.list().to_vec();
+                let mut keeper = open(jobs.file)?;
+                Ok(calls(context, &keeper.once(&list).await?, keeper.fee_denom()))
+            }
+            Self::Plan(file) => {
+                let mut keeper = open(file)?;
+                Ok(calls(context, &keeper.plan().await?, keeper.fee_denom()))
+            }
+            Self::Check(file) => findings(&open(file)?.check().await?),
+        }
+    }
+}
+
+/// Runs until a signal. If the file is invalid when it is reloaded, the previous settings are kept.
+async fn run(context: &Context, jobs: Jobs) -> Outcome {
+    let list = jobs.list().to_vec();
+    let path = &context.file(jobs.file.config, FILE);
+    let mut stop = std::pin::pin!(signal::stop()?);
+    let mut hang_up = signal::listen(SignalKind::hangup())?;
+    let mut keeper = open(context, path)?;
+    loop {
+        tokio::select! {
+            () = keeper.run(&list) => {}
+            () = &mut stop => return Ok(Output::nothing()),
+            _ = hang_up.recv() => match open(context, path) {
+                Ok(changed) => {
+                    say("reloaded the settings");
+                    keeper = changed;
+                }
+                Err(failure) => say(format_args!("kept the previous settings: {}", failure.text())),
+            },
+        }
+    }
+}
+
+fn open(context: &Context, path: &Path) -> Result<Running, Failure> {
+    let mut settings = Settings::load(path)?;
+    if settings.config.chain.nodes.is_empty() {
+        settings.config.chain.nodes.extend(context.globals.node.clone());
+    }
+    with_settings(context, settings, Box::new(|text| say(text)))
+}
+
+/// Opens the keys that the settings name, and creates the keeper.
+pub fn with_settings(
+    context: &Context,
+    settings: Settings,
+    log: Box<dyn Fn(&str)>,
+) -> Result<Running, Failure> {
+    let network = context.network()?.clone();
+    let mut keys = Keys::new();
+    for name in settings.config.keys() {
+        let key = context.key(name)?;
+        let address = key.public.address(context.prefix())?;
+        test_accounts::require_unpublished(&network, name, address.as_ref())?;
+        keys.insert(name.into(), (context.open(&key)?, context.lock(&network.chain_id, &address)));
+    }
+    Ok(Running::with_settings(settings, network, &keys, log)?)
+}
+
+fn calls(context: &Context, calls: &[Planned], denom: &str) -> Output {
+    let json: Vec<Value> = calls
+        .iter()
+        .map(|call| {
+            json!({"job": call.job, "why": call.why, "fee": call.fee, "reward": call.reward, "txhash": call.txhash})
+        })
+        .collect();
+    let rows = calls.iter().map(|call| {
+        let fee = context.show_coin(denom, &call.fee.to_string());
+        [call.job.to_string(), call.why.clone(), fee, call.txhash.clone().unwrap_or("-".into())]
+    });
+    Output::new(json.into(), list(&["job", "why", ">fee", "txhash"], rows))
+}
+
+fn findings(found: &[Finding]) -> Outcome {
+    let json: Vec<Value> = found
+        .iter()
+        .map(|one| json!({"about": one.about, "text": one.text, "ok": !one.is_problem}))
+        .collect();
+    let rows = found.iter().map(|one| {
+        let state = if one.is_problem { "PROBLEM" } else { "ok" };
+        [one.about.clone(), state.into(), one.text.clone()]
+    });
+    let shown = Output::new(json.into(), list(&["checked", "state", "found"], rows));
+    match found.iter().filter(|one| one.is_problem).count() {
+        0 => Ok(shown),
+        found => Err(Failure::Problems { found, shown: Box::new(shown) }),
+    }
+}

@@ -1,0 +1,78 @@
+//! `marsd chain genesis` and `marsd chain collect`.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use mars_client::network::Network;
+use mars_client::wasm::checksum;
+use serde_json::{Value, json};
+
+use super::{pretty, write};
+use crate::failure::{Failure, Outcome};
+use crate::local::test_accounts::require_unpublished;
+use crate::operate::mars_chain::file::ChainFile;
+use crate::operate::mars_chain::gentx::{self, Gentx};
+use crate::operate::mars_chain::{XMS, genesis, network};
+use crate::output::Output;
+use crate::output::table::{fields, list};
+
+fn load(path: &Path) -> Result<(ChainFile, Network), Failure> {
+    let file = ChainFile::load(path)?;
+    let network = network::describe(&file)?;
+    if let Some(address) =
+        file.addresses().find(|address| require_unpublished(&network, "", address).is_err())
+    {
+        return Err(Failure::config(format!(
+            "{address} is a published test account, so anyone can use it; only a devnet accepts it"
+        )));
+    }
+    Ok((file, network))
+}
+
+pub fn draft(file: &Path, out: &Path) -> Outcome {
+    let (file, _) = load(file)?;
+    let path = out.join("draft-genesis.json");
+    write(&path, &pretty(&genesis::build(&file, &[])?)?)?;
+    let (path, stake) = (path.display().to_string(), format!("{}{}", file.stake, XMS.denom));
+    let text = format!(
+        "Wrote {path}. Each operator copies it to HOME/config/genesis.json and runs:\n  \
+         {}chaind genesis gentx KEY {stake} --chain-id {} --home HOME",
+        file.bech32_prefix, file.chain_id
+    );
+    Ok(Output::new(json!({"genesis": path, "stake": stake}), text).with_brief(stake))
+}
+
+pub fn collect(file: &Path, gentxs: &[PathBuf], out: &Path) -> Outcome {
+    let (file, network) = load(file)?;
+    let gentxs = gentx::collect(&file, gentxs)?;
+    let genesis = pretty(&genesis::build(&file, &gentxs)?)?;
+    let hash = hex::encode(checksum(genesis.as_bytes()));
+    let files = [(out.join("genesis.json"), genesis), (out.join("network.json"), pretty(&network)?)];
+    // They may belong to a running chain.
+    for (path, text) in &files {
+        if path.exists() && !fs::read(path).is_ok_and(|old| old == text.as_bytes()) {
+            let path = path.display();
+            return Err(Failure::config(format!("{path} exists with other content; choose another --out")));
+        }
+    }
+    files.iter().try_for_each(|(path, text)| write(path, text))?;
+
+    let [genesis, network] = files.map(|(path, _)| path.display().to_string());
+    let validators: Value = gentxs.iter().map(validator_json).collect();
+    let text = format!(
+        "{}\n\n{}",
+        list(&["validator", "signature", "name"], gentxs.iter().map(validator_row)),
+        fields([("genesis", &genesis), ("SHA-256", &hash), ("network file", &network)])
+    );
+    let json = json!({"genesis": genesis, "sha256": hash, "network": network, "validators": validators});
+    Ok(Output::new(json, text).with_brief(hash))
+}
+
+fn validator_json(Gentx { operator, validator, moniker, verified, .. }: &Gentx) -> Value {
+    json!({"operator": operator, "validator": validator, "moniker": moniker, "verified": verified})
+}
+
+fn validator_row(gentx: &Gentx) -> [String; 3] {
+    let signature = if gentx.verified { "valid" } else { "NOT VERIFIED: try the genesis on a node" };
+    [gentx.validator.clone(), signature.into(), format!("{:?}", gentx.moniker)]
+}

@@ -1,0 +1,236 @@
+//! The chain file: the settings that the operators agree on before the launch.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use cosmwasm_std::Uint128;
+use mars_client::amount::Amount;
+use mars_client::document;
+use mars_client::network::{Apis, Asset};
+use mars_codec::{address, coin, time};
+use serde::de::Error;
+use serde::{Deserialize, Deserializer, Serialize};
+
+use super::rules::Rules;
+use super::{USDM, XMS, voucher};
+use crate::failure::Failure;
+use crate::output::figures::{decimal, length};
+
+const MIN_MAINNET_OPERATORS: usize = 10;
+/// The size of the active set.
+const MAX_OPERATORS: usize = 100;
+/// With less, a validator has no voting power.
+const MIN_STAKE: Uint128 = Uint128::new(1_000_000);
+/// CometBFT's limit.
+const MAX_CHAIN_ID: usize = 50;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ChainFile {
+    pub chain_id: String,
+    pub chain_name: String,
+    pub bech32_prefix: String,
+    pub network_type: NetworkType,
+    pub genesis_time: String,
+    /// The folder of the contracts.
+    pub artifacts: PathBuf,
+    pub deployer: String,
+    /// Who may upload code without a vote.
+    #[serde(default)]
+    pub uploaders: Vec<String>,
+    pub operators: Vec<String>,
+    /// Relayers, feeders, keepers and guardians.
+    #[serde(default)]
+    pub accounts: Vec<String>,
+    /// Each operator's initial stake.
+    #[serde(deserialize_with = "xms")]
+    pub stake: Uint128,
+    /// Each address's starting balance for fees.
+    #[serde(deserialize_with = "xms")]
+    pub fee_money: Uint128,
+    /// IBC paths of the coins that pay fees besides USDM, XMS and the test coins.
+    #[serde(default)]
+    pub fee_vouchers: Vec<String>,
+    #[serde(default)]
+    pub apis: Apis,
+    #[serde(default)]
+    pub test_coins: Vec<TestCoin>,
+}
+
+#[derive(Clone, Copy, PartialEq, Deserialize, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum NetworkType {
+    Mainnet,
+    Testnet,
+    /// Votes take seconds, and the published test keys are accepted.
+    Devnet,
+}
+
+/// A coin without value.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct TestCoin {
+    pub denom: String,
+    pub symbol: String,
+    pub decimals: u8,
+    /// Base units for each address.
+    pub each: std::num::NonZeroU64,
+}
+
+impl TestCoin {
+    pub fn asset(&self) -> Asset {
+        let asset = Asset::native(&self.denom, &self.symbol, self.decimals.into());
+        Asset { name: format!("Test {}", self.symbol), ..asset }
+    }
+}
+
+fn xms<'de, D: Deserializer<'de>>(from: D) -> Result<Uint128, D::Error> {
+    Ok(Amount::parse(&String::deserialize(from)?, &[XMS.asset()]).map_err(D::Error::custom)?.value)
+}
+
+impl ChainFile {
+    pub fn load(path: &Path) -> Result<Self, Failure> {
+        let mut file: Self = document::load("chain file", path)?;
+        file.artifacts = path.parent().unwrap_or(path).join(&file.artifacts);
+        [
+            Self::check_names,
+            Self::check_addresses,
+            Self::check_stakes,
+            Self::check_test_coins,
+            Self::check_vouchers,
+        ]
+        .into_iter()
+        .try_for_each(|check| check(&file))
+        .map_err(|reason| Failure::config(format!("chain file {}: {reason}", path.display())))?;
+        Ok(file)
+    }
+
+    pub fn rules(&self) -> Rules {
+        if self.network_type == NetworkType::Devnet { Rules::DEVNET } else { Rules::PUBLIC }
+    }
+
+    /// Every address of the file, the deployer first.
+    pub fn addresses(&self) -> impl Iterator<Item = &String> {
+        std::iter::once(&self.deployer).chain(&self.uploaders).chain(&self.operators).chain(&self.accounts)
+    }
+
+    /// The denoms in which a fee can be paid.
+    pub fn fee_coins(&self) -> BTreeSet<String> {
+        let test_coins = self.test_coins.iter().map(|coin| coin.denom.clone());
+        let vouchers = self.fee_vouchers.iter().map(|path| voucher(path));
+        [USDM.denom, XMS.denom].map(String::from).into_iter().chain(test_coins).chain(vouchers).collect()
+    }
+
+    /// The XMS that an address has in the genesis.
+    pub fn xms_of(&self, address: &String) -> Uint128 {
+        if *address == self.deployer {
+            Uint128::new(XMS.supply).saturating_sub(self.distributed())
+        } else if self.operators.contains(address) {
+            self.stake.saturating_add(self.fee_money)
+        } else {
+            self.fee_money
+        }
+    }
+
+    fn distributed(&self) -> Uint128 {
+        let others = self.addresses().filter(|address| **address != self.deployer);
+        others.map(|address| self.xms_of(address)).fold(Uint128::zero(), Uint128::saturating_add)
+    }
+
+    fn check_names(&self) -> Result<(), String> {
+        let is_plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit();
+        let id = &self.chain_id;
+        if id.is_empty() || id.len() > MAX_CHAIN_ID || !id.chars().all(|c| is_plain(c) || c == '-') {
+            return Err(format!(
+                "chain_id {id:?} must have 1 to {MAX_CHAIN_ID} lowercase letters, digits and hyphens"
+            ));
+        }
+        for (field, name) in [("chain_name", &self.chain_name), ("bech32_prefix", &self.bech32_prefix)] {
+            if name.is_empty() || !name.chars().all(is_plain) {
+                return Err(format!("{field} {name:?} must consist of lowercase letters and digits"));
+            }
+        }
+        time::parse(&self.genesis_time).map(drop).map_err(|_| {
+            format!("genesis_time {:?} is not a time like 2027-03-01T15:00:00Z", self.genesis_time)
+        })
+    }
+
+    fn check_addresses(&self) -> Result<(), String> {
+        let (prefix, mut seen) = (&self.bech32_prefix, BTreeSet::new());
+        for text in self.addresses() {
+            // Longer addresses belong to contracts, and there are none yet.
+            let is_account = |bytes: Vec<u8>| bytes.len() == 20 && address::encode(prefix, &bytes) == *text;
+            if !address::decode(prefix, text).is_ok_and(is_account) {
+                return Err(format!("{text:?} is not the address of an account, like {prefix}1…"));
+            }
+            if !seen.insert(text) {
+                return Err(format!("{text} is listed twice; give each role its own account"));
+            }
+        }
+        Ok(())
+    }
+
+    fn check_stakes(&self) -> Result<(), String> {
+        let min = if self.network_type == NetworkType::Mainnet { MIN_MAINNET_OPERATORS } else { 1 };
+        let operators = self.operators.len();
+        if !(min..=MAX_OPERATORS).contains(&operators) {
+            return Err(format!("this network needs {min} to {MAX_OPERATORS} operators, not {operators}"));
+        }
+        if self.stake < MIN_STAKE {
+            return Err(format!("stake is {} XMS, but a validator needs 1 XMS", decimal(self.stake, 6)));
+        }
+        if self.fee_money.is_zero() {
+            return Err("fee_money is 0, so no relayer could open a channel".into());
+        }
+        let (distributed, deposit) = (self.distributed(), self.rules().deposit);
+        if distributed >= deposit {
+            return Err(format!(
+                "stakes and fee money add up to {} XMS; keep them below the deposit of {} XMS, so that \
+                 nobody can submit a proposal before the MarsDAO has bonded",
+                decimal(distributed, 6),
+                decimal(deposit, 6)
+            ));
+        }
+        let staked = self.stake.saturating_mul(Uint128::from(length(operators)));
+        let free = distributed.saturating_sub(staked);
+        if free.saturating_add(free) >= staked {
+            return Err(format!(
+                "fee money adds up to {} XMS; keep it below half of the {} XMS in stakes, or its holders could \
+                 stake it and halt the chain before the MarsDAO has bonded",
+                decimal(free, 6),
+                decimal(staked, 6)
+            ));
+        }
+        Ok(())
+    }
+
+    fn check_vouchers(&self) -> Result<(), String> {
+        let is_path = |path: &str| {
+            let hop = path.strip_prefix("transfer/channel-").and_then(|rest| rest.split_once('/'));
+            hop.is_some_and(|(number, denom)| {
+                number.parse::<u64>().is_ok_and(|parsed| parsed.to_string() == number)
+                    && coin::is_denom(denom)
+                    && !denom.starts_with("ibc/")
+            })
+        };
+        match self.fee_vouchers.iter().find(|path| !is_path(path)) {
+            Some(path) => {
+                Err(format!("{path:?} in fee_vouchers is not a path like transfer/channel-0/uusdc"))
+            }
+            None => Ok(()),
+        }
+    }
+
+    fn check_test_coins(&self) -> Result<(), String> {
+        if self.network_type == NetworkType::Mainnet && !self.test_coins.is_empty() {
+            return Err("a mainnet cannot have test_coins".into());
+        }
+        let mut taken = BTreeSet::from([USDM.denom, USDM.symbol, XMS.denom, XMS.symbol]);
+        for name in self.test_coins.iter().flat_map(|coin| [coin.denom.as_str(), coin.symbol.as_str()]) {
+            if !coin::is_denom(name) || name.contains('/') || !taken.insert(name) {
+                return Err(format!("{name:?} cannot name a test coin: it is taken, or not a plain denom"));
+            }
+        }
+        Ok(())
+    }
+}

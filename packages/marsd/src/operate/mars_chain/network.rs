@@ -1,0 +1,44 @@
+//! The network file of a new Mars chain.
+
+use cosmwasm_std::Decimal;
+use mars_client::network::{FeeToken, Network};
+use serde_json::{Number, json};
+
+use super::file::{ChainFile, NetworkType, TestCoin};
+use super::{USDM, XMS};
+use crate::failure::Failure;
+
+/// USDM and XMS are not among the assets yet: the deployment adds them.
+pub fn describe(file: &ChainFile) -> Result<Network, Failure> {
+    let [usdm, xms] = [USDM, XMS].map(|coin| fee_token(coin.denom, Decimal::percent(coin.gas_price)));
+    let keyring = (file.network_type == NetworkType::Devnet).then_some("test");
+    let network = json!({
+        "chain_name": file.chain_name,
+        "chain_id": file.chain_id,
+        "bech32_prefix": file.bech32_prefix,
+        "network_type": file.network_type,
+        "slip44": 118,
+        "key_algos": ["secp256k1"],
+        "fees": {"fee_tokens": [usdm?, xms?]},
+        "staking": {
+            "staking_tokens": [{"denom": XMS.denom}],
+            "lock_duration": {"time": format!("{}s", file.rules().unbonding)},
+        },
+        "apis": file.apis,
+        "assets": file.test_coins.iter().map(TestCoin::asset).collect::<Vec<_>>(),
+        "mars": {"keyring_backend": keyring, "convert": true},
+    });
+    serde_json::from_value(network).map_err(Failure::internal)
+}
+
+/// The chain has no fee market and takes transactions in the order of arrival, so there is only one price.
+pub fn fee_token(denom: &str, price: Decimal) -> Result<FeeToken, Failure> {
+    let price = Some(price.to_string().parse::<Number>().map_err(Failure::internal)?);
+    Ok(FeeToken {
+        denom: denom.into(),
+        fixed_min_gas_price: price.clone(),
+        low_gas_price: price.clone(),
+        average_gas_price: price.clone(),
+        high_gas_price: price,
+    })
+}

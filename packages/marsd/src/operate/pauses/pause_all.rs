@@ -1,0 +1,103 @@
+//! Pauses everything at once.
+
+use clap::Args;
+use mars_client::chain::{Chain, Included};
+use mars_client::{Any, message};
+use mars_types::events::Paused;
+use mars_types::fixed_income::{CollateralResponse, QueryMsg};
+use serde_json::json;
+
+use super::switches::{self, Switch, until};
+use crate::context::names::{FIXED_INCOME, ORACLE};
+use crate::context::{Context, ask};
+use crate::failure::{Failure, Outcome};
+use crate::output::table::list;
+use crate::output::{Output, event};
+use crate::submit::flags::TxArgs;
+use crate::submit::{Draft, submit};
+
+#[derive(Debug, Args)]
+pub struct PauseAll {
+    /// Do not pause prices: if XMS has no price for a day while redemptions are queued, recovery starts
+    ///
+    /// A price that depends on a pool is still missing while that pool is paused.
+    #[arg(long)]
+    pub keep_prices: bool,
+    /// Also pause the prices of loan collateral, which stops liquidations
+    #[arg(long, conflicts_with = "keep_prices")]
+    pub stop_liquidations: bool,
+    #[command(flatten)]
+    pub tx: TxArgs,
+}
+
+impl PauseAll {
+    /// Sends one transaction, so that nobody can act between two pauses. Skips what is already paused or
+    /// cannot be paused again yet, because it would make the transaction fail.
+    pub async fn run(self, context: &Context) -> Outcome {
+        let chain = context.chain()?;
+        let now = context.now().await?;
+        let all = switches::all(context, &chain).await?;
+        let spared = if self.stop_liquidations { vec![] } else { securing_loans(context, &chain).await? };
+        let wanted = all.into_iter().filter(|switch| !(self.keep_prices && switch.contract == ORACLE));
+        let (spared, wanted): (Vec<Switch>, Vec<Switch>) = wanted
+            .partition(|switch| switch.contract == ORACLE && spared.contains(&switches::name(&switch.id)));
+        for switch in spared.iter().filter(|switch| !switch.paused) {
+            let stops = switch.stops(context);
+            context.say(format!(
+                "{stops}: not paused, because liquidations need it; --stop-liquidations pauses it too"
+            ));
+        }
+        let (pausable, skipped): (Vec<Switch>, Vec<Switch>) =
+            wanted.into_iter().partition(|switch| switch.may_be_paused(now));
+        for switch in skipped {
+            let why = match switch.paused {
+                true => format!("already paused until {}", switch.until()),
+                false => {
+                    format!(
+                        "not paused: a guardian can pause it again from {}",
+                        until(Some(switch.state.guardian_rests_until))
+                    )
+                }
+            };
+            context.say(format!("{}: {why}", switch.stops(context)));
+        }
+        if pausable.is_empty() {
+            if self.tx.flags.generate_only {
+                context.say("nothing to pause");
+                return Ok(Output::nothing());
+            }
+            return Ok(Output::new(json!({"paused": []}), "nothing to pause"));
+        }
+        let sender = self.tx.sender(context)?;
+        let pause = |switch: &Switch| -> Result<Any, Failure> {
+            let contract = &context.network()?.contract(switch.contract)?.address;
+            Ok(message::execute(sender.as_ref(), contract, &switch.pause(), vec![])?)
+        };
+        let messages = pausable.iter().map(pause).collect::<Result<_, _>>()?;
+        let affected: Vec<String> = pausable.iter().map(|switch| switch.stops(context)).collect();
+        // The events are in the order of the messages.
+        let receipt = Box::new(move |_: &Context, tx: &Included| {
+            let pauses = event::all::<Paused>(tx);
+            let rows = affected.iter().zip(&pauses);
+            let rows =
+                rows.map(|(affected, pause)| [affected.clone(), until(pause.text("until").parse().ok())]);
+            let table = list(&["paused", "until"], rows);
+            Some(Output::new(pauses.into_iter().map(event::EventReceipt::into_json).collect(), table))
+        });
+        submit(context, chain, &self.tx, Draft { messages, expected: None, receipt }).await
+    }
+}
+
+/// Keys of the assets that secure any debt.
+async fn securing_loans(context: &Context, chain: &Chain) -> Result<Vec<String>, Failure> {
+    if context.network()?.contract(FIXED_INCOME).is_err() {
+        return Ok(vec![]);
+    }
+    let listed: CollateralResponse = ask(context, chain, FIXED_INCOME, &QueryMsg::Collateral {}).await?;
+    Ok(listed
+        .collateral
+        .iter()
+        .filter(|entry| !entry.debt.is_zero())
+        .map(|entry| entry.asset.key())
+        .collect())
+}

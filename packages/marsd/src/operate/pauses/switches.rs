@@ -1,0 +1,212 @@
+//! All pause switches of the protocol and their state.
+
+use mars_client::chain::Chain;
+use mars_client::network::Network;
+use mars_client::pauses;
+use mars_types::Asset;
+use mars_types::oracle::{self, RedemptionPausesResponse};
+use mars_types::pause::{GUARDIAN_EXIT_PAUSE, PauseEntry, PauseSwitch};
+use serde_json::{Value, json};
+
+use crate::context::Context;
+use crate::context::names::{
+    AIRDROP, BRIDGE, COLLECTOR, FIXED_INCOME, INCENTIVES, MEMBERSHIP, ORACLE, PAYMENTS, STAKING, SWAP,
+    TREASURY,
+};
+use crate::contracts::airdrop::campaigns::campaigns;
+use crate::failure::Failure;
+use crate::output::figures::utc;
+
+/// A pause switch of a contract.
+pub struct Switch {
+    /// The contract's name in the network file.
+    pub contract: &'static str,
+    /// The switch as it appears in messages of the contract.
+    pub id: Value,
+    pub state: PauseSwitch,
+    pub paused: bool,
+}
+
+impl Switch {
+    /// Describes what does not work while it is paused.
+    pub fn stops(&self, context: &Context) -> String {
+        stops(context, self.contract, &name(&self.id))
+    }
+
+    /// When an active pause ends.
+    pub fn until(&self) -> String {
+        until(self.state.pause.and_then(|pause| pause.until))
+    }
+
+    /// Whether a guardian can pause it now: it is not paused, and the cooldown after the last pause is over.
+    pub fn may_be_paused(&self, now: u64) -> bool {
+        !self.paused && self.state.guardian_rests_until <= now
+    }
+
+    /// The message that pauses it.
+    pub fn pause(&self) -> Value {
+        let field = match self.contract {
+            ORACLE => "asset",
+            AIRDROP => "label",
+            _ => "switch",
+        };
+        json!({"pause": {field: self.id}})
+    }
+}
+
+/// Names of the contracts that have switches.
+pub fn contracts(network: &Network) -> Vec<&'static str> {
+    // Not every network has these.
+    let optional = [INCENTIVES, FIXED_INCOME, MEMBERSHIP, PAYMENTS, BRIDGE, AIRDROP];
+    let optional = optional.into_iter().filter(|contract| network.contract(contract).is_ok());
+    [TREASURY, STAKING, COLLECTOR].into_iter().chain(optional).chain([SWAP, ORACLE]).collect()
+}
+
+pub async fn all(context: &Context, chain: &Chain) -> Result<Vec<Switch>, Failure> {
+    let network = context.network()?;
+    let mut switches = Vec::new();
+    for contract in contracts(network) {
+        let mut entries = pauses::query(chain, network, contract).await?;
+        if contract == AIRDROP {
+            let open = open_campaigns(context, chain).await?;
+            entries.retain(|entry| open.contains(&entry.switch));
+        }
+        let switch = |PauseEntry { switch, state, paused }| Switch { contract, id: switch, state, paused };
+        switches.extend(entries.into_iter().map(switch));
+    }
+    // An oracle from before 0.16.0 does not know this query, and its switches share nothing.
+    let oracle = &network.contract(ORACLE)?.address;
+    if let Ok(shared) = chain.smart(oracle, &oracle::QueryMsg::RedemptionPauses {}).await {
+        share_rest(&mut switches, &shared, context.now().await?);
+    }
+    Ok(switches)
+}
+
+/// The switches that stop redemptions share one cooldown, including those that were not paused.
+fn share_rest(switches: &mut [Switch], shared: &RedemptionPausesResponse, now: u64) {
+    if GUARDIAN_EXIT_PAUSE.shared(now, shared.rests_until).is_ok() {
+        return;
+    }
+    for switch in switches {
+        let name = name(&switch.id);
+        let stops_redemption = match switch.contract {
+            TREASURY => name == "redeem" || name == "settle",
+            ORACLE => shared.assets.iter().any(|asset| asset.key() == name),
+            SWAP => shared.pools.iter().any(|pool| format!("swap:{}", pool.pool) == name),
+            _ => false,
+        };
+        if stops_redemption {
+            switch.state.guardian_rests_until = shared.rests_until;
+        }
+    }
+}
+
+/// Labels of the campaigns that can still be claimed from.
+async fn open_campaigns(context: &Context, chain: &Chain) -> Result<Vec<Value>, Failure> {
+    let now = context.now().await?;
+    let open = campaigns(context, chain).await?.into_iter().filter(|campaign| campaign.end > now);
+    Ok(open.map(|campaign| campaign.label.into()).collect())
+}
+
+/// The switch's name in events: `mint`, `swap:3`, `native:uusdc`.
+pub fn name(id: &Value) -> String {
+    match id {
+        Value::String(name) => name.clone(),
+        Value::Object(fields) => match fields.iter().next() {
+            Some((kind, asset)) if kind == "asset" => name(asset),
+            Some((kind, Value::String(text))) => format!("{kind}:{text}"),
+            Some((kind, number)) => format!("{kind}:{number}"),
+            None => String::new(),
+        },
+        other => other.to_string(),
+    }
+}
+
+/// Describes what does not work while `switch` is paused.
+pub fn stops(context: &Context, contract: &str, switch: &str) -> String {
+    let symbol = || match Asset::from_key(switch) {
+        Ok(asset) => context.symbol(&asset),
+        Err(_) => switch.into(),
+    };
+    match (contract, switch) {
+        (TREASURY, "mint") => "minting USDM".into(),
+        (TREASURY, "redeem") => "redeeming USDM".into(),
+        (TREASURY, "settle") => "paying the redemption queue".into(),
+        (TREASURY, "allocate") => "adding treasury liquidity".into(),
+        (TREASURY, _) => format!("minting USDM with {}", symbol()),
+        (STAKING, _) => "staking XMS".into(),
+        (COLLECTOR, "convert") => "converting fees to XMS".into(),
+        (COLLECTOR, _) => "distributing XMS to stakers".into(),
+        (ORACLE, _) => format!("the price of {}", symbol()),
+        (INCENTIVES, "deposit") => "staking LP tokens".into(),
+        (INCENTIVES, _) => "trading rewards".into(),
+        (FIXED_INCOME, "trade") => "trading notes, and new loans".into(),
+        (FIXED_INCOME, _) => "new loans".into(),
+        (MEMBERSHIP, _) => "minting membership tokens".into(),
+        (PAYMENTS, _) => "paying invoices".into(),
+        (AIRDROP, label) => format!("claims of the airdrop {label}"),
+        (BRIDGE, switch) => match switch.split_once(':') {
+            Some(("out", channel)) => format!("outbound transfers over {channel}"),
+            Some((_, channel)) => format!("inbound transfers over {channel}"),
+            None => switch.into(),
+        },
+        (_, switch) => match switch.split_once(':') {
+            Some(("swap", pool)) => format!("swaps in pool {pool}"),
+            Some(("provide", pool)) => format!("adding liquidity to pool {pool}"),
+            _ => switch.into(),
+        },
+    }
+}
+
+/// Formats the end of a pause. Without an end, only the owner can lift it.
+pub fn until(end: Option<u64>) -> String {
+    end.map_or("the owner lifts it".into(), utc)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn switches_that_stop_redemption_are_skipped_during_their_shared_rest() {
+        let rests_until = 1_000_000;
+        let shared = RedemptionPausesResponse {
+            assets: vec![Asset::Native("uusdc".into())],
+            pools: vec![oracle::SwapPool { swap: cosmwasm_std::Addr::unchecked("mars1swap"), pool: 1 }],
+            rests_until,
+        };
+        let pausable = |now| {
+            let mut switches = [
+                (TREASURY, json!("settle")),
+                (ORACLE, json!({"native": "uusdc"})),
+                (SWAP, json!({"swap": 1})),
+                (TREASURY, json!({"asset": {"native": "uusdc"}})),
+                (SWAP, json!({"swap": 2})),
+            ]
+            .map(|(contract, id)| Switch {
+                contract,
+                id,
+                state: PauseSwitch::default(),
+                paused: false,
+            });
+            share_rest(&mut switches, &shared, now);
+            switches.map(|switch| switch.may_be_paused(now))
+        };
+        let rest_begins = rests_until - GUARDIAN_EXIT_PAUSE.rest;
+        assert_eq!(pausable(rest_begins - 1), [true; 5]);
+        assert_eq!(pausable(rest_begins), [false, false, false, true, true]);
+        assert_eq!(pausable(rests_until), [true; 5]);
+    }
+
+    #[test]
+    fn switches_are_named_as_in_events() {
+        for (id, text) in [
+            (json!("mint"), "mint"),
+            (json!({"asset": {"native": "uusdc"}}), "native:uusdc"),
+            (json!({"cw20": "mars1xms"}), "cw20:mars1xms"),
+            (json!({"provide": 3}), "provide:3"),
+        ] {
+            assert_eq!(name(&id), text);
+        }
+    }
+}

@@ -1,0 +1,173 @@
+//! Output of commands: as text for people or as JSON for programs.
+
+pub mod columns;
+pub mod event;
+pub mod figures;
+pub mod table;
+pub mod tx;
+pub mod units;
+
+use std::fmt;
+use std::io::{self, Write};
+
+use mars_client::Error;
+use serde::Serialize;
+use serde_json::Value;
+
+use crate::failure::Failure;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
+pub enum OutputFormat {
+    Text,
+    Json,
+}
+
+impl OutputFormat {
+    /// The output format, found in arguments that clap could not parse.
+    pub fn of_raw_arguments(arguments: impl Iterator<Item = String>) -> Self {
+        let mut json = std::env::var("MARSD_OUTPUT").is_ok_and(|v| v == "json");
+        let mut expects_format = false;
+        for argument in arguments {
+            match argument.as_str() {
+                "-o" | "--output" => expects_format = true,
+                format if expects_format => (json, expects_format) = (format == "json", false),
+                "-ojson" | "-o=json" | "--output=json" => json = true,
+                _ => {}
+            }
+        }
+        if json { Self::Json } else { Self::Text }
+    }
+}
+
+/// The result of a command.
+#[derive(Debug)]
+pub struct Output {
+    json: Value,
+    text: String,
+    brief: Option<String>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Style {
+    Text,
+    /// Only the value that a script needs, if there is one.
+    Brief,
+    Json,
+}
+
+impl Output {
+    pub fn new(json: Value, text: impl fmt::Display) -> Self {
+        Self { json, text: text.to_string(), brief: None }
+    }
+
+    /// Text without another JSON form, such as a script.
+    pub fn plain(text: impl fmt::Display) -> Self {
+        let text = text.to_string();
+        Self::new(Value::String(text.clone()), text)
+    }
+
+    pub fn json(&self) -> &Value {
+        &self.json
+    }
+
+    pub fn text(&self) -> &str {
+        &self.text
+    }
+
+    /// No output.
+    pub fn nothing() -> Self {
+        Self::new(Value::Null, "")
+    }
+
+    /// Sets the value that is printed with `--quiet`.
+    #[must_use]
+    pub fn with_brief(self, brief: impl Into<String>) -> Self {
+        Self { brief: Some(brief.into()), ..self }
+    }
+
+    pub fn print(&self, style: Style) -> io::Result<()> {
+        let mut stdout = io::stdout().lock();
+        let text = match (style, &self.brief) {
+            (Style::Json, _) if self.json.is_null() => return Ok(()),
+            (Style::Json, _) => return writeln!(stdout, "{}", escape_json(&format!("{:#}", self.json))),
+            (Style::Brief, Some(brief)) => brief,
+            _ => &self.text,
+        };
+        if text.is_empty() { Ok(()) } else { writeln!(stdout, "{}", escape_control(text.trim_end())) }
+    }
+
+    /// Prints one line of a stream. Returns false if the reader has closed the pipe.
+    pub fn print_line(&self, style: Style) -> io::Result<bool> {
+        let printed = match style {
+            Style::Json => writeln!(io::stdout().lock(), "{}", escape_json(&self.json.to_string())),
+            _ => self.print(style),
+        };
+        match printed {
+            Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(false),
+            printed => printed.map(|()| true),
+        }
+    }
+}
+
+/// Prints a line to standard error. Errors are ignored, because what was started, such as a transaction, has
+/// to continue.
+pub fn say(line: impl fmt::Display) {
+    let _ = writeln!(io::stderr().lock(), "{}", escape_control(&line.to_string()));
+}
+
+/// Like [`say`], for a line that has to remain valid JSON.
+pub fn say_json(line: &Value) {
+    say(escape_json(&line.to_string()));
+}
+
+/// Escapes control characters and text direction marks. Proposals and labels of contracts are written by
+/// others and must not be able to manipulate the terminal.
+pub fn escape_control(text: &str) -> String {
+    escape(text, |c| c.escape_unicode().to_string())
+}
+
+/// Escapes the same characters in serialized JSON, whose value does not change by that.
+pub fn escape_json(json: &str) -> String {
+    escape(json, |c| format!("\\u{:04x}", u32::from(c)))
+}
+
+fn escape(text: &str, notation: fn(char) -> String) -> String {
+    // Direction marks, and the separators of lines and paragraphs.
+    let moves_text = |c: char| matches!(c, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    let mut escaped = String::with_capacity(text.len());
+    for c in text.chars() {
+        match c {
+            '\n' | '\t' => escaped.push(c),
+            c if c.is_control() || moves_text(c) => escaped.push_str(&notation(c)),
+            c => escaped.push(c),
+        }
+    }
+    escaped
+}
+
+pub fn json_of(answer: &impl Serialize) -> Result<Value, Failure> {
+    serde_json::to_value(answer).map_err(|e| Error::Internal(e.to_string()).into())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn control_characters_are_escaped() {
+        assert_eq!(escape_control("a µ\tb\nc │"), "a µ\tb\nc │");
+        assert_eq!(
+            escape_control("\u{1b}[2Ja\rb\u{9b}1A\u{7f}\u{202e}x"),
+            "\\u{1b}[2Ja\\u{d}b\\u{9b}1A\\u{7f}\\u{202e}x"
+        );
+    }
+
+    #[test]
+    fn output_format_is_found_in_invalid_arguments() {
+        let of = |text: &str| OutputFormat::of_raw_arguments(text.split(' ').map(String::from));
+        assert_eq!(of("marsd nope -o json"), OutputFormat::Json);
+        assert_eq!(of("marsd --output=json nope"), OutputFormat::Json);
+        assert_eq!(of("marsd nope -o text"), OutputFormat::Text);
+        assert_eq!(of("marsd nope"), OutputFormat::Text);
+    }
+}

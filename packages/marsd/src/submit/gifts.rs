@@ -1,0 +1,111 @@
+//! Guards against paying contracts of the protocol and tokens, which would not credit anyone.
+
+use mars_client::AccountId;
+use mars_types::{AssetUnchecked, Contract};
+
+use crate::context::Context;
+use crate::context::names::{COLLECTOR, DAO, GATEWAY, STAKING, SWAP, TREASURY};
+use crate::failure::Failure;
+use crate::input::terms::Gift;
+
+/// The addresses of keys are shorter.
+const CONTRACT_ADDRESS_BYTES: usize = 32;
+
+/// The name of the contract at this address, if it can never claim assets assigned to it. The DAO can, by
+/// proposal.
+fn passive_contract(context: &Context, address: &str) -> Option<String> {
+    let name = context.name(address);
+    if name != address {
+        return (name != DAO).then_some(name);
+    }
+    address.parse::<AccountId>().ok().filter(|id| id.to_bytes().len() == CONTRACT_ADDRESS_BYTES)?;
+    context.listed(&AssetUnchecked::cw20(address)).map(|token| format!("the contract of {}", token.symbol))
+}
+
+/// The name of the contract at this address, if coins and tokens are lost in it. The collector distributes them,
+/// and a delegator sends them home.
+pub fn lost_in(context: &Context, address: &str) -> Option<String> {
+    passive_contract(context, address).filter(|name| name != COLLECTOR && !is_delegator(name))
+}
+
+fn is_delegator(name: &str) -> bool {
+    Contract::from_key(name) == Some(Contract::Delegator)
+}
+
+impl Gift {
+    /// Resolves an account that will receive coins or tokens.
+    pub fn payee(self, context: &Context, account: &str) -> Result<String, Failure> {
+        let address = context.address(account)?;
+        self.check(lost_in(context, &address)).map(|()| address)
+    }
+
+    /// Resolves an account that will hold what it has to claim or use itself: notes, grants, rewards, NFTs.
+    pub fn holder(self, context: &Context, account: &str) -> Result<String, Failure> {
+        let address = context.address(account)?;
+        self.check(passive_contract(context, &address)).map(|()| address)
+    }
+
+    /// Resolves an account that will receive USDM or XMS as coins, which no contract of the protocol counts.
+    pub fn coin_holder(self, context: &Context, account: &str) -> Result<String, Failure> {
+        let address = self.holder(context, account)?;
+        if context.name(&address) == DAO && !self.gift {
+            return Err(Failure::Guarded {
+                message: "the MarsDAO would need a proposal to turn these coins back into tokens".into(),
+                hint: "marsd tx token send gives it tokens; to proceed anyway, add --gift".into(),
+            });
+        }
+        Ok(address)
+    }
+
+    fn check(self, contract: Option<String>) -> Result<(), Failure> {
+        match contract {
+            Some(contract) if !self.gift => Err(Failure::Guarded {
+                message: format!(
+                    "anything sent to {contract} would be lost: that contract does not credit anyone for it"
+                ),
+                hint: "choose another recipient; to proceed anyway, add --gift".into(),
+            }),
+            _ => Ok(()),
+        }
+    }
+}
+
+/// Fails if the amounts would be lost, and suggests the command that was probably intended. `allowed` is set
+/// if the caller used `flag` to send them anyway.
+pub fn assert_not_lost(
+    context: &Context,
+    recipient: &str,
+    amounts: &str,
+    allowed: bool,
+    flag: &str,
+) -> Result<(), Failure> {
+    if allowed {
+        return Ok(());
+    }
+    let name = context.name(recipient);
+    if name == DAO || is_delegator(&name) {
+        context.say(format!(
+            "{amounts} will belong to the MarsDAO; for rewards and votes, use marsd tx staking stake"
+        ));
+    }
+    let Some(contract) = lost_in(context, recipient) else { return Ok(()) };
+    if let Some(amount) = context.amounts(amounts)?.first() {
+        let token = amount.asset.cw20_address().map(|address| context.name(address)).unwrap_or_default();
+        let suggestion = match (contract.as_str(), token.as_str()) {
+            (STAKING, "xms") => "to stake it, which earns rewards and votes: marsd tx staking stake",
+            (TREASURY, "xms") => "to add it to the redemption reserve: marsd tx treasury fund-reserve",
+            (TREASURY, "usdm") => "to redeem it for XMS: marsd tx treasury redeem",
+            (TREASURY, _) => {
+                "to mint USDM with it: marsd tx treasury mint; to give it as surplus: marsd tx treasury fund-surplus"
+            }
+            (SWAP, _) => "to swap it: marsd tx swap sell; to provide liquidity: marsd tx swap provide",
+            (GATEWAY, _) => "it takes only transfers from other chains: marsd query gateway --help",
+            _ => "the contract cannot use it",
+        };
+        return Err(Failure::Guarded {
+            message: format!("{amounts} would be lost: {contract} does not credit plain transfers"),
+            hint: format!("{suggestion}; to send it anyway, add {flag}"),
+        });
+    }
+    Ok(())
+}
