@@ -1,4 +1,4 @@
-// Checks packages/marsd/assets/parameters.json against schema/, and writes docs/reference/parameters.md from it.
+// Checks packages/mars-types/meanings/parameters.json against schema/, and writes docs/reference/parameters.md from it.
 //
 //   usage: node app/tools/parameters.mjs [--check]
 //
@@ -26,9 +26,9 @@ const PAGE = new URL("docs/reference/parameters.md", ROOT);
 const read = (path) => JSON.parse(readFileSync(new URL(path, ROOT), "utf8"));
 
 /** @type {Record<string, Parameter[]>} */
-const TABLE = read("packages/marsd/assets/parameters.json");
+const TABLE = read("packages/mars-types/meanings/parameters.json");
 /** @type {Record<string, Record<string, string[]>>} */
-const UNITS = read("packages/marsd/assets/units.json");
+const UNITS = read("packages/mars-types/meanings/units.json");
 const BOUNDS = read("schema/protocol.json").bounds;
 
 /** Messages that change settings, as opposed to one-time actions such as spending. */
@@ -59,7 +59,7 @@ const UNIT_NAMES = {
 
 const INTRODUCTION = `# Parameters
 
-<!-- Generated from packages/marsd/assets/parameters.json by \`scripts/generate parameters\`. -->
+<!-- Generated from packages/mars-types/meanings/parameters.json by \`scripts/generate parameters\`. -->
 
 This page lists the settings that the MarsDAO can change by [proposal](../protocol/governance.md).
 \`marsd\` and the web app show voters the same labels and descriptions. To see the current values,

@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { type ESTree, parseSync, Visitor } from "vite";
 
 import scenarios from "../../docs/protocol/stability/results.json";
-import parameters from "../../packages/marsd/assets/parameters.json";
+import parameters from "../../packages/mars-types/meanings/parameters.json";
 
 const SOURCE = new URL("../src/", import.meta.url);
 /** Attributes that people read or hear. */

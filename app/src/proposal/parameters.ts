@@ -1,6 +1,6 @@
 // Labels and effects of the parameters that voters can change. tools/parameters.mjs documents the table.
 
-import table from "../../../packages/marsd/assets/parameters.json";
+import table from "../../../packages/mars-types/meanings/parameters.json";
 import { translate } from "../i18n";
 import type { Shape } from "./shapes";
 import type { Path } from "./values";

@@ -2,7 +2,7 @@
 
 import type { AssetId, Network } from "mars-sdk";
 
-import table from "../../../packages/marsd/assets/units.json";
+import table from "../../../packages/mars-types/meanings/units.json";
 import { t } from "../i18n";
 import { formatCount, formatExact, percent } from "../money/amount";
 import { formatExactDuration, formatExactTime } from "../money/time";

@@ -15,6 +15,7 @@ mod submit;
 mod tx_file;
 
 use std::process::ExitCode;
+use std::sync::OnceLock;
 
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{CommandFactory, Parser};
@@ -34,7 +35,8 @@ pub async fn run(app_files: local::app::AppFiles) -> ExitCode {
         Err(e) => return print_clap_error(&without_globals(e)),
     };
     let (style, globals) = (cli.globals.style(), cli.globals.clone());
-    let failure = match cli::run(cli).await {
+    let context = OnceLock::new();
+    let failure = match cli::run(cli, &context).await {
         Ok(shown) => match shown.print(style) {
             Ok(()) => return ExitCode::SUCCESS,
             // The reader closed the pipe, like `head`.
@@ -45,9 +47,9 @@ pub async fn run(app_files: local::app::AppFiles) -> ExitCode {
         },
         Err(failure) => failure,
     };
-    failure.print(style, |text| match Context::new(globals.clone()) {
-        Ok(context) => context.with_symbols(text),
-        Err(_) => text.into(),
+    let context = context.into_inner().or_else(|| Context::new(globals).ok());
+    failure.print(style, |text| {
+        context.as_ref().map_or_else(|| text.into(), |context| context.with_symbols(text))
     });
     ExitCode::from(failure.exit_code())
 }

@@ -7,6 +7,7 @@ pub mod signal;
 pub mod tx;
 
 use std::path::PathBuf;
+use std::sync::OnceLock;
 
 use clap::builder::styling::{AnsiColor, Styles};
 use clap::{Args, Parser, Subcommand};
@@ -178,27 +179,28 @@ pub enum Command {
     Man(man::Man),
 }
 
-pub async fn run(cli: Cli) -> Outcome {
+/// Runs the command, and leaves its context in `used`, for explaining a failure.
+pub async fn run(cli: Cli, used: &OnceLock<Context>) -> Outcome {
     // Created only when needed, because some commands work without a home directory and network file.
-    let context = || Context::new(cli.globals.clone());
+    let context = || Context::new(cli.globals.clone()).map(|context| used.get_or_init(|| context));
     match cli.command {
         Command::Up(up) => up.run(&cli.globals).await,
         Command::Start(start) => start.run(&cli.globals).await,
-        Command::App(app) => app.run(&context()?).await,
-        Command::Keys(keys) => keys.run(&context()?),
-        Command::Query(query) => query.run(&context()?).await,
-        Command::Invoice(invoice) => invoice.run(&context()?).await,
-        Command::Tx(tx) => tx.run(&context()?).await,
+        Command::App(app) => app.run(context()?).await,
+        Command::Keys(keys) => keys.run(context()?),
+        Command::Query(query) => query.run(context()?).await,
+        Command::Invoice(invoice) => invoice.run(context()?).await,
+        Command::Tx(tx) => tx.run(context()?).await,
         Command::Wasm(wasm) => wasm.run(),
-        Command::Airdrop(airdrop) => airdrop.run(&context()?).await,
-        Command::Drop(drop) => drop.run(&context()?),
+        Command::Airdrop(airdrop) => airdrop.run(context()?).await,
+        Command::Drop(drop) => drop.run(context()?),
         Command::Chain(chain) => chain.run(&cli.globals).await,
-        Command::Deploy(deploy) => deploy.run(&context()?).await,
-        Command::Keeper(keeper) => keeper.run(&context()?).await,
-        Command::Dev(dev) => dev.run(&context()?).await,
-        Command::Status => status::run(&context()?).await,
-        Command::Doctor => doctor::run(&context()?).await,
-        Command::Network(network) => network.run(&context()?).await,
+        Command::Deploy(deploy) => deploy.run(context()?).await,
+        Command::Keeper(keeper) => keeper.run(context()?).await,
+        Command::Dev(dev) => dev.run(context()?).await,
+        Command::Status => status::run(context()?).await,
+        Command::Doctor => doctor::run(context()?).await,
+        Command::Network(network) => network.run(context()?).await,
         Command::Explain(explain) => explain.run(),
         Command::Completions(completions) => completions.run(),
         Command::Man(man) => man.run(),

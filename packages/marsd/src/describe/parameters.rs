@@ -17,8 +17,9 @@ pub struct Parameter {
 }
 
 /// The parameters of each contract, and under `*` those that contracts share.
-static TABLE: LazyLock<BTreeMap<String, Vec<Parameter>>> =
-    LazyLock::new(|| serde_json::from_str(include_str!("../../assets/parameters.json")).unwrap_or_default());
+static TABLE: LazyLock<BTreeMap<String, Vec<Parameter>>> = LazyLock::new(|| {
+    serde_json::from_str(include_str!("../../../mars-types/meanings/parameters.json")).unwrap_or_default()
+});
 
 impl Parameter {
     /// The parameter at a path like `update_params.params.levels.0.factor` or `config.guardian.sunset`.

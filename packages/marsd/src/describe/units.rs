@@ -6,8 +6,9 @@ use std::sync::LazyLock;
 /// For each contract, and `*` for all of them: the suffixes of the paths that have each unit.
 type Table = BTreeMap<&'static str, BTreeMap<&'static str, Vec<&'static str>>>;
 
-static TABLE: LazyLock<Table> =
-    LazyLock::new(|| serde_json::from_str(include_str!("../../assets/units.json")).unwrap_or_default());
+static TABLE: LazyLock<Table> = LazyLock::new(|| {
+    serde_json::from_str(include_str!("../../../mars-types/meanings/units.json")).unwrap_or_default()
+});
 
 /// The unit of the field at a path like `update_params.params.levels.0.factor`. The longest suffix decides, and
 /// among equal ones the contract's own.
