@@ -93,9 +93,20 @@ impl Refused {
         (self.codespace == "sdk" && self.code == 11) || self.log.contains("out of gas")
     }
 
+    /// The message without the two parties of a fee allowance, which the SDK prints as raw bytes.
+    fn without_raw_addresses(&self) -> String {
+        let rest =
+            self.log.split_once(" does not allow to pay fees for ").filter(|_| !self.is_of_a_message());
+        match rest.and_then(|(_, rest)| rest.split_once(": ")) {
+            Some((_, reason)) => format!("the fee granter's allowance does not cover this fee: {reason}"),
+            None => self.log.clone(),
+        }
+    }
+
     /// The message without the source positions and prefixes that gRPC and the SDK add.
     fn short_message(&self) -> String {
-        let mut text = self.log.as_str();
+        let log = self.without_raw_addresses();
+        let mut text = log.as_str();
         if let Some((_, rest)) = text.split_once("rpc error: code = ") {
             text = rest.split_once("desc = ").map_or(rest, |(_, rest)| rest);
         }
@@ -233,6 +244,16 @@ mod tests {
         let log = "account sequence mismatch, expected 12, got 9: incorrect account sequence";
         assert_eq!(refused("sdk", 32, log).expected_sequence(), Some(12));
         assert_eq!(refused("sdk", 32, "incorrect account sequence").expected_sequence(), None);
+    }
+
+    #[test]
+    fn a_fee_allowance_is_reported_without_raw_bytes() {
+        let log =
+            "\u{fffd}\u{12} does not allow to pay fees for \0S\u{fffd}: basic allowance: fee limit exceeded";
+        assert_eq!(
+            refused("feegrant", 2, log).short_message(),
+            "the fee granter's allowance does not cover this fee: basic allowance: fee limit exceeded"
+        );
     }
 
     #[test]

@@ -1,18 +1,22 @@
 //! Lists that contracts return in pages.
 
+use std::ops::Range;
+
 use mars_types::airdrop::{self, CampaignResponse, CampaignsResponse};
 use mars_types::fixed_income::{
     self, DateResponse, DatesResponse, LoanKeyUnchecked, LoanResponse, LoansResponse,
 };
+use mars_types::governance::{self, ProposalSummary, ProposalsResponse};
 use mars_types::membership::{self, DropResponse, DropsResponse, MAX_DROPS, TokensResponse};
 use mars_types::pause::{PauseEntry, PausesResponse};
 use mars_types::payments::{self, MerchantResponse, MerchantsResponse};
 use mars_types::swap::{self, PoolResponse, PoolsResponse};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use serde_json::Value;
 
-use crate::Result;
 use crate::chain::Chain;
+use crate::{Error, Result};
 
 /// The `limit` for the largest page. A contract with a lower maximum returns fewer entries.
 pub const PAGE: Option<u32> = Some(100);
@@ -22,22 +26,60 @@ const DROPS_WITH_ART: Option<u32> = Some(5);
 
 impl Chain {
     /// Queries a list of a contract to its end. `after` makes the query for the page after an entry, or for the
-    /// first page. `entries` takes the entries out of a response.
+    /// first page. `entries` takes the entries out of a response. Pages get shorter if the node runs out of gas.
     pub async fn list<Q: Serialize, R: DeserializeOwned, T>(
         &self,
         contract: &str,
         after: impl Fn(Option<&T>) -> Q,
         mut entries: impl FnMut(R) -> Vec<T>,
     ) -> Result<Vec<T>> {
-        let mut all = Vec::new();
+        let (mut all, mut longest) = (Vec::new(), u64::MAX);
         loop {
-            let page = entries(self.smart(contract, &after(all.last())).await?);
+            let mut query = serde_json::to_value(after(all.last()))
+                .map_err(|error| Error::Internal(error.to_string()))?;
+            let limit = lower_limit(&mut query, longest).unwrap_or_default();
+            let page = match self.smart(contract, &query).await {
+                Err(Error::Rejected(refused)) if refused.is_out_of_gas() && limit > 1 => {
+                    longest = limit.div_ceil(4);
+                    continue;
+                }
+                response => entries(response?),
+            };
             if page.is_empty() {
                 return Ok(all);
             }
             all.extend(page);
         }
     }
+}
+
+/// Lowers the `limit` of a query to at most `longest`, and returns it.
+fn lower_limit(query: &mut Value, longest: u64) -> Option<u64> {
+    let field = query.as_object_mut()?.values_mut().next()?.get_mut("limit")?;
+    let limit = field.as_u64()?.min(longest);
+    *field = limit.into();
+    Some(limit)
+}
+
+/// Queries the MarsDAO's proposals whose ids are in `ids`: at most `limit`, newest first.
+pub async fn proposals(
+    chain: &Chain,
+    contract: &str,
+    ids: Range<u64>,
+    limit: usize,
+) -> Result<Vec<ProposalSummary>> {
+    let before = |last: Option<&ProposalSummary>| governance::QueryMsg::Proposals {
+        start_before: Some(last.map_or(ids.end, |last| last.proposal)),
+        limit: PAGE,
+    };
+    let mut left = limit;
+    let entries = |ProposalsResponse { mut proposals }| {
+        proposals.retain(|summary| ids.contains(&summary.proposal));
+        proposals.truncate(left);
+        left = left.saturating_sub(proposals.len());
+        proposals
+    };
+    chain.list(contract, before, entries).await
 }
 
 /// Queries all pools of a swap contract.

@@ -1,4 +1,4 @@
-//! Reads text files in all common encodings of editors, spreadsheets and shells.
+//! Reads text files in all common encodings of editors, spreadsheets and shells, and quotes untrusted text.
 
 use std::fs;
 use std::io::{self, Read};
@@ -140,6 +140,23 @@ fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, TextError> {
 /// The number of the last line of `before`.
 fn last_line(before: &[u8]) -> usize {
     before.iter().filter(|byte| **byte == b'\n').count().saturating_add(1)
+}
+
+/// The text in quotes, on one line. Whatever could pass for another character or move the text around it is
+/// escaped. That includes repeated spaces, which would push text to the start of the terminal's next line.
+pub fn escaped(text: &str) -> String {
+    let mut quoted = String::from('"');
+    for character in text.chars() {
+        match character {
+            ' ' if quoted.ends_with(' ') => quoted.extend(character.escape_unicode()),
+            // Accented Latin letters, Chinese characters, kana and Hangul.
+            '\'' | 'À'..='ž' | '一'..='鿿' | 'ぁ'..='ゖ' | 'ァ'..='ヺ' | '가'..='힣' => {
+                quoted.push(character)
+            }
+            _ => quoted.extend(character.escape_default()),
+        }
+    }
+    quoted + "\""
 }
 
 #[cfg(test)]

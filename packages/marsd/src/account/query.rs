@@ -4,7 +4,7 @@ use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
 use mars_client::list::PAGE;
 use mars_client::message;
-use mars_types::governance::{self, ProposalsResponse, Status, VoteResponse};
+use mars_types::governance::{self, Status, VoteResponse};
 use mars_types::staking::{self, StakerResponse};
 use mars_types::swap::PoolResponse;
 use mars_types::treasury::{self, ClaimEntry, ClaimsResponse};
@@ -95,10 +95,10 @@ async fn tokens(
 
 /// The account's votes on active proposals, including those on which it can still vote.
 async fn votes(context: &Context, chain: &Chain, account: &str) -> Result<Vec<Vote>, Failure> {
-    let newest = governance::QueryMsg::Proposals { start_before: None, limit: PAGE };
-    let newest: ProposalsResponse = ask(context, chain, DAO, &newest).await?;
+    let dao = &context.network()?.contract(DAO)?.address;
+    let proposals = mars_client::list::proposals(chain, dao, 1..u64::MAX, usize::MAX).await?;
     let mut votes = Vec::new();
-    for entry in newest.proposals.into_iter().filter(|entry| entry.status == Status::Active) {
+    for entry in proposals.into_iter().filter(|entry| entry.status == Status::Active) {
         let query = governance::QueryMsg::Vote { proposal: entry.proposal, voter: account.into() };
         let VoteResponse { vote, .. } = ask(context, chain, DAO, &query).await?;
         let choice = vote.map(|vote| vote.choice);

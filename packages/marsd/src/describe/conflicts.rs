@@ -4,18 +4,17 @@ use super::messages::describe_all;
 use super::{Description, Facts, Settings};
 use crate::context::Context;
 use crate::contracts::gov::open::open_proposals;
-use crate::failure::Failure;
 
 /// Adds the warnings to the descriptions of a proposal. `own` is its id, if it has been submitted.
-pub async fn warn(
-    context: &Context,
-    own: Option<u64>,
-    descriptions: &mut [Description],
-) -> Result<(), Failure> {
-    if descriptions.iter().all(|description| description.settings.is_empty()) {
-        return Ok(());
-    }
-    for other in open_proposals(context).await?.into_iter().filter(|other| Some(other.proposal) != own) {
+pub async fn warn(context: &Context, own: Option<u64>, descriptions: &mut [Description]) {
+    let Some(first) = descriptions.iter_mut().find(|description| !description.settings.is_empty()) else {
+        return;
+    };
+    let open = open_proposals(context).await.unwrap_or_else(|failure| {
+        first.warnings.push(format!("conflicts with other proposals were not checked: {}", failure.text()));
+        Vec::new()
+    });
+    for other in open.into_iter().filter(|other| Some(other.proposal) != own) {
         let theirs = describe_all(context, &mut Facts::default(), &other.messages);
         for theirs in theirs.iter().flat_map(|description| &description.settings) {
             for Description { settings, warnings, .. } in &mut *descriptions {
@@ -23,7 +22,6 @@ pub async fn warn(
             }
         }
     }
-    Ok(())
 }
 
 fn conflict(ours: &Settings, theirs: &Settings, proposal: u64) -> Option<String> {

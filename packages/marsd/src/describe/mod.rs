@@ -172,7 +172,7 @@ pub async fn proposal(context: &Context, proposal: &ProposalResponse) -> Result<
         return messages(context, &proposal.messages, Timing::Past).await;
     }
     let mut descriptions = messages(context, &proposal.messages, Timing::Upcoming).await?;
-    conflicts::warn(context, Some(proposal.proposal), &mut descriptions).await?;
+    conflicts::warn(context, Some(proposal.proposal), &mut descriptions).await;
     Ok(descriptions)
 }
 

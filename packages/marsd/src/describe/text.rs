@@ -2,26 +2,10 @@
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
+pub use mars_client::text::escaped as quoted;
 
 /// Max width of a line of [`indented`], in columns.
 const WIDTH: usize = 76;
-
-/// The text in quotes, on one line. Whatever could pass for another character or move the text around it is
-/// escaped. That includes repeated spaces, which would push text to the start of the terminal's next line.
-pub fn quoted(text: &str) -> String {
-    let mut quoted = String::from('"');
-    for character in text.chars() {
-        match character {
-            ' ' if quoted.ends_with(' ') => quoted.extend(character.escape_unicode()),
-            // Accented Latin letters, Chinese characters, kana and Hangul.
-            '\'' | 'À'..='ž' | '一'..='鿿' | 'ぁ'..='ゖ' | 'ァ'..='ヺ' | '가'..='힣' => {
-                quoted.push(character)
-            }
-            _ => quoted.extend(character.escape_default()),
-        }
-    }
-    quoted + "\""
-}
 
 /// A message as it was written: JSON as it is, other text in quotes, and other bytes in base64.
 pub fn raw(message: &[u8]) -> String {

@@ -1,7 +1,7 @@
 //! Finds the proposals of the DAO that can still be executed.
 
-use mars_client::list::PAGE;
-use mars_types::governance::{ProposalResponse, ProposalSummary, ProposalsResponse, QueryMsg, Status};
+use mars_client::list;
+use mars_types::governance::{ProposalResponse, QueryMsg, Status};
 
 use crate::context::Context;
 use crate::context::names::DAO;
@@ -16,11 +16,7 @@ pub fn is_open(status: Status) -> bool {
 pub async fn open_proposals(context: &Context) -> Result<Vec<ProposalResponse>, Failure> {
     let Ok(dao) = context.network()?.contract(DAO) else { return Ok(Vec::new()) };
     let chain = context.chain()?;
-    let before = |last: Option<&ProposalSummary>| QueryMsg::Proposals {
-        start_before: last.map(|last| last.proposal),
-        limit: PAGE,
-    };
-    let all = chain.list(&dao.address, before, |page: ProposalsResponse| page.proposals).await?;
+    let all = list::proposals(&chain, &dao.address, 1..u64::MAX, usize::MAX).await?;
     let mut open = Vec::new();
     for summary in all.into_iter().filter(|summary| is_open(summary.status)) {
         open.push(chain.smart(&dao.address, &QueryMsg::Proposal { proposal: summary.proposal }).await?);

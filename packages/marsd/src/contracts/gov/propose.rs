@@ -39,7 +39,7 @@ impl Propose {
         }
         let mut descriptions = describe::messages(context, &messages, Timing::Upcoming).await?;
         self.refuse_unknown_fields(&descriptions)?;
-        conflicts::warn(context, None, &mut descriptions).await?;
+        conflicts::warn(context, None, &mut descriptions).await;
         let dry_run = proposal::dry_run(&chain, &dao, &messages).await?;
         if dry_run.outcome != Simulated::Succeeds && !self.allow_failing {
             return Err(Failure::Proposal(Box::new(dry_run)));

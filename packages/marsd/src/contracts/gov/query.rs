@@ -1,9 +1,10 @@
 use clap::Subcommand;
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
+use mars_client::list::proposals;
 use mars_types::governance::{
-    CirculatingVotesResponse, ProposalResponse, ProposalsResponse, QueryMsg, ReceiptsResponse, Status, Tally,
-    TimelockResponse, VoteResponse, VotesResponse, WeightResponse,
+    CirculatingVotesResponse, DEFAULT_LIMIT, ProposalResponse, ProposalsResponse, QueryMsg, ReceiptsResponse,
+    Status, Tally, TimelockResponse, VoteResponse, VotesResponse, WeightResponse,
 };
 use mars_types::voting::VotingPowerResponse;
 use serde_json::json;
@@ -77,8 +78,10 @@ impl Gov {
     pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
         match self {
             Self::Proposals { start_before, limit } => {
-                let query = QueryMsg::Proposals { start_before, limit };
-                let answer: ProposalsResponse = ask(context, chain, DAO, &query).await?;
+                let (dao, ids) =
+                    (&context.network()?.contract(DAO)?.address, 1..start_before.unwrap_or(u64::MAX));
+                let limit = limit.unwrap_or(DEFAULT_LIMIT).try_into().unwrap_or(usize::MAX);
+                let answer = ProposalsResponse { proposals: proposals(chain, dao, ids, limit).await? };
                 let rows = answer.proposals.iter().map(|proposal| row(context, proposal));
                 let rows: Vec<_> = rows.collect::<Result<_, _>>()?;
                 let table = list(&[">id", "state", "title", ">for", ">against", ">needs", "until"], rows);

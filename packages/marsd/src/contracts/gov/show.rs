@@ -41,9 +41,7 @@ pub fn timelock_text(timelock: &TimelockResponse) -> String {
     let reason = match timelock.reason {
         TimelockReason::Standard => "",
         TimelockReason::Doubled => ", doubled",
-        TimelockReason::Handover => {
-            ", because it can replace code, an admin or an owner, or change how assets are valued"
-        }
+        TimelockReason::Handover => ", because holders need time to leave",
         TimelockReason::BeyondVeto => ", because it cannot be vetoed",
     };
     format!("{}{reason}", span(timelock.seconds))

@@ -23,7 +23,7 @@ impl Gov {
             Self::Propose(args) => args.run(context).await,
             Self::Vote(VoteArgs { proposal, choice, wait, sources, tx }) => {
                 Step::Vote.when_possible(context, proposal, wait, &tx).await?;
-                warn(context, proposal, &tx).await?;
+                warn(context, proposal, &tx).await;
                 let (sources, choice) = (sources.excluded(context)?, choice.into());
                 let vote = match sources.is_empty() {
                     true => ExecuteMsg::Vote { proposal, choice },
@@ -37,7 +37,7 @@ impl Gov {
             }
             Self::Execute(StepArgs { proposal, wait, tx }) => {
                 Step::Execute.when_possible(context, proposal, wait, &tx).await?;
-                warn(context, proposal, &tx).await?;
+                warn(context, proposal, &tx).await;
                 send(context, &tx, &ExecuteMsg::Execute { proposal }, show_event::<events::Executed>).await
             }
             Self::Veto { proposal, reason, tx } => {
@@ -63,17 +63,24 @@ impl SourceArgs {
 }
 
 /// Repeats the warnings of `query gov proposal`, which may be newer than the sender's last look at it.
-async fn warn(context: &Context, proposal: u64, tx: &TxArgs) -> Result<(), Failure> {
+/// It cannot fail, so that nobody can block a vote by making the checks fail.
+async fn warn(context: &Context, proposal: u64, tx: &TxArgs) {
     if !tx.flags.simulates() {
-        return Ok(());
+        return;
     }
-    let found = ask(context, &context.chain()?, DAO, &QueryMsg::Proposal { proposal }).await?;
-    for (number, description) in (1u64..).zip(describe::proposal(context, &found).await?) {
+    let described = async {
+        let found = ask(context, &context.chain()?, DAO, &QueryMsg::Proposal { proposal }).await?;
+        describe::proposal(context, &found).await
+    };
+    let descriptions = described.await.unwrap_or_else(|failure| {
+        context.say_before_asking(format_args!("warning: the messages were not checked: {}", failure.text()));
+        Vec::new()
+    });
+    for (number, description) in (1u64..).zip(descriptions) {
         for warning in description.warnings {
             context.say_before_asking(format_args!("warning: message {number}: {warning}"));
         }
     }
-    Ok(())
 }
 
 /// Sends one message to the DAO.

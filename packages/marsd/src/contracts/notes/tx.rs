@@ -137,13 +137,13 @@ impl Notes {
 }
 
 impl Call {
-    async fn deadline(&self, context: &Context) -> Result<u64, Failure> {
+    pub(super) async fn deadline(&self, context: &Context) -> Result<u64, Failure> {
         Ok(self.deadline.after(context.now().await?))
     }
 }
 
 impl Loan {
-    fn borrower(&self, context: &Context, tx: &TxArgs) -> Result<String, Failure> {
+    pub(super) fn borrower(&self, context: &Context, tx: &TxArgs) -> Result<String, Failure> {
         match &self.borrower {
             Some(borrower) => context.address(borrower),
             None => Ok(tx.sender(context)?.to_string()),
@@ -152,12 +152,12 @@ impl Loan {
 }
 
 /// Simulates a message. Fails if the contract would reject it.
-async fn simulate<T: DeserializeOwned>(context: &Context, query: &QueryMsg) -> Result<T, Failure> {
+pub(super) async fn simulate<T: DeserializeOwned>(context: &Context, query: &QueryMsg) -> Result<T, Failure> {
     let response: Simulation<T> = ask(context, &context.chain()?, FIXED_INCOME, query).await?;
     response.result().map_err(Failure::would_refuse)
 }
 
-async fn send(
+pub(super) async fn send(
     context: &Context,
     tx: &TxArgs,
     msg: &ExecuteMsg,
@@ -169,7 +169,7 @@ async fn send(
     submit(context, context.chain()?, tx, Draft { messages, expected: Some(expected), receipt }).await
 }
 
-async fn send_usdm(
+pub(super) async fn send_usdm(
     context: &Context,
     tx: &TxArgs,
     usdm: Uint128,
@@ -184,7 +184,7 @@ async fn send_usdm(
 }
 
 /// The slippage tolerated on this amount of interest.
-fn tolerated(interest: Uint128) -> Uint128 {
+pub(super) fn tolerated(interest: Uint128) -> Uint128 {
     interest.multiply_ratio(1u128, TOLERANCE)
 }
 

@@ -89,7 +89,7 @@ impl Swap {
 }
 
 /// Returns the receipt, or fails if the contract would reject it.
-fn receipt_or_refusal<T>(simulation: Simulation<T>) -> Result<T, Failure> {
+pub(super) fn receipt_or_refusal<T>(simulation: Simulation<T>) -> Result<T, Failure> {
     match (simulation.receipt, simulation.refusal) {
         (Some(receipt), _) => Ok(receipt),
         (None, Some(refusal)) => Err(Failure::would_refuse(refusal)),
@@ -105,7 +105,7 @@ fn receipt_or_refusal<T>(simulation: Simulation<T>) -> Result<T, Failure> {
     }
 }
 
-fn send(
+pub(super) fn send(
     context: &Context,
     tx: &TxArgs,
     token: &str,
