@@ -1,6 +1,7 @@
 //! The result of evaluating a price source.
 
-use mars_types::oracle::{ActionKind, Leg, Market};
+use cosmwasm_std::Decimal;
+use mars_types::oracle::{ActionKind, Held, Leg, Market};
 use mars_types::{Asset, Price};
 
 use crate::error::ContractError;
@@ -11,6 +12,8 @@ pub struct Assessment {
     pub price: Option<Price>,
     /// The price before the speed limit is applied, if the source includes feeders.
     pub reported: Option<Price>,
+    /// The speed limit's anchor, if the source includes feeders.
+    pub anchor: Option<Decimal>,
     pub failures: Vec<ContractError>,
     pub path: Vec<Leg>,
     /// Market data, present only if the source includes a pool.
@@ -31,6 +34,12 @@ impl Assessment {
     /// Returns the price before rate limiting.
     pub fn raw_price(&self) -> Option<Price> {
         self.reported.or(self.price)
+    }
+
+    /// The direction in which the speed limit changes the median, if it does.
+    pub fn held(&self) -> Option<Held> {
+        let (limited, reported) = (self.price?.median, self.reported?.median);
+        (limited != reported).then_some(if limited > reported { Held::Up } else { Held::Down })
     }
 
     /// Returns the price, or the first failed check that makes it unusable for `action`.

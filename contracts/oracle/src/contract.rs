@@ -1,11 +1,12 @@
-use cosmwasm_std::{entry_point, to_json_binary, Binary, Deps, DepsMut, Env, MessageInfo, Response};
+use cosmwasm_std::{entry_point, to_json_binary, Binary, Deps, DepsMut, Env, MessageInfo, Order, Response};
 use mars_control::nonpayable;
 use mars_types::checked_address;
 use mars_types::oracle::{ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg};
+use mars_types::pause::GUARDIAN_PAUSE;
 
 use crate::error::ContractError;
-use crate::state::USDM;
-use crate::{feed, invariants, pause, query, redemption, source};
+use crate::state::{SOURCES, USDM};
+use crate::{feed, invariants, pause, query, redemption, source, speed};
 
 const NAME: &str = "mars:oracle";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -35,9 +36,15 @@ pub fn execute(
         ExecuteMsg::Feed { reports } => feed::feed(deps, &env, sender, reports),
         ExecuteMsg::SetSource { asset, source } => source::set(deps, &env, sender, asset, source),
         ExecuteMsg::RemoveSource { asset } => source::remove(deps, sender, asset),
-        ExecuteMsg::Pause { asset } => pause::pause(deps, &env, sender, asset),
-        ExecuteMsg::ConfirmPause { asset } => pause::confirm_pause(deps, &env, sender, asset),
-        ExecuteMsg::Unpause { asset } => pause::unpause(deps, &env, sender, asset),
+        ExecuteMsg::Pause { asset } => pause::update(deps, &env, asset, |deps, name| {
+            mars_control::pause_switch(deps, &env, sender, name, GUARDIAN_PAUSE)
+        }),
+        ExecuteMsg::ConfirmPause { asset } => pause::update(deps, &env, asset, |deps, name| {
+            mars_control::confirm_pause(deps.storage, &env, sender, name)
+        }),
+        ExecuteMsg::Unpause { asset } => pause::update(deps, &env, asset, |deps, name| {
+            mars_control::unpause(deps.storage, &env, sender, name)
+        }),
         ExecuteMsg::SetGuardian { guardian } => Ok(mars_control::set_guardian(deps, &env, sender, guardian)?),
         ExecuteMsg::UpdateOwnership(action) => {
             Ok(mars_control::update_ownership(deps, &env, sender, action)?)
@@ -65,6 +72,12 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary, ContractErro
 }
 
 #[entry_point]
-pub fn migrate(deps: DepsMut, _env: Env, _msg: MigrateMsg) -> Result<Response, ContractError> {
-    Ok(mars_control::upgrade(deps.storage, NAME, VERSION)?)
+pub fn migrate(deps: DepsMut, env: Env, _msg: MigrateMsg) -> Result<Response, ContractError> {
+    let response = mars_control::upgrade(deps.storage, NAME, VERSION)?;
+    // Pauses from before 0.16.0 did not freeze the anchor.
+    let sources: Result<Vec<_>, _> = SOURCES.range(deps.storage, None, None, Order::Ascending).collect();
+    for (key, source) in sources? {
+        speed::sync_pause(deps.storage, env.block.time.seconds(), &key, &source)?;
+    }
+    Ok(response)
 }

@@ -64,9 +64,9 @@ fn record_report(
     *slot = Some(quote);
     // Apply the same quorum check as a price query. Otherwise a minority could move the stored median, and
     // with it the speed limit's anchor, while the price is unavailable.
-    let median = accepted_median(&feed.clone().with_reference(rules, now)?.fresh(rules, now)?, rules);
+    let median = accepted_median(&feed.fresh(rules, now)?, rules);
     if let Some(price) = median {
-        feed.accept(AcceptedMedian { price, time: now });
+        feed.accept(rules, AcceptedMedian { price, time: now });
     }
     FEEDS.save(storage, &key, &feed)?;
     Ok(events::Feed {

@@ -22,12 +22,12 @@ pub fn assess(
 ) -> Result<Assessment, ContractError> {
     let feed = FEEDS.may_load(storage, &asset.key())?.unwrap_or_default();
     let (last, resumed) = (feed.median, feed.resumed == Some(now));
-    let anchor = feed.anchor_at(now);
-    let fresh = feed.with_reference(rules, now)?.fresh(rules, now)?;
+    let anchor = feed.anchor_at(rules, now);
+    let fresh = feed.fresh(rules, now)?;
     if let Some(median) = accepted_median(&fresh, rules) {
         let reported = aggregate_reports(&fresh, now, median);
         let price = speed::apply_rate_limit(reported, anchor);
-        return Ok(Assessment { resumed, reported: Some(reported), ..Assessment::of(price) });
+        return Ok(Assessment { resumed, anchor, reported: Some(reported), ..Assessment::of(price) });
     }
     let failure =
         ContractError::NoPrice { asset: asset.clone(), fresh: fresh.len(), min_fresh: rules.min_fresh };
@@ -37,7 +37,7 @@ pub fn assess(
         age: now.saturating_sub(time),
     });
     let price = price.map(|price| speed::apply_rate_limit(price, anchor));
-    Ok(Assessment { price, failures: vec![failure], ..Assessment::default() })
+    Ok(Assessment { price, anchor, failures: vec![failure], ..Assessment::default() })
 }
 
 /// The median of the `fresh` reports, or `None` if there are fewer than `min_fresh`.
@@ -51,9 +51,9 @@ pub fn accepted_median(fresh: &[Quote], rules: &FeederRules) -> Option<Decimal> 
 
 impl Feed {
     /// Stores an accepted median.
-    pub fn accept(&mut self, median: AcceptedMedian) {
+    pub fn accept(&mut self, rules: &FeederRules, median: AcceptedMedian) {
         let now = median.time;
-        self.anchor = self.anchor_at(now).filter(|anchor| *anchor != median.price);
+        self.anchor = self.anchor_at(rules, now).filter(|anchor| *anchor != median.price);
         self.held_until = self.held_until.filter(|until| *until > now);
         let last = self.median.replace(median).map(|last| last.time);
         if last != Some(now) {
@@ -62,42 +62,20 @@ impl Feed {
         }
     }
 
-    /// Selects the reference median for the deviation check. If the stored median has expired, reports are
-    /// checked against their own median.
-    pub fn with_reference(self, rules: &FeederRules, now: u64) -> Result<Self, ContractError> {
-        let median = match self.active_median(rules, now) {
-            Some(median) => Some(median),
-            None => accepted_median(&self.fresh(rules, now)?, rules)
-                .map(|price| AcceptedMedian { price, time: now }),
-        };
-        Ok(Self { median, ..self })
-    }
-
-    /// Returns the reports that pass the age and deviation checks.
+    /// The reports that count: unexpired, and within `deviation` of the median of all unexpired reports.
     pub fn fresh(&self, rules: &FeederRules, now: u64) -> Result<Vec<Quote>, ContractError> {
-        let mut fresh = Vec::with_capacity(self.quotes.len());
-        for quote in self.quotes.iter().flatten() {
-            if self.is_fresh(quote, rules, now)? {
-                fresh.push(*quote);
+        let is_unexpired = |quote: &Quote| now.saturating_sub(quote.time) <= rules.max_age;
+        let unexpired: Vec<Quote> = self.quotes.iter().flatten().copied().filter(is_unexpired).collect();
+        let Some(median) = accepted_median(&unexpired, rules) else {
+            return Ok(unexpired);
+        };
+        let (median, mut fresh) = (median.atomics().u128(), vec![]);
+        for quote in unexpired {
+            if !mars_math::deviates(quote.price.atomics().u128(), median, rules.deviation.u128())? {
+                fresh.push(quote);
             }
         }
         Ok(fresh)
-    }
-
-    /// Whether a report is recent enough and close enough to the last accepted median.
-    pub fn is_fresh(&self, quote: &Quote, rules: &FeederRules, now: u64) -> Result<bool, ContractError> {
-        if now.saturating_sub(quote.time) > rules.max_age {
-            return Ok(false);
-        }
-        let Some(median) = self.active_median(rules, now) else {
-            return Ok(true);
-        };
-        let (price, median) = (quote.price.atomics().u128(), median.price.atomics().u128());
-        Ok(!mars_math::deviates(price, median, rules.deviation.u128())?)
-    }
-
-    fn active_median(&self, rules: &FeederRules, now: u64) -> Option<AcceptedMedian> {
-        self.median.filter(|median| now.saturating_sub(median.time) < rules.memory)
     }
 }
 

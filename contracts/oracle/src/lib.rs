@@ -2,16 +2,9 @@
 //!
 //! Each asset has one source. The owner sets `Fixed` prices. For `Feeders`, several independent parties
 //! report:
-//! - A report is fresh while it is at most `max_age` old and within `deviation` of the last accepted median.
-//!   A median older than `memory` no longer limits reports, so prices recover on their own after an outage or
-//!   a jump.
+//! - A report is fresh while it is at most `max_age` old and within `deviation` of the median of such reports.
 //! - At least `min_fresh` fresh reports are needed. `low` is the lowest, `high` the highest, and `median` the
 //!   middle one.
-//! - When a new report leaves at least `min_fresh` fresh ones, measured against the previous median, their
-//!   median is accepted.
-//!
-//! If the accepted median has expired, as after an outage, reports are checked against their own median.
-//! Outliers do not count, so the price stays unavailable until enough feeders agree.
 //!
 //! This is safe while less than half of the fresh feeders are dishonest, because the median is then within
 //! the honest reports. A single dishonest feeder can widen the band by `deviation` or, if exactly `min_fresh`

@@ -90,7 +90,7 @@ pub fn assess(
     let mut depth = 0u128;
     let mut best: Option<PoolPrice> = None;
     for observation in &observed.pools {
-        let Some(pool_price) = pool_price(deps, env, asset, observation, chain)? else {
+        let Some(pool_price) = pool_price(deps, env, asset, registered.swap, observation, chain)? else {
             continue;
         };
         let priced = pool_price.failures.iter().all(|failure| !failure.rules_out(ActionKind::Mint));
@@ -126,7 +126,7 @@ pub fn peg(deps: Deps, env: &Env, chain: usize) -> Result<Option<Peg>, ContractE
     let mut best: Option<PoolPrice> = None;
     // Skip paused pools, where arbitrage cannot correct the price.
     for observation in observed.pools.iter().filter(|observation| !observation.paused) {
-        if let Some(pool_price) = pool_price(deps, env, &usdm, observation, chain)? {
+        if let Some(pool_price) = pool_price(deps, env, &usdm, registered.swap, observation, chain)? {
             let deeper = best.as_ref().is_none_or(|best| pool_price.depth > best.depth);
             if pool_price.eligibility_error(rules).is_none() && deeper {
                 best = Some(pool_price);
@@ -145,6 +145,7 @@ fn pool_price(
     deps: Deps,
     env: &Env,
     asset: &Asset,
+    swap: &Addr,
     observation: &PoolObservation,
     chain: usize,
 ) -> Result<Option<PoolPrice>, ContractError> {
@@ -169,7 +170,8 @@ fn pool_price(
     }
     if observation.paused {
         let switch = Switch::Swap(observation.pool).to_string();
-        failures.push(ControlError::Paused { switch, until: "unpaused".into() }.into());
+        let state = mars_control::query_switch(&deps.querier, swap, &switch)?;
+        failures.push(ControlError::paused(&switch, &state).into());
     }
     let mut band = quote_price.band;
     let quoted_in_usdm = *quote == Asset::Cw20(USDM.load(deps.storage)?);
@@ -278,11 +280,10 @@ impl PoolPrice {
         let leg = Leg { asset: asset.clone(), source: "twap".into(), pool: Some(self.pool), band: quoted };
         Ok(Assessment {
             price: Some(Price { band, median: market.twap_30m, age: self.quote_age }),
-            reported: None,
             failures,
             path: std::iter::once(leg).chain(self.path).collect(),
             market: Some(market),
-            resumed: false,
+            ..Assessment::default()
         })
     }
 }

@@ -10,11 +10,6 @@ use crate::feeders;
 use crate::pools::{self, Registered};
 use crate::state::{POOLED, SOURCES};
 
-/// The price band of `asset`, or the reason it is unavailable.
-pub fn price(deps: Deps, env: &Env, asset: &Asset) -> Result<Price, ContractError> {
-    assess(deps, env, asset, MAX_CHAIN)?.price_for(ActionKind::Mint, asset)
-}
-
 /// Evaluates an asset's price. `chain` is the remaining recursion depth for resolving quote assets (R54).
 pub fn assess(deps: Deps, env: &Env, asset: &Asset, chain: usize) -> Result<Assessment, ContractError> {
     let key = asset.key();
@@ -24,6 +19,11 @@ pub fn assess(deps: Deps, env: &Env, asset: &Asset, chain: usize) -> Result<Asse
     let mut assessment = assess_source(deps, env, asset, &source, chain)?;
     if let Err(paused) = mars_control::assert_not_paused(deps.storage, env, &key) {
         assessment.failures.insert(0, paused.into());
+        // Exits keep using this price, so reports must not move it.
+        if let (Some(price), Some(anchor)) = (&mut assessment.price, assessment.anchor) {
+            *price = Price { band: PriceBand::exact(anchor), median: anchor, ..*price };
+            assessment.reported = None;
+        }
     }
     Ok(assessment)
 }
@@ -68,6 +68,7 @@ fn assess_source(
                 combined.failures.extend(part.failures);
                 combined.path.extend(part.path);
                 combined.market = combined.market.or(part.market);
+                combined.anchor = combined.anchor.or(part.anchor);
                 combined.resumed |= part.resumed;
             }
             if let Some((Some(limited), Some(reported))) = feeder_prices {

@@ -19,8 +19,10 @@ pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
 
 pub fn price(deps: Deps, env: &Env, asset: AssetUnchecked) -> Result<PriceResponse, ContractError> {
     let asset = asset.check(deps.api)?;
-    let (price, refusal) = split_result(price::price(deps, env, &asset));
-    Ok(PriceResponse { asset, price, refusal })
+    let assessment = price::assess(deps, env, &asset, MAX_CHAIN);
+    let held = assessment.as_ref().ok().and_then(|assessment| assessment.held());
+    let (price, refusal) = split_result(assessment.and_then(|it| it.price_for(ActionKind::Mint, &asset)));
+    Ok(PriceResponse { asset, price, refusal, held })
 }
 
 pub fn prices(
@@ -50,7 +52,8 @@ pub fn inspect(deps: Deps, env: &Env, asset: AssetUnchecked) -> Result<InspectRe
     // Exits fall back on this query when the price is unusable, so the speed limit must apply in that case.
     let usable = [ActionKind::Liquidate, ActionKind::Mint].map(verdict).iter().all(|it| it.refusal.is_none());
     let price = if usable { assessment.raw_price() } else { assessment.price };
-    Ok(InspectResponse { price, path: assessment.path, verdicts, asset })
+    let limited = assessment.price.filter(|limited| Some(*limited) != price);
+    Ok(InspectResponse { price, limited, held: assessment.held(), path: assessment.path, verdicts, asset })
 }
 
 pub fn market(deps: Deps, env: &Env, asset: AssetUnchecked) -> Result<MarketResponse, ContractError> {
@@ -75,7 +78,7 @@ pub fn sources(
             Ok(SourceEntry {
                 asset: Asset::from_key(&key)?,
                 source,
-                switch: mars_control::load_switch(deps.storage, &key)?,
+                switch: mars_control::load_switch(deps.storage, &key)?.without_cooldown(),
             })
         })
         .collect::<Result<_, ContractError>>()?;
@@ -92,22 +95,12 @@ pub fn feeds(deps: Deps, now: u64, asset: AssetUnchecked) -> Result<FeedsRespons
         return Ok(FeedsResponse { feeds: vec![], last_median: None });
     };
     let feed = FEEDS.may_load(deps.storage, &key)?.unwrap_or_default();
-    let last_median = feed.median;
-    let feed = feed.with_reference(rules, now)?;
-    let feeds = feeders
-        .iter()
-        .zip(&feed.quotes)
-        .filter_map(|(feeder, quote)| quote.as_ref().map(|quote| (feeder, quote)))
-        .map(|(feeder, quote)| {
-            Ok(FeedEntry {
-                feeder: feeder.clone(),
-                price: quote.price,
-                time: quote.time,
-                fresh: feed.is_fresh(quote, rules, now)?,
-            })
-        })
-        .collect::<Result<_, ContractError>>()?;
-    Ok(FeedsResponse { feeds, last_median })
+    let fresh = feed.fresh(rules, now)?;
+    let feeds = feeders.iter().cloned().zip(feed.quotes).filter_map(|(feeder, quote)| {
+        let quote = quote?;
+        Some(FeedEntry { feeder, price: quote.price, time: quote.time, fresh: fresh.contains(&quote) })
+    });
+    Ok(FeedsResponse { feeds: feeds.collect(), last_median: feed.median })
 }
 
 /// Splits a result into the value and error fields of a response.

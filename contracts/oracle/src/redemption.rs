@@ -1,58 +1,37 @@
-//! Finds the pause switches that can block redemptions. They span the treasury, swap and oracle contracts.
-//! Only the oracle knows which assets and pools the XMS price depends on, so the other two query it before
-//! pausing.
+//! Finds the prices and pools that redemptions depend on.
 
 use cosmwasm_std::{Addr, Deps};
 use cw20::MinterResponse;
-use mars_control::{load_switch, query_switch};
 use mars_types::oracle::{RedemptionPausesResponse, SwapPool};
-use mars_types::{swap, token, treasury, Asset};
+use mars_types::{token, treasury, Asset};
 use serde::Deserialize;
 
 use crate::error::ContractError;
 use crate::pools::{self, Registered};
 use crate::state::{SOURCES, USDM};
 
-/// The address of the treasury (the USDM minter) and its configured XMS token.
-pub struct Treasury {
-    pub address: Addr,
-    pub xms: Asset,
-}
-
-impl Treasury {
-    /// Looks up the treasury. Returns `None` if it is not deployed yet, in which case nothing can be minted.
-    pub fn find(deps: Deps) -> Result<Option<Self>, ContractError> {
-        #[derive(Deserialize)]
-        struct Config {
-            xms: Addr,
-        }
-        let usdm = USDM.load(deps.storage)?;
-        let minter =
-            deps.querier.query_wasm_smart::<Option<MinterResponse>>(usdm, &token::QueryMsg::Minter {});
-        let Ok(Some(MinterResponse { minter, .. })) = minter else {
-            return Ok(None);
-        };
-        let config = deps.querier.query_wasm_smart::<Config>(&minter, &treasury::QueryMsg::Config {});
-        Ok(config.ok().map(|config| Self { address: Addr::unchecked(minter), xms: Asset::Cw20(config.xms) }))
+/// The XMS token of the treasury, which is the USDM minter. `None` if the treasury is not deployed yet.
+pub fn find_xms(deps: Deps) -> Result<Option<Asset>, ContractError> {
+    #[derive(Deserialize)]
+    struct Config {
+        xms: Addr,
     }
-}
-
-/// Returns all assets and pools that the XMS price depends on, directly or through quote assets, and the end
-/// of their shared pause cooldown.
-pub fn query_pauses(deps: Deps) -> Result<RedemptionPausesResponse, ContractError> {
-    let Some(Treasury { address, xms }) = Treasury::find(deps)? else {
-        return Ok(RedemptionPausesResponse::default());
+    let usdm = USDM.load(deps.storage)?;
+    let minter = deps.querier.query_wasm_smart::<Option<MinterResponse>>(usdm, &token::QueryMsg::Minter {});
+    let Ok(Some(MinterResponse { minter, .. })) = minter else {
+        return Ok(None);
     };
-    let mut switches = vec![];
-    for switch in [treasury::Switch::Redeem, treasury::Switch::Settle] {
-        switches.push(query_switch(&deps.querier, &address, &switch.to_string())?);
-    }
-    let (mut assets, mut pools, mut pending) = (vec![], vec![], vec![xms]);
+    let config = deps.querier.query_wasm_smart::<Config>(&minter, &treasury::QueryMsg::Config {});
+    Ok(config.ok().map(|config| Asset::Cw20(config.xms)))
+}
+
+/// Returns all assets and pools that the XMS price depends on, directly or through quote assets.
+pub fn query_pauses(deps: Deps) -> Result<RedemptionPausesResponse, ContractError> {
+    let (mut assets, mut pools, mut pending) = (vec![], vec![], Vec::from_iter(find_xms(deps)?));
     while let Some(asset) = pending.pop() {
         if assets.contains(&asset) {
             continue;
         }
-        switches.push(load_switch(deps.storage, &asset.key())?);
         let source = SOURCES.may_load(deps.storage, &asset.key())?;
         for registered in source.iter().flat_map(|source| source.parts()).filter_map(Registered::of) {
             for &pool in registered.pools {
@@ -61,14 +40,11 @@ pub fn query_pauses(deps: Deps) -> Result<RedemptionPausesResponse, ContractErro
                 else {
                     continue;
                 };
-                let name = swap::Switch::Swap(pool).to_string();
-                switches.push(query_switch(&deps.querier, registered.swap, &name)?);
                 pools.push(SwapPool { swap: registered.swap.clone(), pool });
                 pending.push(quote.asset);
             }
         }
         assets.push(asset);
     }
-    let rests_until = switches.iter().map(|switch| switch.guardian_rests_until).max().unwrap_or_default();
-    Ok(RedemptionPausesResponse { assets, pools, rests_until })
+    Ok(RedemptionPausesResponse { assets, pools, rests_until: 0 })
 }

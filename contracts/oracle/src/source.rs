@@ -7,9 +7,9 @@ use mars_types::{events, Asset, AssetUnchecked, ListError};
 
 use crate::error::ContractError;
 use crate::pools::{self, Registered};
-use crate::price;
-use crate::redemption::Treasury;
+use crate::redemption::find_xms;
 use crate::state::{Feed, FEEDS, POOLED, SOURCES, USDM};
+use crate::{price, speed};
 
 /// Sets the source of an asset. Reports are kept only if feeders and their rules do not change, so that an
 /// asset can get an additional source without losing its price. Pauses and the last known price are kept.
@@ -38,6 +38,7 @@ pub fn set(
             Some(feed) => FEEDS.save(deps.storage, &key, &feed)?,
             None => FEEDS.remove(deps.storage, &key),
         }
+        speed::sync_pause(deps.storage, env.block.time.seconds(), &key, &source)?;
     }
     if source.is_pooled() {
         POOLED.save(deps.storage, &key, &true)?;
@@ -54,24 +55,21 @@ fn initial_feed(
     asset: &Asset,
     source: &Source,
 ) -> Result<Option<Feed>, ContractError> {
-    let (Some((feeders, rules)), now) = (source.feeders(), env.block.time.seconds()) else {
+    let (Some((feeders, _)), now) = (source.feeders(), env.block.time.seconds()) else {
         return Ok(None);
     };
     let Some(last) = price::assess(deps, env, asset, MAX_CHAIN)?.price else {
         return Ok(None);
     };
-    // Backdate the median, so that the first reports are not checked against it.
-    let time = now.saturating_sub(last.age.max(rules.memory));
-    let held_until = FEEDS.may_load(deps.storage, &asset.key())?.and_then(|feed| feed.held_until);
-    let median = Some(AcceptedMedian { price: last.median, time });
-    Ok(Some(Feed { quotes: vec![None; feeders.len()], median, held_until, ..Feed::default() }))
+    let median = Some(AcceptedMedian { price: last.median, time: now.saturating_sub(last.age) });
+    Ok(Some(Feed { quotes: vec![None; feeders.len()], median, ..Feed::default() }))
 }
 
 /// Requires the XMS source to keep a pool once it has had one. The depth limit applies permanently from then
 /// on, so without a pool the supply cap and the redemption budgets would be 0.
 fn assert_xms_has_pool(deps: Deps, asset: &Asset, source: &Source) -> Result<(), ContractError> {
     let requires_depth = source.is_pooled() || POOLED.has(deps.storage, &asset.key());
-    if !requires_depth || Treasury::find(deps)?.is_none_or(|treasury| treasury.xms != *asset) {
+    if !requires_depth || find_xms(deps)?.as_ref() != Some(asset) {
         return Ok(());
     }
     let usdm = Asset::Cw20(USDM.load(deps.storage)?);

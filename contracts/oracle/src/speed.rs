@@ -1,16 +1,15 @@
 //! Rate limiting of feeder price changes (the "speed limit").
 //!
 //! An anchor price trails the accepted median at a limited rate. It caps the price at which deposits are
-//! valued and sets a floor on the price for payouts. Colluding feeders therefore need hours to move a price
-//! far, which gives the guardian time to pause it. Withholding reports does not help them, because the anchor
-//! only moves towards a published median.
+//! valued and sets a floor on the price for payouts and liquidations. Colluding feeders therefore need an hour
+//! to halve a price, which gives the guardian time to pause it. Withholding reports does not help them, because
+//! the anchor only moves towards a published median, and stops when that expires.
 //!
 //! The anchor is frozen while the price is paused, because exits keep using the last known price.
-//!
-//! Liquidations use the raw reports, so they are not delayed in a crash.
 
 use cosmwasm_std::{Decimal, Storage};
 use mars_math::mul_div_floor;
+use mars_types::oracle::{FeederRules, Source};
 use mars_types::{Price, PriceBand};
 
 use crate::error::ContractError;
@@ -29,10 +28,11 @@ const FALL_PER_MINUTE: u128 = 100;
 
 impl Feed {
     /// Returns the rate limiter's anchor price at `now`, or `None` if no median has been accepted yet.
-    pub fn anchor_at(&self, now: u64) -> Option<Decimal> {
+    pub fn anchor_at(&self, rules: &FeederRules, now: u64) -> Option<Decimal> {
         let median = self.median?;
         let anchor = self.anchor.unwrap_or(median.price);
-        let elapsed = u128::from(now.saturating_sub(median.time.max(self.held_until.unwrap_or(0))));
+        let end = now.min(median.time.saturating_add(rules.max_age));
+        let elapsed = u128::from(end.saturating_sub(median.time.max(self.held_until.unwrap_or(0))));
         let minute = BPS * 60;
         let growth_factor = |per_minute: u128| minute.saturating_add(per_minute.saturating_mul(elapsed));
         let highest = scale_price(anchor, growth_factor(RISE_PER_MINUTE), minute);
@@ -41,15 +41,26 @@ impl Feed {
     }
 }
 
-/// Freezes an asset's anchor until its pause ends. Call this whenever its pause switch changes.
-pub fn sync_pause(storage: &mut dyn Storage, now: u64, key: &str) -> Result<(), ContractError> {
-    let Some(mut feed) = FEEDS.may_load(storage, key)? else {
+/// Freezes an asset's anchor until its pause ends. Call this whenever its switch or its source changes.
+pub fn sync_pause(
+    storage: &mut dyn Storage,
+    now: u64,
+    key: &str,
+    source: &Source,
+) -> Result<(), ContractError> {
+    let Some((feeders, rules)) = source.feeders() else {
         return Ok(());
     };
+    let mut feed = FEEDS.may_load(storage, key)?.unwrap_or_default();
     let pause = mars_control::load_switch(storage, key)?.pause;
-    feed.anchor = feed.anchor_at(now);
-    feed.held_until = Some(pause.map_or(now, |pause| pause.until.unwrap_or(u64::MAX)));
-    Ok(FEEDS.save(storage, key, &feed)?)
+    let until = pause.map_or(now, |pause| pause.until.unwrap_or(u64::MAX)).max(now);
+    if until != feed.held_until.unwrap_or(now).max(now) {
+        feed.quotes.resize(feeders.len(), None);
+        feed.anchor = feed.anchor_at(rules, now);
+        feed.held_until = Some(until);
+        FEEDS.save(storage, key, &feed)?;
+    }
+    Ok(())
 }
 
 /// Applies the speed limit: clamps the median to the allowed range and widens the band to reach that range.

@@ -10,6 +10,11 @@ use crate::liquidity::Liquidity;
 use crate::rings::{self, NewPoints};
 use crate::state::{self, Book, Kind, Series, StoredPoolState, Terms};
 
+/// Idle seconds per 10% step of the recorded price.
+const STEP_TIME: u64 = 5;
+/// Idle seconds from which the spot price is recorded in full.
+const SETTLE_TIME: u64 = 60;
+
 pub struct Market {
     pub pool: u32,
     pub terms: Terms,
@@ -134,14 +139,23 @@ pub fn amplification(ramp: &Ramp, now: u64) -> u32 {
 /// work.
 pub fn series_until(terms: &Terms, book: &Book, now: u64) -> Result<Vec<Series>, ContractError> {
     let curve = curve(terms, now);
+    let idle = now.saturating_sub(book.changed);
     let extrapolate = |(quote, series): (usize, &Series)| {
         let spot = curve.price18(&book.reserves, 0, quote.saturating_add(1));
-        let last = (series.last > 0).then_some(series.last);
-        let price = spot.map_or(series.last, |(floor, _)| mars_math::limited_step(floor, last));
+        let price = spot.map_or(series.last, |(floor, _)| recorded_price(floor, series.last, idle));
         let point = mars_math::Point { time: book.changed, cumulative: series.cumulative };
         Ok(Series { cumulative: point.later(price, now)?.cumulative, last: price })
     };
     book.series.iter().enumerate().map(extrapolate).collect()
+}
+
+/// The price to record for `idle` seconds at `spot`. Steps follow time, so that neither silence nor dust
+/// trades can preserve a pushed price. `last` is 0 in a new pool.
+fn recorded_price(spot: u128, last: u128, idle: u64) -> u128 {
+    if last == 0 || idle >= SETTLE_TIME {
+        return spot;
+    }
+    (0..idle.div_ceil(STEP_TIME)).fold(last, |price, _| mars_math::limited_step(spot, Some(price)))
 }
 
 /// Rejects a trade that raises the share of an asset in a stable pool above its maximum. Shares are compared

@@ -113,7 +113,7 @@ pub fn pauses(
 ) -> Result<PausesResponse<Switch>, ContractError> {
     let switches =
         paginate_pool_ids(deps, start_after, limit)?.flat_map(|id| [Switch::Swap(id), Switch::Provide(id)]);
-    Ok(mars_control::query_pauses(deps.storage, env, switches)?)
+    Ok(mars_control::query_pauses(deps.storage, env, switches)?.without_cooldowns())
 }
 
 /// Returns the range of pool ids for one page of results.

@@ -63,7 +63,9 @@ pub enum ContractError {
         usdm: Uint128,
         left: Uint128,
     },
-    ExitBudget {
+    NoFeesPayable,
+    /// The exit needs more than the assets outside pools.
+    ExitTooLarge {
         usdm: Uint128,
         left: Uint128,
     },
@@ -237,9 +239,15 @@ impl ContractError {
                 usdm,
                 left,
             ),
-            Self::ExitBudget { usdm, left } => Refusal::new(
+            Self::NoFeesPayable => Refusal::new(
+                Code::TooSmall,
+                "no fees are unpaid, or there is no surplus to pay them",
+                0,
+                "more",
+            ),
+            Self::ExitTooLarge { usdm, left } => Refusal::new(
                 Code::ExitBudget,
-                "the exit (uusdm) exceeds the remaining exit budget",
+                "the exit (uusdm) exceeds the USDM that is backed outside pools",
                 usdm,
                 left,
             ),

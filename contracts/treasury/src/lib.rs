@@ -4,13 +4,15 @@
 //! queued USDM for a day, or USDM is off its peg for a day, recovery starts.
 //!
 //! At any time, USDM can also be burned for a share of the assets themselves, through the exit window for a
-//! fee and within a daily budget, or in recovery without either.
+//! fee, or in recovery without one.
 //!
 //! Emergency controls: the guardian or the owner pauses `mint`, `redeem`, `settle`, `allocate` or a single
 //! asset. `FundReserve`, `FundSurplus`, `Poke`, `Cancel`, `ClaimBasket`, all queries and everything that is
 //! not paused still work. Assets leave the treasury only through redemptions (XMS only), claims for burned
-//! USDM, allocations to pools at the oracle's price, and the owner's `WithdrawReserve`, `Deposit` and
-//! `Spend`, each within its limits.
+//! USDM, allocations to pools at the oracle's price, and the owner's `WithdrawReserve`, `Deposit`, `Spend`
+//! and `PayFees`, each within its limits.
+//!
+//! Each folder imports only those before it: [`valuation`], [`control`], [`exits`], [`liquidity`], [`issuance`].
 
 #![deny(clippy::arithmetic_side_effects)]
 
@@ -26,17 +28,3 @@ mod record;
 pub mod state;
 pub mod terms;
 pub mod valuation;
-
-// Released module paths, kept for compatibility.
-#[doc(hidden)]
-pub use control::{control_ratio, epoch, limits, pause, spend, spend_limit};
-#[doc(hidden)]
-pub use exits::{
-    backing, basket, cancel, exit_window, payout, plan, queue, recovery, redeem, reserve, settle,
-};
-#[doc(hidden)]
-pub use issuance::{first_liquidity, launch, mint};
-#[doc(hidden)]
-pub use liquidity::{allocate, deposit, pool_price, positions, provide, remove, swap};
-#[doc(hidden)]
-pub use valuation::{assets, circulating, prices, supplies};

@@ -7,8 +7,8 @@ use semver::Version;
 
 use crate::control::limits;
 use crate::error::ContractError;
-use crate::liquidity::positions;
 use crate::state::PARAMS;
+use crate::valuation::positions;
 
 /// Default exit fee before 0.16.0.
 const LEGACY_EXIT_FEE: Bps = Bps(50);

@@ -2,19 +2,16 @@ use cosmwasm_std::{Deps, Env, Uint128};
 use mars_control::tokens;
 use mars_types::pause::PausesResponse;
 use mars_types::treasury::{
-    AssetEntry, AssetsResponse, ConfigResponse, EpochResponse, RecoveryResponse, SolvencyResponse, Switch,
+    AssetEntry, AssetsResponse, ConfigResponse, EpochResponse, Params, RecoveryResponse, Switch,
 };
 use mars_types::{token, Asset, Epoch, Invariant, InvariantsResponse};
 
 use crate::control::epoch::Control;
-use crate::control::{control_ratio, spend_limit};
+use crate::control::{queue, recovery, spend_limit};
 use crate::error::ContractError;
-use crate::exits::{exit_window, queue, recovery};
-use crate::liquidity::positions;
-use crate::liquidity::positions::PositionTotals;
 use crate::state::{Listing, State, BOOKS, CONFIG, GENESIS, NON_CIRCULATING, PARAMS, REGISTRY};
-use crate::valuation::assets::{self, held, External};
-use crate::valuation::prices::Prices;
+use crate::valuation::assets::{self, held};
+use crate::valuation::positions;
 
 pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
     let config = CONFIG.load(deps.storage)?;
@@ -23,55 +20,9 @@ pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
         xms: config.xms,
         oracle: config.oracle,
         guardian: mars_control::guardian(deps.storage)?,
-        params: PARAMS.load(deps.storage)?.complete(),
+        params: Params { exit_budget: None, ..PARAMS.load(deps.storage)? }.complete(),
         non_circulating: NON_CIRCULATING.load(deps.storage)?,
         genesis: GENESIS.may_load(deps.storage)?,
-    })
-}
-
-pub fn solvency(deps: Deps, env: &Env) -> Result<SolvencyResponse, ContractError> {
-    let state = State::load(deps.storage)?;
-    let State { config, books, .. } = &state;
-    let registry = REGISTRY.load(deps.storage)?;
-    let to_price = assets::external(&registry).map(|listing| listing.asset.clone()).collect();
-    let prices = Prices::query(deps, &config.oracle, to_price, Some(&config.xms));
-    let totals = PositionTotals::query(deps, config)?;
-    let external = External::at(deps.storage, books, &registry, &prices, &totals)?;
-    let mut unpriced = vec![];
-    for missing in external.unpriced {
-        if !missing.is_dust(deps, &config.oracle, external.high)? {
-            unpriced.push(missing.asset);
-        }
-    }
-    let stored = Control::stored(deps.storage, env.block.time.seconds())?;
-    let control = stored.closed(deps, env, &state, &prices)?;
-    let (recovery, closing) = (control.recovery, control.closing);
-    let supply = token::query_supply(&deps.querier, &config.usdm)?;
-    let (user_owned, to_cover) = (totals.user_owned(supply), totals.to_cover(supply));
-    Ok(SolvencyResponse {
-        external: external.by_level,
-        external_low: external.low,
-        external_high: external.high,
-        unpriced,
-        reserve: books.reserve,
-        usdm_supply: supply,
-        user_owned,
-        treasury_owned_cap: closing.treasury_owned,
-        treasury_owned_now: totals.usdm_now,
-        surplus: external.low.saturating_sub(to_cover),
-        spend_left: spend_limit::left(deps.storage, env.block.time.seconds(), external.low)?,
-        coverage: mars_math::coverage_bps_floor(external.low.u128(), to_cover.u128())?.map(Uint128::new),
-        control_ratio: control_ratio::ratio(closing.xms_price, closing.circulating, external.high)?,
-        cap_user: closing.cap_user,
-        room: closing.room(supply.saturating_sub(closing.treasury_owned)),
-        binding: closing.binding,
-        fees_captured: books.fees,
-        minted: books.minted,
-        redeemed: books.redeemed,
-        claimed: books.claimed,
-        queue: queue::load(deps.storage)?.waiting,
-        recovery,
-        clocks: closing.clocks,
     })
 }
 
@@ -122,7 +73,7 @@ pub fn assets(deps: Deps) -> Result<AssetsResponse, ContractError> {
 pub fn pauses(deps: Deps, env: &Env) -> Result<PausesResponse<Switch>, ContractError> {
     let assets = REGISTRY.load(deps.storage)?.into_iter().map(|listing| Switch::Asset(listing.asset));
     let switches = [Switch::Mint, Switch::Redeem, Switch::Settle, Switch::Allocate].into_iter().chain(assets);
-    Ok(mars_control::query_pauses(deps.storage, env, switches)?)
+    Ok(mars_control::query_pauses(deps.storage, env, switches)?.without_cooldowns())
 }
 
 /// Checks the treasury's accounting against its state and its actual balances.
@@ -177,8 +128,7 @@ pub fn invariants(deps: Deps, env: &Env) -> Result<InvariantsResponse, ContractE
         ("day_budget", control.day_budget()),
         ("spend_limit", spend_limit::bucket(deps.storage, env.block.time.seconds())?),
     ];
-    let exit_budget = exit_window::stored_budget(deps.storage)?.map(|bucket| ("exit_budget", bucket));
-    for (name, bucket) in buckets.into_iter().chain(exit_budget) {
+    for (name, bucket) in buckets {
         checks.push(Invariant::at_most(format!("{name}_is_within_capacity"), bucket.level, bucket.capacity));
     }
     Ok(checks.into())

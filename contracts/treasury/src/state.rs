@@ -68,7 +68,7 @@ pub struct Closing {
     /// Supply cap: the maximum user-owned USDM after a mint, in uusdm.
     pub cap_user: Uint128,
     pub binding: CapTerm,
-    /// User-owned USDM (uusdm) at the epoch close, based on the actual reserves of pools.
+    /// User-owned USDM (uusdm) at the epoch close, based on the fair reserves of pools.
     pub user_owned: Uint128,
     /// Treasury-owned USDM (uusdm) for the cap: the lower of minted USDM and its fair value at the epoch
     /// close, adjusted by what was minted or withdrawn since.
@@ -124,6 +124,14 @@ pub struct Books {
     pub returned: Uint128,
 }
 
+/// Cumulative exit fees, and fees of any kind paid out, in µUSD. Mint fees are in [`Books`].
+#[cw_serde]
+#[derive(Default)]
+pub struct Fees {
+    pub exit: Uint128,
+    pub paid: Uint128,
+}
+
 /// State that every mint, redemption and epoch close needs, loaded once per call.
 pub struct State {
     pub config: Config,
@@ -150,6 +158,7 @@ pub const HELD: Map<&str, Uint128> = Map::new("held");
 /// Contracts that hold non-circulating XMS; at most `MAX_NON_CIRCULATING`.
 pub const NON_CIRCULATING: Item<Vec<Addr>> = Item::new("non_circulating");
 pub const BOOKS: Item<Books> = Item::new("books");
+pub const FEES: Item<Fees> = Item::new("fees");
 /// The last epoch in which a keeper reward was paid for an allocation.
 pub const REWARDED: Item<Epoch> = Item::new("rewarded");
 pub const CLOSING: Item<Closing> = Item::new(CLOSING_KEY);

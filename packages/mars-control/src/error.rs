@@ -20,7 +20,7 @@ pub enum ControlError {
         switch: String,
         until: String,
     },
-    /// The operation is already paused. The guardian cannot shorten or extend an active pause.
+    /// The operation is already paused, and this pause cannot be renewed.
     AlreadyPaused {
         switch: String,
         until: String,

@@ -2,7 +2,7 @@
 //! migrations.
 //!
 //! - *Owner*: the DAO. Ownership is transferred in two steps and cannot be renounced.
-//! - *Guardian*: can pause operations until its sunset date, but not change anything else.
+//! - *Guardian*: until its sunset date, can pause operations and end time-limited pauses.
 //! - *Switches*: each pauses one operation.
 //! - *Terms*: deadline, minimum output and recipient set by the caller.
 //! - *Boosts*: equipped membership tokens increase an account's rewards.

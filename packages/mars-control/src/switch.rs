@@ -43,7 +43,14 @@ pub fn assert_not_paused(storage: &dyn Storage, env: &Env, name: &str) -> Result
     if !state.paused(env.block.time.seconds()) {
         return Ok(());
     }
-    Err(ControlError::Paused { switch: name.into(), until: format_pause_expiry(&state) })
+    Err(ControlError::paused(name, &state))
+}
+
+impl ControlError {
+    /// The error for a paused switch, with the end of its pause.
+    pub fn paused(name: &str, state: &PauseSwitch) -> Self {
+        Self::Paused { switch: name.into(), until: format_pause_expiry(state) }
+    }
 }
 
 /// Pauses a switch. An owner pause is indefinite; `rule` limits a pause by the guardian or a light
@@ -60,7 +67,8 @@ pub fn pause_switch(
 }
 
 /// Pauses one of the switches that stop redemption. They share a pause window and a cooldown, which
-/// ends at `rests_until`, so the guardian cannot chain pauses.
+/// ends at `rests_until`, so the guardian cannot chain pauses. Unused since 0.17.0.
+#[doc(hidden)]
 pub fn pause_redemption(
     storage: &mut dyn Storage,
     env: &Env,
@@ -122,30 +130,31 @@ pub fn confirm_pause(
     sender: &Addr,
     name: &str,
 ) -> Result<Response, ControlError> {
-    let state = load_active_pause(storage, env, sender, name)?;
+    assert_owner(storage, sender)?;
+    let state = load_active_pause(storage, env, name)?;
     save_pause(storage, sender, name, &state.by_owner(env.block.time.seconds()), "confirm_pause")
 }
 
+/// Lifts a pause: at once for the owner, and within an hour for the guardian if the pause has an end.
 pub fn unpause(
     storage: &mut dyn Storage,
     env: &Env,
     sender: &Addr,
     name: &str,
 ) -> Result<Response, ControlError> {
-    let state = load_active_pause(storage, env, sender, name)?;
+    let role = pause_role(storage, env, sender)?;
+    let state = load_active_pause(storage, env, name)?;
+    if matches!(role, PauseRole::Guardian) {
+        let ending = state.lifted_by_guardian(env.block.time.seconds());
+        let ending = ending.ok_or_else(|| ControlError::unauthorized(sender, "owner"))?;
+        return save_pause(storage, sender, name, &ending, "unpause");
+    }
     SWITCHES.save(storage, name, &state.lifted())?;
     let event = events::Unpaused { sender: sender.clone(), switch: name.into() };
     Ok(Response::new().add_attribute("action", "unpause").add_event(event))
 }
 
-/// Loads a switch, requiring that it is paused and that the sender is the owner.
-fn load_active_pause(
-    storage: &dyn Storage,
-    env: &Env,
-    sender: &Addr,
-    name: &str,
-) -> Result<PauseSwitch, ControlError> {
-    assert_owner(storage, sender)?;
+fn load_active_pause(storage: &dyn Storage, env: &Env, name: &str) -> Result<PauseSwitch, ControlError> {
     let state = load_switch(storage, name)?;
     if state.paused(env.block.time.seconds()) {
         return Ok(state);

@@ -233,8 +233,7 @@ impl Mars {
         }
     }
 
-    /// Unless the daily budget is used up. The next claim can get slightly less because each asset is
-    /// rounded.
+    /// The next claim can get slightly less because each asset is rounded.
     #[track_caller]
     fn assert_next_gets_as_much(&self, counted: &BTreeMap<String, Counted>, first: &BasketReceipt) {
         let worth = |receipt: &BasketReceipt| -> u128 {

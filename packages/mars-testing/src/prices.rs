@@ -2,7 +2,7 @@
 
 use cosmwasm_std::{Decimal, Uint128};
 use mars_types::epoch::Epoch;
-use mars_types::oracle::{ExecuteMsg, FeederRules, InspectResponse, QueryMsg, Report, SourceUnchecked};
+use mars_types::oracle::{ExecuteMsg, InspectResponse, QueryMsg, Report, SourceUnchecked};
 use oracle::state::FEEDS;
 
 use crate::actors::Actor::{self, Owner};
@@ -58,7 +58,7 @@ impl Mars {
         self.advance_fresh(86_400 - self.now() % 86_400);
     }
 
-    /// Reports a price at most 2% away from the last one. Waits a second if it was already reported
+    /// Reports a price, under the oracle's speed limit. Waits a second if it was already reported
     /// in this one.
     pub fn set_price(&mut self, token: Token, price: &str) {
         self.report(token, [decimal(price); 3]);
@@ -90,10 +90,9 @@ impl Mars {
         self.refresh();
     }
 
-    /// Sets any price, after waiting 600 seconds for the oracle to drop the last median. The oracle's speed
-    /// limit is skipped.
+    /// Advances by 600 seconds and sets any price. The oracle's speed limit is skipped.
     pub fn jump_price(&mut self, token: Token, price: &str) {
-        self.advance(FeederRules::default().memory);
+        self.advance(600);
         self.report(token, [decimal(price); 3]);
         self.refresh();
         self.skip_speed_limit(token);
@@ -158,7 +157,7 @@ impl Mars {
         self.feed(&[(token, prices)]);
         let low = prices.iter().min().copied();
         let high = prices.iter().max().copied();
-        self.price(token).expect("a price after three reports: jump_price or move_price goes further");
+        self.price(token).expect("a price after three reports that agree");
         let reported: InspectResponse = self.ask_oracle(&QueryMsg::Inspect { asset: self.unchecked(token) });
         let price = reported.price.unwrap();
         assert_eq!((Some(price.band.low), Some(price.band.high)), (low, high));

@@ -61,7 +61,7 @@ pub enum ExecuteMsg {
     Pause { label: String },
     /// Owner: confirms a guardian's pause, so that it lasts until the owner lifts it.
     ConfirmPause { label: String },
-    /// Owner: lifts a pause.
+    /// Owner: lifts a pause. The guardian can end a time-limited pause, with an hour's delay.
     Unpause { label: String },
     /// Owner: replaces or removes the guardian. Its expiry (`sunset`) can only be moved earlier.
     SetGuardian { guardian: Option<GuardianUnchecked> },

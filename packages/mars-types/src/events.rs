@@ -279,7 +279,7 @@ events! {
         /// Identifies the setting that changed.
         what: String,
     }
-    /// An operation was paused.
+    /// An operation was paused, or the end of its pause changed.
     "mars_pause" Paused {
         /// The caller.
         sender: Addr,

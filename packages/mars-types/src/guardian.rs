@@ -5,7 +5,7 @@ use crate::address::checked_address;
 use crate::refusal::InvalidInput;
 
 /// An emergency account that can pause operations and lower limits until it expires at `sunset`. It can never
-/// unpause or raise limits.
+/// raise limits or lift the owner's pause.
 #[cw_serde]
 pub struct GuardianBase<T> {
     pub address: T,

@@ -154,7 +154,7 @@ pub enum ExecuteMsg {
     Pause { switch: Switch },
     /// Owner: confirms a guardian's pause, so that it lasts until the owner lifts it.
     ConfirmPause { switch: Switch },
-    /// Owner: lifts a pause.
+    /// Owner: lifts a pause. The guardian can end a time-limited pause, with an hour's delay.
     Unpause { switch: Switch },
     /// Owner: replaces or removes the guardian. Its expiry (`sunset`) can only be moved earlier.
     SetGuardian { guardian: Option<GuardianUnchecked> },

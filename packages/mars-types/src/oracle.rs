@@ -62,7 +62,7 @@ pub enum ExecuteMsg {
     Pause { asset: AssetUnchecked },
     /// Owner: extends a guardian's pause until it is explicitly lifted.
     ConfirmPause { asset: AssetUnchecked },
-    /// Owner: lifts a pause.
+    /// Owner: lifts a pause. The guardian can end a time-limited pause, with an hour's delay.
     Unpause { asset: AssetUnchecked },
     /// Owner: replaces or removes the guardian. The sunset can only be moved earlier.
     SetGuardian { guardian: Option<GuardianUnchecked> },

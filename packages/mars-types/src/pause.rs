@@ -1,14 +1,16 @@
 use cosmwasm_schema::cw_serde;
 
-/// Guardian pause limits for operations that withdrawals do not depend on: the pause expires after
-/// 14 days unless the owner confirms it.
+/// The guardian's usual pause: 14 days, renewable at any time.
 pub const GUARDIAN_PAUSE: GuardianPause = GuardianPause { lapse: 14 * 86_400, rest: 0 };
-/// Guardian pause limits for redemption, prices and anything else that could block a withdrawal: 72
-/// hours, then a 7-day cooldown. All switches that stop redemption share both periods.
+/// Guardian pause limits for new stakes: 72 hours, then a 7-day cooldown, so that the guardian cannot keep
+/// voters out. Contracts before 0.17.0 also apply them to redemption and prices.
 pub const GUARDIAN_EXIT_PAUSE: GuardianPause = GuardianPause { lapse: 72 * 3_600, rest: 7 * 86_400 };
 /// Guardian pause limits for inbound transfers: 14 days, then a 7-day cooldown. A hostile chain
 /// must stay blocked for the 8 days that a DAO proposal takes.
 pub const GUARDIAN_BRIDGE_PAUSE: GuardianPause = GuardianPause { lapse: 14 * 86_400, rest: 7 * 86_400 };
+/// Seconds until the guardian's `unpause` takes effect. Without a delay, the guardian could unpause, trade
+/// alone and pause again in one transaction.
+pub const GUARDIAN_LIFT: u64 = 3_600;
 
 /// The duration of a guardian pause (`lapse`) and the cooldown before the guardian can pause the
 /// same switch again (`rest`), in seconds.
@@ -21,7 +23,8 @@ pub struct GuardianPause {
 impl GuardianPause {
     /// The limits for a switch in a group with a shared pause window. The first pause opens the
     /// window, later pauses expire with it, and the cooldown then applies to the whole group.
-    /// `rests_until` is the group's latest `guardian_rests_until`.
+    /// `rests_until` is the group's latest `guardian_rests_until`. Only contracts before 0.17.0 have
+    /// such a group.
     ///
     /// # Errors
     /// `Resting` during the shared cooldown.
@@ -45,8 +48,8 @@ pub struct Pause {
     pub until: Option<u64>,
 }
 
-/// The pause state of one operation. The owner can pause and unpause; the guardian can only pause,
-/// for a limited time.
+/// The pause state of one operation. The owner can pause and unpause; the guardian can pause for a
+/// limited time, and end such a pause with an hour's notice.
 #[cw_serde]
 #[derive(Copy, Default)]
 pub struct PauseSwitch {
@@ -60,6 +63,16 @@ pub struct PauseSwitch {
 #[schemars(rename = "PausesResponse")]
 pub struct PausesResponse<S> {
     pub pauses: Vec<PauseEntry<S>>,
+}
+
+impl<S> PausesResponse<S> {
+    /// Applies [`PauseSwitch::without_cooldown`] to every switch.
+    pub fn without_cooldowns(mut self) -> Self {
+        for entry in &mut self.pauses {
+            entry.state = entry.state.without_cooldown();
+        }
+        self
+    }
 }
 
 /// A pause switch and its state.
@@ -79,7 +92,7 @@ pub use PauseError as PauseRefused;
 /// Why the guardian cannot pause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PauseError {
-    /// The operation is already paused. The guardian cannot shorten or extend an active pause.
+    /// The operation is already paused, and this pause cannot be renewed.
     AlreadyPaused,
     /// The guardian is in cooldown until the given time.
     Resting { until: u64 },
@@ -96,21 +109,33 @@ impl PauseSwitch {
         Self { pause: Some(Pause { since: now, until: None }), ..self }
     }
 
-    /// Applies a time-limited guardian pause. Fails if already paused or during the guardian's cooldown.
+    /// Applies a time-limited guardian pause. A rule without a cooldown renews a running pause, unless that
+    /// has no end. A rule with one fails during a pause and during the cooldown.
     pub fn by_guardian(self, now: u64, rule: GuardianPause) -> Result<Self, PauseError> {
-        if self.paused(now) {
-            return Err(PauseError::AlreadyPaused);
-        }
-        if now < self.guardian_rests_until {
+        let renewable = rule.rest == 0;
+        let since = match self.pause.filter(|_| self.paused(now)) {
+            Some(Pause { since, until: Some(_) }) if renewable => since,
+            Some(_) => return Err(PauseError::AlreadyPaused),
+            None => now,
+        };
+        if !renewable && now < self.guardian_rests_until {
             return Err(PauseError::Resting { until: self.guardian_rests_until });
         }
         let until = now.saturating_add(rule.lapse);
-        let guardian_rests_until = match rule.rest {
-            // With no cooldown, the guardian can pause again as soon as the owner unpauses.
-            0 => self.guardian_rests_until,
-            rest => until.saturating_add(rest),
-        };
-        Ok(Self { pause: Some(Pause { since: now, until: Some(until) }), guardian_rests_until })
+        let guardian_rests_until = if renewable { 0 } else { until.saturating_add(rule.rest) };
+        Ok(Self { pause: Some(Pause { since, until: Some(until) }), guardian_rests_until })
+    }
+
+    /// Ends the pause within [`GUARDIAN_LIFT`]. Returns `None` unless there is a pause with an end.
+    pub fn lifted_by_guardian(self, now: u64) -> Option<Self> {
+        let pause = self.pause?;
+        let until = pause.until?.min(now.saturating_add(GUARDIAN_LIFT));
+        Some(Self { pause: Some(Pause { until: Some(until), ..pause }), ..self })
+    }
+
+    /// Drops the cooldown that a version before 0.17.0 may have stored for a renewable switch.
+    pub fn without_cooldown(self) -> Self {
+        Self { guardian_rests_until: 0, ..self }
     }
 
     /// Lifts the pause but keeps the cooldown, so unpausing early does not let the guardian pause

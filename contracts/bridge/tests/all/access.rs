@@ -23,7 +23,7 @@ fn messages() -> Vec<(ExecuteMsg, Option<&'static str>)> {
         (ExecuteMsg::SetLane { channel: CHANNEL.into(), token: token(), out, home }, Some("owner")),
         (ExecuteMsg::Pause { switch: switch() }, Some("owner or guardian")),
         (ExecuteMsg::ConfirmPause { switch: switch() }, Some("owner")),
-        (ExecuteMsg::Unpause { switch: switch() }, Some("owner")),
+        (ExecuteMsg::Unpause { switch: switch() }, Some("owner or guardian")),
         (ExecuteMsg::SetGuardian { guardian: None }, Some("owner")),
         (ExecuteMsg::UpdateOwnership(renounce), Some("owner")),
     ]

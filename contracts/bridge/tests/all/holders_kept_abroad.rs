@@ -1,7 +1,7 @@
 //! Attack 14: a guardian traps holders on the other chain.
 
 use mars_types::bridge::{ExecuteMsg, Switch};
-use mars_types::RefusalCode::{AlreadyPaused, PauseResting, Unauthorized};
+use mars_types::RefusalCode::{AlreadyPaused, PauseResting};
 
 use super::world::{refused, World, CHANNEL, START};
 use super::{DAY, ONE};
@@ -22,9 +22,10 @@ fn an_inbound_pause_lasts_two_weeks_with_a_one_week_cooldown() {
     world.now = 21 * DAY;
     world.execute("guardian", pause()).unwrap();
 
-    // The MarsDAO ends it earlier, and the guardian cannot.
-    let unpause = || ExecuteMsg::Unpause { switch: Switch::Home(CHANNEL.into()) };
-    refused(world.execute("guardian", unpause()), Unauthorized, super::world::account("guardian"), "owner");
-    world.execute("owner", unpause()).unwrap();
+    // Ending it early does not shorten the cooldown.
+    world.execute("guardian", ExecuteMsg::Unpause { switch: Switch::Home(CHANNEL.into()) }).unwrap();
+    world.send_inbound(ONE).unwrap_err();
+    world.now += 3_600;
     world.send_inbound(ONE).unwrap();
+    refused(world.execute("guardian", pause()), PauseResting, START + 21 * DAY + 3_600, START + 42 * DAY);
 }

@@ -16,13 +16,13 @@ fn settings_require_the_owner_and_the_guardian_can_pause() {
         ExecuteMsg::UpdateParams { params: Params::default() },
         ExecuteMsg::SetReserveFloor { floor: ONE.into() },
         ExecuteMsg::ConfirmPause { switch: Switch::Trade },
-        ExecuteMsg::Unpause { switch: Switch::Trade },
         ExecuteMsg::SetGuardian { guardian: None },
         ExecuteMsg::UpdateOwnership(Action::RenounceOwnership),
     ];
     let guardian_allowed = [
         ExecuteMsg::LowerCap { asset: asset(), cap: ONE.into() },
         ExecuteMsg::Pause { switch: Switch::Trade },
+        ExecuteMsg::Unpause { switch: Switch::Trade },
     ];
     let mut world = World::state_a();
     let code = |world: &mut World, who: &str, msg: &ExecuteMsg| {

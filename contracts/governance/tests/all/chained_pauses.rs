@@ -1,13 +1,13 @@
-//! A guardian and a pauser try to stop redemption indefinitely by pausing its dependencies one
-//! after the other.
+//! The guardian and the pauser can keep redemption and its prices paused until the DAO has acted.
 
-use cosmwasm_std::CosmosMsg;
+use cosmwasm_std::{to_json_vec, CosmosMsg};
 use mars_testing::Actor::{Guardian, Keeper, Minter, Owner};
-use mars_testing::Token::{Btc, Usdc, Xms};
-use mars_testing::{attribute, event, refused, Actor, Mars, USDM_USDC, XMS_USDC};
+use mars_testing::Token::{Usdc, Xms};
+use mars_testing::{attribute, event, refused, Actor, Mars, XMS_USDC};
 use mars_types::oracle::{self, PoolRules, SourceUnchecked};
+use mars_types::pause::PausesResponse;
 use mars_types::treasury::{self, SwitchUnchecked};
-use mars_types::{swap, Refusal, RefusalCode};
+use mars_types::{swap, Pause, PauseSwitch, Refusal, RefusalCode};
 
 use super::{DAY, ONE};
 
@@ -52,59 +52,53 @@ fn pause(mars: &mut Mars, (who, message): (Actor, CosmosMsg)) -> Result<u64, Ref
 }
 
 #[test]
-fn any_pause_starts_a_shared_seven_day_cooldown() {
+fn every_pause_can_be_renewed_without_a_gap_and_repeated_after_its_end() {
     let mut mars = protocol();
-    for first in stops(&mars) {
-        let start = mars.now();
-        assert_eq!(pause(&mut mars, first), Ok(start + 3 * DAY));
-        for wait in [3 * DAY, 7 * DAY - 1] {
-            mars.advance(wait);
-            for next in stops(&mars) {
-                let now = mars.now();
-                refused(pause(&mut mars, next), RefusalCode::PauseResting, now, start + 10 * DAY);
-            }
+    for wait in [0, 14 * DAY - 1, 14 * DAY] {
+        mars.advance(wait);
+        for stop in stops(&mars) {
+            assert_eq!(pause(&mut mars, stop), Ok(mars.now() + 14 * DAY));
         }
-        mars.advance(1);
     }
-}
-
-#[test]
-fn later_pauses_end_with_the_first_and_redemption_resumes() {
-    let mut mars = protocol();
-    let end = mars.now() + 3 * DAY;
-    for stop in stops(&mars).into_iter().take(5) {
-        assert_eq!(pause(&mut mars, stop), Ok(end));
-        mars.advance(DAY / 2);
-    }
-    mars.advance_fresh(end - mars.now());
+    mars.advance_fresh(14 * DAY);
     mars.advance_fresh(5);
-    assert!(mars.redeem(Minter, ONE).is_ok());
+    mars.redeem(Minter, ONE).unwrap();
 }
 
 #[test]
-fn other_prices_and_pools_keep_their_own_periods() {
+fn a_price_from_a_paused_pool_is_refused_with_the_end_of_the_pause() {
     let mut mars = protocol();
-    let [redeem, ..] = stops(&mars);
-    pause(&mut mars, redeem).unwrap();
-    mars.advance(3 * DAY);
-    let of_swap = |switch| mars.call(&mars.swap, &swap::ExecuteMsg::Pause { switch });
-    for (message, days) in [
-        (mars.call(&mars.oracle, &oracle::ExecuteMsg::Pause { asset: mars.unchecked(Btc) }), 3),
-        (of_swap(swap::Switch::Swap(USDM_USDC)), 14),
-        (of_swap(swap::Switch::Provide(XMS_USDC)), 14),
-    ] {
-        assert_eq!(pause(&mut mars, (Guardian, message)), Ok(mars.now() + days * DAY));
+    let [.., pool] = stops(&mars);
+    mars.advance_fresh(5);
+    let until = pause(&mut mars, pool).unwrap();
+    refused(mars.price(Xms), RefusalCode::Paused, "swap:1", until);
+}
+
+#[test]
+fn cooldowns_stored_by_earlier_releases_are_neither_reported_nor_applied() {
+    let mut mars = protocol();
+    let now = mars.now();
+    let running = Some(Pause { since: now, until: Some(now + 3 * DAY) });
+    let stored = to_json_vec(&PauseSwitch { pause: running, guardian_rests_until: now + 10 * DAY }).unwrap();
+    let xms = mars.asset(Xms).key();
+    for (contract, name) in [(&mars.treasury, "redeem"), (&mars.oracle, &xms), (&mars.swap, "swap:1")] {
+        mars.app.contract_storage_mut(contract).set(format!("\0\x08switches{name}").as_bytes(), &stored);
     }
-}
-
-#[test]
-fn the_dao_can_pause_during_the_cooldown() {
-    let mut mars = protocol();
-    let [redeem, ..] = stops(&mars);
-    pause(&mut mars, redeem).unwrap();
-    mars.advance(3 * DAY);
-    for (_, message) in stops(&mars) {
-        let response = mars.transact(mars.governance.clone(), vec![message]).unwrap();
-        assert_eq!(attribute(event(&response, "mars_pause"), "until"), "owner");
+    let prices: oracle::SourcesResponse =
+        mars.ask_oracle(&oracle::QueryMsg::Sources { start_after: None, limit: Some(40) });
+    let pools: PausesResponse<swap::Switch> =
+        mars.ask_swap(&swap::QueryMsg::Pauses { start_after: None, limit: None });
+    let mut states: Vec<_> = mars.pauses().pauses.iter().map(|entry| entry.state).collect();
+    states.extend(prices.sources.iter().map(|entry| entry.switch));
+    states.extend(pools.pauses.iter().map(|entry| entry.state));
+    states.retain(|state| *state != PauseSwitch::default());
+    assert_eq!(states, [PauseSwitch { pause: running, guardian_rests_until: 0 }; 3]);
+    let upgraded = mars.snapshot();
+    for wait in [DAY, 4 * DAY] {
+        mars.restore(&upgraded);
+        mars.advance(wait);
+        for stop in stops(&mars) {
+            assert_eq!(pause(&mut mars, stop), Ok(now + wait + 14 * DAY));
+        }
     }
 }

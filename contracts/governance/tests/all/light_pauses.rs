@@ -25,8 +25,8 @@ fn redeem_is_paused(mars: &Mars) -> bool {
 fn every_pause_of_a_light_proposal_ends() {
     let mut mars = dao();
     let pauses = [
-        (pause_redeem(&mars), 3),
-        (mars.call(&mars.oracle, &oracle::ExecuteMsg::Pause { asset: mars.unchecked(Btc) }), 3),
+        (pause_redeem(&mars), 14),
+        (mars.call(&mars.oracle, &oracle::ExecuteMsg::Pause { asset: mars.unchecked(Btc) }), 14),
         (mars.call(&mars.treasury, &ExecuteMsg::Pause { switch: SwitchUnchecked::Mint }), 14),
         (mars.call(&mars.staking, &staking::ExecuteMsg::Pause { switch: staking::Switch::Stake }), 3),
         (
@@ -61,19 +61,20 @@ fn every_pause_of_a_light_proposal_ends() {
         .filter(|event| event.ty == "wasm-mars_pause")
         .map(|event| attribute(event, "until"));
     assert_eq!(ends.collect::<Vec<_>>(), pauses.map(|(_, days)| (mars.now() + days * DAY).to_string()));
-    mars.advance(3 * DAY);
+    mars.advance(14 * DAY);
     assert!(!redeem_is_paused(&mars));
 }
 
 #[test]
-fn a_second_light_proposal_has_to_wait_for_the_rest_period() {
+fn a_second_light_proposal_renews_the_pause() {
     let mut mars = dao();
     let bill = Bill::of(vec![pause_redeem(&mars)]);
     let [first, second] = [(); 2].map(|()| mars.pass(&[Minter], bill.clone()));
     mars.execute(first).unwrap();
     mars.advance(3 * DAY);
-    let refusal = mars.execute(second).unwrap_err();
-    assert!(refusal.message.contains("pause_resting"), "{refusal}");
+    mars.execute(second).unwrap();
+    mars.advance(14 * DAY - 1);
+    assert!(redeem_is_paused(&mars));
 }
 
 #[test]

@@ -15,7 +15,6 @@ fn settings_require_the_owner_and_the_guardian_can_pause() {
         ExecuteMsg::SetBoosts { boosts: Boosts::default() },
         ExecuteMsg::SetListeners { listeners: vec![] },
         ExecuteMsg::ConfirmPause { switch },
-        ExecuteMsg::Unpause { switch },
         ExecuteMsg::SetGuardian { guardian: None },
     ];
     for msg in &owner_only {
@@ -24,6 +23,7 @@ fn settings_require_the_owner_and_the_guardian_can_pause() {
         }
     }
     assert_eq!(code(world.execute("ada", &ExecuteMsg::Pause { switch })), RefusalCode::Unauthorized);
+    assert_eq!(code(world.execute("ada", &ExecuteMsg::Unpause { switch })), RefusalCode::Unauthorized);
     world.execute("guardian", &ExecuteMsg::Pause { switch }).unwrap();
 }
 

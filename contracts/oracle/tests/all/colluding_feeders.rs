@@ -1,13 +1,16 @@
 //! All feeders agree on a false price.
 
+use cw_multi_test::Executor;
+use mars_oracle::state::FEEDS;
 use mars_testing::Actor::{Attacker, Minter};
 use mars_testing::Mars;
 use mars_testing::Token::{Btc, Usdc};
-use mars_types::oracle::{InspectResponse, QueryMsg};
+use mars_types::oracle::{ExecuteMsg, FeederRules, Held, InspectResponse, MigrateMsg, QueryMsg};
+use mars_types::{Price, PriceBand};
 
 use super::setup::{price, uusdc, Oracle};
 
-/// The feeders report 1, stay silent until the oracle accepts any price, and then report `lie`.
+/// The feeders report 1, stay silent for a while, and then report `lie`.
 fn lying(silence: u64, lie: &str) -> Oracle {
     let mut oracle = Oracle::with_feeders(3);
     oracle.report_all(&["1"; 3]);
@@ -22,7 +25,7 @@ fn inspect(oracle: &Oracle) -> InspectResponse {
 
 #[test]
 fn a_price_rises_by_five_percent_and_falls_by_ten_at_once_however_long_they_were_silent() {
-    for silence in [600, 30 * 86_400] {
+    for silence in [1, 30 * 86_400] {
         lying(silence, "100").assert_band("1.05", "1.05", "100");
         lying(silence, "0.01").assert_band("0.01", "0.9", "0.9");
         lying(silence, "1.05").assert_band("1.05", "1.05", "1.05");
@@ -47,19 +50,82 @@ fn the_limit_follows_a_lasting_move() {
 }
 
 #[test]
-fn liquidations_see_a_crash_at_once() {
-    let oracle = lying(600, "0.5");
-    let seen = inspect(&oracle);
-    assert_eq!(seen.price.unwrap().band.high, price("0.5"));
-    assert!(seen.verdicts.iter().all(|verdict| verdict.refusal.is_none()));
+fn queries_show_the_reports_and_what_the_limit_makes_of_them() {
+    for (lie, limited, held) in
+        [("0.5", "0.9", Some(Held::Up)), ("2", "1.05", Some(Held::Down)), ("0.9", "0.9", None)]
+    {
+        let oracle = lying(1, lie);
+        let seen = inspect(&oracle);
+        assert_eq!(seen.price.unwrap().band, PriceBand::exact(price(lie)));
+        assert_eq!(seen.limited_price().unwrap().median, price(limited));
+        assert_eq!(seen.limited_price(), oracle.price().price);
+        assert_eq!((seen.held, oracle.price().held), (held, held));
+        assert!(seen.verdicts.iter().all(|verdict| verdict.refusal.is_none()));
+    }
+}
+
+fn paused() -> Oracle {
+    let mut oracle = lying(1, "0.5");
+    oracle.guardian_does(ExecuteMsg::Pause { asset: uusdc() }).unwrap();
+    oracle
+}
+
+#[track_caller]
+fn assert_frozen(oracle: &mut Oracle) {
+    for lie in ["100", "0.95", "0.01"] {
+        oracle.wait(60);
+        oracle.report_all(&[lie; 3]);
+        oracle.wait(7);
+        let frozen = Price { band: PriceBand::exact(price("1")), median: price("1"), age: 7 };
+        let seen = inspect(oracle);
+        assert_eq!((seen.price, seen.limited, seen.held), (Some(frozen), None, None));
+    }
+}
+
+#[test]
+fn a_paused_price_stays_frozen_through_a_renewal_new_feeders_and_the_last_hour() {
+    let mut oracle = paused();
+    assert_frozen(&mut oracle);
+    oracle.wait(13 * 86_400);
+    oracle.guardian_does(ExecuteMsg::Pause { asset: uusdc() }).unwrap();
+    oracle.wait(2 * 86_400);
+    assert_frozen(&mut oracle);
+    let source = oracle.source(4, FeederRules::default());
+    oracle.owner_does(ExecuteMsg::SetSource { asset: uusdc(), source }).unwrap();
+    assert_frozen(&mut oracle);
+    oracle.guardian_does(ExecuteMsg::Unpause { asset: uusdc() }).unwrap();
+    assert_frozen(&mut oracle);
+    oracle.wait(3_600);
+    oracle.report_all(&["0.01"; 3]);
+    oracle.assert_band("0.01", "0.9", "0.9");
+    oracle.wait(60);
+    assert_eq!(oracle.band().unwrap().1, price("0.891089108910891089"));
+}
+
+#[test]
+fn the_migration_freezes_a_price_that_was_paused_before_0_16() {
+    let mut oracle = paused();
+    let mut storage = oracle.chain.contract_storage_mut(&oracle.address);
+    let mut feed = FEEDS.load(&*storage, "native:uusdc").unwrap();
+    feed.held_until = None;
+    FEEDS.save(&mut *storage, "native:uusdc", &feed).unwrap();
+    cw2::set_contract_version(&mut *storage, "mars:oracle", "0.15.0").unwrap();
+    drop(storage);
+    let (admin, address) = (oracle.owner.clone(), oracle.address.clone());
+    oracle.chain.migrate_contract(admin, address, &MigrateMsg {}, oracle.code).unwrap();
+    assert_frozen(&mut oracle);
 }
 
 /// Exits value an asset without a price at its last known one.
 #[test]
-fn the_last_known_price_is_limited_too() {
-    let mut oracle = lying(600, "0.01");
-    oracle.wait(300);
-    assert_eq!(inspect(&oracle).price.unwrap().median, price("0.857142857142857142"));
+fn the_limit_stops_moving_when_the_reports_expire() {
+    for (lie, after_two_minutes) in [("0.01", "0.882352941176470587"), ("100", "1.0542")] {
+        let mut oracle = lying(1, lie);
+        oracle.wait(9 * 3_600);
+        assert_eq!(inspect(&oracle).price.unwrap().median, price(after_two_minutes));
+        oracle.report_all(&[lie; 3]);
+        assert_eq!(oracle.band().unwrap().1, price(after_two_minutes));
+    }
 }
 
 #[test]

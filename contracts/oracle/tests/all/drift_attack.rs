@@ -86,14 +86,11 @@ fn after_a_lasting_jump_a_lie_does_not_widen_the_band() {
             for feeder in 0..=honest {
                 oracle.report(feeder, "1").unwrap();
             }
-            // All are too far from the active median, so none is accepted until it expires.
-            oracle.wait(599);
+            oracle.wait(1);
             for feeder in 0..honest {
                 oracle.report(feeder, "0.9").unwrap();
             }
             oracle.report(honest, lie).unwrap();
-            oracle.assert_no_price(Code::NoPrice, 0, 3);
-            oracle.wait(1);
             match honest {
                 2 => oracle.assert_no_price(Code::NoPrice, 2, 3),
                 _ => oracle.assert_band("0.9", "0.9", "0.9"),

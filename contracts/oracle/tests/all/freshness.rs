@@ -17,8 +17,8 @@ fn a_report_counts_for_exactly_120_seconds() {
 }
 
 #[test]
-fn a_report_can_be_exactly_two_percent_from_the_last_median() {
-    // The active median is 1. Then the fourth feeder moves to the limit.
+fn a_report_can_be_exactly_two_percent_from_the_median() {
+    // The median is 1. Then the fourth feeder moves to the limit.
     for (text, fresh) in [("1.02", 4), ("1.020000000000000001", 3), ("0.98", 4), ("0.979999999999999999", 3)]
     {
         let mut oracle = Oracle::with_feeders(4);
@@ -29,26 +29,6 @@ fn a_report_can_be_exactly_two_percent_from_the_last_median() {
         let expected = if fresh == 4 { price(text) } else { price("1") };
         let (low, _, high) = oracle.band().unwrap();
         assert!(low == expected || high == expected, "{text}: {low} to {high}");
-    }
-}
-
-#[test]
-fn a_median_limits_reports_for_600_seconds() {
-    for (wait, fresh) in [(599, 0), (600, 3)] {
-        let mut oracle = Oracle::with_feeders(3);
-        oracle.report_all(&["1", "1", "1"]);
-        oracle.wait(wait);
-        oracle.report_all(&["2", "2", "2"]);
-        match fresh {
-            3 => {
-                oracle.assert_band("1.05", "1.05", "2");
-                assert_eq!(oracle.last_median(), Some((price("2"), START + wait)));
-            }
-            _ => {
-                oracle.assert_no_price(Code::NoPrice, fresh, 3);
-                assert_eq!(oracle.last_median(), Some((price("1"), START)));
-            }
-        }
     }
 }
 
@@ -66,33 +46,6 @@ fn a_median_is_accepted_only_from_enough_fresh_reports() {
     oracle.assert_no_price(Code::NoPrice, 2, 3);
     oracle.report(1, "1.015").unwrap();
     assert_eq!(oracle.last_median(), Some((price("1.01"), START + 121)));
-}
-
-#[test]
-fn a_median_cannot_confirm_the_report_that_created_it() {
-    let mut oracle = Oracle::with_feeders(3);
-    oracle.report_all(&["1", "1", "1"]);
-    oracle.wait(121);
-    // 1.03 is within 2% of the new median 1.02, but not of the active one.
-    oracle.report_all(&["1.02", "1.02", "1.03"]);
-    assert_eq!(oracle.last_median(), Some((price("1"), START)));
-    oracle.assert_no_price(Code::NoPrice, 2, 3);
-    oracle.report_seen(2, "1.02", START + 122).unwrap_err();
-    oracle.wait(1);
-    oracle.report(2, "1.02").unwrap();
-    assert_eq!(oracle.last_median(), Some((price("1.02"), START + 122)));
-}
-
-#[test]
-fn prices_can_move_by_the_allowed_deviation_per_step() {
-    let mut oracle = Oracle::with_feeders(3);
-    oracle.report_all(&["1", "1", "1"]);
-    for text in ["1.02", "1.04", "1.06"] {
-        // Slowly enough for the speed limit.
-        oracle.wait(180);
-        oracle.report_all(&[text, text, text]);
-        oracle.assert_band(text, text, text);
-    }
 }
 
 #[test]

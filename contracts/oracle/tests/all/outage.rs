@@ -6,7 +6,7 @@ use mars_types::RefusalCode as Code;
 use super::setup::{price, uusdc, Oracle, START};
 
 #[test]
-fn after_an_outage_only_the_first_median_is_unlimited() {
+fn after_an_outage_reports_are_compared_with_each_other() {
     let mut oracle = Oracle::with_feeders(4);
     oracle.report_all(&["1", "1", "1", "1"]);
     oracle.wait(600);
@@ -20,20 +20,14 @@ fn after_an_outage_only_the_first_median_is_unlimited() {
 }
 
 #[test]
-fn a_jump_of_the_market_withholds_the_price_for_ten_minutes() {
-    let mut oracle = Oracle::with_feeders(3);
-    oracle.report_all(&["1", "1", "1"]);
-    oracle.wait(59);
-    for _ in 0..9 {
-        oracle.wait(60);
-        oracle.report_all(&["0.9", "0.9", "0.9"]);
-        oracle.assert_no_price(Code::NoPrice, 0, 3);
+fn five_feeders_keep_a_price_while_they_report_a_jump_one_by_one() {
+    let mut oracle = Oracle::with_feeders(5);
+    oracle.report_all(&["1"; 5]);
+    for (feeder, expected) in ["1", "1", "1.03", "1.03", "1.03"].into_iter().enumerate() {
+        oracle.wait(5);
+        oracle.report(feeder, "1.03").unwrap();
+        oracle.assert_band(expected, expected, expected);
     }
-    oracle.wait(1);
-    // The latest reports count as soon as the old median expires.
-    oracle.assert_band("0.9", "0.9", "0.9");
-    oracle.report(0, "0.9").unwrap();
-    assert_eq!(oracle.last_median(), Some((price("0.9"), START + 600)));
 }
 
 #[test]
@@ -56,7 +50,7 @@ fn the_guardian_can_withhold_a_price_while_the_feeders_return() {
     oracle.wait(700);
     oracle.guardian_does(ExecuteMsg::Pause { asset: uusdc() }).unwrap();
     oracle.report_all(&["0.2", "0.2", "0.2"]);
-    oracle.assert_no_price(Code::Paused, "native:uusdc", START + 700 + 72 * 3_600);
+    oracle.assert_no_price(Code::Paused, "native:uusdc", START + 700 + 14 * 86_400);
     oracle.owner_does(ExecuteMsg::Unpause { asset: uusdc() }).unwrap();
     oracle.assert_band("0.2", "0.9", "0.9");
 }

@@ -3,9 +3,8 @@ use mars_types::{events, RefusalCode as Code};
 
 use super::setup::{assert_event, assert_refused, fixed, uatom, uusdc, Oracle, START, SUNSET};
 
-/// How long a guardian's pause lasts, and when it can be repeated.
-const DURATION: u64 = 72 * 3_600;
-const COOLDOWN: u64 = 7 * 86_400;
+/// How long a guardian's pause lasts.
+const DURATION: u64 = 14 * 86_400;
 
 fn with_fixed() -> Oracle {
     let mut oracle = Oracle::empty();
@@ -40,7 +39,7 @@ fn the_owners_pause_lasts_until_it_is_lifted() {
 }
 
 #[test]
-fn the_guardians_pause_ends_after_72_hours_and_cannot_be_repeated_for_7_days() {
+fn the_guardians_pause_ends_after_14_days() {
     let mut oracle = with_fixed();
     let response = oracle.guardian_does(pause()).unwrap();
     let event = events::Paused {
@@ -53,13 +52,6 @@ fn the_guardians_pause_ends_after_72_hours_and_cannot_be_repeated_for_7_days() {
     oracle.assert_no_price(Code::Paused, "native:uusdc", START + DURATION);
     oracle.wait(1);
     oracle.assert_band("1", "1", "1");
-    let rests_until = START + DURATION + COOLDOWN;
-    assert_refused(oracle.guardian_does(pause()), Code::PauseResting, START + DURATION, rests_until);
-    oracle.wait(COOLDOWN - 1);
-    assert_refused(oracle.guardian_does(pause()), Code::PauseResting, rests_until - 1, rests_until);
-    oracle.wait(1);
-    oracle.guardian_does(pause()).unwrap();
-    oracle.assert_no_price(Code::Paused, "native:uusdc", rests_until + DURATION);
 }
 
 #[test]
@@ -75,7 +67,7 @@ fn a_confirmed_pause_does_not_end_by_itself() {
 #[test]
 fn only_an_active_pause_can_be_confirmed_or_lifted() {
     let mut oracle = with_fixed();
-    for wait in [0, DURATION + COOLDOWN] {
+    for wait in [0, DURATION] {
         oracle.wait(wait);
         for msg in [confirm(), unpause()] {
             assert_refused(oracle.owner_does(msg), Code::NotFound, "native:uusdc", "an active pause");
@@ -83,29 +75,6 @@ fn only_an_active_pause_can_be_confirmed_or_lifted() {
         oracle.assert_band("1", "1", "1");
         oracle.guardian_does(pause()).unwrap();
     }
-}
-
-#[test]
-fn the_guardian_can_neither_shorten_nor_extend_a_pause() {
-    let mut oracle = with_fixed();
-    oracle.guardian_does(pause()).unwrap();
-    let until = START + DURATION;
-    assert_refused(oracle.guardian_does(pause()), Code::AlreadyPaused, "native:uusdc", until);
-    oracle.owner_does(confirm()).unwrap();
-    assert_refused(oracle.guardian_does(pause()), Code::AlreadyPaused, "native:uusdc", "owner");
-}
-
-#[test]
-fn after_an_early_end_of_a_pause_only_the_guardian_has_to_wait() {
-    let mut oracle = with_fixed();
-    oracle.guardian_does(pause()).unwrap();
-    oracle.wait(60);
-    oracle.owner_does(unpause()).unwrap();
-    let rests_until = START + DURATION + COOLDOWN;
-    assert_refused(oracle.guardian_does(pause()), Code::PauseResting, START + 60, rests_until);
-    oracle.assert_band("1", "1", "1");
-    oracle.owner_does(pause()).unwrap();
-    oracle.assert_no_price(Code::Paused, "native:uusdc", "owner");
 }
 
 #[test]

@@ -71,7 +71,7 @@ impl Oracle {
         Self { chain, code, address, owner, guardian, stranger, usdm, feeders }
     }
 
-    /// `uusdc` with this many feeders and the default rules: 120 s, 200 bp, 600 s, 3 fresh.
+    /// `uusdc` with this many feeders and the default rules: 120 s, 200 bp, 3 fresh.
     pub fn with_feeders(count: usize) -> Self {
         let mut oracle = Self::empty();
         let source = oracle.source(count, FeederRules::default());

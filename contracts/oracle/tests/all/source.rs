@@ -124,8 +124,6 @@ fn sources_with_invalid_rules_are_refused() {
         (with(FeederRules { max_age: 601, ..rules }), "601", "30 to 600"),
         (with(FeederRules { deviation: Bps(9), ..rules }), "9 bp", "10 bp to 1000 bp"),
         (with(FeederRules { deviation: Bps(1_001), ..rules }), "1001 bp", "10 bp to 1000 bp"),
-        (with(FeederRules { memory: 59, ..rules }), "59", "60 to 3600"),
-        (with(FeederRules { memory: 3_601, ..rules }), "3601", "60 to 3600"),
         (with(FeederRules { min_fresh: 2, ..rules }), "2", "3 to 3"),
         (with(FeederRules { min_fresh: 4, ..rules }), "4", "3 to 3"),
         ((oracle.source(2, rules), "uusdc"), "2", "3 to 15"),

@@ -13,7 +13,6 @@ fn settings_require_the_owner_and_refunds_require_the_merchant() {
     let owner_only = [
         ExecuteMsg::SetFee { fee: Bps(1) },
         ExecuteMsg::ConfirmPause { switch },
-        ExecuteMsg::Unpause { switch },
         ExecuteMsg::SetGuardian { guardian: None },
     ];
     for msg in owner_only {
@@ -22,6 +21,7 @@ fn settings_require_the_owner_and_refunds_require_the_merchant() {
         }
     }
     assert_eq!(code(world.execute("shop", &ExecuteMsg::Pause { switch })), RefusalCode::Unauthorized);
+    assert_eq!(code(world.execute("shop", &ExecuteMsg::Unpause { switch })), RefusalCode::Unauthorized);
     let (terms, signature) = (invoice(), world.signature(&invoice()));
     world.pay_usdm(&terms, &signature, 12_500_000).unwrap();
     for who in ["owner", "buyer"] {

@@ -94,23 +94,33 @@ fn averages_are_weighted_by_time_and_the_last_price_continues() {
 }
 
 #[test]
-fn a_recorded_price_moves_by_at_most_ten_percent() {
+fn a_recorded_price_moves_ten_percent_per_five_seconds_and_fully_after_a_minute() {
     let mut mars = open();
     mars.advance(600);
-    // Records the first price and doubles it.
-    buy(&mut mars, 1_000_000);
-    assert!(price(&mars) > decimal("0.5"));
-    mars.advance(60);
-    assert_eq!(mars.base_price(XMS_USDC, &[]).spot.low, price(&mars), "spot is the pool's actual price");
-    assert_close(twap(&mars, 60), decimal("0.275"));
-    // Each block with a trade moves it by another tenth.
+    buy(&mut mars, 2_000_000);
+    let (spot, pushed) = (price(&mars), mars.snapshot());
+    assert!(spot > decimal("0.99"));
+    let after = |steps| decimal("0.25") * decimal("1.1").pow(steps);
+    for (idle, recorded) in [(1, after(1)), (5, after(1)), (6, after(2)), (59, after(12)), (60, spot)] {
+        mars.restore(&pushed);
+        mars.advance(idle);
+        assert_eq!(mars.base_price(XMS_USDC, &[]).spot.low, spot);
+        assert_close(twap(&mars, idle), recorded);
+        // A trade stores the same price.
+        buy(&mut mars, 1);
+        assert_close(twap(&mars, idle), recorded);
+    }
+}
+
+#[test]
+fn dust_trades_do_not_slow_the_recorded_price() {
+    let mut mars = open();
+    mars.advance(600);
+    buy(&mut mars, 2_000_000);
+    mars.advance(59);
     buy(&mut mars, 1);
-    mars.advance(60);
-    assert_close(twap(&mars, 60), decimal("0.3025"));
-    assert_close(twap(&mars, 120), decimal("0.28875"));
-    // A block without a trade does not.
-    mars.advance(60);
-    assert_close(twap(&mars, 60), decimal("0.3025"));
+    mars.advance(15);
+    assert_close(twap(&mars, 15), price(&mars));
 }
 
 #[test]

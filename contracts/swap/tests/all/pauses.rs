@@ -70,8 +70,8 @@ fn the_pauser_has_no_sunset() {
     let pause = ExecuteMsg::Pause { switch: Switch::Swap(XMS_USDC) };
     assert_eq!(mars.tell_swap(Guardian, &pause).unwrap_err().code, RefusalCode::Unauthorized);
     mars.tell_swap(Minter, &pause).unwrap();
-    let until = mars.now() + 14 * 86_400;
-    refused(mars.tell_swap(Minter, &pause), RefusalCode::AlreadyPaused, "swap:1", until);
+    let unpause = ExecuteMsg::Unpause { switch: Switch::Swap(XMS_USDC) };
+    refused(mars.tell_swap(Minter, &unpause), RefusalCode::Unauthorized, Minter.addr(), "owner or guardian");
     mars.tell_swap(Owner, &ExecuteMsg::ConfirmPause { switch: Switch::Swap(XMS_USDC) }).unwrap();
     let pauses: PausesResponse<Switch> = mars.ask_swap(&QueryMsg::Pauses { start_after: None, limit: None });
     assert_eq!(pauses.pauses.len(), 4);

@@ -5,9 +5,9 @@ use mars_types::token;
 use mars_types::treasury::ControlRatio;
 
 use crate::error::ContractError;
-use crate::liquidity::positions::PositionTotals;
 use crate::state::State;
 use crate::valuation::assets::External;
+use crate::valuation::positions::PositionTotals;
 
 /// The control ratio in bp, rounded down; none if XMS has no price or there are no external assets.
 pub fn ratio(

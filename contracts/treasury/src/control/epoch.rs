@@ -4,10 +4,9 @@ use mars_types::oracle::Market;
 use mars_types::treasury::{Budget, CapTerm, ControlRatio, Params, Recovery, DAY};
 use mars_types::{events, token, Epoch, RefusalCode, TokenBucket};
 
-use crate::control::control_ratio;
+use crate::control::recovery::{self, Change, RecoveryInputs};
+use crate::control::{budget, control_ratio, queue};
 use crate::error::ContractError;
-use crate::exits::recovery::{self, Change, RecoveryInputs};
-use crate::exits::{budget, queue};
 use crate::state::{Closing, State, CLOSING, DAY_BUDGET, EPOCH_BUDGET, MINT_LIMIT};
 use crate::valuation::assets::External;
 use crate::valuation::circulating;

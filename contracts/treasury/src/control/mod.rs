@@ -1,12 +1,16 @@
 //! Control: the limits that apply to the other modules, and the powers of the owner and the guardian.
 //!
-//! Each [`epoch`] close recalculates the supply cap and records the [`control_ratio`]. [`limits`] updates
-//! parameters, and [`pause`] stops individual operations. The owner can [`spend`] assets within the daily
-//! [`spend_limit`].
+//! Each [`epoch`] close recalculates the supply cap, records the [`control_ratio`], and decides on [`recovery`]
+//! from prices and the redemption [`queue`]. [`limits`] updates parameters, and [`pause`] names the switches.
+//! If [`solvency`] allows it, the owner can [`spend`] assets within the daily [`spend_limit`].
 
+mod budget;
 pub mod control_ratio;
 pub mod epoch;
 pub mod limits;
 pub mod pause;
+pub mod queue;
+pub mod recovery;
+pub mod solvency;
 pub mod spend;
 pub mod spend_limit;

@@ -1,14 +1,13 @@
 //! The daily spending limit. It is tracked as a share of the external assets, so price changes and deposits
 //! do not replenish it.
 
-use cosmwasm_std::{DepsMut, Env, Storage, Uint128};
+use cosmwasm_std::{Env, Storage, Uint128};
 use mars_math::PRICE_ONE as SHARE_SCALE;
 use mars_types::treasury::{Params, SolvencyResponse, DAY};
 use mars_types::TokenBucket;
 
 use crate::error::ContractError;
-use crate::state::{Listing, CONFIG, SPEND_LIMIT};
-use crate::valuation::prices::Prices;
+use crate::state::SPEND_LIMIT;
 
 /// Initializes the daily spending limit at full capacity.
 pub fn start(storage: &mut dyn Storage, now: u64, params: &Params) -> Result<(), ContractError> {
@@ -36,22 +35,6 @@ pub fn left(storage: &dyn Storage, now: u64, external: Uint128) -> Result<Uint12
 
 fn capacity(params: &Params) -> Result<Uint128, ContractError> {
     Ok(Uint128::new(mars_math::bps_of_floor(SHARE_SCALE, params.spend_limit.u128())?))
-}
-
-/// Deducts `amount` of an asset from the spending limit, valued at its high price and rounded up. `solvency`
-/// must be queried before the spend.
-pub fn take(
-    deps: DepsMut,
-    env: &Env,
-    solvency: &SolvencyResponse,
-    listing: &Listing,
-    amount: Uint128,
-) -> Result<(), ContractError> {
-    let oracle = CONFIG.load(deps.storage)?.oracle;
-    let prices = Prices::query(deps.as_ref(), &oracle, vec![listing.asset.clone()], None);
-    let high = prices.of(&listing.asset)?.band.high18();
-    let value = mars_math::value_ceil(amount.u128(), high, listing.decimals)?;
-    deduct_value(deps.storage, env, solvency, value.into())
 }
 
 /// Deducts `value` µUSD from the spending limit. `solvency` must be queried before the spend.

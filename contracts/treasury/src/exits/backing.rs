@@ -10,11 +10,11 @@ use mars_types::treasury::{
 };
 use mars_types::{token, Asset, Price, RefusalCode};
 
+use crate::control::recovery;
 use crate::error::ContractError;
-use crate::exits::recovery;
-use crate::liquidity::positions::PositionTotals;
 use crate::state::{Listing, State, CONFIG, REGISTRY};
 use crate::valuation::assets;
+use crate::valuation::positions::PositionTotals;
 use crate::valuation::prices::{self, Prices};
 
 /// Snapshot from the last unwinding of an XMS position: the start time of that recovery, and the XMS price in

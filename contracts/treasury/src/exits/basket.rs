@@ -1,15 +1,16 @@
 //! `claim_basket`: burns USDM for a share of the treasury's assets. This works at any time through the exit
-//! window, and without its fee and budget once assets can be claimed in recovery.
+//! window, and without its fee once assets can be claimed in recovery.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Uint128};
 use mars_control::{assert_deadline, assert_min_out, assert_not_paused, assert_token, tokens, ControlError};
 use mars_types::treasury::{BasketReceipt, BasketTerms, Switch};
-use mars_types::{events, Asset, AssetAmount, InvalidInput, Simulation, TokenBucket};
+use mars_types::{events, Asset, AssetAmount, InvalidInput, Simulation};
 
+use crate::control::{queue, recovery};
 use crate::error::ContractError;
 use crate::exits::backing::{Backing, Share};
-use crate::exits::{exit_window, queue, recovery};
-use crate::state::{State, BOOKS};
+use crate::exits::exit_window;
+use crate::state::{Fees, State, BOOKS, FEES};
 use crate::terms;
 use crate::valuation::assets;
 
@@ -62,10 +63,10 @@ pub fn simulate(
     Simulation::of(quote.map(|quote| quote.receipt))
 }
 
-/// A validated exit and the remaining exit budget, if the budget applies.
+/// A validated exit and its fee, in uusdm.
 struct Quote {
     receipt: BasketReceipt,
-    exit_budget: Option<TokenBucket>,
+    fee: Uint128,
 }
 
 fn quote_queued(
@@ -80,8 +81,8 @@ fn quote_queued(
     let remaining = waiting
         .checked_sub(usdm)
         .map_err(|_| InvalidInput::new("amount", usdm, format!("at most {waiting}, the queued amount")))?;
-    let Quote { receipt, exit_budget } = quote(deps, env, state, usdm, basket)?;
-    Ok(Quote { receipt: BasketReceipt { remaining: Some(remaining), ..receipt }, exit_budget })
+    let Quote { receipt, fee } = quote(deps, env, state, usdm, basket)?;
+    Ok(Quote { receipt: BasketReceipt { remaining: Some(remaining), ..receipt }, fee })
 }
 
 fn quote(
@@ -95,11 +96,10 @@ fn quote(
     assert_deadline(env, basket.deadline)?;
     let backing = Backing::query(deps, state)?;
     let recovery = recovery::running(deps.storage)?;
-    let (share, exit_budget) = if recovery::basket_open(deps.storage, env, recovery)? {
-        (Share::in_recovery(&backing, usdm), None)
+    let share = if recovery::basket_open(deps.storage, env, recovery)? {
+        Share::in_recovery(&backing, usdm)
     } else {
-        let (share, budget) = exit_window::share(deps.storage, env, params, &backing, usdm)?;
-        (share, Some(budget))
+        exit_window::share(params, &backing, usdm)?
     };
     let skip: Vec<Asset> = basket.skip.iter().map(|asset| asset.check(deps.api)).collect::<Result<_, _>>()?;
     // Pausing redemptions also stops XMS payouts in exits.
@@ -123,7 +123,7 @@ fn quote(
     }
     let user_owned = backing.totals.user_owned(backing.supply);
     let receipt = BasketReceipt { usdm, paid, external_high: backing.high, user_owned, remaining: None };
-    Ok(Quote { receipt, exit_budget })
+    Ok(Quote { receipt, fee: usdm.checked_sub(share.part)? })
 }
 
 fn execute_exit(
@@ -135,9 +135,10 @@ fn execute_exit(
     quote: Quote,
 ) -> Result<Response, ContractError> {
     let State { config, mut books, .. } = state;
-    let Quote { receipt, exit_budget } = quote;
-    if let Some(budget) = exit_budget {
-        exit_window::save_budget(deps.storage, &budget)?;
+    let Quote { receipt, fee } = quote;
+    if !fee.is_zero() {
+        let fees = FEES.may_load(deps.storage)?.unwrap_or_default();
+        FEES.save(deps.storage, &Fees { exit: fees.exit.checked_add(fee)?, ..fees })?;
     }
     let mut payments = vec![tokens::burn(&config.usdm, receipt.usdm)?];
     let mut paid = vec![];

@@ -3,9 +3,10 @@ use mars_control::tokens;
 use mars_types::treasury::{CancelReceipt, FREE_CANCEL_AGE};
 use mars_types::{events, Simulation};
 
+use crate::control::queue::{self, Claim};
+use crate::control::recovery;
 use crate::error::ContractError;
-use crate::exits::queue::{self, Claim};
-use crate::exits::{recovery, settle};
+use crate::exits::settle;
 use crate::state::State;
 use crate::valuation::prices::Prices;
 

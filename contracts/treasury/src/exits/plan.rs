@@ -5,9 +5,9 @@ use mars_control::tokens;
 use mars_types::events;
 use mars_types::treasury::{Queue, Settlement};
 
+use crate::control::queue::{self, Claim};
 use crate::error::ContractError;
 use crate::exits::payout::Payout;
-use crate::exits::queue::{self, Claim};
 use crate::state::Config;
 
 /// Pending claim settlements and the resulting queue state. Nothing is stored until [`Plan::save`].

@@ -4,11 +4,12 @@ use mars_types::treasury::{RedeemReceipt, Switch, MIN_CLAIM, SETTLE_BEFORE_REDEE
 use mars_types::{events, Simulation};
 
 use crate::control::epoch::Control;
+use crate::control::queue::{self, Claim};
+use crate::control::recovery;
 use crate::error::ContractError;
 use crate::exits::payout::Payout;
 use crate::exits::plan::Plan;
-use crate::exits::queue::{self, Claim};
-use crate::exits::{recovery, settle};
+use crate::exits::settle;
 use crate::state::{Books, State, BOOKS};
 use crate::terms::{Order, Terms};
 use crate::valuation::prices::Prices;

@@ -3,12 +3,12 @@ use mars_control::{assert_nonzero, assert_owner, assert_token, tokens};
 use mars_types::oracle::Market;
 use mars_types::{events, token};
 
+use crate::control::{queue, recovery};
 use crate::error::ContractError;
-use crate::exits::{queue, recovery};
-use crate::liquidity::positions::PositionTotals;
 use crate::state::{BOOKS, CONFIG};
 use crate::terms;
 use crate::valuation::assets;
+use crate::valuation::positions::PositionTotals;
 use crate::valuation::prices::Prices;
 
 /// Anyone can add XMS to the redemption reserve. The donation is irreversible.

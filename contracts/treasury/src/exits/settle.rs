@@ -4,10 +4,10 @@ use mars_types::treasury::{SettleReceipt, Switch, MAX_SETTLE};
 use mars_types::{InvalidInput, Simulation};
 
 use crate::control::epoch::Control;
+use crate::control::{queue, recovery};
 use crate::error::ContractError;
 use crate::exits::payout::Payout;
 use crate::exits::plan::Plan;
-use crate::exits::{queue, recovery};
 use crate::state::{Books, State, BOOKS};
 use crate::valuation::prices::Prices;
 

@@ -9,8 +9,9 @@ use mars_types::treasury::{Position, PositionKind};
 use mars_types::{events, Asset};
 
 use crate::error::ContractError;
-use crate::liquidity::{provide, swap};
+use crate::liquidity::provide;
 use crate::state::Listing;
+use crate::valuation::swap;
 
 /// The initial deposit into an empty pool, and the resulting position.
 pub struct Opening {

@@ -10,15 +10,15 @@ use mars_types::treasury::{CapTerm, Level, Position, Switch};
 use mars_types::{checked_address, events, AssetUnchecked, Bps, InvalidInput, Simulation};
 
 use crate::control::epoch::Control;
+use crate::control::recovery;
 use crate::error::ContractError;
-use crate::exits::recovery;
 use crate::issuance::first_liquidity::{Opening, Raised};
 use crate::issuance::first_market::InitialXmsPool;
 use crate::issuance::mint::{check_class, credited, has_class_limit, listed, Payment};
-use crate::liquidity::positions;
 use crate::state::{Books, State, BOOKS, GENESIS, HELD, LAUNCHED, REGISTRY};
 use crate::valuation::assets::{self, External};
 use crate::valuation::circulating::Supply;
+use crate::valuation::positions;
 use crate::valuation::prices::Prices;
 use crate::valuation::supplies::Supplies;
 

@@ -1,15 +1,15 @@
 use cosmwasm_std::{Addr, Coin, Decimal, Deps, DepsMut, Env, Response, Uint128};
 use mars_control::{assert_not_paused, tokens, ControlError};
 use mars_types::treasury::{Level, MintReceipt, MintRequirement, Params, Switch};
-use mars_types::{events, token, Asset, AssetUnchecked, Bps, Price, Simulation};
+use mars_types::{events, token, Asset, AssetUnchecked, Bps, Simulation};
 
 use crate::control::epoch::Control;
+use crate::control::recovery;
 use crate::error::ContractError;
-use crate::exits::recovery;
-use crate::liquidity::positions::{self, PositionTotals};
 use crate::state::{Books, Config, Listing, State, BOOKS, HELD, REGISTRY};
 use crate::terms::{Order, Terms};
 use crate::valuation::assets::{self, held, External};
+use crate::valuation::positions::{self, PositionTotals};
 use crate::valuation::prices::Prices;
 
 /// The payment for a mint.
@@ -218,17 +218,17 @@ fn query_prices(
     Prices::query(deps, &config.oracle, assets, market.then_some(&config.xms))
 }
 
-/// The price credited for a deposit, in USD per whole token. This is normally the low price. Stablecoins are
-/// capped at $1 and rejected if off peg, and XMS uses its lowest TWAP.
+/// The price credited for a deposit, in USD per whole token. This is normally the low price. XMS uses its
+/// lowest TWAP. Stablecoins use the median, which one feeder cannot move, up to $1, and are rejected off peg.
 pub fn credited(prices: &Prices, params: &Params, listing: &Listing) -> Result<Decimal, ContractError> {
     match listing.level {
         Level::Xms => prices.market_of(&listing.asset).map(|market| market.mint),
         Level::Stable => {
-            let Price { band, median, .. } = prices.of(&listing.asset)?;
+            let median = prices.of(&listing.asset)?.median;
             if median < params.stable_gate {
                 return Err(ContractError::BelowStableGate { median, gate: params.stable_gate });
             }
-            Ok(band.low.min(Decimal::one()))
+            Ok(median.min(Decimal::one()))
         }
         Level::Gold | Level::LayerOne | Level::DeFi => prices.of(&listing.asset).map(|price| price.band.low),
     }

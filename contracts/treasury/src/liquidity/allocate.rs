@@ -10,14 +10,15 @@ use mars_types::treasury::{
 use mars_types::{events, token, Asset, Epoch, ListError, Simulation};
 
 use crate::control::epoch::Control;
+use crate::control::{queue, recovery};
 use crate::error::ContractError;
-use crate::exits::{queue, recovery, reserve};
+use crate::exits::reserve;
 use crate::liquidity::pool_price::at_oracle;
-use crate::liquidity::positions::{self, PositionTotals};
 use crate::liquidity::{provide, surplus};
 use crate::state::{Books, State, BOOKS, REGISTRY, REWARDED};
 use crate::terms::Terms;
 use crate::valuation::assets::{self, External};
+use crate::valuation::positions::{self, PositionTotals};
 use crate::valuation::prices::Prices;
 
 /// A validated allocation and the resulting state.

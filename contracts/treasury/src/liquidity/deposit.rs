@@ -4,14 +4,13 @@ use mars_types::events;
 use mars_types::treasury::PositionKind;
 use mars_types::InvalidInput;
 
-use crate::control::{spend, spend_limit};
+use crate::control::{recovery, spend, spend_limit};
 use crate::error::ContractError;
-use crate::exits::recovery;
-use crate::liquidity::{positions, provide};
+use crate::liquidity::provide;
 use crate::state::CONFIG;
 use crate::terms::Terms;
-use crate::valuation::assets;
 use crate::valuation::prices::Prices;
+use crate::valuation::{assets, positions};
 
 /// The owner moves idle assets into a yield position, up to its cap. They become unavailable to exits, so
 /// they count against the daily spending limit.

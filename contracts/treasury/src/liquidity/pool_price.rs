@@ -6,7 +6,7 @@ use mars_types::treasury::{Position, ALLOCATE_BPS};
 use mars_types::PriceBand;
 
 use crate::error::ContractError;
-use crate::liquidity::swap::{self, Pool};
+use crate::valuation::swap::{self, Pool};
 
 /// Queries the pool, failing if its price deviates from the oracle price either now or at the end of the
 /// previous block (R47).

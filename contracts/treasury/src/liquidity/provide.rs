@@ -6,7 +6,7 @@ use mars_types::treasury::Position;
 use mars_types::Asset;
 
 use crate::error::ContractError;
-use crate::liquidity::{positions, swap};
+use crate::valuation::{positions, swap};
 
 /// Loads a position, failing if it is exit-only.
 pub fn open_position(deps: Deps, pool: u32) -> Result<Position, ContractError> {

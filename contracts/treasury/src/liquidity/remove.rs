@@ -5,13 +5,12 @@ use mars_control::{assert_min_out, assert_nonzero, assert_owner, tokens};
 use mars_types::treasury::{Position, PositionKind, REMOVE_BPS};
 use mars_types::{events, Asset, InvalidInput, ListError, RefusalCode};
 
+use crate::control::recovery;
 use crate::error::ContractError;
-use crate::exits::recovery;
-use crate::liquidity::{positions, swap};
 use crate::state::{Config, BOOKS, CLOSING, CONFIG, HELD};
 use crate::terms::Terms;
-use crate::valuation::assets;
 use crate::valuation::prices::Prices;
+use crate::valuation::{assets, positions, swap};
 
 /// Withdraws liquidity (owner only) for at least 99% of its fair value (R50).
 pub fn remove(

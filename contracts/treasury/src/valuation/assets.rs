@@ -5,8 +5,8 @@ use mars_types::treasury::{Level, PerLevel, MAX_ASSETS, MAX_DECIMALS};
 use mars_types::{events, token, Asset, AssetUnchecked, Bps, InvalidInput, ListError, Refusal};
 
 use crate::error::ContractError;
-use crate::liquidity::positions::PositionTotals;
 use crate::state::{Books, Listing, State, CONFIG, HELD, REGISTRY};
+use crate::valuation::positions::PositionTotals;
 use crate::valuation::prices::{self, Prices};
 
 /// Registers an asset permanently. Class 5 is reserved for XMS, which must use it. USDM cannot be registered.

@@ -18,8 +18,8 @@ use mars_types::{checked_address, events, token, ListError};
 use serde::Serialize;
 
 use crate::error::ContractError;
-use crate::liquidity::positions::PositionTotals;
 use crate::state::{State, NON_CIRCULATING};
+use crate::valuation::positions::PositionTotals;
 
 /// Registered contract → its last report.
 const REPORTS: Map<&Addr, Report> = Map::new("reports");

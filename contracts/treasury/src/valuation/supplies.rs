@@ -5,9 +5,9 @@ use mars_types::token;
 use mars_types::treasury::Position;
 
 use crate::error::ContractError;
-use crate::liquidity::positions::{self, PositionTotals};
 use crate::state::State;
 use crate::valuation::circulating::Supply;
+use crate::valuation::positions::{self, PositionTotals};
 
 /// Token supplies and position totals, queried once per call to save gas.
 pub struct Supplies {

@@ -56,6 +56,7 @@ fn every_message_by_every_role() {
                     "deposit",
                     "remove",
                     "spend",
+                    "pay_fees",
                     "vote_chain",
                     "call_dao",
                     "declare_recovery",

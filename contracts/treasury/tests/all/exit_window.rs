@@ -1,21 +1,17 @@
-//! The exit window: at any time, USDM can be burned for its share of its backing, less a fee and within a
-//! daily budget.
+//! The exit window: at any time, USDM can be burned for its share of its backing, less a fee.
 
-use cosmwasm_std::testing::{mock_env, MockStorage};
 use cosmwasm_std::Uint128;
 use mars_testing::Actor::{Attacker, Guardian, Keeper, Minter, Owner, Stranger, Trader};
 use mars_testing::Token::{Btc, Usdc, Xms};
 use mars_testing::{decimal, hop, refused, Mars, Redeem, Token, USDM_USDC, XMS_USDC};
 use mars_treasury::exits::backing::Backing;
 use mars_treasury::exits::exit_window;
-use mars_treasury::liquidity::positions::PositionTotals;
+use mars_treasury::valuation::positions::PositionTotals;
 use mars_types::treasury::{AssetFloor, BasketReceipt, BasketTerms, ExecuteMsg, Params, SwitchUnchecked};
 use mars_types::{Asset, AssetAmount, Bps, RefusalCode};
 
 use super::positions::{set_exit_only, with_surplus};
 use super::{wide_classes, MILLION, ONE, THOUSAND};
-
-const HALF_A_DAY: u64 = 43_200;
 
 /// Independent of the defaults: an exit fee of 0.5%, gold with a mint fee of 0.1%, and no limit on mints.
 fn fresh() -> Mars {
@@ -53,7 +49,7 @@ fn paid(receipt: &BasketReceipt, asset: &Asset) -> u128 {
 }
 
 #[test]
-fn vectors_of_one_asset_and_its_budget() {
+fn vectors_of_one_asset() {
     let mut mars = usdc_only();
     let mut row = |supply: u128, held: u128, burned: u128, expected: Result<u128, (RefusalCode, u128)>| {
         assert_eq!((mars.usdm_supply(), mars.held(Usdc)), (supply, held));
@@ -64,18 +60,15 @@ fn vectors_of_one_asset_and_its_budget() {
             Err((code, limit)) => refused(result, code, burned, limit),
         }
     };
-    let (too_small, budget) = (RefusalCode::TooSmall, RefusalCode::ExitBudget);
+    let too_small = RefusalCode::TooSmall;
     row(800_000_000_000, 800_000_000_000, 1_000_000_000, Ok(995_000_000));
     row(799_000_000_000, 799_005_000_000, 333_333_333, Ok(331_666_666));
     row(798_666_666_667, 798_673_333_334, 1_001, Ok(995));
     row(798_666_665_666, 798_673_332_339, 1, Err((too_small, 0)));
     row(798_666_665_666, 798_673_332_339, 2, Ok(1));
-    row(798_666_665_664, 798_673_332_338, 500_000_000_000, Err((budget, 398_666_665_664)));
     row(798_666_665_664, 798_673_332_338, 398_666_665_664, Ok(396_673_332_335));
-    row(400_000_000_000, 402_000_000_003, 1_000_000, Err((budget, 0)));
-    mars.advance_fresh(HALF_A_DAY);
-    // Half of what was used is free again. The other half still counts towards the size of 300,000.
-    refused(mars.claim_basket(Minter, 300_000_000_000), budget, 300_000_000_000u128, 100_000_000_000u128);
+    // The rest of the supply leaves in the same block.
+    row(400_000_000_000, 402_000_000_003, 400_000_000_000, Ok(398_000_000_000));
     mars.assert_invariants();
 }
 
@@ -128,8 +121,8 @@ fn vectors_with_liquidity_in_pools() {
             totals: PositionTotals::default(),
             xms_price: None,
         };
-        let (storage, params) = (MockStorage::new(), Params { exit_fee: Some(Bps(50)), ..Params::default() });
-        let (share, _) = exit_window::share(&storage, &mock_env(), &params, &backing, burned.into()).unwrap();
+        let params = Params { exit_fee: Some(Bps(50)), ..Params::default() };
+        let share = exit_window::share(&params, &backing, burned.into()).unwrap();
         assert_eq!(share.of(held.into()).unwrap().u128(), usdc);
     }
 }
@@ -141,44 +134,33 @@ fn the_first_failing_check_is_reported() {
     let floor = AssetFloor { asset: mars.unchecked(Usdc), least: Uint128::MAX };
     let late = BasketTerms { min_out: vec![floor.clone()], deadline: now - 1, ..mars.any_basket() };
     let greedy = BasketTerms { deadline: now, ..late.clone() };
-    let too_much = Some(400 * THOUSAND + 1);
-    refused(mars.claim_basket_with(Minter, None, too_much, late), RefusalCode::DeadlinePassed, now, now - 1);
-    let result = mars.claim_basket_with(Minter, None, too_much, greedy.clone());
-    refused(result, RefusalCode::ExitBudget, 400 * THOUSAND + 1, 400 * THOUSAND);
+    let too_much = |terms| mars.simulate_basket(None, Some(800 * THOUSAND + 1), terms).result();
+    refused(too_much(late), RefusalCode::DeadlinePassed, now, now - 1);
+    refused(too_much(greedy.clone()), RefusalCode::ExitBudget, 800 * THOUSAND + 1, 800 * THOUSAND);
     refused(mars.claim_basket_with(Minter, None, Some(1), greedy), RefusalCode::MinOut, 0, Uint128::MAX);
     refused(mars.claim_basket(Minter, 1), RefusalCode::TooSmall, 1, "more");
     refused(mars.claim_basket(Minter, 0), RefusalCode::TooSmall, 0, "more");
 }
 
 #[test]
-fn fee_and_budget_can_be_queried() {
+fn the_fee_and_the_maximum_can_be_queried() {
     assert_eq!(Mars::deploy().exit_window().left.u128(), 0);
     let mut mars = usdc_only();
     let window = mars.exit_window();
-    assert_eq!((window.fee, window.left.u128()), (Bps(50), 400 * THOUSAND));
+    assert_eq!((window.fee, window.left.u128()), (Bps(50), 800 * THOUSAND));
     assert_eq!((window.budget.capacity, window.budget.level), (window.left, window.left));
     mars.claim_basket(Minter, 100 * THOUSAND).unwrap();
     let window = mars.exit_window();
-    assert_eq!((window.budget.capacity.u128(), window.left.u128()), (400 * THOUSAND, 300 * THOUSAND));
+    assert_eq!((window.budget.capacity.u128(), window.left.u128()), (700 * THOUSAND, 700 * THOUSAND));
     mars.tell_treasury(Owner, &ExecuteMsg::DeclareRecovery {}).unwrap();
     let window = mars.exit_window();
     assert_eq!((window.fee, window.left.u128()), (Bps(0), 700 * THOUSAND));
 }
 
 #[test]
-fn the_dao_can_set_fee_and_budget_but_nobody_can_close_it() {
+fn the_dao_can_set_the_fee_but_nobody_can_close_it() {
     let mut mars = usdc_only();
-    mars.update_params(|params| {
-        params.exit_fee = Some(Bps(200));
-        params.exit_budget = Some(Bps(4_500));
-    })
-    .unwrap();
-    refused(
-        mars.claim_basket(Minter, 360 * THOUSAND + 1),
-        RefusalCode::ExitBudget,
-        360 * THOUSAND + 1,
-        360 * THOUSAND,
-    );
+    mars.update_params(|params| params.exit_fee = Some(Bps(200))).unwrap();
     assert_eq!(paid(&mars.claim_basket(Minter, 1_000 * ONE).unwrap(), &mars.asset(Usdc)), 980 * ONE);
     let asset = SwitchUnchecked::Asset(mars.unchecked(Usdc));
     for switch in [
@@ -198,7 +180,7 @@ fn parameters_stored_by_0_1_0_use_the_defaults() {
     let text = cosmwasm_std::to_json_string(&Params::default()).unwrap();
     assert!(!text.contains("exit"), "{text}");
     let params: Params = cosmwasm_std::from_json(text).unwrap();
-    assert_eq!((params.exit_fee(), params.exit_budget()), (Bps(5), Bps(5_000)));
+    assert_eq!(params.exit_fee(), Bps(5));
 }
 
 #[test]
@@ -265,20 +247,6 @@ fn nobody_gains_by_being_first() {
         assert!(seen.windows(2).all(|pair| pair[1] + 1_200 >= pair[0]), "{price}: {seen:?}");
         mars.assert_invariants();
     }
-}
-
-#[test]
-fn the_fee_for_using_up_the_budget_goes_to_the_remaining_holders() {
-    let mut mars = usdc_only();
-    mars.give_usdm(Minter, Attacker, 500 * THOUSAND);
-    let left = mars.exit_window().left.u128();
-    mars.claim_basket(Attacker, left).unwrap();
-    let solvency = mars.solvency();
-    assert_eq!(solvency.surplus.u128(), left / 200);
-    // It refills for the others within the day.
-    assert_eq!(mars.claim_basket(Minter, ONE).unwrap_err().code, RefusalCode::ExitBudget);
-    mars.advance_fresh(3_600);
-    mars.claim_basket(Minter, 8 * THOUSAND).unwrap();
 }
 
 /// Pools with liquidity of the treasury on both sides.

@@ -4,7 +4,7 @@ use cosmwasm_std::Uint128;
 use cw_ownable::Action;
 use mars_testing::Actor::{Attacker, Guardian, Keeper, Minter, Owner, Stranger};
 use mars_testing::Token::{Busd, Usdc, Xms};
-use mars_testing::{hop, refused, Mars, Redeem, Token, USDM_USDC, XMS_USDC};
+use mars_testing::{hop, refused, Mars, Redeem, USDM_USDC, XMS_USDC};
 use mars_types::treasury::{
     AssetCap, Budget, ExecuteMsg, LowerLimits, Params, SolvencyResponse, SwitchUnchecked,
 };
@@ -40,7 +40,6 @@ fn it_cannot_move_funds_or_change_rules() {
         ExecuteMsg::EndRecovery {},
         ExecuteMsg::UpdateAsset { asset: mars.unchecked(Busd), cap: None, listed: Some(false) },
         ExecuteMsg::UpdateNonCirculating { add: vec![], remove: vec![] },
-        ExecuteMsg::Unpause { switch: SwitchUnchecked::Mint },
         ExecuteMsg::ConfirmPause { switch: SwitchUnchecked::Mint },
         ExecuteMsg::SetGuardian {
             guardian: Some(GuardianUnchecked { address: me(), sunset: mars.now() + 9_000 * DAY }),
@@ -86,49 +85,11 @@ fn its_worst_attack_does_not_affect_claims() {
     assert!(after.mint_limit.level <= epoch.mint_limit.level);
     assert!(after.epoch_budget.level <= epoch.epoch_budget.level);
     assert!(after.day_budget.level <= epoch.day_budget.level);
-    // Three days later redemptions work again, at half the budget, without the owner doing anything.
-    mars.advance_fresh(3 * DAY);
+    // Two weeks later redemptions work again, at half the budget, without the owner doing anything.
+    mars.advance_fresh(14 * DAY);
     mars.redeem(Minter, 2_500 * ONE).unwrap();
     refused(mars.redeem(Minter, 1_000), RefusalCode::EpochBudget, 1_000, 0);
     mars.assert_invariants();
-}
-
-#[test]
-fn it_can_stop_redemption_for_three_days_out_of_ten() {
-    let mut mars = running();
-    for token in Token::COLLATERAL {
-        mars.silence(token);
-    }
-    let mut stopped = 0;
-    for _ in 0..30 * 6 {
-        let _ = pause(&mut mars, SwitchUnchecked::Redeem);
-        if mars.redeem(Minter, ONE).is_err_and(|refusal| refusal.code == RefusalCode::Paused) {
-            stopped += 1;
-        }
-        mars.advance_fresh(4 * 3_600);
-    }
-    assert_eq!(stopped, 3 * 18);
-}
-
-#[test]
-fn pausing_the_price_of_xms_as_well_gains_no_further_day() {
-    let mut mars = running();
-    for token in Token::COLLATERAL {
-        mars.silence(token);
-    }
-    let price = oracle::ExecuteMsg::Pause { asset: mars.unchecked(Xms) };
-    let mut stopped = 0;
-    for _ in 0..30 * 6 {
-        // Never both at the same time, which would waste one.
-        if mars.redeem(Minter, ONE).is_ok() && pause(&mut mars, SwitchUnchecked::Redeem).is_err() {
-            let _ = mars.tell_oracle(Guardian, &price);
-        }
-        if mars.redeem(Minter, ONE).is_err() {
-            stopped += 1;
-        }
-        mars.advance_fresh(4 * 3_600);
-    }
-    assert_eq!(stopped, 3 * 18);
 }
 
 #[test]
@@ -201,6 +162,7 @@ fn pausing_a_price_cannot_start_recovery() {
         assert_eq!(mars.recovery().running, None);
         mars.advance_fresh(900);
     }
+    mars.advance_fresh(11 * DAY);
     mars.settle(Keeper, 1).unwrap();
     mars.redeem(Minter, ONE).unwrap();
     mars.assert_invariants();

@@ -175,3 +175,14 @@ fn a_mint_reduces_the_room_by_its_amount() {
     assert_eq!(receipt.room.u128(), before - 400 * THOUSAND);
     assert_eq!(mars.solvency().room.u128(), before - 400 * THOUSAND);
 }
+
+#[test]
+fn one_feeder_cannot_lower_the_credit_for_a_stablecoin() {
+    let mut mars = Mars::deploy();
+    for (reports, usdm) in
+        [(["0.98", "1", "1"], 1_000), (["0.98", "0.997", "1"], 997), (["0.99", "1.01", "1.02"], 1_000)]
+    {
+        mars.set_band(Usdc, reports);
+        assert_eq!(mars.mint(Minter, Usdc, 1_000 * ONE).unwrap().usdm.u128(), usdm * ONE);
+    }
+}

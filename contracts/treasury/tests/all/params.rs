@@ -1,11 +1,10 @@
 //! The bounds of every parameter.
 
 use cosmwasm_std::{Decimal, Uint128};
-use mars_testing::Actor::{Guardian, Keeper, Minter, Owner};
+use mars_testing::Actor::{Keeper, Minter, Owner};
 use mars_testing::Token::Usdc;
 use mars_testing::{refused, Mars};
-use mars_treasury::state::PARAMS;
-use mars_types::treasury::{ExecuteMsg, LowerLimits, Params, EXIT_BUDGET, EXIT_FEE, MIN_EXIT_BUDGET};
+use mars_types::treasury::{ExecuteMsg, Params, EXIT_FEE};
 use mars_types::{Bps, Refusal, RefusalCode};
 
 use super::{MILLION, THOUSAND};
@@ -17,7 +16,7 @@ fn set(mars: &mut Mars, params: Params) -> Result<cw_multi_test::AppResponse, Re
 /// A field in basis points, with its minimum and maximum.
 type Field = (&'static str, fn(&mut Params) -> &mut Bps, u16, u16);
 
-const FIELDS: [Field; 21] = [
+const FIELDS: [Field; 20] = [
     ("mint_fee", |p| &mut p.mint_fee.stable, 0, 100),
     ("mint_fee", |p| &mut p.mint_fee.gold, 0, 100),
     ("mint_fee", |p| &mut p.mint_fee.layer_one, 0, 100),
@@ -38,7 +37,6 @@ const FIELDS: [Field; 21] = [
     ("day_budget.of_depth", |p| &mut p.day_budget.of_depth, 1_250, 10_000),
     ("spend_limit", |p| &mut p.spend_limit, 0, 2_500),
     ("exit_fee", |p| p.exit_fee.get_or_insert(EXIT_FEE), 1, 200),
-    ("exit_budget", |p| p.exit_budget.get_or_insert(EXIT_BUDGET), MIN_EXIT_BUDGET.0, 10_000),
 ];
 
 #[test]
@@ -65,23 +63,13 @@ fn every_ratio_has_a_minimum_and_maximum() {
     }
 }
 
-/// Before 0.4.0, the minimum was 10%.
 #[test]
-fn a_lower_exit_budget_from_an_older_version_still_works_and_can_be_raised() {
+fn an_exit_budget_is_accepted_and_ignored() {
     let mut mars = Mars::deploy();
     mars.mint(Minter, Usdc, 10 * THOUSAND).unwrap();
-    let params = Params { exit_budget: Some(Bps(1_000)), ..Params::default() };
-    let treasury = mars.treasury.clone();
-    PARAMS.save(&mut *mars.app.contract_storage_mut(&treasury), &params).unwrap();
-    mars.claim_basket(Minter, THOUSAND).unwrap();
-    refused(mars.claim_basket(Minter, 1), RefusalCode::ExitBudget, 1, 0);
-    // The guardian can still lower other limits.
-    let limits = LowerLimits { spend_limit: Some(Bps(0)), ..LowerLimits::default() };
-    mars.tell_treasury(Guardian, &ExecuteMsg::LowerLimits { limits }).unwrap();
-    assert_eq!(mars.config().params.exit_budget, Some(Bps(1_000)));
-    mars.update_params(|params| params.redemption_fee = Bps(20)).unwrap_err();
-    mars.update_params(|params| params.exit_budget = Some(MIN_EXIT_BUDGET)).unwrap();
-    assert_eq!(mars.exit_window().left.u128(), 3_500_000_000);
+    mars.update_params(|params| params.exit_budget = Some(Bps(1_000))).unwrap();
+    assert_eq!(mars.config().params.exit_budget, Some(Bps::ONE));
+    mars.claim_basket(Minter, 10 * THOUSAND).unwrap();
 }
 
 #[test]
@@ -193,7 +181,7 @@ fn the_defaults_are_those_of_the_protocol() {
     let params = Params::default();
     params.check().unwrap();
     let config = Mars::deploy().config().params;
-    assert_eq!((config.exit_fee, config.exit_budget), (Some(Bps(5)), Some(Bps(5_000))));
+    assert_eq!((config.exit_fee, config.exit_budget), (Some(Bps(5)), Some(Bps::ONE)));
     assert_eq!(config, params.clone().complete());
     assert_eq!(params.support_ratio, Bps(25_000));
     assert_eq!(params.depth_multiple, 10);
@@ -210,5 +198,5 @@ fn the_defaults_are_those_of_the_protocol() {
     assert_eq!(params.bootstrap_floor.u128(), 100 * THOUSAND);
     assert_eq!(params.stable_gate, Decimal::permille(995));
     assert_eq!(params.redemption_fee, Bps(30));
-    assert_eq!((params.exit_fee(), params.exit_budget()), (Bps(5), Bps(5_000)));
+    assert_eq!(params.exit_fee(), Bps(5));
 }

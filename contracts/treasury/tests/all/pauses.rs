@@ -4,7 +4,7 @@ use mars_testing::Actor::{Guardian, Keeper, Minter, Owner, Trader};
 use mars_testing::Token::{Busd, Gold, Usdc};
 use mars_testing::{attribute, event, refused, Mars};
 use mars_types::treasury::{ExecuteMsg, SwitchUnchecked};
-use mars_types::{Refusal, RefusalCode};
+use mars_types::{Pause, Refusal, RefusalCode};
 
 use super::{ONE, THOUSAND};
 
@@ -120,38 +120,6 @@ fn a_guardians_pause_of_minting_ends_after_14_days() {
 }
 
 #[test]
-fn a_guardians_pause_of_redemption_ends_after_72_hours_and_cannot_be_repeated_for_7_days() {
-    let mut mars = running();
-    let redeem = SwitchUnchecked::Redeem;
-    let until = mars.now() + 72 * HOUR;
-    by(&mut mars, Guardian, pause, &redeem).unwrap();
-    refused(mars.redeem(Minter, ONE), RefusalCode::Paused, "redeem", until);
-    mars.advance_fresh(72 * HOUR - 1);
-    refused(mars.redeem(Minter, ONE), RefusalCode::Paused, "redeem", until);
-    mars.advance_fresh(1);
-    mars.redeem(Minter, ONE).unwrap();
-    let rests_until = until + 7 * DAY;
-    refused(by(&mut mars, Guardian, pause, &redeem), RefusalCode::PauseResting, mars.now(), rests_until);
-    mars.advance_fresh(7 * DAY - 1);
-    refused(by(&mut mars, Guardian, pause, &redeem), RefusalCode::PauseResting, rests_until - 1, rests_until);
-    mars.advance_fresh(1);
-    by(&mut mars, Guardian, pause, &redeem).unwrap();
-}
-
-#[test]
-fn lifting_a_pause_of_redemption_early_does_not_allow_the_next_one_sooner() {
-    let mut mars = running();
-    let redeem = SwitchUnchecked::Redeem;
-    let rests_until = mars.now() + 72 * HOUR + 7 * DAY;
-    by(&mut mars, Guardian, pause, &redeem).unwrap();
-    by(&mut mars, Owner, unpause, &redeem).unwrap();
-    refused(by(&mut mars, Guardian, pause, &redeem), RefusalCode::PauseResting, mars.now(), rests_until);
-    mars.redeem(Minter, ONE).unwrap();
-    mars.advance_fresh(72 * HOUR + 7 * DAY);
-    by(&mut mars, Guardian, pause, &redeem).unwrap();
-}
-
-#[test]
 fn the_guardian_can_pause_minting_again_after_a_false_alarm() {
     let mut mars = running();
     for switch in [SwitchUnchecked::Mint, busd(&mars)] {
@@ -165,25 +133,46 @@ fn the_guardian_can_pause_minting_again_after_a_false_alarm() {
 }
 
 #[test]
-fn the_guardian_can_neither_shorten_nor_extend_a_pause() {
-    let mut mars = running();
-    by(&mut mars, Guardian, pause, &SwitchUnchecked::Mint).unwrap();
-    let until = mars.now() + 14 * DAY;
+fn a_renewal_keeps_the_start_of_the_pause() {
+    let (mut mars, mint) = (running(), SwitchUnchecked::Mint);
+    let since = mars.now();
+    by(&mut mars, Guardian, pause, &mint).unwrap();
     mars.advance(DAY);
-    refused(
-        by(&mut mars, Guardian, pause, &SwitchUnchecked::Mint),
-        RefusalCode::AlreadyPaused,
-        "mint",
-        until,
-    );
-    // Nor can it replace the owner's pause with one that ends.
-    by(&mut mars, Owner, pause, &SwitchUnchecked::Redeem).unwrap();
-    refused(
-        by(&mut mars, Guardian, pause, &SwitchUnchecked::Redeem),
-        RefusalCode::AlreadyPaused,
-        "redeem",
-        "owner",
-    );
+    by(&mut mars, Guardian, pause, &mint).unwrap();
+    assert_eq!(mars.pauses().pauses[0].state.pause, Some(Pause { since, until: Some(since + 15 * DAY) }));
+}
+
+#[test]
+fn the_guardian_ends_a_pause_with_an_hours_notice() {
+    let (mut mars, mint) = (running(), SwitchUnchecked::Mint);
+    let until = mars.now() + HOUR;
+    by(&mut mars, Guardian, pause, &mint).unwrap();
+    // A second `unpause` does not move the end.
+    for wait in [HOUR - 1, 1] {
+        let response = by(&mut mars, Guardian, unpause, &mint).unwrap();
+        assert_eq!(attribute(event(&response, "mars_pause"), "until"), until.to_string());
+        refused(mars.mint(Minter, Usdc, ONE), RefusalCode::Paused, "mint", until);
+        mars.advance_fresh(wait);
+    }
+    mars.mint(Minter, Usdc, ONE).unwrap();
+}
+
+#[test]
+fn the_guardian_cannot_change_a_pause_without_an_end() {
+    let (mut mars, redeem) = (running(), SwitchUnchecked::Redeem);
+    by(&mut mars, Owner, pause, &redeem).unwrap();
+    refused(by(&mut mars, Guardian, pause, &redeem), RefusalCode::AlreadyPaused, "redeem", "owner");
+    refused(by(&mut mars, Guardian, unpause, &redeem), RefusalCode::Unauthorized, Guardian.addr(), "owner");
+}
+
+#[test]
+fn after_its_sunset_the_guardian_can_neither_renew_nor_end_a_pause() {
+    let (mut mars, mint) = (Mars::builder().guardian_for(DAY).build(), SwitchUnchecked::Mint);
+    by(&mut mars, Guardian, pause, &mint).unwrap();
+    mars.advance(DAY);
+    for act in [pause, unpause] {
+        assert_eq!(by(&mut mars, Guardian, act, &mint).unwrap_err().code, RefusalCode::Unauthorized);
+    }
 }
 
 #[test]

@@ -423,3 +423,22 @@ fn nothing_can_be_spent_below_a_control_ratio_of_two() {
     mars.tell_treasury(Owner, &ExecuteMsg::DeclareRecovery {}).unwrap();
     assert_eq!(mars.tell_treasury(Owner, &spend(ONE, &to)).unwrap_err().code, RefusalCode::Recovery);
 }
+
+#[test]
+fn buying_or_selling_usdm_in_the_treasurys_pool_moves_coverage_only_by_the_swap_fee() {
+    let mut mars = with_pools();
+    for _ in 0..8 {
+        mars.allocate(Keeper, USDM_USDC, 3_700 * ONE).unwrap();
+        mars.next_epoch();
+    }
+    let (before, calm) = (mars.solvency(), mars.snapshot());
+    let (usdc, usdm) = (mars.asset(Usdc), usdm(&mars));
+    for (offer, ask) in [(&usdc, &usdm), (&usdm, &usdc)] {
+        mars.restore(&calm);
+        mars.swap(Minter, offer, 300 * THOUSAND, &[hop(USDM_USDC, ask)]).unwrap();
+        mars.advance_fresh(5);
+        let after = mars.solvency();
+        assert!(after.user_owned.abs_diff(before.user_owned).u128() > 15 * THOUSAND);
+        assert_eq!(after.coverage, Some(Uint128::new(10_000)), "{offer}");
+    }
+}

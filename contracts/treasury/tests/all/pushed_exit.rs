@@ -14,7 +14,7 @@ use super::{MILLION, ONE, THOUSAND};
 fn push(mars: &mut Mars) {
     let (xms, usdc) = (mars.asset(Xms), mars.asset(Usdc));
     mars.swap(Attacker, &xms, 16 * MILLION, &[hop(XMS_USDC, &usdc)]).unwrap();
-    // The averages follow by a tenth per block with a trade.
+    // The averages follow by a tenth every five seconds.
     for _ in 0..28 {
         mars.advance_fresh(5);
         mars.swap(Attacker, &xms, ONE, &[hop(XMS_USDC, &usdc)]).unwrap();

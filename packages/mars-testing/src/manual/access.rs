@@ -17,8 +17,9 @@ use crate::contract::Contract;
 type Rights<'a> = (&'a [Role], &'a [&'a str]);
 
 /// Messages of every contract owned by the DAO, from mars-control.
-const OWNED: [Rights; 3] = [
-    (&[Role::Owner], &["confirm_pause", "unpause", "set_guardian", "update_ownership: transfer_ownership"]),
+const OWNED: [Rights; 4] = [
+    (&[Role::Owner, Role::Guardian], &["unpause"]),
+    (&[Role::Owner], &["confirm_pause", "set_guardian", "update_ownership: transfer_ownership"]),
     (&[Role::PendingOwner], &["update_ownership: accept_ownership"]),
     (&[], &["update_ownership: renounce_ownership"]),
 ];

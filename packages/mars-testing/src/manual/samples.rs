@@ -316,6 +316,7 @@ fn treasury(mars: &Mars) -> Vec<Sample> {
         .push("unregister_position", vec![registered, unregistered])
         .add(&Msg::Deposit { pool: USDC_BUSD, amounts: vec![one; 2], min_lp: min_out, deadline })
         .add(&Msg::Remove { pool: USDC_BUSD, lp: Uint128::new(1_000), deadline })
+        .add(&Msg::PayFees { asset: usdc.clone(), recipient: mars.collector.to_string() })
         .add(&Msg::Spend { asset: usdc, amount: one, recipient: to })
         .add(&Msg::VoteChain { proposal: 1, option: ChainVote::Yes })
         .add(&Msg::CallDao { contract: other_dao, msg: br#"{"vote":{"proposal":1}}"#.into() })

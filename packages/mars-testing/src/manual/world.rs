@@ -206,7 +206,9 @@ pub fn prepared() -> Mars {
     let mut mars = Mars::deploy();
     let proposer = proposer(&mars);
     // The budget of the epoch pays 1 USDM, and the rest is queued.
-    mars.mint(Keeper, Token::Usdc, 100 * ONE).unwrap();
+    // The exit leaves a fee to pay out.
+    mars.mint(Keeper, Token::Usdc, 10_100 * ONE).unwrap();
+    mars.claim_basket(Keeper, 10_000 * ONE).unwrap();
     mars.redeem_with(Keeper, Redeem::of(21 * ONE).or_queue()).unwrap();
     pools_and_positions(&mut mars);
 

@@ -28,7 +28,7 @@ pub enum QueryMsg {
     Prices { assets: Vec<AssetUnchecked>, market: Option<AssetUnchecked> },
     /// Diagnostics for one price: its band and age (even if unusable), its sources, and which actions can use
     /// it. A price that is valid for both minting and liquidation is shown as reported, before the speed
-    /// limit applies.
+    /// limit applies. A paused feeder price is shown as frozen.
     #[returns(InspectResponse)]
     Inspect { asset: AssetUnchecked },
     /// A token's market data, as used for the supply cap and redemptions.
@@ -43,8 +43,7 @@ pub enum QueryMsg {
     /// Checks the invariants of the stored sources and reports.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
-    /// The prices and pools that can block redemptions when paused, and the pause cooldown that they share
-    /// with the treasury's `redeem` and `settle` switches.
+    /// The prices and pools that block redemptions when paused.
     #[returns(RedemptionPausesResponse)]
     RedemptionPauses {},
 }
@@ -61,6 +60,19 @@ pub struct PriceResponse {
     pub asset: Asset,
     pub price: Option<Price>,
     pub refusal: Option<Refusal>,
+    /// Set while the speed limit changes the median.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub held: Option<Held>,
+}
+
+/// The direction in which the speed limit keeps a median from the reports.
+#[cw_serde]
+#[derive(Copy, Eq)]
+pub enum Held {
+    /// The reports fell too fast, so the price is above them.
+    Up,
+    /// The reports rose too fast, so the price is below them.
+    Down,
 }
 
 /// The intended use of a price, which determines the checks that it must pass.
@@ -110,6 +122,19 @@ pub struct InspectResponse {
     pub price: Option<Price>,
     pub path: Vec<Leg>,
     pub verdicts: Vec<Verdict>,
+    /// The price after the speed limit, if that differs from `price`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub limited: Option<Price>,
+    /// Set while the speed limit changes the median.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub held: Option<Held>,
+}
+
+impl InspectResponse {
+    /// The price for liquidations and foreclosures. Before 0.17.0, these used the reports.
+    pub fn limited_price(&self) -> Option<Price> {
+        self.limited.or(self.price)
+    }
 }
 
 #[cw_serde]
@@ -220,7 +245,6 @@ pub struct RedemptionPausesResponse {
     pub assets: Vec<Asset>,
     /// Pools that price XMS or an asset that the XMS price depends on.
     pub pools: Vec<SwapPool>,
-    /// End of the shared pause cooldown, in Unix seconds. The cooldown covers the 7 days after a guardian's
-    /// pause expires, and the guardian cannot pause again during it.
+    /// Always 0. Before 0.17.0, the end of the cooldown that these switches shared, in Unix seconds.
     pub rests_until: u64,
 }

@@ -38,9 +38,9 @@ pub type SourceUnchecked = SourceBase<String>;
 pub struct FeederRules {
     /// Maximum age of a report, in seconds: 30 to 600.
     pub max_age: u64,
-    /// Maximum deviation from the last accepted median: 10 to 1,000 bp.
+    /// Maximum deviation from the median of all unexpired reports: 10 to 1,000 bp.
     pub deviation: Bps,
-    /// How long new reports are checked against the last accepted median, in seconds: 60 to 3,600.
+    /// Ignored. Before 0.17.0, the seconds for which reports were compared with the previous median.
     pub memory: u64,
     /// Minimum number of fresh reports: from 3 to the number of feeders.
     pub min_fresh: u8,
@@ -172,7 +172,6 @@ impl FeederRules {
     fn check(&self, feeders: usize) -> Result<(), InvalidInput> {
         InvalidInput::unless_within("max_age", self.max_age, 30, 600)?;
         InvalidInput::unless_within("deviation", self.deviation, Bps(10), Bps(1_000))?;
-        InvalidInput::unless_within("memory", self.memory, 60, 3_600)?;
         InvalidInput::unless_within("feeders", feeders, usize::from(MIN_FRESH), MAX_FEEDERS)?;
         InvalidInput::unless_within("min_fresh", usize::from(self.min_fresh), usize::from(MIN_FRESH), feeders)
     }

@@ -117,10 +117,9 @@ pub struct ConfigResponse {
 pub struct ExitWindowResponse {
     /// Current exit fee, in bp. It is 0 once claims open in recovery.
     pub fee: Bps,
-    /// Maximum amount that can exit now, in uusdm: the remaining daily budget, capped at the USDM that the
-    /// assets must back.
+    /// Maximum amount that can exit now, in uusdm: all user-owned USDM, unless backing is in pools.
     pub left: Uint128,
-    /// Current state of the daily exit budget, in uusdm. It does not apply once claims open in recovery.
+    /// All user-owned USDM, in uusdm. Before 0.17.0, the state of the daily exit budget.
     pub budget: TokenBucket,
 }
 
@@ -137,7 +136,7 @@ pub struct PositionsResponse {
     pub positions: Vec<PositionEntry>,
     /// Treasury-owned USDM excluded from the supply cap, in uusdm, as of the last epoch close.
     pub treasury_owned_cap: Uint128,
-    /// Current treasury-owned USDM, in uusdm. Used for coverage, the exit budget and exit payouts.
+    /// Current treasury-owned USDM, in uusdm. Used for exit payouts in recovery.
     pub treasury_owned_now: Uint128,
 }
 
@@ -244,7 +243,7 @@ pub struct SolvencyResponse {
     pub user_owned: Uint128,
     /// Treasury-owned USDM excluded from the supply cap, in uusdm, as of the last epoch close.
     pub treasury_owned_cap: Uint128,
-    /// Current treasury-owned USDM, in uusdm. Used for coverage, the exit budget and exit payouts.
+    /// Current treasury-owned USDM, in uusdm. Used for exit payouts in recovery.
     pub treasury_owned_now: Uint128,
     /// Value of external assets, at their low prices, in excess of the USDM that they must back, in µUSD. 0
     /// if there is a shortfall.
@@ -252,8 +251,8 @@ pub struct SolvencyResponse {
     /// Remaining daily spending limit, in µUSD. Refills over 24 hours.
     pub spend_left: Uint128,
     /// Coverage ratio, in bp, rounded down: external assets at their low prices ÷ the USDM that they must
-    /// back; none if that is 0. The denominator is the supply minus the treasury's pooled USDM, taken at the
-    /// lower of its fair and actual amounts, so USDM that users sold to a pool must still be backed.
+    /// back; none if that is 0. The denominator is the supply minus the treasury's pooled USDM, taken at its
+    /// fair amount like the pooled assets, so trades in a pool do not move it.
     pub coverage: Option<Uint128>,
     /// Control ratio, in bp, rounded down: the circulating XMS market cap ÷ external assets at their high
     /// prices. None if XMS has no price or there are no assets.
@@ -275,6 +274,23 @@ pub struct SolvencyResponse {
     pub queue: Uint128,
     pub recovery: Option<Recovery>,
     pub clocks: Clocks,
+    /// Not returned before 0.17.0.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub fee_income: Option<FeeIncome>,
+}
+
+/// The fees that the treasury has earned and paid out.
+#[cw_serde]
+#[derive(Copy)]
+pub struct FeeIncome {
+    /// Cumulative mint fees, in µUSD.
+    pub mint: Uint128,
+    /// Cumulative exit fees, in µUSD. Exits before 0.17.0 are not included.
+    pub exit: Uint128,
+    /// Cumulative fees paid out with `PayFees`, in µUSD.
+    pub paid: Uint128,
+    /// Unpaid fees that the surplus covers, in µUSD.
+    pub payable: Uint128,
 }
 
 #[cw_serde]

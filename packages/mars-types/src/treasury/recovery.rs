@@ -24,8 +24,8 @@ pub struct Clocks {
     pub depeg: Option<Clock>,
     /// Timer that runs while redemptions are queued and the XMS price is unavailable.
     pub no_price: Option<Clock>,
-    /// Timer for ending recovery. Runs while the reserve covers queued redemptions and 10% of user-owned
-    /// USDM, and USDM trades at $0.99 or above.
+    /// Timer for ending recovery. Runs while the reserve covers the greater of queued redemptions and 10% of
+    /// user-owned USDM, and USDM trades at $0.99 or above.
     pub healed: Option<Clock>,
 }
 
@@ -62,7 +62,7 @@ pub struct Recovery {
 pub struct RecoveryResponse {
     pub running: Option<Recovery>,
     pub clocks: Clocks,
-    /// Whether recovery claims are open, in which case `ClaimBasket` has no fee or budget.
+    /// Whether recovery claims are open, in which case `ClaimBasket` has no fee.
     pub claims_open: bool,
     /// Time at which the last recovery ended, in Unix seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -195,10 +195,10 @@ impl World {
         let mars = &mut self.mars;
         let (owns, solvency, epoch, promise) = (owned(mars), mars.solvency(), mars.epoch(), promised(mars));
         let assets = mars.assets();
-        use RefusalCode::{AlreadyPaused, InvalidInput, LimitRaise, PauseResting, Unauthorized};
+        use RefusalCode::{AlreadyPaused, InvalidInput, LimitRaise, Unauthorized};
         assert_code(
             mars.tell_treasury(Guardian, &msg),
-            &[AlreadyPaused, InvalidInput, LimitRaise, PauseResting, Unauthorized],
+            &[AlreadyPaused, InvalidInput, LimitRaise, Unauthorized],
         );
         assert_eq!(owned(mars), owns);
         let after = mars.solvency();

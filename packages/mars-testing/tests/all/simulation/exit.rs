@@ -2,26 +2,29 @@
 //! random scenarios.
 
 use cosmwasm_std::{Uint128, Uint256};
+use mars_math::{PRICE_ONE, value_ceil};
 use mars_testing::Actor::{Keeper, Minter, Trader};
 use mars_testing::Token::{Btc, Usdc, Xms};
 use mars_testing::{XMS_USDC, hop, message};
 use mars_types::treasury::{AssetEntry, BasketReceipt, Level, PositionKind};
 use mars_types::{Asset, AssetUnchecked};
 
-use super::world::{DAY, MILLION, ONE, Outcome, THOUSAND, World};
+use super::world::{MILLION, ONE, Outcome, THOUSAND, World};
 
 /// Long enough for a trade to fill the 30-minute averages that value the treasury's liquidity.
 const SETTLED: u64 = 3_600;
 
-/// After a day without exits, the share `exit_budget` of user-owned USDM can exit at once.
-pub fn assert_budget_is_full(world: &World) {
+/// All user-owned USDM can exit at once, except as much as the treasury's positions back.
+pub fn assert_all_can_exit(world: &World) {
     let mars = &world.mars;
-    let budget = mars.config().params.exit_budget();
-    let share = mars.solvency().user_owned.multiply_ratio(budget.0, 10_000u16);
-    let left = mars.exit_window().left;
-    assert!(left >= share, "after a quiet day only {left} of {share} uusdm can exit");
-    let exit = mars.simulate_basket(None, Some(share.u128()), mars.any_basket());
-    assert!(exit.receipt.is_some() || share.u128() < ONE, "{exit:?}");
+    let positions = mars.positions().positions;
+    let sides = positions.iter().flat_map(|entry| entry.fair.iter().zip(&entry.position.decimals));
+    let at_par = |(fair, decimals): (&Uint128, &u8)| value_ceil(fair.u128(), PRICE_ONE, *decimals).unwrap();
+    let due = mars.solvency().user_owned.u128().saturating_sub(sides.map(at_par).sum());
+    let left = mars.exit_window().left.u128();
+    assert!(left >= due, "only {left} of {due} uusdm can exit");
+    let exit = mars.simulate_basket(None, Some(left), mars.any_basket());
+    assert!(exit.receipt.is_some() || left < ONE, "{exit:?}");
 }
 
 /// An exit pays the same fraction of every external asset, rounded down, except those that its sender skips.
@@ -78,12 +81,11 @@ fn surplus_after_an_hour(world: &mut World) -> i128 {
 }
 
 #[test]
-fn the_documented_share_can_exit_after_a_quiet_day() {
+fn all_usdm_can_exit_right_after_another_exit() {
     let mut world = World::new();
     world.mars.claim_basket(Trader, ONE).unwrap();
     world.mars.mint(Minter, Usdc, 10 * THOUSAND).unwrap();
-    world.mars.advance(DAY);
-    assert_budget_is_full(&world);
+    assert_all_can_exit(&world);
 }
 
 #[test]

@@ -109,7 +109,7 @@ pub fn check(world: &World, action: &str, before: &State) {
     step.proposals(mars);
     step.cover();
     if world.seen.time - before.time >= DAY {
-        exit::assert_budget_is_full(world);
+        exit::assert_all_can_exit(world);
     }
     if world.guardian_acted {
         step.guardian();
@@ -260,6 +260,7 @@ impl Step<'_> {
             "treasury/allocate",
             "treasury/deposit",
             "treasury/spend",
+            "treasury/pay_fees",
             "delegator/stake",
         ];
         for (before, after) in self.before.assets.iter().zip(&self.after.assets) {

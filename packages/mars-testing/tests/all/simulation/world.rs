@@ -199,7 +199,7 @@ impl World {
         }
         let end = self.mars.snapshot();
         self.mars.advance(DAY);
-        exit::assert_budget_is_full(self);
+        exit::assert_all_can_exit(self);
         self.mars.restore(&end);
         self.withdraw_everything();
     }

@@ -66,7 +66,7 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
         "update_ownership" => update_ownership(world, &airdrop, dice),
         _ => {
             let call = dao_message(world, name, dice);
-            let stops = name == "pause";
+            let stops = matches!(name, "pause" | "unpause");
             let guardian: Vec<Addr> = world.guardian_of(&airdrop).into_iter().filter(|_| stops).collect();
             world.rule(&airdrop, &guardian, call, dice)
         }

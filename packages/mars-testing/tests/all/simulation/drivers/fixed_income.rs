@@ -144,7 +144,7 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
         }
         _ => {
             let call = dao_message(world, name, dice);
-            let may = ["pause", "lower_cap"].contains(&name);
+            let may = ["pause", "unpause", "lower_cap"].contains(&name);
             let guardian: Vec<Addr> = world.guardian_of(&contract).into_iter().filter(|_| may).collect();
             world.rule(&contract, &guardian, call, dice)
         }

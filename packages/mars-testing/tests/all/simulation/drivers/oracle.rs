@@ -31,7 +31,7 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
     let oracle = world.mars.oracle.clone();
     match name {
         "feed" => feed(world, dice),
-        "pause" => {
+        "pause" | "unpause" => {
             let call = dao_message(world, name, dice);
             let guardian: Vec<_> = world.guardian_of(&oracle).into_iter().collect();
             world.rule(&oracle, &guardian, call, dice)

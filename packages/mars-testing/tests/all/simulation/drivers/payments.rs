@@ -87,7 +87,7 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
         "update_ownership" => update_ownership(world, &contract, dice),
         _ => {
             let call = dao_message(world, name, dice);
-            let stops = name == "pause";
+            let stops = matches!(name, "pause" | "unpause");
             let guardian: Vec<Addr> = world.guardian_of(&contract).into_iter().filter(|_| stops).collect();
             world.rule(&contract, &guardian, call, dice)
         }

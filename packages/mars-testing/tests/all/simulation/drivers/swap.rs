@@ -140,7 +140,7 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
         _ => {
             let call = dao_message(world, name, dice);
             let mut also: Vec<Addr> = vec![];
-            if name == "pause" {
+            if matches!(name, "pause" | "unpause") {
                 let config: mars_types::swap::ConfigResponse = world.mars.ask_swap(&QueryMsg::Config {});
                 also.extend(config.pauser.into_iter().chain(world.guardian_of(&swap)));
             }

@@ -45,6 +45,7 @@ pub const DRIVER: Driver = Driver {
         ("treasury/deposit", 3),
         ("treasury/remove", 2),
         ("treasury/spend", 5),
+        ("treasury/pay_fees", 5),
         ("treasury/vote_chain", 1),
         ("treasury/call_dao", 1),
         ("treasury/declare_recovery", 2),
@@ -71,6 +72,7 @@ pub const DRIVER: Driver = Driver {
         "deposit",
         "remove",
         "spend",
+        "pay_fees",
         "vote_chain",
         "call_dao",
         "update_params",
@@ -197,7 +199,7 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
         "update_ownership" => update_ownership(world, &treasury, dice),
         _ => {
             let call = dao_message(world, name, dice);
-            let stops = matches!(name, "pause" | "lower_limits");
+            let stops = matches!(name, "pause" | "unpause" | "lower_limits");
             let guardian: Vec<Addr> = world.guardian_of(&treasury).into_iter().filter(|_| stops).collect();
             world.rule(&treasury, &guardian, call, dice)
         }
@@ -303,7 +305,7 @@ fn terms(world: &World, dice: &mut Dice) -> BasketTerms {
     terms
 }
 
-/// The exit window never closes. Claims are rejected only because of their terms, the budget, or
+/// The exit window never closes. Claims are rejected only because of their terms, pooled backing, or
 /// because they would pay nothing.
 fn basket(world: &mut World, who: Addr, id: Option<u64>, usdm: Option<u128>, terms: BasketTerms) -> Outcome {
     let left = world.mars.exit_window().left.u128();
@@ -441,6 +443,10 @@ fn dao_message(world: &World, name: &str, dice: &mut Dice) -> Option<CosmosMsg> 
             let entry = dice.pick(held)?;
             let amount = dice.part(entry.held.u128() / 20).into();
             ExecuteMsg::Spend { asset: entry.asset.clone().into(), amount, recipient: person(dice) }
+        }
+        "pay_fees" => {
+            let asset = dice.pick(held)?.asset.clone().into();
+            ExecuteMsg::PayFees { asset, recipient: world.mars.collector.to_string() }
         }
         "vote_chain" => {
             let options = [ChainVote::Yes, ChainVote::No, ChainVote::Abstain, ChainVote::NoWithVeto];

@@ -11,8 +11,8 @@ use mars_types::treasury::{
 use mars_types::{events, token, Bps};
 
 use crate::error::ContractError;
-use crate::liquidity::positions;
 use crate::state::CLOSING;
+use crate::valuation::positions;
 
 /// The active recovery; unset if there is none.
 const RECOVERY: Item<Recovery> = Item::new(RECOVERY_KEY);
@@ -37,7 +37,7 @@ pub fn assert_not_running(storage: &dyn Storage) -> Result<(), ContractError> {
     running(storage)?.map_or(Ok(()), |recovery| Err(ContractError::Recovery { since: recovery.since }))
 }
 
-/// Whether exits are exempt from the fee and budget. This applies during recovery, once all backing has been
+/// Whether exits are exempt from the fee. This applies during recovery, once all backing has been
 /// withdrawn from pools or a day has passed.
 pub fn basket_open(
     storage: &dyn Storage,

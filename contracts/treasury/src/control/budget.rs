@@ -1,4 +1,4 @@
-//! Budgets for redemptions and exits.
+//! Budgets for redemptions.
 //!
 //! Only a budget's usage carries over between calls. Its capacity is recalculated every time, so an earlier,
 //! smaller capacity never limits later users.
