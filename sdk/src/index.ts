@@ -17,4 +17,5 @@ export * from "./recipient.js";
 export * from "./refusal.js";
 export * from "./routes.js";
 export * from "./rpc.js";
+export * from "./trade/index.js";
 export * from "./transaction.js";

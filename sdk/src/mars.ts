@@ -1,30 +1,25 @@
-import { type AssetAmount, maxIn, showAmount } from "./amount.js";
+import { type AssetAmount, showAmount } from "./amount.js";
 import { balance } from "./balance.js";
-import {
-  ANY_BASKET,
-  exitCall,
-  mintCall,
-  payCall,
-  readAmount,
-  redeemCall,
-  stakeCall,
-  swapCall,
-  type Terms,
-  type Trade,
-  unstakeCall,
-  voteCall,
-} from "./calls.js";
+import { payCall, stakeCall, type Trade, unstakeCall, voteCall } from "./calls.js";
 import { parseLink } from "./invoice.js";
-import { allPools } from "./lists.js";
 import { type Calls, type Message, send } from "./message.js";
-import { type Asset, Network, type NetworkFile } from "./network.js";
+import { Network, type NetworkFile } from "./network.js";
 import { nextTime, runQuery } from "./node.js";
 import type { Query } from "./query.js";
 import { lossAt } from "./recipient.js";
-import { Refused, receiptOf } from "./refusal.js";
-import { blockingPause, estimateRoute, routes } from "./routes.js";
+import { Refused } from "./refusal.js";
 import { Rpc } from "./rpc.js";
 import type { Choice } from "./schema/governance.js";
+import {
+  type Comparison,
+  lossOf,
+  MAX_LOSS,
+  PoorPrice,
+  quoteSwap,
+  quoteTrade,
+  type TradeQuote,
+} from "./trade/index.js";
+import { exit, mint, NoRoute, redeem, toleranceOf, type Way } from "./trade/ways.js";
 
 /** An amount with its asset, or as text: `"12.5 USDM"`. */
 export type Amount = AssetAmount | string;
@@ -36,6 +31,16 @@ export type QuoteOptions = {
   /** How much worse than quoted the result may be, in basis points. Default: 50, which is 0.5%. */
   tolerance?: bigint;
 };
+
+export type TradeOptions = QuoteOptions & {
+  /** The largest distance from the oracle, and price impact, in basis points. Default: 500, which is 5%. */
+  maxLoss?: bigint;
+  /** Takes this way instead of the best. */
+  way?: Way;
+};
+
+/** How a swap compares with the oracle's prices and the pools' own. */
+type Flags = Partial<Pick<TradeQuote, "paysValue" | "getsValue" | "distance" | "impact">>;
 
 /** Reads a Mars deployment and prepares messages for it. A quote that a contract rejects throws `Refused`. */
 export class Mars {
@@ -61,50 +66,55 @@ export class Mars {
     return { asset, amount: await this.query(balance(address, asset)) };
   }
 
+  /**
+   * Sells an amount for the asset `symbol` in the way that pays most: a swap, a mint, an exit or a redemption. An exit
+   * can pay other assets too. Throws `PoorPrice` beyond `maxLoss`.
+   */
+  async trade(
+    amount: Amount,
+    symbol: string,
+    options: TradeOptions = {},
+  ): Promise<TradeQuote & Omit<Comparison, "best">> {
+    const { way, maxLoss = MAX_LOSS } = options;
+    const request = { ...this.sale(amount, options), get: this.network.asset(symbol) };
+    const { best, quotes, unavailable } = await quoteTrade(this, this.network, request);
+    const quote = way === undefined ? best : quotes.find((each) => each.way === way);
+    if (quote === undefined) {
+      const { refusal } = unavailable.find((each) => each.refusal && each.way === (way ?? each.way)) ?? {};
+      if (refusal) throw new Refused(refusal);
+      if ((way ?? "swap") === "swap") throw new NoRoute(request.pay, request.get);
+      throw new RangeError(`"${way}" does not turn ${request.pay.symbol} into ${symbol}.`);
+    }
+    if (!(lossOf(quote) <= maxLoss)) throw new PoorPrice(quote, maxLoss);
+    return { ...quote, quotes, unavailable };
+  }
+
   /** Mints USDM with an asset that the treasury accepts. */
   async mint(amount: Amount, options: QuoteOptions = {}): Promise<Quote> {
-    const { network } = this;
-    const pays = this.read(amount);
-    const simulate_mint = { asset: pays.asset.id, amount: `${pays.amount}` };
-    const receipt = receiptOf(await this.query(network.query("treasury", { simulate_mint })));
-    const gets = [{ asset: network.asset("USDM"), amount: BigInt(receipt.usdm) }];
-    return { pays, gets, calls: limited(options, (terms) => mintCall(network, pays, receipt, terms)) };
+    return mint(this, this.network, this.sale(amount, options));
   }
 
   /** Redeems USDM for XMS. With `queue`, any amount over the budgets is queued, not rejected. */
   async redeem(usdm: Amount, options: QuoteOptions & { queue?: boolean } = {}): Promise<Quote> {
-    const { network } = this;
-    const { queue = false } = options;
-    const pays = this.read(usdm, "USDM");
-    const simulate_redeem = { usdm: `${pays.amount}`, queue };
-    const receipt = receiptOf(await this.query(network.query("treasury", { simulate_redeem })));
-    const calls = limited(options, (terms) => redeemCall(network, pays.amount, receipt, { ...terms, queue }));
-    return { pays, gets: [{ asset: network.asset("XMS"), amount: BigInt(receipt.xms) }], calls };
+    return redeem(this, this.network, this.sale(usdm, options, "USDM"), options.queue);
   }
 
   /** Exchanges USDM for a share of the treasury's assets. */
   async exit(usdm: Amount, options: QuoteOptions = {}): Promise<Quote> {
-    const { network } = this;
-    const pays = this.read(usdm, "USDM");
-    const simulate_claim_basket = { amount: `${pays.amount}`, basket: ANY_BASKET };
-    const receipt = receiptOf(await this.query(network.query("treasury", { simulate_claim_basket })));
-    const gets = receipt.paid.map((each) => readAmount(network, each));
-    return { pays, gets, calls: limited(options, (terms) => exitCall(network, pays.amount, receipt, terms)) };
+    return exit(this, this.network, this.sale(usdm, options, "USDM"));
   }
 
-  /** Sells an exact amount for the asset `symbol`, by the best route. */
+  /** Sells an exact amount for the asset `symbol`, by the best route through the pools and at any price. */
   async swap(
     amount: Amount,
     symbol: string,
     options: QuoteOptions = {},
-  ): Promise<Quote & Pick<Trade, "route">> {
-    const trade = await this.bestTrade("pay", this.read(amount), this.network.asset(symbol));
-    const calls = limited(options, (terms) => swapCall(this.network, trade, terms));
-    return { pays: trade.pays, gets: [trade.gets], route: trade.route, calls };
+  ): Promise<Quote & Pick<Trade, "route"> & Flags> {
+    return quoteSwap(this, this.network, { ...this.sale(amount, options), get: this.network.asset(symbol) });
   }
 
   /** Pays the invoice in a payment link: with USDM, or with the asset whose symbol is `with`. */
-  async payInvoice(link: string, options: QuoteOptions & { with?: string } = {}): Promise<Quote> {
+  async payInvoice(link: string, options: QuoteOptions & { with?: string } = {}): Promise<Quote & Flags> {
     const { network } = this;
     const signed = parseLink(link);
     if (signed?.chainId !== network.file.chain_id || signed.contract !== network.address("payments")) {
@@ -112,13 +122,13 @@ export class Mars {
     }
     const owed = { asset: network.asset("USDM"), amount: BigInt(signed.invoice.usdm) };
     const asset = network.asset(options.with ?? "USDM");
-    const { pays, route } =
-      asset === owed.asset ? { pays: owed, route: [] } : await this.bestTrade("get", owed, asset);
-    const calls = limited(options, ({ tolerance, deadline }) => {
-      const amount = route.length === 0 ? pays.amount : maxIn(pays.amount, tolerance);
-      return payCall(network, asset, signed, { route, amount }, deadline);
-    });
-    return { pays, gets: [], calls };
+    const request = { pay: asset, get: owed.asset, amount: owed.amount, tolerance: toleranceOf(options) };
+    const quote =
+      asset === owed.asset
+        ? { pays: owed, maxPaid: owed, route: [] }
+        : await quoteSwap(this, network, { ...request, exact: "get" });
+    const payment = { route: quote.route, amount: quote.maxPaid.amount };
+    return { ...quote, gets: [], calls: (deadline) => [payCall(network, asset, signed, payment, deadline)] };
   }
 
   /** Sends to an address on this chain. Rejects malformed addresses, and contracts where funds would be lost. */
@@ -151,42 +161,8 @@ export class Mars {
     return sum;
   }
 
-  private async bestTrade(exact: Trade["exact"], fixed: AssetAmount, other: Asset): Promise<Trade> {
-    const { network } = this;
-    const sells = exact === "pay";
-    const [from, to] = sells ? [fixed.asset, other] : [other, fixed.asset];
-    const { pools } = await this.query(allPools(network));
-    const tried = await Promise.all(
-      routes(pools, from, to).map(async (route) => {
-        const [offer, amount] = [from.id, `${fixed.amount}`];
-        const simulation = await this.query(
-          sells
-            ? network.query("swap", { simulate_swap: { offer, amount, route } })
-            : network.query("swap", { simulate_swap_exact_out: { offer, amount_out: amount, route } }),
-        );
-        const { receipt, refusal } = simulation;
-        const merit = receipt
-          ? sells
-            ? BigInt(receipt.ask.amount)
-            : -BigInt(receipt.offer.amount)
-          : -Infinity;
-        const ifUnpaused =
-          refusal?.code === "paused" ? estimateRoute(pools, from, route, exact, fixed.amount) : undefined;
-        return { route, simulation, merit, ifUnpaused };
-      }),
-    );
-    if (tried.length === 0) throw new RangeError(`No pools lead from ${from.symbol} to ${to.symbol}.`);
-    const { route, simulation } = tried.reduce((best, each) => (each.merit > best.merit ? each : best));
-    const found = { asset: other, amount: BigInt(receiptOf(simulation)[sells ? "ask" : "offer"].amount) };
-    const pause = blockingPause(tried, exact, found.amount)?.simulation.refusal;
-    if (pause) throw new Refused(pause);
-    return { route, exact, pays: sells ? fixed : found, gets: sells ? found : fixed };
+  private sale(sold: Amount, options: QuoteOptions, symbol?: string) {
+    const { asset, amount } = this.read(sold, symbol);
+    return { pay: asset, amount, tolerance: toleranceOf(options) };
   }
-}
-
-function limited({ tolerance = 50n }: QuoteOptions, call: (terms: Terms) => Message): Calls {
-  if (tolerance < 0n || tolerance >= 10_000n) {
-    throw new RangeError(`A tolerance of ${tolerance} basis points is not between 0 and 9999.`);
-  }
-  return (deadline) => [call({ tolerance, deadline })];
 }

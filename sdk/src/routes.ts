@@ -1,18 +1,19 @@
-import type { Asset, AssetId } from "./network.js";
-import { assetKey } from "./network.js";
+// For programs that choose a route themselves. `quoteSwap` does it for them.
+
+import { type Asset, assetKey } from "./network.js";
 import type { PoolResponse } from "./schema/swap.js";
+import { swapIn } from "./trade/curve.js";
+import { DETOUR_DIVISOR, MAX_HOPS, positionIn, type Route } from "./trade/router.js";
 
-/** The pools of a swap in order, each with the asset that it pays out. */
-export type Route = { pool: number; ask: AssetId }[];
+export type { Route };
 
-/** The contract's limit on the pools of a route. */
-const MAX_HOPS = 4;
 /** The simulations that fit into one request to the node. */
 const MAX_ROUTES = 10;
-/** Avoiding a paused pool may cost one part in this many: 5%. */
-const DETOUR_DIVISOR = 20n;
 
-/** Every route from one asset to another that uses no pool twice; the shortest first. */
+/**
+ * The ten shortest routes from one asset to another that use no pool twice.
+ * @deprecated Dust pools can crowd out the route that pays most. Use `quoteSwap`.
+ */
 export function routes(pools: PoolResponse[], from: Asset, to: Asset): Route[] {
   const found: Route[] = [];
   const go = (at: string, route: Route) => {
@@ -48,22 +49,9 @@ export function estimateRoute(
   let units = amount;
   for (const hop of exact === "pay" ? hops : hops.reverse()) {
     const pool = pools.find((each) => each.pool === hop.pool);
-    if (pool === undefined) return undefined;
-    const [offer, ask] = [holding(pool, hop.offer), holding(pool, hop.ask)];
-    // Depth counts in the pools that anyone can create, so that a dust pool yields dust whatever its price.
-    // Stable pools, which only the DAO creates, are taken at their spot price.
-    const stable = "stable" in pool.kind;
-    const [x, y] = stable ? [offer.perBase, ask.perBase] : [offer.reserve, ask.reserve];
-    if (x === 0n || y === 0n) return undefined;
-    const kept = 10_000n - BigInt(pool.fee.total);
-    if (exact === "pay") {
-      const gross = (units * y) / (stable ? x : x + units);
-      units = ((gross < ask.reserve ? gross : ask.reserve) * kept) / 10_000n;
-    } else {
-      const gross = divideUp(units * 10_000n, kept);
-      if (gross >= ask.reserve) return undefined;
-      units = divideUp(gross * x, stable ? y : y - gross);
-    }
+    const next = pool && swapIn(pool, positionIn(pool, hop.offer), positionIn(pool, hop.ask), exact, units);
+    if (next === undefined) return undefined;
+    units = next;
   }
   return units;
 }
@@ -81,16 +69,4 @@ export function blockingPause<T extends { ifUnpaused?: bigint | undefined }>(
     const usual = each?.ifUnpaused;
     return usual !== undefined && (exact === "pay" ? usual - found : found - usual) > usual / DETOUR_DIVISOR;
   });
-}
-
-const divideUp = (a: bigint, b: bigint) => (a + b - 1n) / b;
-
-/** A pool's reserve of an asset, and the spot price of its base asset in 10^-18 base units of that asset. */
-function holding(pool: PoolResponse, id: AssetId) {
-  const at = pool.assets.findIndex(({ asset }) => assetKey(asset) === assetKey(id));
-  const [whole, fraction = ""] = (at === 0 ? "1" : (pool.prices[at - 1]?.low ?? "0")).split(".");
-  return {
-    reserve: BigInt(pool.reserves[at] ?? 0),
-    perBase: BigInt(whole + fraction.padEnd(18 + (pool.assets[at]?.decimals ?? 0), "0")),
-  };
 }

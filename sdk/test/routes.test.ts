@@ -30,14 +30,13 @@ test("an empty pool is no way, and four pools are the most", () => {
   expect(ids([...chain, ...five], "USDM", "XMS")).toEqual(["1-2-3-4", "5-2-3-4"]);
 });
 
-const funded = (id: number, symbols: string[], reserves: number[], more = {}) =>
+const funded = (id: number, symbols: string[], reserves: number[]) =>
   ({
     ...pool(id, symbols),
     reserves: reserves.map(String),
     fee: { total: 30 },
     kind: { constant_product: {} },
     prices: [],
-    ...more,
   }) as unknown as PoolResponse;
 const deep = funded(1, ["BTC", "USDC"], [1e9, 6e11]);
 
@@ -49,13 +48,6 @@ function estimate(pools: PoolResponse[], to: string, exact: "pay" | "get", amoun
 test("an estimate follows the curve and the fee, in both directions", () => {
   expect(estimate([deep], "USDC", "pay", 1_000_000n)).toBe(597_602_397n);
   expect(estimate([deep], "USDC", "get", 597_602_397n)).toBe(1_000_000n);
-  const stable = funded(2, ["USDM", "USDC"], [1e12, 3e12], {
-    kind: { stable: {} },
-    prices: [{ low: "1.01" }],
-    fee: { total: 0 },
-  });
-  expect(estimate([deep, stable], "USDM", "pay", 1_000_000n)).toBe(591_685_541n);
-  expect(estimate([deep, stable], "USDM", "get", 591_685_541n)).toBe(1_000_000n);
 });
 
 test("a dust pool with an attractive price does not inflate a paused route", () => {

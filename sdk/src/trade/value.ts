@@ -1,0 +1,69 @@
+// Values the ways to trade at the oracle's prices, and ranks them.
+
+import { type AssetAmount, parseUnits } from "../amount.js";
+import type { Asset, Network } from "../network.js";
+import { type Querier, unlessRefused } from "../node.js";
+
+/** The price of a whole token in 10^-18 USD, by the key of its asset. */
+export type Prices = Map<string, bigint>;
+
+type Exchanged = { pays: AssetAmount; gets: AssetAmount[] };
+
+export type Valuation = {
+  /** In µUSD. Undefined without a price. */
+  paysValue: bigint | undefined;
+  /** In µUSD, of the assets that have a price. Undefined if none has. */
+  getsValue: bigint | undefined;
+  /** The basis points lost against the oracle's prices, with fees. Negative for a gain. */
+  distance: bigint | undefined;
+  /** Set for an exit whose largest part is not the wanted asset. It is never the best. */
+  otherAssets: boolean;
+};
+
+/** The oracle's last prices, even if they are too old for minting. USDM counts as $1. */
+export async function oraclePrices(chain: Querier, network: Network, assets: Asset[]): Promise<Prices> {
+  const prices: Prices = new Map([[network.asset("USDM").key, 10n ** 18n]]);
+  const distinct = new Map(assets.map(({ key, id }) => [key, id]));
+  await Promise.all(
+    [...distinct].map(async ([key, asset]) => {
+      // Without an asset's decimals, its price says nothing about an amount.
+      if (prices.has(key) || !network.knownAsset(asset) || !network.has("oracle")) return;
+      const found = await unlessRefused(chain.query(network.query("oracle", { inspect: { asset } })));
+      if (found?.price) prices.set(key, parseUnits(found.price.median, 18));
+    }),
+  );
+  return prices;
+}
+
+/** In µUSD, rounded down. */
+export function dollarValue(prices: Prices, { asset, amount }: AssetAmount): bigint | undefined {
+  const price = prices.get(asset.key);
+  return price === undefined ? undefined : (amount * price) / 10n ** BigInt(12 + asset.decimals);
+}
+
+export const amountOf = (asset: Asset, amounts: AssetAmount[]): bigint =>
+  amounts.find((each) => each.asset.key === asset.key)?.amount ?? 0n;
+
+export function valued<T extends Exchanged>(prices: Prices, wanted: Asset, offer: T): T & Valuation {
+  const paysValue = dollarValue(prices, offer.pays);
+  const parts = offer.gets.flatMap((each) => dollarValue(prices, each) ?? []);
+  const getsValue = parts.length > 0 ? parts.reduce((a, b) => a + b) : undefined;
+  const distance =
+    paysValue && getsValue !== undefined ? ((paysValue - getsValue) * 10_000n) / paysValue : undefined;
+  const amount = amountOf(wanted, offer.gets);
+  const own = dollarValue(prices, { asset: wanted, amount }) ?? 0n;
+  const otherAssets = amount === 0n || parts.some((part) => part > own);
+  return { ...offer, paysValue, getsValue, distance, otherAssets };
+}
+
+/** The best first: the cheapest, then the most valuable. Equal ones keep their order. */
+export const rank = <T extends Exchanged>(prices: Prices, wanted: Asset, offers: T[]): (T & Valuation)[] =>
+  offers
+    .map((offer) => valued(prices, wanted, offer))
+    .sort(
+      (a, b) =>
+        Number(a.otherAssets) - Number(b.otherAssets) ||
+        Number(a.pays.amount - b.pays.amount) ||
+        Number((b.getsValue ?? 0n) - (a.getsValue ?? 0n)) ||
+        Number(amountOf(wanted, b.gets) - amountOf(wanted, a.gets)),
+    );

@@ -1,0 +1,133 @@
+// The four ways to trade, each simulated by its contract. All throw `Refused` if the contract would reject the call.
+
+import { type AssetAmount, maxIn, minOut } from "../amount.js";
+import { ANY_BASKET, exitCall, mintCall, readAmount, redeemCall, swapCall, type Terms } from "../calls.js";
+import { allPools } from "../lists.js";
+import type { Calls, Message } from "../message.js";
+import type { Asset, Network } from "../network.js";
+import type { Querier } from "../node.js";
+import { type Refusal, Refused, receiptOf } from "../refusal.js";
+import type { PoolResponse } from "../schema/swap.js";
+import { candidates, priceImpact, type Route } from "./router.js";
+
+export type Way = "mint" | "exit" | "redeem" | "swap";
+
+export type TradeRequest = {
+  pay: Asset;
+  get: Asset;
+  /** In base units of the side that is `exact`. */
+  amount: bigint;
+  /** Default: "pay". With "get", the treasury's ways pay that amount as quoted, and may fall short by the tolerance. */
+  exact?: "pay" | "get" | undefined;
+  /** How much worse than quoted the result may be, in basis points. Default: 50, which is 0.5%. */
+  tolerance?: bigint | undefined;
+  /** The account that earns rewards for a swap. */
+  miner?: string | undefined;
+};
+
+export type Offer = {
+  way: Way;
+  pays: AssetAmount;
+  gets: AssetAmount[];
+  /** The limits that `calls` set. */
+  maxPaid: AssetAmount;
+  minReceived: AssetAmount[];
+  /** Empty in the treasury. */
+  route: Route;
+  /** The basis points lost by moving the pools' prices, without fees. Undefined if a pool has no price. */
+  impact: bigint | undefined;
+  calls: Calls;
+};
+
+/** No pools connect two assets, or they cannot fill the amount. */
+export class NoRoute extends RangeError {
+  constructor(from: Asset, to: Asset) {
+    super(`No pools lead from ${from.symbol} to ${to.symbol} for this amount.`);
+  }
+}
+
+type Sale = Omit<TradeRequest, "get">;
+
+/** The pools in a page of pauses. */
+const PAGE = 30;
+
+export function toleranceOf({ tolerance = 50n }: Pick<Sale, "tolerance">): bigint {
+  if (tolerance >= 0n && tolerance < 10_000n) return tolerance;
+  throw new RangeError(`A tolerance of ${tolerance} basis points is not between 0 and 9999.`);
+}
+
+function offerOf(way: Way, sale: Sale, gets: AssetAmount[], call: (terms: Terms) => Message): Offer {
+  const tolerance = toleranceOf(sale);
+  const pays = { asset: sale.pay, amount: sale.amount };
+  const minReceived = gets.map(({ asset, amount }) => ({ asset, amount: minOut(amount, tolerance) }));
+  const calls: Calls = (deadline) => [call({ tolerance, deadline })];
+  return { way, pays, gets, maxPaid: pays, minReceived, route: [], impact: 0n, calls };
+}
+
+export async function mint(chain: Querier, network: Network, sale: Sale): Promise<Offer> {
+  const [asset, amount] = [sale.pay.id, `${sale.amount}`];
+  const receipt = receiptOf(
+    sale.exact === "get"
+      ? (await chain.query(network.query("treasury", { required_for_mint: { asset, usdm: amount } })))
+          .simulation
+      : await chain.query(network.query("treasury", { simulate_mint: { asset, amount } })),
+  );
+  const pays = { asset: sale.pay, amount: sale.exact === "get" ? BigInt(receipt.amount) : sale.amount };
+  const gets = [{ asset: network.asset("USDM"), amount: BigInt(receipt.usdm) }];
+  return offerOf("mint", { ...sale, ...pays }, gets, (terms) => mintCall(network, pays, receipt, terms));
+}
+
+export async function exit(chain: Querier, network: Network, sale: Sale): Promise<Offer> {
+  const simulate_claim_basket = { amount: `${sale.amount}`, basket: ANY_BASKET };
+  const receipt = receiptOf(await chain.query(network.query("treasury", { simulate_claim_basket })));
+  const gets = receipt.paid.map((each) => readAmount(network, each));
+  return offerOf("exit", sale, gets, (terms) => exitCall(network, sale.amount, receipt, terms));
+}
+
+export async function redeem(chain: Querier, network: Network, sale: Sale, queue = false): Promise<Offer> {
+  const simulate_redeem = { usdm: `${sale.amount}`, queue };
+  const receipt = receiptOf(await chain.query(network.query("treasury", { simulate_redeem })));
+  const gets = [{ asset: network.asset("XMS"), amount: BigInt(receipt.xms) }];
+  const call = (terms: Terms) => redeemCall(network, sale.amount, receipt, { ...terms, queue });
+  return offerOf("redeem", sale, gets, call);
+}
+
+/** Also throws `NoRoute`. */
+export async function swap(chain: Querier, network: Network, request: TradeRequest): Promise<Offer> {
+  const { pay, get, amount, exact = "pay", miner } = request;
+  const [sells, offer] = [exact === "pay", pay.id];
+  const { pools } = await chain.query(allPools(network));
+  const paused = await pausedPools(chain, network, pools);
+  let first: Refusal | null | undefined;
+  for (const { route } of candidates(pools, paused, { offer, ask: get.id, exact, amount })) {
+    const { receipt, refusal } = await chain.query(
+      sells
+        ? network.query("swap", { simulate_swap: { offer, amount: `${amount}`, route } })
+        : network.query("swap", { simulate_swap_exact_out: { offer, amount_out: `${amount}`, route } }),
+    );
+    first ??= refusal;
+    if (!receipt) continue;
+    const pays = { asset: pay, amount: sells ? amount : BigInt(receipt.offer.amount) };
+    const gets = { asset: get, amount: sells ? BigInt(receipt.ask.amount) : amount };
+    const call = (terms: Terms) => swapCall(network, { route, pays, gets, exact, miner }, terms);
+    const maxPaid = { asset: pay, amount: maxIn(pays.amount, toleranceOf(request)) };
+    return {
+      ...offerOf("swap", { ...request, ...pays }, [gets], call),
+      ...(!sells && { maxPaid, minReceived: [gets] }),
+      route,
+      impact: priceImpact(pools, receipt),
+    };
+  }
+  throw first ? new Refused(first) : new NoRoute(pay, get);
+}
+
+async function pausedPools(chain: Querier, network: Network, pools: PoolResponse[]): Promise<number[]> {
+  const pages = pools
+    .filter((_, at) => at % PAGE === 0)
+    .map(({ pool }) =>
+      chain.query(network.query("swap", { pauses: { start_after: pool - 1, limit: PAGE } })),
+    );
+  return (await Promise.all(pages))
+    .flatMap(({ pauses }) => pauses)
+    .flatMap((each) => (each.paused && "swap" in each.switch ? each.switch.swap : []));
+}
