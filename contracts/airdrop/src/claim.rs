@@ -16,9 +16,9 @@ pub struct Entry {
     pub proof: Vec<HexBinary>,
 }
 
-/// Transfers the claimed XMS to the sender, or creates a vesting grant if the campaign has a schedule.
-pub fn execute(deps: DepsMut, env: &Env, sender: Addr, entry: &Entry) -> Result<Response, ContractError> {
-    let ClaimReceipt { vests, left, .. } = verify_claim(deps.as_ref(), env, &sender, entry)?;
+/// Transfers the claimed XMS to `account`, or creates a vesting grant if the campaign has a schedule.
+pub fn execute(deps: DepsMut, env: &Env, account: Addr, entry: &Entry) -> Result<Response, ContractError> {
+    let ClaimReceipt { vests, left, .. } = verify_claim(deps.as_ref(), env, &account, entry)?;
     let Entry { label, index, amount, .. } = entry;
     let (word, bit) = state::place(*index);
     let claimed = CLAIMED.may_load(deps.storage, (label, word))?.unwrap_or_default();
@@ -26,7 +26,7 @@ pub fn execute(deps: DepsMut, env: &Env, sender: Addr, entry: &Entry) -> Result<
     LEFT.save(deps.storage, label, &left.u128())?;
     let config = CONFIG.load(deps.storage)?;
     let pay = if vests {
-        let grants = vec![Grant { account: sender.to_string(), amount: *amount }];
+        let grants = vec![Grant { account: account.to_string(), amount: *amount }];
         tokens::execute(
             &config.vesting,
             &vesting::ExecuteMsg::Assign { name: label.clone(), grants },
@@ -34,12 +34,12 @@ pub fn execute(deps: DepsMut, env: &Env, sender: Addr, entry: &Entry) -> Result<
         )?
     } else {
         state::spend(deps.storage, *amount)?;
-        tokens::transfer(&config.xms, &sender, *amount)?
+        tokens::transfer(&config.xms, &account, *amount)?
     };
     let (campaign, index, amount) = (label.clone(), *index, *amount);
     Ok(Response::new()
         .add_attribute("action", "claim")
-        .add_event(events::Airdropped { campaign, index, account: sender, amount, vests })
+        .add_event(events::Airdropped { campaign, index, account, amount, vests })
         .add_message(pay))
 }
 

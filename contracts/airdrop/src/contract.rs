@@ -39,6 +39,10 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::Claim { label, index, amount, proof } => {
             claim::execute(deps, env, sender, &Entry { label, index, amount, proof })
         }
+        ExecuteMsg::ClaimFor { account, label, index, amount, proof } => {
+            let account = checked_address(deps.api, "account", &account)?;
+            claim::execute(deps, env, account, &Entry { label, index, amount, proof })
+        }
         ExecuteMsg::Sweep { label } => sweep::execute(deps, env, &sender, label),
         ExecuteMsg::Cancel { label } => sweep::cancel(deps, env, &sender, label),
         ExecuteMsg::Pause { label } => pause::pause(deps, env, &sender, &label),

@@ -1,6 +1,5 @@
-//! Dutch auction for an overdue loan whose collateral has no oracle price. During the first half of the
-//! auction, the amount of collateral offered for the full debt increases. During the second half, all of the
-//! collateral is offered at a price that falls to zero.
+//! Dutch auction for an overdue loan whose collateral has no oracle price. The amount of collateral offered
+//! for the whole debt rises until it is all of it. The clock then stops, and the loan can be foreclosed.
 //!
 //! A contract cannot distinguish a chain halt from inactivity, so each call advances the auction by at most
 //! `AUCTION_STEP` seconds. Any new oracle price resets the auction, so that a series of brief outages cannot
@@ -10,7 +9,7 @@ use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Storage};
 use mars_control::assert_nonzero;
 use mars_math::AuctionPrice;
 use mars_types::events;
-use mars_types::fixed_income::{AuctionReceipt, AUCTION_STEP, DAY, SALE_TIME};
+use mars_types::fixed_income::{AuctionReceipt, AUCTION_END, AUCTION_STEP, DAY, SALE_TIME};
 
 use crate::borrower::{Borrower, Ledger, LoanKey};
 use crate::error::ContractError;
@@ -27,9 +26,10 @@ impl Auction {
         Ok(AUCTIONS.save(storage, (key.date, &key.asset.key(), &key.borrower), self)?)
     }
 
+    /// Also rewinds an auction that a version before 0.17.0 ran past the end.
     fn advanced_to(self, now: u64) -> Self {
         let step = now.saturating_sub(self.last_call).min(AUCTION_STEP);
-        Self { elapsed: self.elapsed.saturating_add(step).min(SALE_TIME), last_call: now, ..self }
+        Self { elapsed: self.elapsed.saturating_add(step).min(AUCTION_END), last_call: now, ..self }
     }
 
     pub fn price(&self) -> AuctionPrice {

@@ -110,7 +110,7 @@ pub fn make_notes(
         return Err(ContractError::DebtCap { debt: debt.into(), cap: cap.into() });
     }
     borrower.assert_sound(deps, env, ledger)?;
-    prices::assert_collateral_priced(deps, borrower.market.date)?;
+    prices::assert_collateral_reliable(deps, env, borrower.market.date)?;
     borrower.market.sell(&mut ledger.books, notes)
 }
 

@@ -1,7 +1,7 @@
 //! Pause and recovery checks for trading.
 
 use cosmwasm_std::{Deps, Env};
-use mars_control::{assert_not_paused, load_switch};
+use mars_control::assert_not_paused;
 use mars_types::fixed_income::Switch;
 use mars_types::treasury::query_recovery;
 
@@ -22,13 +22,9 @@ pub fn assert_calm(deps: Deps, env: &Env, switches: &[Switch]) -> Result<(), Con
     }
 }
 
-/// Whether trading is open, so that debt can be repaid by buying notes back at a discount.
-pub fn is_traded(deps: Deps, market: &Market) -> Result<bool, ContractError> {
-    if market.assert_open().is_err() {
-        return Ok(false);
-    }
-    let switch = load_switch(deps.storage, &Switch::Trade.to_string())?;
-    let treasury = CONFIG.load(deps.storage)?.treasury;
-    let trading_enabled = !switch.paused(market.now) && query_recovery(&deps.querier, &treasury)?.is_none();
-    Ok(trading_enabled && prices::assert_collateral_priced(deps, market.date).is_ok())
+/// Fails with the reason why a maturity's notes do not trade, if there is one.
+pub fn assert_traded(deps: Deps, env: &Env, market: &Market) -> Result<(), ContractError> {
+    market.assert_open()?;
+    assert_calm(deps, env, &[Switch::Trade])?;
+    prices::assert_collateral_reliable(deps, env, market.date)
 }

@@ -1,5 +1,5 @@
 use cosmwasm_std::{
-    entry_point, to_json_binary, Addr, Api, Binary, Coin, Deps, DepsMut, Env, MessageInfo, Response,
+    entry_point, to_json_binary, Addr, Api, Binary, Coin, Deps, DepsMut, Env, MessageInfo, Response, Uint128,
 };
 use cw20::Cw20ReceiveMsg;
 use mars_control::{assert_deadline, assert_token, nonpayable, parse_hook, ControlError, Received};
@@ -19,7 +19,7 @@ use crate::{
 const NAME: &str = "mars:fixed-income";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 /// Supported cw20 hooks, listed in error messages.
-const HOOKS: &str = "lend, provide, repay, liquidate, fund, borrow";
+const HOOKS: &str = "lend, provide, provide_up_to, repay, liquidate, fund, borrow";
 
 type Result<T = Response> = std::result::Result<T, ContractError>;
 
@@ -148,7 +148,11 @@ fn receive_cw20(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) ->
         }
         Cw20HookMsg::Provide { date, buy, min_units, deadline } => {
             assert_deadline(env, deadline)?;
-            provide::execute(deps, env, payment, date, buy, min_units)
+            provide::execute(deps, env, payment, date, buy, Uint128::MAX, min_units)
+        }
+        Cw20HookMsg::ProvideUpTo { date, buy, max_notes, min_units, deadline } => {
+            assert_deadline(env, deadline)?;
+            provide::execute(deps, env, payment, date, buy, max_notes, min_units)
         }
         Cw20HookMsg::Repay { date, asset, borrower, notes, deadline } => {
             let borrower = match borrower {

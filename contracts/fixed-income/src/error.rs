@@ -43,6 +43,11 @@ pub enum ContractError {
         cost: Uint128,
         max: Uint128,
     },
+    /// A deposit needs more of the sender's own notes than they allowed. Amounts are in micro-notes.
+    MaxNotes {
+        notes: Uint128,
+        max: Uint128,
+    },
     /// An amount is below its minimum. `what` names the amount and its unit.
     BelowMinimum {
         what: &'static str,
@@ -82,11 +87,15 @@ pub enum ContractError {
         price_age: u64,
         min: u64,
     },
-    PausedInTreasury {
+    /// The oracle's speed limit keeps the collateral price from following the reports.
+    PriceLimited {
         asset: Asset,
     },
-    /// Foreclosure requires the protocol to be in recovery.
-    NoRecovery,
+    /// `until` is the end of the pause in Unix seconds, if it has one.
+    PausedInTreasury {
+        asset: Asset,
+        until: Option<u64>,
+    },
     /// The loan cannot be auctioned or foreclosed until `from`, in Unix seconds.
     NotOverdue {
         now: u64,
@@ -137,6 +146,12 @@ impl ContractError {
             Self::MaxIn { cost, max } => {
                 Refusal::new(Code::MaxIn, "the cost (uusdm) exceeds the amount sent", cost, max)
             }
+            Self::MaxNotes { notes, max } => Refusal::new(
+                Code::MaxIn,
+                "the deposit takes too many of the sender's notes (10^-6)",
+                notes,
+                max,
+            ),
             Self::BelowMinimum { what, amount, min } => {
                 Refusal::new(Code::TooSmall, format!("{what} is too small"), amount, min)
             }
@@ -182,17 +197,17 @@ impl ContractError {
                 price_age,
                 min,
             ),
-            Self::PausedInTreasury { asset } => Refusal::new(
-                Code::Paused,
-                "cannot borrow against an asset that is paused in the treasury",
+            Self::PriceLimited { asset } => Refusal::new(
+                Code::NoPrice,
+                "a collateral price is still catching up with a sudden move",
                 asset,
-                "unpaused",
+                "a price within the speed limit",
             ),
-            Self::NoRecovery => Refusal::new(
-                Code::NoRecovery,
-                "loans are foreclosed only in a recovery",
-                "none",
-                "a recovery",
+            Self::PausedInTreasury { asset, until } => Refusal::new(
+                Code::Paused,
+                "a collateral asset is paused in the treasury",
+                asset,
+                until.map_or_else(|| "owner".into(), |until| until.to_string()),
             ),
             Self::NotOverdue { now, from } => {
                 Refusal::new(Code::TooEarly, "the loan has not been overdue for long enough", now, from)

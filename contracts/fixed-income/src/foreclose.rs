@@ -1,13 +1,12 @@
-//! Foreclosure lets lenders recover their funds during a long recovery, when borrowers may be unable to
-//! obtain USDM.
+//! Foreclosure pays lenders in collateral when nobody repays or liquidates a loan.
 //!
-//! Collateral equal in value to the debt is distributed pro rata to the maturity's noteholders, with no
+//! The collateral that the debt buys is distributed pro rata to the maturity's noteholders, with no
 //! liquidation bonus. This requires no USDM and prevents lenders from cherry-picking the best loans.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, Response, Storage};
 use mars_control::assert_nonzero;
 use mars_math::{minus, mul_div_floor, plus, units_of_value_floor, value_ceil};
-use mars_types::fixed_income::{ForecloseReceipt, ForeclosedEntry, ForeclosedResponse};
+use mars_types::fixed_income::{ForecloseReceipt, ForeclosedEntry, ForeclosedResponse, AUCTION_END};
 use mars_types::{events, Asset};
 
 use crate::borrower::{Borrower, Ledger, LoanKey};
@@ -16,8 +15,9 @@ use crate::liquidate::liquidation_response;
 use crate::liquidation::Outcome;
 use crate::market::{Loss, Market};
 use crate::overdue::Overdue;
-use crate::state::{Foreclosed, Holder, CLAIMED_COLLATERAL, FORECLOSED};
-use crate::{pay, prices};
+use crate::prices::LiquidationPrice;
+use crate::state::{Auction, Foreclosed, Holder, CLAIMED_COLLATERAL, FORECLOSED};
+use crate::{auction, pay, prices};
 
 /// State after a foreclosure.
 struct ForeclosureResult {
@@ -49,21 +49,51 @@ pub fn simulate(deps: Deps, env: &Env, key: &LoanKey) -> Result<ForecloseReceipt
 fn compute_foreclosure(deps: Deps, env: &Env, key: &LoanKey) -> Result<ForeclosureResult, ContractError> {
     let mut ledger = Ledger::load(deps.storage, &key.asset)?;
     let mut borrower = Borrower::existing(deps, env, key)?;
-    let (now, loan, decimals) = (borrower.market.now, borrower.loan, ledger.collateral.decimals);
-    assert_nonzero(loan.debt.into())?;
-    match Overdue::query(deps, &borrower.market)? {
-        Overdue::Late(_) => return Err(ContractError::NoRecovery),
-        Overdue::Recovery(from) if now < from => return Err(ContractError::NotOverdue { now, from }),
-        Overdue::Recovery(_) => {}
+    let debt = borrower.loan.debt;
+    assert_nonzero(debt.into())?;
+    let outcome = match prices::for_liquidation(deps, &key.asset) {
+        Ok(price) => at_oracle_price(deps, &ledger, &borrower, price)?,
+        Err(no_price) => {
+            let auction = auction::load_if_accepting_bids(deps, key, &borrower).ok_or(no_price)?;
+            at_auction_end(&borrower, auction)?
+        }
+    };
+    let loss = borrower.market.write_off(&mut ledger.books, outcome.written_off)?;
+    borrower.clear(&mut ledger, debt)?;
+    borrower.unlock(&mut ledger, outcome.taken)?;
+    Ok(ForeclosureResult { ledger, borrower, outcome, loss })
+}
+
+/// Nobody pays for the collateral, so nothing tests the price. It must therefore have settled: a lagging
+/// price or a false rise would let the borrower shed the debt for too little.
+fn at_oracle_price(
+    deps: Deps,
+    ledger: &Ledger,
+    borrower: &Borrower,
+    LiquidationPrice { high18, is_limited }: LiquidationPrice,
+) -> Result<Outcome, ContractError> {
+    let (now, from) =
+        (borrower.market.now, Overdue::query(deps, &borrower.market)?.earliest_foreclosure_time());
+    if now < from {
+        return Err(ContractError::NotOverdue { now, from });
     }
-    let high18 = prices::for_liquidation(deps, &key.asset)?.high18();
+    if is_limited {
+        return Err(ContractError::PriceLimited { asset: ledger.asset.clone() });
+    }
+    let (loan, decimals) = (borrower.loan, ledger.collateral.decimals);
     let cleared = loan.debt.min(value_ceil(loan.collateral, high18, decimals)?);
     let taken = loan.collateral.min(units_of_value_floor(loan.debt, high18, decimals)?);
-    let outcome = Outcome { paid: 0, taken, cleared, written_off: minus(loan.debt, cleared)? };
-    let loss = borrower.market.write_off(&mut ledger.books, outcome.written_off)?;
-    borrower.clear(&mut ledger, loan.debt)?;
-    borrower.unlock(&mut ledger, taken)?;
-    Ok(ForeclosureResult { ledger, borrower, outcome, loss })
+    Ok(Outcome { paid: 0, taken, cleared, written_off: minus(loan.debt, cleared)? })
+}
+
+/// Lenders get what a bid of the amount due would buy. No loss can be measured, so the reserve pays nothing.
+fn at_auction_end(borrower: &Borrower, auction: Auction) -> Result<Outcome, ContractError> {
+    let (now, seconds_left) = (borrower.market.now, AUCTION_END.saturating_sub(auction.elapsed));
+    if seconds_left > 0 {
+        return Err(ContractError::NotOverdue { now, from: now.saturating_add(seconds_left) });
+    }
+    let taken = borrower.loan.collateral.min(auction.price().units_floor(borrower.due()?)?);
+    Ok(Outcome { paid: 0, taken, cleared: borrower.loan.debt, written_off: 0 })
 }
 
 /// Pays out the sender's share of one foreclosed asset. Claims are per asset, so that a frozen token cannot

@@ -70,7 +70,7 @@ fn compute_note_purchase(
     let mut totals = BOOKS.load(deps.storage)?;
     let mut market = Market::load(deps.storage, env, maturity)?;
     market.assert_open()?;
-    prices::assert_collateral_priced(deps, maturity)?;
+    prices::assert_collateral_reliable(deps, env, maturity)?;
     let trade = market.buy(&mut totals, notes)?;
     Ok((totals, market, trade))
 }

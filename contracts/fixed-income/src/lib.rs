@@ -6,7 +6,7 @@
 //! grow with the number of accounts.
 //!
 //! Emergency stop: the guardian or the owner pauses `trade` and `borrow`. Open loans can still be repaid or
-//! liquidated, auctioned if their collateral has no price, or foreclosed during a long recovery.
+//! liquidated, auctioned if their collateral has no price, or foreclosed.
 
 #![deny(clippy::arithmetic_side_effects)]
 

@@ -104,7 +104,7 @@ fn compute_liquidation(
     let mut ledger = Ledger::load(deps.storage, &key.asset)?;
     let mut borrower = Borrower::existing(deps, env, key)?;
     let (offer, auction) = match prices::for_liquidation(deps, &key.asset) {
-        Ok(price) => (Offer::at_price(deps, &ledger, &borrower, price.high18())?, None),
+        Ok(price) => (Offer::at_price(deps, &ledger, &borrower, price.high18)?, None),
         Err(no_price) => {
             let auction = auction::load_if_accepting_bids(deps, key, &borrower).ok_or(no_price)?;
             (Offer::at_auction_price(&borrower, auction.price())?, Some(auction))

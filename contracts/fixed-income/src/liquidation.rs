@@ -5,6 +5,7 @@ use mars_math::{
     bps_of_floor, minus, mul_div_floor, payment_ceil, reward_value_floor, within_share, AuctionPrice,
     PRICE_ONE,
 };
+use mars_types::fixed_income::{DAY, LATE_BONUS_PER_DAY};
 
 use crate::borrower::{Borrower, Ledger};
 use crate::error::ContractError;
@@ -21,8 +22,8 @@ pub struct Offer {
 /// How the seized collateral is calculated.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Rule {
-    /// Seize collateral worth the repayment plus the liquidation bonus. Both prices have 18 decimals.
-    Bonus { usdm18: u128, high18: u128 },
+    /// Seize collateral worth the repayment plus `bonus` bp. Both prices have 18 decimals.
+    Bonus { bonus: u128, usdm18: u128, high18: u128 },
     /// A pro rata share of the collateral, used when it cannot cover the debt plus the bonus.
     Share,
     /// Seize as much collateral as the repayment buys at the current auction price.
@@ -54,12 +55,18 @@ impl Offer {
         let (params, late) = (borrower.market.term.params, borrower.seconds_late > 0);
         let value = mars_math::value_ceil(borrower.loan.collateral, high18, ledger.collateral.decimals)?;
         let (due, threshold) = (borrower.due()?, borrower.terms(ledger)?.line.u128());
-        if due == 0 || (!late && within_share(due, value, threshold)?) {
+        let is_sound = within_share(due, value, threshold)?;
+        if due == 0 || (is_sound && !late) {
             let limit = bps_of_floor(value, threshold)?;
             return Err(ContractError::Healthy { debt: due.into(), limit: limit.into() });
         }
+        let mut bonus = params.bonus.u128();
+        if is_sound {
+            // A pause, an outage or a halt can make any loan late, so lateness alone costs little at first.
+            bonus = bonus.min(mul_div_floor(LATE_BONUS_PER_DAY, borrower.seconds_late.into(), DAY.into())?);
+        }
         let usdm18 = prices::of_usdm(deps, due)?;
-        if value <= reward_value_floor(due, params.bonus.u128(), usdm18)? {
+        if value <= reward_value_floor(due, bonus, usdm18)? {
             // Ignore any USDM premium here, or a borrower could manipulate a pool to get debt written off at
             // the lenders' expense.
             let max_repayment = due.min(payment_ceil(value, params.least.u128(), PRICE_ONE)?);
@@ -67,7 +74,7 @@ impl Offer {
         }
         let half = due.div_ceil(2);
         let close_in_full = late || minus(due, half)? < params.min_debt.u128();
-        Ok(Self { most: if close_in_full { due } else { half }, rule: Rule::Bonus { usdm18, high18 } })
+        Ok(Self { most: if close_in_full { due } else { half }, rule: Rule::Bonus { bonus, usdm18, high18 } })
     }
 
     /// Auction terms. The maximum bid is the lower of the amount due and the price of all the collateral.
@@ -88,8 +95,7 @@ impl Offer {
             };
         let taken = match self.rule {
             _ if seizes_all => loan.collateral,
-            Rule::Bonus { usdm18, high18 } => {
-                let bonus = borrower.market.term.params.bonus.u128();
+            Rule::Bonus { bonus, usdm18, high18 } => {
                 mars_math::seized_floor(paid, bonus, usdm18, high18, ledger.collateral.decimals)?
             }
             Rule::Share => mul_div_floor(loan.collateral, paid, self.most)?,

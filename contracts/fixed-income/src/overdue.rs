@@ -43,6 +43,14 @@ impl Overdue {
         }
     }
 
+    /// First block time at which a loan can be foreclosed at the oracle price.
+    pub fn earliest_foreclosure_time(self) -> u64 {
+        match self {
+            Self::Late(after) => after.saturating_add(FORECLOSE_AFTER),
+            Self::Recovery(from) => from,
+        }
+    }
+
     /// First block time at which collateral without a price can be auctioned.
     pub fn earliest_auction_time(self) -> u64 {
         let (Self::Late(after) | Self::Recovery(after)) = self;

@@ -1,13 +1,13 @@
 //! Collateral and USDM prices.
 
-use cosmwasm_std::{Deps, Env};
+use cosmwasm_std::{Addr, Deps, Env};
 use mars_math::PRICE_ONE;
-use mars_types::oracle::{ActionKind, InspectResponse, PriceResponse, PricesResponse, QueryMsg};
+use mars_types::oracle::{ActionKind, Held, InspectResponse, PriceResponse, PricesResponse, QueryMsg};
 use mars_types::treasury::{self, AssetsResponse, Level, MintRequirement};
 use mars_types::{Asset, Price, PriceBand};
 
 use crate::error::ContractError;
-use crate::state::{CONFIG, SECURED_DEBT};
+use crate::state::{Config, CONFIG, SECURED_DEBT};
 
 /// Cap on the USDM price used to compensate liquidators: $1.10.
 const MAX_USDM_PRICE: u128 = PRICE_ONE / 10 * 11;
@@ -18,8 +18,7 @@ pub fn for_debt(deps: Deps, env: &Env, asset: &Asset) -> Result<PriceBand, Contr
     let inspection = inspect(deps, asset)?;
     price_band_for_action(&inspection, ActionKind::Mint)?;
     assert_no_pool(&inspection)?;
-    // The `Inspect` query returns raw price reports. Only the `Price` query applies the oracle's limit on
-    // price movement.
+    // An oracle before 0.17.0 applies the speed limit only in the `Price` query.
     require_price_band(asset, query_price(deps, asset)?)
 }
 
@@ -27,19 +26,41 @@ pub fn for_debt(deps: Deps, env: &Env, asset: &Asset) -> Result<PriceBand, Contr
 /// as with a stranded IBC coin.
 fn assert_treasury_accepts(deps: Deps, env: &Env, asset: &Asset) -> Result<(), ContractError> {
     let treasury = CONFIG.load(deps.storage)?.treasury;
-    let switch = treasury::Switch::Asset(asset.clone()).to_string();
-    if mars_control::query_switch(&deps.querier, &treasury, &switch)?.paused(env.block.time.seconds()) {
-        return Err(ContractError::PausedInTreasury { asset: asset.clone() });
-    }
+    assert_unpaused_in_treasury(deps, env, &treasury, asset)?;
     if !treasury::query_is_listed(&deps.querier, &treasury, asset)? {
         return Err(ContractError::NotListed { asset: asset.clone() });
     }
     Ok(())
 }
 
+fn assert_unpaused_in_treasury(
+    deps: Deps,
+    env: &Env,
+    treasury: &Addr,
+    asset: &Asset,
+) -> Result<(), ContractError> {
+    let name = treasury::Switch::Asset(asset.clone()).to_string();
+    let switch = mars_control::query_switch(&deps.querier, treasury, &name)?;
+    if switch.paused(env.block.time.seconds()) {
+        let until = switch.pause.and_then(|pause| pause.until);
+        return Err(ContractError::PausedInTreasury { asset: asset.clone(), until });
+    }
+    Ok(())
+}
+
 /// Collateral price for liquidations and foreclosures.
-pub fn for_liquidation(deps: Deps, asset: &Asset) -> Result<PriceBand, ContractError> {
-    price_band_for_action(&inspect(deps, asset)?, ActionKind::Liquidate)
+#[derive(Clone, Copy, Debug)]
+pub struct LiquidationPrice {
+    /// High end of the speed-limited band, with 18 decimals.
+    pub high18: u128,
+    /// Whether the speed limit changes the median, up or down.
+    pub is_limited: bool,
+}
+
+pub fn for_liquidation(deps: Deps, asset: &Asset) -> Result<LiquidationPrice, ContractError> {
+    let inspection = inspect(deps, asset)?;
+    let high18 = price_band_for_action(&inspection, ActionKind::Liquidate)?.high18();
+    Ok(LiquidationPrice { high18, is_limited: inspection.held.is_some() })
 }
 
 /// Age of the last oracle price, in seconds. Returns 0 if it is usable for liquidations, and `u64::MAX` if
@@ -52,9 +73,9 @@ pub fn price_age(deps: Deps, asset: &Asset) -> u64 {
     }
 }
 
-/// Checks that every asset securing this maturity has a price. Liquidations stop without one, and a holder
-/// who sold notes at par in the meantime would shift the pending loss to others.
-pub fn assert_collateral_priced(deps: Deps, maturity: u64) -> Result<(), ContractError> {
+/// Checks that no asset securing this maturity is unpriced, held up by the speed limit or paused in the
+/// treasury. Each can hide a loss, which a holder who sold notes at par would shift to others.
+pub fn assert_collateral_reliable(deps: Deps, env: &Env, maturity: u64) -> Result<(), ContractError> {
     let mut assets = vec![];
     for key in SECURED_DEBT.keys_under(deps.storage, maturity, None, usize::MAX)? {
         assets.push(Asset::from_key(&key)?.into());
@@ -62,13 +83,19 @@ pub fn assert_collateral_priced(deps: Deps, maturity: u64) -> Result<(), Contrac
     if assets.is_empty() {
         return Ok(());
     }
-    let oracle = CONFIG.load(deps.storage)?.oracle;
+    let Config { oracle, treasury, .. } = CONFIG.load(deps.storage)?;
     let response: PricesResponse =
         mars_control::query(deps.querier, &oracle, &QueryMsg::Prices { assets, market: None })?;
-    match response.prices.into_iter().find(|entry| entry.price.is_none()) {
-        Some(entry) => Err(ContractError::Unpriced { asset: entry.asset }),
-        None => Ok(()),
+    for PriceResponse { asset, price, held, .. } in response.prices {
+        if price.is_none() {
+            return Err(ContractError::Unpriced { asset });
+        }
+        if held == Some(Held::Up) {
+            return Err(ContractError::PriceLimited { asset });
+        }
+        assert_unpaused_in_treasury(deps, env, &treasury, &asset)?;
     }
+    Ok(())
 }
 
 /// The USDM price, with 18 decimals, for a liquidator who must acquire `needed` uusdm.
@@ -123,7 +150,7 @@ fn price_band_for_action(
     if let Some(refusal) = verdict.and_then(|verdict| verdict.refusal.clone()) {
         return Err(refusal.into());
     }
-    require_price_band(&inspection.asset, inspection.price)
+    require_price_band(&inspection.asset, inspection.limited_price())
 }
 
 fn require_price_band(asset: &Asset, price: Option<Price>) -> Result<PriceBand, ContractError> {

@@ -30,10 +30,15 @@ pub fn execute(
     payment: &Payment,
     maturity: u64,
     buy: Uint128,
+    max_notes: Uint128,
     min_units: Uint128,
 ) -> Result<Response, ContractError> {
     let DepositResult { totals, market, holder, trade, receipt, is_initial } =
         compute_deposit(deps.as_ref(), env, payment, maturity, Some(buy))?;
+    let own_notes = receipt.notes.saturating_sub(receipt.bought);
+    if own_notes > max_notes {
+        return Err(ContractError::MaxNotes { notes: own_notes, max: max_notes });
+    }
     assert_min_out(receipt.units, min_units)?;
     let account = &payment.sender;
     BOOKS.save(deps.storage, &totals)?;
@@ -79,7 +84,7 @@ fn compute_deposit(
     assert_calm(deps, env, &[Switch::Trade])?;
     let mut totals = BOOKS.load(deps.storage)?;
     let mut market = dates::load_or_new(deps.storage, env, maturity)?;
-    prices::assert_collateral_priced(deps, maturity)?;
+    prices::assert_collateral_reliable(deps, env, maturity)?;
     let mut holder = Holder::load(deps.storage, maturity, &payment.sender)?;
     let buy = match buy {
         Some(buy) => buy.u128().min(market.term.notes),

@@ -7,6 +7,7 @@ use mars_types::fixed_income::{
 use mars_types::{checked_address, Asset, Bps};
 
 use crate::borrower::{Borrower, LoanKey};
+use crate::calm::assert_traded;
 use crate::error::ContractError;
 use crate::market::Market;
 use crate::overdue::Overdue;
@@ -87,7 +88,7 @@ pub fn date(deps: Deps, env: &Env, maturity: u64) -> Result<DateResponse, Contra
         late: late.into(),
         claimed: claimed.into(),
         payout: payout.into(),
-        closed: market.assert_open().err().map(Into::into),
+        closed: assert_traded(deps, env, &market).err().map(Into::into),
         terms: params,
     })
 }

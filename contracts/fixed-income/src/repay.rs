@@ -5,7 +5,7 @@ use mars_types::events;
 use mars_types::fixed_income::{RepayReceipt, Size};
 
 use crate::borrower::{Borrower, Ledger, LoanKey};
-use crate::calm::is_traded;
+use crate::calm::assert_traded;
 use crate::error::ContractError;
 use crate::pay::{self, Payment};
 use crate::search;
@@ -35,7 +35,7 @@ pub fn simulate(deps: Deps, env: &Env, key: &LoanKey, size: Size) -> Result<Repa
         Size::Notes(notes) => notes.u128(),
         Size::Usdm(usdm) => {
             let borrower = Borrower::existing(deps, env, key)?;
-            let trading_open = is_traded(deps, &borrower.market)?;
+            let trading_open = assert_traded(deps, env, &borrower.market).is_ok();
             search::most(borrower.loan.debt, |notes| {
                 let mut market = borrower.market;
                 Ok(market.retire(&mut Books::default(), notes, trading_open, borrower.seconds_late)?
@@ -63,7 +63,7 @@ fn compute_repayment(
         let what = "the remaining debt (10^-6 notes)";
         return Err(ContractError::BelowMinimum { what, amount: remaining_debt.into(), min });
     }
-    let cost = retire(deps, &mut ledger, &mut borrower, notes)?;
+    let cost = retire(deps, env, &mut ledger, &mut borrower, notes)?;
     ledger.books.held = plus(ledger.books.held, cost)?;
     Ok((ledger, borrower, cost))
 }
@@ -71,11 +71,12 @@ fn compute_repayment(
 /// Retires debt and returns the cost in uusdm.
 pub fn retire(
     deps: Deps,
+    env: &Env,
     ledger: &mut Ledger,
     borrower: &mut Borrower,
     notes: u128,
 ) -> Result<u128, ContractError> {
-    let trading_open = is_traded(deps, &borrower.market)?;
+    let trading_open = assert_traded(deps, env, &borrower.market).is_ok();
     let cost = borrower.market.retire(&mut ledger.books, notes, trading_open, borrower.seconds_late)?;
     borrower.clear(ledger, notes)?;
     Ok(cost)

@@ -64,7 +64,7 @@ pub fn simulate(
             let mut ledger = Ledger::load(deps.storage, &key.asset)?;
             let mut old = Borrower::existing(deps, env, key)?;
             let debt = old.loan.debt;
-            let cost = retire(deps, &mut ledger, &mut old, debt)?;
+            let cost = retire(deps, env, &mut ledger, &mut old, debt)?;
             fewest_notes(&Market::load(deps.storage, env, to)?, plus(cost, usdm.u128())?)?
         }
     };
@@ -96,7 +96,7 @@ fn compute_rollover(
     mars_control::assert_nonzero(debt.into())?;
     let mut new = Borrower::load(deps, env, &LoanKey { date: to, ..key.clone() })?;
     // Repay first, so that the old debt does not count toward the asset's debt ceiling.
-    let cost = retire(deps, &mut ledger, &mut old, debt)?;
+    let cost = retire(deps, env, &mut ledger, &mut old, debt)?;
     let collateral = old.loan.collateral;
     old.unlock(&mut ledger, collateral)?;
     new.lock(&mut ledger, collateral)?;

@@ -79,7 +79,7 @@ fn compute_note_sale(
     let mut totals = BOOKS.load(deps.storage)?;
     let mut market = Market::load(deps.storage, env, maturity)?;
     market.assert_open()?;
-    prices::assert_collateral_priced(deps, maturity)?;
+    prices::assert_collateral_reliable(deps, env, maturity)?;
     let mut holder = Holder::load(deps.storage, maturity, account)?;
     holder.notes = subtract(holder.notes, notes, "the account's notes (10^-6)")?;
     let trade = market.sell(&mut totals, notes.u128())?;

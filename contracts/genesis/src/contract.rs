@@ -8,7 +8,7 @@ use mars_types::genesis::{Cw20HookMsg, ExecuteMsg, InstantiateMsg, MigrateMsg, Q
 use mars_types::pause::PausesResponse;
 use mars_types::{checked_address, Asset, InvalidInput};
 
-use crate::state::{Config, CONFIG};
+use crate::state::{Config, CONFIG, WINDOW_EXTENDED};
 use crate::{claim, launch, query, recover};
 
 const NAME: &str = "mars:genesis";
@@ -40,6 +40,7 @@ pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: Instanti
     let window = Window { asset, start: terms.start, end: terms.end() };
     mars_raise::start(deps.storage, &env, &window, terms.bonus.is_zero())?;
     CONFIG.save(deps.storage, &config)?;
+    WINDOW_EXTENDED.save(deps.storage, &0)?;
     Ok(Response::new().add_attribute("action", "instantiate").add_attribute("owner", msg.owner))
 }
 
@@ -121,6 +122,10 @@ pub fn reply(deps: DepsMut, _env: Env, _reply: Reply) -> Result {
 }
 
 #[entry_point]
-pub fn migrate(deps: DepsMut, _env: Env, _msg: MigrateMsg) -> Result {
-    Ok(mars_control::upgrade(deps.storage, NAME, VERSION)?)
+pub fn migrate(deps: DepsMut, env: Env, _msg: MigrateMsg) -> Result {
+    let response = mars_control::upgrade(deps.storage, NAME, VERSION)?;
+    if !WINDOW_EXTENDED.exists(deps.storage) {
+        WINDOW_EXTENDED.save(deps.storage, &env.block.time.seconds())?;
+    }
+    Ok(response)
 }

@@ -2,7 +2,7 @@
 //! bonus.
 //!
 //! Anyone can launch, because the sender has no influence on the price: the treasury determines the accepted
-//! amount, and all deposits are filled pro rata. If nobody launches within three hours after deposits close,
+//! amount, and all deposits are filled pro rata. If nobody launches within three days after deposits close,
 //! all deposits are refundable.
 //!
 //! Emergency controls: the owner or the guardian cancels the event, so that all deposits are refundable. It

@@ -1,12 +1,12 @@
 use cosmwasm_std::{Deps, Env, Uint128};
 use mars_control::tokens;
 use mars_raise::{held, ContractError, Portion, RAISE, WINDOW};
-use mars_types::genesis::{ConfigResponse, EventResponse, Launched, Terms, LAUNCH_WINDOW};
+use mars_types::genesis::{ConfigResponse, EventResponse, Launched, Terms};
 use mars_types::raise::Status;
 use mars_types::{Asset, Invariant, InvariantsResponse};
 
 use crate::claim;
-use crate::state::{raise, Config, CONFIG, LAUNCHED};
+use crate::state::{launch_until, raise, Config, CONFIG, LAUNCHED};
 
 pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
     let Config { xms, usdm, treasury, vesting, cap, minimum, bonus, mode } = CONFIG.load(deps.storage)?;
@@ -31,7 +31,7 @@ pub fn event(deps: Deps, env: &Env) -> Result<EventResponse, ContractError> {
         deposits: raise.deposits.into(),
         weights: raise.weights.into(),
         end,
-        launch_until: end.saturating_add(LAUNCH_WINDOW),
+        launch_until: launch_until(deps.storage, end)?,
         launched: LAUNCHED.may_load(deps.storage)?,
     })
 }

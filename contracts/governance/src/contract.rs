@@ -1,12 +1,10 @@
-use cosmwasm_std::{
-    entry_point, to_json_binary, Binary, Deps, DepsMut, Env, MessageInfo, Reply, Response, Storage,
-};
+use cosmwasm_std::{entry_point, to_json_binary, Binary, Deps, DepsMut, Env, MessageInfo, Reply, Response};
 use mars_control::nonpayable;
 use mars_types::checked_address;
 use mars_types::governance::{ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg};
 
 use crate::error::ContractError;
-use crate::state::{Content, CONTRACTS, LAST, PACE, PARAMS, SOURCES, XMS};
+use crate::state::{self, Content, CONTRACTS, LAST, PACE, PARAMS, SOURCES, XMS};
 use crate::weight::Registry;
 use crate::{execute as execution, patch, propose, query, queue, settings, stop, timelock, vote};
 
@@ -25,7 +23,7 @@ pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: Instanti
     PACE.save(deps.storage, &msg.pace)?;
     PARAMS.save(deps.storage, &params)?;
     SOURCES.save(deps.storage, &settings::add_sources(deps.api, vec![], msg.sources)?)?;
-    CONTRACTS.save(deps.storage, &settings::add_contracts(deps.api, vec![], msg.contracts)?)?;
+    CONTRACTS.save(deps.storage, &settings::add_contracts(deps.api, deps.querier, vec![], msg.contracts)?)?;
     LAST.save(deps.storage, &0)?;
     Ok(Response::new().add_attribute("action", "instantiate"))
 }
@@ -33,17 +31,14 @@ pub fn instantiate(mut deps: DepsMut, env: Env, info: MessageInfo, msg: Instanti
 #[entry_point]
 pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> Result {
     nonpayable(&info)?;
-    let registry = |storage: &dyn Storage| registry(storage, &env);
     match msg {
         ExecuteMsg::Propose { title, description, messages, dry_run } => {
             let content = Content { title, description, messages, dry_run };
-            let registry = registry(deps.storage)?;
-            propose::execute(deps, &env, &registry, info.sender, content, &[])
+            propose::execute(deps, &env, info.sender, content, &[])
         }
         ExecuteMsg::ProposeWithout { sources, title, description, messages, dry_run } => {
             let content = Content { title, description, messages, dry_run };
-            let registry = registry(deps.storage)?;
-            propose::execute(deps, &env, &registry, info.sender, content, &sources)
+            propose::execute(deps, &env, info.sender, content, &sources)
         }
         ExecuteMsg::Vote { proposal, choice } => {
             vote::execute(deps, &env, info.sender, proposal, choice, &[])
@@ -51,21 +46,12 @@ pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> R
         ExecuteMsg::VoteWithout { sources, proposal, choice } => {
             vote::execute(deps, &env, info.sender, proposal, choice, &sources)
         }
-        ExecuteMsg::Queue { proposal } => {
-            let registry = registry(deps.storage)?;
-            queue::execute(deps, &env, &registry, proposal)
-        }
-        ExecuteMsg::Execute { proposal } => {
-            let registry = registry(deps.storage)?;
-            execution::execute(deps, &env, &registry, info.sender, proposal)
-        }
-        ExecuteMsg::Veto { proposal, reason } => {
-            let registry = registry(deps.storage)?;
-            stop::veto(deps, &env, &registry, info.sender, proposal, reason)
-        }
+        ExecuteMsg::Queue { proposal } => queue::execute(deps, &env, proposal),
+        ExecuteMsg::Execute { proposal } => execution::execute(deps, &env, info.sender, proposal),
+        ExecuteMsg::Veto { proposal, reason } => stop::veto(deps, &env, info.sender, proposal, reason),
         ExecuteMsg::Cancel { proposal } => stop::cancel(deps, &env, info.sender, proposal),
         ExecuteMsg::AcceptOwnership { contract } => {
-            settings::accept_ownership(&registry(deps.storage)?, contract)
+            settings::accept_ownership(&Registry::load(deps.storage, &env)?, contract)
         }
         ExecuteMsg::UpdateParams { params } => settings::update_params(deps, &info.sender, params),
         ExecuteMsg::PatchParams { contract, params } => {
@@ -105,21 +91,19 @@ pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
         QueryMsg::Receipts { proposal } => to_json_binary(&query::receipts(deps, proposal)?),
         QueryMsg::Power { address, height } => to_json_binary(&query::power(deps, &env, &address, height)?),
         QueryMsg::Weight { messages } => {
-            to_json_binary(&query::weight(&registry(deps.storage, &env)?, &messages))
+            to_json_binary(&query::weight(&Registry::load(deps.storage, &env)?, &messages))
         }
         QueryMsg::Invariants {} => to_json_binary(&query::invariants(deps)?),
         QueryMsg::CirculatingVotes { proposal } => to_json_binary(&query::circulating_votes(deps, proposal)?),
         QueryMsg::Timelock { messages } => {
-            to_json_binary(&timelock::for_messages(deps, &registry(deps.storage, &env)?, &messages)?)
+            to_json_binary(&timelock::for_messages(deps, &Registry::load(deps.storage, &env)?, &messages)?)
         }
     }?)
 }
 
-fn registry(storage: &dyn Storage, env: &Env) -> Result<Registry> {
-    Ok(Registry { dao: env.contract.address.clone(), contracts: CONTRACTS.load(storage)? })
-}
-
 #[entry_point]
 pub fn migrate(deps: DepsMut, _env: Env, _msg: MigrateMsg) -> Result {
-    Ok(mars_control::upgrade(deps.storage, NAME, VERSION)?)
+    let response = mars_control::upgrade(deps.storage, NAME, VERSION)?;
+    state::index_titles(deps.storage)?;
+    Ok(response)
 }

@@ -13,20 +13,14 @@ const REPLY_ID_STRIDE: u64 = 256;
 
 /// Executes all messages in order, or none (R64). The proposal is marked as executed first, so that no
 /// message can execute it again.
-pub fn execute(
-    deps: DepsMut,
-    env: &Env,
-    registry: &Registry,
-    sender: Addr,
-    id: u64,
-) -> Result<Response, ContractError> {
+pub fn execute(deps: DepsMut, env: &Env, sender: Addr, id: u64) -> Result<Response, ContractError> {
     let (proposal, votes) = state::load(deps.storage, id)?;
     let status = proposal.status(&votes, &env.block);
     if status != Status::Ready {
         return Err(ContractError::WrongStatus { status, allowed: "ready" });
     }
     let messages = CONTENTS.load(deps.storage, id)?.messages;
-    control::assert_assets_movable(deps.as_ref(), registry, &messages)?;
+    control::assert_assets_movable(deps.as_ref(), &Registry::load(deps.storage, env)?, &messages)?;
     // Reentrancy guard. A light proposal can call untrusted code, such as a token that swap fees
     // are paid in. A nested execution would clear the flag and make the outer proposal's remaining
     // pauses indefinite.

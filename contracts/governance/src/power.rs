@@ -1,9 +1,10 @@
 use cosmwasm_std::{Addr, Deps, StdResult, Storage, Uint128};
+use mars_types::governance::Params;
 use mars_types::voting::{QueryMsg, VotingPowerResponse};
 use mars_types::{Contract, ListError};
 
 use crate::error::ContractError;
-use crate::state::{PARAMS, SOURCES};
+use crate::state::SOURCES;
 
 /// All voting power sources except those in `without`, which must be registered.
 pub fn sources(storage: &dyn Storage, without: &[String]) -> Result<Vec<Addr>, ContractError> {
@@ -46,6 +47,6 @@ fn sum_voting_power(deps: Deps, sources: Vec<Addr>, query: &QueryMsg) -> Result<
 }
 
 /// Voting power required to propose, rounded up.
-pub fn threshold(storage: &dyn Storage, supply: u128) -> Result<u128, ContractError> {
-    Ok(mars_math::bps_of_ceil(supply, PARAMS.load(storage)?.threshold.u128())?)
+pub fn threshold(params: &Params, supply: u128) -> Result<u128, ContractError> {
+    Ok(mars_math::bps_of_ceil(supply, params.threshold.u128())?)
 }

@@ -7,7 +7,8 @@ use mars_types::{events, token, Bps, InvalidInput, ListError};
 use crate::error::ContractError;
 use crate::power;
 use crate::state::{
-    self, Content, Proposal, Stage, Tallies, Votes, CONTENTS, LAST, LATEST, PARAMS, PROPOSALS, TALLIES, XMS,
+    self, Content, Proposal, Stage, Tallies, Votes, CONTENTS, LAST, LATEST, PARAMS, PROPOSALS, TALLIES,
+    TITLES, XMS,
 };
 use crate::weight::Registry;
 
@@ -15,7 +16,6 @@ use crate::weight::Registry;
 pub fn execute(
     deps: DepsMut,
     env: &Env,
-    registry: &Registry,
     proposer: Addr,
     content: Content,
     without: &[String],
@@ -26,7 +26,8 @@ pub fn execute(
     let supply = token::query_supply(&deps.querier, &XMS.load(deps.storage)?)?.u128();
     let sources = power::sources(deps.storage, without)?;
     let power = power::at(deps.as_ref(), sources, proposer.as_str(), snapshot)?;
-    let min = power::threshold(deps.storage, supply)?;
+    let params = PARAMS.load(deps.storage)?;
+    let min = power::threshold(&params, supply)?;
     if power < min {
         return Err(ContractError::PowerShort { power: power.into(), min: min.into() });
     }
@@ -36,7 +37,7 @@ pub fn execute(
             return Err(ContractError::Undecided { proposal: latest });
         }
     }
-    let params = PARAMS.load(deps.storage)?;
+    let registry = Registry::load(deps.storage, env)?;
     let heavy = content.messages.iter().any(|message| registry.is_heavy(message));
     let min = if heavy { params.heavy_quorum } else { params.quorum };
     // A proposal that raises the quorum must reach the new one. Otherwise a few voters could set a quorum
@@ -62,18 +63,13 @@ pub fn execute(
     LATEST.save(deps.storage, &proposer, &id)?;
     PROPOSALS.save(deps.storage, id, &proposal)?;
     CONTENTS.save(deps.storage, id, &content)?;
+    TITLES.save(deps.storage, id, &content.title)?;
     // Require a staker majority only if a staking contract is registered. Without one, the proposal
     // could never pass.
-    if heavy
-        && power::sources(deps.storage, &[])?
-            .iter()
-            .any(|source| power::is_staking_source(deps.as_ref(), source))
-    {
-        TALLIES.save(
-            deps.storage,
-            id,
-            &Tallies { all: Votes::default(), circulating: Some(Votes::default()) },
-        )?;
+    let is_staking = |source: &Addr| power::is_staking_source(deps.as_ref(), source);
+    if heavy && power::sources(deps.storage, &[])?.iter().any(is_staking) {
+        let tallies = Tallies { all: Votes::default(), circulating: Some(Votes::default()) };
+        TALLIES.save(deps.storage, id, &tallies)?;
     }
     let messages = count(&content.messages);
     Ok(Response::new().add_attribute("action", "propose").add_event(events::Proposed {

@@ -1,4 +1,4 @@
-use cosmwasm_std::{Addr, CosmosMsg, Deps, Env, Order, StdResult, Uint128};
+use cosmwasm_std::{Addr, CosmosMsg, Deps, Env, Order, StdResult};
 use mars_types::governance::{
     Ballot, CirculatingVotesResponse, ConfigResponse, ProposalResponse, ProposalSummary, ProposalsResponse,
     Receipt, ReceiptsResponse, Tally, VoteResponse, VotesResponse, WeightResponse, DEFAULT_LIMIT, MAX_LIMIT,
@@ -10,7 +10,7 @@ use crate::error::ContractError;
 use crate::power;
 use crate::state::{
     self, Cast, Proposal, Stage, Tallies, Timelock, Votes, CASTS, CONTENTS, CONTRACTS, LAST, PACE, PARAMS,
-    RECEIPTS, SOURCES, XMS,
+    RECEIPTS, SOURCES, TITLES, XMS,
 };
 use crate::weight::Registry;
 
@@ -65,7 +65,7 @@ pub fn proposals(
         Ok(ProposalSummary {
             proposal: id,
             status: proposal.status(&votes, &env.block),
-            title: CONTENTS.load(deps.storage, id)?.title,
+            title: TITLES.may_load(deps.storage, id)?.unwrap_or_else(|| format!("Proposal {id}")),
             proposer: proposal.proposer,
             heavy: proposal.heavy,
             tally: tally(&votes.all),
@@ -138,8 +138,7 @@ pub fn weight(registry: &Registry, messages: &[CosmosMsg]) -> WeightResponse {
     WeightResponse {
         heavy: !heavy_messages.is_empty(),
         heavy_messages,
-        beyond_veto: !messages.is_empty()
-            && messages.iter().all(|message| registry.replaces_guardian(message)),
+        beyond_veto: registry.is_beyond_veto(messages),
     }
 }
 
@@ -173,12 +172,7 @@ fn proposal_timestamps(proposal: &Proposal) -> (Option<u64>, u64, Option<u64>) {
 }
 
 fn tally(votes: &Votes) -> Tally {
-    let Votes { votes_for, against, abstain } = *votes;
-    Tally {
-        votes_for: Uint128::new(votes_for),
-        against: Uint128::new(against),
-        abstain: Uint128::new(abstain),
-    }
+    Tally { votes_for: votes.votes_for.into(), against: votes.against.into(), abstain: votes.abstain.into() }
 }
 
 fn ballot(voter: Addr, cast: Cast) -> Ballot {

@@ -8,13 +8,14 @@ use crate::weight::Registry;
 use crate::{control, timelock};
 
 /// Starts the timelock of a passed proposal.
-pub fn execute(deps: DepsMut, env: &Env, registry: &Registry, id: u64) -> Result<Response, ContractError> {
+pub fn execute(deps: DepsMut, env: &Env, id: u64) -> Result<Response, ContractError> {
     let (proposal, votes) = state::load(deps.storage, id)?;
     let status = proposal.status(&votes, &env.block);
     if status != Status::Succeeded || !proposal.has_messages {
         return Err(ContractError::WrongStatus { status, allowed: "succeeded, with messages" });
     }
     let messages = CONTENTS.load(deps.storage, id)?.messages;
+    let registry = &Registry::load(deps.storage, env)?;
     control::assert_assets_movable(deps.as_ref(), registry, &messages)?;
     let TimelockResponse { seconds: timelock, reason } =
         timelock::for_messages(deps.as_ref(), registry, &messages)?;

@@ -1,11 +1,11 @@
 //! Settings that only a proposal can change, and acceptance of ownership transfers.
 
-use cosmwasm_std::{to_json_binary, Addr, Api, DepsMut, Env, Response, WasmMsg};
+use cosmwasm_std::{to_json_binary, Addr, Api, DepsMut, Env, QuerierWrapper, Response, WasmMsg};
 use cw_ownable::Action;
 use mars_control::assert_owner;
-use mars_types::governance::{Member, MemberUnchecked, Params, MAX_CONTRACTS, MAX_SOURCES};
+use mars_types::governance::{Member, MemberUnchecked, Params, Role, MAX_CONTRACTS, MAX_SOURCES};
 use mars_types::staking::ExecuteMsg;
-use mars_types::{checked_address, events, token, InvalidInput, ListError};
+use mars_types::{checked_address, events, token, Contract, InvalidInput, ListError};
 
 use crate::error::ContractError;
 use crate::power;
@@ -83,12 +83,14 @@ pub fn update_contracts(
         let index = contracts.iter().position(|member| member.address.as_str() == entry);
         contracts.remove(index.ok_or(ListError::not_found("contract", entry))?);
     }
-    CONTRACTS.save(deps.storage, &add_contracts(deps.api, contracts, add)?)?;
+    CONTRACTS.save(deps.storage, &add_contracts(deps.api, deps.querier, contracts, add)?)?;
     Ok(settings_response("update_contracts"))
 }
 
+/// Validates and appends contracts. A wrong role would make some of a contract's heavy messages light.
 pub fn add_contracts(
     api: &dyn Api,
+    querier: QuerierWrapper,
     mut contracts: Vec<Member>,
     add: Vec<MemberUnchecked>,
 ) -> Result<Vec<Member>, ContractError> {
@@ -96,6 +98,12 @@ pub fn add_contracts(
         let member = Member { role, address: checked_address(api, "contract", &address)? };
         if contracts.iter().any(|other| other.address == member.address) {
             return Err(ListError::duplicate("an entry for this contract", address).into());
+        }
+        let name = cw2::query_contract_info(&querier, &address).map(|info| info.contract).unwrap_or_default();
+        let ours = Contract::ALL.into_iter().find(|contract| contract.name() == name);
+        if role != Role::Other && ours.is_some_and(|contract| contract.info().role != Some(role)) {
+            let limit = format!("the role of {name}, or other");
+            return Err(InvalidInput::new("the contract's role", address, limit).into());
         }
         contracts.push(member);
     }

@@ -1,4 +1,4 @@
-use cosmwasm_std::{Addr, Binary, BlockInfo, CosmosMsg, Storage};
+use cosmwasm_std::{from_json, Addr, Binary, BlockInfo, CosmosMsg, StdResult, Storage};
 use cw_storage_plus::{Item, Map};
 use mars_math::MathError;
 use mars_storage::{PackedItem, PackedMap};
@@ -162,6 +162,8 @@ pub const CONTRACTS: Item<Vec<Member>> = Item::new("contracts");
 pub const LAST: PackedItem<u64> = PackedItem::new("last");
 pub const PROPOSALS: PackedMap<u64, Proposal> = PackedMap::new("proposal");
 pub const CONTENTS: Map<u64, Content> = Map::new("content");
+/// A copy of each title, so that listing proposals does not read their contents.
+pub const TITLES: PackedMap<u64, String> = PackedMap::new("title");
 /// Tallies by proposal. Absent until the first vote, unless the proposal counts circulating votes.
 pub const TALLIES: PackedMap<u64, Tallies> = PackedMap::new("tally");
 pub const CASTS: PackedMap<(u64, &Addr), Cast> = PackedMap::new("cast");
@@ -176,4 +178,19 @@ pub const LIGHT_EXECUTION: Item<u64> = Item::new(LIGHT_EXECUTION_KEY);
 pub fn load(storage: &dyn Storage, id: u64) -> Result<(Proposal, Tallies), ContractError> {
     let proposal = PROPOSALS.may_load(storage, id)?.ok_or_else(|| ListError::not_found("proposal", id))?;
     Ok((proposal, TALLIES.may_load_since::<Votes>(storage, id)?.unwrap_or_default()))
+}
+
+/// Indexes the titles of proposals from before 0.17.0, newest first. It stops after about 2 MB, so that long
+/// proposals cannot make the migration run out of gas. Writing a title costs as much as reading 3 kB.
+pub fn index_titles(storage: &mut dyn Storage) -> StdResult<()> {
+    let mut bytes_left = 2_000_000_usize;
+    for id in (1..=LAST.load(storage)?).rev() {
+        if bytes_left == 0 || TITLES.has(storage, id) {
+            break;
+        }
+        let stored = storage.get(&CONTENTS.key(id)).unwrap_or_default();
+        TITLES.save(storage, id, &from_json::<Content>(&stored)?.title)?;
+        bytes_left = bytes_left.saturating_sub(stored.len()).saturating_sub(3_000);
+    }
+    Ok(())
 }

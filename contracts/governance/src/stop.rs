@@ -6,7 +6,7 @@ use mars_types::{events, InvalidInput};
 
 use crate::error::ContractError;
 use crate::power;
-use crate::state::{self, Proposal, Stage, CONTENTS, PROPOSALS};
+use crate::state::{self, Proposal, Stage, CONTENTS, PARAMS, PROPOSALS};
 use crate::weight::Registry;
 
 /// Vetoes a proposal before it is executed. Only the guardian can veto, until its role expires
@@ -14,7 +14,6 @@ use crate::weight::Registry;
 pub fn veto(
     deps: DepsMut,
     env: &Env,
-    registry: &Registry,
     sender: Addr,
     id: u64,
     reason: String,
@@ -37,7 +36,7 @@ pub fn veto(
         });
     }
     let messages = CONTENTS.load(deps.storage, id)?.messages;
-    if !messages.is_empty() && messages.iter().all(|message| registry.replaces_guardian(message)) {
+    if Registry::load(deps.storage, env)?.is_beyond_veto(&messages) {
         return Err(ContractError::BeyondVeto { proposal: id });
     }
     PROPOSALS.save(deps.storage, id, &Proposal { stage: Stage::Vetoed { at: now }, ..proposal })?;
@@ -63,7 +62,7 @@ pub fn cancel(deps: DepsMut, env: &Env, sender: Addr, id: u64) -> Result<Respons
         let height = env.block.height.saturating_sub(1);
         let sources = power::sources(deps.storage, &[])?;
         let power = power::at(deps.as_ref(), sources, proposal.proposer.as_str(), height)?;
-        let min = power::threshold(deps.storage, proposal.supply)?;
+        let min = power::threshold(&PARAMS.load(deps.storage)?, proposal.supply)?;
         if power >= min {
             return Err(ContractError::CannotCancel {
                 sender: sender.into_string(),

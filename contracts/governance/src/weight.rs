@@ -5,13 +5,14 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use cosmwasm_std::{from_json, Addr, Binary, CosmosMsg, WasmMsg};
+use cosmwasm_std::{from_json, Addr, CosmosMsg, Env, StdResult, Storage, WasmMsg};
 use mars_types::governance::{ExecuteMsg, Member, Role, TREASURY_KEEPS_ASSETS};
 use mars_types::{Bps, Contract};
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde::Deserialize;
 
 use crate::patch;
+use crate::state::CONTRACTS;
 
 /// The registered contracts, used to classify messages.
 pub struct Registry {
@@ -20,16 +21,19 @@ pub struct Registry {
 }
 
 impl Registry {
-    pub fn is_heavy(&self, message: &CosmosMsg) -> bool {
-        let Some((role, name)) = self.parse_registered_call(&self.normalize(message)) else {
-            return true;
-        };
-        !Contract::is_light(role, &name)
+    pub fn load(storage: &dyn Storage, env: &Env) -> StdResult<Self> {
+        Ok(Self { dao: env.contract.address.clone(), contracts: CONTRACTS.load(storage)? })
     }
 
-    /// Whether the message only replaces the guardian of a contract (R66).
-    pub fn replaces_guardian(&self, message: &CosmosMsg) -> bool {
-        self.parse_registered_call(message).is_some_and(|(_, name)| name == "set_guardian")
+    pub fn is_heavy(&self, message: &CosmosMsg) -> bool {
+        let call = self.parse_registered_call(&self.normalize(message));
+        call.is_none_or(|(role, name)| !Contract::is_light(role, &name))
+    }
+
+    /// Whether the messages only replace guardians, which no guardian can veto (R66).
+    pub fn is_beyond_veto(&self, messages: &[CosmosMsg]) -> bool {
+        let mut calls = messages.iter().map(|message| self.parse_registered_call(message));
+        !messages.is_empty() && calls.all(|call| call.is_some_and(|(_, name)| name == "set_guardian"))
     }
 
     /// Whether the message can move external assets out of the treasury or out of its control. Migrations are
@@ -40,9 +44,7 @@ impl Registry {
             return false;
         };
         self.role(contract_addr) == Some(Role::Treasury)
-            && !self
-                .parse_registered_call(message)
-                .is_some_and(|(_, name)| TREASURY_KEEPS_ASSETS.contains(&name.as_str()))
+            && !parse_call(message).is_some_and(|(_, name)| TREASURY_KEEPS_ASSETS.contains(&name.as_str()))
     }
 
     /// The support ratio that the message would set (R29).
@@ -90,14 +92,8 @@ impl Registry {
 
     /// The target's role and the message name, if this calls a registered contract without funds.
     fn parse_registered_call(&self, message: &CosmosMsg) -> Option<(Role, String)> {
-        let CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, msg, funds }) = message else {
-            return None;
-        };
-        let role = self.role(contract_addr)?;
-        if !funds.is_empty() {
-            return None;
-        }
-        Some((role, message_name(msg)?))
+        let (target, name) = parse_call(message)?;
+        Some((self.role(target)?, name))
     }
 
     /// Returns a registered contract's role. The DAO itself maps to `Other`, so calls to it always
@@ -113,10 +109,14 @@ impl Registry {
     }
 }
 
-/// The top-level key of an execute message, or `None` unless there is exactly one.
-pub fn message_name(msg: &Binary) -> Option<String> {
-    let mut fields = from_json::<BTreeMap<String, IgnoredAny>>(msg).ok()?.into_keys();
-    fields.next().filter(|_| fields.next().is_none())
+/// The target and name of a contract call that carries no coins and has exactly one top-level key.
+pub fn parse_call(message: &CosmosMsg) -> Option<(&str, String)> {
+    let CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, msg, funds }) = message else {
+        return None;
+    };
+    let mut keys = from_json::<BTreeMap<String, IgnoredAny>>(msg).ok()?.into_keys();
+    let name = keys.next().filter(|_| keys.next().is_none() && funds.is_empty())?;
+    Some((contract_addr, name))
 }
 
 /// The parameters set by an `update_params` message, if `is_target` accepts its recipient.

@@ -1,6 +1,6 @@
 use std::collections::BTreeMap;
 
-use cosmwasm_std::{Addr, Deps, Env, Uint128};
+use cosmwasm_std::{from_json, Addr, Deps, Env, Uint128};
 use mars_control::tokens;
 use mars_types::circulating::NonCirculatingResponse;
 use mars_types::membership::{
@@ -15,6 +15,10 @@ use crate::state::{Counts, ART, BOOSTS, CONFIG, COUNTS, DROP_COUNT, HELD, LISTEN
 use crate::wear::place;
 use crate::{drops, reward, token};
 
+/// Stored bytes of artwork after which a page omits the rest, to stay within a node's query gas. The page is
+/// not cut short, because clients take a short page for the last.
+const ART_PER_PAGE: usize = 400_000;
+
 pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
     let config = CONFIG.load(deps.storage)?;
     Ok(ConfigResponse {
@@ -28,7 +32,9 @@ pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
 }
 
 pub fn drop(deps: Deps, env: &Env, drop: u32) -> Result<DropResponse, ContractError> {
-    attach_art(deps, load_drop_without_art(deps, PausedTime::load(deps.storage, env)?, drop)?)
+    let mut response = load_drop_without_art(deps, PausedTime::load(deps.storage, env)?, drop)?;
+    response.details.art = ART.load(deps.storage, drop)?;
+    Ok(response)
 }
 
 pub fn drops(
@@ -37,9 +43,15 @@ pub fn drops(
     start_after: Option<u32>,
     limit: Option<u32>,
 ) -> Result<DropsResponse, ContractError> {
-    let drops = drops_without_art(deps, env, start_after, limit)?.drops;
-    let drops: Result<_, _> = drops.into_iter().map(|drop| attach_art(deps, drop)).collect();
-    Ok(DropsResponse { drops: drops? })
+    let mut page = drops_without_art(deps, env, start_after, limit)?;
+    let mut bytes_left = ART_PER_PAGE;
+    for entry in &mut page.drops {
+        let stored = deps.storage.get(&ART.key(entry.drop)).unwrap_or_default();
+        entry.details.art = from_json(&stored)?;
+        let Some(left) = bytes_left.checked_sub(stored.len()) else { break };
+        bytes_left = left;
+    }
+    Ok(page)
 }
 
 pub fn drops_without_art(
@@ -65,11 +77,6 @@ fn load_drop_without_art(deps: Deps, paused: PausedTime, drop: u32) -> Result<Dr
         left: round.left.into(),
     });
     Ok(DropResponse { drop, details, minted, alive, reward })
-}
-
-fn attach_art(deps: Deps, mut response: DropResponse) -> Result<DropResponse, ContractError> {
-    response.details.art = ART.load(deps.storage, response.drop)?;
-    Ok(response)
 }
 
 /// Queries an account's equipped tokens and total boost.

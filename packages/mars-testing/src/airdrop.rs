@@ -59,6 +59,13 @@ impl DropList {
             proof: self.proof(index),
         }
     }
+
+    /// The same claim in the form that anyone can send.
+    pub fn claim_for(&self, index: usize) -> ExecuteMsg {
+        let account = self.entries[index].0.to_string();
+        let ExecuteMsg::Claim { label, index, amount, proof } = self.claim(index) else { unreachable!() };
+        ExecuteMsg::ClaimFor { account, label, index, amount, proof }
+    }
 }
 
 impl Mars {

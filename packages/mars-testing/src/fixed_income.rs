@@ -78,9 +78,10 @@ impl Mars {
         let (address, amount) = (who.to_string(), Uint128::new(usdm));
         let simulated: Simulation<ProvideReceipt> =
             self.ask_fixed_income(&QueryMsg::SimulateProvide { date, address, usdm: amount, buy: None });
-        let buy = simulated.receipt.as_ref().map(|receipt| receipt.bought).unwrap_or_default();
+        let limits = |receipt: ProvideReceipt| (receipt.bought, receipt.notes.saturating_sub(receipt.bought));
+        let (buy, max_notes) = simulated.receipt.map(limits).unwrap_or_default();
         let (min_units, deadline) = (Uint128::zero(), self.now());
-        let hook = Cw20HookMsg::Provide { date, buy, min_units, deadline };
+        let hook = Cw20HookMsg::ProvideUpTo { date, buy, max_notes, min_units, deadline };
         let executed = self.send_to_fixed_income(who, usdm, &hook);
         agree(simulated, executed, |_, _| {})
     }

@@ -69,6 +69,18 @@ pub enum ExecuteMsg {
     UpdateOwnership(Action),
     /// Owner: permanently cancels a campaign, even a paused one, and recovers its unclaimed XMS.
     Cancel { label: String },
+    /// Anyone: claims an allocation for its recipient, who needs no coins for the fee.
+    ClaimFor {
+        /// The recipient in the list, who receives the XMS.
+        account: String,
+        label: String,
+        /// Zero-based index in the recipient list.
+        index: u32,
+        /// Allocation, in uxms.
+        amount: Uint128,
+        /// Merkle proof: the sibling hashes from the leaf up, 32 bytes each.
+        proof: Vec<HexBinary>,
+    },
 }
 
 /// Payload of a cw20 `Send` of XMS to the airdrop contract.

@@ -16,7 +16,8 @@ pub struct ContractInfo {
     pub role: Option<Role>,
     /// Messages allowed in a light (standard-quorum) proposal. All others need the heavy quorum:
     /// unknown messages, and those that move assets, call outside the protocol, pause indefinitely,
-    /// or change owners, admins, guardians, code, price sources, the support ratio or registries.
+    /// unpause the treasury or a price, or change owners, admins, guardians, code, price sources, the
+    /// support ratio or registries.
     pub light: &'static [&'static str],
 }
 
@@ -68,21 +69,14 @@ contracts! {
         name: "mars:oracle",
         wasm: "mars_oracle.wasm",
         role: Some(Role::Oracle),
-        light: &["pause", "unpause"],
+        light: &["pause"],
     }
     Treasury {
         key: "treasury",
         name: "mars:treasury",
         wasm: "mars_treasury.wasm",
         role: Some(Role::Treasury),
-        light: &[
-            "poke",
-            "record_non_circulating",
-            "update_asset",
-            "lower_limits",
-            "pause",
-            "unpause",
-        ],
+        light: &["poke", "record_non_circulating", "lower_limits", "pause"],
     }
     Swap {
         key: "swap",

@@ -38,12 +38,16 @@ pub const MAX_LENT: u128 = 9_500;
 pub const MAX_LOST: u128 = 10;
 /// Seconds that a loan must be overdue before collateral without a price can be auctioned.
 pub const SALE_AFTER: u64 = 7 * DAY;
-/// Auction duration, in seconds. At the halfway point, repaying the full debt buys all the collateral.
+/// Seconds after which an auction's price would reach zero. Its clock stops halfway, at [`AUCTION_END`].
 pub const SALE_TIME: u64 = 14 * DAY;
+/// Seconds after which an auction's clock stops. The whole debt then buys all the collateral.
+pub const AUCTION_END: u64 = SALE_TIME / 2;
 /// Maximum seconds that the auction clock advances per call, so that a chain halt cannot run the price down.
 pub const AUCTION_STEP: u64 = 3_600;
-/// Seconds that a loan must be past maturity during a recovery before it can be foreclosed.
+/// Seconds that a loan must be late, or past maturity in a recovery, to be foreclosed at the oracle price.
 pub const FORECLOSE_AFTER: u64 = 30 * DAY;
+/// Daily growth of the liquidation bonus on a late loan that is within its liquidation threshold, in bp.
+pub const LATE_BONUS_PER_DAY: u128 = 100;
 /// Maximum entries per page.
 pub const MAX_LIMIT: u32 = 30;
 pub const DEFAULT_LIMIT: u32 = 10;
@@ -151,8 +155,9 @@ pub enum ExecuteMsg {
     /// Anyone: starts a collateral auction, or advances its clock by up to an hour. The loan must be a week
     /// overdue and its collateral must have no price. Bid with [`Cw20HookMsg::Liquidate`].
     Auction { date: u64, asset: AssetUnchecked, borrower: String },
-    /// Anyone: forecloses a loan that has been past maturity for 30 days during a recovery. Cancels the debt
-    /// and sets aside collateral of equal value for that maturity's noteholders.
+    /// Anyone: cancels a loan's debt and sets aside the collateral that it buys for that maturity's
+    /// noteholders. With a price, the loan must be 30 days late, or 30 days past maturity in a recovery.
+    /// Without one, its auction must have run for 168 hours.
     Foreclose { date: u64, asset: AssetUnchecked, borrower: String },
     /// Lender: claims the sender's share of one foreclosed collateral asset. Liquidity providers first send
     /// `Claim` to convert their pool shares into notes. Cannot be paused.
@@ -177,7 +182,8 @@ pub enum Cw20HookMsg {
         recipient: Option<String>,
     },
     /// Anyone: adds liquidity. Buys notes, then deposits the remaining USDM along with notes at the pool's
-    /// current ratio. The initial deposit opens the maturity.
+    /// current ratio. The initial deposit opens the maturity. This can take all the sender's notes, so
+    /// prefer `provide_up_to`.
     Provide {
         /// Maturity, in Unix seconds.
         date: u64,
@@ -228,6 +234,20 @@ pub enum Cw20HookMsg {
         /// Execution deadline (inclusive), in Unix seconds.
         deadline: u64,
         recipient: Option<String>,
+    },
+    /// Anyone: adds liquidity like `provide`, but fails if that takes more than `max_notes` of the notes that
+    /// the sender already holds.
+    ProvideUpTo {
+        /// Maturity, in Unix seconds.
+        date: u64,
+        /// Micro-notes to buy before depositing. Capped at the pool's balance.
+        buy: Uint128,
+        /// Maximum micro-notes to deposit beyond those bought.
+        max_notes: Uint128,
+        /// Minimum pool shares to receive.
+        min_units: Uint128,
+        /// Execution deadline (inclusive), in Unix seconds.
+        deadline: u64,
     },
 }
 

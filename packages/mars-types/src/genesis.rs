@@ -18,7 +18,7 @@ const DAY: u64 = 86_400;
 const ONE_TOKEN: u128 = 1_000_000;
 
 /// Length of the launch window, which opens when deposits close, in seconds.
-pub const LAUNCH_WINDOW: u64 = 10_800;
+pub const LAUNCH_WINDOW: u64 = 3 * 86_400;
 /// Initial part of the launch window, in seconds, during which a launch requires a stablecoin price of at
 /// least [`BEST_CREDIT`] and, if XMS already has a market, a full fill up to the event's cap.
 pub const BEST_TERMS: u64 = 7_200;
@@ -124,7 +124,7 @@ pub enum ExecuteMsg {
     Deposit {},
     /// Receives cw20 tokens sent with a [`Cw20HookMsg`].
     Receive(Cw20ReceiveMsg),
-    /// Anyone, within three hours after deposits close: mints USDM for the accepted deposits.
+    /// Anyone, within three days after deposits close: mints USDM for the accepted deposits.
     Launch {},
     /// Depositor, once the event has launched, been cancelled or expired: claims the USDM, refund or bonus.
     /// Omit `part` to claim everything owed.

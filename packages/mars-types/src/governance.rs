@@ -39,9 +39,12 @@ pub const MAX_CONTRACTS: usize = 30;
 pub const MAX_TIMELOCK: u64 = 30 * DAY;
 /// Minimum timelock in days of a proposal that only replaces guardians, which no guardian can veto.
 pub const BEYOND_VETO_DAYS: u64 = 30;
-/// Minimum timelock in days of a proposal that can replace the code, admin or owner of a contract, so that
-/// holders can exit first.
+/// Minimum timelock in days of a heavy proposal, so that holders can exit first.
 pub const HANDOVER_DAYS: u64 = 7;
+/// Heavy messages that keep the standard timelock if they carry no coins. They have deadlines or limit
+/// damage, and only by pausing can they lower what an exit pays.
+pub const PROMPT_MESSAGES: &[&str] =
+    &["decide", "vote", "vote_chain", "declare_recovery", "confirm_pause", "set_share_limits"];
 /// Storage key that the DAO sets while it executes a light (standard-quorum) proposal. DAO-owned contracts
 /// read it to limit any pause that the proposal sets.
 pub const LIGHT_EXECUTION_KEY: &str = "light_execution";
@@ -287,7 +290,8 @@ pub enum ExecuteMsg {
     /// DAO only: removes, then adds, voting power sources. The resulting sources must hold enough votes to
     /// reach the heavy quorum, including some staked XMS.
     UpdateSources { add: Vec<String>, remove: Vec<String> },
-    /// DAO only: removes, then adds, registered protocol contracts.
+    /// DAO only: removes, then adds, registered protocol contracts. One of the protocol's own contracts can
+    /// have only its own role, or `other`.
     UpdateContracts { add: Vec<MemberUnchecked>, remove: Vec<String> },
     /// DAO only: replaces or removes its guardian. Its expiry (`sunset`) can only be moved earlier.
     SetGuardian { guardian: Option<GuardianUnchecked> },

@@ -1,7 +1,7 @@
 //! Claims, with and without vesting.
 
 use mars_testing::Actor::{Minter, Owner, Stranger, Trader};
-use mars_testing::{refused, Mars};
+use mars_testing::{refused, Mars, Token};
 use mars_types::airdrop::{ClaimedResponse, ExecuteMsg, QueryMsg};
 use mars_types::vesting::Schedule;
 use mars_types::RefusalCode;
@@ -23,6 +23,26 @@ fn each_recipient_can_claim_once() {
     let claimed = QueryMsg::Claimed { label: "june".into(), indices: vec![0, 1, 2, 3, 4, 5, 127, 128] };
     let claimed = mars.ask_airdrop::<ClaimedResponse>(&claimed).claimed;
     assert_eq!(claimed, [true, false, true, false, true, false, false, false]);
+}
+
+#[test]
+fn anyone_can_claim_for_the_recipient_but_not_for_another_account() {
+    for vests in [false, true] {
+        let mut mars = Mars::deploy();
+        let june = list(&mars, "june");
+        mars.open_drop(&june, june.sum(), vests.then(|| Schedule::linear(mars.now(), DAY))).unwrap();
+        let ExecuteMsg::Claim { label, index, amount, proof } = june.claim(1) else { unreachable!() };
+        let redirected =
+            ExecuteMsg::ClaimFor { account: Stranger.addr().into(), label, index, amount, proof };
+        assert_eq!(mars.tell_airdrop(Stranger, &redirected).unwrap_err().code, RefusalCode::Proof);
+
+        let xms = |mars: &Mars| mars.balance(Trader, Token::Xms) + mars.vesting_account(Trader).locked.u128();
+        let before = xms(&mars);
+        mars.tell_airdrop(Stranger, &june.claim_for(1)).unwrap();
+        assert_eq!(xms(&mars), before + 2 * ONE);
+        assert_eq!(mars.claim_drop(&june, 1).unwrap_err().code, RefusalCode::Claimed);
+        mars.assert_invariants();
+    }
 }
 
 #[test]

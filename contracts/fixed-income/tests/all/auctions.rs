@@ -1,6 +1,8 @@
 //! Overdue collateral without a price.
 
+use mars_fixed_income::state::{Auction, AUCTIONS};
 use mars_sandbox::refused;
+use mars_types::fixed_income::{Cw20HookMsg, ExecuteMsg, AUCTION_END, SALE_TIME};
 use mars_types::RefusalCode;
 
 use super::world::{btc, World, BTC, DAY, MATURITY, ONE};
@@ -35,15 +37,15 @@ fn an_auction_can_start_once_the_loan_is_a_week_late() {
 }
 
 #[test]
-fn the_lot_grows_and_then_its_price_falls() {
-    // A quarter of the way in, the starting debt buys a third of the collateral. Late fees are added on top.
-    for (hours, paid, taken) in [(84, 42_441 * ONE, 33_449_189), (252, DUE / 3, BTC), (336, 0, BTC)] {
+fn the_lot_grows_until_the_debt_buys_all_the_collateral() {
+    // Halfway through, the starting debt buys a third of the collateral. Late fees are added on top.
+    for (hours, paid, taken) in [(84, 42_441 * ONE, 33_449_189), (168, DUE, BTC), (336, DUE, BTC)] {
         let mut world = overdue();
         let shown = world.run_auction("ada", hours);
         assert_eq!((shown.max_bid.u128(), shown.lot.u128()), (paid, taken), "after {hours} hours");
         let receipt = world.liquidate("ada", &btc(), 100_000 * ONE).unwrap();
         assert_eq!((receipt.paid, receipt.taken, receipt.loan.debt.u128()), (shown.max_bid, shown.lot, 0));
-        assert_eq!(world.date(MATURITY).lost.is_zero(), taken < BTC);
+        assert!(world.date(MATURITY).lost.is_zero());
         world.assert_invariants();
     }
 }
@@ -60,34 +62,36 @@ fn a_chain_halt_advances_the_clock_by_only_an_hour() {
 #[test]
 fn a_fresh_price_resets_the_auction() {
     let mut world = overdue();
-    assert_eq!(world.run_auction("ada", 300).elapsed, 300 * 3_600);
+    assert_eq!(world.run_auction("ada", 168).elapsed, AUCTION_END);
     world.chain.advance(1);
     world.set_price(&btc(), "60000");
     refused(world.auction(MATURITY, "ada", &btc()), RefusalCode::WrongStatus, 0, DAY);
     assert_eq!(world.liquidate("ada", &btc(), 6_000 * ONE).unwrap().taken.u128(), BTC * 105 / 1_000);
+    assert_eq!(world.foreclose(MATURITY, "ada", &btc()).unwrap_err().code, RefusalCode::TooEarly);
     world.stop_feed(&btc());
     world.chain.advance(DAY - 1);
     refused(world.auction(MATURITY, "ada", &btc()), RefusalCode::WrongStatus, DAY - 1, DAY);
     world.chain.advance(1);
     assert_eq!(world.liquidate("ada", &btc(), 6_000 * ONE).unwrap_err().code, RefusalCode::NoPrice);
+    assert_eq!(world.foreclose(MATURITY, "ada", &btc()).unwrap_err().code, RefusalCode::NoPrice);
     assert_eq!(world.auction(MATURITY, "ada", &btc()).unwrap().elapsed, 0);
 }
 
 #[test]
 fn recovery_suspends_auctions_until_a_week_after_foreclosure_opens() {
     let mut world = overdue();
-    world.run_auction("ada", 300);
+    world.run_auction("ada", 100);
     world.start_recovery();
     world.chain.advance(36 * DAY);
     assert_eq!(world.auction(MATURITY, "ada", &btc()).unwrap_err().code, RefusalCode::TooEarly);
     assert_eq!(world.liquidate("ada", &btc(), 6_000 * ONE).unwrap_err().code, RefusalCode::NoPrice);
     world.chain.advance(DAY);
-    assert_eq!(world.auction(MATURITY, "ada", &btc()).unwrap().elapsed, 301 * 3_600);
+    assert_eq!(world.auction(MATURITY, "ada", &btc()).unwrap().elapsed, 101 * 3_600);
 }
 
 #[test]
 fn partial_bids_buy_the_same_as_one_full_bid() {
-    for hours in [84, 252] {
+    for hours in [84, 168] {
         let mut world = overdue();
         let whole = world.run_auction("ada", hours);
         while !world.loan("ada", MATURITY, &btc()).loan.debt.is_zero() {
@@ -107,10 +111,54 @@ fn partial_bids_buy_the_same_as_one_full_bid() {
 #[test]
 fn the_borrower_can_still_repay() {
     let mut world = overdue();
-    world.run_auction("ada", 300);
+    world.run_auction("ada", 100);
     world.repay("ada", &btc(), 42_000 * ONE).unwrap();
     refused(world.auction(MATURITY, "ada", &btc()), RefusalCode::TooSmall, 0, "more");
     assert_eq!(world.liquidate("ada", &btc(), ONE).unwrap_err().code, RefusalCode::NoPrice);
     world.take("ada", &btc(), BTC).unwrap();
+    world.assert_invariants();
+}
+
+#[test]
+fn without_a_bid_lenders_foreclose_at_the_end_and_the_reserve_pays_nothing() {
+    let mut world = overdue();
+    world.send("owner", 1_000 * ONE, &Cw20HookMsg::Fund { date: None }).unwrap();
+    world.run_auction("ada", 167);
+    let end = world.chain.now() + 3_600;
+    world.chain.set_time(end - 1);
+    refused(world.foreclose(MATURITY, "ada", &btc()), RefusalCode::TooEarly, end - 1, end);
+    world.chain.set_time(end);
+    let receipt = world.foreclose(MATURITY, "ada", &btc()).unwrap();
+    assert_eq!([receipt.taken, receipt.written_off, receipt.loan.debt].map(u128::from), [BTC, 0, 0]);
+    assert_eq!(world.config().reserve.u128(), 1_000 * ONE);
+    let claim = ExecuteMsg::ClaimCollateral { date: MATURITY, asset: btc().into(), recipient: None };
+    world.execute("lender", &claim).unwrap();
+    assert_eq!(world.balance("lender", &btc()), BTC * 42 / 82);
+    world.assert_invariants();
+}
+
+#[test]
+fn foreclosure_takes_only_what_the_remaining_debt_buys() {
+    let mut world = overdue();
+    world.auction(MATURITY, "ada", &btc()).unwrap();
+    world.repay("ada", &btc(), 38_000 * ONE).unwrap();
+    let lot = world.run_auction("ada", 168).lot.u128();
+    assert_eq!(lot, BTC * 4_056 * ONE / DUE);
+    assert_eq!(world.foreclose(MATURITY, "ada", &btc()).unwrap().taken.u128(), lot);
+    world.take("ada", &btc(), BTC - lot).unwrap();
+    world.assert_invariants();
+}
+
+#[test]
+fn an_auction_that_a_release_ran_down_to_zero_costs_the_whole_debt() {
+    let mut world = overdue();
+    let (ada, last_call) = (world.account("ada"), world.chain.now());
+    world.chain.store(&world.contract.clone(), |storage| {
+        let auction = Auction { collateral: BTC, due: DUE, elapsed: SALE_TIME, last_call };
+        AUCTIONS.save(storage, (MATURITY, &btc().key(), &ada), &auction).unwrap();
+    });
+    let receipt = world.liquidate("ada", &btc(), DUE / 2).unwrap();
+    assert_eq!((receipt.most.u128(), receipt.taken.u128()), (DUE, BTC / 2));
+    assert_eq!(world.foreclose(MATURITY, "ada", &btc()).unwrap().taken.u128(), BTC / 2);
     world.assert_invariants();
 }

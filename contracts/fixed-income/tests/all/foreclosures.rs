@@ -1,4 +1,4 @@
-//! Foreclosure during a long recovery.
+//! Foreclosure at the oracle price.
 
 use mars_sandbox::refused;
 use mars_types::fixed_income::{ExecuteMsg, ForeclosedResponse, QueryMsg};
@@ -36,7 +36,7 @@ fn foreclosure_requires_a_price_and_thirty_days_of_recovery_after_maturity() {
     refused(world.foreclose(MATURITY, "ada", &btc()), RefusalCode::TooEarly, from - 1, from);
     world.end_recovery(from - 1);
     world.chain.set_time(from);
-    assert_eq!(world.foreclose(MATURITY, "ada", &btc()).unwrap_err().code, RefusalCode::NoRecovery);
+    refused(world.foreclose(MATURITY, "ada", &btc()), RefusalCode::TooEarly, from, from - 1 + 31 * DAY);
     world.start_recovery();
     refused(world.foreclose(MATURITY, "ada", &btc()), RefusalCode::TooEarly, from, from + 30 * DAY);
     world.chain.advance(30 * DAY);
@@ -69,4 +69,16 @@ fn a_collateral_shortfall_is_written_off() {
     assert_eq!((receipt.taken.u128(), receipt.written_off.u128()), (2 * BTC, 10_000 * ONE));
     assert_eq!(world.date(MATURITY).payout.u128(), 9_000);
     world.assert_invariants();
+}
+
+#[test]
+fn a_loan_that_is_thirty_days_late_is_foreclosed_without_a_bonus_or_late_fees() {
+    let mut world = World::state_a();
+    world.set_loan("ada", &btc(), 2 * BTC, 60_000 * ONE);
+    let from = MATURITY + 31 * DAY;
+    world.chain.set_time(from - 1);
+    refused(world.foreclose(MATURITY, "ada", &btc()), RefusalCode::TooEarly, from - 1, from);
+    world.chain.set_time(from);
+    assert_eq!(world.foreclose(MATURITY, "ada", &btc()).unwrap().taken.u128(), BTC);
+    assert_eq!(claim(&mut world, "lender"), BTC * 6 / 10);
 }

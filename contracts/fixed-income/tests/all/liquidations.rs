@@ -4,7 +4,7 @@ use mars_sandbox::refused;
 use mars_types::fixed_income::{ExecuteMsg, LiquidateReceipt, QueryMsg, Switch};
 use mars_types::{Refusal, RefusalCode, Simulation};
 
-use super::world::{btc, World, BTC, DAY, MATURITY, ONE};
+use super::world::{btc, usdc, World, BTC, DAY, MATURITY, ONE};
 
 const DEBT: u128 = 42_000 * ONE;
 
@@ -158,7 +158,31 @@ fn unpaid_late_fees_are_not_bad_debt() {
 }
 
 #[test]
-fn the_bonus_on_priced_collateral_does_not_grow_over_time() {
+fn lateness_alone_earns_a_bonus_of_one_percent_a_day() {
+    // At $50,000 the loan is also above its liquidation threshold.
+    for (price, late, bonus) in
+        [(60_000, 863, 0), (60_000, 864, 1), (60_000, DAY, 100), (60_000, 5 * DAY - 1, 499), (50_000, 1, 500)]
+    {
+        let mut world = with_loan();
+        world.set_price(&btc(), &price.to_string());
+        world.chain.set_time(MATURITY + DAY + late);
+        let taken = world.liquidate("ada", &btc(), 30_000 * ONE).unwrap().taken.u128();
+        assert_eq!(taken, 3 * BTC * (10_000 + bonus) / price, "{late} seconds late");
+    }
+}
+
+/// The collateral covers the debt and USDM's premium, but would not cover the full bonus as well.
+#[test]
+fn a_sound_late_loan_keeps_the_collateral_that_the_smaller_bonus_leaves() {
+    let mut world = World::state_a();
+    world.set_loan("ada", &usdc(), 1_120 * ONE, 1_000 * ONE);
+    world.set_price(&world.usdm.clone(), "1.10");
+    world.chain.set_time(MATURITY + DAY + 1);
+    assert_eq!(world.liquidate("ada", &usdc(), 2_000 * ONE).unwrap().taken.u128() / ONE, 1_100);
+}
+
+#[test]
+fn the_bonus_stops_growing_at_the_maturitys_parameter() {
     let mut world = with_loan();
     world.chain.set_time(MATURITY + 2 * DAY);
     world.liquidate("ada", &btc(), (42_042 - 101) * ONE).unwrap();

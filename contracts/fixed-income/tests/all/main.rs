@@ -17,6 +17,7 @@ mod maturities;
 mod payouts;
 mod price_manipulation;
 mod properties;
+mod providing_own_notes;
 mod repaid_before_a_liquidation;
 mod repayments;
 mod reserve;

@@ -10,24 +10,6 @@ use mars_types::{Bps, RefusalCode};
 use super::world::{btc, usdc, World, BTC, MATURITY, NOW, ONE};
 
 #[test]
-fn trading_stops_while_collateral_has_no_price() {
-    let mut world = World::state_a();
-    world.lend("bo", MATURITY, 1_000 * ONE).unwrap();
-    world.borrow("ada", MATURITY, &usdc(), 2_000 * ONE, 1_000 * ONE).unwrap();
-    world.remove_price(&btc());
-    for trade in [
-        world.sell("bo", MATURITY, ONE).map(drop),
-        world.lend("bo", MATURITY, ONE).map(drop),
-        world.provide_usdm("bo", MATURITY, 100 * ONE).map(drop),
-        world.borrow("ada", MATURITY, &usdc(), 0, ONE).map(drop),
-    ] {
-        refused(trade, RefusalCode::NoPrice, btc(), "a fresh price");
-    }
-    assert_eq!(world.repay("ada", &usdc(), 100 * ONE).unwrap().cost.u128(), 100 * ONE);
-    world.withdraw("provider", MATURITY, ONE).unwrap();
-}
-
-#[test]
 fn unpriced_collateral_halts_only_the_maturities_it_secures() {
     let mut world = World::state_a();
     let other = next(NOW)[0];
@@ -58,7 +40,7 @@ fn paused_or_delisted_assets_cannot_back_new_debt() {
         assert_eq!(world.borrow("ada", MATURITY, &btc(), BTC, 100 * ONE).unwrap_err().code, code);
         assert_eq!(world.roll("debtor", [MATURITY, later], &btc(), 45_000 * ONE).unwrap_err().code, code);
         assert_eq!(world.take("debtor", &btc(), 1).unwrap_err().code, code);
-        world.borrow("ada", MATURITY, &usdc(), 200 * ONE, 100 * ONE).unwrap();
+        world.borrow("ada", later, &usdc(), 200 * ONE, 100 * ONE).unwrap();
         world.borrow("debtor", MATURITY, &btc(), BTC, 0).unwrap();
         world.repay("debtor", &btc(), 40_000 * ONE).unwrap();
         world.take("debtor", &btc(), 11 * BTC).unwrap();

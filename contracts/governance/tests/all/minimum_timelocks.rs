@@ -1,6 +1,6 @@
-//! Holders get time to exit before control over the protocol changes hands.
+//! Holders get time to exit before a heavy proposal takes effect.
 
-use cosmwasm_std::{Addr, Binary, CosmosMsg, WasmMsg};
+use cosmwasm_std::{coins, Addr, BankMsg, Binary, CosmosMsg, WasmMsg};
 use cw_ownable::Action;
 use mars_testing::Actor::{Attacker, Trader};
 use mars_testing::{refused, Bill, Mars};
@@ -39,7 +39,7 @@ fn a_new_admin_of_the_treasury_waits_seven_days() {
 
 #[test]
 #[allow(deprecated, reason = "chains still accept `Stargate` messages")]
-fn so_does_every_other_way_to_replace_code_an_admin_or_an_owner() {
+fn so_does_every_other_heavy_message() {
     let mars = dao();
     let offer = Action::TransferOwnership { new_owner: Attacker.addr().into_string(), expiry: None };
     let raw = |msg: &[u8]| WasmMsg::Execute {
@@ -52,12 +52,12 @@ fn so_does_every_other_way_to_replace_code_an_admin_or_an_owner() {
         WasmMsg::ClearAdmin { contract_addr: mars.usdm.to_string() }.into(),
         mars.call(&mars.treasury, &treasury::ExecuteMsg::UpdateOwnership(offer)),
         raw(br#"{"update_\u006fwnership":"accept_ownership"}"#).into(),
-        // A false price would make exits worthless while new code waits.
-        raw(br#"{"set_source":{}}"#).into(),
-        raw(br#"{"remove_source":{}}"#).into(),
-        // So would false decimals, or a swap contract that uses up all gas.
-        raw(br#"{"register_asset":{}}"#).into(),
-        raw(br#"{"register_position":{}}"#).into(),
+        raw(br#"{"update_params":{}}"#).into(),
+        raw(br#"{"update_asset":{}}"#).into(),
+        raw(br#"{"unpause":{}}"#).into(),
+        raw(br#"{"redelegate":{}}"#).into(),
+        raw(br#"{"decide":{},"unstake":{}}"#).into(),
+        BankMsg::Send { to_address: Attacker.addr().into(), amount: coins(1, "uusdc") }.into(),
         raw(br#"{"poke":{},"update_ownership":"accept_ownership"}"#).into(),
         CosmosMsg::Stargate { type_url: "/cosmos.authz.v1beta1.MsgGrant".into(), value: Binary::default() },
     ];
@@ -73,6 +73,21 @@ fn so_does_every_other_way_to_replace_code_an_admin_or_an_owner() {
         );
     }
     assert!(days(&mars, &[poke]).0 < 7);
+}
+
+#[test]
+fn votes_and_emergency_measures_keep_the_standard_timelock_unless_they_carry_coins() {
+    let mars = dao();
+    let poke = mars.call(&mars.treasury, &treasury::ExecuteMsg::Poke {});
+    for name in ["decide", "vote", "vote_chain", "declare_recovery", "confirm_pause", "set_share_limits"] {
+        let call = |funds| {
+            let msg = format!(r#"{{"{name}":{{}}}}"#).into_bytes().into();
+            WasmMsg::Execute { contract_addr: Trader.addr().into(), msg, funds }.into()
+        };
+        assert_eq!(days(&mars, &[poke.clone(), call(vec![])]), (2, TimelockReason::Standard), "{name}");
+        assert_eq!(days(&mars, &[call(coins(1, "uusdc"))]).0, 7, "{name}");
+        assert_eq!(days(&mars, &[call(vec![]), new_code(&mars.oracle)]).0, 7, "{name}");
+    }
 }
 
 #[test]

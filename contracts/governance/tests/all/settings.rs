@@ -88,6 +88,25 @@ fn sources_and_contracts_have_limits_and_can_be_removed() {
     assert_eq!(execute_as_dao(&mut mars, &contracts(vec![], vec!["x".into()])).unwrap_err(), "not_found x");
 }
 
+/// As `swap`, the treasury's `update_params` would be light, and would not wait seven days.
+#[test]
+fn our_contracts_can_be_registered_only_under_their_own_role_or_other() {
+    let mut mars = dao();
+    let register = |address: &str, role, remove: &[&str]| ExecuteMsg::UpdateContracts {
+        add: vec![MemberUnchecked { role, address: address.into() }],
+        remove: remove.iter().map(ToString::to_string).collect(),
+    };
+    let (treasury, usdm) = (mars.treasury.to_string(), mars.usdm.to_string());
+    for wrong in [register(&treasury, Role::Swap, &[&treasury]), register(&usdm, Role::Swap, &[])] {
+        assert!(execute_as_dao(&mut mars, &wrong).unwrap_err().starts_with("invalid_input"));
+    }
+    for role in [Role::Other, Role::Treasury] {
+        execute_as_dao(&mut mars, &register(&treasury, role, &[&treasury])).unwrap();
+    }
+    let foreign = mars.gold.to_string();
+    execute_as_dao(&mut mars, &register(&foreign, Role::Swap, &[])).unwrap();
+}
+
 /// R66: the sunset can only be moved earlier.
 #[test]
 fn the_guardians_sunset_cannot_be_extended() {

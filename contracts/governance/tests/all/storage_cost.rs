@@ -1,4 +1,4 @@
-//! Storage gas and queries of a vote. The budget is 15,000 gas and one query.
+//! Storage gas and queries of a vote (at most 15,000 gas and one query), and of a migration.
 
 use std::cell::Cell;
 
@@ -7,9 +7,11 @@ use cosmwasm_std::{
     from_json, to_json_binary, Addr, Api, ContractResult, DepsMut, Empty, Env, Querier, QuerierResult,
     QuerierWrapper, QueryRequest, SystemResult, WasmQuery,
 };
-use mars_governance::contract::{execute, instantiate};
+use mars_governance::contract::{execute, instantiate, migrate};
+use mars_governance::query;
+use mars_governance::state::{Content, CONTENTS, TITLES};
 use mars_testing::Meter;
-use mars_types::governance::{Choice, ExecuteMsg, InstantiateMsg, Pace};
+use mars_types::governance::{Choice, ExecuteMsg, InstantiateMsg, MigrateMsg, Pace};
 use mars_types::voting::VotingPowerResponse;
 
 use super::{DAY, MILLION};
@@ -75,8 +77,7 @@ impl Chain {
     }
 }
 
-#[test]
-fn the_cost_of_a_vote_is_within_its_goal_and_does_not_grow() {
+fn with_a_hundred_proposals() -> Chain {
     let mut chain = Chain::default();
     let msg = InstantiateMsg {
         guardian: None,
@@ -90,6 +91,34 @@ fn the_cost_of_a_vote_is_within_its_goal_and_does_not_grow() {
     for proposer in 1..=100 {
         chain.propose(&account(proposer));
     }
+    chain
+}
+
+#[test]
+fn a_migration_indexes_the_newest_titles_within_bounded_gas() {
+    for (bytes, indexed) in [(10_000, 100), (74_000, 26)] {
+        let mut chain = with_a_hundred_proposals();
+        cw2::set_contract_version(&mut chain.storage, "mars:governance", "0.16.0").unwrap();
+        for id in 1..=100 {
+            let content =
+                Content { description: "x".repeat(bytes), ..CONTENTS.load(&chain.storage, id).unwrap() };
+            CONTENTS.save(&mut chain.storage, id, &content).unwrap();
+            TITLES.remove(&mut chain.storage, id);
+        }
+        chain.storage.gas();
+        chain.with(|deps, env| migrate(deps, env, MigrateMsg {}).unwrap());
+        assert!(chain.storage.gas() < 6_500_000);
+        let page = chain.with(|deps, env| query::proposals(deps.as_ref(), &env, None, Some(100)).unwrap());
+        assert!(chain.storage.gas() < 500_000);
+        let title = |id| if id > 100 - indexed { "A title".into() } else { format!("Proposal {id}") };
+        assert!(page.proposals.into_iter().map(|entry| entry.title).eq((1..=100).rev().map(title)));
+        assert_eq!(chain.with(|deps, env| query::proposal(deps.as_ref(), &env, 1).unwrap()).title, "A title");
+    }
+}
+
+#[test]
+fn the_cost_of_a_vote_is_within_its_goal_and_does_not_grow() {
+    let mut chain = with_a_hundred_proposals();
     chain.seconds += DAY;
     let vote = |proposal| ExecuteMsg::Vote { proposal, choice: Choice::For };
     let (first, questions) = chain.execute_metered(&account(1), vote(1));

@@ -23,7 +23,15 @@ fn unlisted_messages_are_heavy() {
     let heavy = |role, contract| messages(contract).difference(&light(role)).cloned().collect::<Vec<_>>();
     assert_eq!(
         heavy(Role::Oracle, "mars-oracle"),
-        ["confirm_pause", "feed", "remove_source", "set_guardian", "set_source", "update_ownership"]
+        [
+            "confirm_pause",
+            "feed",
+            "remove_source",
+            "set_guardian",
+            "set_source",
+            "unpause",
+            "update_ownership"
+        ]
     );
     assert_eq!(
         heavy(Role::Staking, "mars-staking"),
@@ -42,9 +50,15 @@ fn unlisted_messages_are_heavy() {
             "withdraw"
         ]
     );
-    for name in
-        ["withdraw_reserve", "update_params", "update_non_circulating", "set_guardian", "register_asset"]
-    {
+    for name in [
+        "withdraw_reserve",
+        "update_params",
+        "update_non_circulating",
+        "set_guardian",
+        "register_asset",
+        "update_asset",
+        "unpause",
+    ] {
         assert!(heavy(Role::Treasury, "mars-treasury").iter().any(|heavy| heavy == name), "{name}");
     }
 }

@@ -146,6 +146,11 @@ pub(super) fn fixed_income(mars: &Mars) -> Vec<Sample> {
         .variant("first")
         .sent(
             &usdm,
+            ONE,
+            &Hook::ProvideUpTo { date: near, buy: none, max_notes: none, min_units: none, deadline },
+        )
+        .sent(
+            &usdm,
             2 * ONE,
             &Hook::Repay { date: far, asset: asset(), borrower: Some(borrower()), notes, deadline },
         )

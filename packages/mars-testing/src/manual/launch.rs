@@ -191,6 +191,7 @@ pub(super) fn airdrop(mars: &Mars) -> Vec<Sample> {
         .sent(&xms, ONE, &open)
         .sent(&xms, ONE, &Hook::Fund { label: label() })
         .add(&campaign(mars).claim(0))
+        .add(&campaign(mars).claim_for(0))
         .add(&Msg::Sweep { label: label() })
         .add(&Msg::Cancel { label: label() })
         .add(&Msg::Pause { label: label() })

@@ -43,7 +43,7 @@ pub struct Params {
     /// Maximum LTV and liquidation threshold for asset classes 1 to 3.
     pub levels: [CollateralTerms; 3],
     /// Liquidation bonus: the extra collateral that a liquidator receives, as a share of the repayment. 300
-    /// to 800 bp.
+    /// to 800 bp. On a late loan within its liquidation threshold, it grows to this by 100 bp a day.
     pub bonus: Bps,
     /// Minimum liquidation bonus, paid when the collateral cannot cover the debt plus the full `bonus`.
     /// Between 100 bp and `bonus`.

@@ -165,7 +165,7 @@ pub struct DateResponse {
     pub claimed: Uint128,
     /// Payout per note if all outstanding debt is repaid, in bp of face value.
     pub payout: Uint128,
-    /// The reason trading is closed, if it is.
+    /// The reason trading is closed or suspended, if it is. Early repayment then costs face value.
     pub closed: Option<Refusal>,
     /// Parameters fixed when this maturity opened.
     pub terms: Params,

@@ -148,6 +148,7 @@ pub struct ProposalSummary {
     pub proposal: u64,
     pub status: Status,
     pub proposer: Addr,
+    /// "Proposal N" if the upgrade to 0.17.0 did not index it; the `proposal` query has the real title.
     pub title: String,
     pub heavy: bool,
     pub tally: Tally,
@@ -231,8 +232,7 @@ pub enum TimelockReason {
     /// Twice the standard timelock, because the control ratio is low or the proposal lowers the
     /// support ratio.
     Doubled,
-    /// At least 7 days, because the proposal can replace the code, admin or owner of a contract, set or
-    /// remove a price source, or register a treasury asset or liquidity position.
+    /// At least 7 days, because the proposal is heavy.
     Handover,
     /// 30 days, because the proposal only replaces guardians and cannot be vetoed.
     BeyondVeto,

@@ -6,7 +6,7 @@ use mars_math::{value_ceil, value_floor};
 use mars_testing::Actor::{self, Attacker, Keeper, Minter, Trader};
 use mars_testing::Token::{self, Btc, Busd, Usdc};
 use mars_testing::{USDM_USDC, hop};
-use mars_types::fixed_income::{LiquidateReceipt, LoanResponse, QueryMsg, SALE_TIME};
+use mars_types::fixed_income::{AUCTION_END, ExecuteMsg, LiquidateReceipt, LoanResponse, QueryMsg};
 use mars_types::oracle::{ActionKind, InspectResponse, QueryMsg as OracleQuery};
 use mars_types::treasury::{MintRequirement, QueryMsg as TreasuryQuery};
 use mars_types::{Asset, Refusal};
@@ -32,19 +32,13 @@ pub fn liquidate(
     usdm: u128,
 ) -> Result<LiquidateReceipt, Refusal> {
     let (params, decimals) = (world.mars.date(date).terms, decimals(world, &loan.asset));
-    let auctioned = world.auctioned.get(&(date, loan.asset.key(), loan.borrower.clone())).copied();
     // Time may have passed since the caller read it.
     let (asset, borrower) = (loan.asset.clone().into(), loan.borrower.to_string());
     let loan: &LoanResponse = &world.mars.ask_fixed_income(&QueryMsg::Loan { date, asset, borrower });
     let (price, can_mint) = (liquidation_price(world, &loan.asset), can_mint(world, loan.due));
     let receipt = world.mars.liquidate(who, loan, date, usdm)?;
     let Some(high18) = price else {
-        // Each call, including this one, counts for up to an hour of auction time.
-        let seconds = auctioned.expect("a bid without an auction") + 3_600;
-        assert!(
-            receipt.written_off.is_zero() || seconds >= SALE_TIME / 4,
-            "a loss after {seconds} s: {receipt:?}"
-        );
+        assert!(receipt.written_off.is_zero(), "an auction cost lenders: {receipt:?}");
         world.count_auction_call(date, loan);
         return Ok(receipt);
     };
@@ -59,11 +53,26 @@ pub fn liquidate(
     Ok(receipt)
 }
 
+/// Forecloses a loan. Without a price, that needs a whole auction and books no loss.
+pub fn foreclose(world: &mut World, date: u64, loan: &LoanResponse) -> Result<(), Refusal> {
+    let before = world.mars.date(date);
+    let (asset, borrower) = (loan.asset.clone().into(), loan.borrower.to_string());
+    world.mars.tell_fixed_income(Keeper, &ExecuteMsg::Foreclose { date, asset, borrower })?;
+    if liquidation_price(world, &loan.asset).is_none() {
+        // Each call, including this one, counts for up to an hour of auction time.
+        let seconds = world.auctioned[&(date, loan.asset.key(), loan.borrower.clone())] + 3_600;
+        assert!(seconds >= AUCTION_END, "foreclosed after {seconds} s");
+        let after = world.mars.date(date);
+        assert_eq!((after.lost, after.paid), (before.lost, before.paid));
+    }
+    Ok(())
+}
+
 fn liquidation_price(world: &World, asset: &Asset) -> Option<u128> {
     let inspected: InspectResponse =
         world.mars.ask_oracle(&OracleQuery::Inspect { asset: asset.clone().into() });
     let verdict = inspected.verdicts.iter().find(|verdict| verdict.action == ActionKind::Liquidate)?;
-    inspected.price.filter(|_| verdict.refusal.is_none()).map(|price| price.band.high18())
+    inspected.limited_price().filter(|_| verdict.refusal.is_none()).map(|price| price.band.high18())
 }
 
 fn can_mint(world: &World, usdm: Uint128) -> bool {
@@ -83,8 +92,7 @@ fn decimals(world: &World, asset: &Asset) -> u8 {
     world.seen.assets.iter().find(|entry| entry.asset == *asset).unwrap().decimals
 }
 
-/// The collateral of a loan falls at once to this many percent of its debt. The oracle then has no price for it
-/// for ten minutes.
+/// The collateral of a loan falls at once to this many percent of its debt. The oracle follows at its speed limit.
 pub fn crash(world: &mut World, loan: &LoanResponse, percent: u64) -> Outcome {
     let token = token(world, &loan.asset);
     if token == Usdc || token == Busd || loan.loan.collateral.is_zero() {
@@ -182,6 +190,10 @@ fn a_covered_loan_costs_lenders_nothing_whatever_happens_to_the_usdm_pool() {
     let (mut world, date) = with_a_loan();
     let loan = the_loan(&world);
     assert!(matches!(crash(&mut world, &loan, 104), Outcome::Done));
+    for _ in 0..40 {
+        world.mars.advance(120);
+        world.feed();
+    }
     assert!(matches!(hold_usdm_up(&mut world, 93, 1_800), Outcome::Done));
     assert!(liquidate_the_loan(&mut world, date).unwrap().loan.debt.is_zero());
 }

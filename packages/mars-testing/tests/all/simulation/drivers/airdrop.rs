@@ -17,6 +17,7 @@ pub const DRIVER: Driver = Driver {
         ("airdrop/receive/fund", 2),
         ("airdrop/claim", 8),
         ("airdrop/cancel", 1),
+        ("airdrop/claim_for", 3),
         ("airdrop/sweep", 4),
         ("airdrop/pause", 2),
         ("airdrop/confirm_pause", 3),
@@ -58,6 +59,11 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
             let (account, claim) = (list.entries[place].0.clone(), list.claim(place));
             let who = if dice.once_in(8) { Keeper.addr() } else { account };
             world.mars.claim_drop_as(who, &claim).into()
+        }
+        "claim_for" => {
+            let list = dice.pick(&world.drops).unwrap();
+            let claim = list.claim_for(dice.below(list.entries.len()));
+            world.mars.tell_airdrop(Keeper, &claim).into()
         }
         "sweep" => {
             let label = label(world, name, dice);

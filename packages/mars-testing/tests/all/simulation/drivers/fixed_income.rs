@@ -19,7 +19,8 @@ pub const DRIVER: Driver = Driver {
     actions: &[
         ("fixed_income/receive", 1),
         ("fixed_income/receive/lend", 4),
-        ("fixed_income/receive/provide", 3),
+        ("fixed_income/receive/provide", 2),
+        ("fixed_income/receive/provide_up_to", 3),
         ("fixed_income/receive/repay", 4),
         ("fixed_income/receive/liquidate", 5),
         ("fixed_income/receive/fund", 2),
@@ -77,13 +78,19 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
             let notes = dice.part(world.mars.date(date).notes.u128().min(usdm - 1));
             world.mars.lend(who, date, notes).into()
         }
-        "receive/provide" => {
+        "receive/provide" | "receive/provide_up_to" => {
             let Some((who, usdm)) = lender(world, dice) else { return Outcome::Idle };
             let dates = world.mars.dates();
             let open = dates.dates.iter().filter(|date| date.closed.is_none()).map(|date| date.date);
             let dates: Vec<u64> = open.chain(dates.can_open).collect();
             let Some(date) = dice.pick(&dates).copied() else { return Outcome::Idle };
-            world.mars.provide_term(who, date, dice.part(usdm)).into()
+            if name == "receive/provide_up_to" {
+                return world.mars.provide_term(who, date, dice.part(usdm)).into();
+            }
+            let (usdm, token, deadline) = (dice.part(usdm), world.mars.usdm.clone(), world.deadline(dice));
+            let hook =
+                Cw20HookMsg::Provide { date, buy: (usdm / 2).into(), min_units: Uint128::zero(), deadline };
+            world.mars.send_token(who, &token, &contract, usdm, &hook).into()
         }
         "receive/fund" => {
             let Some((who, usdm)) = lender(world, dice) else { return Outcome::Idle };
@@ -206,14 +213,14 @@ fn liquidate(world: &mut World, dice: &mut Dice) -> Outcome {
 }
 
 /// The feeders fall silent for a day, and the keeper calls the auction of the oldest loan every hour: usually a few times, and
-/// sometimes for days. Somebody may then bid.
+/// sometimes for days. Somebody may then bid, or foreclose.
 fn auction(world: &mut World, dice: &mut Dice) -> Outcome {
     let Some((date, loan)) = loans::open(world).into_iter().next() else { return Outcome::Idle };
     let msg =
         ExecuteMsg::Auction { date, asset: loan.asset.clone().into(), borrower: loan.borrower.to_string() };
     let start = world.mars.snapshot();
     world.mars.advance(DAY);
-    for _ in 0..if dice.once_in(8) { dice.between(150, 340) } else { dice.between(1, 4) } {
+    for _ in 0..if dice.once_in(8) { dice.between(150, 200) } else { dice.between(1, 4) } {
         world.mars.advance(3_600);
         if let Err(refusal) = world.mars.tell_fixed_income(Keeper, &msg) {
             world.mars.restore(&start);
@@ -223,21 +230,25 @@ fn auction(world: &mut World, dice: &mut Dice) -> Outcome {
     }
     if let Some((who, usdm)) = lender(world, dice).filter(|_| dice.once_in(2)) {
         drop(loans::liquidate(world, who, date, &loan, dice.part(usdm)));
+    } else {
+        drop(loans::foreclose(world, date, &loan));
     }
     Outcome::Done
 }
 
-/// In a recovery, waits until the oldest loan can be foreclosed.
+/// Usually in a recovery, and sometimes outside one, waits until the oldest loan can be foreclosed.
 fn foreclose(world: &mut World, dice: &mut Dice) -> Outcome {
     let Some((date, loan)) = loans::open(world).into_iter().next() else { return Outcome::Idle };
     let start = world.mars.snapshot();
-    if let Some(recovery) = world.seen.solvency.recovery.filter(|_| !dice.once_in(4)) {
-        let from = date.max(recovery.since) + FORECLOSE_AFTER;
+    let overdue_since = match world.seen.solvency.recovery {
+        Some(recovery) => Some(date.max(recovery.since)).filter(|_| !dice.once_in(4)),
+        None => loan.late_after.filter(|_| dice.once_in(4)),
+    };
+    if let Some(from) = overdue_since.map(|since| since + FORECLOSE_AFTER) {
         world.mars.advance(from.saturating_sub(world.mars.now()).max(1));
         world.feed();
     }
-    let msg = ExecuteMsg::Foreclose { date, asset: loan.asset.into(), borrower: loan.borrower.into_string() };
-    let foreclosed = world.mars.tell_fixed_income(Keeper, &msg);
+    let foreclosed = loans::foreclose(world, date, &loan);
     if foreclosed.is_err() {
         world.mars.restore(&start);
     }

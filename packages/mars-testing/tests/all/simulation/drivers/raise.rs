@@ -69,7 +69,7 @@ fn on_genesis(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
             world.mars.deposit_genesis(who, Usdc, amount).into()
         }
         "launch" => {
-            // Only possible within three hours after the end, which few scenarios would meet by chance.
+            // Only possible within three days after the end, which few scenarios would meet by chance.
             let event = world.mars.genesis_event();
             if !event.deposits.is_zero() && event.end > world.mars.now() && !dice.once_in(4) {
                 market::pass(world, event.end - world.mars.now(), dice);
