@@ -90,7 +90,7 @@ fn mock_oracle_query(deps: Deps, env: Env, msg: oracle::QueryMsg) -> StdResult<B
     let price = |asset: AssetUnchecked| {
         let fresh = quote(&asset).unwrap().filter(|quote| quote.stale_since.is_none());
         let price = fresh.map(|quote| quote.price);
-        PriceResponse { asset: asset.check(deps.api).unwrap(), price, refusal: price.is_none().then(refusal) }
+        PriceResponse { asset: asset.check(deps.api).unwrap(), price, refusal: price.is_none().then(refusal), held: None }
     };
     match msg {
         oracle::QueryMsg::Price { asset } => to_json_binary(&price(asset)),
@@ -114,6 +114,8 @@ fn mock_oracle_query(deps: Deps, env: Env, msg: oracle::QueryMsg) -> StdResult<B
                 path: quote.iter().map(leg).collect(),
                 price: quote.map(|quote| Price { age: age(&quote), ..quote.price }),
                 verdicts: ActionKind::ALL.map(verdict).into(),
+                limited: None,
+                held: None,
                 asset,
             })
         }

@@ -29,7 +29,7 @@ fn report_for(mars: &mut Mars, minutes: u64, price: &str) {
 }
 
 fn pause_btc_in_the_treasury(mars: &mut Mars) {
-    let pause = treasury::ExecuteMsg::Pause { switch: treasury::Switch::Asset(mars.unchecked(Btc)) };
+    let pause = treasury::ExecuteMsg::Pause { switch: treasury::SwitchBase::Asset(mars.unchecked(Btc)) };
     mars.tell_treasury(Guardian, &pause).unwrap();
 }
 

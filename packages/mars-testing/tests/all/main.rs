@@ -18,6 +18,7 @@ mod audit;
 mod coins;
 mod loan_prices;
 mod messages;
+mod pages;
 mod quirky_assets;
 mod quirky_pools;
 mod releases;
