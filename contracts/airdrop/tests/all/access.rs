@@ -10,7 +10,7 @@ fn every_message_by_every_role() {
         &[
             (&[Role::Owner], &["receive: open", "receive: fund", "cancel"]),
             (&[Holder], &["claim"]),
-            (&[Anyone], &["sweep"]),
+            (&[Anyone], &["claim_for", "sweep"]),
             (&[Role::Owner, Role::Guardian], &["pause"]),
         ],
     );

@@ -30,7 +30,7 @@ fn anyone_can_claim_for_the_recipient_but_not_for_another_account() {
     for vests in [false, true] {
         let mut mars = Mars::deploy();
         let june = list(&mars, "june");
-        mars.open_drop(&june, june.sum(), vests.then(|| Schedule::linear(mars.now(), DAY))).unwrap();
+        mars.open_drop(&june, june.sum(), vests.then(|| Schedule::linear(mars.now(), 7 * DAY))).unwrap();
         let ExecuteMsg::Claim { label, index, amount, proof } = june.claim(1) else { unreachable!() };
         let redirected =
             ExecuteMsg::ClaimFor { account: Stranger.addr().into(), label, index, amount, proof };

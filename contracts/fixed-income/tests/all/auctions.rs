@@ -95,8 +95,8 @@ fn partial_bids_buy_the_same_as_one_full_bid() {
         let mut world = overdue();
         let whole = world.run_auction("ada", hours);
         while !world.loan("ada", MATURITY, &btc()).loan.debt.is_zero() {
-            if world.liquidate("ada", &btc(), 1_000 * ONE).is_err() {
-                world.liquidate("ada", &btc(), 1_100 * ONE).unwrap();
+            if world.liquidate("ada", &btc(), 2_000 * ONE).is_err() {
+                world.liquidate("ada", &btc(), 2_100 * ONE).unwrap();
             }
             if world.balance("liquidator", &btc()) == BTC {
                 break;

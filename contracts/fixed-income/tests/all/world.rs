@@ -90,7 +90,12 @@ fn mock_oracle_query(deps: Deps, env: Env, msg: oracle::QueryMsg) -> StdResult<B
     let price = |asset: AssetUnchecked| {
         let fresh = quote(&asset).unwrap().filter(|quote| quote.stale_since.is_none());
         let price = fresh.map(|quote| quote.price);
-        PriceResponse { asset: asset.check(deps.api).unwrap(), price, refusal: price.is_none().then(refusal), held: None }
+        PriceResponse {
+            asset: asset.check(deps.api).unwrap(),
+            price,
+            refusal: price.is_none().then(refusal),
+            held: None,
+        }
     };
     match msg {
         oracle::QueryMsg::Price { asset } => to_json_binary(&price(asset)),

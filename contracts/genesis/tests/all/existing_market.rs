@@ -52,7 +52,7 @@ fn l25_without_room_it_is_refused() {
     let mut mars = raised(40 * MILLION);
     mars.advance_fresh(2 * HOUR);
     refused(mars.launch(Stranger), RefusalCode::RaiseShort, 0, 100_000 * ONE);
-    mars.advance(2 * HOUR);
+    mars.advance(71 * HOUR);
     assert_eq!(mars.claim_genesis(Minter, None).unwrap().refund.u128(), 5 * MILLION);
     mars.assert_invariants();
 }

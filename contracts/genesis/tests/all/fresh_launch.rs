@@ -124,7 +124,7 @@ fn the_launch_happens_once_and_requires_a_pool_and_a_reserve() {
         format!("launched at {at}"),
         "before the launch",
     );
-    mars.advance(DAY);
+    mars.advance(4 * DAY);
     assert_eq!(mars.claim_genesis(Minter, None).unwrap().refund.u128(), 10 * MILLION);
 
     let mut poor = Mars::builder().reserve(ONE).build();

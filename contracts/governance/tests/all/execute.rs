@@ -80,7 +80,7 @@ fn a_failed_message_reverts_everything_and_can_be_retried() {
     mars.tell_treasury(mars_testing::Actor::Guardian, &ExecuteMsg::Pause { switch: SwitchUnchecked::Mint })
         .unwrap();
     mars.execute(id).unwrap();
-    refused(mars.stake(Keeper, ONE), RefusalCode::Paused, "stake", mars.now() + 3 * super::DAY);
+    refused(mars.stake(Keeper, ONE), RefusalCode::Paused, "stake", "owner");
     let receipts: ReceiptsResponse = mars.ask_governance(&QueryMsg::Receipts { proposal: id });
     assert_eq!(receipts.executed_at, Some(mars.now()));
     let numbers: Vec<u64> = receipts.receipts.iter().map(|receipt| receipt.message).collect();

@@ -3,7 +3,7 @@
 
 use mars_testing::Actor::{Attacker, Keeper, Minter, Trader};
 use mars_testing::{Bill, Mars};
-use mars_types::governance::{Choice, Status};
+use mars_types::governance::{Choice, ExecuteMsg, Params, Status};
 
 /// One XMS, and one million.
 pub const ONE: u128 = 1_000_000;
@@ -20,6 +20,14 @@ pub fn dao() -> Mars {
     mars.stake(Keeper, 2_500_000 * ONE).unwrap();
     mars.stake(Attacker, 40 * MILLION).unwrap();
     mars.advance_fresh(DAY);
+    mars
+}
+
+/// The same with a timelock of four days. Doubled, it exceeds the seven days of a heavy proposal.
+pub fn slow_dao() -> Mars {
+    let mut mars = dao();
+    let params = Params { timelock: 4 * DAY, ..Params::default() };
+    mars.tell_governance(mars.governance.clone(), &ExecuteMsg::UpdateParams { params }).unwrap();
     mars
 }
 

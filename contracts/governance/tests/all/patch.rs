@@ -7,7 +7,7 @@ use mars_types::governance::{ExecuteMsg, TimelockReason};
 use mars_types::RefusalCode;
 use serde_json::{json, Value};
 
-use super::{dao, DAY};
+use super::{dao, slow_dao, DAY};
 
 fn patch(contract: &Addr, params: Value) -> ExecuteMsg {
     ExecuteMsg::PatchParams { contract: contract.into(), params: serde_json::from_value(params).unwrap() }
@@ -67,14 +67,14 @@ fn unknown_names_and_values_out_of_bounds_are_refused() {
 
 #[test]
 fn a_patch_has_the_weight_timelock_and_quorum_of_a_replacement() {
-    let mut mars = dao();
+    let mut mars = slow_dao();
     assert!(!mars.weight(&messages(&mars, &mars.staking, json!({"unbonding": DAY}))).heavy);
     for contract in [&mars.treasury, &mars.governance, &mars.usdm] {
         assert!(mars.weight(&messages(&mars, contract, json!({}))).heavy, "{contract}");
     }
     let reason = |change| mars.timelock(&messages(&mars, &mars.treasury, change)).reason;
     assert_eq!(reason(json!({"support_ratio": 24_999})), TimelockReason::Doubled);
-    assert_eq!(reason(json!({"exit_fee": 20})), TimelockReason::Standard);
+    assert_eq!(reason(json!({"exit_fee": 20})), TimelockReason::Handover);
 
     let [usual, raised] = [(Trader, json!({"voting": 6 * DAY})), (Minter, json!({"heavy_quorum": 3_000}))]
         .map(|(who, change)| {

@@ -7,7 +7,7 @@ use mars_types::governance::{Choice, Status};
 use mars_types::treasury::{ExecuteMsg, Params};
 use mars_types::{Bps, RefusalCode};
 
-use super::{dao, succeeded, DAY, ONE};
+use super::{dao, slow_dao, succeeded, DAY, ONE};
 
 fn timelock(mars: &mut Mars, bill: Bill) -> (u64, bool) {
     let id = succeeded(mars, bill);
@@ -99,7 +99,7 @@ fn an_unknown_control_ratio_doubles_the_timelock() {
 /// R29: the support ratio is lowered more slowly than it is raised.
 #[test]
 fn lowering_the_support_ratio_doubles_the_timelock() {
-    let mut mars = dao();
+    let mut mars = slow_dao();
     for (ratio, expected) in [(25_000, false), (26_000, false), (24_999, true)] {
         let bill = set_ratio(&mars, ratio);
         assert_eq!(timelock(&mut mars, bill).1, expected, "{ratio}");

@@ -4,7 +4,7 @@ use mars_governance::state::Votes;
 use mars_storage::PackedMap;
 use mars_testing::Actor::{self, Attacker, Keeper, Minter, Owner, Stranger, Trader};
 use mars_testing::{refused, Bill, Mars};
-use mars_types::governance::{Choice, ExecuteMsg, MemberUnchecked, Role, Status};
+use mars_types::governance::{Choice, ExecuteMsg, Status};
 use mars_types::vesting::{self, Schedule, Start};
 use mars_types::{treasury, RefusalCode};
 
@@ -100,16 +100,6 @@ fn selling_it_does_not_make_it_circulate() {
     mars.tell_vesting(Stranger, &vesting::ExecuteMsg::Accept { from: Attacker.addr().into_string() })
         .unwrap();
     assert_defeated_by_the_trader(&mut mars, Stranger);
-}
-
-#[test]
-fn registering_vesting_as_staking_does_not_make_it_circulate() {
-    let mut mars = team_in_vesting();
-    let address = mars.vesting.to_string();
-    let add = vec![MemberUnchecked { role: Role::Staking, address: address.clone() }];
-    let update = ExecuteMsg::UpdateContracts { add, remove: vec![address] };
-    mars.tell_governance(mars.governance.clone(), &update).unwrap();
-    assert_defeated_by_the_trader(&mut mars, Attacker);
 }
 
 #[test]

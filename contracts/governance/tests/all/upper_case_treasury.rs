@@ -7,7 +7,7 @@ use mars_testing::{attribute, event, refused, Bill};
 use mars_types::treasury::{ExecuteMsg, Params};
 use mars_types::{Bps, RefusalCode};
 
-use super::{dao, succeeded, ONE};
+use super::{dao, slow_dao, succeeded, ONE};
 
 fn in_capitals(message: CosmosMsg) -> CosmosMsg {
     let CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, msg, funds }) = message else {
@@ -19,7 +19,7 @@ fn in_capitals(message: CosmosMsg) -> CosmosMsg {
 /// R29.
 #[test]
 fn lowering_the_support_ratio_still_doubles_the_timelock() {
-    let mut mars = dao();
+    let mut mars = slow_dao();
     let params = Params { support_ratio: Bps(24_999), ..Params::default() };
     let lower = mars.call(&mars.treasury, &ExecuteMsg::UpdateParams { params });
     let id = succeeded(&mut mars, Bill::of(vec![in_capitals(lower)]));

@@ -177,7 +177,7 @@ fn pools(mars: &mut Mars) -> Vec<Page> {
         .unwrap();
     for assets in assets.windows(mars_types::swap::MAX_POOL_ASSETS) {
         let pool = mars.create_stable(1, assets);
-        mars.provide(Owner, pool, &[AMOUNT, AMOUNT, 1_000, 1_000]).unwrap();
+        mars.provide(Owner, pool, &[AMOUNT, AMOUNT, MILLION, MILLION]).unwrap();
     }
     vec![page("pools", 30), page("natives", 30), page("pauses", 60)]
 }
