@@ -119,7 +119,7 @@ fn the_migration_freezes_a_price_that_was_paused_before_0_16() {
 /// Exits value an asset without a price at its last known one.
 #[test]
 fn the_limit_stops_moving_when_the_reports_expire() {
-    for (lie, after_two_minutes) in [("0.01", "0.882352941176470587"), ("100", "1.0542")] {
+    for (lie, after_two_minutes) in [("0.01", "0.882352941176470588"), ("100", "1.0542")] {
         let mut oracle = lying(1, lie);
         oracle.wait(9 * 3_600);
         assert_eq!(inspect(&oracle).price.unwrap().median, price(after_two_minutes));

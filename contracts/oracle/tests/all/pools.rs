@@ -436,7 +436,7 @@ fn pools_provide_prices_from_the_second_block_after_a_gap() {
     let mut pools = Pools::new(vec![flat(1, uatom(), uusdc(), "0.5", 100_000)]);
     let source = pools.oracle.source(4, Default::default());
     pools.oracle.owner_does(ExecuteMsg::SetSource { asset: uusdc(), source }).unwrap();
-    for (silent, tells) in [(1_201, false), (100, true), (1_800, true), (1_801, false), (700_000, false)] {
+    for (silent, tells) in [(1_801, false), (100, true), (1_800, true), (1_801, false), (700_000, false)] {
         pools.oracle.wait(silent);
         pools.oracle.report_all(&["1", "1", "1", "1"]);
         assert_eq!(

@@ -50,14 +50,14 @@ fn a_new_source_removes_reports_and_keeps_pauses_and_the_last_price() {
     let source = oracle.source(4, FeederRules::default());
     oracle.owner_does(set(uusdc(), source.clone())).unwrap();
     assert!(oracle.feeds().feeds.is_empty());
-    assert_eq!(oracle.last_median(), Some((cosmwasm_std::Decimal::one(), START - 600)));
+    assert_eq!(oracle.last_median(), Some((cosmwasm_std::Decimal::one(), START)));
     oracle.assert_no_price(Code::NoPrice, 0, 3);
     // Report times start anew too, and the old median does not limit them.
     oracle.report_seen(0, "3", START - 50).unwrap();
 
     oracle.guardian_does(ExecuteMsg::Pause { asset: uusdc() }).unwrap();
     oracle.owner_does(set(uusdc(), fixed("1"))).unwrap();
-    oracle.assert_no_price(Code::Paused, "native:uusdc", START + 72 * 3_600);
+    oracle.assert_no_price(Code::Paused, "native:uusdc", START + 14 * 86_400);
     oracle.assert_invariants();
 }
 

@@ -38,10 +38,10 @@ fn a_price_held_for_one_block_counts_as_a_move_by_a_tenth() {
     mars.advance(3_600);
     let [xms, usdc] = [Xms, Usdc].map(|token| mars.asset(token));
     mars.swap(Attacker, &usdc, 18 * MILLION, &[hop(XMS_USDC, &xms)]).unwrap();
-    mars.advance(6);
+    mars.advance(5);
     let price = mars.base_price(XMS_USDC, &[180, 1_800]);
     assert!(price.spot.low > mars_testing::decimal("24"), "a hundred times the price");
-    // 6 of 180 seconds at 0.275 instead of 0.25.
-    assert!(price.twaps[0].high < mars_testing::decimal("0.25084"), "{price:?}");
-    assert!(price.twaps[1].high < mars_testing::decimal("0.250084"), "{price:?}");
+    // 5 of 180 seconds at 0.275 instead of 0.25.
+    assert!(price.twaps[0].high < mars_testing::decimal("0.2507"), "{price:?}");
+    assert!(price.twaps[1].high < mars_testing::decimal("0.25007"), "{price:?}");
 }

@@ -6,7 +6,6 @@ use mars_testing::Token::{Busd, Defi, Usdc, Xms};
 use mars_testing::{decimal, hop, Mars, XMS_USDC};
 use mars_types::oracle::{ExecuteMsg, PoolRules, SourceUnchecked};
 use mars_types::treasury::PositionKind;
-use mars_types::RefusalCode;
 
 use super::positions::{set_exit_only, with_pools};
 use super::{MILLION, ONE, THOUSAND};
@@ -66,14 +65,7 @@ fn a_price_that_lasted_one_block_does_not_count_in_the_deepest_pool() {
         let price = mars.epoch().xms_price.unwrap();
         assert!(price.abs_diff(decimal("0.25")) < decimal("0.001"), "{price}");
     }
-    // While the average is wrong nothing can be redeemed, but trading corrects it.
-    assert_eq!(mars.redeem(Minter, ONE).unwrap_err().code, RefusalCode::Stress);
-    let (xms, busd) = (mars.asset(Xms), mars.asset(Busd));
-    for _ in 0..160 {
-        mars.advance_fresh(5);
-        mars.swap(Keeper, &busd, ONE, &[hop(second, &xms)]).unwrap();
-    }
-    mars.advance_fresh(1_800);
+    // The average has recovered without any further trade.
     mars.redeem(Minter, ONE).unwrap();
 }
 

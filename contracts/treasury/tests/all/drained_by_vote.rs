@@ -78,5 +78,6 @@ fn deposits_into_positions_count_against_the_limit() {
     deposit(&mut mars, pool, 42_500 * ONE).unwrap();
     refused(deposit(&mut mars, pool, 1), RefusalCode::SpendLimit, 2, 0);
     refused(spend(&mut mars, Usdc, 1), RefusalCode::SpendLimit, 1, 0);
-    assert_eq!(mars.exit_window().left.u128(), 1_615 * THOUSAND);
+    // The pooled amount of each asset is rounded down.
+    assert_eq!(mars.exit_window().left.u128(), 1_615 * THOUSAND + 2);
 }

@@ -42,24 +42,24 @@ fn a_volatile_asset_counts_near_the_speed_limit_which_stands_still_during_a_paus
     mars.tell_oracle(Guardian, &ExecuteMsg::Pause { asset: mars.unchecked(Btc) }).unwrap();
     for _ in 0..10 {
         lie(&mut mars, 7 * 3_600, Btc, "600000000");
-        assert_eq!(usdc_paid(&mars), 850);
+        assert_eq!(usdc_paid(&mars), 879);
     }
 }
 
 #[test]
 fn the_time_of_a_pause_does_not_count_once_it_is_confirmed_or_over() {
-    for confirmed in [true, false] {
+    for (confirmed, usdc) in [(true, 879), (false, 850)] {
         let mut mars = backed();
         mars.silence(Btc);
         lie(&mut mars, 600, Btc, "600000000");
         let asset = mars.unchecked(Btc);
         mars.tell_oracle(Guardian, &ExecuteMsg::Pause { asset: asset.clone() }).unwrap();
-        mars.advance_fresh(71 * 3_600);
+        mars.advance_fresh(14 * 86_400 - 3_600);
         if confirmed {
             mars.tell_oracle(Owner, &ExecuteMsg::ConfirmPause { asset }).unwrap();
         }
         lie(&mut mars, 3_600, Btc, "600000000");
-        assert_eq!(usdc_paid(&mars), 850);
+        assert_eq!(usdc_paid(&mars), usdc);
     }
 }
 

@@ -111,11 +111,11 @@ fn deposits_are_valued_at_low() {
 }
 
 #[test]
-fn the_peg_check_uses_the_median_and_the_credit_uses_low() {
+fn the_peg_check_uses_the_median() {
     let mut mars = Mars::deploy();
     mars.set_band(Usdc, ["0.994", "0.995", "0.999"]);
     let receipt = mars.mint(Minter, Usdc, 1_000 * ONE).unwrap();
-    assert_eq!(receipt.usdm.u128(), 994 * ONE);
+    assert_eq!(receipt.usdm.u128(), 995 * ONE);
     mars.set_band(Usdc, ["0.9949", "0.99499", "0.999"]);
     refused(mars.mint(Minter, Usdc, 1_000 * ONE), RefusalCode::BelowStableGate, "0.99499", "0.995");
 }

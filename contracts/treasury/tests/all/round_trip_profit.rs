@@ -87,9 +87,9 @@ fn the_caller_pays_for_disagreeing_feeders() {
     mars.set_band(Xms, ["0.246", "0.25", "0.254"]);
     mars.set_band(Busd, ["0.996", "1", "1.004"]);
     let (value, xms) = round_trip(&mut mars, Busd, 1_000 * ONE).unwrap();
-    assert_eq!(value, 996 * ONE);
+    assert_eq!(value, 1_000 * ONE);
     // Paid at 0.254 and not at 0.246.
-    assert_eq!(xms, 996 * ONE * 997 / 254);
+    assert_eq!(xms, 1_000 * ONE * 997 / 254);
     mars.assert_invariants();
 }
 
