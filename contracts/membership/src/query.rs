@@ -15,9 +15,9 @@ use crate::state::{Counts, ART, BOOSTS, CONFIG, COUNTS, DROP_COUNT, HELD, LISTEN
 use crate::wear::place;
 use crate::{drops, reward, token};
 
-/// Stored bytes of artwork after which a page omits the rest, to stay within a node's query gas. The page is
-/// not cut short, because clients take a short page for the last.
-const ART_PER_PAGE: usize = 400_000;
+/// Stored bytes of text and artwork after which a page omits the remaining artwork, to stay within a node's
+/// query gas. The page is not cut short, because clients take a short page for the last.
+const BYTES_PER_PAGE: usize = 520_000;
 
 pub fn config(deps: Deps) -> Result<ConfigResponse, ContractError> {
     let config = CONFIG.load(deps.storage)?;
@@ -44,7 +44,9 @@ pub fn drops(
     limit: Option<u32>,
 ) -> Result<DropsResponse, ContractError> {
     let mut page = drops_without_art(deps, env, start_after, limit)?;
-    let mut bytes_left = ART_PER_PAGE;
+    let texts = page.drops.iter().flat_map(|entry| [entry.details.name.len(), entry.details.text.len()]);
+    // JSON takes up to six bytes for each byte of text.
+    let mut bytes_left = BYTES_PER_PAGE.saturating_sub(texts.sum::<usize>().saturating_mul(6));
     for entry in &mut page.drops {
         let stored = deps.storage.get(&ART.key(entry.drop)).unwrap_or_default();
         entry.details.art = from_json(&stored)?;

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use mars_testing::{Contract, Mars};
+use mars_types::membership::{DropResponse, DropsResponse, MAX_ART, QueryMsg};
 use serde_json::{Value, json};
 
 mod largest;
@@ -40,11 +41,13 @@ fn every_paged_query_returns_a_full_page_within_the_query_gas() {
         let pages = largest::fill(&mut mars, contract);
         let covered: BTreeSet<String> = pages.iter().map(|(name, ..)| name.to_string()).collect();
         assert_eq!(covered, paged_queries(contract), "add the paged queries of {contract:?} to largest.rs");
-        let mars = Rc::new(mars);
+        if pages.is_empty() {
+            continue;
+        }
+        let mut query = vm::load(&Rc::new(mars), contract);
         for (name, mut arguments, entries) in pages {
             arguments["limit"] = json!(u32::MAX);
-            let (response, gas) =
-                vm::query(&mars, contract, json!({ name: arguments }).to_string().as_bytes());
+            let (response, gas) = query(json!({ name: arguments }).to_string().as_bytes());
             let response: Value = serde_json::from_slice(&response.unwrap()).unwrap();
             let lists = response.as_object().unwrap().values().filter_map(Value::as_array);
             assert_eq!(lists.map(Vec::len).max(), Some(entries), "{contract:?} {name}");
@@ -53,4 +56,16 @@ fn every_paged_query_returns_a_full_page_within_the_query_gas() {
         }
     }
     assert_eq!(too_costly, []);
+}
+
+#[test]
+fn a_page_of_drops_omits_art_that_does_not_fit_but_the_default_page_has_it_all() {
+    let mut mars = Mars::deploy();
+    largest::fill(&mut mars, Contract::Membership);
+    let page: DropsResponse = mars.ask_membership(&QueryMsg::Drops { start_after: None, limit: Some(100) });
+    let sizes: Vec<_> = page.drops.iter().map(|drop| drop.details.art.len()).collect();
+    assert_eq!(sizes, [vec![MAX_ART; 17], vec![0; 83]].concat());
+    let page: DropsResponse = mars.ask_membership(&QueryMsg::Drops { start_after: None, limit: None });
+    assert!(page.drops.iter().all(|drop| drop.details.art.len() == MAX_ART));
+    assert_eq!(mars.ask_membership::<DropResponse>(&QueryMsg::Drop { drop: 100 }).details.art.len(), MAX_ART);
 }

@@ -26,7 +26,7 @@ pub fn fill(mars: &mut Mars, contract: Contract) -> Vec<Page> {
         Contract::Oracle => sources(&mut *storage(mars, contract)),
         Contract::Treasury => claims(&mut *storage(mars, contract)),
         Contract::Genesis => deposits(&mut *storage(mars, contract), 6),
-        Contract::Sale => deposits(&mut *storage(mars, contract), 4),
+        Contract::Sale => deposits(&mut *storage(mars, contract), 3),
         Contract::Payments => merchants(&mut *storage(mars, contract)),
         Contract::Bridge => channels(&mut *storage(mars, contract)),
         Contract::Swap => pools(mars),

@@ -29,8 +29,11 @@ static PREBUILT: LazyLock<PathBuf> = LazyLock::new(|| {
     folder
 });
 
-/// Returns the response and the chain's gas.
-pub fn query(mars: &Rc<Mars>, contract: Contract, msg: &[u8]) -> (ContractResult<Binary>, u64) {
+/// Compiles the contract, and returns a function from a query to its response and gas.
+pub fn load(
+    mars: &Rc<Mars>,
+    contract: Contract,
+) -> impl FnMut(&[u8]) -> (ContractResult<Binary>, u64) + use<> {
     let wasm = std::fs::read(PREBUILT.join(contract.info().wasm)).unwrap();
     let mut env = mock_env();
     (env.block, env.contract.address) = (mars.app.block_info(), contract.address(mars).clone());
@@ -40,11 +43,12 @@ pub fn query(mars: &Rc<Mars>, contract: Contract, msg: &[u8]) -> (ContractResult
     let gas_limit = 1_000_000_000 * MULTIPLIER;
     let mut instance =
         Instance::from_code(&wasm, backend, InstanceOptions { gas_limit }, Some(Size::mebi(32))).unwrap();
-    let response = cosmwasm_vm::call_query_raw(&mut instance, &to_json_vec(&env).unwrap(), msg).unwrap();
-    (
-        serde_json::from_slice(&response).unwrap(),
-        INSTANCE_GAS + (gas_limit - instance.get_gas_left()) / MULTIPLIER,
-    )
+    move |msg: &[u8]| {
+        let before = instance.get_gas_left();
+        let response = cosmwasm_vm::call_query_raw(&mut instance, &to_json_vec(&env).unwrap(), msg).unwrap();
+        let gas = INSTANCE_GAS + (before - instance.get_gas_left()) / MULTIPLIER;
+        (serde_json::from_slice(&response).unwrap(), gas)
+    }
 }
 
 fn charge<T>(result: T, flat: u64, bytes: usize) -> BackendResult<T> {
@@ -95,7 +99,7 @@ impl Querier for Chain {
         let parsed: QueryRequest = from_json(request).unwrap();
         if let QueryRequest::Wasm(WasmQuery::Smart { contract_addr, msg }) = parsed {
             let is_target = |it: &Contract| *it != Contract::Lp && it.address(mars).as_str() == contract_addr;
-            let (response, gas) = query(mars, Contract::ALL.into_iter().find(is_target).unwrap(), &msg);
+            let (response, gas) = load(mars, Contract::ALL.into_iter().find(is_target).unwrap())(&msg);
             return charge(SystemResult::Ok(response), gas, 0);
         }
         let response = mars.app.raw_query(request).unwrap().unwrap().to_vec();
