@@ -1,4 +1,5 @@
-# Prometheus alert rules for keepers that are scraped as the job mars-keeper.
+# Prometheus alert rules for keepers and watchers that are scraped as the job mars-keeper.
+# docs/operate/monitoring.md says what to do about each kind of alert.
 groups:
   - name: mars-keeper
     rules:
@@ -9,11 +10,101 @@ groups:
         annotations:
           summary: The keeper {{ $labels.instance }} does not respond.
 
+      - alert: MarsChecksStalled
+        expr: time() - mars_keeper_check_timestamp_seconds > 300
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: The keeper {{ $labels.instance }} has stopped checking the protocol.
+
       - alert: MarsProtocolInDanger
         expr: mars_keeper_alert{kind=~"invariant|recovery|pause"} == 1
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.kind }}: {{ $labels.about }}. Run marsd doctor."
+
+      - alert: MarsAssetUnpriced
+        expr: mars_keeper_alert{kind="unpriced"} == 1
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "The oracle has no price of {{ $labels.about }}."
+
+      - alert: MarsTooFewFeeders
+        expr: mars_keeper_alert{kind="feeders"} == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Too few feeders report {{ $labels.about }}."
+
+      - alert: MarsPriceHeld
+        expr: mars_keeper_alert{kind="speed_limit"} == 1
+        labels: { severity: critical }
+        annotations:
+          summary: "The speed limit holds the price of {{ $labels.about }}. Is the move real?"
+
+      - alert: MarsGuardTriggered
+        expr: mars_keeper_alert{kind="guard"} == 1
+        labels: { severity: critical }
+        annotations:
+          summary: "The guard has a reason to pause {{ $labels.about }}."
+
+      - alert: MarsPauseEnding
+        expr: mars_keeper_alert{kind="pause_ending"} == 1
+        labels: { severity: critical }
+        annotations:
+          summary: "The pause of {{ $labels.about }} ends within two days."
+
+      - alert: MarsCoverageLow
+        expr: mars_keeper_alert{kind="coverage"} == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The assets of the {{ $labels.about }} cover less than 100% of the USDM."
+
+      - alert: MarsRecoveryTimerRunning
+        expr: mars_keeper_alert{kind="recovery_timer"} == 1
+        labels: { severity: critical }
+        annotations:
+          summary: "The {{ $labels.about }} timer is counting toward a recovery."
+
+      - alert: MarsMintLimitFull
+        expr: mars_keeper_alert{kind="mint_limit"} == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The {{ $labels.about }} is nearly used up."
+
+      - alert: MarsLoanNotLiquidated
+        expr: mars_keeper_alert{kind="loan"} == 1
+        labels: { severity: warning }
+        annotations:
+          summary: "Nobody liquidates loans against {{ $labels.about }}."
+
+      - alert: MarsProposalOpen
+        expr: mars_keeper_alert{kind="proposal"} == 1
+        labels: { severity: warning }
+        annotations:
+          summary: "Read proposal {{ $labels.about }}."
+
+      - alert: MarsVoteMissing
+        expr: mars_keeper_alert{kind="vote"} == 1
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.about }}."
+
+      - alert: MarsJobFails
+        expr: mars_keeper_alert{kind="job"} == 1
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The job {{ $labels.about }} cannot do its work."
+
+      - alert: MarsGrantEnding
+        expr: mars_keeper_alert{kind="grant"} == 1
+        labels: { severity: critical }
+        annotations:
+          summary: "The guard {{ $labels.about }} cannot pause, or loses that right within 14 days."
 
       - alert: MarsPricesNotReported
         expr: mars_keeper_alert{kind=~"node|price|report|role"} == 1
@@ -21,8 +112,11 @@ groups:
         annotations:
           summary: "{{ $labels.kind }}: {{ $labels.about }}. Run marsd keeper check."
 
+      # Every kind that has no rule above.
       - alert: MarsKeeperNeedsAttention
-        expr: mars_keeper_alert{kind!~"invariant|recovery|pause|node|price|report|role"} == 1
+        expr: >-
+          mars_keeper_alert{kind!~"invariant|recovery|pause|node|price|report|role",
+          kind!~"unpriced|feeders|speed_limit|guard|pause_ending|coverage|recovery_timer|mint_limit|loan|proposal|vote|job|grant"} == 1
         for: 5m
         labels: { severity: warning }
         annotations:

@@ -2,7 +2,9 @@
 
 use cosmrs::Any;
 use cosmrs::proto::Timestamp;
-use cosmrs::proto::cosmos::authz::v1beta1::{Grant, MsgExec, MsgGrant, MsgRevoke};
+use cosmrs::proto::cosmos::authz::v1beta1::{
+    Grant, MsgExec, MsgGrant, MsgRevoke, QueryGrantsRequest, QueryGrantsResponse,
+};
 use cosmrs::proto::cosmwasm::wasm::v1::{
     AcceptedMessageKeysFilter, ContractExecutionAuthorization, ContractGrant, MaxCallsLimit,
     MsgExecuteContract,
@@ -10,6 +12,8 @@ use cosmrs::proto::cosmwasm::wasm::v1::{
 use prost::Name;
 use serde::Serialize;
 
+use crate::Result;
+use crate::chain::Chain;
 use crate::message::{any, unpack};
 
 /// A grant must limit either calls or coins. With a limit on calls, no coins can be attached.
@@ -39,6 +43,22 @@ pub fn grant_pause(granter: &str, grantee: &str, contracts: &[&str], expires: Op
 pub fn revoke(granter: &str, grantee: &str) -> Any {
     let msg_type_url = MsgExecuteContract::type_url();
     any(&MsgRevoke { granter: granter.into(), grantee: grantee.into(), msg_type_url })
+}
+
+impl Chain {
+    /// When the grant of `grantee` to execute contracts expires, in seconds since 1970. None: never.
+    pub async fn grant_expiry(&self, granter: &str, grantee: &str) -> Result<Option<u64>> {
+        let msg_type_url = MsgExecuteContract::type_url();
+        let request = QueryGrantsRequest {
+            granter: granter.into(),
+            grantee: grantee.into(),
+            msg_type_url,
+            pagination: None,
+        };
+        let response: QueryGrantsResponse =
+            self.query("/cosmos.authz.v1beta1.Query/Grants", &request).await?;
+        Ok(response.grants.into_iter().find_map(|grant| grant.expiration?.seconds.try_into().ok()))
+    }
 }
 
 /// What a grantee may send to one contract, without coins.

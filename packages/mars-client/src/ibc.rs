@@ -2,6 +2,8 @@
 //!
 //! `cosmrs` does not have these messages. They are defined here with the fields that are used.
 
+use std::fmt;
+
 use cosmrs::Any;
 use cosmrs::proto::cosmos::base::query::v1beta1::{PageRequest, PageResponse};
 use cosmrs::proto::cosmos::base::v1beta1::Coin;
@@ -15,6 +17,7 @@ use crate::{Error, Result};
 pub const TRANSFER_PORT: &str = "transfer";
 /// Type of the message that sends coins.
 pub const MSG_TRANSFER: &str = "/ibc.applications.transfer.v1.MsgTransfer";
+const COMETBFT_CLIENT: &str = "/ibc.lightclients.tendermint.v1.ClientState";
 
 /// Sends a coin to another chain.
 #[derive(Clone, PartialEq, Message)]
@@ -94,17 +97,31 @@ impl Channel {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Client {
     pub id: String,
-    /// Chain id of the other chain.
+    /// Chain id of the other chain. Empty unless that runs CometBFT.
     pub chain_id: String,
     /// `Active`, `Expired` or `Frozen`.
     pub status: String,
-    /// When it expires without another update, seconds since 1970.
+    /// When it expires without another update, seconds since 1970. `u64::MAX` if only the client knows.
     pub expires: u64,
 }
 
 impl Client {
     pub fn is_active(&self) -> bool {
         self.status == "Active"
+    }
+
+    /// When it expires, if that is known.
+    pub fn expiry(&self) -> Option<u64> {
+        (self.expires != u64::MAX).then_some(self.expires)
+    }
+}
+
+impl fmt::Display for Client {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.chain_id.as_str() {
+            "" => f.write_str(&self.id),
+            chain_id => write!(f, "{} of {chain_id}", self.id),
+        }
     }
 }
 
@@ -218,6 +235,12 @@ struct ClientRequest {
 }
 
 #[derive(Clone, PartialEq, Message)]
+struct ClientResponse {
+    #[prost(message, optional, tag = "1")]
+    client_state: Option<Any>,
+}
+
+#[derive(Clone, PartialEq, Message)]
 struct StatusResponse {
     #[prost(string, tag = "1")]
     status: String,
@@ -291,17 +314,36 @@ impl Chain {
 
     /// Finds the client of a channel.
     pub async fn ibc_client(&self, port: &str, channel: &str) -> Result<Client> {
-        let missing = |what: &str| self.protocol(format!("{port}/{channel} has no CometBFT {what}"));
         let request = Hop { port_id: port.into(), channel_id: channel.into() };
         let response: ChannelClientResponse =
             self.query("/ibc.core.channel.v1.Query/ChannelClientState", &request).await?;
-        let client = response.identified_client_state.ok_or_else(|| missing("client"))?;
-        let state = client.client_state.ok_or_else(|| missing("client state"))?;
-        let state = ClientState::decode(state.value.as_slice()).map_err(|_| missing("client state"))?;
+        let client = response.identified_client_state;
+        let client = client.ok_or_else(|| self.protocol(format!("{port}/{channel} has no client")))?;
+        self.describe_client(client.client_id, client.client_state).await
+    }
 
-        let request = ClientRequest { client_id: client.client_id.clone() };
-        let status: StatusResponse = self.query("/ibc.core.client.v1.Query/ClientStatus", &request).await?;
-        let request = ConsensusRequest { client_id: client.client_id.clone(), latest_height: true };
+    /// Finds the client over which a coin arrived. With IBC v2, a hop names the client instead of a channel.
+    pub async fn ibc_client_of(&self, hop: &Hop) -> Result<Client> {
+        if hop.channel_id.starts_with("channel-") {
+            return self.ibc_client(&hop.port_id, &hop.channel_id).await;
+        }
+        let request = ClientRequest { client_id: hop.channel_id.clone() };
+        let response: ClientResponse = self.query("/ibc.core.client.v1.Query/ClientState", &request).await?;
+        self.describe_client(request.client_id, response.client_state).await
+    }
+
+    async fn describe_client(&self, id: String, state: Option<Any>) -> Result<Client> {
+        let missing = |what: &str| self.protocol(format!("{id} has no valid {what}"));
+        let state = state.ok_or_else(|| missing("client state"))?;
+        let request = ClientRequest { client_id: id.clone() };
+        let StatusResponse { status } =
+            self.query("/ibc.core.client.v1.Query/ClientStatus", &request).await?;
+        // The state of other clients, such as Ethereum's, is opaque.
+        if state.type_url != COMETBFT_CLIENT {
+            return Ok(Client { id, chain_id: String::new(), status, expires: u64::MAX });
+        }
+        let state = ClientState::decode(state.value.as_slice()).map_err(|_| missing("client state"))?;
+        let request = ConsensusRequest { client_id: id.clone(), latest_height: true };
         let response: ConsensusResponse =
             self.query("/ibc.core.client.v1.Query/ConsensusState", &request).await?;
         let latest = response.consensus_state.ok_or_else(|| missing("consensus state"))?;
@@ -311,7 +353,7 @@ impl Chain {
         let expires = seconds(latest.timestamp)
             .unwrap_or(0)
             .saturating_add(seconds(state.trusting_period).unwrap_or(0));
-        Ok(Client { id: client.client_id, chain_id: state.chain_id, status: status.status, expires })
+        Ok(Client { id, chain_id: state.chain_id, status, expires })
     }
 }
 

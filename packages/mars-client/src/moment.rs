@@ -205,6 +205,12 @@ pub fn date(text: &str) -> Result<u64, MomentError> {
     u64::try_from(nanos).map_err(|_| MomentError::Late { text: text.into() })
 }
 
+/// Formats seconds since 1970 like `2027-01-15T08:00:00Z`.
+pub fn utc(seconds: u64) -> String {
+    let time = i64::try_from(seconds).ok().and_then(|seconds| Time::from_unix_timestamp(seconds, 0).ok());
+    time.map_or_else(|| seconds.to_string(), |time| time.to_rfc3339())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -12,17 +12,18 @@ use mars_client::tx::{FeeChoice, GAS_ADJUSTMENT, Gas, Signer, TxOptions};
 use mars_client::{AccountId, Any, Error, Kind, Refused, Result};
 
 use crate::jobs::Call;
+use crate::spending::Spending;
 
 /// How long a transaction is valid. A report that expires can be repeated before the oracle misses it.
 const LIFETIME: Duration = Duration::from_secs(15);
 /// How long to wait if the chain neither includes a transaction nor reaches its last block.
 const WAIT: Duration = Duration::from_secs(45);
-const DAY: u64 = 86_400;
 /// Factor for the next try after the chain refused a gas price.
 const RAISE: Decimal = Decimal::percent(150);
 /// For how long a raised gas price is paid before the usual one is tried again, seconds.
 const RAISED_FOR: u64 = 600;
 
+#[derive(Clone)]
 pub struct Account {
     key: Key,
     /// Locked while a transaction is signed and sent.
@@ -32,10 +33,10 @@ pub struct Account {
     granter: Option<AccountId>,
     chain_id: String,
     bid: Bid,
-    spent: Spent,
 }
 
 /// The gas price to offer.
+#[derive(Clone)]
 struct Bid {
     /// That of the network file.
     listed: GasPrice,
@@ -51,7 +52,7 @@ impl Bid {
 
     /// `market` is the price of the chain's fee market, if it has one.
     fn price(&self, market: Option<Decimal>) -> Decimal {
-        let usual = market.map_or(self.listed.amount, |market| market.min(self.max));
+        let usual = market.unwrap_or(self.listed.amount).min(self.max);
         self.raised.map_or(usual, |(raised, _)| raised.max(usual))
     }
 
@@ -67,21 +68,6 @@ impl Bid {
     }
 }
 
-/// Fees paid on a UTC day, in base units.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-struct Spent {
-    day: u64,
-    amount: Uint128,
-}
-
-impl Spent {
-    /// The fees paid on the day of `now`.
-    fn at(self, now: u64) -> Self {
-        let day = now.checked_div(DAY).unwrap_or(0);
-        if day == self.day { self } else { Self { day, amount: Uint128::zero() } }
-    }
-}
-
 impl Account {
     pub fn new(
         key: Key,
@@ -92,15 +78,7 @@ impl Account {
     ) -> Result<Self> {
         let address = key.public().address(prefix)?;
         let bid = Bid::new(price, max_price.amount);
-        Ok(Self {
-            key,
-            lock,
-            address,
-            granter: None,
-            chain_id: chain_id.into(),
-            bid,
-            spent: Spent::default(),
-        })
+        Ok(Self { key, lock, address, granter: None, chain_id: chain_id.into(), bid })
     }
 
     pub fn on_behalf_of(self, granter: Option<AccountId>) -> Self {
@@ -123,17 +101,19 @@ impl Account {
 
     /// Simulates messages, and returns their fee in base units of the fee coin.
     pub async fn cost(&self, chain: &Chain, messages: &[Any]) -> Result<Uint128> {
-        self.cost_at(chain, messages, self.gas_price(chain).await?).await
+        Ok(self.estimate(chain, messages, self.gas_price(chain).await?).await?.1)
     }
 
     async fn gas_price(&self, chain: &Chain) -> Result<Decimal> {
         Ok(self.bid.price(chain.market_gas_price(&self.bid.listed.denom).await?))
     }
 
-    async fn cost_at(&self, chain: &Chain, messages: &[Any], price: Decimal) -> Result<Uint128> {
-        let estimate = self.signer(chain)?.estimate(messages, &self.options(price)).await?;
+    /// The gas limit and the fee.
+    async fn estimate(&self, chain: &Chain, messages: &[Any], price: Decimal) -> Result<(u64, Uint128)> {
+        let options = self.options(Gas::Auto { adjustment: GAS_ADJUSTMENT }, price);
+        let estimate = self.signer(chain)?.estimate(messages, &options).await?;
         let fee = estimate.fee.first().and_then(|coin| coin.amount.parse::<u128>().ok());
-        Ok(Uint128::new(fee.unwrap_or(0)))
+        Ok((estimate.gas_limit, Uint128::new(fee.unwrap_or(0))))
     }
 
     /// Sends messages if their fee is within `max_daily_spend`. Returns the transaction and its fee.
@@ -145,32 +125,26 @@ impl Account {
         now: u64,
     ) -> Result<(Included, Uint128)> {
         self.bid.expire(now);
+        let spending = Spending::new(&self.lock, now);
+        let mut may_retry = true;
         loop {
             let price = self.gas_price(chain).await?;
-            let cost = self.cost_at(chain, messages, price).await?;
-            let spent = self.spent.at(now);
-            let after = spent.amount.saturating_add(cost);
-            if after > max_daily_spend {
-                let denom = &self.bid.listed.denom;
-                return Err(Error::Usage(format!("the fee of {cost}{denom} exceeds what is left for today")));
+            let (gas, fee) = self.estimate(chain, messages, price).await?;
+            // With a fixed limit, the signer pays exactly this fee, and only once.
+            let (signer, options) = (self.signer(chain)?, self.options(Gas::Exactly(gas), price));
+            spending.reserve(fee, max_daily_spend, &self.bid.listed.denom)?;
+            let outcome = signer.send(messages, &options, WAIT, &|_| {}).await;
+            // Transactions that fail in a block cost their fee too.
+            if !matches!(outcome.as_ref().map_err(Error::kind), Ok(_) | Err(Kind::Failed | Kind::TimedOut)) {
+                spending.release(fee)?;
             }
-            let options = self.options(price);
-            match self.signer(chain)?.send(messages, &options, WAIT, &|_| {}).await {
-                Err(Error::Rejected(refused)) if refused.is_sdk(Refused::INSUFFICIENT_FEE) => {
-                    if !self.bid.raise(price, now) {
-                        return Err(Error::Rejected(refused));
-                    }
+            match outcome {
+                Err(Error::Rejected(refused))
+                    if refused.is_sdk(Refused::INSUFFICIENT_FEE) && self.bid.raise(price, now) => {}
+                Err(Error::Failed { refused, .. }) if refused.is_out_of_gas() && may_retry => {
+                    may_retry = false
                 }
-                outcome => {
-                    // Transactions that fail in a block cost their fee too.
-                    if matches!(
-                        outcome.as_ref().map_err(Error::kind),
-                        Ok(_) | Err(Kind::Failed | Kind::TimedOut)
-                    ) {
-                        self.spent = Spent { amount: after, ..spent };
-                    }
-                    return Ok((outcome?, cost));
-                }
+                outcome => return Ok((outcome?, fee)),
             }
         }
     }
@@ -182,9 +156,9 @@ impl Account {
         Ok(signer.with_lock_file(self.lock.clone()).expiring_after(LIFETIME))
     }
 
-    fn options(&self, price: Decimal) -> TxOptions {
+    fn options(&self, gas: Gas, price: Decimal) -> TxOptions {
         let fee = FeeChoice::AtPrice(GasPrice { amount: price, denom: self.bid.listed.denom.clone() });
-        TxOptions { gas: Gas::Auto { adjustment: GAS_ADJUSTMENT }, fee, note: String::new() }
+        TxOptions { gas, fee, note: String::new() }
     }
 }
 
@@ -210,9 +184,9 @@ mod tests {
     }
 
     #[test]
-    fn a_new_day_begins_with_nothing_spent() {
-        let spent = Spent { day: 1, amount: Uint128::new(5) };
-        assert_eq!(spent.at(2 * DAY - 1), spent);
-        assert_eq!(spent.at(2 * DAY), Spent { day: 2, amount: Uint128::zero() });
+    fn the_limit_also_holds_without_a_fee_market() {
+        let mut bid = Bid::new("0.04umars".parse().unwrap(), Decimal::percent(1));
+        assert!(!bid.raise(bid.price(None), 0));
+        assert_eq!(bid.price(None), Decimal::percent(1));
     }
 }

@@ -7,11 +7,14 @@ use std::time::Duration;
 
 use serde::Serialize;
 use tokio::io::AsyncWriteExt;
-use tokio::process::Command;
 use tokio::time::timeout;
+
+use crate::environment;
 
 /// An alert that stays is repeated after this time, seconds.
 const REPEAT: u64 = 3_600;
+/// Proposals stay open for weeks.
+const REPEAT_PROPOSAL: u64 = 86_400;
 const TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Something that the operator should look at. `kind` and `about` identify it.
@@ -24,7 +27,9 @@ pub struct Alert {
 
 impl Alert {
     pub fn new(kind: &'static str, about: impl Into<String>, text: impl Into<String>) -> Self {
-        Self { kind, about: about.into(), text: text.into() }
+        // Errors of nodes and contracts must not be able to forge a line of the log.
+        let [about, text] = [about.into(), text.into()].map(|text| text.replace(char::is_control, " "));
+        Self { kind, about, text }
     }
 
     fn key(&self) -> (&'static str, String) {
@@ -51,7 +56,8 @@ impl Alerts {
         let mut due = vec![];
         for alert in alerts {
             let sent = self.sent.get(&alert.key()).copied();
-            if sent.is_none_or(|sent| now.saturating_sub(sent) >= REPEAT) {
+            let repeat = if alert.kind == "proposal" { REPEAT_PROPOSAL } else { REPEAT };
+            if sent.is_none_or(|sent| now.saturating_sub(sent) >= repeat) {
                 self.sent.insert(alert.key(), now);
                 due.push(alert);
             }
@@ -74,7 +80,7 @@ impl Alerts {
         let json = serde_json::to_vec(alert).map_err(|error| error.to_string())?;
         let run = async {
             let mut child =
-                Command::new(program).args(arguments).stdin(Stdio::piped()).kill_on_drop(true).spawn()?;
+                environment::command(program, arguments).stdin(Stdio::piped()).kill_on_drop(true).spawn()?;
             if let Some(mut stdin) = child.stdin.take() {
                 match stdin.write_all(&json).await {
                     // The program does not have to read it.

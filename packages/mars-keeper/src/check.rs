@@ -6,19 +6,18 @@ use cosmwasm_std::Decimal;
 use futures_util::future::join_all;
 use mars_client::amount::find_asset;
 use mars_client::chain::Chain;
+use mars_client::network::GasPrice;
 use mars_client::{Error, Result, http};
-use mars_types::AssetUnchecked;
 use mars_types::oracle::{InspectResponse, QueryMsg as OracleQuery};
-use mars_types::treasury::{ConfigResponse, ExecuteMsg, QueryMsg as TreasuryQuery, SwitchUnchecked};
 
 use crate::account::Account;
-use crate::feed;
-use crate::jobs::{Call, View, peg};
+use crate::jobs::{View, asset_of, peg};
 use crate::keeper::Finding;
 use crate::markets::Sample;
 use crate::node::{self, clock};
 use crate::prices::is_beyond;
 use crate::shared::Shared;
+use crate::{feed, grant};
 
 /// How far a source may be from the oracle, or from the other sources, bp.
 const TOLERANCE: u128 = 500;
@@ -38,13 +37,13 @@ pub async fn check(
     guard: Option<&Account>,
 ) -> Result<Vec<Finding>> {
     let mut found = nodes(shared).await;
-    let (chain, status) = shared.node().await?;
-    let view = shared.view(&chain, status.block_time);
+    let view = shared.view().await?;
     found.extend(duplicates(shared));
     found.extend(markets(shared, view).await?);
+    found.push(gas_price(shared).await?);
     let denom = &shared.config.chain.max_gas_price.denom;
     for (role, address) in accounts {
-        let amount = chain.balance(address, denom).await?.amount;
+        let amount = view.chain.balance(address, denom).await?.amount;
         let balance =
             if amount == "0" { Err(format!("it has no {denom}")) } else { Ok(format!("{amount}{denom}")) };
         found.push(finding(format!("{role} {address}"), balance));
@@ -53,7 +52,8 @@ pub async fn check(
         accounts.iter().filter(move |(role, _)| *role == wanted).map(|(_, address)| *address)
     };
     if let Some(guard) = guard {
-        found.push(finding("role of the guardian", may_pause(view, guard).await?));
+        found
+            .push(finding("role of the guardian", grant::check(view, guard, &shared.watcher.metrics).await?));
     }
     for (limits, payer) in shared.peg.iter().zip(of_role("key")) {
         let pool = peg::pool(view, limits).await.map(|pool| format!("pool {pool}"));
@@ -65,33 +65,44 @@ pub async fn check(
         };
         found.push(finding("funds of peg", funds));
     }
+    found.extend(assets(shared, view, &of_role("feeder").collect::<Vec<_>>()).await?);
+    Ok(found)
+}
+
+/// Compares the assets of the file with those of the oracle, in both directions.
+async fn assets(shared: &Shared, view: View<'_>, feeders: &[&str]) -> Result<Vec<Finding>> {
     let sources = feed::sources(view).await?;
-    for feeder in of_role("feeder") {
-        for asset in &shared.config.assets {
-            let id = AssetUnchecked::from(find_asset(&asset.name, &shared.network.assets)?);
-            let known = feed::may_report(&sources, &id, feeder);
+    let fed = sources.sources.iter().filter(|entry| entry.source.feeders().is_some());
+    let (mut found, mut omitted) = (vec![], fed.map(|entry| entry.asset.clone()).collect::<Vec<_>>());
+    for name in shared.markets.names() {
+        let asset = find_asset(name, &view.network.assets)?;
+        omitted.retain(|other| *other != asset_of(asset));
+        for feeder in feeders {
+            let is_listed = feed::may_report(&sources, &asset.into(), feeder);
             let text =
-                if known { Ok("may report".into()) } else { Err("is not a feeder of this asset".into()) };
-            found.push(finding(format!("{} by {feeder}", asset.name), text));
+                if is_listed { Ok("may report".into()) } else { Err("is not a feeder of this asset".into()) };
+            found.push(finding(format!("{name} by {feeder}"), text));
+        }
+    }
+    for asset in omitted {
+        let (name, asset) = (view.symbol(&asset), asset.into());
+        for feeder in feeders.iter().filter(|feeder| feed::may_report(&sources, &asset, feeder)) {
+            let text = "the oracle expects its reports, but the file has no such [[asset]]";
+            found.push(finding(format!("{name} by {feeder}"), Err(text.into())));
+        }
+        if shared.config.guard.is_some() {
+            let text = "only against silent feeders: the file has no such [[asset]]";
+            found.push(finding(format!("guard of {name}"), Ok(text.into())));
         }
     }
     Ok(found)
 }
 
-/// Whether the account is the treasury's guardian, or has its grant.
-async fn may_pause(view: View<'_>, guard: &Account) -> Result<Result<String, String>> {
-    let config: ConfigResponse = view.ask("treasury", &TreasuryQuery::Config {}).await?;
-    let sender = guard.sender();
-    if !config.guardian.is_some_and(|known| known.address.as_str() == sender && view.now < known.sunset) {
-        return Ok(Err(format!("{sender} is not the treasury's guardian")));
-    }
-    let pause = Call::new("treasury", &ExecuteMsg::Pause { switch: SwitchUnchecked::Mint }, "")?;
-    Ok(match guard.cost(view.chain, &guard.messages(view.chain, view.network, &pause).await?).await {
-        Ok(_) => Ok("may pause".into()),
-        // The call has reached the treasury, where minting is paused already.
-        Err(Error::Rejected(refused)) if refused.refusal().is_some() => Ok("may pause".into()),
-        Err(error) => Err(format!("cannot pause for {sender}: {error}")),
-    })
+async fn gas_price(shared: &Shared) -> Result<Finding> {
+    let [listed, GasPrice { amount: max, denom }] = shared.gas_prices()?;
+    let price = shared.watcher.chain.market_gas_price(&denom).await?.unwrap_or(listed.amount);
+    let text = format!("the network asks for {price}{denom}, and max_gas_price is {max}{denom}");
+    Ok(finding("gas price", if price <= max { Ok(text) } else { Err(text) }))
 }
 
 fn duplicates(shared: &Shared) -> Vec<Finding> {
@@ -101,7 +112,7 @@ fn duplicates(shared: &Shared) -> Vec<Finding> {
     }
     let feeders =
         shared.config.feed.iter().flat_map(|feed| repeated(&feed.keys)).map(|key| format!("feeder {key}"));
-    let nodes = repeated(&shared.nodes).map(|node| http::redact(node));
+    let nodes = repeated(&shared.watcher.nodes).map(|node| http::redact(node));
     let all = shared.markets.duplicates.iter().cloned().chain(feeders).chain(nodes);
     all.map(|about| finding(about, Err("it is listed twice, but counts once".into()))).collect()
 }
@@ -112,7 +123,7 @@ async fn markets(shared: &Shared, view: View<'_>) -> Result<Vec<Finding>> {
     let (assets, currencies) = shared.markets.sample().await;
     let mut found: Vec<Finding> = currencies.iter().flat_map(|sample| market(sample, None)).collect();
     for sample in &assets {
-        let asset = find_asset(&sample.market.name, &shared.network.assets)?.into();
+        let asset = find_asset(&sample.market.name, &shared.watcher.network.assets)?.into();
         let oracle = match view.ask::<InspectResponse>("oracle", &OracleQuery::Inspect { asset }).await {
             Ok(inspected) => inspected.price.map(|price| price.median),
             // The oracle does not know the asset.
@@ -151,14 +162,14 @@ async fn nodes(shared: &Shared) -> Vec<Finding> {
     let probe = async |address: &String| {
         let chain = Chain::new(address).map_err(|_| "the address is not valid")?;
         let status = chain.status().await.map_err(|error| error.to_string())?;
-        node::check(&status, &shared.network.chain_id, shared.config.chain.max_block_age, clock())?;
+        node::check(&status, &shared.watcher.network.chain_id, shared.config.chain.max_block_age, clock())?;
         Ok::<_, String>((chain, status.height))
     };
-    let probed = join_all(shared.nodes.iter().map(probe)).await;
+    let probed = join_all(shared.watcher.nodes.iter().map(probe)).await;
     let heights = || probed.iter().flatten().map(|(_, height)| *height);
     let best = heights().max().unwrap_or(0);
     let mut found = vec![];
-    for (address, node) in shared.nodes.iter().zip(&probed) {
+    for (address, node) in shared.watcher.nodes.iter().zip(&probed) {
         let state = node.clone().and_then(|(_, height)| match best - height {
             0..=MAX_LAG => Ok(format!("at block {height}")),
             lag => Err(format!("at block {height}, {lag} behind the best node")),

@@ -1,4 +1,18 @@
-//! Secrets in the keeper file, written as `${NAME}`.
+//! Secrets in the environment.
+
+use tokio::process::Command;
+
+/// One of the operator's programs. It inherits the environment without the passphrases of `marsd`.
+pub fn command(program: &str, arguments: &[String]) -> Command {
+    let mut command = Command::new(program);
+    command.args(arguments);
+    for (name, _) in std::env::vars_os() {
+        if name.to_str().is_some_and(|name| name.starts_with("MARSD_") && name.ends_with("_PASSPHRASE")) {
+            command.env_remove(name);
+        }
+    }
+    command
+}
 
 /// Replaces each `${NAME}` by that variable of the environment.
 pub fn expand(text: &str) -> Result<String, String> {

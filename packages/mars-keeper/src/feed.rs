@@ -12,6 +12,7 @@ use mars_types::oracle::{ExecuteMsg, FeedsResponse, QueryMsg, Report, SourcesRes
 use tokio::time::sleep;
 
 use crate::account::Account;
+use crate::gauges;
 use crate::jobs::{Call, Job, View};
 use crate::node::clock;
 use crate::prices::{LastReport, Quote};
@@ -62,8 +63,7 @@ impl Entry {
 impl Round {
     pub async fn read(shared: &Shared) -> Result<Self> {
         let quotes = shared.markets.quotes(shared).await;
-        let (chain, status) = shared.node().await?;
-        let view = shared.view(&chain, status.block_time);
+        let view = shared.view().await?;
         let sources = sources(view).await?;
         let fed = sources.sources.iter().filter(|entry| entry.source.feeders().is_some());
         let fed: Vec<AssetUnchecked> = fed.map(|entry| entry.asset.clone().into()).collect();
@@ -104,7 +104,7 @@ impl Round {
             shared.health.report(about.clone(), last.map(|last| last.time), clock());
             shared.health.role(about, is_listed(asset));
             if let Some(last) = last {
-                shared.metrics.report_age(&asset.name, feeder, self.now.saturating_sub(last.time));
+                shared.watcher.metrics.set(gauges::REPORT_TIME, &[&asset.name, feeder], last.time);
             }
             let Some(price) = asset.price(feeder).filter(|_| is_listed(asset) || !is_feeder) else {
                 continue;
@@ -129,7 +129,7 @@ impl Round {
     /// Sends the reports that are due, for all feeders at once.
     pub async fn report(&self, shared: &Shared, feeders: &mut [Account]) -> Vec<Result<Planned>> {
         let report = async |feeder: &mut Account| match self.due(shared, feeder.address.as_ref())? {
-            Some(call) => shared.send(&shared.chain, feeder, Job::Feed, &call, self.now).await.map(Some),
+            Some(call) => shared.send(feeder, Job::Feed, &call, self.now).await.map(Some),
             None => Ok(None),
         };
         join_all(feeders.iter_mut().map(report)).await.into_iter().filter_map(Result::transpose).collect()
@@ -147,16 +147,13 @@ pub async fn confirmed_round(shared: &Shared, feeders: &[Account]) -> Result<Rou
     Round::read(shared).await
 }
 
-/// Reports what is due now. It is an error if nothing is reported while a price is missing.
+/// Reports what is due now. A missing price is an error, and the others are still reported.
 pub async fn once(shared: &Shared, feeders: &mut [Account]) -> Result<Vec<Result<Planned>>> {
     let round = confirmed_round(shared, feeders).await?;
-    let done = round.report(shared, feeders).await;
+    let mut done = round.report(shared, feeders).await;
     let mut unpriced = feeders.iter().map(|feeder| round.unpriced(feeder.address.as_ref()));
-    match unpriced.find(|names| !names.is_empty()) {
-        Some(names) if done.is_empty() => Err(Error::NotFound(format!(
-            "nothing was reported: the sources confirm no price of {}",
-            names.join(", ")
-        ))),
-        _ => Ok(done),
+    if let Some(names) = unpriced.find(|names| !names.is_empty()) {
+        done.push(Err(Error::NotFound(format!("the sources confirm no price of {}", names.join(", ")))));
     }
+    Ok(done)
 }

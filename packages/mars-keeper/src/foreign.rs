@@ -22,6 +22,6 @@ pub async fn denoms(view: View<'_>) -> Result<Vec<String>> {
 pub async fn origin(view: View<'_>, denom: &str) -> Result<(String, Client)> {
     let origin = view.chain.ibc_denom(denom).await?;
     let hop = origin.trace.first().ok_or_else(|| Error::NotFound(format!("{denom} has no IBC path")))?;
-    let client = view.chain.ibc_client(&hop.port_id, &hop.channel_id).await?;
+    let client = view.chain.ibc_client_of(hop).await?;
     Ok((origin.base, client))
 }

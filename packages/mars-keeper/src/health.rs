@@ -1,9 +1,10 @@
-//! Sources and assets without a price, and feeders that do not report.
+//! What is wrong with the keeper's own work: its prices, its reports and its jobs.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::alerts::Alert;
+use crate::jobs::Job;
 
 /// Seconds without a price from a source.
 const MAX_SILENCE: u64 = 300;
@@ -11,8 +12,10 @@ const MAX_SILENCE: u64 = 300;
 const MAX_UNPRICED: u64 = 60;
 /// Seconds since the last report of an asset.
 const MAX_REPORT_AGE: u64 = 90;
+/// Failed rounds in a row that raise an alert. One may be a lost race.
+const MIN_FAILURES: u32 = 2;
 
-/// Updated by the loop for prices, and read by the one for alerts.
+/// Updated by the loops for prices and jobs, and read by the one for alerts.
 #[derive(Debug, Default)]
 pub struct Health {
     sources: Outages,
@@ -21,6 +24,10 @@ pub struct Health {
     reports: RefCell<BTreeMap<String, u64>>,
     /// Assets and feeders whose reports the oracle does not accept.
     unlisted: RefCell<BTreeSet<String>>,
+    /// The number of failed rounds in a row, and the latest error.
+    failing: RefCell<BTreeMap<Job, (u32, String)>>,
+    /// What the guard has found, whether or not it could pause.
+    pub dangers: RefCell<Vec<Alert>>,
 }
 
 /// Current price outages, each with its start time and latest cause.
@@ -77,6 +84,12 @@ impl Health {
         }
     }
 
+    pub fn job(&self, job: Job, error: Option<String>) {
+        let mut failing = self.failing.borrow_mut();
+        let rounds = failing.remove(&job).map_or(0, |(rounds, _)| rounds);
+        failing.extend(error.map(|error| (job, (rounds.saturating_add(1), error))));
+    }
+
     pub fn alerts(&self, now: u64) -> Vec<Alert> {
         let age = |since: u64| now.saturating_sub(since);
         let silent = self.sources.alerts("source", MAX_SILENCE, now).into_iter();
@@ -89,13 +102,27 @@ impl Health {
         let unlisted = self.unlisted.borrow();
         let unlisted =
             unlisted.iter().map(|name| Alert::new("role", name, "the oracle does not list this feeder"));
-        silent.chain(unpriced).chain(reports).chain(unlisted).collect()
+        let failing = self.failing.borrow();
+        let failing = failing.iter().filter(|(_, (rounds, _))| *rounds >= MIN_FAILURES);
+        let failing = failing.map(|(job, (_, error))| Alert::new("job", job.to_string(), error));
+        let dangers = self.dangers.borrow().clone().into_iter();
+        dangers.chain(failing).chain(silent).chain(unpriced).chain(reports).chain(unlisted).collect()
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_job_that_fails_twice_in_a_row_is_an_alert() {
+        let health = Health::default();
+        let alerts = [true, false, true, true, false].map(|fails| {
+            health.job(Job::Guard, fails.then(|| "no grant".into()));
+            health.alerts(0).len()
+        });
+        assert_eq!(alerts, [0, 0, 0, 1, 0]);
+    }
 
     #[test]
     fn silence_counts_from_its_beginning() {

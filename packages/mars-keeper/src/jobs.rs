@@ -98,7 +98,7 @@ impl Job {
     pub(crate) fn spending_limit(self, max_daily_spend: Uint128) -> Uint128 {
         match self {
             // The protocol is not safe without these.
-            Self::Feed | Self::Vote => max_daily_spend.saturating_add(max_daily_spend),
+            Self::Feed | Self::Guard | Self::Vote => max_daily_spend.saturating_add(max_daily_spend),
             // Anyone can trigger these jobs, so they must not exhaust the fee budget.
             Self::Reclaim | Self::Refund | Self::Burn => max_daily_spend / Uint128::new(2),
             _ => max_daily_spend,
@@ -329,7 +329,7 @@ impl Job {
 
 /// Joins the calls of the independent parts of a job. A part that cannot be queried does not hold up the others:
 /// its error is returned once they have nothing to do.
-fn combine<T>(parts: impl IntoIterator<Item = Result<Vec<T>>>) -> Result<Vec<T>> {
+fn combine(parts: impl IntoIterator<Item = Result<Vec<Call>>>) -> Result<Vec<Call>> {
     let (mut calls, mut failed) = (vec![], None);
     for part in parts {
         match part {
@@ -380,7 +380,7 @@ mod tests {
         let call = Call::new("treasury", &"pause", "why").unwrap();
         assert_eq!(combine([failed(), Ok(vec![call.clone()])]).unwrap(), [call]);
         assert!(matches!(combine([failed(), Ok(vec![])]), Err(Error::NotFound(_))));
-        assert_eq!(combine::<Call>([Ok(vec![])]).unwrap(), []);
+        assert_eq!(combine([Ok(vec![])]).unwrap(), []);
     }
 
     #[test]

@@ -4,32 +4,31 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use mars_client::chain::{Chain, Status};
 use mars_client::keyring::Key;
 use mars_client::network::Network;
 use mars_client::{Error, Result};
-use tokio::time::{MissedTickBehavior, interval};
 
 use crate::account::Account;
-use crate::alerts::{Alert, Alerts};
+use crate::alerts::Alert;
 use crate::config::{Config, Settings};
 use crate::feed::{self, Round};
 use crate::jobs::Job;
-use crate::node;
 pub use crate::shared::Planned;
 use crate::shared::Shared;
 use crate::turns::Turns;
-use crate::watch::{self, Watch};
+use crate::watch::or_unanswered;
+use crate::watcher::{WATCH_PERIOD, ticks};
+use crate::{gauges, grant, node, rounds};
 
 /// Interval between checks for due price reports.
 const REPORT_PERIOD: Duration = Duration::from_secs(3);
 /// Interval between checks for due jobs.
 const JOB_PERIOD: Duration = Duration::from_secs(10);
-const WATCH_PERIOD: Duration = Duration::from_secs(60);
 /// Alert if the fee balance would last fewer than this many days at `max_daily_spend`.
 const MIN_DAYS: u128 = 3;
 
-/// Opened keys by name, with a file that is locked while the key signs, so that other programs wait.
+/// Opened keys by name, with a file that is locked while the key signs, so that other programs wait. The
+/// fees of the day are recorded beside it.
 pub type Keys = BTreeMap<String, (Key, PathBuf)>;
 
 /// A result of [`Keeper::check`].
@@ -45,8 +44,6 @@ pub struct Keeper {
     payer: Account,
     feeders: Vec<Account>,
     guardian: Option<Account>,
-    turns: Turns,
-    watch: Watch,
 }
 
 impl Keeper {
@@ -67,7 +64,7 @@ impl Keeper {
         let account = |name: &str| {
             let found = keys.get(name).cloned();
             let (key, lock) = found.ok_or_else(|| Error::Config(format!("the key {name} was not opened")))?;
-            let Network { bech32_prefix, chain_id, .. } = &shared.network;
+            let Network { bech32_prefix, chain_id, .. } = &shared.watcher.network;
             Account::new(key, lock, bech32_prefix, chain_id, shared.gas_prices()?)
         };
         let payer = account(&shared.config.chain.key)?;
@@ -75,8 +72,7 @@ impl Keeper {
         let feeders = feeders.map(|key| account(key)).collect::<Result<_>>()?;
         let guardian = shared.config.guard.as_ref().map(|guard| account(&guard.key)).transpose()?;
         let guardian = guardian.map(|account| account.on_behalf_of(granter));
-        let (turns, watch) = (Turns::default(), Watch::default());
-        Ok(Self { shared, payer, feeders, guardian, turns, watch })
+        Ok(Self { shared, payer, feeders, guardian })
     }
 
     /// The coin in which it pays fees.
@@ -86,7 +82,7 @@ impl Keeper {
 
     /// Does these jobs whenever they are due, and never returns.
     pub async fn run(&mut self, jobs: &[Job]) {
-        let Self { shared, payer, feeders, guardian, turns, watch } = self;
+        let Self { shared, payer, feeders, guardian } = self;
         let shared = &*shared;
         shared.guard.borrow_mut().get_or_insert_default();
         let addresses: Vec<String> = std::iter::once(&*payer)
@@ -98,49 +94,38 @@ impl Keeper {
             let mut ticks = ticks(REPORT_PERIOD);
             while jobs.contains(&Job::Feed) && !feeders.is_empty() {
                 ticks.tick().await;
-                let done = match Round::read(shared).await {
-                    Ok(round) => round.report(shared, feeders).await,
-                    Err(error) => vec![Err(error)],
-                };
-                done.iter().for_each(|done| log_result(shared, Job::Feed, done));
-            }
-        };
-        let calls = async {
-            let mut ticks = ticks(JOB_PERIOD);
-            loop {
-                ticks.tick().await;
-                for job in jobs {
-                    let done = run_job(shared, payer, guardian.as_mut(), Some(turns), *job).await;
-                    done.iter().for_each(|done| log_result(shared, *job, done));
+                match Round::read(shared).await {
+                    Ok(round) => record(shared, Job::Feed, &round.report(shared, feeders).await),
+                    Err(error) => record(shared, Job::Feed, &[Err(error)]),
                 }
             }
         };
-        let watching = send_alerts(shared, async || check_all(shared, &addresses, watch).await);
-        // In a loop of their own, because they take long if there are many records.
-        let auditing = send_alerts(shared, async || match shared.node().await {
-            Ok((chain, status)) => {
-                watch::violations(shared.view(&chain, status.block_time), &shared.metrics).await
-            }
-            Err(_) => vec![],
-        });
-        let metrics = async {
-            if let Some(address) = &shared.config.watch.metrics
-                && let Err(error) = shared.metrics.serve(address).await
-            {
-                shared.log(&error.to_string());
+        // In a loop of its own, so that a long series of liquidations cannot delay a pause.
+        let guarding = async {
+            if let Some(mut guardian) = guardian.clone().filter(|_| jobs.contains(&Job::Guard)) {
+                repeat(shared, &mut guardian, &[Job::Guard]).await;
             }
         };
-        tokio::join!(prices, calls, watching, auditing, metrics);
+        let others: Vec<Job> =
+            jobs.iter().copied().filter(|job| !matches!(job, Job::Feed | Job::Guard)).collect();
+        let watcher = &shared.watcher;
+        let keys = watcher
+            .send_alerts(WATCH_PERIOD, async || check_keys(shared, &addresses, guardian.as_ref()).await);
+        let health = watcher.send_alerts(JOB_PERIOD, async || shared.health.alerts(node::clock()));
+        tokio::join!(watcher.run(), prices, guarding, repeat(shared, payer, &others), keys, health);
     }
 
     /// Does what is due now, without waiting for other keepers. If a call fails, the others are still made: then all
     /// of them are logged, and the first error is returned.
     pub async fn once(&mut self, jobs: &[Job]) -> Result<Vec<Planned>> {
-        let Self { shared, payer, feeders, guardian, .. } = self;
+        let Self { shared, payer, feeders, guardian } = self;
         if jobs == [Job::Feed] && feeders.is_empty() {
             return Err(Error::Config("nothing was reported: the keeper file has no feed.keys".into()));
         }
-        shared.node().await?;
+        if jobs == [Job::Guard] && guardian.is_none() {
+            return Err(Error::Config("nothing was checked: the keeper file has no [guard]".into()));
+        }
+        shared.view().await?;
         shared.guard.take();
         shared.markets.forget().await;
         let mut results = vec![];
@@ -148,39 +133,39 @@ impl Keeper {
             let done = match job {
                 Job::Feed if feeders.is_empty() => continue,
                 Job::Feed => feed::once(shared, feeders).await.unwrap_or_else(|error| vec![Err(error)]),
-                _ => run_job(shared, payer, guardian.as_mut(), None, *job).await,
+                Job::Guard => rounds::once(shared, guardian.as_mut().unwrap_or(payer), *job).await,
+                _ => rounds::once(shared, payer, *job).await,
             };
             results.extend(done.into_iter().map(|done| (*job, done)));
         }
-        if results.len() > 1 && results.iter().any(|(_, done)| done.is_err()) {
-            results.iter().for_each(|(job, done)| log_result(shared, *job, done));
-        }
-        results.into_iter().map(|(_, done)| done).collect()
+        conclude(shared, results)
     }
 
     /// What [`Keeper::once`] would do, with its cost.
     pub async fn plan(&mut self) -> Result<Vec<Planned>> {
-        let (chain, status) = self.shared.node().await?;
-        let mut planned = vec![];
-        self.shared.guard.take();
-        self.shared.markets.forget().await;
+        let shared = &self.shared;
+        let view = shared.view().await?;
+        shared.guard.take();
+        shared.markets.forget().await;
+        let (mut due, mut results) = (vec![], vec![]);
         if !self.feeders.is_empty() {
-            let round = feed::confirmed_round(&self.shared, &self.feeders).await?;
+            let round = feed::confirmed_round(shared, &self.feeders).await?;
             for feeder in &self.feeders {
-                if let Some(call) = round.due(&self.shared, feeder.address.as_ref())? {
-                    planned.extend(self.shared.plan(&chain, feeder, Job::Feed, &call).await?);
-                }
+                due.extend(round.due(shared, feeder.address.as_ref())?.map(|call| (feeder, Job::Feed, call)));
             }
         }
         for job in Job::ALL {
-            let account = if job == Job::Guard { self.guardian.as_ref() } else { Some(&self.payer) };
-            let Some(account) = account else { continue };
-            let view = self.shared.view(&chain, status.block_time);
-            for call in job.due(&self.shared, view, self.payer.address.as_ref()).await? {
-                planned.extend(self.shared.plan(&chain, account, job, &call).await?);
+            let account = self.guardian.as_ref().filter(|_| job == Job::Guard).unwrap_or(&self.payer);
+            match job.due(shared, view, account.address.as_ref()).await {
+                Ok(calls) => due.extend(calls.into_iter().map(|call| (account, job, call))),
+                Err(error) => results.push((job, Err(error))),
             }
         }
-        Ok(planned)
+        for (account, job, call) in due {
+            let planned = rounds::plan(shared, view, account, job, &call).await;
+            results.extend(planned.transpose().map(|planned| (job, planned)));
+        }
+        conclude(shared, results)
     }
 
     /// Checks nodes, sources, roles and balances.
@@ -192,127 +177,68 @@ impl Keeper {
     }
 }
 
-fn ticks(period: Duration) -> tokio::time::Interval {
-    let mut ticks = interval(period);
-    ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
-    ticks
+/// Returns the first error, after logging the results that it would hide.
+fn conclude(shared: &Shared, results: Vec<(Job, Result<Planned>)>) -> Result<Vec<Planned>> {
+    if results.len() > 1 && results.iter().any(|(_, done)| done.is_err()) {
+        results.iter().for_each(|(job, done)| log_result(shared, *job, done));
+    }
+    results.into_iter().map(|(_, done)| done).collect()
 }
 
 fn log_result(shared: &Shared, job: Job, done: &Result<Planned>) {
-    shared.log(&match done {
-        Ok(Planned { why, txhash, .. }) => format!("{job}: {why}: {}", txhash.as_deref().unwrap_or_default()),
+    shared.watcher.log(&match done {
+        Ok(Planned { why, txhash, .. }) => {
+            format!("{job}: {why}: {}", txhash.as_deref().unwrap_or("not sent"))
+        }
         Err(error) => format!("{job}: {error}"),
     });
 }
 
-/// Does a job if it is due and, with `turns`, if it is this keeper's turn. Returns the result of each call.
-async fn run_job(
-    shared: &Shared,
-    payer: &mut Account,
-    mut guardian: Option<&mut Account>,
-    mut turns: Option<&mut Turns>,
-    job: Job,
-) -> Vec<Result<Planned>> {
-    let mut results = vec![];
-    for _ in 0..job.max_rounds() {
-        let round = run_round(shared, payer, guardian.as_deref_mut(), turns.take(), job).await;
-        let goes_on = round.iter().any(Result::is_ok);
-        results.extend(round);
-        if !goes_on {
-            break;
-        }
-    }
-    results
+/// Logs a job's round, and notes whether it failed.
+fn record(shared: &Shared, job: Job, results: &[Result<Planned>]) {
+    results.iter().for_each(|done| log_result(shared, job, done));
+    let failure = results.iter().find_map(|done| done.as_ref().err());
+    shared.watcher.metrics.set(gauges::JOB_FAILING, &[&job.to_string()], u8::from(failure.is_some()));
+    shared.health.job(job, failure.map(ToString::to_string));
 }
 
-async fn run_round(
-    shared: &Shared,
-    payer: &mut Account,
-    guardian: Option<&mut Account>,
-    turns: Option<&mut Turns>,
-    job: Job,
-) -> Vec<Result<Planned>> {
-    let found = async {
-        let (chain, Status { block_time, .. }) = shared.node().await?;
-        let calls = job.due(shared, shared.view(&chain, block_time), payer.address.as_ref()).await?;
-        Ok((calls, chain, block_time))
-    };
-    let (calls, chain, now) = match found.await {
-        Ok(found) => found,
-        Err(error) => return vec![Err(error)],
-    };
-    let account = match guardian {
-        Some(guardian) if job == Job::Guard => guardian,
-        _ => payer,
-    };
-    if let Some(turns) = turns {
-        let wait = shared.config.chain.wait.as_secs();
-        if !calls.is_empty() && !turns.is_mine(job, account.address.as_ref(), wait, now) {
-            return vec![];
-        }
-        turns.end(job);
-    }
-    let mut results = vec![];
-    for call in calls {
-        match shared.plan(&chain, account, job, &call).await {
-            Ok(Some(_)) => results.push(shared.send(&chain, account, job, &call, now).await),
-            Ok(None) => {}
-            Err(error) => results.push(Err(error)),
-        }
-    }
-    results
-}
-
-/// Runs a check every minute, and sends its alerts. Never returns.
-async fn send_alerts(shared: &Shared, mut check: impl AsyncFnMut() -> Vec<Alert>) {
-    let mut alerts = Alerts::new(shared.config.watch.alert.clone());
-    let mut ticks = ticks(WATCH_PERIOD);
-    let mut active = vec![];
+/// Does these jobs whenever they are due. Never returns.
+async fn repeat(shared: &Shared, account: &mut Account, jobs: &[Job]) {
+    let (mut turns, mut ticks) = (Turns::default(), ticks(JOB_PERIOD));
     loop {
         ticks.tick().await;
-        let found = check().await;
-        shared.metrics.alerts(&active, &found);
-        active.clone_from(&found);
-        for alert in alerts.due(node::clock(), found) {
-            shared.log(&format!("alert: {} {}: {}", alert.kind, alert.about, alert.text));
-            if let Err(error) = alerts.send(&alert).await {
-                shared.log(&format!("watch.alert: {error}"));
+        for job in jobs {
+            // The watcher raises one alert for a missing node, instead of one per job.
+            let Ok(view) = shared.view().await else { break };
+            if let Some(results) = rounds::in_turn(shared, view, account, &mut turns, *job).await {
+                record(shared, *job, &results);
             }
         }
     }
 }
 
-/// Checks the node, the protocol, the keeper's balances and its prices.
-async fn check_all(shared: &Shared, addresses: &[String], watch: &mut Watch) -> Vec<Alert> {
-    let (chain, status) = match shared.node().await {
-        Ok(node) => node,
-        Err(error) => return vec![Alert::new("node", "chain", error.to_string())],
-    };
-    let mut found = watch.alerts(shared.view(&chain, status.block_time), &shared.metrics).await;
-    found.extend(balances(shared, &chain, addresses).await);
-    found.extend(shared.health.alerts(node::clock()));
-    found
-}
-
-async fn balances(shared: &Shared, chain: &Chain, addresses: &[String]) -> Vec<Alert> {
-    let denom = &shared.config.chain.max_gas_price.denom;
-    let min_balance = shared.max_daily_spend.saturating_mul(MIN_DAYS.into());
+/// Checks the balances of the keys, and the guard's right to pause.
+async fn check_keys(shared: &Shared, addresses: &[String], guard: Option<&Account>) -> Vec<Alert> {
+    let Ok(view) = shared.view().await else { return vec![] };
     let mut alerts = vec![];
     for address in addresses {
-        let balance = match chain.balance(address, denom).await {
-            Ok(coin) => coin.amount.parse::<u128>().map_err(|error| Error::Internal(error.to_string())),
-            Err(error) => Err(error),
-        };
-        match balance {
-            Ok(balance) => {
-                shared.metrics.balance(address, balance.into());
-                if balance < min_balance.u128() {
-                    let text = format!("{balance}{denom} will last less than {MIN_DAYS} days");
-                    alerts.push(Alert::new("balance", address, text));
-                }
-            }
-            Err(error) => alerts.push(Alert::new("unanswered", address, error.to_string())),
-        }
+        alerts.extend(or_unanswered(address, check_balance(shared, address).await));
+    }
+    if let Some(guard) = guard {
+        let found = grant::check(view, guard, &shared.watcher.metrics).await.map(|verdict| {
+            verdict.err().map(|why| Alert::new("grant", guard.address.as_ref(), why)).into_iter().collect()
+        });
+        alerts.extend(or_unanswered("grant", found));
     }
     alerts
+}
+
+async fn check_balance(shared: &Shared, address: &str) -> Result<Vec<Alert>> {
+    let denom = &shared.config.chain.max_gas_price.denom;
+    let balance = shared.watcher.chain.balance(address, denom).await?.amount;
+    shared.watcher.metrics.set(gauges::BALANCE, &[address], &balance);
+    let min = shared.max_daily_spend.u128().saturating_mul(MIN_DAYS);
+    let is_low = balance.parse().is_ok_and(|balance: u128| balance < min);
+    let text = format!("{balance}{denom} will last less than {MIN_DAYS} days");
+    Ok(is_low.then(|| Alert::new("balance", address, text)).into_iter().collect())
 }

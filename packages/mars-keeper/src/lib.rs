@@ -1,8 +1,8 @@
 //! The keeper: a process that makes the calls of the protocol that are open to anyone.
 //!
 //! It reports prices, closes epochs, settles the redemption queue, collects fees, adds liquidity and holds the
-//! peg. It stores nothing: what is due follows from the chain, so it can be restarted at any time, and several keepers can run for
-//! the same protocol. Transactions expire after about 15 seconds, so none is executed twice.
+//! peg. It stores only the day's fees: what is due follows from the chain, so it can be restarted at any time, and
+//! several keepers can run for the same protocol. Transactions expire after about 15 seconds, so none is executed twice.
 
 mod account;
 mod alerts;
@@ -11,6 +11,8 @@ pub mod config;
 mod environment;
 mod feed;
 mod foreign;
+mod gauges;
+mod grant;
 pub mod guard;
 mod health;
 mod jobs;
@@ -21,11 +23,15 @@ mod metrics;
 mod node;
 pub mod price_list;
 mod prices;
+mod rounds;
 mod shared;
 mod source;
+mod spending;
 mod turns;
 mod watch;
+mod watcher;
 
 pub use config::{Config, Settings};
 pub use jobs::Job;
 pub use keeper::{Finding, Keeper, Keys, Planned};
+pub use watcher::Watcher;

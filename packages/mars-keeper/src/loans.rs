@@ -4,6 +4,7 @@ use cosmwasm_std::Uint128;
 use mars_client::{Result, list};
 use mars_types::fixed_income::{CollateralEntry, CollateralResponse, LoanResponse, Params, QueryMsg};
 use mars_types::oracle::{ActionKind, InspectResponse, QueryMsg as OracleQuery};
+use mars_types::{Bps, Price};
 
 use crate::jobs::View;
 
@@ -16,6 +17,8 @@ pub struct Troubled {
     pub collateral: Priced,
     /// Minimum partial repayment, in uusdm.
     pub min_part: Uint128,
+    /// For a loan that is only late: the bonus that its own grows to.
+    pub full_bonus: Option<Bps>,
 }
 
 /// The largest debt comes first.
@@ -38,7 +41,8 @@ pub async fn troubled(view: View<'_>) -> Result<Vec<Troubled>> {
             let priced = assets.iter().find(|priced| priced.entry.asset == loan.asset);
             if let Some(priced) = priced.filter(|priced| priced.is_troubled(&loan, &date.terms, view.now)) {
                 let (collateral, min_part) = (priced.clone(), date.terms.min_debt);
-                found.push(Troubled { date: date.date, loan, collateral, min_part });
+                let full_bonus = (!priced.is_short(&loan, &date.terms)).then_some(date.terms.bonus);
+                found.push(Troubled { date: date.date, loan, collateral, min_part, full_bonus });
             }
         }
     }
@@ -46,37 +50,44 @@ pub async fn troubled(view: View<'_>) -> Result<Vec<Troubled>> {
     Ok(found)
 }
 
-/// An asset, and its price for liquidations.
+/// An asset and its high price, if liquidations can use that.
 #[derive(Clone)]
 pub struct Priced {
     entry: CollateralEntry,
-    high18: Option<u128>,
+    /// The contract's price, which the speed limit holds up in a crash.
+    limited18: Option<u128>,
+    reported18: Option<u128>,
 }
 
 impl Priced {
-    /// Not from the query `price`, whose speed limit would hide a crash.
     async fn query(view: View<'_>, entry: CollateralEntry) -> Result<Self> {
         let query = OracleQuery::Inspect { asset: entry.asset.clone().into() };
-        let InspectResponse { price, verdicts, .. } = view.ask("oracle", &query).await?;
-        let usable = verdicts
-            .iter()
-            .any(|verdict| verdict.action == ActionKind::Liquidate && verdict.refusal.is_none());
-        Ok(Self { entry, high18: price.filter(|_| usable).map(|price| price.band.high18()) })
+        let found: InspectResponse = view.ask("oracle", &query).await?;
+        let usable =
+            found.verdicts.iter().any(|it| it.action == ActionKind::Liquidate && it.refusal.is_none());
+        let high18 = |price: Option<Price>| price.filter(|_| usable).map(|price| price.band.high18());
+        Ok(Self { entry, limited18: high18(found.limited_price()), reported18: high18(found.price) })
     }
 
-    /// µUSD; none without a price.
+    /// The market value in µUSD; none without a price.
     pub fn value(&self, units: Uint128) -> Option<u128> {
-        mars_math::value_floor(units.u128(), self.high18?, self.entry.decimals).ok()
+        self.value_at(self.reported18, units)
+    }
+
+    fn value_at(&self, price18: Option<u128>, units: Uint128) -> Option<u128> {
+        mars_math::value_floor(units.u128(), price18?, self.entry.decimals).ok()
+    }
+
+    fn is_short(&self, loan: &LoanResponse, params: &Params) -> bool {
+        let value = self.value_at(self.limited18, loan.loan.collateral);
+        value.zip(params.of_level(self.entry.level)).is_some_and(|(value, terms)| {
+            !mars_math::within_share(loan.due.u128(), value, terms.line.u128()).unwrap_or(true)
+        })
     }
 
     fn is_troubled(&self, loan: &LoanResponse, params: &Params, now: u64) -> bool {
         let is_late = loan.late_after.is_some_and(|late| now > late);
-        let is_short = self.value(loan.loan.collateral).zip(params.of_level(self.entry.level)).is_some_and(
-            |(value, terms)| {
-                !mars_math::within_share(loan.due.u128(), value, terms.line.u128()).unwrap_or(true)
-            },
-        );
-        !loan.loan.debt.is_zero() && (is_late || is_short)
+        !loan.loan.debt.is_zero() && (is_late || self.is_short(loan, params))
     }
 }
 
@@ -99,7 +110,8 @@ mod tests {
             locked: Uint128::one(),
             open: true,
         };
-        Priced { entry, high18: usd.map(|usd| usd * 10u128.pow(18)) }
+        let high18 = usd.map(|usd| usd * 10u128.pow(18));
+        Priced { entry, limited18: high18, reported18: high18 }
     }
 
     /// A loan of `usdm` against 0.1 BTC, late from second 1,000 on.
@@ -113,6 +125,13 @@ mod tests {
             late_after: Some(1_000),
             sale_from: None,
         }
+    }
+
+    #[test]
+    fn the_limited_price_decides_about_a_loan_and_the_reported_one_about_profit() {
+        let crashed = Priced { reported18: btc(Some(30_000)).reported18, ..btc(Some(54_000)) };
+        assert!(!crashed.is_troubled(&loan(4_000), &Params::default(), 0));
+        assert_eq!(crashed.value(Uint128::new(100_000_000)), Some(30_000_000_000));
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! The keeper's own prices: reads the sources of all assets, and converts their quotes to US dollars.
 
 use std::cell::Cell;
+use std::time::Duration;
 
 use cosmwasm_std::Decimal;
 use futures_util::future::{join, join_all};
@@ -15,7 +16,7 @@ use crate::jobs::asset_of;
 use crate::node::clock;
 use crate::prices::{Quote, agreed};
 use crate::shared::Shared;
-use crate::source::{Http, Reader, Reading};
+use crate::source::{Http, Reader, Reading, share_quota};
 
 pub struct Markets {
     http: Http,
@@ -43,6 +44,10 @@ pub struct Sample<'a> {
 
 impl Markets {
     pub fn new(settings: &Settings, network: &Network) -> Result<Self> {
+        for AssetConfig { name, .. } in &settings.config.assets {
+            find_asset(name, &network.assets)
+                .map_err(|error| Error::Config(format!("keeper file: [[asset]]: {error}")))?;
+        }
         let mut duplicates = vec![];
         // An asset has several names, like BTC and sats.
         let id = |name: &String| find_asset(name, &network.assets).map_or(name, |asset| &asset.base).clone();
@@ -57,7 +62,8 @@ impl Markets {
             }
             Ok::<_, Error>(markets)
         };
-        let (assets, currencies) = (open(&settings.config.assets)?, open(&settings.quotes)?);
+        let (mut assets, mut currencies) = (open(&settings.config.assets)?, open(&settings.quotes)?);
+        share_quota(assets.iter_mut().chain(&mut currencies).flat_map(|market| &mut market.readers));
         let http = Http::new().map_err(|error| Error::Internal(error.to_string()))?;
         Ok(Self { http, assets, currencies, duplicates })
     }
@@ -93,17 +99,23 @@ impl Markets {
     }
 
     /// Like [`Markets::quotes`], by asset.
-    pub async fn prices(&self, shared: &Shared) -> Result<Vec<(Asset, u128)>> {
-        let quotes = self.quotes(shared).await.into_iter();
-        quotes
-            .map(|(name, quote)| Ok((asset_of(find_asset(&name, &shared.network.assets)?), quote.price)))
+    pub async fn prices(&self, shared: &Shared) -> Result<Vec<(Asset, Option<u128>)>> {
+        let quotes = self.quotes(shared).await;
+        let price = |name: &str| quotes.iter().find(|(of, _)| of == name).map(|(_, quote)| quote.price);
+        self.names()
+            .map(|name| Ok((asset_of(find_asset(name, &shared.watcher.network.assets)?), price(name))))
             .collect()
     }
 
     /// Makes the next round query every source.
     pub async fn forget(&self) {
+        self.expire(Duration::ZERO).await;
+    }
+
+    /// Makes the next round query every source whose reading is at least this old.
+    pub async fn expire(&self, age: Duration) {
         for reader in self.assets.iter().chain(&self.currencies).flat_map(|market| &market.readers) {
-            reader.forget().await;
+            reader.expire(age).await;
         }
     }
 }
@@ -165,7 +177,11 @@ impl Sample<'_> {
     fn record(&self, name: &str, shared: &Shared) {
         let mut changes = vec![];
         for (reader, reading) in &self.readings {
-            shared.metrics.source(name, &reader.name, reading.as_ref().ok().map(|reading| reading.price));
+            shared.watcher.metrics.source(
+                name,
+                &reader.name,
+                reading.as_ref().ok().map(|reading| reading.price),
+            );
             changes.extend(shared.health.source(
                 format!("{name} from {}", reader.name),
                 reading.clone().err(),
@@ -173,7 +189,7 @@ impl Sample<'_> {
             ));
         }
         changes.extend(shared.health.price(name.into(), self.price().err(), clock()));
-        changes.iter().for_each(|change| shared.log(change));
+        changes.iter().for_each(|change| shared.watcher.log(change));
     }
 }
 

@@ -1,6 +1,8 @@
 //! Metrics for Prometheus, at `/metrics`.
 
-use std::sync::Arc;
+use std::collections::BTreeMap;
+use std::fmt::Display;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use axum::Router;
 use axum::extract::State;
@@ -8,74 +10,46 @@ use axum::http::StatusCode;
 use axum::routing::get;
 use cosmwasm_std::{Decimal, Uint128};
 use mars_client::{Error, Result};
-use prometheus::{GaugeVec, IntCounterVec, IntGauge, IntGaugeVec, Opts, Registry, TextEncoder};
+use prometheus::{GaugeVec, IntCounterVec, Opts, Registry, TextEncoder};
 use tokio::net::TcpListener;
 
 use crate::alerts::Alert;
+use crate::gauges::{self, Gauge};
 use crate::jobs::Job;
+use crate::node::clock;
 
+/// Decimal numbers by gauge and label values.
+type Samples = BTreeMap<Gauge, BTreeMap<Vec<String>, String>>;
+
+/// Clones share their values.
 #[derive(Clone)]
 pub struct Metrics {
-    registry: Registry,
-    jobs: IntCounterVec,
+    calls: IntCounterVec,
     spent: IntCounterVec,
     earned: IntCounterVec,
-    prices: GaugeVec,
-    silent: IntGaugeVec,
-    report_age: IntGaugeVec,
-    alerts: IntGaugeVec,
-    pub lag: IntGauge,
-    balance: IntGaugeVec,
-    client_seconds: IntGaugeVec,
-    pub broken_invariants: IntGauge,
+    samples: Arc<Mutex<Samples>>,
 }
 
 impl Metrics {
     pub fn new() -> Result<Self> {
-        Self::registered().map_err(|error| Error::Internal(error.to_string()))
-    }
-
-    fn registered() -> prometheus::Result<Self> {
-        let registry = Registry::new();
-        let name = |name: &str| format!("mars_keeper_{name}");
-        let counters = |title: &str, help: &str, label: &[&str]| {
-            let new = IntCounterVec::new(Opts::new(name(title), help), label)?;
-            registry.register(Box::new(new.clone()))?;
-            prometheus::Result::Ok(new)
+        let counter = |name, help, labels: &[&str]| {
+            IntCounterVec::new(options(name, help), labels)
+                .map_err(|error| Error::Internal(error.to_string()))
         };
-        let gauges = |title: &str, help: &str, label: &[&str]| {
-            let new = IntGaugeVec::new(Opts::new(name(title), help), label)?;
-            registry.register(Box::new(new.clone()))?;
-            prometheus::Result::Ok(new)
+        let metrics = Self {
+            calls: counter("calls_total", "Calls by job and result.", &["job", "result"])?,
+            spent: counter("spent_total", "Fees paid, in base units of the fee coin.", &["job"])?,
+            earned: counter("earned_total", "Rewards received, uusdm.", &["job"])?,
+            samples: Arc::default(),
         };
-        let gauge = |title: &str, help: &str| {
-            let new = IntGauge::new(name(title), help)?;
-            registry.register(Box::new(new.clone()))?;
-            prometheus::Result::Ok(new)
-        };
-        let prices = GaugeVec::new(
-            Opts::new(name("price_usd"), "Latest price of each source, US dollars."),
-            &["asset", "source"],
-        )?;
-        registry.register(Box::new(prices.clone()))?;
-        Ok(Self {
-            jobs: counters("calls_total", "Calls by job and result.", &["job", "result"])?,
-            spent: counters("spent_total", "Fees paid, in base units of the fee coin.", &["job"])?,
-            earned: counters("earned_total", "Rewards received, uusdm.", &["job"])?,
-            silent: gauges("source_silent", "1 while a source does not respond.", &["asset", "source"])?,
-            report_age: gauges("report_age_seconds", "Age of the latest report.", &["asset", "feeder"])?,
-            alerts: gauges("alert", "1 while an alert lasts.", &["kind", "about"])?,
-            lag: gauge("lag_seconds", "Age of the latest block.")?,
-            balance: gauges("balance", "Fee coins of each key, in base units.", &["key"])?,
-            client_seconds: gauges("client_expires_seconds", "Time until a client expires.", &["client"])?,
-            broken_invariants: gauge("broken_invariants", "Invariants of the protocol that do not hold.")?,
-            prices,
-            registry,
-        })
+        for gauge in [gauges::BLOCK_AGE, gauges::BROKEN_INVARIANTS] {
+            metrics.set(gauge, &[], 0);
+        }
+        Ok(metrics)
     }
 
     pub fn call(&self, job: Job, result: &str) {
-        self.jobs.with_label_values(&[job.to_string().as_str(), result]).inc();
+        self.calls.with_label_values(&[job.to_string().as_str(), result]).inc();
     }
 
     pub fn paid(&self, job: Job, fee: Uint128, reward: Uint128) {
@@ -84,61 +58,97 @@ impl Metrics {
         self.earned.with_label_values(&[label.as_str()]).inc_by(saturated(reward));
     }
 
+    pub fn set(&self, gauge: Gauge, labels: &[&str], number: impl Display) {
+        self.set_or_remove(gauge, labels, Some(number));
+    }
+
+    pub fn set_or_remove(&self, gauge: Gauge, labels: &[&str], number: Option<impl Display>) {
+        let (mut samples, labels) = (self.samples(), labels.iter().map(ToString::to_string).collect());
+        let series = samples.entry(gauge).or_default();
+        match number {
+            Some(number) => series.insert(labels, number.to_string()),
+            None => series.remove(&labels),
+        };
+    }
+
+    /// Replaces all series of a gauge that has one label, so that those of past conditions disappear.
+    pub fn replace(&self, gauge: Gauge, series: impl IntoIterator<Item = (impl Display, impl Display)>) {
+        let series = series.into_iter().map(|(label, number)| (vec![label.to_string()], number.to_string()));
+        self.samples().insert(gauge, series.collect());
+    }
+
+    pub fn clear(&self, gauge: Gauge) {
+        self.samples().remove(&gauge);
+    }
+
     pub fn source(&self, asset: &str, source: &str, price: Option<Decimal>) {
-        self.silent.with_label_values(&[asset, source]).set(i64::from(price.is_none()));
-        match price.and_then(|price| price.to_string().parse().ok()) {
-            Some(price) => self.prices.with_label_values(&[asset, source]).set(price),
-            None => drop(self.prices.remove_label_values(&[asset, source])),
-        }
+        self.set(gauges::SOURCE_SILENT, &[asset, source], u8::from(price.is_none()));
+        self.set_or_remove(gauges::SOURCE_PRICE, &[asset, source], price);
     }
 
     /// Replaces the alerts of a check's last round.
     pub fn alerts(&self, before: &[Alert], now: &[Alert]) {
+        let labels = |alert: &Alert| vec![alert.kind.into(), alert.about.clone()];
+        let mut samples = self.samples();
+        let series = samples.entry(gauges::ALERT).or_default();
         for alert in before {
-            // It fails only for an alert that was listed twice.
-            let _ = self.alerts.remove_label_values(&[alert.kind, &alert.about]);
+            series.remove(&labels(alert));
         }
-        for alert in now {
-            self.alerts.with_label_values(&[alert.kind, &alert.about]).set(1);
+        series.extend(now.iter().map(|alert| (labels(alert), "1".into())));
+    }
+
+    fn samples(&self) -> MutexGuard<'_, Samples> {
+        self.samples.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn text(&self, now: u64) -> prometheus::Result<String> {
+        let registry = Registry::new();
+        for counter in [&self.calls, &self.spent, &self.earned] {
+            registry.register(Box::new(counter.clone()))?;
         }
+        let samples = self.samples().clone();
+        for (Gauge { name, labels, help }, series) in with_ages(samples, now) {
+            let gauge = GaugeVec::new(options(name, help), labels)?;
+            for (labels, number) in series {
+                gauge.get_metric_with_label_values(&labels)?.set(number.parse().unwrap_or(f64::NAN));
+            }
+            registry.register(Box::new(gauge))?;
+        }
+        TextEncoder::new().encode_to_string(&registry.gather())
     }
 
-    pub fn report_age(&self, asset: &str, feeder: &str, seconds: u64) {
-        self.report_age.with_label_values(&[asset, feeder]).set(signed(seconds));
-    }
-
-    pub fn balance(&self, key: &str, amount: Uint128) {
-        self.balance.with_label_values(&[key]).set(signed(saturated(amount)));
-    }
-
-    pub fn client(&self, client: &str, seconds: u64) {
-        self.client_seconds.with_label_values(&[client]).set(signed(seconds));
-    }
-
-    fn text(&self) -> Result<String> {
-        let encoded = TextEncoder::new().encode_to_string(&self.registry.gather());
-        encoded.map_err(|error| Error::Internal(error.to_string()))
-    }
-
-    /// Serves the metrics until the process ends.
-    pub async fn serve(&self, address: &str) -> Result<()> {
-        let failed = |error: std::io::Error| Error::Config(format!("watch.metrics {address}: {error}"));
-        let listener = TcpListener::bind(address).await.map_err(failed)?;
-        let routes = Router::new().route("/metrics", get(answer)).with_state(Arc::new(self.clone()));
-        axum::serve(listener, routes).await.map_err(failed)
+    /// Serves the metrics until the future is dropped.
+    pub async fn serve(&self, listener: TcpListener) -> std::io::Result<()> {
+        axum::serve(listener, Router::new().route("/metrics", get(answer)).with_state(self.clone())).await
     }
 }
 
-async fn answer(State(metrics): State<Arc<Metrics>>) -> Result<String, (StatusCode, String)> {
-    metrics.text().map_err(|error| (StatusCode::INTERNAL_SERVER_ERROR, error.to_string()))
+fn options(name: &str, help: &str) -> Opts {
+    Opts::new(name, help).namespace("mars_keeper")
+}
+
+/// Ages are derived from times for each request, so that they keep moving while no node responds.
+fn with_ages(mut samples: Samples, clock: u64) -> Samples {
+    // A local chain may be ahead of this machine.
+    let block_time = samples.get(&gauges::BLOCK_TIME).and_then(|series| series.values().next()?.parse().ok());
+    let now = clock.max(block_time.unwrap_or(0));
+    let mut derive = |from, to, seconds: &dyn Fn(u64) -> u64| {
+        for (labels, time) in samples.get(&from).cloned().unwrap_or_default() {
+            samples.entry(to).or_default().insert(labels, seconds(time.parse().unwrap_or(0)).to_string());
+        }
+    };
+    derive(gauges::BLOCK_TIME, gauges::BLOCK_AGE, &|time| now.saturating_sub(time));
+    derive(gauges::REPORT_TIME, gauges::REPORT_AGE, &|time| now.saturating_sub(time));
+    derive(gauges::CLIENT_END, gauges::CLIENT_LIFE, &|time| time.saturating_sub(now));
+    samples
+}
+
+async fn answer(State(metrics): State<Metrics>) -> Result<String, (StatusCode, String)> {
+    metrics.text(clock()).map_err(|error| (StatusCode::INTERNAL_SERVER_ERROR, error.to_string()))
 }
 
 fn saturated(amount: Uint128) -> u64 {
     u64::try_from(amount.u128()).unwrap_or(u64::MAX)
-}
-
-pub fn signed(number: u64) -> i64 {
-    i64::try_from(number).unwrap_or(i64::MAX)
 }
 
 #[cfg(test)]
@@ -146,22 +156,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn alert_rules_and_dashboard_use_only_metrics_that_exist() {
+    fn ages_keep_moving_without_a_node() {
         let metrics = Metrics::new().unwrap();
-        metrics.call(Job::Poke, "done");
-        metrics.paid(Job::Poke, Uint128::one(), Uint128::one());
-        metrics.source("BTC", "sh", Some(Decimal::one()));
-        metrics.report_age("BTC", "mars1a", 1);
-        metrics.balance("mars1a", Uint128::one());
-        metrics.client("07-tendermint-0", 1);
-        metrics.alerts(&[], &[Alert::new("node", "chain", "")]);
-        let text = metrics.text().unwrap();
-        let dashboard = include_str!("../../../deploy/monitoring/dashboard.json");
-        serde_json::from_str::<serde_json::Value>(dashboard).unwrap();
-        let files = [dashboard, include_str!("../../../deploy/monitoring/alerts.yml")].concat();
-        let words = files.split(|c: char| !c.is_ascii_lowercase() && c != '_');
-        for name in words.filter(|word| word.starts_with("mars_keeper_")) {
-            assert!(text.contains(&format!("# TYPE {name} ")), "{name}");
+        metrics.set(gauges::BLOCK_TIME, &[], 1_000);
+        metrics.set(gauges::REPORT_TIME, &["BTC", "f"], 985);
+        metrics.set(gauges::CLIENT_END, &["c"], 2_000);
+        let text = metrics.text(1_300).unwrap();
+        for line in [
+            "mars_keeper_lag_seconds 300",
+            r#"mars_keeper_report_age_seconds{asset="BTC",feeder="f"} 315"#,
+            r#"mars_keeper_client_expires_seconds{client="c"} 700"#,
+        ] {
+            assert!(text.lines().any(|found| found == line), "{line} is not in {text}");
         }
     }
 
@@ -172,7 +178,7 @@ mod tests {
         metrics.paid(Job::Poke, Uint128::new(12_000), Uint128::new(5));
         metrics.source("BTC", "sh", Some("60000.5".parse().unwrap()));
         metrics.source("XMS", "sh", None);
-        let text = metrics.text().unwrap();
+        let text = metrics.text(0).unwrap();
         for line in [
             r#"mars_keeper_calls_total{job="poke",result="done"} 1"#,
             r#"mars_keeper_spent_total{job="poke"} 12000"#,

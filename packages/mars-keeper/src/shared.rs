@@ -5,29 +5,23 @@ use std::sync::{Mutex, PoisonError};
 
 use cosmwasm_std::{Decimal, Uint128};
 use mars_client::amount::Amount;
-use mars_client::chain::{Chain, Status};
 use mars_client::coins::Coins;
 use mars_client::network::{GasPrice, Network};
-use mars_client::{Error, Kind, Result, http};
+use mars_client::{Error, Kind, Result};
 
 use crate::account::Account;
 use crate::config::{Config, Settings};
-use crate::environment;
 use crate::guard::Guard;
 use crate::health::Health;
 use crate::jobs::{Call, Job, View, is_worth, peg};
 use crate::markets::Markets;
-use crate::metrics::Metrics;
-use crate::node::{self, BlockClock};
+use crate::node::BlockClock;
+use crate::watcher::Watcher;
 
 pub struct Shared {
     pub config: Config,
-    pub network: Network,
-    /// The addresses behind `chain`.
-    pub nodes: Vec<String>,
-    pub chain: Chain,
+    pub watcher: Watcher,
     pub markets: Markets,
-    pub metrics: Metrics,
     pub health: Health,
     /// None in a single run, which cannot wait to confirm a danger.
     pub guard: RefCell<Option<Guard>>,
@@ -39,7 +33,6 @@ pub struct Shared {
     pub peg: Option<peg::Limits>,
     fee_decimals: u32,
     clock: Mutex<BlockClock>,
-    log: Box<dyn Fn(&str)>,
 }
 
 /// A call that was made, or would be.
@@ -59,9 +52,6 @@ impl Shared {
     pub fn new(settings: Settings, network: Network, log: Box<dyn Fn(&str)>) -> Result<Self> {
         let markets = Markets::new(&settings, &network)?;
         let Settings { config, peg, .. } = settings;
-        let nodes = nodes(&config, &network)?;
-        let addresses: Vec<&str> = nodes.iter().map(String::as_str).collect();
-        let chain = Chain::with_nodes(&addresses, Some(&network.chain_id))?;
         let spend = Amount::parse(&config.chain.max_daily_spend, &network.assets)?;
         let denom = &config.chain.max_gas_price.denom;
         if Coins::of(&network).denom(&(&spend.asset).into()).as_ref() != Some(denom) {
@@ -71,13 +61,12 @@ impl Shared {
         let max_usdm = max_usdm.map(|text| usdm("liquidate.max_usdm", text, &network)).transpose()?;
         let peg = peg.map(|peg| peg::Limits::new(&peg, &network)).transpose()?;
         let (max_daily_spend, fee_decimals) = (spend.value, spend.asset.decimals());
+        let (chain, outputs) = (&config.chain, config.watch.clone());
+        let watcher = Watcher::new(network, &chain.nodes, chain.max_block_age, outputs, log)?;
         Ok(Self {
             config,
-            network,
-            nodes,
-            chain,
+            watcher,
             markets,
-            metrics: Metrics::new()?,
             health: Health::default(),
             guard: RefCell::default(),
             max_daily_spend,
@@ -85,35 +74,28 @@ impl Shared {
             peg,
             fee_decimals,
             clock: Mutex::new(BlockClock::new()),
-            log,
         })
-    }
-
-    pub fn log(&self, text: &str) {
-        (self.log)(text);
     }
 
     /// The usual gas price of the network, and the maximum of the operator.
     pub fn gas_prices(&self) -> Result<[GasPrice; 2]> {
         let denom = &self.config.chain.max_gas_price.denom;
         let token =
-            self.network.fees.fee_tokens.iter().find(|token| token.denom == *denom).ok_or_else(|| {
-                Error::Config(format!(
-                    "max_gas_price is in {denom}, which is not among the network's fees.fee_tokens"
-                ))
-            })?;
+            self.watcher.network.fees.fee_tokens.iter().find(|token| token.denom == *denom).ok_or_else(
+                || {
+                    Error::Config(format!(
+                        "max_gas_price is in {denom}, which is not among the network's fees.fee_tokens"
+                    ))
+                },
+            )?;
         Ok([token.gas_price()?, self.config.chain.max_gas_price.clone()])
     }
 
-    /// The chain with the status of its best node, if that is up to date.
-    pub async fn node(&self) -> Result<(Chain, Status)> {
-        let chain = self.chain.clone();
-        let status = chain.status().await?;
-        self.metrics.lag.set(crate::metrics::signed(node::clock().saturating_sub(status.block_time)));
-        node::check(&status, &self.network.chain_id, self.config.chain.max_block_age, node::clock())
-            .map_err(|reason| Error::Unreachable { node: http::redact(chain.node()), reason })?;
-        self.clock.lock().unwrap_or_else(PoisonError::into_inner).update(status.block_time);
-        Ok((chain, status))
+    /// See [`Watcher::view`].
+    pub async fn view(&self) -> Result<View<'_>> {
+        let view = self.watcher.view().await?;
+        self.clock.lock().unwrap_or_else(PoisonError::into_inner).update(view.now);
+        Ok(view)
     }
 
     /// The time of the chain now, which is later than that of its last block.
@@ -121,28 +103,10 @@ impl Shared {
         self.clock.lock().unwrap_or_else(PoisonError::into_inner).now()
     }
 
-    pub fn view<'a>(&'a self, chain: &'a Chain, now: u64) -> View<'a> {
-        View { chain, network: &self.network, now }
-    }
-
-    /// Estimates a call. None if the chain would reject it, or if its reward is not worth the fee.
-    pub async fn plan(
-        &self,
-        chain: &Chain,
-        account: &Account,
-        job: Job,
-        call: &Call,
-    ) -> Result<Option<Planned>> {
-        let messages = account.messages(chain, &self.network, call).await?;
-        let fee = match account.cost(chain, &messages).await {
-            Ok(fee) => fee,
-            // A failed vote must not be mistaken for one that was not due.
-            Err(Error::Rejected(refused)) if job != Job::Vote => {
-                self.log(&format!("{job}: {}: the chain would reject it: {refused}", call.why));
-                return Ok(None);
-            }
-            Err(error) => return Err(error),
-        };
+    /// Estimates a call. None if its reward is not worth the fee.
+    pub async fn plan(&self, account: &Account, job: Job, call: &Call) -> Result<Option<Planned>> {
+        let Watcher { chain, network, .. } = &self.watcher;
+        let fee = account.cost(chain, &account.messages(chain, network, call).await?).await?;
         let coins = Decimal::from_atomics(fee, self.fee_decimals).unwrap_or(Decimal::MAX);
         let worth = call.reward.is_zero() || is_worth(call.reward, coins, self.config.chain.fee_coin_usd);
         let planned = Planned { job, why: call.why.clone(), fee, reward: call.reward, txhash: None };
@@ -150,15 +114,9 @@ impl Shared {
     }
 
     /// Sends a call and waits for its result.
-    pub async fn send(
-        &self,
-        chain: &Chain,
-        account: &mut Account,
-        job: Job,
-        call: &Call,
-        now: u64,
-    ) -> Result<Planned> {
-        let messages = account.messages(chain, &self.network, call).await?;
+    pub async fn send(&self, account: &mut Account, job: Job, call: &Call, now: u64) -> Result<Planned> {
+        let Watcher { chain, network, metrics, .. } = &self.watcher;
+        let messages = account.messages(chain, network, call).await?;
         let limit = job.spending_limit(self.max_daily_spend);
         let sent = account.send(chain, &messages, limit, now).await;
         let result = match sent.as_ref().map_err(Error::kind) {
@@ -166,27 +124,11 @@ impl Shared {
             Err(Kind::TimedOut) => "unknown",
             Err(_) => "failed",
         };
-        self.metrics.call(job, result);
+        metrics.call(job, result);
         let (tx, fee) = sent?;
-        self.metrics.paid(job, fee, call.reward);
+        metrics.paid(job, fee, call.reward);
         let txhash = Some(tx.txhash);
         Ok(Planned { job, why: call.why.clone(), fee, reward: call.reward, txhash })
-    }
-}
-
-/// The addresses of the keeper file, or else those of the network file.
-fn nodes(config: &Config, network: &Network) -> Result<Vec<String>> {
-    let checked = |(node, number): (&String, usize)| {
-        let wrong = |why: &str| format!("address {number} of chain.nodes: {why}");
-        let node = environment::expand(node).map_err(|why| Error::Config(wrong(&why)))?;
-        // The client's error would quote the address with its key.
-        Chain::new(&node).map_err(|_| Error::Usage(wrong("expected one like http://127.0.0.1:26657")))?;
-        Ok(node)
-    };
-    match config.chain.nodes.as_slice() {
-        [] if network.rpc().is_none() => Err(Error::Config("there is no node; set chain.nodes".into())),
-        [] => Ok(network.rpcs().into_iter().map(Into::into).collect()),
-        nodes => nodes.iter().zip(1..).map(checked).collect(),
     }
 }
 

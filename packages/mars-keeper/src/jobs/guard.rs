@@ -3,27 +3,55 @@
 mod clients;
 mod prices;
 
-use mars_client::Result;
+use std::time::Duration;
+
+use mars_client::{Error, Result};
 use mars_types::pause::PausesResponse;
 use mars_types::treasury::{QueryMsg, Switch};
 use serde_json::json;
 
 use super::{Call, View, combine};
-use crate::guard::{self, Danger};
+use crate::alerts::Alert;
+use crate::guard::{self, CONFIRMATION, Danger};
 use crate::shared::Shared;
 
 pub async fn due(shared: &Shared, view: View<'_>) -> Result<Vec<Call>> {
-    let own = shared.markets.prices(shared).await?;
-    let mut parts = clients::dangers(view).await?;
-    parts.push(prices::observe(view, &own).await.map(|observed| guard::dangers(&observed)));
-    let mut dangers = combine(parts)?;
+    let (mut dangers, errors) = find(shared, view).await?;
     let pauses: PausesResponse<Switch> = view.ask("treasury", &QueryMsg::Pauses {}).await?;
     let paused: Vec<Switch> =
         pauses.pauses.into_iter().filter(|pause| pause.paused).map(|pause| pause.switch).collect();
+    if dangers.iter().any(|danger| !paused.contains(&danger.switch)) {
+        // After an honest jump, the wrong price is that of a source with a long interval.
+        shared.markets.expire(Duration::from_secs(CONFIRMATION / 2)).await;
+    }
     if let Some(guard) = shared.guard.borrow_mut().as_mut() {
         dangers = guard.confirmed(dangers, view.now);
     }
-    guard::unpaused(dangers, &paused).into_iter().map(pause).collect()
+    let alert = |Danger { switch, why }: &Danger| match switch {
+        Switch::Asset(asset) => Alert::new("guard", view.symbol(asset), why),
+        _ => Alert::new("guard", switch.to_string(), why),
+    };
+    shared.health.dangers.replace(dangers.iter().map(alert).collect());
+    let calls = guard::unpaused(dangers, &paused).into_iter().map(pause).collect();
+    combine(errors.into_iter().map(Err).chain([calls]))
+}
+
+/// The current dangers, and why some assets could not be checked.
+async fn find(shared: &Shared, view: View<'_>) -> Result<(Vec<Danger>, Vec<Error>)> {
+    let own = shared.markets.prices(shared).await?;
+    let (observed, mut errors) = prices::observe(view, &own).await?;
+    let mut dangers = vec![];
+    for part in clients::dangers(view).await? {
+        match part {
+            Ok(found) => dangers.extend(found),
+            Err(error) => errors.push(error),
+        }
+    }
+    dangers.extend(guard::dangers(&observed));
+    errors.extend(own.iter().filter(|(_, price)| price.is_none()).map(|(asset, _)| {
+        Error::NotFound(format!("{} was not checked: its sources give no price", view.symbol(asset)))
+    }));
+    Ok((dangers, errors))
 }
 
 fn pause(Danger { switch, why }: Danger) -> Result<Call> {

@@ -5,6 +5,7 @@ use cosmwasm_std::{Addr, Uint128};
 use mars_client::coins::Coins;
 use mars_client::route::{self, Goal};
 use mars_client::{Result, list};
+use mars_math::bps_of_floor;
 use mars_types::fixed_income::{Cw20HookMsg, LiquidateReceipt, QueryMsg};
 use mars_types::pause::PausesResponse;
 use mars_types::swap::{self, SwapReceipt};
@@ -52,7 +53,7 @@ pub async fn due(view: View<'_>, account: &str, max_usdm: Uint128, fee_denom: &s
         let mut messages = vec![Message::new(CONTRACT, &hook)?.paying(&usdm, amount.u128())];
         let sale =
             best_sale(view, asset, min_taken, &usdm).await?.filter(|sale| sale.min_out >= receipt.paid);
-        if sale.is_none() && !is_trusted(view, asset).await? {
+        if sale.is_none() && (is_bonus_growing(troubled, &receipt) || !is_trusted(view, asset).await?) {
             continue;
         }
         let worth = sale.as_ref().map_or(value.into(), |sale| sale.min_out);
@@ -65,6 +66,15 @@ pub async fn due(view: View<'_>, account: &str, max_usdm: Uint128, fee_denom: &s
         served.push(asset);
     }
     Ok(calls)
+}
+
+/// A sound loan can wait until its bonus pays for a sale. Keeping its collateral sooner would tie up the USDM that
+/// a crash needs.
+fn is_bonus_growing(troubled: &Troubled, receipt: &LiquidateReceipt) -> bool {
+    let (paid, value) = (receipt.paid.u128(), troubled.collateral.value(receipt.taken).unwrap_or_default());
+    // One basis point allows for rounding.
+    let full = troubled.full_bonus.and_then(|bonus| bps_of_floor(paid, bonus.u128().saturating_sub(1)).ok());
+    full.is_some_and(|full| value.saturating_sub(paid) < full)
 }
 
 /// Whether the asset can be kept at the oracle's price. One that the treasury has paused or unlisted, such as a

@@ -27,6 +27,8 @@ pub struct Reader {
     pub quote: Option<String>,
     origin: Origin,
     interval: Duration,
+    /// Whether its service has a monthly quota, and the operator has left the timing to the keeper.
+    is_rationed: bool,
     /// Maximum difference between the time of a price and the clock, seconds.
     max_age: u64,
     last: Mutex<Option<(Instant, Result<Reading, String>)>>,
@@ -67,8 +69,18 @@ impl Reader {
         if reading.price.is_zero() { Err("the price is 0".into()) } else { Ok(reading) }
     }
 
-    /// Ends the interval.
-    pub async fn forget(&self) {
-        *self.last.lock().await = None;
+    /// Ends the interval if it began at least this long ago.
+    pub async fn expire(&self, age: Duration) {
+        self.last.lock().await.take_if(|(fetched, _)| fetched.elapsed() >= age);
+    }
+}
+
+/// Slows the rationed readers down, so that together they stay within the free quota.
+pub fn share_quota<'a>(readers: impl Iterator<Item = &'a mut Reader>) {
+    let rationed: Vec<&mut Reader> = readers.filter(|reader| reader.is_rationed).collect();
+    let interval: Duration = rationed.iter().map(|_| preset::FREE_INTERVAL).sum();
+    for reader in rationed {
+        reader.max_age += interval.saturating_sub(reader.interval).as_secs();
+        reader.interval = interval;
     }
 }

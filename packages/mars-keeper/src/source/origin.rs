@@ -11,7 +11,6 @@ use mars_client::rpc::is_local;
 use mars_client::{http, text};
 use reqwest::{Client, StatusCode, Url};
 use tokio::io::{AsyncRead, AsyncReadExt};
-use tokio::process::Command;
 use tokio::time::{Instant, timeout};
 
 use super::fields::{Fields, number};
@@ -147,8 +146,7 @@ async fn read_file(file: &Path, fields: &Fields) -> Result<(Decimal, Option<u64>
 }
 
 async fn run(program: &str, arguments: &[String]) -> Result<Decimal, String> {
-    let mut child = Command::new(program)
-        .args(arguments)
+    let mut child = environment::command(program, arguments)
         .stdin(Stdio::null())
         .stdout(Stdio::piped())
         .stderr(Stdio::null())

@@ -9,6 +9,9 @@ use serde::Deserialize;
 use super::fields::{Exponent, Fields};
 use super::origin::Request;
 
+/// CoinGecko's free plan allows 10,000 requests a month. This makes 8,928 in 31 days.
+pub const FREE_INTERVAL: Duration = Duration::from_secs(300);
+
 /// Addresses that replace those of the presets.
 pub type Endpoints = BTreeMap<Preset, String>;
 
@@ -67,6 +70,11 @@ impl Preset {
         if self == Self::CoinGecko { Duration::from_secs(60) } else { Duration::ZERO }
     }
 
+    /// Whether requests count toward a free monthly quota.
+    pub fn has_quota(self, endpoints: &Endpoints) -> bool {
+        self == Self::CoinGecko && !endpoints.get(&self).is_some_and(|base| base.contains("//pro-api."))
+    }
+
     /// `key_env` is the environment variable that holds the API key.
     pub fn request(
         self,
@@ -92,7 +100,7 @@ impl Preset {
         let base = endpoints.get(&self).map_or(base, |base| base.trim_end_matches('/'));
         let header = match (self, key_env.map(|name| format!("${{{name}}}"))) {
             (_, None) => None,
-            (Self::CoinGecko, Some(key)) if base.contains("//pro-api.") => {
+            (Self::CoinGecko, Some(key)) if !self.has_quota(endpoints) => {
                 Some(("x-cg-pro-api-key".into(), key))
             }
             (Self::CoinGecko, Some(key)) => Some(("x-cg-demo-api-key".into(), key)),

@@ -115,6 +115,8 @@ impl Source {
         let duration = |text: Option<String>, default| {
             text.map_or(Ok(default), |text| moment::seconds(&text)).map_err(|error| error.to_string())
         };
+        let is_timed = table.interval.is_some() || table.max_age.is_some();
+        let is_rationed = !is_timed && table.preset.is_some_and(|preset| preset.has_quota(endpoints));
         let cache = self.0.preset.map_or(Duration::ZERO, Preset::cache);
         let interval = duration(table.interval, DEFAULT_INTERVAL.max(cache))?;
         let max_age = duration(table.max_age, DEFAULT_DELAY + cache + interval.max(DEFAULT_INTERVAL))?;
@@ -123,7 +125,15 @@ impl Source {
             return Err(format!("interval is {}s, expected 1s to {}s", interval.as_secs(), max.as_secs()));
         }
         let (name, quote) = (self.to_string(), table.quote.filter(|quote| quote != "USD"));
-        Ok(Reader { name, quote, origin, interval, max_age: max_age.as_secs(), last: Mutex::default() })
+        Ok(Reader {
+            name,
+            quote,
+            origin,
+            interval,
+            is_rationed,
+            max_age: max_age.as_secs(),
+            last: Mutex::default(),
+        })
     }
 }
 

@@ -122,6 +122,19 @@ fn an_error_with_status_200_is_no_price() {
 }
 
 #[test]
+fn any_number_of_assets_stays_within_the_free_quota() {
+    for count in 1..=5 {
+        let mut readers: Vec<Reader> = (0..count).map(|_| reader(&json!("coingecko")).unwrap()).collect();
+        let mut timed = reader(&json!({"preset": "coingecko", "interval": "1m"})).unwrap();
+        share_quota(readers.iter_mut().chain([&mut timed]));
+        let monthly: u64 = readers.iter().map(|reader| 31 * 86_400 / reader.interval.as_secs()).sum();
+        assert!((8_000..=10_000).contains(&monthly), "{monthly}");
+        assert!(readers.iter().all(|reader| reader.max_age > reader.interval.as_secs()));
+        assert_eq!(timed.interval.as_secs(), 60);
+    }
+}
+
+#[test]
 fn mistakes_are_named() {
     for (source, named) in [
         (json!("krakn"), "expected one of `coinbase`, `kraken`"),

@@ -1,8 +1,11 @@
 use std::path::{Path, PathBuf};
+use std::pin::pin;
+use std::time::Duration;
 
 use clap::{Args, Subcommand};
-use mars_keeper::config::EXAMPLE;
-use mars_keeper::{Finding, Job, Keeper as Running, Keys, Planned, Settings};
+use mars_client::moment;
+use mars_keeper::config::{EXAMPLE, WatchConfig};
+use mars_keeper::{Finding, Job, Keeper as Running, Keys, Planned, Settings, Watcher};
 use serde_json::{Value, json};
 use tokio::signal::unix::SignalKind;
 
@@ -15,7 +18,7 @@ use crate::output::{Output, say};
 
 #[derive(Debug, Subcommand)]
 pub enum Keeper {
-    /// Run jobs as they become due, until SIGTERM; SIGHUP reloads the keeper file
+    /// Run jobs as they become due, until SIGTERM; SIGHUP reloads the keeper and network files
     Run(Jobs),
     /// Run the jobs that are due and exit, for use with cron
     Once(Jobs),
@@ -23,6 +26,8 @@ pub enum Keeper {
     Plan(File),
     /// Check the keeper file, its price sources and nodes, and the roles and balances of its keys
     Check(File),
+    /// Watch the protocol and raise alerts, until SIGTERM; needs no key and no keeper file
+    Watch(Watch),
     /// Print an example keeper file with every setting
     Example,
 }
@@ -49,6 +54,42 @@ pub struct File {
     pub config: Option<PathBuf>,
 }
 
+#[derive(Debug, Args)]
+pub struct Watch {
+    /// Program that receives each alert as JSON on its standard input [default: alerts are only printed]
+    #[arg(long, value_name = "PROGRAM")]
+    alert: Option<String>,
+    /// Arguments of that program
+    #[arg(last = true, value_name = "ARGUMENT", requires = "alert")]
+    arguments: Vec<String>,
+    /// Serve /metrics for Prometheus at this address, like 127.0.0.1:26661
+    #[arg(long, value_name = "ADDRESS")]
+    metrics: Option<String>,
+    /// Raise an alert if the latest block is older
+    #[arg(long, value_name = "DURATION", default_value = "2m", value_parser = moment::seconds)]
+    max_block_age: Duration,
+}
+
+impl Watch {
+    async fn run(self, context: &Context) -> Outcome {
+        let (stop, network) = (signal::stop()?, context.network()?);
+        network.contract("treasury")?;
+        let outputs = WatchConfig {
+            metrics: self.metrics,
+            alert: self.alert.into_iter().chain(self.arguments).collect(),
+        };
+        let nodes = context.globals.node.as_slice();
+        let watcher =
+            Watcher::new(network.clone(), nodes, self.max_block_age, outputs, Box::new(|text| say(text)))?;
+        context.say(format_args!("checking {} every minute; stop with Ctrl-C", network.chain_id));
+        tokio::select! {
+            () = watcher.run() => {}
+            () = stop => {}
+        }
+        Ok(Output::nothing())
+    }
+}
+
 const FILE: &str = "keeper.toml";
 
 impl Keeper {
@@ -58,6 +99,7 @@ impl Keeper {
         match self {
             Self::Example => Ok(Output::plain(EXAMPLE)),
             Self::Run(jobs) => run(context, jobs).await,
+            Self::Watch(watch) => watch.run(context).await,
             Self::Once(jobs) => {
                 let list = jobs.list().to_vec();
                 let mut keeper = open(jobs.file)?;
@@ -72,24 +114,28 @@ impl Keeper {
     }
 }
 
-/// Runs until a signal. If the file is invalid when it is reloaded, the previous settings are kept.
+/// Runs until a signal. If a file is invalid when it is reloaded, the keeper goes on undisturbed.
 async fn run(context: &Context, jobs: Jobs) -> Outcome {
     let list = jobs.list().to_vec();
     let path = &context.file(jobs.file.config, FILE);
-    let mut stop = std::pin::pin!(signal::stop()?);
+    let mut stop = pin!(signal::stop()?);
     let mut hang_up = signal::listen(SignalKind::hangup())?;
     let mut keeper = open(context, path)?;
+    let mut reloaded = async || loop {
+        hang_up.recv().await;
+        match Context::new(context.globals.clone()).and_then(|context| open(&context, path)) {
+            Ok(changed) => return changed,
+            Err(failure) => say(format_args!("kept the previous settings: {}", failure.text())),
+        }
+    };
     loop {
         tokio::select! {
             () = keeper.run(&list) => {}
             () = &mut stop => return Ok(Output::nothing()),
-            _ = hang_up.recv() => match open(context, path) {
-                Ok(changed) => {
-                    say("reloaded the settings");
-                    keeper = changed;
-                }
-                Err(failure) => say(format_args!("kept the previous settings: {}", failure.text())),
-            },
+            changed = reloaded() => {
+                say("reloaded the settings");
+                keeper = changed;
+            }
         }
     }
 }

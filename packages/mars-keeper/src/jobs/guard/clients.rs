@@ -3,6 +3,7 @@
 
 use mars_client::Result;
 use mars_client::ibc::Client;
+use mars_client::moment::utc;
 use mars_types::Asset;
 use mars_types::treasury::Switch;
 
@@ -27,8 +28,11 @@ async fn of_coin(view: View<'_>, denom: String) -> Result<Vec<Danger>> {
     if is_alive(&client, view.now) {
         return Ok(vec![]);
     }
-    let (id, status, expires) = (&client.id, client.status.to_lowercase(), client.expires);
-    let why = format!("{base} cannot be sent back: its client {id} is {status}, and expires at {expires}");
+    let state = match client.is_active() {
+        true => format!("expires at {}", utc(client.expires)),
+        false => format!("is {}", client.status.to_lowercase()),
+    };
+    let why = format!("{base} cannot be sent back: its client {} {state}", client.id);
     Ok(vec![Danger { switch: Switch::Asset(Asset::Native(denom)), why }])
 }
 

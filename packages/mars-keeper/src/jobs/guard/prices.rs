@@ -1,39 +1,73 @@
 //! Queries what the guard needs to judge the oracle's prices.
 
-use cosmwasm_std::Decimal;
-use mars_client::Result;
-use mars_types::Asset;
-use mars_types::oracle::{FeedEntry, FeederRules, FeedsResponse, InspectResponse, QueryMsg as OracleQuery};
-use mars_types::treasury::{AssetsResponse, ExitWindowResponse, QueryMsg, SolvencyResponse};
+use cosmwasm_std::{Decimal, Uint128};
+use cw20::{Cw20QueryMsg, TokenInfoResponse};
+use mars_client::{Error, Result};
+use mars_types::oracle::{
+    FeedEntry, FeederRules, FeedsResponse, InspectResponse, QueryMsg as OracleQuery, SourceEntry,
+};
+use mars_types::treasury::{
+    AssetEntry, AssetsResponse, EXIT_FEE, ExitWindowResponse, QueryMsg, SolvencyResponse,
+};
+use mars_types::{Asset, Bps};
 
 use crate::feed;
 use crate::guard::{FedAsset, Observation};
 use crate::jobs::View;
 use crate::prices::is_beyond;
 
-/// `own` are the keeper's own prices, in units of 10^-18 US dollars.
-pub async fn observe(view: View<'_>, own: &[(Asset, u128)]) -> Result<Observation> {
+/// `own` are the keeper's own prices, in units of 10^-18 US dollars. Also returns why assets are left out.
+pub async fn observe(view: View<'_>, own: &[(Asset, Option<u128>)]) -> Result<(Observation, Vec<Error>)> {
     let sources = feed::sources(view).await?.sources;
-    let mut assets = vec![];
+    let (mut assets, mut errors) = (vec![], vec![]);
     for entry in view.ask::<AssetsResponse>("treasury", &QueryMsg::Assets {}).await?.assets {
         let Some(source) = sources.iter().find(|source| source.asset == entry.asset) else { continue };
-        // The averages of a pool alone lag behind the market by design.
-        let Some((_, rules)) = source.source.feeders() else { continue };
-        let asset = || entry.asset.clone().into();
-        let inspected: InspectResponse = view.ask("oracle", &OracleQuery::Inspect { asset: asset() }).await?;
-        let Some(price) = inspected.price else { continue };
-        let mut own = own.iter().find(|(asset, _)| *asset == entry.asset).map(|(_, price)| *price);
-        if inspected.verdicts.iter().any(|verdict| verdict.refusal.is_some())
-            && !source.switch.paused(view.now)
-        {
-            let reports: FeedsResponse = view.ask("oracle", &OracleQuery::Feeds { asset: asset() }).await?;
-            own = own.filter(|own| !is_pending(*own, &reports.feeds, rules, view.now));
+        let own = own.iter().find(|(asset, _)| *asset == entry.asset).and_then(|(_, price)| *price);
+        match fed_asset(view, entry, source, own).await {
+            Ok(found) => assets.extend(found),
+            // A node's failure ends the round instead, so that it does not interrupt a confirmation.
+            Err(error @ Error::Rejected(_)) => errors.push(error),
+            Err(error) => return Err(error),
         }
-        assets.push(FedAsset { name: view.symbol(&entry.asset), entry, price, own: own.map(Decimal::raw) });
     }
+    let (user_owned, exit_fee) = match exit_terms(view).await {
+        // An absurd report can make the treasury's valuation overflow, which must not blind the guard.
+        Err(Error::Rejected(_)) => {
+            let usdm: TokenInfoResponse = view.ask("usdm", &Cw20QueryMsg::TokenInfo {}).await?;
+            (usdm.total_supply, Some(EXIT_FEE))
+        }
+        terms => terms?,
+    };
+    Ok((Observation { assets, user_owned, exit_fee }, errors))
+}
+
+async fn exit_terms(view: View<'_>) -> Result<(Uint128, Option<Bps>)> {
     let solvency: SolvencyResponse = view.ask("treasury", &QueryMsg::Solvency {}).await?;
     let window: Option<ExitWindowResponse> = view.ask_if_known("treasury", &QueryMsg::ExitWindow {}).await?;
-    Ok(Observation { assets, user_owned: solvency.user_owned, exit_fee: window.map(|window| window.fee) })
+    Ok((solvency.user_owned, window.map(|window| window.fee)))
+}
+
+async fn fed_asset(
+    view: View<'_>,
+    entry: AssetEntry,
+    source: &SourceEntry,
+    mut own: Option<u128>,
+) -> Result<Option<FedAsset>> {
+    // The averages of a pool alone lag behind the market by design.
+    let Some((_, rules)) = source.source.feeders() else { return Ok(None) };
+    let asset = || entry.asset.clone().into();
+    let InspectResponse { price, verdicts, .. } =
+        view.ask("oracle", &OracleQuery::Inspect { asset: asset() }).await?;
+    if verdicts.iter().any(|verdict| verdict.refusal.is_some()) && !source.switch.paused(view.now) {
+        let reports: FeedsResponse = view.ask("oracle", &OracleQuery::Feeds { asset: asset() }).await?;
+        own = own.filter(|own| !is_pending(*own, &reports.feeds, rules, view.now));
+    }
+    Ok(price.map(|price| FedAsset {
+        name: view.symbol(&entry.asset),
+        entry,
+        price,
+        own: own.map(Decimal::raw),
+    }))
 }
 
 /// Whether most feeders report this price, and the oracle has yet to count them. Before 0.17.0, it keeps its last

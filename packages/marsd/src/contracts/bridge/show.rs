@@ -41,11 +41,10 @@ pub fn transfer(context: &Context, token: &str, client: &Client, receipt: &Trans
 
 /// Formats an IBC client: `07-tendermint-5 of noble-1, active, expires in 13 days`.
 pub fn client(client: &Client, now: u64) -> String {
-    let Client { id, chain_id, status, expires } = client;
-    let status = status.to_lowercase();
-    match client.is_active() {
-        true => format!("{id} of {chain_id}, {status}, expires in {}", span(expires.saturating_sub(now))),
-        false => format!("{id} of {chain_id}, {status}"),
+    let status = client.status.to_lowercase();
+    match client.expiry().filter(|_| client.is_active()) {
+        Some(expiry) => format!("{client}, {status}, expires in {}", span(expiry.saturating_sub(now))),
+        None => format!("{client}, {status}"),
     }
 }
 

@@ -13,7 +13,7 @@ pub async fn origin(chain: &Chain, denom: &str) -> Result<(Denom, Option<Client>
     }
     let found = chain.ibc_denom(denom).await?;
     let client = match found.trace.as_slice() {
-        [hop] => Some(chain.ibc_client(&hop.port_id, &hop.channel_id).await?),
+        [hop] => Some(chain.ibc_client_of(hop).await?),
         _ => None,
     };
     Ok((found, client))

@@ -1,0 +1,54 @@
+//! The gauges among the metrics.
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Gauge {
+    /// Without the prefix `mars_keeper_`.
+    pub name: &'static str,
+    pub labels: &'static [&'static str],
+    pub help: &'static str,
+}
+
+const fn gauge(name: &'static str, labels: &'static [&'static str], help: &'static str) -> Gauge {
+    Gauge { name, labels, help }
+}
+
+pub const ALERT: Gauge = gauge("alert", &["kind", "about"], "1 while an alert lasts.");
+pub const CHECK_TIME: Gauge = gauge("check_timestamp_seconds", &[], "When the last round of checks ended.");
+pub const BLOCK_TIME: Gauge = gauge("block_timestamp_seconds", &[], "Time of the latest block.");
+pub const BLOCK_AGE: Gauge = gauge("lag_seconds", &[], "Age of the latest block.");
+
+// The protocol.
+pub const BROKEN_INVARIANTS: Gauge =
+    gauge("broken_invariants", &[], "Invariants of the protocol that do not hold.");
+pub const PRICED: Gauge = gauge("oracle_priced", &["asset"], "1 while the oracle has a price.");
+pub const HELD: Gauge = gauge("oracle_held", &["asset"], "1 while the speed limit holds a price.");
+pub const SPARE_FEEDERS: Gauge =
+    gauge("spare_feeders", &["asset"], "Counted reports minus those that a price needs.");
+pub const PAUSE_END: Gauge = gauge("pause_end_timestamp_seconds", &["switch"], "When a pause ends.");
+pub const COVERAGE: Gauge = gauge("coverage_ratio", &[], "External assets per USDM that they back.");
+pub const TIMER_END: Gauge =
+    gauge("recovery_timer_end_timestamp_seconds", &["cause"], "Earliest start of a recovery.");
+pub const MINT_ROOM: Gauge = gauge("mint_room", &["limit"], "What a limit still lets users mint, uusdm.");
+pub const TROUBLED_LOANS: Gauge = gauge("troubled_loans", &[], "Loans that are late or undercollateralized.");
+pub const PROPOSAL_END: Gauge = gauge(
+    "proposal_deadline_timestamp_seconds",
+    &["proposal"],
+    "End of a heavy proposal's vote or timelock.",
+);
+pub const UNCAST_VOTES: Gauge = gauge("uncast_votes", &[], "Votes that delegators have yet to cast.");
+pub const CLIENT_END: Gauge =
+    gauge("client_end_timestamp_seconds", &["client"], "When an IBC client expires.");
+pub const CLIENT_LIFE: Gauge = gauge("client_expires_seconds", &["client"], "Time until a client expires.");
+
+// The keeper itself.
+pub const JOB_FAILING: Gauge = gauge("job_failing", &["job"], "1 if a job's last round failed.");
+pub const GRANT_END: Gauge =
+    gauge("grant_end_timestamp_seconds", &[], "When the guard loses its right to pause.");
+pub const BALANCE: Gauge = gauge("balance", &["key"], "Fee coins of each key, in base units.");
+pub const SOURCE_PRICE: Gauge =
+    gauge("price_usd", &["asset", "source"], "Latest price of each source, US dollars.");
+pub const SOURCE_SILENT: Gauge =
+    gauge("source_silent", &["asset", "source"], "1 while a source does not respond.");
+pub const REPORT_TIME: Gauge =
+    gauge("report_timestamp_seconds", &["asset", "feeder"], "Time of the latest report.");
+pub const REPORT_AGE: Gauge = gauge("report_age_seconds", &["asset", "feeder"], "Age of the latest report.");

@@ -1,0 +1,34 @@
+//! Running pauses, and those that are about to end.
+
+use mars_client::moment::utc;
+use mars_client::pauses;
+
+use super::{contracts, or_unanswered};
+use crate::alerts::Alert;
+use crate::gauges;
+use crate::jobs::View;
+use crate::metrics::Metrics;
+
+/// The time that the guardian's signers get to renew a pause, seconds.
+const NOTICE: u64 = 2 * 86_400;
+
+pub async fn alerts(view: View<'_>, metrics: &Metrics) -> Vec<Alert> {
+    let (mut alerts, mut ends) = (vec![], vec![]);
+    for contract in contracts(view) {
+        let found = pauses::query(view.chain, view.network, contract).await.map(|entries| {
+            let mut found = vec![];
+            for entry in entries.into_iter().filter(|entry| entry.paused) {
+                let about = format!("{contract} {}", entry.switch);
+                found.push(Alert::new("pause", &about, "it is paused"));
+                ends.extend(entry.state.pause.and_then(|pause| pause.until).map(|until| (about, until)));
+            }
+            found
+        });
+        alerts.extend(or_unanswered(&format!("pauses of {contract}"), found));
+    }
+    for (about, until) in ends.iter().filter(|(_, until)| until.saturating_sub(view.now) <= NOTICE) {
+        alerts.push(Alert::new("pause_ending", about, format!("the pause ends at {}", utc(*until))));
+    }
+    metrics.replace(gauges::PAUSE_END, ends);
+    alerts
+}

@@ -1,0 +1,140 @@
+//! The oracle's prices, whoever reports them.
+
+use cosmwasm_std::Addr;
+use mars_client::Result;
+use mars_types::Asset;
+use mars_types::fixed_income::{CollateralResponse, QueryMsg as LoanQuery};
+use mars_types::oracle::{FeedsResponse, InspectResponse, PriceResponse, QueryMsg, SourceEntry};
+use mars_types::treasury::{AssetsResponse, QueryMsg as TreasuryQuery};
+
+use super::or_unanswered;
+use crate::alerts::Alert;
+use crate::jobs::View;
+use crate::metrics::Metrics;
+use crate::{feed, gauges, loans};
+
+/// The state of one asset's price.
+struct State {
+    name: String,
+    /// Why there is no price.
+    missing: Option<String>,
+    is_held: bool,
+    feeders: Option<Feeders>,
+}
+
+#[derive(Clone, Copy)]
+struct Feeders {
+    listed: usize,
+    counted: usize,
+    needed: usize,
+}
+
+impl Feeders {
+    fn spare(self) -> isize {
+        self.counted.cast_signed() - self.needed.cast_signed()
+    }
+
+    /// Whether feeders have failed, and the price cannot survive another failure.
+    fn are_too_few(self) -> bool {
+        self.spare() <= 0 && self.counted < self.listed
+    }
+}
+
+pub async fn alerts(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
+    let sources = feed::sources(view).await?.sources;
+    let (mut alerts, mut states) = (vec![], vec![]);
+    for asset in needed(view).await? {
+        let found = State::query(view, &asset, &sources).await.map(|state| {
+            let found = state.alerts();
+            states.push(state);
+            found
+        });
+        alerts.extend(or_unanswered(&format!("price of {}", view.symbol(&asset)), found));
+    }
+    metrics.replace(gauges::PRICED, states.iter().map(|it| (&it.name, u8::from(it.missing.is_none()))));
+    metrics.replace(gauges::HELD, states.iter().map(|it| (&it.name, u8::from(it.is_held))));
+    metrics
+        .replace(gauges::SPARE_FEEDERS, states.iter().filter_map(|it| Some((&it.name, it.feeders?.spare()))));
+    Ok(alerts)
+}
+
+/// XMS, the assets that the treasury accepts or holds, and those that secure a debt.
+async fn needed(view: View<'_>) -> Result<Vec<Asset>> {
+    let AssetsResponse { assets } = view.ask("treasury", &TreasuryQuery::Assets {}).await?;
+    let mut needed = vec![Asset::Cw20(Addr::unchecked(view.address("xms")?))];
+    needed.extend(assets.into_iter().filter(|it| it.listed || !it.held.is_zero()).map(|it| it.asset));
+    if view.has(loans::CONTRACT) {
+        let listed: CollateralResponse = view.ask(loans::CONTRACT, &LoanQuery::Collateral {}).await?;
+        needed.extend(listed.collateral.into_iter().filter(|it| !it.debt.is_zero()).map(|it| it.asset));
+    }
+    needed.sort_by_key(Asset::key);
+    needed.dedup();
+    Ok(needed)
+}
+
+impl State {
+    async fn query(view: View<'_>, asset: &Asset, sources: &[SourceEntry]) -> Result<Self> {
+        let response = price(view, asset).await?;
+        let missing = response.refusal.as_ref().map(ToString::to_string);
+        let mut state = Self { name: view.symbol(asset), missing, is_held: false, feeders: None };
+        let source = sources.iter().find(|entry| entry.asset == *asset);
+        if let Some((listed, rules)) = source.and_then(|entry| entry.source.feeders()) {
+            let reports: FeedsResponse =
+                view.ask("oracle", &QueryMsg::Feeds { asset: asset.clone().into() }).await?;
+            let counted = reports.feeds.iter().filter(|report| report.fresh).count();
+            state.feeders = Some(Feeders { listed: listed.len(), counted, needed: rules.min_fresh.into() });
+            state.is_held = response.held.is_some() || lags(view, &response).await?;
+        }
+        Ok(state)
+    }
+
+    fn alerts(&self) -> Vec<Alert> {
+        let unpriced =
+            self.missing.as_ref().map(|why| ("unpriced", format!("the oracle has no price: {why}")));
+        let held = self.is_held.then(|| {
+            (
+                "speed_limit",
+                "the speed limit holds the price back; check that the reported move is real".into(),
+            )
+        });
+        let feeders = self.feeders.filter(|feeders| feeders.are_too_few()).map(
+            |Feeders { listed, counted, needed }| {
+                (
+                    "feeders",
+                    format!("{counted} of {listed} feeders have a valid report, and a price needs {needed}"),
+                )
+            },
+        );
+        [unpriced, held, feeders]
+            .into_iter()
+            .flatten()
+            .map(|(kind, text)| Alert::new(kind, &self.name, text))
+            .collect()
+    }
+}
+
+async fn price(view: View<'_>, asset: &Asset) -> Result<PriceResponse> {
+    view.ask("oracle", &QueryMsg::Price { asset: asset.clone().into() }).await
+}
+
+/// Whether the median differs from the reports. An oracle before 0.17.0 does not say so itself.
+async fn lags(view: View<'_>, before: &PriceResponse) -> Result<bool> {
+    let inspected: InspectResponse =
+        view.ask("oracle", &QueryMsg::Inspect { asset: before.asset.clone().into() }).await?;
+    let side = |limited: &PriceResponse| {
+        Some(limited.price?.median.cmp(&inspected.price?.median)).filter(|side| side.is_ne())
+    };
+    // A report between two queries also makes them differ.
+    Ok(side(before).is_some() && side(before) == side(&price(view, &before.asset).await?))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_alert_about_feeders_comes_before_the_price_is_lost() {
+        let too_few = |(counted, listed)| Feeders { listed, counted, needed: 3 }.are_too_few();
+        assert_eq!([(4, 5), (3, 5), (3, 3), (2, 3)].map(too_few), [false, true, false, true]);
+    }
+}

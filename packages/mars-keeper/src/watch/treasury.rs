@@ -1,0 +1,74 @@
+//! The treasury's coverage, recovery and mint limits.
+
+use cosmwasm_std::{Decimal, Uint128};
+use mars_client::Result;
+use mars_client::amount::decimal_text;
+use mars_client::moment::utc;
+use mars_types::treasury::{
+    CapTerm, EpochResponse, QueryMsg, RECOVERY_CLOCK, RecoveryCause, RecoveryResponse, SolvencyResponse,
+};
+
+use crate::alerts::Alert;
+use crate::gauges;
+use crate::jobs::View;
+use crate::metrics::Metrics;
+
+/// In basis points.
+const FULL_COVERAGE: Uint128 = Uint128::new(10_000);
+/// A limit counts as used up with this share left, because the daily limit refills every second.
+const MIN_ROOM: Decimal = Decimal::percent(5);
+
+pub async fn coverage(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
+    let solvency: SolvencyResponse = view.ask("treasury", &QueryMsg::Solvency {}).await?;
+    // Holdings without a price count as 0 there, and have their own alert.
+    let coverage = solvency.coverage.filter(|_| solvency.unpriced.is_empty());
+    metrics.set_or_remove(gauges::COVERAGE, &[], coverage.map(|bps| decimal_text(bps, 4)));
+    let short = coverage.filter(|bps| *bps < FULL_COVERAGE).map(|bps| {
+        Alert::new("coverage", "treasury", format!("its assets cover {}% of the USDM", decimal_text(bps, 2)))
+    });
+    Ok(short.into_iter().collect())
+}
+
+pub async fn recovery(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
+    let RecoveryResponse { running, clocks, .. } = view.ask("treasury", &QueryMsg::Recovery {}).await?;
+    let timers = [
+        (RecoveryCause::Shortage, clocks.shortage),
+        (RecoveryCause::Depeg, clocks.depeg),
+        (RecoveryCause::NoPrice, clocks.no_price),
+    ];
+    let ends = timers
+        .into_iter()
+        .filter(|_| running.is_none())
+        .filter_map(|(cause, clock)| Some((cause, clock?.since.saturating_add(RECOVERY_CLOCK))));
+    metrics.replace(gauges::TIMER_END, ends.clone());
+    let timers = ends.map(|(cause, end)| {
+        Alert::new(
+            "recovery_timer",
+            cause.to_string(),
+            format!("if this lasts, recovery can start at {}", utc(end)),
+        )
+    });
+    let running = running.map(|recovery| {
+        Alert::new(
+            "recovery",
+            "treasury",
+            format!("in recovery since {} for {}", utc(recovery.since), recovery.cause),
+        )
+    });
+    Ok(timers.chain(running).collect())
+}
+
+pub async fn mint_limits(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
+    let epoch: EpochResponse = view.ask("treasury", &QueryMsg::Epoch {}).await?;
+    let mut limits = vec![("daily limit", epoch.mint_limit.level, epoch.mint_limit.capacity)];
+    if epoch.binding != CapTerm::NoPrice {
+        limits.push(("supply cap", epoch.room, epoch.cap_user));
+    }
+    metrics.replace(gauges::MINT_ROOM, limits.iter().map(|(name, room, _)| (name, room)));
+    let full = limits.into_iter().filter(|(_, room, size)| *room <= size.mul_floor(MIN_ROOM));
+    let alerts = full.map(|(name, room, size)| {
+        let [room, size] = [room, size].map(|usdm| decimal_text(usdm, 6));
+        Alert::new("mint_limit", name, format!("only {room} of {size} USDM can still be minted"))
+    });
+    Ok(alerts.collect())
+}
