@@ -44,6 +44,9 @@ async function check(config: string[]): Promise<Finding[]> {
   return JSON.parse(stdout || assert.fail(stderr));
 }
 
+const problems = (found: Finding[]): string[] =>
+  found.filter(({ ok }) => !ok).map(({ about }) => about.replace(chain.address("feeder1"), "feeder1")).sort();
+
 async function reported(role: chain.Role): Promise<string | undefined> {
   const { feeds } = await chain.reader.queryContractSmart(protocol.oracle, { feeds: { asset: unfed.asset } });
   return (feeds as { feeder: string; price: string }[]).find((feed) => feed.feeder === chain.address(role))?.price;
@@ -52,10 +55,10 @@ async function reported(role: chain.Role): Promise<string | undefined> {
 describe("a feeder", { concurrency: true }, () => {
   before(withTestSettings);
 
-  test("has prices for BTC and USDC from the example as it stands", async (t) => {
+  test("has prices for BTC and USDC from the example as it stands, and learns which assets it omits", async (t) => {
     const { config } = await exchanges(t);
     const found = await check(config(await output("keeper", "example")));
-    assert.deepEqual(found.filter(({ ok }) => !ok), []);
+    assert.deepEqual(problems(found), ["BUSD by feeder1", "XMS by feeder1"]);
     assert.deepEqual(found.flatMap(({ about }) => /^price of (.*)/.exec(about)?.[1] ?? []), ["BTC", "USDC"]);
   });
 
@@ -76,8 +79,8 @@ describe("a feeder", { concurrency: true }, () => {
     const { mocks, config } = await exchanges(t);
     mocks.prices["BTC"] = 6e12;
     const btc = asset("BTC", '"kraken"', '{ preset = "kraken", market = "XBTUSD", name = "again" }');
-    const problems = (await check(config(feeder("feeder1"), btc, btc))).filter(({ ok }) => !ok);
-    assert.deepEqual(problems.map(({ about }) => about), ["BTC from again", "BTC", "BTC from kraken"]);
+    const found = problems(await check(config(feeder("feeder1"), btc, btc)));
+    assert.deepEqual(found, ["BTC", "BTC from again", "BTC from kraken", "BUSD by feeder1", "USDC by feeder1", "XMS by feeder1"]);
   });
 
   test("fails with the cause if it could report nothing", async (t) => {

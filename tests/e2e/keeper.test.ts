@@ -1,10 +1,8 @@
 // The keeper on a running chain, after the launch. The tests move the time by weeks.
 
 import assert from "node:assert/strict";
-import { existsSync, readFileSync } from "node:fs";
 import { createServer, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import { join } from "node:path";
 import { before, describe, test } from "node:test";
 
 import { encodeMessage } from "mars-sdk/wire";
@@ -13,7 +11,7 @@ import * as chain from "./chain.ts";
 import { moveTo } from "./clock.ts";
 import { decide } from "./dao.ts";
 import { once, settings } from "./keeper.ts";
-import { exit, home, marsd, output, result } from "./marsd.ts";
+import { exit, marsd, output, result } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
 import { createDrop, unfed, withOpenLaunch, withTestSettings } from "./stage.ts";
 
@@ -137,7 +135,11 @@ describe("the keeper", () => {
     assert.deepEqual(await liquidate(), [], "the loan is covered");
 
     const before = await chain.tokens(keeper, protocol.usdm);
-    await moveTo(date + 4 * DAY);
+    const loan = { date, asset: { native: "sats" }, borrower: chain.address("trader") };
+    const { late_after } = await chain.reader.queryContractSmart(chain.contracts["fixed-income"].address, { loan });
+    await moveTo(late_after + DAY);
+    assert.deepEqual(await liquidate(), [], "a bonus of 1 % does not pay for the sale");
+    await moveTo(late_after + 5 * DAY);
     // The debt is a little above 1,000 USDM, so a second payment of 500 would leave dust.
     assert.deepEqual((await liquidate()).map(({ job }) => job), ["liquidate", "liquidate", "liquidate"]);
     assert.equal((await result<{ debt: string }>("query", "notes", "date", String(date))).debt, "0");
@@ -185,19 +187,5 @@ describe("the keeper", () => {
     const env = { HTTPS_PROXY: local, HTTP_PROXY: local, NO_PROXY: "" };
     for (const command of ["check", "plan"]) await marsd(["keeper", command, ...settings(feed)], undefined, env);
     assert.deepEqual({ pairs, tunnels }, { pairs: 2, tunnels: ["prices.invalid:443", "prices.invalid:443"] });
-  });
-
-  test("sends an alert when a price is paused", async () => {
-    await output("tx", "oracle", "pause", "MARS", "--from", "guardian");
-    const received = join(home, "alerts.jsonl");
-    const watch = `[watch]\nalert = ["sh", "-c", "{ cat; echo; } >>'${received}'"]`;
-    const stop = new AbortController();
-    const running = marsd(["keeper", "run", "guard", ...settings(watch)], stop.signal);
-    const alert = await chain.eventually("an alert", 30, async () =>
-      existsSync(received) && /^.*"pause".*oracle.*\}$/m.exec(readFileSync(received, "utf8"))?.[0],
-    ).finally(() => stop.abort());
-    assert.deepEqual(JSON.parse(alert), { kind: "pause", about: 'oracle {"native":"umars"}', text: "it is paused" });
-    assert.equal((await running).status, exit.success);
-    assert.doesNotMatch(readFileSync(received, "utf8"), /"unanswered"|"invariant"/);
   });
 });

@@ -108,11 +108,12 @@ describe("the keeper's job guard", () => {
     assert.equal((await refused("tx", "treasury", "mint", "0.001BTC", "--from", "trader")).code, "paused");
   });
 
-  test("would pause all minting if the oracle undervalued much of the backing", async () => {
-    const planned = await result<Call[]>("keeper", "plan", ...settings(guard("USDC", "1.02")));
+  test("would pause all minting and redemption if the oracle undervalued much of the backing", async () => {
+    const planned = await result<Call[]>("keeper", "plan", ...settings(guard("USDC", "1.05")));
     assert.deepEqual(planned.filter(({ job }) => job === "guard").map(({ why }) => why), [
-      "USDC: the oracle says 1 USD, the keeper's sources 1.02",
+      "USDC: the oracle says 1 USD, the keeper's sources 1.05",
       "minting and then exiting is profitable, because the oracle undervalues USDC",
+      "exits can take XMS for a false shortfall, because the oracle undervalues USDC",
     ]);
   });
 });
