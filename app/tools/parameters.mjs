@@ -11,19 +11,14 @@
 //
 // Units come from units.json.
 
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { parseArgs } from "node:util";
+import { readdirSync } from "node:fs";
 import { role } from "../../sdk/tools/types.mjs";
+import { publish, ROOT, read } from "./reference.mjs";
 import { shapes } from "./shapes.mjs";
 
 /** @typedef {import("../src/proposal/parameters").Parameter} Parameter */
 /** @typedef {import("../src/proposal/shapes").Shape} Shape */
 /** @typedef {{ contract: string, path: string, shape: Shape }} Field */
-
-const ROOT = new URL("../../", import.meta.url);
-const PAGE = new URL("docs/reference/parameters.md", ROOT);
-/** @param {string} path */
-const read = (path) => JSON.parse(readFileSync(new URL(path, ROOT), "utf8"));
 
 /** @type {Record<string, Parameter[]>} */
 const TABLE = read("packages/mars-types/meanings/parameters.json");
@@ -182,16 +177,6 @@ function section(contract) {
   return `${[`## ${title}`, NOTES[contract], table].filter(Boolean).join("\n\n")}\n`;
 }
 
-/** @type {(message: string) => never} */
-function fail(message) {
-  console.error(message);
-  process.exit(1);
-}
-
-const { check } = parseArgs({ options: { check: { type: "boolean" } } }).values;
-const found = [...problems()];
-if (found.length > 0) fail(found.join("\n"));
-const page = [INTRODUCTION, ...Object.keys(TABLE).map(section)].join("\n");
-if (!check) writeFileSync(PAGE, page);
-else if (readFileSync(PAGE, "utf8") !== page)
-  fail("docs/reference/parameters.md is outdated: run scripts/generate parameters");
+publish("docs/reference/parameters.md", [...problems()], () =>
+  [INTRODUCTION, ...Object.keys(TABLE).map(section)].join("\n"),
+);

@@ -5,6 +5,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { type ESTree, parseSync, Visitor } from "vite";
 
 import scenarios from "../../docs/protocol/stability/results.json";
+import errors from "../../packages/mars-types/meanings/errors.json";
+import omitted from "../../packages/mars-types/meanings/omitted.json";
 import parameters from "../../packages/mars-types/meanings/parameters.json";
 
 const SOURCE = new URL("../src/", import.meta.url);
@@ -28,6 +30,8 @@ const keysOf = (node: ESTree.Argument | undefined) =>
 export function findTexts(): { uses: Use[]; strays: string[] } {
   const fromData = [
     ...scenarios.map(({ title }) => title),
+    ...Object.values(errors).map(({ hint }) => hint),
+    ...Object.values(omitted).flatMap((fields) => Object.values<string>(fields)),
     ...Object.values(parameters)
       .flat()
       .flatMap(({ label, effect }) => [label, effect]),

@@ -3,6 +3,7 @@
 export * from "./amount.js";
 export * from "./balance.js";
 export * from "./calls.js";
+export * from "./explain.js";
 export * from "./fees.js";
 export * from "./gateway.js";
 export * from "./ibc.js";

@@ -14,10 +14,10 @@ import type { ClaimsResponse } from "./schema/treasury.js";
 /** All pages of the list in `field`. `page` requests `limit` entries after the last one, or for the first ones. */
 function paged<F extends string, T extends Record<F, unknown[]>>(
   field: F,
-  limit: number,
+  longest: number,
   page: (limit: number, last?: T[F][number]) => Query<T>,
 ): Query<T> {
-  const after = (before: T[F][number][]): Query<T> => {
+  const after = (before: T[F][number][], limit: number): Query<T> => {
     const query = page(limit, before.at(-1));
     return {
       ...query,
@@ -25,10 +25,11 @@ function paged<F extends string, T extends Record<F, unknown[]>>(
         const answer = query.read(bytes);
         return { ...answer, [field]: [...before, ...answer[field]] };
       },
-      more: (value) => (value[field].length < before.length + limit ? undefined : after(value[field])),
+      more: (value) => (value[field].length < before.length + limit ? undefined : after(value[field], limit)),
+      shorter: () => (limit > 1 ? after(before, Math.ceil(limit / 4)) : undefined),
     };
   };
-  return after([]);
+  return after([], longest);
 }
 
 const from = <K>(key: K | undefined) => (key === undefined ? {} : { start_after: key });

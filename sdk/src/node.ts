@@ -40,7 +40,14 @@ export async function runQuery<T>(
     const found = await runQuery(rpc, query.derived.from, height);
     return { ...found, value: query.derived.turn(found.value) };
   }
-  const response = await ask(rpc, query, height);
+  let response: Abci["response"];
+  try {
+    response = await ask(rpc, query, height);
+  } catch (error) {
+    const shorter = error instanceof NodeError && /out of gas/.test(error.message) && query.shorter?.();
+    if (!shorter) throw error;
+    return runQuery(rpc, shorter, height);
+  }
   const at = height || Number(response.height ?? 0);
   const bytes = fromBase64(response.value ?? "");
   const value = query.read(bytes);

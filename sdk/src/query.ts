@@ -8,6 +8,8 @@ export type Query<T> = {
   read: (bytes: Uint8Array) => T;
   /** If the response is a page of a list: the query that adds the next page to `value`, unless this was the last. */
   more?(value: T, bytes: Uint8Array): Query<T> | undefined;
+  /** The query for a shorter page, in case the node runs out of gas on this one. */
+  shorter?(): Query<T> | undefined;
   /** Set by `mapQuery`: the underlying query, and the function that converts its response. */
   derived?: { from: Query<unknown>; turn: (answer: unknown) => T };
   /** The query in readable form, to show where a number comes from. */

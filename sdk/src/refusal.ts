@@ -1,4 +1,5 @@
 import { ERRORS } from "./schema/errors.js";
+import { MEANINGS } from "./schema/meanings.js";
 import type { Refusal, RefusalCode } from "./schema/treasury.js";
 
 export type { Refusal, RefusalCode };
@@ -6,10 +7,10 @@ export type { Refusal, RefusalCode };
 /** A contract's own simulation of a call: a receipt, or the error that the call would return. */
 export type Simulation<R> = { receipt?: R | null; refusal?: Refusal | null };
 
-const MEANINGS: Record<string, string> = ERRORS;
+const EXPLANATIONS: Record<string, string> = ERRORS;
 
 /** The contracts' explanation of a code. */
-export const explainCode = (code: string): string | undefined => MEANINGS[code];
+export const explainCode = (code: string): string | undefined => EXPLANATIONS[code];
 
 /**
  * Extracts the contract error from a chain error, which adds text before and after it: the last

@@ -20,5 +20,7 @@ for (const file of files) {
 }
 write("contracts", contracts(files.map(role)));
 write("errors", errors(protocol.refusals));
+const meanings = JSON.stringify(read("../packages/mars-types/meanings/errors.json"), null, 2);
+write("meanings", `// Written by tools/generate.mjs.\n\nexport const MEANINGS = ${meanings};\n`);
 write("events", events(protocol.events));
 write("memo", standalone("Memo", protocol.memo["mars-gateway"]));

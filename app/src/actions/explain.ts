@@ -1,191 +1,100 @@
 // Each refusal in two short sentences: the problem with its number, and what can be done.
 
-import { explainCode, type Refusal, type RefusalCode } from "mars-sdk";
-import { t } from "../i18n";
-import { format, formatDollars } from "../money/amount";
-import { formatTime } from "../money/time";
+import { type Explained, explainRefusal, type Refusal, type RefusalCode } from "mars-sdk";
+import { t, translate } from "../i18n";
+import { format, formatDollars, percent } from "../money/amount";
+import { formatExactDuration, formatTime } from "../money/time";
 
 export type Explanation = { problem: string; advice: string };
-type Words = (refusal: Refusal, now: number) => Explanation;
 
-const units = (text: string) => (/^\d+$/.test(text) ? BigInt(text) : 0n);
-const usdm = (text: string) => `${format(units(text), 6)} USDM`;
-/** The contracts use the largest number for a time that never comes. */
-const LAST_DATE = 8_640_000_000_000;
-const isDate = (text: string) => /^\d+$/.test(text) && Number(text) <= LAST_DATE;
-const time = (text: string, now: number) => (isDate(text) ? formatTime(Number(text), now) : text);
-const fixed =
-  (problem: string, advice: string): Words =>
-  () => ({ problem, advice });
-
-/** What `value` and `limit` mean depends on the code. */
-const WORDS: Partial<Record<RefusalCode, Words>> = {
-  mint_limit: ({ limit }) => ({
-    problem: t("Only {amount} more can be minted today.", { amount: usdm(limit) }),
-    advice: t("The limit refills continuously. Mint less, or come back later."),
-  }),
-  supply_cap: ({ limit }) => ({
-    problem: t("XMS can support {amount} in total.", { amount: usdm(limit) }),
-    advice: t("The cap is updated every three minutes. Mint less, or buy USDM in a pool."),
-  }),
-  epoch_budget: ({ limit }) => ({
-    problem: t("Only {amount} can be redeemed right now.", { amount: usdm(limit) }),
-    advice: t("The budget refills within three minutes. Redeem less, or let the rest wait in the queue."),
-  }),
-  day_budget: ({ limit }) => ({
-    problem: t("Only {amount} can be redeemed today.", { amount: usdm(limit) }),
-    advice: t("The budget refills continuously. Redeem less, or let the rest wait in the queue."),
-  }),
-  exit_budget: ({ limit }) => ({
-    problem: t("Only {amount} can exit right now.", { amount: usdm(limit) }),
-    advice: t("The budget refills over a day. Exit with less, or sell USDM in a pool."),
-  }),
-  bridge_limit: ({ limit }) => ({
-    problem: t("Only {amount} can be transferred right now.", { amount: format(units(limit), 6) }),
-    advice: t("The limit refills over a day. Send less, or the rest later."),
-  }),
-  queue_ahead: fixed(
-    t("Other redemptions are waiting and come first."),
-    t("Join the queue, or sell USDM in a pool."),
-  ),
-  reserve_short: fixed(t("The reserve does not hold enough XMS."), t("Redeem less, or exit to the assets.")),
-  claim_minimum: fixed(t("The minimum for the queue is 10 USDM."), t("Adjust the amount.")),
-  stress: fixed(
-    t("The price of XMS is moving too fast."),
-    t("Redemption resumes when the price has settled. You can join the queue now."),
-  ),
-  no_price: fixed(
-    t("This asset has no current price."),
-    t("Its price feeds are late. Try again in a few minutes."),
-  ),
-  below_stable_gate: fixed(
-    t("This stablecoin is trading below its peg."),
-    t("It is accepted again from {price}. Pay with another asset.", { price: formatDollars(995_000n, 3) }),
-  ),
-  bootstrap_level_one: fixed(
-    t("Only stablecoins are accepted for now."),
-    t("Other assets open once the treasury holds more."),
-  ),
-  class_limit: ({ limit }) => ({
-    problem: t("The treasury has room for only {amount} more in this asset class.", {
-      amount: formatDollars(units(limit)),
-    }),
-    advice: t("Pay less, or pay with a stablecoin."),
-  }),
-  asset_cap: fixed(
-    t("The treasury's cap for this asset is reached."),
-    t("Pay less, or pay with another asset."),
-  ),
-  min_out: fixed(t("The price has moved."), t("Check the new amount and try again.")),
-  max_in: fixed(t("The price has moved."), t("Check the new amount and try again.")),
-  deadline_passed: fixed(t("The transaction was signed too late."), t("Nothing happened. Try again.")),
-  too_small: fixed(t("The amount is too small to receive anything."), t("Enter a larger amount.")),
-  recovery: fixed(
-    t("The treasury is in recovery, and USDM is exchanged for its assets."),
-    t("Exit to a share of the assets instead."),
-  ),
-  paused: ({ limit }, now) => ({
-    problem: t("This is paused."),
-    advice:
-      limit === "owner"
-        ? t("The MarsDAO can unpause it.")
-        : t("It unpauses by itself on {time}.", { time: time(limit, now) }),
-  }),
-  liquidity_short: fixed(t("The pool does not hold that much."), t("Enter a smaller amount.")),
-  empty_pool: fixed(t("The pool is empty."), t("Swaps open once somebody provides liquidity.")),
-  share_limit: fixed(
-    t("The pool accepts no more of this asset."),
-    t("Enter a smaller amount, or swap the other way."),
-  ),
-  no_power: fixed(
-    t("You had no votes when this was proposed."),
-    t("XMS that you stake now counts for the next proposal."),
-  ),
-  voted: fixed(t("You have already voted on this proposal."), t("A vote cannot be changed.")),
-  power_short: ({ limit }) => ({
-    problem: t("A proposal needs {amount} votes from its proposer.", { amount: format(units(limit), 6, 0) }),
-    advice: t("Stake more XMS, or have votes delegated to you. They count from the next block."),
-  }),
-  window: ({ limit }, now) => {
-    const [from, to] = (limit.match(/\d+/g) ?? []).map((seconds) => time(seconds, now));
-    const advice =
-      to === undefined
-        ? t("It is possible from {time}.", { time: from })
-        : t("It is possible from {from} to {to}.", { from, to });
-    return {
-      problem: t("This is not possible now."),
-      advice: from ? advice : "",
-    };
-  },
-  account_cap: fixed(t("This exceeds the sale's limit per address."), t("Enter a smaller amount.")),
-  raise_short: ({ value, limit }) => ({
-    problem: t("The launch would create {value}, but needs {limit}.", {
-      value: usdm(value),
-      limit: usdm(limit),
-    }),
-    advice: t("If nobody can launch in time, everyone gets their deposit back."),
-  }),
-  launch_terms: ({ message }) => ({
-    problem: t("The launch conditions are not met: {message}.", { message }),
-    advice: t("If nobody can launch in time, everyone gets their deposit back."),
-  }),
-  claimed: fixed(t("This has already been claimed."), t("It can be claimed only once.")),
-  proof: fixed(t("The list does not match this campaign."), t("Use the list that was published for it.")),
-  budget_short: fixed(t("The budget for this is used up, or not funded yet."), t("Try again later.")),
-  wrong_status: fixed(
-    t("This is not possible at the current stage."),
-    t("Somebody else may have been faster. Check its status."),
-  ),
-  too_early: ({ limit }, now) => ({
-    problem: t("It is too early for this."),
-    advice: isDate(limit) ? t("It is possible from {time}.", { time: time(limit, now) }) : "",
-  }),
-  unreleased: ({ limit }, now) => ({
-    problem: t("Nothing can be withdrawn yet."),
-    advice: isDate(limit)
-      ? t("The first part is released on {time}.", { time: time(limit, now) })
-      : t("Nothing is unbonding."),
-  }),
-  date_closed: fixed(t("Trading for this maturity has ended."), t("Choose a later maturity.")),
-  bad_debt: fixed(
-    t("This maturity has bad debt."),
-    t("Its notes are no longer traded. Choose another maturity."),
-  ),
-  collateral_short: fixed(
-    t("There is not enough collateral for this debt."),
-    t("Add collateral, or borrow less."),
-  ),
-  debt_cap: fixed(t("No more can be borrowed against this asset."), t("Use another asset, or borrow less.")),
-  worn: fixed(t("This is being worn."), t("Take it off first.")),
-  behind: fixed(t("Your last change has not reached staking yet."), t("Update your boost first.")),
-  sold_out: fixed(t("This drop is sold out."), t("You may be able to buy one from a holder.")),
-  not_on_list: fixed(
-    t("The allowlist has no entry for you with this limit."),
-    t("Wait for the public sale."),
-  ),
-  drop_limit: fixed(t("You have reached the limit per account."), t("This cannot be changed.")),
-  bad_signature: fixed(
-    t("No till of this shop signed this invoice."),
-    t("Do not pay it. Ask the shop for a new one."),
-  ),
-  refund_limit: ({ limit }) => ({
-    problem: t("Only {amount} can still be refunded.", { amount: usdm(limit) }),
-    advice: t("Enter a smaller amount."),
-  }),
-  wrong_amount: fixed(t("The amount is not exactly the price."), t("Reload the page and try again.")),
-  balance: fixed(t("The balance is too small for that."), t("Enter a smaller amount.")),
+/** Translatable words for the refusals that users meet, in place of the contract's message. */
+const PROBLEMS: Partial<Record<RefusalCode, (figures: Explained) => string>> = {
+  mint_limit: ({ limit }) => t("Only {amount} more can be minted today.", { amount: limit }),
+  supply_cap: ({ limit }) => t("XMS can support {amount} in total.", { amount: limit }),
+  epoch_budget: ({ limit }) => t("Only {amount} can be redeemed right now.", { amount: limit }),
+  day_budget: ({ limit }) => t("Only {amount} can be redeemed today.", { amount: limit }),
+  exit_budget: ({ limit }) => t("Only {amount} can exit right now.", { amount: limit }),
+  bridge_limit: ({ limit }) => t("Only {amount} can be transferred right now.", { amount: limit }),
+  queue_ahead: () => t("Other redemptions are waiting and come first."),
+  reserve_short: () => t("The reserve does not hold enough XMS."),
+  claim_minimum: () => t("The minimum for the queue is 10 USDM."),
+  stress: () => t("The price of XMS is moving too fast."),
+  no_price: () => t("This asset has no current price."),
+  below_stable_gate: () => t("This stablecoin is trading below its peg."),
+  bootstrap_level_one: () => t("Only stablecoins are accepted for now."),
+  class_limit: ({ limit }) =>
+    t("The treasury has room for only {amount} more in this asset class.", { amount: limit }),
+  asset_cap: () => t("The treasury's cap for this asset is reached."),
+  min_out: () => t("The price has moved."),
+  max_in: () => t("The price has moved."),
+  deadline_passed: () => t("The transaction was signed too late."),
+  too_small: () => t("The amount is too small to receive anything."),
+  recovery: () => t("The treasury is in recovery, and USDM is exchanged for its assets."),
+  paused: () => t("This is paused."),
+  liquidity_short: () => t("The pool does not hold that much."),
+  empty_pool: () => t("The pool is empty."),
+  share_limit: () => t("The pool accepts no more of this asset."),
+  no_power: () => t("You had no votes when this was proposed."),
+  voted: () => t("You have already voted on this proposal."),
+  power_short: ({ limit }) => t("A proposer needs the votes of {amount}.", { amount: limit }),
+  window: () => t("This is not possible now."),
+  account_cap: () => t("This exceeds the sale's limit per address."),
+  raise_short: ({ value, limit }) =>
+    t("The launch would create {value}, but needs {limit}.", { value, limit }),
+  claimed: () => t("This has already been claimed."),
+  proof: () => t("The list does not match this campaign."),
+  budget_short: () => t("The budget for this is used up, or not funded yet."),
+  wrong_status: () => t("This is not possible at the current stage."),
+  too_early: () => t("It is too early for this."),
+  unreleased: () => t("Nothing can be withdrawn yet."),
+  date_closed: () => t("Trading for this maturity has ended."),
+  bad_debt: () => t("This maturity has bad debt."),
+  collateral_short: () => t("There is not enough collateral for this debt."),
+  debt_cap: () => t("No more can be borrowed against this asset."),
+  worn: () => t("This is being worn."),
+  behind: () => t("Your last change has not reached staking yet."),
+  sold_out: () => t("This drop is sold out."),
+  not_on_list: () => t("The allowlist has no entry for you with this limit."),
+  drop_limit: () => t("You have reached the limit per account."),
+  bad_signature: () => t("No till of this shop signed this invoice."),
+  refund_limit: ({ limit }) => t("Refunds cannot exceed the {amount} that was paid.", { amount: limit }),
+  wrong_amount: () => t("The amount is not exactly the price."),
+  balance: () => t("The balance is too small for that."),
 };
 
-/** Codes without words of their own show the contracts' explanation, with value and limit. */
+/** When to try again, for the codes whose limit says so. */
+function whenPossible({ code, limit }: Refusal, now: number): string | undefined {
+  // The contracts use the largest number for a time that never comes.
+  const [time, to] = (limit.match(/\b\d{1,12}\b/g) ?? []).map((seconds) => formatTime(Number(seconds), now));
+  switch (code) {
+    case "paused":
+      if (limit === "owner") return t("The MarsDAO can unpause it.");
+      return time && t("It unpauses by itself on {time}.", { time });
+    case "unreleased":
+      return time ? t("The first part is released on {time}.", { time }) : t("Nothing is unbonding.");
+    case "too_early":
+    case "window":
+      if (to) return t("It is possible from {from} to {to}.", { from: time, to });
+      return time ? t("It is possible from {time}.", { time }) : "";
+    default:
+      return undefined;
+  }
+}
+
 export function explain(refusal: Refusal, now: number): Explanation {
-  const known = WORDS[refusal.code];
-  if (known !== undefined) return known(refusal, now);
-  const numbers =
-    refusal.limit === ""
-      ? ""
-      : ` ${t("Value {value}, limit {limit}.", { value: refusal.value, limit: refusal.limit })}`;
+  const explained = explainRefusal(refusal, {
+    formats: {
+      amount: (value, { decimals, symbol }) =>
+        symbol === "USD" ? formatDollars(value) : `${format(value, decimals)} ${symbol}`.trim(),
+      bps: percent,
+      duration: formatExactDuration,
+      time: (seconds) => formatTime(seconds, now),
+    },
+  });
+  const { message, value, limit, hint } = explained;
+  const figures = limit && ` ${t("Value {value}, limit {limit}.", { value, limit })}`;
   return {
-    problem: explainCode(refusal.code) ?? refusal.message,
-    advice: t("The contract says: {message}.", { message: refusal.message }) + numbers,
+    problem: PROBLEMS[refusal.code]?.(explained) ?? t("The contract says: {message}.", { message }) + figures,
+    advice: whenPossible(refusal, now) ?? translate(hint),
   };
 }

@@ -1,5 +1,6 @@
 // Names of shops. Anybody can choose any, so one may be made to look like another.
 
+import classes from "../../../packages/mars-types/meanings/characters.json";
 import { t } from "../i18n";
 
 const MAX_LENGTH = 40;
@@ -26,25 +27,24 @@ export function nameProblem(name: string): string | undefined {
     : t("A name cannot contain invisible characters. Use letters, digits, spaces and {allowed}", { allowed });
 }
 
-/** Scripts that share the shapes of many letters. */
-const SIMILAR_SCRIPTS = [/\p{sc=Latin}/u, /\p{sc=Cyrillic}/u, /\p{sc=Greek}/u];
-/** Letters of other scripts that have the shape of a Latin one. */
-const FOREIGN_TWIN =
-  /[АВЕЅІЈКМНОРСТУХҮԚԜӀЬаеѕіјорсухһԁԛԝӏѵгпьΑΒΕΖΗΙΚΜΝΟΡΤΥΧαγικνορυχϲϳօոսհցզՍՕՏ\p{sc=Cherokee}\p{sc=Lisu}\p{sc=Coptic}\p{sc=Canadian_Aboriginal}]/u;
-/** Phonetic letters, small capitals, dashes, apostrophes and symbols that pass for ASCII. */
-const TWIN =
-  /[ıȷ×\u01c0-\u01c3\u0250-\u02ff\u1d00-\u1d7f\u2010-\u201b\u2200-\u23ff\ua720-\ua7ff\uab30-\uab6f]/u;
+/** The scripts that Unicode recommends for identifiers. Those joined by `+` are written together. */
+const SCRIPTS =
+  `Arab Armn Beng Cyrl Deva Ethi Geor Grek Gujr Guru Hebr Khmr Knda Laoo Latn Mlym Mymr Orya Sinh
+  Taml Telu Thaa Thai Tibt Hani+Bopo Hani+Hang Hani+Hira+Kana`
+    .split(/\s+/)
+    .map((scripts) => ["Zyyy", "Zinh", ...scripts.split("+")].map((script) => `\\p{scx=${script}}`).join(""));
 
-/** Why a name may not be what it looks like. */
+const consistsOf = (characters: string, text: string) => new RegExp(`^[${characters}]*$`, "u").test(text);
+/** Turns ranges of code points, like `c0-d6 f8`, into the content of a character class. */
+const classOf = (ranges: string) => `\\p{ASCII}${ranges.replace(/(\w+) ?/g, "\\u{$1}")}`;
+
+/** Why a name may not be what it looks like, by the rules of marsd, which generates the classes. */
 export function nameWarning(name: string): string | undefined {
-  const letters = name.match(/[\p{L}\p{Nd}](?<![0-9])/gu) ?? [];
-  const scripts = new Set(
-    letters.map((letter) => SIMILAR_SCRIPTS.findIndex((script) => script.test(letter))),
-  );
-  if (scripts.size > 1) return t("This name mixes alphabets, and may imitate another.");
-  const imitates =
-    name !== name.normalize("NFKC") ||
-    TWIN.test(name) ||
-    (letters.length > 0 && letters.every((letter) => FOREIGN_TWIN.test(letter)));
-  return imitates ? t("This name has characters that look like others, and may imitate another.") : undefined;
+  if (consistsOf("\\p{ASCII}", name)) return undefined;
+  const isUsual = name === name.normalize("NFC") && consistsOf(classOf(classes.usual), name);
+  if (isUsual && !SCRIPTS.some((script) => consistsOf(script, name)))
+    return t("This name mixes alphabets, and may imitate another.");
+  return !isUsual || consistsOf(classOf(classes.like_ascii), name)
+    ? t("This name has characters that look like others, and may imitate another.")
+    : undefined;
 }

@@ -6,6 +6,7 @@ import type { AssetId } from "mars-sdk";
 import { humanize } from "../chain/words";
 import { t } from "../i18n";
 import { Irregular, isObject, type Json, Undecodable } from "./json";
+import { whenOmitted } from "./omitted";
 import type { Shape } from "./shapes";
 import { quote } from "./text";
 import { formatAsset, formatCoin, formatValue, type Path, type Place } from "./values";
@@ -47,10 +48,10 @@ export function fieldsOf(value: unknown, shape: Shape, place: Place, patch = fal
   if (value === undefined) {
     if (shape.default !== undefined) return fieldsOf(shape.default, shape, place);
     return shape.optional
-      ? one(kind === "list" && !shape.nullable ? EMPTY_LIST : t("none"))
+      ? one(kind === "list" && !shape.nullable ? EMPTY_LIST : whenOmitted(place))
       : mismatch(place, "is missing");
   }
-  if (value === null && shape.nullable && !patch) return one(t("none"));
+  if (value === null && shape.nullable && !patch) return one(whenOmitted(place));
   // A message within a message is read on its own.
   if (type === "CosmosMsg" && path.length > 0) return one("");
   if (item && Array.isArray(value)) {

@@ -103,6 +103,8 @@ export function readMessage(known: Known, message: unknown): Reading {
 /** Bech32 is valid in upper case too, but not in mixed case. */
 const normal = (address: string) => (address === address.toUpperCase() ? address.toLowerCase() : address);
 
+const isDelegator = (name = "") => /^(bond$|delegator$|delegator-)/.test(name);
+
 function readCall(known: Known, address: string, entry: Entry, encoded: string): Reading {
   const pool = known.pools.get(normal(address));
   const contract = pool === undefined ? known.network.contractAt(normal(address)) : "lp";
@@ -113,11 +115,12 @@ function readCall(known: Known, address: string, entry: Entry, encoded: string):
     pool === undefined
       ? t("the {contract} contract", { contract })
       : t("the LP token of pool {pool}", { pool });
-  const shape = SHAPES[contract]?.[entry];
+  const kind = isDelegator(contract) ? "delegator" : contract;
+  const shape = SHAPES[kind]?.[entry];
   if (shape === undefined)
     return { ...undecoded(raw, t("The app does not recognize this message for this contract.")), target };
   return {
-    ...orRaw(raw, () => readBody(known, { contract, address, shape }, parseBytes(atob(encoded)))),
+    ...orRaw(raw, () => readBody(known, { contract: kind, address, shape }, parseBytes(atob(encoded)))),
     target,
   };
 }
@@ -176,8 +179,9 @@ function rowOf(known: Known, field: Field, depth: number, address = "", contract
   if (ignored) return { label, text, ignored };
   const parameter = parameterAt(contract, path);
   if (parameter) return { label: parameter.label, name: shown.join("."), doc: parameter.effect, text, param };
-  // Providing liquidity for the incentives contract stakes it.
-  const stakes = path[0] === "provide" && known.network.contractAt(String(value)) === "incentives";
+  // The DAO funds a delegator by transfer, and providing liquidity for the incentives contract stakes it.
+  const payee = known.network.contractAt(normal(String(value)));
+  const stakes = isDelegator(payee) || (path[0] === "provide" && payee === "incentives");
   const warning =
     RECIPIENTS.includes(String(path.at(-1))) && !stakes
       ? lossWarning(known.network, String(value))

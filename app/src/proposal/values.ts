@@ -45,6 +45,8 @@ export const formatAsset = (network: Network, id: AssetId) =>
     : t("the token {text}", { text: quote(id.cw20) }));
 
 export function formatCoin(network: Network, amount: bigint, id: AssetId): string {
+  const token = "native" in id && network.assets.find(({ coin }) => coin === id.native);
+  if (token) return t("{amount} in coins", { amount: formatCoin(network, amount, token.id) });
   const asset = network.knownAsset(id);
   return asset
     ? `${formatExact(amount, asset.decimals)} ${asset.symbol}`
@@ -102,7 +104,9 @@ function formatNumber(value: bigint, { type = "" }: Shape, place: Place): string
     case "token":
       return `${formatExact(value, 6)} ${(unit === "token" ? place.contract : unit).toUpperCase()}`;
   }
-  const asset = unit.startsWith("of:") ? assetIn(place.beside[unit.slice(3)]) : undefined;
+  // The amounts next to a swap's route are of its last asset.
+  const hop: unknown = Array.isArray(place.beside.route) && place.beside.route.at(-1);
+  const asset = assetIn(unit.startsWith("of:") ? place.beside[unit.slice(3)] : isObject(hop) && hop.ask);
   return asset
     ? formatCoin(place.network, value, asset)
     : t("{count} base units", { count: formatCount(value) });

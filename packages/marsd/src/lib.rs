@@ -48,9 +48,7 @@ pub async fn run(app_files: local::app::AppFiles) -> ExitCode {
         Err(failure) => failure,
     };
     let context = context.into_inner().or_else(|| Context::new(globals).ok());
-    failure.print(style, |text| {
-        context.as_ref().map_or_else(|| text.into(), |context| context.with_symbols(text))
-    });
+    failure.print(style, context.as_ref());
     ExitCode::from(failure.exit_code())
 }
 
@@ -80,7 +78,7 @@ fn print_clap_error(error: &clap::Error) -> ExitCode {
     if !help_requested && OutputFormat::of_raw_arguments(std::env::args()) == OutputFormat::Json {
         let text = error.to_string();
         let text = text.trim_start_matches("error: ").trim_end().to_string();
-        Failure::from(mars_client::Error::Usage(text)).print(Style::Json, str::to_string);
+        Failure::from(mars_client::Error::Usage(text)).print(Style::Json, None);
     } else {
         // If this fails, the exit code still reports the error.
         let _ = error.print();

@@ -25,7 +25,7 @@ pub struct Generate {
 enum Part {
     /// schema/, from the messages of the contracts
     Schema,
-    /// docs/reference/parameters.md, from the parameter labels
+    /// docs/reference/parameters.md and meanings.md, from packages/mars-types/meanings
     Parameters,
     /// docs/reference/messages.md, from the behavior of the contracts
     Messages,
@@ -61,7 +61,8 @@ impl Generate {
             Part::Schema => self.schema(workspace),
             Part::Parameters => {
                 let check = self.check.then_some("--check");
-                workspace.command("node").arg("app/tools/parameters.mjs").args(check).run()
+                workspace.command("node").arg("app/tools/parameters.mjs").args(check).run()?;
+                workspace.command("node").arg("app/tools/meanings.mjs").args(check).run()
             }
             Part::Messages => self.snapshots(workspace, "package(mars-testing) & test(messages::)"),
             Part::Commands => self.snapshots(workspace, "package(marsd) & test(help::)"),

@@ -23,7 +23,7 @@ type Schema = {
   [key in "properties" | "definitions"]?: Record<string, Schema>;
 };
 
-const folder = new URL("../../../../schema", import.meta.url);
+const folder = new URL("../../../../schema/", import.meta.url);
 const load = (file: string) => JSON.parse(readFileSync(new URL(file, folder), "utf8"));
 
 const TEXTS = [

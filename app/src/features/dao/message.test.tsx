@@ -20,10 +20,10 @@ test("amounts have their units, and attached coins are shown", () => {
   expect(shown(execute("lp", { burn: { amount: "1" } }))).toMatch(/LP token of pool 2 .* 0\.000001 LP/);
 });
 
-test("a misspelled field is flagged, and the real one is none", () => {
+test("a misspelled field is flagged, and the real one removes the guardian", () => {
   const message = execute("treasury", { set_guardian: { new_guardian: { address: "a" } } });
   expect(shown(message)).toContain(
-    'none "new_guardian" {"address":"a"} Ignored: there is no such field. The nearest name is guardian.',
+    'removed "new_guardian" {"address":"a"} Ignored: there is no such field. The nearest name is guardian.',
   );
   expect(isFaulty(read(message))).toBe(true);
 });
@@ -101,7 +101,7 @@ test.each([
   `"x":${"[".repeat(120)}${"]".repeat(120)}`,
 ])("ignored fields do not stop decoding: %j", (extra) => {
   const text = shown(execute("treasury", `{"set_guardian":{"new_guardian":"mars1a",${extra}}}`));
-  expect(text).toMatch(/Set guardian .* none "new_guardian" "mars1a" Ignored.* Ignored/);
+  expect(text).toMatch(/Set guardian .* removed "new_guardian" "mars1a" Ignored.* Ignored/);
 });
 
 test("a quote in a skipped value hides no field", () => {

@@ -1,6 +1,7 @@
 //! The subcommands of `marsd query`.
 
 use clap::{Args, Subcommand};
+use mars_types::Contract;
 
 use crate::account;
 use crate::context::Context;
@@ -105,9 +106,29 @@ pub enum Noun {
     Delegator(delegator::query::Delegator),
 }
 
+impl Noun {
+    /// The contract that is called, if the table of errors has entries of its own for it.
+    fn contract(&self) -> Option<Contract> {
+        Some(match self {
+            Self::Collector(_) => Contract::Collector,
+            Self::Delegator(_) => Contract::Delegator,
+            Self::Gov(_) => Contract::Governance,
+            Self::Membership(_) => Contract::Membership,
+            Self::Notes(_) => Contract::FixedIncome,
+            Self::Payments(_) => Contract::Payments,
+            Self::Swap(_) => Contract::Swap,
+            Self::Treasury(_) => Contract::Treasury,
+            _ => return None,
+        })
+    }
+}
+
 impl Query {
     pub async fn run(self, context: &Context) -> Outcome {
         let chain = context.chain()?.at(self.height);
+        if let Some(contract) = self.noun.contract() {
+            context.subject.calls(contract);
+        }
         match self.noun {
             Noun::Account { account } => account::query::run(context, &chain, &account).await,
             Noun::Contracts => contracts(context),

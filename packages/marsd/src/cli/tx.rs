@@ -1,6 +1,7 @@
 //! The subcommands of `marsd tx`.
 
 use clap::Subcommand;
+use mars_types::Contract;
 
 use crate::context::Context;
 use crate::contracts::{
@@ -89,7 +90,25 @@ pub enum Tx {
 }
 
 impl Tx {
+    /// The contract that is called, if the table of errors has entries of its own for it.
+    fn contract(&self) -> Option<Contract> {
+        Some(match self {
+            Self::Collector(_) => Contract::Collector,
+            Self::Delegator(_) => Contract::Delegator,
+            Self::Gov(_) => Contract::Governance,
+            Self::Membership(_) => Contract::Membership,
+            Self::Notes(_) => Contract::FixedIncome,
+            Self::Payments(_) => Contract::Payments,
+            Self::Swap(_) => Contract::Swap,
+            Self::Treasury(_) => Contract::Treasury,
+            _ => return None,
+        })
+    }
+
     pub async fn run(self, context: &Context) -> Outcome {
+        if let Some(contract) = self.contract() {
+            context.subject.calls(contract);
+        }
         match self {
             Self::Bank(bank) => bank.run(context).await,
             Self::Wasm(wasm) => wasm.run(context).await,

@@ -89,11 +89,13 @@ impl Context {
     }
 
     pub fn amount(&self, text: &str) -> Result<Amount> {
-        self.typed(|assets| Amount::parse(text, assets))
+        self.typed(|assets| Amount::parse(text, assets)).inspect(|amount| self.subject.was_typed(amount))
     }
 
     pub fn amounts(&self, text: &str) -> Result<Vec<Amount>> {
-        self.typed(|assets| Amount::parse_list(text, assets))
+        let amounts = self.typed(|assets| Amount::parse_list(text, assets))?;
+        amounts.iter().for_each(|amount| self.subject.was_typed(amount));
+        Ok(amounts)
     }
 
     /// Converts coins to base units for the node, which does not know the network file: `1.5MARS,7ufoo`
@@ -165,6 +167,19 @@ impl Context {
         let replaced = text.split_inclusive(is_separator).map(|word| {
             let id = word.trim_end_matches(|c: char| !c.is_ascii_alphanumeric());
             self.listed(&id).map_or_else(|| word.into(), |asset| word.replacen(id, &asset.symbol, 1))
+        });
+        replaced.collect()
+    }
+
+    /// Replaces coins like `1500000uusdc` in an error of the chain by `1.5 USDC`.
+    pub fn with_whole_coins(&self, text: &str) -> String {
+        let replaced = text.split_inclusive([' ', ',']).map(|word| {
+            let coin = word.trim_end_matches([' ', ',', ':']);
+            let parsed = coin.parse::<cosmwasm_std::Coin>().ok();
+            match parsed.and_then(|coin| Some((coin.amount, self.listed_coin(&coin.denom)?))) {
+                Some((value, asset)) => word.replacen(coin, &amount_text(value, asset), 1),
+                None => word.into(),
+            }
         });
         replaced.collect()
     }

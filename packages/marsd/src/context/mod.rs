@@ -4,6 +4,7 @@ pub mod assets;
 mod clock;
 mod delegators;
 pub mod names;
+pub mod subject;
 
 use std::io::{self, IsTerminal, Write};
 use std::path::{Path, PathBuf};
@@ -17,6 +18,7 @@ use mars_client::{AccountId, Error, http};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
+use self::subject::Subject;
 use crate::cli::Globals;
 use crate::contracts::standard::outdated;
 use crate::failure::Failure;
@@ -47,6 +49,7 @@ pub struct Context {
     all_assets: OnceLock<Result<Vec<Asset>, String>>,
     chain: OnceLock<Chain>,
     pub globals: Globals,
+    pub subject: Subject,
 }
 
 /// Directory with the keys, the default network file and the embedded chain.
@@ -71,7 +74,15 @@ impl Context {
         let is_explicit = globals.network.is_some();
         let network =
             if is_explicit || network_path.exists() { Some(Network::load(&network_path)?) } else { None };
-        Ok(Self { home, network, network_path, all_assets: OnceLock::new(), chain: OnceLock::new(), globals })
+        Ok(Self {
+            home,
+            network,
+            network_path,
+            all_assets: OnceLock::new(),
+            chain: OnceLock::new(),
+            globals,
+            subject: Subject::default(),
+        })
     }
 
     pub fn network_path(&self) -> &Path {

@@ -26,8 +26,7 @@ pub async fn warn(context: &Context, own: Option<u64>, descriptions: &mut [Descr
 
 fn conflict(ours: &Settings, theirs: &Settings, proposal: u64) -> Option<String> {
     let differing = ours.values.iter().filter_map(|(name, value)| {
-        let named = theirs.values.iter().find(|(of, _)| of == name).map(|(_, value)| value.as_str());
-        let other = named.or(theirs.replaces_all.then_some(super::DEFAULT))?;
+        let (_, other) = theirs.values.iter().find(|(of, _)| of == name)?;
         (other != value).then(|| format!("{name} to {other}"))
     });
     let differing: Vec<String> = differing.collect();

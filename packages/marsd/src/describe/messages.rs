@@ -9,10 +9,11 @@ use serde_json::Value;
 
 use super::parameters::{Parameter, without_indexes};
 use super::text::{quoted, raw};
-use super::values::{coins, leaves, leaves_in, word};
-use super::{Description, Facts, Settings};
+use super::values::{all_params, coins, leaves, leaves_in, word};
+use super::{Description, Facts, Settings, omitted};
 use crate::context::Context;
-use crate::submit::gifts::lost_in;
+use crate::context::names::INCENTIVES;
+use crate::submit::gifts::lost_in_proposal;
 
 pub(super) fn describe_all(context: &Context, facts: &mut Facts, messages: &[CosmosMsg]) -> Vec<Description> {
     let mut writer = Writer { context, facts, notes: Description::default() };
@@ -36,7 +37,7 @@ impl Writer<'_> {
         };
         match message {
             CosmosMsg::Bank(BankMsg::Send { to_address, amount }) => {
-                self.check_payee(&canonical(to_address));
+                self.check_payee(to_address);
                 format!("send {} to {}", coins(context, amount), name(to_address))
             }
             CosmosMsg::Bank(BankMsg::Burn { amount }) => format!("burn {}", coins(context, amount)),
@@ -74,7 +75,20 @@ impl Writer<'_> {
     fn check_payee(&mut self, address: &str) {
         let warning =
             |contract| format!("what goes to {contract} is lost: it credits nobody for a plain transfer");
-        self.notes.warnings.extend(lost_in(self.context, address).map(warning));
+        self.notes.warnings.extend(lost_in_proposal(self.context, address).map(warning));
+    }
+
+    /// Checks the recipients in a call, at any depth.
+    fn check_payees(&mut self, value: &Value) {
+        for entry in value.as_array().into_iter().flatten() {
+            self.check_payees(entry);
+        }
+        for (name, field) in value.as_object().into_iter().flatten() {
+            match (name.as_str(), field.as_str()) {
+                ("recipient" | "payout" | "refund_to", Some(address)) => self.check_payee(address),
+                _ => self.check_payees(field),
+            }
+        }
     }
 
     fn shop(&mut self, merchant: u32) -> String {
@@ -155,10 +169,10 @@ impl Writer<'_> {
             return format!("patch_params of {}: {settings}", word(self.context, target));
         }
         let body = call.as_object().and_then(|call| call.values().next()).unwrap_or(&Value::Null);
-        for payee in
-            ["recipient", "payout", "refund_to"].into_iter().filter_map(|name| body.get(name)?.as_str())
-        {
-            self.check_payee(payee);
+        // Providing liquidity for the incentives contract stakes it.
+        let provided_for = call.pointer("/provide/recipient").and_then(Value::as_str);
+        if provided_for.is_none_or(|address| self.context.name(address) != INCENTIVES) {
+            self.check_payees(body);
         }
         let shop = body
             .pointer("/invoice/merchant")
@@ -187,7 +201,7 @@ impl Writer<'_> {
 
     /// Adds the parameters among a call's fields to the legend, each once.
     fn note_parameters(&mut self, contract: &str, fields: &[(String, String)]) {
-        for (path, _) in fields.iter().filter(|(_, value)| value != super::values::NONE) {
+        for (path, _) in fields.iter().filter(|(_, value)| !omitted::is_meaning(value)) {
             let Some(parameter) = Parameter::find(contract, path) else { continue };
             let field = path.split_once('.').map_or(path.as_str(), |(_, field)| field);
             let explanation = parameter.explain(&without_indexes(field), None);
@@ -227,13 +241,9 @@ impl Writer<'_> {
             return "no parameters".into();
         }
         let contract = self.context.name(address);
-        let mut values = leaves(self.context, &contract, params);
+        let read = if replaces_all { all_params } else { leaves };
+        let values = read(self.context, &contract, params);
         let in_force = self.facts.params.entry(address.into()).or_default();
-        for name in in_force.keys().filter(|_| replaces_all) {
-            if !values.iter().any(|(given, _)| given == name) {
-                values.push((name.clone(), super::DEFAULT.into()));
-            }
-        }
         let (mut changed, mut same) = (Vec::new(), Vec::new());
         for (name, new) in &values {
             let old = in_force.insert(name.clone(), new.clone());
@@ -249,7 +259,7 @@ impl Writer<'_> {
                 None => changed.push(format!("{name} {new}")),
             }
         }
-        self.notes.settings.push(Settings { contract: address.into(), values, replaces_all });
+        self.notes.settings.push(Settings { contract: address.into(), values });
         if !same.is_empty() {
             changed.push(format!("unchanged: {}", same.join(", ")));
         }

@@ -6,6 +6,7 @@
 pub mod conflicts;
 mod decisions;
 mod messages;
+mod omitted;
 pub mod parameters;
 #[cfg(test)]
 mod tests;
@@ -68,16 +69,12 @@ pub fn legend(descriptions: &[Description]) -> String {
     lines.concat()
 }
 
-/// The value of an optional parameter that `update_params` leaves out.
-const DEFAULT: &str = "its default";
-
 /// Parameters that a message sets.
 #[derive(Debug)]
 struct Settings {
     /// The contract's address.
     contract: String,
     values: Vec<(String, String)>,
-    replaces_all: bool,
 }
 
 /// What is known about the chain when a message executes. Each message updates it for the next.
@@ -130,7 +127,7 @@ impl Facts {
                     params => params.ok(),
                 };
                 let name = context.name(&contract);
-                let today = params.iter().flat_map(|params| values::leaves(context, &name, params));
+                let today = params.iter().flat_map(|params| values::all_params(context, &name, params));
                 self.params.insert(contract, today.collect());
             }
             for merchant in draft.merchants {

@@ -4,23 +4,17 @@ use cosmwasm_std::{Coin, Uint128};
 use mars_client::network::Asset;
 use mars_types::AssetUnchecked;
 use serde::Deserialize;
-use serde_json::Value;
+use serde_json::{Value, json};
 
+use super::omitted;
 use super::text::quoted;
 use super::units::unit;
 use crate::context::Context;
 use crate::context::assets::amount_text;
 use crate::output::figures::{decimal, exact_span, lp_text, percent, usd, utc};
 
-/// How a field without a value is shown.
+/// How a configuration or a message of the chain shows a field without a value.
 pub const NONE: &str = "none";
-
-/// Fields for which [`NONE`] would mislead. A given text with a space is quoted, so it cannot look like these.
-const DEFAULTS: [(&str, &str); 3] = [
-    ("to_coins.amount", "all tokens"),
-    ("to_coins.recipient", "the sender"),
-    ("give_back.asset", "the staked one"),
-];
 
 /// The last second of the year 9999.
 const LAST_DATE: u64 = 253_402_300_799;
@@ -40,13 +34,20 @@ pub fn leaves_in(
     Field { context, contract, base, path: String::new(), parent: &Value::Null }.leaves(value)
 }
 
+/// Like [`leaves`], for all parameters of a contract, including those that `params` omits.
+pub fn all_params(context: &Context, contract: &str, params: &Value) -> Vec<(String, String)> {
+    let fields = leaves(context, contract, &json!({"update_params": {"params": params}})).into_iter();
+    fields.map(|(path, text)| (path.trim_start_matches("update_params.params.").into(), text)).collect()
+}
+
 /// The name of a contract of the network, a plain word such as an address, or any other text in quotes.
 pub fn word(context: &Context, text: &str) -> String {
     let name = context.name(text);
     let is_plain =
         !text.is_empty() && text.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '_' | '.' | '-'));
-    let is_ours =
-        text == NONE || context.network().is_ok_and(|network| network.mars.contracts.contains_key(text));
+    let is_ours = text == NONE
+        || omitted::is_meaning(text)
+        || context.network().is_ok_and(|network| network.mars.contracts.contains_key(text));
     if name != text || (is_plain && !is_ours) { name } else { quoted(text) }
 }
 
@@ -88,7 +89,10 @@ impl Field<'_> {
     fn leaves(&self, value: &Value) -> Vec<(String, String)> {
         let children: Vec<(String, &Value)> = match value {
             Value::Object(fields) if AssetUnchecked::deserialize(value).is_err() => {
-                fields.iter().map(|(name, child)| (name.clone(), child)).collect()
+                let absent =
+                    omitted::fields_in(self.contract, &self.path).filter(|name| !fields.contains_key(*name));
+                let given = fields.iter().map(|(name, child)| (name.clone(), child));
+                given.chain(absent.map(|name| (name.into(), &Value::Null))).collect()
             }
             Value::Array(list) if list.iter().any(|entry| entry.is_object() || entry.is_array()) => {
                 list.iter().enumerate().map(|(index, child)| (index.to_string(), child)).collect()
@@ -111,9 +115,7 @@ impl Field<'_> {
             return symbol.unwrap_or_else(|| quoted(&asset.to_string()));
         }
         match value {
-            Value::Null => {
-                DEFAULTS.iter().find(|(path, _)| *path == self.path).map_or(NONE, |(_, text)| text).into()
-            }
+            Value::Null => omitted::meaning(self.contract, &self.path).unwrap_or(NONE).into(),
             Value::Array(list) => {
                 format!("[{}]", list.iter().map(|entry| self.text(entry)).collect::<Vec<_>>().join(", "))
             }

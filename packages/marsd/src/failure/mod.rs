@@ -2,6 +2,7 @@
 
 pub mod chain_codes;
 pub mod explain;
+mod meaning;
 pub mod refusal;
 
 use std::path::PathBuf;
@@ -9,10 +10,12 @@ use std::path::PathBuf;
 use mars_client::keyring::KeyringError;
 use mars_client::proposal::{DryRun, Simulated};
 use mars_client::{Error, Kind, Refused};
-use mars_types::{Refusal, RefusalCode};
+use mars_types::{Contract, Refusal};
 use serde_json::{Value, json};
 
-use self::refusal::{hint_text, refusal_hint, refusal_message, refusal_text};
+use self::refusal::{refusal_message, refusal_text_about};
+use crate::context::Context;
+use crate::context::subject::Subject;
 use crate::cosmos::wasm::rules::WasmCheckError;
 use crate::output::{Output, Style, say, say_json};
 
@@ -25,7 +28,7 @@ pub enum Failure {
     /// The contract would refuse the call. Nothing was signed.
     WouldRefuse {
         refusal: Box<Refusal>,
-        /// Advice that is more specific than the explanation of the code.
+        /// Advice that is more specific than the hint of the code.
         advice: Option<String>,
     },
     /// The messages of a proposal would fail, or may fail. Nothing was signed.
@@ -127,6 +130,16 @@ impl Failure {
 
     /// The message for people, in which refusals have units.
     pub fn text(&self) -> String {
+        self.text_about(&Subject::default())
+    }
+
+    /// Like [`Failure::text`], with assets and amounts as the user writes them.
+    fn text_in(&self, context: &Context) -> String {
+        let text = context.with_symbols(&self.text_about(&context.subject));
+        if self.refused().is_some() { context.with_whole_coins(&text) } else { text }
+    }
+
+    fn text_about(&self, subject: &Subject) -> String {
         let refusal = match self {
             Self::WouldRefuse { refusal, .. } => Some(refusal.as_ref().clone()),
             Self::Client(error) => error.refused().and_then(Refused::refusal),
@@ -135,7 +148,7 @@ impl Failure {
         let Some(refusal) = refusal else {
             return self.message();
         };
-        let text = format!("{} [{}]", refusal_text(&refusal), refusal.code);
+        let text = format!("{} [{}]", refusal_text_about(&refusal, subject), refusal.code);
         match self {
             Self::Client(error) => match error.as_ref() {
                 Error::Failed { txhash, height, .. } => {
@@ -180,8 +193,8 @@ impl Failure {
         }
     }
 
-    /// Advice for the user. `describe` gives that for a refusal of the protocol.
-    fn hint(&self, describe: fn(RefusalCode) -> &'static str) -> Option<String> {
+    /// Advice for the user. `contract` is the one that the command calls.
+    fn hint(&self, contract: Option<Contract>) -> Option<String> {
         if let Self::WouldRefuse { advice: Some(advice), .. } = self {
             return Some(advice.clone());
         }
@@ -190,7 +203,7 @@ impl Failure {
         }
         if let Some(refused) = self.refused() {
             return match refused.refusal() {
-                Some(refusal) => Some(refusal_hint(&refusal, describe).into()),
+                Some(refusal) => meaning::hint(refusal.code, contract).map(Into::into),
                 // Simulations return this code for every error, so only the text is useful.
                 None if refused.codespace == "sdk" && refused.code == 6 => None,
                 None => chain_codes::chain_code(&refused.codespace, refused.code).map(Into::into),
@@ -198,7 +211,9 @@ impl Failure {
         }
         let error = match self {
             Self::Client(error) => error,
-            Self::WouldRefuse { refusal, .. } => return Some(refusal_hint(refusal, describe).into()),
+            Self::WouldRefuse { refusal, .. } => {
+                return meaning::hint(refusal.code, contract).map(Into::into);
+            }
             Self::Wasm { error, .. } => return Some(error.fix().into()),
             Self::Guarded { hint, .. } => return Some(hint.clone()),
             _ => return None,
@@ -242,9 +257,9 @@ impl Failure {
         }
     }
 
-    /// Prints the error to standard error, but problems found by a check to standard output. `symbols`
-    /// replaces asset ids by their symbols.
-    pub fn print(&self, style: Style, symbols: impl Fn(&str) -> String) {
+    /// Prints the error to standard error, but problems found by a check to standard output.
+    pub fn print(&self, style: Style, context: Option<&Context>) {
+        let hint = self.hint(context.and_then(|context| context.subject.contract()));
         if let Self::Problems { shown, .. } = self {
             // The exit code reports it even if nobody reads the output.
             let _ = shown.print(style);
@@ -257,15 +272,13 @@ impl Failure {
                     _ => None,
                 };
                 let error = json!({"error": {"kind": self.kind(), "code": code, "codespace": codespace,
-                    "message": self.message(), "hint": self.hint(RefusalCode::explain), "txhash": txhash}});
+                    "message": self.message(), "hint": hint, "txhash": txhash}});
                 say_json(&error);
             }
             Style::Text | Style::Brief => {
-                let text = self.text();
-                say(format_args!("error: {}", symbols(&text)));
-                let hint =
-                    self.hint(RefusalCode::summary).map(|hint| hint_text(&hint, &text)).unwrap_or_default();
-                if !hint.is_empty() {
+                let text = context.map_or_else(|| self.text(), |context| self.text_in(context));
+                say(format_args!("error: {text}"));
+                if let Some(hint) = hint {
                     say(format_args!("hint: {hint}"));
                 }
             }

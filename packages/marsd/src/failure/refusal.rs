@@ -3,95 +3,49 @@
 
 use std::ops::RangeInclusive;
 
+use cosmwasm_std::Uint128;
 use mars_client::moment::MAX_TIMESTAMP;
+use mars_client::network::Asset;
 use mars_types::{Refusal, RefusalCode as Code};
 
-use crate::output::figures::{decimal, grouped, utc};
+use super::meaning::{self, Unit};
+use crate::context::subject::Subject;
+use crate::output::figures::{decimal, exact_span, grouped, percent, utc};
 
-/// Unit marks in messages of contracts, and the unit to display: one million base units.
-const UNITS: [(&str, &str); 3] = [(" (uusdm)", "USDM"), (" (uxms)", "XMS"), (" (µUSD)", "USD")];
+/// How messages name a base unit, which would contradict the converted numbers.
+const BASE_UNITS: [&str; 4] = [" (uusdm)", " (uxms)", " (µUSD)", " (bp)"];
 
 /// The numbers that are displayed as dates. Heights and durations in the same refusals are smaller.
 const TIMESTAMPS: RangeInclusive<u64> = 1_000_000_000..=MAX_TIMESTAMP;
 
-/// The fields of messages that are times.
-const TIME_FIELDS: [&str; 8] =
-    ["end", "end of the schedule", "to", "expires", "guardian sunset", "schedule.start", "start", "until"];
+/// The years 2020 to 2096. An input with such a bound is a time.
+const TIME_BOUNDS: RangeInclusive<u64> = 1_600_000_000..=4_000_000_000;
 
-/// Refusals that contracts word in general terms: their message, ours, and our hint. `{value}` and `{limit}` are
-/// filled in.
-const REWORDED: [(&str, &str, &str); 10] = [
-    (
-        "a payment for this invoice already exists",
-        "invoice {value} is already paid",
-        "An invoice can be paid only once.",
-    ),
-    ("the invoice has expired", "the invoice expired at {limit}", "Ask the shop for a new one."),
-    (
-        "the proposer already has an undecided proposal",
-        "the proposer already has an undecided proposal, number {value}",
-        "Wait until it is decided, or cancel it.",
-    ),
-    (
-        "there is no such maturity",
-        "there is no pool for {value}",
-        "marsd query notes maturities lists the maturities; the first liquidity provider opens a pool.",
-    ),
-    (
-        "this maturity has no liquidity",
-        "the pool for {value} has no liquidity",
-        "Add liquidity with marsd tx notes provide.",
-    ),
-    (
-        "a reward claim for this token already exists",
-        "the reward of token {value} is already claimed",
-        "Each token gets a reward once.",
-    ),
-    (
-        "an equipped token of this class already exists",
-        "the account already wears a token of class {value}",
-        "Take that one off first.",
-    ),
-    (
-        "a pool with these assets already exists",
-        "pool {value} already has these assets",
-        "Add liquidity to that pool instead.",
-    ),
-    (
-        "a vesting plan with this name already exists",
-        "a plan named {value} already exists",
-        "Fund that plan, or choose another name.",
-    ),
-    (
-        "a campaign with this label already exists",
-        "a campaign named {value} already exists",
-        "Choose another label.",
-    ),
-];
-
-/// The unit of the numbers in a refusal.
-#[derive(Clone, Copy)]
-enum Unit {
-    /// Millionths of the asset with this symbol.
-    Micro(&'static str),
-    /// Base units of an asset that the refusal does not name.
-    Base,
+/// How the numbers of one refusal are shown.
+enum Format {
+    Amount { decimals: u32, symbol: String },
+    BaseUnits,
+    Percent,
+    Duration,
     Time,
-    /// A maturity.
     Day,
-    /// A name or a number that identifies something.
-    Id,
-    Other,
+    Number,
+    Verbatim,
+}
+
+/// The message with value and limit in readable units, for a refusal that no input of the user caused.
+pub fn refusal_text(refusal: &Refusal) -> String {
+    refusal_text_about(refusal, &Subject::default())
 }
 
 /// The message with value and limit in readable units.
-pub fn refusal_text(refusal: &Refusal) -> String {
-    let message = UNITS.iter().fold(refusal.message.clone(), |text, (mark, _)| text.replace(mark, ""));
-    let (value_unit, limit_unit) = units(refusal);
-    let (value, limit) = (figure(&refusal.value, value_unit), figure(&refusal.limit, limit_unit));
-    if let Some((text, _)) = reworded(refusal) {
-        return text.replace("{limit}", &limit).replace("{value}", &value);
+pub fn refusal_text_about(refusal: &Refusal, subject: &Subject) -> String {
+    let format = Format::of(refusal, subject);
+    let mut message = refusal.message.clone();
+    if matches!(format, Format::Amount { .. } | Format::Percent) {
+        message = BASE_UNITS.iter().fold(message, |text, unit| text.replace(unit, ""));
     }
+    let (value, limit) = (format.figure(&refusal.value), format.figure(&refusal.limit));
     let limit = match refusal.code {
         Code::PauseResting | Code::TooEarly | Code::Unreleased | Code::Window => {
             let Some(last) = refusal.limit.rsplit(' ').find_map(timestamp) else { return message };
@@ -122,101 +76,63 @@ fn mentions(message: &str, value: &str) -> bool {
 
 /// The message for programs, with value and limit in brackets if it has them.
 pub fn refusal_message(refusal: &Refusal) -> String {
-    match reworded(refusal) {
-        // `Refusal::find` reads this again, so it keeps the form.
-        Some(_) => Refusal { message: refusal_text(refusal), ..refusal.clone() }.to_string(),
-        None if refusal.value.is_empty() && refusal.limit.is_empty() => {
-            format!("{}: {}", refusal.code, refusal.message)
+    match refusal.value.is_empty() && refusal.limit.is_empty() {
+        true => format!("{}: {}", refusal.code, refusal.message),
+        false => refusal.to_string(),
+    }
+}
+
+impl Format {
+    fn of(Refusal { code, value, limit, .. }: &Refusal, subject: &Subject) -> Self {
+        let micro = |symbol: &str| Self::Amount { decimals: 6, symbol: symbol.into() };
+        let amount = |asset: Asset| Self::Amount { decimals: asset.decimals(), symbol: asset.symbol };
+        let typed = || subject.asset_of(value);
+        match meaning::unit(*code, subject.contract()) {
+            Unit::Usd => micro("USD"),
+            Unit::Usdm => micro("USDM"),
+            Unit::Xms => micro("XMS"),
+            Unit::Token => typed().map_or_else(|| micro("tokens"), amount),
+            Unit::Paid => subject.paid().or_else(typed).map_or(Self::BaseUnits, amount),
+            Unit::Received => {
+                subject.received().or_else(|| subject.asset_of(limit)).map_or(Self::BaseUnits, amount)
+            }
+            Unit::Input => {
+                let is_time = *code == Code::InvalidInput
+                    && limit.split(' ').filter_map(timestamp).any(|time| TIME_BOUNDS.contains(&time));
+                typed().map_or(if is_time { Self::Time } else { Self::Number }, amount)
+            }
+            Unit::Bps => Self::Percent,
+            Unit::Duration => Self::Duration,
+            Unit::Time => Self::Time,
+            Unit::Day => Self::Day,
+            Unit::Number => Self::Number,
+            Unit::Text => Self::Verbatim,
         }
-        None => refusal.to_string(),
     }
-}
 
-/// Advice for this refusal, or else what `describe` says about its code.
-pub fn refusal_hint(refusal: &Refusal, describe: fn(Code) -> &'static str) -> &'static str {
-    reworded(refusal).map_or_else(|| describe(refusal.code), |(_, hint)| hint)
-}
-
-fn reworded(refusal: &Refusal) -> Option<(&'static str, &'static str)> {
-    REWORDED.iter().find(|(message, ..)| *message == refusal.message).map(|(_, text, hint)| (*text, *hint))
-}
-
-/// The sentences of `hint` that add something for people who have read `error`.
-pub fn hint_text(hint: &str, error: &str) -> String {
-    let error = error.to_lowercase();
-    let is_new = |sentence: &&str| !error.contains(&sentence.trim_end_matches(['.', ' ']).to_lowercase());
-    hint.split_inclusive(". ").filter(is_new).collect::<String>().trim_end().into()
-}
-
-/// The units of value and limit.
-fn units(refusal: &Refusal) -> (Unit, Unit) {
-    let mut marked: Vec<(usize, &str)> = UNITS
-        .iter()
-        .filter_map(|(mark, symbol)| refusal.message.find(mark).map(|index| (index, *symbol)))
-        .collect();
-    marked.sort_unstable();
-    // If a message has two units, the first is that of the value.
-    if let (Some((_, first)), Some((_, last))) = (marked.first(), marked.last()) {
-        return (Unit::Micro(first), Unit::Micro(last));
+    /// Formats a value or a limit: a number, or words with numbers like `1795650894 to 1795660894`.
+    fn figure(&self, text: &str) -> String {
+        let text = text.replace(&format!(" to {}", u64::MAX), " or more");
+        // Without a unit, the value can be any text of a user, so only ranges are split.
+        let separator = if matches!(self, Self::Number) { " to " } else { " " };
+        let words = text.split(separator).map(|word| self.number(word).unwrap_or_else(|| word.into()));
+        words.collect::<Vec<_>>().join(separator)
     }
-    // Contracts before 0.16.0 use the second wording.
-    let field = refusal.message.strip_prefix("invalid value for ");
-    let field = field.or_else(|| refusal.message.strip_suffix(" is out of bounds")).unwrap_or_default();
-    let unit = match refusal.code {
-        Code::NotFound | Code::EmptyPool if refusal.message.contains("maturity") => Unit::Day,
-        Code::NotFound | Code::Duplicate => Unit::Id,
-        Code::InvalidInput if TIME_FIELDS.contains(&field) => Unit::Time,
-        Code::AlreadyPaused
-        | Code::DateClosed
-        | Code::DeadlinePassed
-        | Code::ExpiryPast
-        | Code::Paused
-        | Code::PauseResting
-        | Code::RampStep
-        | Code::RatioStep
-        | Code::Recovery
-        | Code::ReportTime
-        | Code::TooEarly
-        | Code::Unreleased
-        | Code::Unwinding
-        | Code::Window
-        | Code::WrongStatus => Unit::Time,
-        Code::AccountCap
-        | Code::Allowance
-        | Code::AssetCap
-        | Code::BadDebt
-        | Code::Balance
-        | Code::BridgeLimit
-        | Code::DebtCap
-        | Code::LiquidityShort
-        | Code::MaxIn
-        | Code::MinOut
-        | Code::WrongAmount => Unit::Base,
-        _ => Unit::Other,
-    };
-    (unit, unit)
-}
 
-/// Formats a value or a limit: a number, or words with numbers like `1795650894 to 1795660894`.
-fn figure(text: &str, unit: Unit) -> String {
-    if let (Ok(number), Unit::Micro(symbol)) = (text.parse::<u128>(), unit) {
-        return format!("{} {symbol}", decimal(number.into(), 6));
+    fn number(&self, word: &str) -> Option<String> {
+        let number = word.parse::<Uint128>().ok();
+        Some(match self {
+            Self::Amount { decimals, symbol } => format!("{} {symbol}", decimal(number?, *decimals)),
+            Self::BaseUnits if word == "1" => "1 base unit".into(),
+            Self::BaseUnits => format!("{} base units", decimal(number?, 0)),
+            Self::Percent => percent(Some(number?)),
+            Self::Duration => exact_span(word.parse().ok()?),
+            Self::Time => utc(timestamp(word)?),
+            Self::Day => utc(timestamp(word)?).replace(" 00:00:00 UTC", ""),
+            Self::Number => number.map(|_| grouped(word))?,
+            Self::Verbatim => return None,
+        })
     }
-    let word = |word: &str| match (unit, word.parse::<u128>()) {
-        (Unit::Time, _) => timestamp(word).map_or_else(|| word.into(), utc),
-        (Unit::Day, _) => {
-            timestamp(word).map_or_else(|| word.into(), |date| utc(date).replace(" 00:00:00 UTC", ""))
-        }
-        (Unit::Id, _) => word.into(),
-        (Unit::Base, Ok(1)) => "1 base unit".into(),
-        (Unit::Base, Ok(_)) => format!("{} base units", grouped(word)),
-        (_, Ok(_)) => grouped(word),
-        (_, Err(_)) => word.into(),
-    };
-    let text = text.replace(&format!(" to {}", u64::MAX), " or more");
-    // Other values can be any text of a user, so only ranges are split.
-    let separator = if matches!(unit, Unit::Other) { " to " } else { " " };
-    text.split(separator).map(word).collect::<Vec<_>>().join(separator)
 }
 
 /// Parses seconds since 1970, which can have a fraction.
@@ -227,6 +143,9 @@ fn timestamp(word: &str) -> Option<u64> {
 
 #[cfg(test)]
 mod tests {
+    use mars_client::amount::Amount;
+    use mars_types::{Contract, ListError};
+
     use super::*;
 
     #[test]
@@ -240,15 +159,6 @@ mod tests {
                     4_500_000,
                 ),
                 "the redemption is above what the epoch has left: 20,000 USDM, limit 4.5 USDM",
-            ),
-            (
-                Refusal::new(
-                    Code::CoverageShort,
-                    "user-owned USDM (uusdm) is above external assets (µUSD)",
-                    2_000_000,
-                    1_000_000,
-                ),
-                "user-owned USDM is above external assets: 2 USDM, limit 1 USD",
             ),
             (
                 Refusal::new(Code::Paused, "mint is paused", "mint", 1_795_650_894),
@@ -333,27 +243,26 @@ mod tests {
     }
 
     #[test]
-    fn hints_leave_out_repetitions_and_what_is_for_programs() {
-        let hint = |code: Code, error: &str| hint_text(code.summary(), error);
-        assert_eq!(hint(Code::Worn, "the token is equipped: 7"), "Take it off first.");
-        assert_eq!(hint(Code::TooSmall, "the amount is too small to yield anything: 0"), "");
-        assert_eq!(hint(Code::RefundLimit, "too much"), "Refunds cannot exceed what was paid.");
-        assert_eq!(
-            Code::RefundLimit.explain(),
-            "Refunds cannot exceed what was paid. Both numbers are in uusdm."
-        );
+    fn amounts_are_in_the_asset_of_the_command_unless_it_is_ambiguous() {
+        let (btc, usdc) = (Asset::native("sats", "BTC", 8), Asset::native("uusdc", "USDC", 6));
+        let subject = Subject::default();
+        let shown = |code| refusal_text_about(&Refusal::new(code, "no", 100_000_000, 2_000_000), &subject);
+        subject.was_typed(&Amount { value: 100_000_000u128.into(), asset: btc.clone() });
+        assert_eq!(shown(Code::Balance), "no: 1 BTC, limit 0.02 BTC");
+        assert_eq!(shown(Code::MinOut), "no: 100,000,000 base units, limit 2,000,000 base units");
+        subject.was_typed(&Amount { value: 100_000_000u128.into(), asset: usdc.clone() });
+        assert_eq!(shown(Code::Balance), "no: 100,000,000 base units, limit 2,000,000 base units");
+        subject.trades(&btc, &usdc);
+        assert_eq!(shown(Code::Balance), "no: 1 BTC, limit 0.02 BTC");
+        assert_eq!(shown(Code::MinOut), "no: 100 USDC, limit 2 USDC");
     }
 
     #[test]
-    fn general_wording_is_replaced() {
-        let paid = Refusal::from(&mars_types::ListError::duplicate("a payment for this invoice", "1001"));
-        assert_eq!(refusal_text(&paid), "invoice 1001 is already paid");
-        assert_eq!(
-            refusal_message(&paid),
-            "duplicate: invoice 1001 is already paid (value 1001, limit once)"
-        );
-        let date = Refusal::from(&mars_types::ListError::not_found("maturity", 1_811_808_000));
-        assert_eq!(refusal_text(&date), "there is no pool for 2027-06-01");
-        assert_eq!(refusal_message(&Refusal::new(Code::Chain, "no logo", "", "")), "chain: no logo");
+    fn a_contract_can_have_its_own_unit() {
+        let (refusal, subject) =
+            (Refusal::from(&ListError::not_found("entry", 1_811_808_000)), Subject::default());
+        assert_eq!(refusal_text_about(&refusal, &subject), "there is no such entry: 1811808000");
+        subject.calls(Contract::FixedIncome);
+        assert_eq!(refusal_text_about(&refusal, &subject), "there is no such entry: 2027-06-01");
     }
 }

@@ -22,10 +22,14 @@ fn passive_contract(context: &Context, address: &str) -> Option<String> {
     context.listed(&AssetUnchecked::cw20(address)).map(|token| format!("the contract of {}", token.symbol))
 }
 
-/// The name of the contract at this address, if coins and tokens are lost in it. The collector distributes them,
-/// and a delegator sends them home.
+/// The name of the contract at this address, if coins and tokens are lost in it. The collector distributes them.
 pub fn lost_in(context: &Context, address: &str) -> Option<String> {
-    passive_contract(context, address).filter(|name| name != COLLECTOR && !is_delegator(name))
+    passive_contract(context, &address.to_ascii_lowercase()).filter(|name| name != COLLECTOR)
+}
+
+/// Like [`lost_in`], for a payment by the DAO or the treasury, which fund their delegators by transfer.
+pub fn lost_in_proposal(context: &Context, address: &str) -> Option<String> {
+    lost_in(context, address).filter(|name| !is_delegator(name))
 }
 
 fn is_delegator(name: &str) -> bool {
@@ -37,6 +41,12 @@ impl Gift {
     pub fn payee(self, context: &Context, account: &str) -> Result<String, Failure> {
         let address = context.address(account)?;
         self.check(lost_in(context, &address)).map(|()| address)
+    }
+
+    /// Resolves an account that the treasury will pay.
+    pub fn treasury_payee(self, context: &Context, account: &str) -> Result<String, Failure> {
+        let address = context.address(account)?;
+        self.check(lost_in_proposal(context, &address)).map(|()| address)
     }
 
     /// Resolves an account that will hold what it has to claim or use itself: notes, grants, rewards, NFTs.
@@ -82,8 +92,7 @@ pub fn assert_not_lost(
     if allowed {
         return Ok(());
     }
-    let name = context.name(recipient);
-    if name == DAO || is_delegator(&name) {
+    if context.name(recipient) == DAO {
         context.say(format!(
             "{amounts} will belong to the MarsDAO; for rewards and votes, use marsd tx staking stake"
         ));
@@ -100,6 +109,7 @@ pub fn assert_not_lost(
             }
             (SWAP, _) => "to swap it: marsd tx swap sell; to provide liquidity: marsd tx swap provide",
             (GATEWAY, _) => "it takes only transfers from other chains: marsd query gateway --help",
+            (name, _) if is_delegator(name) => "a delegator stakes only for the MarsDAO",
             _ => "the contract cannot use it",
         };
         return Err(Failure::Guarded {

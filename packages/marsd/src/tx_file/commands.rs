@@ -10,6 +10,7 @@ use mars_client::moment::duration;
 use mars_client::tx::{Progress, hash};
 
 use super::TxFile;
+use super::multisig::Multisig;
 use super::show::explained;
 use crate::context::Context;
 use crate::cosmos::wasm::show::{new_contract, stored_code};
@@ -44,6 +45,7 @@ impl Broadcast {
     pub async fn run(self, context: &Context) -> Outcome {
         let file = TxFile::load(&self.file)?;
         let bytes = file.signed_bytes()?;
+        require_thresholds(&file)?;
         let chain = context.chain()?;
         context.checked_status(&chain).await?;
         require_success(&chain, &bytes, file.fee().gas_limit).await?;
@@ -59,6 +61,19 @@ impl Broadcast {
         let tx = chain.wait(&txhash, self.timeout).await?.success()?;
         let created = stored_code(context, &tx).or_else(|| new_contract(context, &tx));
         Ok(with_receipt(&tx, created.filter(|_| file.messages.len() == 1)))
+    }
+}
+
+/// The chain would blame the chain id or the account number for a missing signature.
+fn require_thresholds(file: &TxFile) -> Result<(), Failure> {
+    let mut multisigs = file.auth_info.signer_infos.iter().filter_map(Multisig::of);
+    match multisigs.find(|multisig| multisig.signed < multisig.threshold) {
+        Some(multisig) => Err(Failure::Guarded {
+            message: format!("the transaction is signed by only {multisig}"),
+            hint: "nothing was sent; collect the missing signatures and combine them with wasmd tx multisign"
+                .into(),
+        }),
+        None => Ok(()),
     }
 }
 

@@ -4,6 +4,7 @@
 //! sort their fields and round their numbers.
 
 pub mod commands;
+mod multisig;
 pub mod show;
 
 use std::collections::BTreeMap;

@@ -1,6 +1,7 @@
 //! This marsd works with the contracts and the files of every release, which are in `tests/stored`.
 
 mod cases;
+mod long_proposals;
 mod mars_chain;
 
 use std::path::{Path, PathBuf};

@@ -142,3 +142,18 @@ fn ambiguous_and_incomplete_files_are_refused() {
         assert!(said.contains(cause), "{file}: {said}");
     }
 }
+
+#[test]
+fn a_multisig_below_its_threshold_is_not_broadcast() {
+    let key = json!({"@type": "/cosmos.crypto.secp256k1.PubKey", "key": "Anm+Zn753LusVaBilc6HCwcCm/zbLc4o2VnygVsW+BeY"});
+    let signer = json!({
+        "public_key": {"@type": "/cosmos.crypto.multisig.LegacyAminoPubKey", "threshold": 2, "public_keys": [key, key, key]},
+        "mode_info": {"multi": {"mode_infos": [{"single": {"mode": "SIGN_MODE_LEGACY_AMINO_JSON"}}]}},
+    });
+    let tx =
+        json!({"body": {"messages": []}, "auth_info": {"signer_infos": [signer]}, "signatures": ["AA=="]});
+    let refused =
+        Home::with_network().run(&["tx", "broadcast", "-"]).write_stdin(tx.to_string()).assert().code(6);
+    let said = text(&refused.get_output().stderr);
+    assert!(said.contains("signed by only 1 member of a 2-of-3 multisig"), "{said}");
+}

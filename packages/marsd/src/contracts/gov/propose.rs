@@ -12,7 +12,7 @@ use crate::context::{Context, ask};
 use crate::describe::{self, Description, Timing, conflicts};
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
-use crate::submit::gifts::assert_not_lost;
+use crate::submit::gifts::{assert_not_lost, lost_in_proposal};
 use crate::submit::{Draft, submit};
 
 impl Propose {
@@ -28,13 +28,9 @@ impl Propose {
         let (messages, timelock) = file.for_dao(&chain, &names, context.assets()).await?;
         for action in &file.messages {
             if let Action::Send { to, amount, msg: None } = action {
-                assert_not_lost(
-                    context,
-                    &context.address(to)?,
-                    amount,
-                    self.allow_failing,
-                    "--allow-failing",
-                )?;
+                let to = context.address(to)?;
+                let allowed = self.allow_failing || lost_in_proposal(context, &to).is_none();
+                assert_not_lost(context, &to, amount, allowed, "--allow-failing")?;
             }
         }
         let mut descriptions = describe::messages(context, &messages, Timing::Upcoming).await?;

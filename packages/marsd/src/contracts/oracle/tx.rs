@@ -210,7 +210,7 @@ impl Feed {
                 }
                 // Errors of the chain may be temporary. Errors in the arguments are not.
                 Err(Failure::Client(error)) if is_temporary(error.kind()) => {
-                    Failure::Client(error).print(context.globals.style(), |text| context.with_symbols(text));
+                    Failure::Client(error).print(context.globals.style(), Some(context));
                 }
                 Err(failure) => return Err(failure),
             }

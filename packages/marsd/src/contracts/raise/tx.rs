@@ -132,9 +132,10 @@ fn in_units_of(asset: &Asset, show: fn(&Context, &Asset, &Included) -> Option<Ou
     Box::new(move |context: &Context, tx: &Included| show(context, &asset, tx))
 }
 
-/// The asset of an amount like `100USDC`.
+/// The asset of a payment like `100USDC`.
 fn asset_of(context: &Context, amount: &str) -> Result<Asset, Failure> {
     let asset = context.amount(amount)?.asset;
+    context.subject.pays(&asset);
     Ok(match asset.cw20_address() {
         Some(token) => Asset::Cw20(Addr::unchecked(token)),
         None => Asset::Native(asset.base),

@@ -58,7 +58,7 @@ impl Treasury {
             }
             Self::Spend { amount, recipient, gift, tx } => {
                 let Amount { value: amount, asset } = context.amount(&amount)?;
-                let recipient = gift.payee(context, &recipient)?;
+                let recipient = gift.treasury_payee(context, &recipient)?;
                 (ExecuteMsg::Spend { asset: (&asset).into(), amount, recipient }, tx)
             }
             Self::VoteChain { proposal, option, tx } => {
@@ -99,7 +99,13 @@ impl Treasury {
             }
             Self::WithdrawReserve { amount, recipient, gift, tx } => {
                 let amount = of_token(context, &amount, "xms")?.value;
-                (ExecuteMsg::WithdrawReserve { amount, recipient: gift.payee(context, &recipient)? }, tx)
+                (
+                    ExecuteMsg::WithdrawReserve {
+                        amount,
+                        recipient: gift.treasury_payee(context, &recipient)?,
+                    },
+                    tx,
+                )
             }
             Self::UpdateParams { file, tx } => (ExecuteMsg::UpdateParams { params: params(&file)? }, tx),
             Self::LowerLimits(args) => (ExecuteMsg::LowerLimits { limits: args.limits(context)? }, args.tx),

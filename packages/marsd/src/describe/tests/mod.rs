@@ -1,4 +1,5 @@
 mod schemas;
+mod vectors;
 
 use clap::Parser;
 use cosmwasm_std::{Binary, WasmMsg, coins};
@@ -65,16 +66,9 @@ fn a_field_named_params_hides_nothing() {
 }
 
 #[test]
-fn voters_are_warned_of_a_payment_that_would_be_lost() {
-    let pay = |to| shown(call("treasury", json!({"withdraw_reserve": {"amount": "1", "recipient": to}})));
-    assert!(pay("mars1staking").contains("warning: what goes to staking is lost"));
-    assert!(!pay("mars1governance").contains("warning"));
-}
-
-#[test]
-fn a_misspelled_guardian_is_shown_as_none() {
+fn a_misspelled_guardian_is_shown_as_removed() {
     let shown = shown(call("treasury", json!({"set_guardian": {"new_guardian": {"address": "mars1bo"}}})));
-    assert!(shown.starts_with("treasury: set_guardian: guardian none\n"), "{shown}");
+    assert!(shown.starts_with("treasury: set_guardian: guardian removed\n"), "{shown}");
     assert!(shown.ends_with("the nearest valid name is guardian"), "{shown}");
 }
 
@@ -85,7 +79,7 @@ fn irregular_json_does_not_switch_decoding_off() {
             "treasury",
             format!(r#"{{"set_guardian":{{"new_guardian":"mars1bo",{irregular}}}}}"#),
         ));
-        assert!(shown.starts_with("treasury: set_guardian: guardian none\n"), "{shown}");
+        assert!(shown.starts_with("treasury: set_guardian: guardian removed\n"), "{shown}");
         assert!(shown.contains("irregular JSON"), "{shown}");
     }
 }
@@ -129,16 +123,6 @@ fn coins_are_shown_and_upper_case_hides_no_contract() {
         shown(message("USDC").into()),
         "treasury with 2,500,000 base units of \"native:USDC\": fund_surplus"
     );
-}
-
-#[test]
-fn conversions_say_how_much_and_in_which_form() {
-    assert_eq!(
-        shown(call("usdm", json!({"to_coins": {}}))),
-        "usdm: to_coins: amount all tokens, recipient the sender"
-    );
-    let pay = cosmwasm_std::BankMsg::Send { to_address: "mars1bo".into(), amount: coins(4_500_000, "uusdm") };
-    assert_eq!(shown(pay.into()), "send 4.5 USDM in coins to mars1bo");
 }
 
 #[test]

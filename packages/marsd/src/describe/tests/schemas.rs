@@ -11,9 +11,11 @@ use super::*;
 use crate::describe::units::unit;
 
 /// Texts that resemble each other, or our own words.
-const TEXTS: [&str; 16] = [
+const TEXTS: [&str; 18] = [
     "",
     "none",
+    "unchanged",
+    "removed",
     "treasury",
     "mars1treasury",
     "mars1xms",

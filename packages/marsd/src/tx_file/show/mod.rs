@@ -5,17 +5,17 @@ mod message;
 use mars_client::AccountId;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::proto::cosmos::tx::v1beta1::SignerInfo;
-use mars_client::proto::cosmos::tx::v1beta1::mode_info::Sum;
 use mars_codec::proto::{Timestamp, TxBody};
 use mars_codec::tx::PubKey;
 use mars_codec::{address, time};
 use serde_json::{Map, Value};
 
 use super::TxFile;
+use super::multisig::Multisig;
 use crate::context::Context;
 use crate::describe::{Facts, quoted};
 use crate::output::Output;
-use crate::output::figures::{count, grouped, length, utc};
+use crate::output::figures::{grouped, utc};
 use crate::output::table::fields;
 
 pub async fn explained(context: &Context, file: &TxFile) -> Output {
@@ -82,12 +82,9 @@ fn signer(context: &Context, info: &SignerInfo) -> String {
         return format!("an unknown key, sequence {}", info.sequence);
     };
     let text = format!("{}, sequence {}", address::encode(context.prefix(), &key.address()), info.sequence);
-    match (key, info.mode_info.as_ref().and_then(|mode| mode.sum.as_ref())) {
-        (PubKey::Multisig { threshold, keys }, Some(Sum::Multi(signed))) => {
-            let signed = count(length(signed.mode_infos.len()), "member");
-            format!("{text}: {signed} of a {threshold}-of-{} multisig", keys.len())
-        }
-        _ => text,
+    match Multisig::of(info) {
+        Some(multisig) => format!("{text}: {multisig}"),
+        None => text,
     }
 }
 

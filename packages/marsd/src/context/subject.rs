@@ -1,0 +1,58 @@
+//! What a command is about. A contract's error names neither the contract nor the asset of its numbers.
+
+use std::sync::{Mutex, OnceLock};
+
+use cosmwasm_std::Uint128;
+use mars_client::amount::Amount;
+use mars_client::network::Asset;
+use mars_types::Contract;
+
+#[derive(Debug, Default)]
+pub struct Subject {
+    contract: OnceLock<Contract>,
+    paid: OnceLock<Asset>,
+    received: OnceLock<Asset>,
+    typed: Mutex<Vec<Amount>>,
+}
+
+impl Subject {
+    pub fn calls(&self, contract: Contract) {
+        self.contract.get_or_init(|| contract);
+    }
+
+    pub fn pays(&self, asset: &Asset) {
+        self.paid.get_or_init(|| asset.clone());
+    }
+
+    /// A command with two assets says which is which, because their amounts can be equal.
+    pub fn trades(&self, paid: &Asset, received: &Asset) {
+        self.pays(paid);
+        self.received.get_or_init(|| received.clone());
+    }
+
+    pub fn was_typed(&self, amount: &Amount) {
+        if let Ok(mut typed) = self.typed.lock() {
+            typed.push(amount.clone());
+        }
+    }
+
+    pub fn contract(&self) -> Option<Contract> {
+        self.contract.get().copied()
+    }
+
+    pub fn paid(&self) -> Option<Asset> {
+        self.paid.get().cloned()
+    }
+
+    pub fn received(&self) -> Option<Asset> {
+        self.received.get().cloned()
+    }
+
+    /// The asset of which the user typed exactly this many base units, if there is only one.
+    pub fn asset_of(&self, digits: &str) -> Option<Asset> {
+        let (value, typed) = (digits.parse::<Uint128>().ok()?, self.typed.lock().ok()?);
+        let mut assets = typed.iter().filter(|amount| amount.value == value).map(|amount| &amount.asset);
+        let first = assets.next()?;
+        assets.all(|other| other.base == first.base).then(|| first.clone())
+    }
+}
