@@ -5,11 +5,13 @@ import { type Call, coinsSpent, type Message } from "./message.js";
 import type { Network } from "./network.js";
 import { attributesOf, type Event } from "./transaction.js";
 
-/** A token that has a coin, and how much of it the sender has in the cw20 ledger. */
-export type Holding = { token: string; denom: string; tokens: bigint; paysFees: boolean };
+/** A token that has a coin, and how much of it the sender has in each form. */
+export type Holding = { token: string; denom: string; tokens: bigint; coins: bigint; paysFees: boolean };
 
 /** The sender pays the gas of each `top_up`. Keepers look after any further recipients. */
 const MAX_TOP_UPS = 3;
+/** The coins that an account keeps for fees while it has tokens to spend instead: one whole coin. */
+const FEE_COINS = 1_000_000n;
 
 type Spending = Partial<
   Record<"send" | "transfer" | "burn" | "increase_allowance", { amount: string; recipient?: string }>
@@ -21,9 +23,11 @@ const isKeyAddress = (address: string): boolean => /1[^1]{38}$/.test(address);
 const spending = (message: Message, token: string): Spending =>
   "contract" in message && message.contract === token ? message.msg : {};
 
-function tokensSpent(message: Message, token: string): bigint {
-  const { send, transfer, burn, increase_allowance } = spending(message, token);
-  return BigInt((send ?? transfer ?? burn ?? increase_allowance)?.amount ?? 0);
+/** An allowance counts only if a later message can draw it. */
+function tokensSpent(messages: Message[], at: number, token: string): bigint {
+  const { send, transfer, burn, increase_allowance } = messages[at] ? spending(messages[at], token) : {};
+  const allowed = at < messages.length - 1 ? increase_allowance : undefined;
+  return BigInt((send ?? transfer ?? burn ?? allowed)?.amount ?? 0);
 }
 
 /** Whether an account with these bank balances keeps coins, and pays people in coins. */
@@ -33,31 +37,61 @@ export function prefersCoins({ file, feeCoins }: Network, balances: Map<string, 
   return feeCoins.every(({ denom }) => Object.values(coins).includes(denom) || !balances.get(denom));
 }
 
-/** Gives each message the form that it spends. `left`: the tokens that the sender has afterwards. */
-function fundOne(
-  messages: Message[],
-  { token, denom, tokens }: Holding,
-): { funded: Message[]; left: bigint } {
-  const coins = coinsSpent(messages, denom);
-  const amount = coins < tokens ? coins : tokens;
-  const funded: Message[] =
-    amount > 0n ? [{ contract: token, msg: { to_coins: { amount: `${amount}` } } }] : [];
-  let left = tokens - amount;
-  for (const message of messages) {
-    const lacking = tokensSpent(message, token) - left;
-    left = lacking > 0n ? 0n : -lacking;
-    const funds = [{ denom, amount: `${lacking}` }];
-    const { send, transfer } = spending(message, token);
-    if (lacking <= 0n || coinsSpent([message], denom) > 0n) funded.push(message);
-    else if (send ?? transfer) funded.push({ ...message, funds });
-    else funded.push({ contract: token, msg: { from_coins: {} }, funds }, message);
-  }
-  return { funded, left };
+/** None if the sender has chosen a form, which must not be undone. */
+function convertible(messages: Message[], holdings: Holding[]): Holding[] {
+  const names = holdings.flatMap(({ token }) =>
+    messages.flatMap((each) => Object.keys(spending(each, token))),
+  );
+  return names.some((name) => ["open_coins", "to_coins", "from_coins", "top_up"].includes(name))
+    ? []
+    : holdings;
+}
+
+/** Rewrites a message that spends tokens to pay `amount` of them in coins. */
+function paidWithCoins(message: Message, { token, denom }: Holding, amount: bigint): Message[] {
+  if (amount === 0n || coinsSpent([message], denom) > 0n) return [message];
+  const funds = [{ denom, amount: `${amount}` }];
+  const { send, transfer } = spending(message, token);
+  return (send ?? transfer)
+    ? [{ ...message, funds }]
+    : [{ contract: token, msg: { from_coins: {} }, funds }, message];
+}
+
+const min = (a: bigint, b: bigint): bigint => (a < b ? a : b);
+
+function keepingTokens(messages: Message[], holding: Holding): Message[] {
+  let { token, denom, tokens, coins } = holding;
+  return messages.flatMap((message, at) => {
+    const attached = coinsSpent([message], denom);
+    const amount = attached || tokensSpent(messages, at, token);
+    const ofTokens = attached > 0n && coins >= amount + FEE_COINS ? 0n : min(amount, tokens);
+    const ofCoins = min(amount - ofTokens, coins);
+    [tokens, coins] = [tokens - ofTokens, coins - ofCoins];
+    if (attached === 0n || ofTokens === 0n) return paidWithCoins(message, holding, ofCoins);
+    return [{ contract: token, msg: { to_coins: { amount: `${ofTokens}` } } }, message];
+  });
+}
+
+/** Stays valid if tokens become coins before its block, which anyone's `top_up` can cause. */
+export function keepingCoins(messages: Message[], holding: Holding): Message[] {
+  const { token, denom } = holding;
+  const lock: Call = { contract: token, msg: { to_coins: {} } };
+  let [hasTokens, hasAllowance] = [holding.tokens > 0n, false];
+  const all = messages.flatMap((message, at) => {
+    const amount = coinsSpent([message], denom) || tokensSpent(messages, at, token);
+    const before = amount > 0n && hasTokens && !hasAllowance ? [lock] : [];
+    hasAllowance ||= amount > 0n && "increase_allowance" in spending(message, token);
+    // Any contract may pay the sender.
+    hasTokens ||= "contract" in message;
+    return [...before, ...paidWithCoins(message, holding, amount)];
+  });
+  // An allowance may be used only in part.
+  return hasAllowance ? [...all, lock] : all;
 }
 
 /** Adds only the conversions without which the sender could not spend both forms. */
 export const funded = (messages: Message[], holdings: Holding[]): Message[] =>
-  holdings.reduce((all, holding) => fundOne(all, holding).funded, messages);
+  convertible(messages, holdings).reduce(keepingTokens, messages);
 
 /**
  * Like `funded`, but transfers to people become bank sends, and the sender ends up with coins. `events`, from a
@@ -68,24 +102,22 @@ export const inCoins = (
   holdings: Holding[],
   sender: string,
   events: Event[],
-): Message[] =>
-  holdings.reduce((all, holding) => {
-    const { token, paysFees } = holding;
-    const { funded, left } = fundOne(
-      all.map((message) => asBankSend(message, holding)),
-      holding,
-    );
+): Message[] => {
+  const pairs = convertible(messages, holdings);
+  const all = pairs.reduce(
+    keepingCoins,
+    messages.map((message) => pairs.reduce(asBankSend, message)),
+  );
+  const after = pairs.flatMap(({ token, tokens, paysFees }) => {
     const paid = recipientsOf(events, token);
-    // An allowance may be used only in part.
     const remains =
-      paid.delete(sender) || left > 0n || all.some((each) => spending(each, token).increase_allowance);
+      paid.delete(sender) || (tokens > 0n && !all.some((each) => "to_coins" in spending(each, token)));
     const people = paysFees ? [...paid].filter(isKeyAddress).slice(0, MAX_TOP_UPS) : [];
-    const after = [
-      ...(remains ? [{ to_coins: {} }] : []),
-      ...people.map((account) => ({ top_up: { account } })),
-    ];
-    return [...funded, ...after.map((msg): Call => ({ contract: token, msg }))];
-  }, messages);
+    const topUps = people.map((account) => ({ top_up: { account } }));
+    return [...(remains ? [{ to_coins: {} }] : []), ...topUps].map((msg): Call => ({ contract: token, msg }));
+  });
+  return [...all, ...after];
+};
 
 function asBankSend(message: Message, { token, denom }: Holding): Message {
   const { recipient = "", amount = "" } = spending(message, token).transfer ?? {};
@@ -107,7 +139,7 @@ export function coinsNeeded(messages: Message[], holdings: Holding[], denom: str
   const coins = coinsSpent(messages, denom);
   if (holding === undefined) return coins;
   const needed = messages.reduce(
-    (sum, each) => sum + tokensSpent(each, holding.token),
+    (sum, _, at) => sum + tokensSpent(messages, at, holding.token),
     coins - holding.tokens,
   );
   return needed > 0n ? needed : 0n;

@@ -14,8 +14,10 @@ const ONE = 10n ** 18n;
 const MARKET_MARGIN = 125n;
 /** Max gas price accepted from a node, as a multiple of the network file's price. */
 const MAX_SURGE = 100n;
-/** Gas that "Max" reserves a fee for: more than a swap through four pools or an exit to twenty assets needs. */
-const RESERVED_GAS = 2_000_000;
+/** More gas than a swap through four pools or an exit to twenty assets needs. */
+const AMPLE_GAS = 2_000_000;
+/** Gas that "Max" reserves fees for: its own transaction, and about ten ordinary ones after it. */
+const RESERVED_GAS = 8_000_000;
 
 /** A decimal that is nested in these fields of the response. */
 const marketQuery = (path: string, data: string, fields: number[]): Query<bigint> => ({
@@ -44,18 +46,21 @@ async function marketPrice(chain: Querier, denom: string, own: boolean): Promise
   return prices.find(Boolean) ?? 0n;
 }
 
-/** The price of gas in each accepted coin: the fee market's if there is one, else the network file's. */
+/**
+ * The price of gas in each accepted coin: the fee market's if there is one, else the network file's. A coin is left
+ * out if the market asks over 100 times the file's price, because a node must not be able to name any fee.
+ */
 export const gasPrices = (chain: Querier, network: Network): Promise<GasPrice[]> =>
   Promise.all(
     network.feeCoins.map(async ({ denom, average, minimum }) => {
       const [listed, floor] = [atomics(average), atomics(minimum)];
       const own = denom === network.file.fees.fee_tokens[0]?.denom;
-      const market = ((await marketPrice(chain, denom, own)) * MARKET_MARGIN) / 100n;
-      if (market === 0n) return { denom, price: listed };
-      const ceiling = listed * MAX_SURGE;
-      return { denom, price: market < floor ? floor : market > ceiling ? ceiling : market };
+      const market = await marketPrice(chain, denom, own);
+      if (market === 0n) return [{ denom, price: listed }];
+      const price = (market * MARKET_MARGIN) / 100n;
+      return market > listed * MAX_SURGE ? [] : [{ denom, price: price < floor ? floor : price }];
     }),
-  );
+  ).then((prices) => prices.flat());
 
 const atomics = (price: number): bigint =>
   parseUnits(price.toLocaleString("en-US", { useGrouping: false, maximumFractionDigits: 18 }), 18);
@@ -67,7 +72,7 @@ export const feeFor = (gas: number, { price }: GasPrice): bigint => (BigInt(gas)
 export function feeReserve(prices: GasPrice[], coins: Map<string, bigint>, denom: string): bigint {
   const own = prices.find((each) => each.denom === denom);
   const other = prices.some(
-    (each) => each !== own && (coins.get(each.denom) ?? 0n) >= feeFor(RESERVED_GAS, each),
+    (each) => each !== own && (coins.get(each.denom) ?? 0n) >= feeFor(AMPLE_GAS, each),
   );
   return own === undefined || other ? 0n : feeFor(RESERVED_GAS, own);
 }

@@ -25,7 +25,15 @@ import { exit, mint, NoRoute, redeem, toleranceOf, type Way } from "./trade/ways
 export type Amount = AssetAmount | string;
 
 /** The current input and output of a trade, and the messages that execute it. */
-export type Quote = { pays: AssetAmount; gets: AssetAmount[]; calls: Calls };
+export type Quote = {
+  pays: AssetAmount;
+  gets: AssetAmount[];
+  calls: Calls;
+  /** If it swaps: the basis points lost against the oracle's prices. */
+  distance?: bigint | undefined;
+  /** If it swaps: the basis points lost by moving the pools' prices. */
+  impact?: bigint | undefined;
+};
 
 export type QuoteOptions = {
   /** How much worse than quoted the result may be, in basis points. Default: 50, which is 0.5%. */
@@ -38,9 +46,6 @@ export type TradeOptions = QuoteOptions & {
   /** Takes this way instead of the best. */
   way?: Way;
 };
-
-/** How a swap compares with the oracle's prices and the pools' own. */
-type Flags = Partial<Pick<TradeQuote, "paysValue" | "getsValue" | "distance" | "impact">>;
 
 /** Reads a Mars deployment and prepares messages for it. A quote that a contract rejects throws `Refused`. */
 export class Mars {
@@ -109,12 +114,12 @@ export class Mars {
     amount: Amount,
     symbol: string,
     options: QuoteOptions = {},
-  ): Promise<Quote & Pick<Trade, "route"> & Flags> {
+  ): Promise<Quote & Pick<Trade, "route">> {
     return quoteSwap(this, this.network, { ...this.sale(amount, options), get: this.network.asset(symbol) });
   }
 
   /** Pays the invoice in a payment link: with USDM, or with the asset whose symbol is `with`. */
-  async payInvoice(link: string, options: QuoteOptions & { with?: string } = {}): Promise<Quote & Flags> {
+  async payInvoice(link: string, options: QuoteOptions & { with?: string } = {}): Promise<Quote> {
     const { network } = this;
     const signed = parseLink(link);
     if (signed?.chainId !== network.file.chain_id || signed.contract !== network.address("payments")) {

@@ -1,42 +1,46 @@
 import { expect, test } from "vitest";
 
-import { coinsNeeded, funded, inCoins, prefersCoins } from "../src/convert.js";
+import vectors from "../../tests/vectors/conversions.json" with { type: "json" };
+import { coinsNeeded, funded, inCoins, keepingCoins, prefersCoins } from "../src/convert.js";
 import { pay, send } from "../src/index.js";
 import { withCoins } from "./network.js";
 
 const [me, you, vault] = [`mars1${"q".repeat(38)}`, `mars1${"p".repeat(38)}`, `mars1${"z".repeat(58)}`];
 const ten = { asset: withCoins().asset("USDM"), amount: 10n };
-const holds = (tokens: bigint) => [{ token: "mars1usdm", denom: "uusdm", tokens, paysFees: true }];
+const holds = (tokens: bigint) => [
+  { token: "mars1usdm", denom: "uusdm", tokens, coins: 100n, paysFees: true },
+];
 const coins = (amount: string) => [{ denom: "uusdm", amount }];
 const token = (msg: object) => ({ contract: "mars1usdm", msg });
 const sale = pay("mars1swap", ten, {});
 
-test("each message gets the coins that its tokens lack", () => {
-  const sales = [sale, sale, sale];
-  expect(funded(sales, holds(13n))).toEqual([
-    sale,
-    { ...sale, funds: coins("7") },
-    { ...sale, funds: coins("10") },
-  ]);
-  expect(coinsNeeded(sales, holds(13n), "uusdm")).toBe(17n);
+/** A message as the vectors write it. */
+function step([name, amount, attached]: (string | null)[]) {
+  if (name === "bank") return { to: you, coins: coins(`${attached}`) };
+  const call =
+    name === "call" ? { contract: vault, msg: {} } : token({ [`${name}`]: amount ? { amount } : {} });
+  return attached ? { ...call, funds: coins(attached) } : call;
+}
+
+test.each(vectors.conversions)("$name", ({ messages, tokens, coins, keeping_tokens, keeping_coins }) => {
+  const holdings = holds(BigInt(tokens)).map((each) => ({ ...each, coins: BigInt(coins) }));
+  expect(funded(messages.map(step), holdings)).toEqual(keeping_tokens.map(step));
+  expect(holdings.reduce(keepingCoins, messages.map(step))).toEqual(keeping_coins.map(step));
 });
 
-test("coins become tokens before an allowance, and the rest coins again", () => {
-  const allow = token({ increase_allowance: { amount: "10" } });
-  expect(inCoins([allow], holds(4n), me, [])).toEqual([
-    { ...token({ from_coins: {} }), funds: coins("6") },
-    allow,
-    token({ to_coins: {} }),
-  ]);
+test("coins are needed for what the tokens lack", () => {
+  expect(coinsNeeded([sale, sale, sale], holds(13n), "uusdm")).toBe(17n);
+});
+
+test("the sender's own conversion is not undone", () => {
+  const unlock = [step(["from_coins", null, "10"])];
+  expect(inCoins(unlock, holds(4n), me, [])).toEqual(unlock);
 });
 
 test("people are paid in coins, contracts in tokens", () => {
   const payment = { to: you, coins: coins("10") };
   expect(inCoins([send(you, ten)], holds(0n), me, [])).toEqual([payment]);
-  expect(inCoins([send(you, ten)], holds(3n), me, [])).toEqual([
-    token({ to_coins: { amount: "3" } }),
-    payment,
-  ]);
+  expect(inCoins([send(you, ten)], holds(3n), me, [])).toEqual([token({ to_coins: {} }), payment]);
   expect(inCoins([send(vault, ten)], holds(0n), me, [])).toEqual([
     { ...send(vault, ten), funds: coins("10") },
   ]);
@@ -51,12 +55,13 @@ test("people whom a contract pays in tokens are topped up once", () => {
         { key: "to", value: to },
       ],
     }));
-  expect(inCoins([sale], holds(10n), me, paid("mars1usdm"))).toEqual([
-    sale,
+  const inFunds = { ...sale, funds: coins("10") };
+  expect(inCoins([sale], holds(0n), me, paid("mars1usdm"))).toEqual([
+    inFunds,
     token({ to_coins: {} }),
     token({ top_up: { account: you } }),
   ]);
-  expect(inCoins([sale], holds(10n), me, paid("mars1other"))).toEqual([sale]);
+  expect(inCoins([sale], holds(0n), me, paid("mars1other"))).toEqual([inFunds]);
 });
 
 test.each([

@@ -1,8 +1,9 @@
 import { DirectSecp256k1Wallet } from "@cosmjs/proto-signing";
 import { expect, test, vi } from "vitest";
 
+import vectors from "../../tests/vectors/retries.json" with { type: "json" };
 import { Mars } from "../src/index.js";
-import { follow, OutcomeUnknown, Sender, TransactionFailed } from "../src/signing/index.js";
+import { follow, OutcomeUnknown, Sender, TransactionFailed, WouldFail } from "../src/signing/index.js";
 import { file } from "./network.js";
 import { abci, node, type Request, serve } from "./node.js";
 import { message } from "./protobuf.js";
@@ -79,9 +80,24 @@ test("a transaction from another device is waited for", async () => {
   expect(onQueued).toHaveBeenCalledTimes(3);
 });
 
-test("a rejection of the first broadcast is final", async () => {
-  const { sender } = await chain(() => ({ code: 13, codespace: "sdk", log: "insufficient fee" }));
-  await expect(sender.send(payment)).rejects.toMatchObject({ reason: "rejected" });
+test.each(vectors.broadcasts)("$name", async ({ response, error, next_sequence, safe_to_retry }) => {
+  const { sender, blocks } = await chain(() => {
+    blocks.length = next_sequence;
+    return response ?? new Error(error);
+  });
+  blocks.length = 7;
+  await expect(sender.send(payment, { signal: AbortSignal.abort() })).rejects.toMatchObject(
+    safe_to_retry ? { reason: "rejected" } : { name: "OutcomeUnknown" },
+  );
+});
+
+test("a low balance is not reported as a fault of the node", async () => {
+  const { sender } = await chain(includes({ code: 0 }), ({ params }) =>
+    params.path?.endsWith("Simulate")
+      ? abci("failed to execute message; message index: 0: insufficient funds")
+      : undefined,
+  );
+  await expect(sender.send(payment)).rejects.toThrow(WouldFail);
 });
 
 test("a transaction whose sequence another one took is certainly not sent", async () => {

@@ -17,6 +17,7 @@ pub mod deploy;
 pub mod document;
 pub mod drop_list;
 mod error;
+mod gas;
 pub mod http;
 pub mod ibc;
 pub mod invariants;
@@ -36,9 +37,12 @@ pub mod route;
 pub mod rpc;
 mod substitution;
 pub mod text;
+pub mod trade;
 mod transport;
 pub mod tx;
 mod validators;
+#[cfg(test)]
+mod vectors;
 pub mod wasm;
 
 pub use cosmrs::proto;

@@ -12,6 +12,9 @@ use cosmrs::proto::cosmwasm::wasm::v1::{
     MsgClearAdmin, MsgExecuteContract, MsgInstantiateContract, MsgInstantiateContract2, MsgMigrateContract,
     MsgStoreCode, MsgUpdateAdmin,
 };
+use cosmwasm_std::{Uint128, to_json_binary};
+use cw20::Cw20ExecuteMsg;
+use mars_types::AssetUnchecked;
 use prost::{Message, Name};
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -21,6 +24,25 @@ use crate::{Error, Result, authz, json, wasm};
 
 /// How deep messages within messages are decoded.
 const MAX_NESTING: u8 = 8;
+
+/// Pays a contract. Coins are attached to `msg`, and cw20 tokens carry it as their hook.
+pub fn pay(
+    sender: &str,
+    contract: &str,
+    asset: &AssetUnchecked,
+    amount: Uint128,
+    msg: &impl Serialize,
+) -> Result<Any> {
+    match asset {
+        AssetUnchecked::Native(denom) => {
+            execute(sender, contract, msg, vec![Coin { denom: denom.clone(), amount: amount.to_string() }])
+        }
+        AssetUnchecked::Cw20(token) => {
+            let msg = to_json_binary(msg).map_err(|error| Error::Internal(error.to_string()))?;
+            execute(sender, token, &Cw20ExecuteMsg::Send { contract: contract.into(), amount, msg }, vec![])
+        }
+    }
+}
 
 /// Sends coins of the bank module.
 pub fn bank_send(from: &str, to: &str, coins: Vec<Coin>) -> Any {

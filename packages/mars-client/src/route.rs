@@ -1,13 +1,15 @@
 //! Finds routes through the pools of Mars Swap. It computes the pools' curves like the contract does, so it
 //! does not have to query every route.
 
+use std::collections::BTreeMap;
+
 use mars_math::{Curve, PoolFee};
 use mars_types::pause::PauseEntry;
 use mars_types::swap::{Hop, MAX_HOPS, PoolKind, PoolResponse, Switch};
 use mars_types::{Asset, AssetUnchecked};
 
-/// Maximum number of swaps to try in a search.
-const MAX_TRIES: usize = 10_000;
+/// The paths kept for each asset and length. They are the best, so no number of dust pools can hide a deep one.
+const WIDTH: usize = 8;
 /// A detour around paused pools may be worse than the best route by this fraction: 5%.
 const DETOUR_DIVISOR: u128 = 20;
 
@@ -18,6 +20,16 @@ pub enum Goal {
     Sell(u128),
     /// Buys this amount for as little as possible.
     Buy(u128),
+}
+
+impl Goal {
+    /// The lower, the better.
+    fn rank(self, route: &Route) -> u128 {
+        match self {
+            Self::Sell(_) => u128::MAX.saturating_sub(route.amount),
+            Self::Buy(_) => route.amount,
+        }
+    }
 }
 
 /// A route from one asset to another.
@@ -43,10 +55,21 @@ pub fn around_pauses(
     ask: &AssetUnchecked,
     goal: Goal,
 ) -> Option<Route> {
-    let usual = best(pools, offer, ask, goal)?;
-    best(&unpaused(pools, pauses), offer, ask, goal)
-        .filter(|detour| detour.amount.abs_diff(usual.amount) <= usual.amount / DETOUR_DIVISOR)
-        .or(Some(usual))
+    candidates(pools, pauses, offer, ask, goal).into_iter().next()
+}
+
+/// The result of [`around_pauses`] and the next best routes within 5%, in case the contract refuses it.
+pub(crate) fn candidates(
+    pools: &[PoolResponse],
+    pauses: &[PauseEntry<Switch>],
+    offer: &AssetUnchecked,
+    ask: &AssetUnchecked,
+    goal: Goal,
+) -> Vec<Route> {
+    let Some(usual) = best(pools, offer, ask, goal) else { return vec![] };
+    let mut near = ranked(&unpaused(pools, pauses), offer, ask, goal, WIDTH);
+    near.retain(|route| goal.rank(route).saturating_sub(goal.rank(&usual)) <= usual.amount / DETOUR_DIVISOR);
+    if near.is_empty() { vec![usual] } else { near }
 }
 
 /// Finds the best route from `offer` to `ask` over at most four pools, without using a pool or asset twice.
@@ -57,83 +80,69 @@ pub fn best(
     ask: &AssetUnchecked,
     goal: Goal,
 ) -> Option<Route> {
+    ranked(pools, offer, ask, goal, WIDTH).into_iter().next()
+}
+
+/// The `width` best routes. Of equal ones, the shorter comes first.
+fn ranked(
+    pools: &[PoolResponse],
+    offer: &AssetUnchecked,
+    ask: &AssetUnchecked,
+    goal: Goal,
+    width: usize,
+) -> Vec<Route> {
     // For purchases, the search starts at the end.
     let (from, to, amount) = match goal {
         Goal::Sell(amount) => (offer, ask, amount),
         Goal::Buy(amount) => (ask, offer, amount),
     };
-    let mut search = Search { pools, to, goal, tries: 0, best: None };
-    search.extend(&mut vec![(0, from.clone())], amount);
-    let (amount, path) = search.best?;
-    let mut hops: Vec<Hop> = match goal {
-        Goal::Sell(_) => {
-            path.iter().skip(1).map(|(pool, ask)| Hop { pool: *pool, ask: ask.clone() }).collect()
+    let mut found = Vec::new();
+    let mut paths = vec![Path { route: Route { hops: vec![], amount }, at: from.clone(), before: vec![] }];
+    for _ in 0..MAX_HOPS {
+        let mut longer = Vec::new();
+        for path in paths.drain(..) {
+            longer.extend(pools.iter().flat_map(|pool| path.through(pool, goal)));
         }
-        // Each pool connects an entry with the previous one, whose asset it pays out.
-        Goal::Buy(_) => path
-            .windows(2)
-            .filter_map(|pair| match pair {
-                [(_, ask), (pool, _)] => Some(Hop { pool: *pool, ask: ask.clone() }),
-                _ => None,
-            })
-            .collect(),
-    };
-    if matches!(goal, Goal::Buy(_)) {
-        hops.reverse();
+        longer.sort_by_key(|path| goal.rank(&path.route));
+        let mut kept = BTreeMap::<AssetUnchecked, usize>::new();
+        for path in longer {
+            let count = kept.entry(path.at.clone()).or_default();
+            *count = count.saturating_add(1);
+            if path.at == *to {
+                found.push(path.route);
+            } else if *count <= width {
+                paths.push(path);
+            }
+        }
     }
-    Some(Route { hops, amount })
+    found.sort_by_key(|route| goal.rank(route));
+    found.truncate(width);
+    found
 }
 
-struct Search<'a> {
-    pools: &'a [PoolResponse],
-    to: &'a AssetUnchecked,
-    goal: Goal,
-    tries: usize,
-    /// The final amount, and the route: pools with the asset after each of them, and the start without a
-    /// pool.
-    best: Option<(u128, Vec<(u32, AssetUnchecked)>)>,
+/// A part of a route, with the asset that it has reached and those that it has passed.
+struct Path {
+    route: Route,
+    at: AssetUnchecked,
+    before: Vec<AssetUnchecked>,
 }
 
-impl Search<'_> {
-    fn extend(&mut self, path: &mut Vec<(u32, AssetUnchecked)>, amount: u128) {
-        let Some((_, at)) = path.last().cloned() else {
-            return;
-        };
-        if at == *self.to && path.len() > 1 {
-            let better = self.best.as_ref().is_none_or(|(best, _)| match self.goal {
-                Goal::Sell(_) => amount > *best,
-                Goal::Buy(_) => amount < *best,
-            });
-            if better {
-                self.best = Some((amount, path.clone()));
-            }
-            return;
-        }
-        if path.len() > MAX_HOPS {
-            return;
-        }
-        for pool in self.pools.iter().filter(|pool| !pool.lp_supply.is_zero()) {
-            let used = path.iter().any(|(id, _)| *id == pool.pool);
-            let Some(here) = index_of(pool, &at).filter(|_| !used) else {
-                continue;
+impl Path {
+    fn through(&self, pool: &PoolResponse, goal: Goal) -> Vec<Self> {
+        let Route { hops, amount } = &self.route;
+        let is_usable = !pool.lp_supply.is_zero() && hops.iter().all(|hop| hop.pool != pool.pool);
+        let Some(here) = index_of(pool, &self.at).filter(|_| is_usable) else { return vec![] };
+        let before = [self.before.clone(), vec![self.at.clone()]].concat();
+        let hop = |ask: &AssetUnchecked| vec![Hop { pool: pool.pool, ask: ask.clone() }];
+        let assets = pool.assets.iter().map(|entry| AssetUnchecked::from(entry.asset.clone())).enumerate();
+        let step = |(there, at)| {
+            let (amount, hops) = match goal {
+                Goal::Sell(_) => (out(pool, here, there, *amount)?, [hops.clone(), hop(&at)]),
+                Goal::Buy(_) => (cost(pool, there, here, *amount)?, [hop(&self.at), hops.clone()]),
             };
-            for (there, entry) in pool.assets.iter().enumerate().filter(|(there, _)| *there != here) {
-                let next = AssetUnchecked::from(entry.asset.clone());
-                if self.tries >= MAX_TRIES || path.iter().any(|(_, seen)| *seen == next) {
-                    continue;
-                }
-                self.tries = self.tries.saturating_add(1);
-                let amount_after = match self.goal {
-                    Goal::Sell(_) => out(pool, here, there, amount),
-                    Goal::Buy(_) => cost(pool, there, here, amount),
-                };
-                if let Some(amount_after) = amount_after {
-                    path.push((pool.pool, next));
-                    self.extend(path, amount_after);
-                    path.pop();
-                }
-            }
-        }
+            Some(Self { route: Route { hops: hops.concat(), amount }, at, before: before.clone() })
+        };
+        assets.filter(|(_, asset)| !before.contains(asset)).filter_map(step).collect()
     }
 }
 
@@ -180,98 +189,4 @@ fn curve(kind: &PoolKind) -> Option<Curve> {
 }
 
 #[cfg(test)]
-mod tests {
-    use cosmwasm_std::{Addr, Uint128};
-    use mars_types::Bps;
-    use mars_types::swap::{Fee, PoolAsset};
-
-    use super::*;
-
-    fn native(denom: &str) -> AssetUnchecked {
-        AssetUnchecked::native(denom)
-    }
-
-    fn pool(id: u32, decimals_and_reserves: [(&str, u128); 2]) -> PoolResponse {
-        PoolResponse {
-            pool: id,
-            kind: PoolKind::ConstantProduct {},
-            assets: decimals_and_reserves
-                .map(|(denom, _)| PoolAsset { asset: Asset::Native(denom.into()), decimals: 6 })
-                .into(),
-            fee: Fee { total: Bps(30), protocol: Bps(5) },
-            lp_token: Addr::unchecked("lp"),
-            lp_supply: Uint128::one(),
-            reserves: decimals_and_reserves.map(|(_, reserve)| Uint128::new(reserve)).into(),
-            fees_owed: vec![Uint128::zero(); 2],
-            opened: Some(1),
-            prices: vec![],
-        }
-    }
-
-    fn steps(route: &Route) -> Vec<(u32, AssetUnchecked)> {
-        route.hops.iter().map(|hop| (hop.pool, hop.ask.clone())).collect()
-    }
-
-    #[test]
-    fn a_pause_does_not_send_trades_to_a_mispriced_pool() {
-        let pauses = [PauseEntry { switch: Switch::Swap(1), state: Default::default(), paused: true }];
-        for (reserve, expected) in [(960_000, 2), (940_000, 1)] {
-            let pools = [
-                pool(1, [("one", 1_000_000), ("two", 1_000_000)]),
-                pool(2, [("one", 1_000_000), ("two", reserve)]),
-            ];
-            for goal in [Goal::Sell(1_000), Goal::Buy(1_000)] {
-                let route = around_pauses(&pools, &pauses, &native("one"), &native("two"), goal).unwrap();
-                assert_eq!(steps(&route), [(expected, native("two"))]);
-            }
-        }
-    }
-
-    #[test]
-    fn best_route_depends_on_the_amount() {
-        // A shallow pool directly, and two deep ones with a second fee.
-        let pools = [
-            pool(1, [("one", 1_000_000), ("two", 1_000_000)]),
-            pool(2, [("one", 10_000_000_000), ("mid", 10_000_000_000)]),
-            pool(3, [("two", 10_000_000_000), ("mid", 10_000_000_000)]),
-        ];
-        let sell = |amount| best(&pools, &native("one"), &native("two"), Goal::Sell(amount)).unwrap();
-        assert_eq!(steps(&sell(1_000)), [(1, native("two"))]);
-        let indirect = sell(100_000);
-        assert_eq!(steps(&indirect), [(2, native("mid")), (3, native("two"))]);
-        // 99,700 less a small price impact and the second fee.
-        assert_eq!(indirect.amount, 99_398);
-        let buy = |amount| best(&pools, &native("one"), &native("two"), Goal::Buy(amount)).unwrap();
-        assert_eq!(steps(&buy(1_000)), [(1, native("two"))]);
-        let indirect = buy(99_398);
-        assert_eq!(steps(&indirect), [(2, native("mid")), (3, native("two"))]);
-        assert!(indirect.amount <= 100_000 && indirect.amount > 99_990, "{indirect:?}");
-    }
-
-    #[test]
-    fn no_route_without_pools_or_liquidity() {
-        let pools = [pool(1, [("one", 1_000_000), ("two", 1_000_000)])];
-        assert_eq!(best(&pools, &native("one"), &native("three"), Goal::Sell(1)), None);
-        assert_eq!(
-            best(&pools, &native("one"), &native("two"), Goal::Sell(1)),
-            None,
-            "the fee consumes everything"
-        );
-        assert_eq!(best(&pools, &native("one"), &native("two"), Goal::Buy(1_000_000)), None);
-        let mut empty = pools[0].clone();
-        empty.lp_supply = Uint128::zero();
-        assert_eq!(best(&[empty], &native("one"), &native("two"), Goal::Sell(1_000)), None);
-    }
-
-    #[test]
-    fn at_most_four_pools() {
-        let chain: Vec<PoolResponse> = (0..5u32)
-            .map(|at| {
-                pool(at + 1, [(&format!("a{at}"), 1_000_000_000), (&format!("a{}", at + 1), 1_000_000_000)])
-            })
-            .collect();
-        let four = best(&chain, &native("a0"), &native("a4"), Goal::Sell(1_000_000)).unwrap();
-        assert_eq!(four.hops.len(), 4);
-        assert_eq!(best(&chain, &native("a0"), &native("a5"), Goal::Sell(1_000_000)), None);
-    }
-}
+mod tests;

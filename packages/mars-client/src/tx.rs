@@ -15,14 +15,14 @@ use cosmrs::proto::cosmos::tx::signing::v1beta1::SignMode;
 use cosmrs::proto::cosmos::tx::v1beta1::mode_info::{Multi, Single, Sum};
 use cosmrs::proto::cosmos::tx::v1beta1::{AuthInfo, Fee, ModeInfo, SignDoc, SignerInfo, TxBody, TxRaw};
 use cosmrs::{AccountId, Any};
-use cosmwasm_std::{Decimal, Uint128};
-use mars_types::events::{EpochClosed, Mint, TypedEvent};
+use cosmwasm_std::Decimal;
 use prost::{Message, Name};
 use sha2::{Digest, Sha256};
 use tokio::sync::{Mutex, MutexGuard};
 
 use crate::chain::{Chain, Event, Included, Simulation, Validity};
 use crate::error::Refused;
+use crate::gas::{self, multiply};
 use crate::keyring::{Key, PublicKey};
 use crate::network::GasPrice;
 use crate::{Error, Result, atomic_file, message};
@@ -42,10 +42,6 @@ const SIGNATURE_BYTES: usize = 64;
 /// simulated like a single key. This pays for storing and verifying seven, the SDK's default maximum.
 const MULTISIG_GAS: u64 = 80_000;
 
-/// Added to the gas of a mint, which also closes an epoch if one ends between the simulation and the block. That
-/// can cost more than [`GAS_ADJUSTMENT`] allows for.
-const EPOCH_CLOSE_GAS: u64 = 200_000;
-
 /// How often a transaction adopts another sequence, in simulation or after signing.
 const MAX_CORRECTIONS: usize = 3;
 
@@ -54,7 +50,7 @@ const LOCK_POLL_INTERVAL: Duration = Duration::from_millis(20);
 /// The gas limit of a transaction.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Gas {
-    /// The simulated gas times a factor. A mint also gets the gas to close an epoch.
+    /// The simulated gas times a factor. A call that can close an epoch gets at least enough for that.
     Auto { adjustment: Decimal },
     /// A fixed limit. The messages are not simulated.
     Exactly(u64),
@@ -333,7 +329,7 @@ impl Signer {
         let body = body(messages, &options.note, 0);
         let is_priced = matches!(options.fee, FeeChoice::AtPrice(_));
         // Deducting the fee uses gas too, whatever its amount.
-        let Simulation { gas_used: used, events } = match self
+        let simulation = match self
             .simulation_at(account, body.clone(), self.paying(options.fee.for_gas(1)?), report)
             .await
         {
@@ -344,8 +340,9 @@ impl Signer {
             simulation => simulation?,
         };
         let signatures = if matches!(self.credentials, Credentials::Elsewhere) { MULTISIG_GAS } else { 0 };
-        let gas_limit = multiply(used, adjustment)?.saturating_add(signatures + epoch_gas(&events));
-        let estimate = Estimate { gas_used: Some(used), gas_limit, fee: options.fee.for_gas(gas_limit)? };
+        let gas_limit = gas::limit(&self.chain, &simulation, adjustment).await?.saturating_add(signatures);
+        let estimate =
+            Estimate { gas_used: Some(simulation.gas_used), gas_limit, fee: options.fee.for_gas(gas_limit)? };
         // Messages that need the coins of the fee would fail in a block, and cost it.
         if is_priced
             && estimate.fee.iter().any(|coin| String::from_utf8_lossy(&body).contains(&coin.denom))
@@ -580,19 +577,6 @@ fn correct(
         }
         _ => Err(Error::Rejected(refused)),
     }
-}
-
-/// The gas for an epoch close that a simulation with these events has not counted.
-fn epoch_gas(events: &[Event]) -> u64 {
-    let has = |kind: &str| events.iter().any(|event| event.kind.strip_prefix("wasm-") == Some(kind));
-    if has(Mint::TYPE) && !has(EpochClosed::TYPE) { EPOCH_CLOSE_GAS } else { 0 }
-}
-
-/// `gas` × `factor`, rounded up.
-fn multiply(gas: u64, factor: Decimal) -> Result<u64> {
-    let overflow = || Error::Usage(format!("gas {gas} x {factor} is too large"));
-    let product = Uint128::from(gas).checked_mul_ceil(factor).map_err(|_| overflow())?;
-    u64::try_from(product.u128()).map_err(|_| overflow())
 }
 
 #[cfg(test)]

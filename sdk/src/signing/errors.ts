@@ -1,4 +1,5 @@
 import { findRefusal, type Refusal } from "../refusal.js";
+import { NodeError } from "../rpc.js";
 import type { Pending } from "./follow.js";
 
 /** The transaction is in no block and never will be. It cost nothing, and it is safe to try again. */
@@ -10,6 +11,11 @@ export class NotSent extends Error {
     super(message);
     this.reason = reason;
   }
+}
+
+/** The chain rejected a message in simulation, as for a low balance or a bad address. Trying again does not help. */
+export class WouldFail extends NodeError {
+  override name = "WouldFail";
 }
 
 /** The transaction failed in a block. It cost its fee and changed nothing else. */

@@ -32,10 +32,10 @@ const POLL = 1_000;
 const LATE_POLL = 15_000;
 const RESEND = 5_000;
 /**
- * No funds for the fee, already in the mempool, a full mempool, a wrong sequence. A second copy can meet these after
- * the first has succeeded, if a proxy sends the transaction twice.
+ * No funds for the fee, already in the mempool, a full mempool, expiry, a wrong sequence. A second copy can meet
+ * these after the first has succeeded, if a proxy sends the transaction twice.
  */
-const INCONCLUSIVE = [5, 19, 20, 32];
+const INCONCLUSIVE = [5, 19, 20, 30, 32];
 
 const broadcast = (rpc: Rpc, { tx }: Pending): Promise<Checked | undefined> =>
   rpc.call<Checked>("broadcast_tx_sync", { tx }).catch(() => undefined);

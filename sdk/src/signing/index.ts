@@ -1,6 +1,6 @@
 // Signs and sends transactions, with CosmJS.
 
-export { NotSent, OutcomeUnknown, TransactionFailed } from "./errors.js";
+export { NotSent, OutcomeUnknown, TransactionFailed, WouldFail } from "./errors.js";
 export { follow, type Included, type Pending } from "./follow.js";
 export { type Chain, type Plan, plan } from "./plan.js";
 export { Sender, type SendOptions } from "./sender.js";

@@ -14,7 +14,8 @@ import { findRefusal, Refused } from "../refusal.js";
 import { NodeError, type Rpc } from "../rpc.js";
 import type { Event } from "../transaction.js";
 import { pack } from "./encode.js";
-import { NotSent } from "./errors.js";
+import { NotSent, WouldFail } from "./errors.js";
+import { gasLimit } from "./gas.js";
 import { accountOf, simulate } from "./simulate.js";
 
 /** A network and an RPC connection to it, such as a `Mars`. */
@@ -35,10 +36,6 @@ export type Plan = {
 export const VALID_FOR = 600;
 /** Gas for paying the fee, which simulations leave out. */
 const FEE_GAS = 20_000;
-/** Allows for changes of state between the simulation and the block. */
-const GAS_MARGIN = 1.4;
-/** A mint also closes an epoch if one ends between the simulation and the block, which the margin does not cover. */
-const EPOCH_CLOSE_GAS = 200_000;
 /** Max gas accepted from a node's simulation: half a block. */
 const MAX_GAS = 25_000_000;
 
@@ -62,11 +59,15 @@ export async function plan(
   const { value: account, height } =
     newest.height < since ? await runQuery(rpc, accountOf(sender), since) : newest;
   const state: Querier = { query: async (query) => (await runQuery(rpc, query, height)).value };
-  const [coins, holdings, prices] = await Promise.all([
+  const [coins, tokens, prices] = await Promise.all([
     state.query(bankBalances(sender)),
     holdingsOf(state, network, sender),
     gasPrices(state, network),
   ]);
+  if (prices.length === 0) {
+    throw new NotSent("rejected", "No fee coin has a gas price within 100 times that of the network file.");
+  }
+  const holdings = tokens.map((each) => ({ ...each, coins: coins.get(each.denom) ?? 0n }));
   const deadline = now + VALID_FOR;
   const wanted = Array.isArray(calls) ? calls : calls(deadline);
 
@@ -75,10 +76,13 @@ export async function plan(
   const draft = convert([]);
   const first = await rehearse(rpc, account, draft, memo);
   const messages = convert(first.events);
-  const used = (messages.length === draft.length ? first : await rehearse(rpc, account, messages, memo)).gas;
+  const { gas: used, events } =
+    messages.length === draft.length ? first : await rehearse(rpc, account, messages, memo);
   if (used > MAX_GAS)
     throw new NotSent("rejected", `The node asks for ${used} gas; the limit is ${MAX_GAS}.`);
-  const gas = Math.ceil((used + FEE_GAS) * GAS_MARGIN) + epochGas(first.events);
+  const countAssets = async () =>
+    (await state.query(network.query("treasury", { assets: {} }))).assets.length;
+  const gas = await gasLimit(used + FEE_GAS, events, countAssets);
 
   const fees = prices.map((price) => ({
     denom: price.denom,
@@ -94,20 +98,17 @@ export async function plan(
   return { messages, account, gas, fee, deadline, height };
 }
 
-/** The gas for an epoch close that a simulation with these events has not counted. */
-function epochGas(events: Event[]): number {
-  const has = (name: string) => events.some(({ type }) => type === `wasm-${name}`);
-  return has("mars_mint") && !has("mars_epoch") ? EPOCH_CLOSE_GAS : 0;
-}
-
-/** A simulation that fails with `Refused` if a contract rejects the call. */
+/** A simulation that fails with `Refused` if a contract rejects the call, and with `WouldFail` if the chain does. */
 export const rehearse = (rpc: Rpc, { address, sequence }: Account, messages: Message[], memo: string) =>
   simulate(rpc, pack(address, messages), sequence, memo).catch((error: Error) => {
     const refusal = findRefusal(error.message);
-    throw refusal === undefined ? error : new Refused(refusal);
+    if (refusal !== undefined) throw new Refused(refusal);
+    throw /failed to execute message|decoding bech32 failed/.test(error.message)
+      ? new WouldFail(error.message)
+      : error;
   });
 
-const holdingsOf = (state: Querier, network: Network, sender: string): Promise<Holding[]> =>
+const holdingsOf = (state: Querier, network: Network, sender: string): Promise<Omit<Holding, "coins">[]> =>
   Promise.all(
     network.assets.flatMap(({ id, coin: denom }) => {
       if (denom === undefined || !("cw20" in id)) return [];

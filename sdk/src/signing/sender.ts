@@ -10,7 +10,7 @@ import { NodeError } from "../rpc.js";
 import { sleep } from "../sleep.js";
 import { toBase64, toHex } from "../wire.js";
 import { encode } from "./encode.js";
-import { NotSent } from "./errors.js";
+import { NotSent, WouldFail } from "./errors.js";
 import { follow, type Included, type Pending, submit } from "./follow.js";
 import { type Chain, type Plan, plan, rehearse, VALID_FOR } from "./plan.js";
 
@@ -120,7 +120,7 @@ export class Sender {
     if (Date.now() - began > FRESH_FOR) {
       // The price may have moved or an invoice expired, and failing in a block would cost the fee.
       await rehearse(rpc, account, messages, memo).catch((error) => {
-        if (error instanceof Refused) throw error;
+        if (error instanceof Refused || error instanceof WouldFail) throw error;
       });
     }
     const left = deadline - INCLUSION - (await nextTime(rpc, network));

@@ -1,11 +1,11 @@
 // Values the ways to trade at the oracle's prices, and ranks them.
 
 import { type AssetAmount, parseUnits } from "../amount.js";
-import type { Asset, Network } from "../network.js";
+import { type Asset, assetKey, type Network } from "../network.js";
 import { type Querier, unlessRefused } from "../node.js";
 
 /** The price of a whole token in 10^-18 USD, by the key of its asset. */
-export type Prices = Map<string, bigint>;
+export type Prices = Map<string, { usd: bigint; decimals: number }>;
 
 type Exchanged = { pays: AssetAmount; gets: AssetAmount[] };
 
@@ -22,14 +22,20 @@ export type Valuation = {
 
 /** The oracle's last prices, even if they are too old for minting. USDM counts as $1. */
 export async function oraclePrices(chain: Querier, network: Network, assets: Asset[]): Promise<Prices> {
-  const prices: Prices = new Map([[network.asset("USDM").key, 10n ** 18n]]);
+  const prices: Prices = new Map([[network.asset("USDM").key, { usd: 10n ** 18n, decimals: 6 }]]);
   const distinct = new Map(assets.map(({ key, id }) => [key, id]));
   await Promise.all(
     [...distinct].map(async ([key, asset]) => {
-      // Without an asset's decimals, its price says nothing about an amount.
-      if (prices.has(key) || !network.knownAsset(asset) || !network.has("oracle")) return;
+      if (prices.has(key) || !network.has("oracle")) return;
       const found = await unlessRefused(chain.query(network.query("oracle", { inspect: { asset } })));
-      if (found?.price) prices.set(key, parseUnits(found.price.median, 18));
+      if (!found?.price) return;
+      // The treasury may have listed an asset after the network file was written.
+      const known =
+        network.knownAsset(asset) ??
+        (await chain.query(network.query("treasury", { assets: {} }))).assets.find(
+          (each) => assetKey(each.asset) === key,
+        );
+      if (known) prices.set(key, { usd: parseUnits(found.price.median, 18), decimals: known.decimals });
     }),
   );
   return prices;
@@ -38,7 +44,7 @@ export async function oraclePrices(chain: Querier, network: Network, assets: Ass
 /** In µUSD, rounded down. */
 export function dollarValue(prices: Prices, { asset, amount }: AssetAmount): bigint | undefined {
   const price = prices.get(asset.key);
-  return price === undefined ? undefined : (amount * price) / 10n ** BigInt(12 + asset.decimals);
+  return price && (amount * price.usd) / 10n ** BigInt(12 + price.decimals);
 }
 
 export const amountOf = (asset: Asset, amounts: AssetAmount[]): bigint =>

@@ -91,15 +91,9 @@ impl Chain {
             Err(error) if is_turned_away(error) => Verdict::Elsewhere,
             _ => Verdict::Accept,
         };
-        // If a gateway repeated the request, the first copy may have been in time.
-        let is_too_late = |refused: &Refused| {
-            sequences(refused).is_some_and(|(its, ours)| its > ours)
-                || (validity.is_some() && refused.is_sdk(Refused::EXPIRED))
-        };
         let doubt = match self.shared.transport.call(&call, judge).await.map(accepted) {
             Ok(Ok(())) => None,
-            Ok(Err(Error::Rejected(refused))) if is_too_late(&refused) => Some(refused.to_string()),
-            Ok(Err(error)) if error.refused().is_some() || is_turned_away(&error) => return Err(error),
+            Ok(Err(error)) if self.is_rejection(&error, validity.as_ref()).await => return Err(error),
             Err(Unanswered { error, maybe_received: false }) => return Err(error),
             Ok(Err(error)) | Err(Unanswered { error, .. }) => Some(error.to_string()),
         };
@@ -119,6 +113,15 @@ impl Chain {
         };
         let clarified = timeout(DOUBT_LIMIT, clarify).await;
         clarified.unwrap_or_else(|_| Err(self.unknown(pending, DOUBT_LIMIT)))
+    }
+
+    async fn is_rejection(&self, error: &Error, validity: Option<&Validity>) -> bool {
+        let Some(Validity { sender, sequence, .. }) = validity else { return is_refusal(error) };
+        is_refusal(error)
+            && self
+                .account(sender)
+                .await
+                .is_ok_and(|account| !may_be_a_copy(error, *sequence, account.sequence))
     }
 
     /// Waits until the transaction is in a block, whether it succeeds or fails. If this client has broadcast it, it
@@ -254,7 +257,39 @@ fn accepted(response: Result<Broadcast>) -> Result<()> {
     }
 }
 
+fn is_refusal(error: &Error) -> bool {
+    error.refused().is_some() || is_turned_away(error)
+}
+
+/// Whether a gateway may have repeated the request, after a first copy that was accepted. The fee is checked before
+/// the sequence, so a second copy can fail in any way. `next` is the account's sequence after the refusal.
+fn may_be_a_copy(error: &Error, sequence: u64, next: u64) -> bool {
+    let is_late =
+        |refused: &Refused| refused.expected_sequence() > Some(sequence) || refused.is_sdk(Refused::EXPIRED);
+    next > sequence || error.refused().is_some_and(is_late)
+}
+
 fn is_turned_away(error: &Error) -> bool {
     let text = error.to_string();
     TURNED_AWAY.iter().any(|words| text.contains(words))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::vectors::{cases, field};
+
+    #[test]
+    fn shared_vectors() {
+        for case in cases("retries", "broadcasts") {
+            let response = match field::<Option<String>>(&case, "error") {
+                Some(reason) => Err(Error::Protocol { node: String::new(), reason }),
+                None => Ok(field(&case, "response")),
+            };
+            let is_safe = accepted(response).is_err_and(|error| {
+                is_refusal(&error) && !may_be_a_copy(&error, 7, field(&case, "next_sequence"))
+            });
+            assert_eq!(case["safe_to_retry"], is_safe, "{case}");
+        }
+    }
 }

@@ -5,7 +5,7 @@ use cosmwasm_std::Decimal;
 use prost::Message;
 
 use super::Chain;
-use crate::network::GasPrice;
+use crate::network::{FeeToken, GasPrice};
 use crate::{Error, Result};
 
 /// Factor for the market's price, which can rise before the transaction is in a block.
@@ -46,15 +46,14 @@ impl Chain {
     /// # Errors
     /// `Config` if the market's price is more than 100 times the listed one.
     pub async fn gas_price(&self, listed: GasPrice) -> Result<GasPrice> {
-        let Some(amount) = self.market_gas_price(&listed.denom).await? else { return Ok(listed) };
-        let GasPrice { amount: usual, denom } = listed;
-        if amount.atomics() > usual.saturating_mul(MARGIN).atomics().saturating_mul(MAX_FACTOR.into()) {
-            return Err(Error::Config(format!(
-                "the fee market needs a gas price of {amount}{denom}, more than {MAX_FACTOR} times the \
-                 {usual}{denom} of the network file; to pay it, set --gas-prices"
-            )));
-        }
-        Ok(GasPrice { amount, denom })
+        offered(self.market_gas_price(&listed.denom).await?, listed, Decimal::zero())
+    }
+
+    /// Like [`Chain::gas_price`], but never below the minimum that the network file gives for the coin.
+    pub async fn gas_price_in(&self, token: &FeeToken) -> Result<GasPrice> {
+        let minimum = FeeToken { average_gas_price: None, low_gas_price: None, ..token.clone() }.gas_price();
+        let minimum = minimum.map_or(Decimal::zero(), |price| price.amount);
+        offered(self.market_gas_price(&token.denom).await?, token.gas_price()?, minimum)
     }
 
     /// The gas price of the chain's fee market, plus a quarter. None if there is no market for this coin.
@@ -100,6 +99,36 @@ impl Chain {
                     self.query("/injective.txfees.v1beta1.Query/GetEipBaseFee", &()).await?;
                 Ok(response.base_fee.map(|fee| fee.text))
             }
+        }
+    }
+}
+
+/// `market` includes the margin.
+fn offered(market: Option<Decimal>, listed: GasPrice, minimum: Decimal) -> Result<GasPrice> {
+    let Some(amount) = market else { return Ok(listed) };
+    let GasPrice { amount: usual, denom } = listed;
+    if amount.atomics() > usual.saturating_mul(MARGIN).atomics().saturating_mul(MAX_FACTOR.into()) {
+        return Err(Error::Config(format!(
+            "the fee market needs a gas price of {amount}{denom}, more than {MAX_FACTOR} times the \
+                 {usual}{denom} of the network file; to pay it, set --gas-prices"
+        )));
+    }
+    Ok(GasPrice { amount: amount.max(minimum), denom })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::vectors::{cases, field};
+
+    #[test]
+    fn shared_vectors() {
+        for case in cases("fees", "fees") {
+            let listed = GasPrice { amount: field(&case, "listed"), denom: "umars".into() };
+            let market = field::<Option<Decimal>>(&case, "market").map(|price| price * MARGIN);
+            let price = offered(market, listed, field(&case, "minimum")).ok();
+            let fee = price.map(|price| price.times(field(&case, "gas")).unwrap());
+            assert_eq!(serde_json::json!(fee), case["fee"], "{case}");
         }
     }
 }

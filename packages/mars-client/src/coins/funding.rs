@@ -158,8 +158,11 @@ fn attached(message: &Any) -> Vec<Coin> {
 
 #[cfg(test)]
 mod tests {
+    use serde_json::{Value, json};
+
     use super::*;
     use crate::message::bank_send;
+    use crate::vectors::{cases, field};
 
     const USDM: Pair<'static> = Pair { token: "usdm", denom: "uusdm" };
     const WHOLE: u128 = TOP_UP.u128();
@@ -227,15 +230,30 @@ mod tests {
         }
     }
 
+    /// A message as the vectors write it.
+    fn step((name, amount, coins): (String, Option<Uint128>, Option<Uint128>)) -> Any {
+        let funds = coins.into_iter().map(|coins| USDM.coin(coins)).collect();
+        let body: Value = match name.as_str() {
+            "bank" => return bank_send("ada", "bo", funds),
+            "call" => return execute("ada", "other", &json!({}), funds).unwrap(),
+            "from_coins" => json!({}),
+            "transfer" => json!({"amount": amount, "recipient": "bo"}),
+            "increase_allowance" => json!({"amount": amount, "spender": "bo"}),
+            _ => json!({"amount": amount}),
+        };
+        let msg: ExecuteMsg = serde_json::from_value(json!({name: body})).unwrap();
+        execute("ada", USDM.token, &msg, funds).unwrap()
+    }
+
     #[test]
-    fn nothing_is_added_if_the_form_is_right() {
-        let [send, _, transfer, burn, provide] = ways(TOP_UP);
-        assert_eq!(with_coins(USDM, "ada", false, &send).unwrap(), send);
-        let allowance = &provide[..1];
-        assert_eq!(with_coins(USDM, "ada", true, allowance).unwrap(), allowance);
-        for messages in [transfer, burn, provide] {
-            let holding = Holding { tokens: TOP_UP, coins: TOP_UP };
-            assert_eq!(with_tokens(USDM, "ada", holding, &messages).unwrap(), messages);
+    fn shared_vectors() {
+        for case in cases("conversions", "conversions") {
+            let steps = |name| field::<Vec<_>>(&case, name).into_iter().map(step).collect::<Vec<_>>();
+            let holding = Holding { tokens: field(&case, "tokens"), coins: field(&case, "coins") };
+            let as_tokens = with_tokens(USDM, "ada", holding, &steps("messages")).unwrap();
+            assert_eq!(as_tokens, steps("keeping_tokens"), "{case}");
+            let as_coins = with_coins(USDM, "ada", !holding.tokens.is_zero(), &steps("messages")).unwrap();
+            assert_eq!(as_coins, steps("keeping_coins"), "{case}");
         }
     }
 

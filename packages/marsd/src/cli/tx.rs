@@ -6,7 +6,7 @@ use mars_types::Contract;
 use crate::context::Context;
 use crate::contracts::{
     airdrop, bridge, collector, delegator, gateway, gov, incentives, membership, notes, oracle, payments,
-    raise, staking, swap, token, treasury, vesting,
+    raise, staking, swap, token, trade, treasury, vesting,
 };
 use crate::cosmos::{authz, bank, ibc, wasm};
 use crate::failure::Outcome;
@@ -15,6 +15,8 @@ use crate::tx_file;
 
 #[derive(Debug, Subcommand)]
 pub enum Tx {
+    /// Trade one asset for another at the best price, in the pools or the treasury
+    Trade(trade::Trade),
     /// Send coins
     #[command(subcommand)]
     Bank(bank::tx::Bank),
@@ -110,6 +112,7 @@ impl Tx {
             context.subject.calls(contract);
         }
         match self {
+            Self::Trade(trade) => trade.run(context).await,
             Self::Bank(bank) => bank.run(context).await,
             Self::Wasm(wasm) => wasm.run(context).await,
             Self::Token(token) => token.run(context).await,

@@ -17,5 +17,6 @@ pub mod staking;
 pub mod standard;
 pub mod swap;
 pub mod token;
+pub mod trade;
 pub mod treasury;
 pub mod vesting;

@@ -25,6 +25,16 @@ impl Percent {
         Self(part)
     }
 
+    /// As a fraction of 1.
+    pub fn fraction(self) -> Decimal {
+        self.0
+    }
+
+    /// In basis points, rounded down.
+    pub fn points(self) -> i64 {
+        Uint128::new(10_000).mul_floor(self.0).u128().try_into().unwrap_or(i64::MAX)
+    }
+
     /// In whole percent, rounded up.
     pub fn rounded_up(self) -> Uint128 {
         self.0

@@ -45,15 +45,26 @@ impl TxFlags {
     pub async fn current_options(&self, context: &Context, chain: &Chain) -> Result<TxOptions, Failure> {
         let mut options = self.options(context)?;
         if let FeeChoice::AtPrice(price) = &mut options.fee {
-            *price = self.current_price(chain, price).await?;
+            *price = self.current_price(context, chain, price).await?;
         }
         Ok(options)
     }
 
     /// A price from the network file gives way to the chain's fee market.
-    async fn current_price(&self, chain: &Chain, price: &GasPrice) -> Result<GasPrice, Failure> {
-        let is_fixed = self.gas_prices.is_some() || self.lookup() == Lookup::Nothing;
-        Ok(if is_fixed { price.clone() } else { chain.gas_price(price.clone()).await? })
+    async fn current_price(
+        &self,
+        context: &Context,
+        chain: &Chain,
+        price: &GasPrice,
+    ) -> Result<GasPrice, Failure> {
+        if self.gas_prices.is_none()
+            && self.lookup() != Lookup::Nothing
+            && let Some(token) =
+                context.network()?.fees.fee_tokens.iter().find(|token| token.denom == price.denom)
+        {
+            return Ok(chain.gas_price_in(token).await?);
+        }
+        Ok(price.clone())
     }
 }
 
@@ -84,7 +95,7 @@ impl Fees<'_> {
         };
         let mut short = None;
         for price in prices.iter().filter(|_| !is_offline) {
-            let price = &self.flags.current_price(self.chain, price).await?;
+            let price = &self.flags.current_price(self.context, self.chain, price).await?;
             match self.try_price(price, &given).await? {
                 (Affordable::Yes, _) => return Ok(at(price, None)),
                 (Affordable::NotBoth { spendable }, fee) => {

@@ -8,15 +8,16 @@ pub mod payment;
 mod plan;
 pub mod simulated;
 
-use cosmwasm_std::{Uint128, to_json_binary};
-use cw20::Cw20ExecuteMsg;
+use cosmwasm_std::Uint128;
 use mars_client::amount::Amount;
 use mars_client::chain::{Chain, Included};
 use mars_client::coins::Lookup;
 use mars_client::keyring::{Backend, KeyInfo};
 use mars_client::proto::cosmos::base::v1beta1::Coin;
+use mars_client::trade::Order;
 use mars_client::tx::{FeeChoice, Gas, Signer, TxOptions};
-use mars_client::{AccountId, Any, Error, message};
+use mars_client::{AccountId, Any, message};
+use mars_types::AssetUnchecked;
 use serde::Serialize;
 use serde_json::Value;
 
@@ -135,6 +136,13 @@ impl TxFlags {
 }
 
 impl Terms {
+    pub async fn order<'a>(&self, context: &'a Context) -> Result<Order<'a>, Failure> {
+        let deadline = self.limits.deadline.after(context.now().await?);
+        let mut order = Order::new(context.network()?, self.tx.sender(context)?.as_ref(), deadline);
+        order.recipient = self.recipient(context)?;
+        Ok(order)
+    }
+
     pub fn recipient(&self, context: &Context) -> Result<Option<String>, Failure> {
         self.recipient.as_deref().map(|recipient| self.gift.payee(context, recipient)).transpose()
     }
@@ -283,7 +291,5 @@ pub fn send_token(
     hook: &impl Serialize,
 ) -> Result<Any, Failure> {
     let sender = tx.sender(context)?;
-    let msg = to_json_binary(hook).map_err(|e| Error::Internal(e.to_string()))?;
-    let send = Cw20ExecuteMsg::Send { contract: contract.into(), amount, msg };
-    Ok(message::execute(sender.as_ref(), token, &send, vec![])?)
+    Ok(message::pay(sender.as_ref(), contract, &AssetUnchecked::cw20(token), amount, hook)?)
 }

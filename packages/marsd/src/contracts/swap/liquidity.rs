@@ -4,10 +4,11 @@ use cosmwasm_std::Uint128;
 use mars_client::chain::Included;
 use mars_client::deploy::provide_messages;
 use mars_client::message;
+use mars_client::trade::{provide_impact, withdraw_impact};
 use mars_types::swap::{Cw20HookMsg, ExecuteMsg, PoolResponse, ProvideReceipt, QueryMsg, WithdrawReceipt};
 
 use super::args::{Provide, Withdraw};
-use super::pools::{check_impact, in_order, lp_amount, provide_impact, withdraw_impact};
+use super::pools::{check_impact, in_order, lp_amount};
 use super::show::{collected, provide_receipt, provided, withdraw_receipt, withdrawn};
 use super::tx::{receipt_or_refusal, send};
 use crate::context::names::SWAP;

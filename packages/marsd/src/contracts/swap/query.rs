@@ -1,11 +1,12 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
 use mars_client::route::Goal;
+use mars_client::trade::SwapQuote;
 use mars_types::AssetUnchecked;
 use mars_types::pause::PausesResponse;
 use mars_types::swap::{ObserveResponse, PoolResponse, QueryMsg, Switch};
 
-use super::pools::{Quote, pools, quote};
+use super::pools::{pools, quote};
 use super::show::{observed, pool_fields, pool_row, swap_receipt};
 use crate::context::names::SWAP;
 use crate::context::{Context, ask};
@@ -108,7 +109,7 @@ impl Swap {
 }
 
 /// Shows a quote. A refusal is a valid result here, not an error.
-fn quote_output(context: &Context, quote: &Quote) -> Outcome {
+fn quote_output(context: &Context, quote: &SwapQuote) -> Outcome {
     simulated_as(json_of(quote)?, &quote.simulation, |receipt| {
         Ok(swap_receipt(context, receipt, quote.price_impact))
     })

@@ -1,22 +1,16 @@
 //! Sells and buys assets.
 
-use mars_client::amount::Amount;
-use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::route::Goal;
-use mars_client::{Any, message};
 use mars_types::AssetUnchecked;
-use mars_types::swap::{Cw20HookMsg, ExecuteMsg};
 
 use super::args::{Buy, Sell};
 use super::pools::{check_impact, quote};
 use super::show::{swap_expected, swapped};
-use super::tx::{receipt_or_refusal, send};
+use super::tx::receipt_or_refusal;
 use crate::account::balance::Funds;
 use crate::context::Context;
 use crate::context::assets::amount_of_asset;
-use crate::context::names::SWAP;
 use crate::failure::{Failure, Outcome};
-use crate::submit::flags::TxArgs;
 use crate::submit::max::submit_spending;
 use crate::submit::{Draft, submit};
 
@@ -36,19 +30,9 @@ async fn sale(context: &Context, args: &Sell, amount: &str) -> Result<Draft, Fai
     check_impact(context, quote.price_impact, args.impact.max_impact)?;
     let terms = &args.terms;
     let min_out = requested.unwrap_or_else(|| terms.limits.slippage.below(receipt.ask.amount));
-    let deadline = terms.limits.deadline.after(context.now().await?);
-    let (route, recipient) = (quote.route, terms.recipient(context)?);
-    let miner = args.miner.as_deref().map(|miner| terms.gift.holder(context, miner)).transpose()?;
-    let message = match amount.asset.cw20_address() {
-        None => {
-            let msg = ExecuteMsg::Swap { route, min_out, deadline, recipient, miner };
-            execute_with_coins(context, &terms.tx, &amount, &msg)?
-        }
-        Some(token) => {
-            let hook = Cw20HookMsg::Swap { route, min_out, deadline, recipient, miner };
-            send(context, &terms.tx, token, amount.value, &hook)?
-        }
-    };
+    let mut order = terms.order(context).await?;
+    order.miner = args.miner.as_deref().map(|miner| terms.gift.holder(context, miner)).transpose()?;
+    let message = order.sell(&offer, amount.value, quote.route, min_out)?;
     let expected = swap_expected(context, &receipt, quote.price_impact)?;
     Ok(Draft { messages: vec![message], expected: Some(expected), receipt: Box::new(swapped) })
 }
@@ -67,32 +51,10 @@ pub async fn buy(context: &Context, args: Buy) -> Outcome {
     let cost = receipt.offer.amount;
     let max = requested.unwrap_or_else(|| terms.limits.slippage.above(cost));
     let value = Funds::query(context, &terms.tx, &offer).await?.affordable(cost, max);
-    let deadline = terms.limits.deadline.after(context.now().await?);
-    let (route, recipient, amount_out) = (quote.route, terms.recipient(context)?, target.value);
-    let miner = args.miner.map(|miner| terms.gift.holder(context, &miner)).transpose()?;
-    let message = match asset.cw20_address() {
-        None => {
-            let msg = ExecuteMsg::SwapExactOut { route, amount_out, deadline, recipient, miner };
-            execute_with_coins(context, &terms.tx, &Amount { value, asset }, &msg)?
-        }
-        Some(token) => {
-            let hook = Cw20HookMsg::SwapExactOut { route, amount_out, deadline, recipient, miner };
-            send(context, &terms.tx, token, value, &hook)?
-        }
-    };
+    let mut order = terms.order(context).await?;
+    order.miner = args.miner.as_deref().map(|miner| terms.gift.holder(context, miner)).transpose()?;
+    let message = order.buy(&offer, value, quote.route, target.value)?;
     let expected = swap_expected(context, &receipt, quote.price_impact)?;
     let draft = Draft { messages: vec![message], expected: Some(expected), receipt: Box::new(swapped) };
     submit(context, chain, &terms.tx, draft).await
-}
-
-fn execute_with_coins(
-    context: &Context,
-    tx: &TxArgs,
-    amount: &Amount,
-    msg: &ExecuteMsg,
-) -> Result<Any, Failure> {
-    let sender = tx.sender(context)?;
-    let swap = &context.network()?.contract(SWAP)?.address;
-    let coin = Coin { denom: amount.asset.base.clone(), amount: amount.value.to_string() };
-    Ok(message::execute(sender.as_ref(), swap, msg, vec![coin])?)
 }

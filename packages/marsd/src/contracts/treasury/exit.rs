@@ -1,8 +1,9 @@
 //! Burns USDM for a share of the treasury's assets.
 
 use cosmwasm_std::Uint128;
-use mars_types::treasury::{AssetFloor, BasketReceipt, BasketTerms, Cw20HookMsg, ExecuteMsg, QueryMsg};
-use mars_types::{AssetAmount, Simulation};
+use mars_client::trade::{Order, floors};
+use mars_types::Simulation;
+use mars_types::treasury::{AssetFloor, BasketReceipt, BasketTerms, ExecuteMsg, QueryMsg};
 
 use super::args::{BasketArgs, ClaimBasket, Exit};
 use super::call::{expected, send, simulate};
@@ -14,7 +15,7 @@ use crate::failure::{Failure, Outcome};
 use crate::output::{Output, json_of};
 use crate::submit::flags::TxArgs;
 use crate::submit::max::submit_spending;
-use crate::submit::{Draft, send_token, submit};
+use crate::submit::{Draft, submit};
 
 pub async fn exit(context: &Context, args: Exit) -> Outcome {
     let draft = async |amount: &str| draft_exit(context, &args, amount).await;
@@ -62,9 +63,9 @@ fn draft_claim(
     basket: BasketTerms,
     expected: Option<Output>,
 ) -> Result<Draft, Failure> {
-    let network = context.network()?;
-    let (usdm, treasury) = (&network.contract("usdm")?.address, &network.contract(TREASURY)?.address);
-    let message = send_token(context, tx, usdm, treasury, amount, &Cw20HookMsg::ClaimBasket { basket })?;
+    let mut order = Order::new(context.network()?, tx.sender(context)?.as_ref(), basket.deadline);
+    order.recipient = basket.recipient;
+    let message = order.exit(amount, basket.min_out, basket.skip)?;
     Ok(Draft { messages: vec![message], expected, receipt: Box::new(claimed) })
 }
 
@@ -94,11 +95,7 @@ impl BasketArgs {
             simulate(context, &self.terms.tx, &query).await?
         };
         if let Some(receipt) = receipt.as_ref().filter(|_| basket.min_out.is_empty()) {
-            let floor = |paid: &AssetAmount| AssetFloor {
-                asset: paid.asset.clone().into(),
-                least: self.terms.limits.slippage.below(paid.amount),
-            };
-            basket.min_out = receipt.paid.iter().map(floor).collect();
+            basket.min_out = floors(&receipt.paid, self.terms.limits.slippage.fraction());
         }
         Ok((basket, receipt))
     }

@@ -1,9 +1,8 @@
 //! Mints and redeems USDM.
 
 use cosmwasm_std::Uint128;
-use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::{Any, message};
-use mars_types::treasury::{Cw20HookMsg, EpochResponse, ExecuteMsg, MintReceipt, QueryMsg, RedeemReceipt};
+use mars_types::treasury::{EpochResponse, MintReceipt, QueryMsg, RedeemReceipt};
 use mars_types::{Refusal, RefusalCode, Simulation};
 use serde::de::DeserializeOwned;
 
@@ -15,8 +14,8 @@ use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::output::units::token;
 use crate::output::{Output, json_of};
+use crate::submit::Draft;
 use crate::submit::max::submit_spending;
-use crate::submit::{Draft, send_token};
 
 pub async fn mint(context: &Context, trade: Trade) -> Outcome {
     let draft = async |amount: &str| draft_mint(context, &trade, amount).await;
@@ -25,34 +24,17 @@ pub async fn mint(context: &Context, trade: Trade) -> Outcome {
 
 async fn draft_mint(context: &Context, trade: &Trade, amount: &str) -> Result<Draft, Failure> {
     let amount = context.amount(amount)?;
-    let deadline = trade.terms.limits.deadline.after(context.now().await?);
+    let order = trade.terms.order(context).await?;
     let requested = trade.requested_min(context, "usdm")?;
     let query = QueryMsg::SimulateMint {
         asset: (&amount.asset).into(),
         amount: amount.value,
         min_out: requested,
-        deadline: Some(deadline),
+        deadline: Some(order.deadline),
     };
     let simulation: Simulation<MintReceipt> = trade.simulate(context, &query).await?;
     let min_out = trade.min_out(requested, simulation.receipt.as_ref().map(|receipt| receipt.usdm));
-    let recipient = trade.terms.recipient(context)?;
-    let treasury = &context.network()?.contract(TREASURY)?.address;
-    let mint = match amount.asset.cw20_address() {
-        Some(token) => send_token(
-            context,
-            &trade.terms.tx,
-            token,
-            treasury,
-            amount.value,
-            &Cw20HookMsg::Mint { min_out, deadline, recipient },
-        )?,
-        None => {
-            let coin = Coin { denom: amount.asset.base.clone(), amount: amount.value.to_string() };
-            let sender = trade.terms.tx.sender(context)?;
-            let msg = ExecuteMsg::Mint { min_out, deadline, recipient };
-            message::execute(sender.as_ref(), treasury, &msg, vec![coin])?
-        }
-    };
+    let mint = order.mint(&(&amount.asset).into(), amount.value, min_out)?;
     if let Some(refusal) = simulation.refusal {
         trade.show_message(context, &mint);
         return Err(Failure::would_refuse(refusal));
@@ -76,10 +58,14 @@ async fn draft_redemption(
     queue: bool,
 ) -> Result<Draft, Failure> {
     let amount = of_token(context, amount, "usdm")?;
-    let deadline = trade.terms.limits.deadline.after(context.now().await?);
+    let order = trade.terms.order(context).await?;
     let requested = trade.requested_min(context, "xms")?;
-    let query =
-        QueryMsg::SimulateRedeem { usdm: amount.value, queue, min_out: requested, deadline: Some(deadline) };
+    let query = QueryMsg::SimulateRedeem {
+        usdm: amount.value,
+        queue,
+        min_out: requested,
+        deadline: Some(order.deadline),
+    };
     let simulation: Simulation<RedeemReceipt> = trade.simulate(context, &query).await?;
     // The minimum is for the whole amount, even if only a part is paid immediately.
     let whole = |receipt: &RedeemReceipt| match receipt.usdm.is_zero() {
@@ -87,10 +73,7 @@ async fn draft_redemption(
         false => receipt.xms.multiply_ratio(amount.value, receipt.usdm),
     };
     let min_out = trade.min_out(requested, simulation.receipt.as_ref().map(whole));
-    let network = context.network()?;
-    let (usdm, treasury) = (&network.contract("usdm")?.address, &network.contract(TREASURY)?.address);
-    let hook = Cw20HookMsg::Redeem { min_out, deadline, recipient: trade.terms.recipient(context)?, queue };
-    let redeem = send_token(context, &trade.terms.tx, usdm, treasury, amount.value, &hook)?;
+    let redeem = order.redeem(amount.value, min_out, queue)?;
     if let Some(refusal) = &simulation.refusal {
         let advice = budget_advice(context, amount.value, refusal).await?;
         trade.show_message(context, &redeem);

@@ -1,0 +1,108 @@
+//! The messages of trades.
+
+use cosmrs::Any;
+use cosmwasm_std::{Decimal, Uint128};
+use mars_types::swap::{self, Hop};
+use mars_types::treasury::{self, AssetFloor, BasketTerms};
+use mars_types::{AssetAmount, AssetUnchecked};
+
+use super::{Quote, Way};
+use crate::network::Network;
+use crate::{Error, Result, message};
+
+/// Who trades, for whom, and until when. Pass its messages through [`Coins::prepare`](crate::coins::Coins::prepare).
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Order<'a> {
+    pub network: &'a Network,
+    pub sender: String,
+    /// Latest block time at which the message can execute, in Unix seconds.
+    pub deadline: u64,
+    /// Defaults to the sender.
+    pub recipient: Option<String>,
+    /// The account that earns rewards for a swap.
+    pub miner: Option<String>,
+}
+
+/// The minimum to accept of each amount. `slippage` is a fraction of 1.
+pub fn floors(expected: &[AssetAmount], slippage: Decimal) -> Vec<AssetFloor> {
+    let kept = Decimal::one().saturating_sub(slippage);
+    let floor = |each: &AssetAmount| AssetFloor {
+        asset: each.asset.clone().into(),
+        least: each.amount.mul_floor(kept),
+    };
+    expected.iter().map(floor).collect()
+}
+
+impl<'a> Order<'a> {
+    pub fn new(network: &'a Network, sender: &str, deadline: u64) -> Self {
+        Self { network, sender: sender.into(), deadline, recipient: None, miner: None }
+    }
+
+    /// Executes a quote, and accepts a result that is worse by the fraction `slippage`.
+    pub fn execute(self, quote: &Quote, slippage: Decimal) -> Result<Any> {
+        if slippage >= Decimal::one() {
+            return Err(Error::Usage(format!("a slippage of {slippage} is not below 1")));
+        }
+        let (asset, amount) = (&quote.pays.asset.clone().into(), quote.pays.amount);
+        let floors = floors(&quote.offer.gets, slippage);
+        let min_out = floors.first().ok_or_else(|| Error::Usage("the quote pays nothing".into()))?.least;
+        match quote.offer.way {
+            Way::Mint => self.mint(asset, amount, min_out),
+            Way::Exit => self.exit(amount, floors, vec![]),
+            Way::Redeem => self.redeem(amount, min_out, false),
+            Way::Swap => self.sell(asset, amount, quote.offer.route.clone(), min_out),
+        }
+    }
+
+    /// Mints USDM with an asset that the treasury accepts.
+    pub fn mint(self, asset: &AssetUnchecked, amount: Uint128, min_out: Uint128) -> Result<Any> {
+        let Self { network, sender, deadline, recipient, .. } = self;
+        let msg = treasury::Cw20HookMsg::Mint { min_out, deadline, recipient };
+        message::pay(&sender, &network.contract("treasury")?.address, asset, amount, &msg)
+    }
+
+    /// Redeems USDM for XMS. With `queue`, any amount over the budgets is queued. `min_out` is for the whole amount.
+    pub fn redeem(self, usdm: Uint128, min_out: Uint128, queue: bool) -> Result<Any> {
+        let (deadline, recipient) = (self.deadline, self.recipient.clone());
+        self.burn(usdm, &treasury::Cw20HookMsg::Redeem { min_out, deadline, recipient, queue })
+    }
+
+    /// Exchanges USDM for a share of the treasury's assets, and forgoes those in `skip`.
+    pub fn exit(self, usdm: Uint128, min_out: Vec<AssetFloor>, skip: Vec<AssetUnchecked>) -> Result<Any> {
+        let basket =
+            BasketTerms { min_out, skip, deadline: self.deadline, recipient: self.recipient.clone() };
+        self.burn(usdm, &treasury::Cw20HookMsg::ClaimBasket { basket })
+    }
+
+    /// Swaps an exact amount.
+    pub fn sell(
+        self,
+        asset: &AssetUnchecked,
+        amount: Uint128,
+        route: Vec<Hop>,
+        min_out: Uint128,
+    ) -> Result<Any> {
+        let Self { network, sender, deadline, recipient, miner } = self;
+        let msg = swap::Cw20HookMsg::Swap { route, min_out, deadline, recipient, miner };
+        message::pay(&sender, &network.contract("swap")?.address, asset, amount, &msg)
+    }
+
+    /// Swaps for an exact amount. What is left of `max_in` is refunded.
+    pub fn buy(
+        self,
+        asset: &AssetUnchecked,
+        max_in: Uint128,
+        route: Vec<Hop>,
+        amount_out: Uint128,
+    ) -> Result<Any> {
+        let Self { network, sender, deadline, recipient, miner } = self;
+        let msg = swap::Cw20HookMsg::SwapExactOut { route, amount_out, deadline, recipient, miner };
+        message::pay(&sender, &network.contract("swap")?.address, asset, max_in, &msg)
+    }
+
+    fn burn(self, amount: Uint128, hook: &treasury::Cw20HookMsg) -> Result<Any> {
+        let usdm = AssetUnchecked::cw20(&self.network.contract("usdm")?.address);
+        message::pay(&self.sender, &self.network.contract("treasury")?.address, &usdm, amount, hook)
+    }
+}

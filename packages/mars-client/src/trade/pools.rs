@@ -1,0 +1,198 @@
+//! Quotes of the pools, and their price impact.
+
+use cosmwasm_std::{Decimal, Decimal256, Uint128, Uint256};
+use mars_types::swap::{Hop, HopReceipt, PoolResponse, QueryMsg, SwapReceipt};
+use mars_types::{AssetUnchecked, Simulation};
+use serde::Serialize;
+
+use super::{Offer, Unavailable, Way, offered};
+use crate::chain::Chain;
+use crate::network::Network;
+use crate::route::{self, Goal};
+use crate::{Result, list};
+
+/// The simulation of a swap by the best route.
+#[derive(Debug, Clone, Serialize)]
+#[non_exhaustive]
+pub struct SwapQuote {
+    #[serde(flatten)]
+    pub simulation: Simulation<SwapReceipt>,
+    /// Share of the result that is lost because the swap moves the prices, without fees. None if a pool has
+    /// no price.
+    pub price_impact: Option<Decimal>,
+    #[serde(skip)]
+    pub route: Vec<Hop>,
+}
+
+impl SwapQuote {
+    pub(super) fn offer(&self) -> Result<Offer, Unavailable> {
+        let offer = offered(Way::Swap, self.simulation.clone(), |receipt| vec![receipt.ask])?;
+        Ok(Offer { route: self.route.clone(), impact: self.price_impact.map(points), ..offer })
+    }
+}
+
+fn points(share: Decimal) -> i64 {
+    Uint128::new(10_000).mul_floor(share).u128().try_into().unwrap_or(i64::MAX)
+}
+
+/// Simulates the best route that the contract accepts, or else returns its refusal of the best. None without a route.
+pub async fn quote_swap(
+    chain: &Chain,
+    network: &Network,
+    offer: &AssetUnchecked,
+    ask: &AssetUnchecked,
+    goal: Goal,
+) -> Result<Option<SwapQuote>> {
+    let swap = &network.contract("swap")?.address;
+    let (pools, pauses) = (list::pools(chain, swap).await?, list::swap_pauses(chain, swap).await?);
+    let mut refused = None;
+    for candidate in route::candidates(&pools, &pauses, offer, ask, goal) {
+        let (offer, route) = (offer.clone(), candidate.hops);
+        let query = match goal {
+            Goal::Sell(amount) => QueryMsg::SimulateSwap {
+                offer,
+                amount: amount.into(),
+                route: route.clone(),
+                min_out: None,
+                deadline: None,
+            },
+            Goal::Buy(amount) => QueryMsg::SimulateSwapExactOut {
+                offer,
+                amount_out: amount.into(),
+                route: route.clone(),
+                max_in: None,
+                deadline: None,
+            },
+        };
+        let simulation: Simulation<SwapReceipt> = chain.smart(swap, &query).await?;
+        let price_impact = simulation.receipt.as_ref().and_then(|receipt| swap_impact(&pools, receipt));
+        let quote = SwapQuote { simulation, price_impact, route };
+        if quote.simulation.receipt.is_some() {
+            return Ok(Some(quote));
+        }
+        refused.get_or_insert(quote);
+    }
+    Ok(refused)
+}
+
+/// Price impact of a swap over all its pools.
+fn swap_impact(pools: &[PoolResponse], receipt: &SwapReceipt) -> Option<Decimal> {
+    let mut left = Decimal256::one();
+    for hop in &receipt.hops {
+        let pool = pools.iter().find(|pool| pool.pool == hop.pool)?;
+        left = left.checked_mul(hop_ratio(pool, hop)?).ok()?;
+    }
+    loss(left)
+}
+
+/// Output of a hop before fees, divided by its output at the pool's current price.
+fn hop_ratio(pool: &PoolResponse, hop: &HopReceipt) -> Option<Decimal256> {
+    let index = |asset| pool.assets.iter().position(|entry| entry.asset == asset);
+    let (offer, ask_for) = (index(hop.offer.asset.clone())?, index(hop.ask.asset.clone())?);
+    // Amounts are rounded down, which must not count as impact.
+    let gross = hop.ask.amount.checked_add(hop.fee).ok()?.checked_add(Uint128::one()).ok()?;
+    worth(pool, ask_for, gross)?.checked_div(worth(pool, offer, hop.offer.amount)?).ok()
+}
+
+/// Share of the deposited value that is lost because the amounts are not in proportion to the reserves.
+pub fn provide_impact(pool: &PoolResponse, amounts: &[Uint128], lp: Uint128) -> Option<Decimal> {
+    let fair = total(pool, amounts)?.checked_div(total(pool, &pool.reserves)?).ok()?;
+    let got = Decimal256::checked_from_ratio(lp.checked_add(Uint128::one()).ok()?, pool.lp_supply).ok()?;
+    loss(got.checked_div(fair).ok()?)
+}
+
+/// Share of the LP tokens' value that a withdrawal does not pay out.
+pub fn withdraw_impact(pool: &PoolResponse, lp: Uint128, amounts: &[Uint128]) -> Option<Decimal> {
+    let paid: Vec<Uint128> = amounts.iter().map(|amount| amount.saturating_add(Uint128::one())).collect();
+    let got = total(pool, &paid)?.checked_div(total(pool, &pool.reserves)?).ok()?;
+    loss(got.checked_div(Decimal256::checked_from_ratio(lp, pool.lp_supply).ok()?).ok()?)
+}
+
+/// Value of amounts of all assets of a pool, in whole tokens of the first.
+fn total(pool: &PoolResponse, amounts: &[Uint128]) -> Option<Decimal256> {
+    amounts.iter().enumerate().try_fold(Decimal256::zero(), |sum, (index, amount)| {
+        sum.checked_add(worth(pool, index, *amount)?).ok()
+    })
+}
+
+/// Value of an amount of one asset, in whole tokens of the pool's first asset at the current price.
+fn worth(pool: &PoolResponse, index: usize, amount: Uint128) -> Option<Decimal256> {
+    let decimals = pool.assets.get(index)?.decimals;
+    let amount = Decimal256::from_atomics(Uint256::from(amount), decimals.into()).ok()?;
+    match index.checked_sub(1) {
+        None => Some(amount),
+        // Prices are those of the first asset in the others.
+        Some(index) => amount.checked_div(pool.prices.get(index)?.low.into()).ok(),
+    }
+}
+
+fn loss(left: Decimal256) -> Option<Decimal> {
+    Decimal::try_from(Decimal256::one().saturating_sub(left)).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use cosmwasm_std::Addr;
+    use mars_types::price::PriceBand;
+    use mars_types::swap::{Fee, PoolAsset, PoolKind};
+    use mars_types::{Asset as AssetId, AssetAmount, Bps};
+
+    use super::*;
+    use crate::vectors::{cases, field};
+
+    /// 2,000,000 USDC and 8,000,000 XMS: XMS at 0.25 USDC.
+    fn pool() -> PoolResponse {
+        PoolResponse {
+            pool: 1,
+            kind: PoolKind::ConstantProduct {},
+            assets: ["xms", "usdc"]
+                .map(|denom| PoolAsset { asset: AssetId::Native(denom.into()), decimals: 6 })
+                .into(),
+            fee: Fee { total: Bps(30), protocol: Bps(5) },
+            lp_token: Addr::unchecked("mars1lp"),
+            lp_supply: Uint128::new(4_000_000_000_000),
+            reserves: vec![Uint128::new(8_000_000_000_000), Uint128::new(2_000_000_000_000)],
+            fees_owed: vec![Uint128::zero(); 2],
+            opened: Some(1),
+            prices: vec![PriceBand::exact(Decimal::percent(25))],
+        }
+    }
+
+    fn swap(offered: u128, gross: u128) -> Option<Decimal> {
+        let amount = |denom: &str, amount| AssetAmount { asset: AssetId::Native(denom.into()), amount };
+        let fee = Uint128::new(gross / 1_000 * 3);
+        let (offer, ask) = (amount("usdc", offered.into()), amount("xms", Uint128::new(gross) - fee));
+        let hop = HopReceipt { pool: 1, offer: offer.clone(), ask: ask.clone(), fee, protocol_fee: fee };
+        swap_impact(&[pool()], &SwapReceipt { offer, ask, hops: vec![hop] })
+    }
+
+    #[test]
+    fn shared_vectors() {
+        for case in cases("routes", "impacts") {
+            let amount = |name| field::<Uint128>(&case, name).u128();
+            assert_eq!(
+                swap(amount("offered"), amount("gross")).map(points),
+                case["impact"].as_i64(),
+                "{case}"
+            );
+        }
+    }
+
+    #[test]
+    fn unbalanced_liquidity_has_an_impact() {
+        let pool = pool();
+        let fair = [Uint128::new(8_000_000_000), Uint128::new(2_000_000_000)];
+        assert_eq!(provide_impact(&pool, &fair, Uint128::new(4_000_000_000)), Some(Decimal::zero()));
+        // 2,000 USDC alone are half the value, so 2,000 LP would be fair.
+        let one = [Uint128::zero(), Uint128::new(2_000_000_000)];
+        let impact = provide_impact(&pool, &one, Uint128::new(1_900_000_000)).unwrap();
+        assert_eq!(points(impact), 499);
+        assert_eq!(withdraw_impact(&pool, Uint128::new(4_000_000_000), &fair), Some(Decimal::zero()));
+        let impact = withdraw_impact(
+            &pool,
+            Uint128::new(2_000_000_000),
+            &[Uint128::zero(), Uint128::new(1_900_000_000)],
+        );
+        assert_eq!(points(impact.unwrap()), 499);
+    }
+}

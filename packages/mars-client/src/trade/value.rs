@@ -1,0 +1,172 @@
+//! Values the ways to trade at the oracle's prices, and ranks them.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+use cosmwasm_std::{Decimal, Uint128};
+use mars_types::oracle::{self, InspectResponse};
+use mars_types::swap::Hop;
+use mars_types::treasury::{self, AssetsResponse};
+use mars_types::{Asset, AssetAmount, AssetUnchecked, Bps};
+use serde::Serialize;
+
+use super::{Way, token};
+use crate::chain::Chain;
+use crate::network::Network;
+use crate::{Error, Result};
+
+const USDM_DECIMALS: u8 = 6;
+
+/// Dollar prices of assets.
+#[derive(Debug, Clone, Default)]
+pub struct Prices(BTreeMap<Asset, (u8, Decimal)>);
+
+impl Prices {
+    /// The oracle's last prices, even if they are too old for minting. USDM counts as $1.
+    pub async fn query(chain: &Chain, network: &Network, assets: &[Asset]) -> Result<Self> {
+        let (mut prices, usdm) = (Self::default(), token(network, "usdm")?);
+        let others: BTreeSet<&Asset> = assets.iter().filter(|asset| **asset != usdm).collect();
+        for asset in others {
+            let query = oracle::QueryMsg::Inspect { asset: asset.clone().into() };
+            let price =
+                match chain.smart::<InspectResponse>(&network.contract("oracle")?.address, &query).await {
+                    Err(Error::Rejected(_)) => None,
+                    response => response?.price,
+                };
+            if let Some(price) = price
+                && let Some(decimals) = decimals(chain, network, asset).await?
+            {
+                prices.insert(asset.clone(), decimals, price.median);
+            }
+        }
+        prices.insert(usdm, USDM_DECIMALS, Decimal::one());
+        Ok(prices)
+    }
+
+    /// Sets the price of a whole token.
+    pub fn insert(&mut self, asset: Asset, decimals: u8, usd: Decimal) {
+        self.0.insert(asset, (decimals, usd));
+    }
+
+    /// In µUSD, rounded down.
+    pub fn value(&self, of: &AssetAmount) -> Option<Uint128> {
+        let (decimals, usd) = self.0.get(&of.asset)?;
+        let scale = 10u128.checked_pow(u32::from(*decimals).saturating_add(12))?;
+        Some(of.amount.checked_multiply_ratio(usd.atomics(), scale).unwrap_or(Uint128::MAX))
+    }
+}
+
+/// The treasury may have listed an asset after the network file was written.
+async fn decimals(chain: &Chain, network: &Network, asset: &Asset) -> Result<Option<u8>> {
+    let id = AssetUnchecked::from(asset.clone());
+    if let Some(known) = network.assets.iter().find(|known| AssetUnchecked::from(*known) == id) {
+        return Ok(known.decimals().try_into().ok());
+    }
+    let listed: AssetsResponse =
+        chain.smart(&network.contract("treasury")?.address, &treasury::QueryMsg::Assets {}).await?;
+    Ok(listed.assets.iter().find(|entry| entry.asset == *asset).map(|entry| entry.decimals))
+}
+
+/// What one way pays.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Offer {
+    pub way: Way,
+    pub gets: Vec<AssetAmount>,
+    /// Empty in the treasury.
+    pub route: Vec<Hop>,
+    /// The basis points lost by moving the pools' prices, without fees. None if a pool has no price.
+    pub impact: Option<i64>,
+}
+
+impl Offer {
+    /// An offer without a route or a price impact.
+    pub fn new(way: Way, gets: Vec<AssetAmount>) -> Self {
+        Self { way, gets, route: vec![], impact: Some(0) }
+    }
+
+    fn amount_of(&self, asset: &Asset) -> Uint128 {
+        self.gets.iter().find(|each| each.asset == *asset).map_or(Uint128::zero(), |each| each.amount)
+    }
+}
+
+/// An offer with its dollar values.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Quote {
+    pub pays: AssetAmount,
+    #[serde(flatten)]
+    pub offer: Offer,
+    /// In µUSD. None without a price.
+    pub pays_value: Option<Uint128>,
+    /// In µUSD, of the assets that have a price. None if none has.
+    pub gets_value: Option<Uint128>,
+    /// The basis points lost against the oracle's prices, with fees. Negative for a gain.
+    pub distance: Option<i64>,
+    /// Set for an exit whose largest part is not the wanted asset. It is never the best.
+    pub other_assets: bool,
+}
+
+impl Quote {
+    fn of(prices: &Prices, pays: &AssetAmount, wanted: &Asset, offer: Offer) -> Self {
+        let parts: Vec<Uint128> = offer.gets.iter().filter_map(|each| prices.value(each)).collect();
+        let (pays_value, gets_value) =
+            (prices.value(pays), parts.iter().copied().reduce(Uint128::saturating_add));
+        let distance = pays_value.zip(gets_value).and_then(|(paid, got)| {
+            let points = paid.abs_diff(got).checked_multiply_ratio(Bps::ONE.u128(), paid).ok()?;
+            let points = i64::try_from(points.u128()).ok()?;
+            Some(if got > paid { points.saturating_neg() } else { points })
+        });
+        let amount = offer.amount_of(wanted);
+        let own = prices.value(&AssetAmount { asset: wanted.clone(), amount }).unwrap_or_default();
+        let other_assets = amount.is_zero() || parts.iter().any(|part| *part > own);
+        Self { pays: pays.clone(), offer, pays_value, gets_value, distance, other_assets }
+    }
+
+    /// The greater of the distance from the oracle and the price impact, in basis points.
+    pub fn loss(&self) -> i64 {
+        self.distance.unwrap_or(0).max(self.offer.impact.unwrap_or(0))
+    }
+}
+
+/// Values the offers for `pays`, and puts the best first. Equal ones keep their order.
+pub fn rank(prices: &Prices, pays: &AssetAmount, wanted: &Asset, offers: Vec<Offer>) -> Vec<Quote> {
+    let mut quotes: Vec<Quote> =
+        offers.into_iter().map(|offer| Quote::of(prices, pays, wanted, offer)).collect();
+    quotes.sort_by_key(|quote| {
+        (quote.other_assets, Reverse((quote.gets_value.unwrap_or_default(), quote.offer.amount_of(wanted))))
+    });
+    quotes
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::trade::Comparison;
+    use crate::vectors::{cases, field};
+
+    #[test]
+    fn shared_vectors() {
+        let amount = |(denom, amount)| AssetAmount { asset: Asset::Native(denom), amount };
+        for case in cases("ways", "choices") {
+            let mut prices = Prices::default();
+            for (denom, (decimals, usd)) in field::<BTreeMap<String, _>>(&case, "prices") {
+                prices.insert(Asset::Native(denom), decimals, usd);
+            }
+            let offers = case["offers"].as_array().unwrap().iter().map(|offer| {
+                let ways = [Way::Mint, Way::Exit, Way::Redeem, Way::Swap];
+                let way = ways.into_iter().find(|way| json!(way) == offer["way"]).unwrap();
+                let gets = field::<BTreeMap<_, _>>(offer, "gets").into_iter().map(amount).collect();
+                Offer { impact: field(offer, "impact"), ..Offer::new(way, gets) }
+            });
+            let wanted = Asset::Native(field(&case, "wants"));
+            let quotes = rank(&prices, &amount(field(&case, "pays")), &wanted, offers.collect());
+            let ranked: Vec<_> = quotes.iter().map(|it| (it.offer.way, it.gets_value, it.distance)).collect();
+            assert_eq!(json!(ranked), case["ranked"], "{case}");
+            let taken = Comparison { quotes, unavailable: vec![] }.best().ok().map(|quote| quote.offer.way);
+            assert_eq!(json!(taken), case["takes"], "{case}");
+        }
+    }
+}

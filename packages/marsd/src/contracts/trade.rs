@@ -1,0 +1,171 @@
+//! `marsd tx trade`: the best of the pools and the treasury.
+
+use clap::{Args, ValueEnum};
+use cosmwasm_std::Uint128;
+use mars_client::chain::Chain;
+use mars_client::trade::{self, Comparison, Declined, Quote, SwapQuote, Way};
+use serde_json::json;
+
+use super::swap::show::swapped;
+use super::treasury::exit_quote::claimed;
+use super::treasury::show::{minted, redeemed};
+use crate::context::Context;
+use crate::failure::refusal::refusal_text;
+use crate::failure::{Failure, Outcome};
+use crate::input::percent::{MAX_IMPACT, NOTABLE_IMPACT, Percent};
+use crate::input::terms::Terms;
+use crate::output::figures::{decimal, usd};
+use crate::output::table::{fields, list};
+use crate::output::{Output, json_of};
+use crate::submit::max::submit_spending;
+use crate::submit::{Draft, Receipt};
+
+#[derive(Debug, Args)]
+pub struct Trade {
+    /// Amount to pay, like 100USDM or maxUSDM
+    amount: String,
+    /// Asset to receive: symbol, denom, native:DENOM or cw20:ADDRESS
+    asset: String,
+    /// Take this way instead of the best
+    #[arg(long)]
+    way: Option<WayArg>,
+    /// Maximum loss against the oracle's prices, and maximum price impact, in percent
+    #[arg(long, value_name = "PERCENT", default_value_t = MAX_IMPACT)]
+    max_loss: Percent,
+    #[command(flatten)]
+    terms: Terms,
+}
+
+#[derive(Debug, Clone, Copy, ValueEnum)]
+enum WayArg {
+    Mint,
+    Exit,
+    Redeem,
+    Swap,
+}
+
+impl Trade {
+    pub async fn run(self, context: &Context) -> Outcome {
+        let draft = async |amount: &str| self.draft(context, amount).await;
+        submit_spending(context, &self.terms.tx, &self.amount, draft).await
+    }
+
+    async fn draft(&self, context: &Context, amount: &str) -> Result<Draft, Failure> {
+        let (pays, wanted) = (context.amount(amount)?, context.asset(&self.asset)?);
+        let order = self.terms.order(context).await?;
+        let comparison = trade::trade(&context.chain()?, context.network()?, &pays, &wanted).await?;
+        say_ways(context, &comparison, &wanted.symbol);
+        let way = self.way.map(|way| match way {
+            WayArg::Mint => Way::Mint,
+            WayArg::Exit => Way::Exit,
+            WayArg::Redeem => Way::Redeem,
+            WayArg::Swap => Way::Swap,
+        });
+        let quote = comparison.choose(way, self.max_loss.points()).map_err(|declined| match declined {
+            Declined::Refused(refusal) => Failure::would_refuse(*refusal),
+            Declined::NoWay => Failure::usage(match way {
+                Some(way) => format!("--way {way} cannot turn {pays} into {}", wanted.symbol),
+                None => format!("neither the pools nor the treasury can turn {pays} into {}", wanted.symbol),
+            }),
+            Declined::PoorPrice { loss, .. } => Failure::Guarded {
+                message: format!(
+                    "the trade loses {}, more than the maximum of {} %",
+                    points(Some(loss)),
+                    self.max_loss
+                ),
+                hint: format!(
+                    "trade less or later, or accept the loss with --max-loss {}",
+                    loss.unsigned_abs().div_ceil(100)
+                ),
+            },
+        })?;
+        if quote.distance.is_none() {
+            context.say("warning: this price cannot be checked, because the oracle lacks one of the assets");
+        }
+        let receipt: Receipt = match quote.offer.way {
+            Way::Mint => Box::new(minted),
+            Way::Exit => Box::new(claimed),
+            Way::Redeem => Box::new(redeemed),
+            Way::Swap => Box::new(swapped),
+        };
+        let messages = vec![order.execute(quote, self.terms.limits.slippage.fraction())?];
+        Ok(Draft { messages, expected: Some(self.expected(context, quote, &comparison)?), receipt })
+    }
+
+    fn expected(&self, context: &Context, quote: &Quote, all: &Comparison) -> Result<Output, Failure> {
+        let floors = trade::floors(&quote.offer.gets, self.terms.limits.slippage.fraction());
+        let least: Vec<_> =
+            floors.iter().map(|floor| context.show_amount(&floor.asset, floor.least)).collect();
+        let pays = context.show_amount(&quote.pays.asset, quote.pays.amount);
+        let table = fields([
+            ("way", quote.offer.way.to_string()),
+            ("pays", format!("{pays} ({})", dollars(quote.pays_value))),
+            ("gets", format!("{} ({})", gets(context, quote), dollars(quote.gets_value))),
+            ("at least", least.join(" + ")),
+        ]);
+        let (quotes, unavailable) = (json_of(&all.quotes)?, json_of(&all.unavailable)?);
+        Ok(Output::new(
+            json!({"quote": json_of(quote)?, "quotes": quotes, "unavailable": unavailable}),
+            table,
+        ))
+    }
+}
+
+fn say_ways(context: &Context, Comparison { quotes, unavailable, .. }: &Comparison, wanted: &str) {
+    let rows = quotes.iter().map(|quote| {
+        let (way, impact) = (quote.offer.way.to_string(), points(quote.offer.impact));
+        [way, gets(context, quote), dollars(quote.gets_value), points(quote.distance), impact]
+    });
+    if !quotes.is_empty() {
+        let table = list(&["way", "gets", ">worth", ">below the oracle", ">price impact"], rows);
+        context.say(table.to_string().trim_end());
+    }
+    if quotes.iter().any(|quote| quote.other_assets) {
+        context.say(format!("the exit pays mainly assets other than {wanted}, so it needs --way exit"));
+    }
+    for each in unavailable {
+        let why = each.refusal.as_ref().map_or("no route can fill this amount".into(), refusal_text);
+        context.say(format!("cannot {}: {}", each.way, context.with_symbols(&why)));
+    }
+}
+
+/// For commands that keep to the pools: warns of a price far from the oracle's, and says when the treasury pays
+/// more. It never stops them.
+pub async fn advise(context: &Context, chain: &Chain, swap: &SwapQuote) {
+    let (Some(receipt), Ok(network)) = (&swap.simulation.receipt, context.network()) else { return };
+    let quotes = match trade::compare(chain, network, &receipt.offer, &receipt.ask.asset, Some(swap)).await {
+        Ok(comparison) => comparison.quotes,
+        Err(error) => return context.say(format!("warning: this price cannot be checked: {error}")),
+    };
+    let Some(own) = quotes.iter().find(|quote| quote.offer.way == Way::Swap) else { return };
+    if own.distance > Some(NOTABLE_IMPACT.points()) {
+        context.say_before_asking(format!(
+            "warning: this swap turns {} into {}, which is {} below the oracle's prices",
+            dollars(own.pays_value),
+            dollars(own.gets_value),
+            points(own.distance)
+        ));
+    }
+    if let Some(best) = quotes.first().filter(|best| best.offer.gets != own.offer.gets) {
+        context.say(format!(
+            "note: the treasury pays more if you {}: {} instead of {}; see marsd tx trade",
+            best.offer.way,
+            gets(context, best),
+            gets(context, own)
+        ));
+    }
+}
+
+fn gets(context: &Context, quote: &Quote) -> String {
+    let amounts = quote.offer.gets.iter().map(|each| context.show_amount(&each.asset, each.amount));
+    amounts.collect::<Vec<_>>().join(" + ")
+}
+
+fn dollars(value: Option<Uint128>) -> String {
+    value.map_or("no price".into(), usd)
+}
+
+fn points(points: Option<i64>) -> String {
+    let Some(points) = points else { return "unknown".into() };
+    format!("{}{} %", if points < 0 { "-" } else { "" }, decimal(points.unsigned_abs().into(), 2))
+}

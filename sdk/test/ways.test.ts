@@ -1,0 +1,30 @@
+import { expect, test } from "vitest";
+
+import vectors from "../../tests/vectors/ways.json" with { type: "json" };
+import { lossOf, MAX_LOSS, parseUnits } from "../src/index.js";
+import { rank } from "../src/trade/value.js";
+import { network } from "./network.js";
+
+const asset = (native: string) => network.assetOf({ native });
+const amount = ([denom = "", units = ""]: string[]) => ({ asset: asset(denom), amount: BigInt(units) });
+
+test.each(vectors.choices)("$name", ({ prices, pays, wants, offers, ranked, takes }) => {
+  const known = Object.entries(prices).map(
+    ([denom, [decimals, usd]]) => [asset(denom).key, { decimals: Number(decimals), usd: parseUnits(`${usd}`, 18) }] as const,
+  );
+  const offered = offers.map(({ way, gets, impact }) => ({
+    way,
+    pays: amount(pays),
+    gets: Object.entries(gets).map(amount),
+    impact: BigInt(impact),
+  }));
+  const quotes = rank(new Map(known), asset(wants), offered);
+  const figures = quotes.map(({ way, getsValue, distance }) => [
+    way,
+    getsValue?.toString(),
+    Number(distance),
+  ]);
+  expect(JSON.stringify(figures)).toBe(JSON.stringify(ranked));
+  const best = quotes.find((each) => !each.otherAssets);
+  expect(best && lossOf(best) <= MAX_LOSS ? best.way : null).toBe(takes);
+});

@@ -1,0 +1,120 @@
+// Prices and gas limits in both clients, with the main network's parameters. MARS_MINTS sets the number of mints.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { type Calls, formatUnits, PoorPrice, quoteTrade } from "mars-sdk";
+import { Sender, WouldFail } from "mars-sdk/signing";
+
+import { feed, mars, marsd, minter, result, skip } from "./mainnet.ts";
+import { epoch } from "./rules.ts";
+
+const { network } = mars;
+const held = async (symbol: string) => (await mars.balance(minter.address, symbol)).amount;
+
+async function undone<T>(act: () => Promise<T>): Promise<T> {
+  const snapshot = await mars.rpc.call("dev_snapshot");
+  return act().finally(() => mars.rpc.call("dev_revert", [snapshot]));
+}
+
+// A sender waits for the block of its last transaction, which may have been undone.
+const send: Sender["send"] = (...args) => new Sender(mars, minter.signer, minter.address).send(...args);
+
+/** What a trade pays, which must be the same in both clients. */
+async function traded(amount: string, symbol: string): Promise<bigint> {
+  const before = await held(symbol);
+  const after = await undone(async () => send(await mars.trade(amount, symbol)).then(() => held(symbol)));
+  assert.equal(await undone(() => marsd(`tx trade ${amount} ${symbol} --from minter`).then(() => held(symbol))), after);
+  return after - before;
+}
+
+test("USDM sells in any size for no more than the exit fee", async () => {
+  for (const usdm of [100n, 400_000n, 5_000_000n]) {
+    const usdc = await traded(`${usdm}USDM`, "USDC");
+    assert(usdc >= usdm * 999_500n, `${usdm} USDM paid ${usdc} uusdc`);
+  }
+});
+
+test("USDC buys USDM at par up to the mint limit, and not at any price beyond it", async () => {
+  const { mint_limit, room } = await mars.query(network.query("treasury", { epoch: {} }));
+  const limit = BigInt(Math.min(Number(mint_limit.level), Number(room)));
+  for (const usdc of [100_000_000n, limit]) assert.equal(await traded(`${formatUnits(usdc, 6)}USDC`, "USDM"), usdc);
+  await assert.rejects(mars.trade("9000000USDC", "USDM"), PoorPrice);
+  await assert.rejects(marsd("tx trade 9000000USDC USDM --from minter"), { stderr: /cannot mint.*--max-loss 95/s });
+});
+
+test("a buyer of XMS redeems", async () => {
+  assert.equal(await traded("1000USDM", "XMS"), 3_988_000_000n);
+});
+
+test("an exact amount is bought from the treasury too", async () => {
+  const { asset: get, amount } = network.amount("399800USDC");
+  const { best } = await quoteTrade(mars, network, { pay: network.asset("USDM"), get, amount, exact: "get" });
+  assert.equal(best?.way, "exit");
+  assert((best.gets[0]?.amount ?? 0n) >= amount && best.pays.amount < 400_000_000_010n);
+});
+
+test("a pool far from the oracle stops a trade, and a swap warns of it", () =>
+  undone(async () => {
+    assert.match((await marsd("tx swap sell 400000USDM USDC --from minter")).stderr, /pays more if you exit: 399,800 USDC/);
+    await marsd("tx swap sell 800000USDC XMS --max-impact 50 --from minter");
+    await assert.rejects(mars.trade("100USDC", "XMS"), PoorPrice);
+    await assert.rejects(marsd("tx trade 100USDC XMS --from minter"), { stderr: /--max-loss 50/ });
+    await send(await mars.trade("100USDC", "XMS", { maxLoss: 5_000n }));
+    await marsd("tx trade 100USDC XMS --max-loss 50 --from minter");
+    assert.match((await marsd("tx swap buy 100XMS USDC --from minter")).stderr, /warning: .* 49\.\d+ % below the oracle/);
+  }));
+
+test("a low balance or a bad checksum is the sender's fault", async () => {
+  await assert.rejects(send(mars.transfer(minter.address, "99000000USDC")), WouldFail);
+  await assert.rejects(send(mars.transfer(`mars1${"q".repeat(38)}`, "1USDC")), WouldFail);
+});
+
+/** Estimates a command or calls at the end of a closed epoch, and sends them 10 to 60 seconds later. */
+async function acrossAnEpoch(what: string | (() => Promise<Calls>), round = 0): Promise<void> {
+  const delay = 10 + ((round * 37) % 51);
+  await skip(Math.max(0, epoch - ((await mars.now()) % epoch) - delay));
+  await feed();
+  let included: { events: object[] };
+  if (typeof what === "string") {
+    const { gas_limit } = await result<{ gas_limit: string }>(`${what} --from minter --dry-run`);
+    await skip(delay);
+    // With a fixed limit, marsd does not try again.
+    included = await result(`${what} --from minter --gas ${gas_limit}`);
+  } else {
+    included = await send(await what(), { onPlanned: () => skip(delay) });
+  }
+  assert.match(JSON.stringify(included.events), /wasm-mars_epoch/);
+}
+
+const mint = async () => (await mars.mint("1USDC")).calls;
+
+async function everyCallAcrossAnEpoch(): Promise<void> {
+  await skip(epoch - ((await mars.now()) % epoch));
+  await marsd("tx treasury poke --from keeper");
+  for (const call of ["poke", "mint 1USDC", "redeem 1USDM"]) await acrossAnEpoch(`tx treasury ${call}`);
+  await acrossAnEpoch(async () => [network.call("treasury", { poke: {} })]);
+  await acrossAnEpoch(mint);
+}
+
+test("pokes, mints and redemptions have the gas to close an epoch", everyCallAcrossAnEpoch);
+
+const MINTS = Number(process.env["MARS_MINTS"] ?? 10);
+test(`none of ${MINTS} mints runs out of gas`, async () => {
+  for (let round = 0; round < MINTS; round++) await acrossAnEpoch(round % 2 ? mint : "tx treasury mint 1USDC", round);
+});
+
+test("the gas also suffices with twenty assets, most of them with stale prices", async () => {
+  await marsd("dev set-balance governance 100MARS");
+  const owner = (line: string) => marsd(`tx ${line} --from governance --impersonate`);
+  const denoms = Array.from({ length: 18 }, (_, at) => `ibc/${String(at).padStart(64, "A")}`);
+  for (const denom of denoms) {
+    await owner(`oracle set-source native:${denom} --feeders feeder1,feeder2,feeder3,faucet,staker`);
+    const register_asset = { asset: { native: denom }, level: "stable", decimals: 6, cap: "1000000000" };
+    await owner(`wasm execute ${network.address("treasury")} ${JSON.stringify({ register_asset })}`);
+  }
+  await mars.rpc.call("dev_setBalance", [minter.address, denoms.map((denom) => `1000000${denom}`).join()]);
+  await feed(`USDC=1 XMS=0.25 BTC=60000 ${denoms.map((denom) => `native:${denom}=1`).join(" ")}`);
+  for (const native of denoms) await send(await mars.mint({ asset: network.assetOf({ native }), amount: 1_000_000n }));
+  await everyCallAcrossAnEpoch();
+});
