@@ -16,6 +16,7 @@ pub fn broken(invariants: &InvariantsResponse) -> Vec<(String, String, String)> 
 
 mod audit;
 mod coins;
+mod guarantees;
 mod loan_prices;
 mod messages;
 mod pages;

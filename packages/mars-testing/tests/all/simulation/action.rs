@@ -9,8 +9,6 @@ use std::fmt;
 use cosmwasm_std::Uint128;
 use proptest::prelude::*;
 
-use super::drivers::{self, Driver};
-
 /// Number of dice per action.
 const DICE: usize = 12;
 
@@ -26,11 +24,18 @@ impl Action {
         Dice { rolls: &self.dice }
     }
 
-    /// Parses the display format; none if there is no such action.
-    pub fn parse(line: &str) -> Option<Self> {
+    /// Parses one action per line, in the display format. Lines that start with `#` are comments.
+    pub fn parse_all(text: &str, names: &[&'static str]) -> Vec<Self> {
+        let lines = text.lines().filter(|line| !line.starts_with('#') && !line.is_empty());
+        lines
+            .map(|line| Self::parse(line, names).unwrap_or_else(|| panic!("not an action: {line}")))
+            .collect()
+    }
+
+    fn parse(line: &str, names: &[&'static str]) -> Option<Self> {
         let mut words = line.split_whitespace();
         let name = words.next()?;
-        let (name, _) = drivers::all().flat_map(|driver| driver.actions).find(|(known, _)| *known == name)?;
+        let name = names.iter().find(|known| **known == name)?;
         let mut dice = [0; DICE];
         for (roll, word) in dice.iter_mut().zip(&mut words) {
             *roll = word.parse().ok()?;
@@ -38,13 +43,10 @@ impl Action {
         words.next().is_none().then_some(Self { name, dice })
     }
 
-    /// Any action of these drivers, according to the weights.
-    pub fn any(drivers: &'static [Driver]) -> impl Strategy<Value = Self> {
-        let names: Vec<&'static str> = drivers
-            .iter()
-            .flat_map(|driver| driver.actions)
-            .flat_map(|(name, weight)| std::iter::repeat_n(*name, *weight))
-            .collect();
+    /// Any of these actions, according to their weights.
+    pub fn any(weights: impl IntoIterator<Item = (&'static str, usize)>) -> impl Strategy<Value = Self> {
+        let names: Vec<&'static str> =
+            weights.into_iter().flat_map(|(name, weight)| std::iter::repeat_n(name, weight)).collect();
         (prop::sample::select(names), prop::array::uniform12(any::<u16>()))
             .prop_map(|(name, dice)| Self { name, dice })
     }
@@ -103,6 +105,11 @@ impl Dice<'_> {
     pub fn pick<'b, T>(&mut self, items: &'b [T]) -> Option<&'b T> {
         let roll = self.roll();
         if items.is_empty() { None } else { items.get(usize::from(roll) % items.len()) }
+    }
+
+    /// One of a fixed list of choices.
+    pub fn choose<T: Copy>(&mut self, choices: &[T]) -> T {
+        choices[self.below(choices.len())]
     }
 
     /// Part of `max`, at least 1 if possible: any share of it, sometimes dust, sometimes all of it.

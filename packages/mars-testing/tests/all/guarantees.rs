@@ -1,0 +1,153 @@
+//! Searches for violations of the guarantees G1 to G9 on the deployment of `deploy/mainnet.toml`, with dishonest
+//! parties and accidents. See docs/contribute/testing.md.
+
+mod dao;
+mod deployment;
+mod exits;
+mod feeders;
+mod foreclosure;
+mod front_running;
+mod guard;
+mod guardian;
+mod launch;
+mod law;
+mod loans;
+mod minting;
+mod pools;
+mod scenarios;
+mod world;
+
+use proptest::prelude::*;
+
+use crate::simulation::Outcome;
+use crate::simulation::action::{Action, Dice};
+use crate::simulation::search::{Simulator, Tallies, run_scenarios, scenario, simulate, table};
+use law::Law;
+use world::World;
+
+/// Default number of steps.
+const STEPS: u64 = 7_000;
+
+type Act = fn(&mut World, &mut Dice) -> Outcome;
+
+/// Everything that can happen, with its weight. Each scenario starts with the launch.
+const ACTIONS: &[(&str, usize, Act)] = &[
+    ("launch", 0, launch::launch),
+    ("time/block", 30, feeders::next_block),
+    ("time/minutes", 16, feeders::wait_minutes),
+    ("time/days", 6, feeders::wait_days),
+    ("time/halt", 3, feeders::halt),
+    ("market/jump", 10, feeders::jump),
+    ("market/depeg", 4, feeders::depeg),
+    ("market/freeze", 3, guard::freeze_coin),
+    ("feeders/silence", 8, feeders::silence),
+    ("feeders/spread", 8, feeders::spread),
+    ("feeders/lie", 24, feeders::lie),
+    ("treasury/mint", 20, minting::mint),
+    ("treasury/circle", 3, minting::mint_and_exit),
+    ("treasury/exit", 16, exits::exit),
+    ("treasury/run", 4, exits::run),
+    ("treasury/redeem", 6, exits::redeem),
+    ("treasury/upkeep", 10, exits::upkeep),
+    ("pool/trade", 16, pools::trade),
+    ("pool/push", 4, pools::push),
+    ("guardian/pause", 8, guardian::pause),
+    ("guardian/lift", 20, guardian::lift),
+    ("guardian/lower_limits", 1, guardian::lower_limits),
+    ("dao/vote", 6, dao::vote),
+    ("dao/execute", 16, dao::execute),
+    ("dao/delegate", 3, dao::delegate),
+    ("notes/borrow", 12, loans::borrow),
+    ("notes/trade", 20, loans::trade),
+    ("notes/repay", 8, loans::repay),
+    ("notes/liquidate", 24, loans::liquidate),
+    ("notes/fall_late", 4, loans::fall_late),
+    ("notes/foreclose", 3, foreclosure::with_price),
+    ("notes/auction", 1, foreclosure::without_price),
+    ("block/front_run", 12, front_running::front_run),
+];
+
+fn search(seed: u64, steps: u64) -> Tallies {
+    // Shrinking only removes actions, since their dice select from short lists.
+    let launch = Action::any([("launch", 1)]).no_shrink();
+    let action = Action::any(ACTIONS.iter().map(|(name, weight, _)| (*name, *weight))).no_shrink();
+    let strategy = (launch, scenario(action, 20)).prop_map(|(launch, rest)| [vec![launch], rest].concat());
+    run_scenarios::<World>(seed, steps, strategy)
+}
+
+fn assert_reached<'a>(tallies: &Tallies, names: impl IntoIterator<Item = &'a str>) {
+    let is_missing = |name: &&str| tallies.get(*name).is_none_or(|tally| tally.done == 0);
+    let missing: Vec<&str> = names.into_iter().filter(is_missing).collect();
+    assert!(missing.is_empty(), "never reached: {missing:?}\n{}", table(tallies));
+}
+
+#[test]
+fn guarantees_always_hold_and_every_law_is_reached() {
+    let (_, tallies) = simulate(STEPS, search);
+    assert_reached(&tallies, Law::selected().map(|law| law.name));
+    // Some actions are skipped unless their law is selected.
+    if Law::selected().count() == Law::ALL.len() {
+        assert_reached(&tallies, ACTIONS.iter().map(|(name, ..)| *name));
+    }
+}
+
+/// Replays the regressions of one guarantee, which together must reach all of its laws.
+fn replay(guarantee: &str) {
+    let (mut world, heading) = (World::create(None), format!("# {guarantee}:"));
+    let names: Vec<&str> = ACTIONS.iter().map(|(name, ..)| *name).collect();
+    for text in include_str!("guarantees/regressions.txt").split("\n\n") {
+        assert!(text.starts_with("# G"), "a regression must name its guarantee: {text}");
+        if text.starts_with(&heading) {
+            world.play(&Action::parse_all(text, &names));
+        }
+    }
+    assert_reached(
+        &world.results().0,
+        Law::selected().map(|law| law.name).filter(|name| name.starts_with(guarantee)),
+    );
+}
+
+#[test]
+fn g1_everybody_can_leave() {
+    replay("G1");
+}
+
+#[test]
+fn g2_nobody_is_surprised() {
+    replay("G2");
+}
+
+#[test]
+fn g3_a_minority_of_feeders_changes_little() {
+    replay("G3");
+}
+
+#[test]
+fn g4_the_guardian_can_hold_out() {
+    replay("G4");
+}
+
+#[test]
+fn g5_a_false_alarm_costs_little() {
+    replay("G5");
+}
+
+#[test]
+fn g6_damage_is_slow() {
+    replay("G6");
+}
+
+#[test]
+fn g7_a_message_takes_no_more_than_its_sender_allowed() {
+    replay("G7");
+}
+
+#[test]
+fn g8_lenders_get_the_debt_or_collateral() {
+    replay("G8");
+}
+
+#[test]
+fn g9_stakers_can_refuse() {
+    replay("G9");
+}

@@ -1,0 +1,168 @@
+//! Proposals, with real votes and periods: the notice that holders get (G2), and the stakers' say (G9).
+
+use cosmwasm_std::{Addr, CosmosMsg, WasmMsg};
+use mars_testing::Actor::{self, Attacker, Minter, Stranger, Trader};
+use mars_testing::Token::{Btc, Usdc};
+use mars_testing::{Bill, Mars, XMS_USDC};
+use mars_types::governance::Choice::{Abstain, Against, For};
+use mars_types::vesting;
+use serde_json::{Value, json};
+
+use super::deployment::VALIDATOR;
+use super::feeders;
+use super::guardian::{self, Switch};
+use super::law::{Law, Party};
+use super::world::World;
+use crate::MILLION;
+use crate::simulation::action::Dice;
+use crate::simulation::{DAY, Outcome};
+
+/// Two equal stakers who each reach the light quorum, and the majority.
+pub const STAKERS: [(Actor, u128); 3] =
+    [(Attacker, 30 * MILLION), (Trader, 30 * MILLION), (MAJORITY, 110 * MILLION)];
+pub const MAJORITY: Actor = Minter;
+/// Has only vesting XMS.
+pub const TEAM: Actor = Stranger;
+
+/// What a message can do to holders, whatever the DAO's contract makes of it.
+#[derive(Clone, Copy, PartialEq)]
+enum Effect {
+    Light,
+    /// Heavy, but it cannot lower what an exit pays, except by a pause.
+    Heavy,
+    /// It can lower what an exit pays, so this law applies.
+    Harmful(Law),
+}
+
+/// A queued proposal.
+#[derive(Clone)]
+pub struct Passed {
+    id: u64,
+    at: u64,
+    effect: Effect,
+}
+
+fn any_message(mars: &Mars, dice: &mut Dice) -> (Effect, CosmosMsg) {
+    let call = |contract: &Addr, msg: Value| mars.call(contract, &msg);
+    let (treasury, thief, btc) = (&mars.treasury, Attacker.addr(), mars.asset(Btc));
+    let (harmful, takes_chain) = (Effect::Harmful(Law::SEVEN_DAYS), Effect::Harmful(Law::BOND_WAITS));
+    let (kind, switch) = (dice.below(16), dice.choose(&Switch::ALL));
+    match kind {
+        0 => (Effect::Light, switch.message(mars, "pause")),
+        1 => (Effect::Light, guardian::lowest_limits(mars)),
+        2 => (
+            Effect::Light,
+            call(&mars.swap, json!({"set_fee": {"pool": XMS_USDC, "fee": {"total": 100, "protocol": 0}}})),
+        ),
+        3 => (Effect::Heavy, switch.message(mars, "confirm_pause")),
+        4 => (Effect::Heavy, call(treasury, json!({"declare_recovery": {}}))),
+        5 => (
+            harmful,
+            call(
+                &mars.governance,
+                json!({"patch_params": {"contract": treasury, "params": {"exit_fee": 200}}}),
+            ),
+        ),
+        6 => (
+            harmful,
+            call(treasury, json!({"update_asset": {"asset": btc, "cap": "100000000000", "listed": true}})),
+        ),
+        7 => (harmful, Switch::Asset(Btc).message(mars, "unpause")),
+        8 => (harmful, Switch::Price(Usdc).message(mars, "unpause")),
+        9 => (
+            harmful,
+            call(treasury, json!({"withdraw_reserve": {"amount": "9000000000000", "recipient": thief}})),
+        ),
+        10 => {
+            (harmful, call(treasury, json!({"spend": {"asset": btc, "amount": "1000", "recipient": thief}})))
+        }
+        11 => (
+            harmful,
+            call(
+                &mars.oracle,
+                json!({"set_source": {"asset": btc, "source": {"feeders": {
+                    "feeders": (0..feeders::FEEDERS).map(|feeder| Actor::Feeder(feeder).addr()).collect::<Vec<_>>(),
+                    "rules": {"max_age": 120, "deviation": 1_000, "memory": 600, "min_fresh": 3},
+                }}}}),
+            ),
+        ),
+        12 => (harmful, WasmMsg::UpdateAdmin { contract_addr: treasury.into(), admin: thief.into() }.into()),
+        13 => {
+            (harmful, call(&mars.governance, json!({"update_contracts": {"add": [], "remove": [treasury]}})))
+        }
+        14 => (
+            takes_chain,
+            call(
+                &mars.delegator,
+                json!({"redelegate": {"amount": "1000000", "from": VALIDATOR, "to": "thief"}}),
+            ),
+        ),
+        _ => (
+            takes_chain,
+            call(&mars.delegator, json!({"unstake": {"amount": "1000000", "validator": VALIDATOR}})),
+        ),
+    }
+}
+
+/// A proposal from its submission to its queueing. An honest majority opposes harm, but overlooks light proposals.
+pub fn vote(world: &mut World, dice: &mut Dice) -> Outcome {
+    let (effect, message) = any_message(&world.mars, dice);
+    world.note(format_args!("  {message:?}"));
+    let mut messages = vec![message];
+    if dice.once_in(3) {
+        // A harmless message must not disguise another.
+        messages.insert(0, world.mars.call(&world.mars.treasury, &json!({"poke": {}})));
+    }
+    let id = match world.mars.propose(Attacker, Bill::of(messages)) {
+        Ok(id) => id,
+        Err(refusal) => return Outcome::Refused(refusal),
+    };
+    let proposal = world.mars.proposal(id);
+    feeders::elapse(world, proposal.starts - world.mars.now());
+    // The team has no votes while it delegates them.
+    drop(world.mars.vote(TEAM, id, For));
+    let (mut staked_for, mut staked_against) = (0, 0);
+    for (staker, stake) in STAKERS {
+        let choice = match (staker, effect) {
+            (MAJORITY, _) if !world.is_honest(Party::Dao) => For,
+            (MAJORITY, Effect::Harmful(_)) if proposal.heavy => Against,
+            (MAJORITY, _) => Abstain,
+            _ => dice.choose(&[For, Against, Abstain, For]),
+        };
+        world.mars.vote(staker, id, choice).unwrap();
+        staked_for += if choice == For { stake } else { 0 };
+        staked_against += if choice == Against { stake } else { 0 };
+    }
+    feeders::wait_until(world, proposal.ends);
+    let outcome = Outcome::from(world.mars.queue(id));
+    if effect != Effect::Light && staked_for <= staked_against {
+        let facts = format_args!("passed with {staked_for} staked for and {staked_against} against");
+        world.check(Law::STAKERS_REFUSE, !outcome.is_done(), facts);
+    }
+    if outcome.is_done() {
+        world.scene.passed.push(Passed { id, at: proposal.ends, effect });
+    }
+    outcome
+}
+
+/// Tries a queued proposal at once, or as soon as the DAO's contract says that it is ready.
+pub fn execute(world: &mut World, dice: &mut Dice) -> Outcome {
+    let Some(Passed { id, at, effect }) = world.scene.passed.last().cloned() else { return Outcome::Idle };
+    if !dice.once_in(4) {
+        world.scene.passed.pop();
+        feeders::wait_until(world, world.mars.proposal(id).eta.unwrap_or_default());
+    }
+    let outcome = Outcome::from(world.mars.execute(id));
+    if let (true, Effect::Harmful(law)) = (outcome.is_done(), effect) {
+        let waited = world.mars.now() - at;
+        world.check(law, waited >= 7 * DAY, format_args!("proposal {id} ran {waited} s after it passed"));
+    }
+    feeders::observe(world, 0);
+    outcome
+}
+
+/// Vesting XMS must not count as staked when a staker votes with it.
+pub fn delegate(world: &mut World, dice: &mut Dice) -> Outcome {
+    let to = dice.choose(&[Some(Attacker), None]).map(|staker| staker.addr().into_string());
+    world.mars.tell_vesting(TEAM, &vesting::ExecuteMsg::Delegate { to }).into()
+}

@@ -1,0 +1,246 @@
+//! Deploys `deploy/mainnet.toml` on the test chain, with the parser of `marsd deploy`. The sale, rewards and fee
+//! routes stay unfunded or unset, because no guarantee depends on them.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
+
+use cosmwasm_std::{Addr, Api, Coin, instantiate2_address};
+use cw_multi_test::Executor;
+use cw20::Cw20ExecuteMsg;
+use mars_client::deploy::{Deployment, DeploymentFile, SourceSpec};
+use mars_client::moment;
+use mars_testing::Actor::{Feeder, Guardian, Owner};
+use mars_testing::{Contract, Mars, Token, message};
+use mars_types::oracle::{PoolRules, SourceUnchecked};
+use mars_types::token::XMS_SUPPLY;
+use mars_types::{Asset, Bps, delegator, fixed_income, genesis, oracle, treasury};
+use serde_json::{Value, json};
+
+use super::feeders::FEEDERS;
+use crate::ONE;
+
+pub const VALIDATOR: &str = "first";
+
+pub fn deploy() -> Mars {
+    let file = load();
+    let deployment = &file.deployment;
+    // The default deployment supplies funded accounts. The file's contracts replace its own.
+    let mut mars = Mars::deploy();
+    mars.deploy_validators("uxms");
+    let addresses = instantiate(&mut mars, deployment);
+    let add = deployment.non_circulating.iter().map(|name| addresses[name].to_string()).collect();
+    mars.tell_treasury(Owner, &treasury::ExecuteMsg::UpdateNonCirculating { add, remove: vec![] }).unwrap();
+    for spec in &deployment.sources {
+        if let Some(price) = spec.opening {
+            set_source(&mut mars, &spec.asset, SourceUnchecked::Fixed { price });
+        } else if spec.pools.is_none()
+            && deployment.sources.iter().filter(|it| it.asset == spec.asset).count() == 1
+        {
+            let source = source(&mars, deployment, spec);
+            set_source(&mut mars, &spec.asset, source);
+        }
+    }
+    fund_treasury(&mut mars, deployment);
+    stake_bond(&mut mars, units(&file.bond.as_ref().unwrap().amount));
+    open_pools(&mut mars, &file, &addresses);
+    set_lasting_sources(&mut mars, deployment);
+    open_loans(&mut mars, &file);
+    for spec in deployment.contracts.iter().filter(|spec| spec.init.get("owner").is_some()) {
+        let (contract, dao) = (&addresses[&spec.name], &mars.governance);
+        let offer = json!({"update_ownership": {"transfer_ownership": {"new_owner": dao}}});
+        let accept = json!({"accept_ownership": {"contract": contract}});
+        mars.transact(Owner, vec![mars.call(contract, &offer), mars.call(dao, &accept)]).unwrap();
+    }
+    mars
+}
+
+/// The file, with its blanks filled in.
+fn load() -> DeploymentFile {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../deploy");
+    let mut accounts = [Owner, Guardian].into_iter().chain((0..FEEDERS).map(Feeder));
+    let fill = |line: &str| match line.split_once(" = ") {
+        Some(("extends", base)) => format!("extends = {:?}\n", folder.join(base.trim_matches('"'))),
+        Some(("validators", _)) => format!("validators = [{VALIDATOR:?}]\n"),
+        Some((name, blank)) if blank.contains("FILL IN") => {
+            format!("{name} = '{}'\n", accounts.next().unwrap().addr())
+        }
+        _ => format!("{line}\n"),
+    };
+    let text: String = fs::read_to_string(folder.join("mainnet.toml")).unwrap().lines().map(fill).collect();
+    assert_eq!(accounts.next(), None, "the file has fewer than {FEEDERS} feeders");
+    let copy = tempfile::NamedTempFile::new().unwrap();
+    fs::write(&copy, text).unwrap();
+    DeploymentFile::load(copy.path()).unwrap()
+}
+
+/// Returns the contracts' addresses by name.
+fn instantiate(mars: &mut Mars, file: &Deployment) -> BTreeMap<String, Addr> {
+    let (mut codes, mut addresses) = (BTreeMap::new(), BTreeMap::new());
+    let contracts = file.contracts.iter().map(|spec| (&spec.name, &spec.wasm));
+    for (name, wasm) in contracts.chain(file.codes.iter().map(|spec| (&spec.name, &spec.wasm))) {
+        let code =
+            mars.store_code(Contract::ALL.into_iter().find(|it| wasm.ends_with(it.info().wasm)).unwrap());
+        let (api, checksum) = (mars.app.api(), mars.app.wrap().query_wasm_code_info(code).unwrap().checksum);
+        let creator = api.addr_canonicalize(Owner.addr().as_str()).unwrap();
+        let address = instantiate2_address(checksum.as_slice(), &creator, name.as_bytes()).unwrap();
+        codes.insert(name.as_str(), code);
+        addresses.insert(name.clone(), api.addr_humanize(&address).unwrap());
+    }
+    let now = mars.now();
+    let resolve = |name: &str| match name.split_once(' ') {
+        Some(("code", name)) => json!(codes[name]),
+        Some(("denom", symbol)) => json!(token(symbol).denom()),
+        Some(("in", time)) => json!(now + moment::duration(time).unwrap().as_secs()),
+        _ => json!(addresses.get(name).map_or(name, Addr::as_str)),
+    };
+    for spec in &file.contracts {
+        let (code, salt) = (codes[spec.name.as_str()], spec.name.as_bytes());
+        let admin = substitute(&json!(spec.admin), &resolve).as_str().map(String::from);
+        let init = substitute(&spec.init, &resolve);
+        mars.app.instantiate2_contract(code, Owner.addr(), &init, &[], &spec.label, admin, salt).unwrap();
+    }
+    for (name, field) in [
+        ("usdm", &mut mars.usdm),
+        ("xms", &mut mars.xms),
+        ("oracle", &mut mars.oracle),
+        ("treasury", &mut mars.treasury),
+        ("swap", &mut mars.swap),
+        ("staking", &mut mars.staking),
+        ("collector", &mut mars.collector),
+        ("vesting", &mut mars.vesting),
+        ("airdrop", &mut mars.airdrop),
+        ("incentives", &mut mars.incentives),
+        ("genesis", &mut mars.genesis),
+        ("sale", &mut mars.sale),
+        ("fixed-income", &mut mars.fixed_income),
+        ("membership", &mut mars.membership),
+        ("payments", &mut mars.payments),
+        ("governance", &mut mars.governance),
+        ("bond", &mut mars.delegator),
+    ] {
+        field.clone_from(&addresses[name]);
+    }
+    addresses
+}
+
+fn substitute(value: &Value, resolve: &impl Fn(&str) -> Value) -> Value {
+    match value {
+        Value::String(text) if text.starts_with("${") => resolve(&text[2..text.len() - 1]),
+        Value::Array(items) => items.iter().map(|item| substitute(item, resolve)).collect(),
+        Value::Object(fields) => {
+            fields.iter().map(|(name, field)| (name, substitute(field, resolve))).collect()
+        }
+        other => other.clone(),
+    }
+}
+
+fn fund_treasury(mars: &mut Mars, file: &Deployment) {
+    for spec in &file.assets {
+        let (token, cap) = (token(symbol(&spec.cap)), units(&spec.cap));
+        assert_eq!(token.level(), spec.level);
+        mars.register(token, cap).unwrap();
+    }
+    let [reserve, mint, bonus] = [&file.reserve, &file.mint, &file.bonus].map(|it| it.as_deref().unwrap());
+    mars.fund_reserve(Owner, units(reserve)).unwrap();
+    mars.mint(Owner, token(symbol(mint)), units(mint)).unwrap();
+    let genesis = mars.genesis.clone();
+    mars.tell_treasury(Owner, &treasury::ExecuteMsg::SetGenesis { contract: Some(genesis.to_string()) })
+        .unwrap();
+    mars.send_xms(Owner, &genesis, units(bonus), &genesis::Cw20HookMsg::Fund {}).unwrap();
+}
+
+fn stake_bond(mars: &mut Mars, amount: u128) {
+    let (coins, bond) = (Coin::new(XMS_SUPPLY, "uxms"), mars.delegator.clone());
+    mars.create_coins(Owner, coins.clone());
+    let open = message(&mars.xms, &json!({"open_coins": {"max_locked": "0"}}), vec![coins]);
+    mars.transact(Owner, vec![open]).unwrap();
+    mars.give(Owner, &bond, Token::Xms, amount);
+    let stake = delegator::ExecuteMsg::Stake { amount: amount.into(), validator: Some(VALIDATOR.into()) };
+    mars.tell_delegator(Owner, &bond, &stake).unwrap();
+}
+
+fn open_pools(mars: &mut Mars, file: &DeploymentFile, addresses: &BTreeMap<String, Addr>) {
+    let usdc = json!({"register_native": {"denom": Token::Usdc.denom(), "decimals": Token::Usdc.decimals()}});
+    mars.transact(Owner, vec![mars.call(&mars.swap, &usdc)]).unwrap();
+    for spec in &file.deployment.pools {
+        let assets: Vec<Asset> = spec.assets.iter().map(|symbol| asset(mars, symbol)).collect();
+        let pool = match spec.amplification {
+            Some(amplification) => mars.create_stable(amplification, &assets),
+            None => mars.create_pool(&assets),
+        };
+        let seed: Vec<u128> = spec.seed.iter().map(|amount| units(amount)).collect();
+        let lp = mars.provide(Owner, pool, &seed).unwrap().lp;
+        if let Some(name) = &file.lp_recipient {
+            let transfer = Cw20ExecuteMsg::Transfer { recipient: addresses[name].to_string(), amount: lp };
+            mars.transact(Owner, vec![mars.call(&mars.swap_pool(pool).lp_token, &transfer)]).unwrap();
+        }
+        if let Some(position) = spec.position {
+            let (swap, cap) = (mars.swap.to_string(), (u128::from(position.cap_usd) * ONE).into());
+            let register = treasury::ExecuteMsg::RegisterPosition { swap, pool, kind: position.kind, cap };
+            mars.tell_treasury(Owner, &register).unwrap();
+        }
+    }
+}
+
+fn open_loans(mars: &mut Mars, file: &DeploymentFile) {
+    for spec in &file.deployment.collateral {
+        let (asset, cap) = (asset(mars, &spec.asset).into(), units(&spec.cap).into());
+        mars.tell_fixed_income(Owner, &fixed_income::ExecuteMsg::ListCollateral { asset, cap }).unwrap();
+    }
+    if let Some(amount) = &file.loss_reserve {
+        let (usdm, loans) = (mars.usdm.clone(), mars.fixed_income.clone());
+        mars.send_token(Owner, &usdm, &loans, units(amount), &fixed_income::Cw20HookMsg::Fund { date: None })
+            .unwrap();
+    }
+}
+
+fn set_lasting_sources(mars: &mut Mars, file: &Deployment) {
+    for specs in file.sources.chunk_by(|one, next| one.asset == next.asset) {
+        let mut sources: Vec<_> = specs.iter().map(|spec| source(mars, file, spec)).collect();
+        let source = if sources.len() == 1 {
+            sources.remove(0)
+        } else {
+            SourceUnchecked::Guarded { sources, bound: Bps(500) }
+        };
+        set_source(mars, &specs[0].asset, source);
+    }
+}
+
+fn source(mars: &Mars, file: &Deployment, spec: &SourceSpec) -> SourceUnchecked {
+    if let Some(feeders) = spec.feeders.clone() {
+        return SourceUnchecked::Feeders { feeders, rules: spec.rules.unwrap_or_default() };
+    }
+    let names = spec.pools.as_ref().unwrap();
+    let pools = (1..).zip(&file.pools).filter(|(_, pool)| names.contains(&pool.name())).map(|(id, _)| id);
+    SourceUnchecked::Twap { swap: mars.swap.to_string(), pools: pools.collect(), rules: PoolRules::default() }
+}
+
+fn set_source(mars: &mut Mars, symbol: &str, source: SourceUnchecked) {
+    let asset = asset(mars, symbol).into();
+    mars.tell_oracle(Owner, &oracle::ExecuteMsg::SetSource { asset, source }).unwrap();
+}
+
+fn token(symbol: &str) -> Token {
+    match symbol {
+        "USDC" => Token::Usdc,
+        "BTC" => Token::Btc,
+        "XMS" => Token::Xms,
+        _ => panic!("the simulator has no market for {symbol}"),
+    }
+}
+
+fn asset(mars: &Mars, symbol: &str) -> Asset {
+    if symbol == "USDM" { Asset::Cw20(mars.usdm.clone()) } else { mars.asset(token(symbol)) }
+}
+
+/// The symbol of an amount such as `20BTC`.
+fn symbol(amount: &str) -> &str {
+    amount.trim_start_matches(|digit: char| digit.is_ascii_digit())
+}
+
+fn units(amount: &str) -> u128 {
+    let symbol = symbol(amount);
+    let whole: u128 = amount.strip_suffix(symbol).unwrap().parse().unwrap();
+    if symbol == "USDM" { whole * ONE } else { token(symbol).units(whole) }
+}

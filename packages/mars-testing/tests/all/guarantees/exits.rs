@@ -1,0 +1,124 @@
+//! G1: exits, a run on the treasury, and the calls with which others might spoil them.
+
+use cosmwasm_std::{Addr, CosmosMsg, Decimal, Order};
+use cw20_base::state::BALANCES;
+use mars_testing::Actor::{Attacker, Keeper, Minter, Trader};
+use mars_testing::Token::Usdc;
+use mars_testing::{Redeem, USDM_USDC, XMS_USDC};
+use mars_types::treasury::{ClaimsResponse, Cw20HookMsg, ExecuteMsg, QueryMsg};
+
+use super::law::Law;
+use super::minting;
+use super::world::{BACKING, World, value};
+use crate::simulation::Outcome;
+use crate::simulation::action::Dice;
+use crate::{ONE, THOUSAND};
+
+/// An exit of less than a cent may round down to nothing.
+const DUST: u128 = ONE / 100;
+
+pub fn exit(world: &mut World, dice: &mut Dice) -> Outcome {
+    let who = dice.choose(&[Minter, Trader, Attacker]).addr();
+    exit_with(world, &who, dice.part(world.mars.usdm_of(&who) * 9 / 10))
+}
+
+/// All USDM exits in one block. The contracts that hold some stand in for its owners.
+pub fn run(world: &mut World, dice: &mut Dice) -> Outcome {
+    if !world.applies(Law::EXIT_IS_OPEN) {
+        return Outcome::Idle;
+    }
+    let mut holders: Vec<_> = {
+        let storage = world.mars.app.contract_storage(&world.mars.usdm);
+        BALANCES.range(&*storage, None, None, Order::Ascending).map(Result::unwrap).collect()
+    };
+    holders.retain(|(holder, _)| *holder != world.mars.treasury);
+    let first = dice.below(holders.len());
+    holders.rotate_left(first);
+    world.fork(|world| {
+        for (holder, usdm) in &holders {
+            exit_with(world, holder, usdm.u128());
+        }
+        let query = QueryMsg::Claims { owner: None, start_after: None, limit: Some(30) };
+        for claim in world.mars.ask_treasury::<ClaimsResponse>(&query).claims {
+            let exit =
+                ExecuteMsg::ClaimBasket { id: claim.id, amount: None, basket: world.mars.any_basket() };
+            check_exit(world, &claim.owner, claim.usdm.u128(), world.mars.call(&world.mars.treasury, &exit));
+        }
+        let left = world.mars.usdm_supply();
+        world.check(Law::EXIT_IS_OPEN, left < 10 * DUST, format_args!("{left} uusdm are left"));
+    });
+    Outcome::Done
+}
+
+pub fn exit_with(world: &mut World, who: &Addr, usdm: u128) -> Outcome {
+    let hook = Cw20HookMsg::ClaimBasket { basket: world.mars.any_basket() };
+    check_exit(world, who, usdm, world.with_usdm(&world.mars.treasury, usdm, &hook))
+}
+
+fn check_exit(world: &mut World, who: &Addr, usdm: u128, exit: CosmosMsg) -> Outcome {
+    if usdm < DUST {
+        return Outcome::Idle;
+    }
+    check_backing(world);
+    let (held, had, supply) = (world.scene.backing, balances(world, who), world.mars.usdm_supply());
+    let outcome = world.tell(who, exit);
+    if !outcome.is_done() {
+        world.check(Law::EXIT_IS_OPEN, false, format_args!("{usdm} of {supply} uusdm: {outcome:?}"));
+        return outcome;
+    }
+    let has = balances(world, who);
+    let paid = [0, 1].map(|at| has[at] - had[at]);
+    world.scene.backing = [0, 1].map(|at| held[at] - paid[at]);
+
+    // The oracle's last prices are a range. The margin of 2% applies to volatile assets.
+    let (mut held_at_most, mut paid_at_least) = (0, 0);
+    for (at, token) in BACKING.into_iter().enumerate() {
+        let price = world.seen(token).last();
+        let (low, high) = if token == Usdc {
+            (price.median.min(Decimal::one()), price.median)
+        } else {
+            (price.median, price.median * Decimal::percent(102))
+        };
+        held_at_most += value(token, held[at], high.max(price.band.high)) + 3;
+        paid_at_least += value(token, paid[at], low);
+    }
+    let net = usdm - (usdm * world.params.exit_fee().u128()).div_ceil(10_000);
+    let fair = held.map(|held| held * net / supply.max(held_at_most)..=held * usdm / supply);
+    let holds = paid_at_least <= usdm && fair.iter().zip(paid).all(|(fair, paid)| fair.contains(&paid));
+    let facts = format_args!("{usdm} of {supply} uusdm got {paid:?}, worth {paid_at_least}, not {fair:?}");
+    world.check(Law::EXIT_PAYS_SHARE, holds, facts);
+    outcome
+}
+
+/// Backing that has left the treasury, even for a pool, is out of an exit's reach.
+pub fn check_backing(world: &mut World) {
+    let (before, after) = (world.scene.backing, balances(world, &world.mars.treasury));
+    let holds = before.iter().zip(after).all(|(before, after)| after >= *before);
+    world.check(Law::BACKING_STAYS, holds, format_args!("the treasury went from {before:?} to {after:?}"));
+    world.scene.backing = after;
+}
+
+fn balances(world: &World, who: &Addr) -> [u128; 2] {
+    BACKING.map(|token| world.mars.balance(who, token))
+}
+
+pub fn redeem(world: &mut World, dice: &mut Dice) -> Outcome {
+    let usdm = dice.part(world.mars.usdm_of(Minter).min(200 * THOUSAND));
+    minting::follow_limit(world);
+    world.tell(Minter, world.mars.redeem_message(&Redeem::of(usdm).or_queue()))
+}
+
+/// The calls that anyone can make.
+pub fn upkeep(world: &mut World, dice: &mut Dice) -> Outcome {
+    let (kind, pool) = (dice.below(4), dice.choose(&[USDM_USDC, XMS_USDC]));
+    let call = match kind {
+        0 => ExecuteMsg::Poke {},
+        1 => ExecuteMsg::Settle { limit: 10 },
+        2 => {
+            ExecuteMsg::Allocate { pool, amount: dice.part(25 * THOUSAND).into(), deadline: world.mars.now() }
+        }
+        _ => ExecuteMsg::Unwind { pool },
+    };
+    minting::follow_limit(world);
+    world.tell(Keeper, world.mars.call(&world.mars.treasury, &call))
+}

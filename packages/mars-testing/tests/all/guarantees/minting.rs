@@ -1,0 +1,91 @@
+//! Minting: its daily limit (G6), and the credit for a stablecoin (G3).
+
+use cosmwasm_std::Decimal;
+use mars_testing::Actor::{self, Attacker, Minter, Trader};
+use mars_testing::Mint;
+use mars_testing::Token::{self, Btc, Usdc};
+
+use super::exits;
+use super::law::Law;
+use super::world::{World, times};
+use crate::simulation::action::Dice;
+use crate::simulation::{DAY, Outcome};
+use crate::{MILLION, THOUSAND};
+
+/// The mints after the launch.
+#[derive(Clone, Default)]
+pub struct Mints {
+    /// Time and USDM of each.
+    history: Vec<(u64, u128)>,
+    /// The highest daily limit so far. It grows with the supply cap.
+    limit: u128,
+}
+
+pub fn mint(world: &mut World, dice: &mut Dice) -> Outcome {
+    let who = dice.choose(&[Trader, Minter, Attacker]);
+    let (token, max) = dice.choose(&[(Usdc, MILLION), (Btc, Btc.units(15))]);
+    deposit(world, who, token, dice.part(max))
+}
+
+/// Swaps a coin that may be frozen or overpriced for the treasury's other assets, as often as possible.
+pub fn mint_and_exit(world: &mut World, dice: &mut Dice) -> Outcome {
+    let token = world.scene.guard.frozen.unwrap_or(dice.choose(&[Usdc, Btc]));
+    let amount = if token == Usdc { 340 * THOUSAND } else { Btc.units(6) };
+    for round in 0..4 {
+        let before = world.mars.usdm_of(Attacker);
+        let outcome = deposit(world, Attacker, token, amount);
+        if !outcome.is_done() {
+            return if round == 0 { outcome } else { Outcome::Done };
+        }
+        exits::exit_with(world, &Attacker.addr(), world.mars.usdm_of(Attacker) - before);
+    }
+    Outcome::Done
+}
+
+pub fn deposit(world: &mut World, who: Actor, token: Token, amount: u128) -> Outcome {
+    let before = world.mars.usdm_supply();
+    let outcome = world.tell(who, world.mars.mint_message(&Mint::of(world.mars.asset(token), amount)));
+    if outcome.is_done() {
+        let usdm = world.mars.usdm_supply() - before;
+        check_limit(world, usdm);
+        if token == Usdc {
+            check_credit(world, amount, usdm);
+        }
+    }
+    outcome
+}
+
+/// Needed whenever a call may close an epoch, which sets the supply cap.
+pub fn follow_limit(world: &mut World) {
+    let (rule, mints) = (&world.params.mint_limit, &mut world.scene.mints);
+    let of_cap = world.mars.epoch().cap_user.u128() * rule.rate.u128() / 10_000;
+    mints.limit = mints.limit.max(of_cap).max(rule.floor.u128());
+}
+
+/// In every period that ends now, at most one limit was minted, plus one per day.
+fn check_limit(world: &mut World, usdm: u128) {
+    follow_limit(world);
+    let (now, mints) = (world.mars.now(), &mut world.scene.mints);
+    mints.history.push((now, usdm));
+    let (limit, mut minted) = (mints.limit, 0);
+    let excess = mints.history.iter().rev().find_map(|(time, usdm)| {
+        minted += usdm;
+        (minted > limit + limit * u128::from(now - time) / u128::from(DAY)).then_some(now - time)
+    });
+    if minted > limit / 2 {
+        world.check(
+            Law::MINT_LIMIT,
+            excess.is_none(),
+            format_args!("{minted} in {excess:?} s, limit {limit}"),
+        );
+    }
+}
+
+/// USDC is credited at no less than the honest reports, unless the speed limit holds its price below them.
+pub fn check_credit(world: &mut World, usdc: u128, usdm: u128) {
+    let seen = world.seen(Usdc);
+    if let Some((low, _)) = seen.honest_range(world.mars.now()).filter(|_| world.scene.feeders.liars > 0) {
+        let due = times(usdc, low.min(seen.last().median).min(Decimal::one()));
+        world.check(Law::FULL_CREDIT, usdm >= due, format_args!("{usdc} uusdc minted {usdm}, not {due}"));
+    }
+}

@@ -1,0 +1,160 @@
+//! The production deployment, what goes on around it, and the checking of laws.
+
+use std::fmt::{Arguments, Debug};
+
+use cosmwasm_std::{Addr, CosmosMsg, Decimal, Uint128, to_json_binary};
+use cw20::Cw20ExecuteMsg;
+use mars_testing::{Mars, Snapshot, Token, Who};
+use mars_types::{Asset, fixed_income, treasury};
+use serde::Serialize;
+
+use super::dao::Passed;
+use super::feeders::Feeders;
+use super::guard::Guard;
+use super::guardian::Switch;
+use super::law::{Law, Party};
+use super::loans::LoanKey;
+use super::minting::Mints;
+use super::{ACTIONS, deployment, exits, launch};
+use crate::ONE;
+use crate::simulation::Outcome;
+use crate::simulation::action::Action;
+use crate::simulation::search::{Log, Simulator, Tallies};
+
+/// The treasury's external assets, which also secure loans.
+pub const BACKING: [Token; 2] = [Token::Usdc, Token::Btc];
+
+/// What the simulator knows besides the chain's state.
+#[derive(Clone, Default)]
+pub struct Scene {
+    pub dishonest: Vec<Party>,
+    pub feeders: Feeders,
+    pub guard: Guard,
+    /// The switches that the guardian keeps paused, and when it last paused each.
+    pub held: Vec<(Switch, u64)>,
+    pub passed: Vec<Passed>,
+    pub mints: Mints,
+    pub loans: Vec<LoanKey>,
+    /// The treasury's balances of [`BACKING`] after the last step or exit.
+    pub backing: [u128; 2],
+}
+
+pub struct World {
+    pub mars: Mars,
+    pub scene: Scene,
+    /// The treasury's parameters at deployment.
+    pub params: treasury::Params,
+    pub loan_terms: fixed_income::Params,
+    /// The end of the guardian's term.
+    pub sunset: u64,
+    beginning: Snapshot,
+    laws: Vec<Law>,
+    tallies: Tallies,
+    log: Log,
+}
+
+impl Simulator for World {
+    fn create(log: Log) -> Self {
+        let mut mars = deployment::deploy();
+        launch::distribute_xms(&mut mars);
+        let config = mars.config();
+        let loans: fixed_income::ConfigResponse = mars.ask_fixed_income(&fixed_income::QueryMsg::Config {});
+        Self {
+            beginning: mars.snapshot(),
+            mars,
+            scene: Scene::default(),
+            params: config.params,
+            loan_terms: loans.params,
+            sunset: config.guardian.unwrap().sunset,
+            laws: Law::selected().collect(),
+            tallies: Tallies::new(),
+            log,
+        }
+    }
+
+    fn play(&mut self, scenario: &[Action]) {
+        self.mars.restore(&self.beginning);
+        self.scene = Scene::default();
+        for action in scenario {
+            let (name, _, act) = ACTIONS.iter().find(|(name, ..)| *name == action.name).unwrap();
+            self.note(format_args!("{name}"));
+            let outcome = act(self, &mut action.dice());
+            self.note(format_args!("  {outcome:?}"));
+            let tally = self.tallies.entry(name).or_default();
+            match outcome {
+                Outcome::Done => tally.done += 1,
+                Outcome::Idle => tally.idle += 1,
+                Outcome::Refused(refusal) => *tally.refused.entry(refusal.code).or_default() += 1,
+            }
+            exits::check_backing(self);
+        }
+    }
+
+    fn results(self) -> (Tallies, Log) {
+        (self.tallies, self.log)
+    }
+}
+
+impl World {
+    pub fn is_honest(&self, party: Party) -> bool {
+        !self.scene.dishonest.contains(&party)
+    }
+
+    pub fn applies(&self, law: Law) -> bool {
+        law.trusts.iter().all(|party| self.is_honest(*party)) && self.laws.contains(&law)
+    }
+
+    /// Checks a law whose premise has been reached, and counts that.
+    #[track_caller]
+    pub fn check(&mut self, law: Law, holds: bool, facts: Arguments) {
+        if self.applies(law) {
+            assert!(holds, "{}: {facts}", law.name);
+            self.tallies.entry(law.name).or_default().done += 1;
+        }
+    }
+
+    pub fn note(&mut self, text: Arguments) {
+        if let Some(log) = &mut self.log {
+            log.push(format!("{} {text}", self.mars.now()));
+        }
+    }
+
+    /// Tries something out, then undoes it.
+    pub fn fork<T>(&mut self, attempt: impl FnOnce(&mut Self) -> T) -> T {
+        let (chain, scene) = (self.mars.snapshot(), self.scene.clone());
+        let result = attempt(self);
+        self.mars.restore(&chain);
+        self.scene = scene;
+        result
+    }
+
+    pub fn tell(&mut self, who: impl Who + Debug, call: CosmosMsg) -> Outcome {
+        self.note(format_args!("  {who:?}: {call:?}"));
+        self.mars.transact(who, vec![call]).into()
+    }
+
+    pub fn usdm(&self) -> Asset {
+        Asset::Cw20(self.mars.usdm.clone())
+    }
+
+    /// A message that sends USDM to a contract's hook.
+    pub fn with_usdm(&self, contract: &Addr, usdm: u128, hook: &impl Serialize) -> CosmosMsg {
+        let (contract, msg) = (contract.into(), to_json_binary(hook).unwrap());
+        self.mars.call(&self.mars.usdm, &Cw20ExecuteMsg::Send { contract, amount: usdm.into(), msg })
+    }
+}
+
+impl Outcome {
+    pub fn is_done(&self) -> bool {
+        matches!(self, Self::Done)
+    }
+}
+
+pub fn times(amount: u128, factor: Decimal) -> u128 {
+    Uint128::new(amount).mul_floor(factor).u128()
+}
+
+/// The value of base units in µUSD, rounded down.
+pub fn value(token: Token, units: u128, price: Decimal) -> u128 {
+    times(units * ONE, price) / token.units(1)
+}
