@@ -17,21 +17,22 @@ fn the_largest_proposals_stop_neither_listing_nor_voting() {
     let propose = json!({"propose": propose}).to_string();
     for _ in 0..14 {
         home.result(&["tx", "wasm", "execute", "governance", &propose, "--from", "voter"]);
-        home.result(&["dev", "mine", "1", "--step", "1m"]);
+        home.result(&["dev", "mine", "2", "--step", "1m"]);
     }
     let whole =
         home.exits(6, &["query", "wasm", "contract-state", "smart", "governance", r#"{"proposals":{}}"#]);
     assert!(text(&whole.get_output().stderr).contains("out of gas"));
 
+    // The stored chain has four proposals of its own.
     let listed = home.result(&["query", "gov", "proposals"]);
     let ids = listed["proposals"].as_array().unwrap().iter().map(|entry| entry["proposal"].as_u64().unwrap());
-    assert!(ids.eq((1..=15).rev()), "{listed}");
-    home.result(&["query", "gov", "proposal", "15"]);
+    assert!(ids.eq((1..=18).rev()), "{listed}");
+    home.result(&["query", "gov", "proposal", "18"]);
 
     let file = home.folder.path().join("params.toml");
     home.result(&["tx", "gov", "propose", file.to_str().unwrap(), "--from", "voter"]);
     home.result(&["dev", "mine", "2"]);
-    let voted = home.exits(0, &["tx", "gov", "vote", "16", "for", "--from", "voter"]);
+    let voted = home.exits(0, &["tx", "gov", "vote", "19", "for", "--from", "voter"]);
     assert!(!text(&voted.get_output().stderr).contains("not checked"));
     home.result(&["query", "account", "voter"]);
     chain.stop();
