@@ -29,8 +29,10 @@ const packed = (): Plugin => ({
 });
 
 const SOURCES = /app\/src\//;
+/** Left to itself, this module of the package lands among the forms, which the overview would then load. */
+const LISTS = /sdk\/dist\/lists/;
 /** Pages that most people open first. Their common code is one file, and other pages add nothing to it. */
-const FIRST_PAGES = /app\/src\/(main|pages\/overview)\.tsx$/;
+const FIRST_PAGES = /app\/src\/(main|shell\/alerts|pages\/overview)\.tsx$/;
 
 /** Whether one of the first pages imports the module, by way of others too. */
 function firstPagesUse(id: string, graph: Rolldown.ChunkingContext, seen = new Set<string>()): boolean {
@@ -67,7 +69,7 @@ export default defineConfig({
           groups: [
             {
               name: (id, graph) => (firstPagesUse(id, graph) ? "first" : null),
-              test: SOURCES,
+              test: (id) => SOURCES.test(id) || LISTS.test(id),
               minShareCount: 2,
             },
             { name: "shared", test: SOURCES, minShareCount: 5 },

@@ -3,15 +3,34 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
+/** Chooses the asset of a field from the list. */
+export async function pick(page: Page, label: string, asset: string): Promise<void> {
+  await page.getByLabel(`${label}: asset`).click();
+  await page.getByRole("searchbox").fill(asset);
+  await page.locator(".assets b").getByText(asset, { exact: true }).click();
+}
+
 /** Enters an amount, after choosing the asset. */
 export async function type(page: Page, label: string, amount: string, asset?: string): Promise<void> {
-  if (asset !== undefined) await page.getByLabel(`${label}: asset`).selectOption({ label: asset });
+  if (asset !== undefined) await pick(page, label, asset);
   await page.getByLabel(label, { exact: true }).fill(amount);
 }
 
 /** Clicks a button once it is enabled. */
 export const press = (page: Page, name: string | RegExp) =>
   page.getByRole("button", { name, exact: true }).click();
+
+/** Clicks a button, and confirms its review. */
+export async function sign(page: Page, name: string | RegExp): Promise<void> {
+  await press(page, name);
+  await press(page, "Confirm");
+}
+
+/** Opens a page that is listed under More. */
+export async function openMore(page: Page, name: string): Promise<void> {
+  await press(page, "More");
+  await page.getByRole("dialog").getByText(name, { exact: true }).click();
+}
 
 /** Waits for a text anywhere on the page. */
 export async function sees(page: Page, words: string | RegExp): Promise<void> {

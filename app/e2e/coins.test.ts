@@ -2,8 +2,7 @@
 
 import { Mars } from "mars-sdk";
 import { expect, test } from "vitest";
-
-import { press, sees, type } from "./act";
+import { press, sees, sign, type } from "./act";
 import { scan } from "./camera";
 import { staged } from "./stage";
 
@@ -21,11 +20,11 @@ test("a phone with only USDM pays a shop from its QR code, swaps, and sends the 
   await sees(phone, "You need a coin for network fees.");
   const newcomer = await phone.locator("main .note .address").innerText();
   const shop = await stage().open("/mint?pay=100USDC");
-  await press(shop, "Mint 100 USDM");
+  await sign(shop, "Mint 100 USDM");
   await sees(shop, "You minted 100 USDM");
   await shop.goto(`${stage().url}/send?pay=50USDM`);
   await shop.getByLabel(/^To\b/).fill(newcomer);
-  await press(shop, "Send 50 USDM");
+  await sign(shop, "Send 50 USDM");
   await sees(shop, "You sent 50 USDM");
 
   await shop.goto(`${stage().url}/till`);
@@ -35,19 +34,25 @@ test("a phone with only USDM pays a shop from its QR code, swaps, and sends the 
   await press(shop, "Charge");
   await phone.goto(await scan(shop.locator("svg.qr")));
   await sees(phone, /^Network fee0\.0\d+ USDM$/);
-  await press(phone, "Pay 4.50 USDM");
+  await sign(phone, "Pay 4.50 USDM");
   await sees(shop, "4.50 USDM paid");
 
-  await phone.goto(`${stage().url}/swap?pay=10USDM&get=XMS`);
-  await press(phone, "Swap 10 USDM");
+  await phone.goto(`${stage().url}/swap?pay=10USDM&get=XMS&way=swap`);
+  await sign(phone, "Swap 10 USDM");
   await sees(phone, "You swapped 10 USDM");
 
   const friend = await chain.addressOf("guardian");
   await phone.goto(`${stage().url}/send`);
   await phone.getByLabel(/^To\b/).fill(friend);
   await press(phone, "Max");
-  await press(phone, /^Send 35\.4\d* USDM$/);
+  await sign(phone, /^Send 35\.[23]\d* USDM$/);
   await phone.locator(".note.good").waitFor();
-  expect(await usdm(friend)).toBeGreaterThan(35_400_000n);
-  expect(await usdm(newcomer)).toBeLessThan(40_000n);
+  expect(await usdm(friend)).toBeGreaterThan(35_200_000n);
+  expect(await usdm(newcomer)).toBeGreaterThan(120_000n);
+  expect(await usdm(newcomer)).toBeLessThan(160_000n);
+  await phone.getByRole("link", { name: /^Block/ }).click();
+  await sees(phone, `Sender${newcomer}`);
+  expect(await phone.locator(".receipt").textContent()).toMatch(
+    new RegExp(`^Sender${newcomer}Recipient${friend}Fee paid0\\.0\\d+ USDM`),
+  );
 });

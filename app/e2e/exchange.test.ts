@@ -1,30 +1,29 @@
 import { expect, test } from "vitest";
-
-import { press, sees, type } from "./act";
+import { press, sees, sign, type } from "./act";
 import { staged } from "./stage";
 
 const stage = staged();
 test("an exact amount to receive can be entered", async () => {
   const page = await stage().open("/mint");
   await type(page, "You get", "250");
-  await press(page, "Mint 250 USDM");
+  await sign(page, "Mint 250 USDM");
   await sees(page, "You minted 250 USDM for 250 USDC.");
 });
 
 test("an exceeded limit is explained before the wallet opens", async () => {
-  const page = await stage().open("/mint?pay=2000000USDC");
+  const page = await stage().open("/mint?way=mint&pay=2000000USDC");
   await sees(page, /Only [\d,.]+ USDM more can be minted today\./);
-  expect(await page.getByRole("button", { name: /^Mint/ }).last().isDisabled()).toBe(true);
+  expect(await page.locator("[type=submit]").isDisabled()).toBe(true);
 });
 
 test("what exceeds the budget waits in the queue and can be cancelled", async () => {
   const { chain } = stage();
   await chain.marsd("tx", "treasury", "mint", "20000USDC", "--from", "minter", "--yes");
   const page = await stage().open("/mint?way=redeem&pay=8000");
-  await press(page, /Redeem [\d,]+ now, queue [\d,]+/);
+  await sign(page, /Redeem [\d,]+ now, queue [\d,]+/);
   await sees(page, /You redeemed [\d,.]+ USDM for [\d,.]+ XMS/);
   await sees(page, /are next/);
-  await press(page, "Cancel");
+  await sign(page, "Cancel");
   await sees(page, /You took back [\d,.]+ USDM from the queue/);
   await sees(page, "The queue is empty");
 });
@@ -33,7 +32,7 @@ test("an exit pays a share of every asset", async () => {
   const { chain } = stage();
   await chain.marsd("tx", "treasury", "mint", "1000USDC", "--from", "minter", "--yes");
   const page = await stage().open("/mint?way=exit&pay=1000");
-  await press(page, "Exit 1,000 USDM");
+  await sign(page, "Exit 1,000 USDM");
   await sees(page, /You exchanged 1,000 USDM for 999\.\d+ USDC/);
 });
 
@@ -43,12 +42,12 @@ test("liquidity is added and staked with one signature, and removed with another
   const page = await stage().open("/pools/2");
 
   await type(page, "You pay", "500", "USDM");
-  await press(page, /^Provide and stake 500 USDM/);
+  await sign(page, /^Provide and stake 500 USDM/);
   await sees(page, "You added liquidity to pool 2");
   await sees(page, "Your liquidity");
   await press(page, "Withdraw");
   await press(page, "Max");
-  await press(page, /^Withdraw [\d,.]+ LP/);
+  await sign(page, /^Withdraw [\d,.]+ LP/);
   await sees(page, "You removed liquidity from pool 2");
 });
 
@@ -57,7 +56,7 @@ test.each(["sessionStorage", "localStorage"])("a transaction is followed without
   const { chain } = stage();
   await chain.dev("setAutomine", { on: false });
   const page = await stage().open("/mint?pay=100USDC");
-  await press(page, "Mint 100 USDM");
+  await sign(page, "Mint 100 USDM");
   await sees(page, "Wait for a block");
   await page.waitForFunction(() => localStorage.getItem("mars.pending.mars-local-1") !== null);
   await page.evaluate(`${storage}.removeItem("mars.pending.mars-local-1")`);
@@ -73,7 +72,7 @@ test("a result reaches the page that one has gone to", async () => {
   const { chain } = stage();
   await chain.dev("setAutomine", { on: false });
   const page = await stage().open("/mint?pay=100USDC");
-  await press(page, "Mint 100 USDM");
+  await sign(page, "Mint 100 USDM");
   await page.getByRole("link", { name: "DAO" }).click();
   await sees(page, "There are no proposals yet");
   await chain.dev("setInterval", { milliseconds: 300 });
@@ -81,8 +80,8 @@ test("a result reaches the page that one has gone to", async () => {
 });
 
 test("Max fills in an amount of BTC that the treasury accepts", async () => {
-  const page = await stage().open("/mint?pay=BTC");
+  const page = await stage().open("/mint?way=mint&pay=BTC");
   await press(page, "Max");
-  await press(page, /^Mint [\d,.]+ USDM/);
+  await sign(page, /^Mint [\d,.]+ USDM/);
   await sees(page, /You minted [\d,.]+ USDM for [\d.]+ BTC/);
 });

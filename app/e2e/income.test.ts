@@ -1,8 +1,7 @@
 // Fixed income and payments, with the contracts of deploy/local.toml.
 
 import { test } from "vitest";
-
-import { press, sees, type } from "./act";
+import { pick, press, sees, sign, type } from "./act";
 import { staged } from "./stage";
 
 const stage = staged();
@@ -13,31 +12,33 @@ test("one account provides, borrows against BTC, lends, and repays", async () =>
   const page = await stage().open("/notes");
   await press(page, "Provide");
   await type(page, "You provide", "20000");
-  await press(page, "Provide 20,000 USDM");
+  await sign(page, "Provide 20,000 USDM");
   await sees(page, /You provided 20,000 USDM for loans until \d+ \w+/);
 
   await press(page, "Borrow");
-  await page.getByLabel("You lock: asset").selectOption({ label: "BTC" });
+  await pick(page, "You lock", "BTC");
   await type(page, "You get", "1000");
-  await sees(page, /BTC below \$[\d,.]+, now \$[\d,.]+/);
-  await press(page, "Borrow 1,000 USDM");
+  await sees(page, /^BTC liquidation price\$[\d,.]+$/);
+  await sign(page, "Borrow 1,000 USDM");
   await sees(page, /You borrowed 1,000(\.\d+)? USDM, and owe/);
 
+  const visitor = await stage().open("/notes?pay=BTC&get=500USDM", { wallet: null });
+  await sees(visitor, "You owe on");
   await press(page, "Lend");
   await type(page, "You lend", "500");
-  await press(page, "Lend 500 USDM");
+  await sign(page, "Lend 500 USDM");
   await sees(page, /You lent [\d,.]+ USDM, and get/);
 
   await press(page, "Repay");
   await type(page, "You repay with", "2000");
-  await sees(page, "You get back");
-  await press(page, /^Repay all for [\d,.]+ USDM$/);
+  await sees(page, /\d → No debt/);
+  await sign(page, /^Repay all for [\d,.]+ USDM$/);
   await sees(page, /You repaid [\d,.]+ USDM/);
   // The collateral came back in the same transaction, so the loan is gone.
   await page.getByRole("button", { name: "Withdraw collateral" }).waitFor({ state: "detached" });
 });
 
-test("a shop asks for USDM and gets it, though the buyer pays with USDC", async () => {
+test("a shop asks for USDM and gets it, though the invoice is hidden and the buyer pays with USDC", async () => {
   const till = await stage().open("/till");
   await till.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   await type(till, "Name of a new shop", "Mars Cafe");
@@ -48,11 +49,16 @@ test("a shop asks for USDM and gets it, though the buyer pays with USDC", async 
   await press(till, "Copied");
   const link = await till.evaluate(() => navigator.clipboard.readText());
 
+  await press(till, "Hide");
+  await till.reload();
+  await sees(till, "can still be paid until");
   const buyer = await stage().open(link.slice(stage().url.length), { wallet: { account: "trader" } });
   await sees(buyer, "Mars Cafe");
-  await buyer.getByLabel("You pay: asset").selectOption({ label: "USDC" });
-  await press(buyer, "Pay 4.50 USDM");
+  await pick(buyer, "You pay", "USDC");
+  await sign(buyer, "Pay 4.50 USDM");
   await sees(buyer, /Paid on .+ by you, with 4\.[45]\d* USDC/);
+  await sees(till, "The hidden invoice for 4.50 USDM was paid.");
+  await press(till, "Show the receipt");
   await sees(till, "4.50 USDM paid");
   await press(till, "Next customer");
   await till.getByRole("cell", { name: "4.50", exact: true }).waitFor();

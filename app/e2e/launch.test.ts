@@ -1,8 +1,7 @@
 // The launch, with the terms of deploy/local.toml.
 
 import { test } from "vitest";
-
-import { press, sees, type } from "./act";
+import { openMore, press, sees, sign, type } from "./act";
 import { staged } from "./stage";
 
 const HOUR = 3_600;
@@ -15,7 +14,7 @@ test("a deposit becomes USDM and vesting XMS, which another account can take ove
   await chain.advance(60);
   const page = await stage().open("/launch?pay=200000USDC");
   await sees(page, /days?, \d+ hours? left to deposit/);
-  await press(page, "Deposit 200,000 USDC");
+  await sign(page, "Deposit 200,000 USDC");
   await sees(page, "You made a deposit.");
   await chain.advance(3 * DAY);
   await press(page, /^Launch with [\d,]+ USDM$/);
@@ -23,10 +22,10 @@ test("a deposit becomes USDM and vesting XMS, which another account can take ove
   await press(page, "Claim");
   await sees(page, /You claimed [\d,.]+ USDM/);
 
-  await page.getByRole("link", { name: "Vesting" }).click();
+  await openMore(page, "Vesting");
   await page.getByText("Hand it over to another account").click();
   await type(page, "Recipient address", await chain.addressOf("trader"));
-  await press(page, "Offer");
+  await sign(page, "Offer");
   await sees(page, "You offered all of it to");
 
   const other = await stage().open("/vesting", { wallet: { account: "trader" } });
@@ -43,7 +42,7 @@ test("buyers of the sale get its XMS over time, once somebody finished it", asyn
   await chain.advance(60);
   const page = await stage().open("/sale?pay=1000USDC");
   await sees(page, "1 XMS costs 0.20 USDC for everyone.");
-  await press(page, "Pay 1,000 USDC");
+  await sign(page, "Pay 1,000 USDC");
   await sees(page, "You made a deposit.");
   await chain.advance(DAY);
   await press(page, "Finish the sale");
@@ -57,15 +56,15 @@ test("liquidity is provided and staked at once, and earns XMS; so do trades", as
   await chain.marsd("tx", "treasury", "mint", "5000USDC", "--from", "minter", "--yes");
   const page = await stage().open("/pools/2");
   await type(page, "You pay", "2000", "USDM");
-  await press(page, /^Provide and stake 2,000 USDM/);
+  await sign(page, /^Provide and stake 2,000 USDM/);
   await sees(page, "You staked LP tokens of pool 2");
-  await page.getByRole("link", { name: "Swap" }).click();
+  await page.goto(`${stage().url}/swap?way=swap`);
   await type(page, "You pay", "1000", "USDM");
-  await press(page, "Swap 1,000 USDM");
+  await sign(page, "Swap 1,000 USDM");
   await sees(page, /You swapped 1,000 USDM/);
 
   await chain.advance(DAY);
-  await page.getByRole("link", { name: "Rewards", exact: true }).click();
+  await openMore(page, "Rewards");
   await press(page, /^Collect [\d,.]+ XMS$/);
   await sees(page, /You collected rewards of [\d,.]+ XMS/);
   await press(page, /^Claim [\d,.]+ XMS$/);

@@ -13,7 +13,7 @@ test("without the node the last figures stay, and updates resume by themselves",
     await sees(page, "1 USDM trades at $1.00");
     await stage.chain.kill();
     await sees(page, "Node unreachable");
-    expect(await page.getByRole("heading", { level: 1 }).innerText()).toBe("1 USDM trades at $1.00");
+    expect(await page.locator(".backing h2").first().innerText()).toBe("1 USDM trades at $1.00");
     await stage.chain.restart();
     await page.getByText(/^Block \d/).waitFor();
   } finally {

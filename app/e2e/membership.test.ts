@@ -5,8 +5,7 @@ import { join } from "node:path";
 
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-
-import { press, sees, type } from "./act";
+import { press, sees, sign, type } from "./act";
 import { createDrop } from "./drop";
 import { staged } from "./stage";
 
@@ -20,18 +19,18 @@ test("a pass is minted and worn, raises what the stake earns, and is given away"
   await chain.marsd("tx", "staking", "stake", "1000XMS", "--from", "minter", "--yes");
   const page = await stage().open("/membership");
   await sees(page, "5 XMS · 100 left until");
-  await press(page, "Mint");
+  await sign(page, "Mint");
   await sees(page, "You got membership token 1");
   await press(page, "Wear");
   await sees(page, /Your membership boost is 3\s%/);
-  await page.getByRole("link", { name: "Stake" }).click();
+  await page.getByRole("link", { name: "Stake", exact: true }).click();
   await sees(page, /3\s% from your membership/);
 
   await page.goBack();
   await press(page, "Take off");
   await press(page, "Give away");
   await type(page, "Address of the new owner", await chain.addressOf("trader"));
-  await press(page, "Send");
+  await sign(page, "Send");
   await sees(page, "You have none yet.");
   const other = await stage().open("/membership", { wallet: { account: "trader" } });
   await card(other, "Boarding Pass #1").getByRole("button", { name: "Wear" }).waitFor();

@@ -6,15 +6,14 @@ import type { NetworkFile } from "mars-sdk";
 
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-
-import { press, sees, type } from "./act";
+import { press, sees, sign, type } from "./act";
 import { start } from "./processes";
 import { Stage } from "./stage";
 
 /** Sends an amount from the open page, and waits until it has arrived. */
 async function send(page: Page, amount: string, asset: string, to: string): Promise<void> {
   await type(page, "You send", amount, asset);
-  await press(page, `Send ${amount} ${asset}`);
+  await sign(page, `Send ${amount} ${asset}`);
   await arrival(page, `${amount} ${asset}`, to);
 }
 
@@ -48,11 +47,11 @@ test(
   "tokens and coins are sent to another chain and brought back",
   { timeout: 600_000 },
   onStage("/transfer", "trader", async (page) => {
-    await sees(page, "Send to orbit-local-1");
-    for (const asset of ["USDM", "XMS", "USDC"]) await send(page, "7", asset, "orbit-local-1");
+    await sees(page, "Send to Orbit Local");
+    for (const asset of ["USDM", "XMS", "USDC"]) await send(page, "7", asset, "Orbit Local");
     await press(page, "Deposit");
-    await sees(page, "Deposit from orbit-local-1");
-    for (const asset of ["USDM", "XMS"]) await send(page, "7", asset, "mars-local-1");
+    await sees(page, "Deposit from Orbit Local");
+    for (const asset of ["USDM", "XMS"]) await send(page, "7", asset, "Mars Local");
   }),
 );
 
@@ -60,15 +59,15 @@ test(
   "the gateway mints and sells for an account on another chain",
   { timeout: 600_000 },
   onStage("/gateway", "staker", async (page) => {
-    await sees(page, "Mint USDM from orbit-local-1");
-    await page.getByLabel("Receive it on orbit-local-1").check();
+    await sees(page, "Mint USDM from Orbit Local");
+    await page.getByLabel("Receive it on Orbit Local").check();
     await type(page, "You pay", "37");
-    await press(page, "Mint 37 USDM");
-    await arrival(page, "37 USDC", "mars-local-1");
-    await page.getByText("Balance 37.00").waitFor({ timeout: 90_000 });
+    await sign(page, "Mint 37 USDM");
+    await arrival(page, "37 USDC", "Mars Local");
+    await page.getByText("Balance 37", { exact: true }).waitFor({ timeout: 90_000 });
     await press(page, "Sell");
     await type(page, "You pay", "37");
-    await press(page, "Swap 37 USDM");
-    await arrival(page, "37 USDM", "mars-local-1");
+    await sign(page, "Swap 37 USDM");
+    await arrival(page, "37 USDM", "Mars Local");
   }),
 );

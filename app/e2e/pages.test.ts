@@ -9,10 +9,10 @@ const stage = staged();
 
 const PAGES = {
   "/": "1 USDM trades at $1.00",
-  "/mint": "Mint USDM at $1 each",
-  "/mint?way=redeem": "Redeem USDM",
-  "/mint?way=exit": "Exit to a share of the assets",
-  "/swap": "The app compares every route",
+  "/mint": "Mint limits",
+  "/mint?way=redeem": "Redemption limits",
+  "/mint?way=exit": "Exits are always open",
+  "/swap?pay=50USDC&get=USDM": "Minimum received",
   "/stake": "Total staked",
   "/dao": "There are no proposals yet",
   "/dao/new": "Messages",
@@ -68,6 +68,15 @@ test("every page is accessible in dark mode, and fits on a phone", () =>
     const width = await page.evaluate(() => document.documentElement.scrollWidth);
     expect(width, page.url()).toBeLessThanOrEqual(360);
   }));
+
+test("the asset list, the review and the list of pages are accessible", async () => {
+  const page = await stage().open("/mint?pay=5USDC", { width: 360 });
+  for (const name of [/^You pay: asset/, "Mint 5 USDM", "More"]) {
+    await press(page, name);
+    expect(await violations(page)).toEqual([]);
+    await press(page, "Close");
+  }
+});
 
 test("links lead to the top of a page, and the way back to where one was", async () => {
   const page = await stage().open("/treasury", { width: 360 });

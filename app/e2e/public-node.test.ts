@@ -7,7 +7,7 @@ import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 
 import { PUBLIC_NODE, type UnreliableNode, unreliableNode } from "../../tests/e2e/unreliable.ts";
-import { press, sees, type } from "./act";
+import { pick, press, sees, sign, type } from "./act";
 import type { Chain } from "./chain";
 import { start } from "./processes";
 import { deployedChain, Stage } from "./stage";
@@ -50,18 +50,18 @@ test.each([
 ])("$locale: each of the main flows happens once", async ({ locale, typed, large, small }) => {
   const page = await stage.open("/mint", { locale });
   await type(page, "You pay", typed, "USDC");
-  await press(page, `Mint ${large} USDM`);
+  await sign(page, `Mint ${large} USDM`);
   await sees(page, `You minted ${large} USDM for ${large} USDC.`);
   for (const [path, field, verb, done, symbol] of [
     ["/mint?way=redeem", "You pay", "Redeem", "redeemed", "USDM"],
     ["/stake", "You stake", "Stake", "staked", "XMS"],
-    ["/swap", "You pay", "Swap", "swapped", "USDM"],
+    ["/swap?way=swap", "You pay", "Swap", "swapped", "USDM"],
     ["/mint?way=exit", "You pay", "Exit", "exchanged", "USDM"],
   ] as const) {
     await go(page, path);
-    await page.getByRole("heading", { level: 1, name: verb }).waitFor();
+    await page.getByRole("heading", { level: 1, name: verb === "Stake" ? verb : "Sell USDM" }).waitFor();
     await type(page, field, small);
-    await press(page, `${verb} ${small} ${symbol}`);
+    await sign(page, `${verb} ${small} ${symbol}`);
     await sees(page, `You ${done} ${small} ${symbol}`);
   }
   expect(new Set([...node.transactions, ...spare.transactions]).size).toBe(5);
@@ -89,8 +89,8 @@ test("a German till keeps its invoice over a reload, and a phone is led to Keplr
   );
   expect(deep.origin + deep.pathname).toBe("https://deeplink.keplr.app/web-browser");
   const buyer = await stage.open(deep.searchParams.get("url")?.slice(stage.url.length) ?? "", { width: 360 });
-  await buyer.getByLabel("You pay: asset").selectOption({ label: "USDC" });
-  await press(buyer, "Pay 4.50 USDM");
+  await pick(buyer, "You pay", "USDC");
+  await sign(buyer, "Pay 4.50 USDM");
   await sees(till, "4,50 USDM paid");
 });
 
@@ -98,7 +98,7 @@ test("a pruned node without index and batches works, and the app says what it la
   Object.assign(node.faults, { noIndex: true, noBatches: true, pruned: 200 });
   await chain.dev("mine", { blocks: 200 });
   const page = await stage.open("/mint?pay=7USDC");
-  await press(page, "Mint 7 USDM");
+  await sign(page, "Mint 7 USDM");
   await sees(page, "You minted 7 USDM");
   await go(page, "/activity");
   await sees(page, "This node does not index transactions");

@@ -2,8 +2,7 @@
 
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-
-import { press, sees } from "./act";
+import { sees, sign } from "./act";
 import { staged } from "./stage";
 
 const stage = staged();
@@ -13,7 +12,7 @@ const inWallet = (page: Page) =>
 
 test("without a current price nothing is minted, until the feeders report again", async () => {
   const { chain } = stage();
-  const page = await stage().open("/mint?pay=1BTC");
+  const page = await stage().open("/mint?way=mint&pay=1BTC");
   await page.getByRole("button", { name: /^Mint [\d,.]+ USDM$/ }).waitFor();
   await chain.dev("increaseTime", { seconds: 600 });
   await sees(page, "This asset has no current price.");
@@ -25,7 +24,7 @@ test("a price that moves while the wallet is open stops the swap", async () => {
   const { chain } = stage();
   // Slow enough that the app simulates again.
   const page = await stage().open("/swap?pay=1000USDC&get=XMS", { wallet: { slow: 4_000, reading: true } });
-  await press(page, "Swap 1,000 USDC");
+  await sign(page, "Swap 1,000 USDC");
   await inWallet(page);
   await chain.marsd(
     "tx",
@@ -45,7 +44,7 @@ test("a price that moves while the wallet is open stops the swap", async () => {
 
 test("a reload while the wallet is open sends nothing", async () => {
   const page = await stage().open("/mint?pay=100USDC", { wallet: { reading: true } });
-  await press(page, "Mint 100 USDM");
+  await sign(page, "Mint 100 USDM");
   await inWallet(page);
   await page.reload();
   await page.getByRole("button", { name: "Mint 100 USDM" }).waitFor();
@@ -58,9 +57,9 @@ test("whoever redeems behind a queue joins it", async () => {
   await chain.marsd("tx", "treasury", "mint", "20000USDC", "--from", "trader", "--yes");
   await chain.advance(400);
   const first = await stage().open("/mint?way=redeem&pay=15000", { wallet: { account: "trader" } });
-  await press(first, /^Redeem [\d,]+ now, queue [\d,]+$/);
+  await sign(first, /^Redeem [\d,]+ now, queue [\d,]+$/);
   await sees(first, "are next.");
   const page = await stage().open("/mint?way=redeem&pay=100");
-  await press(page, "Queue 100 USDM");
+  await sign(page, "Queue 100 USDM");
   await sees(page, "are second in line.");
 });

@@ -1,8 +1,7 @@
 // Mints in the web app at the address in MARS_APP, which `marsd up` serves already. Run by `ci/release`.
 
 import { expect, test } from "vitest";
-
-import { press, sees, type } from "./act";
+import { sees, sign, type } from "./act";
 import { Stage } from "./stage";
 
 test("the released app mints", async () => {
@@ -12,7 +11,7 @@ test("the released app mints", async () => {
   try {
     const page = await stage.open("/mint", { wallet: { account: "voter" } });
     await type(page, "You pay", "100", "USDC");
-    await press(page, "Mint 100 USDM");
+    await sign(page, "Mint 100 USDM");
     await sees(page, "You minted 100 USDM for 100 USDC.");
     expect(stage.faults).toEqual([]);
   } finally {

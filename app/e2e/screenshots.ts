@@ -35,10 +35,16 @@ const SHOTS: Shot[] = [
     },
   },
   { name: "mint", path: "/mint?pay=100USDC", ready: "Mint 100 USDM" },
-  { name: "refused", path: "/mint?pay=2000000USDC", ready: "more can be minted" },
+  { name: "refused", path: "/mint?way=mint&pay=2000000USDC", ready: "more can be minted" },
   { name: "redeem", path: "/mint?way=redeem&pay=8000USDM", ready: /queue [\d,]+/ },
   { name: "exit", path: "/mint?way=exit&pay=1000USDM", ready: "Exit 1,000 USDM" },
-  { name: "swap", path: "/swap?pay=50USDM&get=XMS", ready: "Swap 50 USDM" },
+  { name: "swap", path: "/swap?pay=50USDM&get=XMS", ready: "Minimum received" },
+  {
+    name: "review",
+    path: "/swap?pay=0.01BTC&get=USDM",
+    ready: "Minimum received",
+    open: (page) => page.locator("[type=submit]").click(),
+  },
   { name: "stake", path: "/stake?pay=1000XMS", ready: "Stake 1,000 XMS" },
   { name: "dao", path: "/dao", ready: "Open for voting" },
   { name: "proposal", path: "/dao/1", ready: "All other parameters stay as they are." },
@@ -64,11 +70,11 @@ const SHOTS: Shot[] = [
   {
     name: "borrow",
     path: "/notes",
-    ready: "Lend USDM at",
+    ready: "Borrow APR",
     open: async (page) => {
       await press(page, "Borrow");
       await type(page, "You get", "1000");
-      await sees(page, /BTC below/);
+      await sees(page, "You owe on");
     },
   },
   { name: "membership", path: "/membership", ready: "Captain" },
@@ -84,8 +90,8 @@ const SHOTS: Shot[] = [
       await page.reload();
       await type(page, "You send", "250");
       const recipient = addressOn("orbit", await stage.chain.addressOf("minter"));
-      await page.getByLabel("To an address on orbit-1").fill(recipient);
-      await sees(page, "Arrived on orbit-1");
+      await page.getByLabel("To an address on Orbit").fill(recipient);
+      await sees(page, "Arrived on Orbit");
       await sees(page, "Send 250 USDM");
     },
   },
@@ -112,7 +118,7 @@ const SHOTS: Shot[] = [
     ready: "created proposal 1",
     open: async (page) => {
       await page.getByRole("link", { name: /minted 12,000 USDM/ }).click();
-      await sees(page, "Show the trace");
+      await sees(page, "Fee paid");
     },
   },
   { name: "node", path: "/node", ready: "Node information" },
@@ -135,7 +141,7 @@ beforeAll(async () => {
 /** Creates some activity, so that the pages have something to show. */
 async function createActivity({ chain }: Stage): Promise<void> {
   const tx = (from: string, ...args: string[]) => chain.marsd("tx", ...args, "--from", from, "--yes");
-  for (const [bought, minted] of Object.entries({ 40000: 20000, 90000: 35000, 20000: 5000, 60000: 12000 })) {
+  for (const [bought, minted] of Object.entries({ 400: 20000, 900: 35000, 200: 5000, 600: 12000 })) {
     await tx("trader", "swap", "sell", `${bought}USDC`, "XMS");
     await tx("minter", "treasury", "mint", `${minted}USDC`);
     await chain.advance(400);
@@ -165,7 +171,7 @@ async function createActivity({ chain }: Stage): Promise<void> {
       "Holders may redeem **half as much again** in a day.\n\n- The queue gets shorter.\n- The reserve carries it.",
     );
   await press(page, "Change parameters");
-  await page.getByLabel("Daily redemption budget by supply").fill("1500");
+  await page.getByLabel("Daily redemption budget by supply").fill("15");
   await press(page, "Simulate");
   await press(page, "Propose");
   await sees(page, "You created proposal 1");

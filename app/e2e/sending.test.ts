@@ -2,8 +2,7 @@
 
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-
-import { press, sees, type } from "./act";
+import { sees, sign, type } from "./act";
 import { staged } from "./stage";
 
 const stage = staged();
@@ -21,11 +20,11 @@ test("a transaction whose response is lost is looked for, also after a reload, a
   });
   await chain.dev("setInterval", { milliseconds: 600_000 });
   try {
-    await press(page, "Mint 10 USDM");
+    await sign(page, "Mint 10 USDM");
     await sees(page, "Looking for it.");
     await page.goto(`${stage().url}/stake`);
     await type(page, "You stake", "5");
-    await press(page, "Stake 5 XMS");
+    await sign(page, "Stake 5 XMS");
     await sees(page, "Waiting for your previous transaction.");
   } finally {
     await chain.dev("setInterval", { milliseconds: 300 });
@@ -38,7 +37,7 @@ test("a transaction whose response is lost is looked for, also after a reload, a
 test("what expires in the wallet is not broadcast", async () => {
   const page = await stage().open("/stake", { wallet: { ledger: true, reading: true } });
   await type(page, "You stake", "5");
-  await press(page, "Stake 5 XMS");
+  await sign(page, "Stake 5 XMS");
   await at(page, "Confirm in your wallet");
   await stage().chain.dev("increaseTime", { seconds: 600 });
   await page.evaluate("window.script.reading = false");
@@ -53,7 +52,7 @@ test("a visit leaves a locked wallet alone, and no other account signs unseen", 
   await page.reload();
   await account("minter");
   await page.evaluate('window.script = { account: "trader" }');
-  await press(page, "Mint 10 USDM");
+  await sign(page, "Mint 10 USDM");
   await sees(page, "Your wallet has switched to another account.");
   await account("trader");
 });

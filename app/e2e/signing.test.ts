@@ -4,8 +4,7 @@ import { readFile } from "node:fs/promises";
 
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-
-import { press, sees, type } from "./act";
+import { pick, press, sees, sign, type } from "./act";
 import { staged } from "./stage";
 
 const stage = staged();
@@ -16,7 +15,7 @@ test("a choice that is made after the amount counts", async () => {
   await type(page, "You pay", "40000");
   await sees(page, "Provide and stake");
   await page.getByLabel("Stake it as well").uncheck();
-  await press(page, /^Provide 40,000 XMS/);
+  await sign(page, /^Provide 40,000 XMS/);
   await sees(page, "You added liquidity");
   expect(await page.getByText("You staked").count()).toBe(0);
 });
@@ -26,8 +25,8 @@ test("a swap works on a chain that was idle for longer than a deadline", async (
   await chain.dev("setAutomine", { on: true });
   try {
     await chain.dev("increaseTime", { seconds: 600 });
-    const page = await stage().open("/swap?pay=4,50USDC&get=USDM");
-    await press(page, "Swap 4.5 USDC");
+    const page = await stage().open("/swap?pay=4,50USDC&get=USDM&way=swap");
+    await sign(page, "Swap 4.5 USDC");
     await sees(page, "You swapped 4.5 USDC");
   } finally {
     await chain.dev("setInterval", { milliseconds: 300 });
@@ -43,7 +42,7 @@ test("an asset that only the chain knows can be minted with", async () => {
   await dao("oracle set-source native:uusdt --fixed 1");
   await dao("treasury register-asset native:uusdt --level stable --decimals 6 --cap 1000000000000");
   const page = await stage().open("/mint?pay=100USDT");
-  await press(page, "Mint 100 USDM");
+  await sign(page, "Mint 100 USDM");
   await sees(page, "You minted 100 USDM for 100 USDT.");
 });
 
@@ -62,13 +61,13 @@ test("a payment that moves the price must be confirmed", async () => {
   await type(buyer, "Payment link", ` ${link} `);
   await press(buyer, "Open");
   await sees(buyer, "Café Müller (shop 1) asks for");
-  await buyer.getByLabel("You pay: asset").selectOption({ label: "BTC" });
+  await pick(buyer, "You pay", "BTC");
   await sees(buyer, /Price impact \d\d/);
   await buyer.locator("[data-stale]").waitFor({ state: "detached" });
   const pay = "Pay 100,000.00 USDM";
   expect(await disabled(buyer, pay)).toBe(true);
   await buyer.getByLabel("Pay anyway").check();
-  await press(buyer, pay);
+  await sign(buyer, pay);
   await sees(till, "100,000.00 USDM paid");
 
   const [download] = await Promise.all([till.waitForEvent("download"), press(till, "Save Payments as CSV")]);
@@ -96,4 +95,19 @@ test("a draft survives a reload, and takes amounts in whole tokens", async () =>
   await press(page, "Show the raw message");
   await sees(page, '{"burn":{"amount":"1500500000"}}');
   expect(await page.getByLabel("Title").inputValue()).toBe("A grant");
+});
+
+test("the composer finds parameters, and reads numbers in the unit beside them", async () => {
+  const page = await stage().open("/dao/new");
+  await press(page, "Send assets");
+  await type(page, "amount", "5000");
+  await page.getByLabel("asset", { exact: true }).selectOption({ label: "USDC" });
+  await sees(page, "5,000 USDC");
+  await press(page, "Remove");
+  await press(page, "Change parameters");
+  await page.getByLabel("Contract of message 1").selectOption("staking");
+  await type(page, "Search parameters", "unbonding period");
+  await page.locator(".parameters input").fill("200");
+  await page.getByLabel("Unit").selectOption("hours");
+  await sees(page, "→ 8 days, 8 hours");
 });

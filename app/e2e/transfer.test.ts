@@ -1,9 +1,8 @@
 // Transfers to another chain, as far as a chain without IBC can show them.
 
-import { test } from "vitest";
-
+import { expect, test } from "vitest";
 import { addressOn } from "../src/actions/transfer";
-import { press, sees, type } from "./act";
+import { openMore, press, sees, type } from "./act";
 import { openBridge, pretendOrbit, writeState } from "./orbit";
 import { staged } from "./stage";
 
@@ -26,23 +25,24 @@ test("what the bridge lets pass is shown, transfers are followed, and owed refun
     ["5000000", "refunded"],
   ]);
   await page.reload();
-  await page.getByRole("link", { name: "Other chains" }).click();
-  await sees(page, "Send to orbit-1");
+  await openMore(page, "Other chains");
+  await sees(page, "Send to Orbit");
   await sees(page, "20,000 USDM left");
   const transfer = (amount: string) => page.getByRole("listitem").filter({ hasText: `${amount} USDM to` });
   await transfer("1").getByText("Refunded unless it arrives by").waitFor();
-  await transfer("2").getByText("Arrived on orbit-1").waitFor();
+  await transfer("2").getByText("Arrived on Orbit").waitFor();
   await transfer("5").getByText("Refunded", { exact: true }).waitFor();
   await press(page, "Claim 3 USDM");
   await sees(page, "You received an outstanding bridge refund.");
 
   await type(page, "You send", "30000");
-  await page.getByLabel("To an address on orbit-1").fill("orbit1nobody");
-  await sees(page, "This is not an address on orbit-1.");
-  await page.getByLabel("To an address on orbit-1").fill(addressOn("orbit", owner));
+  await page.getByLabel("To an address on Orbit").fill("orbit1nobody");
+  await sees(page, "This is not an address on Orbit.");
+  await page.getByLabel("To an address on Orbit").fill(addressOn("orbit", owner));
   await sees(page, "Only 20,000.00 can be transferred right now.");
   await type(page, "You send", "100");
-  await press(page, "Send 100 USDM");
+
   // The bridge accepts it, and only then the chain cannot send the packet.
   await sees(page, "can't route message of ibc");
+  expect(await page.getByRole("button", { name: "Send 100 USDM" }).isDisabled()).toBe(true);
 });

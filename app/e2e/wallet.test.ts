@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-
-import { press, sees } from "./act";
+import { press, sees, sign } from "./act";
 import { staged } from "./stage";
 
 const stage = staged();
@@ -28,7 +27,7 @@ test("each step of connecting can be declined", async () => {
 
 test("a slow wallet is waited for, and shows a new token after the first mint", async () => {
   const page = await stage().open("/mint?pay=100USDC", { wallet: { slow: 1_500 } });
-  await press(page, "Mint 100 USDM");
+  await sign(page, "Mint 100 USDM");
   await page.getByRole("listitem").filter({ hasText: "Confirm in your wallet" }).waitFor();
   await sees(page, "You minted 100 USDM for 100 USDC.");
   await press(page, "Show USDM in Keplr");
@@ -37,12 +36,12 @@ test("a slow wallet is waited for, and shows a new token after the first mint", 
 
 test("after declining in the wallet, one can try again", async () => {
   const page = await stage().open("/mint?pay=100USDC", { wallet: { reject: "sign" } });
-  await press(page, "Mint 100 USDM");
+  await sign(page, "Mint 100 USDM");
   await sees(page, "You declined in the wallet.");
   await page.evaluate(() => {
     window.script = {};
   });
-  await press(page, "Mint 100 USDM");
+  await sign(page, "Mint 100 USDM");
   await sees(page, "You minted 100 USDM for 100 USDC.");
 });
 
@@ -55,7 +54,7 @@ test("a locked wallet gives its reason", async () => {
 
 test("a hardware wallet signs, and may change the fee", async () => {
   const page = await stage().open("/mint?pay=100USDC", { wallet: { ledger: true, fee: "54321" } });
-  await press(page, "Mint 100 USDM");
+  await sign(page, "Mint 100 USDM");
   await sees(page, "You minted 100 USDM for 100 USDC.");
   const link = await page.getByRole("link", { name: /^Block/ }).getAttribute("href");
   const transaction = await stage().chain.marsd(
@@ -84,7 +83,7 @@ test("a new address gets coins on a test chain", async () => {
   await chain.dev("setBalance", { address, coins: "0umars" });
   const page = await stage().open("/mint?pay=1USDC", { wallet: { account: "trader" } });
   await press(page, "Get test coins");
-  await press(page, "Mint 1 USDM");
+  await sign(page, "Mint 1 USDM");
   await sees(page, "You minted 1 USDM for 1 USDC.");
   expect(await page.getByText("You need a coin for network fees.").count()).toBe(0);
 });

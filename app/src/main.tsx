@@ -5,6 +5,7 @@ import type { NetworkFile } from "mars-sdk";
 import { type ReactNode, StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import { language } from "./i18n/language";
+import { guardFromTranslators } from "./i18n/page-translators";
 import { PAGES } from "./navigation";
 import { openApp } from "./open-app";
 import { ListedAssets } from "./shell/listed-assets";
@@ -17,6 +18,7 @@ if (root === null) throw new Error("index.html has no element #app");
 // Payment links lead to the first page, so that they are short and valid for every page that knows them.
 if (location.hash.startsWith("#pay=")) history.replaceState(null, "", `/pay${location.hash}`);
 document.documentElement.lang = language;
+guardFromTranslators(root);
 // Loads the page beside the network file. If that fails, the error boundary reports it.
 PAGES.find((entry) => entry.path === location.pathname)
   ?.load()

@@ -15,10 +15,10 @@ function files(key, found = new Set()) {
   return found;
 }
 
-const LIMIT = 140_000;
+const LIMIT = 150_000;
 const PAGES = {
-  "/mint": ["index.html", "src/pages/mint.tsx"],
-  "/": ["index.html", "src/pages/overview.tsx"],
+  "/mint": ["index.html", "src/shell/alerts.tsx", "src/pages/trade.tsx"],
+  "/": ["index.html", "src/shell/alerts.tsx", "src/pages/overview.tsx"],
 };
 
 let failed = false;

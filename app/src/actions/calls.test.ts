@@ -12,7 +12,6 @@ import { farm } from "./farm";
 import { provide, withdraw } from "./liquidity";
 import { mint } from "./mint";
 import { redeem } from "./redeem";
-import { swap } from "./swap";
 
 const [usdc, usdm, xms] = ["USDC", "USDM", "XMS"].map((symbol) => network.asset(symbol)) as [
   ReturnType<typeof network.asset>,
@@ -122,20 +121,6 @@ const pool = {
   opened: 1,
 } as unknown as PoolResponse;
 
-test("an exact amount to receive allows paying more, up to the tolerance", () => {
-  const route = [{ pool: 2, ask: usdc.id }];
-  const receipt = {
-    offer: { asset: usdm.id, amount: "100000001" },
-    ask: { asset: usdc.id, amount: "100000000" },
-  };
-  const exchange = swap(network, [pool], [usdm], [usdc]);
-  const { calls } = outcome(exchange, input(usdm, usdc, 100_000_000n, "get"), { receipt });
-  const msg = { swap_exact_out: { route, amount_out: "100000000", deadline: DEADLINE } };
-  expect(clear(calls(DEADLINE))).toEqual([
-    { contract: "mars1usdm", to: "mars1swap", amount: "100500002", msg },
-  ]);
-});
-
 test("liquidity is added in the proportion of the pool, with an allowance that expires", () => {
   const exchange = provide(network, pool, false);
   const typed = input(usdm, usdm, 500_000_000n);
@@ -213,13 +198,6 @@ test("liquidity in one asset warns of what the swap within it loses", () => {
   expect(warning(providing, 3_000n, { amounts: ["0", "3000"], lp: "2000" })).toMatch(/33\.33\s%/);
   const withdrawing = withdraw(network, small, true, { held: 1_000n, staked: 0n });
   expect(warning(withdrawing, 1_000n, { amounts: ["0", "750"] })).toMatch(/ 25\s%/);
-});
-
-test("a swap names the account that earns rewards for it", () => {
-  const receipt = { offer: { asset: usdm.id, amount: "100" }, ask: { asset: usdc.id, amount: "100" } };
-  const exchange = swap(network, [pool], [usdm], [usdc], "mars1trader");
-  const { calls } = outcome(exchange, input(usdm, usdc, 100n), { receipt });
-  expect(clear(calls(DEADLINE))).toMatchObject([{ msg: { swap: { miner: "mars1trader" } } }]);
 });
 
 test("LP tokens are staked by sending them, and withdrawn by pool", () => {

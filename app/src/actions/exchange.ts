@@ -1,5 +1,6 @@
 // An exchange as data: its preview by the contracts, and the messages to sign. One form shows them all.
 
+import type { Comparison, TradeRequest, Way } from "mars-sdk";
 import {
   type Asset,
   type AssetAmount,
@@ -10,7 +11,6 @@ import {
   type Refusal,
   type Simulation,
 } from "mars-sdk";
-
 import type { Live } from "../chain/live";
 
 /** What was entered, and into which field. */
@@ -32,13 +32,23 @@ export type Fact = {
   source?: Query<unknown>;
 };
 
-/** What would happen at the block that is shown. */
-export type Outcome = {
+/** What somebody agrees to by signing. */
+export type Terms = {
+  /** Replaces "You pay". */
+  payLabel?: string | undefined;
   pays: AssetAmount[];
   gets: AssetAmount[];
   facts: Fact[];
+  /** The amounts among the facts that follow the market, so that a review notices when they move. */
+  quoted?: bigint[];
   /** Shown above the button; a severe one must be confirmed first. */
   warning?: { text: string; severe: boolean } | undefined;
+};
+
+/** What would happen at the block that is shown. */
+export type Outcome = Terms & {
+  /** The part of the payment that waits in the redemption queue. */
+  waits?: AssetAmount[];
   /** Text of the button, where it says more than the verb and the amount. */
   label?: string;
   calls(deadline: number): Message[];
@@ -46,9 +56,11 @@ export type Outcome = {
 
 export type Preview = {
   outcome?: Outcome;
-  refusal?: Refusal;
-  /** For a paused swap route: an estimate of the amount that was not entered. */
-  ifUnpaused?: bigint | undefined;
+  refusal?: Refusal | undefined;
+  /** Set where the user can choose among several. */
+  way?: Way;
+  /** It pays the most of them. */
+  best?: boolean;
 };
 
 export type Exchange = {
@@ -61,8 +73,12 @@ export type Exchange = {
   gets: Asset[];
   /** Whether the amount to receive can be entered as well. */
   exactOut?: boolean;
-  /** It has limits in dollars, so Max asks the contract how much of an asset fits. */
+  /** The contract limits the amount, so Max asks it how much fits. */
   capped?: boolean;
+  /** Max enters no more than this. */
+  most?: bigint;
+  /** What is received should be worth what is paid. The form warns if it is not. */
+  atPar?: boolean;
   /** The slippage tolerance cannot be chosen. */
   fixedTolerance?: boolean;
   /** What the account can pay, where that is not its balance. */
@@ -71,9 +87,12 @@ export type Exchange = {
   quotedBy?: Live;
   /** The result goes to another chain, so the balance here does not grow. */
   getsElsewhere?: boolean;
-  /** Simulations by the contracts. `best` chooses among those that succeed; without it the first one is used. */
+  /** Simulations by the contracts. The first that succeeds is used. */
   previews(typed: Input): Query<Preview>[];
-  best?: (outcomes: Outcome[], typed: Input) => Outcome | undefined;
+  /** For what the package quotes: the request, and its result as previews, which come before the others. */
+  trade?: { request(typed: Input): TradeRequest; read(quotes: Comparison, typed: Input): Preview[] };
+  /** Where previews name their way: the one that the user chose instead of the best. */
+  choice?: { way: Way | undefined; choose(way: Way | undefined): void };
 };
 
 /** A contract's simulation as a preview. */

@@ -63,6 +63,7 @@ export const exitClaim = (network: Network, id: number) =>
     },
   );
 
+/** The daily budget of treasuries before 0.17.0. */
 export const exitLimits = ({ left, budget }: ExitWindowResponse): Limit[] => [
   {
     name: t("Today"),

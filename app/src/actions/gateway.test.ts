@@ -1,7 +1,6 @@
+import type { TradeQuote } from "mars-sdk";
 import { type CoinTransfer, Network } from "mars-sdk";
-import type { PoolResponse } from "mars-sdk/schema/swap";
 import { expect, test } from "vitest";
-
 import { answered, file, withCoins } from "../test/network";
 import { entrances, type Order, throughGateway } from "./gateway";
 import { voucher } from "./transfer";
@@ -22,25 +21,23 @@ const network = new Network({
 });
 const [usdc, usdm] = [network.asset("USDC"), network.asset("USDM")];
 const chains = [{ chainId: "orbit-1", active: true, channels: [impostor, real] }];
-const pool = {
-  pool: 2,
-  opened: 1,
-  assets: [usdc, usdm].map(({ id }) => ({ asset: id, decimals: 6 })),
-  prices: [{ low: "1" }],
-  fee: { total: 4 },
-} as PoolResponse;
+
 const owner = `mars1${"q".repeat(38)}`;
 
-/** The transfer for 1,000 units with a tolerance of 1%, if the contract's simulation gives this receipt. */
+/** The transfer for 1,000 units with a tolerance of 1%, given the receipt of a mint or the quote of a swap. */
 function transferFor(order: Order, receipt: object) {
   const [entrance = expect.unreachable()] = entrances(network, chains, [network.asset("BTC"), usdc]);
   const {
     pays: [pay = usdc],
     gets: [get = usdc],
     previews,
-  } = throughGateway(network, entrance, [pool], order);
-  const [query = expect.unreachable()] = previews({ side: "pay", amount: 1_000n, pay, get, tolerance: 100n });
-  const sent = answered(query, { receipt }).outcome?.calls(600)[0] as CoinTransfer;
+    trade,
+  } = throughGateway(network, entrance, order);
+  const typed = { side: "pay", amount: 1_000n, pay, get, tolerance: 100n } as const;
+  const quotes = { best: undefined, quotes: [receipt as TradeQuote], unavailable: [] };
+  const [preview] =
+    trade?.read(quotes, typed) ?? previews(typed).map((query) => answered(query, { receipt }));
+  const sent = preview?.outcome?.calls(600)[0] as CoinTransfer;
   return { ...sent, memo: JSON.parse(sent.memo ?? "") };
 }
 
@@ -60,7 +57,13 @@ test("a mint takes the channel that the treasury's USDC came over", () => {
 });
 
 test("a sale sends the voucher of USDM, and names the route in the gateway's denoms", () => {
-  const receipt = { offer: { asset: usdm.id, amount: "1000" }, ask: { asset: usdc.id, amount: "900" } };
+  const receipt = {
+    way: "swap",
+    pays: { asset: usdm, amount: 1_000n },
+    gets: [{ asset: usdc, amount: 900n }],
+    minReceived: [],
+    route: [{ pool: 2, ask: usdc.id }],
+  };
   expect(transferFor({ way: "sell", owner, receiver: "orbit1me" }, receipt)).toMatchObject({
     coin: { denom: voucher(real.there, "uusdm") },
     memo: {

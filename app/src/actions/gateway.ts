@@ -1,5 +1,6 @@
 // Mints and sells USDM from another chain. The quote comes from this chain, and the transfer is signed on that one.
 
+import type { Route } from "mars-sdk";
 import {
   type Asset,
   type Channel,
@@ -8,15 +9,12 @@ import {
   mapQuery,
   minOut,
   Network,
-  routes,
   TRANSFER_PORT,
 } from "mars-sdk";
-import type { PoolResponse } from "mars-sdk/schema/swap";
-
 import { t } from "../i18n";
-import type { Exchange, Outcome } from "./exchange";
+import type { Exchange, Input, Outcome, Preview } from "./exchange";
 import { mint } from "./mint";
-import { swap } from "./swap";
+import { outcomeOf, requestOf, throughPools } from "./trade";
 import { RELAY_TIME, turned, voucherOf } from "./transfer";
 
 /** A way to the gateway from another chain, with the accepted assets that come from there. */
@@ -53,57 +51,72 @@ export type Order = {
 export function throughGateway(
   network: Network,
   { other, channel, assets }: Entrance,
-  pools: PoolResponse[],
+
   { way, owner, receiver }: Order,
 ): Exchange {
   const usdm = network.asset("USDM");
-  const local = way === "mint" ? mint(network, assets) : swap(network, pools, [usdm], assets);
+
   const abroad = (asset: Asset): Asset =>
     original(other, channel, asset) ?? voucherOf(asset, turned(channel));
   const atHome = ({ key }: Asset): Asset => assets.find((each) => abroad(each).key === key) ?? usdm;
-  return {
-    ...local,
-    exactOut: false,
-    pays: local.pays.map(abroad),
-    gets: local.gets.map(abroad),
-    getsElsewhere: receiver === undefined,
-    previews(typed) {
-      const input = { ...typed, pay: atHome(typed.pay), get: atHome(typed.get) };
-      const coin = { denom: typed.pay.key.replace("native:", ""), amount: typed.amount.toString() };
-      // A swap has one preview for each route, in the same order.
-      const all = way === "sell" ? routes(pools, input.pay, input.get) : [];
-      const ordered = (outcome: Outcome, at: number): Outcome => {
-        const amount = outcome.gets[0]?.amount ?? 0n;
-        const order = {
-          owner,
-          minOut: minOut(amount, typed.tolerance),
-          ...(all[at] && { route: all[at] }),
-          ...(receiver !== undefined && { forward: { receiver, timeout: RELAY_TIME } }),
-        };
-        return {
-          ...outcome,
-          pays: [{ asset: typed.pay, amount: typed.amount }],
-          gets: [{ asset: typed.get, amount }],
-          // The form would ask the other chain for the sources.
-          facts: [
-            ...outcome.facts.map(({ source, ...fact }) => fact),
-            { name: t("Arrives"), value: t("Usually within a minute") },
-          ],
-          calls(signedBy) {
-            const deadline = signedBy + RELAY_TIME;
-            return [
-              { ...channel.there, coin, timeout: deadline, ...gatewayOrder(network, { ...order, deadline }) },
-            ];
-          },
-        };
-      };
-      return local
-        .previews(input)
-        .map((query, at) =>
-          mapQuery(query, (preview) =>
-            preview.outcome ? { outcome: ordered(preview.outcome, at) } : preview,
+  const local = (typed: Input): Input => ({ ...typed, pay: atHome(typed.pay), get: atHome(typed.get) });
+  const ordered = (typed: Input, outcome: Outcome, route?: Route): Preview => {
+    const coin = { denom: typed.pay.key.replace("native:", ""), amount: typed.amount.toString() };
+    const amount = outcome.gets[0]?.amount ?? 0n;
+    const order = {
+      owner,
+      minOut: minOut(amount, typed.tolerance),
+      ...(route && { route }),
+      ...(receiver !== undefined && { forward: { receiver, timeout: RELAY_TIME } }),
+    };
+    return {
+      outcome: {
+        ...outcome,
+        pays: [{ asset: typed.pay, amount: typed.amount }],
+        gets: [{ asset: typed.get, amount }],
+        // The form would ask the other chain for the sources.
+        facts: [
+          ...outcome.facts.map(({ source, ...fact }) => fact),
+          { name: t("Goes to"), value: receiver ?? owner },
+          { name: t("Arrives"), value: t("Usually within a minute") },
+        ],
+        calls(signedBy) {
+          const deadline = signedBy + RELAY_TIME;
+          return [
+            { ...channel.there, coin, timeout: deadline, ...gatewayOrder(network, { ...order, deadline }) },
+          ];
+        },
+      },
+    };
+  };
+  const common = { atPar: true, getsElsewhere: receiver === undefined };
+  if (way === "mint") {
+    return {
+      ...common,
+      verb: t("Mint"),
+      capped: true,
+      pays: assets.map(abroad),
+      gets: [abroad(usdm)],
+      previews: (typed) =>
+        mint(network, assets)
+          .previews(local(typed))
+          .map((query) =>
+            mapQuery(query, (preview) => (preview.outcome ? ordered(typed, preview.outcome) : preview)),
           ),
-        );
+    };
+  }
+  return {
+    ...common,
+    verb: t("Swap"),
+    pays: [abroad(usdm)],
+    gets: assets.map(abroad),
+    previews: () => [],
+    trade: {
+      request: (typed) => requestOf(local(typed)),
+      read(quotes, typed) {
+        const { quote, refusal } = throughPools(quotes);
+        return [quote ? ordered(typed, outcomeOf(network, quote, "pay"), quote.route) : { refusal }];
+      },
     },
   };
 }

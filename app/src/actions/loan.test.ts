@@ -7,8 +7,10 @@ import { expect, test } from "vitest";
 
 import { answered, network } from "../test/network";
 import type { Exchange, Input, Preview } from "./exchange";
-import { borrow, type Priced, repay, rollWarning, salePrice } from "./loan";
-import { lend } from "./notes";
+import { addCollateral, borrow, repay, rollWarning } from "./loan";
+import type { Priced } from "./loan-health";
+import { salePrice } from "./loan-health";
+import { lend, provideTerm } from "./notes";
 
 const ONE = 1_000_000n;
 const DATE = 1_800_000_000;
@@ -62,9 +64,7 @@ test("collateral and loan determine each other", () => {
   };
   const wanted = outcome(exchange, { side: "get", amount: 1_000n * ONE, pay: btc }, receipt);
   expect(wanted.pays[0]?.amount).toBe(4_761_905n);
-  expect(wanted.facts.find(({ name }) => name === "Liquidation")?.value).toBe(
-    "BTC below $26,774.99, now $60,000.00",
-  );
+  expect(wanted.facts.slice(2).map(({ value }) => value)).toEqual(["2.24", "$26,774.99", "$60,000.00"]);
   const [call] = wanted.calls(5);
   expect(call?.funds).toEqual([{ denom: "sats", amount: "4761905" }]);
   expect(call?.msg).toMatchObject({ borrow: { notes: "1020000000", min_out: "999800000", asset: btc.id } });
@@ -84,7 +84,7 @@ test("whoever repays everything risks a hundredth of the saved interest, and get
     loan: { debt: "1200000000" },
   } as unknown as LoanResponse;
   const all = { notes: "1200000000", cost: "1178000000", loan: { collateral: "5", debt: "0" } };
-  const whole = outcome(repay(network, loan, market, NOW), { amount: 2_000n * ONE }, all);
+  const whole = outcome(repay(network, gold, loan, market, NOW), { amount: 2_000n * ONE }, all);
   expect(whole.label).toBe("Repay all for 1,178.00 USDM");
   expect(hookOf(whole.calls(5)[0])).toMatchObject({
     amount: "1178220000",
@@ -92,7 +92,7 @@ test("whoever repays everything risks a hundredth of the saved interest, and get
   });
   expect(whole.calls(5)[1]?.msg).toEqual({ take: { date: DATE, asset: btc.id, amount: "5" } });
   const some = { notes: "102000000", cost: "100000000", loan: { collateral: "5", debt: "1098000000" } };
-  const part = outcome(repay(network, loan, market, NOW), { amount: 100n * ONE }, some);
+  const part = outcome(repay(network, gold, loan, market, NOW), { amount: 100n * ONE }, some);
   expect(hookOf(part.calls(5)[0])).toMatchObject({
     amount: "100000000",
     msg: { repay: { notes: "101979999" } },
@@ -101,7 +101,7 @@ test("whoever repays everything risks a hundredth of the saved interest, and get
 
 test("early repayment warns of its price impact, and sends no more than was entered", () => {
   const loan = { asset: btc.id, borrower: "mars1me" } as LoanResponse;
-  const exchange = repay(network, loan, { ...market, lend_rate: "1000" }, DATE - 365 * 86_400);
+  const exchange = repay(network, gold, loan, { ...market, lend_rate: "1000" }, DATE - 365 * 86_400);
   const at = (cost: bigint) =>
     outcome(
       exchange,
@@ -140,4 +140,40 @@ test("a borrower is warned when the amount raises the rate, also when moving a l
   expect(severity("1020000000", "811")).toEqual([undefined, undefined]);
   expect(severity("1025000000", "1014")).toEqual([false, false]);
   expect(severity("1080000000", "3244")).toEqual([true, true]);
+});
+
+test("health and liquidation price are shown before and after", () => {
+  const exchange = addCollateral(network, gold, { date: DATE, borrower: "mars1me" });
+  const { facts } = outcome(
+    exchange,
+    { amount: 5_000_000n },
+    { loan: { collateral: "10000000", debt: "1200000000" } },
+  );
+  expect(facts.slice(0, 2).map(({ value }) => value)).toEqual(["2.00 → 4.00", "$30,000.00 → $15,000.00"]);
+});
+
+test("repaying early in a closed market warns of the lost interest, and needs no confirmation", () => {
+  const closed = { ...market, closed: { code: "no_price" } } as DateResponse;
+  const exchange = repay(network, gold, { asset: btc.id } as LoanResponse, closed, DATE - 365 * 86_400);
+  const receipt = { notes: "1080000000", cost: "1080000000", loan: { collateral: "0", debt: "0" } };
+  expect(outcome(exchange, { amount: 1_080n * ONE }, receipt).warning).toEqual({
+    text: expect.stringContaining("80.00 USDM"),
+    severe: false,
+  });
+});
+
+test("providing takes no more notes than it shows, also from an older contract", () => {
+  const provide = (bounded: boolean) =>
+    outcome(
+      provideTerm(network, DATE, ONE, { address: "mars1me", held: 90_000n * ONE, bounded }),
+      { amount: ONE },
+      { notes: "900000000", bought: "0", units: "1" },
+    );
+  expect(provide(true).facts[0]?.value).toBe("At most 909");
+  expect(provide(true).calls(5).map(hookOf)).toMatchObject([
+    { msg: { provide_up_to: { max_notes: "909000000" } } },
+  ]);
+  const [older, guard] = provide(false).calls(5);
+  expect(hookOf(older).msg).toHaveProperty("provide");
+  expect(guard?.msg).toEqual({ transfer: { date: DATE, notes: "89091000000", to: "mars1me" } });
 });

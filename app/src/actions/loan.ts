@@ -1,62 +1,21 @@
 // Loans in USDM against collateral.
 
-import { type Asset, mapQuery, type Network, pay } from "mars-sdk";
-import type {
-  CollateralEntry,
-  CollateralTerms,
-  DateResponse,
-  ExecuteMsg,
-  Loan,
-  LoanResponse,
-  Params,
-  RollReceipt,
-} from "mars-sdk/schema/fixed-income";
+import { mapQuery, type Network, pay } from "mars-sdk";
+import type { DateResponse, ExecuteMsg, LoanResponse, RollReceipt } from "mars-sdk/schema/fixed-income";
 import { t } from "../i18n";
-import { format, formatPrice, min, percent, UNKNOWN } from "../money/amount";
+import { min, percent } from "../money/amount";
 import { formatTime } from "../money/time";
-import { type Exchange, type Fact, preview } from "./exchange";
+import type { Outcome } from "./exchange";
+import { type Exchange, preview } from "./exchange";
+import type { Priced } from "./loan-health";
+import { loanFacts, worth } from "./loan-health";
 import { discounted, tolerated, usdm, YEAR } from "./notes";
-import { formatAmount } from "./preview";
-import { impactWarning, rateWarning } from "./price-limits";
+import { impactWarning, joinWarnings, rateWarning } from "./price-limits";
 import { share } from "./raise";
 
-const ONE = 10n ** 18n;
 const BPS = 10_000n;
 /** The highest daily late fee that the contract allows, in bp. */
 const MAX_LATE_FEE = 50n;
-
-/** Collateral with its price in units of 10^-18 dollars. */
-export type Priced = { asset: Asset; terms: CollateralTerms; price: bigint; open: boolean };
-
-export const termsOf = ({ levels }: Params, { level }: CollateralEntry): CollateralTerms | undefined =>
-  levels[["stable", "gold", "layer_one"].indexOf(level)];
-
-/** uusdm that an amount of collateral is worth. */
-const worth = ({ asset, price }: Priced, amount: bigint) =>
-  (amount * price) / 10n ** BigInt(asset.decimals) / 10n ** 12n;
-
-/** The price below which the collateral of a loan can be sold, in units of 10^-18 dollars. */
-export function salePrice({ asset, terms }: Priced, { collateral, debt }: Loan): bigint {
-  if (collateral === "0") return 0n;
-  const value = (BigInt(debt) * BPS) / BigInt(terms.line);
-  return (value * 10n ** BigInt(asset.decimals) * 10n ** 12n) / BigInt(collateral);
-}
-
-/** A price in units of 10^-18 dollars. */
-export const dollars = (price: bigint) => `$${price < 10n * ONE ? formatPrice(price) : format(price, 18)}`;
-
-/** When the collateral would be sold, in words. */
-export function saleFact(priced: Priced, loan: Loan): Fact {
-  const value =
-    loan.debt === "0"
-      ? t("Never, while you have no debt")
-      : t("{symbol} below {price}, now {current}", {
-          symbol: priced.asset.symbol,
-          price: dollars(salePrice(priced, loan)),
-          current: priced.price > 0n ? dollars(priced.price) : UNKNOWN,
-        });
-  return { name: t("Liquidation"), value };
-}
 
 type Terms = {
   date: number;
@@ -80,6 +39,7 @@ export function borrow(
     verb: t("Borrow"),
     fixedTolerance: true,
     payLabel: t("You lock"),
+    capped: true,
     pays: all.map(({ asset }) => asset),
     gets: [get],
     exactOut: true,
@@ -115,12 +75,9 @@ export function borrow(
                   percent: percent(BigInt(yearly)),
                 }),
               },
-              saleFact(priced, loan),
-              {
-                name: t("If you repay early"),
-                value: t("You save interest if the pool has notes left to buy back"),
-              },
+              ...loanFacts(priced, loan, collateral, BigInt(notes)),
             ],
+            quoted: [interest],
             warning:
               impactWarning(discounted(BigInt(notes), rate, date - now), BigInt(out)) ??
               rateWarning(BigInt(rate), BigInt(yearly)),
@@ -141,9 +98,22 @@ export function borrow(
 
 type Key = { date: number; borrower: string };
 
+/** While notes do not trade, repaying early costs their face value. That is never a reason to stop a borrower. */
+function lostInterest(notes: bigint, { date, lend_rate }: DateResponse, now: number): Outcome["warning"] {
+  if (now >= date) return undefined;
+  return {
+    text: t(
+      "This market is closed, so repaying early saves no interest. While it is open, you would save up to {amount}.",
+      { amount: usdm(notes - discounted(notes, lend_rate, date - now)) },
+    ),
+    severe: false,
+  };
+}
+
 /** Repays a part of a loan, or all of it and then withdraws the collateral. */
 export function repay(
   network: Network,
+  priced: Priced,
   { asset, borrower }: LoanResponse,
   market: DateResponse,
   now: number,
@@ -155,6 +125,7 @@ export function repay(
   return {
     verb: t("Repay"),
     payLabel: t("You repay with"),
+    fixedTolerance: true,
     pays: [get],
     gets: [],
     previews: ({ amount }) => [
@@ -175,15 +146,23 @@ export function repay(
           const takes = whole && collateral.amount > 0n;
           return {
             pays: [{ asset: get, amount: whole ? cost : amount }],
-            gets: [],
+            gets: takes ? [collateral] : [],
+            quoted: [repaid],
             facts: [
               { name: t("Debt repaid"), value: usdm(repaid) },
               ...(cost < repaid ? [{ name: t("Interest saved"), value: usdm(repaid - cost) }] : []),
               { name: t("You still owe"), value: usdm(BigInt(receipt.loan.debt) + notes - repaid) },
+              ...loanFacts(
+                priced,
+                { ...receipt.loan, debt: String(BigInt(receipt.loan.debt) + notes - repaid) },
+                0n,
+                -repaid,
+              ),
               ...(whole ? [{ name: t("Maximum cost"), value: usdm(sent) }] : []),
-              ...(takes ? [{ name: t("You get back"), value: formatAmount(collateral) }] : []),
             ],
-            warning: trades ? impactWarning(cost, discounted(notes, lend_rate, date - now)) : undefined,
+            warning: trades
+              ? impactWarning(cost, discounted(notes, lend_rate, date - now))
+              : lostInterest(notes, market, now),
             label: whole
               ? t("Repay all for {amount}", { amount: usdm(cost) })
               : t("Repay {amount}", { amount: usdm(amount) }),
@@ -218,9 +197,10 @@ export function rollWarning(
   const yearly = share(BPS * YEAR, notes - yields, yields * BigInt(Math.floor(to.date - now)));
   const trades = now < from.date && !from.closed;
   const before = trades ? discounted(BigInt(loan.debt), from.lend_rate, from.date - now) : BigInt(due);
-  return (
+  return joinWarnings(
     impactWarning(discounted(notes, to.borrow_rate, to.date - now), before) ??
-    rateWarning(BigInt(to.borrow_rate), yearly)
+      rateWarning(BigInt(to.borrow_rate), yearly),
+    trades ? undefined : lostInterest(BigInt(loan.debt), from, now),
   );
 }
 
@@ -247,7 +227,7 @@ export function addCollateral(network: Network, priced: Priced, { date, borrower
         ({ loan }) => ({
           pays: [{ asset, amount }],
           gets: [],
-          facts: [saleFact(priced, loan)],
+          facts: loanFacts(priced, loan, amount, 0n),
           calls: (deadline) => [
             pay(
               network.address("fixed-income"),
@@ -268,6 +248,7 @@ export function takeCollateral(network: Network, priced: Priced, { date, borrowe
   return {
     verb: t("Withdraw"),
     payLabel: t("You withdraw"),
+    capped: true,
     pays: [asset],
     gets: [],
     available: () =>
@@ -282,7 +263,7 @@ export function takeCollateral(network: Network, priced: Priced, { date, borrowe
         (left) => ({
           pays: [{ asset, amount }],
           gets: [],
-          facts: [saleFact(priced, left)],
+          facts: loanFacts(priced, left, -amount, 0n),
           calls: () => [
             {
               contract: network.address("fixed-income"),

@@ -1,8 +1,8 @@
-import { type Asset, mapQuery, minOut, mintCall, type Network } from "mars-sdk";
+import { type Asset, minOut, mintCall, type Network } from "mars-sdk";
 import type { AssetEntry, EpochResponse, MintReceipt } from "mars-sdk/schema/treasury";
 import { t } from "../i18n";
 import { formatExact, formatPrice, max } from "../money/amount";
-import { type Exchange, type Input, type Outcome, type Preview, preview } from "./exchange";
+import { type Exchange, type Input, type Outcome, preview } from "./exchange";
 import type { Limit } from "./limit";
 
 /** Issues USDM against $1 of an asset each. */
@@ -35,23 +35,14 @@ export function mint(network: Network, assets: Asset[]): Exchange {
     verb: t("Mint"),
     pays: assets,
     gets: [usdm],
-    exactOut: true,
-    capped: true,
-    previews(typed) {
-      const asset = typed.pay.id;
-      const units = typed.amount.toString();
-      if (typed.side === "pay") {
-        const question = network.query("treasury", { simulate_mint: { asset, amount: units } });
-        return [preview(question, (receipt) => outcome(typed, receipt))];
-      }
-      const question = network.query("treasury", { required_for_mint: { asset, usdm: units } });
-      return [
-        mapQuery(question, ({ simulation: { receipt, refusal } }): Preview => {
-          if (receipt) return { outcome: outcome(typed, receipt) };
-          return refusal ? { refusal } : {};
+    previews: (typed) => [
+      preview(
+        network.query("treasury", {
+          simulate_mint: { asset: typed.pay.id, amount: typed.amount.toString() },
         }),
-      ];
-    },
+        (receipt) => outcome(typed, receipt),
+      ),
+    ],
   };
 }
 

@@ -3,7 +3,7 @@
 import { type Asset, mapQuery, type Network, pay } from "mars-sdk";
 import type { DateResponse } from "mars-sdk/schema/fixed-income";
 import { t } from "../i18n";
-import { format, formatExact, formatShare, percent } from "../money/amount";
+import { format, formatExact, formatShare, max, min, percent } from "../money/amount";
 import { formatTime } from "../money/time";
 import { type Exchange, preview } from "./exchange";
 import { impactWarning, rateWarning } from "./price-limits";
@@ -51,6 +51,7 @@ export function lend(network: Network, { date, lend_rate }: DateResponse, now: n
           });
           return {
             pays: [paid],
+            quoted: [interest],
             warning: partly
               ? { text: impact ? `${rest} ${impact.text}` : rest, severe: impact?.severe ?? false }
               : impact,
@@ -126,8 +127,21 @@ export function sellNotes(
   };
 }
 
+export type Provider = {
+  address: string;
+  /** The notes of this maturity that the account has. */
+  held: bigint;
+  /** Whether the contract has `provide_up_to`. */
+  bounded: boolean;
+};
+
 /** Provides USDM that others borrow, at whatever rate comes. */
-export function provideTerm(network: Network, date: number, address: string, units: bigint): Exchange {
+export function provideTerm(
+  network: Network,
+  date: number,
+  units: bigint,
+  { address, held, bounded }: Provider,
+): Exchange {
   const asset = network.asset("USDM");
   return {
     verb: t("Provide"),
@@ -143,10 +157,28 @@ export function provideTerm(network: Network, date: number, address: string, uni
           const [got, bought] = [BigInt(receipt.units), BigInt(receipt.bought)];
           const buy = (bought + tolerated(bought)).toString();
           const min_units = (got - 2n * tolerated(got)).toString();
+          const own = max(BigInt(receipt.notes) - bought, 0n);
+          const most = min(own + tolerated(own), held);
+          const terms = { date, buy, min_units };
+          // The older message may take all notes. Sending the rest to oneself fails if it took too many.
+          const guard =
+            bounded || held === most
+              ? []
+              : [
+                  network.call("fixed-income", {
+                    transfer: { date, notes: String(held - most), to: address },
+                  }),
+                ];
           return {
             pays: [{ asset, amount }],
             gets: [],
+            quoted: [got, most],
             facts: [
+              {
+                name: t("Your notes that this takes"),
+                value: most === 0n ? t("None") : t("At most {amount}", { amount: formatExact(most, 6) }),
+              },
+              ...(bought > 0n ? [{ name: t("Spent on notes for the pool"), value: usdm(receipt.cost) }] : []),
               { name: t("Your share of the pool"), value: formatShare(got, units + got) },
               { name: t("Until maturity"), value: t("You earn the interest and fees of the pool") },
               { name: t("Can be withdrawn"), value: t("At any time, partly as notes") },
@@ -155,10 +187,11 @@ export function provideTerm(network: Network, date: number, address: string, uni
               pay(
                 network.address("fixed-income"),
                 { asset, amount },
-                {
-                  provide: { date, buy, min_units, deadline },
-                },
+                bounded
+                  ? { provide_up_to: { ...terms, max_notes: String(most), deadline } }
+                  : { provide: { ...terms, deadline } },
               ),
+              ...guard,
             ],
           };
         },
@@ -173,6 +206,7 @@ export function withdrawTerm(network: Network, date: number, address: string): E
   return {
     verb: t("Withdraw"),
     payLabel: t("You return"),
+    fixedTolerance: true,
     pays: [units],
     gets: [],
     available: () =>
@@ -182,11 +216,8 @@ export function withdrawTerm(network: Network, date: number, address: string): E
         network.query("fixed-income", { simulate_withdraw: { date, address, units: amount.toString() } }),
         (receipt) => ({
           pays: [{ asset: units, amount }],
-          gets: [],
-          facts: [
-            { name: t("You get"), value: usdm(receipt.usdm) },
-            { name: t("Plus notes, paid at maturity"), value: usdm(receipt.notes) },
-          ],
+          gets: [{ asset: network.asset("USDM"), amount: BigInt(receipt.usdm) }],
+          facts: [{ name: t("Plus notes, paid at maturity"), value: usdm(receipt.notes) }],
           label: t("Withdraw {amount} units", { amount: formatExact(amount, 6) }),
           calls: () => [
             {

@@ -18,9 +18,19 @@ const refusal = { code: "mint_limit", message: "", value: "900", limit: "500" } 
 
 test("the first that succeeds counts, else the first refusal", () => {
   const good = outcome(1n, 1n);
-  expect(choosePreview(mint, undefined, [{ refusal }, { outcome: good }])).toEqual({ outcome: good });
-  expect(choosePreview(mint, undefined, [undefined, { refusal }])).toEqual({ refusal });
-  expect(choosePreview(mint, undefined, [undefined])).toEqual({});
+  expect(choosePreview([{ refusal }, { outcome: good }])).toEqual({ outcome: good });
+  expect(choosePreview([{}, { refusal }])).toEqual({ refusal });
+  expect(choosePreview([])).toEqual({});
+});
+
+test("the best way is used unless another is chosen, and never one that merely succeeds", () => {
+  const exit = { way: "exit", outcome: outcome(1n, 1n) } as const;
+  const swap = { way: "swap", outcome: outcome(1n, 2n), best: true } as const;
+  const minting = { way: "mint", refusal } as const;
+  expect(choosePreview([exit, swap, minting])).toBe(swap);
+  expect(choosePreview([exit, swap], "exit")).toBe(exit);
+  expect(choosePreview([swap, minting], "mint")).toBe(minting);
+  expect(choosePreview([exit, minting])).toBe(minting);
 });
 
 test("an amount counts towards the limits even if it was refused", () => {

@@ -1,9 +1,9 @@
 // What the form shows of an exchange, from the previews that the chain answered.
 
-import { type Asset, type AssetAmount, blockingPause } from "mars-sdk";
+import type { Asset, AssetAmount, Way } from "mars-sdk";
 import { t } from "../i18n";
 import { formatExact, min } from "../money/amount";
-import type { Exchange, Input, Outcome, Preview } from "./exchange";
+import type { Exchange, Outcome, Preview } from "./exchange";
 import type { Explanation } from "./explain";
 import { bindingLimit, type Limit, type Used } from "./limit";
 
@@ -14,20 +14,14 @@ export const amountOf = (sums: AssetAmount[] | undefined, asset: Asset | undefin
 
 const usdm = (sums: AssetAmount[]) => sums.find(({ asset }) => asset.symbol === "USDM");
 
-/** The best outcome, unless it is a costly detour around a pause; where there is none, the first refusal. */
-export function choosePreview(
-  exchange: Exchange,
-  typed: Input | undefined,
-  answers: (Preview | undefined)[],
-): Preview {
-  const outcomes = answers.flatMap((answer) => answer?.outcome ?? []);
-  const outcome = exchange.best && typed ? exchange.best(outcomes, typed) : outcomes[0];
-  const found = outcome?.[typed?.side === "get" ? "pays" : "gets"][0];
-  const pause = typed && found && blockingPause(answers, typed.side, found.amount)?.refusal;
-  if (pause) return { refusal: pause };
-  if (outcome !== undefined) return { outcome };
-  const refusal = answers.find((answer) => answer?.refusal !== undefined)?.refusal;
-  return refusal === undefined ? {} : { refusal };
+/** The first outcome, or else the first refusal. Among ways, only the `chosen` one counts, or without it the best. */
+export function choosePreview(previews: Preview[], chosen?: Way): Preview {
+  const eligible = previews.filter(({ way, best, outcome }) =>
+    chosen ? way === chosen : way === undefined || best || !outcome,
+  );
+  return (
+    eligible.find(({ outcome }) => outcome) ?? eligible.find(({ refusal }) => refusal) ?? eligible[0] ?? {}
+  );
 }
 
 /** Refuses to pay more than the account has. */

@@ -1,13 +1,14 @@
 // The limits on price impact and slippage, for everything that trades with a pool.
 
+import { MAX_LOSS } from "mars-sdk";
 import { t } from "../i18n";
-import { max, min, percent } from "../money/amount";
+import { formatDollars, max, min, percent } from "../money/amount";
 import { formatTyped, parseTyped } from "../money/typed";
 import type { Outcome } from "./exchange";
 
 /** A loss in basis points from which there is a warning, and from which it must be confirmed. */
 const WARNING = 100n;
-const CONFIRM = 500n;
+const CONFIRM = MAX_LOSS;
 const HIGH_TOLERANCE = 300n;
 const MAX_TOLERANCE = 5_000n;
 
@@ -23,6 +24,25 @@ export function impactWarning(fair: bigint, got: bigint): Outcome["warning"] {
     severe: impact >= CONFIRM,
   };
 }
+
+/** The warning for paying `paid` to get `got`, both in millionths of a dollar. It allows for fees and a lagging oracle. */
+export function valueWarning(paid: bigint, got: bigint): Outcome["warning"] {
+  const loss = paid > got ? ((paid - got) * 10_000n) / paid : 0n;
+  if (loss < 2n * WARNING) return undefined;
+  return {
+    text: t("You lose {percent} at the oracle's prices: you pay {paid} for {got}.", {
+      percent: percent(loss),
+      paid: formatDollars(paid),
+      got: formatDollars(got),
+    }),
+    severe: loss >= CONFIRM,
+  };
+}
+
+export const joinWarnings = (first: Outcome["warning"], second: Outcome["warning"]): Outcome["warning"] =>
+  first && second
+    ? { text: `${first.text} ${second.text}`, severe: first.severe || second.severe }
+    : (first ?? second);
 
 /**
  * The warning for lending or borrowing at the yearly rate `got`, where a small trade would get `quoted`. Over a few

@@ -27,7 +27,7 @@ export function redeem(network: Network): Exchange {
       pays: [{ asset: usdm, amount: typed.amount }],
       gets: [{ asset: xms, amount: out }],
       facts,
-      ...(waits > 0n && { label: waiting(now, waits) }),
+      ...(waits > 0n && { label: waiting(now, waits), waits: [{ asset: usdm, amount: waits }] }),
       calls: (deadline) => [redeemCall(network, typed.amount, receipt, { ...typed, deadline, queue })],
     };
   };

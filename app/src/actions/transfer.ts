@@ -125,7 +125,7 @@ export const addressOn = (prefix: string, address: string) =>
   toBech32(prefix, fromBech32(address, MAX_ADDRESS).data);
 
 type Terms = {
-  /** Chain id of the other chain. */
+  /** Name of the other chain. */
   to: string;
   sender: string;
   /** Undefined until a valid address is entered. */
@@ -144,6 +144,7 @@ export function transfer(
     pays: [paid],
     gets: [],
     facts: [
+      { name: t("Goes to"), value: `${receiver} (${to})` },
       { name: t("Arrives"), value: t("Usually within a minute") },
       { name: t("Otherwise refunded after"), value: formatTime(timeout, now) },
     ],

@@ -82,6 +82,14 @@ export class Live {
     });
   }
 
+  /** The result of several queries, which follows the chain like a single one. */
+  followed<T>(key: string, load: () => Promise<T>) {
+    return this.answering<T>(["state", key], async () => {
+      await this.identified();
+      return { height: this.block?.height ?? 0, value: await load() };
+    });
+  }
+
   /** Anything else that is loaded, for TanStack Query. */
   loaded<T>(key: unknown[], load: () => Promise<T>, every?: number) {
     return queryOptions({

@@ -1,5 +1,7 @@
 // The reader's language and locale. They are fixed while a page is open, so constants may hold texts.
 
+import { deviceStore } from "../state/storage";
+
 export const LANGUAGES = { en: "English", es: "Español", zh: "中文" };
 export type Language = keyof typeof LANGUAGES;
 
@@ -17,9 +19,11 @@ function isLocale(tag: string): boolean {
 
 const preferred = inBrowser ? navigator.languages.filter(isLocale) : [];
 
+const chosen = inBrowser && (deviceStore.getItem(STORED) ?? new URLSearchParams(location.search).get("lang"));
+
 /** The language that the reader chose, or else the first of the browser's that the app speaks. */
 export const language: Language =
-  [(inBrowser && localStorage.getItem(STORED)) || "", ...preferred]
+  [chosen || "", ...preferred]
     .map((tag) => tag.split("-")[0] ?? "")
     .find((each): each is Language => Object.hasOwn(LANGUAGES, each)) ?? "en";
 
@@ -30,6 +34,11 @@ export const numberLocale = preferred[0] ?? "en";
 export const dateLocale = language === "en" ? "en-GB" : language;
 
 export function chooseLanguage(next: string): void {
-  localStorage.setItem(STORED, next);
+  deviceStore.setItem(STORED, next);
+  if (!deviceStore.keeps(STORED)) {
+    const address = new URL(location.href);
+    address.searchParams.set("lang", next);
+    history.replaceState(history.state, "", address);
+  }
   location.reload();
 }

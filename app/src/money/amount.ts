@@ -78,6 +78,13 @@ export function percent(points: bigint | number): string {
   return `${formatExact(BigInt(points), 2)}\u00a0%`;
 }
 
+/** A yearly yield above this many basis points says only that little is staked so far. */
+const PLAUSIBLE_YIELD = 200_000n;
+
+/** A yearly yield in basis points: 12.5 %, or `>2,000 %`. */
+export const formatYield = (points: bigint): string =>
+  points > PLAUSIBLE_YIELD ? `>${percent(PLAUSIBLE_YIELD)}` : percent(points);
+
 /** One amount as a part of another: 1.63 % */
 export function formatShare(of: bigint, whole: bigint): string {
   return whole === 0n ? "0\u00a0%" : `${format((of * 10n ** 10n) / whole, 8)}\u00a0%`;

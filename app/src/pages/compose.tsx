@@ -1,6 +1,6 @@
-import { type ContractName, contractVersion } from "mars-sdk";
+import type { ContractName } from "mars-sdk";
 import { useEffect, useState } from "react";
-
+import { Link } from "wouter";
 import { humanize } from "../chain/words";
 import { Conflicts } from "../features/dao/conflicts";
 import { Message } from "../features/dao/message";
@@ -11,12 +11,14 @@ import { useConfig, useReader } from "../features/dao/use-reading";
 import { ActionButton } from "../features/forms/action-button";
 import { listOf, rich, t } from "../i18n";
 import { percent } from "../money/amount";
-import { canPatch, type Draft, messageOf } from "../proposal/draft";
+import { type Draft, messageOf, textProblem } from "../proposal/draft";
 import { isObject } from "../proposal/json";
 import type { ChainMessage } from "../proposal/proposal";
 import { isFaulty, type Reading } from "../proposal/read";
 import { messagesOf, SHAPES } from "../proposal/shapes";
 import { useAnswer, useApp, useProgress, useTitle } from "../state/hooks";
+import { deviceStore } from "../state/storage";
+import { useRelease } from "../state/use-release";
 import { useStored } from "../state/use-stored";
 import { Markdown } from "../ui/markdown";
 
@@ -43,7 +45,7 @@ export default function Compose() {
   useTitle(t("New proposal"));
   const { network, transactions } = useApp();
   const [stored, store] = useStored<Written>(
-    localStorage,
+    deviceStore,
     "draft",
     ({ title, description, drafts }) =>
       typeof title === "string" &&
@@ -93,7 +95,7 @@ export default function Compose() {
         {description !== "" && (
           <details>
             <summary>{t("Preview")}</summary>
-            <Markdown text={description} level={2} />
+            <Markdown text={description} />
           </details>
         )}
         <h2>{t("Messages")}</h2>
@@ -123,7 +125,7 @@ export default function Compose() {
           <p className="dim">{t("Without messages, the vote is on the text alone.")}</p>
         )}
       </div>
-      <aside className="stack">
+      <aside className="slip stack">
         <Weight messages={messages} />
         <Timelock messages={messages} />
         <Conflicts readings={readings} />
@@ -138,6 +140,7 @@ export default function Compose() {
             {t("Discard the draft")}
           </button>
         )}
+        {step?.stage === "done" && <Link href="/dao">{t("See proposals")}</Link>}
       </aside>
     </article>
   );
@@ -154,11 +157,11 @@ function Edit({ draft, earlier, change }: EditProps) {
   // The form for parameters starts with the current ones.
   const loading = message === "update_params" && body === undefined;
   const params = useConfig(loading ? contract : undefined)?.params;
-  const version = useAnswer(loading ? contractVersion(network.address("governance")) : undefined).value;
+  const canPatch = useRelease("governance", "0.16.0");
   useEffect(() => {
-    if (!isObject(params) || version === undefined) return;
-    change({ ...draft, body: { params }, ...(canPatch(version) && { base: params }) });
-  }, [params, version, draft, change]);
+    if (!isObject(params) || canPatch === undefined) return;
+    change({ ...draft, body: { params }, ...(canPatch && { base: params }) });
+  }, [params, canPatch, draft, change]);
   return (
     <section className="draft">
       <div className="row">
@@ -197,6 +200,7 @@ function Edit({ draft, earlier, change }: EditProps) {
       ) : (
         <>
           <SchemaForm
+            key={contract + message}
             shape={shape}
             place={{ network, contract, path: [message], beside: {} }}
             value={body}
@@ -254,7 +258,9 @@ function Propose({ title, description, messages, faulty }: ProposeProps) {
   const [last, setLast] = useState("");
   const key = JSON.stringify(messages);
   const text = messages.length === 0 ? "no messages" : tried?.text;
-  const ready = title !== "" && (messages.length === 0 || (tried !== undefined && last === key));
+  const missing =
+    textProblem(title, description) ??
+    (messages.length > 0 && (tried === undefined || last !== key) ? t("Simulate it first") : undefined);
   const tryIt = () => {
     setLast(key);
     void run(messages);
@@ -276,10 +282,10 @@ function Propose({ title, description, messages, faulty }: ProposeProps) {
       {tried && last === key && <TrialResult tried={tried} />}
       <ActionButton
         place="propose"
-        disabled={!ready}
+        disabled={missing !== undefined}
         calls={[{ contract: network.address("governance"), msg: { propose } }]}
       >
-        {title === "" ? t("Enter a title") : ready ? t("Propose") : t("Simulate it first")}
+        {missing ?? t("Propose")}
       </ActionButton>
     </>
   );

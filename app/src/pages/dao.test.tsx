@@ -15,6 +15,7 @@ const votes = (votesFor: number, against: number) => ({
 const proposal = {
   proposal: 1,
   status: "active",
+  proposer: "mars1ada",
   title: "Remove the admin",
   description: "Why",
   messages: [{ wasm: { clear_admin: { contract_addr: "mars1treasury" } } }],
@@ -29,6 +30,7 @@ const answers = (tally: unknown) => ({
     proposal,
     proposals: { proposals: [proposal] },
     circulating_votes: { tally },
+    votes: { votes: [{ voter: "mars1bob", choice: "against", power: "48000000" }] },
     timelock: { seconds: 604_800, reason: "handover" },
   },
 });
@@ -39,7 +41,7 @@ test("a proposal that only vesting XMS supports is shown as failing", () => {
   const text = textOf(<Proposal />, scene);
   expect(text).toContain("Failing: no majority of circulating XMS");
   expect(text).toContain("Circulating XMS: 0 for, 48,000,000 against");
-  expect(text).toContain("it waits 7 days , because it can replace code");
+  expect(text).toContain("it waits 7 days , so that holders");
 });
 
 test("circulating votes are left out where they do not decide", () => {
@@ -91,4 +93,33 @@ test("today's values are a change after a patch", () => {
     execute("staking", { update_params: { params } }),
   ];
   expect(pageOf(1, { messages })).toMatch(/7 days → 14 days .* 14 days → 7 days .* 1 of them with the same/);
+});
+
+test("a proposal names its proposer and voters, and its effect comes before its description", () => {
+  expect(textOf(<Proposal />, { answers: answers(null), now })).toMatch(
+    /Proposed by mars1ada What it does .* The proposer's description .* Why .*mars1bob 48 XMS Against/,
+  );
+});
+
+test("only its proposer can cancel a proposal, and only before the vote", () => {
+  const offered = (status: string, address: string) =>
+    textOf(<Proposal />, {
+      answers: { governance: { proposal: { ...proposal, status } } },
+      now,
+      address,
+    }).includes("Cancel my proposal");
+  expect([
+    offered("pending", "mars1ada"),
+    offered("pending", "mars1bob"),
+    offered("active", "mars1ada"),
+  ]).toEqual([true, false, false]);
+});
+
+test("fee income includes exits where the treasury counts them", () => {
+  const page = (fee_income?: object) =>
+    textOf(<Dao />, { answers: { treasury: { solvency: { fees_captured: "2000000", fee_income } } }, now });
+  expect(page({ exit: "3000000", paid: "0", payable: "5000000" })).toContain(
+    "From minting $2.00 From exits $3.00",
+  );
+  expect(page()).toContain("From minting $2.00 Next payout");
 });

@@ -1,6 +1,8 @@
 import { allProposals } from "mars-sdk";
 import type { ProposalSummary, Status } from "mars-sdk/schema/governance";
 import { Link } from "wouter";
+import { nameOf } from "../chain/describe";
+import { DaoFigures } from "../features/dao/dao-figures";
 import { statusText } from "../features/dao/status";
 import { standing, Tally, useCirculating } from "../features/dao/tally";
 import { Answer } from "../features/figures/answer";
@@ -25,26 +27,32 @@ export default function Dao() {
           {t("New proposal")}
         </Link>
       </div>
-      <Answer
-        of={answer}
-        height="20rem"
-        hasContent={({ proposals }) => proposals.length > 0}
-        empty={t("There are no proposals yet. Anyone with enough staked XMS can submit the first one.")}
-      >
-        {({ proposals }) => (
-          <div className="page">
-            {GROUPS.map(({ name, has }) => {
-              const all = proposals.filter(({ status }) => has.includes(status));
-              return all.length > 0 && <Group key={name} name={name} proposals={all} />;
-            })}
-          </div>
-        )}
-      </Answer>
+      <div className="beside">
+        <div className="slip">
+          <Answer
+            of={answer}
+            height="20rem"
+            hasContent={({ proposals }) => proposals.length > 0}
+            empty={t("There are no proposals yet. Anyone with enough staked XMS can submit the first one.")}
+          >
+            {({ proposals }) => (
+              <div className="page">
+                {GROUPS.map(({ name, has }) => {
+                  const all = proposals.filter(({ status }) => has.includes(status));
+                  return all.length > 0 && <Group key={name} name={name} proposals={all} />;
+                })}
+              </div>
+            )}
+          </Answer>
+        </div>
+        <DaoFigures />
+      </div>
     </>
   );
 }
 
 function Group({ name, proposals }: { name: string; proposals: ProposalSummary[] }) {
+  const { network } = useApp();
   const now = useNow();
   return (
     <section>
@@ -61,6 +69,7 @@ function Group({ name, proposals }: { name: string; proposals: ProposalSummary[]
                   proposal: proposal.proposal,
                   status: statusText(proposal, now),
                 })}
+                {` · ${t("by {proposer}", { proposer: nameOf(network, proposal.proposer) })}`}
                 {proposal.status === "active" && <Standing proposal={proposal} />}
               </p>
             </div>

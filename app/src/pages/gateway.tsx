@@ -1,17 +1,16 @@
-import { allPools } from "mars-sdk";
-import type { PoolResponse } from "mars-sdk/schema/swap";
 import { useState } from "react";
-import { Link } from "wouter";
 
 import { acceptedAssets } from "../actions/exchange";
 import { type Entrance, entrances, type Order, throughGateway } from "../actions/gateway";
 import { turned } from "../actions/transfer";
+import { chainName } from "../chain/name";
+import { Funding } from "../features/account/funding";
 import { Answer, together } from "../features/figures/answer";
 import { ExchangeForm } from "../features/forms/exchange";
 import { ChainChoice, Elsewhere, useReach } from "../features/transfers/other-chains";
 import { Outbox } from "../features/transfers/outbox";
 import { Transfers } from "../features/transfers/transfers";
-import { rich, t } from "../i18n";
+import { t } from "../i18n";
 import { type App, useAccount, useAnswer, useApp, useTitle } from "../state/hooks";
 import { Tabs } from "../ui/tabs";
 
@@ -20,16 +19,12 @@ const WAYS = { mint: t("Mint"), sell: t("Sell") };
 export default function Gateway() {
   useTitle(t("USDM from another chain"));
   const { network } = useApp();
-  const answer = together(
-    useReach(),
-    useAnswer(network.query("treasury", { assets: {} })),
-    useAnswer(allPools(network)),
-  );
+  const answer = together(useReach(), useAnswer(network.query("treasury", { assets: {} })));
   return (
     <>
       <Answer of={answer} height="30rem">
-        {([{ chains }, { assets }, { pools }]) => (
-          <Desk all={entrances(network, chains, acceptedAssets(network, assets))} pools={pools} />
+        {([{ chains }, { assets }]) => (
+          <Desk all={entrances(network, chains, acceptedAssets(network, assets))} />
         )}
       </Answer>
       <Outbox />
@@ -37,7 +32,7 @@ export default function Gateway() {
   );
 }
 
-function Desk({ all, pools }: { all: Entrance[]; pools: PoolResponse[] }) {
+function Desk({ all }: { all: Entrance[] }) {
   const home = useApp();
   const owner = useAccount()?.address;
   const [way, setWay] = useState<Order["way"]>("mint");
@@ -48,17 +43,15 @@ function Desk({ all, pools }: { all: Entrance[]; pools: PoolResponse[] }) {
     return (
       <div className="empty">
         <h1>{t("USDM from another chain")}</h1>
-        <p>
-          {rich(
-            "No other chain is configured for minting yet. <link>Deposit with your wallet</link>, and mint here.",
-            { link: <Link href="/transfer?way=back" /> },
-          )}
-        </p>
+        <p>{t("No other chain is configured for minting yet.")}</p>
+        <div className="narrow">
+          <Funding />
+        </div>
       </div>
     );
   }
   const { file } = entrance.other;
-  const chain = file.chain_id;
+  const chain = chainName(entrance.other);
   return (
     <>
       <div className="lead">
@@ -66,27 +59,25 @@ function Desk({ all, pools }: { all: Entrance[]; pools: PoolResponse[] }) {
           {way === "mint" ? t("Mint USDM from {chain}", { chain }) : t("Sell USDM from {chain}", { chain })}
         </h1>
         <div className="row">
-          <ChainChoice ids={ids} chosen={chain} choose={choose} />
+          <ChainChoice ids={ids} chosen={file.chain_id} choose={choose} />
           <Tabs name={t("Direction")} of={WAYS} chosen={way} choose={setWay} />
         </div>
       </div>
       <Elsewhere file={file}>
-        {owner && (
-          <Form key={chain + way} home={home} entrance={entrance} pools={pools} way={way} owner={owner} />
-        )}
+        {owner && <Form key={file.chain_id + way} home={home} entrance={entrance} way={way} owner={owner} />}
       </Elsewhere>
     </>
   );
 }
 
-type Props = Omit<Order, "receiver"> & { home: App; entrance: Entrance; pools: PoolResponse[] };
+type Props = Omit<Order, "receiver"> & { home: App; entrance: Entrance };
 
 /** Runs on the other chain. */
-function Form({ home, entrance, pools, way, owner }: Props) {
+function Form({ home, entrance, way, owner }: Props) {
   const sender = useAccount()?.address;
   const [back, setBack] = useState(way === "sell");
-  const chains = { here: home.network.file.chain_id, there: entrance.other.file.chain_id };
-  const exchange = throughGateway(home.network, entrance, pools, {
+  const chains = { here: chainName(home.network), there: chainName(entrance.other) };
+  const exchange = throughGateway(home.network, entrance, {
     way,
     owner,
     receiver: back ? sender : undefined,

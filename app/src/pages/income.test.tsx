@@ -19,7 +19,15 @@ const levels = [
 ];
 const date = (days: number, rate: number) => ({
   ...{ date: NOW + days * DAY, lend_rate: `${rate - 30}`, borrow_rate: `${rate + 30}`, rate: `${rate}` },
-  ...{ units: "100000000", issued: "100000000", payout: "10000", terms: { levels } },
+  ...{
+    units: "100000000",
+    issued: "100000000",
+    payout: "10000",
+    terms: { levels, grace: DAY, bonus: 500 },
+    cash: "70000000",
+    room: "60000000",
+    notes: "30000000",
+  },
 });
 
 const income = {
@@ -33,15 +41,39 @@ const income = {
     loan: { collateral: "5000000", debt: "1200000000" },
   },
 };
-const price = { prices: [{ price: { band: { low: "60000", high: "60100" } } }] };
+const price = { prices: [{ price: { median: "60000", band: { low: "60000", high: "60100" } } }] };
 
 test("every maturity shows its rate, and every position what happens next", () => {
   const answers = { "fixed-income": income, oracle: { prices: price } };
   const text = textOf(<Notes />, { answers, now: NOW, address: YOU });
-  expect(text).toMatch(/Lend USDM at 5\.5\s% a year, until \d+ \w+/);
-  expect(text).toMatch(/in 30 days 5\.5\s% a year .* in 90 days 7\.7\s% a year/);
+  expect(text).toContain("in 30 days Borrow APR 6.1 % 60 USDM available Lend APR 5.5 % 29 USDM available");
+  expect(text).toContain("Health 2.00");
   expect(text).toContain("You get 1,015.00 USDM");
   expect(text).toContain("BTC liquidation price $30,000.00 $0 $60,000.00 now");
+});
+
+test("a closed market stays listed, with the reason", () => {
+  const closed = { code: "paused", message: "", value: "trade", limit: "owner" };
+  const dates = { dates: [{ ...date(30, 580), closed }], can_open: [] };
+  expect(textOf(<Notes />, { answers: { "fixed-income": { ...income, dates } }, now: NOW })).toMatch(
+    /Closed .*paused.* Loans can still be repaid/,
+  );
+});
+
+test("a lender is offered the foreclosures that the contract allows", () => {
+  const late = {
+    ...income,
+    dates: { dates: [date(-40, 580)], can_open: [] },
+    loans: { loans: [income.loan] },
+  };
+  const page = (simulate_foreclose: object) =>
+    textOf(<Notes />, {
+      answers: { "fixed-income": { ...late, simulate_foreclose } },
+      now: NOW,
+      address: YOU,
+    });
+  expect(page({ receipt: { taken: "2000000", written_off: "0" } })).toContain("Foreclose on 0.02 BTC");
+  expect(page({ refusal: { code: "too_early" } })).not.toContain("Foreclose on");
 });
 
 test("without any date, the first provider is invited", () => {

@@ -85,7 +85,7 @@ test("after the launch, or without one, depositors claim what is theirs", () => 
   const back = { usdm: "0", refund: "1000000000", bonus: "0", vesting: "0" };
   const expired = textOf(<Launch />, scene({ status: "expired" }, back));
   expect(expired).toContain("Nobody launched in time");
-  expect(expired).toContain("Your claim 1,000 USDC Claim");
+  expect(expired).toContain("Your claim 1,000 USDC Network fee … Claim");
 });
 
 test("the sale shows its price, what was sold, and that its limit is per address", () => {
@@ -165,7 +165,7 @@ test("pools show their size and the yield of their rewards, and no volume that t
       },
     });
   // $14,400 a day for the staked half of the pool.
-  expect(shown("1")).toContain("Size $1,000,000 Volume in 1 day – Fee APR – Reward APR 1,051.20 %");
+  expect(shown("1")).toContain("Size $1,000,000 Volume in 1 day – Fee APR – Reward APR 1,051.2 %");
   expect(shown("10000001")).toContain("Reward APR Not started");
 });
 

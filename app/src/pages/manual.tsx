@@ -61,7 +61,7 @@ export function ManualPage({ path, text }: { path: string; text: string }) {
   };
   return (
     <article lang="en" className="manual">
-      <Markdown text={text.replace(LEFT_OUT, "")} level={1} resolve={resolve} anchors />
+      <Markdown text={text.replace(LEFT_OUT, "")} resolve={resolve} />
     </article>
   );
 }

@@ -1,22 +1,25 @@
+import type { Refusal } from "mars-sdk";
 import { allDates } from "mars-sdk";
 import type { DateResponse, DatesResponse } from "mars-sdk/schema/fixed-income";
 import { useState } from "react";
-
+import { explain } from "../actions/explain";
 import { borrow } from "../actions/loan";
 import { lend, provideTerm } from "../actions/notes";
-import { Connect } from "../features/account/connect";
 import { Answer } from "../features/figures/answer";
 import { Source } from "../features/figures/source";
 import { ExchangeForm } from "../features/forms/exchange";
+import { Markets } from "../features/loans/markets";
 import { Positions } from "../features/loans/note-positions";
 import { usePriced } from "../features/loans/use-priced";
 import { t } from "../i18n";
 import { percent } from "../money/amount";
-import { formatDate, formatDuration } from "../money/time";
+import { formatDuration } from "../money/time";
 import { useAccount, useAnswer, useApp, useNow, useTitle } from "../state/hooks";
+import { useRelease } from "../state/use-release";
+import { useWay } from "../state/use-way";
 import { Tabs } from "../ui/tabs";
 
-const WAYS = { lend: t("Lend"), borrow: t("Borrow"), provide: t("Provide") };
+const WAYS = { borrow: t("Borrow"), lend: t("Lend"), provide: t("Provide") };
 type Way = keyof typeof WAYS;
 
 export default function Notes() {
@@ -40,42 +43,31 @@ export default function Notes() {
 function Page({ dates: { dates, can_open } }: { dates: DatesResponse }) {
   const now = useNow();
   const address = useAccount()?.address;
-  const [way, setWay] = useState<Way>("lend");
+  // Links of earlier releases name no tab, and offer USDM to lend.
+  const [way, setWay] = useWay(WAYS, /pay=[^&]*USDM/.test(location.search) ? "lend" : "borrow");
   const [chosen, choose] = useState<number>();
-  const open = dates.filter((each) => each.date > now && !each.closed);
+  const open = dates.filter((each) => each.date > now);
   const offered =
     way === "provide"
       ? [...open.map(({ date }) => date), ...can_open].sort((a, b) => a - b)
       : open.map(({ date }) => date);
-  const date = offered.find((each) => each === chosen) ?? offered[0];
+  const date =
+    offered.find((each) => each === chosen) ?? open.find(({ closed }) => !closed)?.date ?? offered[0];
   const terms = open.find((each) => each.date === date);
   return (
     <>
       <div className="lead">
-        <h1>{title(way, terms, now)}</h1>
+        <h1>{t("Lend and borrow at fixed rates")}</h1>
         <Tabs name={t("Direction")} of={WAYS} chosen={way} choose={setWay} />
       </div>
-      {offered.length > 0 && (
-        <fieldset className="dates" aria-label={t("Maturity")}>
-          {offered.map((each) => (
-            <button key={each} type="button" aria-pressed={each === date} onClick={() => choose(each)}>
-              <b>{formatDate(each, now)}</b>
-              <span>{t("in {duration}", { duration: formatDuration(each - now) })}</span>
-              <span>
-                {rate(
-                  way,
-                  open.find((found) => found.date === each),
-                )}
-              </span>
-            </button>
-          ))}
-        </fieldset>
-      )}
+      {offered.length > 0 && <Markets dates={offered} markets={open} chosen={date} choose={choose} />}
       <div className="desk">
         {date === undefined ? (
           <ProvideInstead provide={() => setWay("provide")}>
             {t("Nobody has provided USDM yet. The first provider opens a maturity.")}
           </ProvideInstead>
+        ) : terms?.closed ? (
+          <Closed why={terms.closed} />
         ) : way === "lend" && terms?.notes === "0" ? (
           <ProvideInstead provide={() => setWay("provide")}>
             {t(
@@ -87,7 +79,7 @@ function Page({ dates: { dates, can_open } }: { dates: DatesResponse }) {
         )}
         <section className="limits">
           {address !== undefined && <Positions dates={dates} address={address} />}
-          <p className="dim">{WORDS[way]}</p>
+          <Rules way={way} terms={terms?.terms} />
         </section>
       </div>
     </>
@@ -103,77 +95,99 @@ const ProvideInstead = ({ provide, children }: { provide: () => void; children: 
   </section>
 );
 
+function Closed({ why }: { why: Refusal }) {
+  const { problem, advice } = explain(why, useNow());
+  return (
+    <section className="slip stack">
+      <p className="note warn">
+        <b>{problem}</b> {advice}
+      </p>
+      <p>{t("This market takes no new loans or deposits at the moment. Loans can still be repaid.")}</p>
+    </section>
+  );
+}
+
 const WORDS: Record<Way, string> = {
   lend: t(
     "The rate is fixed when you lend. Borrowers repay at maturity, or their collateral is liquidated. The reserve covers any shortfall first, and lenders of that maturity share the remaining loss pro rata.",
   ),
   borrow: t(
-    "The interest is fixed when you borrow. Repay within a day after maturity, or roll the loan over to a later maturity. If your loan exceeds the liquidation threshold, a liquidator can repay it in exchange for collateral, with a 5% bonus.",
+    "Lock collateral and borrow USDM at a fixed rate. Repay by maturity, or roll the loan over. Repaying early saves interest if the pool has notes left to buy back.",
   ),
   provide: t(
     "Liquidity providers fund loans and buy back notes, earning variable interest and fees. They can withdraw at any time, but receive the lent-out portion as notes.",
   ),
 };
 
-function title(way: Way, terms: DateResponse | undefined, now: number): string {
-  if (terms === undefined)
-    return way === "provide" ? t("Open a new maturity") : t("Lend and borrow at fixed rates");
-  const date = formatDate(terms.date, now);
-  if (way === "lend")
-    return t("Lend USDM at {percent} a year, until {date}", {
-      percent: percent(BigInt(terms.lend_rate)),
-      date,
-    });
-  if (way === "borrow")
-    return t("Borrow USDM at {percent} a year, until {date}", {
-      percent: percent(BigInt(terms.borrow_rate)),
-      date,
-    });
-  return t("Provide USDM for loans until {date}", { date });
-}
-
-function rate(way: Way, terms: DateResponse | undefined): string {
-  if (terms === undefined) return t("Not open yet");
-  const bps = { lend: terms.lend_rate, borrow: terms.borrow_rate, provide: terms.rate }[way];
-  return t("{percent} a year", { percent: percent(BigInt(bps)) });
+function Rules({ way, terms }: { way: Way; terms: DateResponse["terms"] | undefined }) {
+  const current = useRelease("fixed-income", "0.17.0");
+  return (
+    <section className="stack">
+      <h2>{t("How it works")}</h2>
+      <p className="dim">{WORDS[way]}</p>
+      {way === "borrow" ? (
+        terms && (
+          <p className="dim">
+            {t(
+              "If your health falls below 1, or you are more than {grace} late, anyone can repay your loan for its collateral, plus a bonus of up to {bonus}.",
+              { grace: formatDuration(terms.grace), bonus: percent(terms.bonus) },
+            )}{" "}
+            {current &&
+              t(
+                "If a healthy loan is only late, the bonus starts at zero and grows by one percentage point a day.",
+              )}
+          </p>
+        )
+      ) : (
+        <p className="dim">
+          {t("A note pays 1 USDM at maturity.")}{" "}
+          {current && t("If a loan is 30 days late, you can foreclose on its collateral here.")}
+        </p>
+      )}
+    </section>
+  );
 }
 
 type FormProps = { way: Way; date: number; terms: DateResponse | undefined };
 
 function Form({ way, date, terms }: FormProps) {
   const { network } = useApp();
-  const address = useAccount()?.address;
+  // Without a wallet, quotes are for an address that has no loans or notes.
+  const address = useAccount()?.address ?? network.address("oracle");
   const minute = Math.floor(useNow() / 60) * 60;
-  const units = BigInt(terms?.units ?? 0);
-  const exchange =
-    way === "lend"
-      ? terms && lend(network, terms, minute)
-      : address === undefined
-        ? undefined
-        : provideTerm(network, date, address, units);
-  if (way === "borrow" && terms !== undefined) return <Borrow terms={terms} />;
-  if (exchange === undefined) return <ConnectFirst />;
-  return <ExchangeForm exchange={exchange} place={`${way} ${date}`} />;
+  if (way === "provide" || terms === undefined)
+    return <Provide date={date} terms={terms} address={address} />;
+  if (way === "borrow") return <Borrow terms={terms} address={address} />;
+  return <ExchangeForm exchange={lend(network, terms, minute)} place={`lend ${date}`} />;
 }
 
-const ConnectFirst = () => (
-  <section className="slip stack">
-    <p>{t("Connect a wallet to see what you would get.")}</p>
-    <Connect className="button main" />
-  </section>
-);
-
-/** Parts of the maximum debt. */
-const SHARES = { "4000": "40\u00a0%", "6000": "60\u00a0%", "9000": "90\u00a0%" };
-
-function Borrow({ terms }: { terms: DateResponse }) {
+function Provide({ date, terms, address }: Omit<FormProps, "way"> & { address: string }) {
   const { network } = useApp();
-  const address = useAccount()?.address;
+  const bounded = useRelease("fixed-income", "0.17.0") ?? false;
+  const notes = useAnswer(terms && network.query("fixed-income", { account: { date, address } })).value
+    ?.notes;
+  const exchange = provideTerm(network, date, BigInt(terms?.units ?? 0), {
+    address,
+    bounded,
+    held: BigInt(notes ?? 0),
+  });
+  return (
+    <ExchangeForm
+      exchange={terms && notes === undefined ? { ...exchange, missing: t("Loading") } : exchange}
+      place={`provide ${date}`}
+    />
+  );
+}
+
+/** Parts of the maximum debt, in basis points. */
+const SHARES = { "4000": t("Low"), "6000": t("Medium"), "9000": t("High") };
+
+function Borrow({ terms, address }: { terms: DateResponse; address: string }) {
+  const { network } = useApp();
   const minute = Math.floor(useNow() / 60) * 60;
   const priced = usePriced(terms.terms);
   const [share, setShare] = useState<keyof typeof SHARES>("6000");
 
-  if (address === undefined) return <ConnectFirst />;
   if (priced === undefined) return <div className="wait page-wait" role="status" aria-label={t("Loading")} />;
   const exchange = borrow(
     network,
@@ -183,12 +197,11 @@ function Borrow({ terms }: { terms: DateResponse }) {
   if (exchange.pays.length === 0)
     return <p className="slip">{t("No asset is accepted as collateral yet.")}</p>;
   return (
-    <div className="stack">
-      <div className="row">
-        <span>{t("Share of maximum LTV")}</span>
-        <Tabs name={t("Share of maximum LTV")} of={SHARES} chosen={share} choose={setShare} />
+    <ExchangeForm exchange={exchange} place={`borrow ${terms.date}`}>
+      <div className="choice">
+        <span className="label">{t("Risk of liquidation")}</span>
+        <Tabs name={t("Risk of liquidation")} of={SHARES} chosen={share} choose={setShare} />
       </div>
-      <ExchangeForm exchange={exchange} place={`borrow ${terms.date}`} />
-    </div>
+    </ExchangeForm>
   );
 }

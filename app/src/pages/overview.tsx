@@ -1,165 +1,122 @@
 import { allPools } from "mars-sdk";
-import type { ReactNode } from "react";
 import { Link } from "wouter";
 import { Answer, together } from "../features/figures/answer";
 import { Source } from "../features/figures/source";
+import { Composition } from "../features/treasury/composition";
+import { Guarantees } from "../features/treasury/guarantees";
 import { Peg } from "../features/treasury/peg";
-import { Recovery } from "../features/treasury/recovery";
 import { Unpriced } from "../features/treasury/unpriced";
 import { UsdmHistory } from "../features/treasury/usdm-history";
 import { rich, t } from "../i18n";
-import { format, formatDollars, min, percent, UNKNOWN } from "../money/amount";
+import { format, formatDollars, percent, UNKNOWN } from "../money/amount";
 import { oraclePrice, usdmMarket } from "../money/dollars";
-import { Rooms } from "../shell/rooms";
 import { useAnswer, useAnswers, useApp, useTitle } from "../state/hooks";
+import type { IconName } from "../ui/marks";
+import { Icon } from "../ui/marks";
 
 const whole = (amount: string | bigint) => format(BigInt(amount), 6, 0);
 
-/** Answers within five seconds whether a USDM is worth a dollar. */
+const USES: { href: string; needs: string; icon: IconName; name: string; about: string }[] = [
+  {
+    href: "/pay",
+    needs: "payments",
+    icon: "pay",
+    name: t("Pay a shop"),
+    about: t("Open the link of an invoice"),
+  },
+  {
+    href: "/till",
+    needs: "payments",
+    icon: "shop",
+    name: t("Get paid"),
+    about: t("Turn a phone into a till"),
+  },
+  {
+    href: "/notes",
+    needs: "fixed-income",
+    icon: "loans",
+    name: t("Lend and borrow"),
+    about: t("At a fixed rate until maturity"),
+  },
+  {
+    href: "/stake",
+    needs: "staking",
+    icon: "stake",
+    name: t("Earn and vote"),
+    about: t("XMS governs, earns the fees and bears losses first"),
+  },
+];
+
+/** Says what USDM is and whether it is worth a dollar, and leads to getting some. */
 export default function Overview() {
   useTitle(t("Overview"));
   const { network } = useApp();
   const solvency = network.query("treasury", { solvency: {} });
-  const epoch = network.query("treasury", { epoch: {} });
-  const pools = allPools(network);
-  const earned = network.query("collector", { simulate_distribute: {} });
-  const traded = useAnswer(pools);
+  const traded = useAnswer(allPools(network));
   const market = traded.value && usdmMarket(network, traded.value.pools);
   const quote = useAnswers(market ? [oraclePrice(network, market.quote.id)] : []);
-  const answer = together(useAnswer(solvency), useAnswer(epoch), traded, ...quote);
-  const distribution = useAnswer(earned).value?.receipt;
-
+  const answer = together(useAnswer(solvency), traded, ...quote);
   return (
-    <>
-      <p className="intro">
-        {rich(
-          "<b>USDM</b> is a stablecoin that aims to be worth one dollar, backed by the assets in a public treasury. <b>XMS</b> governs the protocol, earns its fees and bears its losses first. <link>Read the manual</link>",
-          { link: <Link href="/manual" /> },
-        )}
-      </p>
-      <Answer of={answer} height="36rem">
-        {([books, control, , quoted]) => {
-          const now = min(BigInt(control.epoch_budget.level), BigInt(control.day_budget.level));
-          const room = min(BigInt(control.mint_limit.level), BigInt(control.room));
-          return (
-            <div className="page">
-              <section className="now">
-                <Recovery />
-                {market ? (
-                  <Peg price={market.price} symbol={market.quote.symbol} dollars={quoted?.dollars} />
-                ) : (
-                  <h1>{t("USDM is not traded yet")}</h1>
-                )}
-              </section>
-              <div className="facts">
-                <Fact
-                  ask={t("What backs it?")}
-                  more={
-                    <>
-                      <Link href="/treasury">{t("All assets")}</Link>
-                      <Source of={[solvency]} name={t("the assets behind USDM")} />
-                    </>
-                  }
-                >
-                  {rich("<b>{assets}</b> of assets for <b>{supply}</b> USDM: {coverage}.", {
-                    assets: formatDollars(BigInt(books.external_low), 0),
-                    supply: whole(books.user_owned),
-                    coverage: books.coverage ? percent(BigInt(books.coverage)) : UNKNOWN,
-                  })}{" "}
-                  <Unpriced assets={books.unpriced} />
-                </Fact>
-                <WayOut now={now} today={BigInt(control.day_budget.level)} />
-                <Fact
-                  ask={t("Can I mint?")}
-                  more={
-                    <>
-                      <Link href="/mint">{t("Mint")}</Link>
-                      <Source of={[epoch]} name={t("what can be minted")} />
-                    </>
-                  }
-                >
-                  {rich("<b>{amount}</b> USDM can be minted now, at $1 each.", { amount: whole(room) })}
-                </Fact>
-              </div>
-              <section className="history">
-                <UsdmHistory pool={market?.pool} />
-              </section>
-              <section>
-                <h2>{t("Fees")}</h2>
-                <p className="dim">
-                  {rich("The treasury has kept <b>{amount}</b> USDM in minting fees.", {
-                    amount: format(BigInt(books.fees_captured), 6),
-                  })}
-                  {distribution && (
-                    <>
-                      {" "}
-                      {rich("Pool fees worth <b>{amount}</b> XMS go to stakers in the next distribution.", {
-                        amount: format(BigInt(distribution.to_stakers), 6),
-                      })}
-                    </>
+    <div className="page">
+      <div className="hero">
+        <section className="pitch">
+          <h1>{t("A digital dollar with open books and an open door")}</h1>
+          <p>
+            {t(
+              "USDM is a stablecoin that aims to be worth $1. A public treasury backs it, and you can take your share at any time.",
+            )}
+          </p>
+          <div className="row">
+            <Link href="/mint" className="button main">
+              {t("Get USDM")}
+            </Link>
+            <Link href="/swap?pay=USDM&get=USDC" className="button">
+              {t("Sell USDM")}
+            </Link>
+          </div>
+        </section>
+        <div className="slip backing">
+          <Answer of={answer} height="20rem">
+            {([books, , quoted]) => (
+              <>
+                <section>
+                  {market ? (
+                    <Peg price={market.price} symbol={market.quote.symbol} dollars={quoted?.dollars} />
+                  ) : (
+                    <h2 className="title">{t("USDM is not traded yet")}</h2>
                   )}
-                </p>
-                <p className="more">
-                  <Link href="/stake">{t("Staking rewards")}</Link>
-                  <Source of={[solvency, earned]} name={t("these fees")} />
-                </p>
-              </section>
-              <section>
-                <h2>{t("More")}</h2>
-                <Rooms />
-              </section>
-            </div>
-          );
-        }}
-      </Answer>
-    </>
-  );
-}
-
-function Fact({ ask, more, children }: { ask: string; more: ReactNode; children: ReactNode }) {
-  return (
-    <section className="fact">
-      <h2>{ask}</h2>
-      <p>{children}</p>
-      <div className="more">{more}</div>
-    </section>
-  );
-}
-
-/** Redeeming for $1 of XMS within the budgets, or leaving with a share of the assets at any time. */
-function WayOut({ now, today }: { now: bigint; today: bigint }) {
-  const { network } = useApp();
-  const window = network.query("treasury", { exit_window: {} });
-  const { value: open } = useAnswer(window);
-  const epoch = network.query("treasury", { epoch: {} });
-  const waiting = BigInt(useAnswer(network.query("treasury", { queue: {} })).value?.waiting ?? 0);
-  return (
-    <Fact
-      ask={t("Can I get out?")}
-      more={
-        <>
-          <Link href="/mint?way=redeem">{t("Redeem")}</Link>
-          {open && <Link href="/mint?way=exit">{t("Exit")}</Link>}
-          <Source of={open ? [epoch, window] : [epoch]} name={t("these limits")} />
-        </>
-      }
-    >
-      {now > 0n
-        ? rich("Redeem <b>{now}</b> USDM now and <b>{today}</b> today, for $1 of XMS each.", {
-            now: whole(now),
-            today: whole(today),
-          })
-        : t("Redeem for $1 of XMS each when the next budget opens, within three minutes.")}
-      {waiting > 0n && ` ${t("{amount} USDM are ahead in the queue.", { amount: whole(waiting) })}`}
-      {open && (
-        <>
-          {" "}
-          {rich("Or exit with <b>{amount}</b> at any time, for a share of the assets less {percent}.", {
-            amount: whole(open.left),
-            percent: percent(open.fee),
-          })}
-        </>
-      )}
-    </Fact>
+                </section>
+                <section>
+                  <h2>{t("What backs it?")}</h2>
+                  <p>
+                    {rich("<b>{assets}</b> of assets for <b>{supply}</b> USDM: {coverage}.", {
+                      assets: formatDollars(BigInt(books.external_low), 0),
+                      supply: whole(books.user_owned),
+                      coverage: books.coverage ? percent(BigInt(books.coverage)) : UNKNOWN,
+                    })}{" "}
+                    <Unpriced assets={books.unpriced} />
+                  </p>
+                  <Composition of={books.external} />
+                  <div className="more">
+                    <Link href="/treasury">{t("All assets")}</Link>
+                    <Source of={[solvency]} name={t("the assets behind USDM")} />
+                  </div>
+                </section>
+              </>
+            )}
+          </Answer>
+        </div>
+      </div>
+      <Guarantees />
+      <div className="uses">
+        {USES.filter(({ needs }) => network.has(needs)).map(({ href, icon, name, about }) => (
+          <Link key={href} href={href} className="slip">
+            <Icon name={icon} />
+            <b>{name}</b> <span className="dim small">{about}</span>
+          </Link>
+        ))}
+      </div>
+      <section className="slip history">{traded.value && <UsdmHistory pool={market?.pool} />}</section>
+    </div>
   );
 }

@@ -1,36 +1,31 @@
 import "../ui/look/payments.css";
 
-import { allPools, balance, parseLink, payCall, routes, type SignedInvoice } from "mars-sdk";
+import { allPools, balance, parseLink, payCall, type SignedInvoice } from "mars-sdk";
 import type { PaymentResponse } from "mars-sdk/schema/payments";
 import { type FormEvent, useEffect, useState } from "react";
+import { Link } from "wouter";
 import { explain } from "../actions/explain";
 import { lossWarning } from "../actions/loss";
-import { type Cost, cheapest, costs, invoiceAmount } from "../actions/pay-invoice";
+import { invoiceAmount } from "../actions/pay-invoice";
 import { formatAmount } from "../actions/preview";
 import { DEFAULT_TOLERANCE, readTolerance } from "../actions/price-limits";
 import { settles } from "../actions/till";
+import { outcomeOf, pooledAssets, throughPools } from "../actions/trade";
 import { Connect } from "../features/account/connect";
 import { GetAsset } from "../features/account/get-asset";
 import { isHandheld, KeplrLink } from "../features/account/keplr-link";
 import { Answer, together } from "../features/figures/answer";
 import { ActionButton, ActionStatus } from "../features/forms/action-button";
+import { AmountField, BalanceAfter } from "../features/forms/amount-field";
 import { Facts } from "../features/forms/facts";
-import { NetworkFee } from "../features/forms/network-fee";
+import { useTrade } from "../features/forms/use-trade";
+import { useValued } from "../features/forms/use-valued";
+import { Warning } from "../features/forms/warning";
 import { ShopName, ShopWarnings } from "../features/payments/shop";
 import { rich, t } from "../i18n";
-import { formatExact } from "../money/amount";
+import { formatExact, formatPlain } from "../money/amount";
 import { formatCountdown, formatTime } from "../money/time";
-import {
-  useAccount,
-  useAnswer,
-  useApp,
-  useNextTime,
-  useNow,
-  useSteadyAnswers,
-  useTitle,
-} from "../state/hooks";
-import { AmountField, BalanceAfter } from "../ui/amount-field";
-import { Warning } from "../ui/warning";
+import { useAccount, useAnswer, useApp, useNextTime, useNow, useTitle } from "../state/hooks";
 
 /** What a payment link opens. */
 export default function Pay() {
@@ -65,14 +60,20 @@ function Paste({ open }: { open: (link: string) => void }) {
       <div className="lead">
         <h1>{t("Pay a shop")}</h1>
       </div>
-      <form className="input narrow" onSubmit={submit}>
+      <form className="slip input narrow" onSubmit={submit}>
         <label htmlFor="link">{t("Payment link")}</label>
         <input id="link" value={typed} onChange={(event) => type(event.target.value.trim())} />
-        <button type="submit" className="button quiet" disabled={parseLink(typed) === undefined}>
+        {typed !== "" && parseLink(typed) === undefined && (
+          <p className="note bad">{t("This is not a complete payment link. Copy it from the shop again.")}</p>
+        )}
+        <button type="submit" className="button main" disabled={parseLink(typed) === undefined}>
           {t("Open")}
         </button>
         <p className="dim">{t("Or scan the shop's QR code with your phone.")}</p>
       </form>
+      <p className="more">
+        <Link href="/till">{t("Run a shop? Open a till")}</Link>
+      </p>
     </>
   );
 }
@@ -124,7 +125,10 @@ function Payment({ signed }: { signed: SignedInvoice }) {
           {payment ? (
             <Paid payment={payment} />
           ) : (
-            now <= expiry && !lossWarning(network, shop.details.payout) && <Form signed={signed} />
+            now <= expiry &&
+            !lossWarning(network, shop.details.payout) && (
+              <Form signed={signed} payout={shop.details.payout} />
+            )
           )}
           <ActionStatus place={`pay ${merchant} ${id}`} />
         </article>
@@ -142,7 +146,7 @@ function Paid({ payment: { time, payer, asset, amount, refunded } }: { payment: 
     <p className="note good" role="status">
       {rich("<b>Paid on {time}</b> by {payer}, with {paid}.", {
         time: formatTime(time, now),
-        payer: payer === you ? t("you") : `…${payer.slice(-5)}`,
+        payer: payer === you ? t("you") : payer,
         paid,
       })}{" "}
       {refunded !== "0" && t("{amount} USDM were refunded.", { amount: formatExact(BigInt(refunded), 6) })}
@@ -150,7 +154,7 @@ function Paid({ payment: { time, payer, asset, amount, refunded } }: { payment: 
   );
 }
 
-function Form({ signed }: { signed: SignedInvoice }) {
+function Form({ signed, payout }: { signed: SignedInvoice; payout: string }) {
   const { link, network } = useApp();
   const account = useAccount();
   const now = useNow();
@@ -159,17 +163,22 @@ function Form({ signed }: { signed: SignedInvoice }) {
   const pools = useAnswer(allPools(network)).value?.pools ?? [];
   const assets = [
     usdm,
-    ...network.assets.filter((asset) => asset.key !== usdm.key && routes(pools, asset, usdm).length > 0),
+    ...pooledAssets(network, pools).filter(({ id, key }) => key !== usdm.key && network.knownAsset(id)),
   ];
   const asset = assets.find((each) => each.key === key) ?? usdm;
   const [tolerance, setTolerance] = useState(DEFAULT_TOLERANCE);
   const slippage = readTolerance(tolerance);
-  const answers = useSteadyAnswers(
-    asset === usdm ? [] : costs(network, pools, asset, signed, slippage.points),
+  const amount = BigInt(signed.invoice.usdm);
+  const quoted = useTrade(
+    asset === usdm ? undefined : { pay: asset, get: usdm, amount, exact: "get", tolerance: slippage.points },
   );
-  const exact: Cost = { route: [], amount: BigInt(signed.invoice.usdm) };
-  const best = cheapest(answers.filter((answer) => !answer.stale).map(({ value }) => value));
-  const cost = asset === usdm ? exact : best.cost;
+  const pooled = quoted.value?.quotes.every(({ pays }) => pays.asset.key === asset.key)
+    ? throughPools(quoted.value)
+    : undefined;
+  const quote = pooled?.quote;
+  // The most that it may cost. What is not needed comes back.
+  const cost =
+    asset === usdm ? { route: [], amount } : quote && { route: quote.route, amount: quote.maxPaid.amount };
   const verdict = useAnswer(
     cost && {
       ...network.query("payments", {
@@ -183,17 +192,16 @@ function Form({ signed }: { signed: SignedInvoice }) {
       }),
     },
   );
-  const swap = cost?.swap;
+  const swap = useValued(quote && outcomeOf(network, quote, "get"));
   const expected = swap?.pays[0]?.amount ?? cost?.amount;
-  const stale = (cost !== undefined && verdict.value === undefined) || answers.some((answer) => answer.stale);
-  const failure = [verdict, ...answers].find(({ error }) => error !== undefined)?.error;
-  const unpayable =
-    failure === undefined && cost === undefined && !best.pause && !stale && answers.length > 0;
+  const stale = (cost !== undefined && verdict.value === undefined) || quoted.stale === true;
+  const failure = verdict.error ?? quoted.error;
+  const unpayable = pooled !== undefined && !quote && !pooled.refusal;
   const [agreedFor, agree] = useState<string>();
   const agreed = agreedFor === asset.key;
   const had = useAnswer(account && balance(account.address, asset)).value;
   const calls = (deadline: number) => (cost ? [payCall(network, asset, signed, cost, deadline)] : []);
-  const refusal = best.pause ?? verdict.value?.refusal;
+  const refusal = pooled?.refusal ?? verdict.value?.refusal;
   const short = had !== undefined && cost !== undefined && had < cost.amount;
   const words = short
     ? {
@@ -211,6 +219,7 @@ function Form({ signed }: { signed: SignedInvoice }) {
       <AmountField
         label={t("You pay")}
         value={expected === undefined ? "" : formatExact(expected, asset.decimals)}
+        amount={expected}
         assets={assets}
         asset={asset}
         choose={choose}
@@ -220,10 +229,9 @@ function Form({ signed }: { signed: SignedInvoice }) {
       </AmountField>
       <div className="says">
         {words && (
-          <p className="note bad">
-            <b>{words.problem}</b> {words.advice}
-            {short && <GetAsset asset={asset} />}
-          </p>
+          <div className="note bad">
+            <b>{words.problem}</b> {words.advice} {short && <GetAsset asset={asset} />}
+          </div>
         )}
         {unpayable && (
           <p className="note bad">
@@ -235,6 +243,13 @@ function Form({ signed }: { signed: SignedInvoice }) {
         {swap && (
           <>
             <Facts of={swap} tolerance={tolerance} set={setTolerance} />
+            {swap.warning && quoted.value?.best?.way === "mint" && (
+              <p className="note">
+                {rich("It is cheaper to <link>mint the USDM first</link>.", {
+                  link: <Link href={`/mint?pay=${asset.symbol}&get=${formatPlain(amount, 6)}USDM`} />,
+                })}
+              </p>
+            )}
             <Warning
               of={swap}
               verb={t("Pay")}
@@ -243,7 +258,6 @@ function Form({ signed }: { signed: SignedInvoice }) {
             />
           </>
         )}
-        {cost && words === undefined && <NetworkFee calls={calls} />}
       </div>
       {account === undefined && isHandheld() && link.found().length === 0 ? (
         <div className="stack">
@@ -263,6 +277,20 @@ function Form({ signed }: { signed: SignedInvoice }) {
             (swap?.warning?.severe === true && !agreed)
           }
           calls={calls}
+          review={
+            expected === undefined || words
+              ? undefined
+              : {
+                  pays: [{ asset, amount: expected }],
+                  gets: [],
+                  facts: [
+                    { name: t("Invoice"), value: invoiceAmount(signed.invoice) },
+                    { name: t("Goes to"), value: payout },
+                    ...(swap?.facts ?? []),
+                  ],
+                  warning: swap?.warning,
+                }
+          }
         >
           {t("Pay {amount}", { amount: invoiceAmount(signed.invoice) })}
         </ActionButton>

@@ -17,6 +17,7 @@ import { dollarValue } from "../money/dollars";
 import { formatDuration } from "../money/time";
 import { useAnswer, useApp, useFarms, useNow, useTitle } from "../state/hooks";
 import { usePrices } from "../state/use-prices";
+import { useWay } from "../state/use-way";
 import { Missing, usePageNumber } from "../ui/missing";
 import { Row } from "../ui/row";
 import { Tabs } from "../ui/tabs";
@@ -52,7 +53,7 @@ function Page({ pool }: { pool: PoolResponse }) {
   useTitle(name);
   const [base, quote] = symbols;
   const price = pool.prices[0]?.low;
-  const [way, setWay] = useState<keyof typeof WITH_FARM>("provide");
+  const [way, setWay] = useWay(WITH_FARM, "provide");
   const found = useFarms()?.find((each) => each.pool === pool.pool);
   const liquidity = useLiquidity([pool]);
   const mine = liquidity.value?.[0];
@@ -146,7 +147,7 @@ function FarmForms({ pool }: { pool: PoolResponse }) {
   return (
     <div className="stack">
       <Tabs name={t("Stake or unstake")} of={FARM} chosen={way} choose={setWay} />
-      <ExchangeForm key={way} exchange={exchange} place={`${way} ${pool.pool}`} />
+      <ExchangeForm key={way} exchange={exchange} secondary place={`${way} ${pool.pool}`} />
     </div>
   );
 }
@@ -203,7 +204,7 @@ function Holdings({ pool }: { pool: PoolResponse }) {
         {pool.assets.map(({ asset, decimals }, at) => (
           <div key={network.assetOf(asset).key}>
             <dt>{network.assetOf(asset).symbol}</dt>
-            <dd>{format(BigInt(pool.reserves[at] ?? 0), decimals)}</dd>
+            <dd>{formatSignificant(BigInt(pool.reserves[at] ?? 0), decimals)}</dd>
           </div>
         ))}
       </dl>

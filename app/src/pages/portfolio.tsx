@@ -1,8 +1,8 @@
 import { Link } from "wouter";
 import { Connect } from "../features/account/connect";
+import { Funding } from "../features/account/funding";
 import { Answer } from "../features/figures/answer";
 import { Outbox } from "../features/transfers/outbox";
-import { Recovery } from "../features/treasury/recovery";
 import { Unpriced } from "../features/treasury/unpriced";
 import { t } from "../i18n";
 import { formatDollars, formatSignificant, UNKNOWN } from "../money/amount";
@@ -13,6 +13,7 @@ import { useAccount, useApp, useTitle } from "../state/hooks";
 import { usePrices } from "../state/use-prices";
 import { AssetMark } from "../ui/marks";
 import { Row } from "../ui/row";
+import { SheetButton } from "../ui/sheet-button";
 
 export default function Portfolio() {
   useTitle(t("Portfolio"));
@@ -42,7 +43,6 @@ function Yours({ address }: { address: string }) {
   const total = prices && telling ? dollarValue(counted, prices) : undefined;
   return (
     <>
-      <Recovery />
       <div className="lead">
         <h1>
           {total === undefined
@@ -53,11 +53,12 @@ function Yours({ address }: { address: string }) {
           <Link href="/send" className="button quiet">
             {t("Send")}
           </Link>
-          {network.has("gateway") && (
-            <Link href="/gateway" className="button quiet">
-              {t("Add funds")}
-            </Link>
-          )}
+          <Link href="/swap?pay=USDM&get=USDC" className="button quiet">
+            {t("Sell USDM")}
+          </Link>
+          <SheetButton name={t("Add funds")}>
+            <Funding />
+          </SheetButton>
         </div>
       </div>
       <div className="beside portfolio">
@@ -71,7 +72,7 @@ function Yours({ address }: { address: string }) {
           {sections.map(
             ({ name, holdings }) =>
               (holdings.value?.length !== 0 || holdings.error !== undefined) && (
-                <section key={name}>
+                <section key={name} className="slip">
                   <h2>{name}</h2>
                   <Answer of={holdings} height="4rem">
                     {(rows) => (

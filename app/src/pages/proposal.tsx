@@ -1,24 +1,24 @@
 import { contractQuery } from "mars-sdk";
 import type { Contracts } from "mars-sdk/schema/contracts";
 import type { Choice, ProposalResponse } from "mars-sdk/schema/governance";
+import { Link } from "wouter";
 import { AccountGate } from "../features/account/account-gate";
 import { Conflicts } from "../features/dao/conflicts";
+import { Description } from "../features/dao/description";
 import { Message } from "../features/dao/message";
 import { statusText } from "../features/dao/status";
-import { Study, takeStudy } from "../features/dao/study";
 import { standing, Tally, useCirculating } from "../features/dao/tally";
 import { Timelock } from "../features/dao/timelock";
 import { Trial } from "../features/dao/trial";
 import { useReader } from "../features/dao/use-reading";
+import { Voters } from "../features/dao/voters";
 import { Answer } from "../features/figures/answer";
 import { ActionButton, ActionStatus } from "../features/forms/action-button";
 import { rich, t } from "../i18n";
 import { format, UNKNOWN } from "../money/amount";
 import { formatTime } from "../money/time";
 import { isOpen, proposalQuery } from "../proposal/proposal";
-import { quote } from "../proposal/text";
 import { useAccount, useAnswer, useApp, useNow, useTitle } from "../state/hooks";
-import { Markdown } from "../ui/markdown";
 import { Missing, usePageNumber } from "../ui/missing";
 
 export default function Proposal() {
@@ -42,9 +42,9 @@ export default function Proposal() {
 
 function Page({ proposal }: { proposal: ProposalResponse }) {
   const now = useNow();
-  const { title, description, messages, dry_run } = proposal;
+  const { title, proposer, messages } = proposal;
   useTitle(title);
-  const { table, rest } = takeStudy(description);
+
   const circulating = useCirculating(proposal.proposal);
   const readings = messages.map(useReader());
   const open = isOpen(proposal);
@@ -59,9 +59,23 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
           })}
         </p>
         <h1>{title}</h1>
-        {rest !== "" && <Markdown text={rest} level={2} />}
+        <p className="dim">{rich("Proposed by <address>{proposer}</address>", { proposer })}</p>
       </div>
-      <aside className="stack">
+
+      <section className="proposal-body">
+        <h2>{messages.length > 0 ? t("What it does") : t("A vote on the text alone")}</h2>
+        {open && <Conflicts readings={readings} proposal={proposal.proposal} />}
+        <ol>
+          {readings.map((reading, at) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: the order of a proposal's messages never changes
+            <Message key={at} reading={reading} earlier={readings.slice(0, at)} open={open} />
+          ))}
+        </ol>
+
+        {proposal.status === "executed" && <Receipts proposal={proposal.proposal} />}
+        {messages.length > 0 && open && <Trial messages={messages} />}
+      </section>
+      <aside className="slip stack">
         <section>
           <h2>{standing(proposal.tally, proposal.quorum, circulating)}</h2>
           <Tally tally={proposal.tally} quorum={proposal.quorum} />
@@ -81,26 +95,13 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
         {unqueued && <Timelock messages={messages} />}
         <Vote proposal={proposal} />
         <Next proposal={proposal} />
+        <Cancel proposal={proposal} />
         <ActionStatus place={`proposal ${proposal.proposal}`} />
-        {table && <Study table={table} proposal={proposal.proposal} />}
       </aside>
-      <section className="proposal-body">
-        <h2>{messages.length > 0 ? t("What it does") : t("A vote on the text alone")}</h2>
-        {open && <Conflicts readings={readings} proposal={proposal.proposal} />}
-        <ol>
-          {readings.map((reading, at) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: the order of a proposal's messages never changes
-            <Message key={at} reading={reading} earlier={readings.slice(0, at)} open={open} />
-          ))}
-        </ol>
-        {dry_run && (
-          <p className="dim claimed">
-            {t("The proposer's simulation result, unverified: {text}", { text: quote(dry_run) })}
-          </p>
-        )}
-        {proposal.status === "executed" && <Receipts proposal={proposal.proposal} />}
-        {messages.length > 0 && open && <Trial messages={messages} />}
-      </section>
+      <div className="page">
+        <Description of={proposal} />
+        <Voters proposal={proposal.proposal} />
+      </div>
     </article>
   );
 }
@@ -161,26 +162,49 @@ function Vote({ proposal: { proposal, status, snapshot_height } }: { proposal: P
   if (power === "0")
     return (
       <p>
-        {t("You had no votes when this was proposed. XMS that you stake now counts for the next proposal.")}
+        {t("You had no votes when this was proposed. XMS that you stake now counts for the next proposal.")}{" "}
+        <Link href="/stake">{t("Stake XMS")}</Link>
       </p>
     );
   return (
     <section className="stack">
       <p>{rich("You have <b>{votes}</b> votes. A vote cannot be changed.", { votes })}</p>
-      <div className="votes">
-        {CHOICES.map(({ choice, name }) => (
-          <ActionButton
-            key={choice}
-            place={`proposal ${proposal}`}
-            statusElsewhere
-            quiet
-            calls={[{ contract: governance, msg: { vote: { proposal, choice } } }]}
-          >
-            {name}
-          </ActionButton>
-        ))}
-      </div>
+      <AccountGate>
+        <div className="votes">
+          {CHOICES.map(({ choice, name }) => (
+            <ActionButton
+              key={choice}
+              place={`proposal ${proposal}`}
+              statusElsewhere
+              quiet
+              calls={[{ contract: governance, msg: { vote: { proposal, choice } } }]}
+            >
+              {name}
+            </ActionButton>
+          ))}
+        </div>
+      </AccountGate>
     </section>
+  );
+}
+
+/** A proposer can withdraw a proposal until voting starts. */
+function Cancel({ proposal: { proposal, proposer, status } }: { proposal: ProposalResponse }) {
+  const { network } = useApp();
+  if (useAccount()?.address !== proposer) return null;
+  if (status === "active")
+    return <p className="dim small">{t("Voting has started, so you can no longer cancel your proposal.")}</p>;
+  return (
+    status === "pending" && (
+      <ActionButton
+        place={`proposal ${proposal}`}
+        statusElsewhere
+        quiet
+        calls={[network.call("governance", { cancel: { proposal } })]}
+      >
+        {t("Cancel my proposal")}
+      </ActionButton>
+    )
   );
 }
 

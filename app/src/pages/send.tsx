@@ -3,6 +3,7 @@ import { useState } from "react";
 import type { Exchange } from "../actions/exchange";
 import { lossWarning } from "../actions/loss";
 import { isAddressOf } from "../actions/transfer";
+import { chainName } from "../chain/name";
 import { ExchangeForm } from "../features/forms/exchange";
 import { t } from "../i18n";
 import { useAccount, useApp, useTitle } from "../state/hooks";
@@ -13,7 +14,8 @@ export default function Send() {
   const { network } = useApp();
   const you = useAccount()?.address;
   const [typed, type] = useState("");
-  const { chain_id: to, bech32_prefix: prefix } = network.file;
+  const to = chainName(network);
+  const prefix = network.file.bech32_prefix;
   const recipient = typed.toLowerCase();
   const problem =
     !isAddressOf(typed, prefix) || !network.isAddress(recipient)

@@ -1,7 +1,8 @@
+import type { Network } from "mars-sdk";
 import type { StreamResponse, Unbonding } from "mars-sdk/schema/staking";
-import { useMemo, useState } from "react";
+import { useMemo } from "react";
 import { Link } from "wouter";
-
+import type { Terms } from "../actions/exchange";
 import { stake, unstake } from "../actions/stake";
 import { Delegate } from "../features/dao/delegate";
 import { Answer, together } from "../features/figures/answer";
@@ -9,19 +10,22 @@ import { Source } from "../features/figures/source";
 import { ActionButton, ActionStatus } from "../features/forms/action-button";
 import { ExchangeForm } from "../features/forms/exchange";
 import { rich, t } from "../i18n";
-import { format, formatExact, percent } from "../money/amount";
+import { format, formatExact, formatYield, percent } from "../money/amount";
 import { formatTime } from "../money/time";
 import { useAccount, useAnswer, useApp, useNow, useTitle } from "../state/hooks";
+import { useWay } from "../state/use-way";
 import { Row } from "../ui/row";
 import { Tabs } from "../ui/tabs";
 
 const WAYS = { stake: t("Stake"), unstake: t("Unstake") };
+/** A higher rate, in basis points, will not last for the year that a headline suggests. */
+const HEADLINE_RATE = 10_000n;
 const DAY = 86_400n;
 
 export default function Stake() {
   useTitle(t("Stake"));
   const { network } = useApp();
-  const [way, choose] = useState<keyof typeof WAYS>("stake");
+  const [way, choose] = useWay(WAYS, "stake");
   const apr = network.query("staking", { apr: {} });
   const pool = network.query("staking", { pool: {} });
   const answer = together(useAnswer(apr), useAnswer(pool));
@@ -30,7 +34,7 @@ export default function Stake() {
     <>
       <div className="lead">
         <h1>
-          {rate
+          {rate && BigInt(rate) > 0n && BigInt(rate) <= HEADLINE_RATE
             ? t("Staked XMS earns {percent} a year", { percent: percent(BigInt(rate)) })
             : t("Stake XMS to earn and to vote")}
         </h1>
@@ -45,6 +49,7 @@ export default function Stake() {
               <section>
                 <h2>{t("Rewards")}</h2>
                 <dl className="facts-list">
+                  {rate && <Row name={t("Yearly rate")} value={formatYield(BigInt(rate))} />}
                   <Row name={t("Emission")} value={t("{amount} XMS a day", { amount: aDay(emission) })} />
                   <Row
                     name={t("Buybacks from fees")}
@@ -54,7 +59,8 @@ export default function Stake() {
                 </dl>
                 {rate && (
                   <p className="dim">
-                    {t("The yearly rate is the emission over 360 days, without compounding or buybacks.")}
+                    {t("The yearly rate is the emission over 360 days, without compounding or buybacks.")}{" "}
+                    {t("It falls as more XMS is staked.")}
                   </p>
                 )}
                 <div className="more">
@@ -83,6 +89,13 @@ function Form({ way }: { way: keyof typeof WAYS }) {
   );
   return <ExchangeForm key={way} exchange={exchange} place={way} />;
 }
+
+const staked = (network: Network, amount: string): Terms => ({
+  payLabel: t("You stake"),
+  pays: [{ asset: network.asset("XMS"), amount: BigInt(amount) }],
+  gets: [],
+  facts: [],
+});
 
 function Yours() {
   const { network } = useApp();
@@ -172,6 +185,7 @@ function Unbondings({ parts }: { parts: Unbonding[] }) {
               place="unbonding"
               statusElsewhere
               quiet
+              review={staked(network, amount)}
               calls={[{ contract: staking, msg: { rebond: { amount } } }]}
             >
               {t("Stake again")}

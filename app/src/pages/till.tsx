@@ -7,6 +7,7 @@ import { lossWarning } from "../actions/loss";
 import { invoiceAmount } from "../actions/pay-invoice";
 import { hasChanged, settles, type Till, tillOf } from "../actions/till";
 import { Answer } from "../features/figures/answer";
+import { HiddenInvoice } from "../features/payments/hidden-invoice";
 import { MerchantPayments } from "../features/payments/merchant-payments";
 import { ShopWarnings } from "../features/payments/shop";
 import { storedTill, storeTill, TillSetup, usePublicKey } from "../features/payments/till-setup";
@@ -15,8 +16,11 @@ import { format } from "../money/amount";
 import { formatCountdown } from "../money/time";
 import { parseTyped } from "../money/typed";
 import { useAnswer, useApp, useNextTime, useTitle } from "../state/hooks";
+import { deviceStore, tabStore } from "../state/storage";
 import { useStored } from "../state/use-stored";
+import { CopyButton } from "../ui/copy-button";
 import { Qr } from "../ui/qr";
+import { Row } from "../ui/row";
 
 /** Time to pay an invoice, seconds. */
 const VALID_FOR = 15 * 60;
@@ -48,11 +52,16 @@ type Asked = { invoice: Invoice; link: string };
 function Open({ till, store }: { till: Till; store: (till: Till | undefined) => void }) {
   const { network } = useApp();
   const merchant = useAnswer(network.query("payments", { merchant: { merchant: till.merchant } }));
-  const [asked, ask] = useStored<Asked>(
-    sessionStorage,
-    "invoice",
-    ({ link }) => parseLink(link)?.invoice.merchant === till.merchant,
+  const isOwn = ({ link }: Asked) => parseLink(link)?.invoice.merchant === till.merchant;
+  const [asked, ask] = useStored<Asked>(tabStore, "invoice", isOwn);
+  const [hidden = [], setHidden] = useStored<Asked[]>(deviceStore, "hidden-invoices", (all) =>
+    all.every(isOwn),
   );
+  /** Puts another invoice on screen, or none, and keeps watching the one that was there. */
+  const replace = (next?: Asked) => {
+    setHidden([...hidden.filter((each) => each !== next), ...(asked ? [asked] : [])]);
+    ask(next);
+  };
   const publicKey = usePublicKey(till.key);
   useEffect(() => {
     if (till.seen === undefined && merchant.value) store(tillOf(merchant.value, till.key));
@@ -62,12 +71,20 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
       {(shop) => (
         <div className="page">
           <div className="till stack">
+            {hidden.map((each) => (
+              <HiddenInvoice
+                key={each.link}
+                invoice={each.invoice}
+                show={() => replace(each)}
+                forget={() => setHidden((all) => all?.filter((other) => other !== each))}
+              />
+            ))}
             {hasChanged(till, shop) ? (
               <Changed
                 till={till}
                 shop={shop}
                 accept={() => {
-                  ask(undefined);
+                  replace();
                   store(tillOf(shop, till.key));
                 }}
               />
@@ -76,7 +93,7 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
                 <Charge name={shop.details.name} till={till} ask={ask} />
               )
             ) : (
-              <Waiting asked={asked} done={() => ask(undefined)} />
+              <Waiting key={asked.link} asked={asked} hide={() => replace()} done={() => ask(undefined)} />
             )}
             <ShopWarnings shop={shop} />
             {publicKey !== "" && !shop.details.keys.includes(publicKey) && (
@@ -203,13 +220,15 @@ function Charge({ name, till, ask }: ChargeProps) {
   );
 }
 
-function Waiting({ asked: { invoice, link }, done }: { asked: Asked; done: () => void }) {
+type WaitingProps = { asked: Asked; hide: () => void; done: () => void };
+
+function Waiting({ asked: { invoice, link }, hide, done }: WaitingProps) {
   const { network } = useApp();
   const now = useNextTime();
   const { merchant, id, expiry } = invoice;
   const answer = useAnswer(network.query("payments", { invoice: { merchant, id } }));
   const payment = answer.value?.payment;
-  const [copied, copy] = useState(false);
+
   const amount = invoiceAmount(invoice);
   const over = now > expiry;
   const paid = payment && settles(payment, invoice);
@@ -241,17 +260,25 @@ function Waiting({ asked: { invoice, link }, done }: { asked: Asked; done: () =>
           <p className="dim">
             {t("Scan it with a phone. Valid for {duration}.", { duration: formatCountdown(expiry - now) })}
           </p>
-          <button
-            type="button"
-            className="button quiet"
-            onClick={() => void navigator.clipboard.writeText(link).then(() => copy(true))}
-          >
-            {copied ? t("Copied") : t("Copy the link")}
-          </button>
+          <CopyButton text={link}>{t("Copy the link")}</CopyButton>
         </>
       )}
-      <button type="button" className={payment || over ? "button main" : "button quiet"} onClick={done}>
-        {payment || over ? t("Next customer") : t("Cancel")}
+      {payment && (
+        <dl className="facts-list">
+          <Row name={t("Fee")} value={invoiceAmount({ usdm: payment.fee })} />
+          <Row
+            name={t("Received after the fee")}
+            value={invoiceAmount({ usdm: String(BigInt(payment.usdm) - BigInt(payment.fee)) })}
+          />
+          <Row name={t("Payer")} value={payment.payer} />
+        </dl>
+      )}
+      <button
+        type="button"
+        className={payment || over ? "button main" : "button quiet"}
+        onClick={payment ? done : hide}
+      >
+        {payment || over ? t("Next customer") : t("Hide")}
       </button>
     </section>
   );

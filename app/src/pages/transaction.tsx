@@ -1,4 +1,4 @@
-import { findRefusal, protocolEvents, type Transaction } from "mars-sdk";
+import { findRefusal, type Transaction } from "mars-sdk";
 import { fromHex, toBase64 } from "mars-sdk/wire";
 import { useState } from "react";
 import { useParams } from "wouter";
@@ -7,6 +7,7 @@ import { describe } from "../chain/describe";
 import { blockTime } from "../chain/past";
 import { Answer } from "../features/figures/answer";
 import { Json } from "../features/figures/source";
+import { Receipt } from "../features/forms/receipt";
 import { t } from "../i18n";
 import { formatCount } from "../money/amount";
 import { formatTime } from "../money/time";
@@ -69,13 +70,16 @@ function Told({ found }: { found: Found }) {
             )}
           </p>
         )}
-        <p className="address">{hash}</p>
+        <div className="slip stack receipt">
+          <Receipt events={result.events} withSender />
+          <p className="address">{hash}</p>
+        </div>
       </section>
       <Trace hash={hash} />
-      <section>
-        <h2>{t("Events")}</h2>
-        <Json of={protocolEvents(result.events)} name={t("Raw events")} />
-      </section>
+      <details>
+        <summary>{t("Raw events")}</summary>
+        <Json of={result.events} name={t("Raw events")} />
+      </details>
     </article>
   );
 }

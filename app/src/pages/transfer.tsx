@@ -1,7 +1,9 @@
 import { type ConnectedChain, Network, type NetworkFile } from "mars-sdk";
 import { useMemo, useState } from "react";
-import { Link, useLocation, useSearch } from "wouter";
+import { Link } from "wouter";
 import { laneChannel, laneLimit, returnable, sendable, turned } from "../actions/transfer";
+import { chainName } from "../chain/name";
+import { Funding } from "../features/account/funding";
 import { Answer } from "../features/figures/answer";
 import { Source } from "../features/figures/source";
 import { ManualReturn } from "../features/transfers/manual-return";
@@ -11,6 +13,7 @@ import { TransferForm } from "../features/transfers/transfer-form";
 import { Transfers } from "../features/transfers/transfers";
 import { rich, t } from "../i18n";
 import { useAccount, useAnswer, useApp, useTitle } from "../state/hooks";
+import { useWay } from "../state/use-way";
 import { Tabs } from "../ui/tabs";
 
 const WAYS = { out: t("Send"), back: t("Deposit") };
@@ -27,7 +30,9 @@ export default function Transfer() {
       empty={
         <>
           <h1>{t("No other chain is connected yet")}</h1>
-          <p>{t("Anyone can connect one by running a relayer.")}</p>
+          <div className="narrow">
+            <Funding />
+          </div>
         </>
       }
     >
@@ -38,8 +43,7 @@ export default function Transfer() {
 
 function Desk({ chains, came }: Reach) {
   const { network } = useApp();
-  const way: Way = new URLSearchParams(useSearch()).get("way") === "back" ? "back" : "out";
-  const [, navigate] = useLocation();
+  const [way, setWay] = useWay(WAYS, "out");
   const [chosen, choose] = useState(chains[0]?.chainId ?? "");
   const chain = chains.find(({ chainId }) => chainId === chosen) ?? chains[0];
   const file = network.file.mars.chains?.find(({ chain_id }) => chain_id === chain?.chainId);
@@ -49,19 +53,12 @@ function Desk({ chains, came }: Reach) {
       <div className="lead">
         <h1>
           {way === "out"
-            ? t("Send to {chain}", { chain: chain.chainId })
-            : t("Deposit from {chain}", { chain: chain.chainId })}
+            ? t("Send to {chain}", { chain: chainName(network, chain.chainId) })
+            : t("Deposit from {chain}", { chain: chainName(network, chain.chainId) })}
         </h1>
         <div className="row">
           <ChainChoice ids={chains.map(({ chainId }) => chainId)} chosen={chain.chainId} choose={choose} />
-          <Tabs
-            name={t("Direction")}
-            of={WAYS}
-            chosen={way}
-            choose={(next) =>
-              navigate(next === "out" ? "/transfer" : "/transfer?way=back", { replace: true })
-            }
-          />
+          <Tabs name={t("Direction")} of={WAYS} chosen={way} choose={setWay} />
         </div>
       </div>
       {chain.active ? (
@@ -70,7 +67,7 @@ function Desk({ chains, came }: Reach) {
         <p className="note bad">
           {rich(
             "<b>Transfers are unavailable.</b> No relayer has submitted {chain} blocks for weeks, so this chain can no longer verify them. The validators can restore the connection by a vote.",
-            { chain: chain.chainId },
+            { chain: chainName(network, chain.chainId) },
           )}
         </p>
       )}
@@ -98,11 +95,11 @@ function Open({ chain, came, way, file }: Props) {
   if (way === "out") {
     const assets = sendable(network, chain, lanes, other, came);
     return (
-      <TransferForm assets={assets} to={chain.chainId} there={other} limits={limits}>
+      <TransferForm assets={assets} to={chainName(network, chain.chainId)} there={other} limits={limits}>
         <OwedRefunds tokens={lanes.map((lane) => lane.token)} />
         <Transfers
           channels={chain.channels}
-          to={chain.chainId}
+          to={chainName(network, chain.chainId)}
           other={file && account && appOf(file)}
           names={other}
         />
@@ -130,13 +127,13 @@ function Open({ chain, came, way, file }: Props) {
         <Elsewhere file={file}>
           <TransferForm
             assets={returnable(network, chain, lanes, other)}
-            to={network.file.chain_id}
+            to={chainName(network)}
             there={network}
             limits={limits}
           >
             <Transfers
               channels={chain.channels.map(turned)}
-              to={network.file.chain_id}
+              to={chainName(network)}
               other={home}
               names={network}
             />

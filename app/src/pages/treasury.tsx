@@ -2,12 +2,12 @@ import type { Network } from "mars-sdk";
 import type { Position } from "mars-sdk/schema/treasury";
 import { Answer, together } from "../features/figures/answer";
 import { Source } from "../features/figures/source";
+import { Composition } from "../features/treasury/composition";
 import { Pauses } from "../features/treasury/pauses";
-import { Recovery } from "../features/treasury/recovery";
 import { TreasuryAssets } from "../features/treasury/treasury-assets";
 import { Unpriced } from "../features/treasury/unpriced";
 import { listOf, t } from "../i18n";
-import { format, percent, ratio } from "../money/amount";
+import { format, formatSignificant } from "../money/amount";
 import { useAnswer, useApp, useTitle } from "../state/hooks";
 import { Row } from "../ui/row";
 import { type Column, Table } from "../ui/table";
@@ -26,7 +26,6 @@ export default function Treasury() {
       {([books, { assets: held }]) => (
         <div className="page">
           <section>
-            <Recovery />
             <h1>
               {t("{assets} of assets back {supply} USDM", {
                 assets: `$${whole(books.external_low)}`,
@@ -59,41 +58,6 @@ export default function Treasury() {
         </div>
       )}
     </Answer>
-  );
-}
-
-const LEVELS = {
-  stable: t("Stablecoins"),
-  gold: t("Digital gold"),
-  layer_one: t("Layer-1 coins"),
-  defi: t("DeFi tokens"),
-};
-
-/** The assets by risk class, on one bar. */
-function Composition({ of }: { of: Record<keyof typeof LEVELS, string> }) {
-  const parts = (Object.keys(LEVELS) as (keyof typeof LEVELS)[]).map((level) => ({
-    level,
-    worth: BigInt(of[level]),
-  }));
-  const total = parts.reduce((sum, { worth }) => sum + worth, 0n);
-  return (
-    <div className="composition">
-      <div className="bar" aria-hidden="true">
-        {parts.map(
-          ({ level, worth }) =>
-            worth > 0n && (
-              <i key={level} className={level} style={{ width: `${100 * ratio(worth, total)}%` }} />
-            ),
-        )}
-      </div>
-      <ul>
-        {parts.map(({ level, worth }) => (
-          <li key={level} className={level}>
-            {LEVELS[level]} <b>{total === 0n ? "0\u00a0%" : percent((worth * 10_000n) / total)}</b>
-          </li>
-        ))}
-      </ul>
-    </div>
   );
 }
 
@@ -133,7 +97,7 @@ const fairText = (network: Network, position: Position, fair: string[]) =>
   position.assets
     .map(
       (asset, at) =>
-        `${format(BigInt(fair[at] ?? 0), position.decimals[at] ?? 0)} ${network.assetOf(asset).symbol}`,
+        `${formatSignificant(BigInt(fair[at] ?? 0), position.decimals[at] ?? 0)} ${network.assetOf(asset).symbol}`,
     )
     .join(" + ");
 

@@ -1,6 +1,6 @@
 import { allDates, allPools, assetKey, balance, claimsOf, mapQuery } from "mars-sdk";
 import { underlying } from "../actions/liquidity";
-import { termsOf } from "../actions/loan";
+import { termsOf } from "../actions/loan-health";
 import { mapAnswer, together } from "../features/figures/answer";
 import { useNotes } from "../features/loans/use-notes";
 import { useLiquidity } from "../features/pools/use-liquidity";

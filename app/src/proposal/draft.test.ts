@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 
 import { execute } from "../test/messages";
 import { network } from "../test/network";
-import { canPatch, type Draft, messageOf } from "./draft";
+import { type Draft, messageOf, textProblem } from "./draft";
 
 test("a patch names only what was edited, and a list whole", () => {
   const base = { same: { a: 1 }, group: { a: 1, b: 2 }, list: [1, 2], cleared: 5 };
@@ -15,6 +15,8 @@ test("a patch names only what was edited, and a list whole", () => {
   expect(messageOf(network, draft)).toEqual(execute("swap", { update_params: body }));
 });
 
-test("older DAOs cannot patch", () => {
-  expect(["0.1.0", "0.9.0", "0.15.0", "0.16.0", "1.0.0"].filter(canPatch)).toEqual(["0.16.0", "1.0.0"]);
+test("texts are limited in bytes, and must not be blank", () => {
+  expect(textProblem("A", " ")).toBe("Enter a description");
+  expect(textProblem("火".repeat(34), "B")).toBe("Shorten the title");
+  expect(textProblem("火".repeat(33), "B".repeat(10_000))).toBeUndefined();
 });

@@ -1,15 +1,12 @@
 import type { ContractName, Network } from "mars-sdk";
 import { encodeMessage } from "mars-sdk/wire";
-
+import { t } from "../i18n";
 import { isObject, type Json } from "./json";
 import { difference } from "./params";
 import type { ChainMessage } from "./proposal";
 
 /** A message in the composer. With `base`, the parameters that its form started from, it is sent as a patch. */
 export type Draft = { id: number; contract: ContractName; message: string; body?: unknown; base?: Json };
-
-/** Whether this version of the DAO has `patch_params`. */
-export const canPatch = (version: string) => version.localeCompare("0.16.0", "en", { numeric: true }) >= 0;
 
 export function messageOf(network: Network, { contract, message, body = {}, base }: Draft): ChainMessage {
   const call = (to: ContractName, msg: Json): ChainMessage => ({
@@ -20,4 +17,17 @@ export function messageOf(network: Network, { contract, message, body = {}, base
   return call("governance", {
     patch_params: { contract: network.address(contract), params: difference(base, body.params) },
   });
+}
+
+/** The contract's limits, in bytes. */
+const MAX_TITLE = 100;
+const MAX_DESCRIPTION = 10_000;
+
+/** What the author must do before the contract accepts these texts. */
+export function textProblem(title: string, description: string): string | undefined {
+  const bytes = (text: string) => new TextEncoder().encode(text).length;
+  if (title.trim() === "") return t("Enter a title");
+  if (bytes(title) > MAX_TITLE) return t("Shorten the title");
+  if (description.trim() === "") return t("Enter a description");
+  return bytes(description) > MAX_DESCRIPTION ? t("Shorten the description") : undefined;
 }

@@ -37,6 +37,6 @@ test("a form explains its parameters, including those that are entered as JSON",
   const shape = messagesOf("fixed-income").update_params ?? expect.unreachable();
   const place = { network, contract: "fixed-income", path: ["update_params"], beside: {} };
   const text = textOf(<SchemaForm shape={shape} place={place} value={{}} put={() => {}} />, scene);
-  expect(text).toMatch(/Reserve target basis points goal The reserve [^.]*\. From 1\s?% to 20\s?%/);
+  expect(text).toMatch(/Reserve target % goal The reserve [^.]*\. From 1\s?% to 20\s?%/);
   expect(text).toContain("Maximum LTV factor Limits new debt");
 });

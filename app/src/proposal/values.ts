@@ -6,6 +6,8 @@ import table from "../../../packages/mars-types/meanings/units.json";
 import { t } from "../i18n";
 import { formatCount, formatExact, percent } from "../money/amount";
 import { formatExactDuration, formatExactTime } from "../money/time";
+import type { EntryUnit } from "./entry";
+import { DURATIONS } from "./entry";
 import { isObject, type Json } from "./json";
 import type { Shape } from "./shapes";
 import { quote } from "./text";
@@ -63,21 +65,18 @@ function assetIn(value: unknown): AssetId | undefined {
 const UNIT_OF_TYPE: Record<string, string> = { Bps: "bps", Timestamp: "nanos", Uint128: "base" };
 const NANOS = 1_000_000_000n;
 
-/** The unit in which people enter an amount that the message has in base units. */
-export function wholeUnit({ type }: Shape, place: Place): { symbol: string; decimals: number } | undefined {
-  const unit = (type === "Uint128" && unitAt(place)) || "";
+/** The units in which a number can be typed, the largest first. They are the ones in which it is shown. */
+export function entryUnits({ type = "", kind }: Shape, place: Place): EntryUnit[] {
+  if (kind !== "integer" && type !== "Uint128") return [];
+  const unit = unitAt(place) ?? UNIT_OF_TYPE[type] ?? "";
+  if (unit === "bps") return [{ name: "%", size: 100n }];
+  if (unit === "duration") return DURATIONS;
   if (["usd", "usdm", "xms", "lp", "token"].includes(unit))
-    return { symbol: (unit === "token" ? place.contract : unit).toUpperCase(), decimals: 6 };
-  const asset = unit.startsWith("of:") ? assetIn(place.beside[unit.slice(3)]) : undefined;
-  return asset && place.network.knownAsset(asset);
-}
-
-/** The unit of a number that is entered as the message has it. */
-export function rawUnit({ type = "" }: Shape, place: Place): string | undefined {
-  const names: Record<string, string> = { bps: t("basis points"), duration: t("seconds") };
-  return (
-    names[unitAt(place) ?? UNIT_OF_TYPE[type] ?? ""] ?? (type === "Uint128" ? t("base units") : undefined)
-  );
+    return [{ name: (unit === "token" ? place.contract : unit).toUpperCase(), size: 1_000_000n }];
+  const id = unit.startsWith("of:") ? assetIn(place.beside[unit.slice(3)]) : undefined;
+  const asset = id && place.network.knownAsset(id);
+  if (asset) return [{ name: asset.symbol, size: 10n ** BigInt(asset.decimals) }];
+  return type === "Uint128" ? [{ name: t("base units"), size: 1n }] : [];
 }
 
 function formatNumber(value: bigint, { type = "" }: Shape, place: Place): string {

@@ -1,16 +1,16 @@
 import { useEffect, useState } from "react";
 import { Link } from "wouter";
+import { chainName } from "../chain/name";
 import { t } from "../i18n";
 import { chooseLanguage, LANGUAGES, language } from "../i18n/language";
 import type { PageEntry } from "../navigation";
-import { useLive, useOpenPages, useTestChain } from "../state/hooks";
+import { useApp, useTestChain } from "../state/hooks";
+import { deviceStore } from "../state/storage";
 
 export function Footer({ pages }: { pages: PageEntry[] }) {
-  const { chainId } = useLive();
+  const { network } = useApp();
   const test = useTestChain();
-  const linked = useOpenPages(pages).filter(
-    ({ footer }) => footer === true || (footer === "test chain" && test),
-  );
+  const linked = pages.filter(({ footer }) => footer === true || (footer === "test chain" && test));
   return (
     <footer>
       <div>
@@ -21,7 +21,7 @@ export function Footer({ pages }: { pages: PageEntry[] }) {
         ))}
       </div>
       <div>
-        <span>{chainId}</span>
+        <span>{`${chainName(network)} (${network.file.chain_id})`}</span>
         <span>{t("Not audited")}</span>
         {language !== "en" && <span>{t("Machine-translated. If in doubt, read the English text.")}</span>}
         <select
@@ -48,10 +48,10 @@ const THEMES: Record<string, { name: string; next: string }> = {
 };
 
 function Theme() {
-  const [theme, set] = useState(() => localStorage.getItem("mars.theme") ?? "auto");
+  const [theme, set] = useState(() => deviceStore.getItem("mars.theme") ?? "auto");
   useEffect(() => {
     document.documentElement.dataset.theme = theme;
-    localStorage.setItem("mars.theme", theme);
+    deviceStore.setItem("mars.theme", theme);
   }, [theme]);
   return (
     <button type="button" className="plain" onClick={() => set(THEMES[theme]?.next ?? "auto")}>

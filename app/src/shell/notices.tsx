@@ -1,4 +1,4 @@
-import { useDeferredValue } from "react";
+import { useDeferredValue, useEffect, useState } from "react";
 import { TransactionStatus } from "../features/forms/transaction-status";
 import { t } from "../i18n";
 import { useApp, useStore } from "../state/hooks";
@@ -21,10 +21,24 @@ export default function Notices() {
   );
 }
 
+/** How long a success stays on screen, in milliseconds. A failure stays until it is dismissed. */
+const SHOWN_FOR = 6_000;
+
 function Notice({ step }: { step: Progress }) {
+  const [held, hold] = useState(false);
+  useEffect(() => {
+    if (step.stage !== "done" || held) return;
+    const timer = setTimeout(() => document.hidden || seen.dismiss(step), SHOWN_FOR);
+    return () => clearTimeout(timer);
+  }, [step, held]);
   if (useStore(seen.watch, () => seen.has(step))) return null;
   return (
-    <div className="notice">
+    <div
+      className="notice"
+      onPointerEnter={() => hold(true)}
+      onPointerLeave={() => hold(false)}
+      onFocusCapture={() => hold(true)}
+    >
       <TransactionStatus step={step} />
       <button type="button" className="round" aria-label={t("Dismiss")} onClick={() => seen.dismiss(step)}>
         <Icon name="close" />

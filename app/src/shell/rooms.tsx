@@ -1,24 +1,32 @@
 import { Link } from "wouter";
 
-import { PAGES } from "../navigation";
-import { useApp, useOpenPages } from "../state/hooks";
+import { t } from "../i18n";
+import type { Group, PageEntry } from "../navigation";
+import { useConnected } from "../state/hooks";
+
+const GROUPS: Record<Group, string> = {
+  money: t("Pay and transfer"),
+  earn: t("Earn"),
+  learn: t("Look inside"),
+};
 
 /** The pages that are not in the main navigation, with what each of them offers. */
-export function Rooms({ chosen }: { chosen?: () => void }) {
-  const { network } = useApp();
-  const pages = useOpenPages(PAGES).filter(
-    ({ about, needs }) => about !== undefined && (needs === undefined || network.has(needs)),
-  );
+export function Rooms({ pages, chosen }: { pages: PageEntry[]; chosen: () => void }) {
+  const connected = useConnected();
   return (
-    <ul className="rooms">
-      {pages.map(({ path, name, about }) => (
-        <li key={path}>
-          <Link href={path} onClick={() => chosen?.()}>
-            <b>{name}</b>
-          </Link>
-          <p className="dim">{about}</p>
-        </li>
+    <div className="rooms">
+      {Object.entries(GROUPS).map(([group, title]) => (
+        <section key={group}>
+          <h3>{title}</h3>
+          {pages
+            .filter((page) => page.group === group && (connected || !page.connected))
+            .map(({ path, name, about }) => (
+              <Link key={path} href={path} onClick={chosen}>
+                <b>{name}</b> <span className="dim small">{about}</span>
+              </Link>
+            ))}
+        </section>
       ))}
-    </ul>
+    </div>
   );
 }

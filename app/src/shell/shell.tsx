@@ -12,10 +12,11 @@ import { Footer } from "./footer";
 import { NodeStatus, NodeTrouble } from "./node-status";
 import { Rooms } from "./rooms";
 
+const Alerts = lazy(() => import("./alerts"));
 const Notices = lazy(() => import("./notices"));
 
 export function Shell({ pages }: { pages: PageEntry[] }) {
-  const { transactions } = useApp();
+  const { network, transactions } = useApp();
   const [at] = useLocation();
   const sent = useStore(transactions.watch, () => transactions.all().size > 0);
   return (
@@ -30,13 +31,16 @@ export function Shell({ pages }: { pages: PageEntry[] }) {
         </Link>
         <nav aria-label={t("Main")}>
           {pages.map((entry) => entry.icon && <NavLink key={entry.path} entry={entry} icon={entry.icon} />)}
-          <More />
+          <More pages={pages} />
         </nav>
         <NodeStatus />
         <Connect />
       </header>
       <main id="main">
         <NodeTrouble />
+        <Boundary>
+          <Suspense>{network.has("treasury") && <Alerts />}</Suspense>
+        </Boundary>
         <Boundary key={at}>
           <Suspense fallback={<div className="wait page-wait" role="status" aria-label={t("Loading")} />}>
             <Switch>
@@ -79,18 +83,17 @@ function NotFound() {
 
 function NavLink({ entry, icon }: { entry: PageEntry; icon: NonNullable<PageEntry["icon"]> }) {
   const [at] = useLocation();
-  const here = entry.path === "/" ? at === "/" : at.startsWith(entry.path);
+  const here = entry.path === "/" ? at === "/" : at.replace("/swap", "/mint").startsWith(entry.path);
   return (
     <Link href={entry.path} aria-current={here ? "page" : undefined}>
       <Icon name={icon} />
-      <span className={entry.longName && "short"}>{entry.name}</span>
-      {entry.longName && <span className="long">{entry.longName}</span>}
+      <span>{entry.name}</span>
     </Link>
   );
 }
 
 /** Opens the list of all other pages. */
-function More() {
+function More({ pages }: { pages: PageEntry[] }) {
   const [open, set] = useState(false);
   return (
     <>
@@ -100,7 +103,7 @@ function More() {
       </button>
       {open && (
         <Sheet title={t("More")} close={() => set(false)}>
-          <Rooms chosen={() => set(false)} />
+          <Rooms pages={pages} chosen={() => set(false)} />
         </Sheet>
       )}
     </>

@@ -12,6 +12,8 @@ export type App = {
   live: Live;
   link: WalletLink;
   transactions: Transactions;
+  /** On another chain: the app of the chain that has the protocol. */
+  home?: App;
 };
 export const AppContext = createContext<App | undefined>(undefined);
 
@@ -49,7 +51,10 @@ export function useAnswers<T>(questions: Query<T>[], chain?: Live): Answered<T>[
 
 /** For queries that change as people type: until all are answered, the last answers stay, marked as stale. */
 export function useSteadyAnswers<T>(questions: Query<T>[], chain?: Live): Answered<T>[] {
-  const answers = useAnswers(questions, chain);
+  return useSteady(useAnswers(questions, chain));
+}
+
+export function useSteady<T>(answers: Answered<T>[]): Answered<T>[] {
   const last = useRef<Answered<T>[]>([]);
   if (answers.some(({ height, error }) => height === undefined && error === undefined))
     return last.current.map((answer) => ({ ...answer, stale: true }));
@@ -128,16 +133,15 @@ export function useTitle(title: string): void {
   }, [title]);
 }
 
-/** The pages that make sense here: those for other chains need a bridge or a channel to one. */
-export function useOpenPages<P extends { connected?: true }>(pages: P[]): P[] {
+/** Whether this chain has a bridge or a channel to another one. */
+export function useConnected(): boolean {
   const { live, network } = useApp();
   const bridged = network.has("bridge");
   const channels = useLoad(
     ["any channel"],
     bridged ? undefined : async () => (await unlessRefused(live.query(hasChannels))) ?? false,
   );
-  const connected = bridged || channels.value;
-  return pages.filter((page) => connected || !page.connected);
+  return bridged || channels.value === true;
 }
 
 /** Whether this is a test chain, where anybody can create coins and move time. */

@@ -1,8 +1,9 @@
 import { useEffect, useState } from "react";
 import { useApp } from "./hooks";
+import type { Store } from "./storage";
 
 /** State that survives a reload, kept apart for each chain. What `isValid` rejects counts as absent. */
-export function useStored<T>(storage: Storage, name: string, isValid: (stored: T) => boolean) {
+export function useStored<T>(storage: Store, name: string, isValid: (stored: T) => boolean) {
   const key = `mars.${name}.${useApp().network.file.chain_id}`;
   const [value, set] = useState<T | undefined>(() => {
     try {

@@ -15,16 +15,19 @@ type Scene = {
   hash?: string;
   path?: string;
   listsTokens?: boolean;
+  /** Of every contract. */
+  version?: string;
 };
 
 /** The text of a page, where the contracts answer like this at the time `now`. */
 export function textOf(
   page: ReactNode,
-  { answers, now, address, hash = "", path = "/", listsTokens }: Scene,
+  { answers, now, address, hash = "", path = "/", listsTokens, version = "0.17.0" }: Scene,
 ): string {
   const answer = (key: string) => {
     if (key.startsWith("coins "))
       return answers.bank && { value: new Map(Object.entries(answers.bank)), height: 1 };
+    if (key.startsWith("version ")) return { value: version, height: 1 };
     const [, contract = "", json = "{}"] = /^mars1([\w-]+)({.*})$/.exec(key) ?? [];
     const [name = "", fields] = Object.entries(JSON.parse(json))[0] ?? [];
     const found = answers[contract]?.[name];
@@ -38,6 +41,7 @@ export function textOf(
     live: {
       cache: new QueryClient(),
       watched: ({ key }: { key: string }) => ({ queryKey: [key], initialData: answer(key) }),
+      followed: (key: string) => ({ queryKey: [key] }),
       loaded: (queryKey: unknown[]) => ({ queryKey }),
       block: { height: 1, time: now },
       connection: "live",
@@ -50,8 +54,7 @@ export function textOf(
   } as unknown as App;
   Object.assign(globalThis, {
     matchMedia: () => ({ matches: false }),
-    sessionStorage: globalThis.sessionStorage ?? { getItem: () => null },
-    location: { search: "", pathname: "/", href: `http://app.test/${hash}` },
+    location: { search: path.replace(/^[^?]*/, ""), pathname: "/", href: `http://app.test/${hash}` },
   });
   const html = renderToStaticMarkup(
     <Router ssrPath={path}>

@@ -2,13 +2,13 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { Markdown } from "./markdown";
 
-const html = (text: string) => renderToStaticMarkup(<Markdown text={text} level={2} />);
+const html = (text: string) => renderToStaticMarkup(<Markdown text={text} />);
 
-test("headings stay below the title, and lists, tables and code are rendered", () => {
+test("a stranger's headings stay out of the outline, and lists, tables and code are rendered", () => {
   expect(html("# Why\n\n- **a** & `<b>`")).toContain(
-    "<h2>Why</h2><ul><li><strong>a</strong> &amp; <code>&lt;b&gt;</code></li></ul>",
+    '<p class="heading">Why</p><ul><li><strong>a</strong> &amp; <code>&lt;b&gt;</code></li></ul>',
   );
-  expect(html("| a |\n|---|\n| 1 |")).toContain("<tr><th>a</th></tr><tr><td>1</td></tr>");
+  expect(html("| a |\n|---|\n| 1 |")).toContain("<tr><th>a</th></tr></thead><tbody><tr><td>1</td></tr>");
 });
 
 test.each([
@@ -28,4 +28,18 @@ test("a link shows where it really leads, and an image is only a link", () => {
 
 test("endless nesting still shows the text", () => {
   expect(html(`${">".repeat(9_000)} end`)).toContain("end");
+});
+
+test("the text keeps its meaning", () => {
+  expect(html("5~10 % or 20~30 %, ~~not~~ R&amp;D &copy;")).toContain(
+    "5~10 % or 20~30 %, <s>not</s> R&amp;D ©",
+  );
+  expect(html("[a][1]\n\n[1]: https://other.example")).not.toContain("[1]");
+  expect(html("7. a")).toContain('<ol start="7">');
+});
+
+test("tables with thousands of cells are shown as written", () => {
+  const table = (size: number) => `${"|a".repeat(size)}\n${"|-".repeat(size)}\n${"a\n".repeat(size)}\n`;
+  expect(html(table(40))).toContain("<td>");
+  for (const text of [table(1_600), table(40).repeat(40)]) expect(html(text)).toContain(`>${text}</pre>`);
 });

@@ -1,33 +1,48 @@
 // Markdown from strangers, as React elements. It never becomes HTML, and it loads nothing.
 
+import MarkdownIt, { type Token } from "markdown-it";
 import "./look/markdown.css";
-
-import { Lexer, type MarkedToken, type Token } from "marked";
-import { createElement, Fragment, type ReactNode, useMemo } from "react";
+import type { ReactNode } from "react";
+import { createElement, Fragment, useMemo } from "react";
 import { Link } from "wouter";
 
-type Options = {
-  /** The level of the first heading. */
-  level: number;
-  /** The page of the app that a relative link leads to. Without one, such a link is only text. */
+type Props = {
+  text: string;
+  /**
+   * Only for our own text: the page of the app that a relative link leads to. Without it, such links are text, and
+   * headings stay out of the page's outline, where they could pass for the app's.
+   */
   resolve?: (href: string) => string | undefined;
-  /** Gives headings the ids that links to sections use. Only for our own text. */
-  anchors?: boolean;
 };
 
-/** Anything nested deeper is shown as it was written. */
-const MAX_DEPTH = 12;
+/** Text beyond these limits is shown as it was written. A table cell takes three tokens. */
+const MAX_TOKENS = 10_000;
+const MAX_DEPTH = 24;
+/** The longest name that DNS allows. */
+const MAX_HOST = 253;
 
-export function Markdown({ text, ...options }: Options & { text: string }) {
-  const tokens = useMemo((): Token[] => {
+const parser = new MarkdownIt({ linkify: true });
+// Short rows are padded, so a few kilobytes can make millions of cells. Parsing has to stop before that.
+parser.block.State = class extends parser.block.State {
+  override push(type: string, tag: string, nesting: Token["nesting"]): Token {
+    if (this.tokens.length > MAX_TOKENS) throw new RangeError("too large");
+    return super.push(type, tag, nesting);
+  }
+};
+
+export function Markdown({ text, resolve }: Props) {
+  const content = useMemo(() => {
     try {
-      return Lexer.lex(text);
+      return render(parser.parse(text, {}), resolve);
     } catch {
-      // Thousands of nested quotes overflow the stack, which must not keep anybody from voting.
-      return [{ type: "text", raw: text, text }];
+      return <pre>{text}</pre>;
     }
-  }, [text]);
-  return <div className="markdown">{render(tokens, options, 0)}</div>;
+  }, [text, resolve]);
+  return (
+    <div key={text} className="markdown" translate="yes">
+      {content}
+    </div>
+  );
 }
 
 /** The id that GitHub and mdBook give a heading. */
@@ -37,77 +52,73 @@ const anchorOf = (heading: string) =>
     .replace(/[^\p{L}\p{N} _-]/gu, "")
     .replaceAll(" ", "-");
 
-const element = (tag: string | typeof Fragment, children: ReactNode[]) =>
-  createElement(tag, null, ...children);
-
-function render(tokens: Token[], options: Options, depth: number): ReactNode {
-  const inner = (of: { tokens: Token[] }) => render(of.tokens, options, depth + 1);
-  const one = (token: MarkedToken): ReactNode => {
-    switch (token.type) {
-      case "space":
-        return null;
-      case "heading":
-        return createElement(
-          `h${Math.min(6, Math.max(options.level, token.depth))}`,
-          options.anchors ? { id: anchorOf(token.text) } : null,
-          inner(token),
-        );
-      case "paragraph":
-        return <p>{inner(token)}</p>;
-      case "blockquote":
-      case "strong":
-      case "em":
-      case "del":
-        return createElement(token.type, null, inner(token));
-      case "br":
-      case "hr":
-        return createElement(token.type);
-      case "code":
-        return <pre>{token.text}</pre>;
-      case "codespan":
-        return <code>{token.text}</code>;
-      case "list": {
-        const items = element(
-          Fragment,
-          token.items.map((item) => element("li", [inner(item)])),
-        );
-        return token.ordered ? <ol start={Number(token.start)}>{items}</ol> : <ul>{items}</ul>;
-      }
-      case "table": {
-        const rows = [token.header, ...token.rows].map((cells) =>
-          element(
-            "tr",
-            cells.map((cell) => element(cell.header && cell.text ? "th" : "td", [inner(cell)])),
-          ),
-        );
-        return <table>{element("tbody", rows)}</table>;
-      }
-      case "link":
-      case "image":
-        return link(token.href, inner(token), options);
-      case "text":
-        return token.tokens ? inner({ tokens: token.tokens }) : token.text;
-      case "escape":
-        return token.text;
-      default:
-        return token.raw;
+function render(tokens: Token[], resolve: Props["resolve"]): ReactNode {
+  let next = 0;
+  /** Everything up to the token that closes the current element. */
+  const siblings = (depth: number): ReactNode => {
+    if (depth > MAX_DEPTH) throw new RangeError("too deep");
+    const nodes: ReactNode[] = [];
+    for (let token = tokens[next++]; token && token.nesting >= 0; token = tokens[next++]) {
+      const source = tokens[next]?.content ?? "";
+      const inner =
+        token.nesting > 0
+          ? siblings(depth + 1)
+          : token.children
+            ? render(token.children, resolve)
+            : token.content;
+      nodes.push(element(token, inner, source, resolve));
     }
+    return createElement(Fragment, null, ...nodes);
   };
-  return element(
-    Fragment,
-    tokens.map((token) => (depth > MAX_DEPTH ? token.raw : one(token as MarkedToken))),
-  );
+  return siblings(0);
+}
+
+/** `source` is the content of a heading or cell, as written. */
+function element(token: Token, inner: ReactNode, source: string, resolve: Props["resolve"]): ReactNode {
+  const attribute = (name: string) => String(token.attrGet(name) ?? "");
+  switch (token.type) {
+    case "heading_open":
+      return resolve ? (
+        createElement(token.tag, { id: anchorOf(source) }, inner)
+      ) : (
+        <p className="heading">{inner}</p>
+      );
+    case "link_open":
+    case "image":
+      return link(attribute("href") || attribute("src"), inner, resolve);
+    case "ordered_list_open":
+      return <ol start={Number(attribute("start") || 1)}>{inner}</ol>;
+    case "th_open":
+    case "td_open":
+      return createElement(
+        source === "" ? "td" : token.tag,
+        { className: attribute("style").split(":")[1] },
+        inner,
+      );
+    case "fence":
+    case "code_block":
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: makes long lines scrollable by keyboard
+      return <pre tabIndex={0}>{inner}</pre>;
+    case "softbreak":
+      return resolve ? " " : <br />;
+    case "hardbreak":
+    case "hr":
+      return createElement(token.tag);
+    default:
+      return token.hidden || token.tag === "" ? inner : createElement(token.tag, null, inner);
+  }
 }
 
 /** A link to another site always shows its host, because its words can claim any. */
-function link(href: string, words: ReactNode, { resolve }: Options): ReactNode {
-  if (/^https?:\/\//i.test(href) && URL.canParse(href)) {
+function link(href: string, words: ReactNode, resolve: Props["resolve"]): ReactNode {
+  const host = /^https?:\/\//i.test(href) && URL.canParse(href) ? new URL(href).host : undefined;
+  if (host !== undefined && host.length <= MAX_HOST) {
     return (
       <>
         <a href={href} target="_blank" rel="noreferrer nofollow">
           {words}
         </a>{" "}
-        <bdi className="dim">({new URL(href).host})</bdi>
+        <bdi className="dim">({host})</bdi>
       </>
     );
   }

@@ -7,15 +7,27 @@ export function Sheet({ title, close, children }: { title: string; close: () => 
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     const element = dialog.current;
+    const opener = document.activeElement;
     element?.showModal();
+    // On a phone, the keyboard would cover the list.
+    if (matchMedia("(pointer: fine)").matches) element?.querySelector<HTMLElement>("[type=search]")?.focus();
     const beside = (event: MouseEvent) => {
       if (event.target === element) element?.close();
     };
     element?.addEventListener("click", beside);
-    return () => element?.removeEventListener("click", beside);
+    return () => {
+      element?.removeEventListener("click", beside);
+      // The browser does this for a dialog that is closed, but not for one that is removed.
+      if (opener instanceof HTMLElement) opener.focus({ preventScroll: true });
+    };
   }, []);
   return (
-    <dialog ref={dialog} className="sheet" onClose={close} aria-label={title}>
+    <dialog
+      ref={dialog}
+      className="sheet"
+      onClose={({ target }) => target === dialog.current && close()}
+      aria-label={title}
+    >
       <div className="sheet-in">
         <div className="sheet-head">
           <h2>{title}</h2>

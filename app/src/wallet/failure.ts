@@ -12,8 +12,9 @@ export type Failure =
         | "unreachable"
         | "account changed"
         | "no funds"
-        | Exclude<NotSent["reason"], "rejected">;
+        | Exclude<NotSent["reason"], "rejected" | "no fee">;
     }
+  | { kind: "no fee" }
   | { kind: "other"; text: string };
 
 /** Classifies an error of the chain or of a wallet. */
@@ -31,3 +32,9 @@ export function failure(error: unknown): Failure {
     ? { kind: "declined" }
     : { kind: "other", text };
 }
+
+/** Whether the cause lies in the transaction itself, rather than in a node or a wallet. */
+export const willRecur = (why: Failure): boolean =>
+  why.kind === "other"
+    ? /failed to execute message/.test(why.text)
+    : ["refused", "no fee", "no funds"].includes(why.kind);

@@ -1,6 +1,7 @@
 import type { Network } from "mars-sdk";
 
 import { t } from "../i18n";
+import { deviceStore } from "../state/storage";
 import { EXTENSIONS, type Keplr, type WalletName } from "./keplr";
 
 export type Account = { name: string; address: string; wallet: WalletName };
@@ -38,7 +39,7 @@ export class WalletLink {
 
   /** Shows the account of the last visit. The wallet, which may be locked, is not asked until it is needed. */
   restore(): void {
-    const remembered = localStorage.getItem(REMEMBERED) as WalletName | null;
+    const remembered = deviceStore.getItem(REMEMBERED) as WalletName | null;
     if (remembered !== null) void this.reconnect(remembered, MAX_RETRIES);
   }
 
@@ -64,8 +65,8 @@ export class WalletLink {
   }
 
   disconnect(): void {
-    localStorage.removeItem(REMEMBERED);
-    localStorage.removeItem(this.accountKey);
+    deviceStore.removeItem(REMEMBERED);
+    deviceStore.removeItem(this.accountKey);
     this.connected = undefined;
     this.set({ state: "idle" });
   }
@@ -124,8 +125,8 @@ export class WalletLink {
     const key = await wallet.getKey(chain_id);
     const account = { name: key.name, address: key.bech32Address, wallet: name };
     this.connected = wallet;
-    localStorage.setItem(REMEMBERED, name);
-    localStorage.setItem(this.accountKey, JSON.stringify(account));
+    deviceStore.setItem(REMEMBERED, name);
+    deviceStore.setItem(this.accountKey, JSON.stringify(account));
     this.set({ state: "connected", account });
     // Loads the signing library before it is needed.
     import("./sign").catch(() => {});
@@ -142,7 +143,7 @@ export class WalletLink {
   private async reconnect(name: WalletName, retries: number): Promise<void> {
     if (name === "Test account") return this.connect(name);
     if (extension(name) !== undefined) {
-      const account = JSON.parse(localStorage.getItem(this.accountKey) ?? "null") as Account | null;
+      const account = JSON.parse(deviceStore.getItem(this.accountKey) ?? "null") as Account | null;
       return account?.wallet === name ? this.set({ state: "connected", account }) : this.connect(name);
     }
     if (retries > 0) setTimeout(() => void this.reconnect(name, retries - 1), RETRY_AFTER);

@@ -5,6 +5,7 @@ import { DirectSecp256k1HdWallet } from "@cosmjs/proto-signing";
 import type { Network } from "mars-sdk";
 
 import published from "../../../packages/marsd/assets/accounts?raw";
+import { deviceStore } from "../state/storage";
 import type { Keplr } from "./keplr";
 
 const CHOSEN = "mars.test-account";
@@ -25,8 +26,8 @@ export const testAccounts = lines
   .flatMap(([index, name]) => (name === undefined ? [] : [{ index: Number(index), name }]))
   .slice(0, PEOPLE);
 
-export const chosenAccount = () => localStorage.getItem(CHOSEN) ?? "minter";
-export const chooseAccount = (name: string) => localStorage.setItem(CHOSEN, name);
+export const chosenAccount = () => deviceStore.getItem(CHOSEN) ?? "minter";
+export const chooseAccount = (name: string) => deviceStore.setItem(CHOSEN, name);
 
 /** A wallet with the account that was chosen last. It signs without asking. */
 export async function testWallet(network: Network): Promise<Keplr> {

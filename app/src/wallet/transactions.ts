@@ -2,6 +2,8 @@ import type { AssetAmount, Calls, Event, Network } from "mars-sdk";
 import type { Included, Pending, Sender } from "mars-sdk/signing";
 
 import type { Live } from "../chain/live";
+import type { Store } from "../state/storage";
+import { deviceStore, tabStore } from "../state/storage";
 import type { Failure } from "./failure";
 import type { WalletLink } from "./link";
 
@@ -29,7 +31,7 @@ const REMEMBERED = 86_400_000;
  * The shared list outlives a closed tab. A tab also keeps its own, because another tab may see the outcome and clear
  * the shared one while this one is unloaded.
  */
-const storages = (): Storage[] => [localStorage, sessionStorage];
+const storages = (): Store[] => [deviceStore, tabStore];
 
 /** Sends transactions in turn. Each place in the app that sends has its own progress, which outlives its tab. */
 export class Transactions {
@@ -136,7 +138,7 @@ export class Transactions {
     this.live.refresh();
   }
 
-  private stored(storage: Storage): Stored[] {
+  private stored(storage: Store): Stored[] {
     const all: Stored[] = JSON.parse(storage.getItem(this.key) ?? "[]");
     return all.filter(({ until }) => Date.now() < until + REMEMBERED);
   }

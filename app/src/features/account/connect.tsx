@@ -2,8 +2,9 @@ import { balance } from "mars-sdk";
 import { useState } from "react";
 import { Link } from "wouter";
 import { rich, t } from "../../i18n";
-import { format, UNKNOWN } from "../../money/amount";
+import { formatSignificant, UNKNOWN } from "../../money/amount";
 import { useAccount, useAnswers, useApp, useWallet } from "../../state/hooks";
+import { CopyButton } from "../../ui/copy-button";
 import { AssetMark } from "../../ui/marks";
 import { Sheet } from "../../ui/sheet";
 import { isHandheld, KeplrLink } from "./keplr-link";
@@ -98,11 +99,11 @@ function Choice() {
 function Balances({ close }: { close: () => void }) {
   const { network, link } = useApp();
   const account = useAccount();
-  const [copied, copy] = useState(false);
+
   const address = account?.address ?? "";
   const balances = useAnswers(network.assets.map((asset) => balance(address, asset)));
   const test = account?.wallet === "Test account";
-  const save = () => navigator.clipboard.writeText(address).then(() => copy(true));
+
   return (
     <div className="stack">
       <ul className="balances">
@@ -111,7 +112,11 @@ function Balances({ close }: { close: () => void }) {
             <AssetMark symbol={asset.symbol} />
             <span>{asset.symbol}</span>
             {"cw20" in asset.id && <ShowToken token={asset.id.cw20} />}
-            <b>{balances[at]?.value === undefined ? UNKNOWN : format(balances[at].value, asset.decimals)}</b>
+            <b>
+              {balances[at]?.value === undefined
+                ? UNKNOWN
+                : formatSignificant(balances[at].value, asset.decimals)}
+            </b>
           </li>
         ))}
       </ul>
@@ -123,9 +128,7 @@ function Balances({ close }: { close: () => void }) {
         <Link href="/send" className="button quiet" onClick={close}>
           {t("Send")}
         </Link>
-        <button type="button" className="button quiet" onClick={() => void save()}>
-          {copied ? t("Copied") : t("Copy address")}
-        </button>
+        <CopyButton text={address}>{t("Copy address")}</CopyButton>
         <button type="button" className="button quiet" onClick={() => link.disconnect()}>
           {t("Disconnect")}
         </button>

@@ -2,10 +2,11 @@ import { useState } from "react";
 
 import { t } from "../../i18n";
 import { useAccount, useApp } from "../../state/hooks";
+import { deviceStore } from "../../state/storage";
 
 const SHOWN = "mars.shown";
 
-const shownTokens = (): string[] => JSON.parse(localStorage.getItem(SHOWN) ?? "[]");
+const shownTokens = (): string[] => JSON.parse(deviceStore.getItem(SHOWN) ?? "[]");
 
 type Props = {
   token: string;
@@ -23,7 +24,7 @@ export function ShowToken({ token, name }: Props) {
   if (asCoin || !link.listsTokens || (shown && name !== undefined)) return null;
   const show = async () => {
     await link.show(token);
-    localStorage.setItem(SHOWN, JSON.stringify([...new Set([...shownTokens(), token])]));
+    deviceStore.setItem(SHOWN, JSON.stringify([...new Set([...shownTokens(), token])]));
     set(true);
   };
   return (

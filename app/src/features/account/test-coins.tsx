@@ -11,6 +11,7 @@ const COINS: Record<string, bigint> = { MARS: 100_000_000n, USDC: 10_000_000_000
 export function TestCoins({ address, className }: { address: string; className: string }) {
   const { live, network } = useApp();
   const [asked, ask] = useState(false);
+  const [result, setResult] = useState<string>();
   const give = async () => {
     ask(true);
     try {
@@ -21,13 +22,19 @@ export function TestCoins({ address, className }: { address: string; className: 
       });
       await live.rpc.call("dev_setBalance", { address, coins: given.join(",") });
       live.refresh();
+      setResult(t("The test coins have arrived."));
+    } catch (error) {
+      setResult((error as Error).message);
     } finally {
       ask(false);
     }
   };
   return (
-    <button type="button" className={className} disabled={asked} onClick={() => void give()}>
-      {t("Get test coins")}
-    </button>
+    <>
+      <button type="button" className={className} disabled={asked} onClick={() => void give()}>
+        {t("Get test coins")}
+      </button>
+      {result && <p role="status">{result}</p>}
+    </>
   );
 }

@@ -1,38 +1,84 @@
 // A form for any message of any contract, made from its schema.
 
 import type { AssetId } from "mars-sdk";
+import type { ReactNode } from "react";
 import { useId, useState } from "react";
 import { humanize } from "../../chain/words";
 import { t } from "../../i18n";
-import { formatTyped, parseTyped } from "../../money/typed";
 import { isObject, type Json, parseExact } from "../../proposal/json";
 import { parameterAt, parametersWithin } from "../../proposal/parameters";
 import { boundsOf, type Shape } from "../../proposal/shapes";
-import { formatValue, type Place, rawUnit, wholeUnit } from "../../proposal/values";
+import { entryUnits, formatValue, type Place } from "../../proposal/values";
 import { useAnswer, useApp } from "../../state/hooks";
+import { NumberInput } from "./number-input";
 
 type Props = { shape: Shape; place: Place; value: unknown; put: (value: unknown) => void };
 
 export function SchemaForm(props: Props) {
-  const { shape, place, value, put } = props;
-  if (shape.kind !== "object") return <Input {...props} />;
+  const [typed, type] = useState("");
+  if (props.place.path[0] !== "update_params") return <Fields {...props} sought={[]} />;
+  const sought = typed.toLowerCase().split(/\s+/);
+  return (
+    <div className="input">
+      <input
+        type="search"
+        aria-label={t("Search parameters")}
+        placeholder={t("Search parameters")}
+        value={typed}
+        onChange={(event) => type(event.target.value)}
+      />
+      <div className="parameters">
+        {matches(props, sought) ? (
+          <Fields {...props} sought={sought} />
+        ) : (
+          <p>{t("Nothing matches your search.")}</p>
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** The fields of an object, or the entries of a list of fixed length. Anything else is a single input. */
+function partsOf({ shape, place, value, put }: Props): Props[] | undefined {
+  const { item } = shape;
+  if (item && place.path[0] === "update_params" && Array.isArray(value) && value.length === shape.length) {
+    return value.map((each, at) => ({
+      shape: item,
+      place: { ...place, path: [...place.path, at + 1] },
+      value: each,
+      put: (inner) => put(value.with(at, inner)),
+    }));
+  }
+  if (shape.kind !== "object") return undefined;
   const values = isObject(value) ? value : {};
-  const inputs = Object.entries(shape.fields ?? {}).map(([name, field]) => (
-    <SchemaForm
-      key={name}
-      shape={field}
-      place={{ ...place, path: [...place.path, name], beside: values }}
-      value={values[name]}
-      put={(inner) => {
-        const next = { ...values, [name]: inner };
-        put(shape.optional && Object.values(next).every((each) => each === undefined) ? undefined : next);
-      }}
-    />
-  ));
-  if (place.path.length === 1) return inputs;
+  return Object.entries(shape.fields ?? {}).map(([name, field]) => ({
+    shape: field,
+    place: { ...place, path: [...place.path, name], beside: values },
+    value: values[name],
+    put(inner) {
+      const next = { ...values, [name]: inner };
+      put(shape.optional && Object.values(next).every((each) => each === undefined) ? undefined : next);
+    },
+  }));
+}
+
+function matches(props: Props, sought: string[]): boolean {
+  const { contract, path } = props.place;
+  const parameter = parameterAt(contract, path);
+  const text = [path.slice(2).join("."), parameter?.label, parameter?.effect].join(" ").toLowerCase();
+  return partsOf(props)?.some((part) => matches(part, sought)) ?? sought.every((word) => text.includes(word));
+}
+
+function Fields({ sought, ...props }: Props & { sought: string[] }): ReactNode {
+  const { path } = props.place;
+  const inputs = partsOf(props)
+    ?.filter((part) => matches(part, sought))
+    .map((part) => <Fields key={part.place.path.at(-1)} {...part} sought={sought} />);
+  if (inputs === undefined) return <Input {...props} />;
+  if (path.length === 1 || path.at(-1) === "params") return inputs;
   return (
     <fieldset className="group">
-      <legend>{humanize(String(place.path.at(-1)))}</legend>
+      <legend>{humanize(String(path.at(-1)))}</legend>
       {inputs}
     </fieldset>
   );
@@ -47,7 +93,7 @@ function Input(props: Props) {
   // In the message, parameters are below `params`; their bounds are not.
   const bounds = parameter?.range ?? boundsOf(place.contract, path.slice(path[1] === "params" ? 2 : 1));
   const means = formatValue(value, shape, place);
-  const whole = wholeUnit(shape, place);
+  const [unit, ...smaller] = entryUnits(shape, place);
   const [from, to] = [bounds?.min, bounds?.max].map(
     (end) => formatValue(shape.kind === "integer" ? Number(end) : end, shape, place) ?? end,
   );
@@ -58,14 +104,17 @@ function Input(props: Props) {
         {parameter?.label ?? humanize(path.at(-1) ?? "")}
         {shape.optional && <span className="dim"> {t("(optional)")}</span>}
       </label>
-      <div className="with-unit">
-        {whole ? (
-          <WholeAmount key={whole.decimals} id={id} decimals={whole.decimals} {...props} />
-        ) : (
-          <Control id={id} {...props} />
-        )}
-        <span>{whole?.symbol ?? rawUnit(shape, place)}</span>
-      </div>
+      {unit ? (
+        <NumberInput
+          id={id}
+          units={[unit, ...smaller]}
+          integer={shape.kind === "integer"}
+          value={value}
+          put={props.put}
+        />
+      ) : (
+        <Control id={id} {...props} />
+      )}
       <p className="dim">
         {parameter && <code>{path.at(-1)}</code>} {[doc, range].filter(Boolean).join(" ")}{" "}
         {means !== String(value) && !means?.startsWith('"') && <b>{means}</b>}
@@ -76,29 +125,6 @@ function Input(props: Props) {
         </p>
       ))}
     </div>
-  );
-}
-
-/** An amount in whole tokens. What cannot be read goes into the message as typed, which marks it as faulty. */
-function WholeAmount({ id, decimals, value, put }: Props & { id: string; decimals: number }) {
-  const [typed, type] = useState<string>();
-  const read = (text: string) => {
-    const units = parseTyped(text, decimals);
-    return typeof units === "bigint" ? units.toString() : text || undefined;
-  };
-  const stored = String(value ?? "");
-  const shown = /^\d+$/.test(stored) ? formatTyped(BigInt(stored), decimals) : stored;
-  return (
-    <input
-      id={id}
-      inputMode="decimal"
-      autoComplete="off"
-      value={typed !== undefined && read(typed) === value ? typed : shown}
-      onChange={({ target }) => {
-        type(target.value);
-        put(read(target.value));
-      }}
-    />
   );
 }
 
@@ -166,7 +192,7 @@ function Choice({ id, options, value, put }: ChoiceProps) {
 }
 
 /** Contracts with pause switches of their own kinds. */
-export type Pausing = "treasury" | "swap" | "staking" | "collector";
+type Pausing = "treasury" | "swap" | "staking" | "collector";
 
 /** The pause switches of the contract. */
 function SwitchChoice({ id, contract, value, put }: Omit<ChoiceProps, "options"> & { contract: string }) {

@@ -14,12 +14,14 @@ export function Study({ table, proposal }: { table: Table; proposal: number }) {
   const count = (which: string) => table.rows.filter(([, , , verdict]) => verdict === which).length;
   return (
     <section>
-      <h2>
-        {t("Simulated: {better, plural, one {# scenario} other {# scenarios}} better, {worse} worse", {
-          better: count("better"),
-          worse: count("worse"),
-        })}
-      </h2>
+      <p>
+        <b>
+          {t("Simulated: {better, plural, one {# scenario} other {# scenarios}} better, {worse} worse", {
+            better: count("better"),
+            worse: count("worse"),
+          })}
+        </b>
+      </p>
       <p className="dim">
         {t("Lowest price of USDM, and hours below {amount}.", { amount: formatDollars(990_000n) })}
       </p>

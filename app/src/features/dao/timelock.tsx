@@ -9,10 +9,9 @@ const WAITS: Record<TimelockReason, (duration: string) => ReactNode> = {
   doubled: (duration) =>
     rich("Once queued, it waits <b>{duration}</b>, twice as long as usual.", { duration }),
   handover: (duration) =>
-    rich(
-      "Once queued, it waits <b>{duration}</b>, because it can replace code, an admin or an owner, or change how assets are valued.",
-      { duration },
-    ),
+    rich("Once queued, it waits <b>{duration}</b>, so that holders who disagree can exit first.", {
+      duration,
+    }),
   beyond_veto: (duration) =>
     rich("Once queued, it waits <b>{duration}</b>, because it cannot be vetoed.", { duration }),
 };

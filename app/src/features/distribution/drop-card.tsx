@@ -58,6 +58,9 @@ export function DropCard({ drop, place }: { drop: DropResponse; place: string })
           statusElsewhere
           quiet
           disabled={!receipt}
+          review={
+            price && { pays: [price], gets: [], facts: [{ name: t("You get"), value: drop.details.name }] }
+          }
           calls={[mintCall(network, drop, listed)]}
         >
           {opens === undefined || listed ? t("Mint") : t("From {time}", { time: formatTime(opens, now) })}

@@ -1,7 +1,12 @@
 import type { Calls } from "mars-sdk";
 import type { ReactNode } from "react";
+import { useState } from "react";
+import type { Terms } from "../../actions/exchange";
 import { useAccount, useApp, useProgress } from "../../state/hooks";
+import { InView } from "../../ui/in-view";
 import { AccountGate } from "../account/account-gate";
+import { NetworkFee, useRehearsal } from "./network-fee";
+import { Review } from "./review";
 import { busy, TransactionStatus } from "./transaction-status";
 
 type Props = {
@@ -9,7 +14,10 @@ type Props = {
   place: string;
   calls: Calls;
   disabled?: boolean;
+  /** One of several small actions. Unlike a main button, it is not simulated before it is pressed. */
   quiet?: boolean;
+  /** For an action that spends or gives away something: what to confirm before the wallet opens. */
+  review?: Terms | undefined;
   /** The page shows `ActionStatus` itself, because this button may be gone by then. */
   statusElsewhere?: boolean;
   children: ReactNode;
@@ -21,28 +29,44 @@ export function ActionButton({
   calls,
   disabled = false,
   quiet = false,
+  review,
   statusElsewhere = false,
   children,
 }: Props) {
   const { transactions } = useApp();
   const account = useAccount();
   const step = useProgress(place);
-  const send = () => {
-    if (account !== undefined) void transactions.send(place, account.address, calls);
+  const [reviewer, setReviewer] = useState<string>();
+  const rehearsed = !quiet && !disabled && !busy(step) && step?.stage !== "done";
+  const rehearsal = useRehearsal(rehearsed ? calls : undefined);
+  const send = (signed: Calls) => {
+    if (account !== undefined) void transactions.send(place, account.address, signed);
   };
   return (
     <div className="act">
+      {rehearsed && <NetworkFee of={rehearsal} terms={review} />}
       <AccountGate>
         <button
           type="button"
           className={quiet ? "button quiet" : "button main"}
-          disabled={disabled || busy(step)}
-          onClick={send}
+          disabled={disabled || busy(step) || rehearsal.failure !== undefined}
+          onClick={() => (review ? setReviewer(account?.address) : send(calls))}
         >
           {children}
         </button>
       </AccountGate>
-      {!statusElsewhere && step !== undefined && <TransactionStatus step={step} />}
+      {account && reviewer === account.address && (
+        <Review
+          current={review && { ...review, calls }}
+          confirm={send}
+          close={() => setReviewer(undefined)}
+        />
+      )}
+      {!statusElsewhere && step !== undefined && (
+        <InView on={step.stage}>
+          <TransactionStatus step={step} />
+        </InView>
+      )}
     </div>
   );
 }
@@ -50,5 +74,9 @@ export function ActionButton({
 /** Status of the last transaction of a place. */
 export function ActionStatus({ place }: { place: string }) {
   const step = useProgress(place);
-  return step === undefined ? null : <TransactionStatus step={step} />;
+  return step === undefined ? null : (
+    <InView on={step.stage}>
+      <TransactionStatus step={step} />
+    </InView>
+  );
 }

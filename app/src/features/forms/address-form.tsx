@@ -29,6 +29,7 @@ export function AddressForm({ label, place, calls, children }: Props) {
         quiet
         disabled={!network.isAddress(typed) || loss !== undefined}
         calls={calls(typed)}
+        review={{ pays: [], gets: [], facts: [{ name: label, value: typed }] }}
       >
         {children}
       </ActionButton>

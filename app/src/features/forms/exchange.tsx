@@ -1,47 +1,67 @@
-import { type Asset, type AssetAmount, balance } from "mars-sdk";
+import type { Calls, Way } from "mars-sdk";
+import { type Asset, balance } from "mars-sdk";
 import { type FormEvent, type ReactNode, useEffect, useState } from "react";
 import type { Exchange } from "../../actions/exchange";
 import type { Limit, Used } from "../../actions/limit";
-import { amountOf, buttonLabel, formatAmount, maxPayable, usedOfLimits } from "../../actions/preview";
+import { amountOf, buttonLabel, maxPayable, usedOfLimits } from "../../actions/preview";
 import { readTolerance } from "../../actions/price-limits";
+import { WAY_NAMES, WAY_VERBS } from "../../actions/trade";
 import { t } from "../../i18n";
+import { min } from "../../money/amount";
 import { useAccount, useAnswer, useApp, useProgress } from "../../state/hooks";
-import { AmountField, BalanceAfter } from "../../ui/amount-field";
+import { InView } from "../../ui/in-view";
 import { Icon } from "../../ui/marks";
-import { Warning } from "../../ui/warning";
 import { AccountGate } from "../account/account-gate";
 import { GetAsset } from "../account/get-asset";
+import { AmountField, BalanceAfter } from "./amount-field";
 import { Facts } from "./facts";
-import { NetworkFee, useFeeReserve } from "./network-fee";
-import { busy, TransactionStatus } from "./transaction-status";
+import { NetworkFee, useFeeReserve, useRehearsal } from "./network-fee";
+import { Review } from "./review";
+import { Sums } from "./sums";
+import { busy, Failed, TransactionStatus } from "./transaction-status";
 import { useExchange } from "./use-exchange";
+import { useValued } from "./use-valued";
+import { Warning } from "./warning";
+import { Ways } from "./ways";
 
 type Props = {
   exchange: Exchange;
   /** Identifies the transaction, so that it is found again after a reload. */
   place: string;
   limits?: Limit[];
-  /** Reports what counts towards the limits. */
-  using?: (used: Used) => void;
+  /** Reports what counts towards the limits, and by which way. */
+  using?: (used: Used, way?: Way) => void;
   /** One of several forms of the page. Its input is not kept in the page's address, and it begins without a status. */
   secondary?: boolean;
+  /** The input to start with, as in an address, where it is not that of the page. */
+  search?: string;
   /** More to enter, below the amounts. */
   children?: ReactNode;
 };
 
 /** The form of every exchange: what is paid, what comes back, what it costs, and the button. */
-export function ExchangeForm({ exchange, place, limits = [], using, secondary = false, children }: Props) {
+export function ExchangeForm({
+  exchange,
+  place,
+  limits = [],
+  using,
+  secondary = false,
+  search,
+  children,
+}: Props) {
   const { transactions } = useApp();
   const account = useAccount();
   const step = useProgress(place);
   const [agreed, agree] = useState(false);
-  const it = useExchange(exchange, secondary, step?.stage === "waiting" || step?.stage === "done");
-  const { outcome, problem, pay, get, had, stale } = it;
+  const it = useExchange(exchange, secondary, step?.stage === "waiting" || step?.stage === "done", search);
+  const { problem, pay, get, had, stale, way } = it;
+  const outcome = useValued(exchange.atPar ? it.outcome : undefined) ?? it.outcome;
+  const [reviewer, setReviewer] = useState<string>();
 
   const used = usedOfLimits(it, pay);
   const usedNow = Object.entries(used).join();
   // biome-ignore lint/correctness/useExhaustiveDependencies: `usedNow` stands for `used`
-  useEffect(() => using?.(used), [using, usedNow]);
+  useEffect(() => using?.(used, way), [using, usedNow, way]);
   useEffect(() => {
     if (secondary) transactions.clear(place);
   }, [secondary, transactions, place]);
@@ -52,31 +72,40 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
   };
   const choose = (side: "pay" | "get") => (key: string) => {
     it.choose(side, key);
+    exchange.choice?.choose(undefined);
     agree(false);
   };
+  const possible = problem === undefined && exchange.missing === undefined ? outcome : undefined;
+  const rehearsal = useRehearsal(busy(step) ? undefined : possible?.calls);
   const closed =
-    outcome === undefined ||
+    possible === undefined ||
     stale ||
     readTolerance(it.tolerance).problem !== undefined ||
-    problem !== undefined ||
-    exchange.missing !== undefined ||
-    (outcome.warning?.severe === true && !agreed);
-  const send = async (event: FormEvent) => {
+    rehearsal.failure !== undefined ||
+    (possible.warning?.severe === true && !agreed);
+  const review = (event: FormEvent) => {
     event.preventDefault();
-    if (closed || account === undefined) return;
-    await transactions.send(place, account.address, outcome.calls);
+    if (!closed) setReviewer(account?.address);
+  };
+  const send = async (sender: string, calls: Calls) => {
+    await transactions.send(place, sender, calls);
     if (transactions.progress(place)?.stage === "done") it.type("pay", "");
   };
   const reserve = useFeeReserve(exchange.available ? undefined : pay);
-  const maximum = had !== undefined && reserve !== undefined && pay && maxPayable(had - reserve, pay, limits);
+  const maximum =
+    had !== undefined &&
+    reserve !== undefined &&
+    pay &&
+    maxPayable(min(had - reserve, exchange.most ?? had), pay, limits);
   const paid = amountOf(outcome?.pays, pay);
   const beside = outcome?.pays.filter((sum) => sum.asset.key !== pay?.key) ?? [];
 
   return (
-    <form className="slip" onSubmit={(event) => void send(event)}>
+    <form className="slip" onSubmit={review}>
       <AmountField
         label={exchange.payLabel ?? t("You pay")}
         value={it.shown("pay")}
+        amount={it.side === "pay" ? it.amount : paid}
         change={type("pay")}
         assets={exchange.pays}
         asset={pay}
@@ -91,10 +120,8 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
         })}
       >
         {pay && <BalanceAfter asset={pay} now={had} change={paid === undefined ? undefined : -paid} />}
-        {beside.map((sum) => (
-          <b key={sum.asset.key}>{t("and {amount}", { amount: formatAmount(sum) })}</b>
-        ))}
       </AmountField>
+      <Sums label={t("You also pay")} of={stale && get ? [] : beside} />
       {get && exchange.pays.some(({ key }) => key === get.key) && exchange.gets.length > 1 && (
         <button
           type="button"
@@ -105,10 +132,11 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
           <Icon name="swap" />
         </button>
       )}
-      {exchange.gets.length > 0 ? (
+      {exchange.gets.length > 0 && (
         <AmountField
           label={t("You get")}
           value={it.shown("get")}
+          amount={it.side === "get" ? it.amount : amountOf(outcome?.gets, get)}
           {...(exchange.exactOut && { change: type("get") })}
           assets={exchange.gets}
           asset={get}
@@ -117,36 +145,78 @@ export function ExchangeForm({ exchange, place, limits = [], using, secondary = 
         >
           {get && !exchange.getsElsewhere && <HadOf asset={get} change={amountOf(outcome?.gets, get)} />}
         </AmountField>
-      ) : (
-        <Several sums={outcome?.gets ?? []} />
       )}
+      <Sums
+        label={get ? t("You also get") : t("You get")}
+        of={outcome?.gets.filter(({ asset }) => asset.key !== get?.key && !(stale && get)) ?? []}
+      />
+
       {children}
 
-      <div className="says" aria-live="polite">
+      <div className="problem" aria-live="polite">
         {problem !== undefined && (
-          <p className="note bad">
+          <div className="note bad">
             <b>{problem.problem}</b> {problem.advice}
-            {had === 0n && pay && !exchange.available && <GetAsset asset={pay} />}
-          </p>
+            {had !== undefined && had < (paid ?? 1n) && pay && !exchange.available && (
+              <GetAsset asset={pay} />
+            )}
+          </div>
         )}
-        {problem === undefined && outcome !== undefined && (
+        {possible && (
+          <Warning of={possible} verb={way ? WAY_VERBS[way] : exchange.verb} agreed={agreed} agree={agree} />
+        )}
+        {rehearsal.failure?.kind === "no fee" && Boolean(reserve && maximum) && (
+          <p className="note">{t("Max enters an amount that leaves enough for network fees.")}</p>
+        )}
+        {rehearsal.failure && <Failed why={rehearsal.failure} />}
+      </div>
+      <Ways
+        wanted={stale ? outcome?.gets[0]?.asset : get}
+        of={it.ways}
+        side={it.side}
+        chosen={way}
+        choose={(next) => {
+          exchange.choice?.choose(next);
+          agree(false);
+        }}
+      />
+      <div className="says" aria-live="polite">
+        {possible && outcome && (
           <>
             <Facts
               of={outcome}
               tolerance={exchange.fixedTolerance ? undefined : it.tolerance}
               set={it.setTolerance}
             />
-            {!busy(step) && <NetworkFee calls={outcome.calls} />}
-            <Warning of={outcome} verb={exchange.verb} agreed={agreed} agree={agree} />
+            {!busy(step) && !rehearsal.failure && (
+              <NetworkFee of={rehearsal} terms={exchange.available ? undefined : outcome} />
+            )}
           </>
         )}
-        {step !== undefined && <TransactionStatus step={step} />}
+        {step !== undefined && (
+          <InView on={step.stage}>
+            <TransactionStatus step={step} />
+          </InView>
+        )}
       </div>
       <AccountGate>
         <button type="submit" className="button main" disabled={closed || busy(step)}>
           {it.amount === 0n ? t("Enter an amount") : (exchange.missing ?? buttonLabel(exchange, outcome))}
         </button>
       </AccountGate>
+      {account && reviewer === account.address && (
+        <Review
+          current={
+            possible && {
+              ...possible,
+              payLabel: exchange.payLabel,
+              facts: [...(way ? [{ name: t("Way"), value: WAY_NAMES[way] }] : []), ...possible.facts],
+            }
+          }
+          confirm={(calls) => void send(account.address, calls)}
+          close={() => setReviewer(undefined)}
+        />
+      )}
     </form>
   );
 }
@@ -156,19 +226,4 @@ function HadOf({ asset, change }: { asset: Asset; change: bigint | undefined }) 
   const account = useAccount();
   const had = useAnswer(account && balance(account.address, asset)).value;
   return <BalanceAfter asset={asset} now={had} change={change} />;
-}
-
-/** The amounts received, where they are of several assets. */
-function Several({ sums }: { sums: AssetAmount[] }) {
-  if (sums.length === 0) return null;
-  return (
-    <div className="field">
-      <div className="label">{t("You get")}</div>
-      <ul className="several">
-        {sums.map((sum) => (
-          <li key={sum.asset.key}>{formatAmount(sum)}</li>
-        ))}
-      </ul>
-    </div>
-  );
 }

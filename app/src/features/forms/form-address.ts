@@ -40,6 +40,20 @@ export function readAddress(search: string, pays: Asset[], gets: Asset[]) {
   };
 }
 
+/** The same address, with the symbols of `usual` for the assets that it leaves out. */
+export function withPair(search: URLSearchParams, usual: [pay: string, get: string]): string {
+  const [pay, get] = ["pay", "get"].map((name) => read(String(search), name));
+  const paid = pay?.asset || (get?.asset === usual[0] ? usual[1] : usual[0]);
+  const got = get?.asset || (paid === usual[0] ? usual[1] : paid === "USDM" ? usual[0] : "USDM");
+  return String(
+    new URLSearchParams({
+      ...Object.fromEntries(search),
+      pay: (pay?.text ?? "") + paid,
+      get: (get?.text ?? "") + got,
+    }),
+  );
+}
+
 /** `pay` and `get` are symbols. */
 export function writeAddress(side: "pay" | "get", amount: string, pay = "", get = ""): void {
   const search = new URLSearchParams(location.search);

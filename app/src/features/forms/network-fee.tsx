@@ -1,39 +1,83 @@
-import { type Asset, bankBalances, type Calls, feeReserve, gasPrices } from "mars-sdk";
-import { useEffect, useState } from "react";
-
-import { formatAmount } from "../../actions/preview";
+import type { AssetAmount } from "mars-sdk";
+import { type Asset, balance, bankBalances, type Calls, feeReserve, gasPrices } from "mars-sdk";
+import { useEffect, useRef, useState } from "react";
+import type { Terms } from "../../actions/exchange";
+import { amountOf, formatAmount } from "../../actions/preview";
 import { t } from "../../i18n";
 import { useAccount, useAnswer, useApp, useLoad } from "../../state/hooks";
+import { Row } from "../../ui/row";
+import type { Failure } from "../../wallet/failure";
+import { useUnfunded } from "../account/account-gate";
+import { Failed } from "./transaction-status";
 
-/** How long a form must be left alone before its transaction is simulated, and how long a fee holds; milliseconds. */
+/** How long a form must be left alone before its transaction is simulated, and how long results hold; milliseconds. */
 const SETTLED = 400;
-const CURRENT = 60_000;
+const CURRENT = 30_000;
+const RETRY = 4_000;
+/** The account is warned when it could pay fewer fees like this one. */
+const FEES_LEFT = 3n;
 
-/** What the chain would charge the connected account for these messages. */
-export function NetworkFee({ calls }: { calls: Calls }) {
+/** The result of simulating a transaction. If the node could not say, it has neither `fee` nor `failure`. */
+export type Rehearsal = { pending: boolean; fee?: AssetAmount; failure?: Failure };
+
+/** Simulates these messages for the connected account. */
+export function useRehearsal(calls: Calls | undefined): Rehearsal {
   const { network, live } = useApp();
   const address = useAccount()?.address;
-  const key = JSON.stringify(Array.isArray(calls) ? calls : calls(0));
-  const [settled, settle] = useState<string>();
+  const unfunded = useUnfunded();
+  const key = JSON.stringify(typeof calls === "function" ? calls(0) : calls);
+  const [settled, settle] = useState(key);
   useEffect(() => {
     const timer = setTimeout(() => settle(key), SETTLED);
     return () => clearTimeout(timer);
   }, [key]);
-  const estimate = async () => {
-    const { plan } = await import("../../wallet/sign");
-    return (await plan({ network, rpc: live.rpc }, address ?? "", calls)).fee;
+  const simulate = async (): Promise<Rehearsal> => {
+    const { plan, failure, willRecur } = await import("../../wallet/sign");
+    try {
+      return {
+        pending: false,
+        fee: (await plan({ network, rpc: live.rpc }, address ?? "", calls ?? [])).fee,
+      };
+    } catch (error) {
+      const why = failure(error);
+      return { pending: false, ...(willRecur(why) && { failure: why }) };
+    }
   };
-  const { value, error } = useLoad(["fee", address, key], address && settled === key ? estimate : undefined, {
-    every: CURRENT,
+  const wanted = address !== undefined && calls !== undefined && !unfunded;
+  // The last result stays until the next, because some quotes change with every block.
+  const last = useRef<Rehearsal>(undefined);
+  const { value, error } = useLoad(["fee", address, key], wanted && settled === key ? simulate : undefined, {
+    every: last.current?.fee ? CURRENT : RETRY,
   });
-  if (address === undefined) return null;
+  last.current =
+    wanted && error === undefined ? (value ?? { ...last.current, pending: true }) : { pending: false };
+  return last.current;
+}
+
+type Props = { of: Rehearsal; terms?: Pick<Terms, "pays" | "gets"> | undefined };
+
+/** What the chain would charge, or why the transaction would fail. */
+export function NetworkFee({ of: { pending, fee, failure }, terms }: Props) {
+  const account = useAccount();
+  const unfunded = useUnfunded();
+  const had = useAnswer(account && fee && balance(account.address, fee.asset)).value;
+  const lastFeeCoin = Boolean(useFeeReserve(fee?.asset));
+  if (account === undefined || unfunded) return null;
+  if (failure) return <Failed why={failure} />;
+  const change = (amountOf(terms?.gets, fee?.asset) ?? 0n) - (amountOf(terms?.pays, fee?.asset) ?? 0n);
   return (
-    <dl className="facts-list">
-      <div>
-        <dt>{t("Network fee")}</dt>
-        <dd>{error !== undefined ? t("Unavailable") : value ? formatAmount(value) : "…"}</dd>
-      </div>
-    </dl>
+    <>
+      <dl className="facts-list">
+        <Row name={t("Network fee")} value={fee ? formatAmount(fee) : pending ? "…" : t("Unavailable")} />
+      </dl>
+      {fee && lastFeeCoin && had !== undefined && had + change - fee.amount < FEES_LEFT * fee.amount && (
+        <p className="note warn">
+          {t("After this you will have almost no {symbol} left for network fees.", {
+            symbol: fee.asset.symbol,
+          })}
+        </p>
+      )}
+    </>
   );
 }
 

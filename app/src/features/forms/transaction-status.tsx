@@ -10,7 +10,9 @@ import { useAccount, useApp, useNow } from "../../state/hooks";
 import { Steps } from "../../ui/steps";
 import type { Failure } from "../../wallet/failure";
 import type { Progress } from "../../wallet/transactions";
+import { FeeHelp } from "../account/funding";
 import { ShowToken } from "../account/show-token";
+import { Receipt } from "./receipt";
 
 export { busy } from "../../wallet/transactions";
 
@@ -27,6 +29,7 @@ export function TransactionStatus({ step }: { step: Progress }) {
     return (
       <div className="note good" role="status">
         <b>{told.length > 0 ? `${told.join(". ")}.` : t("Done.")}</b>
+        <Receipt events={step.events} />
         <span className="row">
           <Reference hash={step.hash}>{t("Block {height}", { height: formatCount(step.height) })}</Reference>
           {received(network, step.events, you).map(({ token, symbol }) => (
@@ -77,8 +80,11 @@ function received(network: Network, events: Event[], you: string | undefined) {
   });
 }
 
-function Failed({ why, hash }: { why: Failure; hash: string | undefined }) {
-  const { problem, advice } = inWords(why, useNow());
+/** Why a transaction failed, or would. */
+export function Failed({ why, hash }: { why: Failure; hash?: string | undefined }) {
+  const now = useNow();
+  if (why.kind === "no fee") return <FeeHelp />;
+  const { problem, advice } = inWords(why, now);
   return (
     <div className="note bad" role="alert">
       <b>{problem}</b> {advice}{" "}
@@ -87,7 +93,7 @@ function Failed({ why, hash }: { why: Failure; hash: string | undefined }) {
   );
 }
 
-function inWords(why: Failure, now: number): Explanation {
+function inWords(why: Exclude<Failure, { kind: "no fee" }>, now: number): Explanation {
   const advice = t("Nothing was sent. You can try again.");
   switch (why.kind) {
     case "refused":
@@ -109,13 +115,11 @@ function inWords(why: Failure, now: number): Explanation {
         problem: t("Another of your transactions replaced it."),
         advice: t("This one had no effect."),
       };
-    case "no fee":
-      return {
-        problem: t("Too little would be left for the network fee."),
-        advice: t("Spend a little less."),
-      };
     case "no funds":
-      return { problem: t("Your balance is too low."), advice: t("Enter a smaller amount.") };
+      return {
+        problem: t("Your balance is too low."),
+        advice: t("It must cover the most that this can cost, including the slippage tolerance."),
+      };
     case "other":
       return { problem: t("The transaction failed."), advice: why.text };
   }

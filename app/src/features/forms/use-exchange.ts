@@ -10,17 +10,16 @@ import { formatExact, formatPlain } from "../../money/amount";
 import { formatTyped, parseTyped } from "../../money/typed";
 import { useAccount, useAnswer, useApp, useNow, useSteadyAnswers } from "../../state/hooks";
 import { readAddress, writeAddress } from "./form-address";
+import { useTrade } from "./use-trade";
 
 export type Side = "pay" | "get";
 
 /** The input of an exchange form, and its preview by the chain. The address keeps it unless it is `secondary`, or being `sent`. */
-export function useExchange(exchange: Exchange, secondary: boolean, sent: boolean) {
+export function useExchange(exchange: Exchange, secondary: boolean, sent: boolean, search = location.search) {
   const { live } = useApp();
   const account = useAccount();
   const now = useNow();
-  const [before] = useState(() =>
-    readAddress(secondary ? "" : location.search, exchange.pays, exchange.gets),
-  );
+  const [before] = useState(() => readAddress(secondary ? "" : search, exchange.pays, exchange.gets));
   const [side, setSide] = useState<Side>(exchange.exactOut ? before.side : "pay");
   const [text, setText] = useState(before.text);
   const [keys, setKeys] = useState({ pay: before.pay?.key, get: before.get?.key });
@@ -41,25 +40,32 @@ export function useExchange(exchange: Exchange, secondary: boolean, sent: boolea
   const asked = typed !== undefined && amount > 0n;
   const previews = asked ? exchange.previews(typed) : [];
   const answers = useSteadyAnswers(previews, exchange.quotedBy);
-  const settled = asked
-    ? choosePreview(
-        exchange,
-        typed,
-        answers.map((answer) => (answer.error === undefined ? answer.value : undefined)),
-      )
-    : {};
+  const traded = useTrade(asked ? exchange.trade?.request(typed) : undefined);
+  const all = [
+    ...((asked && traded.value && exchange.trade?.read(traded.value, typed)) || []),
+    ...answers.flatMap(({ value, error }) => (error === undefined && value) || []),
+  ];
+  const quoting =
+    asked && exchange.trade !== undefined && traded.value === undefined && traded.error === undefined;
+  const settled = quoting ? {} : choosePreview(all, exchange.choice?.way);
+  const ways = quoting
+    ? []
+    : [...new Set(all.flatMap(({ way }) => way ?? []))].map((way) => choosePreview(all, way));
+  const other = settled.outcome?.pays.find(({ asset }) => asset.key !== pay?.key)?.asset;
+  const hadOther = useAnswer(account && other && balance(account.address, other)).value;
   const had = useAnswer(
     account && pay && (exchange.available?.(account.address) ?? balance(account.address, pay)),
   ).value;
 
+  /** Counts what the user does, so that a slow maximum overwrites nothing. */
+  const edits = useRef(0);
   // A reload must not offer an amount again that is on its way.
   const linked = amount > 0n && !sent ? formatPlain(amount, field?.decimals ?? 0) : "";
   useEffect(() => {
-    if (!secondary && (linked !== "" || location.search !== ""))
+    if (!secondary && (linked !== "" || location.search !== "" || edits.current > 0))
       writeAddress(side, linked, pay?.symbol, get?.symbol);
   }, [side, linked, pay?.symbol, get?.symbol, secondary]);
-  /** Counts what the user does, so that a slow maximum overwrites nothing. */
-  const edits = useRef(0);
+
   const type = (where: Side, value: string) => {
     edits.current++;
     setSide(where);
@@ -69,25 +75,36 @@ export function useExchange(exchange: Exchange, secondary: boolean, sent: boolea
   const wrong: Explanation | undefined =
     typeof parsed === "string" ? { problem: parsed, advice: "" } : undefined;
   const refused = settled.refusal && explain(settled.refusal, now);
-  const failure = answers.find((answer) => answer.error !== undefined)?.error;
+  const failure = [traded, ...answers].find((answer) => answer.error !== undefined)?.error;
   const unquoted =
-    asked && !settled.outcome && (failure !== undefined || (previews.length === 0 && get !== undefined))
-      ? { problem: t("There is no quote for this."), advice: failure ?? t("Choose another asset.") }
+    asked &&
+    !settled.outcome &&
+    (failure !== undefined || (exchange.trade ? !quoting : previews.length === 0 && get !== undefined))
+      ? {
+          problem: t("There is no quote for this."),
+          advice: failure ?? t("Try a smaller amount or another asset."),
+        }
       : undefined;
   return {
     ...settled,
+    ways,
+    side,
     pay,
     get,
     had,
     amount,
     tolerance,
     setTolerance,
-    stale: answers.some((answer) => answer.stale),
+    stale: [traded, ...answers].some((answer) => answer.stale),
     /** Why the exchange is impossible; nothing before something is entered. */
     problem:
       text === ""
         ? undefined
-        : (wrong ?? insufficientBalance(settled.outcome, had, pay) ?? refused ?? unquoted),
+        : (wrong ??
+          insufficientBalance(settled.outcome, had, pay) ??
+          insufficientBalance(settled.outcome, hadOther, other) ??
+          refused ??
+          unquoted),
     /** The text of a field: the input, or the amount that the chain gives. */
     shown(where: Side): string {
       if (side === where) return text;

@@ -1,18 +1,20 @@
 import type { DateResponse, LoanResponse } from "mars-sdk/schema/fixed-income";
 import { useState } from "react";
-import { addCollateral, dollars, repay, rollWarning, salePrice, takeCollateral } from "../../actions/loan";
+import { addCollateral, repay, rollWarning, takeCollateral } from "../../actions/loan";
+import type { Priced } from "../../actions/loan-health";
+import { dollars, healthOf, loanFacts, RISKY, salePrice } from "../../actions/loan-health";
 import { sellNotes, tolerated, usdm, withdrawTerm } from "../../actions/notes";
-import { formatAmount } from "../../actions/preview";
 import { rich, t } from "../../i18n";
-import { formatExact, formatShare, ratio } from "../../money/amount";
+import { format, formatExact, formatShare, ratio } from "../../money/amount";
 import { formatDate, formatTime } from "../../money/time";
 import { useAnswer, useApp, useNow } from "../../state/hooks";
 import { Meter } from "../../ui/meter";
 import { SheetButton } from "../../ui/sheet-button";
-import { Warning } from "../../ui/warning";
 import { Answer } from "../figures/answer";
 import { ActionButton, ActionStatus } from "../forms/action-button";
 import { ExchangeForm } from "../forms/exchange";
+import { Warning } from "../forms/warning";
+import { Foreclosable, Foreclosed } from "./foreclosure";
 import { useNotes } from "./use-notes";
 import { usePriced } from "./use-priced";
 
@@ -25,7 +27,7 @@ export function Positions({ dates, address }: { dates: DateResponse[]; address: 
   if (lent.length + owed.length === 0) return <ActionStatus place="notes" />;
   return (
     <section className="stack">
-      <h2>{t("Yours")}</h2>
+      <h2>{t("Your loans and notes")}</h2>
       <ActionStatus place="notes" />
       {owed.map(({ date, loan }) => (
         <Loan key={`${date.date} ${network.assetOf(loan.asset).key}`} date={date} of={loan} all={dates} />
@@ -86,35 +88,11 @@ function Lent({ date: market, notes, units, address }: LentProps) {
             {t("Collect {amount}", { amount: usdm(pays) })}
           </ActionButton>
         )}
-        {now >= date + FORECLOSE_AFTER && <Foreclosed date={date} address={address} />}
+        {due && <Foreclosed date={date} address={address} />}
+        {due && market.debt !== "0" && <Foreclosable date={date} />}
       </div>
     </div>
   );
-}
-
-/** Seconds of a recovery after a date until its unpaid loans can be foreclosed. */
-const FORECLOSE_AFTER = 30 * 86_400;
-
-/** The collateral that the account's notes get instead of USDM after a long recovery. */
-function Foreclosed({ date, address }: { date: number; address: string }) {
-  const { network } = useApp();
-  const shares = useAnswer(network.query("fixed-income", { foreclosed: { date, address } })).value
-    ?.foreclosed;
-  return shares
-    ?.filter(({ claimable }) => claimable !== "0")
-    .map(({ asset, claimable }) => (
-      <ActionButton
-        key={network.assetOf(asset).key}
-        place="notes"
-        statusElsewhere
-        quiet
-        calls={[{ contract: network.address("fixed-income"), msg: { claim_collateral: { date, asset } } }]}
-      >
-        {t("Collect {amount}", {
-          amount: formatAmount({ asset: network.assetOf(asset), amount: BigInt(claimable) }),
-        })}
-      </ActionButton>
-    ));
 }
 
 type LoanProps = { date: DateResponse; of: LoanResponse; all: DateResponse[] };
@@ -128,6 +106,7 @@ function Loan({ date: market, of, all }: LoanProps) {
   const { asset, price } = priced;
   const { loan, borrower, late_after } = of;
   const sale = salePrice(priced, loan);
+  const health = healthOf(priced, loan);
   const key = { date, borrower };
   return (
     <div className="claim stack">
@@ -149,6 +128,13 @@ function Loan({ date: market, of, all }: LoanProps) {
           symbol: asset.symbol,
         })}
       </p>
+      {health !== undefined && (
+        <p>
+          <span className={health < RISKY ? "badge against" : "badge for"}>
+            {t("Health {health}", { health: format(health, 2) })}
+          </span>
+        </p>
+      )}
       {sale > 0n && price > 0n && (
         <Meter
           name={t("{symbol} liquidation price", { symbol: asset.symbol })}
@@ -161,7 +147,7 @@ function Loan({ date: market, of, all }: LoanProps) {
       <div className="row">
         {loan.debt !== "0" && (
           <SheetButton name={t("Repay")}>
-            <ExchangeForm exchange={repay(network, of, market, now)} place="notes" secondary />
+            <ExchangeForm exchange={repay(network, priced, of, market, now)} place="notes" secondary />
           </SheetButton>
         )}
         <SheetButton name={t("Add collateral")}>
@@ -171,13 +157,13 @@ function Loan({ date: market, of, all }: LoanProps) {
           <ExchangeForm exchange={takeCollateral(network, priced, key)} place="notes" secondary />
         </SheetButton>
       </div>
-      {loan.debt !== "0" && <Later of={of} from={market} all={all} />}
+      {loan.debt !== "0" && <Later priced={priced} of={of} from={market} all={all} />}
     </div>
   );
 }
 
 /** Moves a loan to a later date, which repays the old debt with a new one. */
-function Later({ of, from, all }: { of: LoanResponse; from: DateResponse; all: DateResponse[] }) {
+function Later({ priced, of, from, all }: Omit<LoanProps, "date"> & { priced: Priced; from: DateResponse }) {
   const { network } = useApp();
   const now = useNow();
   const [agreed, agree] = useState(false);
@@ -206,6 +192,16 @@ function Later({ of, from, all }: { of: LoanResponse; from: DateResponse; all: D
     <>
       <ActionButton
         disabled={warning?.severe === true && !agreed}
+        review={{
+          pays: [],
+          gets: [],
+          warning,
+          quoted: [notes],
+          facts: [
+            { name: t("You owe on {time}", { time: formatTime(next.date, now) }), value: usdm(notes) },
+            ...loanFacts(priced, { ...of.loan, debt: String(notes) }, 0n, notes - BigInt(of.loan.debt)),
+          ],
+        }}
         place="notes"
         statusElsewhere
         quiet

@@ -1,6 +1,6 @@
 import type { Params } from "mars-sdk/schema/fixed-income";
-
-import { type Priced, termsOf } from "../../actions/loan";
+import type { Priced } from "../../actions/loan-health";
+import { termsOf } from "../../actions/loan-health";
 import { parseDecimal } from "../../money/amount";
 import { useAnswer, useApp } from "../../state/hooks";
 

@@ -83,7 +83,7 @@ export function MerchantPayments({
           {mayRefund && refunded !== units && (
             <SheetButton name={t("Refund")} title={t("Refund {invoice}", { invoice })}>
               <ExchangeForm
-                exchange={refund(network, merchant, invoice, you)}
+                exchange={refund(network, merchant, invoice, you, BigInt(units) - BigInt(refunded))}
                 place={`refund ${merchant} ${invoice}`}
                 secondary
               />

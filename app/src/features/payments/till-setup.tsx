@@ -5,6 +5,7 @@ import { nameProblem, nameWarning, normalName } from "../../actions/shop-name";
 import { opened, type Till, tillOf } from "../../actions/till";
 import { rich, t } from "../../i18n";
 import { useAccount, useAnswer, useApp } from "../../state/hooks";
+import { deviceStore } from "../../state/storage";
 import { ActionButton } from "../forms/action-button";
 import { ShopName, ShopWarnings } from "./shop";
 
@@ -12,17 +13,17 @@ const STORED = "mars.till";
 const KEY = "mars.till-key";
 
 export const storedTill = (): Till | undefined =>
-  JSON.parse(localStorage.getItem(STORED) ?? "null") ?? undefined;
+  JSON.parse(deviceStore.getItem(STORED) ?? "null") ?? undefined;
 
 export function storeTill(till: Till | undefined): void {
-  if (till === undefined) localStorage.removeItem(STORED);
-  else localStorage.setItem(STORED, JSON.stringify(till));
+  if (till === undefined) deviceStore.removeItem(STORED);
+  else deviceStore.setItem(STORED, JSON.stringify(till));
 }
 
 /** The key is made before a merchant accepts it, and must be the same after a reload. */
 function deviceKey(): string {
-  const key = localStorage.getItem(KEY) ?? newKey();
-  localStorage.setItem(KEY, key);
+  const key = deviceStore.getItem(KEY) ?? newKey();
+  deviceStore.setItem(KEY, key);
   return key;
 }
 
@@ -54,6 +55,11 @@ export function TillSetup({ done }: { done: (till: Till) => void }) {
           "This device gets a key that can sign invoices and nothing else. Buyers pay the address of your shop directly.",
         )}
       </p>
+      {!deviceStore.keeps(KEY) && (
+        <p className="note warn">
+          {t("This browser blocks site data, so the till will lose its key when the page is closed.")}
+        </p>
+      )}
       {mine.map((shop) => (
         <Shop key={shop.merchant} shop={shop} {...choice} />
       ))}

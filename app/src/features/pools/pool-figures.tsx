@@ -4,7 +4,7 @@ import { fundedPerDay, waits } from "../../actions/farm";
 import { underlying } from "../../actions/liquidity";
 import { tradesOf } from "../../chain/trades";
 import { rich, t } from "../../i18n";
-import { formatDollars, formatShare, UNKNOWN } from "../../money/amount";
+import { formatDollars, formatYield, UNKNOWN } from "../../money/amount";
 import { dollarValue } from "../../money/dollars";
 import { formatDuration } from "../../money/time";
 import { useApp, useFarms, useLoad } from "../../state/hooks";
@@ -16,7 +16,7 @@ const DAY = 86_400;
 /** What `earned` in `seconds` makes in a year as a part of `capital`, without compounding. */
 function yearlyYield(earned: bigint | undefined, seconds: number, capital: bigint | undefined): string {
   if (earned === undefined || !capital || seconds <= 0) return UNKNOWN;
-  return formatShare(earned * BigInt(365 * DAY), capital * BigInt(seconds));
+  return formatYield((earned * BigInt(365 * DAY) * 10_000n) / (capital * BigInt(seconds)));
 }
 
 /** Size, volume and yield of a pool. */

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { Link } from "wouter";
 import { underlying } from "../../actions/liquidity";
 import { listOf, t } from "../../i18n";
-import { format, formatShare, percent } from "../../money/amount";
+import { formatShare, formatSignificant, percent } from "../../money/amount";
 import { useApp } from "../../state/hooks";
 import { AssetMark } from "../../ui/marks";
 import { useLiquidity } from "./use-liquidity";
@@ -15,7 +15,7 @@ export function PoolRow({ pool, children }: { pool: PoolResponse; children?: Rea
   const lp = mine && mine.held + mine.staked;
   const assets = pool.assets.map(({ asset }) => network.assetOf(asset));
   const holds = underlying(network, pool).map(
-    ({ asset, amount }) => `${format(amount, asset.decimals, 0)}\u00a0${asset.symbol}`,
+    ({ asset, amount }) => `${formatSignificant(amount, asset.decimals)}\u00a0${asset.symbol}`,
   );
   return (
     <li>

@@ -1,8 +1,9 @@
 import type { ConnectedChain } from "mars-sdk";
 import type { Limit } from "../../actions/limit";
+import { chainName } from "../../chain/name";
 import { t } from "../../i18n";
 import { useAccount, useApp } from "../../state/hooks";
-import { Rulers } from "../../ui/ruler";
+import { Rulers } from "../forms/ruler";
 
 /** How to bring tokens back with a wallet of the other chain, whose node the app does not know. */
 export function ManualReturn({ chain, limits }: { chain: ConnectedChain; limits: Limit[] }) {
@@ -14,18 +15,18 @@ export function ManualReturn({ chain, limits }: { chain: ConnectedChain; limits:
         <p>
           {t(
             "Use a wallet that shows {chain}, such as Keplr, and choose its IBC transfer. Tokens that came from here must take the same channel back.",
-            { chain: chain.chainId },
+            { chain: chainName(network, chain.chainId) },
           )}
         </p>
         <dl className="facts-list">
           <div>
-            <dt>{t("Channel on {chain}", { chain: chain.chainId })}</dt>
+            <dt>{t("Channel on {chain}", { chain: chainName(network, chain.chainId) })}</dt>
             <dd>{[...new Set(chain.channels.map(({ there }) => there.channel))].join(", ")}</dd>
           </div>
           <div>
             <dt>{t("Recipient")}</dt>
             <dd className="address">
-              {address ?? t("your address on {chain}", { chain: network.file.chain_id })}
+              {address ?? t("your address on {chain}", { chain: chainName(network) })}
             </dd>
           </div>
         </dl>

@@ -1,9 +1,9 @@
 // The chains that this one is connected to, and how to act on them.
 
 import { type ConnectedChain, connectedChains, type NetworkFile, originOf, unlessRefused } from "mars-sdk";
-import { type ReactNode, useEffect } from "react";
-
+import { type ReactNode, useEffect, useMemo } from "react";
 import { trusted } from "../../actions/channels";
+import { chainName } from "../../chain/name";
 import { t } from "../../i18n";
 import { openApp } from "../../open-app";
 import { type Answered, type App, AppContext, useAccount, useApp, useLoad } from "../../state/hooks";
@@ -47,12 +47,13 @@ export function appOf(file: NetworkFile): App {
  * the wallet's word that the account here, which receives what is sent, is still its own.
  */
 export function Elsewhere({ file, children }: { file: NetworkFile; children: ReactNode }) {
-  const { link } = useApp();
+  const home = useApp();
+  const { link } = home;
   const account = useAccount();
-  const app = appOf(file);
+  const app = useMemo(() => ({ ...appOf(file), home }), [file, home]);
   useEffect(() => {
     if (account !== undefined && link.enabled) void app.link.connect(account.wallet);
-  }, [app, link, account]);
+  }, [app.link, link, account]);
   if (account !== undefined && link.enabled) return <AppContext value={app}>{children}</AppContext>;
   return (
     <div className="narrow">
@@ -76,6 +77,7 @@ export function ChainChoice({
   chosen: string;
   choose: (id: string) => void;
 }) {
+  const { network } = useApp();
   if (ids.length < 2) return null;
   return (
     <select
@@ -85,7 +87,7 @@ export function ChainChoice({
       onChange={(event) => choose(event.target.value)}
     >
       {ids.map((id) => (
-        <option key={id}>{id}</option>
+        <option key={id} value={id}>{`${chainName(network, id)} (${id})`}</option>
       ))}
     </select>
   );

@@ -5,12 +5,12 @@ import { lossWarning } from "../../actions/loss";
 import { addressOn, isAddressOf, type Sendable, transfer } from "../../actions/transfer";
 import { t } from "../../i18n";
 import { useAccount, useApp, useNextTime } from "../../state/hooks";
-import { Rulers } from "../../ui/ruler";
 import { ExchangeForm } from "../forms/exchange";
+import { Rulers } from "../forms/ruler";
 
 type Props = {
   assets: Sendable[];
-  /** Chain id of the chain that it goes to. */
+  /** Name of the chain that it goes to. */
   to: string;
   /** The same chain, where the network file describes it. */
   there: Network | undefined;

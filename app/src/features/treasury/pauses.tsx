@@ -1,70 +1,48 @@
-import type { AssetId, Network } from "mars-sdk";
-
-import { humanize } from "../../chain/words";
-import { rich, t } from "../../i18n";
+import type { Paused } from "../../chain/pauses";
+import { readPauses } from "../../chain/pauses";
+import { listOf, t } from "../../i18n";
 import { formatTime } from "../../money/time";
-import { messagesOf, SHAPES } from "../../proposal/shapes";
-import { useAnswer, useAnswers, useApp, useNow } from "../../state/hooks";
-import type { Pausing } from "../dao/schema-form";
-import { Answer, together } from "../figures/answer";
+import type { Answered } from "../../state/hooks";
+import { useApp, useLoad, useNow } from "../../state/hooks";
+import { Answer } from "../figures/answer";
 
-type Paused = { contract: string; what: string; until: number | null | undefined };
-/** Contracts with pause switches. Those of the oracle are listed with its sources. */
-const PAUSING = Object.keys(SHAPES).filter(
-  (name): name is Pausing => name !== "oracle" && messagesOf(name).pause !== undefined,
-);
+/** Reading all switches takes over a dozen queries, too many for every block. In milliseconds. */
+export const ALERTS_EVERY = 20_000;
 
-/** What a pause switch stops. */
-function switched(network: Network, of: unknown): string {
-  if (typeof of === "string") return humanize(of);
-  const [kind = "", what] = Object.entries(of as object)[0] ?? [];
-  return `${kind} ${typeof what === "object" ? network.assetOf(what as AssetId).symbol : typeof what === "number" ? t("in pool {what}", { what }) : what}`;
+export function usePauses(): Answered<Paused[]> {
+  const { live, network } = useApp();
+  const now = useNow();
+  return useLoad(["pauses"], now > 0 ? () => readPauses(live, network, now) : undefined, {
+    every: ALERTS_EVERY,
+  });
 }
 
-/** Everything that is paused in any contract. */
-export function Pauses() {
-  const { network } = useApp();
+/** One line for all pauses that end in the same minute. */
+export function PauseLines({ of }: { of: Paused[] }) {
   const now = useNow();
-  const contracts = PAUSING.filter((name) => network.has(name));
-  const answers = useAnswers(contracts.map((name) => network.query(name, { pauses: {} })));
-  const sources = useAnswer(network.query("oracle", { sources: { limit: 40 } }));
-  const prices = sources.value?.sources ?? [];
-  const paused: Paused[] = contracts.flatMap((contract, at) =>
-    (answers[at]?.value?.pauses ?? [])
-      .filter((entry) => entry.paused)
-      .map((entry) => ({ contract, what: switched(network, entry.switch), until: entry.state.pause?.until })),
-  );
-  for (const { asset, switch: state } of prices) {
-    const until = state.pause?.until;
-    if (!state.pause || (until != null && until <= now)) continue;
-    paused.push({
-      contract: "oracle",
-      what: t("the price of {symbol}", { symbol: network.assetOf(asset).symbol }),
-      until,
-    });
-  }
+  const end = ({ until }: Paused) =>
+    until === undefined
+      ? t("Paused until the MarsDAO decides:")
+      : t("Paused until {time}:", { time: formatTime(until, now) });
+  return [...new Set(of.map(end))].map((words) => (
+    <p key={words}>
+      <b>{words}</b> {listOf(of.filter((each) => end(each) === words).map(({ what }) => what))}
+    </p>
+  ));
+}
+
+export function Pauses() {
   return (
     <section>
       <h2>{t("Pauses")}</h2>
-      {paused.length === 0 ? (
-        <Answer of={together(sources, ...answers)} height="2rem">
-          {() => <p className="dim">{t("Nothing is paused.")}</p>}
-        </Answer>
-      ) : (
-        <ul>
-          {paused.map(({ contract, what, until }) => (
-            <li key={contract + what}>
-              {until
-                ? rich("<b>{what}</b> in the {contract}, by the guardian until {time}", {
-                    what,
-                    contract,
-                    time: formatTime(until, now),
-                  })
-                : rich("<b>{what}</b> in the {contract}, until the MarsDAO unpauses it", { what, contract })}
-            </li>
-          ))}
-        </ul>
-      )}
+      <Answer
+        of={usePauses()}
+        height="2rem"
+        hasContent={(all) => all.length > 0}
+        empty={t("Nothing is paused.")}
+      >
+        {(all) => <PauseLines of={all} />}
+      </Answer>
     </section>
   );
 }

@@ -15,9 +15,9 @@ export function Peg({ price, symbol, dollars }: Props) {
   const value = inDollars(price, dollars);
   const inPool = `${formatPrice(price)} ${symbol}`;
   const headline = (
-    <h1>
+    <h2 className="title">
       {t("1 USDM trades at {price}", { price: value === undefined ? inPool : `$${formatPrice(value)}` })}
-    </h1>
+    </h2>
   );
   if (value === undefined || dollars === undefined) {
     return (

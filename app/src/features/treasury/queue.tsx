@@ -55,6 +55,7 @@ function Claim({ claim, head }: { claim: ClaimEntry; head: number }) {
   const { value } = useAnswer(network.query("treasury", { simulate_cancel: { id: claim.id } }));
   const fee = value?.receipt ? BigInt(value.receipt.fee) : undefined;
   const exit = useAnswer(exitClaim(network, claim.id)).value;
+  const usdm = (amount: bigint) => ({ asset: network.asset("USDM"), amount });
   const ahead = Math.max(0, claim.id - head);
   return (
     <div className="claim">
@@ -76,13 +77,28 @@ function Claim({ claim, head }: { claim: ClaimEntry; head: number }) {
         place="queue"
         statusElsewhere
         disabled={fee === undefined}
+        review={
+          fee === undefined
+            ? undefined
+            : {
+                pays: [],
+                gets: [usdm(BigInt(claim.usdm) - fee)],
+                facts: [{ name: t("Fee"), value: formatAmount(usdm(fee)) }],
+              }
+        }
         quiet
         calls={[{ contract: network.address("treasury"), msg: { cancel: { id: claim.id } } }]}
       >
         {t("Cancel")}
       </ActionButton>
       {exit && (
-        <ActionButton place="queue" statusElsewhere quiet calls={(deadline) => [exit.call(deadline)]}>
+        <ActionButton
+          place="queue"
+          statusElsewhere
+          quiet
+          review={{ pays: [usdm(BigInt(claim.usdm))], gets: exit.paid, facts: [] }}
+          calls={(deadline) => [exit.call(deadline)]}
+        >
           {t("Exit with {list}", { list: listOf(exit.paid.map(formatAmount)) })}
         </ActionButton>
       )}

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 
 import { textOf } from "../test/render";
-import { ExitWords } from "./mint";
+import { ExitWords } from "./trade";
 
 const words = (unpriced: unknown[], paused: boolean) => {
   const treasury = { solvency: { unpriced }, pauses: { pauses: [{ switch: "redeem", paused }] } };

@@ -1,6 +1,6 @@
-import { bindingLimit, type Limit, type Used } from "../actions/limit";
-import { t } from "../i18n";
-import { format, ratio } from "../money/amount";
+import { bindingLimit, type Limit, type Used } from "../../actions/limit";
+import { t } from "../../i18n";
+import { format, ratio } from "../../money/amount";
 
 /** A limit as a ruler: what is used, what this action would add, and what is left. */
 export function Ruler({ limit, takes, binds }: { limit: Limit; takes: bigint; binds: boolean }) {

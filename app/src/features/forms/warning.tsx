@@ -1,5 +1,5 @@
-import type { Outcome } from "../actions/exchange";
-import { t } from "../i18n";
+import type { Outcome } from "../../actions/exchange";
+import { t } from "../../i18n";
 
 type Props = {
   of: Pick<Outcome, "warning">;
@@ -12,7 +12,7 @@ type Props = {
 export function Warning({ of: { warning }, verb, agreed, agree }: Props) {
   if (warning === undefined) return null;
   return (
-    <div className="note bad">
+    <div className={warning.severe ? "note bad" : "note warn"}>
       {warning.text}
       {warning.severe && (
         <label className="tick">

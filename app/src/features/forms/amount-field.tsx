@@ -1,12 +1,15 @@
 import type { Asset } from "mars-sdk";
 import { type CSSProperties, type ReactNode, useId } from "react";
-import { t } from "../i18n";
-import { format } from "../money/amount";
-import { AssetMark } from "./marks";
+import { t } from "../../i18n";
+import { formatSignificant } from "../../money/amount";
+import { Worth } from "../figures/worth";
+import { AssetPicker } from "./asset-picker";
 
 type Props = {
   label: string;
   value: string;
+  /** The same in base units, for its value in dollars. */
+  amount: bigint | undefined;
   /** Absent where the amount is only shown. */
   change?: (text: string) => void;
   assets: Asset[];
@@ -25,6 +28,7 @@ export function AmountField(props: Props) {
   const {
     label,
     value,
+    amount,
     change,
     assets,
     asset,
@@ -62,39 +66,13 @@ export function AmountField(props: Props) {
             {value || "0"}
           </output>
         )}
-        <AssetPick label={label} assets={assets} asset={asset} choose={choose} />
+        {asset && <AssetPicker label={label} assets={assets} asset={asset} choose={choose} />}
       </div>
-      <div className="under">{children}</div>
+      <div className="under">
+        <Worth of={asset && amount ? [{ asset, amount }] : []} />
+        {children}
+      </div>
     </div>
-  );
-}
-
-function AssetPick({ label, assets, asset, choose }: Pick<Props, "label" | "assets" | "asset" | "choose">) {
-  if (asset === undefined) return null;
-  const mark = <AssetMark symbol={asset.symbol} />;
-  if (assets.length === 1) {
-    return (
-      <span className="pick">
-        {mark}
-        {asset.symbol}
-      </span>
-    );
-  }
-  return (
-    <span className="pick">
-      {mark}
-      <select
-        aria-label={t("{label}: asset", { label })}
-        value={asset.key}
-        onChange={(event) => choose(event.target.value)}
-      >
-        {assets.map((each) => (
-          <option key={each.key} value={each.key}>
-            {each.symbol}
-          </option>
-        ))}
-      </select>
-    </span>
   );
 }
 
@@ -106,11 +84,11 @@ export function BalanceAfter({ asset, now, change }: HadProps) {
   const then = change === undefined ? undefined : now + change;
   return (
     <span>
-      {t("Balance {amount}", { amount: format(now, asset.decimals) })}
+      {t("Balance {amount}", { amount: formatSignificant(now, asset.decimals) })}
       {then !== undefined && then >= 0n && (
         <>
           {" → "}
-          <b>{format(then, asset.decimals)}</b>
+          <b>{formatSignificant(then, asset.decimals)}</b>
         </>
       )}
     </span>

@@ -1,0 +1,23 @@
+import { expect, test } from "vitest";
+import { network } from "../test/network";
+import type { Terms } from "./exchange";
+import { isRequoted } from "./requote";
+
+const terms = (amount: bigint, symbol = "USDM"): Terms => ({
+  pays: [],
+  gets: [{ asset: network.asset(symbol), amount }],
+  facts: [],
+});
+
+test("a review ignores drift, but not a move, another asset or a new warning", () => {
+  const shown = terms(100_000n);
+  expect(isRequoted(shown, terms(99_900n))).toBe(false);
+  for (const current of [
+    terms(99_899n),
+    terms(101_000n),
+    terms(100_000n, "XMS"),
+    { ...shown, warning: { text: "", severe: false } },
+  ])
+    expect(isRequoted(shown, current)).toBe(true);
+  expect(isRequoted({ ...shown, quoted: [500n] }, { ...shown, quoted: [600n] })).toBe(true);
+});

@@ -1,0 +1,22 @@
+import { max } from "../money/amount";
+import type { Terms } from "./exchange";
+
+/** An amount counts as changed when it moves by more than one part in this many. Interest accrues with every block. */
+const NOTICEABLE = 1_000n;
+
+const assetsOf = ({ pays, gets }: Terms): string => [...pays, ...gets].map(({ asset }) => asset.key).join();
+const amountsOf = ({ pays, gets, quoted = [] }: Terms): bigint[] => [
+  ...[...pays, ...gets].map(({ amount }) => amount),
+  ...quoted,
+];
+
+/** Whether somebody who reviewed `shown` should see `current` before signing. */
+export function isRequoted(shown: Terms, current: Terms): boolean {
+  const now = amountsOf(current);
+  const moved = amountsOf(shown).some((before, at) => {
+    const change = (now[at] ?? 0n) - before;
+    return max(change, -change) > max(before / NOTICEABLE, 1n);
+  });
+  const gravity = ({ warning }: Terms) => (warning ? 1 + Number(warning.severe) : 0);
+  return moved || assetsOf(shown) !== assetsOf(current) || gravity(current) > gravity(shown);
+}

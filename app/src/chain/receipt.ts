@@ -1,0 +1,42 @@
+import type { AssetAmount, Event, Network } from "mars-sdk";
+import { attributesOf } from "mars-sdk";
+
+export type Parties = {
+  sender: string | undefined;
+  /** Everybody who received something, other than the sender and the protocol's contracts. */
+  recipients: string[];
+  fee: AssetAmount[];
+};
+
+/** Who sent a transaction, whom it paid, and its network fee. */
+export function partiesOf(network: Network, events: Event[]): Parties {
+  const all = (type: string) => events.filter((event) => event.type === type).map(attributesOf);
+  const { fee = "", acc_seq }: Record<string, string> = Object.assign({}, ...all("tx"));
+  const sender = acc_seq?.split("/")[0];
+  // Any contract can emit events that look like those of a token or the bridge.
+  const ours = ({ _contract_address: cw20 = "" }: Record<string, string>) =>
+    network.contractAt(cw20) ?? network.knownAsset({ cw20 });
+  const abroad = [...all("ibc_transfer"), ...all("wasm-mars_bridge_out").filter(ours)].flatMap(
+    ({ receiver }) => receiver ?? [],
+  );
+  const here = [
+    // The payment of the fee belongs to no message.
+    ...all("transfer").flatMap(({ recipient, msg_index }) => (msg_index && recipient) || []),
+    ...all("wasm")
+      .filter(ours)
+      .flatMap(({ to }) => to ?? []),
+  ];
+  // Coins are minted and burned in the account of a module.
+  const modules = [...all("coinbase"), ...all("burn")].map(({ minter, burner }) => minter ?? burner);
+  const others = here.filter(
+    (each) => each !== sender && !modules.includes(each) && !network.contractAt(each),
+  );
+  return {
+    sender,
+    recipients: [...new Set(abroad.length > 0 ? abroad : others)],
+    fee: [...fee.matchAll(/(\d+)([^,]+)/g)].map(([, amount = 0, denom = ""]) => ({
+      asset: network.assetOfCoin(denom),
+      amount: BigInt(amount),
+    })),
+  };
+}

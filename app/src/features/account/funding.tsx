@@ -1,0 +1,56 @@
+import { Link } from "wouter";
+import { chainName } from "../../chain/name";
+import { listOf, rich, t } from "../../i18n";
+import { useAccount, useApp, useConnected, useTestChain } from "../../state/hooks";
+import { CopyButton } from "../../ui/copy-button";
+import { Connect } from "./connect";
+import { TestCoins } from "./test-coins";
+
+/** The ways to get coins into the connected account that need no fee on this chain. */
+export function Funding() {
+  const { network } = useApp();
+  const address = useAccount()?.address;
+  const test = useTestChain();
+  const connected = useConnected() && network.has("usdm");
+  if (address === undefined) return <Connect className="button main" />;
+  const gateway = network.has("gateway") && (network.file.mars.chains ?? []).length > 0;
+  return (
+    <div className="stack funding">
+      {test && <TestCoins address={address} className="button main" />}
+      {connected && gateway && (
+        <Link href="/gateway" className="button quiet">
+          {t("Get USDM from another chain")}
+        </Link>
+      )}
+      {connected && (
+        <Link href="/transfer?way=back" className="button quiet">
+          {t("Deposit from another chain")}
+        </Link>
+      )}
+      <p>
+        {t("You can send funds from an exchange or another wallet to your address on {chain}:", {
+          chain: chainName(network),
+        })}
+      </p>
+      <p className="address">{address}</p>
+      <CopyButton text={address}>{t("Copy address")}</CopyButton>
+    </div>
+  );
+}
+
+/** For an account that cannot pay a network fee. */
+export function FeeHelp() {
+  const { network } = useApp();
+  const coins = listOf(network.feeCoins.map(({ denom }) => network.assetOfCoin(denom).symbol));
+  return (
+    <div className="note warn stack">
+      <p>
+        {rich("<b>You need a coin for network fees.</b> {chain} accepts {coins}.", {
+          chain: chainName(network),
+          coins,
+        })}
+      </p>
+      <Funding />
+    </div>
+  );
+}

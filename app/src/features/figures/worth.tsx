@@ -1,0 +1,34 @@
+import type { AssetAmount } from "mars-sdk";
+import { formatDollars, parseDecimal } from "../../money/amount";
+import type { Prices } from "../../money/dollars";
+import { dollarValue } from "../../money/dollars";
+import { useAnswers, useApp } from "../../state/hooks";
+
+/** The value of amounts, if all have a price. As in the package's quotes, a late price counts, and USDM is $1. */
+export function useWorth(amounts: AssetAmount[]): bigint | undefined {
+  const app = useApp();
+  const { network, live } = app.home ?? app;
+  // On another chain, the same asset has another denom.
+  const known = amounts.flatMap(({ asset }) => {
+    const here = network.assets.find(({ key, symbol }) =>
+      app.home ? symbol === asset.symbol : key === asset.key,
+    );
+    return here && network.has("oracle") ? { key: asset.key, here } : [];
+  });
+  const quotes = useAnswers(
+    known.map(({ here }) => network.query("oracle", { inspect: { asset: here.id } })),
+    live,
+  );
+  const prices: Prices = new Map();
+  for (const [at, { key, here }] of known.entries()) {
+    const price = here.symbol === "USDM" ? "1" : quotes[at]?.value?.price?.median;
+    if (price !== undefined) prices.set(key, parseDecimal(price));
+  }
+  return amounts.length === 0 ? undefined : dollarValue(amounts, prices);
+}
+
+/** The value of amounts in dollars; empty without a price. */
+export function Worth({ of }: { of: AssetAmount[] }) {
+  const value = useWorth(of);
+  return <span className="worth">{value === undefined ? "" : formatDollars(value)}</span>;
+}

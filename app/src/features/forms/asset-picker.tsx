@@ -1,0 +1,99 @@
+import type { Asset } from "mars-sdk";
+import { balance } from "mars-sdk";
+import { useState } from "react";
+import { t } from "../../i18n";
+import { formatSignificant } from "../../money/amount";
+import { useAccount, useAnswers } from "../../state/hooks";
+import { AssetMark, Icon } from "../../ui/marks";
+import { Sheet } from "../../ui/sheet";
+import { Worth } from "../figures/worth";
+
+type Props = { label: string; assets: Asset[]; asset: Asset; choose: (key: string) => void };
+
+/** The asset of a field. Where there are several, it opens their list. */
+export function AssetPicker({ label, assets, asset, choose }: Props) {
+  const [open, set] = useState(false);
+  const name = (
+    <>
+      <AssetMark symbol={asset.symbol} />
+      <span>{asset.symbol}</span>
+    </>
+  );
+  if (assets.length === 1) return <span className="pick">{name}</span>;
+  return (
+    <>
+      <button
+        type="button"
+        className="pick"
+        aria-haspopup="dialog"
+        aria-label={`${t("{label}: asset", { label })}, ${asset.symbol}`}
+        onClick={() => set(true)}
+      >
+        {name}
+        <Icon name="down" />
+      </button>
+      {open && (
+        <Sheet title={t("Choose an asset")} close={() => set(false)}>
+          <AssetList
+            assets={assets}
+            asset={asset}
+            choose={(key) => {
+              set(false);
+              choose(key);
+            }}
+          />
+        </Sheet>
+      )}
+    </>
+  );
+}
+
+function AssetList({ assets, asset: chosen, choose }: Omit<Props, "label">) {
+  const account = useAccount();
+  const [typed, type] = useState("");
+  const balances = useAnswers(account ? assets.map((asset) => balance(account.address, asset)) : []);
+  const sought = typed.trim().toLowerCase();
+  // Ids count only in full, because a few letters occur in any address.
+  const found = assets
+    .map((asset, at) => ({ asset, amount: balances[at]?.value }))
+    .filter(
+      ({ asset: { symbol, name, key } }) =>
+        `${symbol} ${name}`.toLowerCase().includes(sought) || key.toLowerCase().endsWith(`:${sought}`),
+    );
+  return (
+    <div className="input">
+      <input
+        type="search"
+        aria-label={t("Search by name or address")}
+        placeholder={t("Search by name or address")}
+        value={typed}
+        onChange={(event) => type(event.target.value)}
+        onKeyDown={(event) => {
+          if (event.key !== "Enter") return;
+          event.preventDefault();
+          if (found[0]) choose(found[0].asset.key);
+        }}
+      />
+      <ul className="assets">
+        {found.map(({ asset, amount }) => (
+          <li key={asset.key}>
+            <button type="button" aria-current={asset.key === chosen.key} onClick={() => choose(asset.key)}>
+              <AssetMark symbol={asset.symbol} />
+              <span className="row-text">
+                <b>{asset.symbol}</b>
+                <span className="dim small">{asset.name}</span>
+              </span>
+              {amount !== undefined && (
+                <span className="row-end">
+                  <span>{formatSignificant(amount, asset.decimals)}</span>
+                  <Worth of={amount > 0n ? [{ asset, amount }] : []} />
+                </span>
+              )}
+            </button>
+          </li>
+        ))}
+        {found.length === 0 && <li className="empty">{t("Nothing matches your search.")}</li>}
+      </ul>
+    </div>
+  );
+}

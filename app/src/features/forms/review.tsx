@@ -1,0 +1,92 @@
+import type { Calls } from "mars-sdk";
+import { useState } from "react";
+import type { Terms } from "../../actions/exchange";
+import { formatAmount } from "../../actions/preview";
+import { isRequoted } from "../../actions/requote";
+import { listOf, t } from "../../i18n";
+import { Row } from "../../ui/row";
+import { Sheet } from "../../ui/sheet";
+import { NetworkFee, useRehearsal } from "./network-fee";
+import { Sums } from "./sums";
+import { Warning } from "./warning";
+
+export type Signable = Terms & { calls: Calls };
+
+type Props = {
+  /** The terms as of the newest block, unless the action has become impossible. */
+  current: Signable | undefined;
+  confirm: (calls: Calls) => void;
+  close: () => void;
+};
+
+/** The last look before the wallet opens. Its figures stand still, and they are what gets signed. */
+export function Review({ current, confirm, close }: Props) {
+  const [shown, show] = useState(current);
+  const [agreed, agree] = useState(true);
+  const rehearsal = useRehearsal(shown?.calls);
+  if (shown === undefined) return null;
+  const messages = ({ calls }: Signable) => JSON.stringify(typeof calls === "function" ? calls(0) : calls);
+  const changed =
+    current !== undefined &&
+    (isRequoted(shown, current) ||
+      (rehearsal.failure !== undefined && messages(shown) !== messages(current)));
+  const ready = current !== undefined && agreed && !changed && !rehearsal.pending && !rehearsal.failure;
+  return (
+    <Sheet title={t("Review")} close={close}>
+      <Sums label={shown.payLabel ?? t("You pay")} of={shown.pays} />
+      <Sums label={t("You get")} of={shown.gets} />
+      <div className="says">
+        <dl className="facts-list">
+          {shown.facts.map(({ name, value }) => (
+            <Row key={name} name={name} value={value} />
+          ))}
+        </dl>
+        {!changed && <NetworkFee of={rehearsal} terms={shown} />}
+        <Warning of={shown} verb={t("Continue")} agreed={agreed} agree={agree} />
+      </div>
+      <div className="sheet-foot stack">
+        {current === undefined && (
+          <p className="note bad" role="alert">
+            {t("This is not possible at the moment. Close the review to see why.")}
+          </p>
+        )}
+        {changed && (
+          <div className="note warn" role="alert">
+            <b>{t("The quote has changed.")}</b>
+            {current.gets.length > 0 &&
+              current.pays.length > 0 &&
+              t("You would get {gets} for {pays}.", {
+                gets: listOf(current.gets.map(formatAmount)),
+                pays: listOf(current.pays.map(formatAmount)),
+              })}
+            <div className="row">
+              <button
+                type="button"
+                className="button quiet"
+                onClick={() => {
+                  show(current);
+                  agree(!current.warning?.severe);
+                }}
+              >
+                {t("Review the new quote")}
+              </button>
+            </div>
+          </div>
+        )}
+        <button
+          type="button"
+          className="button main"
+          disabled={!ready}
+          onClick={({ detail: clicks }) => {
+            // The second half of a double click on the form's button can land here.
+            if (clicks > 1) return;
+            close();
+            confirm(shown.calls);
+          }}
+        >
+          {t("Confirm")}
+        </button>
+      </div>
+    </Sheet>
+  );
+}

@@ -1,0 +1,25 @@
+import type { AssetAmount } from "mars-sdk";
+import { formatAmount } from "../../actions/preview";
+import { AssetMark } from "../../ui/marks";
+import { Worth } from "../figures/worth";
+
+/** Amounts that cannot be edited, each with its value in dollars. */
+export function Sums({ label, of }: { label: string; of: AssetAmount[] }) {
+  if (of.length === 0) return null;
+  return (
+    <div className="field">
+      <div className="label">{label}</div>
+      <ul className="sums">
+        {of.map((sum) => (
+          <li key={sum.asset.key}>
+            <span className="row-text">
+              <b>{formatAmount(sum)}</b>
+              <Worth of={[sum]} />
+            </span>
+            <AssetMark symbol={sum.asset.symbol} />
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}

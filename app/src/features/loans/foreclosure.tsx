@@ -1,0 +1,89 @@
+// How lenders get the collateral of loans that nobody repays or liquidates.
+
+import { assetKey } from "mars-sdk";
+import type { LoanKeyUnchecked } from "mars-sdk/schema/fixed-income";
+import type { ReactNode } from "react";
+import { useState } from "react";
+import { usdm } from "../../actions/notes";
+import { formatAmount } from "../../actions/preview";
+import { t } from "../../i18n";
+import { useAnswer, useAnswers, useApp } from "../../state/hooks";
+import { ActionButton } from "../forms/action-button";
+
+const PAGE = 10;
+
+/** A button for each loan of a maturity that the contract would foreclose now. */
+export function Foreclosable({
+  date,
+  after = null,
+}: {
+  date: number;
+  after?: LoanKeyUnchecked | null;
+}): ReactNode {
+  const { network } = useApp();
+  const [more, showMore] = useState(false);
+  const loans =
+    useAnswer(network.query("fixed-income", { loans: { date, start_after: after, limit: PAGE } })).value
+      ?.loans ?? [];
+  const keys = loans.map(({ asset, borrower }) => ({ asset, borrower }));
+  const results = useAnswers(
+    keys.map((key) => network.query("fixed-income", { simulate_foreclose: { date, ...key } })),
+  );
+  const last = keys[PAGE - 1];
+  return (
+    <>
+      {keys.map((key, at) => {
+        const receipt = results[at]?.value?.receipt;
+        if (!receipt) return null;
+        const amount = formatAmount({ asset: network.assetOf(key.asset), amount: BigInt(receipt.taken) });
+        const facts = [
+          { name: t("Borrower"), value: key.borrower },
+          { name: t("Shared by all lenders"), value: amount },
+          { name: t("Debt written off"), value: usdm(receipt.written_off) },
+        ];
+        return (
+          <ActionButton
+            key={key.borrower + assetKey(key.asset)}
+            place="notes"
+            statusElsewhere
+            quiet
+            review={{ pays: [], gets: [], facts, quoted: [BigInt(receipt.taken)] }}
+            calls={[network.call("fixed-income", { foreclose: { date, ...key } })]}
+          >
+            {t("Foreclose on {amount}", { amount })}
+          </ActionButton>
+        );
+      })}
+      {last &&
+        (more ? (
+          <Foreclosable date={date} after={last} />
+        ) : (
+          <button type="button" className="plain" onClick={() => showMore(true)}>
+            {t("Check more unpaid loans")}
+          </button>
+        ))}
+    </>
+  );
+}
+
+/** The collateral that the account's notes get instead of USDM. */
+export function Foreclosed({ date, address }: { date: number; address: string }) {
+  const { network } = useApp();
+  const shares = useAnswer(network.query("fixed-income", { foreclosed: { date, address } })).value
+    ?.foreclosed;
+  return shares
+    ?.filter(({ claimable }) => claimable !== "0")
+    .map(({ asset, claimable }) => (
+      <ActionButton
+        key={assetKey(asset)}
+        place="notes"
+        statusElsewhere
+        quiet
+        calls={[network.call("fixed-income", { claim_collateral: { date, asset } })]}
+      >
+        {t("Collect {amount}", {
+          amount: formatAmount({ asset: network.assetOf(asset), amount: BigInt(claimable) }),
+        })}
+      </ActionButton>
+    ));
+}

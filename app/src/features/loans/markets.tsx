@@ -1,0 +1,68 @@
+import type { DateResponse } from "mars-sdk/schema/fixed-income";
+import { discounted } from "../../actions/notes";
+import { t } from "../../i18n";
+import { format, min, percent, UNKNOWN } from "../../money/amount";
+import { formatDate, formatDuration } from "../../money/time";
+import { useNow } from "../../state/hooks";
+
+type Props = {
+  /** The maturities to list. One that is not among `markets` has not been opened. */
+  dates: number[];
+  markets: DateResponse[];
+  chosen: number | undefined;
+  choose: (date: number) => void;
+};
+
+/** Each maturity with its rates and liquidity. */
+export function Markets({ dates, markets, chosen, choose }: Props) {
+  const now = useNow();
+  return (
+    <fieldset className="markets" aria-label={t("Maturity")}>
+      {dates.map((date) => {
+        const market = markets.find((each) => each.date === date);
+        return (
+          <button key={date} type="button" aria-pressed={date === chosen} onClick={() => choose(date)}>
+            <Cell
+              name={t("Maturity")}
+              value={formatDate(date, now)}
+              note={t("in {duration}", { duration: formatDuration(date - now) })}
+            />
+            {market && !market.closed ? (
+              <>
+                <Side
+                  name={t("Borrow APR")}
+                  rate={market.borrow_rate}
+                  available={min(BigInt(market.cash), BigInt(market.room))}
+                />
+                <Side
+                  name={t("Lend APR")}
+                  rate={market.lend_rate}
+                  available={discounted(BigInt(market.notes), market.lend_rate, date - now)}
+                />
+              </>
+            ) : (
+              <span className="badge">{market ? t("Closed") : t("Not open yet")}</span>
+            )}
+          </button>
+        );
+      })}
+    </fieldset>
+  );
+}
+
+/** A rate at which nobody can trade is not shown. */
+const Side = ({ name, rate, available }: { name: string; rate: string; available: bigint }) => (
+  <Cell
+    name={name}
+    value={available > 0n ? percent(BigInt(rate)) : UNKNOWN}
+    note={t("{amount} USDM available", { amount: format(available, 6, 0) })}
+  />
+);
+
+const Cell = ({ name, value, note }: { name: string; value: string; note: string }) => (
+  <span className="row-text">
+    <span className="dim">{name}</span>
+    <b>{value}</b>
+    <span className="dim">{note}</span>
+  </span>
+);

@@ -1,0 +1,60 @@
+import type { Invoice } from "mars-sdk";
+import { useEffect } from "react";
+import { invoiceAmount } from "../../actions/pay-invoice";
+import { settles } from "../../actions/till";
+import { rich, t } from "../../i18n";
+import { formatTime } from "../../money/time";
+import { useAnswer, useApp, useLive, useNextTime } from "../../state/hooks";
+
+type Props = { invoice: Invoice; show: () => void; forget: () => void };
+
+/** An invoice whose code is off the screen. Nothing can revoke it, so the till watches it until it expires. */
+export function HiddenInvoice({ invoice, show, forget }: Props) {
+  const { network } = useApp();
+  const now = useNextTime();
+  const { block } = useLive();
+  const { merchant, id, expiry } = invoice;
+  const { value, height = 0 } = useAnswer(network.query("payments", { invoice: { merchant, id } }));
+  const payment = value?.payment;
+  // Only an answer from after the expiry proves that nobody paid at the last moment.
+  const lapsed = !payment && block !== undefined && block.time > expiry && height >= block.height;
+  useEffect(() => {
+    if (lapsed) forget();
+  }, [lapsed, forget]);
+  const amount = invoiceAmount(invoice);
+  if (!payment) {
+    if (now > expiry) return null;
+    return (
+      <p className="note small">
+        {t("The hidden invoice for {amount} can still be paid until {time}.", {
+          amount,
+          time: formatTime(expiry, now),
+        })}{" "}
+        <button type="button" className="plain" onClick={show}>
+          {t("Show it again")}
+        </button>
+      </p>
+    );
+  }
+  const paid = settles(payment, invoice);
+  return (
+    <div className={paid ? "note good" : "note bad"} role="alert">
+      {paid ? (
+        rich("<b>The hidden invoice for {amount} was paid.</b> Invoice {id}. Do not charge for it again.", {
+          amount,
+          id,
+        })
+      ) : (
+        <b>{t("A hidden invoice was paid with the wrong amount.")}</b>
+      )}
+      <div className="row">
+        <button type="button" className="button quiet" onClick={show}>
+          {t("Show the receipt")}
+        </button>
+        <button type="button" className="button quiet" onClick={forget}>
+          {t("Dismiss")}
+        </button>
+      </div>
+    </div>
+  );
+}

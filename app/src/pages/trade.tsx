@@ -1,0 +1,207 @@
+import type { Way } from "mars-sdk";
+import { allPools, assetKey } from "mars-sdk";
+import type { PoolResponse } from "mars-sdk/schema/swap";
+import type { AssetEntry } from "mars-sdk/schema/treasury";
+import { useCallback, useEffect, useState } from "react";
+import { Link, useLocation, useSearch } from "wouter";
+import { acceptedAssets } from "../actions/exchange";
+import { cents, exitLimits } from "../actions/exit";
+import type { Used } from "../actions/limit";
+import { mintLimits } from "../actions/mint";
+import { redeemLimits } from "../actions/redeem";
+import { pooledAssets, trade, WAY_NAMES } from "../actions/trade";
+import { Answer, together } from "../features/figures/answer";
+import { ExchangeForm } from "../features/forms/exchange";
+import { readAddress, withPair } from "../features/forms/form-address";
+import { Rulers } from "../features/forms/ruler";
+import { PoolRow } from "../features/pools/pool-row";
+import { Queue } from "../features/treasury/queue";
+import { listOf, rich, t } from "../i18n";
+import { percent } from "../money/amount";
+import { useAccount, useAnswer, useApp, useTitle } from "../state/hooks";
+import { useRelease } from "../state/use-release";
+import { Tabs } from "../ui/tabs";
+
+const LISTED_POOLS = 6;
+const GOALS = { get: t("Get USDM"), sell: t("Sell USDM"), swap: t("Swap") };
+
+export default function Trade() {
+  const { network } = useApp();
+  // The form rewrites the address as people type. Only a link or the back button starts it afresh.
+  const [visit, setVisit] = useState(0);
+  useEffect(() => {
+    const listening = new AbortController();
+    for (const event of ["pushState", "popstate"])
+      addEventListener(event, () => setVisit((last) => last + 1), { signal: listening.signal });
+    return () => listening.abort();
+  }, []);
+  const held = useAnswer(network.query("treasury", { assets: {} }));
+  const pools = useAnswer(allPools(network));
+  // An exit needs no pools, so their failure must not hide the form.
+  return (
+    <Answer
+      of={together(held, pools.error === undefined ? pools : { value: { pools: [] }, ...pools })}
+      height="30rem"
+    >
+      {([{ assets }, { pools }]) => <Desk key={visit} held={assets} pools={pools} />}
+    </Answer>
+  );
+}
+
+function Desk({ held, pools }: { held: AssetEntry[]; pools: PoolResponse[] }) {
+  const { network } = useApp();
+  const account = useAccount()?.address;
+  const [path, navigate] = useLocation();
+  const asked = new URLSearchParams(useSearch());
+  const chosen = (Object.keys(WAY_NAMES) as Way[]).find((each) => each === asked.get("way"));
+  const [[used, quoted], setUse] = useState<[Used, (Way | undefined)?]>([{}]);
+  const using = useCallback((used: Used, way?: Way) => setUse([used, way]), []);
+  const rewards = useAnswer(
+    network.has("incentives") ? network.query("incentives", { pools: {} }) : undefined,
+  ).value;
+  // Recording a trade for rewards costs gas, so it is done only while there is a budget.
+  const miner = rewards !== undefined && rewards.trades !== "0" ? account : undefined;
+
+  const accepted = acceptedAssets(network, held);
+  const all = [network.asset("USDM"), ...accepted, network.asset("XMS"), ...pooledAssets(network, pools)];
+  const assets = [...new Map(all.map((asset) => [asset.key, asset])).values()];
+  const cash = assets[1]?.symbol ?? "XMS";
+  const search = withPair(
+    asked,
+    chosen === "exit"
+      ? ["USDM", cash]
+      : chosen === "redeem" || (path === "/swap" && chosen !== "mint")
+        ? ["USDM", "XMS"]
+        : [cash, "USDM"],
+  );
+  const { pay, get } = readAddress(search, assets, assets);
+  const goal = get?.symbol === "USDM" ? "get" : pay?.symbol === "USDM" ? "sell" : "swap";
+  const links = { get: "/mint", sell: `/swap?pay=USDM&get=${cash}`, swap: `/swap?pay=${cash}&get=XMS` };
+  useTitle(GOALS[goal]);
+
+  const choose = (way: Way | undefined) => {
+    const next = new URLSearchParams(search);
+    if (way === undefined) next.delete("way");
+    else next.set("way", way);
+    navigate(`${path}?${next}`, { replace: true });
+  };
+  const way = chosen ?? quoted ?? ({ get: "mint", sell: "exit", swap: "swap" } as const)[goal];
+  return (
+    <>
+      <div className="lead tabbed">
+        <h1>{GOALS[goal]}</h1>
+        <Tabs name={t("Direction")} of={GOALS} chosen={goal} choose={(next) => navigate(links[next])} />
+      </div>
+      <div className="desk">
+        <ExchangeForm
+          exchange={trade(network, assets, { way: chosen, choose }, miner)}
+          place="trade"
+          search={search}
+          using={using}
+        />
+        <section className="limits">
+          <p className="dim">
+            {t(
+              "The app compares the treasury with every route through the pools, and selects what pays you most.",
+            )}
+          </p>
+          {way === "swap" ? (
+            <div>
+              <h2>{t("Pools")}</h2>
+              <ul className="rows">
+                {pools
+                  .filter((pool) =>
+                    pool.assets.some(({ asset }) => [pay?.key, get?.key].includes(assetKey(asset))),
+                  )
+                  .slice(0, LISTED_POOLS)
+                  .map((pool) => (
+                    <PoolRow key={pool.pool} pool={pool} />
+                  ))}
+              </ul>
+              {miner !== undefined && (
+                <p className="more">
+                  {rich("Your trades can earn XMS. <link>See your rewards</link>", {
+                    link: <Link href="/rewards" />,
+                  })}
+                </p>
+              )}
+            </div>
+          ) : way === "exit" ? (
+            <ExitTerms used={used} />
+          ) : (
+            <Limits way={way} used={used} paid={held.find(({ asset }) => assetKey(asset) === pay?.key)} />
+          )}
+        </section>
+      </div>
+    </>
+  );
+}
+
+function Limits({ way, used, paid }: { way: "mint" | "redeem"; used: Used; paid: AssetEntry | undefined }) {
+  const { network } = useApp();
+  const epoch = useAnswer(network.query("treasury", { epoch: {} }));
+  const reserve = useAnswer(way === "redeem" ? network.query("treasury", { solvency: {} }) : undefined).value
+    ?.reserve;
+  return (
+    <>
+      <h2>{way === "mint" ? t("Mint limits") : t("Redemption limits")}</h2>
+      <Answer of={epoch} height="18rem">
+        {(control) => (
+          <Rulers
+            limits={way === "mint" ? mintLimits(network, control, paid) : redeemLimits(control, reserve)}
+            used={used}
+          />
+        )}
+      </Answer>
+      {way === "redeem" && <Queue />}
+    </>
+  );
+}
+
+function ExitTerms({ used }: { used: Used }) {
+  const { network } = useApp();
+  const window = useAnswer(network.query("treasury", { exit_window: {} })).value;
+  const hasBudget = useRelease("treasury", "0.17.0") === false;
+  return (
+    window && (
+      <section className="stack">
+        <h2>{WAY_NAMES.exit}</h2>
+        <ExitWords fee={window.fee} />
+        {hasBudget && <Rulers limits={exitLimits(window)} used={used} />}
+      </section>
+    )
+  );
+}
+
+export function ExitWords({ fee }: { fee: number }) {
+  const { network } = useApp();
+  const unpriced = useAnswer(network.query("treasury", { solvency: {} })).value?.unpriced ?? [];
+  const pauses = useAnswer(network.query("treasury", { pauses: {} })).value?.pauses ?? [];
+  const missing = listOf(unpriced.map((asset) => network.assetOf(asset).symbol));
+  return (
+    <div className="stack dim">
+      <p>
+        {t(
+          "You get your share of every asset in the treasury, less {percent}. If USDM is fully backed, that is {amount} cents per USDM.",
+          { percent: percent(fee), amount: cents(fee) },
+        )}
+      </p>
+      <p>
+        {t(
+          "Exits are always open: they need no price, and nobody can pause them. Holders who exit first get no more than those who exit last. If the assets are worth less than the USDM, XMS covers the shortfall.",
+        )}
+      </p>
+      {missing !== "" && (
+        <p className="note">
+          {t(
+            "There is no current price for {missing}. You still get your share of every asset, but you may get no XMS for a shortfall.",
+            { missing },
+          )}
+        </p>
+      )}
+      {pauses.some((pause) => pause.switch === "redeem" && pause.paused) && (
+        <p className="note">{t("While redemption is paused, exits pay no XMS for a shortfall.")}</p>
+      )}
+    </div>
+  );
+}

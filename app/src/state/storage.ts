@@ -1,0 +1,34 @@
+// The browser's storage. Where it is blocked or full, values last until the page is closed.
+
+export type Store = Pick<Storage, "getItem" | "setItem" | "removeItem"> & {
+  /** Whether the last value of this key will survive a reload. */
+  keeps(key: string): boolean;
+};
+
+function guarded(open: () => Storage): Store {
+  const unsaved = new Map<string, string | null>();
+  const write = (key: string, value: string | null): void => {
+    try {
+      if (value === null) open().removeItem(key);
+      else open().setItem(key, value);
+      unsaved.delete(key);
+    } catch {
+      unsaved.set(key, value);
+    }
+  };
+  return {
+    getItem(key) {
+      try {
+        return unsaved.has(key) ? (unsaved.get(key) ?? null) : open().getItem(key);
+      } catch {
+        return null;
+      }
+    },
+    setItem: write,
+    removeItem: (key) => write(key, null),
+    keeps: (key) => !unsaved.has(key),
+  };
+}
+
+export const deviceStore = guarded(() => localStorage);
+export const tabStore = guarded(() => sessionStorage);
