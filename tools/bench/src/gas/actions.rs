@@ -323,8 +323,8 @@ impl Economy {
             Step::Send("voter", vote("voter")),
             Step::Wait(5 * DAY),
             Step::Send("keeper", queue()),
-            // The doubled timelock.
-            Step::Wait(4 * DAY),
+            // A heavy proposal's timelock.
+            Step::Wait(7 * DAY),
         ];
         let after = |count: usize| steps[..count].to_vec();
         let veto = Msg::Veto { proposal: 1, reason: "It is against the interest of all".into() };

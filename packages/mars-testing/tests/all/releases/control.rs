@@ -1,13 +1,14 @@
 //! Pools, prices and proposals of earlier releases come under the current limits without a gap.
 
-use mars_testing::Actor::{Guardian, Owner, Trader};
-use mars_testing::Token::{Btc, Usdc, Xms};
-use mars_testing::{Contract, Mars, USDM_USDC, XMS_USDC, hop};
-use mars_types::governance::Status;
-use mars_types::{oracle, treasury};
+use cosmwasm_std::WasmMsg;
+use mars_testing::Actor::{Guardian, Keeper, Minter, Trader};
+use mars_testing::Token::{Btc, Defi, Usdc, Xms};
+use mars_testing::{Bill, Contract, Mars, OnBench, USDM_USDC, XMS_USDC, hop};
+use mars_types::governance::{Choice, Status};
+use mars_types::{RefusalCode, oracle, staking, treasury};
 
 use super::deployment::STABLES;
-use super::state_of;
+use super::{current_version, state_of};
 use crate::ONE;
 
 fn upgraded() -> [Mars; 2] {
@@ -61,14 +62,45 @@ fn a_queued_heavy_proposal_keeps_its_rules_and_its_timelock() {
 }
 
 #[test]
-fn the_switches_that_stop_redemption_share_their_rest() {
+fn a_running_pause_can_be_renewed_despite_its_stored_cooldown() {
     for mut mars in upgraded() {
-        let redeem = treasury::ExecuteMsg::Pause { switch: treasury::SwitchUnchecked::Redeem };
-        mars.tell_treasury(Guardian, &redeem).unwrap();
-        mars.advance(3 * 86_400);
-        let price = oracle::ExecuteMsg::Pause { asset: mars.unchecked(Xms) };
-        let refusal = mars.tell_oracle(Guardian, &price).unwrap_err();
-        assert_eq!(refusal.code, mars_types::RefusalCode::PauseResting);
-        mars.tell_oracle(Owner, &price).unwrap();
+        let pause = oracle::ExecuteMsg::Pause { asset: mars.unchecked(Defi) };
+        mars.tell_oracle(Guardian, &pause).unwrap();
+        mars.advance(14 * 86_400 - 1);
+        assert_eq!(mars.price(Defi).unwrap_err().code, RefusalCode::Paused);
     }
+}
+
+/// The wasm of 0.1.0 is lost, so the current code counts the votes on its state. marsd's tests upgrade the
+/// later releases from their own wasm.
+#[test]
+fn the_dao_upgrades_0_1_0_with_a_running_pause_and_a_queued_proposal() {
+    use Contract::{Collector, Governance, Oracle, Staking, Swap, Treasury, Usdm};
+    let mut mars = Mars::import_state(&state_of("0.1.0"));
+    mars.hand_over();
+    let contracts = [Usdm, Contract::Xms, Oracle, Treasury, Swap, Staking, Collector, Governance];
+    let migrations = contracts.map(|contract| {
+        let (contract_addr, new_code_id) = (contract.address(&mars).to_string(), mars.store_code(contract));
+        WasmMsg::Migrate { contract_addr, new_code_id, msg: b"{}".into() }.into()
+    });
+    let pause_stakes =
+        mars.call(&mars.staking, &staking::ExecuteMsg::Pause { switch: staking::Switch::Stake });
+    let queued = mars.propose(Keeper, Bill::of(vec![pause_stakes])).unwrap();
+    mars.until_vote(queued);
+    mars.vote(Trader, queued, Choice::For).unwrap();
+    let pause = treasury::ExecuteMsg::Pause { switch: treasury::SwitchUnchecked::Mint };
+    mars.tell_treasury(Guardian, &pause).unwrap();
+    let upgrade = mars.pass(&[Trader, Minter], Bill::of(migrations.into()));
+    mars.queue(queued).unwrap();
+    let pauses = mars.pauses();
+
+    mars.execute(upgrade).unwrap();
+    let current = current_version();
+    assert!(contracts.iter().all(|contract| mars.version(*contract).version == current));
+    assert_eq!(mars.pauses(), pauses);
+    assert_eq!(mars.mint(Minter, Usdc, 100 * ONE).unwrap_err().code, RefusalCode::Paused);
+    mars.until_ready(queued);
+    mars.execute(queued).unwrap();
+    mars.claim_basket(Minter, 1_000 * ONE).unwrap();
+    mars.assert_invariants();
 }
