@@ -86,7 +86,7 @@ test("the keeper votes for a bond that the DAO has created, and again when the D
   assert.deepEqual(await ballot(), { proposal, option: "abstain", counted: true });
 
   const had = await chain.coins(protocol.governance, chain.feeDenom);
-  await output("tx", "bank", "send", "delegator-name", "20MARS", "--gift", "--from", "voter", "--network", network);
+  await output("tx", "bank", "send", "delegator-name", "20MARS", "--from", "voter", "--network", network);
   await once("reclaim");
   assert.equal(await chain.coins(protocol.governance, chain.feeDenom), had + 20_000_000n);
 });

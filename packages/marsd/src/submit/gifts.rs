@@ -27,9 +27,19 @@ pub fn lost_in(context: &Context, address: &str) -> Option<String> {
     passive_contract(context, &address.to_ascii_lowercase()).filter(|name| name != COLLECTOR)
 }
 
-/// Like [`lost_in`], for a payment by the DAO or the treasury, which fund their delegators by transfer.
+/// Like [`lost_in`], for a payment by the DAO, which funds its delegators by transfer.
 pub fn lost_in_proposal(context: &Context, address: &str) -> Option<String> {
     lost_in(context, address).filter(|name| !is_delegator(name))
+}
+
+/// Like [`lost_in`], but only warns of a delegator, because released scripts fund one by transfer.
+pub fn refused_payee(context: &Context, address: &str) -> Option<String> {
+    let name = lost_in(context, address)?;
+    if is_delegator(&name) {
+        context.say(format!("warning: anything sent to {name} will belong to the MarsDAO"));
+        return None;
+    }
+    Some(name)
 }
 
 fn is_delegator(name: &str) -> bool {
@@ -40,13 +50,7 @@ impl Gift {
     /// Resolves an account that will receive coins or tokens.
     pub fn payee(self, context: &Context, account: &str) -> Result<String, Failure> {
         let address = context.address(account)?;
-        self.check(lost_in(context, &address)).map(|()| address)
-    }
-
-    /// Resolves an account that the treasury will pay.
-    pub fn treasury_payee(self, context: &Context, account: &str) -> Result<String, Failure> {
-        let address = context.address(account)?;
-        self.check(lost_in_proposal(context, &address)).map(|()| address)
+        self.check(refused_payee(context, &address)).map(|()| address)
     }
 
     /// Resolves an account that will hold what it has to claim or use itself: notes, grants, rewards, NFTs.
@@ -97,7 +101,7 @@ pub fn assert_not_lost(
             "{amounts} will belong to the MarsDAO; for rewards and votes, use marsd tx staking stake"
         ));
     }
-    let Some(contract) = lost_in(context, recipient) else { return Ok(()) };
+    let Some(contract) = refused_payee(context, recipient) else { return Ok(()) };
     if let Some(amount) = context.amounts(amounts)?.first() {
         let token = amount.asset.cw20_address().map(|address| context.name(address)).unwrap_or_default();
         let suggestion = match (contract.as_str(), token.as_str()) {
@@ -109,7 +113,6 @@ pub fn assert_not_lost(
             }
             (SWAP, _) => "to swap it: marsd tx swap sell; to provide liquidity: marsd tx swap provide",
             (GATEWAY, _) => "it takes only transfers from other chains: marsd query gateway --help",
-            (name, _) if is_delegator(name) => "a delegator stakes only for the MarsDAO",
             _ => "the contract cannot use it",
         };
         return Err(Failure::Guarded {

@@ -18,7 +18,7 @@ use crate::context::names::PAYMENTS;
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
-use crate::submit::gifts::lost_in;
+use crate::submit::gifts::refused_payee;
 
 #[derive(Debug, Args)]
 pub struct Invoice {
@@ -106,7 +106,7 @@ async fn assert_payable(context: &Context, signed: &SignedInvoice, till: &str) -
         };
         Failure::WouldRefuse { refusal: Box::new(refusal), advice }
     })?;
-    if let Some(contract) = lost_in(context, receipt.payout.as_str()) {
+    if let Some(contract) = refused_payee(context, receipt.payout.as_str()) {
         context
             .say(format!("warning: payments to merchant {merchant} go to {contract}, where they are lost"));
     }

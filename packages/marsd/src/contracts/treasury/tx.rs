@@ -58,7 +58,7 @@ impl Treasury {
             }
             Self::Spend { amount, recipient, gift, tx } => {
                 let Amount { value: amount, asset } = context.amount(&amount)?;
-                let recipient = gift.treasury_payee(context, &recipient)?;
+                let recipient = gift.payee(context, &recipient)?;
                 (ExecuteMsg::Spend { asset: (&asset).into(), amount, recipient }, tx)
             }
             Self::VoteChain { proposal, option, tx } => {
@@ -102,7 +102,7 @@ impl Treasury {
                 (
                     ExecuteMsg::WithdrawReserve {
                         amount,
-                        recipient: gift.treasury_payee(context, &recipient)?,
+                        recipient: gift.payee(context, &recipient)?,
                     },
                     tx,
                 )
