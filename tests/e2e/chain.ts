@@ -24,7 +24,7 @@ interface Contract {
 
 type ContractName =
   | "usdm" | "xms" | "oracle" | "treasury" | "swap" | "staking" | "collector" | "governance"
-  | "vesting" | "genesis" | "sale" | "incentives" | "airdrop" | "membership" | "payments" | "bridge";
+  | "vesting" | "genesis" | "sale" | "incentives" | "airdrop" | "membership" | "payments" | "bridge" | "fixed-income";
 
 interface Network {
   chain_id: string;

@@ -6,6 +6,7 @@ import { before, describe, test } from "node:test";
 import * as chain from "./chain.ts";
 import { moveTo } from "./clock.ts";
 import { decide } from "./dao.ts";
+import { withIbcV2 } from "./ibc-v2.ts";
 import { type Call, once, settings } from "./keeper.ts";
 import { exit, failure, output, refused, result } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
@@ -115,5 +116,21 @@ describe("the keeper's job guard", () => {
       "minting and then exiting is profitable, because the oracle undervalues USDC",
       "exits can take XMS for a false shortfall, because the oracle undervalues USDC",
     ]);
+  });
+
+  test("pauses a coin that came over IBC v2 when its client is frozen", async (t) => {
+    const [active, frozen] = [await withIbcV2(chain.rpc, "Active"), await withIbcV2(chain.rpc, "Frozen")];
+    for (const node of [active, frozen]) t.after(node.close);
+    const asset = { native: `ibc/${"A".repeat(64)}` };
+    const template = await output("tx", "gov", "template", "foreign-asset", asset.native, "--node", active.url);
+    assert.match(template, /^# 0x2260, over 08-wasm-1369, active\n/);
+    await decide(
+      "A coin from Ethereum",
+      { contractAddress: protocol.oracle, msg: { set_source: { asset, source: { fixed: { price: "1" } } } } },
+      { contractAddress: protocol.treasury, msg: { register_asset: { asset, level: "stable", decimals: 6, cap: "1000000" } } },
+    );
+    const through = (node: string) => reasons(`nodes = ["${node}"]\n[guard]\nkey = "guardian"`);
+    assert.deepEqual(await through(active.url), []);
+    assert.deepEqual(await through(frozen.url), ["0x2260 cannot be sent back: its client 08-wasm-1369 is frozen"]);
   });
 });

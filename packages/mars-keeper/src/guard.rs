@@ -13,6 +13,11 @@ use mars_types::{Bps, Price};
 
 /// Seconds for which a danger must last. Feeders need a moment to follow the market, or to report after a halt.
 pub const CONFIRMATION: u64 = 60;
+/// Seconds between the guard's rounds.
+pub const ROUND: u64 = 10;
+/// Seconds without a danger that make up for one with it. If one true report cleared the suspicion, feeders could lie
+/// for most of every minute. The oracle's anchor also rises five times as slowly as it falls.
+const FADE: u64 = 5;
 /// How far the keeper's price of a stablecoin may be outside of the oracle's band, bp.
 const STABLE_TOLERANCE: u128 = 30;
 /// Age from which feeders count as silent, seconds.
@@ -76,10 +81,31 @@ pub fn dangers(observed: &Observation) -> Vec<Danger> {
     dangers
 }
 
-/// Remembers since when each switch has been in danger.
+/// Remembers for how long each switch has been in danger.
 #[derive(Clone, Debug, Default)]
 pub struct Guard {
-    since: BTreeMap<String, u64>,
+    suspicions: BTreeMap<String, Suspicion>,
+    last_round: u64,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+struct Suspicion {
+    /// Time in danger. Its maximum leaves room for a round without the danger.
+    seconds: u64,
+    was_seen: bool,
+}
+
+impl Suspicion {
+    fn update(&mut self, is_seen: bool, elapsed: u64) {
+        let in_danger = match (self.was_seen, is_seen) {
+            (true, true) => elapsed,
+            (true, false) => elapsed.min(ROUND),
+            (false, _) => 0,
+        };
+        let seconds = self.seconds.saturating_add(in_danger).min(CONFIRMATION + ROUND);
+        *self =
+            Self { seconds: seconds.saturating_sub((elapsed - in_danger).div_ceil(FADE)), was_seen: is_seen };
+    }
 }
 
 impl Guard {
@@ -90,12 +116,16 @@ impl Guard {
 
     /// Takes all current dangers, and returns those that have lasted for [`CONFIRMATION`].
     pub(crate) fn confirmed(&mut self, mut dangers: Vec<Danger>, now: u64) -> Vec<Danger> {
-        let before = std::mem::take(&mut self.since);
-        dangers.retain(|danger| {
-            let switch = danger.switch.to_string();
-            let since = before.get(&switch).copied().unwrap_or(now);
-            self.since.insert(switch, since);
-            now.saturating_sub(since) >= CONFIRMATION
+        let elapsed = now.saturating_sub(std::mem::replace(&mut self.last_round, now));
+        let seen: Vec<String> = dangers.iter().map(|danger| danger.switch.to_string()).collect();
+        for switch in &seen {
+            self.suspicions.entry(switch.clone()).or_default();
+        }
+        for (switch, suspicion) in &mut self.suspicions {
+            suspicion.update(seen.contains(switch), elapsed);
+        }
+        dangers.retain(|it| {
+            self.suspicions.get(&it.switch.to_string()).is_some_and(|it| it.seconds >= CONFIRMATION)
         });
         dangers
     }
@@ -119,8 +149,14 @@ fn fault(level: Level, price: &Price, own: Option<u128>) -> Option<String> {
         return Some(format!("its feeders have been silent for {} s", price.age));
     }
     let own = own?;
-    let nearest = own.max(price.band.low18()).min(price.band.high18());
-    let tolerance = if level == Level::Stable { STABLE_TOLERANCE } else { EXIT_PRICE_MARGIN.u128() };
+    let (low, tolerance) = match level {
+        // It mints at its median, so a few true reports at the low end of the band protect nothing.
+        Level::Stable => {
+            (price.median.atomics().u128().min(PRICE_ONE).max(price.band.low18()), STABLE_TOLERANCE)
+        }
+        _ => (price.band.low18(), EXIT_PRICE_MARGIN.u128()),
+    };
+    let nearest = own.max(low).min(price.band.high18());
     deviates(own, nearest, tolerance).unwrap_or(true).then(|| {
         format!("the oracle says {} USD, the keeper's sources {}", price.median, Decimal::new(own.into()))
     })
@@ -170,6 +206,31 @@ mod tests {
     }
 
     #[test]
+    fn a_stablecoin_is_compared_with_the_price_at_which_it_mints() {
+        let is_wrong = |own| {
+            fault(Level::Stable, &price(["0.98", "1", "1"], 0), Some(usd(own).atomics().u128())).is_some()
+        };
+        assert!(is_wrong("0.98"), "three feeders are stuck at a dollar");
+        assert!(!is_wrong("1"), "two feeders lie");
+    }
+
+    #[test]
+    fn feeders_cannot_escape_by_telling_the_truth_now_and_then() {
+        // The price is wrong for the first seconds of every period.
+        let paused_at = |wrong: u64, period: u64| {
+            let mut guard = Guard::default();
+            (0..360).map(|round| round * ROUND).find(|now| {
+                let danger =
+                    (now % period < wrong).then(|| Danger { switch: Switch::Redeem, why: String::new() });
+                !guard.pauses(danger.into_iter().collect(), &[], *now).is_empty()
+            })
+        };
+        assert_eq!(paused_at(50, 60), Some(80));
+        assert_eq!(paused_at(10, 20), Some(160));
+        assert_eq!(paused_at(30, 180), None, "honest feeders who lag behind a jump every three minutes");
+    }
+
+    #[test]
     fn redemption_is_paused_if_all_holdings_together_are_undervalued_by_over_two_percent() {
         let fee = Some(Bps(5));
         assert!(endangered(["1.1", "0.998"], fee).is_empty());
@@ -199,7 +260,7 @@ mod tests {
         let is_wrong = |level, own| {
             fault(level, &price(["0.999", "1", "1.001"], 30), Some(usd(own).atomics().u128())).is_some()
         };
-        let stable = ["0.996", "0.9961", "1.004", "1.0041"].map(|own| is_wrong(Level::Stable, own));
+        let stable = ["0.9969", "0.997", "1.004", "1.0041"].map(|own| is_wrong(Level::Stable, own));
         let gold = ["0.979", "0.9791", "1.021", "1.0211"].map(|own| is_wrong(Level::Gold, own));
         assert_eq!([stable, gold], [[true, false, false, true]; 2]);
     }

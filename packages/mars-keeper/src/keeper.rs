@@ -18,12 +18,12 @@ use crate::shared::Shared;
 use crate::turns::Turns;
 use crate::watch::or_unanswered;
 use crate::watcher::{WATCH_PERIOD, ticks};
-use crate::{gauges, grant, node, rounds};
+use crate::{gauges, grant, guard, node, rounds};
 
 /// Interval between checks for due price reports.
 const REPORT_PERIOD: Duration = Duration::from_secs(3);
 /// Interval between checks for due jobs.
-const JOB_PERIOD: Duration = Duration::from_secs(10);
+const JOB_PERIOD: Duration = Duration::from_secs(guard::ROUND);
 /// Alert if the fee balance would last fewer than this many days at `max_daily_spend`.
 const MIN_DAYS: u128 = 3;
 

@@ -12,6 +12,7 @@ mod doctor;
 mod failures;
 mod help;
 mod json;
+mod keeper;
 mod keys;
 mod messages;
 mod network;

@@ -28,7 +28,7 @@ fn unpack_contracts(release: &str, home: &Home) -> PathBuf {
 }
 
 /// Continues the stored chain of a release. Its time moves only with its blocks.
-fn open(release: &str) -> (Home, Running) {
+pub fn open(release: &str) -> (Home, Running) {
     let home = Home::empty();
     let path = |name: &str| home.folder.path().join(name);
     // The dump has no codes, so they go where a chain keeps them.

@@ -342,7 +342,7 @@ fn refuses_invalid_ports_and_genesis_files() {
 }
 
 /// Sends an HTTP request and returns the response with its headers.
-fn http(method: &str, url: &str, body: &str) -> String {
+pub fn http(method: &str, url: &str, body: &str) -> String {
     let (host, path) = url.strip_prefix("http://").unwrap().split_once('/').unwrap();
     let mut stream = TcpStream::connect(host).unwrap();
     let length = body.len();

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use crate::bench::{DEAD_NODE, Home};
 use crate::start::{FREE_PORTS, Running};
 
-fn up(home: &Home, arguments: &[&str]) -> Running {
+pub fn up(home: &Home, arguments: &[&str]) -> Running {
     let mut command = home.command(&["up"]);
     // Nothing may be deployed to the node of the environment.
     command.env("MARSD_NODE", DEAD_NODE).env("PATH", "");
