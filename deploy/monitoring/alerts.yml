@@ -60,7 +60,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "The assets of the {{ $labels.about }} cover less than 100% of the USDM."
+          summary: "The treasury's coverage is {{ $labels.about }}."
 
       - alert: MarsRecoveryTimerRunning
         expr: mars_keeper_alert{kind="recovery_timer"} == 1

@@ -11,7 +11,7 @@ use mars_client::network::{GasPrice, Network};
 use mars_client::tx::{FeeChoice, GAS_ADJUSTMENT, Gas, Signer, TxOptions};
 use mars_client::{AccountId, Any, Error, Kind, Refused, Result};
 
-use crate::jobs::Call;
+use crate::jobs::{Call, Job};
 use crate::spending::Spending;
 
 /// How long a transaction is valid. A report that expires can be repeated before the oracle misses it.
@@ -116,27 +116,38 @@ impl Account {
         Ok((estimate.gas_limit, Uint128::new(fee.unwrap_or(0))))
     }
 
-    /// Sends messages if their fee is within `max_daily_spend`. Returns the transaction and its fee.
+    /// Checks that the record of its fees can be read and written.
+    pub fn check_record(&self, now: u64) -> Result<()> {
+        Spending::new(&self.lock, now).release(Uint128::zero())
+    }
+
+    /// Sends messages if their fee is within the job's part of `max_daily_spend`. Returns the transaction and its fee.
     pub async fn send(
         &mut self,
         chain: &Chain,
         messages: &[Any],
+        job: Job,
         max_daily_spend: Uint128,
         now: u64,
     ) -> Result<(Included, Uint128)> {
         self.bid.expire(now);
         let spending = Spending::new(&self.lock, now);
+        // A broken record raises an alert, and must not stop prices or pauses.
+        let recorded = |result: Result<()>| match result {
+            Err(Error::Config(_)) if matches!(job, Job::Feed | Job::Guard) => Ok(()),
+            result => result,
+        };
         let mut may_retry = true;
         loop {
             let price = self.gas_price(chain).await?;
             let (gas, fee) = self.estimate(chain, messages, price).await?;
             // With a fixed limit, the signer pays exactly this fee, and only once.
             let (signer, options) = (self.signer(chain)?, self.options(Gas::Exactly(gas), price));
-            spending.reserve(fee, max_daily_spend, &self.bid.listed.denom)?;
+            recorded(spending.reserve(fee, job.spending_limit(max_daily_spend), &self.bid.listed.denom))?;
             let outcome = signer.send(messages, &options, WAIT, &|_| {}).await;
             // Transactions that fail in a block cost their fee too.
             if !matches!(outcome.as_ref().map_err(Error::kind), Ok(_) | Err(Kind::Failed | Kind::TimedOut)) {
-                spending.release(fee)?;
+                recorded(spending.release(fee))?;
             }
             match outcome {
                 Err(Error::Rejected(refused))

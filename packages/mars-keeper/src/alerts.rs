@@ -77,12 +77,12 @@ impl Alerts {
     /// Runs the operator's program with the alert as JSON on its standard input.
     async fn run(&self, alert: &Alert) -> Result<(), String> {
         let Some((program, arguments)) = self.command.split_first() else { return Ok(()) };
-        let json = serde_json::to_vec(alert).map_err(|error| error.to_string())?;
+        let json = serde_json::to_string(alert).map_err(|error| error.to_string())? + "\n";
         let run = async {
             let mut child =
                 environment::command(program, arguments).stdin(Stdio::piped()).kill_on_drop(true).spawn()?;
             if let Some(mut stdin) = child.stdin.take() {
-                match stdin.write_all(&json).await {
+                match stdin.write_all(json.as_bytes()).await {
                     // The program does not have to read it.
                     Err(error) if error.kind() == ErrorKind::BrokenPipe => {}
                     written => written?,

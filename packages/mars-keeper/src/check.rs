@@ -1,6 +1,7 @@
 //! Checks of a keeper's nodes, sources, roles and balances.
 
 use std::collections::BTreeSet;
+use std::os::unix::fs::MetadataExt;
 
 use cosmwasm_std::Decimal;
 use futures_util::future::join_all;
@@ -30,10 +31,10 @@ fn finding(about: impl Into<String>, found: Result<String, String>) -> Finding {
     Finding { about: about.into(), text, is_problem }
 }
 
-/// `accounts` are roles with their addresses.
+/// `accounts` are the keys with their roles.
 pub async fn check(
     shared: &Shared,
-    accounts: &[(&str, &str)],
+    accounts: &[(&str, &Account)],
     guard: Option<&Account>,
 ) -> Result<Vec<Finding>> {
     let mut found = nodes(shared).await;
@@ -42,14 +43,22 @@ pub async fn check(
     found.extend(markets(shared, view).await?);
     found.push(gas_price(shared).await?);
     let denom = &shared.config.chain.max_gas_price.denom;
-    for (role, address) in accounts {
+    found.extend(shared.config.watch.alert.first().map(|program| alert_program(program)));
+    for (role, account) in accounts {
+        let address: &str = account.address.as_ref();
+        if let Err(error) = account.check_record(view.now) {
+            found.push(finding(format!("fees of {address}"), Err(error.to_string())));
+        }
         let amount = view.chain.balance(address, denom).await?.amount;
         let balance =
             if amount == "0" { Err(format!("it has no {denom}")) } else { Ok(format!("{amount}{denom}")) };
         found.push(finding(format!("{role} {address}"), balance));
     }
     let of_role = |wanted: &'static str| {
-        accounts.iter().filter(move |(role, _)| *role == wanted).map(|(_, address)| *address)
+        accounts
+            .iter()
+            .filter(move |(role, _)| *role == wanted)
+            .map(|(_, account)| AsRef::<str>::as_ref(&account.address))
     };
     if let Some(guard) = guard {
         found
@@ -96,6 +105,16 @@ async fn assets(shared: &Shared, view: View<'_>, feeders: &[&str]) -> Result<Vec
         }
     }
     Ok(found)
+}
+
+fn alert_program(program: &str) -> Finding {
+    let path = if program.contains('/') { ".".into() } else { std::env::var_os("PATH").unwrap_or_default() };
+    let mut files = std::env::split_paths(&path).filter_map(|folder| folder.join(program).metadata().ok());
+    let exists = files.any(|file| file.is_file() && file.mode() & 0o111 != 0);
+    finding(
+        "watch.alert",
+        if exists { Ok(program.into()) } else { Err(format!("{program} is not an executable file")) },
+    )
 }
 
 async fn gas_price(shared: &Shared) -> Result<Finding> {

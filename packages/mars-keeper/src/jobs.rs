@@ -98,7 +98,9 @@ impl Job {
     pub(crate) fn spending_limit(self, max_daily_spend: Uint128) -> Uint128 {
         match self {
             // The protocol is not safe without these.
-            Self::Feed | Self::Guard | Self::Vote => max_daily_spend.saturating_add(max_daily_spend),
+            Self::Feed | Self::Vote => max_daily_spend.saturating_add(max_daily_spend),
+            // Not even those may use up the fee of a pause.
+            Self::Guard => max_daily_spend.saturating_mul(Uint128::new(3)),
             // Anyone can trigger these jobs, so they must not exhaust the fee budget.
             Self::Reclaim | Self::Refund | Self::Burn => max_daily_spend / Uint128::new(2),
             _ => max_daily_spend,

@@ -85,11 +85,8 @@ impl Keeper {
         let Self { shared, payer, feeders, guardian } = self;
         let shared = &*shared;
         shared.guard.borrow_mut().get_or_insert_default();
-        let addresses: Vec<String> = std::iter::once(&*payer)
-            .chain(&*feeders)
-            .chain(&*guardian)
-            .map(|account| account.address.to_string())
-            .collect();
+        let accounts: Vec<Account> =
+            std::iter::once(&*payer).chain(&*feeders).chain(&*guardian).cloned().collect();
         let prices = async {
             let mut ticks = ticks(REPORT_PERIOD);
             while jobs.contains(&Job::Feed) && !feeders.is_empty() {
@@ -110,8 +107,12 @@ impl Keeper {
             jobs.iter().copied().filter(|job| !matches!(job, Job::Feed | Job::Guard)).collect();
         let watcher = &shared.watcher;
         let keys = watcher
-            .send_alerts(WATCH_PERIOD, async || check_keys(shared, &addresses, guardian.as_ref()).await);
-        let health = watcher.send_alerts(JOB_PERIOD, async || shared.health.alerts(node::clock()));
+            .send_alerts(WATCH_PERIOD, async || check_keys(shared, &accounts, guardian.as_ref()).await);
+        let health = watcher.send_alerts(JOB_PERIOD, async || {
+            let idle = unconfigured(&shared.config, jobs).into_iter();
+            let idle = idle.map(|(job, error)| Alert::new("job", job.to_string(), error.to_string()));
+            idle.chain(shared.health.alerts(node::clock())).collect()
+        });
         tokio::join!(watcher.run(), prices, guarding, repeat(shared, payer, &others), keys, health);
     }
 
@@ -119,16 +120,11 @@ impl Keeper {
     /// of them are logged, and the first error is returned.
     pub async fn once(&mut self, jobs: &[Job]) -> Result<Vec<Planned>> {
         let Self { shared, payer, feeders, guardian } = self;
-        if jobs == [Job::Feed] && feeders.is_empty() {
-            return Err(Error::Config("nothing was reported: the keeper file has no feed.keys".into()));
-        }
-        if jobs == [Job::Guard] && guardian.is_none() {
-            return Err(Error::Config("nothing was checked: the keeper file has no [guard]".into()));
-        }
         shared.view().await?;
         shared.guard.take();
         shared.markets.forget().await;
-        let mut results = vec![];
+        let mut results: Vec<_> =
+            unconfigured(&shared.config, jobs).into_iter().map(|(job, error)| (job, Err(error))).collect();
         for job in jobs {
             let done = match job {
                 Job::Feed if feeders.is_empty() => continue,
@@ -170,11 +166,24 @@ impl Keeper {
 
     /// Checks nodes, sources, roles and balances.
     pub async fn check(&self) -> Result<Vec<Finding>> {
-        let mut accounts: Vec<(&str, &str)> = vec![("key", self.payer.address.as_ref())];
-        accounts.extend(self.feeders.iter().map(|feeder| ("feeder", feeder.address.as_ref())));
-        accounts.extend(self.guardian.iter().map(|guardian| ("guardian", guardian.address.as_ref())));
+        let mut accounts = vec![("key", &self.payer)];
+        accounts.extend(self.feeders.iter().map(|feeder| ("feeder", feeder)));
+        accounts.extend(self.guardian.iter().map(|guardian| ("guardian", guardian)));
         crate::check::check(&self.shared, &accounts, self.guardian.as_ref()).await
     }
+}
+
+/// The safety jobs that were asked for by name, but lack their section of the file.
+fn unconfigured(config: &Config, jobs: &[Job]) -> Vec<(Job, Error)> {
+    let sections = [
+        (Job::Feed, "feed.keys", config.feed.as_ref().is_some_and(|feed| !feed.keys.is_empty())),
+        (Job::Guard, "[guard]", config.guard.is_some()),
+    ];
+    let missing =
+        sections.into_iter().filter(|(job, _, is_set)| !is_set && jobs.contains(job) && jobs != Job::ALL);
+    missing
+        .map(|(job, section, _)| (job, Error::Config(format!("the keeper file has no {section}"))))
+        .collect()
 }
 
 /// Returns the first error, after logging the results that it would hide.
@@ -218,10 +227,17 @@ async fn repeat(shared: &Shared, account: &mut Account, jobs: &[Job]) {
 }
 
 /// Checks the balances of the keys, and the guard's right to pause.
-async fn check_keys(shared: &Shared, addresses: &[String], guard: Option<&Account>) -> Vec<Alert> {
+async fn check_keys(shared: &Shared, accounts: &[Account], guard: Option<&Account>) -> Vec<Alert> {
     let Ok(view) = shared.view().await else { return vec![] };
     let mut alerts = vec![];
-    for address in addresses {
+    for account in accounts {
+        let address: &str = account.address.as_ref();
+        alerts.extend(
+            account
+                .check_record(view.now)
+                .err()
+                .map(|error| Alert::new("spending", address, error.to_string())),
+        );
         alerts.extend(or_unanswered(address, check_balance(shared, address).await));
     }
     if let Some(guard) = guard {

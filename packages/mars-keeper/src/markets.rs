@@ -89,6 +89,9 @@ impl Markets {
     /// The prices of the assets whose sources agree, by name. Notes what fails in the log, metrics and alerts.
     pub async fn quotes(&self, shared: &Shared) -> Vec<(String, Quote)> {
         let (assets, currencies) = self.sample().await;
+        for sample in assets.iter().chain(&currencies) {
+            sample.expire_dissent().await;
+        }
         for sample in &currencies {
             sample.record(&format!("quote {}", sample.market.name), shared);
         }
@@ -158,6 +161,15 @@ impl Sample<'_> {
             let prices: Vec<String> = self.working().map(|reading| reading.price.to_string()).collect();
             format!("its sources do not agree: {} USD", prices.join(", "))
         })
+    }
+
+    /// When the market moves, an old reading must not veto the current ones until its long interval ends.
+    async fn expire_dissent(&self) {
+        if self.working().count() >= self.market.min_sources && self.price().is_err() {
+            for reader in self.market.readers.iter().filter(|reader| reader.is_rationed) {
+                reader.expire(Duration::from_secs(60)).await;
+            }
+        }
     }
 
     /// The current and previous round's price. A cached price does not confirm itself.

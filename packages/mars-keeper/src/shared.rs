@@ -117,8 +117,7 @@ impl Shared {
     pub async fn send(&self, account: &mut Account, job: Job, call: &Call, now: u64) -> Result<Planned> {
         let Watcher { chain, network, metrics, .. } = &self.watcher;
         let messages = account.messages(chain, network, call).await?;
-        let limit = job.spending_limit(self.max_daily_spend);
-        let sent = account.send(chain, &messages, limit, now).await;
+        let sent = account.send(chain, &messages, job, self.max_daily_spend, now).await;
         let result = match sent.as_ref().map_err(Error::kind) {
             Ok(_) => "done",
             Err(Kind::TimedOut) => "unknown",

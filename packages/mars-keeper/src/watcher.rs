@@ -104,7 +104,13 @@ impl Watcher {
     async fn deliver(&self, alerts: &mut Alerts, found: Vec<Alert>) {
         for alert in alerts.due(clock(), found) {
             self.log(&format!("alert: {} {}: {}", alert.kind, alert.about, alert.text));
-            if let Err(error) = alerts.send(&alert).await {
+            let sent = alerts.send(&alert).await;
+            self.metrics.set_or_remove(
+                gauges::ALERT,
+                &["delivery", "watch.alert"],
+                sent.is_err().then_some(1),
+            );
+            if let Err(error) = sent {
                 self.log(&format!("watch.alert: {error}"));
             }
         }

@@ -4,7 +4,7 @@
 use cosmwasm_std::{Addr, Uint128};
 use mars_client::coins::Coins;
 use mars_client::route::{self, Goal};
-use mars_client::{Result, list};
+use mars_client::{Error, Result, list};
 use mars_math::bps_of_floor;
 use mars_types::fixed_income::{Cw20HookMsg, LiquidateReceipt, QueryMsg};
 use mars_types::pause::PausesResponse;
@@ -28,6 +28,12 @@ pub async fn due(view: View<'_>, account: &str, max_usdm: Uint128, fee_denom: &s
     let mut left = Uint128::new(view.balance(account, &usdm).await?);
     if Coins::of(view.network).denom(&usdm.clone().into()).as_deref() == Some(fee_denom) {
         left = left.saturating_sub(FEE_RESERVE);
+    }
+    let min = troubled.iter().map(|it| it.min_part.min(it.loan.due)).min().unwrap_or_default();
+    if left < min {
+        return Err(Error::Config(format!(
+            "{account} has {left} uusdm to liquidate with, and needs at least {min}"
+        )));
     }
     let (mut calls, mut served) = (vec![], vec![]);
     for troubled in &troubled {

@@ -28,7 +28,7 @@ pub struct Reader {
     origin: Origin,
     interval: Duration,
     /// Whether its service has a monthly quota, and the operator has left the timing to the keeper.
-    is_rationed: bool,
+    pub is_rationed: bool,
     /// Maximum difference between the time of a price and the clock, seconds.
     max_age: u64,
     last: Mutex<Option<(Instant, Result<Reading, String>)>>,

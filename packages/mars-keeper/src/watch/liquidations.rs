@@ -22,10 +22,14 @@ pub struct Liquidations {
 
 impl Liquidations {
     pub async fn alerts(&mut self, view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
-        let found = loans::troubled(view).await?.into_iter().map(|loans::Troubled { date, loan, .. }| {
-            let about = format!("{} due at {date}", view.symbol(&loan.asset));
-            ((about, loan.borrower.into_string()), loan.late_after.unwrap_or(u64::MAX).min(view.now))
-        });
+        let found = loans::troubled(view).await?.into_iter().map(
+            |loans::Troubled { date, loan, full_bonus, .. }| {
+                // Loans that are only late must not hide those that endanger lenders.
+                let state = if full_bonus.is_some() { "" } else { ", undercollateralized" };
+                let about = format!("{} due at {date}{state}", view.symbol(&loan.asset));
+                ((about, loan.borrower.into_string()), loan.late_after.unwrap_or(u64::MAX).min(view.now))
+            },
+        );
         metrics.set(gauges::TROUBLED_LOANS, &[], found.len());
         Ok(self.lasting(found.collect(), view.now))
     }

@@ -24,7 +24,13 @@ pub async fn coverage(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
     let coverage = solvency.coverage.filter(|_| solvency.unpriced.is_empty());
     metrics.set_or_remove(gauges::COVERAGE, &[], coverage.map(|bps| decimal_text(bps, 4)));
     let short = coverage.filter(|bps| *bps < FULL_COVERAGE).map(|bps| {
-        Alert::new("coverage", "treasury", format!("its assets cover {}% of the USDM", decimal_text(bps, 2)))
+        // Each step is a new alert, so that a lasting small gap cannot hide a real fall.
+        let step = [90u128, 95, 98, 99].into_iter().find(|percent| bps.u128() < percent * 100).unwrap_or(100);
+        Alert::new(
+            "coverage",
+            format!("below {step}%"),
+            format!("the treasury's assets cover {}% of the USDM", decimal_text(bps, 2)),
+        )
     });
     Ok(short.into_iter().collect())
 }

@@ -50,7 +50,7 @@ fn configure(home: &Home, sections: &str, btc: &str) {
 fn watch(home: &Home) -> (Home, Service) {
     let (own, network) = (Home::empty(), home.folder.path().join("network.json"));
     let command = words("keeper watch --metrics 127.0.0.1:0 --max-block-age 36500d --alert sh --network");
-    let script = "{ cat; echo $MARSD_KEYRING_PASSPHRASE; } >>alerts";
+    let script = "{ printf %s $MARSD_KEYRING_PASSPHRASE; cat; } >>alerts";
     let watcher =
         Service::start(&own, &[&command[..], &[network.to_str().unwrap(), "--", "-c", script]].concat());
     (own, watcher)
