@@ -9,6 +9,8 @@ export type NetworkFile = {
   chain_name: string;
   bech32_prefix: string;
   slip44: number;
+  /** The kinds of account keys, like `secp256k1` or `ethsecp256k1`. */
+  key_algos?: string[];
   network_type?: string;
   fees: {
     fee_tokens: {

@@ -8,6 +8,7 @@ import { after, test } from "node:test";
 import * as chain from "./chain.ts";
 import { enact, withVotes } from "./dao.ts";
 import { exit, failure, home, output, result } from "./marsd.ts";
+import { xms } from "./protocol.ts";
 
 after(chain.disconnect);
 
@@ -59,5 +60,7 @@ test("verify passes only while everyone on the list can be paid", async () => {
   assert.match(await output(...verify, "--proposal", topUp), /sends 7 XMS, enough/);
   await enact(topUp);
   assert.match(await output(...verify), /has 8 XMS, enough/);
-  await output("tx", "airdrop", "claim", list, "--from", "trader");
+  const before = await chain.tokens(chain.address("trader"), xms);
+  await output("tx", "airdrop", "claim", list, "--for", "trader", "--from", "keeper");
+  assert.equal(await chain.tokens(chain.address("trader"), xms), before + 8_000_000n);
 });

@@ -13,15 +13,19 @@ interface Proposal {
   status: string;
   /** The end of the vote. */
   ends: number;
+  /** The end of the timelock, once it is queued. */
+  eta: number | null;
 }
 
 export async function proposal(id: string): Promise<Proposal> {
   return chain.reader.queryContractSmart(protocol.governance, { proposal: { proposal: Number(id) } });
 }
 
-/** Waits until a proposal has a status. It skips the rest of a vote if the chain's time can be moved. */
+/** Waits until a proposal has a status. It skips the rest of a vote or a timelock if the chain's time can be moved. */
 export async function reached(id: string, status: string): Promise<void> {
-  if (status === "succeeded" && (await clock.canMove())) await clock.moveTo((await proposal(id)).ends);
+  const { ends, eta } = await proposal(id);
+  const time = { succeeded: ends, ready: eta }[status];
+  if (time && (await clock.canMove())) await clock.moveTo(time);
   await chain.eventually(`proposal ${id} to be ${status}`, 60, async () => (await proposal(id)).status === status);
 }
 

@@ -115,7 +115,7 @@ describe("the exit window", () => {
     assert.equal(BigInt(now.claimed), BigInt(before.claimed) + 100_000_000n);
   });
 
-  test("rejects more than the daily budget, and returns what is left of it", async () => {
+  test("rejects more than the assets can pay, and returns that limit", async () => {
     const { left } = await chain.reader.queryContractSmart(protocol.treasury, { exit_window: {} });
     const { code, value, limit } = await refused("tx", "treasury", "exit", "9000000USDM", "--from", "trader");
     assert.deepEqual({ code, value }, { code: "exit_budget", value: "9000000000000" });

@@ -103,7 +103,6 @@ describe("the MarsDAO", () => {
   test("lists all parameters of the treasury, also those at their defaults", async () => {
     const text = await output("tx", "gov", "template", "params", "treasury");
     assert.match(text, new RegExp(`^exit_fee = ${rules.exitFee}$`, "m"));
-    assert.match(text, new RegExp(`^exit_budget = ${rules.exitBudget}$`, "m"));
   });
 
   test("spends from the treasury", async () => {

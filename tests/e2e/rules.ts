@@ -8,6 +8,3 @@ export const redeemFee = 30n;
 
 /** The fee of the exit window, in basis points. */
 export const exitFee = 5n;
-
-/** The part of all USDM that may leave through the exit window in a day, in basis points. */
-export const exitBudget = 5_000n;

@@ -7,7 +7,9 @@ const over = (channel: string) => ({
   here: { port: "transfer", channel },
   there: { port: "transfer", channel },
 });
-const chains = [{ chainId: "noble-1", channels: [over("channel-0"), over("channel-1")] }] as ConnectedChain[];
+const chains = [
+  { chainId: "issuer-1", channels: [over("channel-0"), over("channel-1")] },
+] as ConnectedChain[];
 
 const offered = (network_type: string, came: string[], channels: string[] = []) =>
   trusted({ network_type, mars: { channels } } as NetworkFile, chains, came).map((chain) =>

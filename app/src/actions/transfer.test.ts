@@ -5,7 +5,16 @@ import { expect, test } from "vitest";
 
 import { answered, file, network, withCoins } from "../test/network";
 import type { Preview } from "./exchange";
-import { addressOn, isAddressOf, laneLimit, returnable, sendable, transfer, voucher } from "./transfer";
+import {
+  addressOn,
+  isAddressOf,
+  laneLimit,
+  returnable,
+  sendable,
+  sharesAddresses,
+  transfer,
+  voucher,
+} from "./transfer";
 
 const chain: ConnectedChain = {
   chainId: "orbit-1",
@@ -157,6 +166,24 @@ test("an address is checked, and the same key has one on each chain", () => {
   expect(isAddressOf(here, "orbit")).toBe(false);
   expect(isAddressOf(here, undefined)).toBe(true);
   expect(isAddressOf(`${there.slice(0, -1)}q`, "orbit")).toBe(false);
+});
+
+test("no address is derived for a chain with other keys", () => {
+  const cosmos = { slip44: 118, key_algos: ["secp256k1"] };
+  expect(sharesAddresses(cosmos, { slip44: 118 })).toBe(true);
+  for (const other of [{ slip44: 60 }, { slip44: 118, key_algos: ["ethsecp256k1"] }, {}]) {
+    expect(sharesAddresses(cosmos, other)).toBe(false);
+    expect(sharesAddresses(other, cosmos)).toBe(false);
+    expect(sharesAddresses(other, other)).toBe(false);
+  }
+});
+
+test("an erc20 denom keeps its colon and its case", () => {
+  const denom = "erc20:0xa00C59fF5a080D2b954d0c75e46E22a0c371235a";
+  expect(network.assetOf(`native:${denom}`).id).toEqual({ native: denom });
+  expect(voucher({ port: "transfer", channel: "channel-0" }, denom)).toBe(
+    "ibc/14769705A983F0CFD52C8574DC283FAA69626BD371C18CCD0F60F1714B1790B8",
+  );
 });
 
 test("a token that the bridge does not carry travels as its coin", () => {

@@ -11,6 +11,7 @@ import {
   type End,
   mapQuery,
   type Network,
+  type NetworkFile,
   pay,
   TRANSFER_PORT,
 } from "mars-sdk";
@@ -120,7 +121,17 @@ export function isAddressOf(text: string, prefix: string | undefined): boolean {
   }
 }
 
-/** The address of the same key on another chain. */
+type KeyScheme = Partial<Pick<NetworkFile, "slip44" | "key_algos">>;
+const ETHEREUM_COIN_TYPE = 60;
+
+const hasCosmosKeys = ({ slip44, key_algos = [] }: KeyScheme) =>
+  slip44 !== undefined && slip44 !== ETHEREUM_COIN_TYPE && key_algos.every((algo) => algo === "secp256k1");
+
+/** Whether a wallet's addresses on two chains differ only in their prefix. */
+export const sharesAddresses = (here: KeyScheme, there: KeyScheme): boolean =>
+  here.slip44 === there.slip44 && hasCosmosKeys(here) && hasCosmosKeys(there);
+
+/** The same address with another prefix. It is the user's own only if `sharesAddresses` holds. */
 export const addressOn = (prefix: string, address: string) =>
   toBech32(prefix, fromBech32(address, MAX_ADDRESS).data);
 

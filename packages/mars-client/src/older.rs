@@ -45,6 +45,13 @@ impl Chain {
         let info = self.raw(contract, b"contract_info").await?;
         Ok(serde_json::from_slice::<Info>(&info).ok().map(|info| info.version))
     }
+
+    /// Whether a contract is from before a release, like `[0, 17, 0]`. One without a version is not.
+    pub async fn predates(&self, contract: &str, release: [u32; 3]) -> Result<bool> {
+        Ok(self.contract_version(contract).await?.is_some_and(|version| {
+            version.split(['.', '-', '+']).map_while(|number| number.parse::<u32>().ok()).lt(release)
+        }))
+    }
 }
 
 #[cfg(test)]

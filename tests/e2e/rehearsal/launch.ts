@@ -130,7 +130,7 @@ async function examine({ settle }: Stage): Promise<void> {
   const { stdout } = await run(MARSD, ["doctor", "--output", "json"]);
   const { checks } = JSON.parse(stdout) as { checks: { check: string; ok: boolean }[] };
   // Its other checks are about the chain, which here has one validator and a clock that is ahead.
-  for (const topic of ["contract ", "checksums", "wasm admins", "owners", "guardians", "pace", "feeders of", "price of", "pauses", "invariants of"]) {
+  for (const topic of ["contract ", "checksums", "wasm admins", "owners", "guardians", "pace", "positions", "feeders of", "price of", "pauses", "invariants of"]) {
     const found = checks.filter(({ check }) => check.startsWith(topic));
     assert(found.length > 0 && found.every(({ ok }) => ok), `${topic}: ${JSON.stringify(found)}`);
   }

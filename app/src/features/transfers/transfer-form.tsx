@@ -2,7 +2,7 @@ import type { Network } from "mars-sdk";
 import { type ReactNode, useId, useState } from "react";
 import type { Limit, Used } from "../../actions/limit";
 import { lossWarning } from "../../actions/loss";
-import { addressOn, isAddressOf, type Sendable, transfer } from "../../actions/transfer";
+import { addressOn, isAddressOf, type Sendable, sharesAddresses, transfer } from "../../actions/transfer";
 import { t } from "../../i18n";
 import { useAccount, useApp, useNextTime } from "../../state/hooks";
 import { ExchangeForm } from "../forms/exchange";
@@ -29,10 +29,9 @@ export function TransferForm({ assets, to, there, limits, children }: Props) {
   const [typed, type] = useState<string>();
   const [used, setUsed] = useState<Used>({});
   const prefix = there?.file.bech32_prefix;
-  // Chains with the same coin type derive the same key, so its address there is known.
   const own =
-    account !== undefined && prefix !== undefined && there?.file.slip44 === network.file.slip44
-      ? addressOn(prefix, account)
+    account !== undefined && there !== undefined && sharesAddresses(network.file, there.file)
+      ? addressOn(there.file.bech32_prefix, account)
       : undefined;
   const receiver = typed ?? own ?? "";
   const loss = there && lossWarning(there, receiver);

@@ -165,7 +165,9 @@ impl<'a> Planner<'a> {
             named_codes.insert(spec.name.clone(), code.checksum);
         }
         let resolve = |name: &str| self.resolve(name);
-        let mut owners = Owners::new(&self.deployer, self.address(deployment.dao()));
+        // A file that only adds contracts, such as the bridge's, does not list the DAO.
+        let listed_dao = || Some(self.network.contract(deployment.dao()).ok()?.address.as_str());
+        let mut owners = Owners::new(&self.deployer, self.address(deployment.dao()).or_else(listed_dao));
         let (mut changes, mut instances) = (Changes::default(), vec![]);
         for (spec, Entry { planned, code, existing }) in self.contracts() {
             let admin = spec.admin.as_deref().map(|admin| substitute(admin, &resolve)).transpose()?;

@@ -220,6 +220,7 @@ pub const TEMPLATES: &[(&str, &str)] = templates![
     "incentives",
     "launch",
     "surplus",
+    "fees",
     "drop",
     "delegator",
     "delegator-stake",

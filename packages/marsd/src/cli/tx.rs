@@ -10,7 +10,8 @@ use crate::contracts::{
 };
 use crate::cosmos::{authz, bank, ibc, wasm};
 use crate::failure::Outcome;
-use crate::operate::pauses::pause_all::PauseAll;
+use crate::operate::pauses::pause_all::{PauseAll, unpause_all};
+use crate::submit::flags::TxArgs;
 use crate::tx_file;
 
 #[derive(Debug, Subcommand)]
@@ -80,8 +81,10 @@ pub enum Tx {
     /// Stake and vote for the MarsDAO on the chain and in other DAOs
     #[command(subcommand)]
     Delegator(delegator::tx::Delegator),
-    /// Guardian: pause everything that can be paused, in one transaction
+    /// Guardian: pause everything that can be paused and renew running pauses, in one transaction
     PauseAll(PauseAll),
+    /// Guardian: end a false alarm; the pauses end an hour later
+    UnpauseAll(TxArgs),
     /// Guardian: let another key pause
     #[command(subcommand)]
     Authz(authz::Authz),
@@ -135,6 +138,7 @@ impl Tx {
             Self::Gateway(gateway) => gateway.run(context).await,
             Self::Delegator(delegator) => delegator.run(context).await,
             Self::PauseAll(args) => args.run(context).await,
+            Self::UnpauseAll(tx) => unpause_all(context, &tx).await,
             Self::Authz(authz) => authz.run(context).await,
             Self::Show(show) => show.run(context).await,
             Self::Broadcast(broadcast) => broadcast.run(context).await,

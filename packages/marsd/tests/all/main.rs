@@ -16,6 +16,8 @@ mod keeper;
 mod keys;
 mod messages;
 mod network;
+mod production;
+mod protocol;
 mod refunds;
 mod releases;
 mod start;

@@ -3,6 +3,7 @@
 mod cases;
 mod long_proposals;
 mod mars_chain;
+mod upgrade;
 
 use std::path::{Path, PathBuf};
 use std::process::Command;

@@ -22,10 +22,13 @@ use crate::submit::submit_to_contract;
 
 #[derive(Debug, Subcommand)]
 pub enum Airdrop {
-    /// Claim your airdrop allocation
+    /// Claim your airdrop allocation, or somebody else's for them
     Claim {
         /// Folder created by marsd airdrop build
         list: PathBuf,
+        /// The listed account, which receives the XMS while you pay the fee [default: the sender]
+        #[arg(long = "for", value_name = "ACCOUNT")]
+        account: Option<String>,
         #[command(flatten)]
         tx: TxArgs,
     },
@@ -61,7 +64,7 @@ pub enum Airdrop {
     Pause(Campaign),
     /// Owner: extend a guardian's pause until the owner lifts it
     ConfirmPause(Campaign),
-    /// Owner: lift a pause
+    /// Owner or guardian: lift a pause; when the guardian does, it ends an hour later
     Unpause(Campaign),
     #[command(flatten)]
     Roles(Roles),
@@ -78,7 +81,7 @@ pub struct Campaign {
 impl Airdrop {
     pub async fn run(self, context: &Context) -> Outcome {
         let (msg, tx) = match self {
-            Self::Claim { list, tx } => return claim(context, &list, &tx).await,
+            Self::Claim { list, account, tx } => return claim(context, &list, account.as_deref(), &tx).await,
             Self::Open { list, start, end, schedule, tx } => {
                 let (summary, _) = published(context, &list)?;
                 let now = context.now().await?;
@@ -110,9 +113,10 @@ impl Airdrop {
     }
 }
 
-async fn claim(context: &Context, list: &Path, tx: &TxArgs) -> Outcome {
+async fn claim(context: &Context, list: &Path, account: Option<&str>, tx: &TxArgs) -> Outcome {
     let published = Published::open(list)?;
-    let account = tx.sender(context)?.to_string();
+    let sender = tx.sender(context)?.to_string();
+    let account = context.address(account.unwrap_or(&sender))?;
     let label = published.summary.label.clone();
     let claim = published
         .claim(&account)?
@@ -122,12 +126,15 @@ async fn claim(context: &Context, list: &Path, tx: &TxArgs) -> Outcome {
     let asked = Asked {
         question: QueryMsg::SimulateClaim {
             label: label.clone(),
-            account,
+            account: account.clone(),
             index,
             amount,
             proof: proof.clone(),
         },
-        msg: ExecuteMsg::Claim { label, index, amount, proof },
+        msg: match account == sender {
+            true => ExecuteMsg::Claim { label, index, amount, proof },
+            false => ExecuteMsg::ClaimFor { account, label, index, amount, proof },
+        },
     };
     let expected =
         |receipt: &ClaimReceipt| Ok(Output::new(json_of(receipt)?, claim_receipt(context, receipt)?));

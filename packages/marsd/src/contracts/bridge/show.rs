@@ -39,7 +39,7 @@ pub fn transfer(context: &Context, token: &str, client: &Client, receipt: &Trans
     ])
 }
 
-/// Formats an IBC client: `07-tendermint-5 of noble-1, active, expires in 13 days`.
+/// Formats an IBC client: `07-tendermint-5 of osmosis-1, active, expires in 13 days`.
 pub fn client(client: &Client, now: u64) -> String {
     let status = client.status.to_lowercase();
     match client.expiry().filter(|_| client.is_active()) {

@@ -12,7 +12,7 @@ pub enum Gov {
     Template {
         kind: Kind,
         /// For params: the contract whose current parameters to fill in, like treasury. For foreign-asset: the coin, like
-        /// ibc/HASH
+        /// ibc/HASH. For fees: the coin to pay, like USDC
         #[arg(value_name = "CONTRACT|COIN")]
         about: Option<String>,
     },
@@ -71,6 +71,8 @@ pub enum Kind {
     Send,
     /// Add the DAO's stablecoins to the treasury's surplus
     Surplus,
+    /// Pay the treasury's fee income to stakers, through the collector
+    Fees,
     /// Migrate a contract to new code
     Migrate,
     /// Replace the guardian

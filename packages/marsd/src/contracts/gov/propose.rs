@@ -7,7 +7,7 @@ use serde_json::json;
 
 use super::args::Propose;
 use super::show::{in_lines, numbered, proposed, timelock_text};
-use crate::context::names::DAO;
+use crate::context::names::{DAO, FIXED_INCOME, ORACLE};
 use crate::context::{Context, ask};
 use crate::describe::{self, Description, Timing, conflicts};
 use crate::failure::{Failure, Outcome};
@@ -33,6 +33,7 @@ impl Propose {
                 assert_not_lost(context, &to, amount, allowed, "--allow-failing")?;
             }
         }
+        warn_of_partial_upgrade(context, &file).await?;
         let mut descriptions = describe::messages(context, &messages, Timing::Upcoming).await?;
         self.refuse_unknown_fields(&descriptions)?;
         conflicts::warn(context, None, &mut descriptions).await;
@@ -70,6 +71,26 @@ impl Propose {
         }
         Ok(())
     }
+}
+
+/// Loans from before 0.17.0 rely on their oracle to reject a sudden price, which later oracles do not.
+async fn warn_of_partial_upgrade(context: &Context, file: &Proposal) -> Result<(), Failure> {
+    let migrates = |name: &str| {
+        file.messages.iter().any(|action| {
+            matches!(action, Action::Migrate { contract, .. } if context.address(contract).ok() == context.address(name).ok())
+        })
+    };
+    if let Ok(loans) = context.network()?.contract(FIXED_INCOME)
+        && migrates(ORACLE)
+        && !migrates(FIXED_INCOME)
+        && context.chain()?.predates(&loans.address, [0, 17, 0]).await?
+    {
+        context.say(
+            "warning: migrate fixed-income in the same proposal as the oracle; \
+             otherwise one wrong price can liquidate every loan",
+        );
+    }
+    Ok(())
 }
 
 /// The messages in plain text, the required quorum, the timelock and the result of the simulation.

@@ -3,10 +3,13 @@
 use clap::ValueEnum;
 use mars_client::Error;
 use mars_client::proposal::{TEMPLATES, current_params};
+use mars_types::AssetUnchecked;
+use mars_types::collector::{QueryMsg, RoutesResponse};
 use serde_json::json;
 
 use super::args::Kind;
-use crate::context::Context;
+use crate::context::names::COLLECTOR;
+use crate::context::{Context, ask};
 use crate::contracts::bridge::show::client;
 use crate::cosmos::ibc::origin::direct_origin;
 use crate::describe::parameters::Parameter;
@@ -15,14 +18,15 @@ use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 
 /// Prints a template. The one for parameters can be filled with the current parameters of a contract, the one for
-/// a foreign asset with a coin of another chain.
+/// a foreign asset with a coin of another chain, and the one for fees with the asset to pay.
 pub async fn template(context: &Context, kind: Kind, about: Option<String>) -> Outcome {
     match (kind, about) {
         (_, None) => blank(kind),
         (Kind::Params, Some(contract)) => with_params(context, &contract).await,
         (Kind::ForeignAsset, Some(denom)) => with_coin(context, &denom).await,
+        (Kind::Fees, Some(asset)) => paid_in(context, &asset).await,
         _ => Err(Failure::usage(
-            "an argument is only allowed for the templates params and foreign-asset, like: template params treasury",
+            "an argument is only allowed for the templates params, foreign-asset and fees, like: template params treasury",
         )),
     }
 }
@@ -34,6 +38,18 @@ async fn with_coin(context: &Context, denom: &str) -> Outcome {
     let template = blank(Kind::ForeignAsset)?;
     let text = template.text().replace(&format!("ibc/{}", "0".repeat(64)), denom);
     Ok(Output::plain(format!("# {}, over {}\n{text}", found.base, client(&origin, now))))
+}
+
+async fn paid_in(context: &Context, name: &str) -> Outcome {
+    let asset = context.asset_id(name)?;
+    let RoutesResponse { routes } = ask(context, &context.chain()?, COLLECTOR, &QueryMsg::Routes {}).await?;
+    if routes.into_iter().all(|route| AssetUnchecked::from(route.asset) != asset) {
+        return Err(Failure::usage(format!(
+            "the collector has no route from {name} to XMS, so stakers would get nothing"
+        )));
+    }
+    let asset = toml::Value::try_from(asset).map_err(Failure::internal)?;
+    Ok(Output::plain(blank(Kind::Fees)?.text().replace(r#"{ native = "uusdc" }"#, &asset.to_string())))
 }
 
 fn blank(kind: Kind) -> Outcome {

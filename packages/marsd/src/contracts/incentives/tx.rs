@@ -90,7 +90,7 @@ pub enum Incentives {
     Pause(Stop),
     /// Owner: extend a guardian's pause until the owner lifts it
     ConfirmPause(Stop),
-    /// Owner: lift a pause
+    /// Owner or guardian: lift a pause; when the guardian does, it ends an hour later
     Unpause(Stop),
     #[command(flatten)]
     Roles(Roles),

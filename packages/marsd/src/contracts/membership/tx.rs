@@ -176,7 +176,7 @@ pub enum Membership {
     Pause(TxArgs),
     /// Owner: extend a guardian's pause until the owner lifts it
     ConfirmPause(TxArgs),
-    /// Owner: lift a pause
+    /// Owner or guardian: lift a pause; when the guardian does, it ends an hour later
     Unpause(TxArgs),
     #[command(flatten)]
     Roles(Roles),

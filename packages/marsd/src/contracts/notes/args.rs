@@ -119,8 +119,8 @@ pub enum Notes {
         #[command(flatten)]
         tx: TxArgs,
     },
-    /// Foreclose a loan that has been overdue for 30 days of recovery, setting aside collateral worth its
-    /// debt for the lenders
+    /// Foreclose a loan that is 30 days late or whose auction has run for 168 hours, setting aside
+    /// collateral for the lenders
     Foreclose {
         #[command(flatten)]
         loan: Loan,
@@ -128,6 +128,8 @@ pub enum Notes {
         tx: TxArgs,
     },
     /// Provide liquidity to a maturity's pool, to earn fees and a variable rate
+    ///
+    /// The pool takes USDM and notes. Your own notes are used first; --dry-run shows how many.
     Provide {
         /// Maturity, like 2027-06-01
         #[arg(value_name = "MATURITY")]
@@ -215,7 +217,7 @@ pub enum Notes {
     Pause(Stop),
     /// Owner: extend a guardian's pause until the owner lifts it
     ConfirmPause(Stop),
-    /// Owner: lift a pause
+    /// Owner or guardian: lift a pause; when the guardian does, it ends an hour later
     Unpause(Stop),
     #[command(flatten)]
     Roles(Roles),
@@ -236,7 +238,7 @@ pub struct Call {
 #[derive(Debug, Args)]
 pub struct PoolLimits {
     /// Slippage tolerance, in percent of the amount [default: 1% of the interest; for provide, 2% of the pool
-    /// shares]
+    /// shares and of your own notes]
     #[arg(long, value_name = "PERCENT", value_parser = slippage)]
     pub slippage: Option<Percent>,
     #[command(flatten)]

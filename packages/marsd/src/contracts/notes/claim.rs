@@ -1,12 +1,12 @@
-//! Claims the payout for notes at maturity: USDM and, after a long recovery, foreclosed collateral.
+//! Claims the payout for notes at maturity: USDM and any foreclosed collateral.
 
 use cosmwasm_std::Uint128;
 use mars_client::chain::{Chain, Included};
 use mars_client::{list, message};
 use mars_types::events::{CollateralClaimed, NotesPaid, TermWithdrawn};
 use mars_types::fixed_income::{
-    AccountResponse, ClaimReceipt, DateResponse, ExecuteMsg, FORECLOSE_AFTER, ForecloseReceipt,
-    ForeclosedResponse, QueryMsg,
+    AccountResponse, ClaimReceipt, DateResponse, ExecuteMsg, ForecloseReceipt, ForeclosedResponse, QueryMsg,
+    SALE_AFTER,
 };
 use mars_types::{Asset, AssetUnchecked, Simulation};
 
@@ -65,7 +65,8 @@ async fn in_kind(
     date: u64,
     account: &str,
 ) -> Result<(Vec<ExecuteMsg>, Vec<Asset>), Failure> {
-    if context.now().await? < date.saturating_add(FORECLOSE_AFTER) {
+    // The earliest foreclosure follows an auction.
+    if context.now().await? < date.saturating_add(SALE_AFTER) {
         return Ok((vec![], vec![]));
     }
     let held: AccountResponse =

@@ -5,6 +5,7 @@ mod claim;
 pub mod date;
 mod limits;
 mod liquidate;
+mod provide;
 pub mod query;
 mod repay;
 pub mod show;

@@ -2,8 +2,8 @@ use clap::Subcommand;
 use mars_client::chain::Chain;
 use mars_client::list;
 use mars_types::fixed_income::{
-    AccountResponse, AuctionReceipt, BorrowReceipt, CollateralResponse, DateResponse, LendReceipt,
-    LoansResponse, QueryMsg, ReserveResponse, Size,
+    AUCTION_END, AccountResponse, AuctionReceipt, BorrowReceipt, CollateralResponse, DateResponse,
+    LendReceipt, LoansResponse, QueryMsg, ReserveResponse, SALE_TIME, Size,
 };
 use mars_types::{Asset, Simulation};
 
@@ -145,7 +145,10 @@ impl Notes {
                 let query = QueryMsg::SimulateAuction { date, asset, borrower };
                 let answer: Simulation<AuctionReceipt> = ask(context, chain, FIXED_INCOME, &query).await?;
                 let receipt = answer.result().map_err(Failure::would_refuse)?;
-                Ok(Output::new(json_of(&receipt)?, auction(context, &collateral, &receipt)?))
+                let contract = &context.network()?.contract(FIXED_INCOME)?.address;
+                let length =
+                    if chain.predates(contract, [0, 17, 0]).await? { SALE_TIME } else { AUCTION_END };
+                Ok(Output::new(json_of(&receipt)?, auction(context, &collateral, &receipt, length)?))
             }
             Self::Contract(query) => query.run(context, chain, FIXED_INCOME).await,
         }

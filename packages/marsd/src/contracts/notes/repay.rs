@@ -6,8 +6,8 @@ use mars_types::fixed_income::{Cw20HookMsg, DAY, DateResponse, ExecuteMsg, Query
 use mars_types::{AssetUnchecked, Bps, Refusal, RefusalCode, events};
 
 use super::args::{Call, Loan, PoolLimits};
-use super::limits::{Side, Trade};
-use super::show::repay_receipt;
+use super::limits::{Side, Trade, YEAR};
+use super::show::{repay_receipt, state};
 use super::tx::simulate;
 use crate::account::balance::Funds;
 use crate::context::assets::of_token;
@@ -15,6 +15,7 @@ use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::output::event::show_income;
+use crate::output::units;
 use crate::output::{Output, json_of};
 use crate::submit::flags::GasFlag;
 use crate::submit::{Draft, send_token, submit};
@@ -46,9 +47,9 @@ pub async fn run(
 
     let now = context.now().await?;
     let deadline = call.deadline.after(now);
-    let terms = ask::<DateResponse>(context, &chain, FIXED_INCOME, &QueryMsg::Date { date }).await?.terms;
-    let late_from = date.saturating_add(terms.grace).max(now);
-    let late_fee = late_fee(receipt.notes, terms.late, deadline.saturating_sub(late_from));
+    let pool: DateResponse = ask(context, &chain, FIXED_INCOME, &QueryMsg::Date { date }).await?;
+    let late_from = date.saturating_add(pool.terms.grace).max(now);
+    let late_fee = late_fee(receipt.notes, pool.terms.late, deadline.saturating_sub(late_from));
     let margin = limits.margin(receipt.notes, receipt.cost).saturating_add(late_fee);
     if !receipt.loan.debt.is_zero() {
         receipt = simulated(max.saturating_sub(margin)).await?;
@@ -56,6 +57,7 @@ pub async fn run(
     limits
         .check(context, &[Trade { date, side: Side::Buy, notes: receipt.notes, usdm: receipt.cost }])
         .await?;
+    warn_of_lost_interest(context, &pool, &receipt, now)?;
 
     let network = context.network()?;
     let (token, contract) = (&network.contract("usdm")?.address, &network.contract(FIXED_INCOME)?.address);
@@ -84,6 +86,31 @@ pub async fn run(
     let expected = Some(Output::new(json_of(&receipt)?, repay_receipt(context, &receipt, usdm)?));
     submit(context, chain, tx, Draft { messages, expected, receipt: Box::new(show_income::<events::Repaid>) })
         .await
+}
+
+/// Only warns: trading stops in a crash, which is when a borrower must be able to repay.
+fn warn_of_lost_interest(
+    context: &Context,
+    pool: &DateResponse,
+    receipt: &RepayReceipt,
+    now: u64,
+) -> Result<(), Failure> {
+    let discount = pool.lend_rate.saturating_mul(pool.date.saturating_sub(now).into());
+    let whole = Bps::ONE.u128().saturating_mul(YEAR.into());
+    let interest = receipt.notes.min(pool.notes).checked_multiply_ratio(discount, whole).unwrap_or_default();
+    let cause = match &pool.closed {
+        _ if receipt.cost < receipt.notes || interest.is_zero() => return Ok(()),
+        Some(refusal) if refusal.code == RefusalCode::DateClosed => return Ok(()),
+        Some(_) => format!(" ({})", state(context, pool)),
+        // Contracts before 0.17.0 give no reason.
+        None => String::new(),
+    };
+    context.say(format!(
+        "warning: repaying costs face value while notes do not trade{cause}; \
+         if your loan is safe, waiting can save up to {} of interest",
+        units::token(context, "usdm", interest)?
+    ));
+    Ok(())
 }
 
 /// The late fee of a debt for this time, uusdm.

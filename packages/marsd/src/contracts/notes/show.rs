@@ -1,15 +1,16 @@
 //! Formats loans and notes by maturity.
 
 use cosmwasm_std::Uint128;
-use mars_types::Asset;
 use mars_types::fixed_income::{
     AccountResponse, AuctionReceipt, BorrowReceipt, CollateralResponse, DateResponse, DatesResponse,
     LendReceipt, LiquidateReceipt, LoansResponse, ProvideReceipt, RepayReceipt, ReserveResponse, RollReceipt,
-    SALE_TIME, SellReceipt,
+    SellReceipt,
 };
+use mars_types::{Asset, RefusalCode};
 
 use crate::context::Context;
 use crate::failure::Failure;
+use crate::failure::refusal::refusal_text;
 use crate::output::figures::{decimal, utc};
 use crate::output::table::{Table, fields, list};
 use crate::output::units::token;
@@ -24,17 +25,25 @@ fn yearly(bps: Uint128) -> String {
     format!("{} % a year", decimal(bps, 2))
 }
 
+/// Whether a maturity's notes trade, or why not.
+pub fn state(context: &Context, maturity: &DateResponse) -> String {
+    match &maturity.closed {
+        None => "open".into(),
+        Some(refusal) if refusal.code == RefusalCode::Paused => context.with_symbols(&refusal_text(refusal)),
+        Some(refusal) => context.with_symbols(&refusal.message),
+    }
+}
+
 pub fn dates(context: &Context, response: &DatesResponse) -> Result<String, Failure> {
     let mut rows = Vec::new();
     for date in &response.dates {
-        let state = date.closed.as_ref().map_or("open".into(), |refusal| refusal.message.clone());
         rows.push([
             day(date.date),
             yearly(date.lend_rate),
             yearly(date.borrow_rate),
             token(context, "usdm", date.notes)?,
             token(context, "usdm", date.room)?,
-            state,
+            state(context, date),
         ]);
     }
     let table = list(&["maturity", ">lend rate", ">borrow rate", ">to lend", ">to borrow", "state"], rows);
@@ -57,7 +66,7 @@ pub fn date(context: &Context, response: &DateResponse) -> Result<Table, Failure
         ("paid in", usdm(response.paid)?),
         ("lost", usdm(response.lost)?),
         ("expected payout", format!("{} %", decimal(response.payout, 2))),
-        ("trades", response.closed.as_ref().map_or("open".into(), |refusal| refusal.message.clone())),
+        ("trades", state(context, response)),
     ]))
 }
 
@@ -126,10 +135,16 @@ pub fn roll_receipt(
     ]))
 }
 
-pub fn provide_receipt(context: &Context, receipt: &ProvideReceipt) -> Result<Table, Failure> {
+pub fn provide_receipt(
+    context: &Context,
+    receipt: &ProvideReceipt,
+    own: Uint128,
+    max_own: Uint128,
+) -> Result<Table, Failure> {
     let usdm = |value| token(context, "usdm", value);
     Ok(fields([
         ("notes bought", format!("{} for {}", usdm(receipt.bought)?, usdm(receipt.cost)?)),
+        ("from your own notes", format!("{}, at most {}", usdm(own)?, usdm(max_own)?)),
         ("you supply", format!("{} and {} in notes", usdm(receipt.usdm)?, usdm(receipt.notes)?)),
         ("pool shares", decimal(receipt.units, 6)),
     ]))
@@ -163,10 +178,16 @@ pub fn reserve(context: &Context, response: &ReserveResponse) -> Result<Table, F
     ]))
 }
 
-pub fn auction(context: &Context, collateral: &Asset, receipt: &AuctionReceipt) -> Result<Table, Failure> {
+/// `length` is the time at which the auction's clock stops, in seconds.
+pub fn auction(
+    context: &Context,
+    collateral: &Asset,
+    receipt: &AuctionReceipt,
+    length: u64,
+) -> Result<Table, Failure> {
     Ok(fields([
         ("last call", receipt.last_call.map_or("none, so it has not started".into(), utc)),
-        ("hours elapsed", format!("{} of {}", receipt.elapsed / 3_600, SALE_TIME / 3_600)),
+        ("hours elapsed", format!("{} of {}", receipt.elapsed / 3_600, length / 3_600)),
         ("max bid", token(context, "usdm", receipt.max_bid)?),
         ("buys", context.show_amount(collateral, receipt.lot)),
     ]))

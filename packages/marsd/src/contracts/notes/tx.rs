@@ -4,8 +4,8 @@ use cosmwasm_std::Uint128;
 use mars_client::message;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_types::fixed_income::{
-    AccountResponse, BorrowReceipt, Cw20HookMsg, ExecuteMsg, LendReceipt, ProvideReceipt, QueryMsg,
-    RepayReceipt, RollReceipt, SellReceipt, Size,
+    AccountResponse, BorrowReceipt, Cw20HookMsg, ExecuteMsg, LendReceipt, QueryMsg, RepayReceipt,
+    RollReceipt, SellReceipt, Size,
 };
 use mars_types::{RefusalCode, Simulation, events};
 use serde::de::DeserializeOwned;
@@ -13,8 +13,8 @@ use serde::de::DeserializeOwned;
 use super::args::{Call, Cap, Loan, Notes, PoolLimits, Stop};
 use super::date::NoteDate;
 use super::limits::{Side, Trade};
-use super::show::{borrow_receipt, day, lend_receipt, provide_receipt, roll_receipt, sell_receipt};
-use super::{claim, liquidate, repay};
+use super::show::{borrow_receipt, day, lend_receipt, roll_receipt, sell_receipt};
+use super::{claim, liquidate, provide, repay};
 use crate::context::assets::of_token;
 use crate::context::names::FIXED_INCOME;
 use crate::context::{Context, ask};
@@ -53,7 +53,7 @@ impl Notes {
                 return liquidate::run(context, &loan, &amount, min_taken.as_deref(), &call).await;
             }
             Self::Provide { date, amount, limits, call } => {
-                return provide(context, date, &amount, &limits, &call).await;
+                return provide::run(context, date, &amount, &limits, &call).await;
             }
             Self::Fund { amount, date, tx } => {
                 let usdm = of_token(context, &amount, "usdm")?.value;
@@ -312,29 +312,4 @@ async fn roll(
     let msg = ExecuteMsg::Roll { from, to, asset, notes, min_out: Uint128::zero(), deadline };
     let expected = Output::new(json_of(&receipt)?, roll_receipt(context, to, &receipt, notes)?);
     send(context, &call.tx, &msg, expected, Box::new(show_income::<events::Borrowed>)).await
-}
-
-async fn provide(
-    context: &Context,
-    NoteDate(date): NoteDate,
-    amount: &str,
-    limits: &PoolLimits,
-    call: &Call,
-) -> Outcome {
-    let (usdm, address) = (of_token(context, amount, "usdm")?.value, call.tx.sender(context)?.to_string());
-    let query = QueryMsg::SimulateProvide { date, address, usdm, buy: None };
-    let receipt: ProvideReceipt = simulate(context, &query).await?;
-    limits
-        .check(context, &[Trade { date, side: Side::Buy, notes: receipt.bought, usdm: receipt.cost }])
-        .await?;
-    // Allow slightly more notes than currently needed, because others may sell first.
-    let buy = receipt.bought.saturating_add(tolerated(receipt.bought));
-    let min_units = match limits.slippage {
-        Some(slippage) => slippage.below(receipt.units),
-        None => receipt.units.saturating_sub(tolerated(receipt.units).saturating_mul(Uint128::new(2))),
-    };
-    let hook = Cw20HookMsg::Provide { date, buy, min_units, deadline: call.deadline(context).await? };
-    let expected = Output::new(json_of(&receipt)?, provide_receipt(context, &receipt)?);
-    send_usdm(context, &call.tx, usdm, &hook, Some(expected), Box::new(show_income::<events::TermProvided>))
-        .await
 }

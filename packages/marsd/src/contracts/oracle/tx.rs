@@ -34,7 +34,7 @@ pub enum Oracle {
     Pause(OneAsset),
     /// Owner: extend a guardian's pause until the owner lifts it
     ConfirmPause(OneAsset),
-    /// Owner: lift a pause
+    /// Owner or guardian: lift a pause; when the guardian does, it ends an hour later
     Unpause(OneAsset),
     #[command(flatten)]
     Roles(Roles),

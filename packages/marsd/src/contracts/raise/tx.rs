@@ -24,7 +24,7 @@ use crate::submit::{Receipt, submit_to_contract};
 pub enum Genesis {
     /// Deposit funds to receive USDM at launch; you cannot withdraw before then
     Deposit(Payment),
-    /// Launch USDM, within three hours after deposits close
+    /// Launch USDM, within three days after deposits close
     Launch(TxArgs),
     /// Claim your USDM, your XMS bonus and any unused deposit
     Claim {

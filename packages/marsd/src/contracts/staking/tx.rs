@@ -78,7 +78,7 @@ pub enum Staking {
     Pause(TxArgs),
     /// Owner: extend a guardian's pause until the owner lifts it
     ConfirmPause(TxArgs),
-    /// Owner: lift a pause
+    /// Owner or guardian: lift a pause; when the guardian does, it ends an hour later
     Unpause(TxArgs),
     #[command(flatten)]
     Roles(Roles),

@@ -163,7 +163,7 @@ pub enum Swap {
     Pause(SwitchArgs),
     /// Owner: extend a guardian's or pauser's pause until the owner lifts it
     ConfirmPause(SwitchArgs),
-    /// Owner: lift a pause
+    /// Owner or guardian: lift a pause; when the guardian does, it ends an hour later
     Unpause(SwitchArgs),
     #[command(flatten)]
     Roles(Roles),

@@ -253,7 +253,7 @@ pub enum Treasury {
     Pause(Switch),
     /// Owner: extend a guardian's pause until the owner lifts it
     ConfirmPause(Switch),
-    /// Owner: lift a pause
+    /// Owner or guardian: lift a pause; when the guardian does, it ends an hour later
     Unpause(Switch),
     #[command(flatten)]
     Roles(Roles),

@@ -70,7 +70,7 @@ pub fn basket_receipt(context: &Context, receipt: &BasketReceipt) -> Result<Tabl
 }
 
 pub fn expected_exit(context: &Context, exit: &ExpectedExit) -> Result<Table, Failure> {
-    let ExpectedExit { receipt, fee, worth, left, unpriced } = exit;
+    let ExpectedExit { receipt, fee, worth, unpriced, .. } = exit;
     let mut rows = vec![("burns", token(context, "usdm", receipt.usdm)?)];
     for paid in &receipt.paid {
         let note = if unpriced.contains(&paid.asset) { " (no current price)" } else { "" };
@@ -80,16 +80,13 @@ pub fn expected_exit(context: &Context, exit: &ExpectedExit) -> Result<Table, Fa
     rows.push(("worth", worth.map_or("unknown: a price is missing".into(), usd)));
     rows.push(("worth per USDM", per_usdm.map_or("-".into(), usd)));
     rows.push(("fee, left to the other holders", token(context, "usdm", *fee)?));
-    rows.push(("can still exit now", token(context, "usdm", *left)?));
     Ok(fields(rows))
 }
 
 pub fn exit_window(context: &Context, response: &ExitWindowResponse) -> Result<Table, Failure> {
-    let usdm = |value| token(context, "usdm", value);
     Ok(fields([
-        ("can exit now", usdm(response.left)?),
+        ("can exit now", token(context, "usdm", response.left)?),
         ("fee", percent(Some(response.fee.u128().into()))),
-        ("daily budget", format!("{} of {}", usdm(response.budget.level)?, usdm(response.budget.capacity)?)),
     ]))
 }
 

@@ -76,8 +76,15 @@ pub fn solvency(context: &Context, response: &SolvencyResponse) -> Result<Table,
             "recovery",
             response.recovery.map_or("no".into(), |recovery| format!("since {}", utc(recovery.since))),
         ),
-        ("fees captured", token(context, "usdm", response.fees_captured)?),
+        ("mint fees earned", usd(response.fees_captured)),
     ]);
+    if let Some(income) = &response.fee_income {
+        rows.extend([
+            ("exit fees earned", usd(income.exit)),
+            ("fees paid out", usd(income.paid)),
+            ("fees payable now", usd(income.payable)),
+        ]);
+    }
     Ok(fields(rows))
 }
 

@@ -4,6 +4,7 @@ mod code;
 mod control;
 mod doors;
 mod feeders;
+mod positions;
 pub mod probe;
 
 use std::fmt;
@@ -94,6 +95,7 @@ pub async fn run(context: &Context) -> Outcome {
             checkup.checksums(&chain, &deployed).await;
             checkup.control(&chain, network, &deployed, status.block_time).await;
             checkup.feeders(context, &chain, network).await;
+            checkup.positions(context, &chain, network).await;
             checkup.prices(context, &chain).await;
             checkup.pauses(context, &chain).await;
             checkup.invariants(&chain, network).await;

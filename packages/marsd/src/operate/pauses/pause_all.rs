@@ -1,4 +1,4 @@
-//! Pauses everything at once.
+//! Pauses or unpauses everything at once.
 
 use clap::Args;
 use mars_client::chain::{Chain, Included};
@@ -8,7 +8,7 @@ use mars_types::fixed_income::{CollateralResponse, QueryMsg};
 use serde_json::json;
 
 use super::switches::{self, Switch, until};
-use crate::context::names::{FIXED_INCOME, ORACLE};
+use crate::context::names::{BRIDGE, FIXED_INCOME, ORACLE};
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::output::table::list;
@@ -31,27 +31,31 @@ pub struct PauseAll {
 }
 
 impl PauseAll {
-    /// Sends one transaction, so that nobody can act between two pauses. Skips what is already paused or
-    /// cannot be paused again yet, because it would make the transaction fail.
+    /// Sends one transaction, so that nobody can act between two pauses. Skips what can be neither paused
+    /// nor renewed, because it would make the transaction fail.
     pub async fn run(self, context: &Context) -> Outcome {
         let chain = context.chain()?;
         let now = context.now().await?;
         let all = switches::all(context, &chain).await?;
         let spared = if self.stop_liquidations { vec![] } else { securing_loans(context, &chain).await? };
         let wanted = all.into_iter().filter(|switch| !(self.keep_prices && switch.contract == ORACLE));
-        let (spared, wanted): (Vec<Switch>, Vec<Switch>) = wanted
-            .partition(|switch| switch.contract == ORACLE && spared.contains(&switches::name(&switch.id)));
-        for switch in spared.iter().filter(|switch| !switch.paused) {
+        let (spared, wanted): (Vec<Switch>, Vec<Switch>) = wanted.partition(|switch| {
+            !switch.paused && switch.contract == ORACLE && spared.contains(&switches::name(&switch.id))
+        });
+        for switch in spared {
             let stops = switch.stops(context);
             context.say(format!(
                 "{stops}: not paused, because liquidations need it; --stop-liquidations pauses it too"
             ));
         }
-        let (pausable, skipped): (Vec<Switch>, Vec<Switch>) =
-            wanted.into_iter().partition(|switch| switch.may_be_paused(now));
-        for switch in skipped {
+        let mut pausable = vec![];
+        for switch in wanted {
+            if switch.may_be_paused(context, now).await? {
+                pausable.push(switch);
+                continue;
+            }
             let why = match switch.paused {
-                true => format!("already paused until {}", switch.until()),
+                true => format!("already paused until {}, and cannot be renewed", switch.until()),
                 false => {
                     format!(
                         "not paused: a guardian can pause it again from {}",
@@ -61,31 +65,57 @@ impl PauseAll {
             };
             context.say(format!("{}: {why}", switch.stops(context)));
         }
-        if pausable.is_empty() {
-            if self.tx.flags.generate_only {
-                context.say("nothing to pause");
-                return Ok(Output::nothing());
-            }
-            return Ok(Output::new(json!({"paused": []}), "nothing to pause"));
-        }
-        let sender = self.tx.sender(context)?;
-        let pause = |switch: &Switch| -> Result<Any, Failure> {
-            let contract = &context.network()?.contract(switch.contract)?.address;
-            Ok(message::execute(sender.as_ref(), contract, &switch.pause(), vec![])?)
-        };
-        let messages = pausable.iter().map(pause).collect::<Result<_, _>>()?;
-        let affected: Vec<String> = pausable.iter().map(|switch| switch.stops(context)).collect();
-        // The events are in the order of the messages.
-        let receipt = Box::new(move |_: &Context, tx: &Included| {
-            let pauses = event::all::<Paused>(tx);
-            let rows = affected.iter().zip(&pauses);
-            let rows =
-                rows.map(|(affected, pause)| [affected.clone(), until(pause.text("until").parse().ok())]);
-            let table = list(&["paused", "until"], rows);
-            Some(Output::new(pauses.into_iter().map(event::EventReceipt::into_json).collect(), table))
-        });
-        submit(context, chain, &self.tx, Draft { messages, expected: None, receipt }).await
+        send(context, &self.tx, "pause", &pausable).await
     }
+}
+
+/// Lifts every pause that the guardian can lift and set again.
+pub async fn unpause_all(context: &Context, tx: &TxArgs) -> Outcome {
+    let mut liftable = vec![];
+    for switch in switches::all(context, &context.chain()?).await?.into_iter().filter(|switch| switch.paused)
+    {
+        let why = if !switch.is_adjustable(context).await? {
+            "the guardian cannot lift it"
+        } else if switch.contract == BRIDGE && switch.id.get("home").is_some() {
+            "it could not be paused again for weeks; marsd tx bridge unpause lifts it anyway"
+        } else {
+            liftable.push(switch);
+            continue;
+        };
+        context.say(format!(
+            "{}: stays paused until {}, because {why}",
+            switch.stops(context),
+            switch.until()
+        ));
+    }
+    send(context, tx, "unpause", &liftable).await
+}
+
+/// Sends the message `action` for all these switches, and shows when their pauses then end.
+async fn send(context: &Context, tx: &TxArgs, action: &str, switches: &[Switch]) -> Outcome {
+    if switches.is_empty() {
+        if tx.flags.generate_only {
+            context.say(format!("nothing to {action}"));
+            return Ok(Output::nothing());
+        }
+        return Ok(Output::new(json!({"paused": []}), format!("nothing to {action}")));
+    }
+    let sender = tx.sender(context)?;
+    let call = |switch: &Switch| -> Result<Any, Failure> {
+        let contract = &context.network()?.contract(switch.contract)?.address;
+        Ok(message::execute(sender.as_ref(), contract, &switch.message(action), vec![])?)
+    };
+    let messages = switches.iter().map(call).collect::<Result<_, _>>()?;
+    let affected: Vec<String> = switches.iter().map(|switch| switch.stops(context)).collect();
+    // The events are in the order of the messages.
+    let receipt = Box::new(move |_: &Context, tx: &Included| {
+        let pauses = event::all::<Paused>(tx);
+        let rows = affected.iter().zip(&pauses);
+        let rows = rows.map(|(affected, pause)| [affected.clone(), until(pause.text("until").parse().ok())]);
+        let table = list(&["paused", "until"], rows);
+        Some(Output::new(pauses.into_iter().map(event::EventReceipt::into_json).collect(), table))
+    });
+    submit(context, context.chain()?, tx, Draft { messages, expected: None, receipt }).await
 }
 
 /// Keys of the assets that secure any debt.

@@ -38,19 +38,30 @@ impl Switch {
         until(self.state.pause.and_then(|pause| pause.until))
     }
 
-    /// Whether a guardian can pause it now: it is not paused, and the cooldown after the last pause is over.
-    pub fn may_be_paused(&self, now: u64) -> bool {
-        !self.paused && self.state.guardian_rests_until <= now
+    /// The end of an active pause, if it has one.
+    pub fn end(&self) -> Option<u64> {
+        self.state.pause.filter(|_| self.paused)?.until
     }
 
-    /// The message that pauses it.
-    pub fn pause(&self) -> Value {
+    /// Whether a guardian can pause it now, or renew its pause.
+    pub async fn may_be_paused(&self, context: &Context, now: u64) -> Result<bool, Failure> {
+        Ok(self.state.guardian_rests_until <= now && (!self.paused || self.is_adjustable(context).await?))
+    }
+
+    /// Whether it has a pause whose end the guardian can move. Contracts before 0.17.0 do not allow that.
+    pub async fn is_adjustable(&self, context: &Context) -> Result<bool, Failure> {
+        let address = &context.network()?.contract(self.contract)?.address;
+        Ok(self.end().is_some() && !context.chain()?.predates(address, [0, 17, 0]).await?)
+    }
+
+    /// Its message with this name: `pause` or `unpause`.
+    pub fn message(&self, name: &str) -> Value {
         let field = match self.contract {
             ORACLE => "asset",
             AIRDROP => "label",
             _ => "switch",
         };
-        json!({"pause": {field: self.id}})
+        json!({name: {field: self.id}})
     }
 }
 
@@ -82,7 +93,8 @@ pub async fn all(context: &Context, chain: &Chain) -> Result<Vec<Switch>, Failur
     Ok(switches)
 }
 
-/// The switches that stop redemptions share one cooldown, including those that were not paused.
+/// In 0.16.0, the switches that stop redemptions share one cooldown, including those that were not paused.
+/// Later oracles report none.
 fn share_rest(switches: &mut [Switch], shared: &RedemptionPausesResponse, now: u64) {
     if GUARDIAN_EXIT_PAUSE.shared(now, shared.rests_until).is_ok() {
         return;
@@ -190,7 +202,7 @@ mod tests {
                 paused: false,
             });
             share_rest(&mut switches, &shared, now);
-            switches.map(|switch| switch.may_be_paused(now))
+            switches.map(|switch| switch.state.guardian_rests_until <= now)
         };
         let rest_begins = rests_until - GUARDIAN_EXIT_PAUSE.rest;
         assert_eq!(pausable(rest_begins - 1), [true; 5]);

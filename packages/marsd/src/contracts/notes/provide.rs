@@ -1,0 +1,75 @@
+//! Adds liquidity to a maturity's pool, with a limit on the sender's own notes that go with it.
+
+use cosmwasm_std::Uint128;
+use mars_client::message;
+use mars_types::events;
+use mars_types::fixed_income::{AccountResponse, Cw20HookMsg, ExecuteMsg, ProvideReceipt, QueryMsg};
+
+use super::args::{Call, PoolLimits};
+use super::date::NoteDate;
+use super::limits::{Side, Trade};
+use super::show::provide_receipt;
+use super::tx::{simulate, tolerated};
+use crate::context::assets::of_token;
+use crate::context::names::FIXED_INCOME;
+use crate::context::{Context, ask};
+use crate::failure::Outcome;
+use crate::output::event::show_income;
+use crate::output::{Output, json_of};
+use crate::submit::{Draft, send_token, submit};
+
+pub async fn run(
+    context: &Context,
+    NoteDate(date): NoteDate,
+    amount: &str,
+    limits: &PoolLimits,
+    call: &Call,
+) -> Outcome {
+    let (chain, network, tx) = (context.chain()?, context.network()?, &call.tx);
+    let (usdm, sender) = (of_token(context, amount, "usdm")?.value, tx.sender(context)?.to_string());
+    let query = QueryMsg::SimulateProvide { date, address: sender.clone(), usdm, buy: None };
+    let receipt: ProvideReceipt = simulate(context, &query).await?;
+    limits
+        .check(context, &[Trade { date, side: Side::Buy, notes: receipt.bought, usdm: receipt.cost }])
+        .await?;
+
+    let margin = |value: Uint128| match limits.slippage {
+        Some(slippage) => value.saturating_sub(slippage.below(value)),
+        None => tolerated(value).saturating_mul(Uint128::new(2)),
+    };
+    // Allow slightly more notes than currently needed, because others may sell first.
+    let buy = receipt.bought.saturating_add(tolerated(receipt.bought));
+    let own = receipt.notes.saturating_sub(receipt.bought);
+    let max_notes = own.saturating_add(margin(own));
+    let (min_units, deadline) =
+        (receipt.units.saturating_sub(margin(receipt.units)), call.deadline(context).await?);
+
+    let (token, contract) = (&network.contract("usdm")?.address, &network.contract(FIXED_INCOME)?.address);
+    let send = |hook: Cw20HookMsg| send_token(context, tx, token, contract, usdm, &hook);
+    let mut messages = vec![];
+    if chain.predates(contract, [0, 17, 0]).await? {
+        messages.push(send(Cw20HookMsg::Provide { date, buy, min_units, deadline })?);
+        // That message has no maximum. Transferring the other notes to oneself fails if any of them were taken.
+        let query = QueryMsg::Account { date, address: sender.clone() };
+        let held: AccountResponse = ask(context, &chain, FIXED_INCOME, &query).await?;
+        let notes = held.notes.saturating_sub(max_notes);
+        if !notes.is_zero() {
+            let check = ExecuteMsg::Transfer { date, notes, to: sender.clone() };
+            messages.push(message::execute(&sender, contract, &check, vec![])?);
+        }
+    } else {
+        messages.push(send(Cw20HookMsg::ProvideUpTo { date, buy, max_notes, min_units, deadline })?);
+    }
+    let mut json = json_of(&receipt)?;
+    if let Some(fields) = json.as_object_mut() {
+        fields.insert("max_notes".into(), json_of(&max_notes)?);
+    }
+    let expected = Some(Output::new(json, provide_receipt(context, &receipt, own, max_notes)?));
+    submit(
+        context,
+        chain,
+        tx,
+        Draft { messages, expected, receipt: Box::new(show_income::<events::TermProvided>) },
+    )
+    .await
+}
