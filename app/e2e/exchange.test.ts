@@ -20,7 +20,7 @@ test("what exceeds the budget waits in the queue and can be cancelled", async ()
   const { chain } = stage();
   await chain.marsd("tx", "treasury", "mint", "20000USDC", "--from", "minter", "--yes");
   const page = await stage().open("/mint?way=redeem&pay=8000");
-  await sign(page, /Redeem [\d,]+ now, queue [\d,]+/);
+  await sign(page, /^Redeem [\d,]+ now, queue [\d,]+/);
   await sees(page, /You redeemed [\d,.]+ USDM for [\d,.]+ XMS/);
   await sees(page, /are next/);
   await sign(page, "Cancel");

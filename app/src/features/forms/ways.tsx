@@ -14,7 +14,7 @@ type Props = {
   /** The amount that was entered. The ways differ in the other one. */
   side: Input["side"];
   chosen: Way | undefined;
-  choose: (way: Way | undefined) => void;
+  choose: (way: Way) => void;
 };
 
 /** Every way to make a trade, with what it pays or why it is closed. */
@@ -43,7 +43,7 @@ export function Ways({ of, wanted, side, chosen, choose }: Props) {
             type="button"
             disabled={!outcome}
             aria-pressed={outcome !== undefined && way === chosen}
-            onClick={() => choose(best ? undefined : way)}
+            onClick={() => choose(way)}
           >
             <span className="row-text">
               <b>{WAY_NAMES[way]}</b> <span className="dim">{says}</span>
