@@ -41,7 +41,7 @@ export type QuoteOptions = {
 };
 
 export type TradeOptions = QuoteOptions & {
-  /** The largest distance from the oracle, and price impact, in basis points. Default: 500, which is 5%. */
+  /** The largest loss to accept, as `lossOf` gives it, in basis points. Default: 500, which is 5%. */
   maxLoss?: bigint;
   /** Takes this way instead of the best. */
   way?: Way;

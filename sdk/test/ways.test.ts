@@ -2,15 +2,16 @@ import { expect, test } from "vitest";
 
 import vectors from "../../tests/vectors/ways.json" with { type: "json" };
 import { lossOf, MAX_LOSS, parseUnits } from "../src/index.js";
-import { rank } from "../src/trade/value.js";
+import { leadOf, rank } from "../src/trade/value.js";
 import { network } from "./network.js";
 
 const asset = (native: string) => network.assetOf({ native });
 const amount = ([denom = "", units = ""]: string[]) => ({ asset: asset(denom), amount: BigInt(units) });
 
-test.each(vectors.choices)("$name", ({ prices, pays, wants, offers, ranked, takes }) => {
+test.each(vectors.choices)("$name", ({ prices, pays, wants, offers, ranked, takes, lead }) => {
   const known = Object.entries(prices).map(
-    ([denom, [decimals, usd]]) => [asset(denom).key, { decimals: Number(decimals), usd: parseUnits(`${usd}`, 18) }] as const,
+    ([denom, [decimals, usd]]) =>
+      [asset(denom).key, { decimals: Number(decimals), usd: parseUnits(`${usd}`, 18) }] as const,
   );
   const offered = offers.map(({ way, gets, impact }) => ({
     way,
@@ -25,6 +26,7 @@ test.each(vectors.choices)("$name", ({ prices, pays, wants, offers, ranked, take
     Number(distance),
   ]);
   expect(JSON.stringify(figures)).toBe(JSON.stringify(ranked));
+  if (lead) expect(quotes[0] && quotes[1] && leadOf(asset(wants), quotes[0], quotes[1])).toBe(BigInt(lead));
   const best = quotes.find((each) => !each.otherAssets);
   expect(best && lossOf(best) <= MAX_LOSS ? best.way : null).toBe(takes);
 });

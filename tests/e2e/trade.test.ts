@@ -13,8 +13,8 @@ const { network } = mars;
 const held = async (symbol: string) => (await mars.balance(minter.address, symbol)).amount;
 
 async function undone<T>(act: () => Promise<T>): Promise<T> {
-  const snapshot = await mars.rpc.call("dev_snapshot");
-  return act().finally(() => mars.rpc.call("dev_revert", [snapshot]));
+  const snapshot = await mars.rpc.call<object>("dev_snapshot");
+  return act().finally(() => mars.rpc.call("dev_revert", snapshot));
 }
 
 // A sender waits for the block of its last transaction, which may have been undone.
@@ -39,9 +39,18 @@ test("USDC buys USDM at par up to the mint limit, and not at any price beyond it
   const { mint_limit, room } = await mars.query(network.query("treasury", { epoch: {} }));
   const limit = BigInt(Math.min(Number(mint_limit.level), Number(room)));
   for (const usdc of [100_000_000n, limit]) assert.equal(await traded(`${formatUnits(usdc, 6)}USDC`, "USDM"), usdc);
-  await assert.rejects(mars.trade("9000000USDC", "USDM"), PoorPrice);
-  await assert.rejects(marsd("tx trade 9000000USDC USDM --from minter"), { stderr: /cannot mint.*--max-loss 95/s });
+  await assert.rejects(mars.trade("9000000USDC", "USDM"), /mint_limit/);
+  await assert.rejects(marsd("tx trade 9000000USDC USDM --from minter"), { stderr: /cannot mint.*cannot swap.*mint_limit/s });
 });
+
+test("a swap that barely beats the exit cannot slip below it", () =>
+  undone(async () => {
+    await marsd("tx swap sell 101000USDC USDM --from minter");
+    const { way, minReceived } = await mars.trade("200000USDM", "USDC");
+    assert.equal(way, "swap");
+    const { stdout } = await marsd("tx trade 200000USDM USDC --from minter --dry-run");
+    for (const least of [minReceived[0]?.amount, /"min_out": "(\d+)/.exec(stdout)?.[1]]) assert(Number(least) >= 199_900e6, `${least}`);
+  }));
 
 test("a buyer of XMS redeems", async () => {
   assert.equal(await traded("1000USDM", "XMS"), 3_988_000_000n);

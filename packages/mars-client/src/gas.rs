@@ -8,11 +8,11 @@ use crate::chain::{Chain, Event, Simulation};
 use crate::{Error, Result};
 
 /// The cost of a close for a call that already queries the oracle.
-const CLOSE: u64 = 200_000;
+const CLOSE: u64 = 180_000;
 /// The cost for `poke`, which otherwise loads no other contract.
-const CLOSE_BY_POKE: u64 = 480_000;
-/// A close values every asset of the treasury.
-const PER_ASSET: u64 = 15_000;
+const CLOSE_BY_POKE: u64 = 420_000;
+/// A close values every asset of the treasury. One with a stale price costs most.
+const PER_ASSET: u64 = 25_000;
 
 /// The simulated gas times `adjustment`, or plus the cost of a close if that is more.
 pub async fn limit(chain: &Chain, simulation: &Simulation, adjustment: Decimal) -> Result<u64> {

@@ -6,11 +6,11 @@ import { attributesOf, type Event } from "../transaction.js";
 /** Allows for changes of state between the simulation and the block, in percent. */
 const MARGIN = 140;
 /** The cost of a close for a call that already queries the oracle. */
-const CLOSE = 200_000;
+const CLOSE = 180_000;
 /** The cost for `poke`, which otherwise loads no other contract. */
-const CLOSE_BY_POKE = 480_000;
-/** A close values every asset of the treasury. */
-const PER_ASSET = 15_000;
+const CLOSE_BY_POKE = 420_000;
+/** A close values every asset of the treasury. One with a stale price costs most. */
+const PER_ASSET = 25_000;
 const MAX_ASSETS = 20;
 
 /** The simulated gas with a margin, or plus the cost of a close if that is more. */

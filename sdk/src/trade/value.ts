@@ -73,3 +73,11 @@ export const rank = <T extends Exchanged>(prices: Prices, wanted: Asset, offers:
         Number((b.getsValue ?? 0n) - (a.getsValue ?? 0n)) ||
         Number(amountOf(wanted, b.gets) - amountOf(wanted, a.gets)),
     );
+
+/** The basis points by which a quote pays more than the next, or costs less, rounded down. */
+export function leadOf(wanted: Asset, best: Exchanged & Valuation, next: Exchanged & Valuation): bigint {
+  const saved = next.pays.amount - best.pays.amount;
+  if (saved > 0n) return (saved * 10_000n) / best.pays.amount;
+  const [own = 0n, other = 0n] = [best, next].map((it) => it.getsValue ?? amountOf(wanted, it.gets));
+  return own > other ? ((own - other) * 10_000n) / own : 0n;
+}

@@ -9,6 +9,7 @@ import type { Querier } from "../node.js";
 import { type Refusal, Refused, receiptOf } from "../refusal.js";
 import type { PoolResponse } from "../schema/swap.js";
 import { candidates, priceImpact, type Route } from "./router.js";
+import { amountOf } from "./value.js";
 
 export type Way = "mint" | "exit" | "redeem" | "swap";
 
@@ -94,7 +95,7 @@ export async function redeem(chain: Querier, network: Network, sale: Sale, queue
 
 /** Also throws `NoRoute`. */
 export async function swap(chain: Querier, network: Network, request: TradeRequest): Promise<Offer> {
-  const { pay, get, amount, exact = "pay", miner } = request;
+  const { pay, get, amount, exact = "pay" } = request;
   const [sells, offer] = [exact === "pay", pay.id];
   const { pools } = await chain.query(allPools(network));
   const paused = await pausedPools(chain, network, pools);
@@ -109,16 +110,22 @@ export async function swap(chain: Querier, network: Network, request: TradeReque
     if (!receipt) continue;
     const pays = { asset: pay, amount: sells ? amount : BigInt(receipt.offer.amount) };
     const gets = { asset: get, amount: sells ? BigInt(receipt.ask.amount) : amount };
-    const call = (terms: Terms) => swapCall(network, { route, pays, gets, exact, miner }, terms);
-    const maxPaid = { asset: pay, amount: maxIn(pays.amount, toleranceOf(request)) };
-    return {
-      ...offerOf("swap", { ...request, ...pays }, [gets], call),
-      ...(!sells && { maxPaid, minReceived: [gets] }),
-      route,
-      impact: priceImpact(pools, receipt),
-    };
+    return swapOffer(network, request, { route, pays, gets: [gets], impact: priceImpact(pools, receipt) });
   }
   throw first ? new Refused(first) : new NoRoute(pay, get);
+}
+
+/** Gives a simulated swap the limits of a request. */
+export function swapOffer(
+  network: Network,
+  request: TradeRequest,
+  { route, pays, gets, impact }: Pick<Offer, "route" | "pays" | "gets" | "impact">,
+): Offer {
+  const { get, exact = "pay", miner } = request;
+  const trade = { route, pays, gets: { asset: get, amount: amountOf(get, gets) }, exact, miner };
+  const maxPaid = { ...pays, amount: maxIn(pays.amount, toleranceOf(request)) };
+  const offer = offerOf("swap", { ...request, ...pays }, gets, (terms) => swapCall(network, trade, terms));
+  return { ...offer, ...(exact === "get" && { maxPaid, minReceived: gets }), route, impact };
 }
 
 async function pausedPools(chain: Querier, network: Network, pools: PoolResponse[]): Promise<number[]> {

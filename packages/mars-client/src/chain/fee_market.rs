@@ -105,7 +105,7 @@ impl Chain {
 
 /// `market` includes the margin.
 fn offered(market: Option<Decimal>, listed: GasPrice, minimum: Decimal) -> Result<GasPrice> {
-    let Some(amount) = market else { return Ok(listed) };
+    let Some(amount) = market.filter(|price| !price.is_zero()) else { return Ok(listed) };
     let GasPrice { amount: usual, denom } = listed;
     if amount.atomics() > usual.saturating_mul(MARGIN).atomics().saturating_mul(MAX_FACTOR.into()) {
         return Err(Error::Config(format!(

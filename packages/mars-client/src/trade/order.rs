@@ -39,13 +39,13 @@ impl<'a> Order<'a> {
         Self { network, sender: sender.into(), deadline, recipient: None, miner: None }
     }
 
-    /// Executes a quote, and accepts a result that is worse by the fraction `slippage`.
+    /// Executes a quote, with the minimums of [`Quote::floors`].
     pub fn execute(self, quote: &Quote, slippage: Decimal) -> Result<Any> {
         if slippage >= Decimal::one() {
             return Err(Error::Usage(format!("a slippage of {slippage} is not below 1")));
         }
         let (asset, amount) = (&quote.pays.asset.clone().into(), quote.pays.amount);
-        let floors = floors(&quote.offer.gets, slippage);
+        let floors = quote.floors(slippage);
         let min_out = floors.first().ok_or_else(|| Error::Usage("the quote pays nothing".into()))?.least;
         match quote.offer.way {
             Way::Mint => self.mint(asset, amount, min_out),

@@ -6,11 +6,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use cosmwasm_std::{Decimal, Uint128};
 use mars_types::oracle::{self, InspectResponse};
 use mars_types::swap::Hop;
-use mars_types::treasury::{self, AssetsResponse};
+use mars_types::treasury::{self, AssetFloor, AssetsResponse};
 use mars_types::{Asset, AssetAmount, AssetUnchecked, Bps};
 use serde::Serialize;
 
-use super::{Way, token};
+use super::{Way, floors, token};
 use crate::chain::Chain;
 use crate::network::Network;
 use crate::{Error, Result};
@@ -105,6 +105,8 @@ pub struct Quote {
     pub distance: Option<i64>,
     /// Set for an exit whose largest part is not the wanted asset. It is never the best.
     pub other_assets: bool,
+    /// For a swap that beats the treasury: by how many basis points, rounded down.
+    pub lead: Option<u64>,
 }
 
 impl Quote {
@@ -120,12 +122,18 @@ impl Quote {
         let amount = offer.amount_of(wanted);
         let own = prices.value(&AssetAmount { asset: wanted.clone(), amount }).unwrap_or_default();
         let other_assets = amount.is_zero() || parts.iter().any(|part| *part > own);
-        Self { pays: pays.clone(), offer, pays_value, gets_value, distance, other_assets }
+        Self { pays: pays.clone(), offer, pays_value, gets_value, distance, other_assets, lead: None }
     }
 
-    /// The greater of the distance from the oracle and the price impact, in basis points.
+    /// The distance from the oracle or, without one, the price impact, in basis points.
     pub fn loss(&self) -> i64 {
-        self.distance.unwrap_or(0).max(self.offer.impact.unwrap_or(0))
+        self.distance.or(self.offer.impact).unwrap_or(0)
+    }
+
+    /// The minimum to accept of each asset. A swap may slip only by its lead, or a front-runner could lure a trade
+    /// into a pool and pay it less than the treasury.
+    pub fn floors(&self, slippage: Decimal) -> Vec<AssetFloor> {
+        floors(&self.offer.gets, self.lead.map_or(slippage, |lead| slippage.min(Decimal::bps(lead))))
     }
 }
 
@@ -136,6 +144,14 @@ pub fn rank(prices: &Prices, pays: &AssetAmount, wanted: &Asset, offers: Vec<Off
     quotes.sort_by_key(|quote| {
         (quote.other_assets, Reverse((quote.gets_value.unwrap_or_default(), quote.offer.amount_of(wanted))))
     });
+    if let [best, next, ..] = quotes.as_mut_slice()
+        && best.offer.way == Way::Swap
+        && !next.other_assets
+    {
+        let [own, other] = [&*best, &*next].map(|it| it.gets_value.unwrap_or(it.offer.amount_of(wanted)));
+        let lead = own.saturating_sub(other).checked_multiply_ratio(Bps::ONE.u128(), own).unwrap_or_default();
+        best.lead = lead.u128().try_into().ok();
+    }
     quotes
 }
 
@@ -165,6 +181,7 @@ mod tests {
             let quotes = rank(&prices, &amount(field(&case, "pays")), &wanted, offers.collect());
             let ranked: Vec<_> = quotes.iter().map(|it| (it.offer.way, it.gets_value, it.distance)).collect();
             assert_eq!(json!(ranked), case["ranked"], "{case}");
+            assert_eq!(quotes[0].lead, case["lead"].as_u64(), "{case}");
             let taken = Comparison { quotes, unavailable: vec![] }.best().ok().map(|quote| quote.offer.way);
             assert_eq!(json!(taken), case["takes"], "{case}");
         }

@@ -10,7 +10,7 @@ use super::swap::show::swapped;
 use super::treasury::exit_quote::claimed;
 use super::treasury::show::{minted, redeemed};
 use crate::context::Context;
-use crate::failure::refusal::refusal_text;
+use crate::failure::refusal::refusal_text_about;
 use crate::failure::{Failure, Outcome};
 use crate::input::percent::{MAX_IMPACT, NOTABLE_IMPACT, Percent};
 use crate::input::terms::Terms;
@@ -29,7 +29,7 @@ pub struct Trade {
     /// Take this way instead of the best
     #[arg(long)]
     way: Option<WayArg>,
-    /// Maximum loss against the oracle's prices, and maximum price impact, in percent
+    /// Maximum loss against the oracle's prices, in percent; without them, the maximum price impact
     #[arg(long, value_name = "PERCENT", default_value_t = MAX_IMPACT)]
     max_loss: Percent,
     #[command(flatten)]
@@ -52,6 +52,7 @@ impl Trade {
 
     async fn draft(&self, context: &Context, amount: &str) -> Result<Draft, Failure> {
         let (pays, wanted) = (context.amount(amount)?, context.asset(&self.asset)?);
+        context.subject.trades(&pays.asset, &wanted);
         let order = self.terms.order(context).await?;
         let comparison = trade::trade(&context.chain()?, context.network()?, &pays, &wanted).await?;
         say_ways(context, &comparison, &wanted.symbol);
@@ -93,7 +94,7 @@ impl Trade {
     }
 
     fn expected(&self, context: &Context, quote: &Quote, all: &Comparison) -> Result<Output, Failure> {
-        let floors = trade::floors(&quote.offer.gets, self.terms.limits.slippage.fraction());
+        let floors = quote.floors(self.terms.limits.slippage.fraction());
         let least: Vec<_> =
             floors.iter().map(|floor| context.show_amount(&floor.asset, floor.least)).collect();
         let pays = context.show_amount(&quote.pays.asset, quote.pays.amount);
@@ -124,7 +125,9 @@ fn say_ways(context: &Context, Comparison { quotes, unavailable, .. }: &Comparis
         context.say(format!("the exit pays mainly assets other than {wanted}, so it needs --way exit"));
     }
     for each in unavailable {
-        let why = each.refusal.as_ref().map_or("no route can fill this amount".into(), refusal_text);
+        let why = each.refusal.as_ref().map_or("no route can fill this amount".into(), |refusal| {
+            refusal_text_about(refusal, &context.subject)
+        });
         context.say(format!("cannot {}: {}", each.way, context.with_symbols(&why)));
     }
 }

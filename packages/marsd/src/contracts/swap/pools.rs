@@ -36,6 +36,7 @@ pub async fn quote(
     if amount == 0 {
         return Err(Failure::usage(format!("the amount to swap from {from} to {to} is 0")));
     }
+    context.subject.trades(&context.asset(&offer.to_string())?, &context.asset(&ask_for.to_string())?);
     let quote = quote_swap(chain, context.network()?, offer, ask_for, goal).await?.ok_or_else(|| {
         Failure::usage(format!("no route of at most 4 pools leads from {from} to {to} for this amount"))
     })?;

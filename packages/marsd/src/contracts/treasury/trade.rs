@@ -1,6 +1,7 @@
 //! Mints and redeems USDM.
 
 use cosmwasm_std::Uint128;
+use mars_client::network::Asset;
 use mars_client::{Any, message};
 use mars_types::treasury::{EpochResponse, MintReceipt, QueryMsg, RedeemReceipt};
 use mars_types::{Refusal, RefusalCode, Simulation};
@@ -24,6 +25,7 @@ pub async fn mint(context: &Context, trade: Trade) -> Outcome {
 
 async fn draft_mint(context: &Context, trade: &Trade, amount: &str) -> Result<Draft, Failure> {
     let amount = context.amount(amount)?;
+    context.subject.trades(&amount.asset, &token_asset(context, "usdm")?);
     let order = trade.terms.order(context).await?;
     let requested = trade.requested_min(context, "usdm")?;
     let query = QueryMsg::SimulateMint {
@@ -58,6 +60,7 @@ async fn draft_redemption(
     queue: bool,
 ) -> Result<Draft, Failure> {
     let amount = of_token(context, amount, "usdm")?;
+    context.subject.trades(&amount.asset, &token_asset(context, "xms")?);
     let order = trade.terms.order(context).await?;
     let requested = trade.requested_min(context, "xms")?;
     let query = QueryMsg::SimulateRedeem {
@@ -84,6 +87,10 @@ async fn draft_redemption(
         None => None,
     };
     Ok(Draft { messages: vec![redeem], expected, receipt: Box::new(redeemed) })
+}
+
+fn token_asset(context: &Context, contract: &str) -> Result<Asset, Failure> {
+    context.asset(&format!("cw20:{}", context.network()?.contract(contract)?.address))
 }
 
 impl Trade {
