@@ -55,7 +55,8 @@ fn upgrade(release: &str) {
     assert_eq!(mars.run("query staking config")["params"]["unbonding"], 8 * DAY);
     mars.run(&format!("tx {auction} --borrower trader --from keeper"));
     let elapsed = mars.run(&format!("query {auction} trader"))["elapsed"].clone();
-    assert_eq!(elapsed, if has_auction { 3 * 3_600 } else { 0 });
+    // The query sees the time of the next block.
+    assert_eq!(elapsed, if has_auction { 3 * 3_600 + 1 } else { 1 });
 
     // On the fourth day, the release would have been in its cooldown.
     mars.run("dev mine 2 --step 4d");
