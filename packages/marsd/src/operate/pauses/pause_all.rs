@@ -8,7 +8,7 @@ use mars_types::fixed_income::{CollateralResponse, QueryMsg};
 use serde_json::json;
 
 use super::switches::{self, Switch, until};
-use crate::context::names::{BRIDGE, FIXED_INCOME, ORACLE};
+use crate::context::names::{FIXED_INCOME, ORACLE};
 use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::output::table::list;
@@ -76,7 +76,7 @@ pub async fn unpause_all(context: &Context, tx: &TxArgs) -> Outcome {
     {
         let why = if !switch.is_adjustable(context).await? {
             "the guardian cannot lift it"
-        } else if switch.contract == BRIDGE && switch.id.get("home").is_some() {
+        } else if switch.is_inbound() {
             "it could not be paused again for weeks; marsd tx bridge unpause lifts it anyway"
         } else {
             liftable.push(switch);

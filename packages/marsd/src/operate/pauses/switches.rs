@@ -45,7 +45,16 @@ impl Switch {
 
     /// Whether a guardian can pause it now, or renew its pause.
     pub async fn may_be_paused(&self, context: &Context, now: u64) -> Result<bool, Failure> {
-        Ok(self.state.guardian_rests_until <= now && (!self.paused || self.is_adjustable(context).await?))
+        if !self.paused {
+            return Ok(self.state.guardian_rests_until <= now);
+        }
+        // These two cannot be renewed, even if an earlier release paused them without a cooldown.
+        Ok(self.contract != STAKING && !self.is_inbound() && self.is_adjustable(context).await?)
+    }
+
+    /// Whether it stops transfers that arrive over the bridge.
+    pub fn is_inbound(&self) -> bool {
+        self.contract == BRIDGE && self.id.get("home").is_some()
     }
 
     /// Whether it has a pause whose end the guardian can move. Contracts before 0.17.0 do not allow that.
