@@ -19,8 +19,8 @@ pub enum QueryMsg {
     /// A drop's settings, token counts and latest reward.
     #[returns(DropResponse)]
     Drop { drop: u32 },
-    /// Drops in order of creation, including artwork. `limit` defaults to 30 and is capped at 100. After 400 kB
-    /// of artwork, a page's remaining drops have an empty `art`; the `drop` query has it.
+    /// Drops in order of creation, including artwork. `limit` defaults to 30 and is capped at 100. After 520 kB
+    /// of content, a page's remaining drops have an empty `art`; the `drop` query has it.
     #[returns(DropsResponse)]
     Drops { start_after: Option<u32>, limit: Option<u32> },
     /// The tokens that an account has equipped, and its total boost.
