@@ -148,11 +148,12 @@ fn receive_cw20(deps: DepsMut, env: &Env, token: &Addr, hook: Cw20ReceiveMsg) ->
         }
         Cw20HookMsg::Provide { date, buy, min_units, deadline } => {
             assert_deadline(env, deadline)?;
-            provide::execute(deps, env, payment, date, buy, Uint128::MAX, min_units)
+            let limits = provide::Limits { max_notes: Uint128::MAX, min_units };
+            provide::execute(deps, env, payment, date, buy, limits)
         }
         Cw20HookMsg::ProvideUpTo { date, buy, max_notes, min_units, deadline } => {
             assert_deadline(env, deadline)?;
-            provide::execute(deps, env, payment, date, buy, max_notes, min_units)
+            provide::execute(deps, env, payment, date, buy, provide::Limits { max_notes, min_units })
         }
         Cw20HookMsg::Repay { date, asset, borrower, notes, deadline } => {
             let borrower = match borrower {

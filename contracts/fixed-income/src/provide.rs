@@ -23,6 +23,12 @@ struct DepositResult {
     is_initial: bool,
 }
 
+/// What the sender accepts: a maximum of their own notes, and a minimum of pool shares.
+pub struct Limits {
+    pub max_notes: Uint128,
+    pub min_units: Uint128,
+}
+
 /// Buys notes, then deposits the remaining USDM into the pool with a matching amount of the sender's notes.
 pub fn execute(
     deps: DepsMut,
@@ -30,8 +36,7 @@ pub fn execute(
     payment: &Payment,
     maturity: u64,
     buy: Uint128,
-    max_notes: Uint128,
-    min_units: Uint128,
+    Limits { max_notes, min_units }: Limits,
 ) -> Result<Response, ContractError> {
     let DepositResult { totals, market, holder, trade, receipt, is_initial } =
         compute_deposit(deps.as_ref(), env, payment, maturity, Some(buy))?;
