@@ -135,9 +135,14 @@ impl SetupPlanner<'_> {
             let wrong = format!("seed {} is not in the order of the pool's assets", seed.join(", "));
             return Err(Error::Config(wrong));
         }
-        for (message, detail, contract) in
-            provide_for(self.deployer, recipient, swap, pool, &amounts, Uint128::one(), NO_DEADLINE)?
-        {
+        for (message, detail, contract) in provide_for(
+            Provider { sender: self.deployer, recipient },
+            swap,
+            pool,
+            &amounts,
+            Uint128::one(),
+            NO_DEADLINE,
+        )? {
             self.changes.push(contract, detail, message);
         }
         self.spending.extend(amounts);
@@ -253,12 +258,17 @@ pub fn provide_messages(
     min_lp: Uint128,
     deadline: u64,
 ) -> Result<Vec<(Any, String, &'static str)>> {
-    provide_for(sender, None, swap, pool, amounts, min_lp, deadline)
+    provide_for(Provider { sender, recipient: None }, swap, pool, amounts, min_lp, deadline)
+}
+
+/// Who pays for liquidity, and who gets its LP tokens if that is somebody else.
+struct Provider<'a> {
+    sender: &'a str,
+    recipient: Option<&'a str>,
 }
 
 fn provide_for(
-    sender: &str,
-    recipient: Option<&str>,
+    Provider { sender, recipient }: Provider,
     swap: &str,
     pool: u32,
     amounts: &[Amount],
