@@ -41,17 +41,22 @@ impl<'a> Runs<'a> {
 /// A heading, and how a figure is shown under it.
 type Column = (&'static str, fn(&Figures) -> String);
 
-const PRICES: [Column; 4] = [
+const PRICES: [Column; 5] = [
     ("lowest", |figures| format!("{:.4}", figures.lowest)),
     ("highest", |figures| format!("{:.4}", figures.highest)),
     ("time within 0.998–1.002", |figures| format!("{:.0} %", 100.0 * figures.in_band)),
-    ("sellers got", |figures| figures.sellers_got.map_or(NONE.into(), |got| format!("{got:.4}"))),
+    ("pool sellers got", |figures| price_or_none(figures.sellers_got)),
+    ("`trade` got", |figures| price_or_none(figures.trade_got)),
 ];
 const BACKING: [Column; 3] = [
     ("hours with minting closed", |figures| format!("{:.0}", figures.hours_without_mint)),
     ("assets per coin", |figures| format!("{:.3}", figures.assets)),
     ("reserve, M XMS", |figures| format!("{:.0}", figures.reserve)),
 ];
+
+fn price_or_none(price: Option<f64>) -> String {
+    price.map_or(NONE.into(), |price| format!("{price:.4}"))
+}
 
 /// The price of USDM, its backing, and its rivals.
 pub fn tables(all: &[Results]) -> String {
@@ -62,11 +67,13 @@ pub fn tables(all: &[Results]) -> String {
     )
 }
 
-/// The lowest price of USDM in each scenario, for the README.
+/// The lowest price of USDM in each scenario, and what `trade` got, for the README.
 pub(crate) fn lowest_prices<'a>(all: impl Iterator<Item = &'a Results>) -> String {
-    let price = |figures: Figures| format!("${:.4}", figures.lowest);
-    let row = |results: &Results| vec![results.title.clone(), price(results.usual), price(results.keeper)];
-    markdown(&["Scenario", "Lowest price", "With a keeper"], all.map(row))
+    let row = |Results { title, usual, keeper, .. }: &Results| {
+        let prices = [Some(usual.lowest), Some(keeper.lowest), usual.trade_got].map(price_or_none);
+        [title.clone()].into_iter().chain(prices).collect()
+    };
+    markdown(&["Scenario", "Lowest pool price", "With a keeper", "`trade` got"], all.map(row))
 }
 
 /// Each column twice: with the usual arbitrageurs, and with the keeper.

@@ -27,6 +27,7 @@ pub struct Figures {
     pub highest: f64,
     pub in_band: f64,
     pub sellers_got: Option<f64>,
+    pub trade_got: Option<f64>,
     pub hours_below_99: f64,
     pub hours_without_mint: f64,
     pub assets: f64,
@@ -71,12 +72,15 @@ impl Figures {
     fn worst(runs: &[&Outcome]) -> Self {
         let min = |value: fn(&Outcome) -> f64| runs.iter().map(|run| value(run)).fold(f64::MAX, f64::min);
         let max = |value: fn(&Outcome) -> f64| runs.iter().map(|run| value(run)).fold(0.0, f64::max);
-        let sellers_got = runs.iter().filter_map(|run| run.sellers_got).min_by(f64::total_cmp);
+        let got = |value: fn(&Outcome) -> Option<f64>| {
+            runs.iter().filter_map(|run| value(run)).min_by(f64::total_cmp).map(|got| down(got, 1e4))
+        };
         Self {
             lowest: down(min(|run| run.lowest), 1e4),
             highest: up(max(|run| run.highest), 1e4),
             in_band: down(min(|run| run.in_band), 1e2),
-            sellers_got: sellers_got.map(|got| down(got, 1e4)),
+            sellers_got: got(|run| run.sellers_got),
+            trade_got: got(|run| run.trade_got),
             hours_below_99: up(max(|run| run.hours_below_99), 1.0),
             hours_without_mint: up(max(|run| run.hours_without_mint), 1.0),
             assets: down(min(|run| run.assets), 1e3),

@@ -9,7 +9,7 @@ use mars_lab::scenario::Scenario;
 
 /// A scenario for a small protocol, which takes less time to grow.
 fn scenario(text: &str, btc: f64) -> NamedScenario {
-    let start = "usdm = 1e7\npool_users = 2.5e5\npool_treasury = 1e6\nxms_pool = 2e6\nxms_treasury = 5e5";
+    let start = "usdm = 1e7\npool_users = 5e5\nxms_pool = 2e6";
     let text = format!("title = 'test'\n{text}\n[start]\n{start}\nbtc = {btc:?}");
     NamedScenario { name: "test".into(), scenario: Scenario::parse(&text).unwrap() }
 }
@@ -65,6 +65,23 @@ fn the_lowest_price_is_read_before_arbitrage_reacts() {
     // After every step, arbitrageurs have lifted the price to $0.996.
     assert!(outcome.lowest < 0.995 && outcome.end_price > 0.996, "{outcome:?}");
     assert!((outcome.lowest..1.0).contains(&outcome.sellers_got.unwrap()), "{outcome:?}");
+}
+
+#[test]
+fn trade_pays_only_the_exit_fee_while_the_pool_is_sold_down() {
+    let scenario = scenario("days = 0.25\nstep = 600\nsell = [{ at = 3, by = 0.3 }]", 0.0);
+    let outcome = usdm(&scenario, &[1]).remove(0).outcome;
+    assert!((outcome.trade_got.unwrap() - 0.9995).abs() < 1e-6, "{outcome:?}");
+    assert!(outcome.sellers_got.unwrap() < 0.995, "{outcome:?}");
+}
+
+/// An upgraded deployment may still have them, and `from-chain` copies them.
+#[test]
+fn a_scenario_can_start_with_treasury_positions() {
+    let mut with = scenario("days = 0.25\nstep = 600\nsell = [{ at = 3, by = 0.03 }]", 0.0);
+    let without = usdm(&with, &[1]).remove(0).outcome;
+    (with.scenario.start.pool_treasury, with.scenario.start.xms_treasury) = (5e5, 1e5);
+    assert!(usdm(&with, &[1])[0].outcome.lowest > without.lowest, "{without:?}");
 }
 
 #[test]

@@ -9,24 +9,19 @@ use mars_types::treasury::ExecuteMsg;
 use super::{Protocol, USDM_POOL, XMS_POOL, uint, whole};
 use crate::coin::Prices;
 
-/// The oracle rejects a median more than 2 % away from one of the last ten minutes.
-const MAX_STEP: f64 = 0.019;
-const MEMORY: u64 = 600;
+/// Maximum seconds between two reports.
+const REPORT_INTERVAL: u64 = 120;
 /// Difference between two feeders.
 const SPREAD: f64 = 0.0002;
 /// Share of user-owned USDM to allocate per epoch, slightly below the limit.
 const SLICE: f64 = 0.0024;
 
 #[derive(Clone)]
-struct LastReport {
-    token: Token,
-    price: f64,
-    time: u64,
-}
-
-#[derive(Clone)]
 pub struct Feeders {
-    reports: Vec<LastReport>,
+    tokens: Vec<Token>,
+    last_report: u64,
+    /// Until a price moves, all reports are equal, so only those that a call needs are sent.
+    has_moved: bool,
 }
 
 /// Initial price of a whole token.
@@ -44,39 +39,44 @@ pub fn dollars_at_start(token: Token, units: f64) -> f64 {
 }
 
 impl Feeders {
-    pub fn of(tokens: impl IntoIterator<Item = Token>) -> Self {
-        let report = |token| LastReport { token, price: 0.0, time: 0 };
-        Self { reports: tokens.into_iter().map(report).collect() }
+    pub fn of(tokens: Vec<Token>) -> Self {
+        Self { tokens, last_report: 0, has_moved: false }
     }
 
-    /// Prices to report now.
-    fn next(&mut self, now: u64, prices: &Prices) -> Vec<(Token, f64)> {
-        for LastReport { token, price, time } in &mut self.reports {
-            let market = match token {
-                Usdc => prices.usdc,
-                Xms => prices.shares_reported,
-                volatile => initial_price(*volatile) * prices.crypto,
-            };
-            let limited = now - *time < MEMORY;
-            *price = if limited {
-                market.clamp(*price * (1.0 - MAX_STEP), *price * (1.0 + MAX_STEP))
-            } else {
-                market
-            };
-            *time = now;
-        }
-        self.reports.iter().map(|report| (report.token, report.price)).collect()
+    fn reports(&self, prices: &Prices) -> Vec<(Token, f64)> {
+        let price = |token| match token {
+            Usdc => prices.usdc,
+            Xms => prices.shares_reported,
+            volatile => initial_price(volatile) * prices.crypto,
+        };
+        self.tokens.iter().map(|token| (*token, price(*token))).collect()
     }
 }
 
 impl Protocol {
+    /// Advances the time while feeders report, and then moves the market to `prices`.
+    pub(super) fn advance(&mut self, seconds: u64, prices: &Prices) {
+        let end = self.bench.now() + seconds;
+        self.feeders.has_moved |= self.feeders.reports(prices) != self.feeders.reports(&self.prices);
+        while self.feeders.has_moved && self.bench.now() + REPORT_INTERVAL < end {
+            self.bench.advance(REPORT_INTERVAL);
+            self.report_prices();
+        }
+        self.bench.advance(end - self.bench.now());
+        self.prices = *prices;
+        if self.feeders.has_moved {
+            self.report_prices();
+        }
+    }
+
     /// Reports all prices, unless that happened in this second.
     pub(super) fn report_prices(&mut self) {
         let time = self.bench.now();
-        if self.prices.silent || self.feeders.reports.iter().any(|report| report.time == time) {
+        if self.prices.silent || self.feeders.last_report == time {
             return;
         }
-        let prices = self.feeders.next(time, &self.prices);
+        self.feeders.last_report = time;
+        let prices = self.feeders.reports(&self.prices);
         for (feeder, skew) in Actor::FEEDERS.into_iter().zip([-SPREAD, 0.0, SPREAD]) {
             let report = |(token, price): &(Token, f64)| {
                 let price = if *token == Usdc { *price } else { price * (1.0 + skew) };
