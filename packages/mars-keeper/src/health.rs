@@ -28,6 +28,8 @@ pub struct Health {
     failing: RefCell<BTreeMap<Job, (u32, String)>>,
     /// What the guard has found, whether or not it could pause.
     pub dangers: RefCell<Vec<Alert>>,
+    /// The backing assets for which the guard has no sources.
+    pub unguarded: RefCell<Vec<Alert>>,
 }
 
 /// Current price outages, each with its start time and latest cause.
@@ -105,7 +107,7 @@ impl Health {
         let failing = self.failing.borrow();
         let failing = failing.iter().filter(|(_, (rounds, _))| *rounds >= MIN_FAILURES);
         let failing = failing.map(|(job, (_, error))| Alert::new("job", job.to_string(), error));
-        let dangers = self.dangers.borrow().clone().into_iter();
+        let dangers = self.dangers.borrow().clone().into_iter().chain(self.unguarded.borrow().clone());
         dangers.chain(failing).chain(silent).chain(unpriced).chain(reports).chain(unlisted).collect()
     }
 }

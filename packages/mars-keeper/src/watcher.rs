@@ -105,11 +105,7 @@ impl Watcher {
         for alert in alerts.due(clock(), found) {
             self.log(&format!("alert: {} {}: {}", alert.kind, alert.about, alert.text));
             let sent = alerts.send(&alert).await;
-            self.metrics.set_or_remove(
-                gauges::ALERT,
-                &["delivery", "watch.alert"],
-                sent.is_err().then_some(1),
-            );
+            self.metrics.set_or_remove(gauges::ALERT, &["delivery", alert.kind], sent.is_err().then_some(1));
             if let Err(error) = sent {
                 self.log(&format!("watch.alert: {error}"));
             }

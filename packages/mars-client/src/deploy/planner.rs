@@ -24,8 +24,9 @@ use crate::{Error, Result};
 
 const ATTEMPTS: usize = 3;
 
-/// Loans from before 0.17.0 rely on their oracle to reject a sudden price, which later oracles do not.
-const MIGRATED_TOGETHER: [&str; 2] = ["oracle", "fixed-income"];
+/// Loans from before 0.17.0 rely on their oracle to reject a sudden price, which later oracles do not. An
+/// upgrade from before 0.16.0 needs the other three with them.
+const MIGRATED_TOGETHER: [&str; 5] = ["oracle", "fixed-income", "treasury", "swap", "governance"];
 
 /// Plans again if a transaction of the deployer appears meanwhile: one that an interrupted run had sent, or that a
 /// lagging node had not seen. Otherwise its steps would be paid for twice.

@@ -6,13 +6,14 @@ mod prices;
 use std::time::Duration;
 
 use mars_client::{Error, Result};
+use mars_types::Asset;
 use mars_types::pause::PausesResponse;
-use mars_types::treasury::{QueryMsg, Switch};
+use mars_types::treasury::{Level, QueryMsg, Switch};
 use serde_json::json;
 
 use super::{Call, View, combine};
 use crate::alerts::Alert;
-use crate::guard::{self, CONFIRMATION, Danger};
+use crate::guard::{self, CONFIRMATION, Danger, Observation};
 use crate::shared::Shared;
 
 pub async fn due(shared: &Shared, view: View<'_>) -> Result<Vec<Call>> {
@@ -40,6 +41,7 @@ pub async fn due(shared: &Shared, view: View<'_>) -> Result<Vec<Call>> {
 async fn find(shared: &Shared, view: View<'_>) -> Result<(Vec<Danger>, Vec<Error>)> {
     let own = shared.markets.prices(shared).await?;
     let (observed, mut errors) = prices::observe(view, &own).await?;
+    shared.health.unguarded.replace(unguarded(&observed, &own));
     let mut dangers = vec![];
     for part in clients::dangers(view).await? {
         match part {
@@ -52,6 +54,20 @@ async fn find(shared: &Shared, view: View<'_>) -> Result<(Vec<Danger>, Vec<Error
         Error::NotFound(format!("{} was not checked: its sources give no price", view.symbol(asset)))
     }));
     Ok((dangers, errors))
+}
+
+/// An alert for each backing asset that the keeper file omits, such as one that the DAO has just listed.
+fn unguarded(observed: &Observation, own: &[(Asset, Option<u128>)]) -> Vec<Alert> {
+    let backing = observed
+        .assets
+        .iter()
+        .filter(|fed| fed.entry.level != Level::Xms && (fed.entry.listed || !fed.entry.held.is_zero()));
+    backing
+        .filter(|fed| own.iter().all(|(asset, _)| *asset != fed.entry.asset))
+        .map(|fed| {
+            Alert::new("price", &fed.name, "the guard cannot check it: the file has no such [[asset]]")
+        })
+        .collect()
 }
 
 fn pause(Danger { switch, why }: Danger) -> Result<Call> {

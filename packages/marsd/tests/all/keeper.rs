@@ -175,6 +175,7 @@ fn a_guard_without_its_grant(home: &Home) -> String {
     wait(home, "1m");
     keeper.logs("alert: job guard");
     let exported = keeper.metrics() + &feeder.metrics();
+    assert!(exported.contains(r#"about="USDC",kind="price"} 1"#), "USDC is unguarded: {exported}");
     drop((keeper, feeder));
 
     run(home, "tx authz grant-pause keeper --contract treasury --from guardian");

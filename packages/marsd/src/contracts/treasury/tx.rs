@@ -99,13 +99,7 @@ impl Treasury {
             }
             Self::WithdrawReserve { amount, recipient, gift, tx } => {
                 let amount = of_token(context, &amount, "xms")?.value;
-                (
-                    ExecuteMsg::WithdrawReserve {
-                        amount,
-                        recipient: gift.payee(context, &recipient)?,
-                    },
-                    tx,
-                )
+                (ExecuteMsg::WithdrawReserve { amount, recipient: gift.payee(context, &recipient)? }, tx)
             }
             Self::UpdateParams { file, tx } => (ExecuteMsg::UpdateParams { params: params(&file)? }, tx),
             Self::LowerLimits(args) => (ExecuteMsg::LowerLimits { limits: args.limits(context)? }, args.tx),

@@ -97,7 +97,9 @@ fn migrate_all(mars: &Protocol, release: &str) {
         };
         let proposal = Proposal::load(&mars.path("upgrade.toml")).unwrap();
         let contracts: Vec<String> = proposal.messages.into_iter().filter_map(migrated).collect();
-        assert_eq!(contracts.starts_with(&["oracle".into(), "fixed-income".into()]), round == 0);
+        for together in ["oracle", "fixed-income", "treasury", "swap", "governance"] {
+            assert_eq!(contracts.contains(&together.into()), round == 0, "{together}");
+        }
         mars.enact("upgrade.toml");
     }
     for file in ["local", "bridge"] {
