@@ -49,9 +49,17 @@ test("a shop asks for USDM and gets it, though the invoice is hidden and the buy
   await press(till, "Copied");
   const link = await till.evaluate(() => navigator.clipboard.readText());
 
+  const secondTab = await till.context().newPage();
+  await secondTab.goto(till.url());
+  await type(secondTab, "Amount in USDM", "7");
+  await press(secondTab, "Charge");
   await press(till, "Hide");
+  await sees(secondTab, "4.50 USDM can still be paid until");
+  await press(secondTab, "Hide");
+  await secondTab.close();
   await till.reload();
-  await sees(till, "can still be paid until");
+  await sees(till, "4.50 USDM can still be paid until");
+  await sees(till, "7.00 USDM can still be paid until");
   const buyer = await stage().open(link.slice(stage().url.length), { wallet: { account: "trader" } });
   await sees(buyer, "Mars Cafe");
   await pick(buyer, "You pay", "USDC");

@@ -46,6 +46,16 @@ test("a quote that changes during the review cannot be confirmed unseen", async 
   await sees(page, /You swapped 0\.01 BTC for 30\d/);
 });
 
+test("consent to a loss lapses when the quote gets worse", async () => {
+  await tx("swap sell 0.5BTC USDC --from trader --max-impact 90");
+  const page = await stage().open("/swap?pay=0.01BTC&get=USDM&way=swap");
+  await page.getByLabel("Swap anyway").check();
+  await crashBtc();
+  await sees(page, /You lose 5\d/);
+  expect(await page.getByLabel("Swap anyway").isChecked()).toBe(false);
+  expect(await page.locator("[type=submit]").isDisabled()).toBe(true);
+});
+
 test("too little for the fee leads to a way to get more", async () => {
   await stage().chain.marsd("dev", "set-balance", "keeper", "0.001MARS,700USDC");
   const page = await stage().open("/mint?pay=1USDC", { wallet: { account: "keeper" } });

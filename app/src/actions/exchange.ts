@@ -41,14 +41,16 @@ export type Terms = {
   facts: Fact[];
   /** The amounts among the facts that follow the market, so that a review notices when they move. */
   quoted?: bigint[];
-  /** Shown above the button; a severe one must be confirmed first. */
-  warning?: { text: string; severe: boolean } | undefined;
+  /** Shown above the button; a severe one must be confirmed first, for its `loss` in basis points. */
+  warning?: { text: string; severe: boolean; loss?: bigint } | undefined;
 };
 
 /** What would happen at the block that is shown. */
 export type Outcome = Terms & {
   /** The part of the payment that waits in the redemption queue. */
   waits?: AssetAmount[];
+  /** The quote came with dollar values, and `warning` accounts for them. */
+  valued?: boolean;
   /** Text of the button, where it says more than the verb and the amount. */
   label?: string;
   calls(deadline: number): Message[];

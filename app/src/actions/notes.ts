@@ -6,7 +6,7 @@ import { t } from "../i18n";
 import { format, formatExact, formatShare, max, min, percent } from "../money/amount";
 import { formatTime } from "../money/time";
 import { type Exchange, preview } from "./exchange";
-import { impactWarning, rateWarning } from "./price-limits";
+import { impactWarning, joinWarnings, rateWarning } from "./price-limits";
 
 /** How much worse than shown the interest may be: a hundredth. */
 export const tolerated = (interest: bigint) => (interest > 0n ? interest / 100n : 0n);
@@ -52,9 +52,7 @@ export function lend(network: Network, { date, lend_rate }: DateResponse, now: n
           return {
             pays: [paid],
             quoted: [interest],
-            warning: partly
-              ? { text: impact ? `${rest} ${impact.text}` : rest, severe: impact?.severe ?? false }
-              : impact,
+            warning: partly ? joinWarnings({ text: rest, severe: false }, impact) : impact,
             ...(partly && { label: t("Lend {amount}", { amount: usdm(cost) }) }),
             gets: [],
             facts: [

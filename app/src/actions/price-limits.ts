@@ -22,6 +22,7 @@ export function impactWarning(fair: bigint, got: bigint): Outcome["warning"] {
   return {
     text: t("Price impact {percent}. The pool is small for this amount.", { percent: percent(impact) }),
     severe: impact >= CONFIRM,
+    loss: impact,
   };
 }
 
@@ -36,12 +37,17 @@ export function valueWarning(paid: bigint, got: bigint): Outcome["warning"] {
       got: formatDollars(got),
     }),
     severe: loss >= CONFIRM,
+    loss,
   };
 }
 
 export const joinWarnings = (first: Outcome["warning"], second: Outcome["warning"]): Outcome["warning"] =>
   first && second
-    ? { text: `${first.text} ${second.text}`, severe: first.severe || second.severe }
+    ? {
+        text: `${first.text} ${second.text}`,
+        severe: first.severe || second.severe,
+        loss: (first.loss ?? 0n) + (second.loss ?? 0n),
+      }
     : (first ?? second);
 
 /**

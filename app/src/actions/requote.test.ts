@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { network } from "../test/network";
 import type { Terms } from "./exchange";
-import { isRequoted } from "./requote";
+import { valueWarning } from "./price-limits";
+import { isCovered, isRequoted } from "./requote";
 
 const terms = (amount: bigint, symbol = "USDM"): Terms => ({
   pays: [],
@@ -20,4 +21,17 @@ test("a review ignores drift, but not a move, another asset or a new warning", (
   ])
     expect(isRequoted(shown, current)).toBe(true);
   expect(isRequoted({ ...shown, quoted: [500n] }, { ...shown, quoted: [600n] })).toBe(true);
+});
+
+test("consent to a loss does not cover a larger one", () => {
+  const losing = (points: bigint) => valueWarning(10_000n, 10_000n - points);
+  expect([550n, 610n, 611n].map((points) => isCovered(losing(points), losing(600n)))).toEqual([
+    true,
+    true,
+    false,
+  ]);
+  expect(isCovered(losing(600n), undefined)).toBe(false);
+  expect(isRequoted({ ...terms(1n), warning: losing(600n) }, { ...terms(1n), warning: losing(900n) })).toBe(
+    true,
+  );
 });

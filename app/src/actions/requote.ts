@@ -10,6 +10,11 @@ const amountsOf = ({ pays, gets, quoted = [] }: Terms): bigint[] => [
   ...quoted,
 ];
 
+/** Whether `warning` needs no consent beyond that given to `accepted`. */
+export const isCovered = (warning: Terms["warning"], accepted: Terms["warning"]): boolean =>
+  !warning?.severe ||
+  (accepted?.severe === true && (warning.loss ?? 0n) <= (accepted.loss ?? 0n) + 10_000n / NOTICEABLE);
+
 /** Whether somebody who reviewed `shown` should see `current` before signing. */
 export function isRequoted(shown: Terms, current: Terms): boolean {
   const now = amountsOf(current);
@@ -17,6 +22,6 @@ export function isRequoted(shown: Terms, current: Terms): boolean {
     const change = (now[at] ?? 0n) - before;
     return max(change, -change) > max(before / NOTICEABLE, 1n);
   });
-  const gravity = ({ warning }: Terms) => (warning ? 1 + Number(warning.severe) : 0);
-  return moved || assetsOf(shown) !== assetsOf(current) || gravity(current) > gravity(shown);
+  const graver = shown.warning ? !isCovered(current.warning, shown.warning) : current.warning !== undefined;
+  return moved || assetsOf(shown) !== assetsOf(current) || graver;
 }

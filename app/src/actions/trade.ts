@@ -9,7 +9,7 @@ import type { Exchange, Fact, Input, Outcome } from "./exchange";
 import { exit } from "./exit";
 import { mint } from "./mint";
 import { formatAmount } from "./preview";
-import { impactWarning } from "./price-limits";
+import { impactWarning, joinWarnings, valueWarning } from "./price-limits";
 import { redeem } from "./redeem";
 
 export const WAY_NAMES: Record<Way, string> = {
@@ -87,7 +87,8 @@ export function outcomeOf(network: Network, quote: TradeQuote, side: Input["side
         .map(({ symbol }) => symbol)
         .join(" → "),
     });
-  if (paysValue !== undefined && getsValue !== undefined && paysValue >= getsValue)
+  const valued = paysValue !== undefined && getsValue !== undefined;
+  if (valued && paysValue >= getsValue)
     facts.push({ name: t("Fees and spread"), value: formatDollars(paysValue - getsValue) });
   facts.push(
     side === "get" && way === "swap"
@@ -98,7 +99,11 @@ export function outcomeOf(network: Network, quote: TradeQuote, side: Input["side
     pays: [pays],
     gets,
     facts,
-    warning: impactWarning(10_000n, 10_000n - impact),
+    valued,
+    warning: joinWarnings(
+      valued ? valueWarning(paysValue, getsValue) : undefined,
+      impactWarning(10_000n, 10_000n - impact),
+    ),
     label: t("{verb} {amount}", {
       verb: WAY_VERBS[way],
       amount: formatAmount(way === "mint" && got ? got : pays),

@@ -5,6 +5,9 @@ import { t } from "../i18n";
 /** `until` is absent if only the MarsDAO can end the pause. */
 export type Paused = { what: string; until: number | undefined };
 
+/** `incomplete` is set if a contract could not be read. */
+export type PauseList = { found: Paused[]; incomplete: boolean };
+
 /** What each switch stops, by contract and switch. `of` is its asset, pool or channel. */
 const STOPS: Record<string, (of: string) => string> = {
   "treasury mint": () => t("minting"),
@@ -48,7 +51,7 @@ function stopped(network: Network, contract: string, named: string | object): st
 }
 
 /** Everything that is paused in any contract at the time `now`. */
-export async function readPauses(chain: Querier, network: Network, now: number): Promise<Paused[]> {
+export async function readPauses(chain: Querier, network: Network, now: number): Promise<PauseList> {
   type Entry = {
     switch: string | object;
     paused: boolean;
@@ -72,6 +75,7 @@ export async function readPauses(chain: Querier, network: Network, now: number):
         until: entry.state.pause?.until ?? undefined,
       }));
   const prices = async (): Promise<Paused[]> => {
+    if (!network.has("oracle")) return [];
     const { sources } = await chain.query(network.query("oracle", { sources: { limit: 40 } }));
     return sources.flatMap(({ asset, switch: { pause } }) =>
       pause && (pause.until == null || pause.until > now)
@@ -82,11 +86,14 @@ export async function readPauses(chain: Querier, network: Network, now: number):
         : [],
     );
   };
-  const all = await Promise.all([
+  const all = await Promise.allSettled([
     ...UNPAGED.map((contract) => running(contract, switches(contract))),
     prices(),
     running("swap", pools(0)),
     running("airdrop", switches("airdrop", { limit: 100 })),
   ]);
-  return all.flat();
+  return {
+    found: all.flatMap((each) => (each.status === "fulfilled" ? each.value : [])),
+    incomplete: all.some(({ status }) => status === "rejected"),
+  };
 }

@@ -19,8 +19,7 @@ import { ActionButton, ActionStatus } from "../features/forms/action-button";
 import { AmountField, BalanceAfter } from "../features/forms/amount-field";
 import { Facts } from "../features/forms/facts";
 import { useTrade } from "../features/forms/use-trade";
-import { useValued } from "../features/forms/use-valued";
-import { Warning } from "../features/forms/warning";
+import { useConsent, Warning } from "../features/forms/warning";
 import { ShopName, ShopWarnings } from "../features/payments/shop";
 import { rich, t } from "../i18n";
 import { formatExact, formatPlain } from "../money/amount";
@@ -192,13 +191,12 @@ function Form({ signed, payout }: { signed: SignedInvoice; payout: string }) {
       }),
     },
   );
-  const swap = useValued(quote && outcomeOf(network, quote, "get"));
+  const swap = quote && outcomeOf(network, quote, "get");
   const expected = swap?.pays[0]?.amount ?? cost?.amount;
   const stale = (cost !== undefined && verdict.value === undefined) || quoted.stale === true;
   const failure = verdict.error ?? quoted.error;
   const unpayable = pooled !== undefined && !quote && !pooled.refusal;
-  const [agreedFor, agree] = useState<string>();
-  const agreed = agreedFor === asset.key;
+  const [agreed, agree] = useConsent(swap?.warning);
   const had = useAnswer(account && balance(account.address, asset)).value;
   const calls = (deadline: number) => (cost ? [payCall(network, asset, signed, cost, deadline)] : []);
   const refusal = pooled?.refusal ?? verdict.value?.refusal;
@@ -222,7 +220,10 @@ function Form({ signed, payout }: { signed: SignedInvoice; payout: string }) {
         amount={expected}
         assets={assets}
         asset={asset}
-        choose={choose}
+        choose={(next) => {
+          choose(next);
+          agree(false);
+        }}
         stale={stale}
       >
         <BalanceAfter asset={asset} now={had} change={expected && -expected} />
@@ -250,12 +251,7 @@ function Form({ signed, payout }: { signed: SignedInvoice; payout: string }) {
                 })}
               </p>
             )}
-            <Warning
-              of={swap}
-              verb={t("Pay")}
-              agreed={agreed}
-              agree={(yes) => agree(yes ? asset.key : undefined)}
-            />
+            <Warning of={swap} verb={t("Pay")} agreed={agreed} agree={agree} />
           </>
         )}
       </div>
@@ -274,7 +270,7 @@ function Form({ signed, payout }: { signed: SignedInvoice; payout: string }) {
             !verdict.value?.receipt ||
             stale ||
             (swap !== undefined && slippage.problem !== undefined) ||
-            (swap?.warning?.severe === true && !agreed)
+            !agreed
           }
           calls={calls}
           review={

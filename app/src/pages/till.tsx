@@ -59,7 +59,10 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
   );
   /** Puts another invoice on screen, or none, and keeps watching the one that was there. */
   const replace = (next?: Asked) => {
-    setHidden([...hidden.filter((each) => each !== next), ...(asked ? [asked] : [])]);
+    setHidden((all = []) => [
+      ...all.filter(({ link }) => link !== next?.link && link !== asked?.link),
+      ...(asked ? [asked] : []),
+    ]);
     ask(next);
   };
   const publicKey = usePublicKey(till.key);
@@ -76,7 +79,7 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
                 key={each.link}
                 invoice={each.invoice}
                 show={() => replace(each)}
-                forget={() => setHidden((all) => all?.filter((other) => other !== each))}
+                forget={() => setHidden((all) => all?.filter(({ link }) => link !== each.link))}
               />
             ))}
             {hasChanged(till, shop) ? (

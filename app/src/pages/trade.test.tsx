@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 
+import { Guarantees } from "../features/treasury/guarantees";
 import { textOf } from "../test/render";
 import { ExitWords } from "./trade";
 
@@ -18,4 +19,11 @@ test("an exit names its fee", () => {
 test("an exit warns when it may pay no XMS", () => {
   expect(words([{ native: "sats" }], false)).toContain("no current price for BTC. You still get your share");
   expect(words([], true)).toContain("While redemption is paused, exits pay no XMS");
+});
+
+test("promises come with their conditions", () => {
+  expect(words([], false)).toContain("later exits can get less");
+  expect(textOf(<Guarantees />, { answers: {}, now: 0 })).toMatch(
+    /validators and governance.*no outside audit/,
+  );
 });

@@ -188,7 +188,7 @@ export function ExitWords({ fee }: { fee: number }) {
       </p>
       <p>
         {t(
-          "Exits are always open: they need no price, and nobody can pause them. Holders who exit first get no more than those who exit last. If the assets are worth less than the USDM, XMS covers the shortfall.",
+          "Exits need no current price, and the contracts cannot pause them. No exit lowers the share of those who stay. A full dollar is not guaranteed: the reserve pays a shortfall in XMS, but a pause or a missing price stops that, so later exits can get less.",
         )}
       </p>
       {missing !== "" && (

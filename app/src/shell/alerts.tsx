@@ -3,7 +3,7 @@ import type { ProposalSummary } from "mars-sdk/schema/governance";
 import type { RecoveryResponse } from "mars-sdk/schema/treasury";
 import { Link } from "wouter";
 import type { Paused } from "../chain/pauses";
-import { ALERTS_EVERY, PauseLines, usePauses } from "../features/treasury/pauses";
+import { ALERTS_EVERY, PauseLines, Unchecked, usePauses } from "../features/treasury/pauses";
 import { rich, t } from "../i18n";
 import { formatDollars } from "../money/amount";
 import { formatTime } from "../money/time";
@@ -27,19 +27,26 @@ export default function Alerts() {
     network.has("governance") ? () => live.query(allProposals(network)) : undefined,
     { every: ALERTS_EVERY },
   );
+  const pauses = usePauses();
   const recovery = useAnswer(network.query("treasury", { recovery: {} }));
   return (
     <Banner
       proposals={proposals.value?.proposals ?? []}
-      pauses={usePauses().value ?? []}
+      pauses={pauses.value?.found ?? []}
+      incomplete={pauses.value?.incomplete || [proposals, recovery].some(({ error }) => error !== undefined)}
       recovery={recovery.value}
     />
   );
 }
 
-type Props = { proposals: ProposalSummary[]; pauses: Paused[]; recovery: RecoveryResponse | undefined };
+type Props = {
+  proposals: ProposalSummary[];
+  pauses: Paused[];
+  recovery: RecoveryResponse | undefined;
+  incomplete: boolean;
+};
 
-export function Banner({ proposals, pauses, recovery }: Props) {
+export function Banner({ proposals, pauses, recovery, incomplete }: Props) {
   const now = useNow();
   const queued = proposals.filter(
     ({ heavy, status }) => heavy && (status === "queued" || status === "ready"),
@@ -48,7 +55,8 @@ export function Banner({ proposals, pauses, recovery }: Props) {
     const clock = !recovery?.running && recovery?.clocks[name];
     return clock ? { words, time: formatTime(Math.max(now, clock.since + RECOVERY_AFTER), now) } : [];
   });
-  if (!recovery?.running && queued.length + timers.length + pauses.length === 0) return null;
+  const noticed = Boolean(recovery?.running) || queued.length + timers.length + pauses.length > 0;
+  if (!noticed && !incomplete) return null;
   return (
     <section className="band" role="status" aria-label={t("Notice to holders")}>
       {recovery?.running && (
@@ -81,11 +89,14 @@ export function Banner({ proposals, pauses, recovery }: Props) {
           <PauseLines of={pauses.slice(LISTED)} />
         </details>
       )}
-      <p>
-        {rich("<link>The exit is open:</link> you can exchange USDM for your share of the assets.", {
-          link: <Link href="/mint?way=exit" />,
-        })}
-      </p>
+      {incomplete && <Unchecked />}
+      {noticed && (
+        <p>
+          {rich("<link>The exit is open:</link> you can exchange USDM for your share of the assets.", {
+            link: <Link href="/mint?way=exit" />,
+          })}
+        </p>
+      )}
     </section>
   );
 }

@@ -58,6 +58,7 @@ export function ActionButton({
       {account && reviewer === account.address && (
         <Review
           current={review && { ...review, calls }}
+          consented={!disabled}
           confirm={send}
           close={() => setReviewer(undefined)}
         />

@@ -21,7 +21,7 @@ import { Sums } from "./sums";
 import { busy, Failed, TransactionStatus } from "./transaction-status";
 import { useExchange } from "./use-exchange";
 import { useValued } from "./use-valued";
-import { Warning } from "./warning";
+import { useConsent, Warning } from "./warning";
 import { Ways } from "./ways";
 
 type Props = {
@@ -52,10 +52,10 @@ export function ExchangeForm({
   const { transactions } = useApp();
   const account = useAccount();
   const step = useProgress(place);
-  const [agreed, agree] = useState(false);
   const it = useExchange(exchange, secondary, step?.stage === "waiting" || step?.stage === "done", search);
   const { problem, pay, get, had, stale, way } = it;
   const outcome = useValued(exchange.atPar ? it.outcome : undefined) ?? it.outcome;
+  const [agreed, agree] = useConsent(outcome?.warning);
   const [reviewer, setReviewer] = useState<string>();
 
   const used = usedOfLimits(it, pay);
@@ -82,7 +82,7 @@ export function ExchangeForm({
     stale ||
     readTolerance(it.tolerance).problem !== undefined ||
     rehearsal.failure !== undefined ||
-    (possible.warning?.severe === true && !agreed);
+    !agreed;
   const review = (event: FormEvent) => {
     event.preventDefault();
     if (!closed) setReviewer(account?.address);
@@ -213,6 +213,7 @@ export function ExchangeForm({
               facts: [...(way ? [{ name: t("Way"), value: WAY_NAMES[way] }] : []), ...possible.facts],
             }
           }
+          consented={agreed}
           confirm={(calls) => void send(account.address, calls)}
           close={() => setReviewer(undefined)}
         />

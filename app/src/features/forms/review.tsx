@@ -8,21 +8,23 @@ import { Row } from "../../ui/row";
 import { Sheet } from "../../ui/sheet";
 import { NetworkFee, useRehearsal } from "./network-fee";
 import { Sums } from "./sums";
-import { Warning } from "./warning";
+import { useConsent, Warning } from "./warning";
 
 export type Signable = Terms & { calls: Calls };
 
 type Props = {
   /** The terms as of the newest block, unless the action has become impossible. */
   current: Signable | undefined;
+  /** Whether the warning of `current` was accepted in the form. */
+  consented: boolean;
   confirm: (calls: Calls) => void;
   close: () => void;
 };
 
 /** The last look before the wallet opens. Its figures stand still, and they are what gets signed. */
-export function Review({ current, confirm, close }: Props) {
+export function Review({ current, consented, confirm, close }: Props) {
   const [shown, show] = useState(current);
-  const [agreed, agree] = useState(true);
+  const [agreed, agree] = useConsent(shown?.warning, consented);
   const rehearsal = useRehearsal(shown?.calls);
   if (shown === undefined) return null;
   const messages = ({ calls }: Signable) => JSON.stringify(typeof calls === "function" ? calls(0) : calls);
@@ -65,7 +67,7 @@ export function Review({ current, confirm, close }: Props) {
                 className="button quiet"
                 onClick={() => {
                   show(current);
-                  agree(!current.warning?.severe);
+                  agree(false);
                 }}
               >
                 {t("Review the new quote")}

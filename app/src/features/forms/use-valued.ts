@@ -2,10 +2,10 @@ import type { Outcome } from "../../actions/exchange";
 import { joinWarnings, valueWarning } from "../../actions/price-limits";
 import { useWorth } from "../figures/worth";
 
-/** Adds a warning to a trade that returns much less than it takes, at the oracle's prices. */
+/** Adds the warning of a loss to a contract's own simulation, which has no dollar values. */
 export function useValued(outcome: Outcome | undefined): Outcome | undefined {
   const paid = useWorth(outcome?.pays ?? []);
   const got = useWorth([...(outcome?.gets ?? []), ...(outcome?.waits ?? [])]);
-  if (outcome === undefined || paid === undefined || got === undefined) return outcome;
+  if (outcome === undefined || outcome.valued || paid === undefined || got === undefined) return outcome;
   return { ...outcome, warning: joinWarnings(valueWarning(paid, got), outcome.warning) };
 }

@@ -1,4 +1,6 @@
+import { useState } from "react";
 import type { Outcome } from "../../actions/exchange";
+import { isCovered } from "../../actions/requote";
 import { t } from "../../i18n";
 
 type Props = {
@@ -7,6 +9,12 @@ type Props = {
   agreed: boolean;
   agree: (agreed: boolean) => void;
 };
+
+/** Whether the user may go on despite `warning`. Consent lapses when the loss grows. */
+export function useConsent(warning: Outcome["warning"], given = false): [boolean, Props["agree"]] {
+  const [accepted, accept] = useState(given ? warning : undefined);
+  return [isCovered(warning, accepted), (agreed) => accept(agreed ? warning : undefined)];
+}
 
 /** The warning of an outcome, with a box to confirm a severe one. */
 export function Warning({ of: { warning }, verb, agreed, agree }: Props) {

@@ -1,5 +1,4 @@
 import type { DateResponse, LoanResponse } from "mars-sdk/schema/fixed-income";
-import { useState } from "react";
 import { addCollateral, repay, rollWarning, takeCollateral } from "../../actions/loan";
 import type { Priced } from "../../actions/loan-health";
 import { dollars, healthOf, loanFacts, RISKY, salePrice } from "../../actions/loan-health";
@@ -13,7 +12,7 @@ import { SheetButton } from "../../ui/sheet-button";
 import { Answer } from "../figures/answer";
 import { ActionButton, ActionStatus } from "../forms/action-button";
 import { ExchangeForm } from "../forms/exchange";
-import { Warning } from "../forms/warning";
+import { useConsent, Warning } from "../forms/warning";
 import { Foreclosable, Foreclosed } from "./foreclosure";
 import { useNotes } from "./use-notes";
 import { usePriced } from "./use-priced";
@@ -166,7 +165,6 @@ function Loan({ date: market, of, all }: LoanProps) {
 function Later({ priced, of, from, all }: Omit<LoanProps, "date"> & { priced: Priced; from: DateResponse }) {
   const { network } = useApp();
   const now = useNow();
-  const [agreed, agree] = useState(false);
   const { asset, borrower } = of;
   const { date } = from;
   const next = all.find((each) => each.date > date && !each.closed);
@@ -178,8 +176,9 @@ function Later({ priced, of, from, all }: Omit<LoanProps, "date"> & { priced: Pr
           simulate_roll: { from: date, to, asset, borrower, size: { usdm: "0" } },
         });
   const receipt = useAnswer(question).value?.receipt;
+  const warning = next && receipt ? rollWarning(of, from, next, receipt, now) : undefined;
+  const [agreed, agree] = useConsent(warning);
   if (next === undefined || !receipt) return null;
-  const warning = rollWarning(of, from, next, receipt, now);
   const notes = BigInt(receipt.notes) + tolerated(BigInt(receipt.notes) - BigInt(receipt.usdm));
   const roll = {
     from: date,
@@ -191,7 +190,7 @@ function Later({ priced, of, from, all }: Omit<LoanProps, "date"> & { priced: Pr
   return (
     <>
       <ActionButton
-        disabled={warning?.severe === true && !agreed}
+        disabled={!agreed}
         review={{
           pays: [],
           gets: [],

@@ -6,14 +6,16 @@ import { Icon } from "../../ui/marks";
 const GUARANTEES = [
   [
     t("Everybody can leave"),
-    t("All USDM can exit at once for its share of the assets, and nobody can pause that."),
+    t(
+      "All USDM on this chain can exit at once for its share of the assets, unless the MarsDAO has put some in a pool.",
+    ),
   ],
   [
     t("Nobody is surprised"),
     t("Pauses apart, a proposal that could lower what an exit pays waits seven days."),
   ],
   [t("You set the limit"), t("A transaction takes no more than you allowed.")],
-  [t("Prices need a majority"), t("Two dishonest price feeders out of five change little.")],
+  [t("Prices need a majority"), t("Two dishonest price feeders change little while the other three agree.")],
   [t("Damage is slow"), t("A wrong price mints at most one daily limit at once, and one more per day.")],
   [
     t("The guardian can hold out"),
@@ -48,6 +50,9 @@ export function Guarantees() {
         </ul>
       )}
       <p className="more">
+        {t(
+          "These guarantees assume the standard parameters and a running keeper, they trust the chain's validators and governance, and the code has had no outside audit.",
+        )}{" "}
         <Link href="/manual/protocol/guarantees">{t("Their conditions, and what is not guaranteed")}</Link>
       </p>
     </section>

@@ -1,4 +1,4 @@
-import type { Paused } from "../../chain/pauses";
+import type { Paused, PauseList } from "../../chain/pauses";
 import { readPauses } from "../../chain/pauses";
 import { listOf, t } from "../../i18n";
 import { formatTime } from "../../money/time";
@@ -9,7 +9,7 @@ import { Answer } from "../figures/answer";
 /** Reading all switches takes over a dozen queries, too many for every block. In milliseconds. */
 export const ALERTS_EVERY = 20_000;
 
-export function usePauses(): Answered<Paused[]> {
+export function usePauses(): Answered<PauseList> {
   const { live, network } = useApp();
   const now = useNow();
   return useLoad(["pauses"], now > 0 ? () => readPauses(live, network, now) : undefined, {
@@ -31,6 +31,10 @@ export function PauseLines({ of }: { of: Paused[] }) {
   ));
 }
 
+export function Unchecked() {
+  return <p>{t("Some checks failed, so a pause or another notice may be missing here.")}</p>;
+}
+
 export function Pauses() {
   return (
     <section>
@@ -38,10 +42,15 @@ export function Pauses() {
       <Answer
         of={usePauses()}
         height="2rem"
-        hasContent={(all) => all.length > 0}
+        hasContent={({ found, incomplete }) => found.length > 0 || incomplete}
         empty={t("Nothing is paused.")}
       >
-        {(all) => <PauseLines of={all} />}
+        {({ found, incomplete }) => (
+          <>
+            <PauseLines of={found} />
+            {incomplete && <Unchecked />}
+          </>
+        )}
       </Answer>
     </section>
   );
