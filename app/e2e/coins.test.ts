@@ -34,7 +34,10 @@ test("a phone with only USDM pays a shop from its QR code, swaps, and sends the 
   await press(shop, "Charge");
   await phone.goto(await scan(shop.locator("svg.qr")));
   await sees(phone, /^Network fee0\.0\d+ USDM$/);
-  await sign(phone, "Pay 4.50 USDM");
+  await sees(phone, /Balance 50 → 45\.4\d/);
+  await press(phone, "Pay 4.50 USDM");
+  await phone.getByRole("dialog").getByText("Bakery").waitFor();
+  await press(phone, "Confirm");
   await sees(shop, "4.50 USDM paid");
 
   await phone.goto(`${stage().url}/swap?pay=10USDM&get=XMS&way=swap`);

@@ -1,6 +1,6 @@
 // Fixed income and payments, with the contracts of deploy/local.toml.
 
-import { test } from "vitest";
+import { expect, test } from "vitest";
 import { pick, press, sees, sign, type } from "./act";
 import { staged } from "./stage";
 
@@ -28,6 +28,10 @@ test("one account provides, borrows against BTC, lends, and repays", async () =>
   await type(page, "You lend", "500");
   await sign(page, "Lend 500 USDM");
   await sees(page, /You lent [\d,.]+ USDM, and get/);
+
+  await press(page, "Borrow");
+  await sees(page, "Risk of liquidation");
+  expect(await page.getByText(/You borrowed/).count()).toBe(0);
 
   await press(page, "Repay");
   await type(page, "You repay with", "2000");

@@ -44,7 +44,7 @@ export async function story(page: Page, chain: AnyChain): Promise<void> {
   await page.getByRole("link", { name: "DAO" }).click();
   await page.getByRole("link", { name: "Redeem more in a day" }).click();
   await sees(page, /10\s% → 15\s%/);
-  await press(page, "For");
+  await sign(page, "For");
   await sees(page, "You voted for with 100,000,000 XMS.");
   await chain.advance(15);
   await press(page, "Queue");

@@ -46,7 +46,9 @@ const price = { prices: [{ price: { median: "60000", band: { low: "60000", high:
 test("every maturity shows its rate, and every position what happens next", () => {
   const answers = { "fixed-income": income, oracle: { prices: price } };
   const text = textOf(<Notes />, { answers, now: NOW, address: YOU });
-  expect(text).toContain("in 30 days Borrow APR 6.1 % 60 USDM available Lend APR 5.5 % 29 USDM available");
+  expect(text).toContain(
+    "in 30 days Borrow APR from 6.1 % 60 USDM available Lend APR 5.5 % 29 USDM available",
+  );
   expect(text).toContain("Health 2.00");
   expect(text).toContain("You get 1,015.00 USDM");
   expect(text).toContain("BTC liquidation price $30,000.00 $0 $60,000.00 now");

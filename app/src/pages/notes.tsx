@@ -197,11 +197,15 @@ function Borrow({ terms, address }: { terms: DateResponse; address: string }) {
   if (exchange.pays.length === 0)
     return <p className="slip">{t("No asset is accepted as collateral yet.")}</p>;
   return (
-    <ExchangeForm exchange={exchange} place={`borrow ${terms.date}`}>
-      <div className="choice">
-        <span className="label">{t("Risk of liquidation")}</span>
-        <Tabs name={t("Risk of liquidation")} of={SHARES} chosen={share} choose={setShare} />
-      </div>
-    </ExchangeForm>
+    <ExchangeForm
+      exchange={exchange}
+      place={`borrow ${terms.date}`}
+      above={
+        <div className="choice">
+          <span className="label">{t("Risk of liquidation")}</span>
+          <Tabs name={t("Risk of liquidation")} of={SHARES} chosen={share} choose={setShare} />
+        </div>
+      }
+    />
   );
 }

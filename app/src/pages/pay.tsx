@@ -1,7 +1,7 @@
 import "../ui/look/payments.css";
 
 import { allPools, balance, parseLink, payCall, type SignedInvoice } from "mars-sdk";
-import type { PaymentResponse } from "mars-sdk/schema/payments";
+import type { MerchantResponse, PaymentResponse } from "mars-sdk/schema/payments";
 import { type FormEvent, useEffect, useState } from "react";
 import { Link } from "wouter";
 import { explain } from "../actions/explain";
@@ -18,13 +18,15 @@ import { Answer, together } from "../features/figures/answer";
 import { ActionButton, ActionStatus } from "../features/forms/action-button";
 import { AmountField, BalanceAfter } from "../features/forms/amount-field";
 import { Facts } from "../features/forms/facts";
+import { useRehearsal } from "../features/forms/network-fee";
+import { busy } from "../features/forms/transaction-status";
 import { useTrade } from "../features/forms/use-trade";
 import { useConsent, Warning } from "../features/forms/warning";
 import { ShopName, ShopWarnings } from "../features/payments/shop";
 import { rich, t } from "../i18n";
 import { formatExact, formatPlain } from "../money/amount";
 import { formatCountdown, formatTime } from "../money/time";
-import { useAccount, useAnswer, useApp, useNextTime, useNow, useTitle } from "../state/hooks";
+import { useAccount, useAnswer, useApp, useNextTime, useNow, useProgress, useTitle } from "../state/hooks";
 
 /** What a payment link opens. */
 export default function Pay() {
@@ -125,9 +127,7 @@ function Payment({ signed }: { signed: SignedInvoice }) {
             <Paid payment={payment} />
           ) : (
             now <= expiry &&
-            !lossWarning(network, shop.details.payout) && (
-              <Form signed={signed} payout={shop.details.payout} />
-            )
+            !lossWarning(network, shop.details.payout) && <Form signed={signed} shop={shop} />
           )}
           <ActionStatus place={`pay ${merchant} ${id}`} />
         </article>
@@ -153,7 +153,7 @@ function Paid({ payment: { time, payer, asset, amount, refunded } }: { payment: 
   );
 }
 
-function Form({ signed, payout }: { signed: SignedInvoice; payout: string }) {
+function Form({ signed, shop }: { signed: SignedInvoice; shop: MerchantResponse }) {
   const { link, network } = useApp();
   const account = useAccount();
   const now = useNow();
@@ -211,6 +211,9 @@ function Form({ signed, payout }: { signed: SignedInvoice; payout: string }) {
       : failure !== undefined
         ? { problem: t("There is no quote for this."), advice: failure }
         : undefined;
+  const place = `pay ${signed.invoice.merchant} ${signed.invoice.id}`;
+  const step = useProgress(place);
+  const { fee } = useRehearsal(cost && !words && !busy(step) ? calls : undefined);
 
   return (
     <section className="slip">
@@ -226,7 +229,7 @@ function Form({ signed, payout }: { signed: SignedInvoice; payout: string }) {
         }}
         stale={stale}
       >
-        <BalanceAfter asset={asset} now={had} change={expected && -expected} />
+        <BalanceAfter asset={asset} now={had} change={expected && -expected} fee={fee} />
       </AmountField>
       <div className="says">
         {words && (
@@ -262,7 +265,7 @@ function Form({ signed, payout }: { signed: SignedInvoice; payout: string }) {
         </div>
       ) : (
         <ActionButton
-          place={`pay ${signed.invoice.merchant} ${signed.invoice.id}`}
+          place={place}
           statusElsewhere
           disabled={
             cost === undefined ||
@@ -281,7 +284,8 @@ function Form({ signed, payout }: { signed: SignedInvoice; payout: string }) {
                   gets: [],
                   facts: [
                     { name: t("Invoice"), value: invoiceAmount(signed.invoice) },
-                    { name: t("Goes to"), value: payout },
+                    { name: t("Shop {merchant}", { merchant: shop.merchant }), value: shop.details.name },
+                    { name: t("Goes to"), value: shop.details.payout },
                     ...(swap?.facts ?? []),
                   ],
                   warning: swap?.warning,

@@ -64,6 +64,7 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
 
       <section className="proposal-body">
         <h2>{messages.length > 0 ? t("What it does") : t("A vote on the text alone")}</h2>
+        {messages.length === 0 && <Description of={proposal} />}
         {open && <Conflicts readings={readings} proposal={proposal.proposal} />}
         <ol>
           {readings.map((reading, at) => (
@@ -99,7 +100,7 @@ function Page({ proposal }: { proposal: ProposalResponse }) {
         <ActionStatus place={`proposal ${proposal.proposal}`} />
       </aside>
       <div className="page">
-        <Description of={proposal} />
+        {messages.length > 0 && <Description of={proposal} />}
         <Voters proposal={proposal.proposal} />
       </div>
     </article>
@@ -177,6 +178,12 @@ function Vote({ proposal: { proposal, status, snapshot_height } }: { proposal: P
               place={`proposal ${proposal}`}
               statusElsewhere
               quiet
+              review={{
+                pays: [],
+                gets: [],
+                facts: [{ name: t("Your vote"), value: `${name} · ${votes} XMS` }],
+                warning: { text: t("A vote cannot be changed."), severe: false },
+              }}
               calls={[{ contract: governance, msg: { vote: { proposal, choice } } }]}
             >
               {name}

@@ -103,7 +103,12 @@ function Desk({ held, pools }: { held: AssetEntry[]; pools: PoolResponse[] }) {
           <p className="dim">
             {t(
               "The app compares the treasury with every route through the pools, and selects what pays you most.",
-            )}
+            )}{" "}
+            {way === "swap" &&
+              goal !== "swap" &&
+              t(
+                "If a swap beats the treasury by less than your slippage tolerance, it may slip only by that lead.",
+              )}
           </p>
           {way === "swap" ? (
             <div>

@@ -1,4 +1,4 @@
-import type { Asset } from "mars-sdk";
+import type { Asset, AssetAmount } from "mars-sdk";
 import { type CSSProperties, type ReactNode, useId } from "react";
 import { t } from "../../i18n";
 import { formatSignificant } from "../../money/amount";
@@ -76,12 +76,18 @@ export function AmountField(props: Props) {
   );
 }
 
-type HadProps = { asset: Asset; now: bigint | undefined; change: bigint | undefined };
+type HadProps = {
+  asset: Asset;
+  now: bigint | undefined;
+  change: bigint | undefined;
+  fee?: AssetAmount | undefined;
+};
 
-/** The balance now, and after the transaction. */
-export function BalanceAfter({ asset, now, change }: HadProps) {
+/** The balance now, and after the transaction and its fee. */
+export function BalanceAfter({ asset, now, change, fee }: HadProps) {
   if (now === undefined) return <span>{"\u00a0"}</span>;
-  const then = change === undefined ? undefined : now + change;
+  const then =
+    change === undefined ? undefined : now + change - (fee?.asset.key === asset.key ? fee.amount : 0n);
   return (
     <span>
       {t("Balance {amount}", { amount: formatSignificant(now, asset.decimals) })}

@@ -1,6 +1,6 @@
 import type { Calls, Way } from "mars-sdk";
-import { type Asset, balance } from "mars-sdk";
-import { type FormEvent, type ReactNode, useEffect, useState } from "react";
+import { balance } from "mars-sdk";
+import { type ComponentProps, type FormEvent, type ReactNode, useEffect, useState } from "react";
 import type { Exchange } from "../../actions/exchange";
 import type { Limit, Used } from "../../actions/limit";
 import { amountOf, buttonLabel, maxPayable, usedOfLimits } from "../../actions/preview";
@@ -35,6 +35,8 @@ type Props = {
   secondary?: boolean;
   /** The input to start with, as in an address, where it is not that of the page. */
   search?: string;
+  /** What to read or choose before the amounts. */
+  above?: ReactNode;
   /** More to enter, below the amounts. */
   children?: ReactNode;
 };
@@ -47,6 +49,7 @@ export function ExchangeForm({
   using,
   secondary = false,
   search,
+  above,
   children,
 }: Props) {
   const { transactions } = useApp();
@@ -65,12 +68,21 @@ export function ExchangeForm({
   useEffect(() => {
     if (secondary) transactions.clear(place);
   }, [secondary, transactions, place]);
+  // A receipt that was shown here must not greet the next visit.
+  useEffect(
+    () => () => {
+      if (!secondary && step?.stage === "done" && transactions.progress(place) === step)
+        transactions.clear(place);
+    },
+    [secondary, step, transactions, place],
+  );
   const type = (side: "pay" | "get") => (text: string) => {
     it.type(side, text);
     agree(false);
     transactions.clear(place);
   };
   const choose = (side: "pay" | "get") => (key: string) => {
+    if (key === it[side]?.key) return;
     it.choose(side, key);
     exchange.choice?.choose(undefined);
     agree(false);
@@ -102,6 +114,7 @@ export function ExchangeForm({
 
   return (
     <form className="slip" onSubmit={review}>
+      {above}
       <AmountField
         label={exchange.payLabel ?? t("You pay")}
         value={it.shown("pay")}
@@ -119,7 +132,14 @@ export function ExchangeForm({
           },
         })}
       >
-        {pay && <BalanceAfter asset={pay} now={had} change={paid === undefined ? undefined : -paid} />}
+        {pay && (
+          <BalanceAfter
+            asset={pay}
+            now={had}
+            change={paid === undefined ? undefined : -paid}
+            fee={exchange.available ? undefined : rehearsal.fee}
+          />
+        )}
       </AmountField>
       <Sums label={t("You also pay")} of={stale && get ? [] : beside} />
       {get && exchange.pays.some(({ key }) => key === get.key) && exchange.gets.length > 1 && (
@@ -143,7 +163,9 @@ export function ExchangeForm({
           choose={choose("get")}
           stale={stale}
         >
-          {get && !exchange.getsElsewhere && <HadOf asset={get} change={amountOf(outcome?.gets, get)} />}
+          {get && !exchange.getsElsewhere && (
+            <HadOf asset={get} change={amountOf(outcome?.gets, get)} fee={rehearsal.fee} />
+          )}
         </AmountField>
       )}
       <Sums
@@ -223,8 +245,8 @@ export function ExchangeForm({
 }
 
 /** The balance of the asset to receive. */
-function HadOf({ asset, change }: { asset: Asset; change: bigint | undefined }) {
+function HadOf(props: Omit<ComponentProps<typeof BalanceAfter>, "now">) {
   const account = useAccount();
-  const had = useAnswer(account && balance(account.address, asset)).value;
-  return <BalanceAfter asset={asset} now={had} change={change} />;
+  const had = useAnswer(account && balance(account.address, props.asset)).value;
+  return <BalanceAfter {...props} now={had} />;
 }

@@ -31,12 +31,12 @@ export function Markets({ dates, markets, chosen, choose }: Props) {
               <>
                 <Side
                   name={t("Borrow APR")}
-                  rate={market.borrow_rate}
+                  rate={t("from {percent}", { percent: percent(BigInt(market.borrow_rate)) })}
                   available={min(BigInt(market.cash), BigInt(market.room))}
                 />
                 <Side
                   name={t("Lend APR")}
-                  rate={market.lend_rate}
+                  rate={percent(BigInt(market.lend_rate))}
                   available={discounted(BigInt(market.notes), market.lend_rate, date - now)}
                 />
               </>
@@ -54,7 +54,7 @@ export function Markets({ dates, markets, chosen, choose }: Props) {
 const Side = ({ name, rate, available }: { name: string; rate: string; available: bigint }) => (
   <Cell
     name={name}
-    value={available > 0n ? percent(BigInt(rate)) : UNKNOWN}
+    value={available > 0n ? rate : UNKNOWN}
     note={t("{amount} USDM available", { amount: format(available, 6, 0) })}
   />
 );

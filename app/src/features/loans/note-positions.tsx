@@ -1,3 +1,4 @@
+import { balance } from "mars-sdk";
 import type { DateResponse, LoanResponse } from "mars-sdk/schema/fixed-income";
 import { addCollateral, repay, rollWarning, takeCollateral } from "../../actions/loan";
 import type { Priced } from "../../actions/loan-health";
@@ -9,6 +10,7 @@ import { formatDate, formatTime } from "../../money/time";
 import { useAnswer, useApp, useNow } from "../../state/hooks";
 import { Meter } from "../../ui/meter";
 import { SheetButton } from "../../ui/sheet-button";
+import { GetAsset } from "../account/get-asset";
 import { Answer } from "../figures/answer";
 import { ActionButton, ActionStatus } from "../forms/action-button";
 import { ExchangeForm } from "../forms/exchange";
@@ -106,6 +108,7 @@ function Loan({ date: market, of, all }: LoanProps) {
   const { loan, borrower, late_after } = of;
   const sale = salePrice(priced, loan);
   const health = healthOf(priced, loan);
+  const owed = BigInt(now < date ? loan.debt : of.due);
   const key = { date, borrower };
   return (
     <div className="claim stack">
@@ -115,7 +118,7 @@ function Loan({ date: market, of, all }: LoanProps) {
         ) : (
           <>
             {rich("<b>You owe {amount}</b> on {time}.", {
-              amount: usdm(now < date ? loan.debt : of.due),
+              amount: usdm(owed),
               time: formatTime(date, now),
             })}
             {late_after != null &&
@@ -146,7 +149,12 @@ function Loan({ date: market, of, all }: LoanProps) {
       <div className="row">
         {loan.debt !== "0" && (
           <SheetButton name={t("Repay")}>
-            <ExchangeForm exchange={repay(network, priced, of, market, now)} place="notes" secondary />
+            <ExchangeForm
+              exchange={repay(network, priced, of, market, now)}
+              place="notes"
+              secondary
+              above={<Shortfall borrower={borrower} owed={owed} />}
+            />
           </SheetButton>
         )}
         <SheetButton name={t("Add collateral")}>
@@ -157,6 +165,19 @@ function Loan({ date: market, of, all }: LoanProps) {
         </SheetButton>
       </div>
       {loan.debt !== "0" && <Later priced={priced} of={of} from={market} all={all} />}
+    </div>
+  );
+}
+
+/** The USDM that a borrower lacks, and where to get it. */
+function Shortfall({ borrower, owed }: { borrower: string; owed: bigint }) {
+  const asset = useApp().network.asset("USDM");
+  const had = useAnswer(balance(borrower, asset)).value;
+  if (had === undefined || had >= owed) return null;
+  return (
+    <div className="note">
+      {t("You need up to {amount} more to repay in full.", { amount: usdm(owed - had) })}
+      <GetAsset asset={asset} />
     </div>
   );
 }
