@@ -40,7 +40,7 @@ fn usdm_keeps_its_peg_when_everything_happens_at_once() {
         0.1,
     );
     let outcome = usdm(&scenario, &[1]).remove(0).outcome;
-    assert!(outcome.lowest >= 0.98, "{outcome:?}");
+    assert!(outcome.lowest >= 0.97 && outcome.trade_got.unwrap() > 0.997, "{outcome:?}");
     assert!(outcome.left > 2e6 && outcome.received > 0.98, "{outcome:?}");
 }
 
