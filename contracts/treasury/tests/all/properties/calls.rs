@@ -36,9 +36,12 @@ impl World {
             Ok(receipt) => {
                 assert!(!paused && terms != Terms::Late);
                 self.minted += receipt.usdm.u128();
-                // 3: usdm ≤ amount × low, and a stablecoin counts as a dollar at most.
-                let low = price.unwrap().band.low;
-                let credited = if token.level() == Level::Stable { low.min(Decimal::one()) } else { low };
+                // 3: usdm ≤ amount × low. A stablecoin counts at its median, up to a dollar.
+                let price = price.unwrap();
+                let credited = match token.level() {
+                    Level::Stable => price.median.min(Decimal::one()),
+                    _ => price.band.low,
+                };
                 assert_eq!(receipt.price, credited);
                 let paid = amount.full_mul(credited.atomics());
                 let scale = Uint128::new(10u128.pow(u32::from(token.decimals()) + 12));

@@ -1,6 +1,6 @@
 //! Invariants that must hold after every step. Their numbers are those in docs/contribute/test-coverage.md.
 
-use cosmwasm_std::{Addr, Uint128};
+use cosmwasm_std::{Addr, Decimal, Uint128};
 use mars_testing::{Mars, SharedStorage};
 use mars_types::governance::{self, ProposalSummary, Status};
 use mars_types::staking::{self, StreamResponse};
@@ -107,7 +107,7 @@ pub fn check(world: &World, action: &str, before: &State) {
     step.pools(mars);
     step.streams();
     step.proposals(mars);
-    step.cover();
+    step.cover(mars);
     if world.seen.time - before.time >= DAY {
         exit::assert_all_can_exit(world);
     }
@@ -352,7 +352,7 @@ impl Step<'_> {
     /// pools, and of assets priced by them, may change by a thousandth, because using a pool adds a
     /// point to its price history, between whose points averages are interpolated (`swap/observe`).
     /// Mints with XMS are paid out of surplus, which must exist.
-    fn cover(&self) {
+    fn cover(&self, mars: &Mars) {
         let calls = [
             "treasury/mint",
             "treasury/receive/redeem",
@@ -392,9 +392,21 @@ impl Step<'_> {
         let fair = self.before.positions.positions.iter().flat_map(|entry| &entry.fair);
         let by_pools = fair.map(|side| side.u128()).sum::<u128>() + before.external.gold.u128();
         let rounding = Uint128::new(20 + by_pools / 1_000);
-        let left = after.external_low + before.user_owned + rounding;
+        let left = after.external_low + before.user_owned + rounding + self.credit_above_low(mars);
         let right = before.external_low + after.user_owned;
         assert!(left >= right, "coverage fell: {before:?} {after:?}");
+    }
+
+    /// A stablecoin mints at its median, up to $1, while coverage counts it at its lowest report.
+    fn credit_above_low(&self, mars: &Mars) -> Uint128 {
+        let minted = self.after.solvency.minted - self.before.solvency.minted;
+        let mut entries = self.before.assets.iter().zip(&self.after.assets);
+        let deposit =
+            entries.find(|(before, after)| after.level == Level::Stable && after.held > before.held);
+        let Some((entry, _)) = deposit.filter(|_| !minted.is_zero()) else { return Uint128::zero() };
+        let query = oracle::QueryMsg::Price { asset: entry.asset.clone().into() };
+        let price = mars.ask_oracle::<oracle::PriceResponse>(&query).price.unwrap();
+        minted.saturating_sub(minted.mul_floor(price.band.low / price.median.min(Decimal::one())))
     }
 
     /// 10: the guardian can increase neither anybody's assets nor any limit.
