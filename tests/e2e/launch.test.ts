@@ -61,11 +61,14 @@ async function crowdBuys(): Promise<void> {
   const payment = { denom: "uusdc", amount: "1000000" };
   await chain.fund(buyers.map(({ address }) => address), [{ denom: chain.feeDenom, amount: "100000" }, payment]);
   const fee = { amount: [{ denom: chain.feeDenom, amount: "10000" }], gas: "300000" };
-  await Promise.all(buyers.map(async ({ wallet, address }) => {
-    const client = await chain.connectWith(wallet);
-    await client.execute(address, sale.address, { buy: {} }, fee, "", [payment]);
-    client.disconnect();
-  }));
+  // Signing for all at once would block a busy machine until the node closes its idle connections.
+  while (buyers.length > 0) {
+    await Promise.all(buyers.splice(0, 10).map(async ({ wallet, address }) => {
+      const client = await chain.connectWith(wallet);
+      await client.execute(address, sale.address, { buy: {} }, fee, "", [payment]);
+      client.disconnect();
+    }));
+  }
 }
 
 const deposits = { minter: million, trader: (million * 6n) / 10n, staker: (million * 4n) / 10n } as const;
