@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 
 import vectors from "../../tests/vectors/ways.json" with { type: "json" };
 import { lossOf, MAX_LOSS, parseUnits } from "../src/index.js";
-import { leadOf, rank } from "../src/trade/value.js";
+import { rank } from "../src/trade/value.js";
 import { network } from "./network.js";
 
 const asset = (native: string) => network.assetOf({ native });
@@ -26,7 +26,7 @@ test.each(vectors.choices)("$name", ({ prices, pays, wants, offers, ranked, take
     Number(distance),
   ]);
   expect(JSON.stringify(figures)).toBe(JSON.stringify(ranked));
-  if (lead) expect(quotes[0] && quotes[1] && leadOf(asset(wants), quotes[0], quotes[1])).toBe(BigInt(lead));
+  if (lead) expect(quotes[0]?.lead).toBe(BigInt(lead));
   const best = quotes.find((each) => !each.otherAssets);
   expect(best && lossOf(best) <= MAX_LOSS ? best.way : null).toBe(takes);
 });

@@ -5,7 +5,7 @@ import type { Network } from "../network.js";
 import type { Querier } from "../node.js";
 import { type Refusal, Refused } from "../refusal.js";
 import { divideUp } from "./curve.js";
-import { amountOf, dollarValue, leadOf, oraclePrices, rank, type Valuation, valued } from "./value.js";
+import { amountOf, dollarValue, oraclePrices, rank, type Valuation, valued } from "./value.js";
 import {
   exit,
   mint,
@@ -36,9 +36,15 @@ export type Comparison = {
 /** The loss beyond which a trade needs the user's consent, in basis points. */
 export const MAX_LOSS = 500n;
 
-/** A quote's distance from the oracle or, without one, its price impact, in basis points. */
-export const lossOf = ({ distance, impact }: Pick<TradeQuote, "distance" | "impact">): bigint =>
-  distance ?? impact ?? 0n;
+/**
+ * The greater of a quote's distance from the oracle and its price impact, in basis points: the oracle's price may
+ * be stale. The impact does not count against a swap that beats the treasury.
+ */
+export function lossOf(quote: Pick<TradeQuote, "distance" | "impact" | "lead">): bigint {
+  const distance = quote.distance ?? 0n;
+  const impact = quote.lead === undefined ? (quote.impact ?? 0n) : 0n;
+  return distance > impact ? distance : impact;
+}
 
 /** A trade would lose more than allowed. Nothing was sent. */
 export class PoorPrice extends Error {
@@ -73,13 +79,10 @@ export async function quoteTrade(
   const offers = results.filter((each): each is Offer => "gets" in each);
   const assets = offers.flatMap(({ gets }) => gets.map(({ asset }) => asset));
   const quotes = rank(await oraclePrices(chain, network, [pay, ...assets]), get, offers);
-  const [first, next] = quotes;
-  if (first?.way === "swap" && next && !next.otherAssets) {
-    // Otherwise a front-runner could lure the trade into a pool, and pay it less than the treasury.
-    const tolerance = leadOf(get, first, next);
-    if (tolerance < toleranceOf(request))
-      Object.assign(first, swapOffer(network, { ...request, tolerance }, first));
-  }
+  const [first] = quotes;
+  // Otherwise a front-runner could lure the trade into a pool, and pay it less than the treasury.
+  if (first?.lead !== undefined && first.lead < toleranceOf(request))
+    Object.assign(first, swapOffer(network, { ...request, tolerance: first.lead }, first));
   const unavailable = results.filter((each) => !("gets" in each));
   return { best: quotes.find((each) => !each.otherAssets), quotes, unavailable };
 }

@@ -7,7 +7,7 @@ import { type Querier, unlessRefused } from "../node.js";
 /** The price of a whole token in 10^-18 USD, by the key of its asset. */
 export type Prices = Map<string, { usd: bigint; decimals: number }>;
 
-type Exchanged = { pays: AssetAmount; gets: AssetAmount[] };
+type Exchanged = { way: string; pays: AssetAmount; gets: AssetAmount[] };
 
 export type Valuation = {
   /** In µUSD. Undefined without a price. */
@@ -18,6 +18,8 @@ export type Valuation = {
   distance: bigint | undefined;
   /** Set for an exit whose largest part is not the wanted asset. It is never the best. */
   otherAssets: boolean;
+  /** For a swap that beats the treasury: by how many basis points. */
+  lead?: bigint;
 };
 
 /** The oracle's last prices, even if they are too old for minting. USDM counts as $1. */
@@ -63,8 +65,8 @@ export function valued<T extends Exchanged>(prices: Prices, wanted: Asset, offer
 }
 
 /** The best first: the cheapest, then the most valuable. Equal ones keep their order. */
-export const rank = <T extends Exchanged>(prices: Prices, wanted: Asset, offers: T[]): (T & Valuation)[] =>
-  offers
+export function rank<T extends Exchanged>(prices: Prices, wanted: Asset, offers: T[]): (T & Valuation)[] {
+  const quotes = offers
     .map((offer) => valued(prices, wanted, offer))
     .sort(
       (a, b) =>
@@ -73,9 +75,13 @@ export const rank = <T extends Exchanged>(prices: Prices, wanted: Asset, offers:
         Number((b.getsValue ?? 0n) - (a.getsValue ?? 0n)) ||
         Number(amountOf(wanted, b.gets) - amountOf(wanted, a.gets)),
     );
+  const [best, next] = quotes;
+  if (best?.way === "swap" && next && !next.otherAssets) best.lead = leadOf(wanted, best, next);
+  return quotes;
+}
 
 /** The basis points by which a quote pays more than the next, or costs less, rounded down. */
-export function leadOf(wanted: Asset, best: Exchanged & Valuation, next: Exchanged & Valuation): bigint {
+function leadOf(wanted: Asset, best: Exchanged & Valuation, next: Exchanged & Valuation): bigint {
   const saved = next.pays.amount - best.pays.amount;
   if (saved > 0n) return (saved * 10_000n) / best.pays.amount;
   const [own = 0n, other = 0n] = [best, next].map((it) => it.getsValue ?? amountOf(wanted, it.gets));

@@ -125,9 +125,10 @@ impl Quote {
         Self { pays: pays.clone(), offer, pays_value, gets_value, distance, other_assets, lead: None }
     }
 
-    /// The distance from the oracle or, without one, the price impact, in basis points.
+    /// The greater of the distance from the oracle and the price impact, in basis points: the oracle's price may be
+    /// stale. The impact does not count against a swap that beats the treasury.
     pub fn loss(&self) -> i64 {
-        self.distance.or(self.offer.impact).unwrap_or(0)
+        self.distance.max(self.offer.impact.filter(|_| self.lead.is_none())).unwrap_or(0).max(0)
     }
 
     /// The minimum to accept of each asset. A swap may slip only by its lead, or a front-runner could lure a trade

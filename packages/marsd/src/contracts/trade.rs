@@ -29,7 +29,7 @@ pub struct Trade {
     /// Take this way instead of the best
     #[arg(long)]
     way: Option<WayArg>,
-    /// Maximum loss against the oracle's prices, in percent; without them, the maximum price impact
+    /// Maximum loss against the oracle's prices, and maximum price impact, in percent
     #[arg(long, value_name = "PERCENT", default_value_t = MAX_IMPACT)]
     max_loss: Percent,
     #[command(flatten)]
