@@ -84,6 +84,18 @@ fn can_mint(world: &World, usdm: Uint128) -> bool {
     })
 }
 
+/// The feeders report for up to four hours, until the speed limit no longer holds an asset's price.
+pub fn wait_for_price(world: &mut World, asset: &Asset) {
+    let query = OracleQuery::Inspect { asset: asset.clone().into() };
+    for _ in 0..120 {
+        world.mars.advance(120);
+        world.feed();
+        if world.mars.ask_oracle::<InspectResponse>(&query).held.is_none() {
+            return;
+        }
+    }
+}
+
 fn token(world: &World, asset: &Asset) -> Token {
     Token::ALL.into_iter().find(|token| world.mars.asset(*token) == *asset).unwrap()
 }

@@ -306,6 +306,16 @@ impl World {
         self.mars.transact(who, calls).into()
     }
 
+    /// Runs a call together with the steps that it needs, and undoes them all unless it succeeds.
+    pub fn staged(&mut self, steps: impl FnOnce(&mut Self) -> Outcome) -> Outcome {
+        let start = self.mars.snapshot();
+        let outcome = steps(self);
+        if !matches!(outcome, Outcome::Done) {
+            self.mars.restore(&start);
+        }
+        outcome
+    }
+
     /// Sends a message that only the owner and `also` are allowed to send. Others try and must be
     /// rejected.
     pub fn rule(

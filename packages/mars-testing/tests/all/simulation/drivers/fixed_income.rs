@@ -136,12 +136,16 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
             assert_eq!(world.mars.balance_of(who, &entry.asset) - before, entry.claimable.u128());
             claimed.into()
         }
-        "cover" => {
+        "cover" => world.staged(|world| {
             let Some(short) = world.mars.dates().dates.into_iter().find(|date| !date.lost.is_zero()) else {
                 return Outcome::Idle;
             };
+            // A loss remains only once the reserve is empty.
+            let Some((who, _)) = lender(world, dice) else { return Outcome::Idle };
+            let usdm = world.mars.usdm.clone();
+            drop(world.mars.send_token(who, &usdm, &contract, ONE, &Cw20HookMsg::Fund { date: None }));
             world.mars.tell_fixed_income(Keeper, &ExecuteMsg::Cover { date: short.date }).into()
-        }
+        }),
         "collect" => world.mars.tell_fixed_income(Keeper, &ExecuteMsg::Collect {}).into(),
         "update_ownership" => update_ownership(world, &contract, dice),
         "list_collateral" => {

@@ -76,9 +76,13 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
             }
             outcome.into()
         }
-        "veto" => {
+        "veto" => world.staged(|world| {
             let open = [Status::Queued, Status::Ready, Status::Active, Status::Pending];
-            let Some(proposal) = proposal_in(world, &open, dice) else { return Outcome::Idle };
+            let proposal = proposal_in(world, &open, dice).or_else(|| {
+                let proposer = world.user(dice);
+                world.mars.propose(proposer, Bill::text()).ok()
+            });
+            let Some(proposal) = proposal else { return Outcome::Idle };
             let who = if dice.once_in(3) { Attacker.addr() } else { Guardian.addr() };
             let may = world.guardian_of(&dao) == Some(who.clone());
             let outcome = world.mars.veto(who, proposal);
@@ -86,7 +90,7 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
                 assert_eq!(outcome.as_ref().unwrap_err().code, RefusalCode::Unauthorized);
             }
             outcome.into()
-        }
+        }),
         "cancel" => {
             let status = if dice.once_in(4) { Status::Active } else { Status::Pending };
             let Some(id) = proposal_in(world, &[status], dice) else { return Outcome::Idle };

@@ -93,6 +93,14 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
         }
         "claim_trades" => claim_trades(world, dice),
         "update_ownership" => update_ownership(world, &incentives, dice),
+        "confirm_pause" => world.staged(|world| {
+            if dice.once_in(4) {
+                let pause = dao_message(world, "pause", dice);
+                world.tell(world.owner_of(&incentives), pause);
+            }
+            let call = dao_message(world, name, dice);
+            world.rule(&incentives, &[], call, dice)
+        }),
         _ => {
             let call = dao_message(world, name, dice);
             let stops = matches!(name, "pause" | "unpause");

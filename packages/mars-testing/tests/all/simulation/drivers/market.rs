@@ -160,10 +160,9 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
             open.retain(|(_, loan)| loan.asset != world.mars.asset(Usdc));
             let Some((date, loan)) = dice.pick(&open) else { return Outcome::Idle };
             let crashed = loans::crash(world, loan, dice.between(80, 120));
-            // Usually a liquidator is there when the price returns.
+            // Usually a liquidator is there when the speed limit has caught up.
             if matches!(crashed, Outcome::Done) && !dice.once_in(3) {
-                world.mars.advance(600);
-                world.feed();
+                loans::wait_for_price(world, &loan.asset);
                 drop(loans::liquidate(world, Keeper, *date, loan, world.mars.usdm_of(Keeper)));
             }
             crashed

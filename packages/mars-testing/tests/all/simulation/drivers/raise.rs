@@ -110,7 +110,15 @@ fn on_sale(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
             world.mars.send_xms(Trader, &sale, amount, &sale::Cw20HookMsg::Buy {}).into()
         }
         "fund_stakers" => fund_stakers(world, &sale, dice),
-        "collect" => world.tell(Keeper, [message(&sale, &sale::ExecuteMsg::Collect {}, vec![])]),
+        "collect" => world.staged(|world| {
+            // There are proceeds only if somebody has bought, and the sale has finished.
+            if world.mars.buy(Trader, THOUSAND).is_ok() {
+                world.mars.advance(config.terms.duration);
+                world.feed();
+            }
+            drop(world.mars.finish_sale(Keeper));
+            world.tell(Keeper, [message(&sale, &sale::ExecuteMsg::Collect {}, vec![])])
+        }),
         _ => on_both(world, &sale, config.terms.supply.u128(), name, dice),
     }
 }

@@ -240,10 +240,13 @@ fn mint(world: &mut World, tokens: &[Token], dice: &mut Dice) -> Outcome {
     let price = world.mars.price(token);
     let outcome = world.mars.mint_with(who, mint);
     if let Ok(receipt) = &outcome {
-        // 3: every USDM is backed by a dollar at the low price, and stablecoins count at most as a
+        // 3: every USDM is backed by a dollar at the low price. A stablecoin counts at its median, up to a
         // dollar.
-        let low = price.unwrap().band.low;
-        let credited = if token.level() == Level::Stable { low.min(Decimal::one()) } else { low };
+        let price = price.unwrap();
+        let credited = match token.level() {
+            Level::Stable => price.median.min(Decimal::one()),
+            _ => price.band.low,
+        };
         assert_eq!(receipt.price, credited);
         let paid = Uint128::new(amount).full_mul(credited.atomics());
         let scale = Uint128::new(10u128.pow(u32::from(token.decimals()) + 12));
