@@ -11,7 +11,7 @@ const PAGES = {
   "/": "1 USDM trades at $1.00",
   "/mint": "Mint limits",
   "/mint?way=redeem": "Redemption limits",
-  "/mint?way=exit": "Exits are always open",
+  "/mint?way=exit": "Exits need no current price",
   "/swap?pay=50USDC&get=USDM": "Minimum received",
   "/stake": "Total staked",
   "/dao": "There are no proposals yet",

@@ -38,7 +38,8 @@ function transferFor(order: Order, receipt: object) {
   const [preview] =
     trade?.read(quotes, typed) ?? previews(typed).map((query) => answered(query, { receipt }));
   const sent = preview?.outcome?.calls(600)[0] as CoinTransfer;
-  return { ...sent, memo: JSON.parse(sent.memo ?? "") };
+  const shown = preview?.outcome?.facts.find(({ name }) => name === "Minimum received")?.value;
+  return { ...sent, memo: JSON.parse(sent.memo ?? ""), ...(trade && { shown }) };
 }
 
 const minted = { asset: usdc.id, amount: "1000", usdm: "1000", fee: "0", price: "1" };
@@ -61,11 +62,12 @@ test("a sale sends the voucher of USDM, and names the route in the gateway's den
     way: "swap",
     pays: { asset: usdm, amount: 1_000n },
     gets: [{ asset: usdc, amount: 900n }],
-    minReceived: [],
+    minReceived: [{ asset: usdc, amount: 900n }],
     route: [{ pool: 2, ask: usdc.id }],
   };
   expect(transferFor({ way: "sell", owner, receiver: "orbit1me" }, receipt)).toMatchObject({
     coin: { denom: voucher(real.there, "uusdm") },
+    shown: expect.stringMatching(/^0\.000891\sUSDC$/),
     memo: {
       mars: {
         action: { sell: { route: [{ pool: 2, ask: usdc.id }], min_out: "891" } },

@@ -115,7 +115,13 @@ export function throughGateway(
       request: (typed) => requestOf(local(typed)),
       read(quotes, typed) {
         const { quote, refusal } = throughPools(quotes);
-        return [quote ? ordered(typed, outcomeOf(network, quote, "pay"), quote.route) : { refusal }];
+        if (!quote) return [{ refusal }];
+        // The quote's minimum may be what an exit pays. An order cannot exit, so it allows the whole tolerance.
+        const minReceived = quote.gets.map((got) => ({
+          ...got,
+          amount: minOut(got.amount, typed.tolerance),
+        }));
+        return [ordered(typed, outcomeOf(network, { ...quote, minReceived }, "pay"), quote.route)];
       },
     },
   };

@@ -55,7 +55,7 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
   const isOwn = ({ link }: Asked) => parseLink(link)?.invoice.merchant === till.merchant;
   const [asked, ask] = useStored<Asked>(tabStore, "invoice", isOwn);
   const [hidden = [], setHidden] = useStored<Asked[]>(deviceStore, "hidden-invoices", (all) =>
-    all.every(isOwn),
+    all.every(({ link }) => parseLink(link)),
   );
   /** Puts another invoice on screen, or none, and keeps watching the one that was there. */
   const replace = (next?: Asked) => {
@@ -74,7 +74,7 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
       {(shop) => (
         <div className="page">
           <div className="till stack">
-            {hidden.map((each) => (
+            {hidden.filter(isOwn).map((each) => (
               <HiddenInvoice
                 key={each.link}
                 invoice={each.invoice}
