@@ -120,7 +120,9 @@ async function feed({ engine, observer }: Stage): Promise<Record<string, number>
     ];
     serve(MARSD, "keeper", "run", "feed", "--config", write(`${key}.toml`, settings.join("")));
   }
-  await until("the first prices", async () => !(await observer.prices()).some(Number.isNaN));
+  // XMS has no price during the second in which the reports begin. Ask about a past block, because the embedded chain
+  // answers for the latest one at the time of the next, which may be a second later.
+  await until("the first prices", async () => !(await observer.prices((await observer.height()) - 1)).some(Number.isNaN));
   passed("five keepers report prices from the exchanges");
   return exchanges.prices;
 }
