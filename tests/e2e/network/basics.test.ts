@@ -1,4 +1,4 @@
-// What must always work. With --short, nothing else is tested.
+// What must always work.
 
 import assert from "node:assert/strict";
 import { afterEach, describe, test } from "node:test";

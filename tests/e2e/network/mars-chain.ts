@@ -10,11 +10,8 @@ before(fundAccounts);
 await import("./mars-chain/upgrade.test.ts");
 await import("./mars-chain/fees.test.ts");
 await import("./mars-chain/gateway.test.ts");
-
-if (process.env["NETWORK_SHORT"] !== "yes") {
-  await import("./mars-chain/governance.test.ts");
-  await import("./mars-chain/validators.test.ts");
-  await import("./mars-chain/worst-mint.test.ts");
-}
+await import("./mars-chain/governance.test.ts");
+await import("./mars-chain/validators.test.ts");
+await import("./mars-chain/worst-mint.test.ts");
 
 after(disconnect);

@@ -9,14 +9,11 @@ import { client } from "./orbit.ts";
 before(() => output("tx", "treasury", "mint", "1000USDC", "--from", "trader"));
 
 await import("./basics.test.ts");
-
-if (process.env["NETWORK_SHORT"] !== "yes") {
-  await import("./validators.test.ts");
-  await import("./transfers.test.ts");
-  await import("./coins.test.ts");
-  await import("./disk.test.ts");
-  await import("./export.test.ts");
-}
+await import("./validators.test.ts");
+await import("./transfers.test.ts");
+await import("./coins.test.ts");
+await import("./disk.test.ts");
+await import("./export.test.ts");
 
 after(() => {
   client.disconnect();
