@@ -1,5 +1,5 @@
 # Prometheus alert rules for keepers and watchers that are scraped as the job mars-keeper.
-# docs/operate/monitoring.md says what to do about each kind of alert.
+# docs/operate/keeper.md says what to do about each kind of alert.
 groups:
   - name: mars-keeper
     rules:

@@ -1,5 +1,5 @@
 // Fixed income, membership and payments, used together: an account borrows against BTC, wears a pass, and pays in a
-// shop that runs docs/operate/shop.
+// shop that runs examples/shop.
 
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
@@ -94,7 +94,7 @@ describe("membership", () => {
 
 describe("payments", () => {
   const folder = mkdtempSync(join(tmpdir(), "mars-shop-"));
-  const script = fileURLToPath(new URL("docs/operate/shop/server.mjs", chain.repository));
+  const script = fileURLToPath(new URL("examples/shop/server.mjs", chain.repository));
   let shop: ChildProcess | undefined;
 
   /** Starts the shop, and returns the first line that it prints. */

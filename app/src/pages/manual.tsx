@@ -9,11 +9,7 @@ import { Markdown } from "../ui/markdown";
 import { Missing } from "../ui/missing";
 
 const PAGES = import.meta.glob<string>(
-  [
-    "../../../docs/operate/{web-app,transactions}.md",
-    "../../../docs/{guides,protocol}/*.md",
-    "../../../docs/reference/{glossary,parameters}.md",
-  ],
+  ["../../../docs/{guides,protocol}/*.md", "../../../docs/reference/{glossary,parameters}.md"],
   {
     import: "default",
     query: "?raw",
@@ -21,14 +17,23 @@ const PAGES = import.meta.glob<string>(
 );
 const loaderOf = (path: string) => PAGES[`../../../docs${path}`];
 
+/** Released addresses of pages that have moved. */
+const MOVED: Record<string, string> = {
+  "operate/transactions": "guides/web-app",
+  "operate/web-app": "guides/web-app",
+  "protocol/genesis": "protocol/launch",
+  "protocol/sale": "protocol/launch",
+};
+
 /** Pictures of the app are of no use within it, and comments are for the manual's own tools. */
 const LEFT_OUT = /^!\[[^\]]*\].*$|<!--[\s\S]*?-->/gm;
 
 /** The manual of the app and of the protocol, which the app carries with it. */
 export default function Manual() {
   useTitle(t("Manual"));
-  const { folder = "operate", page = "web-app" } = useParams<{ folder?: string; page?: string }>();
-  const path = `/${folder}/${page}.md`;
+  const { folder = "guides", page = "web-app" } = useParams<{ folder?: string; page?: string }>();
+  const name = `${folder}/${page}`;
+  const path = `/${MOVED[name] ?? name}.md`;
   const answer = useLoad(["manual", path], loaderOf(path));
   if (!loaderOf(path))
     return (

@@ -10,7 +10,7 @@ export MARSD_HOME=$HOME/.marsd MARSD_KEYRING_BACKEND=test
 mkdir -p "$MARSD_HOME" "$MANUAL_FOLDER/work"
 cd "$MANUAL_FOLDER/work"
 cp --recursive "$root/deploy" .
-ln -s "$root"/{artifacts,docs,engine,packages,schema,scripts,sdk} .
+ln -s "$root"/{artifacts,engine,examples,packages,schema,scripts,sdk} .
 manual_servers=()
 
 # step LINE COMMAND: runs a command of the page.

@@ -40,7 +40,7 @@ impl Dist {
         files.insert("bin/marsd".into(), read(&marsd)?);
         files.insert("artifacts/checksums.txt".into(), checksums::list(&contracts).into());
         files.extend(within("artifacts", contracts));
-        for folder in ["deploy", "docs", "schema", "sdk/dist"] {
+        for folder in ["deploy", "docs", "examples", "schema", "sdk/dist"] {
             files.extend(within(folder, read_folder(&workspace.root.join(folder))?));
         }
         for name in

@@ -1,4 +1,4 @@
-//! The built contracts in `prebuilt/` (docs/decisions/0018-prebuilt-contracts.md).
+//! The built contracts in `prebuilt/` (decision 18 in docs/contribute/decisions.md).
 
 use std::path::{Path, PathBuf};
 

@@ -14,7 +14,7 @@ use crate::{releases, up};
 
 const RULES: &str = include_str!("../../../../deploy/monitoring/alerts.yml");
 const DASHBOARD: &str = include_str!("../../../../deploy/monitoring/dashboard.json");
-const MANUAL: &str = include_str!("../../../../docs/operate/monitoring.md");
+const MANUAL: &str = include_str!("../../../../docs/operate/keeper.md");
 
 fn words(command: &str) -> Vec<&str> {
     command.split(' ').collect()

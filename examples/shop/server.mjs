@@ -1,5 +1,5 @@
 // A small shop that is paid in USDM. It signs invoices, waits for their payments, and keeps its books in a file, so that it
-// continues after a restart where it stopped. docs/protocol/payments.md shows how to run it.
+// continues after a restart where it stopped. docs/guides/shop.md shows how to run it.
 
 import { createPrivateKey, createPublicKey, generateKeyPairSync, randomUUID, sign } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 
 // In your own project, import from "mars-sdk". Here, scripts/start or sdk/build has compiled it.
-import { invoiceText, Mars, parseUnits, paymentLink, runQuery } from "../../../sdk/dist/index.js";
+import { invoiceText, Mars, parseUnits, paymentLink, runQuery } from "../../sdk/dist/index.js";
 
 const home = process.env.MARSD_HOME ?? join(homedir(), ".marsd");
 const { values: options } = parseArgs({
