@@ -1,4 +1,4 @@
-//! Transaction files, without a chain. `ci/multisig` signs and sends them on wasmd.
+//! Transaction files, without a chain. The manual's multisig page signs and sends them on wasmd.
 
 use serde_json::{Value, json};
 
