@@ -1,4 +1,4 @@
-//! Allowlist trees: vectors M08 to M10, and exhaustive proof checks on small trees.
+//! Allowlist trees: known hashes, and exhaustive proof checks on small trees.
 #![allow(clippy::unwrap_used, clippy::arithmetic_side_effects)]
 
 use mars_merkle::list::{Entry, ListTree, root_of};
@@ -7,7 +7,7 @@ const ADA: Entry<'_> =
     Entry { chain_id: "mars-1", contract: "mars1membership", drop: 3, account: "mars1ada", limit: 2 };
 
 #[test]
-fn m08_m09_m10_leaf_root_and_proof() {
+fn leaf_root_and_proof() {
     let ada = ADA.hash();
     assert_eq!(hex::encode(ada), "cd69e91b6981a2f58088a7c9197238325e13b24a6e4ca87dfb40a9667dedc135");
     let bo = Entry { account: "mars1bo", limit: 1, ..ADA }.hash();

@@ -1,4 +1,4 @@
-//! Each depositor's pro rata share: L15 to L17, L26 and L27.
+//! Each depositor's pro rata share.
 #![allow(clippy::unwrap_used, clippy::arithmetic_side_effects)]
 
 use cosmwasm_std::Uint128;
@@ -32,14 +32,14 @@ fn filled(amounts: &[u128], accepted: u128) -> (Vec<u128>, Vec<u128>, Vec<u128>,
 }
 
 #[test]
-fn l15_three_fifths_are_taken() {
+fn three_fifths_are_taken() {
     let (_, refunds, usdm, _) = filled(&[10_000 * ONE, 5 * MILLION - 10_000 * ONE], 3 * MILLION);
     assert_eq!((usdm.first(), refunds.first()), (Some(&(6_000 * ONE)), Some(&(4_000 * ONE))));
 }
 
 /// If the accepted amount were rounded down, the last refund could not be paid.
 #[test]
-fn l16_l17_refunds_are_never_more_than_what_is_held() {
+fn refunds_are_never_more_than_what_is_held() {
     assert_eq!(filled(&[1, 1, 1], 1), (vec![1, 1, 1], vec![0, 0, 0], vec![0, 0, 0], 2));
     let (paid_in, refunds, usdm, stays) = filled(&[100, 200, 700], 333);
     assert_eq!(paid_in, [34, 67, 234]);
@@ -49,7 +49,7 @@ fn l16_l17_refunds_are_never_more_than_what_is_held() {
 }
 
 #[test]
-fn l27_the_bonus_follows_the_time_before_the_end() {
+fn the_bonus_follows_the_time_before_the_end() {
     let deposit = |amount: u128, hours: u128| Deposit { amount, weight: amount * hours * 3_600, paid: 0 };
     let deposits = [deposit(1_000 * ONE, 24), deposit(3_000 * ONE, 6)];
     let raise = raise(&deposits);

@@ -1,4 +1,4 @@
-//! Attack 15: claim the same allocation twice. Each index has its own bit in the claim bitmap.
+//! Attack: claim the same allocation twice. Each index has its own bit in the claim bitmap.
 
 use mars_testing::{refused, DropList, Mars};
 use mars_types::RefusalCode;

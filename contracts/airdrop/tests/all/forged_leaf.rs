@@ -1,4 +1,4 @@
-//! Attack 19: forge a claim with an internal node, an empty leaf, a truncated proof, or a changed index or
+//! Attack: forge a claim with an internal node, an empty leaf, a truncated proof, or a changed index or
 //! amount.
 
 use cosmwasm_std::HexBinary;

@@ -1,4 +1,4 @@
-//! Attack 20: replay a leaf from another campaign or contract.
+//! Attack: replay a leaf from another campaign or contract.
 
 use mars_merkle::{Leaf, Tree};
 use mars_testing::Actor::{Attacker, Owner};

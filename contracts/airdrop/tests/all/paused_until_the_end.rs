@@ -1,4 +1,4 @@
-//! Attack 22: pause a campaign until its claim window closes, then sweep it.
+//! Attack: pause a campaign until its claim window closes, then sweep it.
 
 use mars_testing::Actor::{Guardian, Keeper, Owner};
 use mars_testing::{refused, Mars};

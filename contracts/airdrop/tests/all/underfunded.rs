@@ -1,4 +1,4 @@
-//! Attack 21: drain other campaigns with a list whose allocations exceed its funding.
+//! Attack: drain other campaigns with a list whose allocations exceed its funding.
 
 use mars_testing::Actor::Owner;
 use mars_testing::{refused, Mars};

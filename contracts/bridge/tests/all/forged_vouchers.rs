@@ -1,4 +1,4 @@
-//! Attack 1: a compromised chain returns more vouchers than its users hold.
+//! Attack: a compromised chain returns more vouchers than its users hold.
 
 use mars_types::bridge::{ExecuteMsg, Switch};
 use mars_types::RefusalCode::{Balance, BridgeLimit, Paused};
@@ -8,7 +8,7 @@ use super::world::{home, refused, World, CHANNEL, START};
 use super::{DAY, HOUR, ONE};
 
 #[test]
-fn w10_it_takes_a_quarter_at_once_and_little_more_in_an_hour() {
+fn it_takes_a_quarter_at_once_and_little_more_in_an_hour() {
     let mut world = fifty_million_bridged();
     let total = 50_000_000 * ONE;
     let mut per_mille = vec![];

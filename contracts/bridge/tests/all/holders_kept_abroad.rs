@@ -1,4 +1,4 @@
-//! Attack 14: a guardian traps holders on the other chain.
+//! Attack: a guardian traps holders on the other chain.
 
 use mars_types::bridge::{ExecuteMsg, Switch};
 use mars_types::RefusalCode::{AlreadyPaused, PauseResting};

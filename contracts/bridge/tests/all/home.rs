@@ -23,7 +23,7 @@ fn the_receiver_is_paid() {
     world.assert_accounting();
 }
 
-/// Attacks 4 and 13: receivers that no acknowledgement could name, the bridge itself, and both tokens.
+/// Receivers that no acknowledgement could name, the bridge itself, and both tokens.
 #[test]
 fn receivers_that_nobody_could_pay() {
     let mut world = bridged(10 * ONE);

@@ -1,4 +1,4 @@
-//! Attack 12: an inbound memo requests a contract call that would never run.
+//! Attack: an inbound memo requests a contract call that would never run.
 
 use mars_types::RefusalCode::MemoAsks;
 

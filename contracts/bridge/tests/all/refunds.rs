@@ -34,8 +34,7 @@ fn a_malformed_acknowledgement_changes_nothing() {
     world.assert_accounting();
 }
 
-/// Attack 9. The chain accepts one outcome per packet; if it did not, the accounting would still
-/// balance.
+/// The chain accepts one outcome per packet; if it did not, the accounting would still balance.
 #[test]
 fn nothing_is_refunded_beyond_what_is_out() {
     let mut world = World::new(10 * ONE, 10_000 * ONE);

@@ -1,4 +1,4 @@
-//! Attack 11: a second channel to a chain, so that there are two kinds of USDM.
+//! Attack: a second channel to a chain, so that there are two kinds of USDM.
 
 use cosmwasm_std::IbcChannelCloseMsg;
 use mars_bridge::ibc::ibc_channel_close;

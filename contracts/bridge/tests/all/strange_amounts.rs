@@ -1,4 +1,4 @@
-//! Attacks 3 and 5: amounts that Go and Rust parse differently, and malformed packets.
+//! Attacks: amounts that Go and Rust parse differently, and malformed packets.
 
 use cosmwasm_std::Binary;
 use mars_types::RefusalCode::{BridgeLimit, InvalidInput};

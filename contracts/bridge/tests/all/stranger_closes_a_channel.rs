@@ -1,4 +1,4 @@
-//! Attack 10: the chain lets anyone ask to close a channel.
+//! Attack: the chain lets anyone ask to close a channel.
 
 use cosmwasm_std::IbcChannelCloseMsg;
 use mars_bridge::ibc::ibc_channel_close;

@@ -1,4 +1,4 @@
-//! Attack 7: deliberate timeouts, to raise the inbound limit for forged vouchers.
+//! Attack: deliberate timeouts, to raise the inbound limit for forged vouchers.
 
 use mars_types::RefusalCode::BridgeLimit;
 

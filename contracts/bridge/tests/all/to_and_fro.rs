@@ -1,4 +1,4 @@
-//! Attack 6: exhausting the rate limits with repeated round trips.
+//! Attack: exhausting the rate limits with repeated round trips.
 
 use cosmwasm_std::Uint128;
 use mars_types::TokenBucket;
@@ -9,7 +9,7 @@ use super::{DAY, HOUR, ONE};
 const LIMIT: u128 = 1_000_000 * ONE;
 
 #[test]
-fn w12_others_find_half_of_the_limit_at_any_hour() {
+fn others_find_half_of_the_limit_at_any_hour() {
     let mut world = World::new(LIMIT, LIMIT);
     // For comparison, the effect on a rate limit without netting.
     let mut gross = TokenBucket::full(Uint128::new(LIMIT), 0);

@@ -1,4 +1,4 @@
-//! Attack 2: vouchers of another channel, port or token.
+//! Attack: vouchers of another channel, port or token.
 
 use cosmwasm_std::to_json_binary;
 use mars_types::RefusalCode::{InvalidInput, NotListed};

@@ -10,7 +10,7 @@ const OPEN: u128 = 1_000_000_000 * ONE;
 const MILLION: u128 = 1_000_000 * ONE;
 
 #[test]
-fn w01_to_w04_refunds_credit_outbound_and_acks_credit_inbound() {
+fn refunds_credit_outbound_and_acks_credit_inbound() {
     let mut world = World::new(MILLION, MILLION);
     let first = world.send(600_000 * ONE).unwrap();
     assert_eq!(world.levels(), [400_000_000_000, 1_000_000_000_000, 600_000_000_000]);
@@ -32,7 +32,7 @@ fn w01_to_w04_refunds_credit_outbound_and_acks_credit_inbound() {
 }
 
 #[test]
-fn w05_a_limit_refills_in_a_day_rounded_down() {
+fn a_limit_refills_in_a_day_rounded_down() {
     let mut world = World::new(7, MILLION);
     world.send(7).unwrap();
     for (now, left) in [(12_342, 0), (12_343, 1), (86_399, 6), (86_400, 7), (99 * DAY, 7)] {
@@ -42,7 +42,7 @@ fn w05_a_limit_refills_in_a_day_rounded_down() {
 }
 
 #[test]
-fn w06_each_change_rounds_down() {
+fn each_change_rounds_down() {
     let emptied = || {
         let mut world = World::new(1_000, MILLION);
         world.send(1_000).unwrap();
@@ -76,7 +76,7 @@ pub fn fifty_million_bridged() -> World {
 }
 
 #[test]
-fn w07_w08_a_quarter_of_the_escrow_can_return() {
+fn a_quarter_of_the_escrow_can_return() {
     let mut world = fifty_million_bridged();
     assert_eq!(world.levels()[1], 12_500_000_000_000);
     let quarter = 12_500_000 * ONE;
@@ -87,7 +87,7 @@ fn w07_w08_a_quarter_of_the_escrow_can_return() {
 }
 
 #[test]
-fn w09_a_lower_limit_cuts_what_is_left_and_a_higher_one_refills_faster() {
+fn a_lower_limit_cuts_what_is_left_and_a_higher_one_refills_faster() {
     let mut world = World::new(1_000, MILLION);
     world.send(900).unwrap();
     world.set_lane(CHANNEL, "usdm", 50, MILLION).unwrap();
@@ -99,7 +99,7 @@ fn w09_a_lower_limit_cuts_what_is_left_and_a_higher_one_refills_faster() {
 }
 
 #[test]
-fn w11_all_tokens_can_return_by_day_13() {
+fn all_tokens_can_return_by_day_13() {
     let mut world = fifty_million_bridged();
     while world.bridged > 0 {
         world.now += 600;

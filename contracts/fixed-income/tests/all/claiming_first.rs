@@ -1,4 +1,4 @@
-//! Attack 11: claim ahead of other lenders to avoid a shortfall.
+//! Attack: claim ahead of other lenders to avoid a shortfall.
 
 use super::world::{btc, World, BTC, DAY, MATURITY, ONE};
 

@@ -1,4 +1,4 @@
-//! Attack 7: the collateral price halves in a day.
+//! Attack: the collateral price halves in a day.
 
 use mars_types::RefusalCode;
 

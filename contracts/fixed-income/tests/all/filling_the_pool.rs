@@ -1,4 +1,4 @@
-//! Attack 2: push utilization to the maximum a day before maturity and unwind, or split a large sale into
+//! Attack: push utilization to the maximum a day before maturity and unwind, or split a large sale into
 //! small ones.
 
 use mars_fixed_income::state::Books;

@@ -1,4 +1,4 @@
-//! Liquidation amounts: vectors L04 to L15 and B04 to B06.
+//! Liquidation amounts.
 
 use mars_sandbox::refused;
 use mars_types::fixed_income::{ExecuteMsg, LiquidateReceipt, QueryMsg, Switch};
@@ -38,13 +38,13 @@ fn amounts(receipt: &LiquidateReceipt) -> [u128; 5] {
 }
 
 #[test]
-fn l04_liquidation_threshold_boundary() {
+fn liquidation_threshold_boundary() {
     refused(liquidate_at("52500", None).1, RefusalCode::Healthy, DEBT, DEBT);
     assert_eq!(liquidate_at("52499.99", None).1.unwrap().most.u128(), 21_000 * ONE);
 }
 
 #[test]
-fn l05_l06_l07_l08_half_liquidation_at_four_usdm_prices() {
+fn half_liquidation_at_four_usdm_prices() {
     let half = 21_000 * ONE;
     let (world, receipt) = liquidate_at("52000", None);
     assert_eq!(amounts(&receipt.unwrap()), [half, 42_403_846, 0, half, 57_596_154]);
@@ -59,7 +59,7 @@ fn l05_l06_l07_l08_half_liquidation_at_four_usdm_prices() {
 }
 
 #[test]
-fn l09_partial_liquidations_reject_dust() {
+fn partial_liquidations_reject_dust() {
     let receipt = liquidate_with("52000", None, 5_000 * ONE).1.unwrap();
     assert_eq!((receipt.paid.u128(), receipt.taken.u128()), (5_000 * ONE, 10_096_153));
     refused(liquidate_with("52000", None, 99 * ONE).1, RefusalCode::TooSmall, 99 * ONE, 100 * ONE);
@@ -67,7 +67,7 @@ fn l09_partial_liquidations_reject_dust() {
 }
 
 #[test]
-fn l10_a_small_loan_is_liquidated_in_full() {
+fn a_small_loan_is_liquidated_in_full() {
     let mut world = World::state_a();
     world.set_loan("ada", &btc(), 357_143, 150 * ONE);
     world.set_price(&btc(), "52000");
@@ -77,7 +77,7 @@ fn l10_a_small_loan_is_liquidated_in_full() {
 }
 
 #[test]
-fn l11_l12_l13_insufficient_collateral() {
+fn insufficient_collateral() {
     for (price, paid, written_off) in
         [("43500", DEBT, 0), ("42800", 41_756_097_561, 243_902_439), ("40000", 39_024_390_244, 2_975_609_756)]
     {
@@ -88,7 +88,7 @@ fn l11_l12_l13_insufficient_collateral() {
 }
 
 #[test]
-fn l14_the_reserve_absorbs_losses_first() {
+fn the_reserve_absorbs_losses_first() {
     let mut world = with_loan();
     world.send("ada", 1_000 * ONE, &mars_types::fixed_income::Cw20HookMsg::Fund { date: None }).unwrap();
     world.set_price(&btc(), "40000");
@@ -98,13 +98,13 @@ fn l14_the_reserve_absorbs_losses_first() {
 }
 
 #[test]
-fn l15_partial_liquidation_of_an_underwater_loan_is_pro_rata() {
+fn partial_liquidation_of_an_underwater_loan_is_pro_rata() {
     let receipt = liquidate_with("40000", None, 20_000 * ONE).1.unwrap();
     assert_eq!(amounts(&receipt), [20_000 * ONE, 51_249_999, 0, 22_000 * ONE, 48_750_001]);
 }
 
 #[test]
-fn b04_a_loan_is_late_after_a_day() {
+fn a_loan_is_late_after_a_day() {
     let mut world = with_loan();
     world.set_price(&btc(), "90000");
     world.chain.set_time(MATURITY + DAY);
@@ -117,7 +117,7 @@ fn b04_a_loan_is_late_after_a_day() {
 }
 
 #[test]
-fn b05_loans_are_not_late_until_a_day_after_recovery_ends() {
+fn loans_are_not_late_until_a_day_after_recovery_ends() {
     let mut world = with_loan();
     // The LTV is 79%, so two weeks of late fees would push it over the liquidation threshold.
     world.set_price(&btc(), "53000");

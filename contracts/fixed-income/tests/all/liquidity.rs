@@ -1,4 +1,4 @@
-//! Adding and removing liquidity: vectors C15 to C19.
+//! Adding and removing liquidity.
 
 use mars_sandbox::refused;
 use mars_types::RefusalCode;
@@ -6,7 +6,7 @@ use mars_types::RefusalCode;
 use super::world::{World, MATURITY, NOW, ONE};
 
 #[test]
-fn c15_initial_deposit() {
+fn initial_deposit() {
     let mut world = World::new();
     let date = mars_fixed_income::dates::next(NOW)[2];
     let few = 100 * ONE - 1;
@@ -16,7 +16,7 @@ fn c15_initial_deposit() {
 }
 
 #[test]
-fn c16_c17_proportional_deposits() {
+fn proportional_deposits() {
     let mut world = World::state_a();
     world.set_loan("ada", &super::world::btc(), super::world::BTC, 4_000 * ONE + 1);
     let receipt = world.provide("lender", MATURITY, 6_000 * ONE, 0).unwrap();
@@ -28,7 +28,7 @@ fn c16_c17_proportional_deposits() {
 }
 
 #[test]
-fn c18_usdm_only_deposit() {
+fn usdm_only_deposit() {
     let mut world = World::state_a();
     let receipt = world.provide_usdm("ada", MATURITY, 10_000 * ONE).unwrap();
     assert_eq!((receipt.bought.u128(), receipt.cost.u128()), (3_660_509_971, 3_594_267_079));
@@ -41,7 +41,7 @@ fn c18_usdm_only_deposit() {
 }
 
 #[test]
-fn c19_withdrawing() {
+fn withdrawals_are_proportional() {
     let mut world = World::state_a();
     let receipt = world.withdraw("provider", MATURITY, 10_000 * ONE).unwrap();
     assert_eq!((receipt.usdm.u128(), receipt.notes.u128()), (6_000 * ONE, 4_000 * ONE));

@@ -1,4 +1,4 @@
-//! Borrowing limits (vectors L01 to L03) and the order of validation.
+//! Borrowing limits and the order of validation.
 
 use mars_sandbox::refused;
 use mars_types::fixed_income::{BorrowReceipt, ExecuteMsg, QueryMsg, Size, Switch};
@@ -17,7 +17,7 @@ fn assert_borrow_limit(asset: &Asset, low: &str, collateral: u128, limit: u128) 
 }
 
 #[test]
-fn l01_l02_l03_max_ltv_by_asset_class() {
+fn max_ltv_by_asset_class() {
     assert_borrow_limit(&btc(), "60000", BTC, 42_000 * ONE);
     assert_borrow_limit(&usdc(), "0.9987", 10_000 * ONE, 8_488_950_000);
     assert_borrow_limit(&eth(), "7.123456789", 1_000 * 10u128.pow(18), 4_630_246_912);

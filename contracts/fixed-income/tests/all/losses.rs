@@ -1,4 +1,4 @@
-//! Attacks 10 and 12: sell notes before others learn of a loss, or halt a market with a tiny loss.
+//! Attacks: sell notes before others learn of a loss, or halt a market with a tiny loss.
 
 use mars_types::RefusalCode;
 

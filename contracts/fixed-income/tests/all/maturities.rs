@@ -1,4 +1,4 @@
-//! The maturity schedule: vectors D01 to D03.
+//! The maturity schedule.
 
 use mars_fixed_income::dates::next;
 use mars_sandbox::refused;
@@ -8,7 +8,7 @@ use mars_types::RefusalCode;
 use super::world::{World, DAY, NOW, ONE};
 
 #[test]
-fn d01_d02_d03_upcoming_maturities() {
+fn upcoming_maturities() {
     assert_eq!(next(1_800_000_000), [1_801_440_000, 1_804_032_000, 1_811_808_000]);
     assert_eq!(next(1_804_032_000), [1_806_624_000, 1_811_808_000, 1_819_584_000]);
     assert_eq!(next(1_810_000_000), [1_811_808_000, 1_819_584_000]);

@@ -1,4 +1,4 @@
-//! Note payouts at maturity: vectors B07 to B09.
+//! Note payouts at maturity.
 
 use mars_fixed_income::state::{Books, Holder};
 use mars_sandbox::refused;
@@ -12,7 +12,7 @@ fn holder(notes: u128, received: u128) -> Holder {
 }
 
 #[test]
-fn b07_later_repayments_can_be_claimed_later() {
+fn later_repayments_can_be_claimed_later() {
     let mut market = World::market(MATURITY);
     market.term.paid = 60_000 * ONE;
     assert_eq!(market.owed(&holder(10_000 * ONE, 0)).unwrap(), 6_000 * ONE);
@@ -21,14 +21,14 @@ fn b07_later_repayments_can_be_claimed_later() {
 }
 
 #[test]
-fn b08_shares_are_rounded_down() {
+fn shares_are_rounded_down() {
     let mut market = World::market(MATURITY);
     (market.term.issued, market.term.paid) = (7, 5);
     assert_eq!(market.owed(&holder(3, 0)).unwrap(), 2);
 }
 
 #[test]
-fn b09_a_loss_above_the_reserve_is_shared() {
+fn a_loss_above_the_reserve_is_shared() {
     let mut market = World::market(MATURITY);
     market.term.paid = 97_500 * ONE;
     let mut totals = Books { reserve: 1_000 * ONE, ..Books::default() };

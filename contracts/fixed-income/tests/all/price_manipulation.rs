@@ -1,4 +1,4 @@
-//! Attack 5: manipulate the pool that prices the collateral, then borrow more than the collateral is worth.
+//! Attack: manipulate the pool that prices the collateral, then borrow more than the collateral is worth.
 
 use mars_sandbox::refused;
 use mars_types::fixed_income::ExecuteMsg;

@@ -1,4 +1,4 @@
-//! Attack 13: front-run a liquidation with a tiny repayment to make it revert.
+//! Attack: front-run a liquidation with a tiny repayment to make it revert.
 
 use super::world::{btc, World, BTC, ONE};
 

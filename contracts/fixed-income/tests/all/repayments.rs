@@ -1,4 +1,4 @@
-//! Repayment costs: vectors B01 to B03 and B10.
+//! Repayment costs.
 
 use mars_sandbox::refused;
 use mars_types::fixed_income::{Cw20HookMsg, ExecuteMsg, QueryMsg, RepayReceipt, RollReceipt, Size, Switch};
@@ -14,7 +14,7 @@ fn with_loan(debt: u128) -> World {
 }
 
 #[test]
-fn b01_b02_early_repayment_saves_interest() {
+fn early_repayment_saves_interest() {
     let mut world = with_loan(50_000);
     assert_eq!(world.repay("ada", &btc(), 10_000 * ONE).unwrap().cost.u128(), 9_830_171_234);
     assert_eq!(world.gain("ada"), -9_830_171_234);
@@ -27,7 +27,7 @@ fn b01_b02_early_repayment_saves_interest() {
 }
 
 #[test]
-fn b03_the_late_fee_is_ten_bp_per_day() {
+fn the_late_fee_is_ten_bp_per_day() {
     for (seconds, due) in [(DAY, 10_000 * ONE), (DAY + 1, 10_000_000_116), (2 * DAY, 10_010 * ONE)] {
         let mut world = with_loan(10_000);
         world.chain.set_time(MATURITY + seconds);
@@ -82,7 +82,7 @@ fn anyone_can_repay_in_part_without_leaving_dust() {
 
 /// Rolls a loan on its last day into the market of state A.
 #[test]
-fn b10_rollover_to_another_maturity() {
+fn rollover_to_another_maturity() {
     let mut world = World::state_a();
     let from = NOW + DAY - 1;
     world.create_market(from);

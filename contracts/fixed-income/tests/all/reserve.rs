@@ -1,4 +1,4 @@
-//! The reserve (vector B11) and covering bad debt.
+//! The reserve and covering bad debt.
 
 use mars_fixed_income::state::{ReserveMinimums, RESERVE_MINIMUMS};
 use mars_sandbox::refused;
@@ -33,7 +33,7 @@ fn collect(world: &mut World) -> u128 {
 }
 
 #[test]
-fn b11_fees_above_the_target_go_to_the_fee_collector() {
+fn fees_above_the_target_go_to_the_fee_collector() {
     assert_eq!([62_000, 40_000].map(|usdm| collect(&mut with_fee_income(usdm))), [12_000, 0]);
 }
 

@@ -1,4 +1,4 @@
-//! Attack 4: sandwich a borrower by selling notes first and buying them back afterward.
+//! Attack: sandwich a borrower by selling notes first and buying them back afterward.
 
 use mars_fixed_income::state::Books;
 use mars_sandbox::refused;

@@ -1,4 +1,4 @@
-//! Attack 6: self-liquidate at the lenders' expense.
+//! Attack: self-liquidate at the lenders' expense.
 
 use super::world::{btc, World, BTC, MATURITY, ONE};
 

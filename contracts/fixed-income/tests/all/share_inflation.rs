@@ -1,4 +1,4 @@
-//! Attack 3: the first provider inflates the share price, so that later deposits round down to zero shares.
+//! Attack: the first provider inflates the share price, so that later deposits round down to zero shares.
 
 use super::world::{World, NOW, ONE};
 

@@ -1,4 +1,4 @@
-//! Note pricing: vectors C02 to C14 and B12.
+//! Note pricing.
 
 use mars_fixed_income::market::{Market, Trade};
 use mars_fixed_income::state::Books;
@@ -26,7 +26,7 @@ fn proceeds(now: u64, notes: u128) -> u128 {
 }
 
 #[test]
-fn c02_c03_c04_selling_to_the_pool() {
+fn selling_to_the_pool() {
     let (trade, reserve) = sell(&mut World::market(NOW), 1_000 * ONE).unwrap();
     assert_eq!((trade.usdm, trade.fee, reserve), (979_093_493, 995_548, 497_774));
     let mut market = World::market(NOW);
@@ -36,7 +36,7 @@ fn c02_c03_c04_selling_to_the_pool() {
 }
 
 #[test]
-fn c05_the_smallest_sale() {
+fn the_smallest_sale() {
     for notes in [1, 2] {
         refused(sell(&mut World::market(NOW), notes), RefusalCode::TooSmall, notes, "more");
     }
@@ -44,14 +44,14 @@ fn c05_the_smallest_sale() {
 }
 
 #[test]
-fn c06_the_largest_sale() {
+fn the_largest_sale() {
     assert_eq!(proceeds(NOW, 55_000 * ONE), 53_273_433_218);
     let more = 55_000 * ONE + 1;
     refused(sell(&mut World::market(NOW), more), RefusalCode::LiquidityShort, more, 55_000 * ONE);
 }
 
 #[test]
-fn c07_c08_c09_buying_from_the_pool() {
+fn buying_from_the_pool() {
     let (trade, reserve) = buy(&mut World::market(NOW), 1_000 * ONE).unwrap();
     assert_eq!((trade.usdm, trade.fee, reserve), (981_435_960, 977_055, 488_527));
     let (trade, reserve) = buy(&mut World::market(NOW), 40_000 * ONE).unwrap();
@@ -61,7 +61,7 @@ fn c07_c08_c09_buying_from_the_pool() {
 }
 
 #[test]
-fn c10_round_trip() {
+fn round_trip() {
     let mut market = World::market(NOW);
     let (sold, _) = sell(&mut market, 10_000 * ONE).unwrap();
     let (bought, _) = buy(&mut market, 10_000 * ONE).unwrap();
@@ -70,13 +70,13 @@ fn c10_round_trip() {
 }
 
 #[test]
-fn c11_c12_the_discount_shrinks_toward_maturity() {
+fn the_discount_shrinks_toward_maturity() {
     assert_eq!(proceeds(MATURITY - DAY, 10_000 * ONE), 9_997_482_875);
     assert_eq!(proceeds(MATURITY - 180 * DAY, 10_000 * ONE), 9_546_917_807);
 }
 
 #[test]
-fn c13_c14_trading_closes_on_bad_debt_and_near_maturity() {
+fn trading_closes_on_bad_debt_and_near_maturity() {
     let mut world = World::state_a();
     world.set_loan("ada", &super::world::btc(), 10 * super::world::BTC, 60_000 * ONE);
     let lose = |world: &mut World, lost: u128| {
@@ -105,7 +105,7 @@ fn c13_c14_trading_closes_on_bad_debt_and_near_maturity() {
 }
 
 #[test]
-fn b12_annualized_cost_and_yield() {
+fn annualized_cost_and_yield() {
     let mut world = World::state_a();
     assert_eq!(world.lend("lender", MATURITY, 10_000 * ONE).unwrap().yearly.u128(), 700);
     let mut world = World::state_a();

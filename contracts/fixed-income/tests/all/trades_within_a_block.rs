@@ -1,4 +1,4 @@
-//! Attack 1: trade, deposit and withdraw in any order within one block. This is never profitable, even with
+//! Attack: trade, deposit and withdraw in any order within one block. This is never profitable, even with
 //! no fee.
 
 use mars_fixed_income::market::Market;

@@ -1,4 +1,4 @@
-//! Attack 8: USDM trades above $1 in a crash, making liquidations unprofitable. Or a liquidator manipulates
+//! Attack: USDM trades above $1 in a crash, making liquidations unprofitable. Or a liquidator manipulates
 //! the USDM pool to be compensated for a fake premium.
 
 use super::world::{btc, World, BTC, MATURITY, ONE};

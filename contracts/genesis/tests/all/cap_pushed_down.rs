@@ -1,4 +1,4 @@
-//! Attacks 7 and 9: seeding or manipulating a pool must not block the launch, which skips any pool that has
+//! Seeding or manipulating a pool must not block the launch, which skips any pool that has
 //! liquidity.
 
 use mars_testing::Actor::{Attacker, Minter, Owner, Stranger};

@@ -1,4 +1,4 @@
-//! Attack 6: launch while the cap is pushed down, and share the whole bonus for a small deposit.
+//! Attack: launch while the cap is pushed down, and share the whole bonus for a small deposit.
 
 use mars_testing::Actor::{Attacker, Stranger, Trader};
 use mars_testing::{refused, Mars, Token};

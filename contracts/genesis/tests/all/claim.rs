@@ -1,4 +1,4 @@
-//! Claims: vector L13, and that each part is paid only once.
+//! Claims: the vesting of the bonus, and that each part is paid only once.
 
 use mars_testing::Actor::{Attacker, Minter, Stranger, Trader};
 use mars_testing::{refused, Token};
@@ -8,7 +8,7 @@ use mars_types::RefusalCode;
 use super::{fresh, until_end, DAY, MILLION, ONE};
 
 #[test]
-fn l13_the_whole_bonus_vests_over_360_days() {
+fn the_whole_bonus_vests_over_360_days() {
     let mut mars = fresh("10");
     mars.deposit_genesis(Minter, Token::Usdc, 10 * MILLION).unwrap();
     until_end(&mut mars);

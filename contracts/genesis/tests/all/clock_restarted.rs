@@ -1,4 +1,4 @@
-//! Attacks 10 and 11: reschedule the event while it holds deposits, or lock others out once insiders have
+//! Attacks: reschedule the event while it holds deposits, or lock others out once insiders have
 //! deposited.
 
 use mars_testing::Actor::{Guardian, Minter, Owner, Trader};

@@ -1,4 +1,4 @@
-//! Deposits, their weights (L26) and their error cases.
+//! Deposits, their weights and their error cases.
 
 use cosmwasm_std::Coin;
 use mars_testing::Actor::{Attacker, Minter, Owner, Trader};
@@ -10,7 +10,7 @@ use mars_types::{InvariantsResponse, RefusalCode};
 use super::{fresh, fresh_terms, until_end, DAY, HOUR, ONE};
 
 #[test]
-fn l26_deposits_are_weighted_by_the_time_remaining() {
+fn deposits_are_weighted_by_the_time_remaining() {
     let mut mars = fresh("10");
     let end = mars.genesis_event().end;
     let mut weigh = |who, before: u64| {

@@ -1,5 +1,4 @@
-//! A launch with an existing XMS market, where the supply cap limits the fill (L24 and L25, scaled to a
-//! tenth).
+//! A launch with an existing XMS market, where the supply cap limits the fill.
 
 use mars_testing::Actor::{Minter, Stranger, Trader};
 use mars_testing::{refused, Mars, Token};
@@ -27,7 +26,7 @@ fn raised(circulating: u128) -> Mars {
 }
 
 #[test]
-fn l24_a_tenth_is_taken_and_a_tenth_of_the_bonus_given() {
+fn a_tenth_is_taken_and_a_tenth_of_the_bonus_given() {
     let mut mars = raised(52 * MILLION);
     // During the first two hours, only a full fill is accepted.
     refused(mars.launch(Stranger), RefusalCode::LaunchTerms, 500_000 * ONE, 5 * MILLION);
@@ -48,7 +47,7 @@ fn l24_a_tenth_is_taken_and_a_tenth_of_the_bonus_given() {
 }
 
 #[test]
-fn l25_without_room_it_is_refused() {
+fn without_room_it_is_refused() {
     let mut mars = raised(40 * MILLION);
     mars.advance_fresh(2 * HOUR);
     refused(mars.launch(Stranger), RefusalCode::RaiseShort, 0, 100_000 * ONE);

@@ -1,4 +1,4 @@
-//! A launch that creates the XMS market: L18 to L22.
+//! A launch that creates the XMS market.
 
 use mars_testing::Actor::{Minter, Owner, Stranger, Trader};
 use mars_testing::{refused, Mars, Token};
@@ -20,7 +20,7 @@ fn launched(mars: &mut Mars, deposits: u128) -> LaunchReceipt {
 }
 
 #[test]
-fn l18_a_hundred_million() {
+fn a_hundred_million() {
     let mut mars = fresh("10");
     let receipt = launched(&mut mars, 100 * MILLION);
     assert_eq!(receipt.accepted.u128(), 100 * MILLION);
@@ -37,7 +37,7 @@ fn l18_a_hundred_million() {
 }
 
 #[test]
-fn l19_l20_the_price_limit_fills_a_part() {
+fn the_price_limit_fills_a_part() {
     let mut mars = fresh("0.135");
     mars.set_price(Token::Usdc, "0.999");
     let receipt = launched(&mut mars, 500 * MILLION);
@@ -54,7 +54,7 @@ fn l19_l20_the_price_limit_fills_a_part() {
 }
 
 #[test]
-fn l21_the_surplus_opens_the_market_and_supports_ten_times_as_much_usdm() {
+fn the_surplus_opens_the_market_and_supports_ten_times_as_much_usdm() {
     for (deposits, accepted) in [(3, 3), (5, 5), (20, 5)] {
         let mut mars = fresh_with_surplus("10", 500_000 * ONE);
         assert_eq!(launched(&mut mars, deposits * MILLION).accepted.u128(), accepted * MILLION);
@@ -93,7 +93,7 @@ fn surplus_in_another_stablecoin_counts() {
 }
 
 #[test]
-fn l22_usdm_that_exists_counts() {
+fn usdm_that_exists_counts() {
     let mut mars = Mars::deploy();
     mars.mint(Trader, Token::Usdc, 400_000 * ONE).unwrap();
     mars.fund_surplus(Owner, Token::Usdc, MILLION).unwrap();

@@ -1,4 +1,4 @@
-//! Attacks 1 and 2: a whale deposits in the last block for most of the bonus, and claims its refund in the
+//! Attack: a whale deposits in the last block for most of the bonus, and claims its refund in the
 //! next.
 
 use mars_testing::Actor::{Attacker, Minter, Stranger};

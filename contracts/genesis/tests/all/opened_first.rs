@@ -1,4 +1,4 @@
-//! Attack 8: open the pool of XMS first, at an absurd price, or with dust.
+//! Attack: open the pool of XMS first, at an absurd price, or with dust.
 
 use mars_testing::Actor::{Attacker, Minter, Owner, Stranger};
 use mars_testing::{refused, Token};

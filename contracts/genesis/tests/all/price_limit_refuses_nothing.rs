@@ -1,4 +1,4 @@
-//! Attacks 3 and 4: deposit enough to push the opening price past its limit. If that failed the launch,
+//! Attack: deposit enough to push the opening price past its limit. If that failed the launch,
 //! blocking a 2 M launch would cost only $58 in interest. Without a limit, deposits could inflate the XMS
 //! price arbitrarily.
 

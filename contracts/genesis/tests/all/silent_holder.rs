@@ -1,4 +1,4 @@
-//! Attack 13: a registered contract fails to report at a launch that sets the XMS price, so that less seems
+//! Attack: a registered contract fails to report at a launch that sets the XMS price, so that less seems
 //! to circulate.
 
 use mars_testing::Actor::{Minter, Owner, Stranger};

@@ -1,4 +1,4 @@
-//! Attack 16: a failing token blocks the other parts of a claim. Attack 39: a donation skews the shares.
+//! Attacks: a failing token blocks the other parts of a claim, or a donation skews the shares.
 
 use cw_multi_test::Executor;
 use mars_testing::Actor::{Attacker, Minter, Stranger};

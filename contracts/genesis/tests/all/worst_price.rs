@@ -1,4 +1,4 @@
-//! Attack 7: launch at the worst price of the stablecoin within the launch window.
+//! Attack: launch at the worst price of the stablecoin within the launch window.
 
 use mars_testing::Actor::{Attacker, Minter};
 use mars_testing::{refused, Token};

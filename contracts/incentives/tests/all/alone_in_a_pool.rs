@@ -1,4 +1,4 @@
-//! Attack 34: a lone dust stake earns 600 XMS an hour.
+//! Attack: a lone dust stake earns 600 XMS an hour.
 
 use mars_testing::Actor::{Attacker, Owner, Trader};
 use mars_testing::{Mars, XMS_USDC};

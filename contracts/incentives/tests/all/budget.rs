@@ -1,4 +1,4 @@
-//! Budget allocation and duration: L39 to L41.
+//! Budget allocation and duration.
 
 use mars_testing::Actor::{Keeper, Minter, Owner, Trader};
 use mars_testing::{refused, Mars, USDM_USDC, XMS_USDC};
@@ -12,7 +12,7 @@ fn streams(mars: &Mars) -> Vec<(u128, u64)> {
 }
 
 #[test]
-fn l39_a_year_for_two_pools() {
+fn a_year_for_two_pools() {
     let mut mars = funded();
     assert_eq!(streams(&mars), [(5_256_000 * ONE, 31_536_000); 2]);
     mars.deposit_lp(Trader, XMS_USDC, ONE).unwrap();
@@ -22,7 +22,7 @@ fn l39_a_year_for_two_pools() {
 }
 
 #[test]
-fn l40_new_weights_after_100_days() {
+fn new_weights_after_100_days() {
     let mut mars = funded();
     for pool in [XMS_USDC, USDM_USDC] {
         mars.deposit_lp(Trader, pool, 1_000 * ONE).unwrap();
@@ -35,7 +35,7 @@ fn l40_new_weights_after_100_days() {
 }
 
 #[test]
-fn l41_rounding_dust_stays_unallocated() {
+fn rounding_dust_stays_unallocated() {
     let mut mars = listed();
     let assets = [mars_testing::Token::Usdc, mars_testing::Token::Busd].map(|token| mars.asset(token));
     let third = mars.create_stable(100, &assets);

@@ -1,4 +1,4 @@
-//! Attack 33: deposit and withdraw within a block for a share of the rewards.
+//! Attack: deposit and withdraw within a block for a share of the rewards.
 
 use mars_testing::Actor::{Owner, Trader};
 use mars_testing::{refused, XMS_USDC};

@@ -1,4 +1,4 @@
-//! Attack 38: forge `minted`, or deposit a token of one's own.
+//! Attack: forge `minted`, or deposit a token of one's own.
 
 use mars_testing::Actor::{Attacker, Owner};
 use mars_testing::{refused, XMS_USDC};

@@ -1,4 +1,4 @@
-//! Distribution of liquidity mining rewards: L42.
+//! Distribution of liquidity mining rewards.
 
 use mars_testing::Actor::{Owner, Trader};
 use mars_testing::{attribute, event, refused, Mars, Token, XMS_USDC};
@@ -8,7 +8,7 @@ use mars_types::RefusalCode;
 use super::{funded, DAY, ONE};
 
 #[test]
-fn l42_by_share_and_time() {
+fn by_share_and_time() {
     let mut mars = funded();
     mars.deposit_lp(Trader, XMS_USDC, 1_000 * ONE).unwrap();
     mars.deposit_lp(Owner, XMS_USDC, 6_000 * ONE).unwrap();

@@ -1,4 +1,4 @@
-//! Attacks 15 and 32: a pool or a day many times in one message, or in several.
+//! Attack: claim a pool or a day many times in one message, or in several.
 
 use mars_testing::Actor::Trader;
 use mars_testing::{refused, XMS_USDC};

@@ -1,4 +1,4 @@
-//! Attack 36: a new rate or new weights apply retroactively.
+//! Attack: a new rate or new weights apply retroactively.
 
 use mars_testing::Actor::{Owner, Trader};
 use mars_testing::{USDM_USDC, XMS_USDC};

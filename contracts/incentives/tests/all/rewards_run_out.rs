@@ -1,4 +1,4 @@
-//! Attack 35: when rewards run out, the last claimant gets nothing.
+//! Attack: when rewards run out, the last claimant gets nothing.
 
 use mars_testing::Actor::{Owner, Trader};
 use mars_testing::{refused, USDM_USDC, XMS_USDC};

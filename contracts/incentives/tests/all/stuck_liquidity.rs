@@ -1,4 +1,4 @@
-//! Attack 37: a failing reward payment locks in LP tokens.
+//! Attack: a failing reward payment locks in LP tokens.
 
 use mars_testing::Actor::{Guardian, Owner, Trader};
 use mars_testing::{Mars, XMS_USDC};

@@ -1,4 +1,4 @@
-//! Trading rewards: L44 and L45.
+//! Trading rewards.
 
 use mars_testing::Actor::{Attacker, Minter, Owner, Trader};
 use mars_testing::{hop, refused, Actor, Mars, Token, Trade, USDM_USDC, XMS_USDC};
@@ -95,7 +95,7 @@ fn all_hops_count() {
 }
 
 #[test]
-fn l44_a_day_earns_half_of_its_fees_and_no_more_than_the_pot() {
+fn a_day_earns_half_of_its_fees_and_no_more_than_the_pot() {
     for (fees, grant) in [(1_000 * ONE, 2_000 * ONE), (10_000 * ONE, 5_000 * ONE)] {
         let (mut mars, day) = traded(&[(Trader, fees)]);
         assert_eq!(told(&mars, day, Trader).grant, None);
@@ -108,7 +108,7 @@ fn l44_a_day_earns_half_of_its_fees_and_no_more_than_the_pot() {
 }
 
 #[test]
-fn l45_by_share_of_the_fees() {
+fn by_share_of_the_fees() {
     let (mut mars, day) = traded(&[(Trader, 123_456_789), (Minter, 10_000 * ONE - 123_456_789)]);
     let before = mars.xms_of(Trader);
     assert_eq!(mars.claim_trades(Trader, &[day]).unwrap(), 61_728_394);

@@ -1,4 +1,4 @@
-//! Attack 27: wash trading in the attacker's own pool. LPs recover 25 of the 30 bp fee, and only
+//! Attack: wash trading in the attacker's own pool. LPs recover 25 of the 30 bp fee, and only
 //! half of the remainder is rebated.
 
 use mars_testing::Actor::{Attacker, Owner};

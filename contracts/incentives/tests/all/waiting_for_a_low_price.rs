@@ -1,4 +1,4 @@
-//! Attacks 30 and 31: taking a quiet day's whole budget with one small trade, and delaying the
+//! Attacks: taking a quiet day's whole budget with one small trade, and delaying the
 //! first claim until XMS is cheap.
 
 use mars_testing::Actor::Trader;

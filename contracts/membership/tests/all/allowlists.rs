@@ -1,4 +1,4 @@
-//! Attacks 5 and 6: replay an allowlist from another drop, contract or chain, pass an internal node as a
+//! Attacks: replay an allowlist from another drop, contract or chain, pass an internal node as a
 //! leaf, or reuse a proof.
 
 use cosmwasm_std::HexBinary;

@@ -1,5 +1,4 @@
-//! Boosts in the real staking contract: vectors M01 to M05, and attack 1 (the maximum boost on a very large
-//! stake).
+//! Boosts in the real staking contract, including the maximum boost on a very large stake.
 
 use cosmwasm_std::Uint128;
 use cw_multi_test::ContractWrapper;
@@ -79,7 +78,7 @@ impl Stakes {
 }
 
 #[test]
-fn m01_m02_a_day_with_and_without_a_boost() {
+fn a_day_with_and_without_a_boost() {
     let mut stakes = Stakes::new(&[("ada", STAKE), ("bo", STAKE)]);
     stakes.boost("ada");
     stakes.world.chain.advance(DAY);
@@ -94,7 +93,7 @@ fn m01_m02_a_day_with_and_without_a_boost() {
 }
 
 #[test]
-fn m03_m04_the_extra_weight_of_a_stake() {
+fn the_extra_weight_of_a_stake() {
     for (stake, extra) in [(4, 0), (5, 1), (1_000_003, 200_000), (250_000 * ONE, 20_000 * ONE)] {
         let mut stakes = Stakes::new(&[("ada", stake)]);
         let tokens = stakes.boost("ada");
@@ -107,7 +106,7 @@ fn m03_m04_the_extra_weight_of_a_stake() {
 }
 
 #[test]
-fn m05_only_membership_can_set_boosts_and_they_are_capped() {
+fn only_membership_can_set_boosts_and_they_are_capped() {
     let mut stakes = Stakes::new(&[("ada", STAKE)]);
     let (ada, owner, staking) =
         (stakes.world.account("ada"), stakes.world.account("owner"), stakes.staking.clone());

@@ -1,4 +1,4 @@
-//! Attack 4: make a listener fail, so that a token boosts two accounts or cannot be unequipped.
+//! Attack: make a listener fail, so that a token boosts two accounts or cannot be unequipped.
 
 use mars_sandbox::refused;
 use mars_types::membership::ExecuteMsg;

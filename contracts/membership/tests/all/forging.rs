@@ -1,4 +1,4 @@
-//! Upgrading items: vector M07.
+//! Upgrading items.
 
 use mars_sandbox::refused;
 use mars_types::membership::ExecuteMsg;
@@ -21,7 +21,7 @@ fn item(world: &mut World, level: u8) -> (String, u32) {
 }
 
 #[test]
-fn m07_items_required_per_level() {
+fn items_required_per_level() {
     for (level, items) in [(2, 2), (3, 4), (4, 8), (5, 16)] {
         let mut world = World::new();
         assert_eq!(item(&mut world, level).1, items);

@@ -1,4 +1,4 @@
-//! Token metadata: vector M12.
+//! Token metadata.
 
 use mars_types::membership::{Class, Drop, NftInfoResponse, QueryMsg};
 use sha2::{Digest, Sha256};
@@ -10,7 +10,7 @@ fn info(world: &World, token_id: &str) -> NftInfoResponse {
 }
 
 #[test]
-fn m12_a_token_uri() {
+fn a_token_uri() {
     let mut world = World::new();
     let captains: Vec<String> = (0..7).map(|_| world.mint("ada", 2).unwrap()).collect();
     let response = info(&world, &captains[6]);

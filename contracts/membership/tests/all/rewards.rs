@@ -1,4 +1,4 @@
-//! Token rewards: vector M11, and attacks 7 and 9.
+//! Token rewards.
 
 use mars_sandbox::refused;
 use mars_types::circulating::NonCirculatingResponse;
@@ -20,7 +20,7 @@ fn claim(tokens: &[&str]) -> ExecuteMsg {
 }
 
 #[test]
-fn m11_funding_covers_every_token() {
+fn funding_covers_every_token() {
     let mut world = World::new();
     for number in 0..991 {
         world

@@ -1,4 +1,4 @@
-//! Attack 8: SVG artwork that runs a script or loads an external resource.
+//! Attack: SVG artwork that runs a script or loads an external resource.
 
 use mars_membership::state;
 use mars_types::membership::{Class, Drop, ExecuteMsg};

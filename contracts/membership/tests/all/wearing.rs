@@ -1,4 +1,4 @@
-//! Equipping tokens: vector M06, and attack 2 (passing one token between accounts to reuse its boost).
+//! Equipping tokens, and passing one token between accounts to reuse its boost.
 
 use mars_sandbox::refused;
 use mars_types::membership::{Boosts, ExecuteMsg};
@@ -7,7 +7,7 @@ use mars_types::RefusalCode;
 use super::world::{code, World};
 
 #[test]
-fn m06_boosts_stack_across_classes() {
+fn boosts_stack_across_classes() {
     let mut world = World::new();
     let [pass, captain] = [1, 2].map(|drop| world.mint("ada", drop).unwrap());
     let items: Vec<String> = (0..16).map(|_| world.mint("ada", 3).unwrap()).collect();

@@ -154,7 +154,7 @@ pub fn code<T: std::fmt::Debug>(result: Result<T, Refusal>) -> RefusalCode {
 }
 
 #[test]
-fn t06_t07_the_windows_of_the_deepest_pool() {
+fn the_windows_of_the_deepest_pool() {
     let reserves = [8 * MILLION, 2 * MILLION];
     let mut pools =
         Pools::new(vec![pool(1, uatom(), uusdc(), reserves, ["0.25", "0.251", "0.26", "0.3604"])]);
@@ -168,7 +168,7 @@ fn t06_t07_the_windows_of_the_deepest_pool() {
 }
 
 #[test]
-fn t08_stress_means_the_short_average_is_more_than_five_percent_below_the_30_minute_average() {
+fn stress_means_the_short_average_is_more_than_five_percent_below_the_30_minute_average() {
     for (recent, far) in [("0.2469", true), ("0.247", false), ("0.273", false), ("0.2731", true)] {
         let with = |windows| Pools::new(vec![pool(1, uatom(), uusdc(), [8 * MILLION, 2 * MILLION], windows)]);
         let falls = far && price(recent) < price("0.26");
@@ -184,7 +184,7 @@ fn t08_stress_means_the_short_average_is_more_than_five_percent_below_the_30_min
 }
 
 #[test]
-fn t23_depth_is_the_fair_quote_side_whatever_the_trades() {
+fn depth_is_the_fair_quote_side_whatever_the_trades() {
     // At an average of 0.5: 8 M and 4 M, or 6.4 M and 5 M after a purchase.
     for reserves in [[8 * MILLION, 4 * MILLION], [6_400_000_000_000, 5 * MILLION]] {
         let pools = Pools::new(vec![pool(1, uatom(), uusdc(), reserves, ["0.5"; 4])]);

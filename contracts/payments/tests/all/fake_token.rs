@@ -1,4 +1,4 @@
-//! Attack 14: a fake token calls the receive hook without transferring anything.
+//! Attack: a fake token calls the receive hook without transferring anything.
 
 use cosmwasm_std::to_json_binary;
 use cw20::Cw20ReceiveMsg;

@@ -1,4 +1,4 @@
-//! Invoice signing and payment: vectors P01 to P13.
+//! Invoice signing and payment.
 
 use cosmwasm_std::HexBinary;
 use k256::ecdsa::Signature;
@@ -12,7 +12,7 @@ use super::world::{code, invoice, public, sign, till, World, EXPIRY, NOW, ONE};
 const SIGNATURE: &str = "6a33f655c6914f0bf39de05633cb42c47a3043f1e9bfd1bcfe4ca1fdcce8db570e124186ced8afe10ec7889cc979fe6b41a3eedeafa7ef3be64819cc8182c72e";
 
 #[test]
-fn p01_p02_p03_hash_key_and_signature() {
+fn hash_key_and_signature() {
     let text = invoice().signed_text("mars-1", "mars1payments");
     let hash = HexBinary::from(Sha256::digest(&text).as_slice());
     assert_eq!(hash.to_hex(), "39d614854741a94c97ee65016e95a5509951b1872f76f2a2c698069e52dbccfa");
@@ -22,7 +22,7 @@ fn p01_p02_p03_hash_key_and_signature() {
 }
 
 #[test]
-fn p04_to_p09_only_what_was_signed_can_be_paid() {
+fn only_what_was_signed_can_be_paid() {
     let mut world = World::new();
     let (terms, signature) = (invoice(), world.signature(&invoice()));
     let usdm = terms.usdm.u128();
@@ -50,7 +50,7 @@ fn p04_to_p09_only_what_was_signed_can_be_paid() {
 }
 
 #[test]
-fn p10_to_p13_paid_in_time_and_once() {
+fn paid_in_time_and_once() {
     let mut world = World::new();
     let (terms, signature) = (invoice(), world.signature(&invoice()));
     let usdm = terms.usdm.u128();

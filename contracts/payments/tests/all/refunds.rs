@@ -1,4 +1,4 @@
-//! Refund limits (vectors P14 to P17) and refund addresses.
+//! Refund limits and refund addresses.
 
 use mars_sandbox::refused;
 use mars_types::payments::Cw20HookMsg;
@@ -7,7 +7,7 @@ use mars_types::{Asset, RefusalCode};
 use super::world::{code, invoice, World, ONE};
 
 #[test]
-fn p14_to_p17_partial_refunds_up_to_the_amount_paid() {
+fn partial_refunds_up_to_the_amount_paid() {
     let mut world = World::new();
     let (terms, signature) = (invoice(), world.signature(&invoice()));
     assert_eq!(code(world.refund("shop", &terms.id, ONE)), RefusalCode::NotFound);

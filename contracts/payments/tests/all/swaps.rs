@@ -1,4 +1,4 @@
-//! Paying with other assets (vectors P18 and P19), and fees (P20 to P22).
+//! Paying with other assets, and fees.
 
 use mars_sandbox::refused;
 use mars_types::payments::{ExecuteMsg, Invoice};
@@ -7,7 +7,7 @@ use mars_types::{Bps, RefusalCode};
 use super::world::{btc, code, hop, invoice, usdc, World, ONE};
 
 #[test]
-fn p18_one_pool() {
+fn one_pool() {
     let mut world = World::new();
     let usdm = world.usdm.clone();
     world.open_pool([&usdc(), &usdm], [2_000_000 * ONE, 1_000_000 * ONE]);
@@ -26,7 +26,7 @@ fn p18_one_pool() {
 }
 
 #[test]
-fn p19_two_pools() {
+fn two_pools() {
     let mut world = World::new();
     let usdm = world.usdm.clone();
     world.open_pool([&btc(), &usdc()], [500_000_000, 300_000 * ONE]);
@@ -39,7 +39,7 @@ fn p19_two_pools() {
 }
 
 #[test]
-fn p20_p21_p22_a_fee_is_rounded_up() {
+fn a_fee_is_rounded_up() {
     let mut world = World::new();
     refused(
         world.execute("owner", &ExecuteMsg::SetFee { fee: Bps(51) }),

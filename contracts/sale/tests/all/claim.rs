@@ -1,4 +1,4 @@
-//! Buyers' claims: L31 and L32.
+//! Buyers' claims.
 
 use mars_testing::refused;
 use mars_testing::Actor::{Minter, Stranger, Trader};
@@ -8,7 +8,7 @@ use mars_types::RefusalCode;
 use super::{open, until_end, DAY, ONE};
 
 #[test]
-fn l31_all_of_a_payment_is_used_and_the_xms_released_over_180_days() {
+fn all_of_a_payment_is_used_and_the_xms_released_over_180_days() {
     let mut mars = open();
     mars.buy(Trader, 5_000 * ONE).unwrap();
     mars.buy(Minter, 668_247_570_000 - 5_000 * ONE).unwrap();
@@ -27,7 +27,7 @@ fn l31_all_of_a_payment_is_used_and_the_xms_released_over_180_days() {
 }
 
 #[test]
-fn l32_the_unused_payment_is_refunded() {
+fn the_unused_payment_is_refunded() {
     let mut mars = open();
     mars.buy(Trader, 5_000 * ONE).unwrap();
     mars.buy(Minter, 995_000 * ONE).unwrap();

@@ -1,4 +1,4 @@
-//! Attack 17: bypass the per-address cap with many addresses. This cannot be prevented without identity
+//! Attack: bypass the per-address cap with many addresses. This cannot be prevented without identity
 //! checks, but every address gets the same price and fill ratio.
 
 use mars_testing::Actor::{Attacker, Minter, Stranger};

@@ -1,4 +1,4 @@
-//! Attack 18: be the only buyer, to collect half of the unsold XMS as a bonus.
+//! Attack: be the only buyer, to collect half of the unsold XMS as a bonus.
 
 use mars_testing::Actor::{Attacker, Stranger};
 

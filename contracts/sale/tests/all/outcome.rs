@@ -1,4 +1,4 @@
-//! The amount sold and the split of unsold XMS: L28, L29, L32 to L34.
+//! The amount sold and the split of unsold XMS.
 
 use mars_sale::finish::outcome;
 use mars_sale::state::Config;
@@ -28,7 +28,7 @@ fn parts(outcome: Outcome) -> [u128; 4] {
 }
 
 #[test]
-fn l28_cost_of_the_full_supply() {
+fn cost_of_the_full_supply() {
     for (decimals, price) in [(6, 709_782_660_000), (18, 709_782_660_000_000_000_000_000)] {
         let terms = TermsUnchecked::preset(AssetUnchecked::native("uusdc"), decimals, 0);
         let mars = Mars::deploy();
@@ -48,7 +48,7 @@ fn l28_cost_of_the_full_supply() {
 }
 
 #[test]
-fn l29_undersubscribed() {
+fn an_undersubscribed_sale() {
     assert_eq!(
         parts(sold(&[(Minter, 668_247_570_000)])),
         [668_247_570_000, 14_849_946 * ONE, 461_501 * ONE, 0]
@@ -56,7 +56,7 @@ fn l29_undersubscribed() {
 }
 
 #[test]
-fn l32_oversubscribed() {
+fn an_oversubscribed_sale() {
     assert_eq!(
         parts(sold(&[(Minter, 995_000 * ONE), (Trader, 5_000 * ONE)])),
         [709_782_660_000, SUPPLY, 0, 0]
@@ -64,7 +64,7 @@ fn l32_oversubscribed() {
 }
 
 #[test]
-fn l33_almost_no_demand() {
+fn almost_no_demand() {
     assert_eq!(
         parts(sold(&[(Minter, 5_000 * ONE)])),
         [5_000 * ONE, 111_111_111_111, 11_111_111_111, 15_639_614_666_667]
@@ -72,7 +72,7 @@ fn l33_almost_no_demand() {
 }
 
 #[test]
-fn l34_no_demand() {
+fn no_demand() {
     assert_eq!(parts(sold(&[])), [0, 0, 0, SUPPLY]);
 }
 

@@ -1,4 +1,4 @@
-//! Payouts to stakers (L30) and to the owner.
+//! Payouts to stakers and to the owner.
 
 use mars_testing::Actor::{Attacker, Guardian, Minter, Owner, Stranger, Trader};
 use mars_testing::{refused, Mars, Token, EMISSION};
@@ -14,7 +14,7 @@ fn plan(mars: &mut Mars, total: u128) {
 }
 
 #[test]
-fn l30_the_stakers_half_is_the_planned_emission() {
+fn the_stakers_half_is_the_planned_emission() {
     let mut mars = open();
     mars.buy(Minter, 668_247_570_000).unwrap();
     let early = mars.tell_sale(Stranger, &ExecuteMsg::FundStakers {});
@@ -26,7 +26,7 @@ fn l30_the_stakers_half_is_the_planned_emission() {
     let fund = ExecuteMsg::FundStakers {};
     refused(mars.tell_sale(Stranger, &fund), RefusalCode::BudgetShort, total - 1, total);
     plan(&mut mars, total);
-    assert_eq!(total, EMISSION.total.u128(), "the emission of the seed");
+    assert_eq!(total, EMISSION.total.u128(), "the planned emission");
     mars.stake(Trader, ONE).unwrap();
     mars.tell_sale(Stranger, &fund).unwrap();
     mars.advance(DAY);

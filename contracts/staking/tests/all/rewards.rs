@@ -11,7 +11,7 @@ fn apr(mars: &Mars) -> AprResponse {
 }
 
 #[test]
-fn t27_apr_of_the_seed() {
+fn apr_of_the_first_emission() {
     let mut mars = Mars::deploy();
     mars.fund_emission();
     assert_eq!(apr(&mars).emission_apr_360_days_bps, None);

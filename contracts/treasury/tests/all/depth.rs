@@ -23,7 +23,7 @@ fn close(mars: &mut Mars, market: impl Into<Script>) {
 }
 
 #[test]
-fn t10_a_shallow_market_limits_the_cap_before_the_price_does() {
+fn a_shallow_market_limits_the_cap_before_the_price_does() {
     let mut mars = Mars::builder().reserve(700 * MILLION).build();
     close(&mut mars, market("0.5", Some(4 * MILLION)));
     let epoch = mars.epoch();
@@ -54,7 +54,7 @@ fn depth_is_the_lower_of_two_closings() {
 }
 
 #[test]
-fn t15_depth_limits_the_budgets() {
+fn depth_limits_the_budgets() {
     let mut mars = ceiling_of_100_million();
     mars.mint(Minter, Usdc, 40 * MILLION).unwrap();
     close(&mut mars, market("0.25", Some(4 * MILLION)));
@@ -111,7 +111,7 @@ fn a_budget_that_shrinks_and_grows_again_remembers_what_was_used() {
 }
 
 #[test]
-fn t06_t07_redemptions_use_the_highest_price() {
+fn redemptions_use_the_highest_price() {
     for (high, xms) in [("0.273", 3_652_014_652), ("0.52", 1_917_307_692)] {
         let mut mars = Mars::deploy();
         mars.mint(Minter, Usdc, 900 * THOUSAND).unwrap();

@@ -60,7 +60,7 @@ fn mints_and_redemptions_close_the_epoch_too() {
 }
 
 #[test]
-fn t09_the_price_term() {
+fn the_price_term() {
     let mut mars = Mars::builder().reserve(0).xms_price("0.25").build();
     let epoch = mars.epoch();
     assert_eq!(epoch.circulating.u128(), 1_000 * MILLION);
@@ -73,7 +73,7 @@ fn t09_the_price_term() {
 }
 
 #[test]
-fn t09_room_is_what_user_owned_usdm_leaves() {
+fn room_is_what_user_owned_usdm_leaves() {
     let mut mars = ceiling_of_100_million();
     mars.mint(Minter, Usdc, 45 * MILLION).unwrap();
     let epoch = mars.epoch();
@@ -84,7 +84,7 @@ fn t09_room_is_what_user_owned_usdm_leaves() {
 }
 
 #[test]
-fn t10_the_price_term_with_less_xms_in_circulation() {
+fn the_price_term_with_less_xms_in_circulation() {
     let mut mars = Mars::builder().reserve(0).xms_price("0.5").build();
     let holder = mars.deploy_holder(700 * MILLION);
     let add = vec![holder.into_string()];
@@ -97,7 +97,7 @@ fn t10_the_price_term_with_less_xms_in_circulation() {
 }
 
 #[test]
-fn t11_the_ceiling_rises_two_percent_per_epoch() {
+fn the_ceiling_rises_two_percent_per_epoch() {
     let mut mars = Mars::builder().reserve(0).xms_price("0.15").build();
     assert_eq!(mars.epoch().raw.unwrap().u128(), 60 * MILLION);
     for ceiling in [1_020_000, 1_040_400, 1_061_208] {
@@ -111,7 +111,7 @@ fn t11_the_ceiling_rises_two_percent_per_epoch() {
 }
 
 #[test]
-fn t12_a_dip_costs_one_epoch() {
+fn a_dip_costs_one_epoch() {
     let mut mars = ceiling_of_100_million();
     for (price, ceiling, cap) in [
         ("0.125", 98 * MILLION, 50 * MILLION),
@@ -127,7 +127,7 @@ fn t12_a_dip_costs_one_epoch() {
 }
 
 #[test]
-fn t13_growth_counts_skipped_epochs_up_to_the_daily_limit() {
+fn growth_counts_skipped_epochs_up_to_the_daily_limit() {
     let mut mars = ceiling_of_100_million();
     mars.fix_price(Xms, "0.5");
     assert_eq!(mars.now() % 86_400, 86_400 - 180);
@@ -153,7 +153,7 @@ fn t13_growth_counts_skipped_epochs_up_to_the_daily_limit() {
 }
 
 #[test]
-fn t14_without_circulating_xms_the_cap_is_zero() {
+fn without_circulating_xms_the_cap_is_zero() {
     let mut mars = Mars::builder().reserve(0).build();
     let holder = mars.deploy_holder(1_000 * MILLION);
     let add = vec![holder.to_string()];
@@ -173,7 +173,7 @@ fn t14_without_circulating_xms_the_cap_is_zero() {
 }
 
 #[test]
-fn t15_the_budgets_of_forty_million() {
+fn the_budgets_of_forty_million() {
     let mut mars = ceiling_of_100_million();
     mars.mint(Minter, Usdc, 40 * MILLION).unwrap();
     let epoch = mars.epoch();
@@ -184,7 +184,7 @@ fn t15_the_budgets_of_forty_million() {
 }
 
 #[test]
-fn t16_the_daily_budget_refills_every_second() {
+fn the_daily_budget_refills_every_second() {
     let mut mars = Mars::builder()
         .params(|params| {
             params.ceiling.floor = Uint128::new(10 * MILLION);

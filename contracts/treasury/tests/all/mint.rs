@@ -33,7 +33,7 @@ fn a_hundred_usdc_mint_a_hundred_usdm() {
 }
 
 #[test]
-fn t01_ten_thousand_gold_at_1_05() {
+fn ten_thousand_gold_at_1_05() {
     let mut mars = wide_classes().price(Gold, "1.05").build();
     mars.mint(Minter, Usdc, 200 * THOUSAND).unwrap();
     let receipt = mars.mint(Minter, Gold, Gold.units(10_000)).unwrap();
@@ -46,7 +46,7 @@ fn t01_ten_thousand_gold_at_1_05() {
 }
 
 #[test]
-fn t02_the_inverse_is_the_minimum_payment() {
+fn the_inverse_is_the_minimum_payment() {
     let mut mars = wide_classes().price(Gold, "1.05").build();
     mars.mint(Minter, Usdc, 200 * THOUSAND).unwrap();
     let requirement = required(&mars, Gold, 10_000 * ONE);
@@ -60,7 +60,7 @@ fn t02_the_inverse_is_the_minimum_payment() {
 }
 
 #[test]
-fn t03_a_stablecoin_is_credited_at_a_dollar_at_most() {
+fn a_stablecoin_is_credited_at_a_dollar_at_most() {
     for (price, usdm) in [("1.05", 10_000_000_000), ("0.9987", 9_987_000_000)] {
         let mut mars = Mars::builder().price(Usdc, price).build();
         let receipt = mars.mint(Minter, Usdc, 10_000 * ONE).unwrap();
@@ -71,7 +71,7 @@ fn t03_a_stablecoin_is_credited_at_a_dollar_at_most() {
 }
 
 #[test]
-fn t04_bitcoin_with_eight_decimals() {
+fn bitcoin_with_eight_decimals() {
     let mut mars = wide_classes().price(Btc, "61234.56").build();
     mars.mint(Minter, Usdc, 500 * THOUSAND).unwrap();
     let receipt = mars.mint(Minter, Btc, 123_456_789).unwrap();

@@ -159,7 +159,7 @@ fn below_the_bootstrap_floor_only_stablecoins_are_accepted() {
 }
 
 #[test]
-fn t22_the_exact_maximum_share_of_a_class() {
+fn the_exact_maximum_share_of_a_class() {
     let mut mars = wide_classes()
         .price(Gold, "1")
         .params(|params| params.mint_limit.floor = Uint128::new(10 * MILLION))

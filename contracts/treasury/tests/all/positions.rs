@@ -52,7 +52,7 @@ pub fn usdm(mars: &Mars) -> Asset {
 }
 
 #[test]
-fn t23_trades_do_not_change_fair_values() {
+fn trades_do_not_change_fair_values() {
     let mut mars = with_surplus();
     mars.allocate(Keeper, XMS_USDC, 3_750 * ONE).unwrap();
     mars.advance_fresh(1);

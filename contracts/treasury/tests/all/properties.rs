@@ -1,11 +1,9 @@
 //! Random sequences of all messages by users, feeders, the guardian, the owner and an attacker, while time
 //! passes and prices move.
 //!
-//! Invariants are numbered as in docs/contribute/test-coverage.md: 1 sums of balances, 2 caps and shares after a
-//! mint, 3 every USDM was paid for, 4 ledgers are covered by balances, 8 the queue is accounted for and paid
-//! in order, 9 a pause affects only its switch, 10 the guardian cannot increase anybody's assets, 11
-//! simulations match executions. Numbers 2 and 11 are checked by the test helpers in every mint and
-//! redemption.
+//! Balances add up to the supply and cover the ledgers, every USDM was paid for, the queue is accounted for and
+//! paid in order, a pause affects only its switch, and the guardian cannot increase anybody's assets. The harness
+//! also checks caps and class limits after every mint, and that simulations match executions.
 
 use mars_testing::Actor::{self, Attacker, Minter, Trader};
 use mars_testing::Token;

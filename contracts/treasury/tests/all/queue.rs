@@ -47,7 +47,7 @@ fn settlement(id: u64, owner: mars_testing::Actor, burned: u128, paid: u128, rem
 }
 
 #[test]
-fn t17_the_budget_pays_the_first_claim_and_part_of_the_next() {
+fn the_budget_pays_the_first_claim_and_part_of_the_next() {
     let mut mars = two_million_out(5 * MILLION);
     queued(&mut mars, &[(Minter, 150 * THOUSAND), (Trader, 80 * THOUSAND), (Attacker, 10 * THOUSAND)]);
     let receipt = mars.settle(Keeper, 30).unwrap();
@@ -82,7 +82,7 @@ fn t17_the_budget_pays_the_first_claim_and_part_of_the_next() {
 }
 
 #[test]
-fn t18_a_small_reserve_pays_part_of_a_claim() {
+fn a_small_reserve_pays_part_of_a_claim() {
     let mut mars = two_million_out(100 * THOUSAND);
     queued(&mut mars, &[(Minter, 150 * THOUSAND), (Trader, 80 * THOUSAND)]);
     let receipt = mars.settle(Keeper, 30).unwrap();
@@ -97,7 +97,7 @@ fn t18_a_small_reserve_pays_part_of_a_claim() {
 }
 
 #[test]
-fn t19_cancelling_costs_the_redemption_fee_for_seven_days() {
+fn cancelling_costs_the_redemption_fee_for_seven_days() {
     let mut mars = two_million_out(100 * MILLION);
     queued(&mut mars, &[(Trader, 10 * THOUSAND), (Trader, 10 * THOUSAND)]);
     let receipt = mars.cancel_claim(Trader, 0).unwrap();

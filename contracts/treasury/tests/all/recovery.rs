@@ -48,7 +48,7 @@ pub fn declared(mars: &mut Mars) {
 }
 
 #[test]
-fn t25_shortage_compares_the_queue_with_the_reserve_at_the_30_minute_average() {
+fn shortage_compares_the_queue_with_the_reserve_at_the_30_minute_average() {
     // 12,000 are waiting; 50,000 XMS are worth 11,970 or 12,005.
     for (price, is_short) in [("0.2394", true), ("0.2401", false), ("0.24", false)] {
         let mut mars = short(price);

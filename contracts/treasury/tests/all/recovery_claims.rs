@@ -10,7 +10,7 @@ use mars_types::{AssetAmount, Bps, RefusalCode};
 use super::recovery::declared;
 use super::{MILLION, ONE, THOUSAND};
 
-/// A hundredth of the design's figures: 300,000 USDC, half a BTC and 400,000 user-owned USDM.
+/// 300,000 USDC, half a BTC and 400,000 user-owned USDM.
 fn basket(usdc: u128) -> Mars {
     let gold_alone = |params: &mut Params| {
         params.class_limit.gold = Bps::ONE;
@@ -41,7 +41,7 @@ fn t20() -> Mars {
 }
 
 #[test]
-fn t20_without_full_coverage_everybody_gets_the_same_share() {
+fn without_full_coverage_everybody_gets_the_same_share() {
     let mut mars = t20();
     mars.give_usdm(Minter, Trader, 10 * THOUSAND);
     let expected = |mars: &Mars| {
@@ -77,7 +77,7 @@ fn xms_from_the_reserve_makes_up_for_missing_assets() {
 }
 
 #[test]
-fn t21_nobody_gets_more_than_a_dollar_per_usdm() {
+fn nobody_gets_more_than_a_dollar_per_usdm() {
     let mut mars = basket(450 * THOUSAND);
     declared(&mut mars);
     let receipt = mars.claim_basket(Minter, 10 * THOUSAND).unwrap();

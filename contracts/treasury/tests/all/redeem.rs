@@ -16,7 +16,7 @@ fn a_million_out(xms_price: &str) -> Mars {
 }
 
 #[test]
-fn t05_ten_thousand_usdm_at_20_cents() {
+fn ten_thousand_usdm_at_20_cents() {
     let mut mars = a_million_out("0.2");
     let reserve = 100 * MILLION;
     let receipt = mars.redeem(Minter, 10_000 * ONE).unwrap();
@@ -31,7 +31,7 @@ fn t05_ten_thousand_usdm_at_20_cents() {
 }
 
 #[test]
-fn t05_one_micro_usdm() {
+fn one_micro_usdm() {
     let mut mars = a_million_out("0.2");
     assert_eq!(mars.redeem(Minter, 1).unwrap().xms.u128(), 4);
     let mut mars = a_million_out("1.5");

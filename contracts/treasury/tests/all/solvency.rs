@@ -28,8 +28,8 @@ fn an_empty_treasury() {
 }
 
 #[test]
-fn t26_coverage_in_basis_points() {
-    // A hundredth of the design's figures: 365,200 of assets behind 364,000 USDM, then behind 400,000.
+fn coverage_in_basis_points() {
+    // 365,200 of assets behind 364,000 USDM, then behind 400,000.
     let mut mars = Mars::deploy();
     mars.mint(Minter, Usdc, 365_200 * ONE).unwrap();
     let burn = Cw20ExecuteMsg::Burn { amount: Uint128::new(1_200 * ONE) };

@@ -1,4 +1,4 @@
-//! Attack 24: voting with borrowed XMS that is locked for one block. Only authorized grantors can
+//! Attack: voting with borrowed XMS that is locked for one block. Only authorized grantors can
 //! lock XMS, and for at least a week.
 
 use mars_testing::Actor::{Attacker, Owner};

@@ -1,4 +1,4 @@
-//! Attack 25: the DAO, its budgets or this contract vote with unassigned XMS.
+//! Attack: the DAO, its budgets or this contract vote with unassigned XMS.
 
 use mars_testing::Actor::{Minter, Owner};
 use mars_testing::{refused, Mars};

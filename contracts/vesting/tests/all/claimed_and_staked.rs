@@ -1,4 +1,4 @@
-//! Attack 23: XMS that is claimed and staked in one block would vote twice, if either source
+//! Attack: XMS that is claimed and staked in one block would vote twice, if either source
 //! reported a stale balance.
 
 use mars_testing::Actor::{Attacker, Owner};

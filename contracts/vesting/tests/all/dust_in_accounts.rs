@@ -1,4 +1,4 @@
-//! Attack 26: thousands of grants and harvests make an account too expensive to load. Merging them
+//! Attack: thousands of grants and harvests make an account too expensive to load. Merging them
 //! prevents this.
 
 use mars_testing::Actor::{Keeper, Minter, Owner};

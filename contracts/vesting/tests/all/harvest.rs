@@ -1,4 +1,4 @@
-//! Mining rewards: a sixtieth at once, the rest in 59 parts (L06 to L09, R71).
+//! Mining rewards: a sixtieth at once, the rest in 59 parts (R71).
 
 use mars_testing::Actor::{Attacker, Keeper, Minter, Trader};
 use mars_testing::{refused, Mars, Who};
@@ -27,7 +27,7 @@ fn harvested(uxms: u128) -> (u128, Vec<(u128, u64)>) {
 }
 
 #[test]
-fn l06_l07_a_sixtieth_and_the_remainder_at_once() {
+fn a_sixtieth_and_the_remainder_at_once() {
     assert_eq!(harvested(60 * ONE), (ONE, vec![(ONE, 59)]));
     assert_eq!(harvested(100 * ONE), (1_666_706, vec![(1_666_666, 59)]));
     assert_eq!(harvested(59), (59, vec![]));
@@ -35,7 +35,7 @@ fn l06_l07_a_sixtieth_and_the_remainder_at_once() {
 }
 
 #[test]
-fn l08_the_buckets_are_absolute() {
+fn the_buckets_are_absolute() {
     let mut mars = farm();
     mars.advance(1_800_000_000 - mars.now());
     mars.harvest_to(Keeper, Minter, 60 * ONE).unwrap();
@@ -50,7 +50,7 @@ fn l08_the_buckets_are_absolute() {
 }
 
 #[test]
-fn l09_a_harvest_pays_what_the_one_before_released() {
+fn a_harvest_pays_what_the_one_before_released() {
     let mut mars = farm();
     assert_eq!(mars.harvest_to(Keeper, Minter, 60 * ONE).unwrap(), ONE);
     mars.advance(6 * DAY);

@@ -1,4 +1,4 @@
-//! Vesting schedules: L01 to L05 and L10.
+//! Vesting schedules.
 
 use mars_testing::Actor::{Minter, Owner, Trader};
 use mars_testing::{refused, Mars};
@@ -22,7 +22,7 @@ fn after_launch(uxms: u128, schedule: Schedule, seconds: &[u64]) -> Vec<u128> {
 }
 
 #[test]
-fn l01_investors_in_18_months() {
+fn investors_in_18_months() {
     let month = 30 * DAY;
     let seconds = [month - 1, month, 17 * month, 18 * month];
     assert_eq!(
@@ -32,7 +32,7 @@ fn l01_investors_in_18_months() {
 }
 
 #[test]
-fn l02_the_team_in_36_months() {
+fn the_team_in_36_months() {
     let seconds = [1, 35, 36].map(|months| months * 30 * DAY);
     assert_eq!(
         after_launch(100 * MILLION, monthly(36), &seconds),
@@ -41,7 +41,7 @@ fn l02_the_team_in_36_months() {
 }
 
 #[test]
-fn l03_linear_over_360_days() {
+fn linear_over_360_days() {
     let schedule = Schedule { start: Start::AtLaunch, period: 1, count: 360 * DAY };
     assert_eq!(
         after_launch(800_000 * ONE, schedule, &[1, 180 * DAY, 360 * DAY]),
@@ -50,7 +50,7 @@ fn l03_linear_over_360_days() {
 }
 
 #[test]
-fn l04_a_grant_from_an_active_plan() {
+fn a_grant_from_an_active_plan() {
     let mut mars = Mars::deploy();
     let schedule = linear(&mars, 360);
     mars.open_plan(Owner, "late", 1_000 * ONE, schedule).unwrap();
@@ -63,7 +63,7 @@ fn l04_a_grant_from_an_active_plan() {
 }
 
 #[test]
-fn l05_nothing_before_the_launch() {
+fn nothing_before_the_launch() {
     let mut mars = Mars::deploy();
     grant(&mut mars, Minter, MILLION, monthly(18));
     mars.advance(5 * 365 * DAY);
@@ -75,7 +75,7 @@ fn l05_nothing_before_the_launch() {
 }
 
 #[test]
-fn l10_xms_that_does_not_circulate() {
+fn xms_that_does_not_circulate() {
     let mut mars = Mars::deploy();
     let schedule = linear(&mars, 360);
     mars.open_plan(Owner, "bonus", 50 * MILLION, schedule).unwrap();

@@ -7,7 +7,7 @@ use mars_math::{
 
 const ONE: u128 = 1_000_000;
 const MILLION: u128 = 1_000_000 * ONE;
-/// Circulating XMS after the launch of L18: 36 M XMS, and a fifth of a bonus of 50 M.
+/// Circulating XMS after a launch: 36 M XMS, and a fifth of a bonus of 50 M.
 const CIRCULATING: u128 = 46 * MILLION;
 
 fn price(thousandths: u128) -> u128 {
@@ -28,7 +28,7 @@ fn fill(deposits: u128, room: u128, price: u128, decimals: u8) -> Fill {
 
 /// Tests only the formula: a launch never credits a stablecoin above $1 or charges a fee.
 #[test]
-fn l11_l12_above_a_dollar_and_with_a_fee() {
+fn above_a_dollar_and_with_a_fee() {
     assert_eq!(mint_floor(10_000 * ONE, price(1_050), 6, 10).unwrap().usdm, 10_489_500_000);
     let pool = Pool { curve: Curve::ConstantProduct, decimals: &[6, 6] };
     assert_eq!(pool.first_lp(&[10_000 * ONE, 10_500 * ONE]).unwrap() - 1_000, 10_246_949_765);
@@ -45,19 +45,19 @@ fn l11_l12_above_a_dollar_and_with_a_fee() {
 }
 
 #[test]
-fn l14_the_opening_price() {
+fn the_opening_price() {
     assert_eq!(open_price(10_500 * ONE, 1_000 * MILLION), 31_500_000_000_000);
 }
 
 #[test]
-fn l18_a_launch_below_its_price_limit() {
+fn a_launch_below_its_price_limit() {
     let filled = fill(100 * MILLION, room(10 * PRICE_ONE), PRICE_ONE, 6);
     assert_eq!(filled, Fill { wanted: 100 * MILLION, accepted: 100 * MILLION, usdm: 100 * MILLION });
     assert_eq!(open_price(filled.usdm, CIRCULATING), 6_521_739_130_434_782_608);
 }
 
 #[test]
-fn l19_l22_the_price_limit_bounds_what_is_taken() {
+fn the_price_limit_bounds_what_is_taken() {
     let filled = fill(500 * MILLION, room(price(135)), price(999), 6);
     assert_eq!((filled.accepted, filled.usdm), (2_072_072_072_072, 2_069_999_999_999));
     assert_eq!(open_price(filled.usdm, CIRCULATING), 134_999_999_999_934_782);
@@ -69,18 +69,18 @@ fn l19_l22_the_price_limit_bounds_what_is_taken() {
 }
 
 #[test]
-fn l23_an_asset_with_18_decimals() {
+fn an_asset_with_18_decimals() {
     let filled = fill(10u128.pow(30), room(10 * PRICE_ONE), PRICE_ONE, 18);
     assert_eq!((filled.accepted, filled.usdm), (100 * MILLION * 10u128.pow(12), 100 * MILLION));
 }
 
 #[test]
-fn l24_the_room_that_xms_leaves() {
+fn the_room_that_xms_leaves() {
     let raw = |millions: u128| (millions * MILLION).saturating_sub(47 * MILLION);
     let filled = fill(50 * MILLION, raw(52), PRICE_ONE, 6);
     assert_eq!((filled.wanted, filled.accepted, filled.usdm), (50 * MILLION, 5 * MILLION, 5 * MILLION));
     assert_eq!(mul_div_floor(50 * MILLION, filled.accepted, filled.wanted), Ok(5 * MILLION));
-    // L25.
+    // No room is left.
     assert_eq!(fill(50 * MILLION, raw(40), PRICE_ONE, 6).accepted, 0);
 }
 

@@ -14,11 +14,11 @@ fn pool() -> NotePool {
 }
 
 #[test]
-fn c01_the_rate_at_the_margin() {
+fn the_rate_at_the_margin() {
     assert_eq!(pool().rate_bps_floor(), Ok(800));
 }
 
-/// Discounts before the fee of C02, C03, C07 and C08.
+/// Discounts before the fee.
 #[test]
 fn discounts_90_days_before_maturity() {
     let sold = |notes: u128| pool().discount_sold_ceil(90 * DAY, notes * ONE).unwrap();
@@ -37,7 +37,7 @@ fn a_discount_needs_notes_a_pool_and_amounts_below_2_100() {
 }
 
 #[test]
-fn b03_late_debts() {
+fn late_debts() {
     let due = |seconds: u64| late_debt_ceil(10_000 * ONE, 10, seconds).unwrap();
     assert_eq!(
         [0, 1, DAY, DAY + DAY / 2].map(due),
@@ -46,7 +46,7 @@ fn b03_late_debts() {
 }
 
 #[test]
-fn b12_yearly_rates() {
+fn yearly_rates() {
     let (out, cost) = (9_773_458_903, 9_830_171_234);
     assert_eq!(yearly_bps_floor(10_000 * ONE - out, out, 90 * DAY), Ok(940));
     assert_eq!(yearly_bps_floor(10_000 * ONE - cost, cost, 90 * DAY), Ok(700));

@@ -106,7 +106,7 @@ fn first_liquidity() {
 }
 
 #[test]
-fn v06_first_liquidity_of_the_original_with_18_decimals() {
+fn first_liquidity_with_18_decimals() {
     let pool = Pool { curve: Curve::ConstantProduct, decimals: &[18, 18] };
     let amounts = [10_000 * 10u128.pow(18), 10_500 * 10u128.pow(18)];
     assert_eq!(pool.first_lp(&amounts).unwrap() - 1_000, 10_246_950_765_959_598_382_221);
@@ -182,7 +182,7 @@ fn liquidity_is_worthless_if_the_fee_uses_up_an_asset() {
 }
 
 #[test]
-fn t23_the_fair_side_of_a_pool_does_not_depend_on_trades() {
+fn the_fair_side_of_a_pool_does_not_depend_on_trades() {
     for reserves in [[8 * MILLION, 4 * MILLION], [6_400_000 * ONE, 5 * MILLION]] {
         let pool = FairPool { reserves, decimals: SIX, price18: PRICE_ONE / 2 };
         let side = pool.quote_floor().unwrap();

@@ -1,4 +1,4 @@
-//! Airdrop trees: vectors L35 to L38, and exhaustive proof checks on small trees.
+//! Airdrop trees: known hashes, and exhaustive proof checks on small trees.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, clippy::arithmetic_side_effects)]
 
 use mars_merkle::{EMPTY, Hash, Leaf, Tree, proof_length, root_of};
@@ -14,12 +14,12 @@ fn tree(leaves: u32) -> Tree {
 }
 
 #[test]
-fn l35_a_leaf() {
+fn a_leaf() {
     assert_eq!(hex::encode(leaf(0)), "38fd86c6a9eab0f621984944eb60d5d63238844b9ecc728fa61cb2efa82def2a");
 }
 
 #[test]
-fn l36_the_root_of_three_leaves() {
+fn the_root_of_three_leaves() {
     assert_eq!(
         hex::encode(tree(3).root()),
         "41be774a33ae0faa6e2385f93ef6b904b2aa998661ac3f75b944979006bc180f"
@@ -27,14 +27,14 @@ fn l36_the_root_of_three_leaves() {
 }
 
 #[test]
-fn l37_the_proof_of_the_last_of_three() {
+fn the_proof_of_the_last_of_three() {
     let proof = tree(3).proof(2).unwrap();
     assert_eq!((proof.len(), proof[0]), (2, EMPTY));
     assert_eq!(hex::encode(proof[1]), "242e4b97d04b6bcdf4e2280670fba33266f55461880d98074b640bf58bf2d180");
 }
 
 #[test]
-fn l38_proof_lengths() {
+fn proof_lengths() {
     assert_eq!([1, 2, 3, 2_408, 65_537].map(proof_length), [0, 1, 2, 12, 17]);
     for leaves in 1..40 {
         let length = u32::try_from(tree(leaves).proof(0).unwrap().len()).unwrap();

@@ -36,7 +36,7 @@ impl World {
             Ok(receipt) => {
                 assert!(!paused && terms != Terms::Late);
                 self.minted += receipt.usdm.u128();
-                // 3: usdm ≤ amount × low. A stablecoin counts at its median, up to a dollar.
+                // usdm ≤ amount × low. A stablecoin counts at its median, up to a dollar.
                 let price = price.unwrap();
                 let credited = match token.level() {
                     Level::Stable => price.median.min(Decimal::one()),
@@ -184,7 +184,7 @@ impl World {
         }
     }
 
-    /// 10: the guardian can increase neither anybody's assets nor any limit.
+    /// The guardian can increase neither anybody's assets nor any limit.
     pub fn guardian(&mut self, msg: ExecuteMsg) {
         let owned = |mars: &Mars| {
             let who = Actor::FUNDED.into_iter().chain([Guardian, Stranger]);

@@ -1,4 +1,4 @@
-//! Invariants that must hold after every step. Their numbers are those in docs/contribute/test-coverage.md.
+//! Invariants that must hold after every step.
 
 use cosmwasm_std::{Addr, Decimal, Uint128};
 use mars_testing::{Mars, SharedStorage};
@@ -55,7 +55,7 @@ impl State {
         state
     }
 
-    /// Panics if a contract holds less than its ledger says (4).
+    /// Panics if a contract holds less than its ledger says.
     fn unaccounted_balances(&self, mars: &Mars) -> Vec<(Addr, Asset, u128)> {
         let usdm = Asset::Cw20(mars.usdm.clone());
         let xms = Asset::Cw20(mars.xms.clone());
@@ -166,7 +166,7 @@ impl Step<'_> {
         changed.iter().any(|key| key.windows(name.len()).any(|part| part == name))
     }
 
-    /// 1: balances add up to the supply. XMS cannot be minted, and disappears only if somebody burns it.
+    /// Balances add up to the supply. XMS cannot be minted, and disappears only if somebody burns it.
     fn tokens(&self, world: &World) {
         let mars = &world.mars;
         let lp = self.after.pools.iter().map(|pool| &pool.lp_token);
@@ -194,7 +194,7 @@ impl Step<'_> {
         }
     }
 
-    /// 2: minting for users keeps user-owned USDM within the cap.
+    /// Minting for users keeps user-owned USDM within the cap.
     fn minting(&self) {
         let made = |state: &State| {
             let pooled = state.positions.positions.iter().map(|entry| entry.position.minted.u128());
@@ -220,7 +220,7 @@ impl Step<'_> {
         }
     }
 
-    /// 4 and 8: USDM, the reserve, external assets and the queue change only by the actions that may change
+    /// USDM, the reserve, external assets and the queue change only by the actions that may change
     /// them, and by the right amounts.
     fn treasury(&self) {
         let (before, after) = (&self.before.solvency, &self.after.solvency);
@@ -292,7 +292,7 @@ impl Step<'_> {
         }
     }
 
-    /// 5: LP units never lose value, except when a ramp changes the curve.
+    /// LP units never lose value, except when a ramp changes the curve.
     fn pools(&self, mars: &Mars) {
         for (before, after) in self.before.pools.iter().zip(&self.after.pools) {
             let same = before.reserves == after.reserves && before.lp_supply == after.lp_supply;
@@ -313,7 +313,7 @@ impl Step<'_> {
         }
     }
 
-    /// 6: a stream never pays faster than configured.
+    /// A stream never pays faster than configured.
     fn streams(&self) {
         let seconds = self.after.time - self.before.time;
         let streams = |state: &State| [state.stakes.emission, state.stakes.buy_back];
@@ -409,7 +409,7 @@ impl Step<'_> {
         minted.saturating_sub(minted.mul_floor(price.band.low / price.median.min(Decimal::one())))
     }
 
-    /// 10: the guardian can increase neither anybody's assets nor any limit.
+    /// The guardian can increase neither anybody's assets nor any limit.
     fn guardian(&self) {
         let (before, after) = (self.before, self.after);
         assert_eq!((&before.pools, &before.excess), (&after.pools, &after.excess));

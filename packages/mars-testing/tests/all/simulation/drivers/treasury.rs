@@ -240,7 +240,7 @@ fn mint(world: &mut World, tokens: &[Token], dice: &mut Dice) -> Outcome {
     let price = world.mars.price(token);
     let outcome = world.mars.mint_with(who, mint);
     if let Ok(receipt) = &outcome {
-        // 3: every USDM is backed by a dollar at the low price. A stablecoin counts at its median, up to a
+        // Every USDM is backed by a dollar at the low price. A stablecoin counts at its median, up to a
         // dollar.
         let price = price.unwrap();
         let credited = match token.level() {
