@@ -58,7 +58,8 @@ fn the_guardian_can_veto_it_during_the_timelock() {
     assert!(mars.execute(id).is_err());
 }
 
-/// New code can do anything, so only the vote and the timelock protect against it (decision 13 in docs/contribute/decisions.md).
+/// New code can do anything, so only the vote and the timelock protect against it
+/// (decision 13 in docs/contribute/decisions.md).
 #[test]
 fn new_code_waits_seven_days_and_can_be_queued_while_the_control_ratio_is_low() {
     let mut mars = dao();

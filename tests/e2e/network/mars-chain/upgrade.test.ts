@@ -1,4 +1,4 @@
-// A chain that was launched with 0.16.0 moves from stock wasmd to its own node, as docs/operate/node.md says.
+// A chain that was launched with 0.16.0 moves from stock wasmd to its own node, as docs/operate/upgrade.md says.
 
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";

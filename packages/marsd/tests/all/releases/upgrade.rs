@@ -1,4 +1,4 @@
-//! The MarsDAO upgrades the chain of a release, as `docs/operate/public-chain.md` describes.
+//! The MarsDAO upgrades the chain of a release, as `docs/operate/upgrade.md` describes.
 
 use std::fs;
 
