@@ -55,7 +55,9 @@ fn find_app(root: &Path, out: &Path) -> Result<PathBuf> {
         let built =
             Command::new(root.join("app/build")).arg("--out").arg(&folder).stdout(Stdio::null()).status();
         if !built.is_ok_and(|status| status.success()) {
-            println!("cargo:warning=marsd is built without the web app, which needs Node.js 20 or newer");
+            println!(
+                "cargo:warning=marsd is built without the web app, which needs Node.js 20.19+ or 22.12+"
+            );
         }
     }
     Ok(folder)
