@@ -2,6 +2,7 @@
 
 use cosmwasm_std::Coin;
 use cw_ownable::Action;
+use mars_testing::Actor::Attacker;
 use mars_types::fixed_income::{Cw20HookMsg, ExecuteMsg, Params, Switch};
 use mars_types::RefusalCode;
 
@@ -24,7 +25,7 @@ fn settings_require_the_owner_and_the_guardian_can_pause() {
         ExecuteMsg::Pause { switch: Switch::Trade },
         ExecuteMsg::Unpause { switch: Switch::Trade },
     ];
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     let code = |world: &mut World, who: &str, msg: &ExecuteMsg| {
         world.execute(who, msg).err().map(|refusal| refusal.code)
     };
@@ -34,7 +35,7 @@ fn settings_require_the_owner_and_the_guardian_can_pause() {
         }
         assert_ne!(code(&mut world, "owner", msg), Some(RefusalCode::Unauthorized), "{msg:?}");
     }
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     for msg in &guardian_allowed {
         assert_eq!(code(&mut world, "ada", msg), Some(RefusalCode::Unauthorized), "{msg:?}");
         assert_eq!(code(&mut world, "guardian", msg), None, "{msg:?}");
@@ -44,7 +45,7 @@ fn settings_require_the_owner_and_the_guardian_can_pause() {
 /// These messages act only on the sender's own position.
 #[test]
 fn an_account_without_a_position_cannot_sell_withdraw_or_claim() {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     assert_eq!(world.sell("ada", MATURITY, ONE).unwrap_err().code, RefusalCode::Balance);
     assert_eq!(world.withdraw("ada", MATURITY, ONE).unwrap_err().code, RefusalCode::Balance);
     assert_eq!(world.take("ada", &btc(), 1).unwrap_err().code, RefusalCode::NotFound);
@@ -52,28 +53,27 @@ fn an_account_without_a_position_cannot_sell_withdraw_or_claim() {
         world.roll("ada", [MATURITY, MATURITY + 1], &btc(), ONE).unwrap_err().code,
         RefusalCode::NotFound
     );
-    world.chain.set_time(MATURITY);
+    world.set_time(MATURITY);
     assert_eq!(world.claim("ada", MATURITY).unwrap_err().code, RefusalCode::TooSmall);
 }
 
 #[test]
 fn wrong_tokens_and_unexpected_funds_are_rejected() {
-    let mut world = World::state_a();
-    let (ada, owner, contract) = (world.account("ada"), world.account("owner"), world.contract.clone());
-    let fake = world.chain.token(&owner, "FAKE");
-    world.chain.mint(&owner, &mars_types::Asset::Cw20(fake.clone()), &ada, 1_000 * ONE);
+    let mut world = World::with_market();
+    let contract = world.mars.fixed_income.clone();
+    let fake = world.mars.deploy_cw20(Attacker, "FAKE", 6, 1_000 * ONE);
     let lend = Cw20HookMsg::Lend { date: MATURITY, notes: ONE.into(), deadline: u64::MAX, recipient: None };
     for hook in [lend, Cw20HookMsg::Fund { date: None }] {
-        let refusal = world.chain.send(&ada, &fake, &contract, ONE, &hook).unwrap_err();
+        let refusal = world.mars.send_token(Attacker, &fake, &contract, ONE, &hook).unwrap_err();
         assert_eq!(refusal.code, RefusalCode::WrongToken);
     }
-    let refusal = world.chain.send(&ada, &fake, &contract, ONE, &"borrow").unwrap_err();
+    let refusal = world.mars.send_token(Attacker, &fake, &contract, ONE, &"borrow").unwrap_err();
     assert_eq!(refusal.code, RefusalCode::UnknownHook);
     world.give("ada", &usdc(), ONE);
     let coins = [Coin::new(ONE, "uusdc")];
     let take = ExecuteMsg::Take { date: MATURITY, asset: btc().into(), amount: BTC.into(), recipient: None };
     for msg in [take, ExecuteMsg::Collect {}] {
-        let refusal = world.chain.execute(&ada, &contract, &msg, &coins).unwrap_err();
+        let refusal = world.execute_with("ada", &msg, &coins).unwrap_err();
         assert_eq!(refusal.code, RefusalCode::WrongFunds);
     }
 }

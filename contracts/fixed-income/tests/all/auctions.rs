@@ -1,7 +1,8 @@
 //! Overdue collateral without a price.
 
 use mars_fixed_income::state::{Auction, AUCTIONS};
-use mars_sandbox::refused;
+use mars_testing::refused;
+use mars_testing::Token::Btc;
 use mars_types::fixed_income::{Cw20HookMsg, ExecuteMsg, AUCTION_END, SALE_TIME};
 use mars_types::RefusalCode;
 
@@ -10,26 +11,30 @@ use super::world::{btc, World, BTC, DAY, MATURITY, ONE};
 /// Amount due, including a week of late fees.
 const DUE: u128 = 42_294 * ONE;
 
-/// `ada` owes 42,000 against 1 BTC, which has no price, and has been late for a week.
-fn overdue() -> World {
-    let mut world = World::state_a();
+/// `ada` owes 42,000 against 1 BTC, which has no price, at this time.
+fn unpriced_at(time: u64) -> World {
+    let mut world = World::with_market();
     world.set_loan("ada", &btc(), BTC, 42_000 * ONE);
-    world.stop_feed(&btc());
-    world.chain.set_time(MATURITY + 8 * DAY);
+    world.mars.silence(Btc);
+    world.set_time(time);
     world
+}
+
+/// The loan has been late for a week.
+fn overdue() -> World {
+    unpriced_at(MATURITY + 8 * DAY)
 }
 
 #[test]
 fn an_auction_can_start_once_the_loan_is_a_week_late() {
-    let mut world = overdue();
-    world.chain.set_time(MATURITY + 8 * DAY - 1);
+    let mut world = unpriced_at(MATURITY + 8 * DAY - 1);
     refused(
         world.auction(MATURITY, "ada", &btc()),
         RefusalCode::TooEarly,
         MATURITY + 8 * DAY - 1,
         MATURITY + 8 * DAY,
     );
-    world.chain.set_time(MATURITY + 400 * DAY);
+    world.set_time(MATURITY + 400 * DAY);
     assert_eq!(world.liquidate("ada", &btc(), 100_000 * ONE).unwrap_err().code, RefusalCode::NoPrice);
     let started = world.auction(MATURITY, "ada", &btc()).unwrap();
     assert_eq!((started.last_call, started.elapsed, started.lot.u128()), (None, 0, 0));
@@ -54,7 +59,7 @@ fn the_lot_grows_until_the_debt_buys_all_the_collateral() {
 fn a_chain_halt_advances_the_clock_by_only_an_hour() {
     let mut world = overdue();
     world.auction(MATURITY, "ada", &btc()).unwrap();
-    world.chain.advance(14 * DAY);
+    world.mars.advance_fresh(14 * DAY);
     let receipt = world.liquidate("ada", &btc(), 100_000 * ONE).unwrap();
     assert!(receipt.taken.u128() < BTC / 300 && receipt.written_off.is_zero(), "{receipt:?}");
 }
@@ -63,15 +68,15 @@ fn a_chain_halt_advances_the_clock_by_only_an_hour() {
 fn a_fresh_price_resets_the_auction() {
     let mut world = overdue();
     assert_eq!(world.run_auction("ada", 168).elapsed, AUCTION_END);
-    world.chain.advance(1);
-    world.set_price(&btc(), "60000");
+    world.mars.advance_fresh(1);
+    world.mars.set_price(Btc, "60000");
     refused(world.auction(MATURITY, "ada", &btc()), RefusalCode::WrongStatus, 0, DAY);
     assert_eq!(world.liquidate("ada", &btc(), 6_000 * ONE).unwrap().taken.u128(), BTC * 105 / 1_000);
     assert_eq!(world.foreclose(MATURITY, "ada", &btc()).unwrap_err().code, RefusalCode::TooEarly);
-    world.stop_feed(&btc());
-    world.chain.advance(DAY - 1);
+    world.mars.silence(Btc);
+    world.mars.advance_fresh(DAY - 1);
     refused(world.auction(MATURITY, "ada", &btc()), RefusalCode::WrongStatus, DAY - 1, DAY);
-    world.chain.advance(1);
+    world.mars.advance_fresh(1);
     assert_eq!(world.liquidate("ada", &btc(), 6_000 * ONE).unwrap_err().code, RefusalCode::NoPrice);
     assert_eq!(world.foreclose(MATURITY, "ada", &btc()).unwrap_err().code, RefusalCode::NoPrice);
     assert_eq!(world.auction(MATURITY, "ada", &btc()).unwrap().elapsed, 0);
@@ -82,10 +87,10 @@ fn recovery_suspends_auctions_until_a_week_after_foreclosure_opens() {
     let mut world = overdue();
     world.run_auction("ada", 100);
     world.start_recovery();
-    world.chain.advance(36 * DAY);
+    world.mars.advance_fresh(36 * DAY);
     assert_eq!(world.auction(MATURITY, "ada", &btc()).unwrap_err().code, RefusalCode::TooEarly);
     assert_eq!(world.liquidate("ada", &btc(), 6_000 * ONE).unwrap_err().code, RefusalCode::NoPrice);
-    world.chain.advance(DAY);
+    world.mars.advance_fresh(DAY);
     assert_eq!(world.auction(MATURITY, "ada", &btc()).unwrap().elapsed, 101 * 3_600);
 }
 
@@ -124,10 +129,10 @@ fn without_a_bid_lenders_foreclose_at_the_end_and_the_reserve_pays_nothing() {
     let mut world = overdue();
     world.send("owner", 1_000 * ONE, &Cw20HookMsg::Fund { date: None }).unwrap();
     world.run_auction("ada", 167);
-    let end = world.chain.now() + 3_600;
-    world.chain.set_time(end - 1);
+    let end = world.mars.now() + 3_600;
+    world.set_time(end - 1);
     refused(world.foreclose(MATURITY, "ada", &btc()), RefusalCode::TooEarly, end - 1, end);
-    world.chain.set_time(end);
+    world.set_time(end);
     let receipt = world.foreclose(MATURITY, "ada", &btc()).unwrap();
     assert_eq!([receipt.taken, receipt.written_off, receipt.loan.debt].map(u128::from), [BTC, 0, 0]);
     assert_eq!(world.config().reserve.u128(), 1_000 * ONE);
@@ -152,8 +157,8 @@ fn foreclosure_takes_only_what_the_remaining_debt_buys() {
 #[test]
 fn an_auction_that_a_release_ran_down_to_zero_costs_the_whole_debt() {
     let mut world = overdue();
-    let (ada, last_call) = (world.account("ada"), world.chain.now());
-    world.chain.store(&world.contract.clone(), |storage| {
+    let (ada, last_call) = (world.account("ada"), world.mars.now());
+    world.store(|storage| {
         let auction = Auction { collateral: BTC, due: DUE, elapsed: SALE_TIME, last_call };
         AUCTIONS.save(storage, (MATURITY, &btc().key(), &ada), &auction).unwrap();
     });

@@ -1,24 +1,26 @@
 //! Attack: claim ahead of other lenders to avoid a shortfall.
 
+use mars_testing::Token::Btc;
+
 use super::world::{btc, World, BTC, DAY, MATURITY, ONE};
 
 /// Payouts to three lenders when about half of 82,000 notes is repaid on time and the rest is liquidated at a
 /// loss.
 fn paid(order: [&str; 3], claim_early: bool) -> [u128; 3] {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     world.set_loan("ada", &btc(), BTC, 42_000 * ONE);
     for (who, notes) in [("lender", 14_000), ("bo", 20_000), ("cy", 8_000)] {
         world.set_notes(who, notes * ONE);
     }
-    world.chain.set_time(MATURITY);
+    world.set_time(MATURITY);
     world.repay("debtor", &btc(), 40_000 * ONE).unwrap();
     if claim_early {
         for who in order {
             world.claim(who, MATURITY).unwrap();
         }
     }
-    world.chain.set_time(MATURITY + 2 * DAY);
-    world.set_price(&btc(), "30000");
+    world.set_time(MATURITY + 2 * DAY);
+    world.mars.jump_price(Btc, "30000");
     world.liquidate("ada", &btc(), 100_000 * ONE).unwrap();
     for who in order {
         world.claim(who, MATURITY).unwrap();

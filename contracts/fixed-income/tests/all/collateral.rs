@@ -1,8 +1,11 @@
 //! Collateral listings and debt ceilings.
 
-use mars_sandbox::refused;
+use mars_testing::Actor::Owner;
+use mars_testing::Token::Gold;
+use mars_testing::{decimal, refused};
 use mars_types::fixed_income::{CollateralResponse, ExecuteMsg, QueryMsg};
-use mars_types::treasury::Level;
+use mars_types::oracle::{self, SourceUnchecked};
+use mars_types::treasury::{self, Level};
 use mars_types::{Asset, RefusalCode};
 
 use super::world::{btc, World, BTC, MATURITY, ONE};
@@ -11,18 +14,26 @@ fn list(asset: &Asset) -> ExecuteMsg {
     ExecuteMsg::ListCollateral { asset: asset.clone().into(), cap: ONE.into() }
 }
 
+/// Gives a coin a fixed price, and registers it in the treasury.
+fn register(world: &mut World, coin: &Asset, level: Level) {
+    let asset = || coin.clone().into();
+    let source = SourceUnchecked::Fixed { price: decimal("5") };
+    world.mars.tell_oracle(Owner, &oracle::ExecuteMsg::SetSource { asset: asset(), source }).unwrap();
+    let register =
+        treasury::ExecuteMsg::RegisterAsset { asset: asset(), level, decimals: 6, cap: ONE.into() };
+    world.mars.tell_treasury(Owner, &register).unwrap();
+}
+
 #[test]
 fn asset_class_and_decimals_come_from_the_treasury() {
     let mut world = World::new();
     let coin = |number: u32| Asset::Native(format!("coin{number}"));
     assert_eq!(world.execute("owner", &list(&coin(0))).unwrap_err().code, RefusalCode::NotFound);
-    world.register(&coin(0), Level::DeFi, 6);
-    world.set_price(&coin(0), "5");
+    register(&mut world, &coin(0), Level::DeFi);
     refused(world.execute("owner", &list(&coin(0))), RefusalCode::InvalidInput, 4, "1 to 3");
     refused(world.execute("owner", &list(&btc())), RefusalCode::AlreadyListed, btc(), "once");
     for number in 1..=8 {
-        world.register(&coin(number), Level::LayerOne, 6);
-        world.set_price(&coin(number), "5");
+        register(&mut world, &coin(number), Level::LayerOne);
         let listed = world.execute("owner", &list(&coin(number)));
         match number {
             8 => refused(listed, RefusalCode::TooMany, 11, 10),
@@ -42,27 +53,23 @@ fn asset_class_and_decimals_come_from_the_treasury() {
 
 #[test]
 fn cw20_tokens_can_be_collateral() {
-    let mut world = World::state_a();
-    let owner = world.account("owner");
-    let token = world.chain.token(&owner, "GOLD");
-    let gold = Asset::Cw20(token);
-    let refusal = world.borrow("ada", MATURITY, &gold, 100 * ONE, 1_000 * ONE).unwrap_err();
+    let mut world = World::with_market();
+    let (gold, ounce) = (world.mars.asset(Gold), Gold.units(1));
+    let refusal = world.borrow("ada", MATURITY, &gold, 100 * ounce, 1_000 * ONE).unwrap_err();
     assert_eq!(refusal.code, RefusalCode::NotListed);
-    world.register(&gold, Level::Gold, 6);
-    world.set_price(&gold, "2000");
     let cap = (1_000 * ONE).into();
     world.execute("owner", &ExecuteMsg::ListCollateral { asset: gold.clone().into(), cap }).unwrap();
-    world.borrow("ada", MATURITY, &gold, ONE, 1_000 * ONE).unwrap();
+    world.borrow("ada", MATURITY, &gold, ounce, 1_000 * ONE).unwrap();
     world.repay("ada", &gold, 1_000 * ONE).unwrap();
-    world.take("ada", &gold, ONE).unwrap();
-    assert_eq!(world.balance("ada", &gold), 100 * ONE + ONE);
+    world.take("ada", &gold, ounce).unwrap();
+    assert_eq!(world.balance("ada", &gold), 101 * ounce);
     world.assert_invariants();
 }
 
 /// The guardian can lower a debt ceiling but not raise it. Existing loans are unaffected.
 #[test]
 fn the_debt_ceiling_only_blocks_new_debt() {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     let lower = |cap: u128| ExecuteMsg::LowerCap { asset: btc().into(), cap: cap.into() };
     world.execute("guardian", &lower(40_000 * ONE)).unwrap();
     refused(

@@ -1,13 +1,15 @@
 //! Attack: the collateral price halves in a day.
 
+use mars_testing::decimal;
+use mars_testing::Token::Btc;
 use mars_types::RefusalCode;
 
 use super::world::{btc, World, BTC, MATURITY, ONE};
 
 /// Lenders' loss, in bp, on fifteen loans of 4,000 USDM with LTVs from 35% to the maximum of 70%. Liquidators
-/// repay as much as they can after each price update.
+/// repay as much as they can after each price update, once the oracle's speed limit has let it through.
 fn loss_bps(prices: &[u128]) -> u128 {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     let name = |number: u128| format!("borrower{number}");
     let debt = 4_000 * ONE;
     for number in 0..15 {
@@ -16,7 +18,11 @@ fn loss_bps(prices: &[u128]) -> u128 {
         world.set_loan(&name(number), &btc(), collateral + 1, debt);
     }
     for price in prices {
-        world.set_price(&btc(), &price.to_string());
+        let price = price.to_string();
+        world.mars.set_price(Btc, &price);
+        while world.mars.price(Btc).unwrap().median != decimal(&price) {
+            world.mars.advance_fresh(120);
+        }
         for number in 0..15 {
             while let Ok(receipt) = world.liquidate(&name(number), &btc(), 100_000 * ONE) {
                 if receipt.loan.debt.is_zero() {
@@ -45,8 +51,8 @@ fn large_price_gaps_cause_bad_debt() {
 
 #[test]
 fn a_repaid_loan_cannot_be_liquidated() {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     world.set_loan("ada", &btc(), BTC, 0);
-    world.set_price(&btc(), "1");
+    world.mars.jump_price(Btc, "1");
     assert_eq!(world.liquidate("ada", &btc(), ONE).unwrap_err().code, RefusalCode::Healthy);
 }

@@ -1,17 +1,21 @@
 //! Foreclosure at the oracle price.
 
-use mars_sandbox::refused;
+use mars_testing::refused;
+use mars_testing::Token::Btc;
 use mars_types::fixed_income::{ExecuteMsg, ForeclosedResponse, QueryMsg};
 use mars_types::RefusalCode;
 
 use super::world::{btc, World, BTC, DAY, MATURITY, ONE};
 
+/// When foreclosure opens if recovery began before maturity.
+const FORECLOSURE: u64 = MATURITY + 30 * DAY;
+
 /// `debtor` owes the pool's 40,000 notes against 10 BTC, and `ada` owes the 60,000 of `lender` against 2 BTC.
-fn in_recovery() -> World {
-    let mut world = World::state_a();
+fn in_recovery_at(time: u64) -> World {
+    let mut world = World::with_market();
     world.set_loan("ada", &btc(), 2 * BTC, 60_000 * ONE);
     world.start_recovery();
-    world.chain.set_time(MATURITY + 30 * DAY);
+    world.set_time(time);
     world
 }
 
@@ -30,29 +34,28 @@ fn claim(world: &mut World, who: &str) -> u128 {
 
 #[test]
 fn foreclosure_requires_a_price_and_thirty_days_of_recovery_after_maturity() {
-    let mut world = in_recovery();
-    let from = world.chain.now();
-    world.chain.set_time(from - 1);
+    let from = FORECLOSURE;
+    let mut world = in_recovery_at(from - 1);
     refused(world.foreclose(MATURITY, "ada", &btc()), RefusalCode::TooEarly, from - 1, from);
-    world.end_recovery(from - 1);
-    world.chain.set_time(from);
+    world.end_recovery();
+    world.set_time(from);
     refused(world.foreclose(MATURITY, "ada", &btc()), RefusalCode::TooEarly, from, from - 1 + 31 * DAY);
     world.start_recovery();
     refused(world.foreclose(MATURITY, "ada", &btc()), RefusalCode::TooEarly, from, from + 30 * DAY);
-    world.chain.advance(30 * DAY);
-    world.remove_price(&btc());
+    world.mars.advance_fresh(30 * DAY);
+    world.expire_price(Btc);
     assert_eq!(world.foreclose(MATURITY, "ada", &btc()).unwrap_err().code, RefusalCode::NoPrice);
 }
 
 #[test]
 fn noteholders_share_the_seized_collateral_and_the_borrower_keeps_the_excess() {
-    let mut world = in_recovery();
+    let mut world = in_recovery_at(FORECLOSURE);
     assert_eq!(world.foreclose(MATURITY, "ada", &btc()).unwrap().taken.u128(), BTC);
     refused(world.foreclose(MATURITY, "ada", &btc()), RefusalCode::TooSmall, 0, "more");
     world.take("ada", &btc(), BTC).unwrap();
     assert_eq!([claim(&mut world, "lender"), claim(&mut world, "lender")], [BTC * 6 / 10, 0]);
 
-    world.set_price(&btc(), "80000");
+    world.mars.jump_price(Btc, "80000");
     world.foreclose(MATURITY, "debtor", &btc()).unwrap();
     assert_eq!(claim(&mut world, "lender"), BTC * 3 / 10);
     assert_eq!(claim(&mut world, "provider"), 0, "its notes are still in the pool");
@@ -63,8 +66,8 @@ fn noteholders_share_the_seized_collateral_and_the_borrower_keeps_the_excess() {
 
 #[test]
 fn a_collateral_shortfall_is_written_off() {
-    let mut world = in_recovery();
-    world.set_price(&btc(), "25000");
+    let mut world = in_recovery_at(FORECLOSURE);
+    world.mars.jump_price(Btc, "25000");
     let receipt = world.foreclose(MATURITY, "ada", &btc()).unwrap();
     assert_eq!((receipt.taken.u128(), receipt.written_off.u128()), (2 * BTC, 10_000 * ONE));
     assert_eq!(world.date(MATURITY).payout.u128(), 9_000);
@@ -73,12 +76,12 @@ fn a_collateral_shortfall_is_written_off() {
 
 #[test]
 fn a_loan_that_is_thirty_days_late_is_foreclosed_without_a_bonus_or_late_fees() {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     world.set_loan("ada", &btc(), 2 * BTC, 60_000 * ONE);
     let from = MATURITY + 31 * DAY;
-    world.chain.set_time(from - 1);
+    world.set_time(from - 1);
     refused(world.foreclose(MATURITY, "ada", &btc()), RefusalCode::TooEarly, from - 1, from);
-    world.chain.set_time(from);
+    world.set_time(from);
     assert_eq!(world.foreclose(MATURITY, "ada", &btc()).unwrap().taken.u128(), BTC);
     assert_eq!(claim(&mut world, "lender"), BTC * 6 / 10);
 }

@@ -1,6 +1,8 @@
 //! Instantiation, parameters and migration.
 
-use cosmwasm_std::Empty;
+use cosmwasm_std::{to_json_binary, Empty, WasmMsg};
+use mars_testing::Actor::Owner;
+use mars_testing::{Contract, Mars};
 use mars_types::fixed_income::{CollateralTerms, ExecuteMsg, InstantiateMsg, Params};
 use mars_types::{Bps, RefusalCode};
 
@@ -8,8 +10,23 @@ use super::world::{World, MATURITY, ONE};
 
 #[test]
 fn instantiation_rejects_invalid_input() {
-    let mut world = World::new();
-    let good = world.instantiate_msg();
+    let mut mars = Mars::deploy();
+    let good = InstantiateMsg {
+        owner: Owner.addr().into_string(),
+        guardian: None,
+        usdm: mars.usdm.to_string(),
+        treasury: mars.treasury.to_string(),
+        oracle: mars.oracle.to_string(),
+        fee_collector: mars.collector.to_string(),
+        params: None,
+    };
+    let code_id = mars.store_code(Contract::FixedIncome);
+    let mut install = |msg: &InstantiateMsg| {
+        let (msg, label) = (to_json_binary(msg).unwrap(), "fixed income".into());
+        let instantiate = WasmMsg::Instantiate { admin: None, code_id, msg, funds: vec![], label };
+        mars.transact(Owner, vec![instantiate.into()])
+    };
+    install(&good).unwrap();
     let params = Some(Params { slope: Bps(499), ..Params::default() });
     let bad = [
         InstantiateMsg { owner: "Mars".into(), ..good.clone() },
@@ -17,7 +34,7 @@ fn instantiation_rejects_invalid_input() {
         InstantiateMsg { params, ..good },
     ];
     for msg in bad {
-        assert_eq!(world.install(&msg).unwrap_err().code, RefusalCode::InvalidInput);
+        assert_eq!(install(&msg).unwrap_err().code, RefusalCode::InvalidInput);
     }
 }
 
@@ -53,25 +70,28 @@ fn parameters_stay_within_their_bounds() {
 /// A maturity keeps the parameters it opened with.
 #[test]
 fn new_parameters_apply_only_to_new_maturities() {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     let params = Params { floor: Bps(1_000), late: Bps(50), bonus: Bps(800), ..Params::default() };
     world.execute("owner", &ExecuteMsg::UpdateParams { params }).unwrap();
     assert_eq!((world.date(MATURITY).terms, world.date(MATURITY).rate.u128()), (Params::default(), 800));
-    let date = mars_fixed_income::dates::next(world.chain.now())[0];
+    let date = mars_fixed_income::dates::next(world.mars.now())[0];
     world.provide("ada", date, 100 * ONE, 0).unwrap();
     assert_eq!(world.date(date).terms, params);
 }
 
 #[test]
 fn migration_requires_a_newer_version() {
-    let mut world = World::state_a();
-    let (owner, contract) = (world.account("owner"), world.contract.clone());
-    let info = world.chain.app.wrap().query_wasm_contract_info(&contract).unwrap();
-    let migrated = world.chain.migrate(&owner, &contract, info.code_id, &Empty {});
+    let mut world = World::with_market();
+    let migrate = WasmMsg::Migrate {
+        contract_addr: world.mars.fixed_income.to_string(),
+        new_code_id: world.mars.store_code(Contract::FixedIncome),
+        msg: to_json_binary(&Empty {}).unwrap(),
+    };
+    let migrated = world.mars.transact(Owner, vec![migrate.clone().into()]);
     assert_eq!(migrated.unwrap_err().code, RefusalCode::NotNewer);
-    world.chain.store(&contract, |storage| {
+    world.store(|storage| {
         cw2::set_contract_version(storage, "mars:fixed-income", "0.0.1").unwrap();
     });
-    world.chain.migrate(&owner, &contract, info.code_id, &Empty {}).unwrap();
+    world.mars.transact(Owner, vec![migrate.into()]).unwrap();
     world.assert_invariants();
 }

@@ -1,6 +1,7 @@
 //! Liquidation amounts.
 
-use mars_sandbox::refused;
+use mars_testing::refused;
+use mars_testing::Token::Btc;
 use mars_types::fixed_income::{ExecuteMsg, LiquidateReceipt, QueryMsg, Switch};
 use mars_types::{Refusal, RefusalCode, Simulation};
 
@@ -10,21 +11,22 @@ const DEBT: u128 = 42_000 * ONE;
 
 /// `ada` owes 42,000 against 1 BTC.
 fn with_loan() -> World {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     world.set_loan("ada", &btc(), BTC, DEBT);
     world
 }
 
-/// A liquidation with 100,000 USDM at these prices of BTC and USDM.
-fn liquidate_at(price: &str, usdm: Option<&str>) -> (World, Result<LiquidateReceipt, Refusal>) {
+/// A liquidation with 100,000 USDM at this high price of BTC. If USDM has a price, in cents, none can be minted.
+fn liquidate_at(price: &str, usdm: Option<u128>) -> (World, Result<LiquidateReceipt, Refusal>) {
     liquidate_with(price, usdm, 100_000 * ONE)
 }
 
-fn liquidate_with(price: &str, usdm: Option<&str>, sent: u128) -> (World, Result<LiquidateReceipt, Refusal>) {
+fn liquidate_with(price: &str, usdm: Option<u128>, sent: u128) -> (World, Result<LiquidateReceipt, Refusal>) {
     let mut world = with_loan();
-    world.set_band(&btc(), ["1", price], None);
-    if let Some(price) = usdm {
-        world.set_price(&world.usdm.clone(), price);
+    world.set_band(Btc, price, [98, 99, 100]);
+    if let Some(cents) = usdm {
+        world.price_usdm(cents);
+        world.leave_mint_room(0);
     }
     let receipt = world.liquidate("ada", &btc(), sent);
     world.assert_invariants();
@@ -52,9 +54,9 @@ fn half_liquidation_at_four_usdm_prices() {
         (world.balance("liquidator", &btc()), world.gain("liquidator")),
         (42_403_846, -21_000_000_000)
     );
-    for (usdm, taken) in [("1.04", 44_100_000), ("1.20", 46_644_230), ("0.97", 42_403_846)] {
+    for (usdm, taken) in [(104, 44_100_000), (120, 46_644_230), (97, 42_403_846)] {
         let receipt = liquidate_at("52000", Some(usdm)).1.unwrap();
-        assert_eq!((receipt.paid.u128(), receipt.taken.u128()), (half, taken), "USDM at {usdm}");
+        assert_eq!((receipt.paid.u128(), receipt.taken.u128()), (half, taken), "USDM at {usdm} cents");
     }
 }
 
@@ -68,9 +70,9 @@ fn partial_liquidations_reject_dust() {
 
 #[test]
 fn a_small_loan_is_liquidated_in_full() {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     world.set_loan("ada", &btc(), 357_143, 150 * ONE);
-    world.set_price(&btc(), "52000");
+    world.mars.jump_price(Btc, "52000");
     let receipt = world.liquidate("ada", &btc(), 1_000 * ONE).unwrap();
     assert_eq!((receipt.most.u128(), receipt.loan.debt.u128()), (150 * ONE, 0));
     world.assert_invariants();
@@ -91,7 +93,7 @@ fn insufficient_collateral() {
 fn the_reserve_absorbs_losses_first() {
     let mut world = with_loan();
     world.send("ada", 1_000 * ONE, &mars_types::fixed_income::Cw20HookMsg::Fund { date: None }).unwrap();
-    world.set_price(&btc(), "40000");
+    world.mars.jump_price(Btc, "40000");
     world.liquidate("ada", &btc(), 100_000 * ONE).unwrap();
     assert_eq!((world.config().reserve.u128(), world.date(MATURITY).lost.u128()), (0, 1_975_609_756));
     world.assert_invariants();
@@ -106,10 +108,10 @@ fn partial_liquidation_of_an_underwater_loan_is_pro_rata() {
 #[test]
 fn a_loan_is_late_after_a_day() {
     let mut world = with_loan();
-    world.set_price(&btc(), "90000");
-    world.chain.set_time(MATURITY + DAY);
+    world.mars.jump_price(Btc, "90000");
+    world.set_time(MATURITY + DAY);
     refused(world.liquidate("ada", &btc(), 100_000 * ONE), RefusalCode::Healthy, DEBT, 72_000 * ONE);
-    world.chain.set_time(MATURITY + DAY + 1);
+    world.set_time(MATURITY + DAY + 1);
     let receipt = world.liquidate("ada", &btc(), 100_000 * ONE).unwrap();
     assert_eq!((receipt.most.u128(), receipt.loan.debt.u128()), (DEBT + 487, 0));
     assert_eq!(world.date(MATURITY).late.u128(), 487);
@@ -120,14 +122,15 @@ fn a_loan_is_late_after_a_day() {
 fn loans_are_not_late_until_a_day_after_recovery_ends() {
     let mut world = with_loan();
     // The LTV is 79%, so two weeks of late fees would push it over the liquidation threshold.
-    world.set_price(&btc(), "53000");
+    world.mars.jump_price(Btc, "53000");
     world.start_recovery();
-    world.chain.set_time(MATURITY + 70 * DAY);
+    world.set_time(MATURITY + 69 * DAY);
     refused(world.liquidate("ada", &btc(), 100_000 * ONE), RefusalCode::Healthy, DEBT, 42_400 * ONE);
     assert_eq!(world.loan("ada", MATURITY, &btc()).late_after, None);
-    world.end_recovery(MATURITY + 69 * DAY);
+    world.end_recovery();
+    world.mars.advance_fresh(DAY);
     refused(world.liquidate("ada", &btc(), 100_000 * ONE), RefusalCode::Healthy, DEBT, 42_400 * ONE);
-    world.chain.advance(DAY);
+    world.mars.advance_fresh(DAY);
     assert_eq!(world.liquidate("ada", &btc(), 100_000 * ONE).unwrap().most.u128(), 42_042 * ONE);
 }
 
@@ -136,10 +139,10 @@ fn a_trading_pause_delays_the_grace_period_by_up_to_two_weeks() {
     let mut world = with_loan();
     let late_after = |world: &World| world.loan("ada", MATURITY, &btc()).late_after.unwrap();
     let switch = Switch::Trade;
-    world.chain.set_time(MATURITY - DAY);
+    world.set_time(MATURITY - DAY);
     world.execute("guardian", &ExecuteMsg::Pause { switch }).unwrap();
     assert_eq!(late_after(&world), MATURITY + 14 * DAY);
-    world.chain.set_time(MATURITY + 5 * DAY);
+    world.set_time(MATURITY + 5 * DAY);
     world.execute("owner", &ExecuteMsg::Unpause { switch }).unwrap();
     assert_eq!(late_after(&world), MATURITY + 6 * DAY);
     refused(world.liquidate("ada", &btc(), 100_000 * ONE), RefusalCode::Healthy, DEBT, 48_000 * ONE);
@@ -150,8 +153,8 @@ fn a_trading_pause_delays_the_grace_period_by_up_to_two_weeks() {
 #[test]
 fn unpaid_late_fees_are_not_bad_debt() {
     let mut world = with_loan();
-    world.set_price(&btc(), "43100");
-    world.chain.set_time(MATURITY + 11 * DAY);
+    world.mars.jump_price(Btc, "43100");
+    world.set_time(MATURITY + 11 * DAY);
     let receipt = world.liquidate("ada", &btc(), 100_000 * ONE).unwrap();
     assert_eq!(amounts(&receipt), [42_048_780_488, BTC, 0, 0, 0]);
     world.assert_invariants();
@@ -164,8 +167,8 @@ fn lateness_alone_earns_a_bonus_of_one_percent_a_day() {
         [(60_000, 863, 0), (60_000, 864, 1), (60_000, DAY, 100), (60_000, 5 * DAY - 1, 499), (50_000, 1, 500)]
     {
         let mut world = with_loan();
-        world.set_price(&btc(), &price.to_string());
-        world.chain.set_time(MATURITY + DAY + late);
+        world.mars.jump_price(Btc, &price.to_string());
+        world.set_time(MATURITY + DAY + late);
         let taken = world.liquidate("ada", &btc(), 30_000 * ONE).unwrap().taken.u128();
         assert_eq!(taken, 3 * BTC * (10_000 + bonus) / price, "{late} seconds late");
     }
@@ -174,20 +177,21 @@ fn lateness_alone_earns_a_bonus_of_one_percent_a_day() {
 /// The collateral covers the debt and USDM's premium, but would not cover the full bonus as well.
 #[test]
 fn a_sound_late_loan_keeps_the_collateral_that_the_smaller_bonus_leaves() {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     world.set_loan("ada", &usdc(), 1_120 * ONE, 1_000 * ONE);
-    world.set_price(&world.usdm.clone(), "1.10");
-    world.chain.set_time(MATURITY + DAY + 1);
+    world.price_usdm(110);
+    world.advance_with_pools(MATURITY + DAY + 1 - world.mars.now());
+    world.leave_mint_room(0);
     assert_eq!(world.liquidate("ada", &usdc(), 2_000 * ONE).unwrap().taken.u128() / ONE, 1_100);
 }
 
 #[test]
 fn the_bonus_stops_growing_at_the_maturitys_parameter() {
     let mut world = with_loan();
-    world.chain.set_time(MATURITY + 2 * DAY);
+    world.set_time(MATURITY + 2 * DAY);
     world.liquidate("ada", &btc(), (42_042 - 101) * ONE).unwrap();
     for days in [8, 22, 400] {
-        world.chain.set_time(MATURITY + days * DAY);
+        world.set_time(MATURITY + days * DAY);
         let borrower = world.account("ada").into_string();
         let query =
             QueryMsg::SimulateLiquidate { date: MATURITY, asset: btc().into(), borrower, usdm: DEBT.into() };
@@ -201,11 +205,12 @@ fn the_bonus_stops_growing_at_the_maturitys_parameter() {
 fn liquidation_enforces_the_slippage_limit() {
     use mars_types::fixed_income::Cw20HookMsg;
     let mut world = with_loan();
-    world.set_price(&btc(), "52000");
+    world.mars.jump_price(Btc, "52000");
+    let borrower = world.account("ada");
     let hook = |min_taken: u128| Cw20HookMsg::Liquidate {
         date: MATURITY,
         asset: btc().into(),
-        borrower: World::new().account("ada").into_string(),
+        borrower: borrower.to_string(),
         min_taken: min_taken.into(),
         deadline: u64::MAX,
         recipient: None,

@@ -1,6 +1,6 @@
 //! Adding and removing liquidity.
 
-use mars_sandbox::refused;
+use mars_testing::refused;
 use mars_types::RefusalCode;
 
 use super::world::{World, MATURITY, NOW, ONE};
@@ -17,7 +17,7 @@ fn initial_deposit() {
 
 #[test]
 fn proportional_deposits() {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     world.set_loan("ada", &super::world::btc(), super::world::BTC, 4_000 * ONE + 1);
     let receipt = world.provide("lender", MATURITY, 6_000 * ONE, 0).unwrap();
     assert_eq!((receipt.notes.u128(), receipt.units.u128()), (4_000 * ONE, 10_000 * ONE));
@@ -29,20 +29,20 @@ fn proportional_deposits() {
 
 #[test]
 fn usdm_only_deposit() {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     let receipt = world.provide_usdm("ada", MATURITY, 10_000 * ONE).unwrap();
     assert_eq!((receipt.bought.u128(), receipt.cost.u128()), (3_660_509_971, 3_594_267_079));
     assert_eq!((receipt.usdm.u128(), receipt.units.u128()), (6_405_732_921, 10_073_091_196));
     assert_eq!(world.holder("ada", MATURITY).notes.u128(), 0);
     // One micro-note fewer is not enough.
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     let less = world.provide("ada", MATURITY, 10_000 * ONE, 3_660_509_970);
     assert_eq!(less.unwrap_err().code, RefusalCode::Balance);
 }
 
 #[test]
 fn withdrawals_are_proportional() {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     let receipt = world.withdraw("provider", MATURITY, 10_000 * ONE).unwrap();
     assert_eq!((receipt.usdm.u128(), receipt.notes.u128()), (6_000 * ONE, 4_000 * ONE));
     assert_eq!(world.holder("provider", MATURITY).notes.u128(), 4_000 * ONE);
@@ -55,7 +55,7 @@ fn withdrawals_are_proportional() {
 /// Clients add a margin to the simulated note purchase, which can exceed a small pool's balance.
 #[test]
 fn a_provider_can_join_a_nearly_empty_pool() {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     world.withdraw("provider", MATURITY, 100_000 * ONE - 1_000).unwrap();
     let notes = world.date(MATURITY).notes;
     assert_eq!(world.provide("ada", MATURITY, 10_000 * ONE, notes.u128() + 5).unwrap().bought, notes);

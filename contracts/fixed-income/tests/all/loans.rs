@@ -1,15 +1,17 @@
 //! Borrowing limits and the order of validation.
 
-use mars_sandbox::refused;
+use mars_testing::refused;
+use mars_testing::Token::{self, Btc, Eth, Usdc};
 use mars_types::fixed_income::{BorrowReceipt, ExecuteMsg, QueryMsg, Size, Switch};
-use mars_types::{Asset, RefusalCode, Simulation};
+use mars_types::{RefusalCode, Simulation};
 
-use super::world::{btc, eth, usdc, World, BTC, DAY, MATURITY, NOW, ONE};
+use super::world::{btc, usdc, World, BTC, DAY, MATURITY, NOW, ONE};
 
 #[track_caller]
-fn assert_borrow_limit(asset: &Asset, low: &str, collateral: u128, limit: u128) {
-    let mut world = World::state_a();
-    world.set_band(asset, [low, "1000000"], None);
+fn assert_borrow_limit(token: Token, low: &str, collateral: u128, limit: u128) {
+    let mut world = World::with_market();
+    let asset = &world.mars.asset(token);
+    world.set_band(token, low, [100, 101, 102]);
     let more = world.borrow("ada", MATURITY, asset, collateral, limit + 1);
     refused(more, RefusalCode::CollateralShort, limit + 1, limit);
     world.borrow("ada", MATURITY, asset, collateral, limit).unwrap();
@@ -18,14 +20,14 @@ fn assert_borrow_limit(asset: &Asset, low: &str, collateral: u128, limit: u128) 
 
 #[test]
 fn max_ltv_by_asset_class() {
-    assert_borrow_limit(&btc(), "60000", BTC, 42_000 * ONE);
-    assert_borrow_limit(&usdc(), "0.9987", 10_000 * ONE, 8_488_950_000);
-    assert_borrow_limit(&eth(), "7.123456789", 1_000 * 10u128.pow(18), 4_630_246_912);
+    assert_borrow_limit(Btc, "60000", BTC, 42_000 * ONE);
+    assert_borrow_limit(Usdc, "0.9987", 10_000 * ONE, 8_488_950_000);
+    assert_borrow_limit(Eth, "7.123456789", 1_000 * 10u128.pow(18), 4_630_246_912);
 }
 
 #[test]
 fn borrowers_can_add_debt_and_adjust_collateral() {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     let receipt = world.borrow("ada", MATURITY, &btc(), BTC, 10_000 * ONE).unwrap();
     assert_eq!((receipt.usdm.u128(), receipt.yearly.u128()), (9_773_458_903, 940));
     assert_eq!(world.usdm_of("ada"), 9_773_458_903);
@@ -39,7 +41,7 @@ fn borrowers_can_add_debt_and_adjust_collateral() {
     assert_eq!(world.take("ada", &btc(), 2 * BTC - needed).unwrap().collateral.u128(), needed);
     refused(world.take("ada", &btc(), BTC), RefusalCode::Balance, BTC, needed);
     world.repay("ada", &btc(), 10_100 * ONE).unwrap();
-    world.remove_price(&btc());
+    world.expire_price(Btc);
     world.take("ada", &btc(), needed).unwrap();
     assert_eq!(world.balance("ada", &btc()), 2 * BTC);
     world.assert_invariants();
@@ -48,7 +50,7 @@ fn borrowers_can_add_debt_and_adjust_collateral() {
 /// Breaks each precondition in turn, from the last check to the first.
 #[test]
 fn the_first_failing_check_is_reported() {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     let cap = 41_000 * ONE;
     let open = |world: &mut World, cap: u128, open: bool| {
         let msg = ExecuteMsg::UpdateCollateral { asset: btc().into(), cap: cap.into(), open };
@@ -57,15 +59,16 @@ fn the_first_failing_check_is_reported() {
     let borrow =
         |world: &mut World, notes: u128| world.borrow("ada", MATURITY, &btc(), 1, notes).unwrap_err();
     assert_eq!(borrow(&mut world, 60_000 * ONE).code, RefusalCode::CollateralShort);
-    world.set_band(&btc(), ["60000", "60000"], Some(7));
+    let pool = world.price_by_pool(Btc, 60_000);
     let refusal = borrow(&mut world, 60_000 * ONE);
-    assert_eq!((refusal.code, refusal.value.as_str()), (RefusalCode::SourceForbidden, "7"));
-    world.remove_price(&btc());
+    assert_eq!((refusal.code, refusal.value), (RefusalCode::SourceForbidden, pool.to_string()));
+    // The pool quotes BTC in USDC.
+    world.expire_price(Usdc);
     assert_eq!(borrow(&mut world, 60_000 * ONE).code, RefusalCode::NoPrice);
     open(&mut world, cap, true);
     refused(Err::<(), _>(borrow(&mut world, 60_000 * ONE)), RefusalCode::DebtCap, 100_000 * ONE, cap);
     refused(Err::<(), _>(borrow(&mut world, 100 * ONE - 1)), RefusalCode::TooSmall, 100 * ONE - 1, 100 * ONE);
-    world.chain.set_time(MATURITY - DAY + 1);
+    world.set_time(MATURITY - DAY + 1);
     assert_eq!(borrow(&mut world, 1).code, RefusalCode::DateClosed);
     open(&mut world, cap, false);
     assert_eq!(borrow(&mut world, 1).code, RefusalCode::NotListed);
@@ -84,7 +87,7 @@ fn the_first_failing_check_is_reported() {
 
 #[test]
 fn the_pool_lends_no_more_than_95_percent() {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     let more = 55_000 * ONE + 1;
     refused(
         world.borrow("ada", MATURITY, &btc(), 10 * BTC, more),
@@ -96,7 +99,7 @@ fn the_pool_lends_no_more_than_95_percent() {
 
 #[test]
 fn a_simulation_sized_in_usdm_raises_at_least_that_amount() {
-    let world = World::state_a();
+    let world = World::with_market();
     let (asset, borrower) = (btc().into(), world.account("ada").into_string());
     let (collateral, size) = (BTC.into(), Size::Usdm(9_773_458_903u128.into()));
     let response: Simulation<BorrowReceipt> =
@@ -108,10 +111,9 @@ fn a_simulation_sized_in_usdm_raises_at_least_that_amount() {
 #[test]
 fn borrowing_enforces_min_out_and_rejects_other_coins() {
     use cosmwasm_std::Coin;
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     world.give("ada", &btc(), 2 * BTC);
     world.give("ada", &usdc(), ONE);
-    let (ada, contract) = (world.account("ada"), world.contract.clone());
     let borrow = |min_out: u128| ExecuteMsg::Borrow {
         date: MATURITY,
         asset: btc().into(),
@@ -120,7 +122,7 @@ fn borrowing_enforces_min_out_and_rejects_other_coins() {
         deadline: NOW,
         recipient: None,
     };
-    let mut execute = |min_out, funds: &[Coin]| world.chain.execute(&ada, &contract, &borrow(min_out), funds);
+    let mut execute = |min_out, funds: &[Coin]| world.execute_with("ada", &borrow(min_out), funds);
     let coin = Coin::new(BTC, "sats");
     refused(
         execute(9_773_458_904, std::slice::from_ref(&coin)),

@@ -1,4 +1,4 @@
-//! Fixed-income tests with a mock oracle and treasury. Each attack scenario has its own module.
+//! Fixed-income tests on the whole protocol. Each attack scenario has its own module.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
 
 mod access;

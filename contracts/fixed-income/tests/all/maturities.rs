@@ -1,7 +1,7 @@
 //! The maturity schedule.
 
 use mars_fixed_income::dates::next;
-use mars_sandbox::refused;
+use mars_testing::refused;
 use mars_types::fixed_income::{DatesResponse, QueryMsg};
 use mars_types::RefusalCode;
 
@@ -41,13 +41,14 @@ fn the_initial_deposit_opens_a_maturity() {
 fn a_maturity_cannot_open_on_its_last_day() {
     let mut world = World::new();
     let date = next(NOW)[0];
-    world.chain.set_time(date - DAY + 1);
+    world.set_time(date - DAY + 1);
     refused(
         world.provide("provider", date, 100 * ONE, 0),
         RefusalCode::DateClosed,
         date - DAY + 1,
         date - DAY,
     );
-    world.chain.set_time(date - DAY);
+    let mut world = World::new();
+    world.set_time(date - DAY);
     world.provide("provider", date, 100 * ONE, 0).unwrap();
 }

@@ -1,7 +1,7 @@
 //! Note payouts at maturity.
 
 use mars_fixed_income::state::{Books, Holder};
-use mars_sandbox::refused;
+use mars_testing::refused;
 use mars_types::fixed_income::ExecuteMsg;
 use mars_types::RefusalCode;
 
@@ -42,16 +42,16 @@ fn a_loss_above_the_reserve_is_shared() {
 #[test]
 fn full_lifecycle_from_initial_deposit_to_final_claim() {
     let mut world = World::new();
-    let date = mars_fixed_income::dates::next(world.chain.now())[2];
+    let date = mars_fixed_income::dates::next(world.mars.now())[2];
     world.provide("provider", date, 100_000 * ONE, 0).unwrap();
     world.borrow("ada", date, &btc(), BTC, 40_000 * ONE).unwrap();
     world.lend("bo", date, 10_000 * ONE).unwrap();
     world.provide_usdm("cy", date, 5_000 * ONE).unwrap();
-    refused(world.claim("bo", date), RefusalCode::TooEarly, world.chain.now(), date);
+    refused(world.claim("bo", date), RefusalCode::TooEarly, world.mars.now(), date);
     let (notes, to) = ((4_000 * ONE).into(), world.account("di").into_string());
     let msg = ExecuteMsg::Transfer { date, notes, to };
     world.execute("bo", &msg).unwrap();
-    world.chain.set_time(date);
+    world.set_time(date);
     refused(world.execute("bo", &msg), RefusalCode::DateClosed, date, date - 1);
     refused(world.claim("bo", date), RefusalCode::TooSmall, 0, "more");
     world.repay_at("ada", date, &btc(), 40_000 * ONE).unwrap();
@@ -69,8 +69,8 @@ fn full_lifecycle_from_initial_deposit_to_final_claim() {
 #[test]
 fn a_provider_may_withdraw_first() {
     let paid = |first: bool| {
-        let mut world = World::state_a();
-        world.chain.set_time(MATURITY + DAY);
+        let mut world = World::with_market();
+        world.set_time(MATURITY + DAY);
         world.repay("debtor", &btc(), 40_000 * ONE).unwrap();
         let before = world.usdm_of("provider");
         if first {

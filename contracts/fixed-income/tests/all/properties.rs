@@ -1,6 +1,7 @@
 //! Property test: the invariants hold after any sequence of operations, and all holders can claim at the end.
 
 use mars_fixed_income::dates::next;
+use mars_testing::Token::Btc;
 use mars_types::{Asset, Refusal, RefusalCode};
 use proptest::prelude::*;
 
@@ -69,11 +70,11 @@ fn run(world: &mut World, [date, later]: [u64; 2], step: Step) {
         }
         Step::Roll(who, notes) => world.roll(ACCOUNTS[who], [date, later], &btc(), notes).map(drop),
         Step::Price(price) => {
-            world.set_price(&btc(), &price.to_string());
+            world.mars.jump_price(Btc, &price.to_string());
             Ok(())
         }
         Step::Advance(seconds) => {
-            world.chain.advance(seconds);
+            world.mars.advance_fresh(seconds);
             Ok(())
         }
     };
@@ -85,11 +86,10 @@ fn run(world: &mut World, [date, later]: [u64; 2], step: Step) {
 
 /// Liquidates every loan at this maturity and claims for all holders.
 fn settle(world: &mut World, date: u64) {
-    world.chain.set_time(world.chain.now().max(date + 22 * DAY));
-    for who in ACCOUNTS {
-        for asset in [btc(), usdc()] {
-            let _ = world.liquidate_at(date, who, &asset, 10_000_000 * ONE);
-        }
+    world.set_time(world.mars.now().max(date + 22 * DAY));
+    for loan in world.mars.loans(date).iter().filter(|loan| !loan.loan.debt.is_zero()) {
+        let who = ACCOUNTS.into_iter().find(|who| world.account(who) == loan.borrower).unwrap();
+        world.liquidate_at(date, who, &loan.asset, 2 * loan.loan.debt.u128()).unwrap();
     }
     for who in ACCOUNTS.into_iter().chain(["provider"]) {
         let _ = world.claim(who, date);

@@ -1,6 +1,6 @@
 //! A loan placed just before a deposit raises the share of notes that the deposit needs.
 
-use mars_sandbox::refused;
+use mars_testing::refused;
 use mars_types::fixed_income::Cw20HookMsg;
 use mars_types::RefusalCode;
 
@@ -13,7 +13,7 @@ fn provide(buy: u128, max_notes: u128) -> Cw20HookMsg {
 
 #[test]
 fn a_deposit_takes_no_more_notes_than_its_sender_allows() {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     world.set_loan("ada", &btc(), 10 * BTC, 100_000 * ONE);
     let (usdm, notes) = (6_000 * ONE, 4_000 * ONE);
     refused(world.send("lender", usdm, &provide(0, notes - 1)), RefusalCode::MaxIn, notes, notes - 1);
@@ -27,7 +27,7 @@ fn a_deposit_takes_no_more_notes_than_its_sender_allows() {
 
 #[test]
 fn notes_bought_for_the_deposit_do_not_count() {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     world.send("bo", 10_000 * ONE, &provide(4_000 * ONE, 0)).unwrap();
     world.assert_invariants();
 }

@@ -1,6 +1,6 @@
 //! Repayment costs.
 
-use mars_sandbox::refused;
+use mars_testing::refused;
 use mars_types::fixed_income::{Cw20HookMsg, ExecuteMsg, QueryMsg, RepayReceipt, RollReceipt, Size, Switch};
 use mars_types::{RefusalCode, Simulation};
 
@@ -8,7 +8,7 @@ use super::world::{btc, World, BTC, DAY, MATURITY, NOW, ONE};
 
 /// `ada` owes this much against 10 BTC.
 fn with_loan(debt: u128) -> World {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     world.set_loan("ada", &btc(), 10 * BTC, debt * ONE);
     world
 }
@@ -30,7 +30,7 @@ fn early_repayment_saves_interest() {
 fn the_late_fee_is_ten_bp_per_day() {
     for (seconds, due) in [(DAY, 10_000 * ONE), (DAY + 1, 10_000_000_116), (2 * DAY, 10_010 * ONE)] {
         let mut world = with_loan(10_000);
-        world.chain.set_time(MATURITY + seconds);
+        world.set_time(MATURITY + seconds);
         assert_eq!(world.repay("ada", &btc(), 10_000 * ONE).unwrap().cost.u128(), due);
         world.assert_invariants();
     }
@@ -44,9 +44,9 @@ fn repayment_costs_face_value_while_trading_is_closed() {
     world.execute("owner", &ExecuteMsg::Unpause { switch: Switch::Trade }).unwrap();
     world.start_recovery();
     assert_eq!(world.repay("ada", &btc(), 1_000 * ONE).unwrap().cost.u128(), 1_000 * ONE);
-    world.end_recovery(NOW);
+    world.end_recovery();
     assert!(world.repay("ada", &btc(), 1_000 * ONE).unwrap().cost.u128() < 1_000 * ONE);
-    world.chain.set_time(MATURITY - DAY + 1);
+    world.set_time(MATURITY - DAY + 1);
     assert_eq!(world.repay("ada", &btc(), 1_000 * ONE).unwrap().cost.u128(), 1_000 * ONE);
     world.assert_invariants();
 }
@@ -80,10 +80,10 @@ fn anyone_can_repay_in_part_without_leaving_dust() {
     assert!(receipt.cost.u128() <= 5_000 * ONE && receipt.cost.u128() > 4_999_999_990, "{receipt:?}");
 }
 
-/// Rolls a loan on its last day into the market of state A.
+/// Rolls a loan on its last day into the default market.
 #[test]
 fn rollover_to_another_maturity() {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     let from = NOW + DAY - 1;
     world.create_market(from);
     world.set_loan_at(from, "ada", &btc(), BTC, 10_000 * ONE);

@@ -1,7 +1,8 @@
 //! The reserve and covering bad debt.
 
 use mars_fixed_income::state::{ReserveMinimums, RESERVE_MINIMUMS};
-use mars_sandbox::refused;
+use mars_testing::refused;
+use mars_testing::Token::Btc;
 use mars_types::fixed_income::{Cw20HookMsg, ExecuteMsg, QueryMsg, ReserveResponse};
 use mars_types::RefusalCode;
 
@@ -13,21 +14,19 @@ fn fund(world: &mut World, usdm: u128, date: Option<u64>) -> Result<(), mars_typ
 
 /// Sets up a reserve with `usdm` of fee income against 1,000,000 USDM of debt.
 fn with_fee_income(usdm: u128) -> World {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     world.set_loan("bo", &btc(), 100 * BTC, 960_000 * ONE);
     fund(&mut world, usdm * ONE, None).unwrap();
-    world.chain.store(&world.contract.clone(), |storage| {
-        RESERVE_MINIMUMS.save(storage, &ReserveMinimums::default()).unwrap()
-    });
+    world.store(|storage| RESERVE_MINIMUMS.save(storage, &ReserveMinimums::default()).unwrap());
     world
 }
 
 /// Collects the surplus and returns it in whole USDM.
 fn collect(world: &mut World) -> u128 {
     let shown = world.query::<ReserveResponse>(&QueryMsg::Reserve {}).surplus.u128();
-    let before = world.usdm_of("collector");
+    let before = world.mars.usdm_of(&world.mars.collector);
     world.execute("keeper", &ExecuteMsg::Collect {}).unwrap();
-    assert_eq!(world.usdm_of("collector") - before, shown);
+    assert_eq!(world.mars.usdm_of(&world.mars.collector) - before, shown);
     world.assert_invariants();
     shown / ONE
 }
@@ -67,9 +66,9 @@ fn bad_debt_is_covered_before_fees_are_collected() {
 
 #[test]
 fn covering_bad_debt_refunds_the_excess() {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     world.set_loan("bo", &btc(), BTC, 42_000 * ONE);
-    world.set_price(&btc(), "40000");
+    world.mars.jump_price(Btc, "40000");
     world.liquidate("bo", &btc(), 42_000 * ONE).unwrap();
     let lost = world.date(MATURITY).lost.u128();
     assert_eq!(world.lend("cy", MATURITY, ONE).unwrap_err().code, RefusalCode::BadDebt);

@@ -1,7 +1,7 @@
 //! Attack: sandwich a borrower by selling notes first and buying them back afterward.
 
 use mars_fixed_income::state::Books;
-use mars_sandbox::refused;
+use mars_testing::refused;
 use mars_types::fixed_income::ExecuteMsg;
 use mars_types::RefusalCode;
 
@@ -21,7 +21,7 @@ fn sandwiching_a_loan_of_five_percent_of_the_pool_is_unprofitable() {
 /// On larger loans, the borrower's slippage limit bounds the loss.
 #[test]
 fn borrowing_enforces_the_slippage_limit() {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     world.set_loan("attacker", &btc(), 10 * BTC, 10_000 * ONE);
     world.give("ada", &btc(), BTC);
     world.sell("lender", MATURITY, 10_000 * ONE).unwrap();
@@ -33,8 +33,7 @@ fn borrowing_enforces_the_slippage_limit() {
         deadline: NOW,
         recipient: None,
     };
-    let (ada, contract) = (world.account("ada"), world.contract.clone());
-    let refusal = world.chain.execute(&ada, &contract, &msg, &[cosmwasm_std::Coin::new(BTC, "sats")]);
+    let refusal = world.execute_with("ada", &msg, &[cosmwasm_std::Coin::new(BTC, "sats")]);
     let out = refusal.as_ref().unwrap_err().value.clone();
     refused(refusal, RefusalCode::MinOut, out, 9_771_193_492u128);
 }

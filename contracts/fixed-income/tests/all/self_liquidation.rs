@@ -1,14 +1,16 @@
 //! Attack: self-liquidate at the lenders' expense.
 
+use mars_testing::Token::Btc;
+
 use super::world::{btc, World, BTC, MATURITY, ONE};
 
 const DEBT: u128 = 42_000 * ONE;
 
 /// The value that the borrower retains after self-liquidating, in µUSD, and the lenders' loss.
 fn liquidated(price: u32) -> (u128, u128) {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     world.set_loan("ada", &btc(), BTC, DEBT);
-    world.set_price(&btc(), &price.to_string());
+    world.mars.jump_price(Btc, &price.to_string());
     let receipt = world.liquidate("ada", &btc(), 100_000 * ONE).unwrap();
     (u128::from(price) * ONE - receipt.paid.u128(), world.date(MATURITY).lost.u128())
 }

@@ -2,7 +2,7 @@
 
 use mars_fixed_income::market::{Market, Trade};
 use mars_fixed_income::state::Books;
-use mars_sandbox::refused;
+use mars_testing::refused;
 use mars_types::fixed_income::{QueryMsg, SellReceipt, Size};
 use mars_types::{Refusal, RefusalCode, Simulation};
 
@@ -77,7 +77,7 @@ fn the_discount_shrinks_toward_maturity() {
 
 #[test]
 fn trading_closes_on_bad_debt_and_near_maturity() {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     world.set_loan("ada", &super::world::btc(), 10 * super::world::BTC, 60_000 * ONE);
     let lose = |world: &mut World, lost: u128| {
         world.change_term(|term| {
@@ -92,10 +92,10 @@ fn trading_closes_on_bad_debt_and_near_maturity() {
     refused(world.sell("lender", MATURITY, 1_000 * ONE), RefusalCode::BadDebt, lost, &limit);
     refused(world.lend("lender", MATURITY, ONE), RefusalCode::BadDebt, lost, &limit);
 
-    let mut world = World::state_a();
-    world.chain.set_time(MATURITY - DAY);
+    let mut world = World::with_market();
+    world.set_time(MATURITY - DAY);
     world.lend("lender", MATURITY, 10_000 * ONE).unwrap();
-    world.chain.set_time(MATURITY - DAY + 1);
+    world.set_time(MATURITY - DAY + 1);
     refused(
         world.sell("lender", MATURITY, 10_000 * ONE),
         RefusalCode::DateClosed,
@@ -106,9 +106,9 @@ fn trading_closes_on_bad_debt_and_near_maturity() {
 
 #[test]
 fn annualized_cost_and_yield() {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     assert_eq!(world.lend("lender", MATURITY, 10_000 * ONE).unwrap().yearly.u128(), 700);
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     world.set_loan("ada", &super::world::btc(), super::world::BTC, 10_000 * ONE);
     let receipt = world.sell("lender", MATURITY, 10_000 * ONE).unwrap();
     assert_eq!((receipt.usdm.u128(), receipt.yearly.u128()), (9_773_458_903, 940));
@@ -118,7 +118,7 @@ fn annualized_cost_and_yield() {
 /// A size in USDM resolves to the maximum notes it can buy, or the minimum notes that raise it.
 #[test]
 fn notes_for_an_amount_of_usdm() {
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     world.set_loan("ada", &super::world::btc(), super::world::BTC, 20_000 * ONE);
     let cost = |notes| buy(&mut World::market(NOW), notes).unwrap().0.usdm;
     for usdm in [ONE, 9_830_171_234, 123_456_789] {
@@ -143,7 +143,7 @@ fn notes_for_an_amount_of_usdm() {
 #[test]
 fn lending_refunds_change_and_enforces_the_deadline() {
     use mars_types::fixed_income::Cw20HookMsg;
-    let mut world = World::state_a();
+    let mut world = World::with_market();
     let hook = |deadline| Cw20HookMsg::Lend {
         date: MATURITY,
         notes: (1_000 * ONE).into(),

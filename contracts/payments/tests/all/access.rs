@@ -1,6 +1,7 @@
 //! Access control, and which messages accept native funds.
 
 use cosmwasm_std::Coin;
+use mars_testing::message;
 use mars_types::payments::{Cw20HookMsg, ExecuteMsg, Switch};
 use mars_types::{Asset, Bps, RefusalCode};
 
@@ -32,13 +33,14 @@ fn settings_require_the_owner_and_refunds_require_the_merchant() {
 #[test]
 fn wrong_tokens_and_unexpected_funds_are_rejected() {
     let mut world = World::new();
-    let (shop, owner, contract) = (world.account("shop"), world.account("owner"), world.contract.clone());
-    let fake = world.chain.token(&owner, "FAKE");
-    world.chain.mint(&owner, &Asset::Cw20(fake.clone()), &shop, ONE);
+    let (shop, contract) = (world.account("shop"), world.mars.payments.clone());
+    let fake = world.mars.gold.clone();
+    world.fund(&shop, &Asset::Cw20(fake.clone()), ONE);
     let refund = Cw20HookMsg::Refund { merchant: 1, invoice: "A-1001".into() };
-    assert_eq!(code(world.chain.send(&shop, &fake, &contract, ONE, &refund)), RefusalCode::WrongToken);
-    world.chain.mint(&owner, &usdc(), &shop, ONE);
+    assert_eq!(code(world.mars.send_token(&shop, &fake, &contract, ONE, &refund)), RefusalCode::WrongToken);
+    world.fund(&shop, &usdc(), ONE);
     let open = ExecuteMsg::OpenMerchant { name: "Shop".into(), payout: None, keys: vec![] };
     let coins = [Coin::new(ONE, "uusdc")];
-    assert_eq!(code(world.chain.execute(&shop, &contract, &open, &coins)), RefusalCode::WrongFunds);
+    let opened = world.mars.transact(&shop, vec![message(&contract, &open, coins.into())]);
+    assert_eq!(code(opened), RefusalCode::WrongFunds);
 }

@@ -2,10 +2,11 @@
 
 use cosmwasm_std::to_json_binary;
 use cw20::Cw20ReceiveMsg;
+use mars_testing::hop;
 use mars_types::payments::{Cw20HookMsg, ExecuteMsg};
 use mars_types::RefusalCode;
 
-use super::world::{code, hop, invoice, World};
+use super::world::{code, invoice, World};
 
 #[test]
 fn a_fake_token_cannot_pay_an_invoice() {

@@ -2,7 +2,7 @@
 
 use cosmwasm_std::HexBinary;
 use k256::ecdsa::Signature;
-use mars_sandbox::refused;
+use mars_testing::refused;
 use mars_types::payments::{ExecuteMsg, Invoice, InvoiceResponse, QueryMsg, Switch};
 use mars_types::RefusalCode;
 use sha2::{Digest, Sha256};
@@ -41,7 +41,7 @@ fn only_what_was_signed_can_be_paid() {
             "{changed:?}"
         );
     }
-    let elsewhere = sign(&till(), &terms.signed_text("mars-2", world.contract.as_str()));
+    let elsewhere = sign(&till(), &terms.signed_text("mars-2", world.mars.payments.as_str()));
     for wrong in [elsewhere, HexBinary::from(&[1u8; 64]), HexBinary::from(&[1u8; 3])] {
         assert_eq!(code(world.pay_usdm(&terms, &wrong, usdm)), RefusalCode::BadSignature);
     }
@@ -56,7 +56,7 @@ fn paid_in_time_and_once() {
     let usdm = terms.usdm.u128();
     let query = QueryMsg::Invoice { merchant: 1, id: terms.id.clone() };
     assert_eq!(world.query::<InvoiceResponse>(&query).payment, None);
-    world.chain.set_time(EXPIRY);
+    world.mars.advance(EXPIRY - NOW);
     let receipt = world.pay_usdm(&terms, &signature, usdm).unwrap();
     assert_eq!((receipt.net.u128(), world.balance("shop", &world.usdm)), (usdm, usdm));
     let payment = world.query::<InvoiceResponse>(&query).payment.unwrap();
@@ -68,11 +68,11 @@ fn paid_in_time_and_once() {
     let high = Signature::from_scalars(r, -s).unwrap();
     let high = HexBinary::from(high.to_bytes().as_slice());
     assert_eq!(code(world.pay_usdm(&terms, &high, usdm)), RefusalCode::Duplicate);
-    world.chain.set_time(EXPIRY + 1);
+    world.mars.advance(EXPIRY + 1 - world.mars.now());
     let late = Invoice { id: "A-1002".into(), ..terms };
     let signature = world.signature(&late);
     refused(world.pay_usdm(&late, &signature, usdm), RefusalCode::DeadlinePassed, EXPIRY + 1, EXPIRY);
-    world.assert_invariants();
+    world.mars.assert_invariants();
 }
 
 #[test]
@@ -86,8 +86,8 @@ fn invalid_invoices_are_rejected() {
         Invoice { usdm: 9_999u128.into(), ..good.clone() },
         Invoice { usdm: (1_000_000_000 * ONE + 1).into(), ..good.clone() },
     ] {
-        let (signature, amount) = (world.signature(&bad), bad.usdm.u128());
-        assert_eq!(code(world.pay_usdm(&bad, &signature, amount)), RefusalCode::InvalidInput, "{bad:?}");
+        let signature = world.signature(&bad);
+        assert_eq!(code(world.pay_usdm(&bad, &signature, ONE)), RefusalCode::InvalidInput, "{bad:?}");
     }
 }
 

@@ -1,4 +1,4 @@
-//! Payment tests with the real swap contract. Each attack scenario has its own module.
+//! Payment tests on the whole protocol. Each attack scenario has its own module.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
 
 mod access;

@@ -1,7 +1,7 @@
 //! Registering, updating and listing merchants.
 
 use cosmwasm_std::{from_json, HexBinary};
-use mars_sandbox::refused;
+use mars_testing::refused;
 use mars_types::payments::{ExecuteMsg, Invoice, MerchantsResponse, PaymentsResponse, QueryMsg};
 use mars_types::{Invariant, InvariantsResponse, RefusalCode};
 
@@ -63,7 +63,7 @@ fn the_owner_replaces_keys_and_the_payout_address() {
     world.pay_usdm(&terms, &signature, 12_500_000).unwrap();
     assert_eq!(world.balance("bank", &world.usdm), 12_500_000);
     world.refund("bank", &terms.id, 1).unwrap();
-    let itself = world.contract.to_string();
+    let itself = world.mars.payments.to_string();
     let refusal = world.execute("shop", &update(None, Some(itself.clone()), None));
     refused(refusal, RefusalCode::InvalidInput, itself, "any address except this contract");
 }

@@ -1,7 +1,7 @@
 //! Two-step transfer of merchant ownership.
 
 use cosmwasm_std::Addr;
-use mars_sandbox::refused;
+use mars_testing::refused;
 use mars_types::payments::{ExecuteMsg, Invoice};
 use mars_types::RefusalCode;
 

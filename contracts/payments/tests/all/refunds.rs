@@ -1,6 +1,7 @@
 //! Refund limits and refund addresses.
 
-use mars_sandbox::refused;
+use mars_testing::refused;
+use mars_testing::Actor::Minter;
 use mars_types::payments::Cw20HookMsg;
 use mars_types::{Asset, RefusalCode};
 
@@ -18,7 +19,7 @@ fn partial_refunds_up_to_the_amount_paid() {
     refused(world.refund("shop", &terms.id, 1), RefusalCode::RefundLimit, 12_500_001, 12_500_000);
     assert_eq!(world.balance("buyer", &world.usdm), 12_500_000);
     assert_eq!(world.merchant().refunded.u128(), 12_500_000);
-    world.assert_invariants();
+    world.mars.assert_invariants();
 }
 
 #[test]
@@ -26,12 +27,12 @@ fn refunds_go_to_the_refund_address() {
     let mut world = World::new();
     let (invoice, signature) = (invoice(), world.signature(&invoice()));
     let Asset::Cw20(token) = world.usdm.clone() else { panic!("USDM is a token") };
-    let (buyer, owner, contract) = (world.account("buyer"), world.account("owner"), world.contract.clone());
-    world.chain.mint(&owner, &world.usdm.clone(), &buyer, 12_500_000);
+    let (buyer, contract) = (world.account("buyer"), world.mars.payments.clone());
+    world.mars.give_usdm(Minter, &buyer, 12_500_000);
     let refund_to = Some(world.account("friend").into_string());
     let id = invoice.id.clone();
     let pay = Cw20HookMsg::Pay { invoice, signature, route: vec![], deadline: u64::MAX, refund_to };
-    world.chain.send(&buyer, &token, &contract, 12_500_000, &pay).unwrap();
+    world.mars.send_token(&buyer, &token, &contract, 12_500_000, &pay).unwrap();
     world.refund("shop", &id, ONE).unwrap();
     assert_eq!((world.balance("friend", &world.usdm), world.balance("buyer", &world.usdm)), (ONE, 0));
 }

@@ -1,10 +1,10 @@
 //! Paying with other assets, and fees.
 
-use mars_sandbox::refused;
+use mars_testing::{hop, refused};
 use mars_types::payments::{ExecuteMsg, Invoice};
 use mars_types::{Bps, RefusalCode};
 
-use super::world::{btc, code, hop, invoice, usdc, World, ONE};
+use super::world::{btc, code, invoice, usdc, World, ONE};
 
 #[test]
 fn one_pool() {
@@ -56,7 +56,7 @@ fn a_fee_is_rounded_up() {
         assert_eq!((receipt.fee.u128(), receipt.net.u128()), (fee, usdm - fee));
         fees += fee;
     }
-    assert_eq!((world.balance("collector", &world.usdm), world.merchant().fees.u128()), (fees, fees));
+    assert_eq!((world.mars.usdm_of(&world.mars.collector), world.merchant().fees.u128()), (fees, fees));
 }
 
 #[test]

@@ -1,16 +1,16 @@
-//! Test harness: the payments contract with USDM, USDC, BTC and swap pools.
+//! Test harness: the whole protocol, with one merchant.
 
 use cosmwasm_std::{Addr, Coin, HexBinary, Uint128};
-use cw_multi_test::{AppResponse, ContractWrapper};
+use cw_multi_test::AppResponse;
 use k256::ecdsa::signature::hazmat::PrehashSigner;
 use k256::ecdsa::{Signature, SigningKey};
-use mars_payments::contract;
-use mars_sandbox::Sandbox;
+use mars_testing::Actor::Minter;
+use mars_testing::{message, Mars, Token, START};
 use mars_types::payments::{
-    Cw20HookMsg, ExecuteMsg, InstantiateMsg, Invoice, MerchantResponse, PayReceipt, QueryMsg, RefundReceipt,
+    Cw20HookMsg, ExecuteMsg, Invoice, MerchantResponse, PayReceipt, QueryMsg, RefundReceipt,
 };
-use mars_types::swap::{self, Hop, NewPool};
-use mars_types::{Asset, GuardianUnchecked, InvariantsResponse, Refusal, RefusalCode, Simulation};
+use mars_types::swap::Hop;
+use mars_types::{Asset, Refusal, RefusalCode, Simulation};
 use serde::de::DeserializeOwned;
 use sha2::{Digest, Sha256};
 
@@ -19,10 +19,8 @@ pub const NOW: u64 = 1_800_000_000;
 pub const EXPIRY: u64 = NOW + 900;
 
 pub struct World {
-    pub chain: Sandbox,
+    pub mars: Mars,
     pub usdm: Asset,
-    pub contract: Addr,
-    pub swap: Addr,
 }
 
 /// Invoice signing key used by the test vectors.
@@ -52,107 +50,55 @@ pub fn btc() -> Asset {
     Asset::Native("sats".into())
 }
 
-pub fn hop(pool: u32, ask: &Asset) -> Hop {
-    Hop { pool, ask: ask.clone().into() }
-}
-
 impl World {
     /// `shop` is merchant 1.
     pub fn new() -> Self {
-        let mut chain = Sandbox::new(NOW);
-        let owner = chain.account("owner");
-        let usdm = chain.token(&owner, "USDM");
-        let code = ContractWrapper::new(
-            ::swap::contract::execute,
-            ::swap::contract::instantiate,
-            ::swap::contract::query,
-        );
-        let msg = swap::InstantiateMsg {
-            owner: owner.to_string(),
-            guardian: None,
-            fee_collector: chain.account("collector").into_string(),
-            lp_code_id: chain.store_token_code(),
-            params: None,
-        };
-        let swap = chain.install(&owner, Box::new(code), &msg).unwrap();
-        let code = ContractWrapper::new(contract::execute, contract::instantiate, contract::query);
-        let guardian = chain.account("guardian").into_string();
-        let msg = InstantiateMsg {
-            owner: owner.to_string(),
-            guardian: Some(GuardianUnchecked { address: guardian, sunset: NOW + 1_000_000 }),
-            usdm: usdm.to_string(),
-            swap: swap.to_string(),
-            fee_collector: chain.account("collector").into_string(),
-        };
-        let contract = chain.install(&owner, Box::new(code), &msg).unwrap();
-        let mut world = Self { chain, usdm: Asset::Cw20(usdm), contract, swap };
+        let mut mars = Mars::builder().guardian_for(NOW - START + 1_000_000).build();
+        mars.mint(Minter, Token::Usdc, 1_000_000 * ONE).unwrap();
+        mars.advance_fresh(NOW - START);
+        let mut world = Self { usdm: Asset::Cw20(mars.usdm.clone()), mars };
         let keys = vec![public(&till())];
         world
             .execute("shop", &ExecuteMsg::OpenMerchant { name: "Cafe Mars".into(), payout: None, keys })
             .unwrap();
-        for (denom, decimals) in [("uusdc", 6), ("sats", 8)] {
-            let register = swap::ExecuteMsg::RegisterNative { denom: denom.into(), decimals };
-            world.chain.execute(&owner, &world.swap.clone(), &register, &[]).unwrap();
-        }
         world
     }
 
     /// Opens a constant-product pool with a fee of 30 bp. Pools are numbered from 1.
     pub fn open_pool(&mut self, assets: [&Asset; 2], amounts: [u128; 2]) {
-        let (owner, swap) = (self.account("owner"), self.swap.clone());
-        let pool = NewPool::ConstantProduct {};
-        let create =
-            swap::ExecuteMsg::CreatePool { pool, assets: assets.map(|asset| asset.clone().into()).into() };
-        self.chain.execute(&owner, &swap, &create, &[]).unwrap();
-        let config: swap::ConfigResponse = self.chain.query(&swap, &swap::QueryMsg::Config {});
-        let mut funds = vec![];
-        for (asset, amount) in assets.into_iter().zip(amounts) {
-            self.chain.mint(&owner, asset, &owner, amount);
-            match asset {
-                Asset::Native(denom) => funds.push(Coin::new(amount, denom)),
-                Asset::Cw20(token) => {
-                    let spender = swap.to_string();
-                    let allow = cw20::Cw20ExecuteMsg::IncreaseAllowance {
-                        spender,
-                        amount: amount.into(),
-                        expires: None,
-                    };
-                    self.chain.execute(&owner, token, &allow, &[]).unwrap();
-                }
-            }
-        }
-        funds.sort_by(|left, right| left.denom.cmp(&right.denom));
-        let provide = swap::ExecuteMsg::Provide {
-            pool: config.pools,
-            amounts: amounts.map(Uint128::new).into(),
-            min_lp: Uint128::zero(),
-            deadline: u64::MAX,
-            recipient: None,
-        };
-        self.chain.execute(&owner, &swap, &provide, &funds).unwrap();
+        let pool = self.mars.create_pool(&assets.map(Asset::clone));
+        self.mars.provide(Minter, pool, &amounts).unwrap();
     }
 
     pub fn account(&self, name: &str) -> Addr {
-        self.chain.account(name)
+        self.mars.app.api().addr_make(name)
     }
 
     pub fn balance(&self, who: &str, asset: &Asset) -> u128 {
-        self.chain.balance(&self.account(who), asset)
+        self.mars.balance_of(self.account(who), asset)
+    }
+
+    /// Transfers USDM or a test token from the minter.
+    pub fn fund(&mut self, to: &Addr, asset: &Asset, amount: u128) {
+        if *asset == self.usdm {
+            self.mars.give_usdm(Minter, to, amount);
+        } else {
+            let token = Token::ALL.into_iter().find(|token| self.mars.asset(*token) == *asset).unwrap();
+            self.mars.give(Minter, to, token, amount);
+        }
     }
 
     pub fn execute(&mut self, who: &str, msg: &ExecuteMsg) -> Result<AppResponse, Refusal> {
-        let (who, contract) = (self.account(who), self.contract.clone());
-        self.chain.execute(&who, &contract, msg, &[])
+        self.mars.tell_payments(self.account(who), msg)
     }
 
     pub fn query<T: DeserializeOwned>(&self, msg: &QueryMsg) -> T {
-        self.chain.query(&self.contract, msg)
+        self.mars.ask_payments(msg)
     }
 
     /// Signs an invoice for this chain and contract.
     pub fn signature(&self, invoice: &Invoice) -> HexBinary {
-        let chain_id = self.chain.app.block_info().chain_id;
-        sign(&till(), &invoice.signed_text(&chain_id, self.contract.as_str()))
+        self.mars.sign_invoice(invoice)
     }
 
     /// Pays as `buyer`, who is funded first. The simulation must agree.
@@ -164,8 +110,8 @@ impl World {
         amount: u128,
         route: &[Hop],
     ) -> Result<PayReceipt, Refusal> {
-        let (buyer, owner, contract) = (self.account("buyer"), self.account("owner"), self.contract.clone());
-        self.chain.mint(&owner, asset, &buyer, amount);
+        let (buyer, contract) = (self.account("buyer"), self.mars.payments.clone());
+        self.fund(&buyer, asset, amount);
         let (invoice, signature, route) = (invoice.clone(), signature.clone(), route.to_vec());
         let predicted: Simulation<PayReceipt> = self.query(&QueryMsg::SimulatePay {
             invoice: invoice.clone(),
@@ -178,18 +124,18 @@ impl World {
         let paid = match asset {
             Asset::Native(denom) => {
                 let pay = ExecuteMsg::Pay { invoice, signature, route, deadline, refund_to };
-                self.chain.execute(&buyer, &contract, &pay, &[Coin::new(amount, denom)])
+                self.mars.transact(&buyer, vec![message(&contract, &pay, vec![Coin::new(amount, denom)])])
             }
             Asset::Cw20(token) => {
                 let pay = Cw20HookMsg::Pay { invoice, signature, route, deadline, refund_to };
-                self.chain.send(&buyer, token, &contract, amount, &pay)
+                self.mars.send_token(&buyer, token, &contract, amount, &pay)
             }
         };
         let predicted = predicted.result();
         assert_eq!(predicted.as_ref().err(), paid.as_ref().err());
         // The contract retains no funds.
         for asset in [asset, &self.usdm] {
-            assert_eq!(self.chain.balance(&contract, asset), 0, "{asset}");
+            assert_eq!(self.mars.balance_of(&contract, asset), 0, "{asset}");
         }
         predicted
     }
@@ -206,9 +152,9 @@ impl World {
 
     /// Funds `who` with USDM and sends a refund from that account.
     pub fn refund(&mut self, who: &str, id: &str, usdm: u128) -> Result<RefundReceipt, Refusal> {
-        let (sender, owner, contract) = (self.account(who), self.account("owner"), self.contract.clone());
-        let Asset::Cw20(token) = self.usdm.clone() else { panic!("USDM is a token") };
-        self.chain.mint(&owner, &self.usdm.clone(), &sender, usdm);
+        let (sender, contract) = (self.account(who), self.mars.payments.clone());
+        let token = self.mars.usdm.clone();
+        self.mars.give_usdm(Minter, &sender, usdm);
         let predicted: Simulation<RefundReceipt> = self.query(&QueryMsg::SimulateRefund {
             merchant: 1,
             invoice: id.into(),
@@ -216,7 +162,7 @@ impl World {
             usdm: usdm.into(),
         });
         let refund = Cw20HookMsg::Refund { merchant: 1, invoice: id.into() };
-        let refunded = self.chain.send(&sender, &token, &contract, usdm, &refund);
+        let refunded = self.mars.send_token(&sender, &token, &contract, usdm, &refund);
         let predicted = predicted.result();
         assert_eq!(predicted.as_ref().err(), refunded.as_ref().err());
         predicted
@@ -224,11 +170,6 @@ impl World {
 
     pub fn merchant(&self) -> MerchantResponse {
         self.query(&QueryMsg::Merchant { merchant: 1 })
-    }
-
-    pub fn assert_invariants(&self) {
-        let report: InvariantsResponse = self.query(&QueryMsg::Invariants { start_after: None, limit: None });
-        assert!(report.hold, "{report:?}");
     }
 }
 
