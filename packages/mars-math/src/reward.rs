@@ -6,7 +6,7 @@ use crate::muldiv::{mul_div_floor, ratio_floor};
 ///
 /// Even if all XMS is staked, a thousandth of a unit of reward still changes the index.
 pub const INDEX_ONE: u128 = 1_000_000_000_000_000_000;
-/// The year used for the APR: twice the 180 days of the first emission (T27).
+/// The year used for the APR: twice the 180 days of the first emission.
 pub const YEAR_OF_360_DAYS: u64 = 360 * 86_400;
 
 /// `floor(reward × 10^18 ÷ staked)`: growth of the index when `reward` is distributed over `staked`.
