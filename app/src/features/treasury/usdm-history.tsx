@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { type ComponentProps, useState } from "react";
 import { sampleEvents } from "../../chain/history";
 import { queryPast, sampleState } from "../../chain/past";
 import { t } from "../../i18n";
@@ -13,7 +13,6 @@ const VIEWS = { price: t("Price"), backing: t("Backing"), supply: t("Supply") };
 const POINTS = 20;
 /** Length of an epoch in seconds. Epoch n starts at n times this. */
 const EPOCH = 180;
-const NO_PAST = t("This node does not keep enough history for a chart.");
 
 const compact = new Intl.NumberFormat(numberLocale, { notation: "compact", maximumFractionDigits: 2 });
 
@@ -42,6 +41,15 @@ export function UsdmHistory({ pool }: { pool: number | undefined }) {
   );
 }
 
+/** One line, sampled from the node's past states. */
+const StateChart = (props: Omit<ComponentProps<typeof Chart>, "empty" | "series">) => (
+  <Chart
+    {...props}
+    empty={t("This node does not keep enough history for a chart.")}
+    series={[{ name: props.name, colour: "usdm" }]}
+  />
+);
+
 function Price({ pool }: { pool: number }) {
   const { live, network } = useApp();
   const points = useLoad(["peg", pool], () =>
@@ -52,13 +60,10 @@ function Price({ pool }: { pool: number }) {
       return price === undefined ? null : Number(price) / 1e18;
     }),
   );
-  const name = t("Price of USDM in dollars");
   return (
-    <Chart
+    <StateChart
       of={points}
-      empty={NO_PAST}
-      name={name}
-      series={[{ name, colour: "usdm" }]}
+      name={t("Price of USDM in dollars")}
       label={(price) => `$${formatFloat(price, 3)}`}
       includes={[0.99, 1.01]}
     />
@@ -73,13 +78,10 @@ function Backing() {
       coverage == null || unpriced.length > 0 ? null : Number(coverage),
     ),
   );
-  const name = t("Assets as a share of the USDM in circulation");
   return (
-    <Chart
+    <StateChart
       of={points}
-      empty={NO_PAST}
-      name={name}
-      series={[{ name, colour: "usdm" }]}
+      name={t("Assets as a share of the USDM in circulation")}
       label={(bps) => percent(Math.round(bps))}
       includes={[9_500, 10_500]}
     />
