@@ -5,6 +5,8 @@ export type Parties = {
   sender: string | undefined;
   /** Everybody who received something, other than the sender and the protocol's contracts. */
   recipients: string[];
+  /** The numbers of the shops that were paid. */
+  shops: number[];
   fee: AssetAmount[];
 };
 
@@ -31,8 +33,10 @@ export function partiesOf(network: Network, events: Event[]): Parties {
   const others = here.filter(
     (each) => each !== sender && !modules.includes(each) && !network.contractAt(each),
   );
+  const payments = all("wasm-mars_payment").filter((each) => ours(each) === "payments");
   return {
     sender,
+    shops: [...new Set(payments.map(({ merchant }) => Number(merchant)))],
     recipients: [...new Set(abroad.length > 0 ? abroad : others)],
     fee: [...fee.matchAll(/(\d+)([^,]+)/g)].map(([, amount = 0, denom = ""]) => ({
       asset: network.assetOfCoin(denom),

@@ -10,6 +10,7 @@ import { Answer } from "../features/figures/answer";
 import { HiddenInvoice } from "../features/payments/hidden-invoice";
 import { MerchantPayments } from "../features/payments/merchant-payments";
 import { ShopWarnings } from "../features/payments/shop";
+import { ShopRow } from "../features/payments/shop-row";
 import { storedTill, storeTill, TillSetup, usePublicKey } from "../features/payments/till-setup";
 import { rich, t } from "../i18n";
 import { format } from "../money/amount";
@@ -54,14 +55,17 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
   const merchant = useAnswer(network.query("payments", { merchant: { merchant: till.merchant } }));
   const isOwn = ({ link }: Asked) => parseLink(link)?.invoice.merchant === till.merchant;
   const [asked, ask] = useStored<Asked>(tabStore, "invoice", isOwn);
-  const [hidden = [], setHidden] = useStored<Asked[]>(deviceStore, "hidden-invoices", (all) =>
+  // Includes the invoice on screen, because its tab may be closed before it is paid.
+  const [watched = [], setWatched] = useStored<Asked[]>(deviceStore, "hidden-invoices", (all) =>
     all.every(({ link }) => parseLink(link)),
   );
+  const hidden = watched.filter((each) => isOwn(each) && each.link !== asked?.link);
+  const forget = ({ link }: Asked) => setWatched((all) => all?.filter((each) => each.link !== link));
   /** Puts another invoice on screen, or none, and keeps watching the one that was there. */
   const replace = (next?: Asked) => {
-    setHidden((all = []) => [
+    setWatched((all = []) => [
       ...all.filter(({ link }) => link !== next?.link && link !== asked?.link),
-      ...(asked ? [asked] : []),
+      ...[asked, next].flatMap((each) => each ?? []),
     ]);
     ask(next);
   };
@@ -74,12 +78,12 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
       {(shop) => (
         <div className="page">
           <div className="till stack">
-            {hidden.filter(isOwn).map((each) => (
+            {hidden.map((each) => (
               <HiddenInvoice
                 key={each.link}
                 invoice={each.invoice}
                 show={() => replace(each)}
-                forget={() => setHidden((all) => all?.filter(({ link }) => link !== each.link))}
+                forget={() => forget(each)}
               />
             ))}
             {hasChanged(till, shop) ? (
@@ -93,10 +97,18 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
               />
             ) : asked === undefined ? (
               !lossWarning(network, shop.details.payout) && (
-                <Charge name={shop.details.name} till={till} ask={ask} />
+                <Charge name={shop.details.name} till={till} ask={replace} />
               )
             ) : (
-              <Waiting key={asked.link} asked={asked} hide={() => replace()} done={() => ask(undefined)} />
+              <Waiting
+                key={asked.link}
+                asked={asked}
+                hide={() => replace()}
+                done={() => {
+                  forget(asked);
+                  ask(undefined);
+                }}
+              />
             )}
             <ShopWarnings shop={shop} />
             {publicKey !== "" && !shop.details.keys.includes(publicKey) && (
@@ -268,6 +280,7 @@ function Waiting({ asked: { invoice, link }, hide, done }: WaitingProps) {
       )}
       {payment && (
         <dl className="facts-list">
+          <ShopRow merchant={merchant} />
           <Row name={t("Fee")} value={invoiceAmount({ usdm: payment.fee })} />
           <Row
             name={t("Received after the fee")}

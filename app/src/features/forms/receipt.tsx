@@ -4,13 +4,17 @@ import { partiesOf } from "../../chain/receipt";
 import { listOf, t } from "../../i18n";
 import { useApp } from "../../state/hooks";
 import { Row } from "../../ui/row";
+import { ShopRow } from "../payments/shop-row";
 
-/** The full addresses and the fee of a transaction. */
+/** The shop, the full addresses and the fee of a transaction. */
 export function Receipt({ events, withSender = false }: { events: Event[]; withSender?: boolean }) {
-  const { sender, recipients, fee } = partiesOf(useApp().network, events);
+  const { sender, shops, recipients, fee } = partiesOf(useApp().network, events);
   return (
     <dl className="facts-list">
       {withSender && sender && <Row name={t("Sender")} value={sender} />}
+      {shops.map((each) => (
+        <ShopRow key={each} merchant={each} />
+      ))}
       {recipients.map((each) => (
         <Row key={each} name={t("Recipient")} value={each} />
       ))}
