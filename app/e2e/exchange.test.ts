@@ -80,7 +80,7 @@ test("a result reaches the page that one has gone to", async () => {
 });
 
 test("Max fills in an amount of BTC that the treasury accepts", async () => {
-  const page = await stage().open("/mint?way=mint&pay=BTC");
+  const page = await stage().open("/mint?pay=BTC");
   await press(page, "Max");
   await sign(page, /^Mint [\d,.]+ USDM/);
   await sees(page, /You minted [\d,.]+ USDM for [\d.]+ BTC/);

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 
 import vectors from "../../tests/vectors/ways.json" with { type: "json" };
 import { lossOf, MAX_LOSS, parseUnits } from "../src/index.js";
-import { rank } from "../src/trade/value.js";
+import { rank, valued } from "../src/trade/value.js";
 import { network } from "./network.js";
 
 const asset = (native: string) => network.assetOf({ native });
@@ -29,4 +29,11 @@ test.each(vectors.choices)("$name", ({ prices, pays, wants, offers, ranked, take
   if (lead) expect(quotes[0]?.lead).toBe(BigInt(lead));
   const best = quotes.find((each) => !each.otherAssets);
   expect(best && lossOf(best) <= MAX_LOSS ? best.way : null).toBe(takes);
+});
+
+test("a valuation names the assets that it leaves out", () => {
+  const prices = new Map([[asset("uusdc").key, { decimals: 6, usd: 10n ** 18n }]]);
+  const gets = [amount(["uusdc", "60"]), amount(["uodd", "40"])];
+  const quote = valued(prices, asset("uusdc"), { way: "exit", pays: amount(["uusdm", "100"]), gets });
+  expect(quote).toMatchObject({ getsValue: 60n, unpriced: [asset("uodd")] });
 });

@@ -51,7 +51,6 @@ export type Order = {
 export function throughGateway(
   network: Network,
   { other, channel, assets }: Entrance,
-
   { way, owner, receiver }: Order,
 ): Exchange {
   const usdm = network.asset("USDM");
@@ -114,14 +113,8 @@ export function throughGateway(
     trade: {
       request: (typed) => requestOf(local(typed)),
       read(quotes, typed) {
-        const { quote, refusal } = throughPools(quotes);
-        if (!quote) return [{ refusal }];
-        // The quote's minimum may be what an exit pays. An order cannot exit, so it allows the whole tolerance.
-        const minReceived = quote.gets.map((got) => ({
-          ...got,
-          amount: minOut(got.amount, typed.tolerance),
-        }));
-        return [ordered(typed, outcomeOf(network, { ...quote, minReceived }, "pay"), quote.route)];
+        const { quote, refusal } = throughPools(quotes, typed);
+        return [quote ? ordered(typed, outcomeOf(network, quote, "pay"), quote.route) : { refusal }];
       },
     },
   };

@@ -1,7 +1,7 @@
 // The limits on price impact and slippage, for everything that trades with a pool.
 
-import { MAX_LOSS } from "mars-sdk";
-import { t } from "../i18n";
+import { type Asset, MAX_LOSS } from "mars-sdk";
+import { listOf, t } from "../i18n";
 import { formatDollars, max, min, percent } from "../money/amount";
 import { formatTyped, parseTyped } from "../money/typed";
 import type { Outcome } from "./exchange";
@@ -26,27 +26,41 @@ export function impactWarning(fair: bigint, got: bigint): Outcome["warning"] {
   };
 }
 
-/** The warning for paying `paid` to get `got`, both in millionths of a dollar. It allows for fees and a lagging oracle. */
-export function valueWarning(paid: bigint, got: bigint): Outcome["warning"] {
+/**
+ * The warning for paying `paid` to get `got`, both in millionths of a dollar. It allows for fees and a lagging oracle.
+ * If `got` leaves out `unpriced` assets, the difference is only the most that could be lost.
+ */
+export function valueWarning(paid: bigint, got: bigint, unpriced: Asset[] = []): Outcome["warning"] {
   const loss = paid > got ? ((paid - got) * 10_000n) / paid : 0n;
   if (loss < 2n * WARNING) return undefined;
   return {
-    text: t("You lose {percent} at the oracle's prices: you pay {paid} for {got}.", {
-      percent: percent(loss),
-      paid: formatDollars(paid),
-      got: formatDollars(got),
-    }),
+    text:
+      unpriced.length > 0
+        ? t(
+            "The oracle has no price for {missing}, so check that part yourself. You pay {paid}, and the rest of what you get is worth {got}.",
+            {
+              missing: listOf(unpriced.map(({ symbol }) => symbol)),
+              paid: formatDollars(paid),
+              got: formatDollars(got),
+            },
+          )
+        : t("You lose {percent} at the oracle's prices: you pay {paid} for {got}.", {
+            percent: percent(loss),
+            paid: formatDollars(paid),
+            got: formatDollars(got),
+          }),
     severe: loss >= CONFIRM,
     loss,
   };
 }
 
+/** Both texts, with the greater loss: a loss at the oracle's prices includes the price impact. */
 export const joinWarnings = (first: Outcome["warning"], second: Outcome["warning"]): Outcome["warning"] =>
   first && second
     ? {
         text: `${first.text} ${second.text}`,
         severe: first.severe || second.severe,
-        loss: (first.loss ?? 0n) + (second.loss ?? 0n),
+        loss: max(first.loss ?? 0n, second.loss ?? 0n),
       }
     : (first ?? second);
 

@@ -1,7 +1,16 @@
 // Getting, selling and swapping USDM. The package compares the ways; this puts its quotes into words.
 
-import type { Asset, AssetAmount, Comparison, Network, TradeQuote, TradeRequest, Way } from "mars-sdk";
-import { assetKey, mapQuery } from "mars-sdk";
+import type {
+  Asset,
+  AssetAmount,
+  Comparison,
+  Network,
+  Refusal,
+  TradeQuote,
+  TradeRequest,
+  Way,
+} from "mars-sdk";
+import { assetKey, mapQuery, maxIn, minOut } from "mars-sdk";
 import type { PoolResponse } from "mars-sdk/schema/swap";
 import { t } from "../i18n";
 import { formatDollars, formatSignificant, UNKNOWN } from "../money/amount";
@@ -41,7 +50,7 @@ export function trade(
     gets: assets,
     exactOut: true,
     atPar: true,
-    capped: way === "mint",
+    capped: way === undefined || way === "mint",
     choice,
     trade: {
       request: (typed) => ({ ...requestOf(typed), ...(miner && { miner }) }),
@@ -54,12 +63,14 @@ export function trade(
         ...unavailable,
       ],
     },
-    // The treasury is also asked directly: the package never queues, and an exit must not depend on pools or prices.
+    // The treasury is also asked directly: the package never queues, Max needs the mint limit, and an exit must not
+    // depend on pools or prices.
     previews(typed) {
       const ask = (way: Way, exchange: Exchange) =>
         exchange.previews(typed).map((query) => mapQuery(query, (preview) => ({ ...preview, way })));
       if (typed.side === "get") return [];
-      if (typed.get.symbol === "USDM") return way === "mint" ? ask(way, mint(network, assets)) : [];
+      if (typed.get.symbol === "USDM")
+        return way === "mint" || typed.pay.symbol !== "XMS" ? ask("mint", mint(network, assets)) : [];
       if (typed.pay.symbol !== "USDM") return [];
       return [
         ...(typed.get.symbol === "XMS" ? ask("redeem", redeem(network)) : []),
@@ -71,7 +82,7 @@ export function trade(
 
 /** `side` is the amount that was entered. */
 export function outcomeOf(network: Network, quote: TradeQuote, side: Input["side"]): Outcome {
-  const { way, pays, gets, route, calls, paysValue, getsValue, impact = 0n } = quote;
+  const { way, pays, gets, route, calls, paysValue, getsValue, unpriced, impact = 0n } = quote;
   const [got, another] = gets;
   const facts: Fact[] = [];
   if (got && !another) {
@@ -88,7 +99,7 @@ export function outcomeOf(network: Network, quote: TradeQuote, side: Input["side
         .join(" → "),
     });
   const valued = paysValue !== undefined && getsValue !== undefined;
-  if (valued && paysValue >= getsValue)
+  if (valued && unpriced.length === 0 && paysValue >= getsValue)
     facts.push({ name: t("Fees and spread"), value: formatDollars(paysValue - getsValue) });
   facts.push(
     side === "get" && way === "swap"
@@ -101,22 +112,36 @@ export function outcomeOf(network: Network, quote: TradeQuote, side: Input["side
     facts,
     valued,
     warning: joinWarnings(
-      valued ? valueWarning(paysValue, getsValue) : undefined,
+      valued ? valueWarning(paysValue, getsValue, unpriced) : undefined,
       impactWarning(10_000n, 10_000n - impact),
     ),
-    label: t("{verb} {amount}", {
-      verb: WAY_VERBS[way],
-      amount: formatAmount(way === "mint" && got ? got : pays),
-    }),
+    label:
+      way === "exit"
+        ? t("Exit {amount}", { amount: formatAmount(pays) })
+        : t("{verb} {amount}", {
+            verb: WAY_VERBS[way],
+            amount: formatAmount(way === "mint" && got ? got : pays),
+          }),
     calls: (deadline) => (Array.isArray(calls) ? calls : calls(deadline)),
   };
 }
 
-/** The pools' quote or refusal, for contracts that can only swap. */
-export const throughPools = ({ quotes, unavailable }: Comparison) => ({
-  quote: quotes.find(({ way }) => way === "swap"),
-  refusal: unavailable.find(({ way }) => way === "swap")?.refusal,
-});
+/**
+ * The pools' quote or refusal, for contracts that can only swap and have their own messages. The package tightens the
+ * limits of a swap that barely beats the treasury. These cannot use the treasury, so they get the whole tolerance.
+ */
+export function throughPools(
+  { quotes, unavailable }: Comparison,
+  { side, tolerance }: Pick<Input, "side" | "tolerance">,
+): { quote?: TradeQuote; refusal?: Refusal | undefined } {
+  const quote = quotes.find(({ way }) => way === "swap");
+  if (!quote) return { refusal: unavailable.find(({ way }) => way === "swap")?.refusal };
+  const limit =
+    side === "get"
+      ? { maxPaid: { ...quote.pays, amount: maxIn(quote.pays.amount, tolerance) } }
+      : { minReceived: quote.gets.map((got) => ({ ...got, amount: minOut(got.amount, tolerance) })) };
+  return { quote: { ...quote, ...limit, calls: [] } };
+}
 
 function price(paid: AssetAmount, got: AssetAmount): string {
   if (paid.amount === 0n) return UNKNOWN;

@@ -172,7 +172,7 @@ function Form({ signed, shop }: { signed: SignedInvoice; shop: MerchantResponse 
     asset === usdm ? undefined : { pay: asset, get: usdm, amount, exact: "get", tolerance: slippage.points },
   );
   const pooled = quoted.value?.quotes.every(({ pays }) => pays.asset.key === asset.key)
-    ? throughPools(quoted.value)
+    ? throughPools(quoted.value, { side: "get", tolerance: slippage.points })
     : undefined;
   const quote = pooled?.quote;
   // The most that it may cost. What is not needed comes back.

@@ -110,6 +110,7 @@ function Sold({ terms, event, stage, had }: Props) {
             { duration: formatDuration(terms.release) },
           )}
         </p>
+        <p>{t("Buyers share half of any unsold XMS as a bonus, up to a tenth of what they bought.")}</p>
         {cap > 0n && (
           <p>
             {t(

@@ -31,7 +31,7 @@ export default function Transfer() {
         <>
           <h1>{t("No other chain is connected yet")}</h1>
           <div className="narrow">
-            <Funding />
+            <Funding isolated />
           </div>
         </>
       }

@@ -14,6 +14,8 @@ export type Valuation = {
   paysValue: bigint | undefined;
   /** In µUSD, of the assets that have a price. Undefined if none has. */
   getsValue: bigint | undefined;
+  /** The assets that `getsValue` leaves out. */
+  unpriced: Asset[];
   /** The basis points lost against the oracle's prices, with fees. Negative for a gain. */
   distance: bigint | undefined;
   /** Set for an exit whose largest part is not the wanted asset. It is never the best. */
@@ -56,12 +58,13 @@ export function valued<T extends Exchanged>(prices: Prices, wanted: Asset, offer
   const paysValue = dollarValue(prices, offer.pays);
   const parts = offer.gets.flatMap((each) => dollarValue(prices, each) ?? []);
   const getsValue = parts.length > 0 ? parts.reduce((a, b) => a + b) : undefined;
+  const unpriced = offer.gets.map(({ asset }) => asset).filter(({ key }) => !prices.has(key));
   const distance =
     paysValue && getsValue !== undefined ? ((paysValue - getsValue) * 10_000n) / paysValue : undefined;
   const amount = amountOf(wanted, offer.gets);
   const own = dollarValue(prices, { asset: wanted, amount }) ?? 0n;
   const otherAssets = amount === 0n || parts.some((part) => part > own);
-  return { ...offer, paysValue, getsValue, distance, otherAssets };
+  return { ...offer, paysValue, getsValue, unpriced, distance, otherAssets };
 }
 
 /** The best first: the cheapest, then the most valuable. Equal ones keep their order. */

@@ -1,17 +1,17 @@
 import { Link } from "wouter";
 import { chainName } from "../../chain/name";
-import { listOf, rich, t } from "../../i18n";
+import { listOf, t } from "../../i18n";
 import { useAccount, useApp, useConnected, useTestChain } from "../../state/hooks";
 import { CopyButton } from "../../ui/copy-button";
 import { Connect } from "./connect";
 import { TestCoins } from "./test-coins";
 
-/** The ways to get coins into the connected account that need no fee on this chain. */
-export function Funding() {
+/** The ways to get coins into the connected account that need no fee on this chain. `isolated`: no channel is open. */
+export function Funding({ isolated = false }: { isolated?: boolean }) {
   const { network } = useApp();
   const address = useAccount()?.address;
   const test = useTestChain();
-  const connected = useConnected() && network.has("usdm");
+  const connected = useConnected() && network.has("usdm") && !isolated;
   if (address === undefined) return <Connect className="button main" />;
   const gateway = network.has("gateway") && (network.file.mars.chains ?? []).length > 0;
   return (
@@ -38,17 +38,21 @@ export function Funding() {
   );
 }
 
+/** What a network fee is, and which coins pay it. */
+export function FeeCoins() {
+  const { network } = useApp();
+  return t("{chain} charges a fee for every transaction, and accepts {coins} for it.", {
+    chain: chainName(network),
+    coins: listOf(network.feeCoins.map(({ denom }) => network.assetOfCoin(denom).symbol)),
+  });
+}
+
 /** For an account that cannot pay a network fee. */
 export function FeeHelp() {
-  const { network } = useApp();
-  const coins = listOf(network.feeCoins.map(({ denom }) => network.assetOfCoin(denom).symbol));
   return (
     <div className="note warn stack">
       <p>
-        {rich("<b>You need a coin for network fees.</b> {chain} accepts {coins}.", {
-          chain: chainName(network),
-          coins,
-        })}
+        <b>{t("You need a coin for network fees.")}</b> <FeeCoins />
       </p>
       <Funding />
     </div>

@@ -23,7 +23,7 @@ const PLACE = { queued: 0, checking: 0, signing: 1, waiting: 2 };
 export function TransactionStatus({ step }: { step: Progress }) {
   const { network } = useApp();
   const you = useAccount()?.address;
-  if (step.stage === "failed") return <Failed why={step.why} hash={step.hash} />;
+  if (step.stage === "failed") return <Failed why={step.why} hash={step.hash} tried />;
   if (step.stage === "done") {
     const told = describe(network, step.events, you);
     return (
@@ -80,11 +80,13 @@ function received(network: Network, events: Event[], you: string | undefined) {
   });
 }
 
-/** Why a transaction failed, or would. */
-export function Failed({ why, hash }: { why: Failure; hash?: string | undefined }) {
+type FailedProps = { why: Failure; hash?: string | undefined; tried?: boolean };
+
+/** Why a transaction failed, or would if it were `tried`. */
+export function Failed({ why, hash, tried = false }: FailedProps) {
   const now = useNow();
   if (why.kind === "no fee") return <FeeHelp />;
-  const { problem, advice } = inWords(why, now);
+  const { problem, advice } = inWords(why, now, tried);
   return (
     <div className="note bad" role="alert">
       <b>{problem}</b> {advice}{" "}
@@ -93,7 +95,7 @@ export function Failed({ why, hash }: { why: Failure; hash?: string | undefined 
   );
 }
 
-function inWords(why: Exclude<Failure, { kind: "no fee" }>, now: number): Explanation {
+function inWords(why: Exclude<Failure, { kind: "no fee" }>, now: number, tried: boolean): Explanation {
   const advice = t("Nothing was sent. You can try again.");
   switch (why.kind) {
     case "refused":
@@ -121,6 +123,9 @@ function inWords(why: Exclude<Failure, { kind: "no fee" }>, now: number): Explan
         advice: t("It must cover the most that this can cost, including the slippage tolerance."),
       };
     case "other":
-      return { problem: t("The transaction failed."), advice: why.text };
+      return {
+        problem: tried ? t("The transaction failed.") : t("This transaction would fail."),
+        advice: why.text,
+      };
   }
 }

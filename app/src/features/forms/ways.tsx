@@ -53,7 +53,7 @@ export function Ways({ of, wanted, side, chosen, choose }: Props) {
               {outcome && !amountOf(outcome.gets, wanted) && !outcome.waits && (
                 <span className="badge">{t("Other assets")}</span>
               )}
-              <Worth of={sums} />
+              <Worth of={[...sums, ...(outcome?.waits ?? [])]} />
             </span>
           </button>
         );
