@@ -88,11 +88,10 @@ const SHOTS: Shot[] = [
         ["40000000", "sent"],
       ]);
       await page.reload();
-      await type(page, "You send", "250");
+      // No amount: this chain has no IBC, so the form would report that the transfer fails.
       const recipient = addressOn("orbit", await stage.chain.addressOf("minter"));
       await page.getByLabel("To an address on Orbit").fill(recipient);
       await sees(page, "Arrived on Orbit");
-      await sees(page, "Send 250 USDM");
     },
   },
   { name: "pay", path: "/pay", ready: "Payment link" },
@@ -189,7 +188,7 @@ async function saveSmall(page: Page, path: string): Promise<void> {
 
 const SIZES = [
   { width: 360, height: 740, suffix: "-phone" },
-  { width: 1280, height: 800, suffix: "" },
+  { width: 1280, height: 900, suffix: "" },
 ];
 
 /** Saves the page in both themes and at both widths. */
@@ -238,7 +237,7 @@ test.each(["es-ES", "zh-CN"])("%s", { timeout: 900_000 }, async (locale) => {
   await page.getByRole("button", { name: /^minter/ }).waitFor();
   for (const { name, path } of SHOTS.filter(({ path }, at) => SHOTS[at - 1]?.path !== path)) {
     for (const next of ["/nowhere", path]) await page.evaluate((to) => history.pushState(null, "", to), next);
-    if (path.includes("pay=")) await page.locator(".says :is(dl, p)").first().waitFor();
+    if (path.includes("pay=")) await page.locator(".says dl, .problem .note").first().waitFor();
     await capture(page, `${locale}/${name}`, false);
     await rewind();
   }
