@@ -60,20 +60,30 @@ test("a shop asks for USDM and gets it, though the invoice is hidden and the buy
   await press(till, "Hide");
   await sees(secondTab, "4.50 USDM can still be paid until");
   await press(secondTab, "Hide");
+  await secondTab.getByRole("button", { name: "Show it again" }).first().click();
   await secondTab.close();
   await till.reload();
   await sees(till, "4.50 USDM can still be paid until");
   await sees(till, "7.00 USDM can still be paid until");
-  const buyer = await stage().open(link.slice(stage().url.length), { wallet: { account: "trader" } });
+  const buyer = await stage().open(link.slice(stage().url.length), {
+    wallet: { account: "trader" },
+    width: 360,
+  });
   await sees(buyer, "Mars Cafe");
   await pick(buyer, "You pay", "USDC");
+  await sees(buyer, "Maximum paid");
+  const button = await buyer.getByRole("button", { name: "Pay 4.50 USDM", disabled: false }).boundingBox();
+  const bar = await buyer.getByRole("navigation").boundingBox();
+  expect(button && bar && bar.y - button.y - button.height).toBeGreaterThanOrEqual(0);
   await sign(buyer, "Pay 4.50 USDM");
   await sees(buyer, /Paid on .+ by you, with 4\.[45]\d* USDC/);
+  await buyer.getByRole("status").getByText("Mars Cafe").waitFor();
   await sees(till, "The hidden invoice for 4.50 USDM was paid.");
   await press(till, "Show the receipt");
   await sees(till, "4.50 USDM paid");
   await press(till, "Next customer");
   await till.getByRole("cell", { name: "4.50", exact: true }).waitFor();
+  expect(await till.locator(".till").innerText()).not.toContain("4.50");
 });
 
 test("a stranger's shop with the key and name of a till does not capture it", async () => {

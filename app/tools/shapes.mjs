@@ -1,6 +1,7 @@
 // The messages of a contract as trees without references: the `Shape` of src/proposal/shapes.ts.
 
-const doc = ({ description }) => description && { doc: description.replace(/\s*\n\s*/g, " ") };
+const doc = ({ description }) =>
+  description && { doc: description.replace(/\s*\n\s*/g, " ").replace(/`([^`]+)`/g, "“$1”") };
 
 /** How often a type is unfolded within itself. Anything deeper is shown raw. */
 const RECURSION = 2;

@@ -8,7 +8,7 @@ import { useCurrentParams } from "./use-reading";
 
 /** Descriptions in the schema start with who may send the message; here that is always the DAO. */
 const withoutSender = (text: string) =>
-  capitalize(text.replace(/^(Owner|The DAO|Owner or guardian|Guardian)(: |\.$)/, ""));
+  capitalize(text.replace(/^(Owner|The DAO|DAO only|Owner or guardian|Guardian)(: |\.$)/, ""));
 
 type Props = {
   reading: Reading;

@@ -30,7 +30,7 @@ export function PoolRow({ pool, children }: { pool: PoolResponse; children?: Rea
           <span className="dim">{pool.opened == null ? t("Empty") : holds.join(" + ")}</span>
         </span>
         <span className="row-end">
-          <b>{t("{percent} fee", { percent: percent(pool.fee.total) })}</b>
+          <span className="dim">{t("{percent} fee", { percent: percent(pool.fee.total) })}</span>
           {lp ? (
             <span className="dim">
               {t("Yours: {percent}", { percent: formatShare(lp, BigInt(pool.lp_supply)) })}
