@@ -52,7 +52,10 @@ check_revocation() {
 # Two of three keys have paused everything, and outdated files are not sent.
 check_pause() {
     exits 0 "2 members of a 2-of-3 multisig" marsd tx show signed.json
-    exits 0 "nothing to pause" marsd tx pause-all --from "$guardian" --dry-run
+    sent=$(jq '.body.messages | length' signed.json)
+    paused=$({ marsd doctor --output json || true; } | grep --only-matching '"paused until' | wc --lines)
+    [ "$paused" = "$sent" ] || die "$sent pauses were sent, and $paused are running"
+    exits 0 "cannot be renewed" marsd tx pause-all --from "$guardian" --dry-run
     exits 6 "not sent already" marsd tx broadcast signed.json
     wasmd tx sign mint.json --from deployer >signed.json
     exits 6 "[paused]" marsd tx broadcast signed.json
