@@ -36,7 +36,7 @@ pub fn draft(file: &Path, out: &Path) -> Outcome {
     let (path, stake) = (path.display().to_string(), format!("{}{}", file.stake, XMS.denom));
     let text = format!(
         "Wrote {path}. Each operator copies it to HOME/config/genesis.json and runs:\n  \
-         {}chaind genesis gentx KEY {stake} --chain-id {} --home HOME",
+         {}chaind genesis gentx KEY {stake} --chain-id {} --home HOME --pubkey NODE_PUBKEY --ip 127.0.0.1",
         file.bech32_prefix, file.chain_id
     );
     Ok(Output::new(json!({"genesis": path, "stake": stake}), text).with_brief(stake))
