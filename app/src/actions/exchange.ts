@@ -32,6 +32,9 @@ export type Fact = {
   source?: Query<unknown>;
 };
 
+/** In basis points: the price impact, the loss at the oracle's prices, and the part that has no price. */
+export type Losses = { impact?: bigint; oracle?: bigint; unpriced?: bigint };
+
 /** What somebody agrees to by signing. */
 export type Terms = {
   /** Replaces "You pay". */
@@ -41,8 +44,8 @@ export type Terms = {
   facts: Fact[];
   /** The amounts among the facts that follow the market, so that a review notices when they move. */
   quoted?: bigint[];
-  /** Shown above the button; a severe one must be confirmed first, for its `loss` in basis points. */
-  warning?: { text: string; severe: boolean; loss?: bigint } | undefined;
+  /** Shown above the button; a severe one must be confirmed first, for its `losses`. */
+  warning?: { text: string; severe: boolean; losses?: Losses } | undefined;
 };
 
 /** What would happen at the block that is shown. */

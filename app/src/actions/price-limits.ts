@@ -22,7 +22,7 @@ export function impactWarning(fair: bigint, got: bigint): Outcome["warning"] {
   return {
     text: t("Price impact {percent}. The pool is small for this amount.", { percent: percent(impact) }),
     severe: impact >= CONFIRM,
-    loss: impact,
+    losses: { impact },
   };
 }
 
@@ -50,17 +50,16 @@ export function valueWarning(paid: bigint, got: bigint, unpriced: Asset[] = []):
             got: formatDollars(got),
           }),
     severe: loss >= CONFIRM,
-    loss,
+    losses: unpriced.length > 0 ? { unpriced: loss } : { oracle: loss },
   };
 }
 
-/** Both texts, with the greater loss: a loss at the oracle's prices includes the price impact. */
 export const joinWarnings = (first: Outcome["warning"], second: Outcome["warning"]): Outcome["warning"] =>
   first && second
     ? {
         text: `${first.text} ${second.text}`,
         severe: first.severe || second.severe,
-        loss: max(first.loss ?? 0n, second.loss ?? 0n),
+        losses: { ...first.losses, ...second.losses },
       }
     : (first ?? second);
 

@@ -1,5 +1,5 @@
 import { max } from "../money/amount";
-import type { Terms } from "./exchange";
+import type { Losses, Terms } from "./exchange";
 
 /** An amount counts as changed when it moves by more than one part in this many. Interest accrues with every block. */
 const NOTICEABLE = 1_000n;
@@ -13,7 +13,10 @@ const amountsOf = ({ pays, gets, quoted = [] }: Terms): bigint[] => [
 /** Whether `warning` needs no consent beyond that given to `accepted`. */
 export const isCovered = (warning: Terms["warning"], accepted: Terms["warning"]): boolean =>
   !warning?.severe ||
-  (accepted?.severe === true && (warning.loss ?? 0n) <= (accepted.loss ?? 0n) + 10_000n / NOTICEABLE);
+  (accepted?.severe === true &&
+    Object.entries(warning.losses ?? {}).every(
+      ([kind, loss]) => loss <= (accepted.losses?.[kind as keyof Losses] ?? 0n) + 10_000n / NOTICEABLE,
+    ));
 
 /** Whether somebody who reviewed `shown` should see `current` before signing. */
 export function isRequoted(shown: Terms, current: Terms): boolean {

@@ -1,6 +1,7 @@
 import type { TradeQuote } from "mars-sdk";
 import { expect, test } from "vitest";
 import { network } from "../test/network";
+import { isCovered } from "./requote";
 import { outcomeOf, throughPools } from "./trade";
 
 const pays = { asset: network.asset("BTC"), amount: 1_000_000n };
@@ -23,12 +24,23 @@ const quote: TradeQuote = {
 const outcome = (change: Partial<TradeQuote>) => outcomeOf(network, { ...quote, ...change }, "pay");
 
 test("the quote's own values decide whether a loss needs consent", () => {
-  expect(outcome({}).warning).toMatchObject({ severe: true, loss: 5_000n });
+  expect(outcome({}).warning).toMatchObject({ severe: true, losses: { oracle: 5_000n } });
   expect(outcome({ paysValue: 301_000_000n }).warning).toBeUndefined();
 });
 
-test("the price impact is not counted twice", () => {
-  expect([4_000n, 6_000n].map((impact) => outcome({ impact }).warning?.loss)).toEqual([5_000n, 6_000n]);
+test("consent to one kind of loss does not cover another", () => {
+  const warnings = [
+    outcome({}),
+    outcome({ getsValue: quote.paysValue, impact: 5_000n }),
+    outcome({ way: "exit", unpriced: [network.asset("USDC")] }),
+  ].map(({ warning }) => warning);
+  for (const accepted of warnings)
+    expect(warnings.filter((warning) => isCovered(warning, accepted))).toEqual([accepted]);
+});
+
+test("an exit without any price needs consent", () => {
+  const { warning } = outcome({ way: "exit", getsValue: undefined, unpriced: [network.asset("USDC")] });
+  expect(warning).toMatchObject({ severe: true, losses: { unpriced: 10_000n } });
 });
 
 test("an asset without a price is called neither a loss nor a fee", () => {

@@ -112,7 +112,7 @@ export function outcomeOf(network: Network, quote: TradeQuote, side: Input["side
     facts,
     valued,
     warning: joinWarnings(
-      valued ? valueWarning(paysValue, getsValue, unpriced) : undefined,
+      valued || way === "exit" ? valueWarning(paysValue ?? 0n, getsValue ?? 0n, unpriced) : undefined,
       impactWarning(10_000n, 10_000n - impact),
     ),
     label:

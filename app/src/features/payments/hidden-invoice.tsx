@@ -40,10 +40,14 @@ export function HiddenInvoice({ invoice, show, forget }: Props) {
   return (
     <div className={paid ? "note good" : "note bad"} role="alert">
       {paid ? (
-        rich("<b>The hidden invoice for {amount} was paid.</b> Invoice {id}. Do not charge for it again.", {
-          amount,
-          id,
-        })
+        rich(
+          "<b>The hidden invoice for {amount} was paid.</b> Invoice {id}, {time}. Do not charge for it again.",
+          {
+            amount,
+            id,
+            time: formatTime(payment.time, now),
+          },
+        )
       ) : (
         <b>{t("A hidden invoice was paid with the wrong amount.")}</b>
       )}
