@@ -68,6 +68,8 @@ if (isStock) test("the upgrade from stock wasmd keeps balances, contracts, the b
   await user.transfer({ channel: CHANNEL, amount: 7n * ONE, denom: "uusdc", to: user.owner, memo: "" });
   await network("upgrade");
   await until("new blocks", 300, async () => (await height()) > planned + 2);
+  await network("kill", "relayer");
+  await network("start", "relayer");
 
   assert.equal(await doctor("chain upgrades"), "ok: none is planned");
   assert.deepEqual(await atRest(), before);
