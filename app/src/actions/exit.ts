@@ -12,7 +12,7 @@ import {
 import type { BasketReceipt, ExitWindowResponse } from "mars-sdk/schema/treasury";
 import { t } from "../i18n";
 import { formatExact } from "../money/amount";
-import { type Exchange, preview } from "./exchange";
+import { type Exchange, type Fact, preview } from "./exchange";
 import type { Limit } from "./limit";
 import { formatAmount } from "./preview";
 
@@ -21,6 +21,11 @@ const CLAIM_TOLERANCE = 50n;
 
 const paidAmounts = (network: Network, { paid }: BasketReceipt): AssetAmount[] =>
   paid.map((each) => readAmount(network, each));
+
+const minimumFact = (paid: AssetAmount[], tolerance: bigint): Fact => ({
+  name: t("Minimum received"),
+  value: paid.map((each) => formatAmount({ ...each, amount: minOut(each.amount, tolerance) })).join(" + "),
+});
 
 /** Leaves with a share of every asset in the treasury: the exit window, which is always open. */
 export function exit(network: Network): Exchange {
@@ -34,12 +39,11 @@ export function exit(network: Network): Exchange {
       return [
         preview(network.query("treasury", message), (receipt) => {
           const paid = paidAmounts(network, receipt);
-          const minimums = paid.map((each) => ({ ...each, amount: minOut(each.amount, tolerance) }));
           return {
             pays: [{ asset: usdm, amount }],
             gets: paid,
             label: t("Exit {amount}", { amount: formatAmount({ asset: usdm, amount }) }),
-            facts: [{ name: t("Minimum received"), value: minimums.map(formatAmount).join(" + ") }],
+            facts: [minimumFact(paid, tolerance)],
             calls: (deadline) => [exitCall(network, amount, receipt, { tolerance, deadline })],
           };
         }),
@@ -59,7 +63,7 @@ export const exitClaim = (network: Network, id: number) =>
         contract: network.address("treasury"),
         msg: { claim_basket: { id, basket: basketTerms(receipt, { tolerance: CLAIM_TOLERANCE, deadline }) } },
       });
-      return { paid, call };
+      return { paid, facts: [minimumFact(paid, CLAIM_TOLERANCE)], call };
     },
   );
 

@@ -16,7 +16,7 @@ const ONE = 1_000_000n;
 const DATE = 1_800_000_000;
 const [usdm, btc] = [network.asset("USDM"), network.asset("BTC")];
 const NOW = DATE - 90 * 86_400;
-const market = { date: DATE, lend_rate: "800" } as DateResponse;
+const market = { date: DATE, lend_rate: "800", units: "1000000" } as DateResponse;
 const gold: Priced = {
   asset: btc,
   terms: { factor: 7_000, line: 8_000 },
@@ -165,9 +165,9 @@ test("repaying early in a closed market warns of the lost interest, and needs no
 test("providing takes no more notes than it shows, also from an older contract", () => {
   const provide = (bounded: boolean) =>
     outcome(
-      provideTerm(network, DATE, ONE, { address: "mars1me", held: 90_000n * ONE, bounded }),
+      provideTerm(network, market, { address: "mars1me", held: 90_000n * ONE, bounded }, NOW),
       { amount: ONE },
-      { notes: "900000000", bought: "0", units: "1" },
+      { notes: "900000000", bought: "0", cost: "0", units: "1" },
     );
   expect(provide(true).facts[0]?.value).toBe("At most 909");
   expect(provide(true).calls(5).map(hookOf)).toMatchObject([
@@ -176,4 +176,17 @@ test("providing takes no more notes than it shows, also from an older contract",
   const [older, guard] = provide(false).calls(5);
   expect(hookOf(older).msg).toHaveProperty("provide");
   expect(guard?.msg).toEqual({ transfer: { date: DATE, notes: "89091000000", to: "mars1me" } });
+});
+
+test("providing warns if it buys notes above the market's price", () => {
+  const exchange = provideTerm(network, market, { address: "mars1me", held: 0n, bounded: true }, NOW);
+  const warning = (cost: string) =>
+    outcome(
+      exchange,
+      { amount: 2_000n * ONE },
+      { notes: "1000000000", bought: "1000000000", cost, units: "1" },
+    ).warning;
+  // At 8% a year, 1,000 notes are worth 980.66 USDM 90 days before maturity.
+  expect(warning("982000000")).toBeUndefined();
+  expect(warning("1000000000")?.losses).toEqual({ impact: 193n });
 });

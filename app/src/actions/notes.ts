@@ -136,9 +136,9 @@ export type Provider = {
 /** Provides USDM that others borrow, at whatever rate comes. */
 export function provideTerm(
   network: Network,
-  date: number,
-  units: bigint,
+  { date, units, lend_rate }: Pick<DateResponse, "date" | "units" | "lend_rate">,
   { address, held, bounded }: Provider,
+  now: number,
 ): Exchange {
   const asset = network.asset("USDM");
   return {
@@ -171,13 +171,14 @@ export function provideTerm(
             pays: [{ asset, amount }],
             gets: [],
             quoted: [got, most],
+            warning: impactWarning(BigInt(receipt.cost), discounted(bought, lend_rate, date - now)),
             facts: [
               {
                 name: t("Your notes that this takes"),
                 value: most === 0n ? t("None") : t("At most {amount}", { amount: formatExact(most, 6) }),
               },
               ...(bought > 0n ? [{ name: t("Spent on notes for the pool"), value: usdm(receipt.cost) }] : []),
-              { name: t("Your share of the pool"), value: formatShare(got, units + got) },
+              { name: t("Your share of the pool"), value: formatShare(got, BigInt(units) + got) },
               { name: t("Until maturity"), value: t("You earn the interest and fees of the pool") },
               { name: t("Can be withdrawn"), value: t("At any time, partly as notes") },
             ],

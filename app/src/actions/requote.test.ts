@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { network } from "../test/network";
 import type { Terms } from "./exchange";
-import { valueWarning } from "./price-limits";
+import { impactWarning, valueWarning } from "./price-limits";
 import { isCovered, isRequoted } from "./requote";
 
 const terms = (amount: bigint, symbol = "USDM"): Terms => ({
@@ -21,6 +21,8 @@ test("a review ignores drift, but not a move, another asset or a new warning", (
   ])
     expect(isRequoted(shown, current)).toBe(true);
   expect(isRequoted({ ...shown, quoted: [500n] }, { ...shown, quoted: [600n] })).toBe(true);
+  const [impact, loss] = [impactWarning(100n, 99n), valueWarning(100n, 96n)];
+  expect(isRequoted({ ...shown, warning: impact }, { ...shown, warning: loss })).toBe(true);
 });
 
 test("consent to a loss does not cover a larger one", () => {

@@ -5,6 +5,7 @@ import type { Losses, Terms } from "./exchange";
 const NOTICEABLE = 1_000n;
 
 const assetsOf = ({ pays, gets }: Terms): string => [...pays, ...gets].map(({ asset }) => asset.key).join();
+const kindsOfLoss = ({ warning }: Terms): string[] => Object.keys(warning?.losses ?? {});
 const amountsOf = ({ pays, gets, quoted = [] }: Terms): bigint[] => [
   ...[...pays, ...gets].map(({ amount }) => amount),
   ...quoted,
@@ -26,5 +27,6 @@ export function isRequoted(shown: Terms, current: Terms): boolean {
     return max(change, -change) > max(before / NOTICEABLE, 1n);
   });
   const graver = shown.warning ? !isCovered(current.warning, shown.warning) : current.warning !== undefined;
-  return moved || assetsOf(shown) !== assetsOf(current) || graver;
+  const hasNewLoss = kindsOfLoss(current).some((kind) => !kindsOfLoss(shown).includes(kind));
+  return moved || assetsOf(shown) !== assetsOf(current) || graver || hasNewLoss;
 }

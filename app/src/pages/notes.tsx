@@ -156,21 +156,18 @@ function Form({ way, date, terms }: FormProps) {
   const address = useAccount()?.address ?? network.address("oracle");
   const minute = Math.floor(useNow() / 60) * 60;
   if (way === "provide" || terms === undefined)
-    return <Provide date={date} terms={terms} address={address} />;
+    return <Provide date={date} terms={terms} address={address} now={minute} />;
   if (way === "borrow") return <Borrow terms={terms} address={address} />;
   return <ExchangeForm exchange={lend(network, terms, minute)} place={`lend ${date}`} />;
 }
 
-function Provide({ date, terms, address }: Omit<FormProps, "way"> & { address: string }) {
+function Provide({ date, terms, address, now }: Omit<FormProps, "way"> & { address: string; now: number }) {
   const { network } = useApp();
   const bounded = useRelease("fixed-income", "0.17.0") ?? false;
   const notes = useAnswer(terms && network.query("fixed-income", { account: { date, address } })).value
     ?.notes;
-  const exchange = provideTerm(network, date, BigInt(terms?.units ?? 0), {
-    address,
-    bounded,
-    held: BigInt(notes ?? 0),
-  });
+  const market = terms ?? { date, units: "0", lend_rate: "0" };
+  const exchange = provideTerm(network, market, { address, bounded, held: BigInt(notes ?? 0) }, now);
   return (
     <ExchangeForm
       exchange={terms && notes === undefined ? { ...exchange, missing: t("Loading") } : exchange}

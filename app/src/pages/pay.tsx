@@ -246,7 +246,14 @@ function Form({ signed, shop }: { signed: SignedInvoice; shop: MerchantResponse 
         )}
         {swap && (
           <>
-            <Facts of={swap} tolerance={tolerance} set={setTolerance} />
+            <Facts
+              of={swap}
+              tolerance={tolerance}
+              set={(text) => {
+                setTolerance(text);
+                agree(false);
+              }}
+            />
             {swap.warning && quoted.value?.best?.way === "mint" && (
               <p className="note">
                 {rich("It is cheaper to <link>mint the USDM first</link>.", {
@@ -275,6 +282,7 @@ function Form({ signed, shop }: { signed: SignedInvoice; shop: MerchantResponse 
             (swap !== undefined && slippage.problem !== undefined) ||
             !agreed
           }
+          consented={agreed}
           calls={calls}
           review={
             expected === undefined || words

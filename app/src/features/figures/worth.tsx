@@ -4,8 +4,8 @@ import type { Prices } from "../../money/dollars";
 import { dollarValue } from "../../money/dollars";
 import { useAnswers, useApp } from "../../state/hooks";
 
-/** The value of amounts, if all have a price. As in the package's quotes, a late price counts, and USDM is $1. */
-export function useWorth(amounts: AssetAmount[]): bigint | undefined {
+/** The prices of amounts, once the oracle has answered. As in the package's quotes, a late price counts, and USDM is $1. */
+export function useLastPrices(amounts: AssetAmount[]): Prices | undefined {
   const app = useApp();
   const { network, live } = app.home ?? app;
   // On another chain, the same asset has another denom.
@@ -23,8 +23,15 @@ export function useWorth(amounts: AssetAmount[]): bigint | undefined {
   for (const [at, { key, here }] of known.entries()) {
     const price = here.symbol === "USDM" ? "1" : quotes[at]?.value?.price?.median;
     if (price !== undefined) prices.set(key, parseDecimal(price));
+    else if (quotes[at]?.value === undefined && quotes[at]?.error === undefined) return undefined;
   }
-  return amounts.length === 0 ? undefined : dollarValue(amounts, prices);
+  return prices;
+}
+
+/** The value of amounts, if all have a price. */
+export function useWorth(amounts: AssetAmount[]): bigint | undefined {
+  const prices = useLastPrices(amounts);
+  return prices && amounts.length > 0 ? dollarValue(amounts, prices) : undefined;
 }
 
 /** The value of amounts in dollars; empty without a price. */

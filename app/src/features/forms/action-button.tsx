@@ -18,6 +18,8 @@ type Props = {
   quiet?: boolean;
   /** For an action that spends or gives away something: what to confirm before the wallet opens. */
   review?: Terms | undefined;
+  /** Whether the page has already asked for consent to the review's warning. */
+  consented?: boolean;
   /** The page shows `ActionStatus` itself, because this button may be gone by then. */
   statusElsewhere?: boolean;
   children: ReactNode;
@@ -30,6 +32,7 @@ export function ActionButton({
   disabled = false,
   quiet = false,
   review,
+  consented = false,
   statusElsewhere = false,
   children,
 }: Props) {
@@ -58,7 +61,7 @@ export function ActionButton({
       {account && reviewer === account.address && (
         <Review
           current={review && { ...review, calls }}
-          consented={!disabled}
+          consented={consented}
           confirm={send}
           close={() => setReviewer(undefined)}
         />

@@ -208,7 +208,10 @@ export function ExchangeForm({
             <Facts
               of={outcome}
               tolerance={exchange.fixedTolerance ? undefined : it.tolerance}
-              set={it.setTolerance}
+              set={(text) => {
+                it.setTolerance(text);
+                agree(false);
+              }}
             />
             {!busy(step) && !rehearsal.failure && (
               <NetworkFee of={rehearsal} terms={exchange.available ? undefined : outcome} />

@@ -212,6 +212,7 @@ function Later({ priced, of, from, all }: Omit<LoanProps, "date"> & { priced: Pr
     <>
       <ActionButton
         disabled={!agreed}
+        consented={agreed}
         review={{
           pays: [],
           gets: [],

@@ -8,6 +8,7 @@ import { format, formatExact } from "../../money/amount";
 import { formatTime } from "../../money/time";
 import { useAccount, useAnswer, useApp, useNow } from "../../state/hooks";
 import { ActionButton, ActionStatus } from "../forms/action-button";
+import { useValued } from "../forms/use-valued";
 
 /** The number of claims that one settlement may pay. */
 const MAX_SETTLED = 30;
@@ -56,6 +57,9 @@ function Claim({ claim, head }: { claim: ClaimEntry; head: number }) {
   const fee = value?.receipt ? BigInt(value.receipt.fee) : undefined;
   const exit = useAnswer(exitClaim(network, claim.id)).value;
   const usdm = (amount: bigint) => ({ asset: network.asset("USDM"), amount });
+  const exitTerms = useValued(
+    exit && { pays: [usdm(BigInt(claim.usdm))], gets: exit.paid, facts: exit.facts },
+  );
   const ahead = Math.max(0, claim.id - head);
   return (
     <div className="claim">
@@ -96,7 +100,7 @@ function Claim({ claim, head }: { claim: ClaimEntry; head: number }) {
           place="queue"
           statusElsewhere
           quiet
-          review={{ pays: [usdm(BigInt(claim.usdm))], gets: exit.paid, facts: [] }}
+          review={exitTerms}
           calls={(deadline) => [exit.call(deadline)]}
         >
           {t("Exit with {list}", { list: listOf(exit.paid.map(formatAmount)) })}

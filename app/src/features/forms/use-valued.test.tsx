@@ -1,0 +1,23 @@
+import { expect, test } from "vitest";
+import type { Terms } from "../../actions/exchange";
+import { network } from "../../test/network";
+import { textOf } from "../../test/render";
+import { useValued } from "./use-valued";
+
+function Exit() {
+  const gets = [network.amount("6000USDC"), network.amount("0.1BTC")];
+  return useValued<Terms>({ pays: [network.amount("10000USDM")], gets, facts: [] })?.warning?.text;
+}
+
+function warning(btc: object | undefined) {
+  const inspect = ({ asset }: { asset: never }) =>
+    network.assetOf(asset).symbol === "BTC" ? btc : { price: { median: "1" } };
+  return textOf(<Exit />, { answers: { oracle: { inspect } }, now: 0 });
+}
+
+test("an exit warns of a loss or a missing price, once the oracle has answered", () => {
+  expect(warning({ price: { median: "20000" } })).toMatch(/^You lose 20/);
+  expect(warning({ price: null })).toMatch(/^The oracle has no price for BTC.*\$6,000/);
+  expect(warning({ price: { median: "40000" } })).toBe("");
+  expect(warning(undefined)).toBe("");
+});
