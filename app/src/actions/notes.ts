@@ -179,6 +179,7 @@ export function provideTerm(
               },
               ...(bought > 0n ? [{ name: t("Spent on notes for the pool"), value: usdm(receipt.cost) }] : []),
               { name: t("Your share of the pool"), value: formatShare(got, BigInt(units) + got) },
+              { name: t("Minimum received"), value: `${formatExact(BigInt(min_units), 6)} ${t("units")}` },
               { name: t("Until maturity"), value: t("You earn the interest and fees of the pool") },
               { name: t("Can be withdrawn"), value: t("At any time, partly as notes") },
             ],

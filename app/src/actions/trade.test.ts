@@ -38,8 +38,8 @@ test("consent to one kind of loss does not cover another", () => {
     expect(warnings.filter((warning) => isCovered(warning, accepted))).toEqual([accepted]);
 });
 
-test("an exit without any price needs consent", () => {
-  const { warning } = outcome({ way: "exit", getsValue: undefined, unpriced: [network.asset("USDC")] });
+test("proceeds without any price need consent", () => {
+  const { warning } = outcome({ getsValue: undefined, unpriced: [network.asset("USDC")] });
   expect(warning).toMatchObject({ severe: true, losses: { unpriced: 10_000n } });
 });
 

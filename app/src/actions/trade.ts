@@ -82,7 +82,7 @@ export function trade(
 
 /** `side` is the amount that was entered. */
 export function outcomeOf(network: Network, quote: TradeQuote, side: Input["side"]): Outcome {
-  const { way, pays, gets, route, calls, paysValue, getsValue, unpriced, impact = 0n } = quote;
+  const { way, pays, gets, route, calls, paysValue, getsValue = 0n, unpriced, impact = 0n } = quote;
   const [got, another] = gets;
   const facts: Fact[] = [];
   if (got && !another) {
@@ -98,7 +98,7 @@ export function outcomeOf(network: Network, quote: TradeQuote, side: Input["side
         .map(({ symbol }) => symbol)
         .join(" → "),
     });
-  const valued = paysValue !== undefined && getsValue !== undefined;
+  const valued = paysValue !== undefined;
   if (valued && unpriced.length === 0 && paysValue >= getsValue)
     facts.push({ name: t("Fees and spread"), value: formatDollars(paysValue - getsValue) });
   facts.push(
@@ -112,7 +112,7 @@ export function outcomeOf(network: Network, quote: TradeQuote, side: Input["side
     facts,
     valued,
     warning: joinWarnings(
-      valued || way === "exit" ? valueWarning(paysValue ?? 0n, getsValue ?? 0n, unpriced) : undefined,
+      valued ? valueWarning(paysValue, getsValue, unpriced) : undefined,
       impactWarning(10_000n, 10_000n - impact),
     ),
     label:

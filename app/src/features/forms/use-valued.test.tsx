@@ -9,9 +9,8 @@ function Exit() {
   return useValued<Terms>({ pays: [network.amount("10000USDM")], gets, facts: [] })?.warning?.text;
 }
 
-function warning(btc: object | undefined) {
-  const inspect = ({ asset }: { asset: never }) =>
-    network.assetOf(asset).symbol === "BTC" ? btc : { price: { median: "1" } };
+function warning(btc: object | undefined, usdc: object = { price: { median: "1" } }) {
+  const inspect = ({ asset }: { asset: never }) => (network.assetOf(asset).symbol === "BTC" ? btc : usdc);
   return textOf(<Exit />, { answers: { oracle: { inspect } }, now: 0 });
 }
 
@@ -19,5 +18,6 @@ test("an exit warns of a loss or a missing price, once the oracle has answered",
   expect(warning({ price: { median: "20000" } })).toMatch(/^You lose 20/);
   expect(warning({ price: null })).toMatch(/^The oracle has no price for BTC.*\$6,000/);
   expect(warning({ price: { median: "40000" } })).toBe("");
+  expect(warning({ price: null }, new Error("timeout"))).toMatch(/^The oracle has no price for USDC and BTC/);
   expect(warning(undefined)).toBe("");
 });
