@@ -40,7 +40,7 @@ fn every_test_named_in_the_tables_exists() {
     let text = read("docs/contribute/test-coverage.md");
     // The introduction explains the format of the names.
     let names = named(text.split_once("\n## ").unwrap().1);
-    assert!(!names.is_empty());
+    assert!(names.len() > 170, "{}", names.len());
     let mut missing = vec![];
     for name in names {
         let (place, test) = name.split_once("::").map_or((name, None), |(place, test)| (place, Some(test)));
