@@ -413,17 +413,18 @@ impl Mars {
 
     /// Transfers tokens or coins without a message.
     pub fn give(&mut self, from: impl Who, to: impl Who, token: Token, amount: u128) {
-        let (from, to, asset) = (from.address(), to.address(), self.asset(token));
-        self.give_asset(from, to, &asset, amount);
+        self.give_asset(from, to, &self.asset(token), amount);
     }
 
     /// Same as [`Mars::give`], for USDM.
     pub fn give_usdm(&mut self, from: impl Who, to: impl Who, amount: u128) {
         let asset = Asset::Cw20(self.usdm.clone());
-        self.give_asset(from.address(), to.address(), &asset, amount);
+        self.give_asset(from, to, &asset, amount);
     }
 
-    pub(crate) fn give_asset(&mut self, from: Addr, to: Addr, asset: &Asset, amount: u128) {
+    /// Same as [`Mars::give`], for any asset.
+    pub fn give_asset(&mut self, from: impl Who, to: impl Who, asset: &Asset, amount: u128) {
+        let (from, to) = (from.address(), to.address());
         match asset {
             Asset::Native(denom) => {
                 self.app.send_tokens(from, to, &[Coin::new(amount, denom)]).unwrap();

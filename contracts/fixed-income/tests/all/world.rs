@@ -57,16 +57,6 @@ impl World {
         self.mars.balance_of(self.account(who), asset)
     }
 
-    /// Transfers USDM or a test token from the minter.
-    pub fn fund(&mut self, to: &Addr, asset: &Asset, amount: u128) {
-        if *asset == self.usdm {
-            self.mars.give_usdm(Minter, to, amount);
-        } else {
-            let token = Token::ALL.into_iter().find(|token| self.mars.asset(*token) == *asset).unwrap();
-            self.mars.give(Minter, to, token, amount);
-        }
-    }
-
     /// Funds an account. The amount does not count toward its [`World::gain`].
     pub fn give(&mut self, who: &str, asset: &Asset, amount: u128) {
         if amount == 0 {
@@ -75,7 +65,7 @@ impl World {
         if *asset == self.usdm {
             *self.given.entry(who.into()).or_default() += amount;
         }
-        self.fund(&self.account(who), asset, amount);
+        self.mars.give_asset(Minter, self.account(who), asset, amount);
     }
 
     pub fn usdm_of(&self, who: &str) -> u128 {

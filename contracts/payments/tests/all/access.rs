@@ -2,6 +2,7 @@
 
 use cosmwasm_std::Coin;
 use mars_testing::message;
+use mars_testing::Actor::Minter;
 use mars_types::payments::{Cw20HookMsg, ExecuteMsg, Switch};
 use mars_types::{Asset, Bps, RefusalCode};
 
@@ -35,10 +36,10 @@ fn wrong_tokens_and_unexpected_funds_are_rejected() {
     let mut world = World::new();
     let (shop, contract) = (world.account("shop"), world.mars.payments.clone());
     let fake = world.mars.gold.clone();
-    world.fund(&shop, &Asset::Cw20(fake.clone()), ONE);
+    world.mars.give_asset(Minter, &shop, &Asset::Cw20(fake.clone()), ONE);
     let refund = Cw20HookMsg::Refund { merchant: 1, invoice: "A-1001".into() };
     assert_eq!(code(world.mars.send_token(&shop, &fake, &contract, ONE, &refund)), RefusalCode::WrongToken);
-    world.fund(&shop, &usdc(), ONE);
+    world.mars.give_asset(Minter, &shop, &usdc(), ONE);
     let open = ExecuteMsg::OpenMerchant { name: "Shop".into(), payout: None, keys: vec![] };
     let coins = [Coin::new(ONE, "uusdc")];
     let opened = world.mars.transact(&shop, vec![message(&contract, &open, coins.into())]);

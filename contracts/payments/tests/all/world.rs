@@ -78,16 +78,6 @@ impl World {
         self.mars.balance_of(self.account(who), asset)
     }
 
-    /// Transfers USDM or a test token from the minter.
-    pub fn fund(&mut self, to: &Addr, asset: &Asset, amount: u128) {
-        if *asset == self.usdm {
-            self.mars.give_usdm(Minter, to, amount);
-        } else {
-            let token = Token::ALL.into_iter().find(|token| self.mars.asset(*token) == *asset).unwrap();
-            self.mars.give(Minter, to, token, amount);
-        }
-    }
-
     pub fn execute(&mut self, who: &str, msg: &ExecuteMsg) -> Result<AppResponse, Refusal> {
         self.mars.tell_payments(self.account(who), msg)
     }
@@ -111,7 +101,7 @@ impl World {
         route: &[Hop],
     ) -> Result<PayReceipt, Refusal> {
         let (buyer, contract) = (self.account("buyer"), self.mars.payments.clone());
-        self.fund(&buyer, asset, amount);
+        self.mars.give_asset(Minter, &buyer, asset, amount);
         let (invoice, signature, route) = (invoice.clone(), signature.clone(), route.to_vec());
         let predicted: Simulation<PayReceipt> = self.query(&QueryMsg::SimulatePay {
             invoice: invoice.clone(),

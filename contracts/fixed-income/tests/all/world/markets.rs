@@ -3,6 +3,7 @@
 use cosmwasm_std::Storage;
 use mars_fixed_income::market::Market;
 use mars_fixed_income::state::{Holder, Loan, Term, BOOKS, COLLATERAL, HOLDERS, LOANS, SECURED_DEBT, TERMS};
+use mars_testing::Actor::Minter;
 use mars_types::fixed_income::{Params, LOCKED_UNITS};
 use mars_types::Asset;
 
@@ -24,7 +25,7 @@ impl World {
     pub fn create_market(&mut self, date: u64) {
         let (cash, units) = (60_000 * ONE, 100_000 * ONE);
         let provider = self.account("provider");
-        self.fund(&self.mars.fixed_income.clone(), &self.usdm.clone(), cash);
+        self.mars.give_asset(Minter, self.mars.fixed_income.clone(), &self.usdm.clone(), cash);
         self.store(|storage| {
             let term = Term { cash, notes: 0, units, issued: 0, debt: 0, ..Self::market(NOW).term };
             TERMS.save(storage, date, &term).unwrap();
@@ -43,7 +44,7 @@ impl World {
 
     pub fn set_loan_at(&mut self, date: u64, who: &str, asset: &Asset, collateral: u128, debt: u128) {
         let (who, lender, key) = (self.account(who), self.account("lender"), asset.key());
-        self.fund(&self.mars.fixed_income.clone(), asset, collateral);
+        self.mars.give_asset(Minter, self.mars.fixed_income.clone(), asset, collateral);
         self.store(|storage| {
             LOANS.save(storage, (date, &key, &who), &Loan { collateral, debt }).unwrap();
             if debt > 0 {
