@@ -19,7 +19,7 @@ import {
   type Way,
 } from "./ways.js";
 
-export { dollarValue, oraclePrices, type Prices } from "./value.js";
+export { dollarValue, oraclePrices, type Prices, totalValue } from "./value.js";
 export { NoRoute, type TradeRequest, type Way } from "./ways.js";
 
 export type TradeQuote = Offer & Valuation;

@@ -51,19 +51,29 @@ export function dollarValue(prices: Prices, { asset, amount }: AssetAmount): big
   return price && (amount * price.usd) / 10n ** BigInt(12 + price.decimals);
 }
 
+/** The `value` in µUSD of the amounts that have a price, which is undefined if none has, and the other assets. */
+export function totalValue(
+  prices: Prices,
+  amounts: AssetAmount[],
+): { value: bigint | undefined; unpriced: Asset[] } {
+  const parts = amounts.flatMap((each) => dollarValue(prices, each) ?? []);
+  return {
+    value: parts.length > 0 ? parts.reduce((a, b) => a + b) : undefined,
+    unpriced: amounts.map(({ asset }) => asset).filter(({ key }) => !prices.has(key)),
+  };
+}
+
 export const amountOf = (asset: Asset, amounts: AssetAmount[]): bigint =>
   amounts.find((each) => each.asset.key === asset.key)?.amount ?? 0n;
 
 export function valued<T extends Exchanged>(prices: Prices, wanted: Asset, offer: T): T & Valuation {
   const paysValue = dollarValue(prices, offer.pays);
-  const parts = offer.gets.flatMap((each) => dollarValue(prices, each) ?? []);
-  const getsValue = parts.length > 0 ? parts.reduce((a, b) => a + b) : undefined;
-  const unpriced = offer.gets.map(({ asset }) => asset).filter(({ key }) => !prices.has(key));
+  const { value: getsValue, unpriced } = totalValue(prices, offer.gets);
   const distance =
     paysValue && getsValue !== undefined ? ((paysValue - getsValue) * 10_000n) / paysValue : undefined;
   const amount = amountOf(wanted, offer.gets);
   const own = dollarValue(prices, { asset: wanted, amount }) ?? 0n;
-  const otherAssets = amount === 0n || parts.some((part) => part > own);
+  const otherAssets = amount === 0n || offer.gets.some((each) => (dollarValue(prices, each) ?? 0n) > own);
   return { ...offer, paysValue, getsValue, unpriced, distance, otherAssets };
 }
 
