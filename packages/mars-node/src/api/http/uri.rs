@@ -1,9 +1,25 @@
 //! Paths and query strings, parsed like in Go.
 
 use axum::http::{HeaderMap, Uri};
-use percent_encoding::percent_decode_str;
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 use super::request_line;
+
+/// The characters that Go escapes in a path.
+const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
+    .remove(b'-')
+    .remove(b'_')
+    .remove(b'.')
+    .remove(b'~')
+    .remove(b'$')
+    .remove(b'&')
+    .remove(b'+')
+    .remove(b',')
+    .remove(b'/')
+    .remove(b':')
+    .remove(b';')
+    .remove(b'=')
+    .remove(b'@');
 
 /// Checks that each `%` in `text` starts a valid escape. Returns Go's error for the first that does not.
 fn check_escapes(text: &str) -> Result<(), String> {
@@ -52,7 +68,7 @@ impl Target {
 
     /// Where Go's server redirects to, if the path is not clean.
     pub fn redirect(&self) -> Option<String> {
-        let clean = cleaned(&self.path())?;
+        let clean = utf8_percent_encode(&cleaned(&self.path())?, ESCAPED).to_string();
         Some(match self.query() {
             Some(query) => format!("{clean}?{query}"),
             None => clean,
@@ -112,6 +128,21 @@ mod tests {
             ("/..", Some("/")),
         ] {
             assert_eq!(cleaned(path).as_deref(), expected, "{path}");
+        }
+    }
+
+    #[test]
+    fn redirects_keep_the_path_escaped() {
+        for (uri, expected) in [
+            ("/a//%10", "/a/%10"),
+            ("/a//b%0D%0Ac", "/a/b%0D%0Ac"),
+            // Browsers would read `/\` as the start of another host.
+            ("//%5Cexample.org", "/%5Cexample.org"),
+            ("//a%3Fb%25?c=%20", "/a%3Fb%25?c=%20"),
+            ("//cosmos.bank/a_b-c=:%C3%A9", "/cosmos.bank/a_b-c=:%C3%A9"),
+        ] {
+            let target = Target::of(&uri.parse().unwrap(), &HeaderMap::new());
+            assert_eq!(target.redirect().as_deref(), Some(expected), "{uri}");
         }
     }
 
