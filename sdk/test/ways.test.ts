@@ -26,7 +26,7 @@ test.each(vectors.choices)("$name", ({ prices, pays, wants, offers, ranked, take
     Number(distance),
   ]);
   expect(JSON.stringify(figures)).toBe(JSON.stringify(ranked));
-  if (lead) expect(quotes[0]?.lead).toBe(BigInt(lead));
+  expect(quotes[0]?.lead?.toString()).toBe(lead);
   const best = quotes.find((each) => !each.otherAssets);
   expect(best && lossOf(best) <= MAX_LOSS ? best.way : null).toBe(takes);
 });

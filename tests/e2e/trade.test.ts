@@ -52,6 +52,16 @@ test("a swap that barely beats the exit cannot slip below it", () =>
     for (const least of [minReceived[0]?.amount, /"min_out": "(\d+)/.exec(stdout)?.[1]]) assert(Number(least) >= 199_900e6, `${least}`);
   }));
 
+test("a small sale survives another one ahead of it while it still beats the exit", () =>
+  undone(async () => {
+    const quote = await mars.trade("100USDM", "USDC");
+    assert.equal(quote.way, "swap");
+    const { stdout } = await marsd("tx trade 100USDM USDC --from minter --dry-run");
+    assert.deepEqual([`${quote.minReceived[0]?.amount}`, /"min_out": "(\d+)/.exec(stdout)?.[1]], ["99950000", "99950000"]);
+    await marsd("tx swap sell 1000USDM USDC --from minter");
+    await send(quote);
+  }));
+
 test("a buyer of XMS redeems", async () => {
   assert.equal(await traded("1000USDM", "XMS"), 3_988_000_000n);
 });

@@ -15,7 +15,6 @@ import {
   swap,
   swapOffer,
   type TradeRequest,
-  toleranceOf,
   type Way,
 } from "./ways.js";
 
@@ -81,8 +80,7 @@ export async function quoteTrade(
   const quotes = rank(await oraclePrices(chain, network, [pay, ...assets]), get, offers);
   const [first] = quotes;
   // Otherwise a front-runner could lure the trade into a pool, and pay it less than the treasury.
-  if (first?.lead !== undefined && first.lead < toleranceOf(request))
-    Object.assign(first, swapOffer(network, { ...request, tolerance: first.lead }, first));
+  if (first?.lead !== undefined) Object.assign(first, swapOffer(network, request, first, first.lead));
   const unavailable = results.filter((each) => !("gets" in each));
   return { best: quotes.find((each) => !each.otherAssets), quotes, unavailable };
 }

@@ -20,7 +20,7 @@ export type Valuation = {
   distance: bigint | undefined;
   /** Set for an exit whose largest part is not the wanted asset. It is never the best. */
   otherAssets: boolean;
-  /** For a swap that beats the treasury: by how many basis points. */
+  /** For a swap that beats the treasury: by how many base units of the side that is not exact. */
   lead?: bigint;
 };
 
@@ -93,10 +93,10 @@ export function rank<T extends Exchanged>(prices: Prices, wanted: Asset, offers:
   return quotes;
 }
 
-/** The basis points by which a quote pays more than the next, or costs less, rounded down. */
+/** The base units by which a quote pays more than the next, or costs less, rounded down. */
 function leadOf(wanted: Asset, best: Exchanged & Valuation, next: Exchanged & Valuation): bigint {
   const saved = next.pays.amount - best.pays.amount;
-  if (saved > 0n) return (saved * 10_000n) / best.pays.amount;
+  if (saved > 0n) return saved;
   const [own = 0n, other = 0n] = [best, next].map((it) => it.getsValue ?? amountOf(wanted, it.gets));
-  return own > other ? ((own - other) * 10_000n) / own : 0n;
+  return own > other ? ((own - other) * amountOf(wanted, best.gets)) / own : 0n;
 }

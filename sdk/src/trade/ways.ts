@@ -115,17 +115,22 @@ export async function swap(chain: Querier, network: Network, request: TradeReque
   throw first ? new Refused(first) : new NoRoute(pay, get);
 }
 
-/** Gives a simulated swap the limits of a request. */
+/** Gives a simulated swap the limits of a request. With `maxSlip`, it slips by at most that many base units. */
 export function swapOffer(
   network: Network,
   request: TradeRequest,
   { route, pays, gets, impact }: Pick<Offer, "route" | "pays" | "gets" | "impact">,
+  maxSlip?: bigint,
 ): Offer {
   const { get, exact = "pay", miner } = request;
-  const trade = { route, pays, gets: { asset: get, amount: amountOf(get, gets) }, exact, miner };
-  const maxPaid = { ...pays, amount: maxIn(pays.amount, toleranceOf(request)) };
-  const offer = offerOf("swap", { ...request, ...pays }, gets, (terms) => swapCall(network, trade, terms));
-  return { ...offer, ...(exact === "get" && { maxPaid, minReceived: gets }), route, impact };
+  const tolerance = toleranceOf(request);
+  const capped = (slip: bigint) => (maxSlip !== undefined && maxSlip < slip ? maxSlip : slip);
+  const [maxPaid, least] = [{ ...pays }, { asset: get, amount: amountOf(get, gets) }];
+  if (exact === "get") maxPaid.amount += capped(maxIn(pays.amount, tolerance) - pays.amount);
+  else least.amount -= capped(least.amount - minOut(least.amount, tolerance));
+  const limits = { route, pays: maxPaid, gets: least, exact, miner };
+  const calls: Calls = (deadline) => [swapCall(network, limits, { tolerance: 0n, deadline })];
+  return { way: "swap", pays, gets, maxPaid, minReceived: [least], route, impact, calls };
 }
 
 async function pausedPools(chain: Querier, network: Network, pools: PoolResponse[]): Promise<number[]> {

@@ -105,8 +105,8 @@ pub struct Quote {
     pub distance: Option<i64>,
     /// Set for an exit whose largest part is not the wanted asset. It is never the best.
     pub other_assets: bool,
-    /// For a swap that beats the treasury: by how many basis points, rounded down.
-    pub lead: Option<u64>,
+    /// For a swap that beats the treasury: by how many base units of the wanted asset, rounded down.
+    pub lead: Option<Uint128>,
 }
 
 impl Quote {
@@ -134,7 +134,12 @@ impl Quote {
     /// The minimum to accept of each asset. A swap may slip only by its lead, or a front-runner could lure a trade
     /// into a pool and pay it less than the treasury.
     pub fn floors(&self, slippage: Decimal) -> Vec<AssetFloor> {
-        floors(&self.offer.gets, self.lead.map_or(slippage, |lead| slippage.min(Decimal::bps(lead))))
+        let mut floors = floors(&self.offer.gets, slippage);
+        if let (Some(lead), [floor], [gets]) = (self.lead, floors.as_mut_slice(), self.offer.gets.as_slice())
+        {
+            floor.least = floor.least.max(gets.amount.saturating_sub(lead));
+        }
+        floors
     }
 }
 
@@ -150,8 +155,8 @@ pub fn rank(prices: &Prices, pays: &AssetAmount, wanted: &Asset, offers: Vec<Off
         && !next.other_assets
     {
         let [own, other] = [&*best, &*next].map(|it| it.gets_value.unwrap_or(it.offer.amount_of(wanted)));
-        let lead = own.saturating_sub(other).checked_multiply_ratio(Bps::ONE.u128(), own).unwrap_or_default();
-        best.lead = lead.u128().try_into().ok();
+        let lead = best.offer.amount_of(wanted).checked_multiply_ratio(own.saturating_sub(other), own);
+        best.lead = Some(lead.unwrap_or_default());
     }
     quotes
 }
@@ -182,7 +187,7 @@ mod tests {
             let quotes = rank(&prices, &amount(field(&case, "pays")), &wanted, offers.collect());
             let ranked: Vec<_> = quotes.iter().map(|it| (it.offer.way, it.gets_value, it.distance)).collect();
             assert_eq!(json!(ranked), case["ranked"], "{case}");
-            assert_eq!(quotes[0].lead, case["lead"].as_u64(), "{case}");
+            assert_eq!(json!(quotes[0].lead), case["lead"], "{case}");
             let taken = Comparison { quotes, unavailable: vec![] }.best().ok().map(|quote| quote.offer.way);
             assert_eq!(json!(taken), case["takes"], "{case}");
         }
