@@ -8,10 +8,13 @@ import { network } from "./network.js";
 const asset = (native: string) => network.assetOf({ native });
 const amount = ([denom = "", units = ""]: string[]) => ({ asset: asset(denom), amount: BigInt(units) });
 
-test.each(vectors.choices)("$name", ({ prices, pays, wants, offers, ranked, takes, lead }) => {
+test.each(vectors.choices)("$name", ({ prices, stale, pays, wants, offers, ranked, takes, lead }) => {
   const known = Object.entries(prices).map(
     ([denom, [decimals, usd]]) =>
-      [asset(denom).key, { decimals: Number(decimals), usd: parseUnits(`${usd}`, 18) }] as const,
+      [
+        asset(denom).key,
+        { decimals: Number(decimals), usd: parseUnits(`${usd}`, 18), stale: !!stale?.includes(denom) },
+      ] as const,
   );
   const offered = offers.map(({ way, gets, impact }) => ({
     way,

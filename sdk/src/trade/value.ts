@@ -4,8 +4,11 @@ import { type AssetAmount, parseUnits } from "../amount.js";
 import { type Asset, assetKey, type Network } from "../network.js";
 import { type Querier, unlessRefused } from "../node.js";
 
-/** The price of a whole token in 10^-18 USD, by the key of its asset. */
-export type Prices = Map<string, { usd: bigint; decimals: number }>;
+/**
+ * The price of a whole token in 10^-18 USD, by the key of its asset. It is `stale` if the oracle rejects it for
+ * minting, for example because it is old or paused.
+ */
+export type Prices = Map<string, { usd: bigint; decimals: number; stale?: boolean }>;
 
 type Exchanged = { way: string; pays: AssetAmount; gets: AssetAmount[] };
 
@@ -14,7 +17,7 @@ export type Valuation = {
   paysValue: bigint | undefined;
   /** In µUSD, of the assets that have a price. Undefined if none has. */
   getsValue: bigint | undefined;
-  /** The assets that `getsValue` leaves out. */
+  /** The assets that `getsValue` leaves out. Any other than the wanted one needs a current price. */
   unpriced: Asset[];
   /** The basis points lost against the oracle's prices, with fees. Negative for a gain. */
   distance: bigint | undefined;
@@ -39,7 +42,9 @@ export async function oraclePrices(chain: Querier, network: Network, assets: Ass
         (await chain.query(network.query("treasury", { assets: {} }))).assets.find(
           (each) => assetKey(each.asset) === key,
         );
-      if (known) prices.set(key, { usd: parseUnits(found.price.median, 18), decimals: known.decimals });
+      if (!known) return;
+      const stale = found.verdicts.some(({ action, refusal }) => action === "mint" && refusal);
+      prices.set(key, { usd: parseUnits(found.price.median, 18), decimals: known.decimals, stale });
     }),
   );
   return prices;
@@ -68,7 +73,9 @@ export const amountOf = (asset: Asset, amounts: AssetAmount[]): bigint =>
 
 export function valued<T extends Exchanged>(prices: Prices, wanted: Asset, offer: T): T & Valuation {
   const paysValue = dollarValue(prices, offer.pays);
-  const { value: getsValue, unpriced } = totalValue(prices, offer.gets);
+  // An asset that has crashed since its last price must not win an exit for a seller who wants another.
+  const usable = new Map([...prices].filter(([key, { stale }]) => !stale || key === wanted.key));
+  const { value: getsValue, unpriced } = totalValue(usable, offer.gets);
   const distance =
     paysValue && getsValue !== undefined ? ((paysValue - getsValue) * 10_000n) / paysValue : undefined;
   const amount = amountOf(wanted, offer.gets);

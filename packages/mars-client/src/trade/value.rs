@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{Decimal, Uint128};
-use mars_types::oracle::{self, InspectResponse};
+use mars_types::oracle::{self, ActionKind, InspectResponse};
 use mars_types::swap::Hop;
 use mars_types::treasury::{self, AssetFloor, AssetsResponse};
 use mars_types::{Asset, AssetAmount, AssetUnchecked, Bps};
@@ -19,7 +19,12 @@ const USDM_DECIMALS: u8 = 6;
 
 /// Dollar prices of assets.
 #[derive(Debug, Clone, Default)]
-pub struct Prices(BTreeMap<Asset, (u8, Decimal)>);
+pub struct Prices {
+    /// The decimals, and the price of a whole token.
+    last: BTreeMap<Asset, (u8, Decimal)>,
+    /// Assets whose price the oracle rejects for minting, for example because it is old or paused.
+    stale: BTreeSet<Asset>,
+}
 
 impl Prices {
     /// The oracle's last prices, even if they are too old for minting. USDM counts as $1.
@@ -28,11 +33,14 @@ impl Prices {
         let others: BTreeSet<&Asset> = assets.iter().filter(|asset| **asset != usdm).collect();
         for asset in others {
             let query = oracle::QueryMsg::Inspect { asset: asset.clone().into() };
-            let price =
-                match chain.smart::<InspectResponse>(&network.contract("oracle")?.address, &query).await {
-                    Err(Error::Rejected(_)) => None,
-                    response => response?.price,
+            let InspectResponse { price, verdicts, .. } =
+                match chain.smart(&network.contract("oracle")?.address, &query).await {
+                    Err(Error::Rejected(_)) => continue,
+                    response => response?,
                 };
+            if verdicts.iter().any(|each| each.action == ActionKind::Mint && each.refusal.is_some()) {
+                prices.stale.insert(asset.clone());
+            }
             if let Some(price) = price
                 && let Some(decimals) = decimals(chain, network, asset).await?
             {
@@ -45,12 +53,12 @@ impl Prices {
 
     /// Sets the price of a whole token.
     pub fn insert(&mut self, asset: Asset, decimals: u8, usd: Decimal) {
-        self.0.insert(asset, (decimals, usd));
+        self.last.insert(asset, (decimals, usd));
     }
 
     /// In µUSD, rounded down.
     pub fn value(&self, of: &AssetAmount) -> Option<Uint128> {
-        let (decimals, usd) = self.0.get(&of.asset)?;
+        let (decimals, usd) = self.last.get(&of.asset)?;
         let scale = 10u128.checked_pow(u32::from(*decimals).saturating_add(12))?;
         Some(of.amount.checked_multiply_ratio(usd.atomics(), scale).unwrap_or(Uint128::MAX))
     }
@@ -101,6 +109,8 @@ pub struct Quote {
     pub pays_value: Option<Uint128>,
     /// In µUSD, of the assets that have a price. None if none has.
     pub gets_value: Option<Uint128>,
+    /// The assets that `gets_value` leaves out. Any other than the wanted one needs a current price.
+    pub unpriced: Vec<Asset>,
     /// The basis points lost against the oracle's prices, with fees. Negative for a gain.
     pub distance: Option<i64>,
     /// Set for an exit whose largest part is not the wanted asset. It is never the best.
@@ -111,7 +121,13 @@ pub struct Quote {
 
 impl Quote {
     fn of(prices: &Prices, pays: &AssetAmount, wanted: &Asset, offer: Offer) -> Self {
-        let parts: Vec<Uint128> = offer.gets.iter().filter_map(|each| prices.value(each)).collect();
+        // An asset that has crashed since its last price must not win an exit for a seller who wants another.
+        let value = |each: &AssetAmount| {
+            prices.value(each).filter(|_| each.asset == *wanted || !prices.stale.contains(&each.asset))
+        };
+        let parts: Vec<Uint128> = offer.gets.iter().filter_map(value).collect();
+        let unpriced =
+            offer.gets.iter().filter(|each| value(each).is_none()).map(|each| each.asset.clone()).collect();
         let (pays_value, gets_value) =
             (prices.value(pays), parts.iter().copied().reduce(Uint128::saturating_add));
         let distance = pays_value.zip(gets_value).and_then(|(paid, got)| {
@@ -121,8 +137,9 @@ impl Quote {
         });
         let amount = offer.amount_of(wanted);
         let own = prices.value(&AssetAmount { asset: wanted.clone(), amount }).unwrap_or_default();
-        let other_assets = amount.is_zero() || parts.iter().any(|part| *part > own);
-        Self { pays: pays.clone(), offer, pays_value, gets_value, distance, other_assets, lead: None }
+        let other_assets = amount.is_zero() || offer.gets.iter().any(|each| prices.value(each) > Some(own));
+        let pays = pays.clone();
+        Self { pays, offer, pays_value, gets_value, unpriced, distance, other_assets, lead: None }
     }
 
     /// The greater of the distance from the oracle and the price impact, in basis points: the oracle's price may be
@@ -177,6 +194,8 @@ mod tests {
             for (denom, (decimals, usd)) in field::<BTreeMap<String, _>>(&case, "prices") {
                 prices.insert(Asset::Native(denom), decimals, usd);
             }
+            prices.stale =
+                field::<Option<Vec<_>>>(&case, "stale").into_iter().flatten().map(Asset::Native).collect();
             let offers = case["offers"].as_array().unwrap().iter().map(|offer| {
                 let ways = [Way::Mint, Way::Exit, Way::Redeem, Way::Swap];
                 let way = ways.into_iter().find(|way| json!(way) == offer["way"]).unwrap();

@@ -81,7 +81,9 @@ impl Trade {
             },
         })?;
         if quote.distance.is_none() {
-            context.say("warning: this price cannot be checked, because the oracle lacks one of the assets");
+            context.say_before_asking(
+                "warning: this price cannot be checked, because the oracle lacks one of the assets",
+            );
         }
         let receipt: Receipt = match quote.offer.way {
             Way::Mint => Box::new(minted),
@@ -120,6 +122,10 @@ fn say_ways(context: &Context, Comparison { quotes, unavailable, .. }: &Comparis
     if !quotes.is_empty() {
         let table = list(&["way", "gets", ">worth", ">below the oracle", ">price impact"], rows);
         context.say(table.to_string().trim_end());
+    }
+    for asset in quotes.iter().filter(|quote| quote.gets_value.is_some()).flat_map(|quote| &quote.unpriced) {
+        let symbol = context.symbol(asset);
+        context.say(format!("the exit's {symbol} has no current price, so it counts as worth nothing"));
     }
     if quotes.iter().any(|quote| quote.other_assets) {
         context.say(format!("the exit pays mainly assets other than {wanted}, so it needs --way exit"));
