@@ -60,16 +60,36 @@ export function redeemCall(
 /** Terms for simulating an exit: no minimums, and a deadline that never passes. */
 export const ANY_BASKET: BasketTerms = { min_out: [], skip: [], deadline: 253_402_300_799 };
 
-/** Terms of an exit, with a minimum for each asset. */
-export const basketTerms = ({ paid }: BasketReceipt, { tolerance, deadline }: Terms): BasketTerms => ({
-  min_out: paid.map(({ asset, amount }) => ({ asset, least: minOut(BigInt(amount), tolerance).toString() })),
-  skip: [],
-  deadline,
-});
+/**
+ * The minimum of each asset that an exit pays. The XMS for a shortfall may fall by the tolerance of the whole exit:
+ * when USDC rises from $0.9998 to $0.9999, that XMS halves and the seller loses nothing.
+ */
+export function exitMinimums(network: Network, receipt: BasketReceipt, tolerance: bigint): AssetAmount[] {
+  const userOwned = BigInt(receipt.user_owned);
+  const missing = userOwned - BigInt(receipt.external_high);
+  const kept = missing - (userOwned * tolerance) / 10_000n;
+  return receipt.paid.map((each) => {
+    const { asset, amount } = readAmount(network, each);
+    const coversShortfall = missing > 0n && asset.key === network.asset("XMS").key;
+    if (!coversShortfall) return { asset, amount: minOut(amount, tolerance) };
+    return { asset, amount: kept > 0n ? (amount * kept) / missing : 0n };
+  });
+}
+
+/** Terms of an exit, with a minimum for each asset. Pass `network` to get those of `exitMinimums`. */
+export function basketTerms(receipt: BasketReceipt, terms: Terms, network?: Network): BasketTerms {
+  const { tolerance, deadline } = terms;
+  const least = network && exitMinimums(network, receipt, tolerance);
+  const min_out = receipt.paid.map(({ asset, amount }, at) => ({
+    asset,
+    least: `${least?.[at]?.amount ?? minOut(BigInt(amount), tolerance)}`,
+  }));
+  return { min_out, skip: [], deadline };
+}
 
 export function exitCall(network: Network, usdm: bigint, receipt: BasketReceipt, terms: Terms): Call {
   const paid = { asset: network.asset("USDM"), amount: usdm };
-  return payTreasury(network, paid, { claim_basket: { basket: basketTerms(receipt, terms) } });
+  return payTreasury(network, paid, { claim_basket: { basket: basketTerms(receipt, terms, network) } });
 }
 
 export type Trade = {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 
 import vectors from "../../tests/vectors/ways.json" with { type: "json" };
-import { lossOf, MAX_LOSS, parseUnits } from "../src/index.js";
+import { basketTerms, lossOf, MAX_LOSS, parseUnits } from "../src/index.js";
 import { rank, valued } from "../src/trade/value.js";
 import { network } from "./network.js";
 
@@ -32,6 +32,16 @@ test.each(vectors.choices)("$name", ({ prices, stale, pays, wants, offers, ranke
   expect(quotes[0]?.lead?.toString()).toBe(lead);
   const best = quotes.find((each) => !each.otherAssets);
   expect(best && lossOf(best) <= MAX_LOSS ? best.way : null).toBe(takes);
+});
+
+test.each(vectors.exit_minimums)("$name", ({ usdc, xms, tolerance, least, external_high, user_owned }) => {
+  const paid = [
+    { asset: network.asset("USDC").id, amount: usdc },
+    { asset: network.asset("XMS").id, amount: xms },
+  ];
+  const receipt = { usdm: "0", paid, external_high, user_owned };
+  const { min_out } = basketTerms(receipt, { tolerance: BigInt(tolerance), deadline: 1 }, network);
+  expect(min_out.map((each) => each.least)).toEqual(least);
 });
 
 test("a valuation names the assets that it leaves out", () => {

@@ -62,6 +62,18 @@ test("a small sale survives another one ahead of it while it still beats the exi
     await send(quote);
   }));
 
+test("an exit survives a price report that shrinks its XMS", () =>
+  undone(async () => {
+    await feed("USDC=0.9998 XMS=0.25 BTC=60000");
+    const quote = await mars.trade("1000USDM", "USDC", { way: "exit" });
+    const { stdout } = await marsd("tx treasury exit 1000USDM --from minter --dry-run");
+    assert.equal(quote.gets[1]?.asset.symbol, "XMS");
+    const [, xms] = [...stdout.matchAll(/"least": "(\d+)/g)];
+    assert.equal(xms?.[1], `${quote.minReceived[1]?.amount}`);
+    await feed("USDC=0.9999 XMS=0.25 BTC=60000");
+    await send(quote);
+  }));
+
 test("a buyer of XMS redeems", async () => {
   assert.equal(await traded("1000USDM", "XMS"), 3_988_000_000n);
 });

@@ -81,6 +81,8 @@ const basket = {
       { asset: usdc.id, amount: "737193056" },
       { asset: { native: "sats" }, amount: "421253" },
     ],
+    external_high: "1000000000000",
+    user_owned: "1000000000000",
   },
 };
 

@@ -4,8 +4,8 @@ import {
   basketTerms,
   type Call,
   exitCall,
+  exitMinimums,
   mapQuery,
-  minOut,
   type Network,
   readAmount,
 } from "mars-sdk";
@@ -22,9 +22,9 @@ const CLAIM_TOLERANCE = 50n;
 const paidAmounts = (network: Network, { paid }: BasketReceipt): AssetAmount[] =>
   paid.map((each) => readAmount(network, each));
 
-const minimumFact = (paid: AssetAmount[], tolerance: bigint): Fact => ({
+const minimumFact = (network: Network, receipt: BasketReceipt, tolerance: bigint): Fact => ({
   name: t("Minimum received"),
-  value: paid.map((each) => formatAmount({ ...each, amount: minOut(each.amount, tolerance) })).join(" + "),
+  value: exitMinimums(network, receipt, tolerance).map(formatAmount).join(" + "),
 });
 
 /** Leaves with a share of every asset in the treasury: the exit window, which is always open. */
@@ -43,7 +43,7 @@ export function exit(network: Network): Exchange {
             pays: [{ asset: usdm, amount }],
             gets: paid,
             label: t("Exit {amount}", { amount: formatAmount({ asset: usdm, amount }) }),
-            facts: [minimumFact(paid, tolerance)],
+            facts: [minimumFact(network, receipt, tolerance)],
             calls: (deadline) => [exitCall(network, amount, receipt, { tolerance, deadline })],
           };
         }),
@@ -61,9 +61,14 @@ export const exitClaim = (network: Network, id: number) =>
       const paid = paidAmounts(network, receipt);
       const call = (deadline: number): Call => ({
         contract: network.address("treasury"),
-        msg: { claim_basket: { id, basket: basketTerms(receipt, { tolerance: CLAIM_TOLERANCE, deadline }) } },
+        msg: {
+          claim_basket: {
+            id,
+            basket: basketTerms(receipt, { tolerance: CLAIM_TOLERANCE, deadline }, network),
+          },
+        },
       });
-      return { paid, facts: [minimumFact(paid, CLAIM_TOLERANCE)], call };
+      return { paid, facts: [minimumFact(network, receipt, CLAIM_TOLERANCE)], call };
     },
   );
 

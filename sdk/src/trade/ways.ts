@@ -1,7 +1,16 @@
 // The four ways to trade, each simulated by its contract. All throw `Refused` if the contract would reject the call.
 
 import { type AssetAmount, maxIn, minOut } from "../amount.js";
-import { ANY_BASKET, exitCall, mintCall, readAmount, redeemCall, swapCall, type Terms } from "../calls.js";
+import {
+  ANY_BASKET,
+  exitCall,
+  exitMinimums,
+  mintCall,
+  readAmount,
+  redeemCall,
+  swapCall,
+  type Terms,
+} from "../calls.js";
 import { allPools } from "../lists.js";
 import type { Calls, Message } from "../message.js";
 import type { Asset, Network } from "../network.js";
@@ -82,7 +91,8 @@ export async function exit(chain: Querier, network: Network, sale: Sale): Promis
   const simulate_claim_basket = { amount: `${sale.amount}`, basket: ANY_BASKET };
   const receipt = receiptOf(await chain.query(network.query("treasury", { simulate_claim_basket })));
   const gets = receipt.paid.map((each) => readAmount(network, each));
-  return offerOf("exit", sale, gets, (terms) => exitCall(network, sale.amount, receipt, terms));
+  const offer = offerOf("exit", sale, gets, (terms) => exitCall(network, sale.amount, receipt, terms));
+  return { ...offer, minReceived: exitMinimums(network, receipt, toleranceOf(sale)) };
 }
 
 export async function redeem(chain: Querier, network: Network, sale: Sale, queue = false): Promise<Offer> {

@@ -5,6 +5,7 @@
 
 mod order;
 mod pools;
+mod slippage;
 mod value;
 
 use std::fmt;
@@ -14,8 +15,9 @@ use mars_types::treasury::{BasketReceipt, BasketTerms, MintReceipt, QueryMsg, Re
 use mars_types::{Asset, AssetAmount, AssetUnchecked, Refusal, Simulation};
 use serde::Serialize;
 
-pub use self::order::{Order, floors};
+pub use self::order::Order;
 pub use self::pools::{SwapQuote, provide_impact, quote_swap, withdraw_impact};
+pub use self::slippage::{Shortfall, floors};
 pub use self::value::{Offer, Prices, Quote, rank};
 use crate::amount::Amount;
 use crate::chain::Chain;
@@ -165,7 +167,12 @@ async fn in_treasury(
         let basket = BasketTerms { min_out: vec![], skip: vec![], deadline: NEVER, recipient: None };
         let query = QueryMsg::SimulateClaimBasket { id: None, amount: Some(amount), basket };
         let simulation: Simulation<BasketReceipt> = chain.smart(treasury, &query).await?;
-        results.push(offered(Way::Exit, simulation, |receipt| receipt.paid));
+        let shortfall = match &simulation.receipt {
+            Some(receipt) => Shortfall::of(network, receipt)?,
+            None => None,
+        };
+        let offer = offered(Way::Exit, simulation, |receipt| receipt.paid);
+        results.push(offer.map(|offer| Offer { shortfall, ..offer }));
     }
     Ok(results)
 }

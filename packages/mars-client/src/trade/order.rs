@@ -2,9 +2,9 @@
 
 use cosmrs::Any;
 use cosmwasm_std::{Decimal, Uint128};
+use mars_types::AssetUnchecked;
 use mars_types::swap::{self, Hop};
 use mars_types::treasury::{self, AssetFloor, BasketTerms};
-use mars_types::{AssetAmount, AssetUnchecked};
 
 use super::{Quote, Way};
 use crate::network::Network;
@@ -22,16 +22,6 @@ pub struct Order<'a> {
     pub recipient: Option<String>,
     /// The account that earns rewards for a swap.
     pub miner: Option<String>,
-}
-
-/// The minimum to accept of each amount. `slippage` is a fraction of 1.
-pub fn floors(expected: &[AssetAmount], slippage: Decimal) -> Vec<AssetFloor> {
-    let kept = Decimal::one().saturating_sub(slippage);
-    let floor = |each: &AssetAmount| AssetFloor {
-        asset: each.asset.clone().into(),
-        least: each.amount.mul_floor(kept),
-    };
-    expected.iter().map(floor).collect()
 }
 
 impl<'a> Order<'a> {

@@ -10,7 +10,7 @@ use mars_types::treasury::{self, AssetFloor, AssetsResponse};
 use mars_types::{Asset, AssetAmount, AssetUnchecked, Bps};
 use serde::Serialize;
 
-use super::{Way, floors, token};
+use super::{Shortfall, Way, floors, token};
 use crate::chain::Chain;
 use crate::network::Network;
 use crate::{Error, Result};
@@ -85,12 +85,14 @@ pub struct Offer {
     pub route: Vec<Hop>,
     /// The basis points lost by moving the pools' prices, without fees. None if a pool has no price.
     pub impact: Option<i64>,
+    #[serde(skip)]
+    pub(super) shortfall: Option<Shortfall>,
 }
 
 impl Offer {
     /// An offer without a route or a price impact.
     pub fn new(way: Way, gets: Vec<AssetAmount>) -> Self {
-        Self { way, gets, route: vec![], impact: Some(0) }
+        Self { way, gets, route: vec![], impact: Some(0), shortfall: None }
     }
 
     fn amount_of(&self, asset: &Asset) -> Uint128 {
@@ -151,7 +153,7 @@ impl Quote {
     /// The minimum to accept of each asset. A swap may slip only by its lead, or a front-runner could lure a trade
     /// into a pool and pay it less than the treasury.
     pub fn floors(&self, slippage: Decimal) -> Vec<AssetFloor> {
-        let mut floors = floors(&self.offer.gets, slippage);
+        let mut floors = floors(&self.offer.gets, self.offer.shortfall.as_ref(), slippage);
         if let (Some(lead), [floor], [gets]) = (self.lead, floors.as_mut_slice(), self.offer.gets.as_slice())
         {
             floor.least = floor.least.max(gets.amount.saturating_sub(lead));

@@ -1,7 +1,7 @@
 //! Burns USDM for a share of the treasury's assets.
 
 use cosmwasm_std::Uint128;
-use mars_client::trade::{Order, floors};
+use mars_client::trade::{Order, Shortfall, floors};
 use mars_types::Simulation;
 use mars_types::treasury::{AssetFloor, BasketReceipt, BasketTerms, ExecuteMsg, QueryMsg};
 
@@ -95,7 +95,8 @@ impl BasketArgs {
             simulate(context, &self.terms.tx, &query).await?
         };
         if let Some(receipt) = receipt.as_ref().filter(|_| basket.min_out.is_empty()) {
-            basket.min_out = floors(&receipt.paid, self.terms.limits.slippage.fraction());
+            let shortfall = Shortfall::of(context.network()?, receipt)?;
+            basket.min_out = floors(&receipt.paid, shortfall.as_ref(), self.terms.limits.slippage.fraction());
         }
         Ok((basket, receipt))
     }
