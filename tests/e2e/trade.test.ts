@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { type Calls, formatUnits, PoorPrice, quoteTrade } from "mars-sdk";
+import { type Calls, formatUnits, PoorPrice, pay, quoteTrade, receiptOf } from "mars-sdk";
 import { Sender, WouldFail } from "mars-sdk/signing";
 
 import { feed, mars, marsd, minter, result, skip } from "./mainnet.ts";
@@ -129,6 +129,24 @@ async function everyCallAcrossAnEpoch(): Promise<void> {
 }
 
 test("pokes, mints and redemptions have the gas to close an epoch", everyCallAcrossAnEpoch);
+
+test("a settlement has the gas for all claims that a minute's budget pays", () =>
+  undone(async () => {
+    await feed();
+    const { epoch_budget } = receiptOf(await mars.query(network.query("treasury", { simulate_redeem: { usdm: "1000000" } })));
+    const redeem = (amount: bigint) =>
+      pay(network.address("treasury"), { asset: network.asset("USDM"), amount }, { redeem: { min_out: "0", deadline: 2 ** 32, queue: true } });
+    // The first claim holds up the others for several seconds.
+    const queue = [BigInt(epoch_budget) + 3_000_000_000n, ...Array<bigint>(29).fill(10_000_000n)].map(redeem);
+    await send(queue);
+    const settled = ({ events }: { events: object[] }) => JSON.stringify(events).match(/wasm-mars_claim_settled/g)?.length;
+    const settle = [network.call("treasury", { settle: { limit: 30 } })];
+    assert.equal(await undone(() => send(settle).then(settled)), 1);
+    assert.equal(await undone(() => send(settle, { onPlanned: () => skip(60) }).then(settled)), 30);
+    const { gas_limit } = await result<{ gas_limit: string }>("tx treasury settle --from minter --dry-run");
+    await skip(60);
+    assert.equal(settled(await result(`tx treasury settle --from minter --gas ${gas_limit}`)), 30);
+  }));
 
 const MINTS = Number(process.env["MARS_MINTS"] ?? 10);
 test(`none of ${MINTS} mints runs out of gas`, async () => {

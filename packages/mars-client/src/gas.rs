@@ -1,8 +1,9 @@
 //! Gas limits. The first call of an epoch also closes the previous one, so a call that is simulated in one epoch
-//! and included in the next can need much more than its simulation.
+//! and included in the next can need much more than its simulation. So can one that pays the redemption queue,
+//! whose budgets refill with time.
 
 use cosmwasm_std::{Decimal, Uint128};
-use mars_types::treasury::{AssetsResponse, MAX_ASSETS, QueryMsg};
+use mars_types::treasury::{AssetsResponse, MAX_ASSETS, MAX_SETTLE, QueryMsg, SETTLE_BEFORE_REDEEM};
 
 use crate::chain::{Chain, Event, Simulation};
 use crate::{Error, Result};
@@ -13,8 +14,10 @@ const CLOSE: u64 = 180_000;
 const CLOSE_BY_POKE: u64 = 420_000;
 /// A close values every asset of the treasury. One with a stale price costs most.
 const PER_ASSET: u64 = 25_000;
+/// The cost of paying one queued claim.
+const PER_CLAIM: u64 = 30_000;
 
-/// The simulated gas times `adjustment`, or plus the cost of a close if that is more.
+/// The simulated gas times `adjustment`, or plus the cost of a close and of further claims if that is more.
 pub async fn limit(chain: &Chain, simulation: &Simulation, adjustment: Decimal) -> Result<u64> {
     let assets = match open_close(&simulation.events) {
         Some((treasury, _)) => {
@@ -32,8 +35,24 @@ fn limit_with(
     assets: usize,
 ) -> Result<u64> {
     let valuation = PER_ASSET.saturating_mul(assets.min(MAX_ASSETS).try_into().unwrap_or_default());
-    let close = open_close(events).map(|(_, close)| gas_used.saturating_add(close).saturating_add(valuation));
-    Ok(multiply(*gas_used, adjustment)?.max(close.unwrap_or(0)))
+    let close = open_close(events).map_or(0, |(_, close)| close.saturating_add(valuation));
+    let extra = close.saturating_add(PER_CLAIM.saturating_mul(further_claims(events).into()));
+    let usual = multiply(*gas_used, adjustment)?;
+    Ok(if extra == 0 { usual } else { usual.max(gas_used.saturating_add(extra)) })
+}
+
+/// How many more claims the transaction can pay than its simulation did.
+fn further_claims(events: &[Event]) -> u32 {
+    let (mut max, mut paid) = (0u32, 0u32);
+    for event in events {
+        match (event.kind.as_str(), event.attribute("action")) {
+            ("wasm", Some("settle")) => max = MAX_SETTLE,
+            ("wasm-mars_claim_queued", _) => max = max.max(SETTLE_BEFORE_REDEEM),
+            ("wasm-mars_claim_settled", _) => paid = paid.saturating_add(1),
+            _ => {}
+        }
+    }
+    max.saturating_sub(paid)
 }
 
 /// The treasury and the cost of a close, if the transaction can close an epoch and its simulation did not.
