@@ -96,6 +96,9 @@ test("a pool far from the oracle stops a trade, and a swap warns of it", () =>
     assert.match((await marsd("tx swap buy 100XMS USDC --from minter")).stderr, /warning: .* 49\.\d+ % below the oracle/);
   }));
 
+test("a seller whom the pools refuse is told of the exit", () =>
+  assert.rejects(marsd("tx swap sell 5000000USDM USDC --from minter"), { stderr: /treasury pays 4,997,500 USDC if you exit/ }));
+
 test("a low balance or a bad checksum is the sender's fault", async () => {
   await assert.rejects(send(mars.transfer(minter.address, "99000000USDC")), WouldFail);
   await assert.rejects(send(mars.transfer(`mars1${"q".repeat(38)}`, "1USDC")), WouldFail);

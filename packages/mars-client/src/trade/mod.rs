@@ -189,8 +189,8 @@ fn token(network: &Network, name: &str) -> Result<Asset> {
     Ok(trusted(AssetUnchecked::cw20(&network.contract(name)?.address)))
 }
 
-/// The contracts validate the address.
-fn trusted(asset: AssetUnchecked) -> Asset {
+/// An asset for a quote, without checking its address: the contracts do that.
+pub fn trusted(asset: AssetUnchecked) -> Asset {
     match asset {
         AssetUnchecked::Native(denom) => Asset::Native(denom),
         AssetUnchecked::Cw20(address) => Asset::Cw20(Addr::unchecked(address)),

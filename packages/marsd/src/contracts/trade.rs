@@ -4,6 +4,7 @@ use clap::{Args, ValueEnum};
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
 use mars_client::trade::{self, Comparison, Declined, Quote, SwapQuote, Way};
+use mars_types::{Asset, AssetAmount};
 use serde_json::json;
 
 use super::swap::show::swapped;
@@ -139,15 +140,21 @@ fn say_ways(context: &Context, Comparison { quotes, unavailable, .. }: &Comparis
 }
 
 /// For commands that keep to the pools: warns of a price far from the oracle's, and says when the treasury pays
-/// more. It never stops them.
-pub async fn advise(context: &Context, chain: &Chain, swap: &SwapQuote) {
-    let (Some(receipt), Ok(network)) = (&swap.simulation.receipt, context.network()) else { return };
-    let quotes = match trade::compare(chain, network, &receipt.offer, &receipt.ask.asset, Some(swap)).await {
+/// more, or takes a sale that the pools cannot. It never stops them.
+pub async fn advise(
+    context: &Context,
+    chain: &Chain,
+    pays: &AssetAmount,
+    wanted: &Asset,
+    swap: Option<&SwapQuote>,
+) {
+    let Ok(network) = context.network() else { return };
+    let quotes = match trade::compare(chain, network, pays, wanted, swap).await {
         Ok(comparison) => comparison.quotes,
         Err(error) => return context.say(format!("warning: this price cannot be checked: {error}")),
     };
-    let Some(own) = quotes.iter().find(|quote| quote.offer.way == Way::Swap) else { return };
-    if own.distance > Some(NOTABLE_IMPACT.points()) {
+    let own = quotes.iter().find(|quote| quote.offer.way == Way::Swap);
+    if let Some(own) = own.filter(|own| own.distance > Some(NOTABLE_IMPACT.points())) {
         context.say_before_asking(format!(
             "warning: this swap turns {} into {}, which is {} below the oracle's prices",
             dollars(own.pays_value),
@@ -155,13 +162,15 @@ pub async fn advise(context: &Context, chain: &Chain, swap: &SwapQuote) {
             points(own.distance)
         ));
     }
-    if let Some(best) = quotes.first().filter(|best| best.offer.gets != own.offer.gets) {
-        context.say(format!(
-            "note: the treasury pays more if you {}: {} instead of {}; see marsd tx trade",
-            best.offer.way,
-            gets(context, best),
+    let Some(best) = quotes.first().filter(|best| !best.other_assets) else { return };
+    let (way, amounts) = (best.offer.way, gets(context, best));
+    match own {
+        None => context.say(format!("note: the treasury pays {amounts} if you {way}; see marsd tx trade")),
+        Some(own) if own.offer.gets != best.offer.gets => context.say(format!(
+            "note: the treasury pays more if you {way}: {amounts} instead of {}; see marsd tx trade",
             gets(context, own)
-        ));
+        )),
+        Some(_) => {}
     }
 }
 

@@ -5,10 +5,10 @@ use mars_client::amount::Amount;
 use mars_client::chain::Chain;
 use mars_client::network::Asset;
 use mars_client::route::Goal;
-use mars_client::trade::{SwapQuote, quote_swap};
+use mars_client::trade::{SwapQuote, quote_swap, trusted};
 use mars_client::{Error, list};
-use mars_types::AssetUnchecked;
 use mars_types::swap::PoolResponse;
+use mars_types::{AssetAmount, AssetUnchecked};
 
 use crate::context::Context;
 use crate::context::names::SWAP;
@@ -37,11 +37,22 @@ pub async fn quote(
         return Err(Failure::usage(format!("the amount to swap from {from} to {to} is 0")));
     }
     context.subject.trades(&context.asset(&offer.to_string())?, &context.asset(&ask_for.to_string())?);
-    let quote = quote_swap(chain, context.network()?, offer, ask_for, goal).await?.ok_or_else(|| {
-        Failure::usage(format!("no route of at most 4 pools leads from {from} to {to} for this amount"))
-    })?;
-    advise(context, chain, &quote).await;
-    Ok(quote)
+    let quote = quote_swap(chain, context.network()?, offer, ask_for, goal).await?;
+    let paid = match goal {
+        Goal::Sell(amount) => Some(amount.into()),
+        Goal::Buy(_) => {
+            quote.as_ref().and_then(|quote| Some(quote.simulation.receipt.as_ref()?.offer.amount))
+        }
+    };
+    if let Some(amount) = paid {
+        let pays = AssetAmount { asset: trusted(offer.clone()), amount };
+        advise(context, chain, &pays, &trusted(ask_for.clone()), quote.as_ref()).await;
+    }
+    quote.ok_or_else(|| {
+        Failure::usage(format!(
+            "no route of at most 4 pools leads from {from} to {to} for this amount; marsd tx trade also tries the treasury"
+        ))
+    })
 }
 
 /// Prints the price impact, and fails if it is above the maximum.
