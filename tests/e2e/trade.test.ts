@@ -99,6 +99,16 @@ test("a pool far from the oracle stops a trade, and a swap warns of it", () =>
 test("a seller whom the pools refuse is told of the exit", () =>
   assert.rejects(marsd("tx swap sell 5000000USDM USDC --from minter"), { stderr: /treasury pays 4,997,500 USDC if you exit/ }));
 
+test("errors show LP tokens and an exit's minimum as they were typed", async () => {
+  for (const [line, shown] of [
+    ["swap provide 2 5USDM,5USDC --min-lp 500LP", /limit 500 LP/],
+    ["swap withdraw 2 5LP", /\b5 LP/],
+    // Both are 10^8 base units.
+    ["treasury exit 100USDM --min-out 1BTC", /limit 1 BTC/],
+  ] as const)
+    await assert.rejects(marsd(`tx ${line} --from minter`), { stderr: shown });
+});
+
 test("a low balance or a bad checksum is the sender's fault", async () => {
   await assert.rejects(send(mars.transfer(minter.address, "99000000USDC")), WouldFail);
   await assert.rejects(send(mars.transfer(`mars1${"q".repeat(38)}`, "1USDC")), WouldFail);

@@ -24,10 +24,14 @@ impl Subject {
         self.paid.get_or_init(|| asset.clone());
     }
 
+    pub fn receives(&self, asset: &Asset) {
+        self.received.get_or_init(|| asset.clone());
+    }
+
     /// A command with two assets says which is which, because their amounts can be equal.
     pub fn trades(&self, paid: &Asset, received: &Asset) {
         self.pays(paid);
-        self.received.get_or_init(|| received.clone());
+        self.receives(received);
     }
 
     pub fn was_typed(&self, amount: &Amount) {

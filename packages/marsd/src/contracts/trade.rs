@@ -53,7 +53,7 @@ impl Trade {
 
     async fn draft(&self, context: &Context, amount: &str) -> Result<Draft, Failure> {
         let (pays, wanted) = (context.amount(amount)?, context.asset(&self.asset)?);
-        context.subject.trades(&pays.asset, &wanted);
+        context.subject.pays(&pays.asset);
         let order = self.terms.order(context).await?;
         let comparison = trade::trade(&context.chain()?, context.network()?, &pays, &wanted).await?;
         say_ways(context, &comparison, &wanted.symbol);
@@ -81,6 +81,10 @@ impl Trade {
                 ),
             },
         })?;
+        // A missed minimum does not say which of an exit's assets it is about.
+        if quote.offer.gets.len() == 1 && !quote.other_assets {
+            context.subject.receives(&wanted);
+        }
         if quote.distance.is_none() {
             context.say_before_asking(
                 "warning: this price cannot be checked, because the oracle lacks one of the assets",

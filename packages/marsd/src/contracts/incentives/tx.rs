@@ -210,7 +210,7 @@ async fn deposit(context: &Context, Liquidity { pool, lp, tx }: Liquidity) -> Ou
     let chain = context.chain()?;
     let pool: PoolResponse = ask(context, &chain, SWAP, &SwapQuery::Pool { pool }).await?;
     let lp = match lp {
-        Some(text) => lp_amount(&pool, &text)?,
+        Some(text) => lp_amount(&context.subject, &pool, &text)?,
         None => {
             let query = cw20::Cw20QueryMsg::Balance { address: tx.sender(context)?.to_string() };
             chain.smart::<cw20::BalanceResponse>(pool.lp_token.as_str(), &query).await?.balance
@@ -225,7 +225,9 @@ async fn deposit(context: &Context, Liquidity { pool, lp, tx }: Liquidity) -> Ou
 async fn withdraw(context: &Context, Liquidity { pool, lp, tx }: Liquidity) -> Outcome {
     let chain = context.chain()?;
     let lp = match lp {
-        Some(text) => lp_amount(&ask(context, &chain, SWAP, &SwapQuery::Pool { pool }).await?, &text)?,
+        Some(text) => {
+            lp_amount(&context.subject, &ask(context, &chain, SWAP, &SwapQuery::Pool { pool }).await?, &text)?
+        }
         None => {
             let stakes = own(context, &tx).await?.stakes;
             stakes.iter().find(|stake| stake.pool == pool).map_or(Uint128::zero(), |stake| stake.lp)

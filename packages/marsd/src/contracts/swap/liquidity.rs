@@ -22,7 +22,8 @@ pub async fn provide(context: &Context, args: Provide) -> Outcome {
     let chain = context.chain()?;
     let given = context.amounts(&args.amounts)?;
     let pool: PoolResponse = ask(context, &chain, SWAP, &QueryMsg::Pool { pool: args.pool }).await?;
-    let requested = args.min_lp.as_deref().map(|text| lp_amount(&pool, text)).transpose()?;
+    let requested =
+        args.min_lp.as_deref().map(|text| lp_amount(&context.subject, &pool, text)).transpose()?;
     let amounts = in_order(context, &pool, given)?;
     let values: Vec<Uint128> = amounts.iter().map(|amount| amount.value).collect();
     let query = QueryMsg::SimulateProvide {
@@ -51,7 +52,7 @@ pub async fn withdraw(context: &Context, args: Withdraw) -> Outcome {
     let pool: PoolResponse = ask(context, &chain, SWAP, &QueryMsg::Pool { pool: id }).await?;
     let terms = &args.terms;
     let lp = match &args.lp {
-        Some(text) => lp_amount(&pool, text)?,
+        Some(text) => lp_amount(&context.subject, &pool, text)?,
         None => {
             let query = cw20::Cw20QueryMsg::Balance { address: terms.tx.sender(context)?.to_string() };
             chain.smart::<cw20::BalanceResponse>(pool.lp_token.as_str(), &query).await?.balance

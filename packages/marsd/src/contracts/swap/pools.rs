@@ -12,6 +12,7 @@ use mars_types::{AssetAmount, AssetUnchecked};
 
 use crate::context::Context;
 use crate::context::names::SWAP;
+use crate::context::subject::Subject;
 use crate::contracts::trade::advise;
 use crate::failure::Failure;
 use crate::input::percent::{NOTABLE_IMPACT, Percent};
@@ -78,7 +79,7 @@ pub fn check_impact(context: &Context, impact: Option<Decimal>, max: Percent) ->
 }
 
 /// Parses an amount of LP tokens: `5LP` or `5MLP-1`, or in base units `5000000ulp` or `5000000cw20:ADDRESS`.
-pub fn lp_amount(pool: &PoolResponse, text: &str) -> Result<Uint128, Failure> {
+pub fn lp_amount(subject: &Subject, pool: &PoolResponse, text: &str) -> Result<Uint128, Failure> {
     if text == "0" {
         return Ok(Uint128::zero());
     }
@@ -89,7 +90,9 @@ pub fn lp_amount(pool: &PoolResponse, text: &str) -> Result<Uint128, Failure> {
     }
     let symbol = format!("MLP-{}", pool.pool);
     let token = Asset::cw20(pool.lp_token.as_str(), if text.ends_with(&symbol) { &symbol } else { "LP" }, 6);
-    Ok(Amount::parse(text, &[token])?.value)
+    let amount = Amount::parse(text, &[token])?;
+    subject.was_typed(&amount);
+    Ok(amount.value)
 }
 
 /// Sorts amounts in the order of the pool's assets. Missing ones are zero.
@@ -123,7 +126,7 @@ mod tests {
 
     #[test]
     fn lp_tokens_need_a_unit() {
-        let amount = |text: &str| lp_amount(&pool(), text).map(|units| units.u128());
+        let amount = |text: &str| lp_amount(&Subject::default(), &pool(), text).map(|units| units.u128());
         for (text, units) in [
             ("5000LP", 5_000_000_000),
             ("0.5LP", 500_000),

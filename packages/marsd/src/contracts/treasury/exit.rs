@@ -82,6 +82,9 @@ impl BasketArgs {
         let mut min_out = Vec::new();
         for text in &self.min_out {
             let min = context.amount(text)?;
+            if self.min_out.len() == 1 {
+                context.subject.receives(&min.asset);
+            }
             min_out.push(AssetFloor { asset: (&min.asset).into(), least: min.value });
         }
         let skip = self.skip.iter().map(|asset| context.asset_id(asset)).collect::<Result<_, _>>()?;

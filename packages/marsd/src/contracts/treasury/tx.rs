@@ -44,7 +44,8 @@ impl Treasury {
                 let given = context.amounts(&amounts.join(","))?;
                 let chain = context.chain()?;
                 let held: PoolResponse = ask(context, &chain, SWAP, &PoolQuery::Pool { pool }).await?;
-                let (min_lp, amounts) = (lp_amount(&held, &min_lp)?, in_order(context, &held, given)?);
+                let (min_lp, amounts) =
+                    (lp_amount(&context.subject, &held, &min_lp)?, in_order(context, &held, given)?);
                 let amounts = amounts.into_iter().map(|amount| amount.value).collect();
                 let deadline = deadline.after(context.now().await?);
                 (ExecuteMsg::Deposit { pool, amounts, min_lp, deadline }, tx)
@@ -52,7 +53,7 @@ impl Treasury {
             Self::Remove { pool, lp, deadline, tx } => {
                 let chain = context.chain()?;
                 let held: PoolResponse = ask(context, &chain, SWAP, &PoolQuery::Pool { pool }).await?;
-                let lp = lp_amount(&held, &lp)?;
+                let lp = lp_amount(&context.subject, &held, &lp)?;
                 let deadline = deadline.after(context.now().await?);
                 (ExecuteMsg::Remove { pool, lp, deadline }, tx)
             }
