@@ -22,6 +22,8 @@ pub fn fields_in(contract: &str, path: &str) -> impl Iterator<Item = &'static st
     let path = without_indexes(path);
     let fields = TABLE.get(contract).into_iter().flat_map(BTreeMap::keys);
     fields
+        // Serializing keeps this one, and the treasury's hook of the same name does not have it.
+        .filter(|field| **field != "claim_basket.amount")
         .filter_map(|field| field.rsplit_once('.'))
         .filter(move |(parent, _)| *parent == path)
         .map(|(_, name)| name)

@@ -52,6 +52,13 @@ fn shown(message: CosmosMsg) -> String {
 }
 
 #[test]
+fn an_exit_with_tokens_has_no_claim() {
+    let hook = json!({"claim_basket": {"basket": {"min_out": [], "skip": [], "deadline": 9}}});
+    let text = shown(send("treasury", &hook));
+    assert!(text.contains("msg (claim_basket: basket.") && !text.contains("unpaid claim"), "{text}");
+}
+
+#[test]
 fn a_field_named_params_hides_nothing() {
     let msg = json!({"withdraw_reserve": {"amount": "5000000000000", "recipient": "mars1eve", "params": {"exit_fee": 50}}});
     let shown = shown(call("treasury", msg));
