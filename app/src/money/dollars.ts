@@ -1,21 +1,15 @@
 // What assets are worth. Prices are dollars per whole token in units of 10^-18; values are millionths of a dollar.
 
-import { type AssetAmount, type AssetId, assetKey, mapQuery, type Network } from "mars-sdk";
+import type { AssetAmount, AssetId, Network, Prices } from "mars-sdk";
+import { assetKey, mapQuery, totalValue } from "mars-sdk";
 import type { PoolResponse } from "mars-sdk/schema/swap";
 import { parseDecimal } from "./amount";
 
-/** By the key of the asset. An asset without a current price is absent. */
-export type Prices = Map<string, bigint>;
-
 /** The value of amounts, unless one of them has no price. */
 export function dollarValue(amounts: AssetAmount[], prices: Prices): bigint | undefined {
-  let sum = 0n;
-  for (const { asset, amount } of amounts) {
-    const price = amount === 0n ? 0n : prices.get(asset.key);
-    if (price === undefined) return undefined;
-    sum += (amount * price) / 10n ** BigInt(asset.decimals + 12);
-  }
-  return sum;
+  const held = amounts.filter(({ amount }) => amount !== 0n);
+  const { value = 0n, unpriced } = totalValue(prices, held);
+  return unpriced.length === 0 ? value : undefined;
 }
 
 /** What USDM trades at in its stable pool, counted in the pool's other asset. Only the DAO creates stable pools. */

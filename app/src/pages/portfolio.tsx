@@ -1,3 +1,4 @@
+import type { Prices } from "mars-sdk";
 import { Link } from "wouter";
 import { Connect } from "../features/account/connect";
 import { Funding } from "../features/account/funding";
@@ -6,7 +7,7 @@ import { Outbox } from "../features/transfers/outbox";
 import { Unpriced } from "../features/treasury/unpriced";
 import { t } from "../i18n";
 import { formatDollars, formatSignificant, UNKNOWN } from "../money/amount";
-import { dollarValue, type Prices } from "../money/dollars";
+import { dollarValue } from "../money/dollars";
 import type { Holding } from "../portfolio/holdings";
 import { type Section, usePortfolio } from "../portfolio/use-portfolio";
 import { useAccount, useApp, useTitle } from "../state/hooks";

@@ -1,11 +1,10 @@
-import { allDates, allPools, assetKey, balance, claimsOf, mapQuery } from "mars-sdk";
+import { allDates, allPools, assetKey, balance, claimsOf, mapQuery, type Prices } from "mars-sdk";
 import { underlying } from "../actions/liquidity";
 import { termsOf } from "../actions/loan-health";
 import { mapAnswer, together } from "../features/figures/answer";
 import { useNotes } from "../features/loans/use-notes";
 import { useLiquidity } from "../features/pools/use-liquidity";
 import { t } from "../i18n";
-import type { Prices } from "../money/dollars";
 import { type Answered, useAnswer, useAnswers, useApp, useNow } from "../state/hooks";
 import { borrowed, type Holding, lent, some, staked, vesting } from "./holdings";
 
@@ -93,7 +92,7 @@ function useLending(address: string, prices: Prices | undefined): Answered<Holdi
     ...mine.owed.flatMap(({ date, loan }) => {
       const asset = network.assetOf(loan.asset);
       const entry = collateral.find((each) => assetKey(each.asset) === asset.key);
-      const [terms, price] = [entry && termsOf(date.terms, entry), prices?.get(asset.key)];
+      const [terms, price] = [entry && termsOf(date.terms, entry), prices?.get(asset.key)?.usd];
       return borrowed(
         network,
         date.date,

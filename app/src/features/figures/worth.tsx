@@ -1,6 +1,5 @@
-import type { AssetAmount } from "mars-sdk";
+import type { AssetAmount, Prices } from "mars-sdk";
 import { formatDollars, parseDecimal } from "../../money/amount";
-import type { Prices } from "../../money/dollars";
 import { dollarValue } from "../../money/dollars";
 import { useAnswers, useApp } from "../../state/hooks";
 
@@ -22,20 +21,15 @@ export function useLastPrices(amounts: AssetAmount[]): Prices | undefined {
   const prices: Prices = new Map();
   for (const [at, { key, here }] of known.entries()) {
     const price = here.symbol === "USDM" ? "1" : quotes[at]?.value?.price?.median;
-    if (price !== undefined) prices.set(key, parseDecimal(price));
+    if (price !== undefined) prices.set(key, { usd: parseDecimal(price), decimals: here.decimals });
     else if (quotes[at]?.value === undefined && quotes[at]?.error === undefined) return undefined;
   }
   return prices;
 }
 
-/** The value of amounts, if all have a price. */
-export function useWorth(amounts: AssetAmount[]): bigint | undefined {
-  const prices = useLastPrices(amounts);
-  return prices && amounts.length > 0 ? dollarValue(amounts, prices) : undefined;
-}
-
 /** The value of amounts in dollars; empty without a price. */
 export function Worth({ of }: { of: AssetAmount[] }) {
-  const value = useWorth(of);
+  const prices = useLastPrices(of);
+  const value = prices && of.length > 0 ? dollarValue(of, prices) : undefined;
   return <span className="worth">{value === undefined ? "" : formatDollars(value)}</span>;
 }

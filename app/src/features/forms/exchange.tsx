@@ -57,7 +57,8 @@ export function ExchangeForm({
   const step = useProgress(place);
   const it = useExchange(exchange, secondary, step?.stage === "waiting" || step?.stage === "done", search);
   const { problem, pay, get, had, stale, way } = it;
-  const outcome = useValued(exchange.atPar ? it.outcome : undefined) ?? it.outcome;
+  const valued = useValued(exchange.atPar ? it.outcome : undefined);
+  const outcome = valued ?? it.outcome;
   const [agreed, agree] = useConsent(outcome?.warning);
   const [reviewer, setReviewer] = useState<string>();
 
@@ -87,7 +88,8 @@ export function ExchangeForm({
     exchange.choice?.choose(undefined);
     agree(false);
   };
-  const possible = problem === undefined && exchange.missing === undefined ? outcome : undefined;
+  const checked = exchange.atPar ? valued : outcome;
+  const possible = problem === undefined && exchange.missing === undefined ? checked : undefined;
   const rehearsal = useRehearsal(busy(step) ? undefined : possible?.calls);
   const closed =
     possible === undefined ||

@@ -6,7 +6,8 @@ import { useValued } from "./use-valued";
 
 function Exit() {
   const gets = [network.amount("6000USDC"), network.amount("0.1BTC")];
-  return useValued<Terms>({ pays: [network.amount("10000USDM")], gets, facts: [] })?.warning?.text;
+  const terms = useValued<Terms>({ pays: [network.amount("10000USDM")], gets, facts: [] });
+  return terms ? terms.warning?.text : "nothing to sign";
 }
 
 function warning(btc: object | undefined, usdc: object = { price: { median: "1" } }) {
@@ -19,5 +20,8 @@ test("an exit warns of a loss or a missing price, once the oracle has answered",
   expect(warning({ price: null })).toMatch(/^The oracle has no price for BTC.*\$6,000/);
   expect(warning({ price: { median: "40000" } })).toBe("");
   expect(warning({ price: null }, new Error("timeout"))).toMatch(/^The oracle has no price for USDC and BTC/);
-  expect(warning(undefined)).toBe("");
+});
+
+test("an exit cannot be signed while a price is loading", () => {
+  expect(warning(undefined)).toBe("nothing to sign");
 });

@@ -1,14 +1,21 @@
+import { totalValue } from "mars-sdk";
 import type { Outcome, Terms } from "../../actions/exchange";
 import { joinWarnings, valueWarning } from "../../actions/price-limits";
 import { dollarValue } from "../../money/dollars";
-import { useLastPrices, useWorth } from "../figures/worth";
+import { useLastPrices } from "../figures/worth";
 
-/** Adds the warning of a loss to a contract's own simulation, which has no dollar values. */
+/**
+ * Adds the warning of a loss to a contract's own simulation, which has no dollar values. Undefined until the oracle
+ * has answered, so that nothing is signed before its warning.
+ */
 export function useValued<T extends Terms & Partial<Outcome>>(terms: T | undefined): T | undefined {
+  const pays = terms?.pays ?? [];
   const gets = [...(terms?.gets ?? []), ...(terms?.waits ?? [])];
-  const [paid, prices] = [useWorth(terms?.pays ?? []), useLastPrices(gets)];
-  if (terms === undefined || terms.valued || paid === undefined || prices === undefined) return terms;
-  const got = gets.reduce((sum, part) => sum + (dollarValue([part], prices) ?? 0n), 0n);
-  const unpriced = gets.filter((part) => dollarValue([part], prices) === undefined).map(({ asset }) => asset);
+  const prices = useLastPrices([...pays, ...gets]);
+  if (terms === undefined || terms.valued) return terms;
+  if (prices === undefined) return undefined;
+  const paid = dollarValue(pays, prices);
+  if (paid === undefined) return terms;
+  const { value: got = 0n, unpriced } = totalValue(prices, gets);
   return { ...terms, warning: joinWarnings(valueWarning(paid, got, unpriced), terms.warning) };
 }

@@ -95,7 +95,7 @@ function Claim({ claim, head }: { claim: ClaimEntry; head: number }) {
       >
         {t("Cancel")}
       </ActionButton>
-      {exit && (
+      {exit && exitTerms && (
         <ActionButton
           place="queue"
           statusElsewhere
