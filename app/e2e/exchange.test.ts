@@ -85,3 +85,19 @@ test("Max fills in an amount of BTC that the treasury accepts", async () => {
   await sign(page, /^Mint [\d,.]+ USDM/);
   await sees(page, /You minted [\d,.]+ USDM for [\d.]+ BTC/);
 });
+
+test("rewards are reviewed with their value, and can be confirmed while they grow", async () => {
+  const { chain } = stage();
+  await chain.marsd("tx", "staking", "stake", "100000XMS", "--from", "minter", "--yes");
+  await chain.advance(60);
+  const page = await stage().open("/stake");
+  await press(page, "Claim rewards");
+  await page.getByRole("dialog").getByText(/^\$[\d,.]+$/).waitFor();
+  const owed = page.locator("main dd", { hasText: "XMS" }).nth(1);
+  const units = async () => Number((await owed.innerText()).replace(/[^\d.]/g, ""));
+  const before = await units();
+  await chain.advance(600);
+  await expect.poll(units, { timeout: 90_000 }).toBeGreaterThan(2 * before);
+  await press(page, "Confirm");
+  await sees(page, /You claimed [\d,.]+ XMS/);
+});

@@ -19,7 +19,7 @@ test("a deposit becomes USDM and vesting XMS, which another account can take ove
   await chain.advance(3 * DAY);
   await press(page, /^Launch with [\d,]+ USDM$/);
   await sees(page, /^Launched with [\d,]+ USDM$/);
-  await press(page, "Claim");
+  await sign(page, "Claim");
   await sees(page, /You claimed [\d,.]+ USDM/);
 
   await openMore(page, "Vesting");
@@ -32,7 +32,7 @@ test("a deposit becomes USDM and vesting XMS, which another account can take ove
   await sees(other, "You have no vesting XMS");
   await other.getByText("Accept the vesting XMS of another account").click();
   await type(other, "Address of the other account", await chain.addressOf("minter"));
-  await press(other, /^Accept [\d,.]+ XMS$/);
+  await sign(other, /^Accept [\d,.]+ XMS$/);
   await sees(other, /XMS can be claimed now/);
   await sees(page, "You have no vesting XMS");
 });
@@ -47,7 +47,7 @@ test("buyers of the sale get its XMS over time, once somebody finished it", asyn
   await chain.advance(DAY);
   await press(page, "Finish the sale");
   await sees(page, "5,000 XMS were sold");
-  await press(page, "Claim");
+  await sign(page, "Claim");
   await sees(page, /You (claimed|received) [\d,.]+ XMS/);
 });
 
@@ -65,8 +65,8 @@ test("liquidity is provided and staked at once, and earns XMS; so do trades", as
 
   await chain.advance(DAY);
   await openMore(page, "Rewards");
-  await press(page, /^Collect [\d,.]+ XMS$/);
+  await sign(page, /^Collect [\d,.]+ XMS$/);
   await sees(page, /You collected rewards of [\d,.]+ XMS/);
-  await press(page, /^Claim [\d,.]+ XMS$/);
+  await sign(page, /^Claim [\d,.]+ XMS$/);
   await sees(page, /XMS, claimed/);
 });

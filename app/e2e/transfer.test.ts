@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { addressOn } from "../src/actions/transfer";
-import { openMore, press, sees, type } from "./act";
+import { openMore, sees, sign, type } from "./act";
 import { openBridge, pretendOrbit, writeState } from "./orbit";
 import { staged } from "./stage";
 
@@ -32,7 +32,7 @@ test("what the bridge lets pass is shown, transfers are followed, and owed refun
   await transfer("1").getByText("Refunded unless it arrives by").waitFor();
   await transfer("2").getByText("Arrived on Orbit").waitFor();
   await transfer("5").getByText("Refunded", { exact: true }).waitFor();
-  await press(page, "Claim 3 USDM");
+  await sign(page, "Claim 3 USDM");
   await sees(page, "You received an outstanding bridge refund.");
 
   await type(page, "You send", "30000");

@@ -44,6 +44,8 @@ export type Terms = {
   facts: Fact[];
   /** The amounts among the facts that follow the market, so that a review notices when they move. */
   quoted?: bigint[];
+  /** What is received can grow with every block, which is no reason for another review. */
+  accrues?: boolean;
   /** Shown above the button; a severe one must be confirmed first, for its `losses`. */
   warning?: { text: string; severe: boolean; losses?: Losses } | undefined;
 };

@@ -1,3 +1,4 @@
+import { xmsClaim } from "./claim";
 import { expect, test } from "vitest";
 import { network } from "../test/network";
 import type { Terms } from "./exchange";
@@ -36,4 +37,10 @@ test("consent to a loss does not cover a larger one", () => {
   expect(isRequoted({ ...terms(1n), warning: losing(600n) }, { ...terms(1n), warning: losing(900n) })).toBe(
     true,
   );
+});
+
+test("a claim needs another review if it shrinks, but not as its rewards accrue", () => {
+  const shown = xmsClaim(network, 100_000n);
+  expect(isRequoted(shown, xmsClaim(network, 200_000n))).toBe(false);
+  expect(isRequoted(shown, xmsClaim(network, 99_000n))).toBe(true);
 });

@@ -24,7 +24,7 @@ export function isRequoted(shown: Terms, current: Terms): boolean {
   const now = amountsOf(current);
   const moved = amountsOf(shown).some((before, at) => {
     const change = (now[at] ?? 0n) - before;
-    return max(change, -change) > max(before / NOTICEABLE, 1n);
+    return (shown.accrues ? -change : max(change, -change)) > max(before / NOTICEABLE, 1n);
   });
   const graver = shown.warning ? !isCovered(current.warning, shown.warning) : current.warning !== undefined;
   const hasNewLoss = kindsOfLoss(current).some((kind) => !kindsOfLoss(shown).includes(kind));

@@ -1,3 +1,4 @@
+import { vests, xmsClaim } from "../actions/claim";
 import { allCampaigns } from "mars-sdk";
 import type { CampaignResponse } from "mars-sdk/schema/airdrop";
 import { type FormEvent, useId, useState } from "react";
@@ -121,13 +122,13 @@ function Campaign({ campaign, address }: Props) {
           {found.problem}
         </p>
       )}
-      {found?.claim && <Claim label={label} address={address} claim={found.claim} />}
+      {found?.claim && <Claim campaign={campaign} address={address} claim={found.claim} />}
       <ActionStatus place={`airdrop ${label}`} />
     </section>
   );
 }
 
-function Claim({ label, address, claim }: { label: string; address: string; claim: Entitlement }) {
+function Claim({ campaign: { label, schedule }, address, claim }: Props & { claim: Entitlement }) {
   const { network } = useApp();
   const now = useNow();
   const account = useAccount();
@@ -158,7 +159,8 @@ function Claim({ label, address, claim }: { label: string; address: string; clai
           <ActionButton
             place={`airdrop ${label}`}
             statusElsewhere
-            calls={[{ contract, msg: { claim: { label, ...claim } } }]}
+            review={xmsClaim(network, claim.amount, ...(schedule ? [vests(amount)] : []))}
+calls={[{ contract, msg: { claim: { label, ...claim } } }]}
           >
             {t("Claim {amount}", { amount })}
           </ActionButton>

@@ -283,7 +283,8 @@ function Propose({ title, description, messages, faulty }: ProposeProps) {
       <ActionButton
         place="propose"
         disabled={missing !== undefined}
-        calls={[{ contract: network.address("governance"), msg: { propose } }]}
+        review="none"
+calls={[{ contract: network.address("governance"), msg: { propose } }]}
       >
         {missing ?? t("Propose")}
       </ActionButton>

@@ -1,5 +1,6 @@
 import "../ui/look/membership.css";
 
+import { xmsClaim } from "../actions/claim";
 import { tokensOf } from "mars-sdk";
 import type { WornResponse } from "mars-sdk/schema/membership";
 import { useState } from "react";
@@ -12,7 +13,7 @@ import { ActionButton, ActionStatus } from "../features/forms/action-button";
 import { AddressForm } from "../features/forms/address-form";
 import { t } from "../i18n";
 import { percent } from "../money/amount";
-import { type Answered, useAccount, useAnswer, useApp, useLoad, useProgress, useTitle } from "../state/hooks";
+import { type Answered, useAccount, useAnswer, useAnswers, useApp, useLoad, useProgress, useTitle } from "../state/hooks";
 import { SheetButton } from "../ui/sheet-button";
 
 const PLACE = "membership";
@@ -112,23 +113,13 @@ function Gallery({ address, worn }: { address: string; worn: WornResponse }) {
           place={PLACE}
           statusElsewhere
           quiet
-          calls={[{ contract, msg: { tell: { account: address } } }]}
+          review="none"
+calls={[{ contract, msg: { tell: { account: address } } }]}
         >
           {t("Retry the failed boost update")}
         </ActionButton>
       )}
-      {rewarded.length > 0 && (
-        <ActionButton
-          place={PLACE}
-          statusElsewhere
-          quiet
-          calls={[{ contract, msg: { claim_reward: { token_ids: rewarded.map((member) => member.id) } } }]}
-        >
-          {t("Collect the rewards of {count, plural, one {one token} other {# tokens}}", {
-            count: rewarded.length,
-          })}
-        </ActionButton>
-      )}
+      {rewarded.length > 0 && <Rewards ids={rewarded.map(({ id }) => id)} />}
       {members.length === 0 && <p className="dim">{t("You have none yet.")}</p>}
       <ul className="gallery">
         {members.map((member) => (
@@ -144,12 +135,30 @@ function Gallery({ address, worn }: { address: string; worn: WornResponse }) {
   );
 }
 
+function Rewards({ ids }: { ids: string[] }) {
+  const { network } = useApp();
+  const rewards = useAnswers(ids.map((token_id) => network.query("membership", { reward: { token_id } })));
+  const sum = together(...rewards).value?.reduce((all, { waiting }) => all + BigInt(waiting), 0n);
+  return (
+    <ActionButton
+      place={PLACE}
+      statusElsewhere
+      quiet
+      review={sum === undefined ? undefined : xmsClaim(network, sum)}
+      calls={[network.call("membership", { claim_reward: { token_ids: ids } })]}
+    >
+      {t("Collect the rewards of {count, plural, one {one token} other {# tokens}}", { count: ids.length })}
+    </ActionButton>
+  );
+}
+
 type CardProps = { member: Member; boost: number | undefined; other: Member | undefined };
 
 function Card({ member: { id, name, image, kind, level }, boost, other }: CardProps) {
   const contract = useApp().network.address("membership");
   const act = (label: string, msg: object) => (
-    <ActionButton place={PLACE} statusElsewhere quiet calls={[{ contract, msg }]}>
+    <ActionButton place={PLACE} statusElsewhere quiet review="none"
+calls={[{ contract, msg }]}>
       {label}
     </ActionButton>
   );

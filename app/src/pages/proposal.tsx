@@ -207,7 +207,8 @@ function Cancel({ proposal: { proposal, proposer, status } }: { proposal: Propos
         place={`proposal ${proposal}`}
         statusElsewhere
         quiet
-        calls={[network.call("governance", { cancel: { proposal } })]}
+        review="none"
+calls={[network.call("governance", { cancel: { proposal } })]}
       >
         {t("Cancel my proposal")}
       </ActionButton>
@@ -225,7 +226,8 @@ function Next({ proposal }: { proposal: ProposalResponse }) {
     <ActionButton
       place={`proposal ${id}`}
       statusElsewhere
-      calls={[{ contract: governance, msg: { [name]: { proposal: id } } }]}
+      review="none"
+calls={[{ contract: governance, msg: { [name]: { proposal: id } } }]}
     >
       {verb}
     </ActionButton>

@@ -1,3 +1,4 @@
+import { rewardClaim } from "../actions/claim";
 import { allPools } from "mars-sdk";
 import type { PoolResponse as Farm, StakeResponse } from "mars-sdk/schema/incentives";
 import { Link } from "wouter";
@@ -135,7 +136,8 @@ function Harvest({ stakes }: { stakes: StakeResponse[] }) {
           place="harvest"
           statusElsewhere
           quiet
-          calls={[{ contract: network.address("incentives"), msg }]}
+          review={rewardClaim(network, owed)}
+calls={[{ contract: network.address("incentives"), msg }]}
         >
           {t("Collect {amount} XMS", { amount: format(owed, 6) })}
         </ActionButton>

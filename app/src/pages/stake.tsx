@@ -1,3 +1,4 @@
+import { xmsClaim } from "../actions/claim";
 import type { Network } from "mars-sdk";
 import type { StreamResponse, Unbonding } from "mars-sdk/schema/staking";
 import { useMemo } from "react";
@@ -138,14 +139,16 @@ function Yours() {
                 <ActionButton
                   place="claim"
                   quiet
-                  calls={[{ contract: staking, msg: { claim: { restake: false } } }]}
+                  review={xmsClaim(network, owed)}
+calls={[{ contract: staking, msg: { claim: { restake: false } } }]}
                 >
                   {t("Claim rewards")}
                 </ActionButton>
                 <ActionButton
                   place="restake"
                   quiet
-                  calls={[{ contract: staking, msg: { claim: { restake: true } } }]}
+                  review={xmsClaim(network, owed, { name: t("Goes to"), value: t("Your stake") })}
+calls={[{ contract: staking, msg: { claim: { restake: true } } }]}
                 >
                   {t("Stake rewards")}
                 </ActionButton>
@@ -167,7 +170,7 @@ function Unbondings({ parts }: { parts: Unbonding[] }) {
   const { network } = useApp();
   const now = useNow();
   const staking = network.address("staking");
-  const ready = parts.some((part) => part.release <= now);
+  const ready = parts.reduce((sum, { amount, release }) => (release <= now ? sum + BigInt(amount) : sum), 0n);
   return (
     <>
       <ul className="parts">
@@ -193,12 +196,13 @@ function Unbondings({ parts }: { parts: Unbonding[] }) {
           </li>
         ))}
       </ul>
-      {ready && (
+      {ready > 0n && (
         <ActionButton
           place="unbonding"
           statusElsewhere
           quiet
-          calls={[{ contract: staking, msg: { withdraw: {} } }]}
+          review={xmsClaim(network, ready)}
+calls={[{ contract: staking, msg: { withdraw: {} } }]}
         >
           {t("Withdraw")}
         </ActionButton>

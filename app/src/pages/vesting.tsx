@@ -1,3 +1,4 @@
+import { xmsClaim } from "../actions/claim";
 import type { AccountResponse, GrantResponse } from "mars-sdk/schema/vesting";
 
 import { allReleased, releases } from "../actions/vesting";
@@ -89,7 +90,8 @@ function Yours({ account, launchedAt }: Props) {
             place="vesting"
             statusElsewhere
             disabled={ready === 0n}
-            calls={[{ contract: network.address("vesting"), msg: { claim: {} } }]}
+            review={xmsClaim(network, ready)}
+calls={[{ contract: network.address("vesting"), msg: { claim: {} } }]}
           >
             {t("Claim {amount}", { amount: xms(ready) })}
           </ActionButton>
@@ -105,7 +107,7 @@ function Yours({ account, launchedAt }: Props) {
             />
           </dl>
           <Delegate contract="vesting" to={delegate ?? undefined} />
-          <Offer to={offered_to ?? undefined} />
+          <Offer to={offered_to ?? undefined} amount={ready + later} />
         </section>
         <section className="limits">
           {grants.map((grant, at) => (

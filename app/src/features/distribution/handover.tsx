@@ -1,5 +1,6 @@
 // Hands all vesting XMS of an account to another one, which has to accept it.
 
+import { xmsClaim, vests } from "../../actions/claim";
 import { useId, useState } from "react";
 import { rich, t } from "../../i18n";
 import { format } from "../../money/amount";
@@ -8,8 +9,9 @@ import { Answer } from "../figures/answer";
 import { ActionButton } from "../forms/action-button";
 import { AddressForm } from "../forms/address-form";
 
-export function Offer({ to }: { to: string | undefined }) {
-  const contract = useApp().network.address("vesting");
+export function Offer({ to, amount }: { to: string | undefined; amount: bigint }) {
+  const { network } = useApp();
+  const contract = network.address("vesting");
   if (to !== undefined) {
     return (
       <section className="stack">
@@ -18,7 +20,8 @@ export function Offer({ to }: { to: string | undefined }) {
             to,
           })}
         </p>
-        <ActionButton place="offer" quiet calls={[{ contract, msg: { offer: {} } }]}>
+        <ActionButton place="offer" quiet review="none"
+calls={[{ contract, msg: { offer: {} } }]}>
           {t("Withdraw the offer")}
         </ActionButton>
       </section>
@@ -35,6 +38,7 @@ export function Offer({ to }: { to: string | undefined }) {
       <AddressForm
         label={t("Recipient address")}
         place="offer"
+        gives={[{ asset: network.asset("XMS"), amount }]}
         calls={(to) => [{ contract, msg: { offer: { to } } }]}
       >
         {t("Offer")}
@@ -65,7 +69,8 @@ export function Accept({ you }: { you: string }) {
                 place="accept"
                 statusElsewhere
                 quiet
-                calls={[{ contract: network.address("vesting"), msg: { accept: { from } } }]}
+                review={xmsClaim(network, BigInt(claimable) + BigInt(locked), { name: t("Sender"), value: from }, vests(`${format(BigInt(locked), 6)} XMS`))}
+calls={[{ contract: network.address("vesting"), msg: { accept: { from } } }]}
               >
                 {t("Accept {amount} XMS", { amount: format(BigInt(claimable) + BigInt(locked), 6) })}
               </ActionButton>

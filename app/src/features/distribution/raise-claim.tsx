@@ -1,3 +1,4 @@
+import { claimTerms, vests } from "../../actions/claim";
 import type { Asset } from "mars-sdk";
 
 import { explain } from "../../actions/explain";
@@ -37,30 +38,30 @@ export function RaiseClaim({ contract, asset }: Props) {
             return <p>{words && `${words.problem} ${words.advice}`}</p>;
           }
           const [usdm, bonus] = "usdm" in receipt ? [receipt.usdm, receipt.bonus] : ["0", "0"];
-          const paid = [
+          const withXms = (amount: bigint) => [
             { asset: network.asset("USDM"), amount: BigInt(usdm) },
             { asset, amount: BigInt(receipt.refund) },
-            { asset: xms, amount: BigInt(bonus) },
+            { asset: xms, amount },
           ].filter(({ amount }) => amount > 0n);
           const vesting = BigInt(receipt.vesting);
+          const later = formatAmount({ asset: xms, amount: vesting });
           return (
             <>
               <ul className="several">
-                {paid.map((each) => (
+                {withXms(BigInt(bonus)).map((each) => (
                   <li key={each.asset.key}>{formatAmount(each)}</li>
                 ))}
                 {vesting > 0n && (
                   <li>
-                    {t("{amount}, released over time", {
-                      amount: formatAmount({ asset: xms, amount: vesting }),
-                    })}
+                    {t("{amount}, released over time", { amount: later })}
                   </li>
                 )}
               </ul>
               <ActionButton
                 place={`claim ${contract}`}
                 statusElsewhere
-                calls={[{ contract: network.address(contract), msg: { claim: {} } }]}
+                review={claimTerms(withXms(BigInt(bonus) + vesting), ...(vesting > 0n ? [vests(later)] : []))}
+calls={[{ contract: network.address(contract), msg: { claim: {} } }]}
               >
                 {t("Claim")}
               </ActionButton>

@@ -105,7 +105,8 @@ export function CloseRaise<R>({ contract, message, about, button }: CloseProps<R
                 place={message}
                 statusElsewhere
                 disabled={!receipt}
-                calls={[{ contract: address, msg: { [message]: {} } }]}
+                review="none"
+calls={[{ contract: address, msg: { [message]: {} } }]}
               >
                 {button(receipt ?? undefined)}
               </ActionButton>

@@ -16,8 +16,8 @@ type Props = {
   disabled?: boolean;
   /** One of several small actions. Unlike a main button, it is not simulated before it is pressed. */
   quiet?: boolean;
-  /** For an action that spends or gives away something: what to confirm before the wallet opens. */
-  review?: Terms | undefined;
+  /** What to confirm before the wallet opens; the button is off until that is known. "none" only if no funds move. */
+  review: Terms | "none" | undefined;
   /** Whether the page has already asked for consent to the review's warning. */
   consented?: boolean;
   /** The page shows `ActionStatus` itself, because this button may be gone by then. */
@@ -40,27 +40,29 @@ export function ActionButton({
   const account = useAccount();
   const step = useProgress(place);
   const [reviewer, setReviewer] = useState<string>();
-  const rehearsed = !quiet && !disabled && !busy(step) && step?.stage !== "done";
+  const terms = review === "none" ? undefined : review;
+  const closed = disabled || review === undefined;
+  const rehearsed = !quiet && !closed && !busy(step) && step?.stage !== "done";
   const rehearsal = useRehearsal(rehearsed ? calls : undefined);
   const send = (signed: Calls) => {
     if (account !== undefined) void transactions.send(place, account.address, signed);
   };
   return (
     <div className="act">
-      {rehearsed && <NetworkFee of={rehearsal} terms={review} />}
+      {rehearsed && <NetworkFee of={rehearsal} terms={terms} />}
       <AccountGate>
         <button
           type="button"
           className={quiet ? "button quiet" : "button main"}
-          disabled={disabled || busy(step) || rehearsal.failure !== undefined}
-          onClick={() => (review ? setReviewer(account?.address) : send(calls))}
+          disabled={closed || busy(step) || rehearsal.failure !== undefined}
+          onClick={() => (terms ? setReviewer(account?.address) : send(calls))}
         >
           {children}
         </button>
       </AccountGate>
       {account && reviewer === account.address && (
         <Review
-          current={review && { ...review, calls }}
+          current={terms && { ...terms, calls }}
           consented={consented}
           confirm={send}
           close={() => setReviewer(undefined)}

@@ -1,4 +1,5 @@
-import type { Call } from "mars-sdk";
+import { t } from "../../i18n";
+import type { AssetAmount, Call } from "mars-sdk";
 import { type ReactNode, useId, useState } from "react";
 import { lossWarning } from "../../actions/loss";
 import { useApp } from "../../state/hooks";
@@ -9,12 +10,14 @@ type Props = {
   /** Identifies the transaction, as for `ActionButton`. */
   place: string;
   calls: (address: string) => Call[];
+  /** What the account gets from the sender. */
+  gives?: AssetAmount[];
   /** Text of the button. */
   children: ReactNode;
 };
 
 /** Sends a transaction that names an account. */
-export function AddressForm({ label, place, calls, children }: Props) {
+export function AddressForm({ label, place, calls, gives = [], children }: Props) {
   const { network } = useApp();
   const id = useId();
   const [typed, type] = useState("");
@@ -29,7 +32,7 @@ export function AddressForm({ label, place, calls, children }: Props) {
         quiet
         disabled={!network.isAddress(typed) || loss !== undefined}
         calls={calls(typed)}
-        review={{ pays: [], gets: [], facts: [{ name: label, value: typed }] }}
+        review={{ payLabel: t("You send"), pays: gives, gets: [], facts: [{ name: label, value: typed }] }}
       >
         {children}
       </ActionButton>

@@ -1,5 +1,6 @@
 // How lenders get the collateral of loans that nobody repays or liquidates.
 
+import { claimTerms } from "../../actions/claim";
 import { assetKey } from "mars-sdk";
 import type { LoanKeyUnchecked } from "mars-sdk/schema/fixed-income";
 import type { ReactNode } from "react";
@@ -73,17 +74,17 @@ export function Foreclosed({ date, address }: { date: number; address: string })
     ?.foreclosed;
   return shares
     ?.filter(({ claimable }) => claimable !== "0")
-    .map(({ asset, claimable }) => (
+    .map(({ asset, claimable }) => ({ asset: network.assetOf(asset), amount: BigInt(claimable) }))
+    .map((share) => (
       <ActionButton
-        key={assetKey(asset)}
+        key={share.asset.key}
         place="notes"
         statusElsewhere
         quiet
-        calls={[network.call("fixed-income", { claim_collateral: { date, asset } })]}
+        review={claimTerms([share])}
+calls={[network.call("fixed-income", { claim_collateral: { date, asset: share.asset.id } })]}
       >
-        {t("Collect {amount}", {
-          amount: formatAmount({ asset: network.assetOf(asset), amount: BigInt(claimable) }),
-        })}
+        {t("Collect {amount}", { amount: formatAmount(share) })}
       </ActionButton>
     ));
 }

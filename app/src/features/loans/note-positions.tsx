@@ -1,3 +1,4 @@
+import { claimTerms } from "../../actions/claim";
 import { balance } from "mars-sdk";
 import type { DateResponse, LoanResponse } from "mars-sdk/schema/fixed-income";
 import { addCollateral, repay, rollWarning, takeCollateral } from "../../actions/loan";
@@ -84,7 +85,8 @@ function Lent({ date: market, notes, units, address }: LentProps) {
             place="notes"
             statusElsewhere
             quiet
-            calls={[{ contract: network.address("fixed-income"), msg: { claim: { date } } }]}
+            review={claimTerms([{ asset: network.asset("USDM"), amount: pays }])}
+calls={[{ contract: network.address("fixed-income"), msg: { claim: { date } } }]}
           >
             {t("Collect {amount}", { amount: usdm(pays) })}
           </ActionButton>

@@ -101,7 +101,8 @@ function Shop({ shop, publicKey, choose }: Choice & { shop: MerchantResponse }) 
           place={`till ${merchant}`}
           quiet
           disabled={publicKey === ""}
-          calls={[{ contract, msg }]}
+          review="none"
+calls={[{ contract, msg }]}
         >
           <span>{rich("Add this device to <bdi>{name}</bdi>", { name: details.name })}</span>
         </ActionButton>
@@ -158,7 +159,8 @@ function Open({ merchants, publicKey, choose }: Shops) {
       <ActionButton
         place="open shop"
         disabled={problem !== undefined || publicKey === ""}
-        calls={[{ contract, msg: { open_merchant: { name, keys: [publicKey] } } }]}
+        review="none"
+calls={[{ contract, msg: { open_merchant: { name, keys: [publicKey] } } }]}
       >
         {t("Open the shop")}
       </ActionButton>

@@ -1,3 +1,4 @@
+import { rewardClaim } from "../../actions/claim";
 import type { DayResponse } from "mars-sdk/schema/incentives";
 
 import { explain } from "../../actions/explain";
@@ -98,7 +99,8 @@ function Days({ account, days }: { account: string; days: DayResponse[] }) {
           place="trades"
           statusElsewhere
           quiet
-          calls={[{ contract: network.address("incentives"), msg: { claim_trades: { days: ready } } }]}
+          review={rewardClaim(network, sum)}
+calls={[{ contract: network.address("incentives"), msg: { claim_trades: { days: ready } } }]}
         >
           {t("Claim {amount} XMS", { amount: format(sum, 6) })}
         </ActionButton>

@@ -1,3 +1,4 @@
+import { claimTerms } from "../../actions/claim";
 import { bankBalances } from "mars-sdk";
 
 import { formatAmount } from "../../actions/preview";
@@ -35,7 +36,8 @@ export function Outbox() {
             place="outbox"
             statusElsewhere
             quiet
-            calls={refunds.map(({ denom }) => ({
+            review={claimTerms(refunds)}
+calls={refunds.map(({ denom }) => ({
               contract: outbox.address,
               msg: { withdraw: { denom } },
             }))}

@@ -1,3 +1,4 @@
+import { claimTerms } from "../../actions/claim";
 import { allOwed } from "mars-sdk";
 import { formatAmount } from "../../actions/preview";
 import { rich, t } from "../../i18n";
@@ -16,7 +17,8 @@ export function OwedRefunds({ tokens }: { tokens: string[] }) {
   return (
     <>
       {owed.map(({ token, units }) => {
-        const amount = formatAmount({ asset: network.assetOf({ cw20: token }), amount: units });
+        const refund = { asset: network.assetOf({ cw20: token }), amount: units };
+        const amount = formatAmount(refund);
         return (
           <section key={token} className="stack">
             <p className="note">
@@ -29,7 +31,8 @@ export function OwedRefunds({ tokens }: { tokens: string[] }) {
               place="claim refund"
               statusElsewhere
               quiet
-              calls={[{ contract: network.address("bridge"), msg: { claim: { token } } }]}
+              review={claimTerms([refund])}
+calls={[{ contract: network.address("bridge"), msg: { claim: { token } } }]}
             >
               {t("Claim {amount}", { amount })}
             </ActionButton>

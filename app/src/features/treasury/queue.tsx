@@ -1,3 +1,4 @@
+import { claimTerms } from "../../actions/claim";
 import { claimsOf } from "mars-sdk";
 import type { ClaimEntry } from "mars-sdk/schema/treasury";
 
@@ -24,7 +25,13 @@ export function Queue() {
   );
   const mine = useAnswer(account && claimsOf(network, account.address)).value?.claims;
   if (queue === undefined) return null;
-  const pays = settled?.receipt?.claims.reduce((sum, claim) => sum + BigInt(claim.burned), 0n) ?? 0n;
+  const due = settled?.receipt?.claims ?? [];
+  const pays = due.reduce((sum, claim) => sum + BigInt(claim.burned), 0n);
+  const xmsFor = (claims: typeof due) => ({
+    asset: network.asset("XMS"),
+    amount: claims.reduce((sum, { paid }) => sum + BigInt(paid), 0n),
+  });
+  const own = due.filter(({ owner }) => owner === account?.address);
   return (
     <section className="stack">
       <h2>
@@ -41,7 +48,8 @@ export function Queue() {
           place="queue"
           statusElsewhere
           quiet
-          calls={[{ contract: treasury, msg: { settle: { limit: MAX_SETTLED } } }]}
+          review={claimTerms(own.length > 0 ? [xmsFor(own)] : [], { name: t("Paid to the queue in total"), value: formatAmount(xmsFor(due)) })}
+calls={[{ contract: treasury, msg: { settle: { limit: MAX_SETTLED } } }]}
         >
           {t("Pay out {amount} USDM", { amount: format(pays, 6) })}
         </ActionButton>
@@ -80,8 +88,7 @@ function Claim({ claim, head }: { claim: ClaimEntry; head: number }) {
       <ActionButton
         place="queue"
         statusElsewhere
-        disabled={fee === undefined}
-        review={
+            review={
           fee === undefined
             ? undefined
             : {
@@ -95,7 +102,7 @@ function Claim({ claim, head }: { claim: ClaimEntry; head: number }) {
       >
         {t("Cancel")}
       </ActionButton>
-      {exit && exitTerms && (
+      {exit && (
         <ActionButton
           place="queue"
           statusElsewhere
