@@ -7,6 +7,7 @@ import {
   type Message,
   mapQuery,
   type Network,
+  type Querier,
   type Query,
   type Refusal,
   type Simulation,
@@ -80,8 +81,8 @@ export type Exchange = {
   gets: Asset[];
   /** Whether the amount to receive can be entered as well. */
   exactOut?: boolean;
-  /** The contract limits the amount, so Max asks it how much fits. */
-  capped?: boolean;
+  /** Whether a contract may limit this payment, so that Max asks it how much fits. */
+  capped?: (whole: Input, chain: Querier) => boolean | Promise<boolean>;
   /** Max enters no more than this. */
   most?: bigint;
   /** What is received should be worth what is paid. The form warns if it is not. */

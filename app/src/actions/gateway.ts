@@ -93,7 +93,7 @@ export function throughGateway(
     return {
       ...common,
       verb: t("Mint"),
-      capped: true,
+      capped: () => true,
       pays: assets.map(abroad),
       gets: [abroad(usdm)],
       previews: (typed) =>

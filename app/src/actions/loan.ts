@@ -39,7 +39,7 @@ export function borrow(
     verb: t("Borrow"),
     fixedTolerance: true,
     payLabel: t("You lock"),
-    capped: true,
+    capped: () => true,
     pays: all.map(({ asset }) => asset),
     gets: [get],
     exactOut: true,
@@ -248,7 +248,7 @@ export function takeCollateral(network: Network, priced: Priced, { date, borrowe
   return {
     verb: t("Withdraw"),
     payLabel: t("You withdraw"),
-    capped: true,
+    capped: () => true,
     pays: [asset],
     gets: [],
     available: () =>

@@ -1,8 +1,8 @@
-import type { TradeQuote } from "mars-sdk";
+import type { TradeQuote, Way } from "mars-sdk";
 import { expect, test } from "vitest";
 import { network } from "../test/network";
 import { isCovered } from "./requote";
-import { outcomeOf, throughPools } from "./trade";
+import { outcomeOf, throughPools, trade } from "./trade";
 
 const pays = { asset: network.asset("BTC"), amount: 1_000_000n };
 const gets = [{ asset: network.asset("USDM"), amount: 300_000_000n }];
@@ -52,4 +52,17 @@ test("an asset without a price is called neither a loss nor a fee", () => {
 test("a payment gets the whole tolerance, even if its swap barely beats the treasury", () => {
   const quotes = { best: quote, quotes: [{ ...quote, lead: 0n }], unavailable: [] };
   expect(throughPools(quotes, { side: "get", tolerance: 50n }).quote?.maxPaid.amount).toBe(1_005_000n);
+});
+
+test.each<[string, string, Way | undefined, boolean]>([
+  ["BTC", "USDM", undefined, true],
+  ["BTC", "USDM", "mint", true],
+  ["BTC", "USDM", "swap", false],
+  ["USDM", "USDC", undefined, false],
+  ["USDM", "XMS", undefined, false],
+])("without a fair quote of %s for %s by %s, Max may be lowered: %s", async (pay, get, way, lowered) => {
+  const { capped } = trade(network, network.assets, { way, choose() {} });
+  const assets = { pay: network.asset(pay), get: network.asset(get) };
+  const chain = { query: () => Promise.reject(new Error("no quote")) };
+  expect(await capped?.({ ...assets, side: "pay", amount: 1_000_000n, tolerance: 50n }, chain)).toBe(lowered);
 });

@@ -10,7 +10,7 @@ import type {
   TradeRequest,
   Way,
 } from "mars-sdk";
-import { assetKey, mapQuery, maxIn, minOut } from "mars-sdk";
+import { assetKey, mapQuery, maxIn, minOut, quoteTrade } from "mars-sdk";
 import type { PoolResponse } from "mars-sdk/schema/swap";
 import { t } from "../i18n";
 import { formatDollars, formatSignificant, UNKNOWN } from "../money/amount";
@@ -50,7 +50,13 @@ export function trade(
     gets: assets,
     exactOut: true,
     atPar: true,
-    capped: way === undefined || way === "mint",
+    // Only a mint is worth a smaller amount, and only if it was chosen or the whole amount has no fair quote.
+    async capped(whole, chain) {
+      if (whole.get.symbol !== "USDM") return false;
+      if (way !== undefined) return way === "mint";
+      const { best } = await quoteTrade(chain, network, requestOf(whole)).catch(() => ({ best: undefined }));
+      return best === undefined || outcomeOf(network, best, "pay").warning !== undefined;
+    },
     choice,
     trade: {
       request: (typed) => ({ ...requestOf(typed), ...(miner && { miner }) }),

@@ -1,4 +1,4 @@
-import { type Asset, balance, quoteTrade } from "mars-sdk";
+import { type Asset, balance } from "mars-sdk";
 import { useEffect, useRef, useState } from "react";
 import type { Exchange, Input } from "../../actions/exchange";
 import { type Explanation, explain } from "../../actions/explain";
@@ -16,7 +16,7 @@ export type Side = "pay" | "get";
 
 /** The input of an exchange form, and its preview by the chain. The address keeps it unless it is `secondary`, or being `sent`. */
 export function useExchange(exchange: Exchange, secondary: boolean, sent: boolean, search = location.search) {
-  const { live, network } = useApp();
+  const { live } = useApp();
   const account = useAccount();
   const now = useNow();
   const [before] = useState(() => readAddress(secondary ? "" : search, exchange.pays, exchange.gets));
@@ -115,25 +115,17 @@ export function useExchange(exchange: Exchange, secondary: boolean, sent: boolea
       return (exchange.exactOut ? formatTyped : formatExact)(told, asset.decimals);
     },
     type,
-    /** Enters `most` as the amount to pay, and then lowers it if the contract would refuse that much and no other way is fair. */
+    /** Enters `most` as the amount to pay, and then lowers it if a contract limits it. */
     async fill(most: bigint): Promise<void> {
       if (typed === undefined) return;
       const enter = (units: bigint) => type("pay", formatTyped(units, typed.pay.decimals));
       enter(most);
-      if (!exchange.capped) return;
       const edit = edits.current;
-      if (exchange.trade && exchange.choice?.way === undefined) {
-        const whole: Input = { ...typed, side: "pay", amount: most };
-        const quotes = await quoteTrade(live, network, exchange.trade.request(whole)).catch(() => undefined);
-        const best = quotes && choosePreview(exchange.trade.read(quotes, whole)).outcome;
-        if (best && !best.warning) return;
-      }
+      const chain = exchange.quotedBy ?? live;
+      const paying = (amount: bigint): Input => ({ ...typed, side: "pay", amount });
+      if (!(await exchange.capped?.(paying(most), chain))) return;
       const accepts = async (amount: bigint) => {
-        const found = await Promise.all(
-          exchange
-            .previews({ ...typed, side: "pay", amount })
-            .map((each) => (exchange.quotedBy ?? live).query(each)),
-        );
+        const found = await Promise.all(exchange.previews(paying(amount)).map((each) => chain.query(each)));
         return found.some(({ outcome }) => outcome !== undefined);
       };
       // If the node fails, the preview of `most` says so.
