@@ -1,7 +1,7 @@
 // The one form for USDM, and what stands between it and the signature.
 
 import { expect, test } from "vitest";
-import { press, sees, sign, type } from "./act";
+import { pick, press, sees, sign, type } from "./act";
 import { staged } from "./stage";
 
 const stage = staged();
@@ -28,6 +28,22 @@ test("a pool at half the oracle's price is avoided", async () => {
   await sees(page, "$600.00");
   await sign(page, /^Mint 59\d/);
   await sees(page, /You minted 59\d/);
+});
+
+test("one asset is not provided to such a pool, or withdrawn from it, without consent", async () => {
+  await crashBtc();
+  const page = await stage().open("/pools/3?pay=0.01BTC");
+  await press(page, "One asset");
+  await sees(page, /You lose 2\d.* you pay \$600\.00 for \$4\d\d/);
+  await page.getByLabel("Provide anyway").check();
+  await sign(page, /^Provide (and stake )?0\.01 BTC/);
+  await sees(page, "Your liquidity");
+  await press(page, "Withdraw");
+  await press(page, "One asset");
+  await pick(page, "You get", "USDC");
+  await press(page, "Max");
+  await sees(page, /You lose 3\d/);
+  expect(await page.locator("[type=submit]").isDisabled()).toBe(true);
 });
 
 test("a quote that changes during the review cannot be confirmed unseen", async () => {

@@ -21,7 +21,7 @@ export const waits = ({ staked, min_staked }: Farm) => BigInt(staked) < BigInt(m
 /** Stakes LP tokens for rewards, or withdraws them. */
 export function farm(network: Network, pool: PoolResponse, way: "stake" | "unstake"): Exchange {
   const contract = network.address("incentives");
-  const lp = shares(pool);
+  const lp = shares(network, pool);
   const staking = way === "stake";
 
   const outcome = (amount: bigint, found: Farm | undefined): Outcome => {

@@ -1,3 +1,4 @@
+import type { Backed } from "../money/dollars";
 import {
   type Asset,
   type AssetAmount,
@@ -29,12 +30,13 @@ const sums = (assets: Asset[], amounts: bigint[]): AssetAmount[] =>
   assets.flatMap((asset, at) => (amounts[at] ? [{ asset, amount: amounts[at] }] : []));
 
 /** The LP token of a pool. */
-export const shares = (pool: PoolResponse): Asset => ({
+export const shares = (network: Network, pool: PoolResponse): Backed => ({
   id: { cw20: pool.lp_token },
   key: `cw20:${pool.lp_token}`,
   symbol: "LP",
   name: t("LP token of pool {pool}", { pool: pool.pool }),
   decimals: 6,
+  backing: (lp) => underlying(network, pool, lp),
 });
 
 /**
@@ -44,7 +46,7 @@ export const shares = (pool: PoolResponse): Asset => ({
 export function provide(network: Network, pool: PoolResponse, alone: boolean, staked = false): Exchange {
   const contract = network.address("swap");
   const assets = pool.assets.map((each) => network.assetOf(each.asset));
-  const lp = shares(pool);
+  const lp = shares(network, pool);
   const recipient = staked ? network.address("incentives") : undefined;
 
   const amounts = ({ pay: typed, amount }: Input): bigint[] => {
@@ -91,6 +93,7 @@ export function provide(network: Network, pool: PoolResponse, alone: boolean, st
 
   return {
     verb: t("Provide"),
+    atPar: alone,
     pays: assets,
     gets: [lp],
     previews(typed) {
@@ -128,7 +131,7 @@ export function withdraw(
 ): Exchange {
   const contract = network.address("swap");
   const assets = pool.assets.map((each) => network.assetOf(each.asset));
-  const lp = shares(pool);
+  const lp = shares(network, pool);
 
   const outcome = (typed: Input, receipt: WithdrawReceipt): Outcome => {
     const outs = receipt.amounts.map(BigInt);
@@ -175,6 +178,7 @@ export function withdraw(
 
   return {
     verb: t("Withdraw"),
+    atPar: alone,
     pays: [lp],
     gets: alone ? assets : [],
     available: (address) => mapQuery(balance(address, lp), (inWallet) => inWallet + staked),

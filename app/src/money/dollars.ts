@@ -1,9 +1,18 @@
 // What assets are worth. Prices are dollars per whole token in units of 10^-18; values are millionths of a dollar.
 
-import type { AssetAmount, AssetId, Network, Prices } from "mars-sdk";
+import type { Asset, AssetAmount, AssetId, Network, Prices } from "mars-sdk";
 import { assetKey, mapQuery, totalValue } from "mars-sdk";
 import type { PoolResponse } from "mars-sdk/schema/swap";
 import { parseDecimal } from "./amount";
+
+/** A token without a price of its own, which is worth the assets behind it. */
+export type Backed = Asset & { backing(amount: bigint): AssetAmount[] };
+
+const isBacked = (asset: Asset): asset is Backed => "backing" in asset;
+
+/** The same amounts, in assets that the oracle may have a price for. */
+export const unwrapped = (amounts: AssetAmount[]): AssetAmount[] =>
+  amounts.flatMap((each) => (isBacked(each.asset) ? each.asset.backing(each.amount) : each));
 
 /** The value of amounts, unless one of them has no price. */
 export function dollarValue(amounts: AssetAmount[], prices: Prices): bigint | undefined {

@@ -1,6 +1,6 @@
 import type { AssetAmount, Prices } from "mars-sdk";
 import { formatDollars, parseDecimal } from "../../money/amount";
-import { dollarValue } from "../../money/dollars";
+import { dollarValue, unwrapped } from "../../money/dollars";
 import { useAnswers, useApp } from "../../state/hooks";
 
 /** The prices of amounts, once the oracle has answered. As in the package's quotes, a late price counts, and USDM is $1. */
@@ -29,7 +29,8 @@ export function useLastPrices(amounts: AssetAmount[]): Prices | undefined {
 
 /** The value of amounts in dollars; empty without a price. */
 export function Worth({ of }: { of: AssetAmount[] }) {
-  const prices = useLastPrices(of);
-  const value = prices && of.length > 0 ? dollarValue(of, prices) : undefined;
+  const amounts = unwrapped(of);
+  const prices = useLastPrices(amounts);
+  const value = prices && amounts.length > 0 ? dollarValue(amounts, prices) : undefined;
   return <span className="worth">{value === undefined ? "" : formatDollars(value)}</span>;
 }

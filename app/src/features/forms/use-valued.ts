@@ -1,7 +1,7 @@
 import { totalValue } from "mars-sdk";
 import type { Outcome, Terms } from "../../actions/exchange";
 import { joinWarnings, valueWarning } from "../../actions/price-limits";
-import { dollarValue } from "../../money/dollars";
+import { dollarValue, unwrapped } from "../../money/dollars";
 import { useLastPrices } from "../figures/worth";
 
 /**
@@ -9,8 +9,8 @@ import { useLastPrices } from "../figures/worth";
  * has answered, so that nothing is signed before its warning.
  */
 export function useValued<T extends Terms & Partial<Outcome>>(terms: T | undefined): T | undefined {
-  const pays = terms?.pays ?? [];
-  const gets = [...(terms?.gets ?? []), ...(terms?.waits ?? [])];
+  const pays = unwrapped(terms?.pays ?? []);
+  const gets = unwrapped([...(terms?.gets ?? []), ...(terms?.waits ?? [])]);
   const prices = useLastPrices([...pays, ...gets]);
   if (terms === undefined || terms.valued) return terms;
   if (prices === undefined) return undefined;
