@@ -43,10 +43,10 @@ export function formatDollars(value: bigint | undefined, places = 2): string {
 export const formatFloat = (value: number, places: number) =>
   formatExact(BigInt(Math.round(value * 10 ** places)), places, places);
 
-/** Rounded down to six significant digits, but not to less than two decimals. */
-export function formatSignificant(units: bigint, decimals: number): string {
+/** Rounded down to six significant digits, but not to fewer decimals than `places`. */
+export function formatSignificant(units: bigint, decimals: number, places = 2): string {
   const digits = units.toString().length;
-  const cut = 10n ** BigInt(Math.max(0, Math.min(digits - 6, decimals - 2)));
+  const cut = 10n ** BigInt(Math.max(0, Math.min(digits - 6, decimals - places)));
   return formatExact((units / cut) * cut, decimals);
 }
 

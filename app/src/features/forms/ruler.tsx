@@ -1,16 +1,16 @@
 import { bindingLimit, type Limit, type Used } from "../../actions/limit";
 import { t } from "../../i18n";
-import { format, ratio } from "../../money/amount";
+import { formatSignificant, ratio } from "../../money/amount";
 
 /** A limit as a ruler: what is used, what this action would add, and what is left. */
 export function Ruler({ limit, takes, binds }: { limit: Limit; takes: bigint; binds: boolean }) {
   const { name, asset, total, left, note, queues = false } = limit;
   const symbol = asset?.symbol ?? "USDM";
-  const whole = (amount: bigint) => format(amount, asset?.decimals ?? 6, 0);
+  const figure = (amount: bigint) => formatSignificant(amount, asset?.decimals ?? 6, 0);
   const used = 100 * ratio(total - left, total);
   const more = Math.min(100 - used, 100 * ratio(takes, total));
   const over = takes > left;
-  const amount = `${whole(over ? takes - left : left - takes)} ${symbol}`;
+  const amount = `${figure(over ? takes - left : left - takes)} ${symbol}`;
   const says = !over
     ? t("{amount} left", { amount })
     : queues
@@ -25,7 +25,7 @@ export function Ruler({ limit, takes, binds }: { limit: Limit; takes: bigint; bi
       <div
         className="scale"
         role="img"
-        aria-label={t("{name}: {says}, of {amount}", { name, says, amount: whole(total) })}
+        aria-label={t("{name}: {says}, of {amount}", { name, says, amount: figure(total) })}
       >
         <i className="used" style={{ width: `${used}%` }} />
         {takes > 0n && <i className="takes" style={{ left: `${used}%`, width: `max(3px, ${more}%)` }} />}
@@ -35,7 +35,7 @@ export function Ruler({ limit, takes, binds }: { limit: Limit; takes: bigint; bi
           {binds && <b>{t("This is the tightest limit.")} </b>}
           {note}
         </span>
-        <span>{whole(total)}</span>
+        <span>{figure(total)}</span>
       </div>
     </div>
   );

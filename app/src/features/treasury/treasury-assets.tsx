@@ -58,7 +58,7 @@ export function TreasuryAssets({ held }: { held: AssetEntry[] }) {
         return found === undefined ? "" : sourceText(found.source);
       },
     },
-    { name: t("Cap"), number: true, text: ({ cap, decimals }) => format(BigInt(cap), decimals, 0) },
+    { name: t("Cap"), number: true, text: ({ cap, decimals }) => formatExact(BigInt(cap), decimals) },
     { name: t("Accepted"), text: ({ listed }) => (listed ? t("Yes") : t("No")) },
   ];
   return (
