@@ -32,14 +32,14 @@ test("a pool at half the oracle's price is avoided", async () => {
 
 test("one asset is not provided to such a pool, or withdrawn from it, without consent", async () => {
   await crashBtc();
-  const page = await stage().open("/pools/3?pay=0.01BTC");
+  const page = await stage().open("/pools/4?pay=0.01BTC");
   await press(page, "One asset");
+  await page.reload();
   await sees(page, /You lose 2\d.* you pay \$600\.00 for \$4\d\d/);
   await page.getByLabel("Provide anyway").check();
   await sign(page, /^Provide (and stake )?0\.01 BTC/);
   await sees(page, "Your liquidity");
   await press(page, "Withdraw");
-  await press(page, "One asset");
   await pick(page, "You get", "USDC");
   await press(page, "Max");
   await sees(page, /You lose 3\d/);

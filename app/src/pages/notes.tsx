@@ -1,7 +1,6 @@
 import type { Refusal } from "mars-sdk";
 import { allDates } from "mars-sdk";
 import type { DateResponse, DatesResponse } from "mars-sdk/schema/fixed-income";
-import { useState } from "react";
 import { explain } from "../actions/explain";
 import { borrow } from "../actions/loan";
 import { lend, provideTerm } from "../actions/notes";
@@ -16,7 +15,7 @@ import { percent } from "../money/amount";
 import { formatDuration } from "../money/time";
 import { useAccount, useAnswer, useApp, useNow, useTitle } from "../state/hooks";
 import { useRelease } from "../state/use-release";
-import { useWay } from "../state/use-way";
+import { useChoice, useWay } from "../state/use-choice";
 import { Tabs } from "../ui/tabs";
 
 const WAYS = { borrow: t("Borrow"), lend: t("Lend"), provide: t("Provide") };
@@ -45,14 +44,14 @@ function Page({ dates: { dates, can_open } }: { dates: DatesResponse }) {
   const address = useAccount()?.address;
   // Links of earlier releases name no tab, and offer USDM to lend.
   const [way, setWay] = useWay(WAYS, /pay=[^&]*USDM/.test(location.search) ? "lend" : "borrow");
-  const [chosen, choose] = useState<number>();
   const open = dates.filter((each) => each.date > now);
   const offered =
     way === "provide"
       ? [...open.map(({ date }) => date), ...can_open].sort((a, b) => a - b)
       : open.map(({ date }) => date);
+  const [chosen, choose] = useChoice("date", Object.fromEntries(offered.map((each) => [each, each])), "");
   const date =
-    offered.find((each) => each === chosen) ?? open.find(({ closed }) => !closed)?.date ?? offered[0];
+    offered.find((each) => String(each) === chosen) ?? open.find(({ closed }) => !closed)?.date ?? offered[0];
   const terms = open.find((each) => each.date === date);
   return (
     <>
@@ -60,7 +59,7 @@ function Page({ dates: { dates, can_open } }: { dates: DatesResponse }) {
         <h1>{t("Lend and borrow at fixed rates")}</h1>
         <Tabs name={t("Direction")} of={WAYS} chosen={way} choose={setWay} />
       </div>
-      {offered.length > 0 && <Markets dates={offered} markets={open} chosen={date} choose={choose} />}
+      {offered.length > 0 && <Markets dates={offered} markets={open} chosen={date} choose={(next) => choose(String(next))} />}
       <div className="desk">
         {date === undefined ? (
           <ProvideInstead provide={() => setWay("provide")}>
@@ -177,19 +176,20 @@ function Provide({ date, terms, address, now }: Omit<FormProps, "way"> & { addre
 }
 
 /** Parts of the maximum debt, in basis points. */
-const SHARES = { "4000": t("Low"), "6000": t("Medium"), "9000": t("High") };
+const SHARES = { low: 4_000n, medium: 6_000n, high: 9_000n };
+const RISKS = { low: t("Low"), medium: t("Medium"), high: t("High") };
 
 function Borrow({ terms, address }: { terms: DateResponse; address: string }) {
   const { network } = useApp();
   const minute = Math.floor(useNow() / 60) * 60;
   const priced = usePriced(terms.terms);
-  const [share, setShare] = useState<keyof typeof SHARES>("6000");
+  const [risk, setRisk] = useChoice("risk", RISKS, "medium");
 
   if (priced === undefined) return <div className="wait page-wait" role="status" aria-label={t("Loading")} />;
   const exchange = borrow(
     network,
     priced.filter((each) => each.open),
-    { date: terms.date, rate: terms.borrow_rate, now: minute, borrower: address, share: BigInt(share) },
+    { date: terms.date, rate: terms.borrow_rate, now: minute, borrower: address, share: SHARES[risk] },
   );
   if (exchange.pays.length === 0)
     return <p className="slip">{t("No asset is accepted as collateral yet.")}</p>;
@@ -200,7 +200,7 @@ function Borrow({ terms, address }: { terms: DateResponse; address: string }) {
       above={
         <div className="choice">
           <span className="label">{t("Risk of liquidation")}</span>
-          <Tabs name={t("Risk of liquidation")} of={SHARES} chosen={share} choose={setShare} />
+          <Tabs name={t("Risk of liquidation")} of={RISKS} chosen={risk} choose={setRisk} />
         </div>
       }
     />

@@ -17,7 +17,7 @@ import { dollarValue } from "../money/dollars";
 import { formatDuration } from "../money/time";
 import { useAnswer, useApp, useFarms, useNow, useTitle } from "../state/hooks";
 import { usePrices } from "../state/use-prices";
-import { useWay } from "../state/use-way";
+import { useChoice, useWay } from "../state/use-choice";
 import { Missing, usePageNumber } from "../ui/missing";
 import { Row } from "../ui/row";
 import { Tabs } from "../ui/tabs";
@@ -121,7 +121,7 @@ type FormsProps = { mine: Liquidity; pool: PoolResponse; way: keyof typeof WAYS;
 function Forms({ pool, mine, way, earns }: FormsProps) {
   const { network } = useApp();
   const [stake, setStake] = useState(true);
-  const [form, setForm] = useState<keyof typeof FORMS>("both");
+  const [form, setForm] = useChoice("assets", FORMS, "both");
   const exchange =
     way === "provide"
       ? provide(network, pool, form === "one", earns && stake)

@@ -14,7 +14,7 @@ import { rich, t } from "../i18n";
 import { format, formatExact, formatYield, percent } from "../money/amount";
 import { formatTime } from "../money/time";
 import { useAccount, useAnswer, useApp, useNow, useTitle } from "../state/hooks";
-import { useWay } from "../state/use-way";
+import { useWay } from "../state/use-choice";
 import { Row } from "../ui/row";
 import { Tabs } from "../ui/tabs";
 

@@ -13,7 +13,7 @@ import { TransferForm } from "../features/transfers/transfer-form";
 import { Transfers } from "../features/transfers/transfers";
 import { rich, t } from "../i18n";
 import { useAccount, useAnswer, useApp, useTitle } from "../state/hooks";
-import { useWay } from "../state/use-way";
+import { useWay } from "../state/use-choice";
 import { Tabs } from "../ui/tabs";
 
 const WAYS = { out: t("Send"), back: t("Deposit") };
