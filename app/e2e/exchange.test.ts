@@ -92,7 +92,10 @@ test("rewards are reviewed with their value, and can be confirmed while they gro
   await chain.advance(60);
   const page = await stage().open("/stake");
   await press(page, "Claim rewards");
-  await page.getByRole("dialog").getByText(/^\$[\d,.]+$/).waitFor();
+  await page
+    .getByRole("dialog")
+    .getByText(/^\$[\d,.]+$/)
+    .waitFor();
   const owed = page.locator("main dd", { hasText: "XMS" }).nth(1);
   const units = async () => Number((await owed.innerText()).replace(/[^\d.]/g, ""));
   const before = await units();

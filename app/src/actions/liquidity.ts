@@ -1,4 +1,3 @@
-import type { Backed } from "../money/dollars";
 import {
   type Asset,
   type AssetAmount,
@@ -18,6 +17,7 @@ import type {
 } from "mars-sdk/schema/swap";
 import { t } from "../i18n";
 import { formatExact, formatShare, min, parseDecimal } from "../money/amount";
+import type { Backed } from "../money/dollars";
 import { type Exchange, type Input, type Outcome, preview } from "./exchange";
 import { formatAmount } from "./preview";
 import { impactWarning } from "./price-limits";

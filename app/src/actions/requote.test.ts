@@ -1,6 +1,6 @@
-import { xmsClaim } from "./claim";
 import { expect, test } from "vitest";
 import { network } from "../test/network";
+import { xmsClaim } from "./claim";
 import type { Terms } from "./exchange";
 import { impactWarning, valueWarning } from "./price-limits";
 import { isCovered, isRequoted } from "./requote";

@@ -1,8 +1,8 @@
-import { vests, xmsClaim } from "../actions/claim";
 import { allCampaigns } from "mars-sdk";
 import type { CampaignResponse } from "mars-sdk/schema/airdrop";
 import { type FormEvent, useId, useState } from "react";
 import { type Entitlement, findEntitlement, type ReadFile, readFolder, readSite } from "../actions/airdrop";
+import { vests, xmsClaim } from "../actions/claim";
 import { explain } from "../actions/explain";
 import { Answer } from "../features/figures/answer";
 import { Source } from "../features/figures/source";
@@ -160,7 +160,7 @@ function Claim({ campaign: { label, schedule }, address, claim }: Props & { clai
             place={`airdrop ${label}`}
             statusElsewhere
             review={xmsClaim(network, claim.amount, ...(schedule ? [vests(amount)] : []))}
-calls={[{ contract, msg: { claim: { label, ...claim } } }]}
+            calls={[{ contract, msg: { claim: { label, ...claim } } }]}
           >
             {t("Claim {amount}", { amount })}
           </ActionButton>

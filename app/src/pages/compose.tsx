@@ -284,7 +284,7 @@ function Propose({ title, description, messages, faulty }: ProposeProps) {
         place="propose"
         disabled={missing !== undefined}
         review="none"
-calls={[{ contract: network.address("governance"), msg: { propose } }]}
+        calls={[{ contract: network.address("governance"), msg: { propose } }]}
       >
         {missing ?? t("Propose")}
       </ActionButton>

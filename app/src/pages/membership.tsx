@@ -1,9 +1,9 @@
 import "../ui/look/membership.css";
 
-import { xmsClaim } from "../actions/claim";
 import { tokensOf } from "mars-sdk";
 import type { WornResponse } from "mars-sdk/schema/membership";
 import { useState } from "react";
+import { xmsClaim } from "../actions/claim";
 import { type Member, memberOf, partner } from "../actions/membership";
 import { Connect } from "../features/account/connect";
 import { DropCard } from "../features/distribution/drop-card";
@@ -13,7 +13,16 @@ import { ActionButton, ActionStatus } from "../features/forms/action-button";
 import { AddressForm } from "../features/forms/address-form";
 import { t } from "../i18n";
 import { percent } from "../money/amount";
-import { type Answered, useAccount, useAnswer, useAnswers, useApp, useLoad, useProgress, useTitle } from "../state/hooks";
+import {
+  type Answered,
+  useAccount,
+  useAnswer,
+  useAnswers,
+  useApp,
+  useLoad,
+  useProgress,
+  useTitle,
+} from "../state/hooks";
 import { SheetButton } from "../ui/sheet-button";
 
 const PLACE = "membership";
@@ -114,7 +123,7 @@ function Gallery({ address, worn }: { address: string; worn: WornResponse }) {
           statusElsewhere
           quiet
           review="none"
-calls={[{ contract, msg: { tell: { account: address } } }]}
+          calls={[{ contract, msg: { tell: { account: address } } }]}
         >
           {t("Retry the failed boost update")}
         </ActionButton>
@@ -157,8 +166,7 @@ type CardProps = { member: Member; boost: number | undefined; other: Member | un
 function Card({ member: { id, name, image, kind, level }, boost, other }: CardProps) {
   const contract = useApp().network.address("membership");
   const act = (label: string, msg: object) => (
-    <ActionButton place={PLACE} statusElsewhere quiet review="none"
-calls={[{ contract, msg }]}>
+    <ActionButton place={PLACE} statusElsewhere quiet review="none" calls={[{ contract, msg }]}>
       {label}
     </ActionButton>
   );

@@ -14,8 +14,8 @@ import { t } from "../i18n";
 import { percent } from "../money/amount";
 import { formatDuration } from "../money/time";
 import { useAccount, useAnswer, useApp, useNow, useTitle } from "../state/hooks";
-import { useRelease } from "../state/use-release";
 import { useChoice, useWay } from "../state/use-choice";
+import { useRelease } from "../state/use-release";
 import { Tabs } from "../ui/tabs";
 
 const WAYS = { borrow: t("Borrow"), lend: t("Lend"), provide: t("Provide") };
@@ -59,7 +59,9 @@ function Page({ dates: { dates, can_open } }: { dates: DatesResponse }) {
         <h1>{t("Lend and borrow at fixed rates")}</h1>
         <Tabs name={t("Direction")} of={WAYS} chosen={way} choose={setWay} />
       </div>
-      {offered.length > 0 && <Markets dates={offered} markets={open} chosen={date} choose={(next) => choose(String(next))} />}
+      {offered.length > 0 && (
+        <Markets dates={offered} markets={open} chosen={date} choose={(next) => choose(String(next))} />
+      )}
       <div className="desk">
         {date === undefined ? (
           <ProvideInstead provide={() => setWay("provide")}>

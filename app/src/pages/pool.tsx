@@ -16,8 +16,8 @@ import { format, formatDollars, formatSignificant, parseDecimal, percent } from 
 import { dollarValue } from "../money/dollars";
 import { formatDuration } from "../money/time";
 import { useAnswer, useApp, useFarms, useNow, useTitle } from "../state/hooks";
-import { usePrices } from "../state/use-prices";
 import { useChoice, useWay } from "../state/use-choice";
+import { usePrices } from "../state/use-prices";
 import { Missing, usePageNumber } from "../ui/missing";
 import { Row } from "../ui/row";
 import { Tabs } from "../ui/tabs";

@@ -208,7 +208,7 @@ function Cancel({ proposal: { proposal, proposer, status } }: { proposal: Propos
         statusElsewhere
         quiet
         review="none"
-calls={[network.call("governance", { cancel: { proposal } })]}
+        calls={[network.call("governance", { cancel: { proposal } })]}
       >
         {t("Cancel my proposal")}
       </ActionButton>
@@ -227,7 +227,7 @@ function Next({ proposal }: { proposal: ProposalResponse }) {
       place={`proposal ${id}`}
       statusElsewhere
       review="none"
-calls={[{ contract: governance, msg: { [name]: { proposal: id } } }]}
+      calls={[{ contract: governance, msg: { [name]: { proposal: id } } }]}
     >
       {verb}
     </ActionButton>

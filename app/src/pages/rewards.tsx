@@ -1,7 +1,7 @@
-import { rewardClaim } from "../actions/claim";
 import { allPools } from "mars-sdk";
 import type { PoolResponse as Farm, StakeResponse } from "mars-sdk/schema/incentives";
 import { Link } from "wouter";
+import { rewardClaim } from "../actions/claim";
 import { fundedPerDay, waits } from "../actions/farm";
 import { Answer, together } from "../features/figures/answer";
 import { Source } from "../features/figures/source";
@@ -137,7 +137,7 @@ function Harvest({ stakes }: { stakes: StakeResponse[] }) {
           statusElsewhere
           quiet
           review={rewardClaim(network, owed)}
-calls={[{ contract: network.address("incentives"), msg }]}
+          calls={[{ contract: network.address("incentives"), msg }]}
         >
           {t("Collect {amount} XMS", { amount: format(owed, 6) })}
         </ActionButton>

@@ -1,8 +1,8 @@
-import { xmsClaim } from "../actions/claim";
 import type { Network } from "mars-sdk";
 import type { StreamResponse, Unbonding } from "mars-sdk/schema/staking";
 import { useMemo } from "react";
 import { Link } from "wouter";
+import { xmsClaim } from "../actions/claim";
 import type { Terms } from "../actions/exchange";
 import { stake, unstake } from "../actions/stake";
 import { Delegate } from "../features/dao/delegate";
@@ -140,7 +140,7 @@ function Yours() {
                   place="claim"
                   quiet
                   review={xmsClaim(network, owed)}
-calls={[{ contract: staking, msg: { claim: { restake: false } } }]}
+                  calls={[{ contract: staking, msg: { claim: { restake: false } } }]}
                 >
                   {t("Claim rewards")}
                 </ActionButton>
@@ -148,7 +148,7 @@ calls={[{ contract: staking, msg: { claim: { restake: false } } }]}
                   place="restake"
                   quiet
                   review={xmsClaim(network, owed, { name: t("Goes to"), value: t("Your stake") })}
-calls={[{ contract: staking, msg: { claim: { restake: true } } }]}
+                  calls={[{ contract: staking, msg: { claim: { restake: true } } }]}
                 >
                   {t("Stake rewards")}
                 </ActionButton>
@@ -202,7 +202,7 @@ function Unbondings({ parts }: { parts: Unbonding[] }) {
           statusElsewhere
           quiet
           review={xmsClaim(network, ready)}
-calls={[{ contract: staking, msg: { withdraw: {} } }]}
+          calls={[{ contract: staking, msg: { withdraw: {} } }]}
         >
           {t("Withdraw")}
         </ActionButton>

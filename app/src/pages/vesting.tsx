@@ -1,5 +1,5 @@
-import { xmsClaim } from "../actions/claim";
 import type { AccountResponse, GrantResponse } from "mars-sdk/schema/vesting";
+import { xmsClaim } from "../actions/claim";
 
 import { allReleased, releases } from "../actions/vesting";
 import { Connect } from "../features/account/connect";
@@ -91,7 +91,7 @@ function Yours({ account, launchedAt }: Props) {
             statusElsewhere
             disabled={ready === 0n}
             review={xmsClaim(network, ready)}
-calls={[{ contract: network.address("vesting"), msg: { claim: {} } }]}
+            calls={[{ contract: network.address("vesting"), msg: { claim: {} } }]}
           >
             {t("Claim {amount}", { amount: xms(ready) })}
           </ActionButton>

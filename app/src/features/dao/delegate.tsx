@@ -8,8 +8,12 @@ export function Delegate({ contract, to }: { contract: "staking" | "vesting"; to
   const address = useApp().network.address(contract);
   if (to !== undefined) {
     return (
-      <ActionButton place="delegate" quiet review="none"
-calls={[{ contract: address, msg: { delegate: {} } }]}>
+      <ActionButton
+        place="delegate"
+        quiet
+        review="none"
+        calls={[{ contract: address, msg: { delegate: {} } }]}
+      >
         {t("Take back your votes")}
       </ActionButton>
     );

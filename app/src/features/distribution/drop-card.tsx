@@ -59,7 +59,9 @@ export function DropCard({ drop, place }: { drop: DropResponse; place: string })
           quiet
           disabled={!receipt}
           review={
-            price ? { pays: [price], gets: [], facts: [{ name: t("You get"), value: drop.details.name }] } : "none"
+            price
+              ? { pays: [price], gets: [], facts: [{ name: t("You get"), value: drop.details.name }] }
+              : "none"
           }
           calls={[mintCall(network, drop, listed)]}
         >

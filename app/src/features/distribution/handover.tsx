@@ -1,7 +1,7 @@
 // Hands all vesting XMS of an account to another one, which has to accept it.
 
-import { xmsClaim, vests } from "../../actions/claim";
 import { useId, useState } from "react";
+import { vests, xmsClaim } from "../../actions/claim";
 import { rich, t } from "../../i18n";
 import { format } from "../../money/amount";
 import { useAnswer, useApp } from "../../state/hooks";
@@ -20,8 +20,7 @@ export function Offer({ to, amount }: { to: string | undefined; amount: bigint }
             to,
           })}
         </p>
-        <ActionButton place="offer" quiet review="none"
-calls={[{ contract, msg: { offer: {} } }]}>
+        <ActionButton place="offer" quiet review="none" calls={[{ contract, msg: { offer: {} } }]}>
           {t("Withdraw the offer")}
         </ActionButton>
       </section>
@@ -69,8 +68,13 @@ export function Accept({ you }: { you: string }) {
                 place="accept"
                 statusElsewhere
                 quiet
-                review={xmsClaim(network, BigInt(claimable) + BigInt(locked), { name: t("Sender"), value: from }, vests(`${format(BigInt(locked), 6)} XMS`))}
-calls={[{ contract: network.address("vesting"), msg: { accept: { from } } }]}
+                review={xmsClaim(
+                  network,
+                  BigInt(claimable) + BigInt(locked),
+                  { name: t("Sender"), value: from },
+                  vests(`${format(BigInt(locked), 6)} XMS`),
+                )}
+                calls={[{ contract: network.address("vesting"), msg: { accept: { from } } }]}
               >
                 {t("Accept {amount} XMS", { amount: format(BigInt(claimable) + BigInt(locked), 6) })}
               </ActionButton>

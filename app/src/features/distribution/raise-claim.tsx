@@ -1,5 +1,5 @@
-import { claimTerms, vests } from "../../actions/claim";
 import type { Asset } from "mars-sdk";
+import { claimTerms, vests } from "../../actions/claim";
 
 import { explain } from "../../actions/explain";
 import { formatAmount } from "../../actions/preview";
@@ -38,11 +38,12 @@ export function RaiseClaim({ contract, asset }: Props) {
             return <p>{words && `${words.problem} ${words.advice}`}</p>;
           }
           const [usdm, bonus] = "usdm" in receipt ? [receipt.usdm, receipt.bonus] : ["0", "0"];
-          const withXms = (amount: bigint) => [
-            { asset: network.asset("USDM"), amount: BigInt(usdm) },
-            { asset, amount: BigInt(receipt.refund) },
-            { asset: xms, amount },
-          ].filter(({ amount }) => amount > 0n);
+          const withXms = (amount: bigint) =>
+            [
+              { asset: network.asset("USDM"), amount: BigInt(usdm) },
+              { asset, amount: BigInt(receipt.refund) },
+              { asset: xms, amount },
+            ].filter(({ amount }) => amount > 0n);
           const vesting = BigInt(receipt.vesting);
           const later = formatAmount({ asset: xms, amount: vesting });
           return (
@@ -51,17 +52,13 @@ export function RaiseClaim({ contract, asset }: Props) {
                 {withXms(BigInt(bonus)).map((each) => (
                   <li key={each.asset.key}>{formatAmount(each)}</li>
                 ))}
-                {vesting > 0n && (
-                  <li>
-                    {t("{amount}, released over time", { amount: later })}
-                  </li>
-                )}
+                {vesting > 0n && <li>{t("{amount}, released over time", { amount: later })}</li>}
               </ul>
               <ActionButton
                 place={`claim ${contract}`}
                 statusElsewhere
                 review={claimTerms(withXms(BigInt(bonus) + vesting), ...(vesting > 0n ? [vests(later)] : []))}
-calls={[{ contract: network.address(contract), msg: { claim: {} } }]}
+                calls={[{ contract: network.address(contract), msg: { claim: {} } }]}
               >
                 {t("Claim")}
               </ActionButton>

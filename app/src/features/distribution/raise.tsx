@@ -106,7 +106,7 @@ export function CloseRaise<R>({ contract, message, about, button }: CloseProps<R
                 statusElsewhere
                 disabled={!receipt}
                 review="none"
-calls={[{ contract: address, msg: { [message]: {} } }]}
+                calls={[{ contract: address, msg: { [message]: {} } }]}
               >
                 {button(receipt ?? undefined)}
               </ActionButton>

@@ -1,7 +1,7 @@
-import { t } from "../../i18n";
 import type { AssetAmount, Call } from "mars-sdk";
 import { type ReactNode, useId, useState } from "react";
 import { lossWarning } from "../../actions/loss";
+import { t } from "../../i18n";
 import { useApp } from "../../state/hooks";
 import { ActionButton } from "./action-button";
 

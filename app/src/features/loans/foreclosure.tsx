@@ -1,10 +1,10 @@
 // How lenders get the collateral of loans that nobody repays or liquidates.
 
-import { claimTerms } from "../../actions/claim";
 import { assetKey } from "mars-sdk";
 import type { LoanKeyUnchecked } from "mars-sdk/schema/fixed-income";
 import type { ReactNode } from "react";
 import { useState } from "react";
+import { claimTerms } from "../../actions/claim";
 import { usdm } from "../../actions/notes";
 import { formatAmount } from "../../actions/preview";
 import { t } from "../../i18n";
@@ -82,7 +82,7 @@ export function Foreclosed({ date, address }: { date: number; address: string })
         statusElsewhere
         quiet
         review={claimTerms([share])}
-calls={[network.call("fixed-income", { claim_collateral: { date, asset: share.asset.id } })]}
+        calls={[network.call("fixed-income", { claim_collateral: { date, asset: share.asset.id } })]}
       >
         {t("Collect {amount}", { amount: formatAmount(share) })}
       </ActionButton>

@@ -1,6 +1,6 @@
-import { claimTerms } from "../../actions/claim";
 import { balance } from "mars-sdk";
 import type { DateResponse, LoanResponse } from "mars-sdk/schema/fixed-income";
+import { claimTerms } from "../../actions/claim";
 import { addCollateral, repay, rollWarning, takeCollateral } from "../../actions/loan";
 import type { Priced } from "../../actions/loan-health";
 import { dollars, healthOf, loanFacts, RISKY, salePrice } from "../../actions/loan-health";
@@ -86,7 +86,7 @@ function Lent({ date: market, notes, units, address }: LentProps) {
             statusElsewhere
             quiet
             review={claimTerms([{ asset: network.asset("USDM"), amount: pays }])}
-calls={[{ contract: network.address("fixed-income"), msg: { claim: { date } } }]}
+            calls={[{ contract: network.address("fixed-income"), msg: { claim: { date } } }]}
           >
             {t("Collect {amount}", { amount: usdm(pays) })}
           </ActionButton>

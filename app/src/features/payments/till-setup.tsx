@@ -102,7 +102,7 @@ function Shop({ shop, publicKey, choose }: Choice & { shop: MerchantResponse }) 
           quiet
           disabled={publicKey === ""}
           review="none"
-calls={[{ contract, msg }]}
+          calls={[{ contract, msg }]}
         >
           <span>{rich("Add this device to <bdi>{name}</bdi>", { name: details.name })}</span>
         </ActionButton>
@@ -160,7 +160,7 @@ function Open({ merchants, publicKey, choose }: Shops) {
         place="open shop"
         disabled={problem !== undefined || publicKey === ""}
         review="none"
-calls={[{ contract, msg: { open_merchant: { name, keys: [publicKey] } } }]}
+        calls={[{ contract, msg: { open_merchant: { name, keys: [publicKey] } } }]}
       >
         {t("Open the shop")}
       </ActionButton>

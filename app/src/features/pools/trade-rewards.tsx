@@ -1,5 +1,5 @@
-import { rewardClaim } from "../../actions/claim";
 import type { DayResponse } from "mars-sdk/schema/incentives";
+import { rewardClaim } from "../../actions/claim";
 
 import { explain } from "../../actions/explain";
 import { rich, t } from "../../i18n";
@@ -100,7 +100,7 @@ function Days({ account, days }: { account: string; days: DayResponse[] }) {
           statusElsewhere
           quiet
           review={rewardClaim(network, sum)}
-calls={[{ contract: network.address("incentives"), msg: { claim_trades: { days: ready } } }]}
+          calls={[{ contract: network.address("incentives"), msg: { claim_trades: { days: ready } } }]}
         >
           {t("Claim {amount} XMS", { amount: format(sum, 6) })}
         </ActionButton>

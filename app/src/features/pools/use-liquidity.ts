@@ -8,7 +8,9 @@ import { mapAnswer, together } from "../figures/answer";
 export function useLiquidity(pools: PoolResponse[]) {
   const { network } = useApp();
   const address = useAccount()?.address;
-  const held = useAnswers(address === undefined ? [] : pools.map((pool) => balance(address, shares(network, pool))));
+  const held = useAnswers(
+    address === undefined ? [] : pools.map((pool) => balance(address, shares(network, pool))),
+  );
   const staker = useAnswers(
     address !== undefined && network.has("incentives")
       ? [network.query("incentives", { staker: { address } })]

@@ -1,5 +1,5 @@
-import { claimTerms } from "../../actions/claim";
 import { bankBalances } from "mars-sdk";
+import { claimTerms } from "../../actions/claim";
 
 import { formatAmount } from "../../actions/preview";
 import { rich, t } from "../../i18n";
@@ -37,7 +37,7 @@ export function Outbox() {
             statusElsewhere
             quiet
             review={claimTerms(refunds)}
-calls={refunds.map(({ denom }) => ({
+            calls={refunds.map(({ denom }) => ({
               contract: outbox.address,
               msg: { withdraw: { denom } },
             }))}

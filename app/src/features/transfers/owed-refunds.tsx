@@ -1,5 +1,5 @@
-import { claimTerms } from "../../actions/claim";
 import { allOwed } from "mars-sdk";
+import { claimTerms } from "../../actions/claim";
 import { formatAmount } from "../../actions/preview";
 import { rich, t } from "../../i18n";
 import { useAccount, useAnswers, useApp } from "../../state/hooks";
@@ -32,7 +32,7 @@ export function OwedRefunds({ tokens }: { tokens: string[] }) {
               statusElsewhere
               quiet
               review={claimTerms([refund])}
-calls={[{ contract: network.address("bridge"), msg: { claim: { token } } }]}
+              calls={[{ contract: network.address("bridge"), msg: { claim: { token } } }]}
             >
               {t("Claim {amount}", { amount })}
             </ActionButton>

@@ -1,6 +1,6 @@
-import { claimTerms } from "../../actions/claim";
 import { claimsOf } from "mars-sdk";
 import type { ClaimEntry } from "mars-sdk/schema/treasury";
+import { claimTerms } from "../../actions/claim";
 
 import { exitClaim } from "../../actions/exit";
 import { formatAmount } from "../../actions/preview";
@@ -48,8 +48,11 @@ export function Queue() {
           place="queue"
           statusElsewhere
           quiet
-          review={claimTerms(own.length > 0 ? [xmsFor(own)] : [], { name: t("Paid to the queue in total"), value: formatAmount(xmsFor(due)) })}
-calls={[{ contract: treasury, msg: { settle: { limit: MAX_SETTLED } } }]}
+          review={claimTerms(own.length > 0 ? [xmsFor(own)] : [], {
+            name: t("Paid to the queue in total"),
+            value: formatAmount(xmsFor(due)),
+          })}
+          calls={[{ contract: treasury, msg: { settle: { limit: MAX_SETTLED } } }]}
         >
           {t("Pay out {amount} USDM", { amount: format(pays, 6) })}
         </ActionButton>
@@ -88,7 +91,7 @@ function Claim({ claim, head }: { claim: ClaimEntry; head: number }) {
       <ActionButton
         place="queue"
         statusElsewhere
-            review={
+        review={
           fee === undefined
             ? undefined
             : {
