@@ -6,6 +6,8 @@ import type { Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
 
 import { addressOn } from "../src/actions/transfer";
+import es from "../src/i18n/catalogs/es.json";
+import zh from "../src/i18n/catalogs/zh.json";
 import { press, sees, type } from "./act";
 import { createDrop } from "./drop";
 import { openBridge, pretendOrbit } from "./orbit";
@@ -13,14 +15,19 @@ import { Stage } from "./stage";
 
 const folder = process.env.SCREENSHOTS ?? "";
 
+const CATALOGS: Record<string, Record<string, string>> = { "en-US": {}, "es-ES": es, "zh-CN": zh };
+
+/** A label in the language of the page. */
+type Say = (text: string) => string;
+
 type Shot = {
   name: string;
   path: string;
-  /** Text that shows that the page is complete. */
+  /** English text that shows that the page is complete. */
   ready: string | RegExp;
   /** Whether the visitor has no wallet. */
   anonymous?: boolean;
-  open?: (page: Page) => Promise<void>;
+  open?: (page: Page, say: Say) => Promise<void>;
 };
 const SHOTS: Shot[] = [
   { name: "overview", path: "/", ready: "Show as a table" },
@@ -29,8 +36,8 @@ const SHOTS: Shot[] = [
     path: "/",
     ready: "Show as a table",
     anonymous: true,
-    open: async (page) => {
-      await press(page, "Connect wallet");
+    open: async (page, say) => {
+      await press(page, say("Connect wallet"));
       await sees(page, "voter");
     },
   },
@@ -52,8 +59,8 @@ const SHOTS: Shot[] = [
     name: "compose",
     path: "/dao/new",
     ready: "Without messages",
-    open: async (page) => {
-      await press(page, "Pause");
+    open: async (page, say) => {
+      await press(page, say("Pause"));
       await page.getByLabel("switch").selectOption({ label: "mint" });
       await sees(page, "1. Pause");
     },
@@ -71,10 +78,10 @@ const SHOTS: Shot[] = [
     name: "borrow",
     path: "/notes",
     ready: "Borrow APR",
-    open: async (page) => {
-      await press(page, "Borrow");
-      await type(page, "You get", "1000");
-      await sees(page, "You owe on");
+    open: async (page, say) => {
+      await press(page, say("Borrow"));
+      await type(page, say("You get"), "1000");
+      await sees(page, say("Interest"));
     },
   },
   { name: "membership", path: "/membership", ready: "Captain" },
@@ -82,7 +89,7 @@ const SHOTS: Shot[] = [
     name: "transfer",
     path: "/transfer",
     ready: "No other chain is connected yet",
-    open: async (page) => {
+    open: async (page, say) => {
       await pretendOrbit(page, stage.chain, bridge, [
         ["1500000000", "arrived"],
         ["40000000", "sent"],
@@ -90,8 +97,8 @@ const SHOTS: Shot[] = [
       await page.reload();
       // No amount: this chain has no IBC, so the form would report that the transfer fails.
       const recipient = addressOn("orbit", await stage.chain.addressOf("minter"));
-      await page.getByLabel("To an address on Orbit").fill(recipient);
-      await sees(page, "Arrived on Orbit");
+      await page.getByLabel(say("To an address on {to}")).fill(recipient);
+      await sees(page, say("Arrived on {to}"));
     },
   },
   { name: "pay", path: "/pay", ready: "Payment link" },
@@ -99,12 +106,12 @@ const SHOTS: Shot[] = [
     name: "till",
     path: "/till",
     ready: "Name of a new shop",
-    open: async (page) => {
-      await type(page, "Name of a new shop", "Mars Cafe");
-      await press(page, "Open the shop");
-      await type(page, "Amount in USDM", "4.5");
-      await press(page, "Charge");
-      await sees(page, "Copy the link");
+    open: async (page, say) => {
+      await type(page, say("Name of a new shop"), "Mars Cafe");
+      await press(page, say("Open the shop"));
+      await type(page, say("Amount in USDM"), "4.5");
+      await press(page, say("Charge"));
+      await sees(page, say("Copy the link"));
     },
   },
   { name: "what-if", path: "/what-if", ready: "What if everybody sells?" },
@@ -115,9 +122,9 @@ const SHOTS: Shot[] = [
     name: "transaction",
     path: "/activity",
     ready: "created proposal 1",
-    open: async (page) => {
-      await page.getByRole("link", { name: /minted 12,000 USDM/ }).click();
-      await sees(page, "Fee paid");
+    open: async (page, say) => {
+      await page.getByRole("link", { name: /12[,.]000 USDM/ }).click();
+      await sees(page, say("Fee paid"));
     },
   },
   { name: "node", path: "/node", ready: "Node information" },
@@ -200,6 +207,7 @@ async function capture(page: Page, name: string, small: boolean): Promise<void> 
     for (const colorScheme of ["dark", "light"] as const) {
       await page.emulateMedia({ colorScheme });
       await page.screenshot({
+        fullPage: true,
         path: `${folder}/${name}${suffix}${colorScheme === "dark" ? "-dark" : ""}.png`,
       });
     }
@@ -213,32 +221,26 @@ async function rewind(): Promise<void> {
   complete = await stage.chain.dev("snapshot");
 }
 
-test("en", { timeout: 900_000 }, async () => {
-  const connected = await stage.open("/");
+test.each(Object.keys(CATALOGS))("%s", { timeout: 900_000 }, async (locale) => {
+  const english = locale === "en-US";
+  const say: Say = (text) => (CATALOGS[locale]?.[text] ?? text).replace("{to}", "Orbit");
+  const connected = await stage.open("/", { locale });
   for (const { name, path, ready, anonymous, open } of SHOTS) {
-    const page = anonymous ? await stage.open(path, { wallet: null }) : connected;
+    const page = anonymous ? await stage.open(path, { locale, wallet: null }) : connected;
     if (!anonymous) {
       await page.goto(stage.url + path);
       await page.getByRole("button", { name: /^minter/ }).waitFor();
     }
-    await sees(page, ready);
-    await open?.(page);
-    await capture(page, name, true);
+    if (english) await sees(page, ready);
+    else
+      await page
+        .locator(path.includes("pay=") ? ".says dl, .problem .note" : "h1")
+        .first()
+        .waitFor();
+    await open?.(page, say);
+    await capture(page, english ? name : `${locale}/${name}`, english);
     await page.unrouteAll({ behavior: "ignoreErrors" });
     if (anonymous) await page.close();
-    await rewind();
-  }
-  await stage.closePages();
-});
-
-// The steps above go by English labels, so other languages show each page as it opens.
-test.each(["es-ES", "zh-CN"])("%s", { timeout: 900_000 }, async (locale) => {
-  const page = await stage.open("/", { locale });
-  await page.getByRole("button", { name: /^minter/ }).waitFor();
-  for (const { name, path } of SHOTS.filter(({ path }, at) => SHOTS[at - 1]?.path !== path)) {
-    for (const next of ["/nowhere", path]) await page.evaluate((to) => history.pushState(null, "", to), next);
-    if (path.includes("pay=")) await page.locator(".says dl, .problem .note").first().waitFor();
-    await capture(page, `${locale}/${name}`, false);
     await rewind();
   }
   await stage.closePages();
