@@ -8,6 +8,7 @@ import scenarios from "../../docs/protocol/stability/results.json";
 import errors from "../../packages/mars-types/meanings/errors.json";
 import omitted from "../../packages/mars-types/meanings/omitted.json";
 import parameters from "../../packages/mars-types/meanings/parameters.json";
+import { MEANINGS } from "../src/chain/describe";
 
 const SOURCE = new URL("../src/", import.meta.url);
 /** Attributes that people read or hear. */
@@ -30,6 +31,7 @@ const keysOf = (node: ESTree.Argument | undefined) =>
 export function findTexts(): { uses: Use[]; strays: string[] } {
   const fromData = [
     ...scenarios.map(({ title }) => title),
+    ...MEANINGS.values(),
     ...Object.values(errors).map(({ hint }) => hint),
     ...Object.values(omitted).flatMap((fields) => Object.values<string>(fields)),
     ...Object.values(parameters)

@@ -1,7 +1,7 @@
 // What a transaction did, as sentences made from the events of the contracts.
 
 import { type Asset, attributesOf, type Event, type Network, protocolEvents } from "mars-sdk";
-import { listOf, t } from "../i18n";
+import { listOf, t, translate } from "../i18n";
 import { formatSignificant, percent } from "../money/amount";
 import { formatDate } from "../money/time";
 import meanings from "./schema/events.json";
@@ -247,12 +247,17 @@ const SENTENCES: Record<string, (attributes: Attributes, format: Formatters) => 
 };
 /** Details of other events of the same transaction. */
 const DETAILS = new Set([
-  ...["mars_hop", "mars_epoch", "mars_message"],
+  ...["mars_hop", "mars_epoch", "mars_message", "mars_date_opened"],
   ...["mars_boost", "mars_lp_boost", "mars_term_reserve", "mars_token_reward"],
   ...["mars_to_coins", "mars_from_coins"],
 ]);
 
-const MEANINGS: Record<string, string> = meanings;
+/** What the schema says of all other events. */
+export const MEANINGS = new Map(
+  Object.entries(meanings)
+    .filter(([name]) => !(name in SENTENCES || DETAILS.has(name)))
+    .map(([name, meaning]) => [name, meaning.replace(/\.$/, "")]),
+);
 
 /** The sentences of a transaction, without full stops. `you` is the account of the reader. */
 export function describe(network: Network, events: Event[], you?: string): string[] {
@@ -283,7 +288,7 @@ export function describe(network: Network, events: Event[], you?: string): strin
     .map(({ name, attributes }) => {
       const sentence = SENTENCES[name];
       if (sentence !== undefined) return sentence(attributes, formatters);
-      return (MEANINGS[name] ?? name).replace(/\.$/, "");
+      return translate(MEANINGS.get(name) ?? name);
     });
   // Coins that go to or come from their own token only change their form.
   const converts = (event: Event) => {
