@@ -72,7 +72,9 @@ function Told({ found }: { found: Found }) {
         )}
         <div className="slip stack receipt">
           <Receipt events={result.events} withSender />
-          <p className="address">{hash}</p>
+          <p>
+            <span className="dim">{t("Transaction")}</span> <span className="address">{hash}</span>
+          </p>
         </div>
       </section>
       <Trace hash={hash} />
