@@ -111,3 +111,16 @@ test("a stranger's shop with the key and name of a till does not capture it", as
   await press(till, "Accept the change");
   await till.getByLabel("Amount in USDM").waitFor();
 });
+
+test("a till whose shop is gone after a reset of the chain can be set up again", async () => {
+  const { chain } = stage();
+  const empty = await chain.dev<object>("snapshot");
+  const till = await stage().open("/till");
+  await type(till, "Name of a new shop", "Mars Cafe");
+  await press(till, "Open the shop");
+  await sees(till, "Amount in USDM");
+  await chain.dev("revert", empty);
+  await till.reload();
+  await press(till, "Use this device for another shop");
+  await sees(till, "Name of a new shop");
+});

@@ -73,8 +73,21 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
   useEffect(() => {
     if (till.seen === undefined && merchant.value) store(tillOf(merchant.value, till.key));
   }, [till, merchant.value, store]);
+  const leave = (
+    <div className="more">
+      <button type="button" className="plain" onClick={() => store(undefined)}>
+        {t("Use this device for another shop")}
+      </button>
+    </div>
+  );
+  const missing = (
+    <>
+      <h1>{t("The shop of this till does not exist")}</h1>
+      {leave}
+    </>
+  );
   return (
-    <Answer of={merchant} height="30rem">
+    <Answer of={merchant} height="30rem" missing={missing}>
       {(shop) => (
         <div className="page">
           <div className="till stack">
@@ -131,11 +144,7 @@ function Open({ till, store }: { till: Till; store: (till: Till | undefined) => 
               })}
             </p>
             <MerchantPayments merchant={shop} />
-            <div className="more">
-              <button type="button" className="plain" onClick={() => store(undefined)}>
-                {t("Use this device for another shop")}
-              </button>
-            </div>
+            {leave}
           </section>
         </div>
       )}
