@@ -74,6 +74,19 @@ test("an exit survives a price report that shrinks its XMS", () =>
     await send(quote);
   }));
 
+test("an exit with much of an asset whose price is old needs consent, and no swap takes its place", () =>
+  undone(async () => {
+    await feed();
+    await mars.rpc.call("dev_setBalance", [minter.address, "1200000000sats"]);
+    await send(await mars.mint("12BTC"));
+    assert.equal((await mars.trade("400000USDM", "USDC")).way, "exit");
+    await skip(150);
+    await feed("USDC=1 XMS=0.25");
+    await assert.rejects(mars.trade("400000USDM", "USDC"), PoorPrice);
+    await assert.rejects(marsd("tx trade 400000USDM USDC --from minter"), { stderr: /BTC is not current.*--max-loss 8/s });
+    assert.equal((await mars.trade("400000USDM", "USDC", { maxLoss: 800n })).way, "exit");
+  }));
+
 test("a buyer of XMS redeems", async () => {
   assert.equal(await traded("1000USDM", "XMS"), 3_988_000_000n);
 });

@@ -34,7 +34,7 @@ export type Fact = {
 };
 
 /** In basis points: the price impact, the loss at the oracle's prices, and the part that has no price. */
-export type Losses = { impact?: bigint; oracle?: bigint; unpriced?: bigint };
+export type Losses = { impact?: bigint; oracle?: bigint; unpriced?: bigint; stale?: bigint };
 
 /** What somebody agrees to by signing. */
 export type Terms = {

@@ -1,6 +1,6 @@
 // The limits on price impact and slippage, for everything that trades with a pool.
 
-import { type Asset, MAX_LOSS } from "mars-sdk";
+import { type Asset, lossOf, MAX_LOSS, type TradeQuote } from "mars-sdk";
 import { listOf, t } from "../i18n";
 import { formatDollars, max, min, percent } from "../money/amount";
 import { formatTyped, parseTyped } from "../money/typed";
@@ -51,6 +51,19 @@ export function valueWarning(paid: bigint, got: bigint, unpriced: Asset[] = []):
           }),
     severe: loss >= CONFIRM,
     losses: unpriced.length > 0 ? { unpriced: loss } : { oracle: loss },
+  };
+}
+
+/** The warning for an exit that counts other assets at prices that are not current. */
+export function staleWarning(quote: TradeQuote): Outcome["warning"] {
+  if (quote.stale.length === 0) return undefined;
+  return {
+    text: t("The price of {assets} is not current, so {percent} of this exit may be worth less than shown.", {
+      assets: listOf(quote.stale.map(({ symbol }) => symbol)),
+      percent: percent(quote.atRisk),
+    }),
+    severe: lossOf(quote) >= CONFIRM,
+    losses: { stale: quote.atRisk },
   };
 }
 

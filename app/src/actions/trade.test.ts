@@ -17,7 +17,9 @@ const quote: TradeQuote = {
   paysValue: 600_000_000n,
   getsValue: 300_000_000n,
   unpriced: [],
+  stale: [],
   distance: 5_000n,
+  atRisk: 0n,
   impact: 0n,
   otherAssets: false,
 };
@@ -33,6 +35,7 @@ test("consent to one kind of loss does not cover another", () => {
     outcome({}),
     outcome({ getsValue: quote.paysValue, impact: 5_000n }),
     outcome({ way: "exit", unpriced: [network.asset("USDC")] }),
+    outcome({ way: "exit", getsValue: quote.paysValue, distance: 0n, stale: [pays.asset], atRisk: 1_200n }),
   ].map(({ warning }) => warning);
   for (const accepted of warnings)
     expect(warnings.filter((warning) => isCovered(warning, accepted))).toEqual([accepted]);

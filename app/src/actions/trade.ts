@@ -18,7 +18,7 @@ import type { Exchange, Fact, Input, Outcome } from "./exchange";
 import { exit } from "./exit";
 import { mint } from "./mint";
 import { formatAmount } from "./preview";
-import { impactWarning, joinWarnings, valueWarning } from "./price-limits";
+import { impactWarning, joinWarnings, staleWarning, valueWarning } from "./price-limits";
 import { redeem } from "./redeem";
 
 export const WAY_NAMES: Record<Way, string> = {
@@ -119,7 +119,7 @@ export function outcomeOf(network: Network, quote: TradeQuote, side: Input["side
     valued,
     warning: joinWarnings(
       valued ? valueWarning(paysValue, getsValue, unpriced) : undefined,
-      impactWarning(10_000n, 10_000n - impact),
+      way === "exit" ? staleWarning(quote) : impactWarning(10_000n, 10_000n - impact),
     ),
     label:
       way === "exit"

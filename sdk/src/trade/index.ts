@@ -36,11 +36,11 @@ export type Comparison = {
 export const MAX_LOSS = 500n;
 
 /**
- * The greater of a quote's distance from the oracle and its price impact, in basis points: the oracle's price may
- * be stale. The impact does not count against a swap that beats the treasury.
+ * The greater of a quote's distance from the oracle, with what is at risk, and its price impact, in basis points: the
+ * oracle's price may be stale. The impact does not count against a swap that beats the treasury.
  */
-export function lossOf(quote: Pick<TradeQuote, "distance" | "impact" | "lead">): bigint {
-  const distance = quote.distance ?? 0n;
+export function lossOf(quote: Pick<TradeQuote, "distance" | "atRisk" | "impact" | "lead">): bigint {
+  const distance = (quote.distance ?? 0n) + quote.atRisk;
   const impact = quote.lead === undefined ? (quote.impact ?? 0n) : 0n;
   return distance > impact ? distance : impact;
 }
@@ -52,7 +52,7 @@ export class PoorPrice extends Error {
 
   constructor(quote: TradeQuote, maxLoss: bigint) {
     const trade = `${showAmount(quote.pays)} for ${quote.gets.map(showAmount).join(" and ")}`;
-    super(`${trade} loses ${formatUnits(lossOf(quote), 2)}%; maxLoss allows ${formatUnits(maxLoss, 2)}%.`);
+    super(`${trade} can lose ${formatUnits(lossOf(quote), 2)}%; maxLoss allows ${formatUnits(maxLoss, 2)}%.`);
     this.quote = quote;
   }
 }

@@ -17,10 +17,14 @@ export type Valuation = {
   paysValue: bigint | undefined;
   /** In µUSD, of the assets that have a price. Undefined if none has. */
   getsValue: bigint | undefined;
-  /** The assets that `getsValue` leaves out. Any other than the wanted one needs a current price. */
+  /** The assets that `getsValue` leaves out. */
   unpriced: Asset[];
+  /** An exit's assets, other than the wanted one, whose price is not current. They may have crashed since. */
+  stale: Asset[];
   /** The basis points lost against the oracle's prices, with fees. Negative for a gain. */
   distance: bigint | undefined;
+  /** The further basis points lost if the `stale` assets are worth nothing. */
+  atRisk: bigint;
   /** Set for an exit whose largest part is not the wanted asset. It is never the best. */
   otherAssets: boolean;
   /** For a swap that beats the treasury: by how many base units of the side that is not exact. */
@@ -73,15 +77,16 @@ export const amountOf = (asset: Asset, amounts: AssetAmount[]): bigint =>
 
 export function valued<T extends Exchanged>(prices: Prices, wanted: Asset, offer: T): T & Valuation {
   const paysValue = dollarValue(prices, offer.pays);
-  // An asset that has crashed since its last price must not win an exit for a seller who wants another.
-  const usable = new Map([...prices].filter(([key, { stale }]) => !stale || key === wanted.key));
-  const { value: getsValue, unpriced } = totalValue(usable, offer.gets);
+  const { value: getsValue, unpriced } = totalValue(prices, offer.gets);
+  const doubtful = offer.gets.filter(({ asset }) => asset.key !== wanted.key && prices.get(asset.key)?.stale);
+  const stale = doubtful.map(({ asset }) => asset);
+  const atRisk = paysValue ? ((totalValue(prices, doubtful).value ?? 0n) * 10_000n) / paysValue : 0n;
   const distance =
     paysValue && getsValue !== undefined ? ((paysValue - getsValue) * 10_000n) / paysValue : undefined;
   const amount = amountOf(wanted, offer.gets);
   const own = dollarValue(prices, { asset: wanted, amount }) ?? 0n;
   const otherAssets = amount === 0n || offer.gets.some((each) => (dollarValue(prices, each) ?? 0n) > own);
-  return { ...offer, paysValue, getsValue, unpriced, distance, otherAssets };
+  return { ...offer, paysValue, getsValue, unpriced, stale, distance, atRisk, otherAssets };
 }
 
 /** The best first: the cheapest, then the most valuable. Equal ones keep their order. */

@@ -74,7 +74,7 @@ pub struct Comparison {
 #[derive(Debug, thiserror::Error)]
 pub enum Declined {
     /// Both figures are in basis points.
-    #[error("the trade loses {loss} basis points, and the maximum is {max_loss}")]
+    #[error("the trade can lose {loss} basis points, and the maximum is {max_loss}")]
     PoorPrice { loss: i64, max_loss: i64 },
     #[error("{0}")]
     Refused(Box<Refusal>),

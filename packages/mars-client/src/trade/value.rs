@@ -38,13 +38,13 @@ impl Prices {
                     Err(Error::Rejected(_)) => continue,
                     response => response?,
                 };
-            if verdicts.iter().any(|each| each.action == ActionKind::Mint && each.refusal.is_some()) {
-                prices.stale.insert(asset.clone());
-            }
             if let Some(price) = price
                 && let Some(decimals) = decimals(chain, network, asset).await?
             {
                 prices.insert(asset.clone(), decimals, price.median);
+                if verdicts.iter().any(|each| each.action == ActionKind::Mint && each.refusal.is_some()) {
+                    prices.stale.insert(asset.clone());
+                }
             }
         }
         prices.insert(usdm, USDM_DECIMALS, Decimal::one());
@@ -111,10 +111,14 @@ pub struct Quote {
     pub pays_value: Option<Uint128>,
     /// In µUSD, of the assets that have a price. None if none has.
     pub gets_value: Option<Uint128>,
-    /// The assets that `gets_value` leaves out. Any other than the wanted one needs a current price.
+    /// The assets that `gets_value` leaves out.
     pub unpriced: Vec<Asset>,
+    /// An exit's assets, other than the wanted one, whose price is not current. They may have crashed since.
+    pub stale: Vec<Asset>,
     /// The basis points lost against the oracle's prices, with fees. Negative for a gain.
     pub distance: Option<i64>,
+    /// The further basis points lost if the `stale` assets are worth nothing.
+    pub at_risk: i64,
     /// Set for an exit whose largest part is not the wanted asset. It is never the best.
     pub other_assets: bool,
     /// For a swap that beats the treasury: by how many base units of the wanted asset, rounded down.
@@ -123,31 +127,42 @@ pub struct Quote {
 
 impl Quote {
     fn of(prices: &Prices, pays: &AssetAmount, wanted: &Asset, offer: Offer) -> Self {
-        // An asset that has crashed since its last price must not win an exit for a seller who wants another.
-        let value = |each: &AssetAmount| {
-            prices.value(each).filter(|_| each.asset == *wanted || !prices.stale.contains(&each.asset))
+        let total = |amounts: &[AssetAmount]| {
+            amounts.iter().filter_map(|each| prices.value(each)).reduce(Uint128::saturating_add)
         };
-        let parts: Vec<Uint128> = offer.gets.iter().filter_map(value).collect();
-        let unpriced =
-            offer.gets.iter().filter(|each| value(each).is_none()).map(|each| each.asset.clone()).collect();
-        let (pays_value, gets_value) =
-            (prices.value(pays), parts.iter().copied().reduce(Uint128::saturating_add));
+        let (pays_value, gets_value) = (prices.value(pays), total(&offer.gets));
+        let points = |value: Uint128| {
+            let points = value.checked_multiply_ratio(Bps::ONE.u128(), pays_value?).ok()?;
+            i64::try_from(points.u128()).ok()
+        };
         let distance = pays_value.zip(gets_value).and_then(|(paid, got)| {
-            let points = paid.abs_diff(got).checked_multiply_ratio(Bps::ONE.u128(), paid).ok()?;
-            let points = i64::try_from(points.u128()).ok()?;
+            let points = points(paid.abs_diff(got))?;
             Some(if got > paid { points.saturating_neg() } else { points })
         });
+        let unpriced = offer.gets.iter().filter(|each| prices.value(each).is_none());
+        let mut stale = offer.gets.clone();
+        stale.retain(|each| each.asset != *wanted && prices.stale.contains(&each.asset));
         let amount = offer.amount_of(wanted);
         let own = prices.value(&AssetAmount { asset: wanted.clone(), amount }).unwrap_or_default();
-        let other_assets = amount.is_zero() || offer.gets.iter().any(|each| prices.value(each) > Some(own));
-        let pays = pays.clone();
-        Self { pays, offer, pays_value, gets_value, unpriced, distance, other_assets, lead: None }
+        Self {
+            pays: pays.clone(),
+            pays_value,
+            gets_value,
+            unpriced: unpriced.map(|each| each.asset.clone()).collect(),
+            distance,
+            at_risk: total(&stale).and_then(points).unwrap_or(0),
+            stale: stale.into_iter().map(|each| each.asset).collect(),
+            other_assets: amount.is_zero() || offer.gets.iter().any(|each| prices.value(each) > Some(own)),
+            lead: None,
+            offer,
+        }
     }
 
-    /// The greater of the distance from the oracle and the price impact, in basis points: the oracle's price may be
-    /// stale. The impact does not count against a swap that beats the treasury.
+    /// The greater of the distance from the oracle, with what is at risk, and the price impact, in basis points: the
+    /// oracle's price may be stale. The impact does not count against a swap that beats the treasury.
     pub fn loss(&self) -> i64 {
-        self.distance.max(self.offer.impact.filter(|_| self.lead.is_none())).unwrap_or(0).max(0)
+        let distance = self.distance.map(|distance| distance.saturating_add(self.at_risk));
+        distance.max(self.offer.impact.filter(|_| self.lead.is_none())).unwrap_or(0).max(0)
     }
 
     /// The minimum to accept of each asset. A swap may slip only by its lead, or a front-runner could lure a trade

@@ -71,7 +71,7 @@ impl Trade {
             }),
             Declined::PoorPrice { loss, .. } => Failure::Guarded {
                 message: format!(
-                    "the trade loses {}, more than the maximum of {} %",
+                    "the trade can lose {}, more than the maximum of {} %",
                     points(Some(loss)),
                     self.max_loss
                 ),
@@ -130,7 +130,13 @@ fn say_ways(context: &Context, Comparison { quotes, unavailable, .. }: &Comparis
     }
     for asset in quotes.iter().filter(|quote| quote.gets_value.is_some()).flat_map(|quote| &quote.unpriced) {
         let symbol = context.symbol(asset);
-        context.say(format!("the exit's {symbol} has no current price, so it counts as worth nothing"));
+        context.say(format!("the exit's {symbol} has no price, so it counts as worth nothing"));
+    }
+    for asset in quotes.iter().flat_map(|quote| &quote.stale) {
+        let symbol = context.symbol(asset);
+        context.say_before_asking(format!(
+            "warning: the price of the exit's {symbol} is not current, so all of its value counts towards --max-loss"
+        ));
     }
     if quotes.iter().any(|quote| quote.other_assets) {
         context.say(format!("the exit pays mainly assets other than {wanted}, so it needs --way exit"));
