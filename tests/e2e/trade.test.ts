@@ -87,6 +87,14 @@ test("an exit with much of an asset whose price is old needs consent, and no swa
     assert.equal((await mars.trade("400000USDM", "USDC", { maxLoss: 800n })).way, "exit");
   }));
 
+test("an exit warns if the wanted asset's price is old, and is still open", () =>
+  undone(async () => {
+    await skip(150);
+    const { stale } = await mars.trade("400000USDM", "USDC");
+    assert.deepEqual(stale, [network.asset("USDC")]);
+    assert.match((await marsd("tx trade 400000USDM USDC --from minter")).stderr, /USDC is not current/);
+  }));
+
 test("a buyer of XMS redeems", async () => {
   assert.equal(await traded("1000USDM", "XMS"), 3_988_000_000n);
 });

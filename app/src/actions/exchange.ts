@@ -33,7 +33,7 @@ export type Fact = {
   source?: Query<unknown>;
 };
 
-/** In basis points: the price impact, the loss at the oracle's prices, and the part that has no price. */
+/** In basis points: the price impact, the loss at the oracle's prices, and the parts with no price or an old one. */
 export type Losses = { impact?: bigint; oracle?: bigint; unpriced?: bigint; stale?: bigint };
 
 /** What somebody agrees to by signing. */

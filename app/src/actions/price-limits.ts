@@ -54,13 +54,12 @@ export function valueWarning(paid: bigint, got: bigint, unpriced: Asset[] = []):
   };
 }
 
-/** The warning for an exit that counts other assets at prices that are not current. */
+/** The warning for an exit that counts assets at prices that are not current. */
 export function staleWarning(quote: TradeQuote): Outcome["warning"] {
   if (quote.stale.length === 0) return undefined;
   return {
-    text: t("The price of {assets} is not current, so {percent} of this exit may be worth less than shown.", {
+    text: t("The price of {assets} is not current, so this exit may be worth less than shown.", {
       assets: listOf(quote.stale.map(({ symbol }) => symbol)),
-      percent: percent(quote.atRisk),
     }),
     severe: lossOf(quote) >= CONFIRM,
     losses: { stale: quote.atRisk },

@@ -52,7 +52,9 @@ export class PoorPrice extends Error {
 
   constructor(quote: TradeQuote, maxLoss: bigint) {
     const trade = `${showAmount(quote.pays)} for ${quote.gets.map(showAmount).join(" and ")}`;
-    super(`${trade} can lose ${formatUnits(lossOf(quote), 2)}%; maxLoss allows ${formatUnits(maxLoss, 2)}%.`);
+    const limit = `${formatUnits(lossOf(quote), 2)}%; maxLoss allows ${formatUnits(maxLoss, 2)}%`;
+    const causes = quote.stale.map(({ symbol }) => ` The price of ${symbol} is not current.`);
+    super(`${trade} can lose ${limit}.${causes.join("")}`);
     this.quote = quote;
   }
 }

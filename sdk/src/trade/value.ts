@@ -19,11 +19,11 @@ export type Valuation = {
   getsValue: bigint | undefined;
   /** The assets that `getsValue` leaves out. */
   unpriced: Asset[];
-  /** An exit's assets, other than the wanted one, whose price is not current. They may have crashed since. */
+  /** An exit's assets whose price is not current. They may have crashed since. */
   stale: Asset[];
   /** The basis points lost against the oracle's prices, with fees. Negative for a gain. */
   distance: bigint | undefined;
-  /** The further basis points lost if the `stale` assets are worth nothing. */
+  /** The further basis points lost if the `stale` assets other than the wanted one are worth nothing. */
   atRisk: bigint;
   /** Set for an exit whose largest part is not the wanted asset. It is never the best. */
   otherAssets: boolean;
@@ -78,9 +78,10 @@ export const amountOf = (asset: Asset, amounts: AssetAmount[]): bigint =>
 export function valued<T extends Exchanged>(prices: Prices, wanted: Asset, offer: T): T & Valuation {
   const paysValue = dollarValue(prices, offer.pays);
   const { value: getsValue, unpriced } = totalValue(prices, offer.gets);
-  const doubtful = offer.gets.filter(({ asset }) => asset.key !== wanted.key && prices.get(asset.key)?.stale);
+  const doubtful = offer.gets.filter(({ asset }) => offer.way === "exit" && prices.get(asset.key)?.stale);
   const stale = doubtful.map(({ asset }) => asset);
-  const atRisk = paysValue ? ((totalValue(prices, doubtful).value ?? 0n) * 10_000n) / paysValue : 0n;
+  const unwanted = doubtful.filter(({ asset }) => asset.key !== wanted.key);
+  const atRisk = paysValue ? ((totalValue(prices, unwanted).value ?? 0n) * 10_000n) / paysValue : 0n;
   const distance =
     paysValue && getsValue !== undefined ? ((paysValue - getsValue) * 10_000n) / paysValue : undefined;
   const amount = amountOf(wanted, offer.gets);

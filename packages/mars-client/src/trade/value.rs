@@ -113,11 +113,11 @@ pub struct Quote {
     pub gets_value: Option<Uint128>,
     /// The assets that `gets_value` leaves out.
     pub unpriced: Vec<Asset>,
-    /// An exit's assets, other than the wanted one, whose price is not current. They may have crashed since.
+    /// An exit's assets whose price is not current. They may have crashed since.
     pub stale: Vec<Asset>,
     /// The basis points lost against the oracle's prices, with fees. Negative for a gain.
     pub distance: Option<i64>,
-    /// The further basis points lost if the `stale` assets are worth nothing.
+    /// The further basis points lost if the `stale` assets other than the wanted one are worth nothing.
     pub at_risk: i64,
     /// Set for an exit whose largest part is not the wanted asset. It is never the best.
     pub other_assets: bool,
@@ -140,8 +140,10 @@ impl Quote {
             Some(if got > paid { points.saturating_neg() } else { points })
         });
         let unpriced = offer.gets.iter().filter(|each| prices.value(each).is_none());
-        let mut stale = offer.gets.clone();
-        stale.retain(|each| each.asset != *wanted && prices.stale.contains(&each.asset));
+        let stale =
+            offer.gets.iter().filter(|each| offer.way == Way::Exit && prices.stale.contains(&each.asset));
+        let unwanted: Vec<AssetAmount> =
+            stale.clone().filter(|each| each.asset != *wanted).cloned().collect();
         let amount = offer.amount_of(wanted);
         let own = prices.value(&AssetAmount { asset: wanted.clone(), amount }).unwrap_or_default();
         Self {
@@ -150,8 +152,8 @@ impl Quote {
             gets_value,
             unpriced: unpriced.map(|each| each.asset.clone()).collect(),
             distance,
-            at_risk: total(&stale).and_then(points).unwrap_or(0),
-            stale: stale.into_iter().map(|each| each.asset).collect(),
+            at_risk: total(&unwanted).and_then(points).unwrap_or(0),
+            stale: stale.map(|each| each.asset.clone()).collect(),
             other_assets: amount.is_zero() || offer.gets.iter().any(|each| prices.value(each) > Some(own)),
             lead: None,
             offer,

@@ -63,6 +63,13 @@ impl Trade {
             WayArg::Redeem => Way::Redeem,
             WayArg::Swap => Way::Swap,
         });
+        // Before the limit applies, because this can be the reason for a refusal.
+        for asset in comparison.choose(way, i64::MAX).into_iter().flat_map(|quote| &quote.stale) {
+            context.say_before_asking(format!(
+                "warning: the price of {} is not current, so the exit may be worth less than shown",
+                context.symbol(asset)
+            ));
+        }
         let quote = comparison.choose(way, self.max_loss.points()).map_err(|declined| match declined {
             Declined::Refused(refusal) => Failure::would_refuse(*refusal),
             Declined::NoWay => Failure::usage(match way {
@@ -131,12 +138,6 @@ fn say_ways(context: &Context, Comparison { quotes, unavailable, .. }: &Comparis
     for asset in quotes.iter().filter(|quote| quote.gets_value.is_some()).flat_map(|quote| &quote.unpriced) {
         let symbol = context.symbol(asset);
         context.say(format!("the exit's {symbol} has no price, so it counts as worth nothing"));
-    }
-    for asset in quotes.iter().flat_map(|quote| &quote.stale) {
-        let symbol = context.symbol(asset);
-        context.say_before_asking(format!(
-            "warning: the price of the exit's {symbol} is not current, so all of its value counts towards --max-loss"
-        ));
     }
     if quotes.iter().any(|quote| quote.other_assets) {
         context.say(format!("the exit pays mainly assets other than {wanted}, so it needs --way exit"));
