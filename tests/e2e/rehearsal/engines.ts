@@ -93,6 +93,9 @@ export async function wasmd(deployer: string, others: string[]): Promise<Engine>
   edit("genesis.json", /("inflation\w*": )"[\d.]+"/g, '$1"0"');
   edit("genesis.json", /("max_gas": )"-1"/, '$1"50000000"');
   edit("config.toml", /^(timeout_commit =).*/m, '$1 "1s"');
+  // By default, CometBFT rejects a block that is more than a minute ahead of the system clock.
+  edit("config.toml", /^block_time_tolerance =.*/m, "");
+  edit("config.toml", /^\[consensus\]/m, '$&\nblock_time_tolerance = "1h"');
   // Also the time limit of every response. A busy machine needs longer to compile a contract.
   edit("config.toml", /^(timeout_broadcast_tx_commit =).*/m, '$1 "60s"');
 
