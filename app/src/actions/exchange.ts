@@ -45,6 +45,8 @@ export type Terms = {
   facts: Fact[];
   /** The amounts among the facts that follow the market, so that a review notices when they move. */
   quoted?: bigint[];
+  /** It pays a share of the treasury's assets, whose prices may not be current. */
+  exits?: boolean;
   /** What is received can grow with every block, which is no reason for another review. */
   accrues?: boolean;
   /** Shown above the button; a severe one must be confirmed first, for its `losses`. */

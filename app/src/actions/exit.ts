@@ -42,6 +42,7 @@ export function exit(network: Network): Exchange {
           return {
             pays: [{ asset: usdm, amount }],
             gets: paid,
+            exits: true,
             label: t("Exit {amount}", { amount: formatAmount({ asset: usdm, amount }) }),
             facts: [minimumFact(network, receipt, tolerance)],
             calls: (deadline) => [exitCall(network, amount, receipt, { tolerance, deadline })],

@@ -54,15 +54,15 @@ export function valueWarning(paid: bigint, got: bigint, unpriced: Asset[] = []):
   };
 }
 
-/** The warning for an exit that counts assets at prices that are not current. */
-export function staleWarning(quote: TradeQuote): Outcome["warning"] {
-  if (quote.stale.length === 0) return undefined;
+/** The warning for an exit that pays `stale` assets. With a trade's `quote`, it can also need consent. */
+export function staleWarning(stale: Asset[], quote?: TradeQuote): Outcome["warning"] {
+  if (stale.length === 0) return undefined;
   return {
     text: t("The price of {assets} is not current, so this exit may be worth less than shown.", {
-      assets: listOf(quote.stale.map(({ symbol }) => symbol)),
+      assets: listOf(stale.map(({ symbol }) => symbol)),
     }),
-    severe: lossOf(quote) >= CONFIRM,
-    losses: { stale: quote.atRisk },
+    severe: quote !== undefined && lossOf(quote) >= CONFIRM,
+    losses: { stale: quote?.atRisk ?? 0n },
   };
 }
 

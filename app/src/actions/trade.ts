@@ -119,7 +119,7 @@ export function outcomeOf(network: Network, quote: TradeQuote, side: Input["side
     valued,
     warning: joinWarnings(
       valued ? valueWarning(paysValue, getsValue, unpriced) : undefined,
-      way === "exit" ? staleWarning(quote) : impactWarning(10_000n, 10_000n - impact),
+      way === "exit" ? staleWarning(quote.stale, quote) : impactWarning(10_000n, 10_000n - impact),
     ),
     label:
       way === "exit"

@@ -18,7 +18,7 @@ import {
   type Way,
 } from "./ways.js";
 
-export { dollarValue, oraclePrices, type Prices, totalValue } from "./value.js";
+export { dollarValue, isStale, oraclePrices, type Prices, totalValue } from "./value.js";
 export { NoRoute, type TradeRequest, type Way } from "./ways.js";
 
 export type TradeQuote = Offer & Valuation;

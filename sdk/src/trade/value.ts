@@ -3,6 +3,7 @@
 import { type AssetAmount, parseUnits } from "../amount.js";
 import { type Asset, assetKey, type Network } from "../network.js";
 import { type Querier, unlessRefused } from "../node.js";
+import type { InspectResponse } from "../schema/oracle.js";
 
 /**
  * The price of a whole token in 10^-18 USD, by the key of its asset. It is `stale` if the oracle rejects it for
@@ -31,6 +32,9 @@ export type Valuation = {
   lead?: bigint;
 };
 
+export const isStale = ({ verdicts }: InspectResponse): boolean =>
+  verdicts.some(({ action, refusal }) => action === "mint" && refusal);
+
 /** The oracle's last prices, even if they are too old for minting. USDM counts as $1. */
 export async function oraclePrices(chain: Querier, network: Network, assets: Asset[]): Promise<Prices> {
   const prices: Prices = new Map([[network.asset("USDM").key, { usd: 10n ** 18n, decimals: 6 }]]);
@@ -47,7 +51,7 @@ export async function oraclePrices(chain: Querier, network: Network, assets: Ass
           (each) => assetKey(each.asset) === key,
         );
       if (!known) return;
-      const stale = found.verdicts.some(({ action, refusal }) => action === "mint" && refusal);
+      const stale = isStale(found);
       prices.set(key, { usd: parseUnits(found.price.median, 18), decimals: known.decimals, stale });
     }),
   );

@@ -1,4 +1,4 @@
-import type { AssetAmount, Prices } from "mars-sdk";
+import { type AssetAmount, isStale, type Prices } from "mars-sdk";
 import { formatDollars, parseDecimal } from "../../money/amount";
 import { dollarValue, unwrapped } from "../../money/dollars";
 import { useAnswers, useApp } from "../../state/hooks";
@@ -20,9 +20,11 @@ export function useLastPrices(amounts: AssetAmount[]): Prices | undefined {
   );
   const prices: Prices = new Map();
   for (const [at, { key, here }] of known.entries()) {
-    const price = here.symbol === "USDM" ? "1" : quotes[at]?.value?.price?.median;
-    if (price !== undefined) prices.set(key, { usd: parseDecimal(price), decimals: here.decimals });
-    else if (quotes[at]?.value === undefined && quotes[at]?.error === undefined) return undefined;
+    const [found, { decimals }] = [quotes[at]?.value, here];
+    if (here.symbol === "USDM") prices.set(key, { usd: parseDecimal("1"), decimals });
+    else if (found?.price)
+      prices.set(key, { usd: parseDecimal(found.price.median), decimals, stale: isStale(found) });
+    else if (found === undefined && quotes[at]?.error === undefined) return undefined;
   }
   return prices;
 }

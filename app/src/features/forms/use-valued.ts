@@ -1,6 +1,6 @@
 import { totalValue } from "mars-sdk";
 import type { Outcome, Terms } from "../../actions/exchange";
-import { joinWarnings, valueWarning } from "../../actions/price-limits";
+import { joinWarnings, staleWarning, valueWarning } from "../../actions/price-limits";
 import { dollarValue, unwrapped } from "../../money/dollars";
 import { useLastPrices } from "../figures/worth";
 
@@ -17,5 +17,7 @@ export function useValued<T extends Terms & Partial<Outcome>>(terms: T | undefin
   const paid = dollarValue(pays, prices);
   if (paid === undefined) return terms;
   const { value: got = 0n, unpriced } = totalValue(prices, gets);
-  return { ...terms, warning: joinWarnings(valueWarning(paid, got, unpriced), terms.warning) };
+  const stale = terms.exits ? gets.map(({ asset }) => asset).filter(({ key }) => prices.get(key)?.stale) : [];
+  const warnings = [valueWarning(paid, got, unpriced), staleWarning(stale), terms.warning];
+  return { ...terms, warning: warnings.reduce(joinWarnings) };
 }
