@@ -88,7 +88,7 @@ pub fn abort(error: &dyn std::fmt::Display) -> ! {
 
 impl World {
     fn create() -> Result<Self, Box<dyn std::error::Error>> {
-        let golden = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden");
+        let golden = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/node/tests/golden");
         // The accounts and the contract of the recorded transactions.
         let recorded: serde_json::Value = serde_json::from_slice(&fs::read(golden.join("stream.json"))?)?;
         let genesis: Genesis = serde_json::from_value(recorded.get("genesis").cloned().unwrap_or_default())?;

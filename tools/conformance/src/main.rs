@@ -82,7 +82,7 @@ fn addresses(port: u16) -> Addresses {
 
 /// The probe contract, compressed and uncompressed.
 fn probe(r: &mut Recorder, root: &str) -> (Vec<u8>, Vec<u8>) {
-    let packed = std::fs::read(format!("{root}/packages/mars-node/tests/golden/probe.wasm.gz")).unwrap();
+    let packed = std::fs::read(format!("{root}/tests/node/tests/golden/probe.wasm.gz")).unwrap();
     let mut plain = Vec::new();
     flate2::read::GzDecoder::new(packed.as_slice()).read_to_end(&mut plain).unwrap();
     r.files = vec![("probe.wasm.gz", packed.clone()), ("probe.wasm", plain.clone())];

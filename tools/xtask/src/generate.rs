@@ -31,7 +31,7 @@ enum Part {
     Messages,
     /// packages/marsd/tests/all/tree.txt, the list of marsd's commands
     Commands,
-    /// The traces in packages/mars-node/tests/golden
+    /// The traces in tests/node/tests/golden
     Trace,
     /// docs/reference/gas/actions.md, and our side of peers.md
     Gas,
@@ -66,7 +66,7 @@ impl Generate {
             }
             Part::Messages => self.snapshots(workspace, "package(mars-testing) & test(messages::)"),
             Part::Commands => self.snapshots(workspace, "package(marsd) & test(help::)"),
-            Part::Trace => self.snapshots(workspace, "package(mars-node) & test(dev_trace::)"),
+            Part::Trace => self.snapshots(workspace, "package(mars-node-tests) & test(dev_trace::)"),
             Part::Gas => {
                 let mode = if self.check { "--check" } else { "--update" };
                 workspace.script("scripts/bench").args(["gas", "--part", "actions", mode]).run()

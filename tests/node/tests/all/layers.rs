@@ -1,4 +1,4 @@
-//! The layers of this crate: each imports only from itself and from those below it. What lies deeper, `mars-exec` and
+//! The layers of `mars-node`: each imports only from itself and from those below it. What lies deeper, `mars-exec` and
 //! `mars-codec`, are crates of their own, whose direction cargo holds.
 
 use std::fs;
@@ -27,7 +27,7 @@ fn imports_of(folder: &Path, found: &mut Vec<(String, String)>) {
 
 #[test]
 fn no_layer_imports_from_one_above_it() {
-    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
+    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../packages/mars-node/src");
     for (level, layer) in LAYERS.iter().enumerate() {
         let mut imports = Vec::new();
         imports_of(&source.join(layer), &mut imports);
