@@ -115,8 +115,8 @@ export async function signer(role: Role, mode: SignMode = "direct"): Promise<Off
     : Secp256k1HdWallet.fromMnemonic(mnemonic, options);
 }
 
-// Half the block time: CosmJS waits this long before it first checks for a transaction.
-const broadcastPollIntervalMs = 250;
+// CosmJS waits this long before it first checks for a transaction.
+const broadcastPollIntervalMs = 50;
 
 export async function connect(role: Role, mode: SignMode = "direct"): Promise<SigningCosmWasmClient> {
   return connectWith(await signer(role, mode));
