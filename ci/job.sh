@@ -4,6 +4,8 @@ set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/../scripts/tools/lib.sh"
 case ${1-} in '') ;; -h | --help) usage; exit ;; *) misuse "expected no argument" ;; esac
 cd "$root"
+source scripts/tools/prerequisites.sh
+require linux rust cc node xz curl jq flock ps
 
 # Builds the web app, marsd and the contracts, for steps that use them. Those steps then find marsd in MARSD.
 build_marsd() {
