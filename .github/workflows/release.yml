@@ -19,7 +19,7 @@ jobs:
   build:
     permissions:
       contents: read
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-22.04
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
@@ -40,7 +40,7 @@ jobs:
     needs: [test, build]
     permissions:
       contents: write
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-22.04
     timeout-minutes: 10
     steps:
       - uses: actions/download-artifact@v4

@@ -8,7 +8,7 @@ use clap::Args;
 use crate::checksums::{self, Files, read_folder};
 use crate::process::Run;
 use crate::workspace::{Workspace, read, write};
-use crate::{archive, prebuilt};
+use crate::{archive, glibc, prebuilt};
 
 /// Shells, and where each looks for the completions of a program that is installed under a prefix.
 const COMPLETIONS: [(&str, &str); 3] = [
@@ -35,6 +35,7 @@ impl Dist {
         workspace.script("app/build").run()?;
         workspace.command("cargo").args(["build", "--locked", "--release", "--package=marsd"]).run()?;
         let marsd = workspace.target.join("release/marsd");
+        glibc::require_supported(&marsd)?;
 
         let mut files = generated_by(workspace, &marsd)?;
         files.insert("bin/marsd".into(), read(&marsd)?);

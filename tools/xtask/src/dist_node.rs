@@ -5,6 +5,7 @@ use clap::Args;
 
 use crate::checksums::Files;
 use crate::dist::Out;
+use crate::glibc;
 use crate::process::Run;
 use crate::workspace::{Workspace, read};
 
@@ -27,7 +28,9 @@ impl DistNode {
         let node = format!("{}chaind", self.prefix);
         let mut files = Files::new();
         for name in [node.as_str(), "libwasmvm.so"] {
-            files.insert(format!("bin/{name}"), read(workspace.root.join("engine/bin").join(name))?);
+            let file = workspace.root.join("engine/bin").join(name);
+            glibc::require_supported(&file)?;
+            files.insert(format!("bin/{name}"), read(file)?);
         }
         for (name, source) in [
             ("LICENSE", "LICENSE"),

@@ -10,7 +10,7 @@ use crate::process::Run;
 use crate::workspace::{Workspace, write};
 use crate::{prebuilt, wasm};
 
-/// Regenerate the generated files; scripts/test fails if one is outdated, and names its PART
+/// Regenerate the generated files; CI fails if one is outdated, and names its PART
 #[derive(Args)]
 pub struct Generate {
     /// What to generate [default: everything, in this order]

@@ -6,6 +6,7 @@ mod checksums;
 mod dist;
 mod dist_node;
 mod generate;
+mod glibc;
 mod prebuilt;
 mod process;
 mod wasm;
