@@ -23,10 +23,10 @@ trap 'kill -TERM -- "${lanes[@]/#/-}" 2>/dev/null || true; wait; rm -rf "$scratc
 # shows all failures.
 check() { (step "$@") || echo "$*" >>"$scratch/failed"; }
 
-# lane FUNCTION: starts some steps in the background, in a process group that the trap can stop as a whole.
+# lane COMMAND: starts a function or script in the background, in a process group that the trap can stop as a whole.
 lane() {
     set -m
-    "$1" >"$scratch/$1.log" 2>&1 </dev/null &
+    "$1" >"$scratch/${1//\//-}.log" 2>&1 </dev/null &
     lanes[$1]=$!
     set +m
 }
@@ -38,7 +38,7 @@ join_lanes() {
         say "waiting for the lane $name"
         wait "${lanes[$name]}" || echo "the lane $name" >>"$scratch/failed"
         unset "lanes[$name]"
-        cat "$scratch/$name.log"
+        cat "$scratch/${name//\//-}.log"
     done
     [ ! -e "$scratch/failed" ] || die "failed:"$'\n'"$(cat "$scratch/failed")"
 }

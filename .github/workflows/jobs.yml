@@ -4,10 +4,10 @@ name: Jobs
 on:
   workflow_call:
     inputs:
-      only:
-        description: The name of one job; by default, all of them run
-        type: string
-        default: ""
+      required:
+        description: Run only scripts/test and the jobs in ci/required
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -17,7 +17,7 @@ env:
 
 jobs:
   list:
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-22.04
     timeout-minutes: 5
     outputs:
       jobs: ${{ steps.list.outputs.jobs }}
@@ -26,9 +26,11 @@ jobs:
         with:
           persist-credentials: false
       - id: list
-        run: echo "jobs=$(jq --null-input --compact-output --arg jobs "${ONLY:-$(scripts/test --jobs)}" '$jobs | split("\n")')" >>"$GITHUB_OUTPUT"
+        run: |
+          if [ "$REQUIRED" = true ]; then jobs=$(echo standard; cat ci/required); else jobs=$(scripts/test --jobs); fi
+          echo "jobs=$(jq --null-input --compact-output --arg jobs "$jobs" '$jobs | split("\n")')" >>"$GITHUB_OUTPUT"
         env:
-          ONLY: ${{ inputs.only }}
+          REQUIRED: ${{ inputs.required }}
 
   run:
     name: ${{ matrix.job }}
@@ -37,7 +39,8 @@ jobs:
       fail-fast: false
       matrix:
         job: ${{ fromJSON(needs.list.outputs.jobs) }}
-    runs-on: ubuntu-24.04
+    # The oldest system that a release supports. What a newer one links does not start there, or in our containers.
+    runs-on: ubuntu-22.04
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
@@ -45,7 +48,7 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/setup
       # The caches hold builds and tools, never the result of a check. The job `standard` saves what most jobs need,
-      # and `archive` the dependencies of a release build.
+      # `engine` the tools and Go's builds, and `archive` the dependencies of a release build.
       - uses: Swatinem/rust-cache@v2
         with:
           shared-key: ${{ contains(fromJSON('["archive", "install"]'), matrix.job) && 'release' || 'node' }}
@@ -63,7 +66,7 @@ jobs:
         env:
           JOB: ${{ matrix.job }}
       - uses: actions/cache/save@v4
-        if: github.ref == 'refs/heads/main' && matrix.job == 'standard' && steps.tools.outputs.cache-hit != 'true'
+        if: github.ref == 'refs/heads/main' && matrix.job == 'engine' && steps.tools.outputs.cache-hit != 'true'
         with:
           path: |
             ~/.cache/go-build
