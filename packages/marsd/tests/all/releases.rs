@@ -30,6 +30,10 @@ fn unpack_contracts(release: &str, home: &Home) -> PathBuf {
 
 /// Continues the stored chain of a release. Its time moves only with its blocks.
 pub fn open(release: &str) -> (Home, Running) {
+    open_in(release, &stored(release))
+}
+
+fn open_in(release: &str, folder: &Path) -> (Home, Running) {
     let home = Home::empty();
     let path = |name: &str| home.folder.path().join(name);
     // The dump has no codes, so they go where a chain keeps them.
@@ -39,11 +43,11 @@ pub fn open(release: &str) -> (Home, Running) {
         let code = fs::read(file.unwrap().path()).unwrap();
         fs::write(codes.join(hex::encode(checksum(&code))).with_extension("wasm"), code).unwrap();
     }
-    fs::write(path("network.json"), fs::read(stored(release).join("network.json")).unwrap()).unwrap();
+    fs::write(path("network.json"), fs::read(folder.join("network.json")).unwrap()).unwrap();
     fs::write(path("keeper.toml"), include_str!("releases/keeper.toml")).unwrap();
     fs::write(path("params.toml"), include_str!("releases/params.toml")).unwrap();
     let chain = Running::with(&home, &["--step", "1s"]);
-    home.result(&["dev", "load", stored(release).join("chain.dump").to_str().unwrap()]);
+    home.result(&["dev", "load", folder.join("chain.dump").to_str().unwrap()]);
     (home, chain)
 }
 
@@ -80,7 +84,7 @@ fn commands_work_on_the_chain_of_every_release() {
     let folders =
         fs::read_dir(stored("")).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap());
     let releases: Vec<String> = folders.filter(|name| stored(name).join("chain.dump").exists()).collect();
-    assert!(releases.len() >= 2, "{releases:?}");
+    assert!(releases.len() >= 3, "{releases:?}");
     let failures: Vec<String> = thread::scope(|scope| {
         let runs: Vec<_> = releases.iter().map(|release| scope.spawn(move || failures(release))).collect();
         runs.into_iter().flat_map(|run| run.join().unwrap()).collect()

@@ -11,3 +11,4 @@ mod uses;
 mod release_0_1;
 mod release_0_15;
 mod release_0_16;
+mod release_0_17;

@@ -5,7 +5,7 @@ use std::fs;
 use mars_client::proposal::{Action, Proposal};
 use serde_json::{Value, json};
 
-use super::open;
+use super::{open, open_in, stored};
 use crate::protocol::{DAY, Protocol};
 
 /// The stored chain has a loan of 1,000 USDM against BTC with this maturity.
@@ -19,6 +19,56 @@ fn release_0_15_upgrades_through_the_dao() {
 #[test]
 fn release_0_16_upgrades_through_the_dao() {
     upgrade("0.16.0");
+}
+
+/// The stored chain has two loans against BTC, which has no price. The late one has been in auction for two hours.
+#[test]
+fn production_of_release_0_17_upgrades_with_its_loans_and_auction() {
+    let folder = stored("0.17.0/mainnet");
+    let (home, chain) = open_in("0.17.0", &folder);
+    let mars = Protocol::new(home);
+    let (late, running) = ("2030-02-15", "2030-05-16");
+    let books = || {
+        let debts =
+            [late, running].map(|maturity| mars.run(&format!("query notes date {maturity}"))["debt"].clone());
+        (
+            debts,
+            mars.run("query treasury solvency")["reserve"].clone(),
+            mars.run("query bank balances treasury"),
+        )
+    };
+    let before = books();
+
+    use_deployment_of(&mars, "0.17.0");
+    fs::copy(folder.join("launch.toml"), mars.path("deploy/launch.toml")).unwrap();
+    for id in [1, 2] {
+        mars.run("deploy deploy/launch.toml --proposal upgrade.toml");
+        mars.run("tx gov propose upgrade.toml --from deployer");
+        for (blocks, step) in
+            [("2 --step 1d", "vote ID for"), ("2 --step 5d", "queue ID"), ("5100 --step 2m", "execute ID")]
+        {
+            mars.run(&format!("dev mine {blocks}"));
+            mars.feed("USDC=1 XMS=0.25");
+            mars.run("tx treasury poke --from keeper");
+            mars.run(&format!("tx gov {} --from deployer", step.replace("ID", &id.to_string())));
+        }
+    }
+    assert_nothing_is_left(&mars, "launch");
+    assert_eq!(books(), before);
+
+    let auction = format!("notes auction {late} BTC");
+    mars.run(&format!("tx {auction} --borrower trader --from keeper"));
+    assert_eq!(mars.run(&format!("query {auction} trader"))["elapsed"], 3 * 3_600 + 1);
+    mars.run(&format!(
+        "tx notes liquidate {late} BTC 40000USDM --borrower trader --min-taken 0.008BTC --from minter"
+    ));
+    mars.run(&format!("tx notes repay {running} BTC --borrower trader --from minter"));
+    assert_eq!(books().0, ["0", "0"]);
+    assert!(mars.text("tx treasury exit 1000USDM --from minter").contains("999.5 USDC"));
+    for contract in ["notes", "treasury"] {
+        assert_eq!(mars.run(&format!("query {contract} invariants"))["hold"], true, "{contract}");
+    }
+    chain.stop();
 }
 
 fn upgrade(release: &str) {
@@ -84,15 +134,20 @@ fn pause_ends(mars: &Protocol) -> Vec<u64> {
     ["treasury", "swap", "notes"].into_iter().flat_map(pauses).map(end).collect()
 }
 
-/// Deploys the release's own files with today's contracts, and passes the proposals that this writes.
-fn migrate_all(mars: &Protocol, release: &str) {
+fn use_deployment_of(mars: &Protocol, release: &str) {
     let file = format!("{}/../mars-client/tests/stored/{release}/local.toml", env!("CARGO_MANIFEST_DIR"));
     fs::copy(file, mars.path("deploy/local.toml")).unwrap();
+}
+
+/// Deploys the release's own files with today's contracts, and passes the proposals that this writes.
+fn migrate_all(mars: &Protocol, release: &str) {
+    use_deployment_of(mars, release);
     for (round, file) in ["local", "local", "bridge"].into_iter().enumerate() {
         mars.run(&format!("deploy deploy/{file}.toml --proposal upgrade.toml"));
         let migrated = |action| match action {
             Action::Migrate { contract, .. } => Some(contract),
             Action::Execute { msg, .. } if msg["update_config"]["lp_code_id"].is_u64() => None,
+            Action::Execute { msg, .. } if msg["set_payments"].is_object() => None,
             other => panic!("not a migration: {other:?}"),
         };
         let proposal = Proposal::load(&mars.path("upgrade.toml")).unwrap();
@@ -103,9 +158,17 @@ fn migrate_all(mars: &Protocol, release: &str) {
         mars.enact("upgrade.toml");
     }
     for file in ["local", "bridge"] {
-        let plan = mars.run(&format!("deploy deploy/{file}.toml --dry-run"));
-        // A gateway keeps the code of its outboxes, because their addresses depend on it.
-        let is_outbox_code = |step: &Value| step["action"] == "keep" && step["subject"] == "gateway";
-        assert!(plan["left"].as_array().unwrap().iter().all(is_outbox_code), "{plan}");
+        assert_nothing_is_left(mars, file);
     }
+}
+
+fn assert_nothing_is_left(mars: &Protocol, file: &str) {
+    let plan = mars.run(&format!("deploy deploy/{file}.toml --dry-run"));
+    // A gateway keeps the code of its outboxes, because their addresses depend on it.
+    let is_outbox_code = |step: &Value| {
+        step["action"] == "keep"
+            && step["subject"] == "gateway"
+            && step["detail"].to_string().contains("outbox")
+    };
+    assert!(plan["left"].as_array().unwrap().iter().all(is_outbox_code), "{plan}");
 }
