@@ -70,9 +70,22 @@ fn overflows_trap_in_release_builds() {
     assert!(wasm.contains("inherits = \"release\"") && !wasm.contains("overflow-checks"), "{wasm}");
 }
 
-/// All Rust files of a contract.
-fn sources(contract: &str) -> Vec<String> {
-    files(&format!("contracts/{contract}/src"), "rs").into_iter().map(read).collect()
+/// The names of the dependencies of the package in a folder.
+fn dependencies(folder: &str) -> Vec<String> {
+    let manifest = read(format!("{folder}/Cargo.toml"));
+    let table = manifest.split("\n[dependencies]\n").nth(1).unwrap().split("\n[").next().unwrap();
+    table.lines().map(|line| line.split(['.', ' ']).next().unwrap().into()).collect()
+}
+
+/// The code of the package in a folder and of our libraries that it uses, by file and without unit tests.
+fn sources(folder: &str) -> BTreeMap<PathBuf, String> {
+    let code = |path: PathBuf| {
+        let code = read(&path).split("#[cfg(test)]\nmod tests {").next().unwrap().to_owned();
+        (path, code)
+    };
+    let libraries = dependencies(folder).into_iter().filter(|name| name.starts_with("mars-"));
+    let libraries = libraries.flat_map(|name| sources(&format!("packages/{name}")));
+    files(&format!("{folder}/src"), "rs").into_iter().map(code).chain(libraries).collect()
 }
 
 fn contracts() -> Vec<String> {
@@ -118,10 +131,7 @@ fn dependencies_match_the_architecture() {
     let packages: Vec<String> = packages.chain(contracts.clone()).collect();
     for package in packages.iter().filter(|package| names.contains(&node(package))) {
         let folder = if contracts.contains(package) { "contracts" } else { "packages" };
-        let manifest = read(format!("{folder}/{package}/Cargo.toml"));
-        let dependencies = manifest.split("\n[dependencies]\n").nth(1).unwrap().split("\n[").next().unwrap();
-        for line in dependencies.lines() {
-            let name = line.split(['.', ' ']).next().unwrap();
+        for name in &dependencies(&format!("{folder}/{package}")) {
             if packages.iter().any(|package| package == name) && names.contains(&node(name)) {
                 let known = drawn.get(&node(package)).is_some_and(|used| used.contains(&node(name)));
                 assert!(known, "docs/contribute/architecture.md has no arrow from {package} to {name}");
@@ -130,27 +140,40 @@ fn dependencies_match_the_architecture() {
     }
 }
 
+/// The names under which a contract stores data. Panics at one that is neither a literal nor a constant.
+fn storage_names(contract: &str) -> Vec<String> {
+    let mut sources = sources(&format!("contracts/{contract}"));
+    // These two only pass on the names that they are given.
+    sources.retain(|path, _| {
+        !path.ends_with("mars-storage/src/lib.rs") && !path.ends_with("mars-votes/src/lib.rs")
+    });
+    let code: String = sources.into_values().collect();
+    let value = |argument: &str| {
+        let definition = format!("const {argument}: &str = \"");
+        let literals: Vec<&str> =
+            argument.strip_prefix('"').into_iter().chain(code.split(&definition).skip(1)).collect();
+        assert_eq!(literals.len(), 1, "{contract}: cannot read the storage name {argument}");
+        literals[0].split('"').next().unwrap().to_owned()
+    };
+    let kinds = ["Item", "Map", "Deque", "History", "Electorate"].map(|kind| format!("{kind}::new"));
+    let calls = kinds.iter().flat_map(|kind| code.split(kind).skip(1));
+    let arguments = calls.flat_map(|call| call.split(['(', ')']).nth(1).unwrap().split(',')).map(str::trim);
+    // Those of cw2 and cw-ownable.
+    let external = ["contract_info", "ownership"].map(String::from);
+    arguments.filter(|argument| !argument.is_empty()).map(value).chain(external).collect()
+}
+
 /// cw-storage-plus writes the length of a map's name before the name, so only equal names could collide.
 #[test]
 fn storage_names_are_unique() {
-    let shared: Vec<String> =
-        ["switch", "owner"].map(|file| read(format!("packages/mars-control/src/{file}.rs"))).into();
-    let raise = ["event", "xms"].map(|file| read(format!("packages/mars-raise/src/{file}.rs")));
+    for (contract, name) in [("treasury", "registry"), ("usdm-cw20", "balance"), ("staking", "power")] {
+        assert!(storage_names(contract).contains(&name.into()), "{contract} stores {name}");
+    }
     for contract in contracts() {
-        let mut names: Vec<String> = vec!["contract_info".into(), "ownership".into()];
-        let raise = if ["genesis", "sale"].contains(&contract.as_str()) { &raise[..] } else { &[] };
-        for source in sources(&contract).iter().chain(&shared).chain(raise) {
-            for kind in ["Item::new(\"", "Map::new(\"", "History::new(\""] {
-                names.extend(source.split(kind).skip(1).map(|rest| rest.split('"').next().unwrap().into()));
-            }
-            names.extend(source.matches("Item::new(HELD_KEY)").map(|_| "held".into()));
-            // Accounts with votes, and their history.
-            for rest in source.split("Electorate::new(").skip(1) {
-                names.extend(rest.split('"').skip(1).step_by(2).take(2).map(String::from));
-            }
+        let mut seen = BTreeSet::new();
+        for name in storage_names(&contract) {
+            assert!(seen.insert(name.clone()), "{contract} uses the name {name} twice");
         }
-        let apart: BTreeSet<&String> = names.iter().collect();
-        assert_eq!(apart.len(), names.len(), "{contract}: {names:?}");
     }
 }
 
@@ -161,9 +184,9 @@ fn contracts_are_deterministic() {
     let lints = read("Cargo.toml");
     assert!(lints.contains("float_arithmetic = \"deny\""));
     for contract in contracts() {
-        for source in sources(&contract) {
+        for (path, source) in sources(&format!("contracts/{contract}")) {
             for word in ["HashMap", "HashSet", "SystemTime", "Instant::", "f32", "f64", "rand::"] {
-                assert!(!source.contains(word), "{contract}: {word}");
+                assert!(!source.contains(word), "{}: {word}", path.display());
             }
         }
     }
