@@ -37,7 +37,8 @@ run() {
 }
 
 # create_chain HOME...: creates a chain with a validator in each of these directories. Standard input lists the
-# addresses with initial balances. The chain has USDM and XMS coins if one of them is the test account `deployer`.
+# addresses with initial balances, each followed by its coins unless it gets those of a test account. The chain has USDM
+# and XMS coins if one of them is the test account `deployer`.
 create_chain() {
     # Not `home`, which the traps of callers use.
     local first=$1 genesis=$1/config/genesis.json node name=validator validator address denoms key accounts=
@@ -52,8 +53,8 @@ create_chain() {
             sed --quiet --regexp-extended 's/.*"address":"([a-z0-9]+)".*/\1/p')
         accounts+=",{\"address\":\"$validator\",\"coins\":[$mars]}"
     done
-    while read -r address; do
-        balance=$coins
+    while read -r address balance; do
+        balance=${balance:-$coins}
         if [ "$address" = "$deployer" ]; then
             balance+=,$unissued_coins
             denoms+=,$(metadata uusdm USDM 6 "USD Mars"),$(metadata uxms XMS 6 "Mars Ecosystem Token")

@@ -28,5 +28,24 @@ step() {
     say "$* took $((SECONDS - started)) s"
 }
 
+# The next three replace tools that macOS lacks, for scripts/start and the scripts that it calls.
+
+# absolute PATH: prints the absolute form of a path, which need not exist.
+absolute() { case $1 in /*) echo "$1" ;; *) echo "$PWD/$1" ;; esac; }
+
+# lock [-n] DESCRIPTOR: locks an open file until it is closed. With -n, fails instead of waiting.
+lock() {
+    if command -v flock >/dev/null; then flock "$@"; return; fi
+    perl -MFcntl=:flock -e 'open(my $file, ">&=", pop) or die "$!\n"; exit !flock($file, LOCK_EX | (@ARGV ? LOCK_NB : 0))' -- "$@"
+}
+
+# fingerprint: prints a checksum of the files on standard input, whose names each end with a zero byte.
+fingerprint() { xargs -0 cksum | LC_ALL=C sort | cksum; }
+
+# require_free_port PORT: exits if a process listens on this port.
+require_free_port() {
+    ! (: <"/dev/tcp/127.0.0.1/$1") 2>/dev/null || die "port $1 is in use; stop the process that uses it, or pass --port-offset"
+}
+
 # usage: prints the comment at the top of the script.
 usage() { awk 'NR == 1 { next } !/^#/ { exit } { sub(/^# ?/, ""); print }' "$script_file"; }

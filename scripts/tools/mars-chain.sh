@@ -68,6 +68,7 @@ create_mars_chain() {
     done
     "$marsd" chain collect "$launch/chain.toml" "$launch"/gentxs/*.json --out "$launch" >/dev/null
     has_own_node || as_in_0_16 "$launch/genesis.json"
+    [ -z "${BLOCK_GAS-}" ] || set_line "$launch/genesis.json" '"max_gas": "[0-9]+"' "\"max_gas\": \"$BLOCK_GAS\""
 
     usdc=$(printf transfer/channel-0/uusdc | sha256sum | cut --characters -64)
     # shellcheck disable=SC2034 # for configure
@@ -75,6 +76,11 @@ create_mars_chain() {
     for node in "$@"; do
         cp "$launch/genesis.json" "$node/config/genesis.json"
         configure "$node"
+        # As in production, because a proposer rehearses a crowded block.
+        set_line "$node/config/config.toml" '^timeout_propose = .*' 'timeout_propose = "3s"'
+        # Earlier nodes lack this setting.
+        sed --in-place "s/^urgent-payers = .*/urgent-payers = $(test_addresses 'feeder.|guardian|keeper' | toml_list)/" \
+            "$node/config/app.toml"
     done
     set_line "$1/config/app.toml" '^snapshot-interval = .*' 'snapshot-interval = 100'
 }
@@ -92,12 +98,17 @@ bring_usdc() {
         open_channel transfer
         add_usdc || die "USDC cannot be listed: $(tail --lines 3 "$home/logs/deploy.log")"
     fi
+    relay() { run_hermes clear packets --chain orbit-local-1 --port transfer --channel channel-0; }
     send_usdc() {
+        [[ $("$marsd" query bank balances "$1" --output json) != *ibc/* ]] || return 0
         run_hermes tx ft-transfer --src-chain orbit-local-1 --dst-chain "$chain_id" --src-port transfer \
             --src-channel channel-0 --denom uusdc --amount "${2}000000" --receiver "$1" --timeout-seconds 3600
     }
+    say "sending USDC to the test accounts"
+    # It may also have sent some, and the sender has too little to do that again and again.
+    relay
     send_usdc "$(test_addresses deployer)" 4000000
     for receiver in $(test_addresses 'minter|trader'); do send_usdc "$receiver" 500000; done
-    run_hermes clear packets --chain orbit-local-1 --port transfer --channel channel-0
+    relay
     touch "$home/connected"
 }

@@ -3,7 +3,8 @@
 #
 #   home validators        the directory of the network, and the names of its validators
 #   wasmd marschaind orbitd marsd hermes   binaries
-#   has_orbit              whether there is a second chain
+#   has_orbit orbit_nodes  whether there is a second chain, and the names of its nodes
+#   is_small               whether each chain has a single node
 #   address NODE KIND      prints HOST:PORT, on which a node serves rpc, p2p, grpc or rest
 #   peer NODE OTHER        prints HOST:PORT, on which a validator reaches another one
 #
@@ -28,7 +29,11 @@ choose_mars_chain() {
 
 # program NODE: prints the path of a node's binary.
 program() {
-    if [[ $1 = orbit-* ]]; then echo "$orbitd"; elif has_own_node; then echo "$marschaind"; else echo "$wasmd"; fi
+    if [[ $1 = orbit-* ]]; then echo "$orbitd"
+    elif [ -f "$home/previous-node" ]; then cat "$home/previous-node"
+    elif has_own_node; then echo "$marschaind"
+    else echo "$wasmd"
+    fi
 }
 
 # set_peers NODE PEERS: makes a new node connect to these peers only.
@@ -38,10 +43,12 @@ set_peers() {
     set_line "$config" '^pex = .*' 'pex = false'
     set_line "$config" '^addr_book_strict = .*' 'addr_book_strict = false'
     set_line "$config" '^allow_duplicate_ip = .*' 'allow_duplicate_ip = true'
-    # A transfer takes several blocks on both chains. The Mars chain runs at the pace of a public one.
+    # A transfer takes several blocks on both chains. Tests run the Mars chain at the pace of a public one.
     local pause=200ms
     ! is_mars_chain || pause=1s
-    ! has_orbit || set_line "$config" '^timeout_commit = .*' "timeout_commit = \"$pause\""
+    ! is_small || pause=300ms
+    has_orbit || pause=500ms
+    set_line "$config" '^timeout_commit = .*' "timeout_commit = \"${BLOCK_TIME:-$pause}\""
 }
 
 # create_host_chain HOME...: creates a chain on which MARS is staked and the protocol is a guest.
@@ -55,9 +62,15 @@ create_host_chain() {
     done
 }
 
+# add_orbit_key NAME INDEX: stores a key of the mnemonic on standard input, and prints its address.
+add_orbit_key() {
+    "$orbitd" keys add "$1" --recover --index "$2" --keyring-backend test --home "$home/new/orbit-keys" --output json 2>&1 |
+        sed --quiet --regexp-extended 's/.*"address":"([a-z0-9]+)".*/\1/p'
+}
+
 create_chains() {
     local from to peers index name mnemonic new=$home/new
-    rm -rf "$new"
+    rm -rf "$new" "$home"/orbit-*
     mkdir -p "$new"
     if is_mars_chain; then create_mars_chain "${validators[@]/#/$new/}"; else create_host_chain "${validators[@]/#/$new/}"; fi
     for from in "${validators[@]}"; do
@@ -70,15 +83,19 @@ create_chains() {
 
     if has_orbit; then
         # The same accounts have other addresses on orbit.
-        local wasmd=$orbitd chain_id=orbit-local-1
+        local wasmd=$orbitd chain_id=orbit-local-1 gas_price=$gas_price,0.02uusdc
         mnemonic=$(sed -n 's/^mnemonic //p' "$root/packages/marsd/assets/accounts")
         while read -r index name _; do
-            "$orbitd" keys add "$name" --recover --index "$index" --keyring-backend test --home "$new/orbit-keys" \
-                --output json <<<"$mnemonic" 2>&1 | sed --quiet --regexp-extended 's/.*"address":"([a-z0-9]+)".*/\1/p'
+            add_orbit_key "$name" "$index" <<<"$mnemonic"
         done < <(grep '^[0-9]' "$root/packages/marsd/assets/accounts") >"$new/accounts"
-        create_chain "$new/orbit-0" "$new/orbit-1" <"$new/accounts"
-        set_peers orbit-0 "$(run comet show-node-id --home "$new/orbit-1")@$(address orbit-1 p2p)"
-        set_peers orbit-1 ""
+        echo "$(add_orbit_key newcomer 0 <"$root/scripts/tools/newcomer")" '{"denom":"uusdc","amount":"100000000000"}' >>"$new/accounts"
+        create_chain "${orbit_nodes[@]/#/$new/}" <"$new/accounts"
+        # Each node connects to the one before it.
+        peers=
+        for from in "${orbit_nodes[@]}"; do
+            set_peers "$from" "$peers"
+            peers=$(run comet show-node-id --home "$new/$from")@$(address "$from" p2p)
+        done
         mv "$new"/orbit-* "$home"
     fi
     mv "$new"/mars-* "$home"
@@ -92,13 +109,18 @@ describe_chain() {
         s/\"mars-local/\"$chain-local/; s/\"bech32_prefix\": \"mars\"/\"bech32_prefix\": \"$chain\"/" "$root/packages/marsd/assets/network.json"
 }
 
+# Prints the network file of orbit on one line. Like other issuers of USDC, it also takes fees in that coin.
+describe_orbit() {
+    describe_chain orbit-0 | sed 's/"denom": "uusdm"/"denom": "uusdc"/' | tr --delete '\n'
+}
+
 # Writes the network file and the keys of the command line.
 configure_client() {
     local chains
     mkdir -p "$MARSD_HOME"
     if [ ! -f "$MARSD_NETWORK" ]; then
         # The web app can bring tokens back from the chains listed here.
-        chains=$(! has_orbit || describe_chain orbit-0 | tr --delete '\n')
+        chains=$(! has_orbit || describe_orbit)
         if is_mars_chain; then cat "$home/launch/network.json"; else describe_chain mars-0; fi |
             sed "s|^  \"mars\": {|&\"chains\": [$chains],|" >"$MARSD_NETWORK"
     fi
