@@ -1,17 +1,23 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"io"
 
 	"cosmossdk.io/log"
 	wasmd "github.com/CosmWasm/wasmd/app"
 	wasmkeeper "github.com/CosmWasm/wasmd/x/wasm/keeper"
+	abci "github.com/cometbft/cometbft/abci/types"
 	cmtproto "github.com/cometbft/cometbft/proto/tendermint/types"
 	dbm "github.com/cosmos/cosmos-db"
 	"github.com/cosmos/cosmos-sdk/baseapp"
 	"github.com/cosmos/cosmos-sdk/server"
+	"github.com/cosmos/cosmos-sdk/server/api"
+	serverconfig "github.com/cosmos/cosmos-sdk/server/config"
 	servertypes "github.com/cosmos/cosmos-sdk/server/types"
+	sdkerrors "github.com/cosmos/cosmos-sdk/types/errors"
+	"github.com/cosmos/cosmos-sdk/types/mempool"
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/spf13/cast"
 )
@@ -22,11 +28,24 @@ const appName = "marschaind"
 // latest stands for the height of the last block.
 const latest = -1
 
+// node is wasmd's app, with the queue of waiting transactions and the gas price that results from it.
+type node struct {
+	*wasmd.WasmApp
+	queue *queue
+	quote *quote
+}
+
 // open builds the app, and loads its state at a height.
 func open(
 	logger log.Logger, db dbm.DB, trace io.Writer, height int64, settings servertypes.AppOptions,
 	options ...func(*baseapp.BaseApp),
-) (*wasmd.WasmApp, error) {
+) (*node, error) {
+	queueSettings, err := readQueueSettings(settings)
+	if err != nil {
+		return nil, err
+	}
+	// With any other, the setting mempool.max-txs would change which blocks this node accepts.
+	options = append(options, baseapp.SetMempool(mempool.NoOpMempool{}))
 	var wasmOptions []wasmkeeper.Option
 	if cast.ToBool(settings.Get("telemetry.enabled")) {
 		wasmOptions = append(wasmOptions, wasmkeeper.WithVMCacheMetrics(prometheus.DefaultRegisterer))
@@ -34,24 +53,68 @@ func open(
 	// Loading seals the app, so it has to wait until our parts are in place.
 	app := wasmd.NewWasmApp(logger, db, trace, false, settings, wasmOptions, options...)
 	app.SetName(appName)
-	app.SetAnteHandler(withFeeRule(app.BankKeeper, app.AnteHandler()))
+	rules := withFeeRule(app.BankKeeper, withPlainJSON(verifyingOnce(app.AccountKeeper, queueSettings.places, app.AnteHandler())))
+	n := &node{app, newQueue(queueSettings, app, rules), &quote{minPrices: queueSettings.minPrices}}
+	app.SetAnteHandler(n.quote.watch(n.queue.admit))
+	app.SetPrepareProposal(n.queue.propose)
+	refundStranded(app)
 	registerUpgrades(app)
 
 	if height != latest {
-		return app, app.LoadHeight(height)
+		return n, app.LoadHeight(height)
 	}
 	if err := app.LoadLatestVersion(); err != nil {
 		return nil, err
 	}
 	// The virtual machine forgets its pins when the process ends.
-	return app, app.WasmKeeper.InitializePinnedCodes(app.NewUncachedContext(true, cmtproto.Header{}))
+	return n, app.WasmKeeper.InitializePinnedCodes(app.NewUncachedContext(true, cmtproto.Header{}))
+}
+
+func (n *node) CheckTx(request *abci.RequestCheckTx) (*abci.ResponseCheckTx, error) {
+	if request.Type == abci.CheckTxType_Recheck {
+		return n.queue.recheck(request.Tx), nil
+	}
+	return n.WasmApp.CheckTx(request)
+}
+
+func (n *node) FinalizeBlock(request *abci.RequestFinalizeBlock) (*abci.ResponseFinalizeBlock, error) {
+	n.queue.remove(request.Txs)
+	return n.WasmApp.FinalizeBlock(request)
+}
+
+func (n *node) Commit() (*abci.ResponseCommit, error) {
+	response, err := n.WasmApp.Commit()
+	if err != nil {
+		return nil, err
+	}
+	ctx := n.GetContextForCheckTx(nil)
+	n.quote.endBlock(blockGas(ctx))
+	n.queue.refresh(ctx)
+	return response, nil
+}
+
+// Query keeps the gas price out of the app's router, which transactions can reach, because it differs between nodes.
+func (n *node) Query(ctx context.Context, request *abci.RequestQuery) (*abci.ResponseQuery, error) {
+	if request.Path != gasPriceQuery && request.Path != gasPricesQuery {
+		return n.WasmApp.Query(ctx, request)
+	}
+	value, err := n.quote.answer(request.Path, request.Data)
+	if err != nil {
+		return sdkerrors.QueryResult(err, false), nil
+	}
+	return &abci.ResponseQuery{Height: n.LastBlockHeight(), Value: value}, nil
+}
+
+func (n *node) RegisterAPIRoutes(server *api.Server, settings serverconfig.APIConfig) {
+	n.quote.serve(server.Router)
+	n.WasmApp.RegisterAPIRoutes(server, settings)
 }
 
 // openLatest opens the app for the SDK's commands, whose interface has no room for an error.
 func openLatest(logger log.Logger, db dbm.DB, trace io.Writer, settings servertypes.AppOptions) servertypes.Application {
 	app, err := open(logger, db, trace, latest, settings, server.DefaultBaseappOptions(settings)...)
 	if err != nil {
-		panic(fmt.Errorf("the state cannot be loaded: %w", err))
+		panic(fmt.Errorf("the node cannot start: %w", err))
 	}
 	return app
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/cosmos/cosmos-sdk/baseapp"
 	"github.com/cosmos/cosmos-sdk/crypto/keys/ed25519"
 	"github.com/cosmos/cosmos-sdk/crypto/keys/secp256k1"
+	servertypes "github.com/cosmos/cosmos-sdk/server/types"
 	"github.com/cosmos/cosmos-sdk/testutil/sims"
 	sdk "github.com/cosmos/cosmos-sdk/types"
 	authtypes "github.com/cosmos/cosmos-sdk/x/auth/types"
@@ -40,26 +41,37 @@ var (
 // chain is an app without consensus. Its blocks hold whatever a test proposes, as a dishonest validator's could.
 type chain struct {
 	*wasmd.WasmApp
-	t  *testing.T
-	db dbm.DB
+	abci servertypes.ABCI // the same app, as CometBFT sees it
+	t    *testing.T
+	db   dbm.DB
 }
 
 // program starts an app on a database.
-type program func(*testing.T, dbm.DB) *wasmd.WasmApp
+type program func(*testing.T, dbm.DB) (*wasmd.WasmApp, servertypes.ABCI)
 
-func ours(t *testing.T, db dbm.DB) *wasmd.WasmApp {
-	settings := sims.NewAppOptionsWithFlagHome(t.TempDir())
-	app, err := open(log.NewNopLogger(), db, nil, latest, settings, baseapp.SetChainID(chainID))
-	require.NoError(t, err)
-	return app
+var ours = oursWith(sims.AppOptionsMap{})
+
+func oursWith(settings sims.AppOptionsMap) program {
+	return func(t *testing.T, db dbm.DB) (*wasmd.WasmApp, servertypes.ABCI) {
+		settings["home"] = t.TempDir()
+		prices, _ := settings["minimum-gas-prices"].(string)
+		app, err := open(log.NewNopLogger(), db, nil, latest, settings, baseapp.SetChainID(chainID), baseapp.SetMinGasPrices(prices))
+		require.NoError(t, err)
+		return app.WasmApp, app
+	}
 }
 
-func stock(t *testing.T, db dbm.DB) *wasmd.WasmApp {
+func stock(t *testing.T, db dbm.DB) (*wasmd.WasmApp, servertypes.ABCI) {
 	ourPlans := wasmd.Upgrades
 	defer func() { wasmd.Upgrades = ourPlans }()
 	wasmd.Upgrades = nil
 	settings := sims.NewAppOptionsWithFlagHome(t.TempDir())
-	return wasmd.NewWasmApp(log.NewNopLogger(), db, nil, true, settings, nil, baseapp.SetChainID(chainID))
+	app := wasmd.NewWasmApp(log.NewNopLogger(), db, nil, true, settings, nil, baseapp.SetChainID(chainID))
+	return app, app
+}
+
+func (c *chain) run(start program) {
+	c.WasmApp, c.abci = start(c.t, c.db)
 }
 
 func coins(t *testing.T, text string) sdk.Coins {
@@ -70,8 +82,8 @@ func coins(t *testing.T, text string) sdk.Coins {
 
 // launch starts a chain with these fee coins.
 func launch(t *testing.T, start program, listed ...string) *chain {
-	db := dbm.NewMemDB()
-	c := &chain{start(t, db), t, db}
+	c := &chain{t: t, db: dbm.NewMemDB()}
+	c.run(start)
 	codec, genesis := c.AppCodec(), c.DefaultGenesis()
 
 	accounts := authtypes.GenesisAccounts{authtypes.NewBaseAccountWithAddress(holder)}
@@ -130,7 +142,7 @@ func (c *chain) payment(fee sdk.Coins) []byte {
 func (c *chain) finalize(txs ...[]byte) (*abci.ResponseFinalizeBlock, error) {
 	height := c.LastBlockHeight() + 1
 	vote := abci.VoteInfo{Validator: abci.Validator{Address: consensus.Address(), Power: 7}, BlockIdFlag: cmtproto.BlockIDFlagCommit}
-	return c.FinalizeBlock(&abci.RequestFinalizeBlock{
+	return c.abci.FinalizeBlock(&abci.RequestFinalizeBlock{
 		Height: height, Time: time.Unix(height, 0), Txs: txs, DecidedLastCommit: abci.CommitInfo{Votes: []abci.VoteInfo{vote}},
 	})
 }
@@ -139,7 +151,7 @@ func (c *chain) finalize(txs ...[]byte) (*abci.ResponseFinalizeBlock, error) {
 func (c *chain) block(txs ...[]byte) []*abci.ExecTxResult {
 	response, err := c.finalize(txs...)
 	require.NoError(c.t, err)
-	_, err = c.Commit()
+	_, err = c.abci.Commit()
 	require.NoError(c.t, err)
 	return response.TxResults
 }

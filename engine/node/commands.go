@@ -56,7 +56,7 @@ func rootCommand() (*cobra.Command, error) {
 	root.AddCommand(
 		confix.ConfigCommand(),
 		debug.Cmd(),
-		genutil.Commands(app.TxConfig(), app.BasicModuleManager, home),
+		genutil.Commands(app.TxConfig(), acceptingVouchers(app.BasicModuleManager), home),
 		genutil.InitCmd(app.BasicModuleManager, home),
 		keys.Commands(),
 		pruning.Cmd(openLatest, home),

@@ -1,17 +1,37 @@
 package main
 
 import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
 	wasmtypes "github.com/CosmWasm/wasmd/x/wasm/types"
 	cmtconfig "github.com/cometbft/cometbft/config"
 	"github.com/cosmos/cosmos-sdk/client"
 	clientconfig "github.com/cosmos/cosmos-sdk/client/config"
 	"github.com/cosmos/cosmos-sdk/server"
 	serverconfig "github.com/cosmos/cosmos-sdk/server/config"
+	servertypes "github.com/cosmos/cosmos-sdk/server/types"
+	sdk "github.com/cosmos/cosmos-sdk/types"
+	"github.com/spf13/cast"
 	"github.com/spf13/cobra"
 )
 
 // minGasPrices are the prices in the network file that `marsd chain collect` writes.
 const minGasPrices = "0.02uusdm,0.08uxms"
+
+const marsTemplate = `
+[mars]
+# The addresses of the feeders, the guardian and the guards. In a crowded block, the transactions whose fees they pay go
+# first, each address within an equal share of half the block's gas.
+urgent-payers = []
+`
 
 // appSettings is the content of app.toml.
 type appSettings struct {
@@ -36,8 +56,66 @@ func loadSettings(command *cobra.Command, base client.Context) error {
 		return err
 	}
 
-	defaults := appSettings{*serverconfig.DefaultConfig(), wasmtypes.DefaultNodeConfig()}
-	defaults.MinGasPrices = minGasPrices
-	template := serverconfig.DefaultConfigTemplate + wasmtypes.DefaultConfigTemplate()
-	return server.InterceptConfigsPreRunHandler(command, template, defaults, cmtconfig.DefaultConfig())
+	if err := writeCometDefaults(context.HomeDir); err != nil {
+		return err
+	}
+	template := serverconfig.DefaultConfigTemplate + wasmtypes.DefaultConfigTemplate() + marsTemplate
+	return server.InterceptConfigsPreRunHandler(command, template, appDefaults(), cometDefaults())
+}
+
+func appDefaults() appSettings {
+	settings := appSettings{*serverconfig.DefaultConfig(), wasmtypes.DefaultNodeConfig()}
+	settings.MinGasPrices = minGasPrices
+	// A block's gas. Without a limit, one query could read the whole state.
+	settings.QueryGasLimit = 50_000_000
+	return settings
+}
+
+func cometDefaults() *cmtconfig.Config {
+	settings := cmtconfig.DefaultConfig()
+	settings.Consensus.TimeoutCommit = time.Second
+	// The queue keeps all of it decoded.
+	settings.Mempool.MaxTxsBytes = 64 << 20
+	return settings
+}
+
+// writeCometDefaults creates config.toml if it is missing. The SDK would replace a block time of one second with five.
+func writeCometDefaults(home string) error {
+	file := filepath.Join(home, cmtconfig.DefaultConfigDir, cmtconfig.DefaultConfigFileName)
+	if _, err := os.Stat(file); !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	cmtconfig.EnsureRoot(home)
+	cmtconfig.WriteConfigFile(file, cometDefaults())
+	return nil
+}
+
+type queueSettings struct {
+	minPrices    sdk.DecCoins
+	urgentPayers []string // the bytes of their addresses
+	places       int      // in CometBFT's mempool
+	placeBytes   int      // a longer transaction takes several places
+}
+
+func readQueueSettings(settings servertypes.AppOptions) (q queueSettings, err error) {
+	if recheck := settings.Get("mempool.recheck"); recheck != nil && !cast.ToBool(recheck) {
+		return q, errors.New("config.toml: mempool.recheck must be true, or outbid transactions would fill the mempool")
+	}
+	defaults := cometDefaults().Mempool
+	q.places = cmp.Or(cast.ToInt(settings.Get("mempool.size")), defaults.Size)
+	q.placeBytes = max(1, cmp.Or(cast.ToInt(settings.Get("mempool.max_txs_bytes")), int(defaults.MaxTxsBytes))/q.places)
+
+	// `config set` and environment variables give a list as one text.
+	payers := strings.Join(cast.ToStringSlice(settings.Get("mars.urgent-payers")), " ")
+	for _, text := range strings.Fields(strings.ReplaceAll(payers, ",", " ")) {
+		payer, err := sdk.AccAddressFromBech32(text)
+		if err != nil {
+			return q, fmt.Errorf("app.toml: mars.urgent-payers: %q is not an address: %w", text, err)
+		}
+		if !slices.Contains(q.urgentPayers, string(payer)) {
+			q.urgentPayers = append(q.urgentPayers, string(payer))
+		}
+	}
+	q.minPrices, err = sdk.ParseDecCoins(cast.ToString(settings.Get(server.FlagMinGasPrices)))
+	return q, err
 }

@@ -7,6 +7,22 @@ import (
 	sdk "github.com/cosmos/cosmos-sdk/types"
 )
 
+// escrowOffset is what the genesis and takeOver add to the escrow counters. It dwarfs every real supply.
+var escrowOffset = math.NewIntWithDecimal(1, 36)
+
+// takeOverIfStock lets a chain on stock wasmd skip the plan fee-coins. A chain that was launched on this node has not
+// applied that plan either, but its genesis has raised the escrow counter of the staking coin.
+func takeOverIfStock(ctx sdk.Context, app *wasmd.WasmApp) error {
+	if applied, err := app.UpgradeKeeper.GetDoneHeight(ctx, "fee-coins"); err != nil || applied != 0 {
+		return err
+	}
+	denom, err := app.StakingKeeper.BondDenom(ctx)
+	if err != nil || app.TransferKeeper.GetTotalEscrowForDenom(ctx, denom).Amount.GT(escrowOffset.QuoRaw(2)) {
+		return err
+	}
+	return takeOver(ctx, app)
+}
+
 // takeOver brings a chain that was launched on stock wasmd 0.61 into line with today's genesis, where no message can.
 // The proposal that schedules it lists the fee coins.
 func takeOver(ctx sdk.Context, app *wasmd.WasmApp) error {
@@ -56,7 +72,7 @@ func raiseEscrowCounters(ctx sdk.Context, app *wasmd.WasmApp) {
 	for _, denom := range feeCoins(ctx, app.BankKeeper) {
 		counter := app.TransferKeeper.GetTotalEscrowForDenom(ctx, denom)
 		// A counter that would overflow is out of reach already.
-		if raised, err := counter.Amount.SafeAdd(math.NewIntWithDecimal(1, 36)); err == nil {
+		if raised, err := counter.Amount.SafeAdd(escrowOffset); err == nil {
 			app.TransferKeeper.SetTotalEscrowForDenom(ctx, sdk.NewCoin(denom, raised))
 		}
 	}

@@ -14,6 +14,8 @@ import (
 // node refuses to run without the last plan that its chain has applied. `marsd doctor` has these names too.
 var plans = map[string]func(sdk.Context, *wasmd.WasmApp) error{
 	"fee-coins": takeOver,
+	// The rules of signing.go and transfers.go need no state, only that all nodes start them at the same height.
+	"signing": takeOverIfStock,
 }
 
 // A node halts as soon as the chain schedules a plan that it already knows, so it must not know wasmd's own.

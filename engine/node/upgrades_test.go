@@ -25,17 +25,21 @@ func polluted(t *testing.T) *chain {
 	return c
 }
 
-// takeOver does what the proposal does, and changes the program when stock wasmd stops.
 func (c *chain) takeOver(listed ...string) {
+	c.upgrade("signing", listed...)
+}
+
+// upgrade does what the proposal does, and changes the program when stock wasmd stops.
+func (c *chain) upgrade(name string, listed ...string) {
 	for _, denom := range listed {
 		c.BankKeeper.SetSendEnabled(c.state(), denom, true)
 	}
-	plan := upgradetypes.Plan{Name: "fee-coins", Height: c.LastBlockHeight() + 2}
+	plan := upgradetypes.Plan{Name: name, Height: c.LastBlockHeight() + 2}
 	require.NoError(c.t, c.UpgradeKeeper.ScheduleUpgrade(c.state(), plan))
 	c.succeed(c.payment(coins(c.t, pollutedFee)))
 	_, err := c.finalize()
-	require.ErrorContains(c.t, err, `UPGRADE "fee-coins" NEEDED`)
-	c.WasmApp = ours(c.t, c.db)
+	require.ErrorContains(c.t, err, `UPGRADE "`+name+`" NEEDED`)
+	c.run(ours)
 	c.block()
 }
 
@@ -102,12 +106,29 @@ func TestAfterTheTakeoverCoinsReturnThatNoTransferHasEscrowed(t *testing.T) {
 func TestStockWasmdCannotContinueAfterTheTakeover(t *testing.T) {
 	c := polluted(t)
 	c.takeOver("uusdm")
-	c.WasmApp = ours(t, c.db)
+	c.run(ours)
 	c.block()
 
-	c.WasmApp = stock(t, c.db)
+	c.run(stock)
 	_, err := c.finalize()
-	require.ErrorContains(t, err, "upgrade handler is missing for fee-coins")
+	require.ErrorContains(t, err, "upgrade handler is missing for signing")
+}
+
+func TestAChainIsTakenOverOnlyOnce(t *testing.T) {
+	moved := polluted(t)
+	moved.upgrade("fee-coins", "uusdm")
+	launched := launch(t, ours, "stake", "uusdm")
+	raiseEscrowCounters(launched.state(), launched.WasmApp) // as its genesis does
+
+	for _, c := range []*chain{moved, launched} {
+		plan := upgradetypes.Plan{Name: "signing", Height: c.LastBlockHeight() + 1}
+		require.NoError(t, c.UpgradeKeeper.ScheduleUpgrade(c.state(), plan))
+		c.block()
+		applied, err := c.UpgradeKeeper.GetDoneHeight(c.state(), plan.Name)
+		require.NoError(t, err)
+		require.Equal(t, plan.Height, applied)
+		require.Equal(t, escrowOffset, c.TransferKeeper.GetTotalEscrowForDenom(c.state(), "uusdm").Amount)
+	}
 }
 
 func TestThePlanOfWasmdIsUnknown(t *testing.T) {

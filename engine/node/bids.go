@@ -1,0 +1,116 @@
+package main
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	cmttypes "github.com/cometbft/cometbft/types"
+	sdk "github.com/cosmos/cosmos-sdk/types"
+	"github.com/cosmos/cosmos-sdk/x/auth/signing"
+)
+
+// urgent is the rank of a transaction that goes first, whatever it offers.
+const urgent = math.MaxFloat64
+
+// bid is a transaction that waits for a block.
+type bid struct {
+	tx    signing.Tx
+	bytes cmttypes.Tx
+	key   cmttypes.TxKey
+	turns []turn  // one for each signer
+	payer string  // the bytes of the fee payer's address
+	price float64 // as a multiple of the minimum gas price of the fee's coin
+	rank  float64 // set by a ranking
+	age   int     // in blocks
+}
+
+// turn is a sequence number of an account. The chain executes at most one transaction for each.
+type turn struct {
+	signer   string // the bytes of the address
+	sequence uint64
+}
+
+// turnsOf returns nothing for a malformed transaction, which the SDK will refuse.
+func turnsOf(tx signing.Tx) []turn {
+	signers, err := tx.GetSigners()
+	if err != nil {
+		return nil
+	}
+	signatures, err := tx.GetSignaturesV2()
+	if err != nil || len(signatures) != len(signers) {
+		return nil
+	}
+	turns := make([]turn, len(signers))
+	for i, signer := range signers {
+		turns[i] = turn{string(signer), signatures[i].Sequence}
+	}
+	return turns
+}
+
+// priceOf is rounded, so that a fee that was rounded up to a whole coin does not outbid the same gas price.
+func priceOf(tx sdk.FeeTx, minPrices sdk.DecCoins) float64 {
+	return math.Round(1000*gasFor(tx.GetFee(), minPrices)/float64(max(tx.GetGas(), 1))) / 1000
+}
+
+// gasFor returns the gas that a fee buys at these prices.
+func gasFor(fee sdk.Coins, prices sdk.DecCoins) (gas float64) {
+	for _, coin := range fee {
+		for _, price := range prices {
+			if price.Denom == coin.Denom && !coin.IsNil() {
+				amount, _ := coin.Amount.BigInt().Float64()
+				atomics, _ := price.Amount.BigInt().Float64()
+				gas += amount * 1e18 / atomics
+			}
+		}
+	}
+	return gas
+}
+
+// ranking gives bids their ranks, in the order of their arrival.
+type ranking struct {
+	urgentGas map[string]uint64  // what is left of each urgent payer's share
+	lastRanks map[string]float64 // by signer
+}
+
+// newRanking gives the urgent payers equal shares of half a block, and ranks the bids that wait already.
+func newRanking(urgentPayers []string, blockGas uint64, waiting []*bid) *ranking {
+	r := &ranking{map[string]uint64{}, map[string]float64{}}
+	for _, payer := range urgentPayers {
+		r.urgentGas[payer] = blockGas / 2 / uint64(len(urgentPayers))
+	}
+	for _, b := range waiting {
+		r.add(b)
+	}
+	return r
+}
+
+// next returns the rank that a bid would get.
+func (r *ranking) next(b *bid) float64 {
+	rank := b.price
+	if left, found := r.urgentGas[b.payer]; found && b.tx.GetGas() <= left {
+		rank = urgent
+	}
+	// No bid outranks its signers' earlier ones, so a stable sort keeps their sequences in order.
+	for _, turn := range b.turns {
+		if earlier, found := r.lastRanks[turn.signer]; found {
+			rank = min(rank, earlier)
+		}
+	}
+	return rank
+}
+
+func (r *ranking) add(b *bid) {
+	b.rank = r.next(b)
+	if b.rank == urgent {
+		r.urgentGas[b.payer] -= b.tx.GetGas()
+	}
+	for _, turn := range b.turns {
+		r.lastRanks[turn.signer] = b.rank
+	}
+}
+
+// bestFirst returns a sorted copy. Of equal bids, the older comes first.
+func bestFirst(bids []*bid) []*bid {
+	return slices.SortedStableFunc(slices.Values(bids), func(a, b *bid) int { return cmp.Compare(b.rank, a.rank) })
+}

@@ -1,0 +1,91 @@
+package main
+
+import (
+	"bytes"
+	"slices"
+
+	codectypes "github.com/cosmos/cosmos-sdk/codec/types"
+	sdk "github.com/cosmos/cosmos-sdk/types"
+	txtypes "github.com/cosmos/cosmos-sdk/types/tx"
+	authtypes "github.com/cosmos/cosmos-sdk/x/auth/types"
+)
+
+// minRaise is the 10% by which a replacement must raise the gas price, less what rounding can take.
+const minRaise = 1.098
+
+// outbidBy returns the waiting bid that a new one replaces, if any. At most one of the two can ever execute, because
+// they have the same sequences.
+//
+// Both must also do the same. A wallet reads its sequence from the last block, so it signs a second payment with the
+// sequence of a waiting one, which its user does not mean to cancel.
+func (q *queue) outbidBy(b *bid) *bid {
+	if len(b.turns) == 0 {
+		return nil
+	}
+	old := q.byTurn[b.turns[0]]
+	if old == nil || b.price <= minRaise*old.price || !slices.Equal(old.turns, b.turns) || !doTheSame(old, b) {
+		return nil
+	}
+	return old
+}
+
+func doTheSame(a, b *bid) bool {
+	messages := func(of *bid) []*codectypes.Any {
+		return of.tx.(interface{ GetProtoTx() *txtypes.Tx }).GetProtoTx().Body.Messages
+	}
+	return a.tx.GetMemo() == b.tx.GetMemo() && slices.EqualFunc(messages(a), messages(b), func(x, y *codectypes.Any) bool {
+		return x.TypeUrl == y.TypeUrl && bytes.Equal(x.Value, y.Value)
+	})
+}
+
+// replace checks a bid as if the old one had never come, and puts it in its place. After an error, the SDK discards
+// the changes to the mempool's state.
+func (q *queue) replace(ctx sdk.Context, old, b *bid) (sdk.Context, error) {
+	source := old.tx.FeeGranter()
+	if source == nil {
+		source = old.tx.FeePayer()
+	}
+	if fee := old.tx.GetFee(); !fee.IsZero() {
+		if err := q.app.BankKeeper.SendCoinsFromModuleToAccount(ctx, authtypes.FeeCollectorName, source, fee); err != nil {
+			return ctx, err
+		}
+	}
+	current, err := q.swapSequences(ctx, b.turns)
+	if err != nil {
+		return ctx, err
+	}
+	checked, err := q.ante(ctx, b.tx, false)
+	if err != nil {
+		return checked, err
+	}
+	if _, err := q.swapSequences(ctx, current); err != nil {
+		return checked, err
+	}
+
+	b.payer = string(b.tx.FeePayer())
+	position := slices.Index(q.waiting, old)
+	rank := newRanking(q.urgentPayers, blockGas(ctx), q.waiting[:position]).next(b)
+	// An urgent payer's share does not limit its replacements, so they get no reserved room.
+	if err := q.checkRoom(b, min(rank, b.price)); err != nil {
+		return checked, err
+	}
+	q.waiting[position] = b
+	q.ranking = newRanking(q.urgentPayers, blockGas(ctx), q.waiting)
+	delete(q.byKey, old.key)
+	q.index(b)
+	return checked, nil
+}
+
+// swapSequences sets the sequences of accounts, and returns those that they had.
+func (q *queue) swapSequences(ctx sdk.Context, turns []turn) ([]turn, error) {
+	var before []turn
+	for _, next := range turns {
+		account := q.app.AccountKeeper.GetAccount(ctx, sdk.AccAddress(next.signer))
+		before = append(before, turn{next.signer, account.GetSequence()})
+		if err := account.SetSequence(next.sequence); err != nil {
+			return nil, err
+		}
+		q.app.AccountKeeper.SetAccount(ctx, account)
+	}
+	return before, nil
+}
