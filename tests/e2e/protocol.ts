@@ -71,7 +71,7 @@ export const price = (asset: Asset) =>
 export async function redemptionPrice(): Promise<string> {
   const { market } = await mars.query(network.query("oracle", { market: { asset: { cw20: xms } } }));
   assert(market, "XMS has a market");
-  return market.redeem;
+  return Number(market.twap_24h) > Number(market.redeem) ? market.twap_24h : market.redeem;
 }
 
 /** The violated invariants of all contracts. */

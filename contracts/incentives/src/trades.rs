@@ -115,8 +115,7 @@ pub fn mined(deps: Deps, account: Option<&Addr>, days: &[u32]) -> Result<Vec<Min
     Ok(mars_control::query::<MinedResponse>(deps.querier, &swap, &request)?.days)
 }
 
-/// Returns the XMS redemption price, so that claiming during a price dip does not increase the
-/// reward.
+/// Returns the high price of XMS, so that claiming during a price dip does not increase the reward.
 // Inlining this would push the caller over the chain's limit of 100 locals per function.
 #[inline(never)]
 fn xms_price(deps: Deps) -> Result<Decimal, ContractError> {

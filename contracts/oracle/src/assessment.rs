@@ -14,6 +14,8 @@ pub struct Assessment {
     pub reported: Option<Price>,
     /// The speed limit's anchor, if the source includes feeders.
     pub anchor: Option<Decimal>,
+    /// A pool's median at the anchor of its quote asset, while that asset is falling.
+    pub pool_anchor: Option<Decimal>,
     pub failures: Vec<ContractError>,
     pub path: Vec<Leg>,
     /// Market data, present only if the source includes a pool.
@@ -40,6 +42,13 @@ impl Assessment {
     pub fn held(&self) -> Option<Held> {
         let (limited, reported) = (self.price?.median, self.reported?.median);
         (limited != reported).then_some(if limited > reported { Held::Up } else { Held::Down })
+    }
+
+    /// The anchor, while it is above the median. Reports can lower the median by 10% within a transaction,
+    /// but the anchor only over time, so it sets the floor for whatever the treasury pays out.
+    pub fn lagging_anchor(&self) -> Option<Decimal> {
+        let median = self.price?.median;
+        self.anchor.max(self.pool_anchor).filter(|anchor| *anchor > median)
     }
 
     /// Returns the price, or the first failed check that makes it unusable for `action`.

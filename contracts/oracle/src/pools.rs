@@ -62,6 +62,8 @@ struct PoolPrice {
     twaps: [PriceBand; 3],
     /// Price band of the quote asset.
     quote_price: PriceBand,
+    /// The quote asset's anchor, while it is above the median.
+    quote_anchor: Option<Decimal>,
     quote_age: u64,
     path: Vec<Leg>,
     failures: Vec<ContractError>,
@@ -163,6 +165,7 @@ fn pool_price(
     let Some(quote_price) = quoted.price else {
         return Ok(None);
     };
+    let mut quote_anchor = quoted.lagging_anchor();
     let mut failures = quoted.failures;
     // No trades occur during a chain halt, so the pool price is stale until the next block.
     if quoted.resumed {
@@ -182,6 +185,7 @@ fn pool_price(
         }
         let clamped = |price: Decimal| price.clamp(USDM_FLOOR, Decimal::one());
         band = PriceBand { low: clamped(band.low), high: clamped(band.high) };
+        quote_anchor = quote_anchor.map(clamped);
     }
     let [_, twap_30m, _] = twaps;
     let price_range = PriceBand { low: twap_30m.low.min(spot.low), high: twap_30m.high.max(spot.high) };
@@ -196,6 +200,7 @@ fn pool_price(
         spot: *spot,
         twaps,
         quote_price: band,
+        quote_anchor,
         quote_age: quote_price.age,
         path: quoted.path,
         failures,
@@ -256,15 +261,20 @@ impl PoolPrice {
         let windows = twap_3m.low.min(twap_30m.low).min(twap_24h.low);
         // If the spot price diverges from the TWAP, the TWAP may still be distorted by a one-block spike.
         let min = if jumped { windows.min(self.spot.low) } else { windows };
+        let quoted = PriceBand { low: min, high: Decimal::raw(redeem) };
+        let band = PriceBand { low: low(quoted.low)?, high: high(quoted.high)? };
+        // A false report of the quote asset must not cheapen payouts of the base asset.
+        let anchored =
+            |price| multiply_prices(price, self.quote_anchor.unwrap_or_default(), mars_math::mul_div_floor);
         let market = Market {
-            mint: low(min)?,
-            redeem: high(Decimal::new(Uint128::new(redeem)))?,
+            mint: band.low,
+            redeem: band.high.max(anchored(quoted.high)?),
             twap_30m: low(twap_30m.low)?,
-            twap_24h: low(twap_24h.low)?,
+            twap_24h: low(twap_24h.low)?.max(anchored(twap_24h.low)?),
             stress,
             depth: Some(Uint128::new(depth)),
         };
-        let band = PriceBand { low: market.mint, high: market.redeem };
+        let pool_anchor = self.quote_anchor.and(Some(anchored(twap_30m.low)?));
         let mut failures: Vec<ContractError> = self.eligibility_error(rules).into_iter().collect();
         if !is_price(band.low) {
             failures.push(ContractError::InvalidPrice { price: band.low });
@@ -276,13 +286,13 @@ impl PoolPrice {
             failures.push(ContractError::Jumped { asset: asset.clone() });
         }
         failures.extend(self.failures);
-        let quoted = PriceBand { low: min, high: Decimal::new(Uint128::new(redeem)) };
         let leg = Leg { asset: asset.clone(), source: "twap".into(), pool: Some(self.pool), band: quoted };
         Ok(Assessment {
             price: Some(Price { band, median: market.twap_30m, age: self.quote_age }),
             failures,
             path: std::iter::once(leg).chain(self.path).collect(),
             market: Some(market),
+            pool_anchor,
             ..Assessment::default()
         })
     }

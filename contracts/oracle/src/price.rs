@@ -69,11 +69,13 @@ fn assess_source(
                 combined.path.extend(part.path);
                 combined.market = combined.market.or(part.market);
                 combined.anchor = combined.anchor.or(part.anchor);
+                combined.pool_anchor = combined.pool_anchor.max(part.pool_anchor);
                 combined.resumed |= part.resumed;
             }
             if let Some((Some(limited), Some(reported))) = feeder_prices {
                 combined.price = combined.price.map(|price| Price { median: limited.median, ..price });
                 combined.reported = combined.reported.map(|price| Price { median: reported.median, ..price });
+                combined.pool_anchor = None;
             }
             combined.failures.extend(disagreement);
             Ok(combined.leg(asset, "guarded"))
@@ -107,8 +109,8 @@ fn check_source_deviation(
 /// Market data for the supply cap and redemptions. Without a pool, it is derived from the price band (R80).
 pub fn market(deps: Deps, env: &Env, asset: &Asset) -> Result<Market, ContractError> {
     let assessment = assess(deps, env, asset, MAX_CHAIN)?;
-    let pooled = assessment.market;
-    let Price { band, .. } = assessment.price_for(ActionKind::Mint, asset)?;
+    let (pooled, anchor) = (assessment.market, assessment.lagging_anchor());
+    let Price { band, .. } = assessment.price_for(ActionKind::Mint, asset)?.at_least(anchor);
     let market = match pooled {
         Some(market) => {
             Market { mint: market.mint.min(band.low), redeem: market.redeem.max(band.high), ..market }

@@ -21,8 +21,9 @@ pub fn price(deps: Deps, env: &Env, asset: AssetUnchecked) -> Result<PriceRespon
     let asset = asset.check(deps.api)?;
     let assessment = price::assess(deps, env, &asset, MAX_CHAIN);
     let held = assessment.as_ref().ok().and_then(|assessment| assessment.held());
+    let anchor = assessment.as_ref().ok().and_then(|assessment| assessment.lagging_anchor());
     let (price, refusal) = split_result(assessment.and_then(|it| it.price_for(ActionKind::Mint, &asset)));
-    Ok(PriceResponse { asset, price, refusal, held })
+    Ok(PriceResponse { asset, price, refusal, held, anchor })
 }
 
 pub fn prices(
@@ -53,7 +54,8 @@ pub fn inspect(deps: Deps, env: &Env, asset: AssetUnchecked) -> Result<InspectRe
     let usable = [ActionKind::Liquidate, ActionKind::Mint].map(verdict).iter().all(|it| it.refusal.is_none());
     let price = if usable { assessment.raw_price() } else { assessment.price };
     let limited = assessment.price.filter(|limited| Some(*limited) != price);
-    Ok(InspectResponse { price, limited, held: assessment.held(), path: assessment.path, verdicts, asset })
+    let (held, anchor) = (assessment.held(), assessment.lagging_anchor());
+    Ok(InspectResponse { price, limited, held, anchor, path: assessment.path, verdicts, asset })
 }
 
 pub fn market(deps: Deps, env: &Env, asset: AssetUnchecked) -> Result<MarketResponse, ContractError> {

@@ -58,7 +58,9 @@ fn initial_feed(
     let (Some((feeders, _)), now) = (source.feeders(), env.block.time.seconds()) else {
         return Ok(None);
     };
-    let Some(last) = price::assess(deps, env, asset, MAX_CHAIN)?.price else {
+    // Anyone can time a proposal, so the outgoing feeders' last report must not lower the anchor.
+    let assessment = price::assess(deps, env, asset, MAX_CHAIN)?;
+    let Some(last) = assessment.price.map(|price| price.at_least(assessment.lagging_anchor())) else {
         return Ok(None);
     };
     let median = Some(AcceptedMedian { price: last.median, time: now.saturating_sub(last.age) });

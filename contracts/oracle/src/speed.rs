@@ -5,6 +5,8 @@
 //! to halve a price, which gives the guardian time to pause it. Withholding reports does not help them, because
 //! the anchor only moves towards a published median, and stops when that expires.
 //!
+//! Liquidations accept a price up to 10% below the anchor. Exits and XMS payouts accept none below it.
+//!
 //! The anchor is frozen while the price is paused, because exits keep using the last known price.
 
 use cosmwasm_std::{Decimal, Storage};

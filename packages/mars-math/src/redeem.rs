@@ -28,8 +28,8 @@ pub fn redeemable_floor(xms: u128, high18: u128, fee_bps: u128) -> Result<u128, 
     ratio_floor(&[xms, high18], &[after_fee_bps(fee_bps)?, REDEEM_SCALE])
 }
 
-/// The price at which XMS is paid out: the highest of spot and the averages. The 24-hour TWAP counts at most
-/// as 1.05 × the 30-minute TWAP (rounded up), so that an old peak does not harm those who redeem after a
+/// The high end of a pool's price band: the highest of spot and the averages. The 24-hour TWAP counts at most
+/// as 1.05 × the 30-minute TWAP (rounded up), so that an old peak does not harm those who exit after a
 /// fall. Prices with 18 decimals.
 ///
 /// `max(spot, twap_3m, twap_30m, min(twap_24h, ceil(1.05 × twap_30m)))`

@@ -37,7 +37,8 @@ impl Counted {
 }
 
 fn price_of(prices: &PricesResponse, asset: &Asset) -> Option<Price> {
-    prices.prices.iter().find(|entry| entry.asset == *asset)?.price
+    let entry = prices.prices.iter().find(|entry| entry.asset == *asset)?;
+    Some(entry.price?.at_least(entry.anchor))
 }
 
 fn median18(price: Price) -> u128 {
@@ -217,7 +218,8 @@ impl Mars {
 
     fn last_known(&self, asset: &Asset) -> Option<Price> {
         let inspect = oracle::QueryMsg::Inspect { asset: asset.clone().into() };
-        self.app.wrap().query_wasm_smart::<oracle::InspectResponse>(&self.oracle, &inspect).ok()?.price
+        let seen: oracle::InspectResponse = self.app.wrap().query_wasm_smart(&self.oracle, &inspect).ok()?;
+        Some(seen.price?.at_least(seen.anchor))
     }
 
     #[track_caller]

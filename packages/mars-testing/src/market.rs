@@ -90,11 +90,11 @@ fn priced(asset: Asset, bands: &[(Asset, Option<PriceBand>)]) -> PriceResponse {
     match scripted.unwrap_or(Some(PriceBand::exact(Decimal::one()))) {
         Some(band) => {
             let price = Price { band, median: band.low, age: 0 };
-            PriceResponse { asset, price: Some(price), refusal: None, held: None }
+            PriceResponse { asset, price: Some(price), refusal: None, held: None, anchor: None }
         }
         None => {
             let refusal = Refusal::new(RefusalCode::NoPrice, "set by the test", 0, 1);
-            PriceResponse { asset, price: None, refusal: Some(refusal), held: None }
+            PriceResponse { asset, price: None, refusal: Some(refusal), held: None, anchor: None }
         }
     }
 }

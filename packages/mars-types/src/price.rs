@@ -53,6 +53,13 @@ impl Price {
             age: self.age.max(other.age),
         }
     }
+
+    /// Raises the median and the high end of the band to `floor`, if there is one.
+    pub fn at_least(self, floor: Option<Decimal>) -> Self {
+        let floor = floor.unwrap_or_default();
+        let band = PriceBand { high: self.band.high.max(floor), ..self.band };
+        Self { band, median: self.median.max(floor), ..self }
+    }
 }
 
 /// Whether `price` is at least the minimum valid price of 10^-12 USD.

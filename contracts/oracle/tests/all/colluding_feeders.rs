@@ -64,6 +64,21 @@ fn queries_show_the_reports_and_what_the_limit_makes_of_them() {
     }
 }
 
+#[test]
+fn queries_show_the_anchor_while_it_is_above_the_median() {
+    for (lie, seconds, anchor) in [
+        ("0.5", 0, Some("1")),
+        ("0.995", 0, Some("1")),
+        ("0.5", 60, Some("0.990099009900990099")),
+        ("0.995", 60, None),
+        ("2", 0, None),
+    ] {
+        let mut oracle = lying(1, lie);
+        oracle.wait(seconds);
+        assert_eq!([oracle.price().anchor, inspect(&oracle).anchor], [anchor.map(price); 2], "{lie}");
+    }
+}
+
 fn paused() -> Oracle {
     let mut oracle = lying(1, "0.5");
     oracle.guardian_does(ExecuteMsg::Pause { asset: uusdc() }).unwrap();

@@ -62,7 +62,7 @@ impl Backing {
         };
         for listing in assets::external(&registry) {
             let held = assets::held(deps.storage, books, listing)?;
-            let price = prices.of(&listing.asset).ok();
+            let price = prices.for_exit(&listing.asset);
             if listing.level == Level::Stable {
                 let value = match price {
                     Some(price) => stablecoin_value(price),
@@ -142,7 +142,7 @@ fn stablecoin_value(price: Price) -> u128 {
     price.median.atomics().u128().min(max).max(price.band.high18().min(PRICE_ONE))
 }
 
-/// Floor on the XMS payout price. An attacker can depress the redemption price in 30 minutes, but not the
+/// Floor on the XMS payout price. An attacker can depress `market.redeem` in 30 minutes, but not the
 /// 24-hour TWAP.
 fn xms_price_floor(market: Market) -> Result<Decimal, ContractError> {
     Ok(Decimal::raw(bps_of_ceil(market.twap_24h.atomics().u128(), EXIT_XMS_FLOOR.u128())?))

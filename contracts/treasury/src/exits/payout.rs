@@ -23,7 +23,7 @@ impl Payout {
         if market.stress {
             return Err(ContractError::Stress);
         }
-        Ok(Self { price: market.redeem, reserve, control, fee, market })
+        Ok(Self { price: market.payout_price(), reserve, control, fee, market })
     }
 
     /// Queued claims have no slippage limit and anyone can settle them, so they are held back while the XMS

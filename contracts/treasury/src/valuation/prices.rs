@@ -1,4 +1,4 @@
-use cosmwasm_std::{Addr, Deps};
+use cosmwasm_std::{Addr, Decimal, Deps};
 use mars_types::oracle::{Market, Peg, PricesResponse};
 use mars_types::{Asset, Price, Refusal, RefusalCode};
 use serde::{Deserialize, Serialize};
@@ -13,14 +13,17 @@ enum OracleQuery<'a> {
     Inspect { asset: &'a Asset },
 }
 
-/// An asset's last known price, even if it is no longer usable. `None` if the oracle has no price or the
-/// query fails.
+/// An asset's last known price, even if it is no longer usable, and at least its anchor. `None` if the oracle
+/// has no price or the query fails.
 pub fn last_known(deps: Deps, oracle: &Addr, asset: &Asset) -> Option<Price> {
     #[derive(Deserialize)]
     struct Inspected {
         price: Option<Price>,
+        anchor: Option<Decimal>,
     }
-    mars_control::query::<Inspected>(deps.querier, oracle, &OracleQuery::Inspect { asset }).ok()?.price
+    let Inspected { price, anchor } =
+        mars_control::query(deps.querier, oracle, &OracleQuery::Inspect { asset }).ok()?;
+    Some(price?.at_least(anchor))
 }
 
 /// The oracle's response, or the query error.
@@ -42,6 +45,12 @@ impl Prices {
             let entry = response.prices.iter().find(|entry| entry.asset == *asset)?;
             Some((entry.price, entry.refusal.as_ref()))
         })
+    }
+
+    /// The price of `asset`, but at least its anchor, which feeders cannot move within a block.
+    pub fn for_exit(&self, asset: &Asset) -> Option<Price> {
+        let entry = self.0.as_ref().ok()?.prices.iter().find(|entry| entry.asset == *asset)?;
+        Some(entry.price?.at_least(entry.anchor))
     }
 
     pub fn market(&self) -> Option<Market> {

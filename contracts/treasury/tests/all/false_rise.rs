@@ -10,7 +10,7 @@ use mars_types::Bps;
 use super::{ONE, THOUSAND};
 
 /// 450,000 USDC and 1 BTC at $60,000.
-fn backed() -> Mars {
+pub fn backed() -> Mars {
     let mut mars = Mars::deploy();
     mars.mint(Minter, Usdc, 450 * THOUSAND).unwrap();
     mars.mint(Minter, Btc, Btc.units(1)).unwrap();
@@ -63,7 +63,7 @@ fn the_time_of_a_pause_does_not_count_once_it_is_confirmed_or_over() {
     }
 }
 
-fn feeders(count: usize) -> SourceUnchecked {
+pub fn feeders(count: usize) -> SourceUnchecked {
     let feeders = (0..count).map(|number| Actor::Feeder(number).addr().into_string()).collect();
     SourceUnchecked::Feeders { feeders, rules: FeederRules::default() }
 }

@@ -38,6 +38,7 @@ mod exit_attacks;
 mod exit_prices;
 mod exit_window;
 mod fake_token_mint;
+mod false_fall;
 mod false_rise;
 mod fee_income;
 mod flash_sequences;

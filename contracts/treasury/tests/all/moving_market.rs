@@ -4,9 +4,9 @@
 use cosmwasm_std::Decimal;
 use mars_testing::Actor::{self, Attacker, Keeper, Minter, Owner, Trader};
 use mars_testing::Token::{self, Btc, Usdc, Xms};
-use mars_testing::{hop, Mars, XMS_USDC};
+use mars_testing::{decimal, hop, Mars, Redeem, XMS_USDC};
 use mars_types::oracle::{ExecuteMsg, FeederRules, PoolRules, Report, SourceUnchecked};
-use mars_types::Bps;
+use mars_types::{Bps, RefusalCode};
 
 use super::{MILLION, ONE, THOUSAND};
 
@@ -123,4 +123,32 @@ fn volatile_assets_are_still_paid_out() {
     let btc = mars.asset(Btc);
     let receipt = mars.claim_basket(Minter, THOUSAND).unwrap();
     assert!(receipt.paid.iter().any(|paid| paid.asset == btc), "{receipt:?}");
+}
+
+#[test]
+fn after_xms_halves_redemptions_pay_at_the_daily_average_and_the_queue_waits() {
+    let mut mars = guarded_xms();
+    let follow_pool = |mars: &mut Mars, rounds: u64, seconds: u64| {
+        for _ in 0..rounds {
+            mars.advance_fresh(seconds);
+            report_pool_price(mars, Xms, XMS_USDC);
+            mars.poke(Keeper).unwrap();
+        }
+    };
+    follow_pool(&mut mars, 1, 5);
+    assert!(mars.redeem_with(Minter, Redeem::of(10 * THOUSAND).or_queue()).unwrap().claim.is_some());
+    move_price_to(&mut mars, Xms, XMS_USDC, FINE / 8);
+    // After 90 minutes, the anchor and the half-hour average have followed.
+    follow_pool(&mut mars, 45, 120);
+    assert_eq!(mars.settle(Keeper, 1).unwrap_err().code, RefusalCode::Stress);
+
+    let waiting = mars.snapshot();
+    mars.claim_basket_with(Minter, Some(0), None, mars.any_basket()).unwrap();
+    let price = mars.redeem(Minter, THOUSAND).unwrap().price.unwrap();
+    assert!((decimal("0.235")..decimal("0.245")).contains(&price), "{price}");
+
+    mars.restore(&waiting);
+    follow_pool(&mut mars, 45, 2 * QUARTER);
+    let settled = mars.settle(Keeper, 1).unwrap();
+    assert!(settled.waiting.is_zero() && settled.price < decimal("0.13"), "{settled:?}");
 }

@@ -74,7 +74,11 @@ fn thirty_percent_is_redeemed_within_an_hour_while_xms_halves() {
     }
     let spot = mars.base_price(XMS_USDC, &[]).spot.low.to_string();
     assert!(spot.starts_with("0.12"), "{spot}");
-    // The price stays there. Claims are settled, and nobody can mint while user-owned USDM exceeds the cap.
+    // The price stays there, and the queue waits for the daily average to follow.
+    mars.advance_fresh(DAY / 2);
+    assert_eq!(mars.settle(Keeper, 30).unwrap_err().code, RefusalCode::Stress);
+    mars.advance_fresh(DAY / 2);
+    // Claims are then settled, and nobody can mint while user-owned USDM exceeds the cap.
     let mut refused = 0;
     for _ in 0..40 {
         mars.next_epoch();

@@ -63,6 +63,9 @@ pub struct PriceResponse {
     /// Set while the speed limit changes the median.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub held: Option<Held>,
+    /// The speed limit's anchor, in USD, while it is above the median. Exits value the asset at no less.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub anchor: Option<Decimal>,
 }
 
 /// The direction in which the speed limit keeps a median from the reports.
@@ -128,6 +131,9 @@ pub struct InspectResponse {
     /// Set while the speed limit changes the median.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub held: Option<Held>,
+    /// The speed limit's anchor, in USD, while it is above the median. Exits value the asset at no less.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub anchor: Option<Decimal>,
 }
 
 impl InspectResponse {
@@ -156,19 +162,19 @@ pub struct MarketResponse {
 /// A consistent snapshot of a token's market data, used for the supply cap and redemptions.
 ///
 /// While the source is `Feeders`, `mint` and the averages are the `low` of the band and `redeem` is its
-/// `high`, there is no stress from price moves, and depth is unknown.
+/// `high` or its anchor, there is no stress from price moves, and depth is unknown.
 #[cw_serde]
 #[derive(Copy)]
 pub struct Market {
     /// Price used for the supply cap, in USD: the lowest TWAP. The spot price also counts if it is more than
     /// 5% below the 30-minute TWAP.
     pub mint: Decimal,
-    /// Price used for payouts, in USD: the highest of the spot price and the TWAPs, with the 24-hour TWAP
-    /// capped at 105% of the 30-minute TWAP.
+    /// Lowest price for payouts, in USD: the highest of the spot price, the TWAPs and the speed limit's
+    /// anchor, with the 24-hour TWAP capped at 105% of the 30-minute TWAP.
     pub redeem: Decimal,
     /// 30-minute TWAP, in USD, rounded down.
     pub twap_30m: Decimal,
-    /// 24-hour TWAP, in USD, rounded down.
+    /// 24-hour TWAP, in USD, rounded down. A falling quote asset counts at its anchor.
     pub twap_24h: Decimal,
     /// Whether the market is under stress: the 3-minute TWAP is more than 5% below the 30-minute TWAP, or the
     /// spot price is more than 50% below it.
@@ -183,6 +189,12 @@ impl Market {
     pub fn of_band(band: PriceBand) -> Self {
         let PriceBand { low, high } = band;
         Self { mint: low, redeem: high, twap_30m: low, twap_24h: low, stress: false, depth: None }
+    }
+
+    /// The price at which redemptions pay XMS, in USD. The 24-hour TWAP counts in full, so holding the pool
+    /// down for an hour does not buy the reserve cheaply. Treasuries before 0.18.0 pay at `redeem`.
+    pub fn payout_price(&self) -> Decimal {
+        self.redeem.max(self.twap_24h)
     }
 }
 
