@@ -24,7 +24,7 @@ pub struct Offer {
 pub enum Rule {
     /// Seize collateral worth the repayment plus `bonus` bp. Both prices have 18 decimals.
     Bonus { bonus: u128, usdm18: u128, high18: u128 },
-    /// A pro rata share of the collateral, used when it cannot cover the debt plus the bonus.
+    /// Seize collateral and retire debt pro rata. Applies if the collateral cannot cover the debt plus the bonus.
     Share,
     /// Seize as much collateral as the repayment buys at the current auction price.
     Auction(AuctionPrice),
@@ -101,10 +101,15 @@ impl Offer {
             Rule::Share => mul_div_floor(loan.collateral, paid, self.most)?,
             Rule::Auction(price) => price.units_floor(paid)?,
         };
-        // A payment is split pro rata between principal and late fees. If it seizes all the collateral,
-        // principal is repaid first.
-        let cleared = if seizes_all { paid.min(loan.debt) } else { mul_div_floor(paid, loan.debt, due)? };
-        let written_off = if seizes_all { minus(loan.debt, cleared)? } else { 0 };
+        let retired = match self.rule {
+            _ if seizes_all => loan.debt,
+            // The loss is booked as the collateral leaves, or notes would trade at par with nothing behind them.
+            Rule::Share => mul_div_floor(loan.debt, paid, self.most)?,
+            Rule::Bonus { .. } | Rule::Auction(_) => mul_div_floor(loan.debt, paid, due)?,
+        };
+        // The payment goes to the retired principal first, and any remainder is a late fee.
+        let cleared = paid.min(retired);
+        let written_off = minus(retired, cleared)?;
         Ok(Outcome { paid, taken: taken.min(loan.collateral), cleared, written_off })
     }
 

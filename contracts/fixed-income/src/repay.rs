@@ -11,7 +11,17 @@ use crate::pay::{self, Payment};
 use crate::search;
 use crate::state::Books;
 
-/// Repays debt with a face value of `notes` and refunds any excess payment.
+/// State after a repayment.
+struct RepaymentResult {
+    ledger: Ledger,
+    borrower: Borrower,
+    /// Debt repaid, in micro-notes.
+    notes: u128,
+    /// In uusdm.
+    cost: u128,
+}
+
+/// Repays debt with a face value of up to `notes` and refunds any excess payment.
 pub fn execute(
     deps: DepsMut,
     env: &Env,
@@ -19,12 +29,13 @@ pub fn execute(
     key: &LoanKey,
     notes: Uint128,
 ) -> Result<Response, ContractError> {
-    let (ledger, borrower, cost) = compute_repayment(deps.as_ref(), env, key, notes.u128())?;
+    let RepaymentResult { ledger, borrower, notes, cost } =
+        compute_repayment(deps.as_ref(), env, key, notes.u128())?;
     let change = payment.usdm.checked_sub(cost);
     let change = change.ok_or(ContractError::MaxIn { cost: cost.into(), max: payment.usdm.into() })?;
     ledger.save(deps.storage)?;
     borrower.save(deps.storage, &ledger.asset)?;
-    let event = repaid(&borrower, &ledger, &payment.sender, [notes.u128(), cost]);
+    let event = repaid(&borrower, &ledger, &payment.sender, [notes, cost]);
     let response = Response::new().add_attribute("action", "repay").add_event(event);
     pay::usdm(response, deps.storage, &payment.sender, change)
 }
@@ -43,20 +54,21 @@ pub fn simulate(deps: Deps, env: &Env, key: &LoanKey, size: Size) -> Result<Repa
             })?
         }
     };
-    let (_, borrower, cost) = compute_repayment(deps, env, key, notes)?;
+    let RepaymentResult { borrower, notes, cost, .. } = compute_repayment(deps, env, key, notes)?;
     Ok(RepayReceipt { notes: notes.into(), cost: cost.into(), loan: borrower.loan.into() })
 }
 
-/// Returns the state after a repayment, and its cost in uusdm.
 fn compute_repayment(
     deps: Deps,
     env: &Env,
     key: &LoanKey,
     notes: u128,
-) -> Result<(Ledger, Borrower, u128), ContractError> {
+) -> Result<RepaymentResult, ContractError> {
     assert_nonzero(notes.into())?;
     let mut ledger = Ledger::load(deps.storage, &key.asset)?;
     let mut borrower = Borrower::existing(deps, env, key)?;
+    // Anyone can repay a little first, which must not make a full repayment fail.
+    let notes = if borrower.loan.debt > 0 { notes.min(borrower.loan.debt) } else { notes };
     let remaining_debt = subtract(borrower.loan.debt, notes.into(), "the debt (10^-6 notes)")?;
     let min = borrower.market.term.params.min_debt;
     if remaining_debt > 0 && remaining_debt < min.u128() {
@@ -65,7 +77,7 @@ fn compute_repayment(
     }
     let cost = retire(deps, env, &mut ledger, &mut borrower, notes)?;
     ledger.books.held = plus(ledger.books.held, cost)?;
-    Ok((ledger, borrower, cost))
+    Ok(RepaymentResult { ledger, borrower, notes, cost })
 }
 
 /// Retires debt and returns the cost in uusdm.

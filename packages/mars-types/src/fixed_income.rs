@@ -202,7 +202,7 @@ pub enum Cw20HookMsg {
         asset: AssetUnchecked,
         /// Borrower whose loan is repaid. Defaults to the sender.
         borrower: Option<String>,
-        /// Debt to repay, in micro-notes.
+        /// Debt to repay, in micro-notes. A larger amount than the debt repays all of it.
         notes: Uint128,
         /// Execution deadline (inclusive), in Unix seconds.
         deadline: u64,

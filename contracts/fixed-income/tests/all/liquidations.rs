@@ -102,7 +102,28 @@ fn the_reserve_absorbs_losses_first() {
 #[test]
 fn partial_liquidation_of_an_underwater_loan_is_pro_rata() {
     let receipt = liquidate_with("40000", None, 20_000 * ONE).1.unwrap();
-    assert_eq!(amounts(&receipt), [20_000 * ONE, 51_249_999, 0, 22_000 * ONE, 48_750_001]);
+    assert_eq!(amounts(&receipt), [20_000 * ONE, 51_249_999, 1_524_999_999, 20_475_000_001, 48_750_001]);
+}
+
+#[test]
+fn splitting_a_liquidation_changes_neither_the_loss_nor_the_late_fees() {
+    // When 21 days late, 42,882 USDM are due. At $43,500 the collateral then covers only part of the fees.
+    for (price, days) in [("40000", 0), ("40000", 22), ("43500", 0), ("43500", 22), ("44500", 22)] {
+        let [whole, split] = [100_000, 9_000].map(|payment| {
+            let mut world = with_loan();
+            world.mars.jump_price(Btc, price);
+            world.set_time(MATURITY + days * DAY);
+            while !world.liquidate("ada", &btc(), payment * ONE).unwrap().loan.debt.is_zero() {
+                world.assert_invariants();
+            }
+            assert_eq!(world.balance("liquidator", &btc()), BTC);
+            let date = world.date(MATURITY);
+            [date.paid, date.lost, date.late].map(u128::from)
+        });
+        // Each of four partial payments rounds by up to a satoshi.
+        let is_close = whole.iter().zip(split).all(|(whole, split)| whole.abs_diff(split) <= 4 * 445);
+        assert!(is_close, "at {price} after {days} days: {whole:?} at once, {split:?} in parts");
+    }
 }
 
 #[test]

@@ -32,3 +32,15 @@ fn a_tiny_loss_does_not_halt_trading() {
     assert!(lost > 0 && lost <= 41 * ONE);
     world.sell("lender", MATURITY, 100 * ONE).unwrap();
 }
+
+#[test]
+fn a_liquidator_cannot_hide_a_loss_by_leaving_a_little_collateral() {
+    let mut world = World::with_market();
+    world.mars.jump_price(Btc, "20500");
+    world.set_loan("ada", &btc(), BTC, 30_000 * ONE);
+    // 20,000 USDM would take all of it.
+    let receipt = world.liquidate("ada", &btc(), 19_900 * ONE).unwrap();
+    assert_eq!([receipt.written_off, receipt.loan.debt].map(u128::from), [9_950 * ONE, 150 * ONE]);
+    assert_eq!(world.lend("bo", MATURITY, 1_000 * ONE).unwrap_err().code, RefusalCode::BadDebt);
+    world.assert_invariants();
+}

@@ -56,12 +56,6 @@ fn anyone_can_repay_in_part_without_leaving_dust() {
     let mut world = with_loan(10_000);
     let rest = 100 * ONE - 1;
     refused(world.repay("ada", &btc(), 10_000 * ONE - rest), RefusalCode::TooSmall, rest, 100 * ONE);
-    refused(
-        world.repay("ada", &btc(), 10_000 * ONE + 1),
-        RefusalCode::Balance,
-        10_000 * ONE + 1,
-        10_000 * ONE,
-    );
     assert_eq!(world.repay("bo", &btc(), ONE).unwrap_err().code, RefusalCode::NotFound);
     let borrower = Some(world.account("ada").into_string());
     let notes = (1_000 * ONE).into();
@@ -78,6 +72,19 @@ fn anyone_can_repay_in_part_without_leaving_dust() {
         world.query(&QueryMsg::SimulateRepay { date: MATURITY, asset, borrower, size });
     let receipt = response.result().unwrap();
     assert!(receipt.cost.u128() <= 5_000 * ONE && receipt.cost.u128() > 4_999_999_990, "{receipt:?}");
+}
+
+#[test]
+fn a_strangers_repayment_cannot_make_a_full_one_fail() {
+    let mut world = with_loan(10_000);
+    let (borrower, notes) = (Some(world.account("ada").into_string()), 1u128.into());
+    let hook = Cw20HookMsg::Repay { date: MATURITY, asset: btc().into(), borrower, notes, deadline: NOW };
+    world.send("bo", ONE, &hook).unwrap();
+    let receipt = world.repay("ada", &btc(), 10_000 * ONE).unwrap();
+    assert_eq!([receipt.notes, receipt.loan.debt].map(u128::from), [10_000 * ONE - 1, 0]);
+    assert_eq!(world.gain("ada").unsigned_abs(), receipt.cost.u128());
+    refused(world.repay("ada", &btc(), ONE), RefusalCode::Balance, ONE, 0);
+    world.assert_invariants();
 }
 
 /// Rolls a loan on its last day into the default market.
