@@ -1,13 +1,15 @@
 use cosmwasm_std::{
-    entry_point, to_json_binary, Binary, Deps, DepsMut, Env, IbcBasicResponse, IbcDestinationCallbackMsg,
-    MessageInfo, Response,
+    entry_point, to_json_binary, Addr, Binary, Deps, DepsMut, Env, IbcBasicResponse,
+    IbcDestinationCallbackMsg, MessageInfo, Response,
 };
-use mars_control::nonpayable;
-use mars_types::gateway::{ConfigResponse, ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg};
-use mars_types::{checked_address, Invariant, InvariantsResponse, ListError};
+use mars_control::{assert_owner, nonpayable};
+use mars_types::gateway::{
+    ConfigResponse, ExecuteMsg, InstantiateMsg, MigrateMsg, PaymentsResponse, QueryMsg,
+};
+use mars_types::{checked_address, events, Invariant, InvariantsResponse, ListError};
 
 use crate::error::ContractError;
-use crate::state::{CONFIG, DELIVERY};
+use crate::state::{CONFIG, DELIVERY, PAYMENTS};
 use crate::{deliver, order, outboxes};
 
 const NAME: &str = "mars:gateway";
@@ -37,25 +39,40 @@ pub fn ibc_destination_callback(
     env: Env,
     msg: IbcDestinationCallbackMsg,
 ) -> Result<IbcBasicResponse> {
-    order::execute(deps, &env, msg)
+    order::from_packet(deps, &env, msg)
 }
 
 #[entry_point]
 pub fn execute(deps: DepsMut, env: Env, info: MessageInfo, msg: ExecuteMsg) -> Result {
-    nonpayable(&info)?;
+    if !matches!(msg, ExecuteMsg::Order(_)) {
+        nonpayable(&info)?;
+    }
     match msg {
+        ExecuteMsg::Order(order) => order::from_caller(deps, &env, &info.funds, order),
         ExecuteMsg::Deliver {} => deliver::deliver(deps, &env, info.sender),
         ExecuteMsg::Sweep { denom, recipient } => deliver::sweep(deps, &env, &info.sender, denom, recipient),
+        ExecuteMsg::SetPayments { contract } => set_payments(deps, info.sender, &contract),
         ExecuteMsg::UpdateOwnership(action) => {
             Ok(mars_control::update_ownership(deps, &env, &info.sender, action)?)
         }
     }
 }
 
+fn set_payments(deps: DepsMut, sender: Addr, contract: &str) -> Result {
+    assert_owner(deps.storage, &sender)?;
+    PAYMENTS.save(deps.storage, &checked_address(deps.api, "contract", contract)?)?;
+    Ok(Response::new()
+        .add_attribute("action", "set_payments")
+        .add_event(events::LimitsSet { sender, what: "set_payments".into() }))
+}
+
 #[entry_point]
 pub fn query(deps: Deps, env: Env, msg: QueryMsg) -> Result<Binary> {
     Ok(match msg {
         QueryMsg::Config {} => to_json_binary(&CONFIG.load(deps.storage)?),
+        QueryMsg::Payments {} => {
+            to_json_binary(&PaymentsResponse { contract: PAYMENTS.may_load(deps.storage)? })
+        }
         QueryMsg::Ownership {} => to_json_binary(&cw_ownable::get_ownership(deps.storage)?),
         QueryMsg::Outbox { owner } => {
             to_json_binary(&outboxes::query_outbox(deps, &env, checked_address(deps.api, "owner", &owner)?)?)

@@ -14,21 +14,25 @@ pub fn deliver(deps: DepsMut, env: &Env, sender: Addr) -> Result<Response, Contr
     if sender != env.contract.address {
         return Err(ControlError::Unauthorized { sender: sender.into(), role: "gateway" }.into());
     }
-    let Delivery { asset, denom, before, owner, channel, sequence, forward } = DELIVERY.load(deps.storage)?;
+    let Delivery { asset, denom, before, is_change, owner, channel, sequence, forward } =
+        DELIVERY.load(deps.storage)?;
     DELIVERY.remove(deps.storage);
     let amount = tokens::balance(deps.querier, &env.contract.address, &asset)?.checked_sub(before)?;
-    assert_nonzero(amount)?;
+    if !is_change {
+        assert_nonzero(amount)?;
+    }
 
     let (recipient, create) = match forward {
         Some(_) => outboxes::get_or_create(deps, env, &owner)?,
         None => (owner.clone(), None),
     };
     let pay = match &asset {
-        Asset::Cw20(token) => tokens::to_coins(token, &recipient, amount)?,
-        Asset::Native(_) => tokens::pay(&asset, &recipient, amount)?,
+        _ if amount.is_zero() => None,
+        Asset::Cw20(token) => Some(tokens::to_coins(token, &recipient, amount)?),
+        Asset::Native(_) => Some(tokens::pay(&asset, &recipient, amount)?),
     };
     let mut response =
-        Response::new().add_attribute("action", "deliver").add_messages(create).add_message(pay);
+        Response::new().add_attribute("action", "deliver").add_messages(create).add_messages(pay);
     if let Some(Forward { receiver, channel: onward, timeout, memo }) = forward {
         let send = outbox::ExecuteMsg::Send {
             coin: Coin::new(amount, &denom),

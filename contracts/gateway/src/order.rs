@@ -1,79 +1,74 @@
-//! Order execution.
+//! Accepts an order, from a packet or from a caller on this chain.
 
-use cosmwasm_std::{to_json_binary, Addr, Deps, DepsMut, Env, IbcBasicResponse, IbcDestinationCallbackMsg};
+use cosmwasm_std::{Coin, CosmosMsg, DepsMut, Env, IbcBasicResponse, IbcDestinationCallbackMsg, Response};
 use mars_control::{tokens, ControlError};
 use mars_types::gateway::{Action, ExecuteMsg, Order};
-use mars_types::swap::{self, Hop};
-use mars_types::{token, treasury, Asset, InvalidInput, ListError};
-use serde::Deserialize;
+use mars_types::{InvalidInput, ListError};
 
+use crate::actions::{Plan, Protocol};
 use crate::error::ContractError;
 use crate::packet;
-use crate::state::{Delivery, CONFIG, DELIVERY};
+use crate::state::{Delivery, DELIVERY};
 
-/// Executes an order to mint or sell USDM, then delivers the output through a self-call.
-pub fn execute(
+/// Executes the order in the memo of a transfer that the chain has just credited.
+pub fn from_packet(
     deps: DepsMut,
     env: &Env,
     msg: IbcDestinationCallbackMsg,
 ) -> Result<IbcBasicResponse, ContractError> {
+    let protocol = Protocol::load(deps.as_ref())?;
+    let (paid, order) = packet::parse_order(&msg, &env.contract.address, &protocol.usdm_denom)?;
+    let origin = (msg.packet.dest.channel_id, msg.packet.sequence);
+    let messages = execute(deps, env, &protocol, paid, order, origin)?;
+    Ok(IbcBasicResponse::new().add_attribute("action", "order").add_messages(messages))
+}
+
+/// Executes an order with the coin that its caller attached.
+pub fn from_caller(
+    deps: DepsMut,
+    env: &Env,
+    funds: &[Coin],
+    order: Order,
+) -> Result<Response, ContractError> {
+    let [paid] = funds else {
+        return Err(ControlError::wrong_funds(funds, "one coin").into());
+    };
+    if order.forward.as_ref().is_some_and(|forward| forward.channel.is_none()) {
+        return Err(InvalidInput::new("forward.channel", "none", "a channel of this chain").into());
+    }
+    let protocol = Protocol::load(deps.as_ref())?;
+    let messages = execute(deps, env, &protocol, paid.clone(), order, ("none".into(), 0))?;
+    Ok(Response::new().add_attribute("action", "order").add_messages(messages))
+}
+
+/// Returns the action's messages, followed by the self-call that delivers its output.
+fn execute(
+    deps: DepsMut,
+    env: &Env,
+    protocol: &Protocol,
+    paid: Coin,
+    order: Order,
+    (channel, sequence): (String, u64),
+) -> Result<Vec<CosmosMsg>, ContractError> {
     // Reentrancy guard: a nested order's output would be counted twice.
     if DELIVERY.exists(deps.storage) {
         return Err(ListError::TooMany { what: "concurrent orders", count: 2, max: 1 }.into());
     }
-    let (config, gateway) = (CONFIG.load(deps.storage)?, &env.contract.address);
-    let usdm = tokens::coin_of(deps.querier, &config.usdm)?;
-    let (paid, Order { action, deadline, owner, forward }) = packet::parse_order(&msg, gateway, &usdm)?;
+    let Order { action, deadline, owner, forward } = order;
+    let gateway = &env.contract.address;
     let owner = mars_control::recipient(deps.api, env, gateway, Some(owner), "the gateway")?;
+    let is_change = matches!(action, Action::Pay { .. });
     if let Some(forward) = &forward {
+        if is_change {
+            return Err(InvalidInput::new("forward", "given", "none when paying an invoice").into());
+        }
         forward.check()?;
     }
-    let (call, (asset, denom)) = match action {
-        Action::Mint { min_out } if paid.denom != usdm => {
-            let mint = treasury::ExecuteMsg::Mint { min_out, deadline, recipient: None };
-            (tokens::execute(&config.treasury, &mint, vec![paid])?, (Asset::Cw20(config.usdm), usdm))
-        }
-        Action::Sell { route, min_out } if paid.denom == usdm => {
-            let output_asset = output_asset(deps.as_ref(), &config.treasury, &route, &usdm)?;
-            let swap = swap::Cw20HookMsg::Swap { route, min_out, deadline, recipient: None, miner: None };
-            let send = token::ExecuteMsg::Send {
-                contract: config.swap.into(),
-                amount: paid.amount,
-                msg: to_json_binary(&swap)?,
-            };
-            (tokens::execute(&config.usdm, &send, vec![paid])?, output_asset)
-        }
-        Action::Mint { .. } => return Err(ControlError::wrong_funds(&[paid], "a listed asset").into()),
-        Action::Sell { .. } => return Err(ControlError::wrong_funds(&[paid], "USDM").into()),
-    };
+    let Plan { mut messages, asset, denom } = protocol.plan(deps.as_ref(), paid, action, deadline, &owner)?;
+    // This never includes `paid`: USDM arrives as coins, and its output is measured in tokens.
     let before = tokens::balance(deps.querier, gateway, &asset)?;
-    let (channel, sequence) = (msg.packet.dest.channel_id, msg.packet.sequence);
-    DELIVERY.save(deps.storage, &Delivery { asset, denom, before, owner, channel, sequence, forward })?;
-    let deliver = tokens::execute(gateway, &ExecuteMsg::Deliver {}, vec![])?;
-    Ok(IbcBasicResponse::new().add_attribute("action", "order").add_messages([call, deliver]))
-}
-
-/// The route's output asset and denom. XMS is the only cw20 allowed: a malicious token could fake
-/// its payment to an outbox, which would then forward its owner's refunds instead.
-fn output_asset(
-    deps: Deps,
-    treasury: &Addr,
-    route: &[Hop],
-    usdm: &str,
-) -> Result<(Asset, String), ContractError> {
-    #[derive(Deserialize)]
-    struct Config {
-        xms: Addr,
-    }
-    let config = || mars_control::query::<Config>(deps.querier, treasury, &treasury::QueryMsg::Config {});
-    let last = route.last().ok_or_else(|| InvalidInput::new("route", "empty", "at least one pool"))?;
-    let asset = last.ask.check(deps.api)?;
-    let denom = match &asset {
-        Asset::Native(denom) if denom != usdm => denom.clone(),
-        Asset::Cw20(token) if *token == config()?.xms => tokens::coin_of(deps.querier, token)?,
-        _ => {
-            return Err(InvalidInput::new("route output", asset, "XMS, or a coin other than USDM").into());
-        }
-    };
-    Ok((asset, denom))
+    let delivery = Delivery { asset, denom, before, is_change, owner, channel, sequence, forward };
+    DELIVERY.save(deps.storage, &delivery)?;
+    messages.push(tokens::execute(gateway, &ExecuteMsg::Deliver {}, vec![])?);
+    Ok(messages)
 }

@@ -5,12 +5,15 @@ use cosmwasm_std::{
     IbcEndpoint, IbcMsg, IbcPacket, MessageInfo, Response, StdAck, to_json_binary, to_json_string,
 };
 use cw_multi_test::{AppResponse, ContractWrapper, MockApiBech32};
-use mars_types::gateway::{Action, Forward, InstantiateMsg, Memo, Order, OutboxResponse, QueryMsg};
+use mars_types::gateway::{
+    Action, ExecuteMsg, Forward, InstantiateMsg, Memo, Order, OutboxResponse, QueryMsg,
+};
 use mars_types::oracle::SourceUnchecked;
 use mars_types::treasury::Level;
 use mars_types::{Asset, AssetUnchecked, Refusal};
 use serde::de::DeserializeOwned;
 
+use crate::actions::message;
 use crate::actors::Who;
 use crate::asserts::assert_known;
 use crate::contract::{Code, Contract};
@@ -73,6 +76,22 @@ impl Mars {
         };
         self.gateway = self.install(Contract::Gateway, &msg);
         self.list_at_a_dollar(AssetUnchecked::native(IBC_USDC), Level::Stable);
+    }
+
+    /// Lets the gateway's orders pay invoices.
+    pub fn connect_gateway(&mut self) {
+        let set = ExecuteMsg::SetPayments { contract: self.payments.to_string() };
+        self.transact(self.treasury_owner(), vec![message(&self.gateway, &set, vec![])]).unwrap();
+    }
+
+    /// An account on this chain places an order.
+    pub fn place_order(
+        &mut self,
+        who: impl Who,
+        funds: Vec<Coin>,
+        order: Order,
+    ) -> Result<AppResponse, Refusal> {
+        self.transact(who, vec![message(&self.gateway, &ExecuteMsg::Order(order), funds)])
     }
 
     /// Lists another asset of 6 decimals, with a fixed price.

@@ -1263,17 +1263,17 @@ events! {
         /// Amount, in base units of the coin.
         amount: Uint128,
     }
-    /// The gateway executed an order from another chain.
+    /// The gateway executed an order.
     "mars_gateway_order" GatewayOrder {
         /// Account on this chain that owns the output.
         owner: Addr,
-        /// Local channel on which the order arrived.
+        /// Local channel on which the order arrived, or `none` for the `order` message.
         channel: String,
-        /// Packet sequence number.
+        /// Packet sequence number, or 0 for the `order` message.
         sequence: u64,
         /// Output denom.
         denom: String,
-        /// Amount, in base units of the coin.
+        /// Amount, in base units of the coin. For a payment, this is the change, which may be 0.
         amount: Uint128,
         /// The owner, or the owner's outbox if the output is forwarded.
         recipient: Addr,

@@ -1,11 +1,13 @@
-//! The gateway: mints or sells USDM in response to an inbound ICS-20 transfer, as specified in its
-//! [`Memo`].
+//! The gateway: mints, sells or exits USDM, or pays an invoice, with one bank coin. The [`Order`] comes in the
+//! [`Memo`] of an inbound ICS-20 transfer, or in [`ExecuteMsg::Order`].
 
 use cosmwasm_schema::{QueryResponses, cw_serde};
-use cosmwasm_std::{Addr, Uint128};
+use cosmwasm_std::{Addr, HexBinary, Uint128};
 use cw_ownable::Action as OwnershipAction;
 
+use crate::asset::AssetUnchecked;
 use crate::bridge::{MAX_ADDRESS, MAX_MEMO};
+use crate::payments::Invoice;
 use crate::refusal::InvalidInput;
 use crate::swap::Hop;
 
@@ -83,6 +85,21 @@ pub enum Action {
         /// Minimum output, in base units of the route's last asset.
         min_out: Uint128,
     },
+    /// Burns the transferred USDM for its share of one treasury asset. Its share of all other assets is
+    /// forfeited, including any XMS that would cover a shortfall.
+    Exit {
+        /// A bank coin, or XMS if its bank coin is enabled.
+        asset: AssetUnchecked,
+        /// Minimum output, in base units of the asset. It must be positive.
+        min_out: Uint128,
+    },
+    /// Pays an invoice with the transferred USDM, or with USDM minted against the transferred asset. The owner
+    /// receives the change in USDM, and any refund from the merchant. The order cannot have a `forward`.
+    Pay {
+        invoice: Invoice,
+        /// 64-byte invoice signature from one of the merchant's keys.
+        signature: HexBinary,
+    },
 }
 
 /// An ICS-20 transfer from the owner's outbox.
@@ -91,7 +108,7 @@ pub enum Action {
 pub struct Forward {
     /// Account on the other chain.
     pub receiver: String,
-    /// Channel on this chain. Default: the one on which the order arrived.
+    /// Channel on this chain. Default: the one on which the order arrived. The `order` message requires it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub channel: Option<String>,
     /// Transfer timeout in seconds, at most 7 days. Defaults to one hour.
@@ -123,6 +140,10 @@ pub enum ExecuteMsg {
     Sweep { denom: String, recipient: String },
     /// Two-step transfer of ownership. Ownership cannot be renounced.
     UpdateOwnership(OwnershipAction),
+    /// Anyone: executes an order with the one attached coin.
+    Order(Order),
+    /// Owner: sets the payments contract, through which orders pay invoices.
+    SetPayments { contract: String },
 }
 
 #[cw_serde]
@@ -143,6 +164,9 @@ pub enum QueryMsg {
     /// Checks that no order is awaiting delivery.
     #[returns(crate::InvariantsResponse)]
     Invariants {},
+    /// The payments contract, through which orders pay invoices.
+    #[returns(PaymentsResponse)]
+    Payments {},
 }
 
 #[cw_serde]
@@ -151,6 +175,12 @@ pub struct ConfigResponse {
     pub treasury: Addr,
     pub swap: Addr,
     pub outbox_code: u64,
+}
+
+#[cw_serde]
+pub struct PaymentsResponse {
+    /// Null until the owner sets it. Until then, `pay` orders are rejected.
+    pub contract: Option<Addr>,
 }
 
 #[cw_serde]

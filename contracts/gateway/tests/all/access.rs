@@ -9,7 +9,8 @@ fn every_message_by_every_role() {
         Contract::Gateway,
         &[
             (&[Gateway], &["deliver"]),
-            (&[Owner], &["sweep", "update_ownership: transfer_ownership"]),
+            (&[Anyone], &["order"]),
+            (&[Owner], &["set_payments", "sweep", "update_ownership: transfer_ownership"]),
             (&[PendingOwner], &["update_ownership: accept_ownership"]),
             (&[], &["update_ownership: renounce_ownership"]),
         ],
@@ -18,8 +19,8 @@ fn every_message_by_every_role() {
 }
 
 #[test]
-fn no_message_takes_coins() {
-    assert_coins_come_with(Contract::Gateway, &[]);
+fn only_an_order_takes_coins() {
+    assert_coins_come_with(Contract::Gateway, &["order"]);
     assert_coins_come_with(Contract::Outbox, &[]);
 }
 

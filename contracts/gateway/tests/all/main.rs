@@ -18,6 +18,7 @@ pub fn opened() -> Mars {
     mars.open_pools();
     mars.open_coins();
     mars.open_gateway();
+    mars.connect_gateway();
     let (gateway, usdm) = (mars.gateway.clone(), mars.usdm.clone());
     mars.mint(Minter, Usdc, 2_000 * ONE).unwrap();
     mars.pay_coins(Minter, escrow(), &usdm, 1_000 * ONE).unwrap();
@@ -52,6 +53,9 @@ pub fn sell(mars: &Mars) -> Action {
 }
 
 mod access;
+mod callers;
+mod exits;
 mod forged_packets;
+mod invoices;
 mod orders;
 mod outboxes;

@@ -1,6 +1,7 @@
 //! Plans the configuration of contracts, by comparing their state with the deployment file.
 
 mod coins;
+mod gateway;
 mod income;
 mod launch;
 mod pools;
@@ -85,6 +86,7 @@ impl SetupPlanner<'_> {
         self.boosted(&file.boosted).await?;
         self.collateral(&file.collateral).await?;
         self.loss_reserve(loss_reserve.as_deref()).await?;
+        self.gateway(file, resolve).await?;
         if let Some(dao) = &file.hand_over {
             let config: Option<governance::ConfigResponse> =
                 self.query(dao, &governance::QueryMsg::Config {}).await?;

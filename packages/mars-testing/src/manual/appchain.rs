@@ -60,6 +60,7 @@ pub fn order_is_under_way(mars: &mut Mars) {
         "asset": mars.asset(Token::Busd),
         "denom": "ubusd",
         "before": "0",
+        "is_change": false,
         "owner": Keeper.addr(),
         "channel": "channel-1",
         "sequence": 2,
@@ -91,7 +92,10 @@ pub(super) fn coins(mars: &Mars, contract: Contract) -> Vec<Sample> {
 }
 
 pub(super) fn gateway(mars: &Mars) -> Vec<Sample> {
+    let order = mars.order(Keeper, gateway::Action::Mint { min_out: Uint128::one() });
     Samples::of(mars, Contract::Gateway)
+        .paying(Coin::new(ONE, "uusdc"), &gateway::ExecuteMsg::Order(order))
+        .add(&gateway::ExecuteMsg::SetPayments { contract: mars.payments.to_string() })
         .add(&gateway::ExecuteMsg::Deliver {})
         .add(&gateway::ExecuteMsg::Sweep { denom: "ubusd".into(), recipient: Keeper.addr().into() })
         .ownership()

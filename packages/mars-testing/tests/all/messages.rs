@@ -157,7 +157,7 @@ fn chapters() -> Vec<Chapter> {
         ),
         chapter(
             &[Gateway],
-            "Mints or sells USDM as specified in the memo of an inbound transfer.",
+            "Mints, sells or exits USDM, or pays an invoice, for an inbound transfer or a caller on this chain.",
             descriptions::<gateway::ExecuteMsg>(),
             Descriptions::new(),
             descriptions::<gateway::QueryMsg>(),

@@ -457,6 +457,7 @@ fn add_appchain(responses: &mut Responses) {
             Gateway::Outbox { owner: Trader.addr().into() },
             Gateway::Outboxes { start_after: None, limit: None },
             Gateway::Invariants {},
+            Gateway::Payments {},
         ],
     );
     responses.add(&mars.outbox, &[outbox::QueryMsg::Config {}]);

@@ -210,7 +210,9 @@ impl Step<'_> {
             "treasury/receive/mint",
             "treasury/allocate",
             "genesis/launch",
+            "gateway/order",
             "gateway/order/mint",
+            "gateway/order/pay",
         ];
         assert!(makers.contains(&self.action), "USDM was minted unexpectedly");
         // USDM minted for pools is not user-owned.
@@ -261,6 +263,7 @@ impl Step<'_> {
             "treasury/deposit",
             "treasury/spend",
             "treasury/pay_fees",
+            "gateway/order/exit",
             "delegator/stake",
         ];
         for (before, after) in self.before.assets.iter().zip(&self.after.assets) {

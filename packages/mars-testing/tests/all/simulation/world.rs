@@ -64,6 +64,8 @@ pub struct Tally {
     pub done: u64,
     pub idle: u64,
     pub refused: BTreeMap<RefusalCode, u64>,
+    /// The greatest loss that it caused under each condition, in dollars.
+    pub losses: BTreeMap<String, u128>,
 }
 
 /// State outside of the chain.
@@ -82,6 +84,14 @@ impl Tally {
         for (code, times) in &other.refused {
             *self.refused.entry(*code).or_default() += times;
         }
+        for (condition, loss) in &other.losses {
+            self.record(condition, *loss);
+        }
+    }
+
+    pub fn record(&mut self, condition: &str, loss: u128) {
+        let greatest = self.losses.entry(condition.into()).or_default();
+        *greatest = loss.max(*greatest);
     }
 }
 
@@ -173,6 +183,7 @@ impl World {
         let mars = &mut self.mars;
         mars.open_coins();
         mars.open_gateway();
+        mars.connect_gateway();
         mars.open_outbox(Trader, 5 * THOUSAND);
         mars.open_bond();
         mars.mint(Minter, Token::Defi, THOUSAND).unwrap();

@@ -1,21 +1,25 @@
-//! Orders from another chain, and refunds of what was sent there.
+//! Orders from this chain and another one, and refunds of what was sent there.
 
-use cosmwasm_std::{Coin, Uint128};
+use cosmwasm_std::{Addr, Coin, Uint128};
 use mars_testing::Actor::{Attacker, Trader};
-use mars_testing::Token::Usdc;
-use mars_testing::{IBC_USDC, USDM_USDC, escrow, hop, message};
+use mars_testing::Token::{self, Usdc};
+use mars_testing::{IBC_USDC, Mars, USDM_USDC, escrow, hop, message};
 use mars_types::gateway::{Action, ExecuteMsg, Order};
 use mars_types::outbox;
 
 use super::super::action::Dice;
 use super::super::world::{Outcome, THOUSAND, World};
-use super::{Driver, update_ownership, variants};
+use super::{Driver, payments, update_ownership, variants};
 
 pub const GATEWAY: Driver = Driver {
     contract: "gateway",
     actions: &[
         ("gateway/order/mint", 5),
         ("gateway/order/sell", 4),
+        ("gateway/order/exit", 4),
+        ("gateway/order/pay", 5),
+        ("gateway/order", 3),
+        ("gateway/set_payments", 1),
         ("gateway/no_order", 2),
         ("gateway/deliver", 1),
         ("gateway/sweep", 2),
@@ -26,7 +30,8 @@ pub const GATEWAY: Driver = Driver {
     act,
     dao_message: |_, _, _| None,
     messages: || {
-        variants::<ExecuteMsg>().chain(["order/mint", "order/sell", "no_order"].map(String::from)).collect()
+        let in_memos = variants::<Action>().map(|action| format!("order/{action}"));
+        variants::<ExecuteMsg>().chain(in_memos).chain(["no_order".into()]).collect()
     },
 };
 
@@ -47,6 +52,26 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
     match name {
         "order/mint" => {
             order(world, Coin::new(dice.part(20 * THOUSAND), IBC_USDC), Action::Mint { min_out }, dice)
+        }
+        "order" => {
+            let (who, paid) = (world.user(dice), Coin::new(dice.part(THOUSAND).max(1), "uusdc"));
+            let order =
+                Order { deadline: world.deadline(dice), ..world.mars.order(who, Action::Mint { min_out }) };
+            let before = held(&world.mars, &gateway);
+            let outcome = world.mars.place_order(Trader, vec![paid], order);
+            assert_eq!(held(&world.mars, &gateway), before);
+            outcome.into()
+        }
+        "order/pay" => {
+            let (invoice, signature) = payments::invoice(world, dice);
+            let amount = invoice.usdm.u128() * dice.pick(&[99, 100, 102, 110]).unwrap() / 100;
+            let in_usdm = dice.once_in(2) && amount <= usdm.amount.u128();
+            let paid = Coin::new(amount, if in_usdm { "uusdm" } else { IBC_USDC });
+            order(world, paid, Action::Pay { invoice, signature }, dice)
+        }
+        "set_payments" => {
+            let set = ExecuteMsg::SetPayments { contract: world.mars.payments.to_string() };
+            world.rule(&gateway, &[], Some(message(&gateway, &set, vec![])), dice)
         }
         "deliver" => world.tell(Attacker, [message(&gateway, &ExecuteMsg::Deliver {}, vec![])]),
         "sweep" => {
@@ -71,6 +96,10 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
             let route = vec![hop(USDM_USDC, &world.mars.asset(Usdc))];
             order(world, usdm, Action::Sell { route, min_out }, dice)
         }
+        "order/exit" => {
+            let asset = world.mars.unchecked(Usdc);
+            order(world, usdm, Action::Exit { asset, min_out }, dice)
+        }
         "no_order" | "refund" => {
             world.mars.refund(if name == "refund" { outbox } else { gateway }, usdm);
             Outcome::Done
@@ -82,16 +111,22 @@ fn act(world: &mut World, name: &str, dice: &mut Dice) -> Outcome {
 /// An order leaves nothing in the gateway or the outbox, and takes nothing that was there.
 fn order(world: &mut World, coin: Coin, action: Action, dice: &mut Dice) -> Outcome {
     let (owner, deadline, mars) = (world.user(dice), world.deadline(dice), &mut world.mars);
-    let order =
-        if dice.once_in(2) { mars.order_and_return(owner, action) } else { mars.order(owner, action) };
+    let returns = dice.once_in(if matches!(action, Action::Pay { .. }) { 10 } else { 2 });
+    let order = if returns { mars.order_and_return(owner, action) } else { mars.order(owner, action) };
     let holders = [mars.gateway.clone(), mars.outbox_of(owner).address];
-    let held = |mars: &mars_testing::Mars| {
-        holders.each_ref().map(|who| {
-            (mars.usdm_of(who), ["uusdm", "uusdc", IBC_USDC].map(|denom| mars.coins_of(who, denom)))
-        })
-    };
+    let held = |mars: &Mars| holders.each_ref().map(|who| held(mars, who));
     let before = held(mars);
     let outcome = mars.send_order(coin, Order { deadline, ..order });
     assert_eq!(held(mars), before);
     outcome.into()
+}
+
+fn held(mars: &Mars, who: &Addr) -> Vec<u128> {
+    let coins = ["uusdm", IBC_USDC].map(|denom| mars.coins_of(who, denom));
+    Token::ALL
+        .map(|token| mars.balance(who, token))
+        .into_iter()
+        .chain(coins)
+        .chain([mars.usdm_of(who)])
+        .collect()
 }

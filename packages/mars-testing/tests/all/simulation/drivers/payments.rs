@@ -121,7 +121,7 @@ fn accept_merchant(world: &mut World, dice: &mut Dice) -> Outcome {
 }
 
 /// An invoice of any merchant, sometimes one that was paid, and sometimes signed for another sum.
-fn invoice(world: &World, dice: &mut Dice) -> (Invoice, HexBinary) {
+pub(super) fn invoice(world: &World, dice: &mut Dice) -> (Invoice, HexBinary) {
     let merchant = merchant(world, dice).map_or(1, |merchant| merchant.merchant);
     let invoice = Invoice {
         merchant,

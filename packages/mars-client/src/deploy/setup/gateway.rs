@@ -1,0 +1,53 @@
+//! Tells the gateway through which contract its orders pay invoices.
+
+use mars_types::gateway::{ExecuteMsg, PaymentsResponse, QueryMsg};
+use serde_json::Value;
+
+use super::{Resolve, SetupPlanner};
+use crate::Result;
+use crate::deploy::changes::Authority;
+use crate::deploy::file::Deployment;
+use crate::deploy::plan::Call;
+use crate::deploy::substitute;
+
+const GATEWAY: &str = "gateway";
+const PAYMENTS: &str = "payments";
+const DETAIL: &str = "let orders pay invoices";
+/// Code from before 0.18.0 does not contain the name of this message.
+const MESSAGE: &[u8] = b"set_payments";
+
+impl SetupPlanner<'_> {
+    pub(super) async fn gateway(&mut self, file: &Deployment, resolve: &Resolve<'_>) -> Result<()> {
+        let spec = file.contracts.iter().find(|spec| spec.name == GATEWAY);
+        let (Some(spec), Ok(contract)) = (spec, self.address(PAYMENTS)) else {
+            return Ok(());
+        };
+        if !file.load_code(GATEWAY, &spec.wasm)?.wasm.windows(MESSAGE.len()).any(|bytes| bytes == MESSAGE) {
+            return Ok(());
+        }
+        let is_ready = if self.new.contains(GATEWAY) {
+            let owner = spec.init.get("owner").and_then(Value::as_str).unwrap_or_default();
+            substitute(owner, resolve)? == self.deployer
+        } else {
+            match self.chain.smart_if_known(&self.address(GATEWAY)?, &QueryMsg::Payments {}).await? {
+                Some(PaymentsResponse { contract: Some(set) }) if set.as_str() == contract => return Ok(()),
+                Some(_) => true,
+                None => self.owner_migrates_gateway(),
+            }
+        };
+        if !is_ready {
+            self.changes.wait(GATEWAY, DETAIL, "it runs the file's code");
+            return Ok(());
+        }
+        self.decide(GATEWAY, "set up", DETAIL.into(), &ExecuteMsg::SetPayments { contract })
+    }
+
+    /// Whether a message from the gateway's owner would come after its migration.
+    fn owner_migrates_gateway(&self) -> bool {
+        let steps = match self.owners.owner_of(GATEWAY) {
+            Authority::Deployer => &self.changes.setup,
+            _ => &self.changes.proposed,
+        };
+        steps.iter().any(|each| each.step.subject == GATEWAY && matches!(each.call, Call::Migrate(_)))
+    }
+}
