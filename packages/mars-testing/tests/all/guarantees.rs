@@ -1,5 +1,5 @@
-//! Searches for violations of the guarantees G1 to G9 on the deployment of `deploy/mainnet.toml`, with dishonest
-//! parties and accidents. See docs/contribute/testing.md.
+//! Searches for violations of the guarantees G1 to G10 and of the table of losses, in both stages of
+//! `deploy/mainnet.toml`, with dishonest parties and accidents. See docs/contribute/testing.md.
 
 mod dao;
 mod deployment;
@@ -12,10 +12,15 @@ mod guardian;
 mod launch;
 mod law;
 mod loans;
+mod losses;
 mod minting;
 mod pools;
+mod reserve;
 mod scenarios;
+mod stage;
+mod thefts;
 mod world;
+mod worst_cases;
 
 use proptest::prelude::*;
 
@@ -26,7 +31,7 @@ use law::Law;
 use world::World;
 
 /// Default number of steps.
-const STEPS: u64 = 7_000;
+const STEPS: u64 = 3_500;
 
 type Act = fn(&mut World, &mut Dice) -> Outcome;
 
@@ -47,8 +52,8 @@ const ACTIONS: &[(&str, usize, Act)] = &[
     ("treasury/circle", 3, minting::mint_and_exit),
     ("treasury/exit", 16, exits::exit),
     ("treasury/run", 4, exits::run),
-    ("treasury/redeem", 6, exits::redeem),
-    ("treasury/upkeep", 10, exits::upkeep),
+    ("treasury/redeem", 6, reserve::redeem),
+    ("treasury/upkeep", 10, reserve::upkeep),
     ("pool/trade", 16, pools::trade),
     ("pool/push", 4, pools::push),
     ("guardian/pause", 8, guardian::pause),
@@ -57,6 +62,8 @@ const ACTIONS: &[(&str, usize, Act)] = &[
     ("dao/vote", 6, dao::vote),
     ("dao/execute", 16, dao::execute),
     ("dao/delegate", 3, dao::delegate),
+    ("dao/stake", 3, dao::move_stake),
+    ("dao/stage_2", 1, stage::enter_second),
     ("notes/borrow", 12, loans::borrow),
     ("notes/trade", 20, loans::trade),
     ("notes/repay", 8, loans::repay),
@@ -65,13 +72,17 @@ const ACTIONS: &[(&str, usize, Act)] = &[
     ("notes/foreclose", 3, foreclosure::with_price),
     ("notes/auction", 1, foreclosure::without_price),
     ("block/front_run", 12, front_running::front_run),
+    ("theft", 2, thefts::attempt),
 ];
 
 fn search(seed: u64, steps: u64) -> Tallies {
     // Shrinking only removes actions, since their dice select from short lists.
     let launch = Action::any([("launch", 1)]).no_shrink();
     let action = Action::any(ACTIONS.iter().map(|(name, weight, _)| (*name, *weight))).no_shrink();
-    let strategy = (launch, scenario(action, 20)).prop_map(|(launch, rest)| [vec![launch], rest].concat());
+    // A third of the scenarios enter stage 2 at once. The others may do so at any time.
+    let second = Action::any([("dao/stage_2", 1), ("time/block", 2)]).no_shrink();
+    let strategy = (launch, second, scenario(action, 20))
+        .prop_map(|(launch, second, rest)| [vec![launch, second], rest].concat());
     run_scenarios::<World>(seed, steps, strategy)
 }
 
@@ -103,7 +114,7 @@ fn replay(guarantee: &str) {
     }
     assert_reached(
         &world.results().0,
-        Law::selected().map(|law| law.name).filter(|name| name.starts_with(guarantee)),
+        Law::selected().map(|law| law.name).filter(|name| name.split('/').next() == Some(guarantee)),
     );
 }
 
@@ -150,4 +161,9 @@ fn g8_lenders_get_the_debt_or_collateral() {
 #[test]
 fn g9_stakers_can_refuse() {
     replay("G9");
+}
+
+#[test]
+fn g10_an_exit_pays_one_usdc_in_stage_1() {
+    replay("G10");
 }

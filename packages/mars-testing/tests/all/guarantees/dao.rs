@@ -3,9 +3,10 @@
 use cosmwasm_std::{Addr, CosmosMsg, WasmMsg};
 use mars_testing::Actor::{self, Attacker, Minter, Stranger, Trader};
 use mars_testing::Token::{Btc, Usdc};
-use mars_testing::{Bill, Mars, XMS_USDC};
+use mars_testing::{Bill, Mars, USDM_USDC, XMS_USDC};
 use mars_types::governance::Choice::{Abstain, Against, For};
-use mars_types::vesting;
+use mars_types::governance::Status;
+use mars_types::{AssetAmount, vesting};
 use serde_json::{Value, json};
 
 use super::deployment::VALIDATOR;
@@ -13,11 +14,11 @@ use super::feeders;
 use super::guardian::{self, Switch};
 use super::law::{Law, Party};
 use super::world::World;
-use crate::MILLION;
 use crate::simulation::action::Dice;
 use crate::simulation::{DAY, Outcome};
+use crate::{MILLION, THOUSAND};
 
-/// Two equal stakers who each reach the light quorum, and the majority.
+/// The initial stakes: two equal ones that each reach the light quorum, and the majority.
 pub const STAKERS: [(Actor, u128); 3] =
     [(Attacker, 30 * MILLION), (Trader, 30 * MILLION), (MAJORITY, 110 * MILLION)];
 pub const MAJORITY: Actor = Minter;
@@ -28,7 +29,11 @@ pub const TEAM: Actor = Stranger;
 #[derive(Clone, Copy, PartialEq)]
 enum Effect {
     Light,
-    /// Heavy, but it cannot lower what an exit pays, except by a pause.
+    /// A pause, which may stop the XMS of an exit or freeze a price.
+    Pause {
+        is_heavy: bool,
+    },
+    /// Heavy, but it cannot lower what an exit pays.
     Heavy,
     /// It can lower what an exit pays, so this law applies.
     Harmful(Law),
@@ -46,15 +51,15 @@ fn any_message(mars: &Mars, dice: &mut Dice) -> (Effect, CosmosMsg) {
     let call = |contract: &Addr, msg: Value| mars.call(contract, &msg);
     let (treasury, thief, btc) = (&mars.treasury, Attacker.addr(), mars.asset(Btc));
     let (harmful, takes_chain) = (Effect::Harmful(Law::SEVEN_DAYS), Effect::Harmful(Law::BOND_WAITS));
-    let (kind, switch) = (dice.below(16), dice.choose(&Switch::ALL));
+    let (kind, switch) = (dice.below(24), dice.choose(&Switch::ALL));
     match kind {
-        0 => (Effect::Light, switch.message(mars, "pause")),
+        0 => (Effect::Pause { is_heavy: false }, switch.message(mars, "pause")),
         1 => (Effect::Light, guardian::lowest_limits(mars)),
         2 => (
             Effect::Light,
             call(&mars.swap, json!({"set_fee": {"pool": XMS_USDC, "fee": {"total": 100, "protocol": 0}}})),
         ),
-        3 => (Effect::Heavy, switch.message(mars, "confirm_pause")),
+        3 => (Effect::Pause { is_heavy: true }, switch.message(mars, "confirm_pause")),
         4 => (Effect::Heavy, call(treasury, json!({"declare_recovery": {}}))),
         5 => (
             harmful,
@@ -97,10 +102,34 @@ fn any_message(mars: &Mars, dice: &mut Dice) -> (Effect, CosmosMsg) {
                 json!({"redelegate": {"amount": "1000000", "from": VALIDATOR, "to": "thief"}}),
             ),
         ),
-        _ => (
+        15 => (
             takes_chain,
             call(&mars.delegator, json!({"unstake": {"amount": "1000000", "validator": VALIDATOR}})),
         ),
+        16 => {
+            let new_code_id = mars.app.contract_data(treasury).unwrap().code_id;
+            (
+                harmful,
+                WasmMsg::Migrate { contract_addr: treasury.into(), new_code_id, msg: b"{}".into() }.into(),
+            )
+        }
+        17 => (harmful, call(treasury, json!({"pay_fees": {"asset": mars.asset(Usdc), "recipient": thief}}))),
+        18 => {
+            let position =
+                json!({"swap": mars.swap, "pool": USDM_USDC, "kind": "usdm", "cap": "1000000000000"});
+            (harmful, call(treasury, json!({"register_position": position})))
+        }
+        19 => (Effect::Light, call(treasury, json!({"record_non_circulating": {"contract": mars.vesting}}))),
+        20 => {
+            let ramp = json!({"pool": USDM_USDC, "target": 50, "end": mars.now() + 30 * DAY});
+            (Effect::Light, call(&mars.swap, json!({"ramp_amplification": ramp})))
+        }
+        21 => (
+            Effect::Heavy,
+            call(&mars.swap, json!({"set_share_limits": {"pool": USDM_USDC, "limits": [9_000, 9_000]}})),
+        ),
+        22 => (Effect::Light, Switch::Swap(XMS_USDC).message(mars, "unpause")),
+        _ => (Effect::Light, call(treasury, json!({"poke": {}}))),
     }
 }
 
@@ -113,6 +142,9 @@ pub fn vote(world: &mut World, dice: &mut Dice) -> Outcome {
         // A harmless message must not disguise another.
         messages.insert(0, world.mars.call(&world.mars.treasury, &json!({"poke": {}})));
     }
+    // Votes count as of the block before the proposal.
+    feeders::elapse(world, 5);
+    let stakes = STAKERS.map(|(staker, _)| (staker, world.mars.staker(staker).stake.u128()));
     let id = match world.mars.propose(Attacker, Bill::of(messages)) {
         Ok(id) => id,
         Err(refusal) => return Outcome::Refused(refusal),
@@ -122,22 +154,27 @@ pub fn vote(world: &mut World, dice: &mut Dice) -> Outcome {
     // The team has no votes while it delegates them.
     drop(world.mars.vote(TEAM, id, For));
     let (mut staked_for, mut staked_against) = (0, 0);
-    for (staker, stake) in STAKERS {
+    let choices = [(); 3].map(|()| dice.choose(&[For, Against, Abstain, For]));
+    if dice.once_in(3) {
+        move_stake(world, dice);
+        feeders::elapse(world, 5);
+    }
+    for ((staker, stake), choice) in stakes.into_iter().zip(choices) {
         let choice = match (staker, effect) {
-            (MAJORITY, _) if !world.is_honest(Party::Dao) => For,
+            (MAJORITY, _) if world.scene.has_hostile_majority => For,
             (MAJORITY, Effect::Harmful(_)) if proposal.heavy => Against,
             (MAJORITY, _) => Abstain,
-            _ => dice.choose(&[For, Against, Abstain, For]),
+            _ => choice,
         };
         world.mars.vote(staker, id, choice).unwrap();
         staked_for += if choice == For { stake } else { 0 };
         staked_against += if choice == Against { stake } else { 0 };
     }
     feeders::wait_until(world, proposal.ends);
-    let outcome = Outcome::from(world.mars.queue(id));
-    if effect != Effect::Light && staked_for <= staked_against {
-        let facts = format_args!("passed with {staked_for} staked for and {staked_against} against");
-        world.check(Law::STAKERS_REFUSE, !outcome.is_done(), facts);
+    let (status, outcome) = (world.mars.status(id), Outcome::from(world.mars.queue(id)));
+    if !matches!(effect, Effect::Light | Effect::Pause { is_heavy: false }) && staked_for <= staked_against {
+        let facts = format_args!("{status:?} with {staked_for} staked for and {staked_against} against");
+        world.check(Law::STAKERS_REFUSE, status == Status::Defeated && !outcome.is_done(), facts);
     }
     if outcome.is_done() {
         world.scene.passed.push(Passed { id, at: proposal.ends, effect });
@@ -152,13 +189,39 @@ pub fn execute(world: &mut World, dice: &mut Dice) -> Outcome {
         world.scene.passed.pop();
         feeders::wait_until(world, world.mars.proposal(id).eta.unwrap_or_default());
     }
-    let outcome = Outcome::from(world.mars.execute(id));
-    if let (true, Effect::Harmful(law)) = (outcome.is_done(), effect) {
-        let waited = world.mars.now() - at;
+    let (before, waited) = (exit_quote(&world.mars), world.mars.now() - at);
+    if let Err(refusal) = world.mars.execute(id) {
+        return Outcome::Refused(refusal);
+    }
+    if waited < 7 * DAY && !matches!(effect, Effect::Pause { .. }) {
+        let after = exit_quote(&world.mars);
+        let holds = before
+            .iter()
+            .all(|old| after.iter().any(|new| new.asset == old.asset && new.amount >= old.amount));
+        world.check(Law::QUICK_IS_HARMLESS, holds, format_args!("an exit went from {before:?} to {after:?}"));
+    }
+    if let Effect::Harmful(law) = effect {
         world.check(law, waited >= 7 * DAY, format_args!("proposal {id} ran {waited} s after it passed"));
+        world.scene.dishonest.push(Party::Dao);
     }
     feeders::observe(world, 0);
-    outcome
+    Outcome::Done
+}
+
+fn exit_quote(mars: &Mars) -> Vec<AssetAmount> {
+    mars.simulate_basket(None, Some(THOUSAND), mars.any_basket())
+        .receipt
+        .map_or(vec![], |receipt| receipt.paid)
+}
+
+/// One of the two smaller stakers unstakes some XMS, or stakes it again.
+pub fn move_stake(world: &mut World, dice: &mut Dice) -> Outcome {
+    let (staker, amount) = (dice.choose(&[Attacker, Trader]), dice.choose(&[1, 5 * MILLION]));
+    if dice.once_in(2) || world.mars.staker(staker).stake.u128() < 15 * MILLION {
+        world.mars.rebond(staker, amount).into()
+    } else {
+        world.mars.unstake(staker, amount).into()
+    }
 }
 
 /// Vesting XMS must not count as staked when a staker votes with it.

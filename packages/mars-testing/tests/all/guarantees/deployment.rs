@@ -42,6 +42,9 @@ pub fn deploy() -> Mars {
         }
     }
     fund_treasury(&mut mars, deployment);
+    if let Some(surplus) = &file.surplus {
+        mars.fund_surplus(Owner, token(symbol(surplus)), units(surplus)).unwrap();
+    }
     stake_bond(&mut mars, units(&file.bond.as_ref().unwrap().amount));
     open_pools(&mut mars, &file, &addresses);
     set_lasting_sources(&mut mars, deployment);
@@ -208,6 +211,9 @@ fn set_lasting_sources(mars: &mut Mars, file: &Deployment) {
 }
 
 fn source(mars: &Mars, file: &Deployment, spec: &SourceSpec) -> SourceUnchecked {
+    if let Some(price) = spec.fixed {
+        return SourceUnchecked::Fixed { price };
+    }
     if let Some(feeders) = spec.feeders.clone() {
         return SourceUnchecked::Feeders { feeders, rules: spec.rules.unwrap_or_default() };
     }

@@ -1,18 +1,18 @@
-//! G1: exits, a run on the treasury, and the calls with which others might spoil them.
+//! G1 and G10: exits, and a run on the treasury.
 
 use cosmwasm_std::{Addr, CosmosMsg, Decimal, Order};
 use cw20_base::state::BALANCES;
-use mars_testing::Actor::{Attacker, Keeper, Minter, Trader};
-use mars_testing::Token::Usdc;
-use mars_testing::{Redeem, USDM_USDC, XMS_USDC};
+use mars_testing::Actor::{Attacker, Minter, Trader};
+use mars_testing::Token::{Usdc, Xms};
 use mars_types::treasury::{ClaimsResponse, Cw20HookMsg, ExecuteMsg, QueryMsg};
 
 use super::law::Law;
-use super::minting;
+use super::reserve;
+use super::stage::Stage;
 use super::world::{BACKING, World, value};
+use crate::ONE;
 use crate::simulation::Outcome;
 use crate::simulation::action::Dice;
-use crate::{ONE, THOUSAND};
 
 /// An exit of less than a cent may round down to nothing.
 const DUST: u128 = ONE / 100;
@@ -61,6 +61,7 @@ fn check_exit(world: &mut World, who: &Addr, usdm: u128, exit: CosmosMsg) -> Out
     }
     check_backing(world);
     let (held, had, supply) = (world.scene.backing, balances(world, who), world.mars.usdm_supply());
+    let (reserve, had_xms) = (world.scene.reserve, world.mars.xms_of(who));
     let outcome = world.tell(who, exit);
     if !outcome.is_done() {
         world.check(Law::EXIT_IS_OPEN, false, format_args!("{usdm} of {supply} uusdm: {outcome:?}"));
@@ -69,11 +70,13 @@ fn check_exit(world: &mut World, who: &Addr, usdm: u128, exit: CosmosMsg) -> Out
     let has = balances(world, who);
     let paid = [0, 1].map(|at| has[at] - had[at]);
     world.scene.backing = [0, 1].map(|at| held[at] - paid[at]);
+    let xms = world.mars.xms_of(who) - had_xms;
+    world.scene.reserve -= xms;
 
-    // The oracle's last prices are a range. The margin of 2% applies to volatile assets.
+    // The oracle's last prices are a range, which after a fall starts at the anchor. The margin of 2% applies to volatile assets.
     let (mut held_at_most, mut paid_at_least) = (0, 0);
     for (at, token) in BACKING.into_iter().enumerate() {
-        let price = world.seen(token).last();
+        let price = world.seen(token).for_exits();
         let (low, high) = if token == Usdc {
             (price.median.min(Decimal::one()), price.median)
         } else {
@@ -87,6 +90,17 @@ fn check_exit(world: &mut World, who: &Addr, usdm: u128, exit: CosmosMsg) -> Out
     let holds = paid_at_least <= usdm && fair.iter().zip(paid).all(|(fair, paid)| fair.contains(&paid));
     let facts = format_args!("{usdm} of {supply} uusdm got {paid:?}, worth {paid_at_least}, not {fair:?}");
     world.check(Law::EXIT_PAYS_SHARE, holds, facts);
+    if xms > 0 {
+        let worth = value(Xms, xms, reserve::xms_average(world, 1_800));
+        let holds = paid_at_least + worth <= usdm && xms <= reserve * usdm / supply;
+        let facts =
+            format_args!("{usdm} uusdm got assets worth {paid_at_least}, and {xms} uxms worth {worth}");
+        world.check(Law::XMS_FOR_SHORTFALL, holds, facts);
+    }
+    if world.scene.stage == Stage::One {
+        let holds = (net..=usdm).contains(&paid[0]) && paid[1] == 0 && xms == 0;
+        world.check(Law::EXIT_AT_PAR, holds, format_args!("{usdm} uusdm got {paid:?} and {xms} uxms"));
+    }
     outcome
 }
 
@@ -96,29 +110,15 @@ pub fn check_backing(world: &mut World) {
     let holds = before.iter().zip(after).all(|(before, after)| after >= *before);
     world.check(Law::BACKING_STAYS, holds, format_args!("the treasury went from {before:?} to {after:?}"));
     world.scene.backing = after;
+    let (before, after) = (world.scene.reserve, world.mars.xms_of(&world.mars.treasury));
+    world.check(
+        Law::RESERVE_STAYS,
+        after >= before,
+        format_args!("the reserve fell from {before} to {after}"),
+    );
+    world.scene.reserve = after;
 }
 
 fn balances(world: &World, who: &Addr) -> [u128; 2] {
     BACKING.map(|token| world.mars.balance(who, token))
-}
-
-pub fn redeem(world: &mut World, dice: &mut Dice) -> Outcome {
-    let usdm = dice.part(world.mars.usdm_of(Minter).min(200 * THOUSAND));
-    minting::follow_limit(world);
-    world.tell(Minter, world.mars.redeem_message(&Redeem::of(usdm).or_queue()))
-}
-
-/// The calls that anyone can make.
-pub fn upkeep(world: &mut World, dice: &mut Dice) -> Outcome {
-    let (kind, pool) = (dice.below(4), dice.choose(&[USDM_USDC, XMS_USDC]));
-    let call = match kind {
-        0 => ExecuteMsg::Poke {},
-        1 => ExecuteMsg::Settle { limit: 10 },
-        2 => {
-            ExecuteMsg::Allocate { pool, amount: dice.part(25 * THOUSAND).into(), deadline: world.mars.now() }
-        }
-        _ => ExecuteMsg::Unwind { pool },
-    };
-    minting::follow_limit(world);
-    world.tell(Keeper, world.mars.call(&world.mars.treasury, &call))
 }

@@ -5,11 +5,13 @@ use std::collections::BTreeMap;
 use cosmwasm_std::Decimal;
 use mars_testing::Actor::Feeder;
 use mars_testing::Token::{self, Btc, Usdc, Xms};
-use mars_testing::decimal;
-use mars_types::oracle::{ExecuteMsg, InspectResponse, QueryMsg, Report};
+use mars_testing::{XMS_USDC, decimal};
+use mars_types::oracle::{ExecuteMsg, InspectResponse, PriceResponse, QueryMsg, Report, SourcesResponse};
 use mars_types::{Price, RefusalCode};
+use serde_json::json;
 
 use super::law::Law;
+use super::stage::Stage;
 use super::world::{BACKING, World};
 use super::{guard, guardian};
 use crate::simulation::action::Dice;
@@ -18,11 +20,15 @@ use crate::simulation::{DAY, Outcome};
 pub const FEEDERS: usize = 5;
 /// Seconds for which a report is valid.
 const MAX_AGE: u64 = 120;
+/// What rounding can add up to in a price: a billionth of a dollar.
+const ROUNDING: Decimal = Decimal::raw(1_000_000_000);
 
 #[derive(Clone)]
 pub struct Feeders {
-    /// True prices: USDC and BTC in dollars, and XMS in USDC.
+    /// True prices, in dollars. Trades in its pool do not change what XMS is worth.
     pub market: BTreeMap<Token, Decimal>,
+    /// What honest feeders report for XMS: the pool's half-hour average, in dollars.
+    xms_average: Decimal,
     /// How many of the first feeders are dishonest.
     pub liars: usize,
     /// What they report, in basis points of the true price. At 0 they withhold their reports.
@@ -35,16 +41,22 @@ pub struct Feeders {
 }
 
 /// What is known about the price of a backing asset.
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Copy, Debug, Default)]
 pub struct Seen {
     /// The oracle's last price, usable or not.
     pub price: Option<Price>,
+    /// The anchor, while it is above that price.
+    anchor: Option<Decimal>,
     /// Why it is not usable.
     pub refusal: Option<RefusalCode>,
     /// The lowest and highest of three or more honest reports, and when they expire.
     honest: Option<(Decimal, Decimal, u64)>,
     /// The lowest price that G4 allows now.
     pub floor: Decimal,
+    /// The same for exits, which allow no sudden fall.
+    exit_floor: Decimal,
+    /// The highest price that G4 allows now.
+    ceiling: Option<Decimal>,
     /// The lowest price of the scenario.
     lowest: Option<Decimal>,
 }
@@ -53,6 +65,7 @@ impl Default for Feeders {
     fn default() -> Self {
         Self {
             market: [Usdc, Btc, Xms].map(|token| (token, decimal(token.initial_price()))).into(),
+            xms_average: Decimal::zero(),
             liars: 0,
             lies: BTreeMap::new(),
             silent: 0,
@@ -63,21 +76,31 @@ impl Default for Feeders {
 }
 
 impl Feeders {
-    fn report(&self, feeder: usize, token: Token) -> Decimal {
+    /// The lowest and highest honest report, if there are three.
+    fn honest_range(&self, token: Token) -> Option<(Decimal, Decimal)> {
+        let reports = (self.liars..FEEDERS - self.silent).map(|feeder| self.report(feeder, token));
+        reports.clone().min().zip(reports.clone().max()).filter(|_| reports.len() >= 3)
+    }
+
+    pub fn report(&self, feeder: usize, token: Token) -> Decimal {
         let spread = if token == Btc { self.spread } else { self.spread / 10 };
         let bps = if feeder < self.liars {
             self.lies.get(&token).copied().unwrap_or(10_000)
         } else {
             [10_000, 10_000 - spread, 10_000 + spread][feeder % 3]
         };
-        let unit = if token == Xms { self.market[&Usdc] } else { Decimal::one() };
-        self.market[&token] * unit * Decimal::bps(bps)
+        Decimal::bps(bps) * if token == Xms { self.xms_average } else { self.market[&token] }
     }
 }
 
 impl Seen {
     pub fn last(&self) -> Price {
         self.price.expect("the oracle has a last price")
+    }
+
+    /// The last price, with a median of at least the anchor.
+    pub fn for_exits(&self) -> Price {
+        Price { median: self.last().median.max(self.anchor.unwrap_or_default()), ..self.last() }
     }
 
     pub fn is_paused(&self) -> bool {
@@ -94,6 +117,10 @@ impl Seen {
 impl World {
     pub fn seen(&self, token: Token) -> Seen {
         self.scene.feeders.seen[&token]
+    }
+
+    pub fn has_feeders(&self, token: Token) -> bool {
+        token != Usdc || self.scene.stage == Stage::Two
     }
 
     pub fn inspect(&self, token: Token) -> InspectResponse {
@@ -198,40 +225,65 @@ pub fn elapse(world: &mut World, mut seconds: u64) {
     }
 }
 
-/// One round of reports, in an order that varies. Then the keeper's guard looks at the result.
+/// Makes all feeders honest, and the oracle agree with them at once, with USDC at par. Setting each source anew
+/// stands in for hours of reports.
+pub fn settle(world: &mut World, btc: Decimal) {
+    world.scene.feeders = Feeders::default();
+    world.scene.feeders.market.insert(Btc, btc);
+    let (mars, market) = (&mut world.mars, &world.scene.feeders.market);
+    let all: SourcesResponse = mars.ask_oracle(&QueryMsg::Sources { start_after: None, limit: None });
+    for token in BACKING {
+        let entry = all.sources.iter().find(|entry| entry.asset == mars.asset(token)).unwrap();
+        let calls = [json!({"fixed": {"price": market[&token]}}), json!(entry.source)].map(|source| {
+            mars.call(&mars.oracle, &json!({"set_source": {"asset": entry.asset, "source": source}}))
+        });
+        mars.transact(mars.governance.clone(), calls.into()).unwrap();
+    }
+    elapse(world, 5);
+    feed(world);
+}
+
 fn report(world: &mut World) {
+    feed(world);
+    guard::watch(world);
+}
+
+/// One round of reports, in an order that varies.
+pub fn feed(world: &mut World) {
+    let tokens: Vec<Token> = [Usdc, Btc, Xms].into_iter().filter(|token| world.has_feeders(*token)).collect();
+    let usdc = if world.has_feeders(Usdc) { world.scene.feeders.market[&Usdc] } else { Decimal::one() };
     let (time, feeders) = (world.mars.now(), &mut world.scene.feeders);
+    feeders.xms_average = world.mars.base_price(XMS_USDC, &[1_800]).twaps[0].low * usdc;
     let online = FEEDERS - feeders.silent;
     let first = usize::try_from(time / 5).unwrap();
     for feeder in (0..online).map(|turn| (first + turn) % online) {
         let report =
             |token| Report { asset: world.mars.unchecked(token), price: feeders.report(feeder, token), time };
         let reports: Vec<Report> =
-            [Usdc, Btc, Xms].map(report).into_iter().filter(|it| !it.price.is_zero()).collect();
+            tokens.iter().copied().map(report).filter(|it| !it.price.is_zero()).collect();
         if !reports.is_empty() {
             world.mars.tell_oracle(Feeder(feeder), &ExecuteMsg::Feed { reports }).unwrap();
         }
     }
-    for token in BACKING {
-        let mut honest: Vec<Decimal> =
-            (feeders.liars..online).map(|feeder| feeders.report(feeder, token)).collect();
-        honest.sort();
-        feeders.seen.get_mut(&token).unwrap().honest =
-            (honest.len() >= 3).then(|| (honest[0], honest[honest.len() - 1], time + MAX_AGE));
+    for token in BACKING.into_iter().filter(|token| tokens.contains(token)) {
+        let honest = feeders.honest_range(token).map(|(low, high)| (low, high, time + MAX_AGE));
+        feeders.seen.get_mut(&token).unwrap().honest = honest;
     }
     observe(world, 0);
     for token in BACKING {
         check_honest_price(world, token);
     }
-    guard::watch(world);
+    check_honest_xms(world);
 }
 
 /// Reads the prices after anything that can change them, `elapsed` seconds after the previous reading.
 pub fn observe(world: &mut World, elapsed: u64) {
     for token in BACKING {
-        let (before, answer) = (world.seen(token), world.mars.price(token));
-        let refusal = answer.as_ref().err().map(|refusal| refusal.code);
-        let mut seen = Seen { price: answer.ok().or_else(|| world.inspect(token).price), refusal, ..before };
+        let answer: PriceResponse =
+            world.mars.ask_oracle(&QueryMsg::Price { asset: world.mars.unchecked(token) });
+        let (before, refusal) = (world.seen(token), answer.refusal.map(|refusal| refusal.code));
+        let price = answer.price.or_else(|| world.inspect(token).price);
+        let mut seen = Seen { price, anchor: answer.anchor, refusal, ..before };
         if seen.honest_range(world.mars.now()).is_some() {
             world.check(Law::PRICE_EXISTS, refusal.is_none(), format_args!("{token:?}: {refusal:?}"));
         }
@@ -244,22 +296,30 @@ pub fn observe(world: &mut World, elapsed: u64) {
                 format_args!("{token:?} moved from {old:?} to {new:?}"),
             );
         } else {
-            // 1% a minute, for as long as a report is valid.
-            seen.floor *=
-                Decimal::from_ratio(5_999u32, 6_000u32).pow(elapsed.min(MAX_AGE).try_into().unwrap());
+            // 1% a minute down and 0.2% up, for as long as a report is valid.
+            let seconds = elapsed.min(MAX_AGE).try_into().unwrap();
+            let fall = Decimal::from_ratio(5_999u32, 6_000u32).pow(seconds);
+            seen.floor *= fall;
+            seen.exit_floor *= fall;
+            seen.ceiling =
+                seen.ceiling.map(|price| price * Decimal::from_ratio(30_001u32, 30_000u32).pow(seconds));
         }
-        let (median, floor) = (price.median, seen.floor);
+        let (median, floor, for_exits) = (price.median, seen.floor, seen.for_exits().median);
         if before.price.is_some_and(|before| median < before.median) {
-            world.check(
-                Law::SLOW_EXIT_PRICE,
-                median >= floor,
-                format_args!("{token:?} fell to {median}, below {floor}"),
-            );
+            let holds = median + ROUNDING >= floor && for_exits + ROUNDING >= seen.exit_floor;
+            let facts = format_args!("{token:?} fell to {median}, and {for_exits} for exits: {before:?}");
+            world.check(Law::SLOW_EXIT_PRICE, holds, facts);
         }
+        if let Some(ceiling) = seen.ceiling.filter(|_| median > before.last().median) {
+            let facts = format_args!("{token:?} rose to {median}, above {ceiling}");
+            world.check(Law::SLOW_RISE, median <= ceiling + ROUNDING, facts);
+        }
+        seen.ceiling = Some(seen.ceiling.unwrap_or(Decimal::MAX).min(for_exits * Decimal::percent(105)));
         // The 10% count from the price before a sudden rise, which is at most 5%.
         let lowest = *seen.lowest.insert(before.lowest.unwrap_or(median).min(median));
         let settled = lowest.max(median / Decimal::percent(105));
         seen.floor = floor.max(settled * Decimal::percent(90));
+        seen.exit_floor = seen.exit_floor.max(settled);
         world.scene.feeders.seen.insert(token, seen);
     }
 }
@@ -276,5 +336,21 @@ fn check_honest_price(world: &mut World, token: Token) {
             && price.band.low >= low * Decimal::percent(98)
             && price.band.high <= high * Decimal::percent(102);
         world.check(Law::PRICE_IS_HONEST, holds, format_args!("reports from {low} to {high} gave {price:?}"));
+    }
+}
+
+/// XMS also needs its pool, so it may lack a price. That must not be the doing of two feeders.
+fn check_honest_xms(world: &mut World) {
+    let feeders = &world.scene.feeders;
+    let Some((low, high)) = feeders.honest_range(Xms).filter(|_| feeders.liars > 0) else { return };
+    let answer = world.inspect(Xms);
+    let reports = answer.path.iter().find(|leg| leg.asset == answer.asset && leg.source == "feeders");
+    if answer.verdicts.iter().all(|verdict| verdict.refusal.is_none()) {
+        let median = answer.price.unwrap().median;
+        let facts = format_args!("reports from {low} to {high} gave {median}");
+        world.check(Law::XMS_IS_HONEST, (low..=high).contains(&median), facts);
+    } else if !guardian::Switch::Price(Xms).is_paused(&world.mars) {
+        let holds = reports.is_some_and(|leg| leg.band.low <= high && low <= leg.band.high);
+        world.check(Law::XMS_IS_HONEST, holds, format_args!("reports from {low} to {high} gave {answer:?}"));
     }
 }

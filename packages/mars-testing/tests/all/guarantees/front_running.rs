@@ -13,6 +13,7 @@ use mars_types::{Asset, Simulation};
 use super::law::Law;
 use super::loans::{self, LENDER, LoanKey};
 use super::pools::Side;
+use super::stage::Stage;
 use super::world::World;
 use super::{exits, feeders};
 use crate::THOUSAND;
@@ -160,7 +161,8 @@ impl Order {
                 mars.provide_messages(side.pool, &amounts, gets(Holding::Asset(self.lp(world))), deadline)
             }
             Kind::Mint => {
-                let mint = Mint::of(mars.asset(Btc), pays(of(Btc), Some(Btc.units(1) / 10)));
+                let token = if world.scene.stage == Stage::One { Usdc } else { Btc };
+                let mint = Mint::of(mars.asset(token), pays(of(token), Some(token.units(1) / 20)));
                 vec![mars.mint_message(&mint.min_out(gets(usdm)))]
             }
             Kind::Redeem => {

@@ -16,6 +16,8 @@ use crate::simulation::action::Dice;
 use crate::simulation::{DAY, Outcome};
 
 const HOUR: u64 = 3_600;
+/// How long a pause lasts unless it is renewed.
+pub const PAUSE: u64 = 14 * DAY;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Switch {
@@ -126,16 +128,24 @@ fn check_paused(world: &mut World, switch: Switch, reason: &dyn Debug) {
     }
 }
 
-/// The pause must end within an hour, but not at once, or the guardian could trade alone.
 pub fn lift(world: &mut World, dice: &mut Dice) -> Outcome {
-    let now = world.mars.now();
-    let has_end =
-        |switch: &Switch| switch.running_pause(&world.mars).is_some_and(|pause| pause.until.is_some());
     let mut switches = Switch::ALL;
     switches.rotate_left(dice.below(Switch::ALL.len()));
-    let Some(switch) = switches.into_iter().find(has_end).filter(|_| now < world.sunset) else {
+    let switch = switches.into_iter().find(|switch| can_lift(world, *switch));
+    switch.map_or(Outcome::Idle, |switch| lift_switch(world, switch))
+}
+
+fn can_lift(world: &World, switch: Switch) -> bool {
+    world.mars.now() < world.sunset
+        && switch.running_pause(&world.mars).is_some_and(|pause| pause.until.is_some())
+}
+
+/// The pause must end within an hour, but not at once, or the guardian could trade alone.
+pub fn lift_switch(world: &mut World, switch: Switch) -> Outcome {
+    if !can_lift(world, switch) {
         return Outcome::Idle;
-    };
+    }
+    let now = world.mars.now();
     world.scene.held.retain(|(held, _)| *held != switch);
     world.scene.guard.revoked_until = now + HOUR;
     let outcome = world.tell(Guardian, switch.message(&world.mars, "unpause"));

@@ -13,7 +13,7 @@ pub enum Party {
     /// Three of the five.
     MostFeeders,
     Guardian,
-    /// The majority of staked XMS.
+    /// The majority of staked XMS. A hostile one counts as honest until it has executed a harmful proposal.
     Dao,
 }
 
@@ -34,15 +34,21 @@ macro_rules! laws {
 }
 
 laws! {
-    EXIT_IS_OPEN "G1/all-usdm-can-exit-at-once" [MostFeeders, Dao]
-    EXIT_PAYS_SHARE "G1/an-exit-pays-its-share" [MostFeeders, Dao]
+    EXIT_IS_OPEN "G1/all-usdm-can-exit-at-once" [Dao]
+    EXIT_PAYS_SHARE "G1/an-exit-pays-its-share" [Dao]
+    XMS_FOR_SHORTFALL "G1/xms-covers-only-a-shortfall" [Dao]
     BACKING_STAYS "G1/only-exits-take-backing" [Dao]
+    RESERVE_STAYS "G1/only-payouts-take-the-reserve" [Dao]
+    QUICK_IS_HARMLESS "G2/quick-proposals-lower-no-exit" []
     SEVEN_DAYS "G2/harm-waits-seven-days" []
     BOND_WAITS "G2/the-bond-waits-seven-days" []
     PRICE_EXISTS "G3/three-feeders-give-a-price" [MostFeeders, Dao]
     PRICE_IS_HONEST "G3/the-price-follows-them" [MostFeeders, Dao]
+    XMS_IS_HONEST "G3/xms-follows-them-too" [MostFeeders, Dao]
     FULL_CREDIT "G3/a-minority-cannot-cut-a-mint" [MostFeeders, Dao]
     SLOW_EXIT_PRICE "G4/exit-prices-fall-slowly" [Dao]
+    SLOW_RISE "G4/prices-rise-slowly" [Dao]
+    XMS_AT_AVERAGE "G4/reports-cannot-cheapen-xms" [Dao]
     SLOW_LIQUIDATION "G4/loan-prices-fall-slowly" [Dao]
     FROZEN_PRICE "G4/a-paused-price-stays" [Dao]
     NO_GAP "G4/pauses-have-no-gap" [Guardian, Dao]
@@ -57,6 +63,8 @@ laws! {
     FAIR_AUCTION "G8/nothing-is-sold-for-nothing" [MostFeeders, Dao]
     NO_HEAD_START "G8/doubtful-notes-do-not-trade" [MostFeeders, Dao]
     STAKERS_REFUSE "G9/stakers-can-refuse" []
+    EXIT_AT_PAR "G10/an-exit-pays-one-usdc" [Dao]
+    BOUNDED_LOSS "losses/no-gain-exceeds-the-table" [Dao]
 }
 
 impl Law {

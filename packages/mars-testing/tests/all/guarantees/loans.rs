@@ -6,7 +6,7 @@ use mars_testing::Actor::{self, Attacker, Keeper, Minter, Trader};
 use mars_testing::Token::{self, Btc, Usdc};
 use mars_testing::{Mars, message};
 use mars_types::fixed_income::{
-    AccountResponse, Cw20HookMsg, DatesResponse, ExecuteMsg, LoanResponse, QueryMsg,
+    AccountResponse, CollateralResponse, Cw20HookMsg, DatesResponse, ExecuteMsg, LoanResponse, QueryMsg,
 };
 use mars_types::oracle::{self, PriceResponse};
 use mars_types::treasury::{self, MintRequirement};
@@ -16,9 +16,9 @@ use super::feeders;
 use super::guardian::Switch;
 use super::law::Law;
 use super::world::{World, times, value};
-use crate::THOUSAND;
 use crate::simulation::action::Dice;
 use crate::simulation::{DAY, Outcome};
+use crate::{ONE, THOUSAND};
 
 pub const PROVIDER: Actor = Minter;
 pub const LENDER: Actor = Trader;
@@ -129,20 +129,45 @@ pub fn sell(mars: &Mars, date: u64, notes: u128, min_out: Uint128) -> CosmosMsg 
     mars.call(&mars.fixed_income, &sell)
 }
 
-/// Opens the maturity if necessary. The lender buys most of the new notes.
-pub fn borrow(world: &mut World, dice: &mut Dice) -> Outcome {
+/// Picks a maturity. The provider opens it if necessary.
+fn open_maturity(world: &mut World, dice: &mut Dice) -> Option<LoanKey> {
     let dates: DatesResponse =
         world.mars.ask_fixed_income(&QueryMsg::Dates { start_after: Some(u64::MAX), limit: None });
-    let (token, collateral) = dice.choose(&[(Btc, Btc.units(1)), (Usdc, 50 * THOUSAND), (Btc, Btc.units(2))]);
     let open = world.scene.loans.iter().map(|loan| loan.date).filter(|date| *date > world.mars.now() + DAY);
-    let dates: Vec<u64> = open.chain(dates.can_open).collect();
-    let Some(&date) = dice.pick(&dates) else { return Outcome::Idle };
-    let key = LoanKey { date, token };
-    if world.scene.loans.iter().all(|loan| loan.date != key.date)
+    let date = *dice.pick(&open.chain(dates.can_open).collect::<Vec<u64>>())?;
+    if world.scene.loans.iter().all(|loan| loan.date != date)
         && world.mars.usdm_of(PROVIDER) >= 200 * THOUSAND
     {
-        drop(world.mars.provide_term(PROVIDER, key.date, 200 * THOUSAND));
+        drop(world.mars.provide_term(PROVIDER, date, 200 * THOUSAND));
     }
+    Some(LoanKey { date, token: Btc })
+}
+
+/// Borrows what is left of BTC's debt cap, against little collateral.
+pub fn fill_cap(world: &mut World, who: Actor) -> Option<LoanKey> {
+    let key = open_maturity(world, &mut Dice::of(&[]))?;
+    if let usdm @ 1.. = world.mars.usdm_of(PROVIDER) / 2 {
+        drop(world.mars.provide_term(PROVIDER, key.date, usdm));
+    }
+    let listed: CollateralResponse = world.mars.ask_fixed_income(&QueryMsg::Collateral {});
+    let entry = listed.collateral.iter().find(|entry| entry.asset == world.mars.asset(Btc))?;
+    let notes = entry.cap.saturating_sub(entry.debt).u128();
+    let per_btc = value(Btc, Btc.units(1), world.seen(Btc).last().band.low) * 69 / 100;
+    let borrow = key.borrow(&world.mars, Btc.units(1) * notes / per_btc + 1, notes, Uint128::zero());
+    world.tell(who, borrow).is_done().then_some(key)
+}
+
+/// BTC falls until the loan is just within the liquidation threshold of 80%.
+pub fn move_to_threshold(world: &mut World, key: LoanKey) {
+    let loan = key.load(&world.mars);
+    let price = Decimal::from_ratio(loan.due * Btc.units(1), loan.collateral * ONE) / Decimal::bps(7_999);
+    feeders::settle(world, price);
+}
+
+/// The lender buys most of the new notes.
+pub fn borrow(world: &mut World, dice: &mut Dice) -> Outcome {
+    let collateral = dice.choose(&[Btc.units(1), Btc.units(1) / 2, Btc.units(2)]);
+    let Some(key @ LoanKey { token, .. }) = open_maturity(world, dice) else { return Outcome::Idle };
     let notes =
         value(token, collateral, world.seen(token).last().band.low) * dice.choose(&[69, 33, 55]) / 100;
     let outcome = world.tell(BORROWER, key.borrow(&world.mars, collateral, notes, Uint128::zero()));
@@ -239,7 +264,7 @@ fn check_liquidation(world: &mut World, key: LoanKey, dice: &mut Dice) -> Outcom
 }
 
 /// What a liquidator may count for one USDM: $1, or its market price while `needed` cannot be minted.
-fn usdm_premium(world: &World, needed: u128) -> Decimal {
+pub fn usdm_premium(world: &World, needed: u128) -> Decimal {
     let market: PriceResponse =
         world.mars.ask_oracle(&oracle::QueryMsg::Price { asset: world.usdm().into() });
     let mint = treasury::QueryMsg::RequiredForMint { asset: world.mars.unchecked(Usdc), usdm: needed.into() };

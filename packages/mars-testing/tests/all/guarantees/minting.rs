@@ -7,12 +7,13 @@ use mars_testing::Token::{self, Btc, Usdc};
 
 use super::exits;
 use super::law::Law;
+use super::stage::Stage;
 use super::world::{World, times};
 use crate::simulation::action::Dice;
 use crate::simulation::{DAY, Outcome};
 use crate::{MILLION, THOUSAND};
 
-/// The mints after the launch.
+/// The mints of this stage, after the launch.
 #[derive(Clone, Default)]
 pub struct Mints {
     /// Time and USDM of each.
@@ -30,7 +31,11 @@ pub fn mint(world: &mut World, dice: &mut Dice) -> Outcome {
 /// Swaps a coin that may be frozen or overpriced for the treasury's other assets, as often as possible.
 pub fn mint_and_exit(world: &mut World, dice: &mut Dice) -> Outcome {
     let token = world.scene.guard.frozen.unwrap_or(dice.choose(&[Usdc, Btc]));
-    let amount = if token == Usdc { 340 * THOUSAND } else { Btc.units(6) };
+    let amount = match (token, world.scene.stage) {
+        (Usdc, Stage::One) => 6 * MILLION,
+        (Usdc, Stage::Two) => 340 * THOUSAND,
+        _ => Btc.units(4),
+    };
     for round in 0..4 {
         let before = world.mars.usdm_of(Attacker);
         let outcome = deposit(world, Attacker, token, amount);
@@ -42,7 +47,17 @@ pub fn mint_and_exit(world: &mut World, dice: &mut Dice) -> Outcome {
     Outcome::Done
 }
 
+/// The attacker deposits as much USDC as the limits allow. Returns that amount.
+pub fn mint_most(world: &mut World) -> u128 {
+    let (epoch, entry) = (world.mars.epoch(), world.mars.entry(Usdc));
+    let room = epoch.room.min(epoch.mint_limit.level).min(entry.cap.saturating_sub(entry.held)).u128();
+    if deposit(world, Attacker, Usdc, room).is_done() { room } else { 0 }
+}
+
 pub fn deposit(world: &mut World, who: Actor, token: Token, amount: u128) -> Outcome {
+    if amount == 0 {
+        return Outcome::Idle;
+    }
     let before = world.mars.usdm_supply();
     let outcome = world.tell(who, world.mars.mint_message(&Mint::of(world.mars.asset(token), amount)));
     if outcome.is_done() {
@@ -57,9 +72,10 @@ pub fn deposit(world: &mut World, who: Actor, token: Token, amount: u128) -> Out
 
 /// Needed whenever a call may close an epoch, which sets the supply cap.
 pub fn follow_limit(world: &mut World) {
-    let (rule, mints) = (&world.params.mint_limit, &mut world.scene.mints);
-    let of_cap = world.mars.epoch().cap_user.u128() * rule.rate.u128() / 10_000;
-    mints.limit = mints.limit.max(of_cap).max(rule.floor.u128());
+    let (percent, floor) = if world.scene.stage == Stage::One { (100, 10 * MILLION) } else { (5, MILLION) };
+    let mints = &mut world.scene.mints;
+    let of_cap = world.mars.epoch().cap_user.u128() * percent / 100;
+    mints.limit = mints.limit.max(of_cap).max(floor);
 }
 
 /// In every period that ends now, at most one limit was minted, plus one per day.
@@ -82,7 +98,7 @@ fn check_limit(world: &mut World, usdm: u128) {
 }
 
 /// USDC is credited at no less than the honest reports, unless the speed limit holds its price below them.
-pub fn check_credit(world: &mut World, usdc: u128, usdm: u128) {
+fn check_credit(world: &mut World, usdc: u128, usdm: u128) {
     let seen = world.seen(Usdc);
     if let Some((low, _)) = seen.honest_range(world.mars.now()).filter(|_| world.scene.feeders.liars > 0) {
         let due = times(usdc, low.min(seen.last().median).min(Decimal::one()));

@@ -8,7 +8,7 @@ use mars_types::Asset;
 
 use super::feeders;
 use super::law::Law;
-use super::world::World;
+use super::world::{World, times};
 use crate::ONE;
 use crate::simulation::Outcome;
 use crate::simulation::action::Dice;
@@ -58,16 +58,24 @@ impl Side {
     }
 }
 
-/// The pool is the market for XMS, so honest feeders follow it.
 pub fn trade(world: &mut World, dice: &mut Dice) -> Outcome {
     let side = Side::any(dice);
     if side.pool == USDM_USDC {
         return side.sell_percent(world, dice.choose(&[1, 10, 80]));
     }
-    let outcome = side.sell_percent(world, dice.choose(&[1, 1, 2, 10]));
-    let reserves = world.mars.reserves(XMS_USDC);
-    world.scene.feeders.market.insert(Xms, Decimal::from_ratio(reserves[1], reserves[0]));
-    outcome
+    side.sell_percent(world, dice.choose(&[1, 1, 2, 10]))
+}
+
+/// The attacker trades XMS to this price, in USDC. The second trade makes up for the fee.
+pub fn move_xms(world: &mut World, price: Decimal) {
+    for _ in 0..2 {
+        let reserves = world.mars.reserves(XMS_USDC);
+        let ratio = (Decimal::from_ratio(reserves[1], reserves[0]) / price).sqrt();
+        let (offer, growth) = if ratio > Decimal::one() { (0, ratio) } else { (1, Decimal::one() / ratio) };
+        if growth > Decimal::bps(10_001) {
+            Side { pool: XMS_USDC, offer }.sell(world, times(reserves[offer], growth - Decimal::one()));
+        }
+    }
 }
 
 /// Pushes a price, has it recorded, trades back, and then tries to hold the record with dust.

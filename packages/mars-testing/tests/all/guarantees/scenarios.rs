@@ -11,13 +11,13 @@ use super::dao::MAJORITY;
 use super::guardian::{self, Switch};
 use super::law::Party;
 use super::world::World;
-use super::{exits, feeders, launch, minting};
+use super::{exits, feeders, launch, minting, stage};
 use crate::simulation::DAY;
 use crate::simulation::action::Dice;
 use crate::simulation::search::Simulator;
 use crate::{MILLION, THOUSAND};
 
-fn launched() -> World {
+pub fn launched() -> World {
     let mut world = World::create(None);
     assert!(launch::launch(&mut world, &mut Dice::of(&[])).is_done());
     world
@@ -25,6 +25,7 @@ fn launched() -> World {
 
 fn with_false_feeders() -> World {
     let mut world = launched();
+    assert!(stage::enter_second(&mut world, &mut Dice::of(&[1])).is_done());
     world.scene.dishonest = vec![Party::AllFeeders, Party::MostFeeders];
     world.scene.feeders.liars = feeders::FEEDERS;
     world
@@ -59,9 +60,11 @@ fn g4_the_guard_and_the_guardian_keep_false_feeders_from_the_reserve_until_the_s
         })
     };
     world.scene.feeders.lies = [(Usdc, 9_000), (Xms, 9_000)].into();
-    feeders::wait(&mut world, 5);
+    feeders::wait(&mut world, 10);
+    assert_eq!(xms_paid(&mut world), 0, "exits follow the anchor");
+    feeders::wait(&mut world, 30);
     assert!(xms_paid(&mut world) > 0, "the lie pays until the guard acts");
-    feeders::wait(&mut world, 60);
+    feeders::wait(&mut world, 30);
     assert_eq!(xms_paid(&mut world), 0);
     guardian::pause_switch(&mut world, Switch::Redeem, true);
     while world.mars.now() < world.sunset {
@@ -91,7 +94,7 @@ fn g5_minting_resumes_an_hour_after_the_guardian_lifts_a_false_alarm() {
         assert!(can_mint(&mut world));
         feeders::wait(&mut world, 60);
     }
-    assert!(guardian::lift(&mut world, &mut Dice::of(&[])).is_done());
+    assert!(guardian::lift_switch(&mut world, Switch::Asset(Usdc)).is_done());
     for seconds in [1_800, 1_799, 1] {
         assert!(!can_mint(&mut world));
         feeders::wait(&mut world, seconds);

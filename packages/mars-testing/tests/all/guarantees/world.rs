@@ -15,19 +15,22 @@ use super::guardian::Switch;
 use super::law::{Law, Party};
 use super::loans::LoanKey;
 use super::minting::Mints;
+use super::stage::Stage;
 use super::{ACTIONS, deployment, exits, launch};
 use crate::ONE;
 use crate::simulation::Outcome;
 use crate::simulation::action::Action;
-use crate::simulation::search::{Log, Simulator, Tallies};
+use crate::simulation::search::{Log, Simulator, Tallies, Tally};
 
-/// The treasury's external assets, which also secure loans.
+/// The treasury's external assets. In stage 1, BTC only secures loans.
 pub const BACKING: [Token; 2] = [Token::Usdc, Token::Btc];
 
 /// What the simulator knows besides the chain's state.
 #[derive(Clone, Default)]
 pub struct Scene {
+    pub stage: Stage,
     pub dishonest: Vec<Party>,
+    pub has_hostile_majority: bool,
     pub feeders: Feeders,
     pub guard: Guard,
     /// The switches that the guardian keeps paused, and when it last paused each.
@@ -37,6 +40,8 @@ pub struct Scene {
     pub loans: Vec<LoanKey>,
     /// The treasury's balances of [`BACKING`] after the last step or exit.
     pub backing: [u128; 2],
+    /// Its XMS after the last step or payout.
+    pub reserve: u128,
 }
 
 pub struct World {
@@ -80,7 +85,7 @@ impl Simulator for World {
             self.note(format_args!("{name}"));
             let outcome = act(self, &mut action.dice());
             self.note(format_args!("  {outcome:?}"));
-            let tally = self.tallies.entry(name).or_default();
+            let tally = self.tally(name);
             match outcome {
                 Outcome::Done => tally.done += 1,
                 Outcome::Idle => tally.idle += 1,
@@ -109,8 +114,12 @@ impl World {
     pub fn check(&mut self, law: Law, holds: bool, facts: Arguments) {
         if self.applies(law) {
             assert!(holds, "{}: {facts}", law.name);
-            self.tallies.entry(law.name).or_default().done += 1;
+            self.tally(law.name).done += 1;
         }
+    }
+
+    pub fn tally(&mut self, name: &'static str) -> &mut Tally {
+        self.tallies.entry(name).or_default()
     }
 
     pub fn note(&mut self, text: Arguments) {

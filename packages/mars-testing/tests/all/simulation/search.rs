@@ -10,7 +10,7 @@ use proptest::strategy::ValueTree;
 use proptest::test_runner::{Config, RngAlgorithm, TestError, TestRng, TestRunner};
 
 use super::action::Action;
-use super::world::Tally;
+pub use super::world::Tally;
 
 pub type Tallies = BTreeMap<&'static str, Tally>;
 /// What happened, line by line, if logging is enabled.
@@ -129,7 +129,11 @@ fn log<S: Simulator>(scenario: &[Action]) -> String {
 
 pub fn table(tallies: &Tallies) -> String {
     let mut text = String::new();
-    for (name, Tally { done, idle, refused }) in tallies {
+    for (name, Tally { done, idle, refused, losses }) in tallies {
+        if !losses.is_empty() {
+            writeln!(text, "{name}: tried {done} times, greatest loss in dollars {losses:?}").unwrap();
+            continue;
+        }
         let refused: Vec<String> = refused.iter().map(|(code, times)| format!("{code} {times}")).collect();
         writeln!(text, "{name:36} succeeded {done:7}  skipped {idle:6}  refused {}", refused.join(", "))
             .unwrap();

@@ -1,0 +1,65 @@
+//! Values gains at true prices, and compares them with the manual's table of what can be lost.
+
+use std::fs;
+use std::path::Path;
+
+use cosmwasm_std::Decimal;
+use mars_testing::Actor::Attacker;
+use mars_testing::Token::{Btc, Usdc, Xms};
+
+use super::law::Law;
+use super::stage::Stage;
+use super::world::{BACKING, World, times, value};
+use crate::ONE;
+
+const PAGE: &str = "../../docs/protocol/guarantees.md";
+
+impl World {
+    /// What the attacker owns, in µUSD. USDM counts as what it promises: one USDC in stage 1, and then a dollar.
+    pub fn wealth(&self) -> u128 {
+        let market = &self.scene.feeders.market;
+        let usdm = if self.scene.stage == Stage::One { market[&Usdc] } else { Decimal::one() };
+        let assets =
+            [Usdc, Btc, Xms].map(|token| value(token, self.mars.balance(Attacker, token), market[&token]));
+        assets.iter().sum::<u128>() + times(self.mars.usdm_of(Attacker), usdm)
+    }
+
+    /// The backing beyond a dollar per USDM, in µUSD.
+    pub fn surplus(&self) -> u128 {
+        let held = |token| value(token, self.mars.held(token), self.scene.feeders.market[&token]);
+        BACKING.map(held).iter().sum::<u128>().saturating_sub(self.mars.usdm_supply())
+    }
+
+    /// The table's cell for this event in the current stage.
+    fn cell(&self, event: &str) -> String {
+        let page = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(PAGE)).unwrap();
+        let row = page.lines().find(|line| line.starts_with(&format!("| {event}")));
+        let mut cells = row.unwrap_or_else(|| panic!("the table of losses lacks {event:?}")).split('|');
+        cells.nth(if self.scene.stage == Stage::One { 3 } else { 4 }).unwrap().into()
+    }
+
+    /// The first figure of that cell, in µUSD, or 0 if it has none.
+    pub fn published(&self, event: &str) -> u128 {
+        self.cell(event).split_once('$').map_or(0, |(_, figure)| {
+            let digits = figure.chars().filter(|sign| *sign != ',').take_while(char::is_ascii_digit);
+            digits.collect::<String>().parse::<u128>().unwrap() * ONE
+        })
+    }
+
+    /// Checks a loss in µUSD. If the table allows the surplus too, returns and records only the rest.
+    #[track_caller]
+    pub fn check_loss(&mut self, event: &'static str, loss: u128, surplus: u128) -> u128 {
+        let (stage, cell) = (self.scene.stage, self.cell(event));
+        let loss = if cell.contains("surplus") { loss.saturating_sub(surplus) } else { loss };
+        let holds = loss / ONE <= self.published(event) / ONE;
+        self.check(
+            Law::BOUNDED_LOSS,
+            holds,
+            format_args!("{event}: ${} in stage {stage:?}, above{cell}", loss / ONE),
+        );
+        let tally = self.tally(event);
+        tally.done += 1;
+        tally.record(&format!("stage {stage:?}"), loss / ONE);
+        loss
+    }
+}

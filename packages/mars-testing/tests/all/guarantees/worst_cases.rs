@@ -1,0 +1,110 @@
+//! The table of losses at full size. A theft must also come close to its figure, so that one that has stopped working
+//! cannot pass unnoticed.
+
+use cosmwasm_std::Decimal;
+use mars_testing::Actor::Attacker;
+use mars_testing::Token::{Btc, Usdc, Xms};
+
+use super::loans::{self, BORROWER};
+use super::scenarios::launched;
+use super::thefts::{self, Timing};
+use super::world::World;
+use super::{exits, feeders, minting, stage};
+use crate::simulation::DAY;
+use crate::simulation::action::Dice;
+use crate::{MILLION, ONE, THOUSAND};
+
+/// Without loans, and with room for a million more USDM below the supply cap.
+fn grown() -> World {
+    let mut world = launched();
+    let loan = world.scene.loans.remove(0);
+    let debt = loan.load(&world.mars).debt;
+    world.mars.give_usdm(Attacker, BORROWER, debt);
+    assert!(world.tell(BORROWER, loan.repay(&world, debt, debt)).is_done());
+    for _ in 0..4 {
+        thefts::calm(&mut world);
+        minting::mint_most(&mut world);
+    }
+    let excess = world.mars.usdm_supply() - 19 * MILLION;
+    assert!(exits::exit_with(&mut world, &Attacker.addr(), excess).is_done());
+    thefts::calm(&mut world);
+    world
+}
+
+#[track_caller]
+fn assert_reaches(world: &mut World, event: &str, theft: impl FnOnce(&mut World) -> u128) {
+    let (gain, figure) = (world.fork(theft) / ONE, world.published(event) / ONE);
+    println!("{event}: ${gain}");
+    assert!(gain >= figure * 3 / 4, "{event}: ${gain} is far below ${figure}");
+}
+
+fn assert_thefts_of_both_stages(world: &mut World) {
+    let lies = [(Usdc, 9_000), (Xms, 9_000), (Btc, 9_000)];
+    let gain = world.fork(|world| thefts::misprice_backing(world, 3, Timing::WithinOneTransaction, &lies));
+    assert_eq!(gain, 0);
+    for timing in [Timing::Always, Timing::BetweenRounds] {
+        let gain = world.fork(|world| thefts::misprice_backing(world, 3, timing, &lies));
+        println!("They keep doing so: ${}", gain / ONE);
+        assert!(gain >= world.published("They keep doing so") / 2);
+    }
+    assert_reaches(world, "Three feeders misprice collateral", |world| {
+        thefts::misprice_collateral(world, Timing::Always, 100)
+    });
+    assert_reaches(world, "The BTC voucher fails", thefts::spend_failed_btc);
+    assert_reaches(world, "The guardian pauses", |world| thefts::trade_on_paused_price(world, 120));
+}
+
+/// Uses up the daily limit by minting and exiting, and checks the cost.
+fn assert_cost_of_closing_minting(world: &mut World) {
+    exits::exit_with(world, &Attacker.addr(), 5 * MILLION);
+    let before = world.wealth();
+    while let usdm @ THOUSAND.. = minting::mint_most(world) {
+        exits::exit_with(world, &Attacker.addr(), usdm);
+    }
+    let (cost, figure) = (before - world.wealth(), world.published("Somebody closes minting"));
+    assert!(cost.abs_diff(figure) < figure / 20, "closing minting cost {cost}");
+}
+
+#[test]
+fn stage_1_loses_what_the_table_says() {
+    let world = &mut grown();
+    assert_thefts_of_both_stages(world);
+    assert_reaches(world, "Holders take XMS after USDC fails", thefts::spend_failed_usdc);
+    assert_reaches(world, "Somebody starts stage 2", thefts::time_second_stage);
+    assert_cost_of_closing_minting(world);
+}
+
+#[test]
+fn stage_2_loses_what_the_table_says() {
+    let world = &mut grown();
+    assert!(stage::enter_second(world, &mut Dice::of(&[1])).is_done());
+    thefts::calm(world);
+    assert_thefts_of_both_stages(world);
+    assert_cost_of_closing_minting(world);
+}
+
+#[test]
+fn holding_xms_down_pays_only_if_it_is_slow() {
+    let world = &mut launched();
+    thefts::calm(world);
+    assert_eq!(world.fork(|world| thefts::hold_xms_down(world, 50, 5_400)), 0);
+    assert_reaches(world, "A trader holds XMS down", |world| thefts::hold_xms_down(world, 81, DAY));
+    assert_reaches(world, "The trader goes on", |world| thefts::hold_xms_down(world, 81, 3 * DAY));
+}
+
+#[test]
+fn when_btc_halves_each_liquidation_books_its_part_of_the_loss() {
+    assert_reaches(&mut grown(), "BTC halves", |world| {
+        let key = loans::fill_cap(world, BORROWER).unwrap();
+        loans::move_to_threshold(world, key);
+        feeders::settle(world, world.scene.feeders.market[&Btc] * Decimal::percent(50));
+        let (first, mut paid) = (key.load(&world.mars), 0);
+        while let Ok((usdm, _)) = key.liquidate(world, 50 * THOUSAND) {
+            paid += usdm;
+            let rest = key.load(&world.mars);
+            let share = first.debt * rest.collateral / first.collateral;
+            assert!(rest.debt <= share + ONE, "notes still count on {rest:?}");
+        }
+        world.check_loss("BTC halves", first.debt - paid, 0)
+    });
+}
