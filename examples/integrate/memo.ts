@@ -1,13 +1,16 @@
 // Prints the order with which 100 USDC from another chain become USDM there, for the address in the argument.
 
-import { gatewayOrder, minOut } from "mars-sdk";
+import { gatewayOrder, quoteGateway } from "mars-sdk";
 
 import { mars, me } from "./connect.js";
 
 const [, , home = ""] = process.argv;
-const [usdm] = (await mars.mint("100 USDC")).gets;
-const { receiver, memo } = gatewayOrder(mars.network, {
-  minOut: minOut(usdm.amount, 50n),
+const { network } = mars;
+const { asset: pay, amount } = network.amount("100 USDC");
+const { best, unavailable } = await quoteGateway(mars, network, { pay, amount, get: network.asset("USDM") });
+if (best === undefined) throw new Error(`The gateway cannot mint: ${unavailable[0]?.refusal?.message}`);
+const { receiver, memo } = gatewayOrder(network, {
+  action: best.action,
   deadline: (await mars.now()) + 1_800,
   owner: me.address,
   forward: { receiver: home, timeout: 3_600 },

@@ -1,10 +1,16 @@
-// Mints or sells USDM from another chain, with one ICS-20 transfer to the gateway.
+// Writes orders for the gateway: as the memo of a transfer from another chain, or as a call on this one.
 
-import type { Network } from "./network.js";
+import type { AssetAmount } from "./amount.js";
+import type { Call } from "./message.js";
+import type { Network, NetworkFile } from "./network.js";
 import { lossAt } from "./recipient.js";
 import type { Route } from "./routes.js";
-import type { Forward, Memo } from "./schema/memo.js";
+import type { Action, Forward, Memo, Order } from "./schema/memo.js";
 
+/** What the gateway does with a coin. `quoteGateway` and `quoteGatewayPayment` give it its limits. */
+export type GatewayAction = Action;
+
+/** A short form of an order that mints or sells. */
 export type GatewayOrder = {
   /** Sells USDM through these pools. Without a route, the gateway mints USDM with what it receives. */
   route?: Route;
@@ -21,8 +27,13 @@ export type GatewayOrder = {
 /** The end of the year 9999. A later deadline was probably given in milliseconds. */
 const MAX_DEADLINE = 253_402_300_799;
 
-function assertWithin(name: string, value: number | bigint, min: number, max: number | bigint): void {
-  if (!/^\d+$/.test(String(value)) || value < min || value > max) {
+function assertWithin(
+  name: string,
+  value: number | bigint | string,
+  min: number,
+  max: number | bigint,
+): void {
+  if (!/^\d+$/.test(String(value)) || BigInt(value) < min || BigInt(value) > max) {
     throw new RangeError(`${name} must be an integer from ${min} to ${max}, not ${value}`);
   }
 }
@@ -35,22 +46,71 @@ function checkForward({ receiver, timeout, memo }: Forward): void {
   if (timeout != null) assertWithin("forward.timeout (seconds)", timeout, 1, 7 * 86_400);
 }
 
-/**
- * The receiver and the memo of the transfer. Never send to this receiver without the memo.
- * Throws `RangeError` if the order is malformed.
- */
-export function gatewayOrder(network: Network, order: GatewayOrder): { receiver: string; memo: string } {
-  const { route, deadline, owner, forward } = order;
+function checkAction(action: Action): void {
+  if ("pay" in action) return;
+  const { min_out } = "mint" in action ? action.mint : "sell" in action ? action.sell : action.exit;
+  assertWithin("minOut", min_out, "exit" in action ? 1 : 0, 2n ** 128n - 1n);
+  if ("sell" in action && action.sell.route.length === 0) {
+    throw new RangeError("route must have at least one pool");
+  }
+}
+
+const hasEthereumKeys = ({ key_algos }: NetworkFile): boolean => key_algos?.includes("ethsecp256k1") === true;
+
+/** Whether `owner` is an Ethereum-style `receiver` with another prefix. No key has both addresses. */
+function isReencoded({ file }: Network, owner: string, receiver: string): boolean {
+  const payload = owner.slice(owner.lastIndexOf("1"), -6);
+  const matches = (other: NetworkFile) =>
+    hasEthereumKeys(other) && receiver.toLowerCase().startsWith(other.bech32_prefix + payload);
+  return !hasEthereumKeys(file) && (file.mars.chains ?? []).some(matches);
+}
+
+/** Leaves out any other fields, which the gateway would reject. */
+function checked(network: Network, { action, deadline, owner, forward }: Order): Order {
   if (!network.isAddress(owner) || lossAt(network, owner) !== undefined) {
     throw new RangeError(`${owner} is not an account on ${network.file.chain_id}`);
   }
-  assertWithin("minOut", order.minOut, 0, 2n ** 128n - 1n);
+  checkAction(action);
   assertWithin("deadline (Unix seconds)", deadline, 1, MAX_DEADLINE);
-  if (route?.length === 0) throw new RangeError("route must have at least one pool");
-  if (forward) checkForward(forward);
+  if (!forward) return { action, deadline, owner };
+  if ("pay" in action) throw new RangeError("an order that pays an invoice cannot have a forward");
+  checkForward(forward);
+  if (isReencoded(network, owner, forward.receiver)) {
+    throw new RangeError(
+      `No key can sign for both ${owner} and ${forward.receiver}. Ask the wallet for each.`,
+    );
+  }
+  return { action, deadline, owner, forward };
+}
+
+function inFull({ route, minOut, ...order }: GatewayOrder): Order {
+  const min_out = `${minOut}`;
+  return { ...order, action: route === undefined ? { mint: { min_out } } : { sell: { route, min_out } } };
+}
+
+/**
+ * The receiver and the memo of the transfer. Never send to this receiver without the memo.
+ * Throws `RangeError` if the order is malformed.
+ *
+ * Ask the wallet for the `owner`. Nobody can sign for an Injective or Ethereum address with a changed prefix.
+ */
+export function gatewayOrder(
+  network: Network,
+  order: GatewayOrder | Order,
+): { receiver: string; memo: string } {
+  const mars = checked(network, "minOut" in order ? inFull(order) : order);
   const receiver = network.address("gateway");
-  const min_out = order.minOut.toString();
-  const action = route === undefined ? { mint: { min_out } } : { sell: { route, min_out } };
-  const mars = { action, deadline, owner, ...(forward && { forward }) };
   return { receiver, memo: JSON.stringify({ dest_callback: { address: receiver }, mars } satisfies Memo) };
+}
+
+/** Places an order on the gateway's own chain. Throws `RangeError` if the order is malformed. */
+export function gatewayCall(network: Network, { asset, amount }: AssetAmount, order: Order): Call {
+  const denom = "native" in asset.id ? asset.id.native : asset.coin;
+  if (denom === undefined)
+    throw new RangeError(`The gateway takes coins, and ${asset.symbol} is only a token.`);
+  if (order.forward && !order.forward.channel) {
+    throw new RangeError("forward.channel is required for an order on this chain");
+  }
+  const call = network.call("gateway", { order: checked(network, order) });
+  return { ...call, funds: [{ denom, amount: `${amount}` }] };
 }

@@ -1,4 +1,12 @@
-import { type GatewayOrder, gatewayOrder, Mars } from "mars-sdk";
+import {
+  type GatewayOrder,
+  gatewayCall,
+  gatewayFeatures,
+  gatewayOrder,
+  Mars,
+  Network,
+  NodeError,
+} from "mars-sdk";
 import { expect, test } from "vitest";
 import { file, network } from "./network.js";
 
@@ -38,4 +46,36 @@ test.each<[string, Partial<GatewayOrder>]>([
   ["forward.memo", { forward: { receiver: "a", memo: "é".repeat(2_049) } }],
 ])("an invalid order is rejected: %s", (problem, change) => {
   expect(() => gatewayOrder(network, { ...order, ...change })).toThrow(problem);
+});
+
+const { deadline, owner } = order;
+
+test("orders that the gateway would refund are rejected", () => {
+  const exit = { asset: { native: "uusdc" }, min_out: "0" };
+  expect(() => gatewayOrder(network, { action: { exit }, deadline, owner })).toThrow("from 1 to");
+  const forwarded = { deadline, owner, forward: { receiver: "a" } };
+  const pay = { invoice: { merchant: 1, id: "A", usdm: "10000", expiry: deadline }, signature: "00" };
+  expect(() => gatewayOrder(network, { ...forwarded, action: { pay } })).toThrow("cannot have a forward");
+  const mint = { ...forwarded, action: { mint: { min_out: "1" } } };
+  expect(() => gatewayCall(network, network.amount("1 USDC"), mint)).toThrow("forward.channel");
+});
+
+test("an owner that is an Ethereum-style address with another prefix is rejected", () => {
+  const chains = [
+    { ...file, bech32_prefix: "inj", key_algos: ["ethsecp256k1"] },
+    { ...file, bech32_prefix: "noble" },
+  ];
+  const connected = new Network({ ...file, mars: { ...file.mars, chains } });
+  const to = (start: string) => () =>
+    gatewayOrder(connected, { ...order, forward: { receiver: owner.replace("mars1q", start) } });
+  expect(to("inj1q")).toThrow("No key can sign for both");
+  expect(to("inj1p")).not.toThrow();
+  expect(to("noble1q")).not.toThrow();
+});
+
+test("only a gateway that lacks the query counts as too old to exit", async () => {
+  const features = (log: string) =>
+    gatewayFeatures({ query: () => Promise.reject(new NodeError(log)) }, network);
+  await expect(features("unknown variant `payments`")).resolves.toEqual({ exit: false, pay: false });
+  await expect(features("out of gas")).rejects.toThrow("out of gas");
 });

@@ -75,7 +75,7 @@ pub enum Tx {
     /// Manage the USDM and XMS bridge
     #[command(subcommand)]
     Bridge(bridge::tx::Bridge),
-    /// Withdraw refunds for cross-chain orders, and manage the gateway
+    /// Place orders with the gateway, withdraw their refunds, and manage it
     #[command(subcommand)]
     Gateway(gateway::tx::Gateway),
     /// Stake and vote for the MarsDAO on the chain and in other DAOs

@@ -10,6 +10,7 @@ use serde_json::json;
 use super::swap::show::swapped;
 use super::treasury::exit_quote::claimed;
 use super::treasury::show::{minted, redeemed};
+use super::treasury::warn;
 use crate::context::Context;
 use crate::failure::refusal::refusal_text_about;
 use crate::failure::{Failure, Outcome};
@@ -64,7 +65,13 @@ impl Trade {
             WayArg::Swap => Way::Swap,
         });
         // Before the limit applies, because this can be the reason for a refusal.
-        for asset in comparison.choose(way, i64::MAX).into_iter().flat_map(|quote| &quote.stale) {
+        let chosen = comparison.choose(way, i64::MAX).ok();
+        match chosen.map(|quote| quote.offer.way) {
+            Some(Way::Mint) => warn::of_mint(context, &context.chain()?).await,
+            Some(Way::Redeem) => warn::of_redemption(context, &context.chain()?).await,
+            _ => {}
+        }
+        for asset in chosen.into_iter().flat_map(|quote| &quote.stale) {
             context.say_before_asking(format!(
                 "warning: the price of {} is not current, so the exit may be worth less than shown",
                 context.symbol(asset)
@@ -76,17 +83,7 @@ impl Trade {
                 Some(way) => format!("--way {way} cannot turn {pays} into {}", wanted.symbol),
                 None => format!("neither the pools nor the treasury can turn {pays} into {}", wanted.symbol),
             }),
-            Declined::PoorPrice { loss, .. } => Failure::Guarded {
-                message: format!(
-                    "the trade can lose {}, more than the maximum of {} %",
-                    points(Some(loss)),
-                    self.max_loss
-                ),
-                hint: format!(
-                    "trade less or later, or accept the loss with --max-loss {}",
-                    loss.unsigned_abs().div_ceil(100)
-                ),
-            },
+            Declined::PoorPrice { loss, .. } => poor_price(loss, self.max_loss),
         })?;
         // A missed minimum does not say which of an exit's assets it is about.
         if quote.offer.gets.len() == 1 && !quote.other_assets {
@@ -165,13 +162,8 @@ pub async fn advise(
         Err(error) => return context.say(format!("warning: this price cannot be checked: {error}")),
     };
     let own = quotes.iter().find(|quote| quote.offer.way == Way::Swap);
-    if let Some(own) = own.filter(|own| own.distance > Some(NOTABLE_IMPACT.points())) {
-        context.say_before_asking(format!(
-            "warning: this swap turns {} into {}, which is {} below the oracle's prices",
-            dollars(own.pays_value),
-            dollars(own.gets_value),
-            points(own.distance)
-        ));
+    if let Some(own) = own {
+        warn_of_distance(context, own);
     }
     let Some(best) = quotes.first().filter(|best| !best.other_assets) else { return };
     let (way, amounts) = (best.offer.way, gets(context, best));
@@ -185,9 +177,35 @@ pub async fn advise(
     }
 }
 
+/// Warns of a swap whose price is far from the oracle's.
+pub fn warn_of_distance(context: &Context, swap: &Quote) {
+    if swap.distance > Some(NOTABLE_IMPACT.points()) {
+        context.say_before_asking(format!(
+            "warning: this swap turns {} into {}, which is {} below the oracle's prices",
+            dollars(swap.pays_value),
+            dollars(swap.gets_value),
+            points(swap.distance)
+        ));
+    }
+}
+
+/// The failure of a trade that can lose `loss` basis points.
+pub fn poor_price(loss: i64, max_loss: Percent) -> Failure {
+    Failure::Guarded {
+        message: format!("the trade can lose {}, more than the maximum of {max_loss} %", points(Some(loss))),
+        hint: format!(
+            "trade less or later, or accept the loss with --max-loss {}",
+            loss.unsigned_abs().div_ceil(100)
+        ),
+    }
+}
+
 fn gets(context: &Context, quote: &Quote) -> String {
-    let amounts = quote.offer.gets.iter().map(|each| context.show_amount(&each.asset, each.amount));
-    amounts.collect::<Vec<_>>().join(" + ")
+    amounts(context, &quote.offer.gets)
+}
+
+pub fn amounts(context: &Context, all: &[AssetAmount]) -> String {
+    all.iter().map(|each| context.show_amount(&each.asset, each.amount)).collect::<Vec<_>>().join(" + ")
 }
 
 fn dollars(value: Option<Uint128>) -> String {

@@ -112,7 +112,7 @@ pub fn assert_not_lost(
                 "to mint USDM with it: marsd tx treasury mint; to give it as surplus: marsd tx treasury fund-surplus"
             }
             (SWAP, _) => "to swap it: marsd tx swap sell; to provide liquidity: marsd tx swap provide",
-            (GATEWAY, _) => "it takes only transfers from other chains: marsd query gateway --help",
+            (GATEWAY, _) => "to place an order: marsd tx gateway order",
             _ => "the contract cannot use it",
         };
         return Err(Failure::Guarded {

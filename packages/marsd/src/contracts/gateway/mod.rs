@@ -1,5 +1,8 @@
-//! Orders from other chains.
+//! Orders for the gateway, from other chains and from this one.
 
+mod invoice;
+mod order;
 pub mod query;
+mod quote;
 pub mod show;
 pub mod tx;

@@ -1,44 +1,59 @@
 //! Shows orders for the gateway, and refunds.
 
-use mars_client::amount::Amount;
+use cosmwasm_std::Uint128;
 use mars_client::chain::Included;
 use mars_client::message;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_types::events::OutboxWithdrawn;
-use mars_types::gateway::{Action, Memo, Order, OutboxResponse};
+use mars_types::gateway::{Memo, Order, OutboxResponse};
 use serde_json::json;
 
+use super::quote::Quoted;
 use crate::context::Context;
 use crate::context::assets::amount_text;
-use crate::describe::quoted;
+use crate::context::names::GATEWAY;
+use crate::describe;
 use crate::failure::{Failure, Outcome};
 use crate::output::event::{all, listed};
 use crate::output::figures::utc;
 use crate::output::table::fields;
 use crate::output::{Output, escape_json};
 
-/// The receiver and the memo are outside the table, which would break their lines.
-pub fn memo(memo: &Memo, offer: &Amount, expected: &Amount) -> Outcome {
-    let Order { action: Action::Mint { min_out } | Action::Sell { min_out, .. }, deadline, owner, forward } =
-        &memo.mars;
+pub fn terms(context: &Context, order: &Order, quoted: &Quoted, min_out: Uint128) -> Output {
+    let Order { deadline, owner, forward, .. } = order;
+    let Quoted { pays, gets, way, forfeits, .. } = quoted;
     let mut rows = vec![
-        ("transfer", amount_text(offer.value, &offer.asset)),
-        ("expected", amount_text(expected.value, &expected.asset)),
-        ("minimum", amount_text(*min_out, &expected.asset)),
-        ("deadline", utc(*deadline)),
+        ("transfer", amount_text(pays.value, &pays.asset)),
+        ("way", way.to_string()),
+        ("expected", amount_text(gets.value, &gets.asset)),
+        ("minimum", amount_text(min_out, &gets.asset)),
     ];
+    rows.extend(forfeits.iter().map(|each| ("forfeited", context.show_amount(&each.asset, each.amount))));
+    rows.push(("deadline", utc(*deadline)));
     match forward {
-        Some(forward) => {
-            rows.extend([("forwarded to", quoted(&forward.receiver)), ("if that fails, to", owner.clone())])
-        }
+        Some(forward) => rows.extend([
+            ("forwarded to", describe::quoted(&forward.receiver)),
+            ("if that fails, to", owner.clone()),
+        ]),
         None => rows.push(("paid to", owner.clone())),
     }
-    let receiver = &memo.dest_callback.address;
+    let json = json!({"way": way, "expected": gets.value, "min_out": min_out, "forfeits": forfeits, "deadline": deadline});
+    Output::new(json, fields(rows))
+}
+
+/// Adds the receiver and the memo below the terms, whose table would break their lines.
+pub fn memo(context: &Context, order: Order, terms: &Output) -> Outcome {
+    let receiver = &context.network()?.contract(GATEWAY)?.address;
     // Printing would escape the same characters, but not as JSON does.
-    let memo = escape_json(&serde_json::to_string(memo).map_err(Failure::internal)?);
-    let text = format!("{}\nreceiver: {receiver}\nmemo: {memo}", fields(rows));
-    let json = json!({"receiver": receiver, "memo": memo, "expected": expected.value, "min_out": min_out, "deadline": deadline});
-    Ok(Output::new(json, text).with_brief(memo))
+    let memo = escape_json(&serde_json::to_string(&Memo::new(receiver, order)).map_err(Failure::internal)?);
+    let text = format!(
+        "{}\nreceiver: {receiver}\nmemo: {memo}\n\n\
+         Put this memo in a MsgTransfer. Do not paste it into a wallet, whose memo field never reaches the gateway.",
+        terms.text()
+    );
+    let mut json = terms.json().as_object().cloned().unwrap_or_default();
+    json.extend([("receiver".into(), json!(receiver)), ("memo".into(), json!(memo))]);
+    Ok(Output::new(json.into(), text).with_brief(memo))
 }
 
 pub fn outbox(context: &Context, outbox: &OutboxResponse, refunds: &[Coin]) -> Output {

@@ -1,20 +1,26 @@
-use clap::Subcommand;
+use clap::{Args, Subcommand};
 use mars_client::{Error, message};
 use mars_types::gateway::{ExecuteMsg, OutboxResponse, QueryMsg};
 use mars_types::{events, outbox};
 
+use super::order::OrderArgs;
+use super::quote::{self, SaleArgs};
 use super::show::withdrawn;
+use crate::context::assets::of_token;
 use crate::context::names::GATEWAY;
 use crate::context::{Context, ask};
 use crate::contracts::standard::roles::Ownership;
-use crate::failure::Outcome;
+use crate::failure::{Failure, Outcome};
 use crate::input::terms::Gift;
 use crate::output::event::show_moved;
 use crate::submit::flags::TxArgs;
-use crate::submit::{Draft, execute, submit};
+use crate::submit::max::submit_spending;
+use crate::submit::{Draft, coin, execute, submit};
 
 #[derive(Debug, Subcommand)]
 pub enum Gateway {
+    /// Mint, sell or exit USDM, and send the proceeds to another chain in the same transaction
+    Order(Box<PlaceOrder>),
     /// Pay out the refunds in an account's outbox
     Withdraw {
         /// Account: an address or a key name [default: the sender]
@@ -40,9 +46,35 @@ pub enum Gateway {
     Ownership(Ownership),
 }
 
+#[derive(Debug, Args)]
+#[command(
+    mut_arg("forward", |forward| forward.requires("channel")),
+    mut_arg("channel", |channel| channel.help("Channel on this chain to forward over")),
+    mut_arg("deadline", |deadline| deadline.default_value_if("generate_only", "true", "1d"))
+)]
+pub struct PlaceOrder {
+    /// Amount to pay, like 100USDM or maxUSDM
+    amount: String,
+    /// Coin to receive, like USDC
+    asset: String,
+    /// Account that receives the output, or the refund if forwarding fails [default: the sender]
+    #[arg(long, value_name = "ACCOUNT")]
+    owner: Option<String>,
+    #[command(flatten)]
+    sale: SaleArgs,
+    #[command(flatten)]
+    order: OrderArgs,
+    #[command(flatten)]
+    tx: TxArgs,
+}
+
 impl Gateway {
     pub async fn run(self, context: &Context) -> Outcome {
         match self {
+            Self::Order(order) => {
+                let draft = async |amount: &str| order.draft(context, amount).await;
+                submit_spending(context, &order.tx, &order.amount, draft).await
+            }
             Self::Withdraw { owner, only, tx } => withdraw(context, &tx, owner, only).await,
             Self::Sweep { coin, recipient, gift, tx } => {
                 let (denom, recipient) = (context.denom(&coin)?, gift.payee(context, &recipient)?);
@@ -51,6 +83,23 @@ impl Gateway {
             }
             Self::Ownership(ownership) => ownership.run(context, GATEWAY).await,
         }
+    }
+}
+
+impl PlaceOrder {
+    async fn draft(&self, context: &Context, amount: &str) -> Result<Draft, Failure> {
+        let gateway = &context.network()?.contract(GATEWAY)?.address;
+        let (sender, chain, asset) =
+            (self.tx.sender(context)?, context.chain()?, context.asset(&self.asset)?);
+        let quoted = match asset.base == quote::usdm(context)?.base {
+            true => quote::mint(context, &chain, context.amount(amount)?).await?,
+            false => self.sale.quote(context, &chain, of_token(context, amount, "usdm")?, asset).await?,
+        };
+        let owner = self.owner.as_deref().unwrap_or(sender.as_ref());
+        let (order, terms) = self.order.order(context, &chain, owner, &quoted).await?;
+        let funds = vec![coin(context, &quoted.pays)?];
+        let messages = vec![message::execute(sender.as_ref(), gateway, &ExecuteMsg::Order(order), funds)?];
+        Ok(Draft { messages, expected: Some(terms), receipt: Box::new(show_moved::<events::GatewayOrder>) })
     }
 }
 

@@ -2,4 +2,5 @@
 
 pub mod origin;
 pub mod query;
+pub mod receiver;
 pub mod tx;

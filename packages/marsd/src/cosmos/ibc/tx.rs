@@ -9,6 +9,7 @@ use mars_types::bridge::{PortResponse, QueryMsg, TransferMsg, TransferReceipt};
 use mars_types::{AssetUnchecked, Simulation, events};
 use serde_json::json;
 
+use super::receiver::check_chain;
 use crate::context::names::BRIDGE;
 use crate::context::{Context, ask};
 use crate::contracts::bridge::show::transfer;
@@ -93,6 +94,7 @@ impl Transfer {
         let receipt = simulated.result().map_err(Failure::would_refuse)?;
         let PortResponse { port_id } = ask(context, &chain, BRIDGE, &QueryMsg::Port {}).await?;
         let client = chain.ibc_client(&port_id, &msg.channel).await?;
+        check_chain(context.network()?, &client.chain_id, &self.to)?;
         let expected = Output::new(json_of(&receipt)?, transfer(context, token, &client, &receipt));
         let bridge = &context.network()?.contract(BRIDGE)?.address;
         let messages = vec![send_token(context, &self.tx, token, bridge, amount, &msg)?];
@@ -103,6 +105,9 @@ impl Transfer {
     async fn coin(&self, context: &Context, coin: Coin) -> Result<Draft, Failure> {
         let chain = context.chain()?;
         let client = chain.ibc_client(TRANSFER_PORT, &self.channel).await?;
+        if let Ok(network) = context.network() {
+            check_chain(network, &client.chain_id, &self.to)?;
+        }
         let timeout = context.now().await?.saturating_add(self.expires.as_secs());
         let expected = Output::new(
             json!({"chain_id": client.chain_id, "timeout": timeout}),

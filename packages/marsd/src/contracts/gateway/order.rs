@@ -1,0 +1,171 @@
+//! Turns a quote into an order, with its limits and its destination.
+
+use std::time::Duration;
+
+use clap::Args;
+use cosmwasm_std::Uint128;
+use mars_client::chain::Chain;
+use mars_client::ibc::TRANSFER_PORT;
+use mars_client::moment::{Moment, seconds};
+use mars_client::network::Asset;
+use mars_client::trade::Way;
+use mars_types::AssetUnchecked;
+use mars_types::gateway::{Action, Forward, Order};
+
+use super::quote::Quoted;
+use super::show::terms;
+use crate::context::Context;
+use crate::context::assets::amount_of_asset;
+use crate::cosmos::ibc::receiver::{check_chain, check_owner};
+use crate::failure::Failure;
+use crate::input::percent::{Percent, SLIPPAGE, slippage};
+use crate::input::terms::Gift;
+use crate::output::Output;
+use crate::output::figures::utc;
+
+#[derive(Debug, Args)]
+pub struct OrderArgs {
+    /// Minimum to receive, like 99USDM [default: the quote minus slippage]
+    #[arg(long, value_name = "AMOUNT", conflicts_with = "slippage")]
+    pub min_out: Option<String>,
+    /// Slippage tolerance, in percent; the order is refunded if it is exceeded
+    #[arg(long, value_name = "PERCENT", value_parser = slippage, default_value_t = SLIPPAGE)]
+    pub slippage: Percent,
+    /// When the order expires: a duration from now, or a Unix timestamp
+    #[arg(long, value_name = "TIME", default_value = "30m")]
+    pub deadline: Moment,
+    /// Forward the output to this address on another chain
+    #[arg(long, value_name = "ADDRESS")]
+    pub forward: Option<String>,
+    /// Channel on this chain to forward over [default: the one on which the transfer arrives]
+    #[arg(long, value_name = "CHANNEL", requires = "forward")]
+    pub channel: Option<String>,
+    /// Timeout of the forwarded transfer [default: 1h]
+    #[arg(long, value_name = "DURATION", value_parser = seconds, requires = "forward")]
+    pub forward_timeout: Option<Duration>,
+    /// Memo of the forwarded transfer, passed on byte for byte
+    #[arg(long, value_name = "TEXT", requires = "forward")]
+    pub forward_memo: Option<String>,
+    #[command(flatten)]
+    pub gift: Gift,
+}
+
+impl OrderArgs {
+    /// The order, and its terms for display.
+    pub async fn order(
+        &self,
+        context: &Context,
+        chain: &Chain,
+        owner: &str,
+        quoted: &Quoted,
+    ) -> Result<(Order, Output), Failure> {
+        let asset = AssetUnchecked::from(&quoted.gets.asset);
+        if context.coins()?.denom(&asset).is_none() {
+            return Err(Failure::usage(format!(
+                "the gateway pays coins, and {} is only a token",
+                quoted.gets.asset.symbol
+            )));
+        }
+        let min_out = self.min_out(context, quoted)?;
+        let action = match quoted.way {
+            Way::Mint => Action::Mint { min_out },
+            Way::Exit => Action::Exit { asset, min_out },
+            _ => Action::Sell { route: quoted.route.clone(), min_out },
+        };
+        let now = context.now().await?;
+        let deadline = self.deadline.after(now);
+        if deadline < now {
+            context.say_before_asking(format_args!("warning: the deadline, {}, has passed", utc(deadline)));
+        }
+        let owner = self.gift.holder(context, owner)?;
+        let forward = self.forward(context, chain, &owner, quoted).await?;
+        let order = Order { action, deadline, owner, forward };
+        let terms = terms(context, &order, quoted, min_out);
+        Ok((order, terms))
+    }
+
+    fn min_out(
+        &self,
+        context: &Context,
+        Quoted { gets, way, lead, .. }: &Quoted,
+    ) -> Result<Uint128, Failure> {
+        let min_out = match &self.min_out {
+            Some(text) => amount_of_asset(context, text, &(&gets.asset).into())?,
+            // A sale must not slip below the exit that it beat.
+            None => {
+                self.slippage.below(gets.value).max(gets.value.saturating_sub(lead.unwrap_or(gets.value)))
+            }
+        };
+        if min_out > gets.value {
+            context
+                .say_before_asking("warning: the minimum is above the quote, so the order would be refunded");
+        }
+        // The gateway rejects an exit without a minimum.
+        Ok(if *way == Way::Exit { min_out.max(Uint128::one()) } else { min_out })
+    }
+
+    async fn forward(
+        &self,
+        context: &Context,
+        chain: &Chain,
+        owner: &str,
+        quoted: &Quoted,
+    ) -> Result<Option<Forward>, Failure> {
+        let Some(receiver) = &self.forward else { return Ok(None) };
+        let forward = Forward {
+            receiver: receiver.trim().into(),
+            channel: self.channel.clone(),
+            timeout: self.forward_timeout.map(|timeout| timeout.as_secs()),
+            memo: self.forward_memo.clone(),
+        };
+        forward.check().map_err(|error| Failure::usage(error.to_string()))?;
+        check_owner(context.network()?, owner, receiver)?;
+        // The coin of a mint can arrive over only one channel. USDM can arrive over any.
+        let inbound = way_home(chain, &quoted.pays.asset).await;
+        if let Some(channel) = self.channel.as_ref().or(inbound.as_ref()) {
+            let client = chain.ibc_client(TRANSFER_PORT, channel).await?;
+            check_chain(context.network()?, &client.chain_id, receiver)?;
+        }
+        if let Some(home) = way_home(chain, &quoted.gets.asset).await
+            && let Some(warning) = detour(&quoted.gets.asset.symbol, &home, self.channel.as_deref())
+        {
+            context.say_before_asking(warning);
+        }
+        Ok(Some(forward))
+    }
+}
+
+/// The channel over which a coin came to this chain.
+async fn way_home(chain: &Chain, asset: &Asset) -> Option<String> {
+    if !asset.base.starts_with("ibc/") {
+        return None;
+    }
+    // A local chain can have such a denom, but no IBC.
+    Some(chain.ibc_denom(&asset.base).await.ok()?.trace.into_iter().next()?.channel_id)
+}
+
+/// Over any other channel than the one that it came from, a coin arrives as a voucher of this chain, which nobody accepts.
+fn detour(symbol: &str, home: &str, chosen: Option<&str>) -> Option<String> {
+    let cause = match chosen {
+        Some(channel) if channel == home => return None,
+        Some(channel) => format!("over {channel}"),
+        None => format!("unless your transfer arrives over {home}"),
+    };
+    Some(format!(
+        "warning: {cause}, the receiver gets a voucher that differs from the usual {symbol} there; \
+         --channel {home} leads back to where {symbol} came from"
+    ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::detour;
+
+    #[test]
+    fn only_the_way_home_needs_no_warning() {
+        let warning = |chosen| detour("USDC", "channel-0", chosen);
+        assert_eq!(warning(Some("channel-0")), None);
+        assert!(warning(Some("channel-1")).unwrap().starts_with("warning: over channel-1, "));
+        assert!(warning(None).unwrap().contains("unless your transfer arrives over channel-0"));
+    }
+}

@@ -1,0 +1,103 @@
+//! Checks an address on another chain against that chain's entry in the network file.
+
+use mars_client::AccountId;
+use mars_client::network::Network;
+use serde_json::Value;
+
+use crate::failure::Failure;
+
+/// Rejects an address of another chain than `chain_id`. Text that is no address passes, because memos that forward a
+/// transfer use placeholders such as `pfm`.
+pub fn check_chain(network: &Network, chain_id: &str, receiver: &str) -> Result<(), Failure> {
+    let Some(other) = network.mars.chains.iter().find(|other| other.chain_id == chain_id) else {
+        return Ok(());
+    };
+    let is_foreign = match bech32(receiver) {
+        Some(address) => address.prefix() != other.bech32_prefix,
+        None => ethereum(receiver).is_some() && !has_ethereum_keys(other),
+    };
+    if is_foreign {
+        return Err(Failure::usage(format!(
+            "{receiver} is not an address on {chain_id}, where addresses start with {}1",
+            other.bech32_prefix
+        )));
+    }
+    Ok(())
+}
+
+/// Rejects an `owner` that is an Ethereum-style `receiver` with another prefix. The two kinds of chain hash keys
+/// differently, so no key has both addresses.
+pub fn check_owner(network: &Network, owner: &str, receiver: &str) -> Result<(), Failure> {
+    let mut chains = network.mars.chains.iter().filter(|other| has_ethereum_keys(other));
+    let abroad = bech32(receiver)
+        .filter(|address| chains.any(|other| other.bech32_prefix == address.prefix()))
+        .map(|address| address.to_bytes())
+        .or_else(|| ethereum(receiver));
+    if !has_ethereum_keys(network) && bech32(owner).is_some_and(|owner| Some(owner.to_bytes()) == abroad) {
+        return Err(Failure::usage(format!(
+            "no key can sign for both {owner} and the Ethereum-style address {receiver}; \
+             copy each from your wallet instead of changing the prefix"
+        )));
+    }
+    Ok(())
+}
+
+fn has_ethereum_keys(chain: &Network) -> bool {
+    let kinds = chain.other.get("key_algos").and_then(Value::as_array);
+    kinds.is_some_and(|kinds| kinds.iter().any(|kind| kind == "ethsecp256k1"))
+}
+
+fn bech32(text: &str) -> Option<AccountId> {
+    text.trim().to_ascii_lowercase().parse().ok()
+}
+
+fn ethereum(text: &str) -> Option<Vec<u8>> {
+    hex::decode(text.trim().strip_prefix("0x")?).ok().filter(|bytes| bytes.len() == 20)
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    fn network() -> Network {
+        let chains = json!([
+            {"chain_id": "noble-1", "bech32_prefix": "noble"},
+            {"chain_id": "injective-1", "bech32_prefix": "inj", "key_algos": ["ethsecp256k1"]},
+        ]);
+        serde_json::from_value(
+            json!({"chain_id": "mars-1", "bech32_prefix": "mars", "mars": {"chains": chains}}),
+        )
+        .unwrap()
+    }
+
+    fn address(prefix: &str, byte: u8) -> String {
+        match prefix {
+            "0x" => format!("0x{}", hex::encode([byte; 20])),
+            _ => AccountId::new(prefix, &[byte; 20]).unwrap().to_string(),
+        }
+    }
+
+    #[test]
+    fn an_address_of_another_chain_is_refused() {
+        for receiver in [address("osmo", 1), address("mars", 1).to_uppercase(), address("0x", 1)] {
+            let error = check_chain(&network(), "noble-1", &receiver).unwrap_err();
+            assert!(error.message().ends_with("start with noble1"), "{receiver}");
+            check_chain(&network(), "unlisted-1", &receiver).unwrap();
+        }
+        for receiver in [address("noble", 1), "pfm".into()] {
+            check_chain(&network(), "noble-1", &receiver).unwrap();
+        }
+    }
+
+    #[test]
+    fn an_owner_made_from_an_ethereum_style_address_is_refused() {
+        let check = |prefix, byte| check_owner(&network(), &address("mars", 1), &address(prefix, byte));
+        for prefix in ["inj", "0x"] {
+            assert!(check(prefix, 1).unwrap_err().message().contains("no key can sign for both"));
+            check(prefix, 2).unwrap();
+        }
+        check("noble", 1).unwrap();
+    }
+}

@@ -1,0 +1,101 @@
+// Both clients quote the same orders for the gateway, with the main network's parameters. The orders are placed on
+// this chain; network/mars-chain sends them from another.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import {
+  type AssetAmount, type GatewayAction, formatUnits, gatewayCall, lossOf, parseLink, quoteGateway, quoteGatewayPayment, showAmount,
+} from "mars-sdk";
+
+import { enterStageTwo, feed, mars, marsd, minter, result } from "./mainnet.ts";
+
+const { network } = mars;
+const [usdc, usdm] = [network.asset("USDC"), network.asset("USDM")];
+const held = async (symbol: string) => (await mars.balance(minter.address, symbol)).amount;
+const actionOf = async (line: string): Promise<GatewayAction> =>
+  JSON.parse((await result<{ memo: string }>(`query gateway ${line} --owner minter`)).memo).mars.action;
+
+/** Returns by how much the order changes the minter's balance of `symbol`. */
+async function place({ pays, action }: { pays: AssetAmount; action: GatewayAction }, symbol: string): Promise<bigint> {
+  const before = await held(symbol);
+  await minter.send((deadline) => [gatewayCall(network, pays, { action, deadline, owner: minter.address })]);
+  return (await held(symbol)) - before;
+}
+
+/** The clients round slippage differently, so only round amounts can be compared with a tolerance. */
+async function sale(sold: string, tolerance = 50n) {
+  const { best, direct } = await quoteGateway(mars, network, { pay: usdm, get: usdc, amount: network.amount(sold).amount, tolerance });
+  assert(best);
+  assert.deepEqual(await actionOf(`sell-memo ${sold} USDC --slippage ${formatUnits(tolerance, 2)} --max-loss 9`), best.action);
+  return { ...best, direct };
+}
+
+await marsd("tx payments open Cafe --till voter --from staker");
+
+async function invoice(id: string) {
+  const { link } = await result<{ link: string }>(`invoice 12.5USDM --merchant 1 --id ${id} --till voter`);
+  return { link, signed: parseLink(link) ?? assert.fail(link) };
+}
+
+test("a large sale exits, for no more than the fee", async () => {
+  const quote = await sale("290000USDM");
+  assert.deepEqual([quote.way, quote.forfeits, quote.direct], ["exit", [], undefined]);
+  assert.equal(await place(quote, "USDC"), 289_855_000_000n);
+  const { stderr } = await marsd("query gateway sell-memo 290000USDM USDC --way swap --owner minter");
+  assert.match(stderr, /you get 289,855 USDC if you exit/);
+});
+
+test("a small sale takes the pool, but cannot slip below the exit", async () => {
+  const quote = await sale("100USDM");
+  assert.deepEqual([quote.way, quote.minReceived[0]?.amount], ["swap", 99_950_000n]);
+  assert.equal(await place(quote, "USDC"), quote.gets[0]?.amount);
+});
+
+test("marsd places orders on this chain", async () => {
+  const before = await held("USDC");
+  await marsd("tx gateway order 1000USDC USDM --from minter");
+  await marsd("tx gateway order 1000USDM USDC --way exit --from minter");
+  assert.equal(await held("USDC"), before - 500_000n);
+  await assert.rejects(marsd("tx gateway order 1USDM USDC --forward noble1a --from minter"), { stderr: /--channel/ });
+});
+
+test("an invoice costs exactly its amount in USDC or USDM, and is quoted only while it is unpaid", async () => {
+  for (const asset of [usdc, usdm]) {
+    const { link, signed } = await invoice(asset.symbol);
+    const quote = await quoteGatewayPayment(mars, network, signed, asset);
+    assert.deepEqual(await actionOf(`pay-memo ${link} ${asset.symbol}`), quote.action);
+    assert.equal(await place(quote, asset.symbol), -12_500_000n);
+    await assert.rejects(quoteGatewayPayment(mars, network, signed, asset), /duplicate/);
+    await assert.rejects(actionOf(`pay-memo ${link} ${asset.symbol}`), { stderr: /duplicate/ });
+  }
+});
+
+test("with a second asset in the treasury", async (t) => {
+  await enterStageTwo();
+  await mars.rpc.call("dev_setBalance", [minter.address, "1200000000sats"]);
+  await minter.send(await mars.mint("12BTC"));
+
+  await t.test("an exit shows what it forfeits, and needs consent to lose much", async () => {
+    const quote = await sale("5000000USDM", 0n);
+    assert.deepEqual([quote.way, quote.direct?.way], ["exit", "exit"]);
+    assert.match(quote.forfeits.map(showAmount).join(), /^6\.\d+ BTC$/);
+    assert(lossOf(quote) > 700n);
+    await assert.rejects(marsd("query gateway sell-memo 5000000USDM USDC --owner minter"), {
+      stderr: /BTC if you exit on this chain.*forfeits 6\.\d+ BTC.*--max-loss/s,
+    });
+  });
+
+  await t.test("the pool wins if the exit is better only with what it forfeits", async () => {
+    const quote = await sale("290000USDM", 0n);
+    assert.deepEqual([quote.way, quote.direct?.way], ["swap", "exit"]);
+  });
+
+  await t.test("a payment survives a fall in its coin's price, and returns the change", async () => {
+    await feed("USDC=0.9995");
+    const quote = await quoteGatewayPayment(mars, network, (await invoice("margin")).signed, usdc);
+    await feed("USDC=0.999");
+    const change = await place(quote, "USDM");
+    assert(change > 0n && change < quote.change.amount, `${change}`);
+  });
+});
