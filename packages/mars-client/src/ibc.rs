@@ -93,6 +93,15 @@ impl Channel {
     }
 }
 
+/// One end of a connection between two chains.
+#[derive(Clone, PartialEq, Eq, Message)]
+pub struct ConnectionEnd {
+    #[prost(string, tag = "1")]
+    pub client_id: String,
+    #[prost(string, tag = "2")]
+    pub connection_id: String,
+}
+
 /// This chain's client of another one, which verifies transfers. Without updates it expires, and transfers stop.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Client {
@@ -176,6 +185,26 @@ struct ChannelsResponse {
 }
 
 #[derive(Clone, PartialEq, Message)]
+struct ConnectionRequest {
+    #[prost(string, tag = "1")]
+    connection_id: String,
+}
+
+#[derive(Clone, PartialEq, Message)]
+struct Connection {
+    #[prost(string, tag = "1")]
+    client_id: String,
+    #[prost(message, optional, tag = "4")]
+    counterparty: Option<ConnectionEnd>,
+}
+
+#[derive(Clone, PartialEq, Message)]
+struct ConnectionResponse {
+    #[prost(message, optional, tag = "1")]
+    connection: Option<Connection>,
+}
+
+#[derive(Clone, PartialEq, Message)]
 struct CommitmentsRequest {
     #[prost(string, tag = "1")]
     port_id: String,
@@ -197,6 +226,26 @@ struct CommitmentsResponse {
     commitments: Vec<Commitment>,
     #[prost(message, optional, tag = "2")]
     pagination: Option<PageResponse>,
+}
+
+#[derive(Clone, PartialEq, Message)]
+struct CommitmentsRequestV2 {
+    #[prost(string, tag = "1")]
+    client_id: String,
+    #[prost(message, optional, tag = "2")]
+    pagination: Option<PageRequest>,
+}
+
+#[derive(Clone, PartialEq, Message)]
+struct CommitmentV2 {
+    #[prost(uint64, tag = "2")]
+    sequence: u64,
+}
+
+#[derive(Clone, PartialEq, Message)]
+struct CommitmentsResponseV2 {
+    #[prost(message, repeated, tag = "1")]
+    commitments: Vec<CommitmentV2>,
 }
 
 #[derive(Clone, PartialEq, Message)]
@@ -296,6 +345,20 @@ impl Chain {
         Ok(channels)
     }
 
+    /// Both ends of a channel's connection, this chain's first.
+    pub async fn ibc_connection(&self, channel: &Channel) -> Result<[ConnectionEnd; 2]> {
+        let missing = || self.protocol(format!("{} has no connection", channel.channel_id));
+        let request =
+            ConnectionRequest { connection_id: channel.connection_hops.first().ok_or_else(missing)?.clone() };
+        let response: ConnectionResponse =
+            self.query("/ibc.core.connection.v1.Query/Connection", &request).await?;
+        let Connection { client_id, counterparty } = response.connection.ok_or_else(missing)?;
+        Ok([
+            ConnectionEnd { client_id, connection_id: request.connection_id },
+            counterparty.ok_or_else(missing)?,
+        ])
+    }
+
     /// Sequences of the packets that were sent over a channel and not acknowledged yet, in ascending order.
     pub async fn ibc_in_flight(&self, port: &str, channel: &str) -> Result<Vec<u64>> {
         let mut sequences = Vec::new();
@@ -310,6 +373,22 @@ impl Chain {
         }
         sequences.sort_unstable();
         Ok(sequences)
+    }
+
+    /// The sequence of the oldest packet that was sent over a channel, or an IBC v2 client, and not acknowledged yet.
+    pub async fn ibc_oldest_in_flight(&self, hop: &Hop) -> Result<Option<u64>> {
+        if hop.channel_id.starts_with("channel-") {
+            return Ok(self.ibc_in_flight(&hop.port_id, &hop.channel_id).await?.first().copied());
+        }
+        // Unlike those of a channel, these are stored in numeric order.
+        let request = CommitmentsRequestV2 { client_id: hop.channel_id.clone(), pagination: first_page() };
+        match self.query("/ibc.core.channel.v2.Query/PacketCommitments", &request).await {
+            Ok(CommitmentsResponseV2 { commitments }) => {
+                Ok(commitments.first().map(|packet| packet.sequence))
+            }
+            Err(Error::Rejected(refused)) if refused.is_unknown_query() => Ok(None),
+            Err(error) => Err(error),
+        }
     }
 
     /// Finds the client of a channel.

@@ -1,11 +1,15 @@
 //! `marsd chain`. `ci/network --mars-chain` runs what it writes.
 
 use std::fs;
+use std::os::unix::fs::PermissionsExt;
+use std::path::Path;
+use std::process::Command;
 
+use mars_keeper::Settings;
 use mars_types::Contract;
 use serde_json::{Value, json};
 
-use crate::bench::{Home, MINTER, TRADER};
+use crate::bench::{Home, MINTER, TRADER, text};
 
 const DEPLOYER: &str = "mars1q6e7c2lzc5fc6xp9fc98lws9gjaxrdkanftlfe";
 /// Written by `wasmd genesis gentx` for the chain file below. The trader signed as a Ledger does.
@@ -48,6 +52,20 @@ impl Launch {
             arguments.push(path);
         }
         run(&self.0, &arguments.iter().map(String::as_str).collect::<Vec<_>>())
+    }
+
+    /// Runs `configure-node` with a node that prints each setting, and returns all output.
+    fn configure_node(&self, flags: &[&str]) -> String {
+        fs::write(self.path("marschaind"), "#!/bin/sh\necho \"$4 = $5\"").unwrap();
+        fs::set_permissions(self.path("marschaind"), fs::Permissions::from_mode(0o755)).unwrap();
+        let path = format!("{}:{}", self.path(""), std::env::var("PATH").unwrap());
+        let mut script = Command::new(self.path("configure-node"));
+        let output = script.arg(self.path("my node")).args(flags).env("PATH", path).output().unwrap();
+        text(&output.stdout) + &text(&output.stderr)
+    }
+
+    fn keeper(&self, role: &str) -> Settings {
+        Settings::load(Path::new(&self.path(&format!("keepers/{role}.toml")))).unwrap()
     }
 
     fn refuses(&self, gentxs: &[&str], reason: &str) {
@@ -107,6 +125,52 @@ fn only_the_uploaders_can_upload() {
 }
 
 #[test]
+fn nodes_and_keepers_get_the_fee_coins_and_urgent_payers_of_the_chain_file() {
+    let [guardian, feeder] = [1, 2].map(|byte| mars_codec::address::encode("mars", &[byte; 20]));
+    let launch = Launch::with(json!({"guardian": guardian, "urgent_payers": [feeder], "accounts": [feeder],
+        "fee_vouchers": ["transfer/channel-0/uusdc"], "gas_prices": {"ubusd": "0.03"},
+        "test_coins": [{"denom": "ubusd", "symbol": "BUSD", "decimals": 6, "each": 1}]}));
+    assert_eq!(launch.collect(&GENTXS, Home::result)["warnings"], json!([]));
+    assert_eq!(launch.read("genesis.json")["app_state"]["bank"]["balances"][4]["address"], guardian);
+    assert_eq!(launch.keeper("guard").guard_on_behalf_of.unwrap().as_ref(), guardian);
+    let bids = ["feeder", "keeper"].map(|role| launch.keeper(role).config.chain.max_gas_price);
+    assert_eq!(bids, ["0.08uxms", "8uxms"].map(|price| price.parse().unwrap()));
+
+    assert!(launch.configure_node(&[]).contains("run marschaind init first"));
+    fs::create_dir_all(launch.path("my node/config")).unwrap();
+    fs::write(launch.path("my node/config/node_key.json"), "").unwrap();
+    let (validator, public) = (launch.configure_node(&[]), launch.configure_node(&["--public"]));
+    let usdc = "ibc/8E27BA2D5493AF5636760E354E46004562C46AB7EC0CC4C1CA14E9E20E2545B5";
+    for line in [
+        format!("minimum-gas-prices = \"0.02{usdc},0.03ubusd,0.02uusdm,0.08uxms\""),
+        format!("mars.urgent-payers = [\"{feeder}\",\"{guardian}\"]"),
+        "state-sync.snapshot-interval = 0".into(),
+    ] {
+        assert!(validator.contains(&line) && public.contains(&line), "{line}: {validator}");
+    }
+    assert!(validator.contains("pruning = \"custom\"") && !validator.contains("api.enable"));
+    assert!(public.contains("pruning = \"default\"") && public.contains("api.enable = true"));
+    assert_eq!(launch.read("my node/config/genesis.json"), launch.read("genesis.json"));
+
+    fs::create_dir_all(launch.path("my node/data/blockstore.db")).unwrap();
+    assert!(!launch.configure_node(&[]).contains("pruning ="));
+    fs::write(launch.path("my node/config/genesis.json"), "{}").unwrap();
+    assert!(launch.configure_node(&[]).contains("already run with another genesis"));
+}
+
+#[test]
+fn what_the_chain_file_omits_is_a_warning_and_no_guess() {
+    let launch = Launch::with(json!({"fee_vouchers": ["transfer/channel-1/wei"]}));
+    let warnings = launch.collect(&GENTXS, Home::result)["warnings"].to_string();
+    for part in ["wei is not in gas_prices", "no urgent_payers", "no guardian"] {
+        assert!(warnings.contains(part), "{warnings}");
+    }
+    assert!(!fs::read_to_string(launch.path("configure-node")).unwrap().contains("ibc/"));
+    assert_eq!(launch.keeper("feeder").config.chain.max_gas_price, "8uxms".parse().unwrap());
+    assert_eq!(launch.keeper("guard").guard_on_behalf_of, None);
+}
+
+#[test]
 fn everybody_collects_the_same_genesis() {
     let first = Launch::with(json!({})).collect(&GENTXS, Home::result);
     let second = Launch::with(json!({})).collect(&[GENTXS[1], GENTXS[0]], Home::result);
@@ -142,6 +206,9 @@ fn mistakes_in_the_chain_file_are_refused() {
         (json!({"fee_money": "50000XMS"}), "below half of the 200,000 XMS"),
         (json!({"fee_vouchers": ["uusdc"]}), "not a path like"),
         (json!({"fee_vouchers": ["transfer/channel-00/uusdc"]}), "not a path like"),
+        (json!({"gas_prices": {"USDC": "0.02"}}), "neither in fee_vouchers"),
+        (json!({"urgent_payers": ["'; id"]}), "not the address of an account"),
+        (json!({"guardian": DEPLOYER}), "listed twice"),
         (json!({"genesis_time": "tomorrow"}), "not a time"),
         (json!({"test_coins": [{"denom": "uusdm", "symbol": "FREE", "decimals": 6, "each": 1}]}), "is taken"),
     ] {
@@ -170,6 +237,23 @@ fn the_registry_lists_each_token_once_as_a_coin() {
     let bases: Vec<&Value> = list["assets"].as_array().unwrap().iter().map(|asset| &asset["base"]).collect();
     assert_eq!(bases, ["uxms", "uusdm"]);
     assert_eq!(list["assets"][1]["description"], "A dollar");
+
+    launch.0.edit_network(|network| {
+        network["chain_id"] = json!("mars-test-7");
+        network["assets"] = json!([mars_client::network::Asset::native("ibc/8E27", "USDC", 6)]);
+        network["fees"]["fee_tokens"][1] = json!({"denom": "ibc/8E27", "low_gas_price": 0.02});
+    });
+    launch.0.result(&registry);
+    let keplr = launch.read("registry/keplr/mars-test.json");
+    let symbols = |list: &str| {
+        keplr[list].as_array().unwrap().iter().map(|coin| &coin["coinDenom"]).collect::<Vec<_>>()
+    };
+    assert_eq!(symbols("currencies"), ["XMS", "USDM"]);
+    assert_eq!(symbols("feeCurrencies"), ["USDM", "USDC"]);
+    assert_eq!(
+        keplr["feeCurrencies"][1]["gasPriceStep"],
+        json!({"low": 0.02, "average": 0.02, "high": 0.02})
+    );
 
     launch.0.edit_network(|network| network["staking"] = json!({}));
     launch.0.error(3, &registry);

@@ -21,9 +21,14 @@ impl AddCoin {
         let path = format!("{TRANSFER_PORT}/{}/{}", self.channel, self.denom);
         let denom = voucher(&path);
         self.check_names(&network, &denom)?;
+        let base =
+            if self.denom.starts_with("transfer/") { voucher(&self.denom) } else { self.denom.clone() };
+        let warning = self.list_origin(&mut network.mars.chains, &base)?;
         let other_end = self.other_end(context).await?;
+        if let Some(warning) = warning {
+            context.say_before_asking(format!("warning: {warning}"));
+        }
 
-        let base = if self.denom.starts_with("transfer/") { voucher(&self.denom) } else { self.denom };
         let traces = json!([{
             "type": "ibc",
             "counterparty": {"chain_name": self.origin, "base_denom": base, "channel_id": other_end},

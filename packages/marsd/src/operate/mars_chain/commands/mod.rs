@@ -2,6 +2,7 @@
 
 mod add_coin;
 mod genesis;
+mod origin;
 mod registry;
 
 use std::fs;
@@ -26,22 +27,22 @@ pub enum Chain {
         #[arg(long, value_name = "DIR")]
         out: PathBuf,
     },
-    /// Check the operators' gentxs, and write the final genesis and the network file
+    /// Check the operators' gentxs, and write the genesis, the network file, and settings for nodes and keepers
     Collect {
         /// Chain file, like deploy/mars-chain/chain.toml
         file: PathBuf,
-        /// One file from wasmd genesis gentx for each operator
+        /// One file from marschaind genesis gentx for each operator
         #[arg(required = true, value_name = "GENTX")]
         gentxs: Vec<PathBuf>,
-        /// Folder for genesis.json and network.json
+        /// Folder for genesis.json, network.json, configure-node and keepers/
         #[arg(long, value_name = "DIR")]
         out: PathBuf,
     },
-    /// Add a coin that arrives over an IBC channel to the network file
+    /// Add a coin that arrives over an IBC channel, and its chain, to the network file
     AddCoin(AddCoin),
-    /// Write chain.json and assetlist.json for the chain registry, from the network file
+    /// Write the chain's entries for the chain registry and for Keplr's, from the network file
     Registry {
-        /// Folder for both files
+        /// Folder for the files
         #[arg(long, value_name = "DIR")]
         out: PathBuf,
     },
@@ -66,6 +67,9 @@ pub struct AddCoin {
     /// Expected chain id of the counterparty
     #[arg(long, value_name = "ID")]
     pub origin_id: String,
+    /// That chain's folder in the chain registry, with chain.json and assetlist.json; lets the web app sign there
+    #[arg(long, value_name = "DIR")]
+    pub origin_folder: Option<PathBuf>,
     /// Also list it as a fee coin, at this price in base units per gas
     #[arg(long, value_name = "PRICE")]
     pub gas_price: Option<Decimal>,
@@ -79,7 +83,7 @@ impl Chain {
             Self::Genesis { file, out } => genesis::draft(&file, &out),
             Self::Collect { file, gentxs, out } => genesis::collect(&file, &gentxs, &out),
             Self::AddCoin(coin) => coin.run(&context()?).await,
-            Self::Registry { out } => registry::run(context()?.network()?, &out),
+            Self::Registry { out } => registry::run(&context()?, &out).await,
         }
     }
 }
@@ -89,8 +93,9 @@ fn pretty(json: &impl Serialize) -> Result<String, Failure> {
 }
 
 fn write(path: &Path, text: &str) -> Result<(), Failure> {
+    let mode = if text.starts_with("#!") { 0o755 } else { 0o644 };
     path.parent()
         .map_or(Ok(()), fs::create_dir_all)
-        .and_then(|()| atomic_file::replace(path, text.as_bytes(), 0o644))
+        .and_then(|()| atomic_file::replace(path, text.as_bytes(), mode))
         .map_err(|error| Failure::config(format!("{} cannot be written: {error}", path.display())))
 }

@@ -1,17 +1,23 @@
-//! `marsd chain registry`: splits the network file into the two files of the chain registry.
+//! `marsd chain registry`: turns the network file into entries for the chain registry and for Keplr's.
 
+mod channels;
+mod keplr;
+
+use std::collections::BTreeMap;
 use std::path::Path;
 
 use mars_client::network::{Asset, Network};
 use serde_json::{Map, Value, json};
 
 use super::{pretty, write};
+use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::operate::mars_chain::{USDM, XMS};
 use crate::output::table::fields;
 use crate::output::{Output, json_of};
 
-pub fn run(network: &Network, out: &Path) -> Outcome {
+pub async fn run(context: &Context, out: &Path) -> Outcome {
+    let network = context.network()?;
     let name =
         network.chain_name.as_ref().ok_or_else(|| Failure::config("the network file has no chain_name"))?;
     // The registry keeps test networks one folder deeper.
@@ -27,16 +33,29 @@ pub fn run(network: &Network, out: &Path) -> Outcome {
         .entry("status")
         .or_insert(if network.mars.contracts.is_empty() { "upcoming" } else { "live" }.into());
     let schema = format!("{root}/assetlist.schema.json");
-    let assets = json!({"$schema": schema, "chain_name": name, "assets": assets(network)?});
+    let assets = assets(network)?;
 
-    let (chain_file, assets_file) = (out.join("chain.json"), out.join("assetlist.json"));
-    write(&chain_file, &pretty(&chain)?)?;
-    write(&assets_file, &pretty(&assets)?)?;
-    let [chain, assets] = [chain_file, assets_file].map(|path| path.display().to_string());
-    Ok(Output::new(
-        json!({"chain": chain, "assetlist": assets}),
-        fields([("chain", &chain), ("assets", &assets)]),
-    ))
+    let save = |file: &str, content: &Value| {
+        let path = out.join(file);
+        write(&path, &pretty(content)?).map(|()| path.display().to_string())
+    };
+    let chain = save("chain.json", &chain.into())?;
+    let list = save("assetlist.json", &json!({"$schema": schema, "chain_name": name, "assets": assets}))?;
+    let identifier = keplr::identifier(&network.chain_id);
+    let keplr = save(&format!("keplr/{identifier}.json"), &keplr::entry(network, &assets))?;
+    // Only these files need a node.
+    let ibc = channels::files(context, name, root).await.unwrap_or_else(|failure| {
+        context.say_before_asking(format!(
+            "warning: the registry's _IBC files are missing: {}",
+            failure.message()
+        ));
+        BTreeMap::new()
+    });
+    let ibc = ibc.iter().map(|(file, content)| save(file, content)).collect::<Result<Vec<_>, _>>()?;
+
+    let rows = [("chain", &chain), ("assets", &list), ("Keplr", &keplr)];
+    let text = fields(rows.into_iter().chain(ibc.iter().map(|file| ("channel", file))));
+    Ok(Output::new(json!({"chain": chain, "assetlist": list, "keplr": keplr, "ibc": ibc}), text))
 }
 
 /// Lists USDM and XMS only as coins, so that wallets show each of them once.
