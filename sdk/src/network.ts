@@ -11,6 +11,8 @@ export type NetworkFile = {
   slip44: number;
   /** The kinds of account keys, like `secp256k1` or `ethsecp256k1`. */
   key_algos?: string[];
+  /** `injective` or `ethermint`, if the chain has their type of Ethereum-style key. */
+  extra_codecs?: string[];
   network_type?: string;
   fees: {
     fee_tokens: {
